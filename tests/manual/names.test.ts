@@ -13,6 +13,7 @@ import { FAULT_SHAPES, HEADER_FIELDS, MODEL_FIELDS, NETWORK_FIELDS } from '../..
 import { parseText } from '../../src/core/scenario/text.ts';
 import { runToEnd } from '../../src/core/sim/engine/simulation.ts';
 import { isTransportStep } from '../../src/core/sim/network/transport/steps.ts';
+import { KIND_WORDS } from '../../src/core/sim/selection/read-selection.ts';
 import { KINDS } from '../../src/core/sim/trace/kinds.ts';
 import { printTrace } from '../../src/core/sim/trace/trace-json.ts';
 import { loaded, loadFor, protocolOf } from '../../src/protocols/loading.ts';
@@ -21,7 +22,6 @@ import { LEVELS, PARTS } from '../../src/teach/lesson/lesson.ts';
 import { AGGREGATES } from '../../src/teach/lesson/query.ts';
 import { KEYS as LESSON_KEYS } from '../../src/teach/lesson/read-lines.ts';
 import { readCondition, readEvent, readValue } from '../../src/teach/lesson/read-query.ts';
-import { KIND_WORDS } from '../../src/teach/lesson/read-selection.ts';
 import { examplesIn, tokensOf } from './examples.ts';
 
 const tokensOn = (name: string) => tokensOf(manualPage(name) ?? expect.unreachable(name));

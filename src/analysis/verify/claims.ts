@@ -29,7 +29,7 @@ type Entry =
   /** A decision-tree node: the result depends on this process's state. */
   | { readonly lane: number; readonly by: Map<number, Entry> };
 
-/** An observation that only a goal gets: a step has changed what it sees. */
+/** An observation that only a goal gets: a step that concerns it has ended. */
 export const STEP_END = -1;
 const THE_GOAL = [0];
 

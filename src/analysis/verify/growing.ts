@@ -25,6 +25,7 @@ export interface BudgetReport {
   /** The number of states by level. */
   readonly levels: readonly number[];
   readonly states: number;
+  readonly transitions: number;
   /** All states up to this depth were checked. */
   readonly depth: number;
   /**
@@ -35,14 +36,18 @@ export interface BudgetReport {
   readonly answer: 'found' | 'never' | 'idle' | 'vacuous' | 'unchecked' | 'limit';
 }
 
-type Attempt = { readonly report: BudgetReport } & Omit<SearchOutcome, 'search'>;
+export interface Attempt extends Omit<SearchOutcome, 'search'> {
+  readonly report: BudgetReport;
+  /** `memory` stands for the limits on states and depth. */
+  readonly ranOutOf: 'time' | 'memory' | undefined;
+}
 
 export function growingBudgets(
   { scenario, claim, limits }: Task,
   mostCrashes = Number.POSITIVE_INFINITY,
 ): readonly Limits[] {
   // Without a crash, a goal that asks for one is never reached, which tells nobody anything.
-  const least = claim !== undefined && /\b(crash|restart|down)\b/.test(scenario.goal ?? '') ? 1 : 0;
+  const least = claim !== undefined && /\b(crash|restart|down)\b/i.test(scenario.goal ?? '') ? 1 : 0;
   return BUDGETS.map(([timeouts, crashes]) => ({
     ...limits,
     timeouts,
@@ -69,11 +74,12 @@ export async function* searchBudgets(
 async function searchBudget(ready: ReadyTask, helpers: readonly Helper[], host: Host): Promise<Attempt> {
   const outcome = await searchAll(ready.task, helpers, host);
   const { search, found, unplaced } = outcome;
-  const { states, depth } = search.progress;
+  const { states, transitions, depth, status } = search.progress;
   const coverage = coverageOf(ready, outcome);
   const answer = answerOf(outcome, coverage);
   return {
-    report: { limits: ready.task.limits, coverage, levels: search.levels, states, depth, answer },
+    report: { limits: ready.task.limits, coverage, levels: search.levels, states, transitions, depth, answer },
+    ranOutOf: answer !== 'limit' ? undefined : status === 'running' ? 'time' : 'memory',
     found,
     unplaced,
   };

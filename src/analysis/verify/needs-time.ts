@@ -2,10 +2,13 @@
 import { fail, ok, type Result } from '../../core/base/result.ts';
 import type { ProtocolDefinition } from '../../core/sim/protocol.ts';
 import type { Scenario } from '../../core/sim/scenario.ts';
+import { eventText } from '../../core/sim/selection/selection.ts';
 import { checkedMonitors } from './claims.ts';
+import { situationNamed } from './never.ts';
 
 /** Subscriptions that the search cannot serve: it models a lost message as one that stays in flight. */
 const UNSUPPORTED_TOPICS: ReadonlySet<string> = new Set(['lost', '*']);
+const UNTRIED_EVENTS: ReadonlySet<string> = new Set(['lost', 'pause', 'resume', 'restart wiped']);
 
 /**
  * Returns a note on the behaviour that frozen clocks omit (empty if none), or the reason why verification is
@@ -26,6 +29,12 @@ export function checkVerifiable(
         ? `"${claim}" is a claim about the end of a run: add --at-end`
         : `"${claim}" is no safety claim of ${protocol.id} (${ids.join(', ')})`,
     );
+  const events = situationNamed(protocol, claim)?.goal?.latches.map(({ event }) => event) ?? [];
+  const untried = events.find((event) =>
+    UNTRIED_EVENTS.has(eventText(event?.kind, event?.kind === 'restart' ? event.name : undefined)),
+  );
+  if (untried !== undefined)
+    return fail(`The goal asks for "${eventText(untried.kind, untried.name)}", which only runs with real timing have`);
   const clockNote = withoutTime(scenario, protocol);
   const unsupported = checked.find(
     ({ on, untimed }) => untimed === undefined && on.some((name) => UNSUPPORTED_TOPICS.has(name)),

@@ -3,16 +3,15 @@
 import { broken, undecided } from '../../core/sim/define/finding.ts';
 import { isStated } from '../../core/sim/goal/goal.ts';
 import { topicsOf } from '../../core/sim/goal/goal-situation.ts';
-import { goalJudge, type Latched } from '../../core/sim/goal/judge-goal.ts';
+import { type GoalJudgement, type GoalMemory, goalJudge } from '../../core/sim/goal/judge-goal.ts';
 import { visibleFields } from '../../core/sim/goal/names.ts';
-import type { LiveWorld, Monitor, Situation } from '../../core/sim/protocol/claims.ts';
+import type { Monitor, Situation } from '../../core/sim/protocol/claims.ts';
 import type { ProtocolDefinition } from '../../core/sim/protocol.ts';
 import type { ProcessId } from '../../core/sim/scenario.ts';
 import type { Snapshot } from '../../core/sim/statechart/machine.ts';
-import type { TraceEvent } from '../../core/sim/trace/trace-event.ts';
 
 export interface Checked extends Monitor {
-  /** For a goal: all that it reads of a process. Its `afterStep` is called only when that has changed. */
+  /** For a goal: all that it reads of a process. Its `afterStep` is called only when that has changed, or after an event of its own. */
   sees?(process: ProcessId, snapshot: Snapshot, isUp: boolean): unknown;
 }
 
@@ -31,18 +30,16 @@ export function neverClaim(situation: Situation, protocol: ProtocolDefinition): 
       },
     };
   const judge = goalJudge(goal, protocol);
-  const judged = (before: Latched, world: LiveWorld, event?: TraceEvent) => {
-    const { latched, isReached, unknown } = judge(before, world, event);
-    const doubt =
-      unknown === undefined ? undefined : undecided(`It asks for “${unknown}” where there is no such field.`);
-    return [latched, isReached ? broken([], title) : doubt] as const;
+  const found = ({ memory, isReached, unknown }: GoalJudgement) => {
+    const doubt = goal.misfit ?? (unknown && `It asks for “${unknown}” where there is no such field.`);
+    return [memory, isReached ? broken([], title) : doubt ? undecided(doubt) : undefined] as const;
   };
   return {
     ...common,
     on: topicsOf(goal),
-    start: {},
-    observe: judged,
-    afterStep: judged,
+    start: { latched: {} },
+    observe: (memory: GoalMemory, world, event) => found(judge.observe(memory, world, event)),
+    afterStep: (memory: GoalMemory, world) => found(judge.endStep(memory, world)),
     sees: (process, snapshot, isUp) =>
       [...(goal.reads.get(process) ?? [])].map((field) => visibleFields(protocol, snapshot, isUp)[field]),
   };

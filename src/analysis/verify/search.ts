@@ -35,8 +35,8 @@ export interface Progress {
   readonly status: 'running' | 'complete' | 'limit';
 }
 
-/** What another worker is to do: expand these states (see `Expander.take`), or begin a search with these read sets. */
-export type Order = Int32Array<ArrayBuffer> | Readings;
+/** What another worker is to do: expand these states (see `Expander.take`), or begin a search with these read sets and limits. */
+export type Order = Int32Array<ArrayBuffer> | { readonly readings: Readings; readonly limits: Limits };
 
 interface SearchOptions {
   readonly reductions?: Reductions;
@@ -138,7 +138,7 @@ export class Search {
     for (const { readings } of others) learnReadings(protocol, readings);
     if (this.system.claims.isOutdated) {
       this.restart();
-      return others.map(() => readingsOf(protocol));
+      return others.map(() => ({ readings: readingsOf(protocol), limits: this.limits }));
     }
     const known = ledger.states.length;
     this.remarksOfOthers = others.map(({ remarks }) => remarks);

@@ -1,11 +1,11 @@
 /** What a search has seen of each part of its goal. It reads only the search's tables, and so costs nothing by state. */
 
 import { own } from '../../core/base/own.ts';
-import { type Said, saidBy } from '../../core/sim/goal/judge-goal.ts';
 import { type GoalNames, goalNames, visibleFields } from '../../core/sim/goal/names.ts';
 import { type GoalPart, needOf, partsOf } from '../../core/sim/goal/parts.ts';
 import { follow } from '../../core/sim/goal/values.ts';
 import type { Json, ProcessId } from '../../core/sim/scenario.ts';
+import { type Said, saidBy } from '../../core/sim/selection/said.ts';
 import type { TraceEvent } from '../../core/sim/trace/trace-event.ts';
 import { situationNamed } from './never.ts';
 import type { System } from './system.ts';

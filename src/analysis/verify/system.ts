@@ -330,7 +330,9 @@ export class System implements State {
 
   private checkClaims(before: number, { next, observations }: LocalReaction): Violation | undefined {
     const { claims, processes } = this;
-    const isNews = claims.hasGoal && claims.viewOf(processes, before) !== claims.viewOf(processes, next);
+    const isNews =
+      claims.hasGoal &&
+      (observations.length > 0 || claims.viewOf(processes, before) !== claims.viewOf(processes, next));
     const violation = this.observe(isNews ? [...observations, STEP_END] : observations);
     if (violation !== undefined || !this.claims.hasCodeClaims) return violation;
     const isSame = before === next && observations.length === 0 && !this.seesMessages;

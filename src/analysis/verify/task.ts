@@ -1,5 +1,6 @@
 /** The input of a search. */
 import { ok, type Result } from '../../core/base/result.ts';
+import { exclusionsOf } from '../../core/scenario/check-model.ts';
 import { DEFAULTS } from '../../core/scenario/defaults.ts';
 import type { ProtocolDefinition } from '../../core/sim/protocol.ts';
 import type { Scenario } from '../../core/sim/scenario.ts';
@@ -16,6 +17,8 @@ export interface Task {
 
 export interface ReadyTask {
   readonly task: Task;
+  /** The scenario with its own timing model. */
+  readonly asked: Scenario;
   /** Sentences on what the absence of time leaves unchecked. */
   readonly withoutTime: readonly string[];
 }
@@ -32,6 +35,13 @@ export function readyTask(task: Task): Result<ReadyTask, string> {
   const isBounded = timing === 'synchronous' || gst !== undefined;
   return ok({
     task: { ...task, scenario: { ...scenario, model: { timing: DEFAULTS.model.timing, process } } },
+    asked: scenario,
     withoutTime: [verifiable.value, isBounded ? 'The bound on delays is left aside: any message may be late.' : ''],
   });
+}
+
+/** Whether a run that a search has found needs delays that the model of the asked scenario excludes. */
+export function leavesModel(found: Scenario, { asked, task }: ReadyTask): boolean {
+  const endsBeforeBound = found.duration <= (asked.model.gst ?? 0);
+  return !endsBeforeBound && exclusionsOf({ ...found, model: asked.model }, task.protocol).length > 0;
 }

@@ -40,7 +40,7 @@ export async function searchAll(task: Task, others: readonly Helper[], host: Hos
   const { scenario, protocol, claim, limits } = task;
   const helpers = limits.states > MAX_STATES_ALONE ? others : [];
   const search = new Search(scenario, protocol, claim, limits, { workers: helpers.length + 1 });
-  let parts = helpers.map((help) => help(readingsOf(protocol)));
+  let parts = helpers.map((help) => help({ readings: readingsOf(protocol), limits }));
   let unplacedMessage: string | undefined;
   for (let unplaced = 0; ; ) {
     if (search.isWaiting) {
@@ -61,12 +61,12 @@ export async function searchAll(task: Task, others: readonly Helper[], host: Hos
 }
 
 /** The worker's side of a `Helper`. */
-export function helperFor({ scenario, protocol, claim, limits }: Task): (order: Order) => Part {
+export function helperFor({ scenario, protocol, claim }: Task): (order: Order) => Part {
   let expander: Expander | undefined;
   return (order) => {
     if (order instanceof Int32Array) return present(expander, 'search').partOf(order);
-    learnReadings(protocol, order);
-    expander = new Expander(scenario, protocol, claim, limits);
+    learnReadings(protocol, order.readings);
+    expander = new Expander(scenario, protocol, claim, order.limits);
     return expander.partOf(undefined);
   };
 }

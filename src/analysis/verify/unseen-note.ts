@@ -3,6 +3,8 @@
 import * as strings from '#strings/explore.ts';
 import { printValue } from '../../core/rules/print-rule.ts';
 import type { GoalPart } from '../../core/sim/goal/parts.ts';
+import { pathText } from '../../core/sim/goal/values.ts';
+import { eventText } from '../../core/sim/selection/selection.ts';
 import type { Unseen } from './unseen.ts';
 
 /** Of more values, the middle ones are left out. */
@@ -29,15 +31,12 @@ export function wrongValueNote({ part }: Unseen): string {
 
 function partText(part: GoalPart): string {
   const { kind, name, places, test } = part;
-  const event = kind === 'state' ? [] : [kind === 'invoke' ? 'operation' : kind, name, ...places.flat()];
+  const event = kind === 'state' ? [] : [eventText(kind, name), ...places.flat()];
   const comparison = test && `${fieldText(part)} ${test.by} ${printValue(test.value)}`;
   return [...event, test?.isNegated ? `not (${comparison})` : comparison].filter(Boolean).join(' ');
 }
 
 function fieldText({ kind, places, test }: GoalPart): string {
   const owner = kind === 'state' ? places.map(([, id]) => id) : [];
-  return [...owner, ...(test?.path ?? [])]
-    .join('.')
-    .replace(/\.(\d+)/g, '[$1]')
-    .replace(/^(.*)\.length$/, 'length($1)');
+  return pathText([...owner, ...(test?.path ?? [])]).replace(/^(.*)\.length$/, 'length($1)');
 }

@@ -1,19 +1,15 @@
 /** The vacuity check: a complete search says little about a goal if a part of it never occurred even alone. */
 
+import { atOnce } from '../../core/base/at-once.ts';
 import type { Value } from '../../core/language/expression.ts';
-import { parseExactText } from '../../core/scenario/exact-text.ts';
-import { newRecord } from '../../core/sim/engine/process-record.ts';
-import { advance, begin, worldAt } from '../../core/sim/engine/simulation.ts';
+import { sampleRuns, wordsOf } from '../../core/scenario/field-samples.ts';
 import { DOWN } from '../../core/sim/goal/goal.ts';
-import { withoutGoal } from '../../core/sim/goal/goal-situation.ts';
-import { saidBy } from '../../core/sim/goal/judge-goal.ts';
-import { visibleFields } from '../../core/sim/goal/names.ts';
+import { knownWords } from '../../core/sim/goal/known-words.ts';
 import { type GoalPart, type Need, needOf, partsOf, passes } from '../../core/sim/goal/parts.ts';
 import { valueOfJson } from '../../core/sim/goal/values.ts';
-import type { ProtocolDefinition } from '../../core/sim/protocol.ts';
-import type { Scenario } from '../../core/sim/scenario.ts';
+import { eventText } from '../../core/sim/selection/selection.ts';
 import { situationNamed } from './never.ts';
-import { type Sighting, valueFor } from './sightings.ts';
+import type { Sighting } from './sightings.ts';
 import type { Task } from './task.ts';
 
 /**
@@ -28,9 +24,6 @@ export interface Unseen {
   /** All values that the part's field had. Empty if they are not known. */
   readonly values: readonly Value[];
 }
-
-/** A protocol does not declare the words that its fields take, so the starts of a few gallery runs supply them. */
-const EXAMPLES = { runs: 6, work: 2_000, states: 8 };
 
 /** The most doubtful part that the goal needs and that the search has not seen. */
 export function unseenPart(task: Task, sightings: readonly Sighting[]): Unseen | undefined {
@@ -72,41 +65,11 @@ function judged(part: GoalPart, sightings: readonly Sighting[], task: Task): Uns
   return unseen(isActive ? excluded : 'far');
 }
 
-function isKnown(part: GoalPart, word: string, { scenario, protocol }: Task): boolean {
-  const roles = part.test?.path[0] === 'role' ? [DOWN, ...protocol.roles.map(({ id }) => id)] : [];
-  const plain = withoutGoal(protocol);
-  if (['true', 'false', 'null', ...roles].includes(word) || isGiven(word, scenario, plain)) return true;
-  return plain.gallery.slice(0, EXAMPLES.runs).some(({ text }) => {
-    const example = parseExactText(text, () => plain);
-    return example.ok && !isGiven(word, example.value, plain) && occursIn(example.value, plain, part, word);
-  });
-}
-
-/** Whether the scenario names the word, or a process starts with it. */
-function isGiven(word: string, scenario: Scenario, protocol: ProtocolDefinition): boolean {
-  const { processes, clients, workload, options, processOptions, initial, code } = scenario;
-  const starts = processes.map((id, lane) => ({
-    ...visibleFields(protocol, newRecord(scenario, protocol, id, lane).snapshot, true),
-    role: undefined,
-  }));
-  const requests = workload.map(({ key, value, args }) => [key, value, args]);
-  const given = JSON.stringify([processes, clients, requests, options, processOptions, initial, starts, code]);
-  const wordsOf = (text: string): readonly string[] => text.match(/[\p{L}\d_]+/gu) ?? [];
-  const words = new Set(wordsOf(given));
-  return wordsOf(word).every((one) => words.has(one));
-}
-
-function occursIn(example: Scenario, protocol: ProtocolDefinition, part: GoalPart, word: string): boolean {
-  const run = advance(begin(example, protocol), example.duration, EXAMPLES.work);
-  const { trace, reached } = run;
-  if (part.kind !== 'state')
-    return Array.from({ length: trace.length }, (_, id) => trace.event(id)).some(
-      (event) => valueFor(part, event.kind, saidBy(event, trace)) === word,
-    );
-  return Array.from({ length: EXAMPLES.states }, (_, index) => Math.floor((reached * (index + 1)) / EXAMPLES.states))
-    .flatMap((at) => worldAt(run, at).processes)
-    .some(
-      ({ client, snapshot }) =>
-        !client && valueFor(part, 'state', { data: visibleFields(protocol, snapshot, true) }) === word,
-    );
+function isKnown({ kind, name, test }: GoalPart, word: string, { scenario, protocol }: Task): boolean {
+  const path = test?.path ?? [];
+  const roles = path[0] === 'role' ? [DOWN, ...protocol.roles.map(({ id }) => id)] : [];
+  const given = Object.values(knownWords(scenario, protocol)).flat();
+  if (['true', 'false', 'null', ...roles, ...given].includes(word)) return true;
+  const owners = kind === 'state' ? scenario.processes : [eventText(kind, name)];
+  return wordsOf({ owners, path }, atOnce(sampleRuns(scenario, protocol))).includes(word);
 }

@@ -2,22 +2,25 @@
 
 import { useEffect, useRef } from 'react';
 import * as strings from '#strings/explore.ts';
+import type { Pieces } from '../../core/base/pieces.ts';
+import { goalWarning } from '../../core/scenario/goal-warning.ts';
 import { parseText } from '../../core/scenario/text.ts';
 import { runToEnd } from '../../core/sim/engine/simulation.ts';
 import { loaded, protocolOf } from '../../protocols/loading.ts';
 import { useTask } from '../../scheduling/use-task.ts';
 import controls from '../../views/ui/controls.module.css';
+import { InputWarning } from '../../views/ui/input-warning.tsx';
 import { addressOpened } from '../routing/address.ts';
 import { session } from '../state/session.ts';
 import { CoverageView } from '../verify/coverage-view.tsx';
 import { LevelBars } from '../verify/level-bars.tsx';
 import { StateMap } from '../verify/state-map.tsx';
 import { openState, useVerify } from '../verify/verify-run.ts';
-import { answerOf, looksForGoal } from './answer.ts';
+import { answerOf, looksForGoal, resultOf } from './answer.ts';
 import styles from './explore-dialog.module.css';
 import { ExploreResultView } from './explore-result.tsx';
 import { useExplore } from './explore-run.ts';
-import type { Question } from './settings.ts';
+import { type Question, scenarioToSearch } from './settings.ts';
 import { tellResult } from './told-result.ts';
 
 interface AnswerProps {
@@ -30,9 +33,10 @@ export function AnswerView({ question, onOpen }: AnswerProps) {
   const random = useExplore();
   const complete = useVerify();
   const { kind, headline, details } = answerOf(question, random, complete);
-  const result = complete.result ?? random.result;
+  const result = resultOf(random, complete);
   const computed = useTask(result, tellResult);
   const told = computed?.input?.text === result?.text ? computed?.value : undefined;
+  const warning = useTask(question, warningOf);
   // A puzzle needs the model of the complete search.
   const offersPuzzle = question.kind === 'goal' && complete.phase !== 'failed';
   const box = useRef<HTMLDivElement>(null);
@@ -46,8 +50,9 @@ export function AnswerView({ question, onOpen }: AnswerProps) {
     <>
       <div ref={box} className={styles.verdict} data-kind={kind}>
         <p role="status">
-          <strong>{told?.loopholes.length ? strings.yesBut : headline}</strong> {details.join(' ')}
+          <strong>{kind === 'yes' && told?.loopholes.length ? strings.yesBut : headline}</strong> {details.join(' ')}
         </p>
+        {result === undefined && warning?.input === question && <InputWarning text={warning.value} />}
         {kind === 'searching' && (
           <>
             {random.phase === 'searching' && (
@@ -75,6 +80,10 @@ export function AnswerView({ question, onOpen }: AnswerProps) {
       )}
     </>
   );
+}
+
+function warningOf(question: Question): Pieces<string | undefined> {
+  return goalWarning(scenarioToSearch(question), question.protocol);
 }
 
 /** What was checked, and a map of the states if they are few. Otherwise a histogram by depth, unless a run was found. */

@@ -1,19 +1,22 @@
 /** Puts the states of the random and the complete search into one answer. */
 
 import * as strings from '#strings/explore.ts';
+import { budgetOf, shortageOf } from '../../analysis/verify/budget-words.ts';
 import type { BudgetReport } from '../../analysis/verify/growing.ts';
 import { situationNamed } from '../../analysis/verify/never.ts';
 import { unseenNote, wrongValueNote } from '../../analysis/verify/unseen-note.ts';
+import { joined } from '../../core/base/words.ts';
 import { GOAL } from '../../core/sim/goal/goal.ts';
 import { withGoal } from '../../core/sim/goal/goal-situation.ts';
 import { heightOf, needOf, partsOf } from '../../core/sim/goal/parts.ts';
 import type { VerifyState } from '../verify/verify-run.ts';
 import type { ExploreState } from './explore-run.ts';
+import type { ExploreResult } from './explore-worker.ts';
 import { changedOptions, type Question, scenarioToSearch, targetsIn } from './settings.ts';
 
 export interface Answer {
-  /** `yes`: a goal or situation is reached. Only a complete search gives `never`. */
-  readonly kind: 'searching' | 'yes' | 'violated' | 'never' | 'not-found' | 'failed';
+  /** `yes`: a goal or situation is reached. `outside`: the run leaves the timing model. Only a complete search gives `never`. */
+  readonly kind: 'searching' | 'yes' | 'violated' | 'outside' | 'never' | 'not-found' | 'failed';
   readonly headline: string;
   readonly details: readonly string[];
 }
@@ -26,8 +29,17 @@ export function answerOf(question: Question, random: ExploreState, complete: Ver
   const { report } = complete;
   const isWanted = looksForGoal(question);
   const proof = report?.answer === 'never' ? report : undefined;
-  if (random.result !== undefined || complete.result !== undefined) {
-    const details = [howShort(random, complete)];
+  const result = resultOf(random, complete);
+  if (result?.leavesModel)
+    return answer('outside', isWanted ? strings.yesOutsideTheModel : strings.violatedOutsideTheModel, [
+      strings.runIgnoresTheBound,
+      random.phase === 'searching' ? strings.searchingWithinTheModel : undefined,
+      ...assumptionsOf(question),
+    ]);
+  if (result !== undefined) {
+    const details = [
+      result === complete.result ? report && strings.theShortestRun(budgetOf(report)) : howShort(random),
+    ];
     if (isWanted) return answer('yes', strings.yes, [...details, ...assumptionsOf(question), orderNote(question)]);
     return answer('violated', strings.aClaimIsViolated, details);
   }
@@ -41,7 +53,7 @@ export function answerOf(question: Question, random: ExploreState, complete: Ver
   const refusal = complete.phase === 'failed' ? strings.notEveryOrder(complete.message) : undefined;
   if (refusal !== undefined && settings.isExact) return answer('failed', refusal, []);
   if (proof !== undefined)
-    return answer('never', isWanted ? strings.never : strings.noViolation, [
+    return answer('never', neverHeadline(isWanted, proof, complete), [
       ...whatWasTried(question, proof),
       strings.withMoreItMayHappen,
       random.done > 0 ? strings.randomRunsFoundNothing(random.done) : undefined,
@@ -54,6 +66,16 @@ export function answerOf(question: Question, random: ExploreState, complete: Ver
   ]);
 }
 
+/** The run to show. A shortest one is best, unless it leaves the scenario's model. */
+export function resultOf(random: ExploreState, { result }: VerifyState): ExploreResult | undefined {
+  return result?.leavesModel ? (random.result ?? result) : (result ?? random.result);
+}
+
+function neverHeadline(isWanted: boolean, proof: BudgetReport, { phase, ranOutOf }: VerifyState): string {
+  const end = phase === 'stopped' ? strings.stoppedBeforeMore : shortageOf(ranOutOf);
+  return joined([(isWanted ? strings.notWith : strings.noViolationWith)(budgetOf(proof)), end]);
+}
+
 /** A situation counts as a goal: reaching it is good news. */
 export function looksForGoal(question: Question): boolean {
   return targetsIn(question)[0]?.kind === 'situation';
@@ -63,15 +85,17 @@ function answer(kind: Answer['kind'], headline: string, details: readonly (strin
   return { kind, headline, details: details.filter((detail) => detail !== undefined) };
 }
 
-function howShort({ phase, attempts }: ExploreState, { result, report }: VerifyState): string | undefined {
-  if (result !== undefined) return report && strings.theShortestRun(budgetOf(report));
+function howShort({ phase, attempts }: ExploreState): string | undefined {
   if (phase === 'shrinking') return strings.removingFaults(attempts);
   return phase === 'found' ? strings.nothingCanBeRemoved : undefined;
 }
 
 /** With what to do next. */
-function whyNoProof(question: Question, { report, states, depth }: VerifyState): readonly string[] {
-  if (report?.answer === 'vacuous') return whatWasTried(question, report);
+function whyNoProof(
+  question: Question,
+  { report, states, depth, ranOutOf }: VerifyState,
+): readonly (string | undefined)[] {
+  if (report?.answer === 'vacuous') return [...whatWasTried(question, report), shortageOf(ranOutOf)];
   if (report?.answer === 'found') return [strings.onlyWithEarlyTimeouts];
   if (report?.answer === 'unchecked') return [strings.noClaimChecked(report.states)];
   if (report?.answer === 'idle') return [strings.nothingCanHappen, strings.allowMore];
@@ -132,14 +156,5 @@ function assumptionsOf(question: Question): readonly string[] {
     ...(options === '' ? [] : [strings.withOptions(options)]),
     ...flaws.map(({ title }) => strings.withFlaw(title.replace(/[.。]$/, ''))),
     ...(rules.length === 0 ? [] : [strings.withChangedRules(rules)]),
-  ];
-}
-
-function budgetOf({ limits: { timeouts, crashes, duplicates, losses } }: BudgetReport): readonly string[] {
-  return [
-    strings.atMostTimeouts(timeouts),
-    strings.atMostCrashes(crashes),
-    ...(duplicates > 0 ? [strings.atMostDuplicates(duplicates)] : []),
-    ...(losses > 0 ? [strings.atMostLosses(losses)] : []),
   ];
 }

@@ -19,6 +19,8 @@ import { createProgressTimer, reportProgress } from '../../scheduling/worker.ts'
 export interface ExploreRequest {
   /** The scenario to begin from, as text. */
   readonly text: string;
+  /** The user's own run, if `text` has only a part of it. */
+  readonly own?: string | undefined;
   /** Any one of them will do. */
   readonly targets: readonly Omit<Target, 'title'>[];
   readonly space: Space;
@@ -29,6 +31,8 @@ export interface ExploreResult {
   readonly at: TrueTime;
   readonly message: string;
   readonly events: readonly EventId[];
+  /** The run needs delays that the model of the asked scenario excludes. */
+  readonly leavesModel?: boolean;
 }
 
 /** The progress of shrinking. */
@@ -55,14 +59,15 @@ async function read(text: string) {
   return { base: parsed.value, protocol };
 }
 
-async function open({ text, targets: wanted, space }: ExploreRequest) {
+async function open({ text, own, targets: wanted, space }: ExploreRequest) {
   const { base, protocol } = await read(text);
   const targets = targetsOf(protocol).filter(({ kind, id }) =>
     wanted.some((one) => one.kind === kind && one.id === id),
   );
   if (targets.length === 0) throw new Error(strings.whatWasAskedForDoes);
   const shard = { index: 0, count: 1 };
-  return { protocol, tries: triesOf({ base, protocol, targets, space, shard }) };
+  const first = own === undefined ? undefined : (await read(own)).base;
+  return { protocol, tries: triesOf({ base, first, protocol, targets, space, shard }) };
 }
 
 async function openBreaking(text: string) {

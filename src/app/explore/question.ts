@@ -5,14 +5,21 @@ import * as strings from '#strings/explore.ts';
 import { allowanceOf } from '../../analysis/explore/space.ts';
 import { normalScenario } from '../../core/scenario/normal.ts';
 import { printText } from '../../core/scenario/print.ts';
-import { withoutGoal } from '../../core/sim/goal/goal-situation.ts';
+import { misfitOf, withGoal, withoutGoal } from '../../core/sim/goal/goal-situation.ts';
 import type { ProtocolDefinition } from '../../core/sim/protocol.ts';
 import type { Scenario } from '../../core/sim/scenario.ts';
 import { withPart } from '../goal/goal-text.ts';
 import { session } from '../state/session.ts';
 import { cancelVerify, resetVerify, startVerify, useVerify } from '../verify/verify-run.ts';
 import { cancelExplore, resetExplore, startExplore, useExplore } from './explore-run.ts';
-import { claimsAboutTheEnd, defaultSettings, type Question, scenarioToSearch, targetsIn } from './settings.ts';
+import {
+  claimsAboutTheEnd,
+  defaultSettings,
+  ownRunOf,
+  type Question,
+  scenarioToSearch,
+  targetsIn,
+} from './settings.ts';
 
 /** The most states that fit in a worker's memory, at a few hundred bytes each. */
 const MAX_STATES = 3_000_000;
@@ -43,9 +50,9 @@ export function draftForOpenRun(): void {
   if (runs.includes(text)) return;
   const before = drafts?.goal.scenario;
   const goal = scenario.goal === undefined && before?.protocol === scenario.protocol ? before.goal : undefined;
-  const withGoal = goal === undefined ? scenario : { ...scenario, goal, title: '' };
+  const asked = goal === undefined ? scenario : { ...scenario, goal, title: '' };
   useQuestions.setState({
-    drafts: { failure: questionOf('failure', scenario, protocol), goal: questionOf('goal', withGoal, protocol) },
+    drafts: { failure: questionOf('failure', scenario, protocol), goal: questionOf('goal', asked, protocol) },
     asked: undefined,
     runs: [text],
   });
@@ -73,10 +80,10 @@ export function problemOf(question: Question): string | undefined {
   const { kind, scenario, protocol } = question;
   if (kind === 'goal' && (scenario.goal ?? '').trim() === '') return strings.stateAGoalFirst;
   const normal = normalScenario(scenarioToSearch(question), protocol);
-  return normal.ok ? undefined : normal.error[0]?.message;
+  return normal.ok ? misfitOf(withGoal(normal.value, protocol)) : normal.error[0]?.message;
 }
 
-/** Runs the random and the complete search side by side. The first to find a run stops the other. */
+/** Runs the random and the complete search side by side. The first to find a run within the model stops the other. */
 export function startSearch(question: Question): void {
   const { scenario, protocol, settings } = question;
   const { claim, operations, timeouts, crashes, duplicates, losses, isExact, seconds, kinds, faults, delays } =
@@ -90,9 +97,18 @@ export function startSearch(question: Question): void {
   const limits = { ...budget, operations, atEnd, depth: MAX_DEPTH, states: MAX_STATES };
   const request = { text, codeLine: scenario.code?.line, claim: claim || undefined, limits, seconds };
   const growsWithin = isExact ? undefined : allowanceOf(settings);
-  void startVerify({ ...request, growsWithin }).then(() => useVerify.getState().result && cancelExplore());
+  void startVerify({ ...request, growsWithin }).then(() => {
+    const { result } = useVerify.getState();
+    if (result !== undefined && !result.leavesModel) cancelExplore();
+  });
   if (isExact) return;
-  const search = { text, targets: targetsIn(question), space: { kinds, faults, delays } };
+  const own = ownRunOf(question);
+  const search = {
+    text,
+    own: own && printText(own, protocol),
+    targets: targetsIn(question),
+    space: { kinds, faults, delays },
+  };
   void startExplore(search, seconds, cancelVerify).then(
     () => useExplore.getState().phase === 'failed' && cancelVerify(),
   );

@@ -152,6 +152,16 @@ export function scenarioToSearch({ kind, scenario: asked, protocol, settings }: 
   return withFittingOptions(scenario, protocol);
 }
 
+/** The run with its whole workload, if only the default has cut that short. */
+export function ownRunOf(question: Question): Scenario | undefined {
+  const { kind, scenario, protocol, settings } = question;
+  const { operations } = defaultSettings(scenario, protocol, kind);
+  const isCut = kind === 'goal' && settings.operations === operations && operations < operationsOf(scenario);
+  return isCut
+    ? { ...scenarioToSearch(question), workload: resized(scenario, protocol, settings.processes).workload }
+    : undefined;
+}
+
 function withFirst(operations: number, scenario: Scenario): Scenario {
   const requests = new Requests(scenario);
   if (requests.get(operations) === undefined) return scenario;

@@ -4,12 +4,12 @@ import type { Pieces } from '../../core/base/pieces.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
 import { GOAL } from '../../core/sim/goal/goal.ts';
 import { statedMatches, tellMatch } from '../../story/goal.ts';
+import { doubtsAbout, type Loophole } from '../../story/loopholes.ts';
 import { leadUp } from '../../story/moments/lead-up.ts';
 import { type Moment, reachingSentence } from '../../story/moments/moment.ts';
 import { withNames } from '../../story/names.ts';
 import type { ExploreResult } from './explore-worker.ts';
 import { foundRun } from './found-run.ts';
-import { type Loophole, loopholesIn } from './loopholes.ts';
 
 export interface ToldResult {
   readonly run: Simulation;
@@ -25,6 +25,6 @@ export function* tellResult(result: ExploreResult | undefined): Pieces<ToldResul
   const { at } = result;
   const match = statedMatches(run).find((one) => one.situation === GOAL && one.at === at);
   const reached = match && withNames(run, tellMatch(run, match, true, reachingSentence(run, match)));
-  const loopholes = match === undefined ? [] : loopholesIn(run, at);
+  const loopholes = match === undefined ? [] : yield* doubtsAbout(run);
   return { run, reached, loopholes, moments: yield* leadUp(run, at) };
 }

@@ -1,9 +1,7 @@
 /** What the cards of both editors show, and the edits of a log. */
 
-import { newRecord } from '../../core/sim/engine/process-record.ts';
 import type { ProtocolDefinition } from '../../core/sim/protocol.ts';
-import type { Json, ProcessId, Scenario } from '../../core/sim/scenario.ts';
-import type { Snapshot } from '../../core/sim/statechart/machine.ts';
+import type { Json, ProcessId } from '../../core/sim/scenario.ts';
 
 export interface Card {
   readonly id: ProcessId;
@@ -37,10 +35,6 @@ export function withoutTwins(
 }
 
 export type LogEdit = 'add' | 'remove' | 'raise' | 'lower';
-
-export function firstSnapshot(scenario: Scenario, protocol: ProtocolDefinition, id: ProcessId): Snapshot {
-  return newRecord(scenario, protocol, id, scenario.processes.indexOf(id)).snapshot;
-}
 
 /** A list starts empty, so only its samples can tell a list of numbers from a list of texts. Those have no samples but `[]`. */
 export function isLog(first: Json | undefined, samples: readonly string[]): boolean {

@@ -4,8 +4,9 @@ import { own } from '../../core/base/own.ts';
 import { COMPARISONS, FUNCTIONS, isComparison } from '../../core/language/expression.ts';
 import { DOWN, EVENT_WORDS, QUANTIFIERS } from '../../core/sim/goal/goal.ts';
 import type { GoalNames } from '../../core/sim/goal/names.ts';
+import { valueText } from '../../core/sim/goal/print-value.ts';
 import type { ProtocolDefinition } from '../../core/sim/protocol.ts';
-import { tokensOf, valueText } from './goal-text.ts';
+import { tokensOf } from './goal-text.ts';
 import { type Samples, valuesOf } from './samples.ts';
 
 export interface Completion {

@@ -2,9 +2,9 @@
 
 import * as strings from '#strings/goal.ts';
 import type { GoalNames } from '../../core/sim/goal/names.ts';
+import { valueText } from '../../core/sim/goal/print-value.ts';
 import { readGoal } from '../../core/sim/goal/read-goal.ts';
 import type { ProtocolDefinition } from '../../core/sim/protocol.ts';
-import { valueText } from './goal-text.ts';
 import { type Samples, valuesOf } from './samples.ts';
 
 export interface Example {

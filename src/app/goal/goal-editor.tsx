@@ -1,8 +1,10 @@
 /** Edits a scenario's goal, on cards or as text. */
 import { useEffect, useEffectEvent, useMemo, useState } from 'react';
 import * as strings from '#strings/goal.ts';
-import { goalNames } from '../../core/sim/goal/names.ts';
+import { goalWarning } from '../../core/scenario/goal-warning.ts';
+import { type GoalNames, goalNames } from '../../core/sim/goal/names.ts';
 import { readGoal } from '../../core/sim/goal/read-goal.ts';
+import { useTask } from '../../scheduling/use-task.ts';
 import controls from '../../views/ui/controls.module.css';
 import { ManualLink } from '../manual/manual-link.tsx';
 import rules from '../rules/rules.module.css';
@@ -21,15 +23,16 @@ export function GoalEditor({ scenario, protocol, onChange }: EditorProps) {
   const [draft, setDraft] = useState<{ readonly text: string; readonly goal: string | undefined }>();
   if (draft !== undefined && draft.goal !== scenario.goal) setDraft(undefined);
   const text = draft?.text ?? scenario.goal ?? '';
-  const read = readGoal(oneLine(text), names);
+  const problem = problemOf(text, names);
+  const warning = useTask(scenario, (one) => goalWarning(one, protocol));
   const type = (next: string) => {
     const { goal: before, ...rest } = scenario;
-    const goal = readGoal(oneLine(next), names).ok ? oneLine(next) : undefined;
+    const goal = problemOf(next, names) === undefined ? oneLine(next) : undefined;
     setDraft({ text: next, goal });
     if (goal !== before) onChange(goal === undefined ? rest : { ...rest, goal });
   };
   // A change of the processes can make a wrong text right.
-  const isUnsent = read.ok && scenario.goal === undefined;
+  const isUnsent = problem === undefined && scenario.goal === undefined;
   const send = useEffectEvent(() => type(text));
   useEffect(() => void (isUnsent && send()), [isUnsent]);
   const cards = goalCards(text, { scenario, protocol, names, samples });
@@ -38,7 +41,8 @@ export function GoalEditor({ scenario, protocol, onChange }: EditorProps) {
     <div className={styles.editor}>
       <GoalField
         text={text}
-        problem={read.ok || text.trim() === '' ? undefined : read.error}
+        problem={text.trim() === '' ? undefined : problem}
+        warning={warning?.input.goal === scenario.goal ? warning?.value : undefined}
         names={names}
         samples={samples}
         protocol={protocol}
@@ -66,6 +70,11 @@ export function GoalEditor({ scenario, protocol, onChange }: EditorProps) {
       </details>
     </div>
   );
+}
+
+function problemOf(text: string, names: GoalNames): string | undefined {
+  const read = readGoal(oneLine(text), names);
+  return read.ok ? read.value.misfit : read.error;
 }
 
 function oneLine(text: string): string {

@@ -5,6 +5,7 @@ import * as strings from '#strings/goal.ts';
 import type { GoalNames } from '../../core/sim/goal/names.ts';
 import { classes } from '../../views/ui/classes.ts';
 import controls from '../../views/ui/controls.module.css';
+import { InputWarning } from '../../views/ui/input-warning.tsx';
 import rules from '../rules/rules.module.css';
 import { completed, completionsAt, type Declared } from './completions.ts';
 import styles from './goal-editor.module.css';
@@ -14,13 +15,14 @@ import { VERBATIM } from './use-typed.ts';
 interface GoalFieldProps {
   readonly text: string;
   readonly problem: string | undefined;
+  readonly warning: string | undefined;
   readonly names: GoalNames;
   readonly samples: Samples;
   readonly protocol: Declared;
   readonly onType: (text: string) => void;
 }
 
-export function GoalField({ text, problem, names, samples, protocol, onType }: GoalFieldProps) {
+export function GoalField({ text, problem, warning, names, samples, protocol, onType }: GoalFieldProps) {
   const id = useId();
   const { area, options, active, moveCaret, accept, onKeyDown } = useCompletion(
     { text, names, samples, protocol, onType },
@@ -73,14 +75,17 @@ export function GoalField({ text, problem, names, samples, protocol, onType }: G
         ))}
       </div>
       <p id={`${id}-problem`} role="status" lang="en" className={classes(controls.error, styles.problem)}>
-        {problem}
+        {problem ?? <InputWarning text={warning} />}
       </p>
     </div>
   );
 }
 
 /** Up and Down choose a word, and Enter takes it. A word that has been begun chooses its first completion. */
-function useCompletion({ text, names, samples, protocol, onType }: Omit<GoalFieldProps, 'problem'>, id: string) {
+function useCompletion(
+  { text, names, samples, protocol, onType }: Omit<GoalFieldProps, 'problem' | 'warning'>,
+  id: string,
+) {
   const area = useRef<HTMLTextAreaElement>(null);
   const [place, setPlace] = useState<{ readonly text: string; readonly caret: number; readonly chosen?: number }>();
   // After a change on the cards, the text goes on at its end.

@@ -1,9 +1,9 @@
 /** Reads and writes the conditions of a goal that the cards show, such as `S1.term > 3`. All other text stays. */
 
-import { isComparison, type Value } from '../../core/language/expression.ts';
+import { isComparison } from '../../core/language/expression.ts';
 import { Words } from '../../core/language/words.ts';
-import { printValue } from '../../core/rules/print-rule.ts';
 import { WORD } from '../../core/rules/read-rule.ts';
+import { literalOf, QUOTES, SIMPLE_VALUE } from '../../core/sim/goal/print-value.ts';
 import { RESERVED } from '../../core/sim/goal/read-goal.ts';
 
 export interface Token {
@@ -18,10 +18,6 @@ interface Parts {
   readonly before: string;
   readonly parts: readonly string[];
 }
-
-/** A name, number, field, quoted text or list. */
-const SIMPLE_VALUE = /^(?:-?[\p{L}\d_.]+(?:-[\p{L}\d_]+)*|\[[^[\]]*\]|"[^"]*"|'[^']*')$/u;
-const QUOTES = /["'“”‘’]/g;
 
 export function tokensOf(text: string): readonly Token[] {
   return [...text.matchAll(WORD)].map(({ 0: written, index }) => ({
@@ -61,17 +57,6 @@ export function withPart(goal: string, part: string): string {
   const isOpen = tokensOf(parts.at(-1) ?? '').reduce((depth, { word }) => depth + depthChange(word), 0) !== 0;
   const all = parts.toSpliced(isOpen ? -1 : parts.length, 0, part);
   return joined({ before, parts: all.length > 1 ? all.map(bracketed) : all });
-}
-
-/** A value as a goal writes it. */
-export function valueText(value: Value): string {
-  return typeof value === 'object' ? printValue(value) : literalOf(String(value));
-}
-
-function literalOf(text: string): string {
-  const isNumber = /^-?\d+(?:\.\d+|\.\p{L}\w*)?$/u.test(text);
-  const isPlain = SIMPLE_VALUE.test(text) && !/^[-\d.]/.test(text) && !RESERVED.includes(text.toLowerCase());
-  return isNumber || isPlain ? text : `"${text.replace(QUOTES, '')}"`;
 }
 
 function conditionIn(part: string, field: string): string | undefined {

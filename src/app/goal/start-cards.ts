@@ -5,11 +5,12 @@ import { own } from '../../core/base/own.ts';
 import { fail, ok, type Result } from '../../core/base/result.ts';
 import { printField, readField } from '../../core/scenario/fields.ts';
 import { normalEdit } from '../../core/scenario/normal.ts';
+import { firstSnapshot } from '../../core/sim/goal/names.ts';
+import { valueText } from '../../core/sim/goal/print-value.ts';
 import { valueOfJson } from '../../core/sim/goal/values.ts';
 import type { ProtocolDefinition } from '../../core/sim/protocol.ts';
 import type { Json, ProcessId, Scenario } from '../../core/sim/scenario.ts';
-import { type Card, type CardField, entriesIn, firstSnapshot, isLog, logText, withoutTwins } from './card.ts';
-import { valueText } from './goal-text.ts';
+import { type Card, type CardField, entriesIn, isLog, logText, withoutTwins } from './card.ts';
 import { NO_SAMPLES, peersOf, type Samples, valuesOf } from './samples.ts';
 
 /** The key that a store offers if no operation names one. */

@@ -5,6 +5,7 @@ import * as strings from '#strings/rules.ts';
 import { timeText } from '../../core/base/words.ts';
 import { printValue, tokensOf } from '../../core/rules/print-rule.ts';
 import { type RuleDefinition, versionOf } from '../../core/rules/rule.ts';
+import { ruleWarning } from '../../core/scenario/check-rules.ts';
 import { isSameRule } from '../../core/sim/changes/rule-changes.ts';
 import type { Decision } from '../../core/sim/engine/decisions.ts';
 import { schedule } from '../../scheduling/scheduler.ts';
@@ -12,6 +13,7 @@ import { setRule } from '../../store/rule-edits.ts';
 import { nextUse } from '../../story/next-use.ts';
 import controls from '../../views/ui/controls.module.css';
 import { langOf } from '../../views/ui/english-only.tsx';
+import { InputWarning } from '../../views/ui/input-warning.tsx';
 import { whenWhole } from '../lessons/when-whole.ts';
 import { goToEvent } from '../state/go-to-event.ts';
 import { session, useSimulation } from '../state/session.ts';
@@ -60,6 +62,7 @@ export function RuleRow({ rule, changed, decision, isOpen }: RuleRowProps) {
       {(isOpen || changed !== undefined) && draft === undefined && (
         <Expression rule={rule} changed={changed} decision={decision} />
       )}
+      {changed !== undefined && <InputWarning text={ruleWarning(changed, rule, protocol)} />}
       {isOpen && (
         <>
           {decision && draft === undefined && (

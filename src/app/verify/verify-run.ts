@@ -2,7 +2,7 @@
 
 import { transfer } from 'comlink';
 import { create } from 'zustand';
-import type { BudgetReport } from '../../analysis/verify/growing.ts';
+import type { Attempt, BudgetReport } from '../../analysis/verify/growing.ts';
 import type { StateGraph } from '../../analysis/verify/state-graph.ts';
 import { type CallWorker, connectWorker } from '../../scheduling/worker.ts';
 import { failureText } from '../explore/explore-run.ts';
@@ -18,6 +18,8 @@ export interface VerifyState {
   readonly depth: number;
   /** Of the budget with the found run, or else the largest that is complete, or else the last that was tried. */
   readonly report: BudgetReport | undefined;
+  /** Why no larger budget is complete. */
+  readonly ranOutOf: Attempt['ranOutOf'];
   readonly result: ExploreResult | undefined;
   /** The whole state graph, if it is small. */
   readonly graph: StateGraph | undefined;
@@ -29,6 +31,7 @@ const IDLE: VerifyState = {
   states: 0,
   depth: 0,
   report: undefined,
+  ranOutOf: undefined,
   result: undefined,
   graph: undefined,
   message: '',

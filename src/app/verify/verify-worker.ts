@@ -4,11 +4,11 @@ import { expose, transfer, wrap } from 'comlink';
 import * as strings from '#strings/explore.ts';
 import type { Allowance } from '../../analysis/explore/space.ts';
 import { violationIn } from '../../analysis/explore/target.ts';
-import { type BudgetReport, growingBudgets, searchBudgets } from '../../analysis/verify/growing.ts';
+import { type Attempt, type BudgetReport, growingBudgets, searchBudgets } from '../../analysis/verify/growing.ts';
 import { isDecidable, situationNamed } from '../../analysis/verify/never.ts';
 import type { Limits, Order, Progress } from '../../analysis/verify/search.ts';
 import { Grapher, MAX_DRAWN, type StateGraph } from '../../analysis/verify/state-graph.ts';
-import { type ReadyTask, readyTask, type Task } from '../../analysis/verify/task.ts';
+import { leavesModel, type ReadyTask, readyTask, type Task } from '../../analysis/verify/task.ts';
 import { runTo } from '../../analysis/verify/to-scenario.ts';
 import { type Helper, type Host, helperFor, type SearchOutcome } from '../../analysis/verify/together.ts';
 import { printText } from '../../core/scenario/print.ts';
@@ -35,6 +35,7 @@ export interface VerifyRequest {
 export type VerifyProgress = Pick<Progress, 'states' | 'depth'> | { readonly report: BudgetReport };
 
 interface VerifyOutcome {
+  readonly ranOutOf?: Attempt['ranOutOf'];
   readonly report: BudgetReport | undefined;
   readonly result: ExploreResult | undefined;
   /** All states and transitions, if they are few. */
@@ -101,10 +102,12 @@ async function verify(request: VerifyRequest, helperPorts: readonly MessagePort[
   const { growsWithin } = request;
   const budgets = growsWithin ? growingBudgets(task, growsWithin.crashes) : [task.limits];
   let best: BudgetReport | undefined;
+  let ranOutOf: Attempt['ranOutOf'];
   let found: SearchOutcome['found'];
   for await (const attempt of searchBudgets(ready, budgets, helperPorts.map(helperAt), host)) {
     const { states, depth } = attempt.report;
     found = attempt.found;
+    ranOutOf = attempt.ranOutOf;
     report({ states, depth });
     if (found === undefined && attempt.unplaced > 0)
       throw new Error(strings.violationsWereFoundThatNo(attempt.unplaced));
@@ -117,8 +120,11 @@ async function verify(request: VerifyRequest, helperPorts: readonly MessagePort[
   const states = best?.levels.slice(0, found?.actions.length).reduce((sum, level) => sum + level, 0) ?? 0;
   const drawn = best?.answer !== 'limit' && states <= MAX_DRAWN ? best : undefined;
   last = drawn && { task, grapher: Grapher.of(scenario, protocol, claim, drawn.limits, found) };
-  const result = found && explain(found.shown, protocol, found.violation.claim);
-  return { report: best, result, graph: last?.grapher.graph };
+  const result = found && {
+    ...explain(found.shown, protocol, found.violation.claim),
+    leavesModel: leavesModel(found.shown, ready),
+  };
+  return { report: best, ranOutOf, result, graph: last?.grapher.graph };
 }
 
 function isComplete(report: BudgetReport | undefined): boolean {

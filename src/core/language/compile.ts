@@ -1,6 +1,6 @@
 /** Compiles an expression to closures. They never throw. */
 import { compareNames } from '../base/rank.ts';
-import type { Comparison, Expression, Value } from './expression.ts';
+import type { Ballot, Comparison, Expression, Value } from './expression.ts';
 
 /** undefined: a run has no such event or field. Every comparison with it is false. */
 type Known = Value | undefined;
@@ -103,12 +103,18 @@ export function orderOf(a: Known, b: Known): number {
 /** A goal may compare a ballot with a number, as textbooks do. */
 export function roundOf(value: Known): number {
   if (typeof value === 'number') return value;
-  return typeof value === 'object' && value !== null && 'round' in value ? value.round : Number.NaN;
+  return isBallot(value) ? value.round : Number.NaN;
 }
 
 function extreme(kind: 'min' | 'max', a: Known, b: Known): Known {
-  if (typeof a !== 'object' || Array.isArray(a)) return calculate(kind === 'min' ? Math.min : Math.max, a, b);
-  return orderOf(a, b) < 0 === (kind === 'min') ? a : b;
+  if (a === undefined || b === undefined) return undefined;
+  if (a === null || b === null) return kind === 'min' ? null : (a ?? b);
+  if (isBallot(a) && isBallot(b)) return orderOf(a, b) < 0 === (kind === 'min') ? a : b;
+  return calculate(kind === 'min' ? Math.min : Math.max, isBallot(a) ? a.round : a, isBallot(b) ? b.round : b);
+}
+
+export function isBallot(value: unknown): value is Ballot {
+  return typeof value === 'object' && value !== null && 'round' in value;
 }
 
 function extremeItem(kind: 'min' | 'max', list: Known): Known {

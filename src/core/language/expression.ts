@@ -48,3 +48,8 @@ export type Expression<Term> = { readonly type: Type } & (
 export function isComparison(word: string): word is Comparison {
   return COMPARISONS.some((one) => one === word);
 }
+
+/** The expression and all those within it. */
+export function partsWithin<Term>(whole: Expression<Term>): readonly Expression<Term>[] {
+  return [whole, ...('parts' in whole ? whole.parts.flatMap(partsWithin) : [])];
+}

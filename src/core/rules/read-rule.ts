@@ -23,12 +23,12 @@ export const MAX_RULE_LENGTH = 400;
 const MAX_NESTING = 20;
 
 export const WORD =
-  /["'“”‘’][^"'“”‘’]*["'“”‘’]|\d+(?:\.\d+)?\s+(?:ms|s)\b|[\p{L}\d_.]+|[=!]==?|<[=>]|>=|=[<>]|&&|\|\||\S/gu;
+  /["'“”‘’][^"'“”‘’]*["'“”‘’]|\d+(?:\.\d+)?\s+(?:ms|s)\b|[\p{L}\d_.]+|[=!]==?|<[=>]|>=|=[<>]|\/\/|&&|\|\||\S/gu;
 const KEYWORDS = ['and', 'or', 'not', 'if', 'then', 'else'];
-const CONSTANTS = { true: true, yes: true, false: false, no: false, none: null, null: null, nil: null };
+export const CONSTANTS = { true: true, yes: true, false: false, no: false, none: null, null: null, nil: null };
 
 /** Signs of other languages, which have no single meaning here. */
-const INSTEAD = { '=>': '>=', '=<': '<=', '&': 'and', '|': 'or', '?': 'if … then … else …' };
+const INSTEAD = { '//': 'floor(a / b)', '=>': '>=', '=<': '<=', '&': 'and', '|': 'or', '?': 'if … then … else …' };
 
 export function readRule(text: string, rule: Signature): Result<RuleExpression, string> {
   const { facts, gives } = rule;

@@ -81,9 +81,13 @@ function readScenario(json: CheckedJson, protocol: ProtocolDefinition, problems:
   if (conflict !== undefined) problems.add(conflict.path, conflict.message);
   const goal =
     json.goal !== undefined && problems.found.length === 0
-      ? readGoal(json.goal, goalNames(settings, protocol))
+      ? readGoal(
+          json.goal,
+          goalNames({ ...settings, ...(json.code && { code: { text: json.code, line: 1 } }) }, protocol),
+        )
       : undefined;
   if (goal?.ok === false) problems.add('goal', goal.error);
+  else if (goal?.value.misfit) problems.warn?.({ path: 'goal', message: goal.value.misfit, isMisfit: true });
   if (json.code === undefined || problems.found.length > 0) return settings;
   // The line on which the code starts in the printed text, after the settings and the separator.
   const line = printSettings(settings, protocol).split('\n').length + 2;

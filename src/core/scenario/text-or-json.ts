@@ -1,3 +1,4 @@
+import { atOnce } from '../base/at-once.ts';
 import { linesOf } from '../base/lines.ts';
 import { readJson } from '../base/read-json.ts';
 import { fail, type Result } from '../base/result.ts';
@@ -6,6 +7,7 @@ import type { Catalog } from '../sim/protocol.ts';
 import type { Scenario } from '../sim/scenario.ts';
 import { tooLong, type Warn } from './exact-text.ts';
 import { parseJson } from './from-json.ts';
+import { goalWarning } from './goal-warning.ts';
 import { MAX_JSON_BYTES, MAX_PROBLEMS } from './limits.ts';
 import type { Warning } from './option-fit.ts';
 import { parseText } from './text.ts';
@@ -18,6 +20,14 @@ const NOT_JSON = /("(?:[^"\\\n]|\\.)*"?)|\/\/.*|,(?=\s*[\]}])|[^\S\n]|\p{Cf}/gu;
 
 /** Text or, where it begins with `{`, JSON. */
 export function parseScenario(input: string, catalog: Catalog, warn?: Warn): Result<Scenario> {
+  const parsed = parseEitherForm(input, catalog, warn);
+  const protocol = warn && parsed.ok && catalog(parsed.value.protocol, parsed.value.code?.text);
+  const message = protocol && atOnce(goalWarning(parsed.value, protocol));
+  if (message) warn({ path: 'goal', message });
+  return parsed;
+}
+
+function parseEitherForm(input: string, catalog: Catalog, warn?: Warn): Result<Scenario> {
   if (isLongerThan(input, MAX_JSON_BYTES)) return fail([tooLong()]);
   const inner = /^\s*[>`~]/.test(input) ? unwrap(linesOf(input)).lines.join('\n') : input;
   if (!inner.trimStart().startsWith('{')) return parseText(input, catalog, warn);

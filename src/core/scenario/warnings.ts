@@ -5,6 +5,7 @@ import { abridged } from '../base/words.ts';
 import { OPERATIONS } from './json-schema.ts';
 import { MAX_PROBLEMS } from './limits.ts';
 import type { Line } from './lines.ts';
+import type { Warning } from './option-fit.ts';
 import { FAULT_SHAPES } from './shapes.ts';
 import { splitPair, splitWords } from './words.ts';
 
@@ -82,19 +83,27 @@ export function changedNumbers(raw: string, matters: (typed: string) => boolean 
 }
 
 /** Takes the lines as they were written: the repair reads the end of `Order #1234` as a comment. */
-export function commentWarnings(lines: readonly string[]): readonly Problem[] {
+export function commentWarnings(lines: readonly string[]): readonly Warning[] {
   return lines
     .flatMap((text, index) => {
-      const [, number] = /^[^#"=]*=[^#"]* (#\d{1,20})/.exec(text) ?? [];
-      return number === undefined
-        ? []
-        : [
-            {
-              path: '',
-              line: index + 1,
-              message: `${number} is read as a comment; if it belongs to the value, put both in quotes`,
-            },
-          ];
+      const warning = cutExpression(text) ?? cutValue(text);
+      return warning === undefined ? [] : [{ path: '', line: index + 1, ...warning }];
     })
     .slice(0, MAX_PROBLEMS);
+}
+
+function cutValue(line: string): Omit<Warning, 'path'> | undefined {
+  const [, number] = /^[^#"=]*=[^#"]* (#\d{1,20})/.exec(line) ?? [];
+  return number === undefined
+    ? undefined
+    : { message: `${number} is read as a comment; if it belongs to the value, put both in quotes` };
+}
+
+/** Python divides with `//`, and TLA+ writes `#` for "is not". Two plain words after the sign are a remark. */
+function cutExpression(line: string): Omit<Warning, 'path'> | undefined {
+  const [, sign, rest = ''] = /^[^#/\p{L}]{0,8}(?:rule|goal)\b[^"“”„]{1,500}?(\/\/|#)(.*)/iu.exec(line) ?? [];
+  if (sign === undefined || /^\s*(?:\p{L}+[,:]? (?!and |or |then |else )\p{L}|$)/u.test(rest)) return undefined;
+  const advice = sign === '#' ? 'for "is not", write !=' : 'to divide and round down, write floor(a / b)';
+  const message = `${quote(sign + rest)} is read as a comment; ${advice}. Before a comment, put the expression in quotes`;
+  return { message, ...(/^\s*[\d(]/.test(rest) && { isMisfit: true }) };
 }

@@ -3,14 +3,23 @@ import { confirmed, countOf, type Search, type Searcher, shareOut, triesOf } fro
 import { shrink } from '../../analysis/explore/shrink.ts';
 import { ADDABLE, type AddableKind, aimedSpace, type SeedSpace, USUAL_SPACE } from '../../analysis/explore/space.ts';
 import { storyOf } from '../../analysis/explore/story.ts';
-import { type Found, safetyClaimsOf, type Target, targetNamed, targetsOf } from '../../analysis/explore/target.ts';
+import {
+  type Found,
+  isGoal,
+  safetyClaimsOf,
+  type Target,
+  targetNamed,
+  targetsOf,
+} from '../../analysis/explore/target.ts';
 import { situationNamed } from '../../analysis/verify/never.ts';
 import { encodeLink } from '../../core/scenario/link.ts';
 import { printText } from '../../core/scenario/print.ts';
 import { GOAL } from '../../core/sim/goal/goal.ts';
+import { misfitOf } from '../../core/sim/goal/goal-situation.ts';
 import type { ProtocolDefinition } from '../../core/sim/protocol.ts';
 import type { Scenario } from '../../core/sim/scenario.ts';
 import { createExploreWorker, type ExploreWorker } from './explore-worker.ts';
+import { doubtsNote } from './goal-answer.ts';
 import { OptionError } from './input-error.ts';
 import type { Opened } from './open-scenario.ts';
 import { readBoolean, readCount, readNumber, type Unchecked } from './options.ts';
@@ -32,7 +41,10 @@ export async function exploreScenario(
   const seconds = readNumber(options.seconds, 'seconds', 0, 86_400);
   const threads = readCount(options.workers, 'workers', 0, 64) ?? 1;
   const targets = readTargets(options, protocol);
-  const search = { base, protocol, targets, space: readSpace(options, opened), shard: readShard(options.shard) };
+  const isForGoal = isGoal(targets, protocol);
+  const first = isForGoal && options.seeds === undefined && seconds === undefined ? base : undefined;
+  const search = { base, first, protocol, targets, space: readSpace(options, opened), shard: readShard(options.shard) };
+  if (isForGoal && misfitOf(protocol) !== undefined) return null;
   const found = await find(search, seconds ?? Number.POSITIVE_INFINITY, threads, onProgress);
   if (found === undefined) return null;
   let smallest = found;
@@ -86,7 +98,9 @@ function here(search: Search, seconds: number): ExploreWorker {
 function resultOf({ scenario, hit }: Found, protocol: ProtocolDefinition): ExploreResult {
   const { trace } = hit.simulation;
   const story = storyOf(trace, scenario.faults, hit.events).map((id) => trace.event(id));
+  const note = doubtsNote(hit);
   return {
+    ...(note && { note }),
     found: hit.target.id,
     at: hit.at,
     message: hit.message,

@@ -140,11 +140,13 @@ export interface VerifyResult extends VerifyProgress {
 export interface GoalAnswer {
   /** false: no run within the budget reaches it. null: undecided. */
   readonly reached: boolean | null;
-  /** The text of a shortest scenario that reaches it. */
+  /** The text of a scenario that reaches it: a shortest one within `budget`, or else the given one. */
   readonly scenario: string | null;
   readonly link: string | null;
-  /** Beside false: a part of the goal that never occurred even alone. */
+  /** What qualifies the answer, such as a run outside the timing model, or a part that never occurred. */
   readonly note?: string;
+  /** The budget that the answer is for. Absent if no search was needed. */
+  readonly budget?: { readonly timeouts: number; readonly crashes: number };
 }
 
 export interface Violation {
@@ -181,6 +183,8 @@ export type ExploreProgress =
   | { readonly phase: 'shrinking'; readonly tried: number };
 
 export interface ExploreResult {
+  /** For a goal: how the run may miss what was meant. */
+  readonly note?: string;
   /** The id of the claim or situation. */
   readonly found: string;
   /** When it happens, in µs of true time. */

@@ -1,20 +1,22 @@
 /** Tries every order of messages and timers within a budget, on one thread or several. */
+import * as strings from '#strings/explore.ts';
 import { violationIn } from '../../analysis/explore/target.ts';
-import { coverageOf } from '../../analysis/verify/coverage.ts';
+import { type Attempt, searchBudgets } from '../../analysis/verify/growing.ts';
 import { situationNamed } from '../../analysis/verify/never.ts';
-import { type ReadyTask, readyTask, type Task } from '../../analysis/verify/task.ts';
-import { type Helper, searchAll } from '../../analysis/verify/together.ts';
-import { unseenNote } from '../../analysis/verify/unseen-note.ts';
+import type { Limits } from '../../analysis/verify/search.ts';
+import { leavesModel, type ReadyTask, readyTask, type Task } from '../../analysis/verify/task.ts';
+import type { Helper, Host } from '../../analysis/verify/together.ts';
 import { joined } from '../../core/base/words.ts';
 import { encodeLink } from '../../core/scenario/link.ts';
 import { printText } from '../../core/scenario/print.ts';
 import { GOAL } from '../../core/sim/goal/goal.ts';
 import type { Scenario } from '../../core/sim/scenario.ts';
 import { startNote } from '../../story/outcome/unmet-assumptions.ts';
+import { answerWithoutSearch, budgetsFor, decidingAttempt, goalAnswer } from './goal-answer.ts';
 import { InputError, orThrow } from './input-error.ts';
 import type { Opened } from './open-scenario.ts';
 import { readBoolean, readCount, readNumber, type Unchecked } from './options.ts';
-import type { GoalAnswer, VerifyOptions, VerifyResult, Violation } from './types.ts';
+import type { VerifyOptions, VerifyResult, Violation } from './types.ts';
 import { createVerifyWorker } from './verify-worker.ts';
 
 export const VERIFY_OPTIONS = [
@@ -41,11 +43,17 @@ export async function verifyScenario(
   const seconds = readNumber(options.seconds, 'seconds', 0, 86_400) ?? 60;
   const threads = Math.max(readCount(options.workers, 'workers', 0, 64) ?? 1, 1);
   const claim = options.claim === undefined ? scenario.goal && GOAL : String(options.claim);
-  const ready = orThrow(readyTask({ scenario, protocol, claim, limits }));
+  const task = { scenario, protocol, claim, limits };
+  const isGoal = situationNamed(protocol, claim)?.goal !== undefined;
+  const isGiven = (names: readonly (keyof Options)[]) => names.some((name) => options[name] !== undefined);
+  const grows = isGoal && !isGiven(['timeouts', 'crashes', 'losses', 'duplicates']);
+  const known = isGoal ? answerWithoutSearch(task, grows && !isGiven(['operations', 'depth'])) : undefined;
+  if (known !== undefined) return known;
+  const ready = orThrow(readyTask(task));
   const workers = Array.from({ length: threads - 1 }, () => createVerifyWorker(ready.task));
   const helpers = workers.map(({ expand }) => expand);
   try {
-    return await search(ready, helpers, seconds, onProgress);
+    return await search(ready, grows ? budgetsFor(ready.task) : [limits], helpers, seconds, onProgress);
   } catch (error) {
     // An error from a worker keeps its name, but not its class.
     throw error instanceof Error && error.name === 'NotVerifiable' ? new InputError(error.message) : error;
@@ -70,28 +78,30 @@ function readLimits(options: Options): Task['limits'] {
 
 async function search(
   ready: ReadyTask,
+  budgets: readonly Limits[],
   helpers: readonly Helper[],
   seconds: number,
   onProgress: VerifyOptions['onProgress'],
 ): Promise<VerifyResult> {
   const start = performance.now();
   const elapsedMs = (): number => performance.now() - start;
-  const outcome = await searchAll(ready.task, helpers, {
+  const host: Host = {
     timeLeft: () => seconds * 1000 - elapsedMs(),
     wait: (ms) => new Promise((resolve) => setTimeout(() => resolve(undefined), ms).unref()),
     onProgress: ({ progress: { states, transitions, depth } }) => onProgress?.({ states, transitions, depth }),
-  });
-  const { found, unplaced } = outcome;
-  const { status: _, ...progress } = outcome.search.progress;
-  const { complete, checked, leftAside, warnings, unseen } = coverageOf(ready, outcome);
-  const shown = found === undefined ? null : violationOf(ready.task, found.shown, found.violation.claim);
+  };
+  const attempts: Attempt[] = [];
+  for await (const attempt of searchBudgets(ready, budgets, helpers, host)) attempts.push(attempt);
+  const deciding = decidingAttempt(ready, attempts);
+  const { report, found, unplaced } = deciding;
+  const { states, transitions, depth } = report;
+  const { complete, checked, leftAside, warnings } = report.coverage;
   const isGoal = situationNamed(ready.task.protocol, ready.task.claim) !== undefined;
+  const statesPerSecond = Math.round((attempts.reduce((sum, one) => sum + one.report.states, 0) * 1000) / elapsedMs());
   return {
-    ...(isGoal && { goal: { ...goalOf(shown, complete), ...(complete && unseen && { note: unseenNote(unseen) }) } }),
-    ...progress,
-    complete,
-    statesPerSecond: Math.round((progress.states * 1000) / elapsedMs()),
-    violation: isGoal ? null : shown,
+    ...(isGoal && { goal: goalAnswer(ready, deciding, attempts) }),
+    ...{ states, transitions, depth, complete, statesPerSecond },
+    violation: isGoal || found === undefined ? null : violationOf(ready, found.shown, found.violation.claim),
     checked,
     leftAside: leftAside.join(' '),
     ...(warnings.length === 0 ? {} : { warnings }),
@@ -99,18 +109,14 @@ async function search(
   };
 }
 
-function goalOf(shown: Violation | null, isComplete: boolean): GoalAnswer {
-  if (shown === null) return { reached: isComplete ? false : null, scenario: null, link: null };
-  return { reached: true, scenario: shown.scenario, link: shown.link };
-}
-
-function violationOf({ protocol }: Task, scenario: Scenario, claim: string): Violation {
+function violationOf(ready: ReadyTask, scenario: Scenario, claim: string): Violation {
+  const { protocol } = ready.task;
   const hit = violationIn(scenario, protocol, claim);
-  const link = encodeLink(scenario, protocol, { at: hit.at });
+  const outside = leavesModel(scenario, ready) ? [strings.violatedOutsideTheModel] : [];
   return {
     claim,
-    message: joined([hit.message, startNote({ scenario, protocol })]),
+    message: joined([...outside, hit.message, startNote({ scenario, protocol })]),
     scenario: printText(scenario, protocol),
-    link,
+    link: encodeLink(scenario, protocol, { at: hit.at }),
   };
 }

@@ -9,6 +9,7 @@ import { joined } from '../../core/base/words.ts';
 import { isNarrated } from '../../core/sim/changes/changed-protocol.ts';
 import { aimedAt } from '../../core/sim/engine/script.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
+import { misfitOf } from '../../core/sim/goal/goal-situation.ts';
 import type { Sentence } from '../../core/sim/protocol/telling.ts';
 import { endsHeld, hasGoal, statedMatches, successOf, tellMatch } from '../goal.ts';
 import { marksAt } from '../moments/fault-marks.ts';
@@ -89,7 +90,11 @@ function withGoal(run: Simulation, ending: Ending): Ending {
     return { text: firstThatFits(run, [reached, damage], [reached, safe]), result: 'fine' };
   }
   if (hasGoal(run))
-    return { ...ending, text: joined([strings.notReached, text]), result: result === 'fine' ? 'open' : result };
+    return {
+      ...ending,
+      text: joined([misfitOf(run.protocol) ? strings.notJudged : strings.notReached, text]),
+      result: result === 'fine' ? 'open' : result,
+    };
   const seen = statedMatches(run).map((one) => tellMatch(run, one, true));
   return { ...ending, text: firstThatFits(run, [text, ...seen], [text]) };
 }

@@ -100,8 +100,11 @@ export const removingFaults = (attempts: number) =>
   `Removing faults that are not needed: ${attempts} smaller runs tried.`;
 export const theShortestRun = (budget: readonly string[]) => `This is the shortest such run with ${list(budget)}.`;
 
-export const never = 'Never within this budget.';
-export const noViolation = 'Never violated within this budget.';
+export const notWith = (budget: readonly string[]) => `Not with ${list(budget)}.`;
+export const noViolationWith = (budget: readonly string[]) => `No violation with ${list(budget)}.`;
+export const timeRanOut = 'The time ran out before more was checked.';
+export const tooManyStates = 'A larger budget has too many states.';
+export const stoppedBeforeMore = 'The search was stopped before more was checked.';
 export const everyOrderWasTried = (processes: string, operations: string, budget: readonly string[]) =>
   `Every order of events was tried for ${processes} and ${operations}, with ${list(budget)}.`;
 export const countProcesses = (count: number) => (count === 1 ? '1 process' : `${count} processes`);
@@ -158,3 +161,14 @@ export const differentBallots = (one: string, other: string) =>
 export const startsAnew = (field: string, note: string, operations: number) =>
   `On the way, ${field} starts anew: it is the value ${note}, and the run has ${operations} operations.`;
 export const withInitialState = (names: readonly string[]) => `An initial state is set for ${list(names)}.`;
+export const yesOutsideTheModel = 'Outside this scenario’s timing model, yes.';
+export const violatedOutsideTheModel = 'Outside this scenario’s timing model, a claim is violated.';
+export const runIgnoresTheBound =
+  'The run that was found ignores the bound on delays. Whether it can happen within that bound is undecided.';
+export const searchingWithinTheModel = 'Random runs still search within the bound.';
+export const trueAtTheStart = 'The goal is true from the start, before anything happens.';
+export const isEmpty = (field: string) => `${field} has no value at that moment: it is none.`;
+export const requestWasRetried = (client: string, field: string, values: readonly string[]) =>
+  `${client} sends its request again, and the events of the goal differ in ${field}: ${list(values)}.`;
+export const startsAnewByRetry = (field: string, note: string, client: string) =>
+  `On the way, ${field} starts anew: it is the value ${note}, and ${client} sends its request again.`;

@@ -1,12 +1,17 @@
 /** What a run answers to a query. A selection is one walk over the run's events. */
 
-import { comparing, compile } from '../../core/language/compile.ts';
+import { compile } from '../../core/language/compile.ts';
+import type { Value } from '../../core/language/expression.ts';
+import { isRecord } from '../../core/scenario/json-values.ts';
+import { ballotIn, valueOfJson } from '../../core/sim/goal/values.ts';
 import type { Json } from '../../core/sim/scenario.ts';
+import { type EventReader, matcherOf } from '../../core/sim/selection/selection.ts';
 import { compare } from '../../core/sim/trace/causality.ts';
+import type { Trace } from '../../core/sim/trace/trace.ts';
 import type { EventId } from '../../core/sim/trace/trace-event.ts';
-import { fieldOf } from './event-fields.ts';
+import { fieldOf, isEmptyField, partOf } from './event-fields.ts';
 import type { RunReading } from './lesson.ts';
-import type { Aggregate, Bound, FieldTest, OneEvent, Phrase, Quantity, Query, Rows, Selection } from './query.ts';
+import type { Aggregate, Bound, Events, OneEvent, Operand, Phrase, Quantity, Query, Rows } from './query.ts';
 import { numberIn } from './query-words.ts';
 
 export function holds(run: RunReading, query: Query): boolean {
@@ -110,25 +115,26 @@ function longestGap(times: readonly number[]): number {
 }
 
 /** The events of a selection in their order, or from the last to the first. */
-function* walk(run: RunReading, selection: Selection, backwards = false): Generator<EventId> {
-  const { trace } = run;
-  const lanes = selection.on?.map((id) => trace.lanes.indexOf(id));
-  const [first, end] = rangeOf(run, selection.bounds);
+function* walk(run: RunReading, { selection, bounds }: Events, backwards = false): Generator<EventId> {
+  const matches = matcherOf(selection, readerOf(run.trace));
+  const [first, end] = rangeOf(run, bounds);
   for (let step = 0; step < end - first; step += 1) {
     const id = backwards ? end - 1 - step : first + step;
-    const kind = trace.kind(id);
-    if (selection.events !== undefined && kind !== selection.events) continue;
-    if (lanes !== undefined && !lanes.includes(trace.lane(id))) continue;
-    if (selection.word !== undefined && wordOf(run, id) !== selection.word) continue;
-    if (selection.to !== undefined && fieldOf(trace, id, 'receiver') !== selection.to) continue;
-    if (selection.from !== undefined && fieldOf(trace, id, 'sender') !== selection.from) continue;
-    if (selection.fields.every((test) => passes(run, id, test))) yield id;
+    if (matches(id)) yield id;
   }
 }
 
-function wordOf({ trace }: RunReading, id: EventId): string {
-  const kind = trace.kind(id);
-  return kind === 'invoke' || kind === 'respond' ? trace.asked(trace.subject(id)).op : trace.word(id);
+function readerOf(trace: Trace): EventReader<EventId, Operand> {
+  const field = (id: EventId, name: string) => tested(isEmptyField(trace, id, name) ? null : fieldOf(trace, id, name));
+  return {
+    part: (id, part) => partOf(trace, id, part),
+    field: (id, path) => field(id, path.join('.')),
+    operand(operand) {
+      if ('field' in operand) return (id) => field(id, operand.field);
+      const value = tested(operand.number ?? operand.text);
+      return () => value;
+    },
+  };
 }
 
 /** Events that all bounds let in: the first, and the one after the last. */
@@ -150,13 +156,11 @@ function rangeOf(run: RunReading, bounds: readonly Bound[]): readonly [first: Ev
   return [first, end];
 }
 
-function passes({ trace }: RunReading, id: EventId, { field, by, with: other }: FieldTest): boolean {
-  const right = 'field' in other ? fieldOf(trace, id, other.field) : (other.number ?? other.text);
-  return comparing(
-    by,
-    () => comparable(fieldOf(trace, id, field)),
-    () => comparable(right),
-  )(id);
+/** A test of a field also knows the values of goals: `none`, `2.P1` and `[1,2]`. */
+function tested(json: Json | undefined): Value | undefined {
+  if (json === null || json === 'null' || json === 'none') return null;
+  if (typeof json === 'string') return ballotIn(json) ?? comparable(json.replace(/^\[(.*)\]$/, '$1'));
+  return isRecord(json) ? valueOfJson(json) : comparable(json);
 }
 
 /** Fields have no declared types: each is compared as a number if it reads as one, and otherwise as text. */

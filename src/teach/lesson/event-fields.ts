@@ -1,6 +1,7 @@
 /** What a query can ask an event: what it says itself, then who, when and where. */
 import { own } from '../../core/base/own.ts';
 import type { Json } from '../../core/sim/scenario.ts';
+import type { Place } from '../../core/sim/selection/selection.ts';
 import type { Trace } from '../../core/sim/trace/trace.ts';
 import type { EventId } from '../../core/sim/trace/trace-event.ts';
 
@@ -26,6 +27,21 @@ export function fieldOf(trace: Trace, id: EventId, name: string): Json | undefin
   const [head = '', ...path] = name.split('.');
   const first = said(trace, id, head) ?? GENERAL.get(head)?.(trace, id);
   return path.reduce<Json | undefined>(inside, first);
+}
+
+/** Whether the event has this field, but no value in it. An operation without an answer has no result at all. */
+export function isEmptyField(trace: Trace, id: EventId, name: string): boolean {
+  return said(trace, id, name) === null && !GENERAL.has(name) && said(trace, id, 'status') !== 'unknown';
+}
+
+export function partOf(trace: Trace, id: EventId, part: 'kind' | 'name' | Place): string | undefined {
+  const kind = trace.kind(id);
+  if (part === 'kind') return kind;
+  if (part === 'on') return trace.lanes[trace.lane(id)];
+  if (part === 'name')
+    return kind === 'invoke' || kind === 'respond' ? trace.asked(trace.subject(id)).op : trace.word(id);
+  const process = fieldOf(trace, id, part === 'to' ? 'receiver' : 'sender');
+  return typeof process === 'string' ? process : undefined;
 }
 
 function inside(value: Json | undefined, name: string): Json | undefined {
@@ -54,7 +70,7 @@ function ofOperation(trace: Trace, index: number, name: string): Json | undefine
   const operation = trace.operations[index];
   if (operation === undefined) return undefined;
   if (name === 'latency') return operation.return === null ? undefined : operation.return - operation.invoke;
-  return inside({ ...operation } as unknown as Json, name);
+  return inside({ ...operation, ...operation.args } as unknown as Json, name);
 }
 
 function isMessage(trace: Trace, id: EventId): boolean {

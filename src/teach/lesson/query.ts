@@ -3,9 +3,9 @@
  * `count step commit on S1 after 2s > 3` · `process of last step role role=leader` · `claim linearizable broken`
  */
 
-import type { Comparison, Expression } from '../../core/language/expression.ts';
-import type { ProcessId, TrueTime } from '../../core/sim/scenario.ts';
-import type { EventKind } from '../../core/sim/trace/trace-event.ts';
+import type { Expression } from '../../core/language/expression.ts';
+import type { TrueTime } from '../../core/sim/scenario.ts';
+import type { Selection } from '../../core/sim/selection/selection.ts';
 
 export type Query = Expression<Phrase | Quantity>;
 
@@ -28,14 +28,14 @@ export type Phrase =
       readonly order: 'before' | 'concurrent';
       readonly other: OneEvent;
     }
-  | { readonly kind: 'some'; readonly events: Selection };
+  | { readonly kind: 'some'; readonly events: Events };
 
 export type Quantity =
   | { readonly kind: 'text'; readonly text: string }
   | { readonly kind: 'field'; readonly field: string; readonly event: OneEvent }
   | { readonly kind: 'count'; readonly events: Rows }
   | { readonly kind: 'aggregate'; readonly by: Aggregate; readonly field: string; readonly events: Rows }
-  | { readonly kind: 'gap'; readonly events: Selection };
+  | { readonly kind: 'gap'; readonly events: Events };
 
 export const AGGREGATES = ['count', 'different', 'sum', 'smallest', 'largest', 'median'] as const;
 export type Aggregate = (typeof AGGREGATES)[number];
@@ -48,25 +48,18 @@ export interface Literal {
 
 /** `place`: from 1, −1 is the last. */
 export type OneEvent =
-  | { readonly kind: 'nth'; readonly place: number; readonly events: Selection }
+  | { readonly kind: 'nth'; readonly place: number; readonly events: Events }
   | { readonly kind: 'cause'; readonly of: OneEvent }
   /** Where a claim was broken; without a name: where the first one was. */
   | { readonly kind: 'violation'; readonly claim: string | undefined };
 
-export type Rows = OneEvent | Selection;
+export type Rows = OneEvent | Events;
 
-/** Some of a run's events. */
-export interface Selection {
+/** Some of a run's events. Only a query can bound them by times and by other events, since it sees the whole run. */
+export interface Events {
   readonly kind: 'selection';
-  /** undefined: all kinds. */
-  readonly events: EventKind | undefined;
-  /** Name of the step or timer, type of the message, reason of the loss, kind of operation. */
-  readonly word: string | undefined;
-  readonly on: readonly ProcessId[] | undefined;
-  readonly to: ProcessId | undefined;
-  readonly from: ProcessId | undefined;
+  readonly selection: Selection<Operand>;
   readonly bounds: readonly Bound[];
-  readonly fields: readonly FieldTest[];
 }
 
 /** `in` has both ends in it, `after` and `before` have none. */
@@ -74,9 +67,5 @@ export type Bound =
   | { readonly kind: 'in'; readonly first: TrueTime; readonly last: TrueTime }
   | { readonly kind: 'after' | 'before'; readonly what: TrueTime | OneEvent };
 
-/** `term>=3`, or with a field of the same event: `at>.latest`. */
-export interface FieldTest {
-  readonly field: string;
-  readonly by: Comparison;
-  readonly with: { readonly field: string } | Literal;
-}
+/** A fixed value, or a field of the same event as in `at>.latest`. */
+export type Operand = { readonly field: string } | Literal;

@@ -4,6 +4,7 @@ import { unknownWord } from '../../core/base/sentences.ts';
 import { Parser } from '../../core/language/parser.ts';
 import { operation } from '../../core/language/types.ts';
 import { misunderstand, understood, Words } from '../../core/language/words.ts';
+import { KIND_WORDS } from '../../core/sim/selection/read-selection.ts';
 import {
   AGGREGATES,
   type Aggregate,
@@ -14,7 +15,7 @@ import {
   type Rows,
 } from './query.ts';
 import { literal, splitQuery, unquoted } from './query-words.ts';
-import { KIND_WORDS, readSelection } from './read-selection.ts';
+import { readEvents } from './read-events.ts';
 
 const PLACE = /^(\d{1,4})(?:st|nd|rd|th)$/;
 
@@ -84,7 +85,7 @@ function name(words: Words, what: string): string {
 
 /** Events that exist, or an order of two events. */
 function aboutEvents(words: Words): Phrase | undefined {
-  if (isKind(words)) return { kind: 'some', events: readSelection(words, oneEvent) };
+  if (isKind(words)) return { kind: 'some', events: readEvents(words, oneEvent) };
   if (isEvent(words)) {
     const one = oneEvent(words);
     if (words.skip('happened', 'before')) return { kind: 'order', one, order: 'before', other: oneEvent(words) };
@@ -110,7 +111,7 @@ function operand(parser: QueryParser): Query {
 }
 
 function quantity(words: Words): Quantity | undefined {
-  if (words.skip('longest', 'gap', 'between')) return { kind: 'gap', events: readSelection(words, oneEvent) };
+  if (words.skip('longest', 'gap', 'between')) return { kind: 'gap', events: readEvents(words, oneEvent) };
   if (words.peek() === 'count' && words.peek(1) !== 'different' && words.peek(2) !== 'of') {
     words.take();
     return { kind: 'count', events: rows(words) };
@@ -134,11 +135,11 @@ function aggregate(words: Words): Aggregate | undefined {
 }
 
 function rows(words: Words): Rows {
-  return isEvent(words) ? oneEvent(words) : readSelection(words, oneEvent);
+  return isEvent(words) ? oneEvent(words) : readEvents(words, oneEvent);
 }
 
 function isKind(words: Words): boolean {
-  return KIND_WORDS.includes(words.peek()) && words.peek(1) !== 'of';
+  return KIND_WORDS.some((one) => one === words.peek()) && words.peek(1) !== 'of';
 }
 
 function isEvent(words: Words): boolean {
@@ -155,5 +156,5 @@ function oneEvent(words: Words): OneEvent {
   const place = which === 'last' ? -1 : which === 'first' ? 1 : Number(PLACE.exec(which)?.[1] ?? 0);
   if (place === 0)
     misunderstand(unknownWord(which, 'no event', ['first …', 'last …', '2nd …', 'cause of …', 'violation of …']));
-  return { kind: 'nth', place, events: readSelection(words, oneEvent) };
+  return { kind: 'nth', place, events: readEvents(words, oneEvent) };
 }

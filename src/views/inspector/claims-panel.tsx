@@ -4,6 +4,7 @@ import { type ReactNode, useState } from 'react';
 import * as strings from '#strings/claims.ts';
 import { timeText } from '../../core/base/words.ts';
 import { GOAL } from '../../core/sim/goal/goal.ts';
+import { misfitOf } from '../../core/sim/goal/goal-situation.ts';
 import type { Verdict } from '../../core/sim/protocol/claims.ts';
 import type { ProtocolDefinition } from '../../core/sim/protocol.ts';
 import type { Scenario, TrueTime } from '../../core/sim/scenario.ts';
@@ -57,9 +58,15 @@ export function ClaimsPanel({ claims, hasWipe, onSeek, ...run }: ClaimsPanelProp
   );
 }
 
-function Goal({ scenario, findings, onSeek }: Pick<ClaimsPanelProps, 'scenario' | 'findings' | 'onSeek'>) {
+function Goal({
+  scenario,
+  protocol,
+  findings,
+  onSeek,
+}: Pick<ClaimsPanelProps, 'scenario' | 'protocol' | 'findings' | 'onSeek'>) {
   if (scenario.goal === undefined) return null;
   const match = findings.matches.find(({ situation }) => situation === GOAL);
+  const misfit = misfitOf(protocol);
   const standing = match === undefined ? 'awaited' : 'holds';
   return (
     <section>
@@ -74,7 +81,13 @@ function Goal({ scenario, findings, onSeek }: Pick<ClaimsPanelProps, 'scenario' 
           </p>
           {match === undefined ? (
             <p className={styles.message}>
-              {findings.status === 'running' ? strings.notReachedYet : strings.notReached}
+              {misfit ? (
+                <English>{misfit}</English>
+              ) : findings.status === 'running' ? (
+                strings.notReachedYet
+              ) : (
+                strings.notReached
+              )}
             </p>
           ) : (
             <button

@@ -1,7 +1,7 @@
 /** The three answers are never confused. */
 import { describe, expect, it } from 'vitest';
 import { answerOf } from '../../../src/app/explore/answer.ts';
-import { defaultSettings, resized, scenarioToSearch } from '../../../src/app/explore/settings.ts';
+import { defaultSettings, ownRunOf, resized, scenarioToSearch } from '../../../src/app/explore/settings.ts';
 import { scenarioOf } from '../../laws/run.ts';
 
 const { scenario, protocol } = scenarioOf(
@@ -78,6 +78,20 @@ describe('the answer', () => {
     expect(adviceFor('A1.acceptedBallot = 2')).toMatch(/^Set an initial state/);
   });
 
+  it('has the budget in its headline, and why no larger one is complete', () => {
+    const budget = 'Not with at most 2 timeouts and at most 1 crash.';
+    const headline = (end: object) => answer({}, { ...report('never'), ...end }).headline;
+    expect(headline({})).toBe(budget);
+    expect(headline({ ranOutOf: 'time' })).toBe(`${budget} The time ran out before more was checked.`);
+    expect(headline({ phase: 'stopped' })).toBe(`${budget} The search was stopped before more was checked.`);
+  });
+
+  it('says first that a run is outside the model, until one within it is found', () => {
+    const complete = { result: { ...RUN, leavesModel: true } };
+    expect(answer({}, complete).headline).toMatch(/^Outside/);
+    expect(answer({ phase: 'found', result: RUN }, complete).kind).toBe('yes');
+  });
+
   it('is the one so far after Stop', () => {
     expect(answer({ phase: 'searching' }, report('never')).kind).toBe('searching');
     expect(answer({ phase: 'cancelled' }, { phase: 'stopped', ...report('never') }).kind).toBe('never');
@@ -104,6 +118,12 @@ describe('the scenario that is searched', () => {
       ['2', 2_000_000],
     ]);
     expect(scenarioToSearch(questionOf(TEXT, { operations: 2 }, 'failure')).workload[0].when.every).toBe(1_000_000);
+  });
+
+  it('comes after the own run, unless the user has chosen fewer operations', () => {
+    const long = 'raft processes=3\n@1s..3s every=100ms C1 write x';
+    expect(ownRunOf(questionOf(long)).workload).toEqual(scenarioOf(long).scenario.workload);
+    expect(ownRunOf(questionOf(long, { operations: 1 }))).toBeUndefined();
   });
 
   it('has no fault of a kind that is switched off', () => {

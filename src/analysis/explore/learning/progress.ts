@@ -37,7 +37,7 @@ export function progressOf({ processes, claims, locals, memories }: System): () 
     const highest = outlineOf(fields, lanes).numbers.reduce((most, one) => Math.max(most, Math.floor(one)), 0);
     return { ...progressBy(met), height: Math.min(highest, heightOf(parts)) };
   });
-  const ofMemory = memoized((memory) => progressBy(Object.keys(Object(claims.memoryOf(0, memory)))));
+  const ofMemory = memoized((memory) => progressBy(Object.keys(Object(claims.memoryOf(0, memory)).latched)));
   return () => {
     let { share, key } = ofMemory(memories[0] as number);
     let height = 0;

@@ -3,14 +3,16 @@
 import type { LiveWorld, Situation } from '../protocol/claims.ts';
 import type { ProtocolDefinition } from '../protocol.ts';
 import type { Scenario } from '../scenario.ts';
-import type { EventId, TraceEvent } from '../trace/trace-event.ts';
+import type { EventId } from '../trace/trace-event.ts';
+import type { Latched } from './evaluate.ts';
+import { goalFacts, goalStages } from './facts.ts';
 import { GOAL, type Goal, type GoalFact, type GoalStage } from './goal.ts';
-import { goalFacts, goalJudge, goalStages, type Latched } from './judge-goal.ts';
+import { type GoalMemory, goalJudge } from './judge-goal.ts';
+import { knownWords } from './known-words.ts';
 import { goalNames } from './names.ts';
 import { readGoal } from './read-goal.ts';
 
-interface Memory {
-  readonly latched: Latched;
+interface Memory extends GoalMemory {
   readonly stages: readonly GoalStage[];
   /** The most telling event of the current step. */
   readonly last?: EventId;
@@ -32,7 +34,8 @@ export function withGoal(scenario: Scenario, protocol: ProtocolDefinition): Prot
   const { goal: text, processes, clients } = scenario;
   if (text === undefined) return protocol;
   const known = withGoals.get(protocol) ?? new Map<string, ProtocolDefinition>();
-  const key = `${processes} ${clients} ${text}`;
+  const words = Object.values(knownWords(scenario, protocol)).flat();
+  const key = `${processes} ${clients} ${text} ${words.filter((word) => text.toLowerCase().includes(word.toLowerCase()))}`;
   const cached = known.get(key);
   if (cached !== undefined) return cached;
   const goal = readGoal(text, goalNames(scenario, protocol));
@@ -46,6 +49,11 @@ export function withGoal(scenario: Scenario, protocol: ProtocolDefinition): Prot
   return made;
 }
 
+/** Why the protocol's goal gets no answer; undefined if it gets one. */
+export function misfitOf({ situations }: ProtocolDefinition): string | undefined {
+  return situations.find(({ goal }) => goal)?.goal?.misfit;
+}
+
 /** The step names and event kinds that it asks about. */
 export function topicsOf({ latches }: Goal): readonly string[] {
   return latches.flatMap(({ event }) => (event?.kind === 'step' ? event.name : event?.kind) ?? []);
@@ -54,23 +62,24 @@ export function topicsOf({ latches }: Goal): readonly string[] {
 function situationOf(title: string, goal: Goal, protocol: ProtocolDefinition): Situation<Memory> {
   const judge = goalJudge(goal, protocol);
   const topics = topicsOf(goal);
-  const judged = (memory: Memory, world: LiveWorld, event?: TraceEvent): readonly [Memory, EventId[] | undefined] => {
+  const afterStep = (memory: Memory, world: LiveWorld): readonly [Memory, EventId[] | undefined] => {
     if (memory.facts !== undefined) return [memory, undefined];
-    const last = event?.id ?? memory.last;
-    const { latched: set, isReached } = judge(memory.latched, world, event);
+    const { last, beforeStep: before = memory.latched } = memory;
+    const { memory: next, isReached } = judge.endStep(memory, world);
     // A latch on a state has no event of its own, so it takes that of its step.
     const dated = ([key, id]: [string, EventId | null]) => [
       key,
-      Object.hasOwn(memory.latched, key) ? id : (id ?? last ?? null),
+      Object.hasOwn(before, key) ? id : (id ?? last ?? null),
     ];
-    const latched: Latched = set === memory.latched ? set : Object.fromEntries(Object.entries(set).map(dated));
+    const latched: Latched =
+      next.latched === before ? before : Object.fromEntries(Object.entries(next.latched).map(dated));
     const stages =
-      isReached || set === memory.latched
+      isReached || latched === before
         ? memory.stages
-        : [...memory.stages, ...goalStages(goal, protocol, world, memory.latched, latched)];
-    if (!isReached) return [{ ...(event && memory), latched, stages }, undefined];
+        : [...memory.stages, ...goalStages(goal, protocol, world, before, latched)];
+    if (!isReached) return [{ latched, stages }, undefined];
     const earlier = Object.values(latched).filter((id): id is EventId => id !== null && id !== last);
-    const facts = goalFacts(goal, protocol, world, memory.latched, latched);
+    const facts = goalFacts(goal, protocol, world, before, latched);
     return [{ latched, stages, facts }, [...new Set(earlier), ...(last === undefined ? [] : [last])]];
   };
   return {
@@ -80,13 +89,14 @@ function situationOf(title: string, goal: Goal, protocol: ProtocolDefinition): S
     on: ['*'],
     start: { latched: {}, stages: [] },
     observe(memory, world, event) {
-      // A step says more than the message that led to it.
+      const isAsked = memory.facts === undefined && topics.includes(event.kind === 'step' ? event.name : event.kind);
+      const next = isAsked ? judge.observe(memory, world, event).memory : memory;
+      const isSelected = (id: EventId | undefined) => Object.values(next.latched).some((one) => one === id);
+      // A step says more than the message that led to it, and an event that the goal selects says most.
       const isTelling = event.process !== undefined && (memory.last === undefined || event.kind === 'step');
-      const noted = isTelling ? { ...memory, last: event.id } : memory;
-      return topics.includes(event.kind === 'step' ? event.name : event.kind)
-        ? judged(noted, world, event)
-        : [noted, undefined];
+      const isLast = isSelected(event.id) || (isTelling && !isSelected(memory.last));
+      return [{ ...memory, ...next, ...(isLast && { last: event.id }) }, undefined];
     },
-    afterStep: judged,
+    afterStep,
   };
 }

@@ -1,6 +1,7 @@
 /** A goal is a condition on the states and events of a run, in the language of rules (docs/goals.md). */
-import type { Comparison, Expression } from '../../language/expression.ts';
+import { type Expression, partsWithin } from '../../language/expression.ts';
 import type { Json, ProcessId, TrueTime } from '../scenario.ts';
+import type { Place, Selection } from '../selection/selection.ts';
 
 /** The id of the situation that a scenario's `goal` line becomes. */
 export const GOAL = 'goal';
@@ -28,8 +29,11 @@ export interface GoalStage {
 /** The role of a crashed process. */
 export const DOWN = 'down';
 
-/** The words for events, as in the lessons' queries. */
-export const EVENT_WORDS = ['step', 'send', 'receive', 'timer', 'crash', 'restart', 'operation', 'respond'] as const;
+/** The kinds of event that a goal can select. */
+// biome-ignore format: a table
+export const EVENT_WORDS = [
+  'step', 'send', 'receive', 'timer', 'crash', 'restart', 'operation', 'respond', 'lost', 'pause', 'resume',
+] as const;
 
 export const QUANTIFIERS = ['some', 'all', 'count'] as const;
 
@@ -38,8 +42,8 @@ export type GoalExpression = Expression<GoalTerm>;
 /** A process by its name, or a variable by its place among those in scope. */
 export type Subject = ProcessId | number;
 
-/** For each variable, the processes that it stands for. */
-export type Ranges = readonly { readonly range: readonly ProcessId[] }[];
+/** For each variable, the processes that it stands for. The name is empty in `count(role = leader)`. */
+export type Ranges = readonly { readonly name: string; readonly range: readonly ProcessId[] }[];
 
 export type GoalTerm =
   | { readonly kind: 'process'; readonly subject: Subject }
@@ -57,18 +61,7 @@ export interface Latch {
   readonly condition: GoalExpression;
 }
 
-export interface EventPattern {
-  readonly kind: Exclude<(typeof EVENT_WORDS)[number], 'operation'> | 'invoke';
-  readonly name: string | undefined;
-  /** The paths `on`, `to` and `from` are processes. Any other leads into what the event says. */
-  readonly tests: readonly EventTest[];
-}
-
-export interface EventTest {
-  readonly path: 'on' | 'to' | 'from' | readonly string[];
-  readonly by: Comparison;
-  readonly value: GoalExpression;
-}
+export type EventPattern = Selection<GoalExpression>;
 
 export interface Goal {
   readonly condition: GoalExpression;
@@ -76,4 +69,22 @@ export interface Goal {
   readonly latches: readonly Latch[];
   /** The fields that it reads of each process. */
   readonly reads: ReadonlyMap<ProcessId, ReadonlySet<string>>;
+  /** Why its types do not fit. A release accepted such goals, so their scenarios still run, but they get no answer. */
+  readonly misfit: string | undefined;
+}
+
+/** The expression and all those within it, also within its quantifiers and latches. */
+export function within(whole: GoalExpression): readonly GoalExpression[] {
+  return partsWithin(whole).flatMap((part) => {
+    const term = part.kind === 'term' ? part.term : undefined;
+    const inner = term && ('body' in term ? term.body : term.kind === 'latch' && term.latch.condition);
+    return inner ? [part, ...within(inner)] : [part];
+  });
+}
+
+/** The processes and variables that an event has at this place. */
+export function subjectsAt(wanted: Place, places: EventPattern['places']): readonly Subject[] {
+  return places
+    .flatMap(({ place, among }) => (place === wanted ? among : []))
+    .flatMap((one) => (one.kind === 'term' && one.term.kind === 'process' ? [one.term.subject] : []));
 }

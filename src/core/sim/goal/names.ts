@@ -3,16 +3,22 @@
 import { newRecord } from '../engine/process-record.ts';
 import { promptsOf } from '../protocol/runtime.ts';
 import type { ProtocolDefinition } from '../protocol.ts';
-import type { Json, ProcessId, Scenario } from '../scenario.ts';
+import type { ProcessId, Scenario } from '../scenario.ts';
+import { WIPED } from '../selection/read-selection.ts';
+import { delaysOf } from '../statechart/chart-nodes.ts';
 import type { Snapshot } from '../statechart/machine.ts';
+import type { LossReason } from '../trace/trace-event.ts';
 import { DOWN, type EVENT_WORDS } from './goal.ts';
-
-export type Fields = Readonly<Record<string, Json>>;
+import { type KnownWords, knownWords } from './known-words.ts';
+import type { Fields } from './values.ts';
 
 export interface GoalNames {
   readonly clients: readonly ProcessId[];
   /** The fields of each process. Clients have none. */
   readonly fields: ReadonlyMap<ProcessId, readonly string[]>;
+  /** Each process without an initial state. Empty for code, whose fields may change their types. */
+  readonly starts: ReadonlyMap<ProcessId, Fields>;
+  readonly words: KnownWords;
   /** undefined, here and below, where any name may occur, as in code. */
   readonly roles: readonly string[] | undefined;
   readonly events: Readonly<Record<(typeof EVENT_WORDS)[number], readonly string[] | undefined>>;
@@ -35,29 +41,42 @@ export function visibleFields(protocol: ProtocolDefinition, snapshot: Snapshot, 
 export function goalNames(scenario: Scenario, protocol: ProtocolDefinition): GoalNames {
   const { processes, clients, workload, initial } = scenario;
   const keys = [...new Set([...workload.map(({ key }) => key), ...Object.values(initial).flatMap(Object.keys)])];
-  const fieldsOf = (id: ProcessId, lane: number) => {
-    const first = visibleFields(protocol, newRecord(scenario, protocol, id, lane).snapshot, true);
+  const fieldsOf = (id: ProcessId) => {
+    const first = visibleFields(protocol, firstSnapshot(scenario, protocol, id), true);
     // A store gets a field for each key that is written.
     const stored = keys.filter((key) => key !== '' && protocol.parseInitial({ [key]: 'a' }, id).ok);
     return [id, [...new Set([...Object.keys(first), ...stored])]] as const;
   };
+  const startOf = (id: ProcessId) =>
+    [id, visibleFields(protocol, firstSnapshot({ ...scenario, initial: {} }, protocol, id), true)] as const;
   const isCode = protocol.anyOrder !== undefined;
   const types = protocol.messages.map(({ type }) => type);
   const operations = [...protocol.operations, ...(protocol.ownOperations ?? []).map(({ op }) => op)];
   const timers = [...protocol.timers, ...processes.flatMap((id) => promptsOf(protocol, id, processes))];
+  // Some protocols let `trigger` fire only a part of their timers.
+  const delays = processes.flatMap((id) => delaysOf(protocol.machineOf?.(id) ?? protocol.machines.process));
   return {
     clients,
     fields: new Map(processes.map(fieldsOf)),
+    starts: new Map(isCode ? [] : processes.map(startOf)),
+    words: knownWords(scenario, protocol),
     roles: isCode ? undefined : [...protocol.roles.map(({ id }) => id), DOWN],
     events: {
       step: protocol.stepNames,
       send: types,
       receive: types,
-      timer: [...new Set(timers.map(({ name }) => name))],
+      timer: [...new Set([...timers.map(({ name }) => name), ...delays])],
       crash: [],
-      restart: [],
+      restart: [WIPED],
+      lost: ['loss', 'cut', 'dropped', 'crashed', 'refused'] satisfies LossReason[],
+      pause: [],
+      resume: [],
       operation: operations,
       respond: operations,
     },
   };
+}
+
+export function firstSnapshot(scenario: Scenario, protocol: ProtocolDefinition, id: ProcessId): Snapshot {
+  return newRecord(scenario, protocol, id, scenario.processes.indexOf(id)).snapshot;
 }

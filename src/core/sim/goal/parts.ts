@@ -3,13 +3,14 @@
 import { comparing, roundOf } from '../../language/compile.ts';
 import { type Comparison, isComparison, type Value } from '../../language/expression.ts';
 import type { ProcessId } from '../scenario.ts';
-import type { EventPattern, GoalExpression, GoalTerm } from './goal.ts';
+import { PLACES, type Place } from '../selection/selection.ts';
+import { type EventPattern, type GoalExpression, type GoalTerm, subjectsAt } from './goal.ts';
 
 export interface GoalPart {
   readonly kind: 'state' | EventPattern['kind'];
   readonly name: string | undefined;
   /** The processes that it names. A variable may be any. */
-  readonly places: readonly (readonly ['on' | 'to' | 'from', ProcessId])[];
+  readonly places: readonly (readonly [Place, ProcessId])[];
   readonly test: PartTest | undefined;
 }
 
@@ -80,15 +81,13 @@ function needOfComparison(compared: GoalExpression, test: PartTest): Need {
 }
 
 /** The event itself, and the event with each of its tests. */
-function partsOfEvent({ kind, name, tests }: EventPattern): readonly GoalPart[] {
-  const places = tests.flatMap(({ path, value }): GoalPart['places'] => {
-    const subject = value.kind === 'term' && value.term.kind === 'process' ? value.term.subject : undefined;
-    return typeof path === 'string' && typeof subject === 'string' ? [[path, subject]] : [];
+function partsOfEvent({ kind, name, places: all, tests }: EventPattern): readonly GoalPart[] {
+  const places = PLACES.flatMap((place): GoalPart['places'] => {
+    const [subject, ...others] = subjectsAt(place, all);
+    return typeof subject === 'string' && others.length === 0 ? [[place, subject]] : [];
   });
   const ofFields = tests.flatMap(({ path, by, value }) =>
-    typeof path !== 'string' && value.kind === 'constant'
-      ? byEntry({ path, by, value: value.value, isNegated: false })
-      : [],
+    value.kind === 'constant' ? byEntry({ path, by, value: value.value, isNegated: false }) : [],
   );
   return [undefined, ...ofFields].map((test) => ({ kind, name, places, test }));
 }

@@ -2,32 +2,35 @@
 
 import { present } from '../../base/assert.ts';
 import type { Result } from '../../base/result.ts';
-import { quote, unknownWord } from '../../base/sentences.ts';
-import { COMPARISONS, FUNCTIONS, isComparison, type Value } from '../../language/expression.ts';
+import { listed, quote, unknownWord } from '../../base/sentences.ts';
+import { FUNCTIONS, isComparison, type Value } from '../../language/expression.ts';
 import { Parser } from '../../language/parser.ts';
 import { operation } from '../../language/types.ts';
 import { misunderstand, understood, Words } from '../../language/words.ts';
 import { expressionWords } from '../../rules/read-rule.ts';
 import type { ProcessId } from '../scenario.ts';
+import { readSelection } from '../selection/read-selection.ts';
+import { type FieldTest, PLACES } from '../selection/selection.ts';
+import { evidenceAtStart, ownersOf, typeProblemOf, whoseField } from './check-types.ts';
 import {
   EVENT_WORDS,
   type EventPattern,
-  type EventTest,
   type Goal,
   type GoalExpression,
   type GoalTerm,
   type Latch,
   QUANTIFIERS,
   type Subject,
+  subjectsAt,
 } from './goal.ts';
+import { meaningOf, spelled } from './known-words.ts';
 import type { GoalNames } from './names.ts';
-import { valueOfJson } from './values.ts';
+import { ballotIn, valueOfJson } from './values.ts';
 
 /** A goal is judged after every step, once for each way to choose its variables. */
 const MAX_CHOICES = 1_000;
 const MAX_VARIABLES = 4;
 
-const PLACES = ['on', 'to', 'from'] as const;
 export const RESERVED = ['and', 'or', 'not', 'then', 'while', ...PLACES];
 const ALWAYS: GoalExpression = { kind: 'constant', value: true, type: 'condition' };
 
@@ -43,7 +46,12 @@ export function readGoal(text: string, names: GoalNames): Result<Goal, string> {
     const parser = new GoalParser(new Words(expressionWords(text.replace(/\?\s*$/, ''), 'goal')), names);
     const condition = asCondition(parser.expression(), parser.words);
     parser.words.expectEnd();
-    return { condition, latches: parser.latches, reads: parser.reads };
+    return {
+      condition,
+      latches: parser.latches,
+      reads: parser.reads,
+      misfit: typeProblemOf(condition, evidenceAtStart(names)),
+    };
   });
 }
 
@@ -79,21 +87,21 @@ class GoalParser extends Parser<GoalTerm> {
     const first = this.words.peek();
     const read = super.comparison();
     if (!isComparison(read.kind) || hasTerm(read)) return read;
-    if (this.allFields().includes(first))
-      misunderstand(`whose ${first}? Write ${this.ownersOf(first)[0]}.${first}, or some(${first} = …)`);
-    return misunderstand(unknownWord(first, 'not a field', this.allFields()));
+    const whose = this.allFields().includes(first) ? whoseField(first, this.names) : undefined;
+    return misunderstand(whose ?? unknownWord(first, 'not a field', this.allFields()));
   }
 
   private operand(): GoalExpression {
     const { words, expectsRole } = this;
     this.expectsRole = false;
-    const quantifier = QUANTIFIERS.find((one) => words.skip(one, '('));
+    const isCall = (name: string) => words.peek().toLowerCase() === name && words.skip(words.peek(), '(');
+    const quantifier = QUANTIFIERS.find(isCall);
     if (quantifier !== undefined) return this.quantified(quantifier);
-    if (words.skip('once', '(')) return this.latch(this.closed());
+    if (isCall('once')) return this.latch(this.closed());
     if (words.skip('[')) return constant(valueOfJson(this.items(']').map(constantIn)));
     if (words.skip('-')) return operation('-', [constant(0), this.operand()]);
-    if (/^\d/.test(words.peek())) return constant(amount(words.take()));
-    const isQuoted = /^["'“”‘’]./.test(words.peek());
+    if (/^\d/.test(words.peek())) return constant(amount(words.take(), this.names));
+    const isQuoted = this.isQuoted();
     if (!isQuoted && !this.isName()) misunderstand(`a value is missing${words.found()}`);
     if (words.peek(1) === '(')
       misunderstand(unknownWord(words.peek(), 'not a function', [...QUANTIFIERS, 'once', ...FUNCTIONS]));
@@ -102,12 +110,11 @@ class GoalParser extends Parser<GoalTerm> {
     if (!expectsRole && unnamed !== undefined && this.allFields().includes(head))
       return this.field(unnamed, [head, ...path]);
     if (!isQuoted && path.length > 0) return this.field(this.subject(head), path);
-    const word = isQuoted ? words.take().slice(1, -1) : this.name();
-    if (expectsRole) return constant(oneOf(word, this.names.roles, 'not a role'));
-    if (isQuoted) return constant(valueOfJson(word));
-    const subject = this.variableNamed(word);
-    if (subject !== undefined) return term({ kind: 'process', subject });
-    return constant(['none', 'null'].includes(word) ? null : word);
+    const word = this.name();
+    if (expectsRole && this.names.roles !== undefined) return constant(oneOf(word, this.names.roles, 'not a role'));
+    const subject = isQuoted || expectsRole ? undefined : this.variableNamed(word);
+    if (subject !== undefined) return processTerm(subject);
+    return constant(expectsRole && word === 'none' ? word : meaningOf(word, isQuoted, this.names.words));
   }
 
   private field(subject: Subject, [first = '', ...path]: readonly string[]): GoalExpression {
@@ -159,39 +166,40 @@ class GoalParser extends Parser<GoalTerm> {
 
   private event(): GoalExpression | undefined {
     const { words } = this;
-    const word = isComparison(words.peek(1)) ? undefined : EVENT_WORDS.find((one) => words.skip(one));
-    if (word === undefined) return undefined;
-    const known = this.names.events[word];
-    const tests: EventTest[] = [];
-    // `crash S1` is `crash on S1`.
-    const isNamed = this.isName() && !isComparison(words.peek(1));
-    let on = isNamed && known?.length === 0 ? this.subject(words.take()) : undefined;
-    const name =
-      (isNamed && on === undefined) || word === 'step'
-        ? oneOf(this.name(), known, `not a name that can follow "${word}"`)
-        : undefined;
-    const isBy = (path: EventTest['path'], subject: Subject) =>
-      tests.push({ path, by: '=', value: term({ kind: 'process', subject }) });
-    for (;;) {
-      const by = COMPARISONS.find((one) => one === words.peek(1));
-      if (by !== undefined && /^\p{L}/u.test(words.peek())) tests.push(this.eventTest(by));
-      else if (words.skip('on')) on = this.subject(words.take());
-      else if (words.skip('to')) isBy('to', this.subject(words.take()));
-      else if (words.skip('from')) isBy('from', this.subject(words.take()));
-      else break;
-    }
-    on ??= this.variableNamed('');
-    if (on !== undefined) isBy('on', on);
-    if (on !== undefined && (word === 'operation' || word === 'respond')) this.expectClient(on);
+    const word = EVENT_WORDS.find((one) => one === words.peek().toLowerCase());
+    // The same word may name a field, or be an entry of a list.
+    if (word === undefined || isComparison(words.peek(1)) || /^[-+*/,[\]]$/.test(words.peek(1))) return undefined;
+    if (this.variableNamed('') !== undefined && words.peek(1) === ')' && this.allFields().includes(word))
+      return undefined;
+    const selection = readSelection(words, {
+      isName: () => this.isName() || this.isQuoted(),
+      name: () => oneOf(this.name(), this.names.events[word], `not a name that can follow "${word}"`),
+      processes: () => this.subjects().map(processTerm),
+      test: () => this.eventTest(),
+    });
+    if (word === 'step' && selection.name === undefined)
+      misunderstand(`a name is missing after "step"${listed(this.names.events.step ?? [])}`);
+    const unnamed = selection.places.some(({ place }) => place === 'on') ? undefined : this.variableNamed('');
+    const places: EventPattern['places'] =
+      unnamed === undefined ? selection.places : [...selection.places, { place: 'on', among: [processTerm(unnamed)] }];
+    if (word === 'operation' || word === 'respond')
+      for (const subject of subjectsAt('on', places)) this.expectClient(subject);
     const condition = words.skip('while') ? asCondition(this.comparison(), words) : ALWAYS;
-    return this.latch(condition, { kind: word === 'operation' ? 'invoke' : word, name, tests });
+    return this.latch(condition, { ...selection, places });
   }
 
-  private eventTest(by: EventTest['by']): EventTest {
+  private eventTest(): FieldTest<GoalExpression> | undefined {
+    const by = this.words.peek(1);
+    if (!isComparison(by) || !/^\p{L}/u.test(this.words.peek())) return undefined;
     const field = this.words.take();
     this.words.take();
     this.expectsRole = field === 'role';
     return { path: field.split('.'), by, value: this.sum() };
+  }
+
+  private subjects(): readonly Subject[] {
+    const first = this.subject(this.words.take());
+    return this.words.skip(',') ? [first, ...this.subjects()] : [first];
   }
 
   private expectClient(subject: Subject): void {
@@ -225,11 +233,18 @@ class GoalParser extends Parser<GoalTerm> {
   }
 
   private isName(): boolean {
-    return /^[\p{L}_]/u.test(this.words.peek()) && !RESERVED.includes(this.words.peek());
+    const { words } = this;
+    const hasHyphen = words.peek(1) === '-' && /^\p{L}+$/u.test(words.peek(2));
+    return /^[\p{L}_]/u.test(words.peek()) && (hasHyphen || !RESERVED.includes(words.peek()));
   }
 
-  /** Names may have hyphens. */
+  private isQuoted(): boolean {
+    return /^["'“”‘’]./.test(this.words.peek());
+  }
+
+  /** Names may have hyphens, and in quotes anything. */
   private name(): string {
+    if (this.isQuoted()) return this.words.take().slice(1, -1);
     if (!this.isName()) misunderstand(`a name is missing${this.words.found()}`);
     let name = this.words.take();
     while (this.words.skip('-')) name += `-${this.words.take()}`;
@@ -241,22 +256,31 @@ class GoalParser extends Parser<GoalTerm> {
   }
 
   private ownersOf(field: string): readonly ProcessId[] {
-    return this.processes.filter((id) => this.names.fields.get(id)?.includes(field));
+    return ownersOf(field, this.processes, this.names);
   }
 }
 
 /** The known spelling of a name. */
 function oneOf(word: string, known: readonly string[] | undefined, what: string): string {
-  if (known === undefined || known.includes(word)) return word;
-  return known.find((one) => one.toLowerCase() === word.toLowerCase()) ?? misunderstand(unknownWord(word, what, known));
+  if (known === undefined) return word;
+  const joined = (name: string) => name.toLowerCase().replace(/[-_ ]/g, '');
+  return (
+    spelled(word, known) ??
+    known.find((one) => joined(one) === joined(word)) ??
+    misunderstand(unknownWord(word, what, known))
+  );
 }
 
-function amount(word: string): Value {
-  const [, round, process] = /^(\d{1,12})\.(\p{L}\w*)$/u.exec(word) ?? [];
-  if (process !== undefined) return { round: Number(round), process };
+function amount(word: string, { words }: GoalNames): Value {
+  const ballot = ballotIn(word);
+  if (ballot !== undefined) return { ...ballot, process: spelled(ballot.process, words.processes) ?? ballot.process };
   return /^\d{1,12}(?:\.\d+)?$/.test(word)
     ? Number(word)
     : misunderstand(`${quote(word)} is neither a number nor a ballot such as 2.P1`);
+}
+
+function processTerm(subject: Subject): GoalExpression {
+  return term({ kind: 'process', subject });
 }
 
 function term(term: GoalTerm, type: GoalExpression['type'] = 'any'): GoalExpression {

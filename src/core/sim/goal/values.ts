@@ -1,9 +1,10 @@
 /** Brings the data of states and events into the values of the language. */
 
 import { own } from '../../base/own.ts';
-import type { Value } from '../../language/expression.ts';
+import type { Ballot, Value } from '../../language/expression.ts';
 import type { Json } from '../scenario.ts';
-import type { Fields } from './names.ts';
+
+export type Fields = Readonly<Record<string, Json>>;
 
 /** Clients write `1` as a text. What the language has no type for is compared as a text. */
 export function valueOfJson(json: Json): Value {
@@ -25,6 +26,17 @@ export function follow(json: Json | undefined, path: readonly string[]): Json | 
     if (typeof outer !== 'object') return undefined;
     if (!Array.isArray(outer)) return own(outer as Fields, name);
     if (name === 'length') return outer.length;
-    return /^\d/.test(name) ? (outer[Number(name) - 1] ?? null) : undefined;
+    return /^[1-9]/.test(name) ? (outer[Number(name) - 1] ?? null) : undefined;
   }, json);
+}
+
+/** Reads `2.P1`. */
+export function ballotIn(word: string): Ballot | undefined {
+  const [, round, process] = /^(\d{1,12})\.(\p{L}\w*)$/u.exec(word) ?? [];
+  return process === undefined ? undefined : { round: Number(round), process };
+}
+
+/** A path as a goal writes it: `S1.log[2]`. */
+export function pathText(path: readonly string[]): string {
+  return path.join('.').replace(/\.(\d+)/g, '[$1]');
 }

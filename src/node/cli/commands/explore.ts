@@ -1,7 +1,9 @@
 import { availableParallelism } from 'node:os';
+import { notJudged } from '#strings/moments.ts';
 import { compareSize } from '../../../analysis/explore/shrink.ts';
 import { USUAL_SPACE } from '../../../analysis/explore/space.ts';
 import { hitIn, targetsOf } from '../../../analysis/explore/target.ts';
+import { misfitOf } from '../../../core/sim/goal/goal-situation.ts';
 import { exploreScenario } from '../../api/explore.ts';
 import { InputError, messageOf, orThrow } from '../../api/input-error.ts';
 import { type Opened, openText } from '../../api/open-scenario.ts';
@@ -48,9 +50,11 @@ export const command: Command = {
       showProgress(describe(progress));
     });
     if (result === null) {
-      printError(notFound(last, (performance.now() - start) / 1000));
+      const isUnjudged = last === undefined && misfitOf(opened.protocol) !== undefined;
+      printError(isUnjudged ? notJudged : notFound(last, (performance.now() - start) / 1000));
       return EXIT.notFound;
     }
+    if (values.json !== true && result.note !== undefined) printError(result.note);
     if (values.json === true) printJson(result);
     else print(`${result.scenario}\n\n${result.link}\n`);
     return EXIT.ok;

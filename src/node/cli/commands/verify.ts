@@ -12,6 +12,7 @@ export const command: Command = {
     'Prints one line of JSON. Its "leftAside" names everything that was not tried.',
     'Exit code: 0 every state holds, 2 bad input, 3 violated, 4 not complete.',
     'For a goal: 0 reached, 4 undecided, 5 never within the budget.',
+    'For a goal without a given budget, it tries the scenario’s own run and then growing budgets.',
   ],
   options: {
     timeouts: { value: 'N', help: 'the most timeouts in one run (default: 3)' },

@@ -1,11 +1,11 @@
 /** A yes that may answer another question says so. */
 import { describe, expect, it } from 'vitest';
-import { loopholesIn } from '../../../src/app/explore/loopholes.ts';
-import { protocolFor } from '../../../src/core/sim/changes/changed-protocol.ts';
-import { runToEnd } from '../../../src/core/sim/engine/simulation.ts';
-import { verify } from '../../../src/node/api/index.ts';
-import { successOf } from '../../../src/story/goal.ts';
-import { scenarioOf } from '../../laws/run.ts';
+import { protocolFor } from '../../src/core/sim/changes/changed-protocol.ts';
+import { runToEnd } from '../../src/core/sim/engine/simulation.ts';
+import { verify } from '../../src/node/api/index.ts';
+import { successOf } from '../../src/story/goal.ts';
+import { loopholesIn } from '../../src/story/loopholes.ts';
+import { scenarioOf } from '../laws/run.ts';
 
 async function loopholesOf(start: string, goal: string, timeouts: number) {
   const found = await verify(`${start}\ngoal "${goal}"`, { timeouts });
