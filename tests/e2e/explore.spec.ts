@@ -175,7 +175,7 @@ test('a goal gets a never only from a complete search, and else is not found', a
   await expect(status).toContainText(/So far: it never happens with at most \d timeouts/);
   await dialog.getByRole('button', { name: 'Stop' }).click();
   await expect(status).toContainText(
-    /^Not with (no|at most \d) timeout.*3 processes and 0 operations.*With more, it may happen/,
+    /^Not reached with (no|at most \d) timeout.*3 processes and 0 operations.*With more, it may happen/,
   );
   await dialog.getByText('Not checked or not tried').click();
   await expect(dialog.getByText(/^Not tried: more than \d timeouts/)).toBeVisible();
@@ -220,5 +220,5 @@ test('a yes that rests on a replaced log says so, and can be searched without it
   await dialog.getByRole('button', { name: 'Search without that' }).click();
   await expect(status).toContainText('So far: it never happens', { timeout: 30_000 });
   await dialog.getByRole('button', { name: 'Stop' }).click();
-  await expect(status).toContainText(/^Not with (no|at most \d) timeout/);
+  await expect(status).toContainText(/^Not reached with (no|at most \d) timeout/);
 });

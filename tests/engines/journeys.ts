@@ -346,7 +346,7 @@ describe.each(chosen)('%s', (_, start) => {
     await hand.press('[role="dialog"] button', /^Search$/);
     await says('S1.log changes from [5,7] to [5,8]');
     await hand.press('[role="dialog"] button', /^Search without that/);
-    await says('Not with at most');
+    await says('Not reached with at most');
   });
 
   it('runs a dropped Go program to the same hash as Node', async ({ skip }) => {

@@ -14,7 +14,7 @@ export function operation<Term>(kind: Operator, parts: readonly Expression<Term>
   const hint = isLogic
     ? ': a comparison, such as = or >, is missing'
     : types.includes('time') && types.includes('number')
-      ? ': a time has a unit, as in 50ms'
+      ? ': a time has a unit, as in 50ms, and a number has none'
       : '';
   return misunderstand(`"${kind}" does not work on ${listOf(types.map(typeText)) || 'nothing'}${hint}`);
 }

@@ -4,6 +4,7 @@ import { own } from '../base/own.ts';
 import { fail, type Result } from '../base/result.ts';
 import { quote, unknownWord } from '../base/sentences.ts';
 import { type Expression, FUNCTIONS, type Values } from '../language/expression.ts';
+import { withAdvice } from '../language/habits.ts';
 import { Parser } from '../language/parser.ts';
 import { commonType, operation, typeText } from '../language/types.ts';
 import { misunderstand, understood, Words } from '../language/words.ts';
@@ -39,12 +40,15 @@ export function readRule(text: string, rule: Signature): Result<RuleExpression, 
     });
     const expression = parser.expression();
     parser.words.expectEnd();
+    const advice = expression.kind === '=' ? '; write only the new value, without "="' : '';
     if (commonType([gives, expression.type]) !== gives)
-      misunderstand(`this rule gives ${typeText(gives)}, but the text gives ${typeText(expression.type)}`);
+      misunderstand(`this rule gives ${typeText(gives)}, but the text gives ${typeText(expression.type)}${advice}`);
     return expression;
   });
   const names = facts.map(({ name }) => name).join(', ');
-  return read.ok || read.error.includes(names) ? read : fail(`${read.error} (facts: ${names})`);
+  if (read.ok) return read;
+  const error = withAdvice(read.error, text.slice(0, MAX_RULE_LENGTH), 'rule');
+  return fail(error.includes(names) ? error : `${error} (facts: ${names})`);
 }
 
 export function expressionWords(text: string, what: 'rule' | 'goal'): readonly string[] {
@@ -93,13 +97,13 @@ function operand(parser: Parser<string>, { facts, choices }: Signature): RuleExp
   if (choices && (choices.includes(plain) || facts.length === 0)) return quoted(`'${word}'`, choices);
   if (facts.length === 0) misunderstand(`${quote(word)} has no meaning: this rule has no facts, and is true or false`);
   if (words.peek() === '(') misunderstand(unknownWord(word, 'not a function', FUNCTIONS));
-  return misunderstand(
-    unknownWord(
-      word,
-      'not a fact of this rule',
-      facts.map(({ name }) => name),
-    ),
+  const message = unknownWord(
+    word,
+    'not a fact of this rule',
+    facts.map(({ name }) => name),
   );
+  const mayBeText = !message.endsWith('?') && facts.some(({ type }) => type === 'text');
+  return misunderstand(mayBeText ? `${message}; a word stands in quotes` : message);
 }
 
 function amount(word: string, sign: number): RuleExpression {

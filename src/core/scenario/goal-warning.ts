@@ -131,7 +131,8 @@ function aboutWord(
     given.every((value) => typeof value === 'object' && !Array.isArray(value) && !isBallot(value))
   )
     return `${text} has parts${listed(Object.keys(record ?? {}))}; name one after a dot`;
-  if (word.type !== 'text' && !holdsOnlyWords(values)) return undefined;
+  const holdsTexts = given.length > 0 && given.every((value) => typeof value === 'string');
+  if (word.type === 'number' ? !holdsOnlyWords(values) : word.type !== 'text' && !holdsTexts) return undefined;
   const known = given.length > 0 ? wordsOf(withPeers(field, context), samples) : Object.values(names.words).flat();
   if (known.includes(String(word.value)) || (!isState && values.length === 0)) return undefined;
   if (given.length > 0 && known.length >= MAX_VALUES) return undefined;
@@ -146,6 +147,9 @@ function aboutWord(
 }
 
 function aboutTerm(term: GoalTerm, context: Context): string | undefined {
+  const several = term.kind === 'latch' && term.latch.event?.places.find(({ among }) => among.length > 1);
+  if (several)
+    return `"${several.place}" with several processes means any one of them; for all, write the event for each, with "and"`;
   if (!('body' in term)) return undefined;
   const { kind, variables, body } = term;
   const { processes, values } = context.names.words;

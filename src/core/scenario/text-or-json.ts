@@ -3,6 +3,7 @@ import { linesOf } from '../base/lines.ts';
 import { readJson } from '../base/read-json.ts';
 import { fail, type Result } from '../base/result.ts';
 import { isLongerThan } from '../base/utf8.ts';
+import { rulesOf } from '../rules/listing.ts';
 import type { Catalog } from '../sim/protocol.ts';
 import type { Scenario } from '../sim/scenario.ts';
 import { tooLong, type Warn } from './exact-text.ts';
@@ -10,6 +11,7 @@ import { parseJson } from './from-json.ts';
 import { goalWarning } from './goal-warning.ts';
 import { MAX_JSON_BYTES, MAX_PROBLEMS } from './limits.ts';
 import type { Warning } from './option-fit.ts';
+import { ruleWarning } from './rule-warning.ts';
 import { parseText } from './text.ts';
 import { unwrap } from './unwrap.ts';
 import { UPGRADES } from './upgrades.ts';
@@ -22,8 +24,11 @@ const NOT_JSON = /("(?:[^"\\\n]|\\.)*"?)|\/\/.*|,(?=\s*[\]}])|[^\S\n]|\p{Cf}/gu;
 export function parseScenario(input: string, catalog: Catalog, warn?: Warn): Result<Scenario> {
   const parsed = parseEitherForm(input, catalog, warn);
   const protocol = warn && parsed.ok && catalog(parsed.value.protocol, parsed.value.code?.text);
-  const message = protocol && atOnce(goalWarning(parsed.value, protocol));
-  if (message) warn({ path: 'goal', message });
+  if (!protocol) return parsed;
+  const warnAt = (path: string, message: string | undefined) => message && warn({ path, message });
+  for (const rule of rulesOf(protocol))
+    warnAt(`rules.${rule.id}`, ruleWarning(parsed.value.rules?.[rule.id] ?? rule.is, rule, protocol));
+  warnAt('goal', atOnce(goalWarning(parsed.value, protocol)));
   return parsed;
 }
 

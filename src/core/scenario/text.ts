@@ -25,9 +25,14 @@ export function parseText(text: string, catalog: Catalog, warn?: Warn): Result<S
   const repaired = parseSource(source, catalog, warn);
   if (repaired.ok && skipped !== undefined)
     warn?.({ path: '', line: skipped, message: 'the text outside the code fence is ignored' });
-  if (repaired.ok)
-    for (const warning of commentWarnings(source.code === undefined ? lines : lines.slice(0, source.codeLine - 1)))
-      warn?.(warning);
+  const comments = commentWarnings(source.code === undefined ? lines : lines.slice(0, source.codeLine - 1));
+  // A comment may have cut a rule or goal short, and so be the cause of its problem.
+  const withCause = (problem: Problem): Problem => {
+    const cut = /^(?:rules|goal)/.test(problem.path) && comments.find(({ line }) => line === problem.line);
+    return cut ? { ...problem, message: `${problem.message}; ${cut.message}` } : problem;
+  };
+  if (!repaired.ok) return fail(repaired.error.map(withCause));
+  for (const warning of comments) warn?.(warning);
   return repaired;
 }
 

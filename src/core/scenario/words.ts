@@ -23,6 +23,8 @@ export function readWord(raw: string): Result<string, string> {
   } catch {
     // Falls through to the error below.
   }
+  if (/^"[^"]*"$/.test(raw) && /\\[^"\\/bfnrtu]/.test(raw))
+    return fail(`${quote(raw)} is no text in quotes: a backslash in it is written twice`);
   return fail(
     `${quote(raw)} is no text in quotes: they go around the whole value, and inside it \\" stands for a quote`,
   );

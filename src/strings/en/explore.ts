@@ -100,7 +100,7 @@ export const removingFaults = (attempts: number) =>
   `Removing faults that are not needed: ${attempts} smaller runs tried.`;
 export const theShortestRun = (budget: readonly string[]) => `This is the shortest such run with ${list(budget)}.`;
 
-export const notWith = (budget: readonly string[]) => `Not with ${list(budget)}.`;
+export const notWith = (budget: readonly string[]) => `Not reached with ${list(budget)}.`;
 export const noViolationWith = (budget: readonly string[]) => `No violation with ${list(budget)}.`;
 export const timeRanOut = 'The time ran out before more was checked.';
 export const tooManyStates = 'A larger budget has too many states.';

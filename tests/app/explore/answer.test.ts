@@ -79,7 +79,7 @@ describe('the answer', () => {
   });
 
   it('has the budget in its headline, and why no larger one is complete', () => {
-    const budget = 'Not with at most 2 timeouts and at most 1 crash.';
+    const budget = 'Not reached with at most 2 timeouts and at most 1 crash.';
     const headline = (end: object) => answer({}, { ...report('never'), ...end }).headline;
     expect(headline({})).toBe(budget);
     expect(headline({ ranOutOf: 'time' })).toBe(`${budget} The time ran out before more was checked.`);

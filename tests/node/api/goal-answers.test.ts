@@ -47,7 +47,7 @@ describe('without a given budget', () => {
   it('a budget below the default gives no never', async () => {
     expect((await verify(`${RAFT}\ngoal "count(role = leader) = 3"`, { states: 200 })).goal).toMatchObject({
       reached: null,
-      note: 'Not with at most 1 timeout and no crash. A larger budget has too many states.',
+      note: 'Not reached with at most 1 timeout and no crash. A larger budget has too many states.',
     });
   });
 
@@ -56,7 +56,7 @@ describe('without a given budget', () => {
       states: 3_000,
     });
     expect([goal.reached, complete, goal.budget.timeouts]).toEqual([false, true, 3]);
-    expect(goal.note).toMatch(/^Not with at most 3 timeouts.*too many states/);
+    expect(goal.note).toMatch(/^Not reached with at most 3 timeouts.*too many states/);
   });
 });
 

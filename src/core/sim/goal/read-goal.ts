@@ -1,13 +1,14 @@
 /** Reads the text of a goal. A wrong name must be refused, or a search would answer "never". */
 
 import { present } from '../../base/assert.ts';
-import type { Result } from '../../base/result.ts';
+import { fail, type Result } from '../../base/result.ts';
 import { listed, quote, unknownWord } from '../../base/sentences.ts';
 import { FUNCTIONS, isComparison, type Value } from '../../language/expression.ts';
+import { withAdvice } from '../../language/habits.ts';
 import { Parser } from '../../language/parser.ts';
 import { operation } from '../../language/types.ts';
 import { misunderstand, understood, Words } from '../../language/words.ts';
-import { expressionWords } from '../../rules/read-rule.ts';
+import { expressionWords, MAX_RULE_LENGTH } from '../../rules/read-rule.ts';
 import type { ProcessId } from '../scenario.ts';
 import { readSelection } from '../selection/read-selection.ts';
 import { type FieldTest, PLACES } from '../selection/selection.ts';
@@ -42,7 +43,7 @@ interface Variable {
 }
 
 export function readGoal(text: string, names: GoalNames): Result<Goal, string> {
-  return understood(() => {
+  const read = understood((): Goal => {
     const parser = new GoalParser(new Words(expressionWords(text.replace(/\?\s*$/, ''), 'goal')), names);
     const condition = asCondition(parser.expression(), parser.words);
     parser.words.expectEnd();
@@ -53,6 +54,7 @@ export function readGoal(text: string, names: GoalNames): Result<Goal, string> {
       misfit: typeProblemOf(condition, evidenceAtStart(names)),
     };
   });
+  return read.ok ? read : fail(withAdvice(read.error, text.slice(0, MAX_RULE_LENGTH), 'goal'));
 }
 
 class GoalParser extends Parser<GoalTerm> {
@@ -77,14 +79,14 @@ class GoalParser extends Parser<GoalTerm> {
     while (this.words.skip('then')) {
       const first = this.latch(asCondition(whole, this.words));
       this.after = this.latches.at(-1);
-      whole = operation('and', [first, super.expression()]);
+      whole = operation('and', [first, asCondition(super.expression(), this.words)]);
     }
     this.after = outer;
     return whole;
   }
 
   override comparison(): GoalExpression {
-    const first = this.words.peek();
+    const first = this.words.peek(this.words.peek(1) === '(' ? 2 : 0);
     const read = super.comparison();
     if (!isComparison(read.kind) || hasTerm(read)) return read;
     const whose = this.allFields().includes(first) ? whoseField(first, this.names) : undefined;
@@ -111,10 +113,17 @@ class GoalParser extends Parser<GoalTerm> {
       return this.field(unnamed, [head, ...path]);
     if (!isQuoted && path.length > 0) return this.field(this.subject(head), path);
     const word = this.name();
-    if (expectsRole && this.names.roles !== undefined) return constant(oneOf(word, this.names.roles, 'not a role'));
+    if (expectsRole && this.names.roles !== undefined) return constant(this.role(word, this.names.roles));
     const subject = isQuoted || expectsRole ? undefined : this.variableNamed(word);
     if (subject !== undefined) return processTerm(subject);
     return constant(expectsRole && word === 'none' ? word : meaningOf(word, isQuoted, this.names.words));
+  }
+
+  /** A role may have several words, as `in doubt` has. */
+  private role(first: string, roles: readonly string[]): string {
+    const isNext = (role: string) =>
+      role.startsWith(`${first.toLowerCase()} `) && this.words.skip(...role.split(' ').slice(1));
+    return spelled(first, roles) ?? roles.find(isNext) ?? oneOf(first, roles, 'not a role');
   }
 
   private field(subject: Subject, [first = '', ...path]: readonly string[]): GoalExpression {

@@ -6,6 +6,9 @@ import { openText } from '../../../../src/node/api/open-scenario.ts';
 import { catalog } from '../../../../src/protocols/catalog.ts';
 
 const STARTS = {
+  vector: 'vector duration=1s',
+  swim: 'swim duration=1s',
+  pbft: 'pbft duration=1s',
   raft: 'raft processes=3 duration=1s\n@1ms trigger S1 timer=electionTimeout\n@100ms C1 write x=a\n@300ms C1 read x',
   commit: 'two-phase-commit duration=1s\n@10ms C1 write x=1',
   paxos: 'consensus duration=1s\n@10ms C1 write x=Red',
@@ -30,7 +33,7 @@ describe('a goal', () => {
     ['commit', 'send Vote yes = yes', 'send Vote yes = true'],
     ['commit', 'COUNT(role = in_doubt) = 2', "count(role = 'in doubt') = 2"],
     ['raft', 'S2.votedFor = s1', 'S2.votedFor = S1'],
-    ['raft', 'receive on S2,S3', 'receive on S2 or receive on S3'],
+    ['commit', 'S1.role = in doubt', "S1.role = 'in doubt'"],
     ['paxos', 'A1.promised = 1.p1', 'A1.promised = 1.P1'],
     ['paxos', 'P1.decided = red', 'P1.decided = Red'],
     ['paxos', 'max(0, A1.promised) >= 1', 'max(A1.promised, 0) >= 1'],
@@ -72,6 +75,8 @@ describe('a goal', () => {
     ['commit', "all(role = 'in doubt')", 'includes T1'],
     ['commit', 'S1.role = collecting', 'not a role of S1'],
     ['commit', 'count(send Prepare) = 3', 'processes, not events'],
+    ['raft', 'step commit on S1, S2', 'any one of them'],
+    ['quorum', 'S1.value = true', 'not a known value'],
     ['raft', 'S1.votedFor = 2', 'S1, S2, S3'],
     ['raft', 'S1.votedFor != self', 'not a known value'],
     ['raft', 'S1.log > S2.log', 'length(S1.log)'],
@@ -95,7 +100,7 @@ describe('a rule', () => {
   it.each([
     ['votes >= servers // 2 + 1', 'floor(a / b)', true],
     ['votes >= servers # votes', 'write !=', false],
-    ['"votes >= servers/2+1"', 'floor(… / 2) + 1', false],
+    ['"votes >= servers/2+1"', 'floor(n / 2) + 1', false],
     ['"(servers + 1) / 2 = votes"', 'does not round', false],
     ['"votes > min(servers, 1,000)"', 'thousands', false],
   ])('%s has two readings', async (text, cause, isRefusedInEditors) => {
@@ -116,4 +121,27 @@ describe('a rule', () => {
   it('with // in quotes is refused, with what to write', async () => {
     await expect(read('raft', 'rule enough-votes "votes > servers // 2"')).rejects.toThrow('floor(a / b)');
   });
+});
+
+it.each([
+  ['raft', 'rule up-to-date "[lastTerm, lastIndex] >= [myLastTerm, myLastIndex]"', 'entry by entry'],
+  ['vector', 'rule on-receive "max(clock, received) + 1"', 'every entry'],
+  ['pbft', 'rule quorum "2/3 * replicas"', 'ceil'],
+  ['swim', `rule update-wins "news = 'Dead'"`, 'did you mean "dead"'],
+  ['swim', `rule update-wins "news = 'failed'"`, 'not a word that these rules know'],
+])('in %s, %s runs with a warning', async (start, line, cause) => {
+  expect((await read(start, line)).warning).toContain(cause);
+});
+
+it.each([
+  ['goal S1 is leader', 'S1.role ='],
+  ['goal "max(term) > 1"', 'whose term?'],
+  ['goal "crash S1 before crash S2"', 'A then B'],
+  ['goal "crash S1 then timeout on S2"', 'timer on'],
+  ['goal "S1.term = 1 /\\ S2.term = 1"', 'backslash'],
+  ['rule later-term term # currentTerm', 'read as a comment'],
+  ['rule next-index "nextIndex--"', 'only the new value'],
+  ['rule next-index "nextIndex = nextIndex - 1"', 'only the new value'],
+])('%s is refused with advice', async (line, advice) => {
+  await expect(read('raft', line)).rejects.toThrow(advice);
 });
