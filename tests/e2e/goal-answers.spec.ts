@@ -21,7 +21,7 @@ test('a link with a mistaken goal opens, and a no says that the time ran out', a
   await goal.fill('count(role = leader and term = 1) = 2');
   await dialog.getByLabel('Time limit').fill('5');
   await search();
-  await expect(status.locator('strong')).toHaveText(/^Not with at most \d timeout.*The time ran out/);
+  await expect(status.locator('strong')).toHaveText(/^Not reached with at most \d timeout.*The time ran out/);
   await expectClean(page, 'body');
 });
 

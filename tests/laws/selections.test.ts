@@ -1,8 +1,7 @@
 /** What really happens in a run can be asked for: by a goal, without a warning, and by a query with the same words. */
 import { describe, expect, it } from 'vitest';
 import { atOnce } from '../../src/core/base/at-once.ts';
-import { sampleRuns } from '../../src/core/scenario/field-samples.ts';
-import { warningAbout } from '../../src/core/scenario/goal-warning.ts';
+import { goalWarning } from '../../src/core/scenario/goal-warning.ts';
 import { advance, begin, worldAt } from '../../src/core/sim/engine/simulation.ts';
 import { goalNames, visibleFields } from '../../src/core/sim/goal/names.ts';
 import { valueText } from '../../src/core/sim/goal/print-value.ts';
@@ -37,7 +36,6 @@ describe.each(protocols.map((one) => [one.id, one]))('%s', (id, protocol) => {
       const run = advance(begin(scenario, protocol), scenario.duration, WORK);
       const { trace } = run;
       const names = goalNames(scenario, protocol);
-      const samples = atOnce(sampleRuns(scenario, protocol));
       const reachedAt = (goal: string) => {
         const read = readGoal(goal, names);
         expect(read.error ?? read.value.misfit, goal).toBeUndefined();
@@ -59,7 +57,7 @@ describe.each(protocols.map((one) => [one.id, one]))('%s', (id, protocol) => {
       const first = eventOf(run, readEvent(`first ${text} ${kind === 'respond' ? 'status!=unknown' : ''}`).value);
       expect(first, text).toBeDefined();
       expect(reachedAt(text), text).toBe(trace.at(first));
-      expect(warningAbout(text, { names, protocol, samples }), text).toBeUndefined();
+      expect(atOnce(goalWarning({ ...scenario, goal: text }, protocol)), text).toBeUndefined();
 
       const process = pick(worldAt(run, at).processes.filter(({ client }) => !client));
       const fields = testsOf(visibleFields(protocol, process.snapshot, process.status !== 'crashed'));

@@ -50,6 +50,6 @@ it.each(Object.entries(ANSWERS))('%s: %j', { timeout: 60_000 }, async (name, [an
   const { goal } = await verify(text, { claim: 'goal', timeouts, crashes });
   expect(goal.reached).toBe(answer);
   // With either advice, the page would say "Not found".
-  expect(goal.note ?? '').not.toMatch(/Check the value|Either it cannot happen/);
+  expect(goal.note ?? '').not.toMatch(/Warning|Check the value|Either it cannot happen/);
   if (change !== undefined) expect(await reached(`${text}${change}`)).toBe(true);
 });

@@ -2,7 +2,7 @@
 
 import { atOnce } from '../../core/base/at-once.ts';
 import type { Value } from '../../core/language/expression.ts';
-import { sampleRuns, wordsOf } from '../../core/scenario/field-samples.ts';
+import { type RunSample, sampleRuns, wordsOf } from '../../core/scenario/field-samples.ts';
 import { DOWN } from '../../core/sim/goal/goal.ts';
 import { knownWords } from '../../core/sim/goal/known-words.ts';
 import { type GoalPart, type Need, needOf, partsOf, passes } from '../../core/sim/goal/parts.ts';
@@ -71,5 +71,6 @@ function isKnown({ kind, name, test }: GoalPart, word: string, { scenario, proto
   const given = Object.values(knownWords(scenario, protocol)).flat();
   if (['true', 'false', 'null', ...roles, ...given].includes(word)) return true;
   const owners = kind === 'state' ? scenario.processes : [eventText(kind, name)];
-  return wordsOf({ owners, path }, atOnce(sampleRuns(scenario, protocol))).includes(word);
+  const hasWord = (samples: readonly RunSample[]) => wordsOf({ owners, path }, samples).includes(word);
+  return hasWord(atOnce(sampleRuns(scenario, protocol, hasWord)));
 }

@@ -12,13 +12,14 @@ export type Samples = ReadonlyMap<string, ReadonlyMap<string, readonly string[]>
 
 export const NO_SAMPLES: Samples = new Map();
 
+const MAX_GALLERY_RUNS = 6;
 const MAX_VALUES = 12;
 const MAX_VALUE_LENGTH = 24;
 
 /** Values come first from the scenario's own run. */
 export function* collectSamples(scenario: Scenario, protocol: ProtocolDefinition): Pieces<Samples> {
   const notes = new Map<string, Map<string, readonly string[]>>();
-  for (const { words, owners } of yield* sampleRuns(scenario, protocol)) {
+  for (const { words, owners } of yield* sampleRuns(scenario, protocol, ({ length }) => length > MAX_GALLERY_RUNS)) {
     const strangers = words.processes.filter(
       (id) => !scenario.processes.includes(id) && !scenario.clients.includes(id),
     );

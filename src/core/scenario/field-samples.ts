@@ -31,14 +31,18 @@ const ofGallery = new WeakMap<object, RunSample>();
 export function* sampleRuns(
   { goal: _, ...scenario }: Scenario,
   given: ProtocolDefinition,
+  isEnough: (samples: readonly RunSample[]) => boolean = () => false,
 ): Pieces<readonly RunSample[]> {
   const protocol = withoutGoal(given);
   const samples = [yield* sampleRun(begin(scenario, protocol))];
   for (const run of protocol.gallery) {
+    if (isEnough(samples)) break;
     const other = ofGallery.has(run) ? undefined : parseExactText(run.text, () => protocol);
     if (other?.ok) ofGallery.set(run, yield* sampleRun(begin(other.value, protocol)));
+    const sample = ofGallery.get(run);
+    if (sample !== undefined) samples.push(sample);
   }
-  return [...samples, ...protocol.gallery.flatMap((run) => ofGallery.get(run) ?? [])];
+  return samples;
 }
 
 /** The fields of these owners. `send` stands for every message. */

@@ -26,26 +26,39 @@ interface Context {
 /** Short runs may miss a rare field or word, so a warning never refuses a goal. */
 export function* goalWarning(scenario: Scenario, protocol: ProtocolDefinition): Pieces<string | undefined> {
   if (scenario.goal === undefined) return undefined;
-  const samples = yield* sampleRuns(scenario, protocol);
-  return warningAbout(scenario.goal, { names: goalNames(scenario, protocol), protocol, samples });
-}
-
-export function warningAbout(text: string, context: Context): string | undefined {
-  const { names } = context;
-  const goal = readGoal(text, names);
+  const names = goalNames(scenario, protocol);
+  const goal = readGoal(scenario.goal, names);
   if (!goal.ok || goal.value.misfit !== undefined) return undefined;
   const { condition } = goal.value;
+  const samples = yield* sampleRuns(scenario, protocol, (samples) => {
+    const { warning, isAllSeen } = checkValues(condition, { names, protocol, samples });
+    return warning === undefined && isAllSeen;
+  });
+  const context = { names, protocol, samples };
   const parts = within(condition);
+  const ofTerms = parts.map((part) => (part.kind === 'term' ? aboutTerm(part.term, context) : aboutCount(part)));
+  return checkValues(condition, context).warning ?? ofTerms.find(Boolean) ?? ambiguityIn(scenario.goal, parts);
+}
+
+/** `isAllSeen`: the samples have a value for each field of the goal. */
+function checkValues(
+  condition: GoalExpression,
+  context: Context,
+): { readonly warning: string | undefined; readonly isAllSeen: boolean } {
+  const { names } = context;
+  let isAllSeen = true;
   const ofValues = typeProblemOf(condition, {
     names,
-    examplesOf: (field) => examplesOf(field, context),
+    examplesOf(field) {
+      isAllSeen &&= valuesOf(field, context).some((value) => value !== null);
+      return examplesOf(field, context);
+    },
     onComparison(by, left, right) {
       const warning = aboutComparison(by, left, right, context) ?? aboutComparison(by, right, left, context);
       if (warning !== undefined) misunderstand(warning);
     },
   });
-  const ofTerms = parts.map((part) => (part.kind === 'term' ? aboutTerm(part.term, context) : aboutCount(part)));
-  return ofValues ?? ofTerms.find(Boolean) ?? ambiguityIn(text, parts);
+  return { warning: ofValues, isAllSeen };
 }
 
 function examplesOf(field: FieldUse, context: Context): readonly Json[] {

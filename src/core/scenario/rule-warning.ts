@@ -8,10 +8,10 @@ import type { RuleExpression } from '../rules/read-rule.ts';
 import { type RuleDefinition, versionOf } from '../rules/rule.ts';
 import type { ProtocolDefinition } from '../sim/protocol.ts';
 
-/** The lab's own texts mean what they say. */
+/** The lab's own texts get none, except the usual mistakes, which people also type by accident. */
 export function ruleWarning(text: string, rule: RuleDefinition, protocol: ProtocolDefinition): string | undefined {
   const ofFlaws = protocol.flaws.map(({ changes }) => changes?.[rule.id]);
-  if ([rule.is, rule.leftOut, ...Object.values(rule.mistakes ?? {}), ...ofFlaws].includes(text)) return undefined;
+  if ([rule.is, rule.leftOut, ...ofFlaws].includes(text)) return undefined;
   const parts = partsWithin(versionOf(rule, text).expression);
   const words = wordsIn(parts);
   if (words.some((word) => /^(?:none|null|nil|)$/i.test(word)))
