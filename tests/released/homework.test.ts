@@ -1,7 +1,12 @@
 /** Homework that is out keeps its questions, and what was handed in keeps its marks (docs/rules.md). */
-import { afterAll, expect, it, vi } from 'vitest';
-import { cellText, readSheets } from '../../src/app/lessons/answers/answer-sheet.ts';
+import { afterAll, describe, expect, it, vi } from 'vitest';
+import { cellText, classTables, readSheets, tablesToCsv } from '../../src/app/lessons/answers/answer-sheet.ts';
 import { markAgain } from '../../src/app/practice/homework-sheet.ts';
+import { atOnce } from '../../src/core/base/at-once.ts';
+import { BYTE_ORDER_MARK } from '../../src/core/base/csv.ts';
+import { readPlace } from '../../src/teach/practice/addresses.ts';
+import { drawHomework } from '../../src/teach/practice/homework.ts';
+import { loadPractice } from '../../src/teach/practice/topics.ts';
 import { FakeStorage } from '../support/fake-tab.ts';
 import { studentsQuestions } from '../support/homework.ts';
 import { released } from './released.ts';
@@ -57,4 +62,30 @@ it('reads stored progress and homework', async () => {
   const homework = { topic: 'raft', kinds: ['vote', 'log'], count: 4, seed: 123456 };
   expect(marksOf('raft', 'vote')).toEqual([false]);
   expect(storedRecords(homework).map((one) => homeworkSheet(homework, one))).toEqual([sheet]);
+});
+
+describe('the homework of efd0287b', () => {
+  const file = (name: string) => released(`efd0287b/${name}`);
+  const homework = readPlace(new URL(file('homework.link')).hash).value;
+
+  it('has the same questions and keys', async () => {
+    const { student, questions } = JSON.parse(file('homework-questions.json'));
+    expect(atOnce(drawHomework(await loadPractice(homework.topic), homework, student))).toMatchObject(questions);
+  });
+
+  it('gives the same table of marks', async () => {
+    const { sheets } = await readSheets(file('handed-in.link'));
+    expect(BYTE_ORDER_MARK + tablesToCsv(classTables([await markAgain(sheets[0])]))).toBe(file('marks.csv'));
+  });
+
+  it('is handed in from storage as it was, and practice goes on', async () => {
+    vi.stubGlobal('localStorage', Object.assign(new FakeStorage(), JSON.parse(file('local-storage.json'))));
+    vi.stubGlobal('location', { search: '' });
+    const { marksOf } = await import('../../src/app/practice/progress.ts');
+    const { storedRecords } = await import('../../src/app/practice/homework-record.ts');
+    const { homeworkSheet } = await import('../../src/app/practice/homework-sheet.ts');
+    const { sheets } = await readSheets(file('handed-in.link'));
+    expect(storedRecords(homework).map((one) => homeworkSheet(homework, one))).toEqual(sheets);
+    expect(marksOf('raft', 'vote')).toEqual([true, false, true]);
+  });
 });
