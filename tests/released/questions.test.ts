@@ -1,7 +1,8 @@
 /** A homework link that a teacher has given out keeps its questions and keys (docs/rules.md). */
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { atOnce } from '../../src/core/base/at-once.ts';
 import { drawHomework } from '../../src/teach/practice/homework.ts';
+import traps from '../../src/teach/practice/released-traps.json';
 import { loadPractice } from '../../src/teach/practice/topics.ts';
 import { studentsQuestions } from '../support/homework.ts';
 import { isTested } from '../support/tested-protocols.ts';
@@ -16,8 +17,35 @@ it('every released topic still has its kinds', async () => {
     expect((await loadPractice(topic)).kinds.map(({ id }) => id)).toEqual(expect.arrayContaining(kindsOf(topic)));
 });
 
+it('every released kind with rules has its traps listed', () => {
+  const kinds = Object.keys(PINNED).flatMap((topic) => kindsOf(topic).map((kind) => `${topic}/${kind}`));
+  expect(kinds.filter((kind) => !(kind in traps) && !/\/(concurrent|history)$/.test(kind))).toEqual([]);
+});
+
 it.each(Object.keys(PINNED).filter(isTested))('homework on %s has the questions of efd0287b', async (topic) => {
   expect(await studentsQuestions(topic, kindsOf(topic))).toEqual(PINNED[topic]);
+});
+
+const EDITS = {
+  added: (rule) => ({ ...rule, mistakes: { ...rule.mistakes, New: rule.gives === 'condition' ? 'false' : rule.is } }),
+  withdrawn: (rule) => ({ ...rule, mistakes: {}, leftOut: undefined }),
+};
+
+describe.each(['raft', 'lamport'])('homework on %s', (id) => {
+  it.each(Object.keys(EDITS))('keeps its questions when mistakes are %s, and names those of today', async (edit) => {
+    const { protocol, kinds } = await loadPractice(id);
+    const listing = protocol.listing.map(({ heading, lines }) => ({
+      heading,
+      lines: lines.map((line) => (typeof line === 'string' ? line : EDITS[edit](line))),
+    }));
+    const edited = { protocol: { ...protocol, listing, flaws: [] }, kinds: [{ ...kinds[0], id: 'new' }, ...kinds] };
+    const given = { topic: id, kinds: kindsOf(id), count: PINNED[id].length, seed: 123456 };
+    const drawn = atOnce(drawHomework(edited, given, 'Ann Lee'));
+    expect(drawn.map((one) => `${one.kind} ${one.id} ${one.answer}`)).toEqual(PINNED[id]);
+    const titles = drawn.flatMap(({ mistakes }) => mistakes.map(({ title }) => title));
+    if (edit === 'withdrawn') expect(titles).toEqual([]);
+    else if (id === 'raft') expect(titles).toContain('New');
+  });
 });
 
 const { homework, questions } = JSON.parse(released('efd0287b/names.json'));

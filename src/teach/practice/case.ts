@@ -15,8 +15,10 @@ export interface Case {
   readonly outcome: string;
   /** Equal for cases that are solved in the same way. */
   readonly pattern: string;
-  /** How many usual mistakes decide otherwise here. They may still come to the same answer. */
+  /** How many traps decide otherwise here. They may still come to the same answer. */
   readonly traps: number;
+  /** The other answers that traps come to. Left out where the kind has no rules. */
+  wrongAnswers?(): Pieces<readonly unknown[]>;
   /** Only the chosen case pays for its texts. */
   question(): Pieces<Posed>;
 }

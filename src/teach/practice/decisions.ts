@@ -14,7 +14,8 @@ import type { Trace } from '../../core/sim/trace/trace.ts';
 import { withNames } from '../../story/names.ts';
 import type { Case, Source } from './case.ts';
 import { isReadable, letteredEvents, pastOf } from './lettered-events.ts';
-import type { Card, Form, Mistake, Picture, Posed } from './question.ts';
+import type { Card, Form, Picture, Posed } from './question.ts';
+import { releasedTraps, type Trap } from './traps.ts';
 import { decidesOtherwise, listed, reasonsFrom, type UsualMistake, usualMistakes, wordsOf } from './usual-mistakes.ts';
 import { type Step, watch } from './watch.ts';
 
@@ -29,19 +30,21 @@ interface Found extends Step {
 export function decisionSource(protocol: ProtocolDefinition, kind: DecisionKind): Source {
   const rules = kind.rules.map(({ definition }) => definition);
   const mistakes = usualMistakes(protocol, rules);
+  const traps = releasedTraps(protocol, kind) ?? mistakes;
   const choices = choicesOf(kind);
   const isConstant = rules.every((rule) => versionOf(rule).expression.kind === 'constant');
   const casesAt = (found: Found): readonly Case[] => {
     const answer = isAskable(found) ? answerAt(found) : undefined;
     if (answer === undefined) return [];
-    const differing = mistakes.filter((mistake) => decidesOtherwise(mistake, found.uses));
+    const differing = traps.filter((trap) => decidesOtherwise(trap, found.uses));
     const outcome = kind.balances ? String(kind.balances(outcomeOf(found))) : answer;
     return [
       {
         outcome,
         pattern: patternOf(found, differing),
         traps: differing.length + Number(isRepeat(found)),
-        question: () => questionAt(found, answer, differing),
+        wrongAnswers: () => wrongAnswersAt(found, answer, traps),
+        question: () => questionAt(found, answer, mistakes),
       },
     ];
   };
@@ -98,7 +101,7 @@ function answerAt(found: Found): string | undefined {
 }
 
 /** Which conditions were met, and which mistakes differ. */
-function patternOf(found: Found, differing: readonly UsualMistake[]): string {
+function patternOf(found: Found, differing: readonly Trap[]): string {
   const conditions = found.uses.flatMap(({ rule, result }) =>
     typeof result === 'boolean' ? `${rule.id} ${result}` : [],
   );
@@ -116,15 +119,26 @@ function whyOf(found: Found, answer: string): string {
   return joined([repeat, present(text, `reason for ${answer}`)]);
 }
 
-function* questionAt(found: Found, answer: string, differing: readonly UsualMistake[]): Pieces<Posed> {
-  const { kind, protocol, scenario, trace, first, process, uses } = found;
-  const mistakes: Mistake[] = [];
-  for (const mistake of differing) {
+/** The mistakes that give another answer in this step, each with that answer. */
+function* wrongAnswersAt<One extends Trap>(
+  found: Found,
+  answer: string,
+  mistakes: readonly One[],
+): Pieces<readonly (One & { readonly answer: string })[]> {
+  const { protocol, scenario, first, uses } = found;
+  const wrong: (One & { readonly answer: string })[] = [];
+  for (const mistake of mistakes.filter((one) => decidesOtherwise(one, uses))) {
     const run = yield* watch(scenario, protocol, { first, changes: { [mistake.rule]: mistake.text } });
     const step = run.steps.find((one) => one.first === first);
     const mistaken = step && answerAt(withOwnUses({ ...found, ...step, trace: run.trace }));
-    if (mistaken !== undefined && mistaken !== answer) mistakes.push({ ...mistake, answer: mistaken });
+    if (mistaken !== undefined && mistaken !== answer) wrong.push({ ...mistake, answer: mistaken });
   }
+  return wrong;
+}
+
+function* questionAt(found: Found, answer: string, usual: readonly UsualMistake[]): Pieces<Posed> {
+  const { kind, protocol, scenario, trace, first, process, uses } = found;
+  const mistakes = yield* wrongAnswersAt(found, answer, usual);
   return {
     id: `${scenario.seed}.${first}`,
     scenario,

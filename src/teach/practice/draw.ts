@@ -38,10 +38,11 @@ export function* drawQuestion(protocol: ProtocolDefinition, kind: QuestionKind, 
   }
   const tricky = cases.filter(({ traps }) => traps > 0);
   for (let tries = 1; ; tries += 1) {
-    const posed = yield* chooseCase(tricky.length > 0 ? tricky : cases, dice).question();
+    const chosen = chooseCase(tricky.length > 0 ? tricky : cases, dice);
+    const isLastTry = tricky.length === 0 || tries === MAX_TRIES;
     // If two rules each give the answer, a mistake in only one of them does not change it. Such a case is drawn again.
-    if (posed.mistakes.length > 0 || tricky.length === 0 || tries === MAX_TRIES)
-      return { ...posed, kind: kind.id, seed };
+    if (isLastTry || !chosen.wrongAnswers || (yield* chosen.wrongAnswers()).length > 0)
+      return { ...(yield* chosen.question()), kind: kind.id, seed };
   }
 }
 

@@ -13,7 +13,8 @@ import type { Trace } from '../../core/sim/trace/trace.ts';
 import { joinChoices, joinFields } from './answers.ts';
 import type { Source } from './case.ts';
 import { byLetter, firstStamps, letteredEvents } from './lettered-events.ts';
-import type { LetteredEvent, Mistake, Posed } from './question.ts';
+import type { LetteredEvent, Posed } from './question.ts';
+import { releasedTraps, type Trap } from './traps.ts';
 import { decidesOtherwise, reasonsFrom, type UsualMistake, usualMistakes } from './usual-mistakes.ts';
 import { type Watched, watch } from './watch.ts';
 
@@ -36,7 +37,8 @@ export function timestampsSource(protocol: ProtocolDefinition, kind: PictureKind
       return diagrams.map((one) => ({
         outcome: '',
         pattern: '',
-        traps: Number(mistakesIn(one).every((mistake) => decidesOtherwise(mistake, usesIn(one)))),
+        traps: Number(trapsIn(one, kind).every((trap) => decidesOtherwise(trap, usesIn(one)))),
+        wrongAnswers: () => wrongAnswersIn(one, trapsIn(one, kind)),
         question: () => askTimestamps(one, kind),
       }));
     },
@@ -87,6 +89,11 @@ function mistakesIn(diagram: Diagram): readonly UsualMistake[] {
   return usualMistakes(diagram.protocol, [...new Set(usesIn(diagram).map(({ rule }) => rule))]);
 }
 
+function trapsIn(diagram: Diagram, kind: PictureKind): readonly Trap[] {
+  const used = usesIn(diagram).map(({ rule }) => rule.id);
+  return releasedTraps(diagram.protocol, kind)?.filter(({ rule }) => used.includes(rule)) ?? mistakesIn(diagram);
+}
+
 function commonParts({ scenario, protocol, trace, events }: Diagram, kind: PictureKind, marked?: string) {
   const last = present(events.at(-1), 'event').event;
   return {
@@ -101,20 +108,32 @@ function commonParts({ scenario, protocol, trace, events }: Diagram, kind: Pictu
   };
 }
 
+function timestampsIn(trace: Trace, { events }: Diagram): string {
+  return joinFields(
+    byLetter(events).map(({ letter }) => letter),
+    byLetter(letteredEvents(trace, firstStamps(trace, events.length))).map(({ stamp }) => stamp),
+  );
+}
+
+/** The mistakes that give other timestamps, each with those. */
+function* wrongAnswersIn<One extends Trap>(
+  diagram: Diagram,
+  mistakes: readonly One[],
+): Pieces<readonly (One & { readonly answer: string })[]> {
+  const wrong: (One & { readonly answer: string })[] = [];
+  for (const mistake of mistakes) {
+    const { trace } = yield* watch({ ...diagram.scenario, rules: { [mistake.rule]: mistake.text } }, diagram.protocol);
+    const answer = timestampsIn(trace, diagram);
+    if (answer !== timestampsIn(diagram.trace, diagram)) wrong.push({ ...mistake, answer });
+  }
+  return wrong;
+}
+
 function* askTimestamps(diagram: Diagram, kind: PictureKind): Pieces<Posed> {
   const { scenario, protocol, events } = diagram;
   const labels = byLetter(events).map(({ letter }) => letter);
-  const answerIn = (trace: Trace) =>
-    joinFields(
-      labels,
-      byLetter(letteredEvents(trace, firstStamps(trace, events.length))).map(({ stamp }) => stamp),
-    );
-  const answer = answerIn(diagram.trace);
-  const mistakes: Mistake[] = [];
-  for (const mistake of mistakesIn(diagram)) {
-    const { trace } = yield* watch({ ...scenario, rules: { [mistake.rule]: mistake.text } }, protocol);
-    if (answerIn(trace) !== answer) mistakes.push({ ...mistake, answer: answerIn(trace) });
-  }
+  const answer = timestampsIn(diagram.trace, diagram);
+  const mistakes = yield* wrongAnswersIn(diagram, mistakesIn(diagram));
   const reasons = events.flatMap((event) =>
     reasonsFrom(diagram, usesAt(diagram, event).slice(0, 1)).map((one) => ({
       ...one,

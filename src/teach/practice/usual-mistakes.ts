@@ -11,6 +11,7 @@ import { isSame } from '../../core/sim/engine/difference.ts';
 import type { ProtocolDefinition } from '../../core/sim/protocol.ts';
 import { withNames } from '../../story/names.ts';
 import type { Mistake, Question, Reason } from './question.ts';
+import type { Trap } from './traps.ts';
 
 export type UsualMistake = Omit<Mistake, 'answer'>;
 
@@ -34,7 +35,7 @@ export function usualMistakes(protocol: ProtocolDefinition, rules: readonly Rule
   });
 }
 
-export function decidesOtherwise(mistake: UsualMistake, uses: readonly RuleUse[]): boolean {
+export function decidesOtherwise(mistake: Trap, uses: readonly RuleUse[]): boolean {
   return uses.some(
     ({ rule, facts, result }) =>
       rule.id === mistake.rule && !isSame(versionOf(rule, mistake.text).evaluate(facts), result),
