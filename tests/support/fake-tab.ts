@@ -26,7 +26,7 @@ export interface Tab {
   readonly entries: Entry[];
   readonly globals: Readonly<Record<string, unknown>>;
   /** Tells the page of an event, e.g. `pagehide`. */
-  fire(event: string): void;
+  fire(event: string, fields?: object): void;
   /** Its page is gone, and what that held. */
   unload(): void;
 }
@@ -67,7 +67,7 @@ export function createTab(taken: Set<string>, like?: Tab): Tab {
     taken.delete(name);
   };
   const nothing = () => {};
-  const listeners = new Map<string, () => void>();
+  const listeners = new Map<string, (fields: object) => void>();
   const globals = {
     location,
     history,
@@ -81,7 +81,7 @@ export function createTab(taken: Set<string>, like?: Tab): Tab {
   return {
     entries,
     globals,
-    fire: (event) => listeners.get(event)?.(),
+    fire: (event, fields = {}) => listeners.get(event)?.(fields),
     unload: () => {
       for (const name of own) taken.delete(name);
     },

@@ -42,6 +42,7 @@ async function embedded(window: object, stored = {}) {
   return {
     ...lessons,
     leave: reportLesson(),
+    hide: (persisted: boolean) => page.tab.fire('pagehide', { persisted }),
     progress: () => page.lesson()?.progress,
     step: () => page.lesson()?.step,
     connection: () => useCourse.getState().connection,
@@ -79,6 +80,21 @@ describe('an LMS', () => {
     const second = await inLms(again);
     expect(second.progress()).toMatchObject({ step: 1, right: [0], tasks: [1] });
     expect(second.step()).toBe(1);
+  });
+
+  it('hears answers after a return from the back/forward cache, and the end when the page goes', async () => {
+    const lms = lmsWith();
+    const finish = vi.spyOn(lms, 'LMSFinish');
+    const lesson = await inLms(lms);
+    const commit = vi.spyOn(lms, 'LMSCommit');
+    lesson.hide(true);
+    // The learner may never come back.
+    expect(lms.renderCMIToJSONObject().cmi.core.exit).toBe('suspend');
+    expect(commit).toHaveBeenCalledOnce();
+    lesson.answer('a');
+    expect(resultIn(lms)).toBe('50 incomplete');
+    lesson.hide(false);
+    expect(finish).toHaveBeenCalledOnce();
   });
 
   it('never hears of the progress that this browser has stored', async () => {
@@ -164,6 +180,16 @@ describe('the learner is told', () => {
     expect((await inLms({ LMSInitialize: () => 'false' })).connection()).toBe('unreachable');
   });
 
+  it('where the LMS has ended the session while the page was in the back/forward cache', async () => {
+    const lms = lmsWith();
+    const lesson = await inLms(lms);
+    lesson.hide(true);
+    // scorm-again takes values even after LMSFinish, so the refusal is mocked.
+    vi.spyOn(lms, 'LMSSetValue').mockReturnValue('false');
+    lesson.answer('a');
+    expect(lesson.connection()).toBe('failed');
+  });
+
   it('while the LMS does not save', async () => {
     const lms = lmsWith();
     const lesson = await inLms(lms);
@@ -204,6 +230,14 @@ describe('a page that speaks SPLICE', () => {
     lesson.respond({ state: { [KEY]: ALL_DONE } });
     expect(lesson.reports().map(({ score }) => score)).toEqual([1]);
     expect(lesson.connection()).toBe('connected');
+  });
+
+  it('is still awaited after a return from the back/forward cache', async () => {
+    const lesson = await inPage();
+    lesson.hide(true);
+    lesson.respond({});
+    lesson.answer('a');
+    expect(lesson.reports().at(-1)?.score).toBe(0.5);
   });
 
   it('hears what was answered while it had not answered, but no second try', async () => {

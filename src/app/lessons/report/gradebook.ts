@@ -12,6 +12,8 @@ export interface Report {
 export interface Gradebook {
   /** Call this only after `onState`. An earlier report would overwrite a record that we have not read. */
   readonly report: (report: Report) => void;
+  /** Saves what `close` saves, but stays open. */
+  readonly suspend?: () => void;
   readonly close: () => void;
 }
 

@@ -44,12 +44,14 @@ export function reportToCourse({ subscribe, resume, news }: Reported): () => voi
     return () => {};
   }
   report();
-  const { close } = book;
+  const { suspend, close } = book;
+  // A page in the back/forward cache may return, and SCORM cannot reopen a session. It may also be dropped unnoticed.
+  const onHide = ({ persisted }: PageTransitionEvent) => (persisted ? suspend?.() : close());
   const stop = subscribe(report);
-  addEventListener('pagehide', close);
+  addEventListener('pagehide', onHide);
   return () => {
     stop();
-    removeEventListener('pagehide', close);
+    removeEventListener('pagehide', onHide);
     close();
   };
 }

@@ -47,15 +47,18 @@ export function openScorm(api: ScormApi, { onState, onConnection }: Listener): G
     const saved = succeeds(() => setAll(api, values()) && api.LMSCommit(''));
     onConnection(!saved ? 'failed' : isGraded ? 'connected' : 'review');
   };
+  const suspend = () =>
+    save(() => ({ 'core.session_time': timeText(performance.now() - start), 'core.exit': 'suspend' }));
   onConnection(isGraded ? 'connected' : 'review');
   if (isNew) save(() => ({ 'core.lesson_status': 'incomplete' }));
   onState(state, learner);
   return {
     report: (report) =>
       save(() => ({ ...(isGraded ? resultsOf(api, report) : {}), suspend_data: JSON.stringify(report.state) })),
+    suspend,
     close: () => {
       if (!open) return;
-      save(() => ({ 'core.session_time': timeText(performance.now() - start), 'core.exit': 'suspend' }));
+      suspend();
       open = false;
       succeeds(() => api.LMSFinish(''));
     },
