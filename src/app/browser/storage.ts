@@ -13,14 +13,26 @@ export function kept(key: string, where: Storage = 'localStorage'): string | nul
   }
 }
 
-/** `null` removes the key. */
-export function keep(key: string, value: string | null, where: Storage = 'localStorage'): void {
+/** `null` removes the key. Returns whether it worked. */
+export function keep(key: string, value: string | null, where: Storage = 'localStorage'): boolean {
   try {
     if (value === null) globalThis[where].removeItem(key);
     else globalThis[where].setItem(key, value);
+    return true;
   } catch {
-    // Settings and progress are lost with the tab. For runs the page shows a warning.
+    // Settings and progress are lost with the tab. For runs and tables of marks the page shows a warning.
+    return false;
   }
+}
+
+/** Calls back when another page may have changed storage. The returned function stops that. */
+export function watchStorage(onChange: () => void): () => void {
+  // A page in the back/forward cache may miss `storage`.
+  const events = ['storage', 'pageshow'];
+  for (const event of events) addEventListener(event, onChange);
+  return () => {
+    for (const event of events) removeEventListener(event, onChange);
+  };
 }
 
 /**
@@ -39,8 +51,8 @@ export function readStored({ key, version, where }: StoredFormat): unknown {
   return keptJson(`${key}.v${version}`, where) ?? keptJson(key, where);
 }
 
-export function writeStored({ key, version, where }: StoredFormat, value: unknown): void {
-  keep(`${key}.v${version}`, JSON.stringify(value), where);
+export function writeStored({ key, version, where }: StoredFormat, value: unknown): boolean {
+  return keep(`${key}.v${version}`, JSON.stringify(value), where);
 }
 
 export function removeStored({ key, version, where }: StoredFormat): void {

@@ -1,19 +1,35 @@
 /** A class's answers to lessons, with one row per learner and one column per step. */
 
+import { useEffect } from 'react';
 import * as strings from '#strings/grade.ts';
 import { BYTE_ORDER_MARK } from '../../core/base/csv.ts';
+import { joined } from '../../core/base/words.ts';
 import controls from '../../views/ui/controls.module.css';
 import { Table } from '../../views/ui/table.tsx';
+import { watchStorage } from '../browser/storage.ts';
 import sheet from '../check-history/history-page.module.css';
 import { FilePicker } from '../controls/file-picker.tsx';
 import { save } from '../files/download.ts';
 import { type ClassTable, cellText, classTables, tablesToCsv } from '../lessons/answers/answer-sheet.ts';
-import { clearCollected, collect, collectFiles, useCollected } from '../lessons/answers/collected.ts';
+import {
+  clearCollected,
+  collect,
+  collectFiles,
+  resumeCollecting,
+  showCollected,
+  undoClear,
+  useCollected,
+} from '../lessons/answers/collected.ts';
+import { sheetKey } from '../lessons/answers/sheet-schema.ts';
 import { AnswersForm } from './answers-form.tsx';
 import styles from './grade-page.module.css';
 
 export function ClassAnswers() {
-  const { sheets, note } = useCollected();
+  const { sheets, note, checkNote, isSaved, removed } = useCollected();
+  useEffect(() => {
+    void resumeCollecting();
+    return watchStorage(showCollected);
+  }, []);
   const tables = classTables(sheets);
   return (
     <section className={`${controls.card} ${sheet.card}`} aria-label={strings.answersToLessons}>
@@ -28,7 +44,7 @@ export function ClassAnswers() {
           {strings.saveAsCsv}
         </button>
       </div>
-      <p className={controls.hint}>{strings.atTheEnd}</p>
+      <p className={controls.hint}>{joined([strings.atTheEnd, strings.staysInThisBrowser])}</p>
       <AnswersForm
         name={strings.linksOfAnswersToLessons}
         placeholder="https://…#/lesson/answers/…"
@@ -36,11 +52,17 @@ export function ClassAnswers() {
         onAdd={collect}
         remove={strings.removeTheseAnswers}
         onRemove={tables.length > 0 ? clearCollected : undefined}
-        note={note}
+        note={joined([note, checkNote])}
+        isSaved={isSaved}
       >
         <FilePicker multiple onFiles={collectFiles}>
           {strings.openAnswerFiles}
         </FilePicker>
+        {removed.length > 0 && (
+          <button type="button" className={controls.button} onClick={() => void undoClear()}>
+            {strings.restoreAnswers}
+          </button>
+        )}
       </AnswersForm>
       {tables.map((table) => (
         <Lesson key={table.key} table={table} />
@@ -53,15 +75,19 @@ function Lesson({ table }: { readonly table: ClassTable }) {
   const { lesson, steps, sheets } = table;
   const heading = (step: number) => (sheets[0]?.homework === undefined ? strings.step(step) : strings.question(step));
   return (
-    <div className={styles.scroll}>
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll a wide table
+    <div className={styles.scroll} tabIndex={0}>
       <Table
         className={styles.table}
         caption={lesson}
         columns={[strings.learner, ...steps.map(heading), strings.solved]}
       >
         {sheets.map((one) => (
-          <tr key={one.learner}>
-            <th scope="row">{one.learner}</th>
+          <tr key={sheetKey(one)}>
+            <th scope="row">
+              {one.learner}
+              {one.note !== '' && <p className={`${controls.hint} ${styles.note}`}>{one.note}</p>}
+            </th>
             {steps.map((step) => {
               const text = cellText(one, step);
               const own = one.steps.find((asked) => asked.step === step);

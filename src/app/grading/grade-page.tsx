@@ -1,6 +1,6 @@
 /** The page that grades answers to an exercise. Anything that a learner wrote is rendered only as text. */
 
-import { useCallback, useState } from 'react';
+import { useCallback, useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import * as strings from '#strings/grade.ts';
 import * as puzzleStrings from '#strings/puzzles.ts';
@@ -28,9 +28,11 @@ import {
   clearAnswers,
   grading,
   type Row,
+  resumeGrading,
 } from './grading.ts';
 
 export function GradePage() {
+  useEffect(() => void resumeGrading(), []);
   return (
     <main
       className={`${controls.page} ${sheet.page}`}
@@ -117,6 +119,7 @@ function ChooseExercise() {
 function CollectAnswers() {
   const count = useStore(grading, (state) => state.handedIn.length);
   const note = useStore(grading, (state) => state.note);
+  const isSaved = useStore(grading, (state) => state.isSaved);
   return (
     <section className={`${controls.card} ${sheet.card}`} aria-label={strings.answers}>
       <div className={sheet.head}>
@@ -131,6 +134,7 @@ function CollectAnswers() {
         remove={strings.removeAll}
         onRemove={count > 0 ? clearAnswers : undefined}
         note={note}
+        isSaved={isSaved}
       >
         <FilePicker multiple onFiles={addFiles}>
           {strings.openFiles}
@@ -171,7 +175,8 @@ function Marks() {
         </button>
       </div>
       {rows.length > 0 && (
-        <div className={styles.scroll}>
+        // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll a wide table
+        <div className={styles.scroll} tabIndex={0}>
           <Table
             className={styles.table}
             columns={[strings.answer, strings.solved, strings.claimsHold, strings.details, strings.failingRun]}

@@ -1,5 +1,6 @@
 /** The state of the grading page. Answers are graded one at a time, in a worker. */
 
+import * as v from 'valibot';
 import { createStore } from 'zustand/vanilla';
 import * as strings from '#strings/grade.ts';
 import { fail, type Result } from '../../core/base/result.ts';
@@ -9,10 +10,21 @@ import { readFile } from '../../store/read-file.ts';
 import { answersIn, type HandedIn, MAX_LIST_BYTES, unreadable } from '../../teach/grade/class-list.ts';
 import { type Answer, type Exercise, readAnswer, readExercise } from '../../teach/grade/exercise.ts';
 import type { Graded } from '../../teach/grade/grade-table.ts';
+import { readStored, removeStored, type StoredFormat, writeStored } from '../browser/storage.ts';
 import { type Marker, startMarker } from '../code/marker.ts';
 import { failureText } from '../explore/explore-run.ts';
 
 const MAX_ANSWERS = 1_000;
+
+/** What the marks are computed from. Each tab has its own, because two may grade different exercises. */
+const INPUTS: StoredFormat = { key: 'lightcone.grading', version: 1, where: 'sessionStorage' };
+const inputsSchema = v.object({
+  exerciseText: v.optional(v.string()),
+  handedIn: v.pipe(
+    v.array(v.object({ name: v.string(), text: v.string(), problem: v.exactOptional(v.string()) })),
+    v.maxLength(MAX_ANSWERS),
+  ),
+});
 
 export interface Row extends Graded {
   /** Undefined if the answer cannot run. */
@@ -22,23 +34,42 @@ export interface Row extends Graded {
 }
 
 interface Grading {
+  readonly exerciseText?: string | undefined;
   readonly exercise: Result<Exercise, string> | undefined;
   readonly handedIn: readonly HandedIn[];
   /** The answers graded so far. */
   readonly rows: readonly Row[];
   readonly note: string;
+  readonly isSaved: boolean;
 }
 
-const EMPTY: Grading = { exercise: undefined, handedIn: [], rows: [], note: '' };
-export const grading = createStore<Grading>(() => EMPTY);
+const EMPTY: Grading = { exercise: undefined, handedIn: [], rows: [], note: '', isSaved: true };
+export const grading = createStore<Grading>(() => {
+  const stored = v.safeParse(inputsSchema, readStored(INPUTS));
+  return { ...EMPTY, ...(stored.success && stored.output) };
+});
+
+grading.subscribe(({ exerciseText, handedIn }, before) => {
+  if (exerciseText === before.exerciseText && handedIn === before.handedIn) return;
+  const isSaved = writeStored(INPUTS, { exerciseText, handedIn });
+  // Otherwise a reload would show an earlier table as if it were the whole.
+  if (!isSaved) removeStored(INPUTS);
+  grading.setState({ isSaved });
+});
 
 /** Stops the marking, and its worker. */
 let marking = new AbortController();
 
+/** After a reload, marks the stored answers again. */
+export async function resumeGrading(): Promise<void> {
+  const { exerciseText, exercise } = grading.getState();
+  if (exerciseText !== undefined && exercise === undefined) await chooseExercise(exerciseText);
+}
+
 export async function chooseExercise(text: string): Promise<void> {
   marking.abort();
   const exercise = await readExercise(text);
-  grading.setState({ exercise, rows: [] });
+  grading.setState({ exerciseText: text, exercise, rows: [] });
   await markAll();
 }
 
@@ -46,7 +77,7 @@ export async function chooseExerciseFile(file: File): Promise<void> {
   const text = await readLimited(file);
   if (text.ok) return chooseExercise(text.value);
   marking.abort();
-  grading.setState({ exercise: text, rows: [] });
+  grading.setState({ exerciseText: undefined, exercise: text, rows: [] });
 }
 
 export async function addAnswers(added: readonly HandedIn[]): Promise<void> {

@@ -4,7 +4,7 @@ import { schedule } from '../../scheduling/scheduler.ts';
 import { type Homework, homeworkAddress, questionAddress, readPlace } from '../../teach/practice/addresses.ts';
 import { drawHomework } from '../../teach/practice/homework.ts';
 import { loadPractice } from '../../teach/practice/topics.ts';
-import type { AnswerSheet } from '../lessons/answers/answer-sheet.ts';
+import type { AnswerSheet } from '../lessons/answers/sheet-schema.ts';
 import type { HomeworkRecord } from './homework-record.ts';
 
 const SKIPPED = { solved: false, given: '', unmarked: 'skipped' } as const;

@@ -104,3 +104,6 @@ export const answerWasRevealed = 'You looked ahead, so this question earns no po
 export const lookAhead = 'Look ahead?';
 export const revealCostsPoints = 'This can show answers that you have not given yet. You then earn no points for them.';
 export const showAnyway = 'Show anyway';
+export const includesSheetFrom = (name: string) => `Includes another sheet from ${name}.`;
+export const sameNameAsAnotherRow = 'Same name as another row, but other answers.';
+export const someHomeworkIsNotChecked = 'Some homework could not be checked. Reload the page to try again.';

@@ -77,3 +77,50 @@ it('writes several lessons as one table with even rows', () => {
     'lesson,learner,step 1,step 2,solved\r\nA,Ann,yes,,1\r\nB,Bo,,no,0\r\n',
   );
 });
+
+/** One letter for each question: `r` is right, `-` is skipped, and any other is that wrong answer. */
+const sheetWith = (learner: string, answers: string, question?: string) => ({
+  lesson: 'A',
+  learner,
+  steps: [...answers].map((given, place) => ({
+    step: place + 1,
+    solved: given === 'r',
+    ...(given === '-' ? { given: '', unmarked: 'skipped' } : { given, question }),
+  })),
+});
+const csvRows = (...sheets) => tablesToCsv(classTables(sheets)).split('\r\n').slice(1, -1);
+
+it('keeps the fuller sheet, whichever comes last', () => {
+  const sheets = [sheetWith('Ann', 'rx'), sheetWith('Ann', 'r-')];
+  for (const order of [sheets, sheets.toReversed()])
+    expect(csvRows(...order)).toEqual(['A,Ann,yes,no: x,1,Includes another sheet from Ann.']);
+});
+
+it.each([
+  ['José García', 'garcia jose'],
+  ["Pat O'Brien", 'Pat O’Brien'],
+  ['Pat O´Brien', 'Pat OBrien'],
+  ['Łukasz Nowak', 'nowak lukasz'],
+  ['Anne-Marie K. Weiß', 'Anne Marie K Weiss'],
+])('gives %s and %s one row, which names both', (one, other) => {
+  expect(csvRows(sheetWith(one, 'rr'), sheetWith(other, 'r-'))).toEqual([
+    `A,${one},yes,yes,2,Includes another sheet from ${other}.`,
+  ]);
+});
+
+it.each([
+  ['12-34', '34-12'],
+  ['1.23', '12.3'],
+  ['李明', '李华'],
+])('tells %s from %s', (one, other) => {
+  expect(csvRows(sheetWith(one, 'r'), sheetWith(other, 'r'))).toEqual([`A,${one},yes,1`, `A,${other},yes,1`]);
+});
+
+it.each([
+  [sheetWith('Li Wei', 'rx'), sheetWith('Li Wei', 'rr')],
+  [sheetWith('Li Wei', 'r-'), sheetWith('Wei Li', '-r')],
+  [sheetWith('Łukasz', 'rr', '1.1'), sheetWith('Lukasz', 'r-', '2.2')],
+])('keeps sheets with one name and other answers side by side, and says so: %#', (one, other) => {
+  const noted = expect.stringContaining('Same name as another row');
+  expect(csvRows(one, sheetWith('Bo', 'rr'), other)).toEqual([noted, noted, 'A,Bo,yes,yes,2,']);
+});

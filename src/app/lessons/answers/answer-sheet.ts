@@ -12,49 +12,12 @@ import { choiceWithId, keyOfStep } from '../../../teach/lesson/ids.ts';
 import type { Lesson, Question } from '../../../teach/lesson/lesson.ts';
 import type { Progress } from '../lesson-progress.ts';
 import { stepNames } from '../step-scenario.ts';
-
-/** Limits on untrusted input. */
-const MAX_TEXT_LENGTH = 300;
-const MAX_STEPS = 100;
-const MAX_ADDRESS_LENGTH = 1_000;
+import { type ClassRow, classRows } from './class-rows.ts';
+import { type AnswerSheet, MAX_STEPS, MAX_TEXT_LENGTH, sheetSchema } from './sheet-schema.ts';
 
 /** The format's version. A sheet without one has version 1. */
 const VERSION = 1;
 const newerSchema = v.object({ version: v.pipe(v.number(), v.gtValue(VERSION)) });
-
-const shortText = v.pipe(v.string(), v.maxLength(MAX_TEXT_LENGTH));
-const sheetSchema = v.object({
-  lesson: shortText,
-  learner: shortText,
-  /** The address of practice homework. Its marks are computed again when it is collected. */
-  homework: v.optional(v.pipe(v.string(), v.maxLength(MAX_ADDRESS_LENGTH))),
-  /** The steps that have a question or a task. */
-  steps: v.pipe(
-    v.array(
-      v.object({
-        /** The step's id, from 1. */
-        step: v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(MAX_STEPS)),
-        solved: v.boolean(),
-        /** The answer as text. Empty for a task or an unanswered question. */
-        given: shortText,
-        /** Why the question is neither right nor wrong: it has no answer, or was answered after `reveal`. */
-        unmarked: v.optional(v.picklist(['skipped', 'revealed'])),
-        /** In homework: the id of the question that was answered. */
-        question: v.optional(shortText),
-      }),
-    ),
-    v.maxLength(MAX_STEPS),
-  ),
-});
-
-type HandedIn = v.InferOutput<typeof sheetSchema>;
-
-export interface AnswerSheet extends Omit<HandedIn, 'steps'> {
-  /** `checked`: the right answer, and the address of the question. Homework has it once it is marked again. */
-  readonly steps: readonly (HandedIn['steps'][number] & {
-    readonly checked?: { readonly key: string; readonly address: string };
-  })[];
-}
 
 /** The prefix of addresses that contain a sheet. */
 const ADDRESS = '#/lesson/answers/';
@@ -126,25 +89,20 @@ function readSheet(packed: string): AnswerSheet | 'damaged' | 'newer' {
   return read.success ? read.output : 'damaged';
 }
 
-/** The answers to one lesson. If a learner hands in twice, only the last sheet counts. */
+/** The answers to one lesson. */
 export interface ClassTable {
   /** The lesson's title, or the homework's address. */
   readonly key: string;
   readonly lesson: string;
   /** Step ids, in ascending order. */
   readonly steps: readonly number[];
-  readonly sheets: readonly AnswerSheet[];
+  readonly sheets: readonly ClassRow[];
 }
 
 export function classTables(sheets: readonly AnswerSheet[]): readonly ClassTable[] {
-  const lessons = new Map<string, Map<string, AnswerSheet>>();
-  for (const sheet of sheets) {
-    const key = sheet.homework ?? sheet.lesson;
-    const learners = lessons.get(key) ?? new Map<string, AnswerSheet>();
-    lessons.set(key, learners.set(sheet.learner, sheet));
-  }
-  return [...lessons].map(([key, learners]) => {
-    const rows = [...learners.values()];
+  const keyOf = ({ homework, lesson }: AnswerSheet) => homework ?? lesson;
+  return [...new Set(sheets.map(keyOf))].map((key) => {
+    const rows = classRows(sheets.filter((sheet) => keyOf(sheet) === key));
     const steps = new Set(rows.flatMap((sheet) => sheet.steps.map(({ step }) => step)));
     return { key, lesson: rows[0]?.lesson ?? key, steps: [...steps].sort((a, b) => a - b), sheets: rows };
   });
@@ -164,12 +122,16 @@ export function cellText({ steps }: AnswerSheet, step: number): string {
 /** One table for all lessons, so that it can be sorted and filtered. Each step id gets a column. */
 export function tablesToCsv(tables: readonly ClassTable[]): string {
   const steps = [...new Set(tables.flatMap((table) => table.steps))].sort((a, b) => a - b);
-  const rows = tables
-    .flatMap(({ sheets }) => sheets)
-    .map((sheet) => [
-      ...[sheet.lesson, sheet.learner],
-      ...steps.map((step) => cellText(sheet, step)),
-      sheet.steps.filter(({ solved }) => solved).length,
-    ]);
-  return csvOf([['lesson', 'learner', ...steps.map((step) => strings.step(step)), 'solved'], ...rows]);
+  const sheets = tables.flatMap((table) => table.sheets);
+  const hasNotes = sheets.some(({ note }) => note !== '');
+  const rows = sheets.map((sheet) => [
+    ...[sheet.lesson, sheet.learner],
+    ...steps.map((step) => cellText(sheet, step)),
+    sheet.steps.filter(({ solved }) => solved).length,
+    ...(hasNotes ? [sheet.note] : []),
+  ]);
+  return csvOf([
+    ['lesson', 'learner', ...steps.map((step) => strings.step(step)), 'solved', ...(hasNotes ? ['note'] : [])],
+    ...rows,
+  ]);
 }

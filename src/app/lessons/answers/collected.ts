@@ -1,4 +1,4 @@
-/** The answers that a teacher has collected in this tab. */
+/** The answers that a teacher has collected, and the check of their homework. */
 
 import { create } from 'zustand';
 import { loadLessonTexts } from '#language';
@@ -6,17 +6,30 @@ import * as strings from '#strings/lessons.ts';
 import { fail } from '../../../core/base/result.ts';
 import { readFile } from '../../../store/read-file.ts';
 import { MAX_LIST_BYTES } from '../../../teach/grade/class-list.ts';
-import { type AnswerSheet, readSheets } from './answer-sheet.ts';
+import { readSheets } from './answer-sheet.ts';
+import { type AnswerSheet, sheetKey } from './sheet-schema.ts';
+import { addSheets, areEntriesSaved, readEntries, writeEntries } from './stored-sheets.ts';
 
 interface Collected {
   readonly sheets: readonly AnswerSheet[];
   /** A message about the last import, or empty. */
   readonly note: string;
+  /** How far the check of homework is, or empty. */
+  readonly checkNote: string;
+  readonly isSaved: boolean;
+  /** For Undo. */
+  readonly removed: readonly AnswerSheet[];
 }
 
-export const useCollected = create<Collected>(() => ({ sheets: [], note: '' }));
+export const useCollected = create<Collected>(() => ({
+  sheets: [],
+  note: '',
+  checkNote: '',
+  isSaved: true,
+  removed: [],
+}));
 
-let collecting = new AbortController();
+let checking = new AbortController();
 
 export async function collectFiles(files: readonly File[]): Promise<void> {
   const texts = await Promise.all(
@@ -35,14 +48,37 @@ export async function collect(text: string): Promise<void> {
     ...(damaged > 0 ? [strings.damagedLinksOf(damaged, links)] : []),
     ...(newer > 0 ? [strings.newerLinksOf(newer, links)] : []),
   ].join(' ');
-  const { signal } = collecting;
-  for (const [done, sheet] of sheets.entries()) {
-    if (sheet.homework !== undefined) useCollected.setState({ note: strings.checkingHomework(done, sheets.length) });
-    const marked = sheet.homework === undefined ? sheet : await markedAgain(sheet);
-    if (signal.aborted) return;
-    useCollected.setState((state) => ({ sheets: [...state.sheets, marked] }));
-  }
+  addSheets(sheets);
   useCollected.setState({ note });
+  await resumeCollecting();
+}
+
+export function showCollected(): void {
+  useCollected.setState({ sheets: readEntries().map(({ sheet }) => sheet), isSaved: areEntriesSaved() });
+}
+
+/** Shows the stored sheets, and checks the homework that is not checked yet. It takes over from an earlier call. */
+export async function resumeCollecting(): Promise<void> {
+  checking.abort();
+  checking = new AbortController();
+  const { signal } = checking;
+  showCollected();
+  const waiting = readEntries().filter(({ sheet, isChecked }) => sheet.homework !== undefined && !isChecked);
+  let checkNote = '';
+  for (const [done, { sheet }] of waiting.entries()) {
+    useCollected.setState({ checkNote: strings.checkingHomework(done, waiting.length) });
+    // A topic's code may fail to load, which must not hold up the other sheets.
+    const marked = await markedAgain(sheet).catch(() => undefined);
+    if (signal.aborted) return;
+    if (marked === undefined) checkNote = strings.someHomeworkIsNotChecked;
+    else storeMarks(sheetKey(sheet), marked);
+  }
+  useCollected.setState({ checkNote });
+}
+
+function storeMarks(key: string, sheet: AnswerSheet): void {
+  writeEntries(readEntries().map((entry) => (sheetKey(entry.sheet) === key ? { sheet, isChecked: true } : entry)));
+  showCollected();
 }
 
 async function markedAgain(sheet: AnswerSheet): Promise<AnswerSheet> {
@@ -51,7 +87,13 @@ async function markedAgain(sheet: AnswerSheet): Promise<AnswerSheet> {
 }
 
 export function clearCollected(): void {
-  collecting.abort();
-  collecting = new AbortController();
-  useCollected.setState({ sheets: [], note: '' });
+  useCollected.setState({ note: '', removed: readEntries().map(({ sheet }) => sheet) });
+  writeEntries([]);
+  void resumeCollecting();
+}
+
+export async function undoClear(): Promise<void> {
+  addSheets(useCollected.getState().removed);
+  useCollected.setState({ removed: [] });
+  await resumeCollecting();
 }

@@ -5,9 +5,11 @@ import controls from '../../../views/ui/controls.module.css';
 import { copyText } from '../../browser/clipboard.ts';
 import { save } from '../../files/download.ts';
 import { pageAddress } from '../../routing/page-address.ts';
-import { type AnswerSheet, sheetAddress } from './answer-sheet.ts';
+import { sheetAddress } from './answer-sheet.ts';
+import type { AnswerSheet } from './sheet-schema.ts';
 
 interface HandInProps {
+  /** It is called at each press, because another tab may have answered since this was drawn. */
   readonly sheetFor: (learner: string) => AnswerSheet;
   /** Left out, the learner types it. */
   readonly learner?: string;
@@ -19,8 +21,8 @@ export function HandIn({ sheetFor, learner }: HandInProps) {
   const [said, setSaid] = useState('');
   const link = async () => pageAddress(await sheetAddress(sheetFor(name)));
   const copy = async () => setSaid((await copyText(await link())) ? strings.linkCopied : strings.thisPageMayNotCopy);
-  const fileName = learner === undefined ? name.trim() : `${name} - ${sheetFor(name).lesson}`;
-  const saveIt = async () => save(`${fileName}.txt`, `${await link()}\n`, 'text/plain');
+  const fileName = () => (learner === undefined ? name.trim() : `${name} - ${sheetFor(name).lesson}`);
+  const saveIt = async () => save(`${fileName()}.txt`, `${await link()}\n`, 'text/plain');
   const missing = name.trim() === '';
   // Start collapsed, to save space.
   if (!open)

@@ -1,0 +1,55 @@
+/** The shape of an answer sheet, in a link and in the teacher's table. */
+
+import * as v from 'valibot';
+
+/** Limits on untrusted input. */
+export const MAX_TEXT_LENGTH = 300;
+export const MAX_STEPS = 100;
+const MAX_ADDRESS_LENGTH = 1_000;
+
+const shortText = v.pipe(v.string(), v.maxLength(MAX_TEXT_LENGTH));
+const stepSchema = v.object({
+  /** The step's id, from 1. */
+  step: v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(MAX_STEPS)),
+  solved: v.boolean(),
+  /** The answer as text. Empty for a task or an unanswered question. */
+  given: shortText,
+  /** Why the question is neither right nor wrong: it has no answer, or was answered after `reveal`. */
+  unmarked: v.optional(v.picklist(['skipped', 'revealed'])),
+  /** In homework: the id of the question that was answered. */
+  question: v.optional(shortText),
+});
+
+export const sheetSchema = v.object({
+  lesson: shortText,
+  learner: shortText,
+  /** The address of practice homework. Its marks are computed again when it is collected. */
+  homework: v.optional(v.pipe(v.string(), v.maxLength(MAX_ADDRESS_LENGTH))),
+  /** The steps that have a question or a task. */
+  steps: v.pipe(v.array(stepSchema), v.maxLength(MAX_STEPS)),
+});
+
+const checkedStepSchema = v.object({
+  ...stepSchema.entries,
+  /** The right answer, and the address of the question. Homework has it once it is marked again. */
+  checked: v.optional(v.object({ key: shortText, address: shortText })),
+});
+
+/** Only for what this browser has computed: a link or a file cannot say that it was checked. */
+export const checkedSheetSchema = v.object({
+  ...sheetSchema.entries,
+  steps: v.pipe(v.array(checkedStepSchema), v.maxLength(MAX_STEPS)),
+});
+
+export type AnswerSheet = Readonly<v.InferOutput<typeof checkedSheetSchema>>;
+
+/** Equal for copies of one sheet, also if one of them has been marked again. */
+export function sheetKey({ homework, lesson, learner, steps }: AnswerSheet): string {
+  const answers = steps.map(({ step, given, unmarked, question, solved }) => [
+    step,
+    given,
+    unmarked,
+    question ?? solved,
+  ]);
+  return JSON.stringify([homework ?? lesson, learner, answers]);
+}
