@@ -2,7 +2,7 @@
 
 import { type FormEvent, useId, useState } from 'react';
 import * as strings from '#strings/practice-page.ts';
-import { hintFor, MAX_FIELD_LENGTH, partsOf, readAnswer, type Unreadable } from '../../teach/practice/answers.ts';
+import { hintFor, partsOf, readAnswer, type Unreadable } from '../../teach/practice/answers.ts';
 import type { Choice, Form } from '../../teach/practice/question.ts';
 import controls from '../../views/ui/controls.module.css';
 import styles from './practice.module.css';
@@ -121,7 +121,6 @@ function Fields({ kind, labels, parts: { given, right }, invalid, describedBy }:
         autoComplete="off"
         autoCapitalize="off"
         spellCheck={false}
-        maxLength={MAX_FIELD_LENGTH}
         defaultValue={given?.[field]}
         readOnly={given !== undefined}
         aria-invalid={field === invalid}

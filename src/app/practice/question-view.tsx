@@ -55,7 +55,8 @@ export function QuestionView({ question, given, onAnswer, canGiveUp = false, nex
       <h2 id={asksId} lang={lang}>
         {asks}
       </h2>
-      <AnswerForm {...{ form, given, answer, onAnswer, canGiveUp }} labelledBy={asksId} />
+      {/* The key makes the fields show the answer that counts: as it was read, or as another tab gave it. */}
+      <AnswerForm key={given || undefined} {...{ form, given, answer, onAnswer, canGiveUp }} labelledBy={asksId} />
       {isAnswered && (
         <>
           <div ref={result} className={styles.result} data-right={given === answer}>

@@ -57,3 +57,17 @@ export const variantOf = (title: string, letter: string) => `${title}, variant $
 export const keyOf = (title: string) => `Key to ${title}`;
 export const nameField = 'Name:';
 export const mistakeGives = (mistake: string, answer: string) => `Usual mistake: ${mistake} → ${answer}`;
+
+export const isEmpty = 'The field is empty.';
+export const isTooLong = 'It is too long.';
+export const isNegative = 'No number here can be negative.';
+export const isSeveralNumbers = 'It has more than one number.';
+export const numberIsMissing = 'A number is missing.';
+export const hasMixedSeparators = 'It has more than one kind of separator.';
+export const labelsAreOutOfOrder = 'The letters are not in order.';
+export const isNotUnderstood = (text: string) => `“${text}” is not understood.`;
+export const isNotWhole = (text: string) => `“${text}” is not a whole number.`;
+export const mayBeThousands = (text: string) => `“${text}” has two readings. Leave out a thousands separator.`;
+export const mayBeSeveral = (text: string) => `“${text}” can be one number or several.`;
+export const needsAUnit = (text: string) => `“${text}” needs its unit: ms or s.`;
+export const hasNumbers = (count: number) => `It has ${count} ${count === 1 ? 'number' : 'numbers'}.`;

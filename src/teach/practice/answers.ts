@@ -3,19 +3,14 @@
 import * as strings from '#strings/practice.ts';
 import { fail, ok, type Result } from '../../core/base/result.ts';
 import { joined } from '../../core/base/words.ts';
-import { readDuration } from '../../core/scenario/units.ts';
 import type { Form } from './question.ts';
-
-type TypedForm = Exclude<Form, { readonly choices: unknown }>;
+import { readField, type TypedForm } from './read-field.ts';
 
 export interface Unreadable {
   /** The place of the field. */
   readonly field: number;
   readonly message: string;
 }
-
-/** Keeps an answer small enough for a link and for an LMS. */
-export const MAX_FIELD_LENGTH = 40;
 
 /** `entries` are the ids of the pressed choices, or the text of each field. */
 export function readAnswer(form: Form, entries: readonly string[]): Result<string, Unreadable> {
@@ -25,13 +20,13 @@ export function readAnswer(form: Form, entries: readonly string[]): Result<strin
   }
   const values: string[] = [];
   for (const [field, label] of form.labels.entries()) {
-    const value = readField(form, plain(entries[field] ?? ''));
-    if (value === undefined)
+    const read = readField(form, label, entries[field] ?? '');
+    if (!read.ok)
       return fail({
         field,
-        message: joined([label ? strings.cannotReadField(label) : strings.cannotRead, hintFor(form)]),
+        message: joined([label ? strings.cannotReadField(label) : strings.cannotRead, read.error, hintFor(form)]),
       });
-    values.push(value);
+    values.push(read.value);
   }
   return ok(joinFields(form.labels, values));
 }
@@ -58,43 +53,4 @@ export function answerWords(form: Form, answer: string): string {
 export function hintFor({ kind, length }: TypedForm): string {
   if (kind === 'list') return length === undefined ? strings.typeAList : strings.typeAVector(length);
   return kind === 'time' ? strings.typeATime : strings.typeANumber;
-}
-
-/** Without wide digits, invisible marks, capitals, a leading `=` and a full stop. */
-function plain(text: string): string {
-  const normal = text.normalize('NFKC').replace(/\p{Cf}/gu, '');
-  return normal.toLowerCase().replace(/^[\s=]+|[\s.。]+$/g, '');
-}
-
-function readField({ kind, length }: TypedForm, text: string): string | undefined {
-  if (kind === 'time') return readTime(text);
-  const numbers = readNumbers(text);
-  if (kind === 'number') return numbers?.length === 1 ? String(numbers[0]) : undefined;
-  // `1144` is more likely a list without its spaces than one number.
-  if (/^\d{2,}$/.test(text)) return undefined;
-  return numbers && numbers.length === (length ?? numbers.length) ? `[${numbers.join(',')}]` : undefined;
-}
-
-/** In any brackets or none, with anything usual between them, and perhaps labelled `A:1 B:2`. */
-function readNumbers(text: string): readonly number[] | undefined {
-  if (['none', 'empty', '∅', '[]', '()', strings.none.toLowerCase()].includes(text)) return [];
-  const inner = text.replace(/^[[({<⟨〈【]|[\])}>⟩〉】]$/g, '');
-  const isInOrder = 'abc'.startsWith(inner.replace(/[^a-z]/g, ''));
-  const unlabelled = isInOrder ? inner.replace(/[a-c]\s*[:=]/g, ' ') : inner;
-  // A phone's keypad may have only the point.
-  const words = unlabelled.split(/^[\d.]+$/.test(inner) ? '.' : /[\s,;|/、]+/).filter(Boolean);
-  return words.length > 0 && words.every((word) => /^\d{1,6}$/.test(word)) ? words.map(Number) : undefined;
-}
-
-/** A bare number is in ms. A comma is a decimal point in seconds, and separates thousands in ms. */
-function readTime(text: string): string | undefined {
-  const compact = text
-    .replace(/\s/g, '')
-    .replace(/^[−–]/, '-')
-    .replace(/milliseconds?$/, 'ms')
-    .replace(/sec(?:onds?)?$/, 's');
-  const inSeconds = /\ds$/.test(compact);
-  const number = compact.replace(inSeconds ? /$^/ : /,(?=\d{3}(?!\d))/g, '').replace(',', '.');
-  const read = readDuration(/\d$/.test(number) ? `${number}ms` : number);
-  return read.ok ? `${read.value / 1000} ms` : undefined;
 }

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { readPlace } from '../../../src/teach/practice/addresses.ts';
 import { readAnswer } from '../../../src/teach/practice/answers.ts';
-import { studentKey } from '../../../src/teach/practice/homework.ts';
 import { isMastered, nextKind } from '../../../src/teach/practice/mastery.ts';
+import { studentKey } from '../../../src/teach/practice/student-name.ts';
 
 const read = (kind, text, length?) => readAnswer({ kind, labels: [''], length }, [text]);
 
@@ -44,16 +44,101 @@ it.each([
   ['list', '1144', undefined],
   ['list', '[12]', '[12]'],
   ['number', '4.5', undefined],
-  ...['1250', '1250ms', '1250 MS', '1.25 s', '1,25s', '1,250 ms', '1 250', '1.25 seconds'].map((text) => [
-    'time',
-    text,
-    '1250 ms',
-  ]),
+  ...['1250', '1250ms', '1250 MS', '1.25 s', '1,25s', '1 250', '1.25 seconds'].map((text) => ['time', text, '1250 ms']),
   ...['-78', '−78 ms', '– 78', '-0.078s'].map((text) => ['time', text, '-78 ms']),
   ['time', '+78', '78 ms'],
   ['time', 'soon', undefined],
 ])('reads the %s "%s" as %s', (kind, text, value) => {
   expect(read(kind, text).value).toBe(value);
+});
+
+it.each([
+  ['time', '0,250 s', '250 ms'],
+  ['time', '0,250 ms', '0.25 ms'],
+  ['time', '.5 s', '500 ms'],
+  ['time', '-,5s', '-500 ms'],
+  ['time', '1.250 s', '1250 ms'],
+  ['time', '12,5', '12.5 ms'],
+  ['time', '0.0', '0 ms'],
+  ['time', '1’250', '1250 ms'],
+  ['time', '—80', '-80 ms'],
+  ['time', '－８０ ｍｓ', '-80 ms'],
+  ['time', '250毫秒。', '250 ms'],
+  ['time', '1。5秒', '1500 ms'],
+  ['time', '2 segundos', '2000 ms'],
+  ['time', '500 µs', '0.5 ms'],
+  ['time', '250 msec', '250 ms'],
+  ['number', '+4', '4'],
+  ['number', '4.0', '4'],
+  ['number', '(4)', '4'],
+  ['list', '[ ]', '[]'],
+  ['list', '[1, 2', '[1,2]'],
+  ['list', '|1|2|', '[1,2]'],
+  ['list', 'a=1 b=2', '[1,2]'],
+])('reads the %s "%s" as it is meant: %s', (kind, text, value) => {
+  expect(read(kind, text)).toEqual({ ok: true, value });
+});
+
+it.each(
+  [
+    ['number', 'not a whole number', '.5', ',5', '4.5', '4,5', '．５'],
+    ['number', 'negative', '-4', '−4'],
+    ['number', 'thousands', '1,000', '4.000'],
+    ['number', 'more than one number', '4 5', '1 000'],
+    [
+      'number',
+      'not understood',
+      '<4',
+      '4>',
+      '>=4',
+      '/4',
+      '2²',
+      '½',
+      '4...',
+      'not 4',
+      '!4',
+      '4 or 5',
+      '3+1',
+      '2.S1',
+      'a:4',
+    ],
+    ['number', '“bytes”', '440 bytes'],
+    ['number', 'empty', '', ' '],
+    ['number', 'too long', '1234567', `4${' '.repeat(40)}5`],
+    ['time', 'ms or s', '.5', '0,250', '0.25', '-1.5'],
+    ['time', 'thousands', '1,250 ms', '1.250 ms', '1.250', '1,250.5'],
+    ['time', 'more than one number', '12 50', '0 250', '1, 5 s', '100 2 ms'],
+    [
+      'time',
+      'not understood',
+      '10³',
+      '±137',
+      '80 ms back',
+      '1 s 250',
+      '80-',
+      '--80',
+      '(80)',
+      '1e3',
+      '5 m',
+      '5 constructor',
+    ],
+    ['list', 'missing', '1,,2', ',1,2', '.1.2', '1..3'],
+    ['list', 'separator', '1,5 2', '1/1 2/1', '1,5; 2'],
+    ['list', 'one number or several', '112', '[112]', '12,'],
+    ['list', 'thousands', '1,000'],
+    ['list', 'not understood', '1 a:2 0', '1,2,…', 'not 1 2', '<1 2', '1-3'],
+    ['list', 'in order', 'B:2 A:1 C:0'],
+  ].flatMap(([kind, cause, ...texts]) => texts.map((text) => [kind, text, cause])),
+)('refuses the %s "%s": %s', (kind, text, cause) => {
+  expect(read(kind, text)).toMatchObject({ ok: false, error: { message: expect.stringContaining(cause) } });
+});
+
+it('reads a field with its own label, and with no other', () => {
+  const form = { kind: 'number', labels: ['a', 'd'] };
+  expect(readAnswer(form, ['a=1', 'd: 2']).value).toBe('a=1; d=2');
+  expect(readAnswer(form, ['1', 'a=2']).ok).toBe(false);
+  for (const text of ['a=[1,2]', 'a=1, b=2'])
+    expect(readAnswer({ kind: 'list', labels: ['a'] }, [text]).value).toBe('a=[1,2]');
 });
 
 it('names the field that cannot be read', () => {
