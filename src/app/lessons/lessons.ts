@@ -195,6 +195,11 @@ export function addressOf(name: string, stepId?: number): string {
   return `#/lesson/${name}${stepId === undefined ? '' : `/${stepId}`}`;
 }
 
+/** Takes in what other tabs have done in this lesson. */
+export function refreshProgress(found: FoundLesson): Progress {
+  return changeProgress(found, (before) => before);
+}
+
 function storedProgress(name: string): Progress | undefined {
   return isInCourse() ? undefined : readProgress()[progressKey(name)];
 }

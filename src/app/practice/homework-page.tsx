@@ -6,7 +6,8 @@ import * as strings from '#strings/practice-page.ts';
 import { present } from '../../core/base/assert.ts';
 import { useTask } from '../../scheduling/use-task.ts';
 import type { Homework } from '../../teach/practice/addresses.ts';
-import { drawHomework, studentKey } from '../../teach/practice/homework.ts';
+import { drawHomework } from '../../teach/practice/homework.ts';
+import { studentKey } from '../../teach/practice/student-name.ts';
 import type { PracticeTopic } from '../../teach/practice/topics.ts';
 import controls from '../../views/ui/controls.module.css';
 import { EnglishOnly } from '../../views/ui/english-only.tsx';
@@ -15,16 +16,11 @@ import { CourseNote } from '../lessons/report/course-note.tsx';
 import { isInCourse } from '../lessons/report/in-course.ts';
 import { useCourse } from '../lessons/report/report-to-course.ts';
 import { PageFrame } from '../shell/page-frame.tsx';
-import {
-  type HomeworkRecord,
-  MAX_NAME_LENGTH,
-  type OpenHomework,
-  openHomework,
-  storedRecords,
-} from './homework-record.ts';
+import { knownName, MAX_NAME_LENGTH, type OpenHomework, openHomework, storedRecords } from './homework-record.ts';
 import { homeworkSheet } from './homework-sheet.ts';
 import styles from './practice.module.css';
 import { QuestionView } from './question-view.tsx';
+import type { HomeworkRecord } from './stored-homework.ts';
 
 interface HomeworkProps {
   readonly topic: PracticeTopic;
@@ -45,7 +41,7 @@ export function HomeworkPage({ topic, homework }: HomeworkProps) {
         {record.name === '' ? (
           <NameForm homework={homework} onName={open.begin} />
         ) : (
-          <Questions key={record.name} {...{ topic, homework, record }} onAnswer={open.answer} />
+          <Questions key={record.name} {...{ topic, homework, record }} latest={open.latest} onAnswer={open.answer} />
         )}
         {record.name !== '' && !isInCourse() && (
           <button type="button" className={styles.quiet} onClick={() => open.begin('')}>
@@ -60,6 +56,7 @@ export function HomeworkPage({ topic, homework }: HomeworkProps) {
 
 function NameForm({ homework, onName }: { readonly homework: Homework; readonly onName: (name: string) => void }) {
   const [name, setName] = useState('');
+  const known = knownName(homework, name);
   return (
     <form
       className={`${controls.card} ${styles.question}`}
@@ -88,6 +85,9 @@ function NameForm({ homework, onName }: { readonly homework: Homework; readonly 
             {strings.continueAs(one.name)}
           </button>
         ))}
+        <p aria-live="polite" className={styles.note}>
+          {known !== undefined && strings.hasAnswersHere(known)}
+        </p>
       </div>
     </form>
   );
@@ -98,10 +98,11 @@ const END = -1;
 
 interface QuestionsProps extends HomeworkProps {
   readonly record: HomeworkRecord;
+  readonly latest: OpenHomework['latest'];
   readonly onAnswer: OpenHomework['answer'];
 }
 
-function Questions({ topic, homework, record, onAnswer }: QuestionsProps) {
+function Questions({ topic, homework, record, latest, onAnswer }: QuestionsProps) {
   const { name, answers } = record;
   const draw = () => present(drawHomework(topic, homework, name), 'kind of the homework');
   const questions = useTask(name, draw, { priority: 'urgent' })?.value;
@@ -127,7 +128,7 @@ function Questions({ topic, homework, record, onAnswer }: QuestionsProps) {
           </button>
         ))}
       </nav>
-      <Standing homework={homework} record={record} />
+      <Standing homework={homework} record={record} latest={latest} />
       {question === undefined ? (
         place !== END && <p role="status">{strings.drawing}</p>
       ) : marked !== undefined && marked.question !== question.id ? (
@@ -145,7 +146,7 @@ function Questions({ topic, homework, record, onAnswer }: QuestionsProps) {
   );
 }
 
-function Standing({ homework, record }: { readonly homework: Homework; readonly record: HomeworkRecord }) {
+function Standing({ homework, record, latest }: Pick<QuestionsProps, 'homework' | 'record' | 'latest'>) {
   const connection = useCourse((state) => state.connection);
   const marks = Object.values(record.answers);
   const isDone = marks.length === homework.count;
@@ -156,7 +157,7 @@ function Standing({ homework, record }: { readonly homework: Homework; readonly 
         {strings.score(record.name, marks.filter(({ solved }) => solved).length, marks.length, homework.count)}
         {isDone && !isReported && <strong>{strings.remember}</strong>}
       </p>
-      {!isReported && <HandIn learner={record.name} sheetFor={() => homeworkSheet(homework, record)} />}
+      {!isReported && <HandIn learner={record.name} sheetFor={() => homeworkSheet(homework, latest())} />}
     </div>
   );
 }

@@ -2,27 +2,16 @@
 
 import * as v from 'valibot';
 import { createStore, type StoreApi } from 'zustand/vanilla';
-import { isRecord } from '../../core/scenario/json-values.ts';
 import { type Homework, homeworkAddress } from '../../teach/practice/addresses.ts';
-import { type Marked, studentKey } from '../../teach/practice/homework.ts';
-import { readStored, type StoredFormat, writeStored } from '../browser/storage.ts';
+import type { Marked } from '../../teach/practice/homework.ts';
+import { looseKey, studentKey } from '../../teach/practice/student-name.ts';
+import { watchStorage } from '../browser/storage.ts';
 import { isInCourse } from '../lessons/report/in-course.ts';
 import { reportToCourse } from '../lessons/report/report-to-course.ts';
 import { replaceAddress } from '../routing/replace-address.ts';
+import { type HomeworkRecord, readHomework, recordSchema, writeHomework } from './stored-homework.ts';
 
 export const MAX_NAME_LENGTH = 100;
-
-/** By homework's address: a list of records. */
-const RECORDS: StoredFormat = { key: 'lightcone.homework', version: 1 };
-
-const recordSchema = v.object({
-  name: v.string(),
-  /** By the question's place, from 0. */
-  answers: v.record(v.string(), v.object({ question: v.string(), given: v.string(), solved: v.boolean() })),
-});
-
-/** The name is empty until the student is known. */
-export type HomeworkRecord = v.InferOutput<typeof recordSchema>;
 
 export interface OpenHomework {
   readonly store: StoreApi<HomeworkRecord>;
@@ -30,47 +19,67 @@ export interface OpenHomework {
   begin(name: string): void;
   /** Only the first answer counts. */
   answer(place: number, marked: Marked): void;
-  /** Starts to report to the course, if there is one. The returned function stops that. */
-  connect(): (() => void) | undefined;
+  /** With the answers that other tabs have given. */
+  latest(): HomeworkRecord;
+  /** Starts to report to the course, or else to follow other tabs. The returned function stops that. */
+  connect(): () => void;
 }
 
 export function openHomework(homework: Homework): OpenHomework {
-  const address = homeworkAddress(homework);
   const store = createStore<HomeworkRecord>(() => ({ name: '', answers: {} }));
-  // Another tab may have answered in the meantime.
-  const add = (added: HomeworkRecord['answers']) => {
+  const latest = (): HomeworkRecord => {
     const { name, answers } = store.getState();
-    const isOwn = (one: HomeworkRecord) => studentKey(one.name) === studentKey(name);
-    const stored = storedRecords(homework);
-    store.setState({ answers: { ...added, ...answers, ...stored.find(isOwn)?.answers } });
-    const records = [...stored.filter((one) => !isOwn(one)), store.getState()];
-    if (!isInCourse() && name !== '') writeStored(RECORDS, { ...allRecords(), [address]: records });
+    const stored = recordOf(homework, name, studentKey);
+    return { name: stored?.name ?? name, answers: { ...answers, ...stored?.answers } };
   };
-  const begin = (name: string) => {
+  const add = (added: HomeworkRecord['answers']) => {
+    const { name, answers } = latest();
+    store.setState({ name, answers: { ...added, ...answers } });
+    if (!isInCourse() && name !== '') storeRecord(homework, store.getState());
+  };
+  const beginAs = (name: string) => {
     store.setState({ name: name.trim().slice(0, MAX_NAME_LENGTH), answers: {} });
     add({});
     // The history entry keeps the name, so that a reload or Back does not ask for it again.
     if (!isInCourse()) replaceAddress(location.href, { student: name });
   };
   const known: unknown = history.state?.student ?? new URLSearchParams(location.search).get('student');
-  if (typeof known === 'string') begin(known);
+  if (typeof known === 'string') beginAs(known);
   return {
     store,
-    begin,
+    latest,
+    begin: (typed) => beginAs(knownName(homework, typed) ?? typed),
     answer: (place, marked) => add({ [place]: marked }),
-    connect: () => (isInCourse() ? report(store, homework) : undefined),
+    connect: () => (isInCourse() ? report(store, homework) : watchStorage(() => store.setState(latest()))),
   };
 }
 
-function allRecords(): Readonly<Record<string, unknown>> {
-  const stored = readStored(RECORDS);
-  return isRecord(stored) ? stored : {};
+/** The spelling under which a typed name has answers in this browser. It stays, because it drew the questions. */
+export function knownName(homework: Homework, typed: string): string | undefined {
+  if (typed === '') return undefined;
+  return (recordOf(homework, typed.trim(), studentKey) ?? recordOf(homework, typed, looseKey))?.name;
+}
+
+/** The stored answers under this spelling, or else under one with the same key. */
+function recordOf(homework: Homework, name: string, keyOf: (name: string) => string): HomeworkRecord | undefined {
+  const alike = storedRecords(homework).filter((one) => hasAnswers(one) && keyOf(one.name) === keyOf(name));
+  return alike.find((one) => one.name === name) ?? alike[0];
+}
+
+function hasAnswers({ answers }: HomeworkRecord): boolean {
+  return Object.keys(answers).length > 0;
+}
+
+function storeRecord(homework: Homework, record: HomeworkRecord): void {
+  const others = storedRecords(homework).filter((one) =>
+    hasAnswers(one) ? one.name !== record.name : looseKey(one.name) !== looseKey(record.name),
+  );
+  writeHomework({ [homeworkAddress(homework)]: [...others, record] });
 }
 
 /** Of all who have begun this homework in this browser. */
 export function storedRecords(homework: Homework): readonly HomeworkRecord[] {
-  const records = isInCourse() ? [] : allRecords()[homeworkAddress(homework)];
-  return Array.isArray(records) ? records.filter((one) => v.is(recordSchema, one)) : [];
+  return isInCourse() ? [] : (readHomework()[homeworkAddress(homework)] ?? []);
 }
 
 function report(store: StoreApi<HomeworkRecord>, homework: Homework): () => void {

@@ -5,7 +5,7 @@ import { type Homework, homeworkAddress, questionAddress, readPlace } from '../.
 import { drawHomework } from '../../teach/practice/homework.ts';
 import { loadPractice } from '../../teach/practice/topics.ts';
 import type { AnswerSheet } from '../lessons/answers/sheet-schema.ts';
-import type { HomeworkRecord } from './homework-record.ts';
+import type { HomeworkRecord } from './stored-homework.ts';
 
 const SKIPPED = { solved: false, given: '', unmarked: 'skipped' } as const;
 

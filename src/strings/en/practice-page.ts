@@ -67,3 +67,5 @@ export const withTheKey = 'With the key';
 export const print = 'Print';
 export const saveAsHtml = 'Save as HTML';
 export const drawingSheets = 'Drawing the questions…';
+export const hasAnswersHere = (name: string) =>
+  `You will continue the answers of ${name}. If that is somebody else, add your student number to your name.`;

@@ -4,6 +4,7 @@ import type { Pieces } from '../../core/base/pieces.ts';
 import type { Homework } from './addresses.ts';
 import { drawSheet } from './draw.ts';
 import type { Question } from './question.ts';
+import { studentKey } from './student-name.ts';
 import { type PracticeTopic, withKinds } from './topics.ts';
 
 /** A first answer. */
@@ -12,17 +13,6 @@ export interface Marked {
   readonly question: string;
   readonly given: string;
   readonly solved: boolean;
-}
-
-/** A name gives the same questions whatever its capitals, its accents and the order of its words. */
-export function studentKey(name: string): string {
-  const plain = name.normalize('NFKD').replace(/[\u0300-\u036f]|\p{Cf}/gu, '');
-  return plain
-    .toLowerCase()
-    .split(/[\s,]+/)
-    .filter(Boolean)
-    .sort()
-    .join(' ');
 }
 
 /** undefined if the topic lacks one of the homework's kinds. */

@@ -1,16 +1,18 @@
 /** The end of a lesson: the recap, the score and links to continue. */
 
 import { ArrowRight } from 'lucide-react';
+import { useEffect } from 'react';
 import * as strings from '#strings/lessons.ts';
 import { keyOfStep } from '../../../teach/lesson/ids.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { langOf } from '../../../views/ui/english-only.tsx';
+import { watchStorage } from '../../browser/storage.ts';
 import { EMBEDDED } from '../../routing/embed.ts';
 import { TOPICS_ADDRESS } from '../../routing/trail.ts';
 import { useNames } from '../../state/use-names.ts';
 import { sheetOf } from '../answers/answer-sheet.ts';
 import { HandIn } from '../answers/hand-in.tsx';
-import { addressOf } from '../lessons.ts';
+import { addressOf, refreshProgress } from '../lessons.ts';
 import type { OpenLesson } from '../open-lesson.ts';
 import { earnedIn } from '../report/score.ts';
 import { RichText } from '../rich-text.tsx';
@@ -19,6 +21,7 @@ import { useWaysBack } from './use-ways-back.ts';
 
 export function Ending({ open }: { readonly open: OpenLesson }) {
   const { name, lesson, progress } = open;
+  useEffect(() => watchStorage(() => refreshProgress(open)), [open]);
   const earned = earnedIn(lesson, progress);
   const skipped = lesson.steps.filter(
     ({ question }, step) => question && !(keyOfStep(lesson, step) in progress.answers),
@@ -37,7 +40,7 @@ export function Ending({ open }: { readonly open: OpenLesson }) {
         <div className={controls.row}>
           <span className={styles.aside}>{strings.rightAtFirstTry(earned.filter(Boolean).length, earned.length)}</span>
           {skipped.length > 0 && <span className={styles.aside}>· {strings.questionsSkipped(skipped.length)}</span>}
-          {!EMBEDDED && <HandIn sheetFor={(learner) => sheetOf(lesson, progress, learner)} />}
+          {!EMBEDDED && <HandIn sheetFor={(learner) => sheetOf(lesson, refreshProgress(open), learner)} />}
         </div>
       )}
       {lesson.source !== '' && <p className={styles.aside}>{strings.readMore(lesson.source)}</p>}
