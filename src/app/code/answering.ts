@@ -4,7 +4,10 @@ import { readStored, type StoredFormat } from '../browser/storage.ts';
 /** The exercises stored in this browser. `exercise.ts` writes them. */
 export const EXERCISES: StoredFormat = { key: 'lightcone.exercises', version: 1 };
 
-interface KeptExercise {
+/** How many recent exercises the browser stores. */
+export const MAX_EXERCISES = 20;
+
+export interface KeptExercise {
   /** The id of the run that answers it. */
   readonly run: string;
   /** A scenario text of version 1. */
@@ -13,7 +16,9 @@ interface KeptExercise {
 
 export function keptExercises(): readonly KeptExercise[] {
   const stored = readStored(EXERCISES);
-  return Array.isArray(stored) ? stored.filter((one) => typeof one?.text === 'string') : [];
+  return Array.isArray(stored)
+    ? stored.filter((one) => typeof one?.text === 'string' && typeof one.run === 'string')
+    : [];
 }
 
 export function answersExercise(run: string): boolean {

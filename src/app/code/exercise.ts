@@ -14,11 +14,8 @@ import { failureText } from '../explore/explore-run.ts';
 import { workOf } from '../state/edited.ts';
 import { session } from '../state/session.ts';
 import { useUi } from '../state/ui.ts';
-import { EXERCISES, keptExercises } from './answering.ts';
+import { EXERCISES, keptExercises, MAX_EXERCISES } from './answering.ts';
 import { startMarker } from './marker.ts';
-
-/** How many recent exercises the browser stores. */
-const MAX_STORED = 20;
 
 export type Check =
   | { readonly phase: 'open' }
@@ -67,7 +64,7 @@ function rememberExercise(run: string, exercise: Exercise): void {
   opened = { opening: session.getState().opening, run, exercise };
   const text = printText(exercise.scenario, exercise.protocol);
   const others = keptExercises().filter((one) => one.run !== run);
-  writeStored(EXERCISES, [{ run, text }, ...others.slice(0, MAX_STORED - 1)]);
+  writeStored(EXERCISES, [{ run, text }, ...others.slice(0, MAX_EXERCISES - 1)]);
 }
 
 function keptExercise(run: string): Exercise | undefined {

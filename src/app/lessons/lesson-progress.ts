@@ -3,7 +3,7 @@ import * as v from 'valibot';
 
 const steps = v.array(v.number());
 
-const progressSchema = v.object({
+export const progressSchema = v.object({
   /** The step to resume at: its stable id (`step-ids.ts`) minus 1. */
   step: v.pipe(v.number(), v.integer(), v.minValue(0)),
   /** By step: the choice that was made. */

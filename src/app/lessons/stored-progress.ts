@@ -25,8 +25,13 @@ export function readProgress(): Readonly<Record<string, Progress>> {
 }
 
 export function writeProgress(lesson: string, progress: Progress): void {
-  keep(PROGRESS_KEY, JSON.stringify(Object.fromEntries([...recordsIn(PROGRESS_KEY), [progressKey(lesson), progress]])));
+  writeLessons({ [progressKey(lesson)]: progress });
   if (Object.keys(progress.answers).length > 0 || progress.tasks.length > 0) void askToPersist();
+}
+
+/** `changed` is keyed by `progressKey`. */
+export function writeLessons(changed: Readonly<Record<string, Progress>>): boolean {
+  return keep(PROGRESS_KEY, JSON.stringify({ ...Object.fromEntries(recordsIn(PROGRESS_KEY)), ...changed }));
 }
 
 function recordsIn(key: string): ReadonlyMap<string, Progress> {

@@ -6,22 +6,29 @@ import { readStored, type StoredFormat, writeStored } from '../browser/storage.t
 
 const PROGRESS: StoredFormat = { key: 'lightcone.practice', version: 1 };
 
-/** Where storage is forbidden, progress lasts as long as the page. */
-let unstored: Readonly<Record<string, unknown>> = {};
+type ByKind = Readonly<Record<string, Marks>>;
 
-function readAll(): Readonly<Record<string, unknown>> {
+/** Where storage is forbidden, progress lasts as long as the page. */
+let unstored: ByKind = {};
+
+export function readMarks(): ByKind {
   const stored = readStored(PROGRESS);
-  return isRecord(stored) ? stored : unstored;
+  if (!isRecord(stored)) return unstored;
+  const valid = (marks: unknown) => (Array.isArray(marks) ? marks.slice(-MASTERY).map((mark) => mark === true) : []);
+  return Object.fromEntries(Object.entries(stored).map(([kind, marks]) => [kind, valid(marks)]));
+}
+
+export function writeMarks(changed: ByKind): boolean {
+  unstored = { ...readMarks(), ...changed };
+  return writeStored(PROGRESS, unstored);
 }
 
 export function marksOf(topic: string, kind: string): Marks {
-  const marks = readAll()[`${topic}/${kind}`];
-  return Array.isArray(marks) ? marks.map((mark) => mark === true) : [];
+  return readMarks()[`${topic}/${kind}`] ?? [];
 }
 
 export function noteMark(topic: string, kind: string, isRight: boolean): void {
-  unstored = { ...readAll(), [`${topic}/${kind}`]: [...marksOf(topic, kind), isRight].slice(-MASTERY) };
-  writeStored(PROGRESS, unstored);
+  writeMarks({ [`${topic}/${kind}`]: [...marksOf(topic, kind), isRight].slice(-MASTERY) });
 }
 
 export function countMastered(topic: string, kinds: readonly { readonly id: string }[]): number {

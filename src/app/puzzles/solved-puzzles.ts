@@ -11,7 +11,7 @@ export function readSolved(): ReadonlyMap<string, number> {
   return new Map(entries.flatMap(([id, moves]) => (typeof moves === 'number' ? [[id, moves] as const] : [])));
 }
 
-export function noteSolved(id: string, moves: number): void {
+export function noteSolved(id: string, moves: number): boolean {
   const solved = readSolved();
-  writeStored(SOLVED, { ...Object.fromEntries(solved), [id]: Math.min(moves, solved.get(id) ?? moves) });
+  return writeStored(SOLVED, { ...Object.fromEntries(solved), [id]: Math.min(moves, solved.get(id) ?? moves) });
 }

@@ -1,4 +1,4 @@
-/** Writes the "Export all" file of runs, lessons and course maps. Imports such a file, or a single item. */
+/** Writes the "Export all" file of runs, lessons, course maps and progress. Imports such a file, or a single item. */
 import * as v from 'valibot';
 import * as strings from '#strings/your-runs.ts';
 import { fail, ok, type Result } from '../../core/base/result.ts';
@@ -14,6 +14,7 @@ import { parseCourse } from '../../teach/course/parse-course.ts';
 import { parseLesson } from '../../teach/lesson/parse-lesson.ts';
 import { newId } from '../browser/new-id.ts';
 import type { SavedMap } from '../courses/own-maps.ts';
+import { type AllProgress, allProgressSchema } from './all-progress.ts';
 import { readRun } from './run-text.ts';
 import { MAX_RUNS, type SavedRun } from './runs-database.ts';
 
@@ -44,15 +45,17 @@ const fileSchema = v.object({
     v.maxLength(MAX_ENTRIES),
   ),
   maps: v.optional(v.pipe(v.array(v.object({ id, text: v.string() })), v.maxLength(MAX_ENTRIES)), []),
+  progress: v.optional(allProgressSchema),
 });
 
 export interface SavedWork {
   readonly runs: readonly SavedRun[];
   readonly maps: readonly SavedMap[];
+  readonly progress?: AllProgress | undefined;
 }
 
-export function runsFile({ runs, maps }: SavedWork): string {
-  return `${JSON.stringify({ format: FORMAT, version: 1, runs, maps }, null, 1)}\n`;
+export function runsFile({ runs, maps, progress }: SavedWork): string {
+  return `${JSON.stringify({ format: FORMAT, version: 1, runs, maps, progress }, null, 1)}\n`;
 }
 
 /** Reads an export, or one scenario, lesson or map. `now`: ms since 1970. */

@@ -9,6 +9,7 @@ import { addOwnMaps, allOwnMaps, isSaved, ownMapIds } from '../courses/own-maps.
 import { save } from '../files/download.ts';
 import gallery from '../gallery/gallery-page.module.css';
 import { useSession } from '../state/session.ts';
+import { addProgress, allProgress } from './all-progress.ts';
 import { keepRuns } from './keep-runs.ts';
 import { OwnLessonCard } from './own-lesson-card.tsx';
 import { askToPersist } from './persist.ts';
@@ -16,7 +17,7 @@ import { renameRun } from './rename-run.ts';
 import { migrateDrafts } from './reopen.ts';
 import { RunCard } from './run-card.tsx';
 import { addRuns, allRuns, deleteRun, MAX_RUNS, type SavedRun, tryToRead } from './runs-database.ts';
-import { readRunsFile, runsFile } from './runs-file.ts';
+import { readRunsFile, runsFile, type SavedWork } from './runs-file.ts';
 import styles from './yours-page.module.css';
 
 interface Status {
@@ -66,9 +67,9 @@ export function YoursPage() {
         void take([...event.dataTransfer.files]);
       }}
     >
-      <Top heading={heading} runs={runs} canExport={read.ok && runs.length + ownMapIds().length > 0} onFiles={take} />
+      <Top heading={heading} runs={runs} canExport={read.ok && hasWork(runs)} onFiles={take} />
       <p className={controls.hint}>
-        {strings.eachRunThatYouEdit(MAX_RUNS)} {runs.length > 0 && <NotPersistent />}
+        {strings.eachRunThatYouEdit(MAX_RUNS)} {runs.length > 0 && <NotPersistent />} {strings.exportHasProgress}
       </p>
       <p className={styles.said} role="status">
         {status?.text}{' '}
@@ -142,7 +143,7 @@ function Top({ heading, runs, canExport, onFiles }: TopProps) {
   const exportAll = () =>
     save(
       `lightcone-runs-${new Date().toISOString().slice(0, 10)}.json`,
-      runsFile({ runs, maps: allOwnMaps() }),
+      runsFile({ runs, maps: allOwnMaps(), progress: allProgress() }),
       'application/json',
     );
   return (
@@ -168,6 +169,10 @@ function Top({ heading, runs, canExport, onFiles }: TopProps) {
   );
 }
 
+function hasWork(runs: readonly SavedRun[]): boolean {
+  return runs.length + ownMapIds().length > 0 || allProgress() !== undefined;
+}
+
 function readAll(): Promise<Result<readonly SavedRun[], string>> {
   return tryToRead(async () => {
     await keepRuns();
@@ -182,12 +187,33 @@ export async function importFiles(files: readonly File[]): Promise<string> {
   const { added, withoutRoom } = await addRuns(read.flatMap((result) => (result.ok ? result.value.runs : [])));
   const maps = read.flatMap((result) => (result.ok ? addOwnMaps(result.value.maps) : []));
   const saved = maps.filter(isSaved).length;
+  const progress = await importProgress(read.flatMap((result) => (result.ok ? [result.value] : [])));
   const counts = [
-    ...(added > 0 || maps.length === 0 ? [strings.imported(added)] : []),
+    ...(added > 0 || maps.length + progress.length === 0 ? [strings.imported(added)] : []),
     ...(saved > 0 ? [strings.importedMaps(saved)] : []),
     ...(saved < maps.length ? [strings.mapsNotSaved] : []),
   ];
   const problems = read.flatMap((result) => (result.ok ? [] : `${result.error}.`));
   const leftOut = withoutRoom > 0 ? [strings.noRoomFor(withoutRoom, MAX_RUNS)] : [];
-  return [...counts, ...leftOut, ...problems].join(' ');
+  return [...counts, ...progress, ...leftOut, ...problems].join(' ');
+}
+
+/** Call it after the runs are imported. Returns the sentences for the status. */
+async function importProgress(files: readonly SavedWork[]): Promise<readonly string[]> {
+  const here = await allRuns();
+  const results = files.flatMap(({ runs, progress }) =>
+    progress ? addProgress(progress, (id) => idHere(id, runs, here)) : [],
+  );
+  if (results.length === 0) return [];
+  return [
+    results.every(({ isSaved }) => isSaved) ? strings.importedProgress : strings.progressNotSaved,
+    ...(results.some(({ hasConflict }) => hasConflict) ? [strings.firstAnswersStay] : []),
+  ];
+}
+
+/** An imported run gets a new id if its own is taken. */
+function idHere(id: string, imported: readonly SavedRun[], here: readonly SavedRun[]): string {
+  const text = imported.find((run) => run.id === id)?.text;
+  const ids = here.filter((run) => run.text === text).map((run) => run.id);
+  return ids.includes(id) ? id : (ids[0] ?? id);
 }

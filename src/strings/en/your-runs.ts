@@ -43,3 +43,8 @@ export const browserMayDeleteThem = 'The browser may delete them when it is shor
 export const importedMaps = (maps: number) => `${maps} course ${maps === 1 ? 'map' : 'maps'} imported: see Courses.`;
 export const mapsNotSaved = 'Storage is full or not available, so not all course maps were saved. Keep the file.';
 export const opensOnTheWorkbench = (name: string) => `${name} is a history, a log or a trace: drop it on the workbench`;
+export const exportHasProgress =
+  'An export also holds your progress, homework and collected answers, with the students’ names.';
+export const importedProgress = 'Progress and answers imported.';
+export const progressNotSaved = 'This browser has no room for some of the progress and answers. Keep the file.';
+export const firstAnswersStay = 'This browser has other first answers to some questions, and keeps them.';
