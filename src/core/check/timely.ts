@@ -8,7 +8,7 @@ import type { Micros, TrueTime } from '../sim/scenario.ts';
 import type { EventId } from '../sim/trace/trace-event.ts';
 
 /** The highest loss rate allowed, ppm. At this rate, eight round trips in a row fail about once in 10⁸ times. */
-const MAX_LOSS_PPM = 50_000;
+export const MAX_LOSS_PPM = 50_000;
 /** Timeouts use local clocks but deadlines use true time, so a clock may only run between half and double speed. */
 const SLOWEST_PPM = -500_000;
 const FASTEST_PPM = 1_000_000;

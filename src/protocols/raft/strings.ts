@@ -78,6 +78,8 @@ export const leaderAwaited = (since: string) =>
   `Awaited since ${since}: a majority is up and connected, and nobody leads it.`;
 export const nobodyLeads = (since: string, now: string, timeouts: number) =>
   `Nobody has led since ${since}, though a majority was up and connected: at ${now} that is more than ${timeouts} election timeouts.`;
+export const votesKeepSplitting = () =>
+  'The election is slow, because the votes keep splitting. The timeouts are random, so a leader may still be elected.';
 export const noMajority = () => 'No majority is up and connected, so nobody can be elected.';
 
 export const leaderRemoved = (process: string, from: number) =>

@@ -1,5 +1,7 @@
 /** Everybody who waits learns a value: not always (Fischer, Lynch, Paterson), but once delays are bounded. */
+
 import { timeText } from '../../../core/base/words.ts';
+import { type Attempt, unlessUnlucky } from '../../../core/check/luck.ts';
 import { whileTimely } from '../../../core/check/timely.ts';
 import { boundedFrom } from '../../../core/scenario/check-model.ts';
 import {
@@ -16,11 +18,13 @@ import {
   undecided,
   upheld,
 } from '../../../core/sim/define.ts';
+import { ballotText, isBelow } from '../algorithm/ballot.ts';
 import { majorityOf, partOf, those } from '../algorithm/cast.ts';
 import { learner } from '../algorithm/learner.ts';
-import { proposer } from '../algorithm/proposer.ts';
+import { ballotStartedBy, stepOf } from '../algorithm/messages.ts';
+import { backsOff, proposer } from '../algorithm/proposer.ts';
 
-/** Attempts, each as long as one can be, before a decision counts as missing: back-off at random ends a duel much sooner. */
+/** Attempts, each as long as one can be, before a decision counts as missing. */
 const ATTEMPTS = 20;
 
 interface Waiting {
@@ -39,7 +43,31 @@ const terminationInTime: Claim<Waiting> = {
   conclude: (waiting, world) => look(waiting, world, undefined)[1],
 };
 
-export const termination = whileTimely(terminationInTime, () => Number.POSITIVE_INFINITY);
+export const termination = unlessUnlucky(
+  whileTimely(terminationInTime, () => Number.POSITIVE_INFINITY),
+  {
+    attemptAt: ballotAt,
+    whySlow: () =>
+      'The decision is slow, because the proposers keep outbidding each other. The back-off is random, so one may still finish.',
+  },
+);
+
+/** A ballot is unlucky if an acceptor refuses it for a rival's higher one. */
+function ballotAt(world: LiveWorld, event: TraceEvent): Attempt | undefined {
+  const started = ballotStartedBy(event);
+  if (started) return { id: ballotText(started), isUnlucky: false };
+  const refusal = stepOf(event);
+  if (refusal?.name !== 'refuse') return undefined;
+  const { ballot, promised } = refusal.detail;
+  const rivals = world.processes.filter((id) => id === ballot.process || id === promised.process);
+  const isOutbid = rivals.length === 2 && isBelow(ballot, promised);
+  return { id: ballotText(ballot), isUnlucky: isOutbid && rivals.some((id) => waitsAtRandom(world, id)) };
+}
+
+function waitsAtRandom(world: LiveWorld, process: ProcessId): boolean {
+  const state = stateOf(proposer, world.snapshotOf(process));
+  return state !== undefined && state.options.backoff[0] < state.options.backoff[1] && backsOff(state);
+}
 
 function look(
   { since, said }: Waiting,

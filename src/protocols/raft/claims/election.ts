@@ -3,6 +3,7 @@
 import { bilingual } from '#language';
 import { PersistentMap } from '../../../core/base/persistent-map.ts';
 import { timeText } from '../../../core/base/words.ts';
+import { type Attempt, unlessUnlucky } from '../../../core/check/luck.ts';
 import { whileTimely } from '../../../core/check/timely.ts';
 import { broken, undecided, upheld } from '../../../core/sim/define/finding.ts';
 import type {
@@ -17,8 +18,10 @@ import type {
   TraceEvent,
   TrueTime,
 } from '../../../core/sim/define.ts';
-import type { steps } from '../algorithm/messages.ts';
+import { hasRandomTimeout } from '../algorithm/election.ts';
+import { detailOf, type steps } from '../algorithm/messages.ts';
 import { configurationOf, isQuorum, mayStand } from '../algorithm/quorum.ts';
+import type { RaftContext } from '../algorithm/state.ts';
 import * as strings from '../strings.ts';
 import { contextOf, electionIn, evidence, leads } from './finding.ts';
 
@@ -79,7 +82,7 @@ export const oneVoteATerm: Monitor<PersistentMap<Choice>, Step<typeof steps, 'vo
 
 /**
  * A leader may be missing for so many of the longest election timeouts before it counts as "never".
- * With random timeouts five split votes in a row are rare already (Raft §9.3, figure 16).
+ * With widely spread timeouts five split votes in a row are rare already (Raft §9.3, figure 16).
  */
 const MAX_TIMEOUTS = 20;
 
@@ -106,7 +109,36 @@ const leaderElectedInTime: Claim<Waiting> = {
   conclude: (waiting, world) => awaitLeader(waiting, world, undefined)[1],
 };
 
-export const leaderElected: Monitor = whileTimely(leaderElectedInTime, shortestTimeout);
+export const leaderElected: Monitor = unlessUnlucky(whileTimely(leaderElectedInTime, shortestTimeout), {
+  attemptAt: electionAt,
+  whySlow: () => bilingual(strings.votesKeepSplitting),
+});
+
+/** An election is unlucky if several servers stand, and no majority is left for any of them. */
+function electionAt(world: LiveWorld, event: TraceEvent): Attempt | undefined {
+  const { role, term } = detailOf('role', event) ?? {};
+  if (role !== 'candidate' && role !== 'follower') return undefined;
+  const servers = world.processes.filter((id) => world.statusOf(id) === 'up').map((id) => contextOf(world, id));
+  const rivals = servers.filter((one) => one.term === term && one.votedFor === one.self.id);
+  if (rivals.length === 0) return undefined;
+  const canWin = (rival: RaftContext) => {
+    const { id } = rival.self;
+    const free = servers.filter((one) => one.term !== term || (one.votedFor ?? id) === id).map(({ self }) => self.id);
+    const voters = free.filter((one) => one === id || (world.connected(id, one) && world.connected(one, id)));
+    return isQuorum(configurationOf(rival), voters);
+  };
+  const delays = rivals.flatMap(({ self }) => world.processes.map((to) => world.figuresOf(self.id, to).delay[1]));
+  return {
+    id: String(term),
+    window: 2 * Math.max(...delays),
+    isUnlucky: rivals.length > 1 && rivals.some(waitsAtRandom) && !rivals.some(canWin),
+  };
+}
+
+function waitsAtRandom(server: RaftContext): boolean {
+  const [shortest, longest] = server.self.options.electionTimeout;
+  return shortest < longest && hasRandomTimeout(server);
+}
 
 function awaitLeader(
   waiting: Waiting,

@@ -1,4 +1,5 @@
 /** What a port and its senders promise: nothing is lost track of, the queue is bounded, and an overload passes. */
+import { MAX_LOSS_PPM } from '../../../core/check/timely.ts';
 import {
   broken,
   type Claim,
@@ -87,6 +88,8 @@ const SECOND = 1_000_000;
 const SETTLING = 3 * SECOND;
 /** Goodput that counts as recovered, against what it was before. */
 const RECOVERED = 0.8;
+/** A drop within so many standard deviations may be chance. The variance of a count is taken to be the count. */
+const DEVIATIONS = 3;
 
 export const recovers: Claim<Flow> = {
   id: 'recovers',
@@ -121,6 +124,11 @@ function judge(flow: Flow, world: LiveWorld): Finding | undefined {
   if (before === 0) return undecided('No request was answered in the second before the overload.');
   const numbers = `${after} requests answered in the last second, ${before} in the second before the overload.`;
   if (after >= RECOVERED * before) return upheld(numbers);
+  if (world.processes.some((id) => !isPort(id) && world.figuresOf(id, 'port').lossPpm > MAX_LOSS_PPM))
+    return undecided(`Nothing is promised: more than 5 % of messages are lost. ${numbers}`);
+  const drop = before - after;
+  if (drop * drop <= DEVIATIONS * DEVIATIONS * (before + after))
+    return undecided(`${numbers} With so few requests, that may be chance.`);
   return broken([flow.last], numbers);
 }
 
