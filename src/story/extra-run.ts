@@ -17,8 +17,8 @@ const MAX_KEPT = 3;
 const kept = new WeakMap<Simulation, readonly { readonly run: Simulation; readonly cost: number }[]>();
 
 /**
- * Shares the past with `run`. undefined: it costs too much, `run` is a recording, which cannot be varied, or
- * `isNeedless` has become true of a part of it.
+ * Shares the past with `run`. undefined: it costs too much or meets a limit, `run` is a recording, which cannot be
+ * varied, or `isNeedless` has become true of a part of it.
  */
 export function* extraRun(
   run: Simulation,
@@ -42,7 +42,8 @@ export function* extraRun(
     // One slow handler can cost far more than a piece.
     allowance.left -= Math.max(PIECE_WORK, (run.protocol.effort?.() ?? 0) - effort);
   }
-  if (other.status !== 'finished') return undefined;
+  const isUnjudged = other.overflow !== undefined && other.verdicts.every(({ holds }) => holds !== false);
+  if (other.status !== 'finished' || isUnjudged) return undefined;
   kept.set(run, [{ run: other, cost: left - allowance.left }, ...(kept.get(run) ?? [])].slice(0, MAX_KEPT));
   return other;
 }

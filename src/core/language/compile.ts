@@ -1,4 +1,5 @@
 /** Compiles an expression to closures. They never throw. */
+import { capped } from '../base/overflow.ts';
 import { compareNames } from '../base/rank.ts';
 import type { Ballot, Comparison, Expression, Value } from './expression.ts';
 
@@ -123,8 +124,7 @@ function extremeItem(kind: 'min' | 'max', list: Known): Known {
 
 /** Lists are calculated item by item. A result stops at the largest exact integer. */
 function calculate(apply: Arithmetic, a: Known, b: Known): Known {
-  if (typeof a === 'number' && typeof b === 'number')
-    return Math.max(Number.MIN_SAFE_INTEGER, Math.min(apply(a, b), Number.MAX_SAFE_INTEGER));
+  if (typeof a === 'number' && typeof b === 'number') return capped(apply(a, b));
   if (!Array.isArray(a) && !Array.isArray(b)) return undefined;
   const item = (value: Known, place: number) => (Array.isArray(value) ? (value[place] ?? 0) : value);
   const longer = itemsOf(a).length < itemsOf(b).length ? b : a;

@@ -23,7 +23,7 @@ export function* allEffects(run: Simulation, before: Scenario | undefined): Piec
 export function* editEffect(run: Simulation, scenario: Scenario): Pieces<Effect | undefined> {
   const isTold = sameGlobalFields(scenario, run.scenario) && scenario.faults.length <= run.scenario.faults.length;
   const hasOtherClients = scenario.clients.length !== run.scenario.clients.length;
-  if (isTold || hasOtherClients || run.status !== 'finished') return undefined;
+  if (isTold || hasOtherClients || run.status !== 'finished' || run.overflow) return undefined;
   const before = yield* extraRun(run, { ...scenario, duration: run.scenario.duration });
   return before && (yield* tellEffect(run, before, [], yield* compareRuns(run, before, { mayImprove: true })));
 }

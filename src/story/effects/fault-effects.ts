@@ -164,7 +164,7 @@ function* compareWithout(
   removed: readonly number[],
   allowance: Allowance,
 ): Pieces<(Comparison & { readonly without: Simulation }) | undefined> {
-  if (run.status !== 'finished') return undefined;
+  if (run.status !== 'finished' || run.overflow) return undefined;
   // A comparison reads both runs whole, even where they share their past.
   allowance.left -= run.trace.length;
   const now = absent.length === 0 ? run : yield* extraRun(run, withoutFaults(run.scenario, absent), allowance);

@@ -53,9 +53,10 @@ export function* planMap(run: Simulation, fault: MapFault, at: TrueTime = 0): Pi
   };
 }
 
-function obstacleOf({ protocol, scenario, status }: Simulation): string | undefined {
+function obstacleOf({ protocol, scenario, status, overflow }: Simulation): string | undefined {
   if (protocol.momentTimes !== undefined) return strings.isRecorded;
   if (scenario.faults.some(({ kind }) => kind === 'hold')) return strings.isByHand;
+  if (overflow) return overflow.translation ?? overflow.message;
   return status === 'finished' ? undefined : strings.isStopped;
 }
 

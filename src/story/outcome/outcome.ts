@@ -42,7 +42,8 @@ export function* findOutcome(simulation: Simulation): Pieces<Outcome | undefined
 
 /** The colour of a finished run, without the runs that its sentence needs. */
 export function* resultOf(run: Simulation): Pieces<Outcome['result']> {
-  return run.verdicts.some(({ holds }) => holds === false) ? 'broken' : ofAccount(yield* accountOf(run), '').result;
+  if (run.verdicts.some(({ holds }) => holds === false)) return 'broken';
+  return run.overflow ? 'open' : ofAccount(yield* accountOf(run), '').result;
 }
 
 function* conclude(run: Simulation): Pieces<Outcome> {
@@ -55,6 +56,8 @@ function* conclude(run: Simulation): Pieces<Outcome> {
     const finding = said === told && originOf(run).isEdited ? ofBroken(run) : '';
     const text = firstThatFits(run, [said.text, finding], [said.text]);
     ending = { ...said, text: joined([text, (yield* findAssumptionNotes(run)).get(broken.claim)]), result: 'broken' };
+  } else if (run.overflow) {
+    ending = { text: run.overflow.translation ?? run.overflow.message, result: 'open' };
   } else if (run.status === 'finished') {
     const account = yield* accountOf(run);
     const cause = yield* firstCauseOf(

@@ -2,8 +2,10 @@
 export const canGoOn = 'Every process can go on under the changed rules.';
 export const cannotGoOn = (process: string) => `${process} cannot go on: the algorithm has no next step for its state.`;
 export const lacks = (process: string, missing: string) => `${process} cannot go on: it has no ${missing}.`;
-export const isFlooded = (process: string, count: number) =>
-  `${process} stops in a flood: more than ${count} messages are on their way.`;
+export const metFlood = (time: string, count: number) =>
+  `At ${time} the run meets a limit of the lab: a flood of more than ${count} messages. No claim is judged after that.`;
+export const metLargestNumber = (time: string) =>
+  `At ${time} the run meets a limit of the lab: a number grows too large. No claim is judged after that.`;
 export const titleDiffers = (process: string) => `Changed rule at ${process}`;
 
 export const crashes = (process: string) => `${process} crashes.`;

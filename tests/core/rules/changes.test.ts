@@ -83,14 +83,14 @@ describe('a changed rule', () => {
     });
   });
 
-  it('halts a process in a flood', () => {
+  it('halts a process in a flood, which is a limit of the lab and breaks no claim', () => {
     const run = runOf(
       'raft processes=16 duration=3s\nnetwork delay=2s\nset electionTimeout=20ms..2s\nrule random-timeout "false"',
     );
     expect(run.status).toBe('finished');
     expect(run.verdicts.at(-1)).toMatchObject({
       claim: 'can-go-on',
-      holds: false,
+      holds: null,
       message: expect.stringContaining('flood'),
     });
   });

@@ -60,9 +60,10 @@ export function isLastingStall({ scenario, hit: { target } }: Found, protocol: P
   return !tried.some((one) => stalls(original(one)));
 }
 
-/** Ends early at the target, or when a process halts. */
+/** Ends early at the target, at an overflow, or when a process halts. */
 export function runOf(scenario: Scenario, protocol: ProtocolDefinition, target?: Target): Simulation {
-  const isOver = ({ verdicts }: Simulation) =>
+  const isOver = ({ verdicts, overflow }: Simulation) =>
+    overflow !== undefined ||
     verdicts.some(({ claim, holds }) => holds === false && (claim === target?.id || claim === canGoOn.id));
   let run = begin(scenario, protocol);
   while (run.status === 'running' && run.trace.length < MAX_EVENTS && !isOver(run))
@@ -113,7 +114,7 @@ function stallsIn(run: Simulation): readonly Hit[] {
 /** A hit at the end of the run for each kind of work with a job that was due by then and is not done. */
 function undoneIn(run: Simulation, dueBy = run.reached): readonly Hit[] {
   const { scenario, protocol, status, reached } = run;
-  if (status !== 'finished' || holdAt(scenario, reached - 1) !== undefined) return [];
+  if (status !== 'finished' || run.overflow || holdAt(scenario, reached - 1) !== undefined) return [];
   // Ongoing work has a job under way at any end.
   const isUndone = ({ jobs, isOngoing }: Work) =>
     jobs.some((job) => job.status !== 'done' && job.from <= (isOngoing ? dueBy / 2 : dueBy));

@@ -2,6 +2,7 @@
 
 import { bilingual } from '#language';
 import * as strings from '#strings/decisions.ts';
+import { noteOverflow } from '../../base/overflow.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { step } from '../define/effects.ts';
 import { broken } from '../define/finding.ts';
@@ -18,7 +19,10 @@ const HALT = 'halt';
 /** More messages in flight than this are a flood. A run ends at three times as many. */
 export const FLOOD = 10_000;
 
-export const FLOODED: Effect = step(HALT, { flood: FLOOD });
+export function haltInFlood(): Result<never, Effect> {
+  noteOverflow('flood');
+  return fail(step(HALT, { flood: FLOOD }));
+}
 
 /** Fails with the step that says why the process halts. */
 export function tryTransition(
@@ -45,8 +49,7 @@ export const canGoOn: Monitor<null> = {
   start: null,
   observe(_, __, event) {
     const { id, process = '' } = event;
-    const { missing, flood } = event.kind === 'step' ? event.detail : {};
-    if (flood !== undefined) return [null, broken([id], bilingual(strings.isFlooded, process, FLOOD))];
+    const { missing } = event.kind === 'step' ? event.detail : {};
     if (missing !== undefined) return [null, broken([id], bilingual(strings.lacks, process, String(missing)))];
     return [null, broken([id], bilingual(strings.cannotGoOn, process))];
   },

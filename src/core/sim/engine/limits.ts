@@ -1,4 +1,11 @@
-/** Resource limits that stop a run early. */
+/** Resource limits that stop a run early, or stop its claims from being judged. */
+
+import { type Bilingual, bilingual } from '#language';
+import * as strings from '#strings/decisions.ts';
+import type { Overflow } from '../../base/overflow.ts';
+import { timeText } from '../../base/words.ts';
+import { FLOOD } from '../changes/changed-protocol.ts';
+import type { TrueTime } from '../scenario.ts';
 import { countWaiting, type SimulationState } from './simulation-state.ts';
 
 export type Limit = 'events' | 'waiting' | 'weight';
@@ -22,4 +29,9 @@ export function limitOf(state: SimulationState): Limit | undefined {
   if (state.events >= MAX_EVENTS) return 'events';
   if (state.weight > MAX_WEIGHT) return 'weight';
   return state.steps % STEPS_BETWEEN_COUNTS === 0 && countWaiting(state) > MAX_WAITING ? 'waiting' : undefined;
+}
+
+export function tellOverflow(kind: Overflow, at: TrueTime): Bilingual {
+  const time = timeText(at);
+  return kind === 'flood' ? bilingual(strings.metFlood, time, FLOOD) : bilingual(strings.metLargestNumber, time);
 }

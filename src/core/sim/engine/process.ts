@@ -1,8 +1,7 @@
 /** Runs a process: starts it, delivers events to it, and resumes it after a pause. */
 import { assert, present } from '../../base/assert.ts';
 import { Queue } from '../../base/queue.ts';
-import { fail } from '../../base/result.ts';
-import { FLOOD, FLOODED, tryTransition } from '../changes/changed-protocol.ts';
+import { FLOOD, haltInFlood, tryTransition } from '../changes/changed-protocol.ts';
 import type { MessageInFlight } from '../network/message.ts';
 import { recordLoss, recordReceive } from '../network/network.ts';
 import { receiveSegment } from '../network/transport/receiving.ts';
@@ -146,7 +145,7 @@ function react(state: SimulationState, record: ProcessRecord, event: ProcessEven
 function transitionOrHalt(state: SimulationState, record: ProcessRecord, event: ProcessEvent): Reaction<Snapshot> {
   const { machine, snapshot } = record;
   if (record.isHalted) return [snapshot, []];
-  const reaction = state.inFlight.length > FLOOD ? fail(FLOODED) : tryTransition(machine, snapshot, event);
+  const reaction = state.inFlight.length > FLOOD ? haltInFlood() : tryTransition(machine, snapshot, event);
   record.isHalted = !reaction.ok;
   return reaction.ok ? reaction.value : [snapshot, [reaction.error]];
 }

@@ -2,8 +2,9 @@
 
 import { assert } from '../../base/assert.ts';
 import { partitionPoint } from '../../base/count-while.ts';
+import { overflowIn } from '../../base/overflow.ts';
 import { protocolFor } from '../changes/changed-protocol.ts';
-import type { Match, Verdict } from '../protocol/claims.ts';
+import type { Finding, Match, Verdict } from '../protocol/claims.ts';
 import type { ProtocolDefinition } from '../protocol.ts';
 import type { Scenario, TrueTime } from '../scenario.ts';
 import { Trace, type TraceWriter } from '../trace/trace.ts';
@@ -24,6 +25,7 @@ import {
   judgeInitial,
   noFindings,
   observe,
+  stopJudging,
   type Watch,
   watchOf,
 } from './watch.ts';
@@ -41,6 +43,8 @@ export interface Simulation {
   readonly status: 'running' | 'finished' | 'exhausted';
   /** The limit that an exhausted run hit. */
   readonly limit: Limit | undefined;
+  /** Tells of a limit after which the run goes on, but is not judged. */
+  readonly overflow: Finding | undefined;
 }
 
 /** A keyframe with the monitors' state at that point. */
@@ -83,9 +87,9 @@ export function begin(scenario: Scenario, given: ProtocolDefinition, spacing = K
   const writer = Trace.empty(scenario.processes, scenario.clients).extend();
   const state = newState(scenario, protocol, writer);
   const watch = watchOf(protocol);
-  startAll(state);
   const findings = noFindings(watch);
   const world = liveWorld(state, writer);
+  stopJudging(watch, findings, world, overflowIn(startAll, state));
   if (Object.keys(scenario.initial).length > 0) judgeInitial(watch, findings, world);
   observe(watch, findings, world, writer, 0);
   const checkpoints = [{ keyframe: freeze(state), findings }];
@@ -146,7 +150,7 @@ function runSlice(state: SimulationState, engine: Engine, until: TrueTime, isSpe
     }
     if (due > stop || (state.steps > steps && isSpent()) || limitOf(state) !== undefined) break;
     const firstEvent = state.events;
-    step(state);
+    stopJudging(watch, findings, world, overflowIn(step, state));
     observe(watch, findings, world, writer, firstEvent);
     const totalEffort = state.protocol.effort?.() ?? 0;
     state.effort += totalEffort - effort;
@@ -322,9 +326,9 @@ function createHandle(
 ): Simulation {
   const { scenario } = state;
   const { protocol } = engine;
-  const { verdicts, matches } = engine.findings;
+  const { verdicts, matches, overflow } = engine.findings;
   const limit = status === 'exhausted' ? limitOf(state) : undefined;
-  const handle = withEngine({ scenario, protocol, trace, verdicts, matches, reached, status, limit }, engine);
+  const handle = withEngine({ scenario, protocol, trace, verdicts, matches, reached, status, limit, overflow }, engine);
   const { simulation: ahead } = engine.furthest;
   if (ahead === undefined || (ahead.status === 'running' && reached >= ahead.reached))
     engine.furthest.simulation = handle;

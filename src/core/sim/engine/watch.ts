@@ -1,5 +1,7 @@
 /** Runs monitors and situations on each step and collects their results. */
 
+import type { Overflow } from '../../base/overflow.ts';
+import { undecided } from '../define/finding.ts';
 import { isStated } from '../goal/goal.ts';
 import { isTransportStep } from '../network/transport/steps.ts';
 import {
@@ -14,6 +16,7 @@ import {
 import type { ProtocolRuntime } from '../protocol/runtime.ts';
 import type { TraceWriter } from '../trace/trace.ts';
 import type { EventId, TraceEvent } from '../trace/trace-event.ts';
+import { tellOverflow } from './limits.ts';
 
 /** Maximum situation matches kept per run, so that the list stays browsable. */
 const MAX_MATCHES = 200;
@@ -40,14 +43,16 @@ export interface Findings {
   readonly verdicts: Verdict[];
   readonly situationMemories: unknown[];
   readonly matches: Match[];
+  overflow: Finding | undefined;
 }
 
-export function copyFindings({ memories, verdicts, situationMemories, matches }: Findings): Findings {
+export function copyFindings({ memories, verdicts, situationMemories, matches, overflow }: Findings): Findings {
   return {
     memories: memories.slice(),
     verdicts: verdicts.slice(),
     situationMemories: situationMemories.slice(),
     matches: matches.slice(),
+    overflow,
   };
 }
 
@@ -91,6 +96,7 @@ export function noFindings({ monitors, situations }: Watch): Findings {
     })),
     situationMemories: situations.map(({ start }) => start),
     matches: [],
+    overflow: undefined,
   };
 }
 
@@ -101,6 +107,15 @@ export function judgeInitial(watch: Watch, findings: Findings, world: LiveWorld)
     findings.memories[index] = memory;
     updateVerdict(watch, findings, index, world, finding);
   }
+}
+
+/** After an overflow the run is no longer one of its algorithm. Each claim that is not broken yet stays undecided. */
+export function stopJudging(watch: Watch, findings: Findings, world: LiveWorld, kind: Overflow | undefined): void {
+  if (kind === undefined || findings.overflow !== undefined) return;
+  const finding = undecided(tellOverflow(kind, world.now));
+  for (const [index, { holds }] of findings.verdicts.entries())
+    if (holds !== false) updateVerdict(watch, findings, index, world, finding);
+  findings.overflow = finding;
 }
 
 /** Passes the events of one step, from `first` on, to their subscribers. */
@@ -164,12 +179,12 @@ function isViolated(watch: Watch, findings: Findings, index: number): boolean {
 
 function updateVerdict(
   watch: Watch,
-  { verdicts }: Findings,
+  { verdicts, overflow }: Findings,
   index: number,
   world: LiveWorld,
   finding: Finding | undefined,
 ): void {
-  if (finding === undefined) return;
+  if (finding === undefined || overflow !== undefined) return;
   const { type, untimed } = watch.monitors[index] as Monitor;
   // The lab's own liveness claims all have deadlines.
   const isExcused = finding.holds === false && type === 'liveness' && untimed === undefined && world.wasHeld;

@@ -28,7 +28,7 @@ export const command: Command = {
     }
     const simulation = runScenario(opened, untilMs);
     writeOut(traceText(simulation), values.out, 'out');
-    const limit = limitMet(simulation);
+    const limit = limitMet(simulation) ?? simulation.overflow?.message;
     if (limit !== undefined) printError(limit);
     for (const { message } of simulation.verdicts.filter(isWarning)) printError(message);
     const isViolated = simulation.verdicts.some(({ type, holds }) => type === 'safety' && holds === false);

@@ -1,5 +1,5 @@
 /** TrueTime (Spanner §3). Timestamps are whole milliseconds, so that a reader can compare them at a glance. */
-import { clamp } from '../../../core/base/geometry.ts';
+import { capped } from '../../../core/base/overflow.ts';
 import { type Micros, MS, rulesOver, type WithReading } from '../../../core/sim/define.ts';
 import { intervalAt } from '../../truetime/shared.ts';
 import type { Settings } from './options.ts';
@@ -22,7 +22,7 @@ export const rule = rulesOver(({ rules }: Settings) => rules, {
 const MAX_TIMESTAMP = 1e12;
 
 export function bounded(timestamp: number): number {
-  return clamp(timestamp, -MAX_TIMESTAMP, MAX_TIMESTAMP);
+  return capped(timestamp, MAX_TIMESTAMP);
 }
 
 /** TT.now().earliest, rounded up, so that it is above a timestamp exactly if that is past. */

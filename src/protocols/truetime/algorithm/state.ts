@@ -1,6 +1,6 @@
 /** One server: it gives each write a timestamp, and tells nobody of it before that time has surely passed. */
 
-import { clamp } from '../../../core/base/geometry.ts';
+import { capped } from '../../../core/base/overflow.ts';
 import { PersistentMap } from '../../../core/base/persistent-map.ts';
 import {
   type ProcessId,
@@ -118,7 +118,7 @@ export const hasPassed = rule('has-passed', {
 
 function prepare(state: ServerState, request: ClientRequest, { reading }: WithReading): Next {
   const interval = intervalAt(reading.wall, state.options.epsilon);
-  const timestamp = clamp(newTimestamp(state, interval), 0, MAX_TIMESTAMP);
+  const timestamp = capped(Math.max(newTimestamp(state, interval), 0), MAX_TIMESTAMP);
   const pending = { ...request, timestamp };
   const wait = hasPassed(state, { ...interval, timestamp }) ? 0 : waitFor(timestamp, interval.earliest);
   const highest = Math.max(state.highest, timestamp);

@@ -1,5 +1,5 @@
 /** The PN-Counter (Shapiro et al. 2011, §3.1): each replica counts its own increments and decrements. */
-import { clamp } from '../../../../core/base/geometry.ts';
+import { capped } from '../../../../core/base/overflow.ts';
 import { type RuleChanges, rulesOver } from '../../../../core/sim/define.ts';
 import type { Letter, Vector } from './ids.ts';
 
@@ -30,7 +30,7 @@ export function mergeCounters(one: Counter, other: Counter, rules: RuleChanges):
   const merge = (op: keyof Counter): Vector => {
     if (!hasCounts(one[op]) && !hasCounts(other[op])) return one[op];
     const counts = mergedCounts(rules, { mine: Object.values(one[op]), theirs: Object.values(other[op]) });
-    const countAt = (place: number) => clamp(counts[place] ?? 0, 0, MAX_COUNT);
+    const countAt = (place: number) => capped(Math.max(counts[place] ?? 0, 0), MAX_COUNT);
     return Object.fromEntries(Object.keys(one[op]).map((origin, place) => [origin, countAt(place)]));
   };
   // The picture shows the last decision.
