@@ -15,10 +15,12 @@ test('a changed rule gets a run that breaks, and a harmless one a search that ca
   await expect(page.getByTestId('moment')).toBeInViewport();
   await page.setViewportSize({ width: 1440, height: 900 });
   await expect(claims).toContainText('✗');
+  await expect(status).toContainText('The open run breaks a claim. That does not happen');
   await expect.poll(() => time(page)).toBeLessThan(1);
   await expect(page).toHaveURL(/^(?=.*keeps-vote)(?=.*crash)/);
   await page.keyboard.press('Control+Z');
   await expect(claims).not.toContainText('✗');
+  await expect(status).not.toContainText('The open run');
 
   await open(page, [...CLUSTER, 'rule one-vote "votedFor = none"']);
   await page.getByRole('tab', { name: 'Rules' }).click();

@@ -1,4 +1,5 @@
 /** Says what a changed rule breaks, and offers the run that shows it. */
+
 import { useEffect } from 'react';
 import * as strings from '#strings/breaking-run.ts';
 import { itDidNotWork, stoppedAfterRuns } from '#strings/explore.ts';
@@ -19,6 +20,7 @@ import { revealPicture } from '../player/reveal-aside.ts';
 import { session, useSession } from '../state/session.ts';
 import styles from './breaking-run.module.css';
 import { changeOf, searchLonger, searchOnce, stopSearch, useBreakingSearch } from './breaking-search.ts';
+import { judgeOpenRun } from './open-run.ts';
 
 export function BreakingRun() {
   const change = useSession(changeOf);
@@ -29,19 +31,26 @@ export function BreakingRun() {
   const computed = useTask(found, accountOfText);
   const isCurrent = change === searched && computed !== undefined && computed.input === found;
   const failure = isCurrent && computed.value && lead ? failureOf(computed.value, lead.target) : undefined;
+  const ended = useSession(({ simulation, dragBase }) =>
+    simulation.scenario.rules && simulation.status !== 'running' && !dragBase ? simulation : undefined,
+  );
+  const judged = useTask(ended, judgeOpenRun);
+  const open = judged?.input === ended ? judged?.value : undefined;
   const isSearching = isBusy || !isCurrent;
   const isStall = lead?.rank === RANK.stall;
   const status = () => {
     if (isSearching) return failure ? strings.searchingForWorse : strings.searching;
     if (error !== undefined) return itDidNotWork(error);
     if (isStopped) return stoppedAfterRuns(shown);
-    if (failure === undefined) return strings.noFailure(tried);
+    if (!open?.isClear) return '';
+    if (failure === undefined) return open.text ? strings.noFailureByChange(tried) : strings.noFailure(tried);
     return lead?.rank === RANK.harm ? '' : strings.nothingWorse(tried);
   };
   if (change === undefined) return null;
   return (
     <section className={styles.box} aria-label={strings.whatBreaks} data-found={failure !== undefined}>
       <p role="status">
+        {open?.text && `${open.text} `}
         {failure && (
           <>
             <strong>{isStall ? strings.canStall : strings.canBreak}</strong>{' '}

@@ -9,6 +9,12 @@ export const canBreak = 'In a run that the search found, this change breaks a cl
 export const canStall = 'This change can stop progress.';
 export const nothingWorse = (count: number) => `No worse failure in ${count} runs.`;
 export const noFailure = (count: number) => `No failure in ${count} runs. Another run may still fail.`;
+export const noFailureByChange = (count: number) => `The search blames no failure on the change in ${count} runs.`;
+export const openBreaks = 'The open run breaks a claim.';
+export const openLeavesWork = 'The open run leaves work undone.';
+export const openMeetsLimit = 'The open run meets a limit of the lab, so it is not judged to its end.';
+export const alsoWithOriginal = 'That also happens with the original rules.';
+export const notWithOriginal = 'That does not happen with the original rules.';
 export const searchLonger = 'Search longer';
 export const showThisRun = 'Show this run';
 export const showTheRun = 'Breaking run opened';

@@ -66,6 +66,18 @@ describe('the search for a breaking run', () => {
     expect(await search(text, 100, 3, part)).toEqual(whole);
   });
 
+  it.each([
+    ['enough-copies "true"', 0],
+    ['one-vote "votedFor = none"', undefined],
+  ])('tries the own run of rule %s, even if the time is up before a worker answers', async (rule, position) => {
+    const { scenario, protocol } = await openText(`${RAFT}\nrule ${rule}`);
+    const { firstLead } = createBreaker(scenario, protocol);
+    const slow = (...given) => new Promise((resolve) => setTimeout(() => resolve(firstLead(...given))));
+    const sharing = { count: 2, batch: 4, seconds: 10, now: () => 0, wait: async () => {}, onProgress() {} };
+    const { value } = await findLeads([slow], sharing).next();
+    expect([value.tried, value.lead?.position]).toEqual([1, position]);
+  });
+
   it('does not blame the rule for what a flaw breaks', async () => {
     expect(await blamed(`${textOf('consensus/ignore-accepted')}\nrule next-round "myRound + 2"`)).toBeUndefined();
   });

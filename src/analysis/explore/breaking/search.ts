@@ -31,6 +31,14 @@ export async function* findLeads(
   sharing: Sharing,
   from = NOT_BEGUN,
 ): AsyncGenerator<Standing> {
+  if (from.tried === 0) {
+    // The scenario's own run is off the clock, because a slow machine may need all the time to start its workers.
+    const own = { tried: 1, lead: await present(searchers[0], 'searcher')(0, 1, undefined) };
+    if (own.lead !== undefined) yield own;
+    sharing.onProgress(1);
+    if (own.lead?.rank !== RANK.harm) yield* findLeads(searchers, sharing, own);
+    return;
+  }
   const deadline = sharing.now() + sharing.seconds * 1000;
   const leads = new Map<number | undefined, Lead>();
   let { tried } = from;
