@@ -3,8 +3,11 @@
 import * as strings from '#strings/goal.ts';
 import { own } from '../../core/base/own.ts';
 import { fail, ok, type Result } from '../../core/base/result.ts';
+import { CUSTOM } from '../../core/scenario/code.ts';
 import { printField, readField } from '../../core/scenario/fields.ts';
 import { normalEdit } from '../../core/scenario/normal.ts';
+import { repairList } from '../../core/scenario/repair-value.ts';
+import { isNoneWord } from '../../core/scenario/words.ts';
 import { firstSnapshot } from '../../core/sim/goal/names.ts';
 import { valueText } from '../../core/sim/goal/print-value.ts';
 import { valueOfJson } from '../../core/sim/goal/values.ts';
@@ -58,8 +61,7 @@ export function withStart(
 ): Result<Scenario, string> {
   const values: (readonly [string, Json])[] = [];
   for (const { name, text } of fields.filter((field) => field.text.trim() !== '')) {
-    const read =
-      text.trim() === 'none' ? ok(null) : readField('stored', text.trim().replace(/^([^"]*)$/, withoutBlanks));
+    const read = readTyped(name, text.trim(), protocol);
     if (!read.ok) return fail(`${name}: ${read.error}`);
     values.push([name, read.value]);
   }
@@ -72,12 +74,15 @@ export function withStart(
   return normal.ok ? ok({ ...scenario, initial: normal.value.initial }) : fail(normal.error[0]?.message ?? '');
 }
 
-function withoutBlanks(list: string): string {
-  return list.replace(/\s*,\s*/g, ',');
+/** A card shows null as `none`. Only in a store can another word for it be a value. */
+function readTyped(name: string, text: string, { id, initialKinds = {} }: ProtocolDefinition): Result<Json, string> {
+  if (text.includes('"')) return readField('stored', text);
+  if (own(initialKinds, name) === 'list') return isNoneWord(text) ? ok([]) : readField('stored', repairList(text));
+  if (text === 'none' || (id === CUSTOM && isNoneWord(text))) return ok(null);
+  return readField('stored', text.replace(/\s*,\s*/g, ','));
 }
 
 function storedText(json: Json): string {
-  if (json === 'none') return '"none"';
   const value = valueOfJson(json);
   const isBallot = typeof value === 'object' && !Array.isArray(value);
   return isBallot ? valueText(value) : printField('stored', json);

@@ -1,6 +1,8 @@
 /** Edits a scenario's `initial` lines on cards. */
+
 import { useMemo, useState } from 'react';
 import * as strings from '#strings/goal.ts';
+import { initialWarnings } from '../../core/scenario/initial-spelling.ts';
 import { withNames } from '../../story/names.ts';
 import controls from '../../views/ui/controls.module.css';
 import type { Card } from './card.ts';
@@ -30,7 +32,10 @@ export function StartEditor({ scenario, protocol, onChange }: EditorProps) {
     if (next.ok) onChange(next.value);
   };
   const cards = applied.map((card) => refused.find(({ id, line }) => id === card.id && line === lineOf(card)) ?? card);
-  const why = protocol.whyImpossibleStart?.(scenario);
+  const [warning] = Object.values(scenario.initial).flatMap((one) =>
+    initialWarnings(one, protocol, scenario.processes),
+  );
+  const why = warning ?? protocol.whyImpossibleStart?.(scenario);
   return (
     <div className={styles.editor}>
       <Cards cards={cards} scenario={scenario} protocol={protocol} onSet={set} />

@@ -1,10 +1,12 @@
 /** Validates `initial`: the processes' stable storage at time 0. */
+
 import * as v from 'valibot';
 import { quote, unknownWord } from '../base/sentences.ts';
 import type { ProtocolDefinition } from '../sim/protocol.ts';
 import type { Json, ProcessId, Scenario } from '../sim/scenario.ts';
 import type { Cast } from './cast.ts';
 import { optionNamed } from './check-options.ts';
+import { initialWarnings, respelled } from './initial-spelling.ts';
 import { countValues, isRecord, storable } from './json-values.ts';
 import { MAX_INITIAL_DEPTH, MAX_INITIAL_VALUES, MAX_KEY_LENGTH } from './limits.ts';
 import type { ProblemList } from './problems.ts';
@@ -32,8 +34,11 @@ export function readInitial(
   }
   const entries = cast.processes.flatMap((process) => {
     if (!Object.hasOwn(json, process)) return [];
-    const values = readStorage(json[process], `initial.${process}`, problems);
-    if (values === undefined || Object.keys(values).length === 0) return [];
+    const written = readStorage(json[process], `initial.${process}`, problems);
+    if (written === undefined || Object.keys(written).length === 0) return [];
+    const values = respelled(written, process, protocol, cast.processes);
+    for (const message of initialWarnings(values, protocol, cast.processes))
+      problems.warn?.({ path: `initial.${process}`, message });
     const parsed = protocol.parseInitial(values, process);
     if (!parsed.ok) problems.add(`initial.${process}`, parsed.error);
     for (const [key, value] of Object.entries(values)) {

@@ -87,7 +87,10 @@ export function readPairs(
     if (kind === undefined) return fail(unknownWord(key, what, known));
     if (raw === undefined) {
       const [before = '', text] = [...pairs].at(-1) ?? [];
-
+      if (kind === 'stored' && text !== undefined && typeof text !== 'string')
+        return fail(
+          `${quote(key)} follows the value of ${quote(before)}: write a list with commas, a text with blanks in quotes, and "=" after a name`,
+        );
       return fail(
         typeof text === 'string' && (kind === 'word' || kind === 'stored') && !known.includes(key)
           ? `${quote(key)} follows the value of ${quote(before)}: put a text with blanks in quotes, and "=" after a name`

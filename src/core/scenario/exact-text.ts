@@ -36,7 +36,7 @@ export function parseSource({ lines, code, codeLine }: Source, catalog: Catalog,
   const unused: Warning[] = [];
   const parsed = parseJson(draft.json, catalog, UPGRADES, warn && ((warning) => unused.push(warning)));
   if (parsed.ok && wrong.length === 0) {
-    if (warn !== undefined) for (const warning of warningsIn(lines, parsed.value.protocol)) warn(warning);
+    if (warn !== undefined) for (const warning of warningsIn(lines, parsed.value)) warn(warning);
     for (const warning of unused) warn?.(locate(warning, draft.lines, header.number));
     return ok(codeBegins(parsed.value, codeLine));
   }

@@ -10,7 +10,7 @@ import {
   readDurations,
   readProbability,
 } from './units.ts';
-import { isPlainWord, printWord, readWord, splitList } from './words.ts';
+import { isPlainWord, looksConstant, printWord, readWord, splitList } from './words.ts';
 
 /** `word?` may also be null; `cast` is a count or a list of ids; `stored` is any JSON. */
 export type FieldKind =
@@ -125,7 +125,7 @@ function printStored(value: Json): string {
 
 function printScalar(value: Json): string {
   if (typeof value !== 'string') return JSON.stringify(value);
-  return isPlainWord(value) && !CONSTANTS.has(value) && !JSON_NUMBER.test(value) ? value : JSON.stringify(value);
+  return isPlainWord(value) && !looksConstant(value) && !JSON_NUMBER.test(value) ? value : JSON.stringify(value);
 }
 
 function micros(ms: Json | undefined): number {

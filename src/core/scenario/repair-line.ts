@@ -10,7 +10,15 @@ import type { FieldKind } from './fields.ts';
 import { FAULT_KINDS, OPERATIONS, PROCESS_MODELS, TIMINGS, TRANSPORTS } from './json-schema.ts';
 import { STATEMENTS } from './read-line.ts';
 import { CAS_FIELDS } from './read-timed-line.ts';
-import { DURATIONS, matchName, plain, repairDurations, repairValue, withoutPunctuation } from './repair-value.ts';
+import {
+  DURATIONS,
+  matchName,
+  plain,
+  repairDurations,
+  repairList,
+  repairValue,
+  withoutPunctuation,
+} from './repair-value.ts';
 import { FAULT_SHAPES, type FaultShape, HEADER_FIELDS, MODEL_FIELDS, NETWORK_FIELDS, OPTION_FIELDS } from './shapes.ts';
 import { type ShownNames, titlesOf, withIds } from './shown-names.ts';
 
@@ -110,7 +118,8 @@ function repairSettings(statement: 'set' | 'initial', text: string, { protocol, 
   const [first, rest] = firstWord(withIds(text, names, '^', ':? [^=]+='));
   const process = matchName(first, cast);
   const [owner, pairs] = cast.includes(process) ? [process, rest] : ['', text];
-  if (statement === 'initial') return `${owner} ${repairPairs(pairs, { kinds: {} }, 'stored')}`;
+  const isList = (key: string) => own(protocol?.initialKinds ?? {}, key) === 'list';
+  if (statement === 'initial') return `${owner} ${repairPairs(pairs, { kinds: {}, isList }, 'stored')}`;
   return `${owner} ${repairPairs(pairs, optionFields(protocol))}`;
 }
 
@@ -239,6 +248,7 @@ function repairPairs(text: string, fields: Fields, otherwise: FieldKind = 'word'
   const repaired = pairs.map(({ key, value }) => {
     const written = value.join(' ');
     if (key === undefined || written === '') return key ?? written;
+    if (isList?.(key) && otherwise === 'stored') return `${key}=${repairList(written)}`;
     if (isList?.(key)) return `${key}=${plain(written).replace(/ ?([,%]|->?) ?/g, '$1')}`;
     const names = choices?.(key) ?? [];
     const kind = own(kinds, key) ?? otherwise;

@@ -84,6 +84,15 @@ export function repairValue(kind: FieldKind, written: string, unit?: string): st
   }
 }
 
+/** Reads `1 1 2`, `[1 1 2]` and `(1, 1, 2)`, where a list is expected. Other words may be one text with blanks. */
+export function repairList(written: string): string {
+  const inner = withoutPunctuation(plain(written)).replace(/^[[(<⟨] ?| ?[\])>⟩]$/g, '');
+  const items = inner.split(/ ?, ?| /);
+  return items.length > 1 && items.every((item) => /^[A-Z]?\d+$/.test(item))
+    ? items.join(',')
+    : repairValue('stored', written);
+}
+
 /** A number without its own unit and the blanks between its thousands. Another unit stays, and gets it refused. */
 export function bareNumber(written: string, unit = ''): string {
   const [, before, number, after] =

@@ -1,13 +1,18 @@
 /** Warns about text that the grammar accepts but that is probably a mistake. */
+
+import { own } from '../base/own.ts';
 import type { Problem } from '../base/result.ts';
 import { quote } from '../base/sentences.ts';
 import { abridged } from '../base/words.ts';
+import type { Scenario } from '../sim/scenario.ts';
+import { CUSTOM } from './code.ts';
+import { processNamed } from './initial-spelling.ts';
 import { OPERATIONS } from './json-schema.ts';
 import { MAX_PROBLEMS } from './limits.ts';
 import type { Line } from './lines.ts';
 import type { Warning } from './option-fit.ts';
 import { FAULT_SHAPES } from './shapes.ts';
-import { splitPair, splitWords } from './words.ts';
+import { isNoneWord, looksConstant, splitPair, splitWords } from './words.ts';
 
 const OPERATION_NAMES: ReadonlySet<string> = new Set(OPERATIONS);
 
@@ -23,10 +28,12 @@ const TYPOS: readonly (readonly [RegExp, string])[] = [
 ];
 
 /** Takes the lines of a valid scenario. Quoting a key or value marks it as intended and silences its warning. */
-export function warningsIn(lines: readonly Line[], protocol: string): readonly Problem[] {
+export function warningsIn(lines: readonly Line[], scenario: Scenario): readonly Problem[] {
   const warnings = lines.flatMap(({ number, text }) => {
     const words = splitWords(text);
-    return (words.ok ? warningsOf(words.value, protocol) : []).map((message) => ({ path: '', line: number, message }));
+    if (!words.ok) return [];
+    const messages = [...warningsOf(words.value, scenario.protocol), ...storedTextWarnings(words.value, scenario)];
+    return messages.map((message) => ({ path: '', line: number, message }));
   });
   return warnings.slice(0, MAX_PROBLEMS);
 }
@@ -57,6 +64,22 @@ function warningsOf(words: readonly string[], protocol: string): readonly string
       const typo = text.includes('"') ? undefined : TYPOS.find(([pattern]) => pattern.test(text));
       return typo === undefined ? [] : [`the ${what} is ${quote(text)}: ${typo[1]}`];
     });
+  });
+}
+
+/** For the words of an `initial` line that are stored as text, although they look like something else. */
+function storedTextWarnings(
+  [first, process = '', ...pairs]: readonly string[],
+  { initial, protocol, processes }: Scenario,
+): readonly string[] {
+  if (first !== 'initial') return [];
+  return pairs.map(splitPair).flatMap(([key, text = '']) => {
+    const stored = own(own(initial, process) ?? {}, key);
+    if (stored !== text || processes.includes(text)) return [];
+    const holds = `${key} holds the text ${quote(text)}`;
+    if (isNoneWord(text)) return `${holds}; for no value, ${protocol === CUSTOM ? 'write null' : `leave ${key} out`}`;
+    const meant = looksConstant(text) ? text.toLowerCase() : (processNamed(text, processes) ?? text);
+    return protocol === CUSTOM && meant !== text ? `${holds}, which is not ${meant}` : [];
   });
 }
 

@@ -9,6 +9,15 @@ export function isPlainWord(text: string): boolean {
   return PLAIN.test(text);
 }
 
+export function isNoneWord(text: string): boolean {
+  return /^(?:none|nil|null)$/i.test(text);
+}
+
+/** `None` or `True`: a text to the grammar, but a constant in other languages. */
+export function looksConstant(text: string): boolean {
+  return isNoneWord(text) || /^(?:true|false)$/i.test(text);
+}
+
 export function printWord(text: string): string {
   return isPlainWord(text) ? text : JSON.stringify(text);
 }

@@ -109,7 +109,7 @@ type Words = Pick<
   ProtocolSpec,
   'id' | 'title' | 'source' | 'summary' | 'figures' | 'listing' | 'flaws' | 'runs' | 'tell' | 'outcome'
 >;
-type Promises = Pick<ProtocolSpec, 'always' | 'sometimes' | 'checkScenario'>;
+type Promises = Pick<ProtocolSpec, 'always' | 'sometimes' | 'checkScenario' | 'initialKinds'>;
 
 export function talkingProtocol<Value extends ClockValue>(
   clock: ClockRules<Value>,

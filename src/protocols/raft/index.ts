@@ -37,6 +37,7 @@ export const raft = defineProtocol({
   scene,
   processes: { usual: 5, min: FEWEST_VOTERS },
   clients: 1,
+  initialKinds: { votedFor: 'process', log: 'list' },
   kinds: {
     server: kind({
       machine: raftProcess,

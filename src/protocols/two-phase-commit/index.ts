@@ -27,6 +27,7 @@ export const twoPhaseCommit = defineProtocol({
   names,
   processes: { usual: 4, min: 2 },
   clients: 1,
+  initialKinds: { vote: 'optional', decision: 'optional' },
   kinds: {
     coordinator: kind({
       machine: coordinator,

@@ -83,7 +83,7 @@ export function definitionOf(
     anyOrder: codeInAnyOrder(sandbox),
     chartOfRoles: roles.length > 1,
     effort: () => sandbox.effort + (claims.access.sandbox === sandbox ? 0 : claims.access.sandbox.effort),
-    parseInitial: (values, id) => parseInitial(values, kindAt(id)),
+    ...initialSyntax(module, kindAt),
     initialOf: ({ context }, isUp = true) => {
       const version = isProcess(context) ? context.version : undefined;
       const text = version && (isUp ? sandbox.encodeEachField(version) : sandbox.encodeDurable(version));
@@ -150,6 +150,16 @@ function dialOf(fallback: number): NonNullable<OptionDefinition['dial']> {
 
 function thousandths(value: number): number {
   return Math.round(value * MS);
+}
+
+function initialSyntax(
+  { kinds }: CodeModule,
+  kindAt: (id: ProcessId) => Kind,
+): Pick<ProtocolDefinition, 'parseInitial' | 'initialKinds'> {
+  return {
+    parseInitial: (values, id) => parseInitial(values, kindAt(id)),
+    initialKinds: Object.fromEntries(kinds.flatMap(({ listFields }) => listFields.map((name) => [name, 'list']))),
+  };
 }
 
 /** `initial S1 term=6` sets durable fields. A list also stands for a Set. */

@@ -39,6 +39,7 @@ type PassThrough = Pick<
   | 'prompts'
   | 'checkScenario'
   | 'keyWarning'
+  | 'initialKinds'
   | 'ownOperations'
   | 'adminOffers'
   | 'extensionsIn'

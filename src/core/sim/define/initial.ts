@@ -39,6 +39,8 @@ export function readTexts<Stored>(
 ): Result<Stored, string> {
   const entries = Object.entries(values);
   const [wrong] = entries.find(([, value]) => typeof value === 'object') ?? [];
+  if (wrong !== undefined && values[wrong] === null)
+    return fail(`${wrong} must be one text or number; for no value, leave it out`);
   if (wrong !== undefined) return fail(`${wrong} must be one text or number, in quotes if it has a comma`);
   return ok(store(entries.map(([key, value]) => [key, String(value)])));
 }

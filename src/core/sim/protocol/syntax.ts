@@ -5,6 +5,9 @@ import type { RuleChanges } from '../../rules/rule.ts';
 import type { Json, ProcessId, Scenario } from '../scenario.ts';
 import type { Unit } from './options.ts';
 
+/** `optional` is any other value that can be none. */
+export type InitialKind = 'process' | 'ballot' | 'list' | 'optional';
+
 /** The names and limits that a scenario may use, apart from options. */
 export interface ProtocolSyntax {
   readonly id: string;
@@ -20,6 +23,8 @@ export interface ProtocolSyntax {
   checkScenario?(scenario: Scenario): Problem | undefined;
   /** Why a valid key may not mean what its writer meant. */
   keyWarning?(key: string): string | undefined;
+  /** The fields of `initial` that people spell in several ways. A store's keys are not among them. */
+  readonly initialKinds?: Readonly<Record<string, InitialKind>>;
   /** The steps that its processes record, if all are known. */
   readonly stepNames?: readonly string[];
   /** What clients may ask. */
