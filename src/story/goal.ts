@@ -6,7 +6,6 @@ import { holdAt, lastMoveAt } from '../core/hand/play.ts';
 import { tellRole } from '../core/sim/define/tell.ts';
 import { type Simulation, situationMemories } from '../core/sim/engine/simulation.ts';
 import { GOAL, type Goal, type GoalFact, type GoalStage, isStated } from '../core/sim/goal/goal.ts';
-import { needOf, partsOf } from '../core/sim/goal/parts.ts';
 import type { Match } from '../core/sim/protocol/claims.ts';
 import type { ProcessId } from '../core/sim/scenario.ts';
 import { compare, ticks } from '../core/sim/trace/causality.ts';
@@ -48,21 +47,6 @@ export function goalOf({ protocol }: Simulation): Goal | undefined {
 /** The stages of the goal that became true before the whole. */
 export function stagesOf(run: Simulation): readonly GoalStage[] {
   return memoryOf(run).stages ?? [];
-}
-
-/** Whether what follows the last `then` of a reached goal was true as soon as what stands before it. */
-export function isReachedAtOnce(run: Simulation): boolean {
-  const { condition, latches = [] } = goalOf(run) ?? {};
-  const [first, second] = condition?.kind === 'and' ? condition.parts : [];
-  const latch = first?.kind === 'term' && first.term.kind === 'latch' ? first.term.latch : undefined;
-  const stage = latch === undefined ? 0 : latches.filter(({ event }) => event === undefined).indexOf(latch) + 1;
-  const needsEvent = second !== undefined && partsOf(needOf(second)).some(({ kind }) => kind !== 'state');
-  return (
-    stage > 0 &&
-    !needsEvent &&
-    /\bthen\b/i.test(run.scenario.goal ?? '') &&
-    !stagesOf(run).some(({ number }) => number === stage)
-  );
 }
 
 export function tellStage(run: Simulation, { number, facts }: GoalStage): string {

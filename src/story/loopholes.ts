@@ -14,7 +14,7 @@ import { valueText } from '../core/sim/goal/print-value.ts';
 import { pathText, valueOfJson } from '../core/sim/goal/values.ts';
 import type { ProcessId, TrueTime } from '../core/sim/scenario.ts';
 import { saidBy } from '../core/sim/selection/said.ts';
-import { factsOf, goalOf, isReachedAtOnce, stagesOf, successOf } from './goal.ts';
+import { factsOf, goalOf, stagesOf, successOf } from './goal.ts';
 
 export interface Loophole {
   readonly text: string;
@@ -168,4 +168,19 @@ function twinBallots(run: Simulation): readonly Loophole[] {
       .map((other) => ({ text: strings.differentBallots(one.text, other.text), part: `${one.name} = ${other.name}` })),
   );
   return twins.slice(0, 1);
+}
+
+/** Whether what follows the last `then` of a reached goal was true as soon as what stands before it. */
+export function isReachedAtOnce(run: Simulation): boolean {
+  const { condition, latches = [] } = goalOf(run) ?? {};
+  const [first, second] = condition?.kind === 'and' ? condition.parts : [];
+  const latch = first?.kind === 'term' && first.term.kind === 'latch' ? first.term.latch : undefined;
+  const stage = latch === undefined ? 0 : latches.filter(({ event }) => event === undefined).indexOf(latch) + 1;
+  const needsEvent = second !== undefined && partsOf(needOf(second)).some(({ kind }) => kind !== 'state');
+  return (
+    stage > 0 &&
+    !needsEvent &&
+    /\bthen\b/i.test(run.scenario.goal ?? '') &&
+    !stagesOf(run).some(({ number }) => number === stage)
+  );
 }

@@ -2,7 +2,8 @@ import { expect, it } from 'vitest';
 import { protocolFor } from '../../src/core/sim/changes/changed-protocol.ts';
 import { runToEnd } from '../../src/core/sim/engine/simulation.ts';
 import { explain, simulate, verify } from '../../src/node/api/index.ts';
-import { isReachedAtOnce, successOf } from '../../src/story/goal.ts';
+import { successOf } from '../../src/story/goal.ts';
+import { isReachedAtOnce } from '../../src/story/loopholes.ts';
 import { scenarioOf } from '../laws/run.ts';
 
 /** S1 is elected at 30 ms and S2 at 110 ms. At 130 ms S1 still commits. */
