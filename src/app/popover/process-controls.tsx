@@ -8,7 +8,7 @@ import type { ProcessState } from '../../core/sim/world.ts';
 import { figureTitles } from '../../protocols/figure-titles.ts';
 import { nameOf } from '../../story/names.ts';
 import styles from '../../views/ui/controls.module.css';
-import { extra } from '../../views/ui/lazy.tsx';
+import { StartButton } from '../goal/start-button.tsx';
 import { session, useSimulation } from '../state/session.ts';
 import { retargetPopover, useUi } from '../state/ui.ts';
 import { ClientRequest } from './client-request.tsx';
@@ -16,8 +16,6 @@ import { ClockControls } from './clock-controls.tsx';
 import { OfferButtons, Reasons, useOffers } from './offer-buttons.tsx';
 import { adminOffers, requestOffers } from './offers/request-offers.ts';
 import { processOffers, promptOffers, timerOffers } from './offers/target-offers.ts';
-
-const StartButton = extra(async () => (await import('../goal/start-button.tsx')).StartButton);
 
 export function ProcessControls({ process }: { readonly process: ProcessId }) {
   const simulation = useSimulation();

@@ -67,7 +67,10 @@ function Slide() {
   const open = useLesson((state) => state.open);
   const isBoth = useUi((state) => (state.pane ?? rememberedPane()) === 'both');
   const container = useRef<HTMLDivElement>(null);
-  const { width = 0, height = 0 } = useSize(container) ?? {};
+  const size = useSize(container);
+  // A slide that is drawn before its scale is known would jump.
+  if (size === undefined) return <div ref={container} className={styles.view} />;
+  const { width, height } = size;
   const column = details ? 'details' : open && 'lesson';
   const box = column === 'lesson' || isBoth ? BOX.large : BOX.usual;
   const scale = Math.max(Math.min(width / box.width, height / box.height), 1);
