@@ -29,6 +29,6 @@ export const LEFT_OUT = [
   'Left to `npm test -- --all`, which CI runs:',
   `  the laws and the released homework of protocols other than ${SAMPLE_PROTOCOLS.join(', ')}`,
   '  most random programs in the laws of verify',
-  `  the journeys without the tag ${MAIN_JOURNEYS}, the single file and the installed package`,
+  `  the journeys without the tag ${MAIN_JOURNEYS}, those of test:engines, the single file and the installed package`,
   ...SLOW_FILES.map((file) => `  ${file}`),
 ].join('\n');

@@ -42,8 +42,7 @@ await phase(
 await phase(
   [
     'unit tests, laws, golden runs',
-    ...['vitest', 'run', '--config', 'scripts/built-tests.config.ts'],
-    ...['--reporter=default', '--reporter=json', `--outputFile.json=${reports}/vitest.json`],
+    ...vitest('scripts/built-tests.config.ts', 'vitest'),
     // A law may have nothing to check in the chosen protocols.
     ...(chosen ? ['--passWithNoTests'] : []),
   ],
@@ -55,9 +54,7 @@ await phase(
       ]
     : []),
 );
-const unit = report(`${reports}/vitest.json`);
-counts.passed += unit?.numPassedTests ?? 0;
-counts.failed += unit?.numFailedTests ?? 0;
+const unit = countVitest('vitest');
 if (browser) {
   process.env.PLAYWRIGHT_JSON_OUTPUT_NAME = `${reports}/playwright.json`;
   await phase(
@@ -69,6 +66,11 @@ if (browser) {
   counts.passed += journeys?.expected ?? 0;
   counts.failed += journeys?.unexpected ?? 0;
   counts.flaky += journeys?.flaky ?? 0;
+}
+if (browser && flags.all) {
+  process.env.ENGINE = 'Chromium';
+  await phase(['the journeys of test:engines, in Chromium', ...vitest('tests/engines/vitest.config.ts', 'engines')]);
+  countVitest('engines');
 }
 const skipped = reportMissingTools(unit);
 if (flags['no-skips']) counts.failed += skipped;
@@ -82,6 +84,20 @@ if (isSample) process.stdout.write(`\n${LEFT_OUT}\n`);
 const flaky = counts.flaky === 0 ? '' : `, ${counts.flaky} passed at the second try`;
 process.stdout.write(`\n${counts.passed} passed, ${counts.failed} failed${flaky}\n`);
 process.exit(counts.failed > 0 || counts.passed === 0 ? 1 : 0);
+
+/** The command that runs Vitest and writes the report `name`. */
+function vitest(config, name) {
+  const reporters = ['--reporter=default', '--reporter=json', `--outputFile.json=${reports}/${name}.json`];
+  return ['vitest', 'run', '--config', config, ...reporters];
+}
+
+/** Adds that report to the counts, and returns it. */
+function countVitest(name) {
+  const results = report(`${reports}/${name}.json`);
+  counts.passed += results?.numPassedTests ?? 0;
+  counts.failed += results?.numFailedTests ?? 0;
+  return results;
+}
 
 /** Prints the groups of tests that were skipped for lack of a tool, and returns the number of tests. */
 function reportMissingTools(results) {
