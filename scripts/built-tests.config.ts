@@ -21,9 +21,9 @@ const tests =
   readdirSync(join(root, 'tests'), { recursive: true, encoding: 'utf8' })
     .filter((file) => /\.test\.tsx?$/.test(file))
     .map((file) => `tests/${file}`);
-/** Tests that mock or reload modules must run from source. `openPage` and `fakeFrames` do that. */
+/** Tests that mock or reload modules must run from source. `openPage`, `newTab` and `fakeFrames` do that. */
 const isReplacing = (file: string) =>
-  /\b(vi\.mock|vi\.resetModules|openPage|fakeFrames)\(/.test(readFileSync(join(root, file), 'utf8'));
+  /\b(vi\.mock|vi\.resetModules|openPage|newTab|fakeFrames)\(/.test(readFileSync(join(root, file), 'utf8'));
 const [fromSource, built] = [tests.filter(isReplacing), tests.filter((file) => !isReplacing(file))];
 
 /** Points `import.meta` at the source file, so that built tests find their fixtures. */

@@ -26,6 +26,7 @@ import {
 } from '../story/view/view.ts';
 import { advanceFor, type Stopwatch } from './advance.ts';
 import { type Edit, refusalText } from './edits.ts';
+import { type Lineage, newLineage } from './lineage.ts';
 import { type Notice, nextNotice } from './notice.ts';
 import { FIRST_PLAY_STATE, type Goal, PAUSED, type PlayState, SPEEDS } from './play-state.ts';
 import type { Recording } from './recording.ts';
@@ -41,6 +42,8 @@ export interface Session extends ViewState, PlayState {
   readonly simulation: Simulation;
   /** Increases with each run that is opened, and not with edits. */
   readonly opening: number;
+  /** An edit keeps it, unless it names another. Undo restores it. */
+  readonly lineage: Lineage;
   /** The playhead. If it is beyond the computed part, the run is computed up to it. */
   readonly cursor: TrueTime;
   readonly selection: Selection;
@@ -83,11 +86,11 @@ interface SessionActions {
    */
   edit(edit: Edit, label: string, settled?: boolean): void;
   /** For typed or prepared text: the run is not made longer afterwards, and does not play on. */
-  editExactly(edit: Edit, label: string): void;
-  /** An undoable edit that may also change the protocol. */
-  replace(scenario: Scenario, protocol: ProtocolDefinition, label: string): void;
+  editExactly(edit: Edit, label: string, lineage?: Lineage): void;
+  /** Shows another run, of any protocol, as one step of undo. By default it starts a new lineage. */
+  replace(scenario: Scenario, protocol: ProtocolDefinition, label: string, lineage?: Lineage): void;
   /** Takes a computed run as an edit, while the user types code. The view stays, and there is no notice. */
-  revise(simulation: Simulation, label: string): void;
+  revise(simulation: Simulation, label: string, lineage?: Lineage): void;
   undo(): void;
   redo(): void;
   /** Starts a what-if: keeps the current run as the reference. */
@@ -156,7 +159,7 @@ interface Context extends Pick<StoreApi<Session>, 'getState' | 'setState'> {
 }
 
 function editing({ getState, setState, computeEagerly, opened }: Context) {
-  function edit(change: Edit, label: string, settled = true, isExact = false): void {
+  function edit(change: Edit, label: string, settled = true, isExact = false, lineage?: Lineage): void {
     const { simulation, dragBase, cursor, notice, reference, recording } = getState();
     if (recording !== undefined) return recording.edit(change, settled);
     const base = dragBase ?? simulation;
@@ -186,32 +189,32 @@ function editing({ getState, setState, computeEagerly, opened }: Context) {
       simulation: amended,
       dragBase: undefined,
       lastEdit: isExact ? undefined : { before: base.scenario, after: amended.scenario },
-      ...afterEdit(getState(), amended, label),
+      ...afterEdit(getState(), amended, label, lineage),
       ...clampView(amended, getState()),
       notice: nextNotice(getState().notice, limit === undefined ? text : `${text}. ${limit}`, true),
     });
   }
 
-  function replace(next: Scenario, definition: ProtocolDefinition, label: string): void {
+  function replace(next: Scenario, definition: ProtocolDefinition, label: string, lineage = newLineage()): void {
     const state = opened(next, definition, getState().cursor);
     setState(({ playing, speed, notice }) => ({
       ...state,
       playing,
       speed,
-      ...afterEdit(getState(), state.simulation, label),
+      ...afterEdit(getState(), state.simulation, label, lineage),
       notice: nextNotice(notice, label, true),
     }));
   }
 
   return {
     edit,
-    editExactly: (change, label) => edit(change, label, true, true),
+    editExactly: (change, label, lineage) => edit(change, label, true, true, lineage),
     replace,
-    revise: (next, label) =>
+    revise: (next, label, lineage) =>
       setState(({ selection }) => ({
         simulation: next,
         dragBase: undefined,
-        ...afterEdit(getState(), next, label),
+        ...afterEdit(getState(), next, label, lineage),
         ...clampView(next, getState()),
         selection: selection?.kind === 'process' ? selection : undefined,
         comparing: undefined,
@@ -232,11 +235,12 @@ function undoing({ getState, setState, computeEagerly }: Context) {
     const stacks = { past: state.past, future: state.future };
     setState({
       simulation,
+      lineage: entry.lineage,
       dragBase: undefined,
       ...withinMemory(simulation, {
         ...stacks,
         [from]: state[from].slice(0, -1),
-        [to]: [...state[to], undoEntryOf(state.simulation, entry.label, state.cursor)],
+        [to]: [...state[to], undoEntryOf(state, entry.label)],
       }),
       ...view,
       playing: state.playing && entry.heldAt === undefined,
@@ -265,7 +269,9 @@ function viewing({ getState, setState, computeEagerly, opened }: Context) {
     open: (next, definition, at = 0, shows) => open(opened(next, definition, at, shows)),
     show: (simulation, at) => open(openedAt(simulation, at, undefined, getState().axis)),
     fork: () =>
-      setState(({ simulation, cursor, reference }) => ({ reference: reference ?? { simulation, at: cursor } })),
+      setState(({ simulation, lineage, cursor, reference }) => ({
+        reference: reference ?? { simulation, lineage, at: cursor },
+      })),
     keepNew: () => setState({ reference: undefined }),
     backToOld: () => setState(restoreReference),
     seek: (at) => {
@@ -360,6 +366,7 @@ function openedAt(
   const limit = limitMet(simulation);
   return {
     simulation,
+    lineage: newLineage(),
     cursor,
     ...firstView(simulation, cursor, shows),
     axis,

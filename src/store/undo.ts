@@ -1,13 +1,16 @@
 /** The undo history keeps every scenario, and computed runs as far as memory allows. */
 
 import { holdAt } from '../core/hand/play.ts';
+import { isSame } from '../core/sim/engine/difference.ts';
 import { begin, rewind, type Simulation } from '../core/sim/engine/simulation.ts';
 import type { ProtocolDefinition } from '../core/sim/protocol.ts';
 import type { Scenario, TrueTime } from '../core/sim/scenario.ts';
+import type { Lineage } from './lineage.ts';
 
 export interface UndoEntry {
   readonly scenario: Scenario;
   readonly protocol: ProtocolDefinition;
+  readonly lineage: Lineage;
   /** undefined: it was evicted, and is computed again when needed, with the same result. */
   readonly simulation: Simulation | undefined;
   /** The edit that followed it, e.g. `drag pause S1`. */
@@ -21,9 +24,16 @@ const MAX_UNDO = 100;
 /** Events of all cached runs, including the current one: about 230 MB in Chromium. */
 const MAX_KEPT_EVENTS = 1_000_000;
 
-export function undoEntryOf(simulation: Simulation, label: string, cursor: TrueTime): UndoEntry {
+interface OpenRun {
+  readonly simulation: Simulation;
+  readonly lineage: Lineage;
+  readonly cursor: TrueTime;
+}
+
+export function undoEntryOf({ simulation, lineage, cursor }: OpenRun, label: string): UndoEntry {
   const { scenario, protocol } = simulation;
-  return { scenario, protocol, simulation, label, heldAt: holdAt(scenario, cursor) === undefined ? undefined : cursor };
+  const heldAt = holdAt(scenario, cursor) === undefined ? undefined : cursor;
+  return { scenario, protocol, lineage, simulation, label, heldAt };
 }
 
 /** An entry's run. If it was evicted, the part that it shares with `now` is reused. */
@@ -36,16 +46,22 @@ interface UndoStacks {
   readonly future: readonly UndoEntry[];
 }
 
-/** The stacks after an edit has made `now` of the run in `before`. */
-export function afterEdit(before: BeforeEdit, now: Simulation, label: string): UndoStacks {
-  const entry = undoEntryOf(before.dragBase ?? before.simulation, label, before.cursor);
-  return withinMemory(now, { past: [...before.past, entry], future: [] });
+/** The stacks and the lineage after `now` has followed the run in `before`. An equal run keeps the lineage. */
+export function afterEdit(
+  before: BeforeEdit,
+  now: Simulation,
+  label: string,
+  lineage: Lineage = before.lineage,
+): UndoStacks & Pick<OpenRun, 'lineage'> {
+  const entry = undoEntryOf({ ...before, simulation: before.dragBase ?? before.simulation }, label);
+  return {
+    ...withinMemory(now, { past: [...before.past, entry], future: [] }),
+    lineage: isSame(entry.scenario, now.scenario) ? before.lineage : lineage,
+  };
 }
 
-interface BeforeEdit extends UndoStacks {
-  readonly simulation: Simulation;
+interface BeforeEdit extends UndoStacks, OpenRun {
   readonly dragBase: Simulation | undefined;
-  readonly cursor: TrueTime;
 }
 
 /**

@@ -3,18 +3,21 @@ import type { Simulation } from '../core/sim/engine/simulation.ts';
 import type { TrueTime } from '../core/sim/scenario.ts';
 import type { TimeSpan } from '../story/view/time-span.ts';
 import { clampView } from '../story/view/view.ts';
+import type { Lineage } from './lineage.ts';
 import { type Notice, nextNotice } from './notice.ts';
 import { type UndoEntry, undoEntryOf, withinMemory } from './undo.ts';
 
 /** The old run of a what-if. */
 export interface Reference {
   readonly simulation: Simulation;
+  readonly lineage: Lineage;
   /** The playhead when the what-if began. */
   readonly at: TrueTime;
 }
 
 interface WhatIf {
   readonly simulation: Simulation;
+  readonly lineage: Lineage;
   readonly reference: Reference | undefined;
   readonly past: readonly UndoEntry[];
   readonly cursor: TrueTime;
@@ -27,15 +30,17 @@ interface Restored extends WhatIf, Readonly<Record<'dragBase' | 'selection' | 'c
 }
 
 /** The changes to the session that restore the old run. If there were edits, undo brings the new run back. */
-export function restoreReference({ simulation, reference, past, cursor, window, notice }: WhatIf): Partial<Restored> {
+export function restoreReference(state: WhatIf): Partial<Restored> {
+  const { simulation, reference, past, cursor, window, notice } = state;
   if (reference === undefined) return {};
   const { simulation: old } = reference;
   if (old.scenario === simulation.scenario) return { reference: undefined };
   return {
     simulation: old,
+    lineage: reference.lineage,
     reference: undefined,
     dragBase: undefined,
-    ...withinMemory(old, { past: [...past, undoEntryOf(simulation, 'back to the old run', cursor)], future: [] }),
+    ...withinMemory(old, { past: [...past, undoEntryOf(state, 'back to the old run')], future: [] }),
     ...clampView(old, { cursor, window }),
     selection: undefined,
     comparing: undefined,

@@ -33,3 +33,13 @@ test('a changed rule gets a run that breaks, and a harmless one a search that ca
   await page.keyboard.press('Control+Shift+F');
   await expect(page.getByLabel('Leave out a rule')).toHaveValue('');
 });
+
+test('the run that was found is saved beside the run of the user', async ({ page }) => {
+  await open(page, [...CLUSTER, 'rule keeps-vote "false"']);
+  await page.getByLabel('Title of the scenario').fill('My own run');
+  await page.getByRole('tab', { name: 'Rules' }).click();
+  await page.getByRole('button', { name: 'Show this run' }).click({ timeout: 60_000 });
+  await expect(page).toHaveURL(/crash/);
+  await page.goto('./#/yours');
+  await expect(page.locator('a[href^="#/yours/"]')).toHaveText([/./, /My own run/]);
+});

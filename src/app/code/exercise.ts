@@ -3,10 +3,11 @@
 import { createStore } from 'zustand/vanilla';
 import * as strings from '#strings/code.ts';
 import { fail, ok, type Result } from '../../core/base/result.ts';
-import { printText } from '../../core/scenario/print.ts';
+import { printSettings, printText } from '../../core/scenario/print.ts';
 import { parseScenario } from '../../core/scenario/text-or-json.ts';
 import type { Scenario } from '../../core/sim/scenario.ts';
 import { loaded, protocolOf } from '../../protocols/loading.ts';
+import { newLineage } from '../../store/lineage.ts';
 import { answerOf, type Exercise, exerciseOf } from '../../teach/grade/exercise.ts';
 import type { Mark, Marking } from '../../teach/grade/mark-answer.ts';
 import { writeStored } from '../browser/storage.ts';
@@ -48,14 +49,14 @@ let opened: { readonly opening: number; readonly run: string; readonly exercise:
  * deletes the task from the code.
  */
 export function currentExercise(): Result<Exercise, string> {
-  const { simulation, opening } = session.getState();
-  const run = workOf(simulation.protocol.id).id;
+  const { simulation, opening, lineage } = session.getState();
+  const run = workOf(lineage).id;
   const own = exerciseOf(simulation.scenario);
   if (opened?.opening !== opening) opened = { opening, run, exercise: keptExercise(run) };
   const { exercise } = opened;
   const isOther = own.ok && own.value.task.text !== exercise?.task.text;
   if (isOther) setExercise();
-  // Another tab may have taken over the run, leaving this tab a copy with a new id.
+  // The run has a new id if it has replaced another, or if another tab has taken over its record.
   else if (exercise !== undefined && opened.run !== run) rememberExercise(run, exercise);
   return opened.exercise === undefined ? own : ok(opened.exercise);
 }
@@ -76,9 +77,9 @@ function keptExercise(run: string): Exercise | undefined {
 
 /** For exercise authors: makes the claims in the editor the exercise's claims. */
 export function setExercise(): void {
-  const { simulation } = session.getState();
+  const { simulation, lineage } = session.getState();
   const exercise = exerciseOf(simulation.scenario);
-  if (exercise.ok) rememberExercise(workOf(simulation.protocol.id).id, exercise.value);
+  if (exercise.ok) rememberExercise(workOf(lineage).id, exercise.value);
   stopCheck();
 }
 
@@ -160,21 +161,31 @@ export function stopCheck(): void {
 }
 
 /** Shows the failing run with the learner's code, or restores the learner's run if nothing failed. Undoable. */
-function showMark({ failures: [failure], orders }: Mark, own: Scenario): void {
-  const { simulation, opening } = session.getState();
+export function showMark({ failures: [failure], orders }: Mark, own: Scenario): void {
+  const { simulation, opening, lineage } = session.getState();
   const protocol = protocolOf(own);
   if (protocol === undefined) return;
   if (failure === undefined) {
-    if (own !== simulation.scenario) session.replace(own, protocol, strings.backToYourRun);
+    if (own !== simulation.scenario) session.replace(own, protocol, strings.backToYourRun, lineage);
     shown = undefined;
     return;
   }
   const { code: _, ...run } = failure.scenario;
   const scenario: Scenario = { ...run, ...(own.code === undefined ? {} : { code: own.code }) };
   shown = { as: scenario, own, opening, isOrder: orders?.kind === 'broken' };
-  session.replace(scenario, protocol, strings.showTheRunThatFails);
+  // The code goes on in the failing run. A record for every check would crowd out the other saved runs.
+  const losesWork = own === simulation.scenario && hasOwnSettings(own);
+  session.replace(scenario, protocol, strings.showTheRunThatFails, losesWork ? newLineage() : lineage);
   session.play(false);
   session.seek(failure.at ?? scenario.duration);
   // The moves of an order add a tab, which must not replace the task and its verdict.
   if (shown.isOrder) useUi.setState({ tab: 'code' });
+}
+
+/** Whether the learner has changed more than the code. */
+function hasOwnSettings(own: Scenario): boolean {
+  const exercise = currentExercise();
+  if (!exercise.ok) return true;
+  const { scenario, protocol } = exercise.value;
+  return printSettings(own, protocol) !== printSettings(scenario, protocol);
 }

@@ -38,7 +38,7 @@ let latestCall = 0;
 
 /** `anyway`: the new run is shown even if it soon fails. */
 export async function takeCode(code: string, anyway = false): Promise<Taken> {
-  const before = session.getState().simulation;
+  const { simulation: before, lineage } = session.getState();
   if (normalCode(code) === before.scenario.code?.text) return { kind: 'shown' };
   latestCall += 1;
   const thisCall = latestCall;
@@ -49,7 +49,7 @@ export async function takeCode(code: string, anyway = false): Promise<Taken> {
   if (!parsed.ok) return { kind: 'wrong', problems: parsed.error };
   const protocol = protocolOf(parsed.value);
   if (protocol === undefined) return { kind: 'shown' };
-  if (thisCall !== latestCall) return { kind: 'shown' };
+  if (thisCall !== latestCall || session.getState().lineage !== lineage) return { kind: 'shown' };
   const { cursor, window, simulation } = session.getState();
   // The run was edited elsewhere meanwhile.
   if (simulation.scenario !== before.scenario) return takeCode(code, anyway);

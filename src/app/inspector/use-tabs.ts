@@ -26,11 +26,12 @@ export function useTabs(): { readonly tabs: readonly Choice<string>[]; readonly 
   const writing = useUi((state) => state.writing);
   const learning = useLesson((state) => state.open !== undefined);
   const protocol = useSession((state) => state.simulation.protocol.id);
+  const lineage = useSession((state) => state.lineage);
   const code = useSession((state) => state.simulation.scenario.code);
   const hasRules = useSession((state) => state.simulation.protocol.listing !== undefined);
   const hasHold = useHasHold();
   // An exercise opens on its task, even if the learner has deleted the task from the code.
-  const hasTask = code && (taskOf({ protocol, code }) || answersExercise(workOf(protocol).id));
+  const hasTask = code && (taskOf({ protocol, code }) || answersExercise(workOf(lineage).id));
   // The step being written, the moves by hand, a lesson or a task take the place of the guide.
   const first = writing && !learning ? [STEP] : hasHold ? [HAND] : learning || hasTask ? [] : [GUIDE];
   const own = [...first, ...(code === undefined ? [] : [CODE])];

@@ -4,6 +4,7 @@ import * as strings from '#strings/lessons.ts';
 import { isSame } from '../../core/sim/engine/difference.ts';
 import type { Scenario } from '../../core/sim/scenario.ts';
 import { protocolOf } from '../../protocols/loading.ts';
+import { newLineage } from '../../store/lineage.ts';
 import { keyOfStep } from '../../teach/lesson/ids.ts';
 import { idOfStep, placeOfStep, stepIds } from '../../teach/lesson/step-ids.ts';
 import { originOf } from '../../teach/lesson/step-run.ts';
@@ -176,13 +177,13 @@ export function reveal(revealed: Revealed, found: FoundLesson | undefined = useL
   if (found !== undefined) changeProgress(found, (before) => withRevealed(before, found.lesson, revealed));
 }
 
-/** Applies the task's solution as an undoable edit. From then on the task earns no points. */
+/** Shows the task's solution; the learner's attempt stays saved. From then on the task earns no points. */
 export function showSolution(): void {
   const { open } = useLesson.getState();
   const solved = open && solutionOf(open);
   if (open === undefined || solved === undefined) return;
   reveal((step, kind) => kind === 'task' && step === open.step);
-  session.editExactly(() => solved, 'a solution');
+  session.editExactly(() => solved, 'a solution', newLineage());
 }
 
 export function solutionOf(open: OpenLesson): Scenario | undefined {

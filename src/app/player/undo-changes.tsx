@@ -13,11 +13,12 @@ export function UndoChanges() {
 
 function SinceMount() {
   const [original] = useState(() => session.getState().simulation);
+  const [lineage] = useState(() => session.getState().lineage);
   const isChanged = useSession(({ simulation, dragBase }) => (dragBase ?? simulation).scenario !== original.scenario);
   const restore = () => {
     closePopover();
     session.select(undefined);
-    session.revise(original, strings.undoMyChanges);
+    session.revise(original, strings.undoMyChanges, lineage);
   };
   return isChanged ? <UndoButton onClick={restore} /> : null;
 }

@@ -3,6 +3,7 @@ import { VERSION } from '../../core/scenario/json-schema.ts';
 import { printText } from '../../core/scenario/print.ts';
 import type { ProtocolDefinition } from '../../core/sim/protocol.ts';
 import type { Scenario, TrueTime } from '../../core/sim/scenario.ts';
+import type { Lineage } from '../../store/lineage.ts';
 import type { Session } from '../../store/session.ts';
 import { newId } from '../browser/new-id.ts';
 import { keep, UNSAVED_PREFIX } from '../browser/storage.ts';
@@ -25,43 +26,44 @@ export interface UnsavedRun {
   readonly at: TrueTime;
 }
 
-/** The records of the run that was opened last, by protocol: an edit that changes the protocol starts another record. */
-let works = new Map<string, Work>();
+/** The records of the run that was opened last, and of those that have replaced it. */
+let works = new Map<Lineage, Work>();
 let opening = -1;
 
 /** The latest unsaved state of each run. */
 export const unsaved = new Map<Work, UnsavedRun>();
 
 /** Queues the session's scenario for saving if it has changed. A run that was only viewed is not saved. */
-export function noteEdits({ simulation, dragBase, past, opening: now, cursor }: Session): void {
+export function noteEdits(state: Session): void {
+  const { simulation, lineage, dragBase, past, opening: now } = state;
   if (now !== opening) {
     opening = now;
-    const { scenario, protocol } = past[0] ?? simulation;
-    works = new Map([[protocol.id, { id: newId(), revision: 0, scenario }]]);
+    const first = past[0] ?? { lineage, scenario: simulation.scenario };
+    works = new Map([[first.lineage, { id: newId(), revision: 0, scenario: first.scenario }]]);
   }
-  const work = workOf(simulation.protocol.id);
-  if (dragBase === undefined && work.scenario !== simulation.scenario) noteWork({ ...simulation, at: cursor });
+  const work = workOf(lineage);
+  if (dragBase === undefined && work.scenario !== simulation.scenario) noteWork(state);
   // The address names a record only once that exists.
   setCurrentRunId(work.revision > 0 ? work.id : undefined);
 }
 
 /** Queues a run for saving, whether or not it was edited. */
-export function noteWork(edit: UnsavedRun): void {
-  const work = workOf(edit.protocol.id);
-  work.scenario = edit.scenario;
-  unsaved.set(work, edit);
+export function noteWork({ simulation: { scenario, protocol }, lineage, cursor }: Session): void {
+  const work = workOf(lineage);
+  work.scenario = scenario;
+  unsaved.set(work, { scenario, protocol, at: cursor });
 }
 
 /** The current run was loaded from this record, so edits are saved to it. */
-export function noteRecord({ simulation }: Session, id: string, revision: number): void {
-  works.set(simulation.protocol.id, { id, revision, scenario: simulation.scenario });
+export function noteRecord({ simulation, lineage }: Session, id: string, revision: number): void {
+  works.set(lineage, { id, revision, scenario: simulation.scenario });
   setCurrentRunId(id);
 }
 
-/** The record of that protocol's run; it is created on first use. */
-export function workOf(protocol: string): Work {
-  const work = works.get(protocol) ?? { id: newId(), revision: 0, scenario: undefined };
-  works.set(protocol, work);
+/** The record of a lineage; it is created on first use. */
+export function workOf(lineage: Lineage): Work {
+  const work = works.get(lineage) ?? { id: newId(), revision: 0, scenario: undefined };
+  works.set(lineage, work);
   return work;
 }
 
@@ -81,11 +83,11 @@ export function contentOf({ id }: Work, { scenario, protocol, at }: UnsavedRun) 
  * A closing page cannot wait for the database: it writes to `localStorage`, and the next page moves that to the
  * database.
  */
-export function stashUnsaved({ simulation }: Session): void {
+export function stashUnsaved({ lineage }: Session): void {
   for (const [work, edit] of unsaved) {
     if (work.taken) work.id = newId();
     keep(`${UNSAVED_PREFIX}${work.id}`, JSON.stringify({ ...contentOf(work, edit), revision: work.revision }));
   }
-  const work = workOf(simulation.protocol.id);
+  const work = workOf(lineage);
   if (unsaved.has(work)) setCurrentRunId(work.id);
 }

@@ -35,15 +35,14 @@ export async function keepRuns(): Promise<void> {
 export function attachToRecord(id: string, revision: number): void {
   noteEdits(session.getState());
   noteRecord(session.getState(), id, revision);
-  const work = workOf(session.getState().simulation.protocol.id);
+  const work = workOf(session.getState().lineage);
   void lockRun(id).then((hasLock) => Object.assign(work, { taken: !hasLock }));
 }
 
 /** Saves the current run even if it is unedited, for runs that could not be reopened otherwise. */
 export function saveCurrentRun(): Promise<void> {
   noteEdits(session.getState());
-  const { simulation, cursor } = session.getState();
-  noteWork({ ...simulation, at: cursor });
+  noteWork(session.getState());
   return keepRuns();
 }
 
