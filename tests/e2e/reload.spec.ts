@@ -30,3 +30,12 @@ test('a key may be called constructor', async ({ page }) => {
   await known(page);
   await expect(page.getByRole('textbox', { name: 'Title of the scenario' })).toBeVisible();
 });
+
+test('a reload keeps the faults of a task', async ({ page }) => {
+  await page.goto('./#/lesson/raft/electing-a-leader/12');
+  await page.locator('[data-key="S4"]').press('Enter');
+  await page.getByRole('button', { name: 'Crash', exact: true }).click();
+  await page.reload();
+  await expect(page.getByText('Your task')).toBeVisible();
+  await expect(page.locator('[data-fault="0"]')).toHaveAccessibleName(/S4 is down/);
+});

@@ -96,3 +96,19 @@ test('a lesson of ours opens in the editor as a copy', async ({ page }) => {
   await expect(card(page)).toContainText('Count again.');
   await expect(page.getByText('What-if, not the real run:')).toBeVisible();
 });
+
+test('a saved run opens as itself beside the editor, after a reload', async ({ page }) => {
+  const title = page.getByLabel('Title of the scenario');
+  await page.goto('./#/two-phase-commit/all-vote-yes~t=0');
+  await title.fill('My own run');
+  await title.press('Enter');
+  await page.goto('./#/write/raft/electing-a-leader');
+  await editor(page).getByRole('textbox', { name: 'Title of the lesson' }).fill('My lesson');
+  await expect(form(page)).toBeVisible();
+  await expect(page).toHaveURL(/write\/yours/);
+  await page.goto('./#/yours');
+  await page.reload();
+  await page.getByRole('link', { name: /My own run/ }).click();
+  await expect(editor(page)).toBeVisible();
+  await expect(title).toHaveValue('My own run');
+});

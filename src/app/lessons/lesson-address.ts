@@ -7,6 +7,7 @@ import type { Problem } from '../../core/base/result.ts';
 import { isStepId, placeOfStep, stepIds } from '../../teach/lesson/step-ids.ts';
 import { findLesson, loadRunsOf, type Opening } from './find-lesson.ts';
 import { openLesson } from './lessons.ts';
+import { readAttempt } from './saved-attempt.ts';
 
 interface Redirect {
   readonly problems: readonly [];
@@ -22,7 +23,13 @@ export async function lessonAt(hash: string): Promise<Opening | Redirect> {
   if (!found.ok) return { problems: [], openLesson: () => found.error };
   const problems = await loadRunsOf(found.value.lesson);
   const wanted = isStepId(step) ? placeOfStep(stepIds(found.value.lesson), Number(step)) : undefined;
-  return { problems, warnings, openLesson: () => openLesson(found.value, wanted) };
+  const restoreAttempt = await readAttempt();
+  const open = (): string | undefined => {
+    const error = openLesson(found.value, wanted);
+    if (error === undefined) restoreAttempt?.();
+    return error;
+  };
+  return { problems, warnings, openLesson: open };
 }
 
 /** Adds a learner's answers to the class table, and redirects there. */

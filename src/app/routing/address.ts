@@ -80,6 +80,8 @@ function repairAddress(): string {
  */
 async function openSaved(hash: string, start: boolean): Promise<boolean> {
   const entry: Entry | null = history.state;
+  // A lesson opens the learner's run itself.
+  if (entry?.step !== undefined) return false;
   const named = /^#\/yours\/(\w+)$/.exec(hash)?.[1];
   const run = named ?? entry?.run;
   const wantsLatest = hash === WORKBENCH_ADDRESS && !hasOpenedRun && (await mayHaveRuns());
@@ -289,7 +291,8 @@ export function keepAddress(): () => void {
     timer = undefined;
     const { past, dragBase } = session.getState();
     // A first visit and a gallery run keep their own address until something is edited.
-    const own = past.length === 0 && currentRunId() === undefined && kindOfLink(location.hash).kind !== 'scenario';
+    const isSaved = (currentRunId() ?? history.state?.run) !== undefined;
+    const own = past.length === 0 && !isSaved && kindOfLink(location.hash).kind !== 'scenario';
     if (!own && dragBase === undefined) writeAddress();
   };
   const writeSoon = () => {

@@ -3,6 +3,7 @@
  * a slow network. So the old page stores its later address changes for the new one.
  */
 import { readStored, removeStored, type StoredFormat, writeStored } from '../browser/storage.ts';
+import { noteHash } from './page.ts';
 
 const ADDRESS_CHANGES: StoredFormat = { key: 'lightcone.left', version: 1, where: 'sessionStorage' };
 
@@ -28,6 +29,7 @@ export function replaceAddress(address: string, state: unknown = null): void {
   const before = hashesOfEntry().slice(-MAX_HASHES);
   history.replaceState(state, '', address);
   written = [...before, location.hash];
+  noteHash();
 }
 
 /** `last`: the hash when the page began to unload, which is what Back returns to. */

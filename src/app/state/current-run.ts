@@ -4,7 +4,7 @@ import { encodeLink, encodeSealedLink, fitsInLink } from '../../core/scenario/li
 import type { LinkView } from '../../core/scenario/link-view.ts';
 import type { TrueTime } from '../../core/sim/scenario.ts';
 import { useLesson } from '../lessons/open-lesson.ts';
-import { currentPage, hasNewHash, noteHash } from '../routing/page.ts';
+import { currentPage, hasNewHash } from '../routing/page.ts';
 import { replaceAddress } from '../routing/replace-address.ts';
 import { session } from './session.ts';
 import { timelinePairs } from './timeline-view.ts';
@@ -47,6 +47,8 @@ export interface Entry {
   readonly at: TrueTime;
   /** The figure that was chosen, or the editor. */
   readonly view: string | undefined;
+  /** In a lesson: the step, from 0, whose run the learner has changed. */
+  readonly step?: number;
 }
 
 export function currentEntry(): Entry | null {
@@ -55,13 +57,15 @@ export function currentEntry(): Entry | null {
   return { run: savedId, at: Math.round(session.getState().cursor), view: tab === 'code' ? tab : figure };
 }
 
-/** Does nothing in lessons and on other pages, which have their own addresses. */
+/** Does nothing on other pages. A lesson keeps its address, and only its history entry names the run. */
 export function writeAddress(): void {
-  if (currentPage().kind !== 'workbench' || useLesson.getState().open !== undefined) return;
+  if (currentPage().kind !== 'workbench') return;
   // A new address is being opened and must not be overwritten.
   if (hasNewHash()) return;
+  const entry = currentEntry();
+  const { open } = useLesson.getState();
+  if (open !== undefined) return replaceAddress(location.hash, entry && { ...entry, step: open.step });
   const address = currentAddress();
   // A run that is too long for a link has no address until it is saved.
-  if (address.startsWith('#/') || fitsInLink(address)) replaceAddress(address, currentEntry());
-  noteHash();
+  if (address.startsWith('#/') || fitsInLink(address)) replaceAddress(address, entry);
 }

@@ -4,6 +4,7 @@ import { create } from 'zustand';
 import { VERSION } from '../../../core/scenario/json-schema.ts';
 import { MAX_TITLE_LENGTH } from '../../../core/scenario/limits.ts';
 import { keep, UNSAVED_PREFIX } from '../../browser/storage.ts';
+import { hasNewHash } from '../../routing/page.ts';
 import { replaceAddress } from '../../routing/replace-address.ts';
 import { LESSON_EDITOR_ADDRESS, rememberDraft } from '../../state/writing.ts';
 import { keepRun } from '../../your-runs/runs-database.ts';
@@ -71,7 +72,9 @@ async function write(): Promise<void> {
     // Another tab has changed the record, so this draft continues under a new id.
     if (now !== undefined && now.id === id && kept.id !== id) useDraft.setState({ draft: { ...now, id: kept.id } });
     rememberDraft(kept.id);
-    if (location.hash.startsWith(LESSON_EDITOR_ADDRESS)) replaceAddress(`${LESSON_EDITOR_ADDRESS}/yours/${kept.id}`);
+    // A new address is being opened and must not be overwritten.
+    if (location.hash.startsWith(LESSON_EDITOR_ADDRESS) && !hasNewHash())
+      replaceAddress(`${LESSON_EDITOR_ADDRESS}/yours/${kept.id}`);
     useSaveStatus.setState({ state: now?.lesson === lesson ? 'saved' : 'saving' });
   } catch {
     useSaveStatus.setState({ state: 'not saved' });

@@ -13,12 +13,22 @@ import { findLesson, lessonText, loadRunsOf } from '../find-lesson.ts';
 import { galleryText } from '../gallery-text.ts';
 import { reveal } from '../lessons.ts';
 import { EVERYTHING } from '../reveal.ts';
-import { EMPTY, useDraft } from './draft.ts';
-import { startAutosave } from './keep-draft.ts';
+import { currentStep, EMPTY, useDraft } from './draft.ts';
+import { saveDraftNow, startAutosave } from './keep-draft.ts';
 import { showInWorkbench } from './moments.ts';
 
 export async function writingAt(hash: string): Promise<Opening> {
-  const name = hash.slice(LESSON_EDITOR_ADDRESS.length + 1);
+  await saveDraftNow();
+  const { problems, openLesson } = await readDraft(hash.slice(LESSON_EDITOR_ADDRESS.length + 1));
+  return { problems, openLesson: () => openLesson() ?? showSelectedStep() };
+}
+
+function showSelectedStep(): undefined {
+  const step = currentStep();
+  if (step !== undefined) showInWorkbench(step);
+}
+
+async function readDraft(name: string): Promise<Opening> {
   if (name === '') return { problems: [], openLesson: () => begin({ id: newId(), lesson: EMPTY, revision: 0 }) };
   const kept = name.startsWith('yours/') ? await findRun(name.slice('yours/'.length)) : undefined;
   const text = await lessonText(name);
@@ -32,10 +42,10 @@ export async function writingAt(hash: string): Promise<Opening> {
   return { problems, openLesson: () => (whole.ok ? begin({ ...draft, lesson: whole.value }) : whole.error) };
 }
 
-/** After a reload: the lesson that was being written in this tab. */
+/** After a reload: the lesson that was being written in this tab. The open run stays. */
 export async function reopenDraft(): Promise<void> {
   const id = rememberedDraft();
-  const { openLesson } = await writingAt(`${LESSON_EDITOR_ADDRESS}/yours/${id}`);
+  const { openLesson } = await readDraft(`yours/${id}`);
   if (useDraft.getState().draft === undefined && openLesson() !== undefined) closeDraft();
 }
 
@@ -54,8 +64,6 @@ interface Beginning {
 function begin({ id, revision, lesson }: Beginning): undefined {
   useDraft.setState({ draft: { id, lesson, selected: lesson.steps.length === 0 ? -1 : 0, past: [] } });
   startAutosave(revision);
-  if (revision > 0) rememberDraft(id);
+  rememberDraft(revision > 0 ? id : null);
   useUi.setState({ writing: true });
-  const [first] = lesson.steps;
-  if (first !== undefined) showInWorkbench(first);
 }
