@@ -76,6 +76,19 @@ describe('the faults of a task', () => {
   });
 });
 
+it('an edit and a reload do not let the run play on to the answer of a later question', async () => {
+  const text =
+    'lesson: Later\nversion: 2\n---\nrun:\n  raft\nuntil: 50ms\n\nLook.\n---\nask at: 100ms\n\nquestion: Who?\n- A\n  right\n- B';
+  const tab = newTab();
+  const page = await load(tab);
+  await page.visit(`#/lesson/v1/${packCode(text)}`);
+  page.session.edit(crash('S1'), 'crash');
+  await page.saved();
+  const { session } = await load(tab);
+  session.seek(400_000);
+  expect(session.getState().cursor).toBe(50_000);
+});
+
 describe('the lesson editor', () => {
   const drafts = () => import('../../../src/app/lessons/write/draft.ts');
 
