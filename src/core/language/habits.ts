@@ -12,8 +12,11 @@ const HABITS: Readonly<Record<'rule' | 'goal', readonly Habit[]>> = {
   rule: [
     [/\+\+|--|[-+*:]=/, 'Write only the new value, as in a + 1'],
     [/\S if (?!.* then )/, 'Write if … then … else …'],
-    [/\b\d+(?!m?s\b)[a-z(]/i, 'Write a product as 2 * a'],
+    [/\b\d+ ?(?!(?:m?s|and|or|then|else)\b)[a-z(]/i, 'Write a product as 2 * a'],
     [/(?<!\w ?)\(\w+, ?\w+\)/, 'Compare pairs part by part: a > b or (a = b and c >= d)'],
+    [/\[[^,]*[-+][^,]*\]/, 'Group with round brackets'],
+    [/^[^[(]*\d,\d/, 'Write a decimal point, as in 0.5'],
+    [/['"](?:none|null|nil)['"]/i, 'Write none without quotes'],
     [/\bis\b/, 'Write = for "is"'],
   ],
   goal: [

@@ -6,14 +6,14 @@ import { ambiguityIn } from '../language/ambiguity.ts';
 import { isBallot } from '../language/compile.ts';
 import { isComparison, type Operator } from '../language/expression.ts';
 import { misunderstand } from '../language/words.ts';
-import { type FieldUse, type Typed, typeProblemOf, whoseField } from '../sim/goal/check-types.ts';
+import { type FieldUse, ownersOf, type Typed, typeProblemOf, whoseField } from '../sim/goal/check-types.ts';
 import { DOWN, type GoalExpression, type GoalTerm, within } from '../sim/goal/goal.ts';
 import { spelled } from '../sim/goal/known-words.ts';
 import { type GoalNames, goalNames } from '../sim/goal/names.ts';
 import { readGoal } from '../sim/goal/read-goal.ts';
 import { valueOfJson } from '../sim/goal/values.ts';
 import type { ProtocolDefinition } from '../sim/protocol.ts';
-import type { Json, Scenario } from '../sim/scenario.ts';
+import type { Json, ProcessId, Scenario } from '../sim/scenario.ts';
 import { eventText } from '../sim/selection/selection.ts';
 import { fieldsIn, MAX_VALUES, type RunSample, sampleRuns, valuesIn, wordsOf } from './field-samples.ts';
 
@@ -169,6 +169,8 @@ function aboutTerm(term: GoalTerm, context: Context): string | undefined {
   const hiding = variables.find(({ name }) => name !== '' && [...processes, ...values].includes(name));
   if (hiding !== undefined)
     return `before ":", ${hiding.name} is a variable that stands for any process; call it p or q`;
+  const counted = kind === 'count' && variables[0]?.name === '' ? aboutKinds(body, context) : undefined;
+  if (counted !== undefined) return counted;
   const [field, role] = body.kind === '=' ? body.parts : [];
   const isRole = field?.kind === 'term' && field.term.kind === 'field' && field.term.path[0] === 'role';
   if (kind !== 'all' || !isRole || role?.kind !== 'constant' || context.names.roles === undefined) return undefined;
@@ -176,6 +178,20 @@ function aboutTerm(term: GoalTerm, context: Context): string | undefined {
   return (
     other && `all(…) includes ${other}, which is never ${quote(String(role.value))}; name the processes, or count them`
   );
+}
+
+/** Who counts decisions rarely thinks of the coordinator's. */
+function aboutKinds(body: GoalExpression, { names, protocol }: Context): string | undefined {
+  const fields = within(body).flatMap((part) =>
+    part.kind === 'term' && part.term.kind === 'field' ? part.term.path.slice(0, 1) : [],
+  );
+  if (fields.length === 0 || fields.includes('role')) return undefined;
+  const owners = fields.reduce<readonly ProcessId[]>(
+    (some, field) => ownersOf(field, some, names),
+    [...names.fields.keys()],
+  );
+  if (new Set(owners.map((id) => protocol.machineOf?.(id))).size < 2) return undefined;
+  return `count(…) goes over ${owners.join(', ')}. To say so, write count(p: p.${fields[0]} …); to leave one out, add "and p != ${owners[0]}"`;
 }
 
 /** Many read `count(send Vote)` as a number of messages. With a named variable it is clear. */
@@ -187,5 +203,5 @@ function aboutCount(comparison: GoalExpression): string | undefined {
   if (event === undefined || count?.variables[0]?.name !== '') return undefined;
   if (sides.some((side) => side.kind === 'constant' && side.value === 0)) return undefined;
   const text = eventText(event.kind, event.name);
-  return `count(…) counts processes, not events. To say so, write count(p: ${text} on p); for two events, write "${text} then ${text}"`;
+  return `count(…) counts processes, not events. To say so, write count(p: ${text} on p); for two events, write the event twice, with "then" between`;
 }

@@ -105,7 +105,7 @@ export function repairLine(line: string, vocabulary: Vocabulary): string {
 }
 
 function inQuotes(expression: string): string {
-  return expression.includes('"') ? expression.replace(/[.,]$/, '') : JSON.stringify(expression);
+  return expression.startsWith('"') ? expression.replace(/[.,]$/, '') : JSON.stringify(expression);
 }
 
 /** Splits off the first word, dropping a colon after it. */

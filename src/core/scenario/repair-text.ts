@@ -155,7 +155,11 @@ function statementsOf(written: string, repair: (statement: string, index: number
     .replace(/ ?;$/, '')
     .split(NEXT_STATEMENT)
     .map((statement, index) =>
-      squeezed(repair(statement, index)).replace(/"(\d+)"/g, (whole, at) => texts[Number(at)] ?? whole),
+      squeezed(repair(statement, index)).replace(/(\\?)"(\d+)\1"/g, (whole, isNested, at) => {
+        const text = texts[Number(at)];
+        // The repair may have put quotes around a whole goal or rule.
+        return text === undefined ? whole : isNested ? JSON.stringify(text).slice(1, -1) : text;
+      }),
     );
 }
 

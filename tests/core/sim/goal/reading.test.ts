@@ -44,6 +44,12 @@ describe('a goal', () => {
     expect(await read(start, `goal "${loose}"`)).toEqual({ at, warning: '', isRefusedInEditors: false });
   });
 
+  it.each(['"COMMIT"', "'commit'"])('without quotes of its own may hold %s', async (word) => {
+    expect(await read('commit', `goal S1.decision == ${word}`)).toEqual(
+      await read('commit', 'goal "S1.decision = commit"'),
+    );
+  });
+
   it('keeps apart the values that clients write', async () => {
     const all = await Promise.all(['a', 'A', 'yes'].map((value) => read('quorum', `goal "S1.x = ${value}"`)));
     expect(all.map(({ at }) => Math.floor(at / 200_000))).toEqual([0, 1, 2]);
@@ -77,6 +83,7 @@ describe('a goal', () => {
     ['commit', 'count(send Prepare) = 3', 'processes, not events'],
     ['raft', 'step commit on S1, S2', 'any one of them'],
     ['quorum', 'S1.value = true', 'not a known value'],
+    ['commit', 'count(decision = commit) = 3', 'goes over T1, S1'],
     ['raft', 'S1.votedFor = 2', 'S1, S2, S3'],
     ['raft', 'S1.votedFor != self', 'not a known value'],
     ['raft', 'S1.log > S2.log', 'length(S1.log)'],
@@ -126,6 +133,7 @@ describe('a rule', () => {
 it.each([
   ['raft', 'rule up-to-date "[lastTerm, lastIndex] >= [myLastTerm, myLastIndex]"', 'entry by entry'],
   ['vector', 'rule on-receive "max(clock, received) + 1"', 'every entry'],
+  ['raft', 'rule next-index nextIndex - 1.460', 'thousands'],
   ['pbft', 'rule quorum "2/3 * replicas"', 'ceil'],
   ['swim', `rule update-wins "news = 'Dead'"`, 'did you mean "dead"'],
   ['swim', `rule update-wins "news = 'failed'"`, 'not a word that these rules know'],
@@ -134,6 +142,9 @@ it.each([
 });
 
 it.each([
+  ['rule enough-votes votes >= 2/3 servers', '2 * a'],
+  ['rule enough-votes votes >= 0,5 * servers', 'decimal point'],
+  ['rule enough-votes votes > [servers + 1] / 2', 'round brackets'],
   ['goal S1 is leader', 'S1.role ='],
   ['goal "max(term) > 1"', 'whose term?'],
   ['goal "crash S1 before crash S2"', 'A then B'],
