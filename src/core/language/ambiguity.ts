@@ -4,8 +4,7 @@ import { type Expression, isComparison } from './expression.ts';
 
 /** `parts` are all the expressions of the text, the whole one first. */
 export function ambiguityIn(text: string, parts: readonly Expression<unknown>[]): string | undefined {
-  const [number] =
-    /(?<![\w.])(?:0,\d+|\d+,\d{3}|[1-9]\d{0,2}\.\d{3})(?!\d|\s*s\b)/.exec(text.replace(/\[[^\]]*\]/g, '')) ?? [];
+  const [number] = /(?<![\w.])(?:\d+,\d+|[1-9]\d{0,2}\.\d{3})(?!\d|\s*s\b)/.exec(text.replace(/\[[^\]]*\]/g, '')) ?? [];
   if (number !== undefined)
     return `in ${number}, a comma parts two values and a point begins the decimals; thousands have no separator`;
   if (/\d[⁰¹²³⁴-⁹]/.test(text)) return 'there are no powers: a raised digit is read as a plain one';

@@ -4,7 +4,7 @@ type Habit = readonly [pattern: RegExp, advice: string];
 
 const OF_BOTH: readonly Habit[] = [
   [/\\|[∃∀]/, 'Write "and" and "or", and in a goal some(…) and all(…)'],
-  [/#/, 'Write != for "is not"'],
+  [/#|\/=/, 'Write != for "is not"'],
   [/\blen\(|\.size\b/i, 'Write length(…)'],
 ];
 
@@ -15,7 +15,7 @@ const HABITS: Readonly<Record<'rule' | 'goal', readonly Habit[]>> = {
     [/\b\d+ ?(?!(?:m?s|and|or|then|else)\b)[a-z(]/i, 'Write a product as 2 * a'],
     [/(?<!\w ?)\(\w+, ?\w+\)/, 'Compare pairs part by part: a > b or (a = b and c >= d)'],
     [/\[[^,]*[-+][^,]*\]/, 'Group with round brackets'],
-    [/^[^[(]*\d,\d/, 'Write a decimal point, as in 0.5'],
+    [/^[^[(]*\d,\d|\W\.\d|%/, 'Write a decimal point, as in 0.5'],
     [/['"](?:none|null|nil)['"]/i, 'Write none without quotes'],
     [/\bis\b/, 'Write = for "is"'],
   ],
@@ -23,7 +23,7 @@ const HABITS: Readonly<Record<'rule' | 'goal', readonly Habit[]>> = {
     [/\b(?:before|after|and then)\b|->|→/i, 'Write an order as "A then B"'],
     [/\bis\b|\b(?:count|some|all)\(\w+\)/i, 'Compare a field, as in S1.role = … or some(role = …)'],
     [/\b(?:timeout on|times out)\b/i, 'Write "timer on" and the process'],
-    [/= ?\(\d+,/, 'Write a list as [1,2]'],
+    [/= ?\(\d+,/, 'Write a list as [1,2], and a ballot as 1.P1'],
     [/\b(?:on|to|from) \w+ (?:and|or) \w+\d$/, 'Write the event once for each process'],
     [/\.\w+ ?\S{1,2} ?\w+ while\b/, '"while" follows only an event. Join two states with "and"'],
   ],

@@ -29,7 +29,18 @@ const KEYWORDS = ['and', 'or', 'not', 'if', 'then', 'else'];
 export const CONSTANTS = { true: true, yes: true, false: false, no: false, none: null, null: null, nil: null };
 
 /** Signs of other languages, which have no single meaning here. */
-const INSTEAD = { '//': 'floor(a / b)', '=>': '>=', '=<': '<=', '&': 'and', '|': 'or', '?': 'if … then … else …' };
+const INSTEAD = {
+  '⊥': 'none',
+  '·': '*',
+  '⌈': 'ceil(…)',
+  '⌊': 'floor(…)',
+  '//': 'floor(a / b)',
+  '=>': '>=',
+  '=<': '<=',
+  '&': 'and',
+  '|': 'or',
+  '?': 'if … then … else …',
+};
 
 export function readRule(text: string, rule: Signature): Result<RuleExpression, string> {
   const { facts, gives } = rule;

@@ -1,10 +1,13 @@
 /** The rules that a scenario changes. */
 
+import { own } from '../base/own.ts';
 import { unknownWord } from '../base/sentences.ts';
 import { rulesOf } from '../rules/listing.ts';
+import { printRule } from '../rules/print-rule.ts';
 import { readRule } from '../rules/read-rule.ts';
-import type { RuleChanges } from '../rules/rule.ts';
+import { type RuleChanges, versionOf } from '../rules/rule.ts';
 import type { ProtocolDefinition } from '../sim/protocol.ts';
+import type { Scenario } from '../sim/scenario.ts';
 import type { ProblemList } from './problems.ts';
 
 /** Returns the valid changes. */
@@ -20,6 +23,23 @@ export function readChanges(
     else problems.add(`rules.${id}`, problem);
   }
   return changes;
+}
+
+/** A line that changes nothing is dropped. Unless it is a plain copy, its writer may have meant something else. */
+export function warnOfDropped(
+  changes: RuleChanges,
+  { rules = {} }: Scenario,
+  protocol: ProtocolDefinition,
+  { warn }: ProblemList,
+): void {
+  for (const rule of warn ? rulesOf(protocol) : []) {
+    const text = own(changes, rule.id) ?? rule.is;
+    if (text === rule.is || Object.hasOwn(rules, rule.id)) continue;
+    warn?.({
+      path: `rules.${rule.id}`,
+      message: `this is read as "${printRule(versionOf(rule, text).expression)}", which changes nothing`,
+    });
+  }
 }
 
 function problemOf(id: string, text: unknown, protocol: ProtocolDefinition): string | undefined {

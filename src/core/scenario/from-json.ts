@@ -13,7 +13,7 @@ import { readInitial } from './check-initial.ts';
 import { exclusionsOf } from './check-model.ts';
 import { readNames } from './check-names.ts';
 import { readOptions } from './check-options.ts';
-import { readChanges } from './check-rules.ts';
+import { readChanges, warnOfDropped } from './check-rules.ts';
 import { readWorkload } from './check-workload.ts';
 import { CODE_MARK, CUSTOM } from './code.ts';
 import { DEFAULTS } from './defaults.ts';
@@ -76,7 +76,9 @@ function readScenario(json: CheckedJson, protocol: ProtocolDefinition, problems:
     flaws: readFlaws(json.flaws ?? [], protocol, problems),
     ...(json.goal === undefined ? {} : { goal: json.goal }),
   };
-  const settings = withRules(plain, protocol, readChanges(json.rules ?? {}, protocol, problems));
+  const changes = readChanges(json.rules ?? {}, protocol, problems);
+  const settings = withRules(plain, protocol, changes);
+  warnOfDropped(changes, settings, protocol, problems);
   const conflict = problems.found.length === 0 ? protocol.checkScenario?.(settings) : undefined;
   if (conflict !== undefined) problems.add(conflict.path, conflict.message);
   const goal =

@@ -160,6 +160,8 @@ function aboutWord(
 }
 
 function aboutTerm(term: GoalTerm, context: Context): string | undefined {
+  if (term.kind === 'latch' && term.latch.event === undefined && isTrueWithoutEvents(term.latch.condition))
+    return 'at the start no event has happened, so "not" before "then" or in once(…) is true at once. To rule an event out, write "not … and (…)"';
   const several = term.kind === 'latch' && term.latch.event?.places.find(({ among }) => among.length > 1);
   if (several)
     return `"${several.place}" with several processes means any one of them; for all, write the event for each, with "and"`;
@@ -180,7 +182,14 @@ function aboutTerm(term: GoalTerm, context: Context): string | undefined {
   );
 }
 
-/** Who counts decisions rarely thinks of the coordinator's. */
+function isTrueWithoutEvents(part: GoalExpression): boolean {
+  if (part.kind === 'and') return part.parts.every(isTrueWithoutEvents);
+  if (part.kind === 'or') return part.parts.some(isTrueWithoutEvents);
+  const [inner] = part.kind === 'not' ? part.parts : [];
+  return inner?.kind === 'term' && inner.term.kind === 'latch' && inner.term.latch.event !== undefined;
+}
+
+/** A count of decisions includes the coordinator's, which is easy to forget. */
 function aboutKinds(body: GoalExpression, { names, protocol }: Context): string | undefined {
   const fields = within(body).flatMap((part) =>
     part.kind === 'term' && part.term.kind === 'field' ? part.term.path.slice(0, 1) : [],
