@@ -213,8 +213,16 @@ test('a yes that rests on a replaced log says so, and can be searched without it
   await page.getByRole('button', { name: 'Search for a run…' }).click();
   const dialog = page.getByRole('dialog', { name: 'Can this happen?' });
   const status = dialog.getByRole('region', { name: 'Answer' }).getByRole('status');
+  const shown = await dialog.evaluateHandle((element) => {
+    const texts: string[] = [];
+    const observer = new MutationObserver(() => texts.push(element.textContent));
+    observer.observe(element, { subtree: true, childList: true, characterData: true });
+    return texts;
+  });
   await dialog.getByRole('button', { name: 'Search' }).click();
   await expect(status).toContainText(/^Yes, but perhaps not as you meant it/, { timeout: 30_000 });
+  await expect(status).toContainText(/shortest such run|No smaller run/);
+  expect((await shown.jsonValue()).join()).not.toContain('Yes, this can happen');
   await expect(dialog).toContainText('On the way, S1.log changes from [5,7] to [5,8].');
   await expectClean(page, 'body');
   await dialog.getByRole('button', { name: 'Search without that' }).click();

@@ -1,6 +1,6 @@
 /** The progress of a search, and then its answer with the run or the states. */
 
-import { useEffect, useRef } from 'react';
+import { useLayoutEffect, useRef } from 'react';
 import * as strings from '#strings/explore.ts';
 import type { Pieces } from '../../core/base/pieces.ts';
 import { goalWarning } from '../../core/scenario/goal-warning.ts';
@@ -16,7 +16,7 @@ import { CoverageView } from '../verify/coverage-view.tsx';
 import { LevelBars } from '../verify/level-bars.tsx';
 import { StateMap } from '../verify/state-map.tsx';
 import { openState, useVerify } from '../verify/verify-run.ts';
-import { answerOf, looksForGoal, resultOf } from './answer.ts';
+import { type Answer, answerOf, looksForGoal, resultOf } from './answer.ts';
 import styles from './explore-dialog.module.css';
 import { ExploreResultView } from './explore-result.tsx';
 import { useExplore } from './explore-run.ts';
@@ -29,19 +29,26 @@ interface AnswerProps {
   readonly onOpen: () => void;
 }
 
+const SEARCHING: Answer = { kind: 'searching', headline: strings.searching, details: [] };
+
 export function AnswerView({ question, onOpen }: AnswerProps) {
   const random = useExplore();
   const complete = useVerify();
-  const { kind, headline, details } = answerOf(question, random, complete);
-  const result = resultOf(random, complete);
-  const computed = useTask(result, tellResult);
-  const told = computed?.input?.text === result?.text ? computed?.value : undefined;
+  const latest = resultOf(random, complete);
+  const computed = useTask(latest, tellResult);
+  // A run stays until a smaller one is told, so that no button vanishes under the pointer.
+  const result = latest && computed?.input;
+  const told = result && computed?.value;
+  const answer = answerOf(question, random, complete);
+  // A yes waits for what may qualify it.
+  const isUntold = answer.kind === 'yes' && (result === undefined || result.leavesModel);
+  const { kind, headline, details } = isUntold ? SEARCHING : answer;
   const warning = useTask(question, warningOf);
   // A puzzle needs the model of the complete search.
   const offersPuzzle = question.kind === 'goal' && complete.phase !== 'failed';
   const box = useRef<HTMLDivElement>(null);
   // The answer is below the form, often out of view.
-  useEffect(() => {
+  useLayoutEffect(() => {
     box.current?.scrollIntoView({ block: kind === 'searching' ? 'nearest' : 'start' });
   }, [kind]);
   // Beside a run of the random search, the states of some budget would say nothing.
@@ -65,16 +72,9 @@ export function AnswerView({ question, onOpen }: AnswerProps) {
           </>
         )}
       </div>
-      {result === undefined && states}
+      {latest === undefined && states}
       {result !== undefined && told !== undefined && (
-        <ExploreResultView
-          key={result.text}
-          result={result}
-          told={told}
-          question={question}
-          offersPuzzle={offersPuzzle}
-          onOpen={onOpen}
-        >
+        <ExploreResultView result={result} told={told} question={question} offersPuzzle={offersPuzzle} onOpen={onOpen}>
           {states}
         </ExploreResultView>
       )}

@@ -41,7 +41,7 @@ export function ExploreResultView({ result, told, question, offersPuzzle, onOpen
     onOpen();
   };
   return (
-    <section className={styles.result} aria-label={strings.whatWasFound}>
+    <section ref={keepHeight} className={styles.result} aria-label={strings.whatWasFound}>
       <p>
         {reached ?? (
           <>
@@ -67,7 +67,7 @@ export function ExploreResultView({ result, told, question, offersPuzzle, onOpen
         >
           {strings.openIt}
         </button>
-        {offersPuzzle && <TryByHand question={question} run={run} at={result.at} onOpen={onOpen} />}
+        {offersPuzzle && <TryByHand key={result.text} question={question} run={run} at={result.at} onOpen={onOpen} />}
         <span className={controls.hint}>{strings.whatYouHaveOpenNow}</span>
       </div>
       {children}
@@ -85,4 +85,9 @@ export function ExploreResultView({ result, told, question, offersPuzzle, onOpen
       <pre className={styles.text}>{result.text}</pre>
     </section>
   );
+}
+
+/** A smaller run would shorten the scrolled dialog, and so move its buttons. */
+function keepHeight(section: HTMLElement | null): void {
+  if (section !== null) section.style.minHeight = `min(${section.offsetHeight}px, 100dvh)`;
 }
