@@ -16,6 +16,7 @@ import type { ProtocolDefinition } from '../sim/protocol.ts';
 import type { Json, ProcessId, Scenario } from '../sim/scenario.ts';
 import { eventText } from '../sim/selection/selection.ts';
 import { fieldsIn, MAX_VALUES, type RunSample, sampleRuns, valuesIn, wordsOf } from './field-samples.ts';
+import { isNoneWord } from './words.ts';
 
 interface Context {
   readonly names: GoalNames;
@@ -154,7 +155,7 @@ function aboutWord(
     ...known,
     ...(values.includes(null) ? ['none'] : []),
   ]);
-  if (/^(?:none|null|nil|)$/i.test(word.text))
+  if (word.text === '' || isNoneWord(word.text))
     return `${quote(word.text)} in quotes is a word; an empty field is none, without quotes`;
   return isField ? `${message}. If you mean the field: ${whoseField(word.text, names)}` : message;
 }

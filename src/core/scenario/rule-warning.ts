@@ -7,6 +7,7 @@ import { rulesOf } from '../rules/listing.ts';
 import type { RuleExpression } from '../rules/read-rule.ts';
 import { type RuleDefinition, versionOf } from '../rules/rule.ts';
 import type { ProtocolDefinition } from '../sim/protocol.ts';
+import { isNoneWord } from './words.ts';
 
 /** The lab's own texts get none, except the usual mistakes, which people also type by accident. */
 export function ruleWarning(text: string, rule: RuleDefinition, protocol: ProtocolDefinition): string | undefined {
@@ -14,7 +15,7 @@ export function ruleWarning(text: string, rule: RuleDefinition, protocol: Protoc
   if ([rule.is, rule.leftOut, ...ofFlaws].includes(text)) return undefined;
   const parts = partsWithin(versionOf(rule, text).expression);
   const words = wordsIn(parts);
-  if (words.some((word) => /^(?:none|null|nil|)$/i.test(word)))
+  if (words.some((word) => word === '' || isNoneWord(word)))
     return 'a text in quotes is a word; an empty value is none, without quotes';
   // A text that a rule gives may be new, but one that it compares must occur.
   const compared = wordsIn(parts.flatMap((part) => (part.kind === '=' || part.kind === '!=' ? part.parts : [])));
