@@ -1,13 +1,14 @@
 /**
  * Prints the stories of random clicks on gallery runs, for a reader to check:
  * `npm run -s clicks -- [PROTOCOL…] [--seed 1] [--count 10] [--traces FOLDER]`.
- * `--settings` changes an option, a flaw, a rule or the network instead.
+ * `--settings` changes an option, a flaw, a rule or the network instead, and `--rules` a rule so that the run differs.
  * `--gallery` prints every run unedited, and `--tries` after each of its tries. A PROTOCOL may also be one run's path.
  */
 
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { triedScenario } from '../src/app/guide/tries.ts';
+import { assert } from '../src/core/base/assert.ts';
 import { atOnce } from '../src/core/base/at-once.ts';
 import { printFaultLine, printText } from '../src/core/scenario/print.ts';
 import { runToEnd, type Simulation } from '../src/core/sim/engine/simulation.ts';
@@ -22,6 +23,7 @@ import { nameOf, withNames } from '../src/story/names.ts';
 import { originOf } from '../src/story/origin.ts';
 import { printEvents } from '../tests/support/print-run.ts';
 import { picker, withClicks } from '../tests/support/random-clicks.ts';
+import { withChangedRule } from '../tests/support/random-rule.ts';
 import { withSetting } from '../tests/support/random-settings.ts';
 import { unkeptParts } from '../tests/support/try-promise.ts';
 import { galleryPaths } from './gallery-paths.ts';
@@ -34,6 +36,7 @@ const { values, positionals } = parseArgs({
     traces: { type: 'string' },
     gallery: { type: 'boolean' },
     tries: { type: 'boolean' },
+    rules: { type: 'boolean' },
     settings: { type: 'boolean' },
   },
 });
@@ -65,18 +68,21 @@ async function printTries(path: string): Promise<void> {
   }
 }
 
-async function printCase(number: number): Promise<void> {
-  const pick = picker(Number(values.seed), `case/${number}`);
+async function printCase(number: number, draw = 0): Promise<void> {
+  assert(draw < 20, 'these runs have a rule to change');
+  const pick = picker(Number(values.seed), `case/${number}${'+'.repeat(draw)}`);
   const path = pick(paths);
   const before = await runOf(path);
-  const run = values.settings ? withSetting(before, pick) : withClicks(before, pick);
+  const isSetting = values.settings || values.rules;
+  const run = (values.rules ? withChangedRule : values.settings ? withSetting : withClicks)(before, pick);
+  if (run === undefined) return printCase(number, draw + 1);
   const { scenario, protocol, trace } = run;
   const clicks = scenario.faults.filter((_, index) => originOf(run).ownFaults.includes(index));
   const { edit } = atOnce(allEffects(run, before.scenario));
   const text = [
     `=== ${number}: ${path}`,
     printText({ ...scenario, notes: '' }, protocol).trim(),
-    values.settings
+    isSetting
       ? `Edit: ${linesOnlyIn(run, before)}; before: ${linesOnlyIn(before, run)}`
       : `Clicks: ${clicks.map(printFaultLine).join('; ')}`,
     `Names: ${trace.lanes.map((id) => `${id}=${nameOf(run, id)}`).join(', ')}`,
@@ -90,7 +96,7 @@ async function printCase(number: number): Promise<void> {
   writeFileSync(`${folder}/story.txt`, text);
   writeFileSync(`${folder}/run.scenario`, printText(scenario, protocol));
   writeFileSync(`${folder}/trace.txt`, traceText(run));
-  if (values.settings) writeFileSync(`${folder}/before.txt`, traceText(before));
+  if (isSetting) writeFileSync(`${folder}/before.txt`, traceText(before));
   for (const index of scenario.faults.keys())
     writeFileSync(`${folder}/without-${index}.txt`, traceText(runToEnd(withoutFaults(scenario, [index]), protocol)));
 }

@@ -15,7 +15,7 @@ const LAYERS: Readonly<Record<string, readonly string[]>> = {
   draw: ['core', 'story', 'd3'],
   sandbox: ['core', 'draw', 'acorn', 'quickjs-emscripten-core', '@jitl', 'virtual:guest-source'],
   protocols: ['core', 'story', 'draw', 'sandbox', 'xstate', 'd3'],
-  analysis: ['core', 'valibot', 'fflate'],
+  analysis: ['core', 'story', 'valibot', 'fflate'],
   teach: ['core', 'story', 'protocols', 'analysis'],
   interop: ['core', 'teach'],
   media: ['core', 'story', 'draw', 'protocols', 'teach', 'fflate', 'gifenc', 'mediabunny', 'pptxgenjs'],

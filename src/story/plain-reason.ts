@@ -2,8 +2,8 @@
 
 import * as strings from '#strings/decisions.ts';
 import { printValue, reasonOf, tokensOf, type Wording } from '../core/rules/print-rule.ts';
-import { type Facts, type RuleUse, versionOf } from '../core/rules/rule.ts';
-import { type Decision, originalResult } from '../core/sim/engine/decisions.ts';
+import { type Facts, originalResult, type RuleUse, versionOf } from '../core/rules/rule.ts';
+import type { Decision } from '../core/sim/engine/decisions.ts';
 
 const SIGNS = new Map([
   [' * ', ' × '],

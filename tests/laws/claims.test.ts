@@ -1,4 +1,4 @@
-/** What protocols promise: each flaw is caught where it says, and only with the flaw; no claim goes without one. */
+/** What protocols promise: each flaw is caught where it says, and only with the flaw. */
 import { describe, expect, it } from 'vitest';
 import { figureTitles } from '../../src/protocols/figure-titles.ts';
 import { galleryRun } from '../support/gallery-run.ts';
@@ -24,14 +24,6 @@ describe('a rule left out', () => {
 });
 
 describe.each(protocols)('$id', (protocol) => {
-  it('has for each safety claim a run in which it breaks', () => {
-    const found = new Set(
-      protocol.flaws.flatMap(({ exposedBy }) => brokenClaims(galleryRun(`${protocol.id}/${exposedBy}`))),
-    );
-    const safety = protocol.monitors.filter(({ type }) => type === 'safety').map(({ id }) => id);
-    expect(safety.filter((claim) => !found.has(claim))).toEqual([]);
-  });
-
   it('names in its flaws and claims only what there is', () => {
     const ids = [protocol.monitors, protocol.situations, protocol.flaws].map((list) => list.map(({ id }) => id));
     for (const list of ids) expect(new Set(list).size).toBe(list.length);

@@ -3,10 +3,10 @@ import { describe, expect, it } from 'vitest';
 import { atOnce } from '../../src/core/base/at-once.ts';
 import { rulesOf } from '../../src/core/rules/listing.ts';
 import { printRule } from '../../src/core/rules/print-rule.ts';
-import { versionOf } from '../../src/core/rules/rule.ts';
+import { originalResult, versionOf } from '../../src/core/rules/rule.ts';
 import { printText } from '../../src/core/scenario/print.ts';
 import { changesIn, isSameRule, mistakesOf, withRules } from '../../src/core/sim/changes/rule-changes.ts';
-import { decisionsAt, originalResult } from '../../src/core/sim/engine/decisions.ts';
+import { decisionsAt } from '../../src/core/sim/engine/decisions.ts';
 import { advance, begin, runToEnd } from '../../src/core/sim/engine/simulation.ts';
 import { machineFor } from '../../src/core/sim/protocol/runtime.ts';
 import { statechartOf } from '../../src/core/sim/statechart/statechart.ts';
@@ -29,10 +29,6 @@ const GARBLED = /undefined|NaN|Infinity|\[object|Lightcone bug/;
 /** Far more than any gallery run takes. */
 const MAX_WORK = 1_000_000;
 
-/** These give reasons, and were written for the original rules. */
-const NARRATION = ['tell', 'outcome', 'waitsFor', 'whyImpossibleStart', 'sceneCaption'];
-const forbidden = Object.fromEntries(NARRATION.map((hook) => [hook, () => expect.unreachable(`${hook} is asked`)]));
-
 function hasDifference(run, from, to) {
   for (let id = run.trace.countAt(from - 1); id < run.trace.countAt(to); id += 1)
     if (decisionsAt(run, id).some((one) => originalResult(one) !== undefined)) return true;
@@ -43,7 +39,7 @@ function expectToldAndDrawn(run, pick) {
   const { moments, effects } = explainRun(run);
   for (const { text } of [...moments, ...effects]) expect(text).not.toMatch(GARBLED);
   for (const { at, text } of moments)
-    if (/the original/.test(text)) expect(hasDifference(run, at, at), text).toBe(true);
+    if (/but the original/.test(text)) expect(hasDifference(run, at, at), text).toBe(true);
   const draw = atOnce(illustrator(run, { figure: pick(pictureIds(run.protocol)), theme: 'light' }, DECK.picture));
   for (const at of [pick(moments).at, run.reached]) expect(printed(draw({ at }))).not.toMatch(GARBLED);
 }
@@ -88,7 +84,7 @@ describe.each(protocols.filter(({ listing }) => listing))('the rules of $id', (p
     const text = printText(withRules(base, protocol, Object.fromEntries(lines)), protocol);
     try {
       const { scenario } = scenarioOf(text);
-      const run = advance(begin(scenario, { ...protocol, ...forbidden }), scenario.duration, MAX_WORK);
+      const run = advance(begin(scenario, protocol), scenario.duration, MAX_WORK);
       expect(run.status).toBe('finished');
       // Only a recorded decision can make the run differ.
       if (!hasDifference(run, 0, run.reached))

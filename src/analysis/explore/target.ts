@@ -8,8 +8,8 @@ import type { EventId } from '../../core/sim/trace/trace-event.ts';
 import { situationNamed } from '../verify/never.ts';
 
 export interface Target {
-  /** `work` is work that stays undone. Only the search for a breaking run looks for it. */
-  readonly kind: 'claim' | 'situation' | 'work';
+  /** `work` and `cost` are losses beside the original rules. Only the search for a breaking run looks for them. */
+  readonly kind: 'claim' | 'situation' | 'work' | 'cost';
   readonly id: string;
   readonly title: string;
 }

@@ -1,6 +1,7 @@
 /** Rules whose text is their code: a machine calls one where its condition would stand (docs/rules.md). */
 
 import { assert, present } from '../base/assert.ts';
+import { isSame } from '../base/is-same.ts';
 import { type Compiled, compile } from '../language/compile.ts';
 import type { Value, Values } from '../language/expression.ts';
 import { type RuleExpression, readRule, type Signature } from './read-rule.ts';
@@ -94,17 +95,31 @@ interface Call<State> {
   readonly given: Facts;
 }
 
-/** Set only while a step is replayed for its decisions, so that other runs pay nothing for them. */
-let recording: { readonly uses: RuleUse[]; readonly changes: RuleChanges | undefined } | undefined;
+interface Wanted {
+  /** They take the place of the scenario's while the recording lasts. */
+  readonly changes?: RuleChanges | undefined;
+  /** The ids of the rules to record. Defaults to all. */
+  readonly only?: readonly string[] | undefined;
+}
 
-/** The rules that `act` uses, in order. `changes` take the place of the scenario's while it lasts. */
-export function usesIn(act: () => void, changes?: RuleChanges): readonly RuleUse[] {
-  recording = { uses: [], changes };
+interface Recording extends Wanted {
+  readonly uses: RuleUse[];
+  /** The one within which it began. */
+  readonly outer: Recording | undefined;
+}
+
+/** Set only while somebody asks for a step's decisions, so that other runs pay nothing for them. */
+let recording: Recording | undefined;
+
+/** The rules that `act` uses, in order. */
+export function usesIn(act: () => void, { changes, only }: Wanted = {}): readonly RuleUse[] {
+  const outer = recording;
+  recording = { uses: [], changes: changes ?? outer?.changes, only, outer };
   try {
     act();
     return recording.uses;
   } finally {
-    recording = undefined;
+    recording = outer;
   }
 }
 
@@ -127,7 +142,9 @@ function createRule<State>(
     }
     const call = { state, given };
     const result = whole(last.evaluate(call) ?? null);
-    recording?.uses.push({ rule: definition, expression: last.expression, facts: factsOf(call), result });
+    for (let one = recording; one !== undefined; one = one.outer)
+      if (one.only?.includes(definition.id) ?? true)
+        one.uses.push({ rule: definition, expression: last.expression, facts: factsOf(call), result });
     return result;
   };
   const factsOf = (call: Call<State>) =>
@@ -151,6 +168,12 @@ export function versionOf(rule: RuleDefinition, text = rule.is): Version {
   if (known.size >= MAX_VERSIONS) known.clear();
   versions.set(rule, known.set(text, version));
   return version;
+}
+
+/** The rule's result with its original expression, if that differs; undefined if it does not. */
+export function originalResult({ rule, facts, result }: RuleUse): Value | undefined {
+  const original = versionOf(rule).evaluate(facts);
+  return isSame(original, result) ? undefined : original;
 }
 
 function compileVersion(rule: RuleDefinition, text: string): Version {

@@ -71,12 +71,8 @@ function* compareWork(
   without: Simulation,
   { allowance, mayImprove = false }: Settings = {},
 ): Pieces<Comparison> {
-  // Under a changed rule a protocol does not judge its outcome. Harm that only one run can report is no difference.
-  const untold = (run.protocol.outcome === undefined) !== (without.protocol.outcome === undefined) && {
-    told: undefined,
-  };
-  const now = { ...(yield* accountOf(run)), ...untold };
-  const other = { ...(yield* accountOf(without, allowance)), ...untold };
+  const now = yield* accountOf(run);
+  const other = yield* accountOf(without, allowance);
   const waits = changedWaits(now, other);
   const measures = (yield* lastingChanges(now, other, allowance)).filter(({ name }) =>
     waits.every((one) => one.name !== name),

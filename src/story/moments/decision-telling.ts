@@ -3,17 +3,19 @@
 import * as strings from '#strings/decisions.ts';
 import { asSentence, joined } from '../../core/base/words.ts';
 import { printValue, reasonOf } from '../../core/rules/print-rule.ts';
-import { versionOf } from '../../core/rules/rule.ts';
+import { originalResult, versionOf } from '../../core/rules/rule.ts';
+import { underChanges } from '../../core/sim/changes/assumed-rules.ts';
+import { hasDeparted } from '../../core/sim/changes/first-departures.ts';
 import { isUnchanged } from '../../core/sim/changes/rule-changes.ts';
-import { type Decision, decisionsAt, originalResult } from '../../core/sim/engine/decisions.ts';
+import { type Decision, decisionsAt } from '../../core/sim/engine/decisions.ts';
 import { lastDeparture } from '../../core/sim/engine/departures.ts';
 import { passingWorld, type Simulation } from '../../core/sim/engine/simulation.ts';
 import { isTransportStep } from '../../core/sim/network/transport/steps.ts';
-import type { Occasion, Telling } from '../../core/sim/protocol/telling.ts';
+import type { Occasion, Telling, Weight } from '../../core/sim/protocol/telling.ts';
 import { compare } from '../../core/sim/trace/causality.ts';
 import type { EventId, TraceEvent } from '../../core/sim/trace/trace-event.ts';
 import { handlerOf } from '../find-messages.ts';
-import { takesLead } from './default-telling.ts';
+import { firstThatFits } from './fit.ts';
 import { tellHandler } from './handler-telling.ts';
 import type { Moment } from './moment-type.ts';
 
@@ -43,48 +45,82 @@ export function keyDecision(run: Simulation, { event, rule }: Pick<Moment, 'even
   );
 }
 
-/**
- * Under a changed rule, each handler is told once, at its first event: what the process does, and whether
- * the original rule would decide otherwise. None of that rests on a rule.
- */
-export function tellChangedHandler(run: Simulation, event: TraceEvent): Telling | undefined {
-  const { trace, protocol, scenario } = run;
-  if (scenario.rules === undefined || !['receive', 'timer', 'crash', 'invoke'].includes(event.kind)) return undefined;
-  const { id, process = '' } = event;
-  const steps: TraceEvent[] = [];
-  for (let next = id + 1; next < trace.length && handlerOf(trace, next) === id; next += 1)
-    if (trace.kind(next) === 'step' && !isTransportStep(trace, next)) steps.push(trace.seen(next));
-  const difference = tellDifference(run, id);
-  if (event.kind === 'crash')
-    return difference === undefined
-      ? undefined
-      : { text: joined([strings.crashes(process), difference]), consequence: difference, weight: 'key' };
-  const lead = steps.find((one) => takesLead(protocol, one));
-  const main = steps.find((one) => trace.word(one.id) !== 'role') ?? steps[0];
-  const said = main && protocol.sentence(main);
-  if (difference === undefined && said === undefined) return undefined;
-  // The picture shows the messages, so they are told only where the process records no step.
-  const { text, focus } = said ? { text: asSentence(said), focus: { chain: 1 } } : tellHandler(run, event, '');
-  if (difference !== undefined)
-    return { text: joined([text, difference]), title: strings.titleDiffers(process), weight: 'key', focus };
-  // A protocol's own titles may assume the original rule, so the title is the first clause of the step's sentence.
-  const title = said?.split(/[,:;.] | \(|[，：；（]/)[0]?.replace(/^(?=.{36})(.{1,30}) .*/, '$1…');
-  return { text, title, weight: lead ? 'key' : 'turn', focus };
+/** The protocol's sentence, as far as the changed rules leave it true. In place of a withheld one, the bare step. */
+export function tellByProtocol(run: Simulation, at: Occasion): Telling | undefined {
+  const { protocol } = run;
+  const { event } = at;
+  if (!hasDeparted(run)) return protocol.tell?.(at);
+  const asked: (Decision<unknown, unknown> | undefined)[] = [];
+  const noted = <One extends (typeof asked)[number]>(decision: One) => {
+    asked.push(decision);
+    return decision;
+  };
+  let offered: Telling | undefined;
+  const tell = () => {
+    offered = protocol.tell?.({
+      ...at,
+      decided: (rule, earlier) => noted(at.decided(rule, earlier)),
+      departed: (rule, process) => noted(at.departed(rule, process)),
+    });
+    return offered;
+  };
+  const restsOn = ({ despite = [] }: Telling) =>
+    [...decisionsAt(run, event.id), ...asked]
+      .flatMap((one) => (one?.departs ? one.rule.id : []))
+      .filter((id) => despite.every(({ definition }) => definition.id !== id));
+  return underChanges(run, event.id, tell, restsOn) ?? (offered && tellBare(run, event, offered.weight));
+}
+
+/** The step's own words, which give no reason. */
+function tellBare({ protocol }: Simulation, event: TraceEvent, weight?: Weight): Telling | undefined {
+  const said = event.kind === 'step' ? protocol.sentence(event) : undefined;
+  if (said === undefined) return undefined;
+  // A protocol's own titles may assume the original rule, so the title is the first clause.
+  const title = said.split(/[,:;.] | \(|[，：；（]/)[0]?.replace(/^(?=.{36})(.{1,30}) .*/, '$1…');
+  return { text: asSentence(said), title, weight: weight === 'harm' ? 'key' : weight, focus: { chain: 1 } };
+}
+
+/** Adds where the original rule would decide otherwise. Such a step is told even if the protocol takes it for routine. */
+export function withDifference(run: Simulation, event: TraceEvent, told: Telling | undefined): Telling | undefined {
+  const { id, kind, process = '' } = event;
+  const isTold = told !== undefined || ['receive', 'timer', 'crash', 'invoke'].includes(kind);
+  const difference = isTold ? tellDifference(run, id) : undefined;
+  if (difference === undefined) return told;
+  if (kind === 'crash')
+    return {
+      text: joined([told?.text ?? strings.crashes(process), difference]),
+      consequence: difference,
+      weight: 'key',
+    };
+  const isFirst = differencesAt(run, id).some((one) => run.trace.at(run.departures[one.rule.id] ?? id) === event.at);
+  const said = told ?? { ...tellRoutine(run, event), title: strings.titleDiffers(process), weight: 'detail' };
+  const weight = isFirst && said.weight !== 'harm' ? 'key' : said.weight;
+  return { ...said, weight, text: firstThatFits(run, [said.text, difference], [said.plain ?? said.text, difference]) };
+}
+
+/** The picture shows the messages, so they are told only where the process records no step. */
+function tellRoutine(run: Simulation, event: TraceEvent): Telling {
+  const { trace } = run;
+  const steps: EventId[] = [];
+  for (let next = event.id + 1; next < trace.length && handlerOf(trace, next) === event.id; next += 1)
+    if (trace.kind(next) === 'step' && !isTransportStep(trace, next)) steps.push(next);
+  const main = steps.find((id) => trace.word(id) !== 'role') ?? steps[0];
+  return (main !== undefined && tellBare(run, trace.seen(main))) || tellHandler(run, event, '');
 }
 
 /** The first difference of a run is often harmless. These many, counted back from a violation, are told too. */
 const LAST_DIFFERENCES = 2;
 
-/** Under a changed rule: the moments that the outcome's claim cites, and the last differences that happened before it broke. */
+/** Under a changed rule: the first difference, the moments that a broken claim cites, and the last differences before those. */
 export function evidenceAmong(run: Simulation, moments: readonly Moment[]): readonly Moment[] {
-  const { scenario, trace, verdicts } = run;
+  if (!hasDeparted(run)) return [];
+  const { trace, verdicts } = run;
   const { events = [] } = verdicts.find(({ holds }) => holds === false) ?? {};
-  if (scenario.rules === undefined || events.length === 0) return [];
-  const end = handlerOf(trace, Math.max(...events));
-  const isCause = (event: EventId) =>
-    end >= 0 && compare(trace, event, end) === 'before' && differencesAt(run, event).length > 0;
-  const causes = moments.filter(({ event, weight }) => event !== undefined && weight === 'key' && isCause(event));
+  const end = events.length > 0 ? handlerOf(trace, Math.max(...events)) : -1;
+  const differing = moments.filter(({ event = -1 }) => differencesAt(run, event).length > 0);
+  const causes = differing.filter(({ event = -1 }) => end >= 0 && compare(trace, event, end) === 'before');
   return [
+    ...differing.slice(0, 1),
     ...causes.slice(-LAST_DIFFERENCES),
     ...moments.filter(({ at }) => events.some((event) => trace.at(event) === at)),
   ];

@@ -23,7 +23,7 @@ export function defaultTelling(simulation: Simulation, event: TraceEvent): Telli
   const { scenario, protocol, trace } = simulation;
   const { process = '' } = event;
   const isUntold = !isNarrated(protocol);
-  const isOwn = () => scenario.rules !== undefined || ownCalls(simulation).includes(event.id);
+  const isOwn = () => ownCalls(simulation).includes(event.id);
   // Under a hold nothing is routine: each move gets a sentence.
   const isMove = holdAt(scenario, event.at) !== undefined;
   switch (event.kind) {

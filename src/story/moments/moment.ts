@@ -13,7 +13,7 @@ import type { EventId } from '../../core/sim/trace/trace-event.ts';
 import { handlerOf } from '../find-messages.ts';
 import { stagesOf, statedMatches, tellMatch, tellStage } from '../goal.ts';
 import { findingOf } from '../standing.ts';
-import { occasionAt, tellChangedHandler, tellDifference } from './decision-telling.ts';
+import { occasionAt, tellByProtocol, tellDifference, withDifference } from './decision-telling.ts';
 import { defaultTelling, defaultTitle } from './default-telling.ts';
 import { isSpareCopy, marksAt } from './fault-marks.ts';
 import { faultMoment } from './fault-moment.ts';
@@ -160,11 +160,15 @@ export function momentOfEvent(simulation: Simulation, event: EventId): Moment | 
 }
 
 function tell(simulation: Simulation, id: EventId): Moment | undefined {
-  const { trace, protocol } = simulation;
+  const { trace } = simulation;
   if (isTransportStep(trace, id)) return undefined;
   const at = occasionAt(simulation, id);
   const { event } = at;
-  const telling = protocol.tell?.(at) ?? tellChangedHandler(simulation, event) ?? defaultTelling(simulation, event);
+  const telling = withDifference(
+    simulation,
+    event,
+    tellByProtocol(simulation, at) ?? defaultTelling(simulation, event),
+  );
   if (telling === undefined) return undefined;
   return {
     ...telling,

@@ -1,6 +1,7 @@
 /** The account of a finished run: the work that was planned, done, refused and left waiting (docs/effects.md). */
 import type { Pieces } from '../../core/base/pieces.ts';
 import { MAX_DURATION } from '../../core/scenario/limits.ts';
+import { underChanges } from '../../core/sim/changes/assumed-rules.ts';
 import { operationWork } from '../../core/sim/define/work.ts';
 import { endOf } from '../../core/sim/engine/script.ts';
 import { passingWorld, type Simulation } from '../../core/sim/engine/simulation.ts';
@@ -69,7 +70,7 @@ export function runOnUntil({ reached }: Simulation): TrueTime {
 }
 
 export function toldOutcome(run: Simulation): OutcomeTelling | undefined {
-  return run.protocol.outcome?.(passingWorld(run, run.reached), run);
+  return underChanges(run, run.trace.length, () => run.protocol.outcome?.(passingWorld(run, run.reached), run));
 }
 
 function* workOf(run: Simulation): Pieces<readonly Work[]> {

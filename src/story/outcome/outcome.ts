@@ -1,5 +1,6 @@
 /** The last moment of a run: how it ended, in the user's terms. Its colour is decided here alone (docs/effects.md). */
 
+import { notCompared } from '#strings/decisions.ts';
 import * as strings from '#strings/moments.ts';
 import * as work from '#strings/work.ts';
 import * as world from '#strings/world.ts';
@@ -22,6 +23,7 @@ import { tellUnmade } from '../staging/tell-staged.ts';
 import { countOf, datedFinding, firstBroken, shownClaims } from '../standing.ts';
 import { type Account, accountOf, toldOutcome } from './account.ts';
 import { firstCauseOf } from './cause.ts';
+import { lossBeside, originalRun, tellUntested } from './changed-rules.ts';
 import { tellEntries, tellHindrance, tellLater, tellUnsent } from './tell-account.ts';
 import { findAssumptionNotes } from './unmet-assumptions.ts';
 
@@ -45,7 +47,7 @@ export function* findOutcome(simulation: Simulation): Pieces<Outcome | undefined
 /** The colour of a finished run, without the runs that its sentence needs. */
 export function* resultOf(run: Simulation): Pieces<Outcome['result']> {
   if (run.verdicts.some(({ holds }) => holds === false)) return 'broken';
-  return run.overflow ? 'open' : ofAccount(yield* accountOf(run), '').result;
+  return run.overflow ? 'open' : (yield* withLoss(run, ofAccount(yield* accountOf(run), ''))).result;
 }
 
 function* conclude(run: Simulation): Pieces<Outcome> {
@@ -66,20 +68,43 @@ function* conclude(run: Simulation): Pieces<Outcome> {
       run,
       account.entries.filter(({ status }) => status === account.status),
     );
-    ending = ofAccount(account, cause.text);
+    ending = yield* withLoss(run, ofAccount(account, cause.text));
   }
   ending = withGoal(run, ending);
   const { title = strings.outcome, phrases, focus, result } = ending;
   const end = { at: Math.max(run.reached, 0), event: undefined, process: undefined };
   return {
     ...end,
-    ...withLastFaults(run, ending.text),
+    ...withLastFaults(run, joined([ending.text, tellUntested(run)])),
     title,
     phrases,
     focus,
     result,
     weight: told?.isKey ? 'key' : 'turn',
   };
+}
+
+/** Under a changed rule, work that only the original does is a failure, and any other loss is not fine. */
+function* withLoss(run: Simulation, ending: Ending): Pieces<Ending> {
+  const original = yield* originalRun(run);
+  if (original === undefined && ending.result === 'fine')
+    return { text: joined([ending.text, notCompared]), result: 'open' };
+  const loss = yield* lossBeside(run, original);
+  if (loss === undefined) return ending;
+  const { kind, fact, comparison } = loss;
+  if (kind === 'cost') return { ...ending, text: joined([fact || ending.text, comparison]), result: 'allowed' };
+  const account = yield* accountOf(run);
+  const entries = account.entries.filter(({ work }) => work.id === loss.id);
+  const harm = account.told?.result === 'harm' && !account.told.text.includes(fact) ? account.told.text : '';
+  const then = tellLater(account, entries);
+  const why = (yield* firstCauseOf(run, entries)).text;
+  const text = firstThatFits(
+    run,
+    [harm, fact, then, why, comparison],
+    [harm, fact, then, comparison],
+    [harm, fact, comparison],
+  );
+  return { text, phrases: { fault: fact.slice(0, -1) }, result: 'broken' };
 }
 
 /** A run that reaches its goal has done its work. Only a broken claim changes that colour. */

@@ -1,6 +1,7 @@
 /** Sentences on work that is not done: how much, for how long, and what it waits for. */
 import * as strings from '#strings/work.ts';
 import { joined, roundedLength } from '../../core/base/words.ts';
+import { underChanges } from '../../core/sim/changes/assumed-rules.ts';
 import { tellObstacles, tellWorstCut, withStatus } from '../../core/sim/define/obstacles.ts';
 import { passingWorld, type Simulation } from '../../core/sim/engine/simulation.ts';
 import type { ProcessId, TrueTime } from '../../core/sim/scenario.ts';
@@ -42,6 +43,7 @@ export function tellWait(run: Simulation, process: ProcessId, at: TrueTime): str
   const { protocol, scenario, trace } = run;
   const world = passingWorld(run, at);
   if (withStatus(world, 'up', [process]).length === 0) return undefined;
-  const wait = protocol.waitsFor?.(process, world, { scenario, trace: trace.prefix(trace.countAt(at)) });
+  const past = trace.prefix(trace.countAt(at));
+  const wait = underChanges(run, past.length - 1, () => protocol.waitsFor?.(process, world, { scenario, trace: past }));
   return wait && joined([wait.text, tellObstacles(world, wait.via ?? process, wait.needs ?? [])]);
 }

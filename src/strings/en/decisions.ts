@@ -17,3 +17,14 @@ export const gives = (rule: string, now: string, original: string) =>
   `The changed rule ${rule} gives ${now}, but the original gives ${original}.`;
 export const notChecked = (comparison: string) => `not checked: ${comparison}`;
 export const shouldBe = (working: string, value: string) => `${working}, should be ${value}`;
+
+export const neverUsed = (rule: string) => `This run never uses the changed rule “${rule}”.`;
+export const decidesAlike = (rule: string) =>
+  `In this run, the changed rule “${rule}” always decides like the original.`;
+export const withOriginal = (text: string) => `With the original rules: ${text}`;
+export const besideOriginal = (text: string) => `Compared with the original rules: ${text}`;
+export const notWithOriginal = 'That does not happen with the original rules.';
+export const originalDoesMore = 'The original rules get more of this work done.';
+export const moreMessages = (count: number, usual: number) =>
+  `The run takes ${count} messages, but only ${usual} with the original rules.`;
+export const notCompared = 'The run is too large to compare with the original rules.';

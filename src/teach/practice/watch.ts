@@ -49,7 +49,7 @@ export function* watch(scenario: Scenario, protocol: ProtocolDefinition, mistake
   while (nextAt(state) <= scenario.duration && state.events <= (mistaken?.first ?? Infinity)) {
     const first = state.events;
     const handled = state.records.map(({ lastEvent }) => lastEvent);
-    const uses = usesIn(() => step(state), first === mistaken?.first ? mistaken.changes : undefined);
+    const uses = usesIn(() => step(state), { changes: first === mistaken?.first ? mistaken.changes : undefined });
     const record = uses.length > 0 ? state.records.find((one) => one.lastEvent !== handled[one.lane]) : undefined;
     if (record?.lastEvent !== undefined) {
       const { id, lastEvent, snapshotBefore, snapshot, isHalted } = record;

@@ -1,16 +1,17 @@
-/** Decides whether a run fails because of its changed rules: the same scenario without them must not fail that way. */
-import { holdAt } from '../../../core/hand/play.ts';
+import { atOnce } from '../../../core/base/at-once.ts';
+import { joined } from '../../../core/base/words.ts';
 import { MAX_DURATION } from '../../../core/scenario/limits.ts';
 import { canGoOn, FLOOD, protocolFor } from '../../../core/sim/changes/changed-protocol.ts';
-import { operationWork } from '../../../core/sim/define/work.ts';
-import { advance, begin, passingWorld, type Simulation } from '../../../core/sim/engine/simulation.ts';
-import type { Work } from '../../../core/sim/protocol/work.ts';
+import { hasDeparted } from '../../../core/sim/changes/first-departures.ts';
+import { unchanged, withOriginalRules } from '../../../core/sim/changes/rule-changes.ts';
+import { advance, begin, type Simulation } from '../../../core/sim/engine/simulation.ts';
 import type { ProtocolDefinition } from '../../../core/sim/protocol.ts';
-import type { Scenario, TrueTime } from '../../../core/sim/scenario.ts';
-import { type Found, firstHitIn, type Hit, safetyClaimsOf, type Target, targetsOf } from '../target.ts';
+import type { Scenario } from '../../../core/sim/scenario.ts';
+import { lossBeside } from '../../../story/outcome/changed-rules.ts';
+import { type Found, firstHitIn, type Hit, runUpTo, safetyClaimsOf, type Target, targetsOf } from '../target.ts';
 
 /** How well a failure shows what the rule is for. `invariant`: a claim is broken, but nothing has come of it. */
-export const RANK = { none: 0, stall: 1, invariant: 2, harm: 3 } as const;
+export const RANK = { none: 0, cost: 1, stall: 2, invariant: 3, harm: 4 } as const;
 
 export interface Failure extends Found {
   readonly rank: number;
@@ -19,49 +20,63 @@ export interface Failure extends Found {
 /** Enough for a flood to build up. */
 const MAX_EVENTS = 6 * FLOOD;
 const SLICE = 200;
-/** A stall must last this much beyond the run's duration, µs. */
+/** A claim of progress must stay broken this much beyond the run's duration, µs. */
 const MORE_TIME = 5_000_000;
-/** A stall may be luck unless it shows with several seeds. Not with all: another seed may elect another leader. */
-const SEEDS = { needed: 4, most: 10 };
+/** A stall or a cost may be luck unless it shows with several seeds. Not with all: another seed may elect another leader. */
+const SEEDS = { stall: { needed: 4, most: 10 }, cost: { needed: 6, most: 8 } };
 
-/** The run's failure of the highest rank, if that is above `toBeat`. */
-export function failureIn(scenario: Scenario, protocol: ProtocolDefinition, toBeat: number): Failure | undefined {
-  if (!isFair(scenario, protocol)) return undefined;
-  const run = runOf(scenario, protocol, safetyClaimsOf(protocol)[0]);
+/** The run's failure of the highest rank, if that is above `toBeat`. It may be luck. */
+export function failureOf(run: Simulation, toBeat: number): Failure | undefined {
+  const { scenario, protocol } = run;
+  if (!hasDeparted(run) || !isFair(scenario, protocol)) return undefined;
   const broken = hitsIn(run, safetyClaimsOf(protocol));
-  const stalls = toBeat < RANK.stall ? stallsIn(run) : [];
-  if ((worstOf(broken, protocol)?.rank ?? RANK.none) <= toBeat && stalls.length === 0) return undefined;
-  const control = runOf(original(scenario), protocol);
+  if ((worstOf(broken, protocol)?.rank ?? RANK.stall) <= toBeat) return undefined;
+  const control = controlOf(run);
   const isNew = (hit: Hit) => isSpared(control, hit);
   const worst = worstOf(broken.filter(isNew), protocol);
-  if (worst !== undefined) return worst.rank > toBeat ? { scenario, ...worst } : undefined;
-  const hit = stalls.filter(isNew).find((one) => isLastingStall({ scenario, hit: one }, protocol));
-  return hit && { scenario, hit, rank: RANK.stall };
+  const hit = worst?.hit ?? hitsIn(run, livenessClaimsOf(protocol)).find(isNew) ?? lossIn(run, control);
+  const rank = worst?.rank ?? (hit?.target.kind === 'cost' ? RANK.cost : RANK.stall);
+  return hit && rank > toBeat ? { scenario, hit, rank } : undefined;
+}
+
+/** The scenario's failure above `toBeat`, unless that is luck. */
+export function failureIn(scenario: Scenario, protocol: ProtocolDefinition, toBeat: number): Failure | undefined {
+  const failure = failureOf(runOf(scenario, protocol), toBeat);
+  return failure && isSure(failure) ? failure : undefined;
 }
 
 /** The hit on this target, if the changed rules are to blame for it. */
 export function blamedHit(run: Simulation, target: Target): Hit | undefined {
-  const { scenario, protocol } = run;
-  const hit = hitOn(run, target);
-  return hit && isFair(scenario, protocol) && isSpared(runOf(original(scenario), protocol), hit) ? hit : undefined;
+  if (!hasDeparted(run) || !isFair(run.scenario, run.protocol)) return undefined;
+  if (target.kind !== 'claim') return hitBeside(run, controlOf(run), target);
+  const hit = firstHitIn(run, [target]);
+  return hit && isSpared(controlOf(run), hit) ? hit : undefined;
 }
 
-/** Whether neither more time nor other luck helps the changed rules, while the original ones never stall. */
-export function isLastingStall({ scenario, hit: { target } }: Found, protocol: ProtocolDefinition): boolean {
-  const duration = Math.min(scenario.duration + MORE_TIME, MAX_DURATION);
-  const stalls = (one: Scenario) => hitOn(runOf(one, protocol, target), target, scenario.duration) !== undefined;
-  const tried: Scenario[] = [];
-  for (let stalled = 0; stalled < SEEDS.needed; ) {
-    const one = { ...scenario, seed: (scenario.seed + tried.length) >>> 0 };
-    tried.push(one);
-    if (stalls({ ...one, duration })) stalled += 1;
-    if (stalled === 0 || tried.length - stalled > SEEDS.most - SEEDS.needed) return false;
+/** Whether neither more time nor other luck helps the changed rules, while the original ones never fail that way. */
+export function isSure({ scenario, rank, hit: { target, simulation } }: Failure): boolean {
+  if (rank > RANK.stall) return true;
+  const { needed, most } = rank === RANK.stall ? SEEDS.stall : SEEDS.cost;
+  const isClaim = target.kind === 'claim';
+  const duration = Math.min(scenario.duration + (isClaim ? MORE_TIME : 0), MAX_DURATION);
+  // An account looks beyond the end by itself, so a loss needs no second run with its own seed.
+  let shown = isClaim ? 0 : 1;
+  for (let tried = shown; shown < needed; tried += 1) {
+    const other = { ...scenario, seed: (scenario.seed + tried) >>> 0 };
+    const run = runOf({ ...other, duration }, simulation.protocol, target);
+    const control = controlOf({ scenario: other, protocol: run.protocol });
+    if (hitBeside(run, control, target)) shown += 1;
+    if (shown === 0 || tried + 1 - shown > most - needed || hitBeside(control, run, target)) return false;
   }
-  return !tried.some((one) => stalls(original(one)));
+  return true;
 }
 
-/** Ends early at the target, at an overflow, or when a process halts. */
-export function runOf(scenario: Scenario, protocol: ProtocolDefinition, target?: Target): Simulation {
+/** Ends early at the target, which defaults to the main claim, at an overflow, or when a process halts. */
+export function runOf(
+  scenario: Scenario,
+  protocol: ProtocolDefinition,
+  target = safetyClaimsOf(protocol)[0],
+): Simulation {
   const isOver = ({ verdicts, overflow }: Simulation) =>
     overflow !== undefined ||
     verdicts.some(({ claim, holds }) => holds === false && (claim === target?.id || claim === canGoOn.id));
@@ -83,46 +98,40 @@ function worstOf(broken: readonly Hit[], protocol: ProtocolDefinition): Pick<Fai
 /** No algorithm promises anything after a lost disk, or from a state that it cannot reach. */
 function isFair(scenario: Scenario, protocol: ProtocolDefinition): boolean {
   if (scenario.faults.some(({ kind }) => kind === 'wipe')) return false;
-  return protocolFor(original(scenario), protocol).whyImpossibleStart?.(scenario) === undefined;
+  return protocolFor(unchanged(scenario), protocol).whyImpossibleStart?.(scenario) === undefined;
 }
 
-function original({ rules: _, ...scenario }: Scenario): Scenario {
-  return scenario;
+function controlOf({ scenario, protocol }: Pick<Simulation, 'scenario' | 'protocol'>): Simulation {
+  return runUpTo(withOriginalRules(scenario, protocol), protocol, MAX_EVENTS);
 }
 
 function isSpared(control: Simulation, { target, at }: Hit): boolean {
-  return control.reached >= at && hitOn(control, target) === undefined;
+  return control.reached >= at && firstHitIn(control, [target]) === undefined;
 }
 
-function hitOn(run: Simulation, target: Target, dueBy?: TrueTime): Hit | undefined {
-  if (target.kind !== 'work') return firstHitIn(run, [target]);
-  return undoneIn(run, dueBy).find((hit) => hit.target.id === target.id);
+function hitBeside(run: Simulation, other: Simulation, target: Target): Hit | undefined {
+  const hit = target.kind === 'claim' ? firstHitIn(run, [target]) : lossIn(run, other);
+  return hit?.target.id === target.id ? hit : undefined;
 }
 
 function hitsIn(run: Simulation, targets: readonly Target[]): readonly Hit[] {
-  return targets.flatMap((target) => hitOn(run, target) ?? []);
+  return targets.flatMap((target) => firstHitIn(run, [target]) ?? []);
 }
 
 function livenessClaimsOf(protocol: ProtocolDefinition): readonly Target[] {
   return targetsOf(protocol).filter((_, index) => protocol.monitors[index]?.type === 'liveness');
 }
 
-function stallsIn(run: Simulation): readonly Hit[] {
-  return [...hitsIn(run, livenessClaimsOf(run.protocol)), ...undoneIn(run)];
-}
-
-/** A hit at the end of the run for each kind of work with a job that was due by then and is not done. */
-function undoneIn(run: Simulation, dueBy = run.reached): readonly Hit[] {
-  const { scenario, protocol, status, reached } = run;
-  if (status !== 'finished' || run.overflow || holdAt(scenario, reached - 1) !== undefined) return [];
-  // Ongoing work has a job under way at any end.
-  const isUndone = ({ jobs, isOngoing }: Work) =>
-    jobs.some((job) => job.status !== 'done' && job.from <= (isOngoing ? dueBy / 2 : dueBy));
-  return (protocol.work?.(passingWorld(run, reached), run) ?? operationWork(run)).filter(isUndone).map(({ id }) => ({
-    target: { kind: 'work', id, title: id },
-    at: reached,
+/** What the run's outcome holds against its rules, as a hit at its end. */
+function lossIn(run: Simulation, other: Simulation): Hit | undefined {
+  const loss = other.status === 'finished' ? atOnce(lossBeside(run, other)) : undefined;
+  if (loss === undefined) return undefined;
+  const { kind, id, fact, comparison } = loss;
+  return {
+    target: { kind, id, title: id },
+    at: run.reached,
     events: [],
-    message: '',
+    message: joined([fact, comparison]),
     simulation: run,
-  }));
+  };
 }

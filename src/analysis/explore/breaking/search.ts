@@ -6,7 +6,7 @@ import type { Scenario } from '../../../core/sim/scenario.ts';
 import { type Sharing, shareOut } from '../search.ts';
 import { QUICK_STRATEGIES, shrinkWhile } from '../shrink.ts';
 import type { Found } from '../target.ts';
-import { blamedHit, type Failure, failureIn, isLastingStall, RANK, runOf } from './blame.ts';
+import { blamedHit, type Failure, failureOf, isSure, RANK, runOf } from './blame.ts';
 import { breakingTries, type Lead } from './tries.ts';
 
 /** How far a search has come. A longer one goes on from there. */
@@ -21,6 +21,8 @@ export const NOT_BEGUN: Standing = { tried: 0, lead: undefined };
 export const FIRST_SECONDS = 10;
 /** Shrinking ends after this many events, because each attempt at a flood is slow. */
 const SHRINK_EVENTS = 200_000;
+/** Judging a loss costs about this many runs, because it and its original both go on. */
+const RUNS_FOR_LOSS = 6;
 
 /** The first lead from `first` up to, but without, `end`, perhaps on another thread. */
 type LeadSearcher = (first: number, end: number, toBeat: Lead | undefined) => Promise<Lead | undefined>;
@@ -76,18 +78,18 @@ export function createBreaker(scenario: Scenario, protocol: ProtocolDefinition, 
     return undefined;
   };
   const shortRun = (lead: Lead) =>
-    shrunk(present(failureIn(lead.scenario, protocol, lead.rank - 1), 'failure of the lead'), protocol);
+    shrunk(present(failureOf(runOf(lead.scenario, protocol), lead.rank - 1), 'failure of the lead'), protocol);
   return { firstLead, shortRun };
 }
 
 function shrunk(failure: Failure, protocol: ProtocolDefinition): Found {
-  const isSure = (found: Found) => failure.rank > RANK.stall || isLastingStall(found, protocol);
+  const isNoLuck = (found: Found) => isSure({ ...failure, ...found });
   // Testing a stall for luck takes many runs, so at first only the result is tested.
   const quick = smallest(failure, protocol, () => true);
-  return isSure(quick) ? quick : smallest(failure, protocol, isSure);
+  return isNoLuck(quick) ? quick : smallest(failure, protocol, isNoLuck);
 }
 
-function smallest(found: Found, protocol: ProtocolDefinition, isSure: (found: Found) => boolean): Found {
+function smallest(found: Found, protocol: ProtocolDefinition, counts: (found: Found) => boolean): Found {
   const { target } = found.hit;
   let events = 0;
   const attempts = shrinkWhile(found, protocol, QUICK_STRATEGIES, (scenario) => {
@@ -97,9 +99,9 @@ function smallest(found: Found, protocol: ProtocolDefinition, isSure: (found: Fo
     const isAlone = scenario.processes.length === 1 && found.scenario.processes.length > 1;
     if (isPart || isAlone || events > SHRINK_EVENTS) return undefined;
     const run = runOf(scenario, protocol, target);
-    events += run.trace.length;
+    events += run.trace.length * (target.kind === 'claim' ? 1 : RUNS_FOR_LOSS);
     const hit = blamedHit(run, target);
-    return hit && isSure({ scenario, hit }) ? hit : undefined;
+    return hit && counts({ scenario, hit }) ? hit : undefined;
   });
   return atOnce(attempts);
 }

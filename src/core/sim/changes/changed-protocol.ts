@@ -1,4 +1,4 @@
-/** A protocol whose scenario changes a rule: it gains a claim, and loses the sentences that were written for its rules. */
+/** A protocol whose scenario changes a rule: its processes may halt, and it gains a claim that they do not. */
 
 import { bilingual } from '#language';
 import * as strings from '#strings/decisions.ts';
@@ -69,9 +69,9 @@ function withRulesOf({ rules }: Pick<Scenario, 'rules'>, protocol: ProtocolDefin
   return twin;
 }
 
-/** Any sentence that gives a reason may rest on the old rule. The run is told from its steps and decisions instead. */
+/** Which states no run can reach depends on all the rules. */
 function changed(protocol: ProtocolDefinition): ProtocolDefinition {
-  const { tell, outcome, waitsFor, whyImpossibleStart, sceneCaption, ...rest } = protocol;
+  const { whyImpossibleStart: _, ...rest } = protocol;
   return { ...rest, monitors: [...protocol.monitors, canGoOn] };
 }
 

@@ -47,6 +47,17 @@ export function unchanged({ rules: _, ...scenario }: Scenario): Scenario {
   return { ...scenario, flaws: [] };
 }
 
+/** With the original text for each rule that has a line. Flaws in other rules stay. */
+export function withOriginalRules(scenario: Scenario, protocol: Changeable): Scenario {
+  const changed = rulesOf(protocol).filter(({ id }) => scenario.rules?.[id] !== undefined);
+  return withRules(scenario, protocol, Object.fromEntries(changed.map(({ id, is }) => [id, is])));
+}
+
+/** The texts that the page offers for a rule: leaving it out, and its usual mistakes. */
+export function offeredTexts(rule: RuleDefinition, protocol: Changeable): readonly string[] {
+  return [...new Set([rule.leftOut ?? [], mistakesOf(rule, protocol).map(({ text }) => text)].flat())];
+}
+
 /** The usual mistakes in a rule: its own, and the flaws that change only this rule. */
 export function mistakesOf(
   rule: RuleDefinition,

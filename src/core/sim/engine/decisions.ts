@@ -1,9 +1,8 @@
 /** Decisions are not in the trace: they come from replaying a step while its rules are recorded. */
 
 import { isSame } from '../../base/is-same.ts';
-import type { Value } from '../../language/expression.ts';
 import { rulesOf } from '../../rules/listing.ts';
-import { type RuleUse, usesIn, versionOf } from '../../rules/rule.ts';
+import { originalResult, type RuleUse, usesIn } from '../../rules/rule.ts';
 import type { Decision } from '../protocol/telling.ts';
 import type { Scenario } from '../scenario.ts';
 import type { EventId } from '../trace/trace-event.ts';
@@ -60,10 +59,4 @@ function decisionsOf(
       ? []
       : [{ ...use, rule, process, event, departs: originalResult(use) !== undefined }];
   });
-}
-
-/** The rule's result with its original expression, if that differs; undefined if it does not. */
-export function originalResult({ rule, facts, result }: RuleUse): Value | undefined {
-  const original = versionOf(rule).evaluate(facts);
-  return isSame(original, result) ? undefined : original;
 }

@@ -2,6 +2,7 @@
 
 import { assert } from '../../base/assert.ts';
 import { partitionPoint } from '../../base/count-while.ts';
+import type { FirstDepartures } from '../changes/first-departures.ts';
 import type { Finding, Match, Verdict } from '../protocol/claims.ts';
 import type { ProtocolDefinition } from '../protocol.ts';
 import type { Scenario, TrueTime } from '../scenario.ts';
@@ -30,6 +31,7 @@ export interface Simulation {
   readonly limit: Limit | undefined;
   /** Tells of a limit after which the run goes on, but is not judged. */
   readonly overflow: Finding | undefined;
+  readonly departures: FirstDepartures;
 }
 
 /** A keyframe with the monitors' state at that point. */
@@ -84,10 +86,10 @@ export function createHandle(
 ): Simulation {
   const { scenario } = state;
   const { protocol } = engine;
-  const { verdicts, matches, overflow } = engine.findings;
+  const { verdicts, matches, overflow, departures } = engine.findings;
   const limit = status === 'exhausted' ? limitOf(state) : undefined;
   const handle = withEngine(
-    { scenario, protocol, trace, verdicts, matches, reached, status, limit, overflow },
+    { scenario, protocol, trace, verdicts, matches, reached, status, limit, overflow, departures },
     state.stage ? { ...engine, memories: state.stage.memories() } : engine,
   );
   const { simulation: ahead } = engine.furthest;

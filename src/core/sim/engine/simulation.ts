@@ -1,5 +1,6 @@
-import { overflowIn } from '../../base/overflow.ts';
+import { type Overflow, overflowIn } from '../../base/overflow.ts';
 import { protocolFor } from '../changes/changed-protocol.ts';
+import { departuresAfter } from '../changes/first-departures.ts';
 import type { ProtocolDefinition } from '../protocol.ts';
 import type { Scenario, TrueTime } from '../scenario.ts';
 import { setStage } from '../staging/stage.ts';
@@ -27,7 +28,16 @@ import { limitOf } from './limits.ts';
 import { liveWorld } from './live-world.ts';
 import { newState, type SimulationState } from './simulation-state.ts';
 import { nextAt, startAll, step } from './step.ts';
-import { conclude, copyFindings, judgeInitial, noFindings, observe, stopJudging, watchOf } from './watch.ts';
+import {
+  conclude,
+  copyFindings,
+  type Findings,
+  judgeInitial,
+  noFindings,
+  observe,
+  stopJudging,
+  watchOf,
+} from './watch.ts';
 import { describeWorld } from './world-view.ts';
 
 export type { Simulation };
@@ -41,7 +51,7 @@ export function begin(scenario: Scenario, given: ProtocolDefinition, spacing = K
   const watch = watchOf(protocol);
   const findings = noFindings(watch);
   const world = liveWorld(state, writer);
-  stopJudging(watch, findings, world, overflowIn(startAll, state));
+  stopJudging(watch, findings, world, perform(startAll, state, findings));
   if (Object.keys(scenario.initial).length > 0) judgeInitial(watch, findings, world);
   observe(watch, findings, world, writer, 0);
   const checkpoints = [checkpointOf(state, findings)];
@@ -56,6 +66,22 @@ export function begin(scenario: Scenario, given: ProtocolDefinition, spacing = K
     replay: {},
     furthest: {},
   });
+}
+
+/** Notes the step's use of changed rules, and returns the limit that it meets. */
+function perform(
+  act: (state: SimulationState) => void,
+  state: SimulationState,
+  findings: Findings,
+): Overflow | undefined {
+  const { rules } = state.scenario;
+  if (rules === undefined) return overflowIn(act, state);
+  let overflow: Overflow | undefined;
+  const watched = () => {
+    overflow = overflowIn(act, state);
+  };
+  findings.departures = departuresAfter(watched, rules, findings.departures, state.events);
+  return overflow;
 }
 
 /** The amount of work after which a slice ends, or a function that returns true, after any step, to end it. */
@@ -102,7 +128,7 @@ function runSlice(state: SimulationState, engine: Engine, until: TrueTime, isSpe
     }
     if (due > stop || (state.steps > steps && isSpent()) || limitOf(state) !== undefined) break;
     const firstEvent = state.events;
-    stopJudging(watch, findings, world, overflowIn(step, state));
+    stopJudging(watch, findings, world, perform(step, state, findings));
     observe(watch, findings, world, writer, firstEvent);
     const totalEffort = state.protocol.effort?.() ?? 0;
     state.effort += totalEffort - effort;

@@ -1,6 +1,7 @@
 /** Runs monitors and situations on each step and collects their results. */
 
 import type { Overflow } from '../../base/overflow.ts';
+import type { FirstDepartures } from '../changes/first-departures.ts';
 import { undecided } from '../define/finding.ts';
 import { isStated } from '../goal/goal.ts';
 import { isTransportStep } from '../network/transport/steps.ts';
@@ -44,15 +45,16 @@ export interface Findings {
   readonly situationMemories: unknown[];
   readonly matches: Match[];
   overflow: Finding | undefined;
+  departures: FirstDepartures;
 }
 
-export function copyFindings({ memories, verdicts, situationMemories, matches, overflow }: Findings): Findings {
+export function copyFindings({ memories, verdicts, situationMemories, matches, ...rest }: Findings): Findings {
   return {
     memories: memories.slice(),
     verdicts: verdicts.slice(),
     situationMemories: situationMemories.slice(),
     matches: matches.slice(),
-    overflow,
+    ...rest,
   };
 }
 
@@ -97,6 +99,7 @@ export function noFindings({ monitors, situations }: Watch): Findings {
     situationMemories: situations.map(({ start }) => start),
     matches: [],
     overflow: undefined,
+    departures: {},
   };
 }
 

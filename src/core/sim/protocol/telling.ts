@@ -15,8 +15,16 @@ import type { World } from '../world.ts';
  */
 export type Weight = 'detail' | 'turn' | 'key' | 'harm';
 
+/** What a text needs in order to be true when a user has changed a rule (docs/rules.md). */
+export interface Assuming {
+  /** The text is withheld once one of these rules has decided otherwise than the original, anywhere in the run. */
+  readonly assumes?: readonly Rule[] | undefined;
+  /** What happens, without the reason. It takes the place of a withheld text, and must be true under any rules. */
+  readonly plain?: string | undefined;
+}
+
 /** Texts name processes by id. The page replaces each id with its name. */
-export interface Sentence {
+export interface Sentence extends Assuming {
   /** What happened and why it matters, in one or two short sentences. */
   readonly text: string;
   /** Two to four words for the strip. Equal titles with no fault between them are a repetition, which is told once. */
@@ -29,6 +37,8 @@ export interface Sentence {
 export interface Telling extends Sentence {
   /** The rule that the sentence rests on. The picture shows its deciding comparison in this step, or else its last departure. */
   readonly rule?: Rule | undefined;
+  /** A sentence also assumes the decisions of its own step, and those that it asks for, except for these rules. */
+  readonly despite?: readonly Rule[] | undefined;
   /** Defaults to `turn`. */
   readonly weight?: Weight | undefined;
   /** For a fault's event: the sentence that stays when several faults share the instant, and the lab lists them. */

@@ -1,5 +1,6 @@
 /** How a protocol says what its system is for. The outcome's colour and each fault's effect follow (docs/effects.md). */
 import type { ProcessId, TrueTime } from '../scenario.ts';
+import type { Assuming } from './telling.ts';
 
 /** One kind of work, such as writes, or having a leader. */
 export interface Work {
@@ -42,7 +43,7 @@ export interface Measure {
   readonly cost?: { readonly value: number; readonly tolerance?: number; readonly kind: 'slower' | 'harm' };
 }
 
-export interface Wait {
+export interface Wait extends Assuming {
   /** "S4 has 2 of the 3 votes that it needs." */
   readonly text: string;
   /** The processes that it must hear from. The lab adds which of them are down or out of reach. */

@@ -1,0 +1,43 @@
+/** Withholds the texts of a protocol that assume a rule which the user has changed (docs/rules.md). */
+import type { Simulation } from '../engine/simulation.ts';
+import type { Assuming } from '../protocol/telling.ts';
+import type { EventId } from '../trace/trace-event.ts';
+import { hasDeparted, NEVER } from './first-departures.ts';
+
+/** The ids of the changed rules that have departed up to this event. A protocol's texts allow for its own flaws. */
+export function unforeseenBy(
+  { scenario: { rules }, protocol, departures }: Simulation,
+  event: EventId,
+): readonly string[] {
+  const isFlaw = (id: string) =>
+    protocol.flaws.some(
+      ({ changes }) => changes?.[id] && Object.entries(changes).every(([rule, text]) => rules?.[rule] === text),
+    );
+  return Object.keys(departures).filter((id) => (departures[id] ?? NEVER) <= event && !isFlaw(id));
+}
+
+/** What may be said of `tell`'s text at this event. `restsOn` gives the ids of rules that it assumes without saying so. */
+export function underChanges<Told extends Assuming>(
+  run: Simulation,
+  event: EventId,
+  tell: () => Told | undefined,
+  restsOn?: (told: Told) => readonly string[],
+): Told | undefined {
+  if (!hasDeparted(run)) return tell();
+  const told = attempt(tell);
+  if (told === undefined) return undefined;
+  const assumed = [...(told.assumes ?? []).map(({ definition }) => definition.id), ...(restsOn?.(told) ?? [])];
+  if (!unforeseenBy(run, event).some((id) => assumed.includes(id))) return told;
+  const withheld = { phrases: undefined, safe: undefined, consequence: undefined };
+  return told.plain === undefined ? undefined : { ...told, ...withheld, text: told.plain };
+}
+
+/** A changed rule can lead to a state that a text's own assertions exclude. */
+function attempt<Told>(tell: () => Told): Told | undefined {
+  try {
+    return tell();
+  } catch (error) {
+    if (String(error).includes('Lightcone bug')) return undefined;
+    throw error;
+  }
+}

@@ -1,0 +1,43 @@
+/** A protocol's offered mistakes, and what their kept runs show. */
+import { failureOf, isSure, RANK, runOf } from '../../src/analysis/explore/breaking/blame.ts';
+import { rulesOf } from '../../src/core/rules/listing.ts';
+import { isSameRule, offeredTexts, withOriginalRules } from '../../src/core/sim/changes/rule-changes.ts';
+import { runToEnd, type Simulation } from '../../src/core/sim/engine/simulation.ts';
+import type { ProtocolDefinition } from '../../src/core/sim/protocol.ts';
+import type { Scenario } from '../../src/core/sim/scenario.ts';
+import { loadMistakeRuns } from '../../src/protocols/mistake-runs.ts';
+import { outcomeOf } from '../../src/story/outcome/outcome.ts';
+
+/** A kept run is judged while the user waits. */
+const MAX_EVENTS = 10_000;
+
+export async function offeredMistakes(protocol: ProtocolDefinition) {
+  const runs = await loadMistakeRuns(protocol);
+  return rulesOf(protocol).flatMap((rule) =>
+    offeredTexts(rule, protocol).map((text) => ({
+      line: `rule ${rule.id} ${JSON.stringify(text)}`,
+      rules: { [rule.id]: text },
+      kept: runs.find(({ rules }) => isSameRule(rule, text, rules?.[rule.id])),
+    })),
+  );
+}
+
+/** Why this scenario does not show its mistake; undefined if it does. */
+export function objectionTo(scenario: Scenario | undefined, protocol: ProtocolDefinition) {
+  if (scenario === undefined) return 'it has no run';
+  const failure = failureOf(runOf(scenario, protocol), RANK.none);
+  if (failure === undefined) return 'it does no worse than the original';
+  if (failure.hit.target.kind !== 'claim' && !isSure(failure)) return 'it does worse only by luck';
+  if (failure.hit.simulation.trace.length > MAX_EVENTS) return 'its run is too long';
+  const { result, text } = outcomeOf(runToEnd(withOriginalRules(scenario, protocol), protocol)) ?? {};
+  if (result === 'broken') return `the original fails too: ${text}`;
+  const shown = outcomeOf(runToEnd(scenario, protocol))?.result;
+  return shown === (failure.rank === RANK.cost ? 'allowed' : 'broken') ? undefined : `its outcome is ${shown}`;
+}
+
+/** The claims that break in no gallery run and no kept run. */
+export async function unbrokenClaims(protocol: ProtocolDefinition, galleryRuns: readonly Simulation[]) {
+  const runs = [...galleryRuns, ...(await loadMistakeRuns(protocol)).map((one) => runToEnd(one, protocol))];
+  const broken = runs.flatMap(({ verdicts }) => verdicts.flatMap(({ claim, holds }) => (holds === false ? claim : [])));
+  return protocol.monitors.map(({ id }) => id).filter((id) => !broken.includes(id));
+}
