@@ -53,7 +53,12 @@ function printEnds(scenario: Scenario, protocol: ProtocolDefinition): void {
 async function search(scenario: Scenario, protocol: ProtocolDefinition): Promise<Scenario | undefined> {
   const start = process.cpuUsage();
   const isLate = () => process.cpuUsage(start).user > Number(values.search) * 1e6;
-  const { firstLead, shortRun } = createBreaker(scenario, protocolFor(scenario, protocol), isLate);
+  const { firstLead, shortRun } = createBreaker({
+    scenario,
+    protocol: protocolFor(scenario, protocol),
+    kept: [],
+    isLate,
+  });
   let lead: Lead | undefined;
   for (let position = 0; !isLate() && (lead?.rank ?? RANK.none) < RANK.invariant; position += 1)
     lead = (await firstLead(position, position + 1, lead)) ?? lead;

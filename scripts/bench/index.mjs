@@ -8,10 +8,10 @@ import { chromium } from '@playwright/test';
 import { preview } from 'vite';
 import { median } from './browser.mjs';
 import { breaking, checkers, deliveries, finding, maps, programs, staged, verify } from './commands.mjs';
-import { drag, effect, load, map, playing, practice } from './page.mjs';
+import { drag, effect, load, map, mistake, playing, practice } from './page.mjs';
 
 const CACHE = resolve('node_modules/.cache/lightcone');
-const PAGE_BENCHMARKS = { load, playing, drag, effect, practice, map };
+const PAGE_BENCHMARKS = { load, playing, drag, effect, practice, map, mistake };
 const BENCHMARKS = { deliveries, staged, verify, checkers, programs, maps, finding, breaking, ...PAGE_BENCHMARKS };
 
 const { values: options, positionals } = parseArgs({

@@ -205,3 +205,38 @@ async function framesPerSecond() {
   observer.disconnect();
   return (frames * 1000) / ms;
 }
+
+/** A usual mistake in each topic's first run. At the CPU's full speed, like the map. Only in the current checkout. */
+export async function mistake({ browser, address, isCurrent }) {
+  if (!isCurrent) return {};
+  const times = [];
+  for (const path of firstRuns().filter((one) => !one.startsWith('links/'))) {
+    const page = await newPage(browser);
+    await page.goto(`${address}#/${path}~t=0`);
+    await page.getByRole('tab', { name: 'Rules', exact: true }).click();
+    const button = await firstMistake(page);
+    await page.waitForTimeout(1000);
+    times.push(await untilPainted(page, 'pointerup', '[data-found="true"]', () => button.click()));
+    await page.close();
+  }
+  return {
+    'from a mistake to its run, median, ms': median(times),
+    'from a mistake to its run, slowest, ms': Math.max(...times),
+  };
+}
+
+async function firstMistake(page) {
+  const rules = page.locator('[data-rule]');
+  await rules.first().waitFor({ state: 'attached' });
+  for (const rule of await rules.all()) {
+    await rule.evaluate((row) => row.closest('details').setAttribute('open', ''));
+    if (await rule.locator('s').count()) continue;
+    if ((await rule.getAttribute('data-open')) === 'false') await rule.getByRole('button').first().click();
+    const leaveOut = rule.getByRole('button', { name: 'Leave out' });
+    if (await leaveOut.count()) return leaveOut;
+    await rule.getByRole('button', { name: 'Change', exact: true }).click();
+    const usual = rule.locator('button:has(code)');
+    if (await usual.count()) return usual.first();
+  }
+  throw new Error(`${page.url()} offers no mistake`);
+}

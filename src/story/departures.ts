@@ -24,11 +24,17 @@ export function departuresOf(run: Run): readonly Departure[] {
   return [
     ...changedRules(run).map(({ says, source, expression }) => ({
       label: strings.changedRule,
-      text: strings.ruleIsNow(says.replace(/[.。]$/, ''), expression),
+      text: tellChange(says.replace(/[.。]$/, ''), expression),
       source,
     })),
     ...flawsInForce(run).map(({ rule, source }) => ({ label: strings.missingRule, text: rule, source })),
   ];
+}
+
+/** A bare `true` after a rule's sentence would read as if that sentence held. */
+function tellChange(says: string, expression: string): string {
+  if (expression === 'true') return strings.ruleIsUnchecked(says);
+  return expression === 'false' ? strings.ruleNeverApplies(says) : strings.ruleIsNow(says, expression);
 }
 
 /** Each label once, with all its texts. */

@@ -44,7 +44,7 @@ const FEW_VOTES = 'raft duration=1s\nrule enough-votes "votes>=2"';
 it('names a changed rule with its expression, and marks where it first matters', () => {
   const run = runText(FEW_VOTES);
   const place = atOnce(findFlawPlace(run));
-  expect(figureSvg(run, 0)).toMatch(/Rule changed:.*majority.* is now: votes ≥ 2/s);
+  expect(figureSvg(run, 0)).toMatch(/Rule changed:.*majority.* is replaced by votes ≥ 2/s);
   expect(figureSvg(run, place.at, { figure: 'timeline' })).toContain('>rule changed<');
   expect(tellFlawPlace(run, place)).toMatch(/^With the original rules/);
   expect(drawPremise(run, { ending: '' }, 900, FONTS.label).shapes[0].text).toContain(

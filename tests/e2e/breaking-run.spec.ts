@@ -15,6 +15,7 @@ test('a changed rule gets a run that breaks, and a harmless one a search that ca
   await expect(page.getByTestId('moment')).toBeInViewport();
   await page.setViewportSize({ width: 1440, height: 900 });
   await expect(claims).toContainText('✗');
+  await expect(page.locator('[data-rule="keeps-vote"]')).toHaveAttribute('data-open', 'true');
   await expect(status).toContainText('The open run breaks a claim. That does not happen');
   await expect.poll(() => time(page)).toBeLessThan(1);
   await expect(page).toHaveURL(/^(?=.*keeps-vote)(?=.*crash)/);

@@ -5,6 +5,7 @@ import { rulesOf } from '../../src/core/rules/listing.ts';
 import { printRule } from '../../src/core/rules/print-rule.ts';
 import { originalResult, versionOf } from '../../src/core/rules/rule.ts';
 import { printText } from '../../src/core/scenario/print.ts';
+import { hasDeparted } from '../../src/core/sim/changes/first-departures.ts';
 import { changesIn, isSameRule, mistakesOf, withRules } from '../../src/core/sim/changes/rule-changes.ts';
 import { decisionsAt } from '../../src/core/sim/engine/decisions.ts';
 import { advance, begin, runToEnd } from '../../src/core/sim/engine/simulation.ts';
@@ -15,6 +16,8 @@ import { illustrator } from '../../src/media/illustrator.ts';
 import { DECK } from '../../src/media/slide-layout.ts';
 import { explainRun } from '../../src/node/api/explain.ts';
 import { pictureIds } from '../../src/protocols/figure-titles.ts';
+import { occasionAt, tellByProtocol } from '../../src/story/moments/decision-telling.ts';
+import { toldOutcome } from '../../src/story/outcome/account.ts';
 import { galleryRun } from '../support/gallery-run.ts';
 import { picker, withClicks } from '../support/random-clicks.ts';
 import { randomText } from '../support/random-rule.ts';
@@ -33,6 +36,11 @@ function hasDifference(run, from, to) {
   for (let id = run.trace.countAt(from - 1); id < run.trace.countAt(to); id += 1)
     if (decisionsAt(run, id).some((one) => originalResult(one) !== undefined)) return true;
   return false;
+}
+
+function sentencesOf(run) {
+  const events = Array.from({ length: Math.min(run.trace.length, 500) }, (_, id) => occasionAt(run, id));
+  return [...events.map((at) => tellByProtocol(run, at)?.text), toldOutcome(run)?.text];
 }
 
 function expectToldAndDrawn(run, pick) {
@@ -87,8 +95,9 @@ describe.each(protocols.filter(({ listing }) => listing))('the rules of $id', (p
       const run = advance(begin(scenario, protocol), scenario.duration, MAX_WORK);
       expect(run.status).toBe('finished');
       // Only a recorded decision can make the run differ.
-      if (!hasDifference(run, 0, run.reached))
-        expect(traceHash(run.trace)).toBe(traceHash(runToEnd(base, protocol).trace));
+      if (hasDifference(run, 0, run.reached)) expect(hasDeparted(run)).toBe(true);
+      else expect(traceHash(run.trace)).toBe(traceHash(runToEnd(base, protocol).trace));
+      if (!hasDeparted(run)) expect(sentencesOf(run)).toEqual(sentencesOf(runToEnd(base, protocol)));
       expectToldAndDrawn(run, pick);
     } catch (error) {
       error.message += `\n${text}`;

@@ -14,8 +14,8 @@ interface Shard {
 
 export interface Search {
   readonly base: Scenario;
-  /** A run to try before all others. */
-  readonly first?: Scenario | undefined;
+  /** Runs to try before all others. */
+  readonly first?: readonly Scenario[];
   readonly protocol: ProtocolDefinition;
   /** Any one of them will do. */
   readonly targets: readonly Target[];
@@ -33,8 +33,9 @@ export function triesOf(search: Search, isLate?: () => boolean): Tries {
   let last: { readonly position: number; readonly found: Found } | undefined;
   return (position) => {
     if (last?.position === position) return last.found;
-    const found =
-      confirmed(search, position === 0 ? search.first : undefined) ?? confirmed(search, scenarioAt(position));
+    let found: Found | undefined;
+    for (const scenario of (position === 0 && search.first) || []) found ??= confirmed(search, scenario);
+    found ??= confirmed(search, scenarioAt(position));
     if (found !== undefined) last = { position, found };
     return found;
   };

@@ -2,11 +2,13 @@
 
 import { expose } from 'comlink';
 import * as strings from '#strings/explore.ts';
+import { isAboutChange, keptFor } from '../../analysis/explore/breaking/bases.ts';
 import { createBreaker } from '../../analysis/explore/breaking/search.ts';
 import type { Lead } from '../../analysis/explore/breaking/tries.ts';
 import { firstHitOf, triesOf } from '../../analysis/explore/search.ts';
 import { shrink } from '../../analysis/explore/shrink.ts';
 import type { Space } from '../../analysis/explore/space.ts';
+import { isWhole } from '../../analysis/explore/space.ts';
 import { type Target, targetsOf } from '../../analysis/explore/target.ts';
 import { present } from '../../core/base/assert.ts';
 import { printText } from '../../core/scenario/print.ts';
@@ -14,6 +16,7 @@ import { parseText } from '../../core/scenario/text.ts';
 import type { TrueTime } from '../../core/sim/scenario.ts';
 import type { EventId } from '../../core/sim/trace/trace-event.ts';
 import { loaded, loadFor, protocolOf } from '../../protocols/loading.ts';
+import { loadMistakeRuns } from '../../protocols/mistake-runs.ts';
 import { createProgressTimer, reportProgress } from '../../scheduling/worker.ts';
 
 export interface ExploreRequest {
@@ -66,13 +69,14 @@ async function open({ text, own, targets: wanted, space }: ExploreRequest) {
   );
   if (targets.length === 0) throw new Error(strings.whatWasAskedForDoes);
   const shard = { index: 0, count: 1 };
-  const first = own === undefined ? undefined : (await read(own)).base;
+  const kept = isAboutChange(base, targets) && isWhole(space, base, protocol) ? await loadMistakeRuns(protocol) : [];
+  const first = [...(own === undefined ? [] : [(await read(own)).base]), ...keptFor(base, kept)];
   return { protocol, tries: triesOf({ base, first, protocol, targets, space, shard }) };
 }
 
 async function openBreaking(text: string) {
   const { base, protocol } = await read(text);
-  return { protocol, ...createBreaker(base, protocol) };
+  return { protocol, ...createBreaker({ scenario: base, protocol, kept: await loadMistakeRuns(protocol) }) };
 }
 
 /** `text` is a scenario that changes a rule. */

@@ -30,6 +30,9 @@ export function Outcome({ isBrief }: { readonly isBrief: boolean }) {
   // Show no outcome while the future is hidden, which is when the findings end at the playhead.
   const outcome = findings === simulation && found?.input === simulation ? found.value : undefined;
   const isAllowed = outcome?.result === 'allowed';
+  // Work that a changed rule never does is a failure that no claim reports.
+  const isStalled = outcome?.result === 'broken' && summary.result !== 'broken';
+  const note = isStalled ? `✗ ${strings.changeStopsWork}` : isAllowed ? `– ${strings.noClaimForbids}` : undefined;
   // Unless the protocol describes its own outcome, a good outcome would only repeat the summary.
   const addsNews = outcome?.result === 'broken' || simulation.protocol.outcome !== undefined || hasGoal(simulation);
   const needsRoom = useUi(({ tab }) => tab === 'rules') && simulation.scenario.rules !== undefined;
@@ -38,7 +41,11 @@ export function Outcome({ isBrief }: { readonly isBrief: boolean }) {
   // A path ends with its own result.
   const hasPath = useUi(({ path }) => path !== undefined);
   const isShown =
-    !isAhead && !hasPath && told === undefined && outcome !== undefined && (isAllowed || (addsNews && !isBrief));
+    !isAhead &&
+    !hasPath &&
+    told === undefined &&
+    outcome !== undefined &&
+    (note !== undefined || (addsNews && !isBrief));
   return (
     <div className={styles.outcome}>
       {isAhead && <OutcomeAhead />}
@@ -52,10 +59,10 @@ export function Outcome({ isBrief }: { readonly isBrief: boolean }) {
         type="button"
         onClick={() => showView('claims')}
         className={styles.summary}
-        data-result={isAllowed ? 'open' : result}
+        data-result={isAllowed ? 'open' : isStalled && !isGoalReached ? 'broken' : result}
         data-testid="claims-summary"
       >
-        {isAllowed && !isGoalReached ? `– ${strings.noClaimForbids}` : text}
+        {isGoalReached ? text : (note ?? text)}
         <ChevronRight size={15} aria-hidden="true" />
       </button>
     </div>

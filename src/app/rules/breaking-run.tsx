@@ -5,14 +5,14 @@ import * as strings from '#strings/breaking-run.ts';
 import { itDidNotWork, stoppedAfterRuns } from '#strings/explore.ts';
 import { RANK } from '../../analysis/explore/breaking/blame.ts';
 import type { Pieces } from '../../core/base/pieces.ts';
+import { joined } from '../../core/base/words.ts';
 import { isWrittenAlike } from '../../core/sim/as-written.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
 import type { TrueTime } from '../../core/sim/scenario.ts';
 import { useTask } from '../../scheduling/use-task.ts';
 import { withNames } from '../../story/names.ts';
-import { type Account, accountOf } from '../../story/outcome/account.ts';
-import { tellEntries } from '../../story/outcome/tell-account.ts';
-import { findingOf } from '../../story/standing.ts';
+import { type Loss, lossBeside, originalRun } from '../../story/outcome/changed-rules.ts';
+import { findingOf, firstBroken } from '../../story/standing.ts';
 import controls from '../../views/ui/controls.module.css';
 import { langOf } from '../../views/ui/english-only.tsx';
 import { foundRun } from '../explore/found-run.ts';
@@ -28,7 +28,7 @@ export function BreakingRun() {
   useEffect(() => {
     if (change !== undefined && change !== searched) searchOnce(change);
   }, [change, searched]);
-  const computed = useTask(found, accountOfText);
+  const computed = useTask(found, judgeFound);
   const isCurrent = change === searched && computed !== undefined && computed.input === found;
   const failure = isCurrent && computed.value && lead ? failureOf(computed.value, lead.target) : undefined;
   const ended = useSession(({ simulation, dragBase }) =>
@@ -37,14 +37,15 @@ export function BreakingRun() {
   const judged = useTask(ended, judgeOpenRun);
   const open = judged?.input === ended ? judged?.value : undefined;
   const isSearching = isBusy || !isCurrent;
-  const isStall = lead?.rank === RANK.stall;
+  const heading =
+    lead?.rank === RANK.cost ? strings.canCost : lead?.rank === RANK.stall ? strings.canStall : strings.canBreak;
   const status = () => {
     if (isSearching) return failure ? strings.searchingForWorse : strings.searching;
     if (error !== undefined) return itDidNotWork(error);
     if (isStopped) return stoppedAfterRuns(shown);
     if (!open?.isClear) return '';
     if (failure === undefined) return open.text ? strings.noFailureByChange(tried) : strings.noFailure(tried);
-    return lead?.rank === RANK.harm ? '' : strings.nothingWorse(tried);
+    return lead?.rank === RANK.harm || tried <= 1 ? '' : strings.nothingWorse(tried);
   };
   if (change === undefined) return null;
   return (
@@ -53,8 +54,9 @@ export function BreakingRun() {
         {open?.text && `${open.text} `}
         {failure && (
           <>
-            <strong>{isStall ? strings.canStall : strings.canBreak}</strong>{' '}
-            <span lang={langOf(`protocol:${failure.run.protocol.id}`)}>{failure.text}</span>{' '}
+            <strong>{heading}</strong> <span lang={langOf(`protocol:${failure.run.protocol.id}`)}>
+              {failure.text}
+            </span>{' '}
           </>
         )}
         {status()}
@@ -83,15 +85,20 @@ interface ShownFailure {
   readonly text: string;
 }
 
-function* accountOfText(text: string | undefined): Pieces<Account | undefined> {
-  const run = text === undefined ? undefined : yield* foundRun(text);
-  return run && (yield* accountOf(run));
+interface FoundRun {
+  readonly run: Simulation;
+  readonly loss: Loss | undefined;
 }
 
-/** `target` is the id of a claim, or of a kind of work. */
-function failureOf({ run, entries }: Account, target: string): ShownFailure {
+function* judgeFound(text: string | undefined): Pieces<FoundRun | undefined> {
+  const run = text === undefined ? undefined : yield* foundRun(text);
+  return run && { run, loss: firstBroken(run) ? undefined : yield* lossBeside(run, yield* originalRun(run)) };
+}
+
+/** `target` is the id of a claim, or of a loss. */
+function failureOf({ run, loss }: FoundRun, target: string): ShownFailure {
   const verdict = run.verdicts.find(({ claim, holds }) => claim === target && holds === false);
-  const text = verdict ? findingOf(run, verdict) : tellEntries(entries.filter(({ work }) => work.id === target));
+  const text = verdict ? findingOf(run, verdict) : joined([loss?.fact, loss?.comparison]);
   return { run, at: verdict?.at ?? run.reached, text: withNames(run, text) };
 }
 

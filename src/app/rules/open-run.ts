@@ -1,13 +1,15 @@
 /** What the open run shows about its changed rules. The search cannot tell: it skips some runs, and all later edits. */
 import * as strings from '#strings/breaking-run.ts';
+import { notWithOriginal } from '#strings/decisions.ts';
 import type { Pieces } from '../../core/base/pieces.ts';
+import { joined } from '../../core/base/words.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
-import { extraRun } from '../../story/extra-run.ts';
 import { accountOf } from '../../story/outcome/account.ts';
+import { lossBeside, originalRun, tellUntested } from '../../story/outcome/changed-rules.ts';
 import { shownClaims } from '../../story/standing.ts';
 
 export interface OpenRun {
-  /** Empty if nothing goes wrong in it. */
+  /** Empty if it puts the change to the test, and nothing goes wrong. */
   readonly text: string;
   /** Nothing in it counts against the change, so "no failure" may be said. */
   readonly isClear: boolean;
@@ -19,15 +21,20 @@ export function* judgeOpenRun(run: Simulation | undefined): Pieces<OpenRun | und
   const isBroken = broken.length > 0;
   if (!isBroken && (run.overflow || run.status === 'exhausted'))
     return { text: strings.openMeetsLimit, isClear: false };
-  if (!isBroken && (yield* accountOf(run)).status !== 'short') return { text: '', isClear: true };
-  const { rules: _, ...original } = run.scenario;
-  const control = yield* extraRun(run, original);
-  const fact = isBroken ? strings.openBreaks : strings.openLeavesWork;
+  const isShort = !isBroken && (yield* accountOf(run)).status === 'short';
+  const fact = isBroken ? strings.openBreaks : isShort ? strings.openLeavesWork : '';
+  const control = yield* originalRun(run);
   if (control === undefined) return { text: fact, isClear: false };
-  const isClear = isBroken
+  const loss = isBroken ? undefined : yield* lossBeside(run, control);
+  if (fact === '') return { text: joined([loss && strings.openDoesWorse, tellUntested(run)]), isClear: !loss };
+  const isShared = isBroken
     ? broken.every((claim) => brokenIn(control).includes(claim))
     : (yield* accountOf(control)).status === 'short';
-  return { text: `${fact} ${isClear ? strings.alsoWithOriginal : strings.notWithOriginal}`, isClear };
+  if (isShared && loss) return { text: strings.openDoesWorse, isClear: false };
+  return {
+    text: joined([fact, isShared ? strings.alsoWithOriginal : notWithOriginal, tellUntested(run)]),
+    isClear: isShared,
+  };
 }
 
 function brokenIn(run: Simulation): readonly string[] {

@@ -3,8 +3,10 @@
 import { useEffect, useMemo, useRef, useState } from 'react';
 import * as strings from '#strings/rules.ts';
 import { rulesOf } from '../../core/rules/listing.ts';
+import { NEVER } from '../../core/sim/changes/first-departures.ts';
 import { changesIn } from '../../core/sim/changes/rule-changes.ts';
 import { type Decision, decisionsAt } from '../../core/sim/engine/decisions.ts';
+import { lastDeparture } from '../../core/sim/engine/departures.ts';
 import { keyDecision } from '../../story/moments/decision-telling.ts';
 import controls from '../../views/ui/controls.module.css';
 import { langOf } from '../../views/ui/english-only.tsx';
@@ -88,14 +90,19 @@ function useDecisions(): {
   const isSelected = selected !== undefined && (seen.cursor === cursor || run.trace.at(selected) === cursor);
   const event = isSelected ? selected : isStale ? undefined : moment?.event;
   const rule = isSelected ? undefined : moment?.rule;
+  const isFailure = !isSelected && (moment?.result === 'broken' || moment?.result === 'allowed');
   const [decisions, key] = useMemo(() => {
     const all = decisionsAt(run, event ?? -1);
+    // A failure is about the changed rule, even if another one decides at that instant.
+    const changed = isFailure ? Object.keys(run.departures).find((id) => run.departures[id] !== NEVER) : undefined;
+    if (changed !== undefined) {
+      const last = lastDeparture(run, changed, event ?? run.trace.length - 1);
+      return [last ? [...all, last] : all, changed] as const;
+    }
     // A process asks one rule after another, so the last one has settled the matter.
-    return [
-      all,
-      keyDecision(run, { event, rule }) ?? all.findLast((one) => one.rule.facts.length > 0) ?? all[0],
-    ] as const;
-  }, [run, event, rule]);
+    const decision = keyDecision(run, { event, rule }) ?? all.findLast((one) => one.rule.facts.length > 0) ?? all[0];
+    return [all, decision?.rule.id] as const;
+  }, [run, event, rule, isFailure]);
   const own = chosen?.at === cursor && chosen.selection === selection ? chosen : undefined;
-  return { decisions, current: own?.id ?? key?.rule.id, isClosed: own?.isOpen === false };
+  return { decisions, current: own?.id ?? key, isClosed: own?.isOpen === false };
 }

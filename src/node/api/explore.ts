@@ -1,5 +1,9 @@
 /** Searches seeds and faults for a run that shows a target, and shrinks that run. */
-import { confirmed, countOf, type Search, type Searcher, shareOut, triesOf } from '../../analysis/explore/search.ts';
+
+import { isAboutChange, keptFor } from '../../analysis/explore/breaking/bases.ts';
+import { RANK } from '../../analysis/explore/breaking/blame.ts';
+import { NOT_BEGUN, shortRun } from '../../analysis/explore/breaking/search.ts';
+import type { Search } from '../../analysis/explore/search.ts';
 import { shrink } from '../../analysis/explore/shrink.ts';
 import { ADDABLE, type AddableKind, aimedSpace, type SeedSpace, USUAL_SPACE } from '../../analysis/explore/space.ts';
 import { storyOf } from '../../analysis/explore/story.ts';
@@ -17,8 +21,8 @@ import { printText } from '../../core/scenario/print.ts';
 import { GOAL } from '../../core/sim/goal/goal.ts';
 import { misfitOf } from '../../core/sim/goal/goal-situation.ts';
 import type { ProtocolDefinition } from '../../core/sim/protocol.ts';
-import type { Scenario } from '../../core/sim/scenario.ts';
-import { createExploreWorker, type ExploreWorker } from './explore-worker.ts';
+import { loadMistakeRuns } from '../../protocols/mistake-runs.ts';
+import { findHit, findLead } from './explore-threads.ts';
 import { doubtsNote } from './goal-answer.ts';
 import { OptionError } from './input-error.ts';
 import type { Opened } from './open-scenario.ts';
@@ -31,6 +35,10 @@ type Options = Unchecked<(typeof EXPLORE_OPTIONS)[number]>;
 const MAX_SEED = 2 ** 32 - 1;
 const MAX_SHARDS = 100_000;
 const MAX_FAULTS = 20;
+/** With any of these, a search keeps to the given scenario. */
+const RESTRICTIONS = ['seeds', 'shard', 'faults', 'kinds', 'delays'] as const;
+/** The part of the time for failures that a changed rule causes. The rest finds those of a flaw or an option. */
+const SHARE_OF_CHANGE = 0.75;
 
 export async function exploreScenario(
   opened: Opened,
@@ -42,11 +50,17 @@ export async function exploreScenario(
   const threads = readCount(options.workers, 'workers', 0, 64) ?? 1;
   const targets = readTargets(options, protocol);
   const isForGoal = isGoal(targets, protocol);
-  const first = isForGoal && options.seeds === undefined && seconds === undefined ? base : undefined;
+  const isOfChange = isAboutChange(base, targets) && RESTRICTIONS.every((name) => options[name] === undefined);
+  const triesOwn = isForGoal && options.seeds === undefined && seconds === undefined;
+  const first = isOfChange ? [base, ...keptFor(base, await loadMistakeRuns(protocol))] : triesOwn ? [base] : [];
   const search = { base, first, protocol, targets, space: readSpace(options, opened), shard: readShard(options.shard) };
   if (isForGoal && misfitOf(protocol) !== undefined) return null;
-  const found = await find(search, seconds ?? Number.POSITIVE_INFINITY, threads, onProgress);
-  if (found === undefined) return null;
+  const share = isOfChange && options.find === undefined ? SHARE_OF_CHANGE : 0;
+  const effort = (part: number) => ({ seconds: part * (seconds ?? Number.POSITIVE_INFINITY), threads, onProgress });
+  const { lead, tried } = share > 0 ? await findLead(search, effort(share)) : NOT_BEGUN;
+  const isSettled = lead !== undefined && (lead.isKept || lead.rank >= RANK.invariant);
+  const found = isSettled ? undefined : await findHit(search, effort(1 - share), tried);
+  if (found === undefined) return lead ? resultOf(shortRun(lead, protocol), protocol) : null;
   let smallest = found;
   for (const step of shrink(found, protocol, found.hit.target)) {
     smallest = step.smallest;
@@ -55,50 +69,11 @@ export async function exploreScenario(
   return resultOf(smallest, protocol);
 }
 
-/** With several threads this one only hands out tries: running one would keep the others waiting. */
-async function find(
-  search: Search,
-  seconds: number,
-  threads: number,
-  onProgress: ExploreOptions['onProgress'],
-): Promise<Found | undefined> {
-  const total = countOf(search);
-  const hits = new Map<number | undefined, Scenario>();
-  const workers =
-    threads > 1 ? Array.from({ length: threads }, () => createExploreWorker(search)) : [here(search, seconds)];
-  const searchers = workers.map(
-    ({ run }): Searcher =>
-      async (position) => {
-        const scenario = await run(position);
-        if (scenario !== undefined) hits.set(position, scenario);
-        return scenario && position;
-      },
-  );
-  try {
-    const position = await shareOut(searchers, {
-      count: total,
-      batch: 1,
-      seconds,
-      now: () => performance.now(),
-      wait: (ms) => new Promise((resolve) => setTimeout(resolve, ms).unref()),
-      onProgress: (tried) => onProgress?.({ phase: 'searching', tried, total }),
-    });
-    return confirmed(search, hits.get(position));
-  } finally {
-    await Promise.all(workers.map(({ stop }) => stop()));
-  }
-}
-
-function here(search: Search, seconds: number): ExploreWorker {
-  const deadline = performance.now() + seconds * 1000;
-  const tries = triesOf(search, () => performance.now() > deadline);
-  return { run: async (position) => tries(position)?.scenario, stop: async () => {} };
-}
-
 function resultOf({ scenario, hit }: Found, protocol: ProtocolDefinition): ExploreResult {
   const { trace } = hit.simulation;
   const story = storyOf(trace, scenario.faults, hit.events).map((id) => trace.event(id));
-  const note = doubtsNote(hit);
+  const isLoss = hit.target.kind === 'work' || hit.target.kind === 'cost';
+  const note = isLoss ? hit.message : doubtsNote(hit);
   return {
     ...(note && { note }),
     found: hit.target.id,

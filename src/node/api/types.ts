@@ -186,9 +186,9 @@ export type ExploreProgress =
   | { readonly phase: 'shrinking'; readonly tried: number };
 
 export interface ExploreResult {
-  /** For a goal: how the run may miss what was meant. */
+  /** For a goal: how the run may miss what was meant. For a changed rule that breaks no claim: what it loses. */
   readonly note?: string;
-  /** The id of the claim or situation. */
+  /** The id of the claim or situation. Under a changed rule it may name undone work or a cost instead. */
   readonly found: string;
   /** When it happens, in µs of true time. */
   readonly at: number;

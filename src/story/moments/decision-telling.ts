@@ -72,7 +72,7 @@ export function tellByProtocol(run: Simulation, at: Occasion): Telling | undefin
 }
 
 /** The step's own words, which give no reason. */
-function tellBare({ protocol }: Simulation, event: TraceEvent, weight?: Weight): Telling | undefined {
+export function tellBare({ protocol }: Simulation, event: TraceEvent, weight?: Weight): Telling | undefined {
   const said = event.kind === 'step' ? protocol.sentence(event) : undefined;
   if (said === undefined) return undefined;
   // A protocol's own titles may assume the original rule, so the title is the first clause.
@@ -108,14 +108,19 @@ function tellRoutine(run: Simulation, event: TraceEvent): Telling {
   return (main !== undefined && tellBare(run, trace.seen(main))) || tellHandler(run, event, '');
 }
 
+/** Under a changed rule, the events that the first broken claim cites. */
+export function citedEvents(run: Simulation): readonly EventId[] {
+  return (hasDeparted(run) && run.verdicts.find(({ holds }) => holds === false)?.events) || [];
+}
+
 /** The first difference of a run is often harmless. These many, counted back from a violation, are told too. */
 const LAST_DIFFERENCES = 2;
 
 /** Under a changed rule: the first difference, the moments that a broken claim cites, and the last differences before those. */
 export function evidenceAmong(run: Simulation, moments: readonly Moment[]): readonly Moment[] {
   if (!hasDeparted(run)) return [];
-  const { trace, verdicts } = run;
-  const { events = [] } = verdicts.find(({ holds }) => holds === false) ?? {};
+  const { trace } = run;
+  const events = citedEvents(run);
   const end = events.length > 0 ? handlerOf(trace, Math.max(...events)) : -1;
   const differing = moments.filter(({ event = -1 }) => differencesAt(run, event).length > 0);
   const causes = differing.filter(({ event = -1 }) => end >= 0 && compare(trace, event, end) === 'before');

@@ -7,13 +7,20 @@ import type { Simulation } from '../../core/sim/engine/simulation.ts';
 import { GOAL } from '../../core/sim/goal/goal.ts';
 import { isTransportStep } from '../../core/sim/network/transport/steps.ts';
 import type { Match } from '../../core/sim/protocol/claims.ts';
-import type { Weight } from '../../core/sim/protocol/telling.ts';
+import type { Telling, Weight } from '../../core/sim/protocol/telling.ts';
 import type { Scenario, TrueTime } from '../../core/sim/scenario.ts';
-import type { EventId } from '../../core/sim/trace/trace-event.ts';
+import type { EventId, TraceEvent } from '../../core/sim/trace/trace-event.ts';
 import { handlerOf } from '../find-messages.ts';
 import { stagesOf, statedMatches, tellMatch, tellStage } from '../goal.ts';
 import { findingOf } from '../standing.ts';
-import { occasionAt, tellByProtocol, tellDifference, withDifference } from './decision-telling.ts';
+import {
+  citedEvents,
+  occasionAt,
+  tellBare,
+  tellByProtocol,
+  tellDifference,
+  withDifference,
+} from './decision-telling.ts';
 import { defaultTelling, defaultTitle } from './default-telling.ts';
 import { isSpareCopy, marksAt } from './fault-marks.ts';
 import { faultMoment } from './fault-moment.ts';
@@ -65,6 +72,7 @@ export function* momentOfInstant(simulation: Simulation, at: TrueTime): Pieces<M
     if (moment && moment.weight !== 'detail') turns.push(moment);
     if (isNew) yield;
   }
+  best ??= citedMoment(simulation, at);
   const other = withBrokenClaim(simulation, at, best && withOthers(simulation, best, turns));
   const told =
     marks.length === 0 ? other : faultMoment(simulation, marks, other, (event) => momentOfEvent(simulation, event));
@@ -169,15 +177,26 @@ function tell(simulation: Simulation, id: EventId): Moment | undefined {
     event,
     tellByProtocol(simulation, at) ?? defaultTelling(simulation, event),
   );
-  if (telling === undefined) return undefined;
+  return telling && asMoment(simulation, event, telling);
+}
+
+/** Under a changed rule, a broken claim may rest on a step that the protocol takes for routine. */
+function citedMoment(run: Simulation, at: TrueTime): Moment | undefined {
+  const id = citedEvents(run).findLast((one) => run.trace.at(one) === at);
+  const event = id === undefined ? undefined : run.trace.seen(id);
+  const telling = event && tellBare(run, event);
+  return event && telling && asMoment(run, event, telling);
+}
+
+function asMoment(simulation: Simulation, event: TraceEvent, telling: Telling): Moment {
   return {
     ...telling,
     at: event.at,
-    event: id,
+    event: event.id,
     process: event.process,
     text: shortened(telling.text),
     title: abridged(telling.title ?? defaultTitle(simulation, event), 40),
-    weight: telling.weight ?? (isSpareCopy(trace, id) ? 'detail' : 'turn'),
+    weight: telling.weight ?? (isSpareCopy(simulation.trace, event.id) ? 'detail' : 'turn'),
   };
 }
 

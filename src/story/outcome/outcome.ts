@@ -44,10 +44,10 @@ export function* findOutcome(simulation: Simulation): Pieces<Outcome | undefined
   return outcome;
 }
 
-/** The colour of a finished run, without the runs that its sentence needs. */
+/** The colour of a finished run by itself: it is compared with no other, not even under the original rules. */
 export function* resultOf(run: Simulation): Pieces<Outcome['result']> {
   if (run.verdicts.some(({ holds }) => holds === false)) return 'broken';
-  return run.overflow ? 'open' : (yield* withLoss(run, ofAccount(yield* accountOf(run), ''))).result;
+  return run.overflow ? 'open' : ofAccount(yield* accountOf(run), '').result;
 }
 
 function* conclude(run: Simulation): Pieces<Outcome> {

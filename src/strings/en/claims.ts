@@ -24,7 +24,9 @@ export const ruleIsMissing = 'rule left out';
 export const showWhere = 'Show where';
 export const firstMatters = (who: string, at: string) => `With the rule, ${who} would act differently at ${at}.`;
 export const changedRule = 'Rule changed:';
-export const ruleIsNow = (rule: string, expression: string) => `“${rule}” is now: ${expression}.`;
+export const ruleIsNow = (rule: string, expression: string) => `“${rule}” is replaced by ${expression}.`;
+export const ruleIsUnchecked = (rule: string) => `“${rule}” is no longer checked.`;
+export const ruleNeverApplies = (rule: string) => `“${rule}” never applies now.`;
 export const hasChangedRules = (rules: string) => `Rule changed: ${rules}.`;
 export const ruleIsChanged = 'rule changed';
 export const changeFirstMatters = (who: string, at: string) =>

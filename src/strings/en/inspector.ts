@@ -21,6 +21,7 @@ export const noClaimApplies = 'No claim applies';
 export const inTheEnd = 'In the end:';
 export const goalReached = '✓ Goal reached';
 export const undecided = (claims: string) => `${claims} undecided`;
+export const changeStopsWork = 'The changed rule leaves work undone';
 export const noClaimForbids = 'No claim forbids this outcome';
 export const optionOn = 'on';
 export const optionOff = 'off';

@@ -13,7 +13,7 @@ const PAXOS = 'consensus duration=1s\ntitle "Mine"\n@100ms C1 write x=red\n@110m
 
 async function search(text: string, count: number, threads = 1, from = undefined) {
   const { scenario, protocol } = await openText(text);
-  const breakers = Array.from({ length: threads }, () => createBreaker(scenario, protocol));
+  const breakers = Array.from({ length: threads }, () => createBreaker({ scenario, protocol, kept: [] }));
   const sharing = { count, batch: threads, seconds: Number.POSITIVE_INFINITY, now: () => 0, onProgress() {} };
   const searchers = breakers.map(({ firstLead }) => firstLead);
   let standing = from;
@@ -40,7 +40,7 @@ describe('the search for a breaking run', () => {
     expect(found).not.toMatch(/^(title|notes|break) /m);
     const run = runText(found);
     expect(run.scenario.faults.length).toBeLessThanOrEqual(4);
-    expect(outcomeOf(run).result).toBe(target === 'write' ? 'allowed' : 'broken');
+    expect(outcomeOf(run).result).toBe('broken');
     expect(runText(found.replace(`rule ${rule}`, '')).verdicts.filter(({ holds }) => holds === false)).toEqual([]);
   });
 
@@ -71,7 +71,7 @@ describe('the search for a breaking run', () => {
     ['one-vote "votedFor = none"', undefined],
   ])('tries the own run of rule %s, even if the time is up before a worker answers', async (rule, position) => {
     const { scenario, protocol } = await openText(`${RAFT}\nrule ${rule}`);
-    const { firstLead } = createBreaker(scenario, protocol);
+    const { firstLead } = createBreaker({ scenario, protocol, kept: [] });
     const slow = (...given) => new Promise((resolve) => setTimeout(() => resolve(firstLead(...given))));
     const sharing = { count: 2, batch: 4, seconds: 10, now: () => 0, wait: async () => {}, onProgress() {} };
     const { value } = await findLeads([slow], sharing).next();
@@ -95,4 +95,22 @@ it('lets explore look for a process that cannot go on', async () => {
   const { found, scenario } = await exploreScenario(opened, { find: 'can-go-on' });
   expect(found).toBe('can-go-on');
   expect(scenario).toContain('rule follower-commit');
+});
+
+describe('explore under a changed rule', () => {
+  const CALM = 'two-phase-commit duration=3s\nnetwork delay=10..40ms\n@50ms..2.5s every=300ms C1 write x';
+
+  it.each([{ seconds: 0 }, { find: 'nobody-left-in-doubt' }])(
+    'answers with the kept run, given %j',
+    async (options) => {
+      const { found, scenario } = await exploreScenario(await openText(`${CALM}\nrule in-doubt "none"`), options);
+      expect(found).toBe('nobody-left-in-doubt');
+      expect(outcomeOf(runText(scenario)).result).toBe('broken');
+    },
+  );
+
+  it('keeps to the given scenario if the search is restricted', async () => {
+    const options = { find: 'nobody-left-in-doubt', seeds: '1-2', faults: 0 };
+    expect(await exploreScenario(await openText(`${CALM}\nrule in-doubt "none"`), options)).toBeNull();
+  });
 });

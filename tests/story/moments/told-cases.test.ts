@@ -123,8 +123,10 @@ describe('the moments', () => {
   });
 
   it('have titles in words under a changed rule', () => {
-    const titles = momentsOf('raft processes=3 duration=1s\nrule up-to-date "true"').map(({ title }) => title);
-    expect(titles).toContain('S1 is leader in term 1');
+    const titles = momentsOf('raft processes=3 duration=1s\nrule enough-votes "votes = servers"').map(
+      ({ title }) => title,
+    );
+    expect(titles).toContainEqual(expect.stringMatching(/^S1 is leader/));
     expect(titles.join()).not.toMatch(/S\d: /);
   });
 });

@@ -1,24 +1,33 @@
 /** The scenarios from which the search for a breaking run starts. */
+
+import { rulesOf } from '../../../core/rules/listing.ts';
+import { printText } from '../../../core/scenario/print.ts';
 import { parseText } from '../../../core/scenario/text.ts';
+import { isSameRule } from '../../../core/sim/changes/rule-changes.ts';
 import type { ProtocolDefinition } from '../../../core/sim/protocol.ts';
 import type { Scenario } from '../../../core/sim/scenario.ts';
 import { isOfOneKind, smaller, withThreeClients } from '../aimed/setting.ts';
 import { isAllowed } from '../space.ts';
+import type { Target } from '../target.ts';
 
 /** All have the changed rules, and no title or notes. */
-interface Bases {
-  /** To be run as they are: the user's run, and then the gallery's, the most promising first. */
+export interface Bases {
+  /** The user's run. */
+  readonly own: Scenario;
+  /** The run that is kept for just this change, if it is an offered mistake. */
+  readonly exact: Scenario | undefined;
+  /** To be run as they are, the most promising first: the kept runs of these rules, the gallery's, and other kept runs. */
   readonly staged: readonly Scenario[];
   readonly ofAimed: readonly Scenario[];
   readonly ofRounds: readonly Scenario[];
 }
 
-/** This many of the gallery's runs are tried before any random one, and are bases of aimed tries. */
+/** This many of the staged runs are tried before any random one, and are bases of aimed tries. */
 export const PROMISING = 12;
 /** The duration of a base without faults, µs. */
 const PLAIN_DURATION = 2_000_000;
 
-export function basesOf(given: Scenario, protocol: ProtocolDefinition): Bases {
+export function basesOf(given: Scenario, protocol: ProtocolDefinition, kept: readonly Scenario[]): Bases {
   const { rules = {} } = given;
   const own = { ...given, title: '', notes: '' };
   const gallery = protocol.gallery
@@ -27,17 +36,36 @@ export function basesOf(given: Scenario, protocol: ProtocolDefinition): Bases {
   const ranked = gallery
     .toSorted((a, b) => costOf(a, protocol) - costOf(b, protocol))
     .map((one) => ({ ...one, flaws: [] }));
+  const others = kept.map((one) => ({ ...one, rules }));
+  const all = [...keptFor(given, kept), ...ranked, ...others, ...withOtherChoices(ranked[0] ?? own, protocol)];
+  const staged = [...new Map(all.map((one) => [printText(one, protocol), one])).values()];
+  const isExact = (one: Scenario) =>
+    rulesOf(protocol).every((rule) => isSameRule(rule, one.rules?.[rule.id] ?? rule.is, rules[rule.id]));
   const usual = plainOf(gallery[0] ?? own, protocol);
   const late = withLateMessages(usual);
   // An initial state is made for its own faults and requests. With others, even the original rules may fail from it.
-  const promising = ranked.slice(0, PROMISING).map((one) => ({ ...one, initial: {} }));
+  const promising = staged.slice(0, PROMISING).map((one) => ({ ...one, initial: {} }));
   return {
-    staged: [own, ...ranked, ...withOtherChoices(ranked[0] ?? own, protocol)],
+    own,
+    exact: others[kept.findIndex(isExact)],
+    staged,
     ofAimed: [late, plainOf(own, protocol), late, ...promising, late],
     ofRounds: [usual, withLeastOptions(usual, protocol), plainOf(own, protocol)].map((one) =>
       withThreeClients(one, protocol),
     ),
   };
+}
+
+/** Whether a run in another setting may answer a search. Goals and code are written for their own scenario. */
+export function isAboutChange({ rules, code, goal }: Scenario, targets: readonly Target[]): boolean {
+  return (
+    rules !== undefined && code === undefined && goal === undefined && targets.every(({ kind }) => kind === 'claim')
+  );
+}
+
+/** The runs that are kept for mistakes in the scenario's changed rules, with its lines in place of theirs. */
+export function keptFor({ rules = {} }: Scenario, kept: readonly Scenario[]): readonly Scenario[] {
+  return kept.filter((one) => Object.keys(rules).some((id) => one.rules?.[id])).map((one) => ({ ...one, rules }));
 }
 
 /** Low for a small run, lower for one that exposes a flaw, and lowest if that flaw is in a changed rule. */

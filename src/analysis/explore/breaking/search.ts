@@ -2,12 +2,11 @@
 import { present } from '../../../core/base/assert.ts';
 import { atOnce } from '../../../core/base/at-once.ts';
 import type { ProtocolDefinition } from '../../../core/sim/protocol.ts';
-import type { Scenario } from '../../../core/sim/scenario.ts';
 import { type Sharing, shareOut } from '../search.ts';
 import { QUICK_STRATEGIES, shrinkWhile } from '../shrink.ts';
 import type { Found } from '../target.ts';
 import { blamedHit, type Failure, failureOf, isSure, RANK, runOf } from './blame.ts';
-import { breakingTries, type Lead } from './tries.ts';
+import { type Breaking, breakingTries, type Lead } from './tries.ts';
 
 /** How far a search has come. A longer one goes on from there. */
 export interface Standing {
@@ -27,18 +26,18 @@ const RUNS_FOR_LOSS = 6;
 /** The first lead from `first` up to, but without, `end`, perhaps on another thread. */
 type LeadSearcher = (first: number, end: number, toBeat: Lead | undefined) => Promise<Lead | undefined>;
 
-/** Yields at each worse failure, up to a harm. If a limit of `sharing` comes first, it yields once more there. */
+/** Yields at each worse failure, up to a harm or a kept run. If a limit of `sharing` comes first, it yields once more there. */
 export async function* findLeads(
   searchers: readonly LeadSearcher[],
   sharing: Sharing,
   from = NOT_BEGUN,
 ): AsyncGenerator<Standing> {
   if (from.tried === 0) {
-    // The scenario's own run is off the clock, because a slow machine may need all the time to start its workers.
+    // The first try is off the clock, because a slow machine may need all the time to start its workers.
     const own = { tried: 1, lead: await present(searchers[0], 'searcher')(0, 1, undefined) };
     if (own.lead !== undefined) yield own;
     sharing.onProgress(1);
-    if (own.lead?.rank !== RANK.harm) yield* findLeads(searchers, sharing, own);
+    if (own.lead?.rank !== RANK.harm && !own.lead?.isKept) yield* findLeads(searchers, sharing, own);
     return;
   }
   const deadline = sharing.now() + sharing.seconds * 1000;
@@ -67,19 +66,22 @@ export async function* findLeads(
 }
 
 /** One thread's part of the search. */
-export function createBreaker(scenario: Scenario, protocol: ProtocolDefinition, isLate?: () => boolean) {
-  const tries = breakingTries(scenario, protocol, isLate);
+export function createBreaker(breaking: Breaking) {
+  const { protocol } = breaking;
+  const tries = breakingTries(breaking);
   const firstLead: LeadSearcher = async (first, end, before) => {
     for (let position = first; position < end; position += 1) {
-      const failure = tries(position, before);
-      if (failure === undefined) continue;
-      return { position, rank: failure.rank, target: failure.hit.target.id, scenario: failure.scenario };
+      const lead = tries(position, before);
+      if (lead !== undefined) return lead;
     }
     return undefined;
   };
-  const shortRun = (lead: Lead) =>
-    shrunk(present(failureOf(runOf(lead.scenario, protocol), lead.rank - 1), 'failure of the lead'), protocol);
-  return { firstLead, shortRun };
+  return { firstLead, shortRun: (lead: Lead) => shortRun(lead, protocol) };
+}
+
+export function shortRun({ scenario, rank, isKept }: Lead, protocol: ProtocolDefinition): Found {
+  const failure = present(failureOf(runOf(scenario, protocol), rank - 1), 'failure of the lead');
+  return isKept ? failure : shrunk(failure, protocol);
 }
 
 function shrunk(failure: Failure, protocol: ProtocolDefinition): Found {

@@ -1,7 +1,7 @@
-/** The tries of the search for a breaking run: the user's run, the gallery's runs, and random ones. */
+/** The tries of the search for a breaking run: the user's run, kept runs, the gallery's runs, and random ones. */
 import { present } from '../../../core/base/assert.ts';
+import { printText } from '../../../core/scenario/print.ts';
 import type { ProtocolDefinition } from '../../../core/sim/protocol.ts';
-import { drawWithin } from '../../../core/sim/randomness.ts';
 import type { Scenario } from '../../../core/sim/scenario.ts';
 import { without } from '../../../core/sim/staging/lines.ts';
 import { Dice } from '../aimed/dice.ts';
@@ -9,10 +9,11 @@ import { isOfOneKind } from '../aimed/setting.ts';
 import { aimedTries } from '../aimed/tries.ts';
 import { timetable, walkedTry } from '../learning/tries.ts';
 import { aimedSpace, isAllowed } from '../space.ts';
-import { safetyClaimsOf } from '../target.ts';
-import { basesOf, PROMISING } from './bases.ts';
-import { type Failure, failureIn, RANK } from './blame.ts';
+import { runUpTo, safetyClaimsOf } from '../target.ts';
+import { type Bases, basesOf, PROMISING } from './bases.ts';
+import { type Failure, failureIn, failureOf, RANK, runOf } from './blame.ts';
 import { inRounds } from './rounds.ts';
+import { varied } from './variations.ts';
 
 /** A failure that was found, in a form that threads can exchange. */
 export interface Lead {
@@ -20,55 +21,96 @@ export interface Lead {
   readonly rank: number;
   readonly target: string;
   readonly scenario: Scenario;
+  /** It is the run that is kept for just this mistake, so it is short already and shows the worst that is known. */
+  readonly isKept: boolean;
 }
 
 /** Runs the try at this position. Only a failure of a higher rank than `toBeat` counts. */
-type BreakingTries = (position: number, toBeat: Lead | undefined) => Failure | undefined;
+type BreakingTries = (position: number, toBeat: Lead | undefined) => Lead | undefined;
 
 /** One aimed try in this many also looks for a stall, which takes more runs. */
 const STALL_EVERY = 5;
+/** A base is run this far to see whether it uses a rule. */
+const PROBE_EVENTS = 4_000;
 /** µs. */
 const AFTERMATH = 1_000_000;
 
-/**
- * After the promising runs, tries come in threes: in rounds, the gallery's next run while there is one, and aimed. Now
- * and then an expedition takes a random one's place.
- */
-export function breakingTries(given: Scenario, protocol: ProtocolDefinition, isLate?: () => boolean): BreakingTries {
-  const { staged, ofAimed, ofRounds } = basesOf(given, protocol);
-  const aim = aimer(ofAimed, protocol);
-  const first = Math.min(1 + PROMISING, staged.length);
-  const movesAt = timetable(present(ofAimed[0], 'base of a try'), protocol);
-  const walked = (number: number, moves: number, rank: number) => {
-    const base = new Dice(-number).oneOf(ofRounds);
-    const targets = safetyClaimsOf(protocol).slice(0, rank < RANK.invariant ? undefined : 1);
-    const scenario = walkedTry({ base, protocol, targets, isLate }, number, moves);
-    return scenario && failureIn(scenario, protocol, Math.max(rank, RANK.stall));
-  };
+export interface Breaking {
+  readonly scenario: Scenario;
+  readonly protocol: ProtocolDefinition;
+  /** The runs of the protocol's offered mistakes. */
+  readonly kept: readonly Scenario[];
+  /** Ends a long try. */
+  readonly isLate?: (() => boolean) | undefined;
+}
+
+/** Try 0 has the run that is kept for this mistake, and the user's. The promising staged runs follow. */
+export function breakingTries(breaking: Breaking): BreakingTries {
+  const { protocol } = breaking;
+  const bases = basesOf(breaking.scenario, protocol, breaking.kept);
+  const promising = bases.staged.slice(0, PROMISING);
+  let later: ReturnType<typeof laterTries> | undefined;
   return (position, toBeat) => {
-    const rank = toBeat?.rank ?? RANK.none;
-    const turn = Math.floor((position - first) / 3);
-    const place = (position - first) % 3;
-    const asItIs = position < first ? staged[position] : place === 1 ? staged[first + turn] : undefined;
-    const staging = asItIs && failureIn(asItIs, protocol, rank);
-    const moves = movesAt(Math.max(position - first, 0));
-    if (asItIs !== undefined || moves > 0) return staging ?? (moves > 0 ? walked(position, moves, rank) : undefined);
-    const dice = new Dice(position);
-    const rounds = place === 0 ? inRounds(dice.oneOf(ofRounds), protocol, dice) : undefined;
-    // A network that never heals leaves work undone under any rules.
-    if (rounds && isAllowed(rounds, protocol)) return failureIn(rounds, protocol, Math.max(rank, RANK.stall));
-    const aimed = aim(position, toBeat?.target);
-    return aimed && isAllowed(aimed, protocol) ? failureIn(aimed, protocol, rank) : undefined;
+    const leadOf = (failure: Failure | undefined, isKept = false) =>
+      failure && { position, rank: failure.rank, target: failure.hit.target.id, scenario: failure.scenario, isKept };
+    if (position === 0) {
+      const kept = leadOf(bases.exact && failureOf(runOf(bases.exact, protocol), RANK.none), true);
+      if (kept !== undefined && kept.rank >= RANK.invariant) return kept;
+      return leadOf(failureIn(bases.own, protocol, kept ? RANK.stall : RANK.none)) ?? kept;
+    }
+    const staged = promising[position - 1];
+    if (staged !== undefined) return leadOf(failureIn(staged, protocol, toBeat?.rank ?? RANK.none));
+    later ??= laterTries(bases, breaking);
+    return leadOf(later(position - 1 - promising.length, toBeat));
   };
 }
 
+/**
+ * They come in fours: the next staged run while there is one, in rounds, varied, and aimed. Now and then an expedition
+ * takes a random one's place.
+ */
+function laterTries({ own, staged, ofAimed, ofRounds }: Bases, { protocol, isLate }: Breaking) {
+  const choose = chooser(protocol);
+  const aim = aimer(protocol);
+  const movesAt = timetable(present(ofAimed[0], 'base of a try'), protocol);
+  return (number: number, toBeat: Lead | undefined): Failure | undefined => {
+    const dice = new Dice(number + 1);
+    const rank = toBeat?.rank ?? RANK.none;
+    const judged = (scenario: Scenario | undefined, least = rank) =>
+      scenario && isAllowed(scenario, protocol) ? failureIn(scenario, protocol, Math.max(rank, least)) : undefined;
+    const walked = (moves: number) => {
+      const targets = safetyClaimsOf(protocol).slice(0, rank < RANK.invariant ? undefined : 1);
+      return judged(walkedTry({ base: dice.oneOf(ofRounds), protocol, targets, isLate }, number, moves), RANK.stall);
+    };
+    const place = number % 4;
+    const next = place === 0 ? staged[PROMISING + number / 4] : undefined;
+    const moves = movesAt(number);
+    if (next !== undefined || moves > 0) return judged(next) ?? (moves > 0 ? walked(moves) : undefined);
+    // A network that never heals leaves work undone under any rules.
+    if (place === 1) return judged(inRounds(dice.oneOf(ofRounds), protocol, dice), RANK.stall);
+    if (place === 2) return judged(varied(choose([own, ...staged], dice), protocol, dice));
+    return judged(aim(choose(ofAimed, dice), number + 1, toBeat?.target));
+  };
+}
+
+/** Draws a base, and prefers one whose run uses a changed rule. Not always: some rules are used only after a fault. */
+function chooser(protocol: ProtocolDefinition) {
+  const known = new Map<Scenario, boolean>();
+  const usesRule = (base: Scenario) => {
+    const uses = known.get(base) ?? Object.keys(runUpTo(base, protocol, PROBE_EVENTS).departures).length > 0;
+    known.set(base, uses);
+    return uses;
+  };
+  return (bases: readonly Scenario[], dice: Dice): Scenario =>
+    dice.someOf(bases, 6).find(usesRule) ?? dice.oneOf(bases);
+}
+
 /** Gives the scenario of an aimed try, if it is worth judging. Its faults go on beyond a claim that is `known` to break. */
-function aimer(bases: readonly Scenario[], protocol: ProtocolDefinition) {
+function aimer(protocol: ProtocolDefinition) {
   const cache = new Map<string, ReturnType<typeof aimedTries>>();
-  return (position: number, known: string | undefined): Scenario | undefined => {
-    const base = present(bases[drawWithin(position, 'base', [0, bases.length - 1])], 'base of a try');
+  return (base: Scenario, position: number, known: string | undefined): Scenario | undefined => {
     const keepsMisses = known === undefined && position % STALL_EVERY === 0;
-    const key = `${bases.indexOf(base)} ${known} ${keepsMisses}`;
+    const key = `${printText(base, protocol)} ${known} ${keepsMisses}`;
     const tries =
       cache.get(key) ??
       aimedTries({

@@ -1,5 +1,6 @@
 import { availableParallelism } from 'node:os';
 import { notJudged } from '#strings/moments.ts';
+import { failureOf, RANK, runOf } from '../../../analysis/explore/breaking/blame.ts';
 import { compareSize } from '../../../analysis/explore/shrink.ts';
 import { USUAL_SPACE } from '../../../analysis/explore/space.ts';
 import { hitIn, targetsOf } from '../../../analysis/explore/target.ts';
@@ -25,6 +26,7 @@ export const command: Command = {
     'Prints the smallest scenario found, and its link. With neither --find nor --seconds it lists the ids.',
     'With --seconds and no --seeds it aims up to 60 faults of more kinds at the events of each run, and finds far more.',
     'It then also walks through the states of verify, unless --kinds or --faults restrict it.',
+    'Under a changed rule it looks for what the change breaks, stops or costs, in any setting, as the page does.',
     'Exit code: 0 found, 2 bad input, 5 not found.',
   ],
   options: {
@@ -109,7 +111,10 @@ async function checkResult(line: string, file: string): Promise<ShardResult> {
     throw error instanceof InputError ? new InputError(`${file}: scenario: ${error.problems[0]?.message}`) : error;
   });
   const target = targetsOf(opened.protocol).find(({ id }) => id === found);
-  if (target === undefined || hitIn(opened.scenario, opened.protocol, target) === undefined)
+  const hit = target
+    ? hitIn(opened.scenario, opened.protocol, target)
+    : failureOf(runOf(opened.scenario, opened.protocol), RANK.none)?.hit;
+  if (hit === undefined || hit.target.id !== found)
     throw new InputError(`${file}: found: its scenario does not show "${String(found)}"`);
   return { ...opened, line };
 }
