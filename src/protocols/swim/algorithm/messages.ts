@@ -43,4 +43,4 @@ export const steps = {
 
 export type SwimEvent = EventsOf<typeof messages>;
 export type Of<Type extends SwimEvent['type']> = Extract<SwimEvent, { type: Type }>;
-export const { send, step, stepOf, stepsIn, lastStep, lastSent, payloadAt } = vocabularyOf(messages, steps);
+export const { send, step, stepOf, stepsIn, lastStep, lastSent, messageOf, payloadAt } = vocabularyOf(messages, steps);

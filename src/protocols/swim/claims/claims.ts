@@ -9,14 +9,11 @@ import {
   type LiveWorld,
   type ProcessId,
   situationAt,
-  stateOf,
-  undecided,
-  upheld,
 } from '../../../core/sim/define.ts';
-import { entryOf, hasLeft, type Member, othersWith } from '../algorithm/list.ts';
-import { member } from '../algorithm/member.ts';
-import { type Change, stepOf, steps } from '../algorithm/messages.ts';
+import { othersWith } from '../algorithm/list.ts';
+import { stepOf, steps } from '../algorithm/messages.ts';
 import { SOURCE } from '../algorithm/options.ts';
+import { isMistake, running } from './members.ts';
 
 /** Memory: by node, the ping timeout of its current probe, if it asked no helper then. */
 export const secondPath: Claim<PersistentMap<EventId | null>> = {
@@ -86,45 +83,6 @@ export const refutationStands: Claim<PersistentMap<Readonly<Record<ProcessId, Re
   },
 };
 
-/** A late message from the crashed node can always delay its removal, so a run can confirm this but not refute it. */
-export const crashedRemoved: Claim<null> = {
-  id: 'crashed-removed',
-  claim: 'A node that stays crashed is eventually removed by every running node.',
-  source: `${SOURCE}, §4.3 (strong completeness)`,
-  on: [],
-  start: null,
-  observe: () => [null, undefined],
-  conclude(_, world) {
-    const crashed = world.processes.filter((id) => world.statusOf(id) === 'crashed');
-    if (crashed.length === 0) return upheld('No node is down at the end.');
-    const awaited = findPair(world, (state) => crashed.find((id) => entryOf(state, id).status !== 'dead'));
-    return awaited === undefined
-      ? upheld('Every running node has removed every crashed node.')
-      : undecided(`${awaited[0]} has not removed ${awaited[1]} yet.`);
-  },
-};
-
-/** Memory: whether a node was removed by mistake. */
-export const livingRefute: Claim<boolean> = {
-  id: 'living-refute',
-  claim:
-    'A node that has not crashed refutes each suspicion and stays in the group, provided that there is time for it.',
-  source: `${SOURCE}, §4.2`,
-  on: ['remove'],
-  start: false,
-  observe(isVoid, world, event) {
-    const step = stepOf(event);
-    if (isVoid || step?.name !== 'remove' || !isMistake(step.detail, world)) return [isVoid, undefined];
-    const reason = `${step.process} has removed ${step.detail.member}, which was not down. SWIM only makes that unlikely`;
-    return [true, undecided(`Nothing is promised: ${reason}.`)];
-  },
-  conclude(isVoid, world) {
-    if (isVoid) return undefined;
-    const open = findPair(world, (state) => othersWith(state, 'suspect').find((id) => isInGroup(world, id)));
-    return open === undefined ? upheld() : undecided(`${open[0]} still suspects ${open[1]}.`);
-  },
-};
-
 export const situations = [
   situationAt(steps, 'indirect-ack', { id: 'saved-by-helper', title: 'An ack arrives through a helper' }),
   situationAt(steps, 'refute', { id: 'refuted', title: 'A node hears that it is suspected, and refutes it' }),
@@ -134,31 +92,3 @@ export const situations = [
     when: (change, _, world) => isMistake(change, world),
   }),
 ];
-
-function isMistake({ member: id, from }: Change, world: LiveWorld): boolean {
-  return from === null && isInGroup(world, id);
-}
-
-/** It has neither crashed nor left. It may be paused. */
-function isInGroup(world: LiveWorld, id: ProcessId): boolean {
-  const state = stateOf(member, world.snapshotOf(id));
-  return world.statusOf(id) !== 'crashed' && state !== undefined && !hasLeft(state);
-}
-
-/** The state of a node that is up and has not left. */
-function running(world: LiveWorld, id: ProcessId): Member | undefined {
-  return world.statusOf(id) === 'up' && isInGroup(world, id) ? stateOf(member, world.snapshotOf(id)) : undefined;
-}
-
-/** The first running node for which `find` gives another node, with that node. */
-function findPair(
-  world: LiveWorld,
-  find: (state: Member) => ProcessId | undefined,
-): readonly [ProcessId, ProcessId] | undefined {
-  for (const id of world.processes) {
-    const state = running(world, id);
-    const other = state && find(state);
-    if (other !== undefined) return [id, other];
-  }
-  return undefined;
-}

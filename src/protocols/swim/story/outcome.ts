@@ -9,7 +9,8 @@ import {
   type World,
   withStatus,
 } from '../../../core/sim/define.ts';
-import { entryOf, othersWith } from '../algorithm/list.ts';
+import { entryOf, newIncarnation, othersWith, updateWins } from '../algorithm/list.ts';
+import { helperCount, suspicionExpires } from '../algorithm/member.ts';
 import { stepsIn } from '../algorithm/messages.ts';
 import { presentMembers } from '../figures/scene.ts';
 
@@ -61,6 +62,8 @@ function ofWronged(wronged: readonly ProcessId[], world: World): OutcomeTelling 
   const fault = isPlain
     ? `${listOf(wronged)} ${wronged.length === 1 ? 'is' : 'are'} alive, but removed`
     : 'None of them is down';
-  const text = joined([...(isPlain ? [] : sides), `${fault}. SWIM allows that when no refutation arrives in time.`]);
-  return { result: 'harm', text, phrases: { fault } };
+  const plain = joined([...(isPlain ? [] : sides), `${fault}.`]);
+  const text = `${plain} SWIM allows that when no refutation arrives in time.`;
+  const assumes = [helperCount, suspicionExpires, updateWins, newIncarnation];
+  return { result: 'harm', text, plain, assumes, phrases: { fault } };
 }

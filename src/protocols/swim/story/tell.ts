@@ -35,7 +35,13 @@ export const tell = narration<typeof messages, typeof steps>({
     'no-ack'({ who, detail: { member, helpers }, past }) {
       const fault = `no ack from ${member}`;
       const text = `${who} has ${fault}. It asks ${helpers.length === 0 ? 'no helper' : `${listOf(helpers)} to try`}.`;
-      return { text, title: 'No ack', phrases: { fault }, focus: { also: probeOf(who, member, past) } };
+      return {
+        text,
+        title: 'No ack',
+        despite: [helperCount],
+        phrases: { fault },
+        focus: { also: probeOf(who, member, past) },
+      };
     },
     'indirect-ack'({ who, detail: { member, helper } }) {
       const now = 'passes its ack on';
@@ -47,7 +53,7 @@ export const tell = narration<typeof messages, typeof steps>({
     alive({ who, detail: { from, member, incarnation } }) {
       const settled = `${member} is alive`;
       const text = `${who} hears from ${from} that ${settled} in incarnation #${incarnation}.`;
-      return { text, title: `${who} hears it`, phrases: { settled }, focus: ARRIVAL };
+      return { text, title: `${who} hears it`, despite: [updateWins], phrases: { settled }, focus: ARRIVAL };
     },
     remove: ofRemoval,
     leave: ofLeaving,
@@ -59,15 +65,16 @@ function ofSuspicion(at: AtStep<Change>): Telling {
   const { member, from } = at.detail;
   if (from !== null) {
     const text = `News travels on pings and acks: ${who} hears the suspicion from ${from}, and suspects ${member} too.`;
-    return { text, title: 'Suspicion spreads', focus: ARRIVAL };
+    return { text, title: 'Suspicion spreads', despite: [updateWins], focus: ARRIVAL };
   }
-  const isUnaided = departed(helperCount, who) && withStatus(world(), 'up', [member]).length > 0;
+  const isUnaided = (departed(helperCount, who)?.result ?? 1) <= 0 && withStatus(world(), 'up', [member]).length > 0;
   return {
     text: isUnaided
       ? `${who} gets no ack from ${member}, and asks no other node to try. So it suspects ${member}, which is running.`
       : `${who} has pinged ${member}, but has no ack when its period ends. So it suspects ${member}.${truthAbout(at)}`,
     title: `${member} is suspected`,
     weight: isUnaided ? 'harm' : 'key',
+    despite: [helperCount, suspicionExpires, updateWins],
     phrases: { fault: 'no ack' },
     focus: { effects: false, also: probeOf(who, member, past) },
   };
@@ -84,6 +91,7 @@ function ofOldSuspicion({ who, detail, past, departed }: AtStep<Change>): Tellin
   return {
     text: `${who} had heard that ${settled}. Now ${fault} arrives, and ${who} believes it.`,
     title: 'Old news wins',
+    despite: [updateWins],
     weight: 'harm',
     phrases: { settled, fault },
     focus: {
@@ -101,6 +109,8 @@ function ofRefutation({ who, detail, past }: AtStep<Omit<Change, 'member'>>): Te
   const answer = { type: ['Ack', 'Ping'], from: who };
   return {
     text: `${who} ${now}. It raises its incarnation number and announces ${settled}, which replaces the older suspicion.`,
+    assumes: [updateWins],
+    plain: `${who} ${now}, and announces ${settled}.`,
     title: `${who} refutes`,
     weight: 'key',
     phrases: { now, settled },
@@ -119,8 +129,10 @@ function ofRemoval(at: AtStep<Change>): Telling {
   const fault = `declares ${member} dead`;
   return {
     text: `${member} was suspected, and ${who} has heard no “I am alive” in time. So it ${fault} and spreads that.${truthAbout(at)}`,
+    assumes: [updateWins, newIncarnation],
+    plain: `${who} has suspected ${member}, and now declares it dead.${truthAbout(at)}`,
     title: `${member} is removed`,
-    weight: 'key',
+    weight: truthAbout(at) !== '' && decided(suspicionExpires)?.departs ? 'harm' : 'key',
     phrases: { fault },
     focus: { missing: { type: 'Ack', from: member, since: event.at, words: 'no “I am alive”' }, key: 'Ping' },
     // The step's last decision may be about another suspect.
