@@ -9,6 +9,6 @@ export const listing = [
     offer(partnerCount, { mistakes: { 'Call all other nodes': 'peers' } }),
     'Push: a node that knows the rumor tells them. Pull: a node that does not know it asks them. Push-pull: both.',
   ),
-  section('When a node is asked (pull, push-pull)', offer(mayAnswer, { leftOut: 'true' })),
+  section('When a node is asked (pull, push-pull)', mayAnswer),
   section('When the rumor arrives', 'The node keeps it on disk. It sends no acknowledgement.'),
 ];

@@ -1,6 +1,7 @@
-/** Gossip has no deadline: any node can be missed in any round. So a run can confirm the claim, but never refute it. */
+/** Gossip has no deadline: any node can be missed in any round. So only a rumor that dies out breaks the claim. */
 import { count, listOf } from '../../../core/base/words.ts';
 import {
+  broken,
   type Claim,
   type LiveWorld,
   type ProcessId,
@@ -11,19 +12,30 @@ import {
 } from '../../../core/sim/define.ts';
 import { knows, node } from '../algorithm/node.ts';
 
-export const allLearn: Claim<null> = {
+/** Memory: the nodes to which a message was sent. It may still be on its way. */
+export const allLearn: Claim<readonly ProcessId[]> = {
   id: 'all-learn',
-  claim: 'Every node learns the rumor with probability 1, provided that it can be reached and the gossip never stops.',
+  claim:
+    'Every node learns the rumor with probability 1, provided that it can be reached and no limit on rounds is set.',
   source: 'Demers et al. 1987; Pittel 1987',
-  on: ['learn'],
-  start: null,
-  observe: (_, world) => [null, unaware(world).length === 0 ? upheld('Every node knows the rumor.') : undefined],
-  conclude(_, world) {
+  on: ['learn', 'send'],
+  start: [],
+  observe(called, world, event) {
+    if (event.kind === 'send') return [called.includes(event.to) ? called : [...called, event.to], undefined];
+    return [called, unaware(world).length === 0 ? upheld('Every node knows the rumor.') : undefined];
+  },
+  conclude(called, world) {
     const left = unaware(world).filter((id) => world.statusOf(id) !== 'crashed');
     if (unaware(world).length === 0) return undefined;
     if (left.length === 0) return upheld('Every node that is up knows the rumor.');
     const who = left.length > 3 ? count(left.length, 'node') : listOf(left);
     const stopAfter = Number(world.option('stopAfter'));
+    if (
+      world.option('mode') === 'push' &&
+      stopAfter === 0 &&
+      world.processes.every((id) => staysSilent(id, called, world))
+    )
+      return broken([], `Every node that knows the rumor has stopped, so ${who} will never hear it.`);
     return world.option('mode') === 'push' && stopAfter > 0
       ? undecided(
           `Nothing is promised: nodes stop after ${count(stopAfter, 'round')}. The rumor has not reached ${who}.`,
@@ -45,4 +57,9 @@ function unaware(world: LiveWorld): readonly ProcessId[] {
     const state = stateOf(node, world.snapshotOf(id));
     return state === undefined || !knows(state);
   });
+}
+
+function staysSilent(id: ProcessId, called: readonly ProcessId[], world: LiveWorld): boolean {
+  const state = stateOf(node, world.snapshotOf(id));
+  return state !== undefined && (knows(state) ? state.hasStopped : !called.includes(id));
 }

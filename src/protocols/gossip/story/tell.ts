@@ -7,9 +7,11 @@ import {
   narration,
   type Occasion,
   type ProcessId,
+  stateIn,
   type Telling,
 } from '../../../core/sim/define.ts';
 import { type messages, type steps, stepsIn } from '../algorithm/messages.ts';
+import { mayAnswer, node, partnerCount } from '../algorithm/node.ts';
 import { roundAt, startOfRound } from '../algorithm/options.ts';
 import { hasLearnedBefore, isLastOfStep, type Round, regularRound } from './round.ts';
 import { informedIn } from './work.ts';
@@ -25,7 +27,7 @@ export const tell = narration<typeof messages, typeof steps>({
   },
 });
 
-function ofRoundStart({ event, scenario, world }: AtEvent<'send'>): Telling | undefined {
+function ofRoundStart({ who, event, scenario, world }: AtEvent<'send'>): Telling | undefined {
   const { processes, options } = scenario;
   const round = roundAt(scenario, event.at);
   if (event.at > startOfRound(scenario, round)) return undefined;
@@ -40,7 +42,9 @@ function ofRoundStart({ event, scenario, world }: AtEvent<'send'>): Telling | un
   const partners = Number(options.fanout ?? 1) === 1 ? 'one random node' : `${options.fanout} random nodes`;
   const pushes = options.mode === 'push-pull' ? 'tells or asks' : 'that knows it tells';
   const settled = `${processes[0]} knows the rumor`;
-  const text = `Only ${settled}. In every round, each node ${options.mode === 'pull' ? 'without it asks' : pushes} ${partners}.`;
+  const state = stateIn(node, world(), who);
+  const isTypical = state && partnerCount(state) === Math.min(state.options.fanout, state.peers.length);
+  const text = `Only ${settled}. In ${isTypical ? 'every' : 'the first'} round, each node ${options.mode === 'pull' ? 'without it asks' : pushes} ${partners}.`;
   return { text, title: 'One knows', phrases: { settled }, focus: NO_ARROWS };
 }
 
@@ -80,6 +84,7 @@ function ofRoundEnd(at: Occasion): Telling | undefined {
     weight: isLast || learners.length > 1 || (learners.length > 0 && lost > 0) ? 'key' : 'turn',
     phrases: learners.length > 0 ? { now } : {},
     focus: focusOn(round),
+    despite: [mayAnswer],
   };
 }
 

@@ -15,7 +15,7 @@ import {
   type World,
 } from '../../../core/sim/define.ts';
 import { countMeasure, runningWork } from '../../common/upkeep.ts';
-import { knows, node } from '../algorithm/node.ts';
+import { knows, mayAnswer, node, partnerCount, stops } from '../algorithm/node.ts';
 import { roundAt } from '../algorithm/options.ts';
 import { hasDiedOut } from '../figures/scene.ts';
 
@@ -71,6 +71,8 @@ export function waitsFor(process: ProcessId, world: World): Wait | undefined {
   if (hasDiedOut(world))
     return {
       text: `Each node that knows it has stopped after ${count(state.options.stopAfter, 'round')}, so ${process} will never hear it.`,
+      assumes: [stops],
+      plain: `Each node that knows it has stopped, so ${process} will never hear it.`,
     };
   const needs = statesIn(node, world)
     .filter((one) => knows(one) && (one.options.mode !== 'push' || !one.hasStopped))
@@ -79,6 +81,7 @@ export function waitsFor(process: ProcessId, world: World): Wait | undefined {
   if (reachable > 0)
     return {
       text: `${process} is in reach of ${count(reachable, 'node')} that can pass the rumor on, but partners are picked at random.`,
+      assumes: [partnerCount, mayAnswer],
     };
   return { text: `${process} waits for a node that can pass the rumor on.`, needs };
 }
