@@ -54,6 +54,7 @@ export const suspectsAfter = (subject: string, time: string) => `suspects ${subj
 export const noticedWithin = (time: string) => `Noticing a crash took up to ${time}.`;
 export const mistakes = (count: number) =>
   `False suspicions: ${count}. A timeout cannot tell a crash from a pause or a bad network.`;
+export const mistakeCount = (count: number) => `False suspicions: ${count}.`;
 export const noMistake = 'There was no false suspicion.';
 export const neverHeard = (observer: string, subject: string) =>
   `${subject} is down, but ${observer} does not suspect it: it starts a timeout only after a first message, and none came.`;

@@ -37,11 +37,11 @@ export const crashesNoticed = completeness((world, observer, down, gap) => {
   return SPARE * (bound + 2 * check);
 });
 
-/** A copy of an old heartbeat tells nothing: what counts is that φ was found to be below the threshold. */
+/** A copy of an old heartbeat tells nothing: what counts is one that ends the silence, with φ below the threshold. */
 export const withdrawn = trustedAgain((world, event) => {
   if (event.kind !== 'step' || event.name !== 'phi' || event.process === undefined) return undefined;
-  const { process, phi: level } = event.detail;
-  return Number(level) < optionsOf(world, event.process).threshold ? String(process) : undefined;
+  const { process, phi: level, elapsed } = event.detail;
+  return elapsed === 0 && Number(level) < optionsOf(world, event.process).threshold ? String(process) : undefined;
 }, 'phi');
 
 /** What the trace says that an observer has learnt of one peer. */

@@ -1,6 +1,7 @@
 import { count, listOf } from '../../../core/base/words.ts';
 import type { EndedRun, OutcomeTelling, World } from '../../../core/sim/define.ts';
 import { falseSuspicions, opinionsOf, unnoticedOutcome } from '../../common/detection.ts';
+import { ignoresSilence, suspects, windowSize } from '../algorithm/detector.ts';
 
 export function outcome(world: World, run: EndedRun): OutcomeTelling | undefined {
   if (run.verdicts.some(({ holds }) => holds === false)) return undefined;
@@ -12,9 +13,12 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling | undefined
   const noticed = isNoticed ? `${crashes} noticed. ` : '';
   const safe = 'There was no false suspicion.';
   if (wrong === 0) return unnoticed ?? { result: 'fine', title: 'No false suspicion', text: noticed + safe, safe };
+  const plain = `${noticed}There ${wrong === 1 ? 'was' : 'were'} ${count(wrong, 'false suspicion')}.`;
   return {
     result: 'harm',
     title: count(wrong, 'false suspicion'),
-    text: `${noticed}There ${wrong === 1 ? 'was' : 'were'} ${count(wrong, 'false suspicion')}. A threshold allows that: a long silence looks like a crash.`,
+    text: `${plain} A threshold allows that: a long silence looks like a crash.`,
+    assumes: [suspects, windowSize, ignoresSilence],
+    plain,
   };
 }

@@ -4,7 +4,7 @@ import { type AtArrival, type AtStep, narration, type ProcessId, type Telling } 
 import { isDown } from '../../../draw/scene/plot/parts.ts';
 import { hasDrifted } from '../../common/odd-timeout.ts';
 import { hasJustResumed } from '../../common/past-events.ts';
-import { suspects, windowSize } from '../algorithm/detector.ts';
+import { ignoresSilence, suspects, windowSize } from '../algorithm/detector.ts';
 import { type About, type Heartbeat, lastStep, type messages, type steps, stepsIn } from '../algorithm/messages.ts';
 import { levelText, subjectAt } from '../figures/courses.ts';
 
@@ -29,7 +29,13 @@ function ofTrust({ who, event, detail, scenario, past }: AtStep<About>): Telling
   const isAside = detail.process !== subjectAt(scenario, event.at) && hasJustResumed(past, who);
   const cause = past.kind(past.cause(event.id)) === 'receive' ? 'A heartbeat arrives and φ falls' : 'φ falls';
   const text = `${cause}, so ${who} trusts ${detail.process} again.`;
-  return { title: `${who} trusts again`, text, weight: isAside ? 'detail' : 'turn' };
+  return {
+    title: `${who} trusts again`,
+    text,
+    assumes: [suspects],
+    plain: `${who} trusts ${detail.process} again.`,
+    weight: isAside ? 'detail' : 'turn',
+  };
 }
 
 function ofSuspicion(at: AtStep<About>): Telling | undefined {
@@ -41,14 +47,19 @@ function ofSuspicion(at: AtStep<About>): Telling | undefined {
   if (level === undefined || limit === undefined) return undefined;
   const isRight = isDown(past, subject, event.at);
   const now = `silent for ${inMs(level.elapsed, 0)}${hasDrifted(who, world()) ? ` by the clock of ${who}` : ''}`;
+  const assuming = {
+    assumes: [suspects, windowSize, ignoresSilence],
+    plain: `${subject} ${isRight ? 'is' : 'seems'} ${now}, and ${who} ${isRight ? '' : 'wrongly '}suspects a crash.`,
+  };
   const sooner = isRight && soonerObserver(at, event.at - level.elapsed, level.std);
   if (sooner) {
     const text = `${sooner} got regular heartbeats, so it noticed the crash first. ${who} got irregular ones, and suspects only when ${subject} is ${now}.`;
-    return { title: `${who} suspects`, text, phrases: { now }, weight: 'key' };
+    return { ...assuming, title: `${who} suspects`, text, phrases: { now }, weight: 'key' };
   }
   const settled = `usual ${inMs(level.mean, 0)}`;
   const fault = `threshold of ${limit}`;
   return {
+    ...assuming,
     title: isRight ? `${who} suspects` : `${who} suspects wrongly`,
     text: `${subject} ${isRight ? 'is' : 'seems'} ${now}, not the ${settled}. ${levelText(level.phi)} ${level.phi - limit < 0.05 ? 'reaches' : 'passes'} the ${fault}, so ${who} ${isRight ? '' : 'wrongly '}suspects a crash.`,
     // After a pause, waiting heartbeats change the usual gap in the same instant.

@@ -2,7 +2,7 @@
 import { inMs, joined } from '../../../core/base/words.ts';
 import { type EndedRun, type OutcomeTelling, stateIn, type World } from '../../../core/sim/define.ts';
 import { falseSuspicions, opinionsOf, unnoticedOutcome } from '../../common/detection.ts';
-import { detector } from '../algorithm/detector.ts';
+import { detector, pongSettles, restartsTimeout } from '../algorithm/detector.ts';
 import * as strings from '../strings.ts';
 
 export function outcome(world: World, run: EndedRun): OutcomeTelling | undefined {
@@ -24,7 +24,13 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling | undefined
   const isLongest = late.every(({ before = 'up', from, until }) => before === 'up' && until - from <= delay);
   const noticed = delay > 0 && isLongest && strings.noticedWithin(inMs(delay, 0));
   const mistakes = falseSuspicions(run.trace).length;
-  if (mistakes > 0) return { result: 'harm', text: joined([noticed, strings.mistakes(mistakes)]) };
+  if (mistakes > 0)
+    return {
+      result: 'harm',
+      text: joined([noticed, strings.mistakes(mistakes)]),
+      assumes: [pongSettles, restartsTimeout],
+      plain: joined([noticed, strings.mistakeCount(mistakes)]),
+    };
   const safe = strings.noMistake;
   return unnoticedOutcome(spans) ?? { result: 'fine', text: joined([noticed, safe]), safe };
 }

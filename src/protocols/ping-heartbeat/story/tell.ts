@@ -1,5 +1,5 @@
 /** The sentence of the moment: who suspects whom after how much silence, and whether that is right. */
-import { msText } from '../../../core/base/words.ts';
+import { asSentence, joined, msText } from '../../../core/base/words.ts';
 import {
   type AtArrival,
   type AtStep,
@@ -31,6 +31,7 @@ export const tell = narration<typeof messages, typeof steps>({
     trust: ({ who, detail }) => ({
       text: strings.tellTrust(who, detail.process),
       title: strings.isTrusted(detail.process),
+      despite: [pongSettles],
     }),
   },
   roles: { trusting: ofStart },
@@ -43,7 +44,13 @@ function ofStart({ event, scenario }: Occasion): Telling | undefined {
 
 function ofIgnored({ who, from, decided }: AtArrival<unknown>): Telling | undefined {
   if (!decided(trustsAgain)?.departs) return undefined;
-  return { text: strings.tellIgnored(who, from), title: strings.stillSuspected, weight: 'harm', focus: { chain: 1 } };
+  return {
+    text: strings.tellIgnored(who, from),
+    title: strings.stillSuspected,
+    despite: [trustsAgain],
+    weight: 'harm',
+    focus: { chain: 1 },
+  };
 }
 
 function ofSuspicion(at: AtStep<About>): Telling | undefined {
@@ -63,7 +70,12 @@ function ofSuspicion(at: AtStep<About>): Telling | undefined {
   const odd = tellOddTimeout(event, world(), { scenario, trace: past });
   if (odd !== undefined) return { ...moment, text: strings.tellOddTimeout(odd, subject, verdict) };
   if (state.peers[subject]?.arrivals !== 0 && (departed(restartsTimeout, who) ?? departed(pongSettles, who)))
-    return { ...moment, text: strings.tellOldDeadline(who, subject, verdict) };
+    return {
+      ...moment,
+      text: strings.tellOldDeadline(who, subject, verdict),
+      despite: [restartsTimeout],
+      plain: joined([asSentence(strings.suspects(who, subject)), verdict]),
+    };
   if (isSplit(world(), scenario)) {
     const missing = { type: ['Heartbeat', 'Ping'], to: [who, subject], from: [who, subject] };
     return { text: strings.tellSplit, title: strings.split, weight: 'harm', focus: { missing } };

@@ -1,9 +1,10 @@
 /** What the timeouts of the run have proved. */
-import { count, inMs } from '../../../core/base/words.ts';
+import { count, inMs, joined } from '../../../core/base/words.ts';
 import { type OutcomeTelling, type RunSoFar, type TrueTime, type World, withStatus } from '../../../core/sim/define.ts';
 import { outagesOf } from '../../../draw/scene/plot/parts.ts';
 import { falseSuspicions, opinionsOf, unnoticedOutcome } from '../../common/detection.ts';
 import { lastStep } from '../algorithm/messages.ts';
+import { replyCounts, timeoutLength } from '../algorithm/process.ts';
 import { limitsIn } from '../figures/round-trips.ts';
 
 export function outcome(world: World, run: RunSoFar): OutcomeTelling {
@@ -12,8 +13,18 @@ export function outcome(world: World, run: RunSoFar): OutcomeTelling {
   const wrong = falseSuspicions(trace).map((id) => trace.at(id));
   if (wrong.length > 0) {
     const fault = `suspected ${server} wrongly ${count(wrong.length, 'time')}`;
-    const text = `${client} ${fault}. ${lessonOf(wrong, world, run)}`;
-    return { result: 'harm', title: count(wrong.length, 'false suspicion'), text, phrases: { fault }, isKey: true };
+    const stop = tellStop(wrong, world, run);
+    const plain = joined([`${client} ${fault}.`, stop]);
+    const text = stop ? plain : `${plain} ${lessonOf(wrong, run)}`;
+    return {
+      result: 'harm',
+      title: count(wrong.length, 'false suspicion'),
+      text,
+      assumes: [timeoutLength, replyCounts],
+      plain,
+      phrases: { fault },
+      isKey: true,
+    };
   }
   const end = { safe: 'There was no false suspicion.', isKey: true };
   const unnoticed = unnoticedOutcome(opinionsOf(run, [client]));
@@ -32,12 +43,17 @@ export function outcome(world: World, run: RunSoFar): OutcomeTelling {
   return { ...noticed, text, phrases: { settled, now: 'a missing reply' } };
 }
 
-function lessonOf(mistakes: readonly TrueTime[], world: World, { scenario, trace }: RunSoFar): string {
-  const { timing, gst = Infinity } = scenario.model;
-  const [, server = ''] = scenario.processes;
+function tellStop(mistakes: readonly TrueTime[], world: World, { scenario }: RunSoFar): string | undefined {
+  const { gst = Infinity } = scenario.model;
   const { timeout } = limitsIn(world);
-  if (gst < world.at && scenario.faults.length === 0 && mistakes.every((at) => at - timeout < gst))
-    return 'That stopped at the global stabilization time (GST), when delays became bounded.';
+  return gst < world.at && scenario.faults.length === 0 && mistakes.every((at) => at - timeout < gst)
+    ? 'That stopped at the global stabilization time (GST), when delays became bounded.'
+    : undefined;
+}
+
+function lessonOf(mistakes: readonly TrueTime[], { scenario, trace }: RunSoFar): string {
+  const { timing } = scenario.model;
+  const [, server = ''] = scenario.processes;
   const pauses = outagesOf(trace, server, Infinity);
   if (mistakes.every((at) => pauses.some(({ span }) => span[0] <= at && at <= span[1])))
     return `${server} was only paused, but a timeout cannot tell a pause from a crash.`;

@@ -3,7 +3,7 @@ import { inMs, joined } from '../../../core/base/words.ts';
 import { type AtStep, narration, type Telling } from '../../../core/sim/define.ts';
 import { tellOddTimeout } from '../../common/odd-timeout.ts';
 import type { messages, Suspicion, steps } from '../algorithm/messages.ts';
-import { timeoutLength } from '../algorithm/process.ts';
+import { replyCounts, timeoutLength } from '../algorithm/process.ts';
 
 export const tell = narration<typeof messages, typeof steps>({
   steps: {
@@ -14,6 +14,7 @@ export const tell = narration<typeof messages, typeof steps>({
     trust: ({ who, detail }) => ({
       title: 'A reply arrives',
       text: `A reply arrives, so ${who} trusts ${detail.process} again.`,
+      despite: [replyCounts],
     }),
     suspect: ofSuspicion,
   },
@@ -26,11 +27,17 @@ function ofSuspicion({ who, event, detail, scenario, past, world, decided }: AtS
   const odd = tellOddTimeout(event, world(), { scenario, trace: past });
   const lead = odd ? `${odd} It suspects a crash.` : `${now}, so ${who} suspects a crash.`;
   const rule = odd ? undefined : timeoutLength;
+  const verdict =
+    status === 'crashed'
+      ? `That is right: ${server} has crashed.`
+      : `That is wrong: ${server} is ${status === 'paused' ? 'only paused' : 'up'}.`;
+  const plain = `${odd ? lead : `${who} has waited ${inMs(detail.timeout, 0)}, and suspects a crash.`} ${verdict}`;
+  const basis = { rule, assumes: [replyCounts], plain };
   if (status === 'crashed') {
-    const text = `${lead} That is right: ${server} has crashed.`;
-    return { title: 'A correct suspicion', text, phrases: odd ? {} : { now }, weight: 'key', rule };
+    const text = `${lead} ${verdict}`;
+    return { title: 'A correct suspicion', text, phrases: odd ? {} : { now }, weight: 'key', ...basis };
   }
   const mistake = !odd && decided(timeoutLength)?.departs && 'The timeout allows no time for the reply’s way back.';
-  const text = joined([mistake, lead, `That is wrong: ${server} is ${status === 'paused' ? 'only paused' : 'up'}.`]);
-  return { title: 'A false suspicion', text, phrases: { fault: 'That is wrong' }, weight: 'harm', rule };
+  const text = joined([mistake, lead, verdict]);
+  return { title: 'A false suspicion', text, phrases: { fault: 'That is wrong' }, weight: 'harm', ...basis };
 }
