@@ -48,6 +48,9 @@ export const tellTrust = (server: string, process: string) =>
 
 export const failedButExecuted = (who: string, request: string) =>
   `${who} reports that its request ${request} failed, but the server has executed it.`;
+export const wrongReply = (client: string, reply: number, request: number) =>
+  `${client} returns the reply to request ${reply} as the result of request ${request}.`;
+export const allAnswered = 'Every request was answered.';
 export const silenceNoticed = () => 'A missing reply is noticed after one timeout.';
 export const allInTime = () => 'Every request was answered in time.';
 export const stillWaits = (client: string, time: string) =>

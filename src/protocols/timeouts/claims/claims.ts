@@ -16,7 +16,7 @@ import {
   upheld,
 } from '../../../core/sim/define.ts';
 import { client as machine } from '../algorithm/client.ts';
-import { steps } from '../algorithm/messages.ts';
+import { messageOf, steps } from '../algorithm/messages.ts';
 import * as strings from '../strings.ts';
 
 /** By `client request`: the event that did it, or that said that it failed. */
@@ -92,6 +92,37 @@ function overdue(client: ProcessId, { open }: Awaited, world: LiveWorld): Findin
   const time = inMs(world.now - (since?.at ?? 0), 0);
   return broken(since === undefined ? [] : [since.event], bilingual(strings.stillWaits, client, time));
 }
+
+interface Matching {
+  /** By client: the number of its last request. */
+  readonly asked: PersistentMap<number>;
+  /** The latest reply that has arrived anywhere. */
+  readonly reply?: { readonly request: number; readonly event: EventId };
+}
+
+export const ownReply: Monitor<Matching> = {
+  id: 'own-reply',
+  claim: 'The result of a request comes from the reply to that request.',
+  type: 'safety',
+  source: 'Lightcone',
+  on: ['send', 'receive', 'respond'],
+  start: { asked: PersistentMap.empty() },
+  observe(memory, _world, event) {
+    const { asked, reply } = memory;
+    const { process = '', id, cause } = event;
+    if (event.kind === 'send' || event.kind === 'receive') {
+      const message = messageOf(event);
+      if (event.kind === 'send' && message?.type === 'Request')
+        return [{ ...memory, asked: asked.set(process, message.payload.request) }, undefined];
+      if (event.kind === 'receive' && message?.type === 'Reply')
+        return [{ asked, reply: { request: message.payload.request, event: id } }, undefined];
+      return [memory, undefined];
+    }
+    const request = asked.get(process) ?? 0;
+    if (reply === undefined || reply.event !== cause || reply.request === request) return [memory, undefined];
+    return [memory, broken([reply.event, id], bilingual(strings.wrongReply, process, reply.request, request))];
+  },
+};
 
 /** The answer comes when nobody waits for it any more. */
 export const lateAnswer = situationAt(steps, 'trust', {

@@ -1,7 +1,7 @@
 import { type EndedRun, type OutcomeTelling, type World, withStatus } from '../../../core/sim/define.ts';
 import { lastSent } from '../algorithm/messages.ts';
 import * as strings from '../strings.ts';
-import { timeoutsIn, waitsFor } from './work.ts';
+import { tellAllAnswered, timeoutsIn, waitsFor } from './work.ts';
 
 /** With more requests than this, the totals say more than any one timeout. */
 const MANY = 20;
@@ -25,7 +25,7 @@ export function outcome(world: World, { scenario, trace, verdicts }: EndedRun): 
   if (wrong > 1) return { result: 'harm', text: strings.endFalseFailures(wrong, failed.length) };
   return {
     result: 'fine',
-    text: strings.allInTime(),
+    text: tellAllAnswered(trace),
     safe: timeouts.length > 0 ? strings.timeoutTellsNothing : undefined,
     isKey: operations.length > MANY || (timeouts.length === 0 && operations.some(({ status }) => status === 'unknown')),
   };

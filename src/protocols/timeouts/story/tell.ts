@@ -2,7 +2,7 @@
 import { msText } from '../../../core/base/words.ts';
 import { type AtEvent, type AtStep, narration, stateIn, type Telling } from '../../../core/sim/define.ts';
 import { tellOddTimeout } from '../../common/odd-timeout.ts';
-import { client } from '../algorithm/client.ts';
+import { client, replyCounts, reportedOutcome } from '../algorithm/client.ts';
 import { type Applied, type messages, payloadAt, type Report, type steps, stepsIn } from '../algorithm/messages.ts';
 import * as strings from '../strings.ts';
 
@@ -31,7 +31,13 @@ function ofTimeout({ who, event, detail, scenario, past, world }: AtStep<Report>
     { type: 'Reply', to: clients, since },
   ];
   const focus = { chain: 0, effects: false, also, key: 'Request' };
-  const moment = { title: strings.titleTimeout, weight: 'key', focus } as const;
+  const moment = {
+    title: strings.titleTimeout,
+    weight: 'key',
+    focus,
+    assumes: [replyCounts],
+    despite: [reportedOutcome],
+  } as const;
   const isFailed = detail.outcome === 'failed';
   const odd = tellOddTimeout(event, world(), { scenario, trace: past });
   if (odd !== undefined) return { ...moment, text: (isFailed ? strings.tellOddFailure : strings.tellOddUnknown)(odd) };

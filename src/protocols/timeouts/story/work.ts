@@ -28,13 +28,20 @@ export function work(_world: World, run: RunSoFar): readonly Work[] {
   const executed = timeouts.filter(({ isExecuted }) => isExecuted).length;
   const tell = ({ planned, done }: Tally) => {
     const others = planned - done - timeouts.length;
-    if (timeouts.length === 0) return others === 0 ? strings.allInTime() : strings.unanswered(others, planned);
+    if (timeouts.length === 0) return others === 0 ? tellAllAnswered(run.trace) : strings.unanswered(others, planned);
     return joined([
       strings.endTimeouts(timeouts.length, planned, executed),
       others > 0 && strings.moreUnanswered(others),
     ]);
   };
   return [{ id: 'requests', jobs, tell, wait: strings.waitForOne }];
+}
+
+/** A client that never gives up also takes an answer after its timeout. */
+export function tellAllAnswered(trace: Trace): string {
+  return eventsOfKind(trace, 'timer').some((id) => trace.word(id) === 'timeout')
+    ? strings.allAnswered
+    : strings.allInTime();
 }
 
 export function measures(_world: World, { trace }: RunSoFar): readonly Measure[] {
