@@ -44,6 +44,8 @@ export const lies = (server: string, count: number, client: string, told: number
 
 export const comesBackWith = (process: string, kept: number, acknowledged: number) =>
   `${process} comes back with ${kept} additions; ${acknowledged} were acknowledged`;
+export const countedTwice = (server: string, request: number) => `${server} counts request ${request} a second time.`;
+export const neverCounted = (request: number) => `Request ${request} is acknowledged, but was never counted.`;
 export const serverLies = 'the server lies.';
 
 export const aCounter = 'A counter';

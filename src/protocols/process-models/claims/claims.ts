@@ -1,6 +1,7 @@
 /** What was acknowledged is still there when the server comes back. */
 
 import { bilingual } from '#language';
+import { PersistentMap } from '../../../core/base/persistent-map.ts';
 import { broken, type Claim, type EventId, type Situation, type Step } from '../../../core/sim/define.ts';
 import { stepOf, type steps } from '../algorithm/messages.ts';
 import * as strings from '../strings.ts';
@@ -29,6 +30,27 @@ export const nothingLost: Claim<Acknowledged> = {
     return [memory, broken([memory.event, event.id], message)];
   },
   inapplicable: ({ lied }) => (lied ? strings.serverLies : undefined),
+};
+
+/** Memory: by request, the step that counted it; null if a crash has erased that addition. */
+export const countedOnce: Claim<PersistentMap<EventId | null>, Step<typeof steps, 'add' | 'load' | 'acknowledged'>> = {
+  id: 'counted-once',
+  claim: 'Every acknowledged request was counted, and the count includes no request twice.',
+  source: 'Lightcone',
+  on: ['add', 'load', 'acknowledged'],
+  start: PersistentMap.empty(),
+  observe(counted, _world, step) {
+    if (step.name === 'load') {
+      const erased = counted.entries().filter(([number]) => Number(number) > step.detail.done);
+      return [erased.reduce((rest, [number]) => rest.set(number, null), counted), undefined];
+    }
+    const { number } = step.detail;
+    const earlier = counted.get(String(number));
+    if (step.name === 'acknowledged')
+      return [counted, earlier === undefined ? broken([step.id], bilingual(strings.neverCounted, number)) : undefined];
+    if (typeof earlier !== 'number') return [counted.set(String(number), step.id), undefined];
+    return [counted, broken([earlier, step.id], bilingual(strings.countedTwice, step.process, number))];
+  },
 };
 
 /** Memory: what the server has counted. */

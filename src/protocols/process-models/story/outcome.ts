@@ -1,13 +1,15 @@
 import { type OutcomeTelling, type RunSoFar, tellObstacles, type World } from '../../../core/sim/define.ts';
 import { wipedAt } from '../../common/past-events.ts';
 import { stepsIn } from '../algorithm/messages.ts';
+import { isNew } from '../algorithm/process.ts';
 import * as strings from '../strings.ts';
 import { keptIn, liesIn, lostAdditions, uncountedIn } from './counts.ts';
 
 export function outcome(world: World, run: RunSoFar): OutcomeTelling {
   const { scenario, trace } = run;
   const [server = '', client = ''] = scenario.processes;
-  const end = { safe: strings.nothingLost, isKey: true };
+  // The claim `counted-once` tells the harm of a changed `isNew`.
+  const end = { safe: strings.nothingLost, isKey: true, assumes: [isNew] };
   const isWiped = wipedAt(run, server) >= 0;
   if (lostAdditions(world, trace) > 0)
     return { ...end, result: 'harm', text: (isWiped ? strings.endWiped : strings.endLost)(server) };

@@ -9,7 +9,7 @@ import {
   type Telling,
 } from '../../../core/sim/define.ts';
 import { type Counted, type Loaded, lastSent, type messages, payloadAt, type steps } from '../algorithm/messages.ts';
-import { isNew } from '../algorithm/process.ts';
+import { isNew, writesFirst } from '../algorithm/process.ts';
 import * as strings from '../strings.ts';
 import { counters, lostAt, truthBehind } from './counts.ts';
 
@@ -19,7 +19,11 @@ export const tell = narration<typeof messages, typeof steps>({
     add: (at) =>
       at.detail.written
         ? { text: strings.writesThenAnswers(at.who, at.detail.count), title: strings.writeThenReply }
-        : { text: strings.answersFirst(at.who, at.detail.count, onDisk(at)), title: strings.replyFirst },
+        : {
+            text: strings.answersFirst(at.who, at.detail.count, onDisk(at)),
+            title: strings.replyFirst,
+            despite: [writesFirst],
+          },
     flush: ({ who, detail }) => ({ text: strings.writes(who, detail.count), title: strings.lateWrite }),
     acknowledged: ofAnswer,
   },
@@ -47,7 +51,7 @@ function ofLoad({ who, event, scenario, past, detail }: AtStep<Loaded>): Telling
   const covers = (one: Fault) => (one.kind === 'crash' || one.kind === 'restart') && one.process === who;
   if (lost <= 0) return { text, title, covers, weight: 'key' };
   const fault = strings.additionsLost(lost);
-  return { text: `${text} ${fault}`, title, covers, weight: 'harm', phrases: { fault } };
+  return { text: `${text} ${fault}`, title, covers, assumes: [isNew], plain: text, weight: 'harm', phrases: { fault } };
 }
 
 function ofAnswer({ who, event, scenario, past, detail }: AtStep<Counted>): Telling | undefined {
