@@ -3,7 +3,7 @@
 import { count, inMs, listOf, roundedLength, timeText } from '../../../core/base/words.ts';
 import { type AtEvent, type AtStep, narration, type Telling } from '../../../core/sim/define.ts';
 import { type Accepted, type messages, type Rejected, type steps, toldText } from '../algorithm/messages.ts';
-import { comparesAnswers, isMajority } from '../algorithm/process.ts';
+import { comparesAnswers, isIntact, isMajority, isPlausible } from '../algorithm/process.ts';
 import { isOutOfBound } from '../claims/claims.ts';
 import { lastRound, serversWith } from './readings.ts';
 import { whyUndecided } from './work.ts';
@@ -11,9 +11,11 @@ import { whyUndecided } from './work.ts';
 export const tell = narration<typeof messages, typeof steps>({
   steps: {
     reject: ofRejected,
-    undecided: ({ who, detail, scenario, past }) => ({
+    undecided: ({ who, detail, scenario, past, decided }) => ({
       text: `${whyUndecided(detail.answers, scenario)} ${who} accepts no time.`,
-      title: 'No majority',
+      assumes: [isIntact, isPlausible],
+      plain: `${who} has kept ${count(detail.answers, 'answer')}, and accepts no time.`,
+      title: decided(isMajority)?.departs ? 'No time' : 'No majority',
       weight: 'key',
       phrases: { fault: 'accepts no time' },
       rule: isMajority,
@@ -38,7 +40,13 @@ function ofFault({ event, scenario }: AtEvent<'fault'>): Telling | undefined {
   return { text: `From now on, the answers of ${fault.process} are damaged on the way.`, title: 'Damage begins' };
 }
 
-function ofRejected({ who, event, detail: { server, reason, time } }: AtStep<Rejected>): Telling {
+function ofRejected({ who, event, detail: { server, reason, time }, decided }: AtStep<Rejected>): Telling {
+  if (decided(isIntact)?.departs || decided(isPlausible)?.departs)
+    return {
+      text: `${who} rejects the answer of ${server}.`,
+      title: 'An answer is rejected',
+      despite: [isIntact, isPlausible],
+    };
   const isDamaged = reason === 'checksum';
   const { at, clock = at } = event;
   if (!isDamaged && Math.abs(clock - at) > Math.abs(time - at))
@@ -67,7 +75,8 @@ function ofAccepted({ who: process, event: { at }, detail, scenario, past, decid
     ? `${listOf(servers)} gave the first valid answer`
     : scenario.processes.length === 2
       ? 'The only server answers'
-      : `${servers.length} of ${scenario.processes.length - 1} servers agree`;
+      : `${servers.length} of ${scenario.processes.length - 1} servers ${servers.length === 1 ? 'agrees' : 'agree'}`;
+  const despite = [comparesAnswers, isMajority];
   const used = { type: 'Time', from: servers };
   if (isOutOfBound({ at, detail })) {
     const fault = `a time that is ${roundedLength(Math.abs(time - at))} wrong`;
@@ -75,6 +84,7 @@ function ofAccepted({ who: process, event: { at }, detail, scenario, past, decid
     return {
       text: `${settled}${trustsFirst ? ', and no majority checks it' : ''}. ${process} adds the time that has passed since, and accepts ${fault}.`,
       title: 'A wrong time',
+      despite,
       weight: 'harm',
       phrases: { fault },
       focus,
@@ -85,6 +95,7 @@ function ofAccepted({ who: process, event: { at }, detail, scenario, past, decid
     return {
       text: `${settled}. ${process} adds the time that has passed since, and accepts ${timeText(time)}.`,
       title: trustsFirst ? 'The first answer counts' : settled,
+      despite,
       phrases: { settled },
       focus: { counted: used, settled: used },
     };

@@ -15,7 +15,7 @@ import {
 } from '../../../core/sim/define.ts';
 import { countMeasure, harmMeasure, retriedJobs, runningWork } from '../../common/upkeep.ts';
 import { stepsIn } from '../algorithm/messages.ts';
-import { timeProcess } from '../algorithm/process.ts';
+import { isIntact, isMajority, isPlausible, timeProcess } from '../algorithm/process.ts';
 import { isOutOfBound } from '../claims/claims.ts';
 
 export function work(world: World, { scenario, trace }: EndedRun): readonly Work[] {
@@ -60,10 +60,16 @@ export function waitsFor(process: ProcessId, world: World, { scenario, trace }: 
   if (failed !== undefined && trace.steps('accept', failed.id).length === 0)
     return {
       text: `The round that ended at ${timeText(failed.at)} failed. ${whyUndecided(failed.detail.answers, scenario)}`,
+      assumes: [isIntact, isPlausible, isMajority],
+      plain: `The round that ended at ${timeText(failed.at)} failed.`,
       needs: servers,
     };
   const text = `${process} has ${count(offers.length, 'valid answer')}, and decides when its timeout ends.`;
   return isCollecting
-    ? { text, needs: servers.filter((id) => !offers.some(({ server }) => server === id)) }
+    ? {
+        text,
+        assumes: [isIntact, isPlausible],
+        needs: servers.filter((id) => !offers.some(({ server }) => server === id)),
+      }
     : undefined;
 }
