@@ -30,7 +30,9 @@ export const withinBand: Claim<Changes> = {
     const before = process === undefined ? null : (changes[process] ?? (Object.hasOwn(changes, process) ? null : 0));
     if (process === undefined || before === null) return [changes, undefined];
     if (event.kind === 'clock') {
-      const promised = event.reason !== 'skew' && Math.abs(event.drift) <= Number(world.option('bound'));
+      const isAccurate = event.at === 0 && Math.abs(event.offset) <= Number(world.option('accuracy'));
+      const promised =
+        (event.reason !== 'skew' || isAccurate) && Math.abs(event.drift) <= Number(world.option('bound'));
       return [{ ...changes, [process]: promised ? before + 1 : null }, undefined];
     }
     const reading = detailOf('read', event);

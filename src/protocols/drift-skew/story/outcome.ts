@@ -10,7 +10,7 @@ import {
 } from '../../../core/sim/define.ts';
 import { amount } from '../../../draw/scene/clocks/clock-track.ts';
 import { stepsIn } from '../algorithm/messages.ts';
-import { driftProcess, uncertainty } from '../algorithm/process.ts';
+import { driftProcess, errorOf, uncertainty } from '../algorithm/process.ts';
 import { misses } from '../claims/claims.ts';
 import { offText, RIGHT } from './tell.ts';
 
@@ -19,11 +19,14 @@ export function outcome(world: World, { scenario, trace }: RunSoFar): OutcomeTel
   const miss = stepsIn('read', trace).findLast((step) => misses(step.detail, step.at));
   if (miss !== undefined) {
     const { wall, earliest } = miss.detail;
+    const plain = `${miss.process} read a clock that was ${offText(wall - miss.at)}, but allowed for only ±${amount(wall - earliest)}.`;
     return {
       result: 'harm',
       title: 'A wrong reading',
-      text: `${miss.process} read a clock that was ${offText(wall - miss.at)}, but allowed for only ±${amount(wall - earliest)}. A process cannot see its own clock’s error.`,
+      text: `${plain} A process cannot see its own clock’s error.`,
       ...tellLastingMiss(miss.process, world, scenario),
+      assumes: [errorOf],
+      plain,
       isKey: true,
     };
   }

@@ -3,6 +3,7 @@
 import { type AtStep, narration, type Telling } from '../../../core/sim/define.ts';
 import { amount } from '../../../draw/scene/clocks/clock-track.ts';
 import type { messages, Reading, steps } from '../algorithm/messages.ts';
+import { errorOf } from '../algorithm/process.ts';
 import { misses } from '../claims/claims.ts';
 
 /** A smaller error is not told, and one below `VISIBLE` is a detail; µs. */
@@ -26,10 +27,12 @@ function ofReading({ who: process, event, detail: reading }: AtStep<Reading>): T
       text: `${reads} It allows for only ±${half}, and cannot notice its mistake.`,
       phrases: { fault: `only ±${half}` },
       weight: 'harm',
+      despite: [errorOf],
     };
   return {
     title: `${process} is ${error < 0 ? 'behind' : 'ahead'}`,
     text: `${reads} It cannot know that, so it allows for an error of ±${half}.`,
     weight: Math.abs(error) < VISIBLE ? 'detail' : 'turn',
+    despite: [errorOf],
   };
 }

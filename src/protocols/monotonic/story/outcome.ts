@@ -2,12 +2,20 @@
 import { count } from '../../../core/base/words.ts';
 import type { OutcomeTelling, RunSoFar, World } from '../../../core/sim/define.ts';
 import { stepsIn } from '../algorithm/messages.ts';
-import { isMismeasured } from './tell.ts';
+import { durationText, isMismeasured, SAME } from './tell.ts';
 
 export function outcome(_world: World, { scenario, trace }: RunSoFar): OutcomeTelling {
   const jobs = stepsIn('measured', trace).map(({ detail }) => detail);
   const wrong = jobs.filter(isMismeasured);
   if (jobs.length === 0) return { result: 'open', text: 'No job has finished yet.' };
+  const off = jobs.filter(({ duration, monotonic }) => Math.abs(duration - monotonic) >= SAME);
+  const [first] = off;
+  if (first && jobs.some(({ duration, wall }) => duration !== wall))
+    return {
+      result: 'harm',
+      title: 'Wrong durations',
+      text: `${off.length} of ${count(jobs.length, 'job')} got a wrong duration. The first was measured as ${durationText(first.duration)} instead of ${durationText(first.monotonic)}.`,
+    };
   if (wrong.length === 0)
     return {
       result: 'fine',
@@ -15,7 +23,7 @@ export function outcome(_world: World, { scenario, trace }: RunSoFar): OutcomeTe
       text: `Both clocks gave the same duration for every job, to within 1 ms.${scenario.faults.some(({ kind }) => kind === 'drift') ? ' Drift affects both alike.' : ''}`,
     };
   const jumps = `The time of day jumped by 1 ms or more during ${count(wrong.length, 'job')}.`;
-  return wrong.some(({ duration, monotonic }) => duration !== monotonic)
+  return off.length > 0
     ? {
         result: 'harm',
         title: 'Wrong durations',

@@ -12,9 +12,10 @@ import {
 import { courseOf } from '../../../draw/scene/clocks/course.ts';
 import { heightAt } from '../../../draw/scene/plot/parts.ts';
 import type { Measured, messages, steps } from '../algorithm/messages.ts';
+import { correctionOf } from '../algorithm/process.ts';
 
 /** Smaller differences are not told, and those below `VISIBLE` are details; µs. */
-const SAME = 1000;
+export const SAME = 1000;
 const VISIBLE = 10_000;
 /** The start of a job is looked for within this many times its measured length. */
 const SLOWEST = 100;
@@ -80,6 +81,7 @@ function ofAdjustment({ who, scenario, detail: { by } }: AtStep<{ readonly by: n
     title: `The clock ${jump}`,
     text: `${who} sets its time of day by the reply of ${scenario.processes[0]}: it ${jump} by ${inMs(Math.abs(by), 0)}.`,
     phrases: { now: jump },
+    despite: [correctionOf],
     weight: Math.abs(by) < VISIBLE ? 'detail' : 'turn',
   };
 }

@@ -11,7 +11,7 @@ import {
   type TraceEvent,
   type TrueTime,
 } from '../../../core/sim/define.ts';
-import { detailOf, steps } from '../algorithm/messages.ts';
+import { detailOf, type Exchange, steps } from '../algorithm/messages.ts';
 
 /** Clocks are cut off to whole µs wherever their rate changes or they are read: some of that adds up. */
 const ROUNDING = 4;
@@ -44,7 +44,12 @@ function tracked(before: Tracked, event: TraceEvent, at: TrueTime): Tracked {
   if (detailOf('poll', event) !== undefined) return { ...before, askedAt: at, delays: {} };
   const exchange = detailOf('exchange', event);
   if (exchange === undefined) return before;
-  return { ...before, delays: { ...before.delays, [exchange.server]: exchange.delay } };
+  return { ...before, delays: { ...before.delays, [exchange.server]: delayIn(exchange) } };
+}
+
+/** From the timestamps, so that a client cannot excuse its error by computing too long a delay. */
+function delayIn({ t1, t2, t3, t4 }: Exchange): number {
+  return t4 - t1 - (t3 - t2);
 }
 
 export const errorBound: Claim<Tracking> = {
@@ -58,7 +63,9 @@ export const errorBound: Claim<Tracking> = {
     const next = track(tracking, event);
     const exchange = detailOf('exchange', event);
     if (exchange === undefined) return [next, undefined];
-    const { server, offset, delay } = exchange;
+    const { server, offset } = exchange;
+    // A client that computes a shorter delay promises a smaller error.
+    const delay = Math.min(exchange.delay, delayIn(exchange));
     const [client, source] = [
       tracking[present(event.process, 'process of the event')] ?? UNTOUCHED,
       tracking[server] ?? UNTOUCHED,

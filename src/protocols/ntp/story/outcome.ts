@@ -5,6 +5,7 @@ import { type OutcomeTelling, type RunSoFar, stateIn, tellObstacles, type World 
 import type { ProcessState } from '../../../core/sim/world.ts';
 import { amount } from '../../../draw/scene/clocks/clock-track.ts';
 import { ntpProcess } from '../algorithm/machine.ts';
+import { delayOf, isMajority, isSlewed, offsetOf } from '../algorithm/state.ts';
 import {
   causeOf,
   correctionsIn,
@@ -30,11 +31,14 @@ export function outcome(world: World, { scenario, trace }: RunSoFar): OutcomeTel
   const { id, error, status } = worst;
   const safe = `At the end, the clock of ${id} is ${errorText(error)}.`;
   const title = error === 0 ? 'The clock is right' : `${amount(Math.abs(error))} off`;
+  const assumes = [offsetOf, delayOf, isMajority];
   const told = (result: OutcomeTelling['result'], ...more: (string | undefined)[]) => ({
     result,
     title,
     safe,
     text: joined([safe, ...more]),
+    assumes,
+    plain: safe,
   });
   const all = correctionsIn(trace);
   const last = all.findLast(({ process }) => process === id);
@@ -42,7 +46,7 @@ export function outcome(world: World, { scenario, trace }: RunSoFar): OutcomeTel
   // If no client runs, the account says so.
   const othersRun = world.processes.slice(serversIn(world).length).some((one) => one.status === 'up');
   if (isOff && status !== 'up') return told('harm', othersRun ? tellObstacles(world, undefined, [id]) : '');
-  if (last === undefined) return told(status === 'up' ? 'open' : 'fine', 'It was never corrected.');
+  if (last === undefined) return { ...told(status === 'up' ? 'open' : 'fine', 'It was never corrected.'), assumes: [] };
   const bound = `the ±${amount(last.half)} that the network delay leaves uncertain`;
   const standing = `That is ${Math.abs(error) > last.half ? 'more than' : 'within'} ${bound}.`;
   const isAsLeft = Math.abs(error - last.after) <= Math.abs(error) / 5;
@@ -55,9 +59,14 @@ export function outcome(world: World, { scenario, trace }: RunSoFar): OutcomeTel
   );
   const hasJumped = faults.some(({ kind, at }) => kind === 'skew' && at > last.at);
   if (isUnexpected && drifts && !hasJumped)
-    return { ...told('harm', 'It drifts, and NTP here corrects only its offset, not its rate.'), isKey: true };
+    return {
+      ...told('harm', 'It drifts, and NTP here corrects only its offset, not its rate.'),
+      assumes: [...assumes, isSlewed],
+      isKey: true,
+    };
   const spoiled = all.findLast(spoils);
-  if (spoiled !== undefined) return told('harm', tellSpoiled(spoiled), causeOf(spoiled, trace));
+  if (spoiled !== undefined)
+    return { ...told('harm', tellSpoiled(spoiled), causeOf(spoiled, trace)), plain: `${safe} ${tellSpoiled(spoiled)}` };
   if (isUnexpected)
     return told(
       'open',

@@ -1,8 +1,8 @@
 /** Tells what a client computes from its timestamps, and what it does to its clock. */
 import { inMs, joined, listOf } from '../../../core/base/words.ts';
-import { type AtArrival, narration, type Occasion, type Telling } from '../../../core/sim/define.ts';
+import { type AtArrival, type AtStep, narration, type Occasion, type Telling } from '../../../core/sim/define.ts';
 import { type messages, type steps, stepsIn } from '../algorithm/messages.ts';
-import { comparesReplies, isMajority, offsetOf } from '../algorithm/state.ts';
+import { comparesReplies, delayOf, isMajority, isSlewed, offsetOf } from '../algorithm/state.ts';
 import {
   causeOf,
   correctionsIn,
@@ -21,12 +21,7 @@ export const tell = narration<typeof messages, typeof steps>({
       title: 'T1: request leaves',
       text: `${at.who} asks for the time. T1 = ${clockText(at)} by its own clock.`,
     }),
-    undecided: ({ who, detail, world }) => ({
-      title: detail.answered === 0 ? 'No reply' : detail.of === 1 ? 'A useless reply' : 'No majority',
-      text: `${whyUndecided(detail, serversIn(world()))}, so ${who} ${isSlewing(world(), who) ? 'makes no new correction' : 'leaves its clock alone'}.`,
-      weight: 'key',
-      rule: detail.of > 1 ? isMajority : undefined,
-    }),
+    undecided: ofUndecided,
     adjust: ofAdjustment,
   },
   arrivals: {
@@ -57,6 +52,23 @@ function clockText({ event }: Occasion): string {
 /** With several servers it is their agreement that matters. */
 function withOneServer({ world }: Occasion, title: string, text: string): Telling | undefined {
   return serversIn(world()).length > 1 ? undefined : { title, text };
+}
+
+function ofUndecided({
+  who,
+  detail,
+  world,
+  decided,
+}: AtStep<{ readonly answered: number; readonly of: number }>): Telling {
+  const cause = detail.answered === 0 ? 'No reply' : detail.of === 1 ? 'A useless reply' : 'No majority';
+  return {
+    title: decided(isMajority)?.departs ? 'No correction' : cause,
+    text: `${whyUndecided(detail, serversIn(world()))}, so ${who} ${isSlewing(world(), who) ? 'makes no new correction' : 'leaves its clock alone'}.`,
+    assumes: [offsetOf, delayOf],
+    plain: `${who} has ${detail.answered} of ${detail.of} replies, and makes no correction.`,
+    weight: 'key',
+    rule: detail.of > 1 ? isMajority : undefined,
+  };
 }
 
 function ofUnwanted({ who, from, payload, past }: AtArrival<{ readonly round: number }>): Telling | undefined {
@@ -90,11 +102,12 @@ function ofSpoiling(correction: Judged, { who, past, decided, departed }: Occasi
   const first =
     decided(comparesReplies)?.departs && `${who} trusts the first reply, from ${agreeing[0]}, and ignores any others.`;
   const change = `${who} ${mode === 'step' ? 'sets it to' : 'steers it toward'} ${fault}`;
+  const plain = `The clock of ${who} was ${errorText(before)}, and ${change}.`;
   return {
-    text: joined([
-      first || causeOf(correction, past) || oneWay,
-      `The clock of ${who} was ${errorText(before)}, and ${change}.`,
-    ]),
+    text: joined([first || causeOf(correction, past) || oneWay, plain]),
+    assumes: [delayOf],
+    despite: [comparesReplies, isMajority, isSlewed],
+    plain,
     title: 'A wrong correction',
     weight: 'harm',
     phrases: { fault },
@@ -118,7 +131,9 @@ function ofCorrection(
     : servers > 1
       ? agreement
       : !truth && 'Each host stamps both messages by its own clock.';
-  if (by === 0) return { text: joined([lead, `${process} computes an offset of 0: its clock stays as it is.`, truth]) };
+  const stays = joined([`${process} computes an offset of 0: its clock stays as it is.`, truth]);
+  const assumes = [offsetOf, delayOf];
+  if (by === 0) return { text: joined([lead, stays]), assumes, plain: stays };
   const offset = errorText(-by);
   const how =
     mode === 'step'
@@ -131,6 +146,8 @@ function ofCorrection(
       truth,
       `${truth ? process : 'It'} ${how}.`,
     ]),
+    assumes,
+    plain: joined([`${process} estimates that its clock is ${offset}, and ${how}.`, truth]),
     phrases: { settled: offset, ...(outvoted && { fault: outvoted }) },
   };
 }

@@ -15,6 +15,7 @@ import { amount } from '../../../draw/scene/clocks/clock-track.ts';
 import { countMeasure, retriedJobs, runningWork } from '../../common/upkeep.ts';
 import { ntpProcess } from '../algorithm/machine.ts';
 import { stepsIn } from '../algorithm/messages.ts';
+import { delayOf, isMajority, offsetOf } from '../algorithm/state.ts';
 import { correctionsIn, NOTICEABLE, serversIn, whyUndecided } from './corrections.ts';
 import { worstClient } from './outcome.ts';
 
@@ -59,7 +60,12 @@ export function waitsFor(process: ProcessId, world: World, { trace }: RunSoFar):
   const [failed] = stepsIn('undecided', trace, { process, latest: 1 });
   const [adjusted] = stepsIn('adjust', trace, { process, latest: 1 });
   if (failed !== undefined && failed.id > (adjusted?.id ?? -1))
-    return { text: `${whyUndecided(failed.detail, servers)}.`, needs: servers };
+    return {
+      text: `${whyUndecided(failed.detail, servers)}.`,
+      assumes: [offsetOf, delayOf, isMajority],
+      plain: `The last round of ${process} ended without a correction.`,
+      needs: servers,
+    };
   if (world.processes.find(({ id }) => id === process)?.snapshot.value !== 'waiting') return undefined;
   const needs = servers.filter(
     (id) => !stateIn(ntpProcess, world, process)?.exchanges.some(({ server }) => server === id),

@@ -1,6 +1,7 @@
 /** Whether the timestamps of the last two writes have their real order, and why. */
 import type { OutcomeTelling, RunSoFar, World } from '../../../core/sim/define.ts';
 import { wipedAt } from '../../common/past-events.ts';
+import { hasPassed, newTimestamp } from '../algorithm/state.ts';
 import { ofThroughput, wrongOrder } from './tell.ts';
 import { committedWrites, misordered, missesTrueTime, type Write, wholeMs } from './writes.ts';
 
@@ -27,12 +28,13 @@ function rightOrder(first: Write, second: Write): OutcomeTelling {
   const isKey = ofThroughput([first, second], second.known ?? 0) === undefined;
   const end = { result: 'fine', title: 'The right order', isKey, safe: 'The timestamps are in order.' } as const;
   const waited = wholeMs((first.known ?? 0) - first.at);
+  const plain = `${second.label} was stamped after ${first.label} and has the ${now}.`;
   // The wait explains the order only if it took its planned time, and both clocks kept their bound.
   if (waited !== wholeMs(first.timestamp - first.earliest) || [first, second].some(missesTrueTime))
-    return { ...end, text: `${second.label} was stamped after ${first.label} and has the ${now}.`, phrases: { now } };
+    return { ...end, text: plain, phrases: { now } };
   const settled = `waits ${waited} ms`;
   const text = `${first.server} ${settled}, until the timestamp of ${first.label} is surely past. So the later write ${second.label} gets a ${now}.`;
-  return { ...end, text, phrases: { settled, now } };
+  return { ...end, text, assumes: [newTimestamp, hasPassed], plain, phrases: { settled, now } };
 }
 
 /** The last committed write that a wipe has erased. */

@@ -9,7 +9,7 @@ import { hasPassed, newTimestamp } from '../algorithm/state.ts';
 import { latestWrites, misordered, type Write, wholeMs } from './writes.ts';
 
 export const tell = narration<typeof messages, typeof steps>({
-  steps: { prepare: ofPrepare, commit: ofCommit },
+  steps: { prepare: ofPrepare, commit: (at) => ({ ...ofCommit(at), despite: [newTimestamp, hasPassed] }) },
   events: { timer: ofLongerWait, crash: ofCrash, send: tellRetry, step: tellRetry },
 });
 
@@ -19,8 +19,14 @@ function ofPrepare({ event, who, detail, decided }: AtStep<Stamped>): Telling {
   const truth = event.at < earliest || event.at > latest ? `, but it is really ${wholeMs(event.at)} ms` : '';
   const raised = timestamp > latest ? ', above all that it gave or promised before,' : '';
   const rest = decided(hasPassed)?.result ? '' : `${raised} and waits`;
-  const text = `The clock of ${who} says ${wholeMs(earliest)} to ${wholeMs(latest)} ms${truth}. ${key}=${value} gets ${now}${rest}.`;
-  return { text, title: `Timestamp ${wholeMs(timestamp)}`, rule: raised ? newTimestamp : undefined, phrases: { now } };
+  const stamped = `The clock of ${who} says ${wholeMs(earliest)} to ${wholeMs(latest)} ms${truth}. ${key}=${value} gets ${now}`;
+  return {
+    text: `${stamped}${rest}.`,
+    plain: `${stamped}.`,
+    title: `Timestamp ${wholeMs(timestamp)}`,
+    rule: raised ? newTimestamp : undefined,
+    phrases: { now },
+  };
 }
 
 function ofCommit({ event, who, detail: { key, value, timestamp }, past, decided }: AtStep<Stamped>): Telling {
@@ -46,7 +52,12 @@ function ofLongerWait({ who, past, decided }: Occasion): Telling | undefined {
     check?.result === false ? lastStep('prepare', past, ({ process }) => process === who)?.detail : undefined;
   if (write === undefined || write.timestamp !== check?.facts.timestamp) return undefined;
   const text = `By the clock of ${who}, the timestamp of ${write.key}=${write.value} is not surely past yet. ${who} waits on.`;
-  return { text, title: 'The wait goes on', rule: hasPassed };
+  return {
+    text,
+    title: 'The wait goes on',
+    plain: `${who} does not commit ${write.key}=${write.value} yet.`,
+    rule: hasPassed,
+  };
 }
 
 function ofCrash({ who, world }: Occasion): Telling | undefined {
@@ -63,7 +74,13 @@ export function wrongOrder(early: Write, late: Write): Telling {
     : early.known === early.at && `${early.server} replied without a commit wait.`;
   const fault = `its timestamp is ${late.timestamp < early.timestamp ? 'lower' : 'not higher'}`;
   const order = `${late.label} was stamped after ${early.label} had committed, but ${fault}: ${wholeMs(late.timestamp)} against ${wholeMs(early.timestamp)}.`;
-  return { text: joined([cause, order]), title: 'The wrong order', phrases: { fault } };
+  return {
+    text: joined([cause, order]),
+    assumes: off ? [newTimestamp, hasPassed] : [newTimestamp],
+    plain: order,
+    title: 'The wrong order',
+    phrases: { fault },
+  };
 }
 
 /** Two writes of one server that follow each other closely show what the wait costs. */

@@ -15,6 +15,7 @@ import { currentOperation } from '../../common/retries.ts';
 import { countMeasure, harmMeasure } from '../../common/upkeep.ts';
 import { truetimeServer } from '../algorithm/machine.ts';
 import { lastStep, ownerOf } from '../algorithm/messages.ts';
+import { hasPassed } from '../algorithm/state.ts';
 import { lostWrite } from './outcome.ts';
 import { committedWrites, misordered, wholeMs } from './writes.ts';
 
@@ -38,6 +39,8 @@ export function waitsFor(process: ProcessId, world: World, { scenario, trace }: 
     const wait = roundedLength(pending.timestamp - prepared.detail.earliest);
     return {
       text: `${server} does one write at a time, and gave ${pending.key}=${pending.value} a commit wait of ${wait}.`,
+      assumes: [hasPassed],
+      plain: `${server} does one write at a time, and has not committed ${pending.key}=${pending.value}.`,
     };
   }
   return (
