@@ -33,6 +33,11 @@ export function stampAt<Value extends ClockValue>(trace: Trace, event: EventId):
   return { ...detail, event, lane, process: present(trace.lanes[lane], 'process of the lane') };
 }
 
+/** The timestamp in a message. Under a changed rule it need not be that of its send event. */
+export function carriedBy(trace: Trace, send: EventId): ClockValue {
+  return (trace.extra(send) as { readonly stamp: ClockValue }).stamp; // the payload of a `Message`
+}
+
 export function lastStampOf<Value extends ClockValue>(trace: Trace, lane: number): StampedEvent<Value> | undefined {
   for (let counter = trace.tickCount(lane); counter > 0; counter -= 1)
     if (isStamp(trace, trace.tick(lane, counter))) return stampAt(trace, trace.tick(lane, counter));

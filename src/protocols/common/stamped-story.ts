@@ -16,7 +16,7 @@ import {
   type World,
 } from '../../core/sim/define.ts';
 import { type ClockValue, clockText } from '../../core/sim/trace/logical-clock.ts';
-import { lastStampOf, type StampedEvent, sentBy, stampAt } from './stamped-events.ts';
+import { carriedBy, lastStampOf, type StampedEvent, sentBy, stampAt } from './stamped-events.ts';
 import { harmMeasure, runningWork } from './upkeep.ts';
 
 export function clockIn({ processes }: World, lane: number): ClockValue {
@@ -45,7 +45,7 @@ function ofLoss({ event, world, past }: AtEvent<'lost'>): Telling | undefined {
   if (past.streams) return undefined;
   const send = stampAt(past, past.cause(event.id) - 1);
   const { process, to = '' } = send;
-  const stamp = clockText(send.value);
+  const stamp = clockText(carriedBy(past, past.cause(event.id)));
   const lane = past.to(event.id);
   // A process that is down would not have counted the message anyway.
   if (event.reason !== 'crashed' && world().processes[lane]?.status === 'crashed') return undefined;
@@ -86,6 +86,8 @@ function ofRestart({ event, world, past }: Occasion): Telling | undefined {
   const last = lastStampOf(past, lane);
   // An event of the same instant has moved the clock on.
   if (last === undefined || world().processes[lane]?.lastEvent !== undefined) return undefined;
+  // A changed rule can store more than was counted, which is neither keeping nor forgetting.
+  if (isSmaller(last.value, clockIn(world(), lane))) return undefined;
   const now = clockText(clockIn(world(), lane));
   const had = clockText(last.value);
   const text = now === had ? strings.keepsClock(last.process, now) : strings.forgetsClock(last.process, now, had);

@@ -44,7 +44,7 @@ function ofStamp(stamp: StampedEvent<number>, { past }: Occasion): Telling {
 /** The first event of a process, beside an earlier event elsewhere whose number is not smaller. */
 function comparison({ process, event, value, before }: StampedEvent<number>, past: Trace): Telling | undefined {
   const [, other] = before === 0 ? recentStamps<number>(past) : [];
-  if (other === undefined || leadsTo(past, other.event, event)) return undefined;
+  if (other === undefined || other.value < value || leadsTo(past, other.event, event)) return undefined;
   const [first = '', second = ''] = byRank([other.process, process]);
   const isEqual = other.value === value;
   const notes = [other.event, event].map((one) => ({ event: one, words: strings.concurrent, tone: 'now' as const }));

@@ -3,6 +3,7 @@ import { type EndedRun, eventsOfKind, type OutcomeTelling, type Trace, type Worl
 import { clockText } from '../../../core/sim/trace/logical-clock.ts';
 import { lastStampOf, leadsTo, messageTo, recentStamps, stampAt } from '../../common/stamped-events.ts';
 import { clockIn, wrongOrder } from '../../common/stamped-story.ts';
+import { sentStamp } from '../algorithm/clock.ts';
 import { areConcurrent, type Stamp } from './tell.ts';
 
 /** With vectors of more characters, a sentence has room for only one comparison. */
@@ -40,6 +41,7 @@ function ofMissedNews(world: World, trace: Trace): OutcomeTelling | undefined {
   return {
     result: 'fine',
     title: 'The news did not arrive',
+    assumes: [sentStamp],
     text: `The message ${fault} ${fate}. ${sent.to} ends at ${now}${relation}.`,
     phrases: { now, fault },
     focus: {

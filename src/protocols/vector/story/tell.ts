@@ -5,7 +5,7 @@ import { clockText } from '../../../core/sim/trace/logical-clock.ts';
 import { partitionedLinks } from '../../../draw/scene/partitions.ts';
 import { leadsTo, recentStamps, type StampedEvent } from '../../common/stamped-events.ts';
 import { clockNarration } from '../../common/stamped-story.ts';
-import { onLocal, onReceive, onSend } from '../algorithm/clock.ts';
+import { onLocal, onReceive, onSend, sentStamp } from '../algorithm/clock.ts';
 
 export type Stamp = StampedEvent<readonly number[]>;
 
@@ -52,6 +52,7 @@ function ofStamp(stamp: Stamp, { past, decided }: Occasion): Telling {
             : `${larger}, but does not count this event: ${now}.`,
         title,
         rule: onReceive,
+        assumes: [sentStamp],
         weight: 'harm',
         phrases: { now: clockText(received), fault: 'does not count this event' },
         focus: {
