@@ -20,11 +20,14 @@ export function whileClocksAgree<Inner>(
     start: { inner: monitor.start, excused: false },
     observe(memory, world, event) {
       if (memory.excused) return [memory, undefined];
-      if (event.kind === 'clock' && apart(world))
+      if (event.kind === 'clock' && apart(world)) {
+        // A check that was put off until the end may find a violation from before the drift.
+        const earlier = conclude?.(memory.inner, world);
         return [
           { ...memory, excused: true },
-          { holds: null, events: [event.id], message },
+          earlier?.holds === false ? earlier : { holds: null, events: [event.id], message },
         ];
+      }
       if (!monitor.on.includes(event.kind === 'step' ? event.name : event.kind)) return [memory, undefined];
       const [inner, finding] = monitor.observe(memory.inner, world, event);
       return [inner === memory.inner ? memory : { inner, excused: false }, finding];
