@@ -15,7 +15,7 @@ export interface EditMoments {
   readonly path: ReadonlySet<TrueTime>;
   /** The other run lacks their events, or has them with other content. Of each kind at each process, the first. */
   readonly news: ReadonlySet<Moment>;
-  /** The first reactions to each added fault, the first harm and the key moment. */
+  /** The first reactions to each added fault, the first harm, a broken claim and the key moment. */
   readonly required: readonly Moment[];
   /** The moment that the gallery run's header names, wherever it has moved to. */
   readonly key: Moment | undefined;
@@ -60,7 +60,11 @@ export function* editMoments(run: Simulation, all: readonly Moment[], span: Time
   const key = yield* movedKey(alignment, all);
   const harm = all.find(({ weight }) => weight === 'harm');
   const required = all.filter(
-    (one) => one === harm || (one === key && one.at > (clicks[0] ?? Infinity)) || firsts.includes(one),
+    (one) =>
+      one === harm ||
+      one.result === 'broken' ||
+      (one === key && one.at > (clicks[0] ?? Infinity)) ||
+      firsts.includes(one),
   );
   return { path, news: new Set(news), required, key };
 }

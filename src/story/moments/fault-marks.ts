@@ -71,8 +71,7 @@ function marksOf(run: Simulation, id: EventId): readonly FaultMark[] {
   for (let next = id + 1; next < trace.length && trace.at(next) === trace.at(id) && next < id + MAX_READ; next += 1)
     if (trace.cause(next) === id && RECORDS.includes(trace.kind(next))) events.push(next);
   const own = mark(isBegin ? 'begin' : 'end', events.findLast((one) => trace.kind(one) !== 'clock') ?? id, events);
-  const { ownFaults, isEdited } = originOf(run);
-  const isFollowed = isBegin && isEdited && ownFaults.includes(index) && groupOf(run, index).length === 1;
+  const isFollowed = isBegin && originOf(run).ownFaults.includes(index) && groupOf(run, index).length === 1;
   const loss = isFollowed ? firstVictim(run, fault, id) : undefined;
   return loss === undefined ? [own] : [own, mark('loss', loss)];
 }
