@@ -37,8 +37,10 @@ export function work(world: World, { scenario, trace }: EndedRun): readonly Work
 
 export function measures(_: World, { trace }: EndedRun): readonly Measure[] {
   const accepted = stepsIn('accept', trace);
+  const errors = accepted.filter(isOutOfBound).map(({ at, detail }) => Math.abs(detail.time - at));
   return [
     harmMeasure('The number of wrong times accepted', accepted.filter(isOutOfBound).length),
+    harmMeasure('The largest error of a wrong time, in ms,', Math.round(Math.max(0, ...errors) / 1000)),
     countMeasure('The number of rounds with an accepted time', accepted.length),
     countMeasure('The number of answers filtered out', trace.steps('reject').length + trace.steps('outvote').length),
     countMeasure('The number of answers used', accepted.flatMap(({ detail }) => detail.servers).length),

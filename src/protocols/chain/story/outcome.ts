@@ -18,7 +18,10 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling | undefined
     const fault = `${count(lost, 'acknowledged write')} ${lost === 1 ? 'is' : 'are'} missing`;
     return { result: 'harm', text: `${fault} at ${head}, the head of the chain.`, phrases: { fault } };
   }
-  const longest = jobs.reduce((most, { from, until = from }) => Math.max(most, until - from), 0);
+  const longest = jobs.reduce(
+    (most, { operation, until = 0 }) => Math.max(most, until - (operation?.invoke ?? until)),
+    0,
+  );
   const reads = jobs.filter(({ input }) => input.op === 'read').length;
   const settled = 'Every request was answered';
   const cost =
