@@ -41,7 +41,7 @@ it.each([
   ['retry-storm/recovery', '@9s degrade port->S1 duplicate=50%', 'too late', 'every reply comes in time'],
   ['links/forger-refused', '@430ms wipe S1', 'arrives after item', 'accepts the new item 1'],
   ['links/reliable', '@400ms..500ms cut S1-S2\n@450ms wipe S1', 'until it is acknowledged', 'sender forgets'],
-  ['timeouts/wait-for-ever', '@201ms..651ms cut C1-S1', 'request 1. Server is down', 'has no timeout'],
+  ['timeouts/wait-for-ever', '@201ms..651ms cut C1-S1', 'request 1. Server is down', 'Without a timeout it just keeps'],
   ['ping-heartbeat/never-trust-again', '@2s..2.5s crash S3', 'is broken. Node', 'never withdraw'],
   ['phi-accrual/forget-intervals', '', 'learns how', 'does not learn'],
   ['retry-storm/collapse', '@2.268s..2.768s partition S1,S2/port,S3', 'requests surge', 'began at 2.000 s'],

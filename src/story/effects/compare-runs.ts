@@ -4,7 +4,7 @@ import * as strings from '#strings/effects.ts';
 import { present } from '../../core/base/assert.ts';
 import { isSame } from '../../core/base/is-same.ts';
 import type { Pieces } from '../../core/base/pieces.ts';
-import { joined, timeText } from '../../core/base/words.ts';
+import { joined } from '../../core/base/words.ts';
 import { tellWorstCut } from '../../core/sim/define/obstacles.ts';
 import { eventsOfKind } from '../../core/sim/define/work.ts';
 import { passingWorld, type Simulation } from '../../core/sim/engine/simulation.ts';
@@ -37,8 +37,8 @@ import { ACTS_AND_INPUTS, haveSame } from './reach-of-change.ts';
 export interface Comparison extends Pick<Effect, 'kind' | 'verdict' | 'result'> {
   readonly gist?: Gist | undefined;
   readonly evidence?: Evidence | undefined;
-  /** The work that only this run fails to do, and its first job. */
-  readonly undone?: { readonly entries: readonly Entry[]; readonly job: Job | undefined } | undefined;
+  /** The first job that only this run fails to do. */
+  readonly undone?: Job | undefined;
   /** What the other run does instead. */
   readonly remark?: string | undefined;
   /** The other run has damage that this one lacks. */
@@ -119,7 +119,7 @@ function* compareWork(
     kind: 'absorbed',
     verdict: verdictOfEqual(now, other, mayImprove),
     result: joined([change?.text, rest]),
-    evidence: change?.evidence,
+    evidence: change?.kind === 'faster' ? undefined : change?.evidence,
   };
 }
 
@@ -163,7 +163,7 @@ function ofDamage(one: Account, other: Account): Found | undefined {
     const last = at === null || events.some((id) => run.trace.at(id) === at) ? [] : [run.trace.countAt(at) - 1];
     const evidence =
       type === 'safety' ? { run, events: [...events, ...last].sort((a, b) => a - b), isTold: true } : missed;
-    const undone = type === 'safety' ? undefined : { entries, job: firstUndone(entries) };
+    const undone = type === 'safety' ? undefined : firstUndone(entries);
     return { kind: 'broken', result: datedFinding(run, broken), gist, evidence, undone };
   }
   if (told?.result !== 'harm' || other.told?.result === 'harm' || isBroken(other)) return undefined;
@@ -185,29 +185,25 @@ function ofUndone(now: Account, other: Account): Found | undefined {
     (onlyBrokenIn(other, now)?.type ?? 'safety') !== 'safety' &&
     gainedIn(now, other).length === 0 &&
     eventsOfKind(run.trace, 'lost').length > eventsOfKind(other.run.trace, 'lost').length &&
-    causeOf(run, firstUndone(short(now))).text !== causeOf(other.run, firstUndone(short(other))).text;
+    causeOf(run, firstUndone(short(now))) !== causeOf(other.run, firstUndone(short(other)));
   const less = lessDoneIn(now, other);
   const entries = less.length === 0 && takesOver() ? short(now) : less;
   if (entries.length === 0) return undefined;
   const more = (...statuses: Job['status'][]) =>
     entries.reduce((sum, one) => sum + countIn(one, statuses) - countIn(peerOf(one, other), statuses), 0);
   const amount = tellEntries(entries);
-  const before = tellEntries(
-    entries.flatMap((one) => peerOf(one, other) ?? []).filter(({ status }) => status !== 'done'),
-  );
+  // The verdict rests on how the work stands after running on, so work that is only late there is not held against it.
+  const peers = entries.flatMap((one) => peerOf(one, other) ?? []);
+  const before = tellEntries(peers.filter((one) => one.status === 'short' && !hasLateJob(one)));
   const [job = firstUndone(entries), peer] = newFailures(entries, other)[0] ?? [];
   return {
     kind: more('refused') > more('waiting', 'abandoned') ? 'refused' : 'stuck',
-    result: joined([
-      amount,
-      entries.some(({ undone, jobs }) => [...undone.keys()].some((key) => jobs.get(key)?.status === 'done')) &&
-        tellLater(now, entries),
-    ]),
+    result: joined([amount, entries.some(hasLateJob) && tellLater(now, entries)]),
     // Nobody has asked for this work yet.
     ...(job?.from === run.reached && job.process === undefined && { verdict: 'outage' }),
     remark: before !== '' && before !== amount ? strings.withoutIt(before) : '',
     evidence: job?.status === 'refused' ? endOfJob(run, job) : endOfJob(peer ? other.run : run, peer ?? job),
-    undone: { entries, job },
+    undone: job,
     gist: {
       topic: entries.map(({ work }) => work.id).join(),
       brief: entries[0]?.work.id === PROBE ? strings.outOfService : amount,
@@ -215,6 +211,10 @@ function ofUndone(now: Account, other: Account): Found | undefined {
       size: more('refused', 'waiting', 'abandoned'),
     },
   };
+}
+
+function hasLateJob({ undone, jobs }: Entry): boolean {
+  return [...undone.keys()].some((key) => jobs.get(key)?.status === 'done');
 }
 
 /** The main change of this kind, which shows in the run of `account`. */
@@ -234,10 +234,11 @@ function ofGain(now: Account, other: Account, avoided: Found | undefined): Found
   }
   const entries = gainedIn(now, other);
   if (entries.length === 0) return undefined;
-  const done = tellEntries(entries.flatMap((one) => peerOf(one, now) ?? []));
+  const peers = entries.flatMap((one) => peerOf(one, now) ?? []);
+  const done = tellEntries(peers);
   return {
     kind: 'better',
-    result: joined([done, strings.withoutIt(tellEntries(entries))]),
+    result: joined([done, peers.some(hasLateJob) && tellLater(now, peers), strings.withoutIt(tellEntries(entries))]),
     gist: { topic: 'damage', brief: (now.status === 'done' && done) || strings.lessUndone, size: 0 },
     evidence: endOfJob(now.run, newFailures(entries, now)[0]?.[1]),
   };
@@ -257,17 +258,14 @@ function isUnjudged(now: Account, other: Account): boolean {
 
 function tellAvoided(now: Account, other: Account, { kind, result }: Found): string {
   if (kind !== 'broken') return strings.withoutIt(result);
-  return joined([
-    strings.savesClaim(result),
-    isUnjudged(now, other) && joined([strings.onlyExcuses, tellUndecided(now, other)]),
-  ]);
+  return joined([strings.savesClaim(result), isUnjudged(now, other) && tellUndecided(now, other)]);
 }
 
 /** Why a claim that only the other run breaks is undecided here, if it is. */
 function tellUndecided(now: Account, other: Account): string {
   const claim = onlyBrokenIn(other, now)?.claim;
   const undecided = now.run.verdicts.find((one) => one.claim === claim && one.holds === null);
-  return undecided?.message ? findingOf(now.run, undecided) : '';
+  return undecided ? joined([strings.onlyExcuses, undecided.message && findingOf(now.run, undecided)]) : '';
 }
 
 /** How a run ends that is no better and no worse. */
@@ -277,7 +275,7 @@ function tellRest(now: Account, other: Account): string {
     return joined(
       isBroken(now)
         ? [tellAvoided(now, other, avoided), strings.anotherBreaks]
-        : [strings.harmAnyway, strings.onlyExcuses, tellUndecided(now, other)],
+        : [strings.harmAnyway, tellUndecided(now, other)],
     );
   const broken = now.run.verdicts.find(({ holds }) => holds === false);
   if (broken !== undefined) {
@@ -286,9 +284,8 @@ function tellRest(now: Account, other: Account): string {
       'verdict',
     );
     const finding = datedFinding(now.run, broken);
-    if (finding === datedFinding(other.run, before)) return strings.breaksAlike(finding);
-    const [at = '', usual = ''] = [broken, before].map((one) => timeText(one.at ?? now.run.reached));
-    return at === usual ? strings.breaksAnyway : strings.breaksAtOtherTime(at, usual);
+    const usual = datedFinding(other.run, before);
+    return joined([finding !== usual && finding, strings.breaksAlike(usual)]);
   }
   if (now.told?.result === 'harm')
     return now.told.text === other.told?.text ? strings.eitherWay(now.told.text) : strings.harmAnyway;
@@ -299,7 +296,7 @@ function tellRest(now: Account, other: Account): string {
     return joined([short, before !== '' && strings.withoutIt(before), short === '' && strings.workIsDropped]);
   if (short !== '') return strings.eitherWay(short);
   if (now.status === 'pending' && tellEntries(now.entries) === tellEntries(other.entries))
-    return joined([strings.eitherWay(tellEntries(now.entries)), tellLater(now, now.entries)]);
+    return strings.eitherWay(tellEntries(now.entries));
   if (now.told?.result === 'open') return now.told.text;
   const planned = now.entries.filter(({ work }) => !work.isOngoing);
   if (planned.length > 1 && now.status === 'done') return strings.allDone;

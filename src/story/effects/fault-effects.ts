@@ -12,12 +12,11 @@ import { tellMoot } from '../moments/tell-fault.ts';
 import { isAction, originOf } from '../origin.ts';
 import { type Comparison, compareRuns } from './compare-runs.ts';
 import type { Effect, EffectKind, FaultEffect } from './effect.ts';
-import { labelInEither, labelOf } from './other-lines.ts';
+import { labelOf } from './other-lines.ts';
 import { plainEffect, tellEffect, withResult } from './tell-effect.ts';
 
 /** For all the extra runs of one scenario. */
 const ALL_WORK = 6 * RUN_WORK;
-const MAX_NAMED = 2;
 const DAMAGE: readonly EffectKind[] = ['refused', 'stuck', 'harm', 'broken'];
 
 const cache = new WeakMap<Simulation, readonly FaultEffect[]>();
@@ -63,16 +62,11 @@ function* effectOf(run: Simulation, faults: readonly number[], allowance: Allowa
     isDamage(compared) && compared.kind !== 'harm' && !compared.isHiding && others.length > 0 && faults.length === 1
       ? yield* compareWithout(run, others, [...others, ...faults], allowance)
       : undefined;
-  const hidden =
-    hides.length > MAX_NAMED
-      ? strings.hidesSeveral(hides.length)
-      : hides.length > 0
-        ? strings.hidesFaults(hides.map((one) => labelInEither(run, compared.without, faults, one)))
-        : run.scenario.flaws.length > 0 && run.verdicts.every(({ holds }) => holds !== false) && strings.hidesFlaw;
+  const hidesFlaw = run.scenario.flaws.length > 0 && run.verdicts.every(({ holds }) => holds !== false);
   return withResult(
     { ...effect, hides },
     effect.result,
-    effect.verdict === 'hides' && hidden,
+    effect.verdict === 'hides' && hidesFlaw && strings.hidesFlaw,
     alone && !isDamage(alone) && strings.onlyWithOthers,
   );
 }

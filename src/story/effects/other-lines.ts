@@ -26,17 +26,11 @@ export function labelOf(run: Simulation, index: number): string {
   return strings.faultAt(title, timeText(event > 0 ? run.trace.at(event) : fault.at));
 }
 
-/** For a fault of `run` that may act only in the run `without` the faults `removed`. */
-export function labelInEither(run: Simulation, without: Simulation, removed: readonly number[], index: number): string {
-  const isOnlyThere = run.scenario.faults[index]?.staged && beginOf(run, index) === undefined;
-  return isOnlyThere ? labelOf(without, indexWithout(removed, index)) : labelOf(run, index);
-}
-
 /** The first staged line that acts in only one of the two runs, or on other processes. */
 export function tellOtherLine(run: Simulation, without: Simulation, removed: readonly number[]): string | undefined {
   for (const [index, fault] of run.scenario.faults.entries()) {
     if (fault.staged === undefined || removed.includes(index)) continue;
-    const other = indexWithout(removed, index);
+    const other = index - removed.filter((one) => one < index).length;
     const acts = beginOf(run, index) !== undefined;
     if (acts !== (beginOf(without, other) !== undefined))
       return acts ? strings.bringsFault(labelOf(run, index)) : strings.preventsFault(labelOf(without, other));
@@ -55,8 +49,4 @@ export function tellOtherLine(run: Simulation, without: Simulation, removed: rea
 
 function beginOf({ trace }: Simulation, index: number): EventId | undefined {
   return eventsOfKind(trace, 'fault').find((id) => trace.subject(id) === index);
-}
-
-function indexWithout(removed: readonly number[], index: number): number {
-  return index - removed.filter((one) => one < index).length;
 }

@@ -2,16 +2,13 @@
 
 import * as strings from '#strings/effects.ts';
 import { present } from '../../core/base/assert.ts';
-import { joined } from '../../core/base/words.ts';
-import { tellObstacles } from '../../core/sim/define/obstacles.ts';
 import { eventsOfKind } from '../../core/sim/define/work.ts';
-import { passingWorld, type Simulation } from '../../core/sim/engine/simulation.ts';
+import type { Simulation } from '../../core/sim/engine/simulation.ts';
 import type { Fault } from '../../core/sim/scenario.ts';
 import { sendsHitBy } from '../../core/sim/trace/fault-hits.ts';
 import { findSend } from '../../core/sim/trace/find-send.ts';
-import { endsOf, fateOf, hasArrived } from '../find-messages.ts';
+import { hasArrived } from '../find-messages.ts';
 import { isLostTo } from '../moments/fault-marks.ts';
-import { tellLost } from '../path/message-words.ts';
 import type { EffectKind } from './effect.ts';
 
 /** The fault must have been applied, unless its effect is unknown. */
@@ -24,23 +21,10 @@ export function reasonFor(run: Simulation, index: number, kind: EffectKind): str
     'fault event',
   );
   if (trace.at(begin) === run.reached) return strings.atTheEnd;
-  if (fault.kind === 'crash' && !eventsOfKind(trace, 'crash').some((id) => trace.cause(id) === begin))
-    return kind === 'none' ? strings.isDownAlready(fault.process) : undefined;
-  const before = passingWorld(run, Math.max(trace.at(begin) - 1, 0));
-  const target = before.processes.find(({ id }) => 'process' in fault && id === fault.process);
-  if (target && target.status !== 'up' && fault.at > 0 && fault.kind !== 'restart')
-    return (target.status === 'paused' ? strings.isPausedAlready : strings.isDownAlready)(target.id);
   if (kind !== 'none') return undefined;
-  const lost = eventsOfKind(trace, 'lost').filter(isLostTo(trace, fault));
-  if (lost[0] === undefined) return ofNothing(run, fault);
-  return joined([
-    strings.stoppedAnyway,
-    tellObstacles(
-      passingWorld(run, trace.at(lost[0])),
-      undefined,
-      lost.map((id) => endsOf(trace, id).to),
-    ),
-  ]);
+  if (fault.kind === 'crash' && !eventsOfKind(trace, 'crash').some((id) => trace.cause(id) === begin))
+    return strings.isDownAlready(fault.process);
+  return eventsOfKind(trace, 'lost').some(isLostTo(trace, fault)) ? strings.stoppedAnyway : ofNothing(run, fault);
 }
 
 function ofNothing(run: Simulation, fault: Fault): string | undefined {
@@ -69,7 +53,7 @@ function hitsOf({ trace, scenario }: Simulation, fault: Fault): readonly number[
   return sendsHitBy(trace, scenario.faults.indexOf(fault));
 }
 
-/** What becomes of a fault's message in the run without the fault, unless it arrives. */
+/** Says so if a fault's messages do not arrive without the fault either. */
 export function tellNoArrival(run: Simulation, without: Simulation, fault: Fault): string | undefined {
   const sends = hitsOf(run, fault).map((id) => findSend(without.trace, run.trace.address(id)));
   if (sends.length > 1)
@@ -77,7 +61,5 @@ export function tellNoArrival(run: Simulation, without: Simulation, fault: Fault
       ? undefined
       : strings.noneArrives(sends.length);
   const send = 'message' in fault ? findSend(without.trace, fault.message) : undefined;
-  if (send === undefined || hasArrived(without.trace, send)) return undefined;
-  const fate = fateOf(without.trace, send);
-  return joined([strings.doesNotArrive, fate !== undefined && strings.withoutIt(tellLost(without, fate))]);
+  return send === undefined || hasArrived(without.trace, send) ? undefined : strings.doesNotArrive;
 }

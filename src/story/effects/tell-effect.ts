@@ -1,15 +1,15 @@
 /** Puts an effect together from the comparison of two runs and the path between them. */
 
+import * as strings from '#strings/effects.ts';
 import type { Pieces } from '../../core/base/pieces.ts';
 import { joined } from '../../core/base/words.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
 import { shortened } from '../moments/moment.ts';
-import { firstCauseOf, isOutageAt, namesTrouble } from '../outcome/cause.ts';
 import { pathBetween } from '../path/path.ts';
 import type { Comparison } from './compare-runs.ts';
 import type { Effect } from './effect.ts';
 import { tellOtherLine } from './other-lines.ts';
-import { tellReach } from './reach-of-change.ts';
+import { ACTS, haveSame } from './reach-of-change.ts';
 import { reasonFor, tellNoArrival } from './reasons.ts';
 import { tellSetting, whyUnused } from './settings.ts';
 
@@ -20,7 +20,7 @@ export function* tellEffect(
   faults: readonly number[],
   comparison: Comparison,
 ): Pieces<Effect> {
-  const { kind, verdict, result, evidence, undone, remark } = comparison;
+  const { kind, verdict, result, evidence, remark } = comparison;
   const [index] = faults;
   const fault = run.scenario.faults[index ?? -1];
   const reason = index !== undefined && faults.length === 1 ? reasonFor(run, index, kind) : undefined;
@@ -35,18 +35,8 @@ export function* tellEffect(
   const other = fault && tellOtherLine(run, without, faults);
   const told = [...(meaning ? [{ text: meaning }] : []), ...steps, ...(other ? [{ text: other }] : [])];
   const effect = { kind, verdict, path, steps: told, hides: [] };
-  if (kind === 'absorbed')
-    return withResult(effect, reason ?? (steps.length < 2 && (yield* tellReach(run, without, fault))), result);
-  const cause = undone && (yield* firstCauseOf(run, undone.entries, undone.job, faults));
-  // A reaction has said why a job has ended. What a job waits for at the end may be due to another fault.
-  const isOwn = (fault && isOutageAt(fault, run.reached)) || !namesTrouble(run, cause?.wait ?? '', run.reached);
-  const wait = fault && steps.length > 0 ? isOwn && (steps.length < 2 || cause?.isWaiting) && cause?.wait : cause?.text;
-  return withResult(
-    effect,
-    result,
-    wait && !steps.some(({ text }) => text.includes(wait)) && wait,
-    faults.length < 2 && remark,
-  );
+  const isUnnoticed = kind === 'absorbed' && steps.length < 2 && (yield* haveSame(ACTS, run.trace, without.trace));
+  return withResult(effect, reason ?? (isUnnoticed && strings.nobodyReacts), result, faults.length < 2 && remark);
 }
 
 /** An effect without a path. */

@@ -68,7 +68,7 @@ export function tooCostly(): Trial {
 /** Both runs are finished, and the same before `at`. */
 export function* trialOf(run: Simulation, without: Simulation, at: TrueTime): Pieces<Trial> {
   const { kind, result, undone, remark, gist } = yield* compareRuns(run, without);
-  const text = joined([result, causeOf(run, undone?.job).text, remark]);
+  const text = joined([result, causeOf(run, undone), remark]);
   const trial = { kind, text, brief: '', topic: '', size: 0, cost: yield* costOf(run, at) };
   const end = yield* gradeOfEnd(run);
   const before = yield* gradeOfEnd(without);

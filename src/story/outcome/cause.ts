@@ -16,15 +16,7 @@ import { tellLost } from '../path/message-words.ts';
 import { accountOf, type Entry } from './account.ts';
 import { tellLateAnswer } from './late-answer.ts';
 import { type MissingMessage, missingMessages } from './missing-messages.ts';
-import { tellHindrance } from './tell-account.ts';
-
-export interface Cause {
-  readonly text: string;
-  /** The part of `text` that says what the job waits for. */
-  readonly wait: string;
-  /** It still waits at the end of the run. */
-  readonly isWaiting?: boolean;
-}
+import { tellHindrance, tellWait } from './tell-account.ts';
 
 /** The earliest job that still waits, or else the earliest that failed. */
 export function firstUndone(entries: readonly Entry[]): Job | undefined {
@@ -33,54 +25,38 @@ export function firstUndone(entries: readonly Entry[]): Job | undefined {
 }
 
 /**
- * Faults may hit work that has failed already. If it also fails without them, that run shows the cause.
- * `kept`: faults that are known to matter.
+ * Faults may hit work that has failed already. Runs without them only decide which faults are left out: every
+ * sentence is about this run.
  */
-export function* firstCauseOf(
-  run: Simulation,
-  entries: readonly Entry[],
-  job = firstUndone(entries),
-  kept: readonly number[] = [],
-): Pieces<Cause> {
+export function* firstCauseOf(run: Simulation, entries: readonly Entry[]): Pieces<string> {
   const { scenario } = run;
-  const own = causeOf(run, job);
+  const job = firstUndone(entries);
   const entry = entries.find(({ undone }) => job && [...undone.values()].includes(job));
-  if (job === undefined || entry === undefined || own.text === '') return own;
-  const since = Math.max(job.from, ...kept.map((index) => scenario.faults[index]?.at ?? 0));
+  if (job === undefined || entry === undefined || job.reason !== undefined) return causeOf(run, job);
+  const isSameJob = ({ from, process, status }: Job) =>
+    from === job.from && status === job.status && (entry.work.isOngoing || process === job.process);
   const outages = scenario.faults
-    .filter((fault) => fault.at > since && isOutageAt(fault, job.until ?? run.reached))
-    .sort((a, b) => a.at - b.at);
+    .filter((fault) => fault.at > job.from && isOutageAt(fault, job.until ?? run.reached))
+    .sort((a, b) => b.at - a.at);
   const allowance = { left: RUN_WORK };
-  const { work } = entry;
-  function* causeWith(isKept: (fault: Fault) => boolean): Pieces<Cause | undefined> {
-    const faults = scenario.faults.filter((fault) => isKept(fault) || isAction(run, fault));
-    const fewer =
-      faults.length < scenario.faults.length ? yield* extraRun(run, { ...scenario, faults }, allowance) : undefined;
-    const peer =
-      fewer &&
-      (yield* accountOf(fewer, allowance)).entries.find((one) => one.work.id === work.id && one.status !== 'done');
-    const same = [...(peer?.undone.values() ?? [])].find(
-      ({ from, process }) => from === job?.from && (work.isOngoing || process === job.process),
-    );
-    return fewer && same && peer?.status === entry?.status ? causeOf(fewer, same) : undefined;
+  function* failsWithoutFaultsFrom(at: TrueTime): Pieces<boolean> {
+    const faults = scenario.faults.filter((fault) => fault.at < at || isAction(run, fault));
+    if (faults.length === scenario.faults.length) return false;
+    const fewer = yield* extraRun(run, { ...scenario, faults }, allowance);
+    const peer = fewer && (yield* accountOf(fewer, allowance)).entries.find(({ work }) => work.id === entry?.work.id);
+    return peer?.status === entry?.status && [...(peer?.undone.values() ?? [])].some(isSameJob);
   }
-  const supposed = ({ text, wait }: Cause, tell: (text: string) => string): Cause =>
-    text !== '' && own.text.startsWith(text)
-      ? own
-      : { ...own, text: tell(text), wait: own.wait.startsWith(wait) ? wait : tell(wait) };
-
-  const faultless = kept.length === 0 ? yield* causeWith(() => false) : undefined;
-  if (faultless !== undefined) return supposed(faultless, (text) => joined([strings.notDueToFaults, text]));
-  let cause = own;
-  for (const [index, { at }] of [...outages.entries()].reverse()) {
-    const earlier = yield* causeWith((fault) => fault.at <= at && !outages.includes(fault, index));
-    if (!earlier?.text) break;
-    cause = supposed(earlier, (text) => strings.evenWithout(timeText(at), text));
+  if (yield* failsWithoutFaultsFrom(0))
+    return tellLateAnswer(run, job) || (job.process && tellWait(run, job.process, job.until ?? run.reached)) || '';
+  let before: TrueTime | undefined;
+  for (const { at } of outages) {
+    if (!(yield* failsWithoutFaultsFrom(at))) break;
+    before = at;
   }
-  return cause;
+  return causeOf(run, job, before);
 }
 
-export function isOutageAt(fault: Fault, at: TrueTime): boolean {
+function isOutageAt(fault: Fault, at: TrueTime): boolean {
   return (
     ['crash', 'pause', 'cut', 'partition', 'isolate'].includes(fault.kind) &&
     fault.at <= at &&
@@ -88,39 +64,41 @@ export function isOutageAt(fault: Fault, at: TrueTime): boolean {
   );
 }
 
-export function causeOf(run: Simulation, job: Job | undefined): Cause {
-  if (job === undefined) return { text: '', wait: '' };
+/** `before`: outages from this time on are no cause. */
+export function causeOf(run: Simulation, job: Job | undefined, before?: TrueTime): string {
+  if (job === undefined) return '';
   const { trace, reached } = run;
-  const { process, reason, from, until = reached, status } = job;
+  const { process, reason, from, status } = job;
+  const until = before === undefined ? (job.until ?? reached) : before - 1;
   const isWaiting = until === reached;
-  const plain = (text: string): Cause => ({ text, wait: text, isWaiting });
   const end = isWaiting ? until : Math.max(from, until - 1);
   const stopped = (at: TrueTime) => tellObstacles(passingWorld(run, at), undefined, process ? [process] : []);
   const isBlocked = tellHindrance(run, undefined, end) !== '' || stopped(until) !== '';
-  const late = isBlocked || status === 'refused' ? '' : tellLateAnswer(run, job);
-  if (late !== '' || reason !== undefined) return plain(joined([late, reason]));
+  const late = isBlocked || status === 'refused' ? '' : tellLateAnswer(run, { ...job, until });
+  if (late !== '' || reason !== undefined) return joined([late, reason]);
 
   const missing = status === 'refused' ? [] : missingMessages(run, job);
   const blocked = missing.filter((one) => isStillBlocked(run, one, end));
-  const losses = missing.flatMap(({ loss }) => loss ?? []);
+  const losses = missing
+    .flatMap(({ loss }) => loss ?? [])
+    .filter((id) => trace.at(id) <= until || trace.word(id) === 'dropped');
   const lost = losses.find((id) => endsOf(trace, id).to === process) ?? losses[0];
   const meetsCut = eventsOfKind(trace, 'lost').some((id) => trace.word(id) === 'cut' && trace.at(id) >= from);
   const hindrance = (at: TrueTime) => {
     const text = tellHindrance(run, process, at);
     return !meetsCut && text === tellWorstCut(passingWorld(run, at)) ? '' : text;
   };
-  const dated = (at: TrueTime) =>
-    ['', hindrance(reached)].includes(hindrance(at)) ? hindrance(at) : strings.atTime(timeText(at), hindrance(at));
+  const wait = hindrance(end);
+  const tellAt = before === undefined ? strings.atTime : strings.beforeTime;
+  const dated = ['', hindrance(reached)].includes(wait) ? wait : tellAt(timeText(before ?? end), wait);
   // What is out of order at the end is no cause of an operation that never met it.
   if (
     lost !== undefined &&
     blocked.length === 0 &&
     (!isBlocked ||
       ('operation' in job && Object.values(endsOf(trace, lost)).some((id) => id === process) && stopped(until) === ''))
-  ) {
-    const wait = isBlocked || !isWaiting ? '' : hindrance(end);
-    return { text: joined([tellLost(run, lost), wait]), wait, isWaiting };
-  }
+  )
+    return joined([tellLost(run, lost), !isBlocked && isWaiting && wait]);
 
   const obstacles = tellBlockers(
     run,
@@ -128,10 +106,9 @@ export function causeOf(run: Simulation, job: Job | undefined): Cause {
     end,
   );
   if (process && !isWaiting && stopped(until) !== stopped(end))
-    return plain(joined([obstacles, strings.forgetsIt(process, timeText(until))]));
-  if (stopped(end) !== '') return plain(joined([obstacles, dated(end)]));
-  const wait = dated(end) || (run.scenario.rules === undefined ? dated(from) : '');
-  return plain(joined([wait, isWaiting && !namesTrouble(run, wait, end) && obstacles]));
+    return joined([obstacles, strings.forgetsIt(process, timeText(until))]);
+  if (stopped(end) !== '') return joined([obstacles, dated]);
+  return joined([dated, isWaiting && !namesTrouble(run, wait, end) && obstacles]);
 }
 
 function isStillBlocked(run: Simulation, { send, loss }: MissingMessage, at: TrueTime): boolean {
@@ -154,7 +131,7 @@ function tellBlockers(run: Simulation, blocked: readonly MissingMessage[], at: T
 }
 
 /** Whether a sentence names a process that is stopped, or both ends of a cut link. */
-export function namesTrouble(run: Simulation, text: string, at: TrueTime): boolean {
+function namesTrouble(run: Simulation, text: string, at: TrueTime): boolean {
   const { processes, links } = passingWorld(run, at);
   const words = new Set(text.match(/\w+/g));
   return (

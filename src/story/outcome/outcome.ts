@@ -66,7 +66,7 @@ function* conclude(run: Simulation): Pieces<Outcome> {
       run,
       account.entries.filter(({ status }) => status === account.status),
     );
-    ending = ofAccount(account, cause.text);
+    ending = ofAccount(account, cause);
   }
   ending = withGoal(run, ending);
   const { title = strings.outcome, phrases, focus, result } = ending;

@@ -1,8 +1,7 @@
-/** The first step of the path of a changed option, rule or seed: where the runs part. */
+/** The first step of the path of a changed option or rule: where the runs part. */
 
 import * as strings from '#strings/paths.ts';
 import { atTime } from '#strings/work.ts';
-import { isSame } from '../../core/base/is-same.ts';
 import { roundedLength, timeText } from '../../core/base/words.ts';
 import { eventsOfKind } from '../../core/sim/define/work.ts';
 import type { Trace } from '../../core/sim/trace/trace.ts';
@@ -10,9 +9,9 @@ import type { EventId } from '../../core/sim/trace/trace-event.ts';
 import { handlerOf } from '../find-messages.ts';
 import { tellDifference } from '../moments/decision-telling.ts';
 import { momentOfEvent } from '../moments/moment.ts';
-import { type Aligned, type Alignment, shapeOf } from './alignment.ts';
+import { type Alignment, shapeOf } from './alignment.ts';
 import type { Hit } from './hit.ts';
-import { messageOf, timerWords } from './message-words.ts';
+import { timerWords } from './message-words.ts';
 import { reactionAt } from './reactions.ts';
 import { ownEvents, type Point, timeOf } from './way.ts';
 
@@ -36,17 +35,7 @@ export function tellStart(alignment: Alignment, way: readonly Point[]): Hit | un
       const text = tell(alignment, point);
       if (text) return { text, events: ownEvents(alignment, [point]), at: timeOf(point), isOnWay: point === root };
     }
-  return tellOwnType(alignment, alignment.other) ?? tellOwnType(alignment, alignment.now);
-}
-
-/** The first message of a type that only this side sends. */
-function tellOwnType({ now, other }: Alignment, side: Aligned): Hit | undefined {
-  const { trace } = (side === now ? other : now).run;
-  const types = new Set(eventsOfKind(trace, 'send').map((id) => trace.word(id)));
-  const send = eventsOfKind(side.run.trace, 'send').find((id) => !types.has(side.run.trace.word(id)));
-  if (send === undefined) return undefined;
-  const text = (side === now ? strings.newMessage : strings.goneMessage)(messageOf(side.run, send));
-  return { text, events: side === now ? [send] : [], isOnWay: false };
+  return undefined;
 }
 
 function tellDecision({ now }: Alignment, { side, event }: Point): string | undefined {
@@ -56,21 +45,14 @@ function tellDecision({ now }: Alignment, { side, event }: Point): string | unde
   return told ? atTime(timeText(told.at), told.text) : undefined;
 }
 
-/** A message or timer that takes another time. */
+/** A timer that takes another time. */
 function tellTiming({ now, other }: Alignment, point: Point): string | undefined {
   const { side, event } = point;
   const { trace } = side.run;
-  const kind = trace.kind(event);
-  if (kind !== 'timer' && kind !== 'receive') return undefined;
-  // On the same network, another delay is only another draw.
-  if (
-    kind === 'receive' &&
-    (['network', 'model', 'seed'] as const).every((key) => isSame(now.run.scenario[key], other.run.scenario[key]))
-  )
-    return undefined;
+  if (trace.kind(event) !== 'timer') return undefined;
   const cause = trace.cause(event);
   const across = (side === now ? other : now).run.trace;
-  const peer = eventsOfKind(across, kind).find(
+  const peer = eventsOfKind(across, 'timer').find(
     (id) => across.cause(id) === side.peer(cause) && shapeOf(across, id) === shapeOf(trace, event),
   );
   const lengthIn = (one: Trace, id: EventId) =>
@@ -79,14 +61,9 @@ function tellTiming({ now, other }: Alignment, point: Point): string | undefined
   const timer = timerWords(side.run, trace.word(event));
   const own = lengthIn(trace, event);
   if (peer === undefined)
-    return kind === 'timer'
-      ? (side === now ? strings.firesNow : strings.firedBefore)(timeText(timeOf(point)), process, timer, own)
-      : undefined;
+    return (side === now ? strings.firesNow : strings.firedBefore)(timeText(timeOf(point)), process, timer, own);
   const [length, before] = side === now ? [own, lengthIn(across, peer)] : [lengthIn(across, peer), own];
-  if (length === before) return undefined;
-  return kind === 'timer'
-    ? strings.timerTakes(process, timer, length, before)
-    : strings.messageTakes(messageOf(side.run, cause), length, before);
+  return length === before ? undefined : strings.timerTakes(process, timer, length, before);
 }
 
 function tellAct(alignment: Alignment, point: Point): string | undefined {

@@ -17,10 +17,11 @@ import { isLostTo } from '../moments/fault-marks.ts';
 import { isRoutine } from '../notable.ts';
 import { isAction } from '../origin.ts';
 import { unsentBy } from '../staging/tell-staged.ts';
-import { type Alignment, shapeOf } from './alignment.ts';
+import { type Alignment, contentOf, shapeOf } from './alignment.ts';
 import { captionOf, messageOf, receiversOf, tellLost, timerWords } from './message-words.ts';
+import { reactionAt } from './reactions.ts';
 import { tellRestart } from './state-change.ts';
-import { type Point, timeOf } from './way.ts';
+import type { Point } from './way.ts';
 
 export interface Hit {
   readonly text: string;
@@ -37,8 +38,6 @@ interface Search extends Alignment {
   /** The event at which the fault begins. */
   readonly begin: EventId;
   readonly way: readonly Point[];
-  /** The way leads to a result, so that a hit beside it would be a false lead. */
-  readonly hasResult: boolean;
   /** A cause does not come after this time. */
   readonly until: TrueTime;
 }
@@ -59,6 +58,8 @@ export function hitOf(search: Search): Hit | undefined {
     case 'pause':
     case 'wipe':
       return ofUnsent(search, fault.process) ?? ofStop(search, fault.process);
+    case 'corrupt':
+      return ofLie(search, fault.process);
     case 'drift':
       return {
         text: strings.timersTake(fault.process, timerPercent(fault.ppm)),
@@ -120,14 +121,9 @@ function ofStop(search: Search, process: ProcessId): Hit | undefined {
         );
   const isOnWay = way.some(({ side, event }) => side === now && event === restart);
   const hit = hits.find((one) => one?.isOnWay) ?? (isOnWay ? undefined : hits.find(Boolean));
-  if (hit !== undefined) return hit;
-  const isStoppedByIt = begin + 1 < trace.length && trace.kind(begin + 1) === fault.kind;
-  const isIdle = isStoppedByIt && !hits.some(Boolean) && until >= (endOf(fault) ?? now.run.reached);
-  const text = joined([
-    isIdle && strings.missesNothing(process),
-    restart !== undefined && tellRestart(now.run, begin, restart),
-  ]);
-  return text === '' ? undefined : { text, events: restart === undefined ? [] : [restart], isOnWay };
+  if (hit !== undefined || restart === undefined) return hit;
+  const text = tellRestart(now.run, begin, restart);
+  return text === '' ? undefined : { text, events: [restart], isOnWay };
 }
 
 /** Counts the messages, and tells one that arrives without the fault. */
@@ -159,33 +155,33 @@ function ofMessage(search: Search, send: EventId): Hit | undefined {
     isOnWay: true,
   });
   const usual = usualArrival(search, send);
-  const peer = now.peer(send);
-  const loss = peer === undefined ? undefined : fateOf(other.run.trace, peer);
-  if (usual === undefined && arrivals.length === 0)
-    return {
-      ...hit(loss === undefined ? strings.neverArrives(message) : strings.lostAnyway(tellLost(other.run, loss))),
-      isOnWay: false,
-    };
+  if (usual === undefined && arrivals.length === 0) return hit(strings.neverArrives(message));
   if (fault.kind === 'duplicate') {
     const copy = arrivals.at(-1);
     if (copy === undefined || arrivals.length < 2) return undefined;
     const { to } = endsOf(trace, send);
     const [answer] = sendsOf(trace, copy);
-    const then = answer === undefined ? strings.copyUnanswered(to) : strings.copyAnswered(to, captionOf(run, answer));
-    return hit(joined([strings.arrivesAgain(timeText(trace.at(copy)), message), then]), copy);
+    const then = answer !== undefined && strings.copyAnswered(to, captionOf(run, answer));
+    const at = trace.at(copy);
+    return { ...hit(joined([strings.arrivesAgain(timeText(at), message), then]), copy), at };
   }
   if (fate === undefined) return hit(strings.arrivesAfterEnd(message));
   if (trace.kind(fate) === 'lost')
     return hit(joined([fault.kind === 'delay' && strings.isHeldUp, tellLost(run, fate)]));
-  return usual === undefined
-    ? undefined
-    : hit(
-        (fault.kind === 'drop' && trace.streams ? strings.isRetransmitted : strings.arrivesLate)(
-          message,
-          timeText(trace.at(fate)),
-          timeText(other.run.trace.at(usual)),
-        ),
-      );
+  const time = timeText(trace.at(fate));
+  if (fault.kind === 'drop' && trace.streams) return hit(strings.isRetransmitted(message, time));
+  return usual === undefined ? undefined : hit(strings.arrivesLate(message, time, timeText(other.run.trace.at(usual))));
+}
+
+/** The first message that a corrupt process sends with other content. */
+function ofLie(search: Search, process: ProcessId): Hit | undefined {
+  const { now, until } = search;
+  const { trace } = now.run;
+  const event = eventsOfKind(trace, 'send').find(
+    (id) => now.likeness(id) === 'changed' && endsOf(trace, id).from === process && trace.at(id) <= until,
+  );
+  const lie = event === undefined ? undefined : reactionAt(search, { side: now, event });
+  return lie && { text: lie.text, events: [lie.event], isOnWay: true };
 }
 
 function ofLosses(search: Search): Hit | undefined {
@@ -204,12 +200,6 @@ function ofLosses(search: Search): Hit | undefined {
   if (chosen === undefined) return undefined;
   const send = trace.cause(chosen);
   const count = new Set(losses.map((id) => trace.cause(id))).size;
-  if (search.hasResult && count > 1 && fault.kind === 'crash' && !losses.some((id) => isOnWay(search, trace.cause(id))))
-    return {
-      text: joined([strings.isStopped(timeText(fault.at), fault.process, true), strings.lostInAll(count)]),
-      events: [],
-      isOnWay: false,
-    };
   const text = joined([tellLost(run, chosen), count > 1 && strings.lostInAll(count)]);
   return {
     text,
@@ -277,17 +267,12 @@ function ofSilence({ now, other, fault, way, until, begin }: Search, process: Pr
   );
   const onWay = sends.find((id) => way.some(({ side, event }) => event === (side === other ? id : other.peer(id))));
   const send = firstAlike(other.run, sends, onWay) ?? sends.find((id) => !isRoutine(other.run, id)) ?? sends[0];
-  const last = way.at(-1);
-  if (
-    onWay === undefined &&
-    last?.side === other &&
-    trace.lane(last.event) === lane &&
-    timeOf(last) <= end &&
-    timeOf(last) >= fault.at
-  )
-    return { text: strings.isStopped(timeText(fault.at), process, fault.kind === 'crash'), events: [], isOnWay: true };
   if (send === undefined) return undefined;
-  const text = strings.staysSilent(
+  const isRepeat = eventsOfKind(trace, 'send').some(
+    (id) =>
+      id < other.first && trace.subject(id) === trace.subject(send) && contentOf(trace, id) === contentOf(trace, send),
+  );
+  const text = (isRepeat && !isRoutine(other.run, send) ? strings.doesNotRepeat : strings.staysSilent)(
     timeText(trace.at(send)),
     process,
     fault.kind === 'crash',

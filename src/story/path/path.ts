@@ -1,5 +1,6 @@
 /** The path from an edit to its result: what it hits, and who reacts (docs/effects.md). */
 
+import { isSame } from '../../core/base/is-same.ts';
 import type { Pieces } from '../../core/base/pieces.ts';
 import { eventsOfKind } from '../../core/sim/define/work.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
@@ -11,7 +12,7 @@ import { handlerOf } from '../find-messages.ts';
 import { type Alignment, align } from './alignment.ts';
 import { tellStart } from './first-difference.ts';
 import { type Hit, hitOf } from './hit.ts';
-import { firstReflex, lastMessageOn, newsOf, type Reaction, reactionAt, repairOf, weightiest } from './reactions.ts';
+import { newsOf, type Reaction, reactionAt, repairOf, weightiest } from './reactions.ts';
 import { ownEvents, type Point, shiftOf, timeOf, traceBack } from './way.ts';
 
 /** Where a result shows. */
@@ -55,6 +56,9 @@ export function* pathBetween(
   evidence: Evidence | undefined,
 ): Pieces<Path> {
   const { trace, scenario } = run;
+  // Another seed or range of delays changes every message, so no single difference leads to the result.
+  if (scenario.seed !== other.scenario.seed || !isSame(scenario.network.delay, other.scenario.network.delay))
+    return { path: [], steps: [] };
   const alignment = yield* align(run, other);
   const trail = yield* trailOf(alignment, evidence);
   const { way, until, main } = trail;
@@ -71,8 +75,7 @@ export function* pathBetween(
           fault,
           begin,
           way,
-          hasResult: trail.result !== undefined,
-          until: main?.side === alignment.now ? timeOf(main) : until,
+          until: main ? timeOf(main) : until,
         })
       : faults.length === 0
         ? tellStart(alignment, way)
@@ -80,11 +83,10 @@ export function* pathBetween(
 
   const reactions = yield* reactionsOn(trail, hit);
 
-  const step = (text: string, event: EventId | undefined): PathStep =>
-    event === undefined ? { text } : { event, text };
+  const event = hit?.events.findLast(isInTime) ?? begin;
   const steps = [
-    ...(hit ? [step(hit.text, hit.events.findLast(isInTime) ?? begin)] : []),
-    ...reactions.map(({ side, event, text }) => step(text, side === alignment.now ? event : undefined)),
+    ...(hit ? [{ ...(event !== undefined && { event }), text: hit.text }] : []),
+    ...reactions.map(({ event, text }) => ({ event, text })),
   ];
   const events = new Set([...begins, ...(hit?.events ?? []), ...ownEvents(alignment, [...way, ...reactions])]);
   return { steps, path: [...events].filter(isInTime).sort((a, b) => a - b) };
@@ -93,10 +95,10 @@ export function* pathBetween(
 function* trailOf(alignment: Alignment, evidence: Evidence | undefined): Pieces<Trail> {
   const { now, other } = alignment;
   const side = evidence?.run === other.run ? other : now;
-  const news = yield* newsOf(alignment, now);
+  const news = yield* newsOf(alignment);
   const shown = (evidence?.events ?? []).map((event) => ({ side, event }));
   const result = shown.findLast((point) => shiftOf(alignment, point) > 0) ?? shown.at(-1);
-  const main = result ? undefined : weightiest(side === now ? news : yield* newsOf(alignment, side));
+  const main = result || side === other ? undefined : weightiest(news);
   const end = result ?? main;
   const way = end === undefined ? [] : yield* traceBack(alignment, end);
   const until = result && side === now ? Math.max(...shown.map(timeOf)) : now.run.reached;
@@ -110,39 +112,24 @@ function* reactionsOn(
 ): Pieces<readonly Reaction[]> {
   const { now, other } = alignment;
   const { trace } = now.run;
-
-  const hidden = main?.side === other ? main : result?.side === other && evidence?.isTold ? result : undefined;
-  const isHidden = hidden !== undefined;
   const lost = hit?.events.find((id) => trace.kind(id) === 'lost');
-  const last = isHidden ? timeOf(hidden) : until;
+  const last = result?.side === other && evidence?.isTold ? timeOf(result) : until;
   const isBetween = (one: Reaction) =>
-    (one.side === other || one.event > (hit?.events[0] ?? -1)) &&
+    one.event > (hit?.events[0] ?? -1) &&
     timeOf(one) >= (hit?.at ?? 0) &&
     one.text !== hit?.text &&
     (evidence?.isTold && one.side === result?.side ? timeOf(one) < last : timeOf(one) <= last);
   const onWay: Reaction[] = [];
   for (const point of new Set([...way.slice(0, MAX_POINTS), ...way.slice(-MAX_POINTS)])) {
-    const isTold = point.side === now ? lost === undefined || trace.word(point.event) !== trace.word(lost) : isHidden;
+    const isTold = point.side === now && (lost === undefined || trace.word(point.event) !== trace.word(lost));
     const reaction = isTold ? reactionAt(alignment, point) : undefined;
     if (reaction !== undefined && isBetween(reaction)) onWay.push(reaction);
     yield;
   }
-  const missed = onWay.filter(({ side }) => side === other);
-  const prevented = weightiest(missed);
-  const message = lastMessageOn(
-    alignment,
-    way,
-    (send) => hit?.events.some((id) => id === send || trace.cause(id) === send) === true,
-  );
-  if (prevented !== undefined)
-    return [...new Set([message?.side === now ? message : (missed[0] ?? prevented), prevented])];
-  // Off the way, a lesser turn belongs to the path only if it is a timeout.
-
+  // Off the way, a lesser turn is a mere difference between the runs.
   const beside = news.filter(
     (one) =>
-      isBetween(one) &&
-      (one.weight !== 'turn' || isTimeout(one)) &&
-      (result?.side !== now || isInPast(trace, one.event, result.event)),
+      isBetween(one) && one.weight !== 'turn' && (result?.side !== now || isInPast(trace, one.event, result.event)),
   );
   // That the work ends is no reason why it ends late.
   const isCause = (one: Reaction) =>
@@ -156,12 +143,7 @@ function* reactionsOn(
     lost !== undefined && told.length === 0 && result?.side !== other && !evidence?.isTold
       ? repairOf(now, lost)
       : undefined;
-  const retry = told.length === 0 && evidence === undefined && hit?.events.length ? firstReflex(alignment) : undefined;
-  if (retry && isBetween(retry)) return [retry];
-  if (repair && isBetween(repair)) return [repair];
-  return told.length === 0 && message && result && (isHidden || result.side === now) && timeOf(message) <= until
-    ? [message]
-    : told.toSorted((a, b) => a.event - b.event);
+  return repair && isBetween(repair) ? [repair] : told.toSorted((a, b) => a.event - b.event);
 }
 
 /** The first reaction on the way, and the weightiest that is unlike it. */
@@ -173,7 +155,7 @@ function chooseReactions(
   const kindOf = ({ side, event }: Point) => side.run.trace.word(event);
   const first = onWay.find((one) => one.weight !== 'detail' || isTimeout(one)) ?? onWay[0] ?? main ?? news[0];
   if (first === undefined) return [];
-  const rest = [...(main ? [main] : []), ...onWay, ...news.filter(({ weight }) => weight !== 'turn')];
+  const rest = [...(main ? [main] : []), ...onWay, ...news];
   const second = weightiest(
     rest
       .sort((a, b) => Number(b === main) - Number(a === main) || timeOf(a) - timeOf(b))

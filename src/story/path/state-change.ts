@@ -1,7 +1,6 @@
 /** What a process loses in a crash. */
 
 import * as strings from '#strings/paths.ts';
-import { isSame } from '../../core/base/is-same.ts';
 import { abridged, timeText } from '../../core/base/words.ts';
 import { passingWorld, type Simulation } from '../../core/sim/engine/simulation.ts';
 import type { TrueTime } from '../../core/sim/scenario.ts';
@@ -28,12 +27,5 @@ export function tellRestart(run: Simulation, begin: EventId, restart: EventId): 
   const time = timeText(trace.at(restart));
   const process = trace.lanes[trace.lane(restart)] ?? '';
   if (lost.length > 0) return strings.restarts(time, process, lost.slice(0, MAX_NAMED), lost.length > MAX_NAMED);
-  // Not all of a state is shown, so the disks are compared.
-  const [before, after] = [Math.max(trace.at(begin) - 1, 0), trace.at(restart)].map(
-    (at) => passingWorld(run, at).processes[trace.lane(restart)]?.stable,
-  );
-  const isQuiet = restart + 1 === trace.length || trace.cause(restart + 1) !== restart;
-  if (trace.word(restart) === 'wiped')
-    return (isSame(before, after) ? strings.hadNothingOnDisk : strings.restartsEmpty)(time, process);
-  return isQuiet ? strings.restartsAlike(time, process) : '';
+  return trace.word(restart) === 'wiped' ? strings.restartsEmpty(time, process) : '';
 }

@@ -5,7 +5,7 @@ export const leaderWait = 'The longest time without a working leader';
 export const lastLeader = 'The leader at the end';
 export const nobody = 'nobody';
 export const lacksMajority = (process: string, count: number, all: number) =>
-  `${process} is in touch with only ${count} of ${all} servers, itself included: no majority.`;
+  `${process} is in touch with only ${count} of ${all} servers both ways, itself included: no majority.`;
 export const waitsForLeader = (process: string) => `${process} waits for a leader, or for its own election timeout.`;
 export const leaderIs = (process: string, leader: string) => `${process} waits to hear from the leader, ${leader}.`;
 export const leaderKeepsMajority = (leader: string, count: number, all: number) =>

@@ -10,7 +10,6 @@ export const noClaimBreaks = 'No claim breaks.';
 export const anotherBreaks = 'Another claim breaks either way.';
 export const withoutIt = (text: string) => `Without it: ${text}`;
 export const instead = (name: string, now: string, before: string) => `${name} is ${now} instead of ${before}.`;
-export const breaksAnyway = 'The same claims break without it.';
 export const harmAnyway = 'The run goes wrong without it too.';
 export const finalValue = (field: string, process: string) => `At the end, ${field} of ${process}`;
 export const answerTo = (request: string, client: string, time: string) =>
@@ -52,28 +51,20 @@ export const stillGoesWrong = 'The run still does not end well.';
 export const ofCovering = (count: number) =>
   `Taking back only this fault is not enough. Together, ${count} faults do this:`;
 export const faultAt = (title: string, time: string) => `“${title}” (${time})`;
-export const hidesFaults = (faults: readonly string[]) => `It hides the damage of ${list(faults)}.`;
 export const standsIn = (faults: readonly string[]) =>
   `Without ${list(faults)}, it would have done the same kind of damage.`;
 
 export const breaksAlike = (finding: string) => `The same claim breaks without it: “${finding}”`;
-export const breaksAtOtherTime = (time: string, before: string) =>
-  `The same claim breaks, at ${time} instead of ${before}.`;
-export const hidesSeveral = (count: number) => `It hides the damage of ${count} other faults.`;
 export const hidesFlaw = 'The algorithm is still flawed.';
 export const ruleDoesNotShow = 'The rule gives another result, but no message or step depends on it here.';
 export const optionNeeds = (need: string) => `The option counts only with ${need}.`;
 export const optionNotNeeded = (hint: string) => `Both values lead to the same steps here. The option says: “${hint}”`;
 
 export const onlyExcuses = 'The fault is outside what a claim assumes, so that claim is not judged broken.';
-export const comesAfterWork = 'Every request has been answered by then.';
 export const stoppedAnyway = 'The messages that it stops are stopped without it too.';
 export const ruleIsOff = (rule: string) => `The edit leaves out this rule: “${rule}”`;
 export const ruleIsOn = (rule: string) => `The edit brings back this rule: “${rule}”`;
 
-export const isPausedAlready = (process: string) => `${process} is paused already.`;
-
-export const onlyTiming = 'Only the timing changes: it brings no new kind of timeout, message or step.';
 export const lostAnyway = 'The link delivers the message at the same time without the fault.';
 export const optionMeans = (title: string, value: string, hint: string) => `“${title}” is now ${value}. (${hint})`;
 export const ruleAgrees = (old: string, result: string) =>

@@ -7,7 +7,6 @@ export const isHeldUp = 'The delay keeps the message on its way for too long.';
 export const arrivesLate = (message: string, time: string, before: string) =>
   `${message} arrives at ${time} instead of ${before}.`;
 export const arrivesAgain = (time: string, message: string) => `At ${time}, ${message} arrives again.`;
-export const copyUnanswered = (process: string) => `${process} sends nothing for the copy.`;
 export const copyAnswered = (process: string, words: string) => `For the copy, ${process} sends “${words}”.`;
 export const waitsUntil = (time: string, message: string, process: string, until: string) =>
   `${message} lies unread from ${time} until ${process} runs again at ${until}.`;
@@ -15,36 +14,33 @@ export const staysUnread = (time: string, message: string, process: string) =>
   `From ${time} on, ${message} lies unread, because ${process} is paused.`;
 export const staysSilent = (time: string, process: string, isDown: boolean, words: string, names: readonly string[]) =>
   `At ${time}, ${process} is ${isDown ? 'down' : 'paused'} and does not send “${words}” to ${list(names)}.`;
+export const doesNotRepeat = (
+  time: string,
+  process: string,
+  isDown: boolean,
+  words: string,
+  names: readonly string[],
+) => `At ${time}, ${process} is ${isDown ? 'down' : 'paused'} and does not resend “${words}” to ${list(names)}.`;
 export const isForced = (process: string, timer: string) => `The timer “${timer}” of ${process} is made to fire.`;
-export const timesOut = (time: string, process: string, timer: string, words: string, names: readonly string[]) =>
-  `At ${time}, the timer “${timer}” makes ${process} send “${words}” to ${list(names)}.`;
 export const sendsInstead = (time: string, from: string, to: string, words: string, before: string) =>
   `At ${time}, ${from} sends ${to} “${words}” instead of “${before}”.`;
 export const resentArrives = (time: string, words: string, process: string) =>
   `“${words}” is sent again, and reaches ${process} at ${time}.`;
 export const nextArrives = (time: string, words: string, process: string) =>
   `A later message, “${words}”, reaches ${process} at ${time}.`;
-export const wouldHappen = (time: string, text: string) =>
-  `Without this change, the following would happen at ${time}: “${text}”`;
 export const timerTakes = (process: string, timer: string, length: string, before: string) =>
   `The timer “${timer}” of ${process} fires after ${length} instead of ${before}.`;
 export const firesNow = (time: string, process: string, timer: string, length: string) =>
   `The timer “${timer}” of ${process} now fires after ${length}, at ${time}.`;
 export const firedBefore = (time: string, process: string, timer: string, length: string) =>
   `The timer “${timer}” of ${process} no longer fires after ${length}, at ${time}.`;
-export const messageTakes = (message: string, length: string, before: string) =>
-  `${message} takes ${length} instead of ${before}.`;
 
-export const isStopped = (time: string, process: string, isDown: boolean) =>
-  `${process} is ${isDown ? 'down' : 'paused'} from ${time}, and does nothing meanwhile.`;
-export const isRetransmitted = (message: string, time: string, before: string) =>
-  `${message} is lost and sent again, so it arrives at ${time} instead of ${before}.`;
+export const isRetransmitted = (message: string, time: string) =>
+  `${message} is lost and sent again. It arrives at ${time}.`;
 
 export const fact = (name: string, value: string) => `“${name}: ${value}”`;
 export const restarts = (time: string, process: string, facts: readonly string[], hasMore: boolean) =>
   `At ${time}, ${process} restarts, and no longer has ${list(facts)}${hasMore ? ', among other things' : ''}.`;
-export const restartsAlike = (time: string, process: string) =>
-  `At ${time}, ${process} restarts, and still has all the values that it showed.`;
 export const lostInAll = (count: number) => `The fault stops ${count} messages in all.`;
 export const dropsMany = (count: number) => `The fault drops ${count} messages in all.`;
 export const delaysMany = (count: number) => `The fault delays ${count} messages in all.`;
@@ -53,23 +49,8 @@ export const crashesBeforeSend = (time: string, process: string, words: string, 
   `At ${time}, ${process} crashes before “${words}” leaves for ${list(receivers)}.`;
 export const alsoUnsent = (words: string, receivers: readonly string[]) =>
   `“${words}” to ${list(receivers)} is lost too.`;
-export const missesNothing = (process: string) =>
-  `While it is stopped, ${process} misses no message and has none to send.`;
 
-export const arrivesOnlyHere = (message: string, time: string) =>
-  `It takes a further message: ${message} arrives at ${time}.`;
-export const wouldArrive = (message: string, time: string) =>
-  `Without this change, ${message} would arrive at ${time}.`;
-
-export const hadNothingOnDisk = (time: string, process: string) =>
-  `At ${time}, ${process} restarts. Its disk held nothing that a fresh start lacks.`;
 export const restartsEmpty = (time: string, process: string) => `At ${time}, ${process} restarts with an empty disk.`;
-export const newMessage = (message: string) => `There is now a new kind of message, such as ${message}.`;
-export const goneMessage = (message: string) => `No message like ${message} is sent any more.`;
 
-export const wouldBeLost = (message: string, time: string) =>
-  `Without this change, ${message} would be lost at ${time}.`;
 export const timersTake = (process: string, percent: string) =>
   `The timers of ${process} now take ${percent} % of their set time.`;
-
-export const lostAnyway = (text: string) => `The message is lost without this fault too: ${text}`;

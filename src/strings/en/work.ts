@@ -13,12 +13,13 @@ export const failedAndUnanswered = (noun: string, failed: number, count: number,
   `Of ${all} ${noun}s, ${failed} failed and ${count} got no answer.`;
 export const waitForOne = (noun: string) => `The wait for one ${noun}`;
 
-export const stillSo = (time: string) => `That is still so ${time} later.`;
-export const partlyLater = (time: string) => `Some work is still not done ${time} later.`;
+export const stillSo = (time: string) => `Simulating ${time} more does not help.`;
+export const partlyLater = (time: string) => `Simulating ${time} more finishes only part of it.`;
 export const doneLater = (time: string) => `The waiting work needs ${time} more than the run has.`;
 export const decidedLater = (text: string) => `If the run goes on: ${text}`;
 export const noClaimBroken = 'No claim is broken.';
 export const atTime = (time: string, text: string) => `At ${time}: ${text}`;
+export const beforeTime = (time: string, text: string) => `Just before ${time}: ${text}`;
 
 export const areDown = (names: readonly string[], count: number) =>
   `${list(names)} ${count === 1 ? 'is' : 'are'} down.`;
@@ -42,8 +43,3 @@ export const answersTooLate = (process: string, words: string, wait: string, tim
 
 export const forgetsIt = (process: string, time: string) =>
   `${process} crashes at ${time}, and forgets what it was waiting for.`;
-
-export const evenWithout = (time: string, text: string) =>
-  `Without the faults from ${time} on, it would fail too: ${text}`;
-
-export const notDueToFaults = 'Work stays undone without any fault too.';

@@ -138,7 +138,7 @@ describe('the account', () => {
   });
 
   it.each([
-    ['@1.2s isolate C1', 'allowed', /4 of 5 writes got no answer.* 6 s later/],
+    ['@1.2s isolate C1', 'allowed', /4 of 5 writes got no answer. Simulating 6 s more/],
     ['@1.2s..3s isolate C1', 'allowed', /4 of 5 writes/],
     ['@2.999s C1 read x', 'open', /more than the run has/],
     ['@1.2s..2s isolate C1', 'fine', /./],

@@ -88,8 +88,7 @@ break forget-values`);
 
   it('does not take a step at the instant of a crash for something that the crash has lost', () => {
     const [{ text }] = story(`${textOf('vector/both-ways')}\n@500ms..800ms crash S2`).effects.slice(-1);
-    expect(text).toContain('Process B misses no message');
-    expect(text).not.toContain('no longer has');
+    expect(text).toBe('No claim breaks.');
   });
 
   it('says that a wiped node learns again, and not that it waits less', () => {
