@@ -68,7 +68,7 @@ function* conclude(run: Simulation): Pieces<Outcome> {
       run,
       account.entries.filter(({ status }) => status === account.status),
     );
-    ending = yield* withLoss(run, ofAccount(account, cause.text));
+    ending = yield* withLoss(run, ofAccount(account, cause));
   }
   ending = withGoal(run, ending);
   const { title = strings.outcome, phrases, focus, result } = ending;
@@ -97,7 +97,7 @@ function* withLoss(run: Simulation, ending: Ending): Pieces<Ending> {
   const entries = account.entries.filter(({ work }) => work.id === loss.id);
   const harm = account.told?.result === 'harm' && !account.told.text.includes(fact) ? account.told.text : '';
   const then = tellLater(account, entries);
-  const why = (yield* firstCauseOf(run, entries)).text;
+  const why = yield* firstCauseOf(run, entries);
   const text = firstThatFits(
     run,
     [harm, fact, then, why, comparison],
