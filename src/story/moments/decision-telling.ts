@@ -92,10 +92,8 @@ export function withDifference(run: Simulation, event: TraceEvent, told: Telling
       consequence: difference,
       weight: 'key',
     };
-  const isFirst = differencesAt(run, id).some((one) => run.trace.at(run.departures[one.rule.id] ?? id) === event.at);
   const said = told ?? { ...tellRoutine(run, event), title: strings.titleDiffers(process), weight: 'detail' };
-  const weight = isFirst && said.weight !== 'harm' ? 'key' : said.weight;
-  return { ...said, weight, text: firstThatFits(run, [said.text, difference], [said.plain ?? said.text, difference]) };
+  return { ...said, text: firstThatFits(run, [said.text, difference], [said.plain ?? said.text, difference]) };
 }
 
 /** The picture shows the messages, so they are told only where the process records no step. */
