@@ -104,8 +104,9 @@ export const deadlocksEnd: Claim<null> = {
     const store = storeOf(world);
     const clients = deadlocked(store).map(({ client }) => client);
     if (clients.length === 0) return upheld();
-    if (store.isCheckDue || world.statusOf(present(world.processes[0], 'database')) !== 'up')
-      return undecided('The run ends before the database looks for the deadlock.');
+    if (store.isCheckDue) return undecided('The run ends before the database looks for the deadlock.');
+    if (world.statusOf(present(world.processes[0], 'database')) === 'crashed')
+      return undecided('The database never looked for the deadlock. It has crashed, and a restart would end it.');
     return broken([], `${listOf(clients)} still wait for each other at the end of the run.`);
   },
 };

@@ -4,7 +4,7 @@ import { count, joined, listOf } from '../../../core/base/words.ts';
 import { type AtStep, narration, type Occasion, statesIn, type Telling, withStatus } from '../../../core/sim/define.ts';
 import { isDownAtEnd, triggerOf } from '../../common/past-events.ts';
 import { tellRetry } from '../../common/retries.ts';
-import { hasStaleReads } from '../algorithm/commit.ts';
+import { hasStaleReads, isDangerous } from '../algorithm/commit.ts';
 import { isWriteConflict } from '../algorithm/execute.ts';
 import { deadlocked, locksOf } from '../algorithm/locks.ts';
 import {
@@ -17,6 +17,7 @@ import {
   steps,
   stepsIn,
 } from '../algorithm/messages.ts';
+import { updatesSnapshot } from '../algorithm/plan.ts';
 import { type Store, versionAt, writeOf } from '../algorithm/state.ts';
 import { database, detectsDeadlocks } from '../algorithm/store.ts';
 import { anomalyAt } from '../claims/anomalies.ts';
@@ -24,12 +25,16 @@ import { capitalized, explanationOf, messagesOf, writesOf } from './explain.ts';
 
 type At<Name extends keyof typeof steps> = AtStep<Parameters<(typeof steps)[Name]>[1]>;
 
+/** Only the reason of an abort rests on these rules. The other sentences are read from the store. */
+const despite = [updatesSnapshot, isWriteConflict, hasStaleReads, isDangerous];
+
 export const tell = narration<typeof messages, typeof steps>({
   steps: {
     read: withStore(ofRead),
     search: ({ who, detail }) => ({
       text: `${steps.search(who, detail)}.`,
       title: `${detail.client} finds ${count(detail.rows.length, 'row')}`,
+      despite,
       focus: { chain: 1, key: 'Result' },
     }),
     write: ofWrite,
@@ -55,7 +60,7 @@ function ofCrash({ who, world }: Occasion, store: Store): Telling | undefined {
 function ofRead({ detail: read }: At<'read'>, store: Store): Telling {
   const { client, txn, key } = read;
   const now = `${client} reads ${itemText(read)}`;
-  const usual = { title: now, phrases: { now }, focus: { chain: 1, key: 'Result' } };
+  const usual = { title: now, despite, phrases: { now }, focus: { chain: 1, key: 'Result' } };
   const writer = store.open.find((one) => one.id !== txn && writeOf(one, key) !== undefined)?.client;
   if (read.dirty)
     return {
@@ -79,7 +84,7 @@ function ofWrite({ event, who, detail, past }: At<'write'>): Telling {
   const end = lastStep('decide', past);
   const wasFreed = end?.detail.outcome === 'commit' && past.cause(end.id) === event.cause;
   const freed = wasFreed ? `${end.detail.client} commits and releases the lock. ` : '';
-  return { text: `${freed}${now}. The write is not committed yet.`, title: now, phrases: { now }, focus };
+  return { text: `${freed}${now}. The write is not committed yet.`, title: now, despite, phrases: { now }, focus };
 }
 
 function ofWait({ who, detail, decided }: At<'wait'>, store: Store): Telling {
@@ -87,11 +92,13 @@ function ofWait({ who, detail, decided }: At<'wait'>, store: Store): Telling {
   const text = `${steps.wait(who, detail)}.`;
   const now = `waits for the lock on ${short(key)}`;
   const stuck = deadlocked(store).map((one) => one.client);
-  if (!stuck.includes(client)) return { text, title: `${client} waits`, phrases: { now }, focus: { chain: 1 } };
+  if (!stuck.includes(client))
+    return { text, title: `${client} waits`, despite, phrases: { now }, focus: { chain: 1 } };
   const ignored = decided(detectsDeadlocks)?.departs ? ' The database does not look for it.' : '';
   return {
     text: `${text} ${listOf(stuck)} now wait for each other: a deadlock.${ignored}`,
     title: 'Deadlock',
+    despite,
     weight: 'harm',
     phrases: { now, fault: 'a deadlock' },
     focus: { chain: 1, also: stuck.map((from) => ({ type: 'Statement', from })) },
@@ -107,6 +114,7 @@ function ofCommit({ detail: { client, txn }, past }: At<'decide'>, store: Store)
     return {
       text: `${explanationOf(anomaly)} Yet ${client} commits.`,
       title: capitalized(anomaly.name),
+      despite,
       weight: 'harm',
       phrases: { fault: anomaly.name },
       focus: { chain: anomaly.transactions.length > 2 ? 1 : 0, effects: false, also: messagesOf(anomaly) },
@@ -119,7 +127,13 @@ function ofCommit({ detail: { client, txn }, past }: At<'decide'>, store: Store)
       `That makes ${writes.length > 2 ? 'its writes' : listOf(writes.map(itemText))} visible to new transactions.`,
     isDownAtEnd(past, client) && `${client} sent this before crashing.`,
   ]);
-  return { text, title: settled, phrases: { settled }, focus: { chain: 1, settled: { type: 'Result', to: client } } };
+  return {
+    text,
+    title: settled,
+    despite,
+    phrases: { settled },
+    focus: { chain: 1, settled: { type: 'Result', to: client } },
+  };
 }
 
 const WHY: Readonly<Record<Reason, string>> = {
@@ -155,6 +169,7 @@ function ofAbort(at: At<'decide'>, reason: Reason, store: Store): Telling {
   const also = [...(stale?.messages ?? []), answer];
   return {
     text: stale ? `${stale.text} ${risk}, so ${ending}` : `${ending} ${WHY[reason]}`,
+    plain: ending,
     title: `${detail.client} ${fault}`,
     weight: 'key',
     rule: CHECKS[reason],

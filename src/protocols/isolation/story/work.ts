@@ -1,6 +1,6 @@
 /** Every statement should be answered. An abort that the isolation level prescribes is such an answer. */
 
-import { abridged } from '../../../core/base/words.ts';
+import { abridged, count } from '../../../core/base/words.ts';
 import {
   eventsOfKind,
   inReach,
@@ -17,7 +17,7 @@ import {
 import { damageCount, diskMeasure, tellAnswers, waitingClient } from '../../common/request-words.ts';
 import { statementOf } from '../algorithm/client.ts';
 import { obstaclesOf } from '../algorithm/locks.ts';
-import { itemText, payloadAt, short, statementText, stepsIn } from '../algorithm/messages.ts';
+import { itemText, payloadAt, type Reason, short, statementText, stepsIn } from '../algorithm/messages.ts';
 import { dataOf } from '../algorithm/state.ts';
 import { database } from '../algorithm/store.ts';
 import { lostData } from './outcome.ts';
@@ -39,7 +39,38 @@ export function work(_: World, run: RunSoFar): readonly Work[] {
   });
   const verbs = { done: 'got an answer', refused: 'failed on a lost connection' };
   const wait = 'The wait for one statement';
-  return [{ id: 'statements', jobs, tell: (tally) => tellAnswers(tally, 'statement', verbs), wait }];
+  return [
+    { id: 'statements', jobs, tell: (tally) => tellAnswers(tally, 'statement', verbs), wait },
+    needlessAborts(run),
+  ];
+}
+
+const CONFLICTS: readonly (Reason | undefined)[] = ['write-conflict', 'stale-read', 'serialization-failure'];
+
+/** No level prescribes an abort for a conflict if nothing has committed since the transaction began. */
+function needlessAborts({ trace }: RunSoFar): Work {
+  // Numbers repeat after a wipe. The first begin then counts, which blames no abort wrongly.
+  const begins = new Map(
+    stepsIn('begin', trace)
+      .toReversed()
+      .map((step) => [step.detail.txn, step]),
+  );
+  const jobs: Job[] = [];
+  let lastCommit = -1;
+  for (const { id, at, detail } of stepsIn('decide', trace)) {
+    if (detail.outcome === 'commit') lastCommit = id;
+    const begin = begins.get(detail.txn);
+    if (!begin || begin.id < lastCommit || !CONFLICTS.includes(detail.reason)) continue;
+    const reason = `Nobody committed while ${detail.client}’s T${detail.txn} ran.`;
+    jobs.push({ process: detail.client, from: begin.at, until: at, status: 'refused', reason });
+  }
+  return {
+    id: 'transactions',
+    jobs,
+    tell: ({ refused }) =>
+      `${lastCommit < 0 ? 'Nothing committed: the' : 'The'} database aborted ${count(refused, 'transaction')} without a conflict.`,
+    wait: 'The time for one transaction',
+  };
 }
 
 export function measures(world: World, run: RunSoFar): readonly Measure[] {
