@@ -46,10 +46,16 @@ import { allRestarted } from '../algorithm/recovery.ts';
 import { decidesAlone, elects, mayCommit, repeatsPrecommit } from '../algorithm/termination.ts';
 import { stillTakesPart } from '../claims/claims.ts';
 
+/** A change of any of these can split a decision, whatever the faults are. */
+const DECIDING = [voteAborts, hasEnoughAcks, decidesAlone, mayCommit, repeatsPrecommit, allRestarted];
+
 export const tell = narration<typeof messages, typeof steps>({
   steps: {
     begin: (at) => ({ ...ofBegin(at), focus: { chain: 0 } }),
-    vote: (at) => ofVote(at, () => stateIn(participant, at.world(), at.who)),
+    vote: (at) => ({
+      ...ofVote(at, () => stateIn(participant, at.world(), at.who)),
+      assumes: at.detail.yes ? [decidesAlone, allRestarted] : [voteAborts, mayCommit],
+    }),
     precommit: ofPrecommit,
     suspect: ofSuspicion,
     'take-over': ofTakeOver,
@@ -109,6 +115,7 @@ function ofBlocked({ event, who, world, decided }: AtEvent<'timer'>): Telling | 
   return {
     text,
     title: 'Blocked',
+    despite: [elects],
     weight: 'harm',
     phrases: { fault },
     focus: { notes: [faultNote(event.id, 'times out: blocked')] },
@@ -131,7 +138,7 @@ function ofInquiry({ event, who, past, world }: AtEvent<'send'>): Telling {
 
 function ofDecision(at: AtStep<Decision>): Telling {
   const split = ofSplit(at, causeOfSplit);
-  if (split) return { ...split, rule: at.decided(decidesAlone)?.departs ? decidesAlone : mayCommit };
+  if (split) return { ...split, assumes: DECIDING, rule: at.decided(decidesAlone)?.departs ? decidesAlone : mayCommit };
   if (!at.decided(allRestarted)?.result) return isCoordinator(at.who) ? ofCoordinator(at) : ofDatabase(at);
   const text = `${at.who} hears that all others have also restarted without a decision, so it aborts.`;
   return { text, title: 'All have restarted', weight: 'key', rule: allRestarted };
@@ -150,6 +157,7 @@ function ofCoordinator(at: AtStep<Decision>): Telling {
   if (trigger?.kind === 'timer') {
     const suspicions = stepsIn('suspect', past, { process: who, since: event.at });
     const silent = suspicions.flatMap(({ detail }) => (detail.txn === txn ? detail.process : []));
+    if (silent.length === 0) return { text: `${who} has every ack, but commits only at its timeout.`, title };
     const text = `At the timeout ${who} has no ack from ${databasesText(silent)}. It assumes a crash, and commits anyway.`;
     return { text, title: 'Commit without an ack', weight: 'key' };
   }
@@ -170,14 +178,15 @@ function ofDatabase(at: AtStep<Decision>): Telling {
   const title = `${who} ${outcome}s`;
   if (at.decided(decidesAlone)?.departs) {
     const text = `${who} times out and asks nobody. It has ${outcome === 'commit' ? 'a' : 'no'} precommit, so it ${outcome}s.`;
-    return { text, title, weight: 'key', rule: decidesAlone };
+    const plain = `${who} times out, asks nobody, and ${outcome}s.`;
+    return { text, plain, title, weight: 'key', rule: decidesAlone };
   }
   const state = stateIn(participant, at.world(), who);
   if (state?.txn !== txn || state.leader !== who) {
     const precommits = stepsIn('precommit', past, { latest: at.scenario.processes.length });
     const allKnew = precommits.filter(({ detail }) => detail.txn === txn).length === at.scenario.processes.length;
     const moral = 'Phase 2 told them the votes first, which is what they need to finish without the coordinator.';
-    return ofExchange(at) ?? ofEnd(at, allKnew && moral);
+    return ofExchange(at) ?? ofEnd(at, allKnew && moral, DECIDING);
   }
   const trigger = triggerOf(past, event.id);
   const votes = at.departed(voteAborts) ? 'have voted' : 'voted yes';
@@ -189,6 +198,8 @@ function ofDatabase(at: AtStep<Decision>): Telling {
     precommit?.detail.txn === txn ? [{ event: precommit.id, words: 'has the precommit', tone: 'now' } as const] : [];
   return {
     text: `${who}, the new coordinator, ${outcome}s: ${now}. Unlike in two-phase commit, it need not wait for the old one.`,
+    assumes: [mayCommit],
+    plain: `${who}, the new coordinator, ${outcome}s.`,
     title,
     weight: 'key',
     rule: mayCommit,

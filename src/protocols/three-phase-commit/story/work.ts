@@ -34,6 +34,7 @@ export function waitsFor(who: ProcessId, world: World, run: RunSoFar): Wait | un
     };
   if (role === 'asking')
     return { text: `${who} has taken over, and waits for the state of ${databasesText(awaited)}.`, needs: awaited };
+  if (role === 'precommitting' && awaited.length === 0) return { text: `${who} has every ack, but has not committed.` };
   if (role === 'precommitting')
     return { text: `${who} waits for ${databasesText(awaited)} to acknowledge the precommit.`, needs: awaited };
   if ('current' in state) return waitForVotes(who, state);

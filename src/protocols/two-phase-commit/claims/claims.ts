@@ -7,15 +7,17 @@ import {
   type Claim,
   type EventId,
   type Finding,
+  type LiveWorld,
   type Situation,
   type Step,
   stateOf,
+  type TrueTime,
   upheld,
 } from '../../../core/sim/define.ts';
 import { EARLIER_WRITE, earlyCommitAtStart, progressAtStart, splitAtStart } from '../algorithm/initial.ts';
 import type { Resolution, steps } from '../algorithm/messages.ts';
 import { isCoordinator } from '../algorithm/options.ts';
-import { participant } from '../algorithm/participant.ts';
+import { type Participant, participant } from '../algorithm/participant.ts';
 
 const SOURCE = 'Bernstein, Hadzilacos, Goodman 1987, §7.3';
 
@@ -57,17 +59,15 @@ export const commitNeedsAll: Claim<PersistentMap<EventId>, Step<typeof steps, 'v
   start: PersistentMap.empty(),
   judgeInitial: (world) => [commitNeedsAll.start, brokenAtStart(earlyCommitAtStart(world))],
   observe(votes, world, { id, process, name, detail }) {
-    const { processes, rules } = world;
     const txn = String(detail.txn);
-    // Only a changed rule commits without an answer from everybody.
-    const voters = Object.keys(rules).length === 0 ? [] : processes.filter((one) => !isCoordinator(one));
     if (name === 'vote' && !detail.yes) return [votes.set(txn, id), undefined];
-    if (name === 'vote') return [voters.length === 0 ? votes : votes.set(`${txn} ${process}`, id), undefined];
+    if (name === 'vote') return [votes.set(`${txn} ${process}`, id), undefined];
     if (detail.outcome === 'abort') return [votes, undefined];
     const commits = `${process} commits transaction ${txn}`;
     const no = votes.get(txn);
     if (no !== undefined) return [votes, broken([no, id], `${commits} although one voted no.`)];
     const earlier = detail.txn === EARLIER_WRITE.txn ? progressAtStart(world).filter(({ yes }) => yes) : [];
+    const voters = world.processes.filter((one) => !isCoordinator(one));
     const silent = voters.find(
       (one) => votes.get(`${txn} ${one}`) === undefined && !earlier.some((yes) => yes.process === one),
     );
@@ -78,23 +78,51 @@ export const commitNeedsAll: Claim<PersistentMap<EventId>, Step<typeof steps, 'v
 /** How much calm a run needs at its end before "still in doubt" is an answer, µs. */
 const CALM = 1_000_000;
 
-/** Memory: when the last fault began or ended, or the last vote was cast. The premise: all are up, connected, and had time to ask. */
-export const nobodyLeftInDoubt: Claim<number> = {
+interface Doubts {
+  /** When a fault last began or ended, or a message was lost. */
+  readonly disturbed: TrueTime;
+  readonly lastVote: TrueTime;
+  /** By database. Votes on later transactions do not excuse its wait. */
+  readonly lastYes: PersistentMap<TrueTime>;
+}
+
+/** The premise: all are up, connected, and had time to ask. */
+export const nobodyLeftInDoubt: Claim<Doubts> = {
   id: 'nobody-left-in-doubt',
   claim: 'When all failures are repaired, every participant learns how its transaction ended.',
   source: `${SOURCE}, AC5`,
   on: ['fault', 'lost', 'vote'],
-  start: 0,
-  observe: (_, world) => [world.now, undefined],
-  conclude(disturbed, world) {
-    if (world.duration - disturbed < CALM || !allConnected(world)) return undefined;
-    const late = world.processes.find((process) => {
-      const state = stateOf(participant, world.snapshotOf(process));
-      return state !== undefined && state.prepared !== null && world.duration - disturbed > 8 * state.options.inquiry;
-    });
-    return late === undefined ? upheld() : broken([], `${late} is still in doubt at the end of the run.`);
+  start: { disturbed: 0, lastVote: 0, lastYes: PersistentMap.empty() },
+  observe(doubts, { now }, event) {
+    if (event.kind !== 'step') return [{ ...doubts, disturbed: now }, undefined];
+    const lastYes = event.detail.yes ? doubts.lastYes.set(event.process ?? '', now) : doubts.lastYes;
+    return [{ ...doubts, lastVote: now, lastYes }, undefined];
+  },
+  conclude({ disturbed, lastVote, lastYes }, world) {
+    if (!allConnected(world)) return undefined;
+    const calmSince = (at = 0) => world.duration - Math.max(disturbed, at);
+    const inDoubt = world.processes
+      .flatMap((id) => stateOf(participant, world.snapshotOf(id)) ?? [])
+      .filter(({ prepared }) => prepared !== null);
+    const late = inDoubt.find((one) => calmSince(lastYes.get(one.id)) > longestDoubt(one, world));
+    if (late !== undefined) return broken([], `${late.id} is still in doubt at the end of the run.`);
+    return inDoubt.length === 0 && calmSince(lastVote) >= CALM ? upheld() : undefined;
   },
 };
+
+/** A clock at half speed doubles every timeout. With a slower one the claim gives no deadline. */
+const SLOWEST_PPM = -500_000;
+/** A reliable link may wait so many round trips before it sends again (docs/adr/transport.md). */
+const MAX_BACKOFF = 128;
+
+/** The vote times out, and then the database asks. */
+function longestDoubt({ id, coordinator, options }: Participant, world: LiveWorld): number {
+  const { timing, gst = 0 } = world.model;
+  if (timing === 'asynchronous' || [id, coordinator].some((one) => world.driftOf(one) < SLOWEST_PPM)) return Infinity;
+  const roundTrip = world.figuresOf(id, coordinator).delay[1] + world.figuresOf(coordinator, id).delay[1];
+  const network = gst + roundTrip * (world.transport === 'datagram' ? 1 : MAX_BACKOFF);
+  return Math.max(CALM, 8 * options.inquiry, 2 * (options.voteTimeout + options.inquiry) + network);
+}
 
 /** Participants in doubt while the coordinator is down: nobody can decide. */
 export const blocked: Situation<boolean> = {

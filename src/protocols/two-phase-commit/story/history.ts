@@ -62,3 +62,23 @@ export function missingVotes(coordinator: ProcessId, txn: number, { scenario, tr
   );
   return databasesOf(scenario).filter((id) => !votes.some(({ from }) => from === id));
 }
+
+/** Whether this database has not voted, and a call for its vote was lost. */
+export function hasLostPrepare(txn: number, at: Occasion): boolean {
+  const { who, past } = at;
+  if (stepsOf(txn, at).votes.some(({ process }) => process === who)) return false;
+  const first = past.countAt(startOf(txn, past) - 1);
+  for (let id = past.next('lost', first); id < past.length; id = past.next('lost', id + 1)) {
+    const send = past.cause(id);
+    if (payloadAt('Prepare', past, send)?.txn === txn && past.lanes[past.to(send)] === who) return true;
+  }
+  return false;
+}
+
+/** The transactions that the coordinator never decided, although it has begun a later one. */
+export function forgottenTransactions(trace: Trace): readonly number[] {
+  const decisions = stepsIn('decide', trace).filter(({ process }) => isCoordinator(process));
+  const decided = new Set(decisions.map(({ detail }) => detail.txn));
+  const begun = stepsIn('begin', trace).map(({ detail }) => detail.txn);
+  return begun.slice(0, -1).filter((txn) => !decided.has(txn));
+}

@@ -1,21 +1,30 @@
 /** How the transactions ended. Three-phase commit shares it. */
 import { count, listOf } from '../../../core/base/words.ts';
-import {
-  type Job,
-  type OutcomeTelling,
-  type RunSoFar,
-  statesIn,
-  type Trace,
-  type World,
-} from '../../../core/sim/define.ts';
+import { type OutcomeTelling, type RunSoFar, statesIn, type Trace, type World } from '../../../core/sim/define.ts';
+import { coordinator } from '../algorithm/coordinator.ts';
 import type { NamedDatabase } from '../algorithm/database.ts';
 import { type Resolution, stepsIn } from '../algorithm/messages.ts';
 import { participant } from '../algorithm/participant.ts';
-import { votesAndDecisions } from './history.ts';
+import { forgottenTransactions, votesAndDecisions } from './history.ts';
 import { databasesText } from './tell-shared.ts';
 
 export function outcome(world: World, run: RunSoFar): OutcomeTelling {
-  return outcomeWith(statesIn(participant, world), run);
+  const databases = statesIn(participant, world);
+  const usual = outcomeWith(databases, run);
+  if (usual.result !== 'fine') return usual;
+  const unwilling = databases.filter(({ options }) => options.vote === 'no').map(({ id }) => id);
+  const yes = stepsIn('vote', run.trace).find(({ process, detail }) => detail.yes && unwilling.includes(process));
+  if (yes)
+    return {
+      result: 'harm',
+      text: `${yes.process} was not willing to commit transaction ${yes.detail.txn}, but voted yes.`,
+    };
+  const kept = statesIn(coordinator, world).flatMap(({ unconfirmed }) =>
+    unconfirmed.filter(({ by }) => by.length === 0),
+  );
+  if (kept.length === 0) return usual;
+  const text = `The coordinator’s log only grows: it keeps ${count(kept.length, 'commit')} that every database has confirmed.`;
+  return { result: 'harm', text };
 }
 
 export function outcomeWith(databases: readonly NamedDatabase[], run: RunSoFar): OutcomeTelling {
@@ -27,7 +36,12 @@ export function outcomeWith(databases: readonly NamedDatabase[], run: RunSoFar):
   if (splits.length > 0)
     return harm(`Transaction ${splits[0]} was committed by some and aborted by others. It is not atomic.`);
   const [lost] = lostCommits(databases, run.trace);
-  if (lost) return harm(lost.reason);
+  if (lost) return harm(lost);
+  const unknown = forgottenTransactions(run.trace).find((txn) => commits.includes(txn));
+  if (unknown)
+    return harm(
+      `Transaction ${unknown} was committed, but the coordinator has forgotten it. So a retry can write the same value again.`,
+    );
   if (decisions.length === 0)
     return { result: 'open', text: 'No transaction has been decided.', safe: 'Nothing is decided.' };
   const ends = listOf([
@@ -54,15 +68,10 @@ export function endings(run: RunSoFar) {
 }
 
 /** For each database, the first committed transaction that it knows nothing of. */
-export function lostCommits(
-  databases: readonly NamedDatabase[],
-  trace: Trace,
-): readonly (Job & { readonly reason: string })[] {
+function lostCommits(databases: readonly NamedDatabase[], trace: Trace): readonly string[] {
   const commits = stepsIn('decide', trace).filter(({ detail }) => detail.outcome === 'commit');
   return databases.flatMap(({ id, prepared, decided }) => {
     const lost = commits.find(({ detail: { txn } }) => prepared?.txn !== txn && decided.get(String(txn)) === undefined);
-    if (lost === undefined) return [];
-    const reason = `Transaction ${lost.detail.txn} was committed, but ${id} has no record of it.`;
-    return [{ process: id, from: lost.at, status: 'abandoned', reason }];
+    return lost ? `Transaction ${lost.detail.txn} was committed, but ${id} has no record of it.` : [];
   });
 }

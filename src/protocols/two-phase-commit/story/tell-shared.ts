@@ -17,7 +17,7 @@ import type { Database } from '../algorithm/database.ts';
 import type { Decision, Vote, Write } from '../algorithm/messages.ts';
 import { isCoordinator } from '../algorithm/options.ts';
 import { type Voting, voteAborts } from '../algorithm/voting.ts';
-import { databasesOf, missingVotes, stepsOf } from './history.ts';
+import { databasesOf, hasLostPrepare, missingVotes, stepsOf } from './history.ts';
 
 export function about(type: string, txn: number): MessageQuery {
   return { type, where: (payload: Pick<Write, 'txn'>) => payload.txn === txn };
@@ -41,7 +41,8 @@ export function ofVote({ who, detail: { txn, yes } }: AtStep<Vote>, state: () =>
   const focus = { chain: 1, key: 'Vote' };
   if (yes) {
     const text = `${who} locks its data and votes yes. Now it is in doubt: it may neither commit nor abort alone.`;
-    return { text, title: 'A yes vote', phrases: { now: 'votes yes' }, focus };
+    const plain = `${who} locks its data and votes yes.`;
+    return { text, plain, title: 'A yes vote', phrases: { now: 'votes yes' }, focus };
   }
   const lock = state()?.prepared;
   const text = lock
@@ -49,6 +50,7 @@ export function ofVote({ who, detail: { txn, yes } }: AtStep<Vote>, state: () =>
     : `${who} votes no and aborts at once: nobody may commit without it.`;
   return {
     text,
+    plain: lock ? text : `${who} votes no on transaction ${txn}, and aborts it.`,
     title: lock ? 'Locked: a no vote' : 'A no vote',
     weight: 'key',
     phrases: { fault: 'votes no' },
@@ -86,6 +88,7 @@ export function ofSplit(
   const split = `${fault}: ${at.who} ${outcome}s, but ${other.process} has ${outcome === 'commit' ? 'aborted' : 'committed'}.`;
   return {
     text: cause ? `${cause.text} ${split}` : `${split} Neither can be undone.`,
+    plain: split,
     title: 'Split decision',
     weight: 'harm',
     phrases: { fault },
@@ -103,16 +106,24 @@ export function ofAbort({ event, who, detail: { txn }, scenario, past }: AtStep<
     return { ...abort, text, title: 'Decision: abort', rule: voteAborts, focus };
   }
   const silent = databasesText(missingVotes(who, txn, { scenario, trace: past }));
-  const text = `At the timeout no vote has come from ${silent}, so ${who} aborts. A commit needs every database’s vote.`;
+  const text =
+    silent === ''
+      ? `Every vote has arrived, but ${who} has not committed. At the timeout it aborts.`
+      : `At the timeout no vote has come from ${silent}, so ${who} aborts. A commit needs every database’s vote.`;
   return { ...abort, text, title: 'Timeout: abort', focus: { ...focus, missing: about('Vote', txn) } };
 }
 
 /** A database decides on a question, or on the answer to its own. */
-export function ofExchange({ event, who, detail: { txn, outcome }, past }: AtStep<Decision>): Telling | undefined {
+export function ofExchange(at: AtStep<Decision>): Telling | undefined {
+  const { event, who, past } = at;
+  const { txn, outcome } = at.detail;
   const trigger = triggerOf(past, event.id);
   if (trigger?.kind !== 'receive') return undefined;
   if (['AskOutcome', 'StateRequest', 'Elect'].includes(trigger.type)) {
-    const text = `${trigger.from} asks about transaction ${txn}. ${who} has no record of a vote on it, so it aborts and says so.`;
+    const why = hasLostPrepare(txn, at)
+      ? `The “prepare” to ${who} was lost. It has not voted`
+      : `${who} has no record of a vote on it`;
+    const text = `${trigger.from} asks about transaction ${txn}. ${why}, so it aborts and says so.`;
     return { text, title: 'No vote: abort', weight: 'key', focus: { chain: 1 } };
   }
   const question = triggerOf(past, past.cause(trigger.id));
@@ -129,8 +140,8 @@ export function ofExchange({ event, who, detail: { txn, outcome }, past }: AtSte
   return { ...answer, text, title: 'A database knows', weight: 'key' };
 }
 
-/** A database ends the transaction. Only the last one is a turn. `moral` is told after a commit. */
-export function ofEnd(at: AtStep<Decision>, moral: string | false): Telling {
+/** A database ends the transaction. Only the last one is a turn. `moral` is told after a commit, and `assumes` rules. */
+export function ofEnd(at: AtStep<Decision>, moral: string | false, assumes: Telling['assumes']): Telling {
   const { who, detail, scenario } = at;
   const { txn, outcome } = detail;
   const { decisions } = stepsOf(txn, at);
@@ -142,8 +153,11 @@ export function ofEnd(at: AtStep<Decision>, moral: string | false): Telling {
     return { text, title: 'All abort', focus };
   }
   const settled = 'all of them commit';
+  const plain = `Every database voted yes, and ${settled}.`;
   return {
-    text: joined([`Every database voted yes, and ${settled}.`, moral]),
+    text: joined([plain, moral]),
+    assumes,
+    plain,
     title: 'All commit',
     weight: scenario.faults.length === 0 ? 'key' : 'turn',
     phrases: { settled },

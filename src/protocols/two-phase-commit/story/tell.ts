@@ -1,6 +1,7 @@
 /** The sentence of the moment: who votes and decides what, and who cannot go on. */
 
 import { listOf } from '../../../core/base/words.ts';
+import type { Rule } from '../../../core/rules/rule.ts';
 import {
   type AtEvent,
   type AtStep,
@@ -15,12 +16,12 @@ import {
 import { triggerOf } from '../../common/past-events.ts';
 import { restartAfter } from '../../common/restarts.ts';
 import { tellRetry } from '../../common/retries.ts';
-import { coordinator, coordinatorAnswer, keepsCommit } from '../algorithm/coordinator.ts';
+import { atTimeout, coordinator, coordinatorAnswer, keepsCommit } from '../algorithm/coordinator.ts';
 import { peerAnswer, votesYes } from '../algorithm/database.ts';
 import { type Decision, type messages, payloadAt, type steps } from '../algorithm/messages.ts';
 import { isCoordinator } from '../algorithm/options.ts';
 import { keepsVote, participant, whenInDoubt } from '../algorithm/participant.ts';
-import { hasEnoughVotes, voteAborts } from '../algorithm/voting.ts';
+import { hasEnoughVotes, voteAborts, voteCounts } from '../algorithm/voting.ts';
 import { databasesOf, stepsOf } from './history.ts';
 import {
   about,
@@ -36,12 +37,17 @@ import {
   ofVote,
 } from './tell-shared.ts';
 
+/** The rules by which the coordinator commits. */
+const COUNTING: readonly Rule[] = [voteCounts, voteAborts, hasEnoughVotes, atTimeout];
+const ANSWERS = [coordinatorAnswer, peerAnswer];
+
 export const tell = narration<typeof messages, typeof steps>({
   steps: {
     begin: ofBegin,
     vote: (at) => ({
       ...ofVote(at, () => stateIn(participant, at.world(), at.who)),
       rule: at.detail.yes ? undefined : votesYes,
+      assumes: at.detail.yes ? [whenInDoubt] : COUNTING,
     }),
     decide: (at) => ofIgnoredVote(at) ?? ofSplit(at, causeOfSplit) ?? ofDecision(at),
   },
@@ -55,11 +61,12 @@ export const tell = narration<typeof messages, typeof steps>({
 function ofDecision(at: AtStep<Decision>): Telling {
   const { who, detail, world, decided } = at;
   if (decided(whenInDoubt)?.departs) {
-    const text = `${who} has heard no decision. It guesses and aborts, although it voted yes.`;
-    return { text, title: `${who} guesses`, rule: whenInDoubt, weight: 'key' };
+    const text = `${who} has heard no decision. It guesses and ${detail.outcome}s, although it voted yes.`;
+    return { text, title: `${who} guesses`, rule: whenInDoubt, despite: [whenInDoubt], weight: 'key' };
   }
+  const moral = 'Each yes was a promise, so the coordinator could decide for all.';
   if (!isCoordinator(who))
-    return ofExchange(at) ?? ofEnd(at, 'Each yes was a promise, so the coordinator could decide for all.');
+    return ofWrongAnswer(at) ?? ofExchange(at) ?? ofEnd(at, moral, [...COUNTING, ...ANSWERS, whenInDoubt]);
   if (detail.outcome === 'abort') return ofAbort(at);
   const now = 'has a yes from every database';
   const state = stateIn(coordinator, world(), who);
@@ -69,6 +76,8 @@ function ofDecision(at: AtStep<Decision>): Telling {
       : 'tells them to commit, but writes nothing to disk';
   return {
     text: `Phase 2: ${who} ${now}. It ${action}.`,
+    assumes: [voteCounts],
+    plain: `Phase 2: ${who} decides to commit, and tells the databases.`,
     title: 'Decision: commit',
     rule: hasEnoughVotes,
     phrases: { now },
@@ -76,25 +85,38 @@ function ofDecision(at: AtStep<Decision>): Telling {
   };
 }
 
+/** A database follows an answer that the original rule would not give. */
+function ofWrongAnswer({ event, who, detail: { txn, outcome }, past, decided }: AtStep<Decision>): Telling | undefined {
+  const answer = triggerOf(past, event.id);
+  if (answer?.kind !== 'receive') return undefined;
+  const send = past.cause(answer.id);
+  if (!(decided(coordinatorAnswer, send) ?? decided(peerAnswer, send))?.departs) return undefined;
+  const text = `${answer.from} has answered “${outcome}”, so ${who} ${outcome}s transaction ${txn}.`;
+  return { text, title: `${who} ${outcome}s`, weight: 'key', despite: ANSWERS, focus: { chain: 2 } };
+}
+
 /** The coordinator commits without a yes from every database. */
 function ofIgnoredVote(at: AtStep<Decision>): Telling | undefined {
   const { event, who, detail, scenario } = at;
-  if (!isCoordinator(who) || detail.outcome !== 'commit' || !at.departed(voteAborts)) return undefined;
-  const votes = stepsOf(detail.txn, at).votes.filter((vote) => vote.detail.yes);
+  if (!isCoordinator(who) || detail.outcome !== 'commit') return undefined;
+  if (!COUNTING.some((rule) => at.departed(rule))) return undefined;
+  const cast = stepsOf(detail.txn, at).votes;
+  const votes = cast.filter((vote) => vote.detail.yes);
   const databases = databasesOf(scenario);
   const yes = databases.filter((id) => votes.some(({ process }) => process === id));
   if (yes.length === databases.length) return undefined;
   const fault = `${who} commits all the same`;
   return {
     text: `${yes.length === 0 ? 'Nobody' : `Only ${listOf(yes)}`} voted yes. ${fault}, although a commit needs a yes from every database.`,
-    title: 'A vote is ignored',
+    title: votes.length < cast.length ? 'A vote is ignored' : 'A vote is missing',
+    despite: COUNTING,
     weight: 'harm',
     phrases: { fault },
     focus: {
       chain: 0,
       effects: false,
       counted: about('Vote', detail.txn),
-      notes: [faultNote(event.id, 'should abort')],
+      notes: [faultNote(event.id, votes.length < cast.length ? 'should abort' : 'may not commit')],
     },
   };
 }
@@ -120,7 +142,7 @@ function causeOfSplit(at: AtStep<Decision>, first: FoundStep<Decision>): Cause |
 
 function ofCoordinatorCrash(at: Occasion): Telling | undefined {
   const state = stateIn(coordinator, at.world(), at.who);
-  if (state?.current !== null || state.unconfirmed.length === 0) return ofCrash(at, state);
+  if (state?.current !== null || state.unconfirmed.every(({ by }) => by.length === 0)) return ofCrash(at, state);
   const fault = `${at.who} crashes`;
   return { text: `${fault} after it has decided to commit, before all have confirmed it.`, phrases: { fault } };
 }
@@ -156,7 +178,8 @@ function ofInquiry({ event, who, world }: AtEvent<'send'>): Telling | undefined 
   const waiting = statesIn(participant, now).flatMap(({ id, prepared }) => (prepared?.txn === txn ? id : []));
   const asked = inReach(now, who, [state.coordinator, ...(asksAll ? state.others : [])]);
   const isComing = now.flights.some(({ to, type, loss }) => type === 'Decision' && waiting.includes(to) && !loss);
-  if (isComing || asked.some((id) => !waiting.includes(id)))
+  const answersInDoubt = peerAnswer(state, { inDoubt: true, committed: false }) !== null;
+  if (isComing || asked.some((id) => answersInDoubt || !waiting.includes(id)))
     return { text: `${who} has heard no decision, so it asks for it.`, title: 'A database asks', rule: whenInDoubt };
   const { status = 'up' } = now.processes.find(({ id }) => id === state.coordinator) ?? {};
   const absence = { up: 'out of reach', paused: 'paused', crashed: 'down' }[status];

@@ -9,6 +9,7 @@ import {
   type RunSoFar,
   stateIn,
   statesIn,
+  type Tally,
   type Trace,
   type Wait,
   type Work,
@@ -19,13 +20,13 @@ import { isDownAtEnd, triggerOf } from '../../common/past-events.ts';
 import { damageCount, tellAnswers, waitingClient } from '../../common/request-words.ts';
 import { countMeasure } from '../../common/upkeep.ts';
 import { coordinator } from '../algorithm/coordinator.ts';
-import type { NamedDatabase } from '../algorithm/database.ts';
+import { type NamedDatabase, votesYes } from '../algorithm/database.ts';
 import { payloadAt, stepsIn } from '../algorithm/messages.ts';
 import { isCoordinator } from '../algorithm/options.ts';
-import { type Participant, participant } from '../algorithm/participant.ts';
-import type { Voting } from '../algorithm/voting.ts';
-import { missingVotes, votesAndDecisions } from './history.ts';
-import { endings, lostCommits } from './outcome.ts';
+import { type Participant, participant, whenInDoubt } from '../algorithm/participant.ts';
+import { type Voting, voteCounts } from '../algorithm/voting.ts';
+import { forgottenTransactions, missingVotes, votesAndDecisions } from './history.ts';
+import { endings } from './outcome.ts';
 import { databasesText } from './tell-shared.ts';
 
 export function work(world: World, run: RunSoFar): readonly Work[] {
@@ -54,18 +55,19 @@ export function workWith(databases: readonly NamedDatabase[], world: World, run:
         return job.status === 'refused' ? whyAborted(job, run) : undefined;
       },
     })),
-    tell: (tally) => tellAnswers(tally, 'transaction', { done: 'committed', refused: 'aborted' }),
+    tell: (tally) => tellWrites(tally, run),
     wait: 'The wait for one transaction',
   };
-  if (run.scenario.rules === undefined) return [locks, writes];
-  // A lost commit breaks no claim, and under a changed rule `outcome` is not there to tell of it.
-  const records: Work = {
-    id: 'records',
-    jobs: lostCommits(databases, run.trace),
-    tell: ({ abandoned }) => `A write is missing in ${count(abandoned, 'database')}.`,
-    wait: 'The wait for a write',
-  };
-  return [records, locks, writes];
+  return [locks, writes];
+}
+
+/** A write is one transaction, unless the coordinator forgets that one in a crash and the client asks again. */
+function tellWrites(tally: Tally, run: RunSoFar): string {
+  const [txn] = forgottenTransactions(run.trace);
+  if (txn === undefined) return tellAnswers(tally, 'transaction', { done: 'committed', refused: 'aborted' });
+  const fate = endings(run).aborts.includes(txn) ? 'aborted' : 'interrupted';
+  const done = `committed, with a retry after transaction ${txn} was ${fate}`;
+  return tellAnswers(tally, 'write', { done, refused: 'aborted' });
 }
 
 /** One for each transaction, from its first yes to the last decision. Nothing is owed to a database that is down. */
@@ -97,7 +99,8 @@ function whyAborted({ process: client, from, until = from }: Job, { scenario, tr
   if (trigger?.kind === 'receive') {
     const vote = payloadAt('Vote', trace, trigger.id);
     if (vote === undefined) return `${process} crashed during transaction ${txn}.`;
-    return `${trigger.from} voted ${vote.yes ? 'yes' : 'no'} on transaction ${vote.txn}.`;
+    if (vote.yes) return `${process} aborted when ${trigger.from} voted yes on transaction ${vote.txn}.`;
+    return `${trigger.from} voted no on transaction ${vote.txn}.`;
   }
   const past = trace.prefix(id);
   const missing = missingVotes(process, txn, { scenario, trace: past });
@@ -127,11 +130,13 @@ export function waitsFor(who: ProcessId, world: World, run: RunSoFar): Wait | un
   if (database?.prepared)
     return {
       text: `${who} voted yes on transaction ${database.prepared.txn}, so it must wait for the decision.`,
+      assumes: [votesYes, whenInDoubt],
+      plain: `${who} voted yes on transaction ${database.prepared.txn}, and is still in doubt.`,
       needs: informants(database, world),
     };
   const state = stateIn(coordinator, world, who);
   if (state === undefined) return waitOfClient(who, world, run);
-  const [open] = state.unconfirmed;
+  const open = state.unconfirmed.find(({ by }) => by.length > 0);
   return (
     waitForVotes(who, state) ??
     (open && {
@@ -149,9 +154,11 @@ function informants({ coordinator, others, options, prepared }: Participant, wor
 
 export function waitForVotes(who: ProcessId, { current, participants, yes }: Voting): Wait | undefined {
   const needs = participants.filter((id) => !yes.includes(id));
-  return current === null
-    ? undefined
-    : { text: `${who} waits for a vote on transaction ${current.txn} from ${databasesText(needs)}.`, needs };
+  if (current === null) return undefined;
+  const plain = `${who} has not decided transaction ${current.txn}.`;
+  if (needs.length === 0) return { text: plain };
+  const text = `${who} waits for a vote on transaction ${current.txn} from ${databasesText(needs)}.`;
+  return { text, needs, assumes: [voteCounts], plain };
 }
 
 export function waitOfClient(who: ProcessId, world: World, { scenario }: RunSoFar): Wait | undefined {
