@@ -12,6 +12,7 @@ import {
   compensation,
   everySagaEnds,
   halfDoneSeen,
+  neverNegative,
   repeatedMessage,
 } from './claims/claims.ts';
 import { phasesScene } from './figures/phases-scene.ts';
@@ -89,7 +90,7 @@ export const saga = defineProtocol({
     holding: { title: 'has a message to send', tone: 'seeking' },
     sending: { title: 'waits for an ack', tone: 'leading' },
   },
-  always: [allOrNothing, atMostOnce],
+  always: [allOrNothing, atMostOnce, neverNegative],
   atEnd: [everySagaEnds],
   sometimes: [compensation, halfDoneSeen, repeatedMessage],
   listing,

@@ -10,7 +10,7 @@ const outcomes = (simulation, order = 1) =>
 
 it.each(saga.flaws)('$id breaks what it names, and nothing with the rule', (flaw) => {
   expect(brokenClaims(run(flaw.exposedBy))).toEqual(flaw.breaks);
-  expect(mended(flaw.exposedBy).verdicts.map(({ holds }) => holds)).toEqual([true, true, true]);
+  expect(mended(flaw.exposedBy).verdicts.map(({ holds }) => holds)).toEqual([true, true, true, true]);
 });
 
 it('a failed step is followed by the compensations in reverse order, and a read sees the state between', () => {
@@ -25,7 +25,7 @@ it('a charge that is later refunded makes another order fail', () => {
 });
 
 it('an order that waits for a crashed service is neither stuck nor ended', () => {
-  expect(edited('crash-after-commit', ['@120ms..400ms', '@120ms']).verdicts[2].holds).toBeNull();
+  expect(edited('crash-after-commit', ['@120ms..400ms', '@120ms']).verdicts.at(-1).holds).toBeNull();
 });
 
 it.each(['chair', 'constructor', 'option'])('the unknown item %s is out of stock', (item) => {

@@ -36,7 +36,7 @@ it('every order ends, and money and stock change by the confirmed orders alone',
     expect(
       run.verdicts.map(({ holds }) => holds),
       text,
-    ).toEqual([true, true, true]);
+    ).toEqual([true, true, true, true]);
     const count = (outcome: string) => steps(run, 'decide').filter(({ detail }) => detail.outcome === outcome).length;
     const [, payments, stock] = worldAt(run, run.reached).processes.map(({ snapshot }) => snapshot.context);
     expect(payments.options.balance - payments.balance, text).toBe(PRICE * count('confirmed'));

@@ -14,7 +14,7 @@ const OUTCOMES = {
   declined: 'declines the payment for',
   refunded: 'refunds',
   reserved: 'reserves the item of',
-  refused: 'has no stock for',
+  refused: 'reports no stock for',
 } as const;
 export type OrderStatus = keyof typeof OUTCOMES;
 export type Commit = Order & { readonly outcome: OrderStatus };
@@ -56,8 +56,7 @@ export const messages = {
 
 export const steps = {
   decide: (who: ProcessId, { order, outcome }: Commit) => `${who} ${OUTCOMES[outcome]} order ${order}`,
-  ignore: (who: ProcessId, { order }: { readonly order: number }) =>
-    `${who} ignores a repeated message about order ${order}`,
+  ignore: (who: ProcessId, { order }: { readonly order: number }) => `${who} ignores a message about order ${order}`,
   read: (who: ProcessId, { client, balance }: { readonly client: ProcessId; readonly balance: number }) =>
     `${who} tells ${client} that the balance is ${balance}`,
 };

@@ -1,9 +1,12 @@
 /** What a saga promises, and the isolation that it does not promise. */
+
+import { own } from '../../../core/base/own.ts';
 import { PersistentMap } from '../../../core/base/persistent-map.ts';
 import {
   broken,
   type Claim,
   type EventId,
+  type LiveWorld,
   type Situation,
   type Step,
   situationAt,
@@ -65,29 +68,57 @@ export const atMostOnce: Claim<PersistentMap<Done>, Commit> = {
   },
 };
 
+/** Each step is a transaction of its own, which must leave its database consistent. */
+export const neverNegative: Claim<null, Commit> = {
+  id: 'never-negative',
+  claim: 'The balance and the stock never go below 0.',
+  source: 'Lightcone',
+  on: ['decide'],
+  start: null,
+  observe(_, world, { id, process, detail: { order, item, outcome } }) {
+    const { balance = 0, books = 0, lamps = 0 } = stateOf(service, world.snapshotOf(process)) ?? {};
+    if (outcome === 'charged' && balance < 0)
+      return [null, broken([id], `Order ${order} overdraws the account by ${-balance}.`)];
+    const isOversold = outcome === 'reserved' && (own({ book: books, lamp: lamps }, item) ?? -1) < 0;
+    return [null, isOversold ? broken([id], `Order ${order} reserves an item that is not in stock.`) : undefined];
+  },
+};
+
 /** How long after a fault a message that left before it may still be under way, beyond the network's delay, µs. */
 const CALM = 500_000;
 
-/** A pending order is stuck if no service has an event for it. Memory: when a fault last began or ended. */
-export const everySagaEnds: Claim<number> = {
+interface Disturbance {
+  /** When a fault last began or ended. */
+  readonly at: number;
+  /** An order that was stuck before. A later fault does not excuse it. */
+  readonly stuck?: string | undefined;
+}
+
+export const everySagaEnds: Claim<Disturbance> = {
   id: 'every-saga-ends',
   claim: 'Once the services can reach each other, every order is confirmed or cancelled.',
   source: SAGAS,
   on: ['fault'],
-  start: 0,
-  observe: (_, world) => [world.now, undefined],
-  conclude(disturbed, world) {
-    const services = world.processes.flatMap((id) => stateOf(service, world.snapshotOf(id)) ?? []);
-    const pending =
-      services.find(({ id }) => id === ORDERS)?.outcomes.entries((outcome) => outcome === 'created') ?? [];
-    if (pending[0] === undefined) return upheld();
-    const moving = new Set(services.flatMap(({ outbox }) => Array.from(outbox, ({ order }) => String(order))));
-    const stuck = pending.find(([order]) => !moving.has(order));
-    return stuck !== undefined && world.duration - disturbed > CALM + world.delayBound
-      ? broken([], `Order ${stuck[0]} is stuck: it has not ended, and no service has a message for it.`)
-      : undecided(`Order ${pending[0][0]} has not ended when the run ends.`);
+  start: { at: 0 },
+  observe: (last, world) => [{ at: world.now, stuck: openOrders(last, world.now, world).stuck }, undefined],
+  conclude(last, world) {
+    const { first, stuck } = openOrders(last, world.duration, world);
+    if (first === undefined) return upheld();
+    return stuck === undefined
+      ? undecided(`Order ${first} has not ended when the run ends.`)
+      : broken([], `Order ${stuck} is stuck: it has not ended, and no service has a message for it.`);
   },
 };
+
+/** A pending order is stuck if no service has an event for it. */
+function openOrders(last: Disturbance, now: number, world: LiveWorld) {
+  const services = world.processes.flatMap((id) => stateOf(service, world.snapshotOf(id)) ?? []);
+  const pending = services.find(({ id }) => id === ORDERS)?.outcomes.entries((outcome) => outcome === 'created') ?? [];
+  const moving = new Set(services.flatMap(({ outbox }) => Array.from(outbox, ({ order }) => String(order))));
+  const isCalm = now - last.at > CALM + world.delayBound;
+  const stuck = pending.find(([order]) => !moving.has(order) && (isCalm || order === last.stuck));
+  return { first: pending[0]?.[0], stuck: stuck?.[0] };
+}
 
 export const compensation = situationAt(steps, 'decide', {
   id: 'compensation',

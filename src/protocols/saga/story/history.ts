@@ -1,5 +1,5 @@
 /** What the trace shows of the orders and the balance. */
-import { eventsOfKind, type Scenario, type Trace } from '../../../core/sim/define.ts';
+import { eventsOfKind, type RunSoFar, type Scenario, type Trace } from '../../../core/sim/define.ts';
 import { type OrderStatus, stepsIn } from '../algorithm/messages.ts';
 import { options, PAYMENTS, PRICE } from '../algorithm/options.ts';
 
@@ -23,4 +23,23 @@ export function balanceAfter(past: Trace, scenario: Scenario): number {
   const commits = stepsIn('decide', past, { process: PAYMENTS }).filter(({ id }) => id > wipe);
   const opening = Number(scenario.options.balance ?? options.balance.fallback);
   return opening - PRICE * owed(commits.map(({ detail }) => detail.outcome));
+}
+
+/** By order, why its step need not have failed. It assumes that no disk was lost. */
+export function needlessFailures({ scenario, trace }: RunSoFar): ReadonlyMap<number, string> {
+  const opening = (name: 'balance' | 'books' | 'lamps') => Number(scenario.options[name] ?? options[name].fallback);
+  const stock = new Map(Object.entries({ book: opening('books'), lamp: opening('lamps') }));
+  const reasons = new Map<number, string>();
+  let balance = opening('balance');
+  for (const { process, detail } of stepsIn('decide', trace)) {
+    const { order, item, outcome } = detail;
+    const left = stock.get(item) ?? 0;
+    balance -= PRICE * owed([outcome]);
+    if (outcome === 'reserved') stock.set(item, left - 1);
+    if (outcome === 'declined' && balance >= PRICE)
+      reasons.set(order, `${process} declined order ${order}, although the balance of ${balance} covered it.`);
+    if (outcome === 'refused' && left > 0)
+      reasons.set(order, `${process} refused order ${order}, although a ${item} was in stock.`);
+  }
+  return reasons;
 }

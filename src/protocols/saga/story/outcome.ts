@@ -15,6 +15,8 @@ export function outcome(world: World, run: RunSoFar): OutcomeTelling {
   if (lost) return { result: 'harm', text: `${lost.process} lost its disk, and with it a committed step.` };
   const balance = `The balance is ${stateIn(service, world, PAYMENTS)?.balance}.`;
   for (const [order, history] of orders) {
+    const charges = history.filter((one) => one === 'charged').length;
+    if (charges > 1) return { result: 'harm', text: `Order ${order} was charged ${charges} times. ${balance}` };
     if (owed(history) < 0)
       return { result: 'harm', text: `Order ${order} was charged once, but refunded more than once. ${balance}` };
     if (owed(history) > 0 && history.includes('cancelled'))

@@ -42,15 +42,19 @@ const COMMITS: Readonly<Record<OrderStatus, (at: AtStep<Commit>) => Telling>> = 
   charged: ({ who, detail: { order }, past, scenario }) => ({
     text: `Step 2: ${who} charges ${PRICE} for order ${order}, and commits. The balance is ${balanceAfter(past, scenario)}.`,
     title: `Order ${order} paid`,
+    despite: [isNew, canPay],
     phrases: { settled: 'commits' },
   }),
   reserved: ({ who, detail: { order, item } }) => ({
-    text: `Step 3: ${who} reserves a ${item} for order ${order}, and commits.`,
+    text: `Step 3: ${who} reserves a ${abridged(item, 20)} for order ${order}, and commits.`,
     title: 'Item reserved',
+    despite: [isNew, isInStock],
     phrases: { settled: 'commits' },
   }),
   confirmed: ({ who, detail: { order } }) => ({
     text: `Three services have each committed one step, so ${who} confirms the order. No step failed, so nothing has to be undone.`,
+    assumes: [isNew, canPay, isInStock],
+    plain: `${who} hears that the item is reserved, and confirms order ${order}.`,
     title: `Order ${order} confirmed`,
     weight: 'key',
     phrases: { settled: `${who} confirms the order` },
@@ -96,7 +100,7 @@ function ofRefund(at: AtStep<Commit>): Telling {
   if (at.decided(mayRefund)?.facts.status === 'refunded') {
     const fault = `refunds order ${detail.order} again`;
     const text = `The message comes again, and ${who} ${fault}. The balance is ${balance}.`;
-    return { text, title: 'Refunded twice', phrases: { fault }, weight: 'harm' };
+    return { text, title: 'Refunded twice', despite: [mayRefund], phrases: { fault }, weight: 'harm' };
   }
   const read = lastStep('read', past);
   const wasSeen = read && read.id > (previousAt(PAYMENTS, at)?.id ?? Infinity);

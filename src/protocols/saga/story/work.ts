@@ -1,4 +1,4 @@
-/** Every order should end, and every request get an answer. A cancelled order is a saga doing its job. */
+/** Every order should end, and every request get an answer. Cancelling an order that cannot be filled counts as done. */
 import {
   type Job,
   type Measure,
@@ -15,7 +15,7 @@ import { damageCount, diskMeasure, shareOf, tellAnswers, waitingClient } from '.
 import { type OrderStatus, stepsIn } from '../algorithm/messages.ts';
 import { ORDERS, PAYMENTS } from '../algorithm/options.ts';
 import { service } from '../algorithm/service.ts';
-import { historiesOf, owed } from './history.ts';
+import { historiesOf, needlessFailures, owed } from './history.ts';
 import { lostStep } from './outcome.ts';
 
 export function work(world: World, run: RunSoFar): readonly Work[] {
@@ -26,12 +26,14 @@ export function work(world: World, run: RunSoFar): readonly Work[] {
   const senders = new Map(
     statesIn(service, world).flatMap(({ id, outbox }) => [...outbox].map(({ order }) => [order, id])),
   );
+  const failures = lostStep(run) ? undefined : needlessFailures(run);
   const orders = commits
     .filter(({ detail }) => detail.outcome === 'created')
     .map(({ detail: { order }, at: from }): Job => {
       const job = { id: String(order), process: senders.get(order), from };
       const until = ends.get(order) ?? -1;
-      if (until >= from) return { ...job, status: 'done', until };
+      const failure = failures?.get(order);
+      if (until >= from) return { ...job, status: failure ? 'refused' : 'done', until, reason: failure };
       const reason = job.process ? undefined : `No service has a message to send about order ${order}.`;
       return { ...job, status: 'waiting', reason };
     });
@@ -40,8 +42,10 @@ export function work(world: World, run: RunSoFar): readonly Work[] {
     {
       id: 'orders',
       jobs: orders,
-      tell: ({ planned, waiting }) =>
-        `${shareOf(waiting || planned, planned, 'order')} ${waiting > 0 ? 'did not end' : 'ended'}.`,
+      tell: ({ planned, waiting, refused }) =>
+        refused > 0 && waiting === 0
+          ? `${shareOf(refused, planned, 'order')} failed needlessly.`
+          : `${shareOf(waiting || planned, planned, 'order')} ${waiting > 0 ? 'did not end' : 'ended'}.`,
       wait: 'The time that one order takes',
     },
     { id: 'requests', jobs: requests, tell: (tally) => tellAnswers(tally, 'request'), wait: 'The wait for one answer' },
