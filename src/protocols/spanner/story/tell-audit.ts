@@ -2,16 +2,20 @@
 import { roundedLength } from '../../../core/base/words.ts';
 import { MS, type Telling } from '../../../core/sim/define.ts';
 import { accountOf, dollars, otherThan } from '../algorithm/accounts.ts';
-import { hasPassed } from '../algorithm/commit.ts';
+import { auditTimestamp } from '../algorithm/client.ts';
+import { commitTimestamp, hasPassed } from '../algorithm/commit.ts';
 import { stepsIn } from '../algorithm/messages.ts';
 import { epsilonOf, openingTotal } from '../algorithm/options.ts';
 import { canRead, newestFits } from '../algorithm/reads.ts';
 import { type At, isPartOf, missedBy, RECENT } from './history.ts';
 
+const MISSED = 'A transfer was done before the audit began, but the audit misses the transfer.';
+
 export function ofAuditStart({ who, detail: { timestamp }, scenario }: At<'begin-audit'>): Telling {
   const now = `timestamp ${timestamp}`;
   const text = `${who} asks for both balances at ${now}: its clock plus ε, a margin of ${roundedLength(epsilonOf(scenario))} for clock errors. It takes no locks.`;
-  return { text, title: `Audit at ${now}`, weight: 'key', phrases: { now }, focus: { chain: 0 } };
+  const plain = `${who} asks for both balances at ${now}.`;
+  return { text, plain, title: `Audit at ${now}`, weight: 'key', phrases: { now }, focus: { chain: 0 } };
 }
 
 export function ofWaitingRead({ who, detail: { timestamp, behind } }: At<'read-wait'>): Telling {
@@ -32,7 +36,7 @@ export function ofRead({ event, who, detail: { timestamp, version, newest }, pas
   const balance = dollars(version.balance);
   const now = `answers ${balance}`;
   const usual = { title: `Audit reads ${account}: ${balance}`, phrases: { now }, focus: { chain: 1 } };
-  const key = { ...usual, weight: 'key' } as const;
+  const key = { ...usual, weight: 'key', plain: `For timestamp ${timestamp}, ${who} ${now}.` } as const;
   if (decided(newestFits)?.departs || decided(canRead)?.departs)
     return { ...key, text: `${who} ignores the audit’s timestamp and ${now}, its newest version.` };
   if (newest.timestamp > version.timestamp) {
@@ -56,17 +60,34 @@ export function ofAudit(at: At<'audit'>): Telling {
       departed(newestFits) || departed(canRead)
         ? `Each server returns its newest version: ${older}’s from before a transfer, ${otherThan(older)}’s from after it.`
         : 'Only one account has all transfers.';
-    const text = `${cause} The audit ${fault} instead of ${dollars(openingTotal(scenario))}.`;
-    return { text, title: 'Wrong total', weight: 'harm', phrases: { fault }, focus };
+    const plain = `The audit ${fault} instead of ${dollars(openingTotal(scenario))}.`;
+    return {
+      text: `${cause} ${plain}`,
+      assumes: [commitTimestamp, canRead, newestFits],
+      plain,
+      title: 'Wrong total',
+      weight: 'harm',
+      phrases: { fault },
+      focus,
+    };
   }
   const missed = missedBy(detail, past);
   if (missed !== undefined) {
     const text = whyMissed(at, missed);
-    return { text, title: 'Audit misses a transfer', weight: 'harm', phrases: { fault: 'misses the transfer' }, focus };
+    return {
+      text,
+      assumes: [auditTimestamp, commitTimestamp, hasPassed],
+      plain: MISSED,
+      title: 'Audit misses a transfer',
+      weight: 'harm',
+      phrases: { fault: 'misses the transfer' },
+      focus,
+    };
   }
   const settled = `the right total, ${dollars(total)}`;
   const text = `${howItRead(at)}, and gets ${settled}.`;
-  return { text, title: `Total: ${dollars(total)}`, weight: 'key', phrases: { settled }, focus };
+  const plain = `The audit gets ${settled}.`;
+  return { text, plain, title: `Total: ${dollars(total)}`, weight: 'key', phrases: { settled }, focus };
 }
 
 function whyMissed(
@@ -74,7 +95,7 @@ function whyMissed(
   done: NonNullable<ReturnType<typeof missedBy>>,
 ): string {
   const committed = done.detail.timestamp;
-  if (committed <= timestamp) return 'A transfer was done before the audit began, but the audit misses the transfer.';
+  if (committed <= timestamp) return MISSED;
   if (done.at > timestamp * MS)
     return `The clock of ${who} was slow by more than ε. Its audit began after a transfer was done, but misses the transfer: timestamp ${timestamp} is below ${committed}.`;
   if (departed(hasPassed))

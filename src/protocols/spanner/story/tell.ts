@@ -12,7 +12,7 @@ import { isDownAtEnd } from '../../common/past-events.ts';
 import { isInCharge } from '../../raft/algorithm/embedded.ts';
 import { ACCOUNTS, accountOf, dollars, GROUPS, otherThan } from '../algorithm/accounts.ts';
 import { client } from '../algorithm/client.ts';
-import { hasPassed, waitsForCopies } from '../algorithm/commit.ts';
+import { commitTimestamp, hasPassed, waitsForCopies } from '../algorithm/commit.ts';
 import { wounds } from '../algorithm/locks.ts';
 import { type Append, lastStep, type messages, recordIn, type steps, transferText } from '../algorithm/messages.ts';
 import { phaseIn, server } from '../algorithm/server.ts';
@@ -30,11 +30,13 @@ export const tell = narration<typeof messages, typeof steps>({
     lock: ({ detail: { transfer } }) => ({
       text: `${transfer.client} wants to transfer ${transferText(transfer)}. A transfer first locks each account and reads its balance.`,
       title: 'A transfer takes locks',
+      despite: [wounds],
       focus: { chain: 0, effects: false, also: [{ type: 'Lock', from: transfer.client }] },
     }),
     'lock-wait': ({ who, detail: { transfer, holder } }) => ({
       text: `${transfer.client} must wait: a transfer of ${holder} holds the lock on ${accountOf(who)}’s account.`,
       title: 'Waiting for the lock',
+      despite: [wounds],
       focus: { chain: 1 },
     }),
     wound: ofWound,
@@ -68,7 +70,14 @@ function ofRetryCommitted({ who, detail: { transfer }, past }: At<'transferred'>
 function ofWound({ who, detail: { transfer, by } }: At<'wound'>): Telling | undefined {
   if (by === transfer.client) return undefined;
   const text = `The transfer of ${by} is older, so it takes the lock on ${accountOf(who)}’s account from ${transfer.client}. This rule, wound-wait, prevents deadlocks.`;
-  return { text, title: 'The older transfer wins', weight: 'key', rule: wounds, focus: { chain: 1 } };
+  return {
+    text,
+    title: 'The older transfer wins',
+    weight: 'key',
+    rule: wounds,
+    assumes: [wounds],
+    focus: { chain: 1 },
+  };
 }
 
 function ofExpiry({ who, detail: { transfer } }: At<'expire'>): Telling {
@@ -92,7 +101,11 @@ function ofAbort({ who, detail: { reason, transfer }, past }: At<'decide'>): Tel
 
 function ofCommit({ event, who, detail: { timestamp }, decided }: At<'decide'>): Telling {
   const text = `${who} decides to commit with timestamp ${timestamp}. It sends copies to its group`;
-  const usual = { phrases: { now: 'decides to commit' }, focus: { chain: 1, key: 'AppendEntries' } };
+  const usual = {
+    despite: [commitTimestamp],
+    phrases: { now: 'decides to commit' },
+    focus: { chain: 1, key: 'AppendEntries' },
+  };
   const isPast = event.at > (timestamp ?? 0) * MS;
   if (isPast || decided(hasPassed)?.result) return { ...usual, text: `${text}.`, title: 'Decision: commit' };
   const wait = 'and waits until that time is surely past';

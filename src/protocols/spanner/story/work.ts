@@ -17,8 +17,9 @@ import { countMeasure, harmMeasure } from '../../common/upkeep.ts';
 import { isInCharge } from '../../raft/algorithm/embedded.ts';
 import { ACCOUNTS, type Account, accountOf, GROUPS, otherThan } from '../algorithm/accounts.ts';
 import { awaitedBy, client } from '../algorithm/client.ts';
+import { hasPassed } from '../algorithm/commit.ts';
 import { stepsIn } from '../algorithm/messages.ts';
-import { blockerOf } from '../algorithm/reads.ts';
+import { blockerOf, canRead } from '../algorithm/reads.ts';
 import { phaseIn, server } from '../algorithm/server.ts';
 import { leaderOf } from './history.ts';
 import { staleAudits } from './outcome.ts';
@@ -82,7 +83,11 @@ export function waitsFor(who: ProcessId, world: World, { trace }: RunSoFar): Wai
   const outage = waitOfGroup(account, world, trace);
   if (outage) return outage;
   if (leader && read && blockerOf(leader, read) === null)
-    return { text: `The audit’s timestamp, ${read.timestamp}, is beyond the lease of ${via}.` };
+    return {
+      text: `The audit’s timestamp, ${read.timestamp}, is beyond the lease of ${via}.`,
+      assumes: [canRead],
+      plain: `${via} holds the audit’s read back.`,
+    };
   const isKnown = [read, leader?.lock?.transfer, ...(leader?.waiting ?? [])].some((one) => one?.client === who);
   const cause = isKnown && inReach(world, who, [via]).length > 0 ? waitOfLeader(via, world, trace) : undefined;
   return cause ? { via, ...cause } : { text: `${who} waits for an answer from ${via}.`, needs: [via] };
@@ -113,7 +118,11 @@ function waitOfLeader(who: ProcessId, world: World, trace: Trace): Wait | undefi
     case 'collecting':
       return { text: `${who} waits for the vote of ${other}’s group.`, needs };
     case 'commit wait':
-      return { text: `${who} waits until its clock says that timestamp ${lock.timestamp} is surely past.` };
+      return {
+        text: `${who} waits until its clock says that timestamp ${lock.timestamp} is surely past.`,
+        assumes: [hasPassed],
+        plain: `${who} has not ended its commit wait.`,
+      };
     default:
       return { text: `${who} waits until a majority of its group has stored its record.`, needs: GROUPS[account] };
   }
