@@ -51,10 +51,13 @@ export const steps = {
   begin: (who: ProcessId, _: { readonly maps: number }) => `${who} begins the job`,
   start: (who: ProcessId, { task }: Assignment) => `${who} starts ${task}`,
   map: (who: ProcessId, { task, pairs }: Output & Assignment) => `${who} emits ${pairsText(pairs)} in ${task}`,
-  shuffle: (who: ProcessId, { task }: Execution & Locations) => `${who} has read all the input of ${task}`,
+  shuffle: (who: ProcessId, { task, maps }: Execution & Locations) =>
+    `${who} has read the output of ${count(maps.length, 'map')} for ${task}`,
   reduce: (who: ProcessId, { task, pairs }: Output & Locations) => `${who} counts ${pairsText(pairs)} in ${task}`,
   wait: (who: ProcessId, { lacks }: Execution & Locations & Pick<Pong, 'lacks'>) =>
-    `${who} still lacks the output of ${listOf(lacks)}`,
+    lacks.length > 0
+      ? `${who} still lacks the output of ${listOf(lacks)}`
+      : `${who} has all its input, but still waits`,
   publish: (who: ProcessId, { task, pairs }: Output & { readonly earlier: ProcessId | null }) =>
     `${who} has ${pairsText(pairs)} in ${fileOf(task)}`,
   finish: (who: ProcessId, { task }: Execution) => `${who} finishes ${task}`,

@@ -1,6 +1,6 @@
 /** What MapReduce promises (Dean and Ghemawat 2004, §3.3). */
 import { PersistentMap } from '../../../core/base/persistent-map.ts';
-import { roundedLength } from '../../../core/base/words.ts';
+import { count, roundedLength } from '../../../core/base/words.ts';
 import { whileTimely } from '../../../core/check/timely.ts';
 import {
   broken,
@@ -36,7 +36,7 @@ export const sameAsSequential: Claim<null, Step<typeof steps, 'publish'>> = {
       .filter((word) => partitionOf(word, Number(world.option('reduces'))) === indexOf(task));
     const expected = [...new Set(words)].sort().map((word): Pair => [word, words.filter((one) => one === word).length]);
     if (JSON.stringify(pairs) === JSON.stringify(expected)) return [null, undefined];
-    const message = `Output ${fileOf(task)} has ${pairs.length} lines (${pairsText(pairs)}), but one machine writes ${expected.length} (${pairsText(expected)}).`;
+    const message = `Output ${fileOf(task)} has ${count(pairs.length, 'line')} (${pairsText(pairs)}), but one machine writes ${expected.length} (${pairsText(expected)}).`;
     return [null, broken([id], message)];
   },
   inapplicable: (_, { scenario }) =>

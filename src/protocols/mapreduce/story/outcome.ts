@@ -49,12 +49,16 @@ export function outputIn(world: World) {
   return outputOf(present(stateIn(fileSystem, world, FILE_SYSTEM), 'file system'));
 }
 
+function publishedReduces(world: World, trace: Trace) {
+  const { published } = outputIn(world);
+  return stepsIn('reduce', trace).filter(({ detail }) => published.some((one) => isSame(one, detail)));
+}
+
 /** The executions of maps that went into the output files. */
 function mapsRead(world: World, trace: Trace): readonly (Execution & { readonly reader: ProcessId })[] {
-  const { published } = outputIn(world);
-  return stepsIn('reduce', trace)
-    .filter(({ detail }) => published.some((one) => isSame(one, detail)))
-    .flatMap(({ process, detail }) => detail.maps.map((map) => ({ ...map, reader: process })));
+  return publishedReduces(world, trace).flatMap(({ process, detail }) =>
+    detail.maps.map((map) => ({ ...map, reader: process })),
+  );
 }
 
 function isOtherVersion(one: Execution, reads: readonly Execution[]): boolean {
@@ -100,6 +104,12 @@ function tellCounts(lines: Pairs): string {
 export function ofMiscount(world: World, trace: Trace): Telling {
   const { wrong, hasRepeats } = outputIn(world);
   const fault = listOf(wrong.slice(0, 2).map(miscountText));
+  const maps = stepsIn('begin', trace)[0]?.detail.maps ?? 0;
+  const early = publishedReduces(world, trace).find(({ detail }) => detail.maps.length < maps);
+  if (early) {
+    const cause = `${early.process} ran ${early.detail.task} with the output of ${early.detail.maps.length} of ${count(maps, 'map')}`;
+    return { text: `${cause}. In the output, ${fault}.`, phrases: { fault } };
+  }
   if (hasRepeats) return { text: `A reduce task wrote to its file more than once, so ${fault}.`, phrases: { fault } };
   const reads = mapsRead(world, trace);
   const mixed = reads.filter((one) => isOtherVersion(one, reads)).slice(0, 4);

@@ -13,7 +13,7 @@ import {
 } from '../../../core/sim/define.ts';
 import { triggerOf } from '../../common/past-events.ts';
 import { usesTemporary } from '../algorithm/file-system.ts';
-import { hasFailed, master, repeatsMaps } from '../algorithm/master.ts';
+import { hasFailed, isLate, master, repeatsMaps } from '../algorithm/master.ts';
 import {
   type Assignment,
   type Completion,
@@ -41,12 +41,14 @@ export const tell = narration<typeof messages, typeof steps>({
     begin: ({ who, detail }) => ({
       text: `The job counts the words of a text in ${count(detail.maps, 'part')}. ${who} has one map task for each part, and hands the tasks to free workers.`,
       title: 'The job begins',
+      despite: [isLate],
     }),
     start: ofStart,
     map: ofMap,
     wait: ({ who, detail }) => ({
       text: `${who} cannot compute ${detail.task} without the output of ${listOf(detail.lacks)}.`,
       title: 'A reduce waits',
+      assumes: [hasAllInput],
       rule: hasAllInput,
       focus: { chain: 0, effects: detail.maps.length > 0 },
     }),
@@ -98,8 +100,9 @@ function ofStart({ who, detail: { task, reason } }: AtStep<Assignment>): Telling
     const text = `${MASTER} has handed out ${task} again. ${who} starts it from the beginning.`;
     return { text, title: `Restart of ${task}`, focus: LAST_MESSAGE };
   }
-  const text = `${MASTER} has waited long for ${task}. ${who} is free, so it starts a backup: a second copy of the same task.`;
-  return { text, title: `Backup of ${task}`, weight: 'key', focus: LAST_MESSAGE };
+  const plain = `${who} is free, so it starts a backup: a second copy of the same task.`;
+  const text = `${MASTER} has waited long for ${task}. ${plain}`;
+  return { text, assumes: [isLate], plain, title: `Backup of ${task}`, weight: 'key', focus: LAST_MESSAGE };
 }
 
 function ofMap({ who, detail: { task, pairs, reason }, scenario, world }: AtStep<Output & Assignment>): Telling {
@@ -118,14 +121,15 @@ function ofMap({ who, detail: { task, pairs, reason }, scenario, world }: AtStep
 function ofShuffle({ who, detail }: AtStep<Execution & Locations>): Telling {
   const holders = workersOf(detail.maps);
   const text = `Shuffle: ${who} has fetched the pairs for ${detail.task} from the local disk${holders.length > 1 ? 's' : ''} of ${listOf(holders)}.`;
-  return { text, title: 'Shuffle', rule: hasAllInput, focus: regionsRead(detail) };
+  const plain = `${who} ends the shuffle of ${detail.task} with the output of ${count(detail.maps.length, 'map')}.`;
+  return { text, plain, title: 'Shuffle', rule: hasAllInput, focus: regionsRead(detail) };
 }
 
 function ofReduce({ who, detail, world }: AtStep<Output & Locations>): Telling | undefined {
   const state = stateIn(worker, world(), who);
   const [top] = byCount(detail.pairs);
   if (state === undefined || top === undefined) return undefined;
-  if (state.options.randomMap) {
+  if (state.options.randomMap || detail.maps.length < state.splits.length) {
     const text = `Reduce: ${who} adds up the pairs that it has fetched (${pairsText(detail.pairs)}).`;
     return { text, title: 'Reduce', focus: regionsRead(detail) };
   }
@@ -206,7 +210,7 @@ function ofRepeatedMap({ who, detail, past }: AtStep<Completion>): Telling | und
 function ofLastMap({ who, detail }: AtStep<Completion>): Telling | undefined {
   if (!isMap(detail.task) || detail.left > 0) return undefined;
   const text = `Every map is done. ${who} knows which workers hold the output, and passes that on to the reduce tasks.`;
-  return { text, title: 'All maps are done', focus: { chain: 0 } };
+  return { text, title: 'All maps are done', despite: [isLate], focus: { chain: 0 } };
 }
 
 function ofLostOutput({ who, event, detail, past }: AtStep<Execution>): Telling | undefined {
@@ -222,12 +226,14 @@ function ofFailure({ who, detail: { worker: silent, maps, running }, decided }: 
     ...(keepsMaps || maps.length === 0 ? [] : [`output of ${listOf(maps.toSorted())}`]),
     ...(running === null ? [] : [`work on ${running}`]),
   ];
+  const consequence = joined([
+    lost.length > 0 && `${who} gives up that worker’s ${lost.join(', and its ')}.`,
+    keepsMaps && maps.length > 0 && `But it still counts ${listOf(maps)} as done there.`,
+  ]);
   return {
-    text: joined([
-      `${fault}, so ${who} marks it as failed.`,
-      lost.length > 0 && `${who} gives up that worker’s ${lost.join(', and its ')}.`,
-      keepsMaps && maps.length > 0 && `But it still counts ${listOf(maps)} as done there.`,
-    ]),
+    text: joined([`${fault}, so ${who} marks it as failed.`, consequence]),
+    assumes: [hasFailed],
+    plain: joined([`${who} marks ${silent} as failed.`, consequence]),
     title: `${silent} counts as failed`,
     weight: maps.length > 0 || running !== null ? 'key' : 'turn',
     phrases: { fault },

@@ -71,7 +71,8 @@ function waitOfWorker(who: ProcessId, world: World): Wait | undefined {
   if (state.sums !== null)
     return { text: `${who} waits for the file system to store the result of ${task}.`, needs: [FILE_SYSTEM] };
   const lacks = lackedMaps(state);
-  if (lacks.length === 0) return undefined;
+  if (world.processes.find(({ id }) => id === who)?.snapshot.value !== 'fetching') return undefined;
+  if (lacks.length === 0) return { text: `${who} has all the input of ${task}, but does not add it up.` };
   const needs = lacks.map((map) => state.maps.find((one) => one.task === map)?.worker ?? MASTER);
   return { text: `${who} needs the output of ${listOf(lacks)} for ${task}.`, needs };
 }
