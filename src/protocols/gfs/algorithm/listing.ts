@@ -18,7 +18,7 @@ export const listing = [
     offer(allWritten, { leftOut: 'true', mistakes: { 'A majority is enough': 'confirmed >= secondaries / 2' } }),
     'After an error or a timeout, the client tries again. No replica undoes its write.',
   ),
-  section('When a replica gets a read', offer(mayRead, { leftOut: 'true' })),
+  section('When a replica gets a read', offer(mayRead, {})),
 ];
 
 export const flaws = defineFlaws([

@@ -102,8 +102,11 @@ export const steps = {
   relist: (who: ProcessId, { server }: { readonly server: ProcessId }) => `${who} lists ${server} again`,
   adopt: (who: ProcessId, { server, version }: Version & { readonly server: ProcessId; readonly before: number }) =>
     `${who} adopts version ${version} from ${server}`,
-  stale: (who: ProcessId, { server, current }: Version & { readonly server: ProcessId; readonly current: number }) =>
-    `${who} learns that ${server} lacks version ${current}`,
+  stale: (
+    who: ProcessId,
+    { server, version, current }: Version & { readonly server: ProcessId; readonly current: number },
+  ) =>
+    version < current ? `${who} learns that ${server} lacks version ${current}` : `${who} counts ${server} as stale`,
   lease: (who: ProcessId, { left }: Version & { readonly left: Micros; readonly isNew: boolean }) =>
     `${who} is primary for the next ${roundedLength(left)}`,
   buffer: (

@@ -9,8 +9,8 @@ import {
   type World,
 } from '../../../core/sim/define.ts';
 import { holds, quoted, sift, slotsOf } from '../algorithm/chunk.ts';
-import { chunkserver } from '../algorithm/chunkserver.ts';
-import { master } from '../algorithm/master.ts';
+import { allWritten, chunkserver, mayRead } from '../algorithm/chunkserver.ts';
+import { isCurrent, master, nextVersion, waitsForExpiry } from '../algorithm/master.ts';
 import { stepsIn } from '../algorithm/messages.ts';
 import { missedBy, staleReads } from './history.ts';
 
@@ -50,7 +50,8 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling | undefined
 }
 
 function harm(title: string, fault: string, reason: string | false = false): OutcomeTelling {
-  return { result: 'harm', title, text: joined([fault, reason]), phrases: { fault } };
+  const assumes = [isCurrent, waitsForExpiry, nextVersion, allWritten, mayRead];
+  return { result: 'harm', title, text: joined([fault, reason]), assumes, plain: fault, phrases: { fault } };
 }
 
 /** The state of the chunk on the replicas that have the master's version. */

@@ -34,7 +34,7 @@ export function ofOrder({ who, detail: { record, offset, concurrent } }: At<'ord
   const now = `picks offset ${offset}`;
   const text = `${record.client} asks the primary to append ${quoted(record)}. ${who} ${now}, the end of its own copy, for all replicas.`;
   const weight = offset === 0 || concurrent ? 'turn' : 'detail';
-  return { text, title: `Primary ${now}`, weight, phrases: { now }, focus: { chain: 1 } };
+  return { text, title: `Primary ${now}`, weight, despite: [allWritten], phrases: { now }, focus: { chain: 1 } };
 }
 
 export function ofOverwrite({ who, detail: { record, offset, replaced } }: At<'write'>): Telling | undefined {
@@ -62,11 +62,22 @@ export function ofSuccess(at: At<'acknowledge'>): Telling {
 }
 
 function ofEarlySuccess({ who, detail, decided }: At<'acknowledge'>): Telling | undefined {
-  if (!decided(allWritten)?.departs) return undefined;
+  const decision = decided(allWritten);
+  if (!decision?.departs) return undefined;
+  const { confirmed, secondaries } = decision.facts;
+  const writers = confirmed === 0 ? 'No secondary' : `Only ${confirmed} of ${secondaries} secondaries`;
   const fault = 'reports success without waiting';
-  const text = `${who} ${fault}. No secondary has confirmed ${quoted(detail.record)} at offset ${detail.offset} yet.`;
+  const text = `${who} ${fault}. ${writers} ${confirmed > 1 ? 'have' : 'has'} confirmed ${quoted(detail.record)} at offset ${detail.offset}${confirmed === 0 ? ' yet' : ''}.`;
   const focus = { chain: 1, fault: { type: 'Appended' }, key: 'Appended' };
-  return { text, title: 'Success comes too early', weight: 'harm', phrases: { fault }, rule: allWritten, focus };
+  return {
+    text,
+    title: 'Success comes too early',
+    weight: 'harm',
+    phrases: { fault },
+    rule: allWritten,
+    despite: [allWritten],
+    focus,
+  };
 }
 
 /** A success for a record that had been given an offset before. */
@@ -114,7 +125,8 @@ export function ofFailure({ who, detail }: At<'fail'>): Telling {
     ? `${listOf(missing)} has refused ${quoted(record)}`
     : `No confirmation of ${quoted(record)} has come from ${listOf(missing)}`;
   const fault = 'reports an error';
-  const text = `${cause}, so ${who} ${fault}. No replica undoes its write.`;
+  const lead = missing.length > 0 ? `${cause}, so` : `No confirmation of ${quoted(record)} is missing, but`;
+  const text = `${lead} ${who} ${fault}. No replica undoes its write.`;
   const write = { ...atOffset('Write', detail), to: missing };
   const answer = { ...atOffset('Written', detail), from: missing };
   const focus = { chain: 0, also: [write, answer], fault: { type: 'Failed' }, key: 'Failed' };

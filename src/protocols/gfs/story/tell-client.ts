@@ -65,6 +65,8 @@ function ofStaleRead(
     weight: 'harm',
     phrases: { fault },
     rule: allWritten,
+    despite: [allWritten],
+    plain: `${who} reads from ${server}, and ${fault}, whose append had succeeded.`,
     focus: { ...ROUND_TRIP, also, fault: { type: 'Records' } },
   });
   const success = successOf(missed, past);

@@ -13,7 +13,7 @@ import { allWritten, chunkserver } from '../algorithm/chunkserver.ts';
 import { isCurrent, nextVersion } from '../algorithm/master.ts';
 import { type At, lastStep, stepsIn } from '../algorithm/messages.ts';
 import { isMaster, masterOf, serversOf } from '../algorithm/options.ts';
-import { leaseLeft, missedBy, recentSuccesses } from './history.ts';
+import { leaseLeft, missedBy, recentSuccesses, successOf } from './history.ts';
 
 export function ofLocate(at: At<'locate'>): Telling {
   const { who, event, scenario, past } = at;
@@ -25,12 +25,13 @@ export function ofLocate(at: At<'locate'>): Telling {
     // The list matters most to a client that reads again.
     const weight = scenario.workload.filter((one) => one.client === client).length > 1 ? 'key' : 'detail';
     const text = `${who} tells ${client} that the chunk is on ${listOf(replicas)}. Clients cache this list.`;
-    return { text, title: `${client} gets the list`, weight, focus };
+    return { text, title: `${client} gets the list`, despite: [isCurrent, nextVersion, allWritten], weight, focus };
   }
   const before = lastStep('locate', past, ({ id }) => id < event.id)?.detail;
   return {
     text: `${client} asks where to append. ${who} has granted ${primary} a lease, and names it as the primary.`,
     title: `${primary} is primary`,
+    despite: [isCurrent, nextVersion, allWritten],
     weight: before?.primary === primary && before.version === version ? 'detail' : 'turn',
     focus: { ...focus, also: [{ type: 'Lease', to: primary, since: event.at }, ...focus.also] },
   };
@@ -38,14 +39,16 @@ export function ofLocate(at: At<'locate'>): Telling {
 
 function ofStaleLocation({ who, detail, world, past, departed }: At<'locate'>): Telling | undefined {
   const isUnnumbered = departed(nextVersion) !== undefined;
-  if (!isUnnumbered && !departed(allWritten)) return undefined;
-  const why = isUnnumbered ? 'Without version numbers,' : 'Its version is current, so';
+  if (!isUnnumbered && !departed(allWritten) && !departed(isCurrent)) return undefined;
   for (const { id, chunk, version } of statesIn(chunkserver, world())) {
     const missed = version !== NO_REPLICA && detail.replicas.includes(id) && missedBy(chunk, recentSuccesses(past));
     if (!missed) continue;
+    const wasInLease = successOf(missed, past)?.detail.replicas.includes(id);
+    const why = isUnnumbered && !wasInLease ? 'Without version numbers,' : 'Its version is current, so';
     const fault = `offers ${id} to ${detail.client}`;
     const text = `${id} lacks ${quoted(missed.record)}. ${why} ${who} cannot tell, and ${fault}.`;
-    return { text, title: `${id} is still listed`, weight: 'harm', phrases: { fault } };
+    const plain = `${id} lacks ${quoted(missed.record)}, but ${who} ${fault}.`;
+    return { text, assumes: [isCurrent], plain, title: `${id} is still listed`, weight: 'harm', phrases: { fault } };
   }
   return undefined;
 }
@@ -57,9 +60,9 @@ export function ofGrant({ who, detail, scenario, departed }: At<'grant'>): Telli
   const versions = departed(nextVersion)
     ? 'No version number records that.'
     : `Only ${listOf(replicas)} ${replicas.length > 1 ? 'have' : 'has'} the new version ${version}.`;
-  const text = `${who} grants ${primary} a new lease that leaves out ${listOf(others)}. ${versions}`;
+  const plain = `${who} grants ${primary} a new lease that leaves out ${listOf(others)}.`;
   const focus = { chain: 0, effects: false, also: [{ type: 'Lease', to: primary }] };
-  return { text, title: `New lease for ${primary}`, weight: 'key', focus };
+  return { text: `${plain} ${versions}`, plain, title: `New lease for ${primary}`, weight: 'key', focus };
 }
 
 export function ofLease({ who, detail, world, scenario }: At<'lease'>): Telling | undefined {

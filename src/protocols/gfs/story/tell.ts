@@ -28,6 +28,7 @@ export const tell = narration<typeof messages, typeof steps>({
     fail: ofFailure,
     refuse: ({ who, detail }) => ({
       text: `${who} ${REFUSALS[detail.reason]}, so it refuses the request of ${detail.sender}.`,
+      plain: `${who} refuses the request of ${detail.sender}.`,
       title: `${who} refuses`,
       focus: { chain: 1 },
     }),

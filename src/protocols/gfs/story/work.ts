@@ -17,7 +17,7 @@ import { damageCount, shareOf } from '../../common/request-words.ts';
 import { idOf, quoted } from '../algorithm/chunk.ts';
 import { chunkserver } from '../algorithm/chunkserver.ts';
 import { chainOf, client } from '../algorithm/client.ts';
-import { absent, available, confirmed, type Master, master } from '../algorithm/master.ts';
+import { absent, available, confirmed, isCurrent, type Master, master } from '../algorithm/master.ts';
 import type { Locations } from '../algorithm/messages.ts';
 import { missedBy, staleReads } from './history.ts';
 import { survey } from './outcome.ts';
@@ -52,6 +52,7 @@ export function waitsFor(who: ProcessId, world: World): Wait | undefined {
   const open = stateIn(chunkserver, world, who)?.pending[0];
   if (open) {
     const { missing, mutation } = open;
+    if (missing.length === 0) return { text: `${who} has every confirmation, but reports no success.` };
     return { text: `${who} waits for ${listOf(missing)} to confirm ${quoted(mutation.record)}.`, needs: missing };
   }
   const state = stateIn(client, world, who);
@@ -87,7 +88,13 @@ function cutOnRoute(who: ProcessId, locations: Locations, control: Master, world
 
 function waitOfMaster(state: Master): Wait | undefined {
   const { id, invited, lease, leasedUntil } = state;
-  if (available(state).length === 0) return { text: `${id} hears from no current replica.`, needs: state.servers };
+  if (available(state).length === 0)
+    return {
+      text: `${id} hears from no current replica.`,
+      needs: state.servers,
+      assumes: [isCurrent],
+      plain: `${id} lists no replica.`,
+    };
   const needs = invited.filter((server) => !confirmed(state).includes(server));
   if (needs.length > 0)
     return { text: `${id} waits for ${listOf(needs)} to confirm version ${state.proposed}.`, needs };
