@@ -1,5 +1,6 @@
 /** Random faults. To hunt: `LIGHTCONE_RUNS=3000 npx vitest run tests/protocols/cache/storms`. */
 import { expect, it } from 'vitest';
+import { countWastedSets } from '../../../src/protocols/cache/story/work.ts';
 import { runText } from '../../support/gallery-run.ts';
 import { brokenClaims } from '../../support/run-queries.ts';
 import { SEARCH_SEEDS, seeds } from '../../support/storm.ts';
@@ -9,6 +10,7 @@ it('keeps its claims, and ends without old values if the database sends deletes'
   for (const text of seeds(100).map(storm)) {
     const run = runText(text);
     expect(brokenClaims(run), text).toEqual([]);
+    expect(countWastedSets(run), text).toBe(0);
     if (text.includes('databaseDeletes=true'))
       expect(
         run.verdicts.map(({ holds }) => holds),

@@ -2,13 +2,13 @@
 import { count, joined } from '../../../core/base/words.ts';
 import { eventsOfKind, type OutcomeTelling, type RunSoFar, stateIn, type World } from '../../../core/sim/define.ts';
 import { shareOf } from '../../common/request-words.ts';
-import { cacheIn } from '../algorithm/cache-server.ts';
+import { cacheIn, givesLease } from '../algorithm/cache-server.ts';
 import { CACHE, DATABASE } from '../algorithm/cast.ts';
 import { database } from '../algorithm/database.ts';
 import { messageAt, shown, stepsIn } from '../algorithm/messages.ts';
 import type { StaleItem } from '../claims/stale.ts';
 import { itemText, sendBehind } from './history.ts';
-import { countStaleHits, hasLostRows, staleIn } from './work.ts';
+import { countStaleHits, countWastedSets, hasLostRows, staleIn } from './work.ts';
 
 export function outcome(world: World, run: RunSoFar): OutcomeTelling {
   const { trace } = run;
@@ -33,11 +33,23 @@ export function outcome(world: World, run: RunSoFar): OutcomeTelling {
   if (trace.operations.length === 0) return { result: 'open', text: 'No client has read or written anything.' };
   const hits = trace.steps('hit').length;
   const reads = hits + trace.steps('fetch').length;
+  const wasted = countWastedSets(run);
+  if (wasted > 0)
+    return {
+      result: 'harm',
+      text: `${count(reads - hits, 'read')} went to ${DATABASE}. ${CACHE} refused ${count(wasted, 'set')}, although no delete had come since the miss.`,
+    };
   const load =
     hits > 0
       ? `${shareOf(hits, reads, 'read')} ${hits === 1 ? 'was a hit' : 'were hits'}.`
       : `${DATABASE} answered every read.`;
-  return { result: 'fine', text: joined([safe, tellLostSet(world, run) ?? (reads > 0 && load)]), safe };
+  return {
+    result: 'fine',
+    text: joined([safe, tellLostSet(world, run) ?? (reads > 0 && load)]),
+    safe,
+    assumes: [givesLease],
+    plain: joined([safe, reads > 0 && load]),
+  };
 }
 
 /** An old value can stay out only by luck, if its set needs no lease and is lost. */

@@ -30,6 +30,7 @@ export function ofStore(at: AtStep<Detail<'store'>>): Telling {
       ? `After the miss, ${by} asked ${DATABASE}. Now ${settled} for the next reader.`
       : `${by} has sent a set instead of a delete, and ${settled}.`,
     title: settled,
+    despite: [setCounts],
     phrases: { settled },
     focus: { chain: isFill ? 3 : 1, effects: false, settled: { type: ['Set', 'Overwrite'] } },
   };
@@ -54,6 +55,7 @@ function ofStaleStore({ detail, scenario, past, world, decided }: AtStep<Detail<
     title: 'An old value is cached',
     weight: 'harm',
     rule: setCounts,
+    despite: [setCounts],
     phrases: { fault, settled, ...(isAfterDelete && now && { now }) },
     focus: {
       chain: 1,
@@ -70,6 +72,8 @@ export function ofRefuse(at: AtStep<Detail<'refuse'>>): Telling {
   const deletion = recentSteps('delete', key, past).find(
     ({ detail: { old } }) => old.kind === 'lease' && old.token === token,
   );
+  if (token === null)
+    return { text: `${by} got no lease, so ${CACHE} refuses the set.`, title: 'The set is refused', weight: 'key' };
   const now = deletion ? `${deletion.detail.by}’s delete` : `${by}’s lease`;
   const reason = deletion ? `${now} has cancelled ${by}’s lease (the permission to set)` : `${now} has ended`;
   const fault = newerValue(key, value, at) === undefined ? 'this set' : `the old ${itemText(key, value, scenario)}`;
@@ -118,5 +122,5 @@ export function ofExpire({ detail: { key, old } }: AtStep<Detail<'expire'>>): Te
   if (old.kind !== 'lease')
     return { text: `The cached ${key} expires, and ${CACHE} drops it.`, title: 'The value expires', weight: 'key' };
   const text = `${old.holder}’s lease expires unused. ${CACHE} can now give one to another reader.`;
-  return { text, title: 'The lease expires', weight: 'key' };
+  return { text, title: 'The lease expires', weight: 'key', assumes: [setCounts] };
 }

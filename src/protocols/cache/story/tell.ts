@@ -1,7 +1,7 @@
 /** The sentence of the moment, for clients and the database. */
 import { joined, listOf } from '../../../core/base/words.ts';
 import { type AtEvent, type AtStep, narration, type Telling } from '../../../core/sim/define.ts';
-import { cacheIn, entryOf } from '../algorithm/cache-server.ts';
+import { cacheIn, entryOf, mustWait } from '../algorithm/cache-server.ts';
 import { CACHE, DATABASE } from '../algorithm/cast.ts';
 import { commitsFirst, writerDeletes } from '../algorithm/client.ts';
 import { type Detail, type messages, shown, type steps, type Value } from '../algorithm/messages.ts';
@@ -113,6 +113,7 @@ function ofStaleHit({ who, event, detail, scenario, past, departed }: AtStep<Det
       isBeforeDelete && `No delete for that write had reached ${CACHE} when it answered.`,
     ]),
     title: `${who} reads an old value`,
+    despite: [commitsFirst, writerDeletes],
     weight: 'harm',
     phrases: { fault },
     focus: { chain: 2, effects: false, fault: { type: 'Hit' } },
@@ -120,17 +121,18 @@ function ofStaleHit({ who, event, detail, scenario, past, departed }: AtStep<Det
 }
 
 /** Tells a herd of readers, whether or not a lease holds it back. */
-function ofQuery({ detail: { key, by }, past }: AtStep<Detail<'query'>>): Telling | undefined {
+function ofQuery({ detail: { key, by }, past, departed }: AtStep<Detail<'query'>>): Telling | undefined {
   const filled = recentSteps('store', key, past).at(-1)?.id ?? -1;
   const queries = recentSteps('query', key, past).filter(({ id }) => id > filled);
   const askers = new Set(queries.map(({ detail }) => detail.by));
   const lease = recentSteps('lease', key, past).at(-1);
-  if (lease?.detail.holder !== by)
+  if (lease?.detail.holder !== by || departed(mustWait)?.result === false)
     return askers.size < 3
       ? undefined
       : {
           text: `${askers.size} readers have asked ${DATABASE} for the same ${key}: a thundering herd.`,
           title: 'Many ask the database',
+          despite: [mustWait],
           weight: 'key',
           focus: { chain: 0, effects: false, counted: { type: 'Query', since: filled < 0 ? 0 : past.at(filled) } },
         };

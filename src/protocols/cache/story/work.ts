@@ -2,6 +2,7 @@
 import { own } from '../../../core/base/own.ts';
 import { count } from '../../../core/base/words.ts';
 import {
+  eventsOfKind,
   type Measure,
   type ProcessId,
   type RunSoFar,
@@ -11,11 +12,12 @@ import {
 } from '../../../core/sim/define.ts';
 import { wipedAt } from '../../common/past-events.ts';
 import { damageCount, diskMeasure } from '../../common/request-words.ts';
-import { cacheIn, cacheServer } from '../algorithm/cache-server.ts';
+import { cacheIn, cacheServer, mustWait } from '../algorithm/cache-server.ts';
 import { CACHE, DATABASE } from '../algorithm/cast.ts';
 import { database } from '../algorithm/database.ts';
-import { stepsIn, type Value } from '../algorithm/messages.ts';
+import { messageAt, stepAt, stepsIn, type Value } from '../algorithm/messages.ts';
 import { type StaleItem, staleItems } from '../claims/stale.ts';
+import { sendBehind } from './history.ts';
 
 export function staleIn(world: World): readonly StaleItem[] {
   return staleItems(cacheIn(world), stateIn(database, world, DATABASE));
@@ -40,6 +42,30 @@ export function countStaleHits({ trace }: RunSoFar): number {
   return stale;
 }
 
+/** Sets that were refused although no delete, expiry or crash had come since their miss. */
+export function countWastedSets({ trace }: RunSoFar): number {
+  if (trace.steps('refuse').length === 0) return 0;
+  const changes = ['delete', 'expire', 'store', 'refuse'].flatMap((name) => trace.steps(name));
+  const events = [...eventsOfKind(trace, 'send'), ...eventsOfKind(trace, 'crash'), ...changes];
+  /** By key, the reader and token of each open miss. */
+  const misses = new Map<string, Set<string>>();
+  let wasted = 0;
+  for (const id of events.filter((one) => trace.lanes[trace.lane(one)] === CACHE).sort((a, b) => a - b)) {
+    const step = stepAt(trace, id);
+    const isSet = step?.name === 'store' || step?.name === 'refuse';
+    const message = messageAt(trace, isSet ? sendBehind(id, trace) : id);
+    if (trace.kind(id) === 'crash') misses.clear();
+    else if (message?.type === 'Miss') {
+      const { key, token } = message.payload;
+      misses.set(key, (misses.get(key) ?? new Set<string>()).add(`${trace.lanes[trace.to(id)]} ${token}`));
+    } else if (message?.type === 'Set' && isSet) {
+      const wasOpen = misses.get(step.detail.key)?.delete(`${step.detail.by} ${message.payload.token}`);
+      if (wasOpen && step.name === 'refuse') wasted += 1;
+    } else if (step) misses.delete(step.detail.key);
+  }
+  return wasted;
+}
+
 export function measures(world: World, run: RunSoFar): readonly Measure[] {
   const { trace } = run;
   return [
@@ -53,7 +79,6 @@ export function measures(world: World, run: RunSoFar): readonly Measure[] {
 /** By phase: what a client waits for, and from whom. */
 const CLIENT_WAITS: Readonly<Record<string, readonly [string, ProcessId]>> = {
   getting: [`waits for ${CACHE} to answer a get`, CACHE],
-  waiting: ['was told to wait, because the lease was taken', CACHE],
   querying: [`got no value from ${CACHE}, and waits for ${DATABASE}`, DATABASE],
   updating: [`waits for ${DATABASE} to confirm a write`, DATABASE],
   invalidating: [`has told ${CACHE} of a write, and waits for its answer`, CACHE],
@@ -69,6 +94,10 @@ export function waitsFor(who: ProcessId, world: World): Wait | undefined {
         text: `${who} waits for ${entry.holder} to set ${key}, until the lease expires.`,
         needs: [entry.holder],
       };
-  const [text, other] = own(CLIENT_WAITS, String(world.processes.find(({ id }) => id === who)?.snapshot.value)) ?? [];
+  const phase = String(world.processes.find(({ id }) => id === who)?.snapshot.value);
+  const told = `${who} was told to wait`;
+  if (phase === 'waiting')
+    return { text: `${told}, because the lease was taken.`, assumes: [mustWait], plain: `${told}.`, needs: [CACHE] };
+  const [text, other] = own(CLIENT_WAITS, phase) ?? [];
   return other === undefined ? undefined : { text: `${who} ${text}.`, needs: [other] };
 }
