@@ -81,10 +81,12 @@ type JobPair = readonly [now: Job, before: Job];
 /** For each kind of work, the wait that has changed most. */
 export function changedWaits(now: Account, other: Account): readonly Change[] {
   const { run } = now;
-  // Where the delays are what has changed, they are no noise.
+  // Where the delays are what has changed, they are no noise. A changed rule gets less benefit of the doubt too.
   const isSameNetwork = isSame(run.scenario.network.delay, other.run.scenario.network.delay);
+  const isSameRules = isSame(run.scenario.rules, other.run.scenario.rules);
   const isLonger = (wait: Micros, usual: Micros) =>
-    isSameNetwork ? isClearlyLonger(run.scenario, wait, usual) : wait - usual > usual / 3;
+    (isSameNetwork ? isClearlyLonger(run.scenario, wait, usual) : wait - usual > usual / 3) ||
+    (!isSameRules && wait - usual > usual / 3 + run.scenario.network.delay[1]);
   const growthOf = ([job, before]: JobPair) => waitOf(job) - waitOf(before);
   const lengths = (pair: JobPair) => [roundedLength(waitOf(pair[0])), roundedLength(waitOf(pair[1]))] as const;
   return now.entries.flatMap((entry): Change[] => {

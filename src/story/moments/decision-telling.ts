@@ -76,7 +76,7 @@ export function tellBare({ protocol }: Simulation, event: TraceEvent, weight?: W
   const said = event.kind === 'step' ? protocol.sentence(event) : undefined;
   if (said === undefined) return undefined;
   // A protocol's own titles may assume the original rule, so the title is the first clause.
-  const title = said.split(/[,:;.] | \(|[，：；（]/)[0]?.replace(/^(?=.{36})(.{1,30}) .*/, '$1…');
+  const title = said.split(/[:;.] |, (?=[a-z]+ )| \(|[，：；（]/)[0]?.replace(/^(?=.{36})(.{1,30}) .*/, '$1…');
   return { text: asSentence(said), title, weight: weight === 'harm' ? 'key' : weight, focus: { chain: 1 } };
 }
 
@@ -109,6 +109,13 @@ function tellRoutine(run: Simulation, event: TraceEvent): Telling {
 /** Under a changed rule, the events that the first broken claim cites. */
 export function citedEvents(run: Simulation): readonly EventId[] {
   return (hasDeparted(run) && run.verdicts.find(({ holds }) => holds === false)?.events) || [];
+}
+
+/** Whether a changed rule departs in this event's step, at the instant where it first does. */
+export function isFirstDifference(run: Simulation, event: EventId): boolean {
+  const { trace, departures } = run;
+  const isNow = (first: EventId) => first < trace.length && trace.at(first) === trace.at(event);
+  return Object.values(departures).some(isNow) && differencesAt(run, event).length > 0;
 }
 
 /** The first difference of a run is often harmless. These many, counted back from a violation, are told too. */

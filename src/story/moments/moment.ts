@@ -15,6 +15,7 @@ import { stagesOf, statedMatches, tellMatch, tellStage } from '../goal.ts';
 import { findingOf } from '../standing.ts';
 import {
   citedEvents,
+  isFirstDifference,
   occasionAt,
   tellBare,
   tellByProtocol,
@@ -68,7 +69,7 @@ export function* momentOfInstant(simulation: Simulation, at: TrueTime): Pieces<M
     if (marks.some(({ events }) => events.includes(event))) continue;
     const isNew = !cache.get(scenario)?.has(event);
     const moment = momentOfEvent(simulation, event);
-    if (moment && WEIGHTS.indexOf(moment.weight) >= WEIGHTS.indexOf(best?.weight ?? 'detail')) best = moment;
+    if (moment && (!best || rankOf(simulation, moment) >= rankOf(simulation, best))) best = moment;
     if (moment && moment.weight !== 'detail') turns.push(moment);
     if (isNew) yield;
   }
@@ -77,6 +78,11 @@ export function* momentOfInstant(simulation: Simulation, at: TrueTime): Pieces<M
   const told =
     marks.length === 0 ? other : faultMoment(simulation, marks, other, (event) => momentOfEvent(simulation, event));
   return withGoal(simulation, at, told);
+}
+
+/** The first decision that a changed rule turns gives way only to a harm. */
+function rankOf(run: Simulation, { weight, event = -1 }: Moment): number {
+  return WEIGHTS.indexOf(weight) + (weight === 'harm' || isFirstDifference(run, event) ? WEIGHTS.length : 0);
 }
 
 /** Adds the goal, its stages, or the situations of the code, that this instant reaches. */
@@ -121,7 +127,7 @@ function withOthers(run: Simulation, best: Moment, turns: readonly Moment[]): Mo
     ({ process, title }) =>
       process !== best.process &&
       title !== best.title &&
-      !/[!?]$/.test(title) &&
+      !/[!?…]$/.test(title) &&
       unnamed.includes(title.split(' ')[0] ?? ''),
   );
   const titles = [...new Set(others.map(({ title }) => title))];

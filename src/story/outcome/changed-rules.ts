@@ -56,6 +56,8 @@ function isNeverDone(entry: Entry, { later }: Account, other: Account): boolean 
 
 function costBeside(now: Account, before: Account): Loss | undefined {
   const cost = (id: string, comparison: string, fact = ''): Loss => ({ kind: 'cost', id, fact, comparison });
+  // A rule that avoids a harm may pay for that.
+  if (before.told?.result === 'harm' && now.told?.result === 'fine') return undefined;
   const changes = [...changedMeasures(now.run, before.run), ...changedWaits(now, before)];
   const [harm, delay] = ['harm', 'slower'].map((wanted) => changes.find(({ kind }) => kind === wanted));
   if (!harm && now.told?.result === 'harm' && before.told?.result !== 'harm')

@@ -1,18 +1,18 @@
 /** Withholds the texts of a protocol that assume a rule which the user has changed (docs/rules.md). */
+
+import { rulesOf } from '../../rules/listing.ts';
 import type { Simulation } from '../engine/simulation.ts';
 import type { Assuming } from '../protocol/telling.ts';
 import type { EventId } from '../trace/trace-event.ts';
 import { hasDeparted, NEVER } from './first-departures.ts';
+import { isSameRule } from './rule-changes.ts';
 
 /** The ids of the changed rules that have departed up to this event. A protocol's texts allow for its own flaws. */
-export function unforeseenBy(
-  { scenario: { rules }, protocol, departures }: Simulation,
-  event: EventId,
-): readonly string[] {
+function unforeseenBy({ scenario: { rules }, protocol, departures }: Simulation, event: EventId): readonly string[] {
+  const isInForce = ([id, text]: [string, string]) =>
+    rulesOf(protocol).some((rule) => rule.id === id && isSameRule(rule, text, rules?.[id]));
   const isFlaw = (id: string) =>
-    protocol.flaws.some(
-      ({ changes }) => changes?.[id] && Object.entries(changes).every(([rule, text]) => rules?.[rule] === text),
-    );
+    protocol.flaws.some(({ changes }) => changes?.[id] && Object.entries(changes).every(isInForce));
   return Object.keys(departures).filter((id) => (departures[id] ?? NEVER) <= event && !isFlaw(id));
 }
 
@@ -27,7 +27,7 @@ export function underChanges<Told extends Assuming>(
   const told = attempt(tell);
   if (told === undefined) return undefined;
   const assumed = [...(told.assumes ?? []).map(({ definition }) => definition.id), ...(restsOn?.(told) ?? [])];
-  if (!unforeseenBy(run, event).some((id) => assumed.includes(id))) return told;
+  if (assumed.length === 0 || !unforeseenBy(run, event).some((id) => assumed.includes(id))) return told;
   const withheld = { phrases: undefined, focus: undefined, safe: undefined, consequence: undefined };
   return told.plain === undefined ? undefined : { ...told, ...withheld, text: told.plain };
 }
