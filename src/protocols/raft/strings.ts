@@ -294,3 +294,11 @@ export const countsOtherVoters = (other: string, count: number, process: string,
   `${other} thinks that the cluster has ${count} voters, and ${process} that it has ${all}.`;
 
 export const commitsEntry = (index: number) => `commits entry ${index}`;
+export const commits = (process: string, index: number) => `${process} commits entry ${index}.`;
+export const commitsByNoOp = (process: string, value: string) =>
+  `With this no-op, ${process} also commits ${value}, of an older term.`;
+export const readOutdated = (process: string, key: string) => `${process} read an outdated value of ${key}.`;
+export const wasDeposed = (count: number) => `A newer term deposed the leader ${count} times.`;
+export const endsStranded = (process: string, index: number, leader: string) =>
+  `${process} cannot catch up: it lacks entry ${index}, and the leader ${leader} does not send it.`;
+export const refusesVote = (process: string, candidate: string) => `${process} refuses to vote for ${candidate}.`;

@@ -9,11 +9,15 @@ import type {
   Trace,
   World,
 } from '../../../core/sim/define.ts';
+import type { Sentence } from '../../../core/sim/protocol/telling.ts';
 import { hasWipe } from '../../common/has-wipe.ts';
 import { workingLeader } from '../../common/leader.ts';
-import { hasEntry } from '../algorithm/log.ts';
-import { stepsIn } from '../algorithm/messages.ts';
+import { compactedIndex, hasEntry, termAt } from '../algorithm/log.ts';
+import { lastReceived, stepsIn } from '../algorithm/messages.ts';
+import { followersOf } from '../algorithm/quorum.ts';
+import { followerCommit, stepBack } from '../algorithm/replication.ts';
 import * as strings from '../strings.ts';
+import { COPY_RULES, ELECTION_RULES } from './assumed.ts';
 import { clusterOf, serverIn } from './cluster.ts';
 
 /** From this many deposed leaders on, a run is told as unstable. */
@@ -21,26 +25,49 @@ export const MANY_DEPOSED = 5;
 
 export function outcome(world: World, run: EndedRun): OutcomeTelling {
   const harm = tellHarm(world, run);
-  if (harm) return { result: 'harm', text: harm };
+  if (harm) return { ...harm, result: 'harm' };
   const leader = workingLeader(clusterOf(world));
   if (leader === undefined) return { result: 'open', text: noLeader };
   const office = strings.endsWithLeader(leader, serverIn(world, leader).term);
   return { result: 'fine', text: run.trace.operations.length === 0 ? office : `${office} ${strings.allAnswered}` };
 }
 
-function tellHarm(world: World, { scenario, trace, verdicts }: EndedRun): string | undefined {
+function tellHarm(world: World, { scenario, trace, verdicts }: EndedRun): Sentence | undefined {
   const lost = hasWipe(scenario.faults) ? lostEntries(world, trace) : 0;
-  if (lost > 0) return strings.endsWithLoss(lost);
+  if (lost > 0) return { text: strings.endsWithLoss(lost) };
   // A broken claim says more than the harm that Raft allows.
   if (verdicts.some(({ holds }) => holds === false)) return undefined;
   const { operations } = trace;
   const isUnpromised = verdicts.some(({ claim, holds }) => claim === 'linearizable' && holds === null);
   const stale = isUnpromised && !readsAskMajority(scenario) && operations.find((one) => missedWrite(one, operations));
   const reads = String(scenario.options.reads);
-  if (stale && reads === 'lease') return strings.endsStaleByLease(stale.client, stale.key);
-  if (stale) return strings.endsStale(stale.client, stale.key, reads);
+  if (stale)
+    return {
+      text: (reads === 'lease' ? strings.endsStaleByLease : strings.endsStale)(stale.client, stale.key, reads),
+      assumes: [...ELECTION_RULES, ...COPY_RULES, followerCommit, stepBack],
+      plain: strings.readOutdated(stale.client, stale.key),
+    };
   const deposed = deposedLeaders(trace);
-  return deposed >= MANY_DEPOSED ? strings.endsUnstable(deposed) : undefined;
+  if (deposed >= MANY_DEPOSED)
+    return { text: strings.endsUnstable(deposed), assumes: ELECTION_RULES, plain: strings.wasDeposed(deposed) };
+  return hasWipe(scenario.faults) ? undefined : tellStranded(world, trace);
+}
+
+/** A follower has rightly refused entries, and the leader has not stepped back. */
+function tellStranded(world: World, trace: Trace): Sentence | undefined {
+  const id = workingLeader(clusterOf(world));
+  if (id === undefined) return undefined;
+  const leader = serverIn(world, id);
+  const { log, term, nextIndex, self } = leader;
+  for (const follower of followersOf(leader)) {
+    const index = (nextIndex[self.processes.indexOf(follower)] ?? 1) - 1;
+    if (index <= compactedIndex(log) || hasEntry(serverIn(world, follower).log, index, termAt(log, index))) continue;
+    const reply = lastReceived('AppendEntriesReply', trace, ({ from, to }) => from === follower && to === id);
+    const isToLeader = reply && reply.at > (stepsIn('role', trace, { process: id, latest: 1 })[0]?.at ?? 0);
+    if (isToLeader && !reply.payload.success && reply.payload.term === term && reply.payload.prevIndex === index)
+      return { text: strings.endsStranded(follower, index, id) };
+  }
+  return undefined;
 }
 
 export function readsAskMajority({ options: { reads = 'log' } }: Scenario): boolean {

@@ -16,9 +16,11 @@ import { isForced } from '../../common/past-events.ts';
 import { hasEnoughVotes, isCurrentCandidate, isFreeToVote, isUpToDate, voteCounts } from '../algorithm/election.ts';
 import { lastIndex } from '../algorithm/log.ts';
 import { type RequestVoteReply, stepsIn, type Vote } from '../algorithm/messages.ts';
-import { configurationOf, isVoter } from '../algorithm/quorum.ts';
+import { configurationOf, isVoter, voterCount } from '../algorithm/quorum.ts';
+import { isLaterTerm } from '../algorithm/state.ts';
 import { votesOf } from '../figures/describe.ts';
 import * as strings from '../strings.ts';
+import { needsMajority } from './assumed.ts';
 import { clusterOf, RECENT, rolesTaken, serverIn } from './cluster.ts';
 
 export const NO_CHAIN = { chain: 0, effects: false };
@@ -38,15 +40,17 @@ export function ofCandidate(at: Occasion): Telling {
     return { title: asks.title, text: strings.takesOver(who, term), focus: { chain: 1, effects: false } };
   if (self.options.preVote) return { ...asks, text: strings.winsPreVote(who, term), focus: { chain: 0 } };
   if (!isVoter(configurationOf(state), who)) return { ...asks, text: strings.stands(who, term) };
-  const minority = minorityOf(at);
+  const minority = needsMajority(state, 'votes') ? minorityOf(at) : undefined;
   if (minority !== undefined) {
     // Among several faults, or in a run about reads, this is only a side effect.
     const weight = scenario.faults.length === 1 && self.options.reads === 'log' ? 'harm' : 'turn';
     return { ...asks, text: joined([strings.stands(who, term), minority]), title: strings.titleCannotWin, weight };
   }
   const { needed } = votesOf(state);
+  if (needed > voterCount(state)) return { ...asks, text: strings.stands(who, term) };
   const split = ofSplit(at, term, needed);
-  if (split !== undefined) return { ...asks, ...split };
+  if (split !== undefined)
+    return { ...asks, ...split, assumes: [isLaterTerm, isFreeToVote, voteCounts, hasEnoughVotes] };
   return {
     ...asks,
     text: strings.asksForVotes(who, !world().isHeld && isForced(past, event.id), term, needed),
@@ -87,6 +91,8 @@ export function ofSecondVote({ who, past, detail: { term, candidate } }: AtStep<
   const also = [first.candidate, candidate].map((to) => ({ type: 'RequestVoteReply', from: who, to, where }));
   return {
     text: strings.forgetsVote(who, first.candidate, candidate),
+    assumes: [isLaterTerm, isFreeToVote],
+    plain: strings.votedTwice(who, first.candidate, candidate, term),
     title: strings.titleVotes(who),
     rule: isFreeToVote,
     weight: 'harm',
@@ -102,16 +108,18 @@ export function ofLastVote({ who, past, world, detail: { term, candidate } }: At
   const { voters, old } = configurationOf(state);
   const { needed } = votesOf(state);
   const isOpen = withStatus(world(), 'up', voters).some((id) => !votes.has(id));
-  if (old || isOpen || Math.max(...counts) >= needed) return undefined;
+  if (old || isOpen || !needsMajority(state, 'votes') || Math.max(...counts) >= needed) return undefined;
   const given = [...votes].flatMap(([voter, to]) => (voter === to ? [] : [strings.hasVoted(voter, to)]));
   const text = joined([...given.slice(-3), strings.votesAreSplit(term, counts.join(':'), needed)]);
-  return { text, title: strings.titleVotesSplit, focus: { chain: 1 } };
+  return { text, assumes: [isLaterTerm, isFreeToVote], title: strings.titleVotesSplit, focus: { chain: 1 } };
 }
 
 /** The event sends a no. */
 export function ofRefusal({ who, event: { to }, world, decided }: AtEvent<'send'>): Telling | undefined {
   const focus = { chain: 1, key: 'RequestVoteReply' };
   const byLog = decided(isUpToDate);
+  const plain = strings.refusesVote(who, to);
+  if (byLog?.departs) return { text: plain, plain, title: strings.titleVoteRefused, focus };
   if (byLog !== undefined) {
     // A late request shows a log that the candidate no longer has.
     if (byLog.facts.lastIndex !== lastIndex(serverIn(world(), to).log)) return undefined;
@@ -122,6 +130,7 @@ export function ofRefusal({ who, event: { to }, world, decided }: AtEvent<'send'
   const refuses = current.result ? strings.refusesSecondVote : strings.refusesOldTerm;
   return {
     text: refuses(who, to, current.facts.currentTerm),
+    plain,
     title: strings.titleVoteRefused,
     rule: current.result ? isFreeToVote : isCurrentCandidate,
     weight: 'detail',
@@ -132,9 +141,15 @@ export function ofRefusal({ who, event: { to }, world, decided }: AtEvent<'send'
 export function ofVote({ who, from, world, scenario, decided }: AtArrival<RequestVoteReply>): Telling | undefined {
   // The vote that made it leader is told by its new role.
   if (!decided(voteCounts)?.result || roleIn(world(), who) !== 'candidate') return undefined;
-  const { granted, needed } = votesOf(serverIn(world(), who));
+  const state = serverIn(world(), who);
+  const { granted, needed } = votesOf(state);
+  if (needed > voterCount(state)) return undefined;
   return {
-    text: strings.getsVote(from, who, granted.length, needed),
+    text: needsMajority(state, 'votes')
+      ? strings.getsVote(from, who, granted.length, needed)
+      : strings.hasVotes(who, granted.length, needed),
+    assumes: [voteCounts],
+    despite: [hasEnoughVotes],
     title: strings.titleVotes(from),
     rule: hasEnoughVotes,
     weight: scenario.faults.length === 0 ? 'turn' : 'detail',

@@ -4,14 +4,16 @@ import { type AtEvent, type Occasion, statesIn, type Telling, withStatus } from 
 import { isInForce, partitionedLinks } from '../../../draw/scene/partitions.ts';
 import { roleIn } from '../../common/leader.ts';
 import { isForced } from '../../common/past-events.ts';
-import { hasEnoughVotes, isUpToDate } from '../algorithm/election.ts';
+import { hasEnoughVotes, isCurrentLeader, isUpToDate, voteCounts } from '../algorithm/election.ts';
 import { hasEntry, lastIndex, termAt } from '../algorithm/log.ts';
 import { raftProcess } from '../algorithm/machine.ts';
 import { type AppendEntries, payloadAt, type RequestVoteReply, stepsIn } from '../algorithm/messages.ts';
 import { configurationOf, isVoter, voterCount } from '../algorithm/quorum.ts';
+import { followerCommit } from '../algorithm/replication.ts';
 import { isLaterTerm } from '../algorithm/state.ts';
 import { votesOf } from '../figures/describe.ts';
 import * as strings from '../strings.ts';
+import { ELECTION_RULES } from './assumed.ts';
 import { lostEntry, rolesTaken, serverIn } from './cluster.ts';
 import { NO_CHAIN } from './tell-election.ts';
 import { commitNote } from './tell-log.ts';
@@ -29,14 +31,23 @@ export function ofLeader({ who, world, past }: Occasion): Telling {
     const why = theirs !== own && strings.countsOtherVoters(other, theirs, who, own);
     const focus = { ...NO_CHAIN, counted: { ...votes, to: [other, who] } };
     const text = joined([strings.twoLeaders(other, term, who), why]);
-    return { text, title: strings.titleTwoLeaders, rule: hasEnoughVotes, weight: 'harm', focus };
+    return {
+      text,
+      title: strings.titleTwoLeaders,
+      despite: ELECTION_RULES,
+      rule: hasEnoughVotes,
+      weight: 'harm',
+      focus,
+    };
   }
   const title = strings.titleLeads(who);
+  const plain = strings.endsWithLeader(who, term);
   const lost = lostEntry(state, servers, past);
   if (lost !== undefined) {
     const text = strings.winsWithout(who, votesOf(state).granted.length, voterCount(state), lost.index, lost.term);
     const focus = { ...NO_CHAIN, counted: votes, notes: commitNote(past, lost.index) };
-    return { text, title, rule: isUpToDate, weight: 'harm', focus };
+    const assumes = [voteCounts, followerCommit];
+    return { text, assumes, plain, despite: [hasEnoughVotes], title, rule: isUpToDate, weight: 'harm', focus };
   }
   const others = servers
     .filter((one) => one.term <= term && !hasEntry(log, lastIndex(one.log), termAt(one.log, lastIndex(one.log))))
@@ -48,6 +59,8 @@ export function ofLeader({ who, world, past }: Occasion): Telling {
   const reason = withStatus(world(), 'crashed', [former]).map(strings.leaderIsDown);
   return {
     text: joined([...reason, hasOwn ? strings.winsWith(who, voters, term) : strings.wins(who, term)]),
+    assumes: [voteCounts],
+    plain,
     title,
     weight: 'key',
     rule: hasEnoughVotes,
@@ -63,6 +76,7 @@ export function ofHeartbeat({ who, past, event, scenario }: AtEvent<'timer'>): T
   if (past.steps('append', election).length > 0) return undefined;
   return {
     text: strings.sendsHeartbeats(who),
+    assumes: [isCurrentLeader],
     title: strings.titleHeartbeats,
     weight: scenario.faults.length === 0 ? 'turn' : 'detail',
     focus: { also: [{ type: 'AppendEntries', from: who, since: event.at }] },
@@ -97,6 +111,8 @@ function ofNewerTerm(at: Occasion, old: number, term: number): Telling {
   const missing = { type: 'AppendEntries', to: from, until: past.at(send), where };
   return {
     text: isForced(past, send) ? strings.deposesEarly(from, term, who) : strings.deposes(from, isFast, term, who),
+    assumes: [isCurrentLeader],
+    plain: strings.isDeposed(who, old, term),
     phrases: { now: strings.phraseAsks },
     focus: { ...NO_CHAIN, sends: [send], key: 'RequestVote', missing },
   };

@@ -13,17 +13,26 @@ import {
 } from '../../../core/sim/define.ts';
 import { isInForce } from '../../../draw/scene/partitions.ts';
 import { wipedAt } from '../../common/past-events.ts';
-import { lastIndex, termAt } from '../algorithm/log.ts';
+import { compactedIndex, entriesBetween, hasEntry, lastIndex, termAt } from '../algorithm/log.ts';
 import {
   type AppendEntries,
   type AppendEntriesReply,
+  describeEntry,
   type Entered,
   payloadAt,
   stepsIn,
 } from '../algorithm/messages.ts';
 import { configurationAt, configurationOf, isQuorum, isVoter, previousConfiguration } from '../algorithm/quorum.ts';
-import { hasEnoughCopies, hasPrevious, isOfOwnTerm, replicatedIndex } from '../algorithm/replication.ts';
+import {
+  followerCommit,
+  hasEnoughCopies,
+  hasPrevious,
+  isOfOwnTerm,
+  replicatedIndex,
+} from '../algorithm/replication.ts';
+import { keepsLog, type RaftContext } from '../algorithm/state.ts';
 import * as strings from '../strings.ts';
+import { COPY_RULES, needsMajority } from './assumed.ts';
 import { committedIndex, rolesTaken, serverIn } from './cluster.ts';
 import { minorityOf, NO_CHAIN } from './tell-election.ts';
 
@@ -47,6 +56,12 @@ export function ofAppend(at: AtStep<Entered>): Telling | undefined {
   const value = detail.value ?? noOp;
   if (value.startsWith('{')) return ofConfiguration(at);
   const focus = { chain: 1, key: 'AppendEntries' };
+  if (!needsMajority(serverIn(world(), who), 'copies'))
+    return {
+      text: `${strings.appends(who, value, detail.index, detail.term)}.`,
+      title: strings.titleAppends(who),
+      focus,
+    };
   const minority = minorityOf(at);
   if (minority === undefined) {
     const weight = detail.value === null || scenario.faults.some((fault) => fault.at > event.at) ? 'detail' : 'turn';
@@ -85,7 +100,14 @@ function ofFollowerAppend(at: AtStep<Entered>, { entries, prevIndex, commit }: A
   const arrival = past.cause(event.id);
   if (index === prevIndex + 1 && departed(hasPrevious, who)?.event === arrival) {
     const text = strings.skipsCheck(who, index, prevIndex);
-    return { text, title: strings.titleAppends(who), rule: hasPrevious, weight: 'harm', focus: LAST_MESSAGE };
+    return {
+      text,
+      title: strings.titleAppends(who),
+      rule: hasPrevious,
+      despite: [hasPrevious],
+      weight: 'harm',
+      focus: LAST_MESSAGE,
+    };
   }
   const first = index + 1 - past.steps('append', arrival).length;
   const isBehind = index < commit || first < Math.min(index, commit);
@@ -126,7 +148,9 @@ export function ofCommit(at: AtStep<{ readonly index: number }>): Telling | unde
   const { who, past, scenario, event, world } = at;
   const { index } = at.detail;
   const state = requestAt(at) ? undefined : serverIn(world(), who);
-  if (state?.leader !== who) return undefined;
+  const plain = strings.commits(who, index);
+  const bare = { text: plain, plain, title: strings.titleCommitted, focus: LAST_MESSAGE };
+  if (state?.leader !== who) return at.departed(followerCommit, who)?.event === past.cause(event.id) ? bare : undefined;
   const having = state.self.processes.filter((_, place) => (state.matchIndex[place] ?? 0) >= index);
   // It went by its latest configuration, unless it has appended that one on committing.
   const ofEntry = configurationAt(state, index);
@@ -135,14 +159,19 @@ export function ofCommit(at: AtStep<{ readonly index: number }>): Telling | unde
   const lost = ofLostLog(at, holders);
   if (lost !== undefined) return lost;
   const all = inForce.voters.length;
-  if (!isQuorum(inForce, holders))
+  const copies = state.self.processes.filter(
+    (id) => isVoter(inForce, id) && hasEntry(serverIn(world(), id).log, index, termAt(state.log, index)),
+  );
+  if (!isQuorum(inForce, copies))
     return {
-      text: strings.isCommittedAlone(index, holders, all, who),
+      text: strings.isCommittedAlone(index, copies, all, who),
+      despite: [hasEnoughCopies, ...COPY_RULES],
       title: strings.titleNoMajority,
       rule: hasEnoughCopies,
       weight: 'harm',
       focus: { ...LAST_MESSAGE, also: [{ type: 'Reply', from: who, since: event.at }], key: 'Reply' },
     };
+  if (!isQuorum(inForce, holders) || holders.some((id) => !copies.includes(id))) return bare;
   const where = (reply: AppendEntriesReply) => reply.success && reply.term === state.term && reply.match >= index;
   const focus = { counted: { type: 'AppendEntriesReply', from: holders, where }, chain: 2, effects: false };
   const phrases = { settled: strings.phraseCommitted };
@@ -157,14 +186,27 @@ export function ofCommit(at: AtStep<{ readonly index: number }>): Telling | unde
   const others = inForce.voters.filter((one) => !holders.includes(one));
   const without = survivesFault && others.length > 0 && strings.doesWithout(others);
   const hasOlder = termAt(state.log, index - 1) < state.term && committedIndex(past.prefix(event.id)) < index - 1;
+  const more = tellNoOp(at, state, index) ?? (hasOlder ? strings.commitsOlder(index - 1) : without);
   return {
-    text: joined([strings.isCommitted(index, holders, all, who), hasOlder ? strings.commitsOlder(index - 1) : without]),
+    text: joined([strings.isCommitted(index, holders, all, who), more]),
+    plain,
+    despite: [keepsLog],
     title: strings.titleCommitted,
     rule: hasEnoughCopies,
     weight: survivesFault ? 'key' : 'turn',
     phrases,
     focus: { ...focus, chain: hasOlder ? 0 : 2 },
   };
+}
+
+/** A no-op brings along the last write that the leader did not know to be committed. */
+function tellNoOp({ who, past }: Occasion, { log, term }: RaftContext, index: number): string | undefined {
+  const known = stepsIn('commit', past, { process: who, latest: 2 }).at(-2)?.detail.index ?? 0;
+  const entries = entriesBetween(log, Math.max(known, compactedIndex(log)) + 1, index);
+  const last = entries.at(-1);
+  const write = entries.findLast((one) => one.term < term && one.command?.value);
+  const value = last && write && describeEntry(last) === null && describeEntry(write);
+  return value ? strings.commitsByNoOp(who, value) : undefined;
 }
 
 /** The leader learns that a majority has an entry of an older term, which is not enough (§5.4.2). */
@@ -193,6 +235,7 @@ export function ofOldEntry({
   const where = (reply: AppendEntriesReply) => reply.success && reply.term === term;
   return {
     text: joined([strings.keepsOldEntry(index, decision.facts.entryTerm, who), rival && strings.mayOverwrite(rival)]),
+    assumes: [hasEnoughCopies, ...COPY_RULES],
     // As in figure 8, the leader has spread the entry itself.
     weight: entries.length > 0 && payload.match === index ? 'key' : 'turn',
     title: strings.titleOldEntry,
@@ -203,15 +246,16 @@ export function ofOldEntry({
 
 /** A leader never lowers what a follower has confirmed, so it does not repair a lost disk. */
 export function ofLostLog(
-  { who, scenario, past, world }: Occasion,
+  { who, scenario, past, world, departed }: Occasion,
   followers: readonly ProcessId[],
 ): Telling | undefined {
-  for (const id of followers.filter((one) => wipedAt({ scenario, trace: past }, one) >= 0)) {
+  for (const id of followers.filter((one) => wipedAt({ scenario, trace: past }, one) >= 0 || departed(keepsLog, one))) {
     const { leader, matchIndex } = serverIn(world(), who);
     const index = matchIndex[scenario.processes.indexOf(id)] ?? 0;
     if (leader === who && lastIndex(serverIn(world(), id).log) < index)
       return {
         text: strings.lostConfirmed(id, index, who),
+        despite: [keepsLog],
         title: strings.titleLostLog,
         weight: 'key',
         focus: LAST_MESSAGE,

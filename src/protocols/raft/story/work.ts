@@ -18,8 +18,15 @@ import type { Instant } from '../../common/outages.ts';
 import { currentOperation } from '../../common/retries.ts';
 import { compactedIndex, lastIndex, termAt } from '../algorithm/log.ts';
 import { raftProcess } from '../algorithm/machine.ts';
-import { configurationAt, configurationOf, isVoter, missingFromQuorum, otherVoters } from '../algorithm/quorum.ts';
-import { isOfOwnTerm } from '../algorithm/replication.ts';
+import {
+  configurationAt,
+  configurationOf,
+  isVoter,
+  missingFromQuorum,
+  otherVoters,
+  voterCount,
+} from '../algorithm/quorum.ts';
+import { hasEnoughCopies, isOfOwnTerm } from '../algorithm/replication.ts';
 import { votesOf } from '../figures/describe.ts';
 import * as strings from '../strings.ts';
 import { clusterOf, groupsIn, serverIn } from './cluster.ts';
@@ -75,15 +82,20 @@ export function waitsFor(process: ProcessId, world: World, { scenario, trace }: 
     const without = (done: readonly ProcessId[]) => otherVoters(state).filter((one) => !done.includes(one));
     if (roleIn(world, id) !== 'leader') {
       const { granted, needed } = votesOf(state);
+      if (needed > voterCount(state) || needed === granted.length) return undefined;
       return { text: strings.hasVotes(id, granted.length, needed), needs: without(granted) };
     }
     const index = lastIndex(log);
     const learners = change?.target.filter((one) => !isVoter(configurationOf(state), one)) ?? [];
     if (index === commitIndex)
       return learners.length > 0 ? { text: `${strings.catchesUp(id, learners)}.`, needs: learners } : undefined;
-    if (!isOfOwnTerm(state, { entryTerm: termAt(log, index) })) return { text: strings.needsOwnEntry(id, index) };
+    if (!isOfOwnTerm(state, { entryTerm: termAt(log, index) }))
+      return { text: strings.needsOwnEntry(id, index), assumes: [isOfOwnTerm] };
     const holders = self.processes.filter((_, place) => matchIndex[place] === index);
-    const missing = missingFromQuorum(configurationOf(state), holders);
+    const missing = missingFromQuorum(configurationOf(state), holders, (copies, servers) =>
+      hasEnoughCopies(state, { copies, servers }),
+    );
+    if (missing === 0 || missing > without(holders).length) return undefined;
     return { text: strings.needsCopies(id, missing, index), needs: without(holders) };
   });
 }

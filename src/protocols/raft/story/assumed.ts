@@ -1,0 +1,38 @@
+/** What Raft's sentences take for granted, and a changed rule can undo. */
+import { fewest } from '../../../core/rules/rule.ts';
+import {
+  hasEnoughVotes,
+  isCurrentCandidate,
+  isCurrentLeader,
+  isFreeToVote,
+  isUpToDate,
+  voteCounts,
+} from '../algorithm/election.ts';
+import { voterCount } from '../algorithm/quorum.ts';
+import { deletesRest, hasEnoughCopies, hasPrevious, newMatchIndex, replyCounts } from '../algorithm/replication.ts';
+import { isLaterTerm, keepsLog, keepsTerm, type RaftContext } from '../algorithm/state.ts';
+
+/** These decide who leads, and for how long. */
+export const ELECTION_RULES = [
+  isLaterTerm,
+  isCurrentCandidate,
+  isFreeToVote,
+  isUpToDate,
+  voteCounts,
+  hasEnoughVotes,
+  isCurrentLeader,
+  keepsTerm,
+];
+
+/** With these, a follower has what its leader counts for it. */
+export const COPY_RULES = [isCurrentLeader, hasPrevious, deletesRest, replyCounts, newMatchIndex, keepsLog];
+
+/** Whether the rule asks for just a majority. A sentence may say so before the rule has ever decided. */
+export function needsMajority(state: RaftContext, of: 'votes' | 'copies'): boolean {
+  const servers = voterCount(state);
+  const isEnough = (count: number) =>
+    of === 'votes'
+      ? hasEnoughVotes(state, { votes: count, servers })
+      : hasEnoughCopies(state, { copies: count, servers });
+  return fewest(servers, isEnough) === Math.floor(servers / 2) + 1;
+}
