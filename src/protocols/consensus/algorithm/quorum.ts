@@ -22,7 +22,7 @@ export const hasEnoughAccepts = rule('enough-accepts', {
   is: 'accepts > acceptors / 2',
 });
 
-/** The same as numbers, for claims, cards and sentences. */
+/** The same as numbers, for cards and sentences. */
 export interface Quorums {
   readonly promises: number;
   readonly accepts: number;

@@ -14,12 +14,11 @@ import {
   situationAt,
   stateOf,
 } from '../../../core/sim/define.ts';
-import { acceptor, acceptPromises } from '../algorithm/acceptor.ts';
+import { acceptor } from '../algorithm/acceptor.ts';
 import { type Ballot, ballotText, compareBallots, isSame } from '../algorithm/ballot.ts';
 import { majorityOf, those } from '../algorithm/cast.ts';
 import { acceptorsAtStart, acceptsAtStart, valuesAtStart } from '../algorithm/initial.ts';
 import { type Proposal, stepOf, steps } from '../algorithm/messages.ts';
-import { quorumsOf } from '../algorithm/quorum.ts';
 
 const SOURCE = 'Lamport, Paxos Made Simple, 2001';
 
@@ -84,7 +83,7 @@ export const promiseKept: Claim<Readonly<Record<ProcessId, Bound>>, Step<typeof 
     const { process } = step;
     const [ballot, bound] = [step.detail.ballot, bounds[process]];
     const state = stateOf(acceptor, world.snapshotOf(process));
-    const isPromise = step.name === 'promise' || state === undefined || acceptPromises(state);
+    const isPromise = step.name === 'promise' || state === undefined || isSame(ballot, state.promised);
     if (bound === undefined || compareBallots(ballot, bound.ballot) >= 0)
       return [isPromise ? { ...bounds, [process]: { ballot, event: step.id } } : bounds, undefined];
     if (step.name === 'promise') return [bounds, undefined];
@@ -126,10 +125,8 @@ export const chosenForGood: Claim<readonly Attempt[], Step<typeof steps, 'propos
   },
 };
 
-/** Where a changed rule asks for more acceptors, as Flexible Paxos may, a mere majority chooses nothing. */
-function majorityIn({ processes, rules }: LiveWorld): number {
-  const { length } = those('acceptor', processes);
-  return Math.max(majorityOf(length), quorumsOf(rules, length).accepts);
+function majorityIn({ processes }: LiveWorld): number {
+  return majorityOf(those('acceptor', processes).length);
 }
 
 function proposed(attempts: readonly Attempt[], step: FoundStep<Proposal>): readonly Attempt[] {
@@ -139,7 +136,7 @@ function proposed(attempts: readonly Attempt[], step: FoundStep<Proposal>): read
 
 function accepted(attempts: readonly Attempt[], step: FoundStep<Proposal>, majority: number): readonly Attempt[] {
   return attempts.map((attempt) => {
-    if (compareBallots(attempt.ballot, step.detail.ballot) !== 0) return attempt;
+    if (!isSame(attempt.ballot, step.detail.ballot) || attempt.value !== step.detail.value) return attempt;
     const acceptors = [...new Set([...attempt.acceptors, step.process])].sort();
     const chosen = attempt.chosen ?? (acceptors.length >= majority ? step.id : null);
     return { ...attempt, acceptors, chosen };

@@ -1,10 +1,16 @@
 /** How a run ends: which values are chosen. */
 import { listOf } from '../../../core/base/words.ts';
-import type { OutcomeTelling, RunSoFar, World } from '../../../core/sim/define.ts';
-import { chosenValues, wasRequested } from './chosen.ts';
+import { type EndedRun, type OutcomeTelling, statesIn, type World } from '../../../core/sim/define.ts';
+import { hasWipe } from '../../common/has-wipe.ts';
+import { acceptor } from '../algorithm/acceptor.ts';
+import { majorityOf } from '../algorithm/cast.ts';
+import { stepsIn } from '../algorithm/messages.ts';
+import { chosenValues, quorumsIn, wasRequested } from './chosen.ts';
 
-export function outcome(_world: World, run: RunSoFar): OutcomeTelling {
+export function outcome(world: World, run: EndedRun): OutcomeTelling {
   const values = chosenValues(run).map(({ value }) => value);
+  const harm = run.verdicts.every(({ holds }) => holds !== false) && tellUnsafeDecision(world, run, values);
+  if (harm) return { result: 'harm', text: harm };
   const [value] = values;
   if (value === undefined)
     return { result: 'open', text: 'No value is chosen by the end of the run.', safe: 'No value is chosen.' };
@@ -19,4 +25,22 @@ export function outcome(_world: World, run: RunSoFar): OutcomeTelling {
     safe: `${settled}.`,
     phrases: { settled },
   };
+}
+
+/** A decision that a later ballot can overturn. No claim breaks until one does. */
+function tellUnsafeDecision(
+  world: World,
+  { scenario, trace }: EndedRun,
+  chosen: readonly string[],
+): string | undefined {
+  const [decision] = stepsIn('decide', trace);
+  if (decision === undefined || hasWipe(scenario.faults)) return undefined;
+  const { value } = decision.detail;
+  const decided = `${decision.process} has decided ${value}`;
+  if (!chosen.includes(value)) return `${decided}, which is not chosen.`;
+  const acceptors = statesIn(acceptor, world);
+  const lacking = acceptors.filter(({ accepted }) => accepted?.value !== value).length;
+  return lacking >= Math.max(majorityOf(acceptors.length), quorumsIn(scenario).promises)
+    ? `${decided}, but ${lacking} of ${acceptors.length} acceptors lack it. A later proposer can miss it.`
+    : undefined;
 }

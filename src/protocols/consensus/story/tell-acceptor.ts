@@ -3,10 +3,11 @@
 import { joined, lengthText, listOf } from '../../../core/base/words.ts';
 import type { AtStep, MessageQuery, ProcessId, Telling } from '../../../core/sim/define.ts';
 import { restartAfter } from '../../common/restarts.ts';
-import { mayAccept, mayPromise } from '../algorithm/acceptor.ts';
+import { mayAccept, mayPromise, newPromise } from '../algorithm/acceptor.ts';
 import { type Ballot, ballotText, isBelow, isSame } from '../algorithm/ballot.ts';
-import { those } from '../algorithm/cast.ts';
+import { majorityOf, those } from '../algorithm/cast.ts';
 import { lastStep, type Proposal, stepsIn } from '../algorithm/messages.ts';
+import { keepsBallot, nextRound } from '../algorithm/proposer.ts';
 import { chosenValues, quorumsIn } from './chosen.ts';
 
 export const RECENT = { latest: 200 };
@@ -45,6 +46,8 @@ export function ofRefusal(at: AtStep<{ ballot: Ballot; promised: Ballot }>): Tel
       `${who} refuses ballot ${ballotText(ballot)}: it has promised ${ballotText(promised)}, which is higher.`,
       isStuck && `${cause}, and Paxos has chosen nothing yet.`,
     ]),
+    assumes: isOwn ? [nextRound, keepsBallot] : [],
+    plain: `${who} refuses ballot ${ballotText(ballot)}.`,
     title: `${ballot.process} is refused`,
     weight: 'key',
     phrases: { fault: 'refuses' },
@@ -78,6 +81,8 @@ function ofBrokenPromise({ who, detail: { ballot, value }, past }: AtStep<Propos
   ];
   return {
     text: `${who} promised ${rival} to refuse lower ballots${restart ? ', but forgot that in a crash' : ''}. It ${fault}, and accepts ${value} in a lower ballot.`,
+    assumes: [mayPromise, newPromise],
+    plain: `${who} ${fault} to ${rival}, and accepts ${value} in a lower ballot.`,
     title: 'Broken promise',
     weight: 'harm',
     phrases: { fault },
@@ -101,6 +106,7 @@ function ofLowerAccept({
   const context = [{ ...inBallot('Accept', old.ballot), to: who }];
   return {
     text: `Paxos has chosen ${old.value}. But ${who} replaces it with ${value} ${fault}, which it should refuse.`,
+    despite: [mayAccept],
     title: 'A lower ballot',
     weight: 'harm',
     phrases: { fault },
@@ -113,7 +119,7 @@ function ofCount(at: AtStep<Proposal>): Telling {
   const { who, event, scenario, past } = at;
   const { ballot, value } = at.detail;
   const all = those('acceptor', scenario.processes).length;
-  const quorum = quorumsIn(scenario).accepts;
+  const { accepts: quorum, promises } = quorumsIn(scenario);
   const accepts = stepsIn('accept', past, RECENT);
   const votes = accepts.filter(({ detail }) => isSame(detail.ballot, ballot) && detail.value === value);
   const voters = [...new Set(votes.map(({ process }) => process))];
@@ -123,7 +129,14 @@ function ofCount(at: AtStep<Proposal>): Telling {
   const now = `${voters.length} of ${all} acceptors ${have}`;
   if (other !== undefined && voters.length >= quorum) {
     const text = `${now}, so it is chosen. But ${other.value} was chosen before.`;
-    return { text, title: 'Two values chosen', weight: 'harm', phrases: { fault: 'chosen before' }, focus };
+    return {
+      text,
+      despite: [mayAccept],
+      title: 'Two values chosen',
+      weight: 'harm',
+      phrases: { fault: 'chosen before' },
+      focus,
+    };
   }
   if (other !== undefined && accepts.some(({ detail }) => isBelow(ballot, detail.ballot))) {
     const text = `${listOf(voters)} ${have}, although ${other.value} is chosen. Accepted is not chosen: that takes ${quorum} acceptors in one ballot.`;
@@ -142,7 +155,11 @@ function ofCount(at: AtStep<Proposal>): Telling {
   const wasChosen = chosenValues({ scenario, trace: past.prefix(votes[0]?.id ?? 0) }, RECENT).length > 0;
   const isFirst = !accepts.some(({ detail }) => isBelow(detail.ballot, ballot));
   const calm = wasChosen ? undefined : tellCalm(at);
-  const idea = isFirst && 2 * quorum > all && 'Paxos needs a majority twice: first to promise, then to accept.';
+  const idea =
+    isFirst &&
+    quorum === majorityOf(all) &&
+    promises === quorum &&
+    'Paxos needs a majority twice: first to promise, then to accept.';
   return {
     text: calm
       ? `${calm.text} ${now}: ${value} is chosen.`

@@ -4,11 +4,12 @@ import { count, joined } from '../../../core/base/words.ts';
 import { type AtStep, inReach, narration, type Occasion, stateIn, type Telling } from '../../../core/sim/define.ts';
 import { restartAfter } from '../../common/restarts.ts';
 import { tellRetry } from '../../common/retries.ts';
+import { storedBallot } from '../algorithm/acceptor.ts';
 import { type Ballot, ballotText, isSame } from '../algorithm/ballot.ts';
 import { majorityOf, those } from '../algorithm/cast.ts';
 import { roundAtStart } from '../algorithm/initial.ts';
 import { ballotStartedBy, lastStep, type messages, type Proposal, type steps, stepsIn } from '../algorithm/messages.ts';
-import { adoptsValue, ownIsRequested, proposer } from '../algorithm/proposer.ts';
+import { adoptsValue, keepsReport, ownIsRequested, proposer, replyCounts } from '../algorithm/proposer.ts';
 import { hasEnoughAccepts, hasEnoughPromises } from '../algorithm/quorum.ts';
 import { quorumsIn, wasRequested } from './chosen.ts';
 import { inBallot, ofAccept, ofPromise, ofRefusal, RECENT } from './tell-acceptor.ts';
@@ -30,7 +31,8 @@ function ofPrepare(at: Occasion): Telling | undefined {
   const text = hasTimedOut
     ? `${who} times out. It asks the acceptors to promise a higher ballot, ${ballotText(ballot)}.`
     : `${who} starts a Paxos attempt, ballot ${ballotText(ballot)}. It asks the acceptors to promise to refuse all lower ballots.`;
-  const telling = { text, phrases: { now: 'asks the acceptors' }, focus: { chain: 0 } };
+  const plain = `${who} asks the acceptors to promise ballot ${ballotText(ballot)}.`;
+  const telling = { text, plain, phrases: { now: 'asks the acceptors' }, focus: { chain: 0 } };
   if (isFirst) return { ...telling, title: `${who} prepares` };
   return ofMinority(at) ?? { ...telling, title: `${who} tries again` };
 }
@@ -41,11 +43,15 @@ function ofMinority({ who, scenario, world }: Occasion): Telling | undefined {
   const acceptors = those('acceptor', scenario.processes);
   const reached = inReach(world(), who, acceptors).length;
   const needed = quorumsIn(scenario).promises;
-  if (reached >= needed) return undefined;
+  if (reached >= needed || needed > acceptors.length) return undefined;
   const fault = `is in touch with ${reached > 0 ? 'only ' : ''}${reached} of ${count(acceptors.length, 'acceptor')}`;
+  const isMinority = reached < majorityOf(acceptors.length);
   return {
-    text: `${who} ${fault}, and needs ${count(needed, 'promise')}. It tries again, but in Paxos a minority cannot choose a value.`,
-    title: 'No majority',
+    text: joined([
+      `${who} ${fault}, and needs ${count(needed, 'promise')}.`,
+      isMinority && 'It tries again, but in Paxos a minority cannot choose a value.',
+    ]),
+    title: isMinority ? 'No majority' : 'Too few acceptors',
     weight: 'harm',
     phrases: { fault },
     focus: { chain: 0, key: 'Promise', counted: { type: 'Promise' } },
@@ -59,11 +65,16 @@ function ofProposal(at: AtStep<Proposed>): Telling | undefined {
   if (state === undefined || !isSame(ballot, state.ballot)) return undefined;
   const { requested, promises, acceptors } = state;
   const focus = { chain: 0, key: 'Promise', counted: inBallot('Promise', ballot) };
-  const proposes = { rule: adoptsValue, title: `${who} proposes`, focus };
+  const proposes = {
+    assumes: [replyCounts, keepsReport, storedBallot],
+    rule: adoptsValue,
+    title: `${who} proposes`,
+    focus,
+  };
   const majority = majorityOf(acceptors.length);
   if (promises.length < majority) {
     const text = `Only ${promises.length} of ${acceptors.length} acceptors promised. ${who} needs ${majority}, but proposes ${value}.`;
-    return { ...proposes, text, rule: hasEnoughPromises };
+    return { ...proposes, text, rule: hasEnoughPromises, despite: [hasEnoughPromises] };
   }
   const now = 'A majority has promised';
   if (adopted === null && decided(ownIsRequested)?.departs) {
@@ -81,7 +92,7 @@ function ofProposal(at: AtStep<Proposed>): Telling | undefined {
   const reported = decided(adoptsValue)?.facts.reportedValue;
   if (value !== reported) {
     const text = `The promises report ${reported}, which may have won already. ${who} ignores it and proposes its own ${value}.`;
-    return { ...proposes, text, weight: 'harm', phrases: { fault: 'ignores it' } };
+    return { ...proposes, text, despite: [adoptsValue], weight: 'harm', phrases: { fault: 'ignores it' } };
   }
   if (requested === value) return { ...proposes, text: `A promise reported ${value}: ${who} proposes it again.` };
   const givesWay = { ...proposes, title: `${who} gives way`, weight: 'key', phrases: { now: 'must propose' } } as const;
@@ -139,6 +150,7 @@ function ofWrongDecision({
       `${fault}: ${who} decides ${value}, but ${other.process} has decided ${other.detail.value}.`,
       departs && `Each needed only ${facts?.accepts} of ${facts?.acceptors} acceptors, not a majority.`,
     ]),
+    despite: [hasEnoughAccepts, replyCounts],
     title: 'Two decisions',
     rule: hasEnoughAccepts,
     weight: 'harm',

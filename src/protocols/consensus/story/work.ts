@@ -55,6 +55,7 @@ function proposerWait(via: ProcessId, world: World): Wait | undefined {
   if (role !== 'preparing' && role !== 'proposing') return undefined;
   const answers = role === 'preparing' ? state.promises : state.acceptances;
   const needed = quorumsOf(state.rules, state.acceptors.length)[role === 'preparing' ? 'promises' : 'accepts'];
+  if (needed > state.acceptors.length) return undefined;
   return {
     text: `${via} has ${count(answers.length, role === 'preparing' ? 'promise' : 'acceptance')} for ${ballot}, and needs ${needed}.`,
     needs: state.acceptors.filter((id) => !answers.includes(id)),
