@@ -26,7 +26,10 @@ export const listing = [
   section(
     'When the leader gets Accepted',
     offer(hasEnoughAccepts, {
-      mistakes: { 'Half is enough': 'accepts >= servers / 2', 'Wait for all servers': 'accepts = servers' },
+      mistakes: {
+        'One acceptance less is enough': 'accepts + 1 > servers / 2',
+        'Wait for all servers': 'accepts = servers',
+      },
     }),
     'It then tells the others.',
   ),

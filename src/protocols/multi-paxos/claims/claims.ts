@@ -1,7 +1,15 @@
 /** What Multi-Paxos promises, and the moments at which it differs from a simple log. */
 import { PersistentMap } from '../../../core/base/persistent-map.ts';
 import { linearizabilityMonitor } from '../../../core/check/monitor.ts';
-import { broken, type Claim, type EventId, type Step, situationAt, stateOf } from '../../../core/sim/define.ts';
+import {
+  broken,
+  type Claim,
+  type EventId,
+  type ProcessId,
+  type Step,
+  situationAt,
+  stateOf,
+} from '../../../core/sim/define.ts';
 import { ballotText } from '../../consensus/algorithm/ballot.ts';
 import { votesFor } from '../algorithm/leader.ts';
 import { commandText, type Entry, isSameCommand, steps } from '../algorithm/messages.ts';
@@ -10,8 +18,8 @@ import { server } from '../algorithm/server.ts';
 import { majorityOf, openSlots } from '../algorithm/state.ts';
 
 interface Choices {
-  /** By slot and ballot: how many servers have accepted. A server records each acceptance once. */
-  readonly votes: PersistentMap<number>;
+  /** By slot, ballot and command: the servers that have accepted. */
+  readonly votes: PersistentMap<readonly ProcessId[]>;
   /** By slot: the first value that was chosen. */
   readonly chosen: PersistentMap<Pick<Entry, 'command'> & { readonly event: EventId }>;
 }
@@ -31,10 +39,10 @@ export const oneValueASlot: Claim<Choices, Step<typeof steps, 'accept' | 'learn'
       const message = `${process} learns ${commandText(command)} for slot ${slot}, but another value or none was chosen.`;
       return [memory, broken([id], message)];
     }
-    const key = `${slot} ${ballotText(detail.ballot)}`;
-    const count = (memory.votes.get(key) ?? 0) + 1;
-    const [votes, { chosen }] = [memory.votes.set(key, count), memory];
-    if (count < majorityOf(world.processes.length)) return [{ votes, chosen }, undefined];
+    const key = `${slot} ${ballotText(detail.ballot)} ${command?.client}/${command?.request}`;
+    const voters = [...new Set([...(memory.votes.get(key) ?? []), process])].sort();
+    const [votes, { chosen }] = [memory.votes.set(key, voters), memory];
+    if (voters.length < majorityOf(world.processes.length)) return [{ votes, chosen }, undefined];
     if (first === undefined) return [{ votes, chosen: chosen.set(String(slot), { command, event: id }) }, undefined];
     const message = `Two values are chosen for slot ${slot}: first ${commandText(first.command)}, now ${commandText(command)}.`;
     return [{ votes, chosen }, broken([first.event, id], message)];

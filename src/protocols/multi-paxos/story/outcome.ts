@@ -1,13 +1,23 @@
 /** How a run ends: whether there is a leader, and one log. */
 import { noLeader } from '#strings/cluster.ts';
 import { count } from '../../../core/base/words.ts';
-import { type OutcomeTelling, type RunSoFar, statesIn, type World } from '../../../core/sim/define.ts';
+import {
+  type EndedRun,
+  type OutcomeTelling,
+  operationText,
+  statesIn,
+  type Trace,
+  type World,
+} from '../../../core/sim/define.ts';
 import { workingLeader } from '../../common/leader.ts';
-import { lastStep, stepsIn } from '../algorithm/messages.ts';
+import { unappliedWrite } from '../../common/unapplied.ts';
+import { commandText, lastStep, stepsIn } from '../algorithm/messages.ts';
 import { server } from '../algorithm/server.ts';
 import { clusterOf } from './work.ts';
 
-export function outcome(world: World, { trace }: RunSoFar): OutcomeTelling {
+export function outcome(world: World, { trace, verdicts }: EndedRun): OutcomeTelling {
+  const harm = verdicts.every(({ holds }) => holds !== false) && tellWrongEffect(trace);
+  if (harm) return { result: 'harm', text: harm };
   const safe = 'No slot has two chosen values.';
   const leader = workingLeader(clusterOf(world));
   if (leader === undefined) return { result: 'open', text: noLeader, safe };
@@ -24,4 +34,20 @@ export function outcome(world: World, { trace }: RunSoFar): OutcomeTelling {
   const settled = 'Every command is answered, and no slot has two chosen values.';
   const text = `${settled} Phase 1 was completed ${leaders === 1 ? 'once' : `${leaders} times`} for ${count(slots, 'slot')}.`;
   return { result: 'fine', title: 'One log', text, safe, phrases: { settled } };
+}
+
+/** A write that takes effect twice or never breaks no claim until a client reads it. */
+function tellWrongEffect(trace: Trace): string | undefined {
+  const slots = new Map<string, number>();
+  for (const { detail } of stepsIn('apply', trace)) {
+    const { slot, command } = detail;
+    if (command === null || command.op === 'read') continue;
+    const request = `${command.client}/${command.request}`;
+    const first = slots.get(request) ?? slot;
+    if (first !== slot)
+      return `One request, ${commandText(command)}, took effect twice: in slots ${first} and ${slot}.`;
+    slots.set(request, slot);
+  }
+  const lost = unappliedWrite(trace, new Set(slots.keys()));
+  return lost && `${lost.client} was told that ${operationText(lost)} is done, but it never took effect.`;
 }

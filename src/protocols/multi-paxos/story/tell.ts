@@ -79,6 +79,7 @@ function ofLead({ who, detail: { ballot }, world, past, decided }: AtStep<{ ball
       old === who
         ? `${who} has ${now}, so it leads ballot ${ballot.round}. While it leads, it needs only phase 2.`
         : `${who} has ${now}, counting its own. So it leads ballot ${ballot.round} in place of ${old}, after one round trip.`,
+    plain: `${who} leads ballot ${ballot.round}.`,
     title: `${who} leads`,
     weight: ballot.round > 1 ? 'key' : 'turn',
     phrases: { now },
@@ -129,6 +130,7 @@ function ofSecondChoice({ who, detail, world, departed }: AtStep<Proposal>): Tel
   const accept = { ...inSlot('Accept', slot), from: ballot.process, to: who };
   return {
     text: `${settled}, but ${ballot.process} ${fault}, the first value that it saw. A majority accepts it, so two values are chosen.`,
+    plain: `${settled}. Now a majority has accepted ${commandText(command)} for it too.`,
     title: 'Two values are chosen',
     weight: 'harm',
     phrases: { settled, fault },
@@ -138,8 +140,13 @@ function ofSecondChoice({ who, detail, world, departed }: AtStep<Proposal>): Tel
 
 /** Told at the leader, which has counted the acceptances. */
 function ofChoice({ who, event, detail, scenario, world, past, decided }: AtStep<Entry>): Telling | undefined {
-  if (!decided(hasEnoughAccepts)) return undefined;
+  const decision = decided(hasEnoughAccepts);
+  if (!decision) return undefined;
   const { slot, command } = detail;
+  if (decision.departs) {
+    const text = `${who} takes ${commandText(command)} as chosen for slot ${slot}, without hearing from a majority.`;
+    return { text, title: 'No majority', weight: 'key', despite: [hasEnoughAccepts] };
+  }
   const now = `A majority has accepted ${commandText(command)}`;
   const settled = `it is chosen for slot ${slot}`;
   const proposal = lastStep('propose', past, (one) => one.process === who && one.detail.slot === slot);
@@ -148,7 +155,7 @@ function ofChoice({ who, event, detail, scenario, world, past, decided }: AtStep
   const also = [{ ...inSlot('Accept', slot), from: who }, reply];
   const focus = { chain: isAsked ? 3 : 2, effects: false, counted: inSlot('Accepted', slot), also, settled: reply };
   const hole = (stateIn(server, world(), who)?.applied ?? slot) + 1;
-  const choice = { rule: hasEnoughAccepts, focus };
+  const choice = { rule: hasEnoughAccepts, despite: [isNew], focus };
   if (hole < slot) {
     const fault = `slot ${hole} is still open`;
     const text = `${now}, so ${settled}. It cannot be applied: ${fault}.`;
@@ -165,7 +172,20 @@ function ofChoice({ who, event, detail, scenario, world, past, decided }: AtStep
   };
 }
 
-function ofSkip({ who, event, detail: { slot, command }, past, decided }: AtStep<Entry>): Telling | undefined {
+function ofSkip({
+  who,
+  event,
+  detail: { slot, command },
+  past,
+  decided,
+  departed,
+}: AtStep<Entry>): Telling | undefined {
+  if (departed(isNew, who)?.result === false)
+    return {
+      text: `${who} skips ${commandText(command)} in slot ${slot}.`,
+      title: 'A command is skipped',
+      despite: [isNew],
+    };
   const facts = decided(hasEnoughAccepts) && decided(isNew)?.facts;
   if (!facts || facts.request !== command?.request || facts.request !== facts.last) return undefined;
   const settled = `${who} applies it only once`;
@@ -200,6 +220,7 @@ function ofDoubledRead({ who, event, past, departed }: AtEvent<'respond'>): Tell
   const also = [{ type: 'Request', from: who, to: leader, until: event.at - 1 }];
   return {
     text: `One append, ${commandText(first.command)}, arrived again and took slots ${first.slot} and ${last?.slot}. ${leader} has applied both, so ${fault}.`,
+    despite: [isNew],
     title: 'Applied twice',
     weight: 'harm',
     phrases: { fault },

@@ -2,6 +2,7 @@
 
 import { lastLeader, nobody } from '#strings/cluster.ts';
 import {
+  fewest,
   type Measure,
   operationWork,
   type ProcessId,
@@ -14,9 +15,9 @@ import {
 } from '../../../core/sim/define.ts';
 import { type Cluster, clusterWait, leaderWork, roleIn, workingLeader } from '../../common/leader.ts';
 import { compareBallots } from '../../consensus/algorithm/ballot.ts';
-import { votesFor } from '../algorithm/leader.ts';
+import { hasEnoughAccepts, hasEnoughPromises, votesFor } from '../algorithm/leader.ts';
 import { server } from '../algorithm/server.ts';
-import { majorityOf, openSlots } from '../algorithm/state.ts';
+import { openSlots } from '../algorithm/state.ts';
 
 const NO_BALLOT = { round: 0, process: '' };
 
@@ -41,20 +42,30 @@ export function waitsFor(process: ProcessId, world: World, { trace }: RunSoFar):
     const state = stateIn(server, world, id);
     if (state === undefined) return undefined;
     const { peers } = state.self;
-    const has = (answers: readonly ProcessId[], what: string): Wait => ({
-      text: `${id} has ${answers.length} of the ${majorityOf(peers.length + 1)} ${what}.`,
-      needs: peers.filter((peer) => !answers.includes(peer)),
-    });
+    const has = (
+      answers: readonly ProcessId[],
+      what: string,
+      isEnough: (count: number) => boolean,
+    ): Wait | undefined => {
+      const needed = fewest(peers.length + 1, isEnough);
+      if (needed <= answers.length || needed > peers.length + 1) return undefined;
+      return {
+        text: `${id} has ${answers.length} of the ${needed} ${what}.`,
+        needs: peers.filter((peer) => !answers.includes(peer)),
+      };
+    };
     if (roleIn(world, id) === 'candidate')
       return has(
         state.promises.map(({ from }) => from),
         'promises that it needs',
+        (length) =>
+          hasEnoughPromises({ ...state, promises: Array.from({ length }, () => ({ from: id, accepted: [] })) }),
       );
     const [slot] = openSlots(state, state.next);
     if (slot === undefined) return undefined;
     const votes = votesFor(state, slot);
     return votes.length > 0
-      ? has(votes, `acceptances that slot ${slot} needs`)
+      ? has(votes, `acceptances that slot ${slot} needs`, (accepts) => hasEnoughAccepts(state, { accepts }))
       : { text: `${id} has proposed nothing for slot ${slot}, and cannot apply later slots before it.` };
   });
 }
