@@ -28,7 +28,7 @@ export const flaws = defineFlaws([
     rule: 'An operation depends on the state and the log entry alone; a time that it needs is read once and put into the entry.',
     source: 'Schneider 1990, §2; Kleppmann, chapter 11, State machine replication',
     changes: { 'time-of-change': 'clock' },
-    breaks: ['same-state'],
+    breaks: ['same-state', 'converges'],
   },
   {
     id: 'skip-duplicate-check',
@@ -44,6 +44,6 @@ export const flaws = defineFlaws([
     rule: 'An entry is applied after all those before it; while one is missing, the later ones wait.',
     source: 'Schneider 1990, §3',
     changes: { 'no-gap': 'true' },
-    breaks: ['same-order', 'linearizable'],
+    breaks: ['same-order', 'linearizable', 'converges'],
   },
 ]);

@@ -3,6 +3,7 @@
 import { bilingual } from '#language';
 import { PersistentMap } from '../../../core/base/persistent-map.ts';
 import {
+  allConnected,
   broken,
   type Claim,
   type EventId,
@@ -89,15 +90,21 @@ export const once: Claim<PersistentMap<EventId>> = {
   },
 };
 
-export const converges: Claim<null> = {
+/** Remembers whether a disk was lost: the sequencer may then have begun another log. */
+export const converges: Claim<boolean> = {
   id: 'converges',
   claim: 'When commands stop and the replicas are connected, all reach the same state.',
   source: `${SOURCE}, §3`,
-  on: [],
-  start: null,
-  observe: () => [null, undefined],
-  conclude: (_, world) => {
+  on: ['restart'],
+  start: false,
+  observe: (wasWiped, _, event) => [wasWiped || 'wiped' in event, undefined],
+  conclude: (wasWiped, world) => {
     const behind = behindIn(world);
+    const [sequencer = ''] = world.processes;
+    const appliedBy = (process: ProcessId) => stateOf(replica, world.snapshotOf(process))?.applied ?? 0;
+    const diverged = behind.find((process) => appliedBy(process) >= appliedBy(sequencer));
+    if (diverged && !wasWiped && allConnected(world))
+      return broken([], bilingual(strings.staysDifferent, diverged, sequencer));
     return behind.length === 0
       ? upheld(bilingual(strings.allInSameState))
       : undecided(bilingual(strings.behindAtEnd, behind.join(', ')));

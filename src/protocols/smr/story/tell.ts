@@ -46,6 +46,8 @@ function ofAppend({ who, event, detail: { index }, world, past }: AtStep<{ index
   const sentence = past.steps('append').length > index ? strings.reusesIndex : strings.putsAtIndex;
   return {
     text: sentence(who, commandText(entry), index),
+    assumes: [leavesNoGap],
+    plain: `${strings.appends(who, commandText(entry), index)}.`,
     title: strings.indexGiven(index),
     weight: index <= FIRST_ENTRIES ? 'turn' : 'detail',
     focus: { effects: false, also: [{ type: 'Entries', from: who, since: event.at }], key: 'Entries' },
@@ -70,7 +72,13 @@ function ofLoss({ event, world, past }: AtEvent<'lost'>): Telling | undefined {
 function ofHarm(at: AtStep<Applied>): Telling | undefined {
   const { who, detail, past, departed } = at;
   const { index, command, what, log, state } = detail;
-  const harm = { title: strings.replicasDiffer, weight: 'harm', focus: ARRIVAL } as const;
+  const despite = detail.effective ? [leavesNoGap, isNew] : [leavesNoGap];
+  const harm = {
+    title: strings.replicasDiffer,
+    weight: 'harm',
+    focus: ARRIVAL,
+    despite,
+  } as const;
   const first = stepsIn('apply', past, RECENT).find((one) => one.detail.index === index);
   if (first !== undefined && first.detail.command !== command) {
     if (who === past.lanes[0]) return { ...harm, text: strings.reusesIndex(who, what, index) };
@@ -82,8 +90,14 @@ function ofHarm(at: AtStep<Applied>): Telling | undefined {
   }
   if (first?.detail.log === log && first.detail.state !== state)
     return detail.replayed
-      ? { ...harm, text: strings.replaysWithClock(who), rule: timeOfChange, covers: restartOf(who) }
-      : { ...harm, text: strings.readsOwnClock(who), rule: timeOfChange };
+      ? {
+          ...harm,
+          text: strings.replaysWithClock(who),
+          plain: strings.readsOwnClock(who),
+          rule: timeOfChange,
+          covers: restartOf(who),
+        }
+      : { ...harm, text: strings.readsOwnClock(who), despite: [timeOfChange], rule: timeOfChange };
   if (!departed(isNew, who) || !isRepeat(at)) return undefined;
   return { ...harm, text: strings.appliesAgain(who, what, index), title: strings.appliedTwice, focus: retryFocus(at) };
 }
@@ -93,11 +107,19 @@ function ofApplied(at: AtStep<Applied>): Telling | undefined {
   if (detail.replayed) {
     if (departed(timeOfChange, who)) return undefined;
     const text = strings.replays(who, detail.index);
-    return { text, title: strings.replay, weight: 'key', focus: ARRIVAL, covers: restartOf(who) };
+    return { text, despite: [isNew], title: strings.replay, weight: 'key', focus: ARRIVAL, covers: restartOf(who) };
   }
   if (detail.effective) return ofLag(at) ?? ofLevel(at);
+  if (departed(isNew, who)?.result === false)
+    return {
+      text: strings.skips(who, detail.what, detail.index),
+      title: strings.titleSkips(who),
+      weight: 'key',
+      despite: [isNew],
+    };
   return {
     text: (isRepeat(at) ? strings.changesNothing : strings.isOutdated)(who, detail.what, detail.index),
+    despite: [isNew],
     title: strings.retrySkipped,
     weight: 'key',
     // A later entry of the same message may be new.
@@ -147,6 +169,7 @@ function ofLevel({ detail, world, scenario }: AtStep<Applied>): Telling | undefi
   const also = ['Request', 'Order'].map((type) => ({ type, where }));
   return {
     text: strings.allAgree(settled),
+    despite: [isNew, timeOfChange],
     title: strings.replicasAgree,
     weight: detail.index < FIRST_ENTRIES ? 'detail' : scenario.faults.length === 0 ? 'key' : 'turn',
     phrases: { settled },
