@@ -38,6 +38,9 @@ const RECENT = { latest: 60 };
 /** Draws only the messages that the sentence names. */
 const QUIET = { chain: 0, effects: false };
 
+/** A sentence that takes its numbers from the decisions is true of any version of these. */
+const COUNTS = [quorumSize, isPrepared, isCommitted, joinsOthers, hasEnoughCalls, hasEnoughReplies];
+
 export const tell = narration<typeof messages, typeof steps>({
   steps: {
     accept: (at) => (at.who === primaryOf(at.scenario.processes, at.detail.view) ? ofProposal(at) : ofPrePrepare(at)),
@@ -74,7 +77,7 @@ function isFollowed(at: Occasion, view: number, steps: readonly FoundStep<unknow
 function ofProposal({ who, detail: { seq, command } }: AtStep<Proposal>): Telling {
   const now = `gives ${commandText(command)} the number ${seq}`;
   const text = `${who}, the primary, ${now}. Replicas execute requests in the order of their numbers.`;
-  return { text, title: 'Primary orders', phrases: { now }, focus: { chain: 1, key: 'PrePrepare' } };
+  return { text, title: 'Primary orders', despite: COUNTS, phrases: { now }, focus: { chain: 1, key: 'PrePrepare' } };
 }
 
 function ofPrePrepare(at: AtStep<Proposal>): Telling | undefined {
@@ -89,6 +92,7 @@ function ofPrePrepare(at: AtStep<Proposal>): Telling | undefined {
       return {
         text: `The primary ${deed}: it tells ${other.self.id} that number ${seq} is ${commandText(proposal.command)}, and ${who} that it is ${commandText(command)}.`,
         title: `Primary ${deed}`,
+        despite: COUNTS,
         weight: 'harm',
         phrases: { fault: `The primary ${deed}` },
         focus: { ...QUIET, also: [{ type: 'PrePrepare', where }] },
@@ -99,6 +103,7 @@ function ofPrePrepare(at: AtStep<Proposal>): Telling | undefined {
   return {
     text: `${who} hears that ${commandText(command)} is number ${seq}. The primary might lie, so it ${now}.`,
     title: 'Backups compare',
+    despite: COUNTS,
     weight: isFollowed(at, view, stepsIn('accept', past, RECENT)) ? 'turn' : 'detail',
     phrases: { now },
     focus: { chain: 1, key: 'Prepare' },
@@ -110,10 +115,12 @@ function ofPrepared(at: AtStep<Proposal>): Telling {
   const state = stateIn(replica, world(), who);
   const slot = state && slotOf(state, proposal.seq);
   const isAlone = slot?.committed === null && slot.commits.every((vote) => vote.replica === who);
-  const now = `${who} has at least ${count(decided(isPrepared)?.facts.quorum ?? 1, 'vote')}`;
+  const { departs, facts } = decided(isPrepared) ?? {};
+  const now = `${who} has at least ${count((departs ? facts?.prepares : facts?.quorum) ?? 1, 'vote')}`;
   return {
     text: `${now} for ${commandText(proposal.command)} as number ${proposal.seq}. It is prepared${isAlone ? ', but does not know who else is' : ''}.`,
     title: 'First vote',
+    despite: COUNTS,
     weight: isFollowed(at, proposal.view, stepsIn('prepared', past, RECENT)) ? 'turn' : 'detail',
     phrases: { now },
     focus: { ...QUIET, counted: { type: 'Prepare', where: (vote: Proposal) => isSameProposal(vote, proposal) } },
@@ -154,12 +161,16 @@ function ofExecution(at: AtStep<Entry>): Telling {
       focus: { ...QUIET, counted: { type: 'Prepare', where } },
     };
   const { quorum, f } = commits.facts;
-  const now = `${who} has at least ${count(quorum, 'commit vote')}`;
+  const now = `${who} has at least ${count(commits.departs ? commits.facts.commits : quorum, 'commit vote')}`;
   const liars = f === 1 ? 'one replica lies' : `${f} replicas lie`;
   const reason = `In PBFT, ${quorum} of ${scenario.processes.length} votes are enough even if ${liars}.`;
+  const plain = `${now}, and ${executes}.`;
   return {
-    text: joined([`${now}, and ${executes}.`, f > 0 && !decided(quorumSize)?.departs && reason]),
+    text: joined([plain, f > 0 && !decided(quorumSize)?.departs && reason]),
+    assumes: [isPrepared, isCommitted, hasEnoughCalls],
+    plain,
     title: 'Second vote',
+    despite: COUNTS,
     weight,
     phrases: { now, settled: 'executes' },
     focus: { ...QUIET, counted: { type: 'Commit', where } },
@@ -188,6 +199,7 @@ function ofDisagreement(at: AtStep<Entry>): Telling | undefined {
       decided(votesAgain)?.departs && 'Neither waited for commit votes.',
     ]),
     title: 'Replicas disagree',
+    despite: COUNTS,
     weight: isSequel ? 'turn' : 'harm',
     phrases: { fault },
     rule: quorum?.departs ? isCommitted : undefined,
@@ -203,6 +215,7 @@ function ofCall(at: AtStep<{ view: number; reason: 'timeout' | 'others' }>): Tel
   return {
     text: `${who} ${why} and ${now}, in which ${primaryOf(scenario.processes, detail.view)} is the primary.`,
     title: `Call for view ${detail.view}`,
+    despite: COUNTS,
     phrases: { now },
     rule: at.decided(joinsOthers)?.result ? joinsOthers : undefined,
     focus: { chain: 0 },
@@ -212,7 +225,8 @@ function ofCall(at: AtStep<{ view: number; reason: 'timeout' | 'others' }>): Tel
 function ofNewView({ who, event, detail, past, decided }: AtStep<{ view: number; kept: number }>): Telling {
   const { view, kept } = detail;
   const since = past.steps('stable').length > 0 ? ' after their last checkpoint' : '';
-  const now = `${decided(hasEnoughCalls)?.facts.calls} replicas ask for a view change`;
+  const calls = decided(hasEnoughCalls)?.facts.calls;
+  const now = `${calls === 1 ? 'One replica asks' : `${calls} replicas ask`} for a view change`;
   const report =
     kept === 0
       ? `None reports a prepared request${since}`
@@ -220,6 +234,7 @@ function ofNewView({ who, event, detail, past, decided }: AtStep<{ view: number;
   return {
     text: `${now}, so ${who} is the new primary. ${report}.`,
     title: `${who} takes over`,
+    despite: COUNTS,
     weight: 'key',
     phrases: { now },
     rule: hasEnoughCalls,
@@ -249,6 +264,7 @@ function ofAnswer({ who, event, scenario, past, decided }: AtEvent<'respond'>): 
     return {
       text: `${who} ${now}, and believes a result that a liar made up.`,
       title: 'Client is fooled',
+      despite: COUNTS,
       weight: 'harm',
       phrases: { fault: 'a liar made up' },
       rule: hasEnoughReplies,
@@ -260,6 +276,8 @@ function ofAnswer({ who, event, scenario, past, decided }: AtEvent<'respond'>): 
       `${who} ${now}, and accepts ${result ?? 'the result'}.`,
       replies > 1 && 'One liar alone cannot fool it.',
     ]),
+    assumes: [quorumSize, isPrepared, isCommitted, hasEnoughCalls],
+    plain: `${who} ${now}, and accepts ${result ?? 'the result'}.`,
     title: result === null ? 'Client accepts' : 'Client reads',
     weight: liarsAt(scenario, event.at).length > 0 && result !== null ? 'key' : 'turn',
     phrases: { settled: now, ...(lie && { fault: 'a fake reply' }) },

@@ -2,6 +2,7 @@
 
 import { count } from '../../../core/base/words.ts';
 import {
+  fewest,
   inReach,
   type Measure,
   operationWork,
@@ -18,10 +19,11 @@ import { currentOperation } from '../../common/retries.ts';
 import { countMeasure, harmMeasure } from '../../common/upkeep.ts';
 import { FAKE, liarsAt } from '../algorithm/lies.ts';
 import { commandText, stepsIn } from '../algorithm/messages.ts';
-import { votesFor } from '../algorithm/phases.ts';
+import { isCommitted, isPrepared, votesFor } from '../algorithm/phases.ts';
 import { primaryOf, quorumOf } from '../algorithm/quorums.ts';
 import { replica } from '../algorithm/replica.ts';
 import { isPrimary, type Replica, slotOf } from '../algorithm/state.ts';
+import { hasEnoughCalls } from '../algorithm/view-change.ts';
 import { disputedNumbers, upToDate } from './outcome.ts';
 
 /** Without a quorum the service is out, even if no client asks. */
@@ -69,16 +71,23 @@ export function waitsFor(process: ProcessId, world: World, { scenario }: RunSoFa
 }
 
 function replicaWait(state: Replica): Wait | undefined {
-  const { id, processes } = state.self;
-  const quorum = quorumOf(state.self);
+  const { self } = state;
+  const { id, processes } = self;
   const { view, executed, checkpoint } = state;
   const primary = primaryOf(processes, view);
   const wait = (text: string, needs = processes): Wait => ({ text: `${id} ${text}.`, needs, via: id });
+  const has = (votes: number, what: string, isEnough: (count: number) => boolean) => {
+    const needed = fewest(processes.length, isEnough);
+    return votes < needed && needed <= processes.length
+      ? wait(`has ${votes} of the ${needed} ${what} needs`)
+      : undefined;
+  };
   if (state.isChanging) {
     const calls = state.viewChanges.filter((one) => one.view === view).length;
-    return calls < quorum
-      ? wait(`has ${calls} of the ${quorum} calls that view ${view} needs`)
-      : wait(`waits for ${primary} to start view ${view}`, [primary]);
+    return (
+      has(calls, `calls that view ${view}`, (calls) => hasEnoughCalls(self, { calls })) ??
+      wait(`waits for ${primary} to start view ${view}`, [primary])
+    );
   }
   if (executed < checkpoint) return wait(`waits for the requests up to checkpoint ${checkpoint}`);
   const { proposal, prepared, prepares, commits } = slotOf(state, executed + 1);
@@ -86,9 +95,8 @@ function replicaWait(state: Replica): Wait | undefined {
     return state.pending.length === 0 || isPrimary(state)
       ? undefined
       : wait(`waits to hear from ${primary}, the primary, which request is number ${executed + 1}`);
-  const isPrepared = prepared?.view === view;
-  const votes = isPrepared ? votesFor(proposal, commits) : 1 + votesFor(proposal, prepares);
-  return wait(
-    `has ${votes} of the ${quorum} ${isPrepared ? 'commit' : 'prepare'} votes that ${commandText(proposal.command)} needs`,
-  );
+  const votes = `votes that ${commandText(proposal.command)}`;
+  return prepared?.view === view
+    ? has(votesFor(proposal, commits), `commit ${votes}`, (commits) => isCommitted(self, { commits }))
+    : has(1 + votesFor(proposal, prepares), `prepare ${votes}`, (prepares) => isPrepared(self, { prepares }));
 }

@@ -1,0 +1,51 @@
+/** What the stories of the consensus protocols say, above all when a changed rule does harm that breaks no claim. */
+import { expect, it } from 'vitest';
+import { storyText } from '../../src/node/cli/story-text.ts';
+import { outcomeOf } from '../../src/story/outcome/outcome.ts';
+import { runText } from '../support/gallery-run.ts';
+
+const RAFT = 'raft processes=3 duration=1s; network delay=10ms; set S1 electionTimeout=100ms';
+const PAXOS = 'consensus processes=4 clients=1 duration=1s; network delay=10ms; @100ms C1 write x=red';
+const MULTI_PAXOS =
+  'multi-paxos duration=1s; network delay=20ms; set S1 electionTimeout=150ms; set S2 electionTimeout=200ms; ' +
+  'set S3 electionTimeout=300ms; @250ms..600ms every=150ms C1 write x';
+const SMR = 'smr duration=1s; @100ms C1 write x=1';
+
+const run = (text: string) => runText(text.replaceAll('; ', '\n'));
+
+it.each([
+  ['may-follow "ballot > promised"', 'broken', 'None of the 3 writes got an answer', MULTI_PAXOS],
+  ['is-new "false"', 'allowed', 'x=1 is done, but it never took effect', MULTI_PAXOS],
+  ['is-new "true"', 'allowed', 'took effect twice', `${MULTI_PAXOS}; @0s drop first Reply`],
+  ['is-retry "true"', 'allowed', 'x=1 is done, but it never took effect', SMR],
+  ['enough-accepts "accepts >= 1"', 'allowed', '2 of 3 acceptors lack it', `${PAXOS}; @0s..200ms drop Accept to A2,A3`],
+  [
+    'stored-accept "none"',
+    'allowed',
+    '2 of 3 acceptors lack it',
+    `${PAXOS}; @200ms..300ms crash A1; @400ms..500ms crash A2`,
+  ],
+  ['keeps-log "false"', 'allowed', 'S3 cannot catch up', `${RAFT}; @200ms C1 write x=1; @300ms..350ms crash S3`],
+  [
+    'prepared "prepares > quorum"',
+    'broken',
+    '3 of the 4 prepare votes',
+    'pbft duration=400ms; network delay=20ms; @0s crash S4; @10ms C1 write x=1',
+  ],
+])('rule %s ends %s: %s', (rule, result, words, setting) => {
+  expect(outcomeOf(run(`${setting}; rule ${rule}`))).toMatchObject({ result, text: expect.stringContaining(words) });
+  expect(outcomeOf(run(setting)).result).toBe('fine');
+});
+
+it('tells that the no-op of a new Raft leader commits an acknowledged write', () => {
+  const story = storyText(run(`${RAFT}; set noop=true; @305ms C1 write x=3; @336ms crash S1`));
+  expect(story).toMatch(/With this no-op, S\d also commits x=3/);
+});
+
+it.each([
+  ['rule time-of-change "clock"', false],
+  ['@0s cut S1-S3', null],
+  ['@300ms wipe S1', null],
+])('judges whether replicas converge with %s', (line, holds) => {
+  expect(run(`${SMR}; ${line}`).verdicts.find(({ claim }) => claim === 'converges').holds).toBe(holds);
+});
