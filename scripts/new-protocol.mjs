@@ -15,7 +15,7 @@ if (existsSync(folder)) end(`src/protocols/${name} is there already`);
 const camel = name.replace(/-(.)/g, (_, letter) => letter.toUpperCase());
 const title = `${name.charAt(0).toUpperCase()}${name.slice(1)}`.replaceAll('-', ' ');
 cpSync(join(root, 'src/protocols/skeleton'), folder, { recursive: true });
-for (const file of readdirSync(folder, { recursive: true }).filter((one) => /\.(ts|scenario)$/.test(one))) {
+for (const file of readdirSync(folder, { recursive: true }).filter((one) => /\.(ts|scenario|mistakes)$/.test(one))) {
   rewrite(join(folder, file), (text) =>
     text
       .replace(/^skeleton\b/gm, name)
@@ -24,8 +24,8 @@ for (const file of readdirSync(folder, { recursive: true }).filter((one) => /\.(
       .replace('export const skeleton', `export const ${camel}`),
   );
 }
-renameSync(join(folder, 'skeleton.topic'), join(folder, `${name}.topic`));
-renameSync(join(folder, 'skeleton-practice.ts'), join(folder, `${name}-practice.ts`));
+for (const ending of ['.topic', '.mistakes', '-practice.ts'])
+  renameSync(join(folder, `skeleton${ending}`), join(folder, `${name}${ending}`));
 writeFileSync(join(folder, 'synonyms.txt'), `${name}: ${title}\n`);
 rewrite(join(root, 'src/protocols/registry.ts'), (text) => text.replace("['skeleton'", `['skeleton', '${name}'`));
 const golden = join(root, 'tests/runs', `${name}-first.scenario`);

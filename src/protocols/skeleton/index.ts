@@ -5,7 +5,7 @@ import { flaws, listing } from './algorithm/listing.ts';
 import { messages, steps } from './algorithm/messages.ts';
 import { options } from './algorithm/options.ts';
 import { keepsCount, pinger } from './algorithm/pinger.ts';
-import { roundsGrow, unanswered } from './claims/claims.ts';
+import { ownPong, roundsGrow, unanswered } from './claims/claims.ts';
 import { scene } from './figures/scene.ts';
 import { outcome } from './story/outcome.ts';
 import { tell } from './story/tell.ts';
@@ -31,7 +31,7 @@ export const skeleton = defineProtocol({
   options,
   listing,
   flaws,
-  always: [roundsGrow],
+  always: [roundsGrow, ownPong],
   sometimes: [unanswered],
   tell,
   outcome,

@@ -19,4 +19,4 @@ export type PingEvent = EventsOf<typeof messages>;
 export const steps = {};
 
 /** Here are also `step`, to record one, and `stepOf` and `stepsIn`, to read the trace. */
-export const { send } = vocabularyOf(messages, steps);
+export const { send, messageOf } = vocabularyOf(messages, steps);

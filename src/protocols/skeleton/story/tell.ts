@@ -26,5 +26,10 @@ function ofPong({ who, from, payload, decided }: AtArrival<Ping>): Telling {
 function ofTimeout({ who, world }: Occasion): Telling | undefined {
   const { snapshotBefore, lastEvent } = world().processes.find(({ id }) => id === who) ?? {};
   if (snapshotBefore?.value !== 'waiting' || lastEvent === undefined || 'payload' in lastEvent) return undefined;
-  return { text: `${who} has no pong for its last ping, and begins a new round.`, title: `${who} gets no pong` };
+  // A changed rule may have ignored the pong, so the sentence is withheld once that rule has departed.
+  return {
+    text: `${who} has no pong for its last ping, and begins a new round.`,
+    assumes: [pongCounts],
+    title: `${who} gets no pong`,
+  };
 }
