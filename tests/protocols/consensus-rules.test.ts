@@ -1,8 +1,13 @@
 /** What the stories of the consensus protocols say, above all when a changed rule does harm that breaks no claim. */
+import fc from 'fast-check';
 import { expect, it } from 'vitest';
+import { runToEnd } from '../../src/core/sim/engine/simulation.ts';
 import { storyText } from '../../src/node/cli/story-text.ts';
+import { toldOutcome } from '../../src/story/outcome/account.ts';
 import { outcomeOf } from '../../src/story/outcome/outcome.ts';
 import { runText } from '../support/gallery-run.ts';
+import { runCount } from '../support/run-count.ts';
+import { scenarioArbitrary } from '../support/scenario-arbitrary.ts';
 
 const RAFT = 'raft processes=3 duration=1s; network delay=10ms; set S1 electionTimeout=100ms';
 const PAXOS = 'consensus processes=4 clients=1 duration=1s; network delay=10ms; @100ms C1 write x=red';
@@ -48,4 +53,13 @@ it.each([
   ['@300ms wipe S1', null],
 ])('judges whether replicas converge with %s', (line, holds) => {
   expect(run(`${SMR}; ${line}`).verdicts.find(({ claim }) => claim === 'converges').holds).toBe(holds);
+});
+
+it.each([RAFT, PAXOS, MULTI_PAXOS, SMR])('finds none of these harms under the original rules (%#)', (setting) => {
+  const { protocol } = run(setting);
+  const scenarios = fc.sample(scenarioArbitrary(protocol, { duration: 2_000_000 }), { seed: 1, numRuns: runCount(20) });
+  for (const scenario of scenarios)
+    expect(toldOutcome(runToEnd({ ...scenario, flaws: [] }, protocol)).text).not.toMatch(
+      /cannot catch up|has decided|took effect/,
+    );
 });

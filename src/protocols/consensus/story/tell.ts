@@ -18,7 +18,7 @@ type Proposed = Proposal & { readonly adopted: Ballot | null };
 
 export const tell = narration<typeof messages, typeof steps>({
   steps: { promise: ofPromise, refuse: ofRefusal, propose: ofProposal, accept: ofAccept, decide: ofWrongDecision },
-  roles: { preparing: ofPrepare },
+  roles: { preparing: ofPrepare, choosing: ofEarlyChoice },
   events: { send: tellRetry, step: tellRetry },
 });
 
@@ -56,6 +56,14 @@ function ofMinority({ who, scenario, world }: Occasion): Telling | undefined {
     phrases: { fault },
     focus: { chain: 0, key: 'Promise', counted: { type: 'Promise' } },
   };
+}
+
+/** The role's own words speak of a majority. Without a delay, the proposal tells it. */
+function ofEarlyChoice({ who, decided }: Occasion): Telling | undefined {
+  const decision = decided(hasEnoughPromises);
+  if (!decision?.departs || decided(adoptsValue)) return undefined;
+  const text = `${who} goes on with ${count(decision.facts.promises, 'promise')}, which is not a majority.`;
+  return { text, title: 'Too few promises', despite: [hasEnoughPromises] };
 }
 
 function ofProposal(at: AtStep<Proposed>): Telling | undefined {
