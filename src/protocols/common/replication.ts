@@ -28,7 +28,8 @@ export interface Replication {
   readonly scenario: Scenario;
 }
 
-export function replicationWork(world: World, replication: Replication): readonly Work[] {
+/** `agree`: the survivors hold the same data. A wrong merge can receive every update and still miss that. */
+export function replicationWork(world: World, replication: Replication, agree: boolean): readonly Work[] {
   const all = replicasIn(world);
   const owed = survivors(world);
   const arrivalOf = arrivalsOf(replication, world.at);
@@ -52,14 +53,20 @@ export function replicationWork(world: World, replication: Replication): readonl
     const until = erased.reduce((latest, one) => Math.max(latest, arrivalOf(one, process)), from);
     return [until === Infinity ? { process, from, status: 'waiting' } : { process, from, until, status: 'done' }];
   });
+  const isSplit = !agree && jobs.length > 0 && [...jobs, ...refills].every(({ status }) => status === 'done');
+  const settled = jobs.map(
+    (job, index): Job =>
+      isSplit && index === jobs.length - 1 ? { ...job, status: 'waiting', until: undefined, reason: '' } : job,
+  );
   const every = `every ${owed.length < all.length ? 'remaining ' : ''}replica`;
   const tell = ({ planned, waiting }: Tally): string => {
     if (waiting === 0) return `No ${owed.length < all.length ? 'remaining ' : ''}replica is behind.`;
+    if (isSplit) return 'The replicas hold different data.';
     const which = planned === 1 ? 'The accepted update' : `${waiting} of ${planned} accepted updates`;
     return `${which} ${waiting === 1 ? 'has' : 'have'} not reached ${every}.`;
   };
   return [
-    { id: 'replication', jobs, tell, wait: 'The replication lag of one update' },
+    { id: 'replication', jobs: settled, tell, wait: 'The replication lag of one update' },
     { id: 'refill', jobs: refills, tell: tellRefills, wait: 'The time to refill an empty disk' },
     serviceWork(world, all.some((id) => isUp(world, id)) ? undefined : { text: 'No replica is running.' }),
   ];

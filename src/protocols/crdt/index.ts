@@ -18,6 +18,7 @@ import {
   replicasConverge,
   sameUpdatesSameState,
 } from './claims/claims.ts';
+import { keptUpdates } from './claims/kept-updates.ts';
 import { scene, sceneCaption } from './figures/scene.ts';
 import { outcome } from './story/outcome.ts';
 import { tell } from './story/tell.ts';
@@ -84,7 +85,7 @@ export const crdt = defineProtocol({
   operations: ['read', 'write'],
   ownOperations,
   roles: { replica: 'following' },
-  always: [sameUpdatesSameState, countedOnce, removedStaysRemoved, causalOrder],
+  always: [sameUpdatesSameState, countedOnce, removedStaysRemoved, causalOrder, ...keptUpdates],
   atEnd: [replicasConverge],
   sometimes: [heldBack],
   listing,

@@ -59,7 +59,7 @@ it('keeps every claim, and makes one update of each request that succeeds', { ti
     expect(
       run.verdicts.map(({ holds }) => holds),
       storm(seed),
-    ).toEqual([true, true, true, true, true]);
+    ).toEqual(Array(8).fill(true));
     const [{ data }] = statesIn(replica, worldAt(run, run.reached));
     const updates = Object.values(data.seen).reduce((sum, number) => sum + number);
     const ended = (wanted) => run.trace.operations.filter(({ status }) => status === wanted).length;

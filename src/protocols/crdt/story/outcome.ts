@@ -4,6 +4,7 @@ import { count } from '../../../core/base/words.ts';
 import type { EndedRun, OutcomeTelling, World } from '../../../core/sim/define.ts';
 import { survivorsDo, wipeHarm } from '../../common/replication.ts';
 import { stepsIn } from '../algorithm/messages.ts';
+import { mergedCounts } from '../algorithm/types/counter.ts';
 import { changeText, contentOf } from '../algorithm/words.ts';
 import { haveSameState } from '../claims/claims.ts';
 import { lostWrites, replicationOf, survivingStates } from './work.ts';
@@ -29,7 +30,12 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling {
   const made = count(updates.length, 'update');
   for (const [id, fault] of HARMS)
     if (verdicts.some(({ claim, holds }) => claim === id && holds === false))
-      return { text: `${fault}. ${ending} after ${made}.`, result: 'harm', phrases: { fault } };
+      return {
+        text: `${fault}. ${ending} after ${made}.`,
+        assumes: [mergedCounts],
+        result: 'harm',
+        phrases: { fault },
+      };
   if (!agree) return { text: `${ending}.`, result: 'open' };
   const lost = lostWrites(updates, first).at(-1);
   if (lost === undefined)

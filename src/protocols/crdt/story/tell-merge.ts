@@ -1,6 +1,6 @@
 /** The sentence for a merge: which rule has joined the two states, and with what result. */
 import { type AtStep, stateOf, type Telling } from '../../../core/sim/define.ts';
-import { areConcurrent, type Data, type Update } from '../algorithm/data.ts';
+import { areConcurrent, type Data, emptyData, type Update } from '../algorithm/data.ts';
 import type { Merged } from '../algorithm/messages.ts';
 import { isSame, replica } from '../algorithm/replica.ts';
 import { counterValue, mergedCounts } from '../algorithm/types/counter.ts';
@@ -16,6 +16,14 @@ type AtMerge = AtStep<Merged> & Merge & { readonly data: Data };
 export function ofMerge(at: AtStep<Merged>): Telling {
   const { who, past, event } = at;
   const { from, changed, content } = at.detail;
+  // Without any count, the step's own words would speak of an empty set.
+  if (content === contentOf(emptyData([])) && at.decided(mergedCounts))
+    return {
+      text: `${who} merges the state of ${from} and has the count 0.`,
+      title: `${who} merges to 0`,
+      despite: [mergedCounts],
+      focus: { chain: 1 },
+    };
   if (!changed) {
     const isCopy = !past.streams && past.copy(past.cause(event.id)) > 1;
     const text = isCopy
@@ -115,7 +123,7 @@ function ofRemoved(at: AtMerge): Telling | undefined {
   if (!lacks(data, removed)) return undefined;
   const settled = 'it stays removed';
   const text = `${who} merges to ${contentOf(data)}. One replica had seen the add of ${removed.element} (tag ${tagText(removed)}) and removed it, so ${settled}.`;
-  return { text, rule: comparisonOf(removed.number, false, at), phrases: { settled } };
+  return { text, assumes: [itemStays], rule: comparisonOf(removed.number, false, at), phrases: { settled } };
 }
 
 /** `updates`: those that the merge brings together. */

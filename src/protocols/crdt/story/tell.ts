@@ -90,6 +90,7 @@ function ofEarly(
     title: isHeld ? `${who} holds ${tagText(update)} back` : 'Applied too early',
     weight: isHeld ? 'key' : 'harm',
     rule: isLast ? mayApply : undefined,
+    despite: missing.length > 0 ? [mayApply] : [],
     phrases: { now, fault },
     focus: {
       chain: 2,
@@ -121,6 +122,7 @@ function ofApplied(at: AtStep<Carried>): Telling | undefined {
     return {
       text: `${quoted(remove)} overtook ${quoted(update)} and was applied first. Now the add arrives, so ${fault}.`,
       title: 'The add comes last',
+      despite: [mayApply],
       weight: 'harm',
       phrases: { now: 'the add arrives', fault },
       focus: { chain: 2, also: [...requestsOf(past, isRemove), { ...operationsWith(isRemove), to: who }] },
@@ -136,6 +138,7 @@ function ofApplied(at: AtStep<Carried>): Telling | undefined {
   return {
     text: `${who} applies ${before}${quoted(update)}${place}. It ${settled}.`,
     title: `${who} applies ${tagText(update)}`,
+    despite: [mayApply],
     weight: others.length > 0 ? 'key' : 'turn',
     phrases: { now: quoted(update), settled },
     focus: others.length > 0 ? { chain: 2, also: others } : { chain: 1 },

@@ -17,15 +17,17 @@ import { storeClients } from '../../common/store-clients.ts';
 import type { Update } from '../algorithm/data.ts';
 import { payloadAt, requestText, stepsIn, updateText } from '../algorithm/messages.ts';
 import { hasApplied, type Replica, replica } from '../algorithm/replica.ts';
-import { combine, covers, type Vector } from '../algorithm/types/ids.ts';
+import { combine, compareStamps, covers, type Vector } from '../algorithm/types/ids.ts';
 import { contentOf } from '../algorithm/words.ts';
+import { haveSameState } from '../claims/claims.ts';
 
 export const { tellClient, clientWait } = storeClients({ name: (operation) => `“${requestText(operation)}”` });
 
 export function work(world: World, run: RunSoFar): readonly Work[] {
   // "There is nothing to remove" is a proper answer.
   const jobs = operationJobs(run).map((job) => (job.status === 'refused' ? { ...job, status: 'done' as const } : job));
-  return [...operationWork(run, jobs), ...replicationWork(world, replicationOf(run))];
+  const agree = survivingStates(world).every((state, _, [first]) => haveSameState(state, first));
+  return [...operationWork(run, jobs), ...replicationWork(world, replicationOf(run), agree)];
 }
 
 export function measures(world: World, { trace }: RunSoFar): readonly Measure[] {
@@ -39,13 +41,20 @@ export function survivingStates(world: World): readonly Replica[] {
   return survivors(world).flatMap((id) => stateIn(replica, world, id) ?? []);
 }
 
-/** The writes that a replica got and whose values are gone, although no later write of the key had seen them. */
+/** The writes that a replica has discarded for a concurrent one, and that no later write of the key had seen. */
 export function lostWrites(updates: readonly Update[], state: Replica): readonly Update[] {
   const writes = updates.filter((update) => update.op === 'write').filter((write) => hasApplied(state, write));
   const seen = new Map<string, Vector>();
   for (const { key, needs } of writes) seen.set(key, combine(needs, seen.get(key) ?? {}, Math.max));
   const values = new Map(state.data.registers.map(({ key, value }) => [key, value]));
-  return writes.filter((write) => !covers(seen.get(write.key) ?? {}, write) && values.get(write.key) !== write.value);
+  const isAfterWinner = ({ key, needs }: (typeof writes)[number]) => {
+    const held = state.data.registers.find((one) => one.key === key);
+    return held && writes.some((one) => compareStamps(one, held) === 0 && covers(needs, one));
+  };
+  return writes.filter(
+    (write) =>
+      !covers(seen.get(write.key) ?? {}, write) && values.get(write.key) !== write.value && !isAfterWinner(write),
+  );
 }
 
 export function waitsFor(process: ProcessId, world: World, run: RunSoFar): Wait | undefined {

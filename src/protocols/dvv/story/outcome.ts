@@ -3,8 +3,9 @@
 import type { EndedRun, OutcomeTelling, World } from '../../../core/sim/define.ts';
 import { survivorsDo, wipeHarm } from '../../common/replication.ts';
 import { valuesText } from '../algorithm/messages.ts';
-import { heldAt, type Replica } from '../algorithm/replica.ts';
-import { replicationOf, survivingStates } from './work.ts';
+import { heldAt } from '../algorithm/replica.ts';
+import { nextDot, replaces } from '../algorithm/schemes.ts';
+import { replicationOf, survivingStates, survivorsAgree } from './work.ts';
 
 const HARMS = [
   ['no-lost-update', 'A write was lost', 'a replica discarded a value that the next writer had not seen'],
@@ -15,7 +16,13 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling {
   const { verdicts } = run;
   for (const [id, fault, cause] of HARMS)
     if (verdicts.some(({ claim, holds }) => claim === id && holds === false))
-      return { text: `${fault}: ${cause}.`, result: 'harm', phrases: { fault } };
+      return {
+        text: `${fault}: ${cause}.`,
+        assumes: [replaces, nextDot],
+        plain: `${fault}.`,
+        result: 'harm',
+        phrases: { fault },
+      };
   const damage = wipeHarm(world, replicationOf(run));
   if (damage !== undefined) return damage;
   const states = survivingStates(world);
@@ -23,12 +30,7 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling {
   const [first] = states;
   if (first === undefined || keys[0] === undefined) return { text: 'No running replica has a write.', result: 'open' };
   const safe = 'No acknowledged write is lost.';
-  const idsOf = (state: Replica): string =>
-    keys
-      .flatMap((key) => heldAt(state, key).versions.map(({ id }) => id))
-      .sort()
-      .join();
-  if (new Set(states.map(idsOf)).size > 1)
+  if (!survivorsAgree(world))
     return { text: 'The replicas still differ. No write was lost so far.', result: 'open', safe };
   const key = keys.find((one) => heldAt(first, one).versions.length > 1) ?? keys[0];
   const siblings = heldAt(first, key).versions;

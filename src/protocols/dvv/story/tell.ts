@@ -24,7 +24,7 @@ import {
   type Version,
   valuesText,
 } from '../algorithm/messages.ts';
-import { countsByReplica, keepsDot, replaces, usesContext, vectorPerValue } from '../algorithm/schemes.ts';
+import { countsByReplica, keepsDot, nextDot, replaces, usesContext, vectorPerValue } from '../algorithm/schemes.ts';
 import { tellClient } from './work.ts';
 
 /** The latest writes that a moment draws. */
@@ -51,6 +51,8 @@ function ofRead({ who, detail: { key, siblings } }: At): Telling {
   const now = `returns ${valuesText(siblings, `${key}=`) || 'nothing'}`;
   return {
     text: `${who} ${now}, with a version vector that records which writes the reader has seen.`,
+    assumes: [nextDot],
+    plain: `${who} ${now}.`,
     title: `Read: ${valuesText(siblings) || 'nothing'}`,
     phrases: { now },
     focus: { chain: 1, key: 'Answer' },
@@ -68,6 +70,7 @@ function ofMerge(at: At): Telling {
     return {
       text: `${who} syncs with another replica and has ${valuesText(siblings) || 'nothing'} for ${key}.`,
       title: `${who} syncs`,
+      despite: [replaces],
       weight: 'detail',
       focus: { chain: 1 },
     };
@@ -76,6 +79,7 @@ function ofMerge(at: At): Telling {
   return {
     text: `${cause}. ${who} syncs, finds concurrent writes, and ${settled}, for a client to merge.`,
     title: 'Concurrent writes meet',
+    assumes: [replaces],
     weight: 'key',
     rule: comparison(at, false),
     phrases: { now: 'concurrent writes', settled },
@@ -111,7 +115,7 @@ function ofWrite(at: At): Telling | undefined {
     effects: false,
     also: [...writesOf([...gone, ...kept].filter((one) => !wasSeen(one))), answer],
   };
-  const shared = { focus, rule: comparison(at, kept.length === 0) };
+  const shared = { focus, rule: comparison(at, kept.length === 0), despite: [replaces, nextDot] };
   const lost = named(gone.filter((one) => !wasSeen(one)));
   const stale = named(kept.filter(wasSeen));
   if (lost !== '' || stale !== '') {
@@ -130,7 +134,7 @@ function ofWrite(at: At): Telling | undefined {
     const now = `${client} writes ${value}`;
     const dot = siblings[0]?.dot;
     const text = `${now}. ${who} stores it${dot ? ` as its write #${dot.count}. This id is called a dot` : ''}.`;
-    return { text, title: `${value} is stored`, phrases: { now }, focus: { chain: 1 } };
+    return { text, title: `${value} is stored`, despite: [nextDot], phrases: { now }, focus: { chain: 1 } };
   }
   const now = `${value} replaces ${named(gone)}`;
   if (kept.length === 0) {
@@ -138,17 +142,18 @@ function ofWrite(at: At): Telling | undefined {
     return { ...shared, text, title: `Only ${value} is left`, phrases: { now } };
   }
   const settled = `keeps ${named(siblings)} as concurrent siblings`;
+  const concurrent = { ...shared, assumes: [replaces] };
   const unseen = [value, named(gone)].includes(named(kept)) ? `the other ${named(kept)}` : named(kept);
   if (gone.length === 0) {
     const isAnswer = ({ to, payload }: FoundMessage<Get>) => to === client && answer.where(payload);
     const isMissed = lastSent('Answer', past, isAnswer)?.send !== lastReceived('Answer', past, isAnswer)?.send;
     const text = `${isMissed ? 'A reply did not arrive. ' : ''}${client} writes ${value} without having seen ${unseen}. So ${who} ${settled}.`;
-    return { ...shared, text, title: `${value} joins ${named(kept)}`, weight: 'key', phrases: { settled } };
+    return { ...concurrent, text, title: `${value} joins ${named(kept)}`, weight: 'key', phrases: { settled } };
   }
   if (kept.length > MAX_DRAWN && stamps === 'dotted' && scenario.clients.length > scenario.processes.length)
     return ofManySiblings(at);
   return {
-    ...shared,
+    ...concurrent,
     text: `${client} had seen ${named(gone)}${dotOf(gone)}, but not ${unseen}${dotOf(kept)}. So ${now}, and ${who} ${settled}.`,
     title: now,
     weight: 'key',
@@ -161,6 +166,7 @@ function ofManySiblings({ who, detail, scenario: { clients, processes } }: At): 
   return {
     text: `There are ${clients.length} clients, and ${who} keeps ${detail.siblings.length} concurrent values. Yet the vector of each value has ${settled}.`,
     title: 'Vectors stay short',
+    assumes: [replaces],
     weight: 'key',
     phrases: { settled },
     focus: { chain: 1, effects: false },
@@ -173,7 +179,8 @@ function comparison({ detail, decided }: At, isReplaced: boolean): Telling['rule
 }
 
 /** Names the cause only if nothing else can be to blame. */
-function whyWrong({ scenario, decided }: At): string {
+function whyWrong({ scenario, decided, departed }: At): string {
+  if (departed(replaces) || departed(nextDot)) return '';
   const [cause, other] = CAUSES.filter(([rule]) => decided(rule)?.departs);
   return cause && other === undefined && !hasWipe(scenario.faults) ? `${cause[1]}, so ` : '';
 }

@@ -28,7 +28,7 @@ import { judge, noHistory } from '../claims/history.ts';
 export const { tellClient, clientWait } = storeClients();
 
 export function work(world: World, run: RunSoFar): readonly Work[] {
-  return [...operationWork(run), ...replicationWork(world, replicationOf(run))];
+  return [...operationWork(run), ...replicationWork(world, replicationOf(run), survivorsAgree(world))];
 }
 
 export function measures(world: World, { trace, verdicts }: EndedRun): readonly Measure[] {
@@ -56,6 +56,12 @@ function contentOf(state: Replica): string {
 
 export function survivingStates(world: World): readonly Replica[] {
   return survivors(world).flatMap((id) => stateIn(replica, world, id) ?? []);
+}
+
+export function survivorsAgree(world: World): boolean {
+  const idsOf = (state: Replica) =>
+    Object.keys(state.keys).flatMap((key) => heldAt(state, key).versions.map(({ id }) => id));
+  return new Set(survivingStates(world).map((state) => idsOf(state).sort().join())).size === 1;
 }
 
 export function waitsFor(process: ProcessId, world: World, run: RunSoFar): Wait | undefined {

@@ -59,7 +59,7 @@ export const steps = {
 
 export type ReplicaEvent = EventsOf<typeof messages>;
 export type Of<Type extends ReplicaEvent['type']> = Extract<ReplicaEvent, { type: Type }>;
-export const { send, step, lastStep, messageAt, stepsIn, payloadAt } = vocabularyOf(messages, steps);
+export const { send, step, lastStep, messageAt, messageOf, stepsIn, payloadAt } = vocabularyOf(messages, steps);
 
 export function isLater(a: Stamp, b: Stamp): boolean {
   return a.time > b.time || (a.time === b.time && compareNames(a.process, b.process) > 0);

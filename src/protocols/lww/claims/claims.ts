@@ -12,7 +12,15 @@ import {
   type TraceEvent,
   upheld,
 } from '../../../core/sim/define.ts';
-import { type Discard, isLater, type Stamp, type steps, type Version } from '../algorithm/messages.ts';
+import {
+  type Discard,
+  isLater,
+  messageOf,
+  type Stamp,
+  stampText,
+  type steps,
+  type Version,
+} from '../algorithm/messages.ts';
 import { replica } from '../algorithm/replica.ts';
 
 /** Where and when a write was taken, in the order of happened-before. */
@@ -74,18 +82,59 @@ export const concurrentLost: Situation<Writes, Step<typeof steps, 'accept' | 'di
   },
 };
 
-export const converges: Claim<null> = {
+/** By replica and version: how often it has arrived since the replica's disk was last empty. */
+type Arrivals = PersistentMap<number>;
+
+/** One arrival settles a conflict. The others give a slower rule its chance. */
+const ROUNDS = 3;
+
+/** It counts arrivals instead of time, so no slow or faulty network can break it. */
+export const converges: Claim<Arrivals> = {
   id: 'converges',
   claim: 'When writes stop and the network works, all replicas end with the same data.',
   source: 'Kleppmann, chapter 5, Last write wins',
-  on: [],
-  start: null,
-  observe: () => [null, undefined],
-  conclude: (_, world) =>
-    new Set(world.processes.map((process) => holdings(world, process))).size === 1
-      ? upheld('At the end all replicas have the same data.')
-      : undefined,
+  on: ['receive', 'restart'],
+  start: PersistentMap.empty(),
+  observe: (arrivals, _world, event) => [withArrivals(arrivals, event), undefined],
+  conclude(arrivals, world) {
+    if (new Set(world.processes.map((process) => holdings(world, process))).size === 1)
+      return upheld('At the end all replicas have the same data.');
+    const [message] = world.processes.flatMap((one) =>
+      world.processes.flatMap((other) => conflicts(arrivals, world, one, other)),
+    );
+    return message === undefined ? undefined : broken([], message);
+  },
 };
+
+function withArrivals(arrivals: Arrivals, event: TraceEvent): Arrivals {
+  const { process = '' } = event;
+  if (event.kind === 'restart' && event.wiped)
+    return arrivals
+      .entries()
+      .reduce((rest, [name]) => (name.startsWith(`${process} `) ? rest.delete(name) : rest), arrivals);
+  const message = event.kind === 'receive' ? messageOf(event) : undefined;
+  if (message?.type !== 'Spread') return arrivals;
+  return message.payload.versions.reduce((all, version) => {
+    const name = arrivalName(process, version);
+    const times = all.get(name) ?? 0;
+    return times < ROUNDS ? all.set(name, times + 1) : all;
+  }, arrivals);
+}
+
+function arrivalName(process: ProcessId, { write, stamp }: Version): string {
+  return `${process} ${write} ${stampText(stamp)}`;
+}
+
+/** A sentence for each key on which gossip has failed to bring two replicas together. */
+function conflicts(arrivals: Arrivals, world: LiveWorld, one: ProcessId, other: ProcessId): readonly string[] {
+  const [myStore, theirStore] = [one, other].map((id) => stateOf(replica, world.snapshotOf(id))?.store);
+  const knows = (process: ProcessId, version: Version) => arrivals.get(arrivalName(process, version)) === ROUNDS;
+  return (myStore?.entries() ?? []).flatMap(([key, mine]) => {
+    const theirs = theirStore?.get(key);
+    if (!theirs || theirs.value === mine.value || !knows(one, theirs) || !knows(other, mine)) return [];
+    return `${one} ends with ${key}=${mine.value} and ${other} with ${key}=${theirs.value}, although each has received the other’s value several times.`;
+  });
+}
 
 function holdings(world: LiveWorld, process: ProcessId): string {
   const { store } = stateOf(replica, world.snapshotOf(process)) ?? {};

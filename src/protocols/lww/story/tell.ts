@@ -1,9 +1,11 @@
 /** The sentence of the moment: which write gets which timestamp, and which one is lost for it. */
 import { type AtStep, type MessageQuery, narration, stateIn, type Telling } from '../../../core/sim/define.ts';
 import { type Discard, lastStep, type messages, type Of, type steps, type Version } from '../algorithm/messages.ts';
-import { hybridStamp, lamportStamp, laterWins, replica } from '../algorithm/replica.ts';
+import { hybridStamp, lamportStamp, laterWins, onReceive, replica } from '../algorithm/replica.ts';
 import { type Accepted, acceptOf, happenedBefore, timestampText, wasCutOff, writeText } from './stamps.ts';
 import { tellClient } from './work.ts';
+
+const CLOCK_RULES = [onReceive, lamportStamp, hybridStamp];
 
 export const tell = narration<typeof messages, typeof steps>({
   steps: { accept: ofAccept, discard: ofDiscard },
@@ -21,8 +23,12 @@ function ofAccept({ who, detail, event, world, decided }: AtStep<Version>): Tell
     : [lamportStamp, 'one more than the highest that it has seen'];
   const now = `${who} accepts ${writeText(detail)}`;
   const why = decided(rule)?.departs ? 'the time on its own clock' : usual;
+  const stamped = `${now} with timestamp ${timestampText(state, detail.stamp.time)}`;
   return {
-    text: `${now} with timestamp ${timestampText(state, detail.stamp.time)}: ${why}.`,
+    text: `${stamped}: ${why}.`,
+    assumes: [onReceive],
+    despite: [laterWins],
+    plain: `${stamped}.`,
     title: `${writeText(detail)} is written`,
     weight: 'key',
     rule,
@@ -31,7 +37,22 @@ function ofAccept({ who, detail, event, world, decided }: AtStep<Version>): Tell
   };
 }
 
-function ofDiscard({ who, detail, scenario, past, world, decided, departed }: AtStep<Discard>): Telling | undefined {
+function ofDiscard(at: AtStep<Discard>): Telling | undefined {
+  const { who, detail, past } = at;
+  const winner = at.departed(laterWins) && acceptOf(detail.winner, past);
+  const lost = writeText(detail);
+  // Another replica may choose otherwise, so the write need not be lost.
+  const told = winner
+    ? {
+        text: `${who} keeps ${writeText(winner.detail)} and discards ${lost}.`,
+        title: `${who} discards ${lost}`,
+        focus: { chain: 1, effects: false },
+      }
+    : ofComparison(at);
+  return told && { ...told, despite: [laterWins, ...CLOCK_RULES] };
+}
+
+function ofComparison({ who, detail, scenario, past, world, decided, departed }: AtStep<Discard>): Telling | undefined {
   const state = stateIn(replica, world(), who);
   const [winner, loser] = [detail.winner, detail.loser].map((write) => acceptOf(write, past));
   if (state === undefined || winner === undefined || loser === undefined) return undefined;
@@ -40,9 +61,8 @@ function ofDiscard({ who, detail, scenario, past, world, decided, departed }: At
   const times = [winner, loser].map((write) => write.detail.stamp.time);
   const [high, low] = times.map((time) => timestampText(state, time));
   const isTie = times[0] === times[1];
-  const wins = isTie
-    ? `wins the tie at ${high} by its higher replica number`
-    : `has the higher timestamp (${high} > ${low})`;
+  const tieBreak = winner.process === loser.process ? 'arriving first' : 'its higher replica number';
+  const wins = isTie ? `wins the tie at ${high} by ${tieBreak}` : `has the higher timestamp (${high} > ${low})`;
   // One message can bring several keys, and the picture shows the last comparison.
   const { arriving, stored } = decided(laterWins)?.facts ?? {};
   const rule = times.every((one) => one === arriving || one === stored) ? laterWins : undefined;
@@ -50,7 +70,7 @@ function ofDiscard({ who, detail, scenario, past, world, decided, departed }: At
   const focus = { chain: 1, effects: false, also: requests, settled: requestOf(winner) };
   if (happenedBefore(loser, winner, past)) {
     const spread = { type: 'Spread', from: loser.process, to: winner.process, since: loser.at, until: loser.at };
-    const isLuck = isTie || departed(lamportStamp) || departed(hybridStamp);
+    const isLuck = isTie || departed(lamportStamp) || departed(hybridStamp) || departed(onReceive);
     const why = isLuck ? `${kept} ${wins}, so` : `So it ${wins}, whatever the time of day, and`;
     return {
       text: `${kept} was written after ${lost} was seen. ${why} ${who} discards ${lost}.`,
@@ -84,6 +104,8 @@ function ofDiscard({ who, detail, scenario, past, world, decided, departed }: At
   const fault = `${lost} is lost`;
   return {
     text: `${cause}. ${settled}, so ${fault}.`,
+    assumes: isInverted ? CLOCK_RULES : [],
+    plain: `${lost} was written after ${kept}. But ${settled}, so ${fault}.`,
     title: fault,
     weight: 'harm',
     rule,

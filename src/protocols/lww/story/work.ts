@@ -30,7 +30,7 @@ const MAX_NAMED = 2;
 export const { tellClient, clientWait } = storeClients();
 
 export function work(world: World, run: RunSoFar): readonly Work[] {
-  return [...operationWork(run), ...replicationWork(world, replicationOf(run))];
+  return [...operationWork(run), ...replicationWork(world, replicationOf(run), survivorsAgree(world))];
 }
 
 export function measures(world: World, { trace }: RunSoFar): readonly Measure[] {
@@ -64,6 +64,10 @@ function replicationOf({ trace, scenario }: RunSoFar): Replication {
 
 export function survivingStates(world: World): readonly Replica[] {
   return survivors(world).flatMap((id) => stateIn(replica, world, id) ?? []);
+}
+
+export function survivorsAgree(world: World): boolean {
+  return new Set(survivingStates(world).map((state) => contentOf(state).map(writeText).join())).size === 1;
 }
 
 export function contentOf({ store }: Replica): readonly Version[] {
