@@ -14,14 +14,14 @@ interface Finished {
   readonly client: ProcessId;
   /** Absent for a write from before the run. */
   readonly event?: EventId;
-  /** With an `Order`: how many writes had finished when it began. */
+  /** With an `Order`: how many writes had finished when the write of its entry began. */
   readonly after?: number;
 }
 
 /** The order of writes in real time. */
 interface Order {
   readonly finished: number;
-  /** By client, `finished` when its operation began. */
+  /** `finished` when a client's operation began, by client, and when a write first began, by entry. */
   readonly began: PersistentMap<number>;
   /** By entry, its place among the finished writes, from 1. */
   readonly places: PersistentMap<number | null>;
@@ -46,8 +46,7 @@ export const OPERATION_STEPS = ['begin', 'version', 'read', 'write'];
 /** Finds an operation that ends with an older entry than one of the kind `after`, which finished before it began. */
 export function findMiss(after: Kind, known: Floors, world: LiveWorld, event: TraceEvent): Found {
   const floors = after === 'write' ? withStart(known, world, event) : known;
-  if (ordersByTag(world.rules)) return missByTag(after, floors, event);
-  return after === 'write' ? missByTime(floors, event) : [floors, undefined];
+  return ordersByTag(world.rules) ? missByTag(after, floors, event) : missByTime(after, floors, world, event);
 }
 
 export function eventsOf({ earlier, later }: Miss): readonly EventId[] {
@@ -79,7 +78,7 @@ function missByTag(after: Kind, floors: Floors, event: TraceEvent): Found {
 }
 
 /** A read misses a write if it returns nothing, or an entry whose write had finished before that write began. */
-function missByTime(floors: Floors, event: TraceEvent): Found {
+function missByTime(after: Kind, floors: Floors, world: LiveWorld, event: TraceEvent): Found {
   const step = stepOf(event);
   const { newest, atBegin, order = NO_ORDER } = floors;
   if (step?.name === 'begin') {
@@ -89,21 +88,34 @@ function missByTime(floors: Floors, event: TraceEvent): Found {
   if (step?.name !== 'version' && step?.name !== 'read' && step?.name !== 'write') return [floors, undefined];
   const { entry } = step.detail;
   const name = JSON.stringify([entry?.key, entry?.value, entry?.version, entry?.writer]);
-  const later = { entry, client: step.process, event: step.id, after: order.began.get(step.process) ?? 0 };
+  const began = order.began.get(step.name === 'read' ? name : step.process);
+  const later = { entry, client: step.process, event: step.id, after: began ?? 0 };
+  const raises =
+    step.name === after && entry !== null && began !== undefined && began >= (newest.get(entry.key)?.after ?? 0);
+  const next = { newest: raises ? newest.set(entry.key, later) : newest, atBegin, order };
   if (step.name === 'read') {
     const earlier = atBegin.get(step.process);
-    const place = entry?.key === step.detail.key ? (order.places.get(name) ?? Infinity) : 0;
-    return [floors, earlier && place <= (earlier.after ?? 0) ? { kind: 'read', earlier, later } : undefined];
+    if (earlier == null) return [next, undefined];
+    const place = entry?.key === step.detail.key ? order.places.get(name) : 0;
+    const isMiss =
+      place === undefined ? isOldAtStart(entry, earlier, world) : (place ?? Infinity) <= (earlier.after ?? 0);
+    return [next, isMiss ? { kind: 'read', earlier, later } : undefined];
   }
-  // The same entry may be written again.
-  if (step.name === 'version')
-    return [{ ...floors, order: { ...order, places: order.places.set(name, null) } }, undefined];
-  const { key } = step.detail.entry;
+  if (step.name === 'version') {
+    // The same entry may be written again.
+    const first = order.began.get(name) ?? later.after;
+    return [
+      { ...next, order: { ...order, began: order.began.set(name, first), places: order.places.set(name, null) } },
+      undefined,
+    ];
+  }
   const finished = order.finished + 1;
-  const raises = later.after >= (newest.get(key)?.after ?? 0);
-  const places = order.places.set(name, finished);
-  return [
-    { newest: raises ? newest.set(key, later) : newest, atBegin, order: { ...order, finished, places } },
-    undefined,
-  ];
+  return [{ ...next, order: { ...order, finished, places: order.places.set(name, finished) } }, undefined];
+}
+
+/** Whether an initial entry was written before `earlier`. The versions of the start are in the order of their writes. */
+function isOldAtStart(entry: Entry | null, earlier: Finished, world: LiveWorld): boolean {
+  return earlier.event === undefined
+    ? isNewer(earlier.entry, entry)
+    : !isNewer(entry, entry && finishedAtStart(entry.key, world));
 }

@@ -12,15 +12,16 @@ import {
   type Trace,
   tellObstacles,
 } from '../../../core/sim/define.ts';
-import { client, nextVersion, prefersAnswer, writesBack } from '../algorithm/client.ts';
-import { type Entry, entryText, isNewer } from '../algorithm/entry.ts';
+import { client, nextVersion, prefersAnswer, replyCounts, writesBack } from '../algorithm/client.ts';
+import { type Entry, entryText, hasSameTag, isNewer } from '../algorithm/entry.ts';
 import { isLeaf, ROOT } from '../algorithm/merkle.ts';
 import { type Answer, type Detail, lastStep, type messages, type Route, type steps } from '../algorithm/messages.ts';
 import { isStandIn, replicasOf } from '../algorithm/options.ts';
 import { replaces } from '../algorithm/replica.ts';
 import { hasEnoughAcks, hasEnoughAnswers } from '../algorithm/sizes.ts';
+import { ORDER_RULES, QUORUM_RULES, VERSION_RULES } from './assumed.ts';
 import { lossText, lostEntry, newestBefore } from './history.ts';
-import { waitsFor } from './work.ts';
+import { neededText, waitsFor } from './work.ts';
 
 export const tell = narration<typeof messages, typeof steps>({
   steps: {
@@ -28,7 +29,11 @@ export const tell = narration<typeof messages, typeof steps>({
     version: ofVersion,
     store: ofStore,
     write: ofWrite,
-    read: ofRead,
+    read: (at) => ({
+      assumes: [replyCounts, ...VERSION_RULES, ...ORDER_RULES],
+      despite: [hasEnoughAnswers],
+      ...ofRead(at),
+    }),
     'write-back': ({ who, detail: { entry } }) => ({
       text: `${who} has found ${entryText(entry)} on too few replicas: a later read could miss it. So ${who} writes it back before returning it.`,
       title: `${who} writes back`,
@@ -51,7 +56,14 @@ export const tell = narration<typeof messages, typeof steps>({
     step({ who, event }) {
       if (event.name !== 'give-up') return undefined;
       const text = `${who} gives up: too few answers have arrived.`;
-      return { text, title: `${who} gives up`, weight: 'key', focus: { chain: 0, effects: false } };
+      return {
+        text,
+        assumes: QUORUM_RULES,
+        plain: `${who} gives up.`,
+        title: `${who} gives up`,
+        weight: 'key',
+        focus: { chain: 0, effects: false },
+      };
     },
   },
 });
@@ -61,7 +73,7 @@ function ofBegin({ who, detail: { op, key }, world }: AtStep<Detail<'begin'>>): 
   const focus = { chain: 0 };
   if (op === 'read') {
     const now = `asks every replica for ${key}`;
-    const text = `${who} ${now}, and waits for R = ${setup?.readQuorum} of them.`;
+    const text = `${who} ${now}, and waits for ${setup && neededText(setup, 'R')} of them.`;
     return { text, title: `${who} reads ${key}`, phrases: { now }, focus };
   }
   if (setup?.options.singleWriter) return undefined;
@@ -72,15 +84,18 @@ function ofVersion({ who, detail: { entry }, past, world, decided }: AtStep<Deta
   const now = `sends ${entryText(entry)} to every replica`;
   const title = `${who} sends v${entry.version}`;
   const { highestVersion = 0, myVersion = 0 } = decided(nextVersion)?.facts ?? {};
-  if (highestVersion <= myVersion) {
-    const text = `${who} ${now}, and waits for W = ${stateIn(client, world(), who)?.setup.writeQuorum} of them.`;
-    return { text, title, phrases: { now }, focus: { chain: 0 } };
+  if (highestVersion <= Math.max(0, myVersion)) {
+    const setup = stateIn(client, world(), who)?.setup;
+    const text = `${who} ${now}, and waits for ${setup && neededText(setup, 'W')} of them.`;
+    return { text, title, despite: [nextVersion, ...QUORUM_RULES], phrases: { now }, focus: { chain: 0 } };
   }
   const settled = `the newest version is v${highestVersion}`;
   const since = lastStep('begin', past, ({ process }) => process === who)?.at;
   return {
     text: `Before writing, ${who} asked a quorum: ${settled}, by another writer. So ${who} ${now}.`,
     title,
+    assumes: [...QUORUM_RULES, ...VERSION_RULES],
+    plain: `The highest version in the answers is v${highestVersion}. ${who} ${now}.`,
     rule: nextVersion,
     weight: 'key',
     phrases: { now, settled },
@@ -117,6 +132,7 @@ function ofStore({ who, detail: { entry, by }, decided }: AtStep<Detail<'store'>
     title,
     weight,
     rule: decision && replaces,
+    assumes: by === 'repair' ? VERSION_RULES : [],
     phrases: { now },
     focus: { chain: by === 'repair' ? 2 : 1 },
   };
@@ -130,6 +146,7 @@ function ofLateWrite({ who, payload: { entry }, decided }: AtArrival<Detail<'ver
   return {
     text: `${who} ${now}, because it already has a newer value (v${facts?.myVersion}).`,
     title: 'An older write is ignored',
+    assumes: VERSION_RULES,
     rule: replaces,
     phrases: { now },
     focus: { chain: 1, effects: false },
@@ -140,7 +157,14 @@ function ofTimeout({ who, event, world }: AtEvent<'timer'>): Telling | undefined
   const wait = event.timer === 'requestTimeout' ? waitsFor(who, world()) : undefined;
   if (wait === undefined || stateIn(client, world(), who)?.round?.tries === 1) return undefined;
   const text = joined([wait.text, 'It asks again.', tellObstacles(world(), who, wait.needs ?? [])]);
-  return { text, title: `${who} has no quorum`, focus: { chain: 0 } };
+  return {
+    text,
+    assumes: wait.assumes,
+    plain: `${wait.plain} It asks again.`,
+    despite: QUORUM_RULES,
+    title: `${who} has no quorum`,
+    focus: { chain: 0 },
+  };
 }
 
 function ofWrite({ who, detail, past }: AtStep<Detail<'write'>>): Telling {
@@ -150,6 +174,7 @@ function ofWrite({ who, detail, past }: AtStep<Detail<'write'>>): Telling {
       : `${who}’s write is done: ${listOf(detail.quorum)} acknowledged ${entryText(detail.entry)}.`,
     title: `v${detail.entry.version} is written`,
     rule: hasEnoughAcks,
+    assumes: [replyCounts],
     phrases: { settled: `${who}’s write is done` },
     focus: {
       chain: 0,
@@ -160,10 +185,24 @@ function ofWrite({ who, detail, past }: AtStep<Detail<'write'>>): Telling {
     },
   };
   const written = newestBefore('write', who, detail.entry.key, past)?.detail.entry ?? null;
+  if (hasSameTag(written, detail.entry))
+    return {
+      ...done,
+      text: `${done.text} The earlier write ${entryText(written)} has the same version.`,
+      weight: 'key',
+    };
   if (!isNewer(written, detail.entry)) return done;
   const fault = `${who}’s write is lost`;
   const text = `${fault}, although it is acknowledged: ${entryText(detail.entry)} counts as older than the earlier write ${entryText(written)}.`;
-  return { ...done, text, rule: undefined, title: 'A write is lost', weight: 'harm', phrases: { fault } };
+  return {
+    ...done,
+    text,
+    assumes: ORDER_RULES,
+    rule: undefined,
+    title: 'A write is lost',
+    weight: 'harm',
+    phrases: { fault },
+  };
 }
 
 function ofRead(at: AtStep<Detail<'read'>>): Telling {
@@ -230,6 +269,7 @@ function ofRead(at: AtStep<Detail<'read'>>): Telling {
     text: `${settled} and ${asked}. Since ${writeQuorum}+${readQuorum}>${replicas}, the two sets overlap, and ${who} finds ${entryText(result)}.`,
     title,
     weight: 'key',
+    assumes: [...QUORUM_RULES, ...VERSION_RULES, ...ORDER_RULES],
     phrases: { settled, now: asked },
     focus: { ...focus, also },
   };

@@ -8,6 +8,7 @@ import {
   type RunSoFar,
   stateIn,
   statesIn,
+  type Tally,
   tellObstacles,
   type Wait,
   type Work,
@@ -15,14 +16,27 @@ import {
 } from '../../../core/sim/define.ts';
 import { damageCount } from '../../common/request-words.ts';
 import { countStaleReads, isUp, type Outage, serviceWork } from '../../common/store-work.ts';
-import { client } from '../algorithm/client.ts';
+import { client, replyCounts } from '../algorithm/client.ts';
 import { replicasOf } from '../algorithm/options.ts';
 import { isBehind, replica } from '../algorithm/replica.ts';
-import { quorumsOf } from '../algorithm/sizes.ts';
+import { quorumsOf, type Sizes } from '../algorithm/sizes.ts';
 import { standIn } from '../algorithm/stand-in.ts';
 
 export function work(world: World, run: RunSoFar): readonly Work[] {
-  return [...operationWork(run), serviceWork(world, outageOf(world) ?? failedAntiEntropy(world, run))];
+  return [
+    ...operationWork(run).map(withoutQuorum),
+    serviceWork(world, outageOf(world) ?? failedAntiEntropy(world, run)),
+  ];
+}
+
+/** An operation can get answers and still lack its quorum, so it is not told as unanswered. */
+function withoutQuorum(work: Work): Work {
+  const tell = (tally: Tally): string => {
+    const { planned, done } = tally;
+    if (done === planned) return work.tell(tally);
+    return `${planned === 1 ? `The ${work.id}` : `${planned - done} of ${planned} ${work.id}s`} did not finish.`;
+  };
+  return { ...work, tell };
 }
 
 function failedAntiEntropy(world: World, { scenario }: RunSoFar): Outage | undefined {
@@ -57,10 +71,23 @@ export function waitsFor(process: ProcessId, world: World): Wait | undefined {
   const state = stateIn(client, world, process);
   if (!state?.round) return undefined;
   const { setup, round } = state;
-  const needed =
-    round.entry === null ? `R = ${count(setup.readQuorum, 'answer')}` : `W = ${count(setup.writeQuorum, 'ack')}`;
+  const needed = round.entry === null ? neededText(setup, 'R', 'answer') : neededText(setup, 'W', 'ack');
   const needs = [...setup.replicas, ...setup.standIns].filter((id) => !round.heard.includes(id));
-  return { text: `${process} needs ${needed} and has ${round.heard.length}.`, needs };
+  return {
+    text: `${process} needs ${needed} and has ${round.heard.length}.`,
+    assumes: [replyCounts],
+    plain: `${process} needs ${needed} and has counted ${round.heard.length}.`,
+    needs,
+  };
+}
+
+/** "R = 2 answers", or "3 answers" if the rule in force asks for another number than the option. */
+export function neededText(sizes: Sizes, option: 'R' | 'W', noun?: string): string {
+  const quorum = option === 'R' ? 'readQuorum' : 'writeQuorum';
+  const needed = quorumsOf(sizes)[quorum];
+  const most = Math.min(needed, sizes.replicas.length);
+  const prefix = needed === sizes[quorum] ? `${option} = ` : needed > most ? 'more than ' : '';
+  return prefix + (noun ? count(most, noun) : most);
 }
 
 function outageOf(world: World): Outage | undefined {
