@@ -13,15 +13,24 @@ import { chainOf, isController, predecessorOf, tailOf } from '../algorithm/confi
 import { controlPlane, leads } from '../algorithm/control-plane.ts';
 import { serverIn } from '../algorithm/server.ts';
 import { inProcess, isSynced, type ServerState, successorIn } from '../algorithm/state.ts';
+import { commits } from '../algorithm/updates.ts';
 import { decidedChain, lacksLease, openQueries } from './onlooker.ts';
 
 export function tellBlockedWrites(world: World): string {
   const chain = chainOf(decidedChain(world));
   if (chain.length === 0) return joined(['There is no chain.', tellObstacles(world, undefined, controllersIn(world))]);
   const gap = tellGap(world, chain);
-  if (gap !== '') return joined(['A write must pass the whole chain.', gap, tellNoRepair(world)]);
+  if (gap !== '')
+    return joined([!commitsEarly(world) && 'A write must pass the whole chain.', gap, tellNoRepair(world)]);
   const reasons = chain.flatMap((id) => serverIn(world, id) ?? []).map((state) => tellUnready(state, world));
   return reasons.find(Boolean) ?? '';
+}
+
+/** Whether the rule in force lets a server before the tail commit, even if no write has shown that yet. */
+export function commitsEarly(world: World): boolean {
+  const configuration = decidedChain(world);
+  const servers = chainOf(configuration).flatMap((id) => serverIn(world, id) ?? []);
+  return servers.slice(0, -1).some((state) => commits({ ...state, configuration }));
 }
 
 /** The servers that are not running, or else the first link that is cut. */
@@ -81,6 +90,7 @@ export function tellUnready(state: ServerState, world: World): string {
 export function tellUnacked(state: ServerState, world: World): string {
   const dirty = inProcess(state).length;
   if (dirty === 0) return '';
+  if (successorIn(state) === undefined) return `${state.self.id} has not committed ${count(dirty, 'write')}.`;
   const text = `${state.self.id} waits for ${successorIn(state)} to acknowledge ${count(dirty, 'write')}.`;
   return joined([text, tellGapAfter(state, world)]);
 }

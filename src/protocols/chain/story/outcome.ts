@@ -1,9 +1,13 @@
 /** How a run ended for the clients of a chain. */
 
 import { count, roundedLength } from '../../../core/base/words.ts';
-import { type EndedRun, type OutcomeTelling, operationJobs, type World } from '../../../core/sim/define.ts';
+import { type EndedRun, type OutcomeTelling, operationJobs, statesIn, type World } from '../../../core/sim/define.ts';
 import { headOf } from '../algorithm/configuration.ts';
+import { isTimedOut } from '../algorithm/control.ts';
+import { controlPlane } from '../algorithm/control-plane.ts';
+import { stepsIn } from '../algorithm/messages.ts';
 import { serverIn } from '../algorithm/server.ts';
+import type { ServerState } from '../algorithm/state.ts';
 import { decidedChain, lostWrites } from './onlooker.ts';
 
 export function outcome(world: World, run: EndedRun): OutcomeTelling | undefined {
@@ -18,6 +22,8 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling | undefined
     const fault = `${count(lost, 'acknowledged write')} ${lost === 1 ? 'is' : 'are'} missing`;
     return { result: 'harm', text: `${fault} at ${head}, the head of the chain.`, phrases: { fault } };
   }
+  const damage = tellRepeat(serverIn(world, head)) || tellHaste(world, run);
+  if (damage !== '' && verdicts.every(({ holds }) => holds !== false)) return { result: 'harm', text: damage };
   const longest = jobs.reduce((most, { from, until = from }) => Math.max(most, until - from), 0);
   const reads = jobs.filter(({ input }) => input.op === 'read').length;
   const settled = 'Every request was answered';
@@ -26,4 +32,23 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling | undefined
       ? `${count(reads, 'read')} needed ${count(trace.steps('query').length, 'question')} to the tail`
       : `The slowest took ${roundedLength(longest)}`;
   return { result: 'fine', text: `${settled}. ${cost}.`, phrases: { settled } };
+}
+
+function tellRepeat(head: ServerState | undefined): string {
+  const requests = new Set<string>();
+  const again = head?.history
+    .slice(0)
+    .find(({ client, request }) => requests.size === requests.add(`${client} ${request}`).size);
+  return again ? `The chain has applied one write of ${again.client} to ${again.key} more than once.` : '';
+}
+
+/** A rule that waits less than the failure timeout has changed the chain before any fault. */
+function tellHaste(world: World, { trace, scenario }: EndedRun): string {
+  const isHasty = statesIn(controlPlane, world).some((state) =>
+    isTimedOut(state, { silence: state.options.detectAfter }),
+  );
+  const removal = isHasty && stepsIn('configure', trace).find(({ detail }) => detail.epoch > 1);
+  return removal && scenario.faults.every(({ at }) => at > removal.at)
+    ? 'The control plane took a server out of the chain although none had failed.'
+    : '';
 }

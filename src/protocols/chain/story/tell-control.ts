@@ -8,16 +8,18 @@ import {
   type Occasion,
   type ProcessId,
   stateIn,
+  statesIn,
   type Telling,
   type Trace,
 } from '../../../core/sim/define.ts';
 import { raftOf } from '../../raft/algorithm/embedded.ts';
 import { chainOf, isController, predecessorOf } from '../algorithm/configuration.ts';
-import { joinPosition, storesFirst } from '../algorithm/control.ts';
+import { isTimedOut, joinPosition, storesFirst } from '../algorithm/control.ts';
 import { type ControlState, controlPlane, leads } from '../algorithm/control-plane.ts';
 import { type Announced, lastStep, payloadAt, stepsIn, updatesText } from '../algorithm/messages.ts';
 import { serverIn } from '../algorithm/server.ts';
 import { placeOf } from '../algorithm/state.ts';
+import { commits } from '../algorithm/updates.ts';
 import { controllersIn, tellGap, tellNoLease } from './obstacles.ts';
 import { decidedChain, proposedChain, rivalOf } from './onlooker.ts';
 import { ofLossAtHead } from './tell-harm.ts';
@@ -45,6 +47,19 @@ export function ofLoneLeader({ who, world }: Occasion): Telling | undefined {
   return { text, title: 'No majority', weight: 'key', phrases: { fault }, focus: NO_MESSAGES };
 }
 
+export function ofCopy({ who, world }: Occasion): Telling {
+  const configuration = decidedChain(world());
+  const isLast = statesIn(controlPlane, world()).every(
+    (state) => joinPosition({ ...state, configuration }) > configuration.members.length,
+  );
+  return {
+    text: `${who} has copied the data of the tail. It asks to join the chain${isLast ? ' as the new tail' : ''}.`,
+    title: `${who} catches up`,
+    weight: 'key',
+    focus: { chain: 2, effects: false },
+  };
+}
+
 export function ofConfiguration(at: AtStep<Announced>): Telling | undefined {
   const { who, event, world, past } = at;
   const { epoch, chain } = at.detail;
@@ -63,10 +78,12 @@ export function ofConfiguration(at: AtStep<Announced>): Telling | undefined {
   const added = controller.configuration.members.find(({ since }) => since === epoch);
   if (added === undefined) return ofRemoval(at, controller);
   const now = `The chain of epoch ${epoch} is ${chain.join(' → ')}`;
-  const text = `${added.id} has copied the data, so ${who} adds it as the new tail. ${now}.`;
+  const next = chain[chain.indexOf(added.id) + 1];
+  const text = `${added.id} has copied the data, so ${who} adds it ${next ? `before ${next}` : 'as the new tail'}. ${now}.`;
   return {
     text,
     rule: joinPosition,
+    despite: [joinPosition],
     title: `${added.id} joins`,
     weight: 'key',
     phrases: { now },
@@ -119,7 +136,14 @@ function ofRemoval(at: AtStep<Announced>, { member, options }: ControlState): Te
   }
   const fault = `no heartbeat from ${listOf(out)}`;
   const missing = { type: 'Heartbeat', from: out, since: event.at, words: 'no heartbeat' };
-  const silent = { ...news, phrases: { fault, now: row }, focus: { ...news.focus, missing } };
+  const plain = `${who} takes ${listOf(out)} out. The chain of epoch ${detail.epoch} is ${row}.`;
+  const silent = {
+    ...news,
+    assumes: [isTimedOut],
+    plain,
+    phrases: { fault, now: row },
+    focus: { ...news.focus, missing },
+  };
   const oldTail = world().processes.find(({ id, status }) => {
     const state = out.includes(id) && status === 'up' && serverIn(world(), id);
     return state && placeOf(state) === 'tail' && tellNoLease(state, world()) !== '';
@@ -153,7 +177,15 @@ export function ofSync(at: AtStep<{ readonly epoch: number; readonly last: numbe
     focus: FocusSpec = { ...NO_MESSAGES, also: [news] },
   ): Telling => {
     const text = joined([out.length > 0 && `The chain goes on without ${listOf(out)}.`, now + rest]);
-    return { text, title, weight: 'key', phrases: { now }, focus };
+    return {
+      text,
+      assumes: chain.at(-1) === who ? [commits, joinPosition] : [],
+      plain: `${now}.`,
+      title,
+      weight: 'key',
+      phrases: { now },
+      focus,
+    };
   };
   if (before === undefined && old[0] !== who) {
     const rest = '. Clients must repeat their unanswered writes there.';

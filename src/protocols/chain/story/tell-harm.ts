@@ -11,7 +11,7 @@ import {
 } from '../../../core/sim/define.ts';
 import { chainOf, headOf, predecessorOf } from '../algorithm/configuration.ts';
 import { lastReceived, pairText, type Reply, stepAt, updatesText } from '../algorithm/messages.ts';
-import { hasLease, isClean } from '../algorithm/reads.ts';
+import { answerVersion, hasLease, isClean, readVersion } from '../algorithm/reads.ts';
 import { serverIn, serverOf } from '../algorithm/server.ts';
 import type { ServerState } from '../algorithm/state.ts';
 import { isCurrentEpoch, waitsForCommit } from '../algorithm/updates.ts';
@@ -36,6 +36,7 @@ function ofFalseAck({ who, event, past, world, decided }: AtEvent<'respond'>, re
     text: `${accepted.process}, the new head, acks ${operationText(write)} from the old head instead of refusing it. ${fault}, but the new head does not have the write.`,
     title: 'A write is lost',
     rule: isCurrentEpoch,
+    despite: [isCurrentEpoch],
     weight: 'harm',
     phrases: { fault },
     focus: { chain: 4, effects: false, fault: { type: 'Reply', to: who } },
@@ -71,7 +72,15 @@ function ofStaleRead(
   const fault = `${who} reads the older ${key}=${read.result ?? 'nothing'}`;
   const seen = `${earlier.to} ${isRead ? 'has read' : 'got “done” for'} ${pairText(shown)}`;
   const focus = { chain: 1, effects: false, sends: [earlier.send], fault: { type: 'Reply', from: server, to: who } };
-  const stale = { title: 'A stale read', weight: 'harm', phrases: { fault }, focus } as const;
+  const stale = {
+    title: 'A stale read',
+    assumes: [readVersion, answerVersion],
+    plain: `${seen}. Then ${fault} at ${server}.`,
+    despite: [hasLease, isClean],
+    weight: 'harm',
+    phrases: { fault },
+    focus,
+  } as const;
   if (decided(hasLease, reply)?.departs && !chainOf(decidedChain(world())).includes(server))
     return {
       ...stale,

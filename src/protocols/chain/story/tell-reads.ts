@@ -3,7 +3,7 @@ import type { AtArrival, AtStep, ProcessId, Telling } from '../../../core/sim/de
 import { tailOf } from '../algorithm/configuration.ts';
 import { type Command, lastStep, pairText, type Read } from '../algorithm/messages.ts';
 import { versionAt } from '../algorithm/objects.ts';
-import { answerVersion, hasLease, isCaughtUp, isClean, servesReads } from '../algorithm/reads.ts';
+import { answerVersion, hasLease, isCaughtUp, isClean, readVersion, servesReads } from '../algorithm/reads.ts';
 import { serverIn, serverOf } from '../algorithm/server.ts';
 import { inProcess, type ServerState } from '../algorithm/state.ts';
 import { tellNoLease, tellUnready } from './obstacles.ts';
@@ -46,11 +46,24 @@ export function ofRead(at: AtStep<Read>): Telling | undefined {
   if (!state.self.readsAnywhere) {
     const isTail = tailOf(decidedChain(world())) === who;
     const text = isTail ? `Reads go to the tail. ${who} ${settled}.` : `${who} still acts as the tail and ${settled}.`;
-    return { text, rule: servesReads, title: `${who} answers a read`, phrases: { settled }, focus };
+    return {
+      text,
+      assumes: [servesReads],
+      plain: `${who} ${settled}.`,
+      rule: servesReads,
+      title: `${who} answers a read`,
+      phrases: { settled },
+      focus,
+    };
   }
   if (served === 'tail') {
     const now = `version ${version} was committed`;
-    const asked = { rule: answerVersion, phrases: { now, settled }, focus: { ...focus, chain: 3 } };
+    const asked = {
+      rule: answerVersion,
+      assumes: [isClean, readVersion],
+      phrases: { now, settled },
+      focus: { ...focus, chain: 3 },
+    };
     const dirty = inProcess(state).findLast((one) => one.key === key && one.version > version);
     if (dirty !== undefined && servers.every(({ acked }) => acked < dirty.seq)) {
       const text = `${who} has the dirty ${pairText(dirty)}. It has asked the tail, which said that only ${now}. So it ${settled}.`;
@@ -64,6 +77,7 @@ export function ofRead(at: AtStep<Read>): Telling | undefined {
       text: `${who} ${settled}, although that version is dirty.`,
       rule: isClean,
       title: 'A dirty answer',
+      despite: [isClean],
       phrases: { fault: settled },
       focus: { chain: 1, key: 'Reply', fault: reply },
     };

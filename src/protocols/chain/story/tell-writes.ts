@@ -6,8 +6,8 @@ import { type Command, lastStep, pairText, payloadAt, type Update } from '../alg
 import { EARLIER_CLIENT } from '../algorithm/objects.ts';
 import { serverIn } from '../algorithm/server.ts';
 import { inProcess, isSynced, placeOf, type ServerState, successorIn } from '../algorithm/state.ts';
-import { commits, resends, waitsForCommit } from '../algorithm/updates.ts';
-import { tellGapAfter } from './obstacles.ts';
+import { commits, isInOrder, resends, waitsForCommit } from '../algorithm/updates.ts';
+import { commitsEarly, tellGapAfter } from './obstacles.ts';
 import { decidedChain } from './onlooker.ts';
 import { ofSkip } from './tell-harm.ts';
 
@@ -61,6 +61,14 @@ export function ofUpdate(at: AtStep<Pick<Update, 'key' | 'value' | 'seq'> & { st
 }
 
 function ofCommit({ who, scenario, world, decided }: Occasion, state: ServerState, update: string): Telling {
+  const decision = decided(commits);
+  if (decision?.departs && decision.result)
+    return {
+      text: `${who} commits ${update}, although it is not the tail.`,
+      title: `${who} commits early`,
+      rule: commits,
+      despite: [commits],
+    };
   if (!chainOf(decidedChain(world())).includes(who))
     return {
       text: `${who} stores ${update} as the tail of an old chain. It is not in the current one.`,
@@ -88,7 +96,7 @@ export function ofClean(at: AtStep<Pick<Update, 'seq'>>): Telling | undefined {
   if (slow !== undefined) return slow;
   const hops = state.configuration.members.length - 1;
   const settled = `${pairText(update)} is committed`;
-  const back = { title: 'The ack is back', phrases: { settled } };
+  const back = { title: 'The ack is back', assumes: [commits, isInOrder], phrases: { settled } };
   if (isAboutWrites(scenario) && update.client !== EARLIER_CLIENT && decided(waitsForCommit)?.result)
     return {
       ...back,
@@ -119,6 +127,7 @@ function ofSlowWrite(
   return {
     text: `${pairText(update)} took ${inMs(world().at - start.at, 0)} down the chain and back. Every write and its ack must pass ${fault}.`,
     title: 'A slow write',
+    assumes: [commits, isInOrder],
     weight: 'key',
     phrases: { fault },
     focus: { chain: 2 * (chain.length - 1), effects: false },
@@ -134,9 +143,11 @@ export function ofResend({ who, event, past, world }: AtEvent<'send'>): Telling 
   return {
     text: joined([
       `${who} has ${fault}, so it sends it to ${event.to} again.`,
-      gap && `${gap} A write must pass every server of the chain.`,
+      gap,
+      gap && !commitsEarly(world()) && 'A write must pass every server of the chain.',
     ]),
     rule: resends,
+    despite: [resends],
     title: 'A write must wait',
     phrases: { fault },
     focus: { chain: 0, effects: false, sends: [event.id] },

@@ -4,9 +4,10 @@ import { type AtEvent, narration, type Occasion, type Telling } from '../../../c
 import { isController, positionOf } from '../algorithm/configuration.ts';
 import { messageOf, type messages, pairText, payloadAt, type steps } from '../algorithm/messages.ts';
 import { serverIn } from '../algorithm/server.ts';
-import { isCurrentEpoch } from '../algorithm/updates.ts';
+import { commits, isCurrentEpoch } from '../algorithm/updates.ts';
+import { commitsEarly } from './obstacles.ts';
 import { decidedChain } from './onlooker.ts';
-import { NO_MESSAGES, ofConfiguration, ofLoneCandidate, ofLoneLeader, ofSync } from './tell-control.ts';
+import { NO_MESSAGES, ofConfiguration, ofCopy, ofLoneCandidate, ofLoneLeader, ofSync } from './tell-control.ts';
 import { ofAnswer } from './tell-harm.ts';
 import { ofQuery, ofRead, ofWaitingRead } from './tell-reads.ts';
 import { ofClean, ofResend, ofUpdate } from './tell-writes.ts';
@@ -27,12 +28,7 @@ export const tell = narration<typeof messages, typeof steps>({
     update: ofUpdate,
     clean: ofClean,
     sync: ofSync,
-    copy: ({ who }) => ({
-      text: `${who} has copied the data of the tail. It asks to join the chain as the new tail.`,
-      title: `${who} catches up`,
-      weight: 'key',
-      focus: { chain: 2, effects: false },
-    }),
+    copy: ofCopy,
     query: ofQuery,
     read: ofRead,
     'give-up': tellClient,
@@ -63,7 +59,14 @@ function ofCrash({ who, world, scenario }: Occasion): Telling | undefined {
   const ack = flight && messageOf(flight);
   const acked = ack?.type === 'Ack' && serverIn(world(), who)?.history.get(ack.payload.seq - 1);
   const underWay = acked && `Its ack of ${pairText(acked)} is already under way.`;
-  return { text: joined([`${fault}.`, underWay, NEEDED_FOR[place]]), weight: 'key', phrases: { fault } };
+  const need = !commitsEarly(world()) && NEEDED_FOR[place];
+  return {
+    text: joined([`${fault}.`, underWay, need]),
+    assumes: [commits],
+    plain: `${fault}.`,
+    weight: 'key',
+    phrases: { fault },
+  };
 }
 
 function ofRefusal({ who, event, past }: AtEvent<'send'>): Telling | undefined {

@@ -21,7 +21,6 @@ import {
   controllersIn,
   tellBlockedWrites,
   tellControlWait,
-  tellGap,
   tellNoLease,
   tellNoRepair,
   tellQuery,
@@ -34,12 +33,10 @@ export function work(world: World, run: RunSoFar): readonly Work[] {
   return [...operationWork(run), serviceWork(world, outageOf(world, run))];
 }
 
-function outageOf(world: World, { trace, scenario }: RunSoFar): Outage | undefined {
+function outageOf(world: World, { trace }: RunSoFar): Outage | undefined {
   const chain = chainOf(decidedChain(world));
   const reason = tellBlockedWrites(world);
-  // The full reason rests on the original rules.
-  if (reason !== '')
-    return { text: 'The chain is blocked.', reason: scenario.rules ? tellGap(world, chain) || undefined : reason };
+  if (reason !== '') return { text: 'The chain is blocked.', reason };
   const servers = chain.flatMap((id) => serverIn(world, id) ?? []);
   const reasons = servers.filter(takesReads).map((state) => tellNoLease(state, world));
   const isBlocked = reasons.every(Boolean) && trace.operations.some(({ op }) => op === 'read');
@@ -80,11 +77,16 @@ function hindrance(call: Call, world: World): string {
   const known = clientIn<{ configuration: Configuration }>(world, client)?.memory.configuration.epoch ?? 0;
   const state = serverIn(world, server);
   const unreachable = tellUnreachable(call, world);
+  if (state === undefined && known > 0 && operation.op === 'read') return `${client} has sent its read to no server.`;
   if (state === undefined || (known < decided.epoch && unreachable !== '')) {
     const needs = [...controllersIn(world), ...(server === undefined ? [] : [server])];
     return joined([`${client} does not know the ${state ? 'new ' : ''}chain.`, tellObstacles(world, client, needs)]);
   }
-  if (unreachable !== '') return joined([unreachable, !isUp(world, state.self.id) && tellNoRepair(world)]);
+  if (unreachable !== '')
+    return joined([
+      unreachable,
+      !isUp(world, state.self.id) && chainOf(decided).includes(state.self.id) && tellNoRepair(world),
+    ]);
   if (operation.op !== 'read') return tellUnready(state, world) || tellBlockedWrites(world);
   return tellNoLease(state, world) || tellUnready(state, world) || tellQuery(state, world);
 }
