@@ -106,14 +106,15 @@ export const steps = {
   append: (who: ProcessId, write: Pair & Indexed) => `${who} appends ${pairText(write)} at index ${write.index}`,
   copy: (who: ProcessId, { index, writes }: Tail) => `${who} copies ${count(writes, 'write')} from index ${index} on`,
   commit: (who: ProcessId, { index }: Indexed) => `${who} commits its log up to index ${index}`,
-  refuse: (who: ProcessId, write: Pair) => `${who} refuses ${pairText(write)}: too few backups are in contact`,
+  refuse: (who: ProcessId, write: Pair) => `${who} refuses ${pairText(write)}`,
   suspect: (who: ProcessId, { process, epoch }: Succession) => `${who} suspects ${process} and begins epoch ${epoch}`,
   promote: (who: ProcessId, { process, epoch }: Succession) => `${who} promotes ${process} in epoch ${epoch}`,
   rollback: (who: ProcessId, { index, writes }: Tail) =>
     `${who} rolls back ${count(writes, 'write')} from index ${index} on`,
   diverge: (who: ProcessId, { writes }: Tail) =>
     `${who} stops replicating: it has ${count(writes, 'write')} that the primary lacks`,
-  hold: (who: ProcessId, { client, after }: Read) => `${who} holds the read of ${client} until it has index ${after}`,
+  hold: (who: ProcessId, { client, after }: Read) =>
+    `${who} holds the read of ${client}, which must see index ${after}`,
   seen: (who: ProcessId, answer: Answer) =>
     answer.op === 'write' ? `${who} gets the ok for ${pairText(answer)}` : `${who} reads ${pairText(answer)}`,
   drop: (who: ProcessId, { servers }: Servers) => `${who} drops ${listOf(servers)} from the members`,

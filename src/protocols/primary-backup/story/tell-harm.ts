@@ -11,9 +11,11 @@ import {
 } from '../../../core/sim/define.ts';
 import { isUp } from '../../common/store-work.ts';
 import { acceptsLog } from '../algorithm/backup.ts';
-import { hasEnoughLogs } from '../algorithm/failover.ts';
+import { hasEnoughLogs, isNewerLog } from '../algorithm/failover.ts';
 import { contains } from '../algorithm/log.ts';
+import { mayCommit } from '../algorithm/members.ts';
 import { type Answer, type Entry, lastStep, pairText } from '../algorithm/messages.ts';
+import { takesWrites } from '../algorithm/primary.ts';
 import { mayAnswer } from '../algorithm/reads.ts';
 import { server } from '../algorithm/server.ts';
 import type { Server } from '../algorithm/state.ts';
@@ -43,6 +45,7 @@ export function ofStaleRead({ who, event, detail, world, past, decided }: AtStep
   const ok = okFor(missed);
   return {
     text: `${from} ${cause}. So ${fault}, although ${settled} before the read began.`,
+    plain: `${fault}, although ${settled} before the read began.`,
     title: 'A stale read',
     weight: 'harm',
     phrases: { fault, settled },
@@ -60,7 +63,13 @@ export function ofUnfencedOk({ who, event, detail, world, past, departed }: AtSt
   const now = `${backup} has stored ${pairText(detail)} for ${old}, the old primary`;
   const fault = `${who} gets an ok`;
   const text = `${now}. So ${fault} for a write that ${newest.id}, the new primary, lacks.`;
-  return { ...LOSS, text, phrases: { now, fault }, focus: { chain: 4, effects: false, fault: okFor(detail) } };
+  return {
+    ...LOSS,
+    text,
+    despite: [acceptsLog],
+    phrases: { now, fault },
+    focus: { chain: 4, effects: false, fault: okFor(detail) },
+  };
 }
 
 export function ofLossAtTakeover({ who, past, departed }: Occasion, state: Server): Telling | undefined {
@@ -71,9 +80,12 @@ export function ofLossAtTakeover({ who, past, departed }: Occasion, state: Serve
   const fault = `it lacks ${writesText(lost)}`;
   const haste = departed(hasEnoughLogs) && 'The monitor took the first server that answered.';
   const cause = state.options.ack === 'primary' ? 'The old primary said ok without waiting for a backup.' : haste;
+  const plain = `${now}, but ${fault}: acknowledged data is lost.`;
   return {
     ...LOSS,
-    text: joined([cause, `${now}, but ${fault}: acknowledged data is lost.`]),
+    text: joined([cause, plain]),
+    assumes: [mayCommit, isNewerLog],
+    plain,
     phrases: { now, fault },
     rule: hasEnoughLogs,
     focus: { chain: haste ? 2 : 1, effects: false, also: [okFor(last)], fault: okFor(last) },
@@ -106,6 +118,7 @@ export function ofSplitBrain({ id, epoch }: Server, entry: Entry, index: number,
   return {
     text: `Split brain: ${id} and ${rival.id} both act as the primary. ${fault}, which ${rival.id} does not have.`,
     title: 'Split brain',
+    despite: [takesWrites, mayCommit],
     weight: 'harm',
     phrases: { fault },
     focus: { chain: 0, effects: false, also, fault: { type: 'Reply', from: id } },

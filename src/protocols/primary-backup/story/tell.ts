@@ -71,6 +71,7 @@ export const tell = narration<typeof messages, typeof steps>({
     drop: ({ who, detail }) => ({
       text: `${who} drops ${listOf(detail.servers)}: the primary gets no answer. Only the remaining servers count for an ok.`,
       title: 'A server is dropped',
+      assumes: [acceptsLog],
       weight: 'key',
       focus: { chain: 1 },
     }),
@@ -98,7 +99,13 @@ function ofSend({ who, event: { type, to }, decided }: AtEvent<'send'>): Telling
   if (type === 'Rejected') {
     const reason = decided(acceptsLog) ? ', the primary of an older epoch' : '';
     const text = `${who} rejects the log of ${to}${reason}.`;
-    return { text, title: 'A log is rejected', rule: acceptsLog, focus: { chain: 1 } };
+    return {
+      text,
+      plain: `${who} rejects the log of ${to}.`,
+      title: 'A log is rejected',
+      rule: acceptsLog,
+      focus: { chain: 1 },
+    };
   }
   if (type !== 'Sync') return undefined;
   const now = `asks ${to} how far the log is committed`;
@@ -116,7 +123,7 @@ function ofAppend({ who, detail, world }: AtStep<Pair & Indexed>): Telling | und
   if (state === undefined || state.peers.length === 0) return undefined;
   const appends = `${who} appends ${pairText(detail)}`;
   const needed = quorumOf(state);
-  if (inReach(world(), who, state.members).length < needed) {
+  if (inReach(world(), who, state.members).length < needed && needed <= state.members.length) {
     const fault = tellObstacles(world(), who, state.members);
     const text = `${appends}, but the ok must wait: it needs a copy on ${needed === state.members.length ? 'every server' : `${needed} servers`}. ${fault}`;
     return { text, title: 'A write waits', weight: 'key', phrases: { fault }, rule: mayCommit, focus: { chain: 1 } };
@@ -125,6 +132,7 @@ function ofAppend({ who, detail, world }: AtStep<Pair & Indexed>): Telling | und
   return {
     text: `${appends} to its log and ${now}.`,
     title: `Write ${detail.index} arrives`,
+    despite: [takesWrites, mayCommit],
     weight: detail.index > 2 ? 'detail' : 'turn',
     phrases: { now },
     focus: { chain: 1, key: 'Append' },
@@ -144,7 +152,13 @@ function ofCommit({ who, detail: { index }, world, scenario, decided }: AtStep<I
   const weight = scenario.faults.length === 0 && index === 3 ? 'key' : 'turn';
   // A last decision of no is about the next write.
   const rule = decided(mayCommit)?.result ? mayCommit : undefined;
-  const head = { title: `Ok for write ${index}`, weight, rule, phrases: { settled } } as const;
+  const head = {
+    title: `Ok for write ${index}`,
+    weight,
+    rule,
+    despite: [takesWrites, mayCommit],
+    phrases: { settled },
+  } as const;
   if (members.length === 1 && peers.length > 0) {
     const text = `The monitor has dropped ${listOf(peers)} from the members, so one copy is enough. ${who} commits ${pairText(entry)} alone and ${settled}.`;
     const also = [{ type: 'Members', to: who }, ok];
@@ -185,6 +199,7 @@ function ofPromotion({ who, detail, decided }: AtStep<Succession>): Telling {
   const counted = { type: 'Position', where: ({ epoch }: Position) => epoch === detail.epoch };
   return {
     text: enough?.departs ? `${now}, which answered first. It compares no logs.` : `${now} after it has seen ${seen}.`,
+    plain: `${now} after it has seen ${seen}.`,
     title: 'Promotion',
     phrases: { now },
     rule: decided(isNewerLog) ? isNewerLog : hasEnoughLogs,

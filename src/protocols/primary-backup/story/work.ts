@@ -66,7 +66,10 @@ function tellWrites(state: Server, world: World): string {
   if (primary === null) return `${id} does not know who is primary in epoch ${epoch}.`;
   if (primary !== id) return divergesAt > 0 ? `${id} cannot follow: its log differs from the primary’s.` : '';
   const obstacles = tellObstacles(world, id, members);
-  if (!takesWrites(state)) return joined([`${id} hears too few backups to take writes.`, obstacles]);
+  if (!takesWrites(state))
+    return state.inContact.length < state.options.minBackups
+      ? joined([`${id} hears too few backups to take writes.`, obstacles])
+      : `${id} refuses writes.`;
   const entry = entryAt(log, commit + 1);
   if (entry === undefined) return '';
   const copies = copiesOf(state, members, commit + 1);
@@ -75,8 +78,10 @@ function tellWrites(state: Server, world: World): string {
   return joined([`${id} ${has} of ${pairText(entry)}.`, obstacles]);
 }
 
-function tellHeld({ id, held, primary, members }: Server, world: World): string {
+function tellHeld({ id, held, primary, members, commit }: Server, world: World): string {
   if (held.length === 0) return '';
+  if (held.every(({ after }) => after <= commit))
+    return `${id} holds a read, although it has all that the read must see.`;
   const needs = members.filter((one) => primary === id || one === primary);
   return joined([`${id} holds a read until more of its log is committed.`, tellObstacles(world, id, needs)]);
 }
@@ -86,6 +91,7 @@ function tellFailover(process: ProcessId, world: World): string {
   if (state?.primary !== null) return '';
   const { answers, members } = state;
   const needed = logsNeeded(state);
+  if (needed > members.length) return `${process} has seen ${count(answers.length, 'log')}, and promotes no server.`;
   const text =
     answers.length < needed
       ? `${process} needs to see ${count(needed, 'log')} to promote a server, and has seen ${answers.length}.`
