@@ -106,7 +106,7 @@ function judge(verb: string): Claim<Survival, SurvivalStep>['observe'] {
     if (loss === undefined) return [{ ...memory, isExcused: true }, undecided(`Does not apply: ${UNCLEAN}`)];
     const { record, offset, leader } = loss;
     const message = `Record ${record.value} was ${verb} at offset ${offset}, but ${leader.process} leads epoch ${leader.epoch} without it.`;
-    return [memory, broken(eventsOf(loss), message)];
+    return [{ ...memory, isExcused: false }, broken(eventsOf(loss), message)];
   };
 }
 

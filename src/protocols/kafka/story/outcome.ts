@@ -3,6 +3,8 @@
 import { count, joined } from '../../../core/base/words.ts';
 import { type EndedRun, type OutcomeTelling, type Trace, type World, withStatus } from '../../../core/sim/define.ts';
 import { wipedAt } from '../../common/past-events.ts';
+import { checksAgain, cutOffset, firstCut, sendsEpoch } from '../algorithm/follower.ts';
+import { hasEnoughInSync, mayRejoin, newWatermark } from '../algorithm/leader.ts';
 import { isSameRecord } from '../algorithm/log.ts';
 import { stepsIn } from '../algorithm/messages.ts';
 import type { Replica } from '../algorithm/replica.ts';
@@ -17,11 +19,23 @@ import {
   producedIn,
   survivingLogs,
 } from './records.ts';
+import { tellShortRead, tellShutOut, tellUncut } from './stalls.ts';
+
+/** A change of any of these can lose or double a record that the settings alone would not. */
+const LOG_RULES = [hasEnoughInSync, newWatermark, mayRejoin, firstCut, sendsEpoch, cutOffset, checksAgain];
 
 export function outcome(world: World, run: EndedRun): OutcomeTelling | undefined {
   const { trace, verdicts } = run;
   const leader = latestLeader(world, trace);
   if (leader === undefined || verdicts.some(({ holds }) => holds === false)) return undefined;
+  const told = ofRecords(leader, world, run);
+  const stall = tellUncut(world, trace) || tellShutOut(leader) || tellShortRead(trace);
+  if (stall === '') return told;
+  return told.result === 'harm' ? harm(told.title, joined([told.plain, stall]), '') : harm('Held back', stall, '');
+}
+
+function ofRecords(leader: Replica, world: World, run: EndedRun): OutcomeTelling {
+  const { trace } = run;
   const isLeading = leader.partition.leader === leader.settings.id;
   const gone = lostRecords(leader, world, trace);
   if (gone.length > 0) {
@@ -61,8 +75,8 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling | undefined
   return { result: 'fine', title: 'Nothing is lost', safe, text, phrases: { settled } };
 }
 
-function harm(title: string, fault: string, reason: string): OutcomeTelling {
-  return { result: 'harm', title, text: joined([fault, reason]), phrases: { fault } };
+function harm(title: string | undefined, fault: string, reason: string): OutcomeTelling {
+  return { result: 'harm', title, text: joined([fault, reason]), assumes: LOG_RULES, plain: fault, phrases: { fault } };
 }
 
 function whyLost({ settings }: Replica, lost: readonly ExposedRecord[], trace: Trace): string {

@@ -5,8 +5,8 @@ import { type AtEvent, type Occasion, stateIn, type Telling } from '../../../cor
 import { faultsOnSend } from '../../../core/sim/trace/fault-hits.ts';
 import { wipedAt } from '../../common/past-events.ts';
 import { broker } from '../algorithm/broker.ts';
-import { checksAgain, firstCut, sendsEpoch } from '../algorithm/follower.ts';
-import { readLimit } from '../algorithm/leader.ts';
+import { checksAgain, cutOffset, firstCut, sendsEpoch } from '../algorithm/follower.ts';
+import { hasEnoughInSync, mayRejoin, newWatermark, readLimit } from '../algorithm/leader.ts';
 import { isSameRecord } from '../algorithm/log.ts';
 import { lastStep, payloadAt } from '../algorithm/messages.ts';
 import type { Replica } from '../algorithm/replica.ts';
@@ -43,6 +43,8 @@ export function ofLossAtTakeover(at: Occasion, state: Replica, now: string, sinc
   const told = { type: isRead ? 'ConsumerFetchResponse' : 'ProduceResponse', from: last.broker, where };
   return {
     text: joined([tellCause(at, last, isRead), loss]),
+    assumes: [hasEnoughInSync, newWatermark, mayRejoin, firstCut, cutOffset],
+    plain: loss,
     title: `Lost: ${namesOf(lost)}`,
     weight: 'harm',
     phrases: { now, fault },
@@ -82,5 +84,12 @@ export function ofDivergence({ who, world, departed }: Occasion): Telling | unde
   const cause = isBlind ? 'without comparing epochs' : 'after it has compared only its last epoch';
   const fault = `it keeps ${state.log.get(offset)?.value} at offset ${offset}`;
   const text = `${who} follows the leader ${cause}. So ${fault}, where the leader has ${leader.log.get(offset)?.value ?? 'nothing'}: the committed logs differ.`;
-  return { text, title: 'The logs differ', weight: 'harm', phrases: { fault }, focus: { chain: 0, effects: false } };
+  return {
+    text,
+    despite: [sendsEpoch, checksAgain],
+    title: 'The logs differ',
+    weight: 'harm',
+    phrases: { fault },
+    focus: { chain: 0, effects: false },
+  };
 }

@@ -11,10 +11,10 @@ import {
   stateIn,
   type Telling,
 } from '../../../core/sim/define.ts';
-import { isForced } from '../../common/past-events.ts';
+import { isForced, wipedAt } from '../../common/past-events.ts';
 import { broker } from '../algorithm/broker.ts';
 import { controller } from '../algorithm/controller.ts';
-import { cutOffset, firstCut } from '../algorithm/follower.ts';
+import { checksAgain, cutOffset, firstCut, sendsEpoch } from '../algorithm/follower.ts';
 import { hasEnoughInSync, mayRejoin, newWatermark, readLimit } from '../algorithm/leader.ts';
 import { isDuplicate, valuesOf, valuesText } from '../algorithm/log.ts';
 import {
@@ -37,6 +37,8 @@ import { ofDivergence, ofLossAtTakeover, ofLostMessage } from './tell-harm.ts';
 import { tellClient } from './work.ts';
 
 const ARRIVAL = { chain: 1, effects: false };
+/** With these, a follower has the leader's records up to the offset that it asks for. */
+const EPOCH_RULES = [sendsEpoch, checksAgain];
 
 export const tell = narration<typeof messages, typeof steps>({
   steps: {
@@ -99,12 +101,19 @@ const ELECTIONS = {
   unclean: 'This is an unclean election: committed records may be missing.',
 };
 
-function ofElection({ event, detail: { leader, from }, past }: AtStep<Elected>): Telling {
+function ofElection({ event, detail: { leader, from }, past, scenario }: AtStep<Elected>): Telling {
   const fence = lastStep('fence', past);
   const silence = fence?.at === event.at ? `stops waiting for a heartbeat from ${fence.detail.broker}, and ` : '';
   const now = `elects ${leader}`;
+  const plain = `The controller ${silence}${now}.`;
+  const stores = (['append', 'replicate'] as const).flatMap(
+    (name) => lastStep(name, past, ({ process }) => process === leader)?.at ?? [],
+  );
+  const isEmptied = from !== 'unclean' && wipedAt({ scenario, trace: past }, leader) > Math.max(0, ...stores);
   return {
-    text: `The controller ${silence}${now}. ${ELECTIONS[from]}`,
+    text: `${plain} ${isEmptied ? `It does not know that ${leader} has lost its disk.` : ELECTIONS[from]}`,
+    assumes: from === 'unclean' ? [] : [hasEnoughInSync, newWatermark, mayRejoin, firstCut, cutOffset],
+    plain,
     title: `${leader} is elected`,
     weight: from === 'elr' ? 'key' : 'turn',
     phrases: { now },
@@ -146,12 +155,21 @@ function ofAppend(at: AtStep<Records>, { settings, log }: Replica): Telling {
     const where = ({ request }: { request: number }) => request === sequence;
     const focus = { ...ARRIVAL, also: [{ type: 'ProduceResponse', to: producer, until: at.event.at - 1, where }] };
     const text = `The same request arrives once more, and ${fault} Without idempotence, it cannot tell a retry from a new record.`;
-    return { text, title: `${record} is doubled`, weight: 'harm', phrases: { fault }, focus };
+    return {
+      text,
+      title: `${record} is doubled`,
+      despite: [hasEnoughInSync, newWatermark],
+      weight: 'harm',
+      phrases: { fault },
+      focus,
+    };
   }
   const now = `${at.who} appends ${record}`;
   const waits = settings.options.acks === 'all' ? ' The ack must wait until every in-sync replica has it.' : '';
   return {
     text: `${now} to its log at offset ${offset}.${waits}`,
+    assumes: [newWatermark],
+    plain: `${now} to its log at offset ${offset}.`,
     title: `${record} is produced`,
     weight: (isCalm(at) ? offset === 0 || offset === 2 : offset === 1) ? 'turn' : 'detail',
     phrases: { now },
@@ -164,7 +182,14 @@ function ofCopy(at: AtStep<Records>): Telling {
   const now = `${at.who} copies ${listed(values)}.`;
   const text = `${now} It fetches offset ${offset + values.length} next, which tells the leader how much it has.`;
   const weight = (isCalm(at) && offset === 0) || values.length > 1 ? 'turn' : 'detail';
-  return { text, title: `Copy of ${valuesText(values)}`, weight, phrases: { now }, focus: { chain: 1 } };
+  return {
+    text,
+    despite: EPOCH_RULES,
+    title: `Copy of ${valuesText(values)}`,
+    weight,
+    phrases: { now },
+    focus: { chain: 1 },
+  };
 }
 
 /** An ack that follows neither the record's arrival nor a fetch of the next one. */
@@ -188,6 +213,7 @@ function ofLateAck({ who, event, detail, past }: AtStep<Answered>, state: Replic
     weight: detail.offset === 1 ? 'key' : 'turn',
     phrases: { settled },
     rule: newWatermark,
+    assumes: EPOCH_RULES,
     focus: { chain: 0, sends, settled: { type: 'ProduceResponse' } },
   };
 }
@@ -205,7 +231,14 @@ function ofAck(at: AtStep<Answered>, { settings, partition }: Replica): Telling 
     const now = `${who} acknowledges ${record}`;
     const reason = isAtOnce ? 'at once: acks=1 waits for no follower' : 'alone: it is the only replica in sync';
     const text = `${now} ${reason}. The ack promises no second copy.`;
-    return { text, title: `${record} is acked`, weight: offset === 1 ? 'key' : 'turn', phrases: { now }, focus };
+    return {
+      text,
+      despite: [hasEnoughInSync, newWatermark],
+      title: `${record} is acked`,
+      weight: offset === 1 ? 'key' : 'turn',
+      phrases: { now },
+      focus,
+    };
   }
   const where = ({ fetchOffset, records }: Of<'FetchResponse'>['payload']) =>
     fetchOffset <= offset && offset < fetchOffset + records.length;
@@ -220,6 +253,7 @@ function ofAck(at: AtStep<Answered>, { settings, partition }: Replica): Telling 
     weight: isKey ? 'key' : offset === 0 || !isCalm(at) ? 'turn' : 'detail',
     phrases: { now, settled },
     rule: newWatermark,
+    assumes: EPOCH_RULES,
     focus: { ...focus, also: [request, fetches, ack], counted: copies, settled: ack, key: 'Fetch' },
   };
 }
@@ -231,6 +265,9 @@ function ofRead({ who, detail: { values, offset, client }, decided }: AtStep<Ans
     text: isEarly
       ? `${now}, past the high watermark.`
       : `${now}. A read returns committed records, and does not remove them from the log.`,
+    assumes: isEarly ? [] : [hasEnoughInSync, newWatermark],
+    despite: isEarly ? [readLimit] : [],
+    plain: `${now}.`,
     title: `Read of ${valuesText(values)}`,
     weight: isEarly ? 'key' : 'turn',
     phrases: { now },
@@ -256,12 +293,20 @@ function ofProposal({ who, event, detail: { isr } }: AtStep<Isr>, { partition }:
   if (gone.length === 0) {
     const added = listOf(isr.filter((one) => !partition.isr.includes(one)));
     const text = `${added} has caught up. ${who} asks the controller to count it as in sync again.`;
-    return { text, title: `${added} is back`, rule: mayRejoin, focus: { chain: 1 } };
+    return {
+      text,
+      assumes: EPOCH_RULES,
+      plain: `${who} asks the controller to count ${added} as in sync again.`,
+      title: `${added} is back`,
+      rule: mayRejoin,
+      focus: { chain: 1 },
+    };
   }
   const fault = `stops waiting for ${listOf(gone)}`;
   return {
     text: `${who} ${fault} to catch up. It asks the controller to shrink the in-sync set (ISR).`,
     title: 'The ISR shrinks',
+    despite: [hasEnoughInSync, newWatermark],
     weight: 'key',
     phrases: { fault },
     focus: { chain: 0, missing: { type: 'Fetch', from: gone, since: event.at, words: 'not caught up' } },

@@ -19,9 +19,11 @@ import { storeClients, tellUnreachable } from '../../common/store-clients.ts';
 import { isUp, type Outage, serviceWork } from '../../common/store-work.ts';
 import { broker } from '../algorithm/broker.ts';
 import { controller } from '../algorithm/controller.ts';
+import { hasEnoughInSync } from '../algorithm/leader.ts';
 import { isController } from '../algorithm/options.ts';
 import type { Replica } from '../algorithm/replica.ts';
 import { idOf, latestLeader, lostRecords, producedIn } from './records.ts';
+import { tellUncommitted } from './stalls.ts';
 
 export const { tellClient, clientWait } = storeClients({
   name: ({ op, value }) => (op === 'read' ? 'its read' : `record ${value}`),
@@ -76,11 +78,19 @@ function tellBrokerWait(state: Replica, world: World): string {
       : say('cannot fetch from its leader', [partition.leader]);
   if (proposed !== null)
     return say('waits for the controller to change the in-sync set', [state.controller, ...partition.isr]);
-  if (partition.isr.length < minIsr)
-    return say(`needs ${minIsr} replicas in sync, and has ${partition.isr.length}`, brokers);
+  const { length } = partition.isr;
+  if (!hasEnoughInSync(state))
+    return say(
+      length < minIsr
+        ? `needs ${minIsr} replicas in sync, and has ${length}`
+        : `commits nothing with ${length} in sync`,
+      brokers,
+    );
   const record = log.get(highWatermark);
   const late = partition.isr.filter((one) => one !== id && (followers[one]?.fetch?.fetchOffset ?? 0) <= highWatermark);
-  return record && late.length > 0 ? say(`waits for ${listOf(late)} to confirm ${record.value}`, late) : '';
+  return record && late.length > 0
+    ? say(`waits for ${listOf(late)} to confirm ${record.value}`, late)
+    : tellUncommitted(state);
 }
 
 function tellNoCandidate(world: World): string {
@@ -97,16 +107,23 @@ function leadersIn(world: World): readonly Replica[] {
 }
 
 /** It may first have to shrink the in-sync set, which needs the controller. */
-function canCommit({ settings: { id, minIsr }, partition, controller: control }: Replica, world: World): boolean {
+function canCommit(state: Replica, world: World): boolean {
+  const { partition, controller: control } = state;
+  const { id } = state.settings;
   const isAlike = (other: Replica['partition'] | undefined) =>
     other?.leader === id && other.leaderEpoch === partition.leaderEpoch;
-  const { length } = inReach(world, id, partition.isr).filter((one) => isAlike(stateIn(broker, world, one)?.partition));
+  const isr = inReach(world, id, partition.isr).filter((one) => isAlike(stateIn(broker, world, one)?.partition));
   const canShrink = inReach(world, id, [control]).length > 0 && isAlike(stateIn(controller, world, control)?.partition);
-  return length >= minIsr && (length === partition.isr.length || canShrink);
+  return (
+    hasEnoughInSync({ ...state, partition: { ...partition, isr } }) &&
+    (isr.length === partition.isr.length || canShrink)
+  );
 }
 
 function outageOf(world: World): Outage | undefined {
   const leaders = leadersIn(world);
+  const stall = leaders.map(tellUncommitted).find(Boolean);
+  if (stall !== undefined) return { text: 'The high watermark is stuck.', reason: stall };
   if (leaders.some((one) => canCommit(one, world))) return undefined;
   const [leader] = leaders;
   const ids = world.processes.filter(({ client }) => !client).map(({ id }) => id);
