@@ -70,6 +70,7 @@ function tellWrites(state: Server, world: World): string {
     return state.inContact.length < state.options.minBackups
       ? joined([`${id} hears too few backups to take writes.`, obstacles])
       : `${id} refuses writes.`;
+  if (quorumOf(state) > members.length) return `${id} commits no write, even if every server has a copy.`;
   const entry = entryAt(log, commit + 1);
   if (entry === undefined) return '';
   const copies = copiesOf(state, members, commit + 1);
