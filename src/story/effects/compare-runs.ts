@@ -105,7 +105,7 @@ function* compareWork(
     const less = measures.find(({ gist }) => gist?.topic && gist.size < 0)?.text;
     return { ...slower, verdict: 'slower', result: joined([slower.result, less, anyway]) };
   }
-  const faster = mayImprove && changes.find(({ kind }) => kind === 'faster');
+  const faster = mayImprove && !isBroken(now) && changes.find(({ kind }) => kind === 'faster');
   if (faster) return { ...faster, kind: 'better', verdict: 'faster', result: joined([faster.text, anyway]) };
   if (changes.length === 0 && isJudgedAlike(now, other) && (yield* haveSame(ACTS_AND_INPUTS, run.trace, without.trace)))
     return { kind: 'none', verdict: 'none', result: strings.nothingChanges };

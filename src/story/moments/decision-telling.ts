@@ -92,6 +92,9 @@ export function withDifference(run: Simulation, event: TraceEvent, told: Telling
       consequence: difference,
       weight: 'key',
     };
+  // A rule without facts departs at every use.
+  if (!isFirstDifference(run, id) && differencesAt(run, id).every(({ rule }) => rule.facts.length === 0) && told)
+    return told;
   const said = told ?? { ...tellRoutine(run, event), title: strings.titleDiffers(process), weight: 'detail' };
   return { ...said, text: firstThatFits(run, [said.text, difference], [said.plain ?? said.text, difference]) };
 }
@@ -147,7 +150,7 @@ function differenceText(decision: Decision): string {
   const { rule, result } = decision;
   if (rule.is === 'true') return strings.isLeftOut(rule.says);
   const reason = rule.gives === 'condition' && reasonOf({ ...decision, expression: versionOf(rule).expression });
-  if (reason) return result ? strings.saysYes(reason) : strings.saysNo(reason);
+  if (reason) return result ? strings.saysYes(rule.id, reason) : strings.saysNo(rule.id, reason);
   return strings.gives(rule.id, printValue(result, rule.gives), printValue(originalResult(decision), rule.gives));
 }
 

@@ -10,6 +10,7 @@ import { changedMeasures } from '../effects/changes.ts';
 import { changedWaits, countIn, lessDoneIn, peerOf } from '../effects/compare-work.ts';
 import { extraRun } from '../extra-run.ts';
 import { endsHeld } from '../goal.ts';
+import { firstBroken } from '../standing.ts';
 import { type Account, accountOf, type Entry } from './account.ts';
 import { tellEntries } from './tell-account.ts';
 
@@ -35,13 +36,16 @@ export function* originalRun(run: Simulation): Pieces<Simulation | undefined> {
 export function* lossBeside(run: Simulation, other: Simulation | undefined): Pieces<Loss | undefined> {
   if (other === undefined || other === run || run.status !== 'finished' || run.overflow || endsHeld(run))
     return undefined;
-  if (other.verdicts.some(({ holds }) => holds === false)) return undefined;
   const now = yield* accountOf(run);
   const before = yield* accountOf(other);
   const entry = lessDoneIn(now, before).find((one) => isNeverDone(one, now, before));
   if (entry === undefined) return costBeside(now, before);
   const peer = peerOf(entry, before);
-  const comparison = peer?.tally.waiting === 0 ? strings.withOriginal(tellEntries([peer])) : strings.originalDoesMore;
+  const comparison = !peer
+    ? strings.notWithOriginal
+    : peer.tally.waiting > 0
+      ? strings.originalDoesMore
+      : strings.withOriginal(tellEntries([peer]));
   return { kind: 'work', id: entry.work.id, fact: tellEntries([entry]), comparison };
 }
 
@@ -57,7 +61,7 @@ function isNeverDone(entry: Entry, { later }: Account, other: Account): boolean 
 function costBeside(now: Account, before: Account): Loss | undefined {
   const cost = (id: string, comparison: string, fact = ''): Loss => ({ kind: 'cost', id, fact, comparison });
   // A rule that avoids a harm may pay for that.
-  if (before.told?.result === 'harm' && now.told?.result === 'fine') return undefined;
+  if (firstBroken(before.run) || (before.told?.result === 'harm' && now.told?.result === 'fine')) return undefined;
   const changes = [...changedMeasures(now.run, before.run), ...changedWaits(now, before)];
   const [harm, delay] = ['harm', 'slower'].map((wanted) => changes.find(({ kind }) => kind === wanted));
   if (!harm && now.told?.result === 'harm' && before.told?.result !== 'harm')

@@ -96,14 +96,8 @@ function* withLoss(run: Simulation, ending: Ending): Pieces<Ending> {
   const account = yield* accountOf(run);
   const entries = account.entries.filter(({ work }) => work.id === loss.id);
   const harm = account.told?.result === 'harm' && !account.told.text.includes(fact) ? account.told.text : '';
-  const then = tellLater(account, entries);
-  const why = yield* firstCauseOf(run, entries);
-  const text = firstThatFits(
-    run,
-    [harm, fact, then, why, comparison],
-    [harm, fact, then, comparison],
-    [harm, fact, comparison],
-  );
+  // No fault is named as the reason, since the original does the work despite it.
+  const text = firstThatFits(run, [harm, fact, tellLater(account, entries), comparison], [harm, fact, comparison]);
   return { text, phrases: { fault: fact.slice(0, -1) }, result: 'broken' };
 }
 

@@ -170,7 +170,8 @@ function ofMessage(search: Search, send: EventId): Hit | undefined {
     return hit(joined([fault.kind === 'delay' && strings.isHeldUp, tellLost(run, fate)]));
   const time = timeText(trace.at(fate));
   if (fault.kind === 'drop' && trace.streams) return hit(strings.isRetransmitted(message, time));
-  return usual === undefined ? undefined : hit(strings.arrivesLate(message, time, timeText(other.run.trace.at(usual))));
+  const before = usual === undefined ? time : timeText(other.run.trace.at(usual));
+  return before === time ? undefined : hit(strings.arrivesLate(message, time, before));
 }
 
 /** The first message that a corrupt process sends with other content. */

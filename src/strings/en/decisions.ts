@@ -11,10 +11,12 @@ export const titleDiffers = (process: string) => `Changed rule at ${process}`;
 export const crashes = (process: string) => `${process} crashes.`;
 export const isLeftOut = (rule: string) => `This rule is left out: “${rule}”`;
 
-export const saysYes = (reason: string) => `The changed rule says yes, but the original says no: ${reason}.`;
-export const saysNo = (reason: string) => `The changed rule says no, but the original says yes: ${reason}.`;
+export const saysYes = (rule: string, reason: string) =>
+  `The changed rule “${rule}” says yes, but the original says no: ${reason}.`;
+export const saysNo = (rule: string, reason: string) =>
+  `The changed rule “${rule}” says no, but the original says yes: ${reason}.`;
 export const gives = (rule: string, now: string, original: string) =>
-  `The changed rule ${rule} gives ${now}, but the original gives ${original}.`;
+  `The changed rule “${rule}” gives ${now}, but the original gives ${original}.`;
 export const notChecked = (comparison: string) => `not checked: ${comparison}`;
 export const shouldBe = (working: string, value: string) => `${working}, should be ${value}`;
 

@@ -60,7 +60,7 @@ export const ruleDoesNotShow = 'The rule gives another result, but no message or
 export const optionNeeds = (need: string) => `The option counts only with ${need}.`;
 export const optionNotNeeded = (hint: string) => `Both values lead to the same steps here. The option says: “${hint}”`;
 
-export const onlyExcuses = 'The fault is outside what a claim assumes, so that claim is not judged broken.';
+export const onlyExcuses = 'The claim that breaks without it is undecided here, and so not judged broken.';
 export const stoppedAnyway = 'The messages that it stops are stopped without it too.';
 export const ruleIsOff = (rule: string) => `The edit leaves out this rule: “${rule}”`;
 export const ruleIsOn = (rule: string) => `The edit brings back this rule: “${rule}”`;
