@@ -12,8 +12,10 @@ import {
 } from '../../../core/sim/define.ts';
 import { wipedAt } from '../../common/past-events.ts';
 import { resourceOf } from '../algorithm/cast.ts';
+import { leaseEnd, stillValid } from '../algorithm/holder.ts';
 import { stepsIn } from '../algorithm/messages.ts';
-import { resourceMachine } from '../algorithm/resource.ts';
+import { isCurrentToken, isCurrentVersion, resourceMachine } from '../algorithm/resource.ts';
+import { keepsToken, nextToken } from '../algorithm/store.ts';
 
 export function outcome(world: World, run: RunSoFar): OutcomeTelling {
   const { scenario, trace } = run;
@@ -29,6 +31,8 @@ export function outcome(world: World, run: RunSoFar): OutcomeTelling {
         overwritten && overwritten.token < late.token
           ? `${fault}: ${late.client} overwrote a late write from ${overwritten.client}, which it had not read.`
           : `${fault}: a late write from ${late.client} overwrote a newer value.`,
+      assumes: [nextToken, keepsToken],
+      plain: `${fault}: ${late.client} overwrote a value that it had not read.`,
       phrases: { fault },
     };
   }
@@ -47,12 +51,15 @@ export function outcome(world: World, run: RunSoFar): OutcomeTelling {
   const settled = 'No update is lost';
   const writers = [...new Set(accepted.map(({ client }) => client))];
   const who = writers.length > 3 ? count(writers.length, 'client') : listOf(writers);
-  const refusals =
-    writes.length > accepted.length ? `, and refused ${count(writes.length - accepted.length, 'late write')}` : '';
+  const refused = writes.length - accepted.length;
+  const summary = (noun: string) =>
+    `${settled}. The resource accepted ${count(accepted.length, 'write')} from ${who}${refused > 0 ? `, and refused ${count(refused, noun)}` : ''}.`;
   return {
     result: 'fine',
     safe: `${settled}.`,
-    text: `${settled}. The resource accepted ${count(accepted.length, 'write')} from ${who}${refusals}.`,
+    text: summary('late write'),
+    assumes: [isCurrentToken, isCurrentVersion, nextToken, keepsToken, leaseEnd, stillValid],
+    plain: summary('write'),
     phrases: { settled },
   };
 }

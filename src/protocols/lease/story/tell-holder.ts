@@ -3,10 +3,14 @@ import { joined, lengthText } from '../../../core/base/words.ts';
 import { type AtEvent, type AtStep, type Occasion, type Telling, tellObstacles } from '../../../core/sim/define.ts';
 import { hasJustResumed, isCausedByTimer } from '../../common/past-events.ts';
 import { resourceOf, storesOf } from '../algorithm/cast.ts';
-import { stillValid, usesMonotonicClock } from '../algorithm/holder.ts';
+import { leaseEnd, stillValid, usesMonotonicClock } from '../algorithm/holder.ts';
 import { lastStep } from '../algorithm/messages.ts';
+import { mayGrant, mayRelease } from '../algorithm/store.ts';
 import { forgottenBy, writeUnderWay } from './owner.ts';
 import { NO_MESSAGES } from './tell-store.ts';
+
+/** The rules by which a client knows when its lease ends. */
+const TIMING = [usesMonotonicClock, leaseEnd, stillValid];
 
 export function ofCheck(at: AtStep<{ readonly valid: boolean }>): Telling | undefined {
   const { who, event, detail, scenario, past, world } = at;
@@ -26,6 +30,8 @@ export function ofCheck(at: AtStep<{ readonly valid: boolean }>): Telling | unde
     };
     return afterPause(at, {
       text: joined([`${who} looks at its clock: its lease is over, so ${fault}.`, settled && `${settled}.`]),
+      plain: `${who} takes its lease to be over, so ${fault}.`,
+      assumes: TIMING,
       title: `${who} does not write`,
       rule: stillValid,
       weight: 'key',
@@ -36,14 +42,19 @@ export function ofCheck(at: AtStep<{ readonly valid: boolean }>): Telling | unde
   if (grant === undefined || owner === who) return undefined;
   const store = grant.process;
   const heldSince = lastStep('role', past, ({ process }) => process === who)?.at ?? event.at;
-  const isForgotten = forgottenBy(store, heldSince, world(), { scenario, trace: past });
+  const forgotten = forgottenBy(store, heldSince, world(), { scenario, trace: past });
+  const isForgotten = forgotten !== undefined && forgotten !== 'its last token';
   const cause = isForgotten ? `${store} forgot the lease of ${who} in a crash.` : tellClock(at);
   const fault = `${who} still believes that it holds the lease`;
   const settled = `has granted it to ${owner}`;
   const isCutOff = tellObstacles(world(), who, [store]) !== '';
   const missing = isCutOff ? { type: 'Renew', from: who, to: store, words: 'no renewal' } : undefined;
+  const plain = `${fault}, but ${store} ${settled}.`;
   return {
-    text: joined([cause, `${fault}, but ${store} ${settled}.`]),
+    text: joined([cause, plain]),
+    plain,
+    assumes: [leaseEnd, stillValid, mayGrant, mayRelease],
+    despite: [usesMonotonicClock],
     title: 'A false holder',
     rule: stillValid,
     weight: 'harm',
@@ -63,21 +74,23 @@ export function ofOwnExpiry(at: AtEvent<'timer'>): Telling | undefined {
   const { who, event, world, decided } = at;
   if (event.timer !== 'validity' || decided(stillValid)?.result !== false) return undefined;
   const write = writeUnderWay(world(), who);
+  const expiry = { rule: stillValid, assumes: TIMING, plain: `${who} takes its lease to be over, and stops writing.` };
   if (write === undefined) {
     const text = `${who} sees on its own clock that its lease is over. It stops writing.`;
-    return afterPause(at, { text, title: `${who} stops`, rule: stillValid, focus: NO_MESSAGES });
+    return afterPause(at, { ...expiry, text, title: `${who} stops`, focus: NO_MESSAGES });
   }
   const now = `its write with token ${write.token} is already under way`;
   const text = `${who} notices too late that its lease is over: ${now}.`;
   const focus = { ...NO_MESSAGES, also: [{ type: 'Write', from: who }] };
-  return afterPause(at, { text, title: 'A late write', rule: stillValid, weight: 'key', phrases: { now }, focus });
+  return afterPause(at, { ...expiry, text, title: 'A late write', weight: 'key', phrases: { now }, focus });
 }
 
 /** Tells the end of a pause within the sentence of the same instant. */
 function afterPause({ who, past }: Occasion, telling: Telling): Telling {
   if (!hasJustResumed(past, who)) return telling;
   const text = `After its pause, ${telling.text}`;
-  return { ...telling, text, covers: (fault) => fault.kind === 'pause' && fault.process === who };
+  const plain = telling.plain && `After its pause, ${telling.plain}`;
+  return { ...telling, text, plain, covers: (fault) => fault.kind === 'pause' && fault.process === who };
 }
 
 export function ofStoreTimeout({ who, event, past, scenario, world }: AtEvent<'send'>): Telling | undefined {

@@ -4,10 +4,15 @@ import type { AtStep, MessageQuery, Telling } from '../../../core/sim/define.ts'
 import { beforeStop } from '../../common/past-events.ts';
 import { lastStep, type Served } from '../algorithm/messages.ts';
 import { isCurrentToken, isCurrentVersion } from '../algorithm/resource.ts';
+import { keepsToken, nextToken } from '../algorithm/store.ts';
 import { currentGrant } from './owner.ts';
 
 /** A gap between writes is told if it is so many times as long as the one before. */
 const LONG_GAP = 1.5;
+
+const CHECKS = [isCurrentToken, isCurrentVersion];
+/** The rules that make the lower token the older one. */
+const TOKEN_ORDER = [nextToken, keepsToken];
 
 function withToken(type: MessageQuery['type'], token: number): MessageQuery {
   return { type, where: (payload: { readonly token: number }) => payload.token === token };
@@ -27,6 +32,7 @@ export function ofWrite(at: AtStep<Served & { readonly seen: number }>): Telling
   const now = `${client} ${earlier ? 'wrote' : 'writes'} with token ${token}${earlier}`;
   return {
     text: `${now}, and ${who} accepts the write${isAfterGap ? `, the first for ${roundedLength(gap)}` : ''}.`,
+    despite: CHECKS,
     title: earlier ? 'A delayed write' : `${client} writes${isAfterGap ? ' again' : ''}`,
     weight: isSameLease && !isAfterGap ? 'detail' : 'turn',
     phrases: { now, settled: 'accepts the write' },
@@ -41,7 +47,16 @@ function ofLostUpdate({ who, scenario, detail: { client, token } }: AtStep<Serve
   const also = [withToken('Grant', token), withToken('Grant', last.token), withToken('Write', last.token)];
   const focus = { chain: 1, effects: false, also, fault: { type: 'Write', from: late } };
   const rule = scenario.options.check === 'version' ? isCurrentVersion : isCurrentToken;
-  const loss = { title: 'An update is lost', weight: 'harm', phrases: { fault }, focus } as const;
+  const plain = `${client} overwrites a value that it has not read, so an update is lost.`;
+  const loss = {
+    title: 'An update is lost',
+    plain,
+    assumes: TOKEN_ORDER,
+    despite: CHECKS,
+    weight: 'harm',
+    phrases: { fault },
+    focus,
+  } as const;
   if (last.token < token)
     return {
       ...loss,
@@ -74,6 +89,8 @@ export function ofRefusal({ who, detail, past, decided }: AtStep<Served>, access
   const also = [withToken('Grant', token), withToken('Grant', highest), newer];
   return {
     text: `${client} ${isOld && grant?.client !== client ? 'has lost the lease, but ' : ''}${now}${earlier && `${earlier}, and it arrives late`}. ${who} ${settled}${isFromRead ? ' in a read' : ''}, so it ${fault}.`,
+    plain: `${who} refuses a ${access} from ${client} ${byVersion ? basis : `with token ${token}. The highest token that it has noted is ${highest}`}.`,
+    assumes: TOKEN_ORDER,
     title: `The ${access} is refused`,
     rule: byVersion ? isCurrentVersion : isCurrentToken,
     weight: 'key',

@@ -4,7 +4,7 @@ import { type AtStep, type MessageQuery, type Telling, tellObstacles } from '../
 import { beforeStop, hasJustResumed } from '../../common/past-events.ts';
 import { resourceOf } from '../algorithm/cast.ts';
 import { type LeaseStep, lastReceived, lastStep } from '../algorithm/messages.ts';
-import { mayGrant, mayRenew, nextToken } from '../algorithm/store.ts';
+import { mayGrant, mayRelease, mayRenew, nextToken } from '../algorithm/store.ts';
 import { currentGrant, forgottenBy, lastExtension, leasesExpire, tokenOf } from './owner.ts';
 
 export const NO_MESSAGES = { chain: 0, effects: false };
@@ -35,6 +35,8 @@ export function ofGrant(at: AtStep<LeaseStep>): Telling {
   const focus = { ...NO_MESSAGES, also, settled: { type: 'Grant' } };
   const grant: Telling = {
     text: `${who} ${settled}${forHowLong(at)}, with token ${token}: the number of this grant.`,
+    plain: `${who} ${settled}${forHowLong(at)}, with token ${token}.`,
+    assumes: [nextToken, mayRelease],
     title: `${client} gets token ${token}`,
     weight: 'key',
     phrases: { settled },
@@ -93,10 +95,17 @@ export function ofRenewal(at: AtStep<LeaseStep>): Telling {
       tellObstacles(world(), who, [previous.process]),
       `${settled} and has a copy of the lease. So ${client} ${now} there, and keeps it.`,
     ]);
-    return { text, title: 'The lease survives', weight: 'key', phrases: { now, settled }, focus };
+    return { text, title: 'The lease survives', assumes: [mayRenew], weight: 'key', phrases: { now, settled }, focus };
   }
   const text = `${client} ${now}${earlier || ' in time'}, and the store extends it${forHowLong(at)}.`;
-  return { text, title: `${client} renews`, weight: isAboutLeases(at) ? 'turn' : 'detail', phrases: { now }, focus };
+  return {
+    text,
+    title: `${client} renews`,
+    assumes: [mayRenew],
+    weight: isAboutLeases(at) ? 'turn' : 'detail',
+    phrases: { now },
+    focus,
+  };
 }
 
 export function ofDenial(at: AtStep<LeaseStep>): Telling | undefined {
@@ -106,6 +115,7 @@ export function ofDenial(at: AtStep<LeaseStep>): Telling | undefined {
   if (past.word(past.cause(event.id)) === 'Renew')
     return {
       text: `${who} refuses to renew: it no longer has a lease for ${client} with token ${token}.`,
+      plain: `${who} refuses to renew the lease of ${client}.`,
       title: 'The renewal is denied',
       rule: mayRenew,
       weight: tokenOf(world(), client ?? '') === token ? 'key' : 'detail',

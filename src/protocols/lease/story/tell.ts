@@ -3,7 +3,7 @@ import { listOf } from '../../../core/base/words.ts';
 import { narration, type Occasion, stateIn, type Telling, withStatus } from '../../../core/sim/define.ts';
 import { playing, storesOf } from '../algorithm/cast.ts';
 import type { messages, steps } from '../algorithm/messages.ts';
-import { keepsHolder } from '../algorithm/store.ts';
+import { keepsHolder, mayRelease } from '../algorithm/store.ts';
 import { storeMachine } from '../algorithm/store-machine.ts';
 import { holdsLease, leasesExpire } from './owner.ts';
 import { ofCheck, ofOwnExpiry, ofResourceTimeout, ofStoreTimeout } from './tell-holder.ts';
@@ -24,8 +24,10 @@ export const tell = narration<typeof messages, typeof steps>({
     grant: ofGrant,
     renew: ofRenewal,
     deny: ofDenial,
-    release: ({ detail: { client } }) => ({
+    release: ({ who, detail: { client } }) => ({
       text: `${client} gives the lease back, so it is free again.`,
+      plain: `${who} gets a release from ${client}, and frees the lease.`,
+      assumes: [mayRelease],
       title: `${client} releases`,
       phrases: { now: 'gives the lease back' },
       focus: { chain: 1 },

@@ -8,6 +8,7 @@ import {
   type RunSoFar,
   recurringJobs,
   stateIn,
+  type Trace,
   type Wait,
   type Work,
   type World,
@@ -15,7 +16,8 @@ import {
 } from '../../../core/sim/define.ts';
 import { damageCount } from '../../common/request-words.ts';
 import { playing, resourceOf, storesOf } from '../algorithm/cast.ts';
-import { stepsIn } from '../algorithm/messages.ts';
+import { leaseEnd, stillValid } from '../algorithm/holder.ts';
+import { lastStep, stepsIn } from '../algorithm/messages.ts';
 import { storeMachine } from '../algorithm/store-machine.ts';
 import { acceptedWrites, lostUpdates, skippedWrites } from './outcome.ts';
 import { currentGrant, leasesExpire, tokenOf } from './owner.ts';
@@ -38,6 +40,7 @@ export function work(world: World, { scenario, trace }: RunSoFar): readonly Work
 
 export function measures(world: World, { trace }: RunSoFar): readonly Measure[] {
   const writes = acceptedWrites(trace);
+  const spoiled = spoiledWrites(trace);
   return [
     damageCount('lost updates', lostUpdates(world, trace) + skippedWrites(trace).length),
     { name: 'The last writer', text: writes.at(-1)?.detail.client ?? 'nobody' },
@@ -47,7 +50,40 @@ export function measures(world: World, { trace }: RunSoFar): readonly Measure[] 
       cost: { value: -writes.length, tolerance: 1, kind: 'slower' },
     },
     { name: 'The number of refused writes', text: String(stepsIn('write', trace).length - writes.length) },
+    damageCount('grants while another client still has the lease', doubleGrants(trace)),
+    // One write may always be under way when a lease ends.
+    {
+      name: 'The number of the holder’s writes that fail because a former holder still writes',
+      text: String(spoiled),
+      cost: { value: spoiled, tolerance: 1, kind: 'harm' },
+    },
   ];
+}
+
+/** A new leader of a group need not have told the end of the lease before, so only one store's grants are compared. */
+function doubleGrants(trace: Trace): number {
+  const steps = (['grant', 'expire', 'release'] as const)
+    .flatMap((name) => stepsIn(name, trace))
+    .sort((a, b) => a.id - b.id);
+  return steps.filter(({ id, process, detail }, index) => {
+    const before = steps[index - 1];
+    if (before?.process !== process || before.detail.client === detail.client) return false;
+    return trace.word(id) === 'grant' && trace.word(before.id) === 'grant';
+  }).length;
+}
+
+function spoiledWrites(trace: Trace): number {
+  let holder: ProcessId | null = null;
+  let isOvertaken = false;
+  let spoiled = 0;
+  for (const { detail } of [...stepsIn('grant', trace), ...stepsIn('write', trace)].sort((a, b) => a.id - b.id)) {
+    if (!('accepted' in detail)) {
+      holder = detail.client;
+      isOvertaken = false;
+    } else if (detail.accepted) isOvertaken = detail.client !== holder;
+    else if (isOvertaken && detail.client === holder) spoiled += 1;
+  }
+  return spoiled;
 }
 
 export function waitsFor(who: ProcessId, world: World, { scenario, trace }: RunSoFar): Wait | undefined {
@@ -73,13 +109,29 @@ export function waitsFor(who: ProcessId, world: World, { scenario, trace }: RunS
     return { text: `${who} has a token, but needs ${resource} to write.`, needs: [resource] };
   const via = reached.find((id) => 2 * inReach(world, id, stores).length > stores.length);
   if (via === undefined) {
+    if (owner === who && !leasesExpire(world))
+      return { text: `The lease of ${who} never expires, so nobody else gets it.`, needs: stores };
     const text = `${who} needs the store to ${hasToken ? 'renew' : 'get'} the lease`;
     return reached[0] === undefined
       ? { text: `${text}.`, needs: stores }
       : { text: `${text}, and the store needs ${majority}.`, needs: stores, via: reached[0] };
   }
+  const refusal = tellRefusal(who, trace);
+  if (refusal && (hasToken || owner === who)) return { text: refusal };
   if (hasToken) return undefined;
+  const idle = { assumes: [leaseEnd, stillValid], plain: `${who} has no lease that it takes to be valid.` };
   return owner && owner !== who
-    ? { text: `${who} waits for the lease, which the store keeps for ${owner}.`, needs: [owner], via }
-    : { text: `${who} waits for a grant of the lease.`, needs: [resource] };
+    ? { ...idle, text: `${who} waits for the lease, which the store keeps for ${owner}.`, needs: [owner], via }
+    : { ...idle, text: `${who} waits for a grant of the lease.`, needs: [resource] };
+}
+
+/** The resource's latest word to the client, if it has refused the newest token. */
+function tellRefusal(who: ProcessId, trace: Trace): string | undefined {
+  const [last] = (['read', 'write'] as const)
+    .flatMap((name) => lastStep(name, trace, ({ detail }) => detail.client === who) ?? [])
+    .sort((a, b) => b.id - a.id);
+  if (last === undefined || last.detail.accepted) return undefined;
+  const grant = currentGrant(trace.prefix(last.id))?.detail;
+  const isHolder = grant?.client === who && grant.token === last.detail.token;
+  return isHolder ? `${last.process} refused the last request of ${who}, although ${who} had the lease.` : undefined;
 }
