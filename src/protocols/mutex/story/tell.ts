@@ -1,5 +1,6 @@
 /** The sentence of the moment: who asks, who goes first, and why. */
 import { own } from '../../../core/base/own.ts';
+import { count } from '../../../core/base/words.ts';
 import {
   type AtArrival,
   type AtStep,
@@ -15,7 +16,8 @@ import { coordinatorOf, grants } from '../algorithm/central.ts';
 import type { messages, Stamped, steps } from '../algorithm/messages.ts';
 import { algorithmOf, node } from '../algorithm/node.ts';
 import { type Options, options } from '../algorithm/options.ts';
-import { goesFirst, hasReplies } from '../algorithm/state.ts';
+import { newClock } from '../algorithm/ricart-agrawala.ts';
+import { goesFirst, hasReplies, type Node } from '../algorithm/state.ts';
 import { isInside } from '../figures/scene.ts';
 import { causeOfClash } from './clash.ts';
 
@@ -92,7 +94,7 @@ function ofTie({ who, detail, decided }: AtStep<{ readonly other: ProcessId; rea
   const order = decided(goesFirst);
   if (order?.departs) return { ...tie, text: `${both}, and nothing breaks the tie.` };
   if (!order?.result || order.facts.stamp !== order.facts.otherStamp) return { ...tie, text: `${both}.` };
-  return { ...tie, text: `${both}, and the lower node number wins.`, rule: goesFirst };
+  return { ...tie, text: `${both}, and the lower node number wins.`, rule: goesFirst, assumes: [goesFirst] };
 }
 
 function ofDeferral({ who, detail: { to }, event, decided }: AtStep<{ readonly to: ProcessId }>): Telling {
@@ -106,6 +108,8 @@ function ofDeferral({ who, detail: { to }, event, decided }: AtStep<{ readonly t
   return {
     text: `${why}: ${who} ${fault}.`,
     title: `${who} defers`,
+    assumes: [goesFirst],
+    despite: [newClock],
     phrases: { fault },
     focus: { ...requestsOf([who, to]), missing },
     rule: goesFirst,
@@ -127,6 +131,12 @@ function ofCrash({ who, world }: Occasion): Telling | undefined {
   return { text: `${fault} ${when}.`, phrases: { fault } };
 }
 
+function groundsOf({ who, decided }: Occasion, { options: { algorithm }, queue }: Node): string {
+  const { replies = 0, others = 0 } = decided(hasReplies)?.facts ?? {};
+  if (replies < others) return `has a reply from ${replies} of ${count(others, 'other node')}`;
+  return algorithm === 'lamport' && queue[0]?.process !== who ? 'has all replies' : ENTERS[algorithm];
+}
+
 function ofEntry(at: Occasion): Telling | undefined {
   const { who } = at;
   const world = at.world();
@@ -138,18 +148,19 @@ function ofEntry(at: Occasion): Telling | undefined {
   const also = [{ type: ['Request', 'Acquire'], from: who, where }];
   const chain = algorithm === 'token-ring' ? 0 : 1;
   const focus: FocusSpec = { chain, effects: false, also, counted: permission, settled: permission };
-  const settled = ENTERS[algorithm];
+  const settled = groundsOf(at, state);
   const enters = `${who} ${settled}, so it enters the critical section.`;
   const others = world.processes.filter(({ id, status }) => id !== who && status !== 'crashed');
   const inside = stateIn(node, world, others.find(isInside)?.id);
   if (inside !== undefined) {
     const cause = causeOfClash(at, state, inside);
     const fault = cause ? 'both are in the critical section' : `${inside.id} is inside too`;
-    const text = cause ? `${cause.text}: ${fault}.` : `${enters} But ${fault}.`;
-    return { focus, ...cause, text, title: 'Two are inside', weight: 'harm', phrases: { fault } };
+    const plain = `${enters} But ${inside.id} is inside too.`;
+    const text = cause ? `${cause.text}: ${fault}.` : plain;
+    return { focus, ...cause, text, plain, title: 'Two are inside', weight: 'harm', phrases: { fault } };
   }
   const text = `${algorithmOf(state).title}: ${enters}`;
-  const entry = { text, title: `${who} enters`, phrases: { settled }, focus, rule: hasReplies };
+  const entry = { text, plain: text, title: `${who} enters`, phrases: { settled }, focus, rule: hasReplies };
   const [down] = withStatus(world, 'crashed', state.processes).filter((id) => id !== coordinatorOf(state));
   if (algorithm === 'central' && down !== undefined) {
     const fault = `${down} is down`;
@@ -167,6 +178,7 @@ function ofEntry(at: Occasion): Telling | undefined {
   const missing = { type: 'Reply', from: who, to: [deferred], since: world.at, words: `${who} defers` };
   return {
     ...entry,
+    assumes: [hasReplies],
     text: `${text} It ${fault} until it leaves, so ${deferred} waits.`,
     weight: 'key',
     phrases: { settled, fault },

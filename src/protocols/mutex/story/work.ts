@@ -3,6 +3,8 @@
 import { count, joined, listOf } from '../../../core/base/words.ts';
 import {
   eventsOfKind,
+  fewest,
+  inReach,
   type Job,
   type Measure,
   type ProcessId,
@@ -23,7 +25,15 @@ import { coordinatorOf } from '../algorithm/central.ts';
 import { aheadOf } from '../algorithm/lamport.ts';
 import { messageAt } from '../algorithm/messages.ts';
 import { node } from '../algorithm/node.ts';
-import { isSame, missingReplies, type Node, othersOf, ownRequest, type Request } from '../algorithm/state.ts';
+import {
+  hasReplies,
+  isSame,
+  missingReplies,
+  type Node,
+  othersOf,
+  ownRequest,
+  type Request,
+} from '../algorithm/state.ts';
 import { clashesIn } from './outcome.ts';
 
 export function work(world: World, { trace }: RunSoFar): readonly Work[] {
@@ -82,14 +92,41 @@ function outageOf(world: World): string {
   const [first] = states;
   if (first === undefined) return '';
   const { algorithm } = first.options;
-  if (algorithm === 'token-ring')
-    return messages.length === 0 && !states.some(({ hasToken }) => hasToken) ? 'The token is lost.' : '';
-  const needed = algorithm === 'central' ? [coordinatorOf(first)] : first.processes;
-  const [down] = withStatus(world, 'crashed', needed);
-  if (down !== undefined) return `No new request can be granted while ${down} is down.`;
+  if (algorithm === 'token-ring' && messages.length === 0 && !states.some(({ hasToken }) => hasToken))
+    return 'The token is lost.';
+  const obstacle = tellStopped(first, world) ?? states.map((state) => tellCutOff(state, world)).find(Boolean);
+  if (obstacle !== undefined) return obstacle;
   if (messages.length > 0 || algorithm === 'ricart-agrawala') return '';
   const stuck = states.find(({ queue: [head] }) => head && !states.some((one) => isSame(head, ownRequest(one))));
   return stuck === undefined ? '' : `An old request of ${stuck.queue[0]?.process} blocks the queue of ${stuck.id}.`;
+}
+
+/** The nodes that a request needs, apart from those in `available`. */
+function lacking(state: Node, available: readonly ProcessId[]): readonly ProcessId[] {
+  const { algorithm } = state.options;
+  const absent = state.processes.filter((id) => !available.includes(id));
+  if (algorithm === 'token-ring') return absent;
+  if (algorithm === 'central') return absent.filter((id) => id === coordinatorOf(state));
+  const needed = fewest(othersOf(state).length, (replies, others) => hasReplies(state, { replies, others }));
+  return available.length > needed ? [] : absent;
+}
+
+function tellStopped(state: Node, world: World): string | undefined {
+  const needed = lacking(state, withStatus(world, 'up', state.processes));
+  const inside = world.processes.filter(({ snapshot }) => snapshot.value === 'inside').map(({ id }) => id);
+  const [down] = withStatus(world, 'crashed', needed);
+  const [paused] = withStatus(world, 'paused', [...needed, ...inside]);
+  const outage =
+    state.options.algorithm === 'token-ring' ? 'The token cannot go round' : 'No new request can be granted';
+  return down ? `${outage} while ${down} is down.` : paused && `${outage} while ${paused} is paused.`;
+}
+
+/** A ring needs only some links, and a cut there loses the token. */
+function tellCutOff(state: Node, world: World): string | undefined {
+  const { id, options } = state;
+  if (options.algorithm === 'token-ring' || withStatus(world, 'up', [id]).length === 0) return undefined;
+  const [other] = withStatus(world, 'up', lacking(state, [id, ...inReach(world, id, othersOf(state))]));
+  return other && `No new request of ${id} can be granted while it is cut off from ${other}.`;
 }
 
 export function measures(_: World, { trace }: RunSoFar): readonly Measure[] {
@@ -113,6 +150,8 @@ export function waitsFor(who: ProcessId, world: World, { trace }: RunSoFar): Wai
   const deferring = needs.find((id) => algorithm === 'ricart-agrawala' && placeIn(world, id, state) >= 0);
   return {
     needs,
+    assumes: [hasReplies],
+    plain: `${who} has replies from ${state.replies.length} of ${count(othersOf(state).length, 'other node')}, and still waits.`,
     text: joined([
       `${who} needs a reply from ${needs.length > 3 ? count(needs.length, 'more node') : listOf(needs)}.`,
       tellLoss(state, needs, trace),
