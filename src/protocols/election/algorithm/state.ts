@@ -78,5 +78,9 @@ export function counted(state: Node, sends: readonly Effect[]): Next {
 
 /** The longest that an election without further crashes takes. A hop of the ring takes at most one wait. */
 export function electionTime(state: Node): Micros {
-  return waitOf(state) * (state.options.algorithm === 'ring' ? 3 * state.processes.length : 2);
+  return waitOf(state) * waitsPerElection(state);
+}
+
+export function waitsPerElection({ options, processes }: Node): number {
+  return options.algorithm === 'ring' ? 3 * processes.length : 2;
 }

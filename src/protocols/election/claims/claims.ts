@@ -6,6 +6,7 @@ import {
   broken,
   type Claim,
   type EventId,
+  MS,
   type ProcessId,
   type Situation,
   stateOf,
@@ -16,7 +17,7 @@ import {
 } from '../../../core/sim/define.ts';
 import { node } from '../algorithm/node.ts';
 import { SOURCE } from '../algorithm/options.ts';
-import { electionTime, waitOf } from '../algorithm/state.ts';
+import { waitsPerElection } from '../algorithm/state.ts';
 import { observeTiming, TIMELY, TIMING_EVENTS, type Timing, whyUntimely } from './premises.ts';
 
 /** The living leaders, oldest first. */
@@ -67,6 +68,8 @@ export const oneLeader: Claim<{ readonly leaders: Leaders; readonly timing: Timi
 
 /** A crash can spoil the election under way, and the participants of a ring time out one after the other. */
 const ELECTIONS_TO_SETTLE = 4;
+/** “Soon” is measured in round trips with a margin, however long the nodes choose to wait. */
+const DELAYS_PER_WAIT = 2.5;
 
 export const highestLeads: Claim<{ readonly timing: Timing; readonly at: TrueTime; readonly event: EventId }> = {
   id: 'highest-leads',
@@ -89,9 +92,9 @@ export const highestLeads: Claim<{ readonly timing: Timing; readonly at: TrueTim
     const message = other.id === highest ? `${highest} does not lead.` : `${other.id} does not follow ${highest}.`;
     const excuse = whyUntimely(timing, world);
     if (excuse !== undefined) return undecided(`Nothing is promised: ${excuse}. ${message}`);
-    // “Soon” is measured in the nodes' own timeouts.
-    const notice = Math.max(...living.map(({ options }) => options.check)) + 2 * waitOf(other);
-    const isOverdue = world.duration - at > notice + ELECTIONS_TO_SETTLE * electionTime(other);
+    const wait = Math.max(MS, Math.ceil(DELAYS_PER_WAIT * other.delayBound));
+    const notice = Math.max(...living.map(({ options }) => options.check)) + 2 * wait;
+    const isOverdue = world.duration - at > notice + ELECTIONS_TO_SETTLE * waitsPerElection(other) * wait;
     return isOverdue ? broken([event], message) : undecided(`${message} The run ends too early to tell.`);
   },
 };

@@ -1,6 +1,9 @@
 /** Who leads at the end, and what the election has cost. */
 import { count, joined, listOf } from '../../../core/base/words.ts';
 import type { EndedRun, OutcomeTelling, World } from '../../../core/sim/define.ts';
+import { asks, yields } from '../algorithm/bully.ts';
+import { objects, passesOn, wins } from '../algorithm/ring.ts';
+import { answerWait, waitOf } from '../algorithm/state.ts';
 import { twoLeaders } from '../claims/claims.ts';
 import { livingNodes } from '../figures/scene.ts';
 import { electionMessages, firstUnled, leadersAmong, runningNodes, UNLED } from './work.ts';
@@ -10,8 +13,10 @@ export function outcome(world: World, { matches, trace, verdicts, scenario }: En
   const leaders = leadersAmong(living);
   if (leaders.length > 1) {
     const fault = `${listOf(leaders)} lead at the same time`;
-    const text = `${fault}. These elections cannot tell a silent node from a crashed one.`;
-    return { result: 'harm', text, phrases: { fault } };
+    const isPatient = living.every((state) => waitOf(state) > 2 * state.delayBound);
+    const text = joined([`${fault}.`, isPatient && 'These elections cannot tell a silent node from a crashed one.']);
+    const assumes = [answerWait, asks, yields, passesOn, objects, wins];
+    return { result: 'harm', text, assumes, plain: `${fault}.`, phrases: { fault } };
   }
   const [leader] = firstUnled(world) ? [] : leadersAmong(runningNodes(world));
   const every = `every ${living.every((one) => one.leader === leader) ? 'living' : 'running'} node`;
@@ -27,10 +32,10 @@ export function outcome(world: World, { matches, trace, verdicts, scenario }: En
   // Without a failure the leader stays the same, and the cost is all that Bully shows.
   const isCalm = scenario.faults.every(({ kind }) => kind === 'trigger');
   const isKey = isCalm && scenario.options.algorithm !== 'ring' && sent > living.length;
-  const text = joined([
+  const plain = joined([
     `${settled}, and ${every} knows it.`,
     sent === 0 ? 'No election was held.' : `That took ${count(sent, 'election message')}.`,
-    isKey && 'In Bully, each node passes the question on to all higher nodes.',
   ]);
-  return { result: 'fine', text, phrases: { settled }, isKey };
+  const text = joined([plain, isKey && 'In Bully, each node passes the question on to all higher nodes.']);
+  return { result: 'fine', text, assumes: [asks], plain, phrases: { settled }, isKey };
 }

@@ -1,4 +1,6 @@
 /** The sentence of the moment: who starts an election, who yields, and who wins. */
+
+import { listOf } from '../../../core/base/words.ts';
 import {
   type AtArrival,
   type AtStep,
@@ -9,6 +11,7 @@ import {
   stateIn,
   type Telling,
 } from '../../../core/sim/define.ts';
+import { asks, yields } from '../algorithm/bully.ts';
 import type { messages, Named, steps } from '../algorithm/messages.ts';
 import { node } from '../algorithm/node.ts';
 import { passesOn, wins } from '../algorithm/ring.ts';
@@ -22,6 +25,8 @@ export const tell = narration<typeof messages, typeof steps>({
         scenario.options.algorithm === 'ring' ? 'sends its own number round the ring' : 'asks all higher nodes';
       return {
         text: `${who} gets no answer in time from its leader, ${leader}. It starts an election and ${now}.`,
+        plain: `${who} gets no answer in time from its leader, ${leader}. It starts an election.`,
+        despite: [answerWait],
         title: `${who} notices`,
         weight: 'key',
         phrases: { now, fault: 'no answer' },
@@ -31,23 +36,36 @@ export const tell = narration<typeof messages, typeof steps>({
     skip({ who, detail: { successor } }) {
       const unanswered = { type: ['Candidate', 'Elected'], from: who, to: successor };
       const text = `${who} gets no acknowledgement from ${successor} in time, and skips it.`;
-      return { text, title: `${successor} is skipped`, focus: { also: [unanswered], fault: unanswered } };
+      return {
+        text,
+        title: `${successor} is skipped`,
+        despite: [answerWait],
+        focus: { also: [unanswered], fault: unanswered },
+      };
     },
     follow: ofFollower,
   },
   roles: {
-    candidate: ({ who, event, past }) => ({
-      text: `${who} asks all higher nodes whether they are alive. Any that answers OK takes the election over.`,
-      title: `${who} asks`,
-      weight: past.word(event.cause ?? event.id) === 'Election' ? 'key' : 'turn',
-      focus: { chain: 1, key: 'Election', context: [{ type: 'Election', since: event.at }] },
-    }),
+    candidate: ofCandidate,
     waiting: ofYielding,
     participant: ofParticipant,
     leader: ofLeader,
   },
   arrivals: { Candidate: ofNumber },
 });
+
+function ofCandidate({ who, event, past, world }: Occasion): Telling {
+  const state = stateIn(node, world(), who);
+  const isOneEnough = state && yields({ ...state, answers: higherThan(state).slice(0, 1) });
+  return {
+    text: `${who} asks all higher nodes whether they are alive.${isOneEnough ? ' Any that answers OK takes the election over.' : ''}`,
+    plain: `${who} starts an election.`,
+    despite: [answerWait],
+    title: `${who} asks`,
+    weight: past.word(event.cause ?? event.id) === 'Election' ? 'key' : 'turn',
+    focus: { chain: 1, key: 'Election', context: [{ type: 'Election', since: event.at }] },
+  };
+}
 
 function ofNumber({ who, payload: { id }, decided }: AtArrival<Named>): Telling | undefined {
   const isPassed = decided(passesOn)?.result;
@@ -56,21 +74,39 @@ function ofNumber({ who, payload: { id }, decided }: AtArrival<Named>): Telling 
     text: isPassed
       ? `${who} has passed on the number of ${id}, which is higher than its own.`
       : `${who} discards the lower number of ${id}.`,
+    despite: [answerWait],
     title: isPassed ? `${id} goes round` : `${id} is discarded`,
     focus: { chain: 1 },
     rule: passesOn,
   };
 }
 
-function ofParticipant({ who, world }: Occasion): Telling | undefined {
+/** Whether the node was a leader before this step. */
+function wasLeader({ who, event, past }: Occasion): boolean {
+  if (event.cause !== undefined && past.kind(event.cause) === 'restart') return false;
+  const roles = past.prefix(event.cause ?? event.id).steps('role');
+  const last = roles.findLast((id) => past.lanes[past.lane(id)] === who);
+  const role = last === undefined ? undefined : past.seen(last);
+  return role?.kind === 'step' && role.detail.role === 'leader';
+}
+
+function rivalOf({ who, world }: Pick<Occasion, 'who' | 'world'>) {
+  return livingNodes(world()).find(({ id, leader }) => id !== who && leader === id);
+}
+
+function ofParticipant(at: Occasion): Telling | undefined {
+  const { who, world } = at;
   const passed = stateIn(node, world(), who)?.passed;
   if (!passed) return undefined;
-  const hasLed = world().processes.some(({ id, snapshotBefore }) => id === who && snapshotBefore?.value === 'leader');
+  const hasLed = wasLeader(at);
+  const plain = `${who} ${hasLed ? 'steps down and ' : ''}sends ${passed === who ? 'its own number' : `the number of ${passed}`} round the ring.`;
+  const proposal = { plain, despite: [answerWait], focus: { chain: 1 }, rule: passesOn };
+  if (hasLed && rivalOf(at)) return { ...proposal, text: plain, title: `${who} steps down`, weight: 'key' };
   const text =
     passed === who
       ? `${who} proposes itself: it sends its own number round the ring.`
       : `${passed} is higher, so ${who} ${hasLed ? 'steps down and ' : ''}passes that number on.`;
-  return { text, title: `${passed} is proposed`, focus: { chain: 1 }, rule: passesOn };
+  return { ...proposal, text, title: `${passed} is proposed` };
 }
 
 function ofYielding({ who, event, world }: Occasion): Telling | undefined {
@@ -78,20 +114,27 @@ function ofYielding({ who, event, world }: Occasion): Telling | undefined {
   if (!state?.answers.length) return undefined;
   return {
     text: `${state.answers.at(-1)} is higher and answers OK, so ${who} yields and waits to hear who leads.`,
+    plain: `${who} has an OK from ${listOf(state.answers)}. It yields and waits to hear who leads.`,
+    assumes: [asks, yields],
+    despite: [answerWait],
     title: `${who} yields`,
     phrases: { now: 'answers OK' },
     focus: { chain: 2, counted: { type: 'Answer', since: event.at - waitOf(state) } },
   };
 }
 
-function ofFollower({ who, detail: { leader }, event, world }: AtStep<{ readonly leader: ProcessId }>): Telling {
+function ofFollower(at: AtStep<{ readonly leader: ProcessId }>): Telling {
+  const { who, event, world } = at;
+  const { leader } = at.detail;
   const settled = `${leader} leads`;
   const living = livingNodes(world());
   const since = event.at - Math.max(0, ...living.map(waitOf));
   const focus = { chain: 1, effects: false, also: [{ type: 'Coordinator', from: leader, since }] };
-  const news = { phrases: { settled }, focus };
-  return living.some(({ id }) => id === leader) && living.every((state) => state.leader === leader)
-    ? { ...news, text: `Every living node now knows that ${settled}.`, title: 'All agree' }
+  const news = { phrases: { settled }, focus, despite: [answerWait] };
+  if (living.some(({ id }) => id === leader) && living.every((state) => state.leader === leader))
+    return { ...news, text: `Every living node now knows that ${settled}.`, title: 'All agree' };
+  return wasLeader(at)
+    ? { ...news, text: `${who} is told that ${settled}, and steps down.`, title: `${who} steps down`, weight: 'key' }
     : { ...news, text: `${who} is told that ${settled}.`, title: `${who} follows`, weight: 'detail' };
 }
 
@@ -113,11 +156,14 @@ function ofLeader({ who, event, world, decided }: Occasion): Telling | undefined
     : higher.length === 0
       ? `${who} has the highest number`
       : `In a Bully election, a node yields if a higher one answers OK. ${who} ${fault}`;
-  const rival = livingNodes(world()).find(({ id, leader }) => id !== who && leader === id);
+  const premises = { assumes: [passesOn, asks, yields], despite: [answerWait] };
+  const rival = rivalOf({ who, world });
   if (rival !== undefined) {
     const clash = `${rival.id} still leads too`;
     return {
       text: `${reason}. It takes over, but ${clash}.`,
+      plain: `${who} takes over, but ${clash}.`,
+      ...premises,
       title: 'Two leaders',
       weight: 'harm',
       phrases: { fault: clash },
@@ -128,6 +174,8 @@ function ofLeader({ who, event, world, decided }: Occasion): Telling | undefined
   const settled = `${who} leads`;
   return {
     text: `${reason}. So ${settled}.`,
+    plain: `${who} declares itself the leader.`,
+    ...premises,
     title: state.sent === 0 ? settled : `${who} wins`,
     weight: state.sent === 0 ? 'turn' : 'key',
     phrases: { settled, ...(reason.includes(fault) && { fault }) },

@@ -100,11 +100,12 @@ export function waitsFor(process: ProcessId, world: World): Wait | undefined {
       ? undefined
       : { text: `${process} takes ${leader} for the leader until a ping goes unanswered.`, needs: [leader] };
   }
-  if (answers.length > 0)
+  if (roleIn(world, process) === 'waiting')
     return {
       text: `${process} has yielded to ${listOf(answers)}, and waits to hear who leads.`,
       needs: higherThan(state),
     };
+  if (answers.length > 0) return { text: `${process} has an OK from ${listOf(answers)}, but has not yielded.` };
   return state.passed === null
     ? { text: `${process} waits for an OK from a higher node.`, needs: higherThan(state) }
     : { text: `${process} waits for the election to come round the ring.`, needs: processes };
