@@ -10,7 +10,8 @@ import {
 } from '../../../core/sim/define.ts';
 import { countStaleReads } from '../../common/store-work.ts';
 import { payloadAt, stepsIn } from '../algorithm/messages.ts';
-import { isHolder } from '../algorithm/session.ts';
+import { isUpToDate } from '../algorithm/server.ts';
+import { isHolder, pingInterval } from '../algorithm/session.ts';
 import { hasExpired } from '../algorithm/tree.ts';
 import { clientsIn, newestTree } from './overview.ts';
 
@@ -20,8 +21,9 @@ const MAX_NAMES = 5;
 export function outcome(world: World, { trace }: RunSoFar): OutcomeTelling {
   const losers = listOf(evicted(world, trace));
   if (losers) {
-    const text = `${losers} lost the lock in the middle of the work. A session can expire although its client is alive.`;
-    return { result: 'harm', text };
+    const plain = `${losers} lost the lock in the middle of the work.`;
+    const text = `${plain} A session can expire although its client is alive.`;
+    return { result: 'harm', text, plain, assumes: [pingInterval, isUpToDate] };
   }
   if (trace.operations.length === 0) return { result: 'open', text: 'No client has asked for anything.' };
   const holders = stepsIn('acquire', trace).flatMap(({ process, detail }) => (detail.isAgain ? [] : process));
@@ -32,7 +34,7 @@ export function outcome(world: World, { trace }: RunSoFar): OutcomeTelling {
     countStaleReads(trace) > 0 && 'A read missed the latest write, which ZooKeeper allows.',
     trace.steps('read').length > 0 && 'No session read an older value than it had seen.',
   ]);
-  return { result: 'fine', text: text || 'Every operation got an answer.' };
+  return { result: 'fine', text: text || 'Every operation got an answer.', assumes: [isUpToDate] };
 }
 
 /** The clients whose sessions expired while they lived and had the lock. */

@@ -94,6 +94,7 @@ export function ofAcquire(at: AtStep<Grant>): Telling {
     text: decided(looksAgain)?.departs
       ? `The watched node is gone. Without checking the queue, ${settled}.`
       : `${who} ${detail.isAgain ? 'has kept the session, and ' : ''}checks the queue. Its own ${detail.node} is the lowest node, so ${settled}.`,
+    plain: `${who} takes the lock with ${detail.node}.`,
     title: settled,
     weight: detail.isAgain ? 'key' : 'turn',
     phrases: { settled },

@@ -17,13 +17,20 @@ import {
   type steps,
 } from '../algorithm/messages.ts';
 import { isUpToDate } from '../algorithm/server.ts';
+import { pingInterval } from '../algorithm/session.ts';
 import { dataOf, hasNode } from '../algorithm/tree.ts';
 import { clientIn, isOrphan, newestTree } from './overview.ts';
 import { LAST_MESSAGE, ofAcquire, ofExpiry, ofWake, ofWatch } from './tell-lock.ts';
 
 const NO_MESSAGES = { chain: 0, effects: false };
 
-export const tell = narration<typeof messages, typeof steps>({
+/** Every request sets the timer for the next heartbeat, and no sentence rests on its length. */
+export function tell(at: Occasion): Telling | undefined {
+  const told = tellEvent(at);
+  return told && { ...told, despite: [pingInterval] };
+}
+
+const tellEvent = narration<typeof messages, typeof steps>({
   steps: {
     watch: ofWatch,
     wake: ofWake,
@@ -111,7 +118,13 @@ function ofReconnect({ who, detail: { server, lag } }: AtStep<Reconnection>): Te
   return { text, title: 'A lagging server accepts', weight: 'key', rule: isUpToDate, focus };
 }
 
-function ofDisconnect({ who, event, detail: { server, reason, wasHolder }, past }: AtStep<Disconnection>): Telling {
+function ofDisconnect({
+  who,
+  event,
+  detail: { server, reason, wasHolder },
+  past,
+  decided,
+}: AtStep<Disconnection>): Telling {
   const weight = wasHolder ? 'key' : 'turn';
   if (reason === 'session expired') {
     const text = `${who} learns from ${server} that the session has expired${wasHolder ? ', and that the lock is lost' : ''}.`;
@@ -119,7 +132,15 @@ function ofDisconnect({ who, event, detail: { server, reason, wasHolder }, past 
   }
   if (reason === 'server is behind') {
     const text = `${server} lacks updates that ${who} has seen, so it refuses the connection.`;
-    return { text, title: 'A lagging server refuses', weight: 'key', focus: { chain: 2 } };
+    const plain = `${server} refuses the connection of ${who}.`;
+    const isBehind = decided(isUpToDate, past.cause(past.cause(event.id)))?.departs !== true;
+    return {
+      text,
+      plain,
+      title: isBehind ? 'A lagging server refuses' : `${server} refuses`,
+      weight: 'key',
+      focus: { chain: 2 },
+    };
   }
   const causes = {
     'no leader': `${server} is not up to date with a leader, so it serves no clients`,
@@ -166,8 +187,9 @@ function ofRead({ who, detail, world, past }: AtStep<Access>): Telling {
   const seen = written ?? lastStep('read', past, (one) => isNewer(one.detail))?.detail;
   const fault = detail.value === null ? 'no value' : `the older ${entryText(detail)}`;
   if (seen === undefined) {
-    const text = `${who} reads ${fault} from ${server}, although ${entryText({ key, ...latest })} is committed. ZooKeeper allows such a stale read.`;
-    return { text, title: 'A stale read', weight: 'key', phrases: { fault }, focus };
+    const plain = `${who} reads ${fault} from ${server}, although ${entryText({ key, ...latest })} is committed.`;
+    const text = `${plain} ZooKeeper allows such a stale read.`;
+    return { text, plain, assumes: [isUpToDate], title: 'A stale read', weight: 'key', phrases: { fault }, focus };
   }
   const also = written ? [writeOf(who, seen.server)] : [];
   return {

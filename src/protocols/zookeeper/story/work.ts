@@ -7,6 +7,7 @@ import {
   type ProcessId,
   type RunSoFar,
   stateIn,
+  type Trace,
   type Wait,
   type Work,
   type World,
@@ -15,8 +16,8 @@ import { lackOfMajority } from '../../common/leader.ts';
 import { damageCount, tellAnswers } from '../../common/request-words.ts';
 import { countMeasure } from '../../common/upkeep.ts';
 import { isServing } from '../algorithm/ensemble.ts';
-import { callText } from '../algorithm/messages.ts';
-import { server } from '../algorithm/server.ts';
+import { callText, payloadAt, stepsIn } from '../algorithm/messages.ts';
+import { isUpToDate, server } from '../algorithm/server.ts';
 import { isLock } from '../algorithm/session.ts';
 import { evicted } from './outcome.ts';
 import { clientIn, clientsIn, isOrphan, newestTree, type SeenClient } from './overview.ts';
@@ -38,7 +39,23 @@ export function measures(world: World, { trace }: RunSoFar): readonly Measure[] 
     damageCount('living clients that lose the lock', evicted(world, trace).length),
     countMeasure('The number of notifications', trace.steps('wake').length),
     countMeasure('The number of reconnections', trace.steps('reconnect').length),
+    damageCount('reads from an older state than the session has seen', readsBackInTime(trace)),
   ];
+}
+
+/** Over all keys, whereas the claim compares the values of one. */
+function readsBackInTime(trace: Trace): number {
+  const seen = new Map<string, number>();
+  let reads = 0;
+  for (const { id, process, detail } of [...stepsIn('read', trace), ...stepsIn('written', trace)].sort(
+    (a, b) => a.id - b.id,
+  )) {
+    const session = `${process} ${detail.session}`;
+    const zxid = payloadAt('Reply', trace, trace.cause(id))?.zxid ?? 0;
+    if (zxid >= (seen.get(session) ?? 0)) seen.set(session, zxid);
+    else if (trace.word(id) === 'read') reads += 1;
+  }
+  return reads;
 }
 
 export function waitsFor(who: ProcessId, world: World, run: RunSoFar): Wait | undefined {
@@ -78,5 +95,10 @@ function waitForSession({ id, servers, zxid }: SeenClient, world: World): Wait {
   const waits = reached.map((via) => waitOfServer(via, world, servers));
   if (reached[0] && waits[0] && waits.every(Boolean)) return { ...waits[0], via: reached[0] };
   if (zxid > newestTree(world).zxid) return { text: `${id} has seen updates that no server has now.` };
-  return { text: `${id} looks for a server that has a leader and is up to date.`, needs: servers };
+  return {
+    text: `${id} looks for a server that has a leader and is up to date.`,
+    assumes: [isUpToDate],
+    plain: `${id} looks for a server that accepts the session.`,
+    needs: servers,
+  };
 }
