@@ -8,6 +8,7 @@ import { type Member, messages, steps } from './algorithm/messages.ts';
 import { options, SOURCE } from './algorithm/options.ts';
 import { supporters, supportNeeded } from './algorithm/state.ts';
 import { actsWithConsent, declaredAlive, declaredByMajority, heardActs, obeys } from './claims/claims.ts';
+import { crashDeclared } from './claims/crash-declared.ts';
 import { scene, sceneCaption } from './figures/scene.ts';
 import { outcome } from './story/outcome.ts';
 import { tell } from './story/tell.ts';
@@ -68,7 +69,7 @@ export const quorumMembership = defineProtocol({
     rejoining: 'following',
   },
   always: [actsWithConsent, declaredByMajority],
-  atEnd: [heardActs],
+  atEnd: [heardActs, crashDeclared],
   sometimes: [declaredAlive, obeys],
   listing,
   flaws,

@@ -52,4 +52,7 @@ export function includes(members: readonly Member[], process: ProcessId, epoch: 
 type Timer = { readonly type: 'heartbeat' | 'interval' };
 export type MemberEvent = (EventsOf<typeof messages> | Timer) & WithReading;
 export type Of<Type extends MemberEvent['type']> = Extract<MemberEvent, { readonly type: Type }>;
-export const { send, step, detailOf, payloadAt, stepsIn, lastStep, lastReceived } = vocabularyOf(messages, steps);
+export const { send, step, detailOf, messageOf, payloadAt, stepsIn, lastStep, lastReceived } = vocabularyOf(
+  messages,
+  steps,
+);

@@ -1,8 +1,9 @@
 /** The sentence of the moment: who is silent, who votes, and what the accused may still do. */
-import { inMs } from '../../../core/base/words.ts';
+import { count, inMs } from '../../../core/base/words.ts';
 import {
   type AtStep,
   type FocusSpec,
+  fewest,
   type MessageQuery,
   narration,
   type Occasion,
@@ -24,7 +25,7 @@ import {
   type messages,
   type steps,
 } from '../algorithm/messages.ts';
-import { accusersOf, declaresDead, mustObey, supportNeeded, votesDead } from '../algorithm/state.ts';
+import { accusersOf, ackLasts, declaresDead, mustObey, supportNeeded, votesDead } from '../algorithm/state.ts';
 import { statusesOf } from './opinions.ts';
 
 const NO_MESSAGES = { chain: 0, effects: false };
@@ -34,6 +35,10 @@ export const tell = narration<typeof messages, typeof steps>({
   roles: { waiting: ofWaiting, member: ofMember, rejoining: ofObeying },
 });
 
+function majorityOf(nodes: number): number {
+  return Math.floor(nodes / 2) + 1;
+}
+
 function ofVote({ who, detail: { dead }, event, past, world, decided }: AtStep<Accused>): Telling {
   const timeout = decided(votesDead)?.facts.timeout ?? 0;
   // It ignores the heartbeats of a node that others have declared dead.
@@ -41,11 +46,15 @@ function ofVote({ who, detail: { dead }, event, past, world, decided }: AtStep<A
   const fault = `has ${event.at - heardAt < timeout ? 'accepted' : 'had'} no heartbeat from ${dead}`;
   const now = `votes ${dead} dead`;
   const tally = decided(declaresDead);
-  const effect = tally?.departs
-    ? ', and here one vote is enough'
-    : tally && `, but one vote is not enough: a majority of ${Math.floor(tally.facts.nodes / 2) + 1} must agree`;
+  const state = stateIn(member, world(), who);
+  const nodes = tally?.facts.nodes ?? 0;
+  const needed = state && fewest(nodes, (votes) => declaresDead(state, { votes }));
+  const quorum = needed === majorityOf(nodes) ? `: a majority of ${needed} must agree` : '';
+  const effect = tally?.departs ? ', and here one vote is enough' : tally && `, but one vote is not enough${quorum}`;
   return {
     text: `${who} ${fault} for ${inMs(timeout, 0)}${event.at - heardAt < timeout ? ' by its own clock' : ''}. It ${now}${effect ?? ''}.`,
+    plain: `${who} ${now}.`,
+    assumes: [votesDead],
     title: `A vote against ${dead}`,
     weight: 'key',
     phrases: { fault, now },
@@ -67,6 +76,8 @@ function ofDeclaration({ who, detail, scenario, world, decided }: AtStep<Declara
   const contrast = isSpared ? ` The ${against} votes against ${who} are too few to declare it dead.` : '';
   return {
     text: `${who} counts ${now} against ${dead}. That is ${isMajority ? 'a majority, so' : 'not a majority, but'} it ${fault}.${contrast}`,
+    assumes: isSpared ? [declaresDead] : [],
+    despite: [declaresDead, votesDead, mustObey],
     title: `${dead} is voted out`,
     weight: isMajority ? 'key' : 'harm',
     phrases: { now, fault },
@@ -76,8 +87,10 @@ function ofDeclaration({ who, detail, scenario, world, decided }: AtStep<Declara
   };
 }
 
-function ofWaiting({ who, event, decided }: Occasion): Telling | undefined {
+function ofWaiting({ who, event, scenario, world, decided }: Occasion): Telling | undefined {
   if (event.at === 0) {
+    const state = stateIn(member, world(), who);
+    if (state && supportNeeded(state) < majorityOf(scenario.processes.length)) return undefined;
     const text = 'Each node sends heartbeats. It may work only while a majority answers them.';
     return { text, title: 'The rule', weight: 'detail', focus: NO_MESSAGES };
   }
@@ -85,6 +98,8 @@ function ofWaiting({ who, event, decided }: Occasion): Telling | undefined {
   const fault = `${who} has no recent answers from a majority`;
   return {
     text: `${fault}. It is healthy, but it must not work.`,
+    plain: `${who} has too few valid acknowledgements left, so it stops working.`,
+    assumes: [ackLasts],
     title: `${who} may not work`,
     phrases: { fault },
     focus: { ...NO_MESSAGES, also: [{ type: 'Heartbeat', from: who }] },
@@ -98,6 +113,7 @@ function ofMember({ who, event, past, world, decided }: Occasion): Telling | und
   const again = before === stateIn(member, world(), who)?.epoch ? ' again' : ' again, as a new member';
   return {
     text: `${settled}, counting itself. So it may work${before === undefined ? '' : again}.`,
+    plain: `${who} counts enough acknowledgements, so it may work.`,
     title: before === undefined ? 'A majority answers' : `${who} is back`,
     phrases: { settled },
     focus: { chain: 2, effects: false, settled: { type: 'HeartbeatAck' } },
@@ -109,12 +125,13 @@ function ofObeying({ who, scenario, past, world, decided }: Occasion): Telling |
   if (state === undefined) return undefined;
   const voters = accusersOf(state, state.epoch - 1);
   const title = `${who} obeys`;
+  const plain = `${who} knows of ${count(voters.length, 'vote')} against it, and asks to join again.`;
   if (2 * voters.length <= scenario.processes.length) {
     const news = decided(mustObey)?.facts.declared
       ? 'it was declared dead'
       : 'the votes against it leave it no majority';
     const text = `${who} learns that ${news}. It obeys, and asks to join again.`;
-    return { text, title, focus: { chain: 1, effects: false } };
+    return { text, plain, title, focus: { chain: 1, effects: false } };
   }
   const now = `${voters.length} of ${scenario.processes.length} nodes vote it dead`;
   const counted = votesAgainst(who, state.epoch - 1);
@@ -130,6 +147,8 @@ function ofObeying({ who, scenario, past, world, decided }: Occasion): Telling |
   const fault = 'its heartbeats did not arrive in time';
   return {
     text: `${who} is alive, but ${fault}. It hears that ${now}, and must obey the majority.`,
+    plain,
+    assumes: [votesDead],
     title,
     weight: 'key',
     phrases: { fault, now },
@@ -145,6 +164,7 @@ function ofZombie({ who, detail: { epoch }, world }: AtStep<Pick<Member, 'epoch'
   const voters = statusesOf(world()).find(({ process }) => process === who)?.against ?? [];
   return {
     text: `${fault}, although it was declared dead. If another node takes over, two do the same work.`,
+    despite: [supportNeeded],
     title: fault,
     weight: 'harm',
     phrases: { fault },

@@ -7,6 +7,7 @@ import {
   type RunSoFar,
   recurringJobs,
   stateIn,
+  statesIn,
   type Wait,
   type Work,
   type World,
@@ -37,8 +38,15 @@ export function work(world: World, { scenario, trace }: RunSoFar): readonly Work
 export function measures(world: World, { trace }: RunSoFar): readonly Measure[] {
   const dead = new Set(stepsIn('declare', trace).map(({ detail }) => detail.dead));
   const working = statusesOf(world).filter(({ belief }) => belief === 'acts');
+  const idle = world.processes.filter(({ id, status, snapshot, clock }) => {
+    const state = status === 'up' && snapshot.value !== 'member' ? stateIn(member, world, id) : undefined;
+    return state && 2 * supporters(state, clock.monotonic).length > state.peers.length + 1;
+  });
+  const outcasts = statesIn(member, world).filter(({ id, epoch, dead }) => includes(dead, id, epoch));
   return [
     harmMeasure('The number of work steps by nodes that are declared dead', actsOfTheDead(trace).length),
+    harmMeasure('The number of nodes that know they are declared dead and have not joined again', outcasts.length),
+    harmMeasure('The number of nodes that a majority hears but that do not work', idle.length),
     countMeasure('The number of working nodes at the end', working.length),
     countMeasure('The number of nodes ever declared dead', dead.size),
     countMeasure('The number of work steps', trace.steps('act').length),
