@@ -106,6 +106,8 @@ export const totalTurn = rule('total-turn', {
   is: 'position <= count + 1',
 });
 
+export const TURNS = [fifoTurn, causalTurn, totalTurn] as const;
+
 function isDue(state: Member, post: Post): boolean {
   const { setup, delivered } = state;
   const { sender, number, position } = post;

@@ -1,7 +1,7 @@
 /** How a chat ends. */
 import { count } from '../../../core/base/words.ts';
 import { type EndedRun, type OutcomeTelling, stateIn, statesIn, type World } from '../../../core/sim/define.ts';
-import { type Member, member } from '../algorithm/member.ts';
+import { type Member, member, TURNS } from '../algorithm/member.ts';
 import { idOf, lacksQuestion, lastSent, type Post, stepsIn } from '../algorithm/messages.ts';
 import { ORDER_TITLES, type Order } from '../algorithm/options.ts';
 import { deliveriesIn, orderNotes } from './deliveries.ts';
@@ -39,6 +39,8 @@ function harm({ setup }: Member, text: string, allowedBy: readonly Order[]): Out
   return {
     result: 'harm',
     text: allowedBy.includes(order) ? `${text} That is allowed in ${ORDER_TITLES[order]}.` : text,
+    assumes: TURNS,
+    plain: text,
   };
 }
 

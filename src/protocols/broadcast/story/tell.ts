@@ -11,7 +11,7 @@ import {
   statesIn,
   type Telling,
 } from '../../../core/sim/define.ts';
-import { causalTurn, fifoTurn, ignoresCopy, member, totalTurn } from '../algorithm/member.ts';
+import { causalTurn, fifoTurn, ignoresCopy, member, TURNS, totalTurn } from '../algorithm/member.ts';
 import {
   type Held,
   idOf,
@@ -25,8 +25,6 @@ import {
 } from '../algorithm/messages.ts';
 import type { Order } from '../algorithm/options.ts';
 import { deliveriesOf, orderNotes } from './deliveries.ts';
-
-const TURNS = [fifoTurn, causalTurn, totalTurn] as const;
 
 const WHY_UNORDERED: Readonly<Partial<Record<Order, string>>> = {
   'best-effort': 'Best-effort broadcast promises no order.',
@@ -77,6 +75,7 @@ function ofHold({ who, detail: { id, text, awaited }, scenario, world }: AtStep<
   const missing = copiesOf(first && idOf(first), who);
   return {
     text: `${who} receives "${text}" but holds it back: ${fault}. ${why}.`,
+    plain: `${who} holds "${text}" back.`,
     title: `${who} holds ${text}`,
     weight: 'key',
     phrases: { now: 'holds it back', fault },
@@ -122,7 +121,7 @@ function ofEarlyReply(at: AtDelivery): Telling | undefined {
   const missing = copiesOf(post.replyTo, who);
   const relays = order === 'reliable' ? [{ ...missing, type: 'Relay' }] : [];
   return {
-    text: joined([`${who} delivers the reply "${post.text}" but still lacks the question.`, whyUnordered(at)]),
+    ...unordered(at, `${who} delivers the reply "${post.text}" but still lacks the question.`),
     title: 'The reply is first',
     weight: 'harm',
     phrases: { now: `the reply "${post.text}"`, fault: 'lacks the question' },
@@ -136,7 +135,7 @@ function ofOvertaking(at: AtDelivery): Telling | undefined {
   if (post.number === 1 || earlier.some((one) => idOf(one) === previous)) return undefined;
   const fault = `still lacks "${lastStep('broadcast', past, ({ detail }) => detail.id === previous)?.detail.text}"`;
   return {
-    text: joined([`${who} delivers "${post.text}" but ${fault}, which ${post.sender} sent first.`, whyUnordered(at)]),
+    ...unordered(at, `${who} delivers "${post.text}" but ${fault}, which ${post.sender} sent first.`),
     title: 'Out of order',
     weight: 'harm',
     phrases: { now: `delivers "${post.text}"`, fault },
@@ -144,10 +143,11 @@ function ofOvertaking(at: AtDelivery): Telling | undefined {
   };
 }
 
-function whyUnordered({ order, decided }: AtDelivery): string | undefined {
-  return TURNS.some((rule) => decided<unknown, boolean>(rule)?.departs)
+function unordered({ order, decided }: AtDelivery, plain: string): Telling {
+  const why = TURNS.some((rule) => decided<unknown, boolean>(rule)?.departs)
     ? 'No queue holds it back.'
     : WHY_UNORDERED[order];
+  return { text: joined([plain, why]), plain, assumes: TURNS };
 }
 
 /** A numbered message follows one that the member delivered without a number, and the sequencer has them reversed. */
@@ -174,12 +174,23 @@ function ofReading({ who, post, earlier, isRelayed, scenario }: AtDelivery): Tel
     return {
       text: `${who}, the sequencer, gives "${text}" position ${position} and sends it to all.`,
       title: `${text} is #${position}`,
+      assumes: [totalTurn],
     };
   if (sender === who && position === undefined && !isRelayed) {
     const now = `broadcasts "${text}"`;
-    return { text: `${who} ${now} and delivers it at once.`, title: `${who} says ${text}`, phrases: { now } };
+    return {
+      text: `${who} ${now} and delivers it at once.`,
+      title: `${who} says ${text}`,
+      assumes: TURNS,
+      phrases: { now },
+    };
   }
-  const reading = { title: `${who} reads ${text}`, phrases: { now: `"${text}"` }, focus: { effects: false } };
+  const reading = {
+    despite: TURNS,
+    title: `${who} reads ${text}`,
+    phrases: { now: `"${text}"` },
+    focus: { effects: false },
+  };
   const before = earlier.at(-1);
   if (before !== undefined || !isRelayed) {
     const place = before ? `after ${before.replyTo === idOf(post) ? 'its reply ' : ''}"${before.text}" in` : 'to';

@@ -14,7 +14,7 @@ import {
   type World,
 } from '../../../core/sim/define.ts';
 import { harmMeasure, runningWork } from '../../common/upkeep.ts';
-import { awaitedBy, member } from '../algorithm/member.ts';
+import { awaitedBy, member, totalTurn } from '../algorithm/member.ts';
 import { idOf, messageOf, stepsIn } from '../algorithm/messages.ts';
 import { type Delivery, deliveriesIn } from './deliveries.ts';
 import { misread } from './outcome.ts';
@@ -83,6 +83,8 @@ export function waitsFor(process: ProcessId, world: World, { scenario, trace }: 
   if (!due.isRead && state?.setup.options.order === 'total')
     return {
       text: `The sequencer has not given "${due.text}" a position.`,
+      assumes: [totalTurn],
+      plain: `The sequencer has not delivered "${due.text}".`,
       needs: scenario.processes.slice(0, 1),
       via: due.sender,
     };
