@@ -143,7 +143,7 @@ function finishIfComplete([state, effects]: Next, snapshot: number): Next {
   ];
 }
 
-function markersIn({ setup }: Account, { awaited }: Part): number {
+export function markersIn({ setup }: Account, { awaited }: Part): number {
   return setup.incoming.length - awaited.length;
 }
 

@@ -86,9 +86,10 @@ export const snapshotEnds: Claim<EventId> = {
   conclude(record, world) {
     const accounts = accountsIn(world);
     if (accounts.every(({ latest }) => latest === 0)) return undecided('No snapshot was started.');
+    const stuck = accounts.find(({ recording }) => recording.some(({ awaited }) => awaited.length === 0));
+    if (stuck) return broken([record], `${stuck.setup.id} has all markers, but does not finish.`);
     const waiting = accounts.find(({ recording }) => recording.length > 0);
     const from = waiting?.recording[0]?.awaited[0];
-    if (waiting && !from) return broken([record], `${waiting.setup.id} has all markers, but does not finish.`);
     if (waiting !== undefined) return undecided(`${waiting.setup.id} still waits for the marker of ${from}.`);
     // With one-way channels, nobody may be waiting for an account that a marker has not reached.
     const last = Math.max(...accounts.map(({ latest }) => latest));

@@ -8,6 +8,7 @@ import {
   type Trace,
 } from '../../../core/sim/define.ts';
 import type { EventNote } from '../../../core/sim/protocol/telling.ts';
+import { type Account, partOf } from '../algorithm/account.ts';
 import { dollars, lastStep, type Payment, payloadAt, type Recorded, stepsIn } from '../algorithm/messages.ts';
 import type { Totals } from './totals.ts';
 
@@ -52,4 +53,23 @@ export function crossing(trace: Trace, { snapshot, inAccounts, inChannels, money
       : `sum ${dollars(total)}, not ${dollars(money)}`;
   if (end) notes.push({ event: end.id, words, tone });
   return { notes, sends, chain: 0, effects: false, also: [query], key: 'Payment', [tone]: query };
+}
+
+/** A channel whose record is not what crossed the cut on it. Two such errors can cancel out in the sum. */
+export function tellWrongChannel(trace: Trace, accounts: readonly Account[], snapshot: number): string | undefined {
+  const { isBefore } = cutOf(trace, snapshot);
+  const owed = new Map<string, number>();
+  for (const id of [...eventsOfKind(trace, 'send'), ...eventsOfKind(trace, 'receive')].filter(isBefore)) {
+    const send = trace.kind(id) === 'send' ? id : trace.cause(id);
+    const channel = `${trace.lanes[trace.lane(send)]} to ${trace.lanes[trace.to(send)]}`;
+    const amount = payloadAt('Payment', trace, send)?.amount ?? 0;
+    owed.set(channel, (owed.get(channel) ?? 0) + (id === send ? amount : -amount));
+  }
+  for (const state of accounts)
+    for (const [from, recorded] of Object.entries(partOf(state, snapshot)?.channels ?? {})) {
+      const channel = `${from} to ${state.setup.id}`;
+      const real = owed.get(channel) ?? 0;
+      if (recorded < real) return `It has ${dollars(recorded)} in transit from ${channel}, not ${dollars(real)}.`;
+    }
+  return undefined;
 }

@@ -2,10 +2,10 @@
 
 import { joined } from '../../../core/base/words.ts';
 import { type EndedRun, type OutcomeTelling, stateIn, statesIn, type World } from '../../../core/sim/define.ts';
-import { account, partOf } from '../algorithm/account.ts';
+import { account, finishes, isInTransit, markerDelay, partOf } from '../algorithm/account.ts';
 import { dollars, stepsIn } from '../algorithm/messages.ts';
 import { allTheMoney } from '../claims/claims.ts';
-import { crossing } from './cut.ts';
+import { crossing, tellWrongChannel } from './cut.ts';
 import { damageIn } from './damage.ts';
 import { allTotals, sumText } from './totals.ts';
 
@@ -27,7 +27,14 @@ export function outcome(world: World, { trace, verdicts }: EndedRun): OutcomeTel
     const isUnpromised = verdicts.some(({ claim, holds }) => claim === allTheMoney.id && holds === null);
     const why = damage || (isUnpromised && 'The algorithm needs FIFO channels.');
     const text = joined([`The snapshot has ${sumText(wrong)}.`, why]);
-    return { result: 'harm', text, focus: crossing(trace, wrong) };
+    const plain = joined([`The snapshot has ${sumText(wrong)}.`, damage]);
+    return {
+      result: 'harm',
+      text,
+      plain,
+      assumes: [markerDelay, isInTransit, finishes],
+      focus: crossing(trace, wrong),
+    };
   }
   const isFinished = latest !== undefined && all.every((one) => one.isFinished);
   if (damage !== '')
@@ -36,6 +43,8 @@ export function outcome(world: World, { trace, verdicts }: EndedRun): OutcomeTel
       text: joined([isFinished && `The snapshot adds up to ${dollars(latest.money)}.`, damage]),
     };
   if (latest === undefined) return { result: 'open', text: 'Nobody has started a snapshot.' };
+  const channel = isFinished && tellWrongChannel(trace, statesIn(account, world), latest.snapshot);
+  if (channel) return { result: 'harm', text: `The snapshot adds up only because its errors cancel out. ${channel}` };
   if (isFinished)
     return {
       result: 'fine',

@@ -11,7 +11,7 @@ import {
   type Trace,
 } from '../../../core/sim/define.ts';
 import type { EventNote } from '../../../core/sim/protocol/telling.ts';
-import { account, finishes, markerDelay } from '../algorithm/account.ts';
+import { account, finishes, isInTransit, markerDelay, markersIn } from '../algorithm/account.ts';
 import {
   dollars,
   lastReceived,
@@ -43,14 +43,19 @@ export const tell = narration<typeof messages, typeof steps>({
     }),
   },
   arrivals: {
-    Marker: ({ who, from }) => ({
-      text: `${who} gets the marker of ${from}, and records nothing more on that channel.`,
-      weight: 'detail',
-    }),
+    Marker: ofMarker,
     Payment: ofCredit,
   },
   events: { send: ofPayment },
 });
+
+function ofMarker({ who, from, payload, world }: AtArrival<OfSnapshot>): Telling {
+  const state = stateIn(account, world(), who);
+  const part = state?.recording.find(({ snapshot }) => snapshot === payload.snapshot);
+  const goesOn = state && part && isInTransit(state, { marked: true, markers: markersIn(state, part) });
+  const then = goesOn ? 'but goes on recording' : 'and records nothing more on';
+  return { text: `${who} gets the marker of ${from}, ${then} that channel.`, despite: [finishes], weight: 'detail' };
+}
 
 function ofPayment({ who, event, past }: AtEvent<'send'>): Telling | undefined {
   const payment = payloadAt('Payment', past, event.id);
@@ -70,7 +75,7 @@ function ofCredit({ who, from, payload, event, past }: AtArrival<Payment>): Tell
   const record = lastStep('record', past.prefix(send), ({ process }) => process === from);
   const own = lastStep('record', past, (one) => one.process === who && one.detail.snapshot === record?.detail.snapshot);
   if (record === undefined || own !== undefined)
-    return { text: `${who} receives ${amount} from ${from}.`, weight: 'detail' };
+    return { text: `${who} receives ${amount} from ${from}.`, weight: 'detail', despite: [isInTransit] };
   const now = `recorded ${dollars(record.detail.balance)}`;
   const fault = `${amount} arrives before the marker`;
   return {
@@ -92,12 +97,12 @@ function ofRecord({ who, detail: { snapshot, balance }, event, past, world, deci
   const { outgoing = [], options } = stateIn(account, world(), who)?.setup ?? {};
   const receivers = options?.channels === 'all' ? 'markers to the others' : `a marker to ${listOf(outgoing)}`;
   const sends = outgoing.length === 0 ? 'and has no outgoing channel' : `and sends ${receivers}`;
-  const markers = decided(markerDelay)?.departs ? 'but sends no markers yet' : sends;
+  const markers = (decided(markerDelay)?.result ?? 0) > 0 ? 'but sends no markers yet' : sends;
   const now = `${who} records ${dollars(balance)}`;
   const other = lastStep('record', past, ({ process, at }) => process !== who && at === event.at);
   const also = other ? ` ${other.process} records ${dollars(other.detail.balance)} at the same time.` : '';
   const text = `${who} ${from ? `gets a first marker, from ${from}` : `starts ${name}`}. ${now} ${markers}.${also}`;
-  return { text, title: now, weight: 'key', phrases: { now }, focus: { chain: 1 } };
+  return { text, title: now, despite: [markerDelay, finishes], weight: 'key', phrases: { now }, focus: { chain: 1 } };
 }
 
 function ofFinish({ who, detail: { snapshot }, past, world }: AtStep<OfSnapshot>): Telling {
@@ -108,13 +113,14 @@ function ofFinish({ who, detail: { snapshot }, past, world }: AtStep<OfSnapshot>
   }
   const total = totals.inAccounts + totals.inChannels;
   const sum = {
+    plain: `The snapshot has ${sumText(totals)}.`,
     title: `${snapshot === 1 ? 'The sum' : `Sum ${snapshot}`} is ${dollars(total)}`,
     focus: crossing(past, totals),
   };
   if (total !== totals.money) {
     const fault = `${dollars(total)}, not ${dollars(totals.money)}`;
     const text = `${whyWrong(past, snapshot)}The snapshot has ${sumText(totals)}.`;
-    return { ...sum, text, weight: 'harm', phrases: { fault } };
+    return { ...sum, text, weight: 'harm', despite: [markerDelay, finishes], phrases: { fault } };
   }
   const { lost, doubled } = damageIn(past);
   const isIntact = lost + doubled === 0;
@@ -128,6 +134,7 @@ function ofFinish({ who, detail: { snapshot }, past, world }: AtStep<OfSnapshot>
   return {
     ...sum,
     text: `${start} The snapshot has ${sumText(totals)}${isIntact ? ': all the money' : ''}.`,
+    assumes: [isInTransit, finishes],
     weight: 'key',
     phrases: { settled: `${dollars(totals.inChannels)} in transit` },
     ...(isIntact && ofPossibleState(past, totals)),

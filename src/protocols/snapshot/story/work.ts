@@ -13,7 +13,7 @@ import {
   withStatus,
 } from '../../../core/sim/define.ts';
 import { harmMeasure, runningWork } from '../../common/upkeep.ts';
-import { account } from '../algorithm/account.ts';
+import { account, markerDelay } from '../algorithm/account.ts';
 import { dollars, stepsIn } from '../algorithm/messages.ts';
 import { damageIn } from './damage.ts';
 import { allTotals, totalsIn } from './totals.ts';
@@ -74,5 +74,6 @@ export function waitsFor(process: ProcessId, world: World): Wait | undefined {
   };
   if (awaited.length === 0 || (state.recording.length === 0 && state.latest >= snapshot)) return undefined;
   const markers = `marker${awaited.length === 1 ? '' : 's'} of ${listOf(awaited)}`;
-  return { text: `${process} still waits for the ${markers}. No account repeats a marker.`, needs: awaited };
+  const plain = `${process} still waits for the ${markers}.`;
+  return { text: `${plain} No account repeats a marker.`, plain, assumes: [markerDelay], needs: awaited };
 }
