@@ -17,7 +17,7 @@ export const listing = [
   section(
     'When a lieutenant decides, with oral messages',
     'Its votes are the order that it got, and what each other lieutenant got, by a majority of the reports.',
-    offer(attackWins, { mistakes: { 'A tie means attack': 'attack >= retreat', 'Demand all votes': 'retreat = 0' } }),
+    offer(attackWins, { mistakes: { 'Demand all votes': 'retreat = 0' } }),
   ),
   section(
     'When a lieutenant decides, with signed messages',

@@ -35,9 +35,8 @@ export const steps = {
     who: ProcessId,
     { path, to, value }: { readonly path: Path; readonly to: ProcessId; readonly value: Value },
   ) => (path.length === 1 ? `${who} orders ${to} to ${value}` : `${who} has to tell ${to}: ${quote(path, value)}`),
-  late: (who: ProcessId, { from }: Received) => `${who} hears ${from} after the round has ended: it counts as silence`,
-  refuse: (who: ProcessId, { from, value }: Received) =>
-    `${who} rejects ${value} from ${from}: the signatures do not match`,
+  late: (who: ProcessId, { from }: Received) => `${who} treats the message of ${from} as late: it counts as silence`,
+  refuse: (who: ProcessId, { from, value }: Received) => `${who} rejects ${value} from ${from} as forged`,
   decide: (who: ProcessId, { value }: { readonly value: Value }) => `${who} decides to ${value}`,
 };
 

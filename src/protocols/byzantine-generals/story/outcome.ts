@@ -4,6 +4,7 @@ import { count, joined, listOf } from '../../../core/base/words.ts';
 import type { OutcomeTelling, ProcessId, RunSoFar, World } from '../../../core/sim/define.ts';
 import { traitorsIn } from '../algorithm/lies.ts';
 import { stepsIn, type Value } from '../algorithm/messages.ts';
+import { attackWins, isInTime, relaysAgain } from '../algorithm/state.ts';
 import { hasOnlyLies } from './reports.ts';
 
 /** The loyal generals that have decided on a value, or on none. A decision outlasts a crash. */
@@ -33,9 +34,12 @@ export function outcome(world: World, run: RunSoFar): OutcomeTelling {
       isTooFew &&
       hasOnlyLies(trace) &&
       `It takes ${3 * traitors + 1} generals to outvote ${count(traitors, 'traitor')}.`;
+    const plain = `${fault}: ${tellDeed(attack, 'attack')}, but ${tellDeed(retreat, 'retreat')}.`;
     return {
       result: 'harm',
-      text: joined([`${fault}: ${tellDeed(attack, 'attack')}, but ${tellDeed(retreat, 'retreat')}.`, reason]),
+      text: joined([plain, reason]),
+      plain,
+      assumes: [isInTime, relaysAgain, attackWins],
       phrases: { fault },
     };
   }

@@ -26,7 +26,15 @@ import {
   type steps,
   type Value,
 } from '../algorithm/messages.ts';
-import { attackWins, commands, type General, isGenuine, isInTime, obeysOrder } from '../algorithm/state.ts';
+import {
+  attackWins,
+  commands,
+  type General,
+  isGenuine,
+  isInTime,
+  obeysOrder,
+  relaysAgain,
+} from '../algorithm/state.ts';
 import { tellDeed } from './outcome.ts';
 import { hasOnlyLies, reportKey, reportsOf } from './reports.ts';
 
@@ -93,6 +101,7 @@ function ofRelays({ event, detail, world }: AtStep<{ path: Path }>): Telling {
     return {
       text: 'The lieutenants tell each other what they have heard.',
       title: `Round ${detail.path.length}: reports`,
+      despite: [relaysAgain],
       focus: { chain: 0, effects: false, also: [{ type: 'Relay', since: event.at }] },
     };
   const { from, path, value } = lies[0];
@@ -101,7 +110,10 @@ function ofRelays({ event, detail, world }: AtStep<{ path: Path }>): Telling {
   const lie = { type: 'Relay', from, to: listeners, where: (one: Report) => keyOf(one.path) === keyOf(path) };
   return {
     text: `${fault}: it tells ${listOf(listeners)} that ${path.at(-2)} said ${value}.`,
+    plain: `${fault}: it reports the opposite of what it has noted.`,
+    assumes: [isInTime],
     title: fault,
+    despite: [relaysAgain],
     phrases: { fault },
     focus: { chain: 0, effects: false, also: [{ type: 'Order', to: from }, lie], fault: lie },
   };
@@ -141,7 +153,8 @@ function ofReport(at: AtArrival<Report>): Telling | undefined {
   if (payload.path.length > 2 || !said || !reported || said === reported) return undefined;
   const wasOrdered = reportsOf(past, past.length).get(reportKey([commander], from))?.outcome === 'heard';
   const reason = wasOrdered ? 'One of them lies, but which?' : `${from} got no order in time.`;
-  return differing(`${commander} told ${who}: ${said}. ${from} says ${commander} said ${reported}. ${reason}`);
+  const plain = `${commander} told ${who}: ${said}. ${from} says ${commander} said ${reported}.`;
+  return { ...differing(`${plain} ${reason}`), plain, assumes: [isInTime] };
 }
 
 /** Told in full by one lieutenant. What a traitor decides means nothing, so only loyal generals are named. */
@@ -155,10 +168,15 @@ function ofDecision(at: AtStep<{ value: Value }>): Telling | undefined {
   const agreeing = done.flatMap(({ id, decision }) => (decision === order ? id : []));
   const odd = done.find(({ decision }) => decision !== order);
   const deed = `${tellDeed(agreeing, order)}${agreeing.length === 1 && done.length === loyal.length ? ' alone' : ''}.`;
-  if (state !== (odd ?? done.find((one) => !commands(one)))) return odd && { text: deed, title: 'No agreement' };
+  if (state !== (odd ?? done.find((one) => !commands(one))))
+    return odd && { text: deed, plain: deed, title: 'No agreement' };
   const reason = reasonOf(at, state, detail.value);
   const fault = tellLiars(past);
   const telling = {
+    plain: odd ? `${tellDeed([who], detail.value)}, but ${deed}` : deed,
+    assumes: [isInTime, isGenuine],
+    // Without reports, the reason is that the general obeys.
+    despite: state.round > 1 ? [relaysAgain, attackWins] : [relaysAgain],
     rule: state.signed ? obeysOrder : attackWins,
     phrases: { ...(fault && { fault }) },
     focus: heardBy(at),

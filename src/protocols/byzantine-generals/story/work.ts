@@ -15,6 +15,7 @@ import { traitorsIn } from '../algorithm/lies.ts';
 import { general } from '../algorithm/machine.ts';
 import { keyOf, stepsIn } from '../algorithm/messages.ts';
 import { pathsTo } from '../algorithm/paths.ts';
+import { isInTime } from '../algorithm/state.ts';
 import { loyalWith } from './outcome.ts';
 
 /** Each loyal general decides. One that has crashed owes nothing, as long as another is left. */
@@ -52,5 +53,6 @@ export function waitsFor(process: ProcessId, world: World): Wait | undefined {
   const paths = state.signed ? [] : pathsTo(state, state.round + 1);
   const needs = [...new Set(paths.flatMap((path) => (own(state.heard, keyOf(path)) ? [] : path.slice(-1))))];
   const missing = needs.length > 0 && `It has yet to hear from ${listOf(needs)}.`;
-  return { text: joined([`${process} waits for the end of its round.`, missing]), needs };
+  const plain = `${process} waits for the end of its round.`;
+  return { text: joined([plain, missing]), plain, assumes: [isInTime], needs };
 }
