@@ -52,7 +52,7 @@ export const steps = {
   reveal: (who: ProcessId, { block }: Tip & { readonly lead: number }) =>
     `${who} publishes the secret chain up to ${block}`,
   abandon: (who: ProcessId, { behind }: { readonly behind: number }) =>
-    `${who} gives up, ${count(behind, 'block')} behind`,
+    `${who} gives up${behind > 0 ? `, ${count(behind, 'block')} behind` : ''}`,
   deliver: (who: ProcessId, { payer }: Payer & { readonly confirmations: number; readonly block: string | null }) =>
     `${who} gives ${payer} a bike`,
   undo: (who: ProcessId, { payer }: Undone) => `${who} loses the payment of ${payer}`,

@@ -53,7 +53,12 @@ export const longestKnown: Claim<null, Step<typeof steps, 'store'>> = {
   source: SOURCE,
   on: ['store'],
   start: null,
-  observe(_, world, { id, process, detail: { block, height, old } }) {
+  observe(_, world, { id, process, detail: { block, height, old, lead, choice } }) {
+    if (choice !== 'stay')
+      return [
+        null,
+        lead < 0 ? broken([id], `${process} leaves ${old} for ${block}, which ends a shorter chain.`) : undefined,
+      ];
     const message = `${process} gets block ${block}, which ends a longer chain, but stays on ${old}. The nodes still disagree.`;
     return [null, heightAt(world, process) < height ? broken([id], message) : undefined];
   },

@@ -1,14 +1,21 @@
 /** How a run ends: whether the shop is paid, and all follow one chain. */
 import { count, joined, listOf } from '../../../core/base/words.ts';
-import { type OutcomeTelling, type ProcessId, type RunSoFar, statesIn, type World } from '../../../core/sim/define.ts';
+import {
+  type EndedRun,
+  type OutcomeTelling,
+  type ProcessId,
+  type RunSoFar,
+  statesIn,
+  type World,
+} from '../../../core/sim/define.ts';
 import { SHOP } from '../algorithm/cast.ts';
 import { blocksAfter, spendOf } from '../algorithm/chain.ts';
 import { lastStep, stepsIn } from '../algorithm/messages.ts';
-import { leadOf, miner } from '../algorithm/miner.ts';
-import type { Node } from '../algorithm/node.ts';
-import { hasPaid, nodeOf } from '../algorithm/shop.ts';
+import { leadOf, miner, publishes } from '../algorithm/miner.ts';
+import { isUnspent, type Node, switches } from '../algorithm/node.ts';
+import { delivers, hasPaid, nodeOf } from '../algorithm/shop.ts';
 
-export function outcome(world: World, run: RunSoFar): OutcomeTelling {
+export function outcome(world: World, run: EndedRun): OutcomeTelling {
   const nodes = runningNodes(world);
   const [first] = nodes;
   if (first === undefined) return { result: 'open', text: 'No node is running.' };
@@ -22,9 +29,13 @@ export function outcome(world: World, run: RunSoFar): OutcomeTelling {
     const lesson =
       lost.block === null ? `${SHOP} waited for no confirmation.` : 'A confirmed payment is never quite final.';
     const loss = spendOf(best, unpaid) ? `gives the coin back to ${unpaid}` : 'lacks the payment';
+    const isSound = run.verdicts.every(({ holds }) => holds !== false);
+    const plain = `${SHOP} gave ${unpaid} a bike, but the chain that ends in ${best.tip.id} ${loss}.`;
     return {
       result: 'harm',
-      text: `${SHOP} gave ${unpaid} a bike, but the chain that ends in ${best.tip.id} ${loss}. ${lesson}`,
+      text: isSound ? `${plain} ${lesson}` : plain,
+      plain,
+      assumes: [isUnspent, switches, delivers],
     };
   }
   const twice = buyers.find((payer, index) => buyers.indexOf(payer) < index);
@@ -38,6 +49,8 @@ export function outcome(world: World, run: RunSoFar): OutcomeTelling {
     return {
       result: 'open',
       text: `The attack is not decided. ${raceText(attacker.id, leadOf(attacker))}`,
+      plain: `${attacker.id} still mines in secret.`,
+      assumes: [publishes],
       safe: buyers.includes(attacker.id) ? `${attacker.id} has the bike; the attack is undecided.` : undefined,
     };
   if (pending[0])

@@ -52,11 +52,13 @@ export const tell = narration<typeof messages, typeof steps>({
     pay: ({ who, detail }) => ({
       text: `${who} pays ${SHOP} a coin for a bike${detail.isAttack ? ', and starts to mine a secret chain without that payment' : '. The payment counts only once it is in a block'}.`,
       title: `${who} pays`,
+      despite: [publishes, givesUp],
       weight: 'key',
     }),
     decline: ({ who, detail }) => ({ text: `${who} ${detail.reason}.`, title: `${who} cannot pay` }),
     reveal: ({ who, detail }) => ({
       text: `With ${detail.block}, ${who}’s secret chain is ${count(detail.lead, 'block')} ahead, and the payment has the confirmations that ${SHOP} asks for. So ${who} publishes the chain.`,
+      plain: `${who} stops mining in secret, and publishes the chain up to ${detail.block}.`,
       title: `${who} publishes the chain`,
       weight: 'key',
       rule: publishes,
@@ -74,6 +76,7 @@ export const tell = narration<typeof messages, typeof steps>({
       ...KEY,
       text: `${detail.payer}’s payment is in ${who}’s chain again, so the bike is paid for.`,
       title: 'The payment is back',
+      despite: [switches, delivers],
     }),
   },
   events: { fault: ofDrift },
@@ -93,9 +96,11 @@ function ofDrift({ event, scenario: { faults, options } }: AtEvent<'fault'>): Te
 function withSimultaneous(telling: Telling, { who, event, past }: Occasion): Telling {
   const others = stepsIn('mine', past, RECENT).filter(({ at, process }) => at === event.at && process !== who);
   if (others.length === 0) return telling;
+  const finds = listOf(others.map(({ process, detail }) => `${process} finds ${detail.block.id}`));
   return {
     ...telling,
-    text: `${listOf(others.map(({ process, detail }) => `${process} finds ${detail.block.id}`))}. ${telling.text}`,
+    text: `${finds}. ${telling.text}`,
+    plain: telling.plain && `${finds}. ${telling.plain}`,
     covers: (fault) =>
       fault.kind === 'trigger' && fault.timer === 'mine' && others.some(({ process }) => process === fault.process),
   };
@@ -121,6 +126,7 @@ function ofDelivery({
       behind > 0 && `${payer}’s secret chain is ${count(behind, 'block')} behind.`,
     ]),
     title: `${who} delivers to ${payer}`,
+    despite: [delivers, switches],
     phrases: { settled },
     // The shop's last decision may be about another payment.
     rule: decided(delivers)?.facts.confirmations === confirmations ? delivers : undefined,
@@ -147,6 +153,7 @@ function ofUndone({ who, detail: { payer, isSpent }, scenario, past }: AtStep<Un
       `Now it switches to a longer chain${wasSecret ? ` that ${found.process} mined in secret` : ''}.`,
       isSpent ? `${fault}: ${payer} has both the bike and the coin.` : `${fault}, and must be mined again.`,
     ]),
+    plain: `${who} sold ${payer} a bike, and now switches to ${tip}. ${fault}.`,
     title: fault,
     weight: 'harm',
     phrases: { fault, settled: 'longer chain' },
@@ -181,6 +188,8 @@ function ofBlock({ who, detail: { block, how }, past }: AtStep<Mined>): Telling 
       holds,
       `Both follow ${block.parent}, so the chain forks.`,
     ]),
+    plain: `${finds}. Like ${rival.id}, it follows ${block.parent}, so the chain forks.`,
+    assumes: [isUnspent, switches, publishes],
     title: `Fork at height ${block.height}`,
     weight: 'key',
     focus: { effects: false, also: [{ type: 'Publish', to: who, where }] },
@@ -195,10 +204,10 @@ function tellRace(who: ProcessId, lead: number): string {
 function ofSecretBlock({ who, detail: { block, lead } }: AtStep<Mined>): Telling {
   const finds = `${who} finds block ${block.id} in secret.`;
   const title = `${who} hides ${block.id}`;
-  if (block.payments.length > 0) return { text: `${finds} It pays the same coin back to ${who}.`, title };
-  if (lead <= 0) return { text: `${finds} ${tellRace(who, lead)}`, title };
+  if (block.payments.length > 0) return { text: `${finds} It pays the same coin back to ${who}.`, title, plain: finds };
+  if (lead <= 0) return { text: `${finds} ${tellRace(who, lead)}`, title, plain: finds };
   const text = `${finds} ${who} is ahead, but publishes only after seeing the payment confirmed, to get the bike.`;
-  return { text, title: `${who} is ahead`, weight: 'key', rule: publishes };
+  return { text, title: `${who} is ahead`, plain: finds, assumes: [publishes], weight: 'key', rule: publishes };
 }
 
 /** A payment to the shop on the branch that it leaves. */
@@ -222,6 +231,7 @@ function ofStored({ who, detail: { block, old, lead, choice, secretLead }, past 
   if (secretLead !== undefined)
     return {
       text: `${gets}. ${tellRace(who, secretLead)}`,
+      despite: [switches, publishes, givesUp],
       title: `${who} is ${secretLead === 0 ? 'level' : secretLead > 0 ? 'ahead' : `${count(-secretLead, 'block')} behind`}`,
       weight: secretLead === -1 ? 'detail' : 'turn',
       focus,
@@ -231,6 +241,8 @@ function ofStored({ who, detail: { block, old, lead, choice, secretLead }, past 
     return {
       ...KEY,
       text: `Block ${block} is on a longer branch, so ${who} leaves ${old} and switches to ${block}. ${payment ?? 'The longest chain wins.'}`,
+      plain: joined([`${who} leaves ${old} and switches to ${block}.`, payment]),
+      assumes: [switches],
       title: `${who} switches to ${block}`,
       phrases: { now: `Block ${block}`, ...(payment ? {} : { settled: 'The longest chain wins' }) },
       rule: switches,
@@ -242,7 +254,7 @@ function ofStored({ who, detail: { block, old, lead, choice, secretLead }, past 
         ? `Both branches are equally long, so ${who} stays on ${old}, which came first.`
         : `Its branch is ${lead < 0 ? 'shorter, so' : 'longer, but'} ${who} stays on ${old}.`;
     const title = lead === 0 ? 'Two equal branches' : `${who} stays on ${old}`;
-    return { text: `${gets}. ${why}`, title, rule: switches, focus };
+    return { text: `${gets}. ${why}`, plain: `${gets}, and stays on ${old}.`, title, rule: switches, focus };
   }
   if (lead > 1)
     return {

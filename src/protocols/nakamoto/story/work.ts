@@ -17,10 +17,10 @@ import { outageJobs } from '../../common/outages.ts';
 import { harmMeasure } from '../../common/upkeep.ts';
 import { SHOP } from '../algorithm/cast.ts';
 import { confirmationsOf, spendOf } from '../algorithm/chain.ts';
-import { stepsIn } from '../algorithm/messages.ts';
-import { leadOf, type Miner, miner } from '../algorithm/miner.ts';
-import type { Node } from '../algorithm/node.ts';
-import { hasPaid, shop } from '../algorithm/shop.ts';
+import { lastStep, stepsIn } from '../algorithm/messages.ts';
+import { leadOf, type Miner, miner, publishes } from '../algorithm/miner.ts';
+import { type Node, switches } from '../algorithm/node.ts';
+import { delivers, hasPaid, shop } from '../algorithm/shop.ts';
 import { raceText, runningNodes } from './outcome.ts';
 
 /** The node that best explains a disagreement: one that is cut off from the longest chain, else the furthest behind. */
@@ -111,8 +111,12 @@ export function measures(world: World, run: RunSoFar): readonly Measure[] {
   const [first] = runningNodes(world);
   if (first === undefined) return [];
   const undone = stepsIn('deliver', run.trace).filter(({ at, detail }) => isUndone(detail.payer, at, run)).length;
+  const dropped = run.trace
+    .steps('undo')
+    .filter((id) => (lastStep('store', run.trace.prefix(id))?.detail.lead ?? 1) <= 0);
   return [
     harmMeasure('The number of accepted payments that a longer chain left out', undone),
+    harmMeasure('The number of payments undone without a longer chain', dropped.length),
     { name: 'The length of the chain', text: count(first.best.tip.height, 'block') },
   ];
 }
@@ -127,12 +131,17 @@ export function waitsFor(who: ProcessId, world: World): Wait | undefined {
     ({ best: { tip } }) => tip.height >= best.tip.height && !node.chains.get(tip.id),
   );
   if (ahead !== undefined) return { text: `${who} lacks block ${ahead.best.tip.id}.`, needs: [ahead.id] };
-  if (mining?.secret) return { text: raceText(who, leadOf(mining)) };
+  if (mining?.secret)
+    return { text: raceText(who, leadOf(mining)), plain: `${who} mines in secret.`, assumes: [publishes] };
   const rival = runningNodes(world).find(
     ({ best: { tip } }) => tip.height === best.tip.height && tip.id !== best.tip.id,
   );
   if (rival !== undefined)
-    return { text: `${who} stays on ${best.tip.id}, since the branch of ${rival.best.tip.id} is only as long.` };
+    return {
+      text: `${who} stays on ${best.tip.id}, since the branch of ${rival.best.tip.id} is only as long.`,
+      plain: `${who} is on ${best.tip.id}, and ${rival.id} on ${rival.best.tip.id}.`,
+      assumes: [switches],
+    };
   if (mining !== undefined)
     return options.mining === 'manual' || mining.share === 0
       ? { text: `${who} finds a block only when you say so.` }
@@ -142,5 +151,10 @@ export function waitsFor(who: ProcessId, world: World): Wait | undefined {
   if (spendOf(best, payer) && !hasPaid(best, payer))
     return { text: `${payer} took the coin back before ${who} delivered.` };
   const has = confirmationsOf(best, { payer, payee: SHOP });
-  return { text: `${payer}’s payment has ${has} of ${count(options.confirmations, 'confirmation')}.`, needs: peers };
+  return {
+    text: `${payer}’s payment has ${has} of ${count(options.confirmations, 'confirmation')}.`,
+    plain: `${payer}’s payment has ${count(has, 'confirmation')}.`,
+    assumes: [delivers],
+    needs: peers,
+  };
 }
