@@ -80,6 +80,7 @@ export const congestionListing = [
     offer(avoidanceWindow, { leftOut: 'cwnd', mistakes: { 'Keep doubling': '2 * cwnd' } }),
   ),
   duplicateAck,
+  section('When no ack comes in time', offer(retransmits, { leftOut: 'false' })),
   section(
     'When duplicates or a timeout show a loss',
     offer(lossThreshold, { leftOut: 'cwnd', mistakes: { 'Halve the window instead': 'cwnd / 2' } }),

@@ -40,12 +40,12 @@ export type Sent = Omit<Segment, 'data' | 'checksum'> & {
 
 export const steps = {
   state: (who: ProcessId, { state }: { readonly state: string }) => `${who} is in ${state}`,
-  segment: (who: ProcessId, { flags, seq, length, again, probe }: Sent) =>
-    `${who} sends ${flags} ${seq}${length === 0 ? '' : ` with ${bytes(length)}`}${probe ? ' as a probe' : again ? ' again' : ''}`,
+  segment: (who: ProcessId, sent: Sent) =>
+    `${who} sends ${segmentText(sent)}${sent.probe ? ' as a probe' : sent.again ? ' again' : ''}`,
   deliver: (who: ProcessId, { from, to, data }: Delivered) =>
     `The application of ${who} reads bytes ${from} to ${to}: “${data}”`,
   accept: (who: ProcessId, { from, to, held }: Accepted) =>
-    `${who} accepts bytes ${from} to ${to}${held ? ' and holds them, because bytes before them are missing' : ''}`,
+    `${who} accepts bytes ${from} to ${to}${held ? ' as out of order' : ''}`,
   discard: (who: ProcessId, { reason }: { readonly reason: string; readonly seq: number; readonly length: number }) =>
     `${who} discards a segment: ${reason}`,
   window: (who: ProcessId, { cwnd, reason }: Resized) =>
@@ -59,6 +59,14 @@ export const steps = {
   abort: (who: ProcessId, { connection, reason }: { readonly connection: number; readonly reason: string }) =>
     `${who} aborts connection ${connection}: ${reason}`,
 };
+
+function segmentText({ flags, seq, ack, length }: Sent): string {
+  if (length > 0) return `${bytes(length)} with sequence number ${seq}`;
+  return flags
+    .split(' ')
+    .map((flag) => `${flag} ${flag === 'ACK' ? ack : seq}`)
+    .join(' and ');
+}
 
 export function bytes(count: number): string {
   return count === 1 ? '1 byte' : `${count} bytes`;

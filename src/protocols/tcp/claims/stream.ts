@@ -43,8 +43,9 @@ export const isPrefix: Claim<Delivered> = {
     const peer = peerOf(world, process) ?? '';
     const known = { ...memory, places: { ...memory.places, [process]: to } };
     const expected = textOf(peer, memory.origins.met[process] ?? 0, from, to);
-    if (memory.origins.outlived || (expected === data && from === (memory.places[process] ?? 0) + 1))
-      return [known, undefined];
+    // A segment that outlives its lifetime can only be mistaken in a later connection.
+    const isExcused = memory.origins.outlived && Object.values(memory.origins.own).some((connection) => connection > 1);
+    if (isExcused || (expected === data && from === (memory.places[process] ?? 0) + 1)) return [known, undefined];
     const message = `${process} reads “${data}” as bytes ${from} to ${to}, but ${peer} wrote “${expected}”.`;
     return [known, broken([event.id], message)];
   },

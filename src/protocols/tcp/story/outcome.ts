@@ -12,8 +12,11 @@ import {
   type TrueTime,
   type World,
 } from '../../../core/sim/define.ts';
+import { avoidanceWindow, isSlowStart, lossThreshold, lossWindow, slowStartWindow } from '../algorithm/congestion.ts';
 import { tcpProcess } from '../algorithm/machine.ts';
 import { bytes, stepsIn } from '../algorithm/messages.ts';
+import { isEarly } from '../algorithm/receiving.ts';
+import { usableWindow } from '../algorithm/sending.ts';
 import { coursesOf } from '../figures/congestion-plot.ts';
 import { lostSegment, lostWindowUpdate, oldestSegment } from './segment-focus.ts';
 import { bytesRead, directionsOf, garbledIn, retransmissions } from './work.ts';
@@ -27,7 +30,14 @@ export function streamOutcome(world: World, { trace, scenario, verdicts }: Ended
   if (short !== undefined && broken.length > 0) {
     const text = `${short.reader} has read only ${short.read} of ${bytes(short.total * short.planned)}. The stream is stuck.`;
     const { text: cause, ...marks } = whyStuck(short.reader, world, trace) ?? {};
-    return { ...marks, result: 'harm', text: joined([cause, text]), isKey: true };
+    return {
+      ...marks,
+      result: 'harm',
+      text: joined([cause, text]),
+      assumes: [isEarly, usableWindow],
+      plain: text,
+      isKey: true,
+    };
   }
   if (garbledIn(trace) > 0)
     return { result: 'harm', text: 'Some bytes were changed on the way, and were read as they arrived.' };
@@ -89,6 +99,8 @@ export function connectionOutcome(world: World, { trace, verdicts }: EndedRun): 
   };
 }
 
+const GROWTH = [isSlowStart, slowStartWindow, avoidanceWindow];
+
 export function congestionOutcome(world: World, { scenario, trace }: RunSoFar): OutcomeTelling | undefined {
   const courses = coursesOf(world, trace);
   const [first, second] = courses;
@@ -109,19 +121,24 @@ export function congestionOutcome(world: World, { scenario, trace }: RunSoFar): 
     if (scenario.faults.some(({ kind }) => kind !== 'degrade'))
       return { ...end, text: `Throughput and round trip: ${both}` };
     const text = `Windows grow once per round trip. ${both}`;
-    return { ...end, text, safe: text };
+    return { ...end, text, safe: text, assumes: GROWTH, plain: both };
   }
   const { id, cuts } = first;
   const timeouts = cuts.filter(({ reason }) => reason === 'timeout').length;
+  const plain = `${id} was done in ${inMs(lastReadAt(trace), 0)}, with ${count(retransmissions(trace).length, 'retransmission')}.`;
   if (cuts.length === 0)
     return {
       ...end,
+      assumes: GROWTH,
+      plain,
       text: `${id} saw no loss and was done in ${inMs(lastReadAt(trace), 0)}. Its congestion window doubles every round trip up to ${first.settings.ssthresh} bytes, then grows by one segment a round trip.`,
       phrases: { now: 'doubles every round trip' },
     };
   if (timeouts > 0)
     return {
       ...end,
+      assumes: [lossWindow, lossThreshold, isSlowStart],
+      plain,
       text: `${id} had ${count(timeouts, 'timeout')}. A timeout cuts the congestion window to one segment, and slow start begins again.`,
       phrases: { fault: 'cuts the congestion window to one segment' },
     };
@@ -132,11 +149,15 @@ export function congestionOutcome(world: World, { scenario, trace }: RunSoFar): 
       ...end,
       text: `${isReordered ? 'No segment was lost, but some arrived out of order. ' : ''}${id} took the duplicate acknowledgements for losses, and cut its congestion window ${count(cuts.length, 'time')}.`,
       phrases: { fault: 'cut its congestion window' },
+      assumes: [lossThreshold],
+      plain,
     };
   return {
     ...end,
     text: `${id} cannot see how much the path holds. It grows its congestion window until a segment is lost, then halves it and tries again.`,
     phrases: { now: 'grows its congestion window', fault: 'a segment is lost, then halves it' },
+    assumes: [...GROWTH, lossThreshold],
+    plain,
   };
 }
 

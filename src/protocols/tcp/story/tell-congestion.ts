@@ -1,10 +1,12 @@
 /** Tells how the congestion window grows and why it is cut. */
 
 import { type AtStep, narration, type Telling } from '../../../core/sim/define.ts';
-import { isSlowStart, lossThreshold } from '../algorithm/congestion.ts';
+import { seemsLost } from '../algorithm/acknowledging.ts';
+import { avoidanceWindow, isSlowStart, lossThreshold, lossWindow, slowStartWindow } from '../algorithm/congestion.ts';
 import type { messages, Resized, steps } from '../algorithm/messages.ts';
+import { bytes } from '../algorithm/messages.ts';
 import { options } from '../algorithm/options.ts';
-import { ofAbort, ofQuiet, TROUBLE } from './tell-trouble.ts';
+import { ofAbort, ofQuiet, TROUBLE, tellDuplicates } from './tell-trouble.ts';
 
 const focus = { chain: 1, effects: false };
 
@@ -31,28 +33,55 @@ function ofWindow({
   detail: { cwnd, ssthresh, reason },
 }: AtStep<Resized>): Telling | undefined {
   const mss = Number(scenario.options.mss ?? options.mss.fallback);
+  const plain = `${who} gets an ack for new data. Its congestion window is now ${bytes(cwnd)}.`;
   if (reason === 'slow-start') {
     const now = 'doubles every round trip';
     const text = `Slow start: the congestion window of ${who} ${now}.`;
     const weight = cwnd < 8 * mss ? 'detail' : 'turn';
-    return { title: 'Slow start', text, phrases: { now }, weight, rule: isSlowStart, focus };
+    return {
+      title: 'Slow start',
+      text,
+      plain,
+      assumes: [slowStartWindow],
+      phrases: { now },
+      weight,
+      rule: isSlowStart,
+      focus,
+    };
   }
   if (reason === 'avoidance' && cwnd <= ssthresh + 4 * mss) {
+    const before = decided(avoidanceWindow)?.facts.cwnd;
+    if (cwnd - mss !== before) return { title: 'Congestion avoidance', text: plain, plain, weight: 'detail', focus };
     const now = 'one segment a round trip';
     const text = `Above ${ssthresh} bytes the congestion window of ${who} grows by only ${now}.`;
     const weight = cwnd < ssthresh + 3 * mss ? 'detail' : 'turn';
-    return { title: 'Slow growth', text, phrases: { now }, weight, rule: isSlowStart, focus };
+    return { title: 'Slow growth', text, plain, phrases: { now }, weight, rule: isSlowStart, focus };
   }
   if (reason === 'timeout') {
-    const text = `${who} times out without an acknowledgement, and starts again with a congestion window of one segment.`;
-    return { title: 'Timeout', text, phrases: { fault: 'starts again' }, weight: 'key', focus };
+    const text = `${who} times out without an acknowledgement, and starts again with a congestion window of ${cwnd === mss ? 'one segment' : bytes(cwnd)}.`;
+    return {
+      title: 'Timeout',
+      text,
+      despite: [lossWindow, lossThreshold],
+      phrases: { fault: 'starts again' },
+      weight: 'key',
+      focus,
+    };
   }
   if (reason !== 'fast-retransmit') return undefined;
   // The new size is half of what is in flight, which can be much less than the window.
   const before = decided(lossThreshold)?.facts.cwnd ?? 0;
   const isHalf = Math.abs(before - 2 * ssthresh) <= before / 5;
   const fault = `${isHalf ? 'halves' : 'sets'} its congestion window`;
-  const text = `Three duplicate acknowledgements: ${who} thinks a segment is lost and ${fault} to ${ssthresh} bytes.`;
+  const text = `${tellDuplicates(decided(seemsLost)?.facts.duplicates, 'acknowledgement')}: ${who} thinks a segment is lost and ${fault} to ${ssthresh} bytes.`;
   const title = isHalf ? 'The window is halved' : 'Fast retransmit';
-  return { title, text, phrases: { fault }, weight: 'key', rule: lossThreshold, focus };
+  return {
+    title,
+    text,
+    phrases: { fault },
+    weight: 'key',
+    rule: lossThreshold,
+    despite: [seemsLost, lossThreshold],
+    focus,
+  };
 }

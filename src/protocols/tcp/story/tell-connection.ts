@@ -16,7 +16,7 @@ import {
 import { triggerOf } from '../../../story/find-messages.ts';
 import { isCausedByTimer } from '../../common/past-events.ts';
 import { acknowledgesSyn } from '../algorithm/handle-segment.ts';
-import { timeWait } from '../algorithm/lifecycle.ts';
+import { quietTime, timeWait } from '../algorithm/lifecycle.ts';
 import { type Accepted, type messages, type Sent, type steps, stepsIn } from '../algorithm/messages.ts';
 import { peerOf } from '../claims/segment-origins.ts';
 import { isOfOldConnection, lostSegment } from './segment-focus.ts';
@@ -59,10 +59,10 @@ function ofData({ who, event, past, scenario, departed, detail: { from, to } }: 
   const peer = peerOf(scenario, who);
   const now = 'A late segment of the old connection';
   const text = joined([
-    departed(timeWait, peer) && `${peer} opened a new connection without TIME-WAIT.`,
+    departed(timeWait, peer)?.result === 0 && `${peer} opened a new connection without TIME-WAIT.`,
     `${now} arrives, and ${who} accepts it as new data.`,
   ]);
-  return { text, title: 'Old data is accepted', weight: 'harm', phrases: { now }, focus: ARRIVAL };
+  return { text, title: 'Old data is accepted', despite: [timeWait], weight: 'harm', phrases: { now }, focus: ARRIVAL };
 }
 
 /** The two things that TIME-WAIT is for. */
@@ -95,7 +95,14 @@ function ofHalfOpen({ who, event, past, scenario, detail }: WithReason): Telling
   if (detail.reason !== 'reset' || !met || !hasCrashedSince(untilReset, peer, met.id)) return undefined;
   const fault = 'RST, a reset';
   const text = `${peer} forgot the connection in a crash, while ${who} still had it. ${peer} has answered with ${fault}, so ${who} aborts it too.`;
-  return { text, title: `${who} aborts`, weight: 'harm', phrases: { fault }, focus: { chain: 3 } };
+  return {
+    text,
+    title: `${who} aborts`,
+    weight: 'harm',
+    phrases: { fault },
+    despite: [quietTime],
+    focus: { chain: 3 },
+  };
 }
 
 function hasCrashedSince(trace: Trace, process: ProcessId, event: EventId): boolean {
@@ -106,14 +113,18 @@ function ofOpen({ who, event, past, scenario }: Occasion): Telling {
   const peer = peerOf(scenario, who) ?? who;
   const states = stepsIn('state', past, { process: peer, latest: 3 });
   const opened = states.findLast(({ detail }) => detail.state === 'SYN-SENT');
-  const open = { rule: acknowledgesSyn, focus: ARRIVAL };
+  const open = {
+    rule: acknowledgesSyn,
+    plain: `${who} takes the handshake for complete, and opens its end.`,
+    focus: ARRIVAL,
+  };
   if (opened === undefined || hasCrashedSince(past, peer, opened.id) || states.at(-1)?.detail.state !== 'ESTABLISHED') {
     const text = `The SYN of ${who} is acknowledged, so its end is open. Only now may it send data.`;
     return { ...open, text, title: `${who} is open`, phrases: { settled: 'its end is open' } };
   }
   const settled = 'The connection is open';
   const text = `${settled}, ${inMs(event.at - opened.at, 0)} after the first SYN. Each end chose a start number (seq), and the other confirmed it (ack = seq + 1).`;
-  return { ...open, text, title: 'Handshake done', weight: 'key', phrases: { settled } };
+  return { ...open, text, title: 'Handshake done', assumes: [acknowledgesSyn], weight: 'key', phrases: { settled } };
 }
 
 function ofSyn({ who, past }: Occasion): Telling {
@@ -166,20 +177,27 @@ function ofState(at: AtStep<{ readonly state: string }>): Telling | undefined {
         focus: { also: [{ type: 'FIN', to: who }] },
       };
     case 'TIME-WAIT':
-      return at.decided(timeWait)?.departs
-        ? {
-            text: `${who} does not wait until old segments are gone. A new connection may receive them.`,
-            title: 'No TIME-WAIT',
-            weight: 'key',
-          }
-        : {
-            text: `${who} waits two segment lifetimes for old segments to die out. Only then may a new connection open.`,
-            title: 'TIME-WAIT',
-            rule: timeWait,
-          };
+      return ofTimeWait(at);
     case 'CLOSED':
       return { text: `The connection is closed for ${who}.`, title: 'Closed', weight: 'detail' };
     default:
       return undefined;
   }
+}
+
+function ofTimeWait({ who, decided }: Occasion): Telling {
+  const { departs = false, result = 0 } = decided(timeWait) ?? {};
+  if (departs && result <= 0)
+    return {
+      text: `${who} does not wait until old segments are gone. A new connection may receive them.`,
+      title: 'No TIME-WAIT',
+      weight: 'key',
+      despite: [timeWait],
+    };
+  return {
+    text: `${who} waits two segment lifetimes for old segments to die out. Only then may a new connection open.`,
+    plain: `${who} waits ${inMs(result, 0)} in TIME-WAIT.`,
+    title: 'TIME-WAIT',
+    rule: timeWait,
+  };
 }

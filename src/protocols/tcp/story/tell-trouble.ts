@@ -1,5 +1,9 @@
 /** Losses and broken connections, which the four protocols tell alike. */
+
+import { count } from '../../../core/base/words.ts';
 import type { AtEvent, AtStep, Telling } from '../../../core/sim/define.ts';
+import { acknowledgesSyn, resetCounts } from '../algorithm/handle-segment.ts';
+import { quietTime } from '../algorithm/lifecycle.ts';
 import { bytes, messageAt } from '../algorithm/messages.ts';
 import { relativeCaption } from '../figures/scene-caption.ts';
 
@@ -11,18 +15,35 @@ export type WithReason = AtStep<{ readonly reason: string }>;
 export function ofReset({ who, event }: AtEvent<'send'>): Telling | undefined {
   if (event.type !== 'RST') return undefined;
   const text = `${who} gets a segment that fits none of its connections, and refuses it with RST, a reset.`;
-  return { text, title: 'Reset', phrases: { fault: 'RST' }, focus: LAST };
+  return {
+    text,
+    title: 'Reset',
+    plain: `${who} refuses a segment with RST, a reset.`,
+    phrases: { fault: 'RST' },
+    focus: LAST,
+  };
 }
 
 export function ofAbort({ who, detail }: WithReason): Telling {
   const cause = detail.reason === 'no answer' ? 'has no answer to its last try' : 'gets a reset';
-  return { text: `${who} ${cause}, so it aborts the connection.`, title: `${who} aborts`, weight: 'harm', focus: LAST };
+  return {
+    text: `${who} ${cause}, so it aborts the connection.`,
+    title: `${who} aborts`,
+    weight: 'harm',
+    despite: [acknowledgesSyn, resetCounts, quietTime],
+    focus: LAST,
+  };
 }
 
 export function ofQuiet({ who, detail }: WithReason): Telling | undefined {
   if (detail.reason !== 'quiet') return undefined;
   const text = `${who} ignores a segment. After a restart or an abort, it stays quiet for two segment lifetimes.`;
-  return { text, title: `${who} stays quiet`, focus: LAST };
+  const plain = `${who} ignores a segment. It is still quiet after a restart or an abort.`;
+  return { text, title: `${who} stays quiet`, assumes: [quietTime], plain, focus: LAST };
+}
+
+export function tellDuplicates(duplicates: number | undefined, noun: string): string {
+  return duplicates === 3 ? `Three duplicate ${noun}s` : count(duplicates ?? 0, `duplicate ${noun}`);
 }
 
 function ofLoss({ event, past, scenario }: AtEvent<'lost'>): Telling | undefined {

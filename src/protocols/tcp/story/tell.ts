@@ -1,5 +1,6 @@
 /** The moments of reliability and flow control: what an end has just learnt, and what it does about it. */
 
+import { inMs } from '../../../core/base/words.ts';
 import {
   type AtArrival,
   type AtStep,
@@ -26,19 +27,29 @@ import { isEarly } from '../algorithm/receiving.ts';
 import { isIntact, type Segment } from '../algorithm/segment.ts';
 import { obeysWindow, reportsRoom, usableWindow } from '../algorithm/sending.ts';
 import { distance } from '../algorithm/sequence.ts';
+import { nextTimeout, timeout } from '../algorithm/timing.ts';
 import { lastAcks, lostSegment, lostWindowUpdate, oldestSegment } from './segment-focus.ts';
-import { LAST, ofAbort, ofQuiet, TROUBLE } from './tell-trouble.ts';
+import { LAST, ofAbort, ofQuiet, TROUBLE, tellDuplicates } from './tell-trouble.ts';
 
 export const tellReliability = narration<typeof messages, typeof steps>({
   steps: {
     accept: ofBytes,
     deliver: ofCorruptedRead,
+    rtt: ofLimitedTimeout,
     abort: ofAbort,
     discard(at) {
       const { reason, seq } = at.detail;
       if (reason === 'checksum') return ofWrongChecksum(at, seq);
       const text = `${at.who} already has the bytes of this segment, so it discards them.`;
-      return reason === 'duplicate' ? { text, title: 'A duplicate', focus: LAST } : ofQuiet(at);
+      return reason === 'duplicate'
+        ? {
+            text,
+            title: 'A duplicate',
+            assumes: [isEarly],
+            plain: `${at.who} takes a segment for a duplicate, and discards it.`,
+            focus: LAST,
+          }
+        : ofQuiet(at);
     },
     window(at) {
       const telling = ofRetransmission(at);
@@ -51,12 +62,29 @@ export const tellReliability = narration<typeof messages, typeof steps>({
   events: TROUBLE,
 });
 
-function ofBytes({ who, past, detail }: AtStep<Accepted>): Telling {
+/** Why a changed rule's result is not the timeout. */
+function ofLimitedTimeout({
+  who,
+  decided,
+  detail: { sample, rto },
+}: AtStep<{ readonly sample: number; readonly rto: number }>): Telling | undefined {
+  const decision = decided(timeout);
+  if (!decision?.departs || decision.result === rto) return undefined;
+  const limit = decision.result < rto ? 'minimum' : 'maximum';
+  const text = `${who} measures a round trip of ${inMs(sample)}. Its timeout is ${inMs(rto)}, the ${limit} in the settings.`;
+  return { text, title: `The ${limit} timeout`, weight: 'detail', despite: [timeout], focus: LAST };
+}
+
+function ofBytes({ who, past, decided, detail }: AtStep<Accepted>): Telling {
   const now = `bytes ${detail.from}–${detail.to}`;
   const marks = { phrases: { now }, focus: LAST };
   if (detail.held) {
     const text = `${who} holds ${now} back, because earlier bytes are missing. It repeats its last ack.`;
     return { ...marks, text, title: 'A gap', rule: isEarly };
+  }
+  if (decided(isEarly)?.departs) {
+    const text = `${who} passes ${now} on to its application, although earlier bytes are missing.`;
+    return { ...marks, text, title: 'A gap is skipped', weight: 'key', rule: isEarly, despite: [isEarly] };
   }
   const met = stepsIn('meet', past, { process: who, latest: 1 })[0]?.id ?? 0;
   const earlier = stepsIn('accept', past, { process: who, latest: 20 }).filter(({ id }) => id > met);
@@ -68,7 +96,9 @@ function ofBytes({ who, past, detail }: AtStep<Accepted>): Telling {
   return { ...marks, text, title: 'Bytes arrive' };
 }
 
-function ofWrongChecksum({ who }: Occasion, seq: number): Telling {
+function ofWrongChecksum({ who, decided }: Occasion, seq: number): Telling {
+  if (decided(checksumMatches)?.departs)
+    return { text: `${who} discards an intact segment.`, title: 'Discarded', despite: [checksumMatches], focus: LAST };
   const fault = 'A segment was corrupted on the way';
   return {
     text: `${fault}, so its checksum is wrong. ${who} discards it, as if it had been lost.`,
@@ -88,13 +118,21 @@ function ofCorruptedRead({ who, departed, detail: { from, data } }: AtStep<Deliv
   return {
     text: `${fault}. ${who} does not verify the checksum, so its application reads data that nobody wrote.`,
     title: 'Wrong data is read',
+    plain: `${fault}, and the application of ${who} reads it.`,
     weight: 'harm',
     phrases: { fault },
     focus: { chain: 0, effects: false, counted: corrupted, fault: corrupted },
   };
 }
 
-function ofRetransmission({ who, event, past, world, detail: { reason } }: AtStep<Resized>): Telling | undefined {
+function ofRetransmission({
+  who,
+  event,
+  past,
+  world,
+  decided,
+  detail: { reason },
+}: AtStep<Resized>): Telling | undefined {
   const end = reason === 'timeout' || reason === 'fast-retransmit' ? stateIn(tcpProcess, world(), who) : undefined;
   if (end === undefined) return undefined;
   const { send, total } = end;
@@ -107,14 +145,22 @@ function ofRetransmission({ who, event, past, world, detail: { reason } }: AtSte
   if (reason === 'timeout') {
     const loss = lostSegment(past, original) === undefined ? undefined : 'A segment was lost';
     const text = `${loss ? `${loss}. ` : ''}No ack for ${first} has come before the timeout, so ${who} ${now}.`;
-    return { text, title: 'Timeout', phrases: { now, fault: loss ?? 'No ack' }, focus };
+    return {
+      text,
+      title: 'Timeout',
+      despite: [nextTimeout, usableWindow, obeysWindow],
+      phrases: { now, fault: loss ?? 'No ack' },
+      focus,
+    };
   }
+  const { duplicates = 0 } = decided(seemsLost)?.facts ?? {};
   return {
-    text: `Three duplicate acks ask for ${first}, so ${who} takes it for lost. It ${now}, without waiting for a timeout.`,
+    text: `${tellDuplicates(duplicates, 'ack')} ${duplicates === 1 ? 'asks' : 'ask'} for ${first}, so ${who} takes it for lost. It ${now}, without waiting for a timeout.`,
     title: 'Fast retransmit',
     rule: seemsLost,
+    despite: [seemsLost, obeysWindow],
     phrases: { now, fault: 'takes it for lost' },
-    focus: { ...focus, sends: lastAcks(past, who, 3) },
+    focus: { ...focus, sends: lastAcks(past, who, Math.min(duplicates, 3)) },
   };
 }
 
@@ -127,6 +173,8 @@ export const tellFlow = narration<typeof messages, typeof steps>({
     segment: (at) => (at.detail.probe ? ofProbe(at) : at.detail.length > 0 ? ofOverrun(at) : ofRoom(at)),
     accept: ({ who, detail: { from, to } }) => ({
       text: `${who} puts ${from === to ? 'byte ' : `bytes ${from}–`}${to} into its buffer. Its ack reports how much room is left.`,
+      despite: [usableWindow, obeysWindow],
+      plain: `${who} puts ${bytes(to - from + 1)} into its buffer.`,
       title: 'Bytes arrive',
       focus: LAST,
     }),
@@ -134,6 +182,8 @@ export const tellFlow = narration<typeof messages, typeof steps>({
       at.detail.reason === 'outside the window'
         ? {
             text: `The segment is outside the buffer of ${at.who}, which discards it.`,
+            assumes: [reportsRoom],
+            plain: `The segment is outside the window that ${at.who} has reported, and is discarded.`,
             title: 'Discarded',
             focus: LAST,
           }
@@ -147,7 +197,7 @@ function ofRoom({ who, past, detail }: AtStep<Sent>): Telling | undefined {
   if (detail.flags !== 'ACK' || before?.flags !== 'ACK' || detail.window === 0 || before.window !== 0) return undefined;
   const now = `room for ${bytes(detail.window)}`;
   const text = `The application of ${who} has read from the buffer, so an ack reports ${now}.`;
-  return { text, title: 'Room again', phrases: { now }, focus: LAST };
+  return { text, title: 'Room again', despite: [reportsRoom], phrases: { now }, focus: LAST };
 }
 
 function ofRead({ who, world, decided }: Occasion): Telling | undefined {
@@ -158,6 +208,7 @@ function ofRead({ who, world, decided }: Occasion): Telling | undefined {
   return {
     text: `${who} has room for ${bytes(report.facts.freed)} again, but leaves its report at room 0. If it reported so little, ${end.peer} would send tiny segments.`,
     title: 'Too little room',
+    plain: `${who} has room for ${bytes(report.facts.freed)} again, but leaves its report at room 0.`,
     weight: stateIn(tcpProcess, world(), end.peer)?.send.una === end.receive.next ? 'key' : 'detail',
     rule: reportsRoom,
     phrases: { now: 'room 0' },
@@ -179,7 +230,7 @@ function ofProbe({ who, past }: Occasion): Telling {
 }
 
 function ofOverrun({ who, world, departed, detail }: AtStep<Sent>): Telling | undefined {
-  const end = departed(obeysWindow, who) && stateIn(tcpProcess, world(), who);
+  const end = (departed(obeysWindow, who) ?? departed(usableWindow, who)) && stateIn(tcpProcess, world(), who);
   if (end === undefined || end.send.una === 0) return undefined;
   const first = distance(end.send.iss, detail.seq, end.space);
   if (first > end.send.edge || first + detail.length <= end.send.edge) return undefined;
@@ -189,6 +240,7 @@ function ofOverrun({ who, world, departed, detail }: AtStep<Sent>): Telling | un
   return {
     text: `${end.peer} has reported ${now}. ${who} ignores this window and ${fault}, which may not fit into the buffer.`,
     title: 'Beyond the window',
+    despite: [usableWindow, obeysWindow],
     weight: 'harm',
     rule: usableWindow,
     phrases: { now, fault },

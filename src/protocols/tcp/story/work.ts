@@ -96,6 +96,7 @@ export function bytesRead(world: World, trace: Trace): number {
 export function measures(world: World, { trace }: RunSoFar): readonly Measure[] {
   return [
     harmMeasure('The number of corrupted bytes read', garbledIn(trace)),
+    overflowMeasure(trace),
     countMeasure('The number of bytes read', bytesRead(world, trace)),
     countMeasure('The number of retransmissions', retransmissions(trace).length),
     ...directionsOf(world, trace).flatMap(({ reader, ends, planned }, _, all) =>
@@ -105,6 +106,18 @@ export function measures(world: World, { trace }: RunSoFar): readonly Measure[] 
       })),
     ),
   ];
+}
+
+/** A sender finds the capacity by overflowing the queue, so this share of its segments may be dropped. */
+const USUAL_DROPS = 0.03;
+
+function overflowMeasure(trace: Trace): Measure {
+  const value = stepsIn('discard', trace).filter(({ detail }) => detail.reason === 'queue full').length;
+  const tolerance = USUAL_DROPS * trace.steps('accept').length;
+  return {
+    ...countMeasure('The number of segments dropped by a full queue', value),
+    cost: { value, tolerance, kind: 'harm' },
+  };
 }
 
 /** When data, a SYN or a FIN was sent again. */
