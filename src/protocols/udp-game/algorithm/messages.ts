@@ -17,13 +17,13 @@ export const steps = {
   show: (who: ProcessId, { number }: { readonly number: number; readonly missed: number }) =>
     `${who} shows snapshot ${number}`,
   late: (who: ProcessId, { number, shown }: { readonly number: number; readonly shown: number }) =>
-    `${who} drops snapshot ${number}: it shows ${shown} already`,
+    `${who} drops snapshot ${number}${number > shown ? '' : `: it shows ${shown} already`}`,
 };
 
 type Timer<Type extends string> = { readonly type: Type };
 export type GameEvent = EventsOf<typeof messages> | Timer<'tick'> | Timer<'inputs'>;
 export type Of<Type extends GameEvent['type']> = Extract<GameEvent, { readonly type: Type }>;
-export const { send, step, detailOf, messageAt, payloadAt, stepsIn } = vocabularyOf(messages, steps);
+export const { send, step, detailOf, messageAt, messageOf, payloadAt, stepsIn } = vocabularyOf(messages, steps);
 
 export function isPlayer(process: ProcessId): boolean {
   return process.startsWith('P');

@@ -12,11 +12,12 @@ import {
   type LiveWorld,
   type ProcessId,
   situationAt,
+  stateOf,
   type TrueTime,
   upheld,
 } from '../../../core/sim/define.ts';
-import { detailOf, isPlayer, steps } from '../algorithm/messages.ts';
-import { SOURCE } from '../algorithm/server.ts';
+import { detailOf, type Input, isPlayer, messageOf, steps } from '../algorithm/messages.ts';
+import { SOURCE, server as serverMachine } from '../algorithm/server.ts';
 
 /** Memory: by player, the snapshot that it was shown last. */
 export const neverBack: Claim<Readonly<Record<ProcessId, { readonly number: number; readonly event: EventId }>>> = {
@@ -35,6 +36,31 @@ export const neverBack: Claim<Readonly<Record<ProcessId, { readonly number: numb
       return [{ ...others, [process]: { number, event: event.id } }, undefined];
     const message = `${process} sees snapshot ${number} after snapshot ${before.number}.`;
     return [shown, broken([before.event, event.id], message)];
+  },
+};
+
+/** Memory: by player, the input with the highest number that the server has received since it started. */
+export const newestInput: Claim<Readonly<Record<ProcessId, Input & { readonly event: EventId }>>> = {
+  id: 'newest-input',
+  claim: 'The server steers each player by the newest input that it has received.',
+  source: 'Lightcone',
+  on: ['receive', 'tick', 'crash'],
+  start: {},
+  observe(newest, world, event) {
+    const { process = '' } = event;
+    if (isPlayer(process)) return [newest, undefined];
+    if (event.kind === 'crash') return [{}, undefined];
+    if (event.kind === 'receive') {
+      const message = messageOf(event);
+      const isNews = message?.type === 'Input' && message.payload.number > (own(newest, event.from)?.number ?? 0);
+      return [isNews ? { ...newest, [event.from]: { ...message.payload, event: event.id } } : newest, undefined];
+    }
+    const { inputs = {} } = stateOf(serverMachine, world.snapshotOf(process)) ?? {};
+    const ignored = Object.entries(newest).find(([player, { heading }]) => own(inputs, player)?.heading !== heading);
+    if (ignored === undefined) return [newest, undefined];
+    const [player, input] = ignored;
+    const message = `The newest input of ${player} says ${input.heading > 0 ? 'right' : 'left'}, but ${process} does not move it that way.`;
+    return [newest, broken([input.event, event.id], message)];
   },
 };
 

@@ -2,6 +2,7 @@
 import { count, inMs, joined } from '../../../core/base/words.ts';
 import { type EndedRun, eventsOfKind, type OutcomeTelling, type Trace, type World } from '../../../core/sim/define.ts';
 import { stepsIn } from '../algorithm/messages.ts';
+import { isNewer } from '../algorithm/player.ts';
 import { oldestPictures, stallTime } from './pictures.ts';
 
 export function outcome(world: World, run: EndedRun): OutcomeTelling | undefined {
@@ -21,6 +22,8 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling | undefined
   return {
     result: 'fine',
     title: 'The game went on',
+    assumes: [isNewer],
+    plain: fresh,
     text: joined([fresh, isInOrder && 'No snapshot overtook another.']),
   };
 }

@@ -13,7 +13,7 @@ import {
 import { hasJustResumed } from '../../common/past-events.ts';
 import { type messages, payloadAt, type steps, stepsIn } from '../algorithm/messages.ts';
 import { isNewer, player } from '../algorithm/player.ts';
-import { server } from '../algorithm/server.ts';
+import { keepsNumber, server } from '../algorithm/server.ts';
 import { followed, OLD, stallTime } from './pictures.ts';
 
 export const tell = narration<typeof messages, typeof steps>({
@@ -43,9 +43,11 @@ function ofFreeze({ who, event, world, past }: AtEvent<'send'>): Telling | undef
 
 function ofJumpBack({ who, past, decided, detail }: AtStep<{ readonly number: number }>): Telling | undefined {
   const before = stepsIn('show', past, { process: who, latest: 2 }).at(-2)?.detail.number ?? 0;
-  if (before <= detail.number || decided(isNewer)?.result) return undefined;
+  // After a restart the screen is empty.
+  if (before <= detail.number || decided(isNewer)?.facts.shown !== before) return undefined;
   return {
     title: 'The picture jumps back',
+    despite: [isNewer],
     text: `Snapshot ${detail.number} arrives after snapshot ${before}. ${who} shows it anyway, so its picture jumps back in time.`,
     phrases: { fault: 'jumps back in time' },
     weight: 'harm',
@@ -60,6 +62,7 @@ function ofDropped(at: AtStep<{ readonly number: number; readonly shown: number 
   if (decided(isNewer)?.departs)
     return {
       title: 'Waiting in vain',
+      plain: `${who} drops snapshot ${number}, although it has seen nothing newer.`,
       text: `${who} drops snapshot ${number}, because it still waits for snapshot ${shown + 1}.${past.streams ? '' : ' UDP never sends a snapshot again, and the picture stands still.'}`,
       phrases: { fault: `drops snapshot ${number}` },
       weight: 'harm',
@@ -70,6 +73,8 @@ function ofDropped(at: AtStep<{ readonly number: number; readonly shown: number 
   if (wasSentLater)
     return {
       title: 'Numbers start again',
+      assumes: [keepsNumber],
+      plain: `Since its restart, the server counts from 1 again. ${who} has seen snapshot ${shown}, so it drops the new snapshot ${number}.`,
       text: `Without its disk, the server counts from 1 again. ${who} has seen snapshot ${shown}, so it takes the new snapshot ${number} for an old one.`,
       weight: 'harm',
       rule: isNewer,
