@@ -7,7 +7,7 @@ import { messages, steps } from './algorithm/messages.ts';
 import { options } from './algorithm/options.ts';
 import { heldIn } from './algorithm/receive-buffer.ts';
 import { server } from './algorithm/server.ts';
-import { blocked, inOrder, pageLoads, whole } from './claims/claims.ts';
+import { blocked, independentStreams, inOrder, pageLoads, whole } from './claims/claims.ts';
 import { waterfallPlot } from './figures/plot.ts';
 import { scene } from './figures/scene.ts';
 import { outcome } from './story/outcome.ts';
@@ -70,7 +70,7 @@ export const headOfLineBlocking = defineProtocol({
   timersFormerly: { pageTimeout: 'patience', requestTimeout: 'askAgain' },
   operations: ['read'],
   roles: { idle: 'following', sending: 'leading', loading: { title: 'loads a page', tone: 'seeking' } },
-  always: [inOrder, whole],
+  always: [inOrder, whole, independentStreams],
   atEnd: [pageLoads],
   sometimes: [blocked],
   listing,

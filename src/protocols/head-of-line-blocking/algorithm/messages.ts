@@ -47,7 +47,7 @@ export const steps = {
   request: (who: ProcessId, { resources, connection }: Resources & { readonly connection: number }) =>
     `${who} asks for ${resourceText(resources)} over connection ${connection}`,
   hold: (who: ProcessId, { missing, ...piece }: Page & Piece & { readonly missing: Place }) =>
-    `${who} can't use ${pieceText(piece)} yet: packet ${missing.seq + 1} of stream ${missing.stream} is missing`,
+    `${who} holds ${pieceText(piece)} back: stream ${missing.stream} is stopped at packet ${missing.seq + 1}`,
   duplicate: (who: ProcessId, piece: Page & Piece) => `${who} has ${pieceText(piece)} already`,
   /** `expected`: the index that comes next in this resource. */
   deliver: (who: ProcessId, piece: Page & Piece & { readonly expected: number }) => `${who} uses ${pieceText(piece)}`,

@@ -12,11 +12,12 @@ import {
   type ProcessId,
   type Situation,
   type Step,
+  stateOf,
   type TrueTime,
   undecided,
   upheld,
 } from '../../../core/sim/define.ts';
-import { PAGE_TIMEOUT } from '../algorithm/browser.ts';
+import { browser, PAGE_TIMEOUT } from '../algorithm/browser.ts';
 import { type Data, messageOf, stepOf, type steps } from '../algorithm/messages.ts';
 import { BYTES } from '../algorithm/receive-buffer.ts';
 
@@ -138,7 +139,23 @@ function judgeLoads({ open, disturbed, abandoned }: Loads, world: LiveWorld): Fi
     : undefined;
 }
 
-export const pageLoads = whileTimely(pageLoadsInTime, (world) => Number(world.option('timeout')));
+const timely = whileTimely(pageLoadsInTime, (world) => Number(world.option('timeout')));
+
+/** A page that is given up is judged at once, so that a network which turns bad later does not excuse it. */
+export const pageLoads: Claim<{ readonly loads: typeof timely.start; readonly failure?: Finding | undefined }> = {
+  id: timely.id,
+  claim: timely.claim,
+  source: timely.source,
+  on: timely.on,
+  start: { loads: timely.start },
+  observe(memory, world, event) {
+    const [loads] = timely.observe(memory.loads, world, event);
+    const finding =
+      loads.inner.abandoned === memory.loads.inner.abandoned ? undefined : timely.conclude?.(loads, world);
+    return [{ loads, failure: finding?.holds === false ? finding : memory.failure }, undefined];
+  },
+  conclude: ({ loads, failure }, world) => failure ?? timely.conclude?.(loads, world),
+};
 
 /** Memory: by browser and place in a stream, the resource whose packet it is. */
 export const blocked: Situation<PersistentMap<number>> = {
@@ -160,5 +177,21 @@ export const blocked: Situation<PersistentMap<number>> = {
     const { load, missing, resource } = step.detail;
     const owner = owners.get(nameOf(step.process, load, missing));
     return [owners, owner === undefined || owner === resource ? undefined : [event.id]];
+  },
+};
+
+export const independentStreams: Claim<typeof blocked.start> = {
+  id: 'independent-streams',
+  claim: 'With HTTP/3, a missing packet holds up no other resource.',
+  source: 'RFC 9114 §2',
+  on: blocked.on,
+  start: blocked.start,
+  observe(before, world, event) {
+    const [owners, match] = blocked.observe(before, world, event);
+    const step = match && stepOf(event);
+    if (step?.name !== 'hold' || stateOf(browser, world.snapshotOf(step.process))?.version !== 'http3')
+      return [owners, undefined];
+    const message = `${step.process} uses HTTP/3, but resource ${step.detail.resource} waits for a packet of another resource.`;
+    return [owners, broken([event.id], message)];
   },
 };

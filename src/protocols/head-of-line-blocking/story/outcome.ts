@@ -3,6 +3,8 @@ import { count, inMs, listOf } from '../../../core/base/words.ts';
 import { type EndedRun, type OutcomeTelling, stateIn, type Telling, type World } from '../../../core/sim/define.ts';
 import { browser } from '../algorithm/browser.ts';
 import { stepsIn, VERSIONS, type Version } from '../algorithm/messages.ts';
+import { mayUse } from '../algorithm/receive-buffer.ts';
+import { streamOf } from '../algorithm/server.ts';
 import { blockedRows, latestPage, piecesOf, type Waterfall } from './waterfall.ts';
 
 /** Of the last page of each browser. */
@@ -39,6 +41,8 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling | undefined
     text,
     safe: worst.until === null ? undefined : `A missing packet ${blocks}.`,
     phrases: { fault: blocks },
+    assumes: [streamOf, mayUse],
+    plain: `The page is loaded. ${worst.client} had to hold back packets of ${count(worst.blocked, 'resource')}.`,
   };
 }
 
@@ -61,5 +65,6 @@ function ofDamage({ rows, client }: Waterfall, { verdicts, trace }: EndedRun): T
   if (!isBroken('page-loads') || stuck.length === 0 || stepsIn('declare-lost', trace).length > 0) return undefined;
   const fault = `${count(stuck.length, 'resource')} ${stuck.length === 1 ? 'stays' : 'stay'} blocked`;
   const text = `A lost packet is never sent again. The packets behind it wait in vain, so ${fault} at ${client}. The page is not loaded.`;
-  return { title: 'The page does not load', text, phrases: { fault } };
+  const plain = `The page is not loaded: ${fault} at ${client}.`;
+  return { title: 'The page does not load', text, assumes: [mayUse], plain, phrases: { fault } };
 }

@@ -13,7 +13,7 @@ import { isCausedByTimer } from '../../common/past-events.ts';
 import { browser } from '../algorithm/browser.ts';
 import { messageAt, type messages, type steps, VERSIONS } from '../algorithm/messages.ts';
 import { heldIn, mayUse } from '../algorithm/receive-buffer.ts';
-import { isLost } from '../algorithm/server.ts';
+import { isLost, streamOf } from '../algorithm/server.ts';
 import { latestPage } from './waterfall.ts';
 
 const focus = { chain: 1, effects: false };
@@ -59,7 +59,7 @@ function ofMissed({ who, decided }: Occasion): Telling {
     };
   const text = `${who} gets acknowledgements for later packets only. It takes the earlier one for lost, and queues it again.`;
   // The last decision of the step may be about another packet.
-  return { title: 'Queued again', text, focus, rule: decision.result ? isLost : undefined };
+  return { title: 'Queued again', despite: [isLost], text, focus, rule: decision.result ? isLost : undefined };
 }
 
 function ofEnd({ who, event, world, past }: AtEvent<'respond'>): Telling | undefined {
@@ -88,7 +88,7 @@ function ofDisorder({
     index > expected
       ? `${piece} without waiting for piece ${expected + 1}. So it puts the resource together in the wrong order.`
       : `${piece} after a later one, or twice.`;
-  return { title: 'Out of order', text, weight: 'harm', focus };
+  return { title: 'Out of order', despite: [mayUse], text, weight: 'harm', focus };
 }
 
 function ofRequests({ who, world }: Occasion): Telling | undefined {
@@ -101,7 +101,8 @@ function ofRequests({ who, world }: Occasion): Telling | undefined {
     focus,
   });
   if (complete.length === 0) return { ...asks('a page'), weight: 'detail' };
-  if (version !== 'http1') return asks(`all ${count(resources, 'resource')} at once, over one connection`);
+  if (version !== 'http1' && resources > 1)
+    return asks(`all ${count(resources, 'resource')} at once, over one connection`);
   const used = Math.min(connections, resources);
   const rest = used < resources ? `. ${resources - used} must wait for a free connection` : '';
   return asks(`one resource on ${used === 1 ? 'one connection' : `each of ${used} connections`}${rest}`);
@@ -118,5 +119,14 @@ function ofWaiting({ who, world }: Occasion): Telling | undefined {
       ? `${who} has ${count(held.length, 'packet')} that it can't use yet`
       : `That blocks no other ${version === 'http3' ? 'stream' : 'connection'}`;
   const name = VERSIONS[version];
-  return { title: `${name} waits`, text: `${name}: ${wait}. ${reach}.`, weight: 'key', rule: mayUse, focus };
+  const plain = `${name}: ${who} holds back ${count(held.length, 'packet')} of ${count(waiting, 'resource')}.`;
+  return {
+    title: `${name} waits`,
+    assumes: [streamOf, mayUse],
+    plain,
+    text: `${name}: ${wait}. ${reach}.`,
+    weight: 'key',
+    rule: mayUse,
+    focus,
+  };
 }
