@@ -45,7 +45,7 @@ export const steps = {
   change: (who: ProcessId, { name, value, version }: RecordDetail) =>
     `${who} ${value === null ? `deletes ${name}` : `sets ${name} to ${value}`}, version ${version}`,
   fail: (who: ProcessId, { name, server }: { readonly name: string; readonly server: ProcessId }) =>
-    `${who} gives up on ${name}: ${server} does not answer`,
+    `${who} gives up on ${name}: it has accepted no answer from ${server}`,
 };
 
 function isValue(value: string | null): string {
@@ -55,4 +55,7 @@ function isValue(value: string | null): string {
 /** Resolvers count times to live on their own clocks. */
 export type DnsEvent = EventsOf<typeof messages> & { readonly reading: ClockReading };
 export type Of<Type extends DnsEvent['type']> = Extract<DnsEvent, { type: Type }>;
-export const { send, step, payloadAt, stepOf, stepAt, stepsIn, lastStep } = vocabularyOf(messages, steps);
+export const { send, step, payloadAt, stepOf, stepAt, stepsIn, lastStep, lastReceived, lastSent } = vocabularyOf(
+  messages,
+  steps,
+);

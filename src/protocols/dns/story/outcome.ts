@@ -3,8 +3,10 @@
 import { count } from '../../../core/base/words.ts';
 import type { EndedRun, OutcomeTelling, RunSoFar, World } from '../../../core/sim/define.ts';
 import { wipedAt } from '../../common/past-events.ts';
+import { addressExpires, answerIsValid } from '../algorithm/cache.ts';
 import { AUTHORITY } from '../algorithm/cast.ts';
 import { stepsIn } from '../algorithm/messages.ts';
+import { replyCounts } from '../algorithm/resolver.ts';
 
 export function outcome(_: World, run: EndedRun): OutcomeTelling {
   const { trace, verdicts } = run;
@@ -19,7 +21,13 @@ export function outcome(_: World, run: EndedRun): OutcomeTelling {
       verdicts.every(({ holds }) => holds !== false) && old.some(({ detail }) => detail.cached)
         ? ' A cache may keep an answer until its own clock says that the time to live is over.'
         : '';
-    return { result: 'harm', text: `${fault}.${why}`, phrases: { fault } };
+    return {
+      result: 'harm',
+      text: `${fault}.${why}`,
+      assumes: [replyCounts, answerIsValid, addressExpires],
+      plain: `${fault}.`,
+      phrases: { fault },
+    };
   }
   if (lookups.length === 0) return { result: 'open', text: 'Nobody has looked up a name.' };
   const settled = 'Every answer was up to date when it was sent';

@@ -16,11 +16,11 @@ import {
 import { endsOf, hasArrived } from '../../../story/find-messages.ts';
 import { isCausedByTimer } from '../../common/past-events.ts';
 import { tellRetry } from '../../common/retries.ts';
-import { answerIsValid } from '../algorithm/cache.ts';
+import { addressExpires, answerIsValid, referralIsValid } from '../algorithm/cache.ts';
 import { AUTHORITY, ROOT } from '../algorithm/cast.ts';
 import { lastStep, type messages, payloadAt, type RecordDetail, type steps, stepsIn } from '../algorithm/messages.ts';
 import { recordOf } from '../algorithm/name-server.ts';
-import { repeatsQuery, triesAgain } from '../algorithm/resolver.ts';
+import { repeatsQuery, replyCounts, triesAgain } from '../algorithm/resolver.ts';
 
 /** The lookup, and a query and an answer for each of the three name servers. */
 const WHOLE_WALK = 7;
@@ -32,6 +32,7 @@ export const tell = narration<typeof messages, typeof steps>({
     Referral: ({ who, from, payload: { name, server } }) => ({
       text: `${from} does not know ${fullName(name)}, but knows who is responsible. It refers ${who} to ${server}.`,
       title: `Ask ${server}`,
+      despite: [replyCounts],
       phrases: { now: `refers ${who} to ${server}` },
       focus: { chain: WHOLE_WALK },
     }),
@@ -52,6 +53,9 @@ export const tell = narration<typeof messages, typeof steps>({
     fail: ({ who, detail: { name, server } }) => ({
       text: `No answer from ${server} comes in time, and the cache has no valid entry. ${who} cannot look up ${fullName(name)}.`,
       title: 'The lookup fails',
+      despite: [triesAgain],
+      assumes: [replyCounts, answerIsValid, referralIsValid],
+      plain: `${who} gives up on ${server}, so it cannot look up ${fullName(name)}.`,
       weight: 'harm',
       rule: triesAgain,
       phrases: { fault: `No answer from ${server} comes in time` },
@@ -73,6 +77,8 @@ function ofStore({ who, event, past, detail }: AtStep<RecordDetail & { readonly 
   return {
     text: `${how}: ${settled}. It may cache that for ${secondsText(ttl)}${before ? '' : ', the time to live (TTL)'}.`,
     title: `${name} is ${value ?? 'unknown'}`,
+    assumes: [answerIsValid],
+    plain: `${who} accepts an answer of ${AUTHORITY}, and caches it: ${settled}.`,
     weight: before === undefined || hasLostCache(who, past) ? 'key' : 'turn',
     phrases: { settled },
     focus: { chain: WHOLE_WALK, settled: { type: ['Answer', 'Result'] } },
@@ -108,6 +114,9 @@ function ofRepeatedQuery({ who, event: { id, type, to }, world, past }: AtEvent<
   return {
     text: joined([`${who} has no answer from ${to} yet, so it asks again.`, tellObstacles(world(), who, [to])]),
     title: `${who} asks again`,
+    despite: [triesAgain],
+    assumes: [replyCounts],
+    plain: `${who} has accepted no answer from ${to}, so it asks again.`,
     focus: { chain: 0 },
   };
 }
@@ -127,12 +136,13 @@ function ofOldAnswer({ who, event, world, past, decided, detail: { client, name,
     title,
     weight: 'harm',
     rule: answerIsValid,
+    despite: [answerIsValid],
     phrases: { fault, settled },
     focus: { chain: 1, key: 'Result', also: [news], settled: news, fault: { type: 'Result', to: client } },
   });
   const stored = lastStep('store', past, ({ process, detail }) => process === who && where(detail));
   if (stored && event.at > stored.at + stored.detail.ttl) {
-    const cause = decided(answerIsValid) ? 'counts it on a slow clock' : 'ignores that';
+    const cause = decided(answerIsValid)?.departs === false ? 'counts it on a slow clock' : 'ignores that';
     return harm('Kept beyond the TTL', `${truth}. The time to live (TTL) is over, but ${who} ${cause}. It ${fault}.`);
   }
   const other = lastStep('answer', past, ({ process, detail }) => process !== who && where(detail));
@@ -148,12 +158,23 @@ function ofOldAnswer({ who, event, world, past, decided, detail: { client, name,
 
 function ofCacheHit({ who, world, detail: { client } }: AtAnswer): Telling {
   const settled = `answers ${client} from its cache`;
-  const hit = { rule: answerIsValid, focus: { chain: 1, key: 'Result', settled: { type: 'Result' } } };
+  const hit = {
+    rule: answerIsValid,
+    plain: `${who} ${settled}.`,
+    focus: { chain: 1, key: 'Result', settled: { type: 'Result' } },
+  };
   if (withStatus(world(), 'crashed', [AUTHORITY]).length === 0)
     return { ...hit, text: `${who} ${settled} and asks nobody.`, title: 'From the cache', phrases: { settled } };
   const fault = `${AUTHORITY} is down`;
   const text = `${fault}, but ${who} ${settled}. The cache hides the outage until its entry expires.`;
-  return { ...hit, text, title: 'The cache hides an outage', weight: 'key', phrases: { settled, fault } };
+  return {
+    ...hit,
+    text,
+    title: 'The cache hides an outage',
+    assumes: [addressExpires],
+    weight: 'key',
+    phrases: { settled, fault },
+  };
 }
 
 function fullName(name: string): string {

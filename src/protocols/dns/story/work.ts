@@ -17,8 +17,8 @@ import {
 import { isDownAtEnd, receivedSince } from '../../common/past-events.ts';
 import { damageCount, diskMeasure, tellAnswers, waitingClient } from '../../common/request-words.ts';
 import { AUTHORITY } from '../algorithm/cast.ts';
-import { stepsIn } from '../algorithm/messages.ts';
-import { resolver } from '../algorithm/resolver.ts';
+import { lastReceived, lastSent, stepsIn } from '../algorithm/messages.ts';
+import { replyCounts, resolver } from '../algorithm/resolver.ts';
 import { hasLostZone, oldAnswers } from './outcome.ts';
 
 export function work(_: World, run: RunSoFar): readonly Work[] {
@@ -44,7 +44,21 @@ function whyFailed({ process = '', until = 0 }: Job, trace: Trace): string | und
     : [];
   if (failure === undefined) return undefined;
   const { server } = failure.detail;
-  return `At ${timeText(failure.at)} ${failure.process} gave up on ${server}, ${isDownAtEnd(trace.prefix(failure.id), server) ? 'which was down' : 'from which no answer came in time'}.`;
+  const past = trace.prefix(failure.id);
+  const query = lastSent(
+    'Query',
+    past,
+    ({ from, payload }) => from === failure.process && payload.name === failure.detail.name,
+  );
+  const isIgnored = (['Referral', 'Answer'] as const).some((type) =>
+    lastReceived(type, past, ({ to, payload }) => to === failure.process && payload.id === query?.payload.id),
+  );
+  const why = isIgnored
+    ? 'whose reply it had ignored'
+    : isDownAtEnd(past, server)
+      ? 'which was down'
+      : 'from which no answer came in time';
+  return `At ${timeText(failure.at)} ${failure.process} gave up on ${server}, ${why}.`;
 }
 
 export function measures(_: World, run: RunSoFar): readonly Measure[] {
@@ -65,6 +79,10 @@ function waitOfResolver(who: ProcessId, world: World, wanted?: string): Wait | u
   const { searches = {} } = stateIn(resolver, world, who) ?? {};
   const [name, search] = Object.entries(searches).find(([one]) => wanted === undefined || one === wanted) ?? [];
   return (
-    search && { text: `${who} has asked ${search.server} about ${name}, and has no answer.`, needs: [search.server] }
+    search && {
+      text: `${who} has asked ${search.server} about ${name}, and has no answer.`,
+      assumes: [replyCounts],
+      needs: [search.server],
+    }
   );
 }
