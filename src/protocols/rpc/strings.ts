@@ -20,11 +20,11 @@ export const retries = (who: string, request: number) => `${who} got no reply an
 export const getsReply = (who: string, request: number) => `${who} gets the reply to payment ${request}`;
 export const books = (who: string, request: number, client: string, receipt: number, account: string, amount: string) =>
   `${who} books payment ${request} of ${client} as entry ${receipt}: ${account} ${amount}`;
-export const repeats = (who: string, request: number, client: string, receipt: number) =>
-  `${who} knows the key of payment ${request} of ${client} and replies with entry ${receipt} again`;
+export const repeats = (who: string, request: number, client: string) =>
+  `${who} takes payment ${request} of ${client} for a copy, and does not book it`;
 export const stores = (who: string, request: number, client: string, number: number) =>
   `${who} stores payment ${request} of ${client} as message ${number}`;
-export const removes = (who: string, number: number) => `${who} removes message ${number}: it was consumed`;
+export const removes = (who: string, number: number) => `${who} removes message ${number} after an ack`;
 
 export const pays = 'pays';
 export const uniqueKey = 'unique key';
@@ -91,6 +91,8 @@ export const tellNoKey = (process: string, harm: string) =>
   `Without a key, ${process} takes the copy for a new payment: ${harm}.`;
 export const tellKeyForgotten = (process: string, harm: string) =>
   `${process} lost the key in a crash, so it takes the copy for a new payment: ${harm}.`;
+export const tellCopyMissed = (process: string, harm: string) =>
+  `${process} takes the copy for a new payment: ${harm}.`;
 export const triesAgain = (process: string) => `${process} retries`;
 export const storedTitle = (request: number) => `Payment ${request} is stored`;
 export const doneTitle = (request: number) => `Payment ${request} is done`;

@@ -43,7 +43,7 @@ export const steps = {
   answered: (who: ProcessId, { request }: Answer) => strings.getsReply(who, request),
   book: (who: ProcessId, detail: Booked) =>
     strings.books(who, detail.request, detail.client, detail.receipt, detail.account, detail.amount),
-  repeat: (who: ProcessId, { client, request, receipt }: Paid) => strings.repeats(who, request, client, receipt),
+  repeat: (who: ProcessId, { client, request }: Paid) => strings.repeats(who, request, client),
   keep: (who: ProcessId, { client, request, number }: Omit<Paid, 'receipt'> & { readonly number: number }) =>
     strings.stores(who, request, client, number),
   taken: (who: ProcessId, { number }: { readonly number: number }) => strings.removes(who, number),

@@ -13,12 +13,15 @@ import {
   type LiveWorld,
   type ProcessId,
   rangeOf,
+  stateOf,
   type TraceEvent,
   type TrueTime,
   upheld,
 } from '../../../core/sim/define.ts';
+import { broker as brokerMachine } from '../algorithm/broker.ts';
 import { brokerOf, serverOf } from '../algorithm/cast.ts';
 import { messageOf } from '../algorithm/messages.ts';
+import { server as serverMachine } from '../algorithm/server.ts';
 import * as strings from '../strings.ts';
 import { paymentOf } from './claims.ts';
 
@@ -114,18 +117,67 @@ const answeredInTime: Claim<Debts> = {
 
 export const answered = whileTimely(answeredInTime, (world) => longestDebt(world) / ROUNDS);
 
-const consumedInTime: Claim<Debts> = {
+interface Messages {
+  readonly debts: Debts;
+  readonly booked: PersistentMap<true>;
+  /** By address, the payment of each delivery that may still arrive. */
+  readonly underWay: PersistentMap<string>;
+}
+
+function afterTransit(
+  { underWay }: Messages,
+  world: LiveWorld,
+  event: Extract<TraceEvent, { kind: 'send' | 'receive' | 'lost' }>,
+) {
+  if (event.kind === 'lost' && world.keeps(event.message)) return underWay;
+  if (event.kind !== 'send') return underWay.delete(event.message);
+  const sent = messageOf(event);
+  return sent?.type === 'Deliver'
+    ? underWay.set(event.message, `${sent.payload.client}/${sent.payload.payment.request}`)
+    : underWay;
+}
+
+const consumedInTime: Claim<Messages> = {
   id: 'consumed',
   claim: 'Every message that the broker has confirmed is eventually consumed.',
   source: SOURCE,
-  on: ['restart', 'pause', 'resume', 'fault', 'keep', 'book', 'repeat'],
-  start: START,
-  observe: (debts, _world, event) => [after(debts, event, 'keep', ['book', 'repeat']), undefined],
-  conclude(debts, world) {
+  on: ['restart', 'pause', 'resume', 'fault', 'keep', 'book', 'repeat', 'send', 'receive', 'lost'],
+  start: { debts: START, booked: PersistentMap.empty(), underWay: PersistentMap.empty() },
+  observe(memory, world, event) {
+    if (event.kind === 'send' || event.kind === 'receive' || event.kind === 'lost')
+      return [{ ...memory, underWay: afterTransit(memory, world, event) }, undefined];
+    const step = event.kind === 'step' ? event : undefined;
+    const booked = step?.name === 'book' ? memory.booked.set(paymentOf(step), true) : memory.booked;
+    // A payment that the server only takes for a copy is not consumed.
+    const closes = step && booked.get(paymentOf(step)) ? ['book', 'repeat'] : [];
+    return [{ ...memory, booked, debts: after(memory.debts, event, 'keep', closes) }, undefined];
+  },
+  conclude({ debts }, world) {
     if (brokerOf(world.processes) === undefined) return upheld(bilingual(strings.noBroker));
     return judge(debts, world, strings.allConsumed, strings.neverConsumed);
   },
   inapplicable: (_, { scenario }) => (brokerOf(scenario.processes) === undefined ? strings.withoutBroker : undefined),
 };
 
-export const consumed = whileTimely(consumedInTime, (world) => longestDebt(world) / ROUNDS);
+const consumedIfTimely = whileTimely(consumedInTime, (world) => longestDebt(world) / ROUNDS);
+
+export const consumed: typeof consumedIfTimely = {
+  ...consumedIfTimely,
+  conclude: (memory, world) => findLoss(memory.inner, world) ?? consumedIfTimely.conclude?.(memory, world),
+};
+
+/** An overdue message that exists nowhere any more. No outage and no bad network excuses that. */
+function findLoss({ debts, underWay }: Messages, world: LiveWorld): Finding | undefined {
+  const held = world.processes.flatMap((id) => {
+    const keeper = stateOf(brokerMachine, world.snapshotOf(id));
+    if (keeper) return keeper.messages.slice(keeper.taken);
+    const jobs = world.statusOf(id) === 'crashed' ? undefined : stateOf(serverMachine, world.snapshotOf(id))?.jobs;
+    return jobs?.entries().map(([, job]) => job) ?? [];
+  });
+  const existing = new Set([
+    ...held.map(({ client, payment }) => `${client}/${payment.request}`),
+    ...underWay.entries().map(([, payment]) => payment),
+  ]);
+  const lost = openOf(debts).find(({ at, payment }) => world.now - at > longestDebt(world) && !existing.has(payment));
+  return lost && broken([lost.event], bilingual(strings.neverConsumed, lost.payment));
+}

@@ -1,5 +1,6 @@
 import type { EndedRun, OutcomeTelling, World } from '../../../core/sim/define.ts';
 import { lastStep } from '../algorithm/messages.ts';
+import { isCopy } from '../algorithm/server.ts';
 import * as strings from '../strings.ts';
 import { bookingJobs, extraEntries, ledgerOf } from './work.ts';
 
@@ -16,5 +17,11 @@ export function outcome(_: World, run: EndedRun): OutcomeTelling | undefined {
     if (confirmed.length < sent) return { result: 'harm', text: strings.unanswered(sent - confirmed.length, sent) };
   }
   const text = lastStep('repeat', trace) ? strings.onceDespiteRetry : strings.eachOnce;
-  return { result: 'fine', text, safe: strings.noneTwice(ledgerOf(run).length) };
+  return {
+    result: 'fine',
+    text,
+    assumes: [isCopy],
+    plain: strings.eachOnce,
+    safe: strings.noneTwice(ledgerOf(run).length),
+  };
 }

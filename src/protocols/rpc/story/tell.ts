@@ -14,7 +14,7 @@ import {
 import { wipedAt } from '../../common/past-events.ts';
 import { broker, heldBy, keepsMessages } from '../algorithm/broker.ts';
 import { brokerOf, serverOf } from '../algorithm/cast.ts';
-import { client, isWaiting, retries } from '../algorithm/client.ts';
+import { client, isWaiting, retries, sendsKey } from '../algorithm/client.ts';
 import {
   type Answer,
   type Booked,
@@ -26,7 +26,7 @@ import {
   type steps,
   stepsIn,
 } from '../algorithm/messages.ts';
-import { isCopy, keepsKeys } from '../algorithm/server.ts';
+import { booksFirst, isCopy, keepsKeys } from '../algorithm/server.ts';
 import { totalOf } from '../figures/calls-plot.ts';
 import * as strings from '../strings.ts';
 
@@ -43,7 +43,10 @@ export const tell = narration<typeof messages, typeof steps>({
       text: strings.tellStored(who, detail.request, detail.client),
       title: strings.storedTitle(detail.request),
     }),
-    answered: (at) => (brokerOf(at.scenario.processes) === undefined ? ofReply(at) : ofConfirmation(at)),
+    answered: (at) =>
+      brokerOf(at.scenario.processes) === undefined
+        ? { ...ofReply(at), assumes: [isCopy], despite: [sendsKey, retries] }
+        : ofConfirmation(at),
   },
   events: { crash: ofCrash, lost: ofLoss },
 });
@@ -115,11 +118,20 @@ function ofBooking(at: AtStep<Booked>): Telling {
     return {
       text: strings.tellBooked(who, account, amount, payer, receipt),
       title: strings.bookedTitle(receipt),
+      despite: [booksFirst],
       focus,
     };
   const fault = strings.bookedTwice(account, amount);
   const text = (decided(isCopy)?.facts.key === null ? strings.tellNoKey : strings.tellKeyForgotten)(who, fault);
-  return { text, title: strings.twiceTitle, weight: 'harm', phrases: { fault }, focus, rule: isCopy };
+  return {
+    text,
+    title: strings.twiceTitle,
+    plain: strings.tellCopyMissed(who, fault),
+    weight: 'harm',
+    phrases: { fault },
+    focus,
+    rule: isCopy,
+  };
 }
 
 function ofRepeat(at: AtStep<Paid>): Telling {

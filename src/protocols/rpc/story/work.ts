@@ -13,7 +13,7 @@ import {
   type World,
 } from '../../../core/sim/define.ts';
 import { wipedAt } from '../../common/past-events.ts';
-import { broker, brokerStorage, heldBy } from '../algorithm/broker.ts';
+import { ackCounts, broker, brokerStorage, heldBy } from '../algorithm/broker.ts';
 import { brokerOf, serverOf } from '../algorithm/cast.ts';
 import { client, keyOf, openPayments } from '../algorithm/client.ts';
 import { stepsIn } from '../algorithm/messages.ts';
@@ -99,7 +99,11 @@ export function measures(world: World, run: RunSoFar): readonly Measure[] {
 export function waitsFor(who: ProcessId, world: World): Wait | undefined {
   const keeper = stateIn(broker, world, who);
   if (keeper && heldBy(keeper) > 0)
-    return { text: strings.waitsForAck(who, keeper.consumer, keeper.taken + 1), needs: [keeper.consumer] };
+    return {
+      text: strings.waitsForAck(who, keeper.consumer, keeper.taken + 1),
+      needs: [keeper.consumer],
+      assumes: [ackCounts],
+    };
   const payer = stateIn(client, world, who);
   const payment = payer && openPayments(payer.open)[0];
   return payment && { text: strings.waitsForReply(who, payment.request), needs: [payer.to] };
