@@ -18,7 +18,8 @@ type Queued = Request & { readonly from: ProcessId; readonly length: number };
 export const steps = {
   enqueue: (_: ProcessId, { from, request, length }: Queued) =>
     `request ${request} of ${from} waits in the queue, which now holds ${length}`,
-  drop: (_: ProcessId, { from, request }: Queued) => `the queue is full: request ${request} of ${from} is dropped`,
+  drop: (_: ProcessId, { from, request, length }: Queued) =>
+    `request ${request} of ${from} is dropped, with ${length} in the queue`,
   serve: (who: ProcessId, { from, request, length }: Queued & { readonly served: number }) =>
     `${who} replies to request ${request} of ${from}, ${length} wait`,
   arrive: (who: ProcessId, { held }: { readonly held: number }) => `${who} has a new request, ${held} wait to be sent`,

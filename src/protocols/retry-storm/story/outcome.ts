@@ -10,8 +10,8 @@ import {
 } from '../../../core/sim/define.ts';
 import { outagesOf } from '../../../draw/scene/plot/parts.ts';
 import { lastStep, stepsIn } from '../algorithm/messages.ts';
-import { port } from '../algorithm/port.ts';
-import { sender } from '../algorithm/sender.ts';
+import { hasRoom, port } from '../algorithm/port.ts';
+import { nextBackOff, sender } from '../algorithm/sender.ts';
 import { capacityOf, flowBefore, isQueueLong, surgePhase } from './load.ts';
 
 const HARM = { result: 'harm', isKey: true } as const;
@@ -42,7 +42,13 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling | undefined
   const settled = 'every reply comes in time';
   const fine = { result: 'fine', phrases: { settled }, isKey: true } as const;
   return lastStep('retry', trace)
-    ? { ...fine, title: 'Recovered', text: `${reliefOf(world, run)} At the end, ${settled}.` }
+    ? {
+        ...fine,
+        title: 'Recovered',
+        text: `${reliefOf(world, run)} At the end, ${settled}.`,
+        assumes: [hasRoom, nextBackOff],
+        plain: `Some requests were retried. At the end, ${settled}.`,
+      }
     : { ...fine, title: 'No retries', text: `No request was retried, and ${settled}.` };
 }
 
@@ -53,7 +59,14 @@ function ofBrokenQueue(world: World, { trace }: EndedRun): Telling | undefined {
   if (queue.length > capacity && isLate && withStatus(world, 'up', ['port']).length > 0) {
     const fault = `must wait ${lengthText(wait)}`;
     const text = `The queue has no limit, so it drops nothing and grows. A request now ${fault}, which is longer than its timeout.`;
-    return { title: 'The queue has no limit', text, phrases: { fault } };
+    const plain = `The queue holds more than its capacity. A request now ${fault}, which is longer than its timeout.`;
+    return {
+      title: lastStep('drop', trace) ? 'The queue is too long' : 'The queue has no limit',
+      text,
+      assumes: [hasRoom],
+      plain,
+      phrases: { fault },
+    };
   }
   const { overwritten = 0 } = flowBefore(trace, world.at, world.at);
   const text = `When the queue is full, a new request overwrites the last one. So ${count(overwritten, 'request')} disappeared, neither answered nor counted as dropped.`;

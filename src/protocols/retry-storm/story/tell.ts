@@ -2,6 +2,7 @@
 import { timeText } from '../../../core/base/words.ts';
 import { type AtStep, narration, type Telling, type World } from '../../../core/sim/define.ts';
 import { lastStep, type messages, type steps } from '../algorithm/messages.ts';
+import { hasRoom } from '../algorithm/port.ts';
 import { surgeOf } from '../algorithm/sender.ts';
 import { capacityOf, flowBefore, isQueueLong, surgePhase } from './load.ts';
 
@@ -27,7 +28,13 @@ function ofLoad({ event, detail, past, world }: AtStep<{ readonly served: number
   if (world().links.some(({ cut, from, to }) => cut && [from, to].includes('port'))) return undefined;
   if (drops > 0) {
     const text = 'The full queue drops requests. Those that get in are answered in time.';
-    return { title: 'The queue is full', text, phrases: { settled: 'answered in time' } };
+    return {
+      title: 'The queue is full',
+      assumes: [hasRoom],
+      plain: 'The queue drops requests. Those that get in are answered in time.',
+      text,
+      phrases: { settled: 'answered in time' },
+    };
   }
   if (isSurging) return ofSurge(world());
   const phrases = { settled: 'Replies come in time' };
