@@ -66,7 +66,10 @@ export const onlyProbes: Claim<Allowances> = {
     if (allowance === undefined || mayPanic(ejected, world)) return [ejected, undefined];
     const { since, allowed, sent } = allowance;
     if (sent < allowed) return [ejected.set(event.to, { since, allowed, sent: sent + 1 }), undefined];
-    const message = `The breaker for ${event.to} has let ${count(sent + 1, 'probe')} through, but its limit is ${allowed}.`;
+    const message =
+      allowed === 0
+        ? `${event.to} gets a request although its breaker is open.`
+        : `The breaker for ${event.to} has let ${count(sent + 1, 'probe')} through, but its limit is ${allowed}.`;
     return [ejected, broken([since, event.id], message)];
   },
 };

@@ -2,10 +2,11 @@
 import { count, joined, listOf } from '../../../core/base/words.ts';
 import { type EndedRun, inReach, type OutcomeTelling, stateIn, type World } from '../../../core/sim/define.ts';
 import { isUp } from '../../common/store-work.ts';
-import { balancerIn } from '../algorithm/balancer.ts';
+import { balancerIn, isFailure } from '../algorithm/balancer.ts';
+import { hasEnoughResults, mayProbe, opens, permits } from '../algorithm/breaker.ts';
 import { BALANCER, serversOf } from '../algorithm/cast.ts';
 import { stepsIn } from '../algorithm/messages.ts';
-import { isPanic, phasesOf, prefersIdle } from '../algorithm/policy.ts';
+import { isPanic, panics, phasesOf, prefersIdle } from '../algorithm/policy.ts';
 import { server as serverChart } from '../algorithm/server.ts';
 import { callsSince, hasFailed } from './history.ts';
 import { loadAt } from './load.ts';
@@ -16,6 +17,8 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling | undefined
   if (isBroken('failing-is-ejected')) return tellIgnoredErrors(world, run);
   if (isBroken('only-probes')) return tellFlood(world, run);
   if (isBroken('another-chance')) return tellUnused(world);
+  const harm = tellStuck(world) ?? tellBlameless(run);
+  if (harm !== undefined) return { result: 'harm', text: harm };
   const jobs = jobsOf(run.trace);
   const done = jobs.filter(({ status }) => status === 'done').length;
   const underWay = jobs.filter(underWayIn(world)).length;
@@ -26,7 +29,23 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling | undefined
   // Without an ejection, the whole chart says more than any one moment.
   const isKey = ejectedServers(run).length === 0;
   if (done === 0) return { result: 'open', text: 'No request has succeeded yet.', safe, isKey };
-  return { result: 'fine', text: `${count(done, 'request')} succeeded, and none failed. ${safe}`, safe, isKey };
+  const plain = `${count(done, 'request')} succeeded, and none failed.`;
+  return { result: 'fine', text: `${plain} ${safe}`, assumes: [panics], plain, safe, isKey };
+}
+
+function tellStuck(world: World): string | undefined {
+  const state = balancerIn(world);
+  if (!isUp(world, BALANCER) || isPanic(phasesOf(state.backends), state)) return undefined;
+  const stuck = state.backends.find(
+    ({ breaker, unanswered }) => breaker.phase === 'half-open' && unanswered === 0 && !permits(breaker),
+  );
+  return stuck && `The breaker for ${stuck.server} is stuck half-open: it has not decided, and allows no more probes.`;
+}
+
+function tellBlameless(run: EndedRun): string | undefined {
+  const failures = stepsIn('finish', run.trace).filter(({ detail }) => detail.result !== 'ok');
+  const blameless = ejectedServers(run).find((id) => failures.every(({ detail }) => detail.server !== id));
+  return blameless && `${blameless} was ejected, although none of its requests failed.`;
 }
 
 function tellEjections(world: World, run: EndedRun): string {
@@ -55,7 +74,8 @@ function tellIgnoredErrors(world: World, { scenario, trace }: EndedRun): Outcome
   const attracts = prefersIdle(balancerIn(world).options) && errors * servers.length > calls.length;
   const fault = `${calls.filter(({ server }) => server === failing).length} of ${calls.length} requests`;
   const text = `${failing} answers with errors at once${attracts ? ', so it looks least busy' : ''}. It got ${fault}, and its breaker ignores the errors.`;
-  return { result: 'harm', text, phrases: { fault } };
+  const plain = `${failing} answers with errors at once, and got ${fault}.`;
+  return { result: 'harm', text, assumes: [isFailure, hasEnoughResults, opens], plain, phrases: { fault } };
 }
 
 function tellFlood(world: World, { trace }: EndedRun): OutcomeTelling | undefined {
@@ -67,12 +87,13 @@ function tellFlood(world: World, { trace }: EndedRun): OutcomeTelling | undefine
   const now = `${probes.length} probes instead of ${limit}`;
   const failed = probes.filter(hasFailed).length;
   const waiting = probes.filter(({ end }) => end === undefined).length;
+  const harm = { result: 'harm', assumes: [mayProbe], plain: `${servers} got ${now}.` } as const;
   if (failed + waiting === 0)
-    return { result: 'harm', text: `Without a limit, ${servers} got ${now}. All succeeded.`, phrases: { now } };
+    return { ...harm, text: `Without a limit, ${servers} got ${now}. All succeeded.`, phrases: { now } };
   const fault =
     failed > 0 ? `${failed} of them failed` : `${waiting} of them ${waiting === 1 ? 'has' : 'have'} no answer yet`;
   const text = `Without a limit, ${servers} got ${now}. Probes are real requests, and ${fault}.`;
-  return { result: 'harm', text, phrases: { now, fault } };
+  return { ...harm, text, phrases: { now, fault } };
 }
 
 function tellUnused(world: World): OutcomeTelling {

@@ -27,7 +27,7 @@ import {
   type steps,
   stepsIn,
 } from '../algorithm/messages.ts';
-import { isPanic } from '../algorithm/policy.ts';
+import { isPanic, panics } from '../algorithm/policy.ts';
 import { server as serverChart } from '../algorithm/server.ts';
 import { capacityOf, isSteady, loadAt } from './load.ts';
 
@@ -43,6 +43,8 @@ const POLICIES = {
 const BACKLOG = 3;
 /** After this many replies, the chart shows that a server is in use again. */
 const RECOVERED = 3;
+/** A rule that allows this many times the permitted probes is taken to have no limit. */
+const MANY_TIMES = 50;
 
 export const tell = narration<typeof messages, typeof steps>({
   steps: {
@@ -52,6 +54,7 @@ export const tell = narration<typeof messages, typeof steps>({
     reject: ({ who, detail }) => ({
       text: `Every server is ejected, so ${who} rejects request ${detail.request} at once.`,
       title: 'Requests are rejected',
+      despite: [panics, mayProbe],
     }),
   },
   events: { fault: tellTrigger, crash: tellSilence, pause: tellSilence, restart: tellRestart },
@@ -87,6 +90,7 @@ function tellForward({ who, scenario, detail }: AtStep<Forward>): Telling | unde
     return {
       text: `Request ${request} goes to ${server} as a probe.`,
       title: `A probe for ${server}`,
+      despite: [mayProbe],
       weight: 'detail',
     };
   if (request === serversOf(scenario).length)
@@ -126,6 +130,7 @@ function tellFinish(at: AtStep<Finish>): Telling | undefined {
   return {
     text: joined([`Request ${request} to ${server} times out.`, cause]),
     title: `Timeout at ${server}`,
+    despite: [isFailure, hasEnoughResults, opens],
     weight,
     focus: { chain: 0, also: [{ type: 'Request', to: server, where: (sent: Request) => sent.request === request }] },
   };
@@ -142,6 +147,7 @@ function tellRecovery({ past, detail: { request, server } }: AtStep<Finish>): Te
   return {
     text: `${server} answered enough probes, so its breaker closed. Since then it ${settled}.`,
     title: `${server} serves again`,
+    assumes: [isFailure, opens],
     weight: 'key',
     phrases: { now: 'probes', settled },
     focus: { chain: 1 },
@@ -158,26 +164,32 @@ function tellDelay(server: ProcessId, request: number, world: World): string {
 
 function tellBreaker(at: AtStep<PhaseChange>): Telling {
   const { server, was, phase, results, failures, probes } = at.detail;
-  if (was === 'closed') return { weight: 'key', rule: opens, ...tellEjection(at) };
+  const counted = {
+    assumes: [isFailure],
+    plain: `The breaker for ${server} counts ${count(failures, 'failure')} in ${count(results, 'result')}, and ${phase === 'open' ? 'opens' : 'closes'}.`,
+  };
+  if (was === 'closed') return { weight: 'key', rule: opens, ...counted, ...tellEjection(at) };
   if (phase === 'half-open') {
     const state = balancerIn(at.world());
     const limit = state.options.permittedNumberOfCallsInHalfOpenState;
-    // No probe has been decided on yet, so the rule in force is asked about one too many.
-    const allowed = mayProbe(state, { probes: limit }) ? 'any number of requests' : count(limit, 'request');
+    // No probe has been decided on yet, so the rule in force is asked.
+    const most = Array.from({ length: MANY_TIMES * limit }, (_, probes) => mayProbe(state, { probes })).indexOf(false);
+    const allowed = most < 0 ? 'any number of requests' : count(most, 'request');
     const text = `The wait is over. The breaker for ${server} is half-open. It allows ${allowed} to probe the server.`;
     return { text, title: `${server}: half-open`, phrases: { now: 'half-open' } };
   }
   const all = (at.departed(mayProbe) ? 'the first ' : '') + count(results, probes === results ? 'probe' : 'request');
   const { window: size = 0 } = at.decided(hasEnoughResults)?.facts ?? {};
   const early = results < size && `It decides after ${count(results, 'result')}, its minimumNumberOfCalls.`;
+
   if (phase === 'open') {
     const fault = `${failures} of ${all} failed`;
     const text = joined([`${fault}, so the breaker for ${server} opens again.`, early]);
-    return { text, title: `${server}: open again`, phrases: { fault }, rule: opens };
+    return { ...counted, text, title: `${server}: open again`, phrases: { fault }, rule: opens };
   }
   const settled = `${results - failures} of ${all} ${at.departed(isFailure) ? 'got an answer' : 'succeeded'}`;
   const text = joined([`${settled}, so the breaker closes: ${server} is back in use.`, early]);
-  return { text, title: `${server}: breaker closes`, weight: 'key', phrases: { settled }, rule: opens };
+  return { ...counted, text, title: `${server}: breaker closes`, weight: 'key', phrases: { settled }, rule: opens };
 }
 
 function tellEjection(at: AtStep<PhaseChange>): Telling {
@@ -188,7 +200,9 @@ function tellEjection(at: AtStep<PhaseChange>): Telling {
   const phrases = { fault: `${failures} of its last ${count(results, 'request')}` };
   const opening = `${server} failed ${phrases.fault}, so its breaker opens`;
   if (isPanic(phases, state)) {
-    const text = `${opening}. Less than ${state.options.panicThreshold} % are closed, so ${at.who} uses all servers: panic mode.`;
+    const { panicThreshold } = state.options;
+    const areFew = 100 * phases.filter((phase) => phase === 'closed').length < panicThreshold * phases.length;
+    const text = `${opening}. ${areFew ? `Less than ${panicThreshold} % are closed, so` : 'But'} ${at.who} uses all servers: panic mode.`;
     return { text, title: 'Panic mode', phrases };
   }
   if (!phases.includes('closed'))
