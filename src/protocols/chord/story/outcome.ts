@@ -4,7 +4,9 @@ import { count } from '../../../core/base/words.ts';
 import type { EndedRun, OutcomeTelling, World } from '../../../core/sim/define.ts';
 import { partitionedLinks } from '../../../draw/scene/partitions.ts';
 import { ownerOf } from '../algorithm/identifiers.ts';
+import { closerSuccessor } from '../algorithm/maintenance.ts';
 import { lastStep } from '../algorithm/messages.ts';
+import { listLength } from '../algorithm/state.ts';
 import { type Members, membersAmong, ringDefect, ringsOf, withWrongSuccessor } from '../claims/ring.ts';
 import { hopsOf } from './tell.ts';
 import { runningMembers } from './work.ts';
@@ -19,7 +21,15 @@ export function outcome(world: World, { trace, matches, scenario }: EndedRun): O
     [`${process}-${node}`, `${node}-${process}`].some((link) => partitionedLinks(scenario, at).has(link)),
   );
   const cause = across ? 'In a partition, nodes took the other side for dead. ' : '';
-  if (defect !== undefined) return { result: 'harm', text: cause + defect, phrases: { fault: BROKEN }, isKey: true };
+  if (defect !== undefined)
+    return {
+      result: 'harm',
+      text: cause + defect,
+      assumes: [closerSuccessor, listLength],
+      plain: defect,
+      phrases: { fault: BROKEN },
+      isKey: true,
+    };
   if (matches.some(({ situation }) => situation === 'wrong-owner')) {
     const fault = 'a node that did not own the key';
     return { result: 'harm', text: `A lookup named ${fault}.`, phrases: { fault } };

@@ -1,11 +1,13 @@
 /** The sentence of the moment: where a lookup goes and why, and which pointer is repaired. */
 
-import { count } from '../../../core/base/words.ts';
+import { count, joined } from '../../../core/base/words.ts';
 import {
+  type AtArrival,
   type AtEvent,
   type AtStep,
   type FocusSpec,
   narration,
+  type Occasion,
   type ProcessId,
   stateIn,
   type Telling,
@@ -14,12 +16,21 @@ import { isCausedByTimer } from '../../common/past-events.ts';
 import { ownerOf } from '../algorithm/identifiers.ts';
 import { ownsKey, precedesKey } from '../algorithm/lookup.ts';
 import { closerPredecessor, closerSuccessor } from '../algorithm/maintenance.ts';
-import { type Answer, type List, type Lookup, type messages, payloadAt, type steps } from '../algorithm/messages.ts';
+import {
+  type Answer,
+  type List,
+  type Lookup,
+  lastStep,
+  type messages,
+  payloadAt,
+  type steps,
+} from '../algorithm/messages.ts';
 import { node } from '../algorithm/node.ts';
 import { membersAmong, ringsOf } from '../claims/ring.ts';
 import { tellClient } from './work.ts';
 
 export const tell = narration<typeof messages, typeof steps>({
+  arrivals: { Lookup: ofDeadEnd },
   steps: {
     forward: ofForward,
     found: ofAnswer,
@@ -33,6 +44,7 @@ export const tell = narration<typeof messages, typeof steps>({
     predecessor: ({ who, detail }) => ({
       text: `${detail.node} has notified ${who}, and becomes its predecessor: the node before it.`,
       title: `${who} is notified`,
+      plain: `${detail.node} has notified ${who}, which takes it as its predecessor.`,
       rule: closerPredecessor,
       phrases: { now: `notified ${who}` },
       focus: { chain: 0, effects: false, also: [{ type: 'Notify', from: detail.node, to: who }] },
@@ -85,13 +97,29 @@ export function hopsOf({ origin, purpose, request, path }: Lookup): FocusSpec {
   };
 }
 
-function ofForward({ who, detail: lookup, world }: AtStep<Lookup & { readonly to: ProcessId }>): Telling {
+function ofDeadEnd({ who, payload: { key, purpose }, decided }: AtArrival<Lookup>): Telling | undefined {
+  if (purpose === 'finger' || decided(precedesKey)?.result !== false) return undefined;
+  const text = `${who} finds neither an owner nor a next node for key ${key}, so it drops the lookup.`;
+  return { text, title: 'A dead end', weight: 'harm', despite: [ownsKey, precedesKey] };
+}
+
+/** The timeout that makes a node route a lookup anew. */
+function tellHopTimeout({ who, event, past }: Occasion): string | undefined {
+  const silent = isCausedByTimer(past, event.id, 'hop') ? lastStep('suspect', past)?.detail.node : undefined;
+  return silent && `${who} times out, and takes ${silent} for dead.`;
+}
+
+function ofForward(at: AtStep<Lookup & { readonly to: ProcessId }>): Telling {
+  const { who, detail: lookup, world } = at;
   const { key, to, path, purpose } = lookup;
   const now = `passes the lookup to ${to}`;
+  const timeout = tellHopTimeout(at);
+  const usual = stateIn(node, world(), who)?.options.fingers
+    ? `${who} has a few shortcuts, its fingers. It ${now}, the last finger before key ${key}.`
+    : `${who} has no shortcuts, so it ${now}, its successor.`;
   return {
-    text: stateIn(node, world(), who)?.options.fingers
-      ? `${who} has a few shortcuts, its fingers. It ${now}, the last finger before key ${key}.`
-      : `${who} has no shortcuts, so it ${now}, its successor.`,
+    text: timeout ? `${timeout} It ${now} instead.` : usual,
+    plain: joined([timeout, `${who} ${now}.`]),
     title: `Hop ${path.length}: ${to}`,
     weight: purpose === 'client' ? 'turn' : 'detail',
     rule: precedesKey,
@@ -100,7 +128,9 @@ function ofForward({ who, detail: lookup, world }: AtStep<Lookup & { readonly to
   };
 }
 
-function ofAnswer({ who, detail: answer, world }: AtStep<Answer>): Telling {
+function ofAnswer(at: AtStep<Answer>): Telling {
+  const { who, detail: answer, world } = at;
+  const timeout = tellHopTimeout(at);
   const { key, owner, path, purpose } = answer;
   const state = stateIn(node, world(), who);
   const right = ownerOf(key, [...membersAmong(world().processes).keys()]);
@@ -112,7 +142,12 @@ function ofAnswer({ who, detail: answer, world }: AtStep<Answer>): Telling {
     const weight = purpose === 'client' ? 'harm' : 'turn';
     return {
       ...shared,
-      text: `${fault} as the owner of key ${key}. But ${settled}, the first live node at or after the key.`,
+      text: timeout
+        ? `${timeout} ${fault} as the owner of key ${key}, but ${settled}.`
+        : `${fault} as the owner of key ${key}. But ${settled}, the first live node at or after the key.`,
+      despite: [ownsKey],
+      // The same node may have named its successor rightly before, and a repeated title is not told.
+      ...(link === 'successor' && { title: 'A wrong owner' }),
       weight,
       phrases: { fault, settled },
     };
@@ -122,10 +157,13 @@ function ofAnswer({ who, detail: answer, world }: AtStep<Answer>): Telling {
   const how = state?.options.fingers
     ? 'Each node forwards to its last finger (shortcut) before the key. '
     : 'Without shortcuts, a lookup walks from node to node. ';
-  const way = path.length === 1 ? '' : how;
+  const way = timeout ? `${timeout} ` : path.length === 1 ? '' : how;
+  const plain = `After ${now}, ${who} sees that its ${link} ${settled}.`;
   return {
     ...shared,
-    text: `${way}After ${now}, ${who} sees that its ${link} ${settled}.`,
+    text: way + plain,
+    assumes: [precedesKey],
+    plain,
     weight: purpose === 'client' ? 'key' : 'turn',
     phrases: { now, settled },
   };
@@ -147,6 +185,8 @@ function ofSuccessors(at: AtStep<List & { readonly before: ProcessId | null }>):
     return {
       text: `${who} asks ${before} for its predecessor, and learns that ${first} stands between them. So ${who} ${settled}.`,
       title: `${who} finds ${first}`,
+      assumes: [closerSuccessor],
+      plain: `${who} ${settled}, in place of ${before}.`,
       weight: 'key',
       phrases: { settled },
       focus: {
