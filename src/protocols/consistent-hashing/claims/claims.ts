@@ -1,9 +1,17 @@
 /** What a move must not break. Both claims hold under any crashes, losses and delays. */
 import { PersistentMap } from '../../../core/base/persistent-map.ts';
-import { broken, type Claim, type EventId, type Step, situationAt, stateOf } from '../../../core/sim/define.ts';
-import { steps } from '../algorithm/messages.ts';
+import {
+  broken,
+  type Claim,
+  type EventId,
+  type ProcessId,
+  type Step,
+  situationAt,
+  stateOf,
+} from '../../../core/sim/define.ts';
+import { stepOf, steps } from '../algorithm/messages.ts';
 import { FIRST_KEYS, FIRST_VALUE, SIZE } from '../algorithm/placement.ts';
-import { entriesOf, keysAreNew, server, serves } from '../algorithm/server.ts';
+import { entriesOf, server, serves } from '../algorithm/server.ts';
 
 export const oneOwner: Claim<null, Step<typeof steps, 'take'>> = {
   id: 'one-owner',
@@ -25,31 +33,46 @@ export const oneOwner: Claim<null, Step<typeof steps, 'take'>> = {
 
 type Written = { readonly value: string | null; readonly events: readonly EventId[] };
 
-/** Memory: by key, the last value that any server stored. */
-export const nothingLost: Claim<PersistentMap<Written>, Step<typeof steps, 'write' | 'read' | 'delete'>> = {
+interface History {
+  /** By key, the last value that any server stored. */
+  readonly written: PersistentMap<Written>;
+  readonly wiped: readonly ProcessId[];
+}
+
+export const nothingLost: Claim<History> = {
   id: 'nothing-lost',
   claim: 'Nothing is lost in a move: the server that serves a key has the last value that was written.',
   source: 'Redis Cluster specification, live reconfiguration',
-  on: ['write', 'read', 'delete'],
-  start: FIRST_KEYS.reduce(
-    (all, key) => all.set(key, { value: FIRST_VALUE, events: [] }),
-    PersistentMap.empty<Written>(),
-  ),
-  observe(written, world, { id, process, name, detail }) {
-    if (name === 'write') return [written.set(detail.key, { value: detail.value, events: [id] }), undefined];
+  on: ['write', 'read', 'delete', 'restart'],
+  start: {
+    wiped: [],
+    written: FIRST_KEYS.reduce(
+      (all, key) => all.set(key, { value: FIRST_VALUE, events: [] }),
+      PersistentMap.empty<Written>(),
+    ),
+  },
+  observe(history, world, event) {
+    const { written, wiped } = history;
+    const { id, process = '' } = event;
+    if (event.kind === 'restart' && event.wiped) return [{ written, wiped: [...wiped, process] }, undefined];
+    const step = stepOf(event);
+    if (step?.name === 'write')
+      return [{ wiped, written: written.set(step.detail.key, { value: step.detail.value, events: [id] }) }, undefined];
+    if (step?.name !== 'read' && step?.name !== 'delete') return [history, undefined];
+    const { name, detail } = step;
     const holder = name === 'read' ? process : detail.to;
     const { entries, change } = stateOf(server, world.snapshotOf(holder)) ?? {};
-    // A server saves the change before it confirms any keys, unless a changed rule lets it ignore them.
-    const isWiped = name === 'delete' && change?.epoch === 0 && !(keysAreNew.definition.id in world.rules);
+    // A server saves the change before it confirms any keys.
+    const isWiped = name === 'delete' && change?.epoch === 0 && wiped.includes(holder);
     for (const key of name === 'read' ? [detail.key] : detail.keys) {
       const [last, held] = [written.get(key), entries?.get(key)?.value];
       if (last === undefined || last.value === held) continue;
       const message = isWiped
         ? `${process} deletes the keys that it has handed over, but ${holder} has lost them with its disk.`
         : `The last write was ${key}=${last.value}, but ${holder} serves ${held ?? 'nothing'}.`;
-      return [written, broken([...last.events, id], message)];
+      return [history, broken([...last.events, id], message)];
     }
-    return [written, undefined];
+    return [history, undefined];
   },
 };
 

@@ -3,8 +3,9 @@
 import { count } from '../../../core/base/words.ts';
 import { type OutcomeTelling, type RunSoFar, statesIn, type World } from '../../../core/sim/define.ts';
 import type { Entry } from '../algorithm/messages.ts';
-import { percentOf } from '../algorithm/placement.ts';
-import { server } from '../algorithm/server.ts';
+import { keysText } from '../algorithm/messages.ts';
+import { FIRST_KEYS, percentOf } from '../algorithm/placement.ts';
+import { server, serves } from '../algorithm/server.ts';
 import { busiestShare, lostWrites, movedKeys } from './keys.ts';
 
 export function outcome(world: World, { trace }: RunSoFar): OutcomeTelling {
@@ -22,6 +23,10 @@ export function outcome(world: World, { trace }: RunSoFar): OutcomeTelling {
   const served = statesIn(server, world).flatMap(({ hashes }) => hashes);
   const doubled = served.length - new Set(served).size;
   if (doubled > 0) return { result: 'harm', text: `${percentOf(doubled)} of all hashes have two owners.` };
+  const missing = FIRST_KEYS.filter((key) =>
+    statesIn(server, world).some((one) => serves(one, key) && one.entries.get(key) === undefined),
+  );
+  if (missing.length > 0) return { result: 'harm', text: `A read of ${keysText(missing)} would find nothing.` };
   const settled = 'nothing is lost';
   return {
     result: 'fine',

@@ -10,7 +10,7 @@ import {
   statesIn,
   type Telling,
 } from '../../../core/sim/define.ts';
-import { controller } from '../algorithm/controller.ts';
+import { controller, mayBegin } from '../algorithm/controller.ts';
 import {
   type Access,
   changeText,
@@ -22,7 +22,7 @@ import {
   type steps,
 } from '../algorithm/messages.ts';
 import { hashOf, movesOf, percentOf } from '../algorithm/placement.ts';
-import { ownerIn, server, serves, stopsServing } from '../algorithm/server.ts';
+import { keysAreNew, ownerIn, server, serves, stopsServing } from '../algorithm/server.ts';
 import { busiestShare, keysOf } from './keys.ts';
 import { handoverWait, tellClient } from './work.ts';
 
@@ -33,7 +33,7 @@ export const tell = narration<typeof messages, typeof steps>({
     change({ who, detail }) {
       const now = changeText(detail);
       const text = `${who} begins to ${now}. ${percentOf(detail.hashes)} of all hashes get a new owner.`;
-      return { text, title: `Order: ${now}`, phrases: { now }, focus: { chain: 0 } };
+      return { text, title: `Order: ${now}`, despite: [mayBegin], phrases: { now }, focus: { chain: 0 } };
     },
     give({ who, detail, decided }) {
       const now = `sends ${keysText(detail.keys)} away`;
@@ -76,6 +76,7 @@ function ofTake({ who, detail: { from, keys }, world }: AtStep<Keys & { readonly
     return {
       text: `${who} stores ${now}, and now serves those hashes.`,
       title: `${who} takes over`,
+      despite: [keysAreNew],
       phrases: { now },
       focus: ARRIVAL,
     };
@@ -86,6 +87,8 @@ function ofTake({ who, detail: { from, keys }, world }: AtStep<Keys & { readonly
   return {
     text: `${from} sent ${keysText(shared)} to ${who} but went on serving, so there are two owners.${write}`,
     title: 'Two owners',
+    assumes: [mayBegin, keysAreNew],
+    plain: `${from} and ${who} both serve ${keysText(shared)}.`,
     weight: 'harm',
     phrases: { fault: 'two owners' },
     focus: ARRIVAL,
@@ -121,6 +124,7 @@ function ofChanged({ who, detail, scenario, world }: AtStep<Epoch>): Telling | u
         ? `${virtual}${onRing}: ${now}. ${rest}`
         : `${added ? `${added} joined` : `${removed} left`}, so a key’s owner is now its hash mod ${change.after.length}, not mod ${change.before.length}: ${now} (the filled ones).`,
     title: now,
+    assumes: [mayBegin, keysAreNew],
     weight: scenario.clients.length === 0 ? 'key' : 'turn',
     phrases: { now },
     focus: { chain: 0, effects: false, also: [{ type: 'Keys', where }] },
@@ -136,6 +140,7 @@ function ofAccess({ who, detail: { key, value }, world }: AtStep<Access>, kind: 
       ? `${who} ${now}, although it has already sent ${key} to its new owner.`
       : `The key ${key} has the hash ${hashOf(key)}, which ${who} serves. It ${now}.`,
     title: `A ${kind} of ${key}`,
+    assumes: isSentAway ? [mayBegin, keysAreNew] : [],
     phrases: { now },
     focus: { chain: 1 },
   };
@@ -153,6 +158,8 @@ function ofRefusal({ who, detail, world }: AtStep<{ readonly key: string; readon
         ? `${who} does not serve ${key} now, so it refuses. ${client} must try again later.`
         : `The key ${key} ${isMoving ? 'is moving' : 'belongs'} to ${owner}. ${who} refuses, and tells ${client} the new list of servers.`,
     title: `${who} refuses`,
+    assumes: [mayBegin, keysAreNew],
+    plain: `${who} does not serve ${key}, so it refuses.`,
     weight: 'key',
     phrases: { fault: 'refuses' },
     focus: { chain: 1, also: isMoving ? [{ type: 'Keys', where }] : [], fault: { type: 'NotHere' }, key: 'NotHere' },

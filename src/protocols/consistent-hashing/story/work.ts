@@ -83,7 +83,7 @@ function orderJobs(world: World, { scenario, trace }: RunSoFar): readonly Job[] 
         return isQueued ? [{ ...job, status: 'waiting' }] : [];
       }
       begun.delete(change);
-      const until = ended.find(({ id, detail }) => id > change.id && detail.epoch === change.detail.epoch)?.at;
+      const until = ended.find(({ id, detail }) => id > change.id && detail.epoch >= change.detail.epoch)?.at;
       return [{ ...job, until, status: until === undefined ? 'waiting' : 'done' }];
     });
 }
