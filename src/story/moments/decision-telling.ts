@@ -83,12 +83,12 @@ export function tellBare({ protocol }: Simulation, event: TraceEvent, weight?: W
 /** Adds where the original rule would decide otherwise. Such a step is told even if the protocol takes it for routine. */
 export function withDifference(run: Simulation, event: TraceEvent, told: Telling | undefined): Telling | undefined {
   const { id, kind, process = '' } = event;
-  const isTold = told !== undefined || ['receive', 'timer', 'crash', 'invoke'].includes(kind);
+  const isTold = told !== undefined || ['receive', 'timer', 'crash', 'restart', 'invoke'].includes(kind);
   const difference = isTold ? tellDifference(run, id) : undefined;
   if (difference === undefined) return told;
-  if (kind === 'crash')
+  if (kind === 'crash' || kind === 'restart')
     return {
-      text: joined([told?.text ?? strings.crashes(process), difference]),
+      text: joined([told?.text ?? (kind === 'crash' ? strings.crashes : strings.restarts)(process), difference]),
       consequence: difference,
       weight: 'key',
     };

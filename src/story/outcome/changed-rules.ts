@@ -60,10 +60,11 @@ function isNeverDone(entry: Entry, { later }: Account, other: Account): boolean 
 
 function costBeside(now: Account, before: Account): Loss | undefined {
   const cost = (id: string, comparison: string, fact = ''): Loss => ({ kind: 'cost', id, fact, comparison });
-  // A rule that avoids a harm may pay for that.
-  if (firstBroken(before.run) || (before.told?.result === 'harm' && now.told?.result === 'fine')) return undefined;
   const changes = [...changedMeasures(now.run, before.run), ...changedWaits(now, before)];
   const [harm, delay] = ['harm', 'slower'].map((wanted) => changes.find(({ kind }) => kind === wanted));
+  // A rule that avoids a harm may pay for that with time or messages.
+  const avoidsHarm = firstBroken(before.run) || (before.told?.result === 'harm' && now.told?.result === 'fine');
+  if (!harm && avoidsHarm) return undefined;
   if (!harm && now.told?.result === 'harm' && before.told?.result !== 'harm')
     return cost('outcome', strings.notWithOriginal, now.told.text);
   const worse = harm ?? delay;

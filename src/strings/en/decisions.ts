@@ -9,6 +9,7 @@ export const metLargestNumber = (time: string) =>
 export const titleDiffers = (process: string) => `Changed rule at ${process}`;
 
 export const crashes = (process: string) => `${process} crashes.`;
+export const restarts = (process: string) => `${process} restarts.`;
 export const isLeftOut = (rule: string) => `This rule is left out: “${rule}”`;
 
 export const saysYes = (rule: string, reason: string) =>
