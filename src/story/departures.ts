@@ -67,7 +67,7 @@ function changedRules({ protocol, scenario }: Run) {
   });
 }
 
-function flawsInForce({ protocol, scenario: { flaws, rules = {} } }: Run) {
+export function flawsInForce({ protocol, scenario: { flaws, rules = {} } }: Run) {
   return protocol.flaws.filter(
     ({ id, changes }) => flaws.includes(id) && !(changes && Object.keys(changes).every((rule) => rule in rules)),
   );

@@ -37,6 +37,8 @@ export function withNames(run: NamedRun, sentence: string): string {
     if (ambiguous.has(id) || occurrences.get(id)?.some((written) => isPartOf({ text: sentence, index }, written)))
       return word;
     // Traces call a client's second request C1/2.
-    return number && clients.includes(id) ? strings.requestOf(number, name) : name + word.slice(id.length);
+    if (!number || !clients.includes(id)) return name + word.slice(id.length);
+    const request = strings.requestOf(number, name);
+    return /(^|[.:] )$/.test(sentence.slice(0, index)) && sentence.endsWith('.') ? request.replace(/^./, (first) => first.toUpperCase()) : request;
   });
 }

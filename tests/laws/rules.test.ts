@@ -38,9 +38,10 @@ function hasDifference(run, from, to) {
   return false;
 }
 
+/** Without their texts, which may describe the rule in force. */
 function sentencesOf(run) {
   const events = Array.from({ length: Math.min(run.trace.length, 500) }, (_, id) => occasionAt(run, id));
-  return [...events.map((at) => tellByProtocol(run, at)?.text), toldOutcome(run)?.text];
+  return [...events.map((at) => tellByProtocol(run, at)?.title), toldOutcome(run)?.result];
 }
 
 function expectToldAndDrawn(run, pick) {

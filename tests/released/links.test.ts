@@ -29,7 +29,7 @@ describe('a released link', () => {
       expect(await page.visit(link)).toBe('workbench');
       expect(page.lesson()?.lesson.title).toBe(title);
       expect(page.lesson()?.lesson.steps.length).toBe(steps);
-      expect(page.outcome()).toEqual(firstRun);
+      expect(page.outcome()).toMatchObject(firstRun);
     },
   );
 

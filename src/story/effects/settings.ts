@@ -16,6 +16,7 @@ import type { Flaw } from '../../core/sim/protocol/syntax.ts';
 import type { OptionValue, TrueTime } from '../../core/sim/scenario.ts';
 import type { EventId } from '../../core/sim/trace/trace-event.ts';
 import { timerWords } from '../path/message-words.ts';
+import { flawsInForce } from '../departures.ts';
 
 /** A longer run is not replayed for this. */
 const MAX_EVENTS = 10_000;
@@ -24,6 +25,8 @@ const SAMPLES = 40;
 
 export function tellSetting(run: Simulation, before: Simulation): string | undefined {
   const { flaw, option } = changedSetting(run, before);
+  const [replaced] = flawsInForce(before).filter(({ id }) => flawsInForce(run).every((one) => one.id !== id));
+  if (flaw === undefined && replaced !== undefined) return strings.replacesFlaw(replaced.title);
   if (flaw === undefined)
     return (
       option &&

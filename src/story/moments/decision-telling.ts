@@ -92,21 +92,22 @@ export function withDifference(run: Simulation, event: TraceEvent, told: Telling
       consequence: difference,
       weight: 'key',
     };
-  // A rule without facts departs at every use.
-  if (!isFirstDifference(run, id) && differencesAt(run, id).every(({ rule }) => rule.facts.length === 0) && told)
-    return told;
+  // Once is enough for a rule that departs at every use, or that the sentence is not about.
+  const isAside = ({ rule }: Decision) =>
+    rule.facts.length === 0 || told?.despite?.some((one) => one !== told.rule && one.definition.id === rule.id);
+  if (told && !isFirstDifference(run, id) && differencesAt(run, id).every(isAside)) return told;
   const said = told ?? { ...tellRoutine(run, event), title: strings.titleDiffers(process), weight: 'detail' };
   return { ...said, text: firstThatFits(run, [said.text, difference], [said.plain ?? said.text, difference]) };
 }
 
-/** The picture shows the messages, so they are told only where the process records no step. */
+/** The handler's only step, or else its messages: of several steps, any may be the one that the rule decides. */
 function tellRoutine(run: Simulation, event: TraceEvent): Telling {
   const { trace } = run;
   const steps: EventId[] = [];
   for (let next = event.id + 1; next < trace.length && handlerOf(trace, next) === event.id; next += 1)
     if (trace.kind(next) === 'step' && !isTransportStep(trace, next)) steps.push(next);
-  const main = steps.find((id) => trace.word(id) !== 'role') ?? steps[0];
-  return (main !== undefined && tellBare(run, trace.seen(main))) || tellHandler(run, event, '');
+  const [main = steps[0], other] = steps.filter((id) => trace.word(id) !== 'role');
+  return (main !== undefined && other === undefined && tellBare(run, trace.seen(main))) || tellHandler(run, event, '');
 }
 
 /** Under a changed rule, the events that the first broken claim cites. */
@@ -143,7 +144,8 @@ export function evidenceAmong(run: Simulation, moments: readonly Moment[]): read
 export function tellDifference(run: Simulation, event: EventId): string | undefined {
   const [first, ...others] = differencesAt(run, event);
   const second = others.find(({ rule }) => rule !== first?.rule);
-  return first && joined([differenceText(first), second && differenceText(second)]);
+  const uses = first ? decisionsAt(run, event).filter(({ rule }) => rule === first.rule).length : 0;
+  return first && joined([uses > 1 && strings.oneOfSeveral(uses), differenceText(first), second && differenceText(second)]);
 }
 
 function differenceText(decision: Decision): string {

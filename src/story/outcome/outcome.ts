@@ -68,7 +68,7 @@ function* conclude(run: Simulation): Pieces<Outcome> {
       run,
       account.entries.filter(({ status }) => status === account.status),
     );
-    ending = yield* withLoss(run, ofAccount(account, cause));
+    ending = yield* withLoss(account, cause);
   }
   ending = withGoal(run, ending);
   const { title = strings.outcome, phrases, focus, result } = ending;
@@ -85,7 +85,9 @@ function* conclude(run: Simulation): Pieces<Outcome> {
 }
 
 /** Under a changed rule, work that only the original does is a failure, and any other loss is not fine. */
-function* withLoss(run: Simulation, ending: Ending): Pieces<Ending> {
+function* withLoss(account: Account, cause: string): Pieces<Ending> {
+ const { run } = account;
+ const ending = ofAccount(account, cause);
   const original = yield* originalRun(run);
   if (original === undefined && ending.result === 'fine')
     return { text: joined([ending.text, notCompared]), result: 'open' };
@@ -93,11 +95,12 @@ function* withLoss(run: Simulation, ending: Ending): Pieces<Ending> {
   if (loss === undefined) return ending;
   const { kind, fact, comparison } = loss;
   if (kind === 'cost') return { ...ending, text: joined([fact || ending.text, comparison]), result: 'allowed' };
-  const account = yield* accountOf(run);
   const entries = account.entries.filter(({ work }) => work.id === loss.id);
   const harm = account.told?.result === 'harm' && !account.told.text.includes(fact) ? account.told.text : '';
-  // No fault is named as the reason, since the original does the work despite it.
-  const text = firstThatFits(run, [harm, fact, tellLater(account, entries), comparison], [harm, fact, comparison]);
+  // A reason would name a fault, although the original does the work despite it.
+ const why = run.scenario.faults.length === 0 ? cause : '';
+ const then = tellLater(account, entries);
+  const text = firstThatFits(run, [harm, fact, then, why, comparison], [harm, fact, then, comparison]);
   return { text, phrases: { fault: fact.slice(0, -1) }, result: 'broken' };
 }
 

@@ -31,3 +31,5 @@ export const originalDoesMore = 'The original rules get more of this work done.'
 export const moreMessages = (count: number, usual: number) =>
   `The run takes ${count} messages, but only ${usual} with the original rules.`;
 export const notCompared = 'The run is too large to compare with the original rules.';
+export const originalBreaks = 'That run breaks a claim, though.';
+export const oneOfSeveral = (count: number) => `The rule is asked ${count} times in this step. In one case:`;

@@ -28,6 +28,8 @@ export interface Narration<Messages extends MessageSpecs, Steps extends StepSpec
   /** By the role that the process takes. The kernel records this step for a new epoch too. */
   readonly roles?: Readonly<Record<string, Teller<Occasion>>>;
   readonly arrivals?: { readonly [Type in keyof Messages]?: Teller<AtArrival<PayloadOf<Messages[Type]>>> };
+  /** Rules on which no sentence rests, such as the length of a timer that every step sets. */
+  readonly despite?: Telling['despite'];
   /** By kind, for the events that the other parts leave untold. */
   readonly events?: { readonly [Kind in EventKind]?: Teller<AtEvent<Kind>> };
 }
@@ -36,7 +38,7 @@ export interface Narration<Messages extends MessageSpecs, Steps extends StepSpec
 export function narration<Messages extends MessageSpecs, Steps extends StepSpecs>(
   table: Narration<Messages, Steps>,
 ): Teller<Occasion> {
-  const { steps = {}, roles = {}, arrivals = {}, events = {} } = table;
+  const { steps = {}, roles = {}, arrivals = {}, events = {}, despite } = table;
   // An entry is found by the name of its step, message or kind, so it gets the data that it declares.
   const tell = (part: Readonly<Record<string, Teller<never> | undefined>>, name: string, at: Occasion, data = {}) =>
     own(part, name)?.({ ...at, ...data } as never);
@@ -47,5 +49,8 @@ export function narration<Messages extends MessageSpecs, Steps extends StepSpecs
     const { name, detail } = event;
     return name === 'role' ? tell(roles, String(detail.role), at) : tell(steps, name, at, { detail });
   };
-  return (at) => tellByName(at) ?? tell(events, at.event.kind, at);
+  return (at) => {
+ const told = tellByName(at) ?? tell(events, at.event.kind, at);
+ return told && despite ? { ...told, despite: [...despite, ...(told.despite ?? [])] } : told;
+};
 }

@@ -24,13 +24,8 @@ import { LAST_MESSAGE, ofAcquire, ofExpiry, ofWake, ofWatch } from './tell-lock.
 
 const NO_MESSAGES = { chain: 0, effects: false };
 
-/** Every request sets the timer for the next heartbeat, and no sentence rests on its length. */
-export function tell(at: Occasion): Telling | undefined {
-  const told = tellEvent(at);
-  return told && { ...told, despite: [pingInterval] };
-}
-
-const tellEvent = narration<typeof messages, typeof steps>({
+export const tell = narration<typeof messages, typeof steps>({
+  despite: [pingInterval],
   steps: {
     watch: ofWatch,
     wake: ofWake,
