@@ -39,6 +39,8 @@ export function withNames(run: NamedRun, sentence: string): string {
     // Traces call a client's second request C1/2.
     if (!number || !clients.includes(id)) return name + word.slice(id.length);
     const request = strings.requestOf(number, name);
-    return /(^|[.:] )$/.test(sentence.slice(0, index)) && sentence.endsWith('.') ? request.replace(/^./, (first) => first.toUpperCase()) : request;
+    return /(^|[.:] )$/.test(sentence.slice(0, index)) && sentence.endsWith('.')
+      ? request.replace(/^./, (first) => first.toUpperCase())
+      : request;
   });
 }

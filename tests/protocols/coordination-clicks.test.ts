@@ -79,7 +79,12 @@ it.each([
   ['isolation/side-by-side', '@288ms wipe S1', 'harm', /disk is lost/],
   ['saga/no-compensation', '@900ms wipe S1', 'harm', /disk is lost/],
   ['dns/change-seen-late', '@1.5s wipe auth', 'harm', /does not exist.*disk is lost instead of kept\.$/],
-  ['rpc/consumer-down', '@900ms crash S1\n@1s wipe B1', 'broken', /Request 2 of Client was confirmed by the broker and never consumed/],
+  [
+    'rpc/consumer-down',
+    '@900ms crash S1\n@1s wipe B1',
+    'broken',
+    /Request 2 of Client was confirmed by the broker and never consumed/,
+  ],
   ['two-phase-commit/partition', '@140ms crash C1', 'none', /changes nothing/],
 ])('%s with %j has the effect %s', (path, more, kind, text) => {
   expect(explainRun(runWith(path, more)).effects.at(-1)).toMatchObject({ kind, text: expect.stringMatching(text) });

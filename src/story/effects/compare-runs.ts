@@ -11,6 +11,7 @@ import { passingWorld, type Simulation } from '../../core/sim/engine/simulation.
 import { GOAL } from '../../core/sim/goal/goal.ts';
 import type { Verdict } from '../../core/sim/protocol/claims.ts';
 import type { Job } from '../../core/sim/protocol/work.ts';
+import type { EventId } from '../../core/sim/trace/trace-event.ts';
 import { type Allowance, extraRun } from '../extra-run.ts';
 import { hasGoal, statedMatches, successOf } from '../goal.ts';
 import { shortened } from '../moments/moment.ts';
@@ -81,7 +82,8 @@ function* compareWork(
   const avoided = ofDamage(other, now);
 
   const slower = ofChange(now, changes, 'slower');
-  const loss = ofDamage(now, other) ?? ofUndone(now, other) ?? ofChange(now, changes, 'harm');
+  const loss =
+    ofDamage(now, other) ?? ofEarlierBreach(now, other) ?? ofUndone(now, other) ?? ofChange(now, changes, 'harm');
   if (loss !== undefined) {
     const remark = avoided
       ? tellAvoided(now, other, avoided)
@@ -91,7 +93,9 @@ function* compareWork(
 
   const gain = ofGain(now, other, avoided) ?? (slower ? undefined : ofChange(other, changes, 'better'));
   const rest = tellRest(now, other);
-  const anyway = goesWrong(now) && (avoided || !goesWrong(other) ? rest : strings.harmAnyway);
+  const anyway =
+    goesWrong(now) &&
+    (avoided || !goesWrong(other) ? rest : (isBroken(now) || now.told?.result === 'harm') && strings.harmAnyway);
   if (gain !== undefined) {
     const result = joined([
       gain.result,
@@ -114,7 +118,7 @@ function* compareWork(
   return {
     kind: 'absorbed',
     verdict: verdictOfEqual(now, other, mayImprove),
-    result: joined([change?.text, rest]),
+    result: joined([!isBroken(now) && change?.text, rest]),
     evidence: change?.kind === 'faster' ? undefined : change?.evidence,
   };
 }
@@ -148,9 +152,8 @@ function* lastingChanges(now: Account, other: Account, allowance: Allowance | un
 }
 
 /** A broken claim, or harm, that only the first run has. */
-function ofDamage(one: Account, other: Account): Found | undefined {
+function ofDamage(one: Account, other: Account, broken = onlyBrokenIn(one, other)): Found | undefined {
   const { run, told } = one;
-  const broken = onlyBrokenIn(one, other);
   const entries = lessDoneIn(one, other);
   const missed = entries.length > 0 ? endOfJob(other.run, newFailures(entries, other)[0]?.[1]) : { run, events: [] };
   if (broken !== undefined) {
@@ -171,6 +174,16 @@ function ofDamage(one: Account, other: Account): Found | undefined {
     gist,
     evidence: { run, events: [] },
   };
+}
+
+/** A fault that breaks the same claim later in the other run does not excuse this breach. */
+function ofEarlierBreach(now: Account, other: Account): Found | undefined {
+  const broken = now.run.verdicts.find(({ holds, type }) => holds === false && type === 'safety');
+  const later = other.run.verdicts.find(({ claim }) => claim === broken?.claim);
+  const { trace } = other.run;
+  const isBetween = (id: EventId) => trace.at(id) > (broken?.at ?? 0) && trace.at(id) <= (later?.at ?? 0);
+  const damage = later && eventsOfKind(trace, 'fault').some(isBetween) ? ofDamage(now, other, broken) : undefined;
+  return later && damage && { ...damage, remark: strings.breaksAlike(datedFinding(other.run, later)) };
 }
 
 function ofUndone(now: Account, other: Account): Found | undefined {

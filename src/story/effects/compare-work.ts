@@ -51,9 +51,7 @@ export function gainedIn(now: Account, other: Account): readonly Entry[] {
     if (one.work.id === PROBE) return canAsk;
     // The runs may differ only after their end.
     if (peer !== undefined && tellEntries([peer]) === tellEntries([one])) return false;
-    return one.work.isOngoing
-      ? peer?.status !== 'short' || (goneIn(now, other).length === 0 && hasMoreDone)
-      : hasMoreDone;
+    return one.work.isOngoing ? peer?.status !== 'short' : hasMoreDone;
   });
 }
 

@@ -53,13 +53,16 @@ function* effectOf(run: Simulation, faults: readonly number[], allowance: Allowa
   if (compared === undefined) return plainEffect('unknown', strings.notComputed);
   const effect = yield* tellEffect(run, compared.without, faults, compared);
   const others = disturbances(run).filter((one) => !faults.includes(one));
-  if (!faults.some((one) => originOf(run).ownFaults.includes(one)) && !compared.isHiding) return effect;
+  if (originOf(run).ownFaults.length === 0 && !compared.isHiding) return effect;
   const hides: number[] = [];
   for (const other of compared.isHiding ? others : [])
     if (isDamage(yield* compareWithout(run, faults, [...faults, other], allowance))) hides.push(other);
   // A short delay can push work into another fault's outage.
   const alone =
-    isDamage(compared) && compared.kind !== 'harm' && !compared.isHiding && others.length > 0 && faults.length === 1
+    ['slower', 'refused', 'stuck', 'broken'].includes(compared.kind) &&
+    !compared.isHiding &&
+    others.length > 0 &&
+    faults.length === 1
       ? yield* compareWithout(run, others, [...others, ...faults], allowance)
       : undefined;
   const hidesFlaw = run.scenario.flaws.length > 0 && run.verdicts.every(({ holds }) => holds !== false);
@@ -67,7 +70,7 @@ function* effectOf(run: Simulation, faults: readonly number[], allowance: Allowa
     { ...effect, hides },
     effect.result,
     effect.verdict === 'hides' && hidesFlaw && strings.hidesFlaw,
-    alone && !isDamage(alone) && strings.onlyWithOthers,
+    alone && !isDamage(alone) && alone.kind !== compared.kind && strings.onlyWithOthers,
   );
 }
 

@@ -15,8 +15,8 @@ import type { OptionDefinition } from '../../core/sim/protocol/options.ts';
 import type { Flaw } from '../../core/sim/protocol/syntax.ts';
 import type { OptionValue, TrueTime } from '../../core/sim/scenario.ts';
 import type { EventId } from '../../core/sim/trace/trace-event.ts';
-import { timerWords } from '../path/message-words.ts';
 import { flawsInForce } from '../departures.ts';
+import { timerWords } from '../path/message-words.ts';
 
 /** A longer run is not replayed for this. */
 const MAX_EVENTS = 10_000;

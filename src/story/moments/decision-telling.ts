@@ -145,7 +145,9 @@ export function tellDifference(run: Simulation, event: EventId): string | undefi
   const [first, ...others] = differencesAt(run, event);
   const second = others.find(({ rule }) => rule !== first?.rule);
   const uses = first ? decisionsAt(run, event).filter(({ rule }) => rule === first.rule).length : 0;
-  return first && joined([uses > 1 && strings.oneOfSeveral(uses), differenceText(first), second && differenceText(second)]);
+  return (
+    first && joined([uses > 1 && strings.oneOfSeveral(uses), differenceText(first), second && differenceText(second)])
+  );
 }
 
 function differenceText(decision: Decision): string {

@@ -46,7 +46,12 @@ export function* lossBeside(run: Simulation, other: Simulation | undefined): Pie
     : peer.tally.waiting > 0
       ? strings.originalDoesMore
       : strings.withOriginal(tellEntries([peer]));
-  return { kind: 'work', id: entry.work.id, fact: tellEntries([entry]), comparison: joined([comparison, firstBroken(other) && strings.originalBreaks]) };
+  return {
+    kind: 'work',
+    id: entry.work.id,
+    fact: tellEntries([entry]),
+    comparison: joined([comparison, firstBroken(other) && strings.originalBreaks]),
+  };
 }
 
 /** Two runs have different ongoing jobs, so a few more failures among them are chance. */

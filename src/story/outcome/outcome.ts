@@ -22,9 +22,9 @@ import { originOf } from '../origin.ts';
 import { tellUnmade } from '../staging/tell-staged.ts';
 import { countOf, datedFinding, firstBroken, shownClaims } from '../standing.ts';
 import { type Account, accountOf, toldOutcome } from './account.ts';
-import { firstCauseOf } from './cause.ts';
+import { firstCauseOf, firstUndone } from './cause.ts';
 import { lossBeside, originalRun, tellUntested } from './changed-rules.ts';
-import { tellEntries, tellHindrance, tellLater, tellUnsent } from './tell-account.ts';
+import { tellEntries, tellHindrance, tellLater, tellUnsent, waitAt } from './tell-account.ts';
 import { findAssumptionNotes } from './unmet-assumptions.ts';
 
 export type Outcome = Moment & Required<Pick<Moment, 'result'>>;
@@ -86,8 +86,8 @@ function* conclude(run: Simulation): Pieces<Outcome> {
 
 /** Under a changed rule, work that only the original does is a failure, and any other loss is not fine. */
 function* withLoss(account: Account, cause: string): Pieces<Ending> {
- const { run } = account;
- const ending = ofAccount(account, cause);
+  const { run } = account;
+  const ending = ofAccount(account, cause);
   const original = yield* originalRun(run);
   if (original === undefined && ending.result === 'fine')
     return { text: joined([ending.text, notCompared]), result: 'open' };
@@ -97,9 +97,10 @@ function* withLoss(account: Account, cause: string): Pieces<Ending> {
   if (kind === 'cost') return { ...ending, text: joined([fact || ending.text, comparison]), result: 'allowed' };
   const entries = account.entries.filter(({ work }) => work.id === loss.id);
   const harm = account.told?.result === 'harm' && !account.told.text.includes(fact) ? account.told.text : '';
-  // A reason would name a fault, although the original does the work despite it.
- const why = run.scenario.faults.length === 0 ? cause : '';
- const then = tellLater(account, entries);
+  const job = firstUndone(entries);
+  // No fault is named, since the original does the work despite it.
+  const why = job?.status === 'waiting' && job.process ? waitAt(run, job.process, run.reached)?.text : job?.reason;
+  const then = tellLater(account, entries);
   const text = firstThatFits(run, [harm, fact, then, why, comparison], [harm, fact, then, comparison]);
   return { text, phrases: { fault: fact.slice(0, -1) }, result: 'broken' };
 }

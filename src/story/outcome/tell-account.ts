@@ -4,6 +4,7 @@ import { joined, roundedLength } from '../../core/base/words.ts';
 import { underChanges } from '../../core/sim/changes/assumed-rules.ts';
 import { tellObstacles, tellWorstCut, withStatus } from '../../core/sim/define/obstacles.ts';
 import { passingWorld, type Simulation } from '../../core/sim/engine/simulation.ts';
+import type { Wait } from '../../core/sim/protocol/work.ts';
 import type { ProcessId, TrueTime } from '../../core/sim/scenario.ts';
 import { type Account, type Entry, lastDoneAt } from './account.ts';
 
@@ -40,10 +41,14 @@ export function tellHindrance(run: Simulation, process: ProcessId | undefined, a
 
 /** What a process that is up waits for, and which of the processes that it needs are down or out of reach. */
 export function tellWait(run: Simulation, process: ProcessId, at: TrueTime): string | undefined {
+  const wait = waitAt(run, process, at);
+  return wait && joined([wait.text, tellObstacles(passingWorld(run, at), wait.via ?? process, wait.needs ?? [])]);
+}
+
+export function waitAt(run: Simulation, process: ProcessId, at: TrueTime): Wait | undefined {
   const { protocol, scenario, trace } = run;
   const world = passingWorld(run, at);
   if (withStatus(world, 'up', [process]).length === 0) return undefined;
   const past = trace.prefix(trace.countAt(at));
-  const wait = underChanges(run, past.length - 1, () => protocol.waitsFor?.(process, world, { scenario, trace: past }));
-  return wait && joined([wait.text, tellObstacles(world, wait.via ?? process, wait.needs ?? [])]);
+  return underChanges(run, past.length - 1, () => protocol.waitsFor?.(process, world, { scenario, trace: past }));
 }

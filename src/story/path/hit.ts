@@ -17,7 +17,7 @@ import { isLostTo } from '../moments/fault-marks.ts';
 import { isRoutine } from '../notable.ts';
 import { isAction } from '../origin.ts';
 import { unsentBy } from '../staging/tell-staged.ts';
-import { type Alignment, contentOf, shapeOf } from './alignment.ts';
+import { type Alignment, contentOf } from './alignment.ts';
 import { captionOf, messageOf, receiversOf, tellLost, timerWords } from './message-words.ts';
 import { reactionAt } from './reactions.ts';
 import { tellRestart } from './state-change.ts';
@@ -309,12 +309,14 @@ function usualArrival({ now, other }: Alignment, send: EventId): EventId | undef
   return peer !== undefined && hasArrived(other.run.trace, peer) ? fateOf(other.run.trace, peer) : undefined;
 }
 
-/** Routine messages look alike, so the first of a series stands for the one that is on the way. */
+/** Which of many alike messages is on the way is a guess, so the first between the two processes stands for them. */
 function firstAlike(run: Simulation, events: readonly EventId[], event: EventId | undefined): EventId | undefined {
+  if (event === undefined) return undefined;
   const { trace } = run;
   const sendOf = (id: EventId) => (trace.kind(id) === 'send' ? id : trace.cause(id));
-  if (event === undefined || !isRoutine(run, sendOf(event))) return event;
-  return events.find((id) => shapeOf(trace, sendOf(id)) === shapeOf(trace, sendOf(event)));
+  const kindOf = (id: EventId) => [trace.word(sendOf(id)), trace.from(id), trace.to(id)].sort().join();
+  const alike = events.filter((id) => kindOf(id) === kindOf(event));
+  return alike.length > 2 || isRoutine(run, sendOf(event)) ? alike[0] : event;
 }
 
 /** With as many decimals as it takes to differ from 100. */

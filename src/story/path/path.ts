@@ -81,7 +81,10 @@ export function* pathBetween(
         ? tellStart(alignment, way)
         : undefined;
 
-  const reactions = yield* reactionsOn(trail, hit);
+  // Among several faults, a further loss may be another one's.
+  const reactions = (yield* reactionsOn(trail, hit)).filter(
+    ({ event }) => faults.length < 2 || trace.kind(event) !== 'lost',
+  );
 
   const event = hit?.events.findLast(isInTime) ?? begin;
   const steps = [

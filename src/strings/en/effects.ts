@@ -63,7 +63,8 @@ export const optionNotNeeded = (hint: string) => `Both values lead to the same s
 export const onlyExcuses = 'The claim that breaks without it is undecided here, and so not judged broken.';
 export const stoppedAnyway = 'The messages that it stops are stopped without it too.';
 export const ruleIsOff = (rule: string) => `The edit leaves out this rule: “${rule}”`;
-export const replacesFlaw = (title: string) => `The edit takes the place of the flaw “${title}”. The original rule is the one without that flaw.`;
+export const replacesFlaw = (title: string) =>
+  `The edit takes the place of the flaw “${title}”. The original rule is the one without that flaw.`;
 export const ruleIsOn = (rule: string) => `The edit brings back this rule: “${rule}”`;
 
 export const lostAnyway = 'The link delivers the message at the same time without the fault.';

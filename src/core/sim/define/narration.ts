@@ -50,7 +50,7 @@ export function narration<Messages extends MessageSpecs, Steps extends StepSpecs
     return name === 'role' ? tell(roles, String(detail.role), at) : tell(steps, name, at, { detail });
   };
   return (at) => {
- const told = tellByName(at) ?? tell(events, at.event.kind, at);
- return told && despite ? { ...told, despite: [...despite, ...(told.despite ?? [])] } : told;
-};
+    const told = tellByName(at) ?? tell(events, at.event.kind, at);
+    return told && despite ? { ...told, despite: [...despite, ...(told.despite ?? [])] } : told;
+  };
 }
