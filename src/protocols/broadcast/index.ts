@@ -1,5 +1,6 @@
 /** Broadcast in a group chat: best-effort, reliable, and in FIFO, causal or total order. */
 
+import { judgedBeforeFaults } from '../../core/check/before-faults.ts';
 import { defineProtocol, kind, readRuns } from '../../core/sim/define.ts';
 import { PEOPLE } from '../common/people.ts';
 import { PROMPTS } from './algorithm/chat.ts';
@@ -55,7 +56,7 @@ export const broadcast = defineProtocol({
   prompts: () => PROMPTS,
   roles: { member: 'following' },
   always: [causalOrder, fifoOrder, totalOrder, deliveredOnce],
-  atEnd: [agreement, validity],
+  atEnd: [judgedBeforeFaults(agreement), judgedBeforeFaults(validity)],
   sometimes: [replyFirst, heldBack],
   listing,
   flaws,

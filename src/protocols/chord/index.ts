@@ -1,5 +1,6 @@
 /** Chord: lookups on a ring in which each node knows only a few others, with Zave's corrections to its maintenance. */
 
+import { judgedBeforeFaults } from '../../core/check/before-faults.ts';
 import { defineProtocol, kind, readRuns } from '../../core/sim/define.ts';
 import { client } from './algorithm/client.ts';
 import { checkNames, fingerStart, usualNames } from './algorithm/identifiers.ts';
@@ -66,7 +67,7 @@ export const chord = defineProtocol({
   ownOperations,
   roles: { member: 'following', joining: 'seeking', outside: { says: 'is outside the ring', tone: 'neutral' } },
   always: [rightOwner, oneRing],
-  atEnd: [ringHeals],
+  atEnd: [judgedBeforeFaults(ringHeals)],
   sometimes: situations,
   listing,
   flaws,

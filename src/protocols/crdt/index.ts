@@ -1,5 +1,6 @@
 /** Conflict-free replicated data types: a counter, registers, a set and a text, replicated by state or by operations. */
 
+import { judgedBeforeFaults } from '../../core/check/before-faults.ts';
 import { defineProtocol, kind, readRuns, retryingClient } from '../../core/sim/define.ts';
 import { flaws, listing } from './algorithm/listing.ts';
 import { messages, send, steps } from './algorithm/messages.ts';
@@ -86,7 +87,7 @@ export const crdt = defineProtocol({
   ownOperations,
   roles: { replica: 'following' },
   always: [sameUpdatesSameState, countedOnce, removedStaysRemoved, causalOrder, ...keptUpdates],
-  atEnd: [replicasConverge],
+  atEnd: [judgedBeforeFaults(replicasConverge)],
   sometimes: [heldBack],
   listing,
   flaws,

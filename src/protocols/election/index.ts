@@ -1,6 +1,7 @@
 /** Leader election by rank: the Bully algorithm and the ring of Chang and Roberts. */
 
 import { fail } from '../../core/base/result.ts';
+import { judgedBeforeFaults } from '../../core/check/before-faults.ts';
 import { processSet } from '../../core/sim/define/card-fields.ts';
 import { defineProtocol, kind, readRuns } from '../../core/sim/define.ts';
 import { flaws, listing } from './algorithm/listing.ts';
@@ -64,7 +65,7 @@ export const election = defineProtocol({
     leader: 'leading',
   },
   always: [oneLeader],
-  atEnd: [highestLeads],
+  atEnd: [judgedBeforeFaults(highestLeads)],
   sometimes: [twoLeaders],
   listing,
   flaws,

@@ -1,5 +1,6 @@
 /** HTTP/1.1, HTTP/2 and HTTP/3 load one page: what is delivered in order decides who waits for a lost packet. */
 
+import { judgedBeforeFaults } from '../../core/check/before-faults.ts';
 import { defineProtocol, kind, readRuns } from '../../core/sim/define.ts';
 import { browser } from './algorithm/browser.ts';
 import { flaws, listing } from './algorithm/listing.ts';
@@ -71,7 +72,7 @@ export const headOfLineBlocking = defineProtocol({
   operations: ['read'],
   roles: { idle: 'following', sending: 'leading', loading: { title: 'loads a page', tone: 'seeking' } },
   always: [inOrder, whole, independentStreams],
-  atEnd: [pageLoads],
+  atEnd: [judgedBeforeFaults(pageLoads)],
   sometimes: [blocked],
   listing,
   flaws,

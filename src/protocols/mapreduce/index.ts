@@ -1,5 +1,6 @@
 /** MapReduce: a job of many small tasks, each of which can simply run again. */
 
+import { judgedBeforeFaults } from '../../core/check/before-faults.ts';
 import { defineProtocol, kind, readRuns } from '../../core/sim/define.ts';
 import { contentOf, fileSystem } from './algorithm/file-system.ts';
 import { flaws, listing } from './algorithm/listing.ts';
@@ -98,7 +99,7 @@ export const mapreduce = defineProtocol({
     storing: { title: 'stores the output', tone: 'neutral' },
   },
   always: [sameAsSequential, oneExecution],
-  atEnd: [jobEnds],
+  atEnd: [judgedBeforeFaults(jobEnds)],
   sometimes: situations,
   listing,
   flaws,

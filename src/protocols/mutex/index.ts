@@ -1,5 +1,6 @@
 /** Distributed mutual exclusion: four algorithms that let one process at a time into a critical section. */
 
+import { judgedBeforeFaults } from '../../core/check/before-faults.ts';
 import { processSet } from '../../core/sim/define/card-fields.ts';
 import { defineProtocol, kind, readRuns, wholeNumber } from '../../core/sim/define.ts';
 import { flaws, listing } from './algorithm/listing.ts';
@@ -68,7 +69,7 @@ export const mutex = defineProtocol({
   prompts: () => [{ name: 'ask', title: 'Ask to enter', event: { type: 'ask' } }],
   roles: { idle: 'neutral', waiting: 'seeking', inside: { says: 'is in the critical section', tone: 'leading' } },
   always: [oneInside],
-  atEnd: [allGetIn],
+  atEnd: [judgedBeforeFaults(allGetIn)],
   sometimes: [tie],
   listing,
   flaws,

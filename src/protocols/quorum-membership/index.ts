@@ -1,5 +1,6 @@
 /** The truth is defined by the majority (Kleppmann, chapter 8): a process that a majority declares dead has to obey. */
 
+import { judgedBeforeFaults } from '../../core/check/before-faults.ts';
 import { processSet } from '../../core/sim/define/card-fields.ts';
 import { defineProtocol, kind, readFields, readRuns, wholeNumber } from '../../core/sim/define.ts';
 import { flaws, listing } from './algorithm/listing.ts';
@@ -69,7 +70,7 @@ export const quorumMembership = defineProtocol({
     rejoining: 'following',
   },
   always: [actsWithConsent, declaredByMajority],
-  atEnd: [heardActs, crashDeclared],
+  atEnd: [judgedBeforeFaults(heardActs), crashDeclared],
   sometimes: [declaredAlive, obeys],
   listing,
   flaws,

@@ -1,5 +1,6 @@
 /** Leaderless replication with read and write quorums: ABD's write-back, and the repairs of Amazon's Dynamo. */
 
+import { judgedBeforeFaults } from '../../core/check/before-faults.ts';
 import { processSet } from '../../core/sim/define/card-fields.ts';
 import { defineProtocol, kind, operationText, readRuns } from '../../core/sim/define.ts';
 import { client, clientStorage } from './algorithm/client.ts';
@@ -89,7 +90,7 @@ export const quorum = defineProtocol({
   fieldAliases: { value: 'x' },
   roles: { replica: 'following', 'stand-in': { title: 'stand-in', says: 'is a stand-in', tone: 'neutral' } },
   always: [seesLastWrite, linearizable],
-  atEnd: [replicasConverge],
+  atEnd: [judgedBeforeFaults(replicasConverge)],
   sometimes: anomalies,
   flaws,
   listing,

@@ -1,5 +1,6 @@
 /** ZooKeeper: sessions, ephemeral nodes and watches, and the lock that clients build from them. */
 
+import { judgedBeforeFaults } from '../../core/check/before-faults.ts';
 import { processSet } from '../../core/sim/define/card-fields.ts';
 import { defineProtocol, kind, readRuns } from '../../core/sim/define.ts';
 import { peerRoles, raftOf, storageOf } from '../raft/algorithm/embedded.ts';
@@ -77,7 +78,7 @@ export const zookeeper = defineProtocol({
     holding: { title: 'has the lock', tone: 'leading' },
   },
   always: [oneHolder, readsInOrder],
-  atEnd: [lockGranted],
+  atEnd: [judgedBeforeFaults(lockGranted)],
   sometimes: [twoBelievers],
   listing,
   flaws,

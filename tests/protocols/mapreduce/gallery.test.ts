@@ -117,7 +117,8 @@ describe('a hang for a lost map', () => {
 
   it('breaks the claim after a further fault, or says why not', () => {
     expect(brokenClaims(hang('@411ms pause W3'))).toEqual(['job-ends']);
-    expect(hang('@2s pause W3').verdicts.at(-1)?.message).toContain('too early to tell');
+    expect(brokenClaims(hang('@2s pause W3'))).toEqual(['job-ends']);
+    expect(hang('@800ms..1.4s pause W3', '@2s pause W3').verdicts.at(-1)?.message).toContain('too early to tell');
   });
 
   it('is blamed on that map when no worker is free, or the disk is wiped', () => {

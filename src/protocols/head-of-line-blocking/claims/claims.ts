@@ -74,6 +74,8 @@ interface Loads {
   readonly open: Readonly<Record<ProcessId, { readonly at: TrueTime; readonly event: EventId }>>;
   /** When a process or a link last failed or came back. */
   readonly disturbed: TrueTime;
+  /** A page was given up after a failure. */
+  readonly isExcused?: true;
   /** Given up although nothing had failed. */
   readonly abandoned: { readonly client: ProcessId; readonly events: readonly EventId[] } | null;
 }
@@ -89,7 +91,7 @@ const pageLoadsInTime: Claim<Loads> = {
   source: 'RFC 9293 §3.8.1; RFC 9002 §6',
   on: ['invoke', 'respond', 'give-up', 'crash', 'restart', 'pause', 'resume', 'lost'],
   start: { open: {}, disturbed: -1, abandoned: null },
-  observe(memory, _world, event) {
+  observe(memory, world, event) {
     const { process = '' } = event;
     const page = own(memory.open, process);
     const { [process]: _, ...others } = memory.open;
@@ -99,9 +101,12 @@ const pageLoadsInTime: Claim<Loads> = {
       case 'respond':
         return [{ ...memory, open: others }, undefined];
       case 'step': {
-        const isBlameless = page !== undefined && memory.disturbed < page.at;
+        const areUp = world.processes.every((server) => world.statusOf(server) === 'up');
+        const isBlameless = areUp && page !== undefined && memory.disturbed < page.at;
         return [
-          isBlameless ? { ...memory, abandoned: { client: process, events: [page.event, event.id] } } : memory,
+          isBlameless
+            ? { ...memory, abandoned: { client: process, events: [page.event, event.id] } }
+            : { ...memory, isExcused: true },
           undefined,
         ];
       }
@@ -117,7 +122,7 @@ const pageLoadsInTime: Claim<Loads> = {
   conclude: judgeLoads,
 };
 
-function judgeLoads({ open, disturbed, abandoned }: Loads, world: LiveWorld): Finding | undefined {
+function judgeLoads({ open, disturbed, abandoned, isExcused }: Loads, world: LiveWorld): Finding | undefined {
   if (abandoned !== null) {
     // The resources of all other browsers may have their turn first, and a round trip takes up to one timeout.
     const turn = Number(world.option('pace')) * (1 + RESOURCES * (world.clients.length - 1));
@@ -127,7 +132,10 @@ function judgeLoads({ open, disturbed, abandoned }: Loads, world: LiveWorld): Fi
     return broken(abandoned.events, message);
   }
   const all = Object.entries(open);
-  if (all.length === 0) return upheld('Every page has loaded.');
+  if (all.length === 0)
+    return isExcused
+      ? undecided('Nothing is promised: a page was given up after a failure.')
+      : upheld('Every page has loaded.');
   const longest =
     TIMEOUTS * Number(world.option('timeout')) + Number(world.option('pace')) * PACKETS * world.clients.length;
   const late = all.find(([, page]) => world.now - Math.max(page.at, disturbed) > longest);
@@ -139,23 +147,7 @@ function judgeLoads({ open, disturbed, abandoned }: Loads, world: LiveWorld): Fi
     : undefined;
 }
 
-const timely = whileTimely(pageLoadsInTime, (world) => Number(world.option('timeout')));
-
-/** A page that is given up is judged at once, so that a network which turns bad later does not excuse it. */
-export const pageLoads: Claim<{ readonly loads: typeof timely.start; readonly failure?: Finding | undefined }> = {
-  id: timely.id,
-  claim: timely.claim,
-  source: timely.source,
-  on: timely.on,
-  start: { loads: timely.start },
-  observe(memory, world, event) {
-    const [loads] = timely.observe(memory.loads, world, event);
-    const finding =
-      loads.inner.abandoned === memory.loads.inner.abandoned ? undefined : timely.conclude?.(loads, world);
-    return [{ loads, failure: finding?.holds === false ? finding : memory.failure }, undefined];
-  },
-  conclude: ({ loads, failure }, world) => failure ?? timely.conclude?.(loads, world),
-};
+export const pageLoads = whileTimely(pageLoadsInTime, (world) => Number(world.option('timeout')));
 
 /** Memory: by browser and place in a stream, the resource whose packet it is. */
 export const blocked: Situation<PersistentMap<number>> = {

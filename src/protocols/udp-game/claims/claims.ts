@@ -92,15 +92,17 @@ const goesOnInTime: Claim<Screens> = {
 
 function judge({ last, disturbed }: Screens, world: LiveWorld): Finding | undefined {
   const longest = TICKS * Number(world.option('tick'));
-  const still = world.processes
-    .filter((process) => isPlayer(process) && canSee(world, process))
-    .find((process) => world.now - Math.max(own(last, process)?.at ?? 0, disturbed) > longest);
+  const players = world.processes.filter(isPlayer);
+  const served = players.filter((process) => canSee(world, process));
+  const still = served.find((process) => world.now - Math.max(own(last, process)?.at ?? 0, disturbed) > longest);
   if (still !== undefined) {
     const { at, event } = own(last, still) ?? { at: 0, event: undefined };
     const message = `${still} has seen nothing new for ${inMs(world.now - at, 0)}.`;
     return broken(event === undefined ? [] : [event], message);
   }
-  return world.now - disturbed > longest ? upheld('Every player has seen something new lately.') : undefined;
+  return served.length === players.length && world.now - disturbed > longest
+    ? upheld('Every player has seen something new lately.')
+    : undefined;
 }
 
 export const goesOn = whileTimely(goesOnInTime, (world) => (TICKS * Number(world.option('tick'))) / 4);
