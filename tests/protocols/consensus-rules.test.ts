@@ -1,7 +1,7 @@
 /** What the stories of the consensus protocols say, above all when a changed rule does harm that breaks no claim. */
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { runToEnd } from '../../src/core/sim/engine/simulation.ts';
+import { passingWorld, runToEnd } from '../../src/core/sim/engine/simulation.ts';
 import { storyText } from '../../src/node/cli/story-text.ts';
 import { toldOutcome } from '../../src/story/outcome/account.ts';
 import { outcomeOf } from '../../src/story/outcome/outcome.ts';
@@ -20,9 +20,9 @@ const run = (text: string) => runText(text.replaceAll('; ', '\n'));
 
 it.each([
   ['may-follow "ballot > promised"', 'broken', 'None of the 3 writes got an answer', MULTI_PAXOS],
-  ['is-new "false"', 'allowed', 'x=1 is done, but it never took effect', MULTI_PAXOS],
+  ['is-new "false"', 'broken', '3 writes were acknowledged, but never took effect', MULTI_PAXOS],
   ['is-new "true"', 'allowed', 'took effect twice', `${MULTI_PAXOS}; @0s drop first Reply`],
-  ['is-retry "true"', 'allowed', 'x=1 is done, but it never took effect', SMR],
+  ['is-retry "true"', 'broken', '1 write was acknowledged, but never took effect', SMR],
   ['enough-accepts "accepts >= 1"', 'allowed', '2 of 3 acceptors lack it', `${PAXOS}; @0s..200ms drop Accept to A2,A3`],
   [
     'stored-accept "none"',
@@ -58,8 +58,10 @@ it.each([
 it.each([RAFT, PAXOS, MULTI_PAXOS, SMR])('finds none of these harms under the original rules (%#)', (setting) => {
   const { protocol } = run(setting);
   const scenarios = fc.sample(scenarioArbitrary(protocol, { duration: 2_000_000 }), { seed: 1, numRuns: runCount(20) });
-  for (const scenario of scenarios)
-    expect(toldOutcome(runToEnd({ ...scenario, flaws: [] }, protocol)).text).not.toMatch(
-      /cannot catch up|has decided|took effect/,
-    );
+  for (const scenario of scenarios) {
+    const ended = runToEnd({ ...scenario, flaws: [] }, protocol);
+    expect(toldOutcome(ended).text).not.toMatch(/cannot catch up|has decided|took effect/);
+    const works = protocol.work?.(passingWorld(ended, ended.reached), ended);
+    expect(works?.find(({ id }) => id === 'unapplied')?.jobs ?? []).toEqual([]);
+  }
 });

@@ -23,7 +23,7 @@ initial S1 alice=on-call bob=on-call
 
   it('fails if it aborts transactions without a conflict', () => {
     expect(ending(DOCTORS, COMMITS, 'rule write-conflict "written >= snapshot"')).toMatch(
-      /^broken: Nothing committed.*original/,
+      /^broken: Nothing committed.*original rules: Both transactions committed/,
     );
   });
 

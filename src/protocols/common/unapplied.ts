@@ -1,14 +1,39 @@
-/** Finds the write that a client was told is done, although no replica has let it take effect. */
-import type { Operation, ProcessId, Trace } from '../../core/sim/define.ts';
+/** The clients' operations as work, where a write is done only if some replica has let it take effect. */
+import { neverApplied } from '#strings/cluster.ts';
+import { waitForOne } from '#strings/work.ts';
+import {
+  type Job,
+  type Operation,
+  operationWork,
+  type ProcessId,
+  type RunSoFar,
+  type Trace,
+  type Work,
+} from '../../core/sim/define.ts';
 
-/** `applied` names requests as `C1/2`. A client numbers its requests as it begins them. */
-export function unappliedWrite({ operations }: Trace, applied: ReadonlySet<string>): Operation | undefined {
+/** `applied` names requests as `C1/2`. */
+export function appliedWork(run: RunSoFar, applied: readonly string[]): readonly Work[] {
+  const lost = unappliedWrites(run.trace, new Set(applied));
+  const jobs = lost.map(
+    ({ client, invoke, return: until }): Job => ({
+      process: client,
+      from: invoke,
+      until: until ?? invoke,
+      status: 'abandoned',
+    }),
+  );
+  return [
+    { id: 'unapplied', jobs, tell: ({ planned }) => neverApplied(planned), wait: waitForOne('write') },
+    ...operationWork(run),
+  ];
+}
+
+/** A client numbers its requests as it begins them. */
+function unappliedWrites({ operations }: Trace, applied: ReadonlySet<string>): readonly Operation[] {
   const begun = new Map<ProcessId, number>();
-  for (const operation of operations) {
-    const { client, op, status } = operation;
+  return operations.filter(({ client, op, status }) => {
     const request = (begun.get(client) ?? 0) + 1;
-    if (op !== 'read' && status === 'ok' && !applied.has(`${client}/${request}`)) return operation;
     begun.set(client, request);
-  }
-  return undefined;
+    return op !== 'read' && status === 'ok' && !applied.has(`${client}/${request}`);
+  });
 }

@@ -104,7 +104,5 @@ export const whyTaking = 'Every replica must apply the same entries in the same 
 export const skips = (process: string, command: string, index: number) =>
   `${process} skips ${command} at index ${index}.`;
 export const titleSkips = (process: string) => `${process} skips a command`;
-export const neverApplied = (process: string, command: string) =>
-  `${process} was told that ${command} is done, but it never took effect.`;
 export const staysDifferent = (process: string, sequencer: string) =>
   `${process} has no entry left to fetch, and has another state than ${sequencer}.`;

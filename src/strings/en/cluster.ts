@@ -19,3 +19,5 @@ export const retries = (process: string, operation: string) =>
   `${process} times out without a result for ${operation}, and asks again.`;
 export const titleRetries = (process: string) => `${process} retries`;
 export const titleGivesUp = (process: string) => `${process} gives up`;
+export const neverApplied = (count: number) =>
+  `${count} ${count === 1 ? 'write was' : 'writes were'} acknowledged, but never took effect.`;

@@ -148,10 +148,12 @@ function ofRemoval(at: AtStep<Announced>, { member, options }: ControlState): Te
     const state = out.includes(id) && status === 'up' && serverIn(world(), id);
     return state && placeOf(state) === 'tail' && tellNoLease(state, world()) !== '';
   });
+  const change =
+    member !== null && !isAgreed ? `${who} does not wait for a majority and announces` : 'the chain is now';
   if (oldTail)
     return {
       ...silent,
-      text: `With ${fault}, the chain is now ${row}. The lease of ${oldTail.id} is over, so it answers no reads.`,
+      text: `With ${fault}, ${change} ${row}. The lease of ${oldTail.id} is over, so it answers no reads.`,
     };
   const text = isAgreed
     ? `${who} hears ${fault}. A majority of the controllers has stored the new chain, so it announces ${row}.`

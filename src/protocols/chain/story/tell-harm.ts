@@ -54,7 +54,12 @@ function ofStaleRead(
   const server = step.process;
   const { key, version } = step.detail;
   const newer = world()
-    .processes.flatMap(({ snapshot }) => serverOf(snapshot)?.objects.versions.get(key)?.slice(version) ?? [])
+    .processes.flatMap(({ snapshot }) => {
+      const versions = serverOf(snapshot)?.objects.versions.get(key);
+      // Where two histories have parted, a higher number need not be newer.
+      const isSameHistory = version === 0 || versions?.slice(version - 1)[0]?.value === read.result;
+      return versions && isSameHistory ? versions.slice(version) : [];
+    })
     .filter(({ value }) => value !== read.result);
   const shownBy = ({ send, to, payload }: FoundMessage<Reply>) => {
     if (!payload.done) return undefined;

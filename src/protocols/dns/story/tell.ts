@@ -4,6 +4,7 @@ import { joined, secondsText } from '../../../core/base/words.ts';
 import {
   type AtEvent,
   type AtStep,
+  type EventId,
   type MessageQuery,
   narration,
   type Occasion,
@@ -71,7 +72,8 @@ function ofStore({ who, event, past, detail }: AtStep<RecordDetail & { readonly 
   const before = stepsIn('store', past, { process: who, latest: 2 }).at(-2);
   let how = `${who} has no valid answer, so it asks ${AUTHORITY}`;
   if (before === undefined) how = `${who} follows the referrals down to ${AUTHORITY}`;
-  else if (hasLostCache(who, past)) how = `${who} lost its cache in a crash, so it starts again at ${ROOT}`;
+  else if (hasLostCache(who, past))
+    how = `${who} lost its cache in a crash, so it ${beganAtRoot(past, event.id) ? `starts again at ${ROOT}` : `asks ${AUTHORITY}`}`;
   else if (before.detail.name === name)
     how = `The cached answer has expired${event.at < before.at + before.detail.ttl ? ' early' : ''}, so ${who} asks ${AUTHORITY}`;
   return {
@@ -83,6 +85,13 @@ function ofStore({ who, event, past, detail }: AtStep<RecordDetail & { readonly 
     phrases: { settled },
     focus: { chain: WHOLE_WALK, settled: { type: ['Answer', 'Result'] } },
   };
+}
+
+/** An earlier lookup may have cached the referrals. */
+function beganAtRoot(past: Trace, event: EventId): boolean {
+  for (let id = event; id >= 0 && past.kind(id) !== 'invoke'; id = past.cause(id))
+    if (past.lanes[past.lane(id)] === ROOT) return true;
+  return false;
 }
 
 /** Whether the resolver restarted between the last two answers that it stored. */

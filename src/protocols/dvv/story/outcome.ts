@@ -19,7 +19,7 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling {
       return {
         text: `${fault}: ${cause}.`,
         assumes: [replaces, nextDot],
-        plain: `${fault}.`,
+        plain: `${fault.replace(/^A/, 'At least one')}.`,
         result: 'harm',
         phrases: { fault },
       };

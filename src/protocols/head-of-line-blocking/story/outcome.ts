@@ -19,17 +19,17 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling | undefined
   const harm = ofDamage(worst, run);
   if (harm) return { ...harm, result: 'harm', isKey: true };
   const end = { result: 'fine', title: 'The page is loaded', isKey: true } as const;
-  if (worst.blocked === 0) {
-    const times = loads
-      .slice(0, 3)
-      .flatMap(({ from, until, version }) =>
-        until === null ? [] : [`${inMs(until - from, 0)} over ${VERSIONS[version]}`],
-      );
-    return {
-      ...end,
-      text: `No packet had to wait for a missing one. The page is loaded${times.length > 0 ? ` in ${listOf(times)}` : ''}.`,
-    };
-  }
+  const times = loads
+    .slice(0, 3)
+    .flatMap(({ from, until, version }) =>
+      until === null ? [] : [`${inMs(until - from, 0)} over ${VERSIONS[version]}`],
+    );
+  const loaded = `The page is loaded${times.length > 0 ? ` in ${listOf(times)}` : ''}.`;
+  if (worst.blocked === 0) return { ...end, text: `No packet had to wait for a missing one. ${loaded}` };
+  // The counts would praise a browser that lost more time in another way. HTTP/1.1 is slower anyway.
+  const timeOf = ({ from, until }: Waterfall) => (until ?? Infinity) - from;
+  if (rest.some((one) => one.version !== 'http1' && one.blocked < worst.blocked && timeOf(one) > timeOf(worst)))
+    return { ...end, text: loaded };
   const blocks = `blocked ${count(worst.blocked, 'resource')}`;
   const others = rest.slice(0, 2).map(({ version, blocked }) => `${blocked} over ${VERSIONS[version]}`);
   const text =

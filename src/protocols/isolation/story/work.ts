@@ -14,7 +14,7 @@ import {
   type Work,
   type World,
 } from '../../../core/sim/define.ts';
-import { damageCount, diskMeasure, tellAnswers, waitingClient } from '../../common/request-words.ts';
+import { damageCount, diskMeasure, shareOf, tellAnswers, waitingClient } from '../../common/request-words.ts';
 import { statementOf } from '../algorithm/client.ts';
 import { obstaclesOf } from '../algorithm/locks.ts';
 import { itemText, payloadAt, type Reason, short, statementText, stepsIn } from '../algorithm/messages.ts';
@@ -41,14 +41,14 @@ export function work(_: World, run: RunSoFar): readonly Work[] {
   const wait = 'The wait for one statement';
   return [
     { id: 'statements', jobs, tell: (tally) => tellAnswers(tally, 'statement', verbs), wait },
-    needlessAborts(run),
+    transactionWork(run),
   ];
 }
 
 const CONFLICTS: readonly (Reason | undefined)[] = ['write-conflict', 'stale-read', 'serialization-failure'];
 
 /** No level prescribes an abort for a conflict if nothing has committed since the transaction began. */
-function needlessAborts({ trace }: RunSoFar): Work {
+function transactionWork({ trace }: RunSoFar): Work {
   // Numbers repeat after a wipe. The first begin then counts, which blames no abort wrongly.
   const begins = new Map(
     stepsIn('begin', trace)
@@ -60,6 +60,7 @@ function needlessAborts({ trace }: RunSoFar): Work {
   for (const { id, at, detail } of stepsIn('decide', trace)) {
     if (detail.outcome === 'commit') lastCommit = id;
     const begin = begins.get(detail.txn);
+    if (detail.outcome === 'commit') jobs.push({ process: detail.client, from: at, status: 'done' });
     if (!begin || begin.id < lastCommit || !CONFLICTS.includes(detail.reason)) continue;
     const reason = `Nobody committed while ${detail.client}’s T${detail.txn} ran.`;
     jobs.push({ process: detail.client, from: begin.at, until: at, status: 'refused', reason });
@@ -67,8 +68,10 @@ function needlessAborts({ trace }: RunSoFar): Work {
   return {
     id: 'transactions',
     jobs,
-    tell: ({ refused }) =>
-      `${lastCommit < 0 ? 'Nothing committed: the' : 'The'} database aborted ${count(refused, 'transaction')} without a conflict.`,
+    tell: ({ done, refused }) =>
+      refused === 0
+        ? `${shareOf(done, trace.steps('begin').length, 'transaction')} committed.`
+        : `${lastCommit < 0 ? 'Nothing committed: the' : 'The'} database aborted ${count(refused, 'transaction')} without a conflict.`,
     wait: 'The time for one transaction',
   };
 }

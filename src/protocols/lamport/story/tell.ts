@@ -45,6 +45,8 @@ function ofStamp(stamp: StampedEvent<number>, { past }: Occasion): Telling {
 function comparison({ process, event, value, before }: StampedEvent<number>, past: Trace): Telling | undefined {
   const [, other] = before === 0 ? recentStamps<number>(past) : [];
   if (other === undefined || other.value < value || leadsTo(past, other.event, event)) return undefined;
+  // A counter that is back at 0 uses its numbers again, so they name no event.
+  if (past.steps('stamp').some((id) => id < event && past.lane(id) === past.lane(event))) return undefined;
   const [first = '', second = ''] = byRank([other.process, process]);
   const isEqual = other.value === value;
   const notes = [other.event, event].map((one) => ({ event: one, words: strings.concurrent, tone: 'now' as const }));

@@ -1,6 +1,13 @@
 /** The sentences of the store: it grants, renews, denies and ends the lease. */
 import { joined, roundedLength, secondsText } from '../../../core/base/words.ts';
-import { type AtStep, type MessageQuery, type Telling, tellObstacles } from '../../../core/sim/define.ts';
+import {
+  type AtStep,
+  type EventId,
+  type MessageQuery,
+  type Telling,
+  type Trace,
+  tellObstacles,
+} from '../../../core/sim/define.ts';
 import { beforeStop, hasJustResumed } from '../../common/past-events.ts';
 import { resourceOf } from '../algorithm/cast.ts';
 import { type LeaseStep, lastReceived, lastStep } from '../algorithm/messages.ts';
@@ -82,13 +89,23 @@ export function ofGrant(at: AtStep<LeaseStep>): Telling {
   };
 }
 
-export function ofRenewal(at: AtStep<LeaseStep>): Telling {
+/** A new leader also applies the old renewals in its log. */
+function isAskedFor(past: Trace, renewal: EventId): boolean {
+  const store = past.lanes[past.lane(renewal)];
+  const elected = lastStep('role', past, ({ id, process }) => id < renewal && process === store);
+  if (elected === undefined) return true;
+  const asked = lastReceived('Renew', past, ({ at, to }) => at <= past.at(renewal) && to === store);
+  return asked !== undefined && asked.at >= elected.at;
+}
+
+export function ofRenewal(at: AtStep<LeaseStep>): Telling | undefined {
   const { who, event, past, world } = at;
   const { client, token } = at.detail;
+  if (!isAskedFor(past, event.id)) return undefined;
   const earlier = beforeStop(past, client ?? '');
   const now = earlier ? 'asked to renew its lease' : 'renews its lease';
   const focus = { ...NO_MESSAGES, also: exchange('Renew', 'Renewed', at), key: 'Renew' };
-  const previous = lastStep('renew', past, ({ id }) => id < event.id);
+  const previous = lastStep('renew', past, ({ id }) => id < event.id && isAskedFor(past, id));
   if (!earlier && previous?.detail.token === token && previous.process !== who) {
     const settled = `${who} now leads the store`;
     const text = joined([

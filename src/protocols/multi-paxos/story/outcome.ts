@@ -1,22 +1,14 @@
 /** How a run ends: whether there is a leader, and one log. */
 import { noLeader } from '#strings/cluster.ts';
 import { count } from '../../../core/base/words.ts';
-import {
-  type EndedRun,
-  type OutcomeTelling,
-  operationText,
-  statesIn,
-  type Trace,
-  type World,
-} from '../../../core/sim/define.ts';
+import { type EndedRun, type OutcomeTelling, statesIn, type Trace, type World } from '../../../core/sim/define.ts';
 import { workingLeader } from '../../common/leader.ts';
-import { unappliedWrite } from '../../common/unapplied.ts';
 import { commandText, lastStep, stepsIn } from '../algorithm/messages.ts';
 import { server } from '../algorithm/server.ts';
 import { clusterOf } from './work.ts';
 
 export function outcome(world: World, { trace, verdicts }: EndedRun): OutcomeTelling {
-  const harm = verdicts.every(({ holds }) => holds !== false) && tellWrongEffect(trace);
+  const harm = verdicts.every(({ holds }) => holds !== false) && tellDoubleEffect(trace);
   if (harm) return { result: 'harm', text: harm };
   const safe = 'No slot has two chosen values.';
   const leader = workingLeader(clusterOf(world));
@@ -36,8 +28,8 @@ export function outcome(world: World, { trace, verdicts }: EndedRun): OutcomeTel
   return { result: 'fine', title: 'One log', text, safe, phrases: { settled } };
 }
 
-/** A write that takes effect twice or never breaks no claim until a client reads it. */
-function tellWrongEffect(trace: Trace): string | undefined {
+/** A write that takes effect twice breaks no claim until a client reads it. */
+function tellDoubleEffect(trace: Trace): string | undefined {
   const slots = new Map<string, number>();
   for (const { detail } of stepsIn('apply', trace)) {
     const { slot, command } = detail;
@@ -48,6 +40,5 @@ function tellWrongEffect(trace: Trace): string | undefined {
       return `One request, ${commandText(command)}, took effect twice: in slots ${first} and ${slot}.`;
     slots.set(request, slot);
   }
-  const lost = unappliedWrite(trace, new Set(slots.keys()));
-  return lost && `${lost.client} was told that ${operationText(lost)} is done, but it never took effect.`;
+  return undefined;
 }

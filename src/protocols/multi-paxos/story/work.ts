@@ -4,7 +4,6 @@ import { lastLeader, nobody } from '#strings/cluster.ts';
 import {
   fewest,
   type Measure,
-  operationWork,
   type ProcessId,
   type RunSoFar,
   stateIn,
@@ -14,8 +13,10 @@ import {
   type World,
 } from '../../../core/sim/define.ts';
 import { type Cluster, clusterWait, leaderWork, roleIn, workingLeader } from '../../common/leader.ts';
+import { appliedWork } from '../../common/unapplied.ts';
 import { compareBallots } from '../../consensus/algorithm/ballot.ts';
 import { hasEnoughAccepts, hasEnoughPromises, votesFor } from '../algorithm/leader.ts';
+import { stepsIn } from '../algorithm/messages.ts';
 import { server } from '../algorithm/server.ts';
 import { openSlots } from '../algorithm/state.ts';
 
@@ -30,7 +31,10 @@ export function clusterOf(world: World): Cluster {
 }
 
 export function work(world: World, run: RunSoFar): readonly Work[] {
-  return [...operationWork(run), leaderWork(clusterOf(world), run)];
+  const applied = stepsIn('apply', run.trace).flatMap(({ detail: { command } }) =>
+    command ? `${command.client}/${command.request}` : [],
+  );
+  return [...appliedWork(run, applied), leaderWork(clusterOf(world), run)];
 }
 
 export function measures(world: World): readonly Measure[] {

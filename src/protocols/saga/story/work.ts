@@ -68,10 +68,10 @@ export function measures(world: World, run: RunSoFar): readonly Measure[] {
 }
 
 export function waitsFor(who: ProcessId, world: World): Wait | undefined {
-  const next = stateIn(service, world, who)?.outbox.first;
+  const [next, ...queued] = stateIn(service, world, who)?.outbox ?? [];
   if (next)
     return {
-      text: `${who} waits for ${next.to} to acknowledge its message about order ${next.order}.`,
+      text: `${who} waits for ${next.to} to acknowledge ${queued.length > 0 ? 'a message, and holds its later ones back' : `its message about order ${next.order}`}.`,
       needs: [next.to],
     };
   const request = waitingClient(world, who)?.current;

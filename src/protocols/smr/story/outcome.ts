@@ -1,7 +1,5 @@
 /** How a run ends: whether the replicas have the whole log, and the same state. */
-import { type EndedRun, type OutcomeTelling, operationText, statesIn, type World } from '../../../core/sim/define.ts';
-import { unappliedWrite } from '../../common/unapplied.ts';
-import { stepsIn } from '../algorithm/messages.ts';
+import { type EndedRun, type OutcomeTelling, statesIn, type World } from '../../../core/sim/define.ts';
 import { replica } from '../algorithm/replica.ts';
 import { digestOf } from '../algorithm/state-machine.ts';
 import * as strings from '../strings.ts';
@@ -10,9 +8,6 @@ import { behindIn, running } from './work.ts';
 export function outcome(world: World, { scenario, trace, verdicts }: EndedRun): OutcomeTelling {
   const longest = Math.max(...statesIn(replica, world).map(({ log }) => log.length));
   if (trace.steps('append').length > longest) return { result: 'harm', text: strings.entriesLost };
-  const applied = stepsIn('apply', trace).flatMap(({ detail }) => (detail.effective ? detail.command : []));
-  const lost = unappliedWrite(trace, new Set(applied));
-  if (lost) return { result: 'harm', text: strings.neverApplied(lost.client, operationText(lost)) };
   const behind = behindIn(world);
   if (behind.length > 0) return { result: 'open', text: strings.lackEntries(behind, behind.length) };
   const replicas = running(world);

@@ -6,7 +6,6 @@ import {
   type Job,
   type Measure,
   operationText,
-  operationWork,
   type ProcessId,
   type RunSoFar,
   stateIn,
@@ -18,6 +17,7 @@ import {
 } from '../../../core/sim/define.ts';
 import { outageJobs } from '../../common/outages.ts';
 import { currentOperation } from '../../common/retries.ts';
+import { appliedWork } from '../../common/unapplied.ts';
 import { harmMeasure } from '../../common/upkeep.ts';
 import { stepsIn } from '../algorithm/messages.ts';
 import { type Replica, replica } from '../algorithm/replica.ts';
@@ -40,11 +40,12 @@ export function work(world: World, run: RunSoFar): readonly Work[] {
       return owed.includes(one) ? [{ ...job, status: 'waiting' }] : [];
     }),
   );
+  const applied = stepsIn('apply', run.trace).flatMap(({ detail }) => (detail.effective ? detail.command : []));
   const behind = behindIn(world);
   const tell: Work['tell'] = ({ waiting }) =>
     waiting > 0 ? strings.lackEntries(behind, behind.length) : strings.entriesSpread;
   return [
-    ...operationWork(run),
+    ...appliedWork(run, applied),
     sequencerWork(run),
     { id: 'replication', isOngoing: true, jobs, tell, wait: strings.longestLag },
   ];

@@ -33,6 +33,7 @@ export function work(world: World, { scenario, trace }: EndedRun): readonly Work
     return { id, process: undefined, from, until, status: 'done' };
   });
   const listed = jobs.filter(({ status }) => status === 'waiting').map(({ id }) => id);
+  const isRemovedBySome = present.some((one) => listed.some((id) => entryOf(one, id).status === 'dead'));
   const crashes: Work = {
     id: 'crashes',
     jobs,
@@ -40,7 +41,7 @@ export function work(world: World, { scenario, trace }: EndedRun): readonly Work
     tell: () =>
       listed.length === 0
         ? `Every member has removed the crashed ${listOf(down)}.`
-        : `Not every member has removed the crashed ${listOf(listed)}.`,
+        : `${isRemovedBySome ? 'Not every' : 'No'} member has removed the crashed ${listOf(listed)}.`,
   };
   return [crashes, runningWork(world, scenario.processes, 'No node is running.')];
 }

@@ -41,6 +41,12 @@ export function streamOutcome(world: World, { trace, scenario, verdicts }: Ended
   }
   if (garbledIn(trace) > 0)
     return { result: 'harm', text: 'Some bytes were changed on the way, and were read as they arrived.' };
+  const cut = directions.find(({ read, total, ends, planned }) => ends.length >= planned && read > total * ends.length);
+  if (cut !== undefined) {
+    const part = bytes(cut.read - cut.total * cut.ends.length);
+    const text = `${cut.reader} read ${part} of data that broke off. The complete stream of ${bytes(cut.total)} came over another connection.`;
+    return { result: 'harm', text };
+  }
   const end = { result: 'fine', safe: tellProgress(world, trace) } as const;
   const endOf = ({ ends }: typeof first) => ends.at(-1) ?? 0;
   if (directions.length > 1) {

@@ -1,6 +1,13 @@
 /** The sentence of the moment. Of the replication, it tells only a change of leader. */
 import { abridged, count } from '../../../core/base/words.ts';
-import { type AtEvent, type AtStep, narration, type Occasion, type Telling } from '../../../core/sim/define.ts';
+import {
+  type AtEvent,
+  type AtStep,
+  narration,
+  type Occasion,
+  type Telling,
+  withStatus,
+} from '../../../core/sim/define.ts';
 import { isForced } from '../../common/past-events.ts';
 import {
   type Access,
@@ -94,10 +101,15 @@ function ofLostReply({ event, past }: AtEvent<'lost'>): Telling | undefined {
   return { text: `The node ${answer.node} was created, but ${fault}.`, title: 'A reply is lost', phrases: { fault } };
 }
 
-function ofStop({ who, event, world }: Occasion): Telling | undefined {
+function ofStop({ who, event, world, scenario: { processes } }: Occasion): Telling | undefined {
+  const fault = `${who} ${event.kind === 'crash' ? 'crashes' : 'is paused'}`;
+  const up = withStatus(world(), 'up', processes).length;
+  if (processes.includes(who) && 2 * up <= processes.length) {
+    const consequence = `That leaves ${up} of ${count(processes.length, 'server')} running: no majority, which every update needs.`;
+    return { text: `${fault}. ${consequence}`, consequence, phrases: { fault } };
+  }
   const client = clientIn(world(), who);
   if (!client?.node || !hasNode(newestTree(world()), client.node)) return undefined;
-  const fault = `${who} ${event.kind === 'crash' ? 'crashes' : 'is paused'}`;
   const text = `${fault}${client.phase === 'holding' ? ' while holding the lock' : ''}, and the heartbeats stop. The node ${client.node} is still in the queue.`;
   return { text, phrases: { fault } };
 }
