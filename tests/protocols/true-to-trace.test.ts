@@ -1,9 +1,15 @@
 /** Random runs in which a protocol's usual sentence would be false or misleading. */
 import { expect, it } from 'vitest';
 import { storyText } from '../../src/node/cli/story-text.ts';
-import { runText } from '../support/gallery-run.ts';
+import { runText, textOf } from '../support/gallery-run.ts';
 
 it.each([
+  [
+    'a page that only seems loaded',
+    textOf('head-of-line-blocking/no-de-duplication'),
+    /takes the page for loaded/,
+    /The page is loaded/,
+  ],
   [
     'a stream that broke off',
     `tcp-reliability seed=5

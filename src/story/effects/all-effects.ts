@@ -1,5 +1,8 @@
 /** The effects of a run's faults, and of the edit that led to the run. */
+
+import { isSame } from '../../core/base/is-same.ts';
 import type { Pieces } from '../../core/base/pieces.ts';
+import { hasDeparted } from '../../core/sim/changes/first-departures.ts';
 import { sameGlobalFields } from '../../core/sim/engine/difference.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
 import type { Scenario } from '../../core/sim/scenario.ts';
@@ -25,5 +28,11 @@ export function* editEffect(run: Simulation, scenario: Scenario): Pieces<Effect 
   const hasOtherClients = scenario.clients.length !== run.scenario.clients.length;
   if (isTold || hasOtherClients || run.status !== 'finished' || run.overflow) return undefined;
   const before = yield* extraRun(run, { ...scenario, duration: run.scenario.duration });
-  return before && (yield* tellEffect(run, before, [], yield* compareRuns(run, before, { mayImprove: true })));
+  if (before === undefined) return undefined;
+  const effect = yield* tellEffect(run, before, [], yield* compareRuns(run, before, { mayImprove: true }));
+  // One run cannot speak for a changed rule.
+  const isNewRule = hasDeparted(run) && !isSame(run.scenario.rules, scenario.rules);
+  return isNewRule && ['same', 'better', 'faster'].includes(effect.verdict)
+    ? { ...effect, verdict: 'undecided' }
+    : effect;
 }

@@ -163,7 +163,8 @@ function ofDamage(one: Account, other: Account, broken = onlyBrokenIn(one, other
     const evidence =
       type === 'safety' ? { run, events: [...events, ...last].sort((a, b) => a - b), isTold: true } : missed;
     const undone = type === 'safety' ? undefined : firstUndone(entries);
-    return { kind: 'broken', result: datedFinding(run, broken), gist, evidence, undone };
+    const remark = other.told?.result === 'harm' ? strings.withoutIt(other.told.text) : '';
+    return { kind: 'broken', result: datedFinding(run, broken), gist, evidence, undone, remark };
   }
   if (told?.result !== 'harm' || other.told?.result === 'harm' || isBroken(other)) return undefined;
   const amount = tellEntries(entries);
@@ -210,7 +211,12 @@ function ofUndone(now: Account, other: Account): Found | undefined {
     result: joined([amount, entries.some(hasLateJob) && tellLater(now, entries)]),
     // Nobody has asked for this work yet.
     ...(job?.from === run.reached && job.process === undefined && { verdict: 'outage' }),
-    remark: before !== '' && before !== amount ? strings.withoutIt(before) : '',
+    remark:
+      before !== '' && before !== amount
+        ? strings.withoutIt(before)
+        : peers.some(({ status }) => status === 'short')
+          ? strings.harmAnyway
+          : '',
     evidence: job?.status === 'refused' ? endOfJob(run, job) : endOfJob(peer ? other.run : run, peer ?? job),
     undone: job,
     gist: {

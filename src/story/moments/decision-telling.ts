@@ -10,11 +10,11 @@ import { isUnchanged } from '../../core/sim/changes/rule-changes.ts';
 import { type Decision, decisionsAt } from '../../core/sim/engine/decisions.ts';
 import { lastDeparture } from '../../core/sim/engine/departures.ts';
 import { passingWorld, type Simulation } from '../../core/sim/engine/simulation.ts';
-import { isTransportStep } from '../../core/sim/network/transport/steps.ts';
 import type { Occasion, Telling, Weight } from '../../core/sim/protocol/telling.ts';
 import { compare } from '../../core/sim/trace/causality.ts';
 import type { EventId, TraceEvent } from '../../core/sim/trace/trace-event.ts';
 import { handlerOf } from '../find-messages.ts';
+import { stepTexts } from './default-telling.ts';
 import { firstThatFits } from './fit.ts';
 import { tellHandler } from './handler-telling.ts';
 import type { Moment } from './moment-type.ts';
@@ -64,10 +64,12 @@ export function tellByProtocol(run: Simulation, at: Occasion): Telling | undefin
     });
     return offered;
   };
-  const restsOn = ({ despite = [] }: Telling) =>
-    [...decisionsAt(run, event.id), ...asked]
-      .flatMap((one) => (one?.departs ? one.rule.id : []))
-      .filter((id) => despite.every(({ definition }) => definition.id !== id));
+  const restsOn = ({ rule, despite = [] }: Telling) => {
+    const turned = [...decisionsAt(run, event.id), ...asked].flatMap((one) => (one?.departs ? one.rule.id : []));
+    // A sentence spells out the original formula, even where the changed one gives the same value.
+    const formula = rule && rule.definition.gives !== 'condition' ? [rule.definition.id] : [];
+    return [...turned, ...formula].filter((id) => despite.every(({ definition }) => definition.id !== id));
+  };
   return underChanges(run, event.id, tell, restsOn) ?? (offered && tellBare(run, event, offered.weight));
 }
 
@@ -97,17 +99,15 @@ export function withDifference(run: Simulation, event: TraceEvent, told: Telling
     rule.facts.length === 0 || told?.despite?.some((one) => one !== told.rule && one.definition.id === rule.id);
   if (told && !isFirstDifference(run, id) && differencesAt(run, id).every(isAside)) return told;
   const said = told ?? { ...tellRoutine(run, event), title: strings.titleDiffers(process), weight: 'detail' };
-  return { ...said, text: firstThatFits(run, [said.text, difference], [said.plain ?? said.text, difference]) };
+  const isAbout = differencesAt(run, id).some(({ rule }) => rule.id === told?.rule?.definition.id);
+  const note = told && !isAbout ? strings.alsoInStep(difference) : difference;
+  return { ...said, text: firstThatFits(run, [said.text, note], [said.plain ?? said.text, note]) };
 }
 
-/** The handler's only step, or else its messages: of several steps, any may be the one that the rule decides. */
+/** The picture shows the messages, so they are told only where the process records no step. */
 function tellRoutine(run: Simulation, event: TraceEvent): Telling {
-  const { trace } = run;
-  const steps: EventId[] = [];
-  for (let next = event.id + 1; next < trace.length && handlerOf(trace, next) === event.id; next += 1)
-    if (trace.kind(next) === 'step' && !isTransportStep(trace, next)) steps.push(next);
-  const [main = steps[0], other] = steps.filter((id) => trace.word(id) !== 'role');
-  return (main !== undefined && other === undefined && tellBare(run, trace.seen(main))) || tellHandler(run, event, '');
+  const text = joined(stepTexts(run, event));
+  return text === '' ? tellHandler(run, event, '') : { text, focus: { chain: 1 } };
 }
 
 /** Under a changed rule, the events that the first broken claim cites. */

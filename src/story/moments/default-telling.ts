@@ -6,6 +6,7 @@ import { holdAt } from '../../core/hand/play.ts';
 import { isNarrated } from '../../core/sim/changes/changed-protocol.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
 import { topicsOf } from '../../core/sim/goal/goal-situation.ts';
+import { isTransportStep } from '../../core/sim/network/transport/steps.ts';
 import type { Telling } from '../../core/sim/protocol/telling.ts';
 import { operationText, resultText } from '../../core/sim/trace/operation-text.ts';
 import type { Trace } from '../../core/sim/trace/trace.ts';
@@ -71,9 +72,11 @@ export function defaultTelling(simulation: Simulation, event: TraceEvent): Telli
 }
 
 /** What the process does on a message or a timeout. Any other step says more than a change of role. */
-function stepTexts({ trace, protocol }: Simulation, { id, at }: TraceEvent): readonly string[] {
+export function stepTexts({ trace, protocol }: Simulation, { id, at }: TraceEvent): readonly string[] {
   const later = Array.from({ length: trace.countAt(at) - id - 1 }, (_, place) => id + 1 + place);
-  const steps = later.filter((one) => trace.kind(one) === 'step' && handlerOf(trace, one) === id);
+  const steps = later.filter(
+    (one) => trace.kind(one) === 'step' && handlerOf(trace, one) === id && !isTransportStep(trace, one),
+  );
   const others = steps.filter((one) => trace.word(one) !== 'role');
   return (others.length > 0 ? others : steps)
     .slice(0, MAX_STEPS)

@@ -1,6 +1,6 @@
 /** The last moment of a run: how it ended, in the user's terms. Its colour is decided here alone (docs/effects.md). */
 
-import { notCompared } from '#strings/decisions.ts';
+import { noProof, notCompared } from '#strings/decisions.ts';
 import * as strings from '#strings/moments.ts';
 import * as work from '#strings/work.ts';
 import * as world from '#strings/world.ts';
@@ -89,10 +89,15 @@ function* withLoss(account: Account, cause: string): Pieces<Ending> {
   const { run } = account;
   const ending = ofAccount(account, cause);
   const original = yield* originalRun(run);
-  if (original === undefined && ending.result === 'fine')
-    return { text: joined([ending.text, notCompared]), result: 'open' };
   const loss = yield* lossBeside(run, original);
-  if (loss === undefined) return ending;
+  if (loss === undefined) {
+    if (ending.result !== 'fine' || original === run) return ending;
+    return {
+      ...ending,
+      text: joined([ending.text, original ? noProof : notCompared]),
+      result: original ? 'fine' : 'open',
+    };
+  }
   const { kind, fact, comparison } = loss;
   if (kind === 'cost') return { ...ending, text: joined([fact || ending.text, comparison]), result: 'allowed' };
   const entries = account.entries.filter(({ work }) => work.id === loss.id);

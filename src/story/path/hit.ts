@@ -315,8 +315,7 @@ function firstAlike(run: Simulation, events: readonly EventId[], event: EventId 
   const { trace } = run;
   const sendOf = (id: EventId) => (trace.kind(id) === 'send' ? id : trace.cause(id));
   const kindOf = (id: EventId) => [trace.word(sendOf(id)), trace.from(id), trace.to(id)].sort().join();
-  const alike = events.filter((id) => kindOf(id) === kindOf(event));
-  return alike.length > 2 || isRoutine(run, sendOf(event)) ? alike[0] : event;
+  return events.find((id) => kindOf(id) === kindOf(event));
 }
 
 /** With as many decimals as it takes to differ from 100. */

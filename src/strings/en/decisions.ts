@@ -33,3 +33,5 @@ export const moreMessages = (count: number, usual: number) =>
 export const notCompared = 'The run is too large to compare with the original rules.';
 export const originalBreaks = 'That run breaks a claim, though.';
 export const oneOfSeveral = (count: number) => `The rule is asked ${count} times in this step. In one case:`;
+export const noProof = 'The changed rule may still fail in another run.';
+export const alsoInStep = (text: string) => `Also in this step: ${text}`;

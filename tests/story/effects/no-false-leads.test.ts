@@ -131,3 +131,19 @@ network delay=10..30ms
       expect(text).toContain('“prepare x=1” from Coordinator to Database 2 is lost');
   });
 });
+
+it('blames a fault for its breach, although a later fault would break the claim too', () => {
+  const [pause] = story(`${textOf('ping-heartbeat/never-trust-again')}\n@4s..4.6s partition S1,S3/S2`).effects;
+  expect(pause).toMatchObject({ kind: 'broken', text: expect.stringContaining('without it: “At 4.824 s') });
+});
+
+it('names the first of the alike messages that a cut stops', () => {
+  expect(story(textOf('swim/no-indirect-ping')).effects[0].steps[0].text).toContain('from Node 1 to Node 3 is lost');
+});
+
+it('does not take one good run for a good rule', () => {
+  const before = 'consensus duration=1s\nnetwork delay=10ms\n@100ms C1 write x=red';
+  const run = runText(`${before}\nrule next-round "myRound + 2"`);
+  expect(atOnce(editEffect(run, runText(before).scenario)).verdict).toBe('undecided');
+  expect(explainRun(run).outcome.text).toContain('may still fail in another run');
+});

@@ -72,7 +72,12 @@ function ofEnd({ who, event, world, past }: AtEvent<'respond'>): Telling | undef
       weight: 'key',
       focus,
     };
-  const finished = world().processes.filter(({ id }) => id === who || latestPage(past, id)?.until === event.at);
+  const isDamaged = (id: string) =>
+    latestPage(past, id)?.rows.some(({ packets }) => packets.some((one) => one.isWrong));
+  if (isDamaged(who)) return { title: `${version} ends`, text: `${version}: ${who} takes the page for loaded.`, focus };
+  const finished = world().processes.filter(
+    ({ id }) => id === who || (latestPage(past, id)?.until === event.at && !isDamaged(id)),
+  );
   const versions = listOf([...new Set(finished.map(({ id }) => versionOf(id)))]);
   return { title: `${version} ends`, text: `${versions}: all resources are complete. The page is loaded.`, focus };
 }
