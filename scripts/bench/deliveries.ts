@@ -3,7 +3,8 @@ import { deepStrictEqual } from 'node:assert';
 import { present } from '../../src/core/base/assert.ts';
 import { parseText } from '../../src/core/scenario/text.ts';
 import { runToEnd, worldAt } from '../../src/core/sim/engine/simulation.ts';
-import { loaded, loadFor, protocolOf } from '../../src/protocols/loading.ts';
+import { loadFor } from '../../src/protocols/load-for.ts';
+import { loaded, protocolOf } from '../../src/protocols/loading.ts';
 import { PlainLoop } from './plain-loop.ts';
 
 const WARM_UP_ROUNDS = 8;

@@ -1,15 +1,13 @@
 /** Protocols are lazy-loaded, except Raft, whose run opens the page. */
 import type { Problem } from '../core/base/result.ts';
 import { CUSTOM } from '../core/scenario/code.ts';
-import { bringsCode } from '../core/scenario/link-kind.ts';
-import { repairedForms } from '../core/scenario/repair-link.ts';
 import { protocolFor } from '../core/sim/changes/changed-protocol.ts';
 import type { Catalog, ProtocolDefinition } from '../core/sim/protocol.ts';
 import type { Scenario } from '../core/sim/scenario.ts';
 import type { TraceEvent } from '../core/sim/trace/trace-event.ts';
 import type { PageTime, SetTask } from '../sandbox/index.ts';
 import { raft } from './raft/index.ts';
-import { currentId, fetchProtocol, idsIn, protocolIds } from './registry.ts';
+import { currentId, fetchProtocol, protocolIds } from './registry.ts';
 
 export type { SetTask };
 
@@ -31,7 +29,7 @@ export function watchCode(time: PageTime): void {
   page = time;
 }
 
-async function loadSandbox(): Promise<void> {
+export async function loadSandbox(): Promise<void> {
   const room = await import('../sandbox/index.ts');
   await room.loadInterpreter(page);
   sandbox = room;
@@ -79,23 +77,6 @@ export async function load(name: string): Promise<ProtocolDefinition | undefined
 export async function loadProtocolOf(scenario: Scenario): Promise<ProtocolDefinition | undefined> {
   await Promise.all([load(scenario.protocol), scenario.code && loadSandbox()]);
   return protocolOf(scenario);
-}
-
-/** Loads the protocols that a text, a link or a path names, so that `loaded` can parse it. Returns what failed to load. */
-export async function loadFor(...written: readonly string[]): Promise<readonly Problem[]> {
-  const texts = written.flatMap((text) => [text, ...repairedForms(text).slice(0, 1)]);
-  const ids = idsIn(...texts);
-  const wanted: (readonly [what: string, loading: Promise<unknown>])[] = ids.map((id) => [
-    `the protocol ${id}`,
-    load(id),
-  ]);
-  if (texts.some(bringsCode)) wanted.push(['what runs its code', loadSandbox()]);
-  const results = await Promise.allSettled(wanted.map(([, loading]) => loading));
-  return wanted.flatMap(([what], index) =>
-    results[index]?.status === 'rejected'
-      ? [{ path: '', message: `${what} could not be fetched: reload the page when the network is back` }]
-      : [],
-  );
 }
 
 export async function loadAll(): Promise<readonly ProtocolDefinition[]> {

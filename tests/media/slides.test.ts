@@ -10,7 +10,7 @@ import { writePptx } from '../../src/media/pptx.ts';
 import { DECK } from '../../src/media/slide-layout.ts';
 import { runSlides, type Slide } from '../../src/media/slides.ts';
 import { storyboard } from '../../src/media/storyboard.ts';
-import { loadFor } from '../../src/protocols/loading.ts';
+import { loadFor } from '../../src/protocols/load-for.ts';
 import { keyMoment, moments } from '../../src/story/moments/moments.ts';
 import { parseLesson } from '../../src/teach/lesson/parse-lesson.ts';
 import { galleryRun, runText } from '../support/gallery-run.ts';

@@ -8,7 +8,8 @@ import { runToEnd, type Simulation, worldAt } from '../../src/core/sim/engine/si
 import type { ProtocolDefinition } from '../../src/core/sim/protocol.ts';
 import type { Scenario } from '../../src/core/sim/scenario.ts';
 import { printTrace } from '../../src/core/sim/trace/trace-json.ts';
-import { loaded, loadFor, protocolOf } from '../../src/protocols/loading.ts';
+import { loadFor } from '../../src/protocols/load-for.ts';
+import { loaded, protocolOf } from '../../src/protocols/loading.ts';
 import { stateOf } from '../../src/sandbox/index.ts';
 
 export const ALGORITHMS = ['echo', 'elections', 'quorum', 'two-phase-commit'] as const;

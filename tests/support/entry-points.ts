@@ -17,7 +17,8 @@ import { readHistory } from '../../src/interop/histories/read-history.ts';
 import { traceOf } from '../../src/interop/logs/log-trace.ts';
 import { parseLog } from '../../src/interop/logs/shiviz-log.ts';
 import { protocols } from '../../src/protocols/catalog.ts';
-import { protocolOf as definitionOf, loaded, loadFor } from '../../src/protocols/loading.ts';
+import { loadFor } from '../../src/protocols/load-for.ts';
+import { protocolOf as definitionOf, loaded } from '../../src/protocols/loading.ts';
 import { generateLog } from './generate-log.ts';
 
 // Mutations bring code too.

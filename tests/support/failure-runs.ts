@@ -2,7 +2,8 @@
 
 import { parseText } from '../../src/core/scenario/text.ts';
 import { runToEnd } from '../../src/core/sim/engine/simulation.ts';
-import { loaded, loadFor, protocolOf } from '../../src/protocols/loading.ts';
+import { loadFor } from '../../src/protocols/load-for.ts';
+import { loaded, protocolOf } from '../../src/protocols/loading.ts';
 import { ourFailures, textsOf } from '../../src/teach/lesson/our-failures.ts';
 import { findGalleryRun } from './gallery-run.ts';
 

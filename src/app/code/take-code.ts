@@ -8,7 +8,8 @@ import { begin } from '../../core/sim/engine/simulation.ts';
 import type { Verdict } from '../../core/sim/protocol/claims.ts';
 import type { Scenario } from '../../core/sim/scenario.ts';
 import { isSameScenario } from '../../core/sim/staging/written.ts';
-import { loaded, loadFor, protocolOf } from '../../protocols/loading.ts';
+import { loadFor } from '../../protocols/load-for.ts';
+import { loaded, protocolOf } from '../../protocols/loading.ts';
 import { advanceFor } from '../../store/advance.ts';
 import { session } from '../state/session.ts';
 

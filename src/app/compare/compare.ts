@@ -9,7 +9,8 @@ import { type LinkView, splitView } from '../../core/scenario/link-view.ts';
 import { decodeLongLink, type LinkDamage } from '../../core/scenario/read-link.ts';
 import { LINK_START, repairPath } from '../../core/scenario/repair-link.ts';
 import type { TrueTime } from '../../core/sim/scenario.ts';
-import { loaded, loadFor, protocolOf } from '../../protocols/loading.ts';
+import { loadFor } from '../../protocols/load-for.ts';
+import { loaded, protocolOf } from '../../protocols/loading.ts';
 import { schedule } from '../../scheduling/scheduler.ts';
 import {
   createSideBySide,

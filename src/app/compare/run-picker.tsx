@@ -3,7 +3,7 @@ import { ExternalLink } from 'lucide-react';
 import { type MouseEvent, useMemo, useRef, useState } from 'react';
 import * as strings from '#strings/compare.ts';
 import { encodeLink, fitsInLink } from '../../core/scenario/link.ts';
-import { loadFor } from '../../protocols/loading.ts';
+import { loadFor } from '../../protocols/load-for.ts';
 import type { SideBySideStore, SideName, Subject } from '../../store/side-by-side.ts';
 import { originOf } from '../../story/origin.ts';
 import { countOf, shownClaims } from '../../story/standing.ts';

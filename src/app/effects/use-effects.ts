@@ -38,7 +38,8 @@ export function useEffects(): Effects | undefined {
     const isDue = currentChapter(state) !== undefined || (isLarge(simulation) && state.past.length > 0);
     return isHidden || dragBase || simulation.status === 'running' || !isDue ? undefined : simulation;
   });
-  const last = useSession(({ past }) => past.at(-1));
+  // A run that takes another's place, such as one that a search has found, is no edit of it.
+  const last = useSession(({ past, lineage }) => (past.at(-1)?.lineage === lineage ? past.at(-1) : undefined));
   return useDerived(run && effectsOf(run, last?.protocol === run.protocol ? last.scenario : undefined));
 }
 

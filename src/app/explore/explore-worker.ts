@@ -15,7 +15,8 @@ import { printText } from '../../core/scenario/print.ts';
 import { parseText } from '../../core/scenario/text.ts';
 import type { TrueTime } from '../../core/sim/scenario.ts';
 import type { EventId } from '../../core/sim/trace/trace-event.ts';
-import { loaded, loadFor, protocolOf } from '../../protocols/loading.ts';
+import { loadFor } from '../../protocols/load-for.ts';
+import { loaded, protocolOf } from '../../protocols/loading.ts';
 import { loadMistakeRuns } from '../../protocols/mistake-runs.ts';
 import { createProgressTimer, reportProgress } from '../../scheduling/worker.ts';
 

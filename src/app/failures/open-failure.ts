@@ -2,7 +2,8 @@
 
 import { useEffect, useState } from 'react';
 import { parseText } from '../../core/scenario/text.ts';
-import { loaded, loadFor, protocolOf } from '../../protocols/loading.ts';
+import { loadFor } from '../../protocols/load-for.ts';
+import { loaded, protocolOf } from '../../protocols/loading.ts';
 import {
   createSideBySide,
   type SideBySideStore,

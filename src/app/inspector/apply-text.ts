@@ -5,7 +5,8 @@ import { normalScenario } from '../../core/scenario/normal.ts';
 import { printText } from '../../core/scenario/print.ts';
 import { parseNewScenario } from '../../core/scenario/text-or-json.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
-import { loaded, loadFor, protocolOf } from '../../protocols/loading.ts';
+import { loadFor } from '../../protocols/load-for.ts';
+import { loaded, protocolOf } from '../../protocols/loading.ts';
 import { newLineage } from '../../store/lineage.ts';
 import { session } from '../state/session.ts';
 

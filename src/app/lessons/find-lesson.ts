@@ -7,7 +7,7 @@ import { MAX_CODE_BYTES } from '../../core/scenario/limits.ts';
 import { packCode } from '../../core/scenario/packing.ts';
 import { formatProblem } from '../../core/scenario/problems.ts';
 import { unpackCode } from '../../core/scenario/unpacking.ts';
-import { loadFor } from '../../protocols/loading.ts';
+import { loadFor } from '../../protocols/load-for.ts';
 import { currentId } from '../../protocols/registry.ts';
 import type { Lesson } from '../../teach/lesson/lesson.ts';
 import { parseLesson } from '../../teach/lesson/parse-lesson.ts';

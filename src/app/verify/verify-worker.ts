@@ -15,7 +15,8 @@ import { printText } from '../../core/scenario/print.ts';
 import { parseText } from '../../core/scenario/text.ts';
 import type { ProtocolDefinition } from '../../core/sim/protocol.ts';
 import type { Scenario } from '../../core/sim/scenario.ts';
-import { loaded, loadFor, protocolOf } from '../../protocols/loading.ts';
+import { loadFor } from '../../protocols/load-for.ts';
+import { loaded, protocolOf } from '../../protocols/loading.ts';
 import { createProgressTimer, reportProgress } from '../../scheduling/worker.ts';
 import type { ExploreResult } from '../explore/explore-worker.ts';
 

@@ -6,7 +6,8 @@ import { decodeLink, type LinkFailure, textOfLink } from '../../core/scenario/re
 import { parseScenario } from '../../core/scenario/text-or-json.ts';
 import { upgradeText } from '../../core/scenario/upgrades.ts';
 import type { Scenario } from '../../core/sim/scenario.ts';
-import { loaded, loadFor, protocolOf } from '../../protocols/loading.ts';
+import { loadFor } from '../../protocols/load-for.ts';
+import { loaded, protocolOf } from '../../protocols/loading.ts';
 import type { Content, SavedRun } from './runs-database.ts';
 
 /** Loads the protocols that the text needs, and parses it. */

@@ -6,7 +6,8 @@ import { type Search, type Tries, triesOf } from '../../analysis/explore/search.
 import { present } from '../../core/base/assert.ts';
 import { printText } from '../../core/scenario/print.ts';
 import type { Scenario } from '../../core/sim/scenario.ts';
-import { loadFor, protocolOf } from '../../protocols/loading.ts';
+import { loadFor } from '../../protocols/load-for.ts';
+import { protocolOf } from '../../protocols/loading.ts';
 import { loadMistakeRuns } from '../../protocols/mistake-runs.ts';
 
 export interface ExploreWorker {

@@ -9,7 +9,8 @@ import { parseScenario } from '../../core/scenario/text-or-json.ts';
 import type { ProtocolDefinition } from '../../core/sim/protocol.ts';
 import type { Scenario } from '../../core/sim/scenario.ts';
 import { kindOf, linkIn } from '../../interop/file-kind.ts';
-import { loaded, loadFor, protocolOf } from '../../protocols/loading.ts';
+import { loadFor } from '../../protocols/load-for.ts';
+import { loaded, protocolOf } from '../../protocols/loading.ts';
 import { InputError, orThrow } from './input-error.ts';
 import { asText } from './options.ts';
 

@@ -6,7 +6,8 @@ import type { Task } from '../../analysis/verify/task.ts';
 import { type Helper, helperFor } from '../../analysis/verify/together.ts';
 import { present } from '../../core/base/assert.ts';
 import { printText } from '../../core/scenario/print.ts';
-import { loadFor, protocolOf } from '../../protocols/loading.ts';
+import { loadFor } from '../../protocols/load-for.ts';
+import { protocolOf } from '../../protocols/loading.ts';
 
 interface VerifyWorker {
   readonly expand: Helper;

@@ -1,6 +1,6 @@
 /** The results that differ between two finished runs: a protocol's measures, and the answers that clients got. */
 
-import * as strings from '#strings/effects.ts';
+import * as strings from '#strings/differences.ts';
 import * as scene from '#strings/scene.ts';
 import { isSame } from '../../core/base/is-same.ts';
 import { abridged, timeText } from '../../core/base/words.ts';

@@ -7,6 +7,7 @@ import type { Pieces } from '../../core/base/pieces.ts';
 import { joined } from '../../core/base/words.ts';
 import { tellWorstCut } from '../../core/sim/define/obstacles.ts';
 import { eventsOfKind } from '../../core/sim/define/work.ts';
+import { endOf } from '../../core/sim/engine/script.ts';
 import { passingWorld, type Simulation } from '../../core/sim/engine/simulation.ts';
 import { GOAL } from '../../core/sim/goal/goal.ts';
 import type { Verdict } from '../../core/sim/protocol/claims.ts';
@@ -179,7 +180,10 @@ function ofDamage(one: Account, other: Account, broken = onlyBrokenIn(one, other
 
 /** A fault that breaks the same claim later in the other run does not excuse this breach. */
 function ofEarlierBreach(now: Account, other: Account): Found | undefined {
-  const broken = now.run.verdicts.find(({ holds, type }) => holds === false && type === 'safety');
+  // A missed deadline is noted at the next fault, which says nothing about its time.
+  const broken = now.run.verdicts.find(
+    ({ holds, at }) => holds === false && now.run.scenario.faults.every((one) => one.at !== at && endOf(one) !== at),
+  );
   const later = other.run.verdicts.find(({ claim }) => claim === broken?.claim);
   const { trace } = other.run;
   const isBetween = (id: EventId) => trace.at(id) > (broken?.at ?? 0) && trace.at(id) <= (later?.at ?? 0);

@@ -1,6 +1,6 @@
 /** Compares the jobs of two runs: which are not done, and which take longer. */
 
-import * as strings from '#strings/effects.ts';
+import * as strings from '#strings/differences.ts';
 import { isSame } from '../../core/base/is-same.ts';
 import { joined, roundedLength, timeText } from '../../core/base/words.ts';
 import { withStatus } from '../../core/sim/define/obstacles.ts';

@@ -5,15 +5,10 @@ export const nothingChanges = 'It changes nothing else in this run.';
 export const nobodyReacts = 'No process sends or decides anything differently.';
 export const allDone = 'All work is still done.';
 export const eitherWay = (text: string) => `With or without it: ${text}`;
-export const countedFrom = (wait: string, time: string) => `${wait} (from ${time})`;
 export const noClaimBreaks = 'No claim breaks.';
 export const anotherBreaks = 'Another claim breaks either way.';
 export const withoutIt = (text: string) => `Without it: ${text}`;
-export const instead = (name: string, now: string, before: string) => `${name} is ${now} instead of ${before}.`;
 export const harmAnyway = 'The run goes wrong without it too.';
-export const finalValue = (field: string, process: string) => `At the end, ${field} of ${process}`;
-export const answerTo = (request: string, client: string, time: string) =>
-  `The answer to “${request}” (${client}, ${time})`;
 export const ofGroup = (count: number, text: string) => `The ${count} faults of this kind, taken as one: ${text}`;
 export const notComputed = 'Its effect was not computed, because the run is too long or its code too slow.';
 
@@ -35,18 +30,13 @@ export const noTimerFires = (process: string) =>
   `No timer of ${process} fires at another time, and its clock changes none of its messages.`;
 export const noTraffic = 'No message crosses those links in that time.';
 export const wouldBeIdle = (process: string) => `${process} would have done nothing in that time.`;
-export const timesInRole = (role: string) => `The number of times that a process becomes ${role}`;
 export const onlyWithOthers = 'It has this effect only together with the run’s other faults.';
-export const anotherWait = (now: string, before: string) => `Another is ${now} instead of ${before}.`;
 export const outOfService = 'A new request would get no answer.';
-export const slowerBy = (time: string) => `${time} slower`;
 export const avoidsDamage = 'It hides what goes wrong in this run.';
 export const lessUndone = 'Less work stays undone.';
 export const savesClaim = (finding: string) => `Without it, a claim would break like this: “${finding}”`;
 export const withIt = (text: string) => `With it: ${text}`;
 
-export const insteadHere = (name: string, now: string, before: string) =>
-  `${name} is ${now} instead of ${before} in this run.`;
 export const stillGoesWrong = 'The run still does not end well.';
 export const ofCovering = (count: number) =>
   `Taking back only this fault is not enough. Together, ${count} faults do this:`;

@@ -14,7 +14,8 @@ import { parseScenario } from '../../core/scenario/text-or-json.ts';
 import { asWritten } from '../../core/sim/as-written.ts';
 import type { ProtocolDefinition } from '../../core/sim/protocol.ts';
 import type { Scenario } from '../../core/sim/scenario.ts';
-import { loaded, loadedSandbox, loadFor, protocolOf, type SetTask, taskOf } from '../../protocols/loading.ts';
+import { loadFor } from '../../protocols/load-for.ts';
+import { loaded, loadedSandbox, protocolOf, type SetTask, taskOf } from '../../protocols/loading.ts';
 import { puzzleOf } from '../puzzle/puzzle.ts';
 
 export interface Exercise {

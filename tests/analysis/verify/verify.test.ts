@@ -8,7 +8,8 @@ import { parseScenario } from '../../../src/core/scenario/text-or-json.ts';
 import { advance, begin } from '../../../src/core/sim/engine/simulation.ts';
 import type { ProtocolDefinition } from '../../../src/core/sim/protocol.ts';
 import type { Scenario } from '../../../src/core/sim/scenario.ts';
-import { loaded, loadFor, protocolOf } from '../../../src/protocols/loading.ts';
+import { loadFor } from '../../../src/protocols/load-for.ts';
+import { loaded, protocolOf } from '../../../src/protocols/loading.ts';
 import { KNOWN_RESULTS } from './known-results.ts';
 
 const LIMITS: Limits = { timeouts: 0, crashes: 0, duplicates: 0, losses: 0, depth: 100, states: 1_000_000 };

@@ -6,7 +6,7 @@ import { printText } from '../../../src/core/scenario/print.ts';
 import { parseText } from '../../../src/core/scenario/text.ts';
 import { runToEnd } from '../../../src/core/sim/engine/simulation.ts';
 import { catalog } from '../../../src/protocols/catalog.ts';
-import { loadFor } from '../../../src/protocols/loading.ts';
+import { loadFor } from '../../../src/protocols/load-for.ts';
 import { momentAt } from '../../../src/story/moments/moment.ts';
 import { scenarioOf } from '../../laws/run.ts';
 import { Player } from '../../support/by-hand.ts';

@@ -9,7 +9,8 @@ import { decodeLink } from '../../../src/core/scenario/read-link.ts';
 import { repairPath } from '../../../src/core/scenario/repair-link.ts';
 import { parseText } from '../../../src/core/scenario/text.ts';
 import { unpackCode } from '../../../src/core/scenario/unpacking.ts';
-import { loaded, loadFor, protocolOf } from '../../../src/protocols/loading.ts';
+import { loadFor } from '../../../src/protocols/load-for.ts';
+import { loaded, protocolOf } from '../../../src/protocols/loading.ts';
 import { fakeCatalog, fakeProtocol } from '../../support/fake-protocol.ts';
 import { scenarioArbitrary } from '../../support/scenario-arbitrary.ts';
 

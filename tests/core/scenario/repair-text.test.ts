@@ -4,7 +4,8 @@ import { describe, expect, it } from 'vitest';
 import { printText } from '../../../src/core/scenario/print.ts';
 import { formatProblem } from '../../../src/core/scenario/problems.ts';
 import { parseScenario } from '../../../src/core/scenario/text-or-json.ts';
-import { loaded, loadFor, protocolOf } from '../../../src/protocols/loading.ts';
+import { loadFor } from '../../../src/protocols/load-for.ts';
+import { loaded, protocolOf } from '../../../src/protocols/loading.ts';
 import { fakeCatalog, fakeProtocol } from '../../support/fake-protocol.ts';
 import { scenarioArbitrary } from '../../support/scenario-arbitrary.ts';
 

@@ -10,7 +10,8 @@ import { parseScenario } from '../../../src/core/scenario/text-or-json.ts';
 import { toJson } from '../../../src/core/scenario/to-json.ts';
 import { advance, begin } from '../../../src/core/sim/engine/simulation.ts';
 import { kindOf } from '../../../src/interop/file-kind.ts';
-import { loaded, loadFor, protocolOf } from '../../../src/protocols/loading.ts';
+import { loadFor } from '../../../src/protocols/load-for.ts';
+import { loaded, protocolOf } from '../../../src/protocols/loading.ts';
 import { stagesOf, successOf } from '../../../src/story/goal.ts';
 import { loopholesIn } from '../../../src/story/loopholes.ts';
 

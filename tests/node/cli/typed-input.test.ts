@@ -6,7 +6,8 @@ import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { encodeSealedLink } from '../../../src/core/scenario/link.ts';
 import { parseText } from '../../../src/core/scenario/text.ts';
-import { loaded, loadFor, protocolOf } from '../../../src/protocols/loading.ts';
+import { loadFor } from '../../../src/protocols/load-for.ts';
+import { loaded, protocolOf } from '../../../src/protocols/loading.ts';
 import { lightcone } from './lightcone.ts';
 
 const EXERCISE = `custom duration=1s\n---\nexport default { task: { text: 'Choose a seed.', may: ['seed'] }, atEnd: { 'It ends': () => true } }`;

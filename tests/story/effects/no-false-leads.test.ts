@@ -133,7 +133,11 @@ network delay=10..30ms
 });
 
 it('blames a fault for its breach, although a later fault would break the claim too', () => {
-  const [pause] = story(`${textOf('ping-heartbeat/never-trust-again')}\n@4s..4.6s partition S1,S3/S2`).effects;
+  const [pause] = story(`ping-heartbeat seed=3 duration=6s
+title "A suspicion that is never withdrawn"
+@1s..1.8s pause S2
+@4s..4.6s partition S1,S3/S2
+break never-trust-again`).effects;
   expect(pause).toMatchObject({ kind: 'broken', text: expect.stringContaining('without it: “At 4.824 s') });
 });
 
