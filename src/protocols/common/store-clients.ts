@@ -9,6 +9,7 @@ import { operationText } from '../../core/sim/trace/operation-text.ts';
 import type { Trace } from '../../core/sim/trace/trace.ts';
 import type { EventId, OperationInput } from '../../core/sim/trace/trace-event.ts';
 import type { World } from '../../core/sim/world.ts';
+import { hasStoppedSince, timedWait, withFeltCuts } from './held-up.ts';
 import { clientIn } from './retries.ts';
 
 /** A client's open operation. */
@@ -48,29 +49,32 @@ export function storeClients({
   hindrance = tellUnreachable,
 }: ClientWords = {}): ClientTeller {
   return {
-    tellClient({ event, who, world, past }) {
+    tellClient(at) {
+      const { event, who, past } = at;
       const givesUp = event.kind === 'step' && event.name === 'give-up';
       if (!givesUp && !(event.kind === 'timer' && event.timer === 'requestTimeout')) return undefined;
       const call = lastCall(past, who, isServer);
       if (call === undefined) return undefined;
-      const { client, operation } = call;
+      const { client, operation, server } = call;
+      const wait = timedWait(at);
+      const world = withFeltCuts(at.world(), wait);
       if (givesUp) {
         const doubt = operation.op !== 'read' && 'It does not know whether the operation took effect.';
         const text = joined([
           `${client} gives up on ${name(operation)}.`,
           doubt,
-          call.loss || tellUnreachable(call, world()),
+          call.loss || tellUnreachable(call, world),
         ]);
         return { text, title: `${client} gives up`, weight: 'key', phrases: { fault: 'gives up' }, focus: NO_MESSAGES };
       }
-      const state = clientIn(world(), client);
+      const state = clientIn(world, client);
       if (!state?.current || state.tries < 2) return undefined;
-      const why = hindrance(call, world());
+      const why = server && hasStoppedSince(world, client, server, wait) ? '' : hindrance(call, world);
       return {
         text: joined([`${client} times out and retries ${name(operation)}.`, why || call.loss]),
         title: retryTitle?.(operation) ?? `${client} retries`,
         // The fault's own sentence has said that a server is out of reach.
-        weight: why !== '' && why === tellUnreachable(call, world()) ? 'detail' : 'turn',
+        weight: why !== '' && why === tellUnreachable(call, world) ? 'detail' : 'turn',
         phrases: { fault: 'times out' },
         focus: { chain: 0 },
       };

@@ -245,6 +245,7 @@ export const inTerm = (process: string, term: number) => `${process} (term ${ter
 export const lostCount = 'The number of lost committed entries';
 export const staleCount = 'The number of stale reads';
 export const deposedCount = 'The number of deposed leaders';
+export const ignoringCount = 'The number of followers that ignore a commit';
 export const lostConfirmed = (process: string, index: number, leader: string) =>
   `${process} has lost entry ${index}. ${leader} still counts that copy, and does not send it again.`;
 export const titleLostLog = 'Confirmed, then lost';

@@ -1,7 +1,13 @@
 /** Whether the loyal generals decide, and do the same. */
 
 import { count, joined, listOf } from '../../../core/base/words.ts';
-import type { OutcomeTelling, ProcessId, RunSoFar, World } from '../../../core/sim/define.ts';
+import {
+  eventsOfKind,
+  type OutcomeTelling,
+  type ProcessId,
+  type RunSoFar,
+  type World,
+} from '../../../core/sim/define.ts';
 import { traitorsIn } from '../algorithm/lies.ts';
 import { stepsIn, type Value } from '../algorithm/messages.ts';
 import { attackWins, isInTime, relaysAgain } from '../algorithm/state.ts';
@@ -19,6 +25,19 @@ export function loyalWith(
 
 export function tellDeed(generals: readonly ProcessId[], value: Value): string {
   return `${listOf(generals)} ${value}${generals.length === 1 ? 's' : ''}`;
+}
+
+/** A traitor puts the others to the test only by a message or by its silence. */
+function haveAllActed({ at }: World, { scenario, trace }: RunSoFar): boolean {
+  const sends = eventsOfKind(trace, 'send');
+  return scenario.faults.every((fault) => {
+    if (fault.kind !== 'corrupt' || fault.at > at) return true;
+    const later = sends.filter((id) => trace.at(id) >= fault.at).map((id) => trace.lanes[trace.lane(id)]);
+    // Silence counts while lieutenants report.
+    return later.some((sender) =>
+      fault.behaviour === 'silent' ? sender !== scenario.processes[0] : sender === fault.process,
+    );
+  });
 }
 
 export function outcome(world: World, run: RunSoFar): OutcomeTelling {
@@ -48,7 +67,8 @@ export function outcome(world: World, run: RunSoFar): OutcomeTelling {
   const value = attack.length > 0 ? 'attack' : 'retreat';
   const out = loyalWith(undefined, world, run);
   const settled = out.length > 0 ? tellDeed(decided, value) : `All loyal generals ${value}`;
-  const despite = traitors === 0 ? '' : `, despite ${count(traitors, 'traitor')} among ${all} generals`;
+  const despite =
+    traitors > 0 && haveAllActed(world, run) ? `, despite ${count(traitors, 'traitor')} among ${all} generals` : '';
   const text = joined([
     `${settled}${out.length > 0 ? '' : despite}.`,
     out.length > 0 && `${listOf(out)} crashed before deciding.`,

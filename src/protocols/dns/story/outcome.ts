@@ -1,6 +1,6 @@
 /** How a run ended for the clients that looked names up. */
 
-import { count } from '../../../core/base/words.ts';
+import { count, joined } from '../../../core/base/words.ts';
 import type { EndedRun, OutcomeTelling, RunSoFar, World } from '../../../core/sim/define.ts';
 import { wipedAt } from '../../common/past-events.ts';
 import { addressExpires, answerIsValid } from '../algorithm/cache.ts';
@@ -12,8 +12,14 @@ export function outcome(_: World, run: EndedRun): OutcomeTelling {
   const { trace, verdicts } = run;
   const lookups = trace.operations.filter(({ op }) => op === 'read');
   const answers = stepsIn('answer', trace);
-  if (hasLostZone(run))
-    return { result: 'harm', text: `${AUTHORITY} lost its disk, and with it the records of its zone.` };
+  if (hasLostZone(run)) {
+    const denials = deniedNames(run);
+    const loss = `${AUTHORITY} lost its disk, and with it the records of its zone.`;
+    return {
+      result: 'harm',
+      text: joined([loss, denials > 0 && `Since then, ${count(denials, 'answer')} said “no such name”.`]),
+    };
+  }
   const old = oldAnswers(run);
   if (old.length > 0) {
     const fault = `${old.length} of ${count(answers.length, 'answer')} ${old.length === 1 ? 'was' : 'were'} out of date`;
@@ -49,6 +55,11 @@ export function oldAnswers(run: RunSoFar) {
     if (wipe <= at && wipe > (latest?.at ?? -1)) return detail.value !== null;
     return latest !== undefined && latest.detail.value !== detail.value;
   });
+}
+
+function deniedNames(run: RunSoFar): number {
+  const wipe = wipedAt(run, AUTHORITY);
+  return stepsIn('answer', run.trace).filter(({ at, detail }) => at >= wipe && detail.value === null).length;
 }
 
 export function hasLostZone(run: RunSoFar): boolean {

@@ -11,10 +11,10 @@ import {
   type ProcessId,
   type Telling,
   type Trace,
-  tellObstacles,
   withStatus,
 } from '../../../core/sim/define.ts';
 import { endsOf, hasArrived } from '../../../story/find-messages.ts';
+import { tellHeldUp, timedWait } from '../../common/held-up.ts';
 import { isCausedByTimer } from '../../common/past-events.ts';
 import { tellRetry } from '../../common/retries.ts';
 import { addressExpires, answerIsValid, referralIsValid } from '../algorithm/cache.ts';
@@ -118,10 +118,15 @@ function ofFinalLoss({ event, world, past, departed }: Occasion): Telling | unde
   };
 }
 
-function ofRepeatedQuery({ who, event: { id, type, to }, world, past }: AtEvent<'send'>): Telling | undefined {
+function ofRepeatedQuery(at: AtEvent<'send'>): Telling | undefined {
+  const { who, world, past } = at;
+  const { id, type, to } = at.event;
   if (type !== 'Query' || !isCausedByTimer(past, id, 'retry')) return undefined;
   return {
-    text: joined([`${who} has no answer from ${to} yet, so it asks again.`, tellObstacles(world(), who, [to])]),
+    text: joined([
+      `${who} has no answer from ${to} yet, so it asks again.`,
+      tellHeldUp(world(), who, [to], timedWait(at)),
+    ]),
     title: `${who} asks again`,
     despite: [triesAgain],
     assumes: [replyCounts],
@@ -165,8 +170,8 @@ function ofOldAnswer({ who, event, world, past, decided, detail: { client, name,
   return harm('Two different answers', text, settled, { type: 'Result', to: other.detail.client, where });
 }
 
-function ofCacheHit({ who, world, detail: { client } }: AtAnswer): Telling {
-  const settled = `answers ${client} from its cache`;
+function ofCacheHit({ who, world, detail: { client, value } }: AtAnswer): Telling {
+  const settled = `${value === null ? `sends ${client} “no such name”` : `answers ${client}`} from its cache`;
   const hit = {
     rule: answerIsValid,
     plain: `${who} ${settled}.`,

@@ -4,12 +4,14 @@ import { joined, listOf } from '../../../core/base/words.ts';
 import {
   type AtStep,
   type EventId,
+  inReach,
   narration,
   type Occasion,
   type ProcessId,
   type RunSoFar,
   stateIn,
   type Telling,
+  tellObstacles,
 } from '../../../core/sim/define.ts';
 import { isForced, wipedAt } from '../../common/past-events.ts';
 import { broker } from '../algorithm/broker.ts';
@@ -34,7 +36,7 @@ import {
 import type { Replica } from '../algorithm/replica.ts';
 import { listed } from './records.ts';
 import { ofDivergence, ofLossAtTakeover, ofLostMessage } from './tell-harm.ts';
-import { tellClient } from './work.ts';
+import { leadersIn, tellClient } from './work.ts';
 
 const ARRIVAL = { chain: 1, effects: false };
 /** With these, a follower has the leader's records up to the offset that it asks for. */
@@ -101,11 +103,23 @@ const ELECTIONS = {
   unclean: 'This is an unclean election: committed records may be missing.',
 };
 
-function ofElection({ event, detail: { leader, from }, past, scenario }: AtStep<Elected>): Telling {
+/** A leader that the controller has given up goes on until it hears of that. */
+function tellActing({ world }: Occasion): string | undefined {
+  const [acting] = leadersIn(world());
+  return acting && `${acting.settings.id} still acts as the leader.`;
+}
+
+function ofElection(at: AtStep<Elected>): Telling {
+  const { who, event, past, scenario, world } = at;
+  const { leader, from } = at.detail;
   const fence = lastStep('fence', past);
   const silence = fence?.at === event.at ? `stops waiting for a heartbeat from ${fence.detail.broker}, and ` : '';
   const now = `elects ${leader}`;
   const plain = `The controller ${silence}${now}.`;
+  if (inReach(world(), who, [leader]).length === 0) {
+    const text = joined([plain, tellObstacles(world(), who, [leader]), tellActing(at)]);
+    return { text, title: `${who} picks ${leader}`, phrases: { now }, focus: { chain: 0, effects: false } };
+  }
   const stores = (['append', 'replicate'] as const).flatMap(
     (name) => lastStep(name, past, ({ process }) => process === leader)?.at ?? [],
   );
@@ -121,15 +135,18 @@ function ofElection({ event, detail: { leader, from }, past, scenario }: AtStep<
   };
 }
 
-function ofFence({ who, event, detail, world, past }: AtStep<{ readonly broker: ProcessId }>): Telling {
+function ofFence(at: AtStep<{ readonly broker: ProcessId }>): Telling {
+  const { who, event, detail, world, past } = at;
   const from = detail.broker;
   const isOffline = stateIn(controller, world(), who)?.partition.leader === null;
   const fault = `stops waiting for a heartbeat from ${from}`;
   const result = isOffline ? 'It has no broker that it may elect.' : `${from} no longer counts as in sync.`;
   const missing = { type: 'BrokerHeartbeat', from, since: event.at, words: 'no heartbeat' };
   const focus = isForced(past, event.id) ? undefined : { effects: false, missing };
-  const text = `The controller ${fault}. ${result}`;
-  return { text, title: isOffline ? 'No leader' : `${from} is out`, phrases: { fault }, focus };
+  const acting = isOffline && tellActing(at);
+  const text = joined([`The controller ${fault}.`, result, acting]);
+  const title = acting ? 'Nobody to elect' : isOffline ? 'No leader' : `${from} is out`;
+  return { text, title, phrases: { fault }, focus };
 }
 
 function ofTakeover(at: AtStep<Epoch>, state: Replica): Telling | undefined {

@@ -54,7 +54,7 @@ export function measures(world: World, { trace }: RunSoFar): readonly Measure[] 
   return [
     damageCount('missing records', lost.size),
     damageCount('duplicates in the log', leader.log.length - kept.size),
-    { name: 'The elected leader at the end', text: partition.leader ?? 'nobody' },
+    { name: 'The controller’s choice of leader at the end', text: partition.leader ?? 'nobody' },
     { name: 'The in-sync set at the end', text: listOf(partition.isr) || 'empty' },
   ];
 }
@@ -100,7 +100,7 @@ function tellNoCandidate(world: World): string {
 }
 
 /** The running brokers that act as the leader, newest first. A leader goes on without the controller. */
-function leadersIn(world: World): readonly Replica[] {
+export function leadersIn(world: World): readonly Replica[] {
   return statesIn(broker, world)
     .filter(({ settings: { id }, partition }) => partition.leader === id && isUp(world, id))
     .sort((a, b) => b.partition.leaderEpoch - a.partition.leaderEpoch);

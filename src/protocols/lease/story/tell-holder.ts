@@ -1,6 +1,7 @@
 /** The sentences of a client: its timeouts, and its own judgement of its lease. */
 import { joined, lengthText } from '../../../core/base/words.ts';
 import { type AtEvent, type AtStep, type Occasion, type Telling, tellObstacles } from '../../../core/sim/define.ts';
+import { tellHeldUp, timedWait } from '../../common/held-up.ts';
 import { hasJustResumed, isCausedByTimer } from '../../common/past-events.ts';
 import { resourceOf, storesOf } from '../algorithm/cast.ts';
 import { leaseEnd, stillValid, usesMonotonicClock } from '../algorithm/holder.ts';
@@ -93,14 +94,15 @@ function afterPause({ who, past }: Occasion, telling: Telling): Telling {
   return { ...telling, text, plain, covers: (fault) => fault.kind === 'pause' && fault.process === who };
 }
 
-export function ofStoreTimeout({ who, event, past, scenario, world }: AtEvent<'send'>): Telling | undefined {
+export function ofStoreTimeout(at: AtEvent<'send'>): Telling | undefined {
+  const { who, event, past, scenario, world } = at;
   if (!isCausedByTimer(past, event.id, 'requestTimeout')) return undefined;
   const stores = storesOf(scenario.processes);
   const isRenewal = event.type === 'Renew';
   return {
     text: joined([
       `The request of ${who} to ${isRenewal ? 'renew' : 'get'} the lease times out, so it asks again.`,
-      stores.length === 1 && tellObstacles(world(), who, stores),
+      stores.length === 1 && tellHeldUp(world(), who, stores, timedWait(at)),
     ]),
     title: isRenewal ? 'A renewal times out' : 'A request times out',
     weight: isRenewal && stores.length === 1 ? 'turn' : 'detail',
@@ -109,13 +111,14 @@ export function ofStoreTimeout({ who, event, past, scenario, world }: AtEvent<'s
 }
 
 /** The timeouts for the store and for the resource have one name. The timer that began the request tells them apart. */
-export function ofResourceTimeout({ who, event, past, scenario, world }: AtEvent<'timer'>): Telling | undefined {
+export function ofResourceTimeout(at: AtEvent<'timer'>): Telling | undefined {
+  const { who, event, past, scenario, world } = at;
   if (event.timer !== 'requestTimeout') return undefined;
   const isRead = isCausedByTimer(past, event.id, 'interval');
   if (!isRead && !isCausedByTimer(past, event.id, 'work')) return undefined;
   const text = isRead
     ? `The read of ${who} times out, so it skips this update.`
     : `The write of ${who} times out. It does not know whether the write was made.`;
-  const obstacle = tellObstacles(world(), who, [resourceOf(scenario.processes)]);
+  const obstacle = tellHeldUp(world(), who, [resourceOf(scenario.processes)], timedWait(at));
   return { text: joined([text, obstacle]), title: `A ${isRead ? 'read' : 'write'} times out`, focus: NO_MESSAGES };
 }

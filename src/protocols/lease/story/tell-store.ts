@@ -8,8 +8,10 @@ import {
   type Trace,
   tellObstacles,
 } from '../../../core/sim/define.ts';
+import { tellHeldUp } from '../../common/held-up.ts';
 import { beforeStop, hasJustResumed } from '../../common/past-events.ts';
 import { resourceOf } from '../algorithm/cast.ts';
+import { leaseEnd, stillValid } from '../algorithm/holder.ts';
 import { type LeaseStep, lastReceived, lastStep } from '../algorithm/messages.ts';
 import { mayGrant, mayRelease, mayRenew, nextToken } from '../algorithm/store.ts';
 import { currentGrant, forgottenBy, lastExtension, leasesExpire, tokenOf } from './owner.ts';
@@ -75,8 +77,11 @@ export function ofGrant(at: AtStep<LeaseStep>): Telling {
       focus: { ...focus, also: [{ type: 'Release', from: former }, ...also] },
     };
   }
-  if (past.steps('expire', previous.id).length === 0) return grant;
-  const obstacle = tellObstacles(world(), undefined, [former]) || tellObstacles(world(), former, [who]);
+  const [expiry] = past.steps('expire', previous.id);
+  if (expiry === undefined) return grant;
+  const held = past.prefix(expiry);
+  const wait = { past: held, since: held.countAt(lastExtension(held)) };
+  const obstacle = tellObstacles(world(), undefined, [former]) || tellHeldUp(world(), former, [who], wait);
   const isSameStore = previous.process === who;
   const fault = `the lease of ${former} expired`;
   const text = `${isSameStore ? 'The store' : 'The new leader'} had to wait until ${fault}. Now it ${settled}, with token ${token}.`;
@@ -175,6 +180,8 @@ function ofUsualDenial(at: AtStep<LeaseStep>, holder: string, since: number): Te
   const also = [...types.map((type) => ({ ...held, type })), ...exchange('Acquire', 'Deny', at)];
   return {
     text: joined([limit, `${settled}, so only it may write, and ${now}.`]),
+    plain: `The store keeps the lease for ${holder}, and ${now}.`,
+    assumes: [leaseEnd, stillValid],
     title: `${client} ${hasRenewed ? 'still waits' : 'is denied'}`,
     rule: mayGrant,
     weight: hasRenewed ? 'key' : 'turn',

@@ -119,7 +119,9 @@ export function waitsFor(who: ProcessId, world: World, { scenario, trace }: RunS
   const refusal = tellRefusal(who, trace);
   if (refusal && (hasToken || owner === who)) return { text: refusal };
   if (hasToken) return undefined;
-  const idle = { assumes: [leaseEnd, stillValid], plain: `${who} has no lease that it takes to be valid.` };
+  const grantee = lastStep('grant', trace)?.detail.client;
+  const subject = grantee && tokenOf(world, grantee) === 0 ? `The last grant was for ${grantee}, which` : who;
+  const idle = { assumes: [leaseEnd, stillValid], plain: `${subject} has no lease that it takes to be valid.` };
   return owner && owner !== who
     ? { ...idle, text: `${who} waits for the lease, which the store keeps for ${owner}.`, needs: [owner], via }
     : { ...idle, text: `${who} waits for a grant of the lease.`, needs: [resource] };

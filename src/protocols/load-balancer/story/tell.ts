@@ -9,8 +9,8 @@ import {
   stateIn,
   type Telling,
   tellObstacles,
-  type World,
 } from '../../../core/sim/define.ts';
+import { tellHeldUp, timedWait } from '../../common/held-up.ts';
 import { hasDrifted, tellOddTimeout } from '../../common/odd-timeout.ts';
 import { isForced } from '../../common/past-events.ts';
 import { backendOf, balancerIn, isFailure } from '../algorithm/balancer.ts';
@@ -126,7 +126,7 @@ function tellFinish(at: AtStep<Finish>): Telling | undefined {
     ]);
     return { text, title: `An error from ${server}`, weight };
   }
-  const cause = tellOddTimeout(event, world(), { scenario, trace: past }) ?? tellDelay(server, request, world());
+  const cause = tellOddTimeout(event, world(), { scenario, trace: past }) ?? tellDelay(server, request, at);
   return {
     text: joined([`Request ${request} to ${server} times out.`, cause]),
     title: `Timeout at ${server}`,
@@ -154,9 +154,12 @@ function tellRecovery({ past, detail: { request, server } }: AtStep<Finish>): Te
   };
 }
 
-function tellDelay(server: ProcessId, request: number, world: World): string {
+function tellDelay(server: ProcessId, request: number, at: Occasion): string {
+  const world = at.world();
+  // Requests and their answers both carry the number.
+  const isOwn = (send: number) => (at.past.extra(send) as Request).request === request;
   const queue = [...(stateIn(serverChart, world, server)?.queue ?? [])];
-  const obstacles = tellObstacles(world, BALANCER, [server]);
+  const obstacles = tellHeldUp(world, BALANCER, [server], { ...timedWait(at), isOwn });
   if (obstacles !== '') return obstacles;
   if (!queue.some((one) => one.request === request)) return `${BALANCER} sends ${CLIENT} an error.`;
   return `${server} is running, but has not finished it yet. Its queue holds ${count(queue.length, 'request')}.`;

@@ -172,14 +172,7 @@ function ofChoice({ who, event, detail, scenario, world, past, decided }: AtStep
   };
 }
 
-function ofSkip({
-  who,
-  event,
-  detail: { slot, command },
-  past,
-  decided,
-  departed,
-}: AtStep<Entry>): Telling | undefined {
+function ofSkip({ who, event, detail: { slot, command }, decided, departed }: AtStep<Entry>): Telling | undefined {
   if (departed(isNew, who)?.result === false)
     return {
       text: `${who} skips ${commandText(command)} in slot ${slot}.`,
@@ -197,7 +190,7 @@ function ofSkip({
   return {
     text: `A repeated request has put ${commandText(command)} into slot ${slot} too. ${settled}: it remembers each client’s last request.`,
     title: 'A retry is skipped',
-    weight: past.steps('lead').length === 1 ? 'key' : 'turn',
+    weight: 'key',
     phrases: { settled },
     rule: isNew,
     focus: { chain: 0, effects: false, also },

@@ -13,12 +13,13 @@ import {
   type World,
 } from '../../../core/sim/define.ts';
 import { type Cluster, clusterWait, leaderWork, roleIn, workingLeader } from '../../common/leader.ts';
+import { damageCount } from '../../common/request-words.ts';
 import { appliedWork } from '../../common/unapplied.ts';
-import { compareBallots } from '../../consensus/algorithm/ballot.ts';
+import { ballotText, compareBallots } from '../../consensus/algorithm/ballot.ts';
 import { hasEnoughAccepts, hasEnoughPromises, votesFor } from '../algorithm/leader.ts';
 import { stepsIn } from '../algorithm/messages.ts';
 import { server } from '../algorithm/server.ts';
-import { openSlots } from '../algorithm/state.ts';
+import { majorityOf, openSlots } from '../algorithm/state.ts';
 
 const NO_BALLOT = { round: 0, process: '' };
 
@@ -37,8 +38,27 @@ export function work(world: World, run: RunSoFar): readonly Work[] {
   return [...appliedWork(run, applied), leaderWork(clusterOf(world), run)];
 }
 
-export function measures(world: World): readonly Measure[] {
-  return [{ name: lastLeader, text: workingLeader(clusterOf(world)) ?? nobody }];
+export function measures(world: World, run: RunSoFar): readonly Measure[] {
+  return [
+    { name: lastLeader, text: workingLeader(clusterOf(world)) ?? nobody },
+    damageCount('chosen slots that a new leader treats as free', reopenedSlots(run)),
+  ];
+}
+
+/** A value is chosen once a majority has accepted it in one ballot. Every leader of a higher ballot must find it. */
+function reopenedSlots({ scenario, trace }: RunSoFar): number {
+  const leads = stepsIn('lead', trace).map(({ detail }) => detail);
+  const votes = new Map<string, Set<ProcessId>>();
+  const slots = new Set<number>();
+  for (const { process, detail } of stepsIn('accept', trace)) {
+    const { slot, ballot } = detail;
+    const key = `${slot} ${ballotText(ballot)}`;
+    const voters = (votes.get(key) ?? new Set<ProcessId>()).add(process);
+    votes.set(key, voters);
+    if (voters.size !== majorityOf(scenario.processes.length)) continue;
+    if (leads.some((lead) => lead.next <= slot && compareBallots(lead.ballot, ballot) > 0)) slots.add(slot);
+  }
+  return slots.size;
 }
 
 export function waitsFor(process: ProcessId, world: World, { trace }: RunSoFar): Wait | undefined {

@@ -125,7 +125,7 @@ function outageOf(world: World): Outage | undefined {
     return { text: 'No primary is running.', reason };
   }
   const { id, members } = primary;
-  const needs = `${id} needs ${quorumOf(primary)} copies of a write.`;
+  const needs = quorumOf(primary) > 1 && `${id} needs ${quorumOf(primary)} copies of a write.`;
   const reason = tellWrites(primary, world) || joined([needs, tellObstacles(world, id, members)]);
   return { text: 'Writes are blocked.', reason };
 }

@@ -10,8 +10,8 @@ import {
   stateIn,
   type Telling,
   type Trace,
-  tellObstacles,
 } from '../../../core/sim/define.ts';
+import { tellHeldUp, timedWait } from '../../common/held-up.ts';
 import { client, nextVersion, prefersAnswer, replyCounts, writesBack } from '../algorithm/client.ts';
 import { type Entry, entryText, hasSameTag, isNewer } from '../algorithm/entry.ts';
 import { isLeaf, ROOT } from '../algorithm/merkle.ts';
@@ -153,10 +153,11 @@ function ofLateWrite({ who, payload: { entry }, decided }: AtArrival<Detail<'ver
   };
 }
 
-function ofTimeout({ who, event, world }: AtEvent<'timer'>): Telling | undefined {
+function ofTimeout(at: AtEvent<'timer'>): Telling | undefined {
+  const { who, event, world } = at;
   const wait = event.timer === 'requestTimeout' ? waitsFor(who, world()) : undefined;
   if (wait === undefined || stateIn(client, world(), who)?.round?.tries === 1) return undefined;
-  const text = joined([wait.text, 'It asks again.', tellObstacles(world(), who, wait.needs ?? [])]);
+  const text = joined([wait.text, 'It asks again.', tellHeldUp(world(), who, wait.needs ?? [], timedWait(at))]);
   return {
     text,
     assumes: wait.assumes,

@@ -186,7 +186,7 @@ export type Of<Type extends RaftEvent['type']> = Extract<RaftEvent, { type: Type
 /** The kernel records and words this step. It is declared here so that the queries know its detail. */
 const role = (_: ProcessId, detail: { readonly role: string; readonly term: number }) => detail.role;
 
-export const { send, step, detailOf, lastReceived, payloadAt, stepAt, stepsIn } = vocabularyOf(messages, {
+export const { send, step, detailOf, lastReceived, lastSent, payloadAt, stepAt, stepsIn } = vocabularyOf(messages, {
   ...steps,
   role,
 });

@@ -1,6 +1,7 @@
 /** What a Raft cluster is for, how well it did, and what its processes wait for. */
 import { lastLeader, nobody, waitsForAnswer } from '#strings/cluster.ts';
 import {
+  eventsOfKind,
   type Measure,
   type OperationJob,
   operationJobs,
@@ -9,6 +10,7 @@ import {
   type ProcessId,
   type RunSoFar,
   statesIn,
+  type Trace,
   type Wait,
   type Work,
   type World,
@@ -18,6 +20,7 @@ import type { Instant } from '../../common/outages.ts';
 import { currentOperation } from '../../common/retries.ts';
 import { compactedIndex, lastIndex, termAt } from '../algorithm/log.ts';
 import { raftProcess } from '../algorithm/machine.ts';
+import { lastSent, payloadAt } from '../algorithm/messages.ts';
 import {
   configurationAt,
   configurationOf,
@@ -27,6 +30,7 @@ import {
   voterCount,
 } from '../algorithm/quorum.ts';
 import { hasEnoughCopies, isOfOwnTerm } from '../algorithm/replication.ts';
+import type { RaftContext } from '../algorithm/state.ts';
 import { votesOf } from '../figures/describe.ts';
 import * as strings from '../strings.ts';
 import { clusterOf, groupsIn, serverIn } from './cluster.ts';
@@ -68,7 +72,19 @@ export function measures(world: World, { trace }: RunSoFar): readonly Measure[] 
     ...(stale ? [harm(strings.staleCount, stale.length)] : []),
     { name: lastLeader, text: leader ? strings.inTerm(leader, serverIn(world, leader).term) : nobody },
     harm(strings.deposedCount, deposed, deposed < MANY_DEPOSED ? 0 : deposed),
+    harm(strings.ignoringCount, statesIn(raftProcess, world).filter((one) => ignoresCommit(one, trace)).length),
   ];
+}
+
+/** It is behind what its last accepted message called committed, with no crash since. No fault can cause that. */
+function ignoresCommit({ self, commitIndex }: RaftContext, trace: Trace): boolean {
+  const reply = lastSent('AppendEntriesReply', trace, ({ from, payload }) => from === self.id && payload.success);
+  if (reply === undefined) return false;
+  const { send, payload } = reply;
+  const told = Math.min(payloadAt('AppendEntries', trace, trace.cause(send))?.commit ?? 0, payload.match);
+  return (
+    commitIndex < told && !eventsOfKind(trace, 'crash').some((id) => id > send && trace.lane(id) === trace.lane(send))
+  );
 }
 
 export function waitsFor(process: ProcessId, world: World, { scenario, trace }: RunSoFar): Wait | undefined {

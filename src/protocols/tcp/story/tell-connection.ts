@@ -11,9 +11,9 @@ import {
   type ProcessId,
   type Telling,
   type Trace,
-  tellObstacles,
 } from '../../../core/sim/define.ts';
 import { triggerOf } from '../../../story/find-messages.ts';
+import { tellHeldUp, timedWait } from '../../common/held-up.ts';
 import { isCausedByTimer } from '../../common/past-events.ts';
 import { acknowledgesSyn } from '../algorithm/handle-segment.ts';
 import { quietTime, timeWait } from '../algorithm/lifecycle.ts';
@@ -43,12 +43,13 @@ export const tellConnection = narration<typeof messages, typeof steps>({
   },
 });
 
-function ofRepetition({ who, event, past, scenario, world, detail }: AtStep<Sent>): Telling | undefined {
+function ofRepetition(at: AtStep<Sent>): Telling | undefined {
+  const { who, event, past, scenario, world, detail } = at;
   if (!detail.again && !isCausedByTimer(past, event.id, 'retransmit')) return undefined;
   const what = detail.length > 0 ? 'data' : detail.flags === 'SYN ACK' ? 'SYN-ACK' : detail.flags.split(' ')[0];
   const text = joined([
     `${who} has no acknowledgement for its ${what}, and sends it again.`,
-    tellObstacles(world(), who, [peerOf(scenario, who) ?? who]),
+    tellHeldUp(world(), who, [peerOf(scenario, who) ?? who], timedWait(at)),
   ]);
   return { text, title: 'Sent again', weight: 'key', focus: LAST };
 }

@@ -55,7 +55,7 @@ export function workWith(databases: readonly NamedDatabase[], world: World, run:
         return job.status === 'refused' ? whyAborted(job, run) : undefined;
       },
     })),
-    tell: (tally) => tellWrites(tally, run),
+    tell: (tally) => tellUnheardCommits(tally, run) || tellWrites(tally, run),
     wait: 'The wait for one transaction',
   };
   return [locks, writes];
@@ -68,6 +68,20 @@ function tellWrites(tally: Tally, run: RunSoFar): string {
   const fate = endings(run).aborts.includes(txn) ? 'aborted' : 'interrupted';
   const done = `committed, with a retry after transaction ${txn} was ${fate}`;
   return tellAnswers(tally, 'write', { done, refused: 'aborted' });
+}
+
+/** A transaction can commit although its client never hears of that. */
+function tellUnheardCommits(tally: Tally, run: RunSoFar): string {
+  const { planned, done, refused } = tally;
+  if (done + refused === planned) return '';
+  const { decisions, aborts } = endings(run);
+  const decided = new Set(decisions.filter(({ process }) => !isCoordinator(process)).map(({ detail }) => detail.txn));
+  const begun = new Set(stepsIn('begin', run.trace).map(({ detail }) => detail.txn));
+  const commits = [...begun].filter((txn) => decided.has(txn) && !aborts.includes(txn)).length;
+  if (commits <= done) return '';
+  return planned === 1
+    ? 'The transaction committed, but got no answer.'
+    : `${tellWrites(tally, run)} In all, ${count(commits, 'transaction')} committed.`;
 }
 
 /** One for each transaction, from its first yes to the last decision. Nothing is owed to a database that is down. */

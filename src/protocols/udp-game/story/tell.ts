@@ -1,15 +1,8 @@
 /** Tells which snapshot was lost or late, and how old the picture is because of it. */
 
 import { count, inMs, joined } from '../../../core/base/words.ts';
-import {
-  type AtEvent,
-  type AtStep,
-  narration,
-  stateIn,
-  statesIn,
-  type Telling,
-  tellObstacles,
-} from '../../../core/sim/define.ts';
+import { type AtEvent, type AtStep, narration, stateIn, statesIn, type Telling } from '../../../core/sim/define.ts';
+import { tellHeldUp } from '../../common/held-up.ts';
 import { hasJustResumed } from '../../common/past-events.ts';
 import { type messages, payloadAt, type steps, stepsIn } from '../algorithm/messages.ts';
 import { isNewer, player } from '../algorithm/player.ts';
@@ -38,7 +31,8 @@ function ofFreeze({ who, event, world, past }: AtEvent<'send'>): Telling | undef
   const overdue = event.at - last.at - stallTime(world());
   if (overdue < 0 || overdue >= state.options.inputs) return undefined;
   const text = `The picture of ${who} has stood still at snapshot ${state.shown} for ${inMs(event.at - last.at, 0)}.`;
-  return { title: `${who} is frozen`, text: joined([text, tellObstacles(world(), who, [state.server])]) };
+  const obstacles = tellHeldUp(world(), who, [state.server], { past, since: last.id });
+  return { title: `${who} is frozen`, text: joined([text, obstacles]) };
 }
 
 function ofJumpBack({ who, past, decided, detail }: AtStep<{ readonly number: number }>): Telling | undefined {
