@@ -111,7 +111,9 @@ function* blameCovering(run: Simulation, effects: Map<number, FaultEffect>, allo
   for (const fault of causes) {
     const own =
       fault === faults[0] ? effect : yield* effectOf(run, [fault, ...faults.filter((one) => one !== fault)], allowance);
-    const joint = withResult(own, causes.length > 1 && strings.ofCovering(causes.length), own.result);
+    // The figure of a harm is compared with the run that lacks them all.
+    const { length } = own.kind === 'harm' ? faults : causes;
+    const joint = withResult(own, length > 1 && strings.ofCovering(length), own.result);
     effects.set(fault, {
       fault,
       ...joint,
