@@ -5,6 +5,15 @@ import { runText, textOf } from '../support/gallery-run.ts';
 
 it.each([
   [
+    'a real silence under a timeout that is never reset',
+    `ping-heartbeat seed=3 duration=4s
+title "A crash is noticed one timeout late"
+@1s..2.5s crash S3
+rule restarts-timeout "false"`,
+    /No heartbeat from Node 3/,
+    /Node 2 suspects Node 3. Node 3 has indeed/,
+  ],
+  [
     'a page that only seems loaded',
     textOf('head-of-line-blocking/no-de-duplication'),
     /takes the page for loaded/,

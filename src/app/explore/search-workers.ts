@@ -19,7 +19,7 @@ interface SearchWorkers {
   endAllBut(kept: CallWorker<ExploreApi> | undefined): void;
 }
 
-/** `signal` ends them all. */
+/** Each starts with its first call, since a kept run needs only one. `signal` ends them all. */
 export function startSearchWorkers(
   signal: AbortSignal,
   onProgress: (progress: ExploreProgress) => void = () => {},
@@ -28,7 +28,12 @@ export function startSearchWorkers(
     const own = new AbortController();
     signal.addEventListener('abort', () => own.abort());
     const options = { signal: own.signal, onProgress };
-    return { own, call: connectWorker<ExploreApi, ExploreProgress>(startWorker('explore'), options) };
+    let connected: CallWorker<ExploreApi> | undefined;
+    const call: CallWorker<ExploreApi> = (ask) => {
+      connected ??= connectWorker<ExploreApi, ExploreProgress>(startWorker('explore'), options);
+      return connected(ask);
+    };
+    return { own, call };
   };
   const first = start();
   const count = Math.min(navigator.hardwareConcurrency || 1, MAX_WORKERS);

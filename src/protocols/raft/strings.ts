@@ -238,7 +238,7 @@ export const titleOldEntry = 'An old entry waits';
 export const hasVotes = (process: string, count: number, all: number) =>
   `${process} has ${count} of the ${all} votes that it needs.`;
 export const needsCopies = (process: string, count: number, index: number) =>
-  `${process} waits for ${count} more of the servers to confirm entry ${index}.`;
+  `By its own count, ${process} needs ${count} more of the servers to confirm entry ${index}.`;
 export const needsOwnEntry = (process: string, index: number) =>
   `${process} can commit entry ${index} only with a later entry of its own term.`;
 export const inTerm = (process: string, term: number) => `${process} (term ${term})`;

@@ -1,5 +1,6 @@
 /** The effects of a run's faults, and of the edit that led to the run. */
 
+import { oneRunOnly } from '#strings/effects.ts';
 import { isSame } from '../../core/base/is-same.ts';
 import type { Pieces } from '../../core/base/pieces.ts';
 import { hasDeparted } from '../../core/sim/changes/first-departures.ts';
@@ -10,7 +11,7 @@ import { extraRun } from '../extra-run.ts';
 import { compareRuns } from './compare-runs.ts';
 import type { Effect, FaultEffect } from './effect.ts';
 import { faultEffects } from './fault-effects.ts';
-import { tellEffect } from './tell-effect.ts';
+import { plainEffect, tellEffect } from './tell-effect.ts';
 
 export interface AllEffects {
   readonly faults: readonly FaultEffect[];
@@ -29,10 +30,10 @@ export function* editEffect(run: Simulation, scenario: Scenario): Pieces<Effect 
   if (isTold || hasOtherClients || run.status !== 'finished' || run.overflow) return undefined;
   const before = yield* extraRun(run, { ...scenario, duration: run.scenario.duration });
   if (before === undefined) return undefined;
-  const effect = yield* tellEffect(run, before, [], yield* compareRuns(run, before, { mayImprove: true }));
-  // One run cannot speak for a changed rule.
+  const compared = yield* compareRuns(run, before, { mayImprove: true });
+  // One run can speak against a changed rule, but not for it.
   const isNewRule = hasDeparted(run) && !isSame(run.scenario.rules, scenario.rules);
-  return isNewRule && ['same', 'better', 'faster'].includes(effect.verdict)
-    ? { ...effect, verdict: 'undecided' }
-    : effect;
+  if (isNewRule && ['absorbed', 'better'].includes(compared.kind))
+    return { ...plainEffect('unknown', oneRunOnly), verdict: 'undecided' };
+  return yield* tellEffect(run, before, [], compared);
 }

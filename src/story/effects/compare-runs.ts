@@ -119,7 +119,7 @@ function* compareWork(
   return {
     kind: 'absorbed',
     verdict: verdictOfEqual(now, other, mayImprove),
-    result: joined([!isBroken(now) && change?.text, rest]),
+    result: joined([!isBroken(now) && now.told?.result !== 'harm' && change?.text, rest]),
     evidence: change?.kind === 'faster' ? undefined : change?.evidence,
   };
 }

@@ -59,8 +59,9 @@ function isNeverDone(entry: Entry, { later }: Account, other: Account): boolean 
   const failed = countIn(entry, later ? ['refused', 'abandoned', 'waiting'] : ['refused', 'abandoned']);
   const peer = peerOf(entry, other);
   const usual = countIn(peer, ['refused', 'abandoned', 'waiting']);
-  if (entry.work.isOngoing || peer === undefined) return failed > 2 * usual;
-  return failed > usual && countIn(peer, ['done']) > countIn(entry, ['done']);
+  const [done = 0, usuallyDone = 0] = [entry, peer].map((one) => countIn(one, ['done']));
+  if (entry.work.isOngoing || !peer) return failed > 2 * usual || (failed > 0 && 2 * done < usuallyDone);
+  return failed > usual && done < usuallyDone;
 }
 
 function costBeside(now: Account, before: Account): Loss | undefined {

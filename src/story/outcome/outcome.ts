@@ -59,7 +59,10 @@ function* conclude(run: Simulation): Pieces<Outcome> {
     // After an edit, the protocol's harm need not be the one that breaks the claim.
     const finding = said === told && originOf(run).isEdited ? ofBroken(run) : '';
     const text = firstThatFits(run, [said.text, finding], [said.text]);
-    ending = { ...said, text: joined([text, (yield* findAssumptionNotes(run)).get(broken.claim)]), result: 'broken' };
+    const loss = yield* lossBeside(run, yield* originalRun(run));
+    const more = loss?.kind === 'work' && !text.includes(loss.fact) ? [loss.fact, loss.comparison] : [];
+    const note = (yield* findAssumptionNotes(run)).get(broken.claim);
+    ending = { ...said, text: firstThatFits(run, [text, note, ...more], [text, note]), result: 'broken' };
   } else if (run.overflow) {
     ending = { text: run.overflow.translation ?? run.overflow.message, result: 'open' };
   } else if (run.status === 'finished') {

@@ -166,8 +166,7 @@ function ofMessage(search: Search, send: EventId): Hit | undefined {
     return { ...hit(joined([strings.arrivesAgain(timeText(at), message), then]), copy), at };
   }
   if (fate === undefined) return hit(strings.arrivesAfterEnd(message));
-  if (trace.kind(fate) === 'lost')
-    return hit(joined([fault.kind === 'delay' && strings.isHeldUp, tellLost(run, fate)]));
+  if (trace.kind(fate) === 'lost') return hit(tellLost(run, fate));
   const time = timeText(trace.at(fate));
   if (fault.kind === 'drop' && trace.streams) return hit(strings.isRetransmitted(message, time));
   const before = usual === undefined ? time : timeText(other.run.trace.at(usual));

@@ -38,8 +38,7 @@ export const savesClaim = (finding: string) => `Without it, a claim would break 
 export const withIt = (text: string) => `With it: ${text}`;
 
 export const stillGoesWrong = 'The run still does not end well.';
-export const ofCovering = (count: number) =>
-  `Taking back only this fault is not enough. Together, ${count} faults do this:`;
+export const ofCovering = (count: number) => `Together, ${count} faults do this:`;
 export const faultAt = (title: string, time: string) => `“${title}” (${time})`;
 export const standsIn = (faults: readonly string[]) =>
   `Without ${list(faults)}, it would have done the same kind of damage.`;
@@ -79,3 +78,4 @@ export const optionIsCapped = (limit: number) =>
   `Both values count as ${limit}, the most that this run’s processes allow.`;
 export const goalNeedsIt = 'Without it, the run does not reach the goal.';
 export const goalWithoutIt = 'Without it, the run reaches the goal.';
+export const oneRunOnly = 'The run differs, but it does not show whether the changed rule is safe.';

@@ -3,7 +3,6 @@ import { list } from '../language.ts';
 
 export const neverArrives = (message: string) => `${message} does not arrive either way.`;
 export const arrivesAfterEnd = (message: string) => `${message} has not arrived when the run ends.`;
-export const isHeldUp = 'The delay keeps the message on its way for too long.';
 export const arrivesLate = (message: string, time: string, before: string) =>
   `${message} arrives at ${time} instead of ${before}.`;
 export const arrivesAgain = (time: string, message: string) => `At ${time}, ${message} arrives again.`;

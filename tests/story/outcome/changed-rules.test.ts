@@ -58,3 +58,24 @@ describe('a sentence under a changed rule', () => {
 it('does not call a rule true when its check is left out', () => {
   expect(departuresOf(runText('raft duration=1ms\nrule one-vote "true"'))[0].text).toMatch(/” is no longer checked\.$/);
 });
+
+it('tells undone work beside a broken claim', () => {
+  const run = runText(`raft clients=2 seed=42 duration=8s
+title "CAP: answer what you have"
+set reads=pinned-follower
+@1s..7.5s every=200ms C1 write x
+@1.1s..7.5s every=200ms C2 read x
+@3s..5.5s partition S1,S2,C2/S3,S4,S5,C1
+rule later-term "(max(term, currentTerm) != 0)"`);
+  expect(outcomeOf(run).text).toMatch(/A claim is broken.*got an answer.*original rules/);
+});
+
+it('is red if ongoing work never begins, although the original stops later too', () => {
+  const run = runText(`fencing seed=3 duration=5s
+title "The store forgets its tokens and starts again at 1"
+@1.3s..1.4s crash K1
+initial K1 token=32
+break forget-grants
+rule may-grant "(not (request >= 1))"`);
+  expect(outcomeOf(run).result).toBe('broken');
+});

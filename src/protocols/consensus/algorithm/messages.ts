@@ -41,8 +41,7 @@ export const steps = {
   propose: (who: ProcessId, { ballot, value, adopted }: Proposal & { readonly adopted: Ballot | null }) =>
     `${who} proposes ${value} in ballot ${ballotText(ballot)}${adopted === null ? '' : `; a promise reported ballot ${ballotText(adopted)}`}`,
   accept: (who: ProcessId, { ballot, value }: Proposal) => `${who} accepts ${value} in ballot ${ballotText(ballot)}`,
-  decide: (who: ProcessId, { ballot, value }: Proposal) =>
-    `${who} decides ${value}, chosen in ballot ${ballotText(ballot)}`,
+  decide: (who: ProcessId, { ballot, value }: Proposal) => `${who} decides ${value} in ballot ${ballotText(ballot)}`,
   'give-up': (who: ProcessId) => `${who} gives up; whether its value is chosen stays unknown`,
 };
 

@@ -298,7 +298,7 @@ function ofCut({ who, detail: { values, offset }, decided }: AtStep<Records>): T
   const isBlind = decided(firstCut)?.departs;
   const text = isBlind
     ? `${fault}: it cuts its log at its own high watermark, without asking the leader.`
-    : `${fault}: its copy is from an earlier leader’s epoch. From offset ${offset} on, it must take the log of the new leader.`;
+    : `${fault}, written under an earlier leader. From offset ${offset} on, it must take the log of the new leader.`;
   const rule = isBlind ? firstCut : cutOffset;
   return { text, title: `${who} drops ${valuesText(values)}`, weight: 'key', phrases: { fault }, rule, focus: ARRIVAL };
 }

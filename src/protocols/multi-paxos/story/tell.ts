@@ -158,7 +158,7 @@ function ofChoice({ who, event, detail, scenario, world, past, decided }: AtStep
   const choice = { rule: hasEnoughAccepts, despite: [isNew], focus };
   if (hole < slot) {
     const fault = `slot ${hole} is still open`;
-    const text = `${now}, so ${settled}. It cannot be applied: ${fault}.`;
+    const text = `${now}, so ${settled}. ${who} cannot apply it: in its log, ${fault}.`;
     return { ...choice, text, title: `Slot ${slot} must wait`, weight: 'key', phrases: { now, settled, fault } };
   }
   const isPoint = scenario.faults.length === 0 && slot > 1 && isAsked;

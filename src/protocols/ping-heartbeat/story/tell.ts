@@ -13,6 +13,7 @@ import {
 } from '../../../core/sim/define.ts';
 import { partitionedLinks } from '../../../draw/scene/partitions.ts';
 import { fateOf, findMessages } from '../../../story/find-messages.ts';
+import { timedWait } from '../../common/held-up.ts';
 import { tellOddTimeout } from '../../common/odd-timeout.ts';
 import {
   type Detector,
@@ -53,6 +54,14 @@ function ofIgnored({ who, from, decided }: AtArrival<unknown>): Telling | undefi
   };
 }
 
+/** Whether a message of the suspect has arrived since the timer was set. */
+function hasHeardMeanwhile(at: AtStep<About>): boolean {
+  const { past, since } = timedWait(at);
+  for (let id = past.next('receive', since + 1); id < past.length; id = past.next('receive', id + 1))
+    if (past.lanes[past.from(id)] === at.detail.process && past.lanes[past.lane(id)] === at.who) return true;
+  return false;
+}
+
 function ofSuspicion(at: AtStep<About>): Telling | undefined {
   const { who, event, scenario, past, world, departed } = at;
   const subject = at.detail.process;
@@ -69,7 +78,7 @@ function ofSuspicion(at: AtStep<About>): Telling | undefined {
       : { title: strings.isSuspected(subject), weight: 'harm' };
   const odd = tellOddTimeout(event, world(), { scenario, trace: past });
   if (odd !== undefined) return { ...moment, text: strings.tellOddTimeout(odd, subject, verdict) };
-  if (state.peers[subject]?.arrivals !== 0 && (departed(restartsTimeout, who) ?? departed(pongSettles, who)))
+  if (hasHeardMeanwhile(at) && (departed(restartsTimeout, who) ?? departed(pongSettles, who)))
     return {
       ...moment,
       text: strings.tellOldDeadline(who, subject, verdict),

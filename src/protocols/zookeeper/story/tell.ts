@@ -106,7 +106,7 @@ function ofStop({ who, event, world, scenario: { processes } }: Occasion): Telli
   const client = clientIn(world(), who);
   if (!client?.node || !hasNode(newestTree(world()), client.node)) return undefined;
   const text = `${fault}${client.phase === 'holding' ? ' while holding the lock' : ''}, and the heartbeats stop. The node ${client.node} is still in the queue.`;
-  return { text, phrases: { fault } };
+  return { text, assumes: [pingInterval], phrases: { fault } };
 }
 
 function ofSecondCreate({ who, world }: Occasion): Telling | undefined {
