@@ -17,7 +17,7 @@ it.each([
     'The promises report red, which may have won already. P2 ignores it and proposes its own blue.',
   ],
   ['consensus', 'invent-value', 'A majority has promised. P1 proposes P1’s guess, which no client has requested.'],
-  ['consensus', 'minority-quorum', 'Only 1 of 3 acceptors promised. P1 needs 2, but proposes red.'],
+  ['consensus', 'minority-quorum', 'P1 has a promise from only 1 of 3 acceptors. It needs 2, but proposes red.'],
   ['two-phase-commit', 'ignore-a-no', 'Only S1 and S2 voted yes. T1 commits all the same, although'],
   ['two-phase-commit', 'forget-decision', 'It tells them to commit, but writes nothing to disk.'],
   ['lease', 'store-forgets', 'K1 crashes. It forgets what it has granted.'],

@@ -67,7 +67,9 @@ describe('atomic commit', () => {
   });
 
   it('tells a commit that the coordinator knows nothing of', () => {
-    expect(ending(HEAD, WRITE, '@100ms..1.5s crash T1', `rule in-doubt "'commit'"`)).toContain('has forgotten it');
+    expect(ending(HEAD, WRITE, '@100ms..1.5s crash T1', `rule in-doubt "'commit'"`)).toContain(
+      'coordinator has no record of it',
+    );
   });
 
   it.each([

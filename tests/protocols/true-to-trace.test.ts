@@ -5,6 +5,29 @@ import { runText, textOf } from '../support/gallery-run.ts';
 
 it.each([
   [
+    'no wait for a read that is answered',
+    `chain clients=2 duration=6.7s
+title "A restarted server joins as the new tail"
+@300ms..6.4s every=50ms C1 write x
+@310ms..6.4s every=60ms C2 read x
+@1s..2.5s crash S1
+@2.53s..5.03s pause S1`,
+    /5030 ms/,
+    /5030 ms.*\n.*A read of Client 2 must wait/,
+  ],
+  [
+    'no stop of a sender that ignores the window',
+    `tcp-flow duration=12s
+title "The sender ignores the receive window"
+network delay=10ms
+set buffer=60 readEvery=150ms readBytes=10
+@6s partition S2/S1
+@6s..10s crash S1
+break ignore-the-window`,
+    /Outcome|broken/,
+    /must stop/,
+  ],
+  [
     'a real silence under a timeout that is never reset',
     `ping-heartbeat seed=3 duration=4s
 title "A crash is noticed one timeout late"

@@ -12,7 +12,7 @@ export const appends = (who: string, command: string, index: number) =>
 export const applies = (who: string, replayed: boolean, index: number, command: string) =>
   `${who} ${replayed ? 'replays' : 'applies'} index ${index}: ${command}`;
 export const alreadyApplied = (who: string, command: string, index: number) =>
-  `${who} has already applied ${command}, at index ${index} again`;
+  `${who} takes ${command} at index ${index} for a repeat, and skips it`;
 export const givesUp = (who: string) => `${who} gives up; whether its command takes effect stays unknown`;
 
 export const appliedBadge = (count: number) => `applied ${count}`;

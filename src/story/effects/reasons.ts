@@ -37,9 +37,6 @@ function ofNothing(run: Simulation, fault: Fault): string | undefined {
     case 'partition':
     case 'isolate':
       return strings.noTraffic;
-    case 'crash':
-    case 'pause':
-      return strings.wouldBeIdle(fault.process);
     case 'drop':
     case 'delay':
       if (!run.trace.streams) return undefined;

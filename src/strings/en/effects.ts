@@ -29,7 +29,6 @@ export const timersIgnoreJumps = 'Timers use the monotonic clock, which does not
 export const noTimerFires = (process: string) =>
   `No timer of ${process} fires at another time, and its clock changes none of its messages.`;
 export const noTraffic = 'No message crosses those links in that time.';
-export const wouldBeIdle = (process: string) => `${process} would have done nothing in that time.`;
 export const onlyWithOthers = 'It has this effect only together with the run’s other faults.';
 export const outOfService = 'A new request would get no answer.';
 export const avoidsDamage = 'It hides what goes wrong in this run.';
@@ -78,4 +77,4 @@ export const optionIsCapped = (limit: number) =>
   `Both values count as ${limit}, the most that this run’s processes allow.`;
 export const goalNeedsIt = 'Without it, the run does not reach the goal.';
 export const goalWithoutIt = 'Without it, the run reaches the goal.';
-export const oneRunOnly = 'The run differs, but it does not show whether the changed rule is safe.';
+export const oneRunOnly = 'This run cannot show that the changed rule is safe.';

@@ -23,11 +23,21 @@ export function ofQuery({ who, detail }: AtStep<{ readonly key: string }>): Tell
 }
 
 /** A read that its server may not answer. */
-export function ofWaitingRead({ who, payload, world, decided }: AtArrival<{ client: ProcessId }>): Telling | undefined {
+export function ofWaitingRead({
+  who,
+  payload,
+  world,
+  decided,
+  past,
+  event,
+}: AtArrival<{ client: ProcessId }>): Telling | undefined {
   const rule = [isCaughtUp, hasLease].find((one) => decided<unknown, boolean>(one)?.result === false);
   const state = rule && serverIn(world(), who);
   const reason = state && (rule === hasLease ? tellNoLease : tellUnready)(state, world());
   if (!reason) return undefined;
+  // After a pause, a server finds requests that another has answered meanwhile.
+  const sentAt = past.at(past.cause(event.id));
+  if (past.operations.some((one) => one.client === payload.client && (one.return ?? 0) > sentAt)) return undefined;
   const text = `A read of ${payload.client} must wait. ${reason}`;
   return { text, rule, title: 'A read must wait', phrases: { fault: 'must wait' }, focus: { chain: 1 } };
 }

@@ -81,7 +81,7 @@ function ofProposal(at: AtStep<Proposed>): Telling | undefined {
   };
   const majority = majorityOf(acceptors.length);
   if (promises.length < majority) {
-    const text = `Only ${promises.length} of ${acceptors.length} acceptors promised. ${who} needs ${majority}, but proposes ${value}.`;
+    const text = `${who} has a promise from only ${promises.length} of ${acceptors.length} acceptors. It needs ${majority}, but proposes ${value}.`;
     return { ...proposes, text, rule: hasEnoughPromises, despite: [hasEnoughPromises] };
   }
   const now = 'A majority has promised';

@@ -248,9 +248,10 @@ function ofOverrun({ who, world, departed, detail }: AtStep<Sent>): Telling | un
   };
 }
 
-function ofClosedWindow({ who, from, payload, world, past }: AtArrival<Segment>): Telling | undefined {
+function ofClosedWindow({ who, from, payload, world, past, departed }: AtArrival<Segment>): Telling | undefined {
   const end = payload.window === 0 ? stateIn(tcpProcess, world(), who) : undefined;
   if (end === undefined || end.send.edge > end.send.una || end.send.una > end.total) return undefined;
+  if (departed(obeysWindow, who)) return undefined;
   const stop = { title: `${who} must stop`, rule: usableWindow };
   if (stateIn(tcpProcess, world(), from)?.receive.unread.length !== end.settings.buffer)
     return { ...stop, text: `An ack of ${from} reports room 0, so ${who} must not send.`, focus: LAST };

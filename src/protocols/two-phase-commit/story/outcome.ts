@@ -40,7 +40,7 @@ export function outcomeWith(databases: readonly NamedDatabase[], run: RunSoFar):
   const unknown = forgottenTransactions(run.trace).find((txn) => commits.includes(txn));
   if (unknown)
     return harm(
-      `Transaction ${unknown} was committed, but the coordinator has forgotten it. So a retry can write the same value again.`,
+      `Transaction ${unknown} was committed, but the coordinator has no record of it. So a retry can write the same value again.`,
     );
   if (decisions.length === 0)
     return { result: 'open', text: 'No transaction has been decided.', safe: 'Nothing is decided.' };
