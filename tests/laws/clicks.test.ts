@@ -3,6 +3,7 @@
 import { describe, expect, it } from 'vitest';
 import { atOnce } from '../../src/core/base/at-once.ts';
 import { printText } from '../../src/core/scenario/print.ts';
+import { eventsOfKind } from '../../src/core/sim/define/work.ts';
 import { passingWorld, runToEnd } from '../../src/core/sim/engine/simulation.ts';
 import { explainRun } from '../../src/node/api/explain.ts';
 import { editEffect } from '../../src/story/effects/all-effects.ts';
@@ -60,8 +61,17 @@ function expectTrueHealings(run, { moments }) {
 function expectEffectOfLastClick(run, { effects }) {
   const { fault, kind, together = [fault], standIns = [] } = effects.at(-1);
   const without = runToEnd(withoutFaults(run.scenario, [...together, ...standIns]), run.protocol);
-  expect(kind === 'broken').toBe(brokenClaims(run).some((claim) => !brokenClaims(without).includes(claim)));
+  if (brokenClaims(run).some((claim) => !brokenClaims(without).includes(claim))) expect(kind).toBe('broken');
+  else if (kind === 'broken') expect(breaksOnlyAfterLaterFault(run, without)).toBe(true);
   if (kind === 'none') expectSameVerdictsAndWork(run, without);
+}
+
+/** A later fault excuses no earlier breach. */
+function breaksOnlyAfterLaterFault(run, { trace, verdicts }) {
+  const times = eventsOfKind(trace, 'fault').map((id) => trace.at(id));
+  return run.verdicts.some(
+    ({ holds, at }, place) => holds === false && times.some((time) => at < time && time <= verdicts[place].at),
+  );
 }
 
 function expectSameVerdictsAndWork(run, other) {

@@ -61,4 +61,4 @@ export const steps = {
 };
 
 export type Of<Type extends keyof typeof messages> = Extract<EventsOf<typeof messages>, { type: Type }>;
-export const { send, step, stepOf, stepAt, stepsIn, lastStep, messageOf } = vocabularyOf(messages, steps);
+export const { send, step, stepOf, stepAt, stepsIn, lastStep, messageOf, payloadAt } = vocabularyOf(messages, steps);

@@ -23,6 +23,7 @@ import {
   type messages,
   type Phase,
   type PhaseChange,
+  payloadAt,
   type Request,
   type steps,
   stepsIn,
@@ -156,8 +157,8 @@ function tellRecovery({ past, detail: { request, server } }: AtStep<Finish>): Te
 
 function tellDelay(server: ProcessId, request: number, at: Occasion): string {
   const world = at.world();
-  // Requests and their answers both carry the number.
-  const isOwn = (send: number) => (at.past.extra(send) as Request).request === request;
+  const isOwn = (send: number) =>
+    (payloadAt('Request', at.past, send) ?? payloadAt('Reply', at.past, send))?.request === request;
   const queue = [...(stateIn(serverChart, world, server)?.queue ?? [])];
   const obstacles = tellHeldUp(world, BALANCER, [server], { ...timedWait(at), isOwn });
   if (obstacles !== '') return obstacles;
