@@ -180,7 +180,7 @@ function ofDamage(one: Account, other: Account, broken = onlyBrokenIn(one, other
 
 /** A fault that breaks the same claim later in the other run does not excuse this breach. */
 function ofEarlierBreach(now: Account, other: Account): Found | undefined {
-  // A missed deadline is noted at the next fault, which says nothing about its time.
+  // `judgedBeforeFaults` dates a verdict at a fault, so such a time does not show an earlier breach.
   const broken = now.run.verdicts.find(
     ({ holds, at }) => holds === false && now.run.scenario.faults.every((one) => one.at !== at && endOf(one) !== at),
   );

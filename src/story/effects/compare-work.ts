@@ -79,7 +79,7 @@ type JobPair = readonly [now: Job, before: Job];
 /** For each kind of work, the wait that has changed most. */
 export function changedWaits(now: Account, other: Account): readonly Change[] {
   const { run } = now;
-  // Where the delays are what has changed, they are no noise. A changed rule gets less benefit of the doubt too.
+  // Where the delays are what has changed, they are no noise. A changed rule gets a smaller margin too.
   const isSameNetwork = isSame(run.scenario.network.delay, other.run.scenario.network.delay);
   const isSameRules = isSame(run.scenario.rules, other.run.scenario.rules);
   const isLonger = (wait: Micros, usual: Micros) =>

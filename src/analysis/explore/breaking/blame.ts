@@ -59,7 +59,7 @@ export function isSure({ scenario, rank, hit: { target, simulation } }: Failure)
   const { needed, most } = rank === RANK.stall ? SEEDS.stall : SEEDS.cost;
   const isClaim = target.kind === 'claim';
   const duration = Math.min(scenario.duration + (isClaim ? MORE_TIME : 0), MAX_DURATION);
-  // An account looks beyond the end by itself, so a loss needs no second run with its own seed.
+  // Undone work and costs were judged with extra time already, so the scenario's own seed counts as shown.
   let shown = isClaim ? 0 : 1;
   for (let tried = shown; shown < needed; tried += 1) {
     const other = { ...scenario, seed: (scenario.seed + tried) >>> 0 };
