@@ -1,6 +1,6 @@
 /**
  * Makes the first load a small entry and one large file, `lab`, which are fetched together. The player and the workbench
- * are one file each (docs/adr/responsiveness.md).
+ * are one file each (docs/dev/adr/responsiveness.md).
  */
 import { readFileSync } from 'node:fs';
 import type { Plugin } from 'vite';

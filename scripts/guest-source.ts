@@ -1,4 +1,4 @@
-/** Bundles `src/sandbox/guest` into the text that the sandbox's interpreter evaluates (docs/adr/sandbox.md). */
+/** Bundles `src/sandbox/guest` into the text that the sandbox's interpreter evaluates (docs/dev/adr/sandbox.md). */
 import { fileURLToPath } from 'node:url';
 import { build, type Plugin, type Rolldown } from 'vite';
 

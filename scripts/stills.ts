@@ -1,4 +1,4 @@
-/** Draws stills to look at: `npm run -s stills -- dns/walk@232 rpc --out FILE.png`. See docs/drawing-a-protocol.md. */
+/** Draws stills to look at: `npm run -s stills -- dns/walk@232 rpc --out FILE.png`. See docs/dev/drawing-a-protocol.md. */
 
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';

@@ -1,4 +1,4 @@
-// `npm run translate -- fr`: puts into src/strings/fr what is still to be translated; docs/translating.md explains it.
+// `npm run translate -- fr`: puts into src/strings/fr what is still to be translated; docs/dev/translating.md explains it.
 // `npm run translate -- fr links links/from-datagrams-to-streams` adds a protocol with its topic, and a lesson.
 import { join } from 'node:path';
 import { runnerImport } from 'vite';

@@ -4,7 +4,7 @@ import { resolve } from 'node:path';
 import { expect, it } from 'vitest';
 
 const read = (path: string) => readFileSync(resolve(import.meta.dirname, '..', path), 'utf8');
-const blocks = [...read('docs/adding-a-protocol.md').matchAll(/^```tsx?\n(?:\/\/ (\S+)\n)?(.*?)^```/gms)].map(
+const blocks = [...read('docs/dev/adding-a-protocol.md').matchAll(/^```tsx?\n(?:\/\/ (\S+)\n)?(.*?)^```/gms)].map(
   ([, file = 'a file that it does not name', code = '']) => ({ file, code }),
 );
 

@@ -1,4 +1,4 @@
-/** Every protocol's folder has the same few names, and its story rests on evidence (docs/adding-a-protocol.md). */
+/** Every protocol's folder has the same few names, and its story rests on evidence (docs/dev/adding-a-protocol.md). */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { describe, expect, it } from 'vitest';

@@ -280,7 +280,11 @@ describe('the docs', () => {
   }
 
   it('exist wherever code or docs name one', () => {
-    expect(missing(files, /(?<![\w/-])(docs\/[\w./-]*\w)/g)).toEqual([]);
+    // These are never edited, so they name the page on rules where it was at their release.
+    const frozen = ['homework', 'questions'].map(
+      (name) => `tests/released/${name}.test.ts: ${join('docs', 'rules.md')}`,
+    );
+    expect(missing(files, /(?<![\w/-])(docs\/[\w./-]*\w)/g)).toEqual(frozen);
   });
 
   it('link only to files that exist', () => {

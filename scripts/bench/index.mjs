@@ -1,4 +1,4 @@
-// npm run bench -- [NAME…] [--beside COMMIT-OR-FOLDER] [--turns N]: see docs/benchmarks.md.
+// npm run bench -- [NAME…] [--beside COMMIT-OR-FOLDER] [--turns N]: see docs/dev/benchmarks.md.
 import { execFileSync } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync } from 'node:fs';
 import { homedir } from 'node:os';

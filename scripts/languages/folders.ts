@@ -1,4 +1,4 @@
-/** The locations of English texts and their translations (see docs/translating.md). */
+/** The locations of English texts and their translations (see docs/dev/translating.md). */
 import { createHash } from 'node:crypto';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';

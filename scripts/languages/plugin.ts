@@ -1,4 +1,4 @@
-/** Gives every English text its key, and the page a catalog to look it up in (docs/adr/languages.md). */
+/** Gives every English text its key, and the page a catalog to look it up in (docs/dev/adr/languages.md). */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { normalizePath, type Plugin } from 'vite';

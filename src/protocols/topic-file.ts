@@ -1,4 +1,4 @@
-/** The text of a topic's page: lines of `field: value` (docs/runs-and-topics.md). */
+/** The text of a topic's page: lines of `field: value` (docs/dev/runs-and-topics.md). */
 import { StrictFields } from '../core/base/fields.ts';
 import { fail, ok, okUnless, type Result } from '../core/base/result.ts';
 import { MAP_FAULTS, type MapFault } from '../story/map/map-figure.ts';

@@ -1,6 +1,6 @@
 /**
  * The sandbox's entry point: turns the code in a scenario into a protocol, or into claims about another protocol. Await
- * `loadInterpreter` first; everything else is synchronous (docs/adr/sandbox.md).
+ * `loadInterpreter` first; everything else is synchronous (docs/dev/adr/sandbox.md).
  */
 import type { DataTree } from '../core/base/data-tree.ts';
 import type { Problem } from '../core/base/result.ts';

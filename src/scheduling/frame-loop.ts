@@ -1,4 +1,4 @@
-/** The page's only animation-frame loop. It runs while it has listeners (docs/adr/responsiveness.md). */
+/** The page's only animation-frame loop. It runs while it has listeners (docs/dev/adr/responsiveness.md). */
 
 /** `elapsedMs`: real time since the previous frame; 0 in the first frame after the loop was idle. */
 export type FrameListener = (elapsedMs: number) => void;

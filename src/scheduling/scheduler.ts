@@ -1,4 +1,4 @@
-/** The page's only scheduler: long work runs on the main thread in one slice per frame (docs/adr/responsiveness.md). */
+/** The page's only scheduler: long work runs on the main thread in one slice per frame (docs/dev/adr/responsiveness.md). */
 import { isAnimating, onFrame } from './frame-loop.ts';
 
 /**

@@ -1,4 +1,4 @@
-/** What React draws of a run that plays or grows, and which changes may wait for the next snapshot (docs/adr/responsiveness.md). */
+/** What React draws of a run that plays or grows, and which changes may wait for the next snapshot (docs/dev/adr/responsiveness.md). */
 
 import type { Simulation } from '../core/sim/engine/simulation.ts';
 import type { TrueTime } from '../core/sim/scenario.ts';

@@ -1,4 +1,4 @@
-/** Tells that a run reaches its goal, or a `sometimes` of its code (docs/moments.md). */
+/** Tells that a run reaches its goal, or a `sometimes` of its code (docs/dev/moments.md). */
 import * as strings from '#strings/moments.ts';
 import { own } from '../core/base/own.ts';
 import { abridged, asSentence, joined, timeText } from '../core/base/words.ts';

@@ -1,4 +1,4 @@
-/** The language of this page: its texts, what it has translations of, its numbers and lists (docs/adr/languages.md). */
+/** The language of this page: its texts, what it has translations of, its numbers and lists (docs/dev/adr/languages.md). */
 import { catalog } from './catalog.ts';
 
 export { languages, loadLessonTexts } from './catalog.ts';

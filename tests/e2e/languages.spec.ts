@@ -1,4 +1,4 @@
-/** The lab speaks the reader's language, and loads that one alone (docs/adr/languages.md). */
+/** The lab speaks the reader's language, and loads that one alone (docs/dev/adr/languages.md). */
 import { readFileSync } from 'node:fs';
 import { expect, known, linkOf, test, time } from './lab.ts';
 

@@ -1,5 +1,5 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: these strings are code
-/** Every language is a folder of translations beside English (docs/translating.md). */
+/** Every language is a folder of translations beside English (docs/dev/translating.md). */
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { check, checkEntries, differenceOf } from '../../scripts/languages/check.ts';

@@ -1,4 +1,4 @@
-/** A tape: everything that the processes of a test did, as plain data (docs/adr/programs.md). */
+/** A tape: everything that the processes of a test did, as plain data (docs/dev/adr/programs.md). */
 import type { Fault, Json, Range, TrueTime } from '../../core/sim/scenario.ts';
 import type { Mistake } from './mistake.ts';
 import type { TestSettings } from './settings.ts';

@@ -1,4 +1,4 @@
-/** The manual: the Markdown files in `docs`, without those for contributors. */
+/** The manual: the Markdown files in `docs`, without those in `docs/dev`. */
 import GithubSlugger from 'github-slugger';
 import { Lexer, type MarkedToken, type Token } from 'marked';
 import { manualAddress, manualPlace } from './manual-address.ts';
@@ -24,14 +24,11 @@ export interface Section {
 /** Inline code such as `#/raft/start-up` is a link in the lab. */
 export const LAB_PATH = /^#\/[a-z0-9/~-]+$/;
 
-const FILES = import.meta.glob(
-  [
-    '../../../docs/*.md',
-    '../../../docs/protocols/*.md',
-    '!**/{adding-a-failure,adding-a-protocol,adding-an-idea,architecture,benchmarks,drawing-a-protocol,moments,rules,runs-and-topics,translating}.md',
-  ],
-  { query: '?raw', import: 'default', eager: true },
-);
+const FILES = import.meta.glob(['../../../docs/*.md', '../../../docs/protocols/*.md'], {
+  query: '?raw',
+  import: 'default',
+  eager: true,
+});
 
 const TEXTS = new Map(Object.entries(FILES).map(([file, text]) => [nameOf(file.replace(/^.*?\/docs\//, '')), text]));
 const parsed = new Map<string, ManualPage>();

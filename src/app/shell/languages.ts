@@ -1,4 +1,4 @@
-/** Switching the language. The page loads one at its start (docs/adr/languages.md). */
+/** Switching the language. The page loads one at its start (docs/dev/adr/languages.md). */
 
 import { keep } from '../browser/storage.ts';
 import { place, reloadAt } from '../routing/place.ts';

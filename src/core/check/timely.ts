@@ -12,7 +12,7 @@ export const MAX_LOSS_PPM = 50_000;
 /** Timeouts use local clocks but deadlines use true time, so a clock may only run between half and double speed. */
 const SLOWEST_PPM = -500_000;
 const FASTEST_PPM = 1_000_000;
-/** The longest backoff, in first timeouts (docs/adr/transport.md). Doubled, because one try may fail. */
+/** The longest backoff, in first timeouts (docs/dev/adr/transport.md). Doubled, because one try may fail. */
 const MAX_BACKOFF_FACTOR = 2 * 64;
 
 const TIMELY = 'at most 5 % of messages are lost and answers come within the timeouts';

@@ -1,4 +1,4 @@
-/** The language of rules and of the lessons' queries (docs/rules.md). It has no loops, so a stranger's text is safe to run. */
+/** The language of rules and of the lessons' queries (docs/dev/rules.md). It has no loops, so a stranger's text is safe to run. */
 
 /** Equal rounds are ordered by the name of their process. */
 export type Ballot = { readonly round: number; readonly process: string };

@@ -1,4 +1,4 @@
-/** Rules whose text is their code: a machine calls one where its condition would stand (docs/rules.md). */
+/** Rules whose text is their code: a machine calls one where its condition would stand (docs/dev/rules.md). */
 
 import { assert, present } from '../base/assert.ts';
 import { isSame } from '../base/is-same.ts';

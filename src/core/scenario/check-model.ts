@@ -1,6 +1,6 @@
 /**
  * Rejects faults that the scenario's process or timing model excludes. Such a run would say nothing about the model, so
- * the error names both model and fault (docs/adr/system-model.md).
+ * the error names both model and fault (docs/dev/adr/system-model.md).
  */
 import { type ProtocolRuntime, promptNamed, promptsOf } from '../sim/protocol/runtime.ts';
 import type { Fault, Network, ProcessId, Scenario, SystemModel, TrueTime } from '../sim/scenario.ts';

@@ -1,4 +1,4 @@
-/** Splits a scenario's text into settings and code (docs/adr/sandbox.md). */
+/** Splits a scenario's text into settings and code (docs/dev/adr/sandbox.md). */
 
 /** The id of the protocol that the scenario's own code defines. */
 export const CUSTOM = 'custom';

@@ -1,4 +1,4 @@
-/** Reads and edits a scenario as it was written, however far a run has resolved it (docs/adr/staging.md). */
+/** Reads and edits a scenario as it was written, however far a run has resolved it (docs/dev/adr/staging.md). */
 
 import { isSame } from '../base/is-same.ts';
 import type { Fault, Request, Scenario } from './scenario.ts';

@@ -1,4 +1,4 @@
-/** The single import for protocol authors (docs/adding-a-protocol.md). */
+/** The single import for protocol authors (docs/dev/adding-a-protocol.md). */
 
 export { offer, section } from '../rules/listing.ts';
 export { fewest, type RuleChanges, rulesOver } from '../rules/rule.ts';

@@ -65,7 +65,7 @@ export interface Written<Line> {
   readonly condition?: string | undefined;
 }
 
-/** A written line, and what the run has found out about it so far (docs/adr/staging.md). */
+/** A written line, and what the run has found out about it so far (docs/dev/adr/staging.md). */
 export interface Staging<Line> extends Written<Line> {
   /** The plain line as the run has left it. A field that differs from this has been edited since. */
   readonly plain: Line;
@@ -167,7 +167,7 @@ export interface MessageMove extends Instant {
 
 export type FaultKind = Fault['kind'];
 
-/** A JavaScript module at the end of a scenario: a user's protocol, claims or task (docs/adr/sandbox.md). */
+/** A JavaScript module at the end of a scenario: a user's protocol, claims or task (docs/dev/adr/sandbox.md). */
 export interface Code {
   readonly text: string;
   /** The scenario line on which the code starts, from 1. Errors report line numbers of the whole scenario. */

@@ -187,7 +187,7 @@ function isBallot(value: unknown): value is { readonly round: number; readonly p
 
 function endRole(draft: Draft, at: TrueTime): void {
   if (draft.role === undefined) return;
-  // Field by field: a long run has 100,000 of them (docs/adr/statecharts.md).
+  // Field by field: a long run has 100,000 of them (docs/dev/adr/statecharts.md).
   const { from, role, detail, event } = draft.role;
   if (at > from) draft.roles.push({ from, to: at, role, detail, event });
   draft.role = undefined;

@@ -1,4 +1,4 @@
-/** The transport's segments in the visible window, each as a pair of events (docs/adr/transport.md). */
+/** The transport's segments in the visible window, each as a pair of events (docs/dev/adr/transport.md). */
 
 import { type Pieces, walk } from '../../core/base/pieces.ts';
 import { isTransportStep } from '../../core/sim/network/transport/steps.ts';

@@ -1,4 +1,4 @@
-/** What the Lamport clock says about a run (docs/translating.md). Titles, claims, options and flaws are in the definition. */
+/** What the Lamport clock says about a run (docs/dev/translating.md). Titles, claims, options and flaws are in the definition. */
 
 export const localEvent = (process: string, before: number, value: number) =>
   `${process} had counted to ${before}. Its local step is event ${value}.`;

@@ -1,4 +1,4 @@
-/** What the process models say about a run (docs/translating.md). Titles, claims, options and flaws are in the definition. */
+/** What the process models say about a run (docs/dev/translating.md). Titles, claims, options and flaws are in the definition. */
 import { count as counted } from '../../core/base/words.ts';
 
 export const addOne = 'add 1';

@@ -1,4 +1,4 @@
-/** What Raft says about a run (docs/translating.md). Titles, claims, options and flaws are in its definition. */
+/** What Raft says about a run (docs/dev/translating.md). Titles, claims, options and flaws are in its definition. */
 import { listOf } from '../../core/base/words.ts';
 
 export const readsCaption =

@@ -1,4 +1,4 @@
-/** What client, server and broker say about a run (docs/translating.md). Titles, claims, options and flaws are in the definition. */
+/** What client, server and broker say about a run (docs/dev/translating.md). Titles, claims, options and flaws are in the definition. */
 
 export const bookedCount = (count: number) => `${count} booked`;
 export const underWay = 'under way';

@@ -1,4 +1,4 @@
-/** What state machine replication says about a run (docs/translating.md). Titles, claims, options and flaws are in the definition. */
+/** What state machine replication says about a run (docs/dev/translating.md). Titles, claims, options and flaws are in the definition. */
 import { listOf } from '../../core/base/words.ts';
 
 export const done = 'done';

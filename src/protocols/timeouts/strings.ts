@@ -1,4 +1,4 @@
-/** What client and server say about a run (docs/translating.md). Titles, claims, options and flaws are in the definition. */
+/** What client and server say about a run (docs/dev/translating.md). Titles, claims, options and flaws are in the definition. */
 
 export const requestsWaiting = 'requests waiting';
 export const request = 'request';

@@ -1,6 +1,6 @@
 /**
  * The guest: the program that runs inside the interpreter, around the untrusted module. `scripts/guest-source.ts` bundles
- * it into one script (docs/adr/sandbox.md).
+ * it into one script (docs/dev/adr/sandbox.md).
  *
  * The guest shares its built-ins with the module, and they are metered. While a handler or claim runs, each use of a
  * metered built-in is charged to that handler, and so decides where it is stopped. This includes syntax that calls them:

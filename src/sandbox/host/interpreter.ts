@@ -1,4 +1,4 @@
-/** A QuickJS instance with one untrusted module loaded: calls the guest, and aborts what the guest cannot stop (docs/adr/sandbox.md). */
+/** A QuickJS instance with one untrusted module loaded: calls the guest, and aborts what the guest cannot stop (docs/dev/adr/sandbox.md). */
 import { newQuickJSWASMModuleFromVariant, type QuickJSHandle, type QuickJSWASMModule } from 'quickjs-emscripten-core';
 import { present } from '../../core/base/assert.ts';
 import type { ProcessId } from '../../core/sim/scenario.ts';

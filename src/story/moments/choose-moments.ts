@@ -1,4 +1,4 @@
-/** Chooses the moments of a run from all its sentences (docs/moments.md). */
+/** Chooses the moments of a run from all its sentences (docs/dev/moments.md). */
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
 import type { TrueTime } from '../../core/sim/scenario.ts';
 import { leadsTo, statedMatches, successOf } from '../goal.ts';

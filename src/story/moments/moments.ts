@@ -1,4 +1,4 @@
-/** A run told in moments: the few turns that a teacher would stop at, and the outcome (docs/moments.md). */
+/** A run told in moments: the few turns that a teacher would stop at, and the outcome (docs/dev/moments.md). */
 import { atOnce } from '../../core/base/at-once.ts';
 import type { Pieces } from '../../core/base/pieces.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';

@@ -1,4 +1,4 @@
-/** A big idea, such as a theorem: its definition, and two runs that contrast (docs/adding-an-idea.md). */
+/** A big idea, such as a theorem: its definition, and two runs that contrast (docs/dev/adding-an-idea.md). */
 import { StrictFields } from '../../core/base/fields.ts';
 import { linesOf } from '../../core/base/lines.ts';
 import { fail, ok, okUnless, type Result } from '../../core/base/result.ts';

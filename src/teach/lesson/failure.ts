@@ -1,4 +1,4 @@
-/** A famous failure: a short story, a run that goes wrong, and the edit that fixes it (docs/adding-a-failure.md). */
+/** A famous failure: a short story, a run that goes wrong, and the edit that fixes it (docs/dev/adding-a-failure.md). */
 
 import { type Field, StrictFields } from '../../core/base/fields.ts';
 import { linesOf } from '../../core/base/lines.ts';

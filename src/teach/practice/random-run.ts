@@ -1,4 +1,4 @@
-/** A random scenario from a setting. Homework depends on every draw in here: see docs/rules.md before a change. */
+/** A random scenario from a setting. Homework depends on every draw in here: see docs/dev/rules.md before a change. */
 
 import type { Dice } from '../../analysis/explore/aimed/dice.ts';
 import { valueOrThrow } from '../../core/base/result.ts';

@@ -1,4 +1,4 @@
-/** Describes a step of the transport layer in a sentence (docs/adr/transport.md). */
+/** Describes a step of the transport layer in a sentence (docs/dev/adr/transport.md). */
 import * as strings from '#strings/transport.ts';
 import type { TraceEvent } from '../../core/sim/trace/trace-event.ts';
 

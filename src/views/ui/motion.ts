@@ -1,5 +1,5 @@
 /**
- * Animates marks with the playhead by updating their DOM nodes, without a React render (docs/adr/responsiveness.md).
+ * Animates marks with the playhead by updating their DOM nodes, without a React render (docs/dev/adr/responsiveness.md).
  */
 
 import { type RefObject, useLayoutEffect, useRef } from 'react';

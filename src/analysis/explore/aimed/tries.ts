@@ -1,4 +1,4 @@
-/** Tries that watch their own run and aim faults at its events (docs/adr/search.md). */
+/** Tries that watch their own run and aim faults at its events (docs/dev/adr/search.md). */
 import { advance, begin, rewind } from '../../../core/sim/engine/simulation.ts';
 import type { Scenario } from '../../../core/sim/scenario.ts';
 import { isAllowed } from '../space.ts';

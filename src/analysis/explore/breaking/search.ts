@@ -1,4 +1,4 @@
-/** The search for a short run that breaks because of a scenario's changed rules (docs/adr/search.md). */
+/** The search for a short run that breaks because of a scenario's changed rules (docs/dev/adr/search.md). */
 import { present } from '../../../core/base/assert.ts';
 import { atOnce } from '../../../core/base/at-once.ts';
 import type { ProtocolDefinition } from '../../../core/sim/protocol.ts';

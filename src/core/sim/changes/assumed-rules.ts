@@ -1,4 +1,4 @@
-/** Withholds the texts of a protocol that assume a rule which the user has changed (docs/rules.md). */
+/** Withholds the texts of a protocol that assume a rule which the user has changed (docs/dev/rules.md). */
 
 import { rulesOf } from '../../rules/listing.ts';
 import type { Simulation } from '../engine/simulation.ts';

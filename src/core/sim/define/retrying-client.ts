@@ -112,7 +112,7 @@ export function retryingClient<Memory, Messages extends MessageSpecs>(
   });
 }
 
-/** A mutable copy. It lists every field, because repeated spread copies are slow in V8 (docs/adr/statecharts.md). */
+/** A mutable copy. It lists every field, because repeated spread copies are slow in V8 (docs/dev/adr/statecharts.md). */
 function copyOf<Memory>(state: ClientState<Memory>): Writable<ClientState<Memory>> {
   return {
     id: state.id,

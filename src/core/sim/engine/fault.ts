@@ -202,7 +202,7 @@ function start(
 
 /**
  * The incarnation and the transport's stream positions survive: they stand for a fresh boot id and a new connection
- * (docs/adr/transport.md).
+ * (docs/dev/adr/transport.md).
  */
 function wipe(state: SimulationState, record: ProcessRecord, by: number, cause: EventId): void {
   const isRunning = record.status === 'paused' || (record.status === 'up' && record.hasStarted);

@@ -1,6 +1,6 @@
 /**
  * A run without trace, keyframes or claims. No step is ever repeated, so its processes may have side effects
- * (docs/adr/programs.md).
+ * (docs/dev/adr/programs.md).
  */
 import { assert, present } from '../../base/assert.ts';
 import type { ProtocolRuntime } from '../protocol/runtime.ts';

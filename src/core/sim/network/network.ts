@@ -175,7 +175,7 @@ function addressOf({ links }: NetworkState, link: number, number: number, segmen
 /** Minimum scale of the heavy tail, for networks with almost no delay, µs. */
 const MIN_TAIL_SCALE = 1000;
 
-/** The time until which delays are unbounded (docs/adr/system-model.md); 0 if they are always bounded. */
+/** The time until which delays are unbounded (docs/dev/adr/system-model.md); 0 if they are always bounded. */
 export function unboundedUntil({ timing, gst = 0 }: SystemModel): TrueTime {
   if (timing === 'asynchronous') return Number.POSITIVE_INFINITY;
   return timing === 'partially-synchronous' ? gst : 0;

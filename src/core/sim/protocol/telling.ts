@@ -1,4 +1,4 @@
-/** How a protocol tells its runs: a sentence for an event, the messages behind it, and the outcome (docs/moments.md). */
+/** How a protocol tells its runs: a sentence for an event, the messages behind it, and the outcome (docs/dev/moments.md). */
 
 import type { Value } from '../../language/expression.ts';
 import type { Facts, Rule, RuleUse } from '../../rules/rule.ts';
@@ -15,7 +15,7 @@ import type { World } from '../world.ts';
  */
 export type Weight = 'detail' | 'turn' | 'key' | 'harm';
 
-/** What a text needs in order to be true when a user has changed a rule (docs/rules.md). */
+/** What a text needs in order to be true when a user has changed a rule (docs/dev/rules.md). */
 export interface Assuming {
   /** The text is withheld once one of these rules has decided otherwise than the original, anywhere in the run. */
   readonly assumes?: readonly Rule[] | undefined;

@@ -1,4 +1,4 @@
-/** Converts between a line as it was written and the plain line that stands for it (docs/adr/staging.md). */
+/** Converts between a line as it was written and the plain line that stands for it (docs/dev/adr/staging.md). */
 
 import { isSame } from '../../base/is-same.ts';
 import type { Cue, Scenario, Staging, TrueTime, Written } from '../scenario.ts';

@@ -2,7 +2,7 @@
  * The only module that imports XState at run time. It runs a machine as a pure function from snapshot and event to
  * snapshot and effects. Most charts are compiled to a table. The others go through `machine.transition` with one
  * reused, inert scope per machine, because XState's public `transition()` creates an actor on every call. A test checks
- * that all three ways agree (docs/adr/statecharts.md).
+ * that all three ways agree (docs/dev/adr/statecharts.md).
  */
 import { createActor } from 'xstate';
 import { type CompiledChart, compile, react } from './compiled-chart.ts';
@@ -26,7 +26,7 @@ export function query<Context, Event, Answer>(compute: (context: Context, event:
 /**
  * Wraps a pure function (state in, state and effects out) as a chart action. The state is assigned first, then the
  * effects run in order as named actions. It implements `resolve` like XState's built-in actions, which is faster than
- * `enqueueActions` with `assign`. A test checks that both agree (docs/adr/statecharts.md).
+ * `enqueueActions` with `assign`. A test checks that both agree (docs/dev/adr/statecharts.md).
  */
 export function action<Context, Event>(
   compute: (context: Context, event: Event) => readonly [Context, readonly Effect[]],

@@ -1,7 +1,7 @@
 /**
  * Compiles a statechart into a lookup table from leaf state and event type to guards, actions and target. Charts that
  * use unsupported features fall back to XState. A test checks for every protocol that the table and XState agree
- * (docs/adr/statecharts.md).
+ * (docs/dev/adr/statecharts.md).
  */
 import type { AnyStateNode, AnyTransitionDefinition } from 'xstate';
 import type { Chart, Effect, ProcessEvent, Reaction, Snapshot } from './machine.ts';

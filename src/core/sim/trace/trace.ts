@@ -319,7 +319,7 @@ export class Trace {
     return this.store.longestFlight;
   }
 
-  /** Whether the run uses the reliable transport (docs/adr/transport.md), which delivers each message at most once. */
+  /** Whether the run uses the reliable transport (docs/dev/adr/transport.md), which delivers each message at most once. */
   get streams(): boolean {
     return this.store.streams;
   }

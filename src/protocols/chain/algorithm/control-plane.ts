@@ -125,7 +125,7 @@ export const controlPlane = reducer<ControlState, ControlEvent>({
   },
 });
 
-/** To change, and written out, as every heartbeat changes it (docs/adr/statecharts.md). */
+/** To change, and written out, as every heartbeat changes it (docs/dev/adr/statecharts.md). */
 function copyOf(state: ControlState): Writable<ControlState> {
   return {
     servers: state.servers,

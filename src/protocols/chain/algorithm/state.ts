@@ -79,7 +79,7 @@ export function createServer(input: ServerInput, readsAnywhere: boolean): Server
   };
 }
 
-/** To change, and written out, as most messages change it (docs/adr/statecharts.md). */
+/** To change, and written out, as most messages change it (docs/dev/adr/statecharts.md). */
 export function copyOf(state: ServerState): Writable<ServerState> {
   return {
     self: state.self,

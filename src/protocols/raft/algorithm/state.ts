@@ -156,7 +156,7 @@ function constitution({ id, processes, clients, seed, options, flaws, rules }: R
 
 /**
  * A copy to change. It is written out: for a copy by `...` of what is one itself Node takes twenty times as long, and
- * this state changes at most events (docs/adr/statecharts.md).
+ * this state changes at most events (docs/dev/adr/statecharts.md).
  */
 export function copyOf(context: RaftContext): Writable<RaftContext> {
   return {

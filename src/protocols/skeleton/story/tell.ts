@@ -1,4 +1,4 @@
-/** The sentences above the figure. Faults and broken claims have theirs already (docs/moments.md). */
+/** The sentences above the figure. Faults and broken claims have theirs already (docs/dev/moments.md). */
 import { type AtArrival, narration, type Occasion, type Telling } from '../../../core/sim/define.ts';
 import type { messages, Ping, steps } from '../algorithm/messages.ts';
 import { pongCounts } from '../algorithm/pinger.ts';

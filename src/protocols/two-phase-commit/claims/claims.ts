@@ -112,7 +112,7 @@ export const nobodyLeftInDoubt: Claim<Doubts> = {
 
 /** A clock at half speed doubles every timeout. With a slower one the claim gives no deadline. */
 const SLOWEST_PPM = -500_000;
-/** A reliable link may wait so many round trips before it sends again (docs/adr/transport.md). */
+/** A reliable link may wait so many round trips before it sends again (docs/dev/adr/transport.md). */
 const MAX_BACKOFF = 128;
 
 /** The vote times out, and then the database asks. */

@@ -1,5 +1,5 @@
 /**
- * The transport state of one process (docs/adr/transport.md). A crash loses undelivered messages but keeps the
+ * The transport state of one process (docs/dev/adr/transport.md). A crash loses undelivered messages but keeps the
  * position in each incoming stream. The state is immutable, because keyframes keep references to it.
  */
 import { Queue } from '../../../base/queue.ts';
