@@ -26,7 +26,9 @@ export default defineConfig({
   ],
   resolve: {
     // The package writes a <style> element, which the page's security policy forbids.
-    alias: { 'react-style-singleton': fileURLToPath(new URL('./src/app/controls/adopted-style.ts', import.meta.url)) },
+    alias: {
+      'react-style-singleton': fileURLToPath(new URL('./src/app/base/controls/adopted-style.ts', import.meta.url)),
+    },
   },
   worker: { format: 'es', plugins: () => [keyedTexts(), guestSource(), notices.worker] },
   build: {

@@ -7,7 +7,7 @@
 
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
-import { triedScenario } from '../src/app/guide/tries.ts';
+import { triedScenario } from '../src/app/tools/guide/tries.ts';
 import { assert } from '../src/core/base/assert.ts';
 import { atOnce } from '../src/core/base/at-once.ts';
 import { printFaultLine, printText } from '../src/core/scenario/print.ts';

@@ -13,18 +13,22 @@ const LINES_FOR_LAWS = /^# {2,}(?:check|told): .*\r?\n/gm;
 
 export function firstLoad(): Plugin {
   // As an input, the lab keeps its styles in the order in which it imports them.
-  const input = { index: 'index.html', lab: 'src/app/main.tsx' };
+  const input = { index: 'index.html', lab: 'src/app/shell/main.tsx' };
   // A group includes all that its modules import.
   const groups = [
     // Open pages, also those of earlier releases, look for this name to tell that there is a new version.
-    { name: 'index', test: /src[\\/]app[\\/]entry\.ts/, priority: 5 },
+    { name: 'index', test: /src[\\/]app[\\/]shell[\\/]entry\.ts/, priority: 5 },
     // With the few modules for which the front page's timeline would otherwise fetch the whole player.
-    { name: 'lab', test: /src[\\/]app[\\/]main\.tsx|base[\\/]pieces\.ts|strings[\\/]en[\\/]timeline/, priority: 4 },
-    { name: 'pages', test: /src[\\/]app[\\/]pages\.tsx/, priority: 3 },
+    {
+      name: 'lab',
+      test: /src[\\/]app[\\/]shell[\\/]main\.tsx|base[\\/]pieces\.ts|strings[\\/]en[\\/]timeline/,
+      priority: 4,
+    },
+    { name: 'pages', test: /src[\\/]app[\\/]shell[\\/]pages\.tsx/, priority: 3 },
     // With the repairs of a scenario's text, which many pages need without the player.
     { name: 'read-link', test: /scenario[\\/]read-link\.ts/, priority: 2 },
-    { name: 'player', test: /src[\\/]app[\\/]player[\\/]player\.tsx/, priority: 1 },
-    { name: 'workbench', test: /src[\\/]app[\\/]workbench[\\/]workbench\.tsx/ },
+    { name: 'player', test: /src[\\/]app[\\/]player[\\/]frame[\\/]player\.tsx/, priority: 1 },
+    { name: 'workbench', test: /src[\\/]app[\\/]pages[\\/]workbench[\\/]workbench\.tsx/ },
   ];
   return {
     name: 'lightcone-first-load',

@@ -1,8 +1,8 @@
-/** Builds `sw.js` from `src/app/offline/service-worker` and the list of the lab's files. */
+/** Builds `sw.js` from `src/app/shell/offline/service-worker` and the list of the lab's files. */
 import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { build, type Plugin, type Rolldown } from 'vite';
-import { assetsIn, type Build, digestOf, PAGE } from '../src/app/offline/service-worker/build.ts';
+import { assetsIn, type Build, digestOf, PAGE } from '../src/app/shell/offline/service-worker/build.ts';
 
 type Files = ReadonlyMap<string, string | Buffer>;
 
@@ -30,7 +30,7 @@ export async function workerSource(files: Files): Promise<string> {
     build: {
       write: false,
       target: 'es2022',
-      rolldownOptions: { input: 'src/app/offline/service-worker/main.ts', output: { format: 'iife' } },
+      rolldownOptions: { input: 'src/app/shell/offline/service-worker/main.ts', output: { format: 'iife' } },
     },
   });
   // One entry without watching gives one output.

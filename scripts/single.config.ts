@@ -28,7 +28,9 @@ export default defineConfig({
     singleFile('lightcone.html'),
   ],
   resolve: {
-    alias: { 'react-style-singleton': fileURLToPath(new URL('../src/app/controls/adopted-style.ts', import.meta.url)) },
+    alias: {
+      'react-style-singleton': fileURLToPath(new URL('../src/app/base/controls/adopted-style.ts', import.meta.url)),
+    },
   },
   // Browsers do not start module workers from a page on disk.
   worker: {

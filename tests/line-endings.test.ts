@@ -35,7 +35,7 @@ it.each<[string, RegExp, (text: string) => unknown]>([
 });
 
 it.for([
-  'src/app/templates/echo.scenario',
+  'src/app/document/catalog/templates/echo.scenario',
   '.ci/run',
   'tests/released/files/class.csv',
   'tests/released/files/votes.lesson',

@@ -32,8 +32,8 @@ const PURE = ['core', 'story', 'draw', 'sandbox', 'protocols', 'analysis', 'teac
 /** The only files that import something from outside `src`, and how its path begins. */
 const READS_OUTSIDE: Readonly<Record<string, string>> = {
   'node/cli/help.ts': '../package.json',
-  'app/manual/manual-pages.ts': '../docs/',
-  'app/search/manual-entries.ts': '../docs/',
+  'app/pages/manual/manual-pages.ts': '../docs/',
+  'app/tools/site-search/manual-entries.ts': '../docs/',
 };
 
 /** A protocol that is built on another one may import it, by its entry point for that. */
@@ -122,7 +122,7 @@ describe('the layers', () => {
   });
 
   it('keep texts out of the entry, which runs before the language is known', () => {
-    expect(imports.filter(({ path, of }) => path === 'app/entry.ts' && of.startsWith('#'))).toEqual([]);
+    expect(imports.filter(({ path, of }) => path === 'app/shell/entry.ts' && of.startsWith('#'))).toEqual([]);
   });
 
   it('keep the shell below the guide, the presenter and the lesson editor, and those three apart', () => {

@@ -14,7 +14,11 @@ const MODELS: Readonly<Record<string, { text: string; timeouts: number; depth: n
     depth: 14,
   },
   'Paxos as code': { text: readFileSync('scripts/bench/paxos.scenario', 'utf8'), timeouts: 3, depth: 13 },
-  'gossip as code': { text: readFileSync('src/app/templates/gossip.scenario', 'utf8'), timeouts: 8, depth: 7 },
+  'gossip as code': {
+    text: readFileSync('src/app/document/catalog/templates/gossip.scenario', 'utf8'),
+    timeouts: 8,
+    depth: 7,
+  },
   '2PC as code': { text: readFileSync('scripts/bench/two-phase-commit.scenario', 'utf8'), timeouts: 17, depth: 17 },
 };
 

@@ -1,4 +1,4 @@
-/** The values of the page's colour variables, for exported pictures. A test compares them with `app/tokens.css`. */
+/** The values of the page's colour variables, for exported pictures. A test compares them with `app/base/styles/tokens.css`. */
 
 import type { Color } from './colors.ts';
 import type { Theme } from './shapes.ts';

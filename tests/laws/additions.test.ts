@@ -1,6 +1,6 @@
 /** "Add Worker 5" adds a worker. */
 import { describe, expect, it } from 'vitest';
-import { castOffers } from '../../src/app/popover/offers/cast-offers.ts';
+import { castOffers } from '../../src/app/player/offers/cast-offers.ts';
 import { normalEdit } from '../../src/core/scenario/normal.ts';
 import { lettersOf } from '../../src/core/sim/display-name.ts';
 import { advance, begin, worldAt } from '../../src/core/sim/engine/simulation.ts';

@@ -1,8 +1,8 @@
 /** Every figure shows who takes part, and lets them be pressed. */
 import { renderToStaticMarkup } from 'react-dom/server';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
-import { loadFigure } from '../../src/app/player/load-figure.tsx';
-import { StillTimeline } from '../../src/app/workbench/still-timeline.tsx';
+import { loadFigure } from '../../src/app/player/picture/load-figure.tsx';
+import { StillTimeline } from '../../src/app/player/picture/still-timeline.tsx';
 import { type Simulation, worldAt } from '../../src/core/sim/engine/simulation.ts';
 import { figureTitles, isScene } from '../../src/protocols/figure-titles.ts';
 import { nameOf } from '../../src/story/names.ts';

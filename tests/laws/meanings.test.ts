@@ -1,8 +1,8 @@
 /** A run that says what its faults mean is the same run as with plain lines, and keeps its story when the luck changes. */
 import { describe, expect, it } from 'vitest';
-import { applyChange, isApplied, reversed } from '../../src/app/guide/change.ts';
-import { galleryTries, isAsWritten } from '../../src/app/guide/tries.ts';
-import { sameGalleryRun } from '../../src/app/state/same-gallery-run.ts';
+import { sameGalleryRun } from '../../src/app/document/catalog/same-gallery-run.ts';
+import { applyChange, isApplied, reversed } from '../../src/app/tools/guide/change.ts';
+import { galleryTries, isAsWritten } from '../../src/app/tools/guide/tries.ts';
 import { editText } from '../../src/core/scenario/edit-text.ts';
 import { asMeant } from '../../src/core/sim/define/runs.ts';
 import { runToEnd } from '../../src/core/sim/engine/simulation.ts';

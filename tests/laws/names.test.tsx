@@ -2,7 +2,7 @@
 
 import { renderToStaticMarkup } from 'react-dom/server';
 import { describe, expect, it } from 'vitest';
-import { loadFigure } from '../../src/app/player/load-figure.tsx';
+import { loadFigure } from '../../src/app/player/picture/load-figure.tsx';
 import { parseJson } from '../../src/core/scenario/from-json.ts';
 import { printText } from '../../src/core/scenario/print.ts';
 import { type Simulation, worldAt } from '../../src/core/sim/engine/simulation.ts';

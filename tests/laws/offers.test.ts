@@ -1,12 +1,12 @@
 /** A button that a popover offers works, or it says beforehand and in plain words why it cannot. */
 import { describe, expect, it } from 'vitest';
-import { castOffers } from '../../src/app/popover/offers/cast-offers.ts';
-import { NEW_FAULTS, newFaultOffers } from '../../src/app/popover/offers/new-fault-offers.ts';
-import { type EditPoint, faultOffer, type Offer } from '../../src/app/popover/offers/offer.ts';
-import { adminOffers, requestOffers } from '../../src/app/popover/offers/request-offers.ts';
-import { serverRequestOffers } from '../../src/app/popover/offers/server-request-offers.ts';
-import { sideOffers } from '../../src/app/popover/offers/side-offers.ts';
-import { linkOffers, processOffers, promptOffers, timerOffers } from '../../src/app/popover/offers/target-offers.ts';
+import { castOffers } from '../../src/app/player/offers/cast-offers.ts';
+import { NEW_FAULTS, newFaultOffers } from '../../src/app/player/offers/new-fault-offers.ts';
+import { type EditPoint, faultOffer, type Offer } from '../../src/app/player/offers/offer.ts';
+import { adminOffers, requestOffers } from '../../src/app/player/offers/request-offers.ts';
+import { serverRequestOffers } from '../../src/app/player/offers/server-request-offers.ts';
+import { sideOffers } from '../../src/app/player/offers/side-offers.ts';
+import { linkOffers, processOffers, promptOffers, timerOffers } from '../../src/app/player/offers/target-offers.ts';
 import { takesClients } from '../../src/core/scenario/cast.ts';
 import { normalEdit } from '../../src/core/scenario/normal.ts';
 import { advance, begin, worldAt } from '../../src/core/sim/engine/simulation.ts';

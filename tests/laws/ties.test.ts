@@ -1,7 +1,7 @@
 /** A pressed event has words that find it again, and a fault that is tied to it hits what was pressed. */
 import { describe, expect, it } from 'vitest';
-import { afterOffer, likeOffers } from '../../src/app/popover/offers/event-offers.ts';
-import { fixedWordings } from '../../src/app/popover/offers/fault-wordings.ts';
+import { afterOffer, likeOffers } from '../../src/app/player/offers/event-offers.ts';
+import { fixedWordings } from '../../src/app/player/offers/fault-wordings.ts';
 import { normalScenario } from '../../src/core/scenario/normal.ts';
 import { printFaultLine } from '../../src/core/scenario/print.ts';
 import { advance, begin, runToEnd } from '../../src/core/sim/engine/simulation.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { EXERCISES } from '../../src/app/exercises/exercises.ts';
-import { FIRST_LESSON } from '../../src/app/shell/places.ts';
-import { TEMPLATES } from '../../src/app/templates/templates.ts';
+import { EXERCISES } from '../../src/app/document/catalog/exercises/exercises.ts';
+import { TEMPLATES } from '../../src/app/document/catalog/templates/templates.ts';
+import { FIRST_LESSON } from '../../src/app/pages/layout/places.ts';
 import { parseUnrepaired } from '../../src/core/scenario/text.ts';
 import { catalog } from '../../src/protocols/catalog.ts';
 import { protocolIds } from '../../src/protocols/registry.ts';

@@ -1,8 +1,8 @@
 /** Every try of the gallery is an edit that works, and keeps its promise. */
 import { describe, expect, it } from 'vitest';
-import { applyChange, isApplied, reversed } from '../../src/app/guide/change.ts';
-import { findFirstDifference } from '../../src/app/guide/first-difference.ts';
-import { galleryTries, triedScenario } from '../../src/app/guide/tries.ts';
+import { applyChange, isApplied, reversed } from '../../src/app/tools/guide/change.ts';
+import { findFirstDifference } from '../../src/app/tools/guide/first-difference.ts';
+import { galleryTries, triedScenario } from '../../src/app/tools/guide/tries.ts';
 import { atOnce } from '../../src/core/base/at-once.ts';
 import { normalEdit } from '../../src/core/scenario/normal.ts';
 import { begin, runToEnd } from '../../src/core/sim/engine/simulation.ts';

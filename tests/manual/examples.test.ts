@@ -5,7 +5,7 @@
  *   # breaks: CLAIM        # reaches: SITUATION        # says: PART OF A VERDICT        # error: PART OF THE MESSAGE
  */
 import { describe, expect, it } from 'vitest';
-import { expected } from '../../src/app/manual/example-kind.ts';
+import { expected } from '../../src/app/pages/manual/example-kind.ts';
 import { formatProblems } from '../../src/core/scenario/problems.ts';
 import { decodeLink } from '../../src/core/scenario/read-link.ts';
 import { parseScenario } from '../../src/core/scenario/text-or-json.ts';

@@ -1,6 +1,6 @@
 /** The manual names everything that the code has. Names come from the code itself, so a new one fails here. */
 import { expect, it } from 'vitest';
-import { manualPage, plainText } from '../../src/app/manual/manual-pages.ts';
+import { manualPage, plainText } from '../../src/app/pages/manual/manual-pages.ts';
 import {
   OPERATIONS,
   PROCESS_MODELS,

@@ -2,7 +2,9 @@
 import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { anchorOf, manualAddress, manualPlace } from '../../src/app/manual/manual-address.ts';
+import { anchorOf, manualAddress, manualPlace } from '../../src/app/base/addresses/manual-address.ts';
+import { PUZZLES } from '../../src/app/document/catalog/puzzles/our-puzzles.ts';
+import { PLAIN_PAGES } from '../../src/app/document/open/page.ts';
 import {
   allPages,
   LAB_PATH,
@@ -10,11 +12,9 @@ import {
   manualPage,
   PAGE_NAMES,
   pagesListedIn,
-} from '../../src/app/manual/manual-pages.ts';
-import { searchManual } from '../../src/app/manual/search-manual.ts';
-import { PUZZLES } from '../../src/app/puzzles/our-puzzles.ts';
-import { PLAIN_PAGES } from '../../src/app/routing/page.ts';
-import { overview } from '../../src/app/topics/overview.ts';
+} from '../../src/app/pages/manual/manual-pages.ts';
+import { searchManual } from '../../src/app/pages/manual/search-manual.ts';
+import { overview } from '../../src/app/tools/site-search/overview.ts';
 import { repairPath } from '../../src/core/scenario/repair-link.ts';
 import { ourCourses } from '../../src/teach/course/our-courses.ts';
 import { ourIdeas } from '../../src/teach/idea/our-ideas.ts';

@@ -1,7 +1,7 @@
 import { strFromU8, unzipSync } from 'fflate';
 import { describe, expect, it } from 'vitest';
-import { lessonSlides } from '../../src/app/share/lesson-slides.ts';
-import { titleSlide } from '../../src/app/share/title-slide.ts';
+import { lessonSlides } from '../../src/app/tools/share/lesson-slides.ts';
+import { titleSlide } from '../../src/app/tools/share/title-slide.ts';
 import { atOnce } from '../../src/core/base/at-once.ts';
 import type { Simulation } from '../../src/core/sim/engine/simulation.ts';
 import { plainText } from '../../src/draw/sentence.ts';

@@ -1,7 +1,7 @@
 /** Files that a release wrote open whole, and give the same tables and marks. */
 
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import { classTables, readSheets, tablesToCsv } from '../../src/app/lessons/answers/answer-sheet.ts';
+import { classTables, readSheets, tablesToCsv } from '../../src/app/tools/answers/answer-sheet.ts';
 import { parseLesson } from '../../src/teach/lesson/parse-lesson.ts';
 import { openPage } from '../support/open-page.ts';
 import { runProgram } from '../support/run-program.ts';
@@ -25,8 +25,8 @@ function command(name: string, ...args: string[]): string {
 describe('an export of Your runs', () => {
   it('comes back with every run and lesson as it was', async () => {
     const page = await openPage();
-    const { readRunsFile } = await import('../../src/app/your-runs/runs-file.ts');
-    const { addRuns, allRuns } = await import('../../src/app/your-runs/runs-database.ts');
+    const { readRunsFile } = await import('../../src/app/pages/your-runs/runs-file.ts');
+    const { addRuns, allRuns } = await import('../../src/app/document/saving/runs-database.ts');
     const text = released('lightcone-runs.json');
     const read = await readRunsFile(new File([text], 'lightcone-runs.json'), 0);
     await addRuns(read.ok ? read.value.runs : []);

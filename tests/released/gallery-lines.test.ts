@@ -1,7 +1,7 @@
 /** Lessons and scripts name a gallery run, and then change its lines or its seed. */
 import { expect, it } from 'vitest';
-import { galleryText } from '../../src/app/lessons/gallery-text.ts';
-import { openGalleryRun } from '../../src/app/state/gallery-runs.ts';
+import { openGalleryRun } from '../../src/app/document/catalog/gallery-runs.ts';
+import { galleryText } from '../../src/app/tools/lessons/gallery-text.ts';
 import { printText } from '../../src/core/scenario/print.ts';
 import { openLink } from '../../src/node/api/open-scenario.ts';
 import { runTextAt } from '../../src/teach/lesson/step-run.ts';

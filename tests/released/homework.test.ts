@@ -1,7 +1,7 @@
 /** Homework that is out keeps its questions, and what was handed in keeps its marks (docs/rules.md). */
 import { afterAll, describe, expect, it, vi } from 'vitest';
-import { cellText, classTables, readSheets, tablesToCsv } from '../../src/app/lessons/answers/answer-sheet.ts';
-import { markAgain } from '../../src/app/practice/homework-sheet.ts';
+import { cellText, classTables, readSheets, tablesToCsv } from '../../src/app/tools/answers/answer-sheet.ts';
+import { markAgain } from '../../src/app/tools/answers/homework-sheet.ts';
 import { atOnce } from '../../src/core/base/at-once.ts';
 import { BYTE_ORDER_MARK } from '../../src/core/base/csv.ts';
 import { readPlace } from '../../src/teach/practice/addresses.ts';
@@ -56,9 +56,9 @@ it('keeps the marks of answers to other questions, and says that they are not ch
 it('reads stored progress and homework', async () => {
   vi.stubGlobal('localStorage', Object.assign(new FakeStorage(), JSON.parse(released('practice/local-storage.json'))));
   vi.stubGlobal('location', { search: '' });
-  const { marksOf } = await import('../../src/app/practice/progress.ts');
-  const { storedRecords } = await import('../../src/app/practice/homework-record.ts');
-  const { homeworkSheet } = await import('../../src/app/practice/homework-sheet.ts');
+  const { marksOf } = await import('../../src/app/pages/practice/progress.ts');
+  const { storedRecords } = await import('../../src/app/pages/practice/homework-record.ts');
+  const { homeworkSheet } = await import('../../src/app/tools/answers/homework-sheet.ts');
   const homework = { topic: 'raft', kinds: ['vote', 'log'], count: 4, seed: 123456 };
   expect(marksOf('raft', 'vote')).toEqual([false]);
   expect(storedRecords(homework).map((one) => homeworkSheet(homework, one))).toEqual([sheet]);
@@ -81,9 +81,9 @@ describe('the homework of efd0287b', () => {
   it('is handed in from storage as it was, and practice goes on', async () => {
     vi.stubGlobal('localStorage', Object.assign(new FakeStorage(), JSON.parse(file('local-storage.json'))));
     vi.stubGlobal('location', { search: '' });
-    const { marksOf } = await import('../../src/app/practice/progress.ts');
-    const { storedRecords } = await import('../../src/app/practice/homework-record.ts');
-    const { homeworkSheet } = await import('../../src/app/practice/homework-sheet.ts');
+    const { marksOf } = await import('../../src/app/pages/practice/progress.ts');
+    const { storedRecords } = await import('../../src/app/pages/practice/homework-record.ts');
+    const { homeworkSheet } = await import('../../src/app/tools/answers/homework-sheet.ts');
     const { sheets } = await readSheets(file('handed-in.link'));
     expect(storedRecords(homework).map((one) => homeworkSheet(homework, one))).toEqual(sheets);
     expect(marksOf('raft', 'vote')).toEqual([true, false, true]);

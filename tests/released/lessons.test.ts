@@ -2,9 +2,9 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { sheetOf } from '../../src/app/lessons/answers/answer-sheet.ts';
-import { NO_PROGRESS } from '../../src/app/lessons/lesson-progress.ts';
-import { scoreOf } from '../../src/app/lessons/report/score.ts';
+import { NO_PROGRESS } from '../../src/app/document/open/lesson-progress.ts';
+import { sheetOf } from '../../src/app/tools/answers/answer-sheet.ts';
+import { scoreOf } from '../../src/app/tools/lms/score.ts';
 import { present } from '../../src/core/base/assert.ts';
 import { choiceId, keyOfStep } from '../../src/teach/lesson/ids.ts';
 import { ourLessons } from '../../src/teach/lesson/our-lessons.ts';

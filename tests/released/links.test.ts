@@ -35,7 +35,7 @@ describe('a released link', () => {
 
   it.each(links.compare)('opens two runs side by side: %#', async ({ link, hashes }) => {
     expect(await page.visit(link)).toBe('compare');
-    const { useCompared } = await import('../../src/app/compare/compare.ts');
+    const { useCompared } = await import('../../src/app/tools/compare/compare.ts');
     const sides = useCompared.getState().store?.getState();
     expect(sides && [sides.left, sides.right].map((side) => page.outcomeOf(side).hash)).toEqual(hashes);
   });

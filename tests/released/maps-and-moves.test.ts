@@ -19,13 +19,13 @@ beforeAll(async () => {
 afterAll(() => void vi.unstubAllGlobals());
 
 async function mapAt(link: string) {
-  const { coursePlace, findCourse } = await import('../../src/app/courses/find-course.ts');
+  const { coursePlace, findCourse } = await import('../../src/app/pages/courses/find-course.ts');
   expect(await page.visit(link)).toBe('course');
   return orThrow(findCourse(coursePlace(link).name));
 }
 
 async function position() {
-  const { gameOf } = await import('../../src/app/puzzles/game.ts');
+  const { gameOf } = await import('../../src/app/tools/by-hand/game.ts');
   const { simulation, cursor } = page.session.getState();
   const game = gameOf(simulation.scenario);
   const read = game?.ok && game.value.setting === 'same' ? game.value.positionAt(cursor) : undefined;
@@ -47,7 +47,7 @@ it('a puzzle goes on where it was, and stays solved', async () => {
   expect(await position()).toEqual({ moves: 3, isSolved: false });
   await page.visit(links.puzzleSolved);
   expect(await position()).toEqual({ moves: 8, isSolved: true });
-  expect((await import('../../src/app/puzzles/solved-puzzles.ts')).readSolved().get('two-leaders')).toBe(8);
+  expect((await import('../../src/app/tools/by-hand/solved-puzzles.ts')).readSolved().get('two-leaders')).toBe(8);
 });
 
 it('a map is whole in its file, its link and storage', async () => {
@@ -71,17 +71,17 @@ it.each([links.step, '#/lesson/kafka/in-sync-replicas'])('%s opens the step that
 });
 
 it('an export without maps is imported whole', async () => {
-  const { importFiles } = await import('../../src/app/your-runs/yours-page.tsx');
+  const { importFiles } = await import('../../src/app/pages/your-runs/yours-page.tsx');
   await importFiles([new File([file('lightcone-runs.json')], 'runs.json')]);
-  expect(await (await import('../../src/app/your-runs/runs-database.ts')).allRuns()).toEqual(
+  expect(await (await import('../../src/app/document/saving/runs-database.ts')).allRuns()).toEqual(
     json('lightcone-runs').runs,
   );
 });
 
 it('an import neither replaces nor duplicates a stored map', async () => {
-  const { importFiles } = await import('../../src/app/your-runs/yours-page.tsx');
-  const { runsFile } = await import('../../src/app/your-runs/runs-file.ts');
-  const { allOwnMaps } = await import('../../src/app/courses/own-maps.ts');
+  const { importFiles } = await import('../../src/app/pages/your-runs/yours-page.tsx');
+  const { runsFile } = await import('../../src/app/pages/your-runs/runs-file.ts');
+  const { allOwnMaps } = await import('../../src/app/pages/courses/own-maps.ts');
   const text = file('systems.course');
   const changed = text.replace('Locks', 'Leases');
   const exported = new File(

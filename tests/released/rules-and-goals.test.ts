@@ -23,10 +23,10 @@ describe.each(
 
   it('opens from its link and from an export', async () => {
     const page = await openPage();
-    const { importFiles } = await import('../../src/app/your-runs/yours-page.tsx');
+    const { importFiles } = await import('../../src/app/pages/your-runs/yours-page.tsx');
     const { runs } = JSON.parse(file('lightcone-runs.json'));
     await importFiles([new File([file('lightcone-runs.json')], 'runs.json')]);
-    expect(await (await import('../../src/app/your-runs/runs-database.ts')).allRuns()).toEqual(runs);
+    expect(await (await import('../../src/app/document/saving/runs-database.ts')).allRuns()).toEqual(runs);
     const { id } = runs.find(({ title }) => title === `With a ${name}`);
     for (const address of [file(`${name}.link`).trim(), `#/yours/${id}`]) {
       await page.visit('#v1/vector');

@@ -12,7 +12,7 @@ afterEach(() => void vi.unstubAllGlobals());
 
 async function progressIn(stored: object) {
   await openPage(stored);
-  return (await import('../../src/app/lessons/stored-progress.ts')).readProgress();
+  return (await import('../../src/app/tools/lessons/stored-progress.ts')).readProgress();
 }
 
 const lessons = (records: object) => ({ 'lightcone.lessons': JSON.stringify(records) });
@@ -22,7 +22,7 @@ describe('the storage of 5a396ced', () => {
     const stored = JSON.parse(released('local-storage.json'));
     const page = await openPage(stored);
     await page.visit('#/lesson/raft/electing-a-leader');
-    (await import('../../src/app/lessons/lessons.ts')).goToStep(2);
+    (await import('../../src/app/tools/lessons/lessons.ts')).goToStep(2);
     expect({ ...localStorage }).toEqual({ ...stored, 'lightcone.lessons.v1': expect.any(String) });
     expect((await progressIn({ ...localStorage }))['raft/electing-a-leader']).toMatchObject({ step: 2, right: [1] });
   });
@@ -45,23 +45,23 @@ describe('the storage of 5a396ced', () => {
 
   it('has the exercises that runs answer', async () => {
     await openPage({ 'lightcone.exercises': '[{"run":"abc","text":"raft"}]' });
-    const { keptExercises } = await import('../../src/app/code/answering.ts');
+    const { keptExercises } = await import('../../src/app/tools/exercises/answering.ts');
     expect(keptExercises()).toEqual([{ run: 'abc', text: 'raft' }]);
   });
 
   it('has the place of a page that reloads for this version', async () => {
     const place = { cursor: 1000, playing: false, ui: { tab: 'events' }, presenting: { on: false } };
     const page = await openPage({ 'lightcone.place': JSON.stringify(place) });
-    (await import('../../src/app/routing/place.ts')).restorePlace();
+    (await import('../../src/app/document/open/place.ts')).restorePlace();
     expect(page.session.getState().cursor).toBe(1000);
-    expect((await import('../../src/app/state/ui.ts')).useUi.getState().tab).toBe('events');
+    expect((await import('../../src/app/document/session/ui.ts')).useUi.getState().tab).toBe('events');
     expect({ ...localStorage }).toEqual({});
   });
 
   it('has the address that was written while the page was left', async () => {
     await openPage();
     sessionStorage.setItem('lightcone.left', '{"from":[""],"last":"","to":"#v1/raft_seed=7","entry":null}');
-    (await import('../../src/app/routing/replace-address.ts')).restoreAddress();
+    (await import('../../src/app/document/open/replace-address.ts')).restoreAddress();
     expect(location.hash).toBe('#v1/raft_seed=7');
     expect({ ...sessionStorage }).toEqual({});
   });
@@ -78,9 +78,9 @@ describe('the storage of 04da6e8', () => {
 
   it('has its drafts among Your runs, and the last one offered on the front page', async () => {
     const page = await openPage(stored);
-    const [offer] = await (await import('../../src/app/front-page/unfinished-work.ts')).unfinishedWork();
+    const [offer] = await (await import('../../src/app/pages/front/unfinished-work.ts')).unfinishedWork();
     await page.visit(offer.address);
-    const { allRuns } = await import('../../src/app/your-runs/runs-database.ts');
+    const { allRuns } = await import('../../src/app/document/saving/runs-database.ts');
     expect((await allRuns()).map(({ title, at }) => [title, at])).toEqual([
       ['Chain work', 1_000_000],
       ['My newest work', 160_000],
@@ -116,14 +116,14 @@ describe('the storage of 04da6e8', () => {
 
   it('has its theme', async () => {
     await openPage(stored);
-    expect((await import('../../src/app/shell/theme.ts')).readTheme()).toBe('dark');
+    expect((await import('../../src/app/base/browser/theme.ts')).readTheme()).toBe('dark');
   });
 });
 
 it('damaged storage keeps no page from opening', async () => {
   const keys = ['lessons', 'lessons.v1', 'exercises.v1', 'place.v1', 'unkept.a'];
   const page = await openPage(Object.fromEntries(keys.map((key) => [`lightcone.${key}`, '{"cut'])));
-  (await import('../../src/app/routing/place.ts')).restorePlace();
-  expect((await import('../../src/app/code/answering.ts')).answersExercise('a')).toBe(false);
+  (await import('../../src/app/document/open/place.ts')).restorePlace();
+  expect((await import('../../src/app/tools/exercises/answering.ts')).answersExercise('a')).toBe(false);
   expect(await page.visit('#/lesson/raft/electing-a-leader')).toBe('workbench');
 });

@@ -4,7 +4,7 @@ import { openDB } from 'idb';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { replayOf } from '../../src/analysis/programs/replay.ts';
 import { hashOf, readTape } from '../../src/analysis/programs/tape-file.ts';
-import { readSheets } from '../../src/app/lessons/answers/answer-sheet.ts';
+import { readSheets } from '../../src/app/tools/answers/answer-sheet.ts';
 import { timeText } from '../../src/core/base/words.ts';
 import { orThrow } from '../../src/node/api/input-error.ts';
 import { printCourse } from '../../src/teach/course/course.ts';
@@ -49,7 +49,7 @@ describe.each(['3dd331ab', '5032943b'])('what %s wrote', (release) => {
     });
 
     it('every saved run is there, and gives the same trace', async () => {
-      expect(await (await import('../../src/app/your-runs/runs-database.ts')).allRuns()).toEqual(exported.runs);
+      expect(await (await import('../../src/app/document/saving/runs-database.ts')).allRuns()).toEqual(exported.runs);
       for (const [id, outcome] of Object.entries<object>(outcomes.runs)) {
         expect(await page.visit(`#/yours/${id}`)).toBe('workbench');
         expect(page.outcome()).toMatchObject(outcome);
@@ -70,10 +70,10 @@ describe.each(['3dd331ab', '5032943b'])('what %s wrote', (release) => {
 
   it('an export is imported with its runs, lessons and maps', async () => {
     await openPage();
-    const { importFiles } = await import('../../src/app/your-runs/yours-page.tsx');
+    const { importFiles } = await import('../../src/app/pages/your-runs/yours-page.tsx');
     await importFiles([new File([released(`${release}/lightcone-runs.json`)], 'runs.json')]);
-    expect(await (await import('../../src/app/your-runs/runs-database.ts')).allRuns()).toEqual(exported.runs);
-    expect((await import('../../src/app/courses/own-maps.ts')).allOwnMaps()).toMatchObject(exported.maps);
+    expect(await (await import('../../src/app/document/saving/runs-database.ts')).allRuns()).toEqual(exported.runs);
+    expect((await import('../../src/app/pages/courses/own-maps.ts')).allOwnMaps()).toMatchObject(exported.maps);
   });
 });
 
@@ -87,9 +87,9 @@ describe('the lessons, maps and tape of 3dd331ab', () => {
   });
 
   it('progress in lessons, exercises and puzzles is kept', async () => {
-    const { readProgress } = await import('../../src/app/lessons/stored-progress.ts');
-    const { keptExercises } = await import('../../src/app/code/answering.ts');
-    const { readSolved } = await import('../../src/app/puzzles/solved-puzzles.ts');
+    const { readProgress } = await import('../../src/app/tools/lessons/stored-progress.ts');
+    const { keptExercises } = await import('../../src/app/tools/exercises/answering.ts');
+    const { readSolved } = await import('../../src/app/tools/by-hand/solved-puzzles.ts');
     expect(readProgress()).toMatchObject(JSON.parse(stored['lightcone.lessons.v1']));
     expect(keptExercises()).toEqual(JSON.parse(stored['lightcone.exercises.v1']));
     expect(readSolved().get('two-leaders')).toBe(8);
@@ -97,7 +97,7 @@ describe('the lessons, maps and tape of 3dd331ab', () => {
 
   it('a comparison opens both runs', async () => {
     expect(await page.visit(links.compare)).toBe('compare');
-    const { useCompared } = await import('../../src/app/compare/compare.ts');
+    const { useCompared } = await import('../../src/app/tools/compare/compare.ts');
     const sides = useCompared.getState().store?.getState();
     expect(sides && [sides.left, sides.right].map(page.outcomeOf)).toMatchObject(outcomes.compare);
   });
@@ -108,7 +108,7 @@ describe('the lessons, maps and tape of 3dd331ab', () => {
   });
 
   it.each(['map', 'ownMap'])('the link "%s" opens the whole course map', async (name) => {
-    const { coursePlace, findCourse } = await import('../../src/app/courses/find-course.ts');
+    const { coursePlace, findCourse } = await import('../../src/app/pages/courses/find-course.ts');
     expect(await page.visit(links[name])).toBe('course');
     expect(printCourse(orThrow(findCourse(coursePlace(links[name]).name)))).toBe(exported.maps[0].text);
   });
@@ -133,7 +133,7 @@ describe('the views of 5032943b', () => {
   it.each(Object.keys(outcomes.opens))('the link "%s" opens at the same time, in the same pane', async (name) => {
     const page = await openPage();
     await page.visit(links[name]);
-    const { pane = 'stage' } = (await import('../../src/app/state/ui.ts')).useUi.getState();
+    const { pane = 'stage' } = (await import('../../src/app/document/session/ui.ts')).useUi.getState();
     expect({
       time: timeText(page.session.getState().cursor),
       pane: { stage: 'Figure', timeline: 'Timeline', both: 'Both' }[pane],
@@ -142,6 +142,6 @@ describe('the views of 5032943b', () => {
 
   it('the chosen pane is remembered', async () => {
     await openPage(stored);
-    expect((await import('../../src/app/state/ui.ts')).rememberedPane()).toBe('both');
+    expect((await import('../../src/app/document/session/ui.ts')).rememberedPane()).toBe('both');
   });
 });

@@ -1,6 +1,6 @@
 /** Code of one's own is told in moments, and can draw every form. */
 import { expect, it } from 'vitest';
-import { TEMPLATES } from '../../src/app/templates/templates.ts';
+import { TEMPLATES } from '../../src/app/document/catalog/templates/templates.ts';
 import { atOnce } from '../../src/core/base/at-once.ts';
 import { worldAt } from '../../src/core/sim/engine/simulation.ts';
 import { contentOf } from '../../src/draw/scene/content.ts';

@@ -1,6 +1,6 @@
 /** The figure of a module: its own `scene`, and the one that is made from its state. */
 import { expect, it } from 'vitest';
-import { TEMPLATES } from '../../src/app/templates/templates.ts';
+import { TEMPLATES } from '../../src/app/document/catalog/templates/templates.ts';
 import { type Simulation, worldAt } from '../../src/core/sim/engine/simulation.ts';
 import { figureTitles } from '../../src/protocols/figure-titles.ts';
 import { momentAt } from '../../src/story/moments/moment.ts';

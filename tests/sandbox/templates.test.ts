@@ -1,6 +1,6 @@
 /** Raft's elections as a template: each rule is worth having, and the roles that were taken make its statechart. */
 import { expect, it } from 'vitest';
-import { TEMPLATES } from '../../src/app/templates/templates.ts';
+import { TEMPLATES } from '../../src/app/document/catalog/templates/templates.ts';
 import { roleChartOf } from '../../src/core/sim/statechart/role-chart.ts';
 import { broken, run } from './run-code.ts';
 

@@ -11,11 +11,11 @@ export async function load(tab: Tab, type = 'reload') {
   leave(tab);
   lookAt(tab);
   vi.resetModules();
-  const address = await import('../../src/app/routing/address.ts');
-  const { session } = await import('../../src/app/state/session.ts');
-  const { currentPage } = await import('../../src/app/routing/page.ts');
-  const keeping = await import('../../src/app/your-runs/keep-runs.ts');
-  const { allRuns } = await import('../../src/app/your-runs/runs-database.ts');
+  const address = await import('../../src/app/document/navigation/address.ts');
+  const { session } = await import('../../src/app/document/session/session.ts');
+  const { currentPage } = await import('../../src/app/document/open/page.ts');
+  const keeping = await import('../../src/app/document/saving/keep-runs.ts');
+  const { allRuns } = await import('../../src/app/document/saving/runs-database.ts');
   await address.openAddress(true);
   stops.set(tab, address.keepAddress());
   return {

@@ -13,10 +13,10 @@ export async function openPage(stored = {}, search = '', window: object = {}) {
   vi.stubGlobal('localStorage', Object.assign(new FakeStorage(), stored));
   vi.stubGlobal('window', Object.assign(window, { parent: window, ...window }));
   vi.resetModules();
-  const { openAddress } = await import('../../src/app/routing/address.ts');
-  const { session } = await import('../../src/app/state/session.ts');
-  const { currentPage } = await import('../../src/app/routing/page.ts');
-  const { useLesson } = await import('../../src/app/lessons/open-lesson.ts');
+  const { openAddress } = await import('../../src/app/document/navigation/address.ts');
+  const { session } = await import('../../src/app/document/session/session.ts');
+  const { currentPage } = await import('../../src/app/document/open/page.ts');
+  const { useLesson } = await import('../../src/app/document/open/open-lesson.ts');
   const { runToEnd } = await import('../../src/core/sim/engine/simulation.ts');
   const { traceHash } = await import('../../src/core/sim/trace/trace-json.ts');
   await openAddress(true);

@@ -3,12 +3,12 @@
 import { useEffect, useState } from 'react';
 import * as strings from '#strings/shell.ts';
 import controls from '../../views/ui/controls.module.css';
-import { useLesson } from '../lessons/open-lesson.ts';
-import { EMBEDDED } from '../routing/embed.ts';
-import { useBorrower } from '../state/borrowed-session.ts';
-import { usePresenting } from '../state/presenting.ts';
-import { session, useSession } from '../state/session.ts';
-import { useFindings } from '../state/use-findings.ts';
+import { EMBEDDED } from '../base/browser/embed.ts';
+import { useBorrower } from '../document/open/borrowed-session.ts';
+import { useLesson } from '../document/open/open-lesson.ts';
+import { usePresenting } from '../document/open/presenting.ts';
+import { session, useSession } from '../document/session/session.ts';
+import { useFindings } from '../document/session/use-findings.ts';
 import styles from './notices.module.css';
 
 const SHOWN_MS = 6000;

@@ -6,7 +6,7 @@ import { CHALLENGES, challengeNamed, challengesWith, commandOf } from '../../../
 import { readCommand } from '../../../src/analysis/programs/read-command.ts';
 import { commandFor } from '../../../src/analysis/programs/test-flags.ts';
 import { WORKLOAD_NAMES } from '../../../src/analysis/programs/workloads/workload.ts';
-import { programFileKind } from '../../../src/app/test-programs/program-file-kind.ts';
+import { programFileKind } from '../../../src/app/pages/programs/program-file-kind.ts';
 import { atOnce } from '../../../src/core/base/at-once.ts';
 import { lengthText } from '../../../src/core/base/words.ts';
 import { repairPath } from '../../../src/core/scenario/repair-link.ts';

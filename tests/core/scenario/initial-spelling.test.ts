@@ -1,6 +1,6 @@
 /** The values of `initial`, as people spell them. */
 import { expect, it } from 'vitest';
-import { withStart } from '../../../src/app/goal/start-cards.ts';
+import { withStart } from '../../../src/app/tools/goals/start-cards.ts';
 import { printText } from '../../../src/core/scenario/print.ts';
 import { parseText } from '../../../src/core/scenario/text.ts';
 import { openText } from '../../../src/node/api/open-scenario.ts';

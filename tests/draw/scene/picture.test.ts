@@ -189,7 +189,7 @@ describe('colours', () => {
   });
 
   it('in a file are those of the page', () => {
-    const tokens = readFileSync('src/app/tokens.css', 'utf8');
+    const tokens = readFileSync('src/app/base/styles/tokens.css', 'utf8');
     for (const [name, values] of Object.entries(PALETTE))
       expect(
         [...tokens.matchAll(new RegExp(`--${name}: (#\\w+);`, 'g'))].map(([, value]) => value),

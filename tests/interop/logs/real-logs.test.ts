@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { logFacts } from '../../../src/app/import-log/log-facts.ts';
+import { logFacts } from '../../../src/app/pages/log/log-facts.ts';
 import { eventWords } from '../../../src/interop/logs/imported-log.ts';
 import { GOVECTOR_EXPRESSION } from '../../../src/interop/logs/log-format.ts';
 import { joinLogs, parseLog } from '../../../src/interop/logs/shiviz-log.ts';

@@ -25,7 +25,7 @@ describe('draw', { timeout: 120_000 }, () => {
 
   it('gives cards to a protocol without a scene, and to code', () => {
     expect(lightcone(['draw', '-'], 'raft duration=1s').stdout).toContain('>leader<');
-    expect(lightcone(['draw', 'src/app/templates/echo.scenario']).stdout).toContain('>S1<');
+    expect(lightcone(['draw', 'src/app/document/catalog/templates/echo.scenario']).stdout).toContain('>S1<');
   });
 
   it('gives the timeline with named lanes, in the theme asked for', () => {

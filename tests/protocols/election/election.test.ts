@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { galleryTries } from '../../../src/app/guide/tries.ts';
+import { galleryTries } from '../../../src/app/tools/guide/tries.ts';
 import { statesIn } from '../../../src/core/sim/define.ts';
 import { runToEnd, type Simulation, worldAt } from '../../../src/core/sim/engine/simulation.ts';
 import { draw } from '../../../src/core/sim/randomness.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { Search } from '../../../src/analysis/verify/search.ts';
-import { galleryTries } from '../../../src/app/guide/tries.ts';
+import { galleryTries } from '../../../src/app/tools/guide/tries.ts';
 import { runToEnd, type Simulation } from '../../../src/core/sim/engine/simulation.ts';
 import { draw } from '../../../src/core/sim/randomness.ts';
 import { catalog } from '../../../src/protocols/catalog.ts';

@@ -1,8 +1,8 @@
 /** The lab's own maps name only what the lab has, and count progress by lesson. */
 import { describe, expect, it } from 'vitest';
-import { countLessons, detailsOf } from '../../../src/app/courses/item-details.ts';
-import { NO_PROGRESS } from '../../../src/app/lessons/lesson-progress.ts';
-import { progressKey } from '../../../src/app/lessons/stored-progress.ts';
+import { NO_PROGRESS } from '../../../src/app/document/open/lesson-progress.ts';
+import { countLessons, detailsOf } from '../../../src/app/pages/courses/item-details.ts';
+import { progressKey } from '../../../src/app/tools/lessons/stored-progress.ts';
 import { packCode } from '../../../src/core/scenario/packing.ts';
 import type { Chapter, Item } from '../../../src/teach/course/course.ts';
 import { ourCourses } from '../../../src/teach/course/our-courses.ts';

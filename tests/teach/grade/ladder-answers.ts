@@ -3,13 +3,15 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 export const read = (path) => readFileSync(join(import.meta.dirname, path), 'utf8');
-export const given = (name) => read(`../../../src/app/exercises/${name}.scenario`);
+export const given = (name) => read(`../../../src/app/document/catalog/exercises/${name}.scenario`);
 export const codeOf = (text) => text.slice(text.indexOf('\n---\n') + 5);
 export const withCode = (text, code) => `${text.slice(0, text.indexOf('\n---\n'))}\n---\n${code}`;
 
 export function rightAnswer(name) {
   const code =
-    name === 'election' ? codeOf(read('../../../src/app/templates/election.scenario')) : read(`answers/${name}.txt`);
+    name === 'election'
+      ? codeOf(read('../../../src/app/document/catalog/templates/election.scenario'))
+      : read(`answers/${name}.txt`);
   return withCode(given(name), code);
 }
 

@@ -1,6 +1,6 @@
 /** Each exercise of the ladder can be solved, and its usual mistakes fail for the right reason. */
 import { describe, expect, it } from 'vitest';
-import { LADDER, nextOnLadder } from '../../../src/app/exercises/exercises.ts';
+import { LADDER, nextOnLadder } from '../../../src/app/document/catalog/exercises/exercises.ts';
 import { reasonOf } from '../../../src/teach/grade/grade-table.ts';
 import { edited, given, read, rightAnswer, WRONG } from './ladder-answers.ts';
 import { exerciseIn, markOf } from './marking.ts';

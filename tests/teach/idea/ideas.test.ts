@@ -1,7 +1,7 @@
 /** The runs of each big idea differ as its page says, and its links lead somewhere. */
 import { describe, expect, it } from 'vitest';
-import { findLesson } from '../../../src/app/lessons/find-lesson.ts';
-import { lessonSlides } from '../../../src/app/share/lesson-slides.ts';
+import { findLesson } from '../../../src/app/tools/lessons/find-lesson.ts';
+import { lessonSlides } from '../../../src/app/tools/share/lesson-slides.ts';
 import { atOnce } from '../../../src/core/base/at-once.ts';
 import { checkHistory } from '../../../src/core/check/check-history.ts';
 import { runToEnd } from '../../../src/core/sim/engine/simulation.ts';

@@ -1,6 +1,6 @@
 /** A link that holds a whole lesson opens for good: this one was published, and may never mean anything else. */
 import { expect, it } from 'vitest';
-import { findLesson, packedName } from '../../../src/app/lessons/find-lesson.ts';
+import { findLesson, packedName } from '../../../src/app/tools/lessons/find-lesson.ts';
 
 const PUBLISHED =
   'v1/bU67CsJAEOz3K6YWIkklHgT9ALsU1kuyIcHzNu5e1M_3FLGyGWYG5hHFXVPAeVJE4cGR5JkPFOUuMWCczTM8y-JEVVWRrSkQYDwWW2Rod0UdG0dv7BO6hjgH7Ov6WgIn1Qs4Y9M1my3RbRXP87-1xcqNgMW0L4Q4-UPsp6EjIn9_wDTKB9p3gxi9AA';

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { PUZZLES } from '../../../src/app/puzzles/our-puzzles.ts';
+import { PUZZLES } from '../../../src/app/document/catalog/puzzles/our-puzzles.ts';
 import { encodeLink } from '../../../src/core/scenario/link.ts';
 import { drawWithin } from '../../../src/core/sim/randomness.ts';
 import { keyOf, withRules } from '../../../src/teach/puzzle/moves.ts';
@@ -68,6 +68,6 @@ describe.each(PUZZLES)('the puzzle $id', ({ text, shortest }) => {
 it('the list of puzzles has the lengths that the search finds', async () => {
   const lengths: Record<string, number> = {};
   for (const { id, text } of PUZZLES) lengths[id] = (await solved(text)).moves.length;
-  const file = join(import.meta.dirname, '../../../src/app/puzzles/shortest.json');
+  const file = join(import.meta.dirname, '../../../src/app/document/catalog/puzzles/shortest.json');
   await expect(`${JSON.stringify(lengths, null, 2)}\n`).toMatchFileSnapshot(file);
 });

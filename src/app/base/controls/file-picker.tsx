@@ -1,0 +1,37 @@
+/** A button that opens the browser's file dialog. */
+import { type ComponentProps, useRef } from 'react';
+import controls from '../../../views/ui/controls.module.css';
+
+interface FilePickerProps extends Pick<ComponentProps<'input'>, 'accept' | 'multiple' | 'disabled' | 'aria-label'> {
+  /** Gets at least one file. */
+  readonly onFiles: (files: readonly File[]) => unknown;
+  /** Chooses all files of a folder. */
+  readonly folder?: boolean;
+  readonly children: string;
+}
+
+export function FilePicker({ onFiles, disabled, folder, children, ...inputProps }: FilePickerProps) {
+  const input = useRef<HTMLInputElement>(null);
+  return (
+    <>
+      <button type="button" className={controls.button} disabled={disabled} onClick={() => input.current?.click()}>
+        {children}
+      </button>
+      <input
+        aria-label={children}
+        {...inputProps}
+        // React's types lack `webkitdirectory`.
+        {...(folder ? { webkitdirectory: '', multiple: true } : {})}
+        ref={input}
+        type="file"
+        hidden
+        onChange={({ currentTarget }) => {
+          const files = [...(currentTarget.files ?? [])];
+          // Otherwise choosing the same file again would not be a change.
+          currentTarget.value = '';
+          if (files.length > 0) onFiles(files);
+        }}
+      />
+    </>
+  );
+}

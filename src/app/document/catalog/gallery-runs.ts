@@ -1,0 +1,25 @@
+/** Runs of the gallery by their path. */
+
+import { parseExactText } from '../../../core/scenario/exact-text.ts';
+import { asMeant } from '../../../core/sim/define/runs.ts';
+import type { GalleryRun } from '../../../core/sim/protocol/presentation.ts';
+import type { ProtocolDefinition } from '../../../core/sim/protocol.ts';
+import type { Scenario } from '../../../core/sim/scenario.ts';
+import { loaded } from '../../../protocols/loading.ts';
+
+export interface OpenedRun {
+  readonly run: GalleryRun;
+  readonly protocol: ProtocolDefinition;
+  readonly scenario: Scenario;
+}
+
+export function openGalleryRun(protocolId: string, path: string): OpenedRun | undefined {
+  const protocol = loaded(protocolId);
+  const run = protocol?.gallery.find((other) => other.path === path || other.formerly === path);
+  if (protocol === undefined || run === undefined) return undefined;
+  const scenario = parseExactText(asMeant(run), loaded);
+  return scenario.ok ? { run, protocol, scenario: scenario.value } : undefined;
+}
+
+/** The path of a run that is empty, to be drawn on. */
+export const BLANK_SHEET = 'blank-sheet';

@@ -1,0 +1,40 @@
+/** Reloads the page and restores its state: for a new version, or another language. */
+
+import { readStored, removeStored, type StoredFormat, writeStored } from '../../base/browser/storage.ts';
+import { session } from '../session/session.ts';
+import { useUi } from '../session/ui.ts';
+import { currentPage } from './page.ts';
+import { usePresenting } from './presenting.ts';
+
+/** Holds the place during the reload. */
+const PLACE: StoredFormat = { key: 'lightcone.place', version: 1 };
+
+/** The state that the address does not hold. `notice` is shown after the reload. */
+export function place(notice?: string) {
+  const { cursor, playing } = session.getState();
+  const { dialog, tab, pane, figure, statechartOf } = useUi.getState();
+  const ui = { dialog, tab, pane, figure, statechartOf };
+  return { cursor, playing, ui, presenting: usePresenting.getState(), notice };
+}
+
+export type Place = ReturnType<typeof place>;
+
+export async function reloadAt(here: Place): Promise<void> {
+  writeStored(PLACE, here);
+  if (currentPage().kind === 'workbench' && session.getState().past.length > 0)
+    (await import('./current-run.ts')).writeAddress();
+  location.reload();
+}
+
+/** Restores the place after such a reload. */
+export function restorePlace(): void {
+  const stored = readStored(PLACE) as Place | undefined; // written by `reloadAt` a moment ago
+  removeStored(PLACE);
+  if (stored?.cursor === undefined) return;
+  const { cursor, playing, ui, presenting, notice } = stored;
+  useUi.setState(ui);
+  usePresenting.setState(presenting);
+  session.seek(cursor);
+  session.play(playing);
+  if (notice !== undefined) session.tell(notice);
+}

@@ -1,0 +1,94 @@
+/** Edits that are not in the browser's database yet. They are tracked synchronously, because the page may close first. */
+import { VERSION } from '../../../core/scenario/json-schema.ts';
+import { printText } from '../../../core/scenario/print.ts';
+import type { ProtocolDefinition } from '../../../core/sim/protocol.ts';
+import type { Scenario, TrueTime } from '../../../core/sim/scenario.ts';
+import { isSameScenario } from '../../../core/sim/staging/written.ts';
+import type { Lineage } from '../../../store/lineage.ts';
+import type { Session } from '../../../store/session.ts';
+import { newId } from '../../base/browser/new-id.ts';
+import { keep, UNSAVED_PREFIX } from '../../base/browser/storage.ts';
+import { setCurrentRunId } from '../open/current-run.ts';
+
+/** The save state of one run of the session. */
+export interface Work {
+  id: string;
+  /** The last revision of its record that this tab has seen; 0: there is no record. */
+  revision: number;
+  /** Its record is open in another tab. */
+  taken?: boolean;
+  /** The last scenario that was saved or queued for saving. */
+  scenario: Scenario | undefined;
+}
+
+export interface UnsavedRun {
+  readonly scenario: Scenario;
+  readonly protocol: ProtocolDefinition;
+  readonly at: TrueTime;
+}
+
+/** The records of the run that was opened last, and of those that have replaced it. */
+let works = new Map<Lineage, Work>();
+let opening = -1;
+
+/** The latest unsaved state of each run. */
+export const unsaved = new Map<Work, UnsavedRun>();
+
+/** Queues the session's scenario for saving if it has changed. A run that was only viewed is not saved. */
+export function noteEdits(state: Session): void {
+  const { simulation, lineage, dragBase, past, opening: now } = state;
+  if (now !== opening) {
+    opening = now;
+    const first = past[0] ?? { lineage, scenario: simulation.scenario };
+    works = new Map([[first.lineage, { id: newId(), revision: 0, scenario: first.scenario }]]);
+  }
+  const work = workOf(lineage);
+  if (dragBase === undefined && !isSameScenario(work.scenario, simulation.scenario)) noteWork(state);
+  // The address names a record only once that exists.
+  setCurrentRunId(work.revision > 0 ? work.id : undefined);
+}
+
+/** Queues a run for saving, whether or not it was edited. */
+export function noteWork({ simulation: { scenario, protocol }, lineage, cursor }: Session): void {
+  const work = workOf(lineage);
+  work.scenario = scenario;
+  unsaved.set(work, { scenario, protocol, at: cursor });
+}
+
+/** The current run was loaded from this record, so edits are saved to it. */
+export function noteRecord({ simulation, lineage }: Session, id: string, revision: number): void {
+  works.set(lineage, { id, revision, scenario: simulation.scenario });
+  setCurrentRunId(id);
+}
+
+/** The record of a lineage; it is created on first use. */
+export function workOf(lineage: Lineage): Work {
+  const work = works.get(lineage) ?? { id: newId(), revision: 0, scenario: undefined };
+  works.set(lineage, work);
+  return work;
+}
+
+/** A record's content, without its revision. */
+export function contentOf({ id }: Work, { scenario, protocol, at }: UnsavedRun) {
+  return {
+    id,
+    title: scenario.title,
+    text: printText(scenario, protocol),
+    version: VERSION,
+    at: Math.round(at),
+    edited: Date.now(),
+  };
+}
+
+/**
+ * A closing page cannot wait for the database: it writes to `localStorage`, and the next page moves that to the
+ * database.
+ */
+export function stashUnsaved({ lineage }: Session): void {
+  for (const [work, edit] of unsaved) {
+    if (work.taken) work.id = newId();
+    keep(`${UNSAVED_PREFIX}${work.id}`, JSON.stringify({ ...contentOf(work, edit), revision: work.revision }));
+  }
+  const work = workOf(lineage);
+  if (unsaved.has(work)) setCurrentRunId(work.id);
+}

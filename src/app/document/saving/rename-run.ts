@@ -1,0 +1,26 @@
+/** Renames a saved run. The name is the scenario's title, so new links include it. */
+
+import { MAX_TITLE_LENGTH } from '../../../core/scenario/limits.ts';
+import { printText } from '../../../core/scenario/print.ts';
+import { protocolOf } from '../../../protocols/loading.ts';
+import { setTitle } from '../../../store/edits.ts';
+import { currentRunId } from '../open/current-run.ts';
+import { session } from '../session/session.ts';
+import { keepRuns } from './keep-runs.ts';
+import { readRun } from './run-text.ts';
+import { findRun, keepRun } from './runs-database.ts';
+
+export async function renameRun(id: string, wanted: string): Promise<void> {
+  const title = wanted.slice(0, MAX_TITLE_LENGTH);
+  if (id === currentRunId()) {
+    session.edit(setTitle(title), 'rename');
+    return keepRuns();
+  }
+  const run = await findRun(id);
+  if (run === undefined) return;
+  const read = await readRun(run);
+  const protocol = read.ok ? protocolOf(read.value) : undefined;
+  // Leave the text unchanged if it does not parse.
+  const text = read.ok && protocol !== undefined ? printText({ ...read.value, title }, protocol) : run.text;
+  await keepRun({ ...run, title, text }, run.revision);
+}

@@ -1,0 +1,42 @@
+/** Parses a saved run's text. A text that does not parse is returned with its problems, and never lost. */
+
+import { fail, type Result } from '../../../core/base/result.ts';
+import { printText } from '../../../core/scenario/print.ts';
+import { decodeLink, type LinkFailure, textOfLink } from '../../../core/scenario/read-link.ts';
+import { parseScenario } from '../../../core/scenario/text-or-json.ts';
+import { upgradeText } from '../../../core/scenario/upgrades.ts';
+import type { Scenario } from '../../../core/sim/scenario.ts';
+import { loadFor } from '../../../protocols/load-for.ts';
+import { loaded, protocolOf } from '../../../protocols/loading.ts';
+import type { Content, SavedRun } from './runs-database.ts';
+
+/** Loads the protocols that the text needs, and parses it. */
+export async function readRun({
+  text,
+  version,
+}: Pick<SavedRun, 'text' | 'version'>): Promise<Result<Scenario, LinkFailure>> {
+  const missing = await loadFor(text);
+  if (missing.length > 0) return fail({ problems: missing, text, view: {} });
+  const upgraded = upgradeText(text, version);
+  if (!upgraded.ok) return fail({ problems: [{ path: '', message: upgraded.error }], text, view: {} });
+  const scenario = parseScenario(upgraded.value, loaded);
+  return scenario.ok ? scenario : fail({ problems: scenario.error, text: upgraded.value, view: {} });
+}
+
+/** Recovers as much scenario text as possible from a link, even a damaged or overlong one. */
+export async function contentOfLink(link: string): Promise<Pick<Content, 'title' | 'text' | 'at'>> {
+  await loadFor(link);
+  const opened = decodeLink(link, loaded);
+  const protocol = opened.ok ? protocolOf(opened.value.scenario) : undefined;
+  if (opened.ok && protocol !== undefined) {
+    const { scenario, view } = opened.value;
+    return { title: scenario.title, text: printText(scenario, protocol), at: view.at ?? 0 };
+  }
+  const text = textOfLink(link) || link;
+  return { title: titleIn(text), text, at: 0 };
+}
+
+/** Extracts the title, even if the rest of the text does not parse. */
+export function titleIn(text: string): string {
+  return /^[ \t]*title[ \t]+"([^"\n]{0,200})/m.exec(text)?.[1] ?? '';
+}

@@ -1,0 +1,10 @@
+/** Downloads the current scenario as a file. */
+import { printText } from '../../../core/scenario/print.ts';
+import { save } from '../../base/browser/download.ts';
+import { session } from '../session/session.ts';
+
+export function saveScenario(): void {
+  const { scenario, protocol } = session.getState().simulation;
+  const name = scenario.title.toLowerCase().replace(/[^\p{L}\p{N}]+/gu, '-') || 'algorithm';
+  save(`${name}.scenario`, `${printText(scenario, protocol)}\n`, 'text/plain');
+}

@@ -1,0 +1,50 @@
+/** How a run starts, and how Back and Next move through it. */
+import * as strings from '#strings/moments.ts';
+import type { Micros, TrueTime } from '../../../core/sim/scenario.ts';
+import { schedule } from '../../../scheduling/scheduler.ts';
+import { seekKeyMoment, seekMoment, stepMoment } from '../../../store/stepping.ts';
+import type { TimeSpan } from '../../../story/view/time-span.ts';
+import { noteInput } from './input-notes.ts';
+import { session } from './session.ts';
+
+export function allowsMotion(): boolean {
+  return !matchMedia('(prefers-reduced-motion: reduce)').matches;
+}
+
+/** Plays the run that was just opened. With reduced motion it shows the key moment, in a timeline `shows` wide. */
+export function startRun(shows?: Micros, keyAt?: TrueTime): void {
+  if (allowsMotion()) playOn();
+  else void schedule(seekKeyMoment(session, shows, keyAt), { priority: 'high' });
+}
+
+/** Waits briefly so that the sentence can be read, and then plays. Does nothing with reduced motion. */
+export function playOn(): void {
+  if (allowsMotion()) session.setState({ playing: true, goal: undefined, isResting: true });
+}
+
+/** Pauses. The returned function resumes, if the run was playing and the playhead has not moved. */
+export function suspendPlaying(): () => void {
+  const { playing, goal, isResting, opening, cursor } = session.getState();
+  session.play(false);
+  return () => {
+    const now = session.getState();
+    if (playing && now.opening === opening && now.cursor === cursor) session.setState({ playing, goal, isResting });
+  };
+}
+
+/** Goes to the moment that a link names, counted from 1. */
+export function openAtMoment(number: number, shows?: Micros): void {
+  void schedule(seekMoment(session, number, shows), { priority: 'high' }).then((exists) => {
+    if (!exists) noteInput({ warnings: [{ path: '', message: strings.noSuchMoment(number) }] });
+  });
+}
+
+export function goToMoment(direction: 1 | -1, span?: TimeSpan): void {
+  void schedule(stepMoment(session, direction, { plays: allowsMotion(), span }), { priority: 'high' });
+}
+
+/** At the end of `span`, playing starts again from its beginning. */
+export function playWithin(playing: boolean, span: TimeSpan | undefined): void {
+  if (playing && span !== undefined && session.getState().cursor >= span.to) session.seek(span.from);
+  session.play(playing, span && { at: span.to });
+}

@@ -1,0 +1,82 @@
+/** The page's one session, and the hooks that read it. */
+
+import { useEffect, useSyncExternalStore } from 'react';
+import type { StoreApi } from 'zustand/vanilla';
+import { holdAt } from '../../../core/hand/play.ts';
+import type { Simulation } from '../../../core/sim/engine/simulation.ts';
+import type { Scenario } from '../../../core/sim/scenario.ts';
+import { raft } from '../../../protocols/raft/index.ts';
+import { playheadOf } from '../../../store/playhead.ts';
+import { createSession, type Session } from '../../../store/session.ts';
+import { createSnapshots } from '../../base/browser/snapshots.ts';
+import { type OpenedRun, openGalleryRun } from '../catalog/gallery-runs.ts';
+
+/** The workbench's run until another is opened: Raft's first gallery run. */
+export function firstRun(): OpenedRun {
+  const first = openGalleryRun(raft.id, raft.gallery[0]?.path ?? '');
+  if (first === undefined) throw new Error('Lightcone bug: the gallery is empty');
+  return first;
+}
+
+const { scenario, protocol } = firstRun();
+export const session = createSession(scenario, protocol);
+
+let shownTimelines = 0;
+const snapshots = createSnapshots(session, (state) => ({ ...state, hasTimeline: shownTimelines > 0 }));
+
+/** While a timeline is on the page, it alone follows each move of a dragged fault. Otherwise the figure does. */
+export function useShownTimeline(): void {
+  useEffect(() => {
+    shownTimelines += 1;
+    return () => {
+      shownTimelines -= 1;
+    };
+  }, []);
+}
+
+export function useSession<Value>(select: (state: Session) => Value): Value {
+  return useSelected(session, select);
+}
+
+/** Unlike Zustand's hook, this reads the current state when rendered to text, as tests do. */
+function useSelected<State, Value>(store: StoreApi<State>, select: (state: State) => Value): Value {
+  const read = () => select(store.getState());
+  return useSyncExternalStore(store.subscribe, read, read);
+}
+
+/** The scenario without a drag that is still going on. */
+export function useScenario(): Scenario {
+  return useSession(({ dragBase, simulation }) => (dragBase ?? simulation).scenario);
+}
+
+/** Whether a part of the run is played by hand. */
+export function useHasHold(): boolean {
+  return useSession(({ simulation }) => simulation.scenario.faults.some(({ kind }) => kind === 'hold'));
+}
+
+/** Whether the playhead is in that part. */
+export function useIsHeld(): boolean {
+  return useSession(({ simulation, cursor }) => holdAt(simulation.scenario, cursor) !== undefined);
+}
+
+/** For marks that move in every frame. */
+export const playhead = playheadOf(session);
+
+/** The playhead, limited to the computed part of the run. */
+export const knownPlayhead = playheadOf(session, ({ simulation }) => Math.max(simulation.reached, 0));
+
+/** The run as it is drawn: throttled while it plays or grows, or a fault is dragged. */
+export function useSimulation(): Simulation {
+  return useSelected(snapshots, ({ simulation }) => simulation);
+}
+
+/** The same, but not throttled during a drag: for the view in which the user drags. */
+export function useLiveSimulation(): Simulation {
+  const shown = useSimulation();
+  return useSession(({ dragBase, simulation }) => dragBase && simulation) ?? shown;
+}
+
+/** The playhead of the same snapshot. With `moving` false it is 0, and causes no renders. */
+export function useCursor(moving = true): number {
+  return useSelected(snapshots, ({ cursor }) => (moving ? cursor : 0));
+}

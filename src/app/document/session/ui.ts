@@ -1,0 +1,205 @@
+/** UI state. Nothing here affects a run. */
+
+import { create } from 'zustand';
+import type { ProcessId, TrueTime } from '../../../core/sim/scenario.ts';
+import type { ClockKind } from '../../../core/sim/trace/logical-clock.ts';
+import { figureNamed, figureTitles } from '../../../protocols/figure-titles.ts';
+import type { Effect } from '../../../story/effects/effect.ts';
+import type { Selection, Target } from '../../../story/view/selection.ts';
+import type { Anchor } from '../../../views/intents.ts';
+import { keep, kept } from '../../base/browser/storage.ts';
+import { readTheme, type ThemeChoice } from '../../base/browser/theme.ts';
+import { session } from './session.ts';
+import { rememberedDraft } from './writing.ts';
+
+export type Dialog = 'share' | 'keys' | 'palette' | 'explore' | 'goal' | 'import' | 'start';
+export type ShareTab = 'link' | 'embed' | 'slides' | 'handout' | 'film' | 'more';
+/** What the player shows. `stage`: a figure. `both`: the figure above the timeline. */
+export type Pane = 'stage' | 'timeline' | 'both';
+
+/** An effect, and the fault or edit that has it. */
+export type Answer = Effect & { readonly label: string };
+
+interface Ui {
+  readonly dialog: Dialog | undefined;
+  readonly shareTab: ShareTab;
+  readonly popover: { readonly target: PopoverTarget; readonly anchor: Anchor } | undefined;
+  readonly tab: string;
+  /** The rule that the user has opened or closed. It gives way when the playhead or the selection moves. */
+  readonly rule?: {
+    readonly id: string;
+    readonly isOpen: boolean;
+    readonly at: TrueTime;
+    readonly selection: Selection;
+  };
+  /** undefined: the remembered one, or else the one that suits the run and the screen. */
+  readonly pane: Pane | undefined;
+  /** What the player has made of that. */
+  readonly shownPane: Pane;
+  /** The chosen figure. If the protocol has none of that name, its first is shown. */
+  readonly figure: string | undefined;
+  /** The effect whose path is shown in place of the picture. */
+  readonly path?: Answer | undefined;
+  readonly statechartOf: ProcessId | undefined;
+  readonly theme: ThemeChoice;
+  /** Single-letter keys can be switched off (WCAG 2.1.4). */
+  readonly letterKeys: boolean;
+  /** The note about earlier runs was closed. */
+  readonly welcomeClosed: boolean;
+  /** Why edits are not saved: the state of the browser's storage. */
+  readonly notKept: 'full' | 'not available' | undefined;
+  /** Whether the transport's segments are drawn in the timeline. */
+  readonly segments: boolean;
+  /** The logical clock at the events of the timeline; undefined: the protocol's own, if it has one. */
+  readonly clocks: ClockKind | 'none' | undefined;
+  /** Files that were dropped on the page, for the import dialog. */
+  readonly dropped: readonly File[];
+  /** Processes, rows and types of messages that a lesson points to. */
+  readonly pointedTo: readonly string[];
+  /** The only processes that a lesson wants drawn; undefined: all. */
+  readonly shownOnly: readonly ProcessId[] | undefined;
+  /** Hides the notes on cards, which could give away the answer to a lesson's question. */
+  readonly hidesNotes: boolean;
+  /** A puzzle is solved at the playhead, so a broken claim is good news. */
+  readonly isGoalReached: boolean;
+  /** The lesson editor is open beside the run. */
+  readonly writing: boolean;
+  /** The kind of answer that a lesson's open question waits for. `later`: a later step asks about this run. */
+  readonly asking: 'choice' | 'process' | 'link' | 'event' | 'later' | undefined;
+}
+
+/** Something that was pressed in a view, the time of a new fault, or the choice of processes. */
+export type PopoverTarget =
+  | Target
+  | { readonly kind: 'add-fault'; readonly at: number }
+  | { readonly kind: 'cast' | 'split' };
+
+const LETTER_KEYS = 'lightcone.letter-keys';
+const PANE = 'lightcone.pane';
+
+export const NO_LESSON = { pointedTo: [], shownOnly: undefined, hidesNotes: false, asking: undefined } as const;
+
+export const useUi = create<Ui>(() => ({
+  dialog: undefined,
+  shareTab: 'link',
+  popover: undefined,
+  tab: 'guide',
+  pane: undefined,
+  shownPane: 'stage',
+  figure: undefined,
+  statechartOf: undefined,
+  theme: readTheme(),
+  letterKeys: kept(LETTER_KEYS) !== 'off',
+  welcomeClosed: false,
+  notKept: undefined,
+  segments: false,
+  clocks: undefined,
+  dropped: [],
+  isGoalReached: false,
+  writing: rememberedDraft() !== null,
+  ...NO_LESSON,
+}));
+
+/** The inspector's tabs. Any other view name is a figure's. */
+const INSPECTOR_TABS = ['step', 'guide', 'hand', 'rules', 'state', 'claims', 'events', 'scenario'];
+
+export function isTab(view: string): boolean {
+  return INSPECTOR_TABS.includes(view);
+}
+
+/** Shows a figure, an inspector tab, the stage or the timeline, by its name. */
+export function showView(view: string): void {
+  const figure = figureNamed(figureTitles(session.getState().simulation.protocol), view);
+  if (isTab(view) || view === 'code') useUi.setState({ tab: view });
+  else if (view === 'timeline' && figure === undefined) showPane('timeline');
+  else {
+    useUi.setState({ figure: view === 'stage' ? 'scene' : view });
+    showPane(figure?.below === undefined || figure.below === view ? 'stage' : 'timeline');
+  }
+}
+
+export function chooseRule(id: string, isOpen = true): void {
+  session.play(false);
+  const { cursor, selection } = session.getState();
+  useUi.setState({ tab: 'rules', rule: { id, isOpen, at: cursor, selection } });
+}
+
+function showPane(wanted: Pane): void {
+  useUi.setState(({ pane = rememberedPane() }) => ({ pane: pane === 'both' ? pane : wanted }));
+}
+
+/** The choice holds for later runs too. Going back to the `usual` pane lets each run open with its best one again. */
+export function choosePane(pane: Pane, usual: Pane): void {
+  keep(PANE, pane === usual ? '' : pane);
+  useUi.setState({ pane });
+}
+
+export function rememberedPane(): Pane | undefined {
+  const pane = kept(PANE);
+  return pane === 'stage' || pane === 'timeline' || pane === 'both' ? pane : undefined;
+}
+
+/** The element that had the focus before the first dialog opened. */
+let opener: Element | null = null;
+
+export function openDialog(dialog: Dialog | undefined): void {
+  if (useUi.getState().dialog === undefined) opener = document.activeElement;
+  useUi.setState({ dialog, popover: undefined });
+}
+
+export function openShare(shareTab: ShareTab = 'link'): void {
+  useUi.setState({ shareTab });
+  openDialog('share');
+}
+
+/** Returns the focus to where it was before the dialogs, unless something else has taken it. */
+export function focusOpener(): void {
+  const lost = document.activeElement === null || document.activeElement === document.body;
+  if (lost && (opener instanceof HTMLElement || opener instanceof SVGElement)) opener.focus({ preventScroll: true });
+}
+
+/** No popover opens when the press answers a lesson's question. */
+export function openPopover(target: PopoverTarget, anchor: Anchor): void {
+  const { asking } = useUi.getState();
+  if (asking === undefined || asking === 'choice' || asking === 'later')
+    useUi.setState({ popover: { target, anchor } });
+}
+
+/** Opens the choice of a new fault, at a whole millisecond. */
+export function offerFaultAt(at: number, anchor: Anchor): void {
+  openPopover({ kind: 'add-fault', at: Math.round(at / 1000) * 1000 }, anchor);
+}
+
+/** Shows other controls in the place of the open popover. */
+export function retargetPopover(target: PopoverTarget): void {
+  useUi.setState(({ popover }) => ({ popover: popover && { ...popover, target } }));
+}
+
+export function closePath(): void {
+  useUi.setState({ path: undefined });
+}
+
+export function closePopover(): void {
+  useUi.setState({ popover: undefined });
+}
+
+/**
+ * The theme that is applied to the page. The media query may be a frame ahead, and a canvas would then paint the old
+ * colours.
+ */
+export function usePageTheme(): string {
+  return useUi(() => globalThis.document?.documentElement.dataset.theme ?? '');
+}
+
+/** Re-renders canvases when the system's theme changes. The rest of the page follows through `public/theme.js`. */
+export function followSystemTheme(): () => void {
+  const dark = matchMedia('(prefers-color-scheme: dark)');
+  const rerender = () => useUi.setState({});
+  dark.addEventListener('change', rerender);
+  return () => dark.removeEventListener('change', rerender);
+}
+
+export function setLetterKeys(letterKeys: boolean): void {
+  keep(LETTER_KEYS, letterKeys ? 'on' : 'off');
+  useUi.setState({ letterKeys });
+}

@@ -1,8 +1,0 @@
-/** A lesson in a frame reports its score to the page around it. */
-import { type ReactNode, useEffect } from 'react';
-import { reportLesson } from '../lessons/report/report-lesson.ts';
-
-export function EmbeddedLesson({ children }: { readonly children: ReactNode }) {
-  useEffect(reportLesson, []);
-  return children;
-}

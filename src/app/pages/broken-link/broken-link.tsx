@@ -1,0 +1,78 @@
+/** The page for a link that does not parse: lists the problems and lets the user correct the text or go back. */
+import { useState } from 'react';
+import * as strings from '#strings/pages.ts';
+import type { Problem } from '../../../core/base/result.ts';
+import { formatProblem } from '../../../core/scenario/problems.ts';
+import type { LinkFailure } from '../../../core/scenario/read-link.ts';
+import { parseScenario } from '../../../core/scenario/text-or-json.ts';
+import { loadFor } from '../../../protocols/load-for.ts';
+import { loaded, protocolOf } from '../../../protocols/loading.ts';
+import controls from '../../../views/ui/controls.module.css';
+import { addressOpened, backToWork } from '../../document/navigation/address.ts';
+import { noteInput } from '../../document/session/input-notes.ts';
+import { session } from '../../document/session/session.ts';
+import styles from './broken-link.module.css';
+
+export function BrokenLink({ failure, hash }: { readonly failure: LinkFailure; readonly hash: string }) {
+  const [text, setText] = useState(failure.text);
+  const [problems, setProblems] = useState<readonly Problem[]>(failure.problems);
+  const open = async () => {
+    const address = location.hash;
+    const missing = await loadFor(text);
+    if (missing.length > 0) return setProblems(missing);
+    const warnings: Problem[] = [];
+    const parsed = parseScenario(text, loaded, (warning) => warnings.push(warning));
+    if (location.hash !== address) return; // the user has navigated away
+    if (!parsed.ok) return setProblems(parsed.error);
+    const protocol = protocolOf(parsed.value);
+    if (protocol === undefined) return;
+    session.open(parsed.value, protocol, failure.view.at);
+    addressOpened(text !== failure.text);
+    noteInput({ warnings });
+  };
+  return (
+    <main className={styles.page}>
+      <h1>
+        {strings.thisLabel} {hash.startsWith('#/yours/') ? strings.run : strings.link} {strings.cannotBeOpened}
+      </h1>
+      <div role="alert" data-testid="problems">
+        <ul className={controls.problems}>
+          {problems.map((problem) => (
+            <li key={formatProblem(problem)}>{formatProblem(problem)}</li>
+          ))}
+        </ul>
+      </div>
+      {!hash.startsWith('#/yours/') && <p className={controls.hint}>{strings.linksGetCut}</p>}
+      {failure.text === '' ? (
+        <p className={controls.hint}>
+          {strings.theLinkWas} <code>{hash.slice(0, 200)}</code>
+        </p>
+      ) : (
+        <>
+          <label htmlFor="broken-text" className={controls.label}>
+            {strings.itsTextCorrectItHere}
+          </label>
+          <textarea
+            id="broken-text"
+            className={`${controls.field} ${styles.text}`}
+            rows={10}
+            spellCheck={false}
+            value={text}
+            onChange={(event) => setText(event.target.value)}
+          />
+        </>
+      )}
+      <div className={controls.row}>
+        {failure.text !== '' && (
+          <button type="button" className={`${controls.button} ${controls.primary}`} onClick={open}>
+            {strings.open}
+          </button>
+        )}
+        <button type="button" className={controls.button} onClick={backToWork}>
+          {strings.backToMyRun}
+        </button>
+      </div>
+      <p className={controls.hint}>{strings.yourOwnRunIsKept}</p>
+    </main>
+  );
+}

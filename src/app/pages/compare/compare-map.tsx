@@ -1,0 +1,49 @@
+/** One run's fault map on the Compare page. A press adds the fault to that run, and plays both. */
+import { useCallback } from 'react';
+import * as strings from '#strings/compare.ts';
+import { valueOrThrow } from '../../../core/base/result.ts';
+import { normalScenario } from '../../../core/scenario/normal.ts';
+import type { Fault } from '../../../core/sim/scenario.ts';
+import { play, type SideBySideStore, type SideName, seek } from '../../../store/side-by-side.ts';
+import { withFault } from '../../../story/map/fault-map.ts';
+import type { MapFault } from '../../../story/map/map-figure.ts';
+import { runTitle } from '../../../story/title.ts';
+import controls from '../../../views/ui/controls.module.css';
+import { allowsMotion } from '../../document/session/playing.ts';
+import { ToldMap } from '../../player/map/told-map.tsx';
+import { useFaultMap } from '../../player/map/use-fault-map.ts';
+import { RUN_NAMES, setComparedRun, useCompared, useSnapshot } from '../../tools/compare/compare.ts';
+import styles from './compare-page.module.css';
+import { RunPicker } from './run-picker.tsx';
+
+interface ComparedMapProps {
+  readonly store: SideBySideStore;
+  readonly side: SideName;
+  readonly fault: MapFault;
+}
+
+export function ComparedMap({ store, side, fault }: ComparedMapProps) {
+  const { simulation } = useSnapshot(store, side);
+  const { scenario, protocol } = simulation;
+  const onPress = useCallback(
+    (pressed: Fault) => {
+      // This page has no Undo, so Back returns to the maps.
+      history.pushState(null, '', location.hash);
+      useCompared.setState({ map: undefined });
+      const edited = valueOrThrow(normalScenario(withFault(scenario, pressed), protocol), 'a tried run');
+      setComparedRun(store, side, { scenario: edited, protocol });
+      seek(store, pressed.at);
+      play(store, allowsMotion());
+    },
+    [store, side, scenario, protocol],
+  );
+  return (
+    <section
+      className={`${controls.card} ${styles.run}`}
+      aria-label={strings.theRun(RUN_NAMES[side], runTitle(scenario, protocol))}
+    >
+      <RunPicker store={store} side={side} />
+      <ToldMap shown={useFaultMap(simulation, fault)} onPress={onPress} />
+    </section>
+  );
+}

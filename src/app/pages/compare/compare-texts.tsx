@@ -1,0 +1,163 @@
+/** Shows where two runs diverge, and a line diff of their scenarios. Either scenario can be edited. */
+
+import { useMemo, useRef, useState } from 'react';
+import * as strings from '#strings/compare.ts';
+import { diffLines, shortened } from '../../../core/base/line-diff.ts';
+import type { Problem } from '../../../core/base/result.ts';
+import { timeText } from '../../../core/base/words.ts';
+import { printText } from '../../../core/scenario/print.ts';
+import { formatProblem } from '../../../core/scenario/problems.ts';
+import { parseNewScenario } from '../../../core/scenario/text-or-json.ts';
+import { loadFor } from '../../../protocols/load-for.ts';
+import { loaded, protocolOf } from '../../../protocols/loading.ts';
+import { type SideBySideStore, type SideName, seek } from '../../../store/side-by-side.ts';
+import controls from '../../../views/ui/controls.module.css';
+import { Table } from '../../../views/ui/table.tsx';
+import { firstWords, sameSentence } from '../../player/picture/divergence-words.ts';
+import { useDivergence } from '../../player/picture/use-divergence.ts';
+import { RUN_NAMES, setComparedRun, useSides, useSnapshot } from '../../tools/compare/compare.ts';
+import styles from './compare-page.module.css';
+
+/** The first difference between the runs, with a button that seeks to it. */
+export function FirstDifference({ store }: { readonly store: SideBySideStore }) {
+  const left = useSnapshot(store, 'left').simulation;
+  const right = useSnapshot(store, 'right').simulation;
+  const { found, isFinal } = useDivergence(left, right);
+  const words = found && firstWords(found, left, right);
+  return (
+    <section className={`${controls.card} ${styles.fact}`} aria-label={strings.firstDifference}>
+      <h2>{strings.firstDifference}</h2>
+      {found === undefined || !isFinal ? (
+        <p className={styles.say} data-testid="parting">
+          {isFinal ? sameSentence(left, right) : strings.computingBothRuns}
+        </p>
+      ) : (
+        <>
+          <p className={styles.say} data-testid="parting">
+            {found.at === 0 ? strings.theRunsDiffer : strings.theyAreTheSameUntil(timeText(found.at))}
+          </p>
+          {words !== undefined && (
+            <ul className={styles.parting}>
+              <li>
+                <span className={styles.mark} data-side="left" aria-hidden="true" /> <b>{strings.firstRun}</b>{' '}
+                {words.before}
+              </li>
+              <li>
+                <span className={styles.mark} data-side="right" aria-hidden="true" /> <b>{strings.secondRun}</b>{' '}
+                {words.now}
+              </li>
+            </ul>
+          )}
+          <button type="button" className={controls.button} onClick={() => seek(store, found.at)}>
+            {strings.showThisMoment}
+          </button>
+        </>
+      )}
+    </section>
+  );
+}
+
+export function ComparedTexts({ store }: { readonly store: SideBySideStore }) {
+  const left = useSides(store, (state) => state.left.scenario);
+  const right = useSides(store, (state) => state.right.scenario);
+  const [texts, rows] = useMemo(() => {
+    const { left: one, right: other } = store.getState();
+    const printed = { left: printText(left, one.protocol), right: printText(right, other.protocol) };
+    return [printed, shortened(diffLines(lines(printed.left), lines(printed.right)))] as const;
+  }, [store, left, right]);
+  const [editing, setEditing] = useState<SideName>();
+  return (
+    <section className={`${controls.card} ${styles.fact}`} aria-label={strings.scenarios}>
+      <h2>{strings.scenarios}</h2>
+      <Table
+        className={styles.texts}
+        isBare
+        columns={(['left', 'right'] as const).map((side) => (
+          <span key={side}>
+            <span className={styles.mark} data-side={side} aria-hidden="true" /> {strings.run(RUN_NAMES[side])}{' '}
+            <button
+              type="button"
+              className={controls.button}
+              aria-label={strings.editTheText(RUN_NAMES[side])}
+              onClick={() => setEditing(side)}
+            >
+              {strings.edit}
+            </button>
+          </span>
+        ))}
+      >
+        {rows.map((row, index) => (
+          // biome-ignore lint/suspicious/noArrayIndexKey: lines have no id
+          <tr key={index} data-differs={row.left !== row.right}>
+            <td>{row.left}</td>
+            <td>{row.right}</td>
+          </tr>
+        ))}
+      </Table>
+      {editing !== undefined && (
+        <TextEditor
+          key={editing}
+          store={store}
+          side={editing}
+          text={texts[editing]}
+          onClose={() => setEditing(undefined)}
+        />
+      )}
+    </section>
+  );
+}
+
+interface TextEditorProps {
+  readonly store: SideBySideStore;
+  readonly side: SideName;
+  readonly text: string;
+  readonly onClose: () => void;
+}
+
+function TextEditor({ store, side, text, onClose }: TextEditorProps) {
+  const [draft, setDraft] = useState(text);
+  const [problems, setProblems] = useState<readonly Problem[]>([]);
+  const editor = useRef<HTMLDivElement>(null);
+  const run = async () => {
+    const missing = await loadFor(draft);
+    if (missing.length > 0) return setProblems(missing);
+    const parsed = parseNewScenario(draft, loaded);
+    if (editor.current === null) return; // the editor was closed while loading
+    if (!parsed.ok) return setProblems(parsed.error);
+    const protocol = protocolOf(parsed.value);
+    if (protocol === undefined) return;
+    setComparedRun(store, side, { scenario: parsed.value, protocol });
+    onClose();
+  };
+  return (
+    <div ref={editor} className={styles.editor}>
+      <textarea
+        className={controls.field}
+        aria-label={strings.textOfTheRun(RUN_NAMES[side])}
+        rows={Math.min(draft.split('\n').length + 1, 14)}
+        spellCheck={false}
+        value={draft}
+        onChange={({ target }) => setDraft(target.value)}
+      />
+      {problems.length > 0 && (
+        <ul role="alert" className={controls.problems}>
+          {problems.map((problem) => (
+            <li key={formatProblem(problem)}>{formatProblem(problem)}</li>
+          ))}
+        </ul>
+      )}
+      <div className={controls.row}>
+        <button type="button" className={`${controls.button} ${controls.primary}`} onClick={run}>
+          {strings.runThisText}
+        </button>
+        <button type="button" className={controls.button} onClick={onClose}>
+          {strings.cancel}
+        </button>
+      </div>
+    </div>
+  );
+}
+
+function lines(text: string): readonly string[] {
+  return text.trimEnd().split('\n');
+}

@@ -1,0 +1,77 @@
+/** Stores the user's course maps in localStorage. Each has its own key, so that tabs cannot overwrite other maps. */
+import { type Course, printCourse } from '../../../teach/course/course.ts';
+import { newId } from '../../base/browser/new-id.ts';
+import { askToPersist } from '../../base/browser/persist.ts';
+import { keep, kept, storedKeys } from '../../base/browser/storage.ts';
+
+export interface SavedMap {
+  readonly id: string;
+  readonly text: string;
+}
+
+const KEY = /^lightcone\.course\.(\w+)\.v1$/;
+
+/** Maps that could not be stored, by id. They are lost when the tab closes. */
+const unsaved = new Map<string, string>();
+
+export function ownMapIds(): readonly string[] {
+  return [...new Set([...storedKeys().flatMap((key) => KEY.exec(key)?.[1] ?? []), ...unsaved.keys()])];
+}
+
+export function ownMapText(id: string): string | undefined {
+  return unsaved.get(id) ?? kept(keyOf(id)) ?? undefined;
+}
+
+export function saveOwnMap(id: string, course: Course): void {
+  saveText(id, printCourse(course));
+}
+
+export function allOwnMaps(): readonly SavedMap[] {
+  return ownMapIds().map((id) => ({ id, text: ownMapText(id) ?? '' }));
+}
+
+/** Adds the maps that are not here yet, and replaces none. Returns the ids of those added. */
+export function addOwnMaps(maps: readonly SavedMap[]): readonly string[] {
+  const known = new Set(ownMapIds().filter(isSaved).map(ownMapText));
+  return maps
+    .filter(({ text }) => !known.has(text))
+    .map(({ id, text }) => {
+      const free = (ownMapText(id) ?? text) === text ? id : newId();
+      saveText(free, text);
+      return free;
+    });
+}
+
+function saveText(id: string, text: string): void {
+  keep(keyOf(id), text);
+  if (kept(keyOf(id)) === text) unsaved.delete(id);
+  else unsaved.set(id, text);
+}
+
+export function isSaved(id: string): boolean {
+  return !unsaved.has(id);
+}
+
+export function deleteOwnMap(id: string): void {
+  unsaved.delete(id);
+  keep(keyOf(id), null);
+}
+
+/** Saves a new map and opens it in the editor. */
+export function startOwnMap(course: Course): void {
+  const id = newId();
+  saveOwnMap(id, course);
+  void askToPersist();
+  location.assign(`#/course/yours/${id}/edit`);
+}
+
+/** Calls back when another tab changes the map. The returned function stops that. */
+export function watchOwnMap(id: string, onChange: () => void): () => void {
+  const onStorage = ({ key }: StorageEvent) => key === keyOf(id) && onChange();
+  addEventListener('storage', onStorage);
+  return () => removeEventListener('storage', onStorage);
+}
+
+function keyOf(id: string): string {
+  return `lightcone.course.${id}.v1`;
+}

@@ -1,0 +1,57 @@
+/** The page of one famous failure: its story, and its run with and without the fix. */
+
+import * as strings from '#strings/failures.ts';
+import { withNames } from '../../../story/names.ts';
+import { contents } from '../../../teach/contents.ts';
+import { type OurFailure, ourFailures } from '../../../teach/lesson/our-failures.ts';
+import { RichText } from '../../base/controls/rich-text.tsx';
+import { topicAddress } from '../../document/open/trail.ts';
+import { PageFrame } from '../layout/page-frame.tsx';
+import { FAILURES } from './failure-facts.ts';
+import styles from './failure-page.module.css';
+import { FailureStory } from './failure-story.tsx';
+import { useFailure } from './open-failure.ts';
+
+export function FailurePage({ id }: { readonly id: string }) {
+  const failure = ourFailures.find((one) => one.id === id);
+  if (failure === undefined)
+    return (
+      <PageFrame title={strings.noSuchFailure} crumbs={[FAILURES]}>
+        <h1>{strings.noSuchFailure}</h1>
+        <p className={styles.lead}>
+          <a href={FAILURES.address}>{strings.seeAll}</a>
+        </p>
+      </PageFrame>
+    );
+  return <Found key={id} failure={failure} />;
+}
+
+function Found({ failure }: { readonly failure: OurFailure }) {
+  const { title, story, sources, topic } = failure;
+  const loaded = useFailure(failure);
+  const opened = loaded === 'failed' ? undefined : loaded;
+  const named = (text: string) => (opened === undefined ? text : withNames(opened.runs.left, text));
+  return (
+    <PageFrame title={title} crumbs={[FAILURES]} isOrigin>
+      <article className={styles.story}>
+        <FailureStory failure={failure} opened={opened} hasFailed={loaded === 'failed'} />
+        <div className={styles.columns}>
+          <section>
+            <h2>{strings.whereTheModelDiffers}</h2>
+            <div lang="en">
+              <RichText text={story.differs} named={named} />
+            </div>
+          </section>
+          <section>
+            <h2>{strings.sources}</h2>
+            <div lang="en">
+              <RichText text={sources.map((source) => `- ${source}`).join('\n')} />
+            </div>
+            <h2>{strings.topic}</h2>
+            <a href={topicAddress(topic)}>{contents.topics.find((one) => one.id === topic)?.title}</a>
+          </section>
+        </div>
+      </article>
+    </PageFrame>
+  );
+}

@@ -1,0 +1,139 @@
+/** A failure's story beside its run, which starts paused. One button replays the same faults with the fix. */
+
+import { Wrench } from 'lucide-react';
+import { useRef, useState } from 'react';
+import * as strings from '#strings/failures.ts';
+import { encodeLink } from '../../../core/scenario/link.ts';
+import type { TrueTime } from '../../../core/sim/scenario.ts';
+import type { SideName } from '../../../store/side-by-side.ts';
+import { withNames } from '../../../story/names.ts';
+import type { OurFailure } from '../../../teach/lesson/our-failures.ts';
+import controls from '../../../views/ui/controls.module.css';
+import { EnglishOnly } from '../../../views/ui/english-only.tsx';
+import { compareAddress } from '../../base/addresses/compare-address.ts';
+import { usePrefersReducedMotion } from '../../base/browser/use-reduced-motion.ts';
+import { RichText } from '../../base/controls/rich-text.tsx';
+import type { BorrowingRun } from '../../document/open/borrowed-session.ts';
+import { startRun } from '../../document/session/playing.ts';
+import { SlidesAndEmbedButtons } from '../../tools/share/share-button.tsx';
+import { PagePlayer, useEditedLink } from '../layout/page-player.tsx';
+import { KINDS } from './failure-facts.ts';
+import styles from './failure-page.module.css';
+import type { OpenFailure } from './open-failure.ts';
+import { Outcome } from './outcome.tsx';
+
+interface StoryProps {
+  readonly failure: OurFailure;
+  readonly opened: OpenFailure | undefined;
+  readonly hasFailed: boolean;
+}
+
+interface Chosen {
+  readonly side: SideName;
+  readonly run: BorrowingRun;
+  readonly plays: boolean;
+}
+
+const TITLES = { left: strings.withoutTheFix, right: strings.withTheFix } as const;
+
+export function FailureStory({ failure, opened, hasFailed }: StoryProps) {
+  const [chosen, setChosen] = useState<Chosen>();
+  const player = useRef<HTMLDivElement>(null);
+  const edited = useEditedLink();
+  // With reduced motion, starting a run shows its key moment.
+  const reducesMotion = usePrefersReducedMotion();
+  const { side, run, plays } = chosen ?? { side: 'left', run: opened?.runs.left, plays: reducesMotion };
+  const show = (next: SideName, at?: TrueTime) => {
+    if (opened === undefined) return;
+    setChosen({ side: next, run: { ...opened.runs[next], at: at ?? failure.at }, plays: at === undefined });
+    player.current?.scrollIntoView({ block: 'nearest' });
+  };
+  const isFixed = side === 'right';
+  const keyAt = isFixed ? failure.fixedKeyAt : failure.keyAt;
+  return (
+    <>
+      <div className={styles.top}>
+        <Introduction failure={failure} />
+        <div ref={player} className={styles.player}>
+          <PagePlayer name={strings.theRun} run={run} onOpened={({ shows }) => plays && startRun(shows, keyAt)}>
+            <p role="status">
+              {hasFailed ? strings.notLoaded : TITLES[side]}{' '}
+              {isFixed && run && <small lang="en">{withNames(run, failure.fix.title)}</small>}
+            </p>
+            <button
+              type="button"
+              className={`${controls.button} ${isFixed ? '' : controls.primary}`}
+              disabled={opened === undefined}
+              onClick={() => show(isFixed ? 'left' : 'right')}
+            >
+              <Wrench size={15} aria-hidden="true" />
+              {isFixed ? strings.removeTheFix : strings.applyTheFix}
+            </button>
+          </PagePlayer>
+        </div>
+      </div>
+      {opened !== undefined && (
+        <div className={styles.columns}>
+          {(['left', 'right'] as const).map((one) => (
+            <Account
+              key={one}
+              opened={opened}
+              side={one}
+              edited={one === side ? edited : undefined}
+              onSeek={(at) => show(one, at)}
+            />
+          ))}
+        </div>
+      )}
+    </>
+  );
+}
+
+function Introduction({ failure: { id, title, kind, after, story } }: { readonly failure: OurFailure }) {
+  return (
+    <div>
+      <h1 lang="en">{title}</h1>
+      <p className={styles.after}>
+        <strong>{KINDS[kind].one}</strong> · {strings.after(after)} <EnglishOnly of={`failure:${id}`} />
+      </p>
+      <section className={styles.lead} aria-label={strings.whatHappened} lang="en">
+        <RichText text={story.happened} />
+      </section>
+      <div className={styles.actions}>
+        <SlidesAndEmbedButtons />
+      </div>
+    </div>
+  );
+}
+
+interface AccountProps {
+  readonly opened: OpenFailure;
+  readonly side: SideName;
+  /** The link of this run with the reader's changes. */
+  readonly edited: string | undefined;
+  readonly onSeek: (at: TrueTime) => void;
+}
+
+/** What happens in one of the two runs, and its outcome. */
+function Account({ opened, side, edited, onSeek }: AccountProps) {
+  const { failure, runs } = opened;
+  const linkOf = (one: SideName) => encodeLink(runs[one].scenario, runs[one].protocol);
+  const named = (text: string) => withNames(runs[side], text);
+  return (
+    <section className={`${controls.card} ${styles.run}`} aria-label={TITLES[side]}>
+      <header>
+        <h2>
+          {TITLES[side]} {edited !== undefined && <small>{strings.beforeYourChanges}</small>}
+        </h2>
+        {side === 'right' && (
+          <a href={compareAddress(linkOf('left').slice(1), linkOf('right').slice(1))}>{strings.compareInDetail}</a>
+        )}
+        <a href={edited ?? linkOf(side)}>{strings.openInTheWorkbench}</a>
+      </header>
+      <div className={styles.words} lang="en">
+        <RichText text={side === 'right' ? failure.story.fixed : failure.story.run} named={named} />
+      </div>
+      <Outcome opened={opened} side={side} onSeek={onSeek} />
+    </section>
+  );
+}

@@ -1,0 +1,83 @@
+/** The page of the empty address: what the lab is, a run to break, the search, and the ways on. */
+
+import { BookOpen, Code, Flame, GraduationCap, LayoutGrid, type LucideIcon, Puzzle } from 'lucide-react';
+import { useEffect } from 'react';
+import * as strings from '#strings/front.ts';
+import * as shell from '#strings/shell.ts';
+import { manualAddress } from '../../base/addresses/manual-address.ts';
+import { LicensesLink } from '../../base/controls/licenses-link.tsx';
+import { newAlgorithm } from '../../document/navigation/new-algorithm.ts';
+import { TOPICS_ADDRESS, useTrail } from '../../document/open/trail.ts';
+import { SearchField } from '../../tools/site-search/search-field.tsx';
+import { PageFrame } from '../layout/page-frame.tsx';
+import styles from './front-page.module.css';
+import { FrontPlayer } from './front-player.tsx';
+import { NextStep } from './next-step.tsx';
+
+const EXAMPLES = [strings.askWriteSkew, strings.askKafka, strings.askTwoPhaseCommit];
+
+export function FrontPage() {
+  useEffect(() => useTrail.setState({ origin: undefined }), []);
+  const showLessons = (showsLessons: boolean) => () => useTrail.setState({ showsLessons });
+  return (
+    <PageFrame title={strings.pageTitle}>
+      <div className={styles.front}>
+        <div className={styles.intro}>
+          <h1>{strings.headline}</h1>
+          <NextStep />
+        </div>
+        <div className={styles.player}>
+          <FrontPlayer />
+        </div>
+        <SearchField examples={EXAMPLES} limit={5} />
+        <nav className={styles.ways} aria-label={strings.waysOn}>
+          <Way
+            Icon={BookOpen}
+            title={strings.lessons}
+            hint={strings.lessonsHint}
+            href={TOPICS_ADDRESS}
+            onClick={showLessons(true)}
+          />
+          <Way
+            Icon={LayoutGrid}
+            title={shell.topics}
+            hint={strings.topicsHint}
+            href={TOPICS_ADDRESS}
+            onClick={showLessons(false)}
+          />
+          <Way Icon={GraduationCap} title={shell.courses} hint={strings.coursesHint} href="#/courses" />
+          <Way Icon={Puzzle} title={shell.puzzles} hint={strings.puzzlesHint} href="#/puzzles" />
+          <Way Icon={Flame} title={shell.famousFailures} hint={strings.failuresHint} href="#/failures" />
+          <Way Icon={Code} title={strings.yourOwnCode} hint={strings.codeHint} onClick={newAlgorithm} />
+          <a className={`${styles.next} ${styles.sharing}`} href={manualAddress('sharing')}>
+            {strings.anyRunBecomes}
+          </a>
+          <p className={styles.more}>
+            <a href="#/gossip-glomers">{strings.gossipGlomers}</a>
+            <a href={manualAddress()}>{strings.manual}</a>
+            <a href="#/yours">{shell.yourRuns}</a>
+            <LicensesLink />
+          </p>
+        </nav>
+      </div>
+    </PageFrame>
+  );
+}
+
+interface WayProps {
+  readonly Icon: LucideIcon;
+  readonly title: string;
+  readonly hint: string;
+  readonly href?: string;
+  readonly onClick?: () => void;
+}
+
+function Way({ Icon, title, hint, ...action }: WayProps) {
+  const Element = action.href === undefined ? 'button' : 'a';
+  return (
+    <Element className={styles.way} {...action}>
+      <Icon size={20} strokeWidth={1.7} aria-hidden="true" />
+      <strong>{title}</strong> <span>{hint}</span>
+    </Element>
+  );
+}

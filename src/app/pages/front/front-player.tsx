@@ -1,0 +1,114 @@
+/** The player's sentence, scene and strip, a small timeline, and one main button. */
+
+import { ArrowRight, RotateCcw, Zap } from 'lucide-react';
+import { useLayoutEffect } from 'react';
+import * as strings from '#strings/front.ts';
+import { pageNotLoaded } from '#strings/shell.ts';
+import { CROWD } from '../../../draw/scene/crowd/crowd.ts';
+import { SceneView } from '../../../views/scene/scene-view.tsx';
+import { classes } from '../../../views/ui/classes.ts';
+import controls from '../../../views/ui/controls.module.css';
+import { extra } from '../../../views/ui/lazy.tsx';
+import { useGrown } from '../../../views/ui/use-grown.ts';
+import { FailureBoundary } from '../../base/controls/failure-boundary.tsx';
+import { borrowSession, useBorrower } from '../../document/open/borrowed-session.ts';
+import { currentPage, usePage } from '../../document/open/page.ts';
+import { playOn, startRun } from '../../document/session/playing.ts';
+import { session, useSession } from '../../document/session/session.ts';
+import { useShownPlayer } from '../../document/session/shown-player.ts';
+import { useUi } from '../../document/session/ui.ts';
+import { EditAnswer, PathView } from '../../player/effects/edit-answer.tsx';
+import { PictureFooter } from '../../player/frame/picture-footer.tsx';
+import player from '../../player/frame/player.module.css';
+import { Sentence } from '../../player/picture/sentence.tsx';
+import { useAtPlayhead } from '../../player/picture/use-at-playhead.ts';
+import { usePlayingMoment } from '../../player/picture/use-moment.ts';
+import { Strip } from '../../player/strip/strip.tsx';
+import styles from './front-player.module.css';
+import { crashLeader, frontRun } from './front-run.ts';
+
+const FrontTimeline = extra(async () => (await import('./front-timeline.tsx')).FrontTimeline);
+
+export function FrontPlayer() {
+  useShownPlayer();
+  const page = usePage();
+  // The timeline's code must not delay the first figure.
+  const isTold = useSession(({ chapter, cursor, playing }) => chapter !== undefined && (cursor > 0 || !playing));
+  const hasBegun = useGrown((before?: boolean) => before === true || isTold);
+  const lanes = useSession(({ simulation }) => simulation.trace.lanes.length);
+  const path = useUi((state) => state.path);
+  const isOpen = useBorrower(({ run }) => run !== undefined);
+  // Each navigation returns the session, even one that stays on this page.
+  useLayoutEffect(() => {
+    if (page === currentPage()) start();
+  }, [page]);
+  return (
+    <section className={classes(controls.card, styles.card)} aria-label={strings.runTitle}>
+      {isOpen && (
+        <FailureBoundary what={strings.runTitle}>
+          <div className={styles.head}>
+            <h2>{strings.runTitle}</h2>
+            <div className={player.words} hidden={!!path}>
+              <Sentence figure={undefined} />
+            </div>
+          </div>
+          <div className={player.picture} data-figure>
+            {path ? <PathView answer={path} /> : <Scene />}
+          </div>
+          <EditAnswer /> <PictureFooter />
+          <Buttons />
+          <div className={styles.timeline} hidden={!!path} style={{ height: 32 + 18 * lanes }}>
+            {hasBegun && !path && <FrontTimeline />}
+          </div>
+          <ChapterStrip />
+        </FailureBoundary>
+      )}
+    </section>
+  );
+}
+
+function start(): void {
+  const run = frontRun();
+  borrowSession(run);
+  // The scene needs the whole run before it can be drawn.
+  session.compute(run.scenario.duration, Number.POSITIVE_INFINITY);
+  startRun();
+}
+
+const crowdForm = () => CROWD;
+
+function Scene() {
+  return <SceneView {...useAtPlayhead()} formOf={crowdForm} moment={usePlayingMoment()} isMain />;
+}
+
+function Buttons() {
+  const plain = classes(controls.button, controls.plain);
+  const open = () =>
+    import('../../document/open/current-run.ts').then(
+      ({ currentLink }) => location.assign(currentLink()),
+      () => session.tell(pageNotLoaded),
+    );
+  const crash = () => (crashLeader(session) ? playOn() : session.tell(strings.noLeader));
+  return (
+    <div className={styles.buttons}>
+      <button type="button" className={classes(controls.button, controls.primary, styles.crash)} onClick={crash}>
+        <Zap size={18} aria-hidden="true" />
+        {strings.crashTheLeader}
+      </button>
+      <button type="button" className={classes(plain, styles.again)} onClick={start}>
+        <RotateCcw size={14} aria-hidden="true" />
+        {strings.startOver}
+      </button>
+      <button type="button" className={classes(plain, styles.open)} onClick={open}>
+        {strings.openInTheWorkbench}
+        <ArrowRight size={14} aria-hidden="true" />
+      </button>
+    </div>
+  );
+}
+
+/** Shows the run from the last crash on. */
+function ChapterStrip() {
+  const chapter = useSession((state) => state.chapter);
+  return <Strip span={chapter} onStep={false} />;
+}

@@ -1,0 +1,47 @@
+/** Finds the work that a returning user may want to continue. */
+import * as strings from '#strings/front.ts';
+import { untitled } from '#strings/shell.ts';
+import { kept, mayHaveRuns, OLD_PROGRESS_KEY, PROGRESS_KEY } from '../../base/browser/storage.ts';
+
+export interface Offer {
+  readonly text: string;
+  readonly address: string;
+}
+
+/** Whatever cannot be read is left out. The page *Your runs* says why. */
+export async function unfinishedWork(): Promise<readonly Offer[]> {
+  const found = await Promise.allSettled([lastEdited(), lessonToTake()]);
+  return found.flatMap((result) => (result.status === 'fulfilled' && result.value) || []);
+}
+
+async function lastEdited(): Promise<Offer | undefined> {
+  if (!(await mayHaveRuns())) return undefined;
+  const [{ migrateDrafts }, { allRuns }, { isLesson }] = await Promise.all([
+    import('../../document/saving/reopen.ts'),
+    import('../../document/saving/runs-database.ts'),
+    import('../../../teach/lesson/is-lesson.ts'),
+  ]);
+  await migrateDrafts();
+  const [last] = await allRuns();
+  if (last === undefined) return undefined;
+  const address = `${isLesson(last.text) ? '#/write' : '#'}/yours/${last.id}`;
+  return { text: strings.continueWork(last.title || untitled), address };
+}
+
+/** The unfinished lesson that was begun last, or else the next on the path. */
+async function lessonToTake(): Promise<Offer | undefined> {
+  if (!kept(PROGRESS_KEY) && !kept(OLD_PROGRESS_KEY)) return undefined;
+  const { readProgress } = await import('../../tools/lessons/stored-progress.ts');
+  const progress = new Map(Object.entries(readProgress()));
+  if (progress.size === 0) return undefined;
+  const [{ contents }, { nextLesson }] = await Promise.all([
+    import('../../../teach/contents.ts'),
+    import('../layout/lesson-facts.ts'),
+  ]);
+  const begun = [...progress]
+    .flatMap(([name, { finished }]) => contents.lessons.filter((lesson) => !finished && lesson.name === name))
+    .at(-1);
+  const lesson = begun ?? nextLesson(contents.lessons, progress);
+  const offer = begun === undefined ? strings.nextLesson : strings.continueLesson;
+  return lesson && { text: offer(lesson.title), address: `#/lesson/${lesson.name}` };
+}

@@ -1,0 +1,73 @@
+/** The form that collects answers: a field for links, file buttons, and a button that removes all. */
+import { type ReactNode, useState } from 'react';
+import * as strings from '#strings/grade.ts';
+import controls from '../../../views/ui/controls.module.css';
+import sheet from '../history/history-page.module.css';
+
+interface AnswersFormProps {
+  /** The accessible name of the links field. */
+  readonly name: string;
+  readonly placeholder: string;
+  readonly add: string;
+  readonly onAdd: (links: string) => unknown;
+  /** undefined: there is nothing to remove. */
+  readonly onRemove: (() => void) | undefined;
+  readonly remove: string;
+  readonly note: string;
+  readonly isSaved: boolean;
+  /** Buttons that open files. */
+  readonly children: ReactNode;
+}
+
+export function AnswersForm({
+  name,
+  placeholder,
+  add,
+  onAdd,
+  onRemove,
+  remove,
+  note,
+  isSaved,
+  children,
+}: AnswersFormProps) {
+  const [links, setLinks] = useState('');
+  return (
+    <>
+      <textarea
+        className={`${controls.field} ${sheet.text}`}
+        aria-label={name}
+        spellCheck={false}
+        placeholder={placeholder}
+        value={links}
+        onChange={({ target }) => setLinks(target.value)}
+      />
+      <div className={controls.row}>
+        <button
+          type="button"
+          className={controls.button}
+          disabled={links.trim() === ''}
+          onClick={() => {
+            void onAdd(links);
+            setLinks('');
+          }}
+        >
+          {add}
+        </button>
+        {children}
+        {onRemove !== undefined && (
+          <button type="button" className={controls.button} onClick={onRemove}>
+            {remove}
+          </button>
+        )}
+        <span className={controls.hint} role="status">
+          {note}
+        </span>
+      </div>
+      {!isSaved && onRemove !== undefined && (
+        <p className={controls.error} role="alert">
+          {strings.notSaved}
+        </p>
+      )}
+    </>
+  );
+}

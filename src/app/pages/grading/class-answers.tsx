@@ -1,0 +1,114 @@
+/** A class's answers to lessons, with one row per learner and one column per step. */
+
+import { useEffect } from 'react';
+import * as strings from '#strings/grade.ts';
+import { BYTE_ORDER_MARK } from '../../../core/base/csv.ts';
+import { joined } from '../../../core/base/words.ts';
+import controls from '../../../views/ui/controls.module.css';
+import { Table } from '../../../views/ui/table.tsx';
+import { save } from '../../base/browser/download.ts';
+import { watchStorage } from '../../base/browser/storage.ts';
+import { FilePicker } from '../../base/controls/file-picker.tsx';
+import { type ClassTable, cellText, classTables, tablesToCsv } from '../../tools/answers/answer-sheet.ts';
+import {
+  clearCollected,
+  collect,
+  collectFiles,
+  resumeCollecting,
+  showCollected,
+  undoClear,
+  useCollected,
+} from '../../tools/answers/collected.ts';
+import { sheetKey } from '../../tools/answers/sheet-schema.ts';
+import sheet from '../history/history-page.module.css';
+import { AnswersForm } from './answers-form.tsx';
+import styles from './grade-page.module.css';
+
+export function ClassAnswers() {
+  const { sheets, note, checkNote, isSaved, removed } = useCollected();
+  useEffect(() => {
+    void resumeCollecting();
+    return watchStorage(showCollected);
+  }, []);
+  const tables = classTables(sheets);
+  return (
+    <section className={`${controls.card} ${sheet.card}`} aria-label={strings.answersToLessons}>
+      <div className={sheet.head}>
+        <h2>{strings.lessonsWhoSolvedWhat}</h2>
+        <button
+          type="button"
+          className={controls.button}
+          disabled={tables.length === 0}
+          onClick={() => save('class.csv', BYTE_ORDER_MARK + tablesToCsv(tables), 'text/csv')}
+        >
+          {strings.saveAsCsv}
+        </button>
+      </div>
+      <p className={controls.hint}>{joined([strings.atTheEnd, strings.staysInThisBrowser])}</p>
+      <AnswersForm
+        name={strings.linksOfAnswersToLessons}
+        placeholder="https://…#/lesson/answers/…"
+        add={strings.addTheseAnswers}
+        onAdd={collect}
+        remove={strings.removeTheseAnswers}
+        onRemove={tables.length > 0 ? clearCollected : undefined}
+        note={joined([note, checkNote])}
+        isSaved={isSaved}
+      >
+        <FilePicker multiple onFiles={collectFiles}>
+          {strings.openAnswerFiles}
+        </FilePicker>
+        {removed.length > 0 && (
+          <button type="button" className={controls.button} onClick={() => void undoClear()}>
+            {strings.restoreAnswers}
+          </button>
+        )}
+      </AnswersForm>
+      {tables.map((table) => (
+        <Lesson key={table.key} table={table} />
+      ))}
+    </section>
+  );
+}
+
+function Lesson({ table }: { readonly table: ClassTable }) {
+  const { lesson, steps, sheets } = table;
+  const heading = (step: number) => (sheets[0]?.homework === undefined ? strings.step(step) : strings.question(step));
+  return (
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll a wide table
+    <div className={styles.scroll} tabIndex={0}>
+      <Table
+        className={styles.table}
+        caption={lesson}
+        columns={[strings.learner, ...steps.map(heading), strings.solved]}
+      >
+        {sheets.map((one) => (
+          <tr key={sheetKey(one)}>
+            <th scope="row">
+              {one.learner}
+              {one.note !== '' && <p className={`${controls.hint} ${styles.note}`}>{one.note}</p>}
+            </th>
+            {steps.map((step) => {
+              const text = cellText(one, step);
+              const own = one.steps.find((asked) => asked.step === step);
+              if (own === undefined || own.unmarked !== undefined) return <td key={step}>{text || '–'}</td>;
+              return (
+                <td key={step} data-solved={own.solved}>
+                  {own.solved ? '✓ ' : '✗ '}
+                  {own.checked ? (
+                    <a href={own.checked.address} target="_blank" rel="noreferrer">
+                      {text}
+                    </a>
+                  ) : (
+                    text
+                  )}
+                </td>
+              );
+            })}
+            <td>{strings.of(one.steps.filter(({ solved }) => solved).length, one.steps.length)}</td>
+          </tr>
+        ))}
+      </Table>
+    </div>
+  );
+}

@@ -1,0 +1,235 @@
+/** The page that grades answers to an exercise. Anything that a learner wrote is rendered only as text. */
+
+import { useCallback, useEffect, useState } from 'react';
+import { useStore } from 'zustand';
+import * as strings from '#strings/grade.ts';
+import * as puzzleStrings from '#strings/puzzles.ts';
+import { BYTE_ORDER_MARK } from '../../../core/base/csv.ts';
+import { answersIn } from '../../../teach/grade/class-list.ts';
+import { isSolved, reasonOf, toCsv } from '../../../teach/grade/grade-table.ts';
+import controls from '../../../views/ui/controls.module.css';
+import { Table } from '../../../views/ui/table.tsx';
+import { save } from '../../base/browser/download.ts';
+import { FilePicker } from '../../base/controls/file-picker.tsx';
+import { EXERCISES } from '../../document/catalog/exercises/exercises.ts';
+import { PUZZLES } from '../../document/catalog/puzzles/our-puzzles.ts';
+import { addressOpened } from '../../document/navigation/address.ts';
+import { session } from '../../document/session/session.ts';
+import { RunThumbnail } from '../../player/picture/run-thumbnail.tsx';
+import sheet from '../history/history-page.module.css';
+import { AnswersForm } from './answers-form.tsx';
+import { ClassAnswers } from './class-answers.tsx';
+import styles from './grade-page.module.css';
+import {
+  addAnswers,
+  addFiles,
+  chooseExercise,
+  chooseExerciseFile,
+  clearAnswers,
+  grading,
+  type Row,
+  resumeGrading,
+} from './grading.ts';
+
+export function GradePage() {
+  useEffect(() => void resumeGrading(), []);
+  return (
+    <main
+      className={`${controls.page} ${sheet.page}`}
+      onDragOver={(event) => event.preventDefault()}
+      onDrop={(event) => {
+        event.preventDefault();
+        void addFiles([...event.dataTransfer.files]);
+      }}
+    >
+      <div className={controls.top}>
+        <h1>{strings.gradeAnswers}</h1>
+      </div>
+      <ChooseExercise />
+      <CollectAnswers />
+      <Marks />
+      <ClassAnswers />
+    </main>
+  );
+}
+
+function ChooseExercise() {
+  const exercise = useStore(grading, (state) => state.exercise);
+  const [text, setText] = useState('');
+  return (
+    <section className={`${controls.card} ${sheet.card}`} aria-label={strings.exercise}>
+      <div className={sheet.head}>
+        <h2>{strings.n1TheExercise}</h2>
+      </div>
+      {exercise?.ok === true ? (
+        <p>
+          <strong>{exercise.value.scenario.title || strings.exercise}:</strong> {exercise.value.task.text}
+        </p>
+      ) : (
+        <p className={controls.hint}>{strings.itsClaimsFaultsAndSeeds}</p>
+      )}
+      {exercise?.ok === false && (
+        <p className={controls.error} role="alert">
+          {exercise.error}
+        </p>
+      )}
+      <div className={controls.row}>
+        <FilePicker onFiles={([file]) => file && chooseExerciseFile(file)}>{strings.openAFile}</FilePicker>
+        <input
+          className={`${controls.field} ${styles.link}`}
+          aria-label={strings.linkOfTheExercise}
+          placeholder={strings.orPasteItsLink}
+          value={text}
+          onChange={({ target }) => setText(target.value)}
+        />
+        <button
+          type="button"
+          className={controls.button}
+          disabled={text.trim() === ''}
+          onClick={() => void chooseExercise(text)}
+        >
+          {strings.useTheLink}
+        </button>
+      </div>
+      <div className={controls.row}>
+        <span className={controls.label}>{strings.ours}</span>
+        {Object.entries(EXERCISES).map(([id, { title, text }]) => (
+          <button key={id} type="button" className={controls.button} onClick={() => void chooseExercise(text)}>
+            {title}
+          </button>
+        ))}
+        <select
+          className={controls.field}
+          aria-label={puzzleStrings.puzzles}
+          value=""
+          onChange={({ target }) => void chooseExercise(PUZZLES[Number(target.value)]?.text ?? '')}
+        >
+          <option value="">{puzzleStrings.puzzles}</option>
+          {PUZZLES.map(({ id, title }, index) => (
+            <option key={id} value={index} lang="en">
+              {title}
+            </option>
+          ))}
+        </select>
+      </div>
+    </section>
+  );
+}
+
+function CollectAnswers() {
+  const count = useStore(grading, (state) => state.handedIn.length);
+  const note = useStore(grading, (state) => state.note);
+  const isSaved = useStore(grading, (state) => state.isSaved);
+  return (
+    <section className={`${controls.card} ${sheet.card}`} aria-label={strings.answers}>
+      <div className={sheet.head}>
+        <h2>{strings.n2TheAnswers}</h2>
+      </div>
+      <p className={controls.hint}>{strings.filesAFolder}</p>
+      <AnswersForm
+        name={strings.linksOfAnswers}
+        placeholder="Ann Lee https://…#v1/…"
+        add={strings.addTheLinks}
+        onAdd={(links) => addAnswers(answersIn(strings.answer, links))}
+        remove={strings.removeAll}
+        onRemove={count > 0 ? clearAnswers : undefined}
+        note={note}
+        isSaved={isSaved}
+      >
+        <FilePicker multiple onFiles={addFiles}>
+          {strings.openFiles}
+        </FilePicker>
+        <FilePicker folder onFiles={addFiles}>
+          {strings.openAFolder}
+        </FilePicker>
+      </AnswersForm>
+    </section>
+  );
+}
+
+function Marks() {
+  const { rows, handedIn, exercise } = useStore(grading);
+  if (handedIn.length === 0) return null;
+  const solved = rows.filter(isSolved).length;
+  const undecided = rows.filter((row) => isSolved(row) === undefined).length;
+  return (
+    <section className={`${controls.card} ${sheet.card}`} aria-label={strings.marks}>
+      <div className={sheet.head}>
+        <h2>{strings.n3TheMarks}</h2>
+        <p className={controls.hint} role="status">
+          {exercise?.ok !== true
+            ? strings.chooseTheExerciseThatThese
+            : rows.length < handedIn.length
+              ? strings.markingAnswerOf(rows.length + 1, handedIn.length)
+              : undecided === 0
+                ? strings.ofSolved(solved, rows.length)
+                : strings.ofSolvedAndUndecided(solved, rows.length, undecided)}
+        </p>
+        <button
+          type="button"
+          className={controls.button}
+          disabled={rows.length === 0}
+          onClick={() => save('marks.csv', BYTE_ORDER_MARK + toCsv(rows), 'text/csv')}
+        >
+          {strings.saveAsCsv}
+        </button>
+      </div>
+      {rows.length > 0 && (
+        // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll a wide table
+        <div className={styles.scroll} tabIndex={0}>
+          <Table
+            className={styles.table}
+            columns={[strings.answer, strings.solved, strings.claimsHold, strings.details, strings.failingRun]}
+          >
+            {rows.map((row, index) => (
+              // biome-ignore lint/suspicious/noArrayIndexKey: names may repeat, and rows never move
+              <MarkRow key={index} row={row} />
+            ))}
+          </Table>
+        </div>
+      )}
+    </section>
+  );
+}
+
+function MarkRow({ row }: { readonly row: Row }) {
+  const { name, mark, answer } = row;
+  const failure = typeof mark === 'object' ? mark.failures[0] : undefined;
+  const isPuzzle = useStore(grading, ({ exercise }) => exercise?.ok === true && 'puzzle' in exercise.value.task);
+  const solved = isSolved(row);
+  const find = useCallback(
+    () => failure && answer && { scenario: failure.scenario, protocol: answer.protocol },
+    [failure, answer],
+  );
+  return (
+    <tr>
+      <th scope="row">{name}</th>
+      <td data-solved={solved}>
+        {solved === undefined ? strings.notDecided : solved ? `✓ ${strings.yes}` : `✗ ${strings.no}`}
+      </td>
+      <td>{typeof mark === 'object' && !isPuzzle ? strings.of(mark.held, mark.runs) : '–'}</td>
+      <td className={styles.reason}>
+        {reasonOf(row)}
+        {row.warnings.length > 0 && <p className={controls.hint}>{row.warnings.join('; ')}</p>}
+        {row.ignored.length > 0 && (
+          <p className={controls.hint}>{strings.changedInVain(row.ignored.map(strings.partOfAnExercise))}</p>
+        )}
+      </td>
+      <td>
+        {failure !== undefined && answer !== undefined && (
+          <button
+            type="button"
+            className={styles.picture}
+            aria-label={strings.openTheFailingRun(name)}
+            onClick={() => {
+              session.open(failure.scenario, answer.protocol, failure.at ?? failure.scenario.duration);
+              addressOpened();
+            }}
+          >
+            <RunThumbnail find={find} />
+          </button>
+        )}
+      </td>
+    </tr>
+  );
+}

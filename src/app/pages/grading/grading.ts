@@ -1,0 +1,143 @@
+/** The state of the grading page. Answers are graded one at a time, in a worker. */
+
+import * as v from 'valibot';
+import { createStore } from 'zustand/vanilla';
+import * as strings from '#strings/grade.ts';
+import { fail, type Result } from '../../../core/base/result.ts';
+import { formatProblem } from '../../../core/scenario/problems.ts';
+import { WorkerError } from '../../../scheduling/worker.ts';
+import { readFile } from '../../../store/read-file.ts';
+import { answersIn, type HandedIn, MAX_LIST_BYTES, unreadable } from '../../../teach/grade/class-list.ts';
+import { type Answer, type Exercise, readAnswer, readExercise } from '../../../teach/grade/exercise.ts';
+import type { Graded } from '../../../teach/grade/grade-table.ts';
+import { readStored, removeStored, type StoredFormat, writeStored } from '../../base/browser/storage.ts';
+import { type Marker, startMarker } from '../../tools/exercises/marker.ts';
+import { failureText } from '../../tools/search-jobs/explore-run.ts';
+
+const MAX_ANSWERS = 1_000;
+
+/** What the marks are computed from. Each tab has its own, because two may grade different exercises. */
+const INPUTS: StoredFormat = { key: 'lightcone.grading', version: 1, where: 'sessionStorage' };
+const inputsSchema = v.object({
+  exerciseText: v.optional(v.string()),
+  handedIn: v.pipe(
+    v.array(v.object({ name: v.string(), text: v.string(), problem: v.exactOptional(v.string()) })),
+    v.maxLength(MAX_ANSWERS),
+  ),
+});
+
+export interface Row extends Graded {
+  /** Undefined if the answer cannot run. */
+  readonly answer: Answer | undefined;
+  /** Repairs made to the answer's link, and warnings about its text. */
+  readonly warnings: readonly string[];
+}
+
+interface Grading {
+  readonly exerciseText?: string | undefined;
+  readonly exercise: Result<Exercise, string> | undefined;
+  readonly handedIn: readonly HandedIn[];
+  /** The answers graded so far. */
+  readonly rows: readonly Row[];
+  readonly note: string;
+  readonly isSaved: boolean;
+}
+
+const EMPTY: Grading = { exercise: undefined, handedIn: [], rows: [], note: '', isSaved: true };
+export const grading = createStore<Grading>(() => {
+  const stored = v.safeParse(inputsSchema, readStored(INPUTS));
+  return { ...EMPTY, ...(stored.success && stored.output) };
+});
+
+grading.subscribe(({ exerciseText, handedIn }, before) => {
+  if (exerciseText === before.exerciseText && handedIn === before.handedIn) return;
+  const isSaved = writeStored(INPUTS, { exerciseText, handedIn });
+  // Otherwise a reload would show an earlier table as if it were the whole.
+  if (!isSaved) removeStored(INPUTS);
+  grading.setState({ isSaved });
+});
+
+/** Stops the marking, and its worker. */
+let marking = new AbortController();
+
+/** After a reload, marks the stored answers again. */
+export async function resumeGrading(): Promise<void> {
+  const { exerciseText, exercise } = grading.getState();
+  if (exerciseText !== undefined && exercise === undefined) await chooseExercise(exerciseText);
+}
+
+export async function chooseExercise(text: string): Promise<void> {
+  marking.abort();
+  const exercise = await readExercise(text);
+  grading.setState({ exerciseText: text, exercise, rows: [] });
+  await markAll();
+}
+
+export async function chooseExerciseFile(file: File): Promise<void> {
+  const text = await readLimited(file);
+  if (text.ok) return chooseExercise(text.value);
+  marking.abort();
+  grading.setState({ exerciseText: undefined, exercise: text, rows: [] });
+}
+
+export async function addAnswers(added: readonly HandedIn[]): Promise<void> {
+  const { handedIn } = grading.getState();
+  const all = [...handedIn, ...added];
+  const note = all.length > MAX_ANSWERS ? strings.onlyTheFirstAnswersAre(MAX_ANSWERS) : '';
+  grading.setState({ handedIn: all.slice(0, MAX_ANSWERS), note });
+  if (marking.signal.aborted || handedIn.length === grading.getState().rows.length) await markAll();
+}
+
+export async function addFiles(files: readonly File[]): Promise<void> {
+  const sorted = files.filter(({ name }) => !name.startsWith('.')).sort((a, b) => (a.name < b.name ? -1 : 1));
+  const read = async (file: File): Promise<readonly HandedIn[]> => {
+    const text = await readLimited(file);
+    return text.ok ? answersIn(file.name, text.value) : [unreadable(file.name, text.error)];
+  };
+  await addAnswers((await Promise.all(sorted.map(read))).flat());
+}
+
+async function readLimited(file: File): Promise<Result<string, string>> {
+  return file.size > MAX_LIST_BYTES ? fail(strings.isTooLarge(file.name, MAX_LIST_BYTES / 2 ** 20)) : readFile(file);
+}
+
+export function clearAnswers(): void {
+  marking.abort();
+  grading.setState({ handedIn: [], rows: [], note: '' });
+}
+
+async function markAll(): Promise<void> {
+  marking.abort();
+  const { exercise, handedIn, rows } = grading.getState();
+  if (exercise?.ok !== true || rows.length === handedIn.length) return;
+  const controller = new AbortController();
+  marking = controller;
+  const marker = startMarker(exercise.value, { signal: controller.signal });
+  for (;;) {
+    const { handedIn, rows } = grading.getState();
+    const next = handedIn[rows.length];
+    if (next === undefined) return controller.abort();
+    const row = await graded(exercise.value, next, marker).catch(failureText);
+    if (controller.signal.aborted) return;
+    if (typeof row === 'string') {
+      grading.setState({ note: row });
+      return controller.abort();
+    }
+    grading.setState({ rows: [...rows, row] });
+  }
+}
+
+async function graded(exercise: Exercise, { name, text, problem }: HandedIn, marker: Marker): Promise<Row> {
+  const warnings: string[] = [];
+  const answer =
+    problem === undefined
+      ? await readAnswer(exercise, text, (warning) => warnings.push(formatProblem(warning)))
+      : fail(problem);
+  if (!answer.ok) return { name, mark: answer.error, ignored: [], answer: undefined, warnings };
+  const mark = await marker(answer.value).catch((error) => {
+    // A worker failure must not count against the answer.
+    if (error instanceof WorkerError) throw error;
+    return failureText(error);
+  });
+  return { name, mark, ignored: answer.value.ignored, answer: answer.value, warnings };
+}

@@ -1,0 +1,43 @@
+/** Notes that can be closed. */
+
+import { X } from 'lucide-react';
+import type { ReactNode } from 'react';
+import * as strings from '#strings/banner.ts';
+import controls from '../../../views/ui/controls.module.css';
+import { useUi } from '../../document/session/ui.ts';
+import styles from './banner.module.css';
+
+/** Shown when a link was opened in a browser that has edited runs. */
+export function Banner() {
+  const closed = useUi((state) => state.welcomeClosed);
+  if (closed) return null;
+  return (
+    <Note label={strings.whatToLook} onClose={() => useUi.setState({ welcomeClosed: true })}>
+      <p>
+        {strings.youOpenedALink} <a href="#/yours">{strings.yourRuns}</a>.
+      </p>
+    </Note>
+  );
+}
+
+interface NoteProps {
+  readonly label: string;
+  readonly onClose: () => void;
+  readonly children: ReactNode;
+}
+
+export function Note({ label, onClose, children }: NoteProps) {
+  return (
+    <aside className={styles.banner} aria-label={label}>
+      {children}
+      <button
+        type="button"
+        className={`${controls.button} ${controls.plain} ${controls.icon}`}
+        aria-label={strings.closeThisNote}
+        onClick={onClose}
+      >
+        <X size={15} aria-hidden="true" />
+      </button>
+    </aside>
+  );
+}

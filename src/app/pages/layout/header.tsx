@@ -1,0 +1,121 @@
+/** The header of every page. A page adds only its title and its actions, in the middle. */
+import { Languages, Menu, Moon, Search, Sun, SunMoon } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { languages } from '#language';
+import * as strings from '#strings/shell.ts';
+import controls from '../../../views/ui/controls.module.css';
+import { lazy } from '../../../views/ui/lazy.tsx';
+import { EMBEDDED } from '../../base/browser/embed.ts';
+import { MenuButton } from '../../base/controls/menu-button.tsx';
+import { usePage } from '../../document/open/page.ts';
+import { FRONT_ADDRESS } from '../../document/open/trail.ts';
+import { openDialog, useUi } from '../../document/session/ui.ts';
+import { showKey, switchTheme } from '../../tools/commands/commands.ts';
+import styles from './header.module.css';
+import { PLACES } from './places.ts';
+
+const LanguageMenu = lazy(async () => (await import('./language-choices.tsx')).LanguageMenu);
+const SiteMenu = lazy(async () => (await import('./site-menu.tsx')).SiteMenu);
+
+const THEME_ICONS = { light: Sun, dark: Moon, system: SunMoon } as const;
+const ICON_BUTTON = `${controls.button} ${controls.plain} ${controls.icon}`;
+
+interface HeaderProps {
+  readonly title?: ReactNode;
+  /** The page's actions. */
+  readonly children?: ReactNode;
+}
+
+export function Header({ title, children }: HeaderProps) {
+  const { kind } = usePage();
+  // An embedded lesson or homework has no site navigation.
+  if (EMBEDDED && kind === 'practice') return null;
+  const hasSite = !EMBEDDED || kind !== 'workbench';
+  return (
+    <header className={styles.header}>
+      {hasSite && <Brand />}
+      {title && <div className={styles.subject}>{title}</div>}
+      <div className={styles.actions}>
+        {children}
+        {kind !== 'workbench' && kind !== 'front' && (
+          <span className={styles.wide}>
+            <a className={controls.button} href="#/yours">
+              {strings.yourRuns}
+            </a>
+            <button type="button" className={controls.button} onClick={backToWork}>
+              {strings.backToTheWorkbench}
+            </button>
+          </span>
+        )}
+      </div>
+      {hasSite && <SiteButtons />}
+    </header>
+  );
+}
+
+function Brand() {
+  const { kind } = usePage();
+  return (
+    <>
+      <a className={styles.brand} href={FRONT_ADDRESS} aria-label={strings.lightcone}>
+        <svg width="22" height="22" viewBox="0 0 32 32" aria-hidden="true">
+          <path d="M16 4 28.5 27h-25z" fill="none" stroke="var(--accent)" strokeWidth="2.6" strokeLinejoin="round" />
+          <circle cx="16" cy="19.5" r="3" fill="var(--accent)" />
+        </svg>
+        <span>{strings.lightcone}</span>
+      </a>
+      <nav className={styles.places} aria-label={strings.mainPages}>
+        {PLACES.map(({ title, address, kinds }) => (
+          <a key={address} href={address} aria-current={kinds.test(kind) ? 'true' : undefined}>
+            {title}
+          </a>
+        ))}
+      </nav>
+    </>
+  );
+}
+
+function SiteButtons() {
+  const theme = useUi((state) => state.theme);
+  const Theme = THEME_ICONS[theme];
+  return (
+    <div className={styles.site}>
+      <button
+        type="button"
+        className={styles.search}
+        onClick={() => openDialog('palette')}
+        aria-label={strings.searchScenariosAndActions}
+        title={showKey('Mod+k')}
+      >
+        <Search size={15} aria-hidden="true" />
+        <span>{strings.search}</span>
+      </button>
+      <span className={styles.wide}>
+        {languages.length > 1 && (
+          <MenuButton name={strings.language} className={ICON_BUTTON} Menu={LanguageMenu}>
+            <Languages size={17} aria-hidden="true" />
+          </MenuButton>
+        )}
+        <button
+          type="button"
+          className={ICON_BUTTON}
+          onClick={switchTheme}
+          aria-label={strings.themeSwitch(theme)}
+          title={strings.theme(theme)}
+        >
+          <Theme size={17} aria-hidden="true" />
+        </button>
+      </span>
+      <span className={styles.narrow}>
+        <MenuButton name={strings.menu} className={ICON_BUTTON} Menu={SiteMenu}>
+          <Menu size={19} aria-hidden="true" />
+        </MenuButton>
+      </span>
+    </div>
+  );
+}
+
+/** The pages with this button have loaded the routes. */
+async function backToWork(): Promise<void> {
+  (await import('../../document/navigation/address.ts')).backToWork();
+}

@@ -1,0 +1,31 @@
+/** Shows that a link was repaired, or warnings about a text. It stays until it is closed. */
+
+import * as strings from '#strings/shell.ts';
+import { formatProblem } from '../../../core/scenario/problems.ts';
+import { type InputNotes, noteInput, useInputNotes } from '../../document/session/input-notes.ts';
+import { Note } from './banner.tsx';
+
+const DAMAGE = { repaired: strings.linkRepaired, changed: strings.linkChanged, 'view-cut': strings.linkViewCut };
+/** More would push the run off a phone's screen. */
+const MAX_WARNINGS = 3;
+
+function InputNote({ damage, warnings = [] }: InputNotes) {
+  const more = warnings.length - MAX_WARNINGS;
+  const sentences = [
+    ...(damage === undefined ? [] : [DAMAGE[damage]]),
+    ...warnings.slice(0, MAX_WARNINGS).map((warning) => strings.warning(formatProblem(warning))),
+    ...(more > 0 ? [strings.moreWarnings(more)] : []),
+  ];
+  return (
+    <Note label={strings.aboutWhatWasOpened} onClose={() => noteInput()}>
+      <p role="status" style={{ whiteSpace: 'pre-line', overflowWrap: 'anywhere' }}>
+        {sentences.join('\n')}
+      </p>
+    </Note>
+  );
+}
+
+export function CurrentInputNote() {
+  const { notes } = useInputNotes();
+  return notes === undefined ? null : <InputNote {...notes} />;
+}

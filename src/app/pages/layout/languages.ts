@@ -1,0 +1,21 @@
+/** Switching the language. The page loads one at its start (docs/dev/adr/languages.md). */
+
+import { keep } from '../../base/browser/storage.ts';
+import { place, reloadAt } from '../../document/open/place.ts';
+
+/** The native name, capitalized: `Español`. */
+export function ownName(language: string): string {
+  const name = new Intl.DisplayNames([language], { type: 'language' }).of(language) ?? language;
+  return name.charAt(0).toLocaleUpperCase(language) + name.slice(1);
+}
+
+/** Reloads the page in another language, at the same place, and remembers the choice. */
+export function switchLanguage(language: string): void {
+  keep('lightcone.language', language);
+  const address = new URL(location.href);
+  if (address.searchParams.has('lang')) {
+    address.searchParams.delete('lang');
+    history.replaceState(history.state, '', address);
+  }
+  void reloadAt(place());
+}

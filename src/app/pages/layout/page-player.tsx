@@ -1,0 +1,51 @@
+/** The player in a card of a topic or a failure. */
+import { type ReactNode, useEffect, useEffectEvent } from 'react';
+import { encodeLink } from '../../../core/scenario/link.ts';
+import { isSameScenario } from '../../../core/sim/staging/written.ts';
+import controls from '../../../views/ui/controls.module.css';
+import { FailureBoundary } from '../../base/controls/failure-boundary.tsx';
+import { type BorrowingRun, borrowSession, useBorrower } from '../../document/open/borrowed-session.ts';
+import { currentPage, usePage } from '../../document/open/page.ts';
+import { useSession } from '../../document/session/session.ts';
+import { Player } from '../../player/frame/player.tsx';
+import { UndoChanges } from '../../player/frame/undo-changes.tsx';
+import { ShareButton } from '../../tools/share/share-button.tsx';
+import styles from './page-player.module.css';
+
+interface PagePlayerProps {
+  readonly name: string;
+  /** undefined: it is not loaded. */
+  readonly run: BorrowingRun | undefined;
+  readonly onOpened: (run: BorrowingRun) => void;
+  /** The bar above the player. */
+  readonly children: ReactNode;
+}
+
+export function PagePlayer({ name, run, onOpened, children }: PagePlayerProps) {
+  const page = usePage();
+  const isOpen = useBorrower((state) => run !== undefined && state.run === run);
+  const start = useEffectEvent(onOpened);
+  // Every navigation releases the borrowed session, even within this page, so borrow it again.
+  useEffect(() => {
+    if (run === undefined || page !== currentPage()) return;
+    borrowSession(run);
+    start(run);
+  }, [run, page]);
+  return (
+    <section className={`${controls.card} ${styles.card}`} aria-label={name}>
+      <div className={styles.bar}>
+        {children}
+        {isOpen && <UndoChanges />}
+        {isOpen && <ShareButton />}
+      </div>
+      <FailureBoundary what={name}>{isOpen && <Player />}</FailureBoundary>
+    </section>
+  );
+}
+
+/** The link of the page's run with the reader's changes; undefined: there are none. */
+export function useEditedLink(): string | undefined {
+  const run = useBorrower((state) => state.run);
+  const edited = useSession(({ simulation, past }) => (past.length > 0 ? simulation.scenario : undefined));
+  return run && edited && !isSameScenario(edited, run.scenario) ? encodeLink(edited, run.protocol) : undefined;
+}

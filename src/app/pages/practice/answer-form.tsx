@@ -1,0 +1,131 @@
+/** The buttons, boxes or fields that answer a question. Afterwards they show what was right. */
+
+import { type FormEvent, useId, useState } from 'react';
+import * as strings from '#strings/practice-page.ts';
+import { hintFor, partsOf, readAnswer, type Unreadable } from '../../../teach/practice/answers.ts';
+import type { Choice, Form } from '../../../teach/practice/question.ts';
+import controls from '../../../views/ui/controls.module.css';
+import styles from './practice.module.css';
+
+interface AnswerFormProps {
+  readonly form: Form;
+  readonly given: string | undefined;
+  readonly answer: string;
+  readonly onAnswer: (given: string) => void;
+  readonly canGiveUp: boolean;
+  readonly labelledBy: string;
+}
+
+/** Both are undefined while the question is open, so that the page holds nothing of the answer. */
+interface Parts {
+  readonly given: readonly string[] | undefined;
+  readonly right: readonly string[] | undefined;
+}
+
+export function AnswerForm({ form, given, answer, onAnswer, canGiveUp, labelledBy }: AnswerFormProps) {
+  const [unreadable, setUnreadable] = useState<Unreadable>();
+  const hintId = useId();
+  const isOpen = given === undefined;
+  const parts: Parts = { given: isOpen ? given : partsOf(form, given), right: isOpen ? given : partsOf(form, answer) };
+  const submit = (event: FormEvent<HTMLFormElement>) => {
+    event.preventDefault();
+    if (!isOpen) return;
+    const read = readAnswer(form, new FormData(event.currentTarget).getAll('answer').map(String));
+    if (read.ok) return onAnswer(read.value);
+    setUnreadable(read.error);
+    event.currentTarget.querySelectorAll('input')[read.error.field]?.focus();
+  };
+  return (
+    <form className={styles.answers} aria-labelledby={labelledBy} onSubmit={submit}>
+      {'choices' in form ? (
+        <Choices choices={form.choices} parts={parts} onPress={form.kind === 'choice' ? onAnswer : undefined} />
+      ) : (
+        <Fields {...form} parts={parts} invalid={isOpen ? unreadable?.field : undefined} describedBy={hintId} />
+      )}
+      {isOpen && (
+        <>
+          {form.kind !== 'choice' && (
+            <button type="submit" className={`${controls.button} ${controls.primary}`}>
+              {strings.check}
+            </button>
+          )}
+          <p id={hintId} role="status" className={styles.note} data-error={unreadable !== undefined}>
+            {unreadable?.message ?? ('labels' in form && hintFor(form))}
+          </p>
+          {canGiveUp && (
+            <button type="button" className={styles.quiet} onClick={() => onAnswer('')}>
+              {strings.showTheAnswer}
+            </button>
+          )}
+        </>
+      )}
+    </form>
+  );
+}
+
+interface ChoicesProps {
+  readonly choices: readonly Choice[];
+  readonly parts: Parts;
+  /** undefined: several can be ticked. */
+  readonly onPress: ((id: string) => void) | undefined;
+}
+
+function Choices({ choices, parts: { given, right }, onPress }: ChoicesProps) {
+  return choices.map(({ id, words }) => {
+    const isMissed = !onPress && right?.includes(id) && given?.[0] !== '' && !given?.includes(id);
+    const mark = isMissed ? 'missed' : right?.includes(id) ? 'right' : given?.includes(id) ? 'wrong' : undefined;
+    const shared = { className: styles.choice, 'data-mark': mark };
+    return onPress ? (
+      <button key={id} type="button" {...shared} disabled={given !== undefined} onClick={() => onPress(id)}>
+        {words}
+      </button>
+    ) : (
+      <label key={id} {...shared}>
+        <input
+          type="checkbox"
+          name="answer"
+          value={id}
+          defaultChecked={given?.includes(id)}
+          disabled={given !== undefined}
+        />
+        {words} {isMissed && <small>{strings.missed}</small>}
+      </label>
+    );
+  });
+}
+
+interface FieldsProps {
+  readonly kind: Form['kind'];
+  readonly labels: readonly string[];
+  readonly parts: Parts;
+  /** The field that could not be read. */
+  readonly invalid: number | undefined;
+  readonly describedBy: string;
+}
+
+function Fields({ kind, labels, parts: { given, right }, invalid, describedBy }: FieldsProps) {
+  return labels.map((label, field) => (
+    <label
+      key={label}
+      className={styles.field}
+      data-kind={labels.length > 1 ? kind : 'single'}
+      data-mark={given?.[field] ? (given[field] === right?.[field] ? 'right' : 'wrong') : undefined}
+    >
+      <span className={label === '' ? controls.unseen : undefined}>{label || strings.yourAnswer}</span>
+      <input
+        type="text"
+        name="answer"
+        className={controls.field}
+        // A time may be negative, and a phone's keypad has no minus.
+        inputMode={kind === 'time' ? 'text' : kind === 'number' ? 'numeric' : 'decimal'}
+        autoComplete="off"
+        autoCapitalize="off"
+        spellCheck={false}
+        defaultValue={given?.[field]}
+        readOnly={given !== undefined}
+        aria-invalid={field === invalid}
+        aria-describedby={given ? undefined : describedBy}
+      />
+    </label>
+  ));
+}

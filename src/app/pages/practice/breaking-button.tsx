@@ -1,0 +1,58 @@
+/** Searches for a run that a mistake breaks, and opens the first that it finds. */
+
+import { useEffect, useRef, useState } from 'react';
+import { runTitle } from '#strings/breaking-run.ts';
+import * as strings from '#strings/practice-page.ts';
+import { FIRST_SECONDS, type Standing } from '../../../analysis/explore/breaking/search.ts';
+import { present } from '../../../core/base/assert.ts';
+import { encodeLink } from '../../../core/scenario/link.ts';
+import { printText } from '../../../core/scenario/print.ts';
+import { schedule } from '../../../scheduling/scheduler.ts';
+import type { Mistake, Question } from '../../../teach/practice/question.ts';
+import controls from '../../../views/ui/controls.module.css';
+import { searchInWorkers } from '../../tools/search-jobs/breaking-workers.ts';
+import { failureText } from '../../tools/search-jobs/explore-run.ts';
+import { foundRun } from '../../tools/search-jobs/found-run.ts';
+
+export function BreakingButton({ question, mistake }: { readonly question: Question; readonly mistake: Mistake }) {
+  const [status, setStatus] = useState('');
+  const running = useRef<AbortController>(undefined);
+  useEffect(() => () => running.current?.abort(), []);
+  const search = async () => {
+    running.current?.abort();
+    const controller = new AbortController();
+    running.current = controller;
+    const { signal } = controller;
+    setStatus(strings.searching);
+    try {
+      const address = await breakingAddress(question, mistake, signal);
+      if (address === undefined) setStatus(strings.noBreakingRun);
+      else if (!signal.aborted) location.assign(address);
+    } catch (error) {
+      if (!signal.aborted) setStatus(failureText(error));
+    }
+    controller.abort();
+  };
+  return (
+    <>
+      <button type="button" className={controls.button} onClick={() => void search()}>
+        {strings.showBreakingRun}
+      </button>{' '}
+      <span role="status">{status}</span>
+    </>
+  );
+}
+
+async function breakingAddress(
+  { scenario, protocol }: Question,
+  { rule, text }: Mistake,
+  signal: AbortSignal,
+): Promise<string | undefined> {
+  const base = printText({ ...scenario, rules: { [rule]: text } }, protocol);
+  const { standings, shrink } = searchInWorkers(base, { seconds: FIRST_SECONDS, onProgress: () => {} }, signal);
+  const { lead }: Standing = (await standings.next()).value;
+  if (lead === undefined) return undefined;
+  const run = present(await schedule(foundRun(await shrink(lead)), { priority: 'high' }), 'run that was found');
+  const at = run.verdicts.find(({ claim, holds }) => claim === lead.target && holds === false)?.at ?? run.reached;
+  return encodeLink({ ...run.scenario, title: runTitle }, protocol, { at, view: 'rules' });
+}

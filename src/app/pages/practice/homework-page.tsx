@@ -1,0 +1,163 @@
+/** Homework: the student's name, and then their own questions. */
+
+import { useEffect, useState } from 'react';
+import { useStore } from 'zustand';
+import * as strings from '#strings/practice-page.ts';
+import { present } from '../../../core/base/assert.ts';
+import { useTask } from '../../../scheduling/use-task.ts';
+import type { Homework } from '../../../teach/practice/addresses.ts';
+import { drawHomework } from '../../../teach/practice/homework.ts';
+import { studentKey } from '../../../teach/practice/student-name.ts';
+import type { PracticeTopic } from '../../../teach/practice/topics.ts';
+import controls from '../../../views/ui/controls.module.css';
+import { EnglishOnly } from '../../../views/ui/english-only.tsx';
+import { HandIn } from '../../tools/answers/hand-in.tsx';
+import { homeworkSheet } from '../../tools/answers/homework-sheet.ts';
+import type { HomeworkRecord } from '../../tools/answers/stored-homework.ts';
+import { CourseNote } from '../../tools/lms/course-note.tsx';
+import { isInCourse } from '../../tools/lms/in-course.ts';
+import { useCourse } from '../../tools/lms/report-to-course.ts';
+import { PageFrame } from '../layout/page-frame.tsx';
+import { knownName, MAX_NAME_LENGTH, type OpenHomework, openHomework, storedRecords } from './homework-record.ts';
+import styles from './practice.module.css';
+import { QuestionView } from './question-view.tsx';
+
+interface HomeworkProps {
+  readonly topic: PracticeTopic;
+  readonly homework: Homework;
+}
+
+export function HomeworkPage({ topic, homework }: HomeworkProps) {
+  const [open] = useState(() => openHomework(homework));
+  useEffect(open.connect, []);
+  const record = useStore(open.store);
+  const { id, title } = topic.protocol;
+  return (
+    <PageFrame title={strings.homeworkOf(title)}>
+      <div className={styles.page}>
+        <h1>
+          {strings.homeworkOf(title)} <EnglishOnly of={`protocol:${id}`} />
+        </h1>
+        {record.name === '' ? (
+          <NameForm homework={homework} onName={open.begin} />
+        ) : (
+          <Questions key={record.name} {...{ topic, homework, record }} latest={open.latest} onAnswer={open.answer} />
+        )}
+        {record.name !== '' && !isInCourse() && (
+          <button type="button" className={styles.quiet} onClick={() => open.begin('')}>
+            {strings.otherName}
+          </button>
+        )}
+        <CourseNote />
+      </div>
+    </PageFrame>
+  );
+}
+
+function NameForm({ homework, onName }: { readonly homework: Homework; readonly onName: (name: string) => void }) {
+  const [name, setName] = useState('');
+  const known = knownName(homework, name);
+  return (
+    <form
+      className={`${controls.card} ${styles.question}`}
+      onSubmit={(event) => {
+        event.preventDefault();
+        onName(name);
+      }}
+    >
+      <p>{strings.beforeHomework(homework.count)}</p>
+      <div className={styles.answers}>
+        <label className={styles.field} data-kind="name">
+          {strings.yourName}
+          <input
+            className={controls.field}
+            autoComplete="name"
+            maxLength={MAX_NAME_LENGTH}
+            value={name}
+            onChange={({ target }) => setName(target.value)}
+          />
+        </label>
+        <button type="submit" className={`${controls.button} ${controls.primary}`} disabled={studentKey(name) === ''}>
+          {strings.start}
+        </button>
+        {storedRecords(homework).map((one) => (
+          <button key={one.name} type="button" className={controls.button} onClick={() => onName(one.name)}>
+            {strings.continueAs(one.name)}
+          </button>
+        ))}
+        <p aria-live="polite" className={styles.note}>
+          {known !== undefined && strings.hasAnswersHere(known)}
+        </p>
+      </div>
+    </form>
+  );
+}
+
+/** The place after the last question, where only the score and *Hand in* are shown. */
+const END = -1;
+
+interface QuestionsProps extends HomeworkProps {
+  readonly record: HomeworkRecord;
+  readonly latest: OpenHomework['latest'];
+  readonly onAnswer: OpenHomework['answer'];
+}
+
+function Questions({ topic, homework, record, latest, onAnswer }: QuestionsProps) {
+  const { name, answers } = record;
+  const draw = () => present(drawHomework(topic, homework, name), 'kind of the homework');
+  const questions = useTask(name, draw, { priority: 'urgent' })?.value;
+  const places = Array.from({ length: homework.count }, (_, place) => place);
+  const open = places.filter((one) => answers[one] === undefined);
+  const [place, setPlace] = useState(open[0] ?? END);
+  const question = questions?.[place];
+  const marked = answers[place];
+  const next = open.find((one) => one > place) ?? open[0] ?? END;
+  return (
+    <>
+      <nav className={styles.numbers} aria-label={strings.questionsOfHomework}>
+        {places.map((one) => (
+          <button
+            key={one}
+            type="button"
+            className={styles.choice}
+            data-mark={answers[one] && (answers[one].solved ? 'right' : 'wrong')}
+            aria-current={one === place}
+            onClick={() => setPlace(one)}
+          >
+            {one + 1}
+          </button>
+        ))}
+      </nav>
+      <Standing homework={homework} record={record} latest={latest} />
+      {question === undefined ? (
+        place !== END && <p role="status">{strings.drawing}</p>
+      ) : marked !== undefined && marked.question !== question.id ? (
+        <p>{strings.otherQuestion}</p>
+      ) : (
+        <QuestionView
+          key={place}
+          question={question}
+          given={marked?.given}
+          onAnswer={(given) => onAnswer(place, { question: question.id, given, solved: given === question.answer })}
+          next={{ title: next === END ? strings.finish : strings.nextQuestion, go: () => setPlace(next) }}
+        />
+      )}
+    </>
+  );
+}
+
+function Standing({ homework, record, latest }: Pick<QuestionsProps, 'homework' | 'record' | 'latest'>) {
+  const connection = useCourse((state) => state.connection);
+  const marks = Object.values(record.answers);
+  const isDone = marks.length === homework.count;
+  const isReported = isInCourse() && connection !== 'unreachable' && connection !== 'failed';
+  return (
+    <div className={styles.standing}>
+      <p role="status">
+        {strings.score(record.name, marks.filter(({ solved }) => solved).length, marks.length, homework.count)}
+        {isDone && !isReported && <strong>{strings.remember}</strong>}
+      </p>
+      {!isReported && <HandIn learner={record.name} sheetFor={() => homeworkSheet(homework, latest())} />}
+    </div>
+  );
+}

@@ -1,0 +1,100 @@
+/** One question: its picture, the form for its answer, and then the explanation. */
+
+import { useEffect, useId, useMemo, useRef } from 'react';
+import * as strings from '#strings/practice-page.ts';
+import { joined } from '../../../core/base/words.ts';
+import { questionPicture } from '../../../media/practice/question-picture.ts';
+import { answerWords } from '../../../teach/practice/answers.ts';
+import type { Question } from '../../../teach/practice/question.ts';
+import { pictureLines } from '../../../teach/practice/question-text.ts';
+import { drawnLayer } from '../../../views/shapes.tsx';
+import controls from '../../../views/ui/controls.module.css';
+import { langOf } from '../../../views/ui/english-only.tsx';
+import { useMediaQuery } from '../../base/browser/use-media-query.ts';
+import { AnswerForm } from './answer-form.tsx';
+import { Explanation } from './explanation.tsx';
+import styles from './practice.module.css';
+
+interface QuestionViewProps {
+  readonly question: Question;
+  /** undefined while the question is open, and empty if the student asked for the answer. */
+  readonly given: string | undefined;
+  readonly onAnswer: (given: string) => void;
+  readonly canGiveUp?: boolean;
+  readonly next: { readonly title: string; readonly go: () => void };
+}
+
+/** A small diagram is enlarged by at most this much. */
+const MAX_SCALE = { cards: 1.1, events: 1.3, history: 1.6 };
+
+export function QuestionView({ question, given, onAnswer, canGiveUp = false, next }: QuestionViewProps) {
+  const { situation, note, asks, form, answer, protocol } = question;
+  const isAnswered = given !== undefined;
+  const asksId = useId();
+  const verdictId = useId();
+  const section = useRef<HTMLElement>(null);
+  const result = useRef<HTMLDivElement>(null);
+  // The focus never lands on a choice, which a second Enter would press.
+  useEffect(() => {
+    const field = matchMedia('(pointer: fine)').matches ? section.current?.querySelector('input[type="text"]') : null;
+    const target = isAnswered ? result.current?.querySelector('button') : (field ?? section.current);
+    if (target instanceof HTMLElement) target.focus({ preventScroll: true });
+    if (isAnswered) result.current?.scrollIntoView({ block: 'nearest' });
+    else section.current?.firstElementChild?.scrollIntoView({ block: 'nearest' });
+  }, [isAnswered]);
+  const lang = langOf(`protocol:${protocol.id}`);
+  return (
+    <section ref={section} className={`${controls.card} ${styles.question}`} aria-labelledby={asksId} tabIndex={-1}>
+      <p>{situation}</p>
+      <QuestionPicture question={question} isAnswered={isAnswered} />
+      {note && (
+        <p className={styles.note} lang={lang}>
+          {note}
+        </p>
+      )}
+      <h2 id={asksId} lang={lang}>
+        {asks}
+      </h2>
+      {/* The key makes the fields show the answer that counts: as it was read, or as another tab gave it. */}
+      <AnswerForm key={given || undefined} {...{ form, given, answer, onAnswer, canGiveUp }} labelledBy={asksId} />
+      {isAnswered && (
+        <>
+          <div ref={result} className={styles.result} data-right={given === answer}>
+            <p id={verdictId}>
+              {given === answer
+                ? strings.right
+                : joined([given !== '' && strings.notRight, strings.theAnswerIs(answerWords(form, answer))])}
+            </p>
+            <button
+              type="button"
+              className={`${controls.button} ${controls.primary}`}
+              aria-describedby={verdictId}
+              onClick={next.go}
+            >
+              {next.title}
+            </button>
+          </div>
+          <Explanation question={question} given={given} />
+        </>
+      )}
+    </section>
+  );
+}
+
+function QuestionPicture({ question, isAnswered }: { readonly question: Question; readonly isAnswered: boolean }) {
+  // A measured width would come a frame late, and move the answer under the pointer.
+  const isWide = useMediaQuery('(min-width: 700px)');
+  const drawing = useMemo(() => questionPicture(question, isWide, isAnswered), [question, isWide, isAnswered]);
+  return (
+    <div className={styles.picture}>
+      <svg
+        viewBox={`0 0 ${drawing.width} ${drawing.height}`}
+        width={drawing.width * MAX_SCALE[question.picture.kind]}
+        role="img"
+        aria-label={pictureLines(question).join(' ')}
+      >
+        {drawing.layers.map(drawnLayer)}
+      </svg>
+    </div>
+  );
+}

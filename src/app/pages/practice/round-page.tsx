@@ -1,0 +1,132 @@
+/** Practice without end in one topic: a question, and the progress beside it. */
+
+import { useEffect, useState } from 'react';
+import * as strings from '#strings/practice-page.ts';
+import { mastered, practice, practiceOf } from '#strings/to-practice.ts';
+import { present } from '../../../core/base/assert.ts';
+import type { Pieces } from '../../../core/base/pieces.ts';
+import { useTask } from '../../../scheduling/use-task.ts';
+import { type Drawn, practiceAddress, questionAddress } from '../../../teach/practice/addresses.ts';
+import { drawQuestion } from '../../../teach/practice/draw.ts';
+import { isMastered, MASTERY, nextKind, streakOf } from '../../../teach/practice/mastery.ts';
+import type { Question } from '../../../teach/practice/question.ts';
+import type { PracticeTopic } from '../../../teach/practice/topics.ts';
+import controls from '../../../views/ui/controls.module.css';
+import { EnglishOnly, langOf } from '../../../views/ui/english-only.tsx';
+import { replaceAddress } from '../../document/open/replace-address.ts';
+import { topicAddress } from '../../document/open/trail.ts';
+import { PageFrame } from '../layout/page-frame.tsx';
+import styles from './practice.module.css';
+import { countMastered, marksOf, noteMark } from './progress.ts';
+import { QuestionView } from './question-view.tsx';
+import { randomSeed } from './random-seed.ts';
+
+interface RoundProps {
+  readonly topic: PracticeTopic;
+  /** The one kind that is practised. */
+  readonly only: string | undefined;
+  readonly first: Drawn | undefined;
+}
+
+/** By question, so that Back from a run finds the question answered. The empty answer: it was shown. */
+const answers = new Map<string, string>();
+/** Questions that were drawn ahead, while the student read the last explanation. */
+const drawnAhead = new WeakMap<Drawn, Question>();
+
+export function RoundPage({ topic, only, first }: RoundProps) {
+  const { id, title } = topic.protocol;
+  const choose = (last?: string): Drawn => {
+    const seed = randomSeed();
+    const kinds = topic.kinds.map((kind) => kind.id);
+    return {
+      kind:
+        only ??
+        present(
+          nextKind(kinds, (kind) => marksOf(id, kind), last, seed),
+          'kind',
+        ),
+      seed,
+    };
+  };
+  const [drawn, setDrawn] = useState(() => first ?? choose());
+  const [next, setNext] = useState<Drawn>();
+  const draw = (one: Drawn | undefined) => questionOf(topic, one);
+  const shown = useTask<Drawn | undefined, Question | undefined>(drawn, draw, { priority: 'urgent' });
+  useTask(next, draw);
+  const address = questionAddress(id, drawn, only !== undefined);
+  useEffect(() => replaceAddress(address), [address]);
+
+  const question = shown?.input === drawn ? shown.value : undefined;
+  const key = questionAddress(id, drawn, false);
+  const answer = (given: string) => {
+    answers.set(key, given);
+    noteMark(id, drawn.kind, given === question?.answer);
+    setNext(choose(drawn.kind));
+  };
+  const crumbs = [
+    { title: practice, address: practiceAddress() },
+    { title, address: topicAddress(id) },
+  ];
+  return (
+    <PageFrame title={practiceOf(title)} crumbs={crumbs}>
+      <div className={`${styles.page} ${styles.columns}`}>
+        <h1>
+          {practiceOf(title)} <EnglishOnly of={`protocol:${id}`} />
+        </h1>
+        {question === undefined ? (
+          <p role="status" className={styles.waiting}>
+            {strings.drawing}
+          </p>
+        ) : (
+          <QuestionView
+            key={key}
+            question={question}
+            given={answers.get(key)}
+            onAnswer={answer}
+            canGiveUp
+            next={{ title: strings.anotherOne, go: () => setDrawn(next ?? choose(drawn.kind)) }}
+          />
+        )}
+        <Progress topic={topic} only={only} />
+      </div>
+    </PageFrame>
+  );
+}
+
+function* questionOf({ protocol, kinds }: PracticeTopic, drawn: Drawn | undefined): Pieces<Question | undefined> {
+  const kind = kinds.find(({ id }) => id === drawn?.kind);
+  if (drawn === undefined || kind === undefined) return undefined;
+  const question = drawnAhead.get(drawn) ?? (yield* drawQuestion(protocol, kind, drawn.seed));
+  drawnAhead.set(drawn, question);
+  return question;
+}
+
+function Progress({ topic: { protocol, kinds }, only }: Omit<RoundProps, 'first'>) {
+  const { id: topic } = protocol;
+  return (
+    <nav className={`${controls.card} ${styles.progress}`} aria-label={strings.yourProgress}>
+      <h2>{mastered(countMastered(topic, kinds), kinds.length)}</h2>
+      <a href={practiceAddress(topic)} aria-current={only === undefined}>
+        {strings.allMixed}
+      </a>
+      {kinds.map(({ id, title }) => {
+        const marks = marksOf(topic, id);
+        const streak = streakOf(marks);
+        return (
+          <a key={id} href={practiceAddress(topic, id)} aria-current={id === only}>
+            <span lang={langOf(`protocol:${topic}`)}>{title}</span>
+            <span
+              className={styles.streak}
+              role="img"
+              aria-label={isMastered(marks) ? strings.isMastered : strings.streak(streak, MASTERY)}
+            >
+              {isMastered(marks) ? '✓' : '●'.repeat(streak) + '○'.repeat(MASTERY - streak)}
+            </span>
+          </a>
+        );
+      })}
+      <p className={controls.hint}>{strings.aboutMastery(MASTERY)}</p>
+      <a href={practiceAddress('teach', topic)}>{strings.forTeachers}</a>
+    </nav>
+  );
+}

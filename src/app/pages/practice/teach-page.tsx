@@ -1,0 +1,168 @@
+/** For a teacher: chooses the questions, and makes the link for homework or a worksheet of them. */
+
+import { useEffect, useMemo, useRef, useState } from 'react';
+import { linkCopied, thisPageMayNotCopy } from '#strings/lessons.ts';
+import * as strings from '#strings/practice-page.ts';
+import { practiceOf } from '#strings/to-practice.ts';
+import { present } from '../../../core/base/assert.ts';
+import { MAX_VARIANTS, worksheet } from '../../../media/practice/worksheet.ts';
+import { useTask } from '../../../scheduling/use-task.ts';
+import { type Homework, homeworkAddress, MAX_HOMEWORK, practiceAddress } from '../../../teach/practice/addresses.ts';
+import { type PracticeTopic, withKinds } from '../../../teach/practice/topics.ts';
+import controls from '../../../views/ui/controls.module.css';
+import { langOf } from '../../../views/ui/english-only.tsx';
+import { copyText } from '../../base/browser/clipboard.ts';
+import { save } from '../../base/browser/download.ts';
+import { pageAddress } from '../../base/browser/page-address.ts';
+import { replaceAddress } from '../../document/open/replace-address.ts';
+import { PageFrame } from '../layout/page-frame.tsx';
+import styles from './practice.module.css';
+import { randomSeed } from './random-seed.ts';
+
+export function TeachPage({ topic, first }: { readonly topic: PracticeTopic; readonly first: Homework | undefined }) {
+  const { id, title } = topic.protocol;
+  const all = topic.kinds.map((kind) => kind.id);
+  const [homework, setHomework] = useState<Homework>(
+    () => first ?? { topic: id, kinds: all, count: 10, seed: randomSeed() },
+  );
+  const { kinds, count, seed } = homework;
+  const change = (part: Partial<Homework>) => setHomework({ ...homework, ...part });
+  // A reload or Back must not give another set than the one that was handed out.
+  useEffect(() => replaceAddress(homeworkAddress(homework, 'teach')), [homework]);
+  const crumbs = [{ title: practiceOf(title), address: practiceAddress(id) }];
+  return (
+    <PageFrame title={strings.teachTitle(title)} crumbs={crumbs}>
+      <div className={styles.page}>
+        <h1>{strings.teachTitle(title)}</h1>
+        <section className={`${controls.card} ${styles.question}`}>
+          <h2>{strings.whatToAsk}</h2>
+          <div className={styles.answers} lang={langOf(`protocol:${id}`)}>
+            {topic.kinds.map((kind) => (
+              <label key={kind.id} className={styles.choice}>
+                <input
+                  type="checkbox"
+                  checked={kinds.includes(kind.id)}
+                  disabled={kinds.join() === kind.id}
+                  onChange={() => change({ kinds: all.filter((one) => kinds.includes(one) !== (one === kind.id)) })}
+                />
+                {kind.title}
+              </label>
+            ))}
+          </div>
+          <div className={styles.answers}>
+            <CountField
+              title={strings.numberOfQuestions}
+              max={MAX_HOMEWORK}
+              value={count}
+              onChange={(count) => change({ count })}
+            />
+            <button type="button" className={controls.button} onClick={() => change({ seed: randomSeed() })}>
+              {strings.otherQuestions}
+            </button>
+            <p role="status" className={styles.note}>
+              {strings.aboutSet(String(seed))}
+            </p>
+          </div>
+        </section>
+        <HomeworkLink title={strings.homeworkOf(title)} homework={homework} />
+        <Worksheet topic={topic} homework={homework} />
+      </div>
+    </PageFrame>
+  );
+}
+
+interface CountFieldProps {
+  readonly title: string;
+  readonly max: number;
+  readonly value: number;
+  readonly onChange: (value: number) => void;
+}
+
+function CountField({ title, max, value, onChange }: CountFieldProps) {
+  return (
+    <label className={styles.field}>
+      {title}
+      <select className={controls.field} value={value} onChange={({ target }) => onChange(Number(target.value))}>
+        {Array.from({ length: max }, (_, place) => place + 1).map((count) => (
+          <option key={count}>{count}</option>
+        ))}
+      </select>
+    </label>
+  );
+}
+
+function HomeworkLink({ title, homework }: { readonly title: string; readonly homework: Homework }) {
+  const [said, setSaid] = useState('');
+  const address = homeworkAddress(homework);
+  const link = pageAddress(address);
+  const copy = async () => setSaid((await copyText(link)) ? linkCopied : thisPageMayNotCopy);
+  const saveForLms = async () => {
+    const saving = await import('../../tools/lms/save-for-lms.ts');
+    setSaid(await saving.saveForLms(title, `${homework.topic}-${homework.seed}`, address));
+  };
+  return (
+    <section className={`${controls.card} ${styles.question}`}>
+      <h2>{strings.homework}</h2>
+      <p>
+        {strings.aboutLink} <strong>{strings.noExam}</strong>
+      </p>
+      <input
+        className={controls.field}
+        aria-label={strings.homeworkLink}
+        readOnly
+        value={link}
+        onFocus={({ target }) => target.select()}
+      />
+      <div className={styles.answers}>
+        <button type="button" className={`${controls.button} ${controls.primary}`} onClick={() => void copy()}>
+          {strings.copyLink}
+        </button>
+        <button type="button" className={controls.button} onClick={() => void saveForLms()}>
+          {strings.packageForLms}
+        </button>
+        <a href={address} target="_blank" rel="noreferrer">
+          {strings.tryIt}
+        </a>
+        <a href={practiceAddress('marks')}>{strings.collectAnswers}</a>
+        <p role="status" className={styles.note}>
+          {said}
+        </p>
+      </div>
+    </section>
+  );
+}
+
+function Worksheet({ topic, homework }: { readonly topic: PracticeTopic; readonly homework: Homework }) {
+  const frame = useRef<HTMLIFrameElement>(null);
+  const [variants, setVariants] = useState(2);
+  const [hasKey, setHasKey] = useState(true);
+  const options = useMemo(() => ({ ...homework, variants, hasKey }), [homework, variants, hasKey]);
+  const drawn = useTask(options, (one) => worksheet(present(withKinds(topic, one.kinds), 'kind'), one));
+  const page = drawn?.input === options ? drawn.value : undefined;
+  const saveIt = () => save(`${homework.topic}-${homework.seed}.html`, page ?? '', 'text/html');
+  return (
+    <section className={`${controls.card} ${styles.question}`}>
+      <h2>{strings.worksheet}</h2>
+      <div className={styles.answers}>
+        <CountField title={strings.variants} max={MAX_VARIANTS} value={variants} onChange={setVariants} />
+        <label className={styles.choice}>
+          <input type="checkbox" checked={hasKey} onChange={() => setHasKey(!hasKey)} />
+          {strings.withTheKey}
+        </label>
+        <button
+          type="button"
+          className={controls.button}
+          disabled={!page}
+          onClick={() => frame.current?.contentWindow?.print()}
+        >
+          {strings.print}
+        </button>
+        <button type="button" className={controls.button} disabled={!page} onClick={saveIt}>
+          {strings.saveAsHtml}
+        </button>
+        <span role="status">{!page && strings.drawingSheets}</span>
+      </div>
+      <iframe ref={frame} className={styles.preview} title={strings.worksheet} srcDoc={drawn?.value} />
+    </section>
+  );
+}

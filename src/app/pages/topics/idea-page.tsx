@@ -1,0 +1,76 @@
+/** The page of a big idea: its definition, two runs that contrast, an explanation, and where to go next. */
+import { useMemo } from 'react';
+import * as strings from '#strings/gallery.ts';
+import { slides } from '#strings/share.ts';
+import { present } from '../../../core/base/assert.ts';
+import { contents } from '../../../teach/contents.ts';
+import { ourIdeas } from '../../../teach/idea/our-ideas.ts';
+import controls from '../../../views/ui/controls.module.css';
+import { EnglishOnly } from '../../../views/ui/english-only.tsx';
+import { RichText } from '../../base/controls/rich-text.tsx';
+import { type Crumb, ideaLessonAddress, topicAddress } from '../../document/open/trail.ts';
+import { readProgress } from '../../tools/lessons/stored-progress.ts';
+import { PAGE_ACTIONS } from '../../tools/site-search/page-actions.ts';
+import { Card, Cards } from '../layout/cards.tsx';
+import { PageFrame } from '../layout/page-frame.tsx';
+import styles from './idea-page.module.css';
+import { IdeaRuns } from './idea-runs.tsx';
+import { PresentButton } from './present-button.tsx';
+import topicStyles from './topic-page.module.css';
+import { failureCard, IdeaCards, Lessons } from './topic-parts.tsx';
+
+export function IdeaPage({ id, crumbs }: { readonly id: string; readonly crumbs: readonly Crumb[] }) {
+  const progress = useMemo(() => new Map(Object.entries(readProgress())), []);
+  const idea = present(
+    ourIdeas.find((one) => one.id === id),
+    `idea ${id}`,
+  );
+  return (
+    <PageFrame title={idea.title} crumbs={crumbs}>
+      <div className={styles.head}>
+        <h1 lang="en">{idea.title}</h1>
+        <div className={controls.row}>
+          <PresentButton address={ideaLessonAddress(id)} />
+          <button
+            type="button"
+            className={controls.button}
+            onClick={() => PAGE_ACTIONS.share('slides', ideaLessonAddress(id))}
+          >
+            {slides}
+          </button>
+        </div>
+      </div>
+      <p className={styles.definition} lang="en">
+        {idea.definition} <EnglishOnly of={`topic:${id}`} />
+      </p>
+      <IdeaRuns idea={idea} />
+      <div className={styles.sections} lang="en">
+        {idea.sections.map(({ heading, text }) => (
+          <section key={heading} className={topicStyles.part}>
+            <h2>{heading}</h2>
+            <RichText text={text} />
+          </section>
+        ))}
+      </div>
+      <Lessons lessons={contents.lessons.filter(({ name }) => idea.lessons.includes(name))} progress={progress} />
+      <Cards title={strings.topics}>
+        {named(contents.topics, idea.topics).map(({ id, title, short }) => (
+          <Card key={id} of={`topic:${id}`} title={title} text={short} opens={topicAddress(id)} isTranslated />
+        ))}
+      </Cards>
+      <IdeaCards ideas={named(contents.ideas, idea.topics)} />
+      <Cards title={strings.goFurther}>{named(contents.failures, idea.failures).map(failureCard)}</Cards>
+      <section className={topicStyles.part}>
+        <h2>{strings.read}</h2>
+        <div lang="en">
+          <RichText text={idea.read.map((source) => `- ${source}`).join('\n')} />
+        </div>
+      </section>
+    </PageFrame>
+  );
+}
+
+/** In the order of `ids`. */
+function named<Item extends { readonly id: string }>(items: readonly Item[], ids: readonly string[]): readonly Item[] {
+  return ids.flatMap((id) => items.filter((item) => item.id === id));
+}

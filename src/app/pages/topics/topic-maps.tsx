@@ -1,0 +1,78 @@
+/** The fault maps of a topic's page. Each is computed when it comes into view, and a press opens that run. */
+import { useEffect, useRef, useState } from 'react';
+import { runNotLoaded } from '#strings/gallery.ts';
+import * as strings from '#strings/map.ts';
+import { present } from '../../../core/base/assert.ts';
+import { encodeLink } from '../../../core/scenario/link.ts';
+import { withView } from '../../../core/scenario/link-view.ts';
+import { begin, type Simulation } from '../../../core/sim/engine/simulation.ts';
+import type { Fault } from '../../../core/sim/scenario.ts';
+import { load } from '../../../protocols/loading.ts';
+import type { TopicMap } from '../../../protocols/topic-file.ts';
+import { schedule } from '../../../scheduling/scheduler.ts';
+import { toEnd } from '../../../store/advance.ts';
+import { withFault } from '../../../story/map/fault-map.ts';
+import { mapFigureId } from '../../../story/map/map-figure.ts';
+import { contents } from '../../../teach/contents.ts';
+import controls from '../../../views/ui/controls.module.css';
+import { openGalleryRun } from '../../document/catalog/gallery-runs.ts';
+import { openAddress } from '../../document/navigation/address.ts';
+import { playOn } from '../../document/session/playing.ts';
+import { ToldMap } from '../../player/map/told-map.tsx';
+import { useFaultMap } from '../../player/map/use-fault-map.ts';
+import layout from '../layout/cards.module.css';
+import styles from './topic-page.module.css';
+
+export function TopicMaps({ maps }: { readonly maps: readonly TopicMap[] }) {
+  return (
+    <section className={layout.part}>
+      <h2>{strings.whereDoesItBreak}</h2>
+      <div className={styles.maps}>
+        {maps.map((map) => (
+          <MapCard key={`${map.protocol}/${map.path} ${map.fault}`} {...map} />
+        ))}
+      </div>
+    </section>
+  );
+}
+
+function MapCard({ protocol, path, fault }: TopicMap) {
+  const box = useRef<HTMLDivElement>(null);
+  const [opened, setOpened] = useState<Simulation | 'failed'>();
+  useEffect(() => {
+    const observer = new IntersectionObserver((entries) => {
+      if (!entries.some(({ isIntersecting }) => isIntersecting)) return;
+      observer.disconnect();
+      wholeRun(protocol, path).then(setOpened, () => setOpened('failed'));
+    });
+    observer.observe(present(box.current, 'card'));
+    return () => observer.disconnect();
+  }, [protocol, path]);
+  const run = opened === 'failed' ? undefined : opened;
+  const shown = useFaultMap(run, fault);
+  const listed = contents.protocols.find(({ id }) => id === protocol);
+  return (
+    <div ref={box} className={`${controls.card} ${styles.map}`}>
+      <a href={withView(`#/${protocol}/${path}`, { view: mapFigureId(fault) })}>
+        {listed?.title}: {listed?.runs.find((one) => one.path === path)?.title}
+      </a>
+      {opened === 'failed' ? (
+        <p className={controls.nothing}>{runNotLoaded}</p>
+      ) : (
+        <ToldMap shown={shown} onPress={(pressed) => run && playRun(run, pressed)} />
+      )}
+    </div>
+  );
+}
+
+async function wholeRun(id: string, path: string): Promise<Simulation> {
+  await load(id);
+  const { scenario, protocol } = present(openGalleryRun(id, path), 'run of the map');
+  return schedule(toEnd(begin(scenario, protocol)));
+}
+
+async function playRun({ scenario, protocol }: Simulation, fault: Fault): Promise<void> {
+  history.pushState(null, '', encodeLink(withFault(scenario, fault), protocol, { at: fault.at }));
+  await openAddress(false);
+  playOn();
+}

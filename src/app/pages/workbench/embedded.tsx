@@ -1,0 +1,86 @@
+/** The lab inside another page: a lesson, or the player with a link to the workbench. */
+
+import { ExternalLink } from 'lucide-react';
+import { type ReactNode, useEffect, useState } from 'react';
+import { flushSync } from 'react-dom';
+import { guide } from '#strings/inspector.ts';
+import * as strings from '#strings/pages.ts';
+import { encodeLink } from '../../../core/scenario/link.ts';
+import { runTitle } from '../../../story/title.ts';
+import controls from '../../../views/ui/controls.module.css';
+import { lazy } from '../../../views/ui/lazy.tsx';
+import { EMBEDDED_VIEW, REPORTS_SCORE } from '../../base/browser/embed.ts';
+import { pageAddress } from '../../base/browser/page-address.ts';
+import { useLesson } from '../../document/open/open-lesson.ts';
+import { useSession } from '../../document/session/session.ts';
+import { useUi } from '../../document/session/ui.ts';
+import { Player } from '../../player/frame/player.tsx';
+import { UndoChanges } from '../../player/frame/undo-changes.tsx';
+import { revealAside } from '../../player/picture/reveal-aside.ts';
+import styles from './embedded.module.css';
+import { leaveFocusToHost, leaveScrollingToHost, playOnlyInView } from './host-page.ts';
+
+const InspectorCard = lazy(async () => (await import('../../tools/inspector/inspector-card.tsx')).InspectorCard);
+const Lesson = lazy(async () => (await import('./embedded-lesson.tsx')).EmbeddedLesson);
+
+/** `children`: the page of a lesson. They are not rendered for a run. */
+export function Embedded({ children }: { readonly children: ReactNode }) {
+  const learning = useLesson((state) => state.open !== undefined);
+  useEffect(playOnlyInView, []);
+  useEffect(leaveScrollingToHost, []);
+  if (!learning) return <Run />;
+  return REPORTS_SCORE ? <Lesson>{children}</Lesson> : children;
+}
+
+function Run() {
+  useEffect(leaveFocusToHost, []);
+  const title = useSession(({ simulation: { scenario, protocol } }) => runTitle(scenario, protocol));
+  const isEdited = useSession(({ past }) => past.length > 0);
+  const scenario = useSession((state) => state.simulation.scenario);
+  const protocol = useSession((state) => state.simulation.protocol);
+  const [hasDetails, setDetails] = useState(() => useUi.getState().tab === 'code');
+  const toggleDetails = () => {
+    flushSync(() => setDetails(!hasDetails));
+    revealAside();
+  };
+  const icon = `${controls.button} ${controls.plain} ${styles.icon}`;
+  return (
+    <main className={styles.frame} aria-label={strings.lightcone(title)}>
+      <h1 className={controls.unseen}>{title}</h1>
+      <Player
+        view={EMBEDDED_VIEW && { pane: EMBEDDED_VIEW === 'figure' ? 'stage' : EMBEDDED_VIEW }}
+        aside={
+          hasDetails && (
+            <div className={styles.details}>
+              <InspectorCard />
+            </div>
+          )
+        }
+        actions={
+          <>
+            <button
+              type="button"
+              className={`${controls.button} ${styles.guide}`}
+              title={strings.details}
+              aria-pressed={hasDetails}
+              onClick={toggleDetails}
+            >
+              {guide}
+            </button>
+            <a
+              className={icon}
+              href={pageAddress(isEdited ? encodeLink(scenario, protocol) : location.hash)}
+              aria-label={strings.openInTheWorkbench}
+              title={strings.openInTheWorkbench}
+              target="_blank"
+              rel="noreferrer"
+            >
+              <ExternalLink size={16} aria-hidden="true" />
+            </a>
+            <UndoChanges />
+          </>
+        }
+      />
+    </main>
+  );
+}

@@ -1,0 +1,34 @@
+/** Shows the scenario's goal above the run, and offers the search for it. */
+
+import * as strings from '#strings/question.ts';
+import { GOAL } from '../../../core/sim/goal/goal.ts';
+import { taskOf } from '../../../protocols/loading.ts';
+import controls from '../../../views/ui/controls.module.css';
+import { EMBEDDED } from '../../base/browser/embed.ts';
+import { useLesson } from '../../document/open/open-lesson.ts';
+import { useSession } from '../../document/session/session.ts';
+import { openDialog } from '../../document/session/ui.ts';
+import styles from './workbench.module.css';
+
+export function GoalBand() {
+  const goal = useSession(({ simulation }) => simulation.scenario.goal);
+  const isReached = useSession(({ simulation }) => simulation.matches.some(({ situation }) => situation === GOAL));
+  const isLesson = useLesson(({ open }) => open !== undefined);
+  // A puzzle or an exercise states its goal itself.
+  const isTask = useSession(({ simulation: { scenario } }) => goal !== undefined && taskOf(scenario) !== undefined);
+  if (goal === undefined || isLesson || isTask || EMBEDDED) return null;
+  return (
+    <section className={styles.goal} data-reached={isReached} aria-label={strings.canThisHappen}>
+      <p title={goal}>
+        <strong>{isReached ? strings.thisRunReaches : strings.canThisHappen}</strong> <code>{goal}</code>
+      </p>
+      <button
+        type="button"
+        className={`${controls.button} ${isReached ? '' : controls.primary}`}
+        onClick={() => openDialog('goal')}
+      >
+        {isReached ? strings.changeTheGoal : strings.searchForARun}
+      </button>
+    </section>
+  );
+}

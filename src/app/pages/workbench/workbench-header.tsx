@@ -1,0 +1,125 @@
+/** The workbench's part of the header: the breadcrumbs, and actions on the whole run. */
+
+import { CircleHelp, Redo2, Undo2 } from 'lucide-react';
+import { useState } from 'react';
+import { canThisHappen } from '#strings/question.ts';
+import * as strings from '#strings/shell.ts';
+import { own } from '../../../core/base/own.ts';
+import { CUSTOM } from '../../../core/scenario/code.ts';
+import { setTitle } from '../../../store/edits.ts';
+import { shownTitle } from '../../../story/title.ts';
+import controls from '../../../views/ui/controls.module.css';
+import { useLesson } from '../../document/open/open-lesson.ts';
+import { topicAddress, useTrail } from '../../document/open/trail.ts';
+import { session, useSession } from '../../document/session/session.ts';
+import { openDialog } from '../../document/session/ui.ts';
+import { commands } from '../../tools/commands/commands.ts';
+import { ToolsMenu } from '../../tools/commands/tools-menu.tsx';
+import { Breadcrumbs } from '../layout/breadcrumbs.tsx';
+import styles from '../layout/header.module.css';
+import { Header } from '../layout/header.tsx';
+import workbench from './workbench.module.css';
+
+/** Tools that have their own button if there is room. The Tools menu has all of them. */
+const SHOWN: Readonly<Record<string, string>> = {
+  'side-by-side': strings.compare,
+  explore: strings.findAFailure,
+  present: strings.present,
+  share: strings.share,
+};
+
+export function WorkbenchHeader() {
+  const protocol = useSession((state) => state.simulation.protocol);
+  const origin = useTrail((state) => state.origin);
+  const title = useSession(({ simulation }) => shownTitle(simulation.scenario, simulation.protocol));
+  // During a lesson the run's title is hidden, because it may give the answer away.
+  const lesson = useLesson((state) => state.open?.lesson.title);
+  const undo = useSession((state) => state.past.at(-1)?.label);
+  const redo = useSession((state) => state.future.at(-1)?.label);
+  const topic =
+    protocol.id === CUSTOM ? { title: protocol.title } : { title: protocol.title, address: topicAddress(protocol.id) };
+  return (
+    <Header
+      title={
+        <>
+          <h1 className={`${controls.unseen} ${styles.heading}`}>
+            {strings.titleOf(lesson ?? (title || protocol.title))}
+          </h1>
+          <Breadcrumbs crumbs={origin === undefined ? [topic] : [origin, topic]}>
+            {lesson === undefined && <Title key={title} title={title} />}
+          </Breadcrumbs>
+        </>
+      }
+    >
+      <Step name={strings.undo} title={undo} Icon={Undo2} onClick={session.undo} />
+      <Step name={strings.redo} title={redo} Icon={Redo2} onClick={session.redo} />
+      <button type="button" className={`${controls.button} ${workbench.ask}`} onClick={() => openDialog('goal')}>
+        {canThisHappen}
+      </button>
+      {commands
+        .filter(({ id }) => Object.hasOwn(SHOWN, id))
+        .map(({ id, run }) => (
+          <button
+            key={id}
+            type="button"
+            className={`${controls.button} ${id === 'share' ? controls.primary : styles.tool}`}
+            data-tool={id}
+            onClick={run}
+          >
+            {own(SHOWN, id)}
+          </button>
+        ))}
+      <ToolsMenu />
+
+      <button
+        type="button"
+        className={`${controls.button} ${controls.plain} ${controls.icon} ${styles.help}`}
+        onClick={() => openDialog('keys')}
+        aria-label={strings.allKeys}
+        title={strings.allKeysTitle}
+      >
+        <CircleHelp size={17} aria-hidden="true" />
+      </button>
+    </Header>
+  );
+}
+
+interface StepProps {
+  readonly name: string;
+  /** The edit that it undoes or redoes; undefined: there is none. */
+  readonly title: string | undefined;
+  readonly Icon: typeof Undo2;
+  readonly onClick: () => void;
+}
+
+function Step({ name, title, Icon, onClick }: StepProps) {
+  return (
+    <button
+      type="button"
+      className={`${controls.button} ${controls.plain} ${controls.icon}`}
+      disabled={title === undefined}
+      title={`${name}: ${title ?? strings.nothing}`}
+      onClick={onClick}
+      aria-label={name}
+    >
+      <Icon size={17} aria-hidden="true" />
+    </button>
+  );
+}
+
+function Title({ title }: { readonly title: string }) {
+  const [text, setText] = useState(title);
+  const settle = () => text !== title && session.edit(setTitle(text), 'rename');
+  return (
+    <input
+      className={styles.title}
+      aria-label={strings.titleOfTheScenario}
+      placeholder={strings.untitled}
+      title={text === '' ? undefined : text}
+      value={text}
+      onChange={(event) => setText(event.target.value)}
+      onBlur={settle}
+      onKeyDown={(event) => event.key === 'Enter' && event.currentTarget.blur()}
+    />
+  );
+}

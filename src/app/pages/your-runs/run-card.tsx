@@ -1,0 +1,113 @@
+/** The card for a saved run: thumbnail, title, date, Rename and Delete. */
+
+import { useCallback, useEffect, useRef, useState } from 'react';
+import { LOCALE } from '#language';
+import * as strings from '#strings/your-runs.ts';
+import type { ProtocolDefinition } from '../../../core/sim/protocol.ts';
+import type { Scenario } from '../../../core/sim/scenario.ts';
+import { protocolOf } from '../../../protocols/loading.ts';
+import controls from '../../../views/ui/controls.module.css';
+import { readRun } from '../../document/saving/run-text.ts';
+import type { SavedRun } from '../../document/saving/runs-database.ts';
+import { RunThumbnail } from '../../player/picture/run-thumbnail.tsx';
+import gallery from './gallery-page.module.css';
+import styles from './yours-page.module.css';
+
+interface RunCardProps {
+  readonly run: SavedRun;
+  readonly onRename: (title: string) => void;
+  readonly onDelete: () => void;
+}
+
+export const DATE = new Intl.DateTimeFormat(LOCALE, { dateStyle: 'medium', timeStyle: 'short' });
+
+export function RunCard({ run, onRename, onDelete }: RunCardProps) {
+  const [renaming, setRenaming] = useState(false);
+  const renameButton = useRef<HTMLButtonElement>(null);
+  const { frame, read } = useRead(run);
+  const find = useCallback(() => (read === 'broken' ? undefined : read), [read]);
+  const title = run.title || strings.untitled;
+  const settle = (text: string) => {
+    setRenaming(false);
+    if (text !== run.title) onRename(text);
+  };
+  return (
+    <li ref={frame} className={`${controls.card} ${gallery.card}`}>
+      <a href={`#/yours/${run.id}`} className={styles.open} aria-label={strings.open(title)}>
+        <RunThumbnail find={find} />
+        {!renaming && <strong>{title}</strong>}
+      </a>
+      {renaming && <NameField title={run.title} onSettle={settle} onLeave={() => renameButton.current?.focus()} />}
+      <span>
+        {read === 'broken' ? strings.textWithAnError : read !== undefined && `${read.protocol.title} · `}
+        <time dateTime={new Date(run.edited).toISOString()}>{DATE.format(run.edited)}</time>
+      </span>
+      <div className={controls.row}>
+        <button
+          ref={renameButton}
+          type="button"
+          className={controls.button}
+          aria-label={strings.renameOf(title)}
+          onClick={() => setRenaming(true)}
+        >
+          {strings.rename}
+        </button>
+        <button type="button" className={controls.button} aria-label={strings.deleteOf(title)} onClick={onDelete}>
+          {strings.deleteLabel}
+        </button>
+      </div>
+    </li>
+  );
+}
+
+interface NameFieldProps {
+  readonly title: string;
+  readonly onSettle: (title: string) => void;
+  /** Moves the focus away, which commits the name. */
+  readonly onLeave: () => void;
+}
+
+function NameField({ title, onSettle, onLeave }: NameFieldProps) {
+  const field = useRef<HTMLInputElement>(null);
+  useEffect(() => field.current?.select(), []);
+  return (
+    <input
+      ref={field}
+      className={controls.field}
+      aria-label={strings.nameOfTheRun}
+      maxLength={200}
+      defaultValue={title}
+      onBlur={(event) => onSettle(event.target.value.trim())}
+      onKeyDown={(event) => {
+        if (event.key === 'Escape') event.currentTarget.value = title;
+        if (event.key !== 'Enter' && event.key !== 'Escape') return;
+        event.preventDefault(); // otherwise the same key would press the button that gets the focus
+        onLeave();
+      }}
+    />
+  );
+}
+
+type Read = { readonly scenario: Scenario; readonly protocol: ProtocolDefinition } | 'broken' | undefined;
+
+/** The run's scenario, read when its card comes into view. */
+function useRead(run: SavedRun) {
+  const frame = useRef<HTMLLIElement>(null);
+  const [read, setRead] = useState<Read>();
+  useEffect(() => {
+    let gone = false;
+    const observer = new IntersectionObserver(async ([entry]) => {
+      if (entry?.isIntersecting !== true) return;
+      observer.disconnect();
+      const result = await readRun(run);
+      const protocol = result.ok ? protocolOf(result.value) : undefined;
+      if (!gone) setRead(result.ok && protocol !== undefined ? { scenario: result.value, protocol } : 'broken');
+    });
+    if (frame.current !== null) observer.observe(frame.current);
+    return () => {
+      gone = true;
+      observer.disconnect();
+    };
+  }, [run]);
+  return { frame, read };
+}

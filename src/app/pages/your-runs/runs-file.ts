@@ -1,0 +1,109 @@
+/** Writes the "Export all" file of runs, lessons, course maps and progress. Imports such a file, or a single item. */
+import * as v from 'valibot';
+import * as strings from '#strings/your-runs.ts';
+import { fail, ok, type Result } from '../../../core/base/result.ts';
+import { VERSION } from '../../../core/scenario/json-schema.ts';
+import { MAX_DURATION, MAX_JSON_BYTES, MAX_TITLE_LENGTH } from '../../../core/scenario/limits.ts';
+import { printText } from '../../../core/scenario/print.ts';
+import { formatProblem } from '../../../core/scenario/problems.ts';
+import { kindOf } from '../../../interop/file-kind.ts';
+import { protocolOf } from '../../../protocols/loading.ts';
+import { readFile } from '../../../store/read-file.ts';
+import { printCourse } from '../../../teach/course/course.ts';
+import { parseCourse } from '../../../teach/course/parse-course.ts';
+import { parseLesson } from '../../../teach/lesson/parse-lesson.ts';
+import { newId } from '../../base/browser/new-id.ts';
+import { readRun } from '../../document/saving/run-text.ts';
+import { MAX_RUNS, type SavedRun } from '../../document/saving/runs-database.ts';
+import type { SavedMap } from '../courses/own-maps.ts';
+import { type AllProgress, allProgressSchema } from './all-progress.ts';
+
+/** Higher than `MAX_RUNS`, because lessons do not count towards that limit. */
+const MAX_ENTRIES = 10 * MAX_RUNS;
+const FORMAT = 'lightcone-runs';
+/** Every run at its longest, each character escaped. */
+const MAX_FILE_BYTES = 2 * MAX_RUNS * MAX_JSON_BYTES;
+
+const count = v.pipe(v.number(), v.integer(), v.minValue(0));
+const id = v.pipe(v.string(), v.regex(/^\w{1,40}$/));
+
+const fileSchema = v.object({
+  format: v.literal(FORMAT),
+  version: v.literal(1),
+  runs: v.pipe(
+    v.array(
+      v.object({
+        id,
+        title: v.pipe(v.string(), v.maxLength(MAX_TITLE_LENGTH)),
+        text: v.pipe(v.string(), v.maxLength(3 * MAX_JSON_BYTES)),
+        version: count,
+        at: v.pipe(count, v.maxValue(MAX_DURATION)),
+        edited: count,
+        revision: count,
+      }),
+    ),
+    v.maxLength(MAX_ENTRIES),
+  ),
+  maps: v.optional(v.pipe(v.array(v.object({ id, text: v.string() })), v.maxLength(MAX_ENTRIES)), []),
+  progress: v.optional(allProgressSchema),
+});
+
+export interface SavedWork {
+  readonly runs: readonly SavedRun[];
+  readonly maps: readonly SavedMap[];
+  readonly progress?: AllProgress | undefined;
+}
+
+export function runsFile({ runs, maps, progress }: SavedWork): string {
+  return `${JSON.stringify({ format: FORMAT, version: 1, runs, maps, progress }, null, 1)}\n`;
+}
+
+/** Reads an export, or one scenario, lesson or map. `now`: ms since 1970. */
+export async function readRunsFile(file: File, now: number): Promise<Result<SavedWork, string>> {
+  if (file.size > MAX_FILE_BYTES) return fail(strings.isTooLargeToHold(file.name));
+  const decoded = await readFile(file);
+  if (!decoded.ok) return decoded;
+  const text = decoded.value;
+  const kind = kindOf(text);
+  if (kind === 'runs') return readAll(file.name, text);
+  if (kind === 'lesson') return readLessonFile(file.name, text, now);
+  if (kind === 'course') return readCourseFile(file.name, text);
+  if (kind === 'history' || kind === 'log' || kind === 'trace') return fail(strings.opensOnTheWorkbench(file.name));
+  const read = await readRun({ text, version: VERSION });
+  const protocol = read.ok ? protocolOf(read.value) : undefined;
+  if (!read.ok || protocol === undefined) {
+    const [problem] = read.ok ? [] : read.error.problems;
+    return fail(
+      problem === undefined
+        ? strings.isNoScenario(file.name)
+        : strings.isNoScenarioBecause(file.name, formatProblem(problem)),
+    );
+  }
+  const { title } = read.value;
+  const run = { id: newId(), title, text: printText(read.value, protocol), version: VERSION, at: 0 };
+  return ok({ runs: [{ ...run, edited: now, revision: 1 }], maps: [] });
+}
+
+function readLessonFile(name: string, text: string, now: number): Result<SavedWork, string> {
+  const parsed = parseLesson(text);
+  if (!parsed.ok) return fail(strings.hasAnError(name, parsed.error.slice(0, 1).map(formatProblem).join('')));
+  const title = parsed.value.title.slice(0, MAX_TITLE_LENGTH);
+  return ok({ runs: [{ id: newId(), title, text, version: VERSION, at: 0, edited: now, revision: 1 }], maps: [] });
+}
+
+function readCourseFile(name: string, text: string): Result<SavedWork, string> {
+  const parsed = parseCourse(text);
+  if (!parsed.ok) return fail(strings.hasAnError(name, parsed.error.slice(0, 1).map(formatProblem).join('')));
+  return ok({ runs: [], maps: [{ id: newId(), text: printCourse(parsed.value) }] });
+}
+
+function readAll(name: string, text: string): Result<SavedWork, string> {
+  try {
+    const parsed = v.safeParse(fileSchema, JSON.parse(text));
+    if (parsed.success) return ok(parsed.output);
+    const [issue] = parsed.issues;
+    return fail(strings.isDamagedAt(name, v.getDotPath(issue), issue.message));
+  } catch (error) {
+    return fail(strings.isDamaged(name, error instanceof Error ? error.message : String(error)));
+  }
+}

@@ -1,0 +1,227 @@
+/** The "Your runs" page: opens, renames, deletes, exports and imports the runs saved in this browser. */
+import { type RefObject, useEffect, useRef, useState } from 'react';
+import * as strings from '#strings/your-runs.ts';
+import type { Result } from '../../../core/base/result.ts';
+import { sourceOf } from '../../../core/sim/staging/written.ts';
+import { isLesson } from '../../../teach/lesson/is-lesson.ts';
+import controls from '../../../views/ui/controls.module.css';
+import { save } from '../../base/browser/download.ts';
+import { askToPersist } from '../../base/browser/persist.ts';
+import { FilePicker } from '../../base/controls/file-picker.tsx';
+import { keepRuns } from '../../document/saving/keep-runs.ts';
+import { renameRun } from '../../document/saving/rename-run.ts';
+import { migrateDrafts } from '../../document/saving/reopen.ts';
+import {
+  addRuns,
+  allRuns,
+  deleteRun,
+  MAX_RUNS,
+  type SavedRun,
+  tryToRead,
+} from '../../document/saving/runs-database.ts';
+import { useSession } from '../../document/session/session.ts';
+import { addOwnMaps, allOwnMaps, isSaved, ownMapIds } from '../courses/own-maps.ts';
+import { addProgress, allProgress } from './all-progress.ts';
+import gallery from './gallery-page.module.css';
+import { OwnLessonCard } from './own-lesson-card.tsx';
+import { RunCard } from './run-card.tsx';
+import { readRunsFile, runsFile, type SavedWork } from './runs-file.ts';
+import styles from './yours-page.module.css';
+
+interface Status {
+  readonly text: string;
+  /** The last deleted run, for Undo. */
+  readonly deleted?: SavedRun;
+}
+
+export function YoursPage() {
+  const [read, setRead] = useState<Result<readonly SavedRun[], string>>();
+  const [status, setStatus] = useState<Status>();
+  const heading = useRef<HTMLHeadingElement>(null);
+  const scenario = useSession((state) => sourceOf(state.simulation.scenario));
+  // Reload the list after each edit, because the current run can be renamed here, and the rename undone.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: see above
+  useEffect(() => void readAll().then(setRead), [scenario]);
+  if (read === undefined) return null;
+  const runs = read.ok ? read.value : [];
+  const act = async (change: () => Promise<Status | undefined>) => {
+    try {
+      setStatus(await change());
+      setRead(await tryToRead(allRuns));
+    } catch {
+      setStatus({ text: strings.thisBrowsersStorageIsFull });
+    }
+  };
+  const remove = (run: SavedRun) =>
+    act(async () => {
+      await deleteRun(run.id);
+      heading.current?.focus();
+      return { text: strings.deleted(run.title || strings.untitled), deleted: run };
+    });
+  const restore = (run: SavedRun) =>
+    act(async () => {
+      const { withoutRoom } = await addRuns([run]);
+      if (withoutRoom > 0) return { text: strings.noRoomFor(withoutRoom, MAX_RUNS), deleted: run };
+      heading.current?.focus();
+      return { text: strings.restored(run.title || strings.untitled) };
+    });
+  const rename = (run: SavedRun, title: string) => act(async () => void (await renameRun(run.id, title)));
+  const take = (files: readonly File[]) => act(async () => ({ text: await importFiles(files) }));
+  return (
+    <main
+      className={controls.page}
+      onDrop={(event) => {
+        event.preventDefault();
+        void take([...event.dataTransfer.files]);
+      }}
+    >
+      <Top heading={heading} runs={runs} canExport={read.ok && hasWork(runs)} onFiles={take} />
+      <p className={controls.hint}>
+        {strings.eachRunThatYouEdit(MAX_RUNS)} {runs.length > 0 && <NotPersistent />} {strings.exportHasProgress}
+      </p>
+      <p className={styles.said} role="status">
+        {status?.text}{' '}
+        {status?.deleted !== undefined && (
+          <button type="button" className={controls.button} onClick={() => status.deleted && restore(status.deleted)}>
+            {strings.undo}
+          </button>
+        )}
+      </p>
+      {read.ok ? (
+        <Runs runs={runs} onRename={rename} onDelete={remove} />
+      ) : (
+        <Unreadable onRetry={() => void readAll().then(setRead)} />
+      )}
+    </main>
+  );
+}
+
+/** Requests persistent storage, and warns if it is denied. Rendered only if there are saved runs. */
+function NotPersistent() {
+  const [isPersistent, setPersistent] = useState(true);
+  useEffect(() => void askToPersist().then(setPersistent), []);
+  return isPersistent ? null : strings.browserMayDeleteThem;
+}
+
+function Unreadable({ onRetry }: { readonly onRetry: () => void }) {
+  return (
+    <p className={styles.empty} role="alert">
+      {strings.yourRunsCannotBeRead}{' '}
+      <button type="button" className={controls.button} onClick={onRetry}>
+        {strings.tryAgain}
+      </button>
+    </p>
+  );
+}
+
+interface RunsProps {
+  readonly runs: readonly SavedRun[];
+  readonly onRename: (run: SavedRun, title: string) => void;
+  readonly onDelete: (run: SavedRun) => void;
+}
+
+function Runs({ runs, onRename, onDelete }: RunsProps) {
+  if (runs.length === 0)
+    return (
+      <p className={styles.empty}>
+        {strings.noRunsYet} <a href="#/topics">{strings.galleryLink}</a> {strings.andChangeSomethingItAppears}
+      </p>
+    );
+  return (
+    <ul className={gallery.grid}>
+      {runs.map((run) =>
+        isLesson(run.text) ? (
+          <OwnLessonCard key={run.id} run={run} onDelete={() => onDelete(run)} />
+        ) : (
+          <RunCard key={run.id} run={run} onRename={(title) => onRename(run, title)} onDelete={() => onDelete(run)} />
+        ),
+      )}
+    </ul>
+  );
+}
+
+interface TopProps {
+  readonly heading: RefObject<HTMLHeadingElement | null>;
+  readonly runs: readonly SavedRun[];
+  readonly canExport: boolean;
+  readonly onFiles: (files: readonly File[]) => void;
+}
+
+function Top({ heading, runs, canExport, onFiles }: TopProps) {
+  const exportAll = () =>
+    save(
+      `lightcone-runs-${new Date().toISOString().slice(0, 10)}.json`,
+      runsFile({ runs, maps: allOwnMaps(), progress: allProgress() }),
+      'application/json',
+    );
+  return (
+    <div className={controls.top}>
+      <h1 ref={heading} tabIndex={-1}>
+        {strings.yourRuns}
+      </h1>
+      <FilePicker
+        multiple
+        accept=".json,.scenario,.txt,.lesson,.course"
+        aria-label={strings.filesWithRuns}
+        onFiles={onFiles}
+      >
+        {strings.importLabel}
+      </FilePicker>
+      <button type="button" className={controls.button} disabled={!canExport} onClick={exportAll}>
+        {strings.exportAll}
+      </button>
+      <a className={controls.button} href="#/write">
+        {strings.writeALesson}
+      </a>
+    </div>
+  );
+}
+
+function hasWork(runs: readonly SavedRun[]): boolean {
+  return runs.length + ownMapIds().length > 0 || allProgress() !== undefined;
+}
+
+function readAll(): Promise<Result<readonly SavedRun[], string>> {
+  return tryToRead(async () => {
+    await keepRuns();
+    await migrateDrafts();
+    return allRuns();
+  });
+}
+
+/** Returns a status message with the counts and any errors. */
+export async function importFiles(files: readonly File[]): Promise<string> {
+  const read = await Promise.all(files.map((file) => readRunsFile(file, Date.now())));
+  const { added, withoutRoom } = await addRuns(read.flatMap((result) => (result.ok ? result.value.runs : [])));
+  const maps = read.flatMap((result) => (result.ok ? addOwnMaps(result.value.maps) : []));
+  const saved = maps.filter(isSaved).length;
+  const progress = await importProgress(read.flatMap((result) => (result.ok ? [result.value] : [])));
+  const counts = [
+    ...(added > 0 || maps.length + progress.length === 0 ? [strings.imported(added)] : []),
+    ...(saved > 0 ? [strings.importedMaps(saved)] : []),
+    ...(saved < maps.length ? [strings.mapsNotSaved] : []),
+  ];
+  const problems = read.flatMap((result) => (result.ok ? [] : `${result.error}.`));
+  const leftOut = withoutRoom > 0 ? [strings.noRoomFor(withoutRoom, MAX_RUNS)] : [];
+  return [...counts, ...progress, ...leftOut, ...problems].join(' ');
+}
+
+/** Call it after the runs are imported. Returns the sentences for the status. */
+async function importProgress(files: readonly SavedWork[]): Promise<readonly string[]> {
+  const here = await allRuns();
+  const results = files.flatMap(({ runs, progress }) =>
+    progress ? addProgress(progress, (id) => idHere(id, runs, here)) : [],
+  );
+  if (results.length === 0) return [];
+  return [
+    results.every(({ isSaved }) => isSaved) ? strings.importedProgress : strings.progressNotSaved,
+    ...(results.some(({ hasConflict }) => hasConflict) ? [strings.firstAnswersStay] : []),
+  ];
+}
+
+/** An imported run gets a new id if its own is taken. */
+function idHere(id: string, imported: readonly SavedRun[], here: readonly SavedRun[]): string {
+  const text = imported.find((run) => run.id === id)?.text;
+  const ids = here.filter((run) => run.text === text).map((run) => run.id);
+  return ids.includes(id) ? id : (ids[0] ?? id);
+}

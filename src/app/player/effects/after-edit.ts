@@ -1,0 +1,72 @@
+/** After an edit, time goes on: the run is made long enough, and plays from the edit unless the user has paused it. */
+import * as strings from '#strings/effect-labels.ts';
+import type { Pieces } from '../../../core/base/pieces.ts';
+import { hasStaged, isSameScenario } from '../../../core/sim/staging/written.ts';
+import { schedule } from '../../../scheduling/scheduler.ts';
+import { editSpan, makeRoom } from '../../../store/follow-edit.ts';
+import type { LastEdit } from '../../../store/session.ts';
+import { lengthened } from '../../../story/go-on.ts';
+import { useLesson } from '../../document/open/open-lesson.ts';
+import { allowsMotion, playOn } from '../../document/session/playing.ts';
+import { session } from '../../document/session/session.ts';
+import { useUi } from '../../document/session/ui.ts';
+import { whenWhole } from '../../document/session/when-whole.ts';
+
+/** *Go on* adds half of the run's duration, up to this. */
+const MAX_ADDED = 5_000_000;
+
+export function afterEdit({ before, after }: LastEdit): void {
+  const { simulation, cursor, playing } = session.getState();
+  if (!isSameScenario(simulation.scenario, after) || isAsked()) return;
+  let span = editSpan(before, simulation);
+  // A lesson stops the run itself, and its learner waits for the result.
+  const staysPaused = !playing && cursor > 0 && cursor < before.duration && useLesson.getState().open === undefined;
+  const play = () => {
+    if (staysPaused) return;
+    const { cursor: now, simulation: run } = session.getState();
+    // An event that is drawn elsewhere on the timeline shows at once. One that is made at the playhead is played.
+    if (span === undefined || !allowsMotion() || (span.isDrawing && span.at !== now)) return;
+    // A lesson's author records the playhead with the step.
+    if (span.at >= run.scenario.duration || useUi.getState().writing) return;
+    // A message that is dropped in flight is a fault at its send, so the playhead may go back.
+    session.seek(span.at);
+    playOn();
+  };
+  // A line with a condition has no time until the run gets there.
+  const isOpen = span === undefined && hasStaged(after);
+  const isAtEnd = span !== undefined && span.at >= after.duration;
+  if (!isAtEnd) play();
+  function* settle(): Pieces {
+    const now = session.getState();
+    if (isOpen && isSameScenario(now.simulation.scenario, after) && (now.playing || now.cursor === cursor)) {
+      span = editSpan(before, now.simulation);
+      play();
+    }
+    const making = makeRoom(session, before, isInTask());
+    while (isSameScenario(session.getState().simulation.scenario, after)) {
+      if (!making.next().done) yield;
+      else return isAtEnd && session.getState().cursor === cursor ? play() : undefined;
+    }
+  }
+  whenWhole(() => void schedule(settle(), { priority: 'high' }));
+}
+
+/** Makes a run longer at its end, and plays on. */
+export function goOn(): void {
+  const { duration } = session.getState().simulation.scenario;
+  const until = duration + Math.min(Math.round(duration / 2), MAX_ADDED);
+  session.editExactly((scenario) => lengthened(scenario, until, duration, !isInTask()), strings.moreTime);
+  const end = session.getState().simulation.scenario.duration;
+  if (allowsMotion() && end > duration) session.play(true);
+  else session.seek(end);
+}
+
+/** Playing on would give the answer away. */
+function isAsked(): boolean {
+  return useUi.getState().asking !== undefined;
+}
+
+function isInTask(): boolean {
+  const { open } = useLesson.getState();
+  return open?.lesson.steps[open.step]?.task !== undefined;
+}

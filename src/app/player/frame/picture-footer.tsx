@@ -1,0 +1,79 @@
+/** The line below the picture: a hint at a gesture that works here, and the buttons for network and processes. */
+import { Plus } from 'lucide-react';
+import * as strings from '#strings/controls.ts';
+import { pageNotLoaded } from '#strings/shell.ts';
+import { takesClients } from '../../../core/scenario/cast.ts';
+import { boundedFrom } from '../../../core/scenario/check-model.ts';
+import { cutsLinks, isInForce } from '../../../draw/scene/partitions.ts';
+import { classes } from '../../../views/ui/classes.ts';
+import controls from '../../../views/ui/controls.module.css';
+import { anchorOf } from '../../../views/ui/on-screen.ts';
+import { useMediaQuery } from '../../base/browser/use-media-query.ts';
+import { session, useHasHold, useSession } from '../../document/session/session.ts';
+import { openPopover } from '../../document/session/ui.ts';
+import styles from './player.module.css';
+
+/** `canCompare`: a timeline is in view, and so is the inspector that shows the comparison. */
+export function PictureFooter({ canCompare = false }: { readonly canCompare?: boolean }) {
+  const protocol = useSession((state) => state.simulation.protocol);
+  const isRecorded = useSession(({ recording }) => recording !== undefined);
+  const mayPartition = useSession(({ simulation, cursor }) => cursor < boundedFrom(simulation.scenario.model));
+  const [min, max] = protocol.limits.processes;
+  // A run that is played by hand has its own instructions, and its moves need its processes.
+  if (useHasHold() || isRecorded) return null;
+  return (
+    <div className={styles.footer}>
+      <p className={controls.hint}>
+        {canCompare ? (
+          <CompareHint />
+        ) : (
+          <>
+            {strings.howToPress} {mayPartition && <span className={styles.sliceHint}>{strings.howToPartition}</span>}
+          </>
+        )}
+      </p>
+      <NetworkButton />
+      {(min < max || takesClients(protocol)) && (
+        <button
+          type="button"
+          className={classes(controls.button, controls.plain)}
+          aria-haspopup="dialog"
+          onClick={({ currentTarget }) => openPopover({ kind: 'cast' }, anchorOf(currentTarget))}
+        >
+          <Plus size={14} role="img" aria-label={strings.addOrRemove} />
+          {takesClients(protocol) ? strings.clientOrServer : strings.process}
+        </button>
+      )}
+    </div>
+  );
+}
+
+/** One button splits and heals, so that it keeps the focus. */
+function NetworkButton() {
+  const hasLinks = useSession(({ simulation }) => simulation.trace.lanes.length > 1);
+  const isCut = useSession(({ simulation, cursor }) =>
+    simulation.scenario.faults.some((fault) => cutsLinks(fault) && isInForce(fault, cursor)),
+  );
+  if (!hasLinks) return null;
+  return (
+    <button
+      type="button"
+      className={classes(controls.button, controls.plain, styles.network)}
+      aria-haspopup={isCut ? undefined : 'dialog'}
+      onClick={({ currentTarget }) => {
+        if (isCut)
+          import('../offers/heal-all.ts').then(
+            ({ healAll }) => healAll(),
+            () => session.tell(pageNotLoaded),
+          );
+        else openPopover({ kind: 'split' }, anchorOf(currentTarget));
+      }}
+    >
+      {isCut ? strings.healAll : strings.split}
+    </button>
+  );
+}
+
+function CompareHint() {
+  return useMediaQuery('(pointer: coarse)') ? strings.howToCompareByTouch : strings.howToCompare;
+}

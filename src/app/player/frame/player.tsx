@@ -1,0 +1,196 @@
+/** The player, which shows every run: a sentence, a figure and the strip of moments. It fills its container. */
+
+import { type ReactNode, useEffect, useRef, useState } from 'react';
+import * as strings from '#strings/workbench.ts';
+import { classes } from '../../../views/ui/classes.ts';
+import controls from '../../../views/ui/controls.module.css';
+import { langOf } from '../../../views/ui/english-only.tsx';
+import { Enlarged } from '../../../views/ui/enlarged.tsx';
+import { extra, lazy } from '../../../views/ui/lazy.tsx';
+import { useSize } from '../../../views/ui/use-size.ts';
+import { FailureBoundary } from '../../base/controls/failure-boundary.tsx';
+import { useSession } from '../../document/session/session.ts';
+import { useShownPlayer } from '../../document/session/shown-player.ts';
+import { useUi } from '../../document/session/ui.ts';
+import { WithClipEffects } from '../effects/clip-effects.tsx';
+import { EditAnswer, PathView } from '../effects/edit-answer.tsx';
+import { OutcomeAhead, useDragged } from '../map/drag-outcome.tsx';
+import { Drawing } from '../picture/drawing.tsx';
+import { FlawBand } from '../picture/flaw-band.tsx';
+import { Sentence } from '../picture/sentence.tsx';
+import { TimelineCard } from '../picture/timeline-card.tsx';
+import { type FixedView, useView, type View } from '../picture/use-view.ts';
+import { Strip, type StripProps } from '../strip/strip.tsx';
+import { AddFault, StripFaults } from '../strip/strip-faults.tsx';
+import { Divider } from './divider.tsx';
+import { PictureFooter } from './picture-footer.tsx';
+import styles from './player.module.css';
+import { ViewSwitch } from './view-switch.tsx';
+
+export interface PlayerProps extends Omit<StripProps, 'faults'> {
+  /** False: no fault track. */
+  readonly hasFaults?: boolean | undefined;
+  readonly className?: string | undefined;
+  /** A column beside the picture, `--aside` wide. In a narrow, upright window it is below the strip. */
+  readonly aside?: ReactNode;
+  /** Between the picture and that column. */
+  readonly divider?: ReactNode;
+  /** If omitted, the user chooses the view. */
+  readonly view?: FixedView | undefined;
+  /** Shown instead of figure and timeline. */
+  readonly picture?: ReactNode;
+  /** Enlarges figure and timeline, but not the controls around them. */
+  readonly pictureScale?: number | undefined;
+  /** A panel under the picture. */
+  readonly below?: ReactNode;
+  /** Shown instead of the moment's sentence; false: none. */
+  readonly sentence?: ReactNode;
+  /** Buttons beside the sentence. */
+  readonly tools?: ReactNode;
+}
+
+const PlayerMap = lazy(async () => (await import('../map/player-map.tsx')).PlayerMap);
+const MapHeading = extra(async () => (await import('../map/player-map.tsx')).MapHeading);
+
+const FAULTS = { Track: StripFaults, Add: AddFault } as const;
+
+/** A player of this size has room for a full figure above the timeline, px. */
+const ROOM_FOR_BOTH = { width: 900, height: 980 } as const;
+
+export function Player(props: PlayerProps) {
+  return (
+    <WithClipEffects>
+      <Parts {...props} />
+    </WithClipEffects>
+  );
+}
+
+function Parts(props: PlayerProps) {
+  const { className, aside, divider, pictureScale, sentence, tools, span, actions, onStep, hasFaults = true } = props;
+  const path = useUi((state) => state.path);
+  const picture = path ? <PathView answer={path} /> : props.picture;
+  useShownPlayer();
+  const box = useRef<HTMLDivElement>(null);
+  const { width = 0, height = 0 } = useSize(box) ?? {};
+  const view = useView(props.view, width > ROOM_FOR_BOTH.width && height >= ROOM_FOR_BOTH.height);
+  useEffect(() => reportPane(view.pane), [view.pane]);
+  // The sentence could give away the answer to a question.
+  const isAsked = useUi((state) => state.hidesNotes);
+  const opening = useSession((state) => state.opening);
+  const told = sentence ?? (!isAsked && <Sentence figure={view.pane === 'timeline' ? undefined : view.figure?.id} />);
+  const words = view.map && !picture ? <MapHeading fault={view.map}>{told}</MapHeading> : told;
+  const hasTimeline = path !== undefined || (!picture && view.pane !== 'stage');
+  const drawn = picture || <Picture {...view} hasFaults={hasFaults} />;
+  return (
+    <div ref={box} className={classes(styles.player, className)}>
+      <div
+        className={styles.parts}
+        data-has-aside={Boolean(aside)}
+        data-pane={path ? 'both' : view.map ? 'map' : view.pane}
+      >
+        <section className={classes(controls.card, styles.card)} aria-label={strings.figure}>
+          <div className={styles.head} hidden={path !== undefined}>
+            {words && (
+              <div className={styles.words}>
+                <FailureBoundary key={opening} what={strings.figurePart}>
+                  {words}
+                </FailureBoundary>
+              </div>
+            )}
+            {(props.view === undefined || tools) && (
+              <div className={styles.tools}>
+                {props.view === undefined && <ViewSwitch {...view} />}
+                {tools}
+              </div>
+            )}
+          </div>
+          <div className={styles.picture} data-figure>
+            {pictureScale === undefined || view.chosenMap ? (
+              drawn
+            ) : (
+              <Enlarged scale={pictureScale} className={styles.picture}>
+                {drawn}
+              </Enlarged>
+            )}
+          </div>
+          {!props.picture && !view.chosenMap && <FlawBand />}
+          <EditAnswer />
+          <DragAnswer />
+          {props.view === undefined && !picture && !view.chosenMap && pictureScale === undefined && (
+            <PictureFooter canCompare={hasTimeline && Boolean(aside)} />
+          )}
+          {props.below}
+        </section>
+        <div className={styles.strip} data-strip>
+          {/* The timeline has the fault track above its lanes. */}
+          <Strip {...{ span, actions, onStep }} faults={hasFaults && !hasTimeline ? FAULTS : undefined} />
+        </div>
+        {divider}
+        {aside && <div className={styles.aside}>{aside}</div>}
+      </div>
+    </div>
+  );
+}
+
+function reportPane(shownPane: View['pane']): () => void {
+  useUi.setState({ shownPane });
+  return () => useUi.setState({ shownPane: 'stage' });
+}
+
+/** For a player without the outcome beside it. It covers the sentence, so that nothing moves under the pointer. */
+function DragAnswer() {
+  return useDragged() === 'fault' ? (
+    <div className={styles.dragAnswer}>
+      <OutcomeAhead />
+    </div>
+  ) : null;
+}
+
+/** The figure's share of the height, above one timeline and above the two of a what-if; and of the width. */
+const FIGURE_SHARE = { usual: 0.5, forked: 0.3, beside: 0.38 } as const;
+/** In a picture that is this wide and no higher, the figure stands beside the timeline, px. */
+const SIDE_BY_SIDE = { width: 820, height: 700 } as const;
+
+function Picture({ pane, figure, chosenMap: map, hasFaults }: View & { readonly hasFaults: boolean }) {
+  const protocol = useSession((state) => state.simulation.protocol.id);
+  const isForked = useSession((state) => state.reference !== undefined);
+  const box = useRef<HTMLDivElement>(null);
+  const { width = 0, height = 0 } = useSize(box) ?? {};
+  const isBeside = pane === 'both' && width >= SIDE_BY_SIDE.width && height <= SIDE_BY_SIDE.height;
+  const kind = isBeside ? 'beside' : isForked ? 'forked' : 'usual';
+  const [shares, setShares] = useState<Record<typeof kind, number>>(FIGURE_SHARE);
+  const share = pane === 'both' ? shares[kind] : 1;
+  const drawing = figure && <Drawing protocol={protocol} figure={figure} />;
+  return (
+    <div ref={box} className={styles.picture} data-beside={isBeside}>
+      {' '}
+      {pane !== 'timeline' && figure !== undefined && (
+        <div
+          className={styles.figure}
+          style={{ [isBeside ? 'width' : 'height']: `${share * 100}%` }}
+          lang={langOf(`protocol:${protocol}`)}
+          data-testid="figure"
+        >
+          <FailureBoundary key={`${protocol}/${map ? 'map' : figure.id}`} what={strings.figurePart}>
+            {map ? <PlayerMap fault={map}>{drawing}</PlayerMap> : drawing}
+          </FailureBoundary>
+        </div>
+      )}
+      {pane === 'both' && (
+        <Divider
+          name={strings.heightOfTheStage}
+          value={share}
+          vertical={isBeside}
+          onChange={(next) => setShares({ ...shares, [kind]: next })}
+        />
+      )}
+      {pane !== 'stage' && (
+        <div className={styles.timeline}>
+          <FailureBoundary what={strings.timelinePart}>
+            <TimelineCard isBare={!hasFaults} />
+          </FailureBoundary>
+        </div>
+      )}
+    </div>
+  );
+}

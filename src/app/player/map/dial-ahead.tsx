@@ -1,0 +1,80 @@
+/** Colours a slider by how the run ends with each value, and says in words where it goes wrong. */
+
+import { useMemo } from 'react';
+import * as strings from '#strings/map.ts';
+import { asWritten } from '../../../core/sim/as-written.ts';
+import type { OptionDefinition } from '../../../core/sim/protocol/options.ts';
+import type { Scenario } from '../../../core/sim/scenario.ts';
+import { GRADE_STYLES } from '../../../draw/map/grade-styles.ts';
+import { useDerived } from '../../../scheduling/derived.ts';
+import type { Settings } from '../../../store/foresight.ts';
+import { setOption } from '../../../store/option-edits.ts';
+import { GRADE_WORDS, type Span, spansOf } from '../../../story/map/spans.ts';
+import { GRADES, isDamage } from '../../../story/map/trial.ts';
+import { useScenario, useSession } from '../../document/session/session.ts';
+import { answersTo } from '../background/answers-to.ts';
+import styles from './map.module.css';
+import { isShortRun } from './short-run.ts';
+
+export interface DialAheadProps {
+  readonly option: OptionDefinition;
+  readonly min: number;
+  readonly max: number;
+  readonly step: number;
+  readonly textOf: (value: number) => string;
+}
+
+/** The run and its effects come first. */
+const DELAY_MS = 400;
+/** A typed value can stretch a slider to any number of steps. It then has no colours. */
+const MAX_STEPS = 5000;
+
+const samplesOf = answersTo('settings', DELAY_MS);
+
+export function DialAhead({ option, min, max, step, textOf }: DialAheadProps) {
+  const { id, fallback } = option;
+  const scenario = useScenario();
+  const others = useMemo(() => othersOf(scenario, option), [option, scenario]);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the colours depend on all of the scenario but this option
+  const settings = useMemo((): Settings | undefined => {
+    const length = Math.floor((max - min) / step) + 1;
+    const place = (_: unknown, index: number) => ({ from: min + index * step, to: min + (index + 1) * step });
+    return length > 1 && length <= MAX_STEPS ? { id, fallback, places: Array.from({ length }, place) } : undefined;
+  }, [others, id, fallback, min, max, step]);
+  const isShort = useSession((state) => isShortRun(state.dragBase ?? state.simulation));
+  const samples = useDerived(isShort ? settings && samplesOf(settings) : undefined);
+  const isOutdated = useSession(
+    ({ dragBase, simulation }) => dragBase !== undefined && othersOf(simulation.scenario, option) !== others,
+  );
+  if (samples === undefined || isOutdated) return null;
+  const spans = spansOf(samples, { from: min, to: max }, (a, b) => a.grade === b.grade);
+  const percent = (value: number) => `${(100 * (value - step / 2 - min)) / (max - min)}%`;
+  const stops = spans.map(
+    ({ from, to, grade }) => `var(--${GRADE_STYLES[grade].fill}) ${percent(from)} ${percent(to)}`,
+  );
+  const words = tellSpans(spans, step, textOf);
+  return (
+    <>
+      <span className={styles.band} style={{ background: `linear-gradient(to right, ${stops.join()})` }} />
+      <span className={styles.dialWords} title={words} data-testid="dial-ahead">
+        {words}
+      </span>
+    </>
+  );
+}
+
+function othersOf(scenario: Scenario, { id, fallback }: OptionDefinition): string {
+  return JSON.stringify(setOption(id, fallback, fallback)(asWritten(scenario)));
+}
+
+/** Names the values with the worst result, or else those without harm. */
+function tellSpans(spans: readonly Span[], step: number, textOf: DialAheadProps['textOf']): string {
+  const grades = GRADES.filter((grade) => grade !== 'untried' && spans.some((span) => span.grade === grade));
+  const grade = grades.findLast(isDamage) ?? (grades.includes('fine') ? 'fine' : grades.at(-1));
+  if (grade === undefined) return '';
+  if (grades.length === 1) return strings.atAllValues(GRADE_WORDS[grade]);
+  const ranges = spans
+    .filter((span) => span.grade === grade)
+    .map(({ from, to }) => (to - step > from ? `${textOf(from)}–${textOf(to - step)}` : textOf(from)));
+  return strings.atValues(GRADE_WORDS[grade], ranges.join(', '));
+}

@@ -1,0 +1,31 @@
+/** The outcome during a drag. The page computes only what is in view then, so a worker computes the end. */
+
+import * as strings from '#strings/inspector.ts';
+import { sourceOf } from '../../../core/sim/staging/written.ts';
+import { useDerived } from '../../../scheduling/derived.ts';
+import { useTask } from '../../../scheduling/use-task.ts';
+import { withNames } from '../../../story/names.ts';
+import { findOutcome } from '../../../story/outcome/outcome.ts';
+import { useGrown } from '../../../views/ui/use-grown.ts';
+import { useSession } from '../../document/session/session.ts';
+import { answersTo } from '../background/answers-to.ts';
+import styles from './outcome.module.css';
+
+/** The outcome is computed when the pointer has rested this long. Nobody could read it during a move. */
+const REST_MS = 150;
+
+const outcomeOf = answersTo('outcome', REST_MS);
+
+/** Until the answer for the present place is there, the last one stays, without its colour. */
+export function OutcomeAhead() {
+  const base = useSession(({ dragBase, simulation }) => dragBase ?? simulation);
+  const first = useTask(base, findOutcome)?.value;
+  const current = useDerived(outcomeOf(useSession(({ simulation }) => sourceOf(simulation.scenario))));
+  const outcome = useGrown<typeof current>((last) => current ?? last) ?? first;
+  if (outcome === undefined) return null;
+  return (
+    <span className={styles.ending} data-result={current?.result ?? 'open'} data-testid="outcome-ahead">
+      <strong>{strings.inTheEnd}</strong> {withNames(base, outcome.text)}
+    </span>
+  );
+}

@@ -1,0 +1,56 @@
+/** Colours a dragged fault's track by what the fault would do with its dragged end at each place. */
+
+import { useMemo, useState } from 'react';
+import { GRADE_STYLES } from '../../../draw/map/grade-styles.ts';
+import { FONTS, textWidth } from '../../../draw/text.ts';
+import { xOf } from '../../../draw/timeline/scale.ts';
+import { useDerived } from '../../../scheduling/derived.ts';
+import type { Moves } from '../../../store/foresight.ts';
+import { GRADE_WORDS, spansOf } from '../../../story/map/spans.ts';
+import type { TrackAheadProps } from '../../../views/timeline/fault-track/clip-effect.ts';
+import { draggedFault } from '../../../views/timeline/fault-track/fault-moves.ts';
+import { session } from '../../document/session/session.ts';
+import { answersTo } from '../background/answers-to.ts';
+import styles from './map.module.css';
+import { isShortRun } from './short-run.ts';
+
+const PLACE_PX = 3;
+/** A view that pans has a new scale more often than this. */
+const STEADY_MS = 60;
+const FONT = { ...FONTS.strong, size: 12 };
+
+const samplesOf = answersTo('moves', STEADY_MS);
+
+export function TrackAhead({ index, drag, scale }: TrackAheadProps) {
+  const [run] = useState(() => session.getState().dragBase ?? session.getState().simulation);
+  const moves = useMemo(() => movesOf({ index, drag, scale }, run.scenario.duration), [index, drag, scale, run]);
+  const samples = useDerived(isShortRun(run) ? samplesOf(moves) : undefined) ?? [];
+  const spans = spansOf(samples, { from: 0, to: 0 }, (a, b) => a.grade === b.grade);
+  return (
+    <div className={styles.track} aria-hidden="true" data-ahead>
+      {spans
+        .filter(({ grade }) => grade !== 'untried')
+        .map(({ from, to, grade }) => {
+          const { fill, ink, sign } = GRADE_STYLES[grade];
+          const style = { left: from, width: to - from, background: `var(--${fill})`, color: `var(--${ink})` };
+          return (
+            <span key={from} style={style} data-grade={grade}>
+              {[GRADE_WORDS[grade], sign].find((words) => textWidth(words, FONT) + 4 <= to - from)}
+            </span>
+          );
+        })}
+    </div>
+  );
+}
+
+/** Places are pixels of the track. Those that the dragged end cannot reach are left out. */
+function movesOf({ index, drag, scale }: TrackAheadProps, duration: number): Moves {
+  const start = drag.part === 'to' ? drag.to : drag.from;
+  const faultAt = (x: number) => draggedFault({ ...drag, by: x - start, fine: false }, scale, duration);
+  const first = xOf(scale, drag.part === 'to' ? drag.original.at : 0);
+  const last = xOf(scale, drag.part === 'to' ? duration : faultAt(scale.width).at);
+  const places = Array.from({ length: Math.floor(scale.width / PLACE_PX) }, (_, place) => place * PLACE_PX)
+    .filter((from) => from + PLACE_PX > first && from <= last)
+    .map((from) => ({ from, to: from + PLACE_PX, fault: faultAt(from + PLACE_PX / 2) }));
+  return { index, places };
+}

@@ -1,0 +1,76 @@
+/** Applies what the user draws on the timeline to the session. */
+
+import * as strings from '#strings/sheet.ts';
+import { holdAt } from '../../../core/hand/play.ts';
+import { type Simulation, worldAt } from '../../../core/sim/engine/simulation.ts';
+import { promptsOf } from '../../../core/sim/protocol/runtime.ts';
+import { isSameScenario } from '../../../core/sim/staging/written.ts';
+import { type Redrawing, type Spot, type Stroke, strokesOf } from '../../../core/sim/trace/strokes.ts';
+import { redraw } from '../../../store/redraw.ts';
+import { excludedFault } from '../../../story/excluded-fault.ts';
+import { nameOf } from '../../../story/names.ts';
+import { shownWindow } from '../../../story/view/view.ts';
+import { session } from '../../document/session/session.ts';
+import { prompt } from './fault-actions.ts';
+
+export function draw(change: Redrawing): void {
+  const state = session.getState();
+  const { simulation: run } = state;
+  const { stroke } = change;
+  if (stroke !== undefined) {
+    if (run.protocol.logicalClock === undefined || holdAt(run.scenario, stroke.from.at)) return promptFor(run, stroke);
+    if (!isUp(run, stroke.from)) return session.tell(strings.cannotAct(nameOf(run, stroke.from.process)));
+  }
+  const scenario = redraw(run, change);
+  const excluded = excludedFault(scenario, run.protocol);
+  if (excluded !== undefined) return session.tell(excluded.reason);
+  session.play(false);
+  // The axis stays as it is. The selection cannot, because the edit renumbers events.
+  session.setState({ isAxisKept: true, selection: undefined, comparing: undefined, hover: undefined });
+  const window = shownWindow(state);
+  session.setWindow(window);
+  session.editExactly(() => scenario, labelOf(run, change));
+  if (stroke === undefined || isSameScenario(session.getState().simulation.scenario, run.scenario)) return;
+  // The sentence tells what was drawn. A notice would cover the last lane.
+  session.setState({ notice: undefined });
+  session.seek(Math.min((stroke.to ?? stroke.from).at, Math.floor(window.to)));
+  session.setWindow(window);
+  if (isHeldBack(run, change)) session.tell(strings.keepsOrder);
+}
+
+/** Lays out the axis anew for what was drawn. */
+export function tidy(): void {
+  session.setState({ isAxisKept: false, isTrueTime: false });
+  session.setWindow(undefined);
+}
+
+/** Only starts the action. The network, or the user's next moves, decide when its message arrives. */
+function promptFor({ protocol, scenario }: Simulation, { from, to }: Stroke): void {
+  const found = promptsOf(protocol, from.process, scenario.processes).find((one) => one.to === to?.process);
+  if (found !== undefined) prompt(from.process, found.name, from.at);
+}
+
+function isUp(run: Simulation, { process, at }: Spot): boolean {
+  return at > run.reached || worldAt(run, at).processes.find(({ id }) => id === process)?.status === 'up';
+}
+
+/** Whether the stroke crosses another on a link that keeps its order. */
+function isHeldBack(run: Simulation, { erased, stroke }: Redrawing): boolean {
+  const { fifo, transport } = run.scenario.network;
+  if (stroke?.to === undefined || (!fifo && transport === 'datagram')) return false;
+  const { from, to } = stroke;
+  return strokesOf(run).some(
+    (other) =>
+      !erased.includes(other.fault) &&
+      other.from.process === from.process &&
+      other.to?.process === to.process &&
+      (other.from.at - from.at) * (other.to.at - to.at) < 0,
+  );
+}
+
+function labelOf(run: Simulation, { erased, stroke }: Redrawing): string {
+  const old = strokesOf(run).find(({ fault }) => fault === erased[0]);
+  if (stroke === undefined) return old?.to === undefined ? strings.deleteEvent : strings.deleteMessage;
+  if (stroke.to === undefined) return old === undefined ? strings.addEvent : strings.moveEvent;
+  return old?.to === undefined ? strings.addMessage : strings.moveMessage;
+}

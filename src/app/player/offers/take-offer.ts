@@ -1,0 +1,31 @@
+/** Carries out offers in the page's session. */
+import { worldAt } from '../../../core/sim/engine/simulation.ts';
+import type { ProcessId, TrueTime } from '../../../core/sim/scenario.ts';
+import { dueOf } from '../../../core/sim/staging/written.ts';
+import { now, stageAt } from '../../document/session/edit-at.ts';
+import { session } from '../../document/session/session.ts';
+import { type EditPoint, faultOffer, type Offer } from './offer.ts';
+import { cutOffer, isolateOffer, pauseOffer } from './target-offers.ts';
+
+/** By default, at the playhead. */
+export function editPoint(at?: TrueTime): EditPoint {
+  const { simulation, cursor } = session.getState();
+  const { protocol, scenario } = simulation;
+  return { protocol, scenario, world: worldAt(simulation, at ?? cursor), at: at ?? now() };
+}
+
+export function takeOffer({ obstacle, fault, edit, label, event }: Offer): void {
+  if (obstacle === undefined) stageAt((fault && dueOf(fault)) ?? now(), edit, label, event);
+  else session.tell(obstacle);
+}
+
+export function actOn(process: ProcessId, kind: 'pause' | 'crash' | 'restart' | 'isolate'): void {
+  const point = editPoint();
+  if (kind === 'pause') takeOffer(pauseOffer(point, process));
+  else if (kind === 'isolate') takeOffer(isolateOffer(point, process));
+  else takeOffer(faultOffer(point, kind, { kind, process, at: point.at }));
+}
+
+export function toggleCut(from: ProcessId, to: ProcessId): void {
+  takeOffer(cutOffer(editPoint(), from, to));
+}

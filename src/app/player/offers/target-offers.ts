@@ -1,0 +1,150 @@
+/** The faults that a process or a link offers. */
+
+import { healAll } from '#strings/controls.ts';
+import * as faults from '#strings/faults.ts';
+import * as strings from '#strings/popover.ts';
+import { lengthText } from '../../../core/base/words.ts';
+import { endOf } from '../../../core/sim/engine/script.ts';
+import { machineFor, promptsOf } from '../../../core/sim/protocol/runtime.ts';
+import type { Fault, ProcessId } from '../../../core/sim/scenario.ts';
+import { delaysOf } from '../../../core/sim/statechart/chart-nodes.ts';
+import type { ProcessState } from '../../../core/sim/world.ts';
+import { cutsLinks, isInForce } from '../../../draw/scene/partitions.ts';
+import type { Edit } from '../../../store/edits.ts';
+import { withNames } from '../../../story/names.ts';
+import { titleOf } from './fault-title.ts';
+import { type EditPoint, faultOffer, type Offer } from './offer.ts';
+
+const SHORT_PAUSE = 1_000_000;
+
+/** `state` is from when the menu opened, so that Crash does not turn into Restart under the pointer. */
+export function processOffers(point: EditPoint, { id: process, status, client }: ProcessState): readonly Offer[] {
+  const { at, protocol, scenario } = point;
+  const pause = pauseOffer(point, process);
+  const brief = strings.forTime(strings.pause, lengthText(SHORT_PAUSE));
+  const briefPause = faultOffer(point, brief, { kind: 'pause', process, at, until: at + SHORT_PAUSE });
+  const hasOtherCuts = activeFaults(point).some(
+    (one) => one.kind === 'cut' || (one.kind === 'isolate' && one.process !== process),
+  );
+  const lies = scenario.model.process === 'arbitrary' && !client ? protocol.behaviours : [];
+  return [
+    ...(status === 'crashed'
+      ? [restartOffer(point, process)]
+      : [faultOffer(point, strings.crash, { kind: 'crash', process, at }), pause]),
+    ...(status === 'up' && briefPause.note === undefined ? [briefPause] : []),
+    isolateOffer(point, process),
+    ...(client ? [] : [faultOffer(point, strings.wipe, { kind: 'wipe', process, at })]),
+    ...endOffers(point, strings.healThePartition, ({ kind }) => kind === 'partition'),
+    ...(hasOtherCuts ? healAllOffers(point) : []),
+    ...lies.map((behaviour) =>
+      faultOffer(point, strings.misbehave(behaviour), { kind: 'corrupt', process, behaviour, at }),
+    ),
+  ];
+}
+
+/** Ends the crash if that is enough, so that its clip ends where the process comes back. By hand, a restart is a move. */
+function restartOffer(point: EditPoint, process: ProcessId): Offer {
+  const { scenario, world, at } = point;
+  const restart = faultOffer(point, strings.restart, { kind: 'restart', process, at });
+  const isCrash = isOn('crash', process);
+  const active = scenario.faults.filter((one) => isCrash(one) && one.at <= at && (endOf(one) ?? Infinity) > world.at);
+  const canEnd =
+    restart.obstacle === undefined && !world.isHeld && active.length === 1 && active.every((one) => one.at < world.at);
+  return (canEnd && endOffers(point, strings.restart, isCrash)[0]) || restart;
+}
+
+export function pauseOffer(point: EditPoint, process: ProcessId): Offer {
+  const isPaused = point.world.processes.some(({ id, status }) => id === process && status === 'paused');
+  const [resume] = isPaused ? endOffers(point, strings.resume, isOn('pause', process)) : [];
+  return resume ?? faultOffer(point, strings.pause, { kind: 'pause', process, at: point.at });
+}
+
+export function isolateOffer(point: EditPoint, process: ProcessId): Offer {
+  const [reconnect] = endOffers(point, strings.reconnect, isOn('isolate', process));
+  return reconnect ?? faultOffer(point, strings.isolate, { kind: 'isolate', process, at: point.at });
+}
+
+export function promptOffers(point: EditPoint, { id: process, client }: ProcessState): readonly Offer[] {
+  const prompts = client ? [] : promptsOf(point.protocol, process, point.scenario.processes);
+  return prompts.map(({ name, title }) =>
+    faultOffer(point, withNames(point, title), { kind: 'trigger', process, timer: name, at: point.at }),
+  );
+}
+
+export function timerOffers(point: EditPoint, { id: process, client, timers }: ProcessState): readonly Offer[] {
+  const running = point.world.processes.find(({ id }) => id === process)?.timers ?? [];
+  const { protocol } = point;
+  // The transport has timers too, which no fault can fire.
+  const own = new Set([...protocol.timers.map(({ name }) => name), ...delaysOf(machineFor(protocol, process, client))]);
+  return [...own]
+    .filter((timer) => timers.some(({ name }) => name === timer))
+    .map((timer) => {
+      const title = protocol.timers.find(({ name }) => name === timer)?.title ?? timer;
+      const offer = faultOffer(point, strings.letRunOut(title), { kind: 'trigger', process, timer, at: point.at });
+      return running.some(({ name }) => name === timer) ? offer : { ...offer, obstacle: strings.timerHasStopped };
+    });
+}
+
+/** Cuts the link, or heals it if it is cut. */
+export function cutOffer(point: EditPoint, from: ProcessId, to: ProcessId, title: string = strings.cut): Offer {
+  const isOnLink = (fault: Fault) =>
+    fault.kind === 'cut' && [from, to].every((id) => [fault.from, fault.to].includes(id));
+  const [heal] = endOffers(point, strings.heal, isOnLink);
+  return heal ?? faultOffer(point, title, { kind: 'cut', from, to, bothWays: true, at: point.at });
+}
+
+export function linkOffers(point: EditPoint, one: ProcessId, other: ProcessId): readonly Offer[] {
+  const oneWay = (from: ProcessId, to: ProcessId) => {
+    const title = strings.cutOnly(withNames(point, from), withNames(point, to));
+    return faultOffer(point, title, { kind: 'cut', from, to, bothWays: false, at: point.at });
+  };
+  const separates = (fault: Fault) => {
+    const sides = [sideOf(fault, one), sideOf(fault, other)];
+    return !sides.includes(-1) && sides[0] !== sides[1];
+  };
+  return [
+    ...endOffers(point, strings.healThePartition, separates),
+    cutOffer(point, one, other),
+    oneWay(one, other),
+    oneWay(other, one),
+  ];
+}
+
+function isOn(kind: 'crash' | 'pause' | 'isolate', process: ProcessId): (fault: Fault) => boolean {
+  return (fault) => fault.kind === kind && fault.process === process;
+}
+
+/** The process's group in a partition; −1 if it has none. */
+function sideOf(fault: Fault, process: ProcessId): number {
+  return fault.kind === 'partition' ? fault.groups.findIndex((group) => group.includes(process)) : -1;
+}
+
+/** Empty if no link is cut. */
+export function healAllOffers(point: EditPoint): readonly Offer[] {
+  return endOffers(point, healAll, cutsLinks);
+}
+
+/** Ends all active faults that match. Empty if there is none. */
+function endOffers(point: EditPoint, title: string, matches: (fault: Fault) => boolean): readonly Offer[] {
+  const active = activeFaults(point).filter(matches);
+  const [first] = active;
+  if (first === undefined) return [];
+  const ofOne = (first.at === point.world.at ? faults.remove : faults.end)(titleOf(point, first));
+  return [{ title, label: active.length > 1 ? title : ofOne, edit: endFaults(point, active) }];
+}
+
+function activeFaults({ scenario, world }: EditPoint): readonly Fault[] {
+  return scenario.faults.filter((fault) => isInForce(fault, world.at));
+}
+
+/** A fault that has only just begun is removed instead. */
+export function endFaults({ scenario, world, at }: EditPoint, ending: readonly Fault[]): Edit {
+  const indices = ending.map((fault) => scenario.faults.indexOf(fault));
+  return (before) => ({
+    ...before,
+    faults: before.faults.flatMap((fault, index) => {
+      if (!indices.includes(index)) return [fault];
+      return fault.at === world.at ? [] : [{ ...fault, until: at }];
+    }),
+  });
+}

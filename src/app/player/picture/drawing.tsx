@@ -1,0 +1,69 @@
+/** One of the protocol's figures at the playhead. */
+
+import { type ComponentType, useMemo } from 'react';
+import * as strings from '#strings/workbench.ts';
+import { worldAt } from '../../../core/sim/engine/simulation.ts';
+import { drawingIdOf, type FigureTitle, isScene } from '../../../protocols/figure-titles.ts';
+import type { FigureProps } from '../../../views/figure.ts';
+import controls from '../../../views/ui/controls.module.css';
+import { lazy } from '../../../views/ui/lazy.tsx';
+import { session, useCursor, useSession, useSimulation } from '../../document/session/session.ts';
+import { openPopover, useUi } from '../../document/session/ui.ts';
+import styles from './drawing.module.css';
+import { SceneCard, StatechartCard } from './stage-card.tsx';
+
+interface DrawingProps {
+  readonly protocol: string;
+  readonly figure: FigureTitle;
+}
+
+export function Drawing({ protocol, figure }: DrawingProps) {
+  const id = drawingIdOf(figure);
+  const hasScene = useSession(({ simulation }) => isScene(simulation.protocol, id));
+  if (hasScene) return <SceneCard figure={id} />;
+  if (id === 'statechart') return <StatechartCard />;
+  return <OwnFigure protocol={protocol} id={id} />;
+}
+
+/** A cache: a new component on each render would remount the figure. */
+const components = new Map<string, ComponentType<FigureProps>>();
+
+function componentOf(protocol: string, id: string): ComponentType<FigureProps> {
+  const key = `${protocol}/${id}`;
+  const known =
+    components.get(key) ??
+    lazy(() => import('./load-figure.tsx').then(({ loadFigure }) => loadFigure(protocol, id)), Waiting);
+  components.set(key, known);
+  return known;
+}
+
+function OwnFigure({ protocol, id }: { readonly protocol: string; readonly id: string }) {
+  const simulation = useSimulation();
+  const selection = useSession((state) => state.selection);
+  const cursor = useCursor();
+  const Figure = componentOf(protocol, id);
+  const world = worldAt(simulation, cursor);
+  // While a question is open, hide future events from the figure.
+  const known = useUi(({ asking }) => (asking === undefined || asking === 'event' ? undefined : world.events));
+  const { trace: whole, scenario } = simulation;
+  const trace = useMemo(() => (known === undefined ? whole : whole.prefix(known)), [whole, known]);
+  return (
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be focusable
+    <div className={`${controls.column} ${styles.own}`} tabIndex={0} data-hides-future={known !== undefined}>
+      <Figure
+        world={world}
+        trace={trace}
+        protocol={simulation.protocol}
+        scenario={scenario}
+        selection={selection}
+        onSelect={session.select}
+        onOpen={openPopover}
+        onSeek={session.seek}
+      />
+    </div>
+  );
+}
+
+function Waiting() {
+  return <p className={controls.nothing}>{strings.loading}</p>;
+}

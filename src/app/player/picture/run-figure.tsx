@@ -1,0 +1,71 @@
+/** A read-only figure of a run, for use outside the workbench. */
+import type { ComponentProps, ComponentType } from 'react';
+import { type Simulation, worldAt } from '../../../core/sim/engine/simulation.ts';
+import type { ProtocolDefinition } from '../../../core/sim/protocol.ts';
+import type { TrueTime } from '../../../core/sim/scenario.ts';
+import { captionerOf } from '../../../draw/timeline/captions.ts';
+import { figureNamed, figureTitles, isScene } from '../../../protocols/figure-titles.ts';
+import { useTask } from '../../../scheduling/use-task.ts';
+import { chapterAt } from '../../../story/moments/moments.ts';
+import type { FigureProps } from '../../../views/figure.ts';
+import { AnySceneView } from '../../../views/scene/any-scene-view.tsx';
+import { StatechartFigure } from '../../../views/statechart/statechart-figure.tsx';
+import { usePageTheme } from '../../document/session/ui.ts';
+import { loadFigure } from './load-figure.tsx';
+import { StillTimeline } from './still-timeline.tsx';
+
+/** With a `playhead`, messages move. */
+export interface RunFigureProps
+  extends FigureProps,
+    Pick<ComponentProps<typeof AnySceneView>, 'playhead' | 'upcoming'> {
+  readonly simulation: Simulation;
+}
+
+export function figurePropsAt(simulation: Simulation, at: TrueTime): RunFigureProps {
+  const { trace, protocol, scenario } = simulation;
+  const intents = { onSelect: ignore, onOpen: ignore, onSeek: ignore };
+  return { world: worldAt(simulation, at), simulation, trace, protocol, scenario, selection: undefined, ...intents };
+}
+
+/** The figure that `view` names; by default the first. */
+export async function figureOf(
+  protocol: ProtocolDefinition,
+  view: string | undefined,
+): Promise<ComponentType<RunFigureProps>> {
+  const titles = figureTitles(protocol);
+  const { id } = figureNamed(titles, view) ?? titles[0] ?? { id: 'scene' };
+  if (isScene(protocol, id)) return (props: RunFigureProps) => <Scene {...props} figure={id} />;
+  if (id === 'timeline') return Sequence;
+  if (id === 'statechart') return StatechartFigure;
+  const Own = await loadFigure(protocol.id, id);
+  return (props: RunFigureProps) => <Own {...props} />;
+}
+
+function Scene(props: RunFigureProps & { readonly figure: string }) {
+  return <AnySceneView {...props} reducedMotion={props.playhead === undefined} hasKey={false} onCutAcross={ignore} />;
+}
+
+function Sequence({ simulation, world }: RunFigureProps) {
+  const chapter = useTask(simulation, (run) => chapterAt(run, 0));
+  const folding = {
+    run: simulation,
+    chapter: chapter?.input === simulation ? chapter.value : undefined,
+    isHeld: false,
+    glides: false,
+  };
+  const theme = usePageTheme();
+  return (
+    <StillTimeline
+      {...{ simulation, theme, cursor: world.at, selection: undefined, hover: undefined }}
+      window={undefined}
+      folding={folding}
+      say={captionerOf(simulation)}
+      onSelect={ignore}
+      onHover={ignore}
+      onSeek={ignore}
+      onWindow={ignore}
+    />
+  );
+}
+
+function ignore(): void {}

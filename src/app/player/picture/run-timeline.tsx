@@ -1,0 +1,145 @@
+/** The timeline with the fault track, wired to the session. */
+
+import { useMemo } from 'react';
+import type { Simulation } from '../../../core/sim/engine/simulation.ts';
+import type { ClockKind } from '../../../core/sim/trace/logical-clock.ts';
+import { strokesOf } from '../../../core/sim/trace/strokes.ts';
+import { captionerOf } from '../../../draw/timeline/captions.ts';
+import type { Change } from '../../../draw/timeline/change.ts';
+import { firstRolesOf } from '../../../draw/timeline/first-roles.ts';
+import type { Spotlight } from '../../../draw/timeline/spotlight.ts';
+import { chapterOf } from '../../../store/chapter.ts';
+import type { FoldedAxis } from '../../../story/view/view.ts';
+import { Timeline } from '../../../views/timeline/timeline.tsx';
+import type { Folding } from '../../../views/timeline/use-outline.ts';
+import { usePrefersReducedMotion } from '../../base/browser/use-reduced-motion.ts';
+import { usePage } from '../../document/open/page.ts';
+import { usePresenting } from '../../document/open/presenting.ts';
+import {
+  playhead,
+  session,
+  useCursor,
+  useIsHeld,
+  useLiveSimulation,
+  useSession,
+  useShownTimeline,
+} from '../../document/session/session.ts';
+import { offerFaultAt, openPopover, usePageTheme, useUi } from '../../document/session/ui.ts';
+import { useFindings } from '../../document/session/use-findings.ts';
+import { dropFault, moveFault, moveGst } from '../offers/fault-actions.ts';
+import { draw, tidy } from '../offers/sheet-actions.ts';
+import { useSpotlight } from './use-spotlight.ts';
+
+interface RunTimelineProps {
+  readonly name?: string;
+  /** During a what-if: the events that only this run has. */
+  readonly change?: Change | undefined;
+  /** Without the track of faults and the switches. */
+  readonly isBare?: boolean;
+  /** An effect's path, which takes the place of the moments. */
+  readonly path?: Spotlight;
+}
+
+export function RunTimeline({ name, change, isBare = false, path }: RunTimelineProps) {
+  useShownTimeline();
+  const simulation = useLiveSimulation();
+  const opening = useSession((state) => state.opening);
+  const { trace, protocol, reached } = simulation;
+  const scenario = useSession(({ recording }) => recording?.draft) ?? simulation.scenario;
+  const { verdicts, matches } = useFindings(simulation);
+  const folding = useFolding(simulation, path);
+  const window = useSession((state) => (folding && !state.isWindowChosen ? undefined : state.window));
+  const say = useMemo(() => captionerOf(simulation), [simulation]);
+  const forked = useSession((state) => state.reference !== undefined);
+  const cursor = useCursor();
+  const spotlight = useSpotlight(simulation, cursor);
+  const selection = useSession((state) => state.selection);
+  const hover = useSession((state) => state.hover);
+  const segments = useUi((state) => state.segments);
+  const clocks = useUi((state) => state.clocks);
+  const theme = usePageTheme();
+  const asking = useUi((state) => state.asking);
+  const isAsked = asking !== undefined && asking !== 'event';
+  // While the run is held, the user chooses what happens next, and moves are listed elsewhere.
+  const isHeld = useIsHeld() && !isBare;
+  const sheet = useSheet(simulation, !isBare && !isHeld && !path);
+  return (
+    <Timeline
+      key={opening}
+      {...(name === undefined ? {} : { name })}
+      change={change}
+      trace={trace}
+      firstRoles={firstRolesOf(simulation)}
+      protocol={protocol}
+      scenario={scenario}
+      reached={reached}
+      verdicts={verdicts}
+      matches={matches}
+      window={window}
+      folding={folding}
+      say={say}
+      spotlight={path ?? spotlight}
+      frozen={path !== undefined}
+      onTrueTime={forked ? undefined : session.showTrueTime}
+      onAxis={reportAxis}
+      cursor={cursor}
+      playhead={playhead}
+      veiled={isHeld || isAsked}
+      behindVeil={asking === 'later' ? 'later step' : isAsked ? 'answer' : 'move'}
+      selection={selection}
+      hover={hover}
+      theme={theme}
+      segments={segments}
+      clocks={clocks}
+      {...(isBare ? {} : { onClocks: chooseClocks })}
+      onSelect={session.select}
+      onOpen={openPopover}
+      onHover={session.hover}
+      onSeek={session.seek}
+      onWindow={session.setWindow}
+      onChangeFault={moveFault}
+      onRemoveFault={dropFault}
+      onAddFaultAt={isBare || isHeld ? undefined : offerFaultAt}
+      onDraw={draw}
+      {...sheet}
+      onMoveGst={moveGst}
+    />
+  );
+}
+
+/** The two runs of a what-if are aligned by true time. */
+function useFolding(run: Simulation, path: Spotlight | undefined): Folding | undefined {
+  // The event that a lesson asks for must not be folded away.
+  const isPicking = useUi(({ asking }) => asking === 'event') && !run.protocol.logicalClock;
+  const isFolded = useSession(({ isTrueTime, reference }) => !isTrueTime && (!reference || !!path)) && !isPicking;
+  const ofPath = useMemo(() => path && { ...path.span, moments: [] }, [path]);
+  const chapter = useSession((state) => ofPath ?? chapterOf(run, state.chapter));
+  const isHeld = useSession(({ dragBase, isAxisKept }) => dragBase !== undefined || isAxisKept);
+  const isAsked = useUi(({ asking }) => asking !== undefined && asking !== 'event');
+  const hiddenFrom = useSession(({ playing, cursor }) => (isAsked && !playing ? Math.floor(cursor) : undefined));
+  const glides = !usePrefersReducedMotion();
+  return useMemo(
+    () => (isFolded ? { run, chapter, isHeld, glides, hiddenFrom } : undefined),
+    [isFolded, run, chapter, isHeld, glides, hiddenFrom],
+  );
+}
+
+function reportAxis(axis: FoldedAxis | undefined): void {
+  session.setState({ axis });
+}
+
+/** The timeline of a logical clock is a sheet to draw on, unless its future is hidden or it is only a picture. */
+function useSheet(simulation: Simulation, isEditable: boolean) {
+  const isSheet =
+    useUi((state) => state.asking === undefined) && isEditable && simulation.protocol.logicalClock !== undefined;
+  const strokes = useMemo(() => (isSheet ? strokesOf(simulation) : undefined), [isSheet, simulation]);
+  const isForked = useSession((state) => state.reference !== undefined);
+  const isUntidy = useSession((state) => state.isAxisKept);
+  const isPresented = usePresenting((state) => state.on);
+  const isWorkbench = usePage().kind === 'workbench' && !isPresented;
+  return { strokes, hasSheetBar: isSheet && isWorkbench && !isForked, onTidy: isUntidy ? tidy : undefined };
+}
+
+function chooseClocks(clocks: ClockKind | 'none'): void {
+  useUi.setState({ clocks });
+}

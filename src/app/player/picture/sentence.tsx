@@ -1,0 +1,64 @@
+/** Says what happens now, and why. A press shows its event. Screen readers announce it only while the run is paused. */
+import type { CSSProperties } from 'react';
+import * as strings from '#strings/workbench.ts';
+import { worldAt } from '../../../core/sim/engine/simulation.ts';
+import { sentenceAt } from '../../../draw/sentence-at.ts';
+import { FONTS, textWidth } from '../../../draw/text.ts';
+import { isCatchingUp } from '../../../store/session.ts';
+import { langOf } from '../../../views/ui/english-only.tsx';
+import { goToEvent } from '../../document/session/go-to-event.ts';
+import { useCursor, useSession, useSimulation } from '../../document/session/session.ts';
+import { useUi } from '../../document/session/ui.ts';
+import styles from './sentence.module.css';
+import { useMoment } from './use-moment.ts';
+
+/** As in the style sheet, em. */
+const DATE_SIZE = 0.7;
+
+export function Sentence({ figure }: { readonly figure: string | undefined }) {
+  const simulation = useSimulation();
+  const cursor = useCursor();
+  const isMoving = useSession((state) => state.playing || isCatchingUp(state));
+  const { moment, isStale } = useMoment();
+  // Before the first moment comes the protocol's summary, which could answer a lesson's next question.
+  const isSilent = useUi((state) => state.asking === 'later') && moment === undefined;
+  const { parts: told, date, age } = sentenceAt(simulation, worldAt(simulation, cursor), moment, figure);
+  const parts = isSilent ? [] : told;
+  const width =
+    textWidth(parts.map(({ text }) => text).join(''), FONTS.caption) + DATE_SIZE * textWidth(date, FONTS.caption);
+  const words = parts.map(({ text, color }) =>
+    color === undefined ? (
+      text
+    ) : (
+      <strong key={color} data-color={color}>
+        {text}
+      </strong>
+    ),
+  );
+  const event = moment?.event;
+  return (
+    <p
+      className={styles.sentence}
+      data-sentence="moment"
+      style={{ '--ems': width / FONTS.caption.size } as CSSProperties} // a custom property
+      lang={langOf(`protocol:${simulation.protocol.id}`)}
+      data-testid="moment"
+      data-result={moment?.result}
+      data-age={age}
+      aria-live={isMoving ? 'off' : 'polite'}
+    >
+      {event === undefined ? (
+        words
+      ) : (
+        <button
+          type="button"
+          data-date={date}
+          onClick={() => !isStale && goToEvent(event)}
+          title={strings.showTheEvent}
+        >
+          {words}
+        </button>
+      )}
+    </p>
+  );
+}

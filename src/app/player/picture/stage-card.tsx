@@ -1,0 +1,58 @@
+/** The statechart or the scene at the playhead. */
+
+import { use } from 'react';
+import { pictureWithFlaw } from '../../../draw/flaw-mark.ts';
+import { AnySceneView } from '../../../views/scene/any-scene-view.tsx';
+import { StatechartFigure } from '../../../views/statechart/statechart-figure.tsx';
+import controls from '../../../views/ui/controls.module.css';
+import { useLesson } from '../../document/open/open-lesson.ts';
+import { useHasHold } from '../../document/session/session.ts';
+import { chooseRule, useUi } from '../../document/session/ui.ts';
+import { moveFaultTo } from '../offers/fault-actions.ts';
+import { useFlawPlace } from './flaw-band.tsx';
+import { HeldScene } from './held-scene.ts';
+import { revealAside } from './reveal-aside.ts';
+import { useAtPlayhead } from './use-at-playhead.ts';
+import { usePlayingMoment } from './use-moment.ts';
+
+export function StatechartCard() {
+  const { simulation, world, selection } = useAtPlayhead();
+  const { trace, protocol, scenario } = simulation;
+  const statechartOf = useUi((state) => state.statechartOf);
+  return (
+    <StatechartFigure
+      {...{ world, selection, trace, protocol, scenario, statechartOf }}
+      onPickRule={(rule) => {
+        chooseRule(rule);
+        revealAside();
+      }}
+      onPickChart={(process) => useUi.setState({ statechartOf: process })}
+    />
+  );
+}
+
+export function SceneCard({ figure }: { readonly figure?: string }) {
+  const only = useUi((state) => state.shownOnly);
+  const hidesNotes = useUi((state) => state.hidesNotes);
+  const moment = usePlayingMoment();
+  const place = useFlawPlace();
+  const atPlayhead = useAtPlayhead();
+  // A lesson's own questions are answered by a press on the scene.
+  const isStory = useLesson(({ open }) => open !== undefined && open.place !== 'lab');
+  const Scene = useHasHold() && !isStory ? use(HeldScene) : AnySceneView;
+  return (
+    <div className={controls.column}>
+      <Scene
+        {...atPlayhead}
+        figure={figure}
+        isMain
+        onMoveFault={moveFaultTo}
+        hasKey={!isStory}
+        moment={moment}
+        annotate={(picture) => pictureWithFlaw(picture, place, atPlayhead.world.at)}
+        only={only}
+        hidesNotes={hidesNotes}
+      />
+    </div>
+  );
+}

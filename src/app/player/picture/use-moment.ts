@@ -1,0 +1,34 @@
+/** Hooks for the moment whose sentence the player shows. */
+import { useMemo } from 'react';
+import { isSameScenario } from '../../../core/sim/staging/written.ts';
+import { useTask } from '../../../scheduling/use-task.ts';
+import { currentChapter } from '../../../store/chapter.ts';
+import { isCatchingUp } from '../../../store/session.ts';
+import type { Moment } from '../../../story/moments/moment.ts';
+import { shownMoment } from '../../../story/moments/moments.ts';
+import { useCursor, useSession, useSimulation } from '../../document/session/session.ts';
+
+/** While the run plays: the last numbered moment. The sentences between two of them pass too fast to be read. */
+export function usePlayingMoment(): Moment | undefined {
+  const cursor = useCursor();
+  const { scenario } = useSimulation();
+  return useSession((state) =>
+    state.playing && isSameScenario(state.simulation.scenario, scenario)
+      ? currentChapter(state)?.moments.findLast(({ at }) => at <= cursor)
+      : undefined,
+  );
+}
+
+/** The previous moment stays until the new one is found; `isStale`: it belongs to the run before an edit. */
+export function useMoment(): { readonly moment: Moment | undefined; readonly isStale: boolean } {
+  const simulation = useSimulation();
+  const cursor = useCursor();
+  const numbered = usePlayingMoment();
+  const isNumbered = useSession((state) => state.playing && currentChapter(state) !== undefined);
+  const isDragged = useSession((state) => state.dragBase !== undefined);
+  const isWaiting = isCatchingUp({ simulation, cursor }) && !isDragged;
+  const at = isNumbered || isWaiting ? (numbered?.at ?? -1) : cursor;
+  const input = useMemo(() => ({ simulation, at }), [simulation, at]);
+  const found = useTask(input, (shown) => shownMoment(shown.simulation, shown.at));
+  return { moment: found?.value, isStale: !isSameScenario(found?.input.simulation.scenario, simulation.scenario) };
+}

@@ -1,0 +1,36 @@
+/** The focus of the current moment, which the timeline highlights and keeps in view. */
+import { useEffect, useMemo } from 'react';
+import type { Simulation } from '../../../core/sim/engine/simulation.ts';
+import type { TrueTime } from '../../../core/sim/scenario.ts';
+import { spotlightWithFlaw } from '../../../draw/flaw-mark.ts';
+import { type Spotlight, spotlightOf, withoutNotes, withValues } from '../../../draw/timeline/spotlight.ts';
+import { useTask } from '../../../scheduling/use-task.ts';
+import { shownMoment } from '../../../story/moments/moments.ts';
+import { session, useSession } from '../../document/session/session.ts';
+import { useUi } from '../../document/session/ui.ts';
+import { useFlawPlace } from './flaw-band.tsx';
+import { usePlayingMoment } from './use-moment.ts';
+
+/** A dragged fault has the user's eye, and each move changes the moment, so there is no spotlight meanwhile. */
+export function useSpotlight(simulation: Simulation, cursor: TrueTime): Spotlight | undefined {
+  const isDragged = useSession(({ dragBase, selection }) => dragBase !== undefined && selection?.kind === 'fault');
+  const at = usePlayingMoment()?.at ?? cursor;
+  const input = useMemo(() => (isDragged ? undefined : { simulation, at }), [isDragged, simulation, at]);
+  const found = useTask(input, function* (shown) {
+    return shown && (yield* shownMoment(shown.simulation, shown.at));
+  });
+  const moment = found?.input?.simulation === simulation && (found.value?.at ?? 0) <= cursor ? found.value : undefined;
+  const hidesNotes = useUi((state) => state.hidesNotes);
+  const place = useFlawPlace();
+  const spotlight = useMemo(() => {
+    const lit = moment && spotlightOf(simulation, moment);
+    return lit && (hidesNotes ? withoutNotes(lit) : spotlightWithFlaw(withValues(simulation, lit), place));
+  }, [simulation, moment, hidesNotes, place]);
+  // Scroll only when the playhead is exactly on the moment: the axis must not move during a drag.
+  const span = moment?.at === cursor ? spotlight?.span : undefined;
+
+  useEffect(() => {
+    if (span !== undefined) session.reveal(span);
+  }, [span]);
+  return spotlight;
+}

@@ -1,0 +1,54 @@
+/** Chooses the player's view: a figure, the timeline or both, and which figure. */
+import { type FigureTitle, figureNamed, figureTitles } from '../../../protocols/figure-titles.ts';
+import { type MapFault, mapFaultOf } from '../../../story/map/map-figure.ts';
+import { useHasHold, useSession } from '../../document/session/session.ts';
+import { type Pane, rememberedPane, useUi } from '../../document/session/ui.ts';
+import { useSeesAhead } from '../background/use-sees-ahead.ts';
+import { useWatched } from './watching.ts';
+
+export interface FixedView {
+  readonly pane: Pane;
+  readonly figure?: string | undefined;
+}
+
+export interface View {
+  readonly pane: Pane;
+  /** The default pane. */
+  readonly usual: Pane;
+  readonly figure: FigureTitle | undefined;
+  readonly figures: readonly FigureTitle[];
+  /** The fault whose map is shown instead of `figure`. */
+  readonly map: MapFault | undefined;
+  /** The same, even while the run that was pressed on it hides it. */
+  readonly chosenMap: MapFault | undefined;
+  readonly offersMap: boolean;
+}
+
+export function useView(fixed: FixedView | undefined, hasRoomForBoth: boolean): View {
+  const protocol = useSession((state) => state.simulation.protocol);
+  const chosenFigure = useUi((state) => state.figure);
+  const chosenPane = useUi((state) => state.pane);
+  // Moves by hand are made on the scene.
+  const hasHold = useHasHold();
+  // Beside the editor, the timeline shows at a glance what an edit has changed.
+  const isEditing = useUi((state) => state.tab === 'code');
+  const hasCode = useSession((state) => state.simulation.scenario.code !== undefined);
+  const titles = figureTitles(protocol);
+  const named = figureNamed(titles, fixed?.figure ?? chosenFigure ?? (hasHold ? 'scene' : undefined)) ?? titles[0];
+  // The timeline may be listed as a figure, with the drawing that goes with it.
+  const drawingOf = (title: FigureTitle) => figureNamed(titles, title.below) ?? title;
+  const usual = hasRoomForBoth || (isEditing && hasCode) ? 'both' : named?.below === undefined ? 'stage' : 'timeline';
+  const pane = fixed?.pane ?? chosenPane ?? (hasHold ? undefined : rememberedPane()) ?? usual;
+  const hidesMap = useWatched((state) => state.hidesMap);
+  const offersMap = useSeesAhead();
+  const map = offersMap && pane !== 'timeline' ? mapFaultOf(fixed?.figure ?? chosenFigure) : undefined;
+  return {
+    pane: map && fixed === undefined ? 'stage' : pane,
+    map: hidesMap ? undefined : map,
+    chosenMap: map,
+    offersMap,
+    usual,
+    figure: named && drawingOf(named),
+    figures: [...new Set(titles.map(drawingOf))],
+  };
+}

@@ -1,0 +1,147 @@
+/** The popover that edits, copies or deletes a fault. */
+
+import { useEffect, useId, useState } from 'react';
+import * as strings from '#strings/popover.ts';
+import { printFaultLine } from '../../../core/scenario/print.ts';
+import { endOf } from '../../../core/sim/engine/script.ts';
+import type { Fault } from '../../../core/sim/scenario.ts';
+import { startingAt, without } from '../../../core/sim/staging/lines.ts';
+import { isUnresolved, staged, writtenOf } from '../../../core/sim/staging/written.ts';
+import { addFault, changeFault } from '../../../store/edits.ts';
+import { whyExcluded } from '../../../story/excluded-fault.ts';
+import { tellMoot } from '../../../story/moments/tell-fault.ts';
+import { withNames } from '../../../story/names.ts';
+import { showing } from '../../../story/view/view.ts';
+import styles from '../../../views/ui/controls.module.css';
+import { session, useLiveSimulation } from '../../document/session/session.ts';
+import { closePopover } from '../../document/session/ui.ts';
+import { dropFault } from '../offers/fault-actions.ts';
+import { parseFault } from '../offers/fault-line.ts';
+import { titleOf } from '../offers/fault-title.ts';
+import { fixedWordings } from '../offers/fault-wordings.ts';
+
+export function FaultControls({ index }: { readonly index: number }) {
+  const simulation = useLiveSimulation();
+  const fault = simulation.scenario.faults[index];
+  if (fault === undefined) return <p className={styles.hint}>{strings.thisFaultWasDeleted}</p>;
+  const moot = simulation.trace
+    .landmarks()
+    .some((id) => simulation.trace.kind(id) === 'moot' && simulation.trace.subject(id) === index);
+  const noCopy = whyExcluded(later(fault), simulation.scenario);
+  return (
+    <>
+      <h2 className={styles.label}>{titleOf(simulation, fault)}</h2>
+      {moot && (
+        <p className={styles.hint}>
+          {fault.staged ? withNames(simulation, tellMoot(simulation, fault)) : strings.mootItsTargetNeverExists}
+        </p>
+      )}
+      <FaultLine
+        key={index}
+        line={printFaultLine(fault)}
+        action={strings.change}
+        onFault={(next) => session.edit(changeFault(index, next), strings.changeFault(titleOf(simulation, next)))}
+      />
+      <div className={styles.row}>
+        {(moot ? [] : fixedWordings(simulation, fault)).map(({ title, fault: fixed }) => (
+          <button
+            key={title}
+            type="button"
+            className={styles.button}
+            onClick={() => {
+              session.editExactly(changeFault(index, fixed), title);
+              closePopover();
+            }}
+          >
+            {title}
+          </button>
+        ))}
+        <button
+          type="button"
+          className={styles.button}
+          disabled={noCopy !== undefined}
+          onClick={() => {
+            session.edit(addFault(later(fault)), strings.copyFault(titleOf(simulation, fault)));
+            bringIntoView(startingAt(fault, fault.at + COPY_AFTER));
+          }}
+        >
+          {strings.copy500MsLater}
+        </button>
+        <button
+          type="button"
+          className={`${styles.button} ${styles.danger}`}
+          onClick={() => {
+            closePopover();
+            dropFault(index);
+          }}
+        >
+          {strings.deleteLabel}
+        </button>
+      </div>
+      {noCopy !== undefined && <p className={styles.hint}>{noCopy}</p>}
+    </>
+  );
+}
+
+export function bringIntoView(fault: Fault): void {
+  if (isUnresolved(fault)) return;
+  const state = session.getState();
+  const window = showing(state, { from: fault.at, to: endOf(fault) ?? fault.at });
+  if (window !== state.window) session.setWindow(window);
+}
+
+const COPY_AFTER = 500_000;
+
+function later(fault: Fault): Fault {
+  const { line, condition } = writtenOf(fault);
+  const moved = startingAt(without(line, 'afterEvent'), line.at + COPY_AFTER);
+  return staged({ line: moved, condition }, session.getState().simulation.scenario);
+}
+
+interface FaultLineProps {
+  readonly line: string;
+  readonly action: string;
+  readonly onFault: (fault: Fault) => void;
+}
+
+export function FaultLine({ line, action, onFault }: FaultLineProps) {
+  const id = useId();
+  const [text, setText] = useState(line);
+  const [error, setError] = useState('');
+  // The clip may be dragged while its panel is open.
+  useEffect(() => {
+    setText(line);
+    setError('');
+  }, [line]);
+  return (
+    <form
+      onSubmit={(event) => {
+        event.preventDefault();
+        const fault = parseFault(text);
+        setError(fault.ok ? '' : fault.error);
+        if (fault.ok) onFault(fault.value);
+      }}
+    >
+      <div className={styles.row} style={{ flexWrap: 'nowrap' }}>
+        <input
+          className={styles.field}
+          style={{ flex: 1 }}
+          aria-label={strings.faultAsALine}
+          aria-invalid={error !== ''}
+          aria-describedby={error === '' ? undefined : id}
+          value={text}
+          onChange={(event) => setText(event.target.value)}
+          spellCheck={false}
+        />
+        <button type="submit" className={styles.button}>
+          {action}
+        </button>
+      </div>
+      {error !== '' && (
+        <p id={id} role="alert" className={styles.error}>
+          {error}
+        </p>
+      )}
+    </form>
+  );
+}

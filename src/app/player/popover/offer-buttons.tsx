@@ -1,0 +1,80 @@
+/** The buttons of a popover, and the sentences that say why some are disabled or limited. */
+import * as strings from '#strings/popover.ts';
+import { printFaultLine } from '../../../core/scenario/print.ts';
+import type { TrueTime } from '../../../core/sim/scenario.ts';
+import { isAllowedBy } from '../../../teach/lesson/task-parts.ts';
+import controls from '../../../views/ui/controls.module.css';
+import { useLesson } from '../../document/open/open-lesson.ts';
+import { session, useCursor, useSession, useSimulation } from '../../document/session/session.ts';
+import { closePopover } from '../../document/session/ui.ts';
+import type { EditPoint, Offer } from '../offers/offer.ts';
+import { editPoint, takeOffer } from '../offers/take-offer.ts';
+
+export interface OfferButton extends Offer {
+  readonly press: () => void;
+}
+
+interface OfferOptions {
+  /** By default, the playhead. */
+  readonly at?: TrueTime;
+  /** By default, the popover closes. */
+  readonly afterPress?: (offer: Offer) => void;
+}
+
+/** The run may be playing, so the offers follow the playhead, and a press makes its offer again. */
+export function useOffers(
+  offersAt: (point: EditPoint) => readonly Offer[],
+  { at, afterPress = closePopover }: OfferOptions = {},
+): readonly OfferButton[] {
+  useSimulation();
+  useCursor(at === undefined);
+  return offersAt(editPoint(at)).map((shown) => ({
+    ...shown,
+    obstacle: isRecordable(shown) ? shown.obstacle : (shown.obstacle ?? strings.notForPrograms),
+    press: () => {
+      const offer = offersAt(editPoint(at)).find(({ label, title }) => title === shown.title && label === shown.label);
+      takeOffer(offer ?? shown);
+      afterPress(offer ?? shown);
+    },
+  }));
+}
+
+function isRecordable({ fault }: Offer): boolean {
+  return fault === undefined || session.getState().recording?.parseFault(printFaultLine(fault)).ok !== false;
+}
+
+export function OfferButtons({ offers, name }: { readonly offers: readonly OfferButton[]; readonly name?: string }) {
+  if (offers.length === 0) return null;
+  return (
+    <fieldset className={controls.prompts} aria-label={name}>
+      {offers.map(({ title, obstacle, note, press }, index) => (
+        <button
+          // biome-ignore lint/suspicious/noArrayIndexKey: a button keeps the focus when its title changes
+          key={index}
+          type="button"
+          className={controls.button}
+          disabled={obstacle !== undefined}
+          title={obstacle ?? note}
+          onClick={press}
+        >
+          {title}
+        </button>
+      ))}
+    </fieldset>
+  );
+}
+
+/** Each reason once. An edit that a lesson's task does not count can still be tried. */
+export function Reasons({ offers }: { readonly offers: readonly Offer[] }) {
+  const task = useLesson(({ open }) => open?.lesson.steps[open.step]?.task);
+  const scenario = useSession((state) => state.simulation.scenario);
+  const possible = offers.filter(({ obstacle }) => obstacle === undefined);
+  const uncounted = possible.filter(({ edit }) => task !== undefined && !isAllowedBy(task, edit(scenario), scenario));
+  const reasons = new Set(offers.flatMap(({ obstacle, note }) => obstacle ?? note ?? []));
+  if (uncounted.length > 0) reasons.add(strings.solveTheTaskWithout(uncounted.map(({ title }) => title).join(', ')));
+  return [...reasons].map((reason) => (
+    <p key={reason} className={controls.hint}>
+      {reason}
+    </p>
+  ));
+}

@@ -1,0 +1,77 @@
+/** The fault track of the strip, and the button that adds a fault. */
+import { Plus } from 'lucide-react';
+import { useMemo } from 'react';
+import * as strings from '#strings/timeline.ts';
+import type { Trace } from '../../../core/sim/trace/trace.ts';
+import { placedFaults } from '../../../draw/timeline/fault-clips.ts';
+import { faultLabels } from '../../../draw/timeline/fault-label.ts';
+import { type TimeScale, xOf } from '../../../draw/timeline/scale.ts';
+import { promptTitles } from '../../../story/prompt-titles.ts';
+import type { ClipIntents } from '../../../views/timeline/fault-track/fault-clip.tsx';
+import { FaultTrack } from '../../../views/timeline/fault-track/fault-track.tsx';
+import { useMotion } from '../../../views/ui/motion.ts';
+import { anchorOf } from '../../../views/ui/on-screen.ts';
+import { playhead, session, useLiveSimulation, useSession } from '../../document/session/session.ts';
+import { offerFaultAt, openPopover } from '../../document/session/ui.ts';
+import { dropFault, moveFault } from '../offers/fault-actions.ts';
+import styles from './strip.module.css';
+
+const INTENTS: ClipIntents = {
+  onSelect: session.select,
+  onOpen: openPopover,
+  onChangeFault: moveFault,
+  onRemoveFault: dropFault,
+};
+
+export function StripFaults({ scale }: { readonly scale: TimeScale }) {
+  const simulation = useLiveSimulation();
+  const { protocol, trace } = simulation;
+  const scenario = useSession(({ recording }) => recording?.draft) ?? simulation.scenario;
+  const selection = useSession((state) => state.selection);
+  const faults = useMemo(() => placedFaults(scenario.faults, trace), [scenario.faults, trace]);
+  const moot = useMemo(() => mootFaults(trace), [trace]);
+  const promptTitle = useMemo(() => promptTitles(protocol, scenario), [protocol, scenario]);
+  const label = useMemo(() => faultLabels(protocol, scenario), [protocol, scenario]);
+  const needle = useMotion<HTMLDivElement>(playhead, (mark, at) => {
+    mark.style.transform = `translateX(${Math.min(Math.max(xOf(scale, at), 0), scale.width)}px)`;
+  });
+  return (
+    <div className={styles.faults}>
+      <FaultTrack
+        {...{ faults, moot, scale, selection, promptTitle, label }}
+        duration={scenario.duration}
+        intents={INTENTS}
+        onAddFaultAt={offerFaultAt}
+        onPan={stayInPlace}
+        frozen={false}
+      />
+      <div ref={needle} className={styles.needle} />
+    </div>
+  );
+}
+
+export function AddFault() {
+  if (useSession(({ recording }) => recording?.readOnly)) return null;
+  return (
+    <span className={styles.addFault}>
+      <span>{strings.faults}</span>
+      <button
+        type="button"
+        aria-label={strings.addAFault}
+        title={strings.addAFault}
+        onClick={({ currentTarget }) => offerFaultAt(playhead.now(), anchorOf(currentTarget))}
+      >
+        <Plus size={15} aria-hidden="true" />
+      </button>
+    </span>
+  );
+}
+
+/** The strip shows the whole run, so there is nowhere to pan. */
+function stayInPlace(): void {}
+
+function mootFaults(trace: Trace): ReadonlySet<number> {
+  const moot = new Set<number>();
+  for (let id = trace.next('moot', 0); id < trace.length; id = trace.next('moot', id + 1)) moot.add(trace.subject(id));
+  return moot;
+}

@@ -1,0 +1,17 @@
+/** The strip's time scale. Each moment is centred in a cell, and all cells are equally wide. */
+
+import type { TrueTime } from '../../../core/sim/scenario.ts';
+import { type TimeScale, timeScale } from '../../../draw/timeline/scale.ts';
+import { spacingOf } from '../../../story/view/spacing.ts';
+import type { TimeSpan } from '../../../story/view/time-span.ts';
+
+/** `times`: ascending, and inside `span`. Without any, the axis is true time. */
+export function stripScale(times: readonly TrueTime[], span: TimeSpan, width: number): TimeScale {
+  const [first] = times;
+  if (first === undefined) return timeScale(span, width);
+  // A moment at an end of the span still has half a cell beside it.
+  const from = Math.min(span.from, first - 1);
+  const to = Math.max(span.to, (times.at(-1) ?? first) + 1);
+  const moments = times.flatMap((at, index) => [index === 0 ? from : ((times[index - 1] ?? at) + at) / 2, at]);
+  return timeScale({ from, to }, width, false, spacingOf([...moments, to]));
+}

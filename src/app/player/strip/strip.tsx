@@ -1,0 +1,151 @@
+/** Below the picture: Play, Back and Next, the numbered moments, and the fault track on their axis. */
+import { ChevronLeft, ChevronRight, ChevronsRight } from 'lucide-react';
+import { type ComponentType, type ReactNode, useMemo, useRef } from 'react';
+import * as strings from '#strings/workbench.ts';
+import { MAX_DURATION } from '../../../core/scenario/limits.ts';
+import type { TimeScale } from '../../../draw/timeline/scale.ts';
+import { currentChapter } from '../../../store/chapter.ts';
+import { isStopped } from '../../../store/session.ts';
+import type { TimeSpan } from '../../../story/view/time-span.ts';
+import { classes } from '../../../views/ui/classes.ts';
+import controls from '../../../views/ui/controls.module.css';
+import { useSize } from '../../../views/ui/use-size.ts';
+import { ComputeProgress } from '../../base/controls/compute-progress.tsx';
+import { PlayButton } from '../../base/controls/play-button.tsx';
+import { TimeText } from '../../base/controls/time-text.tsx';
+import { goToMoment, playWithin } from '../../document/session/playing.ts';
+import { playhead, session, useIsHeld, useSession, useSimulation } from '../../document/session/session.ts';
+import { useUi } from '../../document/session/ui.ts';
+import { goOn } from '../effects/follow-edits.ts';
+import { MomentRail } from './moment-rail.tsx';
+import styles from './strip.module.css';
+import { stripScale } from './strip-scale.ts';
+
+export interface StripProps {
+  /** The playable part of the run. Defaults to all of it. */
+  readonly span?: TimeSpan | undefined;
+  /** Passed in, so that the front page, which has no fault track, does not load one. */
+  readonly faults?:
+    | { readonly Track: ComponentType<{ readonly scale: TimeScale }>; readonly Add: ComponentType }
+    | undefined;
+  /** Buttons beside the time. */
+  readonly actions?: ReactNode;
+  /** Replaces what Back (`-1`) and Next (`1`) do; false: the page has its own. */
+  readonly onStep?: ((direction: 1 | -1) => void) | false | undefined;
+}
+
+export function Strip({ span, faults, actions, onStep: ownStep }: StripProps) {
+  const onStep = ownStep ?? ((direction: 1 | -1) => goToMoment(direction, span));
+  const canGoOn = useCanGoOn() && !ownStep;
+  const playing = useSession((state) => state.playing);
+  // Set once the run and its moments are known.
+  const events = useSession((state) =>
+    state.simulation.status !== 'running' && currentChapter(state) !== undefined
+      ? state.simulation.trace.length
+      : undefined,
+  );
+  // Moves by hand have a list of their own.
+  const track = useIsHeld() ? undefined : faults;
+  return (
+    <>
+      <Progress />
+      <section
+        className={styles.strip}
+        aria-label={strings.playback}
+        data-events={events}
+        data-compact={!onStep && !track && !actions}
+      >
+        <div className={styles.buttons}>
+          <PlayButton playing={playing} onPlay={(plays) => playWithin(plays, span)} />
+          {onStep && <Back onStep={onStep} />}
+          {(onStep || canGoOn) && <Forward onNext={onStep && !canGoOn ? () => onStep(1) : undefined} />}
+        </div>
+        <div className={styles.status}>
+          <TimeText playhead={playhead} className={classes(controls.time, styles.time)} />
+          {actions}
+          {track && <track.Add />}
+        </div>
+        <Axis span={span} faults={track} />
+      </section>
+    </>
+  );
+}
+
+function useCanGoOn(): boolean {
+  const isAsked = useUi(({ asking }) => asking !== undefined);
+  const isAtEnd = useSession(
+    ({ simulation: { status, reached }, cursor, recording }) =>
+      status === 'finished' && cursor >= reached && reached < MAX_DURATION && recording === undefined,
+  );
+  return !useIsHeld() && isAtEnd && !isAsked;
+}
+
+function Back({ onStep }: { readonly onStep: (direction: -1) => void }) {
+  return (
+    <button
+      type="button"
+      className={classes(controls.button, styles.step)}
+      aria-label={strings.back}
+      onClick={() => onStep(-1)}
+    >
+      <ChevronLeft size={17} aria-hidden="true" />
+      <span>{strings.back}</span>
+    </button>
+  );
+}
+
+/** At the end of the run there is no next moment, and the same button adds time. */
+function Forward({ onNext }: { readonly onNext: (() => void) | undefined }) {
+  const name = onNext ? strings.next : strings.goOn;
+  const Icon = onNext ? ChevronRight : ChevronsRight;
+  return (
+    <button
+      type="button"
+      className={classes(controls.button, styles.step, onNext && styles.next)}
+      aria-label={name}
+      title={onNext ? undefined : strings.makeTheRunLonger}
+      onClick={onNext ?? goOn}
+    >
+      <span>{name}</span>
+      <Icon size={17} aria-hidden="true" />
+    </button>
+  );
+}
+
+function Axis({ span, faults }: StripProps) {
+  const box = useRef<HTMLDivElement>(null);
+  const width = useSize(box)?.width ?? 0;
+  const chapter = useSession((state) => state.chapter);
+  const duration = useSession((state) => state.simulation.scenario.duration);
+  const { from, to } = span ?? { from: 0, to: duration };
+  const moments = useMemo(() => chapter?.moments.filter(({ at }) => at >= from && at <= to) ?? [], [chapter, from, to]);
+  const scale = useMemo(
+    () =>
+      stripScale(
+        moments.map(({ at }) => at),
+        { from, to },
+        width,
+      ),
+    [moments, from, to, width],
+  );
+  return (
+    <div ref={box} className={styles.axis}>
+      <MomentRail moments={moments} scale={scale} span={{ from, to }} />
+      {faults && <faults.Track scale={scale} />}
+    </div>
+  );
+}
+
+function Progress() {
+  const simulation = useSimulation();
+  const old = useSession((state) => state.reference?.simulation);
+  const isDragging = useSession((state) => state.dragBase !== undefined);
+  return (
+    <ComputeProgress
+      runs={isDragging ? [] : [simulation, old ?? simulation]}
+      isStopped={useSession(isStopped)}
+      onStop={session.stopComputing}
+      onContinue={session.resumeComputing}
+    />
+  );
+}

@@ -1,7 +1,0 @@
-import { healAllOffers } from './offers/target-offers.ts';
-import { editPoint, takeOffer } from './take-offer.ts';
-
-/** Ends every partition, cut and isolation at the playhead. */
-export function healAll(): void {
-  for (const offer of healAllOffers(editPoint())) takeOffer(offer);
-}

@@ -1,0 +1,124 @@
+/** The root component: shows the page that the address names. */
+
+import { useEffect } from 'react';
+import * as strings from '#strings/shell.ts';
+import { schedule } from '../../scheduling/scheduler.ts';
+import controls from '../../views/ui/controls.module.css';
+import { lazy } from '../../views/ui/lazy.tsx';
+import { useGrown } from '../../views/ui/use-grown.ts';
+import { EMBEDDED } from '../base/browser/embed.ts';
+import { runPlayback } from '../base/browser/playback.ts';
+import { FailureBoundary } from '../base/controls/failure-boundary.tsx';
+import { useBorrower } from '../document/open/borrowed-session.ts';
+import { usePage } from '../document/open/page.ts';
+import { restorePlace } from '../document/open/place.ts';
+import { stopPresenting } from '../document/open/presenting.ts';
+import { forgetLinkTarget } from '../document/open/trail.ts';
+import { shownPlayer } from '../document/session/shown-player.ts';
+import { closePopover, focusOpener, followSystemTheme, openDialog, useUi } from '../document/session/ui.ts';
+import { FrontPage } from '../pages/front/front-page.tsx';
+import { Header } from '../pages/layout/header.tsx';
+import { CurrentInputNote } from '../pages/layout/input-note.tsx';
+import { followEdits } from '../player/effects/follow-edits.ts';
+import styles from './app.module.css';
+import { listenForFileDrops } from './files/file-drop.ts';
+import { followFromFront, Pages } from './front-route.ts';
+import { Notices } from './notices.tsx';
+import { showComparisons } from './show-comparison.ts';
+
+const ShareDialog = lazy(async () => (await import('../tools/share/share-dialog.tsx')).ShareDialog);
+const ExploreDialog = lazy(async () => (await import('../tools/ask/explore-dialog.tsx')).ExploreDialog);
+const StartDialog = lazy(async () => (await import('../tools/goals/start-dialog.tsx')).StartDialog);
+const KeysDialog = lazy(async () => (await import('../tools/commands/keys-dialog.tsx')).KeysDialog);
+const Palette = lazy(async () => (await import('../tools/site-search/palette.tsx')).Palette);
+const RunPopover = lazy(async () => (await import('../pages/layout/run-popover.tsx')).RunPopover, LoadingPopover);
+const ImportDialog = lazy(async () => (await import('../pages/log/import-dialog.tsx')).ImportDialog);
+
+/** These pages render the header themselves, with their title and actions in it. */
+const FILL_THE_HEADER = ['workbench', 'compare', 'log'];
+
+/** Long enough for the first figure to come first. */
+const PRELOAD_DELAY_MS = 2000;
+
+export function App() {
+  const page = usePage();
+  const hasLeftFront = useGrown((before?: boolean) => before === true || page.kind !== 'front');
+  useEffect(() => (hasLeftFront ? undefined : followFromFront()), [hasLeftFront]);
+  // While a page plays runs of its own, the workbench's run waits.
+  const isBorrowed = useBorrower(({ run }) => run !== undefined);
+  const waits = ['front', 'compare', 'topic', 'failure', 'tape', 'practice'].includes(page.kind) && !isBorrowed;
+  useEffect(() => (waits ? undefined : runPlayback(shownPlayer())), [waits]);
+  useEffect(() => (page.kind === 'workbench' && !EMBEDDED ? preloadControls() : undefined), [page.kind]);
+  // A link on a slide, or Back, may lead to a page that cannot be presented.
+  useEffect(() => (page.kind === 'workbench' ? undefined : stopPresenting()), [page.kind]);
+  useEffect(restorePlace, []);
+  useEffect(followEdits, []);
+  useEffect(() => {
+    const stops = EMBEDDED ? [followSystemTheme()] : [followSystemTheme(), showComparisons(), listenForFileDrops()];
+    return () => {
+      for (const stop of stops) stop();
+    };
+  }, []);
+  return (
+    <FailureBoundary what={strings.page}>
+      <div className={`${controls.column} ${styles.page}`} onClickCapture={forgetLinkTarget}>
+        {!FILL_THE_HEADER.includes(page.kind) && <Header />}
+        {(page.kind !== 'workbench' || EMBEDDED) && <CurrentInputNote />}
+        {page.kind === 'front' && <FrontPage />}
+        {hasLeftFront && <Pages page={page} />}
+        {(page.kind === 'workbench' || isBorrowed) && <Popover />}
+        <Notices key={page.kind} />
+        <Dialogs />
+      </div>
+    </FailureBoundary>
+  );
+}
+
+/** Loads what is most often opened on the workbench, so that the first press need not wait. Returns a cancellation. */
+function preloadControls(): () => void {
+  function* preload() {
+    for (const control of [RunPopover, ShareDialog]) yield control.preload();
+  }
+  // As a task of low priority it also waits for a figure that takes longer.
+  const timer = setTimeout(() => void schedule(preload()), PRELOAD_DELAY_MS);
+  return () => clearTimeout(timer);
+}
+
+/** The popover beside whatever was pressed. */
+function Popover() {
+  const open = useUi((state) => state.popover !== undefined);
+  return open ? (
+    <FailureBoundary what={strings.panel} onFail={closePopover}>
+      <RunPopover />
+    </FailureBoundary>
+  ) : null;
+}
+
+/** Escape closes the popover even before its code has loaded. */
+function LoadingPopover() {
+  useEffect(() => {
+    const onKey = (event: KeyboardEvent) => event.key === 'Escape' && closePopover();
+    addEventListener('keydown', onKey);
+    return () => removeEventListener('keydown', onKey);
+  }, []);
+  return null;
+}
+
+function Dialogs() {
+  const dialog = useUi((state) => state.dialog);
+  const open = dialog !== undefined;
+  useEffect(() => {
+    if (!open) return;
+    return () => void setTimeout(focusOpener); // after the dialog has released the focus
+  }, [open]);
+  return (
+    <FailureBoundary what={strings.dialog} onFail={() => openDialog(undefined)}>
+      {dialog === 'share' && <ShareDialog />}
+      {dialog === 'keys' && <KeysDialog />}
+      {dialog === 'palette' && <Palette />}
+      {(dialog === 'explore' || dialog === 'goal') && <ExploreDialog />}
+      {dialog === 'start' && <StartDialog />}
+      {dialog === 'import' && <ImportDialog />}
+    </FailureBoundary>
+  );
+}

@@ -1,0 +1,174 @@
+/** Opens dropped or chosen files and folders, according to their content. */
+
+import * as strings from '#strings/import.ts';
+import { unreachable } from '../../../core/base/assert.ts';
+import { type FileKind, HEAD_BYTES, kindOf, linkIn } from '../../../interop/file-kind.ts';
+import { findRuns, type InputFile, MAX_FOLDER_FILES, type Run } from '../../../interop/find-runs.ts';
+import { MAX_HISTORY_BYTES } from '../../../interop/histories/history-content.ts';
+import { readBeginning, readFile } from '../../../store/read-file.ts';
+import type { ExpectedFile } from '../../base/controls/shell-actions.ts';
+import { currentPage } from '../../document/open/page.ts';
+import { session } from '../../document/session/session.ts';
+import { openDialog, useUi } from '../../document/session/ui.ts';
+import { programFileKind } from '../../pages/programs/program-file-kind.ts';
+
+interface KnownFile {
+  readonly file: File;
+  readonly kind: FileKind;
+  readonly head: string;
+}
+
+/** If the files are of several kinds, the first kind in this list is opened. */
+const PREFERRED: readonly FileKind[] = [
+  'course',
+  'lesson',
+  'scenario',
+  'link',
+  'runs',
+  'trace',
+  'history',
+  'log',
+  'links',
+  'results',
+  'unknown',
+  'empty',
+];
+
+/** `entries`: the same items as `files`, in a form that tells folders from files. */
+export async function openDropped(files: readonly File[], entries: readonly (FileSystemEntry | null)[]): Promise<void> {
+  const expected = currentPage().kind === 'history' ? 'history' : 'log';
+  if (!entries.some((entry) => entry?.isDirectory)) return openFiles(files, expected);
+  try {
+    await openInputs(await filesIn(entries.flatMap((entry) => entry ?? [])), expected);
+  } catch (error) {
+    session.tell(strings.folderNotRead(error instanceof Error ? error.message : String(error)));
+  }
+}
+
+export function openFiles(files: readonly File[], expected: ExpectedFile): Promise<void> {
+  return openInputs(
+    files.map((file) => ({ path: file.webkitRelativePath || file.name, size: file.size, source: file })),
+    expected,
+  );
+}
+
+async function openInputs(all: readonly InputFile<File>[], expected: ExpectedFile): Promise<void> {
+  if (all.length > MAX_FOLDER_FILES) return session.tell(strings.tooManyFiles(MAX_FOLDER_FILES));
+  const inputs = all
+    .filter(({ path }) => all.length === 1 || !/\/\./.test(path))
+    .sort((a, b) => (a.path < b.path ? -1 : 1));
+  const isFolder = inputs.some(({ path }) => path.includes('/'));
+  for (const { source: file } of isFolder ? [] : inputs) {
+    if ((await programFileKind(file)) !== undefined)
+      return (await import('../../pages/programs/open-test.ts')).openTestFile(file);
+  }
+  const runs = inputs.length > 1 || isFolder ? await findRuns(inputs, readBeginning) : [];
+  if (runs.length > 0) return openRuns(runs);
+  const known: KnownFile[] = [];
+  for (const { source: file } of inputs) {
+    const head = await readBeginning(file, HEAD_BYTES);
+    if (head.ok) known.push({ file, kind: kindOf(head.value), head: head.value });
+    else if (inputs.length === 1) return session.tell(head.error);
+  }
+  const kind = PREFERRED.find((one) => known.some((other) => other.kind === one));
+  const chosen = known.filter((other) => other.kind === kind);
+  const [first] = chosen;
+  if (first === undefined || (isFolder && (kind === 'unknown' || kind === 'empty')))
+    return session.tell(strings.nothingToOpen);
+  if (kind === 'unknown' && ['tape', 'gossip-glomers'].includes(currentPage().kind))
+    return (await import('../../pages/programs/open-test.ts')).openTestFile(first.file);
+  // Each process of a log may have a file of its own, and some formats are known only by their expression.
+  if (kind === 'log' || (kind === 'unknown' && kindByName(first.file, expected) === 'log')) {
+    const logs = known.filter((other) => other.kind === 'log' || (other.kind === 'unknown' && !isFolder));
+    return useUi.setState({ dialog: 'import', popover: undefined, dropped: logs.map(({ file }) => file) });
+  }
+  openDialog(undefined);
+  if (inputs.length > 1) session.tell(strings.onlyOneOpened(first.file.name, inputs.length));
+  return openOne(first, expected);
+}
+
+/** If the content is not recognized, the file name decides which reader gives the error message. */
+function kindByName({ name }: File, expected: ExpectedFile): ExpectedFile | 'lesson' | 'course' {
+  if (name.endsWith('.course')) return 'course';
+  if (name.endsWith('.lesson')) return 'lesson';
+  return name.endsWith('.scenario') ? 'scenario' : /\.edn$|^history\./.test(name) ? 'history' : expected;
+}
+
+async function openOne({ file, kind, head }: KnownFile, expected: ExpectedFile): Promise<void> {
+  const treatAs =
+    kind === 'unknown' || kind === 'empty'
+      ? kindByName(file, expected)
+      : kind === 'trace' && expected === 'history'
+        ? 'history'
+        : kind;
+  if (kind === 'empty' && treatAs !== 'history') return session.tell(strings.isEmpty(file.name));
+  switch (treatAs) {
+    case 'lesson':
+      return (await import('../../tools/lessons/lesson-file.ts')).openLessonFile(file);
+    case 'course':
+      return (await import('../../pages/courses/course-file.ts')).openCourseFile(file);
+    case 'scenario':
+      return (await import('../../document/navigation/open-text.ts')).openFile(file);
+    case 'link':
+      return location.assign(linkIn(head));
+    case 'links':
+      return session.tell(strings.isAListOfLinks(file.name));
+    case 'runs':
+      return session.tell(await (await import('../../pages/your-runs/yours-page.tsx')).importFiles([file]));
+    case 'trace':
+      return openTrace(file);
+    case 'history':
+    case 'results':
+      return openRuns([{ name: file.name, files: [{ path: file.name, size: file.size, source: file }] }]);
+    case 'log':
+      return useUi.setState({ dialog: 'import', dropped: [file] });
+    default:
+      return unreachable(treatAs);
+  }
+}
+
+async function openRuns(runs: readonly Run<File>[]): Promise<void> {
+  (await import('../../pages/history/history-run.ts')).checkRuns(runs);
+  openDialog(undefined);
+  session.play(false);
+  if (currentPage().kind !== 'history') location.assign('#/history');
+}
+
+/** A trace contains its scenario, which reproduces the run. */
+async function openTrace(file: File): Promise<void> {
+  if (file.size > MAX_HISTORY_BYTES)
+    return session.tell(strings.isTooLarge(file.name, MAX_HISTORY_BYTES / 1024 / 1024));
+  const text = await readFile(file);
+  if (!text.ok) return session.tell(text.error);
+  const { openFile } = await import('../../document/navigation/open-text.ts');
+  try {
+    const { scenario, written = scenario } = JSON.parse(text.value);
+    await openFile(new File([JSON.stringify(written)], file.name));
+  } catch {
+    session.tell(strings.isADamagedTrace(file.name));
+  }
+}
+
+/** All files below the entries, except hidden ones. */
+async function filesIn(dropped: readonly FileSystemEntry[]): Promise<readonly InputFile<File>[]> {
+  const entries = [...dropped];
+  const files: InputFile<File>[] = [];
+  for (const entry of entries) {
+    if (entries.length > MAX_FOLDER_FILES) throw new Error(strings.tooManyFiles(MAX_FOLDER_FILES));
+    // Only Firefox and Safari have a global name for the two kinds of entry.
+    if (entry.isDirectory) {
+      const reader = (entry as FileSystemDirectoryEntry).createReader();
+      const next = () =>
+        new Promise<readonly FileSystemEntry[]>((resolve, reject) => reader.readEntries(resolve, reject));
+      for (let batch = await next(); batch.length > 0; batch = await next())
+        entries.push(...batch.filter(({ name }) => !name.startsWith('.')));
+      continue;
+    }
+    // A dangling symbolic link cannot be opened.
+    const file = await new Promise<File | undefined>((resolve) =>
+      (entry as FileSystemFileEntry).file(resolve, () => resolve(undefined)),
+    );
+    if (file !== undefined) files.push({ path: entry.fullPath.slice(1), size: file.size, source: file });
+  }
+  return files;
+}

@@ -1,0 +1,35 @@
+import '@fontsource-variable/inter/wght.css';
+import '@fontsource-variable/jetbrains-mono/wght.css';
+import '../base/styles/layers.css';
+import '../base/styles/tokens.css';
+import '../base/styles/base.css';
+import { createRoot } from 'react-dom/client';
+import { LANGUAGE } from '#language';
+import { watchCode } from '../../protocols/loading.ts';
+import { EMBEDDED } from '../base/browser/embed.ts';
+import { Shell } from '../base/controls/shell-actions.ts';
+import { listenForKeys } from '../tools/commands/keyboard.ts';
+import { ACTIONS } from './actions.ts';
+import { App } from './app.tsx';
+import { openFirstAddress } from './front-route.ts';
+import { keepForOffline } from './offline/offline.ts';
+
+const root = document.getElementById('root');
+if (root === null) throw new Error('Lightcone bug: the page has no root');
+document.documentElement.lang = LANGUAGE;
+if (!EMBEDDED) keepForOffline();
+watchCode({ now: () => performance.now(), pause: () => new Promise((done) => setTimeout(done)) });
+const page = createRoot(root);
+if (new URLSearchParams(location.search).has('notes')) {
+  import('../tools/present/notes-page.tsx').then(({ NotesPage }) => page.render(<NotesPage />));
+} else {
+  // Before the first render, so that an early key press is not lost.
+  if (!EMBEDDED) listenForKeys();
+  openFirstAddress().then(() =>
+    page.render(
+      <Shell value={ACTIONS}>
+        <App />
+      </Shell>,
+    ),
+  );
+}

@@ -1,0 +1,58 @@
+/** Every page but the front page, with the routes that lead to them. */
+
+import { useEffect } from 'react';
+import { lazy } from '../../views/ui/lazy.tsx';
+import { EMBEDDED } from '../base/browser/embed.ts';
+import { keepAddress } from '../document/navigation/address.ts';
+import type { Page } from '../document/open/page.ts';
+import { Header } from '../pages/layout/header.tsx';
+import { HeldScene } from '../player/picture/held-scene.ts';
+import { RunPage } from './routes/run-page.tsx';
+
+export { openAddress } from '../document/navigation/address.ts';
+
+const HandScene = lazy(async () => (await import('../tools/by-hand/hand-scene.tsx')).HandScene);
+const BrokenLink = lazy(async () => (await import('../pages/broken-link/broken-link.tsx')).BrokenLink);
+const LogPage = lazy(async () => (await import('../pages/log/log-page.tsx')).LogPage, Header);
+const ComparePage = lazy(async () => (await import('../pages/compare/compare-page.tsx')).ComparePage, Header);
+const HistoryPage = lazy(async () => (await import('../pages/history/history-page.tsx')).HistoryPage);
+const GradePage = lazy(async () => (await import('../pages/grading/grade-page.tsx')).GradePage);
+const ManualPage = lazy(async () => (await import('../pages/manual/manual-page.tsx')).ManualPage);
+const CoursesPage = lazy(async () => (await import('../pages/courses/courses-page.tsx')).CoursesPage);
+const CoursePage = lazy(async () => (await import('../pages/courses/course-page.tsx')).CoursePage);
+const YoursPage = lazy(async () => (await import('../pages/your-runs/yours-page.tsx')).YoursPage);
+const TopicsPage = lazy(async () => (await import('../pages/topics/topics-page.tsx')).TopicsPage);
+const TopicPage = lazy(async () => (await import('../pages/topics/topic-page.tsx')).TopicPage);
+const FailuresPage = lazy(async () => (await import('../pages/failures/failures-page.tsx')).FailuresPage);
+const FailurePage = lazy(async () => (await import('../pages/failures/failure-page.tsx')).FailurePage);
+const TapePage = lazy(async () => (await import('../pages/programs/tape-page.tsx')).TapePage);
+const GlomersPage = lazy(async () => (await import('../pages/programs/glomers-page.tsx')).GlomersPage);
+const PuzzlesPage = lazy(async () => (await import('../pages/puzzles/puzzles-page.tsx')).PuzzlesPage);
+const PracticePage = lazy(async () => (await import('../pages/practice/load-practice.ts')).loadPracticePage());
+
+export function Pages({ page }: { readonly page: Page }) {
+  // An embedded lab touches neither the host page's address nor the runs saved in this browser.
+  useEffect(() => (EMBEDDED ? undefined : keepAddress()), []);
+  return (
+    <HeldScene value={HandScene}>
+      {page.kind === 'topics' && <TopicsPage />}
+      {page.kind === 'topic' && <TopicPage id={page.id} part={page.part} />}
+      {page.kind === 'courses' && <CoursesPage />}
+      {page.kind === 'course' && <CoursePage hash={page.hash} />}
+      {page.kind === 'failures' && <FailuresPage />}
+      {page.kind === 'failure' && <FailurePage id={page.id} />}
+      {page.kind === 'puzzles' && <PuzzlesPage />}
+      {page.kind === 'practice' && <PracticePage hash={page.hash} />}
+      {page.kind === 'yours' && <YoursPage />}
+      {page.kind === 'log' && <LogPage />}
+      {page.kind === 'history' && <HistoryPage />}
+      {page.kind === 'grade' && <GradePage />}
+      {page.kind === 'tape' && <TapePage />}
+      {page.kind === 'gossip-glomers' && <GlomersPage />}
+      {page.kind === 'manual' && <ManualPage place={page.place} />}
+      {page.kind === 'compare' && <ComparePage />}
+      {page.kind === 'broken' && <BrokenLink failure={page.failure} hash={page.hash} />}
+      {page.kind === 'workbench' && <RunPage page={page} />}
+    </HeldScene>
+  );
+}

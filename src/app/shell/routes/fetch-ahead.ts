@@ -1,0 +1,23 @@
+/** A link to a run fetches its files together with the first load, not one after the other. This is part of the entry. */
+import { importModule } from '../../../protocols/modules.ts';
+import { EMBEDDED } from '../../base/browser/embed.ts';
+
+let workbench: Promise<typeof import('../../pages/workbench/workbench.tsx')> | undefined;
+let frame: Promise<typeof import('../../pages/workbench/embedded.tsx')> | undefined;
+
+// Each is imported once, because only the first import waits for the styles, and fails without them.
+export const importWorkbench = () => (workbench ??= import('../../pages/workbench/workbench.tsx'));
+export const importFrame = () => (frame ??= import('../../pages/workbench/embedded.tsx'));
+
+/** Errors are left to the route, which asks for the same files. */
+export function fetchAhead(): void {
+  const [, version, id = ''] = /^#(v\d+)?\/([a-z0-9-]+)/.exec(location.hash) ?? [];
+  const protocol = importModule(id);
+  if (protocol === undefined && version === undefined && id !== 'raft') return;
+  void Promise.allSettled([
+    protocol,
+    EMBEDDED ? importFrame() : importWorkbench(),
+    import('../../player/frame/player.tsx'),
+    import('../../../core/scenario/read-link.ts'),
+  ]);
+}

@@ -1,0 +1,63 @@
+import * as strings from '#strings/shell.ts';
+import { lazy } from '../../../views/ui/lazy.tsx';
+import { EMBEDDED } from '../../base/browser/embed.ts';
+import { FailureBoundary } from '../../base/controls/failure-boundary.tsx';
+import { leaveLesson, useLesson } from '../../document/open/open-lesson.ts';
+import type { Page } from '../../document/open/page.ts';
+import { stopPresenting, usePresenting } from '../../document/open/presenting.ts';
+import { useUi } from '../../document/session/ui.ts';
+import { Banner } from '../../pages/layout/banner.tsx';
+import { Header } from '../../pages/layout/header.tsx';
+import { CurrentInputNote } from '../../pages/layout/input-note.tsx';
+import { NotKept } from '../../pages/workbench/not-kept.tsx';
+import { importFrame, importWorkbench } from './fetch-ahead.ts';
+
+const Workbench = lazy(async () => (await importWorkbench()).Workbench);
+const WorkbenchHeader = lazy(async () => (await importWorkbench()).WorkbenchHeader, Header);
+const Embedded = lazy(async () => (await importFrame()).Embedded);
+const Story = lazy(async () => (await import('../../pages/workbench/story.tsx')).Story);
+const LabStrip = lazy(async () => (await import('../../tools/lesson-reader/lab-strip.tsx')).LabStrip);
+const LessonEditor = lazy(async () => (await import('../../tools/lesson-editor/lesson-editor.tsx')).LessonEditor);
+const Presenter = lazy(async () => (await import('../../tools/present/presenter.tsx')).Presenter);
+
+export function RunPage({ page }: { readonly page: Extract<Page, { kind: 'workbench' }> }) {
+  const notKept = useUi((state) => state.notKept);
+  const presenting = usePresenting((state) => state.on);
+  const isStory = useLesson(({ open }) => open !== undefined && open.place !== 'lab');
+  if (presenting && !EMBEDDED)
+    return (
+      <FailureBoundary what={strings.presentation} onFail={stopPresenting}>
+        <Presenter />
+      </FailureBoundary>
+    );
+  const run = isStory ? (
+    <FailureBoundary what={strings.lesson} onFail={leaveLesson}>
+      <Story />
+    </FailureBoundary>
+  ) : (
+    <>
+      <Lesson />
+      <Workbench note={!EMBEDDED && page.earlier && <Banner />} />
+    </>
+  );
+  if (EMBEDDED) return <Embedded>{run}</Embedded>;
+  return (
+    <>
+      {!isStory && <WorkbenchHeader />}
+      <CurrentInputNote />
+      {notKept !== undefined && <NotKept reason={notKept} />}
+      {run}
+    </>
+  );
+}
+
+function Lesson() {
+  const open = useLesson((state) => state.open !== undefined);
+  const writing = useUi((state) => state.writing);
+  if (!open && !writing) return null;
+  return (
+    <FailureBoundary key={String(open)} what={strings.lesson} onFail={leaveLesson}>
+      {open ? <LabStrip /> : <LessonEditor />}
+    </FailureBoundary>
+  );
+}

@@ -1,0 +1,15 @@
+/** When two events are selected for comparison, shows the Events tab, which compares them. */
+
+import { session } from '../document/session/session.ts';
+import { useUi } from '../document/session/ui.ts';
+import { revealAside } from '../player/picture/reveal-aside.ts';
+
+/** The returned function stops that. */
+export function showComparisons(): () => void {
+  return session.subscribe(({ selection }, { selection: before }) => {
+    if (selection === before || selection?.kind !== 'event' || selection.other === undefined) return;
+    useUi.setState({ tab: 'events', popover: undefined });
+    session.setState({ notice: undefined });
+    setTimeout(revealAside); // once the tab is drawn
+  });
+}

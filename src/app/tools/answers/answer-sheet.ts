@@ -1,0 +1,137 @@
+/** One learner's answers to one lesson. They are handed in as a link or a file, and collected in a table. */
+
+import * as v from 'valibot';
+import * as strings from '#strings/lessons.ts';
+import { csvOf } from '../../../core/base/csv.ts';
+import { readJson } from '../../../core/base/read-json.ts';
+import { packCode } from '../../../core/scenario/packing.ts';
+import { unpackCode } from '../../../core/scenario/unpacking.ts';
+import { unescapeHtml } from '../../../core/scenario/unwrap.ts';
+import { withNames } from '../../../story/names.ts';
+import { choiceWithId, keyOfStep } from '../../../teach/lesson/ids.ts';
+import type { Lesson, Question } from '../../../teach/lesson/lesson.ts';
+import type { Progress } from '../../document/open/lesson-progress.ts';
+import { stepNames } from '../lessons/step-scenario.ts';
+import { type ClassRow, classRows } from './class-rows.ts';
+import { type AnswerSheet, MAX_STEPS, MAX_TEXT_LENGTH, sheetSchema } from './sheet-schema.ts';
+
+/** The format's version. A sheet without one has version 1. */
+const VERSION = 1;
+const newerSchema = v.object({ version: v.pipe(v.number(), v.gtValue(VERSION)) });
+
+/** The prefix of addresses that contain a sheet. */
+const ADDRESS = '#/lesson/answers/';
+
+export function sheetOf(
+  { title, steps }: Lesson,
+  { answers, right, revealed, tasks }: Progress,
+  learner: string,
+): AnswerSheet {
+  const keyOf = (index: number) => keyOfStep({ steps }, index);
+  const keys = new Set(steps.flatMap(({ question, task }, index) => ((question ?? task) ? [keyOf(index)] : [])));
+  const asked = [...keys].map((key): AnswerSheet['steps'][number] => {
+    const own = steps.filter((_, index) => keyOf(index) === key);
+    const place = steps.findIndex((step, index) => step.question && keyOf(index) === key);
+    const question = steps[place]?.question;
+    const hasTask = own.some((step) => step.task);
+    const solved = (question === undefined || right.includes(key)) && (!hasTask || tasks.includes(key));
+    const row = { step: key + 1, solved, given: '' };
+    const answer = answers[key];
+    if (question === undefined) return row;
+    if (answer === undefined) return { ...row, unmarked: 'skipped' };
+    const given = truncate(withNames(stepNames({ steps }, place), givenText(question, answer)));
+    return { ...row, given, ...(revealed.includes(key) && { unmarked: 'revealed' }) };
+  });
+  return { lesson: truncate(title), learner: truncate(learner.trim()), steps: asked.slice(0, MAX_STEPS) };
+}
+
+/** An event's id means nothing without its run, so it is shown as "an event". */
+function givenText(question: Question, given: string): string {
+  if ('choices' in question) return choiceWithId(question, given)?.text ?? '';
+  return question.pick === 'event' ? strings.anEvent : given.replace('-', '–');
+}
+
+function truncate(text: string): string {
+  return text.slice(0, MAX_TEXT_LENGTH);
+}
+
+/** The address that holds the whole sheet. */
+export async function sheetAddress(sheet: AnswerSheet): Promise<string> {
+  return ADDRESS + packCode(JSON.stringify({ version: VERSION, ...sheet }));
+}
+
+export interface ReadSheets {
+  readonly sheets: readonly AnswerSheet[];
+  /** How many links could not be read. */
+  readonly damaged: number;
+  /** How many links a newer Lightcone made. */
+  readonly newer: number;
+}
+
+/** Reads all answer links in a text, such as an email, a chat or a table. */
+export async function readSheets(text: string): Promise<ReadSheets> {
+  // Rejoin wrapped links. Words that follow a link do no harm, because the packed data marks its own end.
+  const joined = unescapeHtml(text)
+    .replace(/%(?:25)*(2[3DF]|5F)/gi, (_, code) => decodeURIComponent(`%${code}`))
+    .replace(/[\s\p{Cf}>\\=]|%(?:20|0[AD]|3E|5C|E2%80%8B)/giu, '')
+    .replace(/[–—]|%E2%80%9[34]/gi, '--');
+  const links = [...joined.matchAll(/#\/lesson\/answers\/([\w-]*)/g)].map(([, packed = '']) => readSheet(packed));
+  const count = (kind: string) => links.filter((link) => link === kind).length;
+  return { sheets: links.filter((link) => typeof link === 'object'), damaged: count('damaged'), newer: count('newer') };
+}
+
+function readSheet(packed: string): AnswerSheet | 'damaged' | 'newer' {
+  const text = unpackCode(packed);
+  const json = text.ok ? readJson(text.value) : text;
+  if (!json.ok) return 'damaged';
+  if (v.is(newerSchema, json.value)) return 'newer';
+  const read = v.safeParse(sheetSchema, json.value);
+  return read.success ? read.output : 'damaged';
+}
+
+/** The answers to one lesson. */
+export interface ClassTable {
+  /** The lesson's title, or the homework's address. */
+  readonly key: string;
+  readonly lesson: string;
+  /** Step ids, in ascending order. */
+  readonly steps: readonly number[];
+  readonly sheets: readonly ClassRow[];
+}
+
+export function classTables(sheets: readonly AnswerSheet[]): readonly ClassTable[] {
+  const keyOf = ({ homework, lesson }: AnswerSheet) => homework ?? lesson;
+  return [...new Set(sheets.map(keyOf))].map((key) => {
+    const rows = classRows(sheets.filter((sheet) => keyOf(sheet) === key));
+    const steps = new Set(rows.flatMap((sheet) => sheet.steps.map(({ step }) => step)));
+    return { key, lesson: rows[0]?.lesson ?? key, steps: [...steps].sort((a, b) => a - b), sheets: rows };
+  });
+}
+
+/** `yes`, `no` with what was answered instead, or why there is no mark. */
+export function cellText({ steps }: AnswerSheet, step: number): string {
+  const own = steps.find((one) => one.step === step);
+  if (own === undefined) return '';
+  if (own.checked) return own.solved ? strings.markedRight : strings.markedWrong(own.given, own.checked.key);
+  if (own.question !== undefined) return strings.notChecked(own.solved ? strings.markedRight : strings.no(own.given));
+  if (own.solved) return 'yes';
+  if (own.unmarked !== undefined) return own.unmarked === 'skipped' ? strings.skipped : strings.lookedAhead(own.given);
+  return own.given === '' ? 'no' : strings.no(own.given);
+}
+
+/** One table for all lessons, so that it can be sorted and filtered. Each step id gets a column. */
+export function tablesToCsv(tables: readonly ClassTable[]): string {
+  const steps = [...new Set(tables.flatMap((table) => table.steps))].sort((a, b) => a - b);
+  const sheets = tables.flatMap((table) => table.sheets);
+  const hasNotes = sheets.some(({ note }) => note !== '');
+  const rows = sheets.map((sheet) => [
+    ...[sheet.lesson, sheet.learner],
+    ...steps.map((step) => cellText(sheet, step)),
+    sheet.steps.filter(({ solved }) => solved).length,
+    ...(hasNotes ? [sheet.note] : []),
+  ]);
+  return csvOf([
+    ['lesson', 'learner', ...steps.map((step) => strings.step(step)), 'solved', ...(hasNotes ? ['note'] : [])],
+    ...rows,
+  ]);
+}

@@ -1,0 +1,99 @@
+/** The answers that a teacher has collected, and the check of their homework. */
+
+import { create } from 'zustand';
+import { loadLessonTexts } from '#language';
+import * as strings from '#strings/lessons.ts';
+import { fail } from '../../../core/base/result.ts';
+import { readFile } from '../../../store/read-file.ts';
+import { MAX_LIST_BYTES } from '../../../teach/grade/class-list.ts';
+import { readSheets } from './answer-sheet.ts';
+import { type AnswerSheet, sheetKey } from './sheet-schema.ts';
+import { addSheets, areEntriesSaved, readEntries, writeEntries } from './stored-sheets.ts';
+
+interface Collected {
+  readonly sheets: readonly AnswerSheet[];
+  /** A message about the last import, or empty. */
+  readonly note: string;
+  /** How far the check of homework is, or empty. */
+  readonly checkNote: string;
+  readonly isSaved: boolean;
+  /** For Undo. */
+  readonly removed: readonly AnswerSheet[];
+}
+
+export const useCollected = create<Collected>(() => ({
+  sheets: [],
+  note: '',
+  checkNote: '',
+  isSaved: true,
+  removed: [],
+}));
+
+let checking = new AbortController();
+
+export async function collectFiles(files: readonly File[]): Promise<void> {
+  const texts = await Promise.all(
+    files.map((file) => (file.size > MAX_LIST_BYTES ? fail(strings.isTooLargeToRead(file.name)) : readFile(file))),
+  );
+  await collect(texts.map((text) => (text.ok ? text.value : '')).join('\n'));
+  const refused = texts.flatMap((text) => (text.ok ? [] : [`${text.error}.`]));
+  useCollected.setState(({ note }) => ({ note: [...refused, note].join(' ').trim() }));
+}
+
+export async function collect(text: string): Promise<void> {
+  const { sheets, damaged, newer } = await readSheets(text);
+  const links = sheets.length + damaged + newer;
+  const note = [
+    ...(links === 0 ? [strings.thereIsNoLink] : []),
+    ...(damaged > 0 ? [strings.damagedLinksOf(damaged, links)] : []),
+    ...(newer > 0 ? [strings.newerLinksOf(newer, links)] : []),
+  ].join(' ');
+  addSheets(sheets);
+  useCollected.setState({ note });
+  await resumeCollecting();
+}
+
+export function showCollected(): void {
+  useCollected.setState({ sheets: readEntries().map(({ sheet }) => sheet), isSaved: areEntriesSaved() });
+}
+
+/** Shows the stored sheets, and checks the homework that is not checked yet. It takes over from an earlier call. */
+export async function resumeCollecting(): Promise<void> {
+  checking.abort();
+  checking = new AbortController();
+  const { signal } = checking;
+  showCollected();
+  const waiting = readEntries().filter(({ sheet, isChecked }) => sheet.homework !== undefined && !isChecked);
+  let checkNote = '';
+  for (const [done, { sheet }] of waiting.entries()) {
+    useCollected.setState({ checkNote: strings.checkingHomework(done, waiting.length) });
+    // A topic's code may fail to load, which must not hold up the other sheets.
+    const marked = await markedAgain(sheet).catch(() => undefined);
+    if (signal.aborted) return;
+    if (marked === undefined) checkNote = strings.someHomeworkIsNotChecked;
+    else storeMarks(sheetKey(sheet), marked);
+  }
+  useCollected.setState({ checkNote });
+}
+
+function storeMarks(key: string, sheet: AnswerSheet): void {
+  writeEntries(readEntries().map((entry) => (sheetKey(entry.sheet) === key ? { sheet, isChecked: true } : entry)));
+  showCollected();
+}
+
+async function markedAgain(sheet: AnswerSheet): Promise<AnswerSheet> {
+  await loadLessonTexts();
+  return (await import('./homework-sheet.ts')).markAgain(sheet);
+}
+
+export function clearCollected(): void {
+  useCollected.setState({ note: '', removed: readEntries().map(({ sheet }) => sheet) });
+  writeEntries([]);
+  void resumeCollecting();
+}
+
+export async function undoClear(): Promise<void> {
+  addSheets(useCollected.getState().removed);
+  useCollected.setState({ removed: [] });
+  await resumeCollecting();
+}

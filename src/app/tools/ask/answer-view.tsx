@@ -1,0 +1,112 @@
+/** The progress of a search, and then its answer with the run or the states. */
+
+import { useLayoutEffect, useRef } from 'react';
+import * as strings from '#strings/explore.ts';
+import type { Pieces } from '../../../core/base/pieces.ts';
+import { goalWarning } from '../../../core/scenario/goal-warning.ts';
+import { parseText } from '../../../core/scenario/text.ts';
+import { runToEnd } from '../../../core/sim/engine/simulation.ts';
+import { loaded, protocolOf } from '../../../protocols/loading.ts';
+import { useTask } from '../../../scheduling/use-task.ts';
+import controls from '../../../views/ui/controls.module.css';
+import { InputWarning } from '../../../views/ui/input-warning.tsx';
+import { addressOpened } from '../../document/navigation/address.ts';
+import { session } from '../../document/session/session.ts';
+import { useExplore } from '../search-jobs/explore-run.ts';
+import { openState, useVerify } from '../search-jobs/verify-run.ts';
+import { type Answer, answerOf, looksForGoal, resultOf } from './answer.ts';
+import { CoverageView } from './coverage-view.tsx';
+import styles from './explore-dialog.module.css';
+import { ExploreResultView } from './explore-result.tsx';
+import { LevelBars } from './level-bars.tsx';
+import { type Question, scenarioToSearch } from './settings.ts';
+import { StateMap } from './state-map.tsx';
+import { tellResult } from './told-result.ts';
+
+interface AnswerProps {
+  readonly question: Question;
+  /** Called when a run of the answer has been opened. */
+  readonly onOpen: () => void;
+}
+
+const SEARCHING: Answer = { kind: 'searching', headline: strings.searching, details: [] };
+
+export function AnswerView({ question, onOpen }: AnswerProps) {
+  const random = useExplore();
+  const complete = useVerify();
+  const latest = resultOf(random, complete);
+  const computed = useTask(latest, tellResult);
+  // A run stays until a smaller one is told, so that no button vanishes under the pointer.
+  const result = latest && computed?.input;
+  const told = result && computed?.value;
+  const answer = answerOf(question, random, complete);
+  // A yes waits for what may qualify it.
+  const isUntold = answer.kind === 'yes' && (result === undefined || result.leavesModel);
+  const { kind, headline, details } = isUntold ? SEARCHING : answer;
+  const warning = useTask(question, warningOf);
+  // A puzzle needs the model of the complete search.
+  const offersPuzzle = question.kind === 'goal' && complete.phase !== 'failed';
+  const box = useRef<HTMLDivElement>(null);
+  // The answer is below the form, often out of view.
+  useLayoutEffect(() => {
+    box.current?.scrollIntoView({ block: kind === 'searching' ? 'nearest' : 'start' });
+  }, [kind]);
+  // Beside a run of the random search, the states of some budget would say nothing.
+  const states = kind !== 'searching' && random.result === undefined && <States question={question} onOpen={onOpen} />;
+  return (
+    <>
+      <div ref={box} className={styles.verdict} data-kind={kind}>
+        <p role="status">
+          <strong>{kind === 'yes' && told?.loopholes.length ? strings.yesBut : headline}</strong> {details.join(' ')}
+        </p>
+        {result === undefined && warning?.input === question && <InputWarning text={warning.value} />}
+        {kind === 'searching' && (
+          <>
+            {random.phase === 'searching' && (
+              <progress className={styles.bar} value={random.spent} aria-label={strings.timeUsed} />
+            )}
+            <p className={`${controls.row} ${controls.hint}`}>
+              {random.phase === 'searching' && <span>{strings.runsSoFar(random.done)}</span>}
+              {complete.phase === 'running' && <span>{strings.statesStepsDeep(complete.states, complete.depth)}</span>}
+            </p>
+          </>
+        )}
+      </div>
+      {latest === undefined && states}
+      {result !== undefined && told !== undefined && (
+        <ExploreResultView result={result} told={told} question={question} offersPuzzle={offersPuzzle} onOpen={onOpen}>
+          {states}
+        </ExploreResultView>
+      )}
+    </>
+  );
+}
+
+function warningOf(question: Question): Pieces<string | undefined> {
+  return goalWarning(scenarioToSearch(question), question.protocol);
+}
+
+/** What was checked, and a map of the states if they are few. Otherwise a histogram by depth, unless a run was found. */
+function States({ question, onOpen }: AnswerProps) {
+  const { graph, report } = useVerify();
+  if (report === undefined) return null;
+  const { protocol, scenario } = question;
+  const open = (state: number) =>
+    openState(state, (text, at) => {
+      const parsed = parseText(text, loaded);
+      const of = parsed.ok ? protocolOf(parsed.value) : undefined;
+      if (!parsed.ok || of === undefined) return;
+      session.show(runToEnd({ ...parsed.value, title: scenario.title }, of), at);
+      addressOpened();
+      onOpen();
+    });
+  const isGoal = looksForGoal(question);
+  const hasBars = graph === undefined && report.levels.length > 1 && report.answer !== 'found';
+  return (
+    <>
+      <CoverageView report={report} protocol={protocol} isGoal={isGoal} />
+      {graph !== undefined && <StateMap graph={graph} protocol={protocol} isGoal={isGoal} onOpen={open} />}
+      {hasBars && <LevelBars levels={report.levels} />}
+    </>
+  );
+}

@@ -1,0 +1,160 @@
+/** Puts the states of the random and the complete search into one answer. */
+
+import * as strings from '#strings/explore.ts';
+import { budgetOf, shortageOf } from '../../../analysis/verify/budget-words.ts';
+import type { BudgetReport } from '../../../analysis/verify/growing.ts';
+import { situationNamed } from '../../../analysis/verify/never.ts';
+import { unseenNote, wrongValueNote } from '../../../analysis/verify/unseen-note.ts';
+import { joined } from '../../../core/base/words.ts';
+import { GOAL } from '../../../core/sim/goal/goal.ts';
+import { withGoal } from '../../../core/sim/goal/goal-situation.ts';
+import { heightOf, needOf, partsOf } from '../../../core/sim/goal/parts.ts';
+import type { ExploreState } from '../search-jobs/explore-run.ts';
+import type { ExploreResult } from '../search-jobs/explore-worker.ts';
+import type { VerifyState } from '../search-jobs/verify-run.ts';
+import { changedOptions, type Question, scenarioToSearch, targetsIn } from './settings.ts';
+
+export interface Answer {
+  /** `yes`: a goal or situation is reached. `outside`: the run leaves the timing model. Only a complete search gives `never`. */
+  readonly kind: 'searching' | 'yes' | 'violated' | 'outside' | 'never' | 'not-found' | 'failed';
+  readonly headline: string;
+  readonly details: readonly string[];
+}
+
+/** So many terms or ballots above the initial state take all the timeouts of a budget. */
+const HIGH = 4;
+
+export function answerOf(question: Question, random: ExploreState, complete: VerifyState): Answer {
+  const { settings } = question;
+  const { report } = complete;
+  const isWanted = looksForGoal(question);
+  const proof = report?.answer === 'never' ? report : undefined;
+  const result = resultOf(random, complete);
+  if (result?.leavesModel)
+    return answer('outside', isWanted ? strings.yesOutsideTheModel : strings.violatedOutsideTheModel, [
+      strings.runIgnoresTheBound,
+      random.phase === 'searching' ? strings.searchingWithinTheModel : undefined,
+      ...assumptionsOf(question),
+    ]);
+  if (result !== undefined) {
+    const details = [
+      result === complete.result ? report && strings.theShortestRun(budgetOf(report)) : howShort(random),
+    ];
+    if (isWanted) return answer('yes', strings.yes, [...details, ...assumptionsOf(question), orderNote(question)]);
+    return answer('violated', strings.aClaimIsViolated, details);
+  }
+  if (random.phase === 'searching' || complete.phase === 'running') {
+    // A wrong word need not wait for the end.
+    const unseen = report?.coverage.unseen;
+    const warning = unseen?.reason === 'unknown' ? unseenNote(unseen) : undefined;
+    return answer('searching', strings.searching, [proof && strings.neverSoFar(budgetOf(proof)), warning]);
+  }
+  if (random.phase === 'failed') return answer('failed', strings.itDidNotWork(random.message), []);
+  const refusal = complete.phase === 'failed' ? strings.notEveryOrder(complete.message) : undefined;
+  if (refusal !== undefined && settings.isExact) return answer('failed', refusal, []);
+  if (proof !== undefined)
+    return answer('never', neverHeadline(isWanted, proof, complete), [
+      ...whatWasTried(question, proof),
+      strings.withMoreItMayHappen,
+      random.done > 0 ? strings.randomRunsFoundNothing(random.done) : undefined,
+      refusal,
+    ]);
+  const runs = random.phase === 'cancelled' ? strings.stoppedAfterRuns : strings.notInRandomRuns;
+  return answer('not-found', strings.notFound, [
+    settings.isExact ? undefined : runs(random.done),
+    ...(refusal === undefined ? whyNoProof(question, complete) : [refusal, strings.searchLonger]),
+  ]);
+}
+
+/** The run to show. A shortest one is best, unless it leaves the scenario's model. */
+export function resultOf(random: ExploreState, { result }: VerifyState): ExploreResult | undefined {
+  return result?.leavesModel ? (random.result ?? result) : (result ?? random.result);
+}
+
+function neverHeadline(isWanted: boolean, proof: BudgetReport, { phase, ranOutOf }: VerifyState): string {
+  const end = phase === 'stopped' ? strings.stoppedBeforeMore : shortageOf(ranOutOf);
+  return joined([(isWanted ? strings.notWith : strings.noViolationWith)(budgetOf(proof)), end]);
+}
+
+/** A situation counts as a goal: reaching it is good news. */
+export function looksForGoal(question: Question): boolean {
+  return targetsIn(question)[0]?.kind === 'situation';
+}
+
+function answer(kind: Answer['kind'], headline: string, details: readonly (string | undefined)[]): Answer {
+  return { kind, headline, details: details.filter((detail) => detail !== undefined) };
+}
+
+function howShort({ phase, attempts }: ExploreState): string | undefined {
+  if (phase === 'shrinking') return strings.removingFaults(attempts);
+  return phase === 'found' ? strings.nothingCanBeRemoved : undefined;
+}
+
+/** With what to do next. */
+function whyNoProof(
+  question: Question,
+  { report, states, depth, ranOutOf }: VerifyState,
+): readonly (string | undefined)[] {
+  if (report?.answer === 'vacuous') return [...whatWasTried(question, report), shortageOf(ranOutOf)];
+  if (report?.answer === 'found') return [strings.onlyWithEarlyTimeouts];
+  if (report?.answer === 'unchecked') return [strings.noClaimChecked(report.states)];
+  if (report?.answer === 'idle') return [strings.nothingCanHappen, strings.allowMore];
+  const unseen = report?.coverage.unseen;
+  return [strings.notComplete(depth, states), unseen ? wrongValueNote(unseen) : adviceFor(question)];
+}
+
+function whatWasTried(question: Question, report: BudgetReport): readonly string[] {
+  const { processes, operations } = question.settings;
+  const { unseen } = report.coverage;
+  return [
+    strings.everyOrderWasTried(
+      strings.countProcesses(processes),
+      strings.countOperations(operations),
+      budgetOf(report),
+    ),
+    ...(operations > 1 && actorsIn(question).clients === 1 ? [strings.oneClient] : []),
+    ...assumptionsOf(question),
+    ...(unseen === undefined ? [] : [unseenNote(unseen)]),
+  ];
+}
+
+function adviceFor(question: Question): string {
+  if (question.kind !== 'goal') return strings.chooseFewer;
+  const scenario = scenarioToSearch(question);
+  const goal = situationNamed(withGoal(scenario, question.protocol), GOAL)?.goal;
+  // The highest number in the initial state, where a log is a text such as `1,1,2`.
+  const start = Math.max(0, ...(JSON.stringify(Object.values(scenario.initial)).match(/\d+/g) ?? []).map(Number));
+  const isHigh = goal !== undefined && heightOf(partsOf(needOf(goal.condition))) >= start + HIGH;
+  return isHigh ? `${strings.askForTheOrder} ${strings.startNearer}` : strings.startNearer;
+}
+
+/** A question often means the order in which its operations are written. */
+function orderNote(question: Question): string | undefined {
+  const { clients, others } = actorsIn(question);
+  return clients + others > 1 ? strings.timesAreNotKept : undefined;
+}
+
+/** How many clients have operations, and how many other processes are told to act. */
+function actorsIn(question: Question): { readonly clients: number; readonly others: number } {
+  const { workload, faults } = scenarioToSearch(question);
+  return {
+    clients: new Set(workload.map(({ client }) => client)).size,
+    others: new Set(faults.flatMap((fault) => (fault.kind === 'trigger' ? [fault.process] : []))).size,
+  };
+}
+
+/** How the searched algorithm and its start differ from the usual ones. */
+function assumptionsOf(question: Question): readonly string[] {
+  const { protocol } = question;
+  const scenario = scenarioToSearch(question);
+  const options = changedOptions(scenario, protocol);
+  const flaws = protocol.flaws.filter(({ id }) => scenario.flaws.includes(id));
+  const started = Object.keys(scenario.initial);
+  const rules = Object.keys(scenario.rules ?? {});
+  return [
+    ...(started.length === 0 ? [] : [strings.withInitialState(started)]),
+    ...(options === '' ? [] : [strings.withOptions(options)]),
+    ...flaws.map(({ title }) => strings.withFlaw(title.replace(/[.。]$/, ''))),
+    ...(rules.length === 0 ? [] : [strings.withChangedRules(rules)]),
+  ];
+}

@@ -1,0 +1,96 @@
+/** The goal of a question, its start state, and the topic's questions to choose from. */
+
+import { type ReactNode, useEffect, useLayoutEffect, useRef, useState } from 'react';
+import * as strings from '#strings/explore.ts';
+import { initialState } from '#strings/goal.ts';
+import { parseText } from '../../../core/scenario/text.ts';
+import type { Scenario } from '../../../core/sim/scenario.ts';
+import { loadFor } from '../../../protocols/load-for.ts';
+import { loaded, protocolOf } from '../../../protocols/loading.ts';
+import { questionsOf } from '../../../protocols/questions.ts';
+import controls from '../../../views/ui/controls.module.css';
+import { English } from '../../../views/ui/english-only.tsx';
+import { GoalEditor } from '../goals/goal-editor.tsx';
+import { StartEditor } from '../goals/start-editor.tsx';
+import styles from './explore-dialog.module.css';
+import { keepUnfinishedGoal, questionOf, setDraft } from './question.ts';
+import { type Question, resized } from './settings.ts';
+
+/** `children` stand above the cards, which can fill the screen. */
+export function GoalFields({ question, children }: { readonly question: Question; readonly children: ReactNode }) {
+  const { protocol, settings } = question;
+  const scenario = resized(question.scenario, protocol, settings.processes);
+  const started = Object.keys(scenario.initial);
+  const [showsStart, setShowsStart] = useState(false);
+  const box = useRef<HTMLDivElement>(null);
+  // The editor reports only goals that are valid. One that is half written must survive the dialog too.
+  useLayoutEffect(() => {
+    const field = box.current?.querySelector('textarea');
+    return () => keepUnfinishedGoal(field?.value ?? '');
+  }, []);
+  // The title was the question in words, and does not fit another goal or start.
+  const edit = (next: Scenario) => {
+    const isSameQuestion = next.goal === scenario.goal && next.initial === scenario.initial;
+    setDraft({ ...question, scenario: isSameQuestion ? next : { ...next, title: '' } });
+  };
+  return (
+    <>
+      <TopicQuestions question={question} />
+      {children}
+      {scenario.title !== '' && (
+        <h3 className={styles.title}>
+          <English>{scenario.title}</English>
+        </h3>
+      )}
+      <div ref={box}>
+        <GoalEditor scenario={scenario} protocol={protocol} onChange={edit} />
+      </div>
+      <details className={styles.fold} open={showsStart} onToggle={(event) => setShowsStart(event.currentTarget.open)}>
+        <summary>
+          {initialState} <span className={controls.hint}>{started.join(', ')}</span>
+        </summary>
+        {showsStart && <StartEditor scenario={scenario} protocol={protocol} onChange={edit} />}
+      </details>
+    </>
+  );
+}
+
+function TopicQuestions({ question }: { readonly question: Question }) {
+  const { id } = question.protocol;
+  const [questions, setQuestions] = useState<readonly Question[]>([]);
+  // A reader who has a goal needs no examples.
+  const [isOpen, setOpen] = useState(question.scenario.goal === undefined);
+  // The dialog works without them.
+  useEffect(() => void loadQuestions(id).then(setQuestions, () => {}), [id]);
+  if (questions.length === 0) return null;
+  return (
+    <details className={styles.fold} open={isOpen} onToggle={(event) => setOpen(event.currentTarget.open)}>
+      <summary>{strings.questionsToTry(questions.length)}</summary>
+      <ul className={styles.span}>
+        {questions.map((one) => (
+          <li key={one.scenario.title}>
+            <button
+              type="button"
+              lang="en"
+              className={`${styles.event} ${styles.question}`}
+              aria-current={one.scenario.title === question.scenario.title}
+              onClick={() => setDraft(one)}
+            >
+              {one.scenario.title}
+            </button>
+          </li>
+        ))}
+      </ul>
+    </details>
+  );
+}
+
+async function loadQuestions(protocolId: string): Promise<readonly Question[]> {
+  const texts = questionsOf(protocolId).map(({ text }) => text);
+  await loadFor(...texts);
+  return texts.flatMap((text) => {
+    const parsed = parseText(text, loaded);
+    const protocol = parsed.ok ? protocolOf(parsed.value) : undefined;
+    return parsed.ok && protocol !== undefined ? [questionOf('goal', parsed.value, protocol)] : [];
+  });
+}

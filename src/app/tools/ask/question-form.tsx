@@ -1,0 +1,296 @@
+/** The fields of a question. Those that most users need are in view, and the rest is under "More options". */
+
+import { useState } from 'react';
+import * as strings from '#strings/explore.ts';
+import { aimedSpace, allowanceOf, possibleKinds } from '../../../analysis/explore/space.ts';
+import { safetyClaimsOf, targetsOf } from '../../../analysis/explore/target.ts';
+import controls from '../../../views/ui/controls.module.css';
+import { NumberField } from '../../base/controls/number-field.tsx';
+import { OptionFields } from '../scenario/options-editor.tsx';
+import styles from './explore-dialog.module.css';
+import { GoalFields } from './goal-fields.tsx';
+import { setDraft } from './question.ts';
+import {
+  changedOptions,
+  claimFor,
+  claimsAboutTheEnd,
+  MAX_BUDGET,
+  maxOperations,
+  operationsOf,
+  type Question,
+  resized,
+  type Settings,
+} from './settings.ts';
+
+const MAX_SECONDS = 3600;
+const BUDGET = [0, MAX_BUDGET] as const;
+
+const GROUPS = [
+  { of: 'claim', label: strings.aClaimThatBreaks },
+  { of: 'situation', label: strings.aSituation },
+] as const;
+
+interface FieldProps {
+  readonly question: Question;
+}
+
+function change(question: Question, settings: Partial<Settings>): void {
+  const { scenario } = question;
+  // The title is the question in words, and may name the number of processes.
+  const isResized = (settings.processes ?? scenario.processes.length) !== scenario.processes.length;
+  setDraft({
+    ...question,
+    scenario: isResized ? { ...scenario, title: '' } : scenario,
+    settings: { ...question.settings, ...settings },
+  });
+}
+
+export function QuestionForm({ question }: FieldProps) {
+  const { kind, settings } = question;
+  // An option that changes the question is not hidden.
+  const [hasOptions] = useState(settings.isExact || (kind === 'goal' && settings.flaw !== undefined));
+  return (
+    <div className={styles.form}>
+      {kind === 'goal' ? (
+        <GoalFields question={question}>
+          <Sizes question={question} />
+          {!settings.isExact && <FaultChoice question={question} />}
+          <Options question={question} />
+        </GoalFields>
+      ) : (
+        <>
+          <RuleField question={question} />
+          <TargetField question={question} />
+          <Sizes question={question} />
+        </>
+      )}
+      <details className={styles.fold} open={hasOptions}>
+        <summary>{strings.moreOptions}</summary>
+        <MoreOptions question={question} />
+      </details>
+    </div>
+  );
+}
+
+function Options({ question }: FieldProps) {
+  const { protocol, settings } = question;
+  const scenario = resized(question.scenario, protocol, settings.processes);
+  if (protocol.options.length === 0) return null;
+  return (
+    <details className={styles.fold}>
+      <summary>
+        {strings.optionsOfTheProtocol} <span className={controls.hint}>{changedOptions(scenario, protocol)}</span>
+      </summary>
+      <div className={styles.form}>
+        <OptionFields
+          scenario={scenario}
+          protocol={protocol}
+          // The title is the question in words, and may name an option.
+          onEdit={(edit) => setDraft({ ...question, scenario: { ...edit(scenario), title: '' } })}
+        />
+      </div>
+    </details>
+  );
+}
+
+/** The usual choices among the kinds of fault. */
+function FaultChoice({ question }: FieldProps) {
+  const { scenario, protocol, settings } = question;
+  const choices: readonly { readonly title: string; readonly kinds: Settings['kinds'] }[] = [
+    { title: strings.anyFaults, kinds: aimedSpace(scenario, protocol).kinds },
+    { title: strings.onlyCrashes, kinds: ['crash'] },
+    { title: strings.noFaults, kinds: [] },
+  ];
+  const chosen = choices.findIndex(({ kinds }) => kinds.join() === settings.kinds.join());
+  return (
+    <div className={controls.row}>
+      <label className={controls.row}>
+        <span className={controls.label}>{strings.faults}</span>
+        <select
+          className={controls.field}
+          value={chosen}
+          onChange={({ target }) => change(question, { kinds: choices[Number(target.value)]?.kinds ?? settings.kinds })}
+        >
+          {choices.map(({ title }, index) => (
+            <option key={title} value={index}>
+              {title}
+            </option>
+          ))}
+          {chosen < 0 && <option value={chosen}>{strings.chosenFaults}</option>}
+        </select>
+      </label>
+      <span className={controls.hint}>
+        {allowanceOf(settings).isTimely ? strings.timersKeepTheirLengths : strings.timeoutsNeedNoFailure}
+      </span>
+    </div>
+  );
+}
+
+function Sizes({ question }: FieldProps) {
+  const { kind, scenario, protocol, settings } = question;
+  const given = operationsOf(scenario);
+  const most = maxOperations(scenario, protocol);
+  return (
+    <>
+      <div className={controls.row}>
+        <Count question={question} name="processes" label={strings.processes} range={protocol.limits.processes} />
+        {most > 0 && <Count question={question} name="operations" label={strings.operations} range={[0, most]} />}
+        <NumberField
+          label={strings.forLabel}
+          value={settings.seconds}
+          min={1}
+          max={MAX_SECONDS}
+          unit="s"
+          width={56}
+          onSettle={(seconds) => change(question, { seconds })}
+        />
+      </div>
+      {most > 0 && (
+        <p className={controls.hint}>
+          {most > given ? strings.operationsAdded : strings.operationsTaken}{' '}
+          {kind === 'failure' && settings.operations < given && !settings.isExact && strings.randomRunsUseAll}
+        </p>
+      )}
+    </>
+  );
+}
+
+function MoreOptions({ question }: FieldProps) {
+  const { kind, scenario, protocol, settings } = question;
+  const hasEnd = settings.claim === '' && claimsAboutTheEnd(protocol).length > 0;
+  return (
+    <div className={styles.form}>
+      {kind === 'goal' && <RuleField question={question} />}
+      {hasEnd && <Check question={question} name="atEnd" label={strings.alsoAtEnd} />}
+      <Check question={question} name="isExact" label={strings.exactBudget} />
+      {settings.isExact ? (
+        <div className={controls.row}>
+          <Count question={question} name="timeouts" label={strings.timeouts} range={BUDGET} />
+          <Count question={question} name="crashes" label={strings.crashes} range={BUDGET} />
+          <Count question={question} name="duplicates" label={strings.duplicates} range={BUDGET} />
+          {(scenario.code !== undefined || scenario.network.fifo) && (
+            <Count question={question} name="losses" label={strings.losses} range={BUDGET} />
+          )}
+        </div>
+      ) : (
+        <FaultFields question={question} />
+      )}
+    </div>
+  );
+}
+
+function FaultFields({ question }: FieldProps) {
+  const { scenario, protocol, settings } = question;
+  const possible = possibleKinds(scenario, protocol);
+  const most = aimedSpace(scenario, protocol).faults;
+  return (
+    <fieldset className={`${controls.row} ${styles.faults}`}>
+      <legend>{strings.faultsThatMayBeAdded}</legend>
+      {possible.map((kind) => (
+        <label key={kind} className={styles.check}>
+          <input
+            type="checkbox"
+            checked={settings.kinds.includes(kind)}
+            onChange={({ target: { checked } }) =>
+              change(question, {
+                kinds: possible.filter((one) => (one === kind ? checked : settings.kinds.includes(one))),
+              })
+            }
+          />
+          {kind}
+        </label>
+      ))}
+      <Check question={question} name="delays" label={strings.delaysOfTheNetwork} />
+      <Count question={question} name="faults" label={strings.faultsAtMost} range={[0, most]} />
+    </fieldset>
+  );
+}
+
+/** Renders nothing if the protocol has no flaws. */
+function RuleField({ question }: FieldProps) {
+  const { kind, scenario, protocol, settings } = question;
+  if (protocol.flaws.length === 0) return null;
+  const leaveOut = (id: string) => {
+    const flaw = protocol.flaws.find((one) => one.id === id);
+    change(question, { flaw, claim: kind === 'goal' ? settings.claim : claimFor(flaw, settings.claim, protocol) });
+  };
+  const isChanged = scenario.flaws.length > 0 || scenario.rules !== undefined;
+  return (
+    <label className={styles.wide}>
+      {strings.leaveOutARule}
+      <select
+        className={controls.field}
+        value={settings.flaw?.id ?? ''}
+        onChange={(event) => leaveOut(event.target.value)}
+      >
+        <option value="">{isChanged ? strings.noneButThoseOfThis : strings.noneACorrectAlgorithm}</option>
+        {protocol.flaws.map(({ id, title }) => (
+          <option key={id} value={id}>
+            {title}
+          </option>
+        ))}
+      </select>
+    </label>
+  );
+}
+
+function TargetField({ question }: FieldProps) {
+  const { protocol, settings } = question;
+  return (
+    <label className={styles.wide}>
+      {strings.lookFor}
+      <select
+        className={controls.field}
+        value={settings.claim}
+        onChange={(event) => change(question, { claim: event.target.value })}
+      >
+        {safetyClaimsOf(protocol).length > 0 && <option value="">{strings.anySafetyClaim}</option>}
+        {GROUPS.map(({ of, label }) => (
+          <optgroup key={of} label={label}>
+            {targetsOf(protocol)
+              .filter(({ kind }) => kind === of)
+              .map(({ id, title }) => (
+                <option key={id} value={id}>
+                  {title}
+                </option>
+              ))}
+          </optgroup>
+        ))}
+      </select>
+    </label>
+  );
+}
+
+interface SettingProps<Value> extends FieldProps {
+  /** A setting of this type. */
+  readonly name: { [Name in keyof Settings]: Settings[Name] extends Value ? Name : never }[keyof Settings];
+  readonly label: string;
+}
+
+function Count(props: SettingProps<number> & { readonly range: readonly [min: number, max: number] }) {
+  const { question, name, label, range } = props;
+  return (
+    <NumberField
+      label={label}
+      value={question.settings[name]}
+      min={range[0]}
+      max={range[1]}
+      width={48}
+      decimals={0}
+      onSettle={(value) => change(question, { [name]: value })}
+    />
+  );
+}
+
+function Check({ question, name, label }: SettingProps<boolean>) {
+  return (
+    <label className={styles.check}>
+      <input
+        type="checkbox"
+        checked={question.settings[name]}
+        onChange={(event) => change(question, { [name]: event.target.checked })}
+      />
+      {label}
+    </label>
+  );
+}

@@ -1,0 +1,49 @@
+/** Opens a goal that can be reached as a puzzle. */
+
+import { useState } from 'react';
+import * as strings from '#strings/explore.ts';
+import { begin, type Simulation } from '../../../core/sim/engine/simulation.ts';
+import { asPuzzle } from '../../../teach/puzzle/as-puzzle.ts';
+import controls from '../../../views/ui/controls.module.css';
+import { addressOpened } from '../../document/navigation/address.ts';
+import { session } from '../../document/session/session.ts';
+import { showView } from '../../document/session/ui.ts';
+import { failureText } from '../search-jobs/explore-run.ts';
+import { budgetUsedBy, type Question, scenarioToPlay } from './settings.ts';
+
+interface TryByHandProps {
+  readonly question: Question;
+  /** The run that reaches the goal, and when it does. */
+  readonly run: Simulation;
+  readonly at: number;
+  readonly onOpen: () => void;
+}
+
+export function TryByHand({ question, run, at, onOpen }: TryByHandProps) {
+  const [problem, setProblem] = useState<string>();
+  const open = async () => {
+    const puzzle = await asPuzzle(scenarioToPlay(question, run.scenario), budgetUsedBy(run, at));
+    if (!puzzle.ok) return setProblem(puzzle.error);
+    session.show(begin(puzzle.value.start, puzzle.value.protocol), 0);
+    showView('hand');
+    showView('scene');
+    addressOpened();
+    onOpen();
+  };
+  return (
+    <>
+      <button
+        type="button"
+        className={controls.button}
+        onClick={() => open().catch((error) => setProblem(failureText(error)))}
+      >
+        {strings.tryByHand}
+      </button>
+      {problem !== undefined && (
+        <span role="alert" lang="en" className={controls.error}>
+          {problem}
+        </span>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,59 @@
+/** The Hint button: shows the next move of a shortest solution from the current position. */
+import { useState } from 'react';
+import * as strings from '#strings/puzzles.ts';
+import type { Move } from '../../../core/hand/offers.ts';
+import { type Simulation, worldAt } from '../../../core/sim/engine/simulation.ts';
+import { keyOf } from '../../../teach/puzzle/moves.ts';
+import type { Puzzle } from '../../../teach/puzzle/puzzle.ts';
+import controls from '../../../views/ui/controls.module.css';
+import { offerWords } from './move-words.ts';
+import { offersAt } from './offers-at.ts';
+import styles from './puzzle.module.css';
+import { findSolution, lineOf, type SolutionState, useSolution } from './solutions.ts';
+import { makeMove } from './take-over.ts';
+
+interface HintProps {
+  readonly simulation: Simulation;
+  readonly cursor: number;
+  readonly puzzle: Puzzle;
+  readonly made: readonly Move[];
+}
+
+export function Hint({ simulation, cursor, puzzle, made }: HintProps) {
+  const [asked, setAsked] = useState<{ readonly puzzle: Puzzle; readonly line: string }>();
+  const solution = useSolution(puzzle, made);
+  const hint = asked?.puzzle === puzzle && asked.line === lineOf(made) ? solution : undefined;
+  const offers = offersAt(simulation, worldAt(simulation, cursor));
+  const move = hint?.kind === 'found' ? hint.moves[0] : undefined;
+  const offer = move && offers.find(({ moves }) => moves.map(keyOf).includes(keyOf(move)));
+  const words = offer && offerWords(simulation, offer, move);
+  const press = () => {
+    if (move !== undefined && words !== undefined) return makeMove(move, words);
+    setAsked({ puzzle, line: lineOf(made) });
+    void findSolution(puzzle, made);
+  };
+  if (offers.length === 0) return null;
+  return (
+    <div className={styles.hint}>
+      <button type="button" className={controls.button} onClick={press}>
+        {words === undefined ? strings.hint : strings.makeThisMove}
+      </button>
+      <p role="status">{hint && hintText(hint, words ?? '')}</p>
+    </div>
+  );
+}
+
+function hintText(hint: SolutionState, move: string): string {
+  switch (hint.kind) {
+    case 'searching':
+      return strings.searching;
+    case 'found':
+      return strings.nextMove(move, hint.moves.length);
+    case 'none':
+      return strings.noneIsLeft;
+    case 'unknown':
+      return strings.couldNotTell(hint.depth);
+    case 'failed':
+      return hint.message;
+  }
+}

@@ -1,0 +1,20 @@
+/** The move sequences tried in the current run. A scenario, and so a link, contains only the current one. */
+
+import { create } from 'zustand';
+import { withLine } from '../../../core/hand/branches.ts';
+import type { Scenario } from '../../../core/sim/scenario.ts';
+import { isSameScenario } from '../../../core/sim/staging/written.ts';
+import type { Session } from '../../../store/session.ts';
+import { subscribeToWorkbench, workbenchState } from '../../document/open/borrowed-session.ts';
+
+export const useLines = create<{ readonly lines: readonly Scenario[] }>(() => ({ lines: [] }));
+
+function remember({ simulation: { scenario }, opening, dragBase }: Session, before?: Session): void {
+  if (isSameScenario(scenario, before?.simulation.scenario) || dragBase !== undefined) return;
+  const isSameRun = opening === before?.opening && scenario.protocol === before.simulation.scenario.protocol;
+  const known = isSameRun ? useLines.getState().lines : [];
+  useLines.setState({ lines: scenario.faults.some(({ kind }) => kind === 'hold') ? withLine(known, scenario) : known });
+}
+
+remember(workbenchState());
+subscribeToWorkbench(remember);

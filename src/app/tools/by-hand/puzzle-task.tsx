@@ -1,0 +1,26 @@
+/** A puzzle's goal and Play button, shown beside its code. */
+import * as strings from '#strings/puzzles.ts';
+import { holdAt, takeOver } from '../../../core/hand/play.ts';
+import controls from '../../../views/ui/controls.module.css';
+import { session } from '../../document/session/session.ts';
+import { showView } from '../../document/session/ui.ts';
+import styles from './puzzle.module.css';
+import { playTo } from './take-over.ts';
+
+export function PuzzleTask({ goal }: { readonly goal: string }) {
+  return (
+    <section className={`${styles.hint} ${styles.task}`} aria-label={strings.goal}>
+      <button type="button" className={`${controls.button} ${controls.primary}`} onClick={play}>
+        {strings.play}
+      </button>
+      <p>{goal}</p>
+    </section>
+  );
+}
+
+function play(): void {
+  if (holdAt(session.getState().simulation.scenario, 0) === undefined)
+    playTo((scenario) => takeOver(scenario, 0), 0, strings.play);
+  showView('hand');
+  showView('scene');
+}

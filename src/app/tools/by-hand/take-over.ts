@@ -1,0 +1,83 @@
+/** Playing by hand: holds the run at the playhead, makes moves, and lets it run again. */
+import * as strings from '#strings/workbench.ts';
+import { type Move, withMove } from '../../../core/hand/offers.ts';
+import { holdAt, lastMoveAt, movesIn, STEP, takeOver as withHold, withRoomForMove } from '../../../core/hand/play.ts';
+import { worldAt } from '../../../core/sim/engine/simulation.ts';
+import type { TrueTime } from '../../../core/sim/scenario.ts';
+import { dueOf, isSameScenario } from '../../../core/sim/staging/written.ts';
+import { taskOf } from '../../../protocols/loading.ts';
+import { momentAfter } from '../../../store/edit-moment.ts';
+import type { Edit } from '../../../store/edits.ts';
+import { session } from '../../document/session/session.ts';
+import { showView } from '../../document/session/ui.ts';
+
+export function takeOverOrLetRun(): void {
+  const { simulation, cursor } = session.getState();
+  if (holdAt(simulation.scenario, cursor) === undefined) takeOver();
+  else letItRun();
+}
+
+function takeOver(): void {
+  session.play(false);
+  const { simulation, cursor } = session.getState();
+  const { scenario } = simulation;
+  // Only the moves in a puzzle's first hold count, so the player returns there.
+  const game = taskOf(scenario)?.puzzle === undefined ? undefined : holdAt(scenario, 0);
+  const at = game === undefined ? momentAfter(simulation, cursor) : (movesIn(scenario, game).at(-1)?.at ?? 0);
+  if (game === undefined) {
+    session.edit((now) => withHold(now, at), strings.takeOver);
+    if (isSameScenario(session.getState().simulation.scenario, scenario)) return;
+    // The change is in view, and a notice would cover the cards.
+    session.setState({ notice: undefined });
+  }
+  showView('hand');
+  showView('scene');
+  goTo(at);
+}
+
+/** Ends the hold at the playhead. Later moves remain as a branch of the move tree. */
+function letItRun(): void {
+  const { simulation, cursor } = session.getState();
+  const { scenario } = simulation;
+  const hold = holdAt(scenario, cursor);
+  if (hold === undefined) return;
+  const last = lastMoveAt(scenario, cursor);
+  if (hold.until !== last + STEP) session.edit((now) => withRoomForMove(now, last, last), strings.letItRun);
+  session.seek(last + STEP);
+  session.play(true);
+}
+
+export function makeMove(move: Move, label: string): void {
+  const { simulation, cursor } = session.getState();
+  const { scenario, at } = withMove(simulation, worldAt(simulation, cursor), move);
+  playTo(() => scenario, at, label);
+}
+
+/** The move is in view, so only a refusal needs a notice. */
+export function playTo(edit: Edit, at: TrueTime, label: string): void {
+  const before = session.getState().simulation.scenario;
+  session.play(false);
+  session.edit(edit, label);
+  if (isSameScenario(session.getState().simulation.scenario, before)) return;
+  session.setState({ notice: undefined, selection: undefined });
+  goTo(at);
+}
+
+/** The timeline's window is at least this many moves wide. */
+const MOVES_IN_VIEW = 12;
+
+/** Puts the playhead on a move, with all moves in view. */
+export function goTo(at: TrueTime): void {
+  session.play(false);
+  session.seek(at);
+  const { scenario } = session.getState().simulation;
+  // The next move must see what this one has set off.
+  if ([...scenario.faults, ...scenario.workload].some((line) => line.staged?.cue && dueOf(line) === at + 1))
+    session.seek(at + 1);
+  const hold = holdAt(scenario, at);
+  if (hold === undefined) return;
+  const length = Math.max((movesIn(scenario, hold).at(-1)?.at ?? at) - hold.at, MOVES_IN_VIEW * STEP);
+  const from = Math.max(hold.at - length / 5, 0);
+  session.showTrueTime(true);
+  session.setWindow({ from, to: Math.min(hold.at + length * 1.2, scenario.duration) });
+}

@@ -1,0 +1,191 @@
+/** The task panel beside the code: the goal, the result of the last check, and the Hand in menu. */
+
+import { ChevronDown } from 'lucide-react';
+import { DropdownMenu } from 'radix-ui';
+import { useEffect } from 'react';
+import { useStore } from 'zustand';
+import * as strings from '#strings/code.ts';
+import { asSentence, listOf } from '../../../core/base/words.ts';
+import { encodeSealedLink, fitsInLink } from '../../../core/scenario/link.ts';
+import { printText } from '../../../core/scenario/print.ts';
+import { isSameScenario } from '../../../core/sim/staging/written.ts';
+import { type SetTask, taskOf } from '../../../protocols/loading.ts';
+import type { Mark } from '../../../teach/grade/mark-answer.ts';
+import controls from '../../../views/ui/controls.module.css';
+import { English } from '../../../views/ui/english-only.tsx';
+import { copyText } from '../../base/browser/clipboard.ts';
+import { save } from '../../base/browser/download.ts';
+import { pageAddress } from '../../base/browser/page-address.ts';
+import menu from '../../base/controls/menu.module.css';
+import { Menu } from '../../base/controls/menu.tsx';
+import { MenuButton, type MenuProps } from '../../base/controls/menu-button.tsx';
+import { EXERCISES, hasTitle, nextOnLadder } from '../../document/catalog/exercises/exercises.ts';
+import { openBuiltIn } from '../../document/navigation/open-text.ts';
+import { session, useSession } from '../../document/session/session.ts';
+import { PuzzleTask } from '../by-hand/puzzle-task.tsx';
+import {
+  type Check,
+  checkStore,
+  checkWork,
+  currentExercise,
+  ownWork,
+  setExercise,
+  startAgain,
+  stopCheck,
+} from '../exercises/exercise.ts';
+import styles from './task-panel.module.css';
+
+const PARTS: Readonly<Record<SetTask['may'][number], string>> = {
+  code: strings.theCode,
+  faults: strings.theFaults,
+  options: strings.theOptions,
+  seed: strings.theSeed,
+  workload: strings.whatClientsAsk,
+};
+
+interface TaskPanelProps {
+  /** Collapses the task to one line, to leave more space for the editor. */
+  readonly folded: boolean;
+  readonly onFold: (folded: boolean) => void;
+}
+
+export function TaskPanel({ folded, onFold }: TaskPanelProps) {
+  const scenario = useSession((state) => state.simulation.scenario);
+  const check = useStore(checkStore);
+  const written = taskOf(scenario);
+  const text = written?.text;
+  // Record the original exercise before the learner edits it.
+  useEffect(() => {
+    if (text !== undefined) currentExercise();
+  }, [text]);
+  const exercise = written === undefined ? currentExercise() : undefined;
+  const task = exercise?.ok ? exercise.value.task : written;
+  if (task === undefined) return null;
+  if (task.puzzle !== undefined) return <PuzzleTask goal={task.text} />;
+  const isBuiltIn = Object.values(EXERCISES).some((one) => hasTitle(one, scenario.title));
+  const isSolved = check.phase === 'marked' && check.mark.solved && isSameScenario(check.of, scenario);
+  const next = isSolved ? nextOnLadder(scenario.title) : undefined;
+  return (
+    <section className={styles.task} aria-label={strings.task} data-folded={folded}>
+      <button
+        type="button"
+        className={styles.fold}
+        aria-label={strings.yourTask.replace(':', '')}
+        aria-expanded={!folded}
+        onClick={() => onFold(!folded)}
+      >
+        <ChevronDown size={16} aria-hidden="true" />
+      </button>
+      <p className={styles.text} tabIndex={folded ? undefined : 0}>
+        <strong>{strings.yourTask}</strong> {isBuiltIn ? <English>{task.text}</English> : task.text}
+      </p>
+      <div className={`${controls.row} ${styles.acts}`}>
+        <button
+          type="button"
+          className={`${controls.button} ${controls.primary}`}
+          onClick={() => (check.phase === 'checking' ? stopCheck() : void checkWork())}
+        >
+          {check.phase === 'checking' ? strings.stop : strings.check}
+        </button>
+        <MenuButton className={controls.button} Menu={HandIn}>
+          {strings.handIn}
+          <ChevronDown size={14} aria-hidden="true" />
+        </MenuButton>
+        <MenuButton className={controls.button} Menu={More}>
+          {strings.more}
+          <ChevronDown size={14} aria-hidden="true" />
+        </MenuButton>
+        {next !== undefined && (
+          <button type="button" className={`${controls.button} ${styles.next}`} onClick={() => void openBuiltIn(next)}>
+            {strings.nextExercise(next.title)}
+          </button>
+        )}
+        <span className={`${controls.hint} ${styles.may}`}>
+          {strings.youMayChange(listOf(task.may.map((part) => PARTS[part])))}
+        </span>
+      </div>
+      <p className={styles.says} role="status" data-solved={isSolved}>
+        {checkText(check, check.phase === 'marked' && !isSameScenario(check.of, scenario))}
+      </p>
+    </section>
+  );
+}
+
+function checkText(check: Check, isStale: boolean): string {
+  switch (check.phase) {
+    case 'open':
+      return '';
+    case 'checking':
+      if (check.marking.states !== undefined) return strings.tryingEveryOrder(check.marking.states);
+      return check.marking.done === check.marking.runs
+        ? strings.lookingForTheSmallestFailure
+        : strings.checkingRunOf(check.marking.done + 1, check.marking.runs);
+    case 'failed':
+      return strings.thisCannotBeChecked(check.message);
+    case 'marked':
+      return isStale ? strings.youHaveChangedTheRun : markText(check.mark);
+  }
+}
+
+function markText({ solved, held, runs, missing, failures, orders }: Mark): string {
+  const counted = runs === 1 ? '' : strings.inOfRuns(held, runs);
+  if (orders?.kind === 'stopped') return strings.searchStopped(orders.states, orders.depth);
+  if (orders?.kind === 'refused') return strings.ordersCannotBeTried(asSentence(orders.reason));
+  if (orders?.kind === 'hold') {
+    const searched = orders.depth === undefined ? strings.alsoInEveryOrder : strings.alsoInEveryOrderUpTo(orders.depth);
+    return `${strings.solvedAllClaimsHold(counted)} ${searched}`;
+  }
+  if (solved) return strings.solvedAllClaimsHold(counted);
+  const [failure] = failures;
+  if (failure === undefined) return strings.notYetThisNeverHappens(missing.join(', '));
+  const claim = failure.claim.replace(/\.$/, '');
+  if (orders !== undefined)
+    return `${strings.oneOrderBreaks(claim, asSentence(failure.message))} ${strings.stepThroughItsMoves}`;
+  const says = runs === 1 ? strings.notYet : strings.theClaimsHold(counted);
+  return strings.belowIsARun(says, claim, failure.message);
+}
+
+function HandIn(props: MenuProps) {
+  return (
+    <Menu name={strings.handIn} side="bottom" {...props}>
+      <DropdownMenu.Item className={menu.item} onSelect={() => void copyAnswer()}>
+        {strings.copyALink}
+        <span className={menu.hint}>{strings.itHoldsYourWholeAnswer}</span>
+      </DropdownMenu.Item>
+      <DropdownMenu.Item className={menu.item} onSelect={saveAnswer}>
+        {strings.saveAFile}
+        <span className={menu.hint}>{strings.giveTheFileYourName}</span>
+      </DropdownMenu.Item>
+    </Menu>
+  );
+}
+
+function More(props: MenuProps) {
+  return (
+    <Menu name={strings.more} side="bottom" {...props}>
+      <DropdownMenu.Item className={menu.item} onSelect={() => setTimeout(startAgain)}>
+        {strings.startAgain}
+        <span className={menu.hint}>{strings.theExerciseAsItWas}</span>
+      </DropdownMenu.Item>
+      <DropdownMenu.Item className={menu.item} onSelect={setExercise}>
+        {strings.useTheClaims}
+        <span className={menu.hint}>{strings.forTeachersWhoWriteAn}</span>
+      </DropdownMenu.Item>
+      <DropdownMenu.Item className={menu.item} onSelect={() => location.assign('#/grade')}>
+        {strings.gradeAnswers}
+        <span className={menu.hint}>{strings.forTeachersATable}</span>
+      </DropdownMenu.Item>
+    </Menu>
+  );
+}
+
+async function copyAnswer(): Promise<void> {
+  const link = encodeSealedLink(ownWork(), session.getState().simulation.protocol);
+  if (!fitsInLink(link)) return session.tell(strings.thisAnswerIsTooLong);
+  const copied = await copyText(pageAddress(link));
+  session.tell(copied ? strings.theLinkToYourAnswer : strings.theBrowserDoesNotAllow);
+}
+
+function saveAnswer(): void {
+  save('answer.scenario', `${printText(ownWork(), session.getState().simulation.protocol)}\n`, 'text/plain');
+}

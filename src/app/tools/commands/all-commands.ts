@@ -1,0 +1,46 @@
+/** All commands, for menus and the palette: those of `commands.ts`, and those that have no key. */
+import * as strings from '#strings/commands.ts';
+import { fitsInLink } from '../../../core/scenario/link.ts';
+import { copyText } from '../../base/browser/clipboard.ts';
+import { pageAddress } from '../../base/browser/page-address.ts';
+import { backToWork } from '../../document/navigation/address.ts';
+import { newAlgorithm } from '../../document/navigation/new-algorithm.ts';
+import { linkToShare } from '../../document/open/current-run.ts';
+import { session } from '../../document/session/session.ts';
+import { openDialog, openShare, setLetterKeys, showView, useUi } from '../../document/session/ui.ts';
+import { type Command, commands } from './commands.ts';
+
+const IN_MENUS: readonly Omit<Command, 'keys'>[] = [
+  { id: 'goal', group: 'tools', run: () => openDialog('goal') },
+  { id: 'new-algorithm', group: 'tools', run: newAlgorithm },
+  { id: 'write-lesson', group: 'tools', run: () => location.assign('#/write') },
+  { id: 'export', group: 'tools', run: () => openShare('more') },
+  { id: 'import', group: 'tools', run: () => openDialog('import') },
+  { id: 'yours', group: 'tools', run: () => location.assign('#/yours') },
+  { id: 'history', group: 'tools', run: () => location.assign('#/history') },
+  { id: 'keep-new', group: 'edit', run: () => session.keepNew() },
+  { id: 'back-to-old', group: 'edit', run: () => session.backToOld() },
+  { id: 'export-shiviz', group: 'edit', run: saveShiviz },
+  { id: 'copy-link', group: 'edit', run: copyLink },
+  { id: 'fault-map', group: 'edit', run: () => showView('map') },
+  { id: 'gallery', group: 'view', run: () => location.assign('#/topics') },
+  { id: 'manual', group: 'view', run: () => location.assign('#/manual') },
+  { id: 'work', group: 'view', run: backToWork },
+  { id: 'letters', group: 'view', run: () => setLetterKeys(!useUi.getState().letterKeys) },
+];
+
+export const allCommands: readonly Command[] = [...commands, ...IN_MENUS.map((command) => ({ ...command, keys: [] }))];
+
+function saveShiviz(): void {
+  import('../share/shiviz-export.ts').then(
+    ({ saveShivizLog }) => saveShivizLog(),
+    () => session.tell(strings.exportNotLoaded),
+  );
+}
+
+async function copyLink(): Promise<void> {
+  const link = linkToShare();
+  // The Share dialog offers a file for a run that is too long for a link.
+  if (fitsInLink(link) && (await copyText(pageAddress(link)))) session.tell(strings.linkCopied);
+  else openShare();
+}

@@ -1,0 +1,196 @@
+/** The current exercise: remembers its original claims and checks the learner's work against them. */
+
+import { createStore } from 'zustand/vanilla';
+import * as strings from '#strings/code.ts';
+import { fail, ok, type Result } from '../../../core/base/result.ts';
+import { printSettings, printText } from '../../../core/scenario/print.ts';
+import { parseScenario } from '../../../core/scenario/text-or-json.ts';
+import type { Scenario } from '../../../core/sim/scenario.ts';
+import { isSameLine, isSameScenario } from '../../../core/sim/staging/written.ts';
+import { loaded, protocolOf } from '../../../protocols/loading.ts';
+import { newLineage } from '../../../store/lineage.ts';
+import { answerOf, type Exercise, exerciseOf } from '../../../teach/grade/exercise.ts';
+import type { Mark, Marking } from '../../../teach/grade/mark-answer.ts';
+import { writeStored } from '../../base/browser/storage.ts';
+import { workOf } from '../../document/saving/edited.ts';
+import { session } from '../../document/session/session.ts';
+import { useUi } from '../../document/session/ui.ts';
+import { failureText } from '../search-jobs/explore-run.ts';
+import { EXERCISES, keptExercises, MAX_EXERCISES } from './answering.ts';
+import { startMarker } from './marker.ts';
+
+export type Check =
+  | { readonly phase: 'open' }
+  | { readonly phase: 'checking'; readonly marking: Marking }
+  | { readonly phase: 'failed'; readonly message: string }
+  /** `of` is the scenario that the mark applies to. Any later edit makes the mark stale. */
+  | { readonly phase: 'marked'; readonly mark: Mark; readonly of: Scenario };
+
+export const checkStore = createStore<Check>(() => ({ phase: 'open' }));
+
+/** The failing run on display (`as`) and the learner's own scenario that it replaced (`own`). */
+let shown: ShownFailure | undefined;
+
+interface ShownFailure {
+  readonly as: Scenario;
+  readonly own: Scenario;
+  readonly opening: number;
+  /** The model checker found the failing run. */
+  readonly isOrder: boolean;
+}
+
+/** Ends the worker of the latest check. */
+let running: AbortController | undefined;
+
+/** The current exercise, if any, and the id of the run that answers it. */
+let opened: { readonly opening: number; readonly run: string; readonly exercise: Exercise | undefined } | undefined;
+
+/**
+ * The exercise as it was first opened. Later edits to its claims are ignored, and it still applies if the learner
+ * deletes the task from the code.
+ */
+export function currentExercise(): Result<Exercise, string> {
+  const { simulation, opening, lineage } = session.getState();
+  const run = workOf(lineage).id;
+  const own = exerciseOf(simulation.scenario);
+  if (opened?.opening !== opening) opened = { opening, run, exercise: keptExercise(run) };
+  const { exercise } = opened;
+  const isOther = own.ok && own.value.task.text !== exercise?.task.text;
+  if (isOther) setExercise();
+  // The run has a new id if it has replaced another, or if another tab has taken over its record.
+  else if (exercise !== undefined && opened.run !== run) rememberExercise(run, exercise);
+  return opened.exercise === undefined ? own : ok(opened.exercise);
+}
+
+function rememberExercise(run: string, exercise: Exercise): void {
+  opened = { opening: session.getState().opening, run, exercise };
+  const text = printText(exercise.scenario, exercise.protocol);
+  const others = keptExercises().filter((one) => one.run !== run);
+  writeStored(EXERCISES, [{ run, text }, ...others.slice(0, MAX_EXERCISES - 1)]);
+}
+
+function keptExercise(run: string): Exercise | undefined {
+  const known = keptExercises().find((one) => one.run === run);
+  const scenario = known && parseScenario(known.text, loaded);
+  const exercise = scenario?.ok ? exerciseOf(scenario.value) : undefined;
+  return exercise?.ok ? exercise.value : undefined;
+}
+
+/** For exercise authors: makes the claims in the editor the exercise's claims. */
+export function setExercise(): void {
+  const { simulation, lineage } = session.getState();
+  const exercise = exerciseOf(simulation.scenario);
+  if (exercise.ok) rememberExercise(workOf(lineage).id, exercise.value);
+  stopCheck();
+}
+
+export function startAgain(): void {
+  const exercise = currentExercise();
+  if (!exercise.ok) return;
+  shown = undefined;
+  session.replace(exercise.value.scenario, exercise.value.protocol, strings.startTheExerciseAgain);
+  stopCheck();
+}
+
+/** The learner's answer, even while a failing run is displayed instead. */
+export function ownWork(): Scenario {
+  const { simulation, opening } = session.getState();
+  const { scenario } = simulation;
+  const failing = shown?.opening === opening ? shown : undefined;
+  const before = hasHold(scenario) ? beforeMoves(failing) : undefined;
+  if (before !== undefined) {
+    // An order from the search has only the operations that it needs, and ends after its last move.
+    const { seed, faults, workload, duration, model, notes } = before;
+    return { ...scenario, seed, faults, workload, duration, model, notes };
+  }
+  if (failing === undefined || !isSameRun(scenario, failing.as)) return scenario;
+  return { ...scenario, seed: failing.own.seed, faults: failing.own.faults };
+}
+
+/**
+ * The scenario that the displayed moves replaced, or undefined if the moves are the learner's answer. `failing` is lost
+ * on reload.
+ */
+function beforeMoves(failing: ShownFailure | undefined): Scenario | undefined {
+  if (failing?.isOrder) return failing.own;
+  const exercise = currentExercise();
+  if (!exercise.ok || exercise.value.task.verify === undefined) return undefined;
+  const { task, scenario } = exercise.value;
+  return task.may.includes('faults') || hasHold(scenario) ? undefined : scenario;
+}
+
+function hasHold({ faults }: Scenario): boolean {
+  return faults.some(({ kind }) => kind === 'hold');
+}
+
+function isSameRun(a: Scenario, b: Scenario): boolean {
+  return (
+    a.seed === b.seed &&
+    a.faults.length === b.faults.length &&
+    a.faults.every((one, index) => isSameLine(one, b.faults[index]))
+  );
+}
+
+export async function checkWork(): Promise<void> {
+  const own = ownWork();
+  const exercise = currentExercise();
+  const answer = exercise.ok ? answerOf(exercise.value, own) : fail(exercise.error);
+  if (!exercise.ok || !answer.ok)
+    return checkStore.setState({ phase: 'failed', message: answer.ok ? '' : answer.error }, true);
+  stopCheck();
+  const check = new AbortController();
+  running = check;
+  const { simulation, opening } = session.getState();
+  const unsubscribe = session.subscribe((state) => state.opening !== opening && stopCheck());
+  const onProgress = (marking: Marking) => checkStore.setState({ phase: 'checking', marking }, true);
+  onProgress({ done: 0, runs: exercise.value.task.runs?.seeds ?? 1 });
+  try {
+    const mark = await startMarker(exercise.value, { signal: check.signal, onProgress })(answer.value);
+    // If the learner typed during the check, keep that edit on screen. The mark applies to the earlier version.
+    const isEdited = !isSameScenario(session.getState().simulation.scenario, simulation.scenario);
+    if (!isEdited) showMark(mark, own);
+    const { scenario } = isEdited ? simulation : session.getState().simulation;
+    checkStore.setState({ phase: 'marked', mark, of: scenario }, true);
+  } catch (error) {
+    if (!check.signal.aborted) checkStore.setState({ phase: 'failed', message: failureText(error) }, true);
+  } finally {
+    unsubscribe();
+    check.abort();
+  }
+}
+
+/** Ends the check that is running, and forgets the last mark. */
+export function stopCheck(): void {
+  running?.abort();
+  checkStore.setState({ phase: 'open' }, true);
+}
+
+/** Shows the failing run with the learner's code, or restores the learner's run if nothing failed. Undoable. */
+export function showMark({ failures: [failure], orders }: Mark, own: Scenario): void {
+  const { simulation, opening, lineage } = session.getState();
+  const protocol = protocolOf(own);
+  if (protocol === undefined) return;
+  if (failure === undefined) {
+    if (!isSameScenario(own, simulation.scenario)) session.replace(own, protocol, strings.backToYourRun, lineage);
+    shown = undefined;
+    return;
+  }
+  const { code: _, ...run } = failure.scenario;
+  const scenario: Scenario = { ...run, ...(own.code === undefined ? {} : { code: own.code }) };
+  shown = { as: scenario, own, opening, isOrder: orders?.kind === 'broken' };
+  // The code goes on in the failing run. A record for every check would crowd out the other saved runs.
+  const losesWork = isSameScenario(own, simulation.scenario) && hasOwnSettings(own);
+  session.replace(scenario, protocol, strings.showTheRunThatFails, losesWork ? newLineage() : lineage);
+  session.play(false);
+  session.seek(failure.at ?? scenario.duration);
+  // The moves of an order add a tab, which must not replace the task and its verdict.
+  if (shown.isOrder) useUi.setState({ tab: 'code' });
+}
+
+/** Whether the learner has changed more than the code. */
+function hasOwnSettings(own: Scenario): boolean {
+  const exercise = currentExercise();
+  if (!exercise.ok) return true;
+  const { scenario, protocol } = exercise.value;
+  return printSettings(own, protocol) !== printSettings(scenario, protocol);
+}

@@ -1,0 +1,44 @@
+/** Applies one of the guide's "Things to try", and plays the run from just before the first difference. */
+import * as strings from '#strings/guide.ts';
+import type { TrueTime } from '../../../core/sim/scenario.ts';
+import { isSameScenario } from '../../../core/sim/staging/written.ts';
+import { ignoreAbort, schedule } from '../../../scheduling/scheduler.ts';
+import { session } from '../../document/session/session.ts';
+import { applyChange, isApplied, reversed } from './change.ts';
+import { findFirstDifference } from './first-difference.ts';
+import { scenarioAfter, type Try } from './tries.ts';
+
+/** Playing starts this share of the timeline's width before the difference. */
+const LEAD = 1 / 20;
+
+/** Makes one undoable edit, which reverts the try if it is already applied. `label` names the edit. */
+export function pressTry(pressed: Try, tries: readonly Try[], label: string): void {
+  const before = session.getState().simulation;
+  if (isApplied(before.scenario, pressed)) {
+    session.editExactly((scenario) => applyChange(scenario, reversed(pressed)), strings.takeBack(label));
+    return;
+  }
+  session.editExactly((scenario) => scenarioAfter(scenario, pressed, tries), label);
+  const now = session.getState().simulation;
+  if (isSameScenario(now.scenario, before.scenario)) return; // refused, with a notice
+  session.play(false);
+  // On a phone the tries are below the picture.
+  document.querySelector('[data-figure]')?.parentElement?.scrollIntoView({ block: 'nearest' });
+  // Comparing a long run takes a while. Cancel if the user edits, seeks or plays in the meantime.
+  const { cursor } = session.getState();
+  const search = new AbortController();
+  const stop = session.subscribe((state) => {
+    if (!isSameScenario(state.simulation.scenario, now.scenario) || state.playing || state.cursor !== cursor)
+      search.abort();
+  });
+  schedule(findFirstDifference(before, now), { priority: 'high', signal: search.signal })
+    .then(playFrom, ignoreAbort)
+    .finally(stop);
+}
+
+function playFrom(difference: TrueTime | undefined): void {
+  if (difference === undefined) return;
+  const { from, to } = session.getState().window;
+  session.seek(difference - (to - from) * LEAD);
+  session.play(!matchMedia('(prefers-reduced-motion: reduce)').matches);
+}

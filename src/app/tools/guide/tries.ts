@@ -1,0 +1,107 @@
+/**
+ * A try is a suggested edit, listed under "Things to try". It is stored as the difference between two scenarios, so it
+ * also applies after other edits.
+ */
+import * as strings from '#strings/guide.ts';
+import { isSame } from '../../../core/base/is-same.ts';
+import { fail, type Result } from '../../../core/base/result.ts';
+import { editText } from '../../../core/scenario/edit-text.ts';
+import { formatProblem } from '../../../core/scenario/problems.ts';
+import { parseText } from '../../../core/scenario/text.ts';
+import { isWrittenAlike } from '../../../core/sim/as-written.ts';
+import { asMeant } from '../../../core/sim/define/runs.ts';
+import type { Simulation } from '../../../core/sim/engine/simulation.ts';
+import type { GalleryRun, GalleryTry } from '../../../core/sim/protocol/presentation.ts';
+import type { Catalog } from '../../../core/sim/protocol.ts';
+import type { Fault, Scenario, TrueTime } from '../../../core/sim/scenario.ts';
+import { dueOf } from '../../../core/sim/staging/written.ts';
+import { applyChange, type Change } from './change.ts';
+
+export interface Try extends Change {
+  /** The button's label, with process ids instead of display names. */
+  readonly action: string;
+  /** A description of the result, or empty if it is unknown. */
+  readonly outcome: string;
+}
+
+/** Action and outcome are split at the first colon, which is full-width in Chinese. */
+const WORDS = /^(.*?)(?:: |：)(.*)$/;
+
+/** The tries declared in a gallery run's header. */
+export function galleryTries(run: GalleryRun, catalog: Catalog): readonly Try[] {
+  const before = parseText(asMeant(run), catalog);
+  return run.tries.flatMap((one) => {
+    const after = triedScenario(run, one, catalog);
+    if (!before.ok || !after.ok || isSame(before.value, after.value)) return [];
+    const [, action = one.words, outcome = ''] = WORDS.exec(one.words) ?? [];
+    return [{ action, outcome, before: before.value, after: after.value }];
+  });
+}
+
+export function triedScenario(run: GalleryRun, { edit }: GalleryTry, catalog: Catalog): Result<Scenario, string> {
+  const edited = editText(run.text, edit);
+  if (!edited.ok) return edited;
+  const parsed = parseText(asMeant(run, edited.value), catalog);
+  return parsed.ok ? parsed : fail(parsed.error.map(formatProblem).join('; '));
+}
+
+/** Whether the written outcomes are valid: the scenario is the original, with at most one try applied. */
+export function isAsWritten(scenario: Scenario, tries: readonly Try[]): boolean {
+  return tries.some(
+    ({ outcome, before, after }) => outcome !== '' && [before, after].some((one) => isWrittenAlike(one, scenario)),
+  );
+}
+
+/** A try of a gallery run replaces the one before it, so that its outcome is true. The learner's own edits stay. */
+export function scenarioAfter(scenario: Scenario, pressed: Try, tries: readonly Try[]): Scenario {
+  return isAsWritten(scenario, tries) ? pressed.after : applyChange(scenario, pressed);
+}
+
+/** One message in five. */
+const LOSS = 0.2;
+const MS = 1000;
+/** How many events are searched for the first message. */
+const FIRST_EVENTS = 1000;
+
+/**
+ * Tries for any other run, such as a link or one's own code. The faults begin at `start`, and last a quarter of the run.
+ * `opened` is the scenario before any edit.
+ */
+export function commonTries(scenario: Scenario, start: TrueTime, opened: Scenario): readonly Try[] {
+  const { processes, duration, network, model } = scenario;
+  const {
+    flaws,
+    network: { loss: usualLoss },
+  } = opened.protocol === scenario.protocol ? opened : scenario;
+  const change = (action: string, before: Partial<Scenario>, after: Partial<Scenario>): Try => ({
+    action,
+    outcome: '',
+    before: { ...scenario, ...before },
+    after: { ...scenario, ...after },
+  });
+  const add = (action: string, fault: Fault) => change(action, { faults: [] }, { faults: [fault] });
+  const at = Math.min(start, duration);
+  const until = at + Math.ceil(duration / 4 / MS) * MS;
+  const span = until < duration ? { at, until } : { at };
+  const [first = ''] = processes;
+  const half = Math.floor(processes.length / 2);
+  // The synchronous model excludes lost messages.
+  const mayLose = model.timing !== 'synchronous';
+  const groups = [processes.slice(0, half), processes.slice(half)];
+  const lossy = (loss: number) => ({ network: { ...network, loss } });
+  return [
+    flaws.length > 0 && change(strings.restoreTheRule, { flaws }, { flaws: [] }),
+    add(strings.crash(first), { kind: 'crash', process: first, ...span }),
+    mayLose && half > 0 && add(strings.cutTheNetworkInTwo, { kind: 'partition', groups, ...span }),
+    mayLose && usualLoss < LOSS && change(strings.loseMessages, lossy(usualLoss), lossy(LOSS)),
+  ].filter((one) => one !== false);
+}
+
+/** When a run gets busy: at its first request, or else just after its first message is sent. */
+export function startOfWork({ scenario, trace }: Simulation): TrueTime {
+  const times = scenario.workload.flatMap((request) => dueOf(request) ?? []);
+  if (times.length > 0) return Math.min(...times);
+  for (let id = 0; id < Math.min(trace.length, FIRST_EVENTS); id += 1)
+    if (trace.kind(id) === 'send') return (Math.floor(trace.at(id) / MS) + 1) * MS;
+  return 0;
+}

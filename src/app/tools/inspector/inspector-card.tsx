@@ -1,0 +1,99 @@
+/** The inspector's tabs: the guide, rules, state, claims, events and the scenario. */
+
+import { Tabs } from 'radix-ui';
+import * as strings from '#strings/inspector.ts';
+import { canThisHappen } from '#strings/question.ts';
+import { useTask } from '../../../scheduling/use-task.ts';
+import { findAssumptionNotes } from '../../../story/outcome/unmet-assumptions.ts';
+import { ClaimsPanel } from '../../../views/inspector/claims-panel.tsx';
+import controls from '../../../views/ui/controls.module.css';
+import { lazy } from '../../../views/ui/lazy.tsx';
+import { TabList } from '../../../views/ui/tabs.tsx';
+import { FailureBoundary } from '../../base/controls/failure-boundary.tsx';
+import { goToEvent } from '../../document/session/go-to-event.ts';
+import { session, useSession, useSimulation } from '../../document/session/session.ts';
+import { openDialog, useUi } from '../../document/session/ui.ts';
+import { useClaims, useFindings } from '../../document/session/use-findings.ts';
+import { revealAside } from '../../player/picture/reveal-aside.ts';
+import { Guide } from '../guide/guide.tsx';
+import { keyClaims } from '../guide/key-claims.ts';
+import { useGalleryRun } from '../guide/use-guide.ts';
+import styles from './inspector-card.module.css';
+import { Outcome } from './outcome.tsx';
+import { useTabs } from './use-tabs.ts';
+
+const ScenarioPanel = lazy(async () => (await import('../scenario/scenario-panel.tsx')).ScenarioPanel, Waiting);
+const PlayheadTab = lazy(async () => (await import('./playhead-tabs.tsx')).PlayheadTab, Waiting);
+const RulesPanel = lazy(async () => (await import('../rules/rules-panel.tsx')).RulesPanel, Waiting);
+const HandPanel = lazy(async () => (await import('../by-hand/hand-panel.tsx')).HandPanel, Waiting);
+const StepPanel = lazy(async () => (await import('../lesson-editor/step-panel.tsx')).StepPanel, Waiting);
+const CodeCard = lazy(async () => (await import('../code/code-card.tsx')).CodeCard, Waiting);
+
+export function InspectorCard() {
+  const { tabs, tab } = useTabs();
+  return (
+    <Tabs.Root
+      className={`${controls.column} ${styles.card}`}
+      value={tab}
+      onValueChange={(id) => useUi.setState({ tab: id })}
+    >
+      <h2 className={controls.unseen}>{strings.inspector}</h2>
+      <TabList
+        name={strings.inspector}
+        choices={tabs}
+        className={styles.tabs}
+        onPress={(id) => (id === 'guide' || id === 'rules') && revealAside()}
+      />
+      <Tabs.Content key={tab} value={tab} className={styles.content} data-tab={tab}>
+        <FailureBoundary what={tab}>
+          <TabContent tab={tab} />
+        </FailureBoundary>
+      </Tabs.Content>
+      <Outcome isBrief={tab !== 'guide'} />
+    </Tabs.Root>
+  );
+}
+
+export function TabContent({ tab }: { readonly tab: string }) {
+  if (tab === 'guide') return <Guide />;
+  if (tab === 'rules') return <RulesPanel />;
+  if (tab === 'code') return <CodeCard />;
+  if (tab === 'hand') return <HandPanel />;
+  if (tab === 'step') return <StepPanel />;
+  if (tab === 'state' || tab === 'events') return <PlayheadTab tab={tab} />;
+  if (tab === 'scenario') return <ScenarioPanel />;
+  return tab === 'claims' ? <Claims /> : null;
+}
+
+/** The claims that matter in this run come first. */
+function Claims() {
+  const simulation = useSimulation();
+  const { trace, protocol, scenario } = simulation;
+  const found = useTask(simulation, findAssumptionNotes);
+  const notes = found?.input === simulation ? found.value : undefined;
+  const hasWipe = scenario.faults.some(({ kind, at }) => kind === 'wipe' && at <= simulation.reached);
+  const findings = useFindings();
+  const all = useClaims();
+  const brokenBefore = useSession((state) => state.past)
+    .flatMap(({ simulation }) => simulation?.verdicts ?? [])
+    .flatMap(({ claim, holds }) => (holds === false ? [claim] : []));
+  const claims = [...new Set([...keyClaims(all, brokenBefore, useGalleryRun()?.claims), ...all])];
+  const props = { trace, protocol, scenario, notes, hasWipe, onSeek: session.seek };
+  return (
+    <>
+      <ClaimsPanel {...props} findings={findings} claims={claims} onSelectEvent={goToEvent} />
+      <p className={`${controls.row} ${styles.find}`}>
+        <button type="button" className={controls.button} onClick={() => openDialog('explore')}>
+          {strings.findAFailure}
+        </button>
+        <button type="button" className={controls.button} onClick={() => openDialog('goal')}>
+          {canThisHappen}
+        </button>
+      </p>
+    </>
+  );
+}
+
+function Waiting() {
+  return <p className={controls.nothing}>{strings.loading}</p>;
+}

@@ -1,0 +1,89 @@
+/** The inspector's footer: the run's outcome and a summary of its claims. Pressing the summary opens the Claims tab. */
+
+import { ChevronRight } from 'lucide-react';
+import * as strings from '#strings/inspector.ts';
+import { timeText } from '../../../core/base/words.ts';
+import { useTask } from '../../../scheduling/use-task.ts';
+import type { Findings } from '../../../story/findings.ts';
+import { hasGoal } from '../../../story/goal.ts';
+import { findOutcome } from '../../../story/outcome/outcome.ts';
+import { countOf, type ShownClaim } from '../../../story/standing.ts';
+import { useSession, useSimulation } from '../../document/session/session.ts';
+import { showView, useUi } from '../../document/session/ui.ts';
+import { useClaims, useFindings } from '../../document/session/use-findings.ts';
+import { useNames } from '../../document/session/use-names.ts';
+import { EffectList } from '../../player/effects/effect-list.tsx';
+import { useToldOutcome } from '../../player/effects/told-outcome.ts';
+import { OutcomeAhead, useDragged } from '../../player/map/drag-outcome.tsx';
+import styles from '../../player/map/outcome.module.css';
+
+/** `isBrief`: the sentence is shown only for harm that the claims do not report. */
+export function Outcome({ isBrief }: { readonly isBrief: boolean }) {
+  const simulation = useSimulation();
+  const findings = useFindings();
+  const named = useNames();
+  const summary = summaryOf(useClaims(), findings);
+  const isGoalReached = useUi((state) => state.isGoalReached);
+  const { text, result } = isGoalReached ? { text: strings.goalReached, result: 'fine' } : summary;
+  const isDragged = useSession(({ dragBase }) => dragBase !== undefined);
+  const found = useTask(simulation, findOutcome, { priority: isDragged ? 'low' : 'high' });
+  // Show no outcome while the future is hidden, which is when the findings end at the playhead.
+  const outcome = findings === simulation && found?.input === simulation ? found.value : undefined;
+  const isAllowed = outcome?.result === 'allowed';
+  // Work that a changed rule never does is a failure that no claim reports.
+  const isStalled = outcome?.result === 'broken' && summary.result !== 'broken';
+  const note = isStalled ? `✗ ${strings.changeStopsWork}` : isAllowed ? `– ${strings.noClaimForbids}` : undefined;
+  // Unless the protocol describes its own outcome, a good outcome would only repeat the summary.
+  const addsNews = outcome?.result === 'broken' || simulation.protocol.outcome !== undefined || hasGoal(simulation);
+  const needsRoom = useUi(({ tab }) => tab === 'rules') && simulation.scenario.rules !== undefined;
+  const isAhead = useDragged() !== undefined;
+  const told = useToldOutcome();
+  // A path ends with its own result.
+  const hasPath = useUi(({ path }) => path !== undefined);
+  const isShown =
+    !isAhead &&
+    !hasPath &&
+    told === undefined &&
+    outcome !== undefined &&
+    (note !== undefined || (addsNews && !isBrief));
+  return (
+    <div className={styles.outcome}>
+      {isAhead && <OutcomeAhead />}
+      {isShown && (
+        <span className={styles.ending} data-result={outcome.result} data-testid="outcome">
+          <strong>{strings.inTheEnd}</strong> {named(outcome.text)}
+        </span>
+      )}
+      {!needsRoom && <EffectList outcome={isShown ? outcome.text : told} />}
+      <button
+        type="button"
+        onClick={() => showView('claims')}
+        className={styles.summary}
+        data-result={isAllowed ? 'open' : isStalled && !isGoalReached ? 'broken' : result}
+        data-testid="claims-summary"
+      >
+        {isGoalReached ? text : (note ?? text)}
+        <ChevronRight size={15} aria-hidden="true" />
+      </button>
+    </div>
+  );
+}
+
+function summaryOf(claims: readonly ShownClaim[], { status, reached }: Findings) {
+  const broken = countOf(claims, 'broken');
+  const holding = countOf(claims, 'holds', 'warning');
+  const extent = {
+    running: strings.soFar,
+    finished: strings.inTheWholeRun,
+    exhausted: strings.upTo(timeText(reached)),
+  }[status];
+  if (broken > 0) return { result: 'broken', text: `✗ ${strings.broken(strings.countClaims(broken))} ${extent}` };
+  const awaited = countOf(claims, 'awaited');
+  if (holding === 0)
+    return {
+      result: 'open',
+      text: awaited > 0 ? `… ${strings.undecided(strings.countClaims(awaited))}` : `– ${strings.noClaimApplies}`,
+    };
+  // An awaited claim is no bad news, and the Claims tab lists it.
+  return { result: 'fine', text: `✓ ${strings.hold(strings.countClaims(holding), holding === 1)} ${extent}` };
+}

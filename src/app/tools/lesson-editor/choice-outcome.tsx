@@ -1,0 +1,47 @@
+/** Edits the feedback for a choice: its explanation and, for a wrong choice, an optional what-if run. */
+import * as strings from '#strings/lesson-editor.ts';
+import type { Choice } from '../../../teach/lesson/lesson.ts';
+import controls from '../../../views/ui/controls.module.css';
+import { session } from '../../document/session/session.ts';
+import { currentStep } from './draft.ts';
+import styles from './lesson-editor.module.css';
+import { Line } from './lines.tsx';
+import { scenarioText } from './moments.ts';
+
+interface ChoiceOutcomeProps {
+  readonly choice: Choice;
+  /** From 1. */
+  readonly place: number;
+  readonly onChange: (choice: Choice) => void;
+}
+
+export function ChoiceOutcome({ choice, place, onChange }: ChoiceOutcomeProps) {
+  const { run, at: _, until: __, ...bare } = choice;
+  return (
+    <div className={styles.outcome}>
+      <Line
+        name={strings.reasonForChoice(place)}
+        value={choice.reason ?? ''}
+        onChange={(reason) => onChange({ ...choice, reason })}
+      />
+      {choice.right !== true && (
+        <label className={controls.hint} title={strings.changeTheRunFirst}>
+          <input
+            type="checkbox"
+            checked={run !== undefined}
+            onChange={({ target }) => onChange(target.checked ? { ...bare, ...captureRun() } : bare)}
+          />{' '}
+          {run === undefined ? strings.playTheRunOnThePage : strings.playsItsOwnRun}
+        </label>
+      )}
+    </div>
+  );
+}
+
+/** The current run as a what-if. It ends at the playhead if that is after the question. */
+function captureRun(): Pick<Choice, 'run' | 'until'> {
+  const { simulation, cursor } = session.getState();
+  const { at = 0, askAt = at } = currentStep()?.look ?? {};
+  const run = { kind: 'text', text: scenarioText(simulation.scenario, simulation.protocol) } as const;
+  return Math.round(cursor) > askAt ? { run, until: Math.round(cursor) } : { run };
+}

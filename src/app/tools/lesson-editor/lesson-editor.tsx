@@ -1,0 +1,185 @@
+/**
+ * The lesson editor above the run: the title, the actions and the list of steps. A step's text is edited in the
+ * inspector.
+ */
+
+import { Link2, Play, Save, Undo2, X } from 'lucide-react';
+import { useCallback, useEffect, useMemo, useState } from 'react';
+import * as strings from '#strings/lesson-editor.ts';
+import { LEVELS, type Lesson } from '../../../teach/lesson/lesson.ts';
+import { idOfStep } from '../../../teach/lesson/step-ids.ts';
+import controls from '../../../views/ui/controls.module.css';
+import { copyText } from '../../base/browser/clipboard.ts';
+import { pageAddress } from '../../base/browser/page-address.ts';
+import { MenuButton, type MenuProps } from '../../base/controls/menu-button.tsx';
+import { backToWork } from '../../document/navigation/address.ts';
+import { NO_PROGRESS } from '../../document/open/lesson-progress.ts';
+import { showView } from '../../document/session/ui.ts';
+import { LESSON_EDITOR_ADDRESS } from '../../document/session/writing.ts';
+import { addressWith } from '../lessons/lesson-link.ts';
+import { writeProgress } from '../lessons/stored-progress.ts';
+import { changeLesson, currentStep, type Draft, textOf, undoSteps, useDraft } from './draft.ts';
+import { ExportMenu } from './export-menu.tsx';
+import { saveDraftNow, useSaveStatus } from './keep-draft.ts';
+import styles from './lesson-editor.module.css';
+import { obstacleIn } from './missing.ts';
+import { stretchInWords } from './moments.ts';
+import { closeDraft, reopenDraft } from './open-draft.ts';
+import { StepStrip } from './step-strip.tsx';
+
+export function LessonEditor() {
+  const draft = useDraft((state) => state.draft);
+  useEffect(() => {
+    if (draft === undefined) reopenDraft().catch(closeDraft);
+  }, [draft]);
+  return draft === undefined ? null : <Editor draft={draft} />;
+}
+
+function Editor({ draft }: { readonly draft: Draft }) {
+  const { lesson, selected } = draft;
+  useEffect(() => {
+    if (currentStep() !== undefined) showView('step');
+  }, []);
+  return (
+    <aside className={styles.editor} aria-label={strings.writeALesson}>
+      <Head draft={draft} />
+      <StepStrip steps={lesson.steps} selected={selected} />
+      <p className={controls.hint}>{selected < 0 ? strings.openAnyRunMove : stretchInWords(lesson, selected)}</p>
+    </aside>
+  );
+}
+
+const SAVE_STATUS_TEXTS = {
+  new: '',
+  saved: strings.savedInYourRuns,
+  saving: strings.saving,
+  'not saved': strings.notSavedExport,
+} as const;
+
+function Head({ draft }: { readonly draft: Draft }) {
+  const { lesson } = draft;
+  const obstacle = useMemo(() => obstacleIn(lesson), [lesson]);
+  const [said, setSaid] = useState<{ readonly text: string; readonly of: Lesson }>();
+  const onSay = useCallback((text: string) => setSaid({ text, of: lesson }), [lesson]);
+  return (
+    <div className={styles.head}>
+      <input
+        className={`${controls.field} ${styles.title}`}
+        aria-label={strings.titleOfTheLesson}
+        placeholder={strings.titleOfTheLesson}
+        maxLength={200}
+        value={lesson.title}
+        onChange={(event) => changeLesson({ title: oneLine(event.target.value) })}
+      />
+      <select
+        className={controls.field}
+        aria-label={strings.level}
+        value={lesson.level}
+        onChange={({ target }) => changeLesson({ level: LEVELS.find((one) => one === target.value) ?? LEVELS[0] })}
+      >
+        {LEVELS.map((level) => (
+          <option key={level}>{level}</option>
+        ))}
+      </select>
+      <Status obstacle={lesson.steps.length === 0 ? undefined : obstacle} said={said?.of === lesson ? said.text : ''} />
+      <Actions draft={draft} ready={obstacle === undefined} onSay={onSay} />
+    </div>
+  );
+}
+
+interface StatusProps {
+  /** Why the lesson cannot be tried yet. */
+  readonly obstacle: string | undefined;
+  /** The result of the last action, shown until the lesson changes. */
+  readonly said: string;
+}
+
+/** Always one line, so that the layout does not shift during typing. */
+function Status({ obstacle, said }: StatusProps) {
+  const kept = useSaveStatus((state) => state.state);
+  const text = said || (kept === 'not saved' ? SAVE_STATUS_TEXTS[kept] : (obstacle ?? SAVE_STATUS_TEXTS[kept]));
+  return (
+    <span className={`${controls.label} ${controls.line} ${styles.kept}`} role="status" title={text}>
+      {text}
+    </span>
+  );
+}
+
+interface ActionsProps {
+  readonly draft: Draft;
+  /** It can be tried. */
+  readonly ready: boolean;
+  readonly onSay: (text: string) => void;
+}
+
+function Actions({ draft: { id, lesson, past, selected }, ready, onSay }: ActionsProps) {
+  const say = useCallback((done: Promise<string>) => done.then(onSay, () => onSay(strings.thatDidNotWork)), [onSay]);
+  const Exports = useCallback(
+    (menu: MenuProps) => <ExportMenu {...menu} lesson={lesson} whole={ready} say={say} />,
+    [lesson, ready, say],
+  );
+  return (
+    <>
+      <button
+        type="button"
+        className={controls.button}
+        disabled={past.length === 0}
+        title={strings.undoTheLastChange}
+        onClick={undoSteps}
+      >
+        <Undo2 size={14} aria-hidden="true" />
+        {strings.undo}
+      </button>
+      <button
+        type="button"
+        className={`${controls.button} ${controls.primary}`}
+        disabled={!ready}
+        onClick={() => say(tryIt(id, idOfStep(lesson, selected)))}
+      >
+        <Play size={14} aria-hidden="true" />
+        {strings.tryThisStep}
+      </button>
+      <button type="button" className={controls.button} disabled={!ready} onClick={() => say(copyLink(lesson))}>
+        <Link2 size={14} aria-hidden="true" />
+        {strings.copyLink}
+      </button>
+      <MenuButton className={controls.button} Menu={Exports}>
+        <Save size={14} aria-hidden="true" />
+        {strings.exportLabel}
+      </MenuButton>
+      <button
+        type="button"
+        className={`${controls.button} ${controls.plain} ${controls.icon}`}
+        aria-label={strings.closeTheEditor}
+        title={strings.closeTheEditorTheLesson}
+        onClick={() => void close()}
+      >
+        <X size={15} aria-hidden="true" />
+      </button>
+    </>
+  );
+}
+
+function oneLine(text: string): string {
+  return text.replace(/[\r\n]+/g, ' ');
+}
+
+async function tryIt(id: string, stepId: number): Promise<string> {
+  await saveDraftNow();
+  const name = `yours/${id}`;
+  writeProgress(name, NO_PROGRESS);
+  location.assign(`#/lesson/${name}/${stepId}`);
+  return '';
+}
+
+async function copyLink(lesson: Lesson): Promise<string> {
+  const hash = addressWith(textOf(lesson));
+  if (!hash.ok) return hash.error;
+  return (await copyText(pageAddress(hash.value))) ? strings.linkCopiedItHolds : strings.thisPageMayNotCopy;
+}
+
+async function close(): Promise<void> {
+  await saveDraftNow();
+  closeDraft();
+  if (location.hash.startsWith(LESSON_EDITOR_ADDRESS)) backToWork();
+}

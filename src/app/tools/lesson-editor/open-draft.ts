@@ -1,0 +1,69 @@
+/**
+ * Opens the lesson editor. `#/write` starts a new lesson, `#/write/yours/…` edits a saved one, and an address such as
+ * `#/write/raft/electing-a-leader` edits a copy.
+ */
+import { readLesson } from '../../../teach/lesson/parse-lesson.ts';
+import { withWholeRuns } from '../../../teach/lesson/whole-runs.ts';
+import { newId } from '../../base/browser/new-id.ts';
+import { findRun } from '../../document/saving/runs-database.ts';
+import { useUi } from '../../document/session/ui.ts';
+import { LESSON_EDITOR_ADDRESS, rememberDraft, rememberedDraft } from '../../document/session/writing.ts';
+import type { Opening } from '../lessons/find-lesson.ts';
+import { findLesson, lessonText, loadRunsOf } from '../lessons/find-lesson.ts';
+import { galleryText } from '../lessons/gallery-text.ts';
+import { reveal } from '../lessons/lessons.ts';
+import { EVERYTHING } from '../lessons/reveal.ts';
+import { currentStep, EMPTY, useDraft } from './draft.ts';
+import { saveDraftNow, startAutosave } from './keep-draft.ts';
+import { showInWorkbench } from './moments.ts';
+
+export async function writingAt(hash: string): Promise<Opening> {
+  await saveDraftNow();
+  const { problems, openLesson } = await readDraft(hash.slice(LESSON_EDITOR_ADDRESS.length + 1));
+  return { problems, openLesson: () => openLesson() ?? showSelectedStep() };
+}
+
+function showSelectedStep(): undefined {
+  const step = currentStep();
+  if (step !== undefined) showInWorkbench(step);
+}
+
+async function readDraft(name: string): Promise<Opening> {
+  if (name === '') return { problems: [], openLesson: () => begin({ id: newId(), lesson: EMPTY, revision: 0 }) };
+  const kept = name.startsWith('yours/') ? await findRun(name.slice('yours/'.length)) : undefined;
+  const text = await lessonText(name);
+  if (!text.ok) return { problems: [], openLesson: () => text.error };
+  const { lesson } = readLesson(text.value);
+  const problems = await loadRunsOf(lesson);
+  const whole = withWholeRuns(lesson, galleryText);
+  const original = kept === undefined ? await findLesson(name) : undefined;
+  if (whole.ok && original?.ok) reveal(EVERYTHING, original.value);
+  const draft = { id: kept?.id ?? newId(), revision: kept?.revision ?? 0 };
+  return { problems, openLesson: () => (whole.ok ? begin({ ...draft, lesson: whole.value }) : whole.error) };
+}
+
+/** After a reload: the lesson that was being written in this tab. The open run stays. */
+export async function reopenDraft(): Promise<void> {
+  const id = rememberedDraft();
+  const { openLesson } = await readDraft(`yours/${id}`);
+  if (useDraft.getState().draft === undefined && openLesson() !== undefined) closeDraft();
+}
+
+export function closeDraft(): void {
+  rememberDraft(null);
+  useDraft.setState({ draft: undefined });
+  useUi.setState({ writing: false });
+}
+
+interface Beginning {
+  readonly id: string;
+  readonly revision: number;
+  readonly lesson: typeof EMPTY;
+}
+
+function begin({ id, revision, lesson }: Beginning): undefined {
+  useDraft.setState({ draft: { id, lesson, selected: lesson.steps.length === 0 ? -1 : 0, past: [] } });
+  startAutosave(revision);
+  rememberDraft(revision > 0 ? id : null);
+  useUi.setState({ writing: true });
+}

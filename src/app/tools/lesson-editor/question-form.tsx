@@ -1,0 +1,183 @@
+/** Edits a step's question: multiple choice, or picking a process, link or event. */
+import { Plus, X } from 'lucide-react';
+import { useId } from 'react';
+import * as strings from '#strings/lesson-editor.ts';
+import { queryFor } from '../../../story/staging/name-event.ts';
+import type { Choice, ChoiceQuestion, PickQuestion, Question } from '../../../teach/lesson/lesson.ts';
+import { MAX_CHOICES } from '../../../teach/lesson/limits.ts';
+import controls from '../../../views/ui/controls.module.css';
+import { session, useSession } from '../../document/session/session.ts';
+import { answerFrom } from '../lessons/picked-answer.ts';
+import { ChoiceOutcome } from './choice-outcome.tsx';
+import styles from './lesson-editor.module.css';
+import { Line, QueryLine } from './lines.tsx';
+
+const KINDS = [
+  ['none', strings.noQuestion],
+  ['choices', strings.choices],
+  ['process', strings.pressAProcess],
+  ['link', strings.pressALink],
+  ['event', strings.pressAnEvent],
+] as const;
+type Kind = (typeof KINDS)[number][0];
+
+interface FormProps<Asked extends Question | undefined> {
+  readonly question: Asked;
+  readonly onChange: (question: Question | undefined) => void;
+}
+
+export function QuestionForm({ question, onChange }: FormProps<Question | undefined>) {
+  const kind: Kind = question === undefined ? 'none' : 'choices' in question ? 'choices' : question.pick;
+  return (
+    <fieldset className={styles.part}>
+      <legend className={controls.label}>{strings.question}</legend>
+      <select
+        className={controls.field}
+        aria-label={strings.kindOfQuestion}
+        value={kind}
+        onChange={({ target }) =>
+          onChange(withKind(KINDS.find(([id]) => id === target.value)?.[0] ?? 'none', question))
+        }
+      >
+        {KINDS.map(([id, title]) => (
+          <option key={id} value={id}>
+            {title}
+          </option>
+        ))}
+      </select>
+      {question !== undefined && (
+        <>
+          <Line
+            name={strings.question}
+            value={question.question}
+            onChange={(text) => onChange({ ...question, question: text })}
+          />
+          {'choices' in question ? (
+            <Choices question={question} onChange={onChange} />
+          ) : (
+            <Answer question={question} onChange={onChange} />
+          )}
+          <Line
+            name={strings.reason}
+            value={question.reason}
+            onChange={(reason) => onChange({ ...question, reason })}
+          />
+        </>
+      )}
+    </fieldset>
+  );
+}
+
+/** Changes the question's kind, and keeps its text and explanation. */
+function withKind(kind: Kind, before: Question | undefined): Question | undefined {
+  const words = { question: before?.question ?? '', reason: before?.reason ?? '' };
+  if (kind === 'none') return undefined;
+  if (kind === 'choices') return { ...words, choices: [{ text: '', right: true }, { text: '' }] };
+  return { ...words, pick: kind, answer: selected(kind) };
+}
+
+function Choices({ question, onChange }: FormProps<ChoiceQuestion>) {
+  const name = useId();
+  const { choices } = question;
+  const byRun = choices.some(({ right }) => typeof right === 'string');
+  const set = (next: readonly Choice[]) => onChange({ ...question, choices: next });
+  const change = (place: number, by: Partial<Choice>) =>
+    set(choices.map((choice, index) => (index === place ? { ...choice, ...by } : choice)));
+  return (
+    <>
+      {choices.map((choice, index) => (
+        // biome-ignore lint/suspicious/noArrayIndexKey: choices are identified by position here
+        <div key={index} className={styles.choice}>
+          {!byRun && (
+            <input
+              type="radio"
+              name={name}
+              aria-label={strings.choiceIsRight(index + 1)}
+              title={strings.theRightAnswer}
+              checked={choice.right === true}
+              onChange={() => set(withCorrectChoice(choices, index))}
+            />
+          )}
+          <Line name={strings.choice(index + 1)} value={choice.text} onChange={(text) => change(index, { text })} />
+          {choices.length > 2 && (
+            <button
+              type="button"
+              className={`${controls.button} ${controls.plain} ${controls.icon}`}
+              aria-label={strings.deleteChoice(index + 1)}
+              onClick={() => set(choices.toSpliced(index, 1))}
+            >
+              <X size={14} aria-hidden="true" />
+            </button>
+          )}
+          {byRun && (
+            <QueryLine
+              kind="condition"
+              name={strings.choiceIsRightWhen(index + 1)}
+              value={typeof choice.right === 'string' ? choice.right : ''}
+              onChange={(right) => change(index, { right })}
+            />
+          )}
+          <ChoiceOutcome choice={choice} place={index + 1} onChange={(next) => set(choices.with(index, next))} />
+        </div>
+      ))}
+      <div className={controls.row}>
+        <button
+          type="button"
+          className={controls.button}
+          disabled={choices.length >= MAX_CHOICES}
+          onClick={() => set([...choices, { text: '' }])}
+        >
+          <Plus size={14} aria-hidden="true" />
+          {strings.addAChoice}
+        </button>
+        <label className={controls.hint}>
+          <input
+            type="checkbox"
+            checked={byRun}
+            onChange={({ target }) =>
+              set(target.checked ? choices.map((choice) => ({ ...choice, right: '' })) : withCorrectChoice(choices, 0))
+            }
+          />{' '}
+          {strings.theRunDecidesWhichAnswer}
+        </label>
+      </div>
+    </>
+  );
+}
+
+/** Marks one choice as the only correct one. */
+function withCorrectChoice(choices: readonly Choice[], place: number): readonly Choice[] {
+  return choices.map(({ right: _, ...choice }, index) => (index === place ? { ...choice, right: true } : choice));
+}
+
+function Answer({ question, onChange }: FormProps<PickQuestion>) {
+  const { pick, answer } = question;
+  const selection = useSession((state) => state.selection);
+  const now = selection === undefined ? '' : selected(pick);
+  return (
+    <div className={styles.choice}>
+      <QueryLine
+        kind={pick === 'event' ? 'event' : 'value'}
+        name={strings.rightAnswer}
+        value={answer}
+        onChange={(next) => onChange({ ...question, answer: next })}
+      />
+      <button
+        type="button"
+        className={controls.button}
+        disabled={now === ''}
+        title={strings.selectTheRight(pick)}
+        onClick={() => onChange({ ...question, answer: now })}
+      >
+        {strings.useTheSelected(pick)}
+      </button>
+    </div>
+  );
+}
+
+/** The current selection as an answer, or empty if it is of another kind. */
+function selected(pick: PickQuestion['pick']): string {
+  const { selection, simulation } = session.getState();
+  if (pick === 'event') return selection?.kind === 'event' ? queryFor(simulation, selection.event) : '';
+  return answerFrom(pick, selection, simulation.trace.lanes) ?? '';
+}

@@ -1,0 +1,82 @@
+/** Edits a step's task: its goal, the condition that solves it, and a sample solution. */
+import { useId, useMemo } from 'react';
+import * as strings from '#strings/lesson-editor.ts';
+import type { Task } from '../../../teach/lesson/lesson.ts';
+import { readCondition } from '../../../teach/lesson/read-query.ts';
+import { isSolved } from '../../../teach/lesson/truth.ts';
+import controls from '../../../views/ui/controls.module.css';
+import { useSession } from '../../document/session/session.ts';
+import styles from './lesson-editor.module.css';
+import { Line, QueryLine } from './lines.tsx';
+import { scenarioText } from './moments.ts';
+
+interface TaskFormProps {
+  readonly task: Task | undefined;
+  readonly onChange: (task: Task | undefined) => void;
+}
+
+export function TaskForm({ task, onChange }: TaskFormProps) {
+  const simulation = useSession((state) => state.simulation);
+  const list = useId();
+  const { monitors, situations } = simulation.protocol;
+  const solved = useMemo(() => {
+    if (task === undefined || simulation.status !== 'finished' || !readCondition(task.solved).ok) return undefined;
+    const { may: _, ...free } = task; // the author may change anything
+    return isSolved(free, simulation, simulation.scenario);
+  }, [task, simulation]);
+  return (
+    <fieldset className={styles.part}>
+      <legend className={controls.label}>{strings.task}</legend>
+      <label className={controls.hint}>
+        <input
+          type="checkbox"
+          checked={task !== undefined}
+          onChange={({ target }) => onChange(target.checked ? { goal: '', solved: '' } : undefined)}
+        />{' '}
+        {strings.theLearnerChangesTheRun}
+      </label>
+      {task !== undefined && (
+        <>
+          <Line name={strings.whatToDo} value={task.goal} onChange={(goal) => onChange({ ...task, goal })} />
+          <QueryLine
+            kind="condition"
+            name={strings.solvedWhen}
+            list={list}
+            value={task.solved}
+            onChange={(query) => onChange({ ...task, solved: query })}
+          />
+          <datalist id={list}>
+            {monitors.flatMap(({ id, claim }) => [
+              <option key={id} value={`claim ${id} broken`} label={strings.broken(claim)} />,
+              <option key={`${id} holds`} value={`claim ${id} holds`} label={strings.holds(claim)} />,
+            ])}
+            {situations.map(({ id, title }) => (
+              <option key={id} value={`situation ${id}`} label={title} />
+            ))}
+          </datalist>
+          <div className={controls.row}>
+            <span className={controls.hint} role="status">
+              {solved === undefined ? '' : solved ? strings.theRunOnThePage : strings.theRunOnThePageDoesNotSolve}
+            </span>
+            <button
+              type="button"
+              className={controls.button}
+              disabled={solved !== true}
+              title={strings.changeTheRunUntil}
+              onClick={() => onChange({ ...task, solution: asRunSource(simulation) })}
+            >
+              {task.solution === undefined ? strings.saveThisRun : strings.replaceTheSolutionByThis}
+            </button>
+          </div>
+        </>
+      )}
+    </fieldset>
+  );
+}
+
+function asRunSource({
+  scenario,
+  protocol,
+}: Parameters<typeof isSolved>[1] & { protocol: Parameters<typeof scenarioText>[1] }) {
+  return { kind: 'text', text: scenarioText(scenario, protocol) } as const;
+}

@@ -1,0 +1,53 @@
+/** The bar above the workbench while a lesson is open there. It shows the task and a button back to the lesson. */
+
+import { ArrowLeft } from 'lucide-react';
+import * as strings from '#strings/lessons.ts';
+import { isSameScenario } from '../../../core/sim/staging/written.ts';
+import controls from '../../../views/ui/controls.module.css';
+import { EMBEDDED } from '../../base/browser/embed.ts';
+import { type OpenLesson, useLesson } from '../../document/open/open-lesson.ts';
+import { useSession } from '../../document/session/session.ts';
+import { useUi } from '../../document/session/ui.ts';
+import { useNames } from '../../document/session/use-names.ts';
+import { UndoButton } from '../../player/frame/undo-changes.tsx';
+import { goToPlace, restoreStep } from '../lessons/lessons.ts';
+import { whatIfChoice } from '../lessons/spotlight.ts';
+import styles from './story-task.module.css';
+import { Goal, useIsSolved } from './story-task.tsx';
+
+export function LabStrip() {
+  const open = useLesson((state) => state.open);
+  return open === undefined ? null : <Strip open={open} />;
+}
+
+function Strip({ open }: { readonly open: OpenLesson }) {
+  const { lesson, step, scenario } = open;
+  const task = lesson.steps[step]?.task;
+  const isChanged = useSession((state) => !isSameScenario(state.simulation.scenario, scenario));
+  const isHeld = useUi(({ asking }) => asking !== undefined && asking !== 'event');
+  const isSolved = useIsSolved(open);
+  const named = useNames();
+  const whatIf = whatIfChoice(open);
+  return (
+    <aside className={styles.strip} aria-label={strings.lesson(lesson.title)}>
+      <div className={controls.row}>
+        <button
+          type="button"
+          className={`${controls.button} ${controls.primary}`}
+          // biome-ignore lint/a11y/noAutofocus: it takes the place of the button that was pressed
+          autoFocus
+          onClick={() => goToPlace('story')}
+        >
+          <ArrowLeft size={14} aria-hidden="true" />
+          {strings.backToTheLesson}
+        </button>
+        {EMBEDDED ? <h1>{lesson.title}</h1> : <strong>{lesson.title}</strong>}
+        <span className={controls.label}>{strings.stepOf(step + 1, lesson.steps.length)}</span>
+        {whatIf !== undefined && <span>{`${strings.ifThatWereSo} ${named(whatIf.text)}`}</span>}
+        {isHeld && whatIf === undefined && <span className={controls.label}>{strings.theRestAfterTheAnswer}</span>}
+        {isChanged && <UndoButton onClick={restoreStep} />}
+      </div>
+      {task !== undefined && <Goal task={task} open={open} isSolved={isSolved} />}
+    </aside>
+  );
+}

@@ -1,0 +1,121 @@
+/** The player as configured by a lesson step, used both in the story and in presentation mode. */
+import { useLayoutEffect, useState } from 'react';
+import * as strings from '#strings/lessons.ts';
+import { isSameScenario } from '../../../core/sim/staging/written.ts';
+import { ClaimList } from '../../../views/inspector/claims-panel.tsx';
+import controls from '../../../views/ui/controls.module.css';
+import { useMediaQuery } from '../../base/browser/use-media-query.ts';
+import { FailureBoundary } from '../../base/controls/failure-boundary.tsx';
+import type { OpenLesson } from '../../document/open/open-lesson.ts';
+import { usePresenting } from '../../document/open/presenting.ts';
+import { goToEvent } from '../../document/session/go-to-event.ts';
+import { useSession, useSimulation } from '../../document/session/session.ts';
+import { useUi } from '../../document/session/ui.ts';
+import { useClaims, useFindings } from '../../document/session/use-findings.ts';
+import { useNames } from '../../document/session/use-names.ts';
+import { Player, type PlayerProps } from '../../player/frame/player.tsx';
+import { UndoButton } from '../../player/frame/undo-changes.tsx';
+import { TabContent } from '../inspector/inspector-card.tsx';
+import { restoreStep } from '../lessons/lessons.ts';
+import { whatIfChoice } from '../lessons/spotlight.ts';
+import { allows, type Panel, viewsOfStep } from './figures-of-step.ts';
+import { reachesQuestion, stepSpan } from './step-span.ts';
+import styles from './story.module.css';
+
+/** These screens fit only one view, and the step's text replaces the player's caption. */
+const SMALL_SCREEN = '(max-width: 800px), (max-height: 560px)';
+/** Unlike a scene, the history does not grow with its box, and would be too small for a class. */
+const HISTORY_SCALE = 1.7;
+
+export function LessonPlayer({ open, onStep }: Pick<PlayerProps, 'onStep'> & { readonly open: OpenLesson }) {
+  const { lesson, step } = open;
+  const protocol = useSession((state) => state.simulation.protocol);
+  // Nothing may appear in the strip while a fault is dragged on it.
+  const scenario = useSession(({ simulation, dragBase }) => (dragBase ?? simulation).scenario);
+  const asking = useUi((state) => state.asking);
+  const isPartial = useUi((state) => state.shownOnly !== undefined);
+  const named = useNames();
+  const isSmall = useMediaQuery(SMALL_SCREEN);
+  const isPresenting = usePresenting((state) => state.on);
+  const showsHistory = useUi((state) => state.pane === 'stage' && state.figure === 'history');
+  const [swappedAt, setSwappedAt] = useState<number>();
+  const { pane, figure, panel, isPanelFirst } = viewsOfStep(
+    lesson,
+    step,
+    { protocol, scenario },
+    isSmall || isPresenting,
+  );
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the learner's own choice of a view lasts for one step
+  useLayoutEffect(() => useUi.setState({ pane, figure }), [pane, figure, step, open.scenario, open.answering]);
+
+  const task = lesson.steps[step]?.task;
+  const whatIf = whatIfChoice(open);
+  const isChanged = !isSameScenario(scenario, open.scenario) && whatIf === undefined;
+  const isFree = asking === undefined && (task !== undefined || isChanged);
+  const hasFaults = isFree && (task === undefined || allows(task, 'faults'));
+  const showsPanel = panel !== undefined && isSmall && isPanelFirst !== (swappedAt === step);
+  const swap = () => setSwappedAt(swappedAt === step ? undefined : step);
+  return (
+    <div
+      className={`${controls.card} ${styles.figure}`}
+      data-supposed={whatIf !== undefined}
+      data-has-faults={hasFaults}
+    >
+      {whatIf !== undefined && (
+        <p className={styles.supposed}>
+          <strong>{strings.ifThatWereSo}</strong> {named(whatIf.text)}
+        </p>
+      )}
+      <Player
+        sentence={
+          isSmall || isPartial || (!isFree && whatIf === undefined && reachesQuestion(open)) ? false : undefined
+        }
+        span={isFree || asking === 'event' ? undefined : stepSpan(open)}
+        hasFaults={hasFaults}
+        pictureScale={isPresenting && !isSmall && showsHistory ? HISTORY_SCALE : undefined}
+        onStep={onStep}
+        actions={isChanged && <UndoButton onClick={restoreStep} />}
+        picture={showsPanel && <StepPanel panel={panel} />}
+        below={panel !== undefined && !isSmall && <StepPanel panel={panel} />}
+        tools={
+          panel !== undefined &&
+          isSmall && (
+            <button type="button" className={controls.button} aria-pressed={showsPanel} onClick={swap}>
+              {TITLES[panel]}
+            </button>
+          )
+        }
+      />
+    </div>
+  );
+}
+
+const TITLES = {
+  code: strings.code,
+  rules: strings.rules,
+  claims: strings.claims,
+  state: strings.state,
+  events: strings.events,
+  scenario: strings.scenario,
+};
+
+function StepPanel({ panel }: { readonly panel: Panel }) {
+  return (
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be focusable
+    <section className={styles.panel} data-kind={panel} aria-label={TITLES[panel]} tabIndex={0}>
+      <h2 className={controls.unseen}>{TITLES[panel]}</h2>
+      <FailureBoundary key={panel} what={TITLES[panel]}>
+        {panel === 'claims' ? <Claims /> : <TabContent tab={panel} />}
+      </FailureBoundary>
+    </section>
+  );
+}
+
+/** Broken claims come first. */
+function Claims() {
+  const { trace, protocol, scenario } = useSimulation();
+  const claims = useClaims().toSorted((a, b) => Number(b.standing === 'broken') - Number(a.standing === 'broken'));
+  return (
+    <ClaimList {...{ trace, protocol, scenario, claims }} findings={useFindings()} onSelectEvent={goToEvent} brief />
+  );
+}

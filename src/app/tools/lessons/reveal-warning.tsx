@@ -1,0 +1,51 @@
+/** Asks the learner before one press costs the points of several questions. */
+import { type ReactNode, useState } from 'react';
+import * as strings from '#strings/lessons.ts';
+import controls from '../../../views/ui/controls.module.css';
+import { Modal } from '../../base/controls/modal.tsx';
+import { type OpenLesson, useLesson } from '../../document/open/open-lesson.ts';
+import { reveal } from './lessons.ts';
+import { type Revealed, withRevealed } from './reveal.ts';
+import styles from './reveal-warning.module.css';
+
+/** Shows a warning in place of its children until the learner agrees. */
+export function RevealGate({ revealed, children }: { readonly revealed: Revealed; readonly children: ReactNode }) {
+  if (!useLesson(({ open }) => costsPoints(open, revealed))) return children;
+  return (
+    <div className={styles.warning}>
+      <p>{strings.revealCostsPoints}</p>
+      <button type="button" className={controls.button} onClick={() => reveal(revealed)}>
+        {strings.showAnyway}
+      </button>
+    </div>
+  );
+}
+
+/** `confirm` calls `act` at once if that costs no points, and otherwise after the learner has agreed in `dialog`. */
+export function useRevealDialog() {
+  const [pending, setPending] = useState<{ readonly act: () => void }>();
+  const close = () => setPending(undefined);
+  const confirm = (revealed: Revealed, act: () => void) =>
+    costsPoints(useLesson.getState().open, revealed) ? setPending({ act }) : act();
+  const agree = () => {
+    close();
+    pending?.act();
+  };
+  const dialog = pending && (
+    <Modal title={strings.lookAhead} says={strings.revealCostsPoints} onClose={close}>
+      <div className={styles.warning}>
+        <button type="button" className={`${controls.button} ${controls.primary}`} onClick={close}>
+          {strings.backToTheLesson}
+        </button>
+        <button type="button" className={controls.button} onClick={agree}>
+          {strings.showAnyway}
+        </button>
+      </div>
+    </Modal>
+  );
+  return { confirm, dialog };
+}
+
+function costsPoints(open: OpenLesson | undefined, revealed: Revealed): boolean {
+  return open !== undefined && withRevealed(open.progress, open.lesson, revealed) !== open.progress;
+}

@@ -1,0 +1,112 @@
+/** Changes a rule's expression: by a usual mistake, by typing, or by pressing its words. */
+import { type KeyboardEvent, useEffect, useId, useRef, useState } from 'react';
+import * as strings from '#strings/rules.ts';
+import { present } from '../../../core/base/assert.ts';
+import { readRule } from '../../../core/rules/read-rule.ts';
+import type { RuleDefinition } from '../../../core/rules/rule.ts';
+import { mistakesOf } from '../../../core/sim/changes/rule-changes.ts';
+import controls from '../../../views/ui/controls.module.css';
+import { ManualLink } from '../../base/controls/manual-link.tsx';
+import suggestions from '../../base/controls/suggestions.module.css';
+import { useSimulation } from '../../document/session/session.ts';
+import styles from './rules.module.css';
+
+interface RuleEditorProps {
+  readonly rule: RuleDefinition;
+  readonly text: string;
+  readonly onType: (text: string) => void;
+  /** With a valid text, or with none to cancel. */
+  readonly onFinish: (text?: string) => void;
+}
+
+const ARITHMETIC = ['+', '-', '1', 'min(', 'max(', ',', ')'];
+const OPERATORS = ['=', '!=', '<', '<=', '>', '>=', 'and', 'or', 'not', 'true', 'false'];
+
+export function RuleEditor({ rule, text, onType, onFinish }: RuleEditorProps) {
+  const mistakes = mistakesOf(rule, useSimulation().protocol);
+  const field = useRef<HTMLTextAreaElement>(null);
+  const id = useId();
+  const [wasTried, setTried] = useState(false);
+  const read = readRule(text, rule);
+  const problem = wasTried && !read.ok ? read.error : '';
+  // The editor takes the place of the button that opened it.
+  useEffect(() => {
+    if (document.activeElement === document.body) field.current?.focus();
+    field.current?.setSelectionRange(0, field.current.value.length);
+  }, []);
+  const apply = () => (read.ok ? onFinish(text.trim().replace(/\s*\n\s*/g, ' ')) : setTried(true));
+  const onKeyDown = (event: KeyboardEvent) => {
+    if (event.key !== 'Enter' || event.shiftKey || event.nativeEvent.isComposing) return;
+    event.preventDefault();
+    apply();
+  };
+  const insert = (word: string) => {
+    const area = present(field.current, 'field');
+    const gap = /[^\s(]$/.test(text.slice(0, area.selectionStart)) ? ' ' : '';
+    area.setRangeText(`${gap}${word} `, area.selectionStart, area.selectionEnd, 'end');
+    onType(area.value);
+  };
+  return (
+    <>
+      <textarea
+        ref={field}
+        className={controls.field}
+        rows={3}
+        aria-label={strings.expression}
+        aria-invalid={problem !== ''}
+        aria-describedby={id}
+        spellCheck={false}
+        autoCapitalize="off"
+        autoCorrect="off"
+        value={text}
+        onChange={({ target }) => onType(target.value)}
+        onKeyDown={onKeyDown}
+      />
+      <p id={id} role="alert" lang="en" className={controls.error}>
+        {problem}
+      </p>
+      <div className={styles.buttons}>
+        <button type="button" className={`${controls.button} ${controls.primary}`} onClick={apply}>
+          {strings.apply}
+        </button>
+        <button type="button" className={controls.button} onClick={() => onFinish()}>
+          {strings.cancel}
+        </button>
+        <ManualLink page="changing-rules" />
+      </div>
+      {mistakes.length > 0 && <p className={controls.hint}>{strings.usualMistakes}</p>}
+      {mistakes.map((one) => (
+        <button key={one.text} type="button" className={suggestions.offer} onClick={() => onFinish(one.text)}>
+          {one.title} <code>{one.text}</code>
+        </button>
+      ))}
+      <Words rule={rule} onPress={insert} />
+    </>
+  );
+}
+
+function Words({ rule, onPress }: { readonly rule: RuleDefinition; readonly onPress: (word: string) => void }) {
+  const word = (text: string) => (
+    <button key={text} type="button" className={suggestions.word} onClick={() => onPress(text)}>
+      {text}
+    </button>
+  );
+  return (
+    <>
+      <p className={controls.hint}>{strings.facts}</p>
+      {rule.facts.map(({ name, meaning }) => (
+        <p key={name}>
+          {word(name)} {meaning}
+        </p>
+      ))}
+      <div className={styles.buttons}>
+        {(rule.choices
+          ? [...rule.choices, 'none', 'if', 'then', 'else']
+          : rule.gives === 'condition'
+            ? OPERATORS
+            : ARITHMETIC
+        ).map(word)}
+      </div>
+    </>
+  );
+}

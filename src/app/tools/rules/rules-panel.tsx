@@ -1,0 +1,108 @@
+/** The Rules tab: the algorithm by "When …", with the rule open that decided at the playhead. */
+
+import { useEffect, useMemo, useRef, useState } from 'react';
+import * as strings from '#strings/rules.ts';
+import { rulesOf } from '../../../core/rules/listing.ts';
+import { NEVER } from '../../../core/sim/changes/first-departures.ts';
+import { changesIn } from '../../../core/sim/changes/rule-changes.ts';
+import { type Decision, decisionsAt } from '../../../core/sim/engine/decisions.ts';
+import { lastDeparture } from '../../../core/sim/engine/departures.ts';
+import { keyDecision } from '../../../story/moments/decision-telling.ts';
+import controls from '../../../views/ui/controls.module.css';
+import { langOf } from '../../../views/ui/english-only.tsx';
+import { useLesson } from '../../document/open/open-lesson.ts';
+import { session, useCursor, useSession, useSimulation } from '../../document/session/session.ts';
+import { useUi } from '../../document/session/ui.ts';
+import { useMoment } from '../../player/picture/use-moment.ts';
+import { BreakingRun } from './breaking-run.tsx';
+import { draftKey, useDrafts } from './drafts.ts';
+import { RuleRow } from './rule-row.tsx';
+import styles from './rules.module.css';
+
+export function RulesPanel() {
+  const { protocol, scenario } = useSimulation();
+  const { decisions, current, isClosed } = useDecisions();
+  const changes = changesIn(scenario, protocol);
+  const lang = langOf(`protocol:${protocol.id}`);
+  // The run that the search offers would take the place of the lesson's.
+  const isStory = useLesson(({ open }) => open !== undefined && open.place !== 'lab');
+  const drafts = useDrafts();
+  const panel = useRef<HTMLDivElement>(null);
+  useEffect(() => reveal(panel.current, current), [current]);
+  const isOpen = (id: string) => (id === current && !isClosed) || draftKey(protocol, id) in drafts;
+  return (
+    // The listing follows the playhead, so the run stops for somebody who reaches into it.
+    <div className={styles.panel} ref={panel} onPointerDown={() => session.play(false)}>
+      {scenario.rules === undefined ? <p className={controls.hint}>{strings.intro}</p> : !isStory && <BreakingRun />}
+      {protocol.listing?.map((section) => (
+        <details
+          key={section.heading}
+          className={styles.section}
+          open={rulesOf({ listing: [section] }).some(({ id }) => id === current || isOpen(id) || id in changes)}
+        >
+          <summary lang={lang}>{section.heading}</summary>
+          {section.lines.map((line) =>
+            typeof line === 'string' ? (
+              <p key={line} className={styles.step} lang={lang}>
+                {line}
+              </p>
+            ) : (
+              <RuleRow
+                key={line.id}
+                rule={line}
+                changed={changes[line.id]}
+                decision={decisions.findLast(({ rule }) => rule.id === line.id)}
+                isOpen={isOpen(line.id)}
+              />
+            ),
+          )}
+        </details>
+      ))}
+    </div>
+  );
+}
+
+/** Scrolls only the panel's own box. `scrollIntoView` would take the picture off a phone's screen. */
+function reveal(panel: HTMLElement | null, rule: string | undefined): void {
+  const box = panel?.parentElement;
+  const row = panel?.querySelector(`[data-rule="${rule}"]`)?.getBoundingClientRect();
+  if (!box || !row) return;
+  const { top, bottom } = box.getBoundingClientRect();
+  const covered = panel?.querySelector('section')?.offsetHeight ?? 0;
+  box.scrollTop += Math.min(row.top - top - covered, Math.max(0, row.bottom - bottom));
+}
+
+/** The decisions of the selected event, or else of the moment, and the id of the rule to open. */
+function useDecisions(): {
+  readonly decisions: readonly Decision[];
+  readonly current: string | undefined;
+  readonly isClosed: boolean;
+} {
+  const run = useSimulation();
+  const cursor = useCursor();
+  const chosen = useUi((state) => state.rule);
+  const selection = useSession((state) => state.selection);
+  const { moment, isStale } = useMoment();
+  const [seen, setSeen] = useState({ cursor, selection });
+  // Of the selection and the playhead, the one that moved last counts.
+  if (seen.selection !== selection) setSeen({ cursor, selection });
+  const selected = selection?.kind === 'event' && selection.event < run.trace.length ? selection.event : undefined;
+  const isSelected = selected !== undefined && (seen.cursor === cursor || run.trace.at(selected) === cursor);
+  const event = isSelected ? selected : isStale ? undefined : moment?.event;
+  const rule = isSelected ? undefined : moment?.rule;
+  const isFailure = !isSelected && (moment?.result === 'broken' || moment?.result === 'allowed');
+  const [decisions, key] = useMemo(() => {
+    const all = decisionsAt(run, event ?? -1);
+    // A failure is about the changed rule, even if another one decides at that instant.
+    const changed = isFailure ? Object.keys(run.departures).find((id) => run.departures[id] !== NEVER) : undefined;
+    if (changed !== undefined) {
+      const last = lastDeparture(run, changed, event ?? run.trace.length - 1);
+      return [last ? [...all, last] : all, changed] as const;
+    }
+    // A process asks one rule after another, so the last one has settled the matter.
+    const decision = keyDecision(run, { event, rule }) ?? all.findLast((one) => one.rule.facts.length > 0) ?? all[0];
+    return [all, decision?.rule.id] as const;
+  }, [run, event, rule, isFailure]);
+  const own = chosen?.at === cursor && chosen.selection === selection ? chosen : undefined;
+  return { decisions, current: own?.id ?? key, isClosed: own?.isOpen === false };
+}

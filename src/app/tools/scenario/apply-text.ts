@@ -1,0 +1,70 @@
+/** Applies a scenario's text to the session, as one undoable edit. */
+import * as strings from '#strings/scenario.ts';
+import type { Problem } from '../../../core/base/result.ts';
+import { normalScenario } from '../../../core/scenario/normal.ts';
+import { printText } from '../../../core/scenario/print.ts';
+import { parseNewScenario } from '../../../core/scenario/text-or-json.ts';
+import type { Simulation } from '../../../core/sim/engine/simulation.ts';
+import { loadFor } from '../../../protocols/load-for.ts';
+import { loaded, protocolOf } from '../../../protocols/loading.ts';
+import { newLineage } from '../../../store/lineage.ts';
+import { session } from '../../document/session/session.ts';
+
+type Run = Pick<Simulation, 'scenario' | 'protocol'>;
+
+interface Listeners {
+  /** Called with an empty list if the text is valid. */
+  readonly onProblems: (problems: readonly Problem[]) => void;
+  /** Called for a valid text. `printed` is its canonical form. */
+  readonly onWarnings: (warnings: readonly Problem[], printed: string) => void;
+  /** Called if the text is equivalent to the current scenario, so that nothing is edited. */
+  readonly onSame: () => void;
+}
+
+/** A text that drops fewer lines is an edit, however short the scenario is. */
+const MIN_LOST_LINES = 3;
+
+let latest = '';
+
+export async function applyText(text: string, listeners: Listeners): Promise<void> {
+  const { opening } = session.getState();
+  latest = text;
+  const missing = await loadFor(text);
+  if (latest !== text) return; // the text changed while its protocol was loading
+  if (missing.length > 0) return listeners.onProblems(missing);
+  if (session.getState().opening === opening) apply(text, listeners);
+}
+
+function apply(text: string, { onProblems, onWarnings, onSame }: Listeners): void {
+  const { scenario, protocol } = session.getState().simulation;
+  const before = printText(scenario, protocol);
+  const warnings: Problem[] = [];
+  const parsed = parseNewScenario(text, loaded, (warning) => warnings.push(warning));
+  if (!parsed.ok) return onProblems(parsed.error);
+  // Changed code yields a different protocol.
+  const other = protocolOf(parsed.value);
+  if (other === undefined) return;
+  const normal = other === protocol ? normalScenario(parsed.value, other) : parsed;
+  if (!normal.ok) return onProblems(normal.error);
+  const wanted = printText(normal.value, other);
+  onProblems([]);
+  onWarnings(warnings, wanted);
+  if (wanted === before) return onSame();
+  const isAnother = isAnotherRun({ scenario, protocol }, { scenario: normal.value, protocol: other });
+  const lineage = isAnother ? newLineage() : session.getState().lineage;
+  if (other === protocol) session.editExactly(() => normal.value, strings.editTheText, lineage);
+  else session.replace(normal.value, other, strings.editTheText, lineage);
+}
+
+/** Tells a pasted scenario from an edit: it has another protocol, a new title and more, or few of the old lines. */
+function isAnotherRun(before: Run, after: Run): boolean {
+  if (before.protocol.id !== after.protocol.id) return true;
+  const old = linesWithoutTitle(before);
+  const kept = new Set(linesWithoutTitle(after));
+  const lost = old.filter((line) => !kept.has(line)).length;
+  return before.scenario.title === after.scenario.title ? lost >= Math.max(MIN_LOST_LINES, old.length / 2) : lost > 0;
+}
+
+function linesWithoutTitle({ scenario, protocol }: Run): readonly string[] {
+  return printText({ ...scenario, title: '' }, protocol).split('\n');
+}

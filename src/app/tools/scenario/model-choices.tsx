@@ -1,0 +1,162 @@
+/** The system model menu. It explains each choice, or why the choice is unavailable. */
+
+import { Check } from 'lucide-react';
+import { DropdownMenu } from 'radix-ui';
+import * as strings from '#strings/system-model.ts';
+import type { Scenario } from '../../../core/sim/scenario.ts';
+import { faultLabels } from '../../../draw/timeline/fault-label.ts';
+import { type Edit, setModel } from '../../../store/edits.ts';
+import { setTransport, withoutGst } from '../../../store/setting-edits.ts';
+import { excludedFault } from '../../../story/excluded-fault.ts';
+import controls from '../../../views/ui/controls.module.css';
+import { Menu } from '../../base/controls/menu.tsx';
+import type { MenuProps } from '../../base/controls/menu-button.tsx';
+import { session, useCursor, useSession } from '../../document/session/session.ts';
+import { useUi } from '../../document/session/ui.ts';
+import styles from './model-menu.module.css';
+import { MODEL_WORDS, type Part } from './model-words.ts';
+
+interface Choice {
+  /** One sentence on the effect of the choice. */
+  readonly hint: string;
+  readonly edit: Edit;
+}
+
+const LINKS: Readonly<Record<Scenario['network']['transport'], Choice>> = {
+  datagram: {
+    hint: strings.messagesMayBeLostDoubled,
+    edit: setTransport('datagram'),
+  },
+  reliable: {
+    hint: strings.eachMessageArrivesExactlyOnce,
+    edit: setTransport('reliable'),
+  },
+  authenticated: {
+    hint: strings.reliableAndForgedMessagesAre,
+    edit: setTransport('authenticated'),
+  },
+};
+
+const PROCESSES: Readonly<Record<Scenario['model']['process'], Choice>> = {
+  'crash-stop': {
+    hint: strings.aCrashedProcessNeverRestarts,
+    edit: setModel({ process: 'crash-stop' }),
+  },
+  'crash-recovery': {
+    hint: strings.aCrashedProcessCanRestart,
+    edit: setModel({ process: 'crash-recovery' }),
+  },
+  arbitrary: {
+    hint: strings.processesMayAlsoLie,
+    edit: setModel({ process: 'arbitrary' }),
+  },
+};
+
+const TIMES: Readonly<Record<Scenario['model']['timing'], Choice>> = {
+  synchronous: {
+    hint: strings.delaysPausesAndClockErrors,
+    edit: setModel({ timing: 'synchronous' }),
+  },
+  'partially-synchronous': {
+    hint: strings.delaysAreBoundedFromSome,
+    edit: setModel({ timing: 'partially-synchronous' }),
+  },
+  asynchronous: {
+    hint: strings.everyMessageArrivesEventuallyBut,
+    edit: setModel({ timing: 'asynchronous' }),
+  },
+};
+
+export function ModelChoices(props: MenuProps) {
+  const { network, model } = useSession((state) => state.simulation.scenario);
+  return (
+    <Menu name={strings.systemModel} side="top" {...props}>
+      <Choices title={strings.links} choices={LINKS} chosen={network.transport} />
+      {network.transport !== 'datagram' && <SegmentsItem />}
+      <Choices title={strings.processes} choices={PROCESSES} chosen={model.process} />
+      <Choices title={strings.time} choices={TIMES} chosen={model.timing} />
+      {model.timing === 'partially-synchronous' && <GstItem gst={model.gst} />}
+    </Menu>
+  );
+}
+
+function Choices({
+  title,
+  choices,
+  chosen,
+}: {
+  readonly title: string;
+  readonly choices: Readonly<Partial<Record<Part, Choice>>>;
+  readonly chosen: Part;
+}) {
+  return (
+    <DropdownMenu.RadioGroup value={chosen}>
+      <DropdownMenu.Label className={styles.heading}>{title}</DropdownMenu.Label>
+      {(Object.entries(choices) as [Part, Choice][]).map(([id, { hint, edit }]) => {
+        const word = MODEL_WORDS[id];
+        const obstacle = id === chosen ? undefined : obstacleTo(edit);
+        return (
+          <DropdownMenu.RadioItem
+            key={id}
+            value={id}
+            className={styles.item}
+            disabled={obstacle !== undefined}
+            onSelect={() => id !== chosen && session.edit(edit, strings.model(word))}
+          >
+            <DropdownMenu.ItemIndicator className={styles.tick}>
+              <Check size={14} aria-hidden="true" />
+            </DropdownMenu.ItemIndicator>
+            <span className={styles.name}>{word}</span>
+            <span className={controls.hint}>{obstacle ?? hint}</span>
+          </DropdownMenu.RadioItem>
+        );
+      })}
+    </DropdownMenu.RadioGroup>
+  );
+}
+
+/** Toggles the transport's segments, which are hidden by default. */
+function SegmentsItem() {
+  const segments = useUi((state) => state.segments);
+  return (
+    <DropdownMenu.CheckboxItem
+      className={styles.item}
+      checked={segments}
+      onCheckedChange={(checked) => useUi.setState({ segments: checked })}
+    >
+      <DropdownMenu.ItemIndicator className={styles.tick}>
+        <Check size={14} aria-hidden="true" />
+      </DropdownMenu.ItemIndicator>
+      <span className={styles.name}>{strings.segments}</span>
+      <span className={controls.hint}>{strings.showEverySegment}</span>
+    </DropdownMenu.CheckboxItem>
+  );
+}
+
+/** Sets the global stabilization time (GST) to the playhead, or removes it. */
+function GstItem({ gst }: { readonly gst: number | undefined }) {
+  const cursor = useCursor();
+  const at = Math.round(cursor / 1000) * 1000;
+  const set = gst === undefined;
+  const obstacle = set ? obstacleTo(setModel({ gst: at })) : undefined;
+  const name = set ? strings.gstAtThePlayheadS((at / 1_000_000).toFixed(3)) : strings.noGst;
+  return (
+    <DropdownMenu.Item
+      className={styles.item}
+      disabled={obstacle !== undefined}
+      onSelect={() => session.edit(set ? setModel({ gst: at }) : withoutGst(), name)}
+    >
+      <span className={styles.name}>{name}</span>
+      <span className={controls.hint}>
+        {obstacle ?? (set ? strings.beforeGstDelaysHaveNo : strings.delaysDependOnTheNetwork)}
+      </span>
+    </DropdownMenu.Item>
+  );
+}
+
+/** Explains which part of the scenario conflicts with the edit, or returns undefined if none does. */
+function obstacleTo(edit: Edit): string | undefined {
+  const { scenario, protocol } = session.getState().simulation;
+  const excluded = excludedFault(edit(scenario), protocol);
+  return excluded && strings.notWithThisFault(faultLabels(protocol, scenario)(excluded.fault), excluded.reason);
+}

@@ -1,0 +1,80 @@
+/** Edits the network's defaults: delay, loss, duplication and FIFO order. */
+import * as strings from '#strings/scenario.ts';
+import { setNetwork } from '../../../store/setting-edits.ts';
+import controls from '../../../views/ui/controls.module.css';
+import { NumberField } from '../../base/controls/number-field.tsx';
+import { session, useSession } from '../../document/session/session.ts';
+import styles from './scenario-panel.module.css';
+
+const MS = 1000;
+/** A probability has six decimal places, so a percentage has four. */
+const DECIMALS = 4;
+
+export function NetworkEditor() {
+  const { delay, loss, duplicate, fifo } = useSession((state) => state.simulation.scenario.network);
+  const [low, high] = delay;
+  const setDelay = (from: number, to: number) =>
+    session.edit(
+      setNetwork({ delay: [Math.min(from, to), Math.max(from, to)] }),
+      strings.delayToMs(from / MS, to / MS),
+    );
+  const percents = (share: number) => Number((share * 100).toFixed(DECIMALS));
+  return (
+    <section>
+      <h3 className={styles.heading}>{strings.network}</h3>
+      <div className={styles.options}>
+        <span className={controls.row}>
+          <NumberField
+            label={strings.delay}
+            value={low / MS}
+            min={0}
+            max={60_000}
+            width={64}
+            onSettle={(ms) => setDelay(ms * MS, Math.max(high, ms * MS))}
+          />
+          <NumberField
+            label={strings.to}
+            value={high / MS}
+            min={0}
+            max={60_000}
+            unit="ms"
+            width={64}
+            onSettle={(ms) => setDelay(Math.min(low, ms * MS), ms * MS)}
+          />
+        </span>
+        <span className={controls.row}>
+          <NumberField
+            label={strings.loss}
+            value={percents(loss)}
+            min={0}
+            max={100}
+            unit="%"
+            decimals={DECIMALS}
+            width={56}
+            onSettle={(percent) => session.edit(setNetwork({ loss: percent / 100 }), strings.lossNamed(percent))}
+          />
+          <NumberField
+            label={strings.duplicates}
+            value={percents(duplicate)}
+            min={0}
+            max={100}
+            unit="%"
+            decimals={DECIMALS}
+            width={56}
+            onSettle={(percent) =>
+              session.edit(setNetwork({ duplicate: percent / 100 }), strings.duplicatesNamed(percent))
+            }
+          />
+        </span>
+        <label className={controls.row}>
+          <input
+            type="checkbox"
+            checked={fifo}
+            onChange={(event) => session.edit(setNetwork({ fifo: event.target.checked }), strings.orderOnLinks)}
+          />
+          {strings.messagesOnOneLinkKeep}
+        </label>
+      </div>
+    </section>
+  );
+}

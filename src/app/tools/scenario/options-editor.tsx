@@ -1,0 +1,205 @@
+/** Edits the protocol's options, for all processes or for one. The fields are generated from the definitions. */
+
+import { useEffect, useState } from 'react';
+import * as strings from '#strings/scenario.ts';
+import { ceilingOf, unmetNeed, usersOf } from '../../../core/scenario/option-fit.ts';
+import type { OptionDefinition } from '../../../core/sim/protocol/options.ts';
+import type { ProtocolDefinition } from '../../../core/sim/protocol.ts';
+import type { OptionValue, ProcessId, Scenario } from '../../../core/sim/scenario.ts';
+import type { Edit } from '../../../store/edits.ts';
+import { setOption, setProcessOption } from '../../../store/option-edits.ts';
+import controls from '../../../views/ui/controls.module.css';
+import { NumberField } from '../../base/controls/number-field.tsx';
+import { session, useSession } from '../../document/session/session.ts';
+import { DialSlider } from './dials.tsx';
+import styles from './scenario-panel.module.css';
+
+const MS = 1000;
+
+export function OptionsEditor() {
+  const protocol = useSession((state) => state.simulation.protocol);
+  const scenario = useSession((state) => state.simulation.scenario);
+  if (protocol.options.length === 0) return null;
+  return (
+    <section>
+      <h3 className={styles.heading}>{strings.options}</h3>
+      <OptionFields
+        scenario={scenario}
+        protocol={protocol}
+        onEdit={(edit, title) => session.edit(edit, title)}
+        hasDials
+      />
+    </section>
+  );
+}
+
+interface OptionFieldsProps {
+  readonly scenario: Scenario;
+  readonly protocol: ProtocolDefinition;
+  readonly onEdit: (edit: Edit, title: string) => void;
+  /** Dials turn the options of the open run. */
+  readonly hasDials?: boolean;
+}
+
+export function OptionFields({ scenario, protocol, onEdit, hasDials = false }: OptionFieldsProps) {
+  const { options } = protocol;
+  const { options: values, processOptions, processes, clients } = scenario;
+  const [chosen, setChosen] = useState('');
+  const optionsOf = (id: ProcessId) => options.filter((option) => usersOf(option, scenario, protocol).includes(id));
+  const owners = [...processes, ...clients].filter((id) => optionsOf(id).length > 0);
+  const process = owners.includes(chosen) ? chosen : undefined;
+  const shown = process === undefined ? options : optionsOf(process);
+  return (
+    <>
+      {owners.length > 0 && (
+        <label className={controls.row}>
+          {strings.forLabel}
+          <select
+            className={controls.field}
+            value={process ?? ''}
+            onChange={(event) => setChosen(event.target.value)}
+            aria-label={strings.process}
+          >
+            <option value="">{strings.allProcesses}</option>
+            {owners.map((id) => (
+              <option key={id} value={id}>
+                {strings.alone(id)}
+                {processOptions[id] === undefined ? '' : strings.ownValues}
+              </option>
+            ))}
+          </select>
+        </label>
+      )}
+      <div className={styles.options}>
+        {shown.map((option) => {
+          const common = values[option.id] ?? option.fallback;
+          const own = process === undefined ? undefined : processOptions[process]?.[option.id];
+          const set = (next: OptionValue) =>
+            process === undefined
+              ? onEdit(setOption(option.id, next, option.fallback), option.title)
+              : onEdit(setProcessOption(process, option.id, next, common), strings.of(option.title, process));
+          const need = unmetNeed(option, scenario, protocol, process);
+          return (
+            <div key={`${process} ${option.id}`} title={option.hint}>
+              {need === undefined ? (
+                <OptionField option={option} value={own ?? common} ceiling={ceilingOf(option, processes)} set={set} />
+              ) : (
+                <span className={controls.label}>{strings.needs(option.title, need)}</span>
+              )}
+              {hasDials && option.kind === 'number' && process === undefined && <DialSlider option={option} />}
+              <p className={controls.hint}>{option.hint}</p>
+            </div>
+          );
+        })}
+      </div>
+    </>
+  );
+}
+
+interface OptionFieldProps {
+  readonly option: OptionDefinition;
+  readonly value: OptionValue;
+  readonly ceiling: number;
+  readonly set: (next: OptionValue) => void;
+}
+
+function OptionField({ option, value, ceiling, set }: OptionFieldProps) {
+  switch (option.kind) {
+    case 'duration':
+    case 'number':
+      return (
+        <NumberField
+          label={option.title}
+          value={Number(value) / MS}
+          min={option.min / MS}
+          max={option.max / MS}
+          {...(option.kind === 'duration' && { unit: 'ms' })}
+          onSettle={(number) => set(number * MS)}
+        />
+      );
+    case 'durations':
+    case 'numbers':
+      return <RangeOption option={option} value={value as readonly [number, number]} set={set} />; // guaranteed by `kind`
+    case 'integer':
+      return (
+        <NumberField
+          label={option.title}
+          value={Math.min(Number(value), ceiling)}
+          min={Math.min(option.min, ceiling)}
+          max={Math.min(option.max, ceiling)}
+          decimals={0}
+          unit={option.unit ?? ''}
+          onSettle={set}
+        />
+      );
+    case 'text':
+      return <TextOption option={option} value={value} set={set} />;
+    case 'boolean':
+      return (
+        <label className={controls.row}>
+          <input type="checkbox" checked={value === true} onChange={(event) => set(event.target.checked)} />
+          {option.title}
+        </label>
+      );
+    case 'choice':
+      return (
+        <label className={controls.row}>
+          {option.title}
+          <select className={controls.field} value={String(value)} onChange={(event) => set(event.target.value)}>
+            {option.choices.map((choice) => (
+              <option key={choice}>{choice}</option>
+            ))}
+          </select>
+        </label>
+      );
+  }
+}
+
+/** Applied on Enter or on leaving the field, because a half-typed text may be invalid. */
+function TextOption({ option, value, set }: Omit<OptionFieldProps, 'ceiling'>) {
+  const [text, setText] = useState(String(value));
+  useEffect(() => setText(String(value)), [value]);
+  const settle = () => text !== value && set(text);
+  return (
+    <label className={controls.row}>
+      {option.title}
+      <input
+        className={controls.field}
+        value={text}
+        onChange={(event) => setText(event.target.value)}
+        onBlur={settle}
+        onKeyDown={(event) => event.key === 'Enter' && settle()}
+      />
+    </label>
+  );
+}
+
+interface RangeOptionProps {
+  readonly option: Extract<OptionDefinition, { readonly kind: 'durations' | 'numbers' }>;
+  readonly value: readonly [number, number];
+  readonly set: (next: OptionValue) => void;
+}
+
+/** Moving one end of the range past the other moves both. */
+function RangeOption({ option, value: [low, high], set }: RangeOptionProps) {
+  const limits = { min: option.min / MS, max: option.max / MS };
+  return (
+    <span className={controls.row}>
+      <NumberField
+        label={option.title}
+        value={low / MS}
+        {...limits}
+        width={64}
+        onSettle={(ms) => set([ms * MS, Math.max(high, ms * MS)])}
+      />
+      <NumberField
+        label={strings.to}
+        value={high / MS}
+        {...limits}
+        unit={option.kind === 'durations' ? 'ms' : ''}
+        width={64}
+        onSettle={(ms) => set([Math.min(low, ms * MS), ms * MS])}
+      />
+    </span>
+  );
+}

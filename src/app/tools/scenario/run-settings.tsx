@@ -1,0 +1,158 @@
+/** The menu of the strip: stepping by event, speed, seed and the system model. */
+
+import { ChevronFirst, ChevronLast, Dices, StepBack, StepForward, ZoomIn, ZoomOut } from 'lucide-react';
+import { Popover } from 'radix-ui';
+import * as strings from '#strings/workbench.ts';
+import { setSeed } from '../../../store/edits.ts';
+import { SPEEDS } from '../../../store/play-state.ts';
+import { isCatchingUp } from '../../../store/session.ts';
+import { stepEvent } from '../../../store/stepping.ts';
+import controls from '../../../views/ui/controls.module.css';
+import menu from '../../base/controls/menu.module.css';
+import type { MenuProps } from '../../base/controls/menu-button.tsx';
+import { NumberField } from '../../base/controls/number-field.tsx';
+import { SpeedSlider, speedText } from '../../base/controls/speed-slider.tsx';
+import { session, useCursor, useSession, useSimulation } from '../../document/session/session.ts';
+import { zoomBy } from '../../document/session/time-window.ts';
+import { ModelMenu } from './model-menu.tsx';
+import styles from './run-settings.module.css';
+
+const MAX_SEED = 2 ** 32 - 1;
+
+export function RunSettings({ opener, onClose }: MenuProps) {
+  return (
+    <Popover.Root open onOpenChange={onClose}>
+      <Popover.Anchor className={menu.anchor} />
+      <Popover.Portal>
+        <Popover.Content
+          className={styles.settings}
+          side="top"
+          align="start"
+          sideOffset={8}
+          collisionPadding={8}
+          aria-label={strings.settings}
+          onInteractOutside={(event) => {
+            if (event.target instanceof Node && opener.current?.contains(event.target)) event.preventDefault();
+          }}
+          onCloseAutoFocus={() => document.activeElement === document.body && opener.current?.focus()}
+        >
+          <Steps />
+          <Speed />
+          <div className={styles.group}>
+            <Seed />
+            <Zoom />
+          </div>
+          <ModelMenu />
+        </Popover.Content>
+      </Popover.Portal>
+    </Popover.Root>
+  );
+}
+
+function Steps() {
+  const icon = `${controls.button} ${controls.plain} ${controls.icon}`;
+  return (
+    <div className={styles.group}>
+      <button type="button" className={icon} aria-label={strings.toTheStart} onClick={() => session.seek(0)}>
+        <ChevronFirst size={18} aria-hidden="true" />
+      </button>
+      <button type="button" className={icon} aria-label={strings.previousEvent} onClick={() => stepEvent(session, -1)}>
+        <StepBack size={16} aria-hidden="true" />
+      </button>
+      <button type="button" className={icon} aria-label={strings.nextEvent} onClick={() => stepEvent(session, 1)}>
+        <StepForward size={16} aria-hidden="true" />
+      </button>
+      <button
+        type="button"
+        className={icon}
+        aria-label={strings.toTheEnd}
+        onClick={() => session.seek(session.getState().simulation.scenario.duration)}
+      >
+        <ChevronLast size={18} aria-hidden="true" />
+      </button>
+      <EventCount />
+    </div>
+  );
+}
+
+function EventCount() {
+  const cursor = useCursor();
+  const { trace, status } = useSimulation();
+  // Whole seconds, because the exact value changes in every frame.
+  const computed = useSession((state) =>
+    isCatchingUp(state) ? Math.max(0, Math.floor(state.simulation.reached / 1_000_000)) : undefined,
+  );
+  return (
+    <span className={styles.count}>
+      {computed === undefined
+        ? strings.eventOf(trace.countAt(cursor), trace.length, status)
+        : strings.computingOfS(computed, Math.ceil(cursor / 1_000_000))}
+    </span>
+  );
+}
+
+/** The speed slider, and the switch between adaptive and constant speed. */
+function Speed() {
+  const speed = useSession((state) => state.speed);
+  const follows = useSession((state) => state.follows);
+  const text = speedText(follows ? speed / SPEEDS.usual : speed);
+  return (
+    <div className={styles.group}>
+      <button
+        type="button"
+        className={controls.button}
+        aria-pressed={follows}
+        title={follows ? strings.followsEventsHint : strings.constantSpeedHint}
+        onClick={() => session.follow(!follows)}
+      >
+        {follows ? strings.followsEvents : strings.constantSpeed}
+      </button>
+      <SpeedSlider speed={speed} text={text} onSpeed={session.setSpeed} />
+      <span className={`${controls.value} ${styles.speedText}`}>{text}</span>
+    </div>
+  );
+}
+
+export function Seed() {
+  const seed = useSession((state) => state.simulation.scenario.seed);
+  const throwDice = () => {
+    const [number = 1] = crypto.getRandomValues(new Uint16Array(1));
+    session.edit(setSeed(number), strings.seedNamed(number));
+  };
+  return (
+    <div className={styles.group}>
+      <NumberField
+        label={strings.seed}
+        value={seed}
+        min={0}
+        max={MAX_SEED}
+        decimals={0}
+        width={72}
+        onSettle={(value) => session.edit(setSeed(value), strings.seedNamed(value))}
+      />
+      <button
+        type="button"
+        className={`${controls.button} ${controls.plain} ${controls.icon}`}
+        aria-label={strings.anotherSeed}
+        title={strings.anotherRandomSeed}
+        onClick={throwDice}
+      >
+        <Dices size={17} aria-hidden="true" />
+      </button>
+    </div>
+  );
+}
+
+function Zoom() {
+  const icon = `${controls.button} ${controls.plain} ${controls.icon}`;
+  return (
+    <div className={`${styles.group} ${styles.zoom}`}>
+      <button type="button" className={icon} aria-label={strings.zoomOut} onClick={() => zoomBy(1 / 0.6)}>
+        <ZoomOut size={16} aria-hidden="true" />
+      </button>
+      <button type="button" className={icon} aria-label={strings.zoomIn} onClick={() => zoomBy(0.6)}>
+        <ZoomIn size={16} aria-hidden="true" />
+      </button>
+    </div>
+  );
+}

@@ -1,0 +1,226 @@
+/** The Scenario tab: edits the scenario's text, processes, network, options and flaws. */
+
+import { Switch } from 'radix-ui';
+import { type MouseEvent, type ReactNode, useEffect, useMemo } from 'react';
+import * as strings from '#strings/scenario.ts';
+import type { Problem } from '../../../core/base/result.ts';
+import { namesOf } from '../../../core/scenario/cast.ts';
+import { MAX_DURATION } from '../../../core/scenario/limits.ts';
+import { printText } from '../../../core/scenario/print.ts';
+import { formatProblem } from '../../../core/scenario/problems.ts';
+import type { Flaw } from '../../../core/sim/protocol/syntax.ts';
+import { setCast } from '../../../store/cast-edits.ts';
+import { toggleFlaw } from '../../../store/option-edits.ts';
+import { setDuration } from '../../../store/setting-edits.ts';
+import controls from '../../../views/ui/controls.module.css';
+import { ManualLink } from '../../base/controls/manual-link.tsx';
+import { NumberField } from '../../base/controls/number-field.tsx';
+import { useLesson } from '../../document/open/open-lesson.ts';
+import { session, useSession } from '../../document/session/session.ts';
+import { useFindings } from '../../document/session/use-findings.ts';
+import { StartButton } from '../goals/start-button.tsx';
+import { NetworkEditor } from './network-editor.tsx';
+import { OptionsEditor } from './options-editor.tsx';
+import styles from './scenario-panel.module.css';
+import { TextField } from './text-field.tsx';
+import {
+  applyTyped,
+  clearAppliedDraft,
+  discardTyped,
+  restoreEarlierDraft,
+  typeText,
+  unapplied,
+  useTyped,
+  useWarnings,
+} from './typed-text.ts';
+
+const MS = 1000;
+const NO_PROBLEMS: readonly Problem[] = [];
+
+export function ScenarioPanel() {
+  return (
+    <div className={styles.panel}>
+      <ScenarioText />
+      <Processes>
+        <StartButton />
+      </Processes>
+      <NetworkEditor />
+      <OptionsEditor />
+      <BreakARule />
+    </div>
+  );
+}
+
+/** The scenario as editable text. An invalid text leaves the run unchanged, and its problems are listed. */
+export function ScenarioText() {
+  const scenario = useSession((state) => state.simulation.scenario);
+  const protocol = useSession((state) => state.simulation.protocol);
+  const printed = useMemo(() => printText(scenario, protocol), [scenario, protocol]);
+  const opening = useSession((state) => state.opening);
+  const texts = useTyped();
+  const { typed } = texts;
+  const isOffered = unapplied(texts, opening).length > 0;
+  const own = typed?.opening === opening ? typed : undefined;
+  const { text, problems } = own ?? { text: printed, problems: NO_PROBLEMS };
+  // Applying a stale draft would revert edits made elsewhere, so it is not applied on blur.
+  const isStale = own !== undefined && !own.taken && own.base !== printed;
+  // biome-ignore lint/correctness/useExhaustiveDependencies: must run whenever the run's text changes
+  useEffect(clearAppliedDraft, [printed]);
+  return (
+    // biome-ignore lint/a11y/noStaticElementInteractions: the text is applied when the focus leaves its field and its buttons
+    <section
+      onBlur={({ currentTarget, relatedTarget }) => isStale || currentTarget.contains(relatedTarget) || applyTyped()}
+    >
+      <h3 className={styles.heading}>{strings.scenario}</h3>
+      <TextField
+        applied={printed}
+        text={text}
+        problems={problems}
+        onChange={(next) => typeText(next, printed)}
+        onApply={applyTyped}
+      />
+      <Problems problems={problems} />
+      {text === printed && <Warnings printed={printed} />}
+      {isStale && (
+        <p role="status" className={controls.error}>
+          {strings.theRunHasChanged}
+        </p>
+      )}
+      {isOffered && (
+        <p role="status" className={controls.error}>
+          {strings.aTextWasNotApplied}{' '}
+          <button type="button" className={controls.button} onClick={restoreEarlierDraft}>
+            {strings.showThatText}
+          </button>
+        </p>
+      )}
+      <div className={controls.row}>
+        <button type="button" className={controls.button} disabled={text === printed} onClick={applyTyped}>
+          {strings.apply}
+        </button>
+        <button
+          type="button"
+          className={controls.button}
+          disabled={own === undefined && !isOffered}
+          onMouseDown={keepFocus}
+          onClick={discardTyped}
+        >
+          {strings.discard}
+        </button>
+        <ManualLink page="scenarios" />
+        <span className={controls.hint}>{strings.invalidTextIsIgnored}</span>
+      </div>
+    </section>
+  );
+}
+
+/** Safari does not focus buttons. The focus would leave the section, which would apply the text. */
+function keepFocus(event: MouseEvent): void {
+  event.preventDefault();
+}
+
+function Problems({ problems }: { readonly problems: readonly Problem[] }) {
+  if (problems.length === 0) return null;
+  return (
+    <div id="scenario-problems" role="alert">
+      <ul className={`${controls.problems} ${styles.problems}`}>
+        {problems.map((problem) => (
+          <li key={formatProblem(problem)}>{formatProblem(problem)}</li>
+        ))}
+      </ul>
+    </div>
+  );
+}
+
+function Warnings({ printed }: { readonly printed: string }) {
+  const { text, warnings } = useWarnings();
+  if (text !== printed || warnings.length === 0) return null;
+  return (
+    <div role="status">
+      <ul className={`${controls.problems} ${styles.problems} ${styles.warnings}`}>
+        {warnings.map(formatProblem).map((warning) => (
+          <li key={warning}>{strings.warning(warning)}</li>
+        ))}
+      </ul>
+    </div>
+  );
+}
+
+export function Processes({ children }: { readonly children?: ReactNode }) {
+  const { processes, duration } = useSession((state) => state.simulation.scenario);
+  const { limits } = useSession((state) => state.simulation.protocol);
+  const [min, max] = limits.processes;
+  const resize = (count: number) => {
+    const { protocol, scenario } = session.getState().simulation;
+    const cast = { processes: namesOf(count, protocol), clients: scenario.clients };
+    session.edit(setCast(cast, protocol), strings.processesNamed(count));
+  };
+  return (
+    <section>
+      <div className={controls.row}>
+        <NumberField
+          label={strings.processes}
+          value={processes.length}
+          min={min}
+          max={max}
+          decimals={0}
+          width={52}
+          onSettle={resize}
+        />
+        <NumberField
+          label={strings.duration}
+          value={duration / MS}
+          min={1}
+          max={MAX_DURATION / MS}
+          unit="ms"
+          onSettle={(ms) => session.edit(setDuration(ms * MS), strings.msLong(ms))}
+        />
+        {children}
+      </div>
+    </section>
+  );
+}
+
+export function BreakARule() {
+  const protocol = useSession((state) => state.simulation.protocol);
+  const flaws = useSession((state) => state.simulation.scenario.flaws);
+  const { verdicts, status } = useFindings();
+  // In a lesson's task, the run that exposes a flaw would be the solution.
+  const isTask = useLesson(({ open }) => open?.lesson.steps[open.step]?.task !== undefined);
+  const hasLink = ({ exposedBy }: Flaw) => exposedBy !== '' && !isTask;
+  const shows = ({ breaks }: Flaw) => verdicts.some(({ claim, holds }) => holds === false && breaks.includes(claim));
+  if (protocol.flaws.length === 0) return null;
+  return (
+    <section>
+      <h3 className={styles.heading}>{strings.breakARule}</h3>
+      <p className={controls.hint}>{strings.leaveOutOneRule}</p>
+      {protocol.flaws.map((flaw) => (
+        <div key={flaw.id} className={styles.flaw}>
+          <Switch.Root
+            id={`flaw-${flaw.id}`}
+            className={controls.switch}
+            checked={flaws.includes(flaw.id)}
+            onCheckedChange={() =>
+              session.edit(toggleFlaw(flaw.id), (flaws.includes(flaw.id) ? strings.flawOff : strings.flawOn)(flaw.id))
+            }
+          >
+            <Switch.Thumb className={controls.switchThumb} />
+          </Switch.Root>
+          <div>
+            <label htmlFor={`flaw-${flaw.id}`}>{flaw.id}</label>
+            <p className={controls.hint}>
+              {strings.drops(flaw.rule, flaw.source)}{' '}
+              {hasLink(flaw) && <a href={`#/${protocol.id}/${flaw.exposedBy}`}>{strings.openTheRunThatShows}</a>}
+            </p>
+            {flaws.includes(flaw.id) && status !== 'running' && !shows(flaw) && (
+              <p role="status" className={controls.error}>
+                {strings.withoutTheRuleNoClaim}
+                {hasLink(flaw) && strings.theRunAboveShowsWhy}
+              </p>
+            )}
+          </div>
+        </div>
+      ))}
+    </section>
+  );
+}

@@ -1,0 +1,97 @@
+/** Buttons that make a file and save it, with progress and Cancel. Leaving the panel cancels too. */
+import { useEffect, useRef, useState } from 'react';
+import * as strings from '#strings/media.ts';
+import type { ReportProgress } from '../../../media/encode-film.ts';
+import controls from '../../../views/ui/controls.module.css';
+import { save } from '../../base/browser/download.ts';
+import styles from './media.module.css';
+
+export interface Download {
+  readonly label: string;
+  /** undefined: not ready yet. */
+  readonly make: ((report: ReportProgress) => Promise<readonly [file: Blob, extension: string]>) | undefined;
+}
+
+type Job =
+  | { readonly status: 'working'; readonly label: string; readonly percent: number }
+  | { readonly status: 'idle' | 'failed'; readonly message: string };
+
+/** The first download is the main one. */
+export function Downloads({ title, downloads }: { readonly title: string; readonly downloads: readonly Download[] }) {
+  const { job, start, cancel } = useJob(title);
+  const running = job.status === 'working' ? job.label : undefined;
+  return (
+    <div className={styles.actions}>
+      {downloads.map((download, index) => {
+        // The pressed button turns into Cancel, so it keeps the focus. The second click of a double click is ignored.
+        const isRunning = running === download.label;
+        return (
+          <button
+            key={download.label}
+            type="button"
+            className={`${controls.button} ${index === 0 && !isRunning ? controls.primary : ''}`}
+            disabled={!isRunning && (running !== undefined || download.make === undefined)}
+            onClick={({ detail }) => (isRunning ? detail !== 2 && cancel() : start(download))}
+          >
+            {isRunning ? strings.cancel : download.label}
+          </button>
+        );
+      })}
+      {job.status === 'working' && <progress aria-label={strings.makingTheFile} max={100} value={job.percent} />}
+      <span role="status" className={controls.hint}>
+        {job.status === 'idle' && job.message}
+      </span>
+      {job.status === 'failed' && (
+        <p role="alert" className={controls.error}>
+          {job.message}
+        </p>
+      )}
+    </div>
+  );
+}
+
+function useJob(title: string): { job: Job; start: (download: Download) => Promise<void>; cancel: () => void } {
+  const [job, setJob] = useState<Job>({ status: 'idle', message: '' });
+  const controller = useRef<AbortController>(undefined);
+  useEffect(() => () => controller.current?.abort(), []);
+  const start = async ({ label, make }: Download) => {
+    if (make === undefined) return;
+    controller.current = new AbortController();
+    const { signal } = controller.current;
+    const report: ReportProgress = async (share) => {
+      signal.throwIfAborted();
+      setJob({ status: 'working', label, percent: Math.floor(100 * share) });
+      await nextTask();
+    };
+    try {
+      await report(0);
+      const [file, extension] = await make(report);
+      signal.throwIfAborted();
+      const name = `${fileName(title)}.${extension}`;
+      save(name, file, file.type);
+      setJob({ status: 'idle', message: strings.saved(name, Math.ceil(file.size / 1e5) / 10) });
+    } catch (error) {
+      if (!signal.aborted)
+        setJob({ status: 'failed', message: strings.failed(error instanceof Error ? error.message : String(error)) });
+    }
+  };
+  const cancel = () => {
+    controller.current?.abort();
+    setJob({ status: 'idle', message: strings.cancelled });
+  };
+  return { job, start, cancel };
+}
+
+/** Lets the page handle input and paint. Unlike the scheduler's timers, a message is not delayed in a hidden tab. */
+function nextTask(): Promise<void> {
+  const { port1, port2 } = new MessageChannel();
+  return new Promise((resolve) => {
+    port1.onmessage = () => resolve(port1.close());
+    port2.postMessage(undefined);
+  });
+}
+
+function fileName(title: string): string {
+  const words = title.toLowerCase().match(/[\p{L}\p{M}\p{N}]+/gu) ?? ['run'];
+  return [...words.join('-')].slice(0, 60).join('');
+}

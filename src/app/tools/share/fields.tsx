@@ -1,0 +1,98 @@
+/** Controls that several tabs of Share have. */
+import { useState } from 'react';
+import { languages } from '#language';
+import * as strings from '#strings/share.ts';
+import { classes } from '../../../views/ui/classes.ts';
+import controls from '../../../views/ui/controls.module.css';
+import type { Choice } from '../../../views/ui/tabs.tsx';
+import { copyText } from '../../base/browser/clipboard.ts';
+import { saveScenario } from '../../document/saving/save-scenario.ts';
+import styles from './share.module.css';
+
+interface CopyFieldProps {
+  readonly name: string;
+  readonly action: string;
+  readonly text: string;
+  readonly testId?: string;
+}
+
+export function CopyField({ name, action, text, testId }: CopyFieldProps) {
+  const [last, setLast] = useState<{ readonly text: string; readonly isCopied: boolean }>();
+  const outcome = last?.isCopied ? strings.copied : strings.copyingIsBlockedSelect;
+  return (
+    <div className={styles.copy}>
+      <input
+        className={controls.field}
+        readOnly
+        aria-label={name}
+        data-testid={testId}
+        value={text}
+        onFocus={(event) => event.target.select()}
+      />
+      <button
+        type="button"
+        className={classes(controls.button, controls.primary)}
+        aria-live="polite"
+        onClick={async () => setLast({ text, isCopied: await copyText(text) })}
+      >
+        {last?.text === text ? outcome : action}
+      </button>
+    </div>
+  );
+}
+
+interface FieldProps<Value> {
+  readonly value: Value;
+  readonly onChange: (value: Value) => void;
+}
+
+export interface SelectProps<Id extends string> extends FieldProps<Id> {
+  readonly name: string;
+  readonly choices: readonly Choice<Id>[];
+}
+
+export function Select<Id extends string>({ name, choices, value, onChange }: SelectProps<Id>) {
+  return (
+    <label className={styles.option}>
+      {name}
+      <select
+        className={controls.field}
+        value={value}
+        onChange={({ target }) => onChange(choices[target.selectedIndex]?.id ?? value)}
+      >
+        {choices.map(({ id, title }) => (
+          <option key={id} value={id}>
+            {title}
+          </option>
+        ))}
+      </select>
+    </label>
+  );
+}
+
+export function Checkbox({ name, value, onChange }: FieldProps<boolean> & { readonly name: string }) {
+  return (
+    <label className={styles.option}>
+      <input type="checkbox" checked={value} onChange={({ target }) => onChange(target.checked)} />
+      {name}
+    </label>
+  );
+}
+
+export function KeepLanguage(props: FieldProps<boolean>) {
+  return languages.length > 1 && <Checkbox name={strings.keepLanguage} {...props} />;
+}
+
+/** Says why there is no link. A run can still be shared as a file. */
+export function NoAddress({ reason, isRun }: { readonly reason: string; readonly isRun: boolean }) {
+  return (
+    <div className={controls.row}>
+      <p>{reason}</p>
+      {isRun && (
+        <button type="button" className={classes(controls.button, controls.primary)} onClick={saveScenario}>
+          {strings.saveScenarioFile}
+        </button>
+      )}
+    </div>
+  );
+}

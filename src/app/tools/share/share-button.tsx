@@ -1,0 +1,34 @@
+/** Opens Share for the run that plays on a page. */
+
+import { Share2 } from 'lucide-react';
+import { embed, slides } from '#strings/share.ts';
+import * as strings from '#strings/shell.ts';
+import controls from '../../../views/ui/controls.module.css';
+import { useMediaQuery } from '../../base/browser/use-media-query.ts';
+import { useBorrower } from '../../document/open/borrowed-session.ts';
+import { openShare } from '../../document/session/ui.ts';
+
+export function ShareButton() {
+  const hasRoom = useMediaQuery('(min-width: 480px)');
+  return (
+    <button type="button" className={controls.button} aria-label={strings.share} onClick={() => openShare()}>
+      <Share2 size={14} aria-hidden="true" />
+      {hasRoom && strings.share}
+    </button>
+  );
+}
+
+/** Labelled ways to the two tabs that teachers and writers look for. */
+export function SlidesAndEmbedButtons() {
+  const isLoading = useBorrower(({ run }) => run === undefined);
+  return (
+    <>
+      <button type="button" className={controls.button} disabled={isLoading} onClick={() => openShare('slides')}>
+        {slides}
+      </button>
+      <button type="button" className={controls.button} disabled={isLoading} onClick={() => openShare('embed')}>
+        {embed}
+      </button>
+    </>
+  );
+}

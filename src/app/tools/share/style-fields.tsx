@@ -1,0 +1,63 @@
+/** The choice of picture and theme for slides, a handout or a film. */
+import { useState } from 'react';
+import { mapOf } from '#strings/map.ts';
+import * as strings from '#strings/media.ts';
+import { figure as figureTitle } from '#strings/workbench.ts';
+import type { ProtocolDefinition } from '../../../core/sim/protocol.ts';
+import type { Style } from '../../../media/illustrator.ts';
+import { figureNamed, figureTitles, pictureIds } from '../../../protocols/figure-titles.ts';
+import { MAP_FAULTS, mapFigureId } from '../../../story/map/map-figure.ts';
+import { FAULT_TITLES } from '../../../story/map/tell-map.ts';
+import { useUi } from '../../document/session/ui.ts';
+import { useSeesAhead } from '../../player/background/use-sees-ahead.ts';
+import { useView } from '../../player/picture/use-view.ts';
+import { Checkbox, Select } from './fields.tsx';
+import type { PanelProps } from './panel-props.ts';
+
+interface FieldProps {
+  readonly style: Style;
+  readonly onChange: (style: Style) => void;
+}
+
+/** Starts with the player's figure. `hasMaps`: that may be a fault map. */
+export function useStyle(
+  { run: { protocol }, figure }: PanelProps,
+  hasMaps = true,
+): readonly [Style, (style: Style) => void] {
+  const titles = figureTitles(protocol);
+  const pane = useUi((state) => state.shownPane);
+  const clocks = useUi((state) => state.clocks);
+  const shown = pane === 'timeline' ? pane : (figureNamed(titles, figure) ?? titles[0])?.id;
+  const { map } = useView(undefined, false);
+  return useState<Style>({ figure: hasMaps && map ? mapFigureId(map) : shown, theme: 'light', clocks });
+}
+
+interface FigureFieldProps extends FieldProps {
+  readonly protocol: ProtocolDefinition;
+  readonly hasMaps?: boolean;
+}
+
+export function FigureField({ protocol, style, onChange, hasMaps = true }: FigureFieldProps) {
+  const faults = useSeesAhead() && hasMaps ? MAP_FAULTS : [];
+  const maps = faults.map((fault) => ({ id: mapFigureId(fault), title: mapOf(FAULT_TITLES[fault]) }));
+  const titles = [{ id: 'timeline', title: strings.timeline }, ...figureTitles(protocol)];
+  const choices = pictureIds(protocol).map((id) => titles.find((one) => one.id === id) ?? { id, title: figureTitle });
+  return (
+    <Select
+      name={strings.picture}
+      choices={[...choices, ...maps]}
+      value={style.figure ?? 'scene'}
+      onChange={(figure) => onChange({ ...style, figure })}
+    />
+  );
+}
+
+export function ThemeField({ style, onChange }: FieldProps) {
+  return (
+    <Checkbox
+      name={strings.dark}
+      value={style.theme === 'dark'}
+      onChange={(isDark) => onChange({ ...style, theme: isDark ? 'dark' : 'light' })}
+    />
+  );
+}

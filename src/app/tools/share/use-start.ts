@@ -1,0 +1,62 @@
+/** Where a link or a frame opens: at the beginning, at a moment of the run, or at a step of the lesson. */
+import { useMemo, useState } from 'react';
+import * as strings from '#strings/share.ts';
+import { currentChapter } from '../../../store/chapter.ts';
+import type { Choice } from '../../../views/ui/tabs.tsx';
+import { useIsHeld, useSession } from '../../document/session/session.ts';
+import { timelinePairs } from '../../document/session/timeline-view.ts';
+import { useUi } from '../../document/session/ui.ts';
+import { useNames } from '../../document/session/use-names.ts';
+import { type Address, lessonAddress, runAddress, type SharedLesson } from './addresses.ts';
+import type { SelectProps } from './fields.tsx';
+
+interface Start {
+  /** A time of the run, or a step of the lesson from 0; undefined: the beginning. */
+  readonly place: number | undefined;
+  readonly address: Address;
+  readonly select: SelectProps<string>;
+}
+
+/** `isAtPlayhead`: a run opens there until the user chooses another place. */
+export function useStart(shared: SharedLesson | undefined, view: string | undefined, isAtPlayhead: boolean): Start {
+  const scenario = useSession(({ simulation }) => simulation.scenario);
+  const protocol = useSession(({ simulation }) => simulation.protocol);
+  const cursor = useSession((state) => Math.round(state.cursor));
+  const times = useTimes(cursor);
+  const [chosen, onChange] = useState<string>();
+  const value = chosen ?? (isAtPlayhead && shared === undefined ? String(cursor) : '');
+  const place = value === '' ? undefined : Number(value);
+  const address = useMemo(
+    () =>
+      shared === undefined
+        ? runAddress({ scenario, protocol }, place, view, timelinePairs())
+        : lessonAddress(shared, place),
+    [shared, scenario, protocol, place, view],
+  );
+  const steps = shared?.lesson.steps.map((_, step) => ({ id: String(step), title: strings.step(step + 1) }));
+  const choices = [{ id: '', title: steps ? strings.beginning : strings.beginningAndPlays }, ...(steps ?? times)];
+  return { place, address, select: { name: strings.opensAt, choices, value, onChange } };
+}
+
+/** The moments, numbered as in the strip, and the playhead if it stands between them. */
+function useTimes(cursor: number): readonly Choice<string>[] {
+  const moments = useSession((state) => currentChapter(state)?.moments) ?? [];
+  const named = useNames();
+  const hidesTitles = useHidesFuture();
+  const choices = moments.map(({ at, title }, index) => ({
+    id: String(at),
+    title: strings.moment(index + 1, hidesTitles ? seconds(at) : named(title)),
+  }));
+  if (moments.some(({ at }) => at === cursor)) return choices;
+  return [{ id: String(cursor), title: strings.playheadAt(seconds(cursor)) }, ...choices];
+}
+
+/** Whether a later moment could give away the answer to a question or a puzzle. */
+export function useHidesFuture(): boolean {
+  const isAsked = useUi(({ asking, hidesNotes }) => asking !== undefined || hidesNotes);
+  return useIsHeld() || isAsked;
+}
+
+function seconds(at: number): string {
+  return `${(at / 1_000_000).toFixed(3)} s`;
+}

@@ -1,0 +1,20 @@
+/** The session's run, computed to its end. */
+import type { Pieces } from '../../../core/base/pieces.ts';
+import type { Simulation } from '../../../core/sim/engine/simulation.ts';
+import { useTask } from '../../../scheduling/use-task.ts';
+import { toEnd } from '../../../store/advance.ts';
+import { isStopped } from '../../../store/session.ts';
+import { useSession, useSimulation } from '../../document/session/session.ts';
+
+/** undefined: not yet. */
+export function useWholeRun(): Simulation | undefined {
+  const simulation = useSimulation();
+  // A stopped run does not reach its end by itself: then the rest is computed here, while the caller is mounted.
+  const finished = useTask(useSession(isStopped) ? simulation : undefined, finish, { priority: 'low' });
+  if (simulation.status !== 'running') return simulation;
+  return finished?.input === simulation ? finished.value : undefined;
+}
+
+function* finish(run: Simulation | undefined): Pieces<Simulation | undefined> {
+  return run && (yield* toEnd(run));
+}

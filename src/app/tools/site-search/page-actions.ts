@@ -1,0 +1,58 @@
+/** Carries out the search's actions, on whichever page is open. */
+
+import { openAddress } from '../../document/navigation/address.ts';
+import { returnSession, useBorrower } from '../../document/open/borrowed-session.ts';
+import { currentAddress, currentEntry, currentLink } from '../../document/open/current-run.ts';
+import { currentPage } from '../../document/open/page.ts';
+import { openShare, type ShareTab } from '../../document/session/ui.ts';
+import { allCommands } from '../commands/all-commands.ts';
+import { type Command, isAvailable } from '../commands/commands.ts';
+import type { Actions } from './action-entries.ts';
+import type { Entry } from './entry.ts';
+
+export const PAGE_ACTIONS: Actions = { runCommand, share };
+
+export function commandOf({ id }: Pick<Entry, 'id'>): Command | undefined {
+  return allCommands.find((command) => command.id === id);
+}
+
+/** Tools are offered on every page. Commands such as Undo and Zoom in are offered only where the run is in sight. */
+export function isOffered(entry: Entry): boolean {
+  const command = commandOf(entry);
+  return command === undefined || command.group === 'tools' || isAvailable(command);
+}
+
+function runCommand(id: string, address?: string): void {
+  const command = commandOf({ id });
+  if (command === undefined) return;
+  if (address !== undefined) {
+    leaveRecording();
+    void openThen(address, null, command.run);
+  } else if (isAvailable(command)) command.run();
+  else onWorkbench(command.run);
+}
+
+function share(tab: ShareTab, address?: string): void {
+  leaveRecording();
+  if (address !== undefined) void openThen(address, null, () => openShare(tab));
+  else if (currentPage().kind === 'workbench' || useBorrower.getState().run !== undefined) openShare(tab);
+  else onWorkbench(() => openShare(tab));
+}
+
+/** Acts on the run that this page plays, or else on the workbench's run. */
+function onWorkbench(act: () => void): void {
+  leaveRecording();
+  if (useBorrower.getState().run === undefined) void openThen(currentAddress(), currentEntry(), act);
+  else void openThen(currentLink(), null, act);
+}
+
+/** A recording has no link, so actions apply to the workbench's run. */
+function leaveRecording(): void {
+  if (useBorrower.getState().run?.recorded !== undefined) returnSession();
+}
+
+async function openThen(address: string, historyState: unknown, act: () => void): Promise<void> {
+  history.pushState(historyState, '', address);
+  await openAddress(false);
+  if (currentPage().kind === 'workbench') act();
+}

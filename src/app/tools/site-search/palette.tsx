@@ -1,0 +1,75 @@
+/** The command palette: searches content and commands. */
+
+import { Command } from 'cmdk';
+import { useEffect, useState } from 'react';
+import * as strings from '#strings/palette.ts';
+import controls from '../../../views/ui/controls.module.css';
+import { English } from '../../../views/ui/english-only.tsx';
+import { openDialog } from '../../document/session/ui.ts';
+import { showKey } from '../commands/commands.ts';
+import type { Entry } from './entry.ts';
+import { allEntries, labelOf, MAX_RESULTS, openEntry, useAnswer } from './lab-search.ts';
+import { commandOf, isOffered } from './page-actions.ts';
+import styles from './palette.module.css';
+
+export function Palette() {
+  const [typed, setTyped] = useState('');
+  const answer = useAnswer(typed);
+  const found =
+    answer?.entries.slice(0, MAX_RESULTS) ??
+    allEntries().filter((entry) => (entry.kind === 'action' || entry.kind === 'topic') && isOffered(entry));
+  // The best result stays selected when the lessons' steps arrive and change the order.
+  const [selected, setSelected] = useState('');
+  const best = found[0]?.id ?? '';
+  useEffect(() => setSelected(best), [best]);
+  const close = () => openDialog(undefined);
+  return (
+    <Command.Dialog
+      open
+      onOpenChange={(open) => !open && close()}
+      label={strings.searchScenariosAndActions}
+      shouldFilter={false}
+      value={selected}
+      onValueChange={setSelected}
+      overlayClassName={controls.dialogShade ?? ''}
+      contentClassName={styles.palette ?? ''}
+    >
+      <Command.Input
+        className={styles.input}
+        placeholder={strings.searchPaxosSplitBrainExport}
+        value={typed}
+        onValueChange={setTyped}
+      />
+      <p className={styles.note} role="status">
+        {answer?.note}
+      </p>
+      <Command.List className={styles.list}>
+        <Command.Empty className={controls.nothing}>{strings.nothingFoundTryAProtocol}</Command.Empty>
+        {found.map((entry) => (
+          <Command.Item
+            key={entry.id}
+            value={entry.id}
+            className={styles.item}
+            onSelect={() => {
+              close();
+              openEntry(entry);
+            }}
+          >
+            {entry.title}
+            <Aside entry={entry} />
+            {entry.kind === 'idea' && (
+              <small>
+                <English>{entry.about}</English>
+              </small>
+            )}
+          </Command.Item>
+        ))}
+      </Command.List>
+    </Command.Dialog>
+  );
+}
+
+function Aside({ entry }: { readonly entry: Entry }) {
+  const key = commandOf(entry)?.keys[0];
+  return key === undefined ? <span className={styles.protocol}>{labelOf(entry)}</span> : <kbd>{showKey(key)}</kbd>;
+}

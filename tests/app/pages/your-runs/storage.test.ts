@@ -1,0 +1,50 @@
+/** Work in this browser: asked to be kept for good, and never called missing where it only cannot be read. */
+import { afterEach, describe, expect, it, vi } from 'vitest';
+import { setTitle } from '../../../../src/store/edits.ts';
+import { openPage } from '../../../support/open-page.ts';
+
+afterEach(() => void vi.unstubAllGlobals().restoreAllMocks());
+
+describe('persistent storage', () => {
+  async function pageThatMayAsk() {
+    const page = await openPage();
+    const persist = vi.fn(async () => true);
+    Object.assign(navigator, { storage: { persist } });
+    return { ...page, persist };
+  }
+
+  it('is asked for once, with the first run that is saved', async () => {
+    const { visit, session, persist } = await pageThatMayAsk();
+    const { saveCurrentRun } = await import('../../../../src/app/document/saving/keep-runs.ts');
+    await visit('#/raft/leader-crashes');
+    expect(persist).not.toHaveBeenCalled();
+    for (const title of ['One', 'Two']) {
+      session.edit(setTitle(title), 'rename');
+      await saveCurrentRun();
+    }
+    expect(persist).toHaveBeenCalledOnce();
+  });
+
+  it('is asked for with the first answer in a lesson', async () => {
+    const { visit, persist } = await pageThatMayAsk();
+    const { answer, goToStep } = await import('../../../../src/app/tools/lessons/lessons.ts');
+    await visit('#/lesson/raft/electing-a-leader');
+    goToStep(4);
+    expect(persist).not.toHaveBeenCalled();
+    answer('a');
+    expect(persist).toHaveBeenCalledOnce();
+  });
+});
+
+it.each(['#/yours/abc', '#/lesson/yours/abc', '#/write/yours/abc'])(
+  '%s says that the database cannot be read, not that the work is gone',
+  async (address) => {
+    const { visit } = await openPage();
+    const { currentPage } = await import('../../../../src/app/document/open/page.ts');
+    vi.spyOn(indexedDB, 'open').mockImplementation(() => {
+      throw new DOMException('', 'UnknownError');
+    });
+    expect(await visit(address)).toBe('broken');
+    expect(JSON.stringify(currentPage())).toContain('cannot be read');
+  },
+);

@@ -1,0 +1,124 @@
+/** Homework: an answer that the lab gave away earns no points, and the teacher's table says what happened. */
+import { afterEach, expect, it, vi } from 'vitest';
+import { mergeProgress, NO_PROGRESS } from '../../../../src/app/document/open/lesson-progress.ts';
+import { packCode } from '../../../../src/core/scenario/packing.ts';
+import { openPage } from '../../../support/open-page.ts';
+
+const NAME = `v1/${packCode(`lesson: Homework
+version: 2
+---
+run: isolation/write-skew
+
+question: Who commits first?
+- C1
+  right
+- C2 does
+---
+question: Who commits last?
+press: process
+answer: C1
+---
+question: Which link?
+press: link
+answer: S1-C1
+---
+run: raft/start-up
+
+task: Crash S1.
+solved when: crash on S1
+solution:
+  + @1s crash S1`)}`;
+
+afterEach(() => void vi.unstubAllGlobals());
+
+async function openHomework(stored = {}, search = '') {
+  const page = await openPage(stored, search);
+  await page.visit(`#/lesson/${NAME}/1`);
+  const lessons = await import('../../../../src/app/tools/lessons/lessons.ts');
+  const sheets = await import('../../../../src/app/tools/answers/answer-sheet.ts');
+  const { advance } = await import('../../../../src/core/sim/engine/simulation.ts');
+  return {
+    ...page,
+    ...lessons,
+    ...(await import('../../../../src/app/document/open/presenting.ts')),
+    ...(await import('../../../../src/app/tools/present/slides.ts')),
+    answer(given: string) {
+      lessons.answer(given);
+      page.session.setState(({ simulation }) => ({ simulation: advance(simulation, simulation.scenario.duration) }));
+    },
+    async row() {
+      const link = await sheets.sheetAddress(sheets.sheetOf(page.lesson().lesson, page.lesson().progress, 'Ann'));
+      const [sheet] = (await sheets.readSheets(link)).sheets;
+      return [1, 2, 3].map((step) => sheets.cellText(sheet, step));
+    },
+  };
+}
+
+const onWall = (act) => (page) => {
+  page.present();
+  act(page);
+  page.stopPresenting();
+};
+const ROUTES = Object.entries({
+  'Page Down on the wall': onWall((page) => page.turnSlide(1)),
+  'a wrong choice on the wall': onWall((page) => page.answer('b')),
+  'the notes': onWall((page) => page.handleRemote({ kind: 'seen' })),
+  'a later step': (page) => page.goToStep(1),
+  'the editor': (page) => page.visit(`#/write/${NAME}`),
+});
+
+it.each(ROUTES)('an answer earns no point after %s, even after a reload', async (_, look) => {
+  await look(await openHomework());
+  const page = await openHomework({ ...localStorage });
+  page.answer('a');
+  expect(page.lesson()).toMatchObject({ answering: { isRight: true }, progress: { right: [] } });
+  expect(await page.row()).toEqual(['looked ahead: Alice', 'skipped', 'skipped']);
+});
+
+it.each(ROUTES)('an answer that was given before %s keeps its point', async (_, look) => {
+  const page = await openHomework();
+  page.answer('a');
+  await look(page);
+  expect((await (await openHomework({ ...localStorage })).row())[0]).toBe('yes');
+});
+
+it('a link to a later step, going back, and a question on the wall cost nothing', async () => {
+  const page = await openHomework();
+  await page.visit(`#/lesson/${NAME}/4`);
+  page.goToStep(0);
+  onWall(page.resetQuestion)(page);
+  page.answer('a');
+  expect(page.lesson().progress).toMatchObject({ right: [0], revealed: [] });
+});
+
+it('the editor counts in a tab that was open before, and gives solutions away too', async () => {
+  await (await openHomework()).visit(`#/write/${NAME}`);
+  const stored = { ...localStorage };
+  const page = await openHomework();
+  Object.assign(localStorage, stored);
+  page.answer('a');
+  expect(page.lesson().progress).toMatchObject({ right: [], revealed: [0, 1, 2], shown: [3] });
+});
+
+it('the key for Present gives no free tries in a frame', async () => {
+  const page = await openHomework({}, '?embed');
+  page.present();
+  page.answer('b');
+  expect(page.lesson().progress.answers).toEqual({ 0: 'b' });
+});
+
+it('the table has the names of each question’s own picture', async () => {
+  const page = await openHomework();
+  for (const [step, given] of ['b', 'C2', 'S1-C2'].entries()) {
+    page.answer(given);
+    page.goToStep(step + 1);
+  }
+  expect(await page.row()).toEqual(['no: Bob does', 'no: Bob', 'no: Database–Bob']);
+});
+
+it('the earlier of two records decides whether an answer counts', () => {
+  const right = { ...NO_PROGRESS, answers: { 0: 'a' }, right: [0] };
+  const revealed = { ...NO_PROGRESS, revealed: [0] };
+  expect(mergeProgress(right, revealed)).toEqual(right);
+  expect(mergeProgress(revealed, right)).toMatchObject({ right: [], revealed: [0] });
+});

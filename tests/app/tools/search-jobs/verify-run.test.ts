@@ -1,0 +1,65 @@
+/** The workers of a search through every order, and when they end. */
+import { expose } from 'comlink';
+import { afterEach, describe, expect, it, vi } from 'vitest';
+import { cancelVerify, openState, startVerify, useVerify } from '../../../../src/app/tools/search-jobs/verify-run.ts';
+import { FakeWorker } from '../../../support/fake-worker.ts';
+
+const never = () => new Promise(() => {});
+
+/** A search on two workers that answer with `api`. */
+function start(api: object = {}) {
+  const workers: FakeWorker[] = [];
+  class VerifyWorker extends FakeWorker {
+    constructor() {
+      super();
+      expose({ verify: never, help: never, ...api }, this.inside);
+      workers.push(this);
+    }
+  }
+  vi.stubGlobal('Worker', VerifyWorker);
+  vi.stubGlobal('navigator', { hardwareConcurrency: 2 });
+  const limits = { timeouts: 1, crashes: 0, duplicates: 0, losses: 0, depth: 10, states: 10 };
+  const ended = startVerify({ text: 'raft', claim: undefined, limits, isGrowing: false, seconds: 1 });
+  return { workers, ended, running: () => workers.map(({ isRunning }) => isRunning) };
+}
+
+afterEach(() => vi.unstubAllGlobals());
+
+describe('a search through every order', () => {
+  it('ends with the dialog while it runs', async () => {
+    const { ended, running } = start();
+    cancelVerify();
+    await ended;
+    expect(running()).toEqual([false, false]);
+    expect(useVerify.getState().phase).toBe('stopped');
+  });
+
+  it('goes on opening its states when it is over and the dialog was closed', async () => {
+    const { ended, running } = start({
+      verify: () => ({}),
+      runToState: (state: number) => ({ text: 'raft', at: state }),
+    });
+    await ended;
+    cancelVerify();
+    const open = vi.fn();
+    await openState(3, open);
+    expect(running()).toEqual([true, false]);
+    expect(open).toHaveBeenCalledWith('raft', 3);
+  });
+
+  it('fails if a helper does not start', async () => {
+    vi.stubGlobal('dispatchEvent', () => {});
+    const { ended, running, workers } = start();
+    workers[1]?.dispatchEvent(new Event('error'));
+    await ended;
+    expect(running()).toEqual([false, false]);
+    expect(useVerify.getState().phase).toBe('failed');
+  });
+
+  it('ends as a whole where one worker fails, and says why', async () => {
+    const { ended, running } = start({ help: () => Promise.reject(new Error('out of memory')) });
+    await ended;
+    expect(running()).toEqual([false, false]);
+    expect(useVerify.getState()).toMatchObject({ phase: 'failed', message: 'out of memory' });
+  });
+});
