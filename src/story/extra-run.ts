@@ -1,4 +1,4 @@
-/** Runs that nobody sees: the same run for longer, or without a fault. Their cost is bounded in work, not in time. */
+/** Background runs: the same run for longer, or without a fault. Their cost is bounded in work, not in time. */
 
 import type { Pieces } from '../core/base/pieces.ts';
 import { isWrittenAlike } from '../core/sim/as-written.ts';

@@ -1,6 +1,6 @@
 /** The search that learns blames no correct protocol, and its walks fail on none. */
 import { expect, it } from 'vitest';
-import { walkedTry } from '../../src/analysis/explore/learning/tries.ts';
+import { guidedTry } from '../../src/analysis/explore/learning/tries.ts';
 import { safetyClaimsOf } from '../../src/analysis/explore/target.ts';
 import { printText } from '../../src/core/scenario/print.ts';
 import { IS_LONG } from '../support/run-count.ts';
@@ -14,6 +14,6 @@ it.each(protocols)('$id keeps its safety claims in walks from its first run', ({
   const { scenario: base, protocol } = scenarioOf(gallery[0].text);
   const walking = { base: { ...base, flaws: [] }, protocol, targets: safetyClaimsOf(protocol) };
   const [seed] = seeds(1);
-  const found = walkedTry(walking, seed, IS_LONG ? 30 * MOVES : MOVES);
+  const found = guidedTry(walking, seed, IS_LONG ? 30 * MOVES : MOVES);
   expect(found && printText(found, protocol)).toBeUndefined();
 });

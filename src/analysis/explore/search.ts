@@ -2,7 +2,7 @@
 import type { ProtocolDefinition } from '../../core/sim/protocol.ts';
 import type { Scenario } from '../../core/sim/scenario.ts';
 import { aimedTries } from './aimed/tries.ts';
-import { timetable, walkedTry } from './learning/tries.ts';
+import { guidedSchedule, guidedTry } from './learning/tries.ts';
 import { aimedSpace, allowanceOf, isWhole, type SeedSpace, type Space, sizeOf, tryOf } from './space.ts';
 import { type Found, hitIn, isGoal, type Target } from './target.ts';
 
@@ -54,12 +54,12 @@ function scenariosOf(search: Search, isLate?: () => boolean): (position: number)
   const aimed = aimedTries(search);
   // A walk cannot keep to a number of faults, and to chosen kinds only roughly. That is enough for a goal.
   const { kinds } = isGoal(targets, protocol) ? aimedSpace(base, protocol) : space;
-  const movesAt = isWhole({ ...space, kinds }, base, protocol) ? timetable(base, protocol) : () => 0;
+  const movesAt = isWhole({ ...space, kinds }, base, protocol) ? guidedSchedule(base, protocol) : () => 0;
   const allowance = allowanceOf(space);
   return (position) => {
     const moves = movesAt(position);
     const number = numberAt(position);
-    return moves === 0 ? aimed(number) : walkedTry({ base, protocol, targets, allowance, isLate }, number, moves);
+    return moves === 0 ? aimed(number) : guidedTry({ base, protocol, targets, allowance, isLate }, number, moves);
   };
 }
 

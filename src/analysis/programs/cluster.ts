@@ -10,9 +10,9 @@ import { faultsProblem } from './faults.ts';
 import { MAX_DURATION, MAX_LOG_CHARACTERS } from './limits.ts';
 import { type Answer, Calls, REQUEST_TIMEOUT } from './live/calls.ts';
 import { Clients, type Phase } from './live/clients.ts';
+import { EarlyChecks } from './live/early-checks.ts';
 import { LiveNode } from './live/live-node.ts';
 import { LiveServices } from './live/live-services.ts';
-import { Lookout } from './live/lookout.ts';
 import { type Message, messageOf } from './live/message.ts';
 import { NodeLog } from './live/node-log.ts';
 import { Recorder } from './live/recorder.ts';
@@ -71,7 +71,7 @@ export class Cluster {
   private readonly names: ReadonlySet<string>;
   private readonly nodes = new Map<string, NodeRecord>();
   private readonly services: LiveServices;
-  private readonly lookout: Lookout;
+  private readonly earlyChecks: EarlyChecks;
   /** Every process that a message was sent to. */
   private readonly addressed = new Set<string>();
 
@@ -103,7 +103,7 @@ export class Cluster {
     this.clients = new Clients(settings, this.recorder, this.calls);
     this.names = new Set([...nodesOf(settings), ...SERVICE_NAMES, ...clientsOf(settings)]);
     this.services = new LiveServices(settings, this.clients);
-    this.lookout = new Lookout(settings, this.recorder, this.clients, options.onWarning);
+    this.earlyChecks = new EarlyChecks(settings, this.recorder, this.clients, options.onWarning);
     for (const [index, id] of nodesOf(settings).entries()) {
       const log = new NodeLog(MAX_LOG_CHARACTERS / settings.nodeCount);
       this.nodes.set(id, { id, client: `c${index % settings.concurrency}`, log, status: 'up', starts: 0 });
@@ -113,7 +113,7 @@ export class Cluster {
 
   /** Takes every step up to `until`. Returns the time of the next one, or undefined if the run is over. */
   advance(until: TrueTime): TrueTime | undefined {
-    this.lookout.look();
+    this.earlyChecks.check();
     return this.recorder.advance(until);
   }
 

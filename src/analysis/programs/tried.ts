@@ -1,4 +1,4 @@
-/** What a run put the program through, and what it did not: the reach of a pass. */
+/** The coverage of a test: the conditions that it tried, and those that it did not. */
 import { count, lengthText, listOf } from '../../core/base/words.ts';
 import { endOf } from '../../core/sim/engine/script.ts';
 import type { Fault } from '../../core/sim/scenario.ts';

@@ -1,6 +1,6 @@
 /**
  * Expands one level of the breadth-first search: computes the distinct successors of its states, and any violations.
- * The `Ledger` decides which successors are new, so that several workers can share a level.
+ * The `VisitedSet` decides which successors are new, so that several workers can share a level.
  */
 import type { ProtocolDefinition } from '../../core/sim/protocol.ts';
 import type { Scenario } from '../../core/sim/scenario.ts';
@@ -155,7 +155,7 @@ export class Expander {
   }
 
   /**
-   * Serializes the successors for the ledger. Each has its fingerprint (two integers), its parent's id, the length of
+   * Serializes the successors for the visited set. Each has its fingerprint (two integers), its parent's id, the length of
    * its sleep set, and the sleep set.
    */
   offers(): Int32Array<ArrayBuffer> {
@@ -173,7 +173,7 @@ export class Expander {
   }
 
   /**
-   * Starts the next level with the successors that the ledger granted to this worker. Each grant has the successor's
+   * Starts the next level with the successors that the visited set granted to this worker. Each grant has the successor's
    * index in the offers, its global id, the length of its sleep set, and the sleep set.
    */
   take(grants: Int32Array): void {

@@ -3,8 +3,8 @@
 import type { Action } from './actions.ts';
 import type { Violation } from './claims.ts';
 import type { Expander, ViolatingStep } from './expander.ts';
-import type { Ledger } from './ledger.ts';
 import type { Step } from './system.ts';
+import type { VisitedSet } from './visited-set.ts';
 
 export interface Way {
   /** The choices made while the processes start. */
@@ -16,14 +16,18 @@ export interface Counterexample extends Way {
   readonly violation: Violation;
 }
 
-export function pathTo(expander: Expander, ledger: Ledger, { parent, claim, message }: ViolatingStep): Counterexample {
+export function pathTo(
+  expander: Expander,
+  visited: VisitedSet,
+  { parent, claim, message }: ViolatingStep,
+): Counterexample {
   const states: number[] = [];
-  for (let at = parent; at >= 0; at = ledger.parentOf(at)) states.unshift(at);
+  for (let at = parent; at >= 0; at = visited.parentOf(at)) states.unshift(at);
   const reaches = (state: number | undefined) => (step: Step) => {
     if (state === undefined) return step.violation?.claim === claim;
     if (step.violation !== undefined) return false;
     expander.symmetry.fingerprint();
-    const { low, high } = ledger.states;
+    const { low, high } = visited.states;
     return expander.symmetry.low === low[state] && expander.symmetry.high === high[state];
   };
   const start = findStart(expander, reaches(states.shift()));

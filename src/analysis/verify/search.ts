@@ -15,9 +15,9 @@ import {
   type Remarks,
   type ViolatingStep,
 } from './expander.ts';
-import { Ledger } from './ledger.ts';
 import { type Counterexample, pathTo } from './path.ts';
 import type { System } from './system.ts';
+import { VisitedSet } from './visited-set.ts';
 
 export interface Limits extends Budget {
   /** Maximum distance from the start, in steps. */
@@ -49,7 +49,7 @@ export class Search {
   private readonly createExpander: () => Expander;
   private readonly limits: Limits;
   private expander: Expander;
-  private ledger = new Ledger();
+  private visited = new VisitedSet();
   /** -1 until the initial states are generated. */
   private depth = -1;
   private isComplete = false;
@@ -93,8 +93,8 @@ export class Search {
   }
 
   get progress(): Progress {
-    const { ledger, expander, depth, limits, isComplete } = this;
-    const states = ledger.states.length;
+    const { visited, expander, depth, limits, isComplete } = this;
+    const states = visited.states.length;
     const isFull = states + expander.candidates * this.workers >= limits.states || depth >= limits.depth;
     const status = isComplete ? 'complete' : isFull ? 'limit' : 'running';
     return { states, transitions: this.transitions + expander.transitions, depth: Math.max(depth, 0), status };
@@ -128,28 +128,28 @@ export class Search {
   private takeViolation(): Counterexample | undefined {
     const [first, ...others] = this.violations;
     this.violations = others;
-    return first && pathTo(this.expander, this.ledger, first);
+    return first && pathTo(this.expander, this.visited, first);
   }
 
   /** Merges all workers' results and starts the next level. Returns the orders for the other workers. */
   endLevel(others: readonly Part[]): readonly Order[] {
-    const { expander, ledger } = this;
+    const { expander, visited } = this;
     const { protocol } = this.system.processes;
     for (const { readings } of others) learnReadings(protocol, readings);
     if (this.system.claims.isOutdated) {
       this.restart();
       return others.map(() => ({ readings: readingsOf(protocol), limits: this.limits }));
     }
-    const known = ledger.states.length;
+    const known = visited.states.length;
     this.remarksOfOthers = others.map(({ remarks }) => remarks);
     // Work that all workers duplicated counts once.
-    const parts = ledger.isCommon ? [] : others;
+    const parts = visited.isCommon ? [] : others;
     this.transitions += parts.reduce((sum, part) => sum + part.transitions, expander.transitions);
     const violations = [...expander.violations, ...parts.flatMap((part) => part.violations)];
     this.violations = violations.sort((a, b) => (isBefore(a, b) ? -1 : 1));
-    const [mine, ...grants] = ledger.merge([expander.offers(), ...others.map(({ offers }) => offers)]);
+    const [mine, ...grants] = visited.merge([expander.offers(), ...others.map(({ offers }) => offers)]);
     expander.take(mine ?? new Int32Array(0));
-    const found = ledger.states.length - known;
+    const found = visited.states.length - known;
     this.depth += 1;
     this.isWaiting = false;
     this.isComplete = found === 0;
@@ -163,7 +163,7 @@ export class Search {
    */
   private restart(): void {
     this.expander = this.createExpander();
-    this.ledger = new Ledger();
+    this.visited = new VisitedSet();
     this.depth = -1;
     this.levels = [];
     this.transitions = 0;

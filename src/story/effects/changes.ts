@@ -37,7 +37,7 @@ export function changedMeasures(run: Simulation, without: Simulation): readonly 
         kind,
         name,
         text: /\d/.test(text) ? strings.insteadHere(name, text, other.text) : said,
-        gist: { topic: cost.kind === 'harm' ? name : '', brief: said, size },
+        summary: { topic: cost.kind === 'harm' ? name : '', brief: said, size },
       },
     ];
   });

@@ -33,11 +33,11 @@ import {
   newFailures,
   peerOf,
 } from './compare-work.ts';
-import type { Effect, EffectVerdict, Gist } from './effect.ts';
+import type { Effect, EffectSummary, EffectVerdict } from './effect.ts';
 import { ACTS_AND_INPUTS, haveSame } from './reach-of-change.ts';
 
 export interface Comparison extends Pick<Effect, 'kind' | 'verdict' | 'result'> {
-  readonly gist?: Gist | undefined;
+  readonly summary?: EffectSummary | undefined;
   readonly evidence?: Evidence | undefined;
   /** The first job that only this run fails to do. */
   readonly undone?: Job | undefined;
@@ -107,7 +107,7 @@ function* compareWork(
     return { ...gain, verdict: mayImprove && !isStillFlawed ? 'better' : 'hides', result, isHiding: true };
   }
   if (slower !== undefined) {
-    const less = measures.find(({ gist }) => gist?.topic && gist.size < 0)?.text;
+    const less = measures.find(({ summary }) => summary?.topic && summary.size < 0)?.text;
     return { ...slower, verdict: 'slower', result: joined([slower.result, less, anyway]) };
   }
   const faster = mayImprove && !isBroken(now) && changes.find(({ kind }) => kind === 'faster');
@@ -115,7 +115,7 @@ function* compareWork(
   if (changes.length === 0 && isJudgedAlike(now, other) && (yield* haveSame(ACTS_AND_INPUTS, run.trace, without.trace)))
     return { kind: 'none', verdict: 'none', result: strings.nothingChanges };
   // A count of harm that differs too little for a verdict would read as one.
-  const change = changes.find(({ kind, gist }) => (kind === 'absorbed' && !gist?.topic) || kind === 'faster');
+  const change = changes.find(({ kind, summary }) => (kind === 'absorbed' && !summary?.topic) || kind === 'faster');
   return {
     kind: 'absorbed',
     verdict: verdictOfEqual(now, other, mayImprove),
@@ -159,21 +159,21 @@ function ofDamage(one: Account, other: Account, broken = onlyBrokenIn(one, other
   const missed = entries.length > 0 ? endOfJob(other.run, newFailures(entries, other)[0]?.[1]) : { run, events: [] };
   if (broken !== undefined) {
     const { at, type, claim, events } = broken;
-    const gist = { topic: claim, brief: shortened(findingOf(run, broken)), size: 0 };
+    const summary = { topic: claim, brief: shortened(findingOf(run, broken)), size: 0 };
     const last = at === null || events.some((id) => run.trace.at(id) === at) ? [] : [run.trace.countAt(at) - 1];
     const evidence =
       type === 'safety' ? { run, events: [...events, ...last].sort((a, b) => a - b), isTold: true } : missed;
     const undone = type === 'safety' ? undefined : firstUndone(entries);
     const remark = other.told?.result === 'harm' ? strings.withoutIt(other.told.text) : '';
-    return { kind: 'broken', result: datedFinding(run, broken), gist, evidence, undone, remark };
+    return { kind: 'broken', result: datedFinding(run, broken), summary, evidence, undone, remark };
   }
   if (told?.result !== 'harm' || other.told?.result === 'harm' || isBroken(other)) return undefined;
   const amount = tellEntries(entries);
-  const gist = { topic: 'outcome', brief: shortened(told.text), size: 0 };
+  const summary = { topic: 'outcome', brief: shortened(told.text), size: 0 };
   return {
     kind: 'harm',
     result: joined([told.text, !told.text.includes(amount) && amount]),
-    gist,
+    summary,
     evidence: { run, events: [] },
   };
 }
@@ -223,7 +223,7 @@ function ofUndone(now: Account, other: Account): Found | undefined {
           : '',
     evidence: job?.status === 'refused' ? endOfJob(run, job) : endOfJob(peer ? other.run : run, peer ?? job),
     undone: job,
-    gist: {
+    summary: {
       topic: entries.map(({ work }) => work.id).join(),
       brief: entries[0]?.work.id === PROBE ? strings.outOfService : amount,
       safe: entries.length === 1 && !isBroken(now) && told?.result === 'fine' ? told.safe : undefined,
@@ -238,18 +238,18 @@ function hasLateJob({ undone, jobs }: Entry): boolean {
 
 /** The main change of this kind, which shows in the run of `account`. */
 function ofChange({ run }: Account, changes: readonly Change[], kind: 'harm' | 'slower' | 'better'): Found | undefined {
-  const sizeOf = ({ gist }: Change) => Math.abs(gist?.size ?? 0);
+  const sizeOf = ({ summary }: Change) => Math.abs(summary?.size ?? 0);
   const all = changes.filter((one) => one.kind === kind);
   const [largest] = all.toSorted((a, b) => sizeOf(b) - sizeOf(a));
   // A protocol lists its most telling harm first.
   const told = kind === 'slower' ? largest : all[0];
-  return told && { kind, result: told.text, gist: largest?.gist, evidence: told.evidence ?? { run, events: [] } };
+  return told && { kind, result: told.text, summary: largest?.summary, evidence: told.evidence ?? { run, events: [] } };
 }
 
 function ofGain(now: Account, other: Account, avoided: Found | undefined): Found | undefined {
   if (avoided !== undefined && !isBroken(now) && !isUnjudged(now, other)) {
-    const gist = { topic: 'damage', brief: strings.avoidsDamage, size: 0 };
-    return { kind: 'better', result: tellAvoided(now, other, avoided), gist, evidence: avoided.evidence };
+    const summary = { topic: 'damage', brief: strings.avoidsDamage, size: 0 };
+    return { kind: 'better', result: tellAvoided(now, other, avoided), summary, evidence: avoided.evidence };
   }
   const entries = gainedIn(now, other);
   if (entries.length === 0) return undefined;
@@ -258,7 +258,7 @@ function ofGain(now: Account, other: Account, avoided: Found | undefined): Found
   return {
     kind: 'better',
     result: joined([done, peers.some(hasLateJob) && tellLater(now, peers), strings.withoutIt(tellEntries(entries))]),
-    gist: { topic: 'damage', brief: (now.status === 'done' && done) || strings.lessUndone, size: 0 },
+    summary: { topic: 'damage', brief: (now.status === 'done' && done) || strings.lessUndone, size: 0 },
     evidence: endOfJob(now.run, newFailures(entries, now)[0]?.[1]),
   };
 }

@@ -13,7 +13,7 @@ import { firstUndone } from '../outcome/cause.ts';
 import { PROBE } from '../outcome/probe.ts';
 import { tellEntries } from '../outcome/tell-account.ts';
 import type { Evidence } from '../path/path.ts';
-import type { Gist } from './effect.ts';
+import type { EffectSummary } from './effect.ts';
 
 export interface Change {
   /** `absorbed`: it is neither better nor worse. */
@@ -21,7 +21,7 @@ export interface Change {
   readonly name: string;
   readonly evidence?: Evidence;
   readonly text: string;
-  readonly gist?: Gist;
+  readonly summary?: EffectSummary;
 }
 
 /** With as much undone, no answer is worse than a refusal, and ongoing work is worse if it stops earlier. A run that is short of planned work was not probed. */
@@ -108,13 +108,13 @@ export function changedWaits(now: Account, other: Account): readonly Change[] {
     if (isSwap || !(longer ?? shorter)) return [{ kind: 'absorbed', name: wait, text, evidence }];
     // A wait is no shorter just because its process is gone.
     if (!longer && goneIn(now, other).length > 0) return [];
-    const gist = {
+    const summary = {
       topic: '',
       brief: strings.instead(wait, ...lengths(pair)),
       size,
       briefest: longer && strings.slowerBy(roundedLength(size)),
     };
-    return [{ kind: longer ? 'slower' : 'faster', name: wait, text, gist, evidence }];
+    return [{ kind: longer ? 'slower' : 'faster', name: wait, text, summary, evidence }];
   });
 }
 

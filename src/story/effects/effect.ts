@@ -37,7 +37,7 @@ export interface Effect {
 }
 
 /** The core of a gain or a loss, by which the effects of many runs are grouped and ranked. */
-export interface Gist {
+export interface EffectSummary {
   /** The claim, the work or the measure that it concerns. */
   readonly topic: string;
   /** It fits into a span of a map. */

@@ -171,7 +171,7 @@ function* coveringFaults(
 ): Pieces<readonly number[] | undefined> {
   const all = harmless.length < 2 ? undefined : yield* compareWithout(run, [], harmless, allowance);
   // A count can grow by small steps that nobody covers for.
-  if (all === undefined || !kinds.includes(all.kind) || (all.kind === 'harm' && all.gist?.topic !== 'outcome'))
+  if (all === undefined || !kinds.includes(all.kind) || (all.kind === 'harm' && all.summary?.topic !== 'outcome'))
     return undefined;
   const { kind } = all;
   function* suffice(kept: readonly number[]): Pieces<boolean> {

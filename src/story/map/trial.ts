@@ -6,7 +6,7 @@ import { joined } from '../../core/base/words.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
 import type { TrueTime } from '../../core/sim/scenario.ts';
 import { compareRuns } from '../effects/compare-runs.ts';
-import type { Effect, Gist } from '../effects/effect.ts';
+import type { Effect, EffectSummary } from '../effects/effect.ts';
 import { RUN_WORK } from '../extra-run.ts';
 import { accountOf, toldOutcome } from '../outcome/account.ts';
 import { causeOf } from '../outcome/cause.ts';
@@ -31,7 +31,7 @@ export const GRADES = [
 ] as const;
 export type Grade = (typeof GRADES)[number];
 
-export interface Trial extends Pick<Effect, 'kind' | 'text'>, Gist {
+export interface Trial extends Pick<Effect, 'kind' | 'text'>, EffectSummary {
   readonly grade: Grade;
   /** The damage that the run had without the fault is there too. */
   readonly isOnTop?: boolean;
@@ -67,14 +67,14 @@ export function tooCostly(): Trial {
 
 /** Both runs are finished, and the same before `at`. */
 export function* trialOf(run: Simulation, without: Simulation, at: TrueTime): Pieces<Trial> {
-  const { kind, result, undone, remark, gist } = yield* compareRuns(run, without);
+  const { kind, result, undone, remark, summary } = yield* compareRuns(run, without);
   const text = joined([result, causeOf(run, undone), remark]);
   const trial = { kind, text, brief: '', topic: '', size: 0, cost: yield* costOf(run, at) };
   const end = yield* gradeOfEnd(run);
   const before = yield* gradeOfEnd(without);
   if (kind === 'none' || kind === 'absorbed' || kind === 'unknown')
     return { ...trial, grade: !isDamage(end) ? end : isDamage(before) ? 'same' : 'undecided' };
-  const plain = { ...trial, ...gist, grade: kind };
+  const plain = { ...trial, ...summary, grade: kind };
   if (kind === 'slower' && isDamage(end) && isDamage(before))
     return { ...plain, topic: 'on top', brief: strings.onTop(plain.brief), briefest: undefined, isOnTop: true };
   if ((kind !== 'stuck' && kind !== 'refused') || !isHarm(before)) return plain;

@@ -74,7 +74,7 @@ function costBeside(now: Account, before: Account): Loss | undefined {
   if (!harm && now.told?.result === 'harm' && before.told?.result !== 'harm')
     return cost('outcome', strings.notWithOriginal, now.told.text);
   const worse = harm ?? delay;
-  if (worse !== undefined) return cost(worse.name, strings.besideOriginal(worse.gist?.brief ?? worse.text));
+  if (worse !== undefined) return cost(worse.name, strings.besideOriginal(worse.summary?.brief ?? worse.text));
   const [sent = 0, usual = 0] = [now, before].map(({ run }) => eventsOfKind(run.trace, 'send').length);
   const sendsMore = sent >= Math.max(usual * MORE_MESSAGES.factor, usual + MORE_MESSAGES.count);
   return sendsMore && before.status === 'done' ? cost('messages', strings.moreMessages(sent, usual)) : undefined;

@@ -1,4 +1,4 @@
-/** The first step of the path of a changed option or rule: where the runs part. */
+/** The first step of the path of a changed option or rule: where the runs diverge. */
 
 import * as strings from '#strings/paths.ts';
 import { atTime } from '#strings/work.ts';

@@ -1,4 +1,4 @@
-/** Follows a difference between two runs back to where they part. */
+/** Follows a difference between two runs back to where they diverge. */
 
 import { atOnce } from '../../core/base/at-once.ts';
 import type { Pieces } from '../../core/base/pieces.ts';

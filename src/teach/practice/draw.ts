@@ -1,6 +1,6 @@
 /** Draws questions. The same seed gives the same questions in every engine and language. */
 
-import { Dice } from '../../analysis/explore/aimed/dice.ts';
+import { RandomSource } from '../../analysis/explore/aimed/random-source.ts';
 import { assert, present } from '../../core/base/assert.ts';
 import type { Pieces } from '../../core/base/pieces.ts';
 import type { QuestionKind } from '../../core/sim/protocol/practice.ts';
@@ -27,18 +27,18 @@ export const MAX_QUESTIONS = 100;
 
 /** It chooses the outcome first, so that guessing does not pay. */
 export function* drawQuestion(protocol: ProtocolDefinition, kind: QuestionKind, seed: number): Pieces<Question> {
-  const dice = new Dice(hash(seed, kind.id));
+  const random = new RandomSource(hash(seed, kind.id));
   const source = sourceOf(protocol, kind);
-  const [outcome] = dice.someOf(source.outcomes, 1);
+  const [outcome] = random.someOf(source.outcomes, 1);
   const cases: Case[] = [];
   for (let runs = 0; runs < MIN_RUNS || cases.length === 0; runs += 1) {
     assert(runs < MAX_RUNS, `the settings of ${kind.id} give every outcome`);
-    const found = yield* source.casesIn(randomScenario(dice.oneOf(kind.settings), protocol, dice));
+    const found = yield* source.casesIn(randomScenario(random.oneOf(kind.settings), protocol, random));
     cases.push(...found.filter((one) => outcome === undefined || one.outcome === outcome));
   }
   const tricky = cases.filter(({ traps }) => traps > 0);
   for (let tries = 1; ; tries += 1) {
-    const chosen = chooseCase(tricky.length > 0 ? tricky : cases, dice);
+    const chosen = chooseCase(tricky.length > 0 ? tricky : cases, random);
     const isLastTry = tricky.length === 0 || tries === MAX_TRIES;
     // If two rules each give the answer, a mistake in only one of them does not change it. Such a case is drawn again.
     if (isLastTry || !chosen.wrongAnswers || (yield* chosen.wrongAnswers()).length > 0)
@@ -47,11 +47,11 @@ export function* drawQuestion(protocol: ProtocolDefinition, kind: QuestionKind, 
 }
 
 /** A pattern counts by its traps, not by how often it occurs: most steps of a run are routine. */
-function chooseCase(cases: readonly Case[], dice: Dice): Case {
+function chooseCase(cases: readonly Case[], random: RandomSource): Case {
   const examples = [...new Map(cases.map((one) => [one.pattern, one])).values()];
   const weights = examples.map(({ traps }) => 1 + traps);
-  const { pattern } = present(dice.weighted(examples, weights), 'pattern');
-  return dice.oneOf(cases.filter((one) => one.pattern === pattern));
+  const { pattern } = present(random.weighted(examples, weights), 'pattern');
+  return random.oneOf(cases.filter((one) => one.pattern === pattern));
 }
 
 function sourceOf(protocol: ProtocolDefinition, kind: QuestionKind): Source {
@@ -67,9 +67,9 @@ export function* drawSheet(
   count: number,
   who: string,
 ): Pieces<readonly Question[]> {
-  const dice = new Dice(seed);
+  const random = new RandomSource(seed);
   const order = Array.from({ length: Math.ceil(count / kinds.length) }, (_, round) =>
-    dice.someOf(kinds, count - round * kinds.length),
+    random.someOf(kinds, count - round * kinds.length),
   ).flat();
   const questions: Question[] = [];
   for (const [place, kind] of order.entries()) {

@@ -1,6 +1,6 @@
 /** Which kinds of question a student has mastered, and which to ask next. */
 
-import { Dice } from '../../analysis/explore/aimed/dice.ts';
+import { RandomSource } from '../../analysis/explore/aimed/random-source.ts';
 
 /** The last first answers to one kind, the latest last. */
 export type Marks = readonly boolean[];
@@ -32,5 +32,5 @@ export function nextKind(
     if (marks.at(-1) === false) return WEIGHTS.missed;
     return isMastered(marks) ? WEIGHTS.mastered : WEIGHTS.begun;
   });
-  return new Dice(seed).weighted(others, weights) ?? last;
+  return new RandomSource(seed).weighted(others, weights) ?? last;
 }

@@ -1,8 +1,8 @@
-/** The search that learns. An expedition depends only on its number, so a test names one that hits. */
+/** The search that learns. A guided try depends only on its number, so a test names one that hits. */
 import { describe, expect, it } from 'vitest';
-import { cellOf, outlineOf } from '../../../src/analysis/explore/learning/outline.ts';
+import { abstractionOf, cellOf } from '../../../src/analysis/explore/learning/abstraction.ts';
 import { progressOf } from '../../../src/analysis/explore/learning/progress.ts';
-import { timetable, walkedTry } from '../../../src/analysis/explore/learning/tries.ts';
+import { guidedSchedule, guidedTry } from '../../../src/analysis/explore/learning/tries.ts';
 import { triesOf } from '../../../src/analysis/explore/search.ts';
 import { aimedSpace } from '../../../src/analysis/explore/space.ts';
 import { hitIn, safetyClaimsOf, targetNamed } from '../../../src/analysis/explore/target.ts';
@@ -17,7 +17,7 @@ async function walkingOf(text: string, claim?: string) {
 
 function firstWalk(walking, moves: number) {
   for (let number = 1; number <= 10; number += 1) {
-    const scenario = walkedTry(walking, number, moves);
+    const scenario = guidedTry(walking, number, moves);
     if (scenario !== undefined) return scenario;
   }
   return undefined;
@@ -27,7 +27,7 @@ const STALE_VOTES = 'raft duration=2s\n@1s C1 write x\nrule vote-counts "granted
 const code = (module: string) => `custom processes=2 duration=1s\n---\nexport default {${module}}`;
 
 describe('a cell', () => {
-  const cell = (...values) => cellOf(values.map((value) => outlineOf(value, ['S1', 'S2'])));
+  const cell = (...values) => cellOf(values.map((value) => abstractionOf(value, ['S1', 'S2'])));
 
   it('ignores names, the order of processes and the size of numbers', () => {
     expect(cell(['S1', [1, 2]], ['S2', [1]])).toBe(cell(['S1', [4]], ['S1', [4, 9]]));
@@ -39,7 +39,7 @@ describe('a cell', () => {
   });
 });
 
-describe('an expedition', () => {
+describe('a guided try', () => {
   it('gives a short run by hand that the simulator confirms, and that needs the changed rule', async () => {
     const walking = await walkingOf(STALE_VOTES);
     const { rules, ...plain } = firstWalk(walking, 8_000);
@@ -81,15 +81,15 @@ describe('an expedition', () => {
   it('ends when it is late', async () => {
     const walking = await walkingOf('raft\n@1s C1 write x');
     let asked = 0;
-    expect(walkedTry({ ...walking, isLate: () => ++asked === 3 }, 1, Number.POSITIVE_INFINITY)).toBeUndefined();
+    expect(guidedTry({ ...walking, isLate: () => ++asked === 3 }, 1, Number.POSITIVE_INFINITY)).toBeUndefined();
     expect(asked).toBe(3);
   });
 });
 
 describe('a search', () => {
-  it('walks at the positions of its timetable, unless its faults are restricted', async () => {
+  it('walks at the positions of its schedule, unless its faults are restricted', async () => {
     const walking = await walkingOf('raft processes=3 clients=0 duration=1s\nbreak forget-vote');
-    const movesAt = timetable(walking.base, walking.protocol);
+    const movesAt = guidedSchedule(walking.base, walking.protocol);
     const positions = Array.from({ length: 250 }, (_, index) => index).filter((one) => movesAt(one) > 0);
     expect(positions.map(movesAt)).toEqual([8_000, 40_000, 40_000]);
     const space = aimedSpace(walking.base, walking.protocol);
@@ -117,11 +117,11 @@ goal "some(length(log) = 2)"`,
 });
 
 describe('a walk for a goal', () => {
-  /** The kinds of fault in the run of the first expedition. */
+  /** The kinds of fault in the run of the first guided try. */
   async function kindsIn(goal: string, kinds: readonly string[]) {
     const walking = await walkingOf(`raft processes=3 clients=0 duration=1s\ngoal "${goal}"`, 'goal');
     const { base, protocol } = walking;
-    const movesAt = timetable(base, protocol);
+    const movesAt = guidedSchedule(base, protocol);
     const first = Array.from({ length: 100 }, (_, position) => position).find((position) => movesAt(position) > 0);
     const space = { ...aimedSpace(base, protocol), kinds };
     return triesOf({ ...walking, space, shard: { index: 0, count: 1 } })(first)?.scenario.faults.map(

@@ -3,7 +3,7 @@ import { unreachable } from '../../../core/base/assert.ts';
 import { wrongLink } from '../../../core/scenario/cast.ts';
 import type { Address, Fault, Micros, ProcessId, Scenario, TrueTime } from '../../../core/sim/scenario.ts';
 import type { AddableKind } from '../space.ts';
-import type { Dice } from './dice.ts';
+import type { RandomSource } from './random-source.ts';
 import { MS } from './setting.ts';
 
 /** The other two kinds belong to the setting of a try. */
@@ -24,77 +24,83 @@ export interface Aim {
 const MAX_RESTARTS = 4;
 
 /** May be empty: a step that sent nothing has no message to drop. */
-export function faultsAt(kind: AimedKind, aim: Aim, dice: Dice): readonly Fault[] {
+export function faultsAt(kind: AimedKind, aim: Aim, random: RandomSource): readonly Fault[] {
   const { process, at, length } = aim;
   const lasting = { at, until: at + length };
   switch (kind) {
     case 'crash':
-      return crash(aim, dice);
+      return crash(aim, random);
     case 'pause':
     case 'isolate':
       return [{ kind, process, ...lasting }];
     case 'partition':
-      return partition(aim, dice);
+      return partition(aim, random);
     case 'cut':
-      return linkOf(aim, dice).map((link) => ({ kind, ...link, bothWays: dice.chance(0.5), ...lasting }));
+      return linkOf(aim, random).map((link) => ({ kind, ...link, bothWays: random.chance(0.5), ...lasting }));
     case 'degrade':
-      return linkOf(aim, dice).map((link) => ({ kind, ...link, bothWays: false, delay: [length, length], ...lasting }));
+      return linkOf(aim, random).map((link) => ({
+        kind,
+        ...link,
+        bothWays: false,
+        delay: [length, length],
+        ...lasting,
+      }));
     case 'drop':
-      return someSent(aim, dice).map((message) => ({ kind, message, at }));
+      return someSent(aim, random).map((message) => ({ kind, message, at }));
     case 'delay':
-      return someSent(aim, dice).map((message) => ({ kind, message, by: length, at }));
+      return someSent(aim, random).map((message) => ({ kind, message, by: length, at }));
     case 'duplicate':
-      return dice.someOf(aim.sent, 1).flatMap((message): Fault[] => {
+      return random.someOf(aim.sent, 1).flatMap((message): Fault[] => {
         const late: Fault[] = aim.kinds.includes('delay') ? [{ kind: 'delay', message, by: length, copy: 2, at }] : [];
         return [{ kind, message, at }, ...late];
       });
     case 'skew':
-      return [{ kind, process, by: dice.oneOf([-length, length]), at }];
+      return [{ kind, process, by: random.oneOf([-length, length]), at }];
     case 'drift':
-      return [{ kind, process, ppm: dice.oneOf([-1, 1]) * dice.anyScale(1, 5_000) * 100, ...lasting }];
+      return [{ kind, process, ppm: random.oneOf([-1, 1]) * random.anyScale(1, 5_000) * 100, ...lasting }];
     default:
       return unreachable(kind);
   }
 }
 
 /** Half of the crashes come in the middle of the step, so that some of its messages never leave. */
-function crash(aim: Aim, dice: Dice): readonly Fault[] {
+function crash(aim: Aim, random: RandomSource): readonly Fault[] {
   const { scenario, process, at, length } = aim;
   if (!scenario.processes.includes(process)) return [];
-  const unsent = aim.kinds.includes('drop') && dice.chance(0.5) ? faultsAt('drop', aim, dice) : [];
+  const unsent = aim.kinds.includes('drop') && random.chance(0.5) ? faultsAt('drop', aim, random) : [];
   return [...unsent, { kind: 'crash', process, at, until: at + length }];
 }
 
 /** The process restarts several times before `end`, and each time begins anew from what it has stored. */
-export function crashLoop({ scenario, process, at: from }: Aim, end: TrueTime, dice: Dice): readonly Fault[] {
+export function crashLoop({ scenario, process, at: from }: Aim, end: TrueTime, random: RandomSource): readonly Fault[] {
   if (!scenario.processes.includes(process)) return [];
-  const count = dice.within(2, MAX_RESTARTS);
+  const count = random.within(2, MAX_RESTARTS);
   const stretch = Math.floor((end - from) / (count + 1) / MS);
   return Array.from({ length: stretch < 2 ? 0 : count }, (_, index) => {
-    const at = from + (index * stretch + dice.within(stretch >> 1, stretch)) * MS;
+    const at = from + (index * stretch + random.within(stretch >> 1, stretch)) * MS;
     return { kind: 'crash', process, at, until: at + MS };
   });
 }
 
 /** Leaves the process in a minority, often alone. */
-function partition({ scenario, process, at, length }: Aim, dice: Dice): readonly Fault[] {
+function partition({ scenario, process, at, length }: Aim, random: RandomSource): readonly Fault[] {
   const { processes, clients } = scenario;
   const others = processes.filter((other) => other !== process);
   if (others.length === 0) return [];
-  const near = [process, ...dice.someOf(others, dice.within(0, Math.floor((others.length - 1) / 2)))];
+  const near = [process, ...random.someOf(others, random.within(0, Math.floor((others.length - 1) / 2)))];
   const far = others.filter((other) => !near.includes(other));
-  if (dice.chance(0.5)) for (const client of clients) if (client !== process) dice.oneOf([near, far]).push(client);
+  if (random.chance(0.5)) for (const client of clients) if (client !== process) random.oneOf([near, far]).push(client);
   return [{ kind: 'partition', groups: [near, far], at, until: at + length }];
 }
 
 /** One link from or to the process; none if it has no peer. */
-function linkOf({ scenario, process }: Aim, dice: Dice): readonly { from: ProcessId; to: ProcessId }[] {
+function linkOf({ scenario, process }: Aim, random: RandomSource): readonly { from: ProcessId; to: ProcessId }[] {
   const peers = [...scenario.processes, ...scenario.clients].filter((id) => !wrongLink(process, id, scenario));
-  return dice
+  return random
     .someOf(peers, 1)
-    .map((peer) => (dice.chance(0.7) ? { from: process, to: peer } : { from: peer, to: process }));
+    .map((peer) => (random.chance(0.7) ? { from: process, to: peer } : { from: peer, to: process }));
 }
 
-function someSent({ sent }: Aim, dice: Dice): readonly Address[] {
-  return dice.chance(0.3) ? sent : dice.someOf(sent, dice.within(1, sent.length));
+function someSent({ sent }: Aim, random: RandomSource): readonly Address[] {
+  return random.chance(0.3) ? sent : random.someOf(sent, random.within(1, sent.length));
 }

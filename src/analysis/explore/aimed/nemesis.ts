@@ -4,13 +4,13 @@ import { boundedFrom, exclusionsOf } from '../../../core/scenario/check-model.ts
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
 import type { Micros, Scenario, TrueTime } from '../../../core/sim/scenario.ts';
 import type { EventId } from '../../../core/sim/trace/trace-event.ts';
-import { Cues, sentAt } from './cues.ts';
-import type { Dice } from './dice.ts';
 import { type Aim, type AimedKind, crashLoop, faultsAt } from './faults.ts';
+import { InjectionPoints, sentAt } from './injection-points.ts';
 import type { Aiming, Plan } from './plan.ts';
+import type { RandomSource } from './random-source.ts';
 import { MS } from './setting.ts';
 
-/** A fault that follows a cue, perhaps more than once: "cut off whoever becomes leader". */
+/** A fault that follows an injection point, perhaps more than once: "cut off whoever becomes leader". */
 interface Rule {
   readonly kind: AimedKind;
   readonly length: Micros;
@@ -19,7 +19,7 @@ interface Rule {
 }
 
 const MAX_REPEATS = 6;
-/** Below 1, so that the system also gets past the cue now and then. */
+/** Below 1, so that the system also gets past the injection point now and then. */
 const REPEAT_CHANCE = 0.7;
 /** How much likelier a fault is at the victim of a try, and how much less likely elsewhere. */
 const FOCUS = 3;
@@ -27,53 +27,53 @@ const STRAY_CHANCE = 0.15;
 
 /** One for each try: it counts the events and keeps its rules. */
 export class Nemesis {
-  private readonly cues = new Cues();
+  private readonly points = new InjectionPoints();
   /** The lanes of the processes at which faults were aimed, repeats aside. */
   private readonly victims: number[] = [];
   private readonly rules = new Map<string, Rule>();
   private readonly aiming: Aiming;
   private readonly plan: Plan;
-  private readonly dice: Dice;
+  private readonly random: RandomSource;
   /** The chance of a fault at the first event of a kind. */
   private readonly rate: number;
 
-  constructor(aiming: Aiming, plan: Plan, rate: number, dice: Dice) {
+  constructor(aiming: Aiming, plan: Plan, rate: number, random: RandomSource) {
     this.aiming = aiming;
     this.plan = plan;
     this.rate = rate;
-    this.dice = dice;
+    this.random = random;
   }
 
   /** The scenario with what follows this event, or undefined if nothing does. */
   after(run: Simulation, id: EventId): Scenario | undefined {
-    const { plan, dice, cues, victims } = this;
-    const cue = cues.read(run.trace, id);
-    if (cue === undefined || plan.kinds.length === 0) return undefined;
-    const standing = this.rules.get(cue);
-    if (standing !== undefined && standing.left > 0 && dice.chance(REPEAT_CHANCE)) {
+    const { plan, random, points, victims } = this;
+    const point = points.read(run.trace, id);
+    if (point === undefined || plan.kinds.length === 0) return undefined;
+    const standing = this.rules.get(point);
+    if (standing !== undefined && standing.left > 0 && random.chance(REPEAT_CHANCE)) {
       standing.left -= 1;
       return this.apply(standing, run, id);
     }
     const lane = run.trace.lane(id);
     const focus = plan.hasVictim && victims.length > 0 ? (lane === victims[0] ? FOCUS : 1 / FOCUS) : 1;
-    if (victims.length >= plan.wanted || !dice.chance(this.rate * focus * cues.rarity(cue))) return undefined;
-    const kind = dice.oneOf(plan.kinds);
-    const rule = { kind, length: this.lengthOf(kind, run.scenario), left: dice.within(1, MAX_REPEATS) };
+    if (victims.length >= plan.wanted || !random.chance(this.rate * focus * points.rarity(point))) return undefined;
+    const kind = random.oneOf(plan.kinds);
+    const rule = { kind, length: this.lengthOf(kind, run.scenario), left: random.within(1, MAX_REPEATS) };
     const scenario = this.apply(rule, run, id);
     if (scenario === undefined) return undefined;
     victims.push(lane);
-    cues.forget();
-    if (dice.chance(plan.repeats)) this.rules.set(cue, rule);
+    points.forget();
+    if (random.chance(plan.repeats)) this.rules.set(point, rule);
     return scenario;
   }
 
-  /** Mostly long enough for timeouts to pass. A crash is often short: the process is back before anyone misses it. */
+  /** Mostly long enough for timeouts to pass. A crash is often short: the process restarts before any timeout. */
   private lengthOf(kind: AimedKind, { duration, model, network }: Scenario): Micros {
-    const { dice } = this;
+    const { random } = this;
     const isBounded = kind !== 'crash' && kind !== 'drift' && boundedFrom(model) === 0;
-    const isQuick = kind === 'crash' && dice.chance(0.3);
+    const isQuick = kind === 'crash' && random.chance(0.3);
     const longest = Math.max(Math.floor((isBounded || isQuick ? network.delay[1] : duration / 2) / MS), 1);
-    return MS * (dice.chance(0.6) ? dice.within(1, longest) : dice.anyScale(Math.ceil(longest / 64), longest));
+    return MS * (random.chance(0.6) ? random.within(1, longest) : random.anyScale(Math.ceil(longest / 64), longest));
   }
 
   private apply({ kind, length }: Rule, run: Simulation, id: EventId): Scenario | undefined {
@@ -84,9 +84,9 @@ export class Nemesis {
     const room = space.faults - (scenario.faults.length - base.faults.length);
     if (span <= 0 || room <= 0) return undefined;
     const aim = { scenario, kinds: space.kinds, process, sent: sentAt(trace, id), at, length: span };
-    const aimed = faultsAt(kind, aim, this.dice);
+    const aimed = faultsAt(kind, aim, this.random);
     const isFirst = aimed.length > 0 && this.victims.length === 0;
-    const added = isFirst && this.plan.hasCrashLoop ? [...aimed, ...crashLoop(aim, this.plan.end, this.dice)] : aimed;
+    const added = isFirst && this.plan.hasCrashLoop ? [...aimed, ...crashLoop(aim, this.plan.end, this.random)] : aimed;
     const changed = { ...scenario, faults: [...scenario.faults, ...added] };
     if (added.length === 0 || added.length > room || exclusionsOf(changed).length > 0) return undefined;
     return this.withWork(changed, at, span, room - added.length);
@@ -94,22 +94,22 @@ export class Nemesis {
 
   /** Mostly the process that acted, at once. Sometimes any process, while the messages of the step are on their way. */
   private placeOf({ scenario, trace }: Simulation, id: EventId): Pick<Aim, 'process' | 'at'> {
-    const { dice } = this;
+    const { random } = this;
     const [fastest, slowest] = scenario.network.delay;
     // The next whole millisecond reads better, if no message can arrive before it.
     const at = fastest > MS ? (Math.floor(trace.at(id) / MS) + 1) * MS : trace.at(id) + 1;
-    if (dice.chance(STRAY_CHANCE))
-      return { process: dice.oneOf(scenario.processes), at: at + dice.within(0, Math.floor(slowest / MS)) * MS };
-    return { process: present(trace.lanes[trace.lane(id)], 'process of a cue'), at };
+    if (random.chance(STRAY_CHANCE))
+      return { process: random.oneOf(scenario.processes), at: at + random.within(0, Math.floor(slowest / MS)) * MS };
+    return { process: present(trace.lanes[trace.lane(id)], 'process of an injection point'), at };
   }
 
   /** A fault shows only if something is asked of the system while it lasts, or soon after. */
   private withWork(scenario: Scenario, from: TrueTime, span: Micros, room: number): Scenario {
-    const { dice, plan } = this;
-    const soon = () => from + dice.within(0, Math.floor((1.5 * span) / MS)) * MS;
-    const requests = dice.someOf(plan.requests, dice.within(0, 2)).map((one) => ({ ...one, when: { at: soon() } }));
-    const triggers = dice
-      .someOf(plan.triggers, Math.min(dice.within(0, 2), room))
+    const { random, plan } = this;
+    const soon = () => from + random.within(0, Math.floor((1.5 * span) / MS)) * MS;
+    const requests = random.someOf(plan.requests, random.within(0, 2)).map((one) => ({ ...one, when: { at: soon() } }));
+    const triggers = random
+      .someOf(plan.triggers, Math.min(random.within(0, 2), room))
       .map((one) => ({ ...one, at: soon() }));
     return {
       ...scenario,

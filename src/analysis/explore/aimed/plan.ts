@@ -4,8 +4,8 @@ import type { ProtocolDefinition } from '../../../core/sim/protocol.ts';
 import type { Request, Scenario, TrueTime } from '../../../core/sim/scenario.ts';
 import { delayOf, isAllowed, type Space } from '../space.ts';
 import { isGoal, type Target } from '../target.ts';
-import type { Dice } from './dice.ts';
 import type { AimedKind } from './faults.ts';
+import type { RandomSource } from './random-source.ts';
 import {
   requestsFor,
   smaller,
@@ -57,9 +57,9 @@ const WEIGHTS: Readonly<Record<AimedKind, number>> = {
 const UNTIMELY: readonly AimedKind[] = ['partition', 'delay', 'drop', 'cut', 'degrade', 'isolate'];
 const MAX_TRIGGERS = 8;
 
-export function planner({ base, protocol, targets, space, keepsProcesses }: Aiming): (dice: Dice) => Plan {
+export function planner({ base, protocol, targets, space, keepsProcesses }: Aiming): (random: RandomSource) => Plan {
   const monitors = protocol.monitors.filter(({ id }) => targets.some((target) => target.id === id));
-  // A liveness claim needs time to recover, and a claim in code may count on the workload as it is written.
+  // A liveness claim needs time to recover, and a claim in code may depend on the workload as it is written.
   const isLiveness = monitors.some(({ type }) => type === 'liveness');
   const isQuestion = isGoal(targets, protocol);
   const keepsWork = isLiveness || isQuestion || monitors.some(({ untimed }) => untimed !== undefined);
@@ -67,28 +67,29 @@ export function planner({ base, protocol, targets, space, keepsProcesses }: Aimi
   const allRequests = possible.filter((request) => isAllowed({ ...base, workload: [request] }, protocol));
   const small = base.code !== undefined || isQuestion || keepsProcesses ? base : smaller(base, protocol);
   const kinds = weightedKinds(base, space);
-  return (dice) => {
-    const seed = dice.within(1, 9999);
+  return (random) => {
+    const seed = random.within(1, 9999);
     const network = space.delays ? { ...base.network, delay: delayOf(seed) } : base.network;
-    const sized: Scenario = { ...(dice.chance(0.5) ? small : base), seed, network };
-    const requests = dice.chance(0.6) ? allRequests : [];
-    const scenario = withRequests(isLiveness ? sized : withOtherDuration(sized, dice), requests, dice);
+    const sized: Scenario = { ...(random.chance(0.5) ? small : base), seed, network };
+    const requests = random.chance(0.6) ? allRequests : [];
+    const scenario = withRequests(isLiveness ? sized : withOtherDuration(sized, random), requests, random);
     const end = isLiveness ? Math.floor(scenario.duration / 2) : scenario.duration;
-    const triggers = space.kinds.includes('trigger') && dice.chance(0.6) ? triggersFor(scenario, protocol, dice) : [];
-    const times = triggers.length === 0 ? [] : timesIn(scenario, end, dice.within(1, MAX_TRIGGERS), dice);
+    const triggers =
+      space.kinds.includes('trigger') && random.chance(0.6) ? triggersFor(scenario, protocol, random) : [];
+    const times = triggers.length === 0 ? [] : timesIn(scenario, end, random.within(1, MAX_TRIGGERS), random);
     const first = [
-      ...(space.kinds.includes('corrupt') ? traitorIn(scenario, protocol, dice) : []),
-      ...times.map((at) => ({ ...dice.oneOf(triggers), at })),
+      ...(space.kinds.includes('corrupt') ? traitorIn(scenario, protocol, random) : []),
+      ...times.map((at) => ({ ...random.oneOf(triggers), at })),
     ];
-    const hasCrashLoop = dice.chance(0.35) && kinds.includes('crash');
+    const hasCrashLoop = random.chance(0.35) && kinds.includes('crash');
     return {
       // Half of the faults allowed are kept for aiming.
       scenario: { ...scenario, faults: [...scenario.faults, ...first.slice(0, Math.ceil(space.faults / 2))] },
       ...{ kinds, requests, triggers, end, hasCrashLoop },
-      wanted: hasCrashLoop ? 1 : dice.anyScale(2, 10),
-      pace: dice.anyScale(2, 8),
-      hasVictim: dice.chance(0.5),
-      repeats: hasCrashLoop ? 0 : dice.oneOf([0, 0.5, 1]),
+      wanted: hasCrashLoop ? 1 : random.anyScale(2, 10),
+      pace: random.anyScale(2, 8),
+      hasVictim: random.chance(0.5),
+      repeats: hasCrashLoop ? 0 : random.oneOf([0, 0.5, 1]),
     };
   };
 }

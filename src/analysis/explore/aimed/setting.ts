@@ -1,4 +1,4 @@
-/** What a try starts from: the scenario with another seed and, where no claim can mind, another size and more work. */
+/** A try's initial scenario: another seed and, unless a claim depends on them, another size and workload. */
 
 import { namesOf } from '../../../core/scenario/cast.ts';
 import { MAX_DURATION } from '../../../core/scenario/limits.ts';
@@ -8,7 +8,7 @@ import { promptsOf } from '../../../core/sim/protocol/runtime.ts';
 import type { ProtocolDefinition } from '../../../core/sim/protocol.ts';
 import type { Fault, Request, Scenario, TrueTime } from '../../../core/sim/scenario.ts';
 import { isAllowed } from '../space.ts';
-import type { Dice } from './dice.ts';
+import type { RandomSource } from './random-source.ts';
 
 export const MS = 1_000;
 /** The fewest processes among which a majority can leave one out. */
@@ -38,8 +38,8 @@ export function withThreeClients(scenario: Scenario, protocol: ProtocolDefinitio
 }
 
 /** A short run is cheap, and a long one has room for more faults in a row. */
-export function withOtherDuration(scenario: Scenario, dice: Dice): Scenario {
-  const duration = Math.ceil(scenario.duration * dice.oneOf([0.5, 1, 1, 2]));
+export function withOtherDuration(scenario: Scenario, random: RandomSource): Scenario {
+  const duration = Math.ceil(scenario.duration * random.oneOf([0.5, 1, 1, 2]));
   return { ...scenario, duration: Math.min(duration, MAX_DURATION) };
 }
 
@@ -69,41 +69,54 @@ export function withOwnValue(request: Request, number: number, at: TrueTime): Re
   return { ...request, ...value, when: { at } };
 }
 
-export function withRequests(scenario: Scenario, requests: readonly Request[], dice: Dice): Scenario {
+export function withRequests(scenario: Scenario, requests: readonly Request[], random: RandomSource): Scenario {
   if (requests.length === 0) return scenario;
-  const times = timesIn(scenario, scenario.duration, dice.within(1, MAX_ADDED_REQUESTS), dice);
-  const added = times.map((at) => ({ ...dice.oneOf(requests), when: { at } }));
+  const times = timesIn(scenario, scenario.duration, random.within(1, MAX_ADDED_REQUESTS), random);
+  const added = times.map((at) => ({ ...random.oneOf(requests), when: { at } }));
   return { ...scenario, workload: [...scenario.workload, ...added] };
 }
 
 /** The triggers that a try may add: those of one timer, or all. In some scenarios nothing happens without them. */
-export function triggersFor({ processes }: Scenario, protocol: ProtocolDefinition, dice: Dice): readonly Trigger[] {
+export function triggersFor(
+  { processes }: Scenario,
+  protocol: ProtocolDefinition,
+  random: RandomSource,
+): readonly Trigger[] {
   const timers = protocol.timers.filter(({ isOptional }) => !isOptional);
   const all = processes.flatMap((process) =>
     [...timers, ...promptsOf(protocol, process, processes)].map(({ name }) => ({ process, timer: name })),
   );
-  const [only] = dice.chance(0.7) ? dice.someOf(all, 1) : [];
+  const [only] = random.chance(0.7) ? random.someOf(all, 1) : [];
   return all.filter(({ timer }) => timer === (only?.timer ?? timer)).map((one) => ({ kind: 'trigger', ...one }));
 }
 
 export type Trigger = Omit<Extract<Fault, { kind: 'trigger' }>, 'at'>;
 
 /** At most one process lies, since few algorithms tolerate more. */
-export function traitorIn({ processes, faults }: Scenario, protocol: ProtocolDefinition, dice: Dice): readonly Fault[] {
-  if (faults.some(({ kind }) => kind === 'corrupt') || dice.chance(0.25)) return [];
-  const process = dice.oneOf(processes);
-  return dice.someOf(protocol.behaviours, 1).map((behaviour) => ({ kind: 'corrupt', process, behaviour, at: 0 }));
+export function traitorIn(
+  { processes, faults }: Scenario,
+  protocol: ProtocolDefinition,
+  random: RandomSource,
+): readonly Fault[] {
+  if (faults.some(({ kind }) => kind === 'corrupt') || random.chance(0.25)) return [];
+  const process = random.oneOf(processes);
+  return random.someOf(protocol.behaviours, 1).map((behaviour) => ({ kind: 'corrupt', process, behaviour, at: 0 }));
 }
 
 /** Times before `end`. The first is early. Many follow another within a few message delays, and so are concurrent. */
-export function timesIn({ network }: Scenario, end: TrueTime, count: number, dice: Dice): readonly TrueTime[] {
+export function timesIn(
+  { network }: Scenario,
+  end: TrueTime,
+  count: number,
+  random: RandomSource,
+): readonly TrueTime[] {
   const times: TrueTime[] = [];
   while (times.length < count) {
     const last = times.at(-1);
     const at =
-      last !== undefined && dice.chance(0.4)
-        ? last + (dice.anyScale(1, 4 * Math.ceil(network.delay[1] / MS)) - 1) * MS
-        : dice.within(0, end * (last === undefined ? 0.2 : 0.8));
+      last !== undefined && random.chance(0.4)
+        ? last + (random.anyScale(1, 4 * Math.ceil(network.delay[1] / MS)) - 1) * MS
+        : random.within(0, end * (last === undefined ? 0.2 : 0.8));
     times.push(Math.floor(Math.min(at, end) / MS) * MS);
   }
   return times;

@@ -3,37 +3,37 @@ import { advance, begin, rewind } from '../../../core/sim/engine/simulation.ts';
 import type { Scenario } from '../../../core/sim/scenario.ts';
 import { isAllowed } from '../space.ts';
 import { firstHitIn, MAX_EVENTS, runUpTo } from '../target.ts';
-import { Cues } from './cues.ts';
-import { Dice } from './dice.ts';
+import { InjectionPoints } from './injection-points.ts';
 import { Nemesis } from './nemesis.ts';
 import { type Aiming, planner } from './plan.ts';
+import { RandomSource } from './random-source.ts';
 
 /** Work between two looks at the run, and between keyframes. A fault takes the run back by about this much. */
 const SLICE = 64;
-/** A scenario in which little happens by itself counts as having this many cues. */
-const MIN_CUES = 8;
+/** A scenario in which little happens by itself counts as having this many injection points. */
+const MIN_POINTS = 8;
 
 /** For the number of a try, its scenario if that shows a target. Try 0 is the scenario as it is. */
 export function aimedTries(aiming: Aiming): (number: number) => Scenario | undefined {
   const planOf = planner(aiming);
-  const cues = Math.max(weightOfCues(aiming), MIN_CUES);
+  const points = Math.max(weightOfPoints(aiming), MIN_POINTS);
   return (number) => {
     if (number === 0) return play(aiming, aiming.base, undefined);
-    const dice = new Dice(number);
-    const plan = planOf(dice);
-    const scenario = play(aiming, plan.scenario, new Nemesis(aiming, plan, plan.pace / cues, dice));
+    const random = new RandomSource(number);
+    const plan = planOf(random);
+    const scenario = play(aiming, plan.scenario, new Nemesis(aiming, plan, plan.pace / points, random));
     return scenario !== undefined && isAllowed(scenario, aiming.protocol) ? scenario : undefined;
   };
 }
 
-/** The cues of the scenario's own run, each counted by its rarity. */
-function weightOfCues({ base, protocol }: Aiming): number {
+/** The injection points of the scenario's own run, each counted by its rarity. */
+function weightOfPoints({ base, protocol }: Aiming): number {
   const run = runUpTo(base, protocol, MAX_EVENTS);
-  const cues = new Cues();
+  const points = new InjectionPoints();
   let weight = 0;
   for (let id = 0; id < Math.min(run.trace.length, MAX_EVENTS); id += 1) {
-    const cue = cues.read(run.trace, id);
-    if (cue !== undefined) weight += cues.rarity(cue);
+    const point = points.read(run.trace, id);
+    if (point !== undefined) weight += points.rarity(point);
   }
   return weight;
 }

@@ -53,7 +53,7 @@ export function blamedHit(run: Simulation, target: Target): Hit | undefined {
   return hit && isSpared(controlOf(run), hit) ? hit : undefined;
 }
 
-/** Whether neither more time nor other luck helps the changed rules, while the original ones never fail that way. */
+/** Whether neither more time nor another seed helps the changed rules, while the original ones never fail that way. */
 export function isSure({ scenario, rank, hit: { target, simulation } }: Failure): boolean {
   if (rank > RANK.stall) return true;
   const { needed, most } = rank === RANK.stall ? SEEDS.stall : SEEDS.cost;
@@ -122,7 +122,7 @@ function livenessClaimsOf(protocol: ProtocolDefinition): readonly Target[] {
   return targetsOf(protocol).filter((_, index) => protocol.monitors[index]?.type === 'liveness');
 }
 
-/** What the run's outcome holds against its rules, as a hit at its end. */
+/** Undone work or a cost that the changed rules cause, as a hit at the run's end. */
 function lossIn(run: Simulation, other: Simulation): Hit | undefined {
   const loss = other.status === 'finished' ? atOnce(lossBeside(run, other)) : undefined;
   if (loss === undefined) return undefined;

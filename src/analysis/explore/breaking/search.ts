@@ -33,7 +33,7 @@ export async function* findLeads(
   from = NOT_BEGUN,
 ): AsyncGenerator<Standing> {
   if (from.tried === 0) {
-    // The first try is off the clock, because a slow machine may need all the time to start its workers.
+    // The first try does not count towards the time limit, because a slow machine may need all the time to start its workers.
     const own = { tried: 1, lead: await present(searchers[0], 'searcher')(0, 1, undefined) };
     if (own.lead !== undefined) yield own;
     sharing.onProgress(1);

@@ -4,10 +4,10 @@ import { printText } from '../../../core/scenario/print.ts';
 import type { ProtocolDefinition } from '../../../core/sim/protocol.ts';
 import type { Scenario } from '../../../core/sim/scenario.ts';
 import { without } from '../../../core/sim/staging/lines.ts';
-import { Dice } from '../aimed/dice.ts';
+import { RandomSource } from '../aimed/random-source.ts';
 import { isOfOneKind } from '../aimed/setting.ts';
 import { aimedTries } from '../aimed/tries.ts';
-import { timetable, walkedTry } from '../learning/tries.ts';
+import { guidedSchedule, guidedTry } from '../learning/tries.ts';
 import { aimedSpace, isAllowed } from '../space.ts';
 import { runUpTo, safetyClaimsOf } from '../target.ts';
 import { type Bases, basesOf, PROMISING } from './bases.ts';
@@ -66,30 +66,30 @@ export function breakingTries(breaking: Breaking): BreakingTries {
 }
 
 /**
- * They come in fours: the next staged run while there is one, in rounds, varied, and aimed. Now and then an expedition
+ * They come in fours: the next staged run while there is one, in rounds, varied, and aimed. Now and then a guided try
  * takes a random one's place.
  */
 function laterTries({ own, staged, ofAimed, ofRounds }: Bases, { protocol, isLate }: Breaking) {
   const choose = chooser(protocol);
   const aim = aimer(protocol);
-  const movesAt = timetable(present(ofAimed[0], 'base of a try'), protocol);
+  const movesAt = guidedSchedule(present(ofAimed[0], 'base of a try'), protocol);
   return (number: number, toBeat: Lead | undefined): Failure | undefined => {
-    const dice = new Dice(number + 1);
+    const random = new RandomSource(number + 1);
     const rank = toBeat?.rank ?? RANK.none;
     const judged = (scenario: Scenario | undefined, least = rank) =>
       scenario && isAllowed(scenario, protocol) ? failureIn(scenario, protocol, Math.max(rank, least)) : undefined;
     const walked = (moves: number) => {
       const targets = safetyClaimsOf(protocol).slice(0, rank < RANK.invariant ? undefined : 1);
-      return judged(walkedTry({ base: dice.oneOf(ofRounds), protocol, targets, isLate }, number, moves), RANK.stall);
+      return judged(guidedTry({ base: random.oneOf(ofRounds), protocol, targets, isLate }, number, moves), RANK.stall);
     };
     const place = number % 4;
     const next = place === 0 ? staged[PROMISING + number / 4] : undefined;
     const moves = movesAt(number);
     if (next !== undefined || moves > 0) return judged(next) ?? (moves > 0 ? walked(moves) : undefined);
     // A network that never heals leaves work undone under any rules.
-    if (place === 1) return judged(inRounds(dice.oneOf(ofRounds), protocol, dice), RANK.stall);
-    if (place === 2) return judged(varied(choose([own, ...staged], dice), protocol, dice));
-    return judged(aim(choose(ofAimed, dice), number + 1, toBeat?.target));
+    if (place === 1) return judged(inRounds(random.oneOf(ofRounds), protocol, random), RANK.stall);
+    if (place === 2) return judged(varied(choose([own, ...staged], random), protocol, random));
+    return judged(aim(choose(ofAimed, random), number + 1, toBeat?.target));
   };
 }
 
@@ -101,8 +101,8 @@ function chooser(protocol: ProtocolDefinition) {
     known.set(base, uses);
     return uses;
   };
-  return (bases: readonly Scenario[], dice: Dice): Scenario =>
-    dice.someOf(bases, 6).find(usesRule) ?? dice.oneOf(bases);
+  return (bases: readonly Scenario[], random: RandomSource): Scenario =>
+    random.someOf(bases, 6).find(usesRule) ?? random.oneOf(bases);
 }
 
 /** Gives the scenario of an aimed try, if it is worth judging. Its faults go on beyond a claim that is `known` to break. */

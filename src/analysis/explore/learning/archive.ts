@@ -2,7 +2,7 @@
 import { present } from '../../../core/base/assert.ts';
 import { type Action, USED } from '../../verify/actions.ts';
 import type { System } from '../../verify/system.ts';
-import type { Dice } from '../aimed/dice.ts';
+import type { RandomSource } from '../aimed/random-source.ts';
 import { type Progress, progressOf } from './progress.ts';
 import { type View, viewsOf } from './views.ts';
 
@@ -22,7 +22,7 @@ interface Cell {
   readonly share: number;
 }
 
-interface Shelf {
+interface CellTable {
   readonly view: View;
   readonly cells: Cell[];
   readonly byKey: Map<number, Cell>;
@@ -35,32 +35,32 @@ const FROM_START = 0.05;
 /** A walk starts from the least used of so many random cells. */
 const CANDIDATES = 6;
 /** The chance that an equally cheap state takes a cell's place. It may have other messages in flight. */
-const RENEWAL = 0.2;
+const REPLACE_CHANCE = 0.2;
 
 export class Archive {
   private readonly system: System;
-  private readonly dice: Dice;
+  private readonly random: RandomSource;
   private readonly start: Place;
-  private readonly shelves: readonly Shelf[];
+  private readonly tables: readonly CellTable[];
   private readonly progress: () => Progress;
 
   /** The system is in its initial state. */
-  constructor(system: System, dice: Dice) {
+  constructor(system: System, random: RandomSource) {
     this.system = system;
-    this.dice = dice;
+    this.random = random;
     this.start = this.here(undefined, 0);
-    this.shelves = viewsOf(system, dice).map((view) => ({ view, cells: [], byKey: new Map(), last: undefined }));
+    this.tables = viewsOf(system, random).map((view) => ({ view, cells: [], byKey: new Map(), last: undefined }));
     this.progress = progressOf(system);
     this.note(undefined);
   }
 
   /** Puts the system into a rarely used state, and returns the way there. */
   revisit(): Trail {
-    const { dice, shelves } = this;
-    const weights = shelves.map(({ cells }) => Math.sqrt(Math.sqrt(cells.length)));
-    const { cells } = present(dice.weighted(shelves, weights), 'view');
-    const candidates = Array.from({ length: dice.chance(FROM_START) ? 0 : CANDIDATES }, () => dice.oneOf(cells));
-    const [best] = candidates.sort((a, b) => wearOf(a) - wearOf(b));
+    const { random, tables } = this;
+    const weights = tables.map(({ cells }) => Math.sqrt(Math.sqrt(cells.length)));
+    const { cells } = present(random.weighted(tables, weights), 'view');
+    const candidates = Array.from({ length: random.chance(FROM_START) ? 0 : CANDIDATES }, () => random.oneOf(cells));
+    const [best] = candidates.sort((a, b) => penaltyOf(a) - penaltyOf(b));
     if (best !== undefined) best.walks += 1;
     const { row, trail } = best?.place ?? this.start;
     this.system.load(row);
@@ -72,19 +72,19 @@ export class Archive {
     const faults = faultsOf(this.system);
     const progress = this.progress();
     let place: Place | undefined;
-    for (const shelf of this.shelves) {
-      const key = shelf.view() ^ progress.key;
-      if (key === shelf.last) continue;
-      shelf.last = key;
-      const cell = shelf.byKey.get(key);
+    for (const table of this.tables) {
+      const key = table.view() ^ progress.key;
+      if (key === table.last) continue;
+      table.last = key;
+      const cell = table.byKey.get(key);
       const fewest = cell?.place.faults ?? Number.POSITIVE_INFINITY;
-      if (faults > fewest || (faults === fewest && !this.dice.chance(RENEWAL))) continue;
+      if (faults > fewest || (faults === fewest && !this.random.chance(REPLACE_CHANCE))) continue;
       place ??= this.here(trail, faults);
       if (cell !== undefined) cell.place = place;
       else {
         const added = { place, walks: 0, share: progress.share };
-        shelf.cells.push(added);
-        shelf.byKey.set(key, added);
+        table.cells.push(added);
+        table.byKey.set(key, added);
       }
     }
   }
@@ -95,7 +95,7 @@ export class Archive {
 }
 
 /** Few faults are preferred: they lead to short runs, through states that the tables know already. */
-function wearOf({ walks, share, place: { faults } }: Cell): number {
+function penaltyOf({ walks, share, place: { faults } }: Cell): number {
   return ((walks + 1) * (faults + 1)) / share;
 }
 

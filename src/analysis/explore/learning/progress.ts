@@ -7,8 +7,8 @@ import { mixLow } from '../../verify/hash.ts';
 import { situationNamed } from '../../verify/never.ts';
 import type { System } from '../../verify/system.ts';
 import type { Local } from '../../verify/tables.ts';
+import { abstractionOf } from './abstraction.ts';
 import { memoized } from './memoized.ts';
-import { outlineOf } from './outline.ts';
 
 export interface Progress {
   /** The state's share of the walks. Each true part or event doubles it, and it grows with the highest number. */
@@ -39,7 +39,7 @@ export function progressOf({ processes, claims, locals, memories }: System): () 
       return test && value !== undefined && passes(test, valueOfJson(value)) ? [index] : [];
     });
     // Cells keep only the order of numbers, and so would never lead to round 20.
-    const highest = outlineOf(fields, lanes).numbers.reduce((most, one) => Math.max(most, Math.floor(one)), 0);
+    const highest = abstractionOf(fields, lanes).numbers.reduce((most, one) => Math.max(most, Math.floor(one)), 0);
     return { ...progressBy(met), height: Math.min(highest, heightOf(parts)) };
   });
   const ofMemory = memoized((memory) => progressBy(Object.keys(Object(claims.memoryOf(0, memory)).latched)));

@@ -1,22 +1,22 @@
-/** What an expedition for a claim of the lab starts from: few processes, and just enough for them to do. */
+/** A guided try's initial scenario for a built-in claim: few processes and a small workload. */
 import { promptsOf } from '../../../core/sim/protocol/runtime.ts';
 import type { ProtocolDefinition } from '../../../core/sim/protocol.ts';
 import type { Fault, Request, Scenario } from '../../../core/sim/scenario.ts';
-import type { Dice } from '../aimed/dice.ts';
+import type { RandomSource } from '../aimed/random-source.ts';
 import { isOfOneKind, requestsFor, smaller, withOwnValue, withThreeClients } from '../aimed/setting.ts';
 import { isAllowed } from '../space.ts';
 
 const MAX_PROMPTS = 4;
 
-export function drawnSetting(base: Scenario, protocol: ProtocolDefinition, dice: Dice): Scenario {
+export function drawnSetting(base: Scenario, protocol: ProtocolDefinition, random: RandomSource): Scenario {
   // Single requests were probably written for a purpose. A repeating one only makes long logs.
-  const isKept = dice.chance(base.workload.every(({ when }) => 'at' in when) ? 0.5 : 0.1);
+  const isKept = random.chance(base.workload.every(({ when }) => 'at' in when) ? 0.5 : 0.1);
   const start = isKept ? base : { ...base, faults: [], initial: {} };
   const small = isOfOneKind(start) ? smaller(start, protocol) : start;
-  const prompted = { ...small, faults: [...small.faults, ...dice.someOf(promptsIn(small, protocol), MAX_PROMPTS)] };
+  const prompted = { ...small, faults: [...small.faults, ...random.someOf(promptsIn(small, protocol), MAX_PROMPTS)] };
   if (isKept) return prompted;
   const crowded = withThreeClients(prompted, protocol);
-  return { ...crowded, workload: drawnRequests(crowded, protocol, dice) };
+  return { ...crowded, workload: drawnRequests(crowded, protocol, random) };
 }
 
 /** In some protocols nothing happens until a process is told to act. */
@@ -29,14 +29,14 @@ function promptsIn({ processes }: Scenario, protocol: ProtocolDefinition): reado
 }
 
 /** One or two for each client. Reads are rare unless the scenario has some. */
-function drawnRequests(scenario: Scenario, protocol: ProtocolDefinition, dice: Dice): readonly Request[] {
+function drawnRequests(scenario: Scenario, protocol: ProtocolDefinition, random: RandomSource): readonly Request[] {
   const { clients, workload } = scenario;
-  const hasReads = dice.chance(0.3) || workload.some(({ op }) => op === 'read');
+  const hasReads = random.chance(0.3) || workload.some(({ op }) => op === 'read');
   const possible = requestsFor(scenario, protocol).filter(
     (one) => (hasReads || one.op !== 'read') && isAllowed({ ...scenario, workload: [one] }, protocol),
   );
   const ofClient = (id: string) => possible.filter(({ client }) => client === id);
-  return (dice.chance(0.3) ? [...clients, ...clients] : clients)
-    .flatMap((client) => dice.someOf(ofClient(client), 1))
+  return (random.chance(0.3) ? [...clients, ...clients] : clients)
+    .flatMap((client) => random.someOf(ofClient(client), 1))
     .map((request, index) => withOwnValue(request, index + 1, 0));
 }

@@ -16,7 +16,7 @@ interface Played extends Counterexample {
   readonly moves: readonly Move[];
 }
 
-/** Bounds the time. A walk that needs more is no run for a reader anyway. */
+/** Bounds the time. A walk that needs more is too long to read anyway. */
 const MAX_ATTEMPTS = 5_000;
 
 export function shorten(system: System, found: Counterexample): Counterexample {

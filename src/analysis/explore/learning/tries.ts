@@ -1,4 +1,4 @@
-/** Expeditions as tries of a search: which tries they are, what they start from, and how long they walk. */
+/** The coverage-guided tries of a search: their positions, what they start from, and how long they walk. */
 import { NotVerifiable } from '../../../core/sim/protocol/any-order.ts';
 import type { ProtocolDefinition } from '../../../core/sim/protocol.ts';
 import type { Scenario } from '../../../core/sim/scenario.ts';
@@ -7,14 +7,14 @@ import type { Limits } from '../../verify/search.ts';
 import { System } from '../../verify/system.ts';
 import { readyTask, type Task } from '../../verify/task.ts';
 import { toScenario } from '../../verify/to-scenario.ts';
-import { Dice } from '../aimed/dice.ts';
+import { RandomSource } from '../aimed/random-source.ts';
 import type { Allowance } from '../space.ts';
 import { isGoal, runUpTo, type Target } from '../target.ts';
-import { expedition } from './expedition.ts';
+import { goExplore } from './go-explore.ts';
 import { drawnSetting } from './setting.ts';
 import { shorten } from './shorten.ts';
 
-/** The first expedition is short, so that easy bugs do not wait. More moves would not raise the rate of hits. */
+/** The first guided try is short, so that easy bugs do not wait. More moves would not raise the rate of hits. */
 const MOVES = { first: 8_000, later: 40_000 };
 /** Each aimed try earns so many moves: for itself, and for each event of its run, up to a limit. */
 const TRY = { moves: 400, movesAnEvent: 0.2, mostEvents: 4_000 };
@@ -22,10 +22,10 @@ const TRY = { moves: 400, movesAnEvent: 0.2, mostEvents: 4_000 };
 const LIMITS: Limits = { timeouts: 100, crashes: 4, losses: 100, duplicates: 2, operations: 12, depth: 0, states: 0 };
 
 /**
- * For a position in a search, the moves of its expedition, or 0 if it is another try. The tries before an expedition
+ * For a position in a search, the moves of its guided try, or 0 if it is another try. The tries before a guided try
  * take about half as long as it does, if their runs are like this scenario's.
  */
-export function timetable(usual: Scenario, protocol: ProtocolDefinition): (position: number) => number {
+export function guidedSchedule(usual: Scenario, protocol: ProtocolDefinition): (position: number) => number {
   const events = Math.min(runUpTo(usual, protocol, TRY.mostEvents).trace.length, TRY.mostEvents);
   const triesIn = (moves: number) => Math.ceil(moves / (TRY.moves + TRY.movesAnEvent * events));
   return (position) => {
@@ -35,28 +35,28 @@ export function timetable(usual: Scenario, protocol: ProtocolDefinition): (posit
   };
 }
 
-export interface Walking {
+export interface GuidedSearch {
   readonly base: Scenario;
   readonly protocol: ProtocolDefinition;
   /** One target, or the safety claims. */
   readonly targets: readonly Target[];
   readonly allowance?: Allowance;
-  /** Ends an expedition early. */
+  /** Ends a guided try early. */
   readonly isLate?: (() => boolean) | undefined;
 }
 
 /** A run by hand that shows a target. It is also undefined where `verify` would refuse the task. */
-export function walkedTry(walking: Walking, number: number, moves: number): Scenario | undefined {
-  const dice = new Dice(number);
-  const task = taskOf(walking, dice);
+export function guidedTry(search: GuidedSearch, number: number, moves: number): Scenario | undefined {
+  const random = new RandomSource(number);
+  const task = taskOf(search, random);
   if (task === undefined) return undefined;
   const { scenario, protocol, claim, limits } = task;
   try {
     const system = new System(scenario, protocol, claim, limits);
-    const found = expedition(system, dice, (made) => made < moves && !walking.isLate?.());
+    const found = goExplore(system, random, (made) => made < moves && !search.isLate?.());
     return found && toScenario(scenario, protocol, system, shorten(system, found));
   } catch (error) {
-    if (error instanceof ReadSetGrew) return walkedTry(walking, number, moves);
+    if (error instanceof ReadSetGrew) return guidedTry(search, number, moves);
     if (error instanceof NotVerifiable) return undefined;
     throw error;
   }
@@ -72,16 +72,16 @@ function limitsWithin({ crashes, duplicates, losses, isTimely }: Allowance): Lim
   };
 }
 
-function taskOf({ base, protocol, targets, allowance }: Walking, dice: Dice): Task | undefined {
+function taskOf({ base, protocol, targets, allowance }: GuidedSearch, random: RandomSource): Task | undefined {
   // A walk makes any message late, which such a model excludes.
   if (base.model.timing === 'synchronous' || base.model.gst !== undefined) return undefined;
-  // A goal is asked of the scenario as it is, and code may count on its processes and requests.
-  const scenario = base.code !== undefined || isGoal(targets, protocol) ? base : drawnSetting(base, protocol, dice);
+  // A goal is asked of the scenario as it is, and code may depend on its processes and requests.
+  const scenario = base.code !== undefined || isGoal(targets, protocol) ? base : drawnSetting(base, protocol, random);
   const tasksFor = (claims: readonly (string | undefined)[]) =>
     claims.flatMap((claim) => {
       const ready = readyTask({ scenario, protocol, claim, limits: allowance ? limitsWithin(allowance) : LIMITS });
       return ready.ok ? [ready.value.task] : [];
     });
   const ofAll = targets.length > 1 ? tasksFor([undefined]) : [];
-  return ofAll[0] ?? dice.someOf(tasksFor(targets.map(({ id }) => id)), 1)[0];
+  return ofAll[0] ?? random.someOf(tasksFor(targets.map(({ id }) => id)), 1)[0];
 }

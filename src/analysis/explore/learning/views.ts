@@ -2,9 +2,9 @@
 
 import type { System } from '../../verify/system.ts';
 import type { Local } from '../../verify/tables.ts';
-import type { Dice } from '../aimed/dice.ts';
+import type { RandomSource } from '../aimed/random-source.ts';
+import { type Abstraction, abstractionOf, cellOf } from './abstraction.ts';
 import { memoized } from './memoized.ts';
-import { cellOf, type Outline, outlineOf } from './outline.ts';
 
 /** The cell of the system's current state. */
 export type View = () => number;
@@ -14,24 +14,25 @@ type Fields = Readonly<Record<string, unknown>>;
 const MAX_FIELDS = 5;
 
 /** One view for each of a few fields, and one of all of them. A goal adds an empty one, which only progress divides. */
-export function viewsOf(system: System, dice: Dice): readonly View[] {
+export function viewsOf(system: System, random: RandomSource): readonly View[] {
   const fieldsOf = memoized((local) => visibleFields(system, local));
   const servers = system.locals.subarray(0, system.processes.scenario.processes.length);
   const names = [...new Set([...servers].flatMap((local) => Object.keys(fieldsOf(local))))];
-  const some = dice.someOf(names, MAX_FIELDS);
+  const some = random.someOf(names, MAX_FIELDS);
   return [...some.map((name) => [name]), some, ...(system.claims.hasGoal ? [[]] : [])].map((seen) =>
     view(system, (local) => seen.map((name) => fieldsOf(local)[name])),
   );
 }
 
 function view({ locals, processes: { lanes, scenario } }: System, see: (local: number) => unknown): View {
-  const ofLocal = memoized((local) => outlineOf(see(local), lanes));
-  const outlines: Outline[] = [];
-  // Most moves lead to outlines that were ranked before.
-  const ranked = memoized(() => cellOf(outlines));
+  const ofLocal = memoized((local) => abstractionOf(see(local), lanes));
+  const abstractions: Abstraction[] = [];
+  // Most moves lead to abstractions that were ranked before.
+  const ranked = memoized(() => cellOf(abstractions));
   return () => {
-    for (let lane = 0; lane < scenario.processes.length; lane += 1) outlines[lane] = ofLocal(locals[lane] as number);
-    return ranked(outlines.reduce((sum, { key }) => (sum + key) | 0, 0));
+    for (let lane = 0; lane < scenario.processes.length; lane += 1)
+      abstractions[lane] = ofLocal(locals[lane] as number);
+    return ranked(abstractions.reduce((sum, { key }) => (sum + key) | 0, 0));
   };
 }
 

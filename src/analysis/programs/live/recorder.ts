@@ -1,5 +1,5 @@
 /**
- * The door into the kernel. The kernel carries the messages and applies the faults, and the recorder writes down what
+ * The kernel interface. The kernel carries the messages and applies the faults, and the recorder writes down what
  * each process does. Timers stay outside the kernel, so one that leads to nothing leaves nothing on the tape.
  */
 import { assert } from '../../../core/base/assert.ts';

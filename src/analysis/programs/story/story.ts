@@ -22,7 +22,7 @@ export interface Story {
   readonly times: readonly TrueTime[];
 }
 
-type Beat = readonly [event: EventId | undefined, telling: Telling];
+type Caption = readonly [event: EventId | undefined, telling: Telling];
 
 const MAX_MOMENTS = 8;
 const MAX_FAULT_MOMENTS = 4;
@@ -31,12 +31,12 @@ const MAX_ARROWS = 4;
 
 export function storyOf(run: Replayed, path: ElementPath | undefined, clues: readonly Clue[]): Story {
   const { trace, tape } = run;
-  const beats = new Map([
-    ...(path ? elementBeats(run, path) : clues.length > 0 ? [] : generalBeats(run)),
-    ...(path?.lackingRead ? [] : witnessBeats(run)),
+  const captions = new Map([
+    ...(path ? elementCaptions(run, path) : clues.length > 0 ? [] : generalCaptions(run)),
+    ...(path?.lackingRead ? [] : witnessCaptions(run)),
   ]);
   const byTime = new Map<TrueTime, readonly [EventId, Telling]>();
-  for (const [event, telling] of [...clues, ...beats]) {
+  for (const [event, telling] of [...clues, ...captions]) {
     if (event === undefined) continue;
     // The player tells one sentence for each instant.
     const [earlier = event, before = tellFaults(tape.faults, trace.at(event))] = byTime.get(trace.at(event)) ?? [];
@@ -84,7 +84,7 @@ export function causeOfLoss({ reached, failed, unsearched }: ElementPath, node: 
   return unsearched > 0 || lost.length < failed.length ? `${loss}.` : `${loss}, and no later message repeats it there.`;
 }
 
-function elementBeats(run: Replayed, path: ElementPath): readonly Beat[] {
+function elementCaptions(run: Replayed, path: ElementPath): readonly Caption[] {
   const { trace, eventOf, history } = run;
   const { element, add, lackingRead, carriers, failed } = path;
   const name = `element ${element}`;
@@ -94,21 +94,21 @@ function elementBeats(run: Replayed, path: ElementPath): readonly Beat[] {
     phrases: { now: name },
     focus: { chain: 2, effects: false },
   };
-  const beats: Beat[] = [[eventOf.get(add), add.status === 'ok' ? acknowledged : tellOperation(add)]];
+  const captions: Caption[] = [[eventOf.get(add), add.status === 'ok' ? acknowledged : tellOperation(add)]];
   const losses = (lackingRead ? failed : carriers).filter(({ fate }) => fate === 'lost');
   const loss = losses.find(({ to }) => to === lackingRead?.node) ?? losses[0];
-  if (loss !== undefined) beats.push([loss.end, tellLoss(trace, loss.end, name)]);
+  if (loss !== undefined) captions.push([loss.end, tellLoss(trace, loss.end, name)]);
   const arrival = [...failed, ...carriers].find(({ to, end }) => path.reached.get(to) === end);
   if (arrival !== undefined) {
     const text = `${arrival.to} receives ${name} from ${arrival.from}.`;
-    beats.push([arrival.end, { text, title: `${arrival.to} gets it`, focus: { chain: 1, effects: false } }]);
+    captions.push([arrival.end, { text, title: `${arrival.to} gets it`, focus: { chain: 1, effects: false } }]);
   }
   const read = lackingRead ?? history.findLast(({ final, status }) => final && status === 'ok');
-  if (read !== undefined) beats.push([eventOf.get(read), tellRead(read, path)]);
-  return lackingRead ? beats : [...spreadBeats(run, path), ...beats];
+  if (read !== undefined) captions.push([eventOf.get(read), tellRead(read, path)]);
+  return lackingRead ? captions : [...spreadCaptions(run, path), ...captions];
 }
 
-function spreadBeats({ trace, tape }: Replayed, { reached, element, add }: ElementPath): readonly Beat[] {
+function spreadCaptions({ trace, tape }: Replayed, { reached, element, add }: ElementPath): readonly Caption[] {
   const nodes = nodesOf(tape.settings);
   const last = Math.max(...nodes.map((node) => reached.get(node) ?? Infinity));
   if (nodes.length === 1 || last === Infinity) return [];
@@ -125,24 +125,28 @@ function tellRead(read: TestOperation, { element, lackingRead }: ElementPath): T
   return { text: `${text}, but ${fault}.`, title: 'Read lacks it', weight: 'harm', phrases: { fault }, focus };
 }
 
-function generalBeats({ trace, history, eventOf, judgement }: Replayed): readonly Beat[] {
-  const beat = (operation: TestOperation | undefined, lead: string, title?: string): readonly Beat[] => {
+function generalCaptions({ trace, history, eventOf, judgement }: Replayed): readonly Caption[] {
+  const caption = (operation: TestOperation | undefined, lead: string, title?: string): readonly Caption[] => {
     if (operation === undefined) return [];
     const telling = tellOperation(operation);
     return [[eventOf.get(operation), { ...telling, text: lead + telling.text, title: title ?? telling.title }]];
   };
   const loss = trace.next('lost', 0);
-  const lost: readonly Beat[] =
+  const lost: readonly Caption[] =
     loss < trace.length ? [[loss, tellLoss(trace, loss, `"${captionAt(trace, trace.cause(loss))}"`)]] : [];
-  const start = [...beat(history[0], 'The clients begin. ', 'First operation'), ...lost];
+  const start = [...caption(history[0], 'The clients begin. ', 'First operation'), ...lost];
   if (judgement.operations.length > 0) return start;
   const unanswered = history.find(({ status }) => status === 'unknown');
-  return [...beat(history.at(-1), 'This is the last operation. ', 'Last operation'), ...beat(unanswered, ''), ...start];
+  return [
+    ...caption(history.at(-1), 'This is the last operation. ', 'Last operation'),
+    ...caption(unanswered, ''),
+    ...start,
+  ];
 }
 
-function witnessBeats({ history, answerOf, judgement }: Replayed): readonly Beat[] {
+function witnessCaptions({ history, answerOf, judgement }: Replayed): readonly Caption[] {
   const witnesses = witnessesOf(judgement, history).slice(-MAX_WITNESSES);
-  return witnesses.map(({ operation, text: shown }, index): Beat => {
+  return witnesses.map(({ operation, text: shown }, index): Caption => {
     const telling = tellOperation(operation, shown);
     if (judgement.verdict !== 'violated') return [answerOf(operation), telling];
     const isLast = index === witnesses.length - 1;

@@ -4,29 +4,33 @@ import type { Violation } from '../../verify/claims.ts';
 import { ReadSetGrew } from '../../verify/judge.ts';
 import type { Counterexample } from '../../verify/path.ts';
 import type { Step, System } from '../../verify/system.ts';
-import type { Dice } from '../aimed/dice.ts';
+import type { RandomSource } from '../aimed/random-source.ts';
+import { drawWeights } from './action-weights.ts';
 import { Archive, faultsOf, type Trail } from './archive.ts';
-import { weatherOf } from './weather.ts';
 
 /** The most moves of one walk. */
 const WALK = 40;
 /** The most faults that a walk adds to those of its start. */
 const MORE_FAULTS = 3;
-/** Choosing a start and a weather takes about as long as so many moves. */
+/** Choosing a start and the weights takes about as long as so many moves. */
 const START = 4;
-/** The chance that the weather changes at a move that is no delivery. */
+/** The chance that the weights are drawn again after a move other than a delivery. */
 const CHANGE = 0.5;
 /** A claim in code that reads the history is asked once in so many moves, and at the end. A broken one mostly stays so. */
 const HISTORY_EVERY = 16;
 
-/** Walks while `goesOn` says so of the moves made. Throws `ReadSetGrew` if the system must be built again. */
-export function expedition(system: System, dice: Dice, goesOn: (moves: number) => boolean): Counterexample | undefined {
+/** Walks until `goesOn` returns false. Throws `ReadSetGrew` if the system must be built again. */
+export function goExplore(
+  system: System,
+  random: RandomSource,
+  goesOn: (moves: number) => boolean,
+): Counterexample | undefined {
   const { claims, memories } = system;
-  const [start, first] = withRandomPicks(system, dice, (choices) => system.begin(choices));
+  const [start, first] = withRandomPicks(system, random, (choices) => system.begin(choices));
   if (first.violation !== undefined) return { start, actions: [], violation: first.violation };
-  const archive = new Archive(system, dice);
+  const archive = new Archive(system, random);
   for (let moves = 0; goesOn(moves); ) {
-    const walked = walk(system, archive, dice);
+    const walked = walk(system, archive, random);
     claims.skipsHistory = false;
     const violation = walked.violation ?? claims.judge(system, memories);
     if (claims.isOutdated) throw new ReadSetGrew();
@@ -42,17 +46,17 @@ interface Walked {
   readonly violation?: Violation;
 }
 
-function walk(system: System, archive: Archive, dice: Dice): Walked {
+function walk(system: System, archive: Archive, random: RandomSource): Walked {
   let trail = archive.revisit();
-  const allowance = faultsOf(system) + dice.within(0, MORE_FAULTS);
-  let weather = weatherOf(system, dice);
+  const allowance = faultsOf(system) + random.within(0, MORE_FAULTS);
+  let weightOf = drawWeights(system, random);
   for (let moves = 1; moves <= WALK; moves += 1) {
     const actions = faultsOf(system) < allowance ? system.actions() : system.actions().filter(isFree);
-    const chosen = dice.weighted(actions, actions.map(weather));
+    const chosen = random.weighted(actions, actions.map(weightOf));
     if (chosen === undefined) return { trail, moves };
-    if (chosen.kind !== 'deliver' && dice.chance(CHANGE)) weather = weatherOf(system, dice);
+    if (chosen.kind !== 'deliver' && random.chance(CHANGE)) weightOf = drawWeights(system, random);
     system.claims.skipsHistory = moves % HISTORY_EVERY !== 0;
-    const [choices, { changed, violation }] = withRandomPicks(system, dice, (some) => system.act(chosen, some));
+    const [choices, { changed, violation }] = withRandomPicks(system, random, (some) => system.act(chosen, some));
     if (changed) trail = { action: choices.length === 0 ? chosen : { ...chosen, choices }, before: trail };
     if (violation !== undefined) return { trail, moves, violation };
     if (changed) archive.note(trail);
@@ -71,14 +75,14 @@ const NO_CHOICES: readonly number[] = [];
 /** How many options a `pick` has shows only when it runs. So a step that picks is taken a second time. */
 function withRandomPicks(
   system: System,
-  dice: Dice,
+  random: RandomSource,
   take: (choices: readonly number[]) => Step,
 ): readonly [readonly number[], Step] {
   const before = system.processes.protocol.anyOrder && system.row.slice(0, system.size);
   let step = take(NO_CHOICES);
   if (system.picked.length > 0) {
     if (before !== undefined) system.load(before);
-    step = take(system.picked.map(({ count }) => dice.within(0, count - 1)));
+    step = take(system.picked.map(({ count }) => random.within(0, count - 1)));
   }
   if (system.claims.isOutdated) throw new ReadSetGrew();
   return [system.picked.length === 0 ? NO_CHOICES : system.picked.map(({ place }) => place), step];

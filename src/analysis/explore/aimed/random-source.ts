@@ -3,7 +3,7 @@ import { present } from '../../../core/base/assert.ts';
 import { draw } from '../../../core/sim/randomness.ts';
 
 /** A stream of draws that depends only on the number of the try. Each call changes it. */
-export class Dice {
+export class RandomSource {
   private readonly seed: number;
   private drawn = 0;
 

@@ -1,11 +1,11 @@
-/** What a cell keeps of a value: not the names of processes, and of its numbers only their order. */
+/** State abstraction: drops the names of processes, and keeps only the order of numbers. */
 import { PersistentMap } from '../../../core/base/persistent-map.ts';
 import { PersistentVector } from '../../../core/base/persistent-vector.ts';
 import { hash } from '../../../core/sim/randomness.ts';
 import type { ProcessId } from '../../../core/sim/scenario.ts';
 import { mixLow } from '../../verify/hash.ts';
 
-export interface Outline {
+export interface Abstraction {
   /** A hash of the value without its numbers. */
   readonly shape: number;
   readonly numbers: readonly number[];
@@ -13,7 +13,7 @@ export interface Outline {
   readonly key: number;
 }
 
-export function outlineOf(whole: unknown, names: readonly ProcessId[]): Outline {
+export function abstractionOf(whole: unknown, names: readonly ProcessId[]): Abstraction {
   let shape = 0;
   const numbers: number[] = [];
   const add = (value: unknown): void => {
@@ -39,13 +39,14 @@ function partsOf(value: object): readonly unknown[] {
   return value instanceof PersistentMap ? value.entries() : Object.values(value);
 }
 
-/** A hash of the outlines in any order, with each number replaced by its rank among all of them. */
-export function cellOf(outlines: readonly Outline[]): number {
+/** A hash of the abstractions in any order, with each number replaced by its rank among all of them. */
+export function cellOf(abstractions: readonly Abstraction[]): number {
   const ranked: number[] = [];
-  for (const { numbers } of outlines) for (const number of numbers) if (!ranked.includes(number)) ranked.push(number);
+  for (const { numbers } of abstractions)
+    for (const number of numbers) if (!ranked.includes(number)) ranked.push(number);
   ranked.sort((a, b) => a - b);
   let cell = 0;
-  for (const { shape, numbers } of outlines) {
+  for (const { shape, numbers } of abstractions) {
     let mixed = mixLow(shape, 1);
     for (const number of numbers) mixed = mixLow(mixed, ranked.indexOf(number));
     cell = (cell + mixed) | 0;

@@ -3,30 +3,30 @@ import type { Address } from '../../../core/sim/scenario.ts';
 import type { Trace } from '../../../core/sim/trace/trace.ts';
 import type { EventId } from '../../../core/sim/trace/trace-event.ts';
 
-/** Reads the events of one run, in order. It keeps each process's role, and counts the cues. */
-export class Cues {
+/** Reads the events of one run, in order. It keeps each process's role, and counts the injection points. */
+export class InjectionPoints {
   private readonly roles = new Map<number, unknown>();
   private readonly counts = new Map<string, number>();
 
-  /** What makes events alike, as in `leader send AppendEntries`; undefined for an event that is no cue. */
+  /** What makes events alike, as in `leader send AppendEntries`; undefined for an event that is not an injection point. */
   read(trace: Trace, id: EventId): string | undefined {
     const [kind, lane] = [trace.kind(id), trace.lane(id)];
-    const isCue =
+    const isPoint =
       kind === 'send' ? !continuesBroadcast(trace, id) : kind === 'step' || kind === 'respond' || kind === 'restart';
-    if (!isCue || lane < 0) return undefined;
+    if (!isPoint || lane < 0) return undefined;
     const word = trace.word(id);
     if (kind === 'step' && word === 'role') this.roles.set(lane, (trace.extra(id) as { readonly role?: unknown }).role);
-    const cue = `${this.roles.get(lane)} ${kind} ${word}`;
-    this.counts.set(cue, (this.counts.get(cue) ?? 0) + 1);
-    return cue;
+    const point = `${this.roles.get(lane)} ${kind} ${word}`;
+    this.counts.set(point, (this.counts.get(point) ?? 0) + 1);
+    return point;
   }
 
-  /** Of the cue that was just read: 1 the first time, 1/2 the second, and so on. */
-  rarity(cue: string): number {
-    return 1 / (this.counts.get(cue) ?? 1);
+  /** Of the injection point that was just read: 1 the first time, 1/2 the second, and so on. */
+  rarity(point: string): number {
+    return 1 / (this.counts.get(point) ?? 1);
   }
 
-  /** After a fault, what happens is news again. */
+  /** Resets the counts after a fault, so that every event is rare again. */
   forget(): void {
     this.counts.clear();
   }

@@ -9,7 +9,7 @@ import { intersect } from './sleep.ts';
 /** Levels are split among workers from this size on. Until then, every worker expands every state. */
 const MIN_LEVEL_TO_SPLIT = 64;
 
-export class Ledger {
+export class VisitedSet {
   readonly states = new FingerprintSet();
   /** Each state's parent, or -1 for an initial state. */
   private parents = new Int32Array(1 << 10);

@@ -1,4 +1,4 @@
-/** Looks ahead during the load, so that nobody waits for a result that is already known. */
+/** Checks the history and the limits during the load, so that nobody waits for a result that is already known. */
 import { historyOf } from '../result.ts';
 import { loadLengthOf, type TestSettings } from '../settings.ts';
 import { certainViolation } from '../workloads/judge.ts';
@@ -10,7 +10,7 @@ const FIRST_CHECK = 8;
 /** The pace is judged once this share of a limit is used. */
 const MIN_USED = 0.04;
 
-export class Lookout {
+export class EarlyChecks {
   private readonly settings: TestSettings;
   private readonly recorder: Recorder;
   private readonly clients: Clients;
@@ -25,13 +25,13 @@ export class Lookout {
   }
 
   /** Call it between steps. */
-  look(): void {
+  check(): void {
     if (this.clients.phase !== 'load' || this.recorder.end !== undefined) return;
-    if (this.settings.hard) this.lookForViolation();
-    this.lookForLimit();
+    if (this.settings.hard) this.checkForViolation();
+    this.checkForLimit();
   }
 
-  private lookForViolation(): void {
+  private checkForViolation(): void {
     const { tasks, progress } = this.clients;
     if (tasks.length < this.nextCheck || progress > 1 / 2) return;
     this.nextCheck = 2 * tasks.length;
@@ -39,7 +39,7 @@ export class Lookout {
       this.recorder.stop('the violation was certain');
   }
 
-  private lookForLimit(): void {
+  private checkForLimit(): void {
     if (this.warn === undefined) return;
     const { progress } = this.clients;
     const { name, used } = this.recorder.nearestLimit();
