@@ -1,0 +1,96 @@
+// Runs the parts of `npm test` and `npm run test:long`. A part prints one line, and its whole output if a test fails.
+import { spawn } from 'node:child_process';
+import { mkdirSync, readFileSync, rmSync } from 'node:fs';
+
+const REPORTS = 'node_modules/.cache/lightcone/reports';
+const PROGRESS_MS = 60_000;
+const NOTHING = { passed: 0, failed: 0, flaky: 0, skipped: [] };
+
+/** A part that only succeeds or fails. */
+export function command(title, ...argv) {
+  return { title, argv };
+}
+
+export function vitest(title, config, ...args) {
+  const reporters = ['--reporter=dot', '--reporter=json', `--outputFile.json=${reportOf(title)}`];
+  return {
+    title,
+    argv: ['vitest', 'run', '--config', config, '--silent=passed-only', ...reporters, ...args],
+    count: ({ numPassedTests, numFailedTests, testResults }) => ({
+      passed: numPassedTests,
+      failed: numFailedTests,
+      skipped: testResults
+        .flatMap((file) => file.assertionResults)
+        .filter(({ status }) => status !== 'passed' && status !== 'failed')
+        .flatMap(({ fullName }) => /^.*\(needs [^)]+\)/.exec(fullName) ?? []),
+    }),
+  };
+}
+
+export function playwright(title, ...args) {
+  return {
+    title,
+    argv: ['playwright', 'test', '--reporter=dot,json', ...args],
+    env: { PLAYWRIGHT_JSON_OUTPUT_NAME: reportOf(title) },
+    count: ({ stats }) => ({ passed: stats.expected, failed: stats.unexpected, flaky: stats.flaky }),
+  };
+}
+
+/** Runs independent parts in parallel. Each result has the part's counts, and the `line` that it printed. */
+export function phase(...parts) {
+  mkdirSync(REPORTS, { recursive: true });
+  return Promise.all(parts.map(run));
+}
+
+/** Prints the skipped tests, the notes and the totals, and sets the exit code. */
+export function finish(results, notes, { areSkipsFailures = false } = {}) {
+  const sum = (key) => results.reduce((total, result) => total + result[key], 0);
+  const skipped = results.flatMap((result) => result.skipped);
+  if (skipped.length > 0) print(`\n${skipped.length} skipped, because a tool is missing or too old:`);
+  for (const group of new Set(skipped)) print(`  ${group}`);
+  if (notes.length > 0) print(`\n${notes.join('\n')}`);
+  const failed = sum('failed') + (areSkipsFailures ? skipped.length : 0);
+  const flaky = sum('flaky') === 0 ? '' : `, ${sum('flaky')} passed at the second try`;
+  print(`\n${sum('passed')} passed, ${failed} failed${flaky}`);
+  process.exitCode = failed > 0 || sum('passed') === 0 ? 1 : 0;
+}
+
+async function run({ title, argv: [program, ...args], env, count }) {
+  rmSync(reportOf(title), { force: true });
+  const start = performance.now();
+  const lineOf = (state, tests) =>
+    `${state.padEnd(7)}${((performance.now() - start) / 1000).toFixed(0).padStart(5)} s  ${title}${count ? `: ${tests}` : ''}`;
+  let output = '';
+  const child = spawn(program, args, { stdio: ['ignore', 'pipe', 'pipe'], env: { ...process.env, ...env } });
+  for (const stream of [child.stdout, child.stderr]) stream.setEncoding('utf8').on('data', (text) => (output += text));
+  child.on('error', (error) => (output += error.message));
+  // Both dot reporters print one · for each test that passes.
+  const progress = setInterval(() => print(lineOf('running', `${output.split('·').length - 1} so far`)), PROGRESS_MS);
+  const status = await new Promise((done) => child.on('close', (code, signal) => done(code ?? signal)));
+  clearInterval(progress);
+
+  const counts = { ...NOTHING, ...(count && countReport(title, count)) };
+  // A part can fail without a failed test: by a type error, a file that does not load, or a crash.
+  const failed = Math.max(counts.failed, status === 0 ? 0 : 1);
+  if (failed + counts.flaky > 0) print(`\n── ${title} (exit ${status})\n${output.replace(/·{4,}/g, '').trim()}\n`);
+  const line = lineOf(failed > 0 ? 'FAILED' : 'ok', `${counts.passed + counts.flaky + counts.failed} tests`);
+  print(line);
+  return { ...counts, failed, line };
+}
+
+function countReport(title, count) {
+  try {
+    return count(JSON.parse(readFileSync(reportOf(title), 'utf8')));
+  } catch (error) {
+    print(`${title} left no report: ${error.message}`);
+    return { failed: 1 };
+  }
+}
+
+function reportOf(title) {
+  return `${REPORTS}/${title.replace(/\W+/g, '-')}.json`;
+}
+
+function print(text) {
+  process.stdout.write(`${text}\n`);
+}
