@@ -1,8 +1,6 @@
-/** Tests that each change which a listing offers fails in a run that the original rule passes. */
+/** Tests which claim a changed rule breaks. `laws/mistakes.test.ts` asks only that each offered one does some harm. */
 import { expect, it } from 'vitest';
-import { rulesOf } from '../../src/core/rules/listing.ts';
 import { runToEnd } from '../../src/core/sim/engine/simulation.ts';
-import { catalog } from '../../src/protocols/catalog.ts';
 import { outcomeOf } from '../../src/story/outcome/outcome.ts';
 import { scenarioOf } from '../laws/run.ts';
 
@@ -23,12 +21,5 @@ export function testFailingChanges(id: string, cases: readonly (readonly [string
   it.each(cases)(`${id} with the rule %s fails: %s`, (change, failure, lines) => {
     expect(failuresOf(`${id} ${lines}`)).toEqual([]);
     expect(failuresOf(`${id} ${lines}; rule ${change}`)).toContain(failure);
-  });
-
-  it(`${id} has a failing run for each usual mistake`, () => {
-    const offered = rulesOf(catalog(id)).flatMap((rule) =>
-      Object.values(rule.mistakes ?? {}).map((text) => `${rule.id} "${text}"`),
-    );
-    expect(cases.map(([change]) => change)).toEqual(expect.arrayContaining(offered));
   });
 }
