@@ -1,14 +1,11 @@
 // `npm run readme-gif`: records the README's film, in which the mouse drags a fault on the real page.
 // Each frame waits for the page, so the film's pace does not depend on the machine.
-import { execFileSync, spawn } from 'node:child_process';
-import { once } from 'node:events';
-import { readFileSync, writeFileSync } from 'node:fs';
-import { chromium } from '@playwright/test';
+import { writeFileSync } from 'node:fs';
 import gifenc from 'gifenc';
+import { showPointer, withPage } from './drive-page.mjs';
 
 const RUN = '#/lease/pause-outlives-lease~view=timeline';
 const FILE = 'docs/drag-a-fault.gif';
-const PORT = process.env.LIGHTCONE_TEST_PORT ?? 4319;
 const SIZE = { width: 1100, height: 720 };
 /** How far the end of the pause goes left, to a time at which the lease still lasts. */
 const DRAG_PX = 292;
@@ -16,23 +13,7 @@ const FRAME_MS = 90;
 /** The last index of the palette is transparent. */
 const UNCHANGED = 255;
 
-execFileSync('node', ['scripts/find-browser.mjs'], { stdio: 'inherit' });
-const browser = await chromium.launch(JSON.parse(readFileSync('node_modules/.cache/lightcone/browser.json', 'utf8')));
-const server = spawn('node', ['scripts/serve.mjs', `--port=${PORT}`], { stdio: ['ignore', 'pipe', 'inherit'] });
-try {
-  await once(server.stdout, 'data', { signal: AbortSignal.timeout(180_000) });
-  const page = await browser.newPage({
-    viewport: SIZE,
-    locale: 'en',
-    reducedMotion: 'reduce',
-    serviceWorkers: 'block',
-  });
-  await page.goto(`http://localhost:${PORT}/${RUN}`);
-  writeFileSync(FILE, encode(await record(page)));
-} finally {
-  server.kill();
-  await browser.close();
-}
+await withPage(RUN, { viewport: SIZE }, async (page) => writeFileSync(FILE, encode(await record(page))));
 
 /** Fails unless the verdict turns from broken to fine and back. */
 async function record(page) {
@@ -65,15 +46,6 @@ async function record(page) {
   await drag(x, x - DRAG_PX, 'fine');
   await drag(x - DRAG_PX, x, 'broken');
   return frames;
-}
-
-/** Runs in the page. A screenshot has no pointer of its own. */
-function showPointer() {
-  const pointer = document.body.appendChild(document.createElement('div'));
-  pointer.style.cssText = `position: fixed; z-index: 9999; width: 22px; height: 32px; pointer-events: none;
-    background: #111; clip-path: path('M0 0V27L7 21L12 32L17 30L12 19H21Z')`;
-  const follow = ({ x, y }) => Object.assign(pointer.style, { left: `${x}px`, top: `${y}px` });
-  addEventListener('pointermove', follow, true);
 }
 
 /** RGBA. The browser decodes its own screenshot, because Node reads no PNG. */
