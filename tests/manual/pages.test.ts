@@ -1,5 +1,5 @@
 /** The manual holds together, on GitHub and in the lab. */
-import { existsSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { anchorOf, manualAddress, manualPlace } from '../../src/app/base/addresses/manual-address.ts';
@@ -12,6 +12,7 @@ import {
   manualPage,
   PAGE_NAMES,
   pagesListedIn,
+  pictureUrl,
 } from '../../src/app/pages/manual/manual-pages.ts';
 import { searchManual } from '../../src/app/pages/manual/search-manual.ts';
 import { overview } from '../../src/app/tools/site-search/overview.ts';
@@ -64,6 +65,18 @@ it('every link leads somewhere', () => {
   expect(dead).toEqual([]);
 });
 
+// A line has a page and its headings. If you rename or move one, add it to `MOVED` in manual-address.ts.
+it('every page and heading of a released manual still opens', () => {
+  const lines = readFileSync(join(import.meta.dirname, 'released-addresses.txt'), 'utf8')
+    .trim()
+    .split('\n');
+  const addresses = lines
+    .map((line) => line.split(' '))
+    .flatMap(([page, ...headings]) => [page, ...headings.map((id) => `${page}~${anchorOf(id)}`)]);
+  expect(addresses.filter((address) => !opens(address))).toEqual([]);
+  expect(manualPlace('#/manual/compatibility~traces')).toEqual({ page: 'corrected-results', heading: 'traces' });
+});
+
 it('no address of a heading is taken for a damaged link', () => {
   const addresses = allPages().flatMap(({ name, sections }) => sections.map(({ id }) => manualAddress(name, id)));
   expect(addresses.filter((address) => repairPath(address) !== address || !opens(address))).toEqual([]);
@@ -73,12 +86,18 @@ it('the pages use only Markdown that the lab draws', () => {
   const undrawn = allPages().flatMap((page) =>
     tokensOf(page)
       .filter(
-        ({ type, raw }) =>
-          ['html', 'image', 'del', 'br', 'hr'].includes(type) || (type === 'text' && /^[^`]*&#?\w+;/.test(raw)),
+        ({ type, raw }) => ['html', 'del', 'br', 'hr'].includes(type) || (type === 'text' && /^[^`]*&#?\w+;/.test(raw)),
       )
       .map(({ raw }) => `${page.name}: ${raw}`),
   );
   expect(undrawn).toEqual([]);
+});
+
+it('every picture is part of the lab, and is described', () => {
+  const pictures = allPages()
+    .flatMap(tokensOf)
+    .filter(({ type }) => type === 'image');
+  expect(pictures.filter(({ href, text }) => pictureUrl(href) === undefined || text === '')).toEqual([]);
 });
 
 describe('the search', () => {

@@ -19,6 +19,7 @@ const CONTENT_TYPES = new Map([
   ['.json', 'application/json'],
   ['.webmanifest', 'application/manifest+json'],
   ['.png', 'image/png'],
+  ['.webp', 'image/webp'],
 ]);
 /** Its name changes with its content, so a browser may keep it, and the code that it compiled from it. */
 const HASHED_ASSET = /^\/assets\/[^/]+-[\w-]{8}\.(js|css|woff2)$/;

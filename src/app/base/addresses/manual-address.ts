@@ -7,6 +7,13 @@ export interface ManualPlace {
   readonly heading: string;
 }
 
+/** Sections that a release had elsewhere: the page, how their headings begin, and where they are now. */
+const MOVED: readonly (readonly [string, RegExp, Partial<ManualPlace>])[] = [
+  ['compatibility', /^(corrected|traces|verdicts|results|goals|marks|typed)\b/, { page: 'corrected-results' }],
+  ['exploring', /^(how-well-it|what-each-tactic)/, { heading: 'blind-search' }],
+  ['scenes', /^the-timeline/, { page: 'timeline' }],
+];
+
 export function manualAddress(page = '', heading = ''): string {
   return `#/manual${page && `/${page}`}${heading && `~${anchorOf(heading)}`}`;
 }
@@ -19,5 +26,8 @@ export function anchorOf(heading: string): string {
 /** undefined: the address is not one of the manual. */
 export function manualPlace(hash: string): ManualPlace | undefined {
   const match = /^#\/manual(?:\/(.*?))?\/?(?:(?:~|%7e)(.*))?$/i.exec(hash);
-  return match === null ? undefined : { page: match[1] ?? '', heading: match[2] ?? '' };
+  if (match === null) return undefined;
+  const [, page = '', heading = ''] = match;
+  const moved = MOVED.find(([from, headings]) => from === page && headings.test(heading));
+  return { page, heading, ...moved?.[2] };
 }

@@ -30,6 +30,8 @@ const FILES = import.meta.glob(['../../../../docs/*.md', '../../../../docs/proto
   eager: true,
 });
 
+const PICTURES = import.meta.glob<string>('../../../../docs/tutorial/*.webp', { import: 'default', eager: true });
+
 const TEXTS = new Map(Object.entries(FILES).map(([file, text]) => [nameOf(file.replace(/^.*?\/docs\//, '')), text]));
 const parsed = new Map<string, ManualPage>();
 
@@ -87,6 +89,10 @@ export function linkTarget(href: string, from: string): string | undefined {
   const { pathname, hash } = new URL(href, `file:///docs/${from || 'README'}.md`);
   const name = pathname.startsWith('/docs/') ? nameOf(pathname.slice('/docs/'.length)) : undefined;
   return name !== undefined && TEXTS.has(name) ? manualAddress(name, decodeURIComponent(hash.slice(1))) : undefined;
+}
+
+export function pictureUrl(href: string): string | undefined {
+  return Object.entries(PICTURES).find(([file]) => file.endsWith(`/docs/${href}`))?.[1];
 }
 
 /** The pages that the items of the section's lists begin with. */

@@ -1,9 +1,9 @@
-/** Marked's tokens as React elements. HTML and images are not drawn. */
+/** Marked's tokens as React elements. HTML is not drawn. */
 import type { MarkedToken, Token, Tokens } from 'marked';
 import { Fragment, type ReactNode } from 'react';
 import { anchorOf } from '../../base/addresses/manual-address.ts';
 import { Example } from './example.tsx';
-import { known, LAB_PATH, linkTarget, type ManualPage, plainText } from './manual-pages.ts';
+import { known, LAB_PATH, linkTarget, type ManualPage, pictureUrl, plainText } from './manual-pages.ts';
 import styles from './markdown.module.css';
 
 export function Markdown({ page }: { readonly page: ManualPage }) {
@@ -53,6 +53,8 @@ function drawToken(token: MarkedToken, from: string): ReactNode {
       return link(LAB_PATH.test(token.text) ? token.text : undefined, <code>{token.text}</code>);
     case 'link':
       return link(linkTarget(token.href, from), draw(token.tokens, from));
+    case 'image':
+      return <img src={pictureUrl(token.href)} alt={token.text} />;
     case 'strong':
       return <strong>{draw(token.tokens, from)}</strong>;
     case 'em':
