@@ -114,7 +114,8 @@ function contentsOf({ id, title, summary, gallery, listing, flaws, monitors }: P
 
 function topicContents({ id, title, gallery }: ProtocolDefinition): TopicContents {
   const file = topicFiles.get(id);
-  if (file === undefined) throw new Error(`${id}.topic is missing in the protocol's folder (docs/dev/runs-and-topics.md)`);
+  if (file === undefined)
+    throw new Error(`${id}.topic is missing in the protocol's folder (docs/dev/runs-and-topics.md)`);
   const after = protocols.map((other) => other.id).filter((other) => topicFiles.get(other)?.before.includes(id));
   return {
     ...file,

@@ -14,6 +14,7 @@ import {
   openSettings,
   showFigure,
   showPane,
+  siteMenu,
   test,
   time,
 } from './lab.ts';
@@ -255,7 +256,8 @@ test('a page that may keep nothing and copy nothing works all the same', async (
     Object.defineProperty(navigator, 'clipboard', { value: undefined });
   });
   await open(page, CLUSTER);
-  await page.getByRole('button', { name: /^Theme/ }).click();
+  await siteMenu(page, 'Theme');
+  await page.keyboard.press('Escape');
   await onStage(page, 'S3').click();
   await page.keyboard.press('Escape');
   await page.keyboard.press('x');

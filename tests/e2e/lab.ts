@@ -141,6 +141,12 @@ export async function searchGallery(page: Page): Promise<void> {
   await expect(page.getByRole('link', { name: /lease/i }).first()).toBeVisible();
 }
 
+/** An item of the site's menu. */
+export async function siteMenu(page: Page, name: string): Promise<void> {
+  await page.getByRole('button', { name: 'Menu', exact: true }).click();
+  await page.getByRole('menuitem', { name }).click();
+}
+
 /** One of the tools, chosen in their menu. */
 export async function tool(page: Page, name: string): Promise<void> {
   await page.getByRole('button', { name: 'Tools' }).click();

@@ -65,7 +65,7 @@ test.describe('for a browser that prefers Spanish', () => {
 test('another language is chosen by hand while a run plays, which goes on where it was', async ({ page }) => {
   await page.goto('./#/raft/leader-crashes');
   await expect(page.getByRole('button', { name: 'Pause', exact: true })).toBeVisible();
-  await page.getByRole('button', { name: 'Language' }).click();
+  await page.getByRole('button', { name: 'Menu' }).click();
   const before = await time(page);
   await page.getByRole('menuitemradio', { name: 'Español' }).click();
   await expect(page.getByRole('button', { name: 'Pausar', exact: true })).toBeVisible();

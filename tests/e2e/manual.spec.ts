@@ -1,10 +1,10 @@
 /** The manual in the lab. Its text is checked in tests/manual. */
 import { objections } from './axe.ts';
-import { expect, test, tool } from './lab.ts';
+import { expect, siteMenu, test } from './lab.ts';
 
 test('the manual is found by key, searched, followed, and its example opened', async ({ page }) => {
   await page.goto('./#/raft/start-up');
-  await expect(page.getByRole('button', { name: 'All keys' })).toBeVisible();
+  await expect(page.getByRole('button', { name: 'Tools' })).toBeVisible();
   await page.keyboard.press('?');
   await page.getByRole('dialog').getByRole('button', { name: 'Manual' }).click();
   await expect(page.getByRole('heading', { name: 'Lightcone manual' })).toBeFocused();
@@ -50,7 +50,7 @@ test.describe('on a dark phone', () => {
 
   test('the manual fits, and its contents fold', async ({ page }) => {
     await page.goto('./#/raft/start-up');
-    await tool(page, 'Manual');
+    await siteMenu(page, 'Manual');
     await expect(page.getByRole('heading', { name: 'Lightcone manual' })).toBeVisible();
     await page.goto('./#/manual/protocols/raft~flaws');
     const flaws = page.getByRole('heading', { name: 'Flaws' });

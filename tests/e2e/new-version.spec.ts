@@ -34,7 +34,7 @@ test.afterEach(() => {
 async function visit(page: Page): Promise<void> {
   await page.goto(address + linkOf(CLUSTER, 1000).slice(2));
   await expect(page.locator('[data-key="S1"]')).toBeVisible();
-  await page.getByRole('button', { name: 'Tools' }).click();
+  await page.getByRole('button', { name: 'Menu' }).click();
   await page.getByRole('menu').press('Escape');
   await expect(page.getByRole('menu')).toBeHidden();
   await page.getByRole('button', { name: 'Share' }).click();
@@ -45,7 +45,7 @@ async function visit(page: Page): Promise<void> {
 
 /** A part that is fetched only when it is asked for. */
 async function importLog(page: Page): Promise<void> {
-  await page.getByRole('button', { name: 'Tools' }).click();
+  await page.getByRole('button', { name: 'Menu' }).click();
   await page.getByRole('menuitem', { name: /^Import a log/ }).click();
 }
 

@@ -29,7 +29,7 @@ const PARTS: readonly (readonly [
     (page) => page.getByRole('dialog', { name: 'Controls of S1' }),
   ],
   ['the settings', openSettings, (page) => page.getByRole('button', { name: /^System model/ })],
-  ['the tools', (page) => button(page, 'Tools'), (page) => page.getByRole('menuitem', { name: 'What if…' })],
+  ['the tools', (page) => button(page, 'Tools'), (page) => page.getByRole('menuitem', { name: 'Compare' })],
   ['the presenter', (page) => page.keyboard.press('l'), (page) => page.getByRole('main', { name: 'Presentation' })],
 ];
 

@@ -25,7 +25,7 @@ test('a puzzle is chosen, played into a dead end, solved with hints, and shown w
     await press(/^Redo/);
     await expect(puzzle).toContainText('Move 3');
     await press('Let it run');
-    await press('Take over');
+    await press('Play by hand');
   }
   await expect(puzzle).toContainText('Solved in 8 moves. No solution is shorter.');
   await expect(page.getByTestId('claims-summary')).toHaveText('✓ Goal reached');

@@ -9,7 +9,7 @@ const crumb = (page: Page, name: string) =>
 test('the first screen leads to a topic, whose run plays, and every way back keeps the place', async ({ page }) => {
   await page.goto('./');
   await expect(page.getByText('Watch a distributed system')).toBeVisible();
-  await page.getByRole('link', { name: 'Topics', exact: true }).click();
+  await page.getByRole('link', { name: /^Topics/ }).click();
   await expect(page.getByRole('link', { name: /Start here/ })).toHaveAttribute('href', /electing-a-leader/);
   expect(await page.getByRole('main').evaluate((main) => main.scrollHeight)).toBeLessThan(2 * 900);
   await expectClean(page);

@@ -282,7 +282,7 @@ describe.each(chosen)('%s', (_, start) => {
   it('takes a run over while it plays, makes a move, and hands it back', async () => {
     await open(SPLIT);
     await play();
-    await hand.press('button', /^Take over/);
+    await hand.press('button', /^Play by hand/);
     await hand.press('button', /^Time out: /);
     await hand.until('the move', `/hold.*trigger/.test(location.hash)`);
     await hand.press('button', /^Let it run/);

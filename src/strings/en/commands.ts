@@ -1,75 +1,82 @@
-/** All commands, by the groups of the keyboard dialog, and what each tool is for. */
+/** The titles of all commands, and what each tool is for. */
 
-export const playback = 'Playback';
-export const timeline = 'Timeline';
-export const faults = 'Faults';
-export const edit = 'Edit';
 export const language = 'Language';
-export const view = 'View';
 export const keys = 'Keys';
 export const or = ' or ';
 export const singleLetterKeys = 'Single-letter keys';
 export const close = 'Close';
-export const playOrPause = 'Play or pause';
-export const nextEvent = 'Next event';
-export const previousEvent = 'Previous event';
-export const nextKeyMoment = 'Next key moment';
-export const previousKeyMoment = 'Previous key moment';
-export const later100Ms = '100 ms later';
-export const earlier100Ms = '100 ms earlier';
-export const toTheStart = 'To the start';
-export const toTheEnd = 'To the end';
-export const faster = 'Faster';
-export const slower = 'Slower';
-export const toTheCause = 'To the cause of the selected event';
-export const toTheEffect = 'To the effect of the selected event';
-export const timelineToTheLeft = 'Timeline to the left';
-export const timelineToTheRight = 'Timeline to the right';
-export const foldedOrTrueTime = 'Folded routine or true time';
-export const zoomIn = 'Zoom in';
-export const zoomOut = 'Zoom out';
-export const wholeRun = 'Whole run';
-export const pauseOrResume = 'Pause or resume the selected process';
-export const crashTheSelectedProcess = 'Crash the selected process';
-export const restartTheSelectedProcess = 'Restart the selected process';
-export const cutTheSelectedLink = 'Cut the selected link, or isolate the selected process';
-export const undo = 'Undo';
-export const redo = 'Redo';
-export const takeOver = 'Take over, or let it run';
-export const whatIf = 'What if…';
-export const compare = 'Compare';
-export const findAFailure = 'Find a failure';
-export const present = 'Present';
-export const newAlgorithm = 'New algorithm';
-export const writeALesson = 'Write a lesson';
-export const share = 'Share';
-export const exportLabel = 'Export';
-export const importALog = 'Import a log';
-export const yourRuns = 'Your runs';
-export const checkAHistory = 'Check a history';
-export const keepTheNewRun = 'What if: keep the new run';
-export const backToTheOldRun = 'What if: back to the old run';
-export const exportAShivizLog = 'Export a ShiViz log';
-export const copyTheLink = 'Copy the link';
-export const searchScenariosAndActions = 'Search scenarios and actions';
-export const allKeys = 'All keys';
-export const switchTheme = 'Switch theme: system, light, dark';
-export const manual = 'Manual';
-export const gallery = 'Topics';
-export const backToTheWorkbench = 'Back to the workbench';
-export const singleLetterKeysOnOrOff = 'Single-letter keys on or off';
 export const exportNotLoaded = 'The export could not be loaded: check the connection and try again';
 export const linkCopied = 'Link copied';
-export const changeThisRunAndSee = 'Change this run and see both, the old one and the new one.';
-export const twoRunsSideBySide = 'Two runs side by side, with their figures.';
-export const searchSeedsAndFaults = 'Search seeds and faults for a run that breaks a claim.';
-export const oneViewFillsTheScreen = 'One view fills the screen, with large text.';
-export const writeAnAlgorithmInJavascript = 'Write an algorithm in JavaScript. The lab runs and checks it.';
-export const stepsWithTextRunsQuestions = 'Steps with text, runs, questions and tasks, for your class.';
-export const aLinkThatOpensExactly = 'A link that opens exactly this run.';
-export const picturesDataAFilm = 'Pictures, data, a video, or a frame for your own page.';
-export const showTheLog = 'Show the log of a real system as a diagram.';
-export const everyRunThatYouEdited = 'Every run that you edited in this browser.';
-export const isAListOfReads = 'Is a list of reads and writes linearizable?';
-export const scenariosCodeAndFormats = 'Scenario language, code API and protocols.';
-export const showTheFaultMap = 'Show the fault map';
+
+/** In the order of the list of keys. */
+export const GROUP_TITLES: Readonly<Record<string, string>> = {
+  playback: 'Playback',
+  timeline: 'Timeline',
+  faults: 'Faults',
+  edit: 'Edit',
+  tools: 'Tools',
+  view: 'View',
+};
+
+/** By command id. The search offers each of them. */
+export const TITLES: Readonly<Record<string, string>> = {
+  play: 'Play or pause',
+  next: 'Next event',
+  previous: 'Previous event',
+  'next-moment': 'Next key moment',
+  'previous-moment': 'Previous key moment',
+  later: '100 ms later',
+  earlier: '100 ms earlier',
+  start: 'To the start',
+  end: 'To the end',
+  faster: 'Faster',
+  slower: 'Slower',
+  cause: 'To the cause of the selected event',
+  effect: 'To the effect of the selected event',
+  'pan-left': 'Timeline to the left',
+  'pan-right': 'Timeline to the right',
+  'zoom-in': 'Zoom in',
+  'zoom-out': 'Zoom out',
+  fit: 'Whole run',
+  spacing: 'Folded routine or true time',
+  'pause-process': 'Pause or resume the selected process',
+  crash: 'Crash the selected process',
+  restart: 'Restart the selected process',
+  cut: 'Cut the selected link, or isolate the selected process',
+  undo: 'Undo',
+  redo: 'Redo',
+  'take-over': 'Play by hand, or let it run',
+  'what-if': 'What if…',
+  'side-by-side': 'Compare',
+  'fault-map': 'Show the fault map',
+  explore: 'Find a failure',
+  goal: 'Can this happen?',
+  present: 'Present',
+  'new-algorithm': 'New algorithm',
+  'write-lesson': 'Write a lesson',
+  share: 'Share',
+  export: 'Export',
+  import: 'Import a log',
+  yours: 'Your runs',
+  history: 'Check a history',
+  'keep-new': 'What if: keep the new run',
+  'back-to-old': 'What if: back to the old run',
+  'export-shiviz': 'Export a ShiViz log',
+  'copy-link': 'Copy the link',
+  palette: 'Search scenarios and actions',
+  keys: 'All keys',
+  theme: 'Switch theme: system, light, dark',
+  gallery: 'Topics',
+  manual: 'Manual',
+  work: 'Back to the workbench',
+  letters: 'Single-letter keys on or off',
+};
+
+/** The commands of the Tools menu, in its order. */
+export const TOOL_HINTS: Readonly<Record<string, string>> = {
+  'side-by-side': 'See this run beside the run before your edit, or beside a related one.',
+  explore: 'Search for a run that breaks a claim or reaches your goal.',
+  present: 'One view fills the screen, with large text.',
+  'new-algorithm': 'Write an algorithm in JavaScript. The lab runs and checks it.',
+  'write-lesson': 'Steps with text, runs, questions and tasks, for your class.',
+};

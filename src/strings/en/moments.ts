@@ -12,7 +12,7 @@ export const linkCut = 'A link is cut';
 export const linkChanges = 'A link changes';
 export const clockJumps = 'A clock jumps';
 export const clockDrifts = 'A clock drifts';
-export const takeOver = 'You take over';
+export const takeOver = 'By hand';
 export const losesDisk = (process: string) => `${process} loses its disk`;
 export const acts = (process: string) => `${process} acts`;
 export const timersWait = 'Timers wait';

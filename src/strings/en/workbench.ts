@@ -7,7 +7,7 @@ export const loading = 'Loading…';
 export const toldAt = (time: string) => ` (at ${time})`;
 export const showTheEvent = 'Show the event';
 export const model = 'Model';
-export const takeOver = 'Take over';
+export const takeOver = 'Play by hand';
 export const takeOverHint = 'Stop time, and choose which message arrives next';
 export const letItRun = 'Let it run';
 export const toTheStart = 'To the start';

@@ -1,6 +1,16 @@
 /** The page of the empty address: what the lab is, a run to break, the search, and the ways on. */
 
-import { BookOpen, Code, Flame, GraduationCap, LayoutGrid, type LucideIcon, Puzzle } from 'lucide-react';
+import {
+  BookOpen,
+  CircleHelp,
+  Code,
+  Flame,
+  GraduationCap,
+  LayoutGrid,
+  ListChecks,
+  type LucideIcon,
+  Puzzle,
+} from 'lucide-react';
 import { useEffect } from 'react';
 import * as strings from '#strings/front.ts';
 import * as shell from '#strings/shell.ts';
@@ -46,15 +56,16 @@ export function FrontPage() {
             onClick={showLessons(false)}
           />
           <Way Icon={GraduationCap} title={shell.courses} hint={strings.coursesHint} href="#/courses" />
+          <Way Icon={ListChecks} title={shell.practice} hint={strings.practiceHint} href="#/practice" />
           <Way Icon={Puzzle} title={shell.puzzles} hint={strings.puzzlesHint} href="#/puzzles" />
           <Way Icon={Flame} title={shell.famousFailures} hint={strings.failuresHint} href="#/failures" />
           <Way Icon={Code} title={strings.yourOwnCode} hint={strings.codeHint} onClick={newAlgorithm} />
+          <Way Icon={CircleHelp} title={strings.manual} hint={strings.manualHint} href={manualAddress()} />
           <a className={`${styles.next} ${styles.sharing}`} href={manualAddress('sharing')}>
             {strings.anyRunBecomes}
           </a>
           <p className={styles.more}>
             <a href="#/gossip-glomers">{strings.gossipGlomers}</a>
-            <a href={manualAddress()}>{strings.manual}</a>
             <a href="#/yours">{shell.yourRuns}</a>
             <LicensesLink />
           </p>

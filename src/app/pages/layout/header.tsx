@@ -1,7 +1,6 @@
 /** The header of every page. A page adds only its title and its actions, in the middle. */
-import { Languages, Menu, Moon, Search, Sun, SunMoon } from 'lucide-react';
+import { Menu, Search } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { languages } from '#language';
 import * as strings from '#strings/shell.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { lazy } from '../../../views/ui/lazy.tsx';
@@ -9,15 +8,13 @@ import { EMBEDDED } from '../../base/browser/embed.ts';
 import { MenuButton } from '../../base/controls/menu-button.tsx';
 import { usePage } from '../../document/open/page.ts';
 import { FRONT_ADDRESS } from '../../document/open/trail.ts';
-import { openDialog, useUi } from '../../document/session/ui.ts';
-import { showKey, switchTheme } from '../../tools/commands/commands.ts';
+import { openDialog } from '../../document/session/ui.ts';
+import { showKey } from '../../tools/commands/commands.ts';
 import styles from './header.module.css';
 import { PLACES } from './places.ts';
 
-const LanguageMenu = lazy(async () => (await import('./language-choices.tsx')).LanguageMenu);
 const SiteMenu = lazy(async () => (await import('./site-menu.tsx')).SiteMenu);
 
-const THEME_ICONS = { light: Sun, dark: Moon, system: SunMoon } as const;
 const ICON_BUTTON = `${controls.button} ${controls.plain} ${controls.icon}`;
 
 interface HeaderProps {
@@ -31,86 +28,69 @@ export function Header({ title, children }: HeaderProps) {
   // An embedded lesson or homework has no site navigation.
   if (EMBEDDED && kind === 'practice') return null;
   const hasSite = !EMBEDDED || kind !== 'workbench';
+  // The front page lists the main pages itself, and a run leaves them to the menu.
+  const hasPlaces = kind !== 'workbench' && kind !== 'front';
   return (
     <header className={styles.header}>
       {hasSite && <Brand />}
+      {hasPlaces && <Places />}
       {title && <div className={styles.subject}>{title}</div>}
       <div className={styles.actions}>
         {children}
-        {kind !== 'workbench' && kind !== 'front' && (
-          <span className={styles.wide}>
-            <a className={controls.button} href="#/yours">
-              {strings.yourRuns}
-            </a>
-            <button type="button" className={controls.button} onClick={backToWork}>
-              {strings.backToTheWorkbench}
-            </button>
-          </span>
+        {hasPlaces && (
+          <button type="button" className={`${controls.button} ${styles.wide}`} onClick={backToWork}>
+            {strings.backToTheWorkbench}
+          </button>
         )}
       </div>
-      {hasSite && <SiteButtons />}
+      {hasSite && <SiteButtons hasSearch={kind !== 'front'} />}
     </header>
   );
 }
 
 function Brand() {
-  const { kind } = usePage();
   return (
-    <>
-      <a className={styles.brand} href={FRONT_ADDRESS} aria-label={strings.lightcone}>
-        <svg width="22" height="22" viewBox="0 0 32 32" aria-hidden="true">
-          <path d="M16 4 28.5 27h-25z" fill="none" stroke="var(--accent)" strokeWidth="2.6" strokeLinejoin="round" />
-          <circle cx="16" cy="19.5" r="3" fill="var(--accent)" />
-        </svg>
-        <span>{strings.lightcone}</span>
-      </a>
-      <nav className={styles.places} aria-label={strings.mainPages}>
-        {PLACES.map(({ title, address, kinds }) => (
-          <a key={address} href={address} aria-current={kinds.test(kind) ? 'true' : undefined}>
-            {title}
-          </a>
-        ))}
-      </nav>
-    </>
+    <a className={styles.brand} href={FRONT_ADDRESS} aria-label={strings.lightcone}>
+      <svg width="22" height="22" viewBox="0 0 32 32" aria-hidden="true">
+        <path d="M16 4 28.5 27h-25z" fill="none" stroke="var(--accent)" strokeWidth="2.6" strokeLinejoin="round" />
+        <circle cx="16" cy="19.5" r="3" fill="var(--accent)" />
+      </svg>
+      <span>{strings.lightcone}</span>
+    </a>
   );
 }
 
-function SiteButtons() {
-  const theme = useUi((state) => state.theme);
-  const Theme = THEME_ICONS[theme];
+function Places() {
+  const { kind } = usePage();
+  return (
+    <nav className={styles.places} aria-label={strings.mainPages}>
+      {PLACES.map(({ title, address, kinds }) => (
+        <a key={address} href={address} aria-current={kinds.test(kind) ? 'true' : undefined}>
+          {title}
+        </a>
+      ))}
+    </nav>
+  );
+}
+
+function SiteButtons({ hasSearch }: { readonly hasSearch: boolean }) {
   return (
     <div className={styles.site}>
-      <button
-        type="button"
-        className={styles.search}
-        onClick={() => openDialog('palette')}
-        aria-label={strings.searchScenariosAndActions}
-        title={showKey('Mod+k')}
-      >
-        <Search size={15} aria-hidden="true" />
-        <span>{strings.search}</span>
-      </button>
-      <span className={styles.wide}>
-        {languages.length > 1 && (
-          <MenuButton name={strings.language} className={ICON_BUTTON} Menu={LanguageMenu}>
-            <Languages size={17} aria-hidden="true" />
-          </MenuButton>
-        )}
+      {hasSearch && (
         <button
           type="button"
-          className={ICON_BUTTON}
-          onClick={switchTheme}
-          aria-label={strings.themeSwitch(theme)}
-          title={strings.theme(theme)}
+          className={styles.search}
+          onClick={() => openDialog('palette')}
+          aria-label={strings.searchScenariosAndActions}
+          title={showKey('Mod+k')}
         >
-          <Theme size={17} aria-hidden="true" />
+          <Search size={15} aria-hidden="true" />
+          <span>{strings.search}</span>
         </button>
-      </span>
-      <span className={styles.narrow}>
-        <MenuButton name={strings.menu} className={ICON_BUTTON} Menu={SiteMenu}>
-          <Menu size={19} aria-hidden="true" />
-        </MenuButton>
-      </span>
+      )}
+      <MenuButton name={strings.menu} className={ICON_BUTTON} Menu={SiteMenu}>
+        <Menu size={19} aria-hidden="true" />
+      </MenuButton>
     </div>
   );
 }

@@ -1,11 +1,9 @@
-/** The choice of language, in the header's menu and as a menu of its own. */
+/** The choice of language, in the header's menu. */
 import { Languages as Sign } from 'lucide-react';
 import { DropdownMenu } from 'radix-ui';
 import { LANGUAGE, languages } from '#language';
 import * as strings from '#strings/commands.ts';
 import styles from '../../base/controls/menu.module.css';
-import { Menu } from '../../base/controls/menu.tsx';
-import type { MenuProps } from '../../base/controls/menu-button.tsx';
 import { ownName, switchLanguage } from './languages.ts';
 
 /** Each language has its native name, beside an icon, because the user may not be able to read the current language. */
@@ -24,13 +22,5 @@ export function LanguageChoices() {
         </DropdownMenu.RadioItem>
       ))}
     </DropdownMenu.RadioGroup>
-  );
-}
-
-export function LanguageMenu(props: MenuProps) {
-  return (
-    <Menu name={strings.language} side="bottom" {...props}>
-      <LanguageChoices />
-    </Menu>
   );
 }

@@ -9,6 +9,7 @@ export const FIRST_LESSON = 'raft/electing-a-leader';
 export const PLACES = [
   { title: strings.topics, address: TOPICS_ADDRESS, kinds: /^topic/ },
   { title: strings.courses, address: '#/courses', kinds: /^course/ },
+  { title: strings.practice, address: '#/practice', kinds: /^practice/ },
   { title: strings.puzzles, address: '#/puzzles', kinds: /^puzzles/ },
   { title: strings.famousFailures, address: '#/failures', kinds: /^failure/ },
 ] as const;

@@ -1,14 +1,14 @@
-/** Holds the parts of the header that a narrow window has no room for. */
+/** The menu of every page: the lab's other pages, help, the theme and the language. */
 import { DropdownMenu } from 'radix-ui';
 import { languages } from '#language';
 import * as strings from '#strings/shell.ts';
 import styles from '../../base/controls/menu.module.css';
 import { Menu } from '../../base/controls/menu.tsx';
 import type { MenuProps } from '../../base/controls/menu-button.tsx';
-import { backToWork } from '../../document/navigation/address.ts';
 import { usePage } from '../../document/open/page.ts';
 import { useUi } from '../../document/session/ui.ts';
-import { switchTheme } from '../../tools/commands/commands.ts';
+import { switchTheme } from '../../tools/commands/all-commands.ts';
+import { CommandItem } from '../../tools/commands/command-item.tsx';
 import { LanguageChoices } from './language-choices.tsx';
 import { PLACES } from './places.ts';
 
@@ -17,16 +17,12 @@ export function SiteMenu(props: MenuProps) {
   const theme = useUi((state) => state.theme);
   return (
     <Menu name={strings.menu} side="bottom" {...props}>
-      {[...PLACES, { title: strings.yourRuns, address: '#/yours' }].map(({ title, address }) => (
-        <DropdownMenu.Item key={address} className={styles.item} asChild>
-          <a href={address}>{title}</a>
-        </DropdownMenu.Item>
-      ))}
-      {kind !== 'workbench' && kind !== 'front' && (
-        <DropdownMenu.Item className={styles.item} onSelect={backToWork}>
-          {strings.backToTheWorkbench}
-        </DropdownMenu.Item>
-      )}
+      {kind !== 'front' && <Places />}
+      {kind !== 'front' && kind !== 'workbench' && <CommandItem id="work" />}
+      <CommandItem id="import" />
+      <CommandItem id="history" />
+      <DropdownMenu.Separator className={styles.separator} />
+      <CommandItem id="keys" />
       <DropdownMenu.Item
         className={styles.item}
         onSelect={(event) => {
@@ -38,5 +34,21 @@ export function SiteMenu(props: MenuProps) {
       </DropdownMenu.Item>
       {languages.length > 1 && <LanguageChoices />}
     </Menu>
+  );
+}
+
+/** The front page shows these itself. */
+function Places() {
+  return (
+    <>
+      {PLACES.map(({ title, address }) => (
+        <DropdownMenu.Item key={address} className={styles.item} asChild>
+          <a href={address}>{title}</a>
+        </DropdownMenu.Item>
+      ))}
+      <CommandItem id="manual" />
+      <DropdownMenu.Separator className={styles.separator} />
+      <CommandItem id="yours" />
+    </>
   );
 }

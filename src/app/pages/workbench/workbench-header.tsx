@@ -1,10 +1,8 @@
 /** The workbench's part of the header: the breadcrumbs, and actions on the whole run. */
 
-import { CircleHelp, Redo2, Undo2 } from 'lucide-react';
+import { Redo2, Undo2 } from 'lucide-react';
 import { useState } from 'react';
-import { canThisHappen } from '#strings/question.ts';
 import * as strings from '#strings/shell.ts';
-import { own } from '../../../core/base/own.ts';
 import { CUSTOM } from '../../../core/scenario/code.ts';
 import { setTitle } from '../../../store/edits.ts';
 import { shownTitle } from '../../../story/title.ts';
@@ -12,21 +10,11 @@ import controls from '../../../views/ui/controls.module.css';
 import { useLesson } from '../../document/open/open-lesson.ts';
 import { topicAddress, useTrail } from '../../document/open/trail.ts';
 import { session, useSession } from '../../document/session/session.ts';
-import { openDialog } from '../../document/session/ui.ts';
-import { commands } from '../../tools/commands/commands.ts';
+import { openShare } from '../../document/session/ui.ts';
 import { ToolsMenu } from '../../tools/commands/tools-menu.tsx';
 import { Breadcrumbs } from '../layout/breadcrumbs.tsx';
 import styles from '../layout/header.module.css';
 import { Header } from '../layout/header.tsx';
-import workbench from './workbench.module.css';
-
-/** Tools that have their own button if there is room. The Tools menu has all of them. */
-const SHOWN: Readonly<Record<string, string>> = {
-  'side-by-side': strings.compare,
-  explore: strings.findAFailure,
-  present: strings.present,
-  share: strings.share,
-};
 
 export function WorkbenchHeader() {
   const protocol = useSession((state) => state.simulation.protocol);
@@ -51,34 +39,15 @@ export function WorkbenchHeader() {
         </>
       }
     >
-      <Step name={strings.undo} title={undo} Icon={Undo2} onClick={session.undo} />
-      <Step name={strings.redo} title={redo} Icon={Redo2} onClick={session.redo} />
-      <button type="button" className={`${controls.button} ${workbench.ask}`} onClick={() => openDialog('goal')}>
-        {canThisHappen}
-      </button>
-      {commands
-        .filter(({ id }) => Object.hasOwn(SHOWN, id))
-        .map(({ id, run }) => (
-          <button
-            key={id}
-            type="button"
-            className={`${controls.button} ${id === 'share' ? controls.primary : styles.tool}`}
-            data-tool={id}
-            onClick={run}
-          >
-            {own(SHOWN, id)}
-          </button>
-        ))}
+      {(undo ?? redo) !== undefined && (
+        <>
+          <Step name={strings.undo} title={undo} Icon={Undo2} onClick={session.undo} />
+          <Step name={strings.redo} title={redo} Icon={Redo2} onClick={session.redo} />
+        </>
+      )}
       <ToolsMenu />
-
-      <button
-        type="button"
-        className={`${controls.button} ${controls.plain} ${controls.icon} ${styles.help}`}
-        onClick={() => openDialog('keys')}
-        aria-label={strings.allKeys}
-        title={strings.allKeysTitle}
-      >
-        <CircleHelp size={17} aria-hidden="true" />
+      <button type="button" className={`${controls.button} ${controls.primary}`} onClick={() => openShare()}>
+        {strings.share}
       </button>
     </Header>
   );

@@ -3,6 +3,7 @@ import * as strings from '#strings/commands.ts';
 import { fitsInLink } from '../../../core/scenario/link.ts';
 import { copyText } from '../../base/browser/clipboard.ts';
 import { pageAddress } from '../../base/browser/page-address.ts';
+import { applyTheme, nextTheme } from '../../base/browser/theme.ts';
 import { backToWork } from '../../document/navigation/address.ts';
 import { newAlgorithm } from '../../document/navigation/new-algorithm.ts';
 import { linkToShare } from '../../document/open/current-run.ts';
@@ -14,6 +15,7 @@ const IN_MENUS: readonly Omit<Command, 'keys'>[] = [
   { id: 'goal', group: 'tools', run: () => openDialog('goal') },
   { id: 'new-algorithm', group: 'tools', run: newAlgorithm },
   { id: 'write-lesson', group: 'tools', run: () => location.assign('#/write') },
+  { id: 'share', group: 'tools', run: () => openShare() },
   { id: 'export', group: 'tools', run: () => openShare('more') },
   { id: 'import', group: 'tools', run: () => openDialog('import') },
   { id: 'yours', group: 'tools', run: () => location.assign('#/yours') },
@@ -23,13 +25,24 @@ const IN_MENUS: readonly Omit<Command, 'keys'>[] = [
   { id: 'export-shiviz', group: 'edit', run: saveShiviz },
   { id: 'copy-link', group: 'edit', run: copyLink },
   { id: 'fault-map', group: 'edit', run: () => showView('map') },
+  { id: 'theme', group: 'view', run: switchTheme },
   { id: 'gallery', group: 'view', run: () => location.assign('#/topics') },
   { id: 'manual', group: 'view', run: () => location.assign('#/manual') },
   { id: 'work', group: 'view', run: backToWork },
   { id: 'letters', group: 'view', run: () => setLetterKeys(!useUi.getState().letterKeys) },
 ];
 
-export const allCommands: readonly Command[] = [...commands, ...IN_MENUS.map((command) => ({ ...command, keys: [] }))];
+const ALL: readonly Command[] = [...commands, ...IN_MENUS.map((command) => ({ ...command, keys: [] }))];
+
+export function commandOf(id: string): Command | undefined {
+  return ALL.find((command) => command.id === id);
+}
+
+export function switchTheme(): void {
+  const theme = nextTheme(useUi.getState().theme);
+  applyTheme(theme);
+  useUi.setState({ theme });
+}
 
 function saveShiviz(): void {
   import('../share/shiviz-export.ts').then(

@@ -1,21 +1,20 @@
-/** Commands that have a key or a button in the header. `all-commands.ts` adds those that are only in menus. */
+/** The commands that have a key. They are part of the first load; `all-commands.ts` adds the others later. */
 
 import { pageNotLoaded, selectALink, selectAProcess } from '#strings/shell.ts';
 import { own } from '../../../core/base/own.ts';
 import { stepBy, stepCausal, stepEvent } from '../../../store/stepping.ts';
 import { pan, fit as whole } from '../../../story/view/time-span.ts';
-import { applyTheme, nextTheme } from '../../base/browser/theme.ts';
 import { currentPage } from '../../document/open/page.ts';
 import { present } from '../../document/open/presenting.ts';
 import { selectedProcess } from '../../document/session/edit-at.ts';
 import { goToMoment } from '../../document/session/playing.ts';
 import { session } from '../../document/session/session.ts';
 import { moveWindow, zoomBy } from '../../document/session/time-window.ts';
-import { openDialog, openShare, showView, useUi } from '../../document/session/ui.ts';
+import { openDialog, showView } from '../../document/session/ui.ts';
 
 export type Group = 'playback' | 'timeline' | 'faults' | 'edit' | 'tools' | 'view';
 
-/** Its title is in `command-names.ts`. */
+/** Its title is in `strings/en/commands.ts`. */
 export interface Command {
   readonly id: string;
   readonly group: Group;
@@ -27,48 +26,13 @@ export interface Command {
 const STEP = 100_000;
 
 export const commands: readonly Command[] = [
-  {
-    id: 'play',
-    group: 'playback',
-    keys: [' ', 'k'],
-    run: () => session.play(!session.getState().playing),
-  },
-  {
-    id: 'next',
-    group: 'playback',
-    keys: ['ArrowRight', '.'],
-    run: () => stepEvent(session, 1),
-  },
-  {
-    id: 'previous',
-    group: 'playback',
-    keys: ['ArrowLeft', ','],
-    run: () => stepEvent(session, -1),
-  },
-  {
-    id: 'next-moment',
-    group: 'playback',
-    keys: ['PageDown'],
-    run: () => goToMoment(1),
-  },
-  {
-    id: 'previous-moment',
-    group: 'playback',
-    keys: ['PageUp'],
-    run: () => goToMoment(-1),
-  },
-  {
-    id: 'later',
-    group: 'playback',
-    keys: ['Shift+ArrowRight'],
-    run: () => stepBy(session, STEP),
-  },
-  {
-    id: 'earlier',
-    group: 'playback',
-    keys: ['Shift+ArrowLeft'],
-    run: () => stepBy(session, -STEP),
-  },
+  { id: 'play', group: 'playback', keys: [' ', 'k'], run: () => session.play(!session.getState().playing) },
+  { id: 'next', group: 'playback', keys: ['ArrowRight', '.'], run: () => stepEvent(session, 1) },
+  { id: 'previous', group: 'playback', keys: ['ArrowLeft', ','], run: () => stepEvent(session, -1) },
+  { id: 'next-moment', group: 'playback', keys: ['PageDown'], run: () => goToMoment(1) },
+  { id: 'previous-moment', group: 'playback', keys: ['PageUp'], run: () => goToMoment(-1) },
+  { id: 'later', group: 'playback', keys: ['Shift+ArrowRight'], run: () => stepBy(session, STEP) },
+  { id: 'earlier', group: 'playback', keys: ['Shift+ArrowLeft'], run: () => stepBy(session, -STEP) },
   { id: 'start', group: 'playback', keys: ['Home'], run: () => session.seek(0) },
   {
     id: 'end',
@@ -76,30 +40,10 @@ export const commands: readonly Command[] = [
     keys: ['End'],
     run: () => session.seek(session.getState().simulation.scenario.duration),
   },
-  {
-    id: 'faster',
-    group: 'playback',
-    keys: ['+'],
-    run: () => session.setSpeed(session.getState().speed * 2),
-  },
-  {
-    id: 'slower',
-    group: 'playback',
-    keys: ['-'],
-    run: () => session.setSpeed(session.getState().speed / 2),
-  },
-  {
-    id: 'cause',
-    group: 'playback',
-    keys: ['['],
-    run: () => stepCausal(session, -1),
-  },
-  {
-    id: 'effect',
-    group: 'playback',
-    keys: [']'],
-    run: () => stepCausal(session, 1),
-  },
+  { id: 'faster', group: 'playback', keys: ['+'], run: () => session.setSpeed(session.getState().speed * 2) },
+  { id: 'slower', group: 'playback', keys: ['-'], run: () => session.setSpeed(session.getState().speed / 2) },
+  { id: 'cause', group: 'playback', keys: ['['], run: () => stepCausal(session, -1) },
+  { id: 'effect', group: 'playback', keys: [']'], run: () => stepCausal(session, 1) },
   {
     id: 'pan-left',
     group: 'timeline',
@@ -115,57 +59,20 @@ export const commands: readonly Command[] = [
   { id: 'zoom-in', group: 'timeline', keys: ['w'], run: () => zoomBy(0.6) },
   { id: 'zoom-out', group: 'timeline', keys: ['s'], run: () => zoomBy(1 / 0.6) },
   { id: 'spacing', group: 'timeline', keys: ['e'], run: () => session.showTrueTime(!session.getState().isTrueTime) },
-  {
-    id: 'fit',
-    group: 'timeline',
-    keys: ['f'],
-    run: () => moveWindow((_, duration) => whole(duration)),
-  },
-  {
-    id: 'pause-process',
-    group: 'faults',
-    keys: ['p'],
-    run: () => onProcess('pause'),
-  },
-  {
-    id: 'crash',
-    group: 'faults',
-    keys: ['c'],
-    run: () => onProcess('crash'),
-  },
-  {
-    id: 'restart',
-    group: 'faults',
-    keys: ['r'],
-    run: () => onProcess('restart'),
-  },
-  {
-    id: 'cut',
-    group: 'faults',
-    keys: ['x'],
-    run: cut,
-  },
+  { id: 'fit', group: 'timeline', keys: ['f'], run: () => moveWindow((_, duration) => whole(duration)) },
+  { id: 'pause-process', group: 'faults', keys: ['p'], run: () => onProcess('pause') },
+  { id: 'crash', group: 'faults', keys: ['c'], run: () => onProcess('crash') },
+  { id: 'restart', group: 'faults', keys: ['r'], run: () => onProcess('restart') },
+  { id: 'cut', group: 'faults', keys: ['x'], run: cut },
   { id: 'undo', group: 'edit', keys: ['Mod+z'], run: () => session.undo() },
   { id: 'redo', group: 'edit', keys: ['Mod+Shift+z', 'Mod+y'], run: () => session.redo() },
   { id: 'take-over', group: 'tools', keys: ['h'], run: takeOverOrLetRun },
   { id: 'what-if', group: 'tools', keys: ['v'], run: whatIf },
   { id: 'side-by-side', group: 'tools', keys: [], run: openCompare },
-  {
-    id: 'explore',
-    group: 'tools',
-    keys: ['Mod+Shift+f'],
-    run: () => openDialog('explore'),
-  },
+  { id: 'explore', group: 'tools', keys: ['Mod+Shift+f'], run: () => openDialog('explore') },
   { id: 'present', group: 'tools', keys: ['l'], run: present },
-  { id: 'share', group: 'tools', keys: [], run: () => openShare() },
-  {
-    id: 'palette',
-    group: 'view',
-    keys: ['Mod+k'],
-    run: () => openDialog('palette'),
-  },
+  { id: 'palette', group: 'view', keys: ['Mod+k'], run: () => openDialog('palette') },
   { id: 'keys', group: 'view', keys: ['?'], run: () => openDialog('keys') },
-  { id: 'theme', group: 'view', keys: [], run: switchTheme },
 ];
 
 /** Commands that do not need the current run, and the pages that show it. */
@@ -212,12 +119,6 @@ function cut(): void {
   if (selection?.kind === 'link') withActions(({ toggleCut }) => toggleCut(selection.from, selection.to));
   else if (process !== undefined) onProcess('isolate');
   else session.tell(selectALink);
-}
-
-export function switchTheme(): void {
-  const theme = nextTheme(useUi.getState().theme);
-  applyTheme(theme);
-  useUi.setState({ theme });
 }
 
 const KEY_NAMES: Readonly<Record<string, string>> = { ' ': 'Space', ArrowLeft: '←', ArrowRight: '→' };

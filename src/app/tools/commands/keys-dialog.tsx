@@ -4,7 +4,6 @@ import * as strings from '#strings/commands.ts';
 import styles from '../../../views/ui/controls.module.css';
 import { Modal } from '../../base/controls/modal.tsx';
 import { openDialog, setLetterKeys, useUi } from '../../document/session/ui.ts';
-import { GROUPS, titleOf } from './command-names.ts';
 import { commands, showKey } from './commands.ts';
 
 export function KeysDialog() {
@@ -12,14 +11,14 @@ export function KeysDialog() {
   return (
     <Modal title={strings.keys} onClose={() => openDialog(undefined)}>
       <div style={{ columns: '240px 2', columnGap: 28 }}>
-        {GROUPS.map(([group, title]) => (
+        {Object.entries(strings.GROUP_TITLES).map(([group, title]) => (
           <section key={group} style={{ breakInside: 'avoid', marginBottom: 14 }}>
             <h3 className={styles.label}>{title}</h3>
             {commands
               .filter((command) => command.group === group && command.keys.length > 0)
               .map(({ id, keys }) => (
                 <div key={id} className={styles.row} style={{ justifyContent: 'space-between', flexWrap: 'nowrap' }}>
-                  <span>{titleOf(id)}</span>
+                  <span>{strings.TITLES[id]}</span>
                   <kbd className={styles.value}>{keys.map(showKey).join(strings.or)}</kbd>
                 </div>
               ))}
@@ -41,7 +40,7 @@ export function KeysDialog() {
           style={{ marginLeft: 'auto' }}
           onClick={() => location.assign('#/manual')}
         >
-          {strings.manual}
+          {strings.TITLES.manual}
         </Dialog.Close>
         <Dialog.Close className={styles.button}>{strings.close}</Dialog.Close>
       </div>

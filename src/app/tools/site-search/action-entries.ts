@@ -1,16 +1,16 @@
 /** The actions that the search finds: commands, the tabs of Share, and pages. */
 
+import { TITLES } from '#strings/commands.ts';
 import { gossipGlomers } from '#strings/front.ts';
 import { lessons } from '#strings/gallery.ts';
 import * as strings from '#strings/palette.ts';
-import { stateAGoal } from '#strings/question.ts';
+import { canThisHappen, stateAGoal } from '#strings/question.ts';
 import * as shellStrings from '#strings/shell.ts';
 import { COMMAND_WORDS, SHARE_CONTEXT, SHARE_WORDS } from '#strings/synonyms.ts';
 import { own } from '../../../core/base/own.ts';
 import { contents } from '../../../teach/contents.ts';
 import { ideaLessonAddress, topicAddress } from '../../document/open/trail.ts';
 import type { ShareTab } from '../../document/session/ui.ts';
-import { COMMAND_IDS, titleOf } from '../commands/command-names.ts';
 import type { Answer, Entry } from './entry.ts';
 import { overview } from './overview.ts';
 import { MAX_QUERY_LENGTH } from './query.ts';
@@ -37,10 +37,12 @@ const GLOMERS_WORDS = 'Maelstrom, Fly.io challenges, tape, wasm, WebAssembly';
 /** A command's entry has the command's id. */
 export function actionEntries({ runCommand, share }: Actions): readonly Entry[] {
   return [
-    ...COMMAND_IDS.filter((id) => id !== 'palette').map((id) => ({
-      ...action(id, titleOf(id), () => runCommand(id)),
-      aliases: id === 'gallery' ? [lessons] : [],
-    })),
+    ...Object.entries(TITLES)
+      .filter(([id]) => id !== 'palette')
+      .map(([id, title]) => ({
+        ...action(id, title, () => runCommand(id)),
+        aliases: id === 'gallery' ? [lessons] : [],
+      })),
     ...SHARE_TABS.map(([tab, title]) => ({
       ...action(`share-${tab}`, title, () => share(tab)),
       about: strings.usesTheOpenRun,
@@ -68,7 +70,7 @@ export function withGoalAction(typed: string, { runCommand }: Actions, answer: (
   const address = subject && topicNamed(subject, answer(subject));
   const topic = contents.topics.find(({ id }) => topicAddress(id) === address);
   const open = () => runCommand('goal', topic && `#/${topic.id}/${topic.scene}`);
-  const goal = { ...action('goal', titleOf('goal'), open), of: topic?.title ?? '', about: stateAGoal };
+  const goal = { ...action('goal', canThisHappen, open), of: topic?.title ?? '', about: stateAGoal };
   const others = entries.filter(({ id }) => id !== goal.id);
   return { entries: others.toSpliced(asksAboutOwnCase(typed) || entries[0]?.id === goal.id ? 0 : 1, 0, goal), note };
 }

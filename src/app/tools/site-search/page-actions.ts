@@ -5,25 +5,21 @@ import { returnSession, useBorrower } from '../../document/open/borrowed-session
 import { currentAddress, currentEntry, currentLink } from '../../document/open/current-run.ts';
 import { currentPage } from '../../document/open/page.ts';
 import { openShare, type ShareTab } from '../../document/session/ui.ts';
-import { allCommands } from '../commands/all-commands.ts';
-import { type Command, isAvailable } from '../commands/commands.ts';
+import { commandOf } from '../commands/all-commands.ts';
+import { isAvailable } from '../commands/commands.ts';
 import type { Actions } from './action-entries.ts';
 import type { Entry } from './entry.ts';
 
 export const PAGE_ACTIONS: Actions = { runCommand, share };
 
-export function commandOf({ id }: Pick<Entry, 'id'>): Command | undefined {
-  return allCommands.find((command) => command.id === id);
-}
-
 /** Tools are offered on every page. Commands such as Undo and Zoom in are offered only where the run is in sight. */
 export function isOffered(entry: Entry): boolean {
-  const command = commandOf(entry);
+  const command = commandOf(entry.id);
   return command === undefined || command.group === 'tools' || isAvailable(command);
 }
 
 function runCommand(id: string, address?: string): void {
-  const command = commandOf({ id });
+  const command = commandOf(id);
   if (command === undefined) return;
   if (address !== undefined) {
     leaveRecording();

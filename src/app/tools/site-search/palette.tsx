@@ -6,10 +6,11 @@ import * as strings from '#strings/palette.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { English } from '../../../views/ui/english-only.tsx';
 import { openDialog } from '../../document/session/ui.ts';
+import { commandOf } from '../commands/all-commands.ts';
 import { showKey } from '../commands/commands.ts';
 import type { Entry } from './entry.ts';
 import { allEntries, labelOf, MAX_RESULTS, openEntry, useAnswer } from './lab-search.ts';
-import { commandOf, isOffered } from './page-actions.ts';
+import { isOffered } from './page-actions.ts';
 import styles from './palette.module.css';
 
 export function Palette() {
@@ -70,6 +71,6 @@ export function Palette() {
 }
 
 function Aside({ entry }: { readonly entry: Entry }) {
-  const key = commandOf(entry)?.keys[0];
+  const key = commandOf(entry.id)?.keys[0];
   return key === undefined ? <span className={styles.protocol}>{labelOf(entry)}</span> : <kbd>{showKey(key)}</kbd>;
 }
