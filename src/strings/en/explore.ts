@@ -32,7 +32,6 @@ export const alsoAtEnd = 'Also check claims about the end, where nothing more ca
 export const checked = 'Checked';
 export const notTried = 'Not checked or not tried';
 export const warning = (message: string) => `Warning: ${message}`;
-export const workerDidNotStart = 'the search stopped: its worker could not start';
 export const whatWasAskedForDoes = 'this search does not fit the scenario';
 export const noSuchProtocol = 'no such protocol';
 export const violationsWereFoundThatNo = (unplaced: number) =>

@@ -18,6 +18,7 @@ import {
   showCollected,
   undoClear,
   useCollected,
+  useHomeworkCheck,
 } from '../../tools/answers/collected.ts';
 import { sheetKey } from '../../tools/answers/sheet-schema.ts';
 import sheet from '../history/history-page.module.css';
@@ -25,7 +26,8 @@ import { AnswersForm } from './answers-form.tsx';
 import styles from './grade-page.module.css';
 
 export function ClassAnswers() {
-  const { sheets, note, checkNote, isSaved, removed } = useCollected();
+  const { sheets, note, isSaved, removed } = useCollected();
+  const { checkNote } = useHomeworkCheck();
   useEffect(() => {
     void resumeCollecting();
     return watchStorage(showCollected);

@@ -11,8 +11,8 @@ import { answersIn, type HandedIn, MAX_LIST_BYTES, unreadable } from '../../../t
 import { type Answer, type Exercise, readAnswer, readExercise } from '../../../teach/grade/exercise.ts';
 import type { Graded } from '../../../teach/grade/grade-table.ts';
 import { readStored, removeStored, type StoredFormat, writeStored } from '../../base/browser/storage.ts';
+import { createJob, failureText } from '../../base/workers/job.ts';
 import { type Marker, startMarker } from '../../tools/exercises/marker.ts';
-import { failureText } from '../../tools/search-jobs/explore-run.ts';
 
 const MAX_ANSWERS = 1_000;
 
@@ -57,8 +57,8 @@ grading.subscribe(({ exerciseText, handedIn }, before) => {
   grading.setState({ isSaved });
 });
 
-/** Stops the marking, and its worker. */
-let marking = new AbortController();
+const marking = createJob({});
+marking.subscribe(({ status, error }) => status === 'failed' && grading.setState({ note: error }));
 
 /** After a reload, marks the stored answers again. */
 export async function resumeGrading(): Promise<void> {
@@ -67,7 +67,7 @@ export async function resumeGrading(): Promise<void> {
 }
 
 export async function chooseExercise(text: string): Promise<void> {
-  marking.abort();
+  marking.stop();
   const exercise = await readExercise(text);
   grading.setState({ exerciseText: text, exercise, rows: [] });
   await markAll();
@@ -76,7 +76,7 @@ export async function chooseExercise(text: string): Promise<void> {
 export async function chooseExerciseFile(file: File): Promise<void> {
   const text = await readLimited(file);
   if (text.ok) return chooseExercise(text.value);
-  marking.abort();
+  marking.stop();
   grading.setState({ exerciseText: undefined, exercise: text, rows: [] });
 }
 
@@ -85,7 +85,7 @@ export async function addAnswers(added: readonly HandedIn[]): Promise<void> {
   const all = [...handedIn, ...added];
   const note = all.length > MAX_ANSWERS ? strings.onlyTheFirstAnswersAre(MAX_ANSWERS) : '';
   grading.setState({ handedIn: all.slice(0, MAX_ANSWERS), note });
-  if (marking.signal.aborted || handedIn.length === grading.getState().rows.length) await markAll();
+  if (marking.getState().status !== 'running' || handedIn.length === grading.getState().rows.length) await markAll();
 }
 
 export async function addFiles(files: readonly File[]): Promise<void> {
@@ -102,29 +102,24 @@ async function readLimited(file: File): Promise<Result<string, string>> {
 }
 
 export function clearAnswers(): void {
-  marking.abort();
+  marking.stop();
   grading.setState({ handedIn: [], rows: [], note: '' });
 }
 
 async function markAll(): Promise<void> {
-  marking.abort();
+  marking.stop();
   const { exercise, handedIn, rows } = grading.getState();
   if (exercise?.ok !== true || rows.length === handedIn.length) return;
-  const controller = new AbortController();
-  marking = controller;
-  const marker = startMarker(exercise.value, { signal: controller.signal });
-  for (;;) {
-    const { handedIn, rows } = grading.getState();
-    const next = handedIn[rows.length];
-    if (next === undefined) return controller.abort();
-    const row = await graded(exercise.value, next, marker).catch(failureText);
-    if (controller.signal.aborted) return;
-    if (typeof row === 'string') {
-      grading.setState({ note: row });
-      return controller.abort();
+  await marking.start(async (signal) => {
+    const marker = startMarker(exercise.value, { signal });
+    while (!signal.aborted) {
+      const { handedIn, rows } = grading.getState();
+      const next = handedIn[rows.length];
+      if (next === undefined) return;
+      const row = await graded(exercise.value, next, marker);
+      if (!signal.aborted) grading.setState({ rows: [...rows, row] });
     }
-    grading.setState({ rows: [...rows, row] });
-  }
+  });
 }
 
 async function graded(exercise: Exercise, { name, text, problem }: HandedIn, marker: Marker): Promise<Row> {

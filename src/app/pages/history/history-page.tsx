@@ -14,7 +14,7 @@ import { FilePicker } from '../../base/controls/file-picker.tsx';
 import { Shell } from '../../base/controls/shell-actions.ts';
 import { HISTORY_EXAMPLES } from './history-examples.ts';
 import styles from './history-page.module.css';
-import { cancelCheck, checkText, useHistory } from './history-run.ts';
+import { checkText, useHistory } from './history-run.ts';
 import { HistorySettings, OBJECT_NAMES } from './history-settings.tsx';
 import type { OperationHistory } from './history-worker.ts';
 import { TransactionVerdicts } from './transaction-verdicts.tsx';
@@ -115,7 +115,7 @@ function Source() {
 }
 
 function Outcome() {
-  const { phase, run, history, message } = useHistory();
+  const { status, run, history, error } = useHistory();
   if (run === undefined) return null;
   return (
     <section className={`${controls.card} ${styles.card}`} aria-label={strings.theVerdict}>
@@ -132,13 +132,13 @@ function Outcome() {
         )}
       </div>
       <HistorySettings />
-      {phase === 'unreadable' && (
+      {status === 'failed' && (
         <p className={controls.error} role="alert">
-          {message.startsWith(run.name) ? message : `${run.name}: ${message}`}
+          {error.startsWith(run.name) ? error : `${run.name}: ${error}`}
         </p>
       )}
-      {phase === 'reading' && <p role="status">{strings.reading(run.name)}</p>}
-      {phase !== 'unreadable' &&
+      {status === 'running' && history === undefined && <p role="status">{strings.reading(run.name)}</p>}
+      {status !== 'failed' &&
         history !== undefined &&
         (history.object === 'txn' ? <TransactionVerdicts history={history} /> : <Verdicts history={history} />)}
     </section>
@@ -146,7 +146,7 @@ function Outcome() {
 }
 
 function Verdicts({ history }: { readonly history: OperationHistory }) {
-  const { phase, verdicts } = useHistory();
+  const { status, verdicts } = useHistory();
   const { operations, format, object, notes } = history;
   // Default to the model that Jepsen and Maelstrom check for this data type.
   const isEventual = object === 'set' || (object === 'counter' && history.operations.some(({ final }) => final));
@@ -179,7 +179,7 @@ function Verdicts({ history }: { readonly history: OperationHistory }) {
       <VerdictMessage verdict={verdict} />
       {verdict?.verdict === 'violated' && <PossibleInitial />}
       <Notes notes={notes} figures={history.figures} />
-      {phase === 'checking' && <Checking />}
+      {status === 'running' && <Checking />}
       <HistoryPicture
         excerpt={excerpt}
         operations={operations}
@@ -209,7 +209,7 @@ function Checking() {
           ? strings.beginning
           : strings.stepsTried(NAMES[progress.model], progress.steps.toLocaleString(LOCALE))}
       </span>
-      <button type="button" className={controls.button} onClick={cancelCheck}>
+      <button type="button" className={controls.button} onClick={useHistory.stop}>
         {strings.cancel}
       </button>
     </div>

@@ -1,20 +1,13 @@
 /** The open history and the results of its checks so far, as state for the page. */
 
-import { create } from 'zustand';
-import * as strings from '#strings/history.ts';
 import type { Run } from '../../../interop/find-runs.ts';
 import type { HistoryOptions } from '../../../interop/histories/history-content.ts';
-import { connectWorker, WorkerError } from '../../../scheduling/worker.ts';
+import { connectWorker } from '../../../scheduling/worker.ts';
+import { createJob } from '../../base/workers/job.ts';
 import { startWorker } from '../../base/workers/start-worker.ts';
 import type { HistoryApi, HistoryFindings } from './history-worker.ts';
 
-interface CheckState extends HistoryFindings {
-  readonly phase: 'empty' | 'reading' | 'checking' | 'done' | 'cancelled' | 'unreadable';
-  /** Why it cannot be read. */
-  readonly message: string;
-}
-
-interface HistoryState extends CheckState {
+interface HistoryState extends HistoryFindings {
   /** One run for a file or a text, and possibly several for a folder. */
   readonly runs: readonly Run<File>[];
   /** The one that is checked. */
@@ -22,20 +15,17 @@ interface HistoryState extends CheckState {
   readonly options: HistoryOptions;
 }
 
-const UNCHECKED: CheckState = {
-  phase: 'empty',
+export const useHistory = createJob<HistoryState>({
+  runs: [],
+  run: undefined,
+  options: {},
   history: undefined,
   verdicts: {},
   levels: {},
   possibleInitial: undefined,
   sessions: [],
   progress: undefined,
-  message: '',
-};
-
-export const useHistory = create<HistoryState>(() => ({ ...UNCHECKED, runs: [], run: undefined, options: {} }));
-
-let checking: AbortController | undefined;
+});
 
 export function checkText(text: string, name: string): void {
   const source = new File([text], name);
@@ -51,28 +41,15 @@ export function checkRuns(runs: readonly Run<File>[]): void {
 
 /** Checks again, with another run or other options. */
 export function check(change: Partial<Pick<HistoryState, 'runs' | 'run' | 'options'>>): void {
-  checking?.abort();
-  useHistory.setState({ ...UNCHECKED, ...change, phase: 'reading' });
-  const { run, options } = useHistory.getState();
+  const { runs, run, options } = { ...useHistory.getState(), ...change };
   if (run === undefined) return;
-  const controller = new AbortController();
-  checking = controller;
-  const call = connectWorker<HistoryApi, Partial<HistoryFindings>>(startWorker('history'), {
-    signal: controller.signal,
-    onProgress: (findings) => useHistory.setState({ ...findings, phase: 'checking' }),
+  void useHistory.start(async (signal, report) => {
+    report({ runs, run, options });
+    const call = connectWorker<HistoryApi, Partial<HistoryFindings>>(startWorker('history'), {
+      signal,
+      onProgress: report,
+    });
+    const problem = await call((api) => api.checkRun(run, options));
+    if (problem !== undefined) throw new Error(problem);
   });
-  const finish = (message: string | undefined) => {
-    if (controller.signal.aborted) return;
-    controller.abort();
-    useHistory.setState(message === undefined ? { phase: 'done' } : { phase: 'unreadable', message });
-  };
-  call((api) => api.checkRun(run, options)).then(finish, (error) =>
-    finish(error instanceof WorkerError ? strings.workerDidNotStart : String(error)),
-  );
-}
-
-/** Verdicts that have arrived are kept. */
-export function cancelCheck(): void {
-  checking?.abort();
-  if (useHistory.getState().phase === 'checking') useHistory.setState({ phase: 'cancelled', progress: undefined });
 }

@@ -7,7 +7,7 @@ import { AnomalyView } from '../../../views/history/anomaly-view.tsx';
 import controls from '../../../views/ui/controls.module.css';
 import { RadioButtons } from '../../../views/ui/tabs.tsx';
 import styles from './history-page.module.css';
-import { cancelCheck, useHistory } from './history-run.ts';
+import { useHistory } from './history-run.ts';
 import type { TransactionSummary } from './history-worker.ts';
 import { choiceOf, Notes, PossibleInitial, VerdictMessage } from './verdict-parts.tsx';
 
@@ -24,7 +24,7 @@ const NAMES: Readonly<Record<IsolationLevel, string>> = {
 };
 
 export function TransactionVerdicts({ history }: { readonly history: TransactionSummary }) {
-  const { phase, levels } = useHistory();
+  const { status, levels } = useHistory();
   const [level, setLevel] = useState<IsolationLevel>(history.jepsenLevels?.find(isIsolationLevel) ?? 'serializable');
   const verdict = levels[level];
   return (
@@ -44,7 +44,7 @@ export function TransactionVerdicts({ history }: { readonly history: Transaction
         </>
       )}
       <Notes notes={history.notes} figures={history.figures} />
-      {phase === 'checking' && (
+      {status === 'running' && (
         <div className={controls.row}>
           <progress
             className={styles.progress}
@@ -52,7 +52,7 @@ export function TransactionVerdicts({ history }: { readonly history: Transaction
             max={ISOLATION_LEVELS.length}
             value={Object.keys(levels).length}
           />
-          <button type="button" className={controls.button} onClick={cancelCheck}>
+          <button type="button" className={controls.button} onClick={useHistory.stop}>
             {historyStrings.cancel}
           </button>
         </div>

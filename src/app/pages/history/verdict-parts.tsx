@@ -20,10 +20,10 @@ export function choiceOf<Id extends string>(id: Id, name: string, verdict: Verdi
 }
 
 export function VerdictMessage({ verdict }: { readonly verdict: Verdict }) {
-  const phase = useHistory((state) => state.phase);
+  const status = useHistory((state) => state.status);
   return (
     <p className={styles.says} role="status" data-verdict={verdict?.verdict ?? 'open'} data-testid="history-verdict">
-      {verdict?.message ?? (phase === 'cancelled' ? strings.stopped : strings.searching)}
+      {verdict?.message ?? (status === 'stopped' ? strings.stopped : strings.searching)}
     </p>
   );
 }

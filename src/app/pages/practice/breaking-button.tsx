@@ -1,6 +1,6 @@
 /** Searches for a run that a mistake breaks, and opens the first that it finds. */
 
-import { useEffect, useRef, useState } from 'react';
+import { useEffect, useState } from 'react';
 import { runTitle } from '#strings/breaking-run.ts';
 import * as strings from '#strings/practice-page.ts';
 import { FIRST_SECONDS, type Standing } from '../../../analysis/explore/breaking/search.ts';
@@ -10,35 +10,26 @@ import { printText } from '../../../core/scenario/print.ts';
 import { schedule } from '../../../scheduling/scheduler.ts';
 import type { Mistake, Question } from '../../../teach/practice/question.ts';
 import controls from '../../../views/ui/controls.module.css';
+import { createJob } from '../../base/workers/job.ts';
 import { searchInWorkers } from '../../tools/search-jobs/breaking-workers.ts';
-import { failureText } from '../../tools/search-jobs/explore-run.ts';
 import { foundRun } from '../../tools/search-jobs/found-run.ts';
 
 export function BreakingButton({ question, mistake }: { readonly question: Question; readonly mistake: Mistake }) {
-  const [status, setStatus] = useState('');
-  const running = useRef<AbortController>(undefined);
-  useEffect(() => () => running.current?.abort(), []);
-  const search = async () => {
-    running.current?.abort();
-    const controller = new AbortController();
-    running.current = controller;
-    const { signal } = controller;
-    setStatus(strings.searching);
-    try {
+  const [useSearch] = useState(() => createJob({ note: '' }));
+  const { status, note, error } = useSearch();
+  useEffect(() => useSearch.stop, [useSearch]);
+  const search = () =>
+    useSearch.start(async (signal, report) => {
       const address = await breakingAddress(question, mistake, signal);
-      if (address === undefined) setStatus(strings.noBreakingRun);
+      if (address === undefined) report({ note: strings.noBreakingRun });
       else if (!signal.aborted) location.assign(address);
-    } catch (error) {
-      if (!signal.aborted) setStatus(failureText(error));
-    }
-    controller.abort();
-  };
+    });
   return (
     <>
       <button type="button" className={controls.button} onClick={() => void search()}>
         {strings.showBreakingRun}
       </button>{' '}
-      <span role="status">{status}</span>
+      <span role="status">{status === 'running' ? strings.searching : error || note}</span>
     </>
   );
 }

@@ -6,6 +6,7 @@ import * as strings from '#strings/lessons.ts';
 import { fail } from '../../../core/base/result.ts';
 import { readFile } from '../../../store/read-file.ts';
 import { MAX_LIST_BYTES } from '../../../teach/grade/class-list.ts';
+import { createJob } from '../../base/workers/job.ts';
 import { readSheets } from './answer-sheet.ts';
 import { type AnswerSheet, sheetKey } from './sheet-schema.ts';
 import { addSheets, areEntriesSaved, readEntries, writeEntries } from './stored-sheets.ts';
@@ -14,8 +15,6 @@ interface Collected {
   readonly sheets: readonly AnswerSheet[];
   /** A message about the last import, or empty. */
   readonly note: string;
-  /** How far the check of homework is, or empty. */
-  readonly checkNote: string;
   readonly isSaved: boolean;
   /** For Undo. */
   readonly removed: readonly AnswerSheet[];
@@ -24,12 +23,12 @@ interface Collected {
 export const useCollected = create<Collected>(() => ({
   sheets: [],
   note: '',
-  checkNote: '',
   isSaved: true,
   removed: [],
 }));
 
-let checking = new AbortController();
+/** `checkNote` says how far the check is, or is empty. */
+export const useHomeworkCheck = createJob({ checkNote: '' });
 
 export async function collectFiles(files: readonly File[]): Promise<void> {
   const texts = await Promise.all(
@@ -59,21 +58,20 @@ export function showCollected(): void {
 
 /** Shows the stored sheets, and checks the homework that is not checked yet. It takes over from an earlier call. */
 export async function resumeCollecting(): Promise<void> {
-  checking.abort();
-  checking = new AbortController();
-  const { signal } = checking;
   showCollected();
   const waiting = readEntries().filter(({ sheet, isChecked }) => sheet.homework !== undefined && !isChecked);
-  let checkNote = '';
-  for (const [done, { sheet }] of waiting.entries()) {
-    useCollected.setState({ checkNote: strings.checkingHomework(done, waiting.length) });
-    // A topic's code may fail to load, which must not hold up the other sheets.
-    const marked = await markedAgain(sheet).catch(() => undefined);
-    if (signal.aborted) return;
-    if (marked === undefined) checkNote = strings.someHomeworkIsNotChecked;
-    else storeMarks(sheetKey(sheet), marked);
-  }
-  useCollected.setState({ checkNote });
+  await useHomeworkCheck.start(async (signal, report) => {
+    let checkNote = '';
+    for (const [done, { sheet }] of waiting.entries()) {
+      report({ checkNote: strings.checkingHomework(done, waiting.length) });
+      // A topic's code may fail to load, which must not hold up the other sheets.
+      const marked = await markedAgain(sheet).catch(() => undefined);
+      if (signal.aborted) return;
+      if (marked === undefined) checkNote = strings.someHomeworkIsNotChecked;
+      else storeMarks(sheetKey(sheet), marked);
+    }
+    report({ checkNote });
+  });
 }
 
 function storeMarks(key: string, sheet: AnswerSheet): void {

@@ -45,7 +45,7 @@ export function AnswerView({ question, onOpen }: AnswerProps) {
   const { kind, headline, details } = isUntold ? SEARCHING : answer;
   const warning = useTask(question, warningOf);
   // A puzzle needs the model of the complete search.
-  const offersPuzzle = question.kind === 'goal' && complete.phase !== 'failed';
+  const offersPuzzle = question.kind === 'goal' && complete.status !== 'failed';
   const box = useRef<HTMLDivElement>(null);
   // The answer is below the form, often out of view.
   useLayoutEffect(() => {
@@ -62,12 +62,12 @@ export function AnswerView({ question, onOpen }: AnswerProps) {
         {result === undefined && warning?.input === question && <InputWarning text={warning.value} />}
         {kind === 'searching' && (
           <>
-            {random.phase === 'searching' && (
+            {random.status === 'running' && (
               <progress className={styles.bar} value={random.spent} aria-label={strings.timeUsed} />
             )}
             <p className={`${controls.row} ${controls.hint}`}>
-              {random.phase === 'searching' && <span>{strings.runsSoFar(random.done)}</span>}
-              {complete.phase === 'running' && <span>{strings.statesStepsDeep(complete.states, complete.depth)}</span>}
+              {random.status === 'running' && <span>{strings.runsSoFar(random.done)}</span>}
+              {complete.status === 'running' && <span>{strings.statesStepsDeep(complete.states, complete.depth)}</span>}
             </p>
           </>
         )}

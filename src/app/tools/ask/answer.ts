@@ -33,7 +33,7 @@ export function answerOf(question: Question, random: ExploreState, complete: Ver
   if (result?.leavesModel)
     return answer('outside', isWanted ? strings.yesOutsideTheModel : strings.violatedOutsideTheModel, [
       strings.runIgnoresTheBound,
-      random.phase === 'searching' ? strings.searchingWithinTheModel : undefined,
+      random.status === 'running' ? strings.searchingWithinTheModel : undefined,
       ...assumptionsOf(question),
     ]);
   if (result !== undefined) {
@@ -43,14 +43,14 @@ export function answerOf(question: Question, random: ExploreState, complete: Ver
     if (isWanted) return answer('yes', strings.yes, [...details, ...assumptionsOf(question), orderNote(question)]);
     return answer('violated', strings.aClaimIsViolated, details);
   }
-  if (random.phase === 'searching' || complete.phase === 'running') {
+  if (random.status === 'running' || complete.status === 'running') {
     // A wrong word need not wait for the end.
     const unseen = report?.coverage.unseen;
     const warning = unseen?.reason === 'unknown' ? unseenNote(unseen) : undefined;
     return answer('searching', strings.searching, [proof && strings.neverSoFar(budgetOf(proof)), warning]);
   }
-  if (random.phase === 'failed') return answer('failed', strings.itDidNotWork(random.message), []);
-  const refusal = complete.phase === 'failed' ? strings.notEveryOrder(complete.message) : undefined;
+  if (random.status === 'failed') return answer('failed', strings.itDidNotWork(random.error), []);
+  const refusal = complete.status === 'failed' ? strings.notEveryOrder(complete.error) : undefined;
   if (refusal !== undefined && settings.isExact) return answer('failed', refusal, []);
   if (proof !== undefined)
     return answer('never', neverHeadline(isWanted, proof, complete), [
@@ -59,7 +59,7 @@ export function answerOf(question: Question, random: ExploreState, complete: Ver
       random.done > 0 ? strings.randomRunsFoundNothing(random.done) : undefined,
       refusal,
     ]);
-  const runs = random.phase === 'cancelled' ? strings.stoppedAfterRuns : strings.notInRandomRuns;
+  const runs = random.status === 'stopped' ? strings.stoppedAfterRuns : strings.notInRandomRuns;
   return answer('not-found', strings.notFound, [
     settings.isExact ? undefined : runs(random.done),
     ...(refusal === undefined ? whyNoProof(question, complete) : [refusal, strings.searchLonger]),
@@ -71,8 +71,8 @@ export function resultOf(random: ExploreState, { result }: VerifyState): Explore
   return result?.leavesModel ? (random.result ?? result) : (result ?? random.result);
 }
 
-function neverHeadline(isWanted: boolean, proof: BudgetReport, { phase, ranOutOf }: VerifyState): string {
-  const end = phase === 'stopped' ? strings.stoppedBeforeMore : shortageOf(ranOutOf);
+function neverHeadline(isWanted: boolean, proof: BudgetReport, { status, ranOutOf }: VerifyState): string {
+  const end = status === 'stopped' ? strings.stoppedBeforeMore : shortageOf(ranOutOf);
   return joined([(isWanted ? strings.notWith : strings.noViolationWith)(budgetOf(proof)), end]);
 }
 
@@ -85,9 +85,9 @@ function answer(kind: Answer['kind'], headline: string, details: readonly (strin
   return { kind, headline, details: details.filter((detail) => detail !== undefined) };
 }
 
-function howShort({ phase, attempts }: ExploreState): string | undefined {
-  if (phase === 'shrinking') return strings.removingFaults(attempts);
-  return phase === 'found' ? strings.nothingCanBeRemoved : undefined;
+function howShort({ status, attempts }: ExploreState): string | undefined {
+  if (status === 'running') return strings.removingFaults(attempts);
+  return status === 'done' ? strings.nothingCanBeRemoved : undefined;
 }
 
 /** With what to do next. */

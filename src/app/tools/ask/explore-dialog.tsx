@@ -84,8 +84,8 @@ export function ExploreDialog() {
 
 /** Search and Stop are one button, so that the focus stays on it. */
 function Actions({ question }: { readonly question: Question }) {
-  const isRandom = useExplore(({ phase }) => phase === 'searching' || phase === 'shrinking');
-  const isBusy = useVerify(({ phase }) => phase === 'running') || isRandom;
+  const isRandom = useExplore(({ status }) => status === 'running');
+  const isBusy = useVerify(({ status }) => status === 'running') || isRandom;
   const [refused, setRefused] = useState<{ readonly question: Question; readonly problem: string }>();
   const search = ({ currentTarget }: MouseEvent<HTMLButtonElement>) => {
     // A start value that was refused is on its card, but not in the scenario.

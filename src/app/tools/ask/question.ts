@@ -10,8 +10,8 @@ import type { ProtocolDefinition } from '../../../core/sim/protocol.ts';
 import type { Scenario } from '../../../core/sim/scenario.ts';
 import { session } from '../../document/session/session.ts';
 import { withPart } from '../goals/goal-text.ts';
-import { cancelExplore, resetExplore, startExplore, useExplore } from '../search-jobs/explore-run.ts';
-import { cancelVerify, resetVerify, startVerify, useVerify } from '../search-jobs/verify-run.ts';
+import { startExplore, useExplore } from '../search-jobs/explore-run.ts';
+import { startVerify, useVerify } from '../search-jobs/verify-run.ts';
 import {
   claimsAboutTheEnd,
   defaultSettings,
@@ -88,8 +88,7 @@ export function startSearch(question: Question): void {
   const { scenario, protocol, settings } = question;
   const { claim, operations, timeouts, crashes, duplicates, losses, isExact, seconds, kinds, faults, delays } =
     settings;
-  resetExplore();
-  resetVerify();
+  useExplore.reset();
   useQuestions.setState({ asked: question });
   const text = printText(scenarioToSearch(question), protocol);
   const atEnd = claim === '' ? settings.atEnd : claimsAboutTheEnd(protocol).includes(claim);
@@ -99,7 +98,7 @@ export function startSearch(question: Question): void {
   const growsWithin = isExact ? undefined : allowanceOf(settings);
   void startVerify({ ...request, growsWithin }).then(() => {
     const { result } = useVerify.getState();
-    if (result !== undefined && !result.leavesModel) cancelExplore();
+    if (result !== undefined && !result.leavesModel) useExplore.stop();
   });
   if (isExact) return;
   const own = ownRunOf(question);
@@ -109,8 +108,8 @@ export function startSearch(question: Question): void {
     targets: targetsIn(question),
     space: { kinds, faults, delays },
   };
-  void startExplore(search, seconds, cancelVerify).then(
-    () => useExplore.getState().phase === 'failed' && cancelVerify(),
+  void startExplore(search, seconds, useVerify.stop).then(
+    () => useExplore.getState().status === 'failed' && useVerify.stop(),
   );
 }
 
@@ -124,6 +123,6 @@ export function searchAlsoFor(part: string, asked: Question): void {
 
 /** The answer so far stays. */
 export function stopSearch(): void {
-  cancelExplore();
-  cancelVerify();
+  useExplore.stop();
+  useVerify.stop();
 }

@@ -5,10 +5,10 @@ import * as strings from '#strings/explore.ts';
 import { begin, type Simulation } from '../../../core/sim/engine/simulation.ts';
 import { asPuzzle } from '../../../teach/puzzle/as-puzzle.ts';
 import controls from '../../../views/ui/controls.module.css';
+import { failureText } from '../../base/workers/job.ts';
 import { addressOpened } from '../../document/navigation/address.ts';
 import { session } from '../../document/session/session.ts';
 import { showView } from '../../document/session/ui.ts';
-import { failureText } from '../search-jobs/explore-run.ts';
 import { budgetUsedBy, type Question, scenarioToPlay } from './settings.ts';
 
 interface TryByHandProps {

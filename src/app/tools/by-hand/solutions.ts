@@ -1,5 +1,4 @@
 /** Caches the open puzzle's shortest solutions, keyed by the moves already made. */
-import { create } from 'zustand';
 import * as strings from '#strings/puzzles.ts';
 import type { Move } from '../../../core/hand/offers.ts';
 import { printText } from '../../../core/scenario/print.ts';
@@ -7,53 +6,57 @@ import { connectWorker } from '../../../scheduling/worker.ts';
 import { keyOf } from '../../../teach/puzzle/moves.ts';
 import type { Puzzle } from '../../../teach/puzzle/puzzle.ts';
 import type { Solution } from '../../../teach/puzzle/solve.ts';
+import { createJob } from '../../base/workers/job.ts';
 import { startWorker } from '../../base/workers/start-worker.ts';
 import type { SolveApi } from './solve-worker.ts';
 
 export type SolutionState = Solution | { readonly kind: 'searching' };
 
+type Known = ReadonlyMap<string, Solution>;
+
 interface Solutions {
-  readonly puzzle: Puzzle | undefined;
-  readonly known: ReadonlyMap<string, SolutionState>;
-  /** Ends the searches for this puzzle. */
-  readonly searches: AbortController;
+  readonly puzzle?: Puzzle;
+  readonly known: Known;
+  /** The lines of moves that the job solves. */
+  readonly lines: readonly string[];
 }
 
-const useSolutions = create<Solutions>(() => ({
-  puzzle: undefined,
-  known: new Map(),
-  searches: new AbortController(),
-}));
+const useSolutions = createJob<Solutions>({ known: new Map(), lines: [] });
 
 export function lineOf(moves: readonly Move[]): string {
   return moves.map(keyOf).join();
 }
 
 export function useSolution(puzzle: Puzzle, made: readonly Move[]): SolutionState | undefined {
-  return useSolutions((state) => (state.puzzle === puzzle ? state.known.get(lineOf(made)) : undefined));
+  const { puzzle: solved, known, status } = useSolutions();
+  if (solved !== puzzle) return undefined;
+  return (
+    known.get(lineOf(made)) ??
+    (status === 'failed' ? { kind: 'failed', message: strings.searchFailed } : { kind: 'searching' })
+  );
 }
 
 /** Searches unless the result is cached. A failed search is retried. */
 export async function findSolution(puzzle: Puzzle, made: readonly Move[]): Promise<void> {
-  if (useSolutions.getState().puzzle !== puzzle) {
-    useSolutions.getState().searches.abort();
-    useSolutions.setState({ puzzle, known: new Map(), searches: new AbortController() });
-  }
-  const { known, searches } = useSolutions.getState();
-  if ((known.get(lineOf(made))?.kind ?? 'failed') !== 'failed') return;
-  cache(made, { kind: 'searching' });
-  const worker = startWorker('solve');
-  const call = connectWorker<SolveApi>(worker, { signal: searches.signal });
-  const solution = await call((api) => api.solveAfter(printText(puzzle.start, puzzle.protocol), made)).catch(
-    (): Solution => ({ kind: 'failed', message: strings.searchFailed }),
-  );
-  worker.terminate();
-  if (!searches.signal.aborted) cache(made, solution);
+  if (useSolutions.getState().puzzle !== puzzle) useSolutions.reset();
+  const { known, lines, status } = useSolutions.getState();
+  const isOpen = (moves: readonly Move[]) => (known.get(lineOf(moves))?.kind ?? 'failed') === 'failed';
+  if (!isOpen(made) || (status === 'running' && lines.includes(lineOf(made)))) return;
+  // A hint may interrupt the search from the start, which then follows it.
+  const open = made.length > 0 && isOpen([]) ? [made, []] : [made];
+  await useSolutions.start(async (signal, report) => {
+    report({ puzzle, known, lines: open.map(lineOf) });
+    const call = connectWorker<SolveApi>(startWorker('solve'), { signal });
+    for (const moves of open) {
+      const solution = await call((api) => api.solveAfter(printText(puzzle.start, puzzle.protocol), moves));
+      report({ known: withSolution(useSolutions.getState().known, moves, solution) });
+    }
+  });
 }
 
-function cache(made: readonly Move[], solution: SolutionState): void {
-  useSolutions.setState(({ known }) => ({ known: new Map(known).set(lineOf(made), solution) }));
+function withSolution(known: Known, made: readonly Move[], solution: Solution): Known {
+  const more = new Map(known).set(lineOf(made), solution);
   // The rest of a shortest solution is a shortest one too.
   const [next, ...moves] = solution.kind === 'found' ? solution.moves : [];
-  if (next !== undefined) cache([...made, next], { kind: 'found', moves });
+  return next === undefined ? more : withSolution(more, [...made, next], { kind: 'found', moves });
 }

@@ -3,7 +3,6 @@
 import { ChevronDown } from 'lucide-react';
 import { DropdownMenu } from 'radix-ui';
 import { useEffect } from 'react';
-import { useStore } from 'zustand';
 import * as strings from '#strings/code.ts';
 import { asSentence, listOf } from '../../../core/base/words.ts';
 import { encodeSealedLink, fitsInLink } from '../../../core/scenario/link.ts';
@@ -19,19 +18,19 @@ import { pageAddress } from '../../base/browser/page-address.ts';
 import menu from '../../base/controls/menu.module.css';
 import { Menu } from '../../base/controls/menu.tsx';
 import { MenuButton, type MenuProps } from '../../base/controls/menu-button.tsx';
+import type { JobState } from '../../base/workers/job.ts';
 import { EXERCISES, hasTitle, nextOnLadder } from '../../document/catalog/exercises/exercises.ts';
 import { openBuiltIn } from '../../document/navigation/open-text.ts';
 import { session, useSession } from '../../document/session/session.ts';
 import { PuzzleTask } from '../by-hand/puzzle-task.tsx';
 import {
   type Check,
-  checkStore,
   checkWork,
   currentExercise,
   ownWork,
   setExercise,
   startAgain,
-  stopCheck,
+  useCheck,
 } from '../exercises/exercise.ts';
 import styles from './task-panel.module.css';
 
@@ -51,7 +50,7 @@ interface TaskPanelProps {
 
 export function TaskPanel({ folded, onFold }: TaskPanelProps) {
   const scenario = useSession((state) => state.simulation.scenario);
-  const check = useStore(checkStore);
+  const check = useCheck();
   const written = taskOf(scenario);
   const text = written?.text;
   // Record the original exercise before the learner edits it.
@@ -63,7 +62,7 @@ export function TaskPanel({ folded, onFold }: TaskPanelProps) {
   if (task === undefined) return null;
   if (task.puzzle !== undefined) return <PuzzleTask goal={task.text} />;
   const isBuiltIn = Object.values(EXERCISES).some((one) => hasTitle(one, scenario.title));
-  const isSolved = check.phase === 'marked' && check.mark.solved && isSameScenario(check.of, scenario);
+  const isSolved = check.marked?.mark.solved === true && isSameScenario(check.marked.of, scenario);
   const next = isSolved ? nextOnLadder(scenario.title) : undefined;
   return (
     <section className={styles.task} aria-label={strings.task} data-folded={folded}>
@@ -83,9 +82,9 @@ export function TaskPanel({ folded, onFold }: TaskPanelProps) {
         <button
           type="button"
           className={`${controls.button} ${controls.primary}`}
-          onClick={() => (check.phase === 'checking' ? stopCheck() : void checkWork())}
+          onClick={() => (check.status === 'running' ? useCheck.reset() : void checkWork())}
         >
-          {check.phase === 'checking' ? strings.stop : strings.check}
+          {check.status === 'running' ? strings.stop : strings.check}
         </button>
         <MenuButton className={controls.button} Menu={HandIn}>
           {strings.handIn}
@@ -105,26 +104,19 @@ export function TaskPanel({ folded, onFold }: TaskPanelProps) {
         </span>
       </div>
       <p className={styles.says} role="status" data-solved={isSolved}>
-        {checkText(check, check.phase === 'marked' && !isSameScenario(check.of, scenario))}
+        {checkText(check, check.marked !== undefined && !isSameScenario(check.marked.of, scenario))}
       </p>
     </section>
   );
 }
 
-function checkText(check: Check, isStale: boolean): string {
-  switch (check.phase) {
-    case 'open':
-      return '';
-    case 'checking':
-      if (check.marking.states !== undefined) return strings.tryingEveryOrder(check.marking.states);
-      return check.marking.done === check.marking.runs
-        ? strings.lookingForTheSmallestFailure
-        : strings.checkingRunOf(check.marking.done + 1, check.marking.runs);
-    case 'failed':
-      return strings.thisCannotBeChecked(check.message);
-    case 'marked':
-      return isStale ? strings.youHaveChangedTheRun : markText(check.mark);
-  }
+function checkText({ status, error, marking, marked }: JobState<Check>, isStale: boolean): string {
+  if (status === 'failed') return strings.thisCannotBeChecked(error);
+  if (marked !== undefined) return isStale ? strings.youHaveChangedTheRun : markText(marked.mark);
+  if (marking === undefined) return '';
+  const { states, done, runs } = marking;
+  if (states !== undefined) return strings.tryingEveryOrder(states);
+  return done === runs ? strings.lookingForTheSmallestFailure : strings.checkingRunOf(done + 1, runs);
 }
 
 function markText({ solved, held, runs, missing, failures, orders }: Mark): string {

@@ -1,8 +1,7 @@
 /** The current exercise: remembers its original claims and checks the learner's work against them. */
 
-import { createStore } from 'zustand/vanilla';
 import * as strings from '#strings/code.ts';
-import { fail, ok, type Result } from '../../../core/base/result.ts';
+import { ok, type Result } from '../../../core/base/result.ts';
 import { printSettings, printText } from '../../../core/scenario/print.ts';
 import { parseScenario } from '../../../core/scenario/text-or-json.ts';
 import type { Scenario } from '../../../core/sim/scenario.ts';
@@ -12,21 +11,20 @@ import { newLineage } from '../../../store/lineage.ts';
 import { answerOf, type Exercise, exerciseOf } from '../../../teach/grade/exercise.ts';
 import type { Mark, Marking } from '../../../teach/grade/mark-answer.ts';
 import { writeStored } from '../../base/browser/storage.ts';
+import { createJob } from '../../base/workers/job.ts';
 import { workOf } from '../../document/saving/edited.ts';
 import { session } from '../../document/session/session.ts';
 import { useUi } from '../../document/session/ui.ts';
-import { failureText } from '../search-jobs/explore-run.ts';
 import { EXERCISES, keptExercises, MAX_EXERCISES } from './answering.ts';
 import { startMarker } from './marker.ts';
 
-export type Check =
-  | { readonly phase: 'open' }
-  | { readonly phase: 'checking'; readonly marking: Marking }
-  | { readonly phase: 'failed'; readonly message: string }
+export interface Check {
+  readonly marking?: Marking;
   /** `of` is the scenario that the mark applies to. Any later edit makes the mark stale. */
-  | { readonly phase: 'marked'; readonly mark: Mark; readonly of: Scenario };
+  readonly marked?: { readonly mark: Mark; readonly of: Scenario };
+}
 
-export const checkStore = createStore<Check>(() => ({ phase: 'open' }));
+export const useCheck = createJob<Check>({});
 
 /** The failing run on display (`as`) and the learner's own scenario that it replaced (`own`). */
 let shown: ShownFailure | undefined;
@@ -38,9 +36,6 @@ interface ShownFailure {
   /** The model checker found the failing run. */
   readonly isOrder: boolean;
 }
-
-/** Ends the worker of the latest check. */
-let running: AbortController | undefined;
 
 /** The current exercise, if any, and the id of the run that answers it. */
 let opened: { readonly opening: number; readonly run: string; readonly exercise: Exercise | undefined } | undefined;
@@ -81,7 +76,7 @@ export function setExercise(): void {
   const { simulation, lineage } = session.getState();
   const exercise = exerciseOf(simulation.scenario);
   if (exercise.ok) rememberExercise(workOf(lineage).id, exercise.value);
-  stopCheck();
+  useCheck.reset();
 }
 
 export function startAgain(): void {
@@ -89,7 +84,7 @@ export function startAgain(): void {
   if (!exercise.ok) return;
   shown = undefined;
   session.replace(exercise.value.scenario, exercise.value.protocol, strings.startTheExerciseAgain);
-  stopCheck();
+  useCheck.reset();
 }
 
 /** The learner's answer, even while a failing run is displayed instead. */
@@ -131,38 +126,25 @@ function isSameRun(a: Scenario, b: Scenario): boolean {
   );
 }
 
-export async function checkWork(): Promise<void> {
+export function checkWork(): Promise<void> {
   const own = ownWork();
   const exercise = currentExercise();
-  const answer = exercise.ok ? answerOf(exercise.value, own) : fail(exercise.error);
-  if (!exercise.ok || !answer.ok)
-    return checkStore.setState({ phase: 'failed', message: answer.ok ? '' : answer.error }, true);
-  stopCheck();
-  const check = new AbortController();
-  running = check;
-  const { simulation, opening } = session.getState();
-  const unsubscribe = session.subscribe((state) => state.opening !== opening && stopCheck());
-  const onProgress = (marking: Marking) => checkStore.setState({ phase: 'checking', marking }, true);
-  onProgress({ done: 0, runs: exercise.value.task.runs?.seeds ?? 1 });
-  try {
-    const mark = await startMarker(exercise.value, { signal: check.signal, onProgress })(answer.value);
+  return useCheck.start(async (signal, report) => {
+    if (!exercise.ok) throw new Error(exercise.error);
+    const answer = answerOf(exercise.value, own);
+    if (!answer.ok) throw new Error(answer.error);
+    const { simulation, opening } = session.getState();
+    const unsubscribe = session.subscribe((state) => state.opening !== opening && useCheck.reset());
+    signal.addEventListener('abort', unsubscribe);
+    const onProgress = (marking: Marking) => report({ marking });
+    onProgress({ done: 0, runs: exercise.value.task.runs?.seeds ?? 1 });
+    const mark = await startMarker(exercise.value, { signal, onProgress })(answer.value);
     // If the learner typed during the check, keep that edit on screen. The mark applies to the earlier version.
     const isEdited = !isSameScenario(session.getState().simulation.scenario, simulation.scenario);
     if (!isEdited) showMark(mark, own);
     const { scenario } = isEdited ? simulation : session.getState().simulation;
-    checkStore.setState({ phase: 'marked', mark, of: scenario }, true);
-  } catch (error) {
-    if (!check.signal.aborted) checkStore.setState({ phase: 'failed', message: failureText(error) }, true);
-  } finally {
-    unsubscribe();
-    check.abort();
-  }
-}
-
-/** Ends the check that is running, and forgets the last mark. */
-export function stopCheck(): void {
-  running?.abort();
-  checkStore.setState({ phase: 'open' }, true);
+    report({ marked: { mark, of: scenario } });
+  });
 }
 
 /** Shows the failing run with the learner's code, or restores the learner's run if nothing failed. Undoable. */

@@ -17,14 +17,14 @@ import controls from '../../../views/ui/controls.module.css';
 import { langOf } from '../../../views/ui/english-only.tsx';
 import { session, useSession } from '../../document/session/session.ts';
 import { revealPicture } from '../../player/picture/reveal-aside.ts';
-import { changeOf, searchLonger, searchOnce, stopSearch, useBreakingSearch } from '../search-jobs/breaking-search.ts';
+import { changeOf, searchLonger, searchOnce, useBreakingSearch } from '../search-jobs/breaking-search.ts';
 import { foundRun } from '../search-jobs/found-run.ts';
 import styles from './breaking-run.module.css';
 import { judgeOpenRun } from './open-run.ts';
 
 export function BreakingRun() {
   const change = useSession(changeOf);
-  const { change: searched, isBusy, isStopped, tried, shown, lead, found, error } = useBreakingSearch();
+  const { change: searched, status, tried, shown, lead, found, error } = useBreakingSearch();
   useEffect(() => {
     if (change !== undefined && change !== searched) searchOnce(change);
   }, [change, searched]);
@@ -36,13 +36,13 @@ export function BreakingRun() {
   );
   const judged = useTask(ended, judgeOpenRun);
   const open = judged?.input === ended ? judged?.value : undefined;
-  const isSearching = isBusy || !isCurrent;
+  const isSearching = status === 'running' || !isCurrent;
   const heading =
     lead?.rank === RANK.cost ? strings.canCost : lead?.rank === RANK.stall ? strings.canStall : strings.canBreak;
-  const status = () => {
+  const statusText = () => {
     if (isSearching) return failure ? strings.searchingForWorse : strings.searching;
-    if (error !== undefined) return itDidNotWork(error);
-    if (isStopped) return stoppedAfterRuns(shown);
+    if (status === 'failed') return itDidNotWork(error);
+    if (status === 'stopped') return stoppedAfterRuns(shown);
     if (!open?.isClear) return '';
     if (failure === undefined) return open.text ? strings.noFailureByChange(tried) : strings.noFailure(tried);
     return lead?.rank === RANK.harm || tried <= 1 ? '' : strings.nothingWorse(tried);
@@ -59,7 +59,7 @@ export function BreakingRun() {
             </span>{' '}
           </>
         )}
-        {status()}
+        {statusText()}
       </p>
       <div className={controls.row}>
         {failure && (
@@ -68,7 +68,11 @@ export function BreakingRun() {
           </button>
         )}
         {(failure === undefined || lead?.rank !== RANK.harm) && (
-          <button type="button" className={controls.button} onClick={isSearching ? stopSearch : searchLonger}>
+          <button
+            type="button"
+            className={controls.button}
+            onClick={isSearching ? useBreakingSearch.stop : searchLonger}
+          >
             {isSearching ? strings.stop : strings.searchLonger}
           </button>
         )}
@@ -106,7 +110,7 @@ function show({ run, at }: ShownFailure): void {
   const { protocol } = run;
   const scenario = { ...run.scenario, title: strings.runTitle };
   // A later find would be told beside the picture of this one.
-  if (useBreakingSearch.getState().isBusy) stopSearch();
+  useBreakingSearch.stop();
   session.play(false);
   if (!isWrittenAlike(session.getState().simulation.scenario, scenario))
     session.replace(scenario, protocol, strings.showTheRun);

@@ -12,7 +12,7 @@ const RUN = { text: 'raft' };
 
 function answer(random: object, complete: object, kind = 'goal') {
   const question = { kind, scenario, protocol, settings: defaultSettings(scenario, protocol, kind) };
-  return answerOf(question, { phase: 'exhausted', done: 1200, ...random }, { phase: 'ended', states: 9, ...complete });
+  return answerOf(question, { status: 'done', done: 1200, ...random }, { status: 'done', states: 9, ...complete });
 }
 
 const report = (answer: string, coverage = {}) => ({ report: { answer, limits: LIMITS, states: 9, coverage } });
@@ -33,7 +33,7 @@ describe('the answer', () => {
         '1,200 random runs, not limited to this budget, found nothing.',
       ],
     });
-    for (const complete of [report('idle'), report('unchecked'), report('limit'), { phase: 'failed' }, {}])
+    for (const complete of [report('idle'), report('unchecked'), report('limit'), { status: 'failed' }, {}])
       expect(answer({}, complete).kind).toBe('not-found');
   });
 
@@ -54,7 +54,7 @@ describe('the answer', () => {
 
   it('names the options and flaws that it assumes', () => {
     const question = questionOf('quorum\nset R=1 writeBack=true\nbreak no-write-back\ngoal "S1.value = a"');
-    const { details } = answerOf(question, { phase: 'exhausted', done: 0 }, { phase: 'ended', ...report('never') });
+    const { details } = answerOf(question, { status: 'done', done: 0 }, { status: 'done', ...report('never') });
     expect(details.join(' ')).toMatch(/Options: R=1 writeBack=true\. A rule is left out: \w/);
   });
 
@@ -62,8 +62,8 @@ describe('the answer', () => {
     const detailsFor = (second: string, random: object, complete: object) =>
       answerOf(
         questionOf(`quorum clients=2\n@1s C1 write x=a\n@2s ${second} read x\ngoal "S1.value = a"`),
-        { phase: 'exhausted', done: 0, ...random },
-        { phase: 'ended', ...complete },
+        { status: 'done', done: 0, ...random },
+        { status: 'done', ...complete },
       ).details.join(' ');
     expect(detailsFor('C1', {}, report('never'))).toContain('One client made all operations');
     expect(detailsFor('C2', {}, report('never'))).not.toContain('One client');
@@ -83,27 +83,27 @@ describe('the answer', () => {
     const headline = (end: object) => answer({}, { ...report('never'), ...end }).headline;
     expect(headline({})).toBe(budget);
     expect(headline({ ranOutOf: 'time' })).toBe(`${budget} The time ran out before more was checked.`);
-    expect(headline({ phase: 'stopped' })).toBe(`${budget} The search was stopped before more was checked.`);
+    expect(headline({ status: 'stopped' })).toBe(`${budget} The search was stopped before more was checked.`);
   });
 
   it('says first that a run is outside the model, until one within it is found', () => {
     const complete = { result: { ...RUN, leavesModel: true } };
     expect(answer({}, complete).headline).toMatch(/^Outside/);
-    expect(answer({ phase: 'found', result: RUN }, complete).kind).toBe('yes');
+    expect(answer({ status: 'done', result: RUN }, complete).kind).toBe('yes');
   });
 
   it('is the one so far after Stop', () => {
-    expect(answer({ phase: 'searching' }, report('never')).kind).toBe('searching');
-    expect(answer({ phase: 'cancelled' }, { phase: 'stopped', ...report('never') }).kind).toBe('never');
+    expect(answer({ status: 'running' }, report('never')).kind).toBe('searching');
+    expect(answer({ status: 'stopped' }, { status: 'stopped', ...report('never') }).kind).toBe('never');
   });
 
   it('is a run if there is one, whatever a smaller budget has shown', () => {
-    expect(answer({ phase: 'found', result: RUN }, report('never')).kind).toBe('yes');
-    expect(answer({ phase: 'found', result: RUN }, report('never'), 'failure').kind).toBe('violated');
+    expect(answer({ status: 'done', result: RUN }, report('never')).kind).toBe('yes');
+    expect(answer({ status: 'done', result: RUN }, report('never'), 'failure').kind).toBe('violated');
   });
 
   it('does not call a run small if shrinking was stopped', () => {
-    expect(answer({ phase: 'cancelled', result: RUN }, {}).details).toEqual(['An initial state is set for S1 and S3.']);
+    expect(answer({ status: 'stopped', result: RUN }, {}).details).toEqual(['An initial state is set for S1 and S3.']);
   });
 });
 

@@ -1,7 +1,7 @@
 /** The workers of a search through every order, and when they end. */
 import { expose } from 'comlink';
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import { cancelVerify, openState, startVerify, useVerify } from '../../../../src/app/tools/search-jobs/verify-run.ts';
+import { openState, startVerify, useVerify } from '../../../../src/app/tools/search-jobs/verify-run.ts';
 import { FakeWorker } from '../../../support/fake-worker.ts';
 
 const never = () => new Promise(() => {});
@@ -26,25 +26,27 @@ function start(api: object = {}) {
 afterEach(() => vi.unstubAllGlobals());
 
 describe('a search through every order', () => {
-  it('ends with the dialog while it runs', async () => {
+  it('ends its workers when it is stopped', async () => {
     const { ended, running } = start();
-    cancelVerify();
+    useVerify.stop();
     await ended;
     expect(running()).toEqual([false, false]);
-    expect(useVerify.getState().phase).toBe('stopped');
+    expect(useVerify.getState().status).toBe('stopped');
   });
 
-  it('goes on opening its states when it is over and the dialog was closed', async () => {
+  it('goes on opening its states when it is over until the next search', async () => {
     const { ended, running } = start({
       verify: () => ({}),
       runToState: (state: number) => ({ text: 'raft', at: state }),
     });
     await ended;
-    cancelVerify();
+    useVerify.stop();
     const open = vi.fn();
     await openState(3, open);
     expect(running()).toEqual([true, false]);
     expect(open).toHaveBeenCalledWith('raft', 3);
+    start();
+    expect(running()).toEqual([false, false]);
   });
 
   it('fails if a helper does not start', async () => {
@@ -53,13 +55,13 @@ describe('a search through every order', () => {
     workers[1]?.dispatchEvent(new Event('error'));
     await ended;
     expect(running()).toEqual([false, false]);
-    expect(useVerify.getState().phase).toBe('failed');
+    expect(useVerify.getState().status).toBe('failed');
   });
 
   it('ends as a whole where one worker fails, and says why', async () => {
     const { ended, running } = start({ help: () => Promise.reject(new Error('out of memory')) });
     await ended;
     expect(running()).toEqual([false, false]);
-    expect(useVerify.getState()).toMatchObject({ phase: 'failed', message: 'out of memory' });
+    expect(useVerify.getState()).toMatchObject({ status: 'failed', error: 'out of memory' });
   });
 });
