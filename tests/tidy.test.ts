@@ -26,6 +26,9 @@ const LAYERS: Readonly<Record<string, readonly string[]>> = {
   app: ['*'],
 };
 
+/** The layers of `src/app`, from the bottom. */
+const APP_LAYERS = ['base', 'document', 'player', 'tools', 'pages', 'shell'];
+
 /** These give the same bytes in every engine. */
 const PURE = ['core', 'story', 'draw', 'sandbox', 'protocols', 'analysis', 'teach', 'interop'];
 
@@ -125,13 +128,19 @@ describe('the layers', () => {
     expect(imports.filter(({ path, of }) => path === 'app/shell/entry.ts' && of.startsWith('#'))).toEqual([]);
   });
 
-  it('keep the shell below the guide, the presenter and the lesson editor, and those three apart', () => {
-    const partOf = (path: string) =>
-      /^app\/(shell|routing|state|commands|browser|files|offline)\//.test(path)
-        ? 'shell'
-        : (/^app\/(guide|presenter|lessons\/write)\//.exec(path)?.[1] ?? 'other');
-    const edges = importsBetween(partOf).filter((edge) => !edge.includes('other'));
-    expect(new Set(edges.map(([, to]) => to))).toEqual(new Set(['shell']));
+  it('of the page import only from their own and those below', () => {
+    const levelOf = (path: string) => APP_LAYERS.indexOf(/^app\/([^/]+)\//.exec(path)?.[1] ?? '');
+    expect(sources.map(({ path }) => path).filter((path) => layerOf(path) === 'app' && levelOf(path) < 0)).toEqual([]);
+    expect(importsBetween((path) => path).filter(([from, to]) => levelOf(from) < levelOf(to))).toEqual([]);
+  });
+
+  it('of the page have no import cycle between their folders', () => {
+    expect(cyclesIn(importsBetween((path) => (layerOf(path) === 'app' ? dirname(path) : '')))).toEqual([]);
+  });
+
+  it('keep the guide, the presenter and the lesson editor apart', () => {
+    const partOf = (path: string) => /^app\/tools\/(guide|present|lesson-editor)\//.exec(path)?.[1] ?? 'other';
+    expect(importsBetween(partOf).filter((edge) => !edge.includes('other'))).toEqual([]);
   });
 
   it('would show a cycle', () => {

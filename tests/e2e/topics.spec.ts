@@ -99,3 +99,17 @@ test('a question of a topic opens its scenario, with its goal', async ({ page })
   await page.getByRole('link', { name: /Can Y, accepted in ballot 2, still be decided/ }).click();
   await expect(page.getByRole('region', { name: 'Can this happen?' })).toContainText('P1.decided = Y');
 });
+
+test('a breadcrumb belongs to its history entry, and a typed address has none of the page before', async ({ page }) => {
+  await page.goto('./#/puzzles');
+  await page.locator('a[href^="#/puzzle/"]').first().click();
+  const crumbs = page.getByRole('navigation', { name: 'Breadcrumb' }).getByRole('link');
+  await expect(crumbs).toHaveCount(2);
+  const before = await crumbs.allTextContents();
+  await page.goto('./#/vector/two-processes');
+  await expect(crumbs).toHaveText([/Vector/]);
+  await page.goBack();
+  await expect(crumbs).toHaveText(before);
+  await page.reload();
+  await expect(crumbs).toHaveText(before);
+});

@@ -11,15 +11,20 @@ export async function load(tab: Tab, type = 'reload') {
   leave(tab);
   lookAt(tab);
   vi.resetModules();
-  const address = await import('../../src/app/document/navigation/address.ts');
+  const address = await import('../../src/app/shell/routes/routes.ts');
   const { session } = await import('../../src/app/document/session/session.ts');
-  const { currentPage } = await import('../../src/app/document/open/page.ts');
+  const { currentPage } = await import('../../src/app/document/open/open.ts');
+  const { NAVIGATE } = await import('../../src/app/document/open/navigate.ts');
+  const { keepAddress } = await import('../../src/app/document/navigation/keep-address.ts');
+  const opening = await import('../../src/app/document/navigation/open-run.ts');
   const keeping = await import('../../src/app/document/saving/keep-runs.ts');
   const { allRuns } = await import('../../src/app/document/saving/runs-database.ts');
   await address.openAddress(true);
-  stops.set(tab, address.keepAddress());
+  stops.set(tab, keepAddress());
+  addEventListener(NAVIGATE, () => void address.openAddress(false));
   return {
     ...address,
+    ...opening,
     session,
     currentPage,
     title: () => session.getState().simulation.scenario.title,

@@ -72,6 +72,7 @@ export function createTab(taken: Set<string>, like?: Tab): Tab {
     location,
     history,
     addEventListener: (event: string, listener: () => void) => void listeners.set(event, listener),
+    dispatchEvent: (event: Event) => listeners.get(event.type)?.(event),
     removeEventListener: nothing,
     navigator: { locks: { request } },
     sessionStorage: new FakeStorage(),

@@ -13,10 +13,10 @@ export async function openPage(stored = {}, search = '', window: object = {}) {
   vi.stubGlobal('localStorage', Object.assign(new FakeStorage(), stored));
   vi.stubGlobal('window', Object.assign(window, { parent: window, ...window }));
   vi.resetModules();
-  const { openAddress } = await import('../../src/app/document/navigation/address.ts');
+  const { openAddress } = await import('../../src/app/shell/routes/routes.ts');
   const { session } = await import('../../src/app/document/session/session.ts');
-  const { currentPage } = await import('../../src/app/document/open/page.ts');
-  const { useLesson } = await import('../../src/app/document/open/open-lesson.ts');
+  const { currentPage } = await import('../../src/app/document/open/open.ts');
+  const { getOpen } = await import('../../src/app/document/open/open.ts');
   const { runToEnd } = await import('../../src/core/sim/engine/simulation.ts');
   const { traceHash } = await import('../../src/core/sim/trace/trace-json.ts');
   await openAddress(true);
@@ -30,7 +30,7 @@ export async function openPage(stored = {}, search = '', window: object = {}) {
     session,
     outcomeOf,
     outcome: () => outcomeOf(session.getState().simulation),
-    lesson: () => useLesson.getState().open,
+    lesson: () => getOpen().lesson,
     /** Gives the kind of page that opens. */
     visit: async (link: string) => {
       goTo(tab, link);

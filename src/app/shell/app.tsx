@@ -9,11 +9,9 @@ import { useGrown } from '../../views/ui/use-grown.ts';
 import { EMBEDDED } from '../base/browser/embed.ts';
 import { runPlayback } from '../base/browser/playback.ts';
 import { FailureBoundary } from '../base/controls/failure-boundary.tsx';
-import { useBorrower } from '../document/open/borrowed-session.ts';
-import { usePage } from '../document/open/page.ts';
+import { useOpen, usePage } from '../document/open/open.ts';
 import { restorePlace } from '../document/open/place.ts';
-import { stopPresenting } from '../document/open/presenting.ts';
-import { forgetLinkTarget } from '../document/open/trail.ts';
+import { onLinkClick } from '../document/open/trail.ts';
 import { shownPlayer } from '../document/session/shown-player.ts';
 import { closePopover, focusOpener, followSystemTheme, openDialog, useUi } from '../document/session/ui.ts';
 import { FrontPage } from '../pages/front/front-page.tsx';
@@ -22,7 +20,7 @@ import { CurrentInputNote } from '../pages/layout/input-note.tsx';
 import { followEdits } from '../player/effects/follow-edits.ts';
 import styles from './app.module.css';
 import { listenForFileDrops } from './files/file-drop.ts';
-import { followFromFront, Pages } from './front-route.ts';
+import { followAddress, Pages } from './front-route.ts';
 import { Notices } from './notices.tsx';
 import { showComparisons } from './show-comparison.ts';
 
@@ -43,14 +41,12 @@ const PRELOAD_DELAY_MS = 2000;
 export function App() {
   const page = usePage();
   const hasLeftFront = useGrown((before?: boolean) => before === true || page.kind !== 'front');
-  useEffect(() => (hasLeftFront ? undefined : followFromFront()), [hasLeftFront]);
+  useEffect(followAddress, []);
   // While a page plays runs of its own, the workbench's run waits.
-  const isBorrowed = useBorrower(({ run }) => run !== undefined);
-  const waits = ['front', 'compare', 'topic', 'failure', 'tape', 'practice'].includes(page.kind) && !isBorrowed;
+  const hasPageRun = useOpen(({ pageRun }) => pageRun !== undefined);
+  const waits = ['front', 'compare', 'topic', 'failure', 'tape', 'practice'].includes(page.kind) && !hasPageRun;
   useEffect(() => (waits ? undefined : runPlayback(shownPlayer())), [waits]);
   useEffect(() => (page.kind === 'workbench' && !EMBEDDED ? preloadControls() : undefined), [page.kind]);
-  // A link on a slide, or Back, may lead to a page that cannot be presented.
-  useEffect(() => (page.kind === 'workbench' ? undefined : stopPresenting()), [page.kind]);
   useEffect(restorePlace, []);
   useEffect(followEdits, []);
   useEffect(() => {
@@ -61,12 +57,12 @@ export function App() {
   }, []);
   return (
     <FailureBoundary what={strings.page}>
-      <div className={`${controls.column} ${styles.page}`} onClickCapture={forgetLinkTarget}>
+      <div className={`${controls.column} ${styles.page}`} onClickCapture={onLinkClick}>
         {!FILL_THE_HEADER.includes(page.kind) && <Header />}
         {(page.kind !== 'workbench' || EMBEDDED) && <CurrentInputNote />}
         {page.kind === 'front' && <FrontPage />}
         {hasLeftFront && <Pages page={page} />}
-        {(page.kind === 'workbench' || isBorrowed) && <Popover />}
+        {(page.kind === 'workbench' || hasPageRun) && <Popover />}
         <Notices key={page.kind} />
         <Dialogs />
       </div>

@@ -3,7 +3,9 @@
 import { kindOfLink } from '../../core/scenario/link-kind.ts';
 import { lazy } from '../../views/ui/lazy.tsx';
 import { EMBEDDED } from '../base/browser/embed.ts';
-import { hasNewHash, show, WORKBENCH } from '../document/open/page.ts';
+import { NAVIGATE } from '../document/open/navigate.ts';
+import { hasNewHash, showPage } from '../document/open/open.ts';
+import { WORKBENCH } from '../document/open/page.ts';
 import { restoreAddress } from '../document/open/replace-address.ts';
 import { importPages } from './import-pages.ts';
 
@@ -11,17 +13,20 @@ export const Pages = lazy(async () => (await importPages()).Pages);
 
 export async function openFirstAddress(): Promise<void> {
   // A history entry may name a saved run.
-  const isFront = () => !EMBEDDED && kindOfLink(location.hash).kind === 'empty' && history.state === null;
+  const isFront = () => !EMBEDDED && kindOfLink(location.hash).kind === 'empty' && history.state?.run === undefined;
   if (isFront()) restoreAddress();
-  return isFront() ? show({ kind: 'front' }) : openByRoutes(true);
+  return isFront() ? showPage({ kind: 'front' }) : openByRoutes(true);
 }
 
-/** Follows navigation until `keepAddress` takes over. The returned function stops that. */
-export function followFromFront(): () => void {
-  const onHash = () => void openByRoutes(false);
-  addEventListener('popstate', onHash);
-  if (hasNewHash()) onHash();
-  return () => removeEventListener('popstate', onHash);
+/** Follows navigation. A frame keeps to its run, whatever its host does. The returned function stops that. */
+export function followAddress(): () => void {
+  const open = () => void openByRoutes(false);
+  const controller = new AbortController();
+  addEventListener(NAVIGATE, open, { signal: controller.signal });
+  if (!EMBEDDED) addEventListener('popstate', open, { signal: controller.signal });
+  // The address may have changed before the listener was added.
+  if (!EMBEDDED && hasNewHash()) open();
+  return () => controller.abort();
 }
 
 async function openByRoutes(start: boolean): Promise<void> {
@@ -29,6 +34,6 @@ async function openByRoutes(start: boolean): Promise<void> {
   await importPages().then(
     ({ openAddress }) => openAddress(start),
     // On any page but the front page, `Pages` says that it could not be loaded.
-    () => show(WORKBENCH),
+    () => showPage(WORKBENCH),
   );
 }

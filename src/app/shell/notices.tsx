@@ -4,9 +4,7 @@ import { useEffect, useState } from 'react';
 import * as strings from '#strings/shell.ts';
 import controls from '../../views/ui/controls.module.css';
 import { EMBEDDED } from '../base/browser/embed.ts';
-import { useBorrower } from '../document/open/borrowed-session.ts';
-import { useLesson } from '../document/open/open-lesson.ts';
-import { usePresenting } from '../document/open/presenting.ts';
+import { useOpen } from '../document/open/open.ts';
 import { session, useSession } from '../document/session/session.ts';
 import { useFindings } from '../document/session/use-findings.ts';
 import styles from './notices.module.css';
@@ -24,11 +22,11 @@ export function Notices() {
     const timer = setTimeout(() => setHidden(notice), SHOWN_MS);
     return () => clearTimeout(timer);
   }, [notice]);
-  const isPresented = usePresenting((state) => state.on);
-  const isBorrowed = useBorrower(({ run }) => run !== undefined);
-  const isStory = useLesson(({ open }) => open !== undefined && open.place !== 'lab');
+  const isPresented = useOpen((state) => state.isPresenting);
+  const hasPageRun = useOpen(({ pageRun }) => pageRun !== undefined);
+  const isStory = useOpen(({ lesson: open }) => open !== undefined && open.place !== 'lab');
   // These places have a button that undoes edits, and nothing may cover their picture.
-  const isQuiet = isPresented || isBorrowed || isStory || EMBEDDED;
+  const isQuiet = isPresented || hasPageRun || isStory || EMBEDDED;
   const shown = notice !== undefined && notice !== hidden && !(isQuiet && notice.undoable);
   return (
     <>

@@ -3,13 +3,13 @@
 import { useEffect } from 'react';
 import { lazy } from '../../views/ui/lazy.tsx';
 import { EMBEDDED } from '../base/browser/embed.ts';
-import { keepAddress } from '../document/navigation/address.ts';
+import { keepAddress } from '../document/navigation/keep-address.ts';
 import type { Page } from '../document/open/page.ts';
 import { Header } from '../pages/layout/header.tsx';
 import { HeldScene } from '../player/picture/held-scene.ts';
 import { RunPage } from './routes/run-page.tsx';
 
-export { openAddress } from '../document/navigation/address.ts';
+export { openAddress } from './routes/routes.ts';
 
 const HandScene = lazy(async () => (await import('../tools/by-hand/hand-scene.tsx')).HandScene);
 const BrokenLink = lazy(async () => (await import('../pages/broken-link/broken-link.tsx')).BrokenLink);

@@ -11,7 +11,7 @@ import { TEMPLATES } from '../catalog/templates/templates.ts';
 import { noteInput } from '../session/input-notes.ts';
 import { session } from '../session/session.ts';
 import { openDialog, showView } from '../session/ui.ts';
-import { addressOpened } from './address.ts';
+import { openRun } from './open-run.ts';
 
 export async function openBuiltIn({ title, text }: BuiltInScenario = TEMPLATES.echo): Promise<void> {
   const problems = await openText(text);
@@ -33,11 +33,10 @@ export async function openText(text: string): Promise<readonly Problem[]> {
   if (!parsed.ok) return parsed.error;
   const protocol = protocolOf(parsed.value);
   if (protocol === undefined) return [];
-  session.open(parsed.value, protocol);
+  openRun({ scenario: parsed.value, protocol });
   openDialog(undefined);
   const isPuzzle = taskOf(parsed.value)?.puzzle !== undefined;
   if (parsed.value.code !== undefined) showView(isPuzzle ? 'hand' : 'code');
-  addressOpened();
   noteInput({ warnings });
   session.play(!isPuzzle && !matchMedia('(prefers-reduced-motion: reduce)').matches);
   return [];

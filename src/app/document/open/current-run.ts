@@ -6,21 +6,13 @@ import type { TrueTime } from '../../../core/sim/scenario.ts';
 import { session } from '../session/session.ts';
 import { timelinePairs } from '../session/timeline-view.ts';
 import { useUi } from '../session/ui.ts';
-import { useLesson } from './open-lesson.ts';
-import { currentPage, hasNewHash } from './page.ts';
+import { currentPage, getOpen, hasNewHash, setSavedId } from './open.ts';
 import { replaceAddress } from './replace-address.ts';
-
-/** Set after the first edit, or when a saved run is opened. */
-let savedId: string | undefined;
-
-export function currentRunId(): string | undefined {
-  return savedId;
-}
 
 /** Each history entry names its run, so that a reload or Back continues with that run. */
 export function setCurrentRunId(id: string | undefined): void {
-  if (savedId === id) return;
-  savedId = id;
+  if (getOpen().savedId === id) return;
+  setSavedId(id);
   if (id !== undefined) writeAddress();
 }
 
@@ -38,10 +30,11 @@ export function linkToShare(): string {
 /** The current run's link; if that is too long, the address of its saved record. */
 export function currentAddress(): string {
   const link = currentLink(timelinePairs());
+  const { savedId } = getOpen();
   return fitsInLink(link) || savedId === undefined ? link : `#/yours/${savedId}`;
 }
 
-/** The state of a history entry. */
+/** The state of a saved run's history entry. Any entry may also have an `origin`. */
 export interface Entry {
   readonly run: string;
   readonly at: TrueTime;
@@ -52,6 +45,7 @@ export interface Entry {
 }
 
 export function currentEntry(): Entry | null {
+  const { savedId } = getOpen();
   if (savedId === undefined) return null;
   const { tab, figure } = useUi.getState();
   return { run: savedId, at: Math.round(session.getState().cursor), view: tab === 'code' ? tab : figure };
@@ -63,7 +57,7 @@ export function writeAddress(): void {
   // A new address is being opened and must not be overwritten.
   if (hasNewHash()) return;
   const entry = currentEntry();
-  const { open } = useLesson.getState();
+  const open = getOpen().lesson;
   if (open !== undefined) return replaceAddress(location.hash, entry && { ...entry, step: open.step });
   const address = currentAddress();
   // A run that is too long for a link has no address until it is saved.

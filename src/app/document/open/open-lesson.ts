@@ -1,8 +1,5 @@
-/** The state of the open lesson: its current step, the answer given, and the step's original scenario. */
-import { create } from 'zustand';
 import type { Scenario, TrueTime } from '../../../core/sim/scenario.ts';
 import type { Lesson } from '../../../teach/lesson/lesson.ts';
-import { NO_LESSON, useUi } from '../session/ui.ts';
 import type { Progress } from './lesson-progress.ts';
 
 export interface FoundLesson {
@@ -43,11 +40,4 @@ export interface Stretch {
   readonly from: TrueTime;
   /** undefined: it has no end. */
   readonly until: TrueTime | undefined;
-}
-
-export const useLesson = create<{ readonly open: OpenLesson | undefined }>(() => ({ open: undefined }));
-
-export function leaveLesson(): void {
-  useUi.setState(NO_LESSON);
-  useLesson.setState({ open: undefined });
 }

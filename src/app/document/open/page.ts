@@ -1,10 +1,9 @@
-/** Which page is shown. */
+/** The kinds of page. */
 
-import { useSyncExternalStore } from 'react';
+import type { Problem } from '../../../core/base/result.ts';
 import type { LinkFailure } from '../../../core/scenario/read-link.ts';
-import type { GalleryRun } from '../../../core/sim/protocol/presentation.ts';
 import type { ManualPlace } from '../../base/addresses/manual-address.ts';
-import { returnSession } from './borrowed-session.ts';
+import type { OpenedRun } from '../catalog/gallery-runs.ts';
 
 /** Pages that need nothing but their address. `yours`: the runs saved in this browser; `log`: an imported log. */
 export const PLAIN_PAGES = [
@@ -20,14 +19,16 @@ export const PLAIN_PAGES = [
   'gossip-glomers',
 ] as const;
 
+export interface WorkbenchPage {
+  readonly kind: 'workbench';
+  /** The gallery run that was opened, for its guide. */
+  readonly gallery?: OpenedRun;
+  /** A link was opened in a browser that has saved runs. */
+  readonly hasEarlierRuns?: boolean;
+}
+
 export type Page =
-  | {
-      readonly kind: 'workbench';
-      readonly welcome: GalleryRun | undefined;
-      /** The protocol of `welcome`. The banner is hidden if an edit changes the protocol. */
-      readonly protocol: string;
-      readonly earlier: boolean;
-    }
+  | WorkbenchPage
   | { readonly kind: 'front' | (typeof PLAIN_PAGES)[number] }
   /** `part`: the group of its runs that the page opens at. */
   | { readonly kind: 'topic'; readonly id: string; readonly part: string | undefined }
@@ -38,47 +39,15 @@ export type Page =
   | { readonly kind: 'manual'; readonly place: ManualPlace }
   | { readonly kind: 'broken'; readonly failure: LinkFailure; readonly hash: string };
 
-export const WORKBENCH = { kind: 'workbench', welcome: undefined, protocol: '', earlier: false } as const;
+export const WORKBENCH: WorkbenchPage = { kind: 'workbench' };
 
-let page: Page = WORKBENCH;
-/** The page before the log was shown. Going back to it restores it without reopening the run. */
-let beforeLog: { readonly hash: string; readonly page: Page } | undefined;
-let lastHash = '';
-const listeners = new Set<() => void>();
-
-export function usePage(): Page {
-  return useSyncExternalStore(
-    (listener) => {
-      listeners.add(listener);
-      return () => listeners.delete(listener);
-    },
-    currentPage,
-    currentPage,
-  );
+export function brokenPage(hash: string, why: string | readonly Problem[]): Page {
+  const problems = typeof why === 'string' ? [{ path: '', message: why }] : why;
+  return { kind: 'broken', hash, failure: { problems, text: '', view: {} } };
 }
 
-export function currentPage(): Page {
-  return page;
-}
-
-/** The page before the log, if `hash` leads back to it. */
-export function pageBeforeLog(hash: string): Page | undefined {
-  return page.kind === 'log' && beforeLog?.hash === hash ? beforeLog.page : undefined;
-}
-
-export function show(next: Page): void {
-  returnSession();
-  if (next.kind === 'log' && page.kind !== 'log') beforeLog = { hash: lastHash, page };
-  page = next;
-  noteHash();
-  for (const listener of listeners) listener();
-}
-
-/** Records that the current address is the one that is shown. */
-export function noteHash(): void {
-  lastHash = location.hash;
-}
-
-export function hasNewHash(): boolean {
-  return location.hash !== lastHash;
+export interface Crumb {
+  readonly title: string;
+  /** Left out: plain text. */
+  readonly address?: string;
 }

@@ -3,7 +3,7 @@
 import { readStored, removeStored, type StoredFormat, writeStored } from '../../base/browser/storage.ts';
 import { session } from '../session/session.ts';
 import { useUi } from '../session/ui.ts';
-import { currentPage } from './page.ts';
+import { currentPage, getOpen, setPresenting } from './open.ts';
 import { usePresenting } from './presenting.ts';
 
 /** Holds the place during the reload. */
@@ -14,7 +14,7 @@ export function place(notice?: string) {
   const { cursor, playing } = session.getState();
   const { dialog, tab, pane, figure, statechartOf } = useUi.getState();
   const ui = { dialog, tab, pane, figure, statechartOf };
-  return { cursor, playing, ui, presenting: usePresenting.getState(), notice };
+  return { cursor, playing, ui, presenting: { ...usePresenting.getState(), on: getOpen().isPresenting }, notice };
 }
 
 export type Place = ReturnType<typeof place>;
@@ -34,6 +34,7 @@ export function restorePlace(): void {
   const { cursor, playing, ui, presenting, notice } = stored;
   useUi.setState(ui);
   usePresenting.setState(presenting);
+  setPresenting(presenting.on);
   session.seek(cursor);
   session.play(playing);
   if (notice !== undefined) session.tell(notice);

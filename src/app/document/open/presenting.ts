@@ -4,10 +4,9 @@ import { create } from 'zustand';
 import { EMBEDDED } from '../../base/browser/embed.ts';
 import { session } from '../session/session.ts';
 import { closePopover } from '../session/ui.ts';
-import { useLesson } from './open-lesson.ts';
+import { getOpen, setPresenting, subscribeToOpen } from './open.ts';
 
 interface Presenting {
-  readonly on: boolean;
   /** The inspector is shown beside the figure. */
   readonly details: boolean;
   /** The screen is blacked out. */
@@ -19,7 +18,6 @@ interface Presenting {
 }
 
 export const usePresenting = create<Presenting>(() => ({
-  on: false,
   details: false,
   blank: false,
   code: false,
@@ -30,16 +28,18 @@ export const usePresenting = create<Presenting>(() => ({
 export function present(): void {
   if (EMBEDDED) return; // a frame shows no presentation, and must go on saving answers
   closePopover();
-  if (useLesson.getState().open === undefined && session.getState().playing) {
+  if (getOpen().lesson === undefined && session.getState().playing) {
     session.play(false);
     session.seek(0);
   }
   session.setState({ notice: undefined });
-  usePresenting.setState({ on: true, blank: false, code: false });
+  usePresenting.setState({ blank: false, code: false, pen: false });
+  setPresenting(true);
   document.documentElement.requestFullscreen?.()?.catch(() => {}); // if denied, present in the window
 }
 
-export function stopPresenting(): void {
-  usePresenting.setState({ on: false, blank: false, code: false, pen: false });
-  if (document.fullscreenElement) document.exitFullscreen().catch(() => {});
-}
+export const stopPresenting = (): void => setPresenting(false);
+
+subscribeToOpen((now, before) => {
+  if (before.isPresenting && !now.isPresenting && document.fullscreenElement) document.exitFullscreen().catch(() => {});
+});

@@ -3,7 +3,7 @@
  * a slow network. So the old page stores its later address changes for the new one.
  */
 import { readStored, removeStored, type StoredFormat, writeStored } from '../../base/browser/storage.ts';
-import { noteHash } from './page.ts';
+import { getOpen, noteHash } from './open.ts';
 
 const ADDRESS_CHANGES: StoredFormat = { key: 'lightcone.left', version: 1, where: 'sessionStorage' };
 
@@ -25,9 +25,10 @@ function hashesOfEntry(): readonly string[] {
 }
 
 /** `history.replaceState`, in a way that survives a reload in progress. */
-export function replaceAddress(address: string, state: unknown = null): void {
+export function replaceAddress(address: string, state: object | null = null): void {
   const before = hashesOfEntry().slice(-MAX_HASHES);
-  history.replaceState(state, '', address);
+  const { origin } = getOpen();
+  history.replaceState(origin ? { ...state, origin } : state, '', address);
   written = [...before, location.hash];
   noteHash();
 }

@@ -1,12 +1,8 @@
 /** Where the reader came from, so that breadcrumbs and Back lead there, to the same scroll position and search. */
 import type { MouseEvent } from 'react';
 import { create } from 'zustand';
-
-export interface Crumb {
-  readonly title: string;
-  /** Left out: plain text. */
-  readonly address?: string;
-}
+import { getOpen } from './open.ts';
+import type { Crumb } from './page.ts';
 
 export const FRONT_ADDRESS = '#/';
 export const TOPICS_ADDRESS = '#/topics';
@@ -26,23 +22,39 @@ export function slugOf(part: string): string {
 }
 
 interface Trail {
-  /** The last page that led on to topics, lessons and runs, such as a course. undefined: the overview of topics. */
-  readonly origin: Crumb | undefined;
+  /** The breadcrumb that the shown page gives to the topics, lessons and runs that it links to. */
+  readonly crumb?: Crumb | undefined;
+  /** The address of the link that is being followed. */
+  readonly link?: string | undefined;
   /** What is typed into the search field of the front page or the overview. */
   readonly search: string;
   /** The overview's list of all lessons is open. */
   readonly showsLessons: boolean;
 }
 
-export const useTrail = create<Trail>(() => ({ origin: undefined, search: '', showsLessons: false }));
+export const useTrail = create<Trail>(() => ({ search: '', showsLessons: false }));
 
 /** By address. The browser restores only the window's position, and here an element scrolls. */
 export const scrollPositions = new Map<string, number>();
 
 /** A link opens its page afresh. Only a link with `data-back`, such as a breadcrumb, returns to where the reader was. */
-export function forgetLinkTarget({ target }: MouseEvent): void {
+export function onLinkClick({ target }: MouseEvent): void {
   const link = target instanceof Element ? target.closest('a') : null;
-  if (link === null || link.hasAttribute('data-back')) return;
+  if (link === null) return;
+  noteLink(link.hash);
+  if (link.hasAttribute('data-back')) return;
   scrollPositions.delete(link.hash);
   if (link.hash === TOPICS_ADDRESS || link.hash === FRONT_ADDRESS) useTrail.setState({ search: '' });
+}
+
+/** Only a link of the page hands its breadcrumb on. A typed address, or a result of the header's search, has none. */
+export function noteLink(hash: string): void {
+  useTrail.setState({ link: hash });
+}
+
+/** Writes that breadcrumb into the new history entry, where Back and a reload find it. */
+export function keepOrigin(): void {
+  const { link, crumb: origin = getOpen().origin } = useTrail.getState();
+  useTrail.setState({ link: undefined });
+  if (origin && link === location.hash && history.state === null) history.replaceState({ origin }, '', link);
 }

@@ -15,7 +15,7 @@ export interface Work {
   id: string;
   /** The last revision of its record that this tab has seen; 0: there is no record. */
   revision: number;
-  /** Its record is open in another tab. */
+  /** Its record is open in another tab, or that is not known yet. */
   taken?: boolean;
   /** The last scenario that was saved or queued for saving. */
   scenario: Scenario | undefined;
@@ -44,8 +44,8 @@ export function noteEdits(state: Session): void {
   }
   const work = workOf(lineage);
   if (dragBase === undefined && !isSameScenario(work.scenario, simulation.scenario)) noteWork(state);
-  // The address names a record only once that exists.
-  setCurrentRunId(work.revision > 0 ? work.id : undefined);
+  // The history entry names the record at once, because the user may leave before it is written.
+  setCurrentRunId(work.revision > 0 || unsaved.has(work) ? work.id : undefined);
 }
 
 /** Queues a run for saving, whether or not it was edited. */
@@ -57,7 +57,7 @@ export function noteWork({ simulation: { scenario, protocol }, lineage, cursor }
 
 /** The current run was loaded from this record, so edits are saved to it. */
 export function noteRecord({ simulation, lineage }: Session, id: string, revision: number): void {
-  works.set(lineage, { id, revision, scenario: simulation.scenario });
+  works.set(lineage, { id, revision, taken: true, scenario: simulation.scenario });
   setCurrentRunId(id);
 }
 

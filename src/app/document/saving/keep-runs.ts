@@ -2,7 +2,7 @@
 
 import { newId } from '../../base/browser/new-id.ts';
 import { keep, UNSAVED_PREFIX } from '../../base/browser/storage.ts';
-import { subscribeToWorkbench, workbenchState } from '../open/borrowed-session.ts';
+import { subscribeToWorkbench, workbenchState } from '../open/open.ts';
 import { session } from '../session/session.ts';
 import { useUi } from '../session/ui.ts';
 import { contentOf, noteEdits, noteRecord, noteWork, type UnsavedRun, unsaved, type Work, workOf } from './edited.ts';

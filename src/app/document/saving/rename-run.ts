@@ -4,7 +4,7 @@ import { MAX_TITLE_LENGTH } from '../../../core/scenario/limits.ts';
 import { printText } from '../../../core/scenario/print.ts';
 import { protocolOf } from '../../../protocols/loading.ts';
 import { setTitle } from '../../../store/edits.ts';
-import { currentRunId } from '../open/current-run.ts';
+import { getOpen } from '../open/open.ts';
 import { session } from '../session/session.ts';
 import { keepRuns } from './keep-runs.ts';
 import { readRun } from './run-text.ts';
@@ -12,7 +12,7 @@ import { findRun, keepRun } from './runs-database.ts';
 
 export async function renameRun(id: string, wanted: string): Promise<void> {
   const title = wanted.slice(0, MAX_TITLE_LENGTH);
-  if (id === currentRunId()) {
+  if (id === getOpen().savedId) {
     session.edit(setTitle(title), 'rename');
     return keepRuns();
   }

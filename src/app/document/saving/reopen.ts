@@ -7,7 +7,7 @@ import { protocolOf } from '../../../protocols/loading.ts';
 import { newId } from '../../base/browser/new-id.ts';
 import { keep, kept, OLD_DRAFTS } from '../../base/browser/storage.ts';
 import { session } from '../session/session.ts';
-import { attachToRecord } from './keep-runs.ts';
+import { attachToRecord, keepRuns } from './keep-runs.ts';
 import { contentOfLink, readRun } from './run-text.ts';
 import { findRun, keepRun, tryToRead } from './runs-database.ts';
 
@@ -19,6 +19,7 @@ export async function readSavedRun(
   id: string | undefined,
   at?: TrueTime,
 ): Promise<Result<() => void, LinkFailure> | string | undefined> {
+  await keepRuns();
   const found = await tryToRead(() => migrateDrafts().then(() => findRun(id)));
   if (!found.ok) return found.error;
   const run = found.value;

@@ -39,7 +39,7 @@ export function useSession<Value>(select: (state: Session) => Value): Value {
 }
 
 /** Unlike Zustand's hook, this reads the current state when rendered to text, as tests do. */
-function useSelected<State, Value>(store: StoreApi<State>, select: (state: State) => Value): Value {
+export function useSelected<State, Value>(store: StoreApi<State>, select: (state: State) => Value): Value {
   const read = () => select(store.getState());
   return useSyncExternalStore(store.subscribe, read, read);
 }

@@ -10,7 +10,6 @@ import type { Anchor } from '../../../views/intents.ts';
 import { keep, kept } from '../../base/browser/storage.ts';
 import { readTheme, type ThemeChoice } from '../../base/browser/theme.ts';
 import { session } from './session.ts';
-import { rememberedDraft } from './writing.ts';
 
 export type Dialog = 'share' | 'keys' | 'palette' | 'explore' | 'goal' | 'import' | 'start';
 export type ShareTab = 'link' | 'embed' | 'slides' | 'handout' | 'film' | 'more';
@@ -20,7 +19,7 @@ export type Pane = 'stage' | 'timeline' | 'both';
 /** An effect, and the fault or edit that has it. */
 export type Answer = Effect & { readonly label: string };
 
-interface Ui {
+export interface Ui {
   readonly dialog: Dialog | undefined;
   readonly shareTab: ShareTab;
   readonly popover: { readonly target: PopoverTarget; readonly anchor: Anchor } | undefined;
@@ -62,8 +61,6 @@ interface Ui {
   readonly hidesNotes: boolean;
   /** A puzzle is solved at the playhead, so a broken claim is good news. */
   readonly isGoalReached: boolean;
-  /** The lesson editor is open beside the run. */
-  readonly writing: boolean;
   /** The kind of answer that a lesson's open question waits for. `later`: a later step asks about this run. */
   readonly asking: 'choice' | 'process' | 'link' | 'event' | 'later' | undefined;
 }
@@ -96,7 +93,6 @@ export const useUi = create<Ui>(() => ({
   clocks: undefined,
   dropped: [],
   isGoalReached: false,
-  writing: rememberedDraft() !== null,
   ...NO_LESSON,
 }));
 

@@ -8,9 +8,9 @@ import { parseScenario } from '../../../core/scenario/text-or-json.ts';
 import { loadFor } from '../../../protocols/load-for.ts';
 import { loaded, protocolOf } from '../../../protocols/loading.ts';
 import controls from '../../../views/ui/controls.module.css';
-import { addressOpened, backToWork } from '../../document/navigation/address.ts';
+import { backToWork, openRun } from '../../document/navigation/open-run.ts';
+import { saveCurrentRun } from '../../document/saving/keep-runs.ts';
 import { noteInput } from '../../document/session/input-notes.ts';
-import { session } from '../../document/session/session.ts';
 import styles from './broken-link.module.css';
 
 export function BrokenLink({ failure, hash }: { readonly failure: LinkFailure; readonly hash: string }) {
@@ -26,8 +26,8 @@ export function BrokenLink({ failure, hash }: { readonly failure: LinkFailure; r
     if (!parsed.ok) return setProblems(parsed.error);
     const protocol = protocolOf(parsed.value);
     if (protocol === undefined) return;
-    session.open(parsed.value, protocol, failure.view.at);
-    addressOpened(text !== failure.text);
+    openRun({ scenario: parsed.value, protocol }, failure.view.at);
+    if (text !== failure.text) void saveCurrentRun();
     noteInput({ warnings });
   };
   return (

@@ -12,8 +12,7 @@ import controls from '../../../views/ui/controls.module.css';
 import { useGrown } from '../../../views/ui/use-grown.ts';
 import { openGalleryRun } from '../../document/catalog/gallery-runs.ts';
 import { sameGalleryRun } from '../../document/catalog/same-gallery-run.ts';
-import { addressOpened } from '../../document/navigation/address.ts';
-import { session } from '../../document/session/session.ts';
+import { openRun } from '../../document/navigation/open-run.ts';
 import { RUN_NAMES, setComparedRun, useSides } from '../../tools/compare/compare.ts';
 import styles from './compare-page.module.css';
 import { RunChoice } from './run-choice.tsx';
@@ -33,8 +32,7 @@ export function RunPicker({ store, side }: { readonly store: SideBySideStore; re
   const openLong = (event: MouseEvent) => {
     if (fitsInLink(link)) return;
     event.preventDefault();
-    session.open(scenario, protocol);
-    addressOpened();
+    openRun({ scenario, protocol });
   };
   return (
     <div className={styles.runHead}>

@@ -36,7 +36,7 @@ export function CourseMap({ place, course }: CourseMapProps) {
     const address = `#/course/${place.name}/${number}`;
     replaceAddress(address, history.state);
     scrollPositions.set(address, inPage?.closest('main')?.scrollTop ?? 0);
-    useTrail.setState({ origin: { title: chapterName(course, number), address } });
+    useTrail.setState({ crumb: { title: chapterName(course, number), address } });
   };
   return (
     <PageFrame title={courseTitle(course)} crumbs={CRUMBS} isOrigin opensAt={headingId(place.part)}>

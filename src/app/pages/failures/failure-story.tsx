@@ -13,7 +13,7 @@ import { EnglishOnly } from '../../../views/ui/english-only.tsx';
 import { compareAddress } from '../../base/addresses/compare-address.ts';
 import { usePrefersReducedMotion } from '../../base/browser/use-reduced-motion.ts';
 import { RichText } from '../../base/controls/rich-text.tsx';
-import type { BorrowingRun } from '../../document/open/borrowed-session.ts';
+import type { PageRun } from '../../document/open/open.ts';
 import { startRun } from '../../document/session/playing.ts';
 import { SlidesAndEmbedButtons } from '../../tools/share/share-button.tsx';
 import { PagePlayer, useEditedLink } from '../layout/page-player.tsx';
@@ -30,7 +30,7 @@ interface StoryProps {
 
 interface Chosen {
   readonly side: SideName;
-  readonly run: BorrowingRun;
+  readonly run: PageRun;
   readonly plays: boolean;
 }
 

@@ -14,13 +14,13 @@ import {
 import { type OurFailure, textsOf } from '../../../teach/lesson/our-failures.ts';
 import { runPlayback } from '../../base/browser/playback.ts';
 import { openGalleryRun } from '../../document/catalog/gallery-runs.ts';
-import type { BorrowingRun } from '../../document/open/borrowed-session.ts';
+import type { PageRun } from '../../document/open/open.ts';
 
 export interface OpenFailure {
   readonly failure: OurFailure;
   /** On the left without the fix, on the right with it. */
   readonly store: SideBySideStore;
-  readonly runs: Readonly<Record<SideName, BorrowingRun>>;
+  readonly runs: Readonly<Record<SideName, PageRun>>;
 }
 
 /** Both runs are computed in the background, for their outcomes. undefined: still loading. */

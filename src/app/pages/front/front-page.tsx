@@ -11,7 +11,6 @@ import {
   type LucideIcon,
   Puzzle,
 } from 'lucide-react';
-import { useEffect } from 'react';
 import * as strings from '#strings/front.ts';
 import * as shell from '#strings/shell.ts';
 import { manualAddress } from '../../base/addresses/manual-address.ts';
@@ -27,7 +26,6 @@ import { NextStep } from './next-step.tsx';
 const EXAMPLES = [strings.askWriteSkew, strings.askKafka, strings.askTwoPhaseCommit];
 
 export function FrontPage() {
-  useEffect(() => useTrail.setState({ origin: undefined }), []);
   const showLessons = (showsLessons: boolean) => () => useTrail.setState({ showsLessons });
   return (
     <PageFrame title={strings.pageTitle}>

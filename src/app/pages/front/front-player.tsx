@@ -11,8 +11,7 @@ import controls from '../../../views/ui/controls.module.css';
 import { extra } from '../../../views/ui/lazy.tsx';
 import { useGrown } from '../../../views/ui/use-grown.ts';
 import { FailureBoundary } from '../../base/controls/failure-boundary.tsx';
-import { borrowSession, useBorrower } from '../../document/open/borrowed-session.ts';
-import { currentPage, usePage } from '../../document/open/page.ts';
+import { currentPage, openPageRun, useOpen, usePage } from '../../document/open/open.ts';
 import { playOn, startRun } from '../../document/session/playing.ts';
 import { session, useSession } from '../../document/session/session.ts';
 import { useShownPlayer } from '../../document/session/shown-player.ts';
@@ -37,8 +36,8 @@ export function FrontPlayer() {
   const hasBegun = useGrown((before?: boolean) => before === true || isTold);
   const lanes = useSession(({ simulation }) => simulation.trace.lanes.length);
   const path = useUi((state) => state.path);
-  const isOpen = useBorrower(({ run }) => run !== undefined);
-  // Each navigation returns the session, even one that stays on this page.
+  const isOpen = useOpen(({ pageRun }) => pageRun !== undefined);
+  // Each navigation closes the page's run, even one that stays on this page.
   useLayoutEffect(() => {
     if (page === currentPage()) start();
   }, [page]);
@@ -69,7 +68,7 @@ export function FrontPlayer() {
 
 function start(): void {
   const run = frontRun();
-  borrowSession(run);
+  openPageRun(run);
   // The scene needs the whole run before it can be drawn.
   session.compute(run.scenario.duration, Number.POSITIVE_INFINITY);
   startRun();

@@ -11,7 +11,7 @@ import { raft } from '../../../protocols/raft/index.ts';
 import { momentAfter } from '../../../store/edit-moment.ts';
 import type { SessionStore } from '../../../store/session.ts';
 import { readChapter } from '../../../story/moments/moments.ts';
-import type { BorrowingRun } from '../../document/open/borrowed-session.ts';
+import type { PageRun } from '../../document/open/open.ts';
 import { nextLeader } from '../../player/offers/next-leader.ts';
 
 /** A crashed leader restarts after this long, so that the button never runs out of servers, µs. */
@@ -20,7 +20,7 @@ const DOWNTIME = 800_000;
 const AFTERMATH = 1_000_000;
 
 /** It is short, so that it is drawn soon. Each crash makes it longer. */
-export function frontRun(): BorrowingRun {
+export function frontRun(): PageRun {
   const parsed = parseExactText('raft seed=42 clients=0 duration=1s', loaded);
   assert(parsed.ok, 'the run of the front page is valid');
   const scenario = { ...parsed.value, title: strings.runTitle };

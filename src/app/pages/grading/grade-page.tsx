@@ -13,8 +13,7 @@ import { save } from '../../base/browser/download.ts';
 import { FilePicker } from '../../base/controls/file-picker.tsx';
 import { EXERCISES } from '../../document/catalog/exercises/exercises.ts';
 import { PUZZLES } from '../../document/catalog/puzzles/our-puzzles.ts';
-import { addressOpened } from '../../document/navigation/address.ts';
-import { session } from '../../document/session/session.ts';
+import { openRun } from '../../document/navigation/open-run.ts';
 import { RunThumbnail } from '../../player/picture/run-thumbnail.tsx';
 import sheet from '../history/history-page.module.css';
 import { AnswersForm } from './answers-form.tsx';
@@ -222,8 +221,10 @@ function MarkRow({ row }: { readonly row: Row }) {
             className={styles.picture}
             aria-label={strings.openTheFailingRun(name)}
             onClick={() => {
-              session.open(failure.scenario, answer.protocol, failure.at ?? failure.scenario.duration);
-              addressOpened();
+              openRun(
+                { scenario: failure.scenario, protocol: answer.protocol },
+                failure.at ?? failure.scenario.duration,
+              );
             }}
           >
             <RunThumbnail find={find} />

@@ -2,7 +2,7 @@
 import { ChevronRight } from 'lucide-react';
 import { Fragment, type ReactNode } from 'react';
 import * as strings from '#strings/shell.ts';
-import type { Crumb } from '../../document/open/trail.ts';
+import type { Crumb } from '../../document/open/page.ts';
 import styles from './header.module.css';
 
 interface BreadcrumbsProps {

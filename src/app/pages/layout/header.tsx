@@ -6,7 +6,7 @@ import controls from '../../../views/ui/controls.module.css';
 import { lazy } from '../../../views/ui/lazy.tsx';
 import { EMBEDDED } from '../../base/browser/embed.ts';
 import { MenuButton } from '../../base/controls/menu-button.tsx';
-import { usePage } from '../../document/open/page.ts';
+import { usePage } from '../../document/open/open.ts';
 import { FRONT_ADDRESS } from '../../document/open/trail.ts';
 import { openDialog } from '../../document/session/ui.ts';
 import { showKey } from '../../tools/commands/commands.ts';
@@ -97,5 +97,5 @@ function SiteButtons({ hasSearch }: { readonly hasSearch: boolean }) {
 
 /** The pages with this button have loaded the routes. */
 async function backToWork(): Promise<void> {
-  (await import('../../document/navigation/address.ts')).backToWork();
+  (await import('../../document/navigation/open-run.ts')).backToWork();
 }

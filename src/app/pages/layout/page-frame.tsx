@@ -2,8 +2,9 @@
 import { type ReactNode, useEffect, useLayoutEffect, useRef } from 'react';
 import * as strings from '#strings/shell.ts';
 import controls from '../../../views/ui/controls.module.css';
-import { usePage } from '../../document/open/page.ts';
-import { type Crumb, scrollPositions, useTrail } from '../../document/open/trail.ts';
+import { usePage } from '../../document/open/open.ts';
+import type { Crumb } from '../../document/open/page.ts';
+import { scrollPositions, useTrail } from '../../document/open/trail.ts';
 import { Breadcrumbs } from './breadcrumbs.tsx';
 import styles from './page-frame.module.css';
 
@@ -35,11 +36,12 @@ export function PageFrame({ title, crumbs = [], isOrigin = false, opensAt, child
   }, [page]);
   // biome-ignore lint/correctness/useExhaustiveDependencies: as above
   useEffect(() => {
-    if (isOrigin) useTrail.setState({ origin: { title, address: location.hash } });
+    if (isOrigin) useTrail.setState({ crumb: { title, address: location.hash } });
     const before = document.title;
     document.title = strings.titleOf(title);
     return () => {
       document.title = before;
+      if (isOrigin) useTrail.setState({ crumb: undefined });
     };
   }, [page, title, isOrigin]);
   return (

@@ -4,8 +4,7 @@ import { encodeLink } from '../../../core/scenario/link.ts';
 import { isSameScenario } from '../../../core/sim/staging/written.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { FailureBoundary } from '../../base/controls/failure-boundary.tsx';
-import { type BorrowingRun, borrowSession, useBorrower } from '../../document/open/borrowed-session.ts';
-import { currentPage, usePage } from '../../document/open/page.ts';
+import { currentPage, openPageRun, type PageRun, useOpen, usePage } from '../../document/open/open.ts';
 import { useSession } from '../../document/session/session.ts';
 import { Player } from '../../player/frame/player.tsx';
 import { UndoChanges } from '../../player/frame/undo-changes.tsx';
@@ -15,20 +14,20 @@ import styles from './page-player.module.css';
 interface PagePlayerProps {
   readonly name: string;
   /** undefined: it is not loaded. */
-  readonly run: BorrowingRun | undefined;
-  readonly onOpened: (run: BorrowingRun) => void;
+  readonly run: PageRun | undefined;
+  readonly onOpened: (run: PageRun) => void;
   /** The bar above the player. */
   readonly children: ReactNode;
 }
 
 export function PagePlayer({ name, run, onOpened, children }: PagePlayerProps) {
   const page = usePage();
-  const isOpen = useBorrower((state) => run !== undefined && state.run === run);
+  const isOpen = useOpen((state) => run !== undefined && state.pageRun === run);
   const start = useEffectEvent(onOpened);
-  // Every navigation releases the borrowed session, even within this page, so borrow it again.
+  // Every navigation closes the page's run, even within this page, so open it again.
   useEffect(() => {
     if (run === undefined || page !== currentPage()) return;
-    borrowSession(run);
+    openPageRun(run);
     start(run);
   }, [run, page]);
   return (
@@ -45,7 +44,7 @@ export function PagePlayer({ name, run, onOpened, children }: PagePlayerProps) {
 
 /** The link of the page's run with the reader's changes; undefined: there are none. */
 export function useEditedLink(): string | undefined {
-  const run = useBorrower((state) => state.run);
+  const run = useOpen((state) => state.pageRun);
   const edited = useSession(({ simulation, past }) => (past.length > 0 ? simulation.scenario : undefined));
   return run && edited && !isSameScenario(edited, run.scenario) ? encodeLink(edited, run.protocol) : undefined;
 }

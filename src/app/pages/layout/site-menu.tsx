@@ -5,7 +5,7 @@ import * as strings from '#strings/shell.ts';
 import styles from '../../base/controls/menu.module.css';
 import { Menu } from '../../base/controls/menu.tsx';
 import type { MenuProps } from '../../base/controls/menu-button.tsx';
-import { usePage } from '../../document/open/page.ts';
+import { usePage } from '../../document/open/open.ts';
 import { useUi } from '../../document/session/ui.ts';
 import { switchTheme } from '../../tools/commands/all-commands.ts';
 import { CommandItem } from '../../tools/commands/command-item.tsx';

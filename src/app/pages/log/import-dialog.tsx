@@ -10,7 +10,9 @@ import controls from '../../../views/ui/controls.module.css';
 import { FilePicker } from '../../base/controls/file-picker.tsx';
 import { Modal } from '../../base/controls/modal.tsx';
 import { Shell } from '../../base/controls/shell-actions.ts';
-import { openLogPage } from '../../document/navigation/address.ts';
+import { navigate } from '../../document/open/navigate.ts';
+import { currentPage } from '../../document/open/open.ts';
+import { session } from '../../document/session/session.ts';
 import { openDialog, useUi } from '../../document/session/ui.ts';
 import { logStore } from './current-log.ts';
 import styles from './import-dialog.module.css';
@@ -134,7 +136,8 @@ function useReading() {
     if (!result.ok) return setProblems(result.error);
     logStore.open(result.value, nameOf(source));
     openDialog(undefined);
-    openLogPage();
+    session.play(false);
+    if (currentPage().kind !== 'log') void navigate('#/log');
   };
   const cancel = () => {
     reading.current?.abort();

@@ -8,7 +8,7 @@ import { contents, type ProtocolContents } from '../../../teach/contents.ts';
 import { type PracticePlace, practiceAddress, readPlace } from '../../../teach/practice/addresses.ts';
 import { loadPractice, type PracticeTopic, withKinds } from '../../../teach/practice/topics.ts';
 import { NotFetched } from '../../../views/ui/lazy.tsx';
-import { usePage } from '../../document/open/page.ts';
+import { usePage } from '../../document/open/open.ts';
 import { ClassAnswers } from '../grading/class-answers.tsx';
 import { Card, Cards } from '../layout/cards.tsx';
 import { PageFrame } from '../layout/page-frame.tsx';

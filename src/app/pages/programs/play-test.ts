@@ -7,7 +7,7 @@ import type { Scenario } from '../../../core/sim/scenario.ts';
 import type { Edit } from '../../../store/edits.ts';
 import type { Recording } from '../../../store/recording.ts';
 import { clampView } from '../../../story/view/view.ts';
-import { borrowSession } from '../../document/open/borrowed-session.ts';
+import { openPageRun } from '../../document/open/open.ts';
 import { startRun } from '../../document/session/playing.ts';
 import { session } from '../../document/session/session.ts';
 import { useUi } from '../../document/session/ui.ts';
@@ -19,7 +19,7 @@ export function playTest(test: ShownTest): void {
   const { simulation } = test;
   const { scenario, protocol } = simulation;
   const recorded = { simulation, recording: recordingOf(test) };
-  borrowSession({ scenario, protocol, figure: undefined, at: 0, shows: undefined, recorded });
+  openPageRun({ scenario, protocol, figure: undefined, at: 0, shows: undefined, recorded });
   if (before.recording !== undefined) useUi.setState({ pane });
   if (before.recording === undefined || test.original === undefined) return startRun();
   const { isTrueTime, isWindowChosen } = before;

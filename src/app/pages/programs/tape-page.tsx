@@ -8,8 +8,7 @@ import * as strings from '#strings/tape.ts';
 import type { Fault } from '../../../core/sim/scenario.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { TabList } from '../../../views/ui/tabs.tsx';
-import { returnSession, useBorrower } from '../../document/open/borrowed-session.ts';
-import { currentPage, usePage } from '../../document/open/page.ts';
+import { closePageRun, currentPage, useOpen, usePage } from '../../document/open/open.ts';
 import { Player } from '../../player/frame/player.tsx';
 import { UndoButton } from '../../player/frame/undo-changes.tsx';
 import { PageFrame } from '../layout/page-frame.tsx';
@@ -34,7 +33,7 @@ export function TapePage() {
   const shown = useOpenTest((state) => state.shown);
   const name = useOpenTest((state) => state.name) || strings.openATape;
   const hasProgram = useOpenTest((state) => state.program !== undefined);
-  const isPlayed = useBorrower(({ run }) => run?.recorded !== undefined);
+  const isPlayed = useOpen(({ pageRun }) => pageRun?.recorded !== undefined);
   useLayoutEffect(() => {
     const file = new URLSearchParams(location.hash.replace(/^[^?]*/, '')).get('file');
     if (file && page === currentPage()) void fetchTape(file);
@@ -42,7 +41,7 @@ export function TapePage() {
   // Each navigation returns the session, even one that stays on this page.
   useLayoutEffect(() => {
     if (page !== currentPage()) return;
-    if (shown === undefined) returnSession();
+    if (shown === undefined) closePageRun();
     else playTest(shown);
   }, [shown, page]);
   useEffect(() => cancelJob, []);

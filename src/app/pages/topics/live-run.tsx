@@ -5,17 +5,18 @@ import { load } from '../../../protocols/loading.ts';
 import { shownTitle } from '../../../story/title.ts';
 import { langOf } from '../../../views/ui/english-only.tsx';
 import { openGalleryRun } from '../../document/catalog/gallery-runs.ts';
-import { type BorrowingRun, useBorrower } from '../../document/open/borrowed-session.ts';
+import type { PageRun } from '../../document/open/open.ts';
+import { useOpen } from '../../document/open/open.ts';
 import { startRun } from '../../document/session/playing.ts';
 import { useSession } from '../../document/session/session.ts';
 import { PagePlayer } from '../layout/page-player.tsx';
 
 /** Give it a `key` where the run can change. */
 export function LiveRun({ protocol, path }: { readonly protocol: string; readonly path: string }) {
-  const [opened, setOpened] = useState<BorrowingRun | 'failed'>();
+  const [opened, setOpened] = useState<PageRun | 'failed'>();
   useEffect(() => void open(protocol, path).then(setOpened, () => setOpened('failed')), [protocol, path]);
   const run = opened === 'failed' ? undefined : opened;
-  const isOpen = useBorrower((state) => run !== undefined && state.run === run);
+  const isOpen = useOpen((state) => run !== undefined && state.pageRun === run);
   const shown = useSession(({ simulation, dragBase }) => (isOpen ? (dragBase ?? simulation).scenario : undefined));
   return (
     <PagePlayer name={strings.aRunOfThisTopic} run={run} onOpened={({ shows }) => startRun(shows)}>
@@ -25,7 +26,7 @@ export function LiveRun({ protocol, path }: { readonly protocol: string; readonl
   );
 }
 
-async function open(id: string, path: string): Promise<BorrowingRun | 'failed'> {
+async function open(id: string, path: string): Promise<PageRun | 'failed'> {
   await load(id);
   const found = openGalleryRun(id, path);
   if (found === undefined) return 'failed';

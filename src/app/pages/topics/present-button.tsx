@@ -1,9 +1,9 @@
 /** Opens a run or a lesson in presentation mode. */
 import * as strings from '#strings/gallery.ts';
 import controls from '../../../views/ui/controls.module.css';
-import { openAddress } from '../../document/navigation/address.ts';
-import { currentPage } from '../../document/open/page.ts';
-import { present, stopPresenting } from '../../document/open/presenting.ts';
+import { navigate } from '../../document/open/navigate.ts';
+import { present } from '../../document/open/presenting.ts';
+import { noteLink } from '../../document/open/trail.ts';
 
 export function PresentButton({ address }: { readonly address: string }) {
   return (
@@ -13,9 +13,8 @@ export function PresentButton({ address }: { readonly address: string }) {
   );
 }
 
-async function presentAt(address: string): Promise<void> {
-  history.pushState(null, '', address);
+function presentAt(address: string): void {
   present();
-  await openAddress(false);
-  if (currentPage().kind !== 'workbench') stopPresenting();
+  noteLink(address);
+  void navigate(address);
 }

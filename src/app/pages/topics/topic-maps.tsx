@@ -16,7 +16,7 @@ import { mapFigureId } from '../../../story/map/map-figure.ts';
 import { contents } from '../../../teach/contents.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { openGalleryRun } from '../../document/catalog/gallery-runs.ts';
-import { openAddress } from '../../document/navigation/address.ts';
+import { navigate } from '../../document/open/navigate.ts';
 import { playOn } from '../../document/session/playing.ts';
 import { ToldMap } from '../../player/map/told-map.tsx';
 import { useFaultMap } from '../../player/map/use-fault-map.ts';
@@ -72,7 +72,6 @@ async function wholeRun(id: string, path: string): Promise<Simulation> {
 }
 
 async function playRun({ scenario, protocol }: Simulation, fault: Fault): Promise<void> {
-  history.pushState(null, '', encodeLink(withFault(scenario, fault), protocol, { at: fault.at }));
-  await openAddress(false);
+  await navigate(encodeLink(withFault(scenario, fault), protocol, { at: fault.at }));
   playOn();
 }

@@ -7,7 +7,8 @@ import { contents, type LessonContents, type TopicContents } from '../../../teac
 import controls from '../../../views/ui/controls.module.css';
 import { EnglishOnly, langOf } from '../../../views/ui/english-only.tsx';
 import { lazy } from '../../../views/ui/lazy.tsx';
-import { TOPICS_ADDRESS, topicAddress, useTrail } from '../../document/open/trail.ts';
+import { useOpen } from '../../document/open/open.ts';
+import { TOPICS_ADDRESS, topicAddress } from '../../document/open/trail.ts';
 import { SheetLink } from '../../tools/guide/sheet-link.tsx';
 import { addressOf } from '../../tools/lessons/lessons.ts';
 import { readProgress } from '../../tools/lessons/stored-progress.ts';
@@ -32,7 +33,7 @@ const UnknownTopic = lazy(async () => (await import('./unknown-topic.tsx')).Unkn
 const OVERVIEW = { title: strings.topics, address: TOPICS_ADDRESS };
 
 export function TopicPage({ id, part }: { readonly id: string; readonly part: string | undefined }) {
-  const origin = useTrail((state) => state.origin);
+  const origin = useOpen((state) => state.origin);
   const progress = useMemo(() => new Map(Object.entries(readProgress())), []);
   const crumbsIn = (section: string) => (origin === undefined ? [OVERVIEW, { title: section }] : [origin]);
   if (contents.ideas.some((one) => one.id === id))

@@ -27,8 +27,9 @@ export function TopicsPage() {
   const progress = useMemo(() => new Map(Object.entries(readProgress())), []);
   const isSearching = typed.trim() !== '';
   useEffect(() => {
-    const origin = isSearching ? { title: strings.searchFor(typed.trim()), address: TOPICS_ADDRESS } : undefined;
-    useTrail.setState({ origin });
+    const crumb = isSearching ? { title: strings.searchFor(typed.trim()), address: TOPICS_ADDRESS } : undefined;
+    useTrail.setState({ crumb });
+    return () => useTrail.setState({ crumb: undefined });
   }, [typed, isSearching]);
   return (
     <PageFrame title={strings.topics}>

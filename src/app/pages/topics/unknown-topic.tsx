@@ -1,7 +1,8 @@
 /** An address with no topic's id leads to the topic of that name, or else shows what the search finds. */
 import { useEffect, useMemo } from 'react';
 import * as strings from '#strings/gallery.ts';
-import { type Crumb, TOPICS_ADDRESS } from '../../document/open/trail.ts';
+import type { Crumb } from '../../document/open/page.ts';
+import { TOPICS_ADDRESS } from '../../document/open/trail.ts';
 import { search } from '../../tools/site-search/lab-search.ts';
 import { SearchResults } from '../../tools/site-search/search-results.tsx';
 import { topicNamed } from '../../tools/site-search/topic-named.ts';

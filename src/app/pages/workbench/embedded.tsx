@@ -11,7 +11,7 @@ import controls from '../../../views/ui/controls.module.css';
 import { lazy } from '../../../views/ui/lazy.tsx';
 import { EMBEDDED_VIEW, REPORTS_SCORE } from '../../base/browser/embed.ts';
 import { pageAddress } from '../../base/browser/page-address.ts';
-import { useLesson } from '../../document/open/open-lesson.ts';
+import { useOpen } from '../../document/open/open.ts';
 import { useSession } from '../../document/session/session.ts';
 import { useUi } from '../../document/session/ui.ts';
 import { Player } from '../../player/frame/player.tsx';
@@ -25,7 +25,7 @@ const Lesson = lazy(async () => (await import('./embedded-lesson.tsx')).Embedded
 
 /** `children`: the page of a lesson. They are not rendered for a run. */
 export function Embedded({ children }: { readonly children: ReactNode }) {
-  const learning = useLesson((state) => state.open !== undefined);
+  const learning = useOpen((state) => state.lesson !== undefined);
   useEffect(playOnlyInView, []);
   useEffect(leaveScrollingToHost, []);
   if (!learning) return <Run />;

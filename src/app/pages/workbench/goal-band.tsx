@@ -5,7 +5,7 @@ import { GOAL } from '../../../core/sim/goal/goal.ts';
 import { taskOf } from '../../../protocols/loading.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { EMBEDDED } from '../../base/browser/embed.ts';
-import { useLesson } from '../../document/open/open-lesson.ts';
+import { useOpen } from '../../document/open/open.ts';
 import { useSession } from '../../document/session/session.ts';
 import { openDialog } from '../../document/session/ui.ts';
 import styles from './workbench.module.css';
@@ -13,7 +13,7 @@ import styles from './workbench.module.css';
 export function GoalBand() {
   const goal = useSession(({ simulation }) => simulation.scenario.goal);
   const isReached = useSession(({ simulation }) => simulation.matches.some(({ situation }) => situation === GOAL));
-  const isLesson = useLesson(({ open }) => open !== undefined);
+  const isLesson = useOpen(({ lesson: open }) => open !== undefined);
   // A puzzle or an exercise states its goal itself.
   const isTask = useSession(({ simulation: { scenario } }) => goal !== undefined && taskOf(scenario) !== undefined);
   if (goal === undefined || isLesson || isTask || EMBEDDED) return null;

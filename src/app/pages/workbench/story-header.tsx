@@ -5,10 +5,11 @@ import * as strings from '#strings/lessons.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { EnglishOnly, langOf } from '../../../views/ui/english-only.tsx';
 import { EMBEDDED } from '../../base/browser/embed.ts';
-import { backToWork } from '../../document/navigation/address.ts';
-import { leaveLesson, type OpenLesson } from '../../document/open/open-lesson.ts';
+import { backToWork } from '../../document/navigation/open-run.ts';
+import { getOpen, leaveLesson } from '../../document/open/open.ts';
+import type { OpenLesson } from '../../document/open/open-lesson.ts';
 import { present } from '../../document/open/presenting.ts';
-import { openShare, useUi } from '../../document/session/ui.ts';
+import { openShare } from '../../document/session/ui.ts';
 import { useWaysBack } from '../../tools/lesson-reader/use-ways-back.ts';
 import { goToPlace } from '../../tools/lessons/lessons.ts';
 import { EVERYTHING } from '../../tools/lessons/reveal.ts';
@@ -23,7 +24,7 @@ export function StoryHeader({ open }: { readonly open: OpenLesson }) {
   const [back] = useWaysBack(open);
   const leave = () => {
     leaveLesson();
-    if (back === undefined || useUi.getState().writing) backToWork();
+    if (back === undefined || getOpen().isWriting) backToWork();
     else location.assign(back.address);
   };
   return (

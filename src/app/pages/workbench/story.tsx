@@ -1,6 +1,6 @@
 /** The story layout of a lesson: one figure, the step's text and the navigation. */
 
-import { useLesson } from '../../document/open/open-lesson.ts';
+import { useOpen } from '../../document/open/open.ts';
 import { LessonPlayer } from '../../tools/lesson-reader/lesson-player.tsx';
 import { StepDots } from '../../tools/lesson-reader/step-dots.tsx';
 import styles from '../../tools/lesson-reader/story.module.css';
@@ -8,7 +8,7 @@ import { StoryText } from '../../tools/lesson-reader/story-text.tsx';
 import { StoryHeader } from './story-header.tsx';
 
 export function Story() {
-  const open = useLesson((state) => state.open);
+  const open = useOpen((state) => state.lesson);
   if (open === undefined) return null;
   return (
     <>

@@ -7,8 +7,8 @@ import { CUSTOM } from '../../../core/scenario/code.ts';
 import { setTitle } from '../../../store/edits.ts';
 import { shownTitle } from '../../../story/title.ts';
 import controls from '../../../views/ui/controls.module.css';
-import { useLesson } from '../../document/open/open-lesson.ts';
-import { topicAddress, useTrail } from '../../document/open/trail.ts';
+import { useOpen } from '../../document/open/open.ts';
+import { topicAddress } from '../../document/open/trail.ts';
 import { session, useSession } from '../../document/session/session.ts';
 import { openShare } from '../../document/session/ui.ts';
 import { ToolsMenu } from '../../tools/commands/tools-menu.tsx';
@@ -18,10 +18,10 @@ import { Header } from '../layout/header.tsx';
 
 export function WorkbenchHeader() {
   const protocol = useSession((state) => state.simulation.protocol);
-  const origin = useTrail((state) => state.origin);
+  const origin = useOpen((state) => state.origin);
   const title = useSession(({ simulation }) => shownTitle(simulation.scenario, simulation.protocol));
   // During a lesson the run's title is hidden, because it may give the answer away.
-  const lesson = useLesson((state) => state.open?.lesson.title);
+  const lesson = useOpen((state) => state.lesson?.lesson.title);
   const undo = useSession((state) => state.past.at(-1)?.label);
   const redo = useSession((state) => state.future.at(-1)?.label);
   const topic =

@@ -6,7 +6,7 @@ import { schedule } from '../../../scheduling/scheduler.ts';
 import { editSpan, makeRoom } from '../../../store/follow-edit.ts';
 import type { LastEdit } from '../../../store/session.ts';
 import { lengthened } from '../../../story/go-on.ts';
-import { useLesson } from '../../document/open/open-lesson.ts';
+import { getOpen } from '../../document/open/open.ts';
 import { allowsMotion, playOn } from '../../document/session/playing.ts';
 import { session } from '../../document/session/session.ts';
 import { useUi } from '../../document/session/ui.ts';
@@ -20,14 +20,14 @@ export function afterEdit({ before, after }: LastEdit): void {
   if (!isSameScenario(simulation.scenario, after) || isAsked()) return;
   let span = editSpan(before, simulation);
   // A lesson stops the run itself, and its learner waits for the result.
-  const staysPaused = !playing && cursor > 0 && cursor < before.duration && useLesson.getState().open === undefined;
+  const staysPaused = !playing && cursor > 0 && cursor < before.duration && getOpen().lesson === undefined;
   const play = () => {
     if (staysPaused) return;
     const { cursor: now, simulation: run } = session.getState();
     // An event that is drawn elsewhere on the timeline shows at once. One that is made at the playhead is played.
     if (span === undefined || !allowsMotion() || (span.isDrawing && span.at !== now)) return;
     // A lesson's author records the playhead with the step.
-    if (span.at >= run.scenario.duration || useUi.getState().writing) return;
+    if (span.at >= run.scenario.duration || getOpen().isWriting) return;
     // A message that is dropped in flight is a fault at its send, so the playhead may go back.
     session.seek(span.at);
     playOn();
@@ -67,6 +67,6 @@ function isAsked(): boolean {
 }
 
 function isInTask(): boolean {
-  const { open } = useLesson.getState();
+  const open = getOpen().lesson;
   return open?.lesson.steps[open.step]?.task !== undefined;
 }

@@ -13,8 +13,7 @@ import type { FoldedAxis } from '../../../story/view/view.ts';
 import { Timeline } from '../../../views/timeline/timeline.tsx';
 import type { Folding } from '../../../views/timeline/use-outline.ts';
 import { usePrefersReducedMotion } from '../../base/browser/use-reduced-motion.ts';
-import { usePage } from '../../document/open/page.ts';
-import { usePresenting } from '../../document/open/presenting.ts';
+import { useOpen, usePage } from '../../document/open/open.ts';
 import {
   playhead,
   session,
@@ -135,7 +134,7 @@ function useSheet(simulation: Simulation, isEditable: boolean) {
   const strokes = useMemo(() => (isSheet ? strokesOf(simulation) : undefined), [isSheet, simulation]);
   const isForked = useSession((state) => state.reference !== undefined);
   const isUntidy = useSession((state) => state.isAxisKept);
-  const isPresented = usePresenting((state) => state.on);
+  const isPresented = useOpen((state) => state.isPresenting);
   const isWorkbench = usePage().kind === 'workbench' && !isPresented;
   return { strokes, hasSheetBar: isSheet && isWorkbench && !isForked, onTidy: isUntidy ? tidy : undefined };
 }

@@ -5,7 +5,7 @@ import { pictureWithFlaw } from '../../../draw/flaw-mark.ts';
 import { AnySceneView } from '../../../views/scene/any-scene-view.tsx';
 import { StatechartFigure } from '../../../views/statechart/statechart-figure.tsx';
 import controls from '../../../views/ui/controls.module.css';
-import { useLesson } from '../../document/open/open-lesson.ts';
+import { useOpen } from '../../document/open/open.ts';
 import { useHasHold } from '../../document/session/session.ts';
 import { chooseRule, useUi } from '../../document/session/ui.ts';
 import { moveFaultTo } from '../offers/fault-actions.ts';
@@ -38,7 +38,7 @@ export function SceneCard({ figure }: { readonly figure?: string }) {
   const place = useFlawPlace();
   const atPlayhead = useAtPlayhead();
   // A lesson's own questions are answered by a press on the scene.
-  const isStory = useLesson(({ open }) => open !== undefined && open.place !== 'lab');
+  const isStory = useOpen(({ lesson: open }) => open !== undefined && open.place !== 'lab');
   const Scene = useHasHold() && !isStory ? use(HeldScene) : AnySceneView;
   return (
     <div className={controls.column}>

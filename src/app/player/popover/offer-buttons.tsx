@@ -4,7 +4,7 @@ import { printFaultLine } from '../../../core/scenario/print.ts';
 import type { TrueTime } from '../../../core/sim/scenario.ts';
 import { isAllowedBy } from '../../../teach/lesson/task-parts.ts';
 import controls from '../../../views/ui/controls.module.css';
-import { useLesson } from '../../document/open/open-lesson.ts';
+import { useOpen } from '../../document/open/open.ts';
 import { session, useCursor, useSession, useSimulation } from '../../document/session/session.ts';
 import { closePopover } from '../../document/session/ui.ts';
 import type { EditPoint, Offer } from '../offers/offer.ts';
@@ -66,7 +66,7 @@ export function OfferButtons({ offers, name }: { readonly offers: readonly Offer
 
 /** Each reason once. An edit that a lesson's task does not count can still be tried. */
 export function Reasons({ offers }: { readonly offers: readonly Offer[] }) {
-  const task = useLesson(({ open }) => open?.lesson.steps[open.step]?.task);
+  const task = useOpen(({ lesson: open }) => open?.lesson.steps[open.step]?.task);
   const scenario = useSession((state) => state.simulation.scenario);
   const possible = offers.filter(({ obstacle }) => obstacle === undefined);
   const uncounted = possible.filter(({ edit }) => task !== undefined && !isAllowedBy(task, edit(scenario), scenario));

@@ -7,7 +7,7 @@ import { findRuns, type InputFile, MAX_FOLDER_FILES, type Run } from '../../../i
 import { MAX_HISTORY_BYTES } from '../../../interop/histories/history-content.ts';
 import { readBeginning, readFile } from '../../../store/read-file.ts';
 import type { ExpectedFile } from '../../base/controls/shell-actions.ts';
-import { currentPage } from '../../document/open/page.ts';
+import { currentPage } from '../../document/open/open.ts';
 import { session } from '../../document/session/session.ts';
 import { openDialog, useUi } from '../../document/session/ui.ts';
 import { programFileKind } from '../../pages/programs/program-file-kind.ts';

@@ -2,9 +2,9 @@ import * as strings from '#strings/shell.ts';
 import { lazy } from '../../../views/ui/lazy.tsx';
 import { EMBEDDED } from '../../base/browser/embed.ts';
 import { FailureBoundary } from '../../base/controls/failure-boundary.tsx';
-import { leaveLesson, useLesson } from '../../document/open/open-lesson.ts';
+import { leaveLesson, useOpen } from '../../document/open/open.ts';
 import type { Page } from '../../document/open/page.ts';
-import { stopPresenting, usePresenting } from '../../document/open/presenting.ts';
+import { stopPresenting } from '../../document/open/presenting.ts';
 import { useUi } from '../../document/session/ui.ts';
 import { Banner } from '../../pages/layout/banner.tsx';
 import { Header } from '../../pages/layout/header.tsx';
@@ -22,8 +22,8 @@ const Presenter = lazy(async () => (await import('../../tools/present/presenter.
 
 export function RunPage({ page }: { readonly page: Extract<Page, { kind: 'workbench' }> }) {
   const notKept = useUi((state) => state.notKept);
-  const presenting = usePresenting((state) => state.on);
-  const isStory = useLesson(({ open }) => open !== undefined && open.place !== 'lab');
+  const presenting = useOpen((state) => state.isPresenting);
+  const isStory = useOpen(({ lesson: open }) => open !== undefined && open.place !== 'lab');
   if (presenting && !EMBEDDED)
     return (
       <FailureBoundary what={strings.presentation} onFail={stopPresenting}>
@@ -37,7 +37,7 @@ export function RunPage({ page }: { readonly page: Extract<Page, { kind: 'workbe
   ) : (
     <>
       <Lesson />
-      <Workbench note={!EMBEDDED && page.earlier && <Banner />} />
+      <Workbench note={!EMBEDDED && page.hasEarlierRuns && <Banner />} />
     </>
   );
   if (EMBEDDED) return <Embedded>{run}</Embedded>;
@@ -52,8 +52,8 @@ export function RunPage({ page }: { readonly page: Extract<Page, { kind: 'workbe
 }
 
 function Lesson() {
-  const open = useLesson((state) => state.open !== undefined);
-  const writing = useUi((state) => state.writing);
+  const open = useOpen((state) => state.lesson !== undefined);
+  const writing = useOpen((state) => state.isWriting);
   if (!open && !writing) return null;
   return (
     <FailureBoundary key={String(open)} what={strings.lesson} onFail={leaveLesson}>

@@ -9,9 +9,8 @@ import { setTitle } from '../../../store/edits.ts';
 import { withNames } from '../../../story/names.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { English } from '../../../views/ui/english-only.tsx';
-import { addressOpened } from '../../document/navigation/address.ts';
+import { openRun } from '../../document/navigation/open-run.ts';
 import { goToEvent } from '../../document/session/go-to-event.ts';
-import { session } from '../../document/session/session.ts';
 import type { ExploreResult } from '../search-jobs/explore-worker.ts';
 import styles from './explore-dialog.module.css';
 import { searchAlsoFor } from './question.ts';
@@ -35,8 +34,7 @@ export function ExploreResultView({ result, told, question, offersPuzzle, onOpen
   const { run, reached, loopholes, moments } = told;
   const open = (at: TrueTime, event: EventId | undefined) => {
     // Shrinking has removed the title.
-    session.show(amend(run, setTitle(question.scenario.title || result.message.slice(0, 200))(run.scenario)), at);
-    addressOpened();
+    openRun(amend(run, setTitle(question.scenario.title || result.message.slice(0, 200))(run.scenario)), at);
     if (event !== undefined) goToEvent(event);
     onOpen();
   };

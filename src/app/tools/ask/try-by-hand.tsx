@@ -6,8 +6,7 @@ import { begin, type Simulation } from '../../../core/sim/engine/simulation.ts';
 import { asPuzzle } from '../../../teach/puzzle/as-puzzle.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { failureText } from '../../base/workers/job.ts';
-import { addressOpened } from '../../document/navigation/address.ts';
-import { session } from '../../document/session/session.ts';
+import { openRun } from '../../document/navigation/open-run.ts';
 import { showView } from '../../document/session/ui.ts';
 import { budgetUsedBy, type Question, scenarioToPlay } from './settings.ts';
 
@@ -24,10 +23,9 @@ export function TryByHand({ question, run, at, onOpen }: TryByHandProps) {
   const open = async () => {
     const puzzle = await asPuzzle(scenarioToPlay(question, run.scenario), budgetUsedBy(run, at));
     if (!puzzle.ok) return setProblem(puzzle.error);
-    session.show(begin(puzzle.value.start, puzzle.value.protocol), 0);
+    openRun(begin(puzzle.value.start, puzzle.value.protocol), 0);
     showView('hand');
     showView('scene');
-    addressOpened();
     onOpen();
   };
   return (

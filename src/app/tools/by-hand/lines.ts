@@ -5,7 +5,7 @@ import { withLine } from '../../../core/hand/branches.ts';
 import type { Scenario } from '../../../core/sim/scenario.ts';
 import { isSameScenario } from '../../../core/sim/staging/written.ts';
 import type { Session } from '../../../store/session.ts';
-import { subscribeToWorkbench, workbenchState } from '../../document/open/borrowed-session.ts';
+import { subscribeToWorkbench, workbenchState } from '../../document/open/open.ts';
 
 export const useLines = create<{ readonly lines: readonly Scenario[] }>(() => ({ lines: [] }));
 

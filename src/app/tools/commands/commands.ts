@@ -4,7 +4,7 @@ import { pageNotLoaded, selectALink, selectAProcess } from '#strings/shell.ts';
 import { own } from '../../../core/base/own.ts';
 import { stepBy, stepCausal, stepEvent } from '../../../store/stepping.ts';
 import { pan, fit as whole } from '../../../story/view/time-span.ts';
-import { currentPage } from '../../document/open/page.ts';
+import { currentPage } from '../../document/open/open.ts';
 import { present } from '../../document/open/presenting.ts';
 import { selectedProcess } from '../../document/session/edit-at.ts';
 import { goToMoment } from '../../document/session/playing.ts';

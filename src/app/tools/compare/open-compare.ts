@@ -4,8 +4,7 @@ import type { Simulation } from '../../../core/sim/engine/simulation.ts';
 import type { Subject } from '../../../store/side-by-side.ts';
 import { mapFaultOf, mapFigureId } from '../../../story/map/map-figure.ts';
 import { compareAddress } from '../../base/addresses/compare-address.ts';
-import { leaveLesson } from '../../document/open/open-lesson.ts';
-import { currentPage, show } from '../../document/open/page.ts';
+import { currentPage, showPage } from '../../document/open/open.ts';
 import { session } from '../../document/session/session.ts';
 import { useUi } from '../../document/session/ui.ts';
 import { compare } from './compare.ts';
@@ -21,13 +20,12 @@ export function openCompare(): void {
   const here = linkOf(simulation);
   const before = reference === undefined ? past[0] : subjectOf(reference.simulation);
   const page = currentPage();
-  const beside = page.kind === 'workbench' ? page.welcome?.beside : undefined;
+  const beside = page.kind === 'workbench' ? page.gallery?.run.beside : undefined;
   if (before === undefined && beside !== undefined) return location.assign(compareAddress(here, beside));
   // Both runs are in memory, so they are neither decoded from the address nor computed again.
   history.pushState(null, '', compareAddress(before === undefined ? here : linkOf(before), here));
-  leaveLesson();
   compare(before ?? subjectOf(simulation), subjectOf(simulation), at, map);
-  show({ kind: 'compare' });
+  showPage({ kind: 'compare' });
 }
 
 function subjectOf(simulation: Simulation): Subject {

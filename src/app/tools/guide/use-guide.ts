@@ -5,7 +5,7 @@ import { isWrittenAlike } from '../../../core/sim/as-written.ts';
 import { asMeant } from '../../../core/sim/define/runs.ts';
 import type { GalleryRun } from '../../../core/sim/protocol/presentation.ts';
 import { loaded } from '../../../protocols/loading.ts';
-import { usePage } from '../../document/open/page.ts';
+import { usePage } from '../../document/open/open.ts';
 import { useScenario, useSession } from '../../document/session/session.ts';
 import { commonTries, galleryTries, startOfWork, type Try } from './tries.ts';
 
@@ -13,7 +13,7 @@ import { commonTries, galleryTries, startOfWork, type Try } from './tries.ts';
 export function useGalleryRun(): GalleryRun | undefined {
   const page = usePage();
   const protocol = useSession((state) => state.simulation.protocol.id);
-  return page.kind === 'workbench' && page.protocol === protocol ? page.welcome : undefined;
+  return page.kind === 'workbench' && page.gallery?.protocol.id === protocol ? page.gallery.run : undefined;
 }
 
 export function useIsEdited(run: GalleryRun): boolean {

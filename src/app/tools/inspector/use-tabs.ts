@@ -3,7 +3,7 @@ import * as strings from '#strings/inspector.ts';
 import * as workbench from '#strings/workbench.ts';
 import { taskOf } from '../../../protocols/loading.ts';
 import type { Choice } from '../../../views/ui/tabs.tsx';
-import { useLesson } from '../../document/open/open-lesson.ts';
+import { useOpen } from '../../document/open/open.ts';
 import { workOf } from '../../document/saving/edited.ts';
 import { useHasHold, useSession } from '../../document/session/session.ts';
 import { useUi } from '../../document/session/ui.ts';
@@ -23,8 +23,8 @@ const CODE = { id: 'code', title: workbench.code };
 
 export function useTabs(): { readonly tabs: readonly Choice<string>[]; readonly tab: string } {
   const chosen = useUi((state) => state.tab);
-  const writing = useUi((state) => state.writing);
-  const learning = useLesson((state) => state.open !== undefined);
+  const writing = useOpen((state) => state.isWriting);
+  const learning = useOpen((state) => state.lesson !== undefined);
   const protocol = useSession((state) => state.simulation.protocol.id);
   const lineage = useSession((state) => state.lineage);
   const code = useSession((state) => state.simulation.scenario.code);

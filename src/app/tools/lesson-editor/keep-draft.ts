@@ -4,10 +4,10 @@ import { create } from 'zustand';
 import { VERSION } from '../../../core/scenario/json-schema.ts';
 import { MAX_TITLE_LENGTH } from '../../../core/scenario/limits.ts';
 import { keep, UNSAVED_PREFIX } from '../../base/browser/storage.ts';
-import { hasNewHash } from '../../document/open/page.ts';
+import { hasNewHash } from '../../document/open/open.ts';
 import { replaceAddress } from '../../document/open/replace-address.ts';
+import { LESSON_EDITOR_ADDRESS, rememberDraft } from '../../document/open/writing.ts';
 import { keepRun } from '../../document/saving/runs-database.ts';
-import { LESSON_EDITOR_ADDRESS, rememberDraft } from '../../document/session/writing.ts';
 import { currentDraft, type Draft, textOf, useDraft } from './draft.ts';
 
 const DEBOUNCE_MS = 400;

@@ -5,9 +5,9 @@
 import { readLesson } from '../../../teach/lesson/parse-lesson.ts';
 import { withWholeRuns } from '../../../teach/lesson/whole-runs.ts';
 import { newId } from '../../base/browser/new-id.ts';
+import { setWriting } from '../../document/open/open.ts';
+import { LESSON_EDITOR_ADDRESS, rememberDraft, rememberedDraft } from '../../document/open/writing.ts';
 import { findRun } from '../../document/saving/runs-database.ts';
-import { useUi } from '../../document/session/ui.ts';
-import { LESSON_EDITOR_ADDRESS, rememberDraft, rememberedDraft } from '../../document/session/writing.ts';
 import type { Opening } from '../lessons/find-lesson.ts';
 import { findLesson, lessonText, loadRunsOf } from '../lessons/find-lesson.ts';
 import { galleryText } from '../lessons/gallery-text.ts';
@@ -52,7 +52,7 @@ export async function reopenDraft(): Promise<void> {
 export function closeDraft(): void {
   rememberDraft(null);
   useDraft.setState({ draft: undefined });
-  useUi.setState({ writing: false });
+  setWriting(false);
 }
 
 interface Beginning {
@@ -65,5 +65,5 @@ function begin({ id, revision, lesson }: Beginning): undefined {
   useDraft.setState({ draft: { id, lesson, selected: lesson.steps.length === 0 ? -1 : 0, past: [] } });
   startAutosave(revision);
   rememberDraft(revision > 0 ? id : null);
-  useUi.setState({ writing: true });
+  setWriting(true);
 }

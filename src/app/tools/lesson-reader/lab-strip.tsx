@@ -5,7 +5,8 @@ import * as strings from '#strings/lessons.ts';
 import { isSameScenario } from '../../../core/sim/staging/written.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { EMBEDDED } from '../../base/browser/embed.ts';
-import { type OpenLesson, useLesson } from '../../document/open/open-lesson.ts';
+import { useOpen } from '../../document/open/open.ts';
+import type { OpenLesson } from '../../document/open/open-lesson.ts';
 import { useSession } from '../../document/session/session.ts';
 import { useUi } from '../../document/session/ui.ts';
 import { useNames } from '../../document/session/use-names.ts';
@@ -16,7 +17,7 @@ import styles from './story-task.module.css';
 import { Goal, useIsSolved } from './story-task.tsx';
 
 export function LabStrip() {
-  const open = useLesson((state) => state.open);
+  const open = useOpen((state) => state.lesson);
   return open === undefined ? null : <Strip open={open} />;
 }
 

@@ -6,8 +6,8 @@ import { ClaimList } from '../../../views/inspector/claims-panel.tsx';
 import controls from '../../../views/ui/controls.module.css';
 import { useMediaQuery } from '../../base/browser/use-media-query.ts';
 import { FailureBoundary } from '../../base/controls/failure-boundary.tsx';
+import { useOpen } from '../../document/open/open.ts';
 import type { OpenLesson } from '../../document/open/open-lesson.ts';
-import { usePresenting } from '../../document/open/presenting.ts';
 import { goToEvent } from '../../document/session/go-to-event.ts';
 import { useSession, useSimulation } from '../../document/session/session.ts';
 import { useUi } from '../../document/session/ui.ts';
@@ -36,7 +36,7 @@ export function LessonPlayer({ open, onStep }: Pick<PlayerProps, 'onStep'> & { r
   const isPartial = useUi((state) => state.shownOnly !== undefined);
   const named = useNames();
   const isSmall = useMediaQuery(SMALL_SCREEN);
-  const isPresenting = usePresenting((state) => state.on);
+  const isPresenting = useOpen((state) => state.isPresenting);
   const showsHistory = useUi((state) => state.pane === 'stage' && state.figure === 'history');
   const [swappedAt, setSwappedAt] = useState<number>();
   const { pane, figure, panel, isPanelFirst } = viewsOfStep(

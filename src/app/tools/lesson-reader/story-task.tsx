@@ -7,7 +7,8 @@ import type { Part, Task } from '../../../teach/lesson/lesson.ts';
 import { isSolved } from '../../../teach/lesson/truth.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { lazy } from '../../../views/ui/lazy.tsx';
-import { type OpenLesson, useLesson } from '../../document/open/open-lesson.ts';
+import { useOpen } from '../../document/open/open.ts';
+import type { OpenLesson } from '../../document/open/open-lesson.ts';
 import { useScenario, useSession } from '../../document/session/session.ts';
 import { useNames } from '../../document/session/use-names.ts';
 import { showSolution, solutionOf, taskDone } from '../lessons/lessons.ts';
@@ -93,7 +94,7 @@ function SolutionChanges({ open }: { readonly open: OpenLesson }) {
 /** Faults and code are changed in the picture. Where a task allows everything, the other parts are folded. */
 export function TaskControls({ task }: { readonly task: Task }) {
   const { options, flaws } = useSession((state) => state.simulation.protocol);
-  const showsListing = useLesson(({ open }) => open?.lesson.steps[open.step]?.look.views?.includes('rules'));
+  const showsListing = useOpen(({ lesson: open }) => open?.lesson.steps[open.step]?.look.views?.includes('rules'));
   const fold = (part: Part, title: string, content: ReactNode) =>
     allows(task, part) && (
       <details className={styles.part} open={task.may !== undefined}>

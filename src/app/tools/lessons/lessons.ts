@@ -12,8 +12,8 @@ import { originOf } from '../../../teach/lesson/step-run.ts';
 import { questionTimeOf, startOf } from '../../../teach/lesson/step-times.ts';
 import { truthOf } from '../../../teach/lesson/truth.ts';
 import { mergeProgress, NO_PROGRESS, type Progress } from '../../document/open/lesson-progress.ts';
-import { type Answering, type FoundLesson, type OpenLesson, useLesson } from '../../document/open/open-lesson.ts';
-import { usePresenting } from '../../document/open/presenting.ts';
+import { getOpen, showLesson } from '../../document/open/open.ts';
+import type { Answering, FoundLesson, OpenLesson } from '../../document/open/open-lesson.ts';
 import { replaceAddress } from '../../document/open/replace-address.ts';
 import { session } from '../../document/session/session.ts';
 import { closePopover, useUi } from '../../document/session/ui.ts';
@@ -39,7 +39,7 @@ export function openLesson(found: FoundLesson, step?: number, known?: Progress):
 
 /** Going past the last step finishes the lesson. Later steps tell the answers of the questions that are passed. */
 export function goToStep(step: number): void {
-  const { open } = useLesson.getState();
+  const open = getOpen().lesson;
   if (open === undefined) return;
   const isOver = step >= open.lesson.steps.length;
   const id = idOfStep(open.lesson, Math.min(step, open.lesson.steps.length - 1));
@@ -60,16 +60,16 @@ export function goToPlace(place: OpenLesson['place']): void {
 
 /** Restores the step's original run. */
 export function restoreStep(): void {
-  const { open } = useLesson.getState();
+  const open = getOpen().lesson;
   if (open !== undefined) showStep(open, open.progress, open.step, open.place);
 }
 
 /** Only the first answer is saved, and none while presenting. */
 export function answer(given: string): void {
-  const { open } = useLesson.getState();
+  const open = getOpen().lesson;
   if (open === undefined) return;
   const key = keyOfStep(open.lesson, open.step);
-  if (!usePresenting.getState().on)
+  if (!getOpen().isPresenting)
     changeProgress(open, (before) =>
       Object.hasOwn(before.answers, key) ? before : { ...before, answers: { ...before.answers, [key]: given } },
     );
@@ -78,11 +78,11 @@ export function answer(given: string): void {
 
 /** Reveals the correct answer and plays it. */
 export function showAnswer(): void {
-  check(useLesson.getState().open?.answering.given, true);
+  check(getOpen().lesson?.answering.given, true);
 }
 
 export function tryAgain(): void {
-  const { open } = useLesson.getState();
+  const open = getOpen().lesson;
   const question = open?.lesson.steps[open.step]?.question;
   awaitAnswer({ status: 'waiting' });
   if (question !== undefined && 'pick' in question) session.select(undefined);
@@ -90,7 +90,7 @@ export function tryAgain(): void {
 
 /** Restores the step's run if it was replaced, and pauses it at the question. */
 function awaitAnswer(answering: Answering): void {
-  const { open } = useLesson.getState();
+  const open = getOpen().lesson;
   const shown = open?.lesson.steps[open.step];
   const protocol = open && protocolOf(open.scenario);
   if (open === undefined || shown === undefined || protocol === undefined) return;
@@ -107,14 +107,14 @@ function awaitAnswer(answering: Answering): void {
 function check(given: string | undefined, tells: boolean): void {
   const answering = { status: 'checking', given } as const;
   awaitAnswer(answering);
-  const { open: asked } = useLesson.getState();
+  const asked = getOpen().lesson;
   const question = asked?.lesson.steps[asked.step]?.question;
   if (asked === undefined || question === undefined) return;
   const key = keyOfStep(asked.lesson, asked.step);
   // On the wall no answer is saved, and even a wrong one rules out a choice.
   reveal(questionsIn(asked.step, asked.step + 1));
   whenWhole((run) => {
-    const { open } = useLesson.getState();
+    const open = getOpen().lesson;
     if (open?.lesson !== asked.lesson) return;
     const truth = truthOf(question, run);
     const isRight =
@@ -166,20 +166,20 @@ function playWhatIf(open: OpenLesson): void {
 }
 
 export function taskDone(): void {
-  const { open } = useLesson.getState();
+  const open = getOpen().lesson;
   if (open === undefined) return;
   const key = keyOfStep(open.lesson, open.step);
   changeProgress(open, (before) => (isTaskOpen(before, key) ? { ...before, tasks: [...before.tasks, key] } : before));
 }
 
 /** Records that answers of a lesson, by default the open one, were given away. */
-export function reveal(revealed: Revealed, found: FoundLesson | undefined = useLesson.getState().open): void {
+export function reveal(revealed: Revealed, found: FoundLesson | undefined = getOpen().lesson): void {
   if (found !== undefined) changeProgress(found, (before) => withRevealed(before, found.lesson, revealed));
 }
 
 /** Shows the task's solution; the learner's attempt stays saved. From then on the task earns no points. */
 export function showSolution(): void {
-  const { open } = useLesson.getState();
+  const open = getOpen().lesson;
   const solved = open && solutionOf(open);
   if (open === undefined || solved === undefined) return;
   reveal((step, kind) => kind === 'task' && step === open.step);
@@ -207,7 +207,7 @@ function storedProgress(name: string): Progress | undefined {
 
 /** Starts from the stored record, because another tab may have answered or revealed a question. */
 function changeProgress({ name }: FoundLesson, change: (before: Progress) => Progress): Progress {
-  const { open } = useLesson.getState();
+  const open = getOpen().lesson;
   const own = open?.name === name ? open.progress : NO_PROGRESS;
   const stored = storedProgress(name);
   const before = stored === undefined ? own : mergeProgress(stored, own);
@@ -218,11 +218,11 @@ function changeProgress({ name }: FoundLesson, change: (before: Progress) => Pro
 }
 
 /** Also updates the highlights here, because the workbench may render before the story's code has loaded. */
-function update(change: Partial<OpenLesson>, before = useLesson.getState().open): void {
+function update(change: Partial<OpenLesson>, before = getOpen().lesson): void {
   if (before === undefined) return;
   const open = { ...before, ...change };
   useUi.setState(spotlightOf(open, session.getState().simulation));
-  useLesson.setState({ open });
+  showLesson(open);
 }
 
 function showStep(
@@ -237,7 +237,7 @@ function showStep(
   if (!parsedRun.ok) return strings.theRunOfStepCannot(step + 1, parsedRun.error);
   const protocol = protocolOf(parsedRun.value);
   if (shown === undefined || protocol === undefined) return strings.itsProtocolIsNotThere;
-  const { open } = useLesson.getState();
+  const open = getOpen().lesson;
   const continuesRun = open?.lesson === lesson && originOf(lesson, open.step) === originOf(lesson, step);
   const stretch = { from: startOf(lesson, step), until: shown.look.until };
   endStretch();
@@ -248,7 +248,7 @@ function showStep(
   const { scenario } = session.getState().simulation;
   update({}, { name, lesson, next, step, progress, scenario, place, stretch, answering: { status: 'waiting' } });
   pointTo(shown);
-  const given = usePresenting.getState().on ? undefined : progress.answers[keyOfStep(lesson, step)];
+  const given = getOpen().isPresenting ? undefined : progress.answers[keyOfStep(lesson, step)];
   if (shown.question === undefined) {
     if (stretch.until !== undefined) playStretch(stretch, shown.look.speed);
   } else if (given === undefined) awaitAnswer({ status: 'waiting' });

@@ -1,6 +1,7 @@
 /** Plays a step's time range, and pauses at its end. */
 
-import { type Stretch, useLesson } from '../../document/open/open-lesson.ts';
+import { getOpen } from '../../document/open/open.ts';
+import type { Stretch } from '../../document/open/open-lesson.ts';
 import { session } from '../../document/session/session.ts';
 import { useUi } from '../../document/session/ui.ts';
 
@@ -38,7 +39,7 @@ export function playStretch(stretch: Stretch, speed: number | undefined): void {
 function watch(from: number, until: number): () => void {
   const { opening } = session.getState();
   const stop = session.subscribe((now, before) => {
-    if (now.opening !== opening || useLesson.getState().open === undefined) return stop();
+    if (now.opening !== opening || getOpen().lesson === undefined) return stop();
     const { asking } = useUi.getState();
     const isLimit = asking !== undefined && asking !== 'event';
     if (now.cursor < until) return;

@@ -3,14 +3,15 @@ import { type ReactNode, useState } from 'react';
 import * as strings from '#strings/lessons.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { Modal } from '../../base/controls/modal.tsx';
-import { type OpenLesson, useLesson } from '../../document/open/open-lesson.ts';
+import { getOpen, useOpen } from '../../document/open/open.ts';
+import type { OpenLesson } from '../../document/open/open-lesson.ts';
 import { reveal } from './lessons.ts';
 import { type Revealed, withRevealed } from './reveal.ts';
 import styles from './reveal-warning.module.css';
 
 /** Shows a warning in place of its children until the learner agrees. */
 export function RevealGate({ revealed, children }: { readonly revealed: Revealed; readonly children: ReactNode }) {
-  if (!useLesson(({ open }) => costsPoints(open, revealed))) return children;
+  if (!useOpen(({ lesson: open }) => costsPoints(open, revealed))) return children;
   return (
     <div className={styles.warning}>
       <p>{strings.revealCostsPoints}</p>
@@ -26,7 +27,7 @@ export function useRevealDialog() {
   const [pending, setPending] = useState<{ readonly act: () => void }>();
   const close = () => setPending(undefined);
   const confirm = (revealed: Revealed, act: () => void) =>
-    costsPoints(useLesson.getState().open, revealed) ? setPending({ act }) : act();
+    costsPoints(getOpen().lesson, revealed) ? setPending({ act }) : act();
   const agree = () => {
     close();
     pending?.act();

@@ -1,6 +1,6 @@
 /** Brings back the learner's changes to a step's run, after a reload or Back. They are a saved run like any other. */
 import type { Entry } from '../../document/open/current-run.ts';
-import { useLesson } from '../../document/open/open-lesson.ts';
+import { getOpen } from '../../document/open/open.ts';
 import { readSavedRun } from '../../document/saving/reopen.ts';
 import { useUi } from '../../document/session/ui.ts';
 import { whenWhole } from '../../document/session/when-whole.ts';
@@ -13,7 +13,7 @@ export async function readAttempt(): Promise<(() => void) | undefined> {
   if (typeof saved !== 'object' || !saved.ok) return undefined;
   const restore = (): void => {
     // A run that a question is about must stay the step's own, which stops before the answer.
-    if (useLesson.getState().open?.step === entry.step && useUi.getState().asking === undefined) saved.value();
+    if (getOpen().lesson?.step === entry.step && useUi.getState().asking === undefined) saved.value();
   };
-  return () => (useLesson.getState().open?.answering.status === 'checking' ? whenWhole(restore) : restore());
+  return () => (getOpen().lesson?.answering.status === 'checking' ? whenWhole(restore) : restore());
 }

@@ -5,8 +5,8 @@ import { choiceWithId, keyOfStep } from '../../../teach/lesson/ids.ts';
 import type { Choice, Lesson, PickQuestion } from '../../../teach/lesson/lesson.ts';
 import { splitAtNames } from '../../../teach/lesson/split-at-names.ts';
 import { runTextAt } from '../../../teach/lesson/step-run.ts';
+import { getOpen } from '../../document/open/open.ts';
 import type { OpenLesson } from '../../document/open/open-lesson.ts';
-import { usePresenting } from '../../document/open/presenting.ts';
 import { galleryText } from './gallery-text.ts';
 
 /** Returns fields for the UI store. */
@@ -48,7 +48,7 @@ function askingOf(open: OpenLesson): PickQuestion['pick'] | 'choice' | 'later' |
 /** The next step with an unanswered question about the same run. While presenting, all count as unanswered. */
 export function laterQuestion({ lesson, step, progress }: OpenLesson): number | undefined {
   const isOpen = (index: number) =>
-    usePresenting.getState().on || !Object.hasOwn(progress.answers, keyOfStep(lesson, index));
+    getOpen().isPresenting || !Object.hasOwn(progress.answers, keyOfStep(lesson, index));
   const found = lesson.steps.findIndex(
     ({ question }, index) =>
       index > step && question !== undefined && isOpen(index) && showsSameRun(lesson, step, index),

@@ -8,14 +8,15 @@ import { startOf } from '../../../teach/lesson/step-times.ts';
 import { pageAddress } from '../../base/browser/page-address.ts';
 import { MAX_QR_CHARACTERS } from '../../base/controls/qr-code.tsx';
 import { currentLink } from '../../document/open/current-run.ts';
-import { type OpenLesson, useLesson } from '../../document/open/open-lesson.ts';
+import { getOpen } from '../../document/open/open.ts';
+import type { OpenLesson } from '../../document/open/open-lesson.ts';
 import { packedName } from '../lessons/find-lesson.ts';
 import { galleryText } from '../lessons/gallery-text.ts';
 import { addressOf } from '../lessons/lessons.ts';
 
 /** Links to the current lesson step, or else to the run. */
 export async function audienceLink(): Promise<string> {
-  const { open } = useLesson.getState();
+  const open = getOpen().lesson;
   return pageAddress(open === undefined ? currentLink() : await stepAddress(open));
 }
 

@@ -12,7 +12,7 @@ import { Enlarged } from '../../../views/ui/enlarged.tsx';
 import { useSize } from '../../../views/ui/use-size.ts';
 import { copyText } from '../../base/browser/clipboard.ts';
 import { MAX_QR_CHARACTERS, QrCode } from '../../base/controls/qr-code.tsx';
-import { useLesson } from '../../document/open/open-lesson.ts';
+import { getOpen, useOpen } from '../../document/open/open.ts';
 import { stopPresenting, usePresenting } from '../../document/open/presenting.ts';
 import { session, useSession } from '../../document/session/session.ts';
 import { openShare, rememberedPane, useUi } from '../../document/session/ui.ts';
@@ -64,7 +64,7 @@ const MIN_PROJECTOR_WIDTH = 1024;
 
 function Slide() {
   const { details, pen } = usePresenting();
-  const open = useLesson((state) => state.open);
+  const open = useOpen((state) => state.lesson);
   const isBoth = useUi((state) => (state.pane ?? rememberedPane()) === 'both');
   const container = useRef<HTMLDivElement>(null);
   const size = useSize(container);
@@ -123,7 +123,7 @@ function togglePen(): void {
 }
 
 async function copyQuestion(): Promise<void> {
-  const { open } = useLesson.getState();
+  const open = getOpen().lesson;
   const question = open?.lesson.steps[open.step]?.question;
   if (question === undefined) return;
   const copied = await copyText(withNames(session.getState().simulation, questionText(question)));
@@ -132,7 +132,7 @@ async function copyQuestion(): Promise<void> {
 
 function Controls() {
   const title = useSession(({ simulation: { scenario, protocol } }) => runTitle(scenario, protocol));
-  const open = useLesson((state) => state.open);
+  const open = useOpen((state) => state.lesson);
   const { pen, details } = usePresenting();
   return (
     <header className={styles.controls}>

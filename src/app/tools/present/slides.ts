@@ -4,7 +4,7 @@ import * as strings from '#strings/presenter.ts';
 import type { NamedRun } from '../../../story/names.ts';
 import { runTitle } from '../../../story/title.ts';
 import type { LessonStep } from '../../../teach/lesson/lesson.ts';
-import { useLesson } from '../../document/open/open-lesson.ts';
+import { getOpen, subscribeToOpen } from '../../document/open/open.ts';
 import { usePresenting } from '../../document/open/presenting.ts';
 import { goToMoment } from '../../document/session/playing.ts';
 import { session } from '../../document/session/session.ts';
@@ -35,7 +35,7 @@ export function openChannel(): BroadcastChannel {
 
 /** Goes to the next or previous lesson step or, without a lesson, to the next or previous moment. */
 export function turnSlide(by: 1 | -1): void {
-  const { open } = useLesson.getState();
+  const open = getOpen().lesson;
   if (open === undefined) return goToMoment(by);
   if (open.place === 'end') return by === 1 ? undefined : goToStep(open.step);
   const { steps, recap } = open.lesson;
@@ -47,13 +47,13 @@ export function turnSlide(by: 1 | -1): void {
 
 /** Resets a question that the teacher has already answered, so that the audience can try it. */
 export function resetQuestion(): void {
-  const { open } = useLesson.getState();
+  const open = getOpen().lesson;
   if (open !== undefined && open.answering.status !== 'waiting') restoreStep();
 }
 
 export function handleRemote({ kind }: Remote): void {
   const { blank, code } = usePresenting.getState();
-  const { open } = useLesson.getState();
+  const open = getOpen().lesson;
   if (kind === 'seen' && open) reveal(questionsIn(open.step, open.step + 2));
   if (kind === 'next') turnSlide(1);
   if (kind === 'back') turnSlide(-1);
@@ -70,7 +70,7 @@ export function shareSlides(): () => void {
   let steps = notedSteps();
   const publish = (again = false) => {
     const { simulation, cursor, playing } = session.getState();
-    const { open } = useLesson.getState();
+    const open = getOpen().lesson;
     const slide: Slide = {
       kind: 'slide',
       title: open?.lesson.title ?? runTitle(simulation.scenario, simulation.protocol),
@@ -90,7 +90,8 @@ export function shareSlides(): () => void {
   };
   const stops = [
     session.subscribe(() => publish()),
-    useLesson.subscribe(() => {
+    subscribeToOpen((now, before) => {
+      if (now.lesson === before.lesson) return;
       steps = notedSteps();
       publish();
     }),
@@ -104,7 +105,7 @@ export function shareSlides(): () => void {
 }
 
 function notedSteps(): Slide['steps'] {
-  const { open } = useLesson.getState();
+  const open = getOpen().lesson;
   if (open === undefined) return [];
   const { lesson, step } = open;
   return lesson.steps.slice(step, step + 2).map((one, index) => ({ ...one, names: stepNames(lesson, step + index) }));

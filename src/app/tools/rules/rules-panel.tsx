@@ -10,7 +10,7 @@ import { lastDeparture } from '../../../core/sim/engine/departures.ts';
 import { keyDecision } from '../../../story/moments/decision-telling.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { langOf } from '../../../views/ui/english-only.tsx';
-import { useLesson } from '../../document/open/open-lesson.ts';
+import { useOpen } from '../../document/open/open.ts';
 import { session, useCursor, useSession, useSimulation } from '../../document/session/session.ts';
 import { useUi } from '../../document/session/ui.ts';
 import { useMoment } from '../../player/picture/use-moment.ts';
@@ -25,7 +25,7 @@ export function RulesPanel() {
   const changes = changesIn(scenario, protocol);
   const lang = langOf(`protocol:${protocol.id}`);
   // The run that the search offers would take the place of the lesson's.
-  const isStory = useLesson(({ open }) => open !== undefined && open.place !== 'lab');
+  const isStory = useOpen(({ lesson: open }) => open !== undefined && open.place !== 'lab');
   const drafts = useDrafts();
   const panel = useRef<HTMLDivElement>(null);
   useEffect(() => reveal(panel.current, current), [current]);

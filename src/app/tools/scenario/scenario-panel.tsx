@@ -15,7 +15,7 @@ import { setDuration } from '../../../store/setting-edits.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { ManualLink } from '../../base/controls/manual-link.tsx';
 import { NumberField } from '../../base/controls/number-field.tsx';
-import { useLesson } from '../../document/open/open-lesson.ts';
+import { useOpen } from '../../document/open/open.ts';
 import { session, useSession } from '../../document/session/session.ts';
 import { useFindings } from '../../document/session/use-findings.ts';
 import { StartButton } from '../goals/start-button.tsx';
@@ -186,7 +186,7 @@ export function BreakARule() {
   const flaws = useSession((state) => state.simulation.scenario.flaws);
   const { verdicts, status } = useFindings();
   // In a lesson's task, the run that exposes a flaw would be the solution.
-  const isTask = useLesson(({ open }) => open?.lesson.steps[open.step]?.task !== undefined);
+  const isTask = useOpen(({ lesson: open }) => open?.lesson.steps[open.step]?.task !== undefined);
   const hasLink = ({ exposedBy }: Flaw) => exposedBy !== '' && !isTask;
   const shows = ({ breaks }: Flaw) => verdicts.some(({ claim, holds }) => holds === false && breaks.includes(claim));
   if (protocol.flaws.length === 0) return null;

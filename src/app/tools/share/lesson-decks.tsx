@@ -3,14 +3,14 @@ import * as strings from '#strings/media.ts';
 import { contents } from '../../../teach/contents.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { langOf } from '../../../views/ui/english-only.tsx';
-import { useLesson } from '../../document/open/open-lesson.ts';
-import { openDialog, useUi } from '../../document/session/ui.ts';
-import { PAGE_ACTIONS } from '../site-search/page-actions.ts';
+import { navigate } from '../../document/open/navigate.ts';
+import { useOpen } from '../../document/open/open.ts';
+import { openDialog, openShare } from '../../document/session/ui.ts';
 import styles from './media.module.css';
 
 export function LessonDecks({ topic }: { readonly topic: string }) {
-  const isLearning = useLesson((state) => state.open !== undefined);
-  const isWriting = useUi((state) => state.writing);
+  const isLearning = useOpen((state) => state.lesson !== undefined);
+  const isWriting = useOpen((state) => state.isWriting);
   const lessons = contents.lessons.filter(({ protocol }) => protocol === topic);
   // In a lesson, the dialog already offers that lesson's deck.
   if (isLearning || isWriting || lessons.length === 0) return null;
@@ -26,7 +26,7 @@ export function LessonDecks({ topic }: { readonly topic: string }) {
   );
 }
 
-function openDeck(lesson: string): void {
+async function openDeck(lesson: string): Promise<void> {
   openDialog(undefined);
-  PAGE_ACTIONS.share('slides', `#/lesson/${lesson}`);
+  if ((await navigate(`#/lesson/${lesson}`)).kind === 'workbench') openShare('slides');
 }

@@ -5,7 +5,7 @@ import { embed, slides } from '#strings/share.ts';
 import * as strings from '#strings/shell.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { useMediaQuery } from '../../base/browser/use-media-query.ts';
-import { useBorrower } from '../../document/open/borrowed-session.ts';
+import { useOpen } from '../../document/open/open.ts';
 import { openShare } from '../../document/session/ui.ts';
 
 export function ShareButton() {
@@ -20,7 +20,7 @@ export function ShareButton() {
 
 /** Labelled ways to the two tabs that teachers and writers look for. */
 export function SlidesAndEmbedButtons() {
-  const isLoading = useBorrower(({ run }) => run === undefined);
+  const isLoading = useOpen(({ pageRun }) => pageRun === undefined);
   return (
     <>
       <button type="button" className={controls.button} disabled={isLoading} onClick={() => openShare('slides')}>

@@ -2,7 +2,8 @@
 import { type ReactNode, useMemo } from 'react';
 import { fail, ok } from '../../../core/base/result.ts';
 import { printLesson } from '../../../teach/lesson/print-lesson.ts';
-import { type OpenLesson, useLesson } from '../../document/open/open-lesson.ts';
+import { useOpen } from '../../document/open/open.ts';
+import type { OpenLesson } from '../../document/open/open-lesson.ts';
 import type { ShareTab } from '../../document/session/ui.ts';
 import { type Draft, EMPTY, textOf, useDraft } from '../lesson-editor/draft.ts';
 import { obstacleIn } from '../lesson-editor/missing.ts';
@@ -15,7 +16,7 @@ import type { SharedLesson } from './addresses.ts';
 import { ShareTabs } from './share-tabs.tsx';
 
 export function ShareLesson({ wasPlaying }: { readonly wasPlaying: boolean }) {
-  const open = useLesson((state) => state.open);
+  const open = useOpen((state) => state.lesson);
   const draft = useDraft((state) => state.draft);
   const lesson = useMemo(() => (open === undefined ? fromDraft(draft) : fromOpen(open)), [open, draft]);
   const guard = (panel: ReactNode, tab: ShareTab, isWhole: boolean) => {

@@ -2,6 +2,7 @@
 import { useEffect, useMemo } from 'react';
 import { create } from 'zustand';
 import type { OurLesson } from '../../../teach/lesson/our-lessons.ts';
+import { noteLink } from '../../document/open/trail.ts';
 import { useUi } from '../../document/session/ui.ts';
 import { loadLessons } from '../lessons/find-lesson.ts';
 import { actionEntries } from './action-entries.ts';
@@ -54,6 +55,7 @@ function searchWith(lessons: readonly OurLesson[]): (typed: string) => Answer {
 
 export function openBest(typed: string): void {
   const [best] = search(typed).entries;
+  if (typeof best?.target === 'string') noteLink(best.target);
   if (best !== undefined) openEntry(best);
 }
 

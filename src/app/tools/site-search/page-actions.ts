@@ -1,9 +1,8 @@
 /** Carries out the search's actions, on whichever page is open. */
 
-import { openAddress } from '../../document/navigation/address.ts';
-import { returnSession, useBorrower } from '../../document/open/borrowed-session.ts';
 import { currentAddress, currentEntry, currentLink } from '../../document/open/current-run.ts';
-import { currentPage } from '../../document/open/page.ts';
+import { navigate } from '../../document/open/navigate.ts';
+import { closePageRun, currentPage, getOpen } from '../../document/open/open.ts';
 import { openShare, type ShareTab } from '../../document/session/ui.ts';
 import { commandOf } from '../commands/all-commands.ts';
 import { isAvailable } from '../commands/commands.ts';
@@ -31,24 +30,22 @@ function runCommand(id: string, address?: string): void {
 function share(tab: ShareTab, address?: string): void {
   leaveRecording();
   if (address !== undefined) void openThen(address, null, () => openShare(tab));
-  else if (currentPage().kind === 'workbench' || useBorrower.getState().run !== undefined) openShare(tab);
+  else if (currentPage().kind === 'workbench' || getOpen().pageRun !== undefined) openShare(tab);
   else onWorkbench(() => openShare(tab));
 }
 
 /** Acts on the run that this page plays, or else on the workbench's run. */
 function onWorkbench(act: () => void): void {
   leaveRecording();
-  if (useBorrower.getState().run === undefined) void openThen(currentAddress(), currentEntry(), act);
+  if (getOpen().pageRun === undefined) void openThen(currentAddress(), currentEntry(), act);
   else void openThen(currentLink(), null, act);
 }
 
 /** A recording has no link, so actions apply to the workbench's run. */
 function leaveRecording(): void {
-  if (useBorrower.getState().run?.recorded !== undefined) returnSession();
+  if (getOpen().pageRun?.recorded !== undefined) closePageRun();
 }
 
-async function openThen(address: string, historyState: unknown, act: () => void): Promise<void> {
-  history.pushState(historyState, '', address);
-  await openAddress(false);
-  if (currentPage().kind === 'workbench') act();
+async function openThen(address: string, entry: object | null, act: () => void): Promise<void> {
+  if ((await navigate(address, entry)).kind === 'workbench') act();
 }

@@ -53,9 +53,9 @@ describe('while a question waits', () => {
   it('the future is veiled as soon as its step is open, before any card is drawn', async () => {
     await deskWith(runText('raft duration=100ms'));
     const { useUi } = await import('../../../../src/app/document/session/ui.ts');
-    const { lessonAt } = await import('../../../../src/app/shell/routes/lesson-address.ts');
-    const opening = await lessonAt('#/lesson/two-phase-commit/all-or-nothing/6');
-    if ('openLesson' in opening) opening.openLesson?.();
+    const { lessonRoute } = await import('../../../../src/app/shell/routes/lesson-route.ts');
+    const open = await lessonRoute('#/lesson/two-phase-commit/all-or-nothing/6');
+    open();
     expect(useUi.getState().asking).toBe('choice');
   });
 });

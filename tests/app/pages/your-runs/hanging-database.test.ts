@@ -10,7 +10,7 @@ afterEach(() => {
 
 it.each(['open', 'get'])('a database that never answers %s gives a message, and is asked again', async (call) => {
   const page = await openPage();
-  const { currentPage } = await import('../../../../src/app/document/open/page.ts');
+  const { currentPage } = await import('../../../../src/app/document/open/open.ts');
   const { keepRun } = await import('../../../../src/app/document/saving/runs-database.ts');
   const spy = call === 'open' ? vi.spyOn(indexedDB, 'open') : vi.spyOn(IDBObjectStore.prototype, 'get');
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });

@@ -40,7 +40,7 @@ it.each(['#/yours/abc', '#/lesson/yours/abc', '#/write/yours/abc'])(
   '%s says that the database cannot be read, not that the work is gone',
   async (address) => {
     const { visit } = await openPage();
-    const { currentPage } = await import('../../../../src/app/document/open/page.ts');
+    const { currentPage } = await import('../../../../src/app/document/open/open.ts');
     vi.spyOn(indexedDB, 'open').mockImplementation(() => {
       throw new DOMException('', 'UnknownError');
     });

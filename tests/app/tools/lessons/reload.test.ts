@@ -8,8 +8,7 @@ beforeEach(startBrowser);
 afterEach(closeBrowser);
 
 const lessons = () => import('../../../../src/app/tools/lessons/lessons.ts');
-const openLesson = async () =>
-  (await import('../../../../src/app/document/open/open-lesson.ts')).useLesson.getState().open;
+const openLesson = async () => (await import('../../../../src/app/document/open/open.ts')).getOpen().lesson;
 const faultsOf = ({ session }) => session.getState().simulation.scenario.faults.map(({ process }) => process);
 const crash = (process: string) => addFault({ kind: 'crash', process, at: 100_000 });
 

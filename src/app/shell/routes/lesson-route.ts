@@ -5,19 +5,29 @@
 
 import type { Problem } from '../../../core/base/result.ts';
 import { isStepId, placeOfStep, stepIds } from '../../../teach/lesson/step-ids.ts';
+import { brokenPage, WORKBENCH } from '../../document/open/page.ts';
+import { noteInput } from '../../document/session/input-notes.ts';
 import { findLesson, loadRunsOf, type Opening } from '../../tools/lessons/find-lesson.ts';
 import { openLesson } from '../../tools/lessons/lessons.ts';
 import { readAttempt } from '../../tools/lessons/saved-attempt.ts';
+import type { Route } from './route.ts';
 
-interface Redirect {
-  readonly problems: readonly [];
-  readonly instead: string;
+export async function lessonRoute(hash: string): Promise<Route> {
+  if (/^#\/lesson\/answers(?:\/|$)/.test(hash)) {
+    await (await import('../../tools/answers/collected.ts')).collect(hash);
+    return '#/grade';
+  }
+  const { problems, warnings = [], openLesson: open } = await lessonAt(hash);
+  return () => {
+    if (warnings.length > 0) noteInput({ warnings });
+    const error = problems.length > 0 ? problems : open();
+    return error === undefined ? WORKBENCH : brokenPage(hash, error);
+  };
 }
 
-export async function lessonAt(hash: string): Promise<Opening | Redirect> {
+async function lessonAt(hash: string): Promise<Opening> {
   if (!hash.startsWith('#/lesson/')) return (await import('../../tools/lesson-editor/open-draft.ts')).writingAt(hash);
   const [, , of = '', id = '', step = ''] = hash.split('/');
-  if (of === 'answers') return answersAt(hash);
   const warnings: Problem[] = [];
   const found = await findLesson(`${of}/${id}`, (warning) => warnings.push(warning));
   if (!found.ok) return { problems: [], openLesson: () => found.error };
@@ -30,10 +40,4 @@ export async function lessonAt(hash: string): Promise<Opening | Redirect> {
     return error;
   };
   return { problems, warnings, openLesson: open };
-}
-
-/** Adds a learner's answers to the class table, and redirects there. */
-async function answersAt(hash: string): Promise<Redirect> {
-  await (await import('../../tools/answers/collected.ts')).collect(hash);
-  return { problems: [], instead: '#/grade' };
 }

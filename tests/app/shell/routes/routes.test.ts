@@ -12,23 +12,21 @@ afterEach(closeBrowser);
 describe('a run that was edited', () => {
   it('keeps its record and its undo while a topic borrows the session, whose edits are not saved', async () => {
     const page = await load(newTab());
-    const { borrowSession } = await import('../../../../src/app/document/open/borrowed-session.ts');
+    const { openPageRun } = await import('../../../../src/app/document/open/open.ts');
     const { scenario, protocol } = page.session.getState().simulation;
     const topic = { scenario, protocol, figure: undefined, at: 0, shows: undefined };
     await page.edit('Mine');
     await page.visit('#/topic/raft');
-    borrowSession(topic);
+    openPageRun(topic);
     await page.edit('On the topic');
     page.backToWork();
     expect([page.title(), page.session.getState().past.length]).toEqual(['Mine', 1]);
     await page.edit('Mine, later');
     expect(await page.kept()).toEqual(['Mine, later']);
 
-    // A dropped file opens its run before the page changes.
     await page.visit('#/topic/raft');
-    borrowSession(topic);
-    page.session.open({ ...scenario, title: 'Dropped' }, protocol);
-    page.addressOpened();
+    openPageRun(topic);
+    page.openRun({ scenario: { ...scenario, title: 'Dropped' }, protocol });
     expect(page.title()).toBe('Dropped');
     await page.edit('Dropped, later');
     expect(await page.kept()).toEqual(['Dropped, later', 'Mine, later']);
@@ -253,7 +251,7 @@ describe('the workbench of a first visit', () => {
     tab.entries.pop();
     await page.openAddress(false);
     expect(page.title()).toBe(first);
-    expect(page.currentPage()).toMatchObject({ welcome: { path: 'start-up' } });
+    expect(page.currentPage()).toMatchObject({ gallery: { run: { path: 'start-up' } } });
   });
 
   it('keeps the playhead when Back leads there from the gallery', async () => {

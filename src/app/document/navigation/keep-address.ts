@@ -1,0 +1,56 @@
+import { kindOfLink } from '../../../core/scenario/link-kind.ts';
+import { isSameScenario } from '../../../core/sim/staging/written.ts';
+import { writeAddress } from '../open/current-run.ts';
+import { getOpen, subscribeToWorkbench, workbenchState } from '../open/open.ts';
+import { clearAddressChanges, storeAddressChanges } from '../open/replace-address.ts';
+import { noteEdits, stashUnsaved, unsaved } from '../saving/edited.ts';
+import { keepRuns } from '../saving/keep-runs.ts';
+import { session } from '../session/session.ts';
+import { useUi } from '../session/ui.ts';
+
+/** Debounce before an edit is written into the address. */
+const DEBOUNCE_MS = 300;
+
+/** Writes edits into the address, and saves them. The returned function stops that. */
+export function keepAddress(): () => void {
+  let timer: ReturnType<typeof setTimeout> | undefined;
+  const write = () => {
+    timer = undefined;
+    const { past, dragBase } = session.getState();
+    // A first visit and a gallery run keep their own address until something is edited.
+    const isSaved = (getOpen().savedId ?? history.state?.run) !== undefined;
+    const own = past.length === 0 && !isSaved && kindOfLink(location.hash).kind !== 'scenario';
+    if (!own && dragBase === undefined) writeAddress();
+  };
+  const writeSoon = () => {
+    clearTimeout(timer);
+    timer = setTimeout(write, DEBOUNCE_MS);
+  };
+  noteEdits(workbenchState());
+  const unsubscribe = subscribeToWorkbench((now, before) => {
+    const edited = !isSameScenario(now.simulation.scenario, before.simulation.scenario);
+    noteEdits(now);
+    if (edited && unsaved.size > 0) void keepRuns();
+    const isMoved = (['cursor', 'window', 'isTrueTime', 'selection'] as const).some((key) => now[key] !== before[key]);
+    if (edited || (isMoved && !now.playing)) writeSoon();
+  });
+  const stopWatching = useUi.subscribe((now, before) => {
+    if (now.shownPane !== before.shownPane || now.clocks !== before.clocks) writeSoon();
+  });
+  const onLeave = () => {
+    clearTimeout(timer);
+    const { hash } = location;
+    stashUnsaved(workbenchState());
+    if (timer !== undefined || unsaved.size > 0) write();
+    storeAddressChanges(hash);
+  };
+  addEventListener('pagehide', onLeave);
+  addEventListener('pageshow', clearAddressChanges);
+  return () => {
+    unsubscribe();
+    stopWatching();
+    clearTimeout(timer);
+    removeEventListener('pagehide', onLeave);
+    removeEventListener('pageshow', clearAddressChanges);
+  };
+}

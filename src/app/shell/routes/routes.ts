@@ -1,0 +1,99 @@
+/** The table of routes, and the steps of opening an address. */
+
+import * as strings from '#strings/shell.ts';
+import { kindOfLink } from '../../../core/scenario/link-kind.ts';
+import { repairPath } from '../../../core/scenario/repair-link.ts';
+import { loadFor } from '../../../protocols/load-for.ts';
+import { currentId } from '../../../protocols/registry.ts';
+import { manualPlace } from '../../base/addresses/manual-address.ts';
+import { EMBEDDED } from '../../base/browser/embed.ts';
+import { writeAddress } from '../../document/open/current-run.ts';
+import { closePageRun, leaveLesson, showPage } from '../../document/open/open.ts';
+import type { Page } from '../../document/open/page.ts';
+import { brokenPage, PLAIN_PAGES } from '../../document/open/page.ts';
+import { restoreAddress } from '../../document/open/replace-address.ts';
+import { keepOrigin, TOPICS_ADDRESS } from '../../document/open/trail.ts';
+import { noteInput } from '../../document/session/input-notes.ts';
+import { session } from '../../document/session/session.ts';
+import type { Route } from './route.ts';
+import { linkRoute, openFirstRun, openGalleryPath, savedRunRoute } from './run-routes.ts';
+
+type LoadRoute = (hash: string, parts: readonly string[]) => Route | Promise<Route>;
+
+/** The first pattern that matches an address decides. */
+const ROUTES: readonly (readonly [RegExp, LoadRoute])[] = [
+  [/^#\/workbench$/, () => openFirstRun],
+  [/^#\/gallery$/, () => TOPICS_ADDRESS],
+  ...PLAIN_PAGES.map((kind) => [new RegExp(`^#/${kind}(?:\\?|$)`), () => to({ kind })] as const),
+  [/^#\/topic\/([^/]+)(?:\/(.+))?$/, (_, [id = '', part]) => to({ kind: 'topic', id: currentId(id), part })],
+  [/^#\/failure\/(.*)/, (_, [id = '']) => to({ kind: 'failure', id })],
+  [/^#\/course\//, (hash) => to({ kind: 'course', hash })],
+  [/^#\/practice(?:\/|$)/, (hash) => to({ kind: 'practice', hash })],
+  [/^#\/compare\//, compareRoute],
+  [/^#\/puzzle\//, async (hash) => (await import('./puzzle-route.ts')).puzzleRoute(hash)],
+  [/^#\/(?:lesson\/|write)/, async (hash) => (await import('./lesson-route.ts')).lessonRoute(hash)],
+];
+
+/** Opens what the address names. `isStart`: the page has just been loaded. */
+export async function openAddress(isStart: boolean): Promise<void> {
+  if (isStart && !EMBEDDED) restoreAddress();
+  keepOrigin();
+  const hash = repairAddress();
+  const saved = EMBEDDED ? undefined : await savedRunRoute(hash);
+  const route = saved ?? (await loadRoute(hash, isStart));
+  if (location.hash !== hash) return; // the user has navigated on
+  if (typeof route === 'string') {
+    history.replaceState(history.state, '', route);
+    return openAddress(isStart);
+  }
+  closePageRun();
+  leaveLesson();
+  const page = route();
+  if (page.kind === 'broken') noteInput();
+  showPage(page);
+  if (saved !== undefined) writeAddress();
+}
+
+/** Repairs a damaged path in the address and returns the hash. A scenario link is repaired later, when it is decoded. */
+function repairAddress(): string {
+  const repaired = repairPath(location.hash);
+  const isDamaged = repaired !== location.hash;
+  if (isDamaged) history.replaceState(history.state, '', repaired);
+  noteInput(isDamaged ? { damage: 'repaired' } : {});
+  return location.hash;
+}
+
+async function loadRoute(hash: string, isStart: boolean): Promise<Route> {
+  try {
+    const [route, missing] = await Promise.all([routeOf(hash, isStart), loadFor(hash)]);
+    return missing.length === 0 || typeof route === 'string' ? route : to(brokenPage(hash, missing));
+  } catch (error) {
+    // The database of saved lessons fails with a DOMException, a missing script with a TypeError.
+    return to(brokenPage(hash, error instanceof DOMException ? strings.savedWorkCannotBeRead : strings.pageNotLoaded));
+  }
+}
+
+function routeOf(hash: string, isStart: boolean): Route | Promise<Route> {
+  const link = kindOfLink(hash);
+  if (link.kind === 'empty') return EMBEDDED ? openFirstRun : to({ kind: 'front' });
+  if (link.kind !== 'path') return linkRoute(hash, isStart);
+  for (const [pattern, load] of ROUTES) {
+    const parts = pattern.exec(hash)?.slice(1);
+    if (parts !== undefined) return load(hash, parts);
+  }
+  const place = manualPlace(hash);
+  return place === undefined ? () => openGalleryPath(link.path, hash) : to({ kind: 'manual', place });
+}
+
+function to(page: Page): Route {
+  return () => page;
+}
+
+async function compareRoute(hash: string): Promise<Route> {
+  const open = await (await import('../../tools/compare/compare.ts')).readCompared(hash);
+  return () => {
+    const problems = open();
+    session.play(false);
+    return problems.length > 0 ? brokenPage(hash, problems) : { kind: 'compare' };
+  };
+}
