@@ -44,7 +44,7 @@ test('axe finds nothing on the workbench, in its tabs and on a pop-over', async 
 
 test('axe finds nothing in the dialogs, nor in the menu of the system model, whatever the width', async ({ page }) => {
   await page.goto(RUN);
-  for (const open of ['Share', 'All keys', 'Speed, seed and model', 'Search scenarios and actions']) {
+  for (const open of ['Share', 'All keys', 'Speed and model', 'Search scenarios and actions']) {
     await (open === 'All keys' ? siteMenu(page, open) : page.getByRole('button', { name: open }).click());
     await expect(page.getByRole('dialog')).toBeVisible();
     await expectClean(page, '[role="dialog"]');

@@ -193,7 +193,8 @@ test('breaking a rule turns a claim red and points to the event', { tag: '@main'
     .getByRole('button', { name: /^Show / })
     .first()
     .click();
-  await page.getByRole('tab', { name: 'Scenario' }).click();
+  await page.getByRole('tab', { name: 'Rules' }).click();
+  await page.getByText('Break a rule', { exact: true }).click();
   await page.getByRole('switch', { name: 'forget-vote' }).click();
   await known(page);
   await expect(page.getByTestId('claims-summary')).toContainText('hold');

@@ -89,7 +89,7 @@ export async function showFigure(page: Page, label: string): Promise<void> {
 }
 
 export async function openSettings(page: Page): Promise<void> {
-  await page.getByRole('button', { name: /^Speed, seed and model/ }).click();
+  await page.getByRole('button', { name: /^Speed and model/ }).click();
 }
 
 export async function time(page: Page): Promise<number> {

@@ -1,6 +1,6 @@
 /** Every run that was edited is kept. These journeys edit a page that plays and never pause it. */
 import type { Page } from '@playwright/test';
-import { CLUSTER, expect, expectClean, known, linkOf, onStage, openSettings, showPane, test } from './lab.ts';
+import { CLUSTER, expect, expectClean, known, linkOf, onStage, showPane, test } from './lab.ts';
 
 /** A fault at the playhead, by the keyboard as everybody can. */
 async function crash(page: Page, process: string): Promise<void> {
@@ -97,9 +97,6 @@ test('a text is discarded; hundreds of faults all come onto the track, and their
 
 test('what is pressed while a long text is read is done to the run of that text', async ({ page }) => {
   await page.goto('./#/workbench');
-  // Loads the menu, so that it opens at once below.
-  await openSettings(page);
-  await page.getByRole('button', { name: 'Another seed' }).press('Escape');
   await page.getByRole('tab', { name: 'Scenario', exact: true }).click();
   const rows = Array.from({ length: 1500 }, (_, row) => `@${row}ms C1 write long`);
   await page.getByLabel('Scenario as text').evaluate(
@@ -110,8 +107,7 @@ test('what is pressed while a long text is read is done to the run of that text'
       const isDraft = () => [...document.querySelectorAll('button')].some((one) => one.textContent === 'Discard');
       while (!isDraft()) await new Promise(requestAnimationFrame);
       field.blur();
-      document.querySelector<HTMLElement>('button[aria-label^="Speed, seed and model"]')?.click();
-      setTimeout(() => document.querySelector<HTMLElement>('[aria-label="Another seed"]')?.click());
+      setTimeout(() => document.querySelector<HTMLElement>('[title^="Another random seed"]')?.click());
     },
     ['raft seed=7 duration=2s', ...rows].join('\n'),
   );

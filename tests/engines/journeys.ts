@@ -78,7 +78,7 @@ describe.each(chosen)('%s', (_, start) => {
     );
   };
   const play = () => hand.press('button', /^Play$/);
-  const openSettings = () => hand.press('button', /^Speed, seed and model/);
+  const anotherSeed = '[title^="Another random seed"]';
   const plays = async () => {
     const before = await hand.time();
     await expect.poll(() => hand.time(), { timeout: TIMEOUT_MS }).not.toBe(before);
@@ -162,9 +162,8 @@ describe.each(chosen)('%s', (_, start) => {
     await hand.write('yz');
     await hand.press('button', /^Apply$/);
     await hand.until('the edit', `location.hash.includes('write_xyz')`);
-    await openSettings();
-    await hand.find('[aria-label="Another seed"]');
-    await engine.evaluate(`void (document.querySelector('[aria-label="Another seed"]').click(), location.reload())`);
+    await hand.find(anotherSeed);
+    await engine.evaluate(`void (document.querySelector('${anotherSeed}').click(), location.reload())`);
     await hand.until('the page to come again', 'window.refused === undefined');
     expect((await share()).link).toMatch(/#v1\/%23check=\w+;raft(?!_seed=7;).*write_xyz/);
   });
@@ -274,8 +273,8 @@ describe.each(chosen)('%s', (_, start) => {
     await hand.key('Escape');
     await hand.gone('[role="dialog"]');
     await hand.key('v');
-    await openSettings();
-    await hand.press('[aria-label="Another seed"]');
+    await hand.press('[role="tab"]', /^Scenario$/);
+    await hand.press(anotherSeed);
     expect(await hand.text('[data-testid="first-difference"]')).toMatch(/^Then: /);
   });
 

@@ -36,6 +36,8 @@ export interface Picture {
   /** Frames of groups, walls, a hash ring. */
   readonly ground: readonly Shape[];
   readonly links: readonly LinkMark[];
+  /** Whether this form draws healthy links too. */
+  readonly showsLinks?: boolean;
   readonly pointers: readonly Shape[];
   /** The processes, in any shape. */
   readonly cards: readonly CardMark[];

@@ -22,3 +22,4 @@ export const clientOrServer = 'Client or server';
 export const process = 'Process';
 
 export const howToPress = 'Press any process, link or message.';
+export const howToPressWithoutLinks = 'Press any process or message.';

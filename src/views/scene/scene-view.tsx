@@ -150,6 +150,7 @@ function Drawing(props: DrawingProps) {
       role="group"
       aria-label={strings.sceneOf(picture.cards.length)}
       data-pointing={hover !== undefined && stroke === undefined ? '' : undefined}
+      data-shows-links={picture.showsLinks && picture.links.some(({ isSeen }) => isSeen)}
       data-can-slice={picture.cards.length > 1 && !picture.timeAxes?.length}
       onKeyDown={onKeyDown}
       onKeyUp={onKeyUp}

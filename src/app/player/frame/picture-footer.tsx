@@ -28,7 +28,9 @@ export function PictureFooter({ canCompare = false }: { readonly canCompare?: bo
           <CompareHint />
         ) : (
           <>
-            {strings.howToPress} {mayPartition && <span className={styles.sliceHint}>{strings.howToPartition}</span>}
+            <span className={styles.withLinks}>{strings.howToPress}</span>
+            <span className={styles.withoutLinks}>{strings.howToPressWithoutLinks}</span>{' '}
+            {mayPartition && <span className={styles.sliceHint}>{strings.howToPartition}</span>}
           </>
         )}
       </p>

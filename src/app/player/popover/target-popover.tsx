@@ -23,6 +23,8 @@ import styles from './target-popover.module.css';
 const MARGIN = 8;
 /** With less room above Play, as in a small frame, a popover needs the whole window, px. */
 const LEAST_ROOM = 400;
+/** The room that a large popover needs, with its margins, px. */
+const ROOM = { width: 396, height: 540 };
 
 /** `forServer`: more controls for a pressed server. */
 export function TargetPopover({ forServer }: { readonly forServer: ReactNode }) {
@@ -43,6 +45,7 @@ export function TargetPopover({ forServer }: { readonly forServer: ReactNode }) 
       <Popover.Portal>
         <Popover.Content
           className={styles.popover}
+          {...placeOf(popover.anchor)}
           sideOffset={8}
           collisionPadding={{ top: MARGIN, left: MARGIN, right: MARGIN, bottom: MARGIN + roomForPlay(popover.anchor) }}
           aria-label={nameOf(popover.target)}
@@ -59,6 +62,15 @@ export function TargetPopover({ forServer }: { readonly forServer: ReactNode }) 
       </Popover.Portal>
     </Popover.Root>
   );
+}
+
+/** In the middle of a low window there is too little room above and below. Beside its target it has the whole height. */
+function placeOf(anchor: Anchor): Pick<Popover.PopoverContentProps, 'side' | 'align'> {
+  const { x, y, width, height } = anchor;
+  if (y >= ROOM.height) return { side: 'top' };
+  if (innerHeight - roomForPlay(anchor) - y - height >= ROOM.height) return { side: 'bottom' };
+  if (innerWidth - x - width >= ROOM.width) return { side: 'right', align: 'start' };
+  return x >= ROOM.width ? { side: 'left', align: 'start' } : { side: 'bottom' };
 }
 
 /** The height at the bottom of the window that stays free, so that a paused run can be played. */

@@ -28,7 +28,9 @@ export function useTabs(): { readonly tabs: readonly Choice<string>[]; readonly 
   const protocol = useSession((state) => state.simulation.protocol.id);
   const lineage = useSession((state) => state.lineage);
   const code = useSession((state) => state.simulation.scenario.code);
-  const hasRules = useSession((state) => state.simulation.protocol.listing !== undefined);
+  const hasRules = useSession(
+    ({ simulation: { protocol } }) => protocol.listing !== undefined || protocol.flaws.length > 0,
+  );
   const hasHold = useHasHold();
   // An exercise opens on its task, even if the learner has deleted the task from the code.
   const hasTask = code && (taskOf({ protocol, code }) || answersExercise(workOf(lineage).id));

@@ -15,13 +15,13 @@ import { showSolution, solutionOf, taskDone } from '../lessons/lessons.ts';
 import { solutionChanges } from '../lessons/solution-changes.ts';
 import { whatIfChoice } from '../lessons/spotlight.ts';
 import { ModelMenu } from '../scenario/model-menu.tsx';
-import { Seed } from '../scenario/run-settings.tsx';
+import { Seed } from '../scenario/seed.tsx';
 import { allows } from './figures-of-step.ts';
 import styles from './story-task.module.css';
 
 const OptionsEditor = lazy(async () => (await import('../scenario/options-editor.tsx')).OptionsEditor);
 const NetworkEditor = lazy(async () => (await import('../scenario/network-editor.tsx')).NetworkEditor);
-const BreakARule = lazy(async () => (await import('../scenario/scenario-panel.tsx')).BreakARule);
+const FlawSwitches = lazy(async () => (await import('../rules/flaw-switches.tsx')).FlawSwitches);
 const Processes = lazy(async () => (await import('../scenario/scenario-panel.tsx')).Processes);
 const ScenarioText = lazy(async () => (await import('../scenario/scenario-panel.tsx')).ScenarioText);
 
@@ -106,7 +106,7 @@ export function TaskControls({ task }: { readonly task: Task }) {
     <div className={styles.controls}>
       {allows(task, 'faults') && <p className={styles.how}>{strings.howToAddFaults}</p>}
       {options.length > 0 && fold('options', strings.options, <OptionsEditor />)}
-      {flaws.length > 0 && !showsListing && fold('rules', strings.rules, <BreakARule />)}
+      {flaws.length > 0 && !showsListing && fold('rules', strings.rules, <FlawSwitches />)}
       {fold(
         'network',
         strings.network,

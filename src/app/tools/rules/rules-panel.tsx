@@ -1,7 +1,8 @@
-/** The Rules tab: the algorithm by "When …", with the rule open that decided at the playhead. */
+/** The Rules tab: the flaws, and the algorithm by "When …", with the rule open that decided at the playhead. */
 
 import { useEffect, useMemo, useRef, useState } from 'react';
 import * as strings from '#strings/rules.ts';
+import { breakARule } from '#strings/scenario.ts';
 import { rulesOf } from '../../../core/rules/listing.ts';
 import { NEVER } from '../../../core/sim/changes/first-departures.ts';
 import { changesIn } from '../../../core/sim/changes/rule-changes.ts';
@@ -16,6 +17,7 @@ import { useUi } from '../../document/session/ui.ts';
 import { useMoment } from '../../player/picture/use-moment.ts';
 import { BreakingRun } from './breaking-run.tsx';
 import { draftKey, useDrafts } from './drafts.ts';
+import { FlawSwitches } from './flaw-switches.tsx';
 import { RuleRow } from './rule-row.tsx';
 import styles from './rules.module.css';
 
@@ -24,7 +26,7 @@ export function RulesPanel() {
   const { decisions, current, isClosed } = useDecisions();
   const changes = changesIn(scenario, protocol);
   const lang = langOf(`protocol:${protocol.id}`);
-  // The run that the search offers would take the place of the lesson's.
+  // The runs that the search and the flaws offer would take the place of the lesson's.
   const isStory = useOpen(({ lesson: open }) => open !== undefined && open.place !== 'lab');
   const drafts = useDrafts();
   const panel = useRef<HTMLDivElement>(null);
@@ -33,7 +35,17 @@ export function RulesPanel() {
   return (
     // The listing follows the playhead, so the run stops for somebody who reaches into it.
     <div className={styles.panel} ref={panel} onPointerDown={() => session.play(false)}>
-      {scenario.rules === undefined ? <p className={controls.hint}>{strings.intro}</p> : !isStory && <BreakingRun />}
+      {scenario.rules === undefined
+        ? protocol.listing && <p className={controls.hint}>{strings.intro}</p>
+        : !isStory && <BreakingRun />}
+      {protocol.flaws.length > 0 && !isStory && (
+        <details className={styles.section} open={protocol.listing === undefined}>
+          <summary>
+            <strong>{breakARule}</strong>
+          </summary>
+          <FlawSwitches />
+        </details>
+      )}
       {protocol.listing?.map((section) => (
         <details
           key={section.heading}
@@ -66,7 +78,8 @@ export function RulesPanel() {
 function reveal(panel: HTMLElement | null, rule: string | undefined): void {
   const box = panel?.parentElement;
   const row = panel?.querySelector(`[data-rule="${rule}"]`)?.getBoundingClientRect();
-  if (!box || !row) return;
+  // A switch that was just pressed must stay under the pointer.
+  if (!box || !row || box.querySelector('[data-flaws]:is(:hover, :focus-within)')) return;
   const { top, bottom } = box.getBoundingClientRect();
   const covered = panel?.querySelector('section')?.offsetHeight ?? 0;
   box.scrollTop += Math.min(row.top - top - covered, Math.max(0, row.bottom - bottom));

@@ -1,4 +1,5 @@
 /** Edits the network's defaults: delay, loss, duplication and FIFO order. */
+import type { ReactNode } from 'react';
 import * as strings from '#strings/scenario.ts';
 import { setNetwork } from '../../../store/setting-edits.ts';
 import controls from '../../../views/ui/controls.module.css';
@@ -10,7 +11,7 @@ const MS = 1000;
 /** A probability has six decimal places, so a percentage has four. */
 const DECIMALS = 4;
 
-export function NetworkEditor() {
+export function NetworkEditor({ children }: { readonly children?: ReactNode }) {
   const { delay, loss, duplicate, fifo } = useSession((state) => state.simulation.scenario.network);
   const [low, high] = delay;
   const setDelay = (from: number, to: number) =>
@@ -23,6 +24,7 @@ export function NetworkEditor() {
     <section>
       <h3 className={styles.heading}>{strings.network}</h3>
       <div className={styles.options}>
+        {children}
         <span className={controls.row}>
           <NumberField
             label={strings.delay}

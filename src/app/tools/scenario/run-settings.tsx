@@ -1,23 +1,19 @@
-/** The menu of the strip: stepping by event, speed, seed and the system model. */
+/** The menu of the strip: stepping by event, speed, zoom and the system model. */
 
-import { ChevronFirst, ChevronLast, Dices, StepBack, StepForward, ZoomIn, ZoomOut } from 'lucide-react';
+import { ChevronFirst, ChevronLast, StepBack, StepForward, ZoomIn, ZoomOut } from 'lucide-react';
 import { Popover } from 'radix-ui';
 import * as strings from '#strings/workbench.ts';
-import { setSeed } from '../../../store/edits.ts';
 import { SPEEDS } from '../../../store/play-state.ts';
 import { isCatchingUp } from '../../../store/session.ts';
 import { stepEvent } from '../../../store/stepping.ts';
 import controls from '../../../views/ui/controls.module.css';
 import menu from '../../base/controls/menu.module.css';
 import type { MenuProps } from '../../base/controls/menu-button.tsx';
-import { NumberField } from '../../base/controls/number-field.tsx';
 import { SpeedSlider, speedText } from '../../base/controls/speed-slider.tsx';
 import { session, useCursor, useSession, useSimulation } from '../../document/session/session.ts';
 import { zoomBy } from '../../document/session/time-window.ts';
 import { ModelMenu } from './model-menu.tsx';
 import styles from './run-settings.module.css';
-
-const MAX_SEED = 2 ** 32 - 1;
 
 export function RunSettings({ opener, onClose }: MenuProps) {
   return (
@@ -38,10 +34,7 @@ export function RunSettings({ opener, onClose }: MenuProps) {
         >
           <Steps />
           <Speed />
-          <div className={styles.group}>
-            <Seed />
-            <Zoom />
-          </div>
+
           <ModelMenu />
         </Popover.Content>
       </Popover.Portal>
@@ -109,36 +102,7 @@ function Speed() {
       </button>
       <SpeedSlider speed={speed} text={text} onSpeed={session.setSpeed} />
       <span className={`${controls.value} ${styles.speedText}`}>{text}</span>
-    </div>
-  );
-}
-
-export function Seed() {
-  const seed = useSession((state) => state.simulation.scenario.seed);
-  const throwDice = () => {
-    const [number = 1] = crypto.getRandomValues(new Uint16Array(1));
-    session.edit(setSeed(number), strings.seedNamed(number));
-  };
-  return (
-    <div className={styles.group}>
-      <NumberField
-        label={strings.seed}
-        value={seed}
-        min={0}
-        max={MAX_SEED}
-        decimals={0}
-        width={72}
-        onSettle={(value) => session.edit(setSeed(value), strings.seedNamed(value))}
-      />
-      <button
-        type="button"
-        className={`${controls.button} ${controls.plain} ${controls.icon}`}
-        aria-label={strings.anotherSeed}
-        title={strings.anotherRandomSeed}
-        onClick={throwDice}
-      >
-        <Dices size={17} aria-hidden="true" />
-      </button>
+      <Zoom />
     </div>
   );
 }

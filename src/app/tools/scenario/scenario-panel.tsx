@@ -1,6 +1,5 @@
-/** The Scenario tab: edits the scenario's text, processes, network, options and flaws. */
+/** The Scenario tab: edits the scenario's text, seed, network, processes and options. */
 
-import { Switch } from 'radix-ui';
 import { type MouseEvent, type ReactNode, useEffect, useMemo } from 'react';
 import * as strings from '#strings/scenario.ts';
 import type { Problem } from '../../../core/base/result.ts';
@@ -8,20 +7,17 @@ import { namesOf } from '../../../core/scenario/cast.ts';
 import { MAX_DURATION } from '../../../core/scenario/limits.ts';
 import { printText } from '../../../core/scenario/print.ts';
 import { formatProblem } from '../../../core/scenario/problems.ts';
-import type { Flaw } from '../../../core/sim/protocol/syntax.ts';
 import { setCast } from '../../../store/cast-edits.ts';
-import { toggleFlaw } from '../../../store/option-edits.ts';
 import { setDuration } from '../../../store/setting-edits.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { ManualLink } from '../../base/controls/manual-link.tsx';
 import { NumberField } from '../../base/controls/number-field.tsx';
-import { useOpen } from '../../document/open/open.ts';
 import { session, useSession } from '../../document/session/session.ts';
-import { useFindings } from '../../document/session/use-findings.ts';
 import { StartButton } from '../goals/start-button.tsx';
 import { NetworkEditor } from './network-editor.tsx';
 import { OptionsEditor } from './options-editor.tsx';
 import styles from './scenario-panel.module.css';
+import { Seed } from './seed.tsx';
 import { TextField } from './text-field.tsx';
 import {
   applyTyped,
@@ -41,12 +37,13 @@ export function ScenarioPanel() {
   return (
     <div className={styles.panel}>
       <ScenarioText />
+      <NetworkEditor>
+        <Seed />
+      </NetworkEditor>
       <Processes>
         <StartButton />
       </Processes>
-      <NetworkEditor />
       <OptionsEditor />
-      <BreakARule />
     </div>
   );
 }
@@ -177,50 +174,6 @@ export function Processes({ children }: { readonly children?: ReactNode }) {
         />
         {children}
       </div>
-    </section>
-  );
-}
-
-export function BreakARule() {
-  const protocol = useSession((state) => state.simulation.protocol);
-  const flaws = useSession((state) => state.simulation.scenario.flaws);
-  const { verdicts, status } = useFindings();
-  // In a lesson's task, the run that exposes a flaw would be the solution.
-  const isTask = useOpen(({ lesson: open }) => open?.lesson.steps[open.step]?.task !== undefined);
-  const hasLink = ({ exposedBy }: Flaw) => exposedBy !== '' && !isTask;
-  const shows = ({ breaks }: Flaw) => verdicts.some(({ claim, holds }) => holds === false && breaks.includes(claim));
-  if (protocol.flaws.length === 0) return null;
-  return (
-    <section>
-      <h3 className={styles.heading}>{strings.breakARule}</h3>
-      <p className={controls.hint}>{strings.leaveOutOneRule}</p>
-      {protocol.flaws.map((flaw) => (
-        <div key={flaw.id} className={styles.flaw}>
-          <Switch.Root
-            id={`flaw-${flaw.id}`}
-            className={controls.switch}
-            checked={flaws.includes(flaw.id)}
-            onCheckedChange={() =>
-              session.edit(toggleFlaw(flaw.id), (flaws.includes(flaw.id) ? strings.flawOff : strings.flawOn)(flaw.id))
-            }
-          >
-            <Switch.Thumb className={controls.switchThumb} />
-          </Switch.Root>
-          <div>
-            <label htmlFor={`flaw-${flaw.id}`}>{flaw.id}</label>
-            <p className={controls.hint}>
-              {strings.drops(flaw.rule, flaw.source)}{' '}
-              {hasLink(flaw) && <a href={`#/${protocol.id}/${flaw.exposedBy}`}>{strings.openTheRunThatShows}</a>}
-            </p>
-            {flaws.includes(flaw.id) && status !== 'running' && !shows(flaw) && (
-              <p role="status" className={controls.error}>
-                {strings.withoutTheRuleNoClaim}
-                {hasLink(flaw) && strings.theRunAboveShowsWhy}
-              </p>
-            )}
-          </div>
-        </div>
-      ))}
     </section>
   );
 }

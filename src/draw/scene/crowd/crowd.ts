@@ -13,7 +13,7 @@ import { drawGroups } from '../marks/groups.ts';
 import { initialOccupied } from '../marks/labels.ts';
 import type { Ends } from '../marks/lanes.ts';
 import { drawLinks, drawPointers, underArrows } from '../marks/links.ts';
-import { isSlide, presenceOf, VEIL } from '../marks/presence.ts';
+import { isSlide, omitsHealthyLinks, presenceOf, VEIL } from '../marks/presence.ts';
 import { drawFlights } from '../marks/travelling.ts';
 import { drawWalls, upToWall, type WallBoard } from '../marks/walls.ts';
 import { emptyPicture, type Form, type Picture } from '../picture.ts';
@@ -75,7 +75,7 @@ function drawCrowd(
   layout: CrowdLayout,
   board: Board,
   forWalls: WallBoard,
-): Pick<Picture, 'ground' | 'links' | 'pointers' | 'cards' | 'labels' | 'focus' | 'flights'> {
+): Pick<Picture, 'ground' | 'links' | 'showsLinks' | 'pointers' | 'cards' | 'labels' | 'focus' | 'flights'> {
   const { run, world, content } = still;
   const idle = content.cards.filter((card) => presenceOf(card, still, board.room) !== 'full').map(({ id }) => id);
   const isOmitted = (id: string) => still.standsAlone && idle.includes(id);
@@ -103,11 +103,7 @@ function drawCrowd(
   const isBare = hidesLinks(board.room);
   const links = drawLinks(run, world, board, isSlide(still) ? occupied : { ...occupied, arrows: [] }, focus)
     .filter(isDrawn)
-    .map((link) =>
-      link.fault === ''
-        ? { ...link, shapes: isBare ? [] : link.shapes.map((shape) => ({ ...shape, opacity: 0.12 })) }
-        : link,
-    );
+    .map((link) => (isBare && link.fault === '' ? { ...link, shapes: [] } : link));
   const isPausedBetween = still.upcoming === undefined && still.moment?.at !== world.at;
   return {
     ground: [
@@ -115,8 +111,9 @@ function drawCrowd(
       ...groups.ground,
       ...walls.ground,
     ],
+    showsLinks: !isBare,
     links: underArrows(links, focus).map((link) =>
-      isSlide(still) && focus.length > 0 && link.fault === '' ? { ...link, shapes: [] } : link,
+      omitsHealthyLinks(still) && link.fault === '' ? { ...link, shapes: [] } : link,
     ),
     pointers: pointers.arrows,
     cards,

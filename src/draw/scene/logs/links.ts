@@ -6,7 +6,7 @@ import { line } from '../../shapes.ts';
 import { pointOn, trackThrough } from '../../track.ts';
 import { drawPill, pillSize } from '../marks/arrow.ts';
 import { isFree, type Occupied, placesBeside, placesOn } from '../marks/labels.ts';
-import { faultOf, type LinkMark, underArrows } from '../marks/links.ts';
+import { faultOf, HEALTHY_LINK, type LinkMark, underArrows } from '../marks/links.ts';
 import { isSlide, presenceOf } from '../marks/presence.ts';
 import { partitionedLinks } from '../partitions.ts';
 import { pairKey, type Room } from '../room.ts';
@@ -42,9 +42,7 @@ export function drawLinks(still: Still, layout: LogsLayout, room: Room, occupied
     if (fault === '') {
       const isSeen = isShort || (logs.includes(from) !== logs.includes(to) && used.has(pairKey(from, to)));
       return [
-        isSeen && !isSlide(still)
-          ? { ...link, shapes: [line(points, { stroke: 'muted', strokeWidth: 1, opacity: 0.14 })] }
-          : link,
+        isSeen && (still.isInteractive || !isSlide(still)) ? { ...link, shapes: [line(points, HEALTHY_LINK)] } : link,
       ];
     }
     const dotted = line(points, { stroke: 'fault', strokeWidth: 2, dash: '1 6', opacity: 0.8 });

@@ -20,7 +20,7 @@ import { drawKey } from './key.ts';
 import { initialOccupied } from './labels.ts';
 import { alongRoutes, boardFor, type Ends } from './lanes.ts';
 import { drawLinks, drawPointers, underArrows } from './links.ts';
-import { isSlide, presenceOf, showsTimer } from './presence.ts';
+import { omitsHealthyLinks, presenceOf, showsTimer } from './presence.ts';
 import { drawFlights } from './travelling.ts';
 import { drawWalls } from './walls.ts';
 
@@ -67,12 +67,12 @@ export function drawScene(still: Still, arrangement: Arrangement): Picture {
   const isPausedBetween = still.upcoming === undefined && still.moment?.at !== world.at;
   const tags = walls.drawTags();
   const flights = drawFlights(otherMessages(still), wayOf, occupied, isPausedBetween);
-  // Beside the arrows of a sentence, healthy links are clutter. They can still be pressed.
-  const hidesLinks = isSlide(still) && focus.length > 0;
+  const hidesLinks = omitsHealthyLinks(still);
   return {
     frame,
     scale,
     ground: [...groups.ground, ...ring.ground, ...walls.ground, ...drawDashKey(still, focus, occupied)],
+    showsLinks: true,
     links: underArrows(links, arrows).map((link) => (hidesLinks && link.fault === '' ? { ...link, shapes: [] } : link)),
     pointers: pointers.arrows,
     cards: shown,

@@ -46,6 +46,7 @@ const CROSS = { arm: 6, width: 14, height: 14, share: 0.7 };
 const MAX_LABELS = 2;
 /** The farthest that a label stands from its cross. */
 const NEAR_CROSS = 24;
+export const HEALTHY_LINK = { stroke: 'muted', strokeWidth: 1, opacity: 0.3 } as const;
 const DOTTED = { strokeWidth: 2, dash: '1 6', opacity: 0.8 };
 
 export function drawLinks(
@@ -144,7 +145,7 @@ function plainLink(
   const isIdle = [a, b].some((id) => room.cards.get(id)?.isRelevant === false);
   return isIdle || waypoints.length > 2 || arrows.some((arrow) => linesCross(points, arrow))
     ? []
-    : [line(points, { stroke: 'muted', strokeWidth: 1, opacity: routes.size > 40 ? 0.1 : 0.18 })];
+    : [line(points, routes.size > 40 ? { ...HEALTHY_LINK, opacity: 0.15 } : HEALTHY_LINK)];
 }
 
 export function faultOf(states: readonly LinkState[], { loss, delay }: Run['scenario']['network']): string {

@@ -24,6 +24,11 @@ export function showsTimer(id: ProcessId, still: Still): boolean {
   return !isSlide(still) || still.focus.some(({ to, fate }) => to === id && fate === 'missing');
 }
 
+/** Beside the arrows of a sentence, healthy links are clutter, unless they can be pressed. */
+export function omitsHealthyLinks(still: Still): boolean {
+  return !still.isInteractive && isSlide(still) && still.focus.length > 0;
+}
+
 /** The run rests on a moment, and nobody is choosing its next move. */
 export function isSlide(still: Still): boolean {
   return isAtRest(still) && !still.world.isHeld;

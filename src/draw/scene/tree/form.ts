@@ -13,8 +13,8 @@ import { drawDashKey } from '../marks/dash-key.ts';
 import { drawFocus } from '../marks/focus.ts';
 import { initialOccupied } from '../marks/labels.ts';
 import { alongRoutes, type Ends } from '../marks/lanes.ts';
-import { drawLinks, underArrows } from '../marks/links.ts';
-import { isSlide } from '../marks/presence.ts';
+import { drawLinks, HEALTHY_LINK, underArrows } from '../marks/links.ts';
+import { omitsHealthyLinks } from '../marks/presence.ts';
 import { drawFlights } from '../marks/travelling.ts';
 import { drawWalls } from '../marks/walls.ts';
 import { emptyPicture, type Form, type Picture } from '../picture.ts';
@@ -77,11 +77,11 @@ function drawPicture(still: Still, board: TreeBoard): Picture {
   const aboveLinks = { ...below, height: centreOf(boundsOf([...board.boxes.values()])).y - top };
   const walls = drawWalls(still, { ...board, cards: reserved }, { ...occupied, frame: aboveLinks });
   const focus = drawFocus(alongRoutes(still.focus.filter(isDrawn), board), occupied);
-  const hidesLinks = isSlide(still) && focus.length > 0;
+  const hidesLinks = omitsHealthyLinks(still);
   const links = drawLinks(run, world, board, occupied, focus)
     .filter(isDrawn)
     .map((link) => {
-      const faint = line(link.track.points, { stroke: 'muted', strokeWidth: 1, opacity: 0.25 });
+      const faint = line(link.track.points, HEALTHY_LINK);
       return link.fault === '' ? { ...link, shapes: hidesLinks ? [] : [faint] } : link;
     });
   const wayOf = ({ from, to }: Ends) => {
@@ -93,6 +93,7 @@ function drawPicture(still: Still, board: TreeBoard): Picture {
     ...emptyPicture(frame),
     scale,
     ground: walls.ground,
+    showsLinks: true,
     links: underArrows(links, focus),
     cards,
     labels: [
