@@ -56,6 +56,12 @@ test('a link asks for its protocol, player and workbench while the first load is
     await expect.poll(() => asked).toEqual(expect.arrayContaining(['lease', 'player', 'workbench', 'read-link']));
     await route.continue();
   });
+  await page.goto('./#v1/fencing');
+  await expect(page.locator('[data-main-stage] [data-key]').first()).toBeVisible();
+});
+
+test('a gallery run loads only its own form of scene, and no repairs of links', async ({ page }) => {
+  await page.route(/assets\/(?:form|read-link)-[\w-]{8}\.js/, (route) => route.abort());
   await page.goto('./#/fencing/figure-8-5');
   await expect(page.locator('[data-main-stage] [data-key]').first()).toBeVisible();
 });

@@ -4,6 +4,7 @@ import type { Pieces } from '../../core/base/pieces.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
 import type { Scene } from '../../core/sim/protocol/scene.ts';
 import { CROWD } from './crowd/crowd.ts';
+import { type FormName, formNameOf } from './form-name.ts';
 import { LOGS } from './logs/form.ts';
 import { CARDS } from './marks/cards.ts';
 import { PHASES } from './phases/form.ts';
@@ -15,13 +16,20 @@ import { ROUTING } from './routing/form.ts';
 import type { Still } from './still.ts';
 import { surveyWith } from './survey.ts';
 import { TREE } from './tree/form.ts';
-import { withReason } from './with-reason.ts';
+import { showingReasons } from './with-reason.ts';
 
-const FORMS: readonly Form[] = [PLOT, CROWD, PHASES, LOGS, ROUTING, TREE].map(showingReasons);
-const DEFAULT_FORM = showingReasons(CARDS);
+const FORMS: Readonly<Record<FormName, Form>> = {
+  plot: PLOT,
+  crowd: CROWD,
+  phases: PHASES,
+  logs: LOGS,
+  routing: ROUTING,
+  tree: TREE,
+  cards: CARDS,
+};
 
-export function formOf(scene: Scene): Form {
-  return FORMS.find((form) => form.draws(scene)) ?? DEFAULT_FORM;
+function formOf(scene: Scene): Form {
+  return FORMS[formNameOf(scene)];
 }
 
 export function survey(simulation: Simulation, figure?: string): Pieces<Room> {
@@ -33,15 +41,5 @@ export function withRoomFor(room: Room, still: Still): Room {
 }
 
 export function arrangeScene(room: Room, size: Size): (still: Still) => Picture {
-  return formOf(room.scene).arrange(room, size);
-}
-
-function showingReasons(form: Form): Form {
-  return {
-    ...form,
-    arrange(room, size) {
-      const draw = form.arrange(room, size);
-      return (still) => withReason(draw(still), still, size);
-    },
-  };
+  return showingReasons(formOf(room.scene)).arrange(room, size);
 }

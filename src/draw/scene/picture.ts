@@ -18,7 +18,6 @@ export type FormOf = (scene: Scene) => Form;
 
 /** One way to draw a scene. `forms.ts` lists them. */
 export interface Form {
-  draws(scene: Scene): boolean;
   /** Its arrangement depends on `room.focuses`. */
   readonly followsFocuses?: true;
   /** Sizes that this content needs. `largestIn(room)` gives each one's maximum over the run. */

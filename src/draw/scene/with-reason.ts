@@ -7,7 +7,7 @@ import { FONTS, textFloor } from '../text.ts';
 import { passesThrough } from '../track.ts';
 import { initialOccupied, type Occupied } from './marks/labels.ts';
 import { positionOf } from './marks/travelling.ts';
-import type { Picture } from './picture.ts';
+import type { Form, Picture } from './picture.ts';
 import type { Still } from './still.ts';
 
 /** Of hiding a piece of a faint line or of a frame, in ems of distance. */
@@ -84,4 +84,14 @@ function linesOf(shape: Shape): readonly (readonly Point[])[] {
   return shape.path
     .split(/(?=M)/)
     .map((part) => [...part.matchAll(/[ML]([-\d.]+) ([-\d.]+)/g)].map(([, x, y]) => ({ x: Number(x), y: Number(y) })));
+}
+
+export function showingReasons(form: Form): Form {
+  return {
+    ...form,
+    arrange(room, size) {
+      const draw = form.arrange(room, size);
+      return (still) => withReason(draw(still), still, size);
+    },
+  };
 }

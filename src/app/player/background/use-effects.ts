@@ -6,7 +6,6 @@ import { delay, derived, type Job, useDerived } from '../../../scheduling/derive
 import { logFailure, schedule } from '../../../scheduling/scheduler.ts';
 import { currentChapter } from '../../../store/chapter.ts';
 import type { AllEffects } from '../../../story/effects/all-effects.ts';
-import { allEffects } from '../../../story/effects/all-effects.ts';
 import { session, useIsHeld, useSession } from '../../document/session/session.ts';
 import { useUi } from '../../document/session/ui.ts';
 
@@ -20,7 +19,10 @@ const effectsOf = derived(
   async ({ signal }: Job<Effects | undefined>, run: Simulation, before: Scenario | undefined) => {
     // The work takes frames from a moving picture, so unless it answers an edit it starts at a rest.
     while (!before && session.getState().playing && !session.getState().isResting) await delay(REST_POLL_MS, signal);
-    const here = () => schedule(allEffects(run, before), { signal, priority: before ? 'high' : 'low' });
+    const here = () =>
+      import('../../../story/effects/all-effects.ts').then(({ allEffects }) =>
+        schedule(allEffects(run, before), { signal, priority: before ? 'high' : 'low' }),
+      );
     const found =
       isLarge(run) && (before !== undefined || run.scenario.faults.length > 0)
         ? import('./ask.ts').then(({ ask }) => ask(run, 'effects', before, { signal }), here)

@@ -18,6 +18,6 @@ export function fetchAhead(): void {
     protocol,
     EMBEDDED ? importFrame() : importWorkbench(),
     import('../../player/frame/player.tsx'),
-    import('../../../core/scenario/read-link.ts'),
+    version && import('../../../core/scenario/read-link.ts'),
   ]);
 }

@@ -6,8 +6,8 @@ import * as strings from '#strings/guide.ts';
 import { isSame } from '../../../core/base/is-same.ts';
 import { fail, type Result } from '../../../core/base/result.ts';
 import { editText } from '../../../core/scenario/edit-text.ts';
+import { parseExactText } from '../../../core/scenario/exact-text.ts';
 import { formatProblem } from '../../../core/scenario/problems.ts';
-import { parseText } from '../../../core/scenario/text.ts';
 import { isWrittenAlike } from '../../../core/sim/as-written.ts';
 import { asMeant } from '../../../core/sim/define/runs.ts';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
@@ -29,7 +29,7 @@ const WORDS = /^(.*?)(?:: |：)(.*)$/;
 
 /** The tries declared in a gallery run's header. */
 export function galleryTries(run: GalleryRun, catalog: Catalog): readonly Try[] {
-  const before = parseText(asMeant(run), catalog);
+  const before = parseExactText(asMeant(run), catalog);
   return run.tries.flatMap((one) => {
     const after = triedScenario(run, one, catalog);
     if (!before.ok || !after.ok || isSame(before.value, after.value)) return [];
@@ -41,7 +41,7 @@ export function galleryTries(run: GalleryRun, catalog: Catalog): readonly Try[] 
 export function triedScenario(run: GalleryRun, { edit }: GalleryTry, catalog: Catalog): Result<Scenario, string> {
   const edited = editText(run.text, edit);
   if (!edited.ok) return edited;
-  const parsed = parseText(asMeant(run, edited.value), catalog);
+  const parsed = parseExactText(asMeant(run, edited.value), catalog);
   return parsed.ok ? parsed : fail(parsed.error.map(formatProblem).join('; '));
 }
 

@@ -1,6 +1,6 @@
 /** Hooks that give the guide its data about the current run. */
 import { useMemo } from 'react';
-import { parseText } from '../../../core/scenario/text.ts';
+import { parseExactText } from '../../../core/scenario/exact-text.ts';
 import { isWrittenAlike } from '../../../core/sim/as-written.ts';
 import { asMeant } from '../../../core/sim/define/runs.ts';
 import type { GalleryRun } from '../../../core/sim/protocol/presentation.ts';
@@ -17,7 +17,7 @@ export function useGalleryRun(): GalleryRun | undefined {
 }
 
 export function useIsEdited(run: GalleryRun): boolean {
-  const original = useMemo(() => parseText(asMeant(run), loaded), [run]);
+  const original = useMemo(() => parseExactText(asMeant(run), loaded), [run]);
   const scenario = useScenario();
   return !original.ok || !isWrittenAlike(original.value, scenario);
 }

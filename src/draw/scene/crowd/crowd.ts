@@ -28,7 +28,6 @@ import { drawPlate, type Plate } from './plate.ts';
 import { seatBoxes } from './seats.ts';
 
 export const CROWD: Form = {
-  draws: ({ crowd }) => crowd !== undefined,
   measure({ scene: { crowd }, cards, named }): CrowdMeasures {
     const largest = (isClient: boolean) =>
       cards

@@ -26,7 +26,6 @@ import { routeAll, routeOf } from './routes.ts';
 import { drawSpan } from './span.ts';
 
 export const LOGS: Form = {
-  draws: ({ logs }) => logs !== undefined,
   measure: measureLogs,
   arrange(room, size) {
     const whole = layOutLogs(room, size);

@@ -25,7 +25,6 @@ import { drawFlights } from './travelling.ts';
 import { drawWalls } from './walls.ts';
 
 export const CARDS: Form = {
-  draws: () => true,
   followsFocuses: true,
   arrange(room, size) {
     const arrangement = arrange(room, size);

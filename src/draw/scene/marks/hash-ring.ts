@@ -1,12 +1,13 @@
 /** The circle of a hash ring: its arcs, a dot for each position of a process, and its points. */
 
 import { boundsOf, boxAt, centreOf, distance } from '../../../core/base/geometry.ts';
-import type { Circle, Layout } from '../../../core/sim/protocol/scene.ts';
+import type { Circle } from '../../../core/sim/protocol/scene.ts';
 import { withNames } from '../../../story/names.ts';
 import { type Hue, hueOf } from '../../colors.ts';
 import { circle as disc, line, path, rect, rounded, type Shape, text } from '../../shapes.ts';
 import { FONTS, fitted, textWidth, wrapped } from '../../text.ts';
 import type { CardContent, Content } from '../content.ts';
+import { isCircle } from '../form-name.ts';
 import { DOT_RADIUS } from '../layout/arrangement.ts';
 import { pointOnCircle, turnsOf } from '../layout/circle.ts';
 import { type Board, drawArrow, fromCardToCard } from './arrow.ts';
@@ -79,10 +80,6 @@ export function drawRule({ layout, named }: Content, { circle: ring }: Board, oc
       text(words, { x, y: small.y + RULE.radius + (index + 0.5) * RULE.line }, FONTS.label, 'muted', 'middle'),
     ),
   ];
-}
-
-export function isCircle(layout: Layout): layout is Circle {
-  return typeof layout !== 'string' && 'circle' in layout;
 }
 
 /** The clockwise distance between two angles, in turns, in (0, 1]. */

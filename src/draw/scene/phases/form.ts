@@ -26,7 +26,6 @@ import { type Story, storyOf } from './story.ts';
 type PhasesMeasures = { readonly namesWidth: number };
 
 export const PHASES: Form = {
-  draws: ({ phases }) => phases !== undefined,
   measure: (content): PhasesMeasures => ({ namesWidth: namesWidth(content) }),
   arrange(room, size) {
     const largest = largestIn<PhasesMeasures>(room);

@@ -17,7 +17,6 @@ import { extentsOf, type PlotMeasure, type PlotMeasures, rangeOf, ticksOf } from
 import { detailOf, drawTile, drawTileRow, MARGIN, widthInEms } from './tiles.ts';
 
 export const PLOT: Form = {
-  draws: ({ plots }) => plots !== undefined,
   measure,
   arrange: (room, size) => (still) => draw(still, largestIn<PlotMeasures>(room), size),
 };

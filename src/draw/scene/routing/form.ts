@@ -1,18 +1,19 @@
 /** A hash ring with routing tables instead of cards (docs/scenes.md). */
 import { type Box, between, boxAt, type Point } from '../../../core/base/geometry.ts';
-import type { RoutingTable, Scene } from '../../../core/sim/protocol/scene.ts';
+import type { RoutingTable } from '../../../core/sim/protocol/scene.ts';
 import { soft } from '../../colors.ts';
 import { circle, type Shape, text } from '../../shapes.ts';
 import { FONTS, textWidth } from '../../text.ts';
 import { trackOf } from '../../track.ts';
 import { type CardContent, FAULT_WORDS } from '../content.ts';
+import { isCircle, tablesOf } from '../form-name.ts';
 import { DOT_RADIUS } from '../layout/arrangement.ts';
 import { chord } from '../layout/circle.ts';
 import { drawArrow } from '../marks/arrow.ts';
 import { type CardMark, drawCard } from '../marks/card.ts';
 import { CARDS } from '../marks/cards.ts';
 import { drawFocus } from '../marks/focus.ts';
-import { drawHashRing, drawRule, isCircle } from '../marks/hash-ring.ts';
+import { drawHashRing, drawRule } from '../marks/hash-ring.ts';
 import { initialOccupied, isClear, type Occupied } from '../marks/labels.ts';
 import { alongRoutes, type Ends } from '../marks/lanes.ts';
 import { drawLinks, drawPointers, underArrows } from '../marks/links.ts';
@@ -24,7 +25,6 @@ import { layOutRouting, type RoutingBoard, type RoutingMeasures } from './layout
 import { drawTable, entryHue, tableSize } from './table.ts';
 
 export const ROUTING: Form = {
-  draws: (scene) => tablesOf(scene) !== undefined,
   measure(content): RoutingMeasures {
     const sizes = (tablesOf(content.scene) ?? []).map((table) => tableSize(table, content));
     return {
@@ -43,10 +43,6 @@ export const ROUTING: Form = {
     };
   },
 };
-
-function tablesOf({ layout = 'ring' }: Scene): readonly RoutingTable[] | undefined {
-  return isCircle(layout) ? layout.tables : undefined;
-}
 
 function drawRouting(still: Still, board: RoutingBoard): Picture {
   const { run, world, content, only } = still;

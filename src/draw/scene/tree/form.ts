@@ -29,7 +29,6 @@ const BLOCK_HEIGHT = { plain: 46, withText: 58 };
 const RADIUS = 10;
 
 export const TREE: Form = {
-  draws: ({ tree }) => tree !== undefined,
   measure({ scene: { tree = NO_TREE }, cards }): TreeMeasures {
     const lines = cards.map((card) => [...headLines(card), ...bodyLines(card, 0)]);
     return {
