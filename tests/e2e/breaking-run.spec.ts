@@ -32,7 +32,7 @@ test('a changed rule gets a run that breaks, and a harmless one a search that ca
   await box.getByRole('button', { name: 'Search longer' }).click();
   await expect(status).toContainText('Searching');
   await page.keyboard.press('Control+Shift+F');
-  await expect(page.getByLabel('Leave out a rule')).toHaveValue('');
+  await expect(page.getByRole('region', { name: 'Find a failure' })).toContainText('one-vote → votedFor = none');
 });
 
 test('the run that was found is saved beside the run of the user', async ({ page }) => {

@@ -5,21 +5,22 @@ import { expect, expectClean, open, test } from './lab.ts';
 async function ask(page: Page, lines: readonly string[]) {
   await open(page, lines, 0);
   await page.getByRole('button', { name: /^Search for a run|^Change the goal/ }).click();
-  const dialog = page.getByRole('dialog', { name: 'Can this happen?' });
-  const status = dialog.getByRole('region', { name: 'Answer' }).getByRole('status');
-  return { dialog, status, search: () => dialog.getByRole('button', { name: 'Search', exact: true }).click() };
+  const panel = page.getByRole('region', { name: 'Find a failure' });
+  const status = panel.getByRole('region', { name: 'Answer' }).getByRole('status');
+  return { panel, status, search: () => panel.getByRole('button', { name: 'Search', exact: true }).click() };
 }
 
 test('a link with a mistaken goal opens, and a no says that the time ran out', async ({ page }) => {
-  const { dialog, status, search } = await ask(page, ['raft processes=3 clients=0', 'goal "S1.term > commitIndex"']);
+  const { panel, status, search } = await ask(page, ['raft processes=3 clients=0', 'goal "S1.term > commitIndex"']);
   await search();
-  await expect(dialog.getByRole('alert')).toContainText('Write S1.commitIndex');
-  const goal = dialog.getByRole('textbox', { name: 'Goal', exact: true });
+  await expect(panel.getByRole('alert')).toContainText('Write S1.commitIndex');
+  const goal = panel.getByRole('textbox', { name: 'Goal', exact: true });
   await goal.fill('S1.votedFor = self');
   await expect(goal).toHaveAccessibleDescription(/"self" is not a known value/);
   await expectClean(page, 'body');
   await goal.fill('count(role = leader and term = 1) = 2');
-  await dialog.getByLabel('Time limit').fill('5');
+  await panel.getByText('Search settings').click();
+  await panel.getByLabel('Time limit').fill('5');
   await search();
   await expect(status.locator('strong')).toHaveText(/^Not reached with at most \d timeout.*The time ran out/);
   await expectClean(page, 'body');

@@ -1,4 +1,4 @@
-import { expect, expectClean, onStage, open, test, tool } from './lab.ts';
+import { expect, expectClean, onStage, open, test } from './lab.ts';
 
 /** Figure 7 of the Raft paper. */
 const LOGS = [
@@ -35,18 +35,22 @@ test('the initial state and a goal are set on cards, and by typing', async ({ pa
   await button(page, 'Undo').first().click();
   await expect(page).not.toHaveURL(/initial/);
 
-  await tool(page, 'Can this happen?');
-  const goal = field(dialog, 'Goal');
+  await page.keyboard.press('Control+Shift+F');
+  const panel = page.getByRole('region', { name: 'Find a failure' });
+  await panel.getByRole('radio', { name: 'Can this happen?' }).click();
+  await panel.getByText('Set the goal on cards').click();
+  const card = panel.getByRole('group', { name: 'S3', exact: true });
+  const goal = field(panel, 'Goal');
   await goal.click();
   await page.keyboard.type('ste\ncomm\n');
-  await expect(dialog.getByRole('option', { name: /^index \d/ })).toBeVisible();
+  await expect(panel.getByRole('option', { name: /^index \d/ })).toBeVisible();
   await page.keyboard.type('and s1.r\n= lea\n');
-  await expect(dialog.getByRole('combobox', { name: 'role of S1' })).toHaveValue('leader');
-  await field(dialog, 'term of S2').pressSequentially('> 1');
-  for (const name of ['Add an entry', 'Add an entry', 'Raise the entry']) await button(third, name).click();
-  await button(dialog, 'Clear S1').click();
+  await expect(panel.getByRole('combobox', { name: 'role of S1' })).toHaveValue('leader');
+  await field(panel, 'term of S2').pressSequentially('> 1');
+  for (const name of ['Add an entry', 'Add an entry', 'Raise the entry']) await button(card, name).click();
+  await button(panel, 'Clear S1').click();
   await expect(goal).toHaveValue('step commit and S2.term > 1 and S3.log = [1,2]');
-  await dialog.getByText('Examples of goals').click();
+  await panel.getByText('Examples of goals').click();
   await expectClean(page);
   await goal.fill('S1.role = boss');
   await expect(goal).toHaveAccessibleDescription(/"boss" is not a role/);

@@ -26,14 +26,19 @@ test('a crash has happened when its button is let go, and one undo brings the le
   expect(await notice.count()).toBe(0);
 });
 
-test('a search for a failure finds one at its first press, and opens it under its own words', { tag: '@main' }, async ({
+test('a search for a failure finds one without a rule, and opens it under its own words', { tag: '@main' }, async ({
   page,
 }) => {
   await page.goto('./#/workbench');
   await tool(page, 'Find a failure');
-  const dialog = page.getByRole('dialog', { name: 'Find a failure' });
-  await dialog.getByRole('button', { name: 'Search' }).click();
-  await dialog.getByRole('button', { name: 'Open it' }).click();
+  const panel = page.getByRole('region', { name: 'Find a failure' });
+  await expect(panel.getByRole('button', { name: 'Search' })).toBeFocused();
+  await panel.getByRole('button', { name: 'Change a rule' }).click();
+  await page.getByText('Break a rule', { exact: true }).click();
+  await page.getByRole('switch', { name: 'commit-without-majority' }).click();
+  await page.getByRole('tab', { name: 'Claims' }).click();
+  await panel.getByRole('button', { name: 'Search' }).click();
+  await panel.getByRole('button', { name: 'Open it' }).click();
   await expect(page.getByRole('button', { name: 'Crash the leader' })).toHaveCount(0);
   await expect(page.getByLabel('Title of the scenario')).toHaveValue(/commits entry/);
   await expect(page.getByTestId('claims-summary')).toContainText('broken');

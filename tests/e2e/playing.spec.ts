@@ -11,11 +11,6 @@ const PARTS: readonly (readonly [
   ['the search', (page) => page.keyboard.press('Control+k'), (page) => page.getByRole('option', { name: /^Present/ })],
   ['the keys', (page) => page.keyboard.press('?'), (page) => page.getByRole('dialog', { name: 'Keys' })],
   [
-    'the search for a failure',
-    (page) => button(page, /^Find a failure$/),
-    (page) => page.getByRole('dialog', { name: 'Find a failure' }),
-  ],
-  [
     'the exports',
     async (page) => {
       await button(page, 'Share');
@@ -49,6 +44,8 @@ test('everything opens, and every tab, while the run plays on a slow laptop', as
   await openPlaying(page);
   // Slow enough to last through the journey.
   for (let press = 0; press < 4; press += 1) await page.keyboard.press('-');
+  await page.keyboard.press('Control+Shift+f');
+  await expect(page.getByRole('region', { name: 'Find a failure' })).toBeVisible(PATIENT);
   for (const [name, press, shown] of PARTS)
     await test.step(name, async () => {
       await expect(page.getByRole('button', { name: 'Pause', exact: true })).toBeVisible();

@@ -20,7 +20,7 @@ test('a search leads to the step that answers it, and to actions from a page wit
   await page.keyboard.press('Control+k');
   await page.getByRole('dialog').getByRole('combobox').fill('model checking');
   await page.keyboard.press('Enter');
-  await expect(page.getByRole('dialog', { name: 'Find a failure' })).toBeVisible();
+  await expect(page.getByRole('region', { name: 'Find a failure' })).toBeVisible();
 });
 
 test('a search leads to a rule on its topic page, whose deck ends with the rules', async ({ page }) => {

@@ -46,13 +46,14 @@ test('the dialogs, workers, exports and pictures are refused nothing; text canno
   for (const [keys, name] of [
     ['Control+k', undefined],
     ['?', 'Keys'],
-    ['Control+Shift+f', 'Find a failure'],
   ] as const) {
     await page.keyboard.press(keys);
     await expect(name === undefined ? page.getByRole('dialog') : page.getByRole('dialog', { name })).toBeVisible();
     await page.keyboard.press('Escape');
     await expect(page.getByRole('dialog')).toHaveCount(0);
   }
+  await page.keyboard.press('Control+Shift+f');
+  await expect(page.getByRole('region', { name: 'Find a failure' })).toBeVisible();
   await page.getByRole('button', { name: 'Share' }).click();
   await page.getByRole('tab', { name: 'More' }).click();
   for (const name of ['Figure as SVG', 'Figure as PNG', 'Timeline in view as PNG']) {

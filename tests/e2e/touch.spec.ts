@@ -140,7 +140,7 @@ async function present(page: Page): Promise<void> {
 
 async function explore(page: Page): Promise<void> {
   await page.keyboard.press('Control+Shift+f');
-  await expect(page.getByRole('dialog', { name: 'Find a failure' })).toBeVisible();
+  await expect(page.getByRole('region', { name: 'Find a failure' })).toBeVisible();
 }
 
 async function lesson(page: Page): Promise<void> {

@@ -25,7 +25,6 @@ import { Notices } from './notices.tsx';
 import { showComparisons } from './show-comparison.ts';
 
 const ShareDialog = lazy(async () => (await import('../tools/share/share-dialog.tsx')).ShareDialog);
-const ExploreDialog = lazy(async () => (await import('../tools/ask/explore-dialog.tsx')).ExploreDialog);
 const StartDialog = lazy(async () => (await import('../tools/goals/start-dialog.tsx')).StartDialog);
 const KeysDialog = lazy(async () => (await import('../tools/commands/keys-dialog.tsx')).KeysDialog);
 const Palette = lazy(async () => (await import('../tools/site-search/palette.tsx')).Palette);
@@ -112,7 +111,6 @@ function Dialogs() {
       {dialog === 'share' && <ShareDialog />}
       {dialog === 'keys' && <KeysDialog />}
       {dialog === 'palette' && <Palette />}
-      {(dialog === 'explore' || dialog === 'goal') && <ExploreDialog />}
       {dialog === 'start' && <StartDialog />}
       {dialog === 'import' && <ImportDialog />}
     </FailureBoundary>

@@ -1,14 +1,9 @@
 /** The search for a failure or a goal. */
 import { list, number } from '../language.ts';
 
-export const findAFailure = 'Find a failure';
-export const close = 'Close';
 export const whatToLook = 'What to look for';
 export const faultsAtMost = 'Faults at most';
 export const search = 'Search';
-export const leaveOutARule = 'Leave out a rule';
-export const noneButThoseOfThis = 'no other rule than this run does';
-export const noneACorrectAlgorithm = 'none: a correct algorithm';
 export const aClaimThatBreaks = 'A claim that breaks';
 export const lookFor = 'Look for';
 export const delaysOfTheNetwork = 'delays of the network';
@@ -16,7 +11,6 @@ export const timeUsed = 'Time used';
 export const whatWasFound = 'What was found';
 export const openIt = 'Open it';
 export const whatYouHaveOpenNow = 'Use Back to return to your run.';
-export const answerIsStale = 'The answer below is for the earlier question. Press Search to answer this one.';
 export const itsGoalWas = 'The earlier goal:';
 export const howItComesAbout = 'How it happens';
 export const stoppedAfterRuns = (done: number) => `Stopped after ${done} runs.`;
@@ -59,12 +53,6 @@ export const mapWithRun =
   'The states of this run and beside it. Each column is one more step from the start. Press a state to open it.';
 export const andIsReached = (said: string) => `${said}. The goal is reached`;
 
-export const looksForAFailure =
-  'Looks for a short run that breaks a claim. It tries random runs with faults, and every order of events within a growing budget.';
-export const looksForTheGoal =
-  'State a goal: a state or an event that you want to see. The lab looks for a short run that reaches it.';
-export const aFailure = 'A failure';
-export const aGoal = 'A goal';
 export const anySafetyClaim = 'Any safety claim that breaks';
 export const questionsToTry = (count: number) => `Questions to try (${count})`;
 export const stateAGoalFirst = 'State a valid goal first.';
@@ -72,7 +60,6 @@ export const forLabel = 'Time limit';
 export const operationsTaken = 'The search uses this many operations of the scenario.';
 export const operationsAdded = 'The search uses this many operations: first those of the scenario, then writes of x.';
 export const randomRunsUseAll = 'Only random runs use all operations of the scenario.';
-export const moreOptions = 'More options';
 export const exactBudget = 'Only try every order, with an exact budget';
 export const faultsThatMayBeAdded = 'Faults that the search may add';
 export const optionsOfTheProtocol = 'Options of the protocol';
@@ -80,7 +67,6 @@ export const faults = 'Faults';
 export const anyFaults = 'any';
 export const onlyCrashes = 'only crashes';
 export const noFaults = 'none';
-export const chosenFaults = 'as in More options';
 export const timeoutsNeedNoFailure = 'A timeout may fire although nobody has failed.';
 export const timersKeepTheirLengths = 'No timer fires early. Messages may arrive in any order.';
 export const stop = 'Stop';
@@ -171,3 +157,10 @@ export const requestWasRetried = (client: string, field: string, values: readonl
   `${client} sends its request again, and the events of the goal differ in ${field}: ${list(values)}.`;
 export const startsAnewByRetry = (field: string, note: string, client: string) =>
   `On the way, ${field} starts anew: it is the value ${note}, and ${client} sends its request again.`;
+export const canAClaimBreak = 'Can a claim break?';
+export const noRuleIsChanged = 'No rule is changed.';
+export const changeARule = 'Change a rule';
+export const searchSettings = 'Search settings';
+export const howItWasSearched = 'How it was searched';
+export const chosenFaults = 'as chosen below';
+export const answerIsStale = 'This answer is for the earlier question. Press Search again.';

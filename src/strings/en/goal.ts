@@ -29,3 +29,4 @@ export const whatIsStored = 'What each process has in stable storage when the ru
 export const startHint = 'What you do not set has the value shown in grey. Enter goes to the next process.';
 export const notApplied = 'Not applied:';
 export const initialStateChanged = 'Initial state changed';
+export const goalOnCards = 'Set the goal on cards';

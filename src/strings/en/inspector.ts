@@ -9,7 +9,6 @@ export const claims = 'Claims';
 export const events = 'Events';
 export const scenario = 'Scenario';
 export const inspector = 'Inspector';
-export const findAFailure = 'Find a failure…';
 export const loading = 'Loading…';
 export const soFar = 'so far';
 export const inTheWholeRun = 'in the whole run';
@@ -27,3 +26,4 @@ export const optionOn = 'on';
 export const optionOff = 'off';
 
 export const rules = 'Rules';
+export const findAFailure = 'Find a failure';

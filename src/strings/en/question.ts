@@ -1,4 +1,4 @@
-/** The ways to "Can this happen?". The dialog's own texts are in `explore.ts`. */
+/** The ways to "Can this happen?". The panel's own texts are in `explore.ts`. */
 
 export const canThisHappen = 'Can this happen?';
 export const stateAGoal = 'State a goal, and search for a run that reaches it.';

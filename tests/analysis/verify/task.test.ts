@@ -105,7 +105,7 @@ describe('the form', () => {
   it('keeps an answer for more time, and for nothing else', () => {
     const { scenario, protocol } = scenarioOf(FORGETS);
     const usual = defaultSettings(scenario, protocol);
-    const changes = [{ seconds: 5 }, { crashes: 1 }, { flaw: protocol.flaws[0] }, { claim: 'one-leader' }];
+    const changes = [{ seconds: 5 }, { crashes: 1 }, { processes: 2 }, { claim: 'one-leader' }];
     expect(changes.map((change) => isSameSearch(usual, { ...usual, ...change }))).toEqual([true, false, false, false]);
   });
 });

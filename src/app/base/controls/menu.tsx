@@ -30,7 +30,8 @@ export function Menu({ name, side, opener, onClose, children }: Props) {
         }}
         onCloseAutoFocus={(event) => {
           event.preventDefault();
-          opener.current?.focus();
+          // The chosen item may have moved the focus.
+          if (document.activeElement === document.body) opener.current?.focus();
         }}
       >
         {children}

@@ -31,9 +31,9 @@ export function openRun(run: Subject | Simulation, at: TrueTime = 0): void {
 }
 
 /** Returns to the current run, e.g. from the gallery. In a new tab it opens the last edited run. */
-export function backToWork(): void {
+export async function backToWork(): Promise<void> {
   const { workbench } = getOpen();
-  if (workbench === undefined) return void navigate(WORKBENCH_ADDRESS);
+  if (workbench === undefined) return void (await navigate(WORKBENCH_ADDRESS));
   closePageRun();
   leaveLesson();
   noteInput();

@@ -4,6 +4,7 @@ import { readStored, removeStored, type StoredFormat, writeStored } from '../../
 import { session } from '../session/session.ts';
 import { useUi } from '../session/ui.ts';
 import { currentPage, getOpen, setPresenting } from './open.ts';
+import { openQuestion } from './open-question.ts';
 import { usePresenting } from './presenting.ts';
 
 /** Holds the place during the reload. */
@@ -12,8 +13,8 @@ const PLACE: StoredFormat = { key: 'lightcone.place', version: 1 };
 /** The state that the address does not hold. `notice` is shown after the reload. */
 export function place(notice?: string) {
   const { cursor, playing } = session.getState();
-  const { dialog, tab, pane, figure, statechartOf } = useUi.getState();
-  const ui = { dialog, tab, pane, figure, statechartOf };
+  const { dialog, tab, question, pane, figure, statechartOf } = useUi.getState();
+  const ui = { dialog, tab, question, pane, figure, statechartOf };
   return { cursor, playing, ui, presenting: { ...usePresenting.getState(), on: getOpen().isPresenting }, notice };
 }
 
@@ -35,6 +36,9 @@ export function restorePlace(): void {
   useUi.setState(ui);
   usePresenting.setState(presenting);
   setPresenting(presenting.on);
+  // Earlier releases had the question in a dialog.
+  const dialog: string | undefined = useUi.getState().dialog;
+  if (dialog === 'explore' || dialog === 'goal') openQuestion(dialog === 'goal' ? dialog : undefined);
   session.seek(cursor);
   session.play(playing);
   if (notice !== undefined) session.tell(notice);

@@ -11,7 +11,8 @@ import { keep, kept } from '../../base/browser/storage.ts';
 import { readTheme, type ThemeChoice } from '../../base/browser/theme.ts';
 import { session } from './session.ts';
 
-export type Dialog = 'share' | 'keys' | 'palette' | 'explore' | 'goal' | 'import' | 'start';
+export type Dialog = 'share' | 'keys' | 'palette' | 'import' | 'start';
+export type QuestionKind = 'failure' | 'goal';
 export type ShareTab = 'link' | 'embed' | 'slides' | 'handout' | 'film' | 'more';
 /** What the player shows. `stage`: a figure. `both`: the figure above the timeline. */
 export type Pane = 'stage' | 'timeline' | 'both';
@@ -24,6 +25,8 @@ export interface Ui {
   readonly shareTab: ShareTab;
   readonly popover: { readonly target: PopoverTarget; readonly anchor: Anchor } | undefined;
   readonly tab: string;
+  /** The question that is unfolded in the Claims tab. */
+  readonly question?: { readonly kind: QuestionKind; readonly takesFocus?: boolean } | undefined;
   /** The rule that the user has opened or closed. It gives way when the playhead or the selection moves. */
   readonly rule?: {
     readonly id: string;
@@ -106,7 +109,7 @@ export function isTab(view: string): boolean {
 /** Shows a figure, an inspector tab, the stage or the timeline, by its name. */
 export function showView(view: string): void {
   const figure = figureNamed(figureTitles(session.getState().simulation.protocol), view);
-  if (isTab(view) || view === 'code') useUi.setState({ tab: view });
+  if (isTab(view) || view === 'code') useUi.setState({ tab: view, ...(view === 'claims' && { question: undefined }) });
   else if (view === 'timeline' && figure === undefined) showPane('timeline');
   else {
     useUi.setState({ figure: view === 'stage' ? 'scene' : view });

@@ -6,8 +6,8 @@ import { taskOf } from '../../../protocols/loading.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { EMBEDDED } from '../../base/browser/embed.ts';
 import { useOpen } from '../../document/open/open.ts';
+import { openQuestion } from '../../document/open/open-question.ts';
 import { useSession } from '../../document/session/session.ts';
-import { openDialog } from '../../document/session/ui.ts';
 import styles from './workbench.module.css';
 
 export function GoalBand() {
@@ -25,7 +25,7 @@ export function GoalBand() {
       <button
         type="button"
         className={`${controls.button} ${isReached ? '' : controls.primary}`}
-        onClick={() => openDialog('goal')}
+        onClick={() => openQuestion('goal')}
       >
         {isReached ? strings.changeTheGoal : strings.searchForARun}
       </button>

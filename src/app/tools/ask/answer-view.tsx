@@ -10,27 +10,25 @@ import { loaded, protocolOf } from '../../../protocols/loading.ts';
 import { useTask } from '../../../scheduling/use-task.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { InputWarning } from '../../../views/ui/input-warning.tsx';
-import { openRun } from '../../document/navigation/open-run.ts';
 import { useExplore } from '../search-jobs/explore-run.ts';
 import { openState, useVerify } from '../search-jobs/verify-run.ts';
 import { type Answer, answerOf, looksForGoal, resultOf } from './answer.ts';
 import { CoverageView } from './coverage-view.tsx';
-import styles from './explore-dialog.module.css';
 import { ExploreResultView } from './explore-result.tsx';
 import { LevelBars } from './level-bars.tsx';
+import { openFound } from './open-found.ts';
+import styles from './question.module.css';
 import { type Question, scenarioToSearch } from './settings.ts';
 import { StateMap } from './state-map.tsx';
 import { tellResult } from './told-result.ts';
 
 interface AnswerProps {
   readonly question: Question;
-  /** Called when a run of the answer has been opened. */
-  readonly onOpen: () => void;
 }
 
-const SEARCHING: Answer = { kind: 'searching', headline: strings.searching, details: [] };
+const SEARCHING: Answer = { kind: 'searching', headline: strings.searching, details: [], method: [] };
 
-export function AnswerView({ question, onOpen }: AnswerProps) {
+export function AnswerView({ question }: AnswerProps) {
   const random = useExplore();
   const complete = useVerify();
   const latest = resultOf(random, complete);
@@ -41,17 +39,15 @@ export function AnswerView({ question, onOpen }: AnswerProps) {
   const answer = answerOf(question, random, complete);
   // A yes waits for what may qualify it.
   const isUntold = answer.kind === 'yes' && (result === undefined || result.leavesModel);
-  const { kind, headline, details } = isUntold ? SEARCHING : answer;
+  const { kind, headline, details, method } = isUntold ? SEARCHING : answer;
   const warning = useTask(question, warningOf);
   // A puzzle needs the model of the complete search.
   const offersPuzzle = question.kind === 'goal' && complete.status !== 'failed';
   const box = useRef<HTMLDivElement>(null);
-  // The answer is below the form, often out of view.
+  // Search may have been pressed far below, in the settings.
   useLayoutEffect(() => {
-    box.current?.scrollIntoView({ block: kind === 'searching' ? 'nearest' : 'start' });
+    if (kind === 'searching') box.current?.scrollIntoView({ block: 'nearest' });
   }, [kind]);
-  // Beside a run of the random search, the states of some budget would say nothing.
-  const states = kind !== 'searching' && random.result === undefined && <States question={question} onOpen={onOpen} />;
   return (
     <>
       <div ref={box} className={styles.verdict} data-kind={kind}>
@@ -60,23 +56,25 @@ export function AnswerView({ question, onOpen }: AnswerProps) {
         </p>
         {result === undefined && warning?.input === question && <InputWarning text={warning.value} />}
         {kind === 'searching' && (
-          <>
-            {random.status === 'running' && (
-              <progress className={styles.bar} value={random.spent} aria-label={strings.timeUsed} />
-            )}
-            <p className={`${controls.row} ${controls.hint}`}>
-              {random.status === 'running' && <span>{strings.runsSoFar(random.done)}</span>}
-              {complete.status === 'running' && <span>{strings.statesStepsDeep(complete.states, complete.depth)}</span>}
-            </p>
-          </>
+          <progress
+            className={styles.bar}
+            value={random.status === 'running' ? random.spent : undefined}
+            aria-label={strings.timeUsed}
+          />
         )}
       </div>
-      {latest === undefined && states}
+      {complete.report?.coverage.warnings.map((text) => (
+        <InputWarning key={text} text={strings.warning(text)} />
+      ))}
       {result !== undefined && told !== undefined && (
-        <ExploreResultView result={result} told={told} question={question} offersPuzzle={offersPuzzle} onOpen={onOpen}>
-          {states}
-        </ExploreResultView>
+        <ExploreResultView result={result} told={told} question={question} offersPuzzle={offersPuzzle} />
       )}
+      <details className={styles.fold}>
+        <summary>{strings.howItWasSearched}</summary>
+        <p className={controls.hint}>{method.join(' ')}</p>
+        {/* Beside a run of the random search, the states of some budget would say nothing. */}
+        {kind !== 'searching' && random.result === undefined && <States question={question} />}
+      </details>
     </>
   );
 }
@@ -86,7 +84,7 @@ function warningOf(question: Question): Pieces<string | undefined> {
 }
 
 /** What was checked, and a map of the states if they are few. Otherwise a histogram by depth, unless a run was found. */
-function States({ question, onOpen }: AnswerProps) {
+function States({ question }: AnswerProps) {
   const { graph, report } = useVerify();
   if (report === undefined) return null;
   const { protocol, scenario } = question;
@@ -95,8 +93,7 @@ function States({ question, onOpen }: AnswerProps) {
       const parsed = parseText(text, loaded);
       const of = parsed.ok ? protocolOf(parsed.value) : undefined;
       if (!parsed.ok || of === undefined) return;
-      openRun(runToEnd({ ...parsed.value, title: scenario.title }, of), at);
-      onOpen();
+      openFound(runToEnd({ ...parsed.value, title: scenario.title }, of), at);
     });
   const isGoal = looksForGoal(question);
   const hasBars = graph === undefined && report.levels.length > 1 && report.answer !== 'found';

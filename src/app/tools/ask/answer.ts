@@ -18,13 +18,50 @@ export interface Answer {
   /** `yes`: a goal or situation is reached. `outside`: the run leaves the timing model. Only a complete search gives `never`. */
   readonly kind: 'searching' | 'yes' | 'violated' | 'outside' | 'never' | 'not-found' | 'failed';
   readonly headline: string;
+  /** What qualifies the headline, and what to do next. */
   readonly details: readonly string[];
+  /** Budgets and counts, which are folded away. */
+  readonly method: readonly string[];
 }
 
 /** So many terms or ballots above the initial state take all the timeouts of a budget. */
 const HIGH = 4;
 
+type Verdict = Omit<Answer, 'method'>;
+
 export function answerOf(question: Question, random: ExploreState, complete: VerifyState): Answer {
+  const verdict = verdictOf(question, random, complete);
+  const method = methodOf(verdict, question, random, complete).filter((text) => typeof text === 'string');
+  return { ...verdict, method };
+}
+
+function methodOf(
+  { kind }: Verdict,
+  question: Question,
+  random: ExploreState,
+  complete: VerifyState,
+): readonly (string | false | undefined)[] {
+  const { report, states, depth } = complete;
+  const { status, done } = random;
+  const result = resultOf(random, complete);
+  if (result !== undefined)
+    return [result === complete.result ? report && strings.theShortestRun(budgetOf(report)) : howShort(random)];
+  if (kind === 'never')
+    return [report && ordersTried(question, report), done > 0 && strings.randomRunsFoundNothing(done)];
+  const runs =
+    status === 'running'
+      ? strings.runsSoFar
+      : status === 'stopped'
+        ? strings.stoppedAfterRuns
+        : strings.notInRandomRuns;
+  const isCut = complete.status !== 'running' && (report?.answer ?? 'limit') === 'limit';
+  return [
+    status !== 'idle' && runs(done),
+    isCut ? strings.notComplete(depth, states) : strings.statesStepsDeep(states, depth),
+  ];
+}
+
+function verdictOf(question: Question, random: ExploreState, complete: VerifyState): Verdict {
   const { settings } = question;
   const { report } = complete;
   const isWanted = looksForGoal(question);
@@ -37,11 +74,8 @@ export function answerOf(question: Question, random: ExploreState, complete: Ver
       ...assumptionsOf(question),
     ]);
   if (result !== undefined) {
-    const details = [
-      result === complete.result ? report && strings.theShortestRun(budgetOf(report)) : howShort(random),
-    ];
-    if (isWanted) return answer('yes', strings.yes, [...details, ...assumptionsOf(question), orderNote(question)]);
-    return answer('violated', strings.aClaimIsViolated, details);
+    if (isWanted) return answer('yes', strings.yes, [...assumptionsOf(question), orderNote(question)]);
+    return answer('violated', strings.aClaimIsViolated, []);
   }
   if (random.status === 'running' || complete.status === 'running') {
     // A wrong word need not wait for the end.
@@ -54,16 +88,15 @@ export function answerOf(question: Question, random: ExploreState, complete: Ver
   if (refusal !== undefined && settings.isExact) return answer('failed', refusal, []);
   if (proof !== undefined)
     return answer('never', neverHeadline(isWanted, proof, complete), [
-      ...whatWasTried(question, proof),
+      ...limitsOf(question, proof),
       strings.withMoreItMayHappen,
-      random.done > 0 ? strings.randomRunsFoundNothing(random.done) : undefined,
       refusal,
     ]);
-  const runs = random.status === 'stopped' ? strings.stoppedAfterRuns : strings.notInRandomRuns;
-  return answer('not-found', strings.notFound, [
-    settings.isExact ? undefined : runs(random.done),
-    ...(refusal === undefined ? whyNoProof(question, complete) : [refusal, strings.searchLonger]),
-  ]);
+  return answer(
+    'not-found',
+    strings.notFound,
+    refusal === undefined ? whyNoProof(question, complete) : [refusal, strings.searchLonger],
+  );
 }
 
 /** The run to show. A shortest one is best, unless it leaves the scenario's model. */
@@ -81,7 +114,7 @@ export function looksForGoal(question: Question): boolean {
   return targetsIn(question)[0]?.kind === 'situation';
 }
 
-function answer(kind: Answer['kind'], headline: string, details: readonly (string | undefined)[]): Answer {
+function answer(kind: Answer['kind'], headline: string, details: readonly (string | undefined)[]): Verdict {
   return { kind, headline, details: details.filter((detail) => detail !== undefined) };
 }
 
@@ -91,27 +124,28 @@ function howShort({ status, attempts }: ExploreState): string | undefined {
 }
 
 /** With what to do next. */
-function whyNoProof(
-  question: Question,
-  { report, states, depth, ranOutOf }: VerifyState,
-): readonly (string | undefined)[] {
-  if (report?.answer === 'vacuous') return [...whatWasTried(question, report), shortageOf(ranOutOf)];
+function whyNoProof(question: Question, { report, ranOutOf }: VerifyState): readonly (string | undefined)[] {
+  if (report?.answer === 'vacuous')
+    return [ordersTried(question, report), ...limitsOf(question, report), shortageOf(ranOutOf)];
   if (report?.answer === 'found') return [strings.onlyWithEarlyTimeouts];
   if (report?.answer === 'unchecked') return [strings.noClaimChecked(report.states)];
   if (report?.answer === 'idle') return [strings.nothingCanHappen, strings.allowMore];
   const unseen = report?.coverage.unseen;
-  return [strings.notComplete(depth, states), unseen ? wrongValueNote(unseen) : adviceFor(question)];
+  return [unseen ? wrongValueNote(unseen) : adviceFor(question)];
 }
 
-function whatWasTried(question: Question, report: BudgetReport): readonly string[] {
-  const { processes, operations } = question.settings;
+function ordersTried({ settings: { processes, operations } }: Question, report: BudgetReport): string {
+  return strings.everyOrderWasTried(
+    strings.countProcesses(processes),
+    strings.countOperations(operations),
+    budgetOf(report),
+  );
+}
+
+function limitsOf(question: Question, report: BudgetReport): readonly string[] {
+  const { operations } = question.settings;
   const { unseen } = report.coverage;
   return [
-    strings.everyOrderWasTried(
-      strings.countProcesses(processes),
-      strings.countOperations(operations),
-      budgetOf(report),
-    ),
     ...(operations > 1 && actorsIn(question).clients === 1 ? [strings.oneClient] : []),
     ...assumptionsOf(question),
     ...(unseen === undefined ? [] : [unseenNote(unseen)]),

@@ -2,7 +2,7 @@
 import * as strings from '#strings/explore.ts';
 import type { BudgetReport } from '../../../analysis/verify/growing.ts';
 import type { ProtocolDefinition } from '../../../core/sim/protocol.ts';
-import styles from './explore-dialog.module.css';
+import styles from './question.module.css';
 
 interface CoverageProps {
   readonly report: BudgetReport;
@@ -14,11 +14,6 @@ export function CoverageView({ report: { coverage, answer }, protocol, isGoal }:
   const claims = coverage.checked.map((id) => protocol.monitors.find((monitor) => monitor.id === id)?.claim ?? id);
   return (
     <div>
-      {coverage.warnings.map((warning) => (
-        <p key={warning} className={styles.warning}>
-          {strings.warning(warning)}
-        </p>
-      ))}
       {!isGoal && <List title={strings.checked} items={claims} isOpen={false} />}
       <List title={strings.notTried} items={coverage.leftAside} isOpen={answer === 'unchecked'} />
     </div>

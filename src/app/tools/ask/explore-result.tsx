@@ -1,6 +1,5 @@
 /** The result of a search: the failing scenario and the moments that lead to the failure or goal. */
 
-import type { ReactNode } from 'react';
 import * as strings from '#strings/explore.ts';
 import { amend } from '../../../core/sim/engine/simulation.ts';
 import type { TrueTime } from '../../../core/sim/scenario.ts';
@@ -9,10 +8,10 @@ import { setTitle } from '../../../store/edits.ts';
 import { withNames } from '../../../story/names.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { English } from '../../../views/ui/english-only.tsx';
-import { openRun } from '../../document/navigation/open-run.ts';
 import { goToEvent } from '../../document/session/go-to-event.ts';
 import type { ExploreResult } from '../search-jobs/explore-worker.ts';
-import styles from './explore-dialog.module.css';
+import { openFound } from './open-found.ts';
+import styles from './question.module.css';
 import { searchAlsoFor } from './question.ts';
 import type { Question } from './settings.ts';
 import type { ToldResult } from './told-result.ts';
@@ -23,23 +22,18 @@ interface ExploreResultProps {
   readonly told: ToldResult;
   readonly question: Question;
   readonly offersPuzzle: boolean;
-  /** Called when the run that was found has been opened. */
-  readonly onOpen: () => void;
-  /** A picture of the search, shown above the story. */
-  readonly children?: ReactNode;
 }
 
 /** Each listed moment opens the run there. The scenario comes last, because it may be long. */
-export function ExploreResultView({ result, told, question, offersPuzzle, onOpen, children }: ExploreResultProps) {
+export function ExploreResultView({ result, told, question, offersPuzzle }: ExploreResultProps) {
   const { run, reached, loopholes, moments } = told;
   const open = (at: TrueTime, event: EventId | undefined) => {
     // Shrinking has removed the title.
-    openRun(amend(run, setTitle(question.scenario.title || result.message.slice(0, 200))(run.scenario)), at);
+    openFound(amend(run, setTitle(question.scenario.title || result.message.slice(0, 200))(run.scenario)), at);
     if (event !== undefined) goToEvent(event);
-    onOpen();
   };
   return (
-    <section ref={keepHeight} className={styles.result} aria-label={strings.whatWasFound}>
+    <section className={styles.answer} aria-label={strings.whatWasFound}>
       <p>
         {reached ?? (
           <>
@@ -65,27 +59,23 @@ export function ExploreResultView({ result, told, question, offersPuzzle, onOpen
         >
           {strings.openIt}
         </button>
-        {offersPuzzle && <TryByHand key={result.text} question={question} run={run} at={result.at} onOpen={onOpen} />}
+        {offersPuzzle && <TryByHand key={result.text} question={question} run={run} at={result.at} />}
         <span className={controls.hint}>{strings.whatYouHaveOpenNow}</span>
       </div>
-      {children}
-      <h3>{strings.howItComesAbout}</h3>
-      <ol className={styles.span}>
-        {moments.map(({ at, event, text, weight }) => (
-          <li key={at}>
-            <button type="button" className={styles.event} data-weight={weight} onClick={() => open(at, event)}>
-              <span className={`${controls.label} ${controls.value}`}>{(at / 1_000_000).toFixed(3)}</span>
-              {withNames(run, text)}
-            </button>
-          </li>
-        ))}
-      </ol>
-      <pre className={styles.text}>{result.text}</pre>
+      <details className={styles.fold}>
+        <summary>{strings.howItComesAbout}</summary>
+        <ol className={styles.span}>
+          {moments.map(({ at, event, text, weight }) => (
+            <li key={at}>
+              <button type="button" className={styles.event} data-weight={weight} onClick={() => open(at, event)}>
+                <span className={`${controls.label} ${controls.value}`}>{(at / 1_000_000).toFixed(3)}</span>
+                {withNames(run, text)}
+              </button>
+            </li>
+          ))}
+        </ol>
+        <pre className={styles.text}>{result.text}</pre>
+      </details>
     </section>
   );
-}
-
-/** A smaller run would shorten the scrolled dialog, and so move its buttons. */
-function keepHeight(section: HTMLElement | null): void {
-  if (section !== null) section.style.minHeight = `min(${section.offsetHeight}px, 100dvh)`;
 }

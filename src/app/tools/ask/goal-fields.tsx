@@ -12,18 +12,18 @@ import controls from '../../../views/ui/controls.module.css';
 import { English } from '../../../views/ui/english-only.tsx';
 import { GoalEditor } from '../goals/goal-editor.tsx';
 import { StartEditor } from '../goals/start-editor.tsx';
-import styles from './explore-dialog.module.css';
+import styles from './question.module.css';
 import { keepUnfinishedGoal, questionOf, setDraft } from './question.ts';
 import { type Question, resized } from './settings.ts';
 
-/** `children` stand above the cards, which can fill the screen. */
+/** `children` stand directly below the goal. */
 export function GoalFields({ question, children }: { readonly question: Question; readonly children: ReactNode }) {
   const { protocol, settings } = question;
   const scenario = resized(question.scenario, protocol, settings.processes);
   const started = Object.keys(scenario.initial);
   const [showsStart, setShowsStart] = useState(false);
   const box = useRef<HTMLDivElement>(null);
-  // The editor reports only goals that are valid. One that is half written must survive the dialog too.
+  // The editor reports only goals that are valid. One that is half written must survive the tab too.
   useLayoutEffect(() => {
     const field = box.current?.querySelector('textarea');
     return () => keepUnfinishedGoal(field?.value ?? '');
@@ -36,14 +36,15 @@ export function GoalFields({ question, children }: { readonly question: Question
   return (
     <>
       <TopicQuestions question={question} />
-      {children}
       {scenario.title !== '' && (
         <h3 className={styles.title}>
           <English>{scenario.title}</English>
         </h3>
       )}
-      <div ref={box}>
-        <GoalEditor scenario={scenario} protocol={protocol} onChange={edit} />
+      <div ref={box} className={styles.goal}>
+        <GoalEditor scenario={scenario} protocol={protocol} onChange={edit}>
+          {children}
+        </GoalEditor>
       </div>
       <details className={styles.fold} open={showsStart} onToggle={(event) => setShowsStart(event.currentTarget.open)}>
         <summary>
@@ -60,7 +61,7 @@ function TopicQuestions({ question }: { readonly question: Question }) {
   const [questions, setQuestions] = useState<readonly Question[]>([]);
   // A reader who has a goal needs no examples.
   const [isOpen, setOpen] = useState(question.scenario.goal === undefined);
-  // The dialog works without them.
+  // The panel works without them.
   useEffect(() => void loadQuestions(id).then(setQuestions, () => {}), [id]);
   if (questions.length === 0) return null;
   return (

@@ -1,18 +1,15 @@
-/** The fields of a question. Those that most users need are in view, and the rest is under "More options". */
+/** The fields of a question: what to look for, and the settings, which are folded away. */
 
-import { useState } from 'react';
 import * as strings from '#strings/explore.ts';
 import { aimedSpace, allowanceOf, possibleKinds } from '../../../analysis/explore/space.ts';
 import { safetyClaimsOf, targetsOf } from '../../../analysis/explore/target.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { NumberField } from '../../base/controls/number-field.tsx';
 import { OptionFields } from '../scenario/options-editor.tsx';
-import styles from './explore-dialog.module.css';
-import { GoalFields } from './goal-fields.tsx';
+import styles from './question.module.css';
 import { setDraft } from './question.ts';
 import {
   changedOptions,
-  claimFor,
   claimsAboutTheEnd,
   MAX_BUDGET,
   maxOperations,
@@ -45,30 +42,18 @@ function change(question: Question, settings: Partial<Settings>): void {
   });
 }
 
-export function QuestionForm({ question }: FieldProps) {
+export function SearchSettings({ question }: FieldProps) {
   const { kind, settings } = question;
-  // An option that changes the question is not hidden.
-  const [hasOptions] = useState(settings.isExact || (kind === 'goal' && settings.flaw !== undefined));
   return (
-    <div className={styles.form}>
-      {kind === 'goal' ? (
-        <GoalFields question={question}>
-          <Sizes question={question} />
-          {!settings.isExact && <FaultChoice question={question} />}
-          <Options question={question} />
-        </GoalFields>
-      ) : (
-        <>
-          <RuleField question={question} />
-          <TargetField question={question} />
-          <Sizes question={question} />
-        </>
-      )}
-      <details className={styles.fold} open={hasOptions}>
-        <summary>{strings.moreOptions}</summary>
-        <MoreOptions question={question} />
-      </details>
-    </div>
+    <details className={styles.fold}>
+      <summary>{strings.searchSettings}</summary>
+      <div className={styles.form}>
+        <Sizes question={question} />
+        {kind === 'goal' && !settings.isExact && <FaultChoice question={question} />}
+        <Budget question={question} />
+        {kind === 'goal' && <Options question={question} />}
+      </div>
+    </details>
   );
 }
 
@@ -155,12 +140,11 @@ function Sizes({ question }: FieldProps) {
   );
 }
 
-function MoreOptions({ question }: FieldProps) {
-  const { kind, scenario, protocol, settings } = question;
+function Budget({ question }: FieldProps) {
+  const { scenario, protocol, settings } = question;
   const hasEnd = settings.claim === '' && claimsAboutTheEnd(protocol).length > 0;
   return (
     <div className={styles.form}>
-      {kind === 'goal' && <RuleField question={question} />}
       {hasEnd && <Check question={question} name="atEnd" label={strings.alsoAtEnd} />}
       <Check question={question} name="isExact" label={strings.exactBudget} />
       {settings.isExact ? (
@@ -206,35 +190,7 @@ function FaultFields({ question }: FieldProps) {
   );
 }
 
-/** Renders nothing if the protocol has no flaws. */
-function RuleField({ question }: FieldProps) {
-  const { kind, scenario, protocol, settings } = question;
-  if (protocol.flaws.length === 0) return null;
-  const leaveOut = (id: string) => {
-    const flaw = protocol.flaws.find((one) => one.id === id);
-    change(question, { flaw, claim: kind === 'goal' ? settings.claim : claimFor(flaw, settings.claim, protocol) });
-  };
-  const isChanged = scenario.flaws.length > 0 || scenario.rules !== undefined;
-  return (
-    <label className={styles.wide}>
-      {strings.leaveOutARule}
-      <select
-        className={controls.field}
-        value={settings.flaw?.id ?? ''}
-        onChange={(event) => leaveOut(event.target.value)}
-      >
-        <option value="">{isChanged ? strings.noneButThoseOfThis : strings.noneACorrectAlgorithm}</option>
-        {protocol.flaws.map(({ id, title }) => (
-          <option key={id} value={id}>
-            {title}
-          </option>
-        ))}
-      </select>
-    </label>
-  );
-}
-
-function TargetField({ question }: FieldProps) {
+export function TargetField({ question }: FieldProps) {
   const { protocol, settings } = question;
   return (
     <label className={styles.wide}>

@@ -1,19 +1,22 @@
-/** What the user has entered in the dialog, and the search for it. Both outlive the dialog. */
+/** What the user has entered in the panel, and the search for it. Both outlive the panel. */
 
 import { create } from 'zustand';
 import * as strings from '#strings/explore.ts';
 import { allowanceOf } from '../../../analysis/explore/space.ts';
 import { normalScenario } from '../../../core/scenario/normal.ts';
 import { printText } from '../../../core/scenario/print.ts';
+import { withRules } from '../../../core/sim/changes/rule-changes.ts';
 import { misfitOf, withGoal, withoutGoal } from '../../../core/sim/goal/goal-situation.ts';
 import type { ProtocolDefinition } from '../../../core/sim/protocol.ts';
 import type { Scenario } from '../../../core/sim/scenario.ts';
+import { isSameScenario } from '../../../core/sim/staging/written.ts';
 import { session } from '../../document/session/session.ts';
 import { withPart } from '../goals/goal-text.ts';
 import { startExplore, useExplore } from '../search-jobs/explore-run.ts';
 import { startVerify, useVerify } from '../search-jobs/verify-run.ts';
 import {
   claimsAboutTheEnd,
+  defaultClaim,
   defaultSettings,
   ownRunOf,
   type Question,
@@ -29,11 +32,13 @@ interface Questions {
   readonly drafts: Readonly<Record<Question['kind'], Question>> | undefined;
   /** The question that was searched last. */
   readonly asked: Question | undefined;
-  /** The texts of the runs that the drafts belong to: the one that they came from, and those opened from an answer. */
-  readonly runs: readonly string[];
+  /** The runs that the drafts belong to: the one that they came from, and those opened from an answer. */
+  readonly runs: readonly Scenario[];
 }
 
 export const useQuestions = create<Questions>(() => ({ drafts: undefined, asked: undefined, runs: [] }));
+
+session.subscribe((now, before) => isSameScenario(now.simulation.scenario, before.simulation.scenario) || stopSearch());
 
 export function questionOf(kind: Question['kind'], given: Scenario, protocolWithGoal: ProtocolDefinition): Question {
   const protocol = withoutGoal(protocolWithGoal);
@@ -43,25 +48,41 @@ export function questionOf(kind: Question['kind'], given: Scenario, protocolWith
 }
 
 /** Makes new drafts, unless the open run has its own. A goal that the user wrote carries over within a protocol. */
-export function draftForOpenRun(): void {
-  const { scenario, protocol } = session.getState().simulation;
+export function draftForOpenRun(scenario: Scenario): void {
+  const { protocol } = session.getState().simulation;
   const { drafts, runs } = useQuestions.getState();
   const text = printText(scenario, protocol);
-  if (runs.includes(text)) return;
+  const related = runs.filter((run) => run.protocol === scenario.protocol && run.code?.text === scenario.code?.text);
+  if (related.some((run) => printText(run, protocol) === text)) return;
+  // A question survives a visit to Rules, where a change may also make the run longer.
+  const { flaws, rules = {}, duration } = scenario;
+  const changed = (run: Scenario) => withRules({ ...run, flaws }, protocol, rules);
+  const edited = related.find((run) => printText({ ...changed(run), duration }, protocol) === text);
+  if (drafts !== undefined && edited !== undefined) {
+    const follow = (draft: Question) =>
+      withScenario(draft, {
+        ...changed(draft.scenario),
+        ...(draft.scenario.duration === edited.duration && { duration }),
+      });
+    useQuestions.setState({ drafts: { failure: follow(drafts.failure), goal: follow(drafts.goal) }, runs: [scenario] });
+    return;
+  }
   const before = drafts?.goal.scenario;
   const goal = scenario.goal === undefined && before?.protocol === scenario.protocol ? before.goal : undefined;
   const asked = goal === undefined ? scenario : { ...scenario, goal, title: '' };
   useQuestions.setState({
     drafts: { failure: questionOf('failure', scenario, protocol), goal: questionOf('goal', asked, protocol) },
     asked: undefined,
-    runs: [text],
+    runs: [scenario],
   });
 }
 
-/** The question and its answer also belong to the run that is now open. */
-export function keepForOpenRun(): void {
-  const { scenario, protocol } = session.getState().simulation;
-  useQuestions.setState(({ runs }) => ({ runs: [...runs, printText(scenario, protocol)] }));
+/** A claim that the user has chosen stays. */
+function withScenario(draft: Question, scenario: Scenario): Question {
+  const { protocol, settings } = draft;
+  const claim =
+    settings.claim === defaultClaim(draft.scenario, protocol) ? defaultClaim(scenario, protocol) : settings.claim;
+  return { ...draft, scenario: { ...scenario, title: '' }, settings: { ...settings, claim } };
 }
 
 export function setDraft(question: Question): void {

@@ -10,15 +10,14 @@ import { withFittingOptions } from '../../../core/scenario/option-fit.ts';
 import { plainScenario } from '../../../core/scenario/plain-scenario.ts';
 import { printText } from '../../../core/scenario/print.ts';
 import { withPlainWork } from '../../../core/sim/as-written.ts';
-import { isUnchanged } from '../../../core/sim/changes/rule-changes.ts';
 import { Requests } from '../../../core/sim/engine/requests.ts';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
 import { GOAL } from '../../../core/sim/goal/goal.ts';
 import { promptNamed, promptsOf } from '../../../core/sim/protocol/runtime.ts';
-import type { Flaw } from '../../../core/sim/protocol/syntax.ts';
 import type { ProtocolDefinition } from '../../../core/sim/protocol.ts';
 import type { Fault, Request, Scenario, TrueTime } from '../../../core/sim/scenario.ts';
 import { setCast } from '../../../store/cast-edits.ts';
+import type { QuestionKind } from '../../document/session/ui.ts';
 
 /** Each operation multiplies the states. So a workload of more than `most` is cut to its `first` operations. */
 const FEW_OPERATIONS = { failure: { most: 3, first: 1 }, goal: { most: 6, first: 2 } };
@@ -29,7 +28,7 @@ const DEFAULT_SECONDS = 20;
 const MS = 1_000;
 
 export interface Question {
-  readonly kind: 'failure' | 'goal';
+  readonly kind: QuestionKind;
   /** It has a title only if that is the question in words. */
   readonly scenario: Scenario;
   /** Without the goal. */
@@ -41,7 +40,6 @@ export interface Settings extends Space {
   /** The id of a claim or situation. Empty: any safety claim. */
   readonly claim: string;
   readonly atEnd: boolean;
-  readonly flaw: Flaw | undefined;
   readonly processes: number;
   readonly operations: number;
   readonly seconds: number;
@@ -60,37 +58,26 @@ export function defaultSettings(
 ): Settings {
   const count = operationsOf(scenario);
   const { most, first } = FEW_OPERATIONS[kind];
-  const settings = {
+  return {
     ...aimedSpace(scenario, protocol),
-    ...{ claim: GOAL, atEnd: false, flaw: undefined, seconds: DEFAULT_SECONDS },
+    ...{ claim: kind === 'goal' ? GOAL : defaultClaim(scenario, protocol), atEnd: false, seconds: DEFAULT_SECONDS },
     ...{ isExact: false, timeouts: 2, crashes: 0, duplicates: 0, losses: 0 },
     processes: scenario.processes.length,
     operations: count > most ? first : count,
   };
-  if (kind === 'goal') return settings;
-  // A correct algorithm breaks no claim, so preselect a flaw if the scenario changes nothing.
-  const flaw = isUnchanged(scenario) ? mostHarmfulFlaw(protocol) : undefined;
-  const claim = safetyClaimsOf(protocol).length > 0 ? '' : (targetsOf(protocol)[0]?.id ?? '');
-  return { ...settings, flaw, claim: claimFor(flaw, claim, protocol) };
 }
 
-/** The flaw that breaks the most claims, and so is likely to fail soonest. */
-function mostHarmfulFlaw({ flaws }: ProtocolDefinition): Flaw | undefined {
-  return flaws.reduce<Flaw | undefined>(
-    (most, flaw) => (flaw.breaks.length >= (most?.breaks.length ?? 1) ? flaw : most),
-    undefined,
-  );
-}
-
-/** Keeps the chosen claim if the flaw breaks it. */
-export function claimFor(flaw: Flaw | undefined, chosen: string, protocol: ProtocolDefinition): string {
-  const ids = chosen === '' ? safetyClaimsOf(protocol).map(({ id }) => id) : [chosen];
-  return flaw?.breaks.some((id) => ids.includes(id)) ? chosen : (flaw?.breaks[0] ?? chosen);
+/** Any safety claim, unless the scenario's flaws break only other claims. */
+export function defaultClaim({ flaws }: Scenario, protocol: ProtocolDefinition): string {
+  const breakable = protocol.flaws.flatMap(({ id, breaks }) => (flaws.includes(id) ? breaks : []));
+  const safety = safetyClaimsOf(protocol);
+  if (safety.some(({ id }) => breakable.includes(id))) return '';
+  return breakable[0] ?? (safety.length > 0 ? '' : (targetsOf(protocol)[0]?.id ?? ''));
 }
 
 /** Whether two settings are equal apart from the time limit. */
 export function isSameSearch(one: Settings, other: Settings): boolean {
-  const keyOf = (settings: Settings) => JSON.stringify({ ...settings, flaw: settings.flaw?.id, seconds: 0 });
+  const keyOf = (settings: Settings) => JSON.stringify({ ...settings, seconds: 0 });
   return keyOf(one) === keyOf(other);
 }
 
@@ -129,7 +116,7 @@ export function resized(base: Scenario, protocol: ProtocolDefinition, count: num
 export function scenarioToSearch({ kind, scenario: asked, protocol, settings }: Question): Scenario {
   const base =
     kind === 'goal' ? withOnlyChosenFaults(withFirst(settings.operations, asked), protocol, settings) : asked;
-  const { flaw, processes, operations } = settings;
+  const { processes, operations } = settings;
   const given = operationsOf(base);
   const added = Math.max(operations - given, 0);
   const clients = added > 0 && base.clients.length === 0 ? ['C1'] : base.clients;
@@ -149,7 +136,6 @@ export function scenarioToSearch({ kind, scenario: asked, protocol, settings }: 
   const scenario = {
     ...resized(base, protocol, processes),
     ...{ title: '', notes: '', clients, workload: [...base.workload, ...writes] },
-    flaws: flaw === undefined ? base.flaws : [...new Set([...base.flaws, flaw.id])],
   };
   return withFittingOptions(scenario, protocol);
 }

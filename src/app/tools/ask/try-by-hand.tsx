@@ -6,8 +6,8 @@ import { begin, type Simulation } from '../../../core/sim/engine/simulation.ts';
 import { asPuzzle } from '../../../teach/puzzle/as-puzzle.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { failureText } from '../../base/workers/job.ts';
-import { openRun } from '../../document/navigation/open-run.ts';
 import { showView } from '../../document/session/ui.ts';
+import { openFound } from './open-found.ts';
 import { budgetUsedBy, type Question, scenarioToPlay } from './settings.ts';
 
 interface TryByHandProps {
@@ -15,18 +15,16 @@ interface TryByHandProps {
   /** The run that reaches the goal, and when it does. */
   readonly run: Simulation;
   readonly at: number;
-  readonly onOpen: () => void;
 }
 
-export function TryByHand({ question, run, at, onOpen }: TryByHandProps) {
+export function TryByHand({ question, run, at }: TryByHandProps) {
   const [problem, setProblem] = useState<string>();
   const open = async () => {
     const puzzle = await asPuzzle(scenarioToPlay(question, run.scenario), budgetUsedBy(run, at));
     if (!puzzle.ok) return setProblem(puzzle.error);
-    openRun(begin(puzzle.value.start, puzzle.value.protocol), 0);
+    openFound(begin(puzzle.value.start, puzzle.value.protocol), 0);
     showView('hand');
     showView('scene');
-    onOpen();
   };
   return (
     <>

@@ -9,10 +9,10 @@ import { backToWork } from '../../document/navigation/open-run.ts';
 import { linkToShare } from '../../document/open/current-run.ts';
 import { session } from '../../document/session/session.ts';
 import { openDialog, openShare, setLetterKeys, showView, useUi } from '../../document/session/ui.ts';
-import { type Command, commands } from './commands.ts';
+import { ask, type Command, commands } from './commands.ts';
 
 const IN_MENUS: readonly Omit<Command, 'keys'>[] = [
-  { id: 'goal', group: 'tools', run: () => openDialog('goal') },
+  { id: 'goal', group: 'tools', run: () => ask('goal') },
   { id: 'new-algorithm', group: 'tools', run: newAlgorithm },
   { id: 'write-lesson', group: 'tools', run: () => location.assign('#/write') },
   { id: 'share', group: 'tools', run: () => openShare() },

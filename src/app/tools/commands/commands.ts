@@ -5,12 +5,13 @@ import { own } from '../../../core/base/own.ts';
 import { stepBy, stepCausal, stepEvent } from '../../../store/stepping.ts';
 import { pan, fit as whole } from '../../../story/view/time-span.ts';
 import { currentPage } from '../../document/open/open.ts';
+import { openQuestion } from '../../document/open/open-question.ts';
 import { present } from '../../document/open/presenting.ts';
 import { selectedProcess } from '../../document/session/edit-at.ts';
 import { goToMoment } from '../../document/session/playing.ts';
 import { session } from '../../document/session/session.ts';
 import { moveWindow, zoomBy } from '../../document/session/time-window.ts';
-import { openDialog, showView } from '../../document/session/ui.ts';
+import { openDialog, type QuestionKind, showView } from '../../document/session/ui.ts';
 
 export type Group = 'playback' | 'timeline' | 'faults' | 'edit' | 'tools' | 'view';
 
@@ -69,7 +70,7 @@ export const commands: readonly Command[] = [
   { id: 'take-over', group: 'tools', keys: ['h'], run: takeOverOrLetRun },
   { id: 'what-if', group: 'tools', keys: ['v'], run: whatIf },
   { id: 'side-by-side', group: 'tools', keys: [], run: openCompare },
-  { id: 'explore', group: 'tools', keys: ['Mod+Shift+f'], run: () => openDialog('explore') },
+  { id: 'explore', group: 'tools', keys: ['Mod+Shift+f'], run: () => ask() },
   { id: 'present', group: 'tools', keys: ['l'], run: present },
   { id: 'palette', group: 'view', keys: ['Mod+k'], run: () => openDialog('palette') },
   { id: 'keys', group: 'view', keys: ['?'], run: () => openDialog('keys') },
@@ -87,6 +88,17 @@ export function isAvailable({ id, group }: Command): boolean {
 export function takeOverOrLetRun(): void {
   session.play(false);
   void import('../by-hand/take-over.ts').then((hand) => hand.takeOverOrLetRun());
+}
+
+export function ask(kind?: QuestionKind): void {
+  if (currentPage().kind === 'workbench') openQuestion(kind);
+  else
+    import('../../document/navigation/open-run.ts')
+      .then(({ backToWork }) => backToWork())
+      .then(
+        () => openQuestion(kind),
+        () => session.tell(pageNotLoaded),
+      );
 }
 
 function openCompare(): void {

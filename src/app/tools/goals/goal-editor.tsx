@@ -1,5 +1,5 @@
 /** Edits a scenario's goal, on cards or as text. */
-import { useEffect, useEffectEvent, useMemo, useState } from 'react';
+import { type PropsWithChildren, useEffect, useEffectEvent, useMemo, useState } from 'react';
 import * as strings from '#strings/goal.ts';
 import { goalWarning } from '../../../core/scenario/goal-warning.ts';
 import { type GoalNames, goalNames } from '../../../core/sim/goal/names.ts';
@@ -17,7 +17,7 @@ import { saysMore, withCondition, withPart } from './goal-text.ts';
 import { useSamples } from './use-samples.ts';
 
 /** While the text is empty or wrong, the scenario has no goal. So nobody searches for a goal that is not the one shown. */
-export function GoalEditor({ scenario, protocol, onChange }: EditorProps) {
+export function GoalEditor({ scenario, protocol, onChange, children }: PropsWithChildren<EditorProps>) {
   const names = useMemo(() => goalNames(scenario, protocol), [scenario, protocol]);
   const samples = useSamples(scenario, protocol);
   const [draft, setDraft] = useState<{ readonly text: string; readonly goal: string | undefined }>();
@@ -38,7 +38,7 @@ export function GoalEditor({ scenario, protocol, onChange }: EditorProps) {
   const cards = goalCards(text, { scenario, protocol, names, samples });
   const shown = cards.flatMap(({ id, fields }) => fields.map(({ name }) => `${id}.${name}`));
   return (
-    <div className={styles.editor}>
+    <>
       <GoalField
         text={text}
         problem={text.trim() === '' ? undefined : problem}
@@ -48,18 +48,22 @@ export function GoalEditor({ scenario, protocol, onChange }: EditorProps) {
         protocol={protocol}
         onType={type}
       />
-      <Cards
-        cards={cards}
-        scenario={scenario}
-        protocol={protocol}
-        onSet={({ id }, fields, value) =>
-          type(fields.reduce((goal, field) => withCondition(goal, `${id}.${field}`, value), text))
-        }
-      />
-      <p className={controls.hint}>{saysMore(text, shown) ? strings.cardsShowAPart : strings.cardsHint}</p>
-      <details className={styles.examples}>
+      {children}
+      <details className={styles.fold}>
+        <summary>{strings.goalOnCards}</summary>
+        <Cards
+          cards={cards}
+          scenario={scenario}
+          protocol={protocol}
+          onSet={({ id }, fields, value) =>
+            type(fields.reduce((goal, field) => withCondition(goal, `${id}.${field}`, value), text))
+          }
+        />
+        <p className={controls.hint}>{saysMore(text, shown) ? strings.cardsShowAPart : strings.cardsHint}</p>
+      </details>
+      <details className={styles.fold}>
         <summary>{strings.examples}</summary>
-        <div>
+        <div className={styles.examples}>
           {examplesOf(protocol, names, samples).map((one) => (
             <button
               key={one.text}
@@ -73,7 +77,7 @@ export function GoalEditor({ scenario, protocol, onChange }: EditorProps) {
           <ManualLink page="goals" />
         </div>
       </details>
-    </div>
+    </>
   );
 }
 

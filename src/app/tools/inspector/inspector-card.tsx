@@ -2,7 +2,6 @@
 
 import { Tabs } from 'radix-ui';
 import * as strings from '#strings/inspector.ts';
-import { canThisHappen } from '#strings/question.ts';
 import { useTask } from '../../../scheduling/use-task.ts';
 import { findAssumptionNotes } from '../../../story/outcome/unmet-assumptions.ts';
 import { ClaimsPanel } from '../../../views/inspector/claims-panel.tsx';
@@ -10,9 +9,10 @@ import controls from '../../../views/ui/controls.module.css';
 import { lazy } from '../../../views/ui/lazy.tsx';
 import { TabList } from '../../../views/ui/tabs.tsx';
 import { FailureBoundary } from '../../base/controls/failure-boundary.tsx';
+import { openQuestion } from '../../document/open/open-question.ts';
 import { goToEvent } from '../../document/session/go-to-event.ts';
 import { session, useSession, useSimulation } from '../../document/session/session.ts';
-import { openDialog, useUi } from '../../document/session/ui.ts';
+import { useUi } from '../../document/session/ui.ts';
 import { useClaims, useFindings } from '../../document/session/use-findings.ts';
 import { revealAside } from '../../player/picture/reveal-aside.ts';
 import { Guide } from '../guide/guide.tsx';
@@ -25,6 +25,7 @@ import { useTabs } from './use-tabs.ts';
 const ScenarioPanel = lazy(async () => (await import('../scenario/scenario-panel.tsx')).ScenarioPanel, Waiting);
 const PlayheadTab = lazy(async () => (await import('./playhead-tabs.tsx')).PlayheadTab, Waiting);
 const RulesPanel = lazy(async () => (await import('../rules/rules-panel.tsx')).RulesPanel, Waiting);
+const QuestionPanel = lazy(async () => (await import('../ask/question-panel.tsx')).QuestionPanel, Waiting);
 const HandPanel = lazy(async () => (await import('../by-hand/hand-panel.tsx')).HandPanel, Waiting);
 const StepPanel = lazy(async () => (await import('../lesson-editor/step-panel.tsx')).StepPanel, Waiting);
 const CodeCard = lazy(async () => (await import('../code/code-card.tsx')).CodeCard, Waiting);
@@ -81,16 +82,27 @@ function Claims() {
   const props = { trace, protocol, scenario, notes, hasWipe, onSeek: session.seek };
   return (
     <>
+      <Question />
       <ClaimsPanel {...props} findings={findings} claims={claims} onSelectEvent={goToEvent} />
-      <p className={`${controls.row} ${styles.find}`}>
-        <button type="button" className={controls.button} onClick={() => openDialog('explore')}>
-          {strings.findAFailure}
-        </button>
-        <button type="button" className={controls.button} onClick={() => openDialog('goal')}>
-          {canThisHappen}
-        </button>
-      </p>
     </>
+  );
+}
+
+function Question() {
+  const question = useUi((state) => state.question);
+  const toggle = (isOpen: boolean) => {
+    if (!isOpen) useUi.setState({ question: undefined });
+    else if (question === undefined) openQuestion();
+  };
+  return (
+    <details
+      className={styles.find}
+      open={question !== undefined}
+      onToggle={(event) => toggle(event.currentTarget.open)}
+    >
+      <summary>{strings.findAFailure}</summary>
+      {question && <QuestionPanel kind={question.kind} />}
+    </details>
   );
 }
 

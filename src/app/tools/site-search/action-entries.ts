@@ -61,7 +61,7 @@ function action(id: string, title: string, target: Entry['target']): Entry {
   return { id, kind: 'action', title, of: '', about: '', words, related: '', target };
 }
 
-/** "Can…?" also offers the dialog that answers it. With "in Raft" or "Raft: can…", it opens on a run of that topic. */
+/** "Can…?" also offers the search that answers it. With "in Raft" or "Raft: can…", it opens on a run of that topic. */
 export function withGoalAction(typed: string, { runCommand }: Actions, answer: (typed: string) => Answer): Answer {
   const { entries, note } = answer(typed);
   if (!asksIfPossible(typed)) return { entries, note };

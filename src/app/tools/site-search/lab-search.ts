@@ -61,7 +61,7 @@ export function openBest(typed: string): void {
 
 export function openEntry({ kind, target }: Entry): void {
   if (typeof target !== 'string') return target();
-  if (kind === 'claim') useUi.setState({ tab: 'claims' });
+  if (kind === 'claim') useUi.setState({ tab: 'claims', question: undefined });
   location.assign(target);
 }
 

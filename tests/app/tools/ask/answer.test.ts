@@ -27,9 +27,11 @@ describe('the answer', () => {
     expect(answer({}, report('never'))).toMatchObject({
       kind: 'never',
       details: [
-        'Every order of events was tried for 3 processes and 1 operation, with at most 2 timeouts and at most 1 crash.',
         'An initial state is set for S1 and S3.',
         'With more, it may happen. Each timer that fires costs a timeout, so check that this budget is enough for your question.',
+      ],
+      method: [
+        'Every order of events was tried for 3 processes and 1 operation, with at most 2 timeouts and at most 1 crash.',
         '1,200 random runs, not limited to this budget, found nothing.',
       ],
     });
@@ -48,7 +50,7 @@ describe('the answer', () => {
   it('is not found if the only run has a timeout that the chosen faults cannot cause', () => {
     expect(answer({}, report('found'))).toMatchObject({
       kind: 'not-found',
-      details: [expect.any(String), expect.stringContaining('even when nobody has failed')],
+      details: [expect.stringContaining('even when nobody has failed')],
     });
   });
 
@@ -103,7 +105,10 @@ describe('the answer', () => {
   });
 
   it('does not call a run small if shrinking was stopped', () => {
-    expect(answer({ status: 'stopped', result: RUN }, {}).details).toEqual(['An initial state is set for S1 and S3.']);
+    expect(answer({ status: 'stopped', result: RUN }, {})).toMatchObject({
+      details: ['An initial state is set for S1 and S3.'],
+      method: [],
+    });
   });
 });
 
