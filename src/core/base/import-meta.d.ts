@@ -1,7 +1,7 @@
 /** Vite's `import.meta.glob`. Tests and the command line are built with Vite too. */
 interface ImportMeta {
   glob<Module>(pattern: string | readonly string[]): Record<string, () => Promise<Module>>;
-  glob<Value>(pattern: string, options: { readonly import: 'diagrams'; readonly eager: true }): Record<string, Value>;
+  glob<Value>(pattern: string, options: { readonly import: string; readonly eager: true }): Record<string, Value>;
   glob(
     pattern: string | readonly string[],
     options: { readonly query: '?raw'; readonly import: 'default'; readonly eager: true },
