@@ -48,6 +48,16 @@ test('the editor opens the code API beside itself, and keeps what was typed', as
 test.describe('on a dark phone', () => {
   test.use({ viewport: { width: 360, height: 740 }, colorScheme: 'dark', hasTouch: true, isMobile: true });
 
+  test('the tutorial shows its pictures', async ({ page }) => {
+    await page.goto('./#/manual/tutorial~break-a-rule');
+    const pictures = page.getByRole('article').getByRole('img');
+    await expect(pictures).toHaveCount(4);
+    await pictures.evaluateAll((images) => Promise.all(images.map((image) => image.decode())));
+    await expect(page.getByRole('heading', { name: 'Break a rule' })).toBeInViewport();
+    expect(await page.getByRole('main').evaluate((main) => main.scrollWidth - main.clientWidth)).toBe(0);
+    expect(await objections(page, {})).toEqual([]);
+  });
+
   test('the manual fits, and its contents fold', async ({ page }) => {
     await page.goto('./#/raft/start-up');
     await siteMenu(page, 'Manual');
