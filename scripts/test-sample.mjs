@@ -4,31 +4,41 @@ import { unitTests } from './touched-tests.mjs';
 /** The laws run on these: statecharts and logs, phases, clocks, and a client with a store. */
 const SAMPLE_PROTOCOLS = ['raft', 'two-phase-commit', 'vector', 'cache'];
 
-/** Files that search, compile or start many programs. Quicker tests of the same code stay in the sample. */
-const SLOW_FILES = [
-  'analysis/explore/breaking',
-  'analysis/programs/build-go',
-  'analysis/programs/go-challenges',
-  'analysis/programs/hard-run',
-  'analysis/verify/protocols',
-  'draw/scene/layouts',
-  'manual/scripts',
-  'node/cli/draw',
-  'story/map/fault-map',
-  'teach/grade/ladder',
-].map((name) => `tests/${name}.test.ts`);
+/** Of these slow folders of `tests`, only the named files and subfolders run. All other folders run whole. */
+export const SAMPLED = {
+  analysis: ['explore/aimed', 'programs/workloads', 'verify/verdicts'],
+  'core/scenario': ['text', 'malformed-text', 'malformed-json'],
+  draw: ['scene/picture', 'statechart', 'timeline/segments'],
+  laws: ['by-hand', 'causes', 'claims', 'figures', 'kernel', 'lessons', 'options', 'promises', 'topics', 'world'],
+  manual: ['formats', 'names', 'pages'],
+  media: ['film'],
+  node: ['cli/main', 'cli/simulate'],
+  protocols: SAMPLE_PROTOCOLS.map((id) => `${id}/gallery`),
+  sandbox: ['algorithms'],
+  story: ['moments/moments', 'outcome', 'view'],
+  teach: ['course/course', 'grade/answers', 'lesson/parse-lesson', 'practice/answers'],
+};
 
 /** The tag of the journeys in the sample. */
 export const MAIN_JOURNEYS = '@main';
 
 export function sample() {
-  return { tests: unitTests().filter((file) => !SLOW_FILES.includes(file)), protocols: SAMPLE_PROTOCOLS };
+  return { tests: unitTests().filter(isInSample), protocols: SAMPLE_PROTOCOLS };
+}
+
+function isInSample(file) {
+  const folder = Object.keys(SAMPLED).find((name) => isAt(file, name));
+  return folder === undefined || SAMPLED[folder].some((name) => isAt(file, `${folder}/${name}`));
+}
+
+/** `path`: a folder of `tests`, or a file without its ending. */
+export function isAt(file, path) {
+  return file.startsWith(`tests/${path}/`) || file.startsWith(`tests/${path}.test.`);
 }
 
 export const LEFT_OUT = [
   'Left to `npm test -- --all`, which CI runs:',
+  `  most tests in ${Object.keys(SAMPLED).join(', ')}`,
   `  the laws and the released homework of protocols other than ${SAMPLE_PROTOCOLS.join(', ')}`,
-  '  most random programs in the laws of verify',
   `  the journeys without the tag ${MAIN_JOURNEYS}, those of test:engines, the single file and the installed package`,
-  ...SLOW_FILES.map((file) => `  ${file}`),
 ].join('\n');

@@ -24,7 +24,6 @@ if (chosen !== undefined) {
   process.env.LIGHTCONE_TEST_FILES = chosen.tests.join('\n');
   process.env.LIGHTCONE_ONLY = chosen.protocols.join();
 }
-if (isSample) process.env.LIGHTCONE_PROGRAMS ??= '1-10';
 
 // tsc is a Go program. With one checker instead of four, and fewer garbage collections, it does half the work.
 process.env.GOGC ??= '400';
