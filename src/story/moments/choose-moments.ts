@@ -7,28 +7,38 @@ import { evidenceAmong } from './decision-telling.ts';
 import type { EditMoments } from './edit-moments.ts';
 import { isRequired, marksAt } from './fault-marks.ts';
 import { isSlide } from './fit.ts';
+import type { KeptMoments } from './kept-moments.ts';
 import type { Moment } from './moment.ts';
 import { ownCalls } from './own-calls.ts';
 
-/** How many moments: as a rule; besides the required ones, however many those are; at least; before the user's edit. */
-const ROOM = { usual: 8, free: 4, least: 3, seen: 2 };
+/** How many moments: as a rule; besides the required ones, however many those are; at least. */
+const ROOM = { usual: 8, free: 4, least: 3 };
 /** Before a goal: the last events that it rests on, and the moments in all. A found run has few that could be skipped. */
 const ROOM_FOR_GOAL = { evidence: 6, all: 14 };
 const SCORES = { detail: 1, turn: 10, key: 30, harm: 60 };
 /** What a moment's place multiplies its score by. */
 const FACTORS = { onPath: 2.5, new: 2, afterFault: 1.2 };
 
-export function chooseMoments(run: Simulation, all: readonly Moment[], edit?: EditMoments): readonly Moment[] {
-  const { ownFaults, isEdited, keyAt } = originOf(run);
-  const stops = all.filter(({ at }) => isOwnCall(run, at) || marksAt(run, at).some((mark) => isRequired(run, mark)));
-  const chosen = new Set([...stops, ...all.filter(({ at }) => at === keyAt), ...evidenceAmong(run, all)]);
+export function chooseMoments(
+  run: Simulation,
+  all: readonly Moment[],
+  kept: KeptMoments,
+  edit?: EditMoments,
+): readonly Moment[] {
+  const { keyAt } = originOf(run);
+  const isOpen = ({ at }: Moment) => at >= kept.until;
+  const isStop = (one: Moment) =>
+    isOwnCall(run, one.at) ||
+    marksAt(run, one.at).some((mark) => isRequired(run, mark) && (mark.phase !== 'end' || isOpen(one)));
+  const stops = all.filter((one) => isStop(one) || one.at === keyAt || kept.times.includes(one.at));
+  const chosen = new Set([...stops, ...evidenceAmong(run, all)]);
   // In a gallery run, that the same happens again can be the point.
   const isSaid = ({ title, text }: Moment) =>
     !isSlide(run) && [...chosen].some((one) => one.text === text && one.title === title);
   const fill = (size: number, moments: readonly Moment[]) => {
     for (const moment of moments) if (chosen.size < size && !isSaid(moment)) chosen.add(moment);
   };
-  fill(Infinity, edit?.required ?? []);
+  fill(Infinity, edit?.required.filter(isOpen) ?? []);
   const reached = statedMatches(run).flatMap(({ at, events }) => [
     at,
     ...events.slice(-ROOM_FOR_GOAL.evidence).map((id) => run.trace.at(id)),
@@ -42,16 +52,11 @@ export function chooseMoments(run: Simulation, all: readonly Moment[], edit?: Ed
   fill(ROOM_FOR_GOAL.all, causes);
   // Code does not say which events its situation rests on.
   const isAside = ({ at }: Moment) => run.scenario.goal !== undefined && at < (success?.at ?? 0);
-  const first = stops.find(
-    ({ at }) => isOwnCall(run, at) || marksAt(run, at).some((one) => ownFaults.includes(one.index)),
-  );
-  const isSeen = ({ at, result }: Moment) => isEdited && at < (first?.at ?? 0) && result === undefined;
-  const left = new Set(turns.filter(isSeen).slice(ROOM.seen + stops.filter((one) => one.at > 0 && isSeen(one)).length));
   fill(
     Math.max(ROOM.usual, chosen.size + ROOM.free),
-    turns.filter((one) => !left.has(one) && !isAside(one)),
+    turns.filter((one) => isOpen(one) && !isAside(one)),
   );
-  fill(ROOM.least, fillers);
+  fill(ROOM.least, fillers.filter(isOpen));
   return all.filter((one) => chosen.has(one));
 }
 

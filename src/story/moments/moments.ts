@@ -7,7 +7,8 @@ import { successOf } from '../goal.ts';
 import { findOutcome } from '../outcome/outcome.ts';
 import type { TimeSpan } from '../view/time-span.ts';
 import { chooseMoments, keyOf } from './choose-moments.ts';
-import { editMoments } from './edit-moments.ts';
+import { type EditMoments, editMoments } from './edit-moments.ts';
+import { type Choice, keptMoments, NONE_KEPT } from './kept-moments.ts';
 import { latestMoment, type Moment, momentOfInstant } from './moment.ts';
 
 /** A stretch of a run with its moments. Most runs are one chapter. Both ends of the span belong to it. */
@@ -92,16 +93,28 @@ function spanAt({ trace, reached, protocol }: Simulation, at: TrueTime): TimeSpa
  * run has grown, so it is not compared with the unedited run, which costs as much as all the rest.
  */
 export function* readChapter(simulation: Simulation, span: TimeSpan, isProvisional = false): Pieces<Chapter> {
-  const { reached } = simulation;
-  const hasOutcome = simulation.status !== 'running' && span.to >= reached;
-  const to = hasOutcome ? reached - 1 : span.to;
-  const candidates = yield* sentencesIn(simulation, span.from, to);
-  const isListed = simulation.protocol.momentTimes !== undefined;
-  const edit = isListed || isProvisional ? undefined : yield* editMoments(simulation, candidates, span);
-  const chosen = isListed ? candidates : chooseMoments(simulation, candidates, edit);
-  const outcome = hasOutcome ? yield* findOutcome(simulation) : undefined;
+  const { chosen, edit } = yield* chooseIn(simulation, span, isProvisional);
+  const outcome = hasOutcome(simulation, span) ? yield* findOutcome(simulation) : undefined;
   const all = [...chosen, ...(outcome === undefined ? [] : [outcome])];
   return { ...span, moments: all, key: keyOf(simulation, all, edit) };
+}
+
+function* chooseIn(
+  run: Simulation,
+  span: TimeSpan = spanAt(run, 0),
+  isProvisional = false,
+): Pieces<Choice & { readonly edit?: EditMoments | undefined }> {
+  const all = yield* sentencesIn(run, span.from, hasOutcome(run, span) ? run.reached - 1 : span.to);
+  if (run.protocol.momentTimes !== undefined) return { all, chosen: all };
+  const edit = isProvisional ? undefined : yield* editMoments(run, all, span);
+  // A run that reaches a goal is told by the causes of that goal.
+  const mayKeep = span.from === 0 && hasOutcome(run, span) && successOf(run) === undefined;
+  const kept = mayKeep ? yield* keptMoments(run, all, chooseIn) : NONE_KEPT;
+  return { all, chosen: chooseMoments(run, all, kept, edit), edit };
+}
+
+function hasOutcome({ status, reached }: Simulation, span: TimeSpan): boolean {
+  return status !== 'running' && span.to >= reached;
 }
 
 export function* sentencesIn(simulation: Simulation, from: TrueTime, to: TrueTime): Pieces<readonly Moment[]> {

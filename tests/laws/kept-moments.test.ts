@@ -1,0 +1,31 @@
+/** An edit keeps the moments before it, and a link has the same moments. */
+
+import { expect, it } from 'vitest';
+import { printText } from '../../src/core/scenario/print.ts';
+import { runToEnd } from '../../src/core/sim/engine/simulation.ts';
+import { moments } from '../../src/story/moments/moments.ts';
+import { galleryRun } from '../support/gallery-run.ts';
+import { picker, withClicks } from '../support/random-clicks.ts';
+import { runCount } from '../support/run-count.ts';
+import { protocols } from '../support/tested-protocols.ts';
+import { scenarioOf } from './run.ts';
+
+const SEED = Number(process.env.LIGHTCONE_SEED ?? 1);
+/** Their sentences depend on the scenario's faults: whether it has any, and which player they hit. */
+const READ_FAULTS = ['lease', 'udp-game'];
+
+const timesBefore = (run, end) => moments(run).flatMap(({ at, event }) => (at < end && event !== undefined ? at : []));
+
+it.each(protocols)('a click on a run of $id keeps the moments before it', { timeout: 0 }, ({ id, gallery }) => {
+  for (let number = 0; number < runCount(2); number += 1) {
+    const pick = picker(SEED, `${id}/kept/${number}`);
+    const before = galleryRun(`${id}/${pick(gallery).path}`);
+    const run = withClicks(before, pick, 1);
+    const text = printText(run.scenario, run.protocol);
+    const { at } = run.scenario.faults.at(-1);
+    if (!READ_FAULTS.includes(id)) expect(timesBefore(run, at), text).toEqual(timesBefore(before, at));
+    // A copy of the protocol has nothing cached.
+    const reloaded = runToEnd(scenarioOf(text).scenario, { ...run.protocol });
+    expect(timesBefore(reloaded, Infinity), text).toEqual(timesBefore(run, Infinity));
+  }
+});
