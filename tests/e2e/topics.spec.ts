@@ -73,7 +73,7 @@ test('on a phone with reduced motion a topic waits, fits, and can be presented',
   expect(await page.getByRole('main').evaluate((main) => main.scrollWidth - main.clientWidth)).toBe(0);
   await page.getByRole('button', { name: 'Present' }).click();
   await expect(page.getByRole('main', { name: 'Presentation' })).toBeVisible();
-  await expect(page).toHaveURL(/two-phase-commit\/all-vote-yes/);
+  await expect(page).toHaveURL(/two-phase-commit\/one-transaction/);
   await known(page);
   expect(await time(page)).toBe(0);
   await page.locator('[data-moment="1"]').click();
