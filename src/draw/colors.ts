@@ -19,7 +19,7 @@ export type Color =
   | 'changed'
   | 'line'
   | 'sunken'
-  | `effect-${'better' | 'stuck' | 'harm'}`
+  | `effect-${'better' | 'harm'}`
   | `cone-${'past' | 'future'}`
   | `run-${'old' | 'new'}`;
 

@@ -8,9 +8,9 @@ test('a crash at the end makes the run go on, is answered, and is one step of Un
   await button('Crash').click();
   await expect(page.getByLabel('Title of the scenario')).toHaveValue(/^Edited from: /);
   await expect(page.getByTestId('effect').filter({ visible: true })).toContainText(
-    /S4 \(leader\) is down: slower.*instead of/,
+    /S4 \(leader\) is down: no harm.*instead of/,
   );
-  await expect(page.locator('[data-fault="0"]')).toContainText('slower');
+  await expect(page.locator('[data-fault="0"]')).toContainText('no harm');
   await expect(leaders(page).and(page.locator(':not([data-key="S4"])'))).toHaveCount(1, { timeout: 40_000 });
   await page.locator('[data-moment]').last().click();
   expect(await time(page)).toBeGreaterThan(10);

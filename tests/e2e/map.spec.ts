@@ -54,7 +54,7 @@ test('a dragged fault and a slider show what they would do', async ({ page }) =>
   await page.mouse.down();
   await page.mouse.move(clip.x + 30, clip.y + 8);
   const outcome = page.getByTestId('outcome-ahead').filter({ visible: true });
-  await expect(page.locator('[data-grade="refused"]')).toHaveText('work refused');
+  await expect(page.locator('[data-grade="harm"]')).toHaveText('does harm');
   await expect(outcome).toContainText('aborted');
   // The stretches of the track are replaced while their runs come in.
   await expect(async () => {

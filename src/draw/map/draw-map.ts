@@ -56,7 +56,7 @@ export function drawMap(run: Simulation, map: FaultMap, size: Size): MapPicture 
   const x = MARGIN.x + (above > 0 ? 0 : nameWidth + 12);
   const across = { x, width: width - x - (width < NARROW ? MARGIN.x : 40) };
   const spans = map.rows.map((row) => spansOfRow(map, row));
-  const grades = GRADES.filter((grade) => spans.flat().some((span) => span.grade === grade)).toReversed();
+  const grades = GRADES.flatMap((grade) => spans.flat().find(({ shown }) => shown === grade)?.shown ?? []).toReversed();
   const legend = drawLegend(grades, tellExtent(run, map), width - 2 * MARGIN.x, small);
   const axis = drawMapAxis(run, map, across, {
     width,
@@ -94,7 +94,7 @@ function markOf(run: Simulation, map: FaultMap, span: RowSpan, row: Box): SpanMa
   const whole = shareAt(map, span.to) * row.width - left;
   const width = Math.max(whole > 8 ? whole - 2 : whole, isDamage(span.grade) ? LEAST_DAMAGE : 0);
   const name = targetName(run, span.row.target);
-  const said = strings.spanIs(name, timeText(span.from), timeText(span.to), GRADE_WORDS[span.grade]);
+  const said = strings.spanIs(name, timeText(span.from), timeText(span.to), GRADE_WORDS[span.shown]);
   const box = { ...row, x: row.x + left + (whole - width) / 2, width };
   return { ...span, box, words: joined([said, withNames(run, tellSpan(span))]) };
 }
@@ -109,7 +109,7 @@ function drawSpans(run: Simulation, map: FaultMap, marks: readonly SpanMark[], f
       .flatMap((mark) =>
         drawSpan(
           mark.box,
-          mark.grade,
+          mark.shown,
           wordingsOf(mark).map((one) => withNames(run, one)),
           font,
         ),

@@ -1,4 +1,4 @@
-import type { Grade } from '../../story/map/trial.ts';
+import type { ShownGrade } from '../../story/map/trial.ts';
 import type { Color } from '../colors.ts';
 
 export interface GradeStyle {
@@ -11,16 +11,13 @@ export interface GradeStyle {
   readonly sign: string;
 }
 
-export const GRADE_STYLES: Readonly<Record<Grade, GradeStyle>> = {
+export const GRADE_STYLES: Readonly<Record<ShownGrade, GradeStyle>> = {
   untried: { fill: 'surface', ink: 'muted', strong: 'muted', sign: '' },
   impossible: { fill: 'sunken', ink: 'muted', strong: 'muted', sign: '/' },
   better: { fill: 'effect-better', ink: 'ink', strong: 'role-leading', sign: '+' },
   fine: { fill: 'role-leading-soft', ink: 'role-leading', strong: 'role-leading', sign: '' },
   same: { fill: 'role-following-soft', ink: 'muted', strong: 'muted', sign: '=' },
   undecided: { fill: 'line', ink: 'ink', strong: 'muted', sign: '?' },
-  slower: { fill: 'epoch-4-soft', ink: 'accent', strong: 'accent', sign: '~' },
-  refused: { fill: 'role-seeking-soft', ink: 'role-seeking', strong: 'role-seeking', sign: '–' },
-  stuck: { fill: 'effect-stuck', ink: 'ink', strong: 'role-seeking', sign: '!' },
-  harm: { fill: 'effect-harm', ink: 'ink', strong: 'fault', sign: '!!' },
+  harm: { fill: 'effect-harm', ink: 'ink', strong: 'role-seeking', sign: '!' },
   broken: { fill: 'red', ink: 'surface', strong: 'red', sign: '×' },
 };

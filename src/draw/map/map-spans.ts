@@ -2,7 +2,7 @@
 import * as strings from '#strings/map.ts';
 import type { Box } from '../../core/base/geometry.ts';
 import { GRADE_WORDS } from '../../story/map/spans.ts';
-import { type Grade, isDamage } from '../../story/map/trial.ts';
+import { isDamage, type ShownGrade } from '../../story/map/trial.ts';
 import { rect, type Shape, text } from '../shapes.ts';
 import { balanced, type Font, textWidth, wrapped } from '../text.ts';
 import { GRADE_STYLES } from './grade-styles.ts';
@@ -10,7 +10,7 @@ import { GRADE_STYLES } from './grade-styles.ts';
 const SWATCH = { width: 18, height: 16, gap: 5, after: 14 };
 
 /** It shows the first of `wordings` that fits, or else the grade's sign. */
-export function drawSpan(box: Box, grade: Grade, wordings: readonly string[], plain: Font): readonly Shape[] {
+export function drawSpan(box: Box, grade: ShownGrade, wordings: readonly string[], plain: Font): readonly Shape[] {
   const { fill, ink, sign } = GRADE_STYLES[grade];
   const font: Font = { ...plain, weight: isDamage(grade) ? 650 : 500 };
   const lineHeight = font.size + 3;
@@ -32,7 +32,7 @@ export function drawSpan(box: Box, grade: Grade, wordings: readonly string[], pl
 }
 
 /** How to read the map, its colours, and the small print. Its corner is the origin. */
-export function drawLegend(grades: readonly Grade[], note: string, width: number, font: Font) {
+export function drawLegend(grades: readonly ShownGrade[], note: string, width: number, font: Font) {
   const lineHeight = font.size + 7;
   const shapes: Shape[] = [];
   let x = 0;

@@ -8,6 +8,7 @@ import { sameGlobalFields } from '../../core/sim/engine/difference.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
 import type { Scenario } from '../../core/sim/scenario.ts';
 import { extraRun } from '../extra-run.ts';
+import { findOutcome } from '../outcome/outcome.ts';
 import { compareRuns } from './compare-runs.ts';
 import type { Effect, FaultEffect } from './effect.ts';
 import { faultEffects } from './fault-effects.ts';
@@ -17,11 +18,14 @@ export interface AllEffects {
   readonly faults: readonly FaultEffect[];
   /** Of the last edit, if it changed an option, a flaw or the like, or took a fault back. */
   readonly edit: Effect | undefined;
+  /** The run's outcome is green. */
+  readonly endsWell: boolean;
 }
 
 /** `before`: the scenario before the last edit, if it has the same protocol. */
 export function* allEffects(run: Simulation, before: Scenario | undefined): Pieces<AllEffects> {
-  return { faults: yield* faultEffects(run), edit: before && (yield* editEffect(run, before)) };
+  const endsWell = (yield* findOutcome(run))?.result === 'fine';
+  return { endsWell, faults: yield* faultEffects(run), edit: before && (yield* editEffect(run, before)) };
 }
 
 export function* editEffect(run: Simulation, scenario: Scenario): Pieces<Effect | undefined> {

@@ -12,7 +12,7 @@ export type EffectKind =
   | 'better'
   | 'unknown';
 
-/** What the page calls an effect. It divides the kinds `absorbed`, `stuck` and `better`. */
+/** It divides the kinds `absorbed`, `stuck` and `better`. */
 export type EffectVerdict = EffectKind | 'fails-anyway' | 'undecided' | 'same' | 'hides' | 'faster' | 'outage' | 'goal';
 
 export interface PathStep {

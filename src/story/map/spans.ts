@@ -2,12 +2,14 @@
 import * as strings from '#strings/map.ts';
 import { timeText } from '../../core/base/words.ts';
 import { EFFECT_WORDS } from '../effects/effect-words.ts';
+import { RATING_WORDS } from '../effects/rating.ts';
 import type { MapPlace } from './places.ts';
 import type { Place, Sample } from './sweep.ts';
-import { type Grade, isAlike, isDamage } from './trial.ts';
+import { type Grade, isAlike, isDamage, type ShownGrade, shownGrade } from './trial.ts';
 
 export interface Span<Where extends Place = Place> extends Pick<Place, 'from' | 'to'> {
   readonly grade: Grade;
+  readonly shown: ShownGrade;
   /** None between two different results, where nothing was tried. */
   readonly samples: readonly Sample<Where>[];
 }
@@ -16,7 +18,7 @@ export const GRADE_WORDS: Readonly<Record<Grade, string>> = {
   ...EFFECT_WORDS,
   untried: strings.untried,
   impossible: strings.impossible,
-  fine: strings.fine,
+  fine: RATING_WORDS.fine,
   same: EFFECT_WORDS['fails-anyway'],
   better: EFFECT_WORDS.hides,
 };
@@ -30,7 +32,7 @@ export function spansOf<Where extends Place>(
   const spans: Span<Where>[] = [];
   const fillUpTo = (to: number) => {
     const from = spans.at(-1)?.to ?? line.from;
-    if (from < to) spans.push({ from, to, grade: 'untried', samples: [] });
+    if (from < to) spans.push({ from, to, grade: 'untried', shown: 'untried', samples: [] });
   };
   for (const sample of samples) {
     const last = spans.at(-1);
@@ -38,7 +40,13 @@ export function spansOf<Where extends Place>(
       spans[spans.length - 1] = { ...last, to: sample.to, samples: [...last.samples, sample] };
     else {
       fillUpTo(sample.from);
-      spans.push({ from: sample.from, to: sample.to, grade: sample.grade, samples: [sample] });
+      spans.push({
+        from: sample.from,
+        to: sample.to,
+        grade: sample.grade,
+        shown: shownGrade(sample),
+        samples: [sample],
+      });
     }
   }
   fillUpTo(line.to);
@@ -67,7 +75,8 @@ export function wordingsOf(span: Span<MapPlace>): readonly string[] {
   const short = briefest && span.samples.some((one) => one.briefest !== briefest) ? strings.upTo(briefest) : briefest;
   // Each sentence on undone work stands by itself. The first of an outcome may tell only what went well.
   const first = (span.grade === 'stuck' || span.grade === 'refused') && sentences.split(/(?<=\.) |(?<=。)/)[0];
-  return [sentences, first, short, isOnTop && strings.onTop(GRADE_WORDS[span.grade]), GRADE_WORDS[span.grade]].flatMap(
-    (one) => (one ? [one.replace(/[.。]$/, '')] : []),
+  const word = GRADE_WORDS[span.shown];
+  return [sentences, first, short, isOnTop && span.shown === 'harm' && strings.onTop(word), word].flatMap((one) =>
+    one ? [one.replace(/[.。]$/, '')] : [],
   );
 }

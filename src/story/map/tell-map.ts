@@ -13,7 +13,7 @@ import type { MapFault } from './map-figure.ts';
 import type { MapPlace } from './places.ts';
 import { type MapPlan, shareAt, type Target } from './plan.ts';
 import { GRADE_WORDS, type Span, spansOf, tellSpan, worstSample } from './spans.ts';
-import { GRADES, type Grade, isDamage } from './trial.ts';
+import { GRADES, type Grade, isDamage, type ShownGrade, shownGrade } from './trial.ts';
 
 export interface RowSpan extends Span<MapPlace> {
   readonly row: MapRow;
@@ -23,7 +23,7 @@ export interface MapSentence {
   readonly question: string;
   /** It takes the colour of `grade`. Empty until the map is finished. */
   readonly answer: string;
-  readonly grade: Grade;
+  readonly grade: ShownGrade;
   readonly detail: string;
 }
 
@@ -65,7 +65,7 @@ export function tellMap(run: Simulation, map: FaultMap): MapSentence {
     const answer =
       worst.grade === 'slower' && !map.goesWrong ? strings.onlySlower(what) : strings.worstCase(what, hasEqual);
     const detail = tellSpan(worst) === brief ? brief : strings.ifAt(timeText(fault?.at ?? 0), joined([brief, safe]));
-    return { question, answer, grade: worst.grade, detail: withNames(run, detail) };
+    return { question, answer, grade: worst.shown, detail: withNames(run, detail) };
   }
   const has = (grade: Grade) => samples.some((one) => one.grade === grade);
   const detail = has('better') ? strings.canHide : '';
@@ -96,7 +96,8 @@ function isShortened({ scenario }: Simulation, { rows }: FaultMap): boolean {
 }
 
 /** One tried run: its fault and grade as a title, and its effect. */
-export function tellSample(run: Simulation, plan: MapPlan, target: Target, { fault, from, grade, text }: MapSample) {
+export function tellSample(run: Simulation, plan: MapPlan, target: Target, sample: MapSample) {
+  const { fault, from, text } = sample;
   const send = fault?.kind === 'drop' ? findSend(run.trace, fault.message) : undefined;
   const when = strings.at(timeText(fault?.at ?? from));
   const nameOfLane = (lane: number) => nameOf(run, run.trace.lanes[lane] ?? '');
@@ -104,7 +105,7 @@ export function tellSample(run: Simulation, plan: MapPlan, target: Target, { fau
     send === undefined
       ? HAPPENINGS[plan.fault](targetName(run, target), when)
       : strings.messageIsLost(run.trace.word(send), nameOfLane(run.trace.from(send)), when);
-  return { title: strings.ifSo(what, GRADE_WORDS[grade]), text: withNames(run, text) };
+  return { title: strings.ifSo(what, GRADE_WORDS[shownGrade(sample)]), text: withNames(run, text) };
 }
 
 export function targetName(run: Simulation, target: Target): string {

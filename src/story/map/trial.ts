@@ -13,7 +13,7 @@ import { causeOf } from '../outcome/cause.ts';
 import { resultOf } from '../outcome/outcome.ts';
 
 /**
- * The colours of a map, from the least to the worst. They are the kinds of effect, except that a fault which adds no
+ * The results on a map, from the least to the worst. They are the kinds of effect, except that a fault which adds no
  * damage is `fine` only if the run ends well, and otherwise `same` or `undecided`. `impossible`: it cannot happen there.
  */
 export const GRADES = [
@@ -43,6 +43,18 @@ export interface Trial extends Pick<Effect, 'kind' | 'text'>, EffectSummary {
 const CODE_COST = 8;
 /** Reading this many events takes as long as computing one. */
 const READS_PER_EVENT = 4;
+
+/** Pictures have one amber, and a fault that only costs time has the colour of the run's outcome. */
+export type ShownGrade = Exclude<Grade, 'slower' | 'refused' | 'stuck'>;
+
+export function shownGrade({ grade, isOnTop }: Pick<Trial, 'grade' | 'isOnTop'>): ShownGrade {
+  if (grade === 'slower') return isOnTop ? 'same' : 'fine';
+  return grade === 'refused' || grade === 'stuck' ? 'harm' : grade;
+}
+
+export function looksAlike(a: Trial, b: Trial): boolean {
+  return shownGrade(a) === shownGrade(b);
+}
 
 export function isAlike(a: Trial, b: Trial): boolean {
   return a.grade === b.grade && a.topic === b.topic;

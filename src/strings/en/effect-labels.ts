@@ -23,3 +23,4 @@ export const showPath = 'Show how';
 export const pathOfEffect = 'Path of the effect';
 export const closePath = 'Close';
 export const goal = 'decides the goal';
+export const fine = 'no harm';

@@ -45,7 +45,6 @@ export const atWorst = (text: string) => `At worst: ${text}`;
 
 export const untried = 'not tried';
 export const impossible = 'not possible';
-export const fine = 'no harm';
 
 export const tooCostly = 'The run is too long or its code too slow.';
 export const noMoreMessages = 'No more messages.';

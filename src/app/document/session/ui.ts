@@ -18,7 +18,7 @@ export type ShareTab = 'link' | 'embed' | 'slides' | 'handout' | 'film' | 'more'
 export type Pane = 'stage' | 'timeline' | 'both';
 
 /** An effect, and the fault or edit that has it. */
-export type Answer = Effect & { readonly label: string };
+export type Answer = Effect & { readonly label: string; readonly endsWell: boolean };
 
 export interface Ui {
   readonly dialog: Dialog | undefined;

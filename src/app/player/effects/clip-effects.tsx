@@ -2,7 +2,7 @@
 import { type ReactNode, useMemo } from 'react';
 import type { TrueTime } from '../../../core/sim/scenario.ts';
 import { chapterOf } from '../../../store/chapter.ts';
-import { EFFECT_WORDS } from '../../../story/effects/effect-words.ts';
+import { RATING_WORDS, ratingOf } from '../../../story/effects/rating.ts';
 import { withNames } from '../../../story/names.ts';
 import { isAction } from '../../../story/origin.ts';
 import { ClipEffects, SnapTimes, WhileDragged } from '../../../views/timeline/fault-track/clip-effect.ts';
@@ -25,10 +25,11 @@ export function WithClipEffects({ children }: { readonly children: ReactNode }) 
   );
 }
 
-function ofClips({ run, faults }: Effects) {
+function ofClips({ run, faults, endsWell }: Effects) {
   return run.scenario.faults.map((fault, index) => {
     const effect = isAction(run, fault) ? undefined : faults[index];
-    return effect && { word: EFFECT_WORDS[effect.verdict], text: withNames(run, effect.text) };
+    const rating = effect && ratingOf(effect.verdict, endsWell);
+    return effect && { word: rating && RATING_WORDS[rating], text: withNames(run, effect.text) };
   });
 }
 

@@ -59,18 +59,18 @@ function useAnswers(): readonly Answer[] {
 
 /** The latest edit comes first. */
 function answersOf(effects: Effects, before: UndoEntry | undefined): readonly Answer[] {
-  const { run, edit } = effects;
+  const { run, edit, endsWell } = effects;
   const isOld = (index: number) => Number(isSameLine(before?.scenario.faults[index], run.scenario.faults[index]));
   const answers = ownFaultsOf(run)
     .toSorted((a, b) => isOld(a) - isOld(b) || b - a)
     .flatMap((index) => answerOf(effects, index) ?? []);
-  return !edit || !before ? answers : [{ ...edit, label: strings.yourEdit(before.label) }, ...answers];
+  return !edit || !before ? answers : [{ ...edit, endsWell, label: strings.yourEdit(before.label) }, ...answers];
 }
 
-function answerOf({ run, faults }: Effects, index: number): Answer | undefined {
+function answerOf({ run, faults, endsWell }: Effects, index: number): Answer | undefined {
   const fault = run.scenario.faults[index];
   const effect = faults[index];
-  return fault && effect && { ...effect, label: faultLabels(run.protocol, run.scenario)(fault) };
+  return fault && effect && { ...effect, endsWell, label: faultLabels(run.protocol, run.scenario)(fault) };
 }
 
 function ownFaultsOf(run: Effects['run']): readonly number[] {

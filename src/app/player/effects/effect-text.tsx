@@ -2,7 +2,7 @@
 
 import { ChevronRight } from 'lucide-react';
 import * as strings from '#strings/effect-labels.ts';
-import { EFFECT_WORDS } from '../../../story/effects/effect-words.ts';
+import { RATING_WORDS, ratingOf } from '../../../story/effects/rating.ts';
 import { session } from '../../document/session/session.ts';
 import { type Answer, closePath, useUi } from '../../document/session/ui.ts';
 import { useNames } from '../../document/session/use-names.ts';
@@ -20,11 +20,12 @@ interface EffectTextProps {
 export function EffectText({ answer, title = answer.label, outcome = '', extent = 'cause' }: EffectTextProps) {
   const named = useNames();
   const hasPath = answer.path.length > 0;
+  const needsSentence = extent === 'verdict' && !ratingOf(answer.verdict, answer.endsWell);
   const Tag = hasPath ? 'button' : 'span';
   const press = { type: 'button', onClick: () => showPath(answer) } as const;
   return (
     <Tag className={styles.effect} data-testid="effect" {...(hasPath && press)}>
-      <Verdict label={title} verdict={answer.verdict} /> {named(summaryOf(answer, outcome, extent))}{' '}
+      <Verdict {...answer} label={title} /> {named(summaryOf(answer, outcome, needsSentence ? 'result' : extent))}{' '}
       {hasPath && (
         <span className={styles.show}>
           {strings.showPath}
@@ -35,12 +36,13 @@ export function EffectText({ answer, title = answer.label, outcome = '', extent 
   );
 }
 
-export function Verdict({ label, verdict }: Pick<Answer, 'label' | 'verdict'>) {
+export function Verdict({ label, verdict, endsWell }: Answer) {
+  const rating = ratingOf(verdict, endsWell);
   return (
     <strong>
       {label}:{' '}
-      <span className={styles.verdict} data-effect={verdict}>
-        {EFFECT_WORDS[verdict]}.
+      <span className={styles.verdict} data-effect={rating}>
+        {rating && `${RATING_WORDS[rating]}.`}
       </span>
     </strong>
   );

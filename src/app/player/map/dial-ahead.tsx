@@ -10,7 +10,7 @@ import { useDerived } from '../../../scheduling/derived.ts';
 import type { Settings } from '../../../store/foresight.ts';
 import { setOption } from '../../../store/option-edits.ts';
 import { GRADE_WORDS, type Span, spansOf } from '../../../story/map/spans.ts';
-import { GRADES, isDamage } from '../../../story/map/trial.ts';
+import { GRADES, isDamage, looksAlike } from '../../../story/map/trial.ts';
 import { useScenario, useSession } from '../../document/session/session.ts';
 import { answersTo } from '../background/answers-to.ts';
 import styles from './map.module.css';
@@ -47,10 +47,10 @@ export function DialAhead({ option, min, max, step, textOf }: DialAheadProps) {
     ({ dragBase, simulation }) => dragBase !== undefined && othersOf(simulation.scenario, option) !== others,
   );
   if (samples === undefined || isOutdated) return null;
-  const spans = spansOf(samples, { from: min, to: max }, (a, b) => a.grade === b.grade);
+  const spans = spansOf(samples, { from: min, to: max }, looksAlike);
   const percent = (value: number) => `${(100 * (value - step / 2 - min)) / (max - min)}%`;
   const stops = spans.map(
-    ({ from, to, grade }) => `var(--${GRADE_STYLES[grade].fill}) ${percent(from)} ${percent(to)}`,
+    ({ from, to, shown }) => `var(--${GRADE_STYLES[shown].fill}) ${percent(from)} ${percent(to)}`,
   );
   const words = tellSpans(spans, step, textOf);
   return (
@@ -69,12 +69,12 @@ function othersOf(scenario: Scenario, { id, fallback }: OptionDefinition): strin
 
 /** Names the values with the worst result, or else those without harm. */
 function tellSpans(spans: readonly Span[], step: number, textOf: DialAheadProps['textOf']): string {
-  const grades = GRADES.filter((grade) => grade !== 'untried' && spans.some((span) => span.grade === grade));
+  const grades = GRADES.filter((grade) => grade !== 'untried' && spans.some((span) => span.shown === grade));
   const grade = grades.findLast(isDamage) ?? (grades.includes('fine') ? 'fine' : grades.at(-1));
   if (grade === undefined) return '';
   if (grades.length === 1) return strings.atAllValues(GRADE_WORDS[grade]);
   const ranges = spans
-    .filter((span) => span.grade === grade)
+    .filter((span) => span.shown === grade)
     .map(({ from, to }) => (to - step > from ? `${textOf(from)}–${textOf(to - step)}` : textOf(from)));
   return strings.atValues(GRADE_WORDS[grade], ranges.join(', '));
 }

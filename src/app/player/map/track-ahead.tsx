@@ -7,6 +7,7 @@ import { xOf } from '../../../draw/timeline/scale.ts';
 import { useDerived } from '../../../scheduling/derived.ts';
 import type { Moves } from '../../../store/foresight.ts';
 import { GRADE_WORDS, spansOf } from '../../../story/map/spans.ts';
+import { looksAlike } from '../../../story/map/trial.ts';
 import type { TrackAheadProps } from '../../../views/timeline/fault-track/clip-effect.ts';
 import { draggedFault } from '../../../views/timeline/fault-track/fault-moves.ts';
 import { session } from '../../document/session/session.ts';
@@ -25,12 +26,12 @@ export function TrackAhead({ index, drag, scale }: TrackAheadProps) {
   const [run] = useState(() => session.getState().dragBase ?? session.getState().simulation);
   const moves = useMemo(() => movesOf({ index, drag, scale }, run.scenario.duration), [index, drag, scale, run]);
   const samples = useDerived(isShortRun(run) ? samplesOf(moves) : undefined) ?? [];
-  const spans = spansOf(samples, { from: 0, to: 0 }, (a, b) => a.grade === b.grade);
+  const spans = spansOf(samples, { from: 0, to: 0 }, looksAlike);
   return (
     <div className={styles.track} aria-hidden="true" data-ahead>
       {spans
         .filter(({ grade }) => grade !== 'untried')
-        .map(({ from, to, grade }) => {
+        .map(({ from, to, shown: grade }) => {
           const { fill, ink, sign } = GRADE_STYLES[grade];
           const style = { left: from, width: to - from, background: `var(--${fill})`, color: `var(--${ink})` };
           return (

@@ -5,7 +5,7 @@ import type { TimeScale } from '../../../draw/timeline/scale.ts';
 import type { ClipDrag } from './fault-moves.ts';
 
 export interface ClipEffect {
-  readonly word: string;
+  readonly word: string | undefined;
   readonly text: string;
 }
 
