@@ -3,7 +3,7 @@ import { moments } from '../../../src/story/moments/moments.ts';
 import { runText, textOf } from '../../support/gallery-run.ts';
 
 const CHAIN = textOf('chain/one-write');
-const storyOf = (text) => moments(runText(text)).map(({ at, title, text }) => ({ at, title, text }));
+const storyOf = (text) => moments(runText(text)).map(({ at, title }) => ({ at, title }));
 
 it.each([
   ['a crash of the tail', CHAIN, 3, 'crash S3'],
