@@ -5,10 +5,13 @@ import { elementOf, type Shape, type Theme } from '../draw/shapes.ts';
 
 export const PAGE_THEME: Theme = { color: (name) => `var(--${name})`, family: (name) => `var(--font-${name})` };
 
+/** Keys count by tag, so that a new shape does not replace the elements of all that follow it. */
 export function drawn(shapes: readonly Shape[]): ReactNode {
-  return shapes.map((shape, index) => {
+  const counts = { rect: 0, path: 0, text: 0 };
+  return shapes.map((shape) => {
     const { tag, attributes, text } = elementOf(shape, PAGE_THEME);
-    return createElement(tag, { key: index, ...attributes }, text);
+    counts[tag] += 1;
+    return createElement(tag, { key: tag + counts[tag], ...attributes }, text);
   });
 }
 

@@ -106,15 +106,20 @@ export function clampView(
 
 /** The share of a run that a drag computes beyond its last fault, up to a second. */
 const AFTERMATH = { share: 0.15, most: 1_000_000 } as const;
+/** Nothing can be read in less than this share of the axis. */
+const SLIVER = 0.025;
 
 /** How far a drag computes: what is in view, but not the routine at its end, nor the outcome, which a worker finds. */
 export function dragHorizon(view: RunView & { readonly cursor: TrueTime }): TrueTime {
   const { axis, isWindowChosen, window, cursor, simulation } = view;
   if (axis === undefined || isWindowChosen) return Math.max(window.to, cursor);
   const { faults, duration } = asWritten(simulation.scenario);
-  const { to } = axis.span;
+  const { spacing, span } = axis;
+  const { from, to } = span;
   const changes = faults.flatMap((fault) => [fault.at, ('until' in fault && fault.until) || 0]).filter((at) => at < to);
-  const settled = Math.max(0, ...changes) + Math.min(duration * AFTERMATH.share, AFTERMATH.most);
+  const last = Math.max(0, ...changes);
+  const settled = last + Math.min(duration * AFTERMATH.share, AFTERMATH.most);
   const routine = axis.folds.find((fold) => fold.to === to)?.from ?? to;
-  return Math.max(Math.min(Math.ceil(Math.max(settled, routine)), to - 1), cursor);
+  const isSeen = spacing(settled) - spacing(routine) >= SLIVER * (spacing(to) - spacing(from));
+  return Math.max(Math.min(Math.ceil(Math.max(isSeen ? settled : last, routine)), to - 1), cursor);
 }

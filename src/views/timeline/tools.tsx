@@ -18,12 +18,15 @@ export function Tools({
   protocol,
   window,
   veiled,
+  reached,
   onClocks,
   onTrueTime,
 }: TimelineProps & { readonly diagram: Diagram }) {
   const { axis, outline, clock, intents } = diagram;
   const kinds: readonly ClockKind[] = protocol.logicalClock ? [protocol.logicalClock] : ['lamport', 'vector'];
-  const note = useMemo(() => scaleNote(trace, veiled ? undefined : outline), [trace, outline, veiled]);
+  // A drag leaves the end of the run out, so the number of its messages is not known.
+  const counted = veiled || (outline !== axis && reached < (axis?.span.to ?? 0)) ? undefined : outline;
+  const note = useMemo(() => scaleNote(trace, counted), [trace, counted]);
   const isZoomed = axis && window;
   return (
     <div className={styles.tools} style={{ height: diagram.tools }} data-grip>

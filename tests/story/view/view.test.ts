@@ -58,6 +58,19 @@ describe('the view of a run', () => {
     }
   });
 
+  it('is computed beyond a dragged fault only where that can be read', () => {
+    const { session, axis } = folded(
+      'raft duration=20s\n@100ms..20s every=100ms C1 write x\n@5s..5.3s partition S1,S2/S3,S4,S5',
+    );
+    const [fault] = session.getState().simulation.scenario.faults;
+    const reachedWith = (at) => {
+      session.edit(changeFault(0, { ...fault, at, until: at + 300_000 }), 'move', false);
+      return session.getState().simulation.reached;
+    };
+    expect(reachedWith(5_001_000)).toBe(Math.ceil(axis.folds.at(-1).from));
+    expect(reachedWith(18_000_000)).toBe(19_300_000);
+  });
+
   it('gives a new fault half a second, or a quarter of a narrower view, and shows it', () => {
     const { session } = opened('raft duration=4s');
     session.setWindow({ from: 0, to: 3_000_000 });

@@ -4,6 +4,7 @@ import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
 import { isSameScenario } from '../../../core/sim/staging/written.ts';
 import { throttleToFrames } from '../../../scheduling/frame-loop.ts';
+import { isCatchingUp } from '../../../store/session.ts';
 import {
   canWait,
   coversView,
@@ -36,9 +37,10 @@ export function createSnapshots<State>(
       const start = performance.now();
       const now = select(store.getState());
       // On a slow machine the timeline alone follows a dragged fault, and the rest waits until the pointer rests.
-      const isMoving =
-        now.dragBase !== undefined && now.hasTimeline && !isSameScenario(now.simulation.scenario, dragged);
+      const isBesideDrag = now.dragBase !== undefined && now.hasTimeline;
+      const isMoving = isBesideDrag && !isSameScenario(now.simulation.scenario, dragged);
       dragged = now.simulation.scenario;
+      if (isBesideDrag && isCatchingUp(now)) return;
       if (isMoving && renderMs * BACK_OFF.renders > BACK_OFF.maxMs) return publishSoon();
       const hasGrown =
         now.simulation !== last.simulation && isSameScenario(now.simulation.scenario, last.simulation.scenario);

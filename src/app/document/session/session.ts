@@ -8,6 +8,7 @@ import type { Scenario } from '../../../core/sim/scenario.ts';
 import { raft } from '../../../protocols/raft/index.ts';
 import { playheadOf } from '../../../store/playhead.ts';
 import { createSession, type Session } from '../../../store/session.ts';
+import { shownMoveOf } from '../../../store/shown-move.ts';
 import { createSnapshots } from '../../base/browser/snapshots.ts';
 import { type OpenedRun, openGalleryRun } from '../catalog/gallery-runs.ts';
 
@@ -21,6 +22,7 @@ export function firstRun(): OpenedRun {
 const { scenario, protocol } = firstRun();
 export const session = createSession(scenario, protocol);
 
+const shownMove = shownMoveOf(session);
 let shownTimelines = 0;
 const snapshots = createSnapshots(session, (state) => ({ ...state, hasTimeline: shownTimelines > 0 }));
 
@@ -73,7 +75,7 @@ export function useSimulation(): Simulation {
 /** The same, but not throttled during a drag: for the view in which the user drags. */
 export function useLiveSimulation(): Simulation {
   const shown = useSimulation();
-  return useSession(({ dragBase, simulation }) => dragBase && simulation) ?? shown;
+  return useSelected(shownMove, (run) => run) ?? shown;
 }
 
 /** The playhead of the same snapshot. With `moving` false it is 0, and causes no renders. */

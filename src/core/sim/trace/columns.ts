@@ -115,6 +115,29 @@ export function nextOfKind(chunks: readonly Chunk[], kind: number, first: number
   return end;
 }
 
+/** A full chunk never changes, so its kinds are counted once for all the runs that share it. */
+const kindCounts = new WeakMap<Chunk, readonly number[]>();
+
+/** The number of events of this kind in [first, end). */
+export function countOfKind(chunks: readonly Chunk[], kind: number, first: number, end: number): number {
+  let count = 0;
+  for (let id = first; id < end; id = (id | MASK) + 1) {
+    const chunk = chunks[id >> CHUNK_BITS] as Chunk;
+    const kinds = chunk.kind.subarray(id & MASK, end - (id & ~MASK));
+    const isFull = kinds.length === CHUNK;
+    const counts = (isFull && kindCounts.get(chunk)) || tally(kinds);
+    if (isFull) kindCounts.set(chunk, counts);
+    count += counts[kind] ?? 0;
+  }
+  return count;
+}
+
+function tally(kinds: Chunk['kind']): readonly number[] {
+  const counts: number[] = [];
+  for (const kind of kinds) counts[kind] = (counts[kind] ?? 0) + 1;
+  return counts;
+}
+
 /** The events in [first, end) that have this word. */
 export function withWord(chunks: readonly Chunk[], wanted: string, first: number, end: number): number[] {
   const found: number[] = [];

@@ -13,6 +13,7 @@ import {
   type Chunk,
   copyChunk,
   copyInto,
+  countOfKind,
   countShared,
   MASK,
   newChunk,
@@ -293,6 +294,11 @@ export class Trace {
   /** The first event of this kind in [first, end), or `end`. Much faster than calling `kind` on each event. */
   next(kind: EventKind, first: EventId, end: EventId = this.length): EventId {
     return nextOfKind(this.store.chunks, KIND_NUMBER[kind], first, end);
+  }
+
+  /** The number of events of this kind in [first, end). */
+  count(kind: EventKind, first: EventId, end: EventId): number {
+    return countOfKind(this.store.chunks, KIND_NUMBER[kind], first, end);
   }
 
   /** The steps with this name in [first, end). As fast as `next`. */

@@ -5,7 +5,7 @@ import { type Box, overlaps, padded } from '../../../core/base/geometry.ts';
 import { roundedLength } from '../../../core/base/words.ts';
 import type { TrueTime } from '../../../core/sim/scenario.ts';
 import type { Trace } from '../../../core/sim/trace/trace.ts';
-import type { EventId, EventKind } from '../../../core/sim/trace/trace-event.ts';
+import type { Operation } from '../../../core/sim/trace/trace-event.ts';
 import type { TimeSpan } from '../../../story/view/time-span.ts';
 import { rect, type Shape, text } from '../../shapes.ts';
 import { FONTS } from '../../text.ts';
@@ -29,22 +29,17 @@ export function foldTest(trace: Trace, span: TimeSpan): (gap: TimeSpan) => boole
   };
 }
 
-function countOfKind(trace: Trace, kind: EventKind, first: EventId, end: EventId): number {
-  let count = 0;
-  for (let id = trace.next(kind, first, end); id < end; id = trace.next(kind, id + 1, end)) count += 1;
-  return count;
-}
-
 /** Its length, and the operations that succeed in it, or else its messages or events. */
 export function foldWords(trace: Trace, { from, to }: TimeSpan): readonly string[] {
   const first = trace.countAt(from);
   const end = Math.max(firstFrom(trace, to), first);
   if (trace.timeless) return [strings.events(end - first)];
-  const done = trace.operations.filter(
-    (one) => one.status === 'ok' && one.return !== null && one.return > from && one.return < to,
-  );
+  const done = trace
+    .calls(first, end)
+    .filter((id) => trace.kind(id) === 'respond' && (trace.extra(id) as Pick<Operation, 'status'>).status === 'ok')
+    .map((id) => trace.asked(trace.subject(id)));
   const areAll = (kind: string) => done.every(({ op }) => op === kind);
-  const sent = countOfKind(trace, 'send', first, end);
+  const sent = trace.count('send', first, end);
   const operations = areAll('write') ? strings.writes : areAll('read') ? strings.reads : strings.operations;
   return [
     roundedLength(to - from),
@@ -106,7 +101,7 @@ export function scaleNote(
   trace: Trace,
   drawn: { readonly span: TimeSpan; readonly flights: readonly Flight[] } | undefined,
 ): string {
-  const sent = drawn ? countOfKind(trace, 'send', firstFrom(trace, drawn.span.from), trace.countAt(drawn.span.to)) : 0;
+  const sent = drawn ? trace.count('send', firstFrom(trace, drawn.span.from), trace.countAt(drawn.span.to)) : 0;
   const count = new Set(drawn?.flights.map(({ send }) => send)).size;
   return count < sent ? strings.foldedNote(count, sent) : strings.notToScale;
 }

@@ -72,6 +72,21 @@ describe('what React draws of a run', () => {
     expect(change({ simulation: second }).simulation).toBe(second);
   });
 
+  it('waits beside a timeline until a move has reached the playhead', async () => {
+    const { change, shown } = await watch({
+      selection: { kind: 'fault', fault: 0 },
+      hasTimeline: true,
+      dragBase: whole,
+    });
+    const moved = { ...upTo(500), scenario: { ...scenario, seed: 1 } };
+    change({ simulation: { ...moved, reached: 5 } });
+    frames.next(30);
+    expect(shown().simulation).toBe(whole);
+    change({ simulation: moved });
+    frames.next(30);
+    expect(shown().simulation).toBe(moved);
+  });
+
   it('grows in steps, and at once when it reaches the playhead or its end', async () => {
     const { change } = await watch({ cursor: 500, simulation: upTo(1) });
     expect(change({ simulation: upTo(2) }).simulation.reached).toBe(1);
