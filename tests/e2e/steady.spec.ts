@@ -1,6 +1,6 @@
 /** A control stays where it first appears, because a press that is on its way would hit its neighbour. */
 import type { Page } from '@playwright/test';
-import { expect, known, onStage, open, test } from './lab.ts';
+import { expect, known, onStage, open, test, tool } from './lab.ts';
 
 test.use({ viewport: { width: 1280, height: 800 }, isFirstVisit: true });
 
@@ -41,4 +41,62 @@ test('the lanes of a presentation do not move', async ({ page }) => {
   await page.keyboard.press('l');
   await expect(page.locator(lane)).toBeVisible();
   expect(await tops()).toHaveLength(1);
+});
+
+test('no tab moves when one is pressed, not even for the wider code editor', async ({ page }) => {
+  const tabs = page.getByRole('tablist', { name: 'Inspector' }).getByRole('tab');
+  const places = () =>
+    tabs.evaluateAll((all) => all.map((tab) => tab.getBoundingClientRect()).map(({ x, y }) => [x, y].map(Math.round)));
+  const pressAll = async () => {
+    const before = await places();
+    for (const tab of await tabs.all()) {
+      await tab.click();
+      expect(await places()).toEqual(before);
+    }
+  };
+  await page.goto('./#/raft/start-up~t=10000');
+  await known(page);
+  await pressAll();
+  await tool(page, 'New algorithm');
+  await expect(page.locator('.cm-editor')).toBeVisible();
+  await pressAll();
+});
+
+test('on a laptop no sentence, label of a fault or popover is cut off', async ({ page }) => {
+  const cutOff = () =>
+    page
+      .locator('[data-sentence], [data-fault] > span, [role="dialog"]')
+      .evaluateAll((all) =>
+        all
+          .filter(
+            (one) =>
+              one.textContent && (one.scrollHeight > one.clientHeight + 1 || one.scrollWidth > one.clientWidth + 1),
+          )
+          .map((one) => one.textContent),
+      );
+  await page.setViewportSize({ width: 1366, height: 768 });
+  await page.goto('./#/two-phase-commit/all-vote-yes~t=10000');
+  await known(page);
+  await page.locator('[data-moment="2"]').click();
+  const tops = await watchTop(page, '[role="dialog"] button');
+  await onStage(page, 'T1').click();
+  await expect(page.getByRole('dialog')).toContainText('Coordinator waits');
+  await expect(page.getByRole('dialog')).toBeInViewport({ ratio: 0.99 });
+  expect(await cutOff()).toEqual([]);
+  expect(await tops()).toHaveLength(1);
+
+  await page.getByRole('button', { name: 'Crash', exact: true }).click();
+  await expect(page.getByTestId('effect')).toBeVisible();
+  await known(page);
+  await page.locator('[data-moment]').last().click();
+  expect(await cutOff()).toEqual([]);
+  await page.getByRole('separator', { name: 'Width of the stage' }).focus();
+  for (let press = 0; press < 10; press += 1) {
+    await page.keyboard.press('ArrowLeft');
+    expect(await cutOff()).toEqual([]);
+  }
+
+  await page.goto('./#/two-phase-commit/coordinator-crashes~t=10000');
+  await expect(page.locator('[data-fault="0"]')).toHaveText('Coordinator is down');
+  expect(await cutOff()).toEqual([]);
 });

@@ -1,18 +1,5 @@
 import type { Page } from '@playwright/test';
-import {
-  CLUSTER,
-  expect,
-  expectClean,
-  hash,
-  known,
-  leader,
-  onStage,
-  open,
-  openSettings,
-  showPane,
-  test,
-  tool,
-} from './lab.ts';
+import { CLUSTER, expect, expectClean, hash, known, leader, onStage, open, showPane, test, tool } from './lab.ts';
 
 /** Selects a process on the stage. */
 async function choose(page: Page, process: string): Promise<void> {
@@ -98,7 +85,7 @@ test('while a lesson asks, a what-if does not tell how the runs differ', async (
   await page.goto('./#/lesson/two-phase-commit/all-or-nothing/6');
   await page.getByRole('button', { name: 'Open in the workbench' }).click();
   await tool(page, 'What if…');
-  await openSettings(page);
+  await page.getByRole('tab', { name: 'Scenario' }).click();
   await page.getByRole('button', { name: 'Another seed' }).click();
   await expect(page.getByTestId('what-if')).toHaveText(/^Answer the question first/);
   await known(page);

@@ -1,0 +1,60 @@
+/** Each page, tool and setting is offered in one place. */
+import { expect, expectClean, known, onStage, open, siteMenu, test } from './lab.ts';
+
+test('the menus of a run repeat no button, and lead to the other pages', async ({ page }) => {
+  await page.goto('./#/raft/start-up~t=10000');
+  await known(page);
+  const buttons = page.getByRole('banner').getByRole('button');
+  await expect(buttons).toHaveText(['Tools', 'Share', 'Search', '']);
+  await buttons.first().press('Enter');
+  await expect(page.getByRole('menuitem')).toHaveText([
+    /^Compare/,
+    /^Find a failure/,
+    /^Present/,
+    /^New algorithm/,
+    /^Write a lesson/,
+  ]);
+  await page.keyboard.press('Escape');
+  await expect(buttons.first()).toBeFocused();
+  await buttons.last().press('Enter');
+  await expect(page.getByRole('menuitem', { name: 'Your runs' })).toBeVisible();
+  await expectClean(page);
+  await page.keyboard.press('Escape');
+  await siteMenu(page, 'Practice');
+  await expect(page.getByRole('heading', { name: 'Practice' })).toBeVisible();
+});
+
+test('the front page has each main page once, and one search', async ({ page }) => {
+  await page.goto('./');
+  for (const name of [/^Topics/, /^Courses/, /^Practice/, /^Puzzles/, /^Famous failures/, /^Manual/])
+    await expect(page.getByRole('link', { name })).toHaveCount(1);
+  await expect(page.getByLabel(/^Search/)).toHaveCount(1);
+});
+
+test('a flaw of own code is switched in Rules, and the seed stands beside the delay', async ({ page }) => {
+  await open(
+    page,
+    ['custom duration=1s', '---', "export default { flaws: { once: 'Say hello once.' }, start() {} }"],
+    0,
+  );
+  await page.getByRole('tab', { name: 'Rules' }).click();
+  await page.getByRole('switch', { name: 'once' }).click();
+  await expect(page.getByTestId('flaw')).toContainText('Say hello once');
+  await expectClean(page, '[role="tabpanel"]');
+  await page.getByRole('tab', { name: 'Scenario' }).click();
+  await page.getByRole('button', { name: 'Another seed' }).click();
+  await expect(page.getByLabel('Scenario as text')).toHaveValue(/seed=/);
+  await expect(page.getByLabel('Delay', { exact: true })).toBeInViewport();
+  await expect(page.getByRole('switch')).toHaveCount(0);
+});
+
+test('the hint names links only where they are drawn', async ({ page }) => {
+  const hint = page.getByText(/^Press any process/).filter({ visible: true });
+  await page.goto('./#/raft/start-up~t=10000');
+  await page.getByRole('button', { name: '4 S4 is leader' }).click();
+  await expect(hint).toContainText('link');
+  await expect(onStage(page, 'S1-S2').locator('[stroke]')).toBeVisible();
+  await page.goto('./#/two-phase-commit/all-vote-yes~t=10000');
+  await expect(onStage(page, 'T1')).toBeVisible();
+  await expect(hint).toHaveText('Press any process or message.');
+});
