@@ -43,7 +43,7 @@ test('the lanes of a presentation do not move', async ({ page }) => {
   expect(await tops()).toHaveLength(1);
 });
 
-test('no tab moves when one is pressed, not even for the wider code editor', async ({ page }) => {
+test('no tab moves when one is pressed, although the column gets wider', async ({ page }) => {
   const tabs = page.getByRole('tablist', { name: 'Inspector' }).getByRole('tab');
   const places = () =>
     tabs.evaluateAll((all) => all.map((tab) => tab.getBoundingClientRect()).map(({ x, y }) => [x, y].map(Math.round)));
@@ -86,7 +86,7 @@ test('on a laptop no sentence, label of a fault or popover is cut off', async ({
   expect(await tops()).toHaveLength(1);
 
   await page.getByRole('button', { name: 'Crash', exact: true }).click();
-  await expect(page.getByTestId('effect')).toBeVisible();
+  await expect(page.getByTestId('effect').last()).toBeVisible();
   await known(page);
   await page.locator('[data-moment]').last().click();
   expect(await cutOff()).toEqual([]);

@@ -15,8 +15,8 @@ import styles from './workbench.module.css';
 
 export { WorkbenchHeader } from './workbench-header.tsx';
 
-/** The picture's share of the width. Only the code editor gets a wider column. */
-const SHARES = { usual: 0.72, code: 0.44 };
+/** The picture's share of the width: beside the guide, the editor, and any other tab. */
+const SHARES = { guide: 0.77, code: 0.44, other: 0.64 };
 
 /** How long the session must stand still. On two cores, a worker that starts takes frames from a run or a drag. */
 const REST_MS = 2000;
@@ -24,7 +24,7 @@ const REST_MS = 2000;
 /** `note` is shown above the inspector. */
 export function Workbench({ note }: { readonly note?: ReactNode }) {
   const { tabs, tab } = useTabs();
-  const kind = tab === 'code' ? tab : 'usual';
+  const kind = tab === 'guide' || tab === 'code' ? tab : 'other';
   const [shares, setShares] = useState(SHARES);
   const side = useRef<HTMLDivElement>(null);
   // On a phone the tabs are below the picture. The guide and the moves by hand leave the picture in view.
@@ -33,7 +33,8 @@ export function Workbench({ note }: { readonly note?: ReactNode }) {
   }, [tab]);
   useEffect(warmUpAtRest, []);
   const share = shares[kind];
-  const width = { '--aside': columnWidth(share), '--usual-aside': columnWidth(shares.usual) } as CSSProperties; // custom properties
+  const narrowest = columnWidth(Math.max(...Object.values(shares)));
+  const width = { '--aside': columnWidth(share), '--narrowest-aside': narrowest } as CSSProperties; // custom properties
   return (
     <>
       <GoalBand />
@@ -51,7 +52,7 @@ export function Workbench({ note }: { readonly note?: ReactNode }) {
             />
           }
           aside={
-            <div ref={side} className={styles.side} data-kind={tab}>
+            <div ref={side} className={styles.side} data-kind={kind}>
               {note}
               <section className={styles.inspector} aria-label={strings.inspector}>
                 <InspectorCard />
@@ -65,7 +66,7 @@ export function Workbench({ note }: { readonly note?: ReactNode }) {
 }
 
 function columnWidth(share: number): string {
-  return `max(${(1 - share) * 100}vw, 330px)`;
+  return `max(${(1 - share) * 100}vw, 310px)`;
 }
 
 /** Returns a cancellation. A failure is left to the map, which needs the same files. */
