@@ -32,7 +32,7 @@ import { type Notice, nextNotice } from './notice.ts';
 import { FIRST_PLAY_STATE, type Goal, PAUSED, type PlayState, SPEEDS } from './play-state.ts';
 import type { Recording } from './recording.ts';
 import { afterEdit, runOf, type UndoEntry, undoEntryOf, withinMemory } from './undo.ts';
-import { type Reference, restoreReference } from './what-if.ts';
+import { type Reference, referenceOf, restoreReference } from './what-if.ts';
 
 export interface LastEdit {
   readonly before: Scenario;
@@ -55,7 +55,7 @@ export interface Session extends ViewState, PlayState {
   readonly future: readonly UndoEntry[];
   /** The simulation when the current drag began; undefined: there is no drag. */
   readonly dragBase: Simulation | undefined;
-  /** The old run, while a what-if is open. */
+  /** The old run, while a comparison is open. */
   readonly reference: Reference | undefined;
   readonly notice: Notice | undefined;
   /** The scenario whose computation the user has stopped. An edit makes another scenario, which is computed again. */
@@ -96,11 +96,11 @@ interface SessionActions {
   revise(simulation: Simulation, label: string, lineage?: Lineage): void;
   undo(): void;
   redo(): void;
-  /** Starts a what-if: keeps the current run as the reference. */
+  /** Starts a comparison with the run before the last edit, or else with the current run. */
   fork(): void;
-  /** Ends the what-if with the new run. */
+  /** Ends the comparison with the new run. */
   keepNew(): void;
-  /** Ends the what-if with the old run, its future included; undo brings the new one back. */
+  /** Ends the comparison with the old run, its future included; undo brings the new one back. */
   backToOld(): void;
   seek(at: TrueTime): void;
   play(playing: boolean, goal?: Goal): void;
@@ -120,7 +120,7 @@ interface SessionActions {
   tell(text: string): void;
   /** Computes the run up to `until`, for about `ms` real milliseconds. */
   compute(until: TrueTime, ms: number): void;
-  /** The same for the old run of a what-if. */
+  /** The same for the old run of a comparison. */
   computeReference(ms: number): void;
   /** Stops computing the run. The playhead moves back into the computed part. */
   stopComputing(): void;
@@ -190,7 +190,7 @@ function editing({ getState, setState, computeEagerly, opened }: Context) {
       setState({ simulation: amended, dragBase: base });
       return;
     }
-    // In a what-if the old run shows what was replaced, so the notice need not.
+    // In a comparison the old run shows what was replaced, so the notice need not.
     const replaced = reference === undefined && same < base.reached;
     const text = replaced ? `${label}. Run recomputed from ${timeText(same + 1)}` : label;
     const limit = limitMet(amended);
@@ -278,10 +278,7 @@ function viewing({ getState, setState, computeEagerly, opened }: Context) {
   return {
     open: (next, definition, at = 0, shows) => open(opened(next, definition, at, shows)),
     show: (simulation, at) => open(openedAt(simulation, at, undefined, getState().axis)),
-    fork: () =>
-      setState(({ simulation, lineage, cursor, reference }) => ({
-        reference: reference ?? { simulation, lineage, at: cursor },
-      })),
+    fork: () => setState((state) => ({ reference: state.reference ?? referenceOf(state) })),
     keepNew: () => setState({ reference: undefined }),
     backToOld: () => setState(restoreReference),
     seek: (at) => {

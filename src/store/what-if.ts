@@ -1,4 +1,6 @@
-/** A what-if keeps the old run beside the edited one, and can return to it. */
+/** Compare keeps the old run beside the edited one, and can return to it. */
+
+import { asWritten, isWrittenAlike } from '../core/sim/as-written.ts';
 import type { Simulation } from '../core/sim/engine/simulation.ts';
 import type { TrueTime } from '../core/sim/scenario.ts';
 import { isSameScenario } from '../core/sim/staging/written.ts';
@@ -6,14 +8,12 @@ import type { TimeSpan } from '../story/view/time-span.ts';
 import { clampView } from '../story/view/view.ts';
 import type { Lineage } from './lineage.ts';
 import { type Notice, nextNotice } from './notice.ts';
-import { type UndoEntry, undoEntryOf, withinMemory } from './undo.ts';
+import { runOf, type UndoEntry, undoEntryOf, withinMemory } from './undo.ts';
 
-/** The old run of a what-if. */
+/** The run before the edit. */
 export interface Reference {
   readonly simulation: Simulation;
   readonly lineage: Lineage;
-  /** The playhead when the what-if began. */
-  readonly at: TrueTime;
 }
 
 interface WhatIf {
@@ -28,6 +28,21 @@ interface WhatIf {
 
 interface Restored extends WhatIf, Readonly<Record<'dragBase' | 'selection' | 'comparing' | 'hover', undefined>> {
   readonly future: readonly UndoEntry[];
+}
+
+/** The run before the last edit that changed more than the title. Without one it is the current run, for edits to come. */
+export function referenceOf({ simulation, lineage, past }: WhatIf): Reference {
+  const untitled = ({ scenario }: Pick<Simulation, 'scenario'>) => ({ ...asWritten(scenario), title: '' });
+  const entry = past.findLast((one) => !isWrittenAlike(untitled(one), untitled(simulation)));
+  if (entry?.protocol.id !== simulation.protocol.id) return { simulation, lineage };
+  return { simulation: runOf(entry, simulation), lineage: entry.lineage };
+}
+
+/** The run to show above the current one; undefined until they differ. It does not appear in the middle of a drag. */
+export function oldRunOf(state: WhatIf & { readonly dragBase: Simulation | undefined }): Simulation | undefined {
+  const old = state.reference?.simulation;
+  const { scenario } = state.dragBase ?? state.simulation;
+  return old && !isSameScenario(old.scenario, scenario) ? old : undefined;
 }
 
 /** The changes to the session that restore the old run. If there were edits, undo brings the new run back. */

@@ -1,13 +1,12 @@
 /** Two runs side by side: from the gallery, by address, by hand. */
-import { expect, expectClean, known, linkOf, onStage, test, time } from './lab.ts';
+import { expect, expectClean, known, linkOf, onStage, test, time, tool } from './lab.ts';
 
 test('a run of the gallery opens beside its counterpart, and both play under one playhead, whatever the width', async ({
   page,
 }) => {
   await page.goto('./#/chain/chain-vs-raft');
   await page.getByRole('link', { name: 'Compare with a similar run' }).click();
-  await expect(page.getByRole('combobox', { name: 'The first run' })).toHaveValue('chain/chain-vs-raft');
-  await expect(page.getByRole('combobox', { name: 'The second run' })).toHaveValue('raft/slow-follower');
+  await expect(page).toHaveURL(/chain%2Fchain-vs-raft\/raft%2Fslow-follower$/);
   const figures = page.getByRole('region', { name: 'Figures' });
   // What the two are there to show: a chain waits for its slowest link, a majority does not.
   const medians = figures.getByRole('row', { name: /median latency of writes/ }).getByRole('cell');
@@ -43,7 +42,7 @@ test('a run of the gallery opens beside its counterpart, and both play under one
 test('a text that is changed parts the runs where it says, and the address keeps it', async ({ page }) => {
   const link = linkOf(['raft seed=42 duration=4s', '@1s..3.5s every=100ms C1 write x'], 1500).slice(3);
   await page.goto(`./#/compare/${encodeURIComponent(link)}/${encodeURIComponent(link)}`);
-  await expect(page.getByTestId('parting')).toHaveText('All events are the same.');
+  await expect(page.getByTestId('parting')).toHaveText(/^This is the same run twice/);
   await page.getByRole('button', { name: 'Edit the text of the second run' }).click();
   const text = page.getByRole('textbox', { name: 'Text of the second run' });
   await text.fill(`${await text.inputValue()}\n@2s explode S1`);
@@ -51,12 +50,12 @@ test('a text that is changed parts the runs where it says, and the address keeps
   await expect(page.getByRole('alert')).toContainText('explode');
   await text.fill((await text.inputValue()).replace('explode', 'pause'));
   await page.getByRole('button', { name: 'Run this text' }).click();
-  await expect(page.getByTestId('parting')).toHaveText('The runs are the same until 2.000 s.');
+  await expect(page.getByTestId('parting')).toContainText('The runs differ from 2.000 s on');
   await expect(page.locator('tr[data-differs="true"]')).toHaveCount(1);
   await page.getByRole('button', { name: 'Show this moment' }).click();
   await expect.poll(() => time(page)).toBe(2);
   await page.reload();
-  await expect(page.getByTestId('parting')).toHaveText('The runs are the same until 2.000 s.');
+  await expect(page.getByTestId('parting')).toContainText('The runs differ from 2.000 s on');
 });
 
 test('from the workbench by the palette, and back to it with nothing lost', async ({ page }) => {
@@ -68,13 +67,17 @@ test('from the workbench by the palette, and back to it with nothing lost', asyn
     .getByRole('option', { name: /Compare/ })
     .first()
     .click();
+  await page.getByRole('searchbox').fill('raft leader crashes');
+  await page.keyboard.press('Enter');
   await expect(page.getByRole('heading', { name: 'Compare' })).toBeVisible();
-  const choice = page.getByRole('combobox', { name: 'The second run' });
-  await choice.selectOption('raft/leader-crashes');
   await expect(page).toHaveURL(/crash/);
-  await choice.selectOption({ label: 'Raft (edited)' });
-  await expect(page.getByRole('region', { name: 'The second run: Raft', exact: true })).toBeVisible();
-  await expect(page).not.toHaveURL(/crash/);
+  await page.getByTitle('Choose another run').last().click();
+  await page.getByRole('searchbox').fill(new URL('#/chain/one-dies', page.url()).href);
+  await expectClean(page, '[role="dialog"]');
+  await page.getByRole('button', { name: 'The run of this link' }).click();
+  await expect(page.getByTestId('parting')).toHaveText('The runs differ from the start.');
+  await page.goBack();
+  await expect(page).toHaveURL(/crash/);
   await page.getByRole('button', { name: 'Back to the workbench' }).click();
   await known(page);
   await expect.poll(() => time(page)).toBe(1.5);
@@ -86,10 +89,13 @@ test('an edited run stands beside what it was', async ({ page }) => {
   await page.keyboard.press('Enter');
   await page.getByRole('dialog').getByRole('button', { name: 'Crash', exact: true }).click();
   await page.keyboard.press('Escape');
-  await page.getByRole('button', { name: 'Compare', exact: true }).click();
+  await tool(page, 'Compare');
   const faultsIn = (name: RegExp) => page.getByRole('region', { name }).locator('[data-fault]');
-  await expect(faultsIn(/^The second run: /)).toHaveCount(1);
-  await expect(faultsIn(/^The first run: /)).toHaveCount(0);
+  await expect(faultsIn(/of the new run/)).toHaveCount(1);
+  await expect(faultsIn(/of the old run/)).toHaveCount(0);
+  await page.getByRole('button', { name: 'Show details' }).click();
+  await expect(faultsIn(/^Timeline of the second/)).toHaveCount(1);
+  await expect(faultsIn(/^Timeline of the first/)).toHaveCount(0);
 });
 
 const WRONG = [

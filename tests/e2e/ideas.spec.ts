@@ -54,7 +54,7 @@ test('a teacher guesses the address of an idea, presents it, takes its slides an
   await page.keyboard.press('Escape');
   await page.getByRole('button', { name: 'Leave the lesson' }).click();
   await page.getByRole('link', { name: 'Compare side by side' }).click();
-  await expect(page.locator('option[value=""]')).toHaveText([
+  await expect(page.getByTitle('Choose another run')).toHaveText([
     'Consistent, but not available',
     'Available, but not consistent',
   ]);

@@ -55,8 +55,10 @@ test('a guard leads to its rule, and the map and Compare follow a change', async
   await page.getByRole('radio', { name: /^(Fault map|Map)$/ }).click();
   await expect(page.locator('[data-map="whole"]')).toContainText('votes = servers', { timeout: 60_000 });
   await tool(page, 'Compare');
+  await button(page, 'Show details').click();
   await expect(page.locator('[data-differs="true"]').last()).toContainText('rule enough-votes');
-  await expect(page.getByTestId('parting')).toContainText('the same until');
+  await page.getByRole('radio', { name: 'Runs' }).click();
+  await expect(page.getByTestId('parting')).toContainText(/differ from \d/);
 });
 
 test('the lesson’s task is solved by pressing the words of a rule', async ({ page }) => {

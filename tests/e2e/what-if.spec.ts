@@ -8,25 +8,26 @@ async function choose(page: Page, process: string): Promise<void> {
   await page.keyboard.press('Escape');
 }
 
-test('a what-if shows the old run beside the new one, where they part; it leads back, or is kept', async ({ page }) => {
+test('Compare shows the old run beside the new one, where they part; it leads back, or is kept', async ({ page }) => {
   await open(page, CLUSTER);
   await showPane(page, 'Both');
   const before = await hash(page);
   const first = await leader(page);
-  await tool(page, 'What if…');
+  await tool(page, 'Compare');
   const old = page.getByLabel('Timeline of the old run');
   const young = page.getByLabel('Timeline of the new run');
-  await expect(old).toBeVisible();
-  await expect(page.getByTestId('what-if')).toContainText('The old run is kept');
+  await expect(page.getByRole('region', { name: 'Compare' })).toContainText('Change this run');
+  await expect(old).toHaveCount(0);
+  await expectClean(page, 'body');
 
   // Only the new run changes.
   await choose(page, first);
   await page.keyboard.press('p');
   await known(page);
-  await expect(page.getByTestId('what-if')).toHaveText(
+  await expect(page.getByTestId('parting')).toHaveText(
     /^The runs differ from 2\.\d{3} s on: .*affected.* events are new/,
   );
-  await expect(page.getByTestId('first-difference')).toContainText(`Now: ${first} is paused (2.000 s)`);
+  await expect(page.getByTestId('first-difference')).toContainText(`New run: ${first} is paused (2.000 s)`);
   await expect(old.locator('[data-fault]')).toHaveCount(0);
   await expect(young.locator('[data-fault]')).toHaveCount(1);
   for (const run of [old, young]) {
@@ -35,17 +36,30 @@ test('a what-if shows the old run beside the new one, where they part; it leads 
   }
   await expectClean(page, 'body');
 
-  // On a phone a switch shows one run or the other.
-  await page.setViewportSize({ width: 390, height: 844 });
-  await expect(young).toBeVisible();
-  await expect(old).toBeHidden();
-  await page.getByRole('radio', { name: 'Old run' }).click();
-  await expect(old).toBeVisible();
-  await expectClean(page, 'body');
-  await page.setViewportSize({ width: 1440, height: 900 });
-  // The switch is gone, and with the next frame it no longer has the focus either.
-  await expect(young).toBeVisible();
-  await expect.poll(() => page.evaluate(() => document.activeElement === document.body)).toBe(true);
+  // The same time is at the same x, on a phone too.
+  for (const [width, height] of [
+    [390, 844],
+    [1440, 900],
+  ] as const) {
+    await page.setViewportSize({ width, height });
+    await expect(async () => {
+      const [upper, lower] = await page
+        .locator('[data-parting]')
+        .evaluateAll((all) => all.map((one) => one.getBoundingClientRect().x));
+      expect(upper).toBeCloseTo(lower);
+    }).toPass();
+    await expect(young.getByRole('button', { name: 'True time' })).toHaveAttribute('aria-pressed', 'false');
+    await expectClean(page, 'body');
+  }
+
+  // The new run's fault can be dragged.
+  const parting = () => old.locator('[data-parting]').getAttribute('data-parting');
+  await young.locator('[data-fault]').hover();
+  await page.mouse.down();
+  await page.mouse.move(300, 600, { steps: 4 });
+  await page.mouse.up();
+  await expect.poll(parting).not.toBe('2000000');
+  await young.getByRole('application').focus();
 
   // One window and one playhead for both.
   await page.keyboard.press('w');
@@ -76,18 +90,20 @@ test('on a small projector the processes stay in sight above both runs', async (
   await page.setViewportSize({ width: 1024, height: 768 });
   await open(page, CLUSTER);
   await showPane(page, 'Both');
-  await tool(page, 'What if…');
+  await choose(page, 'S2');
+  await page.keyboard.press('c');
+  await tool(page, 'Compare');
   await expect(page.getByLabel('Timeline of the old run')).toBeVisible();
   await choose(page, 'S1');
 });
 
-test('while a lesson asks, a what-if does not tell how the runs differ', async ({ page }) => {
+test('while a lesson asks, Compare does not tell how the runs differ', async ({ page }) => {
   await page.goto('./#/lesson/two-phase-commit/all-or-nothing/6');
   await page.getByRole('button', { name: 'Open in the workbench' }).click();
-  await tool(page, 'What if…');
+  await tool(page, 'Compare');
   await page.getByRole('tab', { name: 'Scenario' }).click();
   await page.getByRole('button', { name: 'Another seed' }).click();
-  await expect(page.getByTestId('what-if')).toHaveText(/^Answer the question first/);
+  await expect(page.getByTestId('parting')).toHaveText(/^Answer the question first/);
   await known(page);
   await expect(page.getByTestId('first-difference')).toHaveCount(0);
   await expect(page.locator('[data-parting]')).toHaveCount(0);

@@ -12,7 +12,7 @@ const PLACES: readonly (readonly [name: string, go: (page: Page) => Promise<void
   ['the timeline', (page) => page.getByRole('radio', { name: 'Timeline' }).click()],
   ['what is found by itself', explore],
   ['the presentation', present],
-  ['a what-if', (page) => tool(page, 'What if…')],
+  ['Compare', (page) => tool(page, 'Compare')],
   ['a run of the gallery with its sentence', (page) => visit(page, './#/raft/forget-vote')],
   ['a lesson', workBesideLesson],
   ['a link that cannot be opened', (page) => visit(page, './#v1/raft;@1s_explode_S1')],

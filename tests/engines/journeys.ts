@@ -258,7 +258,7 @@ describe.each(chosen)('%s', (_, start) => {
     expect(fault).toMatch(/Process A: Send to Process C/);
   });
 
-  it('writes a trace to a file while it plays, and finds where a what-if of a long run parts', async () => {
+  it('writes a trace to a file while it plays, and finds where an edit of a long run parts', async () => {
     await open(linkOf(['raft seed=7 duration=45s'], 0).slice(2));
     await play();
     // The file is read here and not saved: no engine's dialog is in the way.
@@ -275,7 +275,7 @@ describe.each(chosen)('%s', (_, start) => {
     await hand.key('v');
     await hand.press('[role="tab"]', /^Scenario$/);
     await hand.press(anotherSeed);
-    expect(await hand.text('[data-testid="first-difference"]')).toMatch(/^Then: /);
+    expect(await hand.text('[data-testid="first-difference"]')).toMatch(/^Old run: /);
   });
 
   it('takes a run over while it plays, makes a move, and hands it back', async () => {

@@ -50,6 +50,16 @@ describe('a what-if', () => {
     expect(session.getState()).toMatchObject({ past: [], reference: undefined });
   });
 
+  it('that is opened after an edit has the run before it, and looks past a new title', () => {
+    const session = createSession(scenario, protocol);
+    session.edit((old) => ({ ...old, seed: 7 }), 'seed');
+    const before = session.getState().simulation;
+    session.edit(crash, 'crash S1');
+    session.edit((old) => ({ ...old, title: 'Mine' }), 'rename');
+    session.fork();
+    expect(session.getState().reference?.simulation).toBe(before);
+  });
+
   it('ends where another run is opened', () => {
     const session = computed();
     session.open(scenario, protocol);

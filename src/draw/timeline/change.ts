@@ -1,4 +1,4 @@
-/** Computes the shapes for a what-if: the change's light cone, and the events and messages unique to one run. */
+/** Computes the shapes for a comparison: the change's light cone, and the events and messages unique to one run. */
 import { type Pieces, walk } from '../../core/base/pieces.ts';
 import type { TrueTime } from '../../core/sim/scenario.ts';
 import type { EventId } from '../../core/sim/trace/trace-event.ts';
@@ -6,17 +6,16 @@ import { type Arrows, addArrow, HEAD_LENGTH } from './arrow.ts';
 import { arrowEnds } from './arrow-ends.ts';
 import { firstFrom } from './endings.ts';
 import { walkFlights } from './flights.ts';
+import type { Outline } from './outline/outline.ts';
 import type { Plane } from './plane.ts';
 import { shown, xOf } from './scale.ts';
 
-/** How one run of a what-if differs from the other. */
+/** How one run of a comparison differs from the other. */
 export interface Change {
   /** The old run shows removed events, and the new run added ones. */
   readonly side: 'old' | 'new';
   /** The time at which the runs diverge, µs. */
   readonly at: TrueTime;
-  /** Describes this run's first differing event. */
-  readonly words: string;
   /** By event id: 1 if the other run does not have the event. */
   readonly uniqueEvents: Uint8Array;
   /** By lane: the first event inside the light cone of the change; −1: none. */
@@ -37,8 +36,17 @@ const MAX_ARROWS = 2_500;
 /** How far beyond the view the light cone's polygon reaches, px. */
 const CONE_OVERHANG = 40;
 
-export function* changeMarks(plane: Plane, change: Change): Pieces<ChangeMarks> {
-  return { dots: yield* dotsOf(plane, change), ...(yield* flightsOf(plane, change)) };
+/** With an outline, only the events and messages that it draws are marked. */
+export function* changeMarks(plane: Plane, change: Change, outline?: Outline): Pieces<ChangeMarks> {
+  const marked = outline ? within(outline, change) : change;
+  return { dots: yield* dotsOf(plane, marked), ...(yield* flightsOf(plane, marked)) };
+}
+
+function within({ events, flights }: Outline, change: Change): Change {
+  const uniqueEvents = new Uint8Array(change.uniqueEvents.length);
+  for (const id of [...events, ...flights.map(({ end }) => end), change.uniqueEvents.indexOf(1)])
+    if (change.uniqueEvents[id] === 1) uniqueEvents[id] = 1;
+  return { ...change, uniqueEvents };
 }
 
 /** The change's future light cone as SVG polygon points. Empty if it is out of view. */

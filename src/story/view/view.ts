@@ -46,11 +46,13 @@ export function choosing(
   { axis, simulation, cursor }: RunView & { readonly cursor: TrueTime },
   window: TimeSpan | undefined,
 ) {
-  const isWhole =
-    window === undefined || (axis && Math.abs(window.from - axis.span.from) + Math.abs(window.to - axis.span.to) < 1);
-  return isWhole
+  return window === undefined || isWholeAxis(axis, window)
     ? { ...fitted(simulation, cursor), isWindowChosen: false }
     : { window, fitting: false, isWindowChosen: true };
+}
+
+export function isWholeAxis(axis: FoldedAxis | undefined, { from, to }: TimeSpan): boolean {
+  return axis !== undefined && Math.abs(from - axis.span.from) + Math.abs(to - axis.span.to) < 1;
 }
 
 /** The window, moved where `at` is outside it. It keeps the width that it has on the screen. */

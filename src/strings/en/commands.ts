@@ -6,6 +6,7 @@ export const or = ' or ';
 export const singleLetterKeys = 'Single-letter keys';
 export const close = 'Close';
 export const exportNotLoaded = 'The export could not be loaded: check the connection and try again';
+export const whatIf = 'What if…';
 export const linkCopied = 'Link copied';
 
 /** In the order of the list of keys. */
@@ -46,7 +47,6 @@ export const TITLES: Readonly<Record<string, string>> = {
   undo: 'Undo',
   redo: 'Redo',
   'take-over': 'Play by hand, or let it run',
-  'what-if': 'What if…',
   'side-by-side': 'Compare',
   'fault-map': 'Show the fault map',
   explore: 'Find a failure',
@@ -59,8 +59,8 @@ export const TITLES: Readonly<Record<string, string>> = {
   import: 'Import a log',
   yours: 'Your runs',
   history: 'Check a history',
-  'keep-new': 'What if: keep the new run',
-  'back-to-old': 'What if: back to the old run',
+  'keep-new': 'Compare: keep the new run',
+  'back-to-old': 'Compare: back to the old run',
   'export-shiviz': 'Export a ShiViz log',
   'copy-link': 'Copy the link',
   palette: 'Search scenarios and actions',

@@ -1,17 +1,12 @@
-/** What if: the old and the new run. */
+/** Compare: where two runs diverge. */
 import { list, number } from '../language.ts';
 
 export const everyProcessIsAffected = 'every process is affected';
 export const oldRun = 'Old run';
 export const newRun = 'New run';
-export const whatIf = 'What if';
-export const theOldRunIsKept = 'The old run is kept. Change something to see both runs.';
 export const answerFirst = 'Answer the question first. Then you can read here how the runs differ.';
 export const allEventsAreTheSame = 'All events are the same.';
 export const sameUntilThen = 'Until then, all events are the same.';
-export const computingTheNewRun = 'Computing the new run…';
-export const thenLabel = 'Then:';
-export const nowLabel = 'Now:';
 export const keepTheNewRun = 'Keep the new run';
 export const backToTheOldOne = 'Back to the old one';
 export const thereIsNo = (process: string) => `there is no ${process}`;
@@ -27,6 +22,10 @@ export const doTheSame = (processes: readonly string[], count: number) =>
   `${list(processes)} ${count === 1 ? 'is' : 'are'} reached by it but unchanged`;
 export const areOutside = (processes: readonly string[], count: number) =>
   `${list(processes)} ${count === 1 ? 'is' : 'are'} outside its light cone`;
-export const whichRunIsShown = 'Which run is shown';
 export const timelineOfTheNewRun = 'Timeline of the new run';
 export const timelineOfTheOldRun = 'Timeline of the old run';
+export const computingBothRuns = 'Computing both runs…';
+export const differFromTheStart = 'The runs differ from the start.';
+export const sameRunTwice = 'This is the same run twice. Choose another run, or edit one.';
+export const showThisMoment = 'Show this moment';
+export const details = 'Show details';

@@ -83,7 +83,14 @@ export const Plot = memo(function Plot(props: PlotProps) {
         />
       )}
       {props.change !== undefined && (
-        <ChangeLayer trace={trace} rows={rows} scale={scale} reached={reached} change={props.change} />
+        <ChangeLayer
+          trace={trace}
+          rows={rows}
+          scale={scale}
+          reached={reached}
+          change={props.change}
+          outline={outline}
+        />
       )}
       {(focus !== undefined ||
         selection?.kind === 'event' ||

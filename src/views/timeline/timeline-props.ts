@@ -9,6 +9,7 @@ import type { Trace } from '../../core/sim/trace/trace.ts';
 import type { EventId } from '../../core/sim/trace/trace-event.ts';
 import type { Change } from '../../draw/timeline/change.ts';
 import type { FirstRoles } from '../../draw/timeline/lane-spans.ts';
+import type { TimeScale } from '../../draw/timeline/scale.ts';
 import type { Spotlight } from '../../draw/timeline/spotlight.ts';
 import type { Selection } from '../../story/view/selection.ts';
 import type { TimeSpan } from '../../story/view/time-span.ts';
@@ -17,7 +18,18 @@ import type { Narrator } from '../inspector/event-sentence.ts';
 import type { Anchor } from '../intents.ts';
 import type { Playhead as Motion } from '../ui/motion.ts';
 import type { UsedIntents } from './use-intents.ts';
-import type { Folding } from './use-outline.ts';
+import type { FoldedRun, Folding, OutlinedStory } from './use-outline.ts';
+
+/** The axis that one timeline of a pair lays out for the other, so that a time is at the same x in both. */
+export interface SharedAxis {
+  readonly scale: TimeScale;
+  /** The width of the column of names, px. */
+  readonly labels: number;
+  /** Of the longer run. */
+  readonly duration: TrueTime;
+  /** The other run's outline; undefined in true time. */
+  readonly other: OutlinedStory | undefined;
+}
 
 export interface TimelineProps extends UsedIntents {
   readonly trace: Trace;
@@ -70,7 +82,12 @@ export interface TimelineProps extends UsedIntents {
   readonly onAddFaultAt: ((at: TrueTime, anchor: Anchor) => void) | undefined;
   /** The accessible name, if a page has two timelines. Defaults to `Timeline`. */
   readonly name?: string;
-  /** In a what-if, highlights how this run differs from the other. */
+  /** A run that is compared with this one. The axis has room for both, and goes to `onShare`. */
+  readonly other?: FoldedRun | undefined;
+  readonly onShare?: (shared: SharedAxis) => void;
+  /** Takes the place of `window` and `folding` in the other run's timeline. */
+  readonly shared?: SharedAxis | undefined;
+  /** Highlights how this run differs from the other. */
   readonly change?: Change | undefined;
   /** Drives the playhead between renders. Without it, the playhead stays at `cursor`. */
   readonly playhead?: Motion | undefined;

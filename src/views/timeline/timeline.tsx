@@ -38,6 +38,7 @@ export const Timeline = memo(function Timeline(props: TimelineProps) {
       ref={root}
       className={classes(styles.timeline, narrow && styles.narrow)}
       aria-label={props.name ?? strings.timeline}
+      style={{ minHeight: diagram.minHeight }}
       data-panning={gestures.isPanning ? '' : undefined}
       data-sheet={props.strokes && ''}
       onKeyDown={({ key, target }) => isDeleteKey(key) && target === diagram.plot.current && onDelete?.()}
@@ -197,7 +198,7 @@ function Lanes({ diagram, trace, scenario, cursor, selection, hover, change, ...
   );
 }
 
-/** Vertical lines across all lanes: the playhead, GST, and the divergence point of a what-if. */
+/** Vertical lines across all lanes: the playhead, GST, and the point where two runs diverge. */
 function TimeMarks({ diagram, scenario, cursor, playhead, change, frozen }: PartProps & { readonly cursor: TrueTime }) {
   const { labels, scale, intents } = diagram;
   const { duration, model } = scenario;

@@ -27,14 +27,14 @@ export type Diagram = ReturnType<typeof useDiagram>;
 
 export function useDiagram(props: TimelineProps) {
   const { trace, scenario, protocol, segments = false } = props;
-  const { duration, processes } = scenario;
+  const { processes } = scenario;
   const root = useRef<HTMLElement>(null);
   const body = useRef<HTMLDivElement>(null);
   const plot = useRef<HTMLDivElement>(null);
   const size = useSize(root);
   const clock = shownClock(protocol, props.clocks);
   const geometry = useGeometry(props, size, clock, usePressed(root));
-  const { rows, scale, named, outline, axis } = geometry;
+  const { rows, scale, named, outline, axis, duration } = geometry;
   const { window, spacing } = scale;
   const tones = useMemo(() => tonesOf(protocol), [protocol]);
   const promptTitle = useMemo(

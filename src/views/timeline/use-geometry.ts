@@ -1,6 +1,6 @@
 /** Where the timeline's parts go, and its scale. */
 
-import { type RefObject, useEffect, useMemo, useState } from 'react';
+import { type RefObject, useEffect, useLayoutEffect, useMemo, useState } from 'react';
 import { clamp, type Size } from '../../core/base/geometry.ts';
 import { isSame } from '../../core/base/is-same.ts';
 import type { ClockKind } from '../../core/sim/trace/logical-clock.ts';
@@ -18,8 +18,8 @@ import { useGlide, useOutline } from './use-outline.ts';
 
 /** Height of the axis, px. */
 export const AXIS = 28;
-/** The space under the lanes for a what-if's divergence label, px. */
-const DIVERGENCE_HEIGHT = 24;
+/** Two timelines share the height, so their lanes may be this low, px. */
+const PAIRED_LANE = 18;
 /** Below this width, the column of names is narrow, px. */
 const NARROW = 560;
 /** The height of the bar under a sheet, px. */
@@ -36,9 +36,9 @@ export function useGeometry(
   clock: ClockKind | undefined,
   isPressed: boolean,
 ) {
-  const { trace, protocol, scenario, folding, spotlight, onAddFaultAt, name } = props;
+  const { trace, protocol, scenario, folding, onAddFaultAt, name, other, shared } = props;
   const { duration } = scenario;
-  const { lanes, serverCount, timeless } = trace;
+  const { lanes, serverCount } = trace;
   const faults = useMemo(() => placedFaults(scenario.faults, trace), [scenario.faults, trace]);
   const form = (size?.width ?? 0) < NARROW ? 'narrow' : 'wide';
   const narrow = form === 'narrow';
@@ -51,26 +51,26 @@ export function useGeometry(
   const header = AXIS + (onAddFaultAt === undefined ? 0 : track);
   const footer = props.hasSheetBar === true ? SHEET_BAR[form] : 0;
   const tools = props.onClocks || props.onTrueTime ? TOOLS : 0;
-  const room = (size?.height ?? 0) - header - footer - tools - (name === undefined ? 0 : DIVERGENCE_HEIGHT);
+  const frame = header + footer + tools;
+  const room = (size?.height ?? 0) - frame;
   // Two runs that are compared keep their lanes in the same order.
   const options = {
     ...laneOptions(trace, protocol, name === undefined ? faults : []),
     width: size?.width ?? 0,
-    hasFolds: Boolean(folding ?? props.axis),
+    ...((other || shared) && !narrow && { least: PAIRED_LANE }),
+    hasFolds: Boolean(folding ?? props.axis ?? shared?.other),
   };
   const { wordSize } = layoutRows(lanes.length, serverCount, room, options);
   const font = { ...FONTS.strong, size: Math.max(wordSize, 13) };
-  const wanted = Math.max(...names.map((one) => textWidth(one, font))) + NAME_PADDING[form];
-  const labels = clamp(wanted, LABELS[onAddFaultAt ? form : 'narrow'], narrow ? LABELS.widestNarrow : LABELS.widest);
+  const otherNames = other?.run.trace.lanes.map((id) => nameOf(other.run, id)) ?? [];
+  const wanted = Math.max(...[...names, ...otherNames].map((one) => textWidth(one, font))) + NAME_PADDING[form];
+  const labels =
+    shared?.labels ??
+    clamp(wanted, LABELS[onAddFaultAt || other ? form : 'narrow'], narrow ? LABELS.widestNarrow : LABELS.widest);
   const width = Math.max((size?.width ?? 0) - labels, 1);
-  const {
-    outline: whole,
-    axis = props.axis,
-    idle = [],
-  } = useOutline(folding, { room: width / wordSize, spotlight, clock }, isPressed);
-  const spacing = useGlide(axis?.spacing, folding?.glides === true, width);
-  const { from, to } = props.window ?? axis?.span ?? { from: 0, to: duration };
-  const scale = useMemo(() => timeScale({ from, to }, width, timeless, spacing), [from, to, width, timeless, spacing]);
+  const { whole, idle, ...time } = useAxis(props, { labels, width, wordSize }, clock, isPressed);
+  const { axis, scale } = time;
+  const { from, to } = scale.window;
   // A sheet that is being drawn on shows all its events.
   const outline =
     whole && isOutlined(whole, scale.window) && props.segments !== true && !props.onTidy ? whole : undefined;
@@ -80,21 +80,36 @@ export function useGeometry(
     () => axis?.folds.filter((fold) => fold.from > from + 1 || fold.to < to - 1) ?? [],
     [axis, from, to],
   );
+  // A pair scrolls as a whole, so each of its timelines needs the height of all its lanes.
+  const minHeight = other || shared ? frame + layoutRows(lanes.length, serverCount, 0, options).height : undefined;
+  return { ...time, minHeight, narrow, named, names, faults, labels, header, footer, tools, rows, outline, folds };
+}
+
+/** The scale and the outline: the timeline's own, or those that it is given as one of a pair. */
+function useAxis(
+  props: TimelineProps,
+  { labels, width, wordSize }: Readonly<Record<'labels' | 'width' | 'wordSize', number>>,
+  clock: ClockKind | undefined,
+  isPressed: boolean,
+) {
+  const { trace, folding, spotlight, shared, onShare } = props;
+  const { timeless } = trace;
+  const duration = shared?.duration ?? Math.max(props.scenario.duration, props.other?.run.scenario.duration ?? 0);
+  const options = { room: width / wordSize, spotlight, clock, focusAt: props.change?.at };
+  const { outline, axis = props.axis, idle = [], other } = useOutline(folding, options, isPressed, props.other);
+  const spacing = useGlide(axis?.spacing, folding?.glides === true, width);
+  const { from, to } = props.window ?? axis?.span ?? { from: 0, to: duration };
+  const scale = useMemo(() => timeScale({ from, to }, width, timeless, spacing), [from, to, width, timeless, spacing]);
+  useLayoutEffect(() => onShare?.({ scale, labels, duration, other }), [onShare, scale, labels, duration, other]);
+  if (!shared) return { whole: outline, axis, idle, scale, duration, isGliding: spacing !== axis?.spacing };
+  const whole = shared.other?.outline;
   return {
-    narrow,
-    named,
-    names,
-    faults,
-    labels,
-    header,
-    footer,
-    tools,
-    scale,
-    rows,
-    axis,
-    outline,
-    folds,
-    isGliding: spacing !== axis?.spacing,
+    whole,
+    axis: whole,
+    idle,
+    scale: shared.scale,
+    duration,
+    isGliding: shared.scale.spacing !== whole?.spacing,
   };
 }
 

@@ -6,6 +6,7 @@ import type { Simulation } from '../../core/sim/engine/simulation.ts';
 import { idleLanes } from '../../draw/timeline/outline/idle-lanes.ts';
 import { keptOutline } from '../../draw/timeline/outline/kept-outline.ts';
 import { type Outline, type OutlineOptions, outlineOf } from '../../draw/timeline/outline/outline.ts';
+import { pairedOutlines } from '../../draw/timeline/outline/paired-outlines.ts';
 import { readStory, type Story } from '../../draw/timeline/outline/parts.ts';
 import { onFrame } from '../../scheduling/frame-loop.ts';
 import type { Chapter } from '../../story/moments/moments.ts';
@@ -21,16 +22,23 @@ export interface Folding extends Pick<OutlineOptions, 'hiddenFrom'> {
   readonly glides: boolean;
 }
 
-interface Planned {
+export type FoldedRun = Pick<Folding, 'run' | 'chapter'>;
+
+export interface OutlinedStory {
   readonly story: Story;
   readonly outline: Outline;
+}
+
+interface Planned extends OutlinedStory {
   readonly idle: readonly number[];
+  readonly other?: OutlinedStory;
 }
 
 export function useOutline(
   folding: Folding | undefined,
-  { room, spotlight, clock }: OutlineOptions,
+  { room, spotlight, clock, focusAt }: OutlineOptions,
   isPressed: boolean,
+  other: FoldedRun | undefined,
 ) {
   const { run, chapter, isHeld, hiddenFrom } = folding ?? {};
   const last = useRef<Planned>(undefined);
@@ -40,21 +48,12 @@ export function useOutline(
   const stands =
     isAlike && (isEdited || ((isHeld || isPressed) && before?.scenario.duration === run?.scenario.duration));
   const read = stands || room <= 1 ? undefined : run;
-  const story = useMemo(
-    () => read && readStory(read, chapter ?? { from: 0, to: read.scenario.duration, moments: [] }),
-    [read, chapter],
+  const story = useMemo(() => read && storyOf({ run: read, chapter }), [read, chapter]);
+  const otherStory = useMemo(() => read && other && storyOf(other), [read, other]);
+  const fresh = useMemo(
+    () => story && plan(story, otherStory, { room, spotlight, clock, hiddenFrom, focusAt }),
+    [story, otherStory, room, spotlight, clock, hiddenFrom, focusAt],
   );
-  const fresh = useMemo(() => {
-    const outline = story && outlineOf(story, { room, spotlight, clock, hiddenFrom });
-    return (
-      story &&
-      outline && {
-        story,
-        outline,
-        idle: story.moments.length === 0 ? [] : idleLanes(story, [outline, ...story.moments], spotlight),
-      }
-    );
-  }, [story, room, spotlight, clock, hiddenFrom]);
   const planned = stands ? last.current : fresh;
   last.current = planned;
   const outline = useMemo(
@@ -64,7 +63,21 @@ export function useOutline(
       (planned.story.run === run ? planned.outline : keptOutline(planned.outline, planned.story.run.trace, run)),
     [planned, run],
   );
-  return { outline, axis: planned?.outline, idle: planned?.idle };
+  return { outline, axis: planned?.outline, idle: planned?.idle, other: planned?.other };
+}
+
+function storyOf({ run, chapter }: FoldedRun): Story {
+  return readStory(run, chapter ?? { from: 0, to: run.scenario.duration, moments: [] });
+}
+
+function plan(story: Story, other: Story | undefined, options: OutlineOptions): Planned {
+  if (other !== undefined) {
+    const [own, outline] = pairedOutlines(story, other, options);
+    return { story, outline: own, idle: [], other: { story: other, outline } };
+  }
+  const outline = outlineOf(story, options);
+  const idle = story.moments.length === 0 ? [] : idleLanes(story, [outline, ...story.moments], options.spotlight);
+  return { story, outline, idle };
 }
 
 const GLIDE_MS = 320;

@@ -1,20 +1,15 @@
 /** One run's fault map on the Compare page. A press adds the fault to that run, and plays both. */
 import { useCallback } from 'react';
-import * as strings from '#strings/compare.ts';
 import { valueOrThrow } from '../../../core/base/result.ts';
 import { normalScenario } from '../../../core/scenario/normal.ts';
 import type { Fault } from '../../../core/sim/scenario.ts';
 import { play, type SideBySideStore, type SideName, seek } from '../../../store/side-by-side.ts';
 import { withFault } from '../../../story/map/fault-map.ts';
 import type { MapFault } from '../../../story/map/map-figure.ts';
-import { runTitle } from '../../../story/title.ts';
-import controls from '../../../views/ui/controls.module.css';
 import { allowsMotion } from '../../document/session/playing.ts';
 import { ToldMap } from '../../player/map/told-map.tsx';
 import { useFaultMap } from '../../player/map/use-fault-map.ts';
-import { RUN_NAMES, setComparedRun, useCompared, useSnapshot } from '../../tools/compare/compare.ts';
-import styles from './compare-page.module.css';
-import { RunPicker } from './run-picker.tsx';
+import { setComparedRun, useCompared, useSnapshot } from '../../tools/compare/compare.ts';
 
 interface ComparedMapProps {
   readonly store: SideBySideStore;
@@ -37,13 +32,5 @@ export function ComparedMap({ store, side, fault }: ComparedMapProps) {
     },
     [store, side, scenario, protocol],
   );
-  return (
-    <section
-      className={`${controls.card} ${styles.run}`}
-      aria-label={strings.theRun(RUN_NAMES[side], runTitle(scenario, protocol))}
-    >
-      <RunPicker store={store} side={side} />
-      <ToldMap shown={useFaultMap(simulation, fault)} onPress={onPress} />
-    </section>
-  );
+  return <ToldMap shown={useFaultMap(simulation, fault)} onPress={onPress} />;
 }

@@ -1,6 +1,7 @@
 /** The Compare page: two runs under one playhead, their measurements, and where they diverge. */
 
 import { useEffect, useMemo } from 'react';
+import { useStore } from 'zustand';
 import * as strings from '#strings/compare.ts';
 import { playheadOf } from '../../../store/playhead.ts';
 import {
@@ -16,19 +17,19 @@ import controls from '../../../views/ui/controls.module.css';
 import { RadioButtons } from '../../../views/ui/tabs.tsx';
 import { runPlayback } from '../../base/browser/playback.ts';
 import { ComputeProgress } from '../../base/controls/compute-progress.tsx';
-import { FailureBoundary } from '../../base/controls/failure-boundary.tsx';
 import { PlayButton } from '../../base/controls/play-button.tsx';
 import { Slider } from '../../base/controls/slider.tsx';
 import { SpeedSlider, speedText } from '../../base/controls/speed-slider.tsx';
 import { TimeText } from '../../base/controls/time-text.tsx';
 import { FaultChoice } from '../../player/map/fault-choice.tsx';
-import { RUN_NAMES, showMaps, useCompared, useSides, useSnapshot } from '../../tools/compare/compare.ts';
+import { showMaps, useCompared, useSnapshot } from '../../tools/compare/compare.ts';
 import { Header } from '../layout/header.tsx';
 import { ComparedFigures } from './compare-figures.tsx';
 import { ComparedMap } from './compare-map.tsx';
 import styles from './compare-page.module.css';
-import { ComparedRun } from './compare-run.tsx';
-import { ComparedTexts, FirstDifference } from './compare-texts.tsx';
+import { ComparedRuns } from './compare-runs.tsx';
+import { ComparedTexts } from './compare-texts.tsx';
+import { RunCard } from './run-card.tsx';
 
 const VIEWS = [
   { id: 'runs', title: strings.runs },
@@ -60,16 +61,19 @@ function Both({ store }: { readonly store: SideBySideStore }) {
           />
           {map && <FaultChoice fault={map} className={controls.button} onChoose={(fault) => showMaps(store, fault)} />}
         </div>
-        <div className={map ? styles.maps : styles.runs}>
-          {(['left', 'right'] as const).map((side) => (
-            <FailureBoundary key={side} what={strings.run(RUN_NAMES[side])}>
-              {map ? <ComparedMap store={store} side={side} fault={map} /> : <ComparedRun store={store} side={side} />}
-            </FailureBoundary>
-          ))}
-        </div>
+        {map ? (
+          <div className={styles.maps}>
+            {(['left', 'right'] as const).map((side) => (
+              <RunCard key={side} store={store} side={side}>
+                <ComparedMap store={store} side={side} fault={map} />
+              </RunCard>
+            ))}
+          </div>
+        ) : (
+          <ComparedRuns store={store} />
+        )}
         <div className={styles.facts}>
           <ComparedFigures store={store} />
-          <FirstDifference store={store} />
           <ComparedTexts store={store} />
         </div>
       </div>
@@ -83,7 +87,7 @@ function Progress({ store }: { readonly store: SideBySideStore }) {
   return (
     <ComputeProgress
       runs={[useSnapshot(store, 'left').simulation, useSnapshot(store, 'right').simulation]}
-      isStopped={useSides(store, isStopped)}
+      isStopped={useStore(store, isStopped)}
       onStop={() => stopComputing(store)}
       onContinue={() => store.setState({ stopped: false })}
     />
@@ -91,11 +95,11 @@ function Progress({ store }: { readonly store: SideBySideStore }) {
 }
 
 function Transport({ store }: { readonly store: SideBySideStore }) {
-  const playing = useSides(store, (state) => state.playing);
+  const playing = useStore(store, (state) => state.playing);
   const { cursor } = useSnapshot(store, 'left');
-  const duration = useSides(store, durationOf);
+  const duration = useStore(store, durationOf);
   const playhead = useMemo(() => playheadOf(store), [store]);
-  const speed = useSides(store, (state) => state.speed);
+  const speed = useStore(store, (state) => state.speed);
   return (
     <footer className={`${controls.bar} ${styles.transport}`}>
       <PlayButton playing={playing} onPlay={(next) => play(store, next)} />

@@ -1,65 +1,24 @@
-/** Shows where two runs diverge, and a line diff of their scenarios. Either scenario can be edited. */
+/** A line diff of two scenarios. Either can be edited. */
 
 import { useMemo, useRef, useState } from 'react';
+import { useStore } from 'zustand';
 import * as strings from '#strings/compare.ts';
 import { diffLines, shortened } from '../../../core/base/line-diff.ts';
 import type { Problem } from '../../../core/base/result.ts';
-import { timeText } from '../../../core/base/words.ts';
 import { printText } from '../../../core/scenario/print.ts';
 import { formatProblem } from '../../../core/scenario/problems.ts';
 import { parseNewScenario } from '../../../core/scenario/text-or-json.ts';
 import { loadFor } from '../../../protocols/load-for.ts';
 import { loaded, protocolOf } from '../../../protocols/loading.ts';
-import { type SideBySideStore, type SideName, seek } from '../../../store/side-by-side.ts';
+import type { SideBySideStore, SideName } from '../../../store/side-by-side.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { Table } from '../../../views/ui/table.tsx';
-import { firstWords, sameSentence } from '../../player/picture/divergence-words.ts';
-import { useDivergence } from '../../player/picture/use-divergence.ts';
-import { RUN_NAMES, setComparedRun, useSides, useSnapshot } from '../../tools/compare/compare.ts';
+import { RUN_NAMES, setComparedRun } from '../../tools/compare/compare.ts';
 import styles from './compare-page.module.css';
 
-/** The first difference between the runs, with a button that seeks to it. */
-export function FirstDifference({ store }: { readonly store: SideBySideStore }) {
-  const left = useSnapshot(store, 'left').simulation;
-  const right = useSnapshot(store, 'right').simulation;
-  const { found, isFinal } = useDivergence(left, right);
-  const words = found && firstWords(found, left, right);
-  return (
-    <section className={`${controls.card} ${styles.fact}`} aria-label={strings.firstDifference}>
-      <h2>{strings.firstDifference}</h2>
-      {found === undefined || !isFinal ? (
-        <p className={styles.say} data-testid="parting">
-          {isFinal ? sameSentence(left, right) : strings.computingBothRuns}
-        </p>
-      ) : (
-        <>
-          <p className={styles.say} data-testid="parting">
-            {found.at === 0 ? strings.theRunsDiffer : strings.theyAreTheSameUntil(timeText(found.at))}
-          </p>
-          {words !== undefined && (
-            <ul className={styles.parting}>
-              <li>
-                <span className={styles.mark} data-side="left" aria-hidden="true" /> <b>{strings.firstRun}</b>{' '}
-                {words.before}
-              </li>
-              <li>
-                <span className={styles.mark} data-side="right" aria-hidden="true" /> <b>{strings.secondRun}</b>{' '}
-                {words.now}
-              </li>
-            </ul>
-          )}
-          <button type="button" className={controls.button} onClick={() => seek(store, found.at)}>
-            {strings.showThisMoment}
-          </button>
-        </>
-      )}
-    </section>
-  );
-}
-
 export function ComparedTexts({ store }: { readonly store: SideBySideStore }) {
-  const left = useSides(store, (state) => state.left.scenario);
-  const right = useSides(store, (state) => state.right.scenario);
+  const left = useStore(store, (state) => state.left.scenario);
+  const right = useStore(store, (state) => state.right.scenario);
   const [texts, rows] = useMemo(() => {
     const { left: one, right: other } = store.getState();
     const printed = { left: printText(left, one.protocol), right: printText(right, other.protocol) };

@@ -1,5 +1,6 @@
 /** The outcome of a failure's run: the claims that either run breaks, and the story's situations and counts. */
 
+import { useStore } from 'zustand';
 import * as strings from '#strings/failures.ts';
 import { timeText } from '../../../core/base/words.ts';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
@@ -11,7 +12,6 @@ import type { Failure } from '../../../teach/lesson/failure.ts';
 import { readValue } from '../../../teach/lesson/read-query.ts';
 import { ClaimList } from '../../../views/inspector/claims-panel.tsx';
 import controls from '../../../views/ui/controls.module.css';
-import { useSides } from '../../tools/compare/compare.ts';
 import styles from './failure-page.module.css';
 import type { OpenFailure } from './open-failure.ts';
 
@@ -23,8 +23,8 @@ interface OutcomeProps {
 
 export function Outcome({ opened, side, onSeek }: OutcomeProps) {
   const { failure, store } = opened;
-  const left = useSides(store, (state) => state.left);
-  const right = useSides(store, (state) => state.right);
+  const left = useStore(store, (state) => state.left);
+  const right = useStore(store, (state) => state.right);
   if (left.status === 'running' || right.status === 'running')
     return <p className={styles.outcome}>{strings.computing}</p>;
   const run = side === 'left' ? left : right;

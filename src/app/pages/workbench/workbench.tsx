@@ -2,7 +2,9 @@
 
 import { type CSSProperties, type ReactNode, useEffect, useRef, useState } from 'react';
 import * as strings from '#strings/workbench.ts';
-import { session } from '../../document/session/session.ts';
+import { oldRunOf } from '../../../store/what-if.ts';
+import { extra } from '../../../views/ui/lazy.tsx';
+import { session, useSession } from '../../document/session/session.ts';
 import { Divider } from '../../player/frame/divider.tsx';
 import { Player } from '../../player/frame/player.tsx';
 import { InspectorCard } from '../../tools/inspector/inspector-card.tsx';
@@ -15,6 +17,8 @@ import styles from './workbench.module.css';
 
 export { WorkbenchHeader } from './workbench-header.tsx';
 
+const CompareOffer = extra(async () => (await import('../../tools/compare/compare-offer.tsx')).CompareOffer);
+
 /** The picture's share of the width: beside the guide, the editor, and any other tab. */
 const SHARES = { guide: 0.77, code: 0.44, other: 0.64 };
 
@@ -26,6 +30,7 @@ export function Workbench({ note }: { readonly note?: ReactNode }) {
   const { tabs, tab } = useTabs();
   const kind = tab === 'guide' || tab === 'code' ? tab : 'other';
   const [shares, setShares] = useState(SHARES);
+  const offersRuns = useSession((state) => state.reference !== undefined && !oldRunOf(state));
   const side = useRef<HTMLDivElement>(null);
   // On a phone the tabs are below the picture. The guide and the moves by hand leave the picture in view.
   useEffect(() => {
@@ -42,7 +47,7 @@ export function Workbench({ note }: { readonly note?: ReactNode }) {
         <Player
           tools={<TakeOverButton />}
           actions={<SettingsButton />}
-          below={tabs.some(({ id }) => id === 'guide') && <TriesButton />}
+          below={offersRuns ? <CompareOffer /> : tabs.some(({ id }) => id === 'guide') && <TriesButton />}
           divider={
             <Divider
               name={strings.widthOfTheStage}

@@ -3,10 +3,44 @@
 import * as strings from '#strings/what-if.ts';
 import { timeText } from '../../../core/base/words.ts';
 import { limitMet } from '../../../core/scenario/limit-met.ts';
+import { isWrittenAlike } from '../../../core/sim/as-written.ts';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
 import type { Divergence, Pair, PlaceOutcome } from '../../../core/sim/trace/divergence.ts';
 import type { EventId } from '../../../core/sim/trace/trace-event.ts';
+import type { Change } from '../../../draw/timeline/change.ts';
+import { withNames } from '../../../story/names.ts';
 import { eventSentence } from '../../../views/inspector/event-sentence.ts';
+
+/** `isFinal`: both runs have ended, and have been compared. */
+export function pairSentence(
+  before: Simulation,
+  now: Simulation,
+  found: Divergence | undefined,
+  isFinal: boolean,
+): string {
+  if (found)
+    return isUnrelated(found, { before, now }) ? strings.differFromTheStart : withNames(now, divergenceSentence(found));
+  if (isWrittenAlike(before.scenario, now.scenario)) return strings.sameRunTwice;
+  return isFinal ? sameSentence(before, now) : strings.computingBothRuns;
+}
+
+type Runs = Readonly<Record<keyof Pair, Simulation>>;
+
+function isUnrelated({ at, counts }: Divergence, { before, now }: Runs): boolean {
+  return before.protocol.id !== now.protocol.id || (at === 0 && counts.onlyNow === counts.now);
+}
+
+/** The marks on one run's timeline. Runs with nothing in common get none. */
+export function changeOf(found: Divergence | undefined, side: keyof Pair, runs: Runs): Change | undefined {
+  if (found === undefined || isUnrelated(found, runs)) return undefined;
+  const coneOf = new Map(found.places.map(({ process, cone }) => [process, cone[side]]));
+  return {
+    side: side === 'before' ? 'old' : 'new',
+    at: found.at,
+    uniqueEvents: side === 'before' ? found.onlyBefore : found.onlyNow,
+    cone: runs[side].trace.lanes.map((process) => coneOf.get(process) ?? -1),
+  };
+}
 
 /** `Differs from 3.000 s on: S1 and S4 are affected, 212 of 5,188 events are new …`. */
 export function divergenceSentence({ at, places, counts, first }: Divergence): string {
@@ -31,35 +65,28 @@ export function sameSentence(before: Simulation, now: Simulation): string {
   return limit === undefined ? strings.allEventsAreTheSame : `${limit}. ${strings.sameUntilThen}`;
 }
 
-interface FirstWords {
-  readonly before: string;
-  readonly now: string;
-}
-
 /** Describes the first differing event in each run, with its time. */
-export function firstWords({ first }: Divergence, before: Simulation, now: Simulation): FirstWords | undefined {
+export function firstWords(
+  { first }: Divergence,
+  before: Simulation,
+  now: Simulation,
+): Record<keyof Pair, string> | undefined {
   if (first === undefined) return undefined;
   const inWords = (decimals: number) => ({
     before: eventWords(before, first.before, first.process, decimals),
     now: eventWords(now, first.now, first.process, decimals),
   });
-  const words = inWords(3);
-  // They may be less than a millisecond apart.
-  return words.before === words.now ? inWords(6) : words;
+  // They may be less than a millisecond apart, or differ only in a field that the words leave out.
+  return [3, 6].map(inWords).find((words) => words.before !== words.now);
 }
 
-/** Describes one run's first differing event without its time, for a flag on the timeline. */
-export function flagWords({ first }: Divergence, side: keyof Pair, simulation: Simulation): string {
-  const event = first?.[side] ?? -1;
-  return event < 0 ? '' : sentenceOf(simulation, event);
-}
-
-function eventWords(simulation: Simulation, event: EventId, process: string, decimals: number): string {
-  if (!simulation.trace.lanes.includes(process)) return strings.thereIsNo(process);
-  if (event < 0) return strings.nothingMoreOf(process);
-  return `${sentenceOf(simulation, event)} (${timeText(simulation.trace.at(event), decimals)})`;
-}
-
-function sentenceOf({ trace, protocol, scenario }: Simulation, event: EventId): string {
-  return eventSentence(trace, event, protocol, scenario);
+function eventWords(
+  { trace, protocol, scenario }: Simulation,
+  event: EventId,
+  process: string,
+  decimals: number,
+): string {
+  if (!trace.lanes.includes(process)) return strings.thereIsNo(process);
+  if (event < 0) return strings.nothingMoreOf(withNames({ protocol, scenario }, process));
+  return `${eventSentence(trace, event, protocol, scenario)} (${timeText(trace.at(event), decimals)})`;
 }

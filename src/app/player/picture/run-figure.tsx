@@ -3,16 +3,12 @@ import type { ComponentProps, ComponentType } from 'react';
 import { type Simulation, worldAt } from '../../../core/sim/engine/simulation.ts';
 import type { ProtocolDefinition } from '../../../core/sim/protocol.ts';
 import type { TrueTime } from '../../../core/sim/scenario.ts';
-import { captionerOf } from '../../../draw/timeline/captions.ts';
 import { figureNamed, figureTitles, isScene } from '../../../protocols/figure-titles.ts';
-import { useTask } from '../../../scheduling/use-task.ts';
-import { chapterAt } from '../../../story/moments/moments.ts';
 import type { FigureProps } from '../../../views/figure.ts';
 import { AnySceneView } from '../../../views/scene/any-scene-view.tsx';
 import { StatechartFigure } from '../../../views/statechart/statechart-figure.tsx';
-import { usePageTheme } from '../../document/session/ui.ts';
 import { loadFigure } from './load-figure.tsx';
-import { StillTimeline } from './still-timeline.tsx';
+import { StillTimeline, useFolded } from './still-timeline.tsx';
 
 /** With a `playhead`, messages move. */
 export interface RunFigureProps
@@ -46,26 +42,8 @@ function Scene(props: RunFigureProps & { readonly figure: string }) {
 }
 
 function Sequence({ simulation, world }: RunFigureProps) {
-  const chapter = useTask(simulation, (run) => chapterAt(run, 0));
-  const folding = {
-    run: simulation,
-    chapter: chapter?.input === simulation ? chapter.value : undefined,
-    isHeld: false,
-    glides: false,
-  };
-  const theme = usePageTheme();
-  return (
-    <StillTimeline
-      {...{ simulation, theme, cursor: world.at, selection: undefined, hover: undefined }}
-      window={undefined}
-      folding={folding}
-      say={captionerOf(simulation)}
-      onSelect={ignore}
-      onHover={ignore}
-      onSeek={ignore}
-      onWindow={ignore}
-    />
-  );
+  const folding = useFolded(simulation, 0);
+  return <StillTimeline {...{ simulation, folding }} cursor={world.at} onSelect={ignore} onHover={ignore} />;
 }
 
 function ignore(): void {}

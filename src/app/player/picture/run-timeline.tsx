@@ -5,7 +5,6 @@ import type { Simulation } from '../../../core/sim/engine/simulation.ts';
 import type { ClockKind } from '../../../core/sim/trace/logical-clock.ts';
 import { strokesOf } from '../../../core/sim/trace/strokes.ts';
 import { captionerOf } from '../../../draw/timeline/captions.ts';
-import type { Change } from '../../../draw/timeline/change.ts';
 import { firstRolesOf } from '../../../draw/timeline/first-roles.ts';
 import type { Spotlight } from '../../../draw/timeline/spotlight.ts';
 import { chapterOf } from '../../../store/chapter.ts';
@@ -27,19 +26,17 @@ import { offerFaultAt, openPopover, usePageTheme, useUi } from '../../document/s
 import { useFindings } from '../../document/session/use-findings.ts';
 import { dropFault, moveFault, moveGst } from '../offers/fault-actions.ts';
 import { draw, tidy } from '../offers/sheet-actions.ts';
+import type { PairedProps } from './run-pair.tsx';
 import { useSpotlight } from './use-spotlight.ts';
 
-interface RunTimelineProps {
-  readonly name?: string;
-  /** During a what-if: the events that only this run has. */
-  readonly change?: Change | undefined;
+interface RunTimelineProps extends PairedProps {
   /** Without the track of faults and the switches. */
   readonly isBare?: boolean;
   /** An effect's path, which takes the place of the moments. */
   readonly path?: Spotlight;
 }
 
-export function RunTimeline({ name, change, isBare = false, path }: RunTimelineProps) {
+export function RunTimeline({ isBare = false, path, ...paired }: RunTimelineProps) {
   useShownTimeline();
   const simulation = useLiveSimulation();
   const opening = useSession((state) => state.opening);
@@ -49,7 +46,6 @@ export function RunTimeline({ name, change, isBare = false, path }: RunTimelineP
   const folding = useFolding(simulation, path);
   const window = useSession((state) => (folding && !state.isWindowChosen ? undefined : state.window));
   const say = useMemo(() => captionerOf(simulation), [simulation]);
-  const forked = useSession((state) => state.reference !== undefined);
   const cursor = useCursor();
   const spotlight = useSpotlight(simulation, cursor);
   const selection = useSession((state) => state.selection);
@@ -65,8 +61,7 @@ export function RunTimeline({ name, change, isBare = false, path }: RunTimelineP
   return (
     <Timeline
       key={opening}
-      {...(name === undefined ? {} : { name })}
-      change={change}
+      {...paired}
       trace={trace}
       firstRoles={firstRolesOf(simulation)}
       protocol={protocol}
@@ -77,9 +72,9 @@ export function RunTimeline({ name, change, isBare = false, path }: RunTimelineP
       window={window}
       folding={folding}
       say={say}
-      spotlight={path ?? spotlight}
+      spotlight={paired.other ? undefined : (path ?? spotlight)}
       frozen={path !== undefined}
-      onTrueTime={forked ? undefined : session.showTrueTime}
+      onTrueTime={session.showTrueTime}
       onAxis={reportAxis}
       cursor={cursor}
       playhead={playhead}
@@ -106,11 +101,10 @@ export function RunTimeline({ name, change, isBare = false, path }: RunTimelineP
   );
 }
 
-/** The two runs of a what-if are aligned by true time. */
 function useFolding(run: Simulation, path: Spotlight | undefined): Folding | undefined {
   // The event that a lesson asks for must not be folded away.
   const isPicking = useUi(({ asking }) => asking === 'event') && !run.protocol.logicalClock;
-  const isFolded = useSession(({ isTrueTime, reference }) => !isTrueTime && (!reference || !!path)) && !isPicking;
+  const isFolded = useSession(({ isTrueTime }) => !isTrueTime) && !isPicking;
   const ofPath = useMemo(() => path && { ...path.span, moments: [] }, [path]);
   const chapter = useSession((state) => ofPath ?? chapterOf(run, state.chapter));
   const isHeld = useSession(({ dragBase, isAxisKept }) => dragBase !== undefined || isAxisKept);

@@ -1,16 +1,21 @@
 /** A read-only timeline. Hovering over an event shows its light cone. */
 
+import { useMemo, useState } from 'react';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
 import type { TrueTime } from '../../../core/sim/scenario.ts';
+import type { EventId } from '../../../core/sim/trace/trace-event.ts';
+import { captionerOf } from '../../../draw/timeline/captions.ts';
 import { firstRolesOf } from '../../../draw/timeline/first-roles.ts';
+import { useTask } from '../../../scheduling/use-task.ts';
 import { findingsAt } from '../../../story/findings.ts';
+import { chapterAt } from '../../../story/moments/moments.ts';
+import type { Selection } from '../../../story/view/selection.ts';
 import { Timeline } from '../../../views/timeline/timeline.tsx';
 import type { TimelineProps } from '../../../views/timeline/timeline-props.ts';
+import type { Folding } from '../../../views/timeline/use-outline.ts';
+import { usePageTheme } from '../../document/session/ui.ts';
 
-type RunProps = 'trace' | 'firstRoles' | 'protocol' | 'scenario' | 'reached' | 'verdicts' | 'matches';
-type EditingProps = 'frozen' | 'onOpen' | 'onChangeFault' | 'onRemoveFault' | 'onAddFaultAt' | 'onMoveGst';
-
-interface StillTimelineProps extends Omit<TimelineProps, RunProps | EditingProps> {
+interface StillTimelineProps extends Partial<TimelineProps> {
   readonly simulation: Simulation;
   readonly cursor: TrueTime;
 }
@@ -18,9 +23,14 @@ interface StillTimelineProps extends Omit<TimelineProps, RunProps | EditingProps
 export function StillTimeline({ simulation, cursor, ...props }: StillTimelineProps) {
   const { trace, protocol, scenario, reached } = simulation;
   const { verdicts, matches } = props.veiled === true ? findingsAt(simulation, cursor) : simulation;
+  const [hover, onHover] = useState<EventId>();
+  const [selection, onSelect] = useState<Selection>();
+  const say = useMemo(() => captionerOf(simulation), [simulation]);
+  const theme = usePageTheme();
   return (
     <Timeline
-      {...{ trace, protocol, scenario, reached, verdicts, matches }}
+      {...{ trace, protocol, scenario, reached, verdicts, matches, hover, onHover, selection, onSelect, say, theme }}
+      {...{ window: undefined, onSeek: noop, onWindow: noop }}
       {...props}
       frozen
       firstRoles={firstRolesOf(simulation)}
@@ -32,6 +42,14 @@ export function StillTimeline({ simulation, cursor, ...props }: StillTimelinePro
       onMoveGst={noop}
     />
   );
+}
+
+/** Folds the routine of the chapter around `at`, for a run that is not the session's. */
+export function useFolded(run: Simulation, at: TrueTime): Folding {
+  const wanted = useMemo(() => ({ run, at }), [run, at]);
+  const found = useTask(wanted, () => chapterAt(run, at), { finishFirst: (a, b) => a.run === b.run });
+  const chapter = found?.input.run === run ? found.value : undefined;
+  return useMemo(() => ({ run, chapter, isHeld: false, glides: false }), [run, chapter]);
 }
 
 function noop(): void {}

@@ -1,13 +1,13 @@
-/** The run's timeline, or two timelines during a what-if. */
+/** The run's timeline, or two timelines while an edit is compared. */
 
+import { oldRunOf } from '../../../store/what-if.ts';
 import { lazy } from '../../../views/ui/lazy.tsx';
 import { useSession } from '../../document/session/session.ts';
 
 const RunTimeline = lazy(async () => (await import('./run-timeline.tsx')).RunTimeline);
-const WhatIf = lazy(async () => (await import('./what-if.tsx')).WhatIf);
+const OldAndNew = lazy(async () => (await import('./old-and-new.tsx')).OldAndNew);
 
 export function TimelineCard({ isBare = false }: { readonly isBare?: boolean }) {
-  const forked = useSession((state) => state.reference !== undefined);
-  if (!forked) return <RunTimeline isBare={isBare} />;
-  return <WhatIf />;
+  const before = useSession(oldRunOf);
+  return before ? <OldAndNew before={before} /> : <RunTimeline isBare={isBare} />;
 }

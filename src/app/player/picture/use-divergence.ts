@@ -15,20 +15,21 @@ interface Comparison {
 }
 
 const NOT_YET: Comparison = { found: undefined, isFinal: false };
+/** Runs of up to so many events are compared while they grow; longer ones when both have ended. */
+const LIVE_EVENTS = 20_000;
 
-/** Runs of up to `liveEvents` are compared while they grow; longer ones when both have ended. */
-export function useDivergence(before: Simulation, now: Simulation, liveEvents = 0): Comparison {
-  const wanted = useMemo(() => [before, now, liveEvents] as const, [before, now, liveEvents]);
+export function useDivergence(before: Simulation, now: Simulation): Comparison {
+  const wanted = useMemo(() => [before, now] as const, [before, now]);
   const computed = useTask(wanted, compare);
   // A result for other runs is not returned, because its event ids would be wrong.
   return computed?.input === wanted ? computed.value : NOT_YET;
 }
 
-function* compare([before, now, liveEvents]: readonly [Simulation, Simulation, number]): Pieces<Comparison> {
+function* compare([before, now]: readonly [Simulation, Simulation]): Pieces<Comparison> {
   const isFinal = before.status !== 'running' && now.status !== 'running';
   if (isSameScenario(before.scenario, now.scenario)) return { found: undefined, isFinal };
   const until = Math.min(before.reached, now.reached);
-  if (Math.max(before.trace.countAt(until), now.trace.countAt(until)) <= liveEvents)
+  if (Math.max(before.trace.countAt(until), now.trace.countAt(until)) <= LIVE_EVENTS)
     return { found: divergenceOf(before, now), isFinal };
   return isFinal ? { found: yield* findDivergence(before, now), isFinal } : NOT_YET;
 }

@@ -9,7 +9,7 @@ import { backToWork } from '../../document/navigation/open-run.ts';
 import { linkToShare } from '../../document/open/current-run.ts';
 import { session } from '../../document/session/session.ts';
 import { openDialog, openShare, setLetterKeys, showView, useUi } from '../../document/session/ui.ts';
-import { ask, type Command, commands } from './commands.ts';
+import { ask, type Command, commands, compare } from './commands.ts';
 
 const IN_MENUS: readonly Omit<Command, 'keys'>[] = [
   { id: 'goal', group: 'tools', run: () => ask('goal') },
@@ -20,6 +20,7 @@ const IN_MENUS: readonly Omit<Command, 'keys'>[] = [
   { id: 'import', group: 'tools', run: () => openDialog('import') },
   { id: 'yours', group: 'tools', run: () => location.assign('#/yours') },
   { id: 'history', group: 'tools', run: () => location.assign('#/history') },
+  { id: 'what-if', group: 'tools', run: compare },
   { id: 'keep-new', group: 'edit', run: () => session.keepNew() },
   { id: 'back-to-old', group: 'edit', run: () => session.backToOld() },
   { id: 'export-shiviz', group: 'edit', run: saveShiviz },

@@ -68,8 +68,7 @@ export const commands: readonly Command[] = [
   { id: 'undo', group: 'edit', keys: ['Mod+z'], run: () => session.undo() },
   { id: 'redo', group: 'edit', keys: ['Mod+Shift+z', 'Mod+y'], run: () => session.redo() },
   { id: 'take-over', group: 'tools', keys: ['h'], run: takeOverOrLetRun },
-  { id: 'what-if', group: 'tools', keys: ['v'], run: whatIf },
-  { id: 'side-by-side', group: 'tools', keys: [], run: openCompare },
+  { id: 'side-by-side', group: 'tools', keys: ['v'], run: compare },
   { id: 'explore', group: 'tools', keys: ['Mod+Shift+f'], run: () => ask() },
   { id: 'present', group: 'tools', keys: ['l'], run: present },
   { id: 'palette', group: 'view', keys: ['Mod+k'], run: () => openDialog('palette') },
@@ -82,6 +81,7 @@ const PAGES_WITH_SESSION = ['workbench', 'compare', 'yours'];
 
 /** Where the run is out of sight, commands that change it are disabled, and keys scroll the page. */
 export function isAvailable({ id, group }: Command): boolean {
+  if (id === 'side-by-side') return currentPage().kind === 'workbench';
   return group === 'view' || NAVIGATION_COMMANDS.includes(id) || PAGES_WITH_SESSION.includes(currentPage().kind);
 }
 
@@ -101,15 +101,7 @@ export function ask(kind?: QuestionKind): void {
       );
 }
 
-function openCompare(): void {
-  import('../compare/open-compare.ts').then(
-    (compare) => compare.openCompare(),
-    () => session.tell(pageNotLoaded),
-  );
-}
-
-/** Starts a what-if: edits change a new run, and the current one stays visible beside it. */
-function whatIf(): void {
+export function compare(): void {
   session.play(false);
   session.fork();
   showView('timeline');

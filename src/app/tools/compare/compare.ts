@@ -8,6 +8,7 @@ import { kindOfLink } from '../../../core/scenario/link-kind.ts';
 import { type LinkView, splitView } from '../../../core/scenario/link-view.ts';
 import { decodeLongLink, type LinkDamage } from '../../../core/scenario/read-link.ts';
 import { LINK_START, repairPath } from '../../../core/scenario/repair-link.ts';
+import { isWrittenAlike } from '../../../core/sim/as-written.ts';
 import type { TrueTime } from '../../../core/sim/scenario.ts';
 import { loadFor } from '../../../protocols/load-for.ts';
 import { loaded, protocolOf } from '../../../protocols/loading.ts';
@@ -15,7 +16,6 @@ import { schedule } from '../../../scheduling/scheduler.ts';
 import {
   createSideBySide,
   replaceSide,
-  type SideBySide,
   type SideBySideStore,
   type SideName,
   type Subject,
@@ -29,6 +29,7 @@ import { createSnapshots } from '../../base/browser/snapshots.ts';
 import { openGalleryRun } from '../../document/catalog/gallery-runs.ts';
 import { replaceAddress } from '../../document/open/replace-address.ts';
 import { noteInput } from '../../document/session/input-notes.ts';
+import { session } from '../../document/session/session.ts';
 
 interface Compared {
   /** undefined: no runs are open. */
@@ -72,8 +73,8 @@ export async function readCompared(hash: string): Promise<() => readonly Problem
 }
 
 /** Without `at`, both runs open at the key moment of the first. */
-export function compare(left: Subject, right: Subject, at: TrueTime | undefined, map?: MapFault): void {
-  const store = createSideBySide(left, right, at ?? 0);
+function compare(left: Subject, right: Subject, at: TrueTime | undefined, map?: MapFault): void {
+  const store = createSideBySide(withKnownRun(left), withKnownRun(right), at ?? 0);
   useCompared.setState(({ number }) => ({ store, number: number + 1, map }));
   if (at !== undefined) return;
   const stop = store.subscribe(async (state) => {
@@ -83,6 +84,15 @@ export function compare(left: Subject, right: Subject, at: TrueTime | undefined,
     const { cursor, playing } = store.getState();
     if (key !== undefined && cursor === 0 && !playing) seek(store, key.at);
   });
+}
+
+/** The workbench's runs are not computed again. */
+function withKnownRun(subject: Subject): Subject {
+  const { simulation, reference } = session.getState();
+  const known = [simulation, reference?.simulation].find(
+    (one) => one && isWrittenAlike(one.scenario, subject.scenario),
+  );
+  return { ...subject, simulation: known };
 }
 
 type Side =
@@ -123,21 +133,23 @@ function decoded(part: string): string | undefined {
 /** Replaces the run on one side, and updates the address. */
 export function setComparedRun(store: SideBySideStore, side: SideName, subject: Subject): void {
   replaceSide(store, side, subject);
-  writeAddress(store);
+  replaceAddress(addressOf(store));
 }
 
 export function showMaps(store: SideBySideStore, map: MapFault | undefined): void {
   useCompared.setState({ map });
-  writeAddress(store);
+  replaceAddress(addressOf(store));
 }
 
-function writeAddress(store: SideBySideStore): void {
+/** The address of both runs, or with `other` in the place of one. */
+export function addressOf(store: SideBySideStore, other: Partial<Record<SideName, string>> = {}): string {
   const { left, right } = store.getState();
   const { map } = useCompared.getState();
-  replaceAddress(compareAddress(linkOf(left), linkOf(right, map && { view: mapFigureId(map) })));
+  const view = map && { view: mapFigureId(map) };
+  return compareAddress(other.left ?? linkOf(left, view), other.right ?? linkOf(right, view));
 }
 
-function linkOf({ scenario, protocol }: Subject, view?: LinkView): string {
+export function linkOf({ scenario, protocol }: Subject, view?: LinkView): string {
   return encodeLink(scenario, protocol, view).slice(1);
 }
 
@@ -152,8 +164,4 @@ const snapshots = new WeakMap<SideBySideStore, Record<SideName, StoreApi<Snapsho
 
 function snapshotsOf(store: SideBySideStore, side: SideName): StoreApi<Snapshot> {
   return createSnapshots(store, (state) => ({ ...state, simulation: state[side] }));
-}
-
-export function useSides<Value>(store: SideBySideStore, select: (state: SideBySide) => Value): Value {
-  return useStore(store, select);
 }

@@ -1,6 +1,6 @@
 /** The actions that the search finds: commands, the tabs of Share, and pages. */
 
-import { TITLES } from '#strings/commands.ts';
+import { TITLES, whatIf } from '#strings/commands.ts';
 import { gossipGlomers } from '#strings/front.ts';
 import { lessons } from '#strings/gallery.ts';
 import * as strings from '#strings/palette.ts';
@@ -41,7 +41,7 @@ export function actionEntries({ runCommand, share }: Actions): readonly Entry[] 
       .filter(([id]) => id !== 'palette')
       .map(([id, title]) => ({
         ...action(id, title, () => runCommand(id)),
-        aliases: id === 'gallery' ? [lessons] : [],
+        aliases: id === 'gallery' ? [lessons] : id === 'side-by-side' ? [whatIf] : [],
       })),
     ...SHARE_TABS.map(([tab, title]) => ({
       ...action(`share-${tab}`, title, () => share(tab)),

@@ -76,9 +76,9 @@ export function searchIn(entries: readonly Entry[]): (typed: string) => Matches 
     const query = readQuery(typed, index);
     const text = folded(typed).trim();
     // Stop words matter in titles such as "What if" and "Zoom in".
-    const titled = entries.filter(({ kind, title }) =>
+    const titled = entries.filter(({ kind, title, aliases = [] }) =>
       query.length === 0
-        ? text !== '' && folded(title).startsWith(text)
+        ? text !== '' && [title, ...(kind === 'action' ? aliases : [])].some((name) => folded(name).startsWith(text))
         : kind === 'action' && unasked(folded(title)) === unasked(text),
     );
     titled.sort((a, b) => a.title.length - b.title.length);

@@ -29,6 +29,8 @@ export interface Outline extends FoldedAxis {
   readonly moments: readonly Moment[];
   /** What comes after this time is only hinted at. */
   readonly end: TrueTime;
+  /** The room that its own parts ask for. */
+  readonly needs: readonly Need[];
 }
 
 export interface OutlineOptions {
@@ -40,6 +42,10 @@ export interface OutlineOptions {
   readonly standsAlone?: boolean | undefined;
   /** What comes later is behind a veil, so it is folded too. */
   readonly hiddenFrom?: TrueTime | undefined;
+  /** Without a spotlight, the moments nearest to this time are drawn first. */
+  readonly focusAt?: TrueTime | undefined;
+  /** Another run on the same axis, and the room that it needs. */
+  readonly other?: Pick<Story, 'run'> & Pick<Outline, 'needs'>;
 }
 
 /** The room of a time in which nothing is drawn, in ems. */
@@ -55,16 +61,16 @@ const VEIL = 0.22;
 export function outlineOf(story: Story, options: OutlineOptions): Outline {
   const { run, span } = story;
   const { trace, scenario, protocol } = run;
-  const { room, spotlight, standsAlone, hiddenFrom } = options;
+  const { room, spotlight, standsAlone, hiddenFrom, other } = options;
   const last = clamp(hiddenFrom ?? (standsAlone && spotlight ? spotlight.span.to : span.to), span.from, span.to);
   // Half a microsecond, in which nothing can happen, holds the values and the last timestamps.
   const seen = { from: span.from, to: Math.min(last + 0.5, span.to) };
-  const isFold = foldTest(trace, span);
+  const foldTests = [story, other ?? []].flat().map((one) => foldTest(one.run.trace, span));
+  const isFold = (gap: TimeSpan) => foldTests.some((test) => test(gap));
   const labelNeeds = labelNeedsOf({ ...story, span: seen }, options);
+  const needsOf = (parts: readonly Part[]) => [...parts.flatMap(({ needs }) => needs), ...labelNeeds(eventsOf(parts))];
   const gapsOf = (parts: readonly Part[]) => [
-    ...allot(seen, [...parts.flatMap(({ needs }) => needs), ...labelNeeds(eventsOf(parts))], (gap) =>
-      isFold(gap) ? IDLE.folded : IDLE.short,
-    ),
+    ...allot(seen, [...needsOf(parts), ...(other?.needs ?? [])], (gap) => (isFold(gap) ? IDLE.folded : IDLE.short)),
     ...laterGaps(trace, { from: seen.to, to: span.to }, flightsOf(parts), standsAlone ? IDLE.folded : room * VEIL),
   ];
   const values = spotlight && !options.clock && !protocol.logicalClock ? valueNeeds(spotlight) : [];
@@ -83,7 +89,8 @@ export function outlineOf(story: Story, options: OutlineOptions): Outline {
   const gaps = gapsOf(parts).map((gap) => (standsAlone && gap.to < begin ? { ...gap, isRigid: true } : gap));
   return {
     span,
-    spacing: spacingFor(gaps, room, scenario.duration),
+    spacing: spacingFor(gaps, room, Math.max(scenario.duration, other?.run.scenario.duration ?? 0)),
+    needs: needsOf(parts),
     flights: flightsOf(parts),
     events: eventsOf(parts),
     moments: [...new Set(parts.flatMap(({ moment }) => moment ?? []))],
@@ -93,9 +100,13 @@ export function outlineOf(story: Story, options: OutlineOptions): Outline {
 }
 
 /** The parts up to `last` that are drawn if they fit, the most important first. */
-function candidatesOf(story: Story, { spotlight, standsAlone }: OutlineOptions, last: TrueTime): readonly Part[] {
+function candidatesOf(
+  story: Story,
+  { spotlight, standsAlone, focusAt }: OutlineOptions,
+  last: TrueTime,
+): readonly Part[] {
   const { run, span, roles } = story;
-  const others = standsAlone && spotlight ? causesOf(story, spotlight) : byImportance(story, spotlight);
+  const others = standsAlone && spotlight ? causesOf(story, spotlight) : byImportance(story, spotlight, focusAt);
   const begin = standsAlone ? Math.min(run.scenario.faults[0]?.at ?? Infinity, spotlight?.span.from ?? 0) : 0;
   return [
     wholeOf(run, { ...span, to: last }, standsAlone) ?? [],
@@ -122,15 +133,17 @@ function laterGaps(trace: Trace, { from, to }: TimeSpan, flights: readonly Fligh
 }
 
 /** The neighbours of the current moment come first, causes before consequences, and key moments before others. */
-function byImportance({ moments }: Story, spotlight: Spotlight | undefined): readonly Part[] {
-  const at = spotlight?.moment.at ?? -1;
+function byImportance({ moments }: Story, spotlight: Spotlight | undefined, focusAt = -1): readonly Part[] {
+  const at = spotlight?.moment.at ?? focusAt;
   const now = moments.findLastIndex(({ moment }) => (moment?.at ?? 0) <= at);
   const distanceOf = (part: Part) => {
     const ahead = moments.indexOf(part) - now;
 
     return Math.abs(ahead) <= 1 ? 0 : Math.abs(ahead + 0.4) / (isKey(part) ? 3 : 1);
   };
-  return moments.filter(({ moment }) => moment?.at !== at).sort((a, b) => distanceOf(a) - distanceOf(b));
+  return moments
+    .filter(({ moment }) => moment?.at !== spotlight?.moment.at)
+    .sort((a, b) => distanceOf(a) - distanceOf(b));
 }
 
 function flightsOf(parts: readonly Part[]): readonly Flight[] {

@@ -1,34 +1,47 @@
 /**
- * The overlay on one run of a what-if: the change's light cone, the events unique to this run, and the divergence
+ * The overlay on one run of a pair: the change's light cone, the events unique to this run, and the divergence
  * point.
  */
 
 import { memo, useMemo } from 'react';
-import { timeText } from '../../../core/base/words.ts';
 import { path } from '../../../draw/shapes.ts';
 import { crossPath, stampPath } from '../../../draw/timeline/arrow.ts';
 import { type Change, type ChangeMarks, changeMarks, conePolygon } from '../../../draw/timeline/change.ts';
 import { drawArrows, drawRegion } from '../../../draw/timeline/draw-overlay.ts';
+import type { Outline } from '../../../draw/timeline/outline/outline.ts';
 import type { Plane } from '../../../draw/timeline/plane.ts';
 import { type TimeScale, xOf } from '../../../draw/timeline/scale.ts';
 import { useTask } from '../../../scheduling/use-task.ts';
 import { drawn } from '../../shapes.tsx';
-import { classes } from '../../ui/classes.ts';
 import frame from '../timeline.module.css';
 import styles from './change.module.css';
 import { ShapeLayer } from './shape-layer.tsx';
 
 interface ChangeLayerProps extends Plane {
   readonly change: Change;
+  readonly outline: Outline | undefined;
 }
 
 const NO_MARKS: ChangeMarks = { lines: [], heads: [], dots: [], losses: [] };
 
-export const ChangeLayer = memo(function ChangeLayer({ trace, rows, scale, reached, change }: ChangeLayerProps) {
-  const wanted = useMemo(() => ({ trace, rows, scale, reached, change }), [trace, rows, scale, reached, change]);
-  const computed = useTask(wanted, (input) => changeMarks(input, input.change));
+export const ChangeLayer = memo(function ChangeLayer({
+  trace,
+  rows,
+  scale,
+  reached,
+  change,
+  outline,
+}: ChangeLayerProps) {
+  const wanted = useMemo(
+    () => ({ trace, rows, scale, reached, change, outline }),
+    [trace, rows, scale, reached, change, outline],
+  );
+  const computed = useTask(wanted, (input) => changeMarks(input, input.change, input.outline));
   // While new marks are computed, show the previous ones translated, unless the zoom or the rows changed.
-  const fits = computed?.input.scale.rate === scale.rate && computed.input.rows === rows;
+  const fits =
+    computed?.input.scale.rate === scale.rate &&
+    computed.input.scale.spacing === scale.spacing &&
+    computed.input.rows === rows;
   const [shape, shift] = fits ? [computed.value, scale.origin - computed.input.scale.origin] : [NO_MARKS, 0];
   const color = `run-${change.side}` as const;
   const isOld = change.side === 'old';
@@ -54,12 +67,10 @@ interface DivergenceMarkerProps {
   readonly scale: TimeScale;
 }
 
-/** Marks the time at which the runs diverge, and says what happens then in this run. */
+/** Marks the time at which the runs diverge. */
 export function DivergenceMarker({ change, scale }: DivergenceMarkerProps) {
   const x = xOf(scale, change.at);
   if (x < -1 || x > scale.width + 1) return null;
-  const after = x < scale.width / 2;
-  const room = after ? scale.width - x : x;
   return (
     <div
       className={frame.moment}
@@ -68,9 +79,6 @@ export function DivergenceMarker({ change, scale }: DivergenceMarkerProps) {
       aria-hidden="true"
     >
       <div className={styles.partingLine} />
-      <div className={classes(styles.partingFlag, after ? styles.after : styles.before)} style={{ maxWidth: room }}>
-        <span className={styles.partingTime}>{timeText(change.at)}</span> {change.words}
-      </div>
     </div>
   );
 }

@@ -112,7 +112,7 @@ describe('the first result', () => {
     ['gif', 'share-film'],
     ['slides', 'share-slides'],
     ['sliding window', 'topic tcp-flow'],
-    ['what if', 'what-if'],
+    ['what if', 'side-by-side'],
     ['gossip glomers', 'gossip-glomers'],
     ['maelstrom', 'gossip-glomers'],
     ['dark mode', 'theme'],

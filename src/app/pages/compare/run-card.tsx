@@ -1,0 +1,76 @@
+/** A compared run's picture, under its title, a summary of its claims, and a link to the workbench. */
+
+import { ChevronDown, ExternalLink } from 'lucide-react';
+import { type MouseEvent, type ReactNode, useMemo, useState } from 'react';
+import { useStore } from 'zustand';
+import * as strings from '#strings/compare.ts';
+import { encodeLink, fitsInLink } from '../../../core/scenario/link.ts';
+import type { SideBySideStore, SideName } from '../../../store/side-by-side.ts';
+import { countOf, shownClaims } from '../../../story/standing.ts';
+import { runTitle } from '../../../story/title.ts';
+import controls from '../../../views/ui/controls.module.css';
+import { lazy } from '../../../views/ui/lazy.tsx';
+import { FailureBoundary } from '../../base/controls/failure-boundary.tsx';
+import { Modal } from '../../base/controls/modal.tsx';
+import { openRun } from '../../document/navigation/open-run.ts';
+import { addressOf, RUN_NAMES } from '../../tools/compare/compare.ts';
+import styles from './compare-page.module.css';
+
+const RunChoice = lazy(async () => (await import('../../tools/compare/run-choice.tsx')).RunChoice);
+
+interface RunCardProps {
+  readonly store: SideBySideStore;
+  readonly side: SideName;
+  readonly children: ReactNode;
+}
+
+export function RunCard({ store, side, children }: RunCardProps) {
+  const scenario = useStore(store, (state) => state[side].scenario);
+  const protocol = useStore(store, (state) => state[side].protocol);
+  const verdicts = useStore(store, (state) => state[side].verdicts);
+  const link = useMemo(() => encodeLink(scenario, protocol), [scenario, protocol]);
+  const [isChoosing, setChoosing] = useState(false);
+  const holding = useStore(store, (state) => countOf(shownClaims(state[side]), 'holds', 'warning'));
+  const broken = verdicts.filter(({ holds }) => holds === false).length;
+  const choose = (chosen: string) => {
+    setChoosing(false);
+    location.assign(addressOf(store, { [side]: chosen }));
+  };
+  const openLong = (event: MouseEvent) => {
+    if (fitsInLink(link)) return;
+    event.preventDefault();
+    openRun({ scenario, protocol });
+  };
+  return (
+    <section
+      className={`${controls.card} ${styles.run}`}
+      aria-label={strings.theRun(RUN_NAMES[side], runTitle(scenario, protocol))}
+    >
+      <div className={styles.runHead}>
+        <span className={styles.mark} data-side={side} aria-hidden="true" />
+        <button
+          type="button"
+          className={`${controls.button} ${styles.picker}`}
+          title={strings.chooseAnother}
+          onClick={() => setChoosing(true)}
+        >
+          <span>{runTitle(scenario, protocol)}</span>
+          <ChevronDown size={14} aria-hidden="true" />
+        </button>
+        <span className={styles.claims} data-broken={broken > 0}>
+          {broken > 0 ? strings.broken(broken) : strings.hold(holding)}
+        </span>
+        <a className={controls.link} href={link} onClick={openLong}>
+          {strings.openInTheWorkbench}
+          <ExternalLink size={13} aria-hidden="true" />
+        </a>
+        {isChoosing && (
+          <Modal title={strings.chooseAnother} onClose={() => setChoosing(false)}>
+            <RunChoice run={store.getState()[side === 'left' ? 'right' : 'left']} onChoose={choose} />
+          </Modal>
+        )}
+      </div>
+      <FailureBoundary what={strings.run(RUN_NAMES[side])}>{children}</FailureBoundary>
+    </section>
+  );
+}

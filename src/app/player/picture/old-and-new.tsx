@@ -1,0 +1,57 @@
+/** Compare in the player: the run before the edit above the new one, which can be edited further. */
+import { useMemo } from 'react';
+import * as strings from '#strings/what-if.ts';
+import { encodeLink } from '../../../core/scenario/link.ts';
+import type { Simulation } from '../../../core/sim/engine/simulation.ts';
+import { playheadOf } from '../../../store/playhead.ts';
+import { mapFaultOf, mapFigureId } from '../../../story/map/map-figure.ts';
+import controls from '../../../views/ui/controls.module.css';
+import { compareAddress } from '../../base/addresses/compare-address.ts';
+import { session, useCursor, useLiveSimulation, useSession } from '../../document/session/session.ts';
+import { useUi } from '../../document/session/ui.ts';
+import { RunPair } from './run-pair.tsx';
+import { RunTimeline } from './run-timeline.tsx';
+import { StillTimeline } from './still-timeline.tsx';
+
+export function OldAndNew({ before }: { readonly before: Simulation }) {
+  const now = useLiveSimulation();
+  const cursor = useCursor();
+  const segments = useUi((state) => state.segments);
+  const clocks = useUi((state) => state.clocks);
+  const isAsked = useUi((state) => state.asking !== undefined);
+  const isDragged = useSession((state) => state.dragBase !== undefined);
+  const playhead = useMemo(() => playheadOf(session, () => before.scenario.duration), [before]);
+  const view = { cursor, playhead, segments, clocks, onSeek: session.seek, onWindow: session.setWindow };
+  return (
+    <RunPair
+      {...{ before, now, cursor, isAsked, isDragged }}
+      names={{ before: strings.oldRun, now: strings.newRun }}
+      onSeek={session.seek}
+      upper={(paired) => (
+        <StillTimeline {...paired} {...view} name={strings.timelineOfTheOldRun} simulation={before} veiled={isAsked} />
+      )}
+      lower={(paired) => <RunTimeline {...paired} name={strings.timelineOfTheNewRun} />}
+    >
+      <button type="button" className={`${controls.button} ${controls.primary}`} onClick={session.keepNew}>
+        {strings.keepTheNewRun}
+      </button>
+      <button type="button" className={controls.button} onClick={session.backToOld}>
+        {strings.backToTheOldOne}
+      </button>
+      <button
+        type="button"
+        className={controls.button}
+        onClick={() => location.assign(compareAddress(sideLink(before), sideLink(now)))}
+      >
+        {strings.details}
+      </button>
+    </RunPair>
+  );
+}
+
+/** One side of a Compare address, with the player's playhead and its fault map, if one is chosen. */
+export function sideLink({ scenario, protocol }: Simulation): string {
+  const map = mapFaultOf(useUi.getState().figure);
+  const view = { at: Math.round(session.getState().cursor), ...(map && { view: mapFigureId(map) }) };
+  return encodeLink(scenario, protocol, view).slice(1);
+}

@@ -1,0 +1,29 @@
+import { expect, it } from 'vitest';
+import { pairedOutlines } from '../../../src/draw/timeline/outline/paired-outlines.ts';
+import { readStory } from '../../../src/draw/timeline/outline/parts.ts';
+import { moments } from '../../../src/story/moments/moments.ts';
+import { runText } from '../../support/gallery-run.ts';
+
+it('gives two runs one axis that covers the longer, and folds no message that either draws', () => {
+  const runs = ['raft seed=42 duration=3s\n@1s crash S4', 'raft seed=7 duration=5s\n@4s C1 write x=1'].map((text) =>
+    runText(text),
+  );
+  const [first, second] = runs.map((run) => readStory(run, { from: 0, to: run.reached, moments: moments(run) }));
+  const outlines = pairedOutlines(first, second, { room: 70, spotlight: undefined, clock: undefined });
+  expect(outlines[0].spacing).toBe(outlines[1].spacing);
+  for (const [index, { span, folds, flights }] of outlines.entries()) {
+    expect(span).toEqual({ from: 0, to: 5_000_000 });
+    expect(Math.min(folds.length, flights.length)).toBeGreaterThan(0);
+    const sent = flights.map(({ send }) => runs[index].trace.at(send));
+    expect(sent.filter((at) => folds.some(({ from, to }) => at >= from && at < to))).toEqual([]);
+  }
+});
+
+it.each([25, 45, 70])('draws the same messages in both runs before they diverge, in %i ems', (room) => {
+  const runs = ['\n@1s crash S4', ''].map((line) => runText(`raft seed=42 duration=3s\n@500ms C1 write x=1${line}`));
+  const [first, second] = runs.map((run) => readStory(run, { from: 0, to: run.reached, moments: moments(run) }));
+  const [one, other] = pairedOutlines(first, second, { room, spotlight: undefined, clock: undefined }).map(
+    ({ flights }) => new Set(flights.map(({ send }) => send).filter((id) => id < runs[0].trace.countAt(900_000))),
+  );
+  expect(one).toEqual(other);
+});
