@@ -78,7 +78,6 @@ test('every order is tried, and the states stand on a map: each of them can be o
   // It says nothing about another run, whose few operations are all tried.
   await open(page, ['raft processes=2 clients=1', '@0s C1 write x=a', '@0s C1 read x'], 0);
   await page.keyboard.press('Control+Shift+F');
-  await panel.getByText('Search settings').click();
   await expect(panel.getByRole('textbox', { name: 'Operations' })).toHaveValue('2');
   await expect(panel.getByRole('status')).toHaveCount(0);
 });
