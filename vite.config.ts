@@ -27,7 +27,7 @@ export default defineConfig({
   resolve: {
     // The package writes a <style> element, which the page's security policy forbids.
     alias: {
-      'react-style-singleton': fileURLToPath(new URL('./src/app/base/controls/adopted-style.ts', import.meta.url)),
+      'react-style-singleton': fileURLToPath(new URL('./src/app/base/controls/style-singleton.ts', import.meta.url)),
     },
   },
   worker: { format: 'es', plugins: () => [keyedTexts(), guestSource(), notices.worker] },

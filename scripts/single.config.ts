@@ -29,7 +29,7 @@ export default defineConfig({
   ],
   resolve: {
     alias: {
-      'react-style-singleton': fileURLToPath(new URL('../src/app/base/controls/adopted-style.ts', import.meta.url)),
+      'react-style-singleton': fileURLToPath(new URL('../src/app/base/controls/style-singleton.ts', import.meta.url)),
     },
   },
   // Browsers do not start module workers from a page on disk.

@@ -1,7 +1,7 @@
 /** A button that a popover offers works, or it says beforehand and in plain words why it cannot. */
 import { describe, expect, it } from 'vitest';
+import { NEW_FAULTS, newFaultOffers } from '../../src/app/player/offers/add-fault-offers.ts';
 import { castOffers } from '../../src/app/player/offers/cast-offers.ts';
-import { NEW_FAULTS, newFaultOffers } from '../../src/app/player/offers/new-fault-offers.ts';
 import { type EditPoint, faultOffer, type Offer } from '../../src/app/player/offers/offer.ts';
 import { adminOffers, requestOffers } from '../../src/app/player/offers/request-offers.ts';
 import { serverRequestOffers } from '../../src/app/player/offers/server-request-offers.ts';

@@ -1,7 +1,7 @@
 /** Homework that is out keeps its questions, and what was handed in keeps its marks (docs/rules.md). */
 import { afterAll, describe, expect, it, vi } from 'vitest';
-import { cellText, classTables, readSheets, tablesToCsv } from '../../src/app/tools/answers/answer-sheet.ts';
-import { markAgain } from '../../src/app/tools/answers/homework-sheet.ts';
+import { cellText, classTables, readSheets, tablesToCsv } from '../../src/app/tools/class-answers/answer-sheet.ts';
+import { markAgain } from '../../src/app/tools/class-answers/homework-sheet.ts';
 import { atOnce } from '../../src/core/base/at-once.ts';
 import { BYTE_ORDER_MARK } from '../../src/core/base/csv.ts';
 import { readPlace } from '../../src/teach/practice/addresses.ts';
@@ -58,7 +58,7 @@ it('reads stored progress and homework', async () => {
   vi.stubGlobal('location', { search: '' });
   const { marksOf } = await import('../../src/app/pages/practice/progress.ts');
   const { storedRecords } = await import('../../src/app/pages/practice/homework-record.ts');
-  const { homeworkSheet } = await import('../../src/app/tools/answers/homework-sheet.ts');
+  const { homeworkSheet } = await import('../../src/app/tools/class-answers/homework-sheet.ts');
   const homework = { topic: 'raft', kinds: ['vote', 'log'], count: 4, seed: 123456 };
   expect(marksOf('raft', 'vote')).toEqual([false]);
   expect(storedRecords(homework).map((one) => homeworkSheet(homework, one))).toEqual([sheet]);
@@ -83,7 +83,7 @@ describe('the homework of efd0287b', () => {
     vi.stubGlobal('location', { search: '' });
     const { marksOf } = await import('../../src/app/pages/practice/progress.ts');
     const { storedRecords } = await import('../../src/app/pages/practice/homework-record.ts');
-    const { homeworkSheet } = await import('../../src/app/tools/answers/homework-sheet.ts');
+    const { homeworkSheet } = await import('../../src/app/tools/class-answers/homework-sheet.ts');
     const { sheets } = await readSheets(file('handed-in.link'));
     expect(storedRecords(homework).map((one) => homeworkSheet(homework, one))).toEqual(sheets);
     expect(marksOf('raft', 'vote')).toEqual([true, false, true]);

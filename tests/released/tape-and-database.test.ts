@@ -4,7 +4,7 @@ import { openDB } from 'idb';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { replayOf } from '../../src/analysis/programs/replay.ts';
 import { hashOf, readTape } from '../../src/analysis/programs/tape-file.ts';
-import { readSheets } from '../../src/app/tools/answers/answer-sheet.ts';
+import { readSheets } from '../../src/app/tools/class-answers/answer-sheet.ts';
 import { timeText } from '../../src/core/base/words.ts';
 import { orThrow } from '../../src/node/api/input-error.ts';
 import { printCourse } from '../../src/teach/course/course.ts';

@@ -1,6 +1,6 @@
 /** Every entry point through which a stranger's text comes in, with texts that are right and what must hold of any other. */
 import { readdirSync, readFileSync } from 'node:fs';
-import { HISTORY_EXAMPLES } from '../../src/app/pages/history/history-examples.ts';
+import { HISTORY_EXAMPLES } from '../../src/app/pages/check-history/history-examples.ts';
 import type { Problem } from '../../src/core/base/result.ts';
 import { HISTORY_MODELS } from '../../src/core/check/check-history.ts';
 import { beginRecordedCheck } from '../../src/core/check/check-recorded.ts';

@@ -17,7 +17,7 @@ export async function load(tab: Tab, type = 'reload') {
   const { NAVIGATE } = await import('../../src/app/document/open/navigate.ts');
   const { keepAddress } = await import('../../src/app/document/navigation/keep-address.ts');
   const opening = await import('../../src/app/document/navigation/open-run.ts');
-  const keeping = await import('../../src/app/document/saving/keep-runs.ts');
+  const keeping = await import('../../src/app/document/saving/autosave.ts');
   const { allRuns } = await import('../../src/app/document/saving/runs-database.ts');
   await address.openAddress(true);
   stops.set(tab, keepAddress());

@@ -15,7 +15,7 @@ const HandScene = lazy(async () => (await import('../tools/by-hand/hand-scene.ts
 const BrokenLink = lazy(async () => (await import('../pages/broken-link/broken-link.tsx')).BrokenLink);
 const LogPage = lazy(async () => (await import('../pages/log/log-page.tsx')).LogPage, Header);
 const ComparePage = lazy(async () => (await import('../pages/compare/compare-page.tsx')).ComparePage, Header);
-const HistoryPage = lazy(async () => (await import('../pages/history/history-page.tsx')).HistoryPage);
+const HistoryPage = lazy(async () => (await import('../pages/check-history/history-page.tsx')).HistoryPage);
 const GradePage = lazy(async () => (await import('../pages/grading/grade-page.tsx')).GradePage);
 const ManualPage = lazy(async () => (await import('../pages/manual/manual-page.tsx')).ManualPage);
 const CoursesPage = lazy(async () => (await import('../pages/courses/courses-page.tsx')).CoursesPage);

@@ -7,7 +7,7 @@ import type { WorkerName } from '../base/workers/start-worker.ts';
 const JOBS: Readonly<Record<WorkerName, () => Promise<unknown>>> = {
   explore: () => import('../tools/search-jobs/explore-worker.ts'),
   format: () => import('../tools/code/format-worker.ts'),
-  history: () => import('../pages/history/history-worker.ts'),
+  history: () => import('../pages/check-history/history-worker.ts'),
   import: () => import('../pages/log/import-worker.ts'),
   mark: () => import('../tools/exercises/mark-worker.ts'),
   question: () => import('../player/background/question-worker.ts'),

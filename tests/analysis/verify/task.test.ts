@@ -6,7 +6,12 @@ import { coverageOf } from '../../../src/analysis/verify/coverage.ts';
 import type { Limits } from '../../../src/analysis/verify/search.ts';
 import { readyTask } from '../../../src/analysis/verify/task.ts';
 import { searchAll } from '../../../src/analysis/verify/together.ts';
-import { defaultSettings, isSameSearch, maxOperations, scenarioToSearch } from '../../../src/app/tools/ask/settings.ts';
+import {
+  defaultSettings,
+  isSameSearch,
+  maxOperations,
+  scenarioToSearch,
+} from '../../../src/app/tools/find-failure/settings.ts';
 import { present } from '../../../src/core/base/assert.ts';
 import { printText } from '../../../src/core/scenario/print.ts';
 import { scenarioOf } from '../../laws/run.ts';

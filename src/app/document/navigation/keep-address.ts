@@ -3,8 +3,8 @@ import { isSameScenario } from '../../../core/sim/staging/written.ts';
 import { writeAddress } from '../open/current-run.ts';
 import { getOpen, subscribeToWorkbench, workbenchState } from '../open/open.ts';
 import { clearAddressChanges, storeAddressChanges } from '../open/replace-address.ts';
+import { keepRuns } from '../saving/autosave.ts';
 import { noteEdits, stashUnsaved, unsaved } from '../saving/edited.ts';
-import { keepRuns } from '../saving/keep-runs.ts';
 import { session } from '../session/session.ts';
 import { useUi } from '../session/ui.ts';
 

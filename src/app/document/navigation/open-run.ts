@@ -8,7 +8,7 @@ import { currentAddress, currentEntry, currentLink } from '../open/current-run.t
 import { navigate } from '../open/navigate.ts';
 import { closePageRun, getOpen, leaveLesson, showPage } from '../open/open.ts';
 import { WORKBENCH } from '../open/page.ts';
-import { saveCurrentRun } from '../saving/keep-runs.ts';
+import { saveCurrentRun } from '../saving/autosave.ts';
 import { noteInput } from '../session/input-notes.ts';
 import { session } from '../session/session.ts';
 

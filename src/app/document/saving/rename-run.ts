@@ -6,7 +6,7 @@ import { protocolOf } from '../../../protocols/loading.ts';
 import { setTitle } from '../../../store/edits.ts';
 import { getOpen } from '../open/open.ts';
 import { session } from '../session/session.ts';
-import { keepRuns } from './keep-runs.ts';
+import { keepRuns } from './autosave.ts';
 import { readRun } from './run-text.ts';
 import { findRun, keepRun } from './runs-database.ts';
 

@@ -7,7 +7,7 @@ import { protocolOf } from '../../../protocols/loading.ts';
 import { newId } from '../../base/browser/new-id.ts';
 import { keep, kept, OLD_DRAFTS } from '../../base/browser/storage.ts';
 import { session } from '../session/session.ts';
-import { attachToRecord, keepRuns } from './keep-runs.ts';
+import { attachToRecord, keepRuns } from './autosave.ts';
 import { contentOfLink, readRun } from './run-text.ts';
 import { findRun, keepRun, tryToRead } from './runs-database.ts';
 

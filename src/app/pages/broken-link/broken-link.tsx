@@ -9,7 +9,7 @@ import { loadFor } from '../../../protocols/load-for.ts';
 import { loaded, protocolOf } from '../../../protocols/loading.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { backToWork, openRun } from '../../document/navigation/open-run.ts';
-import { saveCurrentRun } from '../../document/saving/keep-runs.ts';
+import { saveCurrentRun } from '../../document/saving/autosave.ts';
 import { noteInput } from '../../document/session/input-notes.ts';
 import styles from './broken-link.module.css';
 

@@ -2,7 +2,7 @@
 import { type ReactNode, useState } from 'react';
 import * as strings from '#strings/grade.ts';
 import controls from '../../../views/ui/controls.module.css';
-import sheet from '../history/history-page.module.css';
+import sheet from '../check-history/history-page.module.css';
 
 interface AnswersFormProps {
   /** The accessible name of the links field. */

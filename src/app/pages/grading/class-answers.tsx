@@ -9,7 +9,7 @@ import { Table } from '../../../views/ui/table.tsx';
 import { save } from '../../base/browser/download.ts';
 import { watchStorage } from '../../base/browser/storage.ts';
 import { FilePicker } from '../../base/controls/file-picker.tsx';
-import { type ClassTable, cellText, classTables, tablesToCsv } from '../../tools/answers/answer-sheet.ts';
+import { type ClassTable, cellText, classTables, tablesToCsv } from '../../tools/class-answers/answer-sheet.ts';
 import {
   clearCollected,
   collect,
@@ -19,9 +19,9 @@ import {
   undoClear,
   useCollected,
   useHomeworkCheck,
-} from '../../tools/answers/collected.ts';
-import { sheetKey } from '../../tools/answers/sheet-schema.ts';
-import sheet from '../history/history-page.module.css';
+} from '../../tools/class-answers/collected.ts';
+import { sheetKey } from '../../tools/class-answers/sheet-schema.ts';
+import sheet from '../check-history/history-page.module.css';
 import { AnswersForm } from './answers-form.tsx';
 import styles from './grade-page.module.css';
 

@@ -15,7 +15,7 @@ import { EXERCISES } from '../../document/catalog/exercises/exercises.ts';
 import { PUZZLES } from '../../document/catalog/puzzles/our-puzzles.ts';
 import { openRun } from '../../document/navigation/open-run.ts';
 import { RunThumbnail } from '../../player/picture/run-thumbnail.tsx';
-import sheet from '../history/history-page.module.css';
+import sheet from '../check-history/history-page.module.css';
 import { AnswersForm } from './answers-form.tsx';
 import { ClassAnswers } from './class-answers.tsx';
 import styles from './grade-page.module.css';

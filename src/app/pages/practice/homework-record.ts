@@ -7,7 +7,12 @@ import type { Marked } from '../../../teach/practice/homework.ts';
 import { looseKey, studentKey } from '../../../teach/practice/student-name.ts';
 import { watchStorage } from '../../base/browser/storage.ts';
 import { replaceAddress } from '../../document/open/replace-address.ts';
-import { type HomeworkRecord, readHomework, recordSchema, writeHomework } from '../../tools/answers/stored-homework.ts';
+import {
+  type HomeworkRecord,
+  readHomework,
+  recordSchema,
+  writeHomework,
+} from '../../tools/class-answers/stored-homework.ts';
 import { isInCourse } from '../../tools/lms/in-course.ts';
 import { reportToCourse } from '../../tools/lms/report-to-course.ts';
 

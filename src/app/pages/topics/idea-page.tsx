@@ -12,12 +12,12 @@ import type { Crumb } from '../../document/open/page.ts';
 import { ideaLessonAddress, topicAddress } from '../../document/open/trail.ts';
 import { readProgress } from '../../tools/lessons/stored-progress.ts';
 import { PAGE_ACTIONS } from '../../tools/site-search/page-actions.ts';
+import layout from '../layout/cards.module.css';
 import { Card, Cards } from '../layout/cards.tsx';
 import { PageFrame } from '../layout/page-frame.tsx';
 import styles from './idea-page.module.css';
 import { IdeaRuns } from './idea-runs.tsx';
 import { PresentButton } from './present-button.tsx';
-import topicStyles from './topic-page.module.css';
 import { failureCard, IdeaCards, Lessons } from './topic-parts.tsx';
 
 export function IdeaPage({ id, crumbs }: { readonly id: string; readonly crumbs: readonly Crumb[] }) {
@@ -47,7 +47,7 @@ export function IdeaPage({ id, crumbs }: { readonly id: string; readonly crumbs:
       <IdeaRuns idea={idea} />
       <div className={styles.sections} lang="en">
         {idea.sections.map(({ heading, text }) => (
-          <section key={heading} className={topicStyles.part}>
+          <section key={heading} className={layout.part}>
             <h2>{heading}</h2>
             <RichText text={text} />
           </section>
@@ -61,7 +61,7 @@ export function IdeaPage({ id, crumbs }: { readonly id: string; readonly crumbs:
       </Cards>
       <IdeaCards ideas={named(contents.ideas, idea.topics)} />
       <Cards title={strings.goFurther}>{named(contents.failures, idea.failures).map(failureCard)}</Cards>
-      <section className={topicStyles.part}>
+      <section className={layout.part}>
         <h2>{strings.read}</h2>
         <div lang="en">
           <RichText text={idea.read.map((source) => `- ${source}`).join('\n')} />

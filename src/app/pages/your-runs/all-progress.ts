@@ -5,10 +5,15 @@ import { own } from '../../../core/base/own.ts';
 import { MASTERY, type Marks, streakOf } from '../../../teach/practice/mastery.ts';
 import { writeStored } from '../../base/browser/storage.ts';
 import { mergeProgress, type Progress, progressSchema } from '../../document/open/lesson-progress.ts';
-import { sheetSchema } from '../../tools/answers/sheet-schema.ts';
-import { type HomeworkRecord, readHomework, recordSchema, writeHomework } from '../../tools/answers/stored-homework.ts';
-import { addSheets, readEntries } from '../../tools/answers/stored-sheets.ts';
 import { noteSolved, readSolved } from '../../tools/by-hand/solved-puzzles.ts';
+import { sheetSchema } from '../../tools/class-answers/sheet-schema.ts';
+import {
+  type HomeworkRecord,
+  readHomework,
+  recordSchema,
+  writeHomework,
+} from '../../tools/class-answers/stored-homework.ts';
+import { addSheets, readEntries } from '../../tools/class-answers/stored-sheets.ts';
 import { EXERCISES, type KeptExercise, keptExercises, MAX_EXERCISES } from '../../tools/exercises/answering.ts';
 import { readProgress, writeLessons } from '../../tools/lessons/stored-progress.ts';
 import { readMarks, writeMarks } from '../practice/progress.ts';

@@ -8,7 +8,7 @@ import controls from '../../../views/ui/controls.module.css';
 import { save } from '../../base/browser/download.ts';
 import { askToPersist } from '../../base/browser/persist.ts';
 import { FilePicker } from '../../base/controls/file-picker.tsx';
-import { keepRuns } from '../../document/saving/keep-runs.ts';
+import { keepRuns } from '../../document/saving/autosave.ts';
 import { renameRun } from '../../document/saving/rename-run.ts';
 import { migrateDrafts } from '../../document/saving/reopen.ts';
 import {

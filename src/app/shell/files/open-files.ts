@@ -128,7 +128,7 @@ async function openOne({ file, kind, head }: KnownFile, expected: ExpectedFile):
 }
 
 async function openRuns(runs: readonly Run<File>[]): Promise<void> {
-  (await import('../../pages/history/history-run.ts')).checkRuns(runs);
+  (await import('../../pages/check-history/history-run.ts')).checkRuns(runs);
   openDialog(undefined);
   session.play(false);
   if (currentPage().kind !== 'history') location.assign('#/history');

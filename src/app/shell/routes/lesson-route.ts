@@ -14,7 +14,7 @@ import type { Route } from './route.ts';
 
 export async function lessonRoute(hash: string): Promise<Route> {
   if (/^#\/lesson\/answers(?:\/|$)/.test(hash)) {
-    await (await import('../../tools/answers/collected.ts')).collect(hash);
+    await (await import('../../tools/class-answers/collected.ts')).collect(hash);
     return '#/grade';
   }
   const { problems, warnings = [], openLesson: open } = await lessonAt(hash);

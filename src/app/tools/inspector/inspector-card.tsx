@@ -25,7 +25,7 @@ import { useTabs } from './use-tabs.ts';
 const ScenarioPanel = lazy(async () => (await import('../scenario/scenario-panel.tsx')).ScenarioPanel, Waiting);
 const PlayheadTab = lazy(async () => (await import('./playhead-tabs.tsx')).PlayheadTab, Waiting);
 const RulesPanel = lazy(async () => (await import('../rules/rules-panel.tsx')).RulesPanel, Waiting);
-const QuestionPanel = lazy(async () => (await import('../ask/question-panel.tsx')).QuestionPanel, Waiting);
+const QuestionPanel = lazy(async () => (await import('../find-failure/question-panel.tsx')).QuestionPanel, Waiting);
 const HandPanel = lazy(async () => (await import('../by-hand/hand-panel.tsx')).HandPanel, Waiting);
 const StepPanel = lazy(async () => (await import('../lesson-editor/step-panel.tsx')).StepPanel, Waiting);
 const CodeCard = lazy(async () => (await import('../code/code-card.tsx')).CodeCard, Waiting);

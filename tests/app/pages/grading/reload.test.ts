@@ -1,6 +1,6 @@
 /** The teacher's tables outlast the page. */
 import { afterAll, beforeEach, describe, expect, it, vi } from 'vitest';
-import { classTables, sheetAddress, tablesToCsv } from '../../../../src/app/tools/answers/answer-sheet.ts';
+import { classTables, sheetAddress, tablesToCsv } from '../../../../src/app/tools/class-answers/answer-sheet.ts';
 import { released } from '../../../released/released.ts';
 import { createTab, FakeStorage, lookAt } from '../../../support/fake-tab.ts';
 
@@ -27,7 +27,7 @@ describe('the table of lessons and homework', () => {
 
   async function load() {
     vi.resetModules();
-    const page = await import('../../../../src/app/tools/answers/collected.ts');
+    const page = await import('../../../../src/app/tools/class-answers/collected.ts');
     await page.resumeCollecting();
     const state = page.useCollected.getState;
     return { ...page, state, learners: () => state().sheets.map(({ learner }) => learner) };

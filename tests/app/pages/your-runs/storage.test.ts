@@ -15,7 +15,7 @@ describe('persistent storage', () => {
 
   it('is asked for once, with the first run that is saved', async () => {
     const { visit, session, persist } = await pageThatMayAsk();
-    const { saveCurrentRun } = await import('../../../../src/app/document/saving/keep-runs.ts');
+    const { saveCurrentRun } = await import('../../../../src/app/document/saving/autosave.ts');
     await visit('#/raft/leader-crashes');
     expect(persist).not.toHaveBeenCalled();
     for (const title of ['One', 'Two']) {

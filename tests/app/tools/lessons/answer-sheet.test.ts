@@ -6,7 +6,7 @@ import {
   sheetAddress,
   sheetOf,
   tablesToCsv,
-} from '../../../../src/app/tools/answers/answer-sheet.ts';
+} from '../../../../src/app/tools/class-answers/answer-sheet.ts';
 import { packCode } from '../../../../src/core/scenario/packing.ts';
 import { unpackCode } from '../../../../src/core/scenario/unpacking.ts';
 import { parseLesson } from '../../../../src/teach/lesson/parse-lesson.ts';

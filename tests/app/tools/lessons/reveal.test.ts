@@ -35,7 +35,7 @@ async function openHomework(stored = {}, search = '') {
   const page = await openPage(stored, search);
   await page.visit(`#/lesson/${NAME}/1`);
   const lessons = await import('../../../../src/app/tools/lessons/lessons.ts');
-  const sheets = await import('../../../../src/app/tools/answers/answer-sheet.ts');
+  const sheets = await import('../../../../src/app/tools/class-answers/answer-sheet.ts');
   const { advance } = await import('../../../../src/core/sim/engine/simulation.ts');
   return {
     ...page,

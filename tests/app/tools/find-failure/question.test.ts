@@ -8,7 +8,9 @@ afterEach(closeBrowser);
 
 it('takes its rules from the run, and keeps the goal and the settings when they change', async () => {
   const { session } = await load(newTab());
-  const { draftForOpenRun, setDraft, useQuestions } = await import('../../../../src/app/tools/ask/question.ts');
+  const { draftForOpenRun, setDraft, useQuestions } = await import(
+    '../../../../src/app/tools/find-failure/question.ts'
+  );
   const draft = () => {
     draftForOpenRun(session.getState().simulation.scenario);
     return useQuestions.getState().drafts.goal;

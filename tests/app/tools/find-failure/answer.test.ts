@@ -1,7 +1,12 @@
 /** The three answers are never confused. */
 import { describe, expect, it } from 'vitest';
-import { answerOf } from '../../../../src/app/tools/ask/answer.ts';
-import { defaultSettings, ownRunOf, resized, scenarioToSearch } from '../../../../src/app/tools/ask/settings.ts';
+import { answerOf } from '../../../../src/app/tools/find-failure/answer.ts';
+import {
+  defaultSettings,
+  ownRunOf,
+  resized,
+  scenarioToSearch,
+} from '../../../../src/app/tools/find-failure/settings.ts';
 import { scenarioOf } from '../../../laws/run.ts';
 
 const { scenario, protocol } = scenarioOf(
