@@ -289,11 +289,7 @@ describe('the docs', () => {
   }
 
   it('exist wherever code or docs name one', () => {
-    // These are never edited, so they name the page on rules where it was at their release.
-    const frozen = ['homework', 'questions'].map(
-      (name) => `tests/released/${name}.test.ts: ${join('docs', 'rules.md')}`,
-    );
-    expect(missing(files, /(?<![\w/-])(docs\/[\w./-]*\w)/g)).toEqual(frozen);
+    expect(missing(files, /(?<![\w/-])(docs\/[\w./-]*\w)/g)).toEqual([]);
   });
 
   it('link only to files that exist', () => {

@@ -1,4 +1,4 @@
-/** Homework that is out keeps its questions, and what was handed in keeps its marks (docs/rules.md). */
+/** Homework that is out keeps its questions, and what was handed in keeps its marks (docs/dev/rules.md). */
 import { afterAll, describe, expect, it, vi } from 'vitest';
 import { cellText, classTables, readSheets, tablesToCsv } from '../../src/app/tools/class-answers/answer-sheet.ts';
 import { markAgain } from '../../src/app/tools/class-answers/homework-sheet.ts';

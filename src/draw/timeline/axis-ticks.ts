@@ -2,7 +2,7 @@
 import { ticks } from 'd3';
 import { timeText } from '../../core/base/words.ts';
 import type { Micros, TrueTime } from '../../core/sim/scenario.ts';
-import { CAUSAL_STEP } from '../../core/sim/trace/trace.ts';
+import { CAUSAL_STEP } from '../../core/sim/trace/trace-event.ts';
 import { FONTS, textWidth } from '../text.ts';
 import { isToScale, PAD, shown, stepText, type TimeScale, xOf } from './scale.ts';
 

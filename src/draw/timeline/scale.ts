@@ -3,7 +3,7 @@
 import { causalStep } from '#strings/scene.ts';
 import { thousands, timeText } from '../../core/base/words.ts';
 import type { Micros, TrueTime } from '../../core/sim/scenario.ts';
-import { CAUSAL_STEP } from '../../core/sim/trace/trace.ts';
+import { CAUSAL_STEP } from '../../core/sim/trace/trace-event.ts';
 import { placeOf, type Spacing, timeOf } from '../../story/view/spacing.ts';
 import type { TimeSpan } from '../../story/view/time-span.ts';
 

@@ -1,6 +1,6 @@
 /** When and where an edit takes effect. */
 import { holdAt, lastMoveAt, STEP, withRoomForMove } from '../../../core/hand/play.ts';
-import type { ProcessId, TrueTime } from '../../../core/sim/scenario.ts';
+import type { TrueTime } from '../../../core/sim/scenario.ts';
 import { type Line, timesOf } from '../../../core/sim/staging/lines.ts';
 import { isSameLine, writtenOf } from '../../../core/sim/staging/written.ts';
 import type { EventId } from '../../../core/sim/trace/trace-event.ts';
@@ -47,12 +47,4 @@ export function stageAt(at: TrueTime, edit: Edit, label: string, event?: EventId
   if (!next) return editAt(at, edit, label);
   session.editTo(next, label);
   if (next.reached > cursor && next.reached - cursor <= 1000) session.seek(next.reached);
-}
-
-export function selectedProcess(): ProcessId | undefined {
-  const { selection, simulation } = session.getState();
-  if (selection?.kind === 'process') return selection.process;
-  if (selection?.kind !== 'event') return undefined;
-  const lane = simulation.trace.lane(selection.event);
-  return lane < 0 ? undefined : simulation.trace.lanes[lane];
 }

@@ -4,7 +4,7 @@ import { useEffect, useSyncExternalStore } from 'react';
 import type { StoreApi } from 'zustand/vanilla';
 import { holdAt } from '../../../core/hand/play.ts';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
-import type { Scenario } from '../../../core/sim/scenario.ts';
+import type { ProcessId, Scenario } from '../../../core/sim/scenario.ts';
 import { raft } from '../../../protocols/raft/index.ts';
 import { playheadOf } from '../../../store/playhead.ts';
 import { createSession, type Session } from '../../../store/session.ts';
@@ -81,4 +81,12 @@ export function useLiveSimulation(): Simulation {
 /** The playhead of the same snapshot. With `moving` false it is 0, and causes no renders. */
 export function useCursor(moving = true): number {
   return useSelected(snapshots, ({ cursor }) => (moving ? cursor : 0));
+}
+
+export function selectedProcess(): ProcessId | undefined {
+  const { selection, simulation } = session.getState();
+  if (selection?.kind === 'process') return selection.process;
+  if (selection?.kind !== 'event') return undefined;
+  const lane = simulation.trace.lane(selection.event);
+  return lane < 0 ? undefined : simulation.trace.lanes[lane];
 }

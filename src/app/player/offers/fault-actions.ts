@@ -8,6 +8,7 @@ import { dueOf } from '../../../core/sim/staging/written.ts';
 import { addFault, changeFault, removeFault, setModel } from '../../../store/edits.ts';
 import { retied } from '../../../store/tie.ts';
 import { fittedToModel } from '../../../story/excluded-fault.ts';
+import { withNames } from '../../../story/names.ts';
 import { editAt, now, stageAt } from '../../document/session/edit-at.ts';
 import { session } from '../../document/session/session.ts';
 import { titleOf } from './fault-title.ts';
@@ -59,4 +60,11 @@ export function moveFaultTo(index: number, at: TrueTime): void {
   if (fault === undefined || fault.at === at) return;
   if (at > session.getState().cursor) session.seek(at);
   moveFault(index, startingAt(fault, at), true);
+}
+
+export function partition(groups: readonly (readonly ProcessId[])[]): void {
+  const run = session.getState().simulation;
+  const fault = fittedToModel({ kind: 'partition', at: now(), groups }, run.scenario);
+  const sides = groups.map((group) => group.join(', ')).join(' | ');
+  stageAt(fault.at, addFault(fault), withNames(run, strings.partition(sides)));
 }

@@ -1,13 +1,9 @@
-import * as strings from '#strings/faults.ts';
+import { pageNotLoaded } from '#strings/shell.ts';
 import { worldAt } from '../../../core/sim/engine/simulation.ts';
 import type { ProcessId } from '../../../core/sim/scenario.ts';
-import { addFault } from '../../../store/edits.ts';
 import { rateOf } from '../../../store/tempo.ts';
 import { upcoming } from '../../../store/upcoming.ts';
-import { fittedToModel } from '../../../story/excluded-fault.ts';
-import { withNames } from '../../../story/names.ts';
 import { usePrefersReducedMotion } from '../../base/browser/use-reduced-motion.ts';
-import { now, stageAt } from '../../document/session/edit-at.ts';
 import { knownPlayhead, session, useCursor, useSession, useSimulation } from '../../document/session/session.ts';
 import { openPopover, useUi } from '../../document/session/ui.ts';
 
@@ -28,13 +24,14 @@ export function useAtPlayhead() {
     onSelect: session.select,
     onOpen: openPopover,
     onSeek: session.seek,
-    onCutAcross: partition,
+    onCutAcross: cutAcross,
   };
 }
 
-function partition(groups: readonly (readonly ProcessId[])[]): void {
-  const run = session.getState().simulation;
-  const fault = fittedToModel({ kind: 'partition', at: now(), groups }, run.scenario);
-  const sides = groups.map((group) => group.join(', ')).join(' | ');
-  stageAt(fault.at, addFault(fault), withNames(run, strings.partition(sides)));
+/** Tying a fault to an event takes much code, which the front page should not load unasked. */
+function cutAcross(groups: readonly (readonly ProcessId[])[]): void {
+  import('../offers/fault-actions.ts').then(
+    ({ partition }) => partition(groups),
+    () => session.tell(pageNotLoaded),
+  );
 }

@@ -7,9 +7,8 @@ import { pan, fit as whole } from '../../../story/view/time-span.ts';
 import { currentPage } from '../../document/open/open.ts';
 import { openQuestion } from '../../document/open/open-question.ts';
 import { present } from '../../document/open/presenting.ts';
-import { selectedProcess } from '../../document/session/edit-at.ts';
 import { goToMoment } from '../../document/session/playing.ts';
-import { session } from '../../document/session/session.ts';
+import { selectedProcess, session } from '../../document/session/session.ts';
 import { moveWindow, zoomBy } from '../../document/session/time-window.ts';
 import { openDialog, type QuestionKind, showView } from '../../document/session/ui.ts';
 

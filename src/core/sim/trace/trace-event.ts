@@ -90,3 +90,6 @@ export interface EarlierWrite {
   readonly value: string;
   readonly isFinished: boolean;
 }
+
+/** The length of one causal step in a trace without times, in the unit of `at`. */
+export const CAUSAL_STEP = 10_000;

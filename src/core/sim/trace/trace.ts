@@ -28,9 +28,6 @@ import { GrowingOperations, readAnswer } from './operations.ts';
 import { LazyCall, LazyStep } from './seen-event.ts';
 import type { EventId, EventKind, Operation, TraceEvent } from './trace-event.ts';
 
-/** The length of one causal step in a trace without times, in the unit of `at`. */
-export const CAUSAL_STEP = 10_000;
-
 /** The append-only store behind a trace. `done()` returns a handle on its current contents. */
 export class TraceWriter {
   readonly chunks: Chunk[] = [];

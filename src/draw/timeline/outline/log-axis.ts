@@ -2,7 +2,8 @@
 
 import { cumsum, pairs } from 'd3';
 import type { Micros } from '../../../core/sim/scenario.ts';
-import { CAUSAL_STEP, type Trace } from '../../../core/sim/trace/trace.ts';
+import type { Trace } from '../../../core/sim/trace/trace.ts';
+import { CAUSAL_STEP } from '../../../core/sim/trace/trace-event.ts';
 import { spacingOf } from '../../../story/view/spacing.ts';
 import type { FoldedAxis } from '../../../story/view/view.ts';
 import { eachFlight } from '../flights.ts';

@@ -93,9 +93,9 @@ describe('a rule that is left out and breaks nothing here', () => {
   it('offers the run that shows it', async () => {
     const run = runText('raft duration=100ms\nbreak commit-without-majority');
     await deskWith(run);
-    const { ScenarioPanel } = await import('../../../../src/app/tools/scenario/scenario-panel.tsx');
+    const { RulesPanel } = await import('../../../../src/app/tools/rules/rules-panel.tsx');
     const flaw = run.protocol.flaws.find(({ id }) => id === 'commit-without-majority');
-    expect(renderToStaticMarkup(<ScenarioPanel />)).toMatch(
+    expect(renderToStaticMarkup(<RulesPanel />)).toMatch(
       new RegExp(
         `href="#/raft/${flaw?.exposedBy}">Open the run that shows it</a></p><p[^>]*>Without the rule, no claim`,
       ),
@@ -118,8 +118,8 @@ describe('a typed text with a wrong line', () => {
   async function panel() {
     const { useTyped } = await import('../../../../src/app/tools/scenario/typed-text.ts');
     Object.assign(useTyped.getInitialState(), useTyped.getState());
-    const { ScenarioPanel } = await import('../../../../src/app/tools/scenario/scenario-panel.tsx');
-    return renderToStaticMarkup(<ScenarioPanel />);
+    const { RulesPanel } = await import('../../../../src/app/tools/rules/rules-panel.tsx');
+    return renderToStaticMarkup(<RulesPanel />);
   }
 
   it('stays in its field with its problem, and says so when the run is edited elsewhere', async () => {
