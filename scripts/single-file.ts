@@ -14,7 +14,7 @@ const OPEN_IT = `{
 
 /** Inlines workers, because a page opened from disk may not load worker files. */
 export function workersInside(): Plugin {
-  const started = /new Worker\(new URL\('(\.\/[\w-]+\.ts)', import\.meta\.url\), (\{ type: 'module'[^}]*\})\)/;
+  const started = /new Worker\(new URL\('([\w./-]+\.ts)', import\.meta\.url\), (\{ type: 'module'[^}]*\})\)/;
   return {
     name: 'lightcone-workers-inside',
     enforce: 'pre',

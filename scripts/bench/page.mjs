@@ -24,6 +24,7 @@ export async function load({ browser, address }) {
     ...(await firstVisit(browser, address, 'front page')),
     ...(await firstVisit(browser, link, 'link')),
     ...(await firstVisit(browser, `${address}#/fencing/figure-8-5`, 'link with cards')),
+    ...(await firstVisit(browser, `${address}#v1/raft_duration=4s;@1s_C1_write_x=1;@2s..3s_crash_S1`, 'own link')),
     ...(await firstVisit(browser, link, 'link on a slow network', { hasSlowNetwork: true })),
   };
 }

@@ -32,7 +32,12 @@ test('works from the file that npm pack writes', async ({ page }) => {
   const paths: string[] = files.map(({ path }) => path);
   expect(paths.filter((path) => !path.startsWith('lib/')).sort()).toEqual(['LICENSE', 'README.md', 'package.json']);
   expect(paths).toEqual(expect.arrayContaining(['lib/licenses.txt', 'lib/page/licenses.txt']));
-  expect(paths.filter((path) => /\.(test|spec)\.|\.(map|webp)$|workbench\.png/.test(path))).toEqual([]);
+  expect(paths.filter((path) => /\.(test|spec)\.|\.map$|workbench\.png/.test(path))).toEqual([]);
+  // Of the docs' pictures, only those that the page's manual shows.
+  const pictures = paths
+    .filter((path) => path.endsWith('.webp'))
+    .map((path) => path.replace(/^.*\/|-[\w-]{8}(?=\.)/g, ''));
+  expect(pictures.sort()).toEqual(readdirSync('docs/tutorial').sort());
   await run(project, 'npm', 'install', '--offline', join(root, filename));
   expect(readdirSync(join(project, 'node_modules')).filter((name) => !name.startsWith('.'))).toEqual(['lightcone']);
   await useIt(project, join(project, 'node_modules/.bin/lightcone'), page);

@@ -4,7 +4,7 @@ import { vectorsOn } from './vectors.ts';
 
 test('a student practises by keyboard until a rule is mastered', async ({ page }) => {
   await page.goto('./#/topic/vector');
-  await page.getByRole('link', { name: 'Practice', exact: true }).click();
+  await page.getByRole('main').getByRole('link', { name: 'Practice', exact: true }).click();
   await page.getByRole('link', { name: /Receiving a message/ }).click();
   await expect(page).toHaveURL(/vector\/receive\/\d+\/only$/);
   await page.getByRole('textbox').fill('one');

@@ -49,7 +49,7 @@ export const solvedAllClaimsHold = (counted: string) => `Solved. All claims hold
 export const notYetThisNeverHappens = (value: string) => `Not yet. This never happens: ${value}.`;
 export const theClaimsHold = (counted: string) => `The claims hold${counted}.`;
 export const belowIsARun = (says: string, value: string, message: string) =>
-  `${says} Below is a run that breaks “${value}”. ${message}`;
+  `${says} The run shown breaks “${value}”. ${message}`;
 export const tryingEveryOrder = (states: number) => `All runs hold. Trying every order of events: ${states} states…`;
 export const alsoInEveryOrder = 'No order of events within the task’s budget breaks them.';
 export const alsoInEveryOrderUpTo = (moves: number) =>

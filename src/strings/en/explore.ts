@@ -164,3 +164,4 @@ export const searchSettings = 'Search settings';
 export const howItWasSearched = 'How it was searched';
 export const chosenFaults = 'as chosen below';
 export const answerIsStale = 'This answer is for the earlier question. Press Search again.';
+export const lookForASituation = 'The list “Look for” also has situations that no claim forbids.';

@@ -41,6 +41,7 @@ export function RunCard({ store, side, children }: RunCardProps) {
     event.preventDefault();
     openRun({ scenario, protocol });
   };
+  const namesProtocol = useStore(store, ({ left, right }) => left.protocol.id !== right.protocol.id);
   return (
     <section
       className={`${controls.card} ${styles.run}`}
@@ -54,7 +55,10 @@ export function RunCard({ store, side, children }: RunCardProps) {
           title={strings.chooseAnother}
           onClick={() => setChoosing(true)}
         >
-          <span>{runTitle(scenario, protocol)}</span>
+          <span>
+            {namesProtocol && scenario.title && `${protocol.title}: `}
+            {runTitle(scenario, protocol)}
+          </span>
           <ChevronDown size={14} aria-hidden="true" />
         </button>
         <span className={styles.claims} data-broken={broken > 0}>

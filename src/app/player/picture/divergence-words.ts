@@ -26,7 +26,7 @@ export function pairSentence(
 
 type Runs = Readonly<Record<keyof Pair, Simulation>>;
 
-function isUnrelated({ at, counts }: Divergence, { before, now }: Runs): boolean {
+export function isUnrelated({ at, counts }: Divergence, { before, now }: Runs): boolean {
   return before.protocol.id !== now.protocol.id || (at === 0 && counts.onlyNow === counts.now);
 }
 

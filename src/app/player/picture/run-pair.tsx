@@ -7,7 +7,7 @@ import { isSameScenario } from '../../../core/sim/staging/written.ts';
 import type { Pair } from '../../../core/sim/trace/divergence.ts';
 import type { SharedAxis, TimelineProps } from '../../../views/timeline/timeline-props.ts';
 import controls from '../../../views/ui/controls.module.css';
-import { changeOf, firstWords, pairSentence } from './divergence-words.ts';
+import { changeOf, firstWords, isUnrelated, pairSentence } from './divergence-words.ts';
 import styles from './run-pair.module.css';
 import { useFolded } from './still-timeline.tsx';
 import { useDivergence } from './use-divergence.ts';
@@ -35,7 +35,7 @@ export function RunPair(props: RunPairProps) {
   const found = isAsked ? undefined : comparison.found;
   const isFinal = comparison.isFinal && !isDragged;
   const sentence = isAsked ? strings.answerFirst : pairSentence(before, now, found, isFinal);
-  const first = found && firstWords(found, before, now);
+  const first = found && !isUnrelated(found, props) ? firstWords(found, before, now) : undefined;
   const changes = useMemo(() => SIDES.map((side) => changeOf(found, side, { before, now })), [found, before, now]);
   const other = useFolded(before, props.cursor);
   const [axis, onShare] = useState<SharedAxis>();
@@ -50,7 +50,7 @@ export function RunPair(props: RunPairProps) {
       <div className={styles.bar}>
         <p>
           <span data-testid="parting">{sentence}</span>{' '}
-          {found && (
+          {found && first && (
             <button type="button" className={controls.link} onClick={() => props.onSeek(found.at)}>
               {strings.showThisMoment}
             </button>

@@ -92,11 +92,11 @@ function verdictOf(question: Question, random: ExploreState, complete: VerifySta
       strings.withMoreItMayHappen,
       refusal,
     ]);
-  return answer(
-    'not-found',
-    strings.notFound,
-    refusal === undefined ? whyNoProof(question, complete) : [refusal, strings.searchLonger],
-  );
+  const hasSituations = !isWanted && (question.protocol.situations ?? []).length > 0;
+  return answer('not-found', strings.notFound, [
+    ...(refusal === undefined ? whyNoProof(question, complete) : [refusal, strings.searchLonger]),
+    hasSituations ? strings.lookForASituation : undefined,
+  ]);
 }
 
 /** The run to show. A shortest one is best, unless it leaves the scenario's model. */
