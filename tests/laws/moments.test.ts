@@ -13,7 +13,9 @@ function expectTold(run) {
   // Every fault is told. The user's also bring their end and two consequences.
   const { isEdited, ownFaults } = originOf(run);
   const forFaults = run.scenario.faults.length * (isEdited ? 2 : 1) + 4 * ownFaults.length;
-  expect(all.length).toBeLessThanOrEqual(Math.max(9, 5 + forFaults));
+  // The limit has room for two moments before the user's fault, but an edit keeps all of them.
+  const kept = all.findIndex(({ faults }) => faults?.some((index) => ownFaults.includes(index)));
+  expect(all.length - Math.max(0, kept - 2)).toBeLessThanOrEqual(Math.max(9, 5 + forFaults));
   expect(all.at(-1)).toMatchObject({ at: run.reached, event: undefined });
   expect(all.at(-1).result === 'broken').toBe(run.verdicts.some(({ holds }) => holds === false));
   for (const [index, moment] of all.entries()) {

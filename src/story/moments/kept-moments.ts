@@ -9,6 +9,7 @@ import type { Simulation } from '../../core/sim/engine/simulation.ts';
 import type { Request, Scenario, TrueTime } from '../../core/sim/scenario.ts';
 import { extraRun, withoutFaults } from '../extra-run.ts';
 import { originOf } from '../origin.ts';
+import { groupOf } from './fault-marks.ts';
 import type { Moment } from './moment.ts';
 
 export interface KeptMoments {
@@ -54,7 +55,9 @@ export function* keptMoments(
 function beforeLastEdit(run: Simulation, all: readonly Moment[]): readonly [Scenario, TrueTime] | undefined {
   const { scenario } = run;
   const { ownFaults, ownRequests, original, isEdited } = originOf(run);
-  const ownIn = ({ faults = [] }: Moment) => faults.filter((index) => ownFaults.includes(index));
+  // Many like faults, which are told together, count as the run's setting and not as edits.
+  const edits = ownFaults.filter((index) => groupOf(run, index).length === 1);
+  const ownIn = ({ faults = [] }: Moment) => faults.filter((index) => edits.includes(index));
   const times = new Set([...all.flatMap((one) => ownIn(one).map(() => one.at)), ...ownRequests.map(startOf)]);
   const at = [...times]
     .sort((a, b) => a - b)

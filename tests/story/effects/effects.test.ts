@@ -158,10 +158,11 @@ describe('the story', () => {
     expect(moments.find(({ at }) => at === 2e6).text).toMatch(/^Some links work again, but not all\. S3 is cut off/);
   });
 
-  it('shortens the unchanged beginning of a gallery run, and marks its title', () => {
+  it('keeps the unchanged beginning of a gallery run, and marks its title', () => {
     const { title, moments } = story(textOf('raft/start-up'), '@5s crash S4');
     expect(title).toMatch(/^Edited from: Start-up/);
-    expect(moments.findIndex(({ faults }) => faults.length > 0)).toBeLessThanOrEqual(2);
+    const beginning = (all) => all.flatMap(({ at }) => (at < 5e6 ? at : []));
+    expect(beginning(moments)).toEqual(beginning(story(textOf('raft/start-up')).moments));
     expect(
       moments
         .filter(({ at }) => at > 5e6)

@@ -118,8 +118,8 @@ describe('a typed text with a wrong line', () => {
   async function panel() {
     const { useTyped } = await import('../../../../src/app/tools/scenario/typed-text.ts');
     Object.assign(useTyped.getInitialState(), useTyped.getState());
-    const { RulesPanel } = await import('../../../../src/app/tools/rules/rules-panel.tsx');
-    return renderToStaticMarkup(<RulesPanel />);
+    const { ScenarioPanel } = await import('../../../../src/app/tools/scenario/scenario-panel.tsx');
+    return renderToStaticMarkup(<ScenarioPanel />);
   }
 
   it('stays in its field with its problem, and says so when the run is edited elsewhere', async () => {
