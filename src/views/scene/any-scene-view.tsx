@@ -24,10 +24,12 @@ const VIEWS = { ...LAZY_VIEWS, crowd: viewOf(CROWD) };
 export function AnySceneView(props: SceneViewProps) {
   const { simulation, figure } = props;
   // biome-ignore lint/correctness/useExhaustiveDependencies: the start stays the same while the run grows
-  const View = useMemo(
-    () => VIEWS[formNameOf(contentOf(simulation, passingWorld(simulation, 0), figure).scene)],
-    [simulation.scenario, simulation.protocol, figure],
-  );
+  const View = useMemo(() => {
+    const name = formNameOf(contentOf(simulation, passingWorld(simulation, 0), figure).scene);
+    // The file then arrives while the rest of the page is rendered.
+    if (name !== 'crowd') void LAZY_VIEWS[name].preload();
+    return VIEWS[name];
+  }, [simulation.scenario, simulation.protocol, figure]);
   return <View {...props} />;
 }
 

@@ -127,7 +127,7 @@ network delay=10..30ms
 @50ms C1 write x=1
 @80ms..700ms isolate S2
 @82ms..1.582s crash T1`);
-    for (const { text } of [moments[0], effects[0]])
+    for (const { text } of [moments.find(({ faults }) => faults.includes(0)), effects[0]])
       expect(text).toContain('“prepare x=1” from Coordinator to Database 2 is lost');
   });
 });

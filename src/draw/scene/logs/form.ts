@@ -77,7 +77,17 @@ function drawLogs(still: Still, layout: LogsLayout, room: Room): Picture {
     const veil = presence === 'full' ? [] : [rect(padded(box, 1), RADIUS, VEIL)];
     return [{ ...mark, shapes: [...mark.shapes, ...(spans[lane]?.inRow ?? []), ...veil], presence }];
   });
-  return { ...emptyPicture(frame), scale, ground: groups.ground, cards, links, showsLinks: true, labels, focus, flights };
+  return {
+    ...emptyPicture(frame),
+    scale,
+    ground: groups.ground,
+    cards,
+    links,
+    showsLinks: true,
+    labels,
+    focus,
+    flights,
+  };
 }
 
 function firstOf({ scene }: Content): number {
