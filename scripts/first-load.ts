@@ -21,7 +21,7 @@ export function firstLoad(): Plugin {
     // With the few modules for which the front page's timeline would otherwise fetch the whole player.
     {
       name: 'lab',
-      test: /src[\\/]app[\\/]shell[\\/]main\.tsx|base[\\/]pieces\.ts|strings[\\/]en[\\/]timeline/,
+      test: /src[\\/]app[\\/]shell[\\/]main\.tsx|base[\\/]pieces\.ts|leading-role\.ts|strings[\\/]en[\\/]timeline/,
       priority: 4,
     },
     { name: 'pages', test: /src[\\/]app[\\/]shell[\\/]pages\.tsx/, priority: 3 },

@@ -345,13 +345,13 @@ describe.each(chosen)('%s', (_, start) => {
     const logs = ['initial S1 term=8 log=5,7', 'initial S2 term=8 log=5,8'];
     await open(linkOf(['raft processes=2 clients=0 duration=2s', ...logs, 'goal "S1.role = leader"'], 0).slice(2));
     const says = (words: string) =>
-      hand.until(words, `document.querySelector('[role="dialog"]')?.textContent.includes('${words}')`);
+      hand.until(words, `document.querySelector('[aria-label="Find a failure"]')?.textContent.includes('${words}')`);
     await hand.press('button', /^Search for a run/);
     // The topic's questions arrive later, and move the button.
     await says('Questions to try');
-    await hand.press('[role="dialog"] button', /^Search$/);
+    await hand.press('[aria-label="Find a failure"] button', /^Search$/);
     await says('S1.log changes from [5,7] to [5,8]');
-    await hand.press('[role="dialog"] button', /^Search without that/);
+    await hand.press('[aria-label="Find a failure"] button', /^Search without that/);
     await says('Not reached with at most');
   });
 
