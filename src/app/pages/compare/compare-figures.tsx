@@ -156,7 +156,7 @@ function Measures({ figures, names, whole }: MeasuresProps) {
 type Names = readonly [left: string, right: string];
 
 /** Runs of different protocols are named by their protocols. */
-export function namesOf(left: Simulation, right: Simulation): Names {
+function namesOf(left: Simulation, right: Simulation): Names {
   const [one, other] = [left.protocol.title, right.protocol.title];
   return one === other ? [strings.run(RUN_NAMES.left), strings.run(RUN_NAMES.right)] : [one, other];
 }

@@ -21,7 +21,6 @@ import { FailureBoundary } from '../../base/controls/failure-boundary.tsx';
 import { RunPair } from '../../player/picture/run-pair.tsx';
 import { StillTimeline, useFolded } from '../../player/picture/still-timeline.tsx';
 import { RUN_NAMES, useSnapshot } from '../../tools/compare/compare.ts';
-import { namesOf } from './compare-figures.tsx';
 import styles from './compare-page.module.css';
 import { RunCard } from './run-card.tsx';
 
@@ -42,7 +41,6 @@ export function ComparedRuns({ store }: { readonly store: SideBySideStore }) {
     window: isZoomed || isTrueTime ? window : undefined,
     onSeek: (at: number) => seek(store, at),
   };
-  const [before, now] = namesOf(left.simulation, right.simulation);
   const folding = isTrueTime ? undefined : folded;
   return (
     <div className={styles.runs}>
@@ -55,7 +53,7 @@ export function ComparedRuns({ store }: { readonly store: SideBySideStore }) {
         <FailureBoundary what={strings.runs}>
           <RunPair
             {...{ before: left.simulation, now: right.simulation, cursor: left.cursor, onSeek: view.onSeek }}
-            names={{ before, now }}
+            names={{ before: strings.run(RUN_NAMES.left), now: strings.run(RUN_NAMES.right) }}
             upper={(paired) => <StillTimeline {...paired} {...left} {...view} />}
             lower={(paired) => <StillTimeline {...paired} {...right} {...view} {...{ folding, onAxis, onTrueTime }} />}
           />
