@@ -25,7 +25,7 @@ export interface SharedAxis {
   readonly scale: TimeScale;
   /** The width of the column of names, px. */
   readonly labels: number;
-  /** Of the longer run. */
+  /** The duration of the longer run. */
   readonly duration: TrueTime;
   /** The other run's outline; undefined in true time. */
   readonly other: OutlinedStory | undefined;

@@ -21,7 +21,7 @@ export class InjectionPoints {
     return point;
   }
 
-  /** Of the injection point that was just read: 1 the first time, 1/2 the second, and so on. */
+  /** The rarity of the injection point that was just read: 1 the first time, 1/2 the second, and so on. */
   rarity(point: string): number {
     return 1 / (this.counts.get(point) ?? 1);
   }

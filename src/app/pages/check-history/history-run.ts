@@ -10,7 +10,7 @@ import type { HistoryApi, HistoryFindings } from './history-worker.ts';
 interface HistoryState extends HistoryFindings {
   /** One run for a file or a text, and possibly several for a folder. */
   readonly runs: readonly Run<File>[];
-  /** The one that is checked. */
+  /** The run that is checked. */
   readonly run: Run<File> | undefined;
   readonly options: HistoryOptions;
 }

@@ -8,7 +8,7 @@ import { session } from '../../document/session/session.ts';
 import { searchInWorkers } from './breaking-workers.ts';
 
 interface BreakingSearch extends Standing {
-  /** The `changeOf` that is searched. */
+  /** The rule change that the search is for, as `changeOf` gives it. */
   readonly change?: string;
   /** The scenario that the search began with, as text. */
   readonly base: string;

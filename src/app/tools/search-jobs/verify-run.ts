@@ -13,7 +13,7 @@ interface Verified {
   readonly states: number;
   /** All states up to this depth have been checked. */
   readonly depth: number;
-  /** Of the budget with the found run, or else the largest that is complete, or else the last that was tried. */
+  /** The report on the budget with the found run, else on the largest complete one, else on the last one tried. */
   readonly report?: BudgetReport | undefined;
   /** Why no larger budget is complete. */
   readonly ranOutOf?: Attempt['ranOutOf'];
