@@ -36,20 +36,31 @@ const LINE_HEIGHT = 1.2;
 const BREAKS = [/\n/, /(?<=,) (?![^(]*\))/, /(?<=,) (?![^(]*\))| (?=[<>=≠≤≥∥] )/, /(?<=,) | (?=[<>=≠≤≥∥+] \D)/];
 
 /** Cached, since a decision needs a replay and a moment is drawn many times. */
-const reasons = new WeakMap<Moment, Reason | undefined>();
+const reasons = new WeakMap<Moment, RuleReason | undefined>();
 
-export function reasonAt(run: Simulation, moment: Moment, named: NamedRun = run): Reason | undefined {
+type RuleReason = Reason & { readonly rule: string };
+
+/** A formula helps only a reader who knows its expression: one who has rewritten the rule, or has it open. */
+export function reasonAt(
+  run: Simulation,
+  moment: Moment,
+  openRule?: string,
+  named: NamedRun = run,
+): Reason | undefined {
+  const { rules } = run.scenario;
+  if (rules === undefined && openRule === undefined) return undefined;
   if (!reasons.has(moment)) reasons.set(moment, findReason(run, moment));
   const reason = reasons.get(moment);
-  return reason && { ...reason, words: withNames(named, reason.words) };
+  if (reason === undefined || (reason.rule !== openRule && rules?.[reason.rule] === undefined)) return undefined;
+  return { ...reason, words: withNames(named, reason.words) };
 }
 
-function findReason(run: Simulation, moment: Moment): Reason | undefined {
+function findReason(run: Simulation, moment: Moment): RuleReason | undefined {
   const decision = keyDecision(run, moment);
   const words = decision && plainReason(decision, run.scenario.rules?.[decision.rule.id] !== undefined);
   if (!words || words.length > LONGEST) return undefined;
   const isFault = decision.result === false || decision.departs;
-  return { process: decision.process, words, tone: isFault ? 'fault' : 'calm' };
+  return { rule: decision.rule.id, process: decision.process, words, tone: isFault ? 'fault' : 'calm' };
 }
 
 /** At the nearest free place around `anchor`, with a stem to it. Empty if there is none. Adds its box to `taken`. */

@@ -7,13 +7,28 @@ import { initialOccupied } from '../../src/draw/scene/marks/labels.ts';
 import { stillOf } from '../../src/draw/scene/still.ts';
 import { passesThrough } from '../../src/draw/track.ts';
 import { illustrator } from '../../src/media/illustrator.ts';
+import { keyDecision } from '../../src/story/moments/decision-telling.ts';
 import { moments } from '../../src/story/moments/moments.ts';
 import { isOutdated } from '../../src/story/moments/outdated.ts';
 import { galleryRun, runText } from '../support/gallery-run.ts';
 import { defectsOf, SIZES, sceneOf } from '../support/scenes.ts';
 
+/** With each moment's rule open. */
 const reasonsIn = (run) =>
-  moments(run).flatMap((moment) => (reasonAt(run, moment) ? { moment, ...reasonAt(run, moment) } : []));
+  moments(run).flatMap((moment) => {
+    const reason = reasonAt(run, moment, keyDecision(run, moment)?.rule.id);
+    return reason ? { moment, ...reason } : [];
+  });
+/** The same run, with each rule that decides a moment in other words. */
+const rewritten = (path) => {
+  const run = galleryRun(path);
+  const rules = new Set(reasonsIn(run).map(({ moment }) => keyDecision(run, moment).rule));
+  const lines = [...rules].map(
+    ({ id, is, gives }) =>
+      `rule ${id} "${gives === 'condition' ? `(${is}) and true` : `if true then ${is} else ${is}`}"`,
+  );
+  return runText([printText(run.scenario, run.protocol), ...lines].join('\n'));
+};
 const textsOf = ({ layers }) => layers.flatMap(({ shapes }) => shapes).filter(({ kind }) => kind === 'text');
 const wordsIn = (drawing) =>
   textsOf(drawing)
@@ -29,9 +44,9 @@ const SCENES = [
 ];
 
 it.each([...SCENES, ['raft/start-up', 'timeline']])(
-  '%s as %s has each comparison, except beside a question',
+  '%s as %s has each comparison of a rewritten rule, except beside a question',
   (path, figure) => {
-    const run = galleryRun(path);
+    const run = rewritten(path);
     const draw = drawerOf(run, figure);
     expect(reasonsIn(run)).not.toEqual([]);
     for (const { moment, words } of reasonsIn(run)) {
@@ -43,7 +58,7 @@ it.each([...SCENES, ['raft/start-up', 'timeline']])(
 );
 
 it.each(SCENES)('in %s as %s it covers no card, text or arrow', (path, figure) => {
-  const run = galleryRun(path);
+  const run = rewritten(path);
   const times = reasonsIn(run).map(({ moment }) => moment.at);
   expect(defectsOf(run, [SIZES.laptop, SIZES.phone], times, { figure })).toEqual([]);
   for (const at of times) {
@@ -52,6 +67,21 @@ it.each(SCENES)('in %s as %s it covers no card, text or arrow', (path, figure) =
     expect(focus.filter(({ points }) => passesThrough(points, box))).toEqual([]);
   }
 });
+
+it.each(['raft/start-up', 'quorum-membership/declare-alone'])(
+  '%s has a comparison only while its rule is open',
+  (path) => {
+    const run = galleryRun(path);
+    const [{ moment, words, rule }] = reasonsIn(run);
+    for (const figure of ['scene', 'timeline'])
+      expect(wordsIn(drawerOf(run, figure)({ at: moment.at }))).not.toContain(words);
+    const { drawer, stillAt } = sceneOf(run, 'scene');
+    const wordsWith = (openRule) =>
+      wordsIn({ layers: [{ shapes: drawer(SIZES.laptop)({ ...stillAt(moment.at), openRule }).labels }] });
+    expect(wordsWith(rule)).toContain(words);
+    expect(wordsWith('another')).not.toContain(words);
+  },
+);
 
 it('is calm for a yes, and rust for a no or where the original rule differs', () => {
   const toneOf = (run, start) => reasonsIn(run).find(({ words }) => words.startsWith(start))?.tone;
@@ -79,7 +109,7 @@ it('shows what the original rule finds where a flaw has changed it, with times i
 });
 
 it('fades once its sentence is outdated', () => {
-  const run = galleryRun('consensus/two-proposers');
+  const run = rewritten('consensus/two-proposers');
   const draw = sceneOf(run, 'scene').drawer(SIZES.laptop);
   const inks = reasonsIn(run).flatMap(({ moment, words }) =>
     [1, 2, 5, 10, 20, 50, 100]

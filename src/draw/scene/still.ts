@@ -27,6 +27,8 @@ export interface Still {
   /** Draws only these processes and zooms in on them. Defaults to all. */
   readonly only?: readonly string[] | undefined;
   readonly hidesNotes?: boolean | undefined;
+  /** The id of the rule that the reader has open. */
+  readonly openRule?: string | undefined;
   /** It is not one of a series, so its layout need not match that of other moments. */
   readonly standsAlone?: boolean | undefined;
   /** A frame of a film between two moments. A form that draws whole arrows marks how far each message has come. */

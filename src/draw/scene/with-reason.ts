@@ -16,7 +16,7 @@ const BACKDROP_COST = 1.5;
 export function withReason(picture: Picture, still: Still, size: Size): Picture {
   const { run, moment, world, content } = still;
   if (moment === undefined || still.hidesNotes || still.isFilmed) return picture;
-  const reason = reasonAt(run, moment, content.named);
+  const reason = reasonAt(run, moment, still.openRule, content.named);
   const anchor = reason && anchorOf(picture, reason.process);
   if (!anchor || isReplaced(run, moment, world.at)) return picture;
   const least = textFloor(size) / picture.scale;

@@ -95,12 +95,16 @@ export function spotlightOf(run: Simulation, moment: Moment): Spotlight {
   };
 }
 
-export function withValues(run: Simulation, spotlight: Spotlight): Spotlight {
+export function withValues(run: Simulation, spotlight: Spotlight, openRule?: string): Spotlight {
   const { trace } = run;
   const lanes = spotlight.messages.flatMap(({ send, weight }) =>
     weight === 'sibling' ? [] : [trace.from(send), trace.to(send)],
   );
-  return { ...spotlight, values: valuesAt(run, spotlight.moment, lanes), reason: reasonAt(run, spotlight.moment) };
+  return {
+    ...spotlight,
+    values: valuesAt(run, spotlight.moment, lanes),
+    reason: reasonAt(run, spotlight.moment, openRule),
+  };
 }
 
 /** The epoch of its sender, if a receiver takes it on as the message arrives. */

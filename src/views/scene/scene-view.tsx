@@ -46,6 +46,8 @@ export interface SceneViewProps extends StageActions {
   /** The only processes that are drawn. */
   readonly only?: readonly ProcessId[] | undefined;
   readonly hidesNotes?: boolean;
+  /** The id of the rule that the reader has open. */
+  readonly openRule?: string | undefined;
   /** A fault or a slider is being dragged, so the run changes in every frame. */
   readonly isDragged?: boolean;
   /** The run is paused, and the user has edited it. */
@@ -78,6 +80,7 @@ export function SceneView({ formOf, ...props }: SceneViewProps & { readonly form
     hasKey = true,
     only,
     hidesNotes,
+    openRule,
     amend,
   } = props;
   const box = useRef<HTMLElement>(null);
@@ -100,9 +103,9 @@ export function SceneView({ formOf, ...props }: SceneViewProps & { readonly form
   );
   const picture = useMemo(() => {
     const soon = upcoming?.filter(({ send }) => isDrawn(send, still.world.drawnOneIn));
-    const plain = draw?.({ ...still, upcoming: soon, only, hidesNotes, isInteractive: true });
+    const plain = draw?.({ ...still, upcoming: soon, only, hidesNotes, openRule, isInteractive: true });
     return plain && editing ? editing.withDropsMarked(plain, still.world) : plain;
-  }, [still, upcoming, draw, only, hidesNotes, editing]);
+  }, [still, upcoming, draw, only, hidesNotes, openRule, editing]);
   return (
     <section ref={box} className={styles.stage} aria-label={name} data-main-stage={isMain}>
       {picture && size && (

@@ -34,6 +34,8 @@ export interface Ui {
     readonly at: TrueTime;
     readonly selection: Selection;
   };
+  /** The id of the rule that the Rules tab shows open. The picture then has its comparison. */
+  readonly openRule?: string | undefined;
   /** undefined: the remembered one, or else the one that suits the run and the screen. */
   readonly pane: Pane | undefined;
   /** What the player has made of that. */

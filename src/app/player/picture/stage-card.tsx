@@ -34,6 +34,7 @@ export function StatechartCard() {
 export function SceneCard({ figure }: { readonly figure?: string }) {
   const only = useUi((state) => state.shownOnly);
   const hidesNotes = useUi((state) => state.hidesNotes);
+  const openRule = useUi((state) => state.openRule);
   const moment = usePlayingMoment();
   const place = useFlawPlace();
   const atPlayhead = useAtPlayhead();
@@ -52,6 +53,7 @@ export function SceneCard({ figure }: { readonly figure?: string }) {
         annotate={(picture) => pictureWithFlaw(picture, place, atPlayhead.world.at)}
         only={only}
         hidesNotes={hidesNotes}
+        openRule={openRule}
       />
     </div>
   );

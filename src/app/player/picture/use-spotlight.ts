@@ -21,11 +21,12 @@ export function useSpotlight(simulation: Simulation, cursor: TrueTime): Spotligh
   });
   const moment = found?.input?.simulation === simulation && (found.value?.at ?? 0) <= cursor ? found.value : undefined;
   const hidesNotes = useUi((state) => state.hidesNotes);
+  const openRule = useUi((state) => state.openRule);
   const place = useFlawPlace();
   const spotlight = useMemo(() => {
     const lit = moment && spotlightOf(simulation, moment);
-    return lit && (hidesNotes ? withoutNotes(lit) : spotlightWithFlaw(withValues(simulation, lit), place));
-  }, [simulation, moment, hidesNotes, place]);
+    return lit && (hidesNotes ? withoutNotes(lit) : spotlightWithFlaw(withValues(simulation, lit, openRule), place));
+  }, [simulation, moment, hidesNotes, openRule, place]);
   // Scroll only when the playhead is exactly on the moment: the axis must not move during a drag.
   const span = moment?.at === cursor ? spotlight?.span : undefined;
 

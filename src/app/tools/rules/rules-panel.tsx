@@ -31,6 +31,10 @@ export function RulesPanel() {
   const drafts = useDrafts();
   const panel = useRef<HTMLDivElement>(null);
   useEffect(() => reveal(panel.current, current), [current]);
+  useEffect(() => {
+    useUi.setState({ openRule: isClosed ? undefined : current });
+    return () => useUi.setState({ openRule: undefined });
+  }, [current, isClosed]);
   const isOpen = (id: string) => (id === current && !isClosed) || draftKey(protocol, id) in drafts;
   return (
     // The listing follows the playhead, so the run stops for somebody who reaches into it.
