@@ -108,7 +108,7 @@ export function drawReason(
 }
 
 /** Below, above, right and left. */
-function placesAround(anchor: Box, size: Size, em: number, gap: number, frame: Box) {
+export function placesAround(anchor: Box, size: Size, em: number, gap: number, frame: Box) {
   const { x, y } = centreOf(anchor);
   const inside = boxAt(centreOf(frame), {
     width: frame.width - size.width - 6,

@@ -28,8 +28,9 @@ const PHRASES = [
   ['fault', 'fault'],
 ] as const;
 
-/** The figure's own sentence, else the moment's text, else the protocol's summary. */
+/** The author's sentence, else the figure's, else the moment's, else the protocol's summary. */
 export function sentenceAt(run: Run, world: World, moment: Moment | undefined, figure?: string): Sentence {
+  if (moment?.ownText !== undefined) return dated(run, world, moment, [{ text: moment.ownText, color: undefined }]);
   const content = sceneNamed(run.protocol, figure) && contentOf(run, world, figure);
   const own = figureSentence(run, moment, figure, content?.caption);
   if (own !== undefined) return { parts: [{ text: own, color: undefined }], date: '', age: 'present' };
@@ -52,7 +53,15 @@ export function sentenceAt(run: Run, world: World, moment: Moment | undefined, f
       { ...home, text: after },
     );
   }
-  parts = parts.filter((part) => part.text !== '');
+  return dated(
+    run,
+    world,
+    moment,
+    parts.filter((part) => part.text !== ''),
+  );
+}
+
+function dated(run: Run, world: World, moment: Moment | undefined, parts: readonly SentencePart[]): Sentence {
   if (moment?.event === undefined) return { parts, date: '', age: 'present' };
   const time = timeText(moment.at);
   const isLater = world.at > moment.at && timeText(world.at) !== time;

@@ -3,6 +3,11 @@ import { type Box, type Point, padded } from '../core/base/geometry.ts';
 import type { Color } from './colors.ts';
 import { type Font, textWidth } from './text.ts';
 
+interface Labelled {
+  /** The words of the label that it is a part of. An author can hide a label by them. */
+  readonly label?: string;
+}
+
 export interface Paint {
   readonly fill?: Color | undefined;
   readonly stroke?: Color | undefined;
@@ -12,11 +17,11 @@ export interface Paint {
 }
 
 export type Shape =
-  | ({ readonly kind: 'rect'; readonly box: Box; readonly radius: number } & Paint)
-  | ({ readonly kind: 'path'; readonly path: string } & Paint)
+  | ({ readonly kind: 'rect'; readonly box: Box; readonly radius: number } & Paint & Labelled)
+  | ({ readonly kind: 'path'; readonly path: string } & Paint & Labelled)
   | TextShape;
 
-export interface TextShape {
+export interface TextShape extends Labelled {
   readonly kind: 'text';
   readonly text: string;
   readonly font: Font;
@@ -59,7 +64,11 @@ export function text(words: string, { x, y }: Point, font: Font, fill: Color, an
 
 /** Keeps lines from running through the text. */
 export function withBackground(shape: TextShape): readonly Shape[] {
-  return [rect(padded(shape.box, 1), 3, { fill: 'surface' }), shape];
+  return labelled(shape.text, [rect(padded(shape.box, 1), 3, { fill: 'surface' }), shape]);
+}
+
+export function labelled(label: string, shapes: readonly Shape[]): readonly Shape[] {
+  return shapes.map((shape) => ({ ...shape, label }));
 }
 
 export interface Element {

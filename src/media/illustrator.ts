@@ -12,6 +12,7 @@ import { pictureWithFlaw, spotlightWithFlaw } from '../draw/flaw-mark.ts';
 import { flawNote, withNoteBelow } from '../draw/flaw-note.ts';
 import { historyDrawer } from '../draw/history/history-drawing.ts';
 import { drawMap } from '../draw/map/draw-map.ts';
+import { drawPenStrokes, plainMarkable } from '../draw/marks/pen-strokes.ts';
 import type { Shade } from '../draw/palette.ts';
 import { type FocusArrow, focusArrows } from '../draw/scene/focus-arrows.ts';
 import { arrangeScene, survey, withRoomFor } from '../draw/scene/forms.ts';
@@ -28,6 +29,7 @@ import { diagramOf } from '../protocols/diagrams.ts';
 import { type FlawPlace, findFlawPlace } from '../story/flaw-place.ts';
 import { faultMap } from '../story/map/fault-map.ts';
 import { mapFaultOf } from '../story/map/map-figure.ts';
+import { marksIn } from '../story/marks/visibility.ts';
 import type { Moment } from '../story/moments/moment.ts';
 import { type Chapter, chapterAt, shownMoment } from '../story/moments/moments.ts';
 import { nameOf } from '../story/names.ts';
@@ -124,23 +126,25 @@ function* bareDrawer(run: Simulation, figure: Style['figure'], size: Size, optio
     return () => map;
   }
   const small = { width: size.width / ENLARGEMENT, height: size.height / ENLARGEMENT };
-  const enlarged = (drawing: Drawing): Drawing => ({
+  const strokesAt = (at: TrueTime) =>
+    drawPenStrokes(marksIn(atOnce(shownMoment(run, at)), figure), plainMarkable(figure ?? '', size));
+  const enlarged = (at: TrueTime, drawing: Drawing): Drawing => ({
     ...drawing,
     ...size,
-    layers: placedIn({ x: 0, y: 0, ...size }, drawing),
+    layers: [...placedIn({ x: 0, y: 0, ...size }, drawing), ...(run.scenario.marks ? [layer(strokesAt(at))] : [])],
   });
   if (figure === 'history') {
     const whole = yield* historyDrawer(run, small.width);
     const upTo = (at: TrueTime) =>
       atOnce(historyDrawer({ ...run, trace: run.trace.prefix(run.trace.countAt(at)) }, small.width));
-    return ({ at, hidesFuture }) => enlarged((hidesFuture ? upTo(at) : whole)(at));
+    return ({ at, hidesFuture }) => enlarged(at, (hidesFuture ? upTo(at) : whole)(at));
   }
-  if (figure === 'statechart') return ({ at }) => enlarged(drawStatechart(run, at, small, options.process));
+  if (figure === 'statechart') return ({ at }) => enlarged(at, drawStatechart(run, at, small, options.process));
   const diagram = diagramOf(run.protocol.id, figure);
   if (diagram === undefined) return yield* sceneDrawer(run, figure, size, options);
   const draw = yield* diagramDrawer(diagram, run);
   return ({ at }) =>
-    enlarged(draw({ ...run, ...small, world: passingWorld(run, at), selection: options.selection, isLive: false }));
+    enlarged(at, draw({ ...run, ...small, world: passingWorld(run, at), selection: options.selection, isLive: false }));
 }
 
 function drawStatechart(run: Simulation, at: TrueTime, size: Size, chosen: ProcessId | undefined): Drawing {
@@ -169,7 +173,8 @@ function* sceneDrawer(run: Simulation, figure: Style['figure'], size: Size, opti
 function stillFor(run: Simulation, figure: Style['figure'], shot: Shot): Still {
   const { at, towards, isFast, only, hidesNotes, standsAlone } = shot;
   const world = passingWorld(run, at);
-  const still = { ...stillOf(run, world, figure), only, hidesNotes, standsAlone };
+  const told = stillOf(run, world, figure);
+  const still = { ...told, only: only ?? told.only, hidesNotes, standsAlone };
   if (towards === undefined) return still;
   const ended = focusArrows(run, still.content.named, towards, world).filter(({ fate }) => !NOT_ENDED.includes(fate));
   return { ...still, focus: ended, isFilmed: true, upcoming: isFast ? [] : undefined };

@@ -1,5 +1,6 @@
 /** The times of a film's frames between two moments: slow while their messages travel, and fast through the rest. */
 
+import { evenSample } from '../core/base/even-sample.ts';
 import type { Simulation } from '../core/sim/engine/simulation.ts';
 import type { EventId } from '../core/sim/trace/trace-event.ts';
 import { fateOf } from '../story/find-messages.ts';
@@ -8,7 +9,6 @@ import type { Moment } from '../story/moments/moment.ts';
 import { isRoutine } from '../story/notable.ts';
 import type { TimeSpan } from '../story/view/time-span.ts';
 import type { Shot } from './illustrator.ts';
-import { evenSample } from './storyboard.ts';
 
 /** Frames for one message's flight, for a way without messages, and at most for any way. */
 const FRAMES = { flight: 18, idle: 24, most: 100 };

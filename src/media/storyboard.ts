@@ -1,4 +1,5 @@
 /** The moments that a deck, handout or film tells, each with the player's sentence. */
+import { evenSample } from '../core/base/even-sample.ts';
 import type { Pieces } from '../core/base/pieces.ts';
 import { passingWorld, type Simulation } from '../core/sim/engine/simulation.ts';
 import { type SentencePart, sentenceParts } from '../draw/sentence.ts';
@@ -26,12 +27,4 @@ export function* storyboard(run: Simulation, figure: string | undefined, limit: 
     yield;
   }
   return { moments, omitted: all.length - moments.length };
-}
-
-/** At most `count` items, including the first and the last. */
-export function evenSample<Item>(items: readonly Item[], count: number): readonly Item[] {
-  const kept = new Set(
-    Array.from({ length: count }, (_, index) => Math.round((index * (items.length - 1)) / (count - 1))),
-  );
-  return items.filter((_, index) => kept.has(index));
 }

@@ -1,5 +1,6 @@
 /** The undo history keeps every scenario, and computed runs as far as memory allows. */
 
+import { isSame } from '../core/base/is-same.ts';
 import { holdAt } from '../core/hand/play.ts';
 import { isWrittenAlike } from '../core/sim/as-written.ts';
 import { begin, rewind, type Simulation } from '../core/sim/engine/simulation.ts';
@@ -54,9 +55,10 @@ export function afterEdit(
   lineage: Lineage = before.lineage,
 ): UndoStacks & Pick<OpenRun, 'lineage'> {
   const entry = undoEntryOf({ ...before, simulation: before.dragBase ?? before.simulation }, label);
+  const isEqual = isWrittenAlike(entry.scenario, now.scenario) && isSame(entry.scenario.marks, now.scenario.marks);
   return {
     ...withinMemory(now, { past: [...before.past, entry], future: [] }),
-    lineage: isWrittenAlike(entry.scenario, now.scenario) ? before.lineage : lineage,
+    lineage: isEqual ? before.lineage : lineage,
   };
 }
 

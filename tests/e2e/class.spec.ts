@@ -21,7 +21,9 @@ test('the wall has a pen, the question as text, and a code that opens this very 
   await page.mouse.down();
   await page.mouse.move(area.x + 400, area.y + 180, { steps: 8 });
   await page.mouse.up();
-  await expect(drawn.locator('path')).toHaveAttribute('d', /^M200 100L200 100.*L400 180$/);
+  const stroke = await drawn.locator('path').boundingBox();
+  expect(stroke.x + stroke.width / 2 - area.x).toBeCloseTo(300, 0);
+  expect(stroke.y + stroke.height / 2 - area.y).toBeCloseTo(140, 0);
   await page.screenshot({ path: info.outputPath('pen.png') });
   await page.keyboard.press('q');
   await expect(page.getByRole('dialog', { name: 'QR code of the link' })).toContainText(
@@ -32,7 +34,11 @@ test('the wall has a pen, the question as text, and a code that opens this very 
   await expect(page.getByRole('dialog')).toHaveCount(0);
   await expect(drawn).toBeVisible();
   await page.keyboard.press('Escape');
+  await expect(page.getByRole('button', { name: 'Erase' })).toHaveCount(0);
+  await page.keyboard.press('PageUp');
   await expect(drawn).toHaveCount(0);
+  await page.keyboard.press('PageDown');
+  await expect(drawn.locator('path')).toHaveCount(1);
   await expect(wall).toBeVisible();
   await page.keyboard.press('Escape');
   await expect(wall).toHaveCount(0);

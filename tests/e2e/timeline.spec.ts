@@ -37,6 +37,7 @@ test('a link keeps the view, the window, the clocks and the selected event', asy
   await showPane(page, 'Timeline');
   await page.getByRole('combobox', { name: /Logical clocks/ }).selectOption('vector');
   await page.getByTestId('moment').getByRole('button').click();
+  await page.getByRole('button', { name: 'Show the event' }).click();
   await page.getByRole('application').press('w');
   await expect(page.getByRole('button', { name: 'Reset zoom' })).toBeVisible();
   const seen = await page.getByRole('application').getAttribute('aria-label');

@@ -1,6 +1,9 @@
 /** What really happens in a run can be asked for: by a goal, without a warning, and by a query with the same words. */
+
 import { describe, expect, it } from 'vitest';
 import { atOnce } from '../../src/core/base/at-once.ts';
+import { eventOf } from '../../src/core/query/find-events.ts';
+import { readEvent } from '../../src/core/query/read-events.ts';
 import { goalWarning } from '../../src/core/scenario/goal-warning.ts';
 import { advance, begin, worldAt } from '../../src/core/sim/engine/simulation.ts';
 import { goalNames, visibleFields } from '../../src/core/sim/goal/names.ts';
@@ -10,8 +13,6 @@ import { valueOfJson } from '../../src/core/sim/goal/values.ts';
 import { isTransportStep } from '../../src/core/sim/network/transport/steps.ts';
 import { saidBy } from '../../src/core/sim/selection/said.ts';
 import { eventText } from '../../src/core/sim/selection/selection.ts';
-import { eventOf } from '../../src/teach/lesson/ask.ts';
-import { readEvent } from '../../src/teach/lesson/read-query.ts';
 import { picker } from '../support/random-clicks.ts';
 import { runCount } from '../support/run-count.ts';
 import { protocols } from '../support/tested-protocols.ts';

@@ -1,7 +1,10 @@
 /** A pressed event has words that find it again, and a fault that is tied to it hits what was pressed. */
+
 import { describe, expect, it } from 'vitest';
 import { afterOffer, likeOffers } from '../../src/app/player/offers/event-offers.ts';
 import { fixedWordings } from '../../src/app/player/offers/fault-wordings.ts';
+import { eventOf } from '../../src/core/query/find-events.ts';
+import { readEvent } from '../../src/core/query/read-events.ts';
 import { normalScenario } from '../../src/core/scenario/normal.ts';
 import { printFaultLine } from '../../src/core/scenario/print.ts';
 import { advance, begin, runToEnd } from '../../src/core/sim/engine/simulation.ts';
@@ -10,8 +13,6 @@ import { traceHash } from '../../src/core/sim/trace/trace-json.ts';
 import { addFault, changeFault } from '../../src/store/edits.ts';
 import { tied } from '../../src/store/tie.ts';
 import { conditionFor, queryFor } from '../../src/story/staging/name-event.ts';
-import { eventOf } from '../../src/teach/lesson/ask.ts';
-import { readEvent } from '../../src/teach/lesson/read-query.ts';
 import { picker } from '../support/random-clicks.ts';
 import { runCount } from '../support/run-count.ts';
 import { protocols } from '../support/tested-protocols.ts';

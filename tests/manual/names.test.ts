@@ -1,6 +1,8 @@
 /** The manual names everything that the code has. Names come from the code itself, so a new one fails here. */
+
 import { expect, it } from 'vitest';
 import { manualPage, plainText } from '../../src/app/pages/manual/manual-pages.ts';
+import { readEvent } from '../../src/core/query/read-events.ts';
 import {
   OPERATIONS,
   PROCESS_MODELS,
@@ -22,7 +24,7 @@ import { CONSISTENCIES, KEYS } from '../../src/sandbox/host/validate-module.ts';
 import { LEVELS, PARTS } from '../../src/teach/lesson/lesson.ts';
 import { AGGREGATES } from '../../src/teach/lesson/query.ts';
 import { KEYS as LESSON_KEYS } from '../../src/teach/lesson/read-lines.ts';
-import { readCondition, readEvent, readValue } from '../../src/teach/lesson/read-query.ts';
+import { readCondition, readValue } from '../../src/teach/lesson/read-query.ts';
 import { examplesIn, tokensOf } from './examples.ts';
 
 const tokensOn = (name: string) => tokensOf(manualPage(name) ?? expect.unreachable(name));

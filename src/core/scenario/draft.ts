@@ -15,14 +15,15 @@ export interface Draft {
   readonly workload: Json[];
   readonly faults: Json[];
   readonly flaws: Json[];
+  readonly marks: Json[];
   /** Maps a path in the JSON form to its line, from 1. */
   readonly lines: Map<string, number>;
 }
 
 export function createDraft(): Draft {
-  const [workload, faults, flaws]: [Json[], Json[], Json[]] = [[], [], []];
-  const json = Object.assign(emptyBranch(), { version: VERSION, workload, faults, flaws });
-  return { json, workload, faults, flaws, lines: new Map() };
+  const lists = { workload: [], faults: [], flaws: [], marks: [] };
+  const json = Object.assign(emptyBranch(), { version: VERSION, ...lists });
+  return { json, ...lists, lines: new Map() };
 }
 
 /** Sets the value at a path of up to three keys. Returns an error message if it is already set. */
@@ -49,7 +50,7 @@ export function put(draft: Draft, keys: readonly string[], value: Json, line: nu
 }
 
 /** Adds an entry to one of the lists. */
-export function push(draft: Draft, list: 'workload' | 'faults' | 'flaws', entry: Json, line: number): void {
+export function push(draft: Draft, list: 'workload' | 'faults' | 'flaws' | 'marks', entry: Json, line: number): void {
   if (!draft.lines.has(list)) draft.lines.set(list, line);
   draft.lines.set(`${list}[${draft[list].length}]`, line);
   draft[list].push(entry);

@@ -1,4 +1,5 @@
 /** Converts the JSON form into a runnable scenario. Checks its shape, its bounds, and that it fits the protocol. */
+
 import * as v from 'valibot';
 import { fail, ok, type Problem, type Result } from '../base/result.ts';
 import { quote, unknownWord } from '../base/sentences.ts';
@@ -10,6 +11,7 @@ import type { Scenario } from '../sim/scenario.ts';
 import { castOf } from './cast.ts';
 import { readFaults } from './check-faults.ts';
 import { readInitial } from './check-initial.ts';
+import { checkMarks } from './check-marks.ts';
 import { exclusionsOf } from './check-model.ts';
 import { readNames } from './check-names.ts';
 import { readOptions } from './check-options.ts';
@@ -76,7 +78,9 @@ function readScenario(json: CheckedJson, protocol: ProtocolDefinition, problems:
     faults,
     flaws: readFlaws(json.flaws ?? [], protocol, problems),
     ...(json.goal === undefined ? {} : { goal: json.goal }),
+    ...(json.marks?.length && { marks: json.marks }),
   };
+  checkMarks(json.marks ?? [], problems);
   const changes = readChanges(json.rules ?? {}, protocol, problems);
   const settings = withRules(plain, protocol, changes);
   warnOfDropped(changes, settings, protocol, problems);

@@ -1,7 +1,9 @@
 /** The protocol-independent schema of a scenario's JSON form. Times are converted to µs. */
+
 import * as v from 'valibot';
 import { quote, unknownWord } from '../base/sentences.ts';
 import { MAX_RULE_LENGTH } from '../rules/read-rule.ts';
+import { MARK_KINDS } from '../sim/mark.ts';
 import type { FaultKind, OperationKind } from '../sim/scenario.ts';
 import { isAddress } from '../sim/staging/lines.ts';
 import {
@@ -25,6 +27,8 @@ import {
   MAX_FAULTS,
   MAX_FLAWS,
   MAX_KEY_LENGTH,
+  MAX_MARK_LENGTHS,
+  MAX_MARKS,
   MAX_MESSAGE_NUMBER,
   MAX_NOTES_LENGTH,
   MAX_ORDINAL,
@@ -129,6 +133,14 @@ const model = object({
   process: v.exactOptional(oneOf(PROCESS_MODELS)),
 });
 
+const mark = object({
+  kind: oneOf(MARK_KINDS),
+  at: text(1, MAX_MARK_LENGTHS.query),
+  on: v.exactOptional(text(1, MAX_MARK_LENGTHS.query)),
+  view: v.exactOptional(name),
+  text: v.exactOptional(text(1, MAX_MARK_LENGTHS.pen)),
+});
+
 /** Options and stable storage are validated later, against the protocol. */
 const byName = v.custom<Readonly<Record<string, unknown>>>(isRecord, 'is no object');
 
@@ -156,6 +168,7 @@ export const scenarioSchema = object({
   flaws: v.exactOptional(list(name, 0, MAX_FLAWS)),
   rules: v.exactOptional(byName),
   goal: v.exactOptional(text(1, MAX_RULE_LENGTH)),
+  marks: v.exactOptional(list(mark, 0, MAX_MARKS)),
   code: v.exactOptional(code),
 });
 

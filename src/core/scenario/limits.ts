@@ -52,3 +52,15 @@ export const MAX_INITIAL_DEPTH = 8;
 export const MAX_PROBLEMS = 20;
 /** The maximum `copy` and `nth` in a fault. It equals the timer limit of a process in user code. */
 export const MAX_ORDINAL = 1_000;
+/** Each mark searches the run for its events. */
+export const MAX_MARKS = 200;
+/** The lengths of a mark's texts. Longer words would not fit their place in the picture. */
+export const MAX_MARK_LENGTHS = {
+  query: 200,
+  say: 400,
+  title: 40,
+  note: 160,
+  name: 24,
+  hide: 400,
+  pen: 1_000,
+} as const;

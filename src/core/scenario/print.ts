@@ -1,10 +1,19 @@
 /** Prints a scenario's canonical text: header, settings, requests, faults, then per-process settings. */
+
 import type { ProtocolDefinition } from '../sim/protocol.ts';
 import type { Fault, FaultKind, Json, Scenario } from '../sim/scenario.ts';
 import { CODE_MARK } from './code.ts';
 import { type FieldKind, printField } from './fields.ts';
 import type { ScenarioJson } from './json-schema.ts';
-import { CUE_FIELDS, FAULT_SHAPES, HEADER_FIELDS, MODEL_FIELDS, NETWORK_FIELDS, OPTION_FIELDS } from './shapes.ts';
+import {
+  CUE_FIELDS,
+  FAULT_SHAPES,
+  HEADER_FIELDS,
+  MARK_FIELDS,
+  MODEL_FIELDS,
+  NETWORK_FIELDS,
+  OPTION_FIELDS,
+} from './shapes.ts';
 import { faultJson, toJson } from './to-json.ts';
 import { printWord } from './words.ts';
 
@@ -47,6 +56,7 @@ function settingsOf(scenario: Scenario, protocol: ProtocolDefinition): string {
     ...line('break', json.flaws ?? []),
     ...Object.entries(json.rules ?? {}).map(([id, text]) => `rule ${id} ${JSON.stringify(text)}`),
     ...line('goal', json.goal === undefined ? [] : [JSON.stringify(json.goal)]),
+    ...(json.marks ?? []).flatMap((mark) => line(`mark ${mark.kind}`, pairs(mark, MARK_FIELDS))),
   ].join('\n');
 }
 

@@ -2,7 +2,9 @@
  * Parses one line into the draft: the header, a statement or a timed line. The functions return an error message, or
  * undefined.
  */
+
 import { own } from '../base/own.ts';
+import { ok, type Result } from '../base/result.ts';
 import { quote, unknownWord } from '../base/sentences.ts';
 import type { ProtocolDefinition } from '../sim/protocol.ts';
 import type { Json } from '../sim/scenario.ts';
@@ -10,7 +12,7 @@ import { optionNamed } from './check-options.ts';
 import { type Draft, push, put, readPairs } from './draft.ts';
 import type { FieldKind } from './fields.ts';
 import { readTimedLine } from './read-timed-line.ts';
-import { HEADER_FIELDS, MODEL_FIELDS, NETWORK_FIELDS, OPTION_FIELDS } from './shapes.ts';
+import { HEADER_FIELDS, MARK_FIELDS, MODEL_FIELDS, NETWORK_FIELDS, OPTION_FIELDS } from './shapes.ts';
 import { readWord, splitPair } from './words.ts';
 
 export const HEADER_HINT = 'the first line names the protocol, as in "raft processes=5"';
@@ -26,6 +28,7 @@ export const STATEMENTS = [
   'break',
   'rule',
   'goal',
+  'mark',
 ] as const;
 type Statement = (typeof STATEMENTS)[number];
 
@@ -97,6 +100,12 @@ function readStatement(
       return readOptions(words, draft, line, protocol);
     case 'initial':
       return readInitial(words, draft, line);
+    case 'mark': {
+      const mark = readMark(words);
+      if (!mark.ok) return mark.error;
+      push(draft, 'marks', mark.value, line);
+      return undefined;
+    }
     case 'break':
       for (const flaw of words) push(draft, 'flaws', flaw, line);
       return undefined;
@@ -149,6 +158,16 @@ function readNamedText(
   if (id.startsWith('"') || !word.startsWith('"') || more.length > 0) return USAGE[statement];
   const text = readWord(word);
   return text.ok ? put(draft, [`${statement}s`, id], text.value, line) : text.error;
+}
+
+function readMark([kind = '', ...words]: readonly string[]): Result<Json, string> {
+  const pairs = readPairs(
+    words,
+    (key) => own<FieldKind>(MARK_FIELDS, key),
+    Object.keys(MARK_FIELDS),
+    'no field of a mark',
+  );
+  return pairs.ok ? ok({ kind, ...Object.fromEntries(pairs.value) }) : pairs;
 }
 
 function readInitial([process = '', ...words]: readonly string[], draft: Draft, line: number): string | undefined {

@@ -1,6 +1,8 @@
 /** Rewrites one loosely typed line into the grammar that `read-line.ts` accepts. */
+
 import { own } from '../base/own.ts';
 import { rulesOf } from '../rules/listing.ts';
+import { MARK_KINDS } from '../sim/mark.ts';
 import { promptsOf } from '../sim/protocol/runtime.ts';
 import type { OwnOperation } from '../sim/protocol/syntax.ts';
 import type { ProtocolDefinition } from '../sim/protocol.ts';
@@ -33,6 +35,7 @@ import {
   type FaultShape,
   FILTERING,
   HEADER_FIELDS,
+  MARK_FIELDS,
   MODEL_FIELDS,
   NETWORK_FIELDS,
   OPTION_FIELDS,
@@ -105,6 +108,10 @@ export function repairLine(line: string, vocabulary: Vocabulary): string {
     }
     case 'goal':
       return `goal ${inQuotes(rest)}`;
+    case 'mark': {
+      const [kind, pairs] = firstWord(rest);
+      return `mark ${matchName(kind, MARK_KINDS)} ${repairPairs(pairs, { kinds: MARK_FIELDS })}`;
+    }
     case 'break': {
       const known = vocabulary.protocol?.flaws.map(({ id }) => id) ?? [];
       const flaws = withoutPunctuation(plain(rest)).split(/[ ,]+/);

@@ -24,11 +24,13 @@ const QUOTED_OR_COMMENT =
 const BEFORE_KIND = `(?:drop|delay|duplicate) (?:the )?(?:all|every|${ORDINAL})|when (?:send|receive|step)`;
 /** In `crash S1 when "…"`, the condition begins no statement. */
 const NEXT_CONDITION = `(?<=; ?)when |when "\\d+"[,:]? (?:${FAULT_KINDS.join('|')}|every|c\\d+)\\b`;
-/** Where another statement begins, in lines that were joined by semicolons or into a paragraph. `name`, `rule` and `goal` are also plain words. */
+/** Where another statement begins, in lines that were joined by semicolons or into a paragraph. `name`, `rule`, `goal` and `mark` are also plain words. */
 const NEXT_STATEMENT = new RegExp(
-  `(?: ?; ?|(?<!\\b(?:${[...OPERATIONS, ...FAULT_KINDS.filter((kind) => kind !== 'hold'), 'set', 'initial', 'to', BEFORE_KIND].join('|')})|[=.-]) )(?=@ ?\\d|(?:${STATEMENTS.filter((one) => !['name', 'rule', 'goal'].includes(one)).join('|')}) |${NEXT_CONDITION}|goal "|(?:name|rule) [\\w-]+ ")`,
+  `(?: ?; ?|(?<!\\b(?:${[...OPERATIONS, ...FAULT_KINDS.filter((kind) => kind !== 'hold'), 'set', 'initial', 'to', BEFORE_KIND].join('|')})|[=.-]) )(?=@ ?\\d|(?:${STATEMENTS.filter((one) => !['name', 'rule', 'goal', 'mark'].includes(one)).join('|')}) |${NEXT_CONDITION}|goal "|mark \\w+ at ?=|(?:name|rule) [\\w-]+ ")`,
   'i',
 );
+/** A mark that was wrapped inside its quotes. */
+const OPEN_MARK = /^mark .{0,500}=["“„][^"“”]{1,1000}$/i;
 const BULLET = /^(?:[-*+•◦▪·–—]|\d{1,4}[.)])\s+/;
 /** The longest notes take fewer lines than this in a mail. */
 const MAX_WRAPPED_LINES = 80;
@@ -118,7 +120,7 @@ function withoutSemicolons(lines: readonly Line[]): readonly Line[] {
   return lines.map(({ number, text }) => ({ number, text: text.replace(/;$/, '') }));
 }
 
-/** Joins a title, notes or a `when` line that were wrapped, and settings that go on in the next line. */
+/** Joins a title, notes, a mark or a `when` line that were wrapped, and settings that go on in the next line. */
 function joinWrapped(lines: readonly Line[]): readonly Line[] {
   const joined: Line[] = [];
   let skipUntil = 0;
@@ -126,7 +128,11 @@ function joinWrapped(lines: readonly Line[]): readonly Line[] {
     if (index < skipUntil) continue;
     const last = joined.at(-1);
     const goesOn = /^[\w-]+ ?=/.test(line.text) && !isHeaderSetting(line.text) && !isStatement(line.text);
-    if (goesOn && last !== undefined && /^(?:network|model|set|initial) [^#]{0,1000}$/i.test(last.text)) {
+    const isInMark = last !== undefined && OPEN_MARK.test(last.text) && !/^(?:@|mark \w+ at=)/.test(line.text);
+    if (
+      last !== undefined &&
+      (isInMark || (goesOn && /^(?:network|model|set|initial|mark) [^#]{0,1000}$/i.test(last.text)))
+    ) {
       joined[joined.length - 1] = { number: last.number, text: `${last.text} ${line.text}` };
       continue;
     }

@@ -72,3 +72,5 @@ export const CUE_FIELDS: Readonly<Record<string, FieldKind>> = {
 
 /** The faults that take a kind of message as well as an address. */
 export const FILTERING: readonly FaultKind[] = ['drop', 'duplicate', 'delay'];
+
+export const MARK_FIELDS = { at: 'word', on: 'word', view: 'word', text: 'word' } as const;

@@ -37,6 +37,7 @@ export function toJson(scenario: Scenario, protocol: ProtocolDefinition): Scenar
     flaws: protocol.flaws.map(({ id }) => id).filter((id) => scenario.flaws.includes(id)),
     rules: scenario.rules,
     goal: scenario.goal,
+    marks: scenario.marks,
     code: scenario.code?.text,
   };
   const defaults = {

@@ -27,9 +27,10 @@ export function editWritten(scenario: Scenario, edit: (written: Scenario) => Sce
   return hasStaged(scenario) ? restaged(edit(asWritten(scenario))) : edit(scenario);
 }
 
-/** Use it in place of `isSame`. */
+/** Use it in place of `isSame`. Marks do not count, since they change no run. */
 export function isWrittenAlike(one: Scenario | undefined, other: Scenario | undefined): boolean {
-  return isSame(one && asWritten(one), other && asWritten(other));
+  const [left, right] = [one, other].map((scenario) => scenario && without(asWritten(scenario), 'marks'));
+  return isSame(left, right);
 }
 
 /**

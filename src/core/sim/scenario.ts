@@ -1,6 +1,7 @@
 /** Everything a run depends on. The kernel owns the type; the text, JSON and link formats are in `scenario/`. */
 
 import type { Comparison, Value } from '../language/expression.ts';
+import type { Mark } from './mark.ts';
 
 /** Integer microseconds of true time from the start of the run. No process can read it. */
 export type TrueTime = number;
@@ -202,5 +203,7 @@ export interface Scenario {
   readonly rules?: Readonly<Record<string, string>>;
   /** A condition to reach (docs/goals.md). It does not change the trace. */
   readonly goal?: string;
+  /** Never empty. */
+  readonly marks?: readonly Mark[];
   readonly code?: Code;
 }

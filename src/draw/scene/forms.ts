@@ -16,7 +16,7 @@ import { ROUTING } from './routing/form.ts';
 import type { Still } from './still.ts';
 import { surveyWith } from './survey.ts';
 import { TREE } from './tree/form.ts';
-import { showingReasons } from './with-reason.ts';
+import { annotated } from './with-marks.ts';
 
 const FORMS: Readonly<Record<FormName, Form>> = {
   plot: PLOT,
@@ -41,5 +41,5 @@ export function withRoomFor(room: Room, still: Still): Room {
 }
 
 export function arrangeScene(room: Room, size: Size): (still: Still) => Picture {
-  return showingReasons(formOf(room.scene)).arrange(room, size);
+  return annotated(formOf(room.scene)).arrange(room, size);
 }

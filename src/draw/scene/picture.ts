@@ -46,6 +46,8 @@ export interface Picture {
   readonly labels: readonly Shape[];
   readonly focus: readonly FocusMark[];
   readonly flights: readonly FlightMark[];
+  /** The author's notes and pen strokes, which lie on top. */
+  readonly marks?: readonly Shape[];
   /** Areas in which a press moves the playhead, with the times at their left and right edges. */
   readonly timeAxes?: readonly { readonly box: Box; readonly from: number; readonly to: number }[];
   /** In a form with lanes: where the moment's event is drawn. */

@@ -9,7 +9,7 @@ import type { Picture } from './picture.ts';
 
 /** A picture that stands alone leaves out faint cards and their links. In a deck or a film they would come and go. */
 export function sceneDrawing(picture: Picture, at: TrueTime, size: Size, standsAlone = false): Drawing {
-  const { ground, pointers, labels, focus, flights, frame, scale, key } = picture;
+  const { ground, pointers, labels, focus, flights, frame, scale, key, marks = [] } = picture;
   const idle = picture.cards.filter(({ presence = 'full' }) => presence !== 'full').map(({ content }) => content.id);
   const links = picture.links.filter(({ from, to }) => !standsAlone || !(idle.includes(from) || idle.includes(to)));
   const drawnEnds = [
@@ -34,7 +34,7 @@ export function sceneDrawing(picture: Picture, at: TrueTime, size: Size, standsA
       ),
     ]),
     ...flights.map((flight) => framed(flight.shapes, positionOf(flight, at))),
-    framed([...links.flatMap(({ label }) => label), ...labels, ...focus.flatMap(({ shapes }) => shapes)]),
+    framed([...links.flatMap(({ label }) => label), ...labels, ...focus.flatMap(({ shapes }) => shapes), ...marks]),
   ];
   const area = { x: 0, y: 0, width: size.width, height: frame.height * scale };
   return { ...size, layers: [...placedIn(area, { ...frame, layers }), ...(key ? [key] : [])] };

@@ -1,8 +1,10 @@
 /** A `Still` holds all the data from a run that is needed to draw its scene at one time. */
+
 import { atOnce } from '../../core/base/at-once.ts';
 import { passingWorld, type Simulation } from '../../core/sim/engine/simulation.ts';
 import type { ProcessId, TrueTime } from '../../core/sim/scenario.ts';
 import type { Flight, World } from '../../core/sim/world.ts';
+import { visibilityIn, visibleProcesses } from '../../story/marks/visibility.ts';
 import type { Moment } from '../../story/moments/moment.ts';
 import { shownMoment } from '../../story/moments/moments.ts';
 import { isReplaced } from '../../story/moments/outdated.ts';
@@ -16,6 +18,8 @@ export interface Still {
   readonly run: Simulation;
   readonly world: World;
   readonly content: Content;
+  /** undefined: the main scene. */
+  readonly figure?: string | undefined;
   /** The content before the last notable event. Rows that differ from it are highlighted. */
   readonly before: Content | undefined;
   /** The moment whose sentence is shown. */
@@ -66,6 +70,8 @@ export function stillOf(simulation: Simulation, world: World, figure?: string, t
     content,
     before: at === undefined ? undefined : before?.content,
     moment,
+    figure,
+    only: visibleProcesses(simulation.trace, visibilityIn(moment)),
     focus: isPast ? focus.filter(({ message }) => message?.fate === 'under way') : focus,
   };
 }

@@ -7,7 +7,7 @@ import { FONTS, textFloor } from '../text.ts';
 import { passesThrough } from '../track.ts';
 import { initialOccupied, type Occupied } from './marks/labels.ts';
 import { positionOf } from './marks/travelling.ts';
-import type { Form, Picture } from './picture.ts';
+import type { Picture } from './picture.ts';
 import type { Still } from './still.ts';
 
 /** Of hiding a piece of a faint line or of a frame, in ems of distance. */
@@ -43,7 +43,7 @@ function anchorOf({ cards, acting }: Picture, process: string): Box | undefined 
   return acting ?? card.box;
 }
 
-function occupiedIn(picture: Picture, backdrop: readonly Shape[], at: number): Occupied {
+export function occupiedIn(picture: Picture, backdrop: readonly Shape[], at: number): Occupied {
   const { frame, cards, labels, pointers, links, focus, flights, timeAxes } = picture;
   // The ground of a plot is its data.
   const isMark = (one: Shape) =>
@@ -84,14 +84,4 @@ function linesOf(shape: Shape): readonly (readonly Point[])[] {
   return shape.path
     .split(/(?=M)/)
     .map((part) => [...part.matchAll(/[ML]([-\d.]+) ([-\d.]+)/g)].map(([, x, y]) => ({ x: Number(x), y: Number(y) })));
-}
-
-export function showingReasons(form: Form): Form {
-  return {
-    ...form,
-    arrange(room, size) {
-      const draw = form.arrange(room, size);
-      return (still) => withReason(draw(still), still, size);
-    },
-  };
 }

@@ -5,8 +5,12 @@ import { type Box, boxAt, overlaps } from '../../core/base/geometry.ts';
 import { stampOf } from '../../core/sim/trace/logical-clock.ts';
 import type { EventId } from '../../core/sim/trace/trace-event.ts';
 import { triggerOf } from '../../story/find-messages.ts';
+import { marksIn } from '../../story/marks/visibility.ts';
 import { withNames } from '../../story/names.ts';
 import type { Hue } from '../colors.ts';
+import { type Markable, withoutHiddenLabels } from '../marks/markable.ts';
+import { drawPenStrokes } from '../marks/pen-strokes.ts';
+import { drawPinnedNotes } from '../marks/pinned-notes.ts';
 import { drawFocus, type FocusMark, type RoutedArrow } from '../scene/marks/focus.ts';
 import { initialOccupied, type Occupied } from '../scene/marks/labels.ts';
 import { type Shape, withBackground } from '../shapes.ts';
@@ -26,6 +30,7 @@ import { drawBand } from './epochs.ts';
 import { describeFault } from './fault-label.ts';
 import { flightsIn } from './flights.ts';
 import { faultNotes, markNotes, momentNotes, placeOfEvent } from './lane-notes.ts';
+import { markableTimeline } from './markable-timeline.ts';
 import { drawNote, type LaneNote } from './notes.ts';
 import { drawPeriods } from './periods.ts';
 import type { Plane } from './plane.ts';
@@ -36,8 +41,9 @@ import { isLit } from './spotlight.ts';
 
 export interface Annotations {
   /** From back to front. */
-  readonly layers: Readonly<Record<'ground' | 'lines' | 'words' | 'focus' | 'stamps', readonly Shape[]>>;
+  readonly layers: Readonly<Record<'ground' | 'lines' | 'words' | 'focus' | 'stamps' | 'authored', readonly Shape[]>>;
   readonly arrows: readonly FocusMark[];
+  readonly markable: Markable;
 }
 
 /** In the units of a label's cost: about that of covering its own arrow. */
@@ -76,6 +82,9 @@ export function drawAnnotations(input: AnnotationInput): Annotations {
   );
   const write = (notes: readonly LaneNote[]) => notes.flatMap((note) => drawNote(input, note, taken));
   const arrows = drawLit(routed, taken, rows.wordSize);
+  const markable = markableTimeline(input, arrows, others, clocks);
+  const authored = spotlight?.isSilent ? [] : marksIn(spotlight?.moment, 'timeline');
+  const pinned = drawPinnedNotes(authored, markable, rows.wordSize, taken);
   const marks = write(markNotes(known, hues));
   const font = protocol.logicalClock ? { ...FONTS.strong, size: rows.wordSize } : smallFont(rows, FONTS.strong);
   const notes = write(
@@ -109,11 +118,12 @@ export function drawAnnotations(input: AnnotationInput): Annotations {
       ),
       ...arrows.flatMap(({ arrow }) => arrow),
     ],
-    words: [...band, ...fixed.words, ...marks, ...words],
-    focus: [...arrows.flatMap(({ shapes }) => shapes), ...notes, ...values, ...reason],
+    words: withoutHiddenLabels([...band, ...fixed.words, ...marks, ...words], authored),
+    focus: withoutHiddenLabels([...arrows.flatMap(({ shapes }) => shapes), ...notes, ...values, ...reason], authored),
     stamps: [...drawStamps(trace, clocks, hues, now), ...steps],
+    authored: [...withoutHiddenLabels(pinned, authored), ...drawPenStrokes(authored, markable)],
   };
-  return { arrows, layers };
+  return { arrows, layers, markable };
 }
 
 /** A label lies on a ribbon only if that is much better than any place between the lanes. */

@@ -5,7 +5,7 @@ import { centreOf, clamp } from '../../core/base/geometry.ts';
 import type { TrueTime } from '../../core/sim/scenario.ts';
 import type { Color } from '../colors.ts';
 import { isClear, isFree, type Occupied } from '../scene/marks/labels.ts';
-import { circle, line, type Paint, rect, type Shape, text } from '../shapes.ts';
+import { circle, labelled, line, type Paint, rect, type Shape, text } from '../shapes.ts';
 import { type Font, fitted, textWidth } from '../text.ts';
 import { passesThrough } from '../track.ts';
 import type { Plane } from './plane.ts';
@@ -66,10 +66,10 @@ export function drawNote({ rows, scale }: Plane, note: LaneNote, taken: Occupied
   taken.labels.push({ ...box, x: box.x - 3, width: box.width + 6 });
   const foot = { x, y: row.y + Math.sign(box.y - row.y) * row.edge };
   const hue = paint?.stroke ?? color;
-  return [
+  return labelled(box.words, [
     line([foot, { x: clamp(x, box.x, box.x + box.width), y: centreOf(box).y }], { stroke: hue, strokeWidth: 1 }),
     circle(foot, 2.5, { fill: hue }),
     rect(box, 4, paint ?? { fill: 'surface' }),
     text(box.words, centreOf(box), font, color, 'middle'),
-  ];
+  ]);
 }

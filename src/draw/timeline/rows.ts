@@ -41,6 +41,8 @@ export interface RowOptions {
   /** The lanes from top to bottom, in the groups that a partition separates. */
   readonly sides?: readonly (readonly number[])[];
   readonly idle?: readonly number[];
+  /** The lanes that an author has hidden. They get no room. */
+  readonly hidden?: readonly number[];
   /** Lanes without buttons may be lower than usual, px. */
   readonly least?: number;
   /** Idle lanes get no room at all. */
@@ -68,9 +70,18 @@ const SMALLEST_WORDS = 11;
 
 /** Fits `lanes` lanes into a height of `room` px. The first `servers` are servers, and the rest clients. */
 export function layoutRows(lanes: number, servers: number, room: number, options: RowOptions = {}): Rows {
-  const { width = 0, sides = [range(lanes)], idle = [], hasBand, hasFolds, isPlain, least: low = LANE.least } = options;
+  const {
+    width = 0,
+    sides = [range(lanes)],
+    hidden = [],
+    hasBand,
+    hasFolds,
+    isPlain,
+    least: low = LANE.least,
+  } = options;
+  const idle = [...new Set([...(options.idle ?? []), ...hidden])];
   const busy = Math.max(lanes - idle.length, 1);
-  const folded = options.hidesIdle ? 0 : idle.length;
+  const folded = options.hidesIdle ? 0 : idle.length - hidden.length;
   const share = room / (busy + folded * IDLE_SHARE);
   const wordSize =
     options.wordSize ?? WORDS.find((least) => share >= least.lane && width >= least.width)?.size ?? SMALLEST_WORDS;
@@ -82,7 +93,7 @@ export function layoutRows(lanes: number, servers: number, room: number, options
   const ordered = sides.flat().map((lane, place): Row => {
     const isIdle = idle.includes(lane);
     const client = lane >= servers;
-    const height = isIdle ? Math.sign(folded) * low : high;
+    const height = hidden.includes(lane) ? 0 : isIdle ? Math.sign(folded) * low : high;
     // With equal gaps, an arrow between the outer lanes would often run through an event of this one.
     const y = Math.round(top + height * (isPlain && lanes === 3 && place === 1 && high >= TALL ? 0.42 : 0.5));
     const edge = isIdle || (isPlain && !client) ? 1 : Math.round(wordSize * (high >= 44 ? 0.68 : 0.56));

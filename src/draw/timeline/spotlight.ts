@@ -56,7 +56,7 @@ const LENGTH = /\d ms\b/;
 
 export function spotlightOf(run: Simulation, moment: Moment): Spotlight {
   const { trace } = run;
-  const focus = focusOf(run, moment);
+  const focus = focusOf(run, moment, 'timeline');
   const near = trace.prefix(trace.countAt(moment.at + 2 * trace.longestFlight));
   const messages = focus.messages.map((message) => {
     const end = fateOf(near, message.send);

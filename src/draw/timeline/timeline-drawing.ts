@@ -37,6 +37,7 @@ import { laneSpansOf } from './lane-spans.ts';
 import { callsOf } from './operations.ts';
 import { drawFolds, drawLater, scaleNote } from './outline/folds.ts';
 import { idleLanes } from './outline/idle-lanes.ts';
+import { hiddenLanes } from './outline/marked-parts.ts';
 import { isOutlined, outlineOf } from './outline/outline.ts';
 import type { Story } from './outline/parts.ts';
 import { layoutRows, type RowOptions, type Rows } from './rows.ts';
@@ -190,7 +191,7 @@ export function frameOf(input: TimelineInput) {
   const { wordSize, font, left, whole, window, outline, idle } = plan(
     rowsWith(standsAlone ? { idle: plan(rowsWith({})).idle } : {}),
   );
-  const rows = rowsWith({ idle, wordSize });
+  const rows = rowsWith({ idle, wordSize, hidden: outline ? hiddenLanes(trace, spotlight) : [] });
   const names = rows.ordered.map(({ lane, y, isIdle }) =>
     text(nameOf(run, present(trace.lanes[lane], 'process')), { x: 2 * MARGIN, y }, font, isIdle ? 'muted' : 'ink'),
   );

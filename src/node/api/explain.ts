@@ -28,10 +28,10 @@ export function* explaining(run: Simulation, fault?: MapFault, onRow?: OnRow): P
   const { result, text } = present(outcomeOf(run), 'outcome');
   return {
     title: runTitle(run.scenario, run.protocol),
-    moments: (yield* allMoments(run)).map(({ at, title, text, event, faults = [] }) => ({
+    moments: (yield* allMoments(run)).map(({ at, title, text, ownText, event, faults = [] }) => ({
       at,
       title: withNames(run, title),
-      text: withNames(run, text),
+      text: ownText ?? withNames(run, text),
       faults,
       decisions: event === undefined ? [] : describeDecisions(run, event),
     })),

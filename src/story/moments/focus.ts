@@ -1,4 +1,5 @@
 /** The focus of a moment: the messages that its sentence is about, numbered in order. It reads only the past. */
+
 import { present } from '../../core/base/assert.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
 import type { FocusSpec } from '../../core/sim/protocol/telling.ts';
@@ -7,6 +8,7 @@ import { payloadOf } from '../../core/sim/trace/payload.ts';
 import type { Trace } from '../../core/sim/trace/trace.ts';
 import type { EventId } from '../../core/sim/trace/trace-event.ts';
 import { endsOf, findMessages, hasArrived, sendsOf, triggerOf } from '../find-messages.ts';
+import { isHidden, type Visibility, visibilityIn } from '../marks/visibility.ts';
 import type { Moment } from './moment.ts';
 
 export interface Focus {
@@ -45,7 +47,8 @@ type Run = Pick<Simulation, 'trace' | 'protocol'>;
 /** The sends of parallel messages. */
 type Step = readonly EventId[];
 
-export function focusOf({ trace: whole, protocol }: Run, moment: Moment | undefined): Focus {
+/** `view` also applies the author's marks that hold in that view alone. */
+export function focusOf({ trace: whole, protocol }: Run, moment: Moment | undefined, view?: string): Focus {
   if (moment === undefined) return NO_FOCUS;
   const { event, process, focus: spec = {} } = moment;
   const trace = whole.prefix(whole.countAt(moment.at));
@@ -64,7 +67,13 @@ export function focusOf({ trace: whole, protocol }: Run, moment: Moment | undefi
     if (longer.length > MAX_STEPS && spec.chain === undefined) break;
     steps = longer;
   }
-  steps = steps.toSorted((a, b) => Math.min(...a) - Math.min(...b));
+  const visibility = visibilityIn(moment, view);
+  const isVisible = (send: EventId) => !isHidden(trace, visibility, send);
+  steps = broughtIn(trace, visibility)
+    .reduce(withStep, steps)
+    .map((step) => step.filter(isVisible))
+    .filter((step) => step.length > 0)
+    .sort((a, b) => Math.min(...a) - Math.min(...b));
 
   const numbered = steps.flat();
   const named = numbered.findLast((send) => trace.word(send) === spec.key);
@@ -86,9 +95,18 @@ export function focusOf({ trace: whole, protocol }: Run, moment: Moment | undefi
     ...steps.flatMap((step, index) =>
       step.map((send) => message(send, key !== undefined && step.includes(key) ? 'key' : 'chain', index + 1)),
     ),
-    ...[...new Set(faint)].filter((send) => !numbered.includes(send)).map((send) => message(send, 'sibling')),
+    ...[...new Set(faint)]
+      .filter((send) => !numbered.includes(send) && isVisible(send))
+      .map((send) => message(send, 'sibling')),
   ];
-  return { messages, silences };
+  const { hidden } = visibility;
+  return { messages, silences: silences.filter(({ from, to }) => !hidden.includes(from) && !hidden.includes(to)) };
+}
+
+/** The messages that the author has brought in. Those of one broadcast are one step. */
+function broughtIn(trace: Trace, { shown }: Visibility): readonly Step[] {
+  const sends = shown.filter((one) => typeof one === 'number').filter((id) => trace.kind(id) === 'send');
+  return sends.map((send) => [send, ...siblingsOf(trace, send).filter((one) => sends.includes(one))]);
 }
 
 /** Adds a step, or merges it into the one with which it shares a message. */

@@ -1,6 +1,7 @@
 import type { Telling, Weight } from '../../core/sim/protocol/telling.ts';
 import type { ProcessId, TrueTime } from '../../core/sim/scenario.ts';
 import type { EventId } from '../../core/sim/trace/trace-event.ts';
+import type { PlacedMark } from '../marks/placed-marks.ts';
 
 /** Its texts name processes by id (see `withNames`). `focusOf` gives its messages. */
 export interface Moment extends Telling {
@@ -10,6 +11,10 @@ export interface Moment extends Telling {
   readonly process: ProcessId | undefined;
   readonly title: string;
   readonly weight: Weight;
+  /** The author's marks that hold here. */
+  readonly marks?: readonly PlacedMark[];
+  /** The author's sentence, which is shown as it was typed. `text` still decides what is drawn. */
+  readonly ownText?: string | undefined;
   /** The indices of the faults whose beginning it tells. */
   readonly faults?: readonly number[];
   /** Set on the outcome, where a claim breaks, and where the goal is reached. `allowed`: something bad happened that no claim forbids. */

@@ -87,29 +87,32 @@ function rankOf(run: Simulation, { weight, event = -1 }: Moment): number {
 
 /** Adds the goal, its stages, or the situations of the code, that this instant reaches. */
 function withGoal(run: Simulation, at: TrueTime, told: Moment | undefined): Moment | undefined {
-  const { trace, protocol } = run;
+  const { trace } = run;
   const matches = statedMatches(run).filter((one) => one.at === at);
   const match = matches.find(({ situation }) => situation === GOAL) ?? matches[0];
   const stages = stagesOf(run).flatMap((one) => (one.at === at ? tellStage(run, one) : []));
   if (match === undefined && stages.length === 0) return told;
   const event = match?.events.at(-1) ?? trace.countAt(at) - 1;
   if (event < 0) return told;
-  const process = trace.lanes[trace.lane(event)];
-  const plain = () => protocol.sentence(trace.seen(event)) ?? causeText(run, handlerOf(trace, event), process ?? '');
-  const said = told?.text ?? asSentence(plain() ?? '');
-  const text = shortened(joined([said, ...new Set(stages), ...matches.map((one) => tellMatch(run, one))]));
+  const said = told ?? routineMoment(run, event);
+  const text = shortened(joined([said.text, ...new Set(stages), ...matches.map((one) => tellMatch(run, one))]));
   const weight = told?.weight === 'harm' ? 'harm' : 'key';
-  const moment = {
-    ...(told ?? { at, event, process, title: defaultTitle(run, trace.seen(event)) }),
-    text,
-    weight,
-  } as const;
+  const moment = { ...said, at, text, weight } as const;
   if (match === undefined) return moment;
   return {
     ...moment,
     title: match.situation === GOAL ? strings.goalReached : abridged(match.situation, 40),
     ...(match.situation === GOAL && { result: told?.result ?? 'fine' }),
   };
+}
+
+/** For an event that must be told, although it has no sentence of its own. */
+export function routineMoment(run: Simulation, event: EventId): Moment {
+  const { trace, protocol } = run;
+  const seen = trace.seen(event);
+  const process = trace.lanes[trace.lane(event)];
+  const text = protocol.sentence(seen) ?? causeText(run, handlerOf(trace, event), process ?? '') ?? '';
+  return { at: seen.at, event, process, text: asSentence(text), title: defaultTitle(run, seen), weight: 'turn' };
 }
 
 /** The sentence of the event that reaches a goal. Values tell all of a goal that asks for no event. */

@@ -1,9 +1,11 @@
 /** A run told in moments: the few turns that a teacher would stop at, and the outcome (docs/dev/moments.md). */
+
 import { atOnce } from '../../core/base/at-once.ts';
 import type { Pieces } from '../../core/base/pieces.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
 import type { TrueTime } from '../../core/sim/scenario.ts';
 import { successOf } from '../goal.ts';
+import { latestMarked, markedMoments } from '../marks/marked-moments.ts';
 import { findOutcome } from '../outcome/outcome.ts';
 import type { TimeSpan } from '../view/time-span.ts';
 import { chooseMoments, keyOf } from './choose-moments.ts';
@@ -48,9 +50,9 @@ export function* keyMoment(simulation: Simulation): Pieces<Moment | undefined> {
 
 /** What the player says with the playhead at `at`: the outcome at the end, and else the latest sentence. */
 export function* shownMoment(simulation: Simulation, at: TrueTime): Pieces<Moment | undefined> {
-  return (
-    (at >= simulation.reached ? yield* findOutcome(simulation) : undefined) ?? (yield* latestMoment(simulation, at))
-  );
+  const told =
+    (at >= simulation.reached ? yield* findOutcome(simulation) : undefined) ?? (yield* latestMoment(simulation, at));
+  return latestMarked(simulation, told, at);
 }
 
 /** Where Next (`1`) or Back (`-1`) leads from `at`, across chapters. */
@@ -68,9 +70,15 @@ export function* chapterAt(simulation: Simulation, at: TrueTime): Pieces<Chapter
   const span = spanAt(simulation, at);
   const known = cache.get(simulation) ?? new Map<TrueTime, Chapter>();
   cache.set(simulation, known);
-  const chapter = known.get(span.from) ?? (yield* readChapter(simulation, span, !isChapterComplete(simulation, at)));
+  const chapter = known.get(span.from) ?? (yield* markedChapter(simulation, span, !isChapterComplete(simulation, at)));
   known.set(span.from, chapter);
   return chapter;
+}
+
+function* markedChapter(run: Simulation, span: TimeSpan, isProvisional: boolean): Pieces<Chapter> {
+  const { moments: chosen, key } = yield* readChapter(run, span, isProvisional);
+  const all = yield* markedMoments(run, chosen, span);
+  return { ...span, moments: all, key: key && (all.find(({ at }) => at >= key.at) ?? all.at(-1)) };
 }
 
 /** Whether the run is computed to the end of the chapter around `at`. */

@@ -1,8 +1,10 @@
 /** Decides whether the run has moved past a moment, so that its sentence and arrows may no longer match the state. */
+
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
 import type { TrueTime } from '../../core/sim/scenario.ts';
 import type { EventId } from '../../core/sim/trace/trace-event.ts';
 import { triggerOf } from '../find-messages.ts';
+import { latestMarked } from '../marks/marked-moments.ts';
 import { isNotable } from '../notable.ts';
 import { focusOf } from './focus.ts';
 import { type Moment, momentAt } from './moment.ts';
@@ -38,5 +40,5 @@ export function isReplaced(run: Simulation, moment: Moment, at: TrueTime): boole
   const kinds = new Set(focusOf(run, moment).messages.map(({ send }) => kindOf(send)));
   for (let send = trace.next('send', first, end); send < end; send = trace.next('send', send + 1, end))
     if (kinds.has(kindOf(send)) && isNotable(run, send)) return true;
-  return momentAt(run, at)?.at !== moment.at;
+  return latestMarked(run, momentAt(run, at), at)?.at !== moment.at;
 }

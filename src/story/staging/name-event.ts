@@ -138,7 +138,7 @@ function counted({ text, events: { length } }: Naming): string | undefined {
 }
 
 /** `first`, `2nd`, `3rd`, `11th`. */
-function ordinal(place: number): string {
+export function ordinal(place: number): string {
   if (place === 1) return 'first';
   const ending = place % 100 > 10 && place % 100 < 14 ? 'th' : (['th', 'st', 'nd', 'rd'][place % 10] ?? 'th');
   return `${place}${ending}`;

@@ -110,3 +110,4 @@ export const clockBounds = (jump: string, ppm: number) =>
   `In this timing model, a clock jumps by at most ${jump} and drifts by at most ${ppm} ppm.`;
 export const wipe = 'Wipe disk';
 export const pressToWipe = 'Press the process that loses its stable storage:';
+export const yourMarks = 'Your words for this moment';

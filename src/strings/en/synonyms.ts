@@ -24,6 +24,7 @@ export const COMMAND_WORDS: Readonly<Record<string, string>> = {
   cut: 'network partition disconnect unplug split fault',
   undo: 'revert back',
   redo: 'again repeat',
+  mark: 'annotate caption remark label',
   'keep-new': 'accept new run',
   'back-to-old': 'discard new run',
   'side-by-side': 'side by side diff versus two runs fork branch counterfactual old run new run',

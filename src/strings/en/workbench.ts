@@ -47,3 +47,4 @@ export const faultMap = 'Fault map';
 export const map = 'Map';
 export const historyCaption =
   'The clients see only their operations, not the servers. Each box lasts from a request to its answer.';
+export const writeYourOwn = 'Write your own sentence and notes (M)';

@@ -9,7 +9,5 @@ export const MAX_TEXT_LENGTH = 8_000;
 /** One line: a question, a choice, a reason. */
 export const MAX_LINE_LENGTH = 1_000;
 export const MAX_CHOICES = 12;
-/** Words of one query: each selection in it reads the whole run once. */
-export const MAX_QUERY_WORDS = 80;
 /** From a thousandth of true time to a thousand times it. */
 export const SPEEDS = { min: 0.001, max: 1000 } as const;

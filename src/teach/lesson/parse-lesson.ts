@@ -4,6 +4,7 @@ import { linesOf } from '../../core/base/lines.ts';
 import { fail, ok, okUnless, type Problem, type Result } from '../../core/base/result.ts';
 import { quote, unknownWord } from '../../core/base/sentences.ts';
 import { isLongerThan } from '../../core/base/utf8.ts';
+import { readEvent } from '../../core/query/read-events.ts';
 import type { Warn } from '../../core/scenario/exact-text.ts';
 import { MAX_PROBLEMS } from '../../core/scenario/limits.ts';
 import { readDuration } from '../../core/scenario/units.ts';
@@ -13,7 +14,7 @@ import { LESSON_VERSION, LEVELS, type Lesson, type LessonStep, type Look, PARTS,
 import { MAX_LESSON_BYTES, MAX_STEPS, MAX_TEXT_LENGTH, SPEEDS } from './limits.ts';
 import { Page } from './page.ts';
 import { KEYS_OF_VERSION_2, type Key, normalText, type Part, partsOf } from './read-lines.ts';
-import { readCondition, readEvent } from './read-query.ts';
+import { readCondition } from './read-query.ts';
 import { readQuestion } from './read-question.ts';
 import { readSource } from './read-source.ts';
 import { looseField } from './repair-field.ts';

@@ -4,8 +4,7 @@
  */
 
 import type { Expression } from '../../core/language/expression.ts';
-import type { TrueTime } from '../../core/sim/scenario.ts';
-import type { Selection } from '../../core/sim/selection/selection.ts';
+import type { Events, OneEvent } from '../../core/query/event-query.ts';
 
 export type Query = Expression<Phrase | Quantity>;
 
@@ -40,32 +39,4 @@ export type Quantity =
 export const AGGREGATES = ['count', 'different', 'sum', 'smallest', 'largest', 'median'] as const;
 export type Aggregate = (typeof AGGREGATES)[number];
 
-/** A number where the text is one; durations are µs. */
-export interface Literal {
-  readonly text: string;
-  readonly number: number | undefined;
-}
-
-/** `place`: from 1, −1 is the last. */
-export type OneEvent =
-  | { readonly kind: 'nth'; readonly place: number; readonly events: Events }
-  | { readonly kind: 'cause'; readonly of: OneEvent }
-  /** Where a claim was broken; without a name: where the first one was. */
-  | { readonly kind: 'violation'; readonly claim: string | undefined };
-
 export type Rows = OneEvent | Events;
-
-/** Some of a run's events. Only a query can bound them by times and by other events, since it sees the whole run. */
-export interface Events {
-  readonly kind: 'selection';
-  readonly selection: Selection<Operand>;
-  readonly bounds: readonly Bound[];
-}
-
-/** `in` has both ends in it, `after` and `before` have none. */
-export type Bound =
-  | { readonly kind: 'in'; readonly first: TrueTime; readonly last: TrueTime }
-  | { readonly kind: 'after' | 'before'; readonly what: TrueTime | OneEvent };
-
-/** A fixed value, or a field of the same event as in `at>.latest`. */
-export type Operand = { readonly field: string } | Literal;

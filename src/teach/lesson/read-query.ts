@@ -1,23 +1,13 @@
 /** From the words of a query to its meaning; what cannot be understood is said in a sentence. */
+
 import type { Result } from '../../core/base/result.ts';
-import { unknownWord } from '../../core/base/sentences.ts';
 import { Parser } from '../../core/language/parser.ts';
 import { operation } from '../../core/language/types.ts';
-import { misunderstand, understood, Words } from '../../core/language/words.ts';
+import { misunderstand, type Words } from '../../core/language/words.ts';
+import { literal, readName, readWhole } from '../../core/query/query-words.ts';
+import { isEvent, oneEvent, readEvents } from '../../core/query/read-events.ts';
 import { KIND_WORDS } from '../../core/sim/selection/read-selection.ts';
-import {
-  AGGREGATES,
-  type Aggregate,
-  type OneEvent,
-  type Phrase,
-  type Quantity,
-  type Query,
-  type Rows,
-} from './query.ts';
-import { literal, splitQuery, unquoted } from './query-words.ts';
-import { readEvents } from './read-events.ts';
-
-const PLACE = /^(\d{1,4})(?:st|nd|rd|th)$/;
+import { AGGREGATES, type Aggregate, type Phrase, type Quantity, type Query, type Rows } from './query.ts';
 
 type QueryParser = Parser<Phrase | Quantity>;
 
@@ -34,18 +24,8 @@ export function readValue(text: string): Result<Query, string> {
   return read(text, (parser) => parser.sum());
 }
 
-export function readEvent(text: string): Result<OneEvent, string> {
-  return read(text, ({ words }) => oneEvent(words));
-}
-
 function read<Meaning>(text: string, meaning: (parser: QueryParser) => Meaning): Result<Meaning, string> {
-  return understood(() => {
-    const words = new Words(splitQuery(text));
-    if (words.peek() === '') misunderstand('there is no query here, such as: claim linearizable broken');
-    const read = meaning(new Parser(words, { phrase, operand }));
-    words.expectEnd();
-    return read;
-  });
+  return readWhole(text, (words) => meaning(new Parser(words, { phrase, operand })));
 }
 
 function phrase(parser: QueryParser): Query | undefined {
@@ -57,7 +37,7 @@ function phrase(parser: QueryParser): Query | undefined {
 function aboutRun(words: Words): Phrase | undefined {
   if (words.skip('all', 'claims', 'hold')) return { kind: 'claims' };
   if (words.skip('claim')) return claim(words);
-  if (words.skip('situation')) return { kind: 'situation', situation: name(words, 'a situation') };
+  if (words.skip('situation')) return { kind: 'situation', situation: readName(words, 'a situation') };
   const rule = words.peek(1);
   if (words.skip('rule', 'changed')) return { kind: 'changed', rule: undefined };
   if (words.skip('rule', rule, 'changed')) return { kind: 'changed', rule };
@@ -71,21 +51,16 @@ function aboutRun(words: Words): Phrase | undefined {
 }
 
 function claim(words: Words): Phrase {
-  const claim = name(words, 'a claim');
+  const claim = readName(words, 'a claim');
   if (words.skip('broken')) return { kind: 'claim', claim, broken: true };
   if (words.skip('holds')) return { kind: 'claim', claim, broken: false };
   if (words.skip('upheld')) return { kind: 'upheld', claim };
   return misunderstand(`claim ${claim} is followed by "holds", "upheld" or "broken"`);
 }
 
-function name(words: Words, what: string): string {
-  const found = words.take();
-  return /^[\w-]+$/.test(found) || found.startsWith('"') ? unquoted(found) : misunderstand(`${what} is not named`);
-}
-
 /** Events that exist, or an order of two events. */
 function aboutEvents(words: Words): Phrase | undefined {
-  if (isKind(words)) return { kind: 'some', events: readEvents(words, oneEvent) };
+  if (isKind(words)) return { kind: 'some', events: readEvents(words) };
   if (isEvent(words)) {
     const one = oneEvent(words);
     if (words.skip('happened', 'before')) return { kind: 'order', one, order: 'before', other: oneEvent(words) };
@@ -111,7 +86,7 @@ function operand(parser: QueryParser): Query {
 }
 
 function quantity(words: Words): Quantity | undefined {
-  if (words.skip('longest', 'gap', 'between')) return { kind: 'gap', events: readEvents(words, oneEvent) };
+  if (words.skip('longest', 'gap', 'between')) return { kind: 'gap', events: readEvents(words) };
   if (words.peek() === 'count' && words.peek(1) !== 'different' && words.peek(2) !== 'of') {
     words.take();
     return { kind: 'count', events: rows(words) };
@@ -135,26 +110,9 @@ function aggregate(words: Words): Aggregate | undefined {
 }
 
 function rows(words: Words): Rows {
-  return isEvent(words) ? oneEvent(words) : readEvents(words, oneEvent);
+  return isEvent(words) ? oneEvent(words) : readEvents(words);
 }
 
 function isKind(words: Words): boolean {
   return KIND_WORDS.some((one) => one === words.peek()) && words.peek(1) !== 'of';
-}
-
-function isEvent(words: Words): boolean {
-  const first = words.peek();
-  const isNamed = first === 'violation' || (first === 'cause' && words.peek(1) === 'of');
-  return isNamed || first === 'first' || first === 'last' || PLACE.test(first);
-}
-
-function oneEvent(words: Words): OneEvent {
-  if (words.skip('cause', 'of')) return { kind: 'cause', of: oneEvent(words) };
-  if (words.skip('violation', 'of')) return { kind: 'violation', claim: name(words, 'a claim') };
-  if (words.skip('violation')) return { kind: 'violation', claim: undefined };
-  const which = words.take();
-  const place = which === 'last' ? -1 : which === 'first' ? 1 : Number(PLACE.exec(which)?.[1] ?? 0);
-  if (place === 0)
-    misunderstand(unknownWord(which, 'no event', ['first …', 'last …', '2nd …', 'cause of …', 'violation of …']));
-  return { kind: 'nth', place, events: readEvents(words, oneEvent) };
 }

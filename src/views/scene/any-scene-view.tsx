@@ -5,7 +5,7 @@ import { contentOf } from '../../draw/scene/content.ts';
 import { CROWD } from '../../draw/scene/crowd/crowd.ts';
 import { formNameOf } from '../../draw/scene/form-name.ts';
 import type { Form } from '../../draw/scene/picture.ts';
-import { showingReasons } from '../../draw/scene/with-reason.ts';
+import { annotated } from '../../draw/scene/with-marks.ts';
 import { lazy } from '../ui/lazy.tsx';
 import { SceneView, type SceneViewProps } from './scene-view.tsx';
 
@@ -34,7 +34,7 @@ export function AnySceneView(props: SceneViewProps) {
 }
 
 function viewOf(plain: Form): ComponentType<SceneViewProps> {
-  const form = showingReasons(plain);
+  const form = annotated(plain);
   const formOf = () => form;
   return (props) => <SceneView {...props} formOf={formOf} />;
 }

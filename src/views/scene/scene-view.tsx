@@ -7,10 +7,13 @@ import type { Size } from '../../core/base/geometry.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
 import type { ProcessId } from '../../core/sim/scenario.ts';
 import { type Flight as FlightState, isDrawn, type World } from '../../core/sim/world.ts';
+import { markableScene } from '../../draw/scene/markable-scene.ts';
 import type { FormOf, Picture } from '../../draw/scene/picture.ts';
 import { type Still, stillOf } from '../../draw/scene/still.ts';
+import type { Shape } from '../../draw/shapes.ts';
 import type { Moment } from '../../story/moments/moment.ts';
 import type { Selection, Target } from '../../story/view/selection.ts';
+import { MarksLayer } from '../marks-layer.tsx';
 import { drawn, drawnLayer } from '../shapes.tsx';
 import { lazy } from '../ui/lazy.tsx';
 import type { Playhead } from '../ui/motion.ts';
@@ -103,7 +106,14 @@ export function SceneView({ formOf, ...props }: SceneViewProps & { readonly form
   );
   const picture = useMemo(() => {
     const soon = upcoming?.filter(({ send }) => isDrawn(send, still.world.drawnOneIn));
-    const plain = draw?.({ ...still, upcoming: soon, only, hidesNotes, openRule, isInteractive: true });
+    const plain = draw?.({
+      ...still,
+      upcoming: soon,
+      only: only ?? still.only,
+      hidesNotes,
+      openRule,
+      isInteractive: true,
+    });
     return plain && editing ? editing.withDropsMarked(plain, still.world) : plain;
   }, [still, upcoming, draw, only, hidesNotes, openRule, editing]);
   return (
@@ -159,7 +169,7 @@ function Drawing(props: DrawingProps) {
       onKeyUp={onKeyUp}
       {...handlers}
     >
-      <Marks picture={picture} layer={layer} crossed={cut?.groups.length ? cut.crossed : undefined} />
+      <Marks still={still} picture={picture} layer={layer} crossed={cut?.groups.length ? cut.crossed : undefined} />
       {picture.key && drawnLayer(picture.key)}
       {stroke && cut && <StrokeLayer stroke={stroke} groups={cut.groups} size={size} />}
       {moved && <FaultDragLayer {...moved} size={size} />}
@@ -168,6 +178,7 @@ function Drawing(props: DrawingProps) {
 }
 
 interface MarksProps {
+  readonly still: Still;
   readonly picture: Picture;
   readonly layer: Layer;
   /** The links that the stroke being drawn would cut. */
@@ -175,7 +186,7 @@ interface MarksProps {
 }
 
 /** From back to front. */
-function Marks({ picture, layer, crossed }: MarksProps) {
+function Marks({ still, picture, layer, crossed }: MarksProps) {
   const { frame, scale, cards, links, flights, focus } = picture;
   const moving = layer.playhead && !layer.reducedMotion ? focus.filter(({ fate }) => fate === 'under way') : [];
   const keyed = ({ message }: Pick<(typeof focus)[number], 'message'>) => message && keyOf(messageTarget(message));
@@ -201,6 +212,11 @@ function Marks({ picture, layer, crossed }: MarksProps) {
       {focus.map((mark) => (
         <FocusLabel key={keyed(mark) ?? `${mark.from} ${mark.to}`} mark={mark} layer={layer} />
       ))}
+      <MarksLayer
+        frame={frame}
+        marks={picture.marks ?? []}
+        picture={() => ({ ...markableScene(picture, still), shapes: labelsOf(picture) })}
+      />
     </g>
   );
 }
@@ -212,4 +228,8 @@ function targetsOf({ cards, links, flights, focus }: Picture): readonly (readonl
     links.map(linkTarget),
     [...flights.toReversed(), ...focus].flatMap(({ message }) => (message ? [messageTarget(message)] : [])),
   ];
+}
+
+function labelsOf({ labels, links, cards, focus }: Picture): readonly Shape[] {
+  return [...labels, ...links.flatMap(({ label }) => label), ...[...cards, ...focus].flatMap(({ shapes }) => shapes)];
 }

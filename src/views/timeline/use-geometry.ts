@@ -7,6 +7,7 @@ import type { ClockKind } from '../../core/sim/trace/logical-clock.ts';
 import { FONTS, textWidth } from '../../draw/text.ts';
 import { placedFaults } from '../../draw/timeline/fault-clips.ts';
 import { laneOptions } from '../../draw/timeline/lane-options.ts';
+import { hiddenLanes } from '../../draw/timeline/outline/marked-parts.ts';
 import { isOutlined } from '../../draw/timeline/outline/outline.ts';
 import { layoutRows, type Rows } from '../../draw/timeline/rows.ts';
 import { timeScale } from '../../draw/timeline/scale.ts';
@@ -74,7 +75,11 @@ export function useGeometry(
   // A sheet that is being drawn on shows all its events.
   const outline =
     whole && isOutlined(whole, scale.window) && props.segments !== true && !props.onTidy ? whole : undefined;
-  const next = layoutRows(lanes.length, serverCount, room, { ...options, wordSize, idle: outline ? idle : [] });
+  const next = layoutRows(lanes.length, serverCount, room, {
+    ...options,
+    wordSize,
+    ...(outline && { idle, hidden: hiddenLanes(trace, props.spotlight) }),
+  });
   const rows = useGrown((before?: Rows) => (before && isSame(before, next) ? before : next));
   const folds = useMemo(
     () => axis?.folds.filter((fold) => fold.from > from + 1 || fold.to < to - 1) ?? [],

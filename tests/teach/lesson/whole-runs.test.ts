@@ -1,11 +1,12 @@
 /** While a lesson is written its steps can be moved: each has its whole run, and the file says only what is new. */
+
 import { describe, expect, it } from 'vitest';
+import { eventOf } from '../../../src/core/query/find-events.ts';
+import { readEvent } from '../../../src/core/query/read-events.ts';
 import { catalog } from '../../../src/protocols/catalog.ts';
 import { queryFor } from '../../../src/story/staging/name-event.ts';
-import { eventOf } from '../../../src/teach/lesson/ask.ts';
 import type { Lesson } from '../../../src/teach/lesson/lesson.ts';
 import { ourLessons } from '../../../src/teach/lesson/our-lessons.ts';
-import { readEvent } from '../../../src/teach/lesson/read-query.ts';
 import { withShortRuns, withWholeRuns } from '../../../src/teach/lesson/whole-runs.ts';
 import { findText as gallery, runText } from '../../support/gallery-run.ts';
 

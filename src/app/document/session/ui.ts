@@ -5,6 +5,7 @@ import type { ProcessId, TrueTime } from '../../../core/sim/scenario.ts';
 import type { ClockKind } from '../../../core/sim/trace/logical-clock.ts';
 import { figureNamed, figureTitles } from '../../../protocols/figure-titles.ts';
 import type { Effect } from '../../../story/effects/effect.ts';
+import type { MarkTarget } from '../../../story/marks/placed-marks.ts';
 import type { Selection, Target } from '../../../story/view/selection.ts';
 import type { Anchor } from '../../../views/intents.ts';
 import { keep, kept } from '../../base/browser/storage.ts';
@@ -74,7 +75,9 @@ export interface Ui {
 export type PopoverTarget =
   | Target
   | { readonly kind: 'add-fault'; readonly at: number }
-  | { readonly kind: 'cast' | 'split' };
+  | { readonly kind: 'cast' | 'split' }
+  /** The editor of the moment at the playhead. `about`: what a note is about to be pinned to. */
+  | { readonly kind: 'moment'; readonly about?: MarkTarget };
 
 const LETTER_KEYS = 'lightcone.letter-keys';
 const PANE = 'lightcone.pane';

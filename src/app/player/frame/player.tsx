@@ -9,6 +9,7 @@ import { Enlarged } from '../../../views/ui/enlarged.tsx';
 import { extra, lazy } from '../../../views/ui/lazy.tsx';
 import { useSize } from '../../../views/ui/use-size.ts';
 import { FailureBoundary } from '../../base/controls/failure-boundary.tsx';
+import { useOpen } from '../../document/open/open.ts';
 import { useSession } from '../../document/session/session.ts';
 import { useShownPlayer } from '../../document/session/shown-player.ts';
 import { useUi } from '../../document/session/ui.ts';
@@ -51,6 +52,8 @@ export interface PlayerProps extends Omit<StripProps, 'faults'> {
 
 const PlayerMap = lazy(async () => (await import('../map/player-map.tsx')).PlayerMap);
 const MapHeading = extra(async () => (await import('../map/player-map.tsx')).MapHeading);
+
+const OverPicture = extra(async () => (await import('../marks/over-picture.tsx')).OverPicture);
 
 const FAULTS = { Track: StripFaults, Add: AddFault } as const;
 
@@ -112,6 +115,7 @@ function Parts(props: PlayerProps) {
                 {drawn}
               </Enlarged>
             )}
+            <Marks {...view} />
           </div>
           {!props.picture && !view.chosenMap && <FlawBand />}
           <EditAnswer />
@@ -130,6 +134,12 @@ function Parts(props: PlayerProps) {
       </div>
     </div>
   );
+}
+
+function Marks({ pane, figure }: View) {
+  const hasMarks = useSession(({ simulation }) => simulation.scenario.marks !== undefined);
+  const isPresenting = useOpen((state) => state.isPresenting);
+  return (hasMarks || isPresenting) && <OverPicture view={pane === 'timeline' ? pane : (figure?.id ?? 'scene')} />;
 }
 
 function reportPane(shownPane: View['pane']): () => void {

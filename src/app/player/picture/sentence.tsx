@@ -1,4 +1,6 @@
-/** Says what happens now, and why. A press shows its event. Screen readers announce it only while the run is paused. */
+/** Says what happens now, and why. A press edits it, or shows its event. It is announced only while the run is paused. */
+
+import { Pencil } from 'lucide-react';
 import type { CSSProperties } from 'react';
 import * as strings from '#strings/workbench.ts';
 import { worldAt } from '../../../core/sim/engine/simulation.ts';
@@ -6,6 +8,7 @@ import { sentenceAt } from '../../../draw/sentence-at.ts';
 import { FONTS, textWidth } from '../../../draw/text.ts';
 import { isCatchingUp } from '../../../store/session.ts';
 import { langOf } from '../../../views/ui/english-only.tsx';
+import { editSentence, useCanMark } from '../../document/open/marking.ts';
 import { goToEvent } from '../../document/session/go-to-event.ts';
 import { useCursor, useSession, useSimulation } from '../../document/session/session.ts';
 import { useUi } from '../../document/session/ui.ts';
@@ -36,6 +39,7 @@ export function Sentence({ figure }: { readonly figure: string | undefined }) {
     ),
   );
   const event = moment?.event;
+  const isEditable = useCanMark();
   return (
     <p
       className={styles.sentence}
@@ -47,7 +51,18 @@ export function Sentence({ figure }: { readonly figure: string | undefined }) {
       data-age={age}
       aria-live={isMoving ? 'off' : 'polite'}
     >
-      {event === undefined ? (
+      {isEditable ? (
+        <button
+          type="button"
+          data-date={date}
+          aria-haspopup="dialog"
+          onClick={editSentence}
+          title={strings.writeYourOwn}
+        >
+          {words}
+          <Pencil aria-hidden="true" />
+        </button>
+      ) : event === undefined ? (
         words
       ) : (
         <button

@@ -9,6 +9,8 @@ import { useSession } from '../../document/session/session.ts';
 import { closePopover, type PopoverTarget, useUi } from '../../document/session/ui.ts';
 import { EffectOfFault } from '../effects/effect-list.tsx';
 import { ProcessWait } from '../effects/process-wait.tsx';
+import { MarkButtons } from '../marks/mark-buttons.tsx';
+import { MomentEditor } from '../marks/moment-editor.tsx';
 import { AddFault } from './add-fault.tsx';
 import { CastControls } from './cast-controls.tsx';
 import { DeleteStroke } from './delete-stroke.tsx';
@@ -58,6 +60,7 @@ export function TargetPopover({ forServer }: { readonly forServer: ReactNode }) 
           {(popover.target.kind === 'event' || popover.target.kind === 'message') && (
             <DeleteStroke target={popover.target} />
           )}
+          <MarkButtons target={popover.target} />
         </Popover.Content>
       </Popover.Portal>
     </Popover.Root>
@@ -94,6 +97,8 @@ function Controls({ target, forServer }: { readonly target: PopoverTarget; reado
       return <FaultControls index={target.fault} />;
     case 'add-fault':
       return <AddFault at={target.at} />;
+    case 'moment':
+      return <MomentEditor about={target.about} />;
     case 'cast':
       return <CastControls />;
     case 'split':
@@ -119,6 +124,8 @@ function nameOf(target: PopoverTarget): string {
       return strings.controlsOfAFault;
     case 'add-fault':
       return strings.addAFault;
+    case 'moment':
+      return strings.yourMarks;
     case 'cast':
       return strings.addOrRemoveProcesses;
     case 'split':

@@ -36,7 +36,7 @@ export function MomentRail({ moments, scale, span }: MomentRailProps) {
     <div className={styles.rail} data-outdated={isDragging} {...handlers}>
       <div ref={progress} className={styles.progress} />
       <ol className={styles.moments} aria-label={strings.moments}>
-        {moments.map(({ at, title, text, result }, index) => {
+        {moments.map(({ at, title, text, ownText, result }, index) => {
           const showsTitle = !hidesTitles && !(hidesFuture && index > current);
           const along = { '--along': (index + 0.5) / moments.length } as CSSProperties; // a custom property
           return (
@@ -50,7 +50,7 @@ export function MomentRail({ moments, scale, span }: MomentRailProps) {
                 data-result={showsTitle ? (isGoalReached && result === 'broken' ? 'fine' : result) : undefined}
                 aria-current={index === current ? 'step' : undefined}
                 aria-label={`${index + 1} ${showsTitle ? named(title) : ''}`}
-                title={showsTitle ? named(text) : undefined}
+                title={showsTitle ? (ownText ?? named(text)) : undefined}
                 onClick={() => stopAt(at)}
               >
                 <span className={styles.number}>{index + 1}</span>{' '}

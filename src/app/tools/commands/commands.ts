@@ -4,7 +4,8 @@ import { pageNotLoaded, selectALink, selectAProcess } from '#strings/shell.ts';
 import { own } from '../../../core/base/own.ts';
 import { stepBy, stepCausal, stepEvent } from '../../../store/stepping.ts';
 import { pan, fit as whole } from '../../../story/view/time-span.ts';
-import { currentPage } from '../../document/open/open.ts';
+import { canMark, editSentence } from '../../document/open/marking.ts';
+import { currentPage, getOpen } from '../../document/open/open.ts';
 import { openQuestion } from '../../document/open/open-question.ts';
 import { present } from '../../document/open/presenting.ts';
 import { goToMoment } from '../../document/session/playing.ts';
@@ -66,10 +67,11 @@ export const commands: readonly Command[] = [
   { id: 'cut', group: 'faults', keys: ['x'], run: cut },
   { id: 'undo', group: 'edit', keys: ['Mod+z'], run: () => session.undo() },
   { id: 'redo', group: 'edit', keys: ['Mod+Shift+z', 'Mod+y'], run: () => session.redo() },
+  { id: 'mark', group: 'edit', keys: ['m'], run: editSentence },
   { id: 'take-over', group: 'tools', keys: ['h'], run: takeOverOrLetRun },
   { id: 'side-by-side', group: 'tools', keys: ['v'], run: compare },
   { id: 'explore', group: 'tools', keys: ['Mod+Shift+f'], run: () => ask() },
-  { id: 'present', group: 'tools', keys: ['l'], run: present },
+  { id: 'present', group: 'tools', keys: ['l'], run: presentWork },
   { id: 'palette', group: 'view', keys: ['Mod+k'], run: () => openDialog('palette') },
   { id: 'keys', group: 'view', keys: ['?'], run: () => openDialog('keys') },
 ];
@@ -80,8 +82,18 @@ const PAGES_WITH_SESSION = ['workbench', 'compare', 'yours'];
 
 /** Where the run is out of sight, commands that change it are disabled, and keys scroll the page. */
 export function isAvailable({ id, group }: Command): boolean {
+  if (id === 'mark') return canMark(getOpen());
   if (id === 'side-by-side') return currentPage().kind === 'workbench';
   return group === 'view' || NAVIGATION_COMMANDS.includes(id) || PAGES_WITH_SESSION.includes(currentPage().kind);
+}
+
+/** Presents the lesson that is being written, or else what is shown. */
+function presentWork(): void {
+  const { isWriting, lesson } = getOpen();
+  if (!isWriting || lesson !== undefined) return present();
+  import('../lesson-editor/try-draft.ts')
+    .then(({ presentDraft }) => presentDraft())
+    .catch(() => session.tell(pageNotLoaded));
 }
 
 export function takeOverOrLetRun(): void {

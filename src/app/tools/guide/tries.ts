@@ -54,7 +54,8 @@ export function isAsWritten(scenario: Scenario, tries: readonly Try[]): boolean 
 
 /** A try of a gallery run replaces the one before it, so that its outcome is true. The learner's own edits stay. */
 export function scenarioAfter(scenario: Scenario, pressed: Try, tries: readonly Try[]): Scenario {
-  return isAsWritten(scenario, tries) ? pressed.after : applyChange(scenario, pressed);
+  const { marks } = scenario;
+  return isAsWritten(scenario, tries) ? { ...pressed.after, ...(marks && { marks }) } : applyChange(scenario, pressed);
 }
 
 /** One message in five. */

@@ -7,25 +7,24 @@ import { Link2, Play, Save, Undo2, X } from 'lucide-react';
 import { useCallback, useEffect, useMemo, useState } from 'react';
 import * as strings from '#strings/lesson-editor.ts';
 import { LEVELS, type Lesson } from '../../../teach/lesson/lesson.ts';
-import { idOfStep } from '../../../teach/lesson/step-ids.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { copyText } from '../../base/browser/clipboard.ts';
 import { pageAddress } from '../../base/browser/page-address.ts';
 import { MenuButton, type MenuProps } from '../../base/controls/menu-button.tsx';
 import { backToWork } from '../../document/navigation/open-run.ts';
-import { NO_PROGRESS } from '../../document/open/lesson-progress.ts';
 import { LESSON_EDITOR_ADDRESS } from '../../document/open/writing.ts';
 import { showView } from '../../document/session/ui.ts';
 import { addressWith } from '../lessons/lesson-link.ts';
-import { writeProgress } from '../lessons/stored-progress.ts';
 import { changeLesson, currentStep, type Draft, textOf, undoSteps, useDraft } from './draft.ts';
 import { ExportMenu } from './export-menu.tsx';
 import { saveDraftNow, useSaveStatus } from './keep-draft.ts';
 import styles from './lesson-editor.module.css';
+import { followMarks } from './marked-steps.ts';
 import { obstacleIn } from './missing.ts';
 import { stretchInWords } from './moments.ts';
 import { closeDraft, reopenDraft } from './open-draft.ts';
 import { StepStrip } from './step-strip.tsx';
+import { tryStep } from './try-draft.ts';
 
 export function LessonEditor() {
   const draft = useDraft((state) => state.draft);
@@ -37,6 +36,7 @@ export function LessonEditor() {
 
 function Editor({ draft }: { readonly draft: Draft }) {
   const { lesson, selected } = draft;
+  useEffect(followMarks, []);
   useEffect(() => {
     if (currentStep() !== undefined) showView('step');
   }, []);
@@ -112,7 +112,8 @@ interface ActionsProps {
   readonly onSay: (text: string) => void;
 }
 
-function Actions({ draft: { id, lesson, past, selected }, ready, onSay }: ActionsProps) {
+function Actions({ draft, ready, onSay }: ActionsProps) {
+  const { lesson, past, selected } = draft;
   const say = useCallback((done: Promise<string>) => done.then(onSay, () => onSay(strings.thatDidNotWork)), [onSay]);
   const Exports = useCallback(
     (menu: MenuProps) => <ExportMenu {...menu} lesson={lesson} whole={ready} say={say} />,
@@ -134,7 +135,7 @@ function Actions({ draft: { id, lesson, past, selected }, ready, onSay }: Action
         type="button"
         className={`${controls.button} ${controls.primary}`}
         disabled={!ready}
-        onClick={() => say(tryIt(id, idOfStep(lesson, selected)))}
+        onClick={() => say(tryStep(draft, selected).then(() => ''))}
       >
         <Play size={14} aria-hidden="true" />
         {strings.tryThisStep}
@@ -162,14 +163,6 @@ function Actions({ draft: { id, lesson, past, selected }, ready, onSay }: Action
 
 function oneLine(text: string): string {
   return text.replace(/[\r\n]+/g, ' ');
-}
-
-async function tryIt(id: string, stepId: number): Promise<string> {
-  await saveDraftNow();
-  const name = `yours/${id}`;
-  writeProgress(name, NO_PROGRESS);
-  location.assign(`#/lesson/${name}/${stepId}`);
-  return '';
 }
 
 async function copyLink(lesson: Lesson): Promise<string> {

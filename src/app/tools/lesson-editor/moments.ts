@@ -37,7 +37,7 @@ function currentSpeed(): Pick<Look, 'speed'> {
 }
 
 /** The open figure and tab. The first view is the one that a phone shows. */
-function currentViews(protocol: ProtocolDefinition): readonly string[] {
+export function currentViews(protocol: ProtocolDefinition): readonly string[] {
   const { figure, tab: chosen, pane } = useUi.getState();
   // Learners have no Guide or Step tab. If one of those is open, keep the step's previous second view.
   const isOwn = chosen === 'step' || chosen === 'guide';

@@ -22,7 +22,6 @@ import { InspectorCard } from '../inspector/inspector-card.tsx';
 import { LessonPlayer } from '../lesson-reader/lesson-player.tsx';
 import { audienceLink, questionText } from './audience-link.ts';
 import { closeTop, followFullScreen, openNotes } from './full-screen.ts';
-import { Pen } from './pen.tsx';
 import styles from './presenter.module.css';
 import { handleRemote, resetQuestion, shareSlides, turnSlide } from './slides.ts';
 import { Words } from './words.tsx';
@@ -63,7 +62,7 @@ const MIN_PICTURE_SCALE = 20 / 11;
 const MIN_PROJECTOR_WIDTH = 1024;
 
 function Slide() {
-  const { details, pen } = usePresenting();
+  const { details } = usePresenting();
   const open = useOpen((state) => state.lesson);
   const isBoth = useUi((state) => (state.pane ?? rememberedPane()) === 'both');
   const container = useRef<HTMLDivElement>(null);
@@ -81,7 +80,6 @@ function Slide() {
         {open === undefined ? <Player pictureScale={pictureScale} /> : <LessonPlayer open={open} onStep={turnSlide} />}
         {details ? <InspectorCard /> : open !== undefined && <Words key={open.step} open={open} />}
       </Enlarged>
-      {pen && <Pen key={open?.step} />}
     </div>
   );
 }

@@ -8,7 +8,7 @@ import { linesOf } from '../../base/lines.ts';
 import type { GalleryRun, GalleryTry } from '../protocol/presentation.ts';
 import type { Micros } from '../scenario.ts';
 
-const HEAD = /^# (section|look|try|claims|at|key|view|shows|beside|formerly|repeats): (.*)$/;
+const HEAD = /^# (section|look|try|mark|claims|at|key|view|shows|beside|formerly|repeats): (.*)$/;
 /** A line of the `try` above it: a part of its edit, or a field. */
 const OF_TRY = /^#(?: +([+-] .*)| {2,}(check|told|key): (.*))$/;
 /** A plain line, also one that a try adds, with the staged line that it stands for. */
@@ -38,9 +38,11 @@ export function readRun(file: string, text: string): GalleryRun {
   const end = lines.findIndex((line) => !HEAD.test(line) && !OF_TRY.test(line));
   const fields: Record<string, string> = {};
   const tries: GalleryTry[] = [];
+  const marks: string[] = [];
   for (const line of lines.slice(0, end)) {
     const [, key, value = ''] = HEAD.exec(line) ?? [];
     if (key === 'try') tries.push({ words: value, edit: [] });
+    else if (key === 'mark') marks.push(`mark ${value}`);
     else if (key !== undefined) fields[key] = value;
     else tries.push(withLine(present(tries.pop(), `${file}: a "# try:" above "${line}"`), line, file));
   }
@@ -51,6 +53,7 @@ export function readRun(file: string, text: string): GalleryRun {
     text: lines.slice(end).join('\n'),
     look,
     tries,
+    ...(marks.length > 0 && { marks }),
     ...(meanings.length > 0 && { meanings: Object.fromEntries(meanings) }),
     ...(claims === undefined ? {} : { claims: claims.split(' ') }),
     ...(at === undefined ? {} : { opensAt: timeOf(at, file) }),

@@ -69,6 +69,11 @@ function mapRun(run: GalleryRun, say: Say): GalleryRun {
     ...(heading === run.section ? {} : { heading }),
     ...(title === english ? {} : { title }),
     look: run.look && say(`${key}.look`, run.look),
+    ...(run.marks && {
+      marks: run.marks.map((line, place) =>
+        line.replace(/(?<= text=)".*"$/, (text) => JSON.stringify(say(`${key}.mark${place + 1}`, JSON.parse(text)))),
+      ),
+    }),
     tries: run.tries.map((one, place) => ({ ...one, words: say(`${key}.try${place + 1}`, one.words) })),
   };
 }

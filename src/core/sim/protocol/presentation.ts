@@ -212,6 +212,8 @@ export interface GalleryRun {
   /** One sentence: what to look at. */
   readonly look: string;
   readonly tries: readonly GalleryTry[];
+  /** Lines `mark …` that hold while the run is unedited. They are not part of `text`, which goes into the trace. */
+  readonly marks?: readonly string[];
   /** The ids of the claims that are listed first. Defaults to the first that apply. */
   readonly claims?: readonly string[];
   /** Initial playhead position, µs. Defaults to 0. */

@@ -1,8 +1,9 @@
 /** Places the label of each focus step (its number and text) beside one of its arrows, avoiding overlaps. */
+
 import { type Box, boxAt, centreOf, distanceToBox, overlaps, padded, type Size } from '../../../core/base/geometry.ts';
 import type { Color } from '../../colors.ts';
 import { besideTrack, cheapestPlace } from '../../label-place.ts';
-import { circle, rect, type Shape, text } from '../../shapes.ts';
+import { circle, labelled, rect, type Shape, text } from '../../shapes.ts';
 import { balanced, FONTS, type Font, textWidth } from '../../text.ts';
 import { distanceToTrack, passesThrough, type Track } from '../../track.ts';
 import { isClear, type Occupied } from './labels.ts';
@@ -168,7 +169,7 @@ export function drawLabel(label: Label, { box, lines }: LabelPlace): readonly Sh
   const left = box.x + (lines.length === 0 ? 0 : isFilled ? EM.filled : EM.plain) * fontSize;
   const badge = { x: left + EM.radius * fontSize, y: centreOf(box).y };
   const x = left + (step === undefined ? 0 : EM.number * fontSize);
-  return [
+  return labelled(label.words, [
     rect(box, fontSize / 2, { fill: ground }),
     ...(step === undefined
       ? []
@@ -176,5 +177,5 @@ export function drawLabel(label: Label, { box, lines }: LabelPlace): readonly Sh
     ...lines.map((line, index) =>
       text(line, { x, y: badge.y + (index - (lines.length - 1) / 2) * EM.line * fontSize }, font, ink),
     ),
-  ];
+  ]);
 }

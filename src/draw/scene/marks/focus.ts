@@ -1,6 +1,8 @@
 /** Draws the focus arrows along given paths, with a number and label for each step. All scene forms use this. */
+
 import * as strings from '#strings/scene.ts';
 import { type Box, boxAt, distance, type Point } from '../../../core/base/geometry.ts';
+import type { EventId } from '../../../core/sim/trace/trace-event.ts';
 import { type Color, hueNamedIn } from '../../colors.ts';
 import { line, type Shape } from '../../shapes.ts';
 import { FONTS } from '../../text.ts';
@@ -13,6 +15,8 @@ import type { Occupied } from './labels.ts';
 export interface RoutedArrow extends FocusArrow {
   /** From the sender's edge to the receiver's. */
   readonly points: readonly Point[];
+  /** On the timeline, whose arrows have no `message`. */
+  readonly send?: EventId;
   /** The points end where the message is lost, or will arrive. */
   readonly endsAtFate?: boolean;
   /** Defaults to a colour chosen by the arrow's fate, tone and weight. */

@@ -1,6 +1,8 @@
 /** Decides which cards and stopwatches play a part in a still. */
+
 import { own } from '../../../core/base/own.ts';
 import type { ProcessId } from '../../../core/sim/scenario.ts';
+import { visibilityIn } from '../../../story/marks/visibility.ts';
 import type { CardContent } from '../content.ts';
 import type { Room } from '../room.ts';
 import { isAtRest, type Still } from '../still.ts';
@@ -38,5 +40,9 @@ function isInvolved({ id, fault, note }: CardContent, { moment, focus, content, 
   const named = `${moment?.text} ${content.scene.caption}`.split(/\W/);
   const linked = [...focus, ...content.pointers].flatMap(({ from, to }) => [from, to]);
   const grouped = content.groups.flatMap(({ of }) => of);
-  return fault !== undefined || note !== '' || [...named, ...linked, ...grouped, ...(only ?? [])].includes(id);
+  return (
+    fault !== undefined ||
+    note !== '' ||
+    [...named, ...linked, ...grouped, ...(only ?? []), ...visibilityIn(moment).shown].includes(id)
+  );
 }

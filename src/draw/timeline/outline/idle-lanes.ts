@@ -2,6 +2,7 @@
 
 import { group, range } from 'd3';
 import { lettersOf } from '../../../core/sim/display-name.ts';
+import { visibilityIn } from '../../../story/marks/visibility.ts';
 import { hasBand } from '../epochs.ts';
 import { mentions } from '../mentions.ts';
 import type { Spotlight } from '../spotlight.ts';
@@ -19,6 +20,7 @@ export function idleLanes(
     .filter(({ at }) => at <= span.to)
     .flatMap((fault) => ('process' in fault ? [fault.process] : 'from' in fault ? [fault.from, fault.to] : []));
   const busy = new Set([
+    ...visibilityIn(spotlight?.moment, 'timeline').shown.map((one) => trace.lanes.indexOf(String(one))),
     ...parts.flatMap(({ flights }) => flights.flatMap(({ send }) => [trace.from(send), trace.to(send)])),
     ...parts.flatMap(({ events }) => events).map((id) => trace.lane(id)),
     ...(spotlight?.values.map(({ lane }) => lane) ?? []),

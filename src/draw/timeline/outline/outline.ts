@@ -19,6 +19,7 @@ import { valueWidth } from '../value-items.ts';
 import { allot, type Gap, type Need, spacingFor, totalRoom } from './allot.ts';
 import { causesOf, contextOf, latestMessages } from './context.ts';
 import { foldTest } from './folds.ts';
+import { markedEvents, visiblePart } from './marked-parts.ts';
 import { isKey, MAX_FLIGHTS, type Part, partOf, type Story, wholeOf } from './parts.ts';
 
 export interface Outline extends FoldedAxis {
@@ -74,11 +75,18 @@ export function outlineOf(story: Story, options: OutlineOptions): Outline {
     ...laterGaps(trace, { from: seen.to, to: span.to }, flightsOf(parts), standsAlone ? IDLE.folded : room * VEIL),
   ];
   const values = spotlight && !options.clock && !protocol.logicalClock ? valueNeeds(spotlight) : [];
-  let parts = [spotlight ? partOf(run, spotlight, true) : [], bare([...values, ...story.landmarks])].flat();
+  const visible = (part: Part) => visiblePart(trace, spotlight, part);
+  let parts = [
+    spotlight ? partOf(run, spotlight, true) : [],
+    markedEvents(spotlight),
+    bare([...values, ...story.landmarks]),
+  ]
+    .flat()
+    .map(visible);
   const own = flightsOf(parts).length;
   const limit = standsAlone ? Math.max(own, 2) + STILL_EXTRAS : Math.max(own, MAX_FLIGHTS);
   const offer = (part: Part) => {
-    const more = [...parts, part];
+    const more = [...parts, visible(part)];
     if (flightsOf(more).length <= limit && totalRoom(gapsOf(more)) <= room * (standsAlone ? 1 : SQUEEZE)) parts = more;
   };
   candidatesOf(story, options, last).forEach(offer);

@@ -14,6 +14,7 @@ import { readChoice, readNumber } from '../../api/options.ts';
 import { runScenario } from '../../api/simulate.ts';
 import { type Command, EXIT } from '../command.ts';
 import { loadScenario, SCENARIO_HELP } from '../load.ts';
+import { warnOfLostMarks } from '../lost-marks.ts';
 import { printError, withProgress } from '../stderr.ts';
 import { isOutputFile, writeFolder, writeOut } from '../write-out.ts';
 
@@ -56,6 +57,7 @@ export const command: Command = {
     const ms = readNumber(values.at, 'at', 0, opened.scenario.duration / 1000);
     const asked = ms === undefined ? opened.view?.at : Math.round(ms * 1000);
     const simulation = runScenario(opened, undefined);
+    warnOfLostMarks(simulation);
     const end = endOf(simulation);
     const size = figure === 'timeline' ? SIZE : undefined;
     const draw = (at: TrueTime) => {

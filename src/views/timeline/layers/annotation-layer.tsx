@@ -8,6 +8,7 @@ import { selectedEvents } from '../../../draw/timeline/draw-overlay.ts';
 import { markedSteps } from '../../../draw/timeline/marks.ts';
 import { callsOf, type KnownCalls } from '../../../draw/timeline/operations.ts';
 import type { Selection } from '../../../story/view/selection.ts';
+import { MarksLayer } from '../../marks-layer.tsx';
 import { drawn } from '../../shapes.tsx';
 import { classes } from '../../ui/classes.ts';
 import { useGrown } from '../../ui/use-grown.ts';
@@ -39,11 +40,12 @@ export function AnnotationLayer({ cursor, ...props }: AnnotationLayerProps) {
 const Annotated = memo(function Annotated(props: Omit<AnnotationLayerProps, 'cursor'> & { readonly now: TrueTime }) {
   const { trace, scale, rows, selection } = props;
   const calls = useGrown((before?: KnownCalls) => callsOf(trace, before));
-  const { ground, lines, words, stamps, focus } = drawAnnotations({
+  const { layers, markable } = drawAnnotations({
     ...props,
     calls,
     selected: selectedEvents(trace, selection),
-  }).layers;
+  });
+  const { ground, lines, words, stamps, focus, authored } = layers;
   return (
     <svg
       className={classes(styles.overlay, styles.annotations, props.dimmed && styles.dimmed)}
@@ -56,6 +58,11 @@ const Annotated = memo(function Annotated(props: Omit<AnnotationLayerProps, 'cur
       <g data-words>{drawn(words)}</g>
       <g data-spotlight>{drawn(focus)}</g>
       <g data-clocks={props.clock}>{drawn(stamps)}</g>
+      <MarksLayer
+        frame={markable.frame}
+        marks={authored}
+        picture={() => ({ ...markable, shapes: [...authored, ...focus, ...words] })}
+      />
     </svg>
   );
 });

@@ -1,14 +1,16 @@
 /** The words of a query. */
 
-import { quote } from '../../core/base/sentences.ts';
-import { misunderstand } from '../../core/language/words.ts';
-import { readDuration } from '../../core/scenario/units.ts';
-import { MAX_QUERY_WORDS } from './limits.ts';
-import type { Literal } from './query.ts';
+import type { Result } from '../base/result.ts';
+import { quote } from '../base/sentences.ts';
+import { misunderstand, understood, Words } from '../language/words.ts';
+import { readDuration } from '../scenario/units.ts';
+import type { Literal } from './event-query.ts';
 
+/** Words of one query: each selection in it reads the whole run once. */
+const MAX_QUERY_WORDS = 80;
 const WORD = /\s*("(?:[^"\\]|\\.)*"|[()]|(?:[^\s()"]|"(?:[^"\\]|\\.)*")+)/y;
 
-export function splitQuery(text: string): readonly string[] {
+function splitQuery(text: string): readonly string[] {
   const words: string[] = [];
   WORD.lastIndex = 0;
   for (let from = 0; from < text.trimEnd().length; from = WORD.lastIndex) {
@@ -44,4 +46,20 @@ export function unquoted(word: string): string {
   } catch {
     return misunderstand(`${quote(word)} is no text in quotes`);
   }
+}
+
+export function readName(words: Words, what: string): string {
+  const found = words.take();
+  return /^[\w-]+$/.test(found) || found.startsWith('"') ? unquoted(found) : misunderstand(`${what} is not named`);
+}
+
+/** Reads the whole text with `meaning`. */
+export function readWhole<Meaning>(text: string, meaning: (words: Words) => Meaning): Result<Meaning, string> {
+  return understood(() => {
+    const words = new Words(splitQuery(text));
+    if (words.peek() === '') misunderstand('there is no query here, such as: claim linearizable broken');
+    const read = meaning(words);
+    words.expectEnd();
+    return read;
+  });
 }

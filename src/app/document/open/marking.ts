@@ -1,0 +1,23 @@
+/** Says where a run can be marked, and opens the editor of its moment. */
+
+import { EMBEDDED } from '../../base/browser/embed.ts';
+import { session } from '../session/session.ts';
+import { openPopover } from '../session/ui.ts';
+import { getOpen, useOpen } from './open.ts';
+
+/** Only the workbench's own run is saved, and so keeps its marks. */
+export function useCanMark(): boolean {
+  return useOpen(canMark);
+}
+
+export function canMark({ page, lesson }: ReturnType<typeof getOpen>): boolean {
+  return !EMBEDDED && page.kind === 'workbench' && lesson === undefined;
+}
+
+export function editSentence(): void {
+  const sentence = document.querySelector('[data-sentence="moment"]');
+  if (sentence === null || !canMark(getOpen())) return;
+  session.play(false);
+  // At the right edge it covers the inspector, and leaves the picture in view.
+  openPopover({ kind: 'moment' }, { x: innerWidth, y: sentence.getBoundingClientRect().top, width: 0, height: 0 });
+}

@@ -1,0 +1,18 @@
+/** Says that marks have lost their events. A press lists them. */
+
+import * as strings from '#strings/marks.ts';
+import { lostMarks } from '../../../story/marks/placed-marks.ts';
+import { editSentence, useCanMark } from '../../document/open/marking.ts';
+import { useSession } from '../../document/session/session.ts';
+import styles from './marks.module.css';
+
+export function LostNotice() {
+  const count = useSession(({ simulation, dragBase }) => lostMarks(dragBase ?? simulation).length);
+  const isEditable = useCanMark();
+  if (count === 0) return null;
+  return (
+    <button type="button" className={styles.notice} disabled={!isEditable} onClick={editSentence}>
+      {count === 1 ? strings.oneLost : strings.severalLost(count)}
+    </button>
+  );
+}

@@ -1,0 +1,34 @@
+/** How the editor names marks and their targets. */
+
+import * as strings from '#strings/marks.ts';
+import { timeText } from '../../../core/base/words.ts';
+import type { Simulation } from '../../../core/sim/engine/handle.ts';
+import type { Mark } from '../../../core/sim/mark.ts';
+import { wordsOfMessage } from '../../../draw/scene/messages.ts';
+import type { MarkTarget } from '../../../story/marks/placed-marks.ts';
+import { momentOfEvent, routineMoment } from '../../../story/moments/moment.ts';
+import { nameOf, withNames } from '../../../story/names.ts';
+
+export function targetTitle(run: Simulation, target: MarkTarget): string {
+  if (typeof target === 'string') return nameOf(run, target);
+  const { trace } = run;
+  const ends = () => [trace.from(target), trace.to(target)].map((lane) => nameOf(run, trace.lanes[lane] ?? ''));
+  const what =
+    trace.kind(target) === 'send'
+      ? `${ends().join(' → ')}: ${wordsOfMessage(run, run, target)}`
+      : withNames(run, (momentOfEvent(run, target) ?? routineMoment(run, target)).title);
+  return `${what} (${timeText(trace.at(target))})`;
+}
+
+export const KIND_TITLES: Readonly<Record<Mark['kind'], string>> = {
+  say: strings.sentence,
+  title: strings.shortTitle,
+  note: strings.note,
+  name: strings.name,
+  hide: strings.hidden,
+  show: strings.broughtIn,
+  stop: strings.addedMoment,
+  skip: strings.skippedMoment,
+  view: strings.view,
+  pen: strings.penStroke,
+};

@@ -1,0 +1,85 @@
+/** Hides the processes, arrows and labels of a moment's picture, or brings them in. */
+
+import { range } from 'd3';
+import { useState } from 'react';
+import * as strings from '#strings/marks.ts';
+import type { Simulation } from '../../../core/sim/engine/handle.ts';
+import type { TrueTime } from '../../../core/sim/scenario.ts';
+import type { EventId } from '../../../core/sim/trace/trace-event.ts';
+import type { MarkTarget } from '../../../story/marks/placed-marks.ts';
+import { visibilityIn } from '../../../story/marks/visibility.ts';
+import type { Moment } from '../../../story/moments/moment-type.ts';
+import { picturesIn } from '../../../views/marks-layer.tsx';
+import { useUi } from '../../document/session/ui.ts';
+import { type Check, CheckList } from './check-list.tsx';
+import { ownMarks, setMark, setShown } from './mark-actions.ts';
+import { targetTitle } from './mark-words.ts';
+
+/** Besides those that are drawn, so many of the latest messages are offered. */
+const OTHER_MESSAGES = 10;
+const SEARCHED_EVENTS = 2_000;
+
+export function shownPictures(): ReturnType<typeof picturesIn> {
+  return picturesIn(document.querySelector('[data-figure]'));
+}
+
+export function PictureChoices({ run, moment }: { readonly run: Simulation; readonly moment: Moment | undefined }) {
+  const { trace } = run;
+  const marks = ownMarks(run, moment);
+  const { hidden, shown } = visibilityIn(moment);
+  const hiddenLabels = marks.filter(({ kind, text }) => kind === 'hide' && text !== '').map(({ text }) => text);
+  // The lists are read once, so that no line moves under the pointer.
+  const [{ drawn, messages, labels }] = useState(() => {
+    const pictures = shownPictures();
+    const drawn = pictures.flatMap(({ targets }) => targets);
+    const sends = [...drawn, ...hidden, ...latestSends(run, moment?.at ?? 0)]
+      .filter((one) => typeof one === 'number')
+      .filter((id) => trace.kind(id) === 'send');
+    const words = pictures.flatMap(({ shapes }) => shapes.flatMap(({ label }) => label || []));
+    return {
+      drawn,
+      messages: [...new Set(sends)].sort((a, b) => b - a),
+      labels: [...new Set([...words, ...hiddenLabels])],
+    };
+  });
+  const ofTarget = (id: MarkTarget): Check => ({
+    id,
+    title: targetTitle(run, id),
+    isOn: !hidden.includes(id) && (drawn.includes(id) || shown.includes(id)),
+    set: (isOn) => setShown(moment, id, isOn),
+  });
+  const ofLabel = (text: string): Check => ({
+    id: text,
+    title: text,
+    isOn: !hiddenLabels.includes(text),
+    set: (isOn) =>
+      setMark(moment, isOn ? undefined : { kind: 'hide', text }, (old) => old.kind === 'hide' && old.text === text),
+  });
+  const view = useUi(({ shownPane, figure = 'scene' }) => (shownPane === 'timeline' ? shownPane : figure));
+  const ofView: Check = {
+    id: view,
+    title: strings.switchToThisView,
+    isOn: marks.some(({ kind }) => kind === 'view'),
+    set: (isOn) =>
+      setMark(
+        moment,
+        isOn ? { kind: 'view', view: shownPictures()[0]?.view ?? view } : undefined,
+        ({ kind }) => kind === 'view',
+      ),
+  };
+  return (
+    <>
+      <CheckList legend={strings.view} checks={[ofView]} />
+      <CheckList legend={strings.processesFromHere} checks={trace.lanes.map(ofTarget)} />
+      <CheckList legend={strings.labels} checks={labels.map(ofLabel)} />
+      <CheckList legend={strings.arrows} checks={messages.map(ofTarget)} />
+    </>
+  );
+}
+
+function latestSends({ trace }: Simulation, at: TrueTime): readonly EventId[] {
+  const end = trace.countAt(at);
+  return range(Math.max(end - SEARCHED_EVENTS, 0), end)
+    .filter((id) => trace.kind(id) === 'send')
+    .slice(-OTHER_MESSAGES);
+}

@@ -1,0 +1,56 @@
+/** A field that saves its words on Enter, when it loses the focus, and when it goes away. */
+import { useEffect, useEffectEvent, useState } from 'react';
+import controls from '../../../views/ui/controls.module.css';
+import { session } from '../../document/session/session.ts';
+import styles from './marks.module.css';
+
+interface WordsFieldProps {
+  readonly label: string;
+  readonly value: string;
+  readonly maxLength: number;
+  readonly rows?: number;
+  readonly onSave: (text: string) => void;
+  readonly onEnter?: () => void;
+}
+
+export function WordsField({ label, value, maxLength, rows = 1, onSave, onEnter }: WordsFieldProps) {
+  const [typed, setTyped] = useState<string>();
+  const save = () => {
+    if (typed !== undefined && oneLine(typed) !== value) onSave(oneLine(typed));
+    setTyped(undefined);
+  };
+  useSaveOnClose(save);
+  return (
+    <label className={styles.field}>
+      <span className={controls.label}>{label}</span>
+      <textarea
+        className={controls.field}
+        {...{ rows, maxLength }}
+        value={typed ?? value}
+        onChange={({ target }) => setTyped(target.value)}
+        onFocus={({ target }) => target.select()}
+        onBlur={save}
+        onKeyDown={(event) => {
+          if (event.key !== 'Enter' || event.nativeEvent.isComposing) return;
+          event.preventDefault();
+          (onEnter ?? save)();
+        }}
+      />
+    </label>
+  );
+}
+
+/** Words are not saved into another run that has opened meanwhile. */
+export function useSaveOnClose(save: () => void): void {
+  const onClose = useEffectEvent(save);
+  useEffect(() => {
+    const { opening } = session.getState();
+    return () => {
+      if (session.getState().opening === opening) onClose();
+    };
+  }, []);
+}
+
+export function oneLine(text: string): string {
+  return text.replace(/[\p{Cc}\p{Cs} ]+/gu, ' ').trim();
+}

@@ -1,0 +1,79 @@
+/** An author's notes and names of events. Unlike the lab's own labels, none is left out for lack of room. */
+
+import { type Box, centreOf, overlaps, padded } from '../../core/base/geometry.ts';
+import type { PlacedMark } from '../../story/marks/placed-marks.ts';
+import { cheapestPlace } from '../label-place.ts';
+import { placesAround } from '../reason.ts';
+import type { Occupied } from '../scene/marks/labels.ts';
+import { circle, labelled, line, rect, type Shape, text } from '../shapes.ts';
+import { balanced, FONTS, type Font, textWidth, wordsOf } from '../text.ts';
+import { passesThrough } from '../track.ts';
+import type { Markable } from './markable.ts';
+
+const PAINTS = {
+  note: { fill: 'changed', stroke: 'epoch-2', ink: 'ink' },
+  name: { fill: 'ink', stroke: 'ink', ink: 'surface' },
+} as const;
+
+/** In ems. A place's cost is in ems of distance too. */
+const GAPS = [0.7, 1.3, 2, 3, 4.5, 6.5, 9, 12];
+const WIDTHS = [22, 14, 9];
+const LINE_HEIGHT = 1.22;
+const COSTS = { line: 0.5, label: 30, card: 14, arrow: 5, stemOverLabel: 4 } as const;
+
+/** Adds their boxes to `taken`. */
+export function drawPinnedNotes(
+  marks: readonly PlacedMark[],
+  picture: Markable,
+  fontSize: number,
+  taken: Occupied,
+): readonly Shape[] {
+  return (['name', 'note'] as const).flatMap((wanted) =>
+    marks.flatMap(({ kind, text: words, event, on = event }) => {
+      const anchor = kind === wanted && on !== undefined && picture.boxOf(on);
+      const font = { ...FONTS.strong, size: fontSize };
+      const place = anchor && bestPlace(words, anchor, font, taken);
+      if (!place) return [];
+      const { box, stem, lines } = place;
+      const { fill, stroke, ink } = PAINTS[wanted];
+      const { x, y } = centreOf(box);
+      taken.labels.push(box);
+      taken.arrows.push(stem);
+      return labelled(words, [
+        line(stem, { stroke }),
+        circle(stem[0], 3, { fill: stroke }),
+        rect(box, 5, { fill, stroke }),
+        ...lines.map((one, row) =>
+          text(one, { x, y: y + (row - (lines.length - 1) / 2) * LINE_HEIGHT * fontSize }, font, ink, 'middle'),
+        ),
+      ]);
+    }),
+  );
+}
+
+function bestPlace(words: string, anchor: Box, font: Font, taken: Occupied) {
+  const { frame, labels, cards, arrows } = taken;
+  const em = font.size;
+  const longestWord = Math.max(...wordsOf(words).map((word) => textWidth(word, font)));
+  const places = WIDTHS.flatMap((ems) => {
+    const lines = balanced(words, font, Math.min(Math.max(ems * em, longestWord), frame.width - 2 * em));
+    const width = Math.max(0, ...lines.map((one) => textWidth(one, font))) + em;
+    const size = { width, height: (LINE_HEIGHT * lines.length + 0.4) * em };
+    return GAPS.flatMap((gap) =>
+      placesAround(anchor, size, em, gap, frame).map((one) => ({
+        ...one,
+        lines,
+        cost: one.cost + gap + COSTS.line * lines.length,
+      })),
+    );
+  });
+  return cheapestPlace(places, ({ box, stem }) => {
+    const covered = (boxes: readonly Box[]) => boxes.filter((one) => overlaps(one, padded(box, 2))).length;
+    return (
+      COSTS.label * covered([anchor, ...labels]) +
+      COSTS.card * covered(cards) +
+      COSTS.arrow * arrows.filter((points) => passesThrough(points, box)).length +
+      COSTS.stemOverLabel * [...labels, ...cards].filter((one) => passesThrough(stem, padded(one, -1))).length
+    );
+  });
+}

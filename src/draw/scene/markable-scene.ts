@@ -1,0 +1,24 @@
+/** Where a scene draws the targets of an author's marks. */
+
+import type { ProcessId } from '../../core/sim/scenario.ts';
+import type { Markable } from '../marks/markable.ts';
+import type { Picture } from './picture.ts';
+import type { Still } from './still.ts';
+
+/** An event stands at its process. */
+export function markableScene(
+  { frame, cards, focus, acting }: Picture,
+  { run: { trace }, moment, figure }: Still,
+): Markable {
+  const cardOf = (id: ProcessId | undefined) => cards.find(({ content }) => content.id === id)?.box;
+  return {
+    view: figure ?? 'scene',
+    frame,
+    targets: [...cards.map(({ content }) => content.id), ...focus.flatMap(({ message }) => message?.send ?? [])],
+    boxOf(target) {
+      if (typeof target === 'string') return cardOf(target);
+      const arrow = focus.find(({ message }) => message?.send === target);
+      return arrow?.box ?? (target === moment?.event ? acting : undefined) ?? cardOf(trace.lanes[trace.lane(target)]);
+    },
+  };
+}

@@ -1,0 +1,44 @@
+/** Where the timeline draws the targets of an author's marks. */
+
+import { boxAt, distanceToBox } from '../../core/base/geometry.ts';
+import type { TrueTime } from '../../core/sim/scenario.ts';
+import type { EventId } from '../../core/sim/trace/trace-event.ts';
+import type { Markable } from '../marks/markable.ts';
+import type { FocusMark } from '../scene/marks/focus.ts';
+import { pointOn, trackThrough } from '../track.ts';
+import type { AnnotationInput } from './annotation-input.ts';
+import type { MessageLine } from './captions.ts';
+import type { ClockMarks } from './clock-marks.ts';
+import { xOf } from './scale.ts';
+
+/** A process stands on its lane at the time of the moment. */
+export function markableTimeline(
+  input: AnnotationInput,
+  arrows: readonly FocusMark[],
+  others: readonly MessageLine[],
+  { marks, height }: ClockMarks,
+): Markable {
+  const { trace, rows, scale, spotlight, outline, until } = input;
+  const stamps = marks.map((mark) => boxAt(mark, { width: mark.width, height }));
+  const now = spotlight?.moment.at ?? 0;
+  const onLane = (lane: number, at: TrueTime) => {
+    const row = rows.rows[lane];
+    const point = { x: xOf(scale, at), y: row?.y ?? 0 };
+    if (!row?.height || point.x < 0 || point.x > scale.width + 1) return undefined;
+    return stamps.find((box) => distanceToBox(point, box) === 0) ?? boxAt(point, { width: 0, height: 2 * row.edge });
+  };
+  const onArrow = (send: EventId) => {
+    const { points } =
+      arrows.find((one) => one.send === send) ?? others.find(({ sends }) => sends.includes(send)) ?? {};
+    return points && boxAt(pointOn(trackThrough(points), 0.5), { width: 0, height: 0 });
+  };
+  return {
+    view: 'timeline',
+    frame: { x: 0, y: 0, width: scale.width, height: rows.height },
+    targets: [...trace.lanes, ...(outline?.events ?? []).filter((id) => trace.at(id) <= Math.min(now, until))],
+    boxOf: (target) =>
+      typeof target === 'string'
+        ? onLane(trace.lanes.indexOf(target), now)
+        : (onArrow(target) ?? onLane(Math.max(trace.lane(target), 0), trace.at(target))),
+  };
+}

@@ -1,0 +1,37 @@
+/** What an author's marks add to the timeline's outline, and take from it. */
+
+import type { Trace } from '../../../core/sim/trace/trace.ts';
+import type { EventId } from '../../../core/sim/trace/trace-event.ts';
+import { isHidden, marksIn, visibilityIn, visibleProcesses } from '../../../story/marks/visibility.ts';
+import type { Spotlight } from '../spotlight.ts';
+import type { Need } from './allot.ts';
+import type { Part } from './parts.ts';
+
+/** The events that the marks point to. They are never folded. */
+export function markedEvents(spotlight: Spotlight | undefined): Part {
+  const events = marksIn(spotlight?.moment, 'timeline').flatMap(
+    ({ kind, event, on = kind === 'name' ? event : undefined }) =>
+      kind !== 'hide' && kind !== 'pen' && typeof on === 'number' ? on : [],
+  );
+  return { flights: [], events, needs: [] };
+}
+
+export function visiblePart(trace: Trace, spotlight: Spotlight | undefined, part: Part): Part {
+  const visibility = visibilityIn(spotlight?.moment, 'timeline');
+  if (visibility.hidden.length === 0) return part;
+  const isVisible = (event: EventId) => !isHidden(trace, visibility, event);
+  const gone = part.flights.filter(({ send }) => !isVisible(send));
+  const isOfGone = ({ from, to }: Need) =>
+    gone.some(({ send, end }) => from === trace.at(send) && (end < 0 || to === trace.at(end)));
+  return {
+    ...part,
+    flights: part.flights.filter((one) => !gone.includes(one)),
+    events: part.events.filter(isVisible),
+    needs: part.needs.filter((need) => !isOfGone(need)),
+  };
+}
+
+export function hiddenLanes(trace: Trace, spotlight: Spotlight | undefined): readonly number[] {
+  const visible = visibleProcesses(trace, visibilityIn(spotlight?.moment, 'timeline')) ?? trace.lanes;
+  return trace.lanes.flatMap((id, lane) => (visible.includes(id) ? [] : lane));
+}

@@ -1,0 +1,23 @@
+/** Edits of a run's marks. They change no event, so the playhead and the view stay. */
+
+import { isSame } from '../core/base/is-same.ts';
+import { normalScenario } from '../core/scenario/normal.ts';
+import { rewind } from '../core/sim/engine/simulation.ts';
+import type { Mark } from '../core/sim/mark.ts';
+import { refusalText } from './edits.ts';
+import type { SessionStore } from './session.ts';
+
+/** One step of undo. Marks that the scenario cannot hold are refused with a notice. */
+export function editMarks(
+  session: SessionStore,
+  label: string,
+  removed: readonly Mark[],
+  added: readonly Mark[] = [],
+): void {
+  const { simulation } = session.getState();
+  const { scenario, protocol } = simulation;
+  const marks = [...(scenario.marks ?? []).filter((mark) => !removed.some((one) => isSame(one, mark))), ...added];
+  const edited = normalScenario({ ...scenario, marks }, protocol);
+  if (!edited.ok) return session.tell(refusalText(edited.error, scenario, label));
+  if (!isSame(edited.value.marks, scenario.marks)) session.revise(rewind(simulation, edited.value)[0], label);
+}
