@@ -68,16 +68,18 @@ class Follower {
     }
   }
 
-  /** Of several timers of one name, the one that sends what was sent in the run. */
+  /** Of several timers of one name, the one that sends what was sent in the run, to the same processes. */
   private timerOf({ id, timer }: TraceEvent & { readonly timer: string }, lane: number): number {
     const { processes, locals } = this.system;
     const { timers } = this.system.localAt(lane);
     const named = [...timers.keys()].filter((index) => timers[index]?.name === timer);
-    const sent = this.events.flatMap((event) => (event.kind === 'send' && event.cause === id ? [event.payload] : []));
+    const sent = this.events.flatMap((event) =>
+      event.kind === 'send' && event.cause === id ? [[event.to, event.payload]] : [],
+    );
     const sends = (index: number) =>
       processes
         .react(locals[lane] ?? -1, { kind: 'timer', index })
-        .sent.map((one) => processes.messages[one]?.event.payload);
+        .sent.map((one) => [processes.lanes[processes.messages[one].to], processes.messages[one].event.payload]);
     return named.find((index) => JSON.stringify(sends(index)) === JSON.stringify(sent)) ?? named[0] ?? -1;
   }
 
