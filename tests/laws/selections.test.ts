@@ -2,9 +2,9 @@
 
 import { describe, expect, it } from 'vitest';
 import { atOnce } from '../../src/core/base/at-once.ts';
-import { eventOf } from '../../src/core/query/find-events.ts';
-import { readEvent } from '../../src/core/query/read-events.ts';
 import { goalWarning } from '../../src/core/scenario/goal-warning.ts';
+import { eventOf } from '../../src/core/scenario/query/find-events.ts';
+import { readEvent } from '../../src/core/scenario/query/read-events.ts';
 import { advance, begin, worldAt } from '../../src/core/sim/engine/simulation.ts';
 import { goalNames, visibleFields } from '../../src/core/sim/goal/names.ts';
 import { valueText } from '../../src/core/sim/goal/print-value.ts';

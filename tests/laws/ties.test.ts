@@ -3,10 +3,10 @@
 import { describe, expect, it } from 'vitest';
 import { afterOffer, likeOffers } from '../../src/app/player/offers/event-offers.ts';
 import { fixedWordings } from '../../src/app/player/offers/fault-wordings.ts';
-import { eventOf } from '../../src/core/query/find-events.ts';
-import { readEvent } from '../../src/core/query/read-events.ts';
 import { normalScenario } from '../../src/core/scenario/normal.ts';
 import { printFaultLine } from '../../src/core/scenario/print.ts';
+import { eventOf } from '../../src/core/scenario/query/find-events.ts';
+import { readEvent } from '../../src/core/scenario/query/read-events.ts';
 import { advance, begin, runToEnd } from '../../src/core/sim/engine/simulation.ts';
 import { staged } from '../../src/core/sim/staging/written.ts';
 import { traceHash } from '../../src/core/sim/trace/trace-json.ts';

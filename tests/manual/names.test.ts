@@ -2,7 +2,6 @@
 
 import { expect, it } from 'vitest';
 import { manualPage, plainText } from '../../src/app/pages/manual/manual-pages.ts';
-import { readEvent } from '../../src/core/query/read-events.ts';
 import {
   OPERATIONS,
   PROCESS_MODELS,
@@ -10,6 +9,7 @@ import {
   TIMINGS,
   TRANSPORTS,
 } from '../../src/core/scenario/json-schema.ts';
+import { readEvent } from '../../src/core/scenario/query/read-events.ts';
 import { STATEMENTS } from '../../src/core/scenario/read-line.ts';
 import { FAULT_SHAPES, HEADER_FIELDS, MODEL_FIELDS, NETWORK_FIELDS } from '../../src/core/scenario/shapes.ts';
 import { parseText } from '../../src/core/scenario/text.ts';

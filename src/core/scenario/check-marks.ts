@@ -1,10 +1,10 @@
 /** Checks the form of marks. Their events and processes need not exist: a mark outlives an edit that removes them. */
 
 import { own } from '../base/own.ts';
-import { readEvent } from '../query/read-events.ts';
 import { type Mark, namesProcess } from '../sim/mark.ts';
 import { MAX_MARK_LENGTHS } from './limits.ts';
 import type { ProblemList } from './problems.ts';
+import { readEvent } from './query/read-events.ts';
 
 const NEEDED: Readonly<Partial<Record<Mark['kind'], readonly (keyof Mark)[]>>> = {
   say: ['text'],

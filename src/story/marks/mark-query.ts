@@ -1,9 +1,9 @@
 /** Writes the queries by which a mark finds its moment and its target again after an edit. */
 
-import { partOf } from '../../core/query/event-fields.ts';
-import { eventsIn } from '../../core/query/find-events.ts';
-import { readWhole } from '../../core/query/query-words.ts';
-import { readEvents } from '../../core/query/read-events.ts';
+import { partOf } from '../../core/scenario/query/event-fields.ts';
+import { eventsIn } from '../../core/scenario/query/find-events.ts';
+import { readWhole } from '../../core/scenario/query/query-words.ts';
+import { readEvents } from '../../core/scenario/query/read-events.ts';
 import { printDuration } from '../../core/scenario/units.ts';
 import type { Simulation } from '../../core/sim/engine/handle.ts';
 import { eventText, type Place } from '../../core/sim/selection/selection.ts';

@@ -2,9 +2,9 @@
 
 import { assert } from '../../core/base/assert.ts';
 import { own } from '../../core/base/own.ts';
-import { eventOf } from '../../core/query/find-events.ts';
-import { readEvent } from '../../core/query/read-events.ts';
 import { parseExactText } from '../../core/scenario/exact-text.ts';
+import { eventOf } from '../../core/scenario/query/find-events.ts';
+import { readEvent } from '../../core/scenario/query/read-events.ts';
 import type { Simulation } from '../../core/sim/engine/handle.ts';
 import { type Mark, namesProcess } from '../../core/sim/mark.ts';
 import type { ProcessId, Scenario, TrueTime } from '../../core/sim/scenario.ts';

@@ -67,6 +67,7 @@ export function focusOf({ trace: whole, protocol }: Run, moment: Moment | undefi
     if (longer.length > MAX_STEPS && spec.chain === undefined) break;
     steps = longer;
   }
+  const followed = chain.filter((send) => steps.flat().includes(send));
   const visibility = visibilityIn(moment, view);
   const isVisible = (send: EventId) => !isHidden(trace, visibility, send);
   steps = broughtIn(trace, visibility)
@@ -79,7 +80,7 @@ export function focusOf({ trace: whole, protocol }: Run, moment: Moment | undefi
   const named = numbered.findLast((send) => trace.word(send) === spec.key);
   const key = named ?? missing[0] ?? (silences.length > 0 ? undefined : (chain[0] ?? numbered.at(-1)));
   const faint = [
-    ...chain.filter((send) => numbered.includes(send)).flatMap((send) => siblingsOf(trace, send)),
+    ...followed.flatMap((send) => siblingsOf(trace, send)),
     ...(spec.context ?? []).flatMap((query) => findMessages(trace, query)),
   ];
   const [settled, fault] = [spec.settled, spec.fault].map((query) => query && findMessages(trace, query));

@@ -1,8 +1,8 @@
 /** What a run answers to a query. */
 
 import { compile } from '../../core/language/compile.ts';
-import { fieldOf } from '../../core/query/event-fields.ts';
-import { comparable, eventOf, eventsIn, numberOf, textOf } from '../../core/query/find-events.ts';
+import { fieldOf } from '../../core/scenario/query/event-fields.ts';
+import { comparable, eventOf, eventsIn, numberOf, textOf } from '../../core/scenario/query/find-events.ts';
 import type { Json } from '../../core/sim/scenario.ts';
 import { compare } from '../../core/sim/trace/causality.ts';
 import type { EventId } from '../../core/sim/trace/trace-event.ts';

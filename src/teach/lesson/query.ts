@@ -4,7 +4,7 @@
  */
 
 import type { Expression } from '../../core/language/expression.ts';
-import type { Events, OneEvent } from '../../core/query/event-query.ts';
+import type { Events, OneEvent } from '../../core/scenario/query/event-query.ts';
 
 export type Query = Expression<Phrase | Quantity>;
 

@@ -4,8 +4,8 @@ import type { Result } from '../../core/base/result.ts';
 import { Parser } from '../../core/language/parser.ts';
 import { operation } from '../../core/language/types.ts';
 import { misunderstand, type Words } from '../../core/language/words.ts';
-import { literal, readName, readWhole } from '../../core/query/query-words.ts';
-import { isEvent, oneEvent, readEvents } from '../../core/query/read-events.ts';
+import { literal, readName, readWhole } from '../../core/scenario/query/query-words.ts';
+import { isEvent, oneEvent, readEvents } from '../../core/scenario/query/read-events.ts';
 import { KIND_WORDS } from '../../core/sim/selection/read-selection.ts';
 import { AGGREGATES, type Aggregate, type Phrase, type Quantity, type Query, type Rows } from './query.ts';
 

@@ -1,7 +1,7 @@
 /** The question of a step: choices, or something to press. */
 
 import { quote } from '../../core/base/sentences.ts';
-import { readEvent } from '../../core/query/read-events.ts';
+import { readEvent } from '../../core/scenario/query/read-events.ts';
 import { readDuration } from '../../core/scenario/units.ts';
 import { choiceId } from './ids.ts';
 import type { Choice, Question } from './lesson.ts';

@@ -1,7 +1,7 @@
 /** A field of a lesson as people type it: `Until : 3,2 s`, `**Question:** …`. */
 
 import type { Result } from '../../core/base/result.ts';
-import { readEvent } from '../../core/query/read-events.ts';
+import { readEvent } from '../../core/scenario/query/read-events.ts';
 import { plain, repairDurations, withoutPunctuation } from '../../core/scenario/repair-value.ts';
 import { readDuration } from '../../core/scenario/units.ts';
 import { KEYS, type Key, LOOSE_FIELD } from './read-lines.ts';

@@ -2,8 +2,8 @@
 
 import { assert } from '../../core/base/assert.ts';
 import type { Result } from '../../core/base/result.ts';
-import { eventOf, textOf } from '../../core/query/find-events.ts';
-import { readEvent } from '../../core/query/read-events.ts';
+import { eventOf, textOf } from '../../core/scenario/query/find-events.ts';
+import { readEvent } from '../../core/scenario/query/read-events.ts';
 import type { Scenario } from '../../core/sim/scenario.ts';
 import type { EventId } from '../../core/sim/trace/trace-event.ts';
 import { holds, resultOf } from './ask.ts';

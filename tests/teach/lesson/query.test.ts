@@ -1,8 +1,8 @@
 /** Queries: what they ask a run, and what they say where they make no sense. */
 
 import { describe, expect, it } from 'vitest';
-import { eventOf } from '../../../src/core/query/find-events.ts';
-import { readEvent } from '../../../src/core/query/read-events.ts';
+import { eventOf } from '../../../src/core/scenario/query/find-events.ts';
+import { readEvent } from '../../../src/core/scenario/query/read-events.ts';
 import { holds, resultOf } from '../../../src/teach/lesson/ask.ts';
 import { readCondition, readValue } from '../../../src/teach/lesson/read-query.ts';
 import { runText } from '../../support/gallery-run.ts';

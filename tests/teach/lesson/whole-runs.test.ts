@@ -1,8 +1,8 @@
 /** While a lesson is written its steps can be moved: each has its whole run, and the file says only what is new. */
 
 import { describe, expect, it } from 'vitest';
-import { eventOf } from '../../../src/core/query/find-events.ts';
-import { readEvent } from '../../../src/core/query/read-events.ts';
+import { eventOf } from '../../../src/core/scenario/query/find-events.ts';
+import { readEvent } from '../../../src/core/scenario/query/read-events.ts';
 import { catalog } from '../../../src/protocols/catalog.ts';
 import { queryFor } from '../../../src/story/staging/name-event.ts';
 import type { Lesson } from '../../../src/teach/lesson/lesson.ts';

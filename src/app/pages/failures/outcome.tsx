@@ -3,7 +3,7 @@
 import { useStore } from 'zustand';
 import * as strings from '#strings/failures.ts';
 import { timeText } from '../../../core/base/words.ts';
-import { textOf } from '../../../core/query/find-events.ts';
+import { textOf } from '../../../core/scenario/query/find-events.ts';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
 import type { SideName } from '../../../store/side-by-side.ts';
 import { withNames } from '../../../story/names.ts';

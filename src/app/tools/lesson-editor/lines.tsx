@@ -1,7 +1,7 @@
 /** Single-line inputs for plain text and for lesson queries. */
 
 import { useId } from 'react';
-import { readEvent } from '../../../core/query/read-events.ts';
+import { readEvent } from '../../../core/scenario/query/read-events.ts';
 import { MAX_LINE_LENGTH } from '../../../teach/lesson/limits.ts';
 import { readCondition, readValue } from '../../../teach/lesson/read-query.ts';
 import controls from '../../../views/ui/controls.module.css';

@@ -1,13 +1,13 @@
 /** Finds the events that a query selects. A selection is one walk over the run's events. */
 
-import type { Value } from '../language/expression.ts';
-import { isRecord } from '../scenario/json-values.ts';
-import type { Simulation } from '../sim/engine/handle.ts';
-import { ballotIn, valueOfJson } from '../sim/goal/values.ts';
-import type { Json, TrueTime } from '../sim/scenario.ts';
-import { type EventReader, matcherOf } from '../sim/selection/selection.ts';
-import type { Trace } from '../sim/trace/trace.ts';
-import type { EventId } from '../sim/trace/trace-event.ts';
+import type { Value } from '../../language/expression.ts';
+import type { Simulation } from '../../sim/engine/handle.ts';
+import { ballotIn, valueOfJson } from '../../sim/goal/values.ts';
+import type { Json, TrueTime } from '../../sim/scenario.ts';
+import { type EventReader, matcherOf } from '../../sim/selection/selection.ts';
+import type { Trace } from '../../sim/trace/trace.ts';
+import type { EventId } from '../../sim/trace/trace-event.ts';
+import { isRecord } from '../json-values.ts';
 import { fieldOf, isEmptyField, partOf } from './event-fields.ts';
 import type { Bound, Events, OneEvent, Operand } from './event-query.ts';
 import { numberIn } from './query-words.ts';

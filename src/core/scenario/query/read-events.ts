@@ -1,13 +1,13 @@
 /** Reads one event of a query, or a selection with its bounds: `step commit on S1 after 2s index>=3`. */
 
-import type { Result } from '../base/result.ts';
-import { unknownWord } from '../base/sentences.ts';
-import { COMPARISONS, isComparison } from '../language/expression.ts';
-import { misunderstand, type Words } from '../language/words.ts';
-import { readDuration } from '../scenario/units.ts';
-import type { TrueTime } from '../sim/scenario.ts';
-import { readSelection } from '../sim/selection/read-selection.ts';
-import type { FieldTest } from '../sim/selection/selection.ts';
+import type { Result } from '../../base/result.ts';
+import { unknownWord } from '../../base/sentences.ts';
+import { COMPARISONS, isComparison } from '../../language/expression.ts';
+import { misunderstand, type Words } from '../../language/words.ts';
+import type { TrueTime } from '../../sim/scenario.ts';
+import { readSelection } from '../../sim/selection/read-selection.ts';
+import type { FieldTest } from '../../sim/selection/selection.ts';
+import { readDuration } from '../units.ts';
 import type { Bound, Events, OneEvent, Operand } from './event-query.ts';
 import { literal, readName, readWhole, unquoted } from './query-words.ts';
 

@@ -1,9 +1,9 @@
 /** The words of a query. */
 
-import type { Result } from '../base/result.ts';
-import { quote } from '../base/sentences.ts';
-import { misunderstand, understood, Words } from '../language/words.ts';
-import { readDuration } from '../scenario/units.ts';
+import type { Result } from '../../base/result.ts';
+import { quote } from '../../base/sentences.ts';
+import { misunderstand, understood, Words } from '../../language/words.ts';
+import { readDuration } from '../units.ts';
 import type { Literal } from './event-query.ts';
 
 /** Words of one query: each selection in it reads the whole run once. */
