@@ -90,18 +90,24 @@ test('no word of sentence or picture is smaller than 20 px, and a hand still hit
   await expectClean(page, 'html');
 
   await page.keyboard.press('3');
-  const clip = page.locator('[data-fault="0"]');
-  await expect(clip).toBeVisible();
-  const before = await clip.boundingBox();
-  const playhead = page.getByRole('slider', { name: 'Playhead' });
-  const flag = await playhead.boundingBox();
-  if (before === null || flag === null) throw new Error('nothing to drag');
+  await page.keyboard.press('u');
+  const outage = page.locator('[data-words] text', { hasText: 'crashed' });
+  await expect(outage).toBeVisible();
+  const flag = page.getByRole('slider', { name: 'Playhead' });
+  await flag.hover();
+  const grip = await flag.boundingBox();
+  const clip = await page.locator('[data-fault="0"]').boundingBox();
+  if (grip === null || clip === null) throw new Error('nothing to drag');
   const start = await time(page);
-  await page.mouse.move(flag.x + flag.width / 2, flag.y + flag.height / 2);
   await page.mouse.down();
-  await page.mouse.move(before.x + 1, flag.y + flag.height / 2, { steps: 4 });
+  await page.mouse.move(grip.x + grip.width / 2 + 100, grip.y + grip.height / 2, { steps: 4 });
+  await expect.poll(async () => (await flag.boundingBox())?.x).toBeCloseTo(grip.x + 100, -1);
   await page.mouse.up();
-  // The clip begins at 3 s: a playhead dragged to its edge stands there.
+  await page.mouse.move(clip.x - 60, clip.y - 35);
+  await page.mouse.down();
+  await page.mouse.move(clip.x, clip.y - 35, { steps: 4 });
+  await page.mouse.up();
+  // The clip begins at 3 s: a playhead dragged along the rail to its edge stands there.
   expect(start).toBeCloseTo(2.9, 2);
   await expect.poll(() => time(page)).toBeGreaterThan(2.97);
   await expect.poll(() => time(page)).toBeLessThan(3.03);
@@ -138,4 +144,53 @@ test('Escape closes the QR code and not the presentation; leaving full screen le
   // What a browser does with the first Escape in a window of its own.
   await page.evaluate(() => document.exitFullscreen());
   await expect(wall).toHaveCount(0);
+});
+
+test('Raft is improvised on the wall: it waits at each edit, and the lanes get two thirds of the height', async ({
+  page,
+}) => {
+  const button = (name: string) => page.getByRole('button', { name, exact: true });
+  const sentence = page.getByTestId('moment');
+  const stepTo = async (words: string) => {
+    await known(page);
+    while (!(await sentence.innerText()).includes(words)) {
+      const before = await sentence.innerText();
+      await button('Next').click();
+      await expect(sentence).not.toHaveText(before);
+    }
+  };
+  await page.setViewportSize({ width: 1366, height: 768 });
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await open(page, ['raft seed=42 clients=0 duration=4s'], 1000);
+  await page.keyboard.press('l');
+  await expect(button('Write')).toBeVisible();
+  await page.keyboard.press('2');
+  const room = page.getByRole('application').locator('..');
+  const first = await room.boundingBox();
+  await button('Split').click();
+  await button('Split off the leader and one follower').click();
+  for (const name of ['S4', 'S1']) {
+    await button('Write').click();
+    await page.getByRole('group', { name, exact: true }).getByRole('button', { name: 'Write here' }).click();
+  }
+  await known(page);
+  const wall = page.getByRole('main', { name: 'Presentation' });
+  expect(await time(page)).toBe(1);
+  expect(await wall.innerHTML()).not.toMatch(/term 2|succeeded|data-result/);
+  await stepTo('succeeded');
+  await button('Heal all').click();
+  await expect(sentence).toContainText('connected again');
+  await stepTo('replaces its entries');
+  await expect(page.locator('[data-spotlight]')).toContainText('log');
+  await expect(page.getByRole('application')).toBeInViewport({ ratio: 0.99 });
+  expect(first?.height).toBeGreaterThanOrEqual((768 * 2) / 3);
+
+  await page.keyboard.press('u');
+  await expect(page.locator('[data-moment]').last()).toHaveAttribute('data-result');
+  const views = wall.getByRole('radiogroup').locator('..');
+  await expect(views).toHaveCSS('opacity', '0');
+  await expectClean(page);
+  await page.mouse.move(5, 5);
+  await expect(views).toHaveCSS('opacity', '1');
+  expect(await room.boundingBox()).toEqual(first);
 });

@@ -31,6 +31,8 @@ export interface Still {
   /** Draws only these processes and zooms in on them. Defaults to all. */
   readonly only?: readonly string[] | undefined;
   readonly hidesNotes?: boolean | undefined;
+  /** Nothing may hint at what comes next, such as the heading of a phase. */
+  readonly hidesFuture?: boolean | undefined;
   /** The id of the rule that the reader has open. */
   readonly openRule?: string | undefined;
   /** It is not one of a series, so its layout need not match that of other moments. */

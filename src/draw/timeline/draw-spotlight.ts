@@ -66,8 +66,9 @@ function route(layout: SpotlightInput, message: LitMessage, now: TrueTime): read
       : isAtCrashed(trace, end ?? -1)
         ? 'crashed'
         : ending;
-  // Where the future is hidden, the arrow stops at the playhead.
-  const right = endsAt > until ? xOf(scale, until) : Infinity;
+  // Where the future is hidden, the arrow stops at the playhead. One that has only just left would not be seen at all.
+  const stub = trace.at(send) > until - 1 ? (x1 + x2) / 2 : 0;
+  const right = endsAt > until ? Math.max(xOf(scale, until), stub) : Infinity;
   const points = inView({ x: x1, y: y1 }, { x: x2, y: y2 }, Math.min(right, scale.width + CLIP_MARGIN));
   // A step's number in a circle would be read as a Lamport timestamp.
   const step = clock === 'lamport' ? undefined : message.step;

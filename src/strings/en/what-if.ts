@@ -5,6 +5,7 @@ export const everyProcessIsAffected = 'every process is affected';
 export const oldRun = 'Old run';
 export const newRun = 'New run';
 export const answerFirst = 'Answer the question first. Then you can read here how the runs differ.';
+export const differenceAtTheEnd = 'At the end of the run you can read here how the runs differ.';
 export const allEventsAreTheSame = 'All events are the same.';
 export const sameUntilThen = 'Until then, all events are the same.';
 export const keepTheNewRun = 'Keep the new run';

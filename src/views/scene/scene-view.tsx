@@ -49,6 +49,7 @@ export interface SceneViewProps extends StageActions {
   /** The only processes that are drawn. */
   readonly only?: readonly ProcessId[] | undefined;
   readonly hidesNotes?: boolean;
+  readonly hidesFuture?: boolean;
   /** The id of the rule that the reader has open. */
   readonly openRule?: string | undefined;
   /** A fault or a slider is being dragged, so the run changes in every frame. */
@@ -83,6 +84,7 @@ export function SceneView({ formOf, ...props }: SceneViewProps & { readonly form
     hasKey = true,
     only,
     hidesNotes,
+    hidesFuture,
     openRule,
     amend,
   } = props;
@@ -110,12 +112,11 @@ export function SceneView({ formOf, ...props }: SceneViewProps & { readonly form
       ...still,
       upcoming: soon,
       only: only ?? still.only,
-      hidesNotes,
-      openRule,
+      ...{ hidesNotes, hidesFuture, openRule },
       isInteractive: true,
     });
     return plain && editing ? editing.withDropsMarked(plain, still.world) : plain;
-  }, [still, upcoming, draw, only, hidesNotes, openRule, editing]);
+  }, [still, upcoming, draw, only, hidesNotes, hidesFuture, openRule, editing]);
   return (
     <section ref={box} className={styles.stage} aria-label={name} data-main-stage={isMain}>
       {picture && size && (

@@ -93,8 +93,8 @@ export interface TimelineProps extends UsedIntents {
   readonly playhead?: Motion | undefined;
   /** Hides everything after the playhead, as while a question is open. */
   readonly veiled?: boolean;
-  /** The reason for hiding, which selects the hint. Defaults to `answer`; `later step` has no hint. */
-  readonly behindVeil?: 'answer' | 'move' | 'later step';
+  /** The reason for hiding, which selects the hint. Defaults to `answer`; `later step` and `presenter` have none. */
+  readonly behindVeil?: 'answer' | 'move' | 'later step' | 'presenter' | undefined;
   /** Makes the faults read-only. */
   readonly frozen?: boolean;
 }

@@ -4,9 +4,8 @@ import { memo, useMemo } from 'react';
 import * as strings from '#strings/timeline.ts';
 import type { TrueTime } from '../../core/sim/scenario.ts';
 import { isAction } from '../../draw/timeline/fault-label.ts';
-import { type TimeScale, xOf } from '../../draw/timeline/scale.ts';
 import { classes } from '../ui/classes.ts';
-import { fixedPlayhead, type Playhead as Motion, useMotion } from '../ui/motion.ts';
+import { fixedPlayhead } from '../ui/motion.ts';
 import { Axis } from './axis.tsx';
 import { FaultTrack } from './fault-track/fault-track.tsx';
 import { TrackLabel } from './fault-track/track-label.tsx';
@@ -26,11 +25,12 @@ import { Tip } from './tip.tsx';
 import { FoldButtons, Tools } from './tools.tsx';
 import { type Diagram, useDiagram } from './use-diagram.ts';
 import { AXIS } from './use-geometry.ts';
+import { Veil } from './veil.tsx';
 
 export const Timeline = memo(function Timeline(props: TimelineProps) {
   const diagram = useDiagram(props);
   const { root, ready, narrow, labels, header, scale, rows, gestures } = diagram;
-  const { trace, scenario, protocol, cursor, playhead, hover } = props;
+  const { trace, scenario, protocol, cursor, hover } = props;
   const selected = selectedStroke(trace, props.strokes ?? [], props.selection);
   const onDelete = selected && (() => props.onDraw?.({ erased: [selected.fault] }));
   return (
@@ -48,22 +48,12 @@ export const Timeline = memo(function Timeline(props: TimelineProps) {
         <>
           <Header {...props} diagram={diagram} />
           <Lanes {...props} diagram={diagram} />
-          {diagram.tools > 0 && <Tools {...props} diagram={diagram} />}
+          {(props.onClocks || props.onTrueTime) && <Tools {...props} diagram={diagram} />}
           {diagram.footer > 0 && (
             <SheetBar drawing={diagram.drawing} height={diagram.footer} onDelete={onDelete} onTidy={props.onTidy} />
           )}
-          {props.veiled === true && (
-            <Veil
-              covers={props.behindVeil}
-              cursor={cursor ?? 0}
-              playhead={playhead}
-              left={labels}
-              top={props.onAddFaultAt === undefined ? 0 : header}
-              scale={scale}
-            />
-          )}
           {cursor !== undefined && <TimeMarks {...props} diagram={diagram} cursor={cursor} />}
-          {hover !== undefined && hover < trace.length && (
+          {hover !== undefined && hover < trace.countAt(diagram.until) && (
             <Tip
               trace={trace}
               protocol={protocol}
@@ -138,9 +128,9 @@ function Header({ diagram, scenario, protocol, cursor, playhead, frozen = false,
 /** The scrollable area: the lane labels and the plot. */
 function Lanes({ diagram, trace, scenario, cursor, selection, hover, change, ...props }: PartProps) {
   const { labels, scale, rows, spans, tones, clock, faults, promptTitle } = diagram;
-  const { outline, named, folds } = diagram;
+  const { outline, named, folds, until } = diagram;
+  const seen = { from: Math.min(scale.window.from, until), to: Math.min(scale.window.to, until) };
   const isLooking = selection?.kind === 'event' || (hover !== undefined && !outline) || change !== undefined;
-  const until = props.veiled === true ? (cursor ?? 0) : Infinity;
   return (
     <div
       ref={diagram.body}
@@ -166,7 +156,7 @@ function Lanes({ diagram, trace, scenario, cursor, selection, hover, change, ...
       <Plot
         ref={diagram.plot}
         left={labels}
-        label={summaryOf(trace, scale.window, faults.filter((fault) => !isAction(fault, promptTitle)).length)}
+        label={summaryOf(trace, seen, faults.filter((one) => !isAction(one, promptTitle) && one.at <= until).length)}
         {...{ trace, spans, rows, tones, scale, outline, folds }}
         ticks={diagram.ticks}
         reached={props.reached}
@@ -181,6 +171,9 @@ function Lanes({ diagram, trace, scenario, cursor, selection, hover, change, ...
         segments={props.segments ?? false}
         change={change}
       />
+      {props.veiled && (
+        <Veil {...{ until, rows, scale }} reason={props.behindVeil} motion={props.playhead} x={labels} />
+      )}
       <AnnotationLayer
         {...{ trace, spans, rows, tones, scale, clock, outline, named, faults, selection, until }}
         dimmed={isLooking && !outline}
@@ -214,27 +207,6 @@ function TimeMarks({ diagram, scenario, cursor, playhead, change, frozen }: Part
       )}
       {change !== undefined && <DivergenceMarker change={change} scale={scale} />}
       <Playhead cursor={cursor} playhead={playhead} duration={duration} scale={scale} onSeek={intents.onSeek} />
-    </div>
-  );
-}
-
-interface VeilProps {
-  readonly covers: TimelineProps['behindVeil'];
-  readonly cursor: TrueTime;
-  readonly playhead: Motion | undefined;
-  readonly left: number;
-  readonly top: number;
-  readonly scale: TimeScale;
-}
-
-function Veil({ covers, cursor, playhead, left, top, scale }: VeilProps) {
-  const edgeAt = (at: TrueTime) => left + Math.max(xOf(scale, at), 0);
-  const veil = useMotion<HTMLDivElement>(playhead, (mark, at) => {
-    mark.style.left = `${edgeAt(at)}px`;
-  });
-  return (
-    <div ref={veil} className={styles.veil} style={{ left: edgeAt(cursor), top }}>
-      {covers !== 'later step' && <span>{covers === 'move' ? strings.yourMove : strings.shownWithTheAnswer}</span>}
     </div>
   );
 }

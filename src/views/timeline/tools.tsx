@@ -1,6 +1,7 @@
 /** The line under the lanes: the choice of clocks, true time, the way out of a zoom, and what the picture leaves out. */
 
-import { useMemo } from 'react';
+import { Portal } from 'radix-ui';
+import { useContext, useMemo } from 'react';
 import * as strings from '#strings/timeline-marks.ts';
 import type { ClockKind } from '../../core/sim/trace/logical-clock.ts';
 import { foldWords, MIN_FOLD_WIDTH, scaleNote } from '../../draw/timeline/outline/folds.ts';
@@ -8,6 +9,7 @@ import { extentOf } from '../../draw/timeline/plane.ts';
 import { isToScale } from '../../draw/timeline/scale.ts';
 import type { TimelineProps } from './timeline-props.ts';
 import styles from './tools.module.css';
+import { ToolsPlace } from './tools-place.ts';
 import type { Diagram } from './use-diagram.ts';
 
 const TITLES = { lamport: strings.lamport, vector: strings.vectors } as const;
@@ -28,8 +30,9 @@ export function Tools({
   const counted = veiled || (outline !== axis && reached < (axis?.span.to ?? 0)) ? undefined : outline;
   const note = useMemo(() => scaleNote(trace, counted), [trace, counted]);
   const isZoomed = axis && window;
-  return (
-    <div className={styles.tools} style={{ height: diagram.tools }} data-grip>
+  const place = useContext(ToolsPlace);
+  const line = (
+    <div className={styles.tools} style={{ height: place ? undefined : diagram.tools }} data-grip>
       {onClocks && (
         <select
           aria-label={strings.logicalClocks}
@@ -70,6 +73,13 @@ export function Tools({
       {!isToScale(diagram.scale) && <p title={note}>{diagram.narrow ? strings.notToScale : note}</p>}
     </div>
   );
+  return place === undefined
+    ? line
+    : place && (
+        <Portal.Root container={place} asChild>
+          {line}
+        </Portal.Root>
+      );
 }
 
 /** The words under each fold open it, also by keyboard. */

@@ -22,6 +22,7 @@ import { useDrawing } from './sheet/use-drawing.ts';
 import type { TimelineProps } from './timeline-props.ts';
 import { useGeometry, usePressed } from './use-geometry.ts';
 import { useIntents } from './use-intents.ts';
+import { veiledAfter } from './veil.tsx';
 
 export type Diagram = ReturnType<typeof useDiagram>;
 
@@ -56,8 +57,10 @@ export function useDiagram(props: TimelineProps) {
     [axis, hasTimes, scale, duration],
   );
   const intents = useIntents(props);
-  const [drawn, drawing] = useDrawing({ ...props, outline, rows, scale, plot });
-  const targets = useTargets({ ...props, outline, drawing, rows, scale, plot, body, segments, intents });
+  const until = props.veiled ? veiledAfter(props.cursor ?? 0) : Infinity;
+  const reached = Math.min(props.reached, until);
+  const [drawn, drawing] = useDrawing({ ...props, reached, outline, rows, scale, plot });
+  const targets = useTargets({ ...props, until, outline, drawing, rows, scale, plot, body, segments, intents });
   const { onWindow } = intents;
   const view = useRef(window);
   view.current = window;
@@ -78,10 +81,7 @@ export function useDiagram(props: TimelineProps) {
   return {
     ...geometry,
     periods: usePeriods(props),
-    root,
-    body,
-    plot,
-    ready,
+    ...{ root, body, plot, ready, until },
     tones,
     promptTitle,
     faultLabel,

@@ -1,6 +1,6 @@
 /** Where the timeline's parts go, and its scale. */
 
-import { type RefObject, useEffect, useLayoutEffect, useMemo, useState } from 'react';
+import { type RefObject, useContext, useEffect, useLayoutEffect, useMemo, useState } from 'react';
 import { clamp, type Size } from '../../core/base/geometry.ts';
 import { isSame } from '../../core/base/is-same.ts';
 import type { ClockKind } from '../../core/sim/trace/logical-clock.ts';
@@ -15,6 +15,7 @@ import { namedRun, nameOf } from '../../story/names.ts';
 import { useGrown } from '../ui/use-grown.ts';
 import { trackHeight } from './fault-track/fault-track.tsx';
 import type { TimelineProps } from './timeline-props.ts';
+import { ToolsPlace } from './tools-place.ts';
 import { useGlide, useOutline } from './use-outline.ts';
 
 /** Height of the axis, px. */
@@ -51,7 +52,7 @@ export function useGeometry(
   const track = useMemo(() => trackHeight(faults, duration), [faults, duration]);
   const header = AXIS + (onAddFaultAt === undefined ? 0 : track);
   const footer = props.hasSheetBar === true ? SHEET_BAR[form] : 0;
-  const tools = props.onClocks || props.onTrueTime ? TOOLS : 0;
+  const tools = useContext(ToolsPlace) === undefined && (props.onClocks || props.onTrueTime) ? TOOLS : 0;
   const frame = header + footer + tools;
   const room = (size?.height ?? 0) - frame;
   // Two runs that are compared keep their lanes in the same order.

@@ -89,8 +89,12 @@ function atAddress(page: Page): Partial<Open> {
 
 export const setSavedId = (savedId: string | undefined): void => store.setState({ savedId });
 export const setWriting = (isWriting: boolean): void => store.setState({ isWriting });
-export const setPresenting = (isPresenting: boolean): void => store.setState({ isPresenting });
 export const showLesson = (lesson: OpenLesson): void => store.setState({ lesson });
+
+export function setPresenting(isPresenting: boolean): void {
+  useUi.setState({ isStepwise: isPresenting });
+  store.setState({ isPresenting });
+}
 
 export function leaveLesson(): void {
   useUi.setState(NO_LESSON);

@@ -3,7 +3,7 @@
 import { create } from 'zustand';
 import { EMBEDDED } from '../../base/browser/embed.ts';
 import { session } from '../session/session.ts';
-import { closePopover } from '../session/ui.ts';
+import { closePath, closePopover } from '../session/ui.ts';
 import { getOpen, setPresenting, subscribeToOpen } from './open.ts';
 
 interface Presenting {
@@ -28,6 +28,7 @@ export const usePresenting = create<Presenting>(() => ({
 export function present(): void {
   if (EMBEDDED) return; // a frame shows no presentation, and must go on saving answers
   closePopover();
+  closePath();
   if (getOpen().lesson === undefined && session.getState().playing) {
     session.play(false);
     session.seek(0);

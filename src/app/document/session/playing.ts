@@ -1,4 +1,5 @@
 /** How a run starts, and how Back and Next move through it. */
+
 import * as strings from '#strings/moments.ts';
 import type { Micros, TrueTime } from '../../../core/sim/scenario.ts';
 import { schedule } from '../../../scheduling/scheduler.ts';
@@ -6,6 +7,7 @@ import { seekKeyMoment, seekMoment, stepMoment } from '../../../store/stepping.t
 import type { TimeSpan } from '../../../story/view/time-span.ts';
 import { noteInput } from './input-notes.ts';
 import { session } from './session.ts';
+import { useUi } from './ui.ts';
 
 export function allowsMotion(): boolean {
   return !matchMedia('(prefers-reduced-motion: reduce)').matches;
@@ -17,9 +19,10 @@ export function startRun(shows?: Micros, keyAt?: TrueTime): void {
   else void schedule(seekKeyMoment(session, shows, keyAt), { priority: 'high' });
 }
 
-/** Waits briefly so that the sentence can be read, and then plays. Does nothing with reduced motion. */
+/** Waits briefly so that the sentence can be read, and then plays. A presentation waits for Next, as does reduced motion. */
 export function playOn(): void {
-  if (allowsMotion()) session.setState({ playing: true, goal: undefined, isResting: true });
+  if (allowsMotion() && !useUi.getState().isStepwise)
+    session.setState({ playing: true, goal: undefined, isResting: true });
 }
 
 /** Pauses. The returned function resumes, if the run was playing and the playhead has not moved. */

@@ -69,13 +69,15 @@ export interface Ui {
   readonly isGoalReached: boolean;
   /** The kind of answer that a lesson's open question waits for. `later`: a later step asks about this run. */
   readonly asking: 'choice' | 'process' | 'link' | 'event' | 'later' | undefined;
+  /** A presentation shows the run only up to the playhead, and waits after an edit. */
+  readonly isStepwise: boolean;
 }
 
 /** Something that was pressed in a view, the time of a new fault, or the choice of processes. */
 export type PopoverTarget =
   | Target
   | { readonly kind: 'add-fault'; readonly at: number }
-  | { readonly kind: 'cast' | 'split' }
+  | { readonly kind: 'cast' | 'split' | 'request' }
   /** The editor of the moment at the playhead. `about`: what a note is about to be pinned to. */
   | { readonly kind: 'moment'; readonly about?: MarkTarget };
 
@@ -101,6 +103,7 @@ export const useUi = create<Ui>(() => ({
   clocks: undefined,
   dropped: [],
   isGoalReached: false,
+  isStepwise: false,
   ...NO_LESSON,
 }));
 

@@ -3,15 +3,14 @@
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
 import { type Findings, findingsAt } from '../../../story/findings.ts';
 import { asReported, type ShownClaim, shownClaims } from '../../../story/standing.ts';
-import { useCursor, useIsHeld, useSimulation } from './session.ts';
-import { useUi } from './ui.ts';
+import { useCursor, useSimulation } from './session.ts';
+import { useVeil } from './veil.ts';
 
-/** While a lesson's question is open, and under a hold, the findings end at the playhead. `live`: the run of `useLiveSimulation`. */
+/** While the future is hidden, the findings end at the playhead. `live`: the run of `useLiveSimulation`. */
 export function useFindings(live?: Simulation): Findings {
   const shown = useSimulation();
   const simulation = live ?? shown;
-  const isAsked = useUi(({ asking }) => asking !== undefined);
-  const veiled = useIsHeld() || isAsked;
+  const veiled = useVeil() !== undefined;
   const cursor = useCursor(veiled);
   return veiled ? findingsAt(simulation, cursor) : simulation;
 }

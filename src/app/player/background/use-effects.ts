@@ -6,8 +6,8 @@ import { delay, derived, type Job, useDerived } from '../../../scheduling/derive
 import { logFailure, schedule } from '../../../scheduling/scheduler.ts';
 import { currentChapter } from '../../../store/chapter.ts';
 import type { AllEffects } from '../../../story/effects/all-effects.ts';
-import { session, useIsHeld, useSession } from '../../document/session/session.ts';
-import { useUi } from '../../document/session/ui.ts';
+import { session, useSession } from '../../document/session/session.ts';
+import { useVeil } from '../../document/session/veil.ts';
 
 export type Effects = AllEffects & { readonly run: Simulation };
 
@@ -46,9 +46,8 @@ export function useEffects(): Effects | undefined {
 }
 
 export function useHidesEffects(): boolean {
-  const isAsked = useUi(({ asking }) => asking !== undefined);
   const isRecorded = useSession(({ recording }) => recording !== undefined);
-  return useIsHeld() || isAsked || isRecorded;
+  return useVeil() !== undefined || isRecorded;
 }
 
 function isLarge({ trace, status }: Simulation): boolean {

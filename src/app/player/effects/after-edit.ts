@@ -22,7 +22,7 @@ export function afterEdit({ before, after }: LastEdit): void {
   // A lesson stops the run itself, and its learner waits for the result.
   const staysPaused = !playing && cursor > 0 && cursor < before.duration && getOpen().lesson === undefined;
   const play = () => {
-    if (staysPaused) return;
+    if (staysPaused || useUi.getState().isStepwise) return;
     const { cursor: now, simulation: run } = session.getState();
     // An event that is drawn elsewhere on the timeline shows at once. One that is made at the playhead is played.
     if (span === undefined || !allowsMotion() || (span.isDrawing && span.at !== now)) return;

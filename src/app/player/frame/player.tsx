@@ -75,7 +75,10 @@ function Parts(props: PlayerProps) {
   useShownPlayer();
   const box = useRef<HTMLDivElement>(null);
   const { width = 0, height = 0 } = useSize(box) ?? {};
-  const view = useView(props.view, width > ROOM_FOR_BOTH.width && height >= ROOM_FOR_BOTH.height);
+  // A presentation has its own controls, and leaves all other room to the picture.
+  const isSlide = useOpen((state) => state.isPresenting);
+  const hasSwitch = props.view === undefined && !isSlide;
+  const view = useView(props.view, !isSlide && width > ROOM_FOR_BOTH.width && height >= ROOM_FOR_BOTH.height);
   useEffect(() => reportPane(view.pane), [view.pane]);
   // The sentence could give away the answer to a question.
   const isAsked = useUi((state) => state.hidesNotes);
@@ -85,7 +88,7 @@ function Parts(props: PlayerProps) {
   const hasTimeline = path !== undefined || (!picture && view.pane !== 'stage');
   const drawn = picture || <Picture {...view} hasFaults={hasFaults} />;
   return (
-    <div ref={box} className={classes(styles.player, className)}>
+    <div ref={box} className={classes(styles.player, className)} data-slide={isSlide}>
       <div
         className={styles.parts}
         data-has-aside={Boolean(aside)}
@@ -100,9 +103,9 @@ function Parts(props: PlayerProps) {
                 </FailureBoundary>
               </div>
             )}
-            {(props.view === undefined || tools) && (
+            {(hasSwitch || tools) && (
               <div className={styles.tools}>
-                {props.view === undefined && <ViewSwitch {...view} />}
+                {hasSwitch && <ViewSwitch {...view} />}
                 {tools}
               </div>
             )}
@@ -118,16 +121,14 @@ function Parts(props: PlayerProps) {
             <Marks {...view} />
           </div>
           {!props.picture && !view.chosenMap && <FlawBand />}
-          <EditAnswer />
+          {!isSlide && <EditAnswer />}
           <DragAnswer />
-          {props.view === undefined && !picture && !view.chosenMap && pictureScale === undefined && (
-            <PictureFooter canCompare={hasTimeline && Boolean(aside)} />
-          )}
+          {hasSwitch && !picture && !view.chosenMap && <PictureFooter canCompare={hasTimeline && Boolean(aside)} />}
           {props.below}
         </section>
         <div className={styles.strip} data-strip>
-          {/* The timeline has the fault track above its lanes. */}
-          <Strip {...{ span, actions, onStep }} faults={hasFaults && !hasTimeline ? FAULTS : undefined} />
+          {/* Except on a slide, the timeline has the fault track above its lanes. */}
+          <Strip {...{ span, actions, onStep }} faults={hasFaults && (isSlide || !hasTimeline) ? FAULTS : undefined} />
         </div>
         {divider}
         {aside && <div className={styles.aside}>{aside}</div>}

@@ -1,6 +1,6 @@
 /** One of the protocol's figures at the playhead. */
 
-import { type ComponentType, useMemo } from 'react';
+import type { ComponentType } from 'react';
 import * as strings from '#strings/workbench.ts';
 import { worldAt } from '../../../core/sim/engine/simulation.ts';
 import { drawingIdOf, type FigureTitle, isScene } from '../../../protocols/figure-titles.ts';
@@ -8,7 +8,8 @@ import type { FigureProps } from '../../../views/figure.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { lazy } from '../../../views/ui/lazy.tsx';
 import { session, useCursor, useSession, useSimulation } from '../../document/session/session.ts';
-import { openPopover, useUi } from '../../document/session/ui.ts';
+import { openPopover } from '../../document/session/ui.ts';
+import { useShownTrace } from '../../document/session/veil.ts';
 import styles from './drawing.module.css';
 import { SceneCard, StatechartCard } from './stage-card.tsx';
 
@@ -43,18 +44,15 @@ function OwnFigure({ protocol, id }: { readonly protocol: string; readonly id: s
   const cursor = useCursor();
   const Figure = componentOf(protocol, id);
   const world = worldAt(simulation, cursor);
-  // While a question is open, hide future events from the figure.
-  const known = useUi(({ asking }) => (asking === undefined || asking === 'event' ? undefined : world.events));
-  const { trace: whole, scenario } = simulation;
-  const trace = useMemo(() => (known === undefined ? whole : whole.prefix(known)), [whole, known]);
+  const trace = useShownTrace();
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be focusable
-    <div className={`${controls.column} ${styles.own}`} tabIndex={0} data-hides-future={known !== undefined}>
+    <div className={`${controls.column} ${styles.own}`} tabIndex={0}>
       <Figure
         world={world}
         trace={trace}
         protocol={simulation.protocol}
-        scenario={scenario}
+        scenario={simulation.scenario}
         selection={selection}
         onSelect={session.select}
         onOpen={openPopover}

@@ -13,7 +13,7 @@ import { type FlawPlace, findFlawPlace, tellFlawPlace } from '../../../story/fla
 import { langOf } from '../../../views/ui/english-only.tsx';
 import { session, useScenario, useSession } from '../../document/session/session.ts';
 import { useUi } from '../../document/session/ui.ts';
-import { useHidesEffects } from '../background/use-effects.ts';
+import { forbidsLookingAhead, useVeil } from '../../document/session/veil.ts';
 import styles from './flaw-band.module.css';
 
 const flawPlaceOf = derived((job: Job<FlawPlace | undefined>, run: Simulation) => schedule(findFlawPlace(run), job));
@@ -53,10 +53,14 @@ export function FlawBand() {
   );
 }
 
+/** A presentation has it once the playhead gets there. */
 export function useFlawPlace(): FlawPlace | undefined {
-  const isHidden = useHidesEffects();
-  const run = useSession((state) => (isHidden || !isDue(state) ? undefined : state.simulation));
-  return useDerived(run && flawPlaceOf(run));
+  const veil = useVeil();
+  const run = useSession((state) =>
+    forbidsLookingAhead(veil) || state.recording || !isDue(state) ? undefined : state.simulation,
+  );
+  const place = useDerived(run && flawPlaceOf(run));
+  return useSession(({ cursor }) => (veil && place && place.at > cursor ? undefined : place));
 }
 
 /** The search computes a second run, so it waits for the moments, which the player needs first. */

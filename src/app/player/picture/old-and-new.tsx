@@ -1,4 +1,5 @@
 /** Compare in the player: the run before the edit above the new one, which can be edited further. */
+
 import { useMemo } from 'react';
 import * as strings from '#strings/what-if.ts';
 import { encodeLink } from '../../../core/scenario/link.ts';
@@ -9,6 +10,7 @@ import controls from '../../../views/ui/controls.module.css';
 import { compareAddress } from '../../base/addresses/compare-address.ts';
 import { session, useCursor, useLiveSimulation, useSession } from '../../document/session/session.ts';
 import { useUi } from '../../document/session/ui.ts';
+import { hidesEvents, useVeil } from '../../document/session/veil.ts';
 import { RunPair } from './run-pair.tsx';
 import { RunTimeline } from './run-timeline.tsx';
 import { StillTimeline } from './still-timeline.tsx';
@@ -18,17 +20,27 @@ export function OldAndNew({ before }: { readonly before: Simulation }) {
   const cursor = useCursor();
   const segments = useUi((state) => state.segments);
   const clocks = useUi((state) => state.clocks);
-  const isAsked = useUi((state) => state.asking !== undefined);
+  const veil = useVeil();
+  // Moves by hand change only the new run.
+  const isVeiled = veil !== undefined && veil !== 'move';
   const isDragged = useSession((state) => state.dragBase !== undefined);
   const playhead = useMemo(() => playheadOf(session, () => before.scenario.duration), [before]);
   const view = { cursor, playhead, segments, clocks, onSeek: session.seek, onWindow: session.setWindow };
   return (
     <RunPair
-      {...{ before, now, cursor, isAsked, isDragged }}
+      {...{ before, now, cursor, isDragged }}
+      whyHidden={isVeiled ? (veil === 'presenter' ? strings.differenceAtTheEnd : strings.answerFirst) : undefined}
       names={{ before: strings.oldRun, now: strings.newRun }}
       onSeek={session.seek}
       upper={(paired) => (
-        <StillTimeline {...paired} {...view} name={strings.timelineOfTheOldRun} simulation={before} veiled={isAsked} />
+        <StillTimeline
+          {...paired}
+          {...view}
+          name={strings.timelineOfTheOldRun}
+          simulation={before}
+          veiled={isVeiled}
+          behindVeil={hidesEvents(veil) ? veil : undefined}
+        />
       )}
       lower={(paired) => <RunTimeline {...paired} name={strings.timelineOfTheNewRun} />}
     >

@@ -18,8 +18,8 @@ interface RunPairProps extends Readonly<Record<keyof Pair, Simulation>> {
   readonly names: Readonly<Record<keyof Pair, string>>;
   readonly cursor: TrueTime;
   readonly onSeek: (at: TrueTime) => void;
-  /** A lesson waits for an answer, which the difference would give away. */
-  readonly isAsked?: boolean;
+  /** Said in place of the difference, while that would give the future away. */
+  readonly whyHidden?: string | undefined;
   readonly isDragged?: boolean;
   readonly upper: (props: PairedProps) => ReactNode;
   readonly lower: (props: PairedProps) => ReactNode;
@@ -30,11 +30,11 @@ interface RunPairProps extends Readonly<Record<keyof Pair, Simulation>> {
 const SIDES = ['before', 'now'] as const;
 
 export function RunPair(props: RunPairProps) {
-  const { before, now, names, isAsked, isDragged } = props;
+  const { before, now, names, whyHidden, isDragged } = props;
   const comparison = useDivergence(before, now);
-  const found = isAsked ? undefined : comparison.found;
+  const found = whyHidden ? undefined : comparison.found;
   const isFinal = comparison.isFinal && !isDragged;
-  const sentence = isAsked ? strings.answerFirst : pairSentence(before, now, found, isFinal);
+  const sentence = whyHidden ?? pairSentence(before, now, found, isFinal);
   const first = found && !isUnrelated(found, props) ? firstWords(found, before, now) : undefined;
   const changes = useMemo(() => SIDES.map((side) => changeOf(found, side, { before, now })), [found, before, now]);
   const other = useFolded(before, props.cursor);

@@ -8,6 +8,7 @@ import { captionerOf } from '../../../draw/timeline/captions.ts';
 import { firstRolesOf } from '../../../draw/timeline/first-roles.ts';
 import type { Spotlight } from '../../../draw/timeline/spotlight.ts';
 import { chapterOf } from '../../../store/chapter.ts';
+import type { Session } from '../../../store/session.ts';
 import type { FoldedAxis } from '../../../story/view/view.ts';
 import { Timeline } from '../../../views/timeline/timeline.tsx';
 import type { Folding } from '../../../views/timeline/use-outline.ts';
@@ -24,6 +25,7 @@ import {
 } from '../../document/session/session.ts';
 import { offerFaultAt, openPopover, usePageTheme, useUi } from '../../document/session/ui.ts';
 import { useFindings } from '../../document/session/use-findings.ts';
+import { forbidsLookingAhead, hidesEvents, useVeil } from '../../document/session/veil.ts';
 import { dropFault, moveFault, moveGst } from '../offers/fault-actions.ts';
 import { draw, tidy } from '../offers/sheet-actions.ts';
 import type { PairedProps } from './run-pair.tsx';
@@ -53,8 +55,8 @@ export function RunTimeline({ isBare = false, path, ...paired }: RunTimelineProp
   const segments = useUi((state) => state.segments);
   const clocks = useUi((state) => state.clocks);
   const theme = usePageTheme();
-  const asking = useUi((state) => state.asking);
-  const isAsked = asking !== undefined && asking !== 'event';
+  const veil = useVeil();
+  const isPresented = useOpen((state) => state.isPresenting);
   // While the run is held, the user chooses what happens next, and moves are listed elsewhere.
   const isHeld = useIsHeld() && !isBare;
   const sheet = useSheet(simulation, !isBare && !isHeld && !path);
@@ -78,8 +80,8 @@ export function RunTimeline({ isBare = false, path, ...paired }: RunTimelineProp
       onAxis={reportAxis}
       cursor={cursor}
       playhead={playhead}
-      veiled={isHeld || isAsked}
-      behindVeil={asking === 'later' ? 'later step' : isAsked ? 'answer' : 'move'}
+      veiled={veil === 'move' ? isHeld : hidesEvents(veil)}
+      behindVeil={hidesEvents(veil) ? veil : undefined}
       selection={selection}
       hover={hover}
       theme={theme}
@@ -93,7 +95,7 @@ export function RunTimeline({ isBare = false, path, ...paired }: RunTimelineProp
       onWindow={session.setWindow}
       onChangeFault={moveFault}
       onRemoveFault={dropFault}
-      onAddFaultAt={isBare || isHeld ? undefined : offerFaultAt}
+      onAddFaultAt={isBare || isHeld || isPresented ? undefined : offerFaultAt}
       onDraw={draw}
       {...sheet}
       onMoveGst={moveGst}
@@ -102,14 +104,16 @@ export function RunTimeline({ isBare = false, path, ...paired }: RunTimelineProp
 }
 
 function useFolding(run: Simulation, path: Spotlight | undefined): Folding | undefined {
+  const veil = useVeil();
   // The event that a lesson asks for must not be folded away.
-  const isPicking = useUi(({ asking }) => asking === 'event') && !run.protocol.logicalClock;
+  const isPicking = veil === 'pick' && !run.protocol.logicalClock;
   const isFolded = useSession(({ isTrueTime }) => !isTrueTime) && !isPicking;
   const ofPath = useMemo(() => path && { ...path.span, moments: [] }, [path]);
   const chapter = useSession((state) => ofPath ?? chapterOf(run, state.chapter));
   const isHeld = useSession(({ dragBase, isAxisKept }) => dragBase !== undefined || isAxisKept);
-  const isAsked = useUi(({ asking }) => asking !== undefined && asking !== 'event');
-  const hiddenFrom = useSession(({ playing, cursor }) => (isAsked && !playing ? Math.floor(cursor) : undefined));
+  // Moves and drawings are made to the right of the playhead, so they need its room.
+  const foldsFuture = hidesEvents(veil) && veil !== 'move' && !(veil === 'presenter' && run.protocol.logicalClock);
+  const hiddenFrom = useSession((state) => (foldsFuture ? restingTime(state) : undefined));
   const glides = !usePrefersReducedMotion();
   return useMemo(
     () => (isFolded ? { run, chapter, isHeld, glides, hiddenFrom } : undefined),
@@ -117,14 +121,19 @@ function useFolding(run: Simulation, path: Spotlight | undefined): Folding | und
   );
 }
 
+/** Where the playhead stands, or where Next will leave it. */
+function restingTime({ playing, cursor, goal }: Session): number | undefined {
+  if (!playing) return Math.floor(cursor);
+  return goal?.isStep ? goal.at : undefined;
+}
+
 function reportAxis(axis: FoldedAxis | undefined): void {
   session.setState({ axis });
 }
 
-/** The timeline of a logical clock is a sheet to draw on, unless its future is hidden or it is only a picture. */
+/** The timeline of a logical clock is a sheet to draw on, unless a question is open or it is only a picture. */
 function useSheet(simulation: Simulation, isEditable: boolean) {
-  const isSheet =
-    useUi((state) => state.asking === undefined) && isEditable && simulation.protocol.logicalClock !== undefined;
+  const isSheet = !forbidsLookingAhead(useVeil()) && isEditable && simulation.protocol.logicalClock !== undefined;
   const strokes = useMemo(() => (isSheet ? strokesOf(simulation) : undefined), [isSheet, simulation]);
   const isForked = useSession((state) => state.reference !== undefined);
   const isUntidy = useSession((state) => state.isAxisKept);

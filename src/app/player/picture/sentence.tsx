@@ -11,7 +11,7 @@ import { langOf } from '../../../views/ui/english-only.tsx';
 import { editSentence, useCanMark } from '../../document/open/marking.ts';
 import { goToEvent } from '../../document/session/go-to-event.ts';
 import { useCursor, useSession, useSimulation } from '../../document/session/session.ts';
-import { useUi } from '../../document/session/ui.ts';
+import { useVeil } from '../../document/session/veil.ts';
 import styles from './sentence.module.css';
 import { useMoment } from './use-moment.ts';
 
@@ -24,7 +24,7 @@ export function Sentence({ figure }: { readonly figure: string | undefined }) {
   const isMoving = useSession((state) => state.playing || isCatchingUp(state));
   const { moment, isStale } = useMoment();
   // Before the first moment comes the protocol's summary, which could answer a lesson's next question.
-  const isSilent = useUi((state) => state.asking === 'later') && moment === undefined;
+  const isSilent = useVeil() === 'later step' && moment === undefined;
   const { parts: told, date, age } = sentenceAt(simulation, worldAt(simulation, cursor), moment, figure);
   const parts = isSilent ? [] : told;
   const width =

@@ -8,6 +8,7 @@ import controls from '../../../views/ui/controls.module.css';
 import { useOpen } from '../../document/open/open.ts';
 import { useHasHold } from '../../document/session/session.ts';
 import { chooseRule, useUi } from '../../document/session/ui.ts';
+import { hidesEvents, useVeil } from '../../document/session/veil.ts';
 import { moveFaultTo } from '../offers/fault-actions.ts';
 import { useFlawPlace } from './flaw-band.tsx';
 import { HeldScene } from './held-scene.ts';
@@ -35,6 +36,7 @@ export function SceneCard({ figure }: { readonly figure?: string }) {
   const only = useUi((state) => state.shownOnly);
   const hidesNotes = useUi((state) => state.hidesNotes);
   const openRule = useUi((state) => state.openRule);
+  const hidesFuture = hidesEvents(useVeil());
   const moment = usePlayingMoment();
   const place = useFlawPlace();
   const atPlayhead = useAtPlayhead();
@@ -53,6 +55,7 @@ export function SceneCard({ figure }: { readonly figure?: string }) {
         annotate={(picture) => pictureWithFlaw(picture, place, atPlayhead.world.at)}
         only={only}
         hidesNotes={hidesNotes}
+        hidesFuture={hidesFuture}
         openRule={openRule}
       />
     </div>

@@ -3,7 +3,7 @@ import { type FigureTitle, figureNamed, figureTitles } from '../../../protocols/
 import { type MapFault, mapFaultOf } from '../../../story/map/map-figure.ts';
 import { useHasHold, useSession } from '../../document/session/session.ts';
 import { type Pane, rememberedPane, useUi } from '../../document/session/ui.ts';
-import { useSeesAhead } from '../background/use-sees-ahead.ts';
+import { useMayLookAhead } from '../background/use-sees-ahead.ts';
 import { useWatched } from './watching.ts';
 
 export interface FixedView {
@@ -40,7 +40,7 @@ export function useView(fixed: FixedView | undefined, hasRoomForBoth: boolean): 
   const usual = hasRoomForBoth || (isEditing && hasCode) ? 'both' : named?.below === undefined ? 'stage' : 'timeline';
   const pane = fixed?.pane ?? chosenPane ?? (hasHold ? undefined : rememberedPane()) ?? usual;
   const hidesMap = useWatched((state) => state.hidesMap);
-  const offersMap = useSeesAhead();
+  const offersMap = useMayLookAhead();
   const map = offersMap && pane !== 'timeline' ? mapFaultOf(fixed?.figure ?? chosenFigure) : undefined;
   return {
     pane: map && fixed === undefined ? 'stage' : pane,

@@ -18,6 +18,7 @@ import { EventControls } from './event-controls.tsx';
 import { FaultControls } from './fault-controls.tsx';
 import { LinkControls, MessageControls } from './link-controls.tsx';
 import { ProcessControls } from './process-controls.tsx';
+import { RequestControls } from './request-controls.tsx';
 import { SplitControls } from './split-controls.tsx';
 import styles from './target-popover.module.css';
 
@@ -103,6 +104,8 @@ function Controls({ target, forServer }: { readonly target: PopoverTarget; reado
       return <CastControls />;
     case 'split':
       return <SplitControls />;
+    case 'request':
+      return <RequestControls />;
     case 'event':
       return <EventControls event={target.event} other={target.other} />;
   }
@@ -130,6 +133,8 @@ function nameOf(target: PopoverTarget): string {
       return strings.addOrRemoveProcesses;
     case 'split':
       return strings.splitTheNetwork;
+    case 'request':
+      return strings.sendARequest;
     case 'event':
       return strings.anEvent;
   }

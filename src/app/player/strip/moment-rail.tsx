@@ -1,4 +1,5 @@
 /** The numbered moments on a rail. A press on one goes there, and a drag anywhere moves the playhead. */
+
 import type { CSSProperties, PointerEvent } from 'react';
 import * as strings from '#strings/workbench.ts';
 import type { TrueTime } from '../../../core/sim/scenario.ts';
@@ -8,9 +9,10 @@ import type { TimeSpan } from '../../../story/view/time-span.ts';
 import { useMotion } from '../../../views/ui/motion.ts';
 import { pointIn } from '../../../views/ui/on-screen.ts';
 import { useDrag } from '../../../views/ui/use-drag.ts';
-import { playhead, session, useIsHeld, useSession } from '../../document/session/session.ts';
+import { playhead, session, useSession } from '../../document/session/session.ts';
 import { useUi } from '../../document/session/ui.ts';
 import { useNames } from '../../document/session/use-names.ts';
+import { forbidsLookingAhead, useVeil } from '../../document/session/veil.ts';
 import styles from './strip.module.css';
 
 interface MomentRailProps {
@@ -23,11 +25,12 @@ export function MomentRail({ moments, scale, span }: MomentRailProps) {
   const named = useNames();
   const current = useSession(({ cursor }) => moments.findLastIndex(({ at }) => at <= cursor));
   const isDragging = useSession((state) => state.dragBase !== undefined);
-  const isAsked = useUi(({ asking }) => asking !== undefined);
+  const veil = useVeil();
   // A title could answer an open question, or a later one about a process that is hidden until then.
-  const hidesTitles = useUi((state) => state.hidesNotes || (isAsked && state.shownOnly !== undefined));
+  const hidesTitles = useUi(
+    (state) => state.hidesNotes || (forbidsLookingAhead(veil) && state.shownOnly !== undefined),
+  );
   const isGoalReached = useUi((state) => state.isGoalReached);
-  const hidesFuture = useIsHeld() || isAsked;
   const handlers = useScrubbing(scale, span);
   const progress = useMotion<HTMLDivElement>(playhead, (mark, at) => {
     mark.style.transform = `scaleX(${at >= span.to ? 1 : Math.max(xOf(scale, at) / (scale.width || 1), 0)})`;
@@ -37,7 +40,7 @@ export function MomentRail({ moments, scale, span }: MomentRailProps) {
       <div ref={progress} className={styles.progress} />
       <ol className={styles.moments} aria-label={strings.moments}>
         {moments.map(({ at, title, text, ownText, result }, index) => {
-          const showsTitle = !hidesTitles && !(hidesFuture && index > current);
+          const showsTitle = !hidesTitles && !(veil && index > current);
           const along = { '--along': (index + 0.5) / moments.length } as CSSProperties; // a custom property
           return (
             // biome-ignore lint/suspicious/noArrayIndexKey: a moment is its number, and keeps the focus through an edit

@@ -1,4 +1,5 @@
 /** The fault track of the strip, and the button that adds a fault. */
+
 import { Plus } from 'lucide-react';
 import { useMemo } from 'react';
 import * as strings from '#strings/timeline.ts';
@@ -11,9 +12,12 @@ import type { ClipIntents } from '../../../views/timeline/fault-track/fault-clip
 import { FaultTrack } from '../../../views/timeline/fault-track/fault-track.tsx';
 import { useMotion } from '../../../views/ui/motion.ts';
 import { anchorOf } from '../../../views/ui/on-screen.ts';
-import { playhead, session, useLiveSimulation, useSession } from '../../document/session/session.ts';
+import { useOpen } from '../../document/open/open.ts';
+import { playhead, session, useCursor, useLiveSimulation, useSession } from '../../document/session/session.ts';
 import { offerFaultAt, openPopover } from '../../document/session/ui.ts';
+import { hidesEvents, useVeil } from '../../document/session/veil.ts';
 import { dropFault, moveFault } from '../offers/fault-actions.ts';
+import { hiddenParts } from './hidden-faults.ts';
 import styles from './strip.module.css';
 
 const INTENTS: ClipIntents = {
@@ -23,13 +27,20 @@ const INTENTS: ClipIntents = {
   onRemoveFault: dropFault,
 };
 
+/** Two rows of clips still have their words, px. Also in the style sheet. */
+const PRESENTED_HEIGHT = 38;
+
 export function StripFaults({ scale }: { readonly scale: TimeScale }) {
   const simulation = useLiveSimulation();
   const { protocol, trace } = simulation;
   const scenario = useSession(({ recording }) => recording?.draft) ?? simulation.scenario;
   const selection = useSession((state) => state.selection);
   const faults = useMemo(() => placedFaults(scenario.faults, trace), [scenario.faults, trace]);
-  const moot = useMemo(() => mootFaults(trace), [trace]);
+  const isVeiled = hidesEvents(useVeil());
+  const isPresented = useOpen((state) => state.isPresenting);
+  const cursor = useCursor(isVeiled);
+  const shown = isVeiled ? trace.countAt(cursor) : trace.length;
+  const moot = useMemo(() => mootFaults(trace, shown), [trace, shown]);
   const promptTitle = useMemo(() => promptTitles(protocol, scenario), [protocol, scenario]);
   const label = useMemo(() => faultLabels(protocol, scenario), [protocol, scenario]);
   const needle = useMotion<HTMLDivElement>(playhead, (mark, at) => {
@@ -44,6 +55,8 @@ export function StripFaults({ scale }: { readonly scale: TimeScale }) {
         onAddFaultAt={offerFaultAt}
         onPan={stayInPlace}
         frozen={false}
+        hidden={isVeiled ? hiddenParts(simulation, faults, cursor) : undefined}
+        maxHeight={isPresented ? PRESENTED_HEIGHT : undefined}
       />
       <div ref={needle} className={styles.needle} />
     </div>
@@ -70,8 +83,8 @@ export function AddFault() {
 /** The strip shows the whole run, so there is nowhere to pan. */
 function stayInPlace(): void {}
 
-function mootFaults(trace: Trace): ReadonlySet<number> {
+function mootFaults(trace: Trace, events: number): ReadonlySet<number> {
   const moot = new Set<number>();
-  for (let id = trace.next('moot', 0); id < trace.length; id = trace.next('moot', id + 1)) moot.add(trace.subject(id));
+  for (let id = trace.next('moot', 0); id < events; id = trace.next('moot', id + 1)) moot.add(trace.subject(id));
   return moot;
 }

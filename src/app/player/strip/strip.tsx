@@ -1,4 +1,5 @@
 /** Below the picture: Play, Back and Next, the numbered moments, and the fault track on their axis. */
+
 import { ChevronLeft, ChevronRight, ChevronsRight } from 'lucide-react';
 import { type ComponentType, type ReactNode, useMemo, useRef } from 'react';
 import * as strings from '#strings/workbench.ts';
@@ -15,7 +16,7 @@ import { PlayButton } from '../../base/controls/play-button.tsx';
 import { TimeText } from '../../base/controls/time-text.tsx';
 import { goToMoment, playWithin } from '../../document/session/playing.ts';
 import { playhead, session, useIsHeld, useSession, useSimulation } from '../../document/session/session.ts';
-import { useUi } from '../../document/session/ui.ts';
+import { useVeil } from '../../document/session/veil.ts';
 import { goOn } from '../effects/follow-edits.ts';
 import { MomentRail } from './moment-rail.tsx';
 import styles from './strip.module.css';
@@ -72,12 +73,11 @@ export function Strip({ span, faults, actions, onStep: ownStep }: StripProps) {
 }
 
 function useCanGoOn(): boolean {
-  const isAsked = useUi(({ asking }) => asking !== undefined);
   const isAtEnd = useSession(
     ({ simulation: { status, reached }, cursor, recording }) =>
       status === 'finished' && cursor >= reached && reached < MAX_DURATION && recording === undefined,
   );
-  return !useIsHeld() && isAtEnd && !isAsked;
+  return useVeil() === undefined && isAtEnd;
 }
 
 function Back({ onStep }: { readonly onStep: (direction: -1) => void }) {

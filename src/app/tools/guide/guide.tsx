@@ -9,6 +9,7 @@ import { compareAddress } from '../../base/addresses/compare-address.ts';
 import { BLANK_SHEET } from '../../document/catalog/gallery-runs.ts';
 import { useSession } from '../../document/session/session.ts';
 import { useNames } from '../../document/session/use-names.ts';
+import { useVeil } from '../../document/session/veil.ts';
 import { Dials } from '../scenario/dials.tsx';
 import styles from './guide.module.css';
 import { ideaOf } from './idea.ts';
@@ -21,6 +22,8 @@ export function Guide() {
   const run = useGalleryRun();
   const idea = useSession((state) => ideaOf(state.simulation));
   const notes = useSession((state) => state.simulation.scenario.notes);
+  // A premise or a warning tells how the run goes on.
+  const isVeiled = useVeil() !== undefined;
   const warning = useSession((state) => state.simulation.verdicts.find(isWarning)?.message);
   const protocol = useSession((state) => state.simulation.protocol.id);
   const gallery = useSession((state) => state.simulation.protocol.gallery);
@@ -29,11 +32,11 @@ export function Guide() {
   return (
     <div className={styles.guide}>
       <p className={styles.idea} lang={langOf(subject)}>
-        {hasPremise ? <Premise run={run} /> : idea} <EnglishOnly of={subject} />
+        {hasPremise && !isVeiled ? <Premise run={run} /> : idea} <EnglishOnly of={subject} />
       </p>
-      {warning !== undefined && <p className={styles.warning}>{warning}</p>}
+      {warning !== undefined && !isVeiled && <p className={styles.warning}>{warning}</p>}
       {notes !== '' && <p className={styles.notes}>{notes}</p>}
-      {run !== undefined && hasTour(run) && (
+      {run !== undefined && hasTour(run) && !isVeiled && (
         <p className={styles.tour}>
           <Tour look={run.look} />
         </p>

@@ -1,9 +1,11 @@
 /** Applies one of the guide's "Things to try", and plays the run from just before the first difference. */
+
 import * as strings from '#strings/guide.ts';
 import type { TrueTime } from '../../../core/sim/scenario.ts';
 import { isSameScenario } from '../../../core/sim/staging/written.ts';
 import { ignoreAbort, schedule } from '../../../scheduling/scheduler.ts';
 import { session } from '../../document/session/session.ts';
+import { useUi } from '../../document/session/ui.ts';
 import { applyChange, isApplied, reversed } from './change.ts';
 import { findFirstDifference } from './first-difference.ts';
 import { scenarioAfter, type Try } from './tries.ts';
@@ -22,6 +24,7 @@ export function pressTry(pressed: Try, tries: readonly Try[], label: string): vo
   const now = session.getState().simulation;
   if (isSameScenario(now.scenario, before.scenario)) return; // refused, with a notice
   session.play(false);
+  if (useUi.getState().isStepwise) session.seek(0);
   // On a phone the tries are below the picture.
   document.querySelector('[data-figure]')?.parentElement?.scrollIntoView({ block: 'nearest' });
   // Comparing a long run takes a while. Cancel if the user edits, seeks or plays in the meantime.
@@ -38,6 +41,7 @@ export function pressTry(pressed: Try, tries: readonly Try[], label: string): vo
 
 function playFrom(difference: TrueTime | undefined): void {
   if (difference === undefined) return;
+  if (useUi.getState().isStepwise) return session.seek(difference - 1);
   const { from, to } = session.getState().window;
   session.seek(difference - (to - from) * LEAD);
   session.play(!matchMedia('(prefers-reduced-motion: reduce)').matches);

@@ -8,6 +8,7 @@ import { refusalText } from '../../../store/edits.ts';
 import { langOf } from '../../../views/ui/english-only.tsx';
 import { session, useScenario } from '../../document/session/session.ts';
 import { useNames } from '../../document/session/use-names.ts';
+import { useVeil } from '../../document/session/veil.ts';
 import { isApplied } from './change.ts';
 import styles from './guide.module.css';
 import { pressTry } from './press-try.ts';
@@ -19,7 +20,7 @@ export function TryList() {
   const scenario = useScenario();
   const named = useNames();
   const id = useId();
-  const hasOutcomes = isAsWritten(scenario, tries);
+  const hasOutcomes = useVeil() === undefined && isAsWritten(scenario, tries);
   return (
     <ul className={styles.tries} lang={langOf(`protocol:${scenario.protocol}`)}>
       {tries.map((one, index) => {

@@ -72,8 +72,8 @@ function Claims() {
   const { trace, protocol, scenario } = simulation;
   const found = useTask(simulation, findAssumptionNotes);
   const notes = found?.input === simulation ? found.value : undefined;
-  const hasWipe = scenario.faults.some(({ kind, at }) => kind === 'wipe' && at <= simulation.reached);
   const findings = useFindings();
+  const hasWipe = scenario.faults.some(({ kind, at }) => kind === 'wipe' && at <= findings.reached);
   const all = useClaims();
   const brokenBefore = useSession((state) => state.past)
     .flatMap(({ simulation }) => simulation?.verdicts ?? [])

@@ -1,4 +1,5 @@
 /** The inspector's tabs that follow the playhead: the state of the processes, and the events. */
+
 import { worldAt } from '../../../core/sim/engine/simulation.ts';
 import { EventDetail } from '../../../views/inspector/event-detail.tsx';
 import { EventList } from '../../../views/inspector/event-list.tsx';
@@ -6,11 +7,13 @@ import { StatePanel } from '../../../views/inspector/state-panel.tsx';
 import controls from '../../../views/ui/controls.module.css';
 import { goToEvent } from '../../document/session/go-to-event.ts';
 import { session, useCursor, useSession, useSimulation } from '../../document/session/session.ts';
+import { useShownTrace } from '../../document/session/veil.ts';
 import styles from './inspector-card.module.css';
 
 export function PlayheadTab({ tab }: { readonly tab: 'state' | 'events' }) {
   const simulation = useSimulation();
-  const { trace, protocol, scenario } = simulation;
+  const { protocol, scenario } = simulation;
+  const trace = useShownTrace();
   const selection = useSession((state) => state.selection);
   const comparing = useSession((state) => state.comparing);
   const cursor = useCursor();
@@ -29,7 +32,7 @@ export function PlayheadTab({ tab }: { readonly tab: 'state' | 'events' }) {
           onSelectEvent={goToEvent}
           comparing={comparing === event.event}
           onCompare={(next) => session.compareWithNext(next ? event.event : undefined)}
-          {...(event.other === undefined ? {} : { other: event.other })}
+          {...(event.other === undefined || event.other >= trace.length ? {} : { other: event.other })}
         />
       )}
     </div>

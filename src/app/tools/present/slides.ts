@@ -1,6 +1,7 @@
 /** Slide navigation, and the messages between the presentation window and the notes window. */
 
 import * as strings from '#strings/presenter.ts';
+import { firstDifference } from '../../../core/sim/engine/difference.ts';
 import type { NamedRun } from '../../../story/names.ts';
 import { runTitle } from '../../../story/title.ts';
 import type { LessonStep } from '../../../teach/lesson/lesson.ts';
@@ -8,6 +9,7 @@ import { getOpen, subscribeToOpen } from '../../document/open/open.ts';
 import { usePresenting } from '../../document/open/presenting.ts';
 import { goToMoment } from '../../document/session/playing.ts';
 import { session } from '../../document/session/session.ts';
+import { currentVeil } from '../../document/session/veil.ts';
 import { goToStep, restoreStep, reveal, showAnswer } from '../lessons/lessons.ts';
 import { questionsIn } from '../lessons/reveal.ts';
 import { stepNames } from '../lessons/step-scenario.ts';
@@ -41,6 +43,9 @@ export function turnSlide(by: 1 | -1): void {
   const { steps, recap } = open.lesson;
   // Reveal the answer before moving on.
   if (by === 1 && steps[open.step]?.question !== undefined && open.answering.status !== 'told') return showAnswer();
+  // A live edit is played to its end first, because the next step would discard it.
+  const isEdited = firstDifference(session.getState().simulation, open.scenario) < Infinity;
+  if (by === 1 && isEdited && currentVeil() === 'presenter') return goToMoment(by);
   const next = open.step + by;
   if (next >= 0 && (next < steps.length || recap !== undefined)) goToStep(next);
 }

@@ -9,7 +9,7 @@ import { figureNamed, figureTitles, pictureIds } from '../../../protocols/figure
 import { MAP_FAULTS, mapFigureId } from '../../../story/map/map-figure.ts';
 import { FAULT_TITLES } from '../../../story/map/tell-map.ts';
 import { useUi } from '../../document/session/ui.ts';
-import { useSeesAhead } from '../../player/background/use-sees-ahead.ts';
+import { useMayLookAhead } from '../../player/background/use-sees-ahead.ts';
 import { useView } from '../../player/picture/use-view.ts';
 import { Checkbox, Select } from './fields.tsx';
 import type { PanelProps } from './panel-props.ts';
@@ -38,7 +38,7 @@ interface FigureFieldProps extends FieldProps {
 }
 
 export function FigureField({ protocol, style, onChange, hasMaps = true }: FigureFieldProps) {
-  const faults = useSeesAhead() && hasMaps ? MAP_FAULTS : [];
+  const faults = useMayLookAhead() && hasMaps ? MAP_FAULTS : [];
   const maps = faults.map((fault) => ({ id: mapFigureId(fault), title: mapOf(FAULT_TITLES[fault]) }));
   const titles = [{ id: 'timeline', title: strings.timeline }, ...figureTitles(protocol)];
   const choices = pictureIds(protocol).map((id) => titles.find((one) => one.id === id) ?? { id, title: figureTitle });

@@ -1,12 +1,13 @@
 /** Where a link or a frame opens: at the beginning, at a moment of the run, or at a step of the lesson. */
+
 import { useMemo, useState } from 'react';
 import * as strings from '#strings/share.ts';
 import { currentChapter } from '../../../store/chapter.ts';
 import type { Choice } from '../../../views/ui/tabs.tsx';
-import { useIsHeld, useSession } from '../../document/session/session.ts';
+import { useSession } from '../../document/session/session.ts';
 import { timelinePairs } from '../../document/session/timeline-view.ts';
-import { useUi } from '../../document/session/ui.ts';
 import { useNames } from '../../document/session/use-names.ts';
+import { forbidsLookingAhead, useVeil } from '../../document/session/veil.ts';
 import { type Address, lessonAddress, runAddress, type SharedLesson } from './addresses.ts';
 import type { SelectProps } from './fields.tsx';
 
@@ -53,8 +54,7 @@ function useTimes(cursor: number): readonly Choice<string>[] {
 
 /** Whether a later moment could give away the answer to a question or a puzzle. */
 export function useHidesFuture(): boolean {
-  const isAsked = useUi(({ asking, hidesNotes }) => asking !== undefined || hidesNotes);
-  return useIsHeld() || isAsked;
+  return forbidsLookingAhead(useVeil());
 }
 
 function seconds(at: number): string {

@@ -118,7 +118,7 @@ export function storyOf(still: Still, phases: Phases): Story {
 
 /** Whether the band may be shown: it has started, or a normal run has it here. Others would reveal the future. */
 export function mayShowBand({ bands, reader, still }: Story, { index, number, title }: Band): boolean {
-  return index < bands.length || (!still.hidesNotes && reader.usual[number - 1] === title);
+  return index < bands.length || (!still.hidesNotes && !still.hidesFuture && reader.usual[number - 1] === title);
 }
 
 /** The stop at which an event is drawn, if there is one. */

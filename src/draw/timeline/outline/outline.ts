@@ -70,9 +70,11 @@ export function outlineOf(story: Story, options: OutlineOptions): Outline {
   const isFold = (gap: TimeSpan) => foldTests.some((test) => test(gap));
   const labelNeeds = labelNeedsOf({ ...story, span: seen }, options);
   const needsOf = (parts: readonly Part[]) => [...parts.flatMap(({ needs }) => needs), ...labelNeeds(eventsOf(parts))];
+  // Values stand after the playhead, and need the room more than a veil does.
+  const later = standsAlone || spotlight?.values.length ? IDLE.folded : room * VEIL;
   const gapsOf = (parts: readonly Part[]) => [
     ...allot(seen, [...needsOf(parts), ...(other?.needs ?? [])], (gap) => (isFold(gap) ? IDLE.folded : IDLE.short)),
-    ...laterGaps(trace, { from: seen.to, to: span.to }, flightsOf(parts), standsAlone ? IDLE.folded : room * VEIL),
+    ...laterGaps(trace, { from: seen.to, to: span.to }, flightsOf(parts), later),
   ];
   const values = spotlight && !options.clock && !protocol.logicalClock ? valueNeeds(spotlight) : [];
   const visible = (part: Part) => visiblePart(trace, spotlight, part);

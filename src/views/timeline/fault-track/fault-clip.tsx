@@ -1,6 +1,7 @@
 /** A fault as a clip on the fault track. It can be dragged, resized, moved by keyboard and clicked to open. */
 
 import { type KeyboardEvent, memo, type RefObject, useRef } from 'react';
+import { laterFault } from '#strings/timeline.ts';
 import * as strings from '#strings/timeline-marks.ts';
 import { timeText } from '../../../core/base/words.ts';
 import type { Fault, Micros } from '../../../core/sim/scenario.ts';
@@ -21,7 +22,11 @@ import { useClipDrag } from './use-clip-drag.ts';
 
 export type ClipIntents = Pick<Intents, 'onSelect' | 'onOpen' | 'onChangeFault' | 'onRemoveFault'>;
 
+/** `target`: whom the fault will hit, if the run decides that. */
+export type HiddenPart = 'all' | 'end' | 'target';
+
 interface FaultClipProps {
+  readonly hidden: HiddenPart | undefined;
   readonly clip: Clip;
   readonly promptTitle: PromptTitle;
   readonly label: FaultLabel;
@@ -57,7 +62,7 @@ const LARGE_NUDGE = 100_000;
 const NARROW = 12;
 
 export const FaultClip = memo(function FaultClip(props: FaultClipProps) {
-  const { clip, intents, promptTitle, moot, selected } = props;
+  const { clip, intents, promptTitle, moot, selected, hidden } = props;
   const { fault, index, instant } = clip;
   const element = useRef<HTMLButtonElement>(null);
   const open = () => {
@@ -66,7 +71,8 @@ export const FaultClip = memo(function FaultClip(props: FaultClipProps) {
   };
   const { part, handlers } = useClipDrag(element, { ...props, open });
   const keys = useClipKeys(element, props, open);
-  const says = announceFault(fault, props.label);
+  const label = hidden === 'target' ? () => laterFault : props.label;
+  const says = hidden ? label(fault) : announceFault(fault, label);
   // On a crowded track, the handles of narrow clips would cover their neighbours.
   const hasEdges = !instant && (!props.crowded || selected || part !== undefined || props.width > NARROW);
   return (
@@ -93,7 +99,7 @@ export const FaultClip = memo(function FaultClip(props: FaultClipProps) {
         fault={fault}
         instant={instant}
         promptTitle={promptTitle}
-        label={props.label}
+        label={label}
         effect={props.effect?.word}
         room={props.room}
         height={props.height}
@@ -108,13 +114,16 @@ export const FaultClip = memo(function FaultClip(props: FaultClipProps) {
   );
 });
 
-function classesOf({ clip, promptTitle, moot, selected, cut, height }: FaultClipProps, isDragged: boolean): string {
+function classesOf(
+  { clip, promptTitle, moot, selected, cut, height, hidden }: FaultClipProps,
+  isDragged: boolean,
+): string {
   return classes(
     styles.clip,
     (isAction(clip.fault, promptTitle) || HAND_MOVES.includes(clip.fault.kind)) && styles.action,
     isPinned(clip.fault) && styles.pinned,
     clip.instant && styles.instant,
-    clip.open && styles.open,
+    (clip.open || hidden === 'end') && styles.open,
     moot && styles.moot,
     selected && styles.chosen,
     isDragged && styles.held,

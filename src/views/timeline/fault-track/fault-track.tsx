@@ -4,6 +4,7 @@ import { type MouseEvent, memo, useCallback, useContext, useMemo, useRef, useSta
 import * as strings from '#strings/faults.ts';
 import type { Fault, Micros, TrueTime } from '../../../core/sim/scenario.ts';
 import {
+  type Clip,
   extent,
   FEW,
   isPinned,
@@ -20,7 +21,7 @@ import type { Anchor } from '../../intents.ts';
 import { pointIn } from '../../ui/on-screen.ts';
 import { ClipEffects, type TrackAheadProps, WhileDragged } from './clip-effect.ts';
 import type { ClipIntents } from './fault-clip.tsx';
-import { FaultClip } from './fault-clip.tsx';
+import { FaultClip, type HiddenPart } from './fault-clip.tsx';
 import type { ClipDrag } from './fault-moves.ts';
 import styles from './fault-track.module.css';
 
@@ -38,6 +39,10 @@ interface FaultTrackProps {
   readonly onPan: (share: number) => void;
   /** Makes the track read-only. */
   readonly frozen: boolean;
+  /** More rows then get thinner, so that nothing around the track moves, px. */
+  readonly maxHeight?: number | undefined;
+  /** By index, for the faults that would give the future away. */
+  readonly hidden?: readonly (HiddenPart | undefined)[] | undefined;
 }
 
 /** The track's height by number of rows, px. With more than six rows, the clips get thinner. */
@@ -54,7 +59,7 @@ function heightOf(rows: number): number {
 }
 
 export const FaultTrack = memo(function FaultTrack(props: FaultTrackProps) {
-  const { faults, moot, duration, scale, selection, intents, onAddFaultAt } = props;
+  const { faults, moot, duration, scale, selection, intents, onAddFaultAt, hidden } = props;
   const effects = useContext(ClipEffects);
   const [held, setHeld] = useState<{ readonly drag: ClipDrag; readonly rows: readonly number[] }>();
   const clips = useMemo(() => trackClips(faults, duration, held?.rows), [faults, duration, held]);
@@ -65,7 +70,7 @@ export const FaultTrack = memo(function FaultTrack(props: FaultTrackProps) {
     [],
   );
   const count = rowCount(clips);
-  const height = heightOf(count);
+  const height = Math.min(heightOf(count), props.maxHeight ?? HIGHEST);
   const pitch = (height - 2 * INSET) / count;
   const chosen = selection?.kind === 'fault' ? selection.fault : undefined;
   const rooms = useMemo(() => roomsOf(clips, scale), [clips, scale]);
@@ -73,7 +78,8 @@ export const FaultTrack = memo(function FaultTrack(props: FaultTrackProps) {
   draggedIndex.current = held && (draggedIndex.current ?? chosen); // starting a drag selects the clip
   const seen = useMemo(() => new Set(visibleClips(clips, scale)), [clips, scale]);
   // The dragged clip stays mounted even when it is out of view.
-  const drawn = clips.filter((clip) => clip.index === chosen || clip.index === draggedIndex.current || seen.has(clip));
+  const isShown = (clip: Clip) => seen.has(clip) && hidden?.[clip.index] !== 'all';
+  const drawn = clips.filter((clip) => clip.index === chosen || clip.index === draggedIndex.current || isShown(clip));
   const onDoubleClick = (event: MouseEvent<HTMLElement>) => {
     const { x } = pointIn(event.currentTarget, event);
     const at = Math.min(Math.max(Math.round(timeAt(scale, x) / 1000) * 1000, 0), duration);
@@ -93,26 +99,21 @@ export const FaultTrack = memo(function FaultTrack(props: FaultTrackProps) {
         <Ahead index={draggedIndex.current} drag={held.drag} scale={scale} />
       )}
       {drawn.map((clip) => {
-        const { x, width, cut } = extent(clip, scale);
+        const { x, width, cut } = extent(hidden?.[clip.index] === 'end' ? endless(clip, drawn, duration) : clip, scale);
         return (
           <FaultClip
             key={clip.index}
-            clip={clip}
+            {...{ clip, x, width, cut, scale, duration, intents }}
+            hidden={hidden?.[clip.index]}
             promptTitle={props.promptTitle}
             label={props.label}
-            x={x}
-            width={width}
             top={INSET + clip.row * pitch}
             height={Math.max(pitch - (count > 1 ? 2 : 0), 4)}
-            cut={cut}
             room={clip.instant ? (rooms.get(clip.index) ?? 0) : Math.min(x + width, scale.width) - Math.max(x, 0)}
             effect={props.frozen ? undefined : effects?.[clip.index]}
             moot={moot.has(clip.index)}
             selected={clip.index === chosen}
             crowded={drawn.length > FEW}
-            scale={scale}
-            duration={duration}
-            intents={intents}
             onDragging={fixRows}
             onPan={props.onPan}
           />
@@ -121,6 +122,12 @@ export const FaultTrack = memo(function FaultTrack(props: FaultTrackProps) {
     </div>
   );
 });
+
+/** The clip as it is drawn while its end is hidden: as long as its row has room. */
+function endless(clip: Clip, drawn: readonly Clip[], duration: Micros): Clip {
+  const later = drawn.filter(({ row, from }) => row === clip.row && from > clip.from);
+  return { ...clip, to: Math.min(duration, ...later.map(({ from }) => from)) };
+}
 
 const Ahead = memo(function Ahead(props: TrackAheadProps) {
   const Shown = useContext(WhileDragged);

@@ -10,7 +10,7 @@ import type { EventId } from '../../../core/sim/trace/trace-event.ts';
 import { timedEvent } from '../../../draw/timeline/endings.ts';
 import type { Outline } from '../../../draw/timeline/outline/outline.ts';
 import type { Rows } from '../../../draw/timeline/rows.ts';
-import { type TimeScale, timeAt } from '../../../draw/timeline/scale.ts';
+import { type TimeScale, timeAt, xOf } from '../../../draw/timeline/scale.ts';
 import type { Selection, Target } from '../../../story/view/selection.ts';
 import type { Intents } from '../../intents.ts';
 import { pointIn } from '../../ui/on-screen.ts';
@@ -22,6 +22,8 @@ interface TargetOptions {
   readonly rows: Rows;
   readonly scale: TimeScale;
   readonly reached: TrueTime;
+  /** Later events are hidden, and cannot be hit. */
+  readonly until: TrueTime;
   readonly plot: RefObject<HTMLElement | null>;
   readonly body: RefObject<HTMLElement | null>;
   readonly selection: Selection;
@@ -34,13 +36,16 @@ interface TargetOptions {
 }
 
 export function useTargets(options: TargetOptions) {
-  const { trace, plot, body, selection, hover, intents, drawing } = options;
+  const { trace, plot, body, selection, hover, intents, drawing, until } = options;
   const hit = (event: PointerEvent): Hit => {
     const { x, y } = pointIn(plot.current, event);
     if (plot.current === null || x < 0 || pointIn(body.current, event).y < 0) return undefined;
     const reach = event.pointerType === 'mouse' ? REACH.fine : REACH.coarse;
     const stamp = drawing.stampAt(event);
-    return stamp === undefined ? hitAt(options, x, y, reach) : { kind: 'event', event: stamp };
+    if (stamp !== undefined) return { kind: 'event', event: stamp };
+    return x > xOf(options.scale, Math.min(until, options.reached)) + reach
+      ? undefined
+      : withoutHidden(hitAt(options, x, y, reach), trace.countAt(until));
   };
   const onPointerHover = (event: PointerEvent | undefined) => {
     const next = event === undefined ? undefined : eventOf(hit(event));
@@ -52,7 +57,7 @@ export function useTargets(options: TargetOptions) {
     const compares = event.shiftKey || event.ctrlKey || event.metaKey;
     if (!compares && found?.kind !== 'event' && drawing.press(event)) return;
     const at = timeAt(options.scale, pointIn(plot.current, event).x);
-    const fold = options.outline?.folds.find(({ from, to }) => from < at && at < to);
+    const fold = options.outline?.folds.find(({ from, to }) => from < at && at < to && to <= until);
     if (fold && !found && selection?.kind !== 'event') return intents.onWindow(fold);
     const other = eventOf(found);
     if (compares && selection?.kind === 'event' && other !== undefined) {
@@ -75,6 +80,12 @@ export function useTargets(options: TargetOptions) {
     if (!trace.timeless) intents.onOpen(target, { x: event.clientX, y: event.clientY, width: 0, height: 0 });
   };
   return { onPointerHover, onTap, onLongPress };
+}
+
+/** `shown`: the number of events that are not hidden. A message whose end is hidden is still in flight. */
+function withoutHidden(hit: Hit, shown: number): Hit {
+  if (hit === undefined || (hit.kind === 'event' ? hit.event : hit.send) >= shown) return undefined;
+  return hit.kind === 'flight' && hit.end >= shown ? { ...hit, end: -1 } : hit;
 }
 
 /** The event for a hit. For a message, that is its end, or its send while it is in flight. */

@@ -112,7 +112,9 @@ function useHandles({ trace, scenario, rows, scale, reached, strokes, protocol, 
       kind && strokes ? clockMarks({ ...plane, reached, kind, own: true, events: outline?.events }) : NO_CLOCKS;
     return {
       plane,
-      handles: handlesOf(plane, strokes ?? [], clocks).filter(({ isCrowded }) => !outline || !isCrowded),
+      handles: handlesOf(plane, strokes ?? [], clocks).filter(
+        ({ isCrowded, spot }) => spot.at <= reached && (!outline || !isCrowded),
+      ),
       marks: clocks.marks,
     };
   }, [trace, scenario, rows, scale, reached, strokes, kind, outline]);

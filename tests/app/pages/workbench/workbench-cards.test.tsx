@@ -21,14 +21,17 @@ afterEach(() => void vi.unstubAllGlobals());
 
 const LOST_WRITE = 'lww/wall-clock-stamps';
 
-describe('while a question waits', () => {
+describe.each([
+  ['a question waits', { asking: 'choice' }],
+  ['a run is presented', { isStepwise: true }],
+])('while %s', (_when, veiled) => {
   it('neither the claims nor what is read aloud tell of what comes after the playhead', async () => {
     const { ui } = await deskWith(galleryRun(LOST_WRITE));
     const { InspectorCard } = await import('../../../../src/app/tools/inspector/inspector-card.tsx');
     const { Notices } = await import('../../../../src/app/shell/notices.tsx');
     const said = () => renderToStaticMarkup([<InspectorCard key="claims" />, <Notices key="aloud" />]);
     expect(said()).toContain('1 claim broken in the whole run');
-    Object.assign(ui, { asking: 'choice' });
+    Object.assign(ui, veiled);
     expect(said()).toContain('holds so far');
     expect(said()).not.toMatch(/whole run|✗|is broken/);
   });
@@ -46,10 +49,12 @@ describe('while a question waits', () => {
       return { diamonds: matches.length > 0, flags: verdicts.some(({ holds }) => holds === false) };
     };
     expect(marks()).toEqual({ diamonds: true, flags: true });
-    Object.assign(ui, { asking: 'choice' });
+    Object.assign(ui, veiled);
     expect(marks()).toEqual({ diamonds: false, flags: false });
   });
+});
 
+describe('with a question', () => {
   it('the future is veiled as soon as its step is open, before any card is drawn', async () => {
     await deskWith(runText('raft duration=100ms'));
     const { useUi } = await import('../../../../src/app/document/session/ui.ts');

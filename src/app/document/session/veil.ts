@@ -1,0 +1,50 @@
+/** Whether the run is hidden after the playhead, and why. Every view asks here, so that none reveals more than another. */
+import { useMemo } from 'react';
+import { holdAt } from '../../../core/hand/play.ts';
+import type { Trace } from '../../../core/sim/trace/trace.ts';
+import type { Session } from '../../../store/session.ts';
+import { session, useCursor, useSession, useSimulation } from './session.ts';
+import { type Ui, useUi } from './ui.ts';
+
+/**
+ * What the future waits for: the `answer` to a lesson's question, the `pick` of an event that answers one, the question
+ * of a `later step`, a `move` by hand, or the `presenter`.
+ */
+export type Veil = 'answer' | 'pick' | 'later step' | 'move' | 'presenter';
+
+function veilOf({ asking, isStepwise }: Pick<Ui, 'asking' | 'isStepwise'>, state: Session): Veil | undefined {
+  if (asking !== undefined) return asking === 'event' ? 'pick' : asking === 'later' ? 'later step' : 'answer';
+  const { scenario, status, reached } = state.simulation;
+  if (holdAt(scenario, state.cursor) !== undefined) return 'move';
+  const end = status === 'exhausted' ? reached : scenario.duration;
+  return isStepwise && state.cursor < end ? 'presenter' : undefined;
+}
+
+export function currentVeil(): Veil | undefined {
+  return veilOf(useUi.getState(), session.getState());
+}
+
+export function useVeil(): Veil | undefined {
+  const asking = useUi((state) => state.asking);
+  const isStepwise = useUi((state) => state.isStepwise);
+  return useSession((state) => veilOf({ asking, isStepwise }, state));
+}
+
+/** Every veil hides verdicts and effects. A learner who must pick an event has to see the events. */
+export function hidesEvents(veil: Veil | undefined): veil is Exclude<Veil, 'pick'> {
+  return veil !== undefined && veil !== 'pick';
+}
+
+/** A presenter may ask for what needs the whole run, such as a fault map or an export. A learner may not. */
+export function forbidsLookingAhead(veil: Veil | undefined): boolean {
+  return veil !== undefined && veil !== 'presenter';
+}
+
+/** The trace without its hidden events. */
+export function useShownTrace(): Trace {
+  const { trace } = useSimulation();
+  const isVeiled = hidesEvents(useVeil());
+  const cursor = useCursor(isVeiled);
+  const count = isVeiled ? trace.countAt(cursor) : undefined;
+  return useMemo(() => (count === undefined ? trace : trace.prefix(count)), [trace, count]);
+}

@@ -1,0 +1,67 @@
+import * as strings from '#strings/presenter.ts';
+import { own } from '../../../core/base/own.ts';
+import { withNames } from '../../../story/names.ts';
+import { copyText } from '../../base/browser/clipboard.ts';
+import { getOpen } from '../../document/open/open.ts';
+import { usePresenting } from '../../document/open/presenting.ts';
+import { session } from '../../document/session/session.ts';
+import { useUi } from '../../document/session/ui.ts';
+import { questionText } from './audience-link.ts';
+import { closeTop, openNotes } from './full-screen.ts';
+import { handleRemote, turnSlide } from './slides.ts';
+
+/** The returned function stops listening. */
+export function listenForPresenterKeys(): () => void {
+  addEventListener('keydown', onKey, true);
+  return () => removeEventListener('keydown', onKey, true);
+}
+
+/** Clickers send Page Down and Page Up, and `b` or `.` for a dark screen. */
+function onKey(event: KeyboardEvent): void {
+  if (event.ctrlKey || event.metaKey || event.altKey) return;
+  if (useUi.getState().dialog !== undefined) return; // it has its own keys
+  const act = own(KEYS, event.key);
+  // A list keeps the focus after a choice, and must not take the clicker's keys.
+  const fields = event.key.startsWith('Page') ? 'input, textarea' : 'input, textarea, select';
+  if (act === undefined || (event.target instanceof HTMLElement && event.target.matches(fields))) return;
+  event.preventDefault();
+  event.stopPropagation();
+  act();
+}
+
+const KEYS: Readonly<Record<string, () => void>> = {
+  PageDown: () => turnSlide(1),
+  PageUp: () => turnSlide(-1),
+  b: () => handleRemote({ kind: 'blank' }),
+  '.': () => handleRemote({ kind: 'blank' }),
+  q: () => handleRemote({ kind: 'code' }),
+  p: togglePen,
+  c: () => void copyQuestion(),
+  n: openNotes,
+  u: toggleFuture,
+  '1': () => useUi.setState({ pane: 'stage' }),
+  '2': () => useUi.setState({ pane: 'timeline' }),
+  '3': toggleDetails,
+  '4': () => useUi.setState({ pane: 'both' }),
+  Escape: closeTop,
+};
+
+export function toggleDetails(): void {
+  usePresenting.setState(({ details }) => ({ details: !details }));
+}
+
+export function togglePen(): void {
+  usePresenting.setState(({ pen }) => ({ pen: !pen }));
+}
+
+export async function copyQuestion(): Promise<void> {
+  const open = getOpen().lesson;
+  const question = open?.lesson.steps[open.step]?.question;
+  if (question === undefined) return;
+  const copied = await copyText(withNames(session.getState().simulation, questionText(question)));
+  session.tell(copied ? strings.questionAndChoicesCopied : strings.thisPageMayNotCopy);
+}
+
+export function toggleFuture(): void {
+  useUi.setState(({ isStepwise }) => ({ isStepwise: !isStepwise, path: undefined }));
+}

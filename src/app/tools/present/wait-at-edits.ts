@@ -1,0 +1,38 @@
+/** A presentation stops at each edit, so that the teacher can ask what will happen. */
+import { isSame } from '../../../core/base/is-same.ts';
+import { sameGlobalFields } from '../../../core/sim/engine/difference.ts';
+import type { Simulation } from '../../../core/sim/engine/simulation.ts';
+import type { Scenario, TrueTime } from '../../../core/sim/scenario.ts';
+import { isSameLine } from '../../../core/sim/staging/written.ts';
+import { editSpan } from '../../../store/follow-edit.ts';
+import { session } from '../../document/session/session.ts';
+import { useUi } from '../../document/session/ui.ts';
+import { currentVeil, forbidsLookingAhead } from '../../document/session/veil.ts';
+
+/** The playhead goes back before an edit of the past is drawn, and never ahead. The returned function stops that. */
+export function waitAtEdits(): () => void {
+  let cursorBeforeEdit = 0;
+  return session.subscribe(({ simulation, dragBase, lastEdit, opening }, before) => {
+    const isEdit = dragBase
+      ? simulation.scenario !== before.simulation.scenario
+      : lastEdit !== before.lastEdit && opening === before.opening;
+    const edited = dragBase?.scenario ?? lastEdit?.before;
+    if (!isEdit || edited === undefined) return;
+    if (before.dragBase === undefined) cursorBeforeEdit = before.cursor;
+    if (!useUi.getState().isStepwise || forbidsLookingAhead(currentVeil())) return;
+    session.play(false);
+    session.seek(Math.min(cursorBeforeEdit, startOfEdit(edited, simulation)));
+  });
+}
+
+/** Infinity: the playhead can stay. */
+function startOfEdit(before: Scenario, run: Simulation): TrueTime {
+  const after = run.scenario;
+  // A new client is written into earlier partitions, but does nothing before its first request.
+  if (!isSame(before.clients, after.clients)) return Infinity;
+  if (!sameGlobalFields(before, after)) return 0;
+  const span = editSpan(before, run);
+  if (span !== undefined) return span.at;
+  const removed = before.faults.filter((old) => !after.faults.some((one) => isSameLine(one, old)));
+  return Math.min(...removed.map(({ at }) => at));
+}

@@ -1,0 +1,39 @@
+/** Covers the lanes after the playhead, and continues each as an empty line. */
+import * as strings from '#strings/timeline.ts';
+import type { TrueTime } from '../../core/sim/scenario.ts';
+import type { Rows } from '../../draw/timeline/rows.ts';
+import { type TimeScale, xOf } from '../../draw/timeline/scale.ts';
+import { useMotion } from '../ui/motion.ts';
+import styles from './timeline.module.css';
+import type { TimelineProps } from './timeline-props.ts';
+
+interface VeilProps {
+  readonly reason: TimelineProps['behindVeil'];
+  readonly until: TrueTime;
+  readonly motion: TimelineProps['playhead'];
+  /** Where the plot begins in the diagram, px. */
+  readonly x: number;
+  readonly rows: Rows;
+  readonly scale: TimeScale;
+}
+
+export function Veil({ reason = 'answer', until, motion, x, rows, scale }: VeilProps) {
+  const edgeAt = (at: TrueTime) => x + Math.max(xOf(scale, veiledAfter(at)), 0);
+  const veil = useMotion<HTMLDivElement>(motion, (mark, at) => {
+    mark.style.left = `${edgeAt(at)}px`;
+  });
+  return (
+    <div ref={veil} className={styles.veil} style={{ left: edgeAt(until), height: rows.height }} data-veil={reason}>
+      {rows.ordered.map(({ lane, y }) => (
+        <div key={lane} style={{ top: y }} />
+      ))}
+      {reason === 'answer' && <span>{strings.shownWithTheAnswer}</span>}
+      {reason === 'move' && <span>{strings.yourMove}</span>}
+    </div>
+  );
+}
+
+/** The half microsecond after a moment stays in view, because the outline shows the new roles and values there. */
+export function veiledAfter(cursor: TrueTime): TrueTime {
+  return Math.floor(cursor) + 0.5;
+}
