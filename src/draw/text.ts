@@ -91,11 +91,11 @@ export function balanced(text: string, font: Font, width: number): readonly stri
   return lines;
 }
 
-/** Splits text into words with their trailing spaces. A numbered name such as `Replica 2` is one word, as is `20 ms`. */
+/** Splits text into words with their trailing spaces. `Replica 2`, `20 ms` and `[2 2 0]` are one word each. */
 export function wordsOf(text: string): readonly string[] {
   return (
     text.match(
-      /\p{Script=Han}(?: \d+\b)?\p{P}*\s*|(?:\p{Lu}\p{Ll}+ (?=\d)|[\d.]+ (?=m?s\b))?[^\s\p{Script=Han}]+\s*/gu,
+      /\p{Script=Han}(?: \d+\b)?\p{P}*\s*|(?:\p{Lu}\p{Ll}+ (?=\d)|[\d.]+ (?=m?s\b))?(?:\[[\d\s]{3,36}\]|[^\s\p{Script=Han}])+\s*/gu,
     ) ?? []
   );
 }

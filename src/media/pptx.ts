@@ -1,9 +1,11 @@
 /** Slides as a PowerPoint file. Texts are placeholders, so they show in the outline and can be edited. */
+
 import Pptx from 'pptxgenjs';
 import { LANGUAGE } from '#language';
 import * as strings from '#strings/media.ts';
 import type { Box } from '../core/base/geometry.ts';
 import { withXmlCharacters } from '../core/base/xml.ts';
+import { withUnbrokenVectors } from '../core/sim/trace/logical-clock.ts';
 import type { Color } from '../draw/colors.ts';
 import { fileTheme, type Shade } from '../draw/palette.ts';
 import { FONTS, fitted } from '../draw/text.ts';
@@ -68,7 +70,7 @@ function addSlide(file: Pptx, slide: Slide, png: string | undefined, theme: Shad
   const { name, titleSize, body, picture } = layOutSlide(slide);
   const page = file.addSlide({ masterName: name });
   const span = (text: string, size: number, color: Color, more: Pptx.TextPropsOptions): Pptx.TextProps => ({
-    text: clean(text),
+    text: withUnbrokenVectors(clean(text)),
     options: { fontSize: size * POINTS_PER_PX, color: hex(color, theme), lang: LANGUAGE, ...more },
   });
   const title = slide.title.map(({ text, color }) =>

@@ -4,6 +4,7 @@ import * as strings from '#strings/decisions.ts';
 import { printValue, reasonOf, tokensOf, type Wording } from '../core/rules/print-rule.ts';
 import { type Facts, originalResult, type RuleUse, versionOf } from '../core/rules/rule.ts';
 import type { Decision } from '../core/sim/engine/decisions.ts';
+import { withPlainVectors } from '../core/sim/trace/logical-clock.ts';
 
 const SIGNS = new Map([
   [' * ', ' × '],
@@ -15,11 +16,11 @@ const PLAIN: Wording = {
   print: (expression, facts) =>
     tokensOf(expression, facts)
       .map(({ text, value }) => {
-        const words = /^[a-z]\w*$/.test(text) ? spaced(text) : (SIGNS.get(text) ?? withUnit(text));
-        return value === undefined ? words : `${words} (${withUnit(value)})`;
+        const words = /^[a-z]\w*$/.test(text) ? spaced(text) : (SIGNS.get(text) ?? asRead(text));
+        return value === undefined ? words : `${words} (${asRead(value)})`;
       })
       .join(''),
-  value: (value, type) => withUnit(printValue(value, type)),
+  value: (value, type) => asRead(printValue(value, type)),
   alone: (name, value) => (value === 'true' ? name : `${name} = ${value}`),
 };
 
@@ -59,6 +60,6 @@ function spaced(name: string): string {
   return name.replace(/[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`);
 }
 
-function withUnit(words: string): string {
-  return words.replace(/^(-?[\d.]+)ms$/, '$1\u00a0ms');
+function asRead(words: string): string {
+  return withPlainVectors(words).replace(/^(-?[\d.]+)ms$/, '$1\u00a0ms');
 }

@@ -2,6 +2,7 @@
 
 import { judgedBeforeFaults } from '../../core/check/before-faults.ts';
 import { defineProtocol, kind, readRuns } from '../../core/sim/define.ts';
+import { clockText } from '../../core/sim/trace/logical-clock.ts';
 import { PEOPLE } from '../common/people.ts';
 import { PROMPTS } from './algorithm/chat.ts';
 import { flaws, listing } from './algorithm/listing.ts';
@@ -39,7 +40,7 @@ export const broadcast = defineProtocol({
       describe: ({ sent, delivered, queue }) => ({
         facts: [
           { name: 'broadcasts', value: String(sent), stable: true },
-          { name: 'delivered', value: `[${delivered.join(', ')}]`, stable: true },
+          { name: 'delivered', value: clockText(delivered), stable: true },
           { name: 'held back', value: queue.map(({ text }) => text).join(' ') || '–', stable: true },
         ],
       }),

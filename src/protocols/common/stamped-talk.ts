@@ -147,7 +147,7 @@ export function talkingProtocol<Value extends ClockValue>(
           const fact =
             typeof counter === 'number'
               ? { name: strings.counter, value: String(counter), stable }
-              : { name: strings.vector, value: `[${counter.join(', ')}]`, stable };
+              : { name: strings.vector, value: clockText(counter), stable };
           return { badge: clockText(counter), facts: [fact] };
         },
       }),

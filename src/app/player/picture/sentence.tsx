@@ -4,6 +4,7 @@ import { Pencil } from 'lucide-react';
 import type { CSSProperties } from 'react';
 import * as strings from '#strings/workbench.ts';
 import { worldAt } from '../../../core/sim/engine/simulation.ts';
+import { withUnbrokenVectors } from '../../../core/sim/trace/logical-clock.ts';
 import { sentenceAt } from '../../../draw/sentence-at.ts';
 import { FONTS, textWidth } from '../../../draw/text.ts';
 import { isCatchingUp } from '../../../store/session.ts';
@@ -26,7 +27,7 @@ export function Sentence({ figure }: { readonly figure: string | undefined }) {
   // Before the first moment comes the protocol's summary, which could answer a lesson's next question.
   const isSilent = useVeil() === 'later step' && moment === undefined;
   const { parts: told, date, age } = sentenceAt(simulation, worldAt(simulation, cursor), moment, figure);
-  const parts = isSilent ? [] : told;
+  const parts = isSilent ? [] : told.map((part) => ({ ...part, text: withUnbrokenVectors(part.text) }));
   const width =
     textWidth(parts.map(({ text }) => text).join(''), FONTS.caption) + DATE_SIZE * textWidth(date, FONTS.caption);
   const words = parts.map(({ text, color }) =>

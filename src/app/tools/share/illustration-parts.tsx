@@ -1,5 +1,7 @@
 /** A picture and its sentence on the page, for previews and for print. */
+
 import { useEffect, useRef } from 'react';
+import { withUnbrokenVectors } from '../../../core/sim/trace/logical-clock.ts';
 import { fileTheme, type Shade } from '../../../draw/palette.ts';
 import type { SentencePart } from '../../../draw/sentence.ts';
 import type { Illustration } from '../../../media/illustrator.ts';
@@ -30,10 +32,10 @@ export function Painted({ picture, alt, density }: PaintedProps) {
 export function ColoredSentence({ parts, theme }: { readonly parts: readonly SentencePart[]; readonly theme: Shade }) {
   return parts.map(({ text, color }) =>
     color === undefined ? (
-      text
+      withUnbrokenVectors(text)
     ) : (
       <b key={color} style={{ color: fileTheme(theme).color(color) }}>
-        {text}
+        {withUnbrokenVectors(text)}
       </b>
     ),
   );
@@ -41,5 +43,5 @@ export function ColoredSentence({ parts, theme }: { readonly parts: readonly Sen
 
 export function Paragraphs({ texts }: { readonly texts: readonly string[] }) {
   // biome-ignore lint/suspicious/noArrayIndexKey: texts may repeat, and never move
-  return texts.map((text, index) => <p key={index}>{text}</p>);
+  return texts.map((text, index) => <p key={index}>{withUnbrokenVectors(text)}</p>);
 }

@@ -75,3 +75,13 @@ export function eventsKnown(trace: Trace, event: EventId, lane: number, own: boo
 export function clockText(value: ClockValue): string {
   return typeof value === 'number' ? String(value) : `[${value.join(' ')}]`;
 }
+
+/** Writes the vectors of a text that has them as they are typed, `[2,2,0]`, like `clockText`. */
+export function withPlainVectors(text: string): string {
+  return text.replace(/\[-?\d+(?:,-?\d+)+\]/g, (vector) => vector.replaceAll(',', ' '));
+}
+
+/** For a text whose lines a browser or PowerPoint breaks. A longer vector would not fit a phone. */
+export function withUnbrokenVectors(text: string): string {
+  return text.replace(/\[[\d ]{3,36}\]/g, (vector) => vector.replaceAll(' ', '\u00a0'));
+}

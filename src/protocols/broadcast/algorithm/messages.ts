@@ -1,5 +1,7 @@
 /** The messages of a chat, and the steps that its members record. */
+
 import { type EventsOf, message, type ProcessId, vocabularyOf } from '../../../core/sim/define.ts';
+import { clockText } from '../../../core/sim/trace/logical-clock.ts';
 
 /** What a member wants to say. */
 export type Line = {
@@ -42,7 +44,7 @@ export const messages = {
 };
 
 function captionOf({ text, needs, position }: Post): string {
-  if (needs !== undefined) return `${text} [${needs.join(',')}]`;
+  if (needs !== undefined) return `${text} ${clockText(needs)}`;
   return position === undefined ? text : `#${position} ${text}`;
 }
 

@@ -17,7 +17,7 @@ export const options = defineOptions({
   },
   vectors: {
     title: 'Vectors',
-    hint: 'In causal order, a vector counts the messages that the sender has delivered. Kleppmann’s notes leave the message itself out, so the first carries [0,0,0]. Birman, Schiper and Stephenson count it: [1,0,0].',
+    hint: 'In causal order, a vector counts the messages that the sender has delivered. Kleppmann’s notes leave the message itself out, so the first carries [0 0 0]. Birman, Schiper and Stephenson count it: [1 0 0].',
     fallback: 'kleppmann',
     choices: ['kleppmann', 'birman'],
     needs: { option: 'order', values: ['causal'] },

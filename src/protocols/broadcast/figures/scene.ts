@@ -1,6 +1,8 @@
 /** Each member with its chat and its hold-back queue, in a frame that names the order and counts the messages. */
+
 import { count } from '../../../core/base/words.ts';
 import { type RunSoFar, stateOf, statesIn, type World } from '../../../core/sim/define.ts';
+import { clockText } from '../../../core/sim/trace/logical-clock.ts';
 import { type Card, type Cell, cardsOf, type Row, type Scene } from '../../../draw/scene/parts.ts';
 import { awaitedBy, isSequencer, type Member, member } from '../algorithm/member.ts';
 import { idOf, lacksQuestion, type Post } from '../algorithm/messages.ts';
@@ -39,7 +41,7 @@ function rowsOf({ setup, chat, queue, delivered }: Member): readonly Row[] {
   const rows: Row[] = [{ label: 'chat', cells: chat.slice(0).map((post) => ({ ...cellOf(post), style: 'solid' })) }];
   if (order === 'best-effort' || order === 'reliable') return rows;
   rows.push({ label: 'held back', cells: queue.map((post) => ({ ...cellOf(post), style: 'dashed' })) });
-  if (order === 'causal') rows.push({ label: 'delivered', value: `[${delivered.join(',')}]` });
+  if (order === 'causal') rows.push({ label: 'delivered', value: clockText(delivered) });
   return rows;
 }
 

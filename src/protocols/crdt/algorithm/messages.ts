@@ -9,6 +9,7 @@ import {
   type ProcessId,
   vocabularyOf,
 } from '../../../core/sim/define.ts';
+import { clockText } from '../../../core/sim/trace/logical-clock.ts';
 import type { Data, Update } from './data.ts';
 import { hasCounts } from './types/counter.ts';
 import { type Tag, tagText, type Vector } from './types/ids.ts';
@@ -62,7 +63,7 @@ const LONGEST_CAPTION = 20;
 /** The content, if it is of one type and short. */
 function stateCaption({ counter, registers, set, text }: Data): string {
   const [only = 'state', ...others] = [
-    ...(hasCounts(counter.increment) ? [`[${Object.values(counter.increment).join(', ')}]`] : []),
+    ...(hasCounts(counter.increment) ? [clockText(Object.values(counter.increment))] : []),
     ...(hasCounts(counter.decrement) ? ['state'] : []),
     ...registers.map(({ key, value }) => `${key}=${value}`),
     ...(set.length > 0 ? [`{${elementsOf(set).join(', ')}}`] : []),

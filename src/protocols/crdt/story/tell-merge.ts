@@ -1,5 +1,7 @@
 /** The sentence for a merge: which rule has joined the two states, and with what result. */
+
 import { type AtStep, stateOf, type Telling } from '../../../core/sim/define.ts';
+import { clockText } from '../../../core/sim/trace/logical-clock.ts';
 import { areConcurrent, type Data, emptyData, type Update } from '../algorithm/data.ts';
 import type { Merged } from '../algorithm/messages.ts';
 import { isSame, replica } from '../algorithm/replica.ts';
@@ -62,7 +64,7 @@ function ofCounts({ who, detail: { from }, own, arrived, data, past, decided }: 
   const decision = decided(mergedCounts);
   if (decision === undefined) return undefined;
   const { facts, result, departs } = decision;
-  const [mine, theirs, merged] = [facts.mine, facts.theirs, result].map((counts) => `[${counts.join(', ')}]`);
+  const [mine, theirs, merged] = [facts.mine, facts.theirs, result].map(clockText);
   if (mine === merged) return undefined;
   // An earlier state explains the counts that both had already.
   const where = ({ seen }: Data): boolean => [own, arrived].every((one) => unseenIn(seen, one.seen).length === 0);

@@ -12,6 +12,7 @@ import {
   statesIn,
   type World,
 } from '../../../core/sim/define.ts';
+import { clockText } from '../../../core/sim/trace/logical-clock.ts';
 import { type Card, type Cell, cardsOf, clientCard, type Scene } from '../../../draw/scene/parts.ts';
 import {
   answering,
@@ -134,9 +135,9 @@ function shortName(replicaId = ''): string {
   return `R${replicaId.slice(1)}`;
 }
 
-/** `[3,0]`: a counter for each replica, or for each client in the encoding that counts by client. */
+/** `[3 0]`: a counter for each replica, or for each client in the encoding that counts by client. */
 function vectorText(vector: Vector, { scenario, scheme }: Subject): string {
-  return `[${(scheme === 'client' ? scenario.clients : scenario.processes).map((id) => vector[id] ?? 0).join(',')}]`;
+  return clockText((scheme === 'client' ? scenario.clients : scenario.processes).map((id) => vector[id] ?? 0));
 }
 
 /** Judged by what writers had read, which no replica knows. */

@@ -3,6 +3,7 @@
  * Each new event is held against two events of each process: along a process stamps only grow, so that the events
  * below a stamp are the first ones, those above it the last ones, and borders tell of all the others.
  */
+
 import {
   broken,
   type Claim,
@@ -11,6 +12,7 @@ import {
   type Situation,
   undecided,
 } from '../../../core/sim/define.ts';
+import { clockText } from '../../../core/sim/trace/logical-clock.ts';
 import {
   knownOf,
   noStamps,
@@ -33,7 +35,7 @@ interface Past {
 /** Events of one process. Comparing all pairs takes quadratic time. */
 const MAX_COMPARED = 300;
 
-const show = ({ process, value }: Stamped<Vector>) => `${process}’s [${value.join(' ')}]`;
+const show = ({ process, value }: Stamped<Vector>) => `${process}’s ${clockText(value)}`;
 
 export const beforeIsLess = held(
   'before-is-less',

@@ -39,9 +39,11 @@ export const diagrams: Readonly<Record<string, Diagram>> = { vectors, size };
 function vectors(view: DiagramView): readonly Block[] {
   const { world, trace, scenario, selection, width, isLive } = view;
   const events = recentStamps<Vector>(trace, world.events, MAX_EVENTS).toReversed();
-  const [b = events.at(-1), a = b && counterpart(events, b)] = chosenStamps(trace, selection).map((event) =>
-    stampAt<Vector>(trace, event),
-  );
+  const chosen = chosenStamps(trace, selection).map((event) => stampAt<Vector>(trace, event));
+  // The order is that of the timeline: as selected, or as in the sentence. The outcome is about the last receive event.
+  const told = world.at >= scenario.duration ? events.findLast(({ of }) => of === 'receive') : undefined;
+  const b = chosen.at(-1) ?? told ?? events.at(-1);
+  const a = chosen.length > 1 ? chosen[0] : b && counterpart(events, b);
   if (a === undefined || b === undefined)
     return [paragraph('Two events are compared here as soon as two processes have had one.', width, 'muted')];
   const names = scenario.processes.map((id) => nameOf(view, id));
