@@ -13,6 +13,7 @@ import { picker, withClicks } from '../support/random-clicks.ts';
 import { runCount } from '../support/run-count.ts';
 import { protocols } from '../support/tested-protocols.ts';
 import { timelineOf } from '../support/timeline.ts';
+import { misleading } from './timeline-truths.ts';
 
 const SEED = Number(process.env.LIGHTCONE_SEED ?? 1);
 const VIEWS = [
@@ -70,9 +71,17 @@ it.each(protocols.map((protocol) => [protocol.id, protocol]))('%s', (id, protoco
       const { at } = pick(moments(run));
       const drawn = timelineOf(run, { at, ...view });
       expect(
-        [...unreadable(drawn), ...untrue(run, at, drawn)],
+        [...unreadable(drawn), ...untrue(run, at, drawn), ...misleading(drawn)],
         `${JSON.stringify(view)} at ${at}\n${printText(run.scenario, protocol)}`,
       ).toEqual([]);
     }
+  }
+});
+
+it.each(protocols.map((protocol) => [protocol.id, protocol]))('%s: key pictures of the gallery', (id, protocol) => {
+  const pick = picker(SEED, `timeline/gallery/${id}`);
+  for (const name of new Set(Array.from({ length: runCount(1) }, () => `${id}/${pick(protocol.gallery).path}`))) {
+    const drawn = timelineOf(galleryRun(name), { standsAlone: true });
+    expect([...unreadable(drawn), ...misleading(drawn)], name).toEqual([]);
   }
 });

@@ -2,6 +2,7 @@
 
 import { sum } from 'd3';
 import { type Box, boxAt, overlaps } from '../../core/base/geometry.ts';
+import type { EventNote } from '../../core/sim/protocol/telling.ts';
 import { stampOf } from '../../core/sim/trace/logical-clock.ts';
 import type { EventId } from '../../core/sim/trace/trace-event.ts';
 import { triggerOf } from '../../story/find-messages.ts';
@@ -13,30 +14,34 @@ import { drawPenStrokes } from '../marks/pen-strokes.ts';
 import { drawPinnedNotes } from '../marks/pinned-notes.ts';
 import { drawFocus, type FocusMark, type RoutedArrow } from '../scene/marks/focus.ts';
 import { initialOccupied, type Occupied } from '../scene/marks/labels.ts';
-import { type Shape, withBackground } from '../shapes.ts';
+import { path, type Shape, withBackground } from '../shapes.ts';
 import { FONTS } from '../text.ts';
 import type { AnnotationInput } from './annotation-input.ts';
+import { crossPath } from './arrow.ts';
 import { barriersOf, drawBarrierWords } from './barriers.ts';
-import { drawCaptions, linesOf } from './captions.ts';
+import { drawCaptions, drawLosses, linesOf } from './captions.ts';
 import { type ClockMarks, clockMarks, NO_CLOCKS } from './clock-marks.ts';
+import { drawComparison } from './comparison.ts';
 import { drawCuts } from './cuts.ts';
 import { drawOperations } from './draw-operations.ts';
-import { drawLitReason, drawWaits, litArrows, litNotes } from './draw-spotlight.ts';
-import { drawComparison, drawHeads, drawOmissions, drawStamps } from './draw-stamps.ts';
+import { drawLitReason, drawMeasure, litArrows, litNotes, measuresOf } from './draw-spotlight.ts';
+import { drawHeads, drawOmissions, drawStamps } from './draw-stamps.ts';
 import { drawValues } from './draw-values.ts';
 import { drawSteps } from './effect-path.ts';
 import type { Flight } from './endings.ts';
 import { drawBand } from './epochs.ts';
 import { describeFault } from './fault-label.ts';
 import { flightsIn } from './flights.ts';
-import { faultNotes, markNotes, momentNotes, placeOfEvent } from './lane-notes.ts';
+import { crashNotes, currentNotes, earlierNotes, faultNotes, markNotes, placeOfEvent } from './lane-notes.ts';
+import { spansIn } from './lane-spans.ts';
 import { markableTimeline } from './markable-timeline.ts';
 import { drawNote, type LaneNote } from './notes.ts';
 import { drawPeriods } from './periods.ts';
 import type { Plane } from './plane.ts';
+import { pointOf } from './plane.ts';
 import { drawRibbonWords } from './ribbons.ts';
 import { smallFont } from './rows.ts';
-import { shown } from './scale.ts';
+import { shown, xOf } from './scale.ts';
 import { isLit } from './spotlight.ts';
 
 export interface Annotations {
@@ -50,10 +55,10 @@ export interface Annotations {
 const RIBBON_COST = 2.5;
 const HUES = { now: 'accent', settled: 'role-leading', fault: 'fault' } as const;
 /** With more in view there are no captions: few would fit, and placing them is slow. */
-const MAX = { events: 3000, arrows: 80 } as const;
+const MAX = { events: 3000, arrows: 80, crosses: 12 } as const;
 
 export function drawAnnotations(input: AnnotationInput): Annotations {
-  const { trace, protocol, rows, spotlight, say, now, selected } = input;
+  const { trace, protocol, rows, spotlight, say, now } = input;
   const until = Math.min(input.until, input.outline?.end ?? Infinity);
   const known = { ...input, reached: Math.min(input.reached, until) };
   const taken = freePlot(input);
@@ -63,29 +68,21 @@ export function drawAnnotations(input: AnnotationInput): Annotations {
   const barriers = barriersOf(known, describeFault, (words) => withNames(input.named, words));
   const routed = spotlight ? litArrows({ ...input, clocks }, spotlight, now) : [];
   const others = linesOf(input, flightsOf(known)).filter(({ sends }) => !sends.some((send) => isLit(spotlight, send)));
-  const losses = linesOf(
-    input,
-    flightsOf(known).filter(({ ending, send }) => ending === 'lost' && !isLit(spotlight, send)),
-  );
-  taken.labels.push(
-    ...losses.flatMap(({ points }) => points.slice(1).map((end) => boxAt(end, { width: 8, height: 8 }))),
-  );
   taken.arrows.push(...others.map(({ points }) => points));
-  const values = (spotlight && !input.clock ? spotlight.values : []).flatMap((one) =>
-    drawValues(input, one, routed, taken),
-  );
+  const crashes = drawCrashes(known, routed, taken);
+  const values = drawValues(input, spotlight && !input.clock ? spotlight.values : [], routed, taken);
+  const losses = others.flatMap(({ points, isLost }) => (isLost ? points.slice(1) : []));
+  taken.labels.push(...losses.map((end) => boxAt(end, { width: 8, height: 8 })));
   const lit = litNotes({ ...input, clocks }, spotlight, now);
-  const hues = new Map<EventId, Hue>(
-    selected.length > 0
-      ? selected.map((event, index) => [stampOf(trace, event) ?? event, index === 0 ? 'accent' : 'epoch-5'])
-      : lit.map(({ event, tone }) => [event, HUES[tone]]),
-  );
+  const hues = huesOf(input, lit);
   const write = (notes: readonly LaneNote[]) => notes.flatMap((note) => drawNote(input, note, taken));
   const arrows = drawLit(routed, taken, rows.wordSize);
   const markable = markableTimeline(input, arrows, others, clocks);
   const authored = spotlight?.isSilent ? [] : marksIn(spotlight?.moment, 'timeline');
   const pinned = drawPinnedNotes(authored, markable, rows.wordSize, taken);
   const marks = write(markNotes(known, hues));
+  const measures = spotlight ? measuresOf(trace, spotlight).flatMap((one) => drawMeasure(input, one, taken)) : [];
+  const results = write(currentNotes(known, values.boxes));
   const font = protocol.logicalClock ? { ...FONTS.strong, size: rows.wordSize } : smallFont(rows, FONTS.strong);
   const notes = write(
     lit.map(({ event, words, tone }) => ({
@@ -98,32 +95,69 @@ export function drawAnnotations(input: AnnotationInput): Annotations {
   const reason = spotlight ? drawLitReason(input, spotlight, now, taken) : [];
   const words = [
     ...(say || input.outline ? barriers : []).flatMap((barrier) => drawBarrierWords(input, barrier, taken)),
-    ...(spotlight ? drawWaits(input, spotlight, taken) : []),
-    ...write([...faultNotes(known), ...momentNotes(known)]),
-    ...drawRibbonWords(known, { ...taken, cards: fixed.bars }),
+    ...write([...faultNotes(known), ...earlierNotes(known)]),
+    ...drawRibbonWords(known, { ...taken, cards: fixed.bars }, spotlight),
     // A message of a logical clock carries the timestamp at its start.
     ...(say && !(protocol.logicalClock && input.clock) ? drawCaptions({ ...input, say }, others, taken) : []),
   ];
-  const band =
-    protocol.logicalClock === 'vector' && input.clock && !spotlight?.isSilent
-      ? drawComparison(input, input.named, hues)
-      : drawBand(known);
   const layers = {
     ground: barriers.flatMap(({ shapes }) => shapes),
     lines: [
       ...fixed.lines,
-      ...(protocol.logicalClock ? drawOmissions(trace, clocks) : []),
+      ...(input.outline && spotlight ? drawLosses(others) : []),
+      ...drawOmissions(input, clocks),
       ...drawHeads(
         clocks.flights.filter(({ event }) => others.some(({ sends }) => sends.includes(triggerOf(trace, event) ?? -1))),
       ),
       ...arrows.flatMap(({ arrow }) => arrow),
     ],
-    words: withoutHiddenLabels([...band, ...fixed.words, ...marks, ...words], authored),
-    focus: withoutHiddenLabels([...arrows.flatMap(({ shapes }) => shapes), ...notes, ...values, ...reason], authored),
+    words: withoutHiddenLabels(
+      [...drawHead(known, hues), ...fixed.words, ...measures, ...crashes, ...marks, ...words, ...results],
+      authored,
+    ),
+    focus: withoutHiddenLabels(
+      [...arrows.flatMap(({ shapes }) => shapes), ...notes, ...values.shapes, ...reason],
+      authored,
+    ),
     stamps: [...drawStamps(trace, clocks, hues, now), ...steps],
     authored: [...withoutHiddenLabels(pinned, authored), ...drawPenStrokes(authored, markable)],
   };
   return { arrows, layers, markable };
+}
+
+/** The colours of the selected events, or else of those that the sentence speaks of. */
+function huesOf({ trace, selected }: AnnotationInput, lit: readonly EventNote[]): ReadonlyMap<EventId, Hue> {
+  return new Map<EventId, Hue>(
+    selected.length > 0
+      ? selected.map((event, index) => [stampOf(trace, event) ?? event, index === 0 ? 'accent' : 'epoch-5'])
+      : lit.map(({ event, tone }) => [event, HUES[tone]]),
+  );
+}
+
+/** The band above the lanes, if it has room. */
+function drawHead(input: AnnotationInput, hues: ReadonlyMap<EventId, Hue>): readonly Shape[] {
+  const { rows, protocol, clock, spotlight } = input;
+  if (rows.head < rows.wordSize) return [];
+  return protocol.logicalClock === 'vector' && clock && !spotlight?.isSilent
+    ? drawComparison(input, hues)
+    : drawBand(input);
+}
+
+/** The sentence's crashes lie over all bars, and their words are placed first. No label covers any crash. */
+function drawCrashes(input: AnnotationInput, lit: readonly RoutedArrow[], taken: Occupied): readonly Shape[] {
+  const points = (input.spotlight?.crashes ?? [])
+    .filter((event) => input.rows.rows[input.trace.lane(event)]?.height)
+    .map((event) => pointOf(input, event));
+  const crosses = points.map(({ x, y }) => path(crossPath([x, y], 7), { stroke: 'fault', strokeWidth: 3.5 }));
+  const { from, to } = shown(input.scale);
+  for (const { lane, y } of input.outline ? input.rows.ordered : [])
+    for (const outage of spansIn(input.spans.lanes[lane]?.outages ?? [], from, Math.min(to, input.reached)).slice(
+      -MAX.crosses,
+    ))
+      if (outage.kind === 'down')
+        taken.labels.push(boxAt({ x: xOf(input.scale, outage.from), y }, { width: 13, height: 13 }));
+  const around = { ...taken, arrows: [...taken.arrows, ...lit.map((arrow) => arrow.points)] };
+  return [...crosses, ...crashNotes(input).flatMap((note) => drawNote(input, note, around))];
 }
 
 /** A label lies on a ribbon only if that is much better than any place between the lanes. */
@@ -143,13 +177,17 @@ function drawLit(routed: readonly RoutedArrow[], taken: Occupied, size: number):
 
 /** Operations, periods and cuts, whose words have no choice of place. */
 function drawFixed(input: AnnotationInput, { marks, height }: ClockMarks, taken: Occupied) {
-  const { periods, protocol, outline, calls } = input;
+  const { periods, protocol, outline, calls, spotlight } = input;
   const stamps = marks.map((mark) => boxAt(mark, { width: mark.width, height }));
   const bars = periods ? drawPeriods(input, periods) : [];
   const cuts = protocol.cut ? drawCuts({ ...input, spec: protocol.cut }) : { shapes: [], labels: [] };
   const isSeen = (one: Shape) => one.kind !== 'text' || !stamps.some((box) => overlaps(box, one.box));
   const operations = drawOperations(
-    { ...input, events: outline?.events, lit: input.spotlight?.evidence },
+    {
+      ...input,
+      events: outline?.events,
+      lit: spotlight && [...spotlight.evidence, ...(spotlight.isSilent ? [] : [spotlight.moment.event ?? []].flat())],
+    },
     calls,
   ).filter(isSeen);
   const words = [...bars.flatMap(({ label }) => label), ...cuts.labels.flatMap(withBackground)].filter(isSeen);
@@ -161,12 +199,12 @@ function drawFixed(input: AnnotationInput, { marks, height }: ClockMarks, taken:
   };
 }
 
-/** Labels keep off the ribbons, if there is room between them. */
+/** Labels keep off the lanes, if there is room between them. */
 function freePlot({ rows, scale }: Plane): Occupied {
   const { width } = scale;
   const ribbons = rows.rows
-    .filter(({ height, edge }) => edge > 1 && height - 2 * edge >= 2.05 * rows.wordSize)
-    .map(({ y, edge }) => ({ x: 0, y: y - edge + 2, width, height: 2 * edge - 4 }));
+    .filter(({ height, edge }) => height - 2 * edge >= (edge > 1 ? 2.05 : 3) * rows.wordSize)
+    .map(({ y, edge }) => boxAt({ x: width / 2, y }, { width, height: Math.max(2 * edge - 4, 1) }));
   return initialOccupied({ x: 0, y: rows.head - 1, width, height: rows.height - rows.head - rows.foot + 2 }, ribbons);
 }
 

@@ -1,4 +1,5 @@
 /** Where one message's arrow starts and ends. */
+
 import { clamp, lengthOf } from '../../core/base/geometry.ts';
 import type { TrueTime } from '../../core/sim/scenario.ts';
 import type { Trace } from '../../core/sim/trace/trace.ts';
@@ -6,6 +7,7 @@ import type { EventId } from '../../core/sim/trace/trace-event.ts';
 import type { Ending } from './endings.ts';
 import type { Row, Rows } from './rows.ts';
 import { type TimeMap, xOf } from './scale.ts';
+import { isFenced } from './walls.ts';
 
 export interface Ends {
   readonly x1: number;
@@ -58,7 +60,7 @@ export function endsBetween(plane: Plane, course: Course): Ends | undefined {
     x1,
     y1,
     x2,
-    y2: ending === 'arrived' || isAtCrashed(trace, end) ? arrival : lossY(plane, from, to, trace.word(end)),
+    y2: ending === 'arrived' || isAtCrashed(trace, end) ? arrival : lossY(plane, from, to, course),
   };
 }
 
@@ -83,15 +85,21 @@ export function clipToWidth(ends: Ends, width: number): Ends {
   return { x1: start, y1: heightAt(start), x2: end, y2: heightAt(end) };
 }
 
-/** A lost message ends at the partition or the mark of its cut link, or else just before its receiver. */
-function lossY({ trace, rows: { ordered } }: Plane, from: Row, to: Row, reason: string): number {
-  const wall =
-    reason === 'cut' && from.side !== to.side
-      ? ordered.find(({ side }) => side === Math.max(from.side, to.side))
-      : undefined;
-  const [near, far] =
-    reason === 'cut' && trace.tickCount(from.lane) < trace.tickCount(to.lane) ? [from, to] : [to, from];
-  return wall?.top ?? near.y + Math.sign(far.y - near.y) * Math.min(near.edge + 14, near.height / 2);
+/** A lost message ends at the first wall in its way, at the mark of its cut link, or else just before its receiver. */
+function lossY({ trace, rows }: Plane, from: Row, to: Row, { start, end }: Course): number {
+  const sentAt = trace.at(start);
+  const lostAt = trace.at(end);
+  const isCut = trace.word(end) === 'cut';
+  const down = Math.sign(to.y - from.y);
+  const walls = rows.walls.filter((wall) => wall.from <= lostAt && wall.to > sentAt);
+  const isBehindWall = (row: Row) =>
+    (row.y - from.y) * down > 0 && walls.some((wall) => isFenced(wall, from.lane, row.lane));
+  const behind = isBehindWall(to) && (down > 0 ? rows.ordered.find(isBehindWall) : rows.ordered.findLast(isBehindWall));
+  if (behind) return down > 0 ? behind.top : behind.top + behind.height;
+  if (!isCut) return to.y - down * Math.min(to.edge + 1.3 * rows.wordSize, to.height / 2);
+  return trace.tickCount(from.lane) < trace.tickCount(to.lane)
+    ? from.y + (down * from.height) / 2
+    : to.y - (down * to.height) / 2;
 }
 
 /** An arrow ends at the edge of a ribbon. Between low lanes it reaches into it, or it would lie flat. */

@@ -1,4 +1,5 @@
 /** Geometry of arrows and crosses. Coordinates are collected in flat arrays, so that many marks form one path. */
+
 import { lengthOf } from '../../core/base/geometry.ts';
 
 /** Lines as x1, y1, x2, y2; heads as three points: one wing, the tip, the other wing. */
@@ -7,8 +8,8 @@ export interface Arrows {
   readonly heads: number[];
 }
 
-/** The length of the arrowhead of a message, and of its duplicate, px. */
-export const HEAD_LENGTH = { normal: 7.5, copy: 5.5 };
+/** The length of the arrowhead of a message, of its duplicate, and of one among few, px. */
+export const HEAD_LENGTH = { normal: 7.5, copy: 5.5, large: 11 };
 
 /** Adds a line with a head of `size` px at its end; no head where `size` is 0. */
 export function addArrow(arrows: Arrows, x1: number, y1: number, x2: number, y2: number, size: number): void {

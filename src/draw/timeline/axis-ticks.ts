@@ -1,4 +1,5 @@
 /** The ticks of the time axis, and their labels. */
+
 import { ticks } from 'd3';
 import { timeText } from '../../core/base/words.ts';
 import type { Micros, TrueTime } from '../../core/sim/scenario.ts';
@@ -55,7 +56,7 @@ function roundTicks(scale: TimeScale, duration: Micros, spacing: number): readon
 /** On an axis that is not to scale, ticks stand where its rate changes. Earlier times of the list have priority. */
 function knotTicks(scale: TimeScale, times: readonly TrueTime[]): readonly Tick[] {
   const found: Tick[] = [];
-  const decimals = scale.window.to - scale.window.from < 10_000 ? 5 : 3;
+  const decimals = scale.window.to - scale.window.from < 3000 ? 5 : 3;
   for (const at of times) {
     const tick = { at, x: xOf(scale, at), text: scale.timeless ? stepText(at) : timeText(at, decimals), major: false };
     const isApart = (other: Tick) =>

@@ -1,6 +1,4 @@
-/** Faults of the network between the lanes: one mark for each, with the number of messages that it stopped. */
-
-import { group, range, sum } from 'd3';
+import { group, range } from 'd3';
 import { exceptFor, partition } from '#strings/scene.ts';
 import * as strings from '#strings/timeline-marks.ts';
 import { boundsOf } from '../../core/base/geometry.ts';
@@ -16,7 +14,8 @@ import { firstFrom, timedEvent } from './endings.ts';
 import type { LastingFault } from './fault-kinds.ts';
 import type { FaultLabel } from './fault-label.ts';
 import { extentOf, type Plane } from './plane.ts';
-import { type Row, smallFont } from './rows.ts';
+import { smallFont } from './rows.ts';
+import { isDividing, MAX_BARRIERS, wallOf } from './walls.ts';
 
 export interface Barrier {
   readonly shapes: readonly Shape[];
@@ -31,10 +30,10 @@ interface BarrierInput extends Plane {
   readonly faults: readonly Fault[];
 }
 
-/** More marks would hide the lanes. The fault track has them all. */
-const MAX_BARRIERS = 12;
+/** The height of a link's mark, px. */
+const STRIP = 5;
 const FENCE: Paint = { stroke: 'fault', strokeWidth: 1.5, dash: '6 5' };
-const TINT: Paint = { fill: 'fault', opacity: 0.07 };
+const TINT: Paint = { fill: 'fault', opacity: 0.05 };
 
 /** The lanes from top to bottom, with the sides of the first partition together, so that one wall can separate them. */
 export function laneSides(
@@ -54,7 +53,7 @@ export function isBarrier(
   fault: Fault,
 ): fault is Extract<Fault, { kind: 'partition' | 'isolate' | 'cut' | 'degrade' }> {
   if (fault.kind === 'cut' || fault.kind === 'degrade') return fault.from !== '*' || fault.to !== '*';
-  return fault.kind === 'partition' || fault.kind === 'isolate';
+  return isDividing(fault);
 }
 
 export function barriersOf(input: BarrierInput, labelOf: FaultLabel, named = (ids: string) => ids): readonly Barrier[] {
@@ -69,17 +68,9 @@ export function barriersOf(input: BarrierInput, labelOf: FaultLabel, named = (id
     const worded = (...names: string[]) =>
       names.flatMap((name) => (lost > 0 ? [strings.lostThere(name, lost), name] : [name]));
     const label = named(labelOf(fault));
-    if (fault.kind === 'partition' || fault.kind === 'isolate') {
-      // The side with the most servers stays plain, and the others are fenced in.
-      const sides =
-        fault.kind === 'isolate'
-          ? [rowsOf([fault.process])]
-          : fault.groups
-              .map(rowsOf)
-              .filter(({ length }) => length > 0)
-              .sort((a, b) => weightOf(b) - weightOf(a))
-              .slice(1);
-      const boxes = sides
+    if (isDividing(fault)) {
+      const sides = wallOf(trace, fault).sides.map((side) => rows.ordered.filter(({ lane }) => side.includes(lane)));
+      const boxes = (sides.some(({ length }) => length === rows.ordered.length) ? [] : sides.slice(1))
         .flatMap((side) => [...group(side, (row, index) => rows.ordered.indexOf(row) - index).values()])
         .map((near) => boundsOf(near.map(({ top, height }) => ({ x, y: top + 1, width, height: height - 2 }))));
       const shapes = boxes.flatMap((box) => [rect(box, 6, TINT), rect(box, 6, FENCE)]);
@@ -98,21 +89,16 @@ export function barriersOf(input: BarrierInput, labelOf: FaultLabel, named = (id
     const [near, far] = rowsOf([fault.from, fault.to]).sort(
       (a, b) => trace.tickCount(a.lane) - trace.tickCount(b.lane),
     );
-    const { y = 0, edge = 0, height: lane = 0 } = near ?? {};
-    const height = Math.min(smallFont(rows).size + 4, Math.max(lane - 2 * edge - 4, 2));
-    const middle = y + (far && far.y > y ? 1 : -1) * (edge + 2 + height / 2);
+    const { y = 0, height: lane = 0 } = near ?? {};
+    const middle = y + ((far && far.y > y ? 1 : -1) * lane) / 2;
     return {
       x,
       width,
       ys: [middle],
-      shapes: [rect({ x, y: middle - height / 2, width, height }, 3, { ...TINT, opacity: 0.14 })],
-      wordings: fault.kind === 'cut' ? worded(label, strings.linkCut) : worded(label),
+      shapes: [rect({ x, y: middle - STRIP / 2, width, height: STRIP }, 3, { ...TINT, opacity: 0.2 })],
+      wordings: fault.kind === 'cut' ? [label, strings.linkCut] : worded(label),
     };
   });
-}
-
-function weightOf(side: readonly Row[]): number {
-  return sum(side, ({ client }) => (client ? 0.01 : 1));
 }
 
 export function drawBarrierWords(
@@ -120,7 +106,7 @@ export function drawBarrierWords(
   { x, width, ys, wordings }: Barrier,
   taken: Occupied,
 ): readonly Shape[] {
-  const font = smallFont(rows, FONTS.strong);
+  const font = { ...FONTS.label, size: Math.min(smallFont(rows).size, 15) };
   const places = wordings.flatMap((words) => {
     const lefts = range(x + 6, x + width - textWidth(words, font), font.size);
     // The shortest wording may be longer than its fault.

@@ -1,30 +1,38 @@
 /** The captions of the visible message arrows. A broadcast has one caption, as do messages that share a line. */
 
 import { group } from 'd3';
+import { lostMessage } from '#strings/scene.ts';
 import { centreOf, type Point } from '../../core/base/geometry.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
 import type { ProtocolDefinition } from '../../core/sim/protocol.ts';
 import type { EventId } from '../../core/sim/trace/trace-event.ts';
+import { inTwoLines } from '../scene/marks/focus-labels.ts';
 import { isFree, type Occupied, placesBeside, placesOn } from '../scene/marks/labels.ts';
 import { wordsOfMessage } from '../scene/messages.ts';
-import { type Shape, text, withBackground } from '../shapes.ts';
-import { textWidth } from '../text.ts';
+import { labelled, line, path, rect, type Shape, text } from '../shapes.ts';
+import { FONTS, textWidth } from '../text.ts';
 import { trackThrough } from '../track.ts';
+import { crossPath } from './arrow.ts';
 import { arrowEnds } from './arrow-ends.ts';
 import { type Flight, spotOf } from './endings.ts';
+import { quotes } from './mentions.ts';
 import type { Plane } from './plane.ts';
+import { emsOf } from './plane.ts';
 import { smallFont } from './rows.ts';
+import type { Spotlight } from './spotlight.ts';
 
 export interface CaptionInput extends Plane {
   readonly protocol: Pick<ProtocolDefinition, 'messages'>;
   /** The caption of a message. */
   readonly say: (send: EventId) => string;
+  readonly spotlight: Spotlight | undefined;
 }
 
 /** An arrow of the picture. Several messages may share it. */
 export interface MessageLine {
   readonly sends: readonly EventId[];
   readonly points: readonly Point[];
+  readonly isLost: boolean;
 }
 
 /** Builds `say` for a run, so that messages have the same captions as in its scene. */
@@ -42,28 +50,48 @@ export function linesOf(plane: Plane, flights: readonly Flight[]): readonly Mess
       { x: ends.x1, y: ends.y1 },
       { x: ends.x2, y: ends.y2 },
     ];
-    lines.set(key, { points, sends: [...new Set([...(lines.get(key)?.sends ?? []), send])] });
+    lines.set(key, {
+      points,
+      isLost: ending === 'lost',
+      sends: [...new Set([...(lines.get(key)?.sends ?? []), send])],
+    });
   }
   return [...lines.values()];
 }
 
+/** A longer caption has two lines, so that it stays near its own arrow. In ems. */
+const LONGEST_LINE = 9;
+
 /** A caption stands beside its arrow, or else on it. Without a free place it is left out. */
 export function drawCaptions(input: CaptionInput, lines: readonly MessageLine[], taken: Occupied): readonly Shape[] {
-  const font = smallFont(input.rows);
   const worded = lines.map((one) => ({ ...one, wordings: wordingsOf(input, one.sends) }));
   const captions = group(worded, ({ sends: [send = 0], wordings }) => `${spotOf(input.trace, send)} ${wordings[0]}`);
   return [...captions.values()].flatMap((own) => {
     const tracks = own.map(({ points }) => trackThrough(points));
     const alike = worded.filter(({ wordings }) => wordings[0] === own[0]?.wordings[0]);
     const others = { ...taken, arrows: taken.arrows.filter((points) => !alike.some((one) => one.points === points)) };
-    for (const words of own[0]?.wordings ?? []) {
-      const size = { width: textWidth(words, font) + 4, height: font.size };
+    const { wordings = [] } = own[0] ?? {};
+    const isSaid = quotes(input.spotlight?.moment.text ?? '', wordings[0] ?? '');
+    const isLost = own.every((one) => one.isLost);
+    const font = smallFont(input.rows, isSaid ? FONTS.strong : FONTS.label);
+    const forms = [...(isLost ? wordings.slice(0, 1).map((one) => lostMessage(one)) : []), ...wordings].flatMap(
+      (words) => (input.rows.isTall && emsOf(words) > LONGEST_LINE ? [inTwoLines(words, font), [words]] : [[words]]),
+    );
+    for (const form of forms) {
+      const size = {
+        width: Math.max(...form.map((one) => textWidth(one, font))) + 4,
+        height: form.length * (font.size + 2) - 2,
+      };
       const box =
-        tracks.flatMap((track) => placesBeside(track, size, 1)).find((one) => isFree(one, taken, 0)) ??
+        tracks.flatMap((track) => placesBeside(track, size, 2)).find((one) => isFree(one, taken, 0)) ??
         tracks.flatMap((track) => placesOn(track, size)).find((one) => isFree(one, others, 0));
       if (box === undefined) continue;
       taken.labels.push(box);
-      return withBackground(text(words, centreOf(box), font, 'muted', 'middle'));
+      const color = isLost ? 'fault' : isSaid ? 'ink' : 'muted';
+      const texts = form.map((words, index) =>
+        text(words, { x: centreOf(box).x, y: box.y + font.size / 2 + index * (font.size + 2) }, font, color, 'middle'),
+      );
+      return labelled(form.join(' '), [rect(box, 3, { fill: 'surface' }), ...texts]);
     }
     return [];
   });
@@ -79,5 +107,21 @@ function wordingsOf({ trace, protocol, say }: CaptionInput, sends: readonly Even
   });
   const [caption = '', ...others] = new Set(sends.map(say));
   if (others.length > 0 || caption === '') return [titles.join(' + ')];
-  return [...(sends.length > 1 ? [`${caption} ×${sends.length}`] : []), caption];
+  return [
+    ...(sends.length > 1 ? [`${caption} ×${sends.length}`] : []),
+    ...new Set([caption, caption.replace(/, .*/, ' …')]),
+  ];
+}
+
+/** Among the few messages of an outline, a lost one has the colour of a fault. */
+export function drawLosses(lines: readonly MessageLine[]): readonly Shape[] {
+  return lines.flatMap(({ points, isLost }) => {
+    const cross = crossPath(
+      points.slice(1).flatMap(({ x, y }) => [x, y]),
+      6,
+    );
+    return isLost
+      ? [line(points, { stroke: 'fault', strokeWidth: 2 }), path(cross, { stroke: 'fault', strokeWidth: 2.4 })]
+      : [];
+  });
 }

@@ -49,7 +49,12 @@ function shapesOf(picture: Picture, style: LaneStyle): readonly Shape[] {
   const crosses = crossPath(losses, style.isCrowded ? 3.5 : 4.5);
   return [
     ...bands.map(({ x, y, width, height, fill, stroke }) =>
-      rect({ x, y, width: Math.max(width - 1, 1), height }, Math.min(4, width / 2), { fill, stroke, strokeWidth: 1 }),
+      rect({ x, y, width: Math.max(width - Number(height > 2), 1), height }, height > 2 ? Math.min(4, width / 2) : 0, {
+        fill,
+        stroke,
+        strokeWidth: 1,
+        opacity: style.flights && !stroke ? (height > 2 ? 0.75 : 0.5) : 1,
+      }),
     ),
     ...columns.map(({ x, width, y1, y2, tone, weight }) =>
       rect({ x, y: y1, width, height: y2 - y1 }, 0, { fill: colorOf(tone), opacity: weight }),

@@ -1,6 +1,8 @@
 /** Operations of clients: labelled boxes while they are few, bars where they are many. */
+
 import { waits } from '#strings/timeline-marks.ts';
 import type { Box } from '../../core/base/geometry.ts';
+import { clamp } from '../../core/base/geometry.ts';
 import type { TrueTime } from '../../core/sim/scenario.ts';
 import { operationText } from '../../core/sim/trace/operation-text.ts';
 import type { EventId } from '../../core/sim/trace/trace-event.ts';
@@ -76,13 +78,19 @@ function colorOf({ until }: OperationsInput, { to, operation }: Interval) {
 
 /** A label that does not fit in its box stands beside it, if there is room up to `limit`. */
 function drawBox(input: OperationsInput, interval: Interval, box: Box, limit: number): readonly Shape[] {
-  const color = colorOf(input, interval);
-  const dash = color === COLORS.unknown ? '2 4' : undefined;
-  const isLit = color === COLORS.ok && input.lit?.some((id) => input.trace.at(id) === interval.to);
+  const status = colorOf(input, interval);
+  const dash = status === COLORS.unknown ? '2 4' : undefined;
+  const isLit =
+    status === COLORS.ok &&
+    input.lit?.some(
+      (id) => input.trace.at(id) === interval.to && input.trace.lane(id) === input.trace.lane(interval.invoke),
+    );
+  // Beside a sentence, only its own operations have colour.
+  const color = status === COLORS.ok && input.lit && !isLit ? 'muted' : status;
   const outline = rect(box, Math.min(4, box.width / 2), {
     fill: isLit ? 'accent-soft' : 'surface',
     stroke: color,
-    strokeWidth: isLit ? 2.5 : 1,
+    strokeWidth: isLit ? 1.5 : 1,
     dash,
   });
   if (box.height < 10) return [outline];
@@ -99,7 +107,11 @@ function drawBox(input: OperationsInput, interval: Interval, box: Box, limit: nu
   if (width > right - left && right + width + 4 <= limit)
     return [outline, ...withBackground(text(words, { x: right + 4, y }, font, color))];
   if (right - left < MIN_LABEL_WIDTH) return [outline];
-  return [outline, text(fitted(words, font, right - left - 8), { x: (left + right) / 2, y }, font, color, 'middle')];
+  const tight = {
+    ...font,
+    size: clamp(Math.floor((font.size * (right - left)) / width), Math.min(font.size, 13), font.size),
+  };
+  return [outline, text(fitted(words, tight, right - left - 6), { x: (left + right) / 2, y }, tight, color, 'middle')];
 }
 
 function drawBars(input: OperationsInput, found: readonly Interval[], place: (one: Interval) => Box): readonly Shape[] {

@@ -1,4 +1,5 @@
 /** Draws a moment's focus on the timeline: labelled arrows as in a scene, and notes on single events. */
+
 import { group } from 'd3';
 import { timerOf } from '#strings/timeline-marks.ts';
 import { type Box, between, boxAt, centreOf, distance, distanceToBox, type Point } from '../../core/base/geometry.ts';
@@ -7,13 +8,14 @@ import type { EventNote } from '../../core/sim/protocol/telling.ts';
 import type { ProtocolDefinition } from '../../core/sim/protocol.ts';
 import type { TrueTime } from '../../core/sim/scenario.ts';
 import { type ClockKind, clockText, isStamp, readClock } from '../../core/sim/trace/logical-clock.ts';
+import type { Trace } from '../../core/sim/trace/trace.ts';
 import type { NamedRun } from '../../story/names.ts';
 import type { TimeSpan } from '../../story/view/time-span.ts';
 import type { Color } from '../colors.ts';
 import { drawReason } from '../reason.ts';
 import type { RoutedArrow } from '../scene/marks/focus.ts';
 import { isClear, isFree, type Occupied } from '../scene/marks/labels.ts';
-import { path, type Shape, text, withBackground } from '../shapes.ts';
+import { path, rect, type Shape, text } from '../shapes.ts';
 import { FONTS, textFloor } from '../text.ts';
 import { linePath } from './arrow.ts';
 import { arrowEnds, isAtCrashed } from './arrow-ends.ts';
@@ -33,7 +35,7 @@ interface SpotlightInput extends Plane {
 }
 
 export function litArrows(input: SpotlightInput, spotlight: Spotlight, now: TrueTime): readonly RoutedArrow[] {
-  const arrows = spotlight.messages.flatMap((message) => route(input, message, now));
+  const arrows = spotlight.messages.flatMap((message) => route(input, message, spotlight.moment.at, now));
   // The copies of a broadcast that end at one partition lie on top of each other, so their label counts them.
   const bundles = group(arrows, ({ fate, from, words, points }, index) =>
     fate === 'lost' ? `${from} ${words} ${points[0]?.x} ${points[1]?.y}` : index,
@@ -48,7 +50,7 @@ export function litNotes(input: SpotlightInput, spotlight: Spotlight | undefined
   return [...newest, ...(spotlight?.notes ?? [])].map((note) => withStamp(input, note));
 }
 
-function route(layout: SpotlightInput, message: LitMessage, now: TrueTime): readonly RoutedArrow[] {
+function route(layout: SpotlightInput, message: LitMessage, toldAt: TrueTime, now: TrueTime): readonly RoutedArrow[] {
   const { trace, until, scale, clocks, clock } = layout;
   const { send, end, weight, isMissing } = message;
   const endsAt = end === undefined ? Infinity : trace.at(end);
@@ -61,7 +63,8 @@ function route(layout: SpotlightInput, message: LitMessage, now: TrueTime): read
   const [x1, y1, x2, y2] = flight?.line ?? [ends.x1, ends.y1, ends.x2, ends.y2];
   const pending = isMissing ? 'missing' : 'under way';
   const fate =
-    ending === 'flying' || (endsAt > now && (isMissing || endsAt > until))
+    ending === 'flying' ||
+    (endsAt > now && (isMissing || endsAt > until || (ending === 'arrived' && trace.at(send) < toldAt)))
       ? pending
       : isAtCrashed(trace, end ?? -1)
         ? 'crashed'
@@ -141,23 +144,18 @@ export function drawLitReason(
 /** Of a label that lies on a lane, in ems of distance. */
 const LANE_COST = 4;
 
-/** Measures along the lanes: for the time in which a process sent nothing, and for the time that a timer ran. */
-export function drawWaits(plane: Plane, { wait, silences, moment }: Spotlight, taken: Occupied): readonly Shape[] {
+/** Measures along the lanes: for the time in which nothing came from a process, and for the time that a timer ran. */
+export function measuresOf(trace: Trace, { wait, silences, moment }: Spotlight): readonly Measure[] {
   const silent = new Map(
-    silences.toSorted((a, b) => a.since - b.since).map((one) => [plane.trace.lanes.indexOf(one.from), one]),
+    silences.toSorted((a, b) => a.since - b.since).map((one) => [trace.lanes.indexOf(one.from), one]),
   );
-  return [
-    ...[...silent].flatMap(([lane, { since, words }]) =>
-      drawMeasure(plane, { lane, from: since, to: moment.at, words, color: 'fault' }, taken),
-    ),
-    ...(wait
-      ? drawMeasure(
-          plane,
-          { ...wait, words: timerOf(roundedLength(wait.to - wait.from)), color: 'role-seeking' },
-          taken,
-        )
-      : []),
-  ];
+  const measures = [...silent].map(
+    ([lane, { since, words }]): Measure => ({ lane, from: since, to: moment.at, words, color: 'fault' }),
+  );
+  if (wait === undefined) return measures;
+  // A timer that measures a silence is one thing.
+  if (measures.length === 1 && measures[0]?.from === wait.from) return [{ ...measures[0], lane: wait.lane }];
+  return [...measures, { ...wait, words: timerOf(roundedLength(wait.to - wait.from)), color: 'role-seeking' }];
 }
 
 interface Measure extends TimeSpan {
@@ -166,7 +164,7 @@ interface Measure extends TimeSpan {
   readonly color: Color;
 }
 
-function drawMeasure(plane: Plane, measure: Measure, taken: Occupied): readonly Shape[] {
+export function drawMeasure(plane: Plane, measure: Measure, taken: Occupied): readonly Shape[] {
   const { y: middle = 0, edge = 0 } = plane.rows.rows[measure.lane] ?? {};
   const { x, width } = extentOf(plane, measure);
   const font = smallFont(plane.rows, FONTS.strong);
@@ -174,7 +172,7 @@ function drawMeasure(plane: Plane, measure: Measure, taken: Occupied): readonly 
     [1, -1].map((side) =>
       text(
         measure.words,
-        { x: x + width * share, y: middle + side * (edge + 4 + font.size / 2) },
+        { x: x + width * share, y: middle + side * (Math.max(edge, 8) + 5 + font.size / 2) },
         font,
         measure.color,
         'middle',
@@ -185,9 +183,17 @@ function drawMeasure(plane: Plane, measure: Measure, taken: Occupied): readonly 
   if (words === undefined || width <= 0) return [];
   taken.labels.push(words.box);
   const { y } = centreOf(words.box);
-  const ends = [x, x + width].flatMap((end) => [end, y - 5, end, y + 5]);
+  taken.arrows.push([
+    { x, y },
+    { x: x + width, y },
+  ]);
+  // It is open where it goes on beyond the view.
+  const ends = [x, x + width]
+    .filter((end) => end > 0 && end < plane.scale.width)
+    .flatMap((end) => [end, y - 5, end, y + 5]);
   return [
     path(linePath([x, y, x + width, y, ...ends]), { stroke: measure.color, strokeWidth: 2 }),
-    ...withBackground(words),
+    rect({ ...words.box, x: words.box.x - 4, width: words.box.width + 8 }, 0, { fill: 'surface' }),
+    words,
   ];
 }

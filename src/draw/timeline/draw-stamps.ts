@@ -1,23 +1,20 @@
 /** Draws logical clocks at their events. In a vector, the counters that matter are underlined. */
 
-import { counters } from '#strings/timeline-marks.ts';
-import { boxAt, centreOf } from '../../core/base/geometry.ts';
+import { boxAt } from '../../core/base/geometry.ts';
+import { isTransportStep } from '../../core/sim/network/transport/steps.ts';
 import type { TrueTime } from '../../core/sim/scenario.ts';
 import { ticks } from '../../core/sim/trace/causality.ts';
 import { isStamp, readClock } from '../../core/sim/trace/logical-clock.ts';
 import type { Trace } from '../../core/sim/trace/trace.ts';
 import type { EventId } from '../../core/sim/trace/trace-event.ts';
-import { type NamedRun, nameOf } from '../../story/names.ts';
 import type { Hue } from '../colors.ts';
 import { drawArrow } from '../scene/marks/arrow.ts';
 import { type Paint, path, rect, type Shape, text } from '../shapes.ts';
-import { columnWidth, FONTS, textWidth } from '../text.ts';
+import { columnWidth } from '../text.ts';
+import type { AnnotationInput } from './annotation-input.ts';
 import { dotPath, linePath } from './arrow.ts';
 import { type ClockMark, type ClockMarks, stampFont } from './clock-marks.ts';
 import { eventsAtSpot } from './endings.ts';
-import type { Plane } from './plane.ts';
-import { smallFont } from './rows.ts';
-import { PAD } from './scale.ts';
 
 export const FUTURE_PAINT: Paint = { fill: 'surface', stroke: 'muted', strokeWidth: 1, dash: '3 3' };
 
@@ -73,56 +70,38 @@ export function drawHeads(flights: ClockMarks['flights']): readonly Shape[] {
   );
 }
 
-/** In place of a band: two lit vectors counter by counter, each in the colour of the vector that is ahead. */
-export function drawComparison(
-  { trace, rows, scale }: Plane,
-  named: NamedRun,
-  hues: ReadonlyMap<EventId, Hue>,
-): readonly Shape[] {
-  const lit = [...hues]
-    .map(([event, hue]) => ({ hue, value: [readClock(trace, event, 'vector', true)?.value ?? []].flat() }))
-    .filter(({ value }) => value.length > 0);
-  const [second] = lit;
-  const first = lit.at(-1);
-  if (lit.length < 2 || first === undefined || second === undefined) return [];
-  const font = smallFont(rows, FONTS.strong);
-  const heading = text(counters, { x: PAD, y: rows.head / 2 }, smallFont(rows), 'muted');
-  const left = heading.box.width + 2 * PAD;
-  const width = Math.min((scale.width - left) / first.value.length, 7 * font.size);
-  const cells = first.value.map((count, lane) => {
-    const other = second.value[lane] ?? 0;
-    const hue = count === other ? 'epoch-0' : count > other ? first.hue : second.hue;
-    const name = nameOf(named, trace.lanes[lane] ?? '');
-    const words = `${count} ${count === other ? '=' : count > other ? '>' : '<'} ${other}`;
-    return {
-      hue,
-      box: { x: left + lane * width, y: 2, width: width - 4, height: rows.head - 4 },
-      wordings: [`${name.split(' ').at(-1)}: ${words}`, words],
-    };
-  });
-  const form = [0, 1].find((index) =>
-    cells.every(({ wordings }) => textWidth(wordings[index] ?? '', font) < width - 8),
-  );
-  if (form === undefined) return [];
-  return [
-    heading,
-    ...cells.map(({ hue, box, wordings }) => text(wordings[form] ?? '', centreOf(box), font, hue, 'middle')),
-  ];
-}
-
-/** Dots before a timestamp whose predecessor is not drawn. Without them its counters would seem to jump. */
-export function drawOmissions(trace: Trace, { marks, fontSize }: ClockMarks): readonly Shape[] {
+/** Dots before a timestamp whose predecessor or message is not drawn. Without them its counters would seem to jump. */
+export function drawOmissions({ trace, protocol, outline }: AnnotationInput, { marks }: ClockMarks): readonly Shape[] {
+  const isDrawn = (receive: EventId) => outline?.flights.some(({ end }) => end === receive) ?? true;
   return marks.flatMap((mark) => {
     const before = marks.findLast((one) => one.y === mark.y && one.event < mark.event);
-    const x = mark.x - mark.width / 2 - fontSize;
+    const previous = previousStamp(trace, mark.event, protocol.logicalClock !== undefined);
     const isSkipping =
-      before &&
-      trace.steps('stamp', before.event + 1, mark.event).some((id) => trace.lane(id) === trace.lane(mark.event));
-    if (!isSkipping || x - fontSize < before.x + before.width / 2) return [];
-    const dots = [-6, 0, 6].flatMap((dx) => [x + dx, mark.y]);
+      previous !== undefined &&
+      (protocol.logicalClock ? previous !== before?.event : !before || trace.at(previous) > trace.at(before.event));
+    const lacksMessage = eventsAtSpot(trace, mark.event).some((id) => trace.kind(id) === 'receive' && !isDrawn(id));
+    if (!isSkipping && !lacksMessage) return [];
+    const right = mark.x - mark.width / 2;
+    const width = Math.min(right - (before ? before.x + before.width / 2 : 0), OMISSION);
+    const x = right - width / 2;
+    // In a narrow gap they stand upright.
+    const dots = [-6, 0, 6].flatMap((by) => (width < 18 ? [x, mark.y + 1.5 * by] : [x + by, mark.y]));
     return [
-      rect(boxAt({ x, y: mark.y }, { width: 24, height: 6 }), 0, { fill: 'surface' }),
+      rect(boxAt({ x, y: mark.y }, { width, height: 6 }), 0, { fill: 'surface' }),
       path(dotPath(dots, 1.8), { fill: 'ink' }),
     ];
   });
+}
+
+/** The width of the gap with the dots, px. */
+const OMISSION = 28;
+
+/** The event before it on its lane that has a timestamp. `own`: the processes keep the clock themselves. */
+function previousStamp(trace: Trace, event: EventId, own: boolean): EventId | undefined {
+  const lane = trace.lane(event);
+  for (let counter = trace.vector(event, lane) - 1; counter > 0; counter -= 1) {
+    const id = trace.tick(lane, counter);
+    if (own ? isStamp(trace, id) : !isTransportStep(trace, id)) return id;
+  }
+  return undefined;
 }

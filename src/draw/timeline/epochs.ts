@@ -10,9 +10,8 @@ import type { Trace } from '../../core/sim/trace/trace.ts';
 import { leadingRole } from '../../story/leading-role.ts';
 import { type NamedRun, nameOf, withNames } from '../../story/names.ts';
 import type { TimeSpan } from '../../story/view/time-span.ts';
-import { type Color, type Hue, hueOf, soft } from '../colors.ts';
+import { type Hue, hueOf } from '../colors.ts';
 import { rect, type Shape, text } from '../shapes.ts';
-import { FONTS } from '../text.ts';
 import { epochOf, type LaneSpans, spanAt, spansIn } from './lane-spans.ts';
 import { extentOf, type Plane } from './plane.ts';
 import { smallFont } from './rows.ts';
@@ -126,17 +125,16 @@ export function drawBand(input: Plane & BandInput): readonly Shape[] {
     const { x, width } = extentOf(input, stretch);
     if (width <= 0) return [];
     const hue = kind === 'contested' ? 'red' : epoch === undefined ? 'role-leading' : epochHue(epoch);
-    const [fill, ink]: readonly [Color, Color] =
-      kind === 'vacant' ? ['sunken', 'muted'] : kind === 'led' ? [hue, 'surface'] : [soft(hue), hue];
-    const box = { x, y: 2, width: Math.max(width - 1, 1), height: rows.head - 4 };
+    const isContested = kind === 'contested';
+    const box = { x, y: 2, width: Math.max(width - 3, 1), height: rows.head - 6 };
     const label = wordings
-      .flatMap((words) =>
-        [{ ...FONTS.strong, size: rows.wordSize }, smallFont(rows, FONTS.strong)].map((font) =>
-          text(words, centreOf(box), font, ink, 'middle'),
-        ),
-      )
-      .find((one) => one.box.width + 5 <= width);
-    return [rect(box, 4, { fill, stroke: kind === 'contested' ? hue : undefined }), label ?? []].flat();
+      .map((words) => text(words, centreOf(box), smallFont(rows), isContested ? hue : 'muted', 'middle'))
+      .find((one) => one.box.width + 8 <= width);
+    const rule = rect({ ...box, y: rows.head - 5, height: 3 }, 1, {
+      fill: kind === 'vacant' ? 'line' : hue,
+      opacity: kind === 'election' ? 0.25 : 0.6,
+    });
+    return [rule, label ?? []].flat();
   });
 }
 

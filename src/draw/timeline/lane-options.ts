@@ -6,14 +6,17 @@ import type { Trace } from '../../core/sim/trace/trace.ts';
 import { laneSides } from './barriers.ts';
 import { hasBand } from './epochs.ts';
 import type { RowOptions } from './rows.ts';
+import { wallsOf } from './walls.ts';
 
 export function laneOptions(
   trace: Trace,
   protocol: Pick<ProtocolDefinition, 'logicalClock' | 'cut' | 'band' | 'roles'>,
   faults: readonly Fault[],
+  sortedBy = faults,
 ): RowOptions {
   return {
-    sides: laneSides(trace, faults, protocol),
+    sides: laneSides(trace, sortedBy, protocol),
+    walls: wallsOf(trace, faults),
     hasBand: hasBand(protocol) || protocol.logicalClock === 'vector',
     isPlain: protocol.roles.length <= 1,
   };

@@ -1,4 +1,5 @@
 /** Each process's roles, outages and clock changes as spans of time, from one pass over the trace's landmarks. */
+
 import * as strings from '#strings/timeline-marks.ts';
 import { countWhile } from '../../core/base/count-while.ts';
 import type { ProcessId, TrueTime } from '../../core/sim/scenario.ts';
@@ -233,4 +234,12 @@ export function spansIn<S extends TimeSpan>(
     else index = Math.max(index, firstAfter(spans, span.from + least) - 1);
   }
   return result;
+}
+
+/** The parts of `span` between `holes`, which are sorted and disjoint. */
+export function spansOutside(span: TimeSpan, holes: readonly TimeSpan[]): readonly TimeSpan[] {
+  const inside = spansIn(holes, span.from, span.to);
+  return [span.from, ...inside.map(({ to }) => to)]
+    .map((from, index) => ({ from, to: inside[index]?.from ?? span.to }))
+    .filter(({ from, to }) => from < to);
 }

@@ -1,13 +1,16 @@
 /** The periods that a protocol declares, as bars at their lanes. */
+
 import type { Box } from '../../core/base/geometry.ts';
 import { roundedLength } from '../../core/base/words.ts';
 import type { LanePeriod } from '../../core/sim/protocol/presentation.ts';
 import { type NamedRun, withNames } from '../../story/names.ts';
 import { soft, TONE_HUES } from '../colors.ts';
 import { rect, type Shape, text } from '../shapes.ts';
-import { FONTS, textWidth } from '../text.ts';
+import { textWidth } from '../text.ts';
 import { epochHue } from './epochs.ts';
-import type { Plane } from './plane.ts';
+import { spansOutside } from './lane-spans.ts';
+import type { RibbonInput } from './ribbons.ts';
+import { smallFont } from './rows.ts';
 import { shown, xOf } from './scale.ts';
 
 export interface Periods {
@@ -21,31 +24,40 @@ export interface Bar {
   readonly label: readonly Shape[];
 }
 
-/** Periods that overlap on one lane are stacked. */
-export function drawPeriods({ trace, rows, scale, reached: until }: Plane, { all, named }: Periods): readonly Bar[] {
+/** Periods that overlap on one lane are stacked. A bar has a gap while its process is down, so that it hides no crash. */
+export function drawPeriods(
+  { trace, rows, scale, spans, reached: until }: RibbonInput,
+  { all, named }: Periods,
+): readonly Bar[] {
   const view = shown(scale);
   const end = Math.min(view.to, until);
   const inView = all.filter((one) => Math.min(one.until, end) - Math.max(one.from, view.from) > 2 * scale.grain);
-  const font = { ...FONTS.label, size: Math.min(rows.wordSize, 14) };
+  const font = smallFont(rows);
   return rows.ordered.flatMap((row) => {
     const own = inView.filter(({ process }) => process === trace.lanes[row.lane]);
     const [onLane = [], ...rest] = stack(own.filter(({ tone }) => tone !== 'fault'));
     const levels = [onLane, ...stack([...rest.flat(), ...own.filter(({ tone }) => tone === 'fault')])];
     const edge = Math.max(row.edge, font.size / 2 + 1);
     const below = Math.min(font.size + 6, (row.height - 2 * edge) / (levels.length - 1));
+    const downs = spans.lanes[row.lane]?.outages.filter(({ kind }) => kind === 'down') ?? [];
+    const whileUp = (period: LanePeriod) =>
+      spansOutside({ from: Math.max(period.from, view.from), to: Math.min(period.until, end) }, downs).map((part) => ({
+        ...part,
+        period,
+      }));
     return levels.flatMap((level, index) =>
-      level.map((period): Bar => {
-        const x = Math.max(xOf(scale, period.from), 0);
+      level.flatMap(whileUp).map(({ period, from, to }): Bar => {
+        const x = Math.max(xOf(scale, from), 0);
         const height = index === 0 ? 2 * edge : below;
         const box = {
           x,
           y: index === 0 ? row.y - edge : row.y + edge + (index - 1) * below,
-          width: xOf(scale, Math.min(period.until, end)) - x,
+          width: xOf(scale, to) - x,
           height,
         };
-        // The axis may not be to scale, so a period that is over says how long it was.
+        // The axis may not be to scale, so a period that is drawn whole says how long it was.
         const timed = (one: string) =>
-          period.until > until || period.tone === 'neutral'
+          from > period.from || to < period.until || period.tone === 'neutral'
             ? [one]
             : [`${one} (${roundedLength(period.until - period.from)})`, one];
         const words = period.wordings
@@ -58,7 +70,7 @@ export function drawPeriods({ trace, rows, scale, reached: until }: Plane, { all
         const ground = label.map((one) => rect(one.box, 0, { fill: soft(hue) }));
         return {
           box,
-          shape: rect(box, 3, { fill: soft(hue), stroke: hue, strokeWidth: 1 }),
+          shape: rect(box, 3, { fill: soft(hue), stroke: hue, strokeWidth: 0.5 }),
           label: [...ground, ...label],
         };
       }),

@@ -200,7 +200,14 @@ function* drawMessages(input: Drawing, width: number): Pieces<Messages> {
       !input.flights && !isLost && (ending === 'lost' || tones.isRoutine(trace.word(send), payloadOf(trace, send)));
     const variant = ending === 'flying' || behind ? 'flying' : copy ? 'copy' : quiet ? 'quiet' : 'plain';
     const batch = batchOf(batches, tone, form, variant);
-    add(batch, x1, y1, x2, y2, isLost || headless ? 0 : copy ? HEAD_LENGTH.copy : HEAD_LENGTH.normal);
+    add(
+      batch,
+      x1,
+      y1,
+      x2,
+      y2,
+      isLost || headless ? 0 : HEAD_LENGTH[copy ? 'copy' : input.flights && rows.isTall ? 'large' : 'normal'],
+    );
   };
   for (const { send, end, ending } of input.flights ?? []) draw(send, end, ending);
   if (input.flights === undefined)

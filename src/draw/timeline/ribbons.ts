@@ -1,8 +1,9 @@
 /** Each lane as a ribbon: the colour of the epoch that the process believes in, and its role in words. */
 
-import { range } from 'd3';
+import { greatest, range } from 'd3';
 import { paused } from '#strings/timeline.ts';
 import * as strings from '#strings/timeline-marks.ts';
+import { padded } from '../../core/base/geometry.ts';
 import { roundedLength } from '../../core/base/words.ts';
 import type { TrueTime } from '../../core/sim/scenario.ts';
 import { type NamedRun, nameOf } from '../../story/names.ts';
@@ -12,10 +13,12 @@ import { isClear, isFree, type Occupied } from '../scene/marks/labels.ts';
 import { rect, type Shape, text } from '../shapes.ts';
 import { FONTS, textWidth } from '../text.ts';
 import { epochHue } from './epochs.ts';
-import { epochOf, type LaneSpans, type Outage, type RoleSpan, spansIn } from './lane-spans.ts';
+import { epochOf, type LaneSpans, type Outage, type RoleSpan, spansIn, spansOutside } from './lane-spans.ts';
+import { quotes } from './mentions.ts';
 import { extentOf, type Plane } from './plane.ts';
 import { smallFont } from './rows.ts';
 import { shown } from './scale.ts';
+import type { Spotlight } from './spotlight.ts';
 import type { Tones } from './tones.ts';
 
 interface Look {
@@ -33,26 +36,25 @@ export interface RibbonInput extends Plane {
 /** A narrower span has no words, px. */
 const MIN_WIDTH = 24;
 
-export function ribbonLook({ role, detail, from, to }: RoleSpan, tones: Tones): Look {
+export function ribbonLook({ role, detail }: RoleSpan, tones: Tones): Look {
   const epoch = epochOf(detail);
-  // A role that never changes needs no colour.
-  const tone = from === 0 && to === Infinity && !epoch ? 'neutral' : tones.role(role);
+  const tone = tones.role(role);
   const hue =
     epoch && tone !== 'neutral' && tones.isColoured(epoch.name)
       ? epochHue(epoch.value)
       : TONE_HUES[epoch ? 'neutral' : tone];
-  if (role !== undefined && role === tones.leader) return { fill: hue, stroke: undefined, ink: 'surface' };
-  return { fill: soft(hue), stroke: role === 'candidate' ? hue : undefined, ink: hue };
+  if (role !== undefined && role === tones.leader) return { fill: soft(hue), stroke: hue, ink: hue };
+  return { fill: soft(hue), stroke: undefined, ink: 'muted' };
 }
 
-/** The words come last, and take a place on their span that is still free. */
-export function drawRibbonWords(input: RibbonInput, taken: Occupied): readonly Shape[] {
+/** The words come last, and take a place on their span that is still free. A role that the sentence names is bold. */
+export function drawRibbonWords(input: RibbonInput, taken: Occupied, spotlight?: Spotlight): readonly Shape[] {
   const { rows, spans, scale, tones } = input;
   const { from, to } = shown(scale);
-  const font = smallFont(rows, FONTS.strong);
 
   return rows.rows.flatMap(({ lane, client, y, edge }) => {
     const write = (span: TimeSpan, wordings: readonly string[], { fill, ink }: Omit<Look, 'stroke'>, inset = 5) => {
+      const font = smallFont(rows, ink === 'muted' ? FONTS.label : FONTS.strong);
       const { x, width } = extentOf(input, span);
       const places = (width < MIN_WIDTH ? [] : wordings).flatMap((words) => {
         const size = { width: textWidth(words, font), height: font.size - 2 };
@@ -63,23 +65,37 @@ export function drawRibbonWords(input: RibbonInput, taken: Occupied): readonly S
           ...size,
         }));
       });
-      const place = places.find((box) => isFree(box, taken, 0)) ?? places.find((box) => isClear(box, taken, 0));
+      const place =
+        places.find((box) => isFree(box, taken, 0)) ?? places.find((box) => ink !== 'muted' && isClear(box, taken, 0));
       if (place === undefined) return [];
       taken.labels.push(place);
-      return [rect(place, 0, { fill }), text(place.words, { x: place.x, y }, font, ink)];
+      return [
+        ...(fill === 'surface' ? [rect(padded(place, 2), 2, { fill })] : []),
+        text(place.words, { x: place.x, y }, font, ink),
+      ];
     };
     const { roles = [], outages = [] } = spans.lanes[lane] ?? {};
     const name = nameOf(input.named, input.trace.lanes[lane] ?? '').toLowerCase();
+    const lookOf = (span: RoleSpan): Look => {
+      const look = ribbonLook(span, tones);
+      const { text: sentence = '', at = -1 } = spotlight?.moment ?? {};
+      const isSaid =
+        span.from === at ||
+        (span.from < at && quotes(sentence, `${input.trace.lanes[lane]} ${tones.title(span.role)}`));
+      return look.ink === 'muted' && isSaid ? { ...look, ink: 'ink' } : look;
+    };
     const stops = spansIn(outages, from, to, MIN_WIDTH * scale.grain);
     return [
-      ...stops.flatMap((span) =>
-        write(span, outageWordings(span, input.reached), { fill: 'surface', ink: 'fault' }, 12),
-      ),
+      ...stops
+        .filter(
+          (span) => !spotlight?.crashes.some((id) => input.trace.lane(id) === lane && input.trace.at(id) === span.from),
+        )
+        .flatMap((span) => write(span, outageWordings(span, input.reached), { fill: 'surface', ink: 'fault' }, 12)),
       ...(client || edge === 1 ? [] : spansIn(roles, from, to, MIN_WIDTH * scale.grain)).flatMap((span) =>
         write(
-          span,
+          greatest(spansOutside(span, stops), (part) => extentOf(input, part).width) ?? span,
           roleWordings(span, tones).filter((words) => !name.includes(words)),
-          ribbonLook(span, tones),
+          lookOf(span),
         ),
       ),
     ];

@@ -1,14 +1,12 @@
-/** The vertical layout: the band of epochs, the lanes, and the words of the folds. It is stable during playback. */
-
 import { range } from 'd3';
 import { clamp } from '../../core/base/geometry.ts';
 import { FONTS, type Font } from '../text.ts';
+import type { Wall } from './walls.ts';
 
 export interface Row {
   readonly lane: number;
   /** Its position from the top. */
   readonly place: number;
-  readonly side: number;
   readonly client: boolean;
   /** It plays no part, and is folded to a line. */
   readonly isIdle: boolean;
@@ -30,6 +28,7 @@ export interface Rows {
   readonly head: number;
   readonly foot: number;
   readonly isTall: boolean;
+  readonly walls: readonly Wall[];
   /** The label font size, px. */
   readonly wordSize: number;
 }
@@ -41,13 +40,15 @@ export interface RowOptions {
   /** The lanes from top to bottom, in the groups that a partition separates. */
   readonly sides?: readonly (readonly number[])[];
   readonly idle?: readonly number[];
-  /** The lanes that an author has hidden. They get no room. */
+  /** The lanes that are left out. They get no room. */
   readonly hidden?: readonly number[];
   /** Lanes without buttons may be lower than usual, px. */
   readonly least?: number;
-  /** Idle lanes get no room at all. */
-  readonly hidesIdle?: boolean | undefined;
+
+  readonly walls?: readonly Wall[];
   readonly hasBand?: boolean;
+  /** The band's lines of text. Defaults to 1. */
+  readonly bandLines?: number;
   readonly hasFolds?: boolean;
   /** The processes have no roles, so their lanes are lines. */
   readonly isPlain?: boolean;
@@ -81,11 +82,11 @@ export function layoutRows(lanes: number, servers: number, room: number, options
   } = options;
   const idle = [...new Set([...(options.idle ?? []), ...hidden])];
   const busy = Math.max(lanes - idle.length, 1);
-  const folded = options.hidesIdle ? 0 : idle.length - hidden.length;
+  const folded = idle.length - hidden.length;
   const share = room / (busy + folded * IDLE_SHARE);
   const wordSize =
     options.wordSize ?? WORDS.find((least) => share >= least.lane && width >= least.width)?.size ?? SMALLEST_WORDS;
-  const head = hasBand ? Math.round(wordSize * 1.7) + 4 : 4;
+  const head = hasBand ? Math.round(wordSize * 1.7 * (options.bandLines ?? 1)) + 4 : 4;
   const foot = hasFolds ? (share >= 44 ? 32 : 16) : 8;
 
   const high = Math.floor(clamp((room - head - foot - folded * low) / busy, low, LANE.most));
@@ -101,7 +102,6 @@ export function layoutRows(lanes: number, servers: number, room: number, options
     return {
       lane,
       place,
-      side: sides.findIndex((one) => one.includes(lane)),
       client,
       isIdle,
       top: top - height,
@@ -117,6 +117,7 @@ export function layoutRows(lanes: number, servers: number, room: number, options
     height: top + foot,
     head,
     foot,
+    walls: options.walls ?? [],
     isTall: high >= TALL,
     wordSize,
   };

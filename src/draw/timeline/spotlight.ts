@@ -1,14 +1,17 @@
 /** The focus of a moment on the timeline, where each message also has the event at which it ends. */
+
+import { range } from 'd3';
 import * as strings from '#strings/scene.ts';
+import { crashed } from '#strings/timeline-marks.ts';
 import { roundedLength } from '../../core/base/words.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
 import type { RoleDetail } from '../../core/sim/protocol/runtime.ts';
 import type { EventNote } from '../../core/sim/protocol/telling.ts';
-import type { ProcessId, TrueTime } from '../../core/sim/scenario.ts';
+import type { Micros, ProcessId, TrueTime } from '../../core/sim/scenario.ts';
 import { operationText } from '../../core/sim/trace/operation-text.ts';
 import type { Trace } from '../../core/sim/trace/trace.ts';
 import type { EventId } from '../../core/sim/trace/trace-event.ts';
-import { fateOf, handlerOf } from '../../story/find-messages.ts';
+import { fateOf, handlerOf, triggerOf } from '../../story/find-messages.ts';
 import { type FocusMessage, focusOf, type Silence } from '../../story/moments/focus.ts';
 import type { Moment } from '../../story/moments/moment.ts';
 import { withNames } from '../../story/names.ts';
@@ -17,7 +20,7 @@ import { type Reason, reasonAt } from '../reason.ts';
 import { wordsOfMessage } from '../scene/messages.ts';
 import { firstFrom } from './endings.ts';
 import { type Epoch, epochOf } from './lane-spans.ts';
-import { mentions } from './mentions.ts';
+import { mentions, quotes, withoutStaleValue } from './mentions.ts';
 import { type LaneValues, valuesAt } from './values.ts';
 
 export interface LitMessage extends FocusMessage {
@@ -34,12 +37,16 @@ export interface Spotlight {
     readonly to: ProcessId;
     readonly words: string;
     readonly since: TrueTime;
+    /** The send of the message that came last. */
+    readonly last: EventId | undefined;
   }[];
   readonly notes: readonly EventNote[];
   /** The timer whose end the moment tells. */
   readonly wait: (TimeSpan & { readonly lane: number; readonly start: EventId }) | undefined;
   /** Other events that the sentence rests on: those of a broken claim, and of the operations that it names. */
   readonly evidence: readonly EventId[];
+  /** The crashes that the sentence speaks of. */
+  readonly crashes: readonly EventId[];
   /** Empty until `withValues` has replayed the run. */
   readonly values: readonly LaneValues[];
   /** It also comes from `withValues`. */
@@ -66,7 +73,7 @@ export function spotlightOf(run: Simulation, moment: Moment): Spotlight {
     // The axis is not to scale, so a sentence about lengths gets those of its messages.
     const length =
       trace.kind(end) === 'receive' &&
-      LENGTH.test(moment.text) &&
+      hasLengthLike(moment.text, trace.at(end) - trace.at(message.send)) &&
       !LENGTH.test(words) &&
       roundedLength(trace.at(end) - trace.at(message.send));
     const isAlone = !focus.messages.some((other) => other !== message && other.step === message.step);
@@ -82,14 +89,11 @@ export function spotlightOf(run: Simulation, moment: Moment): Spotlight {
   return {
     moment,
     messages,
-    silences: focus.silences.map((one) => ({
-      ...one,
-      since: silentSince(trace, one, moment.at),
-      words: withNames(run, one.words ?? strings.noMessage),
-    })),
+    silences: focus.silences.map((one) => silenceOf(run, one, moment)),
     notes,
     wait: waitOf(run, moment),
     evidence: evidenceOf(run, moment),
+    crashes: crashesOf(trace, moment),
     values: [],
     span: { from: Math.min(...times), to: Math.max(...times) },
   };
@@ -102,9 +106,14 @@ export function withValues(run: Simulation, spotlight: Spotlight, openRule?: str
   );
   return {
     ...spotlight,
-    values: valuesAt(run, spotlight.moment, lanes),
+    values: valuesAt(run, spotlight, lanes),
     reason: reasonAt(run, spotlight.moment, openRule),
   };
+}
+
+/** Whether the sentence has a length beside which this one matters. */
+function hasLengthLike(sentence: string, length: Micros): boolean {
+  return [...sentence.matchAll(/([\d.]+) ms\b/g)].some(([, ms]) => 1000 * Number(ms) < 10 * length);
 }
 
 /** The epoch of its sender, if a receiver takes it on as the message arrives. */
@@ -122,14 +131,34 @@ function epochLearned(trace: Trace, arrival: EventId): Epoch | undefined {
 /** A silence is followed back no further, in events. */
 const MAX_SILENCE = 4000;
 
-/** The time of the last message on a link. */
-function silentSince(trace: Trace, { from, to }: Silence, at: TrueTime): TrueTime {
+const ANY_LENGTH = /\d[\d.,]*\s[mµ]?s\b/;
+
+/** It begins with the last arrival on its link. A length in its words is that of its span, in true time. */
+function silenceOf(run: Simulation, silence: Silence, { at, focus }: Moment): Spotlight['silences'][number] {
+  const { trace } = run;
+  const { from, to, words = strings.noMessage } = silence;
   const end = firstFrom(trace, at);
   const first = Math.max(end - MAX_SILENCE, 0);
-  for (let id = end - 1; id >= first; id -= 1)
-    if (trace.kind(id) === 'send' && trace.lanes[trace.from(id)] === from && trace.lanes[trace.to(id)] === to)
-      return trace.at(id);
-  return first === 0 ? 0 : trace.at(first);
+  const arrivals = range(first, end).filter(
+    (id) => trace.kind(id) === 'receive' && trace.lanes[trace.from(id)] === from && trace.lanes[trace.to(id)] === to,
+  );
+  const awaited = arrivals.findLast((id) => trace.word(id) === focus?.missing?.type);
+  const heardAt = trace.at(awaited ?? arrivals.at(-1) ?? first);
+  const since = Math.max(heardAt, ANY_LENGTH.test(words) ? (focus?.missing?.since ?? 0) : 0);
+  const last = awaited === undefined ? undefined : triggerOf(trace, awaited);
+  return { from, to, since, last, words: withNames(run, words.replace(ANY_LENGTH, roundedLength(at - since))) };
+}
+
+/** The last crash of each process that a sentence about crashes names, or else of each that has had one. */
+function crashesOf(trace: Trace, { at, text, event }: Moment): readonly EventId[] {
+  const isCrash = event !== undefined && trace.kind(event) === 'crash';
+  if (!isCrash && !/crash|restart|(?:is|are|was|were) down/i.test(text) && !quotes(text, crashed)) return [];
+  const end = trace.countAt(at);
+  const last = new Map<number, EventId>();
+  for (let id = trace.next('crash', 0, end); id < end; id = trace.next('crash', id + 1, end))
+    last.set(trace.lane(id), id);
+  const named = [...last.values()].filter((id) => mentions(text, trace.lanes[trace.lane(id)] ?? ''));
+  return named.length > 0 ? named : [...last.values()];
 }
 
 function waitOf({ trace, protocol }: Simulation, { event, at, text }: Moment): Spotlight['wait'] {
@@ -146,11 +175,12 @@ function waitOf({ trace, protocol }: Simulation, { event, at, text }: Moment): S
 const MAX_EVIDENCE = 4;
 const MAX_CALLS = 200;
 
-function evidenceOf({ trace, verdicts }: Simulation, { at, text, result }: Moment): readonly EventId[] {
+function evidenceOf({ trace, verdicts }: Simulation, moment: Moment): readonly EventId[] {
+  const { at, text, result } = moment;
   const end = trace.countAt(at);
   const broken = verdicts.find((one) => result === 'broken' && one.holds === false && (one.at ?? 0) <= at);
   const calls = trace.calls(0, end).slice(-MAX_CALLS);
-  const named: readonly string[] = text.match(/\w+=\w+/g) ?? [];
+  const named: readonly string[] = withoutStaleValue(moment).match(/\w+\+?=\w+/g) ?? [];
   const writes = calls.filter((id) => {
     const operation = trace.operations[trace.subject(id)];
     return trace.kind(id) === 'respond' && operation !== undefined && named.includes(operationText(operation));

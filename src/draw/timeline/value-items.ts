@@ -12,6 +12,10 @@ export interface Item {
   readonly text: string;
   readonly isLabel?: boolean;
   readonly cell?: CellContent;
+  /** In a table of logs: the width of its column in ems, and the ruler's word above it. */
+  readonly column?: { readonly width: number; readonly heading: string };
+  /** The sentence is about this cell. */
+  readonly isFramed?: boolean;
 }
 
 /** In ems of the small font. */
@@ -52,11 +56,12 @@ function cellItems(cells: readonly CellContent[]): readonly Item[] {
   });
 }
 
-export function itemWidth({ text: words, isLabel, cell }: Item): number {
+export function itemWidth({ text: words, isLabel, cell, column }: Item): number {
+  if (column) return column.width;
   return (
     emsOf(words, isLabel ? FONTS.label : FONTS.strong) +
     EM.gap +
-    (cell ? EM.cell + emsOf(cell.subscript ?? '') : 0) +
+    (cell ? EM.cell + emsOf(cell.subscript ?? '') * 0.95 : 0) +
     (isLabel ? EM.gap : 0)
   );
 }
@@ -82,6 +87,6 @@ export function rowsThatFit(rows: readonly RowContent[], isSaid: IsSaid): readon
 /** Whether the old cells are worth showing: one of them is gone, or several were added at once. */
 export function isReplacedBy(old: readonly Item[], items: readonly Item[]): boolean {
   const lacking = (from: readonly Item[], among: readonly Item[]) =>
-    from.filter((one) => one.cell && !among.some(({ text: words }) => words === one.text)).length;
+    from.filter((one) => one.cell && one.text !== '?' && !among.some(({ text: words }) => words === one.text)).length;
   return lacking(old, items) > 0 || (old.length > 0 && lacking(items, old) > 1);
 }

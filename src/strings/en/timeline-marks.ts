@@ -39,7 +39,6 @@ export const thenOwnPlusOne = (larger: string) => `${larger}, then own + 1`;
 export const beforeCut = 'before the cut: in the snapshot';
 export const afterCut = 'after the cut';
 
-export const later = 'later';
 export const waits = (asked: string) => `${asked}: no reply yet`;
 export const notShown = (names: string) => `Not drawn: ${names}.`;
 
@@ -48,6 +47,8 @@ export const log = 'log';
 export const empty = 'empty';
 export const elections = (n: number) => `${n} elections`;
 export const counters = 'Counter by counter:';
+export const largerCounters = 'The larger counter is filled:';
+export const entries = 'entries';
 export const subscripts = (name: string) => `Subscripts: ${name}.`;
 
 export const linkCut = 'link cut';

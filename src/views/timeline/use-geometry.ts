@@ -57,7 +57,7 @@ export function useGeometry(
   const room = (size?.height ?? 0) - frame;
   // Two runs that are compared keep their lanes in the same order.
   const options = {
-    ...laneOptions(trace, protocol, name === undefined ? faults : []),
+    ...laneOptions(trace, protocol, faults, name === undefined ? faults : []),
     width: size?.width ?? 0,
     ...((other || shared) && !narrow && { least: PAIRED_LANE }),
     hasFolds: Boolean(folding ?? props.axis ?? shared?.other),

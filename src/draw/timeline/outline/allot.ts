@@ -12,6 +12,8 @@ export interface Need extends TimeSpan {
   readonly isBusy?: boolean;
   /** It belongs to the current moment, which is squeezed last. */
   readonly isCurrent?: boolean;
+  /** It is no reason for a picture to begin earlier. */
+  readonly isBackground?: boolean;
 }
 
 /** The time between two neighbouring knots. */

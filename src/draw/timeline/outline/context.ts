@@ -1,34 +1,34 @@
-/** What a reader needs beside a moment's own messages, the most important first. */
-
 import { range } from 'd3';
 import { countWhile } from '../../../core/base/count-while.ts';
+import { isSame } from '../../../core/base/is-same.ts';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
 import type { Fault, TrueTime } from '../../../core/sim/scenario.ts';
 import { findSend } from '../../../core/sim/trace/find-send.ts';
 import { isStamp } from '../../../core/sim/trace/logical-clock.ts';
 import { payloadOf } from '../../../core/sim/trace/payload.ts';
+import type { Trace } from '../../../core/sim/trace/trace.ts';
 import type { EventId } from '../../../core/sim/trace/trace-event.ts';
-import { sendsOf, triggerOf } from '../../../story/find-messages.ts';
+import { fateOf, sendsOf, triggerOf } from '../../../story/find-messages.ts';
 import type { Moment } from '../../../story/moments/moment-type.ts';
 import { isRoutine } from '../../../story/notable.ts';
 import { hasChanged } from '../../scene/content.ts';
 import { wordsOfMessage } from '../../scene/messages.ts';
 import { isInForce } from '../../scene/partitions.ts';
 import { lossesAt } from '../barriers.ts';
-import { firstFrom, sendOf } from '../endings.ts';
+import { endingOf, firstFrom, sendOf } from '../endings.ts';
 import { hasBand } from '../epochs.ts';
 import { flightsIn } from '../flights.ts';
-import { mentions, stemsOf } from '../mentions.ts';
+import { mentions, quotes, stemsOf, withoutStaleValue } from '../mentions.ts';
 import type { Spotlight } from '../spotlight.ts';
 import { tonesOf } from '../tones.ts';
 import { contentAt, type LaneValues } from '../values.ts';
-import { isKey, MAX_FLIGHTS, needOf, type Part, type Story } from './parts.ts';
+import { isKey, MAX_FLIGHTS, type Part, partWith, type Story } from './parts.ts';
 
 /** How far back it is searched: in events, along a chain of messages, and in routine messages. */
 const LOOK_BACK = { events: 3000, messages: 2, routine: 4 } as const;
 
 /** The picture ends at `last`. */
-export function contextOf(run: Simulation, spotlight: Spotlight, last: TrueTime): readonly Part[] {
+export function contextOf(run: Simulation, spotlight: Spotlight, last: TrueTime, standsAlone = false): readonly Part[] {
   const { trace, protocol } = run;
   const { moment, messages, wait, evidence } = spotlight;
   const end = trace.countAt(moment.at);
@@ -42,9 +42,13 @@ export function contextOf(run: Simulation, spotlight: Spotlight, last: TrueTime)
   const groups = [
     [...triggers([moment.event]).filter(isSaid), ...triggers([wait?.start])],
     triggers(messages.filter(({ step, send }) => step !== undefined && isReply(send)).map(({ send }) => send)),
-    triggers(evidence),
+    earlierTries(run, spotlight, recent),
+    spotlight.silences.flatMap(({ last: send }) => send ?? []),
+    ...evidence.toReversed().map((id) => [...requestsOf(trace, id), ...triggers([id])]),
     moment.faults?.length ? underWay.map(({ send }) => send) : [],
-    ...hitByFaults(run, moment, last).map((send) => [send]),
+    ...hitByFaults(run, moment, last)
+      .filter((send) => !standsAlone || isAmongTold(run, spotlight, send))
+      .map((send) => [send]),
     protocol.logicalClock ? [] : namedSends(run, spotlight, recent),
     siblingsThatMatter(run, spotlight),
   ];
@@ -54,21 +58,63 @@ export function contextOf(run: Simulation, spotlight: Spotlight, last: TrueTime)
   ];
 }
 
-function partWith(run: Simulation, sends: readonly EventId[], events: readonly EventId[]): Part {
+/** The sentence's messages as they were sent the time before, if they were lost then, or if it speaks of a repetition. */
+function earlierTries(
+  run: Simulation,
+  { moment, messages }: Spotlight,
+  recent: readonly EventId[],
+): readonly EventId[] {
   const { trace } = run;
-  const flights = sends
-    .filter((send) => trace.from(send) !== trace.to(send))
+  const isRepeated = /\b(?:again|twice|retr(?:y|ie|ans)|resen|repeat)/i.test(moment.text);
+  return messages
+    .filter(({ send, weight }) => weight !== 'sibling' && !isRoutine(run, send))
     .flatMap(
-      (send) => flightsIn(run, { from: trace.at(send), to: trace.at(send) }, MAX_FLIGHTS, (one) => one === send) ?? [],
-    );
-  return { flights, events, needs: flights.map((flight) => needOf(run, flight, false)) };
+      ({ send }) =>
+        recent.find(
+          (id) =>
+            id < send &&
+            trace.kind(id) === 'send' &&
+            trace.from(id) === trace.from(send) &&
+            trace.to(id) === trace.to(send) &&
+            trace.word(id) === trace.word(send) &&
+            isSame(payloadOf(trace, id), payloadOf(trace, send)) &&
+            (fateOf(trace, id) ?? send) < send,
+        ) ?? [],
+    )
+    .filter((send) => isRepeated || endingOf(trace, fateOf(trace, send) ?? -1) === 'lost');
+}
+
+/** The first and the last request of the operation that ends with this event, to the process that has answered it. */
+function requestsOf(trace: Trace, event: EventId): readonly EventId[] {
+  const reply = trace.kind(event) === 'respond' ? triggerOf(trace, event) : undefined;
+  if (reply === undefined) return [];
+  const invoke = trace
+    .calls(Math.max(event - LOOK_BACK.events, 0), event)
+    .findLast((id) => trace.subject(id) === trace.subject(event));
+  const sends = range(invoke ?? reply, reply).filter(
+    (id) => trace.kind(id) === 'send' && trace.from(id) === trace.lane(event) && trace.to(id) === trace.from(reply),
+  );
+  return sends
+    .filter((id) => trace.word(id) === trace.word(sends.at(-1) ?? id))
+    .filter((_, index, { length }) => index === 0 || index === length - 1);
+}
+
+/** Whether a message runs between processes that the sentence or its arrows touch, or has a value of the sentence. */
+function isAmongTold(run: Simulation, { moment, messages }: Spotlight, send: EventId): boolean {
+  const { trace } = run;
+  const isTold = (id = '') => mentions(moment.text, id) || messages.some(({ from, to }) => from === id || to === id);
+  return (
+    messages.length === 0 ||
+    [trace.from(send), trace.to(send)].every((lane) => isTold(trace.lanes[lane])) ||
+    quotes(moment.text, wordsOfMessage(run, run, send))
+  );
 }
 
 /** No more faults than these show a message. */
 const MAX_FAULTS = 4;
 
 /**
- * The messages that faults name, and one that each cut link has lost: the last so far, or else the first.
+ * The messages that faults name, and one that each cut link has lost, if possible one that the sentence speaks of.
  * Of a partition's losses, only the last of the moment's client matters.
  */
 function hitByFaults(run: Simulation, moment: Moment, last: TrueTime): readonly EventId[] {
@@ -83,7 +129,15 @@ function hitByFaults(run: Simulation, moment: Moment, last: TrueTime): readonly 
     if (fault.kind !== 'cut') return undefined;
     const sends = lossesAt(trace, fault, last).map((id) => sendOf(trace, id));
     const past = sends.filter((send) => trace.at(send) <= moment.at);
-    return past.findLast((send) => !isRoutine(run, send)) ?? past.at(-1) ?? sends[0];
+    const isSaid = (send: EventId) => mentions(moment.text, wordsOfMessage(run, run, send));
+    const isOwn = (send: EventId) => trace.lanes[trace.from(send)] === moment.process;
+    return (
+      past.findLast(isSaid) ??
+      past.findLast(isOwn) ??
+      past.findLast((send) => !isRoutine(run, send)) ??
+      past.at(-1) ??
+      sends[0]
+    );
   };
   return scenario.faults
     .filter(({ at }) => at <= last)
@@ -102,7 +156,7 @@ function siblingsThatMatter({ trace }: Simulation, { messages, span }: Spotlight
 
 /** For each caption with a number that the sentence quotes, its first message, unless the focus has one. */
 function namedSends(run: Simulation, { moment, messages }: Spotlight, recent: readonly EventId[]): readonly EventId[] {
-  const said = ` ${stemsOf(moment.text).join(' ')} `;
+  const said = ` ${stemsOf(withoutStaleValue(moment)).join(' ')} `;
   const takesPart = (lane: number) =>
     said.includes(` ${run.trace.lanes[lane]?.toLowerCase()} `) ||
     (lane < run.trace.serverCount && (hasBand(run.protocol) || messages.length === 0));
@@ -143,10 +197,16 @@ export function causesOf(story: Story, spotlight: Spotlight): readonly Part[] {
   const { moment: current, messages, values } = spotlight;
   if (protocol.logicalClock) return [];
   const earlier = moments.filter(({ moment }) => moment && moment.at < current.at).reverse();
-  if (current.event === undefined) return [...earlier.filter(isKey), ...earlier];
+  if (current.event === undefined) {
+    const likeness = (part: Part) =>
+      Number(isKey(part)) +
+      new Set(stemsOf(`${part.moment?.title} ${part.moment?.text}`).filter((stem) => mentions(current.text, stem)))
+        .size;
+    return earlier.toSorted((a, b) => likeness(b) - likeness(a)).slice(0, MAX_RECALLED);
+  }
   const chain: EventId[] = [];
   const isSaid = (send: EventId) =>
-    stemsOf(wordsOfMessage(run, run, send)).every((stem) => mentions(current.text, stem));
+    stemsOf(wordsOfMessage(run, run, send)).every((stem) => mentions(withoutStaleValue(current), stem));
   // A sentence that sets the length of its chain has no use for the rest of it.
   const isWanted = (send: EventId) => !isRoutine(run, send) && (current.focus?.chain === undefined || isSaid(send));
   const first = Math.min(current.event, ...messages.filter(({ step }) => step === 1).map(({ send }) => send));
@@ -168,6 +228,7 @@ export function causesOf(story: Story, spotlight: Spotlight): readonly Part[] {
       ({ moment }) =>
         moment &&
         moment.at >= since &&
+        !run.scenario.clients.includes(moment.process ?? '') &&
         mentions(current.text, moment.process ?? '') &&
         moment.title !== current.title &&
         mentions(current.text, moment.title.replace(moment.process ?? '', '')),
@@ -175,6 +236,8 @@ export function causesOf(story: Story, spotlight: Spotlight): readonly Part[] {
   return [...[...chain, ...origins.filter(isSaid)].map((send) => partWith(run, [send], [])), ...deeds.slice(0, 1)];
 }
 
+/** An outcome recalls the moments that share the most words with it. */
+const MAX_RECALLED = 3;
 /** Each costs some replays. */
 const MAX_ORIGINS = 3;
 

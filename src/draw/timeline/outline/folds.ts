@@ -3,7 +3,6 @@
 import * as strings from '#strings/timeline-marks.ts';
 import { type Box, overlaps, padded } from '../../../core/base/geometry.ts';
 import { roundedLength } from '../../../core/base/words.ts';
-import type { TrueTime } from '../../../core/sim/scenario.ts';
 import type { Trace } from '../../../core/sim/trace/trace.ts';
 import type { Operation } from '../../../core/sim/trace/trace-event.ts';
 import type { TimeSpan } from '../../../story/view/time-span.ts';
@@ -11,7 +10,6 @@ import { rect, type Shape, text } from '../../shapes.ts';
 import { FONTS } from '../../text.ts';
 import { type Flight, firstFrom } from '../endings.ts';
 import { extentOf, type Plane } from '../plane.ts';
-import { PAD, xOf } from '../scale.ts';
 
 /** A shorter gap is not worth a fold: as a share of the chapter, or in events. Nor is one that hides next to nothing. */
 const LEAST = { share: 0.08, events: 40, hidden: 8 } as const;
@@ -91,7 +89,7 @@ export function drawFolds(plane: Plane, folds: readonly TimeSpan[]): readonly Sh
   const shade = ({ x, width }: Pick<Box, 'x' | 'width'>) =>
     rect({ x: x + 3, y: rows.head + 1, width: width - 6, height: rows.height - rows.head - 1 }, 6, {
       fill: 'sunken',
-      opacity: 0.55,
+      opacity: 0.4,
     });
   return [...columns.map(shade), ...words];
 }
@@ -104,21 +102,4 @@ export function scaleNote(
   const sent = drawn ? trace.count('send', firstFrom(trace, drawn.span.from), trace.countAt(drawn.span.to)) : 0;
   const count = new Set(drawn?.flights.map(({ send }) => send)).size;
   return count < sent ? strings.foldedNote(count, sent) : strings.notToScale;
-}
-
-/** Fades what comes after `end`. */
-export function drawLater(plane: Plane, end: TrueTime): readonly Shape[] {
-  const { rows, scale } = plane;
-  const x = xOf(scale, end);
-  if (x >= scale.width) return [];
-  return [
-    rect({ x, y: 0, width: scale.width - x, height: rows.height }, 0, { fill: 'surface', opacity: 0.82 }),
-    text(
-      strings.later,
-      { x: scale.width - PAD, y: rows.height - rows.foot / 2 },
-      { ...FONTS.label, size: 13 },
-      'muted',
-      'end',
-    ),
-  ];
 }

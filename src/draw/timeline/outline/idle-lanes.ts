@@ -1,5 +1,3 @@
-/** The lanes that play no part in a picture. */
-
 import { group, range } from 'd3';
 import { lettersOf } from '../../../core/sim/display-name.ts';
 import { visibilityIn } from '../../../story/marks/visibility.ts';
@@ -8,14 +6,20 @@ import { mentions } from '../mentions.ts';
 import type { Spotlight } from '../spotlight.ts';
 import type { Part, Story } from './parts.ts';
 
+/** More lanes would make the words of a picture that stands alone too small. */
+const MAX_COUNTED = 9;
+const COUNTING =
+  /\b(?:m\w+ority|quorum|all|every\w*|most|others?|nobody|no one|half|\d+ of|(?:\d+|two|three|four|five) \w+s)\b/i;
+
 /** No message of `parts` touches them, no fault, and not the sentence. Servers under a band show their epochs. */
 export function idleLanes(
   { run, span }: Story,
   parts: readonly Pick<Part, 'flights' | 'events'>[],
   spotlight: Spotlight | undefined,
+  standsAlone = false,
 ): readonly number[] {
   const { trace, protocol, scenario } = run;
-  if (protocol.logicalClock || protocol.cut) return [];
+  if (protocol.cut || (protocol.logicalClock && !standsAlone)) return [];
   const targets = scenario.faults
     .filter(({ at }) => at <= span.to)
     .flatMap((fault) => ('process' in fault ? [fault.process] : 'from' in fault ? [fault.from, fault.to] : []));
@@ -30,8 +34,16 @@ export function idleLanes(
   ]);
   // A sentence that counts servers needs all of their kind in view.
   const peers = [...group(range(trace.serverCount), (lane) => lettersOf(trace.lanes[lane] ?? '')).values()];
+  const isCounting = !standsAlone || COUNTING.test(spotlight?.moment.text ?? '');
   const counted = peers
-    .filter((kind) => kind.length > 2 && (hasBand(protocol) || kind.some((lane) => busy.has(lane))))
+    .filter(
+      (kind) =>
+        kind.length > 2 &&
+        (!standsAlone || kind.length <= MAX_COUNTED) &&
+        (protocol.logicalClock
+          ? kind.length < 5
+          : hasBand(protocol) || (isCounting && kind.some((lane) => busy.has(lane)))),
+    )
     .flat();
   const idle = trace.lanes.flatMap((id, lane) =>
     busy.has(lane) || counted.includes(lane) || mentions(spotlight?.moment.text ?? '', id) ? [] : [lane],

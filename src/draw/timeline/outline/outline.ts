@@ -1,5 +1,3 @@
-/** Chooses what the timeline draws of a run, and the axis that gives it room (docs/timeline.md). */
-
 import { group, pairs } from 'd3';
 import { clamp } from '../../../core/base/geometry.ts';
 import type { TrueTime } from '../../../core/sim/scenario.ts';
@@ -11,7 +9,9 @@ import type { TimeSpan } from '../../../story/view/time-span.ts';
 import type { FoldedAxis } from '../../../story/view/view.ts';
 import { stampAtSpot, stampWidth } from '../clock-marks.ts';
 import type { Flight } from '../endings.ts';
+import { placedFaults } from '../fault-clips.ts';
 import { marksAt } from '../marks.ts';
+import { noteWidth } from '../notes.ts';
 import { callsOf, intervalsAt, outcomeText } from '../operations.ts';
 import { emsOf } from '../plane.ts';
 import type { Spotlight } from '../spotlight.ts';
@@ -28,18 +28,22 @@ export interface Outline extends FoldedAxis {
   readonly events: readonly EventId[];
   /** The moments that are not folded. */
   readonly moments: readonly Moment[];
-  /** What comes after this time is only hinted at. */
+  /** What comes after this time is not told. */
   readonly end: TrueTime;
   /** The room that its own parts ask for. */
   readonly needs: readonly Need[];
+  /** The width in which nothing is squeezed, in ems. */
+  readonly room: number;
 }
 
 export interface OutlineOptions {
   /** The width of the plot in ems. */
   readonly room: number;
+  /** Parts may need this much in all, and are squeezed into `room`. Defaults to a little more than that. */
+  readonly budget?: number | undefined;
   readonly spotlight: Spotlight | undefined;
   readonly clock: ClockKind | undefined;
-  /** A picture that stands alone folds all that comes after its moment. */
+  /** A picture that stands alone has only the time from its first cause to its moment. */
   readonly standsAlone?: boolean | undefined;
   /** What comes later is behind a veil, so it is folded too. */
   readonly hiddenFrom?: TrueTime | undefined;
@@ -53,6 +57,8 @@ export interface OutlineOptions {
 const IDLE = { short: 0.8, folded: 3.4 } as const;
 /** Parts may need this much more than there is. They are then squeezed. */
 const SQUEEZE = 1.12;
+/** The room before a picture's first fault, in ems. */
+const LEAD_IN = 4;
 const FEWEST_FLIGHTS = 2;
 /** A picture that stands alone adds no more arrows than these to those of its moment. */
 const STILL_EXTRAS = 7;
@@ -62,20 +68,25 @@ const VEIL = 0.22;
 export function outlineOf(story: Story, options: OutlineOptions): Outline {
   const { run, span } = story;
   const { trace, scenario, protocol } = run;
-  const { room, spotlight, standsAlone, hiddenFrom, other } = options;
+  const { room, spotlight, standsAlone, hiddenFrom, other, budget = room * SQUEEZE } = options;
   const last = clamp(hiddenFrom ?? (standsAlone && spotlight ? spotlight.span.to : span.to), span.from, span.to);
+  const isCropped = standsAlone === true && spotlight !== undefined;
   // Half a microsecond, in which nothing can happen, holds the values and the last timestamps.
-  const seen = { from: span.from, to: Math.min(last + 0.5, span.to) };
+  const end = isCropped ? last + 0.5 : Math.min(last + 0.5, span.to);
   const foldTests = [story, other ?? []].flat().map((one) => foldTest(one.run.trace, span));
   const isFold = (gap: TimeSpan) => foldTests.some((test) => test(gap));
-  const labelNeeds = labelNeedsOf({ ...story, span: seen }, options);
+  const labelNeeds = labelNeedsOf({ ...story, span: { from: span.from, to: end } }, options);
   const needsOf = (parts: readonly Part[]) => [...parts.flatMap(({ needs }) => needs), ...labelNeeds(eventsOf(parts))];
   // Values stand after the playhead, and need the room more than a veil does.
-  const later = standsAlone || spotlight?.values.length ? IDLE.folded : room * VEIL;
-  const gapsOf = (parts: readonly Part[]) => [
-    ...allot(seen, [...needsOf(parts), ...(other?.needs ?? [])], (gap) => (isFold(gap) ? IDLE.folded : IDLE.short)),
-    ...laterGaps(trace, { from: seen.to, to: span.to }, flightsOf(parts), later),
-  ];
+  const later = spotlight?.values.length ? IDLE.folded : room * VEIL;
+  const idleRoom = (gap: TimeSpan) => (isFold(gap) ? IDLE.folded : IDLE.short);
+  const gapsOf = (parts: readonly Part[]) =>
+    isCropped
+      ? croppedGaps(story, needsOf(parts), end, idleRoom)
+      : [
+          ...allot({ from: span.from, to: end }, [...needsOf(parts), ...(other?.needs ?? [])], idleRoom),
+          ...laterGaps(trace, { from: end, to: span.to }, flightsOf(parts), later),
+        ];
   const values = spotlight && !options.clock && !protocol.logicalClock ? valueNeeds(spotlight) : [];
   const visible = (part: Part) => visiblePart(trace, spotlight, part);
   let parts = [
@@ -88,25 +99,51 @@ export function outlineOf(story: Story, options: OutlineOptions): Outline {
   const own = flightsOf(parts).length;
   const limit = standsAlone ? Math.max(own, 2) + STILL_EXTRAS : Math.max(own, MAX_FLIGHTS);
   const offer = (part: Part) => {
-    const more = [...parts, visible(part)];
-    if (flightsOf(more).length <= limit && totalRoom(gapsOf(more)) <= room * (standsAlone ? 1 : SQUEEZE)) parts = more;
+    const more = [...parts, visible(isCropped ? endedBy(trace, part, last) : part)];
+    if (flightsOf(more).length <= limit && totalRoom(gapsOf(more)) <= budget) parts = more;
   };
   candidatesOf(story, options, last).forEach(offer);
   // A run of nothing but heartbeats shows the last of them.
   if (spotlight && flightsOf(parts).length < FEWEST_FLIGHTS && own === 0) latestMessages(run, spotlight).forEach(offer);
-  // Spare room goes to the story, and not to what comes before its first fault or message.
-  const begin = Math.min(...eventsOf(parts).map((id) => trace.at(id)), scenario.faults[0]?.at ?? Infinity);
-  const gaps = gapsOf(parts).map((gap) => (standsAlone && gap.to < begin ? { ...gap, isRigid: true } : gap));
+  const gaps = gapsOf(parts);
   return {
-    span,
+    span: isCropped ? { from: gaps[0]?.from ?? span.from, to: end } : span,
+    room: totalRoom(gaps),
     spacing: spacingFor(gaps, room, Math.max(scenario.duration, other?.run.scenario.duration ?? 0)),
     needs: needsOf(parts),
     flights: flightsOf(parts),
     events: eventsOf(parts),
     moments: [...new Set(parts.flatMap(({ moment }) => moment ?? []))],
-    folds: gaps.filter((gap) => !gap.isBusy && gap.to <= seen.to && isFold(gap)),
-    end: seen.to < span.to ? seen.to : Infinity,
+    folds: gaps.filter((gap) => !gap.isBusy && gap.to <= end && isFold(gap)),
+    end: end < span.to ? end : Infinity,
   };
+}
+
+/** The time from the first fault or drawn event to `end`. Half a microsecond before it shows how things stood. */
+function croppedGaps(
+  { run, span }: Story,
+  needs: readonly Need[],
+  end: TrueTime,
+  idleRoom: (gap: TimeSpan) => number,
+): readonly Gap[] {
+  const faults = placedFaults(run.scenario.faults, run.trace).filter(
+    (one) => one.kind !== 'trigger' && !('message' in one),
+  );
+  const drawn = needs.filter(({ isBackground, isCurrent }) => isCurrent || !isBackground).map(({ from }) => from);
+  const begin = Math.min(...faults.map(({ at }) => at), ...drawn);
+  // A single instant tells nothing without its past.
+  const from = begin < end - 1 ? Math.max(begin - 0.5, span.from) : span.from;
+  const lead = { from, to: from, room: faults.some(({ at }) => at === from + 0.5) ? LEAD_IN : 0 };
+  const inside = needs.filter((need) => need.to >= from && (!need.isBackground || need.from <= end - 0.5));
+  return allot({ from, to: end }, [lead, ...inside], idleRoom).map((gap) =>
+    gap.to - gap.from < 1 ? { ...gap, isRigid: true } : gap,
+  );
+}
+
+/** Without the messages that would leave the picture. */
+function endedBy(trace: Trace, part: Part, last: TrueTime): Part {
+  const flights = part.flights.filter(({ end }) => end >= 0 && trace.at(end) <= last);
+  return { ...part, flights, needs: part.needs.filter(({ to, isBusy }) => !isBusy || to <= last) };
 }
 
 /** The parts up to `last` that are drawn if they fit, the most important first. */
@@ -120,14 +157,14 @@ function candidatesOf(
   const begin = standsAlone ? Math.min(run.scenario.faults[0]?.at ?? Infinity, spotlight?.span.from ?? 0) : 0;
   return [
     wholeOf(run, { ...span, to: last }, standsAlone) ?? [],
-    spotlight ? contextOf(run, spotlight, last) : [],
+    spotlight ? contextOf(run, spotlight, last, standsAlone) : [],
     others.filter(({ moment }) => (moment?.at ?? 0) <= last),
     bare(roles.filter(({ to }) => to > begin)),
   ].flat();
 }
 
 function bare(needs: readonly Need[]): Part {
-  return { flights: [], events: [], needs };
+  return { flights: [], events: [], needs: needs.map((need) => ({ ...need, isBackground: true })) };
 }
 
 /** Most of their room comes before the next arrival, so that a message on its way does not seem to have arrived. */
@@ -172,8 +209,13 @@ function valueNeeds({ moment, values, span }: Spotlight): readonly Need[] {
 
   return [
     after(moment.at, 4),
-    after(span.to, 6),
-    ...values.map((one) => after(one.at, 0.95 * Math.max(valueWidth(one.items) + one.indent, emsOf(one.note) / 2) + 1)),
+    after(span.to, span.to > moment.at || moment.event === undefined ? 3 : Math.max(noteWidth(moment.title) + 2, 6)),
+    ...values.map((one) =>
+      after(
+        one.isLeft ? one.at - 0.5 : one.at,
+        0.95 * Math.max(valueWidth(one.items) + one.indent, noteWidth(one.note) + 1.5) + 1,
+      ),
+    ),
   ];
 }
 
@@ -198,7 +240,8 @@ function labelNeedsOf(
       return pairs([{ at: span.from, width: 0 }, ...labels, { at: span.to, width: 0 }], (a, b) => ({
         from: a.at,
         to: b.at,
-        room: a.at === b.at ? 0 : (a.width + b.width) / 2,
+        room: a.at === b.at ? 0 : (a.width + b.width) / 2 + (standsAlone && clock && a.width === 0 ? 1 : 0),
+        isBackground: true,
       }));
     });
     const operations = intervalsAt(calls, events).map(({ from, to, operation }) => ({

@@ -4,6 +4,7 @@ import { clamp } from '../../../core/base/geometry.ts';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
 import { scanned } from '../../../core/sim/trace/scan.ts';
 import type { EventId } from '../../../core/sim/trace/trace-event.ts';
+import { triggerOf } from '../../../story/find-messages.ts';
 import type { Moment } from '../../../story/moments/moment-type.ts';
 import type { Chapter } from '../../../story/moments/moments.ts';
 import { withNames } from '../../../story/names.ts';
@@ -43,7 +44,7 @@ export interface Story {
 }
 
 /** In ems. */
-const ROOM = { fault: 7, allFaults: 30, led: 7, vacant: 4.4, role: 3.5, wait: 7, step: 2 } as const;
+const ROOM = { fault: 7, allFaults: 30, led: 6, vacant: 3.5, role: 3.5, wait: 7, crash: 5.5, step: 2 } as const;
 /** More messages than these bury a story. */
 export const MAX_FLIGHTS = 32;
 /** More spans of one kind get no room of their own. */
@@ -121,9 +122,13 @@ export function partOf(run: Simulation, spotlight: Spotlight, isCurrent: boolean
     );
   for (const event of spotlight.steps ?? [])
     if (event !== undefined) needs.push({ from: trace.at(event), to: trace.at(event), room: ROOM.step, isCurrent });
+  for (const at of isCurrent && !protocol.logicalClock ? spotlight.crashes.map((id) => trace.at(id)) : [])
+    needs.push({ from: at, to: moment.at, room: ROOM.crash, isCurrent });
   if (isCurrent && wait) needs.push({ ...wait, room: ROOM.wait, isCurrent });
   const events = [moment.event ?? [], isCurrent ? [...notes.map(({ event }) => event), ...evidence] : []].flat();
-  return { flights, events, needs, moment };
+  // A timestamp would seem to jump without the message that it has merged.
+  const merged = partWith(run, protocol.logicalClock ? events.flatMap((id) => triggerOf(trace, id) ?? []) : [], []);
+  return { flights: [...flights, ...merged.flights], events, needs: [...needs, ...merged.needs], moment };
 }
 
 /** All that is not routine, or with `endsThere` all that also ends in `span`. undefined: too much for one picture. */
@@ -153,4 +158,14 @@ export function needOf(run: Simulation, { send, end }: Flight, isCurrent: boolea
 
 export function isKey({ moment }: Part): boolean {
   return moment?.weight === 'key' || moment?.weight === 'harm';
+}
+
+export function partWith(run: Simulation, sends: readonly EventId[], events: readonly EventId[]): Part {
+  const { trace } = run;
+  const flights = sends
+    .filter((send) => trace.from(send) !== trace.to(send))
+    .flatMap(
+      (send) => flightsIn(run, { from: trace.at(send), to: trace.at(send) }, MAX_FLIGHTS, (one) => one === send) ?? [],
+    );
+  return { flights, events, needs: flights.map((flight) => needOf(run, flight, false)) };
 }

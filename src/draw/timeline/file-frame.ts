@@ -1,0 +1,223 @@
+import { present } from '../../core/base/assert.ts';
+import type { Size } from '../../core/base/geometry.ts';
+import type { Simulation } from '../../core/sim/engine/simulation.ts';
+import type { Fault, FaultKind, Micros, TrueTime } from '../../core/sim/scenario.ts';
+import { scanned } from '../../core/sim/trace/scan.ts';
+import { nameOf } from '../../story/names.ts';
+import { promptTitles } from '../../story/prompt-titles.ts';
+import { fitted as fittedWindow } from '../../story/view/first-view.ts';
+import { revealing, type TimeSpan, fit as withMargins } from '../../story/view/time-span.ts';
+import type { TimelineView } from '../../story/view/timeline-view.ts';
+import { type Shape, text } from '../shapes.ts';
+import { FONTS, textWidth } from '../text.ts';
+import type { AnnotationInput } from './annotation-input.ts';
+import { isBarrier } from './barriers.ts';
+import { captionerOf } from './captions.ts';
+import { shownClock } from './clock-marks.ts';
+import { comparedStamps, TABLE_LINES } from './comparison.ts';
+import { selectedEvents } from './draw-overlay.ts';
+import { clipsOf, placedFaults, rowCount } from './fault-clips.ts';
+import { isAction } from './fault-label.ts';
+import { firstRolesOf } from './first-roles.ts';
+import { isNoted } from './lane-notes.ts';
+import { laneOptions } from './lane-options.ts';
+import { laneSpansOf } from './lane-spans.ts';
+import {
+  bystanders,
+  isIdleWall,
+  LANE_EMS,
+  LONE_WORDS,
+  needsBand,
+  SLIDE_WIDTH,
+  steadyLanes,
+  withLines,
+} from './lone-picture.ts';
+import { callsOf } from './operations.ts';
+import { idleLanes } from './outline/idle-lanes.ts';
+import { hiddenLanes } from './outline/marked-parts.ts';
+import { isOutlined, outlineOf } from './outline/outline.ts';
+import type { Story } from './outline/parts.ts';
+import { layoutRows, type Rows } from './rows.ts';
+import { PAD, timeScale } from './scale.ts';
+import type { Spotlight } from './spotlight.ts';
+import { tonesOf } from './tones.ts';
+
+export interface TimelineInput extends TimelineView, Size {
+  readonly run: Simulation;
+  readonly story: Story;
+  /** The playhead. */
+  readonly at: TrueTime;
+  /** Everything after this time is hidden. */
+  readonly until?: TrueTime | undefined;
+  /** It will have no background, so nothing is filled with that colour. */
+  readonly isTransparent?: boolean | undefined;
+  /** The moment that has the room. It is lit once the playhead is there. */
+  readonly spotlight: Spotlight | undefined;
+  /** It is not one of a series. */
+  readonly standsAlone?: boolean | undefined;
+  /** The default width of a view in true time. */
+  readonly shows?: Micros | undefined;
+}
+
+/** The least width of the names beside the lanes, px. */
+const LABELS = { plain: 44, withRoles: 68 } as const;
+export const AXIS = 26;
+export const TRACK_ROW = 22;
+export const NOTE = 18;
+export const MARGIN = 8;
+/** The height of a lane without events, as a share of the mean. */
+const BYSTANDER = 0.6;
+const SHOWN_BY_LANES: readonly FaultKind[] = [
+  'crash',
+  'restart',
+  'pause',
+  'drop',
+  'lose',
+  'deliver',
+  'delay',
+  'trigger',
+];
+
+/** Where the parts of the diagram go. */
+export function frameOf(input: TimelineInput) {
+  const { run, width, at, isTrueTime, spotlight, standsAlone, until = Infinity } = input;
+  const { trace, protocol, scenario, reached } = run;
+  const faults = placedFaults(scenario.faults, trace);
+  const clips = clipsIn(input, faults);
+  const isLone = standsAlone === true && spotlight !== undefined && !isTrueTime && !input.window;
+  const track = clips.length === 0 ? 0 : rowCount(clips) * TRACK_ROW + 6;
+  const room = input.height - track - AXIS - NOTE;
+  const roles = {
+    ...{ trace, protocol, named: run, tones: tonesOf(protocol) },
+    spans: laneSpansOf(trace, firstRolesOf(run)),
+    periods: protocol.periods && { all: scanned(protocol.periods(scenario), trace), named: run },
+  };
+  const selected = selectedEvents(trace, input.selection);
+  const options = {
+    ...laneOptions(trace, protocol, faults, standsAlone ? faults.filter((one) => one.at <= at).toReversed() : faults),
+    width,
+    hasFolds: !isTrueTime && !isLone,
+  };
+  const compares = protocol.logicalClock === 'vector' && comparedStamps(trace, selected, spotlight?.moment).length > 0;
+  const isSlide = isLone && width >= SLIDE_WIDTH;
+  const steadyIn = (view: TimeSpan) => (isLone ? steadyLanes(roles, view, spotlight) : new Map<number, string>());
+  const rowsFor = ({ idle, wordSize, window, outline }: Plan) =>
+    layoutRows(trace.lanes.length, trace.serverCount, room, {
+      ...{ ...options, idle, wordSize, hidden: outline ? hiddenLanes(trace, spotlight) : [] },
+      ...(isLone &&
+        outline && {
+          hidden: [...new Set([...idle, ...hiddenLanes(trace, spotlight)])],
+          idle: bystanders(run, outline, spotlight, [...steadyIn(window).keys()]),
+          least: Math.max(1.8 * wordSize, Math.floor((BYSTANDER * room) / (trace.lanes.length - idle.length))),
+          hasBand: compares || needsBand(roles, window),
+          bandLines: compares && isSlide ? TABLE_LINES : 1,
+        }),
+    });
+  const usual = layoutRows(trace.lanes.length, trace.serverCount, room, options).wordSize;
+  let plan = planOf(input, isSlide ? LONE_WORDS.planned : usual, isLone);
+  if (isSlide) plan = planOf(input, largestWords(input, plan, rowsFor(plan), usual), isLone, plan.whole?.room);
+  const { left, whole, window, outline } = plan;
+  const steady = steadyIn(window);
+  const rows = withLines(rowsFor(plan), steady);
+  const plot: AnnotationInput = {
+    ...{ ...roles, reached, rows, outline, selected, until },
+    faults: isLone ? faults.filter((one) => !isIdleWall(trace, one, spotlight)) : faults,
+    clock: shownClock(protocol, input.clocks),
+    scale: timeScale(window, width - left - MARGIN, false, whole?.spacing),
+    calls: callsOf(trace),
+    say: captionerOf(run),
+    spotlight: spotlight && spotlight.moment.at <= at && selected.length === 0 ? spotlight : undefined,
+    now: at,
+  };
+  const height = track + AXIS + Math.max(rows.height, room) + NOTE;
+  return {
+    clips,
+    header: track + (isLone ? 0 : AXIS),
+    names: drawNames(plot, plan, steady),
+    left,
+    plot,
+    height,
+    isLone,
+  };
+}
+
+/** Only the faults that the lanes do not show have clips. */
+function clipsIn({ run: { protocol, scenario }, at, standsAlone }: TimelineInput, faults: readonly Fault[]) {
+  const titles = promptTitles(protocol, scenario);
+  return clipsOf(
+    faults.filter(
+      (one) =>
+        !(
+          (standsAlone && (one.at > at || one.kind === 'duplicate')) ||
+          isAction(one, titles) ||
+          isBarrier(one) ||
+          isNoted(one) ||
+          SHOWN_BY_LANES.includes(one.kind)
+        ),
+    ),
+    scenario.duration,
+  );
+}
+
+type Plan = ReturnType<typeof planOf>;
+
+/** What is drawn with words of this size. Parts that have `needed` ems stay, even if they are squeezed. */
+function planOf(input: TimelineInput, wordSize: number, standsAlone: boolean, needed = 0) {
+  const { run, story, width, spotlight } = input;
+  const font = { ...FONTS.strong, size: Math.max(wordSize, 13) };
+  const least = standsAlone && width >= SLIDE_WIDTH ? LABELS.withRoles : LABELS.plain;
+  const left = Math.max(least, ...run.trace.lanes.map((id) => textWidth(nameOf(run, id), font) + 3 * MARGIN));
+  const clock = shownClock(run.protocol, input.clocks);
+  const room = (width - left - MARGIN - 2 * PAD) / wordSize;
+  const budget = standsAlone ? Math.max(room, needed) : undefined;
+  const whole = input.isTrueTime ? undefined : outlineOf(story, { room, budget, spotlight, clock, standsAlone });
+  const window = input.window ?? whole?.span ?? trueWindow(input);
+  const outline = whole && isOutlined(whole, window) ? whole : undefined;
+  const idle = outline
+    ? idleLanes(
+        { ...story, span: outline.span },
+        standsAlone ? [outline] : [outline, ...story.moments],
+        spotlight,
+        standsAlone,
+      )
+    : [];
+  return { wordSize, font, left, whole, window, outline, idle };
+}
+
+/** The font size at which the plan's parts fill the width, or its lanes the height. */
+function largestWords({ width }: Size, { whole, left, wordSize }: Plan, { ordered }: Rows, usual: number): number {
+  const byWidth = (width - MARGIN - 2 * PAD) / ((whole?.room ?? 0) + left / wordSize);
+  const byHeight = Math.max(Math.max(...ordered.map(({ height }) => height)) / LANE_EMS, Math.min(usual, wordSize));
+  return Math.floor(
+    Math.min(Math.max(byWidth, byWidth < wordSize ? wordSize : LONE_WORDS.squeezed), byHeight, LONE_WORDS.largest),
+  );
+}
+
+/** A lane without a ribbon has its role below its name. */
+function drawNames(
+  { trace, rows, named }: AnnotationInput,
+  { font, left }: Plan,
+  roles: ReadonlyMap<number, string>,
+): readonly Shape[] {
+  return rows.ordered.flatMap(({ lane, y, height, isIdle }) => {
+    const name = text(
+      nameOf(named, present(trace.lanes[lane], 'process')),
+      { x: 2 * MARGIN, y },
+      font,
+      isIdle ? 'muted' : 'ink',
+    );
+    const role = text(roles.get(lane) ?? '', { x: 2 * MARGIN, y: y + font.size / 2 + 10 }, FONTS.label, 'muted');
+    return role.text && height > 2.6 * font.size && role.box.x + role.box.width < left + PAD ? [name, role] : [name];
+  });
+}
+
+/** A file cannot be zoomed, so it zooms in on a chain of messages that takes less than this share of the view. */
+const SLIVER = 0.1;
+
+function trueWindow({ run, at, shows, spotlight }: TimelineInput): TimeSpan {
+  const { window } = fittedWindow(run, at, shows);
+  const span = { from: Math.min(spotlight?.span.from ?? at, at), to: Math.max(spotlight?.span.to ?? at, at) };
+  const length = span.to - span.from;
+  const isSliver = spotlight?.messages.some(({ step = 0 }) => step > 1) && length < (window.to - window.from) * SLIVER;
+  return isSliver ? withMargins(run.scenario.duration, span) : revealing(window, run.scenario.duration, span);
+}

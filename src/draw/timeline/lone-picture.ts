@@ -1,0 +1,142 @@
+/** A picture that stands alone under its sentence is a slide: it has plain lanes, large words and one line for time. */
+
+import { partition } from '#strings/scene.ts';
+import type { Simulation } from '../../core/sim/engine/simulation.ts';
+import type { Fault } from '../../core/sim/scenario.ts';
+import type { Trace } from '../../core/sim/trace/trace.ts';
+import { marksIn } from '../../story/marks/visibility.ts';
+import { nameOf } from '../../story/names.ts';
+import type { TimeSpan } from '../../story/view/time-span.ts';
+import { path, type Shape } from '../shapes.ts';
+import type { AnnotationInput } from './annotation-input.ts';
+import { linePath, stampPath } from './arrow.ts';
+import type { Tick } from './axis-ticks.ts';
+import { lossesAt } from './barriers.ts';
+import { hasBand, stretchesIn } from './epochs.ts';
+import { epochOf, type RoleSpan, spansIn, spansOutside } from './lane-spans.ts';
+import { mentions, quotes } from './mentions.ts';
+import type { Outline } from './outline/outline.ts';
+import type { Plane } from './plane.ts';
+import type { Rows } from './rows.ts';
+import { PAD, xOf } from './scale.ts';
+import type { Spotlight } from './spotlight.ts';
+import { isDividing } from './walls.ts';
+
+type Roles = Pick<AnnotationInput, 'trace' | 'protocol' | 'spans' | 'tones' | 'named' | 'periods'>;
+
+/** Font sizes, px. Messages are chosen for the `planned` size, and the words then grow into the room that is left. */
+export const LONE_WORDS = { planned: 16, squeezed: 18, largest: 21 } as const;
+/** A narrower picture keeps the sizes of the page, px. */
+export const SLIDE_WIDTH = 800;
+/** The least height of a lane, in ems. */
+export const LANE_EMS = 3.4;
+
+/** More changes of role are only stripes. */
+const MAX_ROLES = 16;
+
+/** The ribbons say who leads, so only two leaders or an announced configuration need the band. */
+export function needsBand(input: Roles, view: TimeSpan): boolean {
+  const { band } = input.protocol;
+  return stretchesIn(input, view).some(({ kind }) => kind === 'contested' || (band && 'step' in band));
+}
+
+/** The lanes that need no ribbon for this sentence. Each has its role, if that is steady and tells it apart. */
+export function steadyLanes(
+  input: Roles,
+  view: TimeSpan,
+  { moment: { text: sentence, at, process }, values }: Spotlight,
+): ReadonlyMap<number, string> {
+  const { trace, spans, tones, periods } = input;
+  const servers = spans.lanes
+    .slice(0, trace.serverCount)
+    .map(({ roles }) => spansIn(roles, view.from, view.to).filter(({ role }) => role !== undefined));
+  const areAlike = servers.length < 3 || new Set(servers.flat().map(({ role }) => role)).size < 2;
+  return new Map(
+    servers.flatMap((roles, lane) => {
+      const id = trace.lanes[lane] ?? '';
+      const states = roles.map(({ role, detail }) => {
+        const epoch = epochOf(detail);
+        return epoch && mentions(sentence, epoch.name) && mentions(sentence, id) ? `${role} ${epoch.text}` : role;
+      });
+      const hasBars = periods?.all.some(
+        ({ process, from, until }) => process === id && from < view.to && until > view.from,
+      );
+      const changes = new Set(states).size > 1;
+      const isTold = ({ role, from }: RoleSpan) =>
+        quotes(sentence, tones.title(role)) ||
+        (from === at &&
+          ((id === process && !values.some((one) => one.lane === lane)) || tones.role(role) === 'leading')) ||
+        (hasBand(input.protocol) && mentions(sentence, id));
+      if (
+        hasBars ||
+        (changes && roles.length <= MAX_ROLES && roles.some(isTold)) ||
+        roles.some(({ role }) => role === tones.leader)
+      )
+        return [];
+      const title = tones.title(roles[0]?.role);
+      return [
+        [
+          lane,
+          changes ||
+          areAlike ||
+          (!hasBand(input.protocol) && tones.role(roles[0]?.role) !== 'leading') ||
+          mentions(nameOf(input.named, id), title)
+            ? ''
+            : title,
+        ] as const,
+      ];
+    }),
+  );
+}
+
+/** The steady lanes at which nothing is drawn but values. They need one line of height. */
+export function bystanders(
+  { trace, scenario, protocol }: Simulation,
+  { events, flights }: Outline,
+  { moment, values, silences }: Spotlight,
+  steady: readonly number[],
+): readonly number[] {
+  const busy = new Set([
+    ...events.map((id) => trace.lane(id)),
+    ...flights.map(({ send }) => trace.to(send)),
+    ...values.filter(({ note, items }) => note !== '' || items[0]?.column).map(({ lane }) => lane),
+  ]);
+  const touched = [
+    ...silences.map(({ from }) => from),
+    ...scenario.faults.flatMap((one) => ('process' in one ? one.process : [])),
+    ...marksIn(moment, 'timeline').map(({ on }) => on),
+  ];
+  const quiet = steady.filter(
+    (lane) =>
+      !busy.has(lane) && !touched.includes(trace.lanes[lane]) && !mentions(moment.text, trace.lanes[lane] ?? ''),
+  );
+  return protocol.cut || busy.size < 2 ? [] : quiet;
+}
+
+/** A partition that has stopped no message so far, and that the sentence does not speak of. */
+export function isIdleWall(trace: Trace, fault: Fault, { moment, span }: Spotlight): boolean {
+  const isTold = fault.at === moment.at || mentions(moment.text, `${partition} cut side reach network`);
+  return isDividing(fault) && !isTold && fault.until !== moment.at && lossesAt(trace, fault, span.to).length === 0;
+}
+
+export function withLines(rows: Rows, lanes: ReadonlyMap<number, string>): Rows {
+  const thinned = rows.rows.map((row) => (lanes.has(row.lane) ? { ...row, edge: 1 } : row));
+  return { ...rows, rows: thinned, ordered: rows.ordered.flatMap(({ lane }) => thinned[lane] ?? []) };
+}
+
+/** An arrow below the lanes. It is dotted where time is folded. */
+export function drawTimeArrow(
+  { rows, scale }: Plane,
+  folds: readonly TimeSpan[],
+  ticks: readonly Tick[],
+): readonly Shape[] {
+  const y = rows.height;
+  const along = (spans: readonly TimeSpan[]) =>
+    spans.flatMap(({ from, to }) => [xOf(scale, from), y, xOf(scale, to), y]);
+  const paint = { stroke: 'muted', strokeWidth: 1, opacity: 0.7 } as const;
+  return [
+    path(linePath([...along(spansOutside(scale.window, folds)), ...ticks.flatMap(({ x }) => [x, y, x, y + 4])]), paint),
+    path(linePath(along(folds)), { ...paint, dash: '2 5' }),
+    path(stampPath([scale.width - PAD, y], 'm0,-4l8,4l-8,4z'), { fill: 'muted' }),
+  ];
+}
