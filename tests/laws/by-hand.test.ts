@@ -9,11 +9,11 @@ import { advance, begin, type Simulation, worldAt } from '../../src/core/sim/eng
 import { drawWithin } from '../../src/core/sim/randomness.ts';
 import { catalog } from '../../src/protocols/catalog.ts';
 import { Player } from '../support/by-hand.ts';
-import { runCount } from '../support/run-count.ts';
+import { casesPerProtocol } from '../support/run-count.ts';
 import { protocols } from '../support/tested-protocols.ts';
 import { scenarioOf } from './run.ts';
 
-const RUNS = runCount(2);
+const RUNS = casesPerProtocol(2);
 const MOVES = 20;
 
 function eventsBetween({ trace }: Simulation, after: number, until: number) {

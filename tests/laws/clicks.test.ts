@@ -18,11 +18,11 @@ import { datedFinding } from '../../src/story/standing.ts';
 import { galleryRun } from '../support/gallery-run.ts';
 import { picker, withClicks } from '../support/random-clicks.ts';
 import { withSetting } from '../support/random-settings.ts';
-import { runCount } from '../support/run-count.ts';
+import { casesPerProtocol } from '../support/run-count.ts';
 import { protocols } from '../support/tested-protocols.ts';
 
 const SEED = Number(process.env.LIGHTCONE_SEED ?? 1);
-const RUNS = runCount(8);
+const RUNS = casesPerProtocol(8);
 const GARBLED = /undefined|NaN|Infinity|\[object| {2}|^ |^\.(?!com)|^$/;
 
 const brokenClaims = ({ verdicts }) => verdicts.filter(({ holds }) => holds === false).map(({ claim }) => claim);
@@ -122,7 +122,7 @@ describe.each(protocols)('random clicks on $id', ({ id, gallery }) => {
     }
   });
 
-  it.each([...Array(runCount(2)).keys()])('are answered for a changed setting in case %i', (number) => {
+  it.each([...Array(casesPerProtocol(2)).keys()])('are answered for a changed setting in case %i', (number) => {
     const pick = picker(SEED, `${id}/setting/${number}`);
     const before = galleryRun(`${id}/${pick(gallery).path}`);
     const run = withSetting(before, pick);

@@ -8,7 +8,7 @@ import { valueText } from '../../src/core/sim/goal/print-value.ts';
 import { readGoal } from '../../src/core/sim/goal/read-goal.ts';
 import { valueOfJson } from '../../src/core/sim/goal/values.ts';
 import { picker } from '../support/random-clicks.ts';
-import { runCount } from '../support/run-count.ts';
+import { casesPerProtocol } from '../support/run-count.ts';
 import { protocols } from '../support/tested-protocols.ts';
 import { scenarioOf } from './run.ts';
 
@@ -47,7 +47,7 @@ describe.each(protocols.map((one) => [one.id, one]))('%s', (id, protocol) => {
 
   it('accepts and reaches a goal on each field of a random state', () => {
     const pick = picker(Number(process.env.LIGHTCONE_SEED ?? 1), id);
-    for (let count = 0; count < runCount(3); count += 1) {
+    for (let count = 0; count < casesPerProtocol(3); count += 1) {
       const { scenario } = scenarioOf(pick(protocol.gallery).text);
       const run = advance(begin(scenario, protocol), scenario.duration, WORK);
       const names = goalNames(scenario, protocol);

@@ -8,7 +8,7 @@ import { successOf } from '../../src/story/goal.ts';
 import { chapterAt, moments, sentencesIn } from '../../src/story/moments/moments.ts';
 import { galleryRun } from '../support/gallery-run.ts';
 import { picker, withClicks } from '../support/random-clicks.ts';
-import { runCount } from '../support/run-count.ts';
+import { casesPerProtocol } from '../support/run-count.ts';
 import { protocols } from '../support/tested-protocols.ts';
 import { scenarioOf } from './run.ts';
 
@@ -21,7 +21,7 @@ const offeredBefore = (run, end) =>
     .join();
 
 it.each(protocols)('a click on a run of $id keeps the moments before it', { timeout: 0 }, ({ id, gallery }) => {
-  for (let number = 0; number < runCount(2); number += 1) {
+  for (let number = 0; number < casesPerProtocol(2); number += 1) {
     const pick = picker(SEED, `${id}/kept/${number}`);
     const before = galleryRun(`${id}/${pick(gallery).path}`);
     const run = withClicks(before, pick, 1);

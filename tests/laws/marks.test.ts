@@ -10,7 +10,7 @@ import { findTarget, placedMarks } from '../../src/story/marks/placed-marks.ts';
 import { moments } from '../../src/story/moments/moments.ts';
 import { galleryRun, runText } from '../support/gallery-run.ts';
 import { picker } from '../support/random-clicks.ts';
-import { runCount } from '../support/run-count.ts';
+import { casesPerProtocol } from '../support/run-count.ts';
 import { protocols } from '../support/tested-protocols.ts';
 
 const SEED = Number(process.env.LIGHTCONE_SEED ?? 1);
@@ -20,7 +20,7 @@ it.each(protocols)('$id finds the marked events again', ({ id, gallery }) => {
   const pick = picker(SEED, id);
   const run = galleryRun(`${id}/${pick(gallery).path}`);
   const events = [...Array(Math.min(run.trace.length, 2000)).keys()];
-  for (let count = 0; count < runCount(6); count += 1) {
+  for (let count = 0; count < casesPerProtocol(6); count += 1) {
     const kind = pick([...new Set(events.map((one) => run.trace.kind(one)))]);
     const event = pick(events.filter((one) => run.trace.kind(one) === kind));
     const query = eventQuery(run, event);

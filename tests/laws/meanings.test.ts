@@ -12,7 +12,7 @@ import { originOf } from '../../src/story/origin.ts';
 import { ourFailures } from '../../src/teach/lesson/our-failures.ts';
 import { targetsOf, variantsOf } from '../support/fault-targets.ts';
 import { galleryRun, runText } from '../support/gallery-run.ts';
-import { runCount } from '../support/run-count.ts';
+import { casesPerProtocol } from '../support/run-count.ts';
 import { brokenClaims } from '../support/run-queries.ts';
 import { protocols } from '../support/tested-protocols.ts';
 
@@ -44,7 +44,7 @@ describe.each(protocols)('$id', (protocol) => {
   it.each([...gallery, ...failures])('$path hits the same, with the same result, on other seeds and delays', (one) => {
     const name = `${protocol.id}/${one.path}`;
     const run = runText(asMeant(one));
-    for (const scenario of variantsOf(run.scenario, FIRST_SEED, runCount(6))) {
+    for (const scenario of variantsOf(run.scenario, FIRST_SEED, casesPerProtocol(6))) {
       const other = runToEnd(scenario, protocol);
       const label = `seed ${scenario.seed}, delay ${scenario.network.delay}`;
       expect(targetsOf(other), label).not.toContain('moot');

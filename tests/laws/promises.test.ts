@@ -7,11 +7,11 @@ import { describe, expect, it } from 'vitest';
 import { normalScenario } from '../../src/core/scenario/normal.ts';
 import { advance, begin, runToEnd, worldAt } from '../../src/core/sim/engine/simulation.ts';
 import { brokenPromises, extremeScenarios, neighboursOf } from '../support/broken-promises.ts';
-import { IS_LONG, runCount } from '../support/run-count.ts';
+import { casesPerProtocol, IS_LONG } from '../support/run-count.ts';
 import { protocols } from '../support/tested-protocols.ts';
 import { scenarioOf } from './run.ts';
 
-const COUNT = runCount(5);
+const COUNT = casesPerProtocol(5);
 const SEED = Number(process.env.LIGHTCONE_SEED ?? 42);
 
 const soundRunsOf = (protocol) =>

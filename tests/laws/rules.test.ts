@@ -21,7 +21,7 @@ import { toldOutcome } from '../../src/story/outcome/account.ts';
 import { galleryRun } from '../support/gallery-run.ts';
 import { picker, withClicks } from '../support/random-clicks.ts';
 import { randomText } from '../support/random-rule.ts';
-import { runCount } from '../support/run-count.ts';
+import { casesPerProtocol } from '../support/run-count.ts';
 import { printed } from '../support/svg.ts';
 import { protocols } from '../support/tested-protocols.ts';
 import { scenarioOf } from './run.ts';
@@ -82,7 +82,7 @@ describe.each(protocols.filter(({ listing }) => listing))('the rules of $id', (p
     expect(traceHash(runToEnd(typed, protocol).trace)).toBe(traceHash(trace));
   });
 
-  it.each([...Array(runCount(10)).keys()])('survive random changes in case %i', (number) => {
+  it.each([...Array(casesPerProtocol(10)).keys()])('survive random changes in case %i', (number) => {
     const pick = picker(SEED, `rules/${id}/${number}`);
     const opened = galleryRun(`${id}/${pick(gallery).path}`);
     const base = { ...(pick([true, false]) ? withClicks(opened, pick) : opened).scenario, flaws: [] };

@@ -14,7 +14,7 @@ import { isTransportStep } from '../../src/core/sim/network/transport/steps.ts';
 import { saidBy } from '../../src/core/sim/selection/said.ts';
 import { eventText } from '../../src/core/sim/selection/selection.ts';
 import { picker } from '../support/random-clicks.ts';
-import { runCount } from '../support/run-count.ts';
+import { casesPerProtocol } from '../support/run-count.ts';
 import { protocols } from '../support/tested-protocols.ts';
 import { scenarioOf } from './run.ts';
 
@@ -32,7 +32,7 @@ function testsOf(data): string[] {
 describe.each(protocols.map((one) => [one.id, one]))('%s', (id, protocol) => {
   it('reads its own events and states', () => {
     const pick = picker(Number(process.env.LIGHTCONE_SEED ?? 1), id);
-    for (let count = 0; count < runCount(4); count += 1) {
+    for (let count = 0; count < casesPerProtocol(4); count += 1) {
       const { scenario } = scenarioOf(pick(protocol.gallery).text);
       const run = advance(begin(scenario, protocol), scenario.duration, WORK);
       const { trace } = run;

@@ -21,7 +21,7 @@ import { placesOf } from '../../src/story/map/places.ts';
 import { planMap } from '../../src/story/map/plan.ts';
 import { findOutcome } from '../../src/story/outcome/outcome.ts';
 import { picker } from '../support/random-clicks.ts';
-import { runCount } from '../support/run-count.ts';
+import { casesPerProtocol } from '../support/run-count.ts';
 import { withStagedLines } from '../support/staged-lines.ts';
 import { protocols } from '../support/tested-protocols.ts';
 import { scenarioOf } from './run.ts';
@@ -40,7 +40,7 @@ function meaningsOf({ faults, workload }) {
 describe.each(protocols.map((one) => [one.id, one]))('%s', (id, protocol) => {
   function* samples() {
     const pick = picker(Number(process.env.LIGHTCONE_SEED ?? 1), id);
-    for (let count = 0; count < runCount(2); count += 1) {
+    for (let count = 0; count < casesPerProtocol(2); count += 1) {
       const { scenario: whole } = scenarioOf(pick(protocol.gallery).text);
       const { reached } = advance(begin(whole, protocol), whole.duration, WORK);
       const base = runToEnd({ ...whole, duration: Math.max(reached, 1000) }, protocol);

@@ -7,7 +7,7 @@ import { advance, amend, begin, runToEnd, worldAt } from '../../src/core/sim/eng
 import { hasStaged } from '../../src/core/sim/staging/written.ts';
 import { traceHash } from '../../src/core/sim/trace/trace-json.ts';
 import { picker } from '../support/random-clicks.ts';
-import { runCount } from '../support/run-count.ts';
+import { casesPerProtocol } from '../support/run-count.ts';
 import { withStagedLines } from '../support/staged-lines.ts';
 import { protocols } from '../support/tested-protocols.ts';
 import { scenarioOf } from './run.ts';
@@ -24,7 +24,7 @@ function eventsOf({ trace }) {
 describe.each(protocols.map((one) => [one.id, one]))('%s', (id, protocol) => {
   function* samples() {
     const pick = picker(Number(process.env.LIGHTCONE_SEED ?? 1), id);
-    for (let count = 0; count < runCount(3); count += 1) {
+    for (let count = 0; count < casesPerProtocol(3); count += 1) {
       const { scenario: whole } = scenarioOf(pick(protocol.gallery).text);
       const { reached } = advance(begin(whole, protocol), whole.duration, WORK);
       const base = runToEnd({ ...whole, duration: Math.max(reached, 1000) }, protocol);

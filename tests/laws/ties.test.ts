@@ -14,7 +14,7 @@ import { addFault, changeFault } from '../../src/store/edits.ts';
 import { tied } from '../../src/store/tie.ts';
 import { conditionFor, queryFor } from '../../src/story/staging/name-event.ts';
 import { picker } from '../support/random-clicks.ts';
-import { runCount } from '../support/run-count.ts';
+import { casesPerProtocol } from '../support/run-count.ts';
 import { protocols } from '../support/tested-protocols.ts';
 import { scenarioOf } from './run.ts';
 
@@ -23,7 +23,7 @@ const WORK = 1_500;
 describe.each(protocols.map((one) => [one.id, one]))('%s', (id, protocol) => {
   function* presses(kinds?: string[]) {
     const pick = picker(Number(process.env.LIGHTCONE_SEED ?? 1), id);
-    for (let count = 0; count < runCount(4); count += 1) {
+    for (let count = 0; count < casesPerProtocol(4); count += 1) {
       const { scenario } = scenarioOf(pick(protocol.gallery).text);
       const { reached } = advance(begin(scenario, protocol), scenario.duration, WORK);
       const run = runToEnd({ ...scenario, duration: Math.max(reached, 1000) }, protocol);

@@ -10,7 +10,7 @@ import { leadingRole } from '../../src/story/leading-role.ts';
 import { moments } from '../../src/story/moments/moments.ts';
 import { galleryRun } from '../support/gallery-run.ts';
 import { picker, withClicks } from '../support/random-clicks.ts';
-import { runCount } from '../support/run-count.ts';
+import { casesPerProtocol } from '../support/run-count.ts';
 import { protocols } from '../support/tested-protocols.ts';
 import { timelineOf } from '../support/timeline.ts';
 import { misleading } from './timeline-truths.ts';
@@ -65,7 +65,7 @@ function untrue(run, at, { plot }) {
 
 it.each(protocols.map((protocol) => [protocol.id, protocol]))('%s', (id, protocol) => {
   const pick = picker(SEED, `timeline/${id}`);
-  for (let round = 0; round < runCount(2); round += 1) {
+  for (let round = 0; round < casesPerProtocol(2); round += 1) {
     const run = withClicks(galleryRun(`${id}/${pick(protocol.gallery).path}`), pick);
     for (const view of VIEWS) {
       const { at } = pick(moments(run));
@@ -80,7 +80,9 @@ it.each(protocols.map((protocol) => [protocol.id, protocol]))('%s', (id, protoco
 
 it.each(protocols.map((protocol) => [protocol.id, protocol]))('%s: key pictures of the gallery', (id, protocol) => {
   const pick = picker(SEED, `timeline/gallery/${id}`);
-  for (const name of new Set(Array.from({ length: runCount(1) }, () => `${id}/${pick(protocol.gallery).path}`))) {
+  for (const name of new Set(
+    Array.from({ length: casesPerProtocol(1) }, () => `${id}/${pick(protocol.gallery).path}`),
+  )) {
     const drawn = timelineOf(galleryRun(name), { standsAlone: true });
     expect([...unreadable(drawn), ...misleading(drawn)], name).toEqual([]);
   }

@@ -4,7 +4,7 @@ import { normalScenario } from '../../src/core/scenario/normal.ts';
 import { moments } from '../../src/story/moments/moments.ts';
 import { runText } from '../support/gallery-run.ts';
 import { picker } from '../support/random-clicks.ts';
-import { runCount } from '../support/run-count.ts';
+import { casesPerProtocol } from '../support/run-count.ts';
 import { protocols } from '../support/tested-protocols.ts';
 import { scenarioOf, whole } from './run.ts';
 
@@ -15,7 +15,7 @@ it.each(protocols)('a client of $id first asks the server that its request names
   const withChoice = protocol.gallery
     .map(({ text }) => scenarioOf(text).scenario)
     .filter((scenario) => scenario.workload.some(({ op }) => protocol.entryPoints(op, scenario).length > 0));
-  for (let round = 0; withChoice.length > 0 && round < runCount(6); round += 1) {
+  for (let round = 0; withChoice.length > 0 && round < casesPerProtocol(6); round += 1) {
     const scenario = pick(withChoice);
     const workload = scenario.workload.map((request) => {
       const servers = protocol.entryPoints(request.op, scenario);
