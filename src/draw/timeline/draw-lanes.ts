@@ -53,7 +53,7 @@ function shapesOf(picture: Picture, style: LaneStyle): readonly Shape[] {
         fill,
         stroke,
         strokeWidth: 1,
-        opacity: style.flights && !stroke ? (height > 2 ? 0.75 : 0.5) : 1,
+        opacity: style.flights && height <= 2 ? 0.5 : 1,
       }),
     ),
     ...columns.map(({ x, width, y1, y2, tone, weight }) =>

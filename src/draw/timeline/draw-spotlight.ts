@@ -21,6 +21,7 @@ import { linePath } from './arrow.ts';
 import { arrowEnds, isAtCrashed } from './arrow-ends.ts';
 import { type ClockMarks, jumpText } from './clock-marks.ts';
 import { endingOf } from './endings.ts';
+import { mentions } from './mentions.ts';
 import { extentOf, type Plane } from './plane.ts';
 import { smallFont } from './rows.ts';
 import { xOf } from './scale.ts';
@@ -35,7 +36,11 @@ interface SpotlightInput extends Plane {
 }
 
 export function litArrows(input: SpotlightInput, spotlight: Spotlight, now: TrueTime): readonly RoutedArrow[] {
-  const arrows = spotlight.messages.flatMap((message) => route(input, message, spotlight.moment.at, now));
+  // Beside the value "blue", a blue arrow would seem to carry it.
+  const hasBlue = mentions(spotlight.moment.text, 'blue');
+  const arrows = spotlight.messages
+    .flatMap((message) => route(input, message, spotlight.moment.at, now))
+    .map((one): RoutedArrow => (hasBlue && one.fate === 'arrived' && !one.tone ? { ...one, color: 'muted' } : one));
   // The copies of a broadcast that end at one partition lie on top of each other, so their label counts them.
   const bundles = group(arrows, ({ fate, from, words, points }, index) =>
     fate === 'lost' ? `${from} ${words} ${points[0]?.x} ${points[1]?.y}` : index,

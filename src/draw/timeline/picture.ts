@@ -206,7 +206,9 @@ function* drawMessages(input: Drawing, width: number): Pieces<Messages> {
       y1,
       x2,
       y2,
-      isLost || headless ? 0 : HEAD_LENGTH[copy ? 'copy' : input.flights && rows.isTall ? 'large' : 'normal'],
+      isLost || headless || (input.flights && ending === 'lost')
+        ? 0
+        : HEAD_LENGTH[copy ? 'copy' : input.flights && rows.isTall ? 'large' : 'normal'],
     );
   };
   for (const { send, end, ending } of input.flights ?? []) draw(send, end, ending);

@@ -70,7 +70,7 @@ export function drawRibbonWords(input: RibbonInput, taken: Occupied, spotlight?:
       if (place === undefined) return [];
       taken.labels.push(place);
       return [
-        ...(fill === 'surface' ? [rect(padded(place, 2), 2, { fill })] : []),
+        rect(padded(place, fill === 'surface' ? 2 : 0), 2, { fill }),
         text(place.words, { x: place.x, y }, font, ink),
       ];
     };
@@ -81,7 +81,7 @@ export function drawRibbonWords(input: RibbonInput, taken: Occupied, spotlight?:
       const { text: sentence = '', at = -1 } = spotlight?.moment ?? {};
       const isSaid =
         span.from === at ||
-        (span.from < at && quotes(sentence, `${input.trace.lanes[lane]} ${tones.title(span.role)}`));
+        (span.from < at && at <= span.to && quotes(sentence, `${input.trace.lanes[lane]} ${tones.title(span.role)}`));
       return look.ink === 'muted' && isSaid ? { ...look, ink: 'ink' } : look;
     };
     const stops = spansIn(outages, from, to, MIN_WIDTH * scale.grain);

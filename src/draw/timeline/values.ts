@@ -155,7 +155,9 @@ function chosenRows(
   [{ cards, scene }, earlier]: readonly [Content, Content],
   lanes: readonly number[],
 ): readonly (readonly RowContent[])[] {
-  const isSaid = (words: string) => mentions(moment.text, words);
+  // Of `x=first`, a cell may have only the word.
+  const said = [moment.text, ...(moment.text.match(/=\p{L}+/gu) ?? [])].join(' ');
+  const isSaid = (words: string) => mentions(said, words);
   // A bare digit in a cell is too easily that of a term or a count.
   const isQuoted = ({ isLabel, cell, text: words }: Item) =>
     !isLabel && (cell && /^\d$/.test(words) ? isSaid('entry') : isSaid(words) && stemsOf(words).every(isSaid));
