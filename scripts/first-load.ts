@@ -2,7 +2,9 @@
  * Makes the first load a small entry and one large file, `lab`, which are fetched together. The player and the workbench
  * are one file each (docs/dev/adr/responsiveness.md).
  */
+
 import { readFileSync } from 'node:fs';
+import { relative } from 'node:path';
 import type { Plugin } from 'vite';
 import { assert } from '../src/core/base/assert.ts';
 
@@ -21,7 +23,7 @@ export function firstLoad(): Plugin {
     // With the few modules for which the front page's timeline would otherwise fetch the whole player.
     {
       name: 'lab',
-      test: /src[\\/]app[\\/]shell[\\/]main\.tsx|base[\\/]pieces\.ts|leading-role\.ts|strings[\\/]en[\\/]timeline/,
+      test: /src[\\/]app[\\/]shell[\\/]main\.tsx|base[\\/]pieces\.ts|leading-role\.ts/,
       priority: 4,
     },
     { name: 'pages', test: /src[\\/]app[\\/]shell[\\/]pages\.tsx/, priority: 3 },
@@ -34,14 +36,14 @@ export function firstLoad(): Plugin {
     name: 'lightcone-first-load',
     apply: 'build',
     config: () => ({ build: { rolldownOptions: { input, output: { codeSplitting: { groups } } } } }),
-    // A module goes into one file with all exports that any page uses. Writing and reading links each get their own copy.
+    // A module goes into one file with all exports that any page uses. So that a page loads only its own texts, and
+    // only its half of the compression, each importer gets a copy of these modules. They have no state.
     resolveId: {
       order: 'pre',
-      filter: { id: /^fflate$/ },
-      async handler(id, importer) {
-        const [, use] = /scenario\/((?:un)?packing)\.ts$/.exec(importer ?? '') ?? [];
-        const found = use ? await this.resolve(id, importer) : null;
-        return found && { ...found, id: `${found.id}?${use}` };
+      filter: { id: /^(?:fflate$|#strings\/)/ },
+      async handler(id, importer = '') {
+        const found = await this.resolve(id, importer);
+        return found && { ...found, id: `${found.id}?${relative('.', importer).replace(/\W/g, '-')}` };
       },
     },
     load: {

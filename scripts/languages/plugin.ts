@@ -80,8 +80,8 @@ function catalogOfAll(): string {
 function keyedFile(id: string): string | undefined {
   const src = `${normalizePath(SRC)}/`;
   const path = id.startsWith(src) ? id.slice(src.length) : '';
-  const [, page, protocol] = /^(?:strings\/en\/([^/]+)|(protocols\/[^/]+\/strings))\.ts$/.exec(path) ?? [];
-  if (page ?? protocol) return withKeys(readText(id) ?? '', prefixOf(`${page ?? protocol}.json`));
+  const [, page, protocol] = /^(?:strings\/en\/([^/]+)|(protocols\/[^/]+\/strings))\.ts(?:\?.*)?$/.exec(path) ?? [];
+  if (page ?? protocol) return withKeys(readText(id.replace(/\?.*/, '')) ?? '', prefixOf(`${page ?? protocol}.json`));
   const file = /^(.*\.(?:lesson|topic))\?raw$/.exec(path)?.[1];
   if (file === undefined || !languageCodes().some((code) => existsSync(join(STRINGS, code, file)))) return undefined;
   return `${IMPORT}export default localized('${file}', ${JSON.stringify(readText(join(SRC, file)))});`;
