@@ -1,6 +1,6 @@
 /** An author's notes and names of events. Unlike the lab's own labels, none is left out for lack of room. */
 
-import { type Box, centreOf, overlaps, padded } from '../../core/base/geometry.ts';
+import { type Box, boundsOf, centreOf, overlaps, padded, type Size } from '../../core/base/geometry.ts';
 import type { PlacedMark } from '../../story/marks/placed-marks.ts';
 import { cheapestPlace } from '../label-place.ts';
 import { placesAround } from '../reason.ts';
@@ -12,14 +12,14 @@ import type { Markable } from './markable.ts';
 
 const PAINTS = {
   note: { fill: 'changed', stroke: 'epoch-2', ink: 'ink' },
-  name: { fill: 'ink', stroke: 'ink', ink: 'surface' },
+  name: { fill: 'epoch-2', stroke: 'epoch-2', ink: 'surface' },
 } as const;
 
 /** In ems. A place's cost is in ems of distance too. */
-const GAPS = [0.7, 1.3, 2, 3, 4.5, 6.5, 9, 12];
+const GAPS = [0.5, 1.2, 2, 3, 4.5, 6.5, 9, 12];
 const WIDTHS = [22, 14, 9];
 const LINE_HEIGHT = 1.22;
-const COSTS = { line: 0.5, label: 30, card: 14, arrow: 5, stemOverLabel: 4 } as const;
+const COSTS = { line: 0.5, label: 30, card: 2, wholeCard: 30, arrow: 10, stemOverLabel: 6 } as const;
 
 /** Adds their boxes to `taken`. */
 export function drawPinnedNotes(
@@ -72,8 +72,16 @@ function bestPlace(words: string, anchor: Box, font: Font, taken: Occupied) {
     return (
       COSTS.label * covered([anchor, ...labels]) +
       COSTS.card * covered(cards) +
+      COSTS.wholeCard * cards.reduce((sum, card) => sum + shareOver(box, card), 0) +
       COSTS.arrow * arrows.filter((points) => passesThrough(points, box)).length +
-      COSTS.stemOverLabel * [...labels, ...cards].filter((one) => passesThrough(stem, padded(one, -1))).length
+      COSTS.stemOverLabel * labels.filter((one) => passesThrough(stem, padded(one, -1))).length
     );
   });
+}
+
+/** The share of `box` that lies over `other`. */
+function shareOver(box: Box, other: Box): number {
+  const both = boundsOf([box, other]);
+  const shared = (side: keyof Size) => Math.max(box[side] + other[side] - both[side], 0) / box[side];
+  return shared('width') * shared('height');
 }

@@ -103,7 +103,7 @@ export function drawAnnotations(input: AnnotationInput): Annotations {
   const layers = {
     ground: barriers.flatMap(({ shapes }) => shapes),
     lines: [
-      ...fixed.lines,
+      ...withoutHiddenLabels(fixed.lines, authored),
       ...(input.outline && spotlight ? drawLosses(others) : []),
       ...drawOmissions(input, clocks),
       ...drawHeads(

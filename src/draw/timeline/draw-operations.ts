@@ -49,7 +49,7 @@ export function drawOperations(input: OperationsInput, calls: KnownCalls): reado
   );
   const boxed = inView.filter(({ length }) => length > 0 && length <= MAX_BOXES);
   const most = boxed.flat().length > MAX_TOTAL_BOXES ? MAX_TOTAL_BOXES / boxed.length : MAX_BOXES;
-  return rows.rows.flatMap((row) => {
+  return rows.ordered.flatMap((row) => {
     const [own, found = []] = [byLane[row.lane], inView[row.lane]];
     if (own === undefined) return [];
     const levels = chosen && found.every((one, index) => one.from >= (found[index - 1]?.to ?? 0)) ? 1 : own.rows;

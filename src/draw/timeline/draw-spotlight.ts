@@ -129,7 +129,7 @@ export function drawLitReason(
 ): readonly Shape[] {
   const row = reason && rows.rows[trace.lanes.indexOf(reason.process)];
   const x = xOf(scale, moment.at);
-  if (!row || now < moment.at || x < 0 || x > scale.width) return [];
+  if (!row || row.height === 0 || now < moment.at || x < 0 || x > scale.width) return [];
   const point = { x, y: row.y };
   // A timestamp or a value may stand on the event.
   const anchor =
@@ -170,7 +170,8 @@ interface Measure extends TimeSpan {
 }
 
 export function drawMeasure(plane: Plane, measure: Measure, taken: Occupied): readonly Shape[] {
-  const { y: middle = 0, edge = 0 } = plane.rows.rows[measure.lane] ?? {};
+  const { y: middle = 0, edge = 0, height } = plane.rows.rows[measure.lane] ?? {};
+  if (!height) return [];
   const { x, width } = extentOf(plane, measure);
   const font = smallFont(plane.rows, FONTS.strong);
   const places = [0.5, 0.3, 0.7].flatMap((share) =>

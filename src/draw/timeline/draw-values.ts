@@ -3,7 +3,7 @@ import { type Box, centreOf, padded } from '../../core/base/geometry.ts';
 import { inCell } from '../scene/marks/cells.ts';
 import type { RoutedArrow } from '../scene/marks/focus.ts';
 import { isClear, type Occupied } from '../scene/marks/labels.ts';
-import { rect, type Shape, text } from '../shapes.ts';
+import { labelled, rect, type Shape, text } from '../shapes.ts';
 import { FONTS, textWidth } from '../text.ts';
 import { passesThrough } from '../track.ts';
 import type { Plane } from './plane.ts';
@@ -112,5 +112,8 @@ function drawItems(rows: Rows, items: readonly Item[], box: Box, isNamed: boolea
       : [];
     return [...(cell ? [...inCell(cell, own, words), ...subscript] : item.text ? [words] : []), ...frame];
   });
-  return [rect(box, 5, { fill: 'surface', stroke: isNamed ? 'muted' : 'line', strokeWidth: 1.2 }), ...shapes];
+  return labelled(items.flatMap((item) => item.text || []).join(' '), [
+    rect(box, 5, { fill: 'surface', stroke: isNamed ? 'muted' : 'line', strokeWidth: 1.2 }),
+    ...shapes,
+  ]);
 }

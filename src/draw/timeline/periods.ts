@@ -5,7 +5,7 @@ import { roundedLength } from '../../core/base/words.ts';
 import type { LanePeriod } from '../../core/sim/protocol/presentation.ts';
 import { type NamedRun, withNames } from '../../story/names.ts';
 import { soft, TONE_HUES } from '../colors.ts';
-import { rect, type Shape, text } from '../shapes.ts';
+import { labelled, rect, type Shape, text } from '../shapes.ts';
 import { textWidth } from '../text.ts';
 import { epochHue } from './epochs.ts';
 import { spansOutside } from './lane-spans.ts';
@@ -70,8 +70,8 @@ export function drawPeriods(
         const ground = label.map((one) => rect(one.box, 0, { fill: soft(hue) }));
         return {
           box,
-          shape: rect(box, 3, { fill: soft(hue), stroke: hue, strokeWidth: 0.5 }),
-          label: [...ground, ...label],
+          shape: { ...rect(box, 3, { fill: soft(hue), stroke: hue, strokeWidth: 0.5 }), label: words ?? '' },
+          label: labelled(words ?? '', [...ground, ...label]),
         };
       }),
     );

@@ -160,7 +160,7 @@ function bandsOf(input: Drawing): readonly Band[] {
 function outagesOf(input: Drawing): readonly OutageMark[] {
   const { rows, spans, window } = input;
   const marks: OutageMark[] = [];
-  for (const row of rows.rows) {
+  for (const row of rows.ordered) {
     for (const span of spansIn(spans.lanes[row.lane]?.outages ?? [], window.from, Math.min(window.to, input.reached))) {
       const x = place(input, Math.max(span.from, window.from));
       const end = place(input, Math.min(span.to, input.reached, window.to));

@@ -10,7 +10,7 @@ import { type NamedRun, nameOf } from '../../story/names.ts';
 import type { TimeSpan } from '../../story/view/time-span.ts';
 import { type Color, soft, TONE_HUES } from '../colors.ts';
 import { isClear, isFree, type Occupied } from '../scene/marks/labels.ts';
-import { rect, type Shape, text } from '../shapes.ts';
+import { labelled, rect, type Shape, text } from '../shapes.ts';
 import { FONTS, textWidth } from '../text.ts';
 import { epochHue } from './epochs.ts';
 import { epochOf, type LaneSpans, type Outage, type RoleSpan, spansIn, spansOutside } from './lane-spans.ts';
@@ -52,7 +52,7 @@ export function drawRibbonWords(input: RibbonInput, taken: Occupied, spotlight?:
   const { rows, spans, scale, tones } = input;
   const { from, to } = shown(scale);
 
-  return rows.rows.flatMap(({ lane, client, y, edge }) => {
+  return rows.ordered.flatMap(({ lane, client, y, edge }) => {
     const write = (span: TimeSpan, wordings: readonly string[], { fill, ink }: Omit<Look, 'stroke'>, inset = 5) => {
       const font = smallFont(rows, ink === 'muted' ? FONTS.label : FONTS.strong);
       const { x, width } = extentOf(input, span);
@@ -69,10 +69,10 @@ export function drawRibbonWords(input: RibbonInput, taken: Occupied, spotlight?:
         places.find((box) => isFree(box, taken, 0)) ?? places.find((box) => ink !== 'muted' && isClear(box, taken, 0));
       if (place === undefined) return [];
       taken.labels.push(place);
-      return [
+      return labelled(place.words, [
         rect(padded(place, fill === 'surface' ? 2 : 0), 2, { fill }),
         text(place.words, { x: place.x, y }, font, ink),
-      ];
+      ]);
     };
     const { roles = [], outages = [] } = spans.lanes[lane] ?? {};
     const name = nameOf(input.named, input.trace.lanes[lane] ?? '').toLowerCase();

@@ -7,13 +7,20 @@ import type { Spotlight } from '../spotlight.ts';
 import type { Need } from './allot.ts';
 import type { Part } from './parts.ts';
 
+/** From a marked event to the moment, in ems. */
+const ROOM = 8;
+
 /** The events that the marks point to. They are never folded. */
-export function markedEvents(spotlight: Spotlight | undefined): Part {
+export function markedEvents(trace: Trace, spotlight: Spotlight | undefined): Part {
   const events = marksIn(spotlight?.moment, 'timeline').flatMap(
     ({ kind, event, on = kind === 'name' ? event : undefined }) =>
       kind !== 'hide' && kind !== 'pen' && typeof on === 'number' ? on : [],
   );
-  return { flights: [], events, needs: [] };
+  const to = spotlight?.moment.at ?? 0;
+  const needs = events
+    .map((id) => ({ from: trace.at(id), to, room: ROOM, isCurrent: true }))
+    .filter(({ from }) => from < to);
+  return { flights: [], events, needs };
 }
 
 export function visiblePart(trace: Trace, spotlight: Spotlight | undefined, part: Part): Part {

@@ -91,7 +91,7 @@ export function outlineOf(story: Story, options: OutlineOptions): Outline {
   const visible = (part: Part) => visiblePart(trace, spotlight, part);
   let parts = [
     spotlight ? partOf(run, spotlight, true) : [],
-    markedEvents(spotlight),
+    markedEvents(trace, spotlight),
     bare([...values, ...story.landmarks]),
   ]
     .flat()
