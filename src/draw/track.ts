@@ -5,6 +5,7 @@ import {
   clamp,
   cross,
   crosses,
+  crossingShare,
   distance,
   distanceToBox,
   distanceToSegment,
@@ -17,6 +18,8 @@ export interface Track {
   readonly points: readonly Point[];
   readonly length: number;
 }
+
+export type Segment = readonly [Point, Point];
 
 const BEND_RADIUS = 16;
 /** A route with a single bend gets this larger radius, so that it looks like one curve. */
@@ -33,7 +36,7 @@ export function trackThrough(points: readonly Point[]): Track {
   return { points, length: segmentsOf(points).reduce((sum, [a, b]) => sum + distance(a, b), 0) };
 }
 
-function segmentsOf(points: readonly Point[]): readonly (readonly [Point, Point])[] {
+function segmentsOf(points: readonly Point[]): readonly Segment[] {
   return points.slice(1).map((point, index) => [points[index] ?? point, point]);
 }
 
@@ -84,6 +87,15 @@ export function passesThrough(points: readonly Point[], box: Box): boolean {
 export function linesCross(one: readonly Point[], other: readonly Point[]): boolean {
   const segments = segmentsOf(other);
   return segmentsOf(one).some(([a, b]) => segments.some(([c, d]) => cross(a, b, c, d)));
+}
+
+/** The part of a path before the first of `walls` that it meets. undefined: it meets none. */
+export function upToWall(points: readonly Point[], walls: readonly Segment[]): readonly Point[] | undefined {
+  for (const [index, [start, end]] of segmentsOf(points).entries()) {
+    const shares = walls.filter((wall) => cross(start, end, ...wall)).map((wall) => crossingShare(start, end, ...wall));
+    if (shares.length > 0) return [...points.slice(0, index + 1), between(start, end, Math.min(...shares))];
+  }
+  return undefined;
 }
 
 export function distanceToTrack(point: Point, { points }: Track): number {

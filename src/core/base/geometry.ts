@@ -43,6 +43,11 @@ export function cross(a: Point, b: Point, c: Point, d: Point): boolean {
   return turn(a, b, c) > 0 !== turn(a, b, d) > 0 && turn(c, d, a) > 0 !== turn(c, d, b) > 0;
 }
 
+/** Where two crossing segments meet, as a share of the way from `a` to `b`. */
+export function crossingShare(a: Point, b: Point, c: Point, d: Point): number {
+  return turn(c, d, a) / (turn(c, d, a) - turn(c, d, b));
+}
+
 export function overlaps(a: Box, b: Box): boolean {
   return a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
 }

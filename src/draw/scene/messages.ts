@@ -1,4 +1,5 @@
 /** The messages that a scene shows at one moment. */
+
 import { abridged, oneLine } from '../../core/base/words.ts';
 import type { Address, ProcessId, TrueTime } from '../../core/sim/scenario.ts';
 import { payloadOf } from '../../core/sim/trace/payload.ts';
@@ -8,6 +9,7 @@ import { type NamedRun, withNames } from '../../story/names.ts';
 import { isNotable, isRoutine } from '../../story/notable.ts';
 import { type Hue, TONE_HUES } from '../colors.ts';
 import type { Run } from './content.ts';
+import { areSeparated } from './partitions.ts';
 
 export interface Message {
   readonly address: Address;
@@ -26,6 +28,8 @@ export interface Message {
   /** The time of its arrival or loss. */
   readonly arrivesAt: TrueTime;
   readonly waitsAt?: Flight['waitsAt'];
+  /** It was sent into a partition, and ends there at this time. */
+  readonly blockedAt?: TrueTime | undefined;
   readonly fate: 'under way' | 'arrived' | 'lost';
 }
 
@@ -42,12 +46,13 @@ export function wordsOfMessage({ protocol, scenario, trace }: Run, named: NamedR
 export function messageUnderWay(
   run: Run,
   named: NamedRun,
-  { send, copy, sentAt, arrivesAt, waitsAt }: Flight,
+  { send, copy, sentAt, arrivesAt, waitsAt, loss }: Flight,
 ): Message {
   const message = sent(run, named, send);
   // During a hold, even a heartbeat is a selectable move.
   const isRoutine = message.isRoutine && waitsAt !== 'link';
-  return { ...message, isRoutine, copy, sentAt, arrivesAt, waitsAt, fate: 'under way' };
+  const blockedAt = loss && areSeparated(run.scenario.faults, message.from, message.to, sentAt) ? loss.endsAt : undefined;
+  return { ...message, isRoutine, blockedAt, copy, sentAt, arrivesAt, waitsAt, fate: 'under way' };
 }
 
 /** `end`: its arrival or loss, if it has had one. */

@@ -79,6 +79,13 @@ export function partitionedLinks(
   return links;
 }
 
+/** Whether a partition or an isolation is between two processes at this time. */
+export function areSeparated(faults: readonly Fault[], a: ProcessId, b: ProcessId, at: TrueTime): boolean {
+  return faults.some(
+    (one) => (one.kind === 'partition' || one.kind === 'isolate') && isInForce(one, at) && separates(one, a, b),
+  );
+}
+
 export function separates(
   fault: Extract<Fault, { kind: 'partition' | 'isolate' }>,
   a: ProcessId,

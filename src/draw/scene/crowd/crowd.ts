@@ -1,6 +1,5 @@
 /** The crowd form: equal processes as discs on a fixed ring (docs/scenes.md). */
 import { type Box, boundsOf, padded } from '../../../core/base/geometry.ts';
-import { isCut } from '../../../core/sim/define.ts';
 import type { LegendEntry } from '../../../core/sim/protocol/scene.ts';
 import { withNames } from '../../../story/names.ts';
 import { path, rect, rounded, type Shape } from '../../shapes.ts';
@@ -15,7 +14,7 @@ import type { Ends } from '../marks/lanes.ts';
 import { drawLinks, drawPointers, underArrows } from '../marks/links.ts';
 import { isSlide, omitsHealthyLinks, presenceOf, VEIL } from '../marks/presence.ts';
 import { drawFlights } from '../marks/travelling.ts';
-import { drawWalls, upToWall, type WallBoard } from '../marks/walls.ts';
+import { drawWalls, type WallBoard } from '../marks/walls.ts';
 import { emptyPicture, type Form, type Picture } from '../picture.ts';
 import { addPair, largestIn, type Room } from '../room.ts';
 import { areEndsShown, otherMessages, type Still } from '../still.ts';
@@ -45,7 +44,9 @@ export const CROWD: Form = {
     const boxes = new Map(layout.seats.map((seat) => [seat.id, boundsOf(seatBoxes(seat))]));
     const routes = routesOf(room, layout);
     const board: Board = { room, routes, boxes, cards: new Map(), frame: empty.frame, scale: empty.scale };
-    const cards = new Map([...boxes].map(([id, reserved]) => [id, { reserved }]));
+    const cards = new Map(
+      layout.seats.map((seat) => [seat.id, { reserved: boundsOf(seatBoxes(seat)), parts: seatBoxes(seat) }]),
+    );
     // Walls are cached for each map of cards, so a map must outlive a frame.
     const subsets = new Map<string, typeof cards>();
     const cardsOf = (only: Still['only']) => {
@@ -58,7 +59,7 @@ export const CROWD: Form = {
       const shown = cardsOf(still.only);
       const near = isCloseUp(still) ? [...shown.values()].map(({ reserved }) => reserved) : [];
       const framing = closeUp(empty, near);
-      const forWalls = { cards: shown, routes, boxes: new Map() };
+      const forWalls = { cards: shown, routes, boxes: new Map(), bottom: layout.legend.y };
       return { ...empty, ...framing, ...drawCrowd(still, layout, { ...board, ...framing }, forWalls) };
     };
   },
@@ -92,12 +93,7 @@ function drawCrowd(
     occupied,
   );
   const walls = drawWalls(still, forWalls, occupied);
-  const arrows = alongChords(layout, still.focus.filter(isDrawn)).map((arrow) =>
-    isSlide(still) && arrow.fate === 'under way' && isCut(world, arrow.from, arrow.to)
-      ? { ...arrow, points: upToWall(arrow.points, occupied) }
-      : arrow,
-  );
-  const focus = drawFocus(arrows, occupied);
+  const focus = drawFocus(alongChords(layout, still.focus.filter(isDrawn)), occupied);
   const pointers = drawPointers(content.pointers.filter(isDrawn), board, occupied);
   const isBare = hidesLinks(board.room);
   const links = drawLinks(run, world, board, isSlide(still) ? occupied : { ...occupied, arrows: [] }, focus)
@@ -121,8 +117,8 @@ function drawCrowd(
       ...members
         .filter(({ disc }) => idle.includes(disc.content.id))
         .flatMap(({ disc, plate }) => [padded(disc.box, -5), ...plate.boxes].map((box) => rect(box, 0, VEIL))),
-      ...[groups, walls, pointers].flatMap(({ labels }) => labels),
-      ...walls.drawTags(),
+      ...[groups, pointers].flatMap(({ labels }) => labels),
+      ...walls.drawLabels(),
       ...(isCloseUp(still) ? [] : drawAside(still, layout, board.room, cards)),
     ],
     focus,

@@ -20,7 +20,7 @@ import { drawCell, drawMark, logOf } from './cell.ts';
 import { drawGroups, drawLegend, drawRuler, drawThreshold, drawThresholdLine, markNames } from './guides.ts';
 import { columnX, type LogsLayout, layOutLogs } from './layout.ts';
 import { bodyLines, headLines, stacked } from './lines.ts';
-import { drawLinks } from './links.ts';
+import { drawLinks, wallsOf } from './links.ts';
 import { CELL_GAP, measureLogs } from './measure.ts';
 import { routeAll, routeOf } from './routes.ts';
 import { drawSpan } from './span.ts';
@@ -57,9 +57,10 @@ function drawLogs(still: Still, layout: LogsLayout, room: Room): Picture {
   ];
   const occupied = initialOccupied(frame, [...boxes.values()]);
   occupied.labels.push(...labels.flatMap((shape) => (shape.kind === 'path' ? [] : [shape.box])));
+  occupied.walls.push(...wallsOf(still, layout));
   const focus = drawFocus(routeAll(layout, arrows), occupied);
   const spans = content.cards.map((card) => drawSpan(card, still, layout, start - firstOf(content), occupied));
-  const links = drawLinks(still, layout, room, occupied);
+  const links = drawLinks(still, layout, room, occupied, focus);
   labels.unshift(
     ...drawThresholdLine(content, layout, start, occupied),
     ...spans.flatMap((span) => span?.beside ?? []),

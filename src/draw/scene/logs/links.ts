@@ -1,23 +1,58 @@
 /** Draws the links between logs and cards, and their faults. */
 
 import * as strings from '#strings/scene.ts';
-import { centreOf } from '../../../core/base/geometry.ts';
-import { line } from '../../shapes.ts';
-import { pointOn, trackThrough } from '../../track.ts';
+import { boundsOf, centreOf, type Point, padded } from '../../../core/base/geometry.ts';
+import { line, pathThrough } from '../../shapes.ts';
+import { pointOn, type Segment, trackThrough } from '../../track.ts';
 import { drawPill, pillSize } from '../marks/arrow.ts';
+import type { FocusMark } from '../marks/focus.ts';
 import { isFree, type Occupied, placesBeside, placesOn } from '../marks/labels.ts';
 import { faultOf, HEALTHY_LINK, type LinkMark, underArrows } from '../marks/links.ts';
 import { isSlide, presenceOf } from '../marks/presence.ts';
-import { partitionedLinks } from '../partitions.ts';
+import { drawWall } from '../marks/walls.ts';
+import { areSeparated, partitionedLinks } from '../partitions.ts';
 import { pairKey, type Room } from '../room.ts';
 import type { Still } from '../still.ts';
 import type { LogsLayout } from './layout.ts';
 import { areNeighbours, routeOf } from './routes.ts';
 
+/** How far a wall goes on beyond the cross of a message that it stops. */
+const OVERHANG = 14;
+
+/** The lines between separated neighbours. They span the picture, so that they also stop arrows beside the rows. */
+export function wallsOf({ run, world }: Still, { logs, boxes, frame }: LogsLayout): readonly Segment[] {
+  return logs.slice(1).flatMap((id, index): Segment[] => {
+    const above = logs[index] ?? id;
+    if (!areSeparated(run.scenario.faults, above, id, world.at)) return [];
+    const { y } = centreOf(boundsOf([above, id].flatMap((one) => boxes.get(one) ?? [])));
+    return [
+      [
+        { x: 0, y },
+        { x: frame.width, y },
+      ],
+    ];
+  });
+}
+
+/** A wall is drawn along the rows, and as far beyond them as it stops arrows. */
+function drawnPart(y: number, { block }: LogsLayout, focus: readonly FocusMark[]): readonly Point[] {
+  const stops = focus.flatMap(({ cross }) =>
+    cross && Math.abs(centreOf(cross).y - y) < 1 ? padded(cross, OVERHANG) : [],
+  );
+  const { x, width } = boundsOf([block, ...stops]);
+  return [x, x + width].map((end) => ({ x: end, y }));
+}
+
 /** A link between neighbours runs below their names, and a partition between them is a wall. */
-export function drawLinks(still: Still, layout: LogsLayout, room: Room, occupied: Occupied): readonly LinkMark[] {
+export function drawLinks(
+  still: Still,
+  layout: LogsLayout,
+  room: Room,
+  occupied: Occupied,
+  focus: readonly FocusMark[],
+): readonly LinkMark[] {
   const { run, world } = still;
-  const { block, headWidth, pitch, logs } = layout;
+  const { headWidth, pitch, logs } = layout;
   const parted = partitionedLinks(run.scenario, world.at);
   const changed = world.links.filter(({ cut, degraded }) => cut || degraded);
   const used = new Set(room.focuses.flat().map(({ from, to }) => pairKey(from, to)));
@@ -25,6 +60,8 @@ export function drawLinks(still: Still, layout: LogsLayout, room: Room, occupied
   const omitted = still.content.cards.filter(
     (card) => !still.isInteractive && presenceOf(card, still, room) !== 'full',
   );
+  // A card's links across a partition fan out, and share one label.
+  const labelled = new Set<string>();
   const links = pairs.flatMap(({ from, to }) => {
     const isShort = areNeighbours(layout, { from, to });
     const pair = room.pairs.get(pairKey(from, to));
@@ -48,8 +85,9 @@ export function drawLinks(still: Still, layout: LogsLayout, room: Room, occupied
     const dotted = line(points, { stroke: 'fault', strokeWidth: 2, dash: '1 6', opacity: 0.8 });
     if (isParted && points.length > 2) return [logs.includes(to) ? link : { ...link, shapes: [dotted] }];
     const isWall = isParted && isShort;
-    const { y } = pointOn(track, 0.5);
-    const wall = [block.x, block.x + block.width].map((x) => ({ x, y }));
+    const wall = drawnPart(pointOn(track, 0.5).y, layout, focus);
+    const fan = isParted && !isShort ? [from, to].find((id) => !logs.includes(id)) : undefined;
+    if (fan !== undefined && labelled.has(fan)) return [{ ...link, shapes: [dotted] }];
     const isOneWay = states.filter(({ cut }) => cut).length === 1;
     const words = isWall ? strings.partition : isOneWay ? strings.cutOneWay : fault;
     const size = pillSize(words);
@@ -58,7 +96,8 @@ export function drawLinks(still: Still, layout: LogsLayout, room: Room, occupied
       isFree(box, occupied),
     );
     if (place !== undefined) occupied.labels.push(place);
-    const shapes = [isWall ? line(wall, { stroke: 'fault', strokeWidth: 3, opacity: 0.6 }) : dotted];
+    if (place !== undefined && fan !== undefined) labelled.add(fan);
+    const shapes = isWall ? drawWall(pathThrough(wall)) : [dotted];
     return [{ ...link, shapes, label: place ? drawPill(words, centreOf(place), 'fault', true) : [] }];
   });
   // Omit `fate` to keep cuts visible: in this form, a lost message is not drawn on top of its link.

@@ -64,7 +64,7 @@ export function drawScene(still: Still, arrangement: Arrangement): Picture {
     return route && fromCardToCard(trackOf(route, from, 1), from, to, board);
   };
   const isPausedBetween = still.upcoming === undefined && still.moment?.at !== world.at;
-  const tags = walls.drawTags();
+  const tags = walls.drawLabels();
   const flights = drawFlights(otherMessages(still), wayOf, occupied, isPausedBetween);
   const hidesLinks = omitsHealthyLinks(still);
   return {
@@ -76,7 +76,7 @@ export function drawScene(still: Still, arrangement: Arrangement): Picture {
     pointers: pointers.arrows,
     cards: shown,
     dots: arrangement.circle?.dots ?? new Map(),
-    labels: [...[ring, groups, walls, pointers].flatMap(({ labels }) => labels), ...tags, ...rule],
+    labels: [...[ring, groups, pointers].flatMap(({ labels }) => labels), ...tags, ...rule],
     focus,
     flights,
     key: drawKey(arrangement, shown),

@@ -1,12 +1,12 @@
 /** Draws the focus arrows along given paths, with a number and label for each step. All scene forms use this. */
 
 import * as strings from '#strings/scene.ts';
-import { type Box, boxAt, distance, type Point } from '../../../core/base/geometry.ts';
+import { type Box, boxAt, type Point } from '../../../core/base/geometry.ts';
 import type { EventId } from '../../../core/sim/trace/trace-event.ts';
 import { type Color, hueNamedIn } from '../../colors.ts';
 import { line, type Shape } from '../../shapes.ts';
 import { FONTS } from '../../text.ts';
-import { pointOn, type Track, trackThrough, upTo } from '../../track.ts';
+import { pointOn, type Track, trackThrough, upTo, upToWall } from '../../track.ts';
 import type { FocusArrow } from '../focus-arrows.ts';
 import { drawArrow, drawCross } from './arrow.ts';
 import { drawLabel, type Label, placeLabels } from './focus-labels.ts';
@@ -39,7 +39,8 @@ export interface FocusMark extends RoutedArrow {
 
 /** Stroke widths at font size 14. */
 const WIDTHS = { key: 3.8, chain: 2.2, sibling: 1.2 };
-const SHARES = Array.from({ length: 21 }, (_, index) => 0.12 + index * 0.04);
+/** The share of its way that a lost or overdue message is drawn. */
+const PART_WAY = 0.7;
 const CROSS = 6;
 
 /** Adds its arrows and labels to `occupied`. An arrow with empty words has no label. */
@@ -50,11 +51,11 @@ export function drawFocus(
 ): readonly FocusMark[] {
   const unit = fontSize / FONTS.strong.size;
   const isNumbered = arrows.some(({ step = 1 }) => step > 1);
-  const routed = arrows.map((arrow) => {
+  const routed = arrows.map((whole) => {
+    const arrow = stoppedAtWall(whole, occupied);
     const track = trackThrough(arrow.points);
-    const end = endOf(arrow, occupied);
-    const isLost = arrow.fate === 'lost' || arrow.fate === 'crashed';
-    const cross = isLost
+    const end = endOf(arrow, track);
+    const cross = hasCross(arrow)
       ? boxAt(pointOn(track, end), { width: 2 * CROSS * unit, height: 2 * CROSS * unit })
       : undefined;
     return { arrow, track, end, cross };
@@ -113,13 +114,23 @@ function colorOf({ color, fate, weight, tone, words }: RoutedArrow): Color {
   return color ?? (weight === 'sibling' ? 'muted' : 'accent');
 }
 
-/** The fraction of its path that the message travels. A lost message ends at the partition wall, if it meets one. */
-function endOf({ fate, points, endsAtFate }: RoutedArrow, { walls }: Occupied): number {
-  const track = trackThrough(points);
-  if (fate === 'crashed') return Math.max(0.5, 1 - (2 * CROSS) / track.length);
-  if (endsAtFate) return 1;
-  if (fate !== 'lost') return fate === 'missing' ? 0.7 : 1;
-  return SHARES.find((share) => walls.some((point) => distance(point, pointOn(track, share)) < 16)) ?? 0.7;
+function isStopped({ fate, message }: FocusArrow): boolean {
+  return fate === 'lost' || message?.blockedAt !== undefined;
+}
+
+function hasCross(arrow: FocusArrow): boolean {
+  return isStopped(arrow) || arrow.fate === 'crashed';
+}
+
+function stoppedAtWall(arrow: RoutedArrow, { walls }: Occupied): RoutedArrow {
+  const points = isStopped(arrow) && upToWall(arrow.points, walls);
+  return points ? { ...arrow, points, endsAtFate: true } : arrow;
+}
+
+/** The fraction of its path that the message travels. */
+function endOf(arrow: RoutedArrow, track: Track): number {
+  if (arrow.fate === 'crashed') return Math.max(0.5, 1 - (2 * CROSS) / track.length);
+  return !arrow.endsAtFate && (isStopped(arrow) || arrow.fate === 'missing') ? PART_WAY : 1;
 }
 
 function drawLine(arrow: RoutedArrow, track: Track, end: number, unit: number): readonly Shape[] {
@@ -129,13 +140,14 @@ function drawLine(arrow: RoutedArrow, track: Track, end: number, unit: number): 
   const paint = { strokeWidth, opacity: weight === 'sibling' ? 0.75 : 1 };
   const way = upTo(track, end);
   const rest =
-    end < 1 && (fate === 'lost' || fate === 'missing')
+    end < 1 && fate !== 'crashed'
       ? drawArrow(track.points, color, { strokeWidth: 1.2, dash: '1 4', opacity: 0.45 })
       : [];
-  if (fate === 'lost' || fate === 'crashed')
-    return [...rest, line(way, { ...paint, stroke: color }), drawCross(pointOn(track, end), CROSS * unit)];
   const gap = Math.round(strokeWidth + 3);
-  const dash = fate === 'arrived' ? undefined : `${fate === 'silent' ? 1 : gap + 2} ${gap}`;
+  const hasEnded = fate === 'arrived' || fate === 'lost' || fate === 'crashed';
+  const dash = hasEnded ? undefined : `${fate === 'silent' ? 1 : gap + 2} ${gap}`;
+  if (hasCross(arrow))
+    return [...rest, line(way, { ...paint, stroke: color, dash }), drawCross(pointOn(track, end), CROSS * unit)];
   // A message that was never sent has no arrowhead, to distinguish it from a real one.
   if (fate === 'silent') return [line(way, { ...paint, stroke: color, dash })];
   return [...rest, ...drawArrow(way, color, { ...paint, dash })];

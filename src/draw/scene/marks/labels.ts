@@ -1,7 +1,8 @@
 /** Collision tests and candidate positions for labels. A label never moves once it is placed. */
+
 import { type Box, boxAt, contains, overlaps, type Point, padded, type Size } from '../../../core/base/geometry.ts';
 import { besideTrack } from '../../label-place.ts';
-import { passesThrough, pointOn, type Track } from '../../track.ts';
+import { passesThrough, pointOn, type Segment, type Track } from '../../track.ts';
 
 /** The occupied areas of a picture. Drawing functions add to these arrays. */
 export interface Occupied {
@@ -11,8 +12,8 @@ export interface Occupied {
   /** The areas that moving message pills pass through. */
   readonly swept: Box[];
   readonly arrows: (readonly Point[])[];
-  /** Points along the walls. */
-  readonly walls: Point[];
+  /** The lines of partitions, at which lost messages end. */
+  readonly walls: Segment[];
 }
 
 export function initialOccupied(frame: Box, cards: readonly Box[]): Occupied {

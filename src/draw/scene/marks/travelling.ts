@@ -1,10 +1,11 @@
 /**
  * Draws messages in flight. Each is a dot or a labelled pill that moves along an arrow, avoiding cards and other pills.
  */
+
 import { type Box, boundsOf, boxAt, distanceToBox, type Point, type Size } from '../../../core/base/geometry.ts';
 import type { TrueTime } from '../../../core/sim/scenario.ts';
 import { circle, line, type Shape } from '../../shapes.ts';
-import { passesThrough, pointOn, type Track, trackThrough, upTo } from '../../track.ts';
+import { passesThrough, pointOn, type Track, trackThrough, upTo, upToWall } from '../../track.ts';
 import { inSteps, progressAt } from '../flights.ts';
 import type { Message } from '../messages.ts';
 import { drawArrow, drawPill, headRoom, pillSize } from './arrow.ts';
@@ -91,7 +92,11 @@ export function drawFlights(
   const tracks = new Map<Message, Track>();
   for (const message of messages.toSorted((a, b) => a.send - b.send)) {
     const points = wayOf(message);
-    if (points !== undefined) tracks.set(message, trackThrough(points));
+    if (points === undefined) continue;
+    const { blockedAt } = message;
+    const toWall = blockedAt !== undefined && upToWall(points, occupied.walls);
+    if (toWall) tracks.set({ ...message, arrivesAt: blockedAt }, trackThrough(toWall));
+    else tracks.set(message, trackThrough(points));
   }
   const trajectories: Trajectory[] = [];
   for (const [message, track] of tracks) {

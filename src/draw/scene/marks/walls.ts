@@ -1,4 +1,5 @@
 /** A partition as a wall: the line that is equally far from the cards on both of its sides. */
+
 import * as strings from '#strings/scene.ts';
 import {
   type Box,
@@ -18,21 +19,24 @@ import type { Tiers } from '../../../core/sim/protocol/scene.ts';
 import type { ProcessId } from '../../../core/sim/scenario.ts';
 import { withNames } from '../../../story/names.ts';
 import { path, pathThrough, rect, type Shape } from '../../shapes.ts';
-import { pointOn, trackThrough, upTo } from '../../track.ts';
+import type { Segment } from '../../track.ts';
 import type { Arrangement } from '../layout/arrangement.ts';
 import { cutsLinks, isInForce, walledAt } from '../partitions.ts';
 import type { Still } from '../still.ts';
 import { type Board, drawPill, pillSize } from './arrow.ts';
 import { isClear, isFree, type Occupied } from './labels.ts';
 
-type Segment = readonly [Point, Point];
-
 export interface WallBoard extends Pick<Board, 'boxes' | 'routes' | 'circle'> {
-  readonly cards: ReadonlyMap<ProcessId, { readonly reserved: Box }>;
+  /** `parts`: the boxes of a process that fills little of its reserved one. */
+  readonly cards: ReadonlyMap<ProcessId, { readonly reserved: Box; readonly parts?: readonly Box[] }>;
+  /** The wall ends above this y. */
+  readonly bottom?: number;
 }
 
 interface Wall {
   readonly path: string;
+  /** The whole line, without the gaps that `path` leaves at cards. */
+  readonly segments: readonly Segment[];
   /** Sorted with the farthest from the centre first, because a label there is least in the way. */
   readonly points: readonly Point[];
   readonly ungrouped: readonly ProcessId[];
@@ -45,29 +49,26 @@ const STEP = 7;
 /** How far beyond the cards a wall goes. */
 const OVERHANG = 26;
 const TAG_GAP = 3;
+export const WALL = { stroke: 'fault', strokeWidth: 3.2 } as const;
 
 const wallCache = new WeakMap<WallBoard['cards'], Map<string, Wall>>();
 
-export function drawWalls({ run, world, content }: Still, board: WallBoard, occupied: Occupied) {
+export function drawWalls({ run, world, content, moment }: Still, board: WallBoard, occupied: Occupied) {
   const cuts = run.scenario.faults.filter((one) => cutsLinks(one) && isInForce(one, world.at));
   const ground = cuts.flatMap((fault): readonly Shape[] => {
     const box = fault.kind === 'isolate' ? board.boxes.get(fault.process) : undefined;
-    return box ? [rect(padded(box, 5), 13, { stroke: 'fault', strokeWidth: 4 })] : [];
+    return box ? [rect(padded(box, 5), 13, { stroke: 'fault', strokeWidth: 2 })] : [];
   });
   const { groups } = walledAt(cuts, world.at);
-  if (groups.length === 0) return { ground, labels: [], drawTags: () => [] };
+  if (groups.length === 0) return { ground, drawLabels: () => [] };
   const wall = wallOf(groups, board);
-  ground.push(
-    path(wall.path, { stroke: 'fault', strokeWidth: 9 }),
-    path(wall.path, { stroke: 'fault-soft', strokeWidth: 4 }),
-  );
-  occupied.walls.push(...wall.points);
-  const pill = (words: string, places: readonly Box[], isTag: boolean) => {
-    const place =
-      (isTag && places.find((one) => isFree(one, occupied))) || places.find((one) => isClear(one, occupied));
+  ground.push(...drawWall(wall.path));
+  occupied.walls.push(...wall.segments);
+  const pill = (words: string, places: readonly Box[], isHollow: boolean) => {
+    const place = places.find((one) => isFree(one, occupied)) ?? places.find((one) => isClear(one, occupied));
     if (place === undefined) return [];
     occupied.labels.push(place);
-    return drawPill(words, centreOf(place), 'fault', isTag);
+    return drawPill(words, centreOf(place), 'fault', isHollow);
   };
   const tag = (id: ProcessId, words: string) => {
     const reserved = board.cards.get(id)?.reserved;
@@ -77,16 +78,17 @@ export function drawWalls({ run, world, content }: Still, board: WallBoard, occu
     const offWall = places.filter((box) => wall.points.every((point) => distanceToBox(point, box) > 3));
     return pill(words, [...offWall, ...places], true);
   };
+  const isTold = moment?.faults?.some((index) => run.scenario.faults[index]?.kind === 'partition');
   const reachesAll = (id: ProcessId) => groups.every((side) => side.some((other) => !isCut(world, id, other)));
   return {
     ground,
-    labels: pill(
-      strings.partition,
-      wall.points.map((point) => boxAt(point, pillSize(strings.partition))),
-      false,
-    ),
-    /** Corrects what a card's place suggests. Call it after the focus has its labels, and before moving messages do. */
-    drawTags: () => [
+    /** The wall's name, and tags that correct what a card's place suggests. Call it after the focus has its labels. */
+    drawLabels: () => [
+      ...pill(
+        strings.partition,
+        wall.points.map((point) => boxAt(point, pillSize(strings.partition))),
+        !isTold,
+      ),
       ...wall.ungrouped.filter(reachesAll).flatMap((id) => tag(id, strings.reachesAllSides)),
       ...wall.islands.flatMap(([id, first]) => tag(id, withNames(content.named, strings.withSide(first)))),
     ],
@@ -106,19 +108,16 @@ function placesAround(box: Box, size: Size): readonly Box[] {
   return centres.map((centre) => boxAt(centre, size));
 }
 
-/** The part of a path before the first wall on it. */
-export function upToWall(points: readonly Point[], { walls }: Occupied): readonly Point[] {
-  const track = trackThrough(points);
-  for (let share = 0.2; share < 1; share += 0.02)
-    if (walls.some((point) => distance(point, pointOn(track, share)) < STEP)) return upTo(track, share);
-  return points;
+export function drawWall(data: string): readonly Shape[] {
+  return [path(data, { stroke: 'fault-soft', strokeWidth: 9 }), path(data, WALL)];
 }
 
-function wallOf(groups: Tiers, { cards, routes, circle }: WallBoard): Wall {
+function wallOf(groups: Tiers, board: WallBoard): Wall {
+  const { cards, routes } = board;
   const known = wallCache.get(cards) ?? new Map<string, Wall>();
   wallCache.set(cards, known);
   const key = groups.join('/');
-  const wall = known.get(key) ?? trace(withUngrouped(groups, routes), cards, circle?.dots);
+  const wall = known.get(key) ?? trace(withUngrouped(groups, routes), board);
   known.set(key, wall);
   return wall;
 }
@@ -133,11 +132,11 @@ function withUngrouped(groups: Tiers, routes: Arrangement['routes']): Tiers {
 }
 
 /** Traces the wall. It has a gap at the card of an ungrouped process, which can reach both sides. */
-function trace(groups: Tiers, cards: WallBoard['cards'], dots: ReadonlyMap<ProcessId, Point> = new Map()): Wall {
+function trace(groups: Tiers, { cards, circle, bottom = Infinity }: WallBoard): Wall {
   // On a hash ring, links run between dots, so the wall separates the dots too.
   const boxesOf = (ids: readonly ProcessId[]) => [
-    ...ids.flatMap((id) => cards.get(id)?.reserved ?? []),
-    ...ids.flatMap((id) => dots.get(id) ?? []).map((dot) => ({ ...dot, width: 0, height: 0 })),
+    ...ids.flatMap((id) => cards.get(id)?.parts ?? cards.get(id)?.reserved ?? []),
+    ...ids.flatMap((id) => circle?.dots.get(id) ?? []).map((dot) => ({ ...dot, width: 0, height: 0 })),
   ];
   const all = boxesOf([...cards.keys()]);
   const area = padded(boundsOf(all), OVERHANG);
@@ -152,11 +151,17 @@ function trace(groups: Tiers, cards: WallBoard['cards'], dots: ReadonlyMap<Proce
   const gaps = boxesOf(ungrouped);
   const isStub = (point: Point) =>
     nearest(point, gaps) < 2 * OVERHANG && nearest(point, [padded(area, -2 * OVERHANG)]) > 0;
-  const clear = segments.filter(([start]) => nearest(start, all) > 3 && !isStub(start));
+  const clear = segments.filter(([start]) => nearest(start, all) > 3 && start.y < bottom - STEP && !isStub(start));
   const middle = centreOf(area);
   const points = clear.map(([start]) => start).sort((a, b) => distance(b, middle) - distance(a, middle));
   const islands = groups.flatMap((side) => islandsOf(side, cards, segments));
-  return { path: clear.map(pathThrough).join(''), points, ungrouped: clear.length > 0 ? ungrouped : [], islands };
+  return {
+    path: clear.map(pathThrough).join(''),
+    segments,
+    points,
+    ungrouped: clear.length > 0 ? ungrouped : [],
+    islands,
+  };
 }
 
 function islandsOf(side: readonly ProcessId[], cards: WallBoard['cards'], wall: readonly Segment[]): Wall['islands'] {

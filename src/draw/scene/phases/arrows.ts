@@ -1,4 +1,5 @@
 /** Routes and styles the arrows of the visible bands. Focus messages and those to the acting process are emphasized. */
+
 import { type Box, between, clamp, type Point, padded } from '../../../core/base/geometry.ts';
 import type { TrueTime } from '../../../core/sim/scenario.ts';
 import type { EventId } from '../../../core/sim/trace/trace-event.ts';
@@ -8,8 +9,9 @@ import { passesThrough, pointOn, trackThrough } from '../../track.ts';
 import { progressAt } from '../flights.ts';
 import type { RoutedArrow } from '../marks/focus.ts';
 import { messageUnderWay, sentMessage } from '../messages.ts';
-import { isInForce } from '../partitions.ts';
+import { partitionsAt, separates } from '../partitions.ts';
 import type { Arrow, Stop } from './bands.ts';
+import { lanesBelowWalls } from './lanes.ts';
 import { edgeAfter, type Grid } from './layout.ts';
 import type { Story } from './story.ts';
 
@@ -82,15 +84,12 @@ function lanesBeyondPartition(
   loss: EventId | undefined,
 ): number | undefined {
   const at = loss === undefined ? still.world.at : still.run.trace.at(loss);
-  const order = lanes.indexOf(from) < lanes.indexOf(to) ? lanes : lanes.toReversed();
-  const passed = order.slice(order.indexOf(from), order.indexOf(to) + 1);
-  for (const fault of still.run.scenario.faults) {
-    if (fault.kind !== 'partition' || !isInForce(fault, at)) continue;
-    const others = fault.groups.filter((group) => !group.includes(from));
-    if (others.length < fault.groups.length && others.flat().includes(to))
-      return passed.length - passed.findIndex((id) => others.flat().includes(id)) - 0.5;
-  }
-  return undefined;
+  const partitions = partitionsAt(still.run.scenario.faults, at);
+  if (!partitions.some((one) => separates(one, from, to))) return undefined;
+  const start = lanes.indexOf(from);
+  const end = lanes.indexOf(to);
+  const walls = partitions.flatMap((one) => lanesBelowWalls(one, lanes)).map((id) => lanes.indexOf(id) - 0.5);
+  return Math.max(0, ...walls.filter((wall) => wall > start !== wall > end).map((wall) => Math.abs(end - wall)));
 }
 
 /** Straight, or else with a stretch between two lanes. */

@@ -13,6 +13,7 @@ import { type CardContent, type Content, FAULT_WORDS } from '../content.ts';
 import { drawCross } from '../marks/arrow.ts';
 import type { CardMark } from '../marks/card.ts';
 import type { Occupied } from '../marks/labels.ts';
+import { type Partition, separates } from '../partitions.ts';
 import type { Picture } from '../picture.ts';
 import { handlesOf } from './fault-handles.ts';
 import { bold, edgeAfter, ems, type Grid, plain } from './layout.ts';
@@ -132,12 +133,9 @@ export function drawPartitions(story: Story, grid: Grid, occupied: Occupied): re
     if (fault.kind !== 'partition' || fault.at > world.at) return [];
     const from = xAt(fault.at);
     const to = xAt(fault.until ?? Number.POSITIVE_INFINITY);
-    const sideOf = (id: ProcessId | undefined) => fault.groups.findIndex((group) => group.some((one) => one === id));
-    const free = story.lanes.filter((id) => sideOf(id) < 0).join(', ');
+    const free = story.lanes.filter((id) => !fault.groups.flat().includes(id)).join(', ');
     const words = free ? strings.exceptFor(strings.partition, withNames(content.named, free)) : strings.partition;
-    return story.lanes
-      .filter((id) => from < to && sideOf(id) >= 0)
-      .filter((id, index, all) => index > 0 && sideOf(id) !== sideOf(all[index - 1]))
+    return (from < to ? lanesBelowWalls(fault, story.lanes) : [])
       .map((id) => grid.yOf(id) - grid.pitch / 2)
       .map((y) =>
         drawBarrier(
@@ -151,6 +149,12 @@ export function drawPartitions(story: Story, grid: Grid, occupied: Occupied): re
         ),
       );
   });
+}
+
+export function lanesBelowWalls(partition: Partition, lanes: readonly ProcessId[]): readonly ProcessId[] {
+  return lanes
+    .filter((id) => partition.groups.flat().includes(id))
+    .filter((id, index, all) => separates(partition, id, all[index - 1] ?? id));
 }
 
 /** A link that is cut at this moment is a line between its two lanes. Afterwards its lost messages show it. */

@@ -92,7 +92,7 @@ function drawRouting(still: Still, board: RoutingBoard): Picture {
     pointers: pointers.arrows,
     cards,
     dots: new Map(),
-    labels: [...roles, ...ring.labels, ...walls.labels, ...pointers.labels, ...walls.drawTags(), ...rule],
+    labels: [...roles, ...ring.labels, ...pointers.labels, ...walls.drawLabels(), ...rule],
     focus,
     flights: drawFlights(otherMessages(still), wayOf, occupied, isPausedBetween),
   };

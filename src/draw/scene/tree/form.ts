@@ -95,12 +95,7 @@ function drawPicture(still: Still, board: TreeBoard): Picture {
     showsLinks: true,
     links: underArrows(links, focus),
     cards,
-    labels: [
-      ...drawTree(tree, nodes, still, grid),
-      ...walls.labels,
-      ...walls.drawTags(),
-      ...drawDashKey(still, focus, occupied),
-    ],
+    labels: [...drawTree(tree, nodes, still, grid), ...walls.drawLabels(), ...drawDashKey(still, focus, occupied)],
     focus,
     flights: drawFlights(otherMessages(still), wayOf, occupied, isPausedBetween),
   };
