@@ -1,4 +1,5 @@
 /** Draws the sentence above a figure. */
+
 import type { Point } from '../core/base/geometry.ts';
 import type { World } from '../core/sim/world.ts';
 import type { Moment } from '../story/moments/moment.ts';
@@ -45,7 +46,7 @@ export function drawSentence(
   const joined = whole.replace(FORMULA, (formula) =>
     textWidth(formula, bold) < width / 2 ? formula.replaceAll(' ', JOINER) : formula,
   );
-  return wrapped(joined, bold, width).flatMap((words, index) => {
+  return linesOf(joined, bold, width).flatMap((words, index) => {
     const start = Math.max(read, joined.indexOf(words, read));
     const line = joined.startsWith(words, start) ? whole.slice(start, start + words.length) : words;
     read = start + line.length;
@@ -66,4 +67,17 @@ export function drawSentence(
       return shape.text === '' ? [] : [shape];
     });
   });
+}
+
+/** Two lines break at the end of a sentence or clause, if both parts then fit. */
+function linesOf(words: string, font: Font, width: number): readonly string[] {
+  const lines = wrapped(words, font, width);
+  if (lines.length !== 2) return lines;
+  const breaks = [...words.matchAll(/, (?=\p{Ll})/gu), ...words.matchAll(/[:;] /g), ...words.matchAll(/\. /g)];
+  const fits = (line: string) => textWidth(line, font) <= width && textWidth(line, font) > width / 4;
+  return (
+    breaks
+      .map(({ index }) => [words.slice(0, index + 1), words.slice(index + 2)])
+      .findLast((both) => both.every(fits)) ?? lines
+  );
 }

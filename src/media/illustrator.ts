@@ -15,7 +15,7 @@ import { drawMap } from '../draw/map/draw-map.ts';
 import { drawPenStrokes, plainMarkable } from '../draw/marks/pen-strokes.ts';
 import type { Shade } from '../draw/palette.ts';
 import { type FocusArrow, focusArrows } from '../draw/scene/focus-arrows.ts';
-import { arrangeScene, survey, withRoomFor } from '../draw/scene/forms.ts';
+import { arrangeScene, fittedRoom, survey, withRoomFor } from '../draw/scene/forms.ts';
 import type { Picture } from '../draw/scene/picture.ts';
 import type { Room } from '../draw/scene/room.ts';
 import { sceneDrawing } from '../draw/scene/scene-drawing.ts';
@@ -159,12 +159,14 @@ function drawStatechart(run: Simulation, at: TrueTime, size: Size, chosen: Proce
 function* sceneDrawer(run: Simulation, figure: Style['figure'], size: Size, options: DrawerOptions): Pieces<Drawer> {
   let room = options.room ?? (yield* survey(run, figure));
   if (options.hasKey === false) room = { ...room, marks: [] };
+  let arranged: Room | undefined;
   let draw: ((still: Still) => Picture) | undefined;
   return (shot) => {
     const still = stillFor(run, figure, shot);
-    const needed = withRoomFor(room, still);
-    if (draw === undefined || needed !== room) draw = arrangeScene(needed, size);
-    room = needed;
+    room = withRoomFor(room, still);
+    const needed = fittedRoom(room, still);
+    if (draw === undefined || needed !== arranged) draw = arrangeScene(needed, size);
+    arranged = needed;
     const picture = pictureWithFlaw(draw(still), shot.hidesNotes ? undefined : options.flaw, shot.at);
     return sceneDrawing(picture, still.world.at, size, shot.standsAlone);
   };

@@ -37,7 +37,7 @@ export interface PictureFile extends Illustration {
 
 /** With its sentence it fits a 16:9 slide. */
 const SLIDE = { width: 1120, height: 560 };
-const CAPTION = { x: 16, y: 12 };
+const CAPTION = { x: 16, y: 9 };
 
 export function* pictureAt(run: Simulation, at: TrueTime, options: PictureOptions): Pieces<PictureFile> {
   const {
@@ -57,7 +57,7 @@ export function* pictureAt(run: Simulation, at: TrueTime, options: PictureOption
     : sentenceParts(run, passingWorld(run, at), yield* shownMoment(run, at), figure);
   const font = { ...FONTS.caption, size: textFloor(size) > 11 ? FONTS.caption.size : 16 };
   const sentence = hasCaption ? drawSentence(parts, CAPTION, size.width - 2 * CAPTION.x, font) : [];
-  const top = Math.max(0, ...sentence.map(({ box }) => Math.round(box.y + box.height + 7)));
+  const top = Math.max(0, ...sentence.map(({ box }) => Math.round(box.y + box.height + 10)));
   const { width, height } = drawing;
   const layers = [layer(sentence), ...placedIn({ x: 0, y: top, width, height }, drawing)];
   return fileOf({ width, height: top + height, layers }, plainText(parts), options);

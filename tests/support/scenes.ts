@@ -4,14 +4,18 @@ import { present } from '../../src/core/base/assert.ts';
 import { atOnce } from '../../src/core/base/at-once.ts';
 import { type Box, contains, overlaps, padded, type Size } from '../../src/core/base/geometry.ts';
 import { passingWorld, type Simulation } from '../../src/core/sim/engine/simulation.ts';
-import { arrangeScene, survey, withRoomFor } from '../../src/draw/scene/forms.ts';
+import { arrangeScene, fittedRoom, survey, withRoomFor } from '../../src/draw/scene/forms.ts';
 import { positionOf } from '../../src/draw/scene/marks/travelling.ts';
+import { WALL } from '../../src/draw/scene/marks/walls.ts';
+import type { Message } from '../../src/draw/scene/messages.ts';
+import { partitionsAt, separates } from '../../src/draw/scene/partitions.ts';
 import type { Picture } from '../../src/draw/scene/picture.ts';
 import type { Room } from '../../src/draw/scene/room.ts';
 import { type Still, stillOf } from '../../src/draw/scene/still.ts';
+import { linesOf } from '../../src/draw/scene/with-reason.ts';
 import type { Shape } from '../../src/draw/shapes.ts';
 import { textFloor } from '../../src/draw/text.ts';
-import { passesThrough } from '../../src/draw/track.ts';
+import { linesCross, passesThrough, trackThrough, upTo } from '../../src/draw/track.ts';
 import { moments } from '../../src/story/moments/moments.ts';
 
 /** The picture below its sentence: at 1366×768, in a projected lesson, in a frame of 720×405, and on a phone. */
@@ -78,10 +82,69 @@ export function defectsOf(
       return [
         ...(moves ? ['a card moves'] : pictureDefects(picture, still)),
         ...crossings(picture),
+        ...throughWalls(picture, still),
         ...(strictAt.includes(still.world.at) ? [...focusDefects(picture, still), ...smallText(picture, size)] : []),
       ].map((defect) => `${size.width}x${size.height}: at ${still.world.at / 1000} ms ${defect}`);
     });
   });
+}
+
+/** The same for the picture of one moment, as it is saved alone. It must also keep the words that the page has. */
+export function defectsAlone(simulation: Simulation, at: number, figure?: string): readonly string[] {
+  const { room, stillAt, drawer } = sceneOf(simulation, figure);
+  const still = { ...stillAt(at), standsAlone: true };
+  const own = fittedRoom(withRoomFor(room, still), still);
+  if (!own.isOfOneMoment) return [];
+  const picture = arrangeScene(own, SIZES.laptop)(still);
+  const lacks = (one: Picture) => [
+    ...focusDefects(one, still),
+    ...unlabelledSpans(one),
+    ...smallText(one, SIZES.laptop).map(() => 'small text'),
+  ];
+  const onPage = lacks(drawer(SIZES.laptop)(stillAt(at)));
+  return [
+    ...pictureDefects(picture, still),
+    ...crossings(picture),
+    ...throughWalls(picture, still),
+    ...lacks(picture).filter((defect) => !onPage.includes(defect)),
+  ].map((defect) => `alone at ${at / 1000} ms ${defect}`);
+}
+
+/** The messages that a partition stops, now or soon, and whose drawn line goes on behind a wall. */
+export function throughWalls({ ground, links, focus, flights }: Picture, { run, world }: Still): readonly string[] {
+  const { scenario } = run;
+  const walls = [...ground, ...links.flatMap(({ shapes }) => shapes)].flatMap((one) => {
+    if (one.kind !== 'path' || one.stroke !== 'fault') return [];
+    // Among phases a partition runs along the lanes, and a cut link across them.
+    return linesOf(one).filter(
+      ([a, b]) => one.strokeWidth === WALL.strokeWidth || (one.dash === '9 7' && a?.y === b?.y),
+    );
+  });
+  if (walls.length === 0) return [];
+  const isStopped = ({ from, to, send, copy, fate, sentAt, arrivesAt }: Message) =>
+    (fate === 'lost' || world.drawnFlights.some((one) => one.send === send && one.copy === copy && one.loss)) &&
+    [sentAt, fate === 'lost' ? arrivesAt : sentAt]
+      .flatMap((at) => partitionsAt(scenario.faults, at))
+      .some((one) => separates(one, from, to));
+  return [
+    ...focus.map(({ message, arrow }) => ({ message, lines: arrow.flatMap(linesOf) })),
+    ...flights.map(({ message, way }) => ({ message, lines: [way.points] })),
+  ]
+    .filter(({ message }) => message && isStopped(message))
+    .filter(({ lines }) =>
+      lines
+        .map(trackThrough)
+        .some((track) => walls.some((wall) => linesCross(upTo(track, 1 - 2 / track.length), wall))),
+    )
+    .map(({ message }) => `${message?.address} goes through a wall`);
+}
+
+function unlabelledSpans({ cards, labels }: Picture): readonly string[] {
+  const drawn = [...labels, ...cards.flatMap(({ shapes }) => shapes)].map((one) => one.kind === 'text' && one.text);
+  const wanted = cards.flatMap(({ content }) =>
+    content.rows.flatMap((row) => (row.kind === 'cells' && row.span?.label) || []),
+  );
+  return wanted.filter((label) => !drawn.includes(label)).map((label) => `the span "${label}" has no label`);
 }
 
 function placesOf({ cards }: Picture): string {

@@ -72,6 +72,7 @@ const crowd = (ids: Check): Check =>
     badge: flag,
     timers: list(words, limits.MAX_ROWS),
     ring: flag,
+    subscript: words,
     legend: list(object({ label: words, mark: oneOf(LEGEND_MARKS), tone }, ['label']), limits.MAX_ROWS),
     curve: object({ title: words, axis: words, values: list(amount, limits.MAX_CELLS), of: amount }, [
       'title',

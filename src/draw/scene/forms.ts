@@ -1,4 +1,5 @@
 /** All forms in which a scene can be drawn, and the steps of drawing a scene of any form. */
+
 import type { Size } from '../../core/base/geometry.ts';
 import type { Pieces } from '../../core/base/pieces.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
@@ -7,6 +8,7 @@ import { CROWD } from './crowd/crowd.ts';
 import { type FormName, formNameOf } from './form-name.ts';
 import { LOGS } from './logs/form.ts';
 import { CARDS } from './marks/cards.ts';
+import { momentRoom } from './moment-room.ts';
 import { PHASES } from './phases/form.ts';
 import type { Form, Picture } from './picture.ts';
 import { PLOT } from './plot/form.ts';
@@ -42,4 +44,8 @@ export function withRoomFor(room: Room, still: Still): Room {
 
 export function arrangeScene(room: Room, size: Size): (still: Still) => Picture {
   return annotated(formOf(room.scene)).arrange(room, size);
+}
+
+export function fittedRoom(room: Room, still: Still): Room {
+  return momentRoom(formOf, room, still);
 }

@@ -51,7 +51,8 @@ export function messageUnderWay(
   const message = sent(run, named, send);
   // During a hold, even a heartbeat is a selectable move.
   const isRoutine = message.isRoutine && waitsAt !== 'link';
-  const blockedAt = loss && areSeparated(run.scenario.faults, message.from, message.to, sentAt) ? loss.endsAt : undefined;
+  const blockedAt =
+    loss && areSeparated(run.scenario.faults, message.from, message.to, sentAt) ? loss.endsAt : undefined;
   return { ...message, isRoutine, blockedAt, copy, sentAt, arrivesAt, waitsAt, fate: 'under way' };
 }
 

@@ -7,7 +7,7 @@ import { own } from '../../core/base/own.ts';
 import type { Layout, Scene } from '../../core/sim/protocol/scene.ts';
 import type { ProcessId } from '../../core/sim/scenario.ts';
 import { FONTS, textWidth } from '../text.ts';
-import { type CardContent, type Content, FAULT_WORDS, type RowContent } from './content.ts';
+import { type CardContent, type Content, FAULT_WORDS, NOTHING, type RowContent } from './content.ts';
 import type { FocusArrow } from './focus-arrows.ts';
 import { cellWidth, contentWidth, labelWidth, MAX_CELLS_SHOWN, oldWidth } from './row-size.ts';
 
@@ -27,6 +27,13 @@ export interface Room {
   readonly groupDepth: number;
   /** The legend icons that the run uses. */
   readonly marks: readonly KeyMark[];
+  /** It holds the needs of a single picture, and not those of a run. */
+  readonly isOfOneMoment?: true;
+}
+
+/** A single picture is meant for a slide, so it aims at larger text than the page does. */
+export function enlargement({ isOfOneMoment }: Room): number {
+  return isOfOneMoment ? 1.2 : 1;
 }
 
 /** Looks up a measure's maximum over the run; 0 if it never occurs. Each form declares its own `Measures`. */
@@ -68,6 +75,7 @@ export interface RowRoom {
   readonly withOld: number;
   readonly cell: number;
   readonly cells: number;
+  readonly hasValue: boolean;
   readonly hasMarks: boolean;
   /** The width of the longest mark or span label. */
   readonly mark: number;
@@ -103,7 +111,17 @@ const NO_CARD: CardRoom = {
   isActive: false,
   timers: [],
 };
-const NO_ROW: RowRoom = { label: 0, content: 0, together: 0, withOld: 0, cell: 0, cells: 0, hasMarks: false, mark: 0 };
+const NO_ROW: RowRoom = {
+  label: 0,
+  content: 0,
+  together: 0,
+  withOld: 0,
+  cell: 0,
+  cells: 0,
+  hasValue: false,
+  hasMarks: false,
+  mark: 0,
+};
 /** A card does not grow for a longer old value. */
 const WIDEST_OLD = 64;
 const MAX_NOTES = 6;
@@ -149,7 +167,8 @@ function rowRoom(row: RowContent, before: RowContent | undefined): RowRoom {
   const cell = Math.max(0, ...cells.map(cellWidth));
   const old = before === undefined ? 0 : oldWidth(before, row);
   const withOld = old === 0 || old > WIDEST_OLD ? 0 : label + old + content;
-  return { label, content, withOld, together: label + content, cell, cells: cells.length, hasMarks, mark };
+  const hasValue = row.kind !== 'value' || row.text !== NOTHING;
+  return { hasValue, label, content, withOld, together: label + content, cell, cells: cells.length, hasMarks, mark };
 }
 
 /** Adds the link to `pairs` in place, or widens its entry. */

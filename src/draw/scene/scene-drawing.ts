@@ -1,9 +1,10 @@
 /** A scene's picture at one time, without anything that moves or can be pressed. */
+
 import type { Size } from '../../core/base/geometry.ts';
 import type { TrueTime } from '../../core/sim/scenario.ts';
 import { type Drawing, layer, placedIn } from '../drawing.ts';
 import { path, type Shape } from '../shapes.ts';
-import { timerPath } from './marks/timer.ts';
+import { timerPaint, timerPath } from './marks/timer.ts';
 import { arrowAt, positionOf } from './marks/travelling.ts';
 import type { Picture } from './picture.ts';
 
@@ -30,7 +31,7 @@ export function sceneDrawing(picture: Picture, at: TrueTime, size: Size, standsA
       ...[...focus, ...flights].flatMap(({ arrow }) => arrow),
       ...flights.flatMap((flight) => arrowAt(flight, at)),
       ...cards.flatMap(({ shapes, timer }) =>
-        timer === undefined ? shapes : [...shapes, path(timerPath(timer, at), { fill: timer.hue })],
+        timer === undefined ? shapes : [...shapes, path(timerPath(timer, at), timerPaint(timer))],
       ),
     ]),
     ...flights.map((flight) => framed(flight.shapes, positionOf(flight, at))),

@@ -12,6 +12,7 @@ import { type Content, contentOf } from './content.ts';
 import { foldedFlights } from './flights.ts';
 import { type FocusArrow, focusArrows } from './focus-arrows.ts';
 import { beforeLastChange, type Message, messageUnderWay } from './messages.ts';
+import { cutsLinks, isInForce } from './partitions.ts';
 
 export interface Still {
   /** Its trace also contains the events after `world.events`. */
@@ -83,6 +84,10 @@ export function areEndsShown(
   { from, to }: { readonly from: ProcessId; readonly to: ProcessId },
 ): boolean {
   return only === undefined || (only.includes(from) && only.includes(to));
+}
+
+export function hasLinkFaults({ run, world }: Still): boolean {
+  return run.scenario.faults.some((one) => (cutsLinks(one) || one.kind === 'degrade') && isInForce(one, world.at));
 }
 
 /** The run is paused exactly on a moment. */

@@ -79,7 +79,7 @@ function boxesOf(shape: Shape): readonly Box[] {
 }
 
 /** The reverse of `pathThrough`. */
-function linesOf(shape: Shape): readonly (readonly Point[])[] {
+export function linesOf(shape: Shape): readonly (readonly Point[])[] {
   if (shape.kind !== 'path') return [];
   return shape.path
     .split(/(?=M)/)

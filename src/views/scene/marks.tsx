@@ -7,7 +7,7 @@ import { progressAt } from '../../draw/scene/flights.ts';
 import type { CardMark } from '../../draw/scene/marks/card.ts';
 import type { FocusMark } from '../../draw/scene/marks/focus.ts';
 import type { LinkMark } from '../../draw/scene/marks/links.ts';
-import { type TimerMark, timerPath } from '../../draw/scene/marks/timer.ts';
+import { type TimerMark, timerPaint, timerPath } from '../../draw/scene/marks/timer.ts';
 import { arrowAt, DOT, type FlightMark, positionOf } from '../../draw/scene/marks/travelling.ts';
 import { namesRow } from '../../draw/scene/names-row.ts';
 import { cardName, linkName, messageName } from '../../draw/scene/spoken.ts';
@@ -82,7 +82,14 @@ function Timer({ mark, layer }: MarkProps<TimerMark>) {
   const slice = useStepwiseMotion<SVGPathElement>(layer.playhead, (path, at) =>
     path.setAttribute('d', timerPath(mark, at)),
   );
-  return <path ref={slice} d={timerPath(mark, layer.at)} fill={PAGE_THEME.color(mark.hue)} />;
+  return (
+    <path
+      ref={slice}
+      d={timerPath(mark, layer.at)}
+      fill={PAGE_THEME.color(mark.hue)}
+      opacity={timerPaint(mark).opacity}
+    />
+  );
 }
 
 export function Link({ mark, layer, wouldBeCut }: MarkProps<LinkMark> & { readonly wouldBeCut: boolean }) {

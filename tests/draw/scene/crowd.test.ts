@@ -7,7 +7,8 @@ import { arrangeScene, survey, withRoomFor } from '../../../src/draw/scene/forms
 import { positionOf } from '../../../src/draw/scene/marks/travelling.ts';
 import { cardName } from '../../../src/draw/scene/spoken.ts';
 import { stillOf } from '../../../src/draw/scene/still.ts';
-import { pointOn, trackThrough } from '../../../src/draw/track.ts';
+import { linesOf } from '../../../src/draw/scene/with-reason.ts';
+import { distanceToTrack, pointOn, trackThrough } from '../../../src/draw/track.ts';
 import { surfaceOf } from '../../../src/views/scene/surface.ts';
 import { runText } from '../../support/gallery-run.ts';
 import { defectsOf, momentTimes, SIZES } from '../../support/scenes.ts';
@@ -64,9 +65,10 @@ describe('a crowd', () => {
   });
 
   it('ends an arrow at the wall that its message cannot pass', () => {
-    const lengthToS1 = (text: string) =>
-      trackThrough(draw(text, 158.272).focus.find(({ to }) => to === 'S1').points).length;
-    expect(lengthToS1(`${RAFT}\n@0s partition S1,S2/S3,S4,S5`)).toBeLessThan(0.7 * lengthToS1(RAFT));
+    const { focus, ground } = draw(`${RAFT}\n@0s partition S1,S2/S3,S4,S5`, 158.272);
+    const end = focus.find(({ to }) => to === 'S1').points.at(-1);
+    const wall = ground.filter(({ stroke }) => stroke === 'fault').flatMap(linesOf);
+    expect(Math.min(...wall.map((part) => distanceToTrack(end, trackThrough(part))))).toBeLessThan(0.2);
   });
 
   it('draws a one-way cut beside an arrow in the other direction', () => {

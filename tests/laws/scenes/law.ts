@@ -2,14 +2,17 @@
  * Every scene of the gallery can be read: at its moments nothing overlaps, nothing is cut and no card moves. A test file
  * runs on one core, and this is the slowest law, so four files each take a share of the protocols.
  */
+
 import { describe, expect, it } from 'vitest';
+import { atOnce } from '../../../src/core/base/at-once.ts';
 import { passingWorld } from '../../../src/core/sim/engine/simulation.ts';
 import { checkScene } from '../../../src/draw/scene/check-scene.ts';
 import { contentOf } from '../../../src/draw/scene/content.ts';
 import { protocols } from '../../../src/protocols/catalog.ts';
 import { figureTitles, isScene } from '../../../src/protocols/figure-titles.ts';
+import { keyMoment } from '../../../src/story/moments/moments.ts';
 import { galleryRun } from '../../support/gallery-run.ts';
-import { defectsOf, momentTimes, SIZES } from '../../support/scenes.ts';
+import { defectsAlone, defectsOf, momentTimes, SIZES } from '../../support/scenes.ts';
 import { missingFromPictures } from '../../support/sentence-in-picture.ts';
 import { isTested } from '../../support/tested-protocols.ts';
 
@@ -46,6 +49,7 @@ export function describeScenes(share: number): void {
       const sizes = isFirst ? Object.values(SIZES) : [SIZES.laptop, SIZES.phone];
       const strictAt = isFirst ? momentTimes(simulation) : [];
       expect(defectsOf(simulation, sizes, times, { figure, strictAt })).toEqual([]);
+      expect(defectsAlone(simulation, atOnce(keyMoment(simulation))?.at ?? 0, figure)).toEqual([]);
       const world = passingWorld(simulation, opensAt);
       const given = contentOf(simulation, world, figure).scene;
       expect(checkScene(given, trace.lanes)).toMatchObject({ ok: true });

@@ -69,6 +69,8 @@ export interface CirclePoint {
 export interface Crowd {
   /** The first row of each server, a value, is written inside its disc. */
   readonly badge?: boolean | undefined;
+  /** Names the cells' subscripts, such as `term`. They then fill the cells, below a ruler of the cells' texts. */
+  readonly subscript?: string | undefined;
   /** The names of the timers whose remaining time is an arc around the disc. */
   readonly timers?: readonly string[] | undefined;
   /** Draws the ring's line instead of every link. */

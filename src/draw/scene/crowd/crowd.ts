@@ -1,23 +1,26 @@
 /** The crowd form: equal processes as discs on a fixed ring (docs/scenes.md). */
-import { type Box, boundsOf, padded } from '../../../core/base/geometry.ts';
+
+import { type Box, boundsOf } from '../../../core/base/geometry.ts';
 import type { LegendEntry } from '../../../core/sim/protocol/scene.ts';
 import { withNames } from '../../../story/names.ts';
-import { path, rect, rounded, type Shape } from '../../shapes.ts';
+import { path, rounded, type Shape } from '../../shapes.ts';
 import type { Route } from '../layout/arrangement.ts';
 import type { Board } from '../marks/arrow.ts';
 import type { CardMark } from '../marks/card.ts';
 import { closeUp } from '../marks/close-up.ts';
+import { emphasisOf, withEmphasis } from '../marks/emphasis.ts';
 import { drawFocus } from '../marks/focus.ts';
 import { drawGroups } from '../marks/groups.ts';
 import { initialOccupied } from '../marks/labels.ts';
 import type { Ends } from '../marks/lanes.ts';
 import { drawLinks, drawPointers, underArrows } from '../marks/links.ts';
-import { isSlide, omitsHealthyLinks, presenceOf, VEIL } from '../marks/presence.ts';
+import { isSlide, omitsHealthyLinks, presenceOf } from '../marks/presence.ts';
 import { drawFlights } from '../marks/travelling.ts';
 import { drawWalls, type WallBoard } from '../marks/walls.ts';
 import { emptyPicture, type Form, type Picture } from '../picture.ts';
 import { addPair, largestIn, type Room } from '../room.ts';
 import { areEndsShown, otherMessages, type Still } from '../still.ts';
+import { cellTableOf } from './cell-table.ts';
 import { alongChords, chord } from './chords.ts';
 import { drawCurve } from './curve.ts';
 import { drawDisc, radiusFor } from './disc.ts';
@@ -27,7 +30,9 @@ import { drawPlate, type Plate } from './plate.ts';
 import { seatBoxes } from './seats.ts';
 
 export const CROWD: Form = {
-  measure({ scene: { crowd }, cards, named }): CrowdMeasures {
+  measure(content): CrowdMeasures {
+    const { scene, cards, named } = content;
+    const { crowd } = scene;
     const largest = (isClient: boolean) =>
       cards
         .filter(({ id }) => named.scenario.clients.includes(id) === isClient)
@@ -35,6 +40,7 @@ export const CROWD: Form = {
     return {
       processRadius: largest(false),
       clientRadius: largest(true),
+      tableWidth: cellTableOf(content)?.width ?? 0,
       curveSteps: Math.max(4, (crowd?.curve?.values.length ?? 0) - 1),
     };
   },
@@ -80,7 +86,7 @@ function drawCrowd(
   const idle = content.cards.filter((card) => presenceOf(card, still, board.room) !== 'full').map(({ id }) => id);
   const isOmitted = (id: string) => still.standsAlone && idle.includes(id);
   const isDrawn = (ends: Ends) => areEndsShown(still, ends) && ![ends.from, ends.to].some(isOmitted);
-  const members = drawMembers(still, layout).filter(({ disc }) => !isOmitted(disc.content.id));
+  const members = drawMembers(still, layout, board.room).filter(({ disc }) => !isOmitted(disc.content.id));
   const cards = members.map(({ disc, plate }) => ({ ...disc, rows: [...disc.rows, ...plate.rows] }));
   const occupied = initialOccupied(
     board.frame,
@@ -108,15 +114,12 @@ function drawCrowd(
     ],
     showsLinks: !isBare,
     links: underArrows(links, focus).map((link) =>
-      omitsHealthyLinks(still) && link.fault === '' ? { ...link, shapes: [] } : link,
+      (omitsHealthyLinks(still) || board.room.isOfOneMoment) && link.fault === '' ? { ...link, shapes: [] } : link,
     ),
     pointers: pointers.arrows,
     cards,
     labels: [
       ...members.flatMap(({ plate }) => plate.shapes),
-      ...members
-        .filter(({ disc }) => idle.includes(disc.content.id))
-        .flatMap(({ disc, plate }) => [padded(disc.box, -5), ...plate.boxes].map((box) => rect(box, 0, VEIL))),
       ...[groups, pointers].flatMap(({ labels }) => labels),
       ...walls.drawLabels(),
       ...(isCloseUp(still) ? [] : drawAside(still, layout, board.room, cards)),
@@ -132,10 +135,17 @@ function drawCrowd(
 }
 
 function drawMembers(
-  { content, before, world, only, hidesNotes }: Still,
+  still: Still,
   { seats, detail }: CrowdLayout,
+  room: Room,
 ): readonly { readonly disc: CardMark; readonly plate: Plate }[] {
+  const { content, before, world, only, hidesNotes } = still;
   const { badge = false, timers = [] } = content.scene.crowd ?? {};
+  // A single picture of an exchange is not about waiting.
+  const hidesTimers =
+    room.isOfOneMoment &&
+    still.focus.some(({ weight, fate, message }) => weight === 'key' && fate === 'arrived' && !message?.isRoutine);
+  const table = cellTableOf(content);
   return content.cards.flatMap((given, lane) => {
     const seat = seats.find(({ id }) => id === given.id);
     if (seat === undefined || only?.includes(seat.id) === false) return [];
@@ -143,11 +153,13 @@ function drawMembers(
     const hasBadge = badge && !seat.isClient;
     // Under a hold no timer runs out by itself.
     const timer =
-      world.isHeld || seat.isClient
+      world.isHeld || hidesTimers || seat.isClient
         ? undefined
         : world.processes[lane]?.timers.find(({ name }) => timers.includes(name));
-    const disc = drawDisc(card, seat, { hasBadge, hasSmallDisc: detail.hasSmallDisc, timer });
-    return [{ disc, plate: drawPlate(card, before?.cards[lane], seat, hasBadge, detail) }];
+    const emphasis = emphasisOf(given, still, presenceOf(given, still, room));
+    const disc = drawDisc(card, seat, { emphasis, hasBadge, hasSmallDisc: detail.hasSmallDisc, timer });
+    const plate = drawPlate(card, before?.cards[lane], seat, hasBadge, detail, table);
+    return [{ disc, plate: { ...plate, shapes: withEmphasis(plate.shapes, emphasis) } }];
   });
 }
 

@@ -1,4 +1,5 @@
 /** A process as a disc in the colour of its state, with its name, a badge and the arc of a timer. A client is square. */
+
 import { boxAt, padded } from '../../../core/base/geometry.ts';
 import type { TimerState } from '../../../core/sim/world.ts';
 import { type Color, type Hue, soft } from '../../colors.ts';
@@ -6,6 +7,7 @@ import { type Paint, rect, text } from '../../shapes.ts';
 import { FONTS, type Font, fitted, textWidth } from '../../text.ts';
 import type { CardContent } from '../content.ts';
 import type { CardMark } from '../marks/card.ts';
+import { type Emphasis, outlineOf, withEmphasis } from '../marks/emphasis.ts';
 import { discBox, type Seat } from './seats.ts';
 
 /** The margin around each disc, for a timer arc or halo. */
@@ -21,6 +23,7 @@ interface Line {
 }
 
 interface DiscOptions {
+  readonly emphasis: Emphasis;
   readonly hasBadge: boolean;
   readonly hasSmallDisc: boolean;
   readonly timer: TimerState | undefined;
@@ -40,11 +43,15 @@ export function discPaint(hue: Hue, isSolid = hue === 'accent'): Paint {
   return { fill: isSolid ? hue : soft(hue), stroke: hue, strokeWidth: hue === 'role-following' ? 0.4 : 1.8 };
 }
 
-export function drawDisc(content: CardContent, seat: Seat, { hasBadge, hasSmallDisc, timer }: DiscOptions): CardMark {
+export function drawDisc(
+  content: CardContent,
+  seat: Seat,
+  { hasBadge, hasSmallDisc, timer, emphasis }: DiscOptions,
+): CardMark {
   const { fault, role } = content;
   const isDown = fault === 'crashed' || fault === 'paused';
   const hue = isDown ? 'fault' : content.hue;
-  const isSolid = hue === 'accent' || (hue === 'role-leading' && role !== '');
+  const isSolid = hue === 'accent' || (hue === 'role-leading' && role !== '' && emphasis !== 'quiet');
   const box = discBox(seat);
   const radius = seat.isClient ? 15 : seat.radius;
   const inset = (by: number, paint: Paint) => rect(padded(box, -by), radius - by, paint);
@@ -57,14 +64,29 @@ export function drawDisc(content: CardContent, seat: Seat, { hasBadge, hasSmallD
     content,
     box,
     radius,
-    shapes: [
-      ...(isSolid ? [inset(0, { fill: soft(hue) })] : []),
-      ...(arc ? [inset(ARC_WIDTH / 2, { stroke: soft(arcHue), strokeWidth: ARC_WIDTH })] : []),
-      ...(fault === 'cutOff' ? [inset(-3, { stroke: 'fault', strokeWidth: 3 })] : []),
-      inset(DISC_MARGIN, { ...discPaint(hue, isSolid), dash: fault === 'crashed' ? '6 5' : undefined }),
-      ...lines.map(({ words, font }, index) => text(words, lineAt(index), font, ink, 'middle')),
-    ],
-    timer: arc && { ...arc, x: seat.x, y: seat.y, hue: arcHue, arc: { radius: seat.radius, width: ARC_WIDTH } },
+    shapes: withEmphasis(
+      [
+        inset(DISC_MARGIN, { fill: 'surface' }),
+        ...(isSolid ? [inset(0, { fill: soft(hue) })] : []),
+        ...(arc ? [inset(ARC_WIDTH / 2, { stroke: soft(arcHue), strokeWidth: ARC_WIDTH })] : []),
+        ...(fault === 'cutOff' ? [inset(-3, { stroke: 'fault', strokeWidth: 3 })] : []),
+        inset(DISC_MARGIN, {
+          ...discPaint(hue, isSolid),
+          ...(emphasis === 'strong' && outlineOf(hue, emphasis)),
+          dash: fault === 'crashed' ? '6 5' : undefined,
+        }),
+        ...lines.map(({ words, font }, index) => text(words, lineAt(index), font, ink, 'middle')),
+      ],
+      emphasis,
+    ),
+    timer: arc && {
+      ...arc,
+      x: seat.x,
+      y: seat.y,
+      hue: arcHue,
+      isQuiet: emphasis === 'quiet',
+      arc: { radius: seat.radius, width: ARC_WIDTH },
+    },
     rows:
       hasBadge && !hasSmallDisc
         ? [{ row: 0, box: boxAt(lineAt(lines.length - 1), { width: 1.4 * seat.radius, height: LINE }) }]

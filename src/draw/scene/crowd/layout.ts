@@ -2,9 +2,10 @@
  * Divides the box among ring, curve and legend, and chooses the scale and how much each process shows. A process is a
  * disc with a plate: the block of text beside it.
  */
+
 import { type Box, padded, type Size } from '../../../core/base/geometry.ts';
 import { leastScale } from '../layout/arrangement.ts';
-import { type CardRoom, largestIn, type Room } from '../room.ts';
+import { type CardRoom, enlargement, largestIn, type Room } from '../room.ts';
 import { DISC_MARGIN } from './disc.ts';
 import { legendHeight } from './legend.ts';
 import { type Detail, plateSize } from './plate.ts';
@@ -21,6 +22,7 @@ export interface CrowdLayout extends Ring {
 export type CrowdMeasures = {
   readonly processRadius: number;
   readonly clientRadius: number;
+  readonly tableWidth: number;
   /** The number of steps on the curve's x axis. */
   readonly curveSteps: number;
 };
@@ -44,7 +46,7 @@ const AREA_AT_SCALE_1 = 320_000;
 
 export function layOutCrowd(room: Room, size: Size): CrowdLayout {
   const minScale = leastScale(size);
-  const maxScale = Math.max(minScale, Math.sqrt((size.width * size.height) / AREA_AT_SCALE_1));
+  const maxScale = Math.max(minScale, Math.sqrt((size.width * size.height) / AREA_AT_SCALE_1) * enlargement(room));
   const scales = [...new Set([1, 0.75, 0.5, 0.25, 0].map((share) => minScale + share * (maxScale - minScale)))];
   const { length } = ringMembers(room);
   // In a small crowd, arrows between neighbours need space for their labels.
@@ -89,7 +91,13 @@ function layOut(room: Room, size: Size, scale: number, detail: Detail): CrowdLay
   const largest = largestIn<CrowdMeasures>(room);
   const members = ringMembers(room).map(([id, card]): Member => {
     const radius = detail.hasSmallDisc ? SMALL_DISC_RADIUS : largest(card.isClient ? 'clientRadius' : 'processRadius');
-    const plate = plateSize(card, room.scene.crowd?.badge === true && !card.isClient, detail, size.width < size.height);
+    const plate = plateSize(
+      card,
+      room.scene.crowd?.badge === true && !card.isClient,
+      detail,
+      size.width < size.height,
+      largest('tableWidth'),
+    );
     return { id, isClient: card.isClient, radius: radius + DISC_MARGIN, plate };
   });
   return {

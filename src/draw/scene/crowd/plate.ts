@@ -1,4 +1,5 @@
 /** Draws a plate: the text block beside a disc, with the process's role, rows and note. */
+
 import * as strings from '#strings/scene.ts';
 import { unreachable } from '../../../core/base/assert.ts';
 import { type Box, centreOf, clamp, type Size } from '../../../core/base/geometry.ts';
@@ -10,6 +11,7 @@ import type { CardMark } from '../marks/card.ts';
 import { drawCells } from '../marks/cells.ts';
 import type { CardRoom } from '../room.ts';
 import { contentWidth, PIP, pipsOf } from '../row-size.ts';
+import { type CellTable, drawCellTable, RULER_HEIGHT } from './cell-table.ts';
 import type { Seat } from './seats.ts';
 
 export interface Detail {
@@ -29,7 +31,10 @@ export interface Plate {
 
 interface Line {
   readonly width: number;
+  /** Defaults to `LINE`. */
+  readonly height?: number;
   readonly row?: number;
+  readonly isNew?: boolean;
   draw(box: Box): readonly Shape[];
 }
 
@@ -38,10 +43,22 @@ const GAP = 6;
 const WIDEST = { row: 220, narrowCells: 136, note: 140 };
 const ALIGN = { left: 1, right: 0, above: 0.5, below: 0.5 };
 
-export function plateSize(card: CardRoom, hasBadge: boolean, { lines, hasNotes }: Detail, isNarrow: boolean): Size {
+export function plateSize(
+  card: CardRoom,
+  hasBadge: boolean,
+  { lines, hasNotes }: Detail,
+  isNarrow: boolean,
+  tableWidth: number,
+): Size {
+  const tables = tableWidth > 0 ? card.rows.filter(({ cells }) => cells > 0).length : 0;
   const rows = card.rows
     .slice(hasBadge ? 1 : 0)
-    .map(({ together, cells }) => Math.min(isNarrow && cells > 1 ? WIDEST.narrowCells : WIDEST.row, together + GAP));
+    .filter(({ hasValue }) => hasValue)
+    .map(({ together, cells }) =>
+      tables > 0 && cells > 0
+        ? tableWidth
+        : Math.min(isNarrow && cells > 1 ? WIDEST.narrowCells : WIDEST.row, together + GAP),
+    );
   const widths = [card.role, ...rows].filter((width) => width > 0).slice(0, lines);
   const notes = hasNotes ? card.notes.map(noteLines) : [];
   return {
@@ -51,7 +68,9 @@ export function plateSize(card: CardRoom, hasBadge: boolean, { lines, hasNotes }
       ...widths,
       ...notes.flat().map((line) => textWidth(line, FONTS.strong)),
     ),
-    height: LINE * (widths.length + Math.max(0, ...notes.map(({ length }) => length))),
+    height:
+      (lines > 1 ? tables * RULER_HEIGHT : 0) +
+      LINE * (widths.length + Math.max(0, ...notes.map(({ length }) => length))),
   };
 }
 
@@ -62,12 +81,18 @@ export function drawPlate(
   { plate, side }: Seat,
   hasBadge: boolean,
   detail: Detail,
+  table: CellTable | undefined,
 ): Plate {
   const { fault, hue } = card;
   const rows = card.rows.map((row, index): Line | undefined => {
     if (row.kind === 'value' && row.text === NOTHING) return undefined;
     const old = before?.rows[index];
-    return { ...rowLine(row, hue, old !== undefined && hasChanged(old, row)), row: index };
+    const isNew = old !== undefined && hasChanged(old, row);
+    const line =
+      table && row.kind === 'cells' && detail.lines > 1
+        ? { width: table.width, height: LINE + RULER_HEIGHT, draw: (box: Box) => drawCellTable(row, table, box) }
+        : rowLine(row, hue, isNew);
+    return { ...line, row: index, isNew };
   });
   const change = `${before?.role} → ${card.role}`;
   const showsChange =
@@ -76,14 +101,19 @@ export function drawPlate(
     fault === undefined ? wordsLine(showsChange ? change : card.role, hue) : wordsLine(FAULT_WORDS[fault], 'fault');
   const notes = detail.hasNotes ? noteLines(card.note).map((words) => wordsLine(words, fault ? 'fault' : hue)) : [];
   const isShown = (line: Line | undefined) => line !== undefined;
-  const kept = [role, ...rows.slice(hasBadge ? 1 : 0)].filter(isShown).slice(0, detail.lines);
+  const kept = mostTelling([role, ...rows.slice(hasBadge ? 1 : 0)].filter(isShown), detail.lines);
   const lines = [...kept, ...notes.filter(isShown)];
-  const top = plate.y + (plate.height - lines.length * LINE) * (side === 'above' ? 1 : side === 'below' ? 0 : 0.5);
+  const top = plate.y + (plate.height - heightOf(lines)) * (side === 'above' ? 1 : side === 'below' ? 0 : 0.5);
   const placed = lines.map((line, index) => {
     const width = Math.min(line.width, plate.width);
     return {
       ...line,
-      box: { x: plate.x + (plate.width - width) * ALIGN[side], y: top + index * LINE, width, height: LINE },
+      box: {
+        x: plate.x + (plate.width - width) * ALIGN[side],
+        y: top + heightOf(lines.slice(0, index)),
+        width,
+        height: heightOf([line]),
+      },
     };
   });
   return {
@@ -93,6 +123,16 @@ export function drawPlate(
     ),
     boxes: placed.map(({ box }) => box),
   };
+}
+
+/** After the first line, those that have just changed are kept before the others. */
+function mostTelling(lines: readonly Line[], count: number): readonly Line[] {
+  const kept = [...new Set([...lines.slice(0, 1), ...lines.filter(({ isNew }) => isNew), ...lines])].slice(0, count);
+  return lines.filter((line) => kept.includes(line));
+}
+
+function heightOf(lines: readonly Line[]): number {
+  return lines.reduce((sum, { height = LINE }) => sum + height, 0);
 }
 
 function noteLines(note: string): readonly string[] {

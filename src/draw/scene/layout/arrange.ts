@@ -1,10 +1,13 @@
 /** Chooses the most readable arrangement of cards for a figure size. A pure function of `Room` and size. */
+
 import { present } from '../../../core/base/assert.ts';
 import { boxAt, centreOf, type Size } from '../../../core/base/geometry.ts';
 import { drawFocus } from '../marks/focus.ts';
+import { framesAround } from '../marks/groups.ts';
 import { initialOccupied } from '../marks/labels.ts';
 import { alongRoutes, boardFor } from '../marks/lanes.ts';
 import type { Room } from '../room.ts';
+import { enlargement } from '../room.ts';
 import {
   type Arrangement,
   extentOf,
@@ -25,6 +28,7 @@ const LARGE_ENOUGH = 1.35;
 const TRIALS = 3;
 /** The score factor for each result of `spacingsOf`. */
 const SPACINGS = [1, 0.98, 0.85];
+const SPLIT_GROUP = 0.7;
 const KEY = { height: 22, scale: 1 };
 /** A smaller figure has no key. */
 const WITH_KEY = { width: 800, height: 440 };
@@ -50,7 +54,7 @@ export function arrange(room: Room, figure: Size): Arrangement {
             candidate,
             placement,
             scale,
-            score: scale < least ? scale / 1e6 : factor * legibility(scale / least),
+            score: scale < least ? scale / 1e6 : factor * legibility(scale / least / enlargement(room)),
           };
         })
         .sort((a, b) => b.score - a.score)
@@ -58,7 +62,7 @@ export function arrange(room: Room, figure: Size): Arrangement {
       for (const { candidate, placement, scale, score: upperBound } of ranked.slice(0, TRIALS)) {
         if (scale === 0 || !canWin(upperBound)) break;
         const arrangement = expandToFill(candidate, placement, spaced, size);
-        const score = scale < least ? upperBound : upperBound * clarity(arrangement);
+        const score = scale < least ? upperBound : upperBound * clarity(arrangement) * cohesion(arrangement);
         if (canWin(score)) best = { arrangement, score };
       }
     }
@@ -103,6 +107,14 @@ function clarity(arrangement: Arrangement): number {
   const costs = marks.filter(({ shapes, lacksWords }) => shapes.length > 0 && !lacksWords).map(({ cost = 0 }) => cost);
   const mean = costs.reduce((sum, cost) => sum + cost, 0) / Math.max(1, costs.length);
   return (lacking === 0 ? 1 : 0.5 - (0.2 * lacking) / marks.length) / (1 + mean / 25 + Math.max(0, ...costs) / 150);
+}
+
+/** Lowers the score of a single picture in which a group's frame falls apart. Over a run, groups change. */
+function cohesion({ room, cards }: Arrangement): number {
+  const boxes = new Map([...cards].map(([id, { box }]) => [id, box]));
+  return room.isOfOneMoment && room.scene.groups?.some(({ of }) => framesAround(of, { boxes }).length > 1)
+    ? SPLIT_GROUP
+    : 1;
 }
 
 function wrappedFraction({ cards }: Placement): number {

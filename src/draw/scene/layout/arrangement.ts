@@ -90,18 +90,21 @@ export function extentOf({ cards, routes, circle }: Placement, room: Room): Box 
     return { ...framed, y: framed.y - GROUP_LABEL, height: framed.height + GROUP_LABEL };
   });
   const around = ({ x, y }: Point, radius: number) => padded({ x, y, width: 0, height: 0 }, radius);
-  const bends = [...routes.values()].flatMap((route) =>
+  // A single picture does not draw a detour that carries nothing.
+  const drawn = [...routes.values()].filter(({ words }) => words > 0 || !room.isOfOneMoment);
+  const bends = drawn.flatMap((route) =>
     route.waypoints
       .slice(1, -1)
       .map((point) =>
         boxAt(point, { width: 2 * halfPill(route) + LANE, height: route.words > 30 ? 3.4 * PILL.height : LANE }),
       ),
   );
-  return boundsOf([
+  const bounds = boundsOf([
     ...ofCards,
     ...bends,
     ...(circle === undefined ? [] : [around(circle, circle.radius + circle.margin)]),
   ]);
+  return room.isOfOneMoment ? padded(bounds, MARGIN) : bounds;
 }
 
 /** The margin around the drawing, px. */

@@ -25,7 +25,7 @@ export function detailLevelsOf(room: Room): readonly DetailLevel[] {
     { room: usual, form: 'full', preference: 1 },
     { room: small, form: 'full', preference: 0.85 },
     { room: fewer, form: 'full', preference: 0.75 },
-    { room: fewer, form: 'plain', preference: 0.5 },
+    { room: fewer, form: 'plain', preference: room.isOfOneMoment ? 0.25 : 0.5 },
     { room: fewer, form: 'short', preference: 0.14 },
     { room: fewer, form: 'brief', preference: 0.09 },
     { room: fewer, form: 'name', preference: 0.02 },
@@ -72,7 +72,7 @@ export function spacingsOf(room: Room): readonly Room[] {
     return { ...room, pairs: new Map(pairs) };
   };
   const oneLine = (words: string) => textWidth(words, FONTS.strong) + NUMBER;
-  const roomy = spaced(oneLine, Infinity);
+  const roomy = spaced((words) => oneLine(words) + (room.isOfOneMoment ? NARROW : 0), Infinity);
   // Without focus arrows, scoring could not detect a gap that is too narrow.
   if (arrows.length === 0) return [roomy];
   if (room.cards.size > MANY_CARDS) return [spaced(() => NARROW, NARROW)];

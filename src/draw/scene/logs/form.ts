@@ -7,15 +7,16 @@ import { rect, type Shape, text } from '../../shapes.ts';
 import { FONTS } from '../../text.ts';
 import type { CardContent, CellContent, Content } from '../content.ts';
 import type { CardMark } from '../marks/card.ts';
-import { drawDashKey } from '../marks/dash-key.ts';
+import { drawDashKey, keySize } from '../marks/dash-key.ts';
+import { type Emphasis, emphasisOf, outlineOf, withEmphasis } from '../marks/emphasis.ts';
 import { drawFocus } from '../marks/focus.ts';
 import { initialOccupied } from '../marks/labels.ts';
-import { isSlide, presenceOf, VEIL } from '../marks/presence.ts';
+import { isSlide, presenceOf } from '../marks/presence.ts';
 import { drawFlights } from '../marks/travelling.ts';
 import type { Message } from '../messages.ts';
 import { emptyPicture, type Form, type Picture } from '../picture.ts';
 import type { Room } from '../room.ts';
-import { otherMessages, type Still } from '../still.ts';
+import { hasLinkFaults, otherMessages, type Still } from '../still.ts';
 import { drawCell, drawMark, logOf } from './cell.ts';
 import { drawGroups, drawLegend, drawRuler, drawThreshold, drawThresholdLine, markNames } from './guides.ts';
 import { columnX, type LogsLayout, layOutLogs } from './layout.ts';
@@ -29,7 +30,10 @@ export const LOGS: Form = {
   measure: measureLogs,
   arrange(room, size) {
     const whole = layOutLogs(room, size);
-    return (still) => drawLogs(still, still.only ? layOutLogs(room, size, still.only) : whole, room);
+    return (still) => {
+      const needsGaps = !room.isOfOneMoment || hasWordsBetweenRows(still);
+      return drawLogs(still, still.only || !needsGaps ? layOutLogs(room, size, still.only, needsGaps) : whole, room);
+    };
   },
 };
 
@@ -65,7 +69,7 @@ function drawLogs(still: Still, layout: LogsLayout, room: Room): Picture {
     ...drawThresholdLine(content, layout, start, occupied),
     ...spans.flatMap((span) => span?.beside ?? []),
   );
-  labels.push(...drawDashKey(still, focus, occupied));
+  labels.push(...drawDashKey(still, focus, occupied, keySize(scale)));
   const wayOf = (message: Message) =>
     routeOf(layout, { ...message, column: columnOf(message) }, message.isReply ? 0.5 : -0.5);
   const isPausedBetween = still.upcoming === undefined && still.moment?.at !== still.world.at;
@@ -73,10 +77,10 @@ function drawLogs(still: Still, layout: LogsLayout, room: Room): Picture {
   const cards = content.cards.flatMap((card, lane) => {
     const box = boxes.get(card.id);
     if (box === undefined) return [];
-    const mark = drawProcess(still.hidesNotes ? { ...card, note: '' } : card, box, still, layout, start);
     const presence = presenceOf(card, still, room);
-    const veil = presence === 'full' ? [] : [rect(padded(box, 1), RADIUS, VEIL)];
-    return [{ ...mark, shapes: [...mark.shapes, ...(spans[lane]?.inRow ?? []), ...veil], presence }];
+    const emphasis = emphasisOf(card, still, presence);
+    const mark = drawProcess(still.hidesNotes ? { ...card, note: '' } : card, box, still, layout, start, emphasis);
+    return [{ ...mark, shapes: [...withEmphasis(mark.shapes, emphasis), ...(spans[lane]?.inRow ?? [])], presence }];
   });
   return {
     ...emptyPicture(frame),
@@ -89,6 +93,20 @@ function drawLogs(still: Still, layout: LogsLayout, room: Room): Picture {
     focus,
     flights,
   };
+}
+
+/** A single kind of message can pass beside the rows. */
+function hasWordsBetweenRows(still: Still): boolean {
+  const { content, focus } = still;
+  const { of = [] } = content.scene.logs ?? {};
+  const kinds = focus.flatMap(({ from, to, words, fate }) =>
+    of.includes(from) && of.includes(to) ? `${fate} ${words}` : [],
+  );
+  return (
+    new Set(kinds).size > 1 ||
+    hasLinkFaults(still) ||
+    content.cards.map(logOf).some(({ span, cells }) => span && span.to < cells.length)
+  );
 }
 
 function firstOf({ scene }: Content): number {
@@ -119,7 +137,14 @@ function firstInView(still: Still, { logs, columns }: LogsLayout): number {
   return Math.max(first, Math.min(first + Math.min(longest - columns, ...marked.map(Math.floor)), key - 1));
 }
 
-function drawProcess(content: CardContent, box: Box, still: Still, layout: LogsLayout, start: number): CardMark {
+function drawProcess(
+  content: CardContent,
+  box: Box,
+  still: Still,
+  layout: LogsLayout,
+  start: number,
+  emphasis: Emphasis,
+): CardMark {
   const { id, fault, hue } = content;
   const { headWidth, tailWidth } = layout;
   const before = still.before?.cards.find((card) => card.id === id);
@@ -127,7 +152,7 @@ function drawProcess(content: CardContent, box: Box, still: Still, layout: LogsL
   const lines = isLog
     ? [
         ...stacked(headLines(content), { ...box, width: headWidth }),
-        ...stacked(bodyLines(content, 1, before), {
+        ...stacked(bodyLines(content, 1, before, layout.hasWideTails), {
           ...box,
           x: box.x + box.width - tailWidth + 4,
           width: tailWidth - 8,
@@ -135,13 +160,10 @@ function drawProcess(content: CardContent, box: Box, still: Still, layout: LogsL
       ]
     : stacked([...headLines(content), ...bodyLines(content, 0, before)], padded(box, -4));
   const isAlarm = fault !== undefined || hue === 'fault';
-  const isStrong = isAlarm || hue === 'role-leading';
   const shapes = [
     rect(box, RADIUS, { fill: fault === 'crashed' || fault === 'paused' ? 'sunken' : 'surface' }),
     rect(box, RADIUS, {
-      stroke: isAlarm ? 'fault' : isStrong ? 'ink' : 'muted',
-      strokeWidth: isStrong ? 1.5 : 1,
-      opacity: isStrong ? 0.85 : 0.5,
+      ...outlineOf(isAlarm ? 'fault' : 'epoch-0', emphasis),
       dash: fault === 'crashed' ? '7 5' : undefined,
     }),
     ...lines.flatMap((line) => line.draw(line.box)),

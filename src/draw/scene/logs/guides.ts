@@ -1,7 +1,7 @@
 /** Draws the parts that all logs share: the ruler, the threshold line, group frames and the legend. */
 
 import * as strings from '#strings/scene.ts';
-import { boundsOf, boxAt, centreOf, overlaps, type Point, padded } from '../../../core/base/geometry.ts';
+import { boundsOf, boxAt, centreOf, clamp, overlaps, type Point, padded } from '../../../core/base/geometry.ts';
 import { withNames } from '../../../story/names.ts';
 import { hueOf, soft } from '../../colors.ts';
 import { line, rect, type Shape, text } from '../../shapes.ts';
@@ -47,13 +47,20 @@ export function drawThreshold({ content, hidesNotes }: Still, layout: LogsLayout
   const { block, rulerY, frame } = layout;
   const y = block.y + block.height + PADDING + LABEL_HEIGHT / 2 + 1;
   const say = (words = '') => withNames(content.named, words);
-  const label = text(say(given.label), { x, y: rulerY - LABEL_HEIGHT + 2 }, FONTS.strong, 'surface', 'middle');
+  const half = textWidth(say(given.label), FONTS.strong) / 2 + 2 * PADDING;
+  const label = text(
+    say(given.label),
+    { x: clamp(x, half, frame.width - half), y: rulerY - LABEL_HEIGHT + 2 },
+    FONTS.strong,
+    GREEN,
+    'middle',
+  );
   const notes = [
     ...(given.before > start ? [text(say(given.left), { x: x - PADDING, y }, FONTS.strong, GREEN, 'end')] : []),
     ...(hidesNotes ? [] : [text(say(given.right), { x: x + PADDING, y }, FONTS.label, 'muted')]),
   ];
   return [
-    rect(boxAt(centreOf(label.box), { width: label.box.width + 18, height: 21 }), 7, { fill: GREEN }),
+    rect(boxAt(centreOf(label.box), { width: label.box.width + 18, height: 21 }), 7, { fill: soft(GREEN) }),
     label,
     ...notes.filter(({ box }) => box.x > 0 && box.x + box.width < frame.width),
   ];
@@ -82,7 +89,7 @@ export function drawThresholdLine(
     const ends = [index === 0 ? rulerY - LABEL_HEIGHT : y, y + height + below];
     return line(
       ends.map((end) => ({ x, y: end })),
-      { stroke: GREEN, strokeWidth: 3 },
+      { stroke: GREEN, strokeWidth: 2 },
     );
   });
 }

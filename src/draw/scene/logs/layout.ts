@@ -1,12 +1,14 @@
 /** Stacks the logs vertically. Other processes go beside them or, in a portrait figure, above and below. */
+
 import { type Box, boundsOf, centreOf, clamp, type Size } from '../../../core/base/geometry.ts';
 import type { ProcessId } from '../../../core/sim/scenario.ts';
 import { FONTS } from '../../text.ts';
 import { leastScale } from '../layout/arrangement.ts';
 import type { Room } from '../room.ts';
+import { enlargement } from '../room.ts';
 import { TALL_CELL } from './cell.ts';
 import { CELL_GAP, isEver, LABEL_HEIGHT, PADDING } from './measure.ts';
-import { bandHeight, MARGIN, type Plan, planOf, sum } from './plan.ts';
+import { bandHeight, MARGIN, type Plan, planOf, sum, withWideTails } from './plan.ts';
 
 /** Lengths are in px at scale 1. */
 export interface LogsLayout {
@@ -23,6 +25,7 @@ export interface LogsLayout {
   /** Widths of a row's parts before and after its cells. */
   readonly headWidth: number;
   readonly tailWidth: number;
+  readonly hasWideTails: boolean;
   readonly columns: number;
   /** A column's width: a cell and its gap. */
   readonly pitch: number;
@@ -42,7 +45,9 @@ const COLUMNS = { fewest: 3, preferred: 6 };
 const TIGHT = { gap: 33, pitch: 32 };
 const ROOMY = { gap: 44, pitch: 50 };
 const DENSE_GAP = 6;
-/** How far parts grow to fill spare space. Beyond `pitch`, empty columns are added instead. */
+/** Legible rows give up their gaps only for text that is this much larger. */
+const WORTH_DENSE = 1.25;
+/** How far parts grow to fill spare space. */
 const STRETCH = { rowHeight: 66, gap: 90, pitch: 90, cellHeight: 56, cellFont: 24 };
 /** Above and below a cell in its row, together. */
 const CELL_MARGINS = 10;
@@ -53,17 +58,24 @@ const LANDSCAPE_RATIO = 1.4;
 /** Idle processes are hidden in a figure shorter than this, px. */
 const IDLE_HEIGHT = 300;
 
-export function layOutLogs(room: Room, size: Size, only?: readonly ProcessId[]): LogsLayout {
+export function layOutLogs(room: Room, size: Size, only?: readonly ProcessId[], needsGaps = true): LogsLayout {
   const isPortrait = size.width < LANDSCAPE_RATIO * size.height;
   const showsIdle = (!isPortrait && size.height >= IDLE_HEIGHT) || isEver(room, 'hasButtons');
   const ids = only ?? [...room.cards].flatMap(([id, { isRelevant }]) => (isRelevant || showsIdle ? [id] : []));
-  const usual = scaleAndPlace(planOf(room, isPortrait, false, ids), size);
-  if (usual.scale >= leastScale(size)) return usual;
-  const dense = scaleAndPlace(planOf(room, isPortrait, true, ids), size);
-  return dense.scale > usual.scale ? dense : usual;
+  const layOut = (isDense: boolean) => {
+    const plan = planOf(room, isPortrait, isDense, ids);
+    return (room.isOfOneMoment ? [plan, withWideTails(plan)] : [plan])
+      .map((one) => scaleAndPlace(one, size, room))
+      .reduce((best, one) => (one.scale > best.scale ? one : best));
+  };
+  const usual = layOut(false);
+  const isLegible = usual.scale >= leastScale(size);
+  if (isLegible && needsGaps) return usual;
+  const dense = layOut(true);
+  return dense.scale > usual.scale * (isLegible ? WORTH_DENSE : 1) ? dense : usual;
 }
 
-function scaleAndPlace(plan: Plan, size: Size): LogsLayout {
+function scaleAndPlace(plan: Plan, size: Size, room: Room): LogsLayout {
   const { largest, isDense } = plan;
   const { left, right, top, bottom } = plan.insets;
   const sideHeights = plan.sides.map((ids) => sum(ids.map((id) => largest(`cardHeight ${id}`) + PADDING)));
@@ -85,17 +97,27 @@ function scaleAndPlace(plan: Plan, size: Size): LogsLayout {
     );
   };
   const maxScale =
-    LARGEST_SCALE * Math.max(1, Math.min(size.width / REFERENCE_SIZE.width, size.height / REFERENCE_SIZE.height));
+    enlargement(room) *
+    LARGEST_SCALE *
+    Math.max(1, Math.min(size.width / REFERENCE_SIZE.width, size.height / REFERENCE_SIZE.height));
+  // A span's label goes after the entries of a short log. Dense rows have no other place for it.
+  const hasLabelInRow =
+    largest('spanLabelWidth') > 0 && (isDense || (room.isOfOneMoment && wantedColumns(plan) <= COLUMNS.preferred));
   const roomy = Math.min(
-    scaleFor(ROOMY, clamp(largest('cellCount'), COLUMNS.fewest, COLUMNS.preferred)),
+    scaleFor(
+      room.isOfOneMoment && plan.logs.length > 3 ? { ...ROOMY, gap: TIGHT.gap } : ROOMY,
+      clamp(largest('cellCount'), COLUMNS.fewest, COLUMNS.preferred),
+    ),
     scaleFor(TIGHT, largest('spanLength') + 1),
+    hasLabelInRow ? scaleFor({ ...TIGHT, pitch: STRETCH.pitch }, wantedColumns(plan)) : Infinity,
   );
   const scale = Math.min(clamp(roomy, leastScale(size), maxScale), scaleFor(TIGHT, COLUMNS.fewest));
   return place(plan, { x: 0, y: 0, width: size.width / scale, height: size.height / scale }, scale);
 }
 
 function place(plan: Plan, frame: Box, scale: number): LogsLayout {
-  const { largest, logs, isPortrait, insets } = plan;
+  const { largest, logs, isPortrait } = plan;
+  const insets = withSpareWidth(plan, frame);
   const width = frame.width - insets.left - insets.right;
   const height = frame.height - insets.top - insets.bottom;
   const gaps = Math.max(0, logs.length - 1);
@@ -110,8 +132,11 @@ function place(plan: Plan, frame: Box, scale: number): LogsLayout {
   const forCells = width - largest('headWidth') - largest('tailWidth');
   // Allow for floating-point error.
   const fitting = Math.floor(forCells / Math.max(TIGHT.pitch, largest('cellWidth') + CELL_GAP) + 0.001);
+  const named = Math.floor(forCells / (largest('subscriptNameWidth') + largest('subscriptWidth') + PADDING + CELL_GAP));
   const columns = Math.min(
     fitting,
+    // A subscript's name is worth more than further columns.
+    named >= COLUMNS.preferred ? Math.max(named, Math.ceil(largest('spanLength')) + 1) : fitting,
     Math.max(largest('cellCount'), COLUMNS.fewest, Math.round(forCells / STRETCH.pitch)),
   );
   const cell = forCells / columns - CELL_GAP;
@@ -130,6 +155,7 @@ function place(plan: Plan, frame: Box, scale: number): LogsLayout {
     boxes: new Map([...rows, ...inBands(plan, block), ...atSides(plan, frame, block)]),
     headWidth: largest('headWidth'),
     tailWidth: largest('tailWidth'),
+    hasWideTails: plan.hasWideTails === true,
     columns,
     pitch: cell + CELL_GAP,
     cellHeight,
@@ -139,9 +165,32 @@ function place(plan: Plan, frame: Box, scale: number): LogsLayout {
   };
 }
 
+/** Short logs leave their spare width to the arrows beside them, instead of filling it with empty columns. */
+function withSpareWidth(plan: Plan, frame: Box): Plan['insets'] {
+  const { largest, insets, sides } = plan;
+  const columns = wantedColumns(plan);
+  const wanted =
+    largest('headWidth') + largest('tailWidth') + columns * Math.max(STRETCH.pitch, largest('cellWidth') + CELL_GAP);
+  const spare = Math.max(0, frame.width - insets.left - insets.right - wanted);
+  const [left = 1, right = 1] = sides.map(({ length }) => (length > 0 ? 2 : 1));
+  return {
+    ...insets,
+    left: insets.left + (spare * left) / (left + right),
+    right: insets.right + (spare * right) / (left + right),
+  };
+}
+
+/** The longest log, and room for its next entry or a span's label. */
+function wantedColumns({ largest }: Plan): number {
+  return Math.max(
+    COLUMNS.fewest,
+    largest('cellCount') + Math.max(1, Math.ceil(largest('spanLabelWidth') / STRETCH.pitch)),
+  );
+}
+
 type Placed = readonly (readonly [ProcessId, Box])[];
 
-function atSides({ largest, sides }: Plan, frame: Box, block: Box): Placed {
+function atSides({ largest, sides, margin }: Plan, frame: Box, block: Box): Placed {
   return sides.flatMap((ids, side) => {
     const width = Math.max(...ids.map((id) => largest(`cardWidth ${id}`)));
     const heights = ids.map((id) => largest(`cardHeight ${id}`));
@@ -152,7 +201,7 @@ function atSides({ largest, sides }: Plan, frame: Box, block: Box): Placed {
       MARGIN,
       frame.height - largest('legendLineHeight') - MARGIN - total,
     );
-    const x = side === 0 ? MARGIN : frame.width - MARGIN - width;
+    const x = side === 0 ? margin : frame.width - margin - width;
     return ids.map((id, index) => {
       const y = top + sum(heights.slice(0, index)) + index * gap;
       return [id, { x, y, width, height: largest(`cardHeight ${id}`) }] as const;

@@ -30,13 +30,14 @@ export function headLines({ name, role, fault, hue }: CardContent): readonly Lin
 }
 
 /** The lines for the rows from index `first` on, and for the note. */
-export function bodyLines(card: CardContent, first: number, before?: CardContent): readonly Line[] {
+export function bodyLines(card: CardContent, first: number, before?: CardContent, isWide = false): readonly Line[] {
+  const width = isWide ? WIDEST : USUAL_WIDTH;
   const isAlarm = card.hue === 'fault' || card.hue === 'role-seeking';
   return [
     ...card.rows.flatMap((row, index) =>
-      index < first ? [] : rowLines(row, before?.rows[index]).map((line) => ({ ...line, row: index })),
+      index < first ? [] : rowLines(row, before?.rows[index], width).map((line) => ({ ...line, row: index })),
     ),
-    ...wrappedLines(card.note, isAlarm ? FONTS.strong : FONTS.label, isAlarm ? card.hue : 'muted'),
+    ...wrappedLines(card.note, isAlarm ? FONTS.strong : FONTS.label, isAlarm ? card.hue : 'muted', width),
   ];
 }
 
@@ -57,9 +58,9 @@ export function stacked(lines: readonly Line[], box: Box): readonly (Line & { re
   }));
 }
 
-function wrappedLines(words: string, font: Font, color: Color): readonly Line[] {
+function wrappedLines(words: string, font: Font, color: Color, usual = USUAL_WIDTH): readonly Line[] {
   const longest = Math.max(...words.split(' ').map((word) => textWidth(word, font)));
-  const width = Math.max(USUAL_WIDTH, /\p{Script=Han}/u.test(words) ? 0 : longest);
+  const width = Math.max(usual, /\p{Script=Han}/u.test(words) ? 0 : longest);
   return balanced(words, font, width).map((line) => textLine(line, font, color));
 }
 
@@ -72,7 +73,7 @@ function textLine(words: string, font: Font, color: Color): Line {
   };
 }
 
-function rowLines(row: RowContent, old: RowContent | undefined): readonly Line[] {
+function rowLines(row: RowContent, old: RowContent | undefined, width: number): readonly Line[] {
   const label = textLine(row.label, FONTS.label, 'muted');
   if (row.kind === 'cells') return [...(row.label === '' ? [] : [label]), cellsLine(row)];
   const color = old && hasChanged(old, row) ? 'accent' : 'ink';
@@ -80,8 +81,8 @@ function rowLines(row: RowContent, old: RowContent | undefined): readonly Line[]
   // A row with only a label is a button for playing by hand.
   if (value.width === 0) return [{ ...label, height: HEIGHT.cells }];
   if (label.width === 0) return [value];
-  return label.width + value.width > USUAL_WIDTH
-    ? [label, ...wrappedLines(valueText(row), FONTS.strong, color)]
+  return label.width + value.width > width
+    ? [label, ...wrappedLines(valueText(row), FONTS.strong, color, width)]
     : [sideBySide([label, value], GAP)];
 }
 

@@ -11,6 +11,10 @@ export interface LogsMeasures {
   readonly headWidth: number;
   readonly tailWidth: number;
   readonly rowHeight: number;
+  /** The same two with long lines in the tail. */
+  readonly wideTailWidth: number;
+  readonly wideRowHeight: number;
+  readonly spanLabelWidth: number;
   readonly cellWidth: number;
   /** The length of the longest log, up to `MAX_CELLS`. */
   readonly cellCount: number;
@@ -70,8 +74,13 @@ export function measureLogs({ scene, cards, groups }: Content): Record<string, n
     atLeast('headWidth', widthOf(head) + 2 * PADDING);
     atLeast('tailWidth', body.length > 0 ? widthOf(body) + 2 * PADDING : CELL_GAP / 2);
     atLeast('rowHeight', Math.max(heightOf(head), heightOf(body), TALL_CELL + 2) + 4);
+    const isWrapped = body.length >= card.rows.length;
+    const wide = isWrapped ? bodyLines(card, 1, undefined, true) : body;
+    atLeast('wideTailWidth', wide.length > 0 ? widthOf(wide) + 2 * PADDING : CELL_GAP / 2);
+    atLeast('wideRowHeight', Math.max(heightOf(head), heightOf(wide), TALL_CELL + 2) + 4);
+    atLeast('spanLabelWidth', span?.label ? textWidth(span.label, FONTS.strong) + 2 * CELL_GAP : 0);
     atLeast('spanLength', span ? Math.min(span.to - span.from, LONGEST_SPAN) : 0);
-    atLeast('cellCount', Math.min(cells.length, MAX_CELLS));
+    atLeast('cellCount', Math.min(Math.max(cells.length, Math.ceil(span?.to ?? 0)), MAX_CELLS));
     atLeast('legendLineHeight', marks.length > 0 ? LABEL_HEIGHT : 0);
     for (const cell of cells) {
       atLeast('cellWidth', narrowestCell(cell));

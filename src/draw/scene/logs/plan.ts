@@ -10,12 +10,15 @@ import { isEver, LABEL_HEIGHT, type LogsMeasures, PADDING } from './measure.ts';
 export interface Plan {
   readonly largest: Largest<LogsMeasures>;
   readonly isDense: boolean;
+  readonly hasWideTails?: boolean;
   readonly isPortrait: boolean;
   readonly logs: readonly ProcessId[];
   /** The cards left of the logs, then those right of them. Empty in portrait. */
   readonly sides: readonly (readonly ProcessId[])[];
   /** Rows of up to two cards, alternately above and below the logs. Empty in landscape. */
   readonly bands: readonly (readonly ProcessId[])[];
+  /** Above the ruler, and beside the cards. */
+  readonly margin: number;
   /** From each edge of the picture to the logs. */
   readonly insets: Readonly<Record<'left' | 'right' | 'top' | 'bottom', number>>;
 }
@@ -39,7 +42,8 @@ export function planOf(room: Room, isPortrait: boolean, isDense: boolean, only: 
   const logs = shown.filter((id) => isEver(room, `hasLog ${id}`));
   const others = shown.filter((id) => !logs.includes(id));
   const sides = [others.filter((id) => !right.includes(id)), others.filter((id) => right.includes(id))];
-  const top = MARGIN + LABEL_HEIGHT + largest('thresholdLabelHeight') + largest('groupLabelHeight');
+  const margin = room.isOfOneMoment ? MARGIN + PADDING : MARGIN;
+  const top = margin + LABEL_HEIGHT + largest('thresholdLabelHeight') + largest('groupLabelHeight');
   const bottom =
     MARGIN +
     PADDING +
@@ -61,14 +65,30 @@ export function planOf(room: Room, isPortrait: boolean, isDense: boolean, only: 
       top: top + heightAt(0),
       bottom: bottom + heightAt(1),
     };
-    return { largest, isPortrait, isDense, logs, sides: [], bands, insets };
+    return { largest, margin, isPortrait, isDense, logs, sides: [], bands, insets };
   }
   const [before = 0, after = 0] = sides.map((ids, side) => {
     if (ids.length === 0) return side === 1 ? gutter : GUTTER;
     const own = arrows.filter(({ from, to }) => ids.includes(from) || ids.includes(to));
-    return MARGIN + Math.max(...ids.map((id) => largest(`cardWidth ${id}`))) + arrowLabelsWidth(own);
+    return margin + Math.max(...ids.map((id) => largest(`cardWidth ${id}`))) + arrowLabelsWidth(own);
   });
-  return { largest, isPortrait, isDense, logs, sides, bands: [], insets: { left: before, right: after, top, bottom } };
+  return {
+    largest,
+    margin,
+    isPortrait,
+    isDense,
+    logs,
+    sides,
+    bands: [],
+    insets: { left: before, right: after, top, bottom },
+  };
+}
+
+/** Trades width for lower rows. */
+export function withWideTails(plan: Plan): Plan {
+  const largest: Plan['largest'] = (name) =>
+    plan.largest(name === 'tailWidth' ? 'wideTailWidth' : name === 'rowHeight' ? 'wideRowHeight' : name);
+  return { ...plan, largest, hasWideTails: true };
 }
 
 export function legendLines({ logs }: Room['scene'], isPortrait: boolean): number {

@@ -1,4 +1,4 @@
-import { type Box, centreOf, padded } from '../../../core/base/geometry.ts';
+import { type Box, centreOf } from '../../../core/base/geometry.ts';
 import type { TimerState } from '../../../core/sim/world.ts';
 import { type Color, type Hue, soft } from '../../colors.ts';
 import { path, rect, rounded, type Shape, text } from '../../shapes.ts';
@@ -7,7 +7,8 @@ import { NOTE, PADDING, TIMER_WIDTH } from '../card-size.ts';
 import { type CardContent, FAULT_WORDS, hasChanged } from '../content.ts';
 import type { PlacedCard } from '../layout/arrangement.ts';
 import type { CellRange } from './cells.ts';
-import { type Presence, VEIL } from './presence.ts';
+import { type Emphasis, isGrey, outlineOf, withEmphasis } from './emphasis.ts';
+import type { Presence } from './presence.ts';
 import { drawRow, rowBox } from './rows.ts';
 import { drawStopwatch, TIMER_RADIUS, type TimerMark } from './timer.ts';
 
@@ -29,8 +30,7 @@ export interface CardDrawing {
   readonly before: CardContent | undefined;
   readonly placed: PlacedCard;
   readonly timer: TimerState | undefined;
-  /** The current moment is about this process. */
-  readonly isSubject?: boolean;
+  readonly emphasis?: Emphasis;
   readonly presence?: Presence;
   /** The card shows a timer at some time in the run. */
   readonly hasTimers: boolean;
@@ -41,7 +41,7 @@ export interface CardDrawing {
 const RADIUS = 9;
 
 export function drawCard(drawing: CardDrawing): CardMark {
-  const { content, before, placed, cellRanges, presence = 'full' } = drawing;
+  const { content, before, placed, cellRanges, presence = 'full', emphasis = 'plain' } = drawing;
   const { size, box: body } = placed;
   const isDown = content.fault === 'crashed' || content.fault === 'paused';
   const hue = isDown ? 'fault' : content.hue;
@@ -82,9 +82,7 @@ export function drawCard(drawing: CardDrawing): CardMark {
     ...rows,
     ...(lines.length === 0 ? [] : [path(partOf(note, box), { fill: tintOf(content.hue) }), ...lines.map(noteLine)]),
     rect(box, RADIUS, {
-      stroke: drawing.isSubject && isGrey(hue) ? 'ink' : hue,
-      strokeWidth: isDown || drawing.isSubject ? 1.8 : 1.1,
-      opacity: isDown || drawing.isSubject ? 1 : 0.6,
+      ...outlineOf(hue, emphasis),
       dash: content.fault === 'crashed' ? '7 5' : undefined,
     }),
   ];
@@ -92,15 +90,11 @@ export function drawCard(drawing: CardDrawing): CardMark {
     content,
     box,
     radius: RADIUS,
-    shapes: presence === 'full' ? shapes : [...shapes, rect(padded(box, 1), RADIUS, VEIL)],
-    timer,
+    shapes: withEmphasis(shapes, emphasis),
+    timer: timer && { ...timer, isQuiet: emphasis === 'quiet' },
     presence,
     rows: size.rows.map((place) => ({ row: place.row, box: rowBox(place, size, body) })),
   };
-}
-
-function isGrey(hue: Hue): boolean {
-  return hue === 'epoch-0' || hue === 'role-following';
 }
 
 function tintOf(hue: Hue): Color {
@@ -108,7 +102,7 @@ function tintOf(hue: Hue): Color {
 }
 
 function drawHead(
-  { content, placed, timer, hasTimers }: CardDrawing,
+  { content, placed, timer, hasTimers, emphasis }: CardDrawing,
   hue: Hue,
   card: Box,
 ): readonly [readonly Shape[], TimerMark | undefined] {
@@ -119,7 +113,7 @@ function drawHead(
   const isSmall = placed.size.form === 'name';
   const hasRole = !isSmall || textWidth(name, FONTS.name) + 2 * PADDING < width;
   const role = !hasRole ? '' : fault === undefined ? content.role : FAULT_WORDS[fault];
-  const isFilled = fault === 'crashed';
+  const isFilled = fault === 'crashed' && emphasis === 'strong';
   const [nameColor, roleColor]: readonly [Color, Color] = isFilled
     ? ['surface', 'surface']
     : [isSmall && isGrey(hue) ? 'muted' : 'ink', fault ? 'fault' : hue];

@@ -12,7 +12,8 @@ import { fromCardToCard } from './arrow.ts';
 import { type CardMark, drawCard } from './card.ts';
 import { cellRangeOf } from './cells.ts';
 import { closeUp } from './close-up.ts';
-import { drawDashKey } from './dash-key.ts';
+import { drawDashKey, keySize } from './dash-key.ts';
+import { emphasisOf } from './emphasis.ts';
 import { drawFocus } from './focus.ts';
 import { drawGroups } from './groups.ts';
 import { drawHashRing, drawRule } from './hash-ring.ts';
@@ -70,7 +71,7 @@ export function drawScene(still: Still, arrangement: Arrangement): Picture {
   return {
     frame,
     scale,
-    ground: [...groups.ground, ...ring.ground, ...walls.ground, ...drawDashKey(still, focus, occupied)],
+    ground: [...groups.ground, ...ring.ground, ...walls.ground, ...drawDashKey(still, focus, occupied, keySize(scale))],
     showsLinks: true,
     links: underArrows(links, arrows).map((link) => (hidesLinks && link.fault === '' ? { ...link, shapes: [] } : link)),
     pointers: pointers.arrows,
@@ -95,7 +96,7 @@ function boxesOf({ cards, routes }: Arrangement, only: readonly string[]): reado
 }
 
 function drawCards(still: Still, { cards, room }: Arrangement): readonly CardMark[] {
-  const { world, content, before, moment, hidesNotes } = still;
+  const { world, content, before, hidesNotes } = still;
   const stacked = content.cards.filter(({ id }) => cards.get(id)?.size.form === 'wide');
   return content.cards.flatMap((card, lane) => {
     const placed = cards.get(card.id);
@@ -108,6 +109,7 @@ function drawCards(still: Still, { cards, room }: Arrangement): readonly CardMar
     const partners = stacked.filter(({ id }) => id === card.id || room.pairs.has(pairKey(id, card.id)));
     const rowsAt = (of: readonly CardContent[], index: number) => of.flatMap(({ rows }) => rows[index] ?? []);
     const cellRanges = card.rows.map((_, index) => cellRangeOf(rowsAt(stacked, index), rowsAt(partners, index)));
+    const presence = presenceOf(card, still, room);
     return placed === undefined
       ? []
       : [
@@ -116,8 +118,8 @@ function drawCards(still: Still, { cards, room }: Arrangement): readonly CardMar
             before: before?.cards[lane],
             placed,
             timer: showsTimer(card.id, still) ? timer : undefined,
-            presence: presenceOf(card, still, room),
-            isSubject: moment?.process === card.id && moment.at > 0,
+            presence,
+            emphasis: emphasisOf(card, still, presence),
             hasTimers: timerNames.length > 0,
             cellRanges,
           }),

@@ -9,6 +9,11 @@ import { isFree, type Occupied } from './labels.ts';
 
 const ARROW = 32;
 
+/** The font size of a key, which grows less than the figure does. */
+export function keySize(scale: number): number {
+  return FONTS.label.size / Math.sqrt(Math.max(1, scale));
+}
+
 /** Left out while the run plays, when it would flicker. */
 export function drawDashKey(
   still: Still,

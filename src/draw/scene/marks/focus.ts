@@ -42,6 +42,7 @@ const WIDTHS = { key: 3.8, chain: 2.2, sibling: 1.2 };
 /** The share of its way that a lost or overdue message is drawn. */
 const PART_WAY = 0.7;
 const CROSS = 6;
+const SMALL_CROSS = 4.5;
 
 /** Adds its arrows and labels to `occupied`. An arrow with empty words has no label. */
 export function drawFocus(
@@ -147,7 +148,11 @@ function drawLine(arrow: RoutedArrow, track: Track, end: number, unit: number): 
   const hasEnded = fate === 'arrived' || fate === 'lost' || fate === 'crashed';
   const dash = hasEnded ? undefined : `${fate === 'silent' ? 1 : gap + 2} ${gap}`;
   if (hasCross(arrow))
-    return [...rest, line(way, { ...paint, stroke: color, dash }), drawCross(pointOn(track, end), CROSS * unit)];
+    return [
+      ...rest,
+      line(way, { ...paint, stroke: color, dash }),
+      drawCross(pointOn(track, end), (weight === 'sibling' ? SMALL_CROSS : CROSS) * unit),
+    ];
   // A message that was never sent has no arrowhead, to distinguish it from a real one.
   if (fate === 'silent') return [line(way, { ...paint, stroke: color, dash })];
   return [...rest, ...drawArrow(way, color, { ...paint, dash })];

@@ -52,7 +52,7 @@ export function drawGroups(groups: Content['groups'], board: Board, occupied: Oc
 }
 
 /** Merges members into one frame as long as it overlaps no other card. */
-function framesAround(members: readonly ProcessId[], { boxes }: Board): readonly Box[] {
+export function framesAround(members: readonly ProcessId[], { boxes }: Pick<Board, 'boxes'>): readonly Box[] {
   const others = [...boxes].flatMap(([id, box]) => (members.includes(id) ? [] : [box]));
   const frames: Box[] = [];
   for (const [id, box] of boxes) {

@@ -10,9 +10,6 @@ import { isAtRest, type Still } from '../still.ts';
 /** `faint`: it plays no part in this moment. `unused`: nor in the run, so a file leaves it out. */
 export type Presence = 'full' | 'faint' | 'unused';
 
-/** Lets a card recede. */
-export const VEIL = { fill: 'surface', opacity: 0.55 } as const;
-
 export function presenceOf(card: CardContent, still: Still, room: Room): Presence {
   const needs = room.cards.get(card.id);
   if (needs === undefined || still.world.isHeld || isInvolved(card, still)) return 'full';
@@ -36,8 +33,24 @@ export function isSlide(still: Still): boolean {
   return isAtRest(still) && !still.world.isHeld;
 }
 
-function isInvolved({ id, fault, note }: CardContent, { moment, focus, content, only }: Still): boolean {
-  const named = `${moment?.text} ${content.scene.caption}`.split(/\W/);
+/** The processes of the sentence. A protocol writes their ids, and an author may write their names. */
+export function namedIn({ moment, content }: Still): readonly ProcessId[] {
+  const sentence = `${moment?.text} ${content.scene.caption}`;
+  // A ballot such as `2.P1` names nobody.
+  const words = sentence.split(/\d\.[A-Z]\w*|\W/);
+  const hasName = (name: string) =>
+    sentence
+      .split(name)
+      .slice(1)
+      .some((rest) => !/^\w/.test(rest));
+  return content.cards
+    .filter(({ id, name }) => words.includes(id) || (name.length > id.length && hasName(name)))
+    .map(({ id }) => id);
+}
+
+export function isInvolved({ id, fault, note }: CardContent, still: Still): boolean {
+  const { moment, focus, content, only } = still;
+  const named = namedIn(still);
   const linked = [...focus, ...content.pointers].flatMap(({ from, to }) => [from, to]);
   const grouped = content.groups.flatMap(({ of }) => of);
   return (

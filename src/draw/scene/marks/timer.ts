@@ -1,18 +1,25 @@
 /** A process's timer, as a stopwatch or an arc that runs down. */
+
 import { sinCos } from '../../../core/base/elementary.ts';
 import { clamp, type Point } from '../../../core/base/geometry.ts';
 import type { TrueTime } from '../../../core/sim/scenario.ts';
 import type { TimerState } from '../../../core/sim/world.ts';
 import type { Hue } from '../../colors.ts';
-import { circle, path, rounded, type Shape } from '../../shapes.ts';
+import { circle, type Paint, path, rounded, type Shape } from '../../shapes.ts';
+import { QUIET } from './emphasis.ts';
 
 export interface TimerMark extends TimerState, Point {
   readonly hue: Hue;
+  readonly isQuiet?: boolean;
   /** Makes it an arc with this outer radius. */
   readonly arc?: { readonly radius: number; readonly width: number };
 }
 
 export const TIMER_RADIUS = 6.5;
+
+export function timerPaint({ hue, isQuiet }: TimerMark): Paint {
+  return isQuiet ? { fill: hue, opacity: QUIET.solid } : { fill: hue };
+}
 
 export function drawStopwatch(at: Point, hue: Hue): readonly Shape[] {
   const crown = path(`M${at.x - 2} ${at.y - TIMER_RADIUS - 2.5}h4`, { stroke: hue });

@@ -134,7 +134,9 @@ function placePill(
   const pills = others.filter((other) => other.pill !== undefined);
   const coversNone = (trajectory: Trajectory) =>
     !sweptBy(trajectory).some((box) => siblings.some(({ points }) => passesThrough(points, box)));
-  for (const track of [dot.track, ...parallelTracks(dot.track, pill)]) {
+  // Beside its lane, a way that ends at a slanting wall would cross it.
+  const beside = dot.message.blockedAt === undefined ? parallelTracks(dot.track, pill) : [];
+  for (const track of [dot.track, ...beside]) {
     const stretch = freeStretch(track, pill, occupied, CARD_MARGIN) ?? freeStretch(track, pill, occupied, 1);
     if (stretch === undefined) continue;
     const trajectories = partsOf({ ...dot, track, pill, stretch });

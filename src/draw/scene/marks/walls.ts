@@ -1,6 +1,7 @@
-/** A partition as a wall: the line that is equally far from the cards on both of its sides. */
+/** A partition as a wall: a straight line, or else the line that is equally far from the cards on both of its sides. */
 
 import * as strings from '#strings/scene.ts';
+import { sinCos } from '../../../core/base/elementary.ts';
 import {
   type Box,
   between,
@@ -48,6 +49,8 @@ interface Wall {
 const STEP = 7;
 /** How far beyond the cards a wall goes. */
 const OVERHANG = 26;
+/** A straight wall needs this much space between the sides, and is tried in so many directions. */
+const STRAIGHT = { gap: 18, directions: 48 };
 const TAG_GAP = 3;
 export const WALL = { stroke: 'fault', strokeWidth: 3.2 } as const;
 
@@ -145,7 +148,8 @@ function trace(groups: Tiers, { cards, circle, bottom = Infinity }: WallBoard): 
   const segments = groups.slice(0, -1).flatMap((group) => {
     const own = boxesOf(group);
     const others = boxesOf(groups.filter((other) => other !== group).flat());
-    return contour(area, (point) => nearest(point, own) - nearest(point, others));
+    const straight = groups.length === 2 ? straightField(own, others) : undefined;
+    return contour(area, straight ?? ((point) => nearest(point, own) - nearest(point, others)));
   });
   const ungrouped = [...cards.keys()].filter((id) => !groups.flat().includes(id));
   const gaps = boxesOf(ungrouped);
@@ -162,6 +166,20 @@ function trace(groups: Tiers, { cards, circle, bottom = Infinity }: WallBoard): 
     ungrouped: clear.length > 0 ? ungrouped : [],
     islands,
   };
+}
+
+/** The signed distance from the straight line that separates two sides most widely, if there is one. */
+function straightField(own: readonly Box[], others: readonly Box[]): ((point: Point) => number) | undefined {
+  if (own.length === 0 || others.length === 0) return undefined;
+  const lines = Array.from({ length: STRAIGHT.directions }, (_, index) => {
+    const [sin, cos] = sinCos(index / STRAIGHT.directions);
+    const along = ({ x, y }: Point) => x * sin + y * cos;
+    const reach = ({ width, height }: Box) => (width * Math.abs(sin) + height * Math.abs(cos)) / 2;
+    const near = Math.max(...own.map((box) => along(centreOf(box)) + reach(box)));
+    const far = Math.min(...others.map((box) => along(centreOf(box)) - reach(box)));
+    return { gap: far - near, field: (point: Point) => along(point) - (near + far) / 2 };
+  });
+  return lines.filter(({ gap }) => gap >= STRAIGHT.gap).sort((a, b) => b.gap - a.gap)[0]?.field;
 }
 
 function islandsOf(side: readonly ProcessId[], cards: WallBoard['cards'], wall: readonly Segment[]): Wall['islands'] {

@@ -80,11 +80,14 @@ function endsOf(
 /** How far the receiver lies behind the partition that stops the message. */
 function lanesBeyondPartition(
   { still, lanes }: Story,
-  { from, to }: Arrow,
+  { from, to, send }: Arrow,
   loss: EventId | undefined,
 ): number | undefined {
-  const at = loss === undefined ? still.world.at : still.run.trace.at(loss);
-  const partitions = partitionsAt(still.run.scenario.faults, at);
+  const { run, world } = still;
+  // A message that was sent into a partition is lost, even if that heals meanwhile.
+  const doomed = world.drawnFlights.filter((one) => one.send === send.id && one.loss).map(({ sentAt }) => sentAt);
+  const times = loss === undefined ? [world.at, ...doomed] : [run.trace.at(send.id), run.trace.at(loss)];
+  const partitions = times.flatMap((at) => partitionsAt(run.scenario.faults, at));
   if (!partitions.some((one) => separates(one, from, to))) return undefined;
   const start = lanes.indexOf(from);
   const end = lanes.indexOf(to);

@@ -77,8 +77,8 @@ function drawParts(story: Story, { columns, em }: Grid): readonly Shape[] {
     if (words === undefined) return [];
     const isCurrent = members.some(({ index }) => index === story.current);
     return [
-      rect(box, 6, { fill: isCurrent ? 'accent' : 'line' }),
-      text(words, centreOf(box), bold(em), isCurrent ? 'surface' : 'ink', 'middle'),
+      rect(box, 6, { fill: isCurrent ? 'accent-soft' : 'sunken' }),
+      text(words, centreOf(box), bold(em), isCurrent ? 'accent' : 'muted', 'middle'),
     ];
   });
 }

@@ -12,6 +12,7 @@ import { fitted } from '../../text.ts';
 import { type CardContent, type Content, FAULT_WORDS } from '../content.ts';
 import { drawCross } from '../marks/arrow.ts';
 import type { CardMark } from '../marks/card.ts';
+import { emphasisOf, withEmphasis } from '../marks/emphasis.ts';
 import type { Occupied } from '../marks/labels.ts';
 import { type Partition, separates } from '../partitions.ts';
 import type { Picture } from '../picture.ts';
@@ -48,7 +49,14 @@ export function drawNames({ still, lanes, subject }: Story, { em, left, pitch, y
         isBad ? 'fault' : 'muted',
       ),
     ];
-    return { content, box, radius: 6, shapes, timer: undefined, rows: [] };
+    return {
+      content,
+      box,
+      radius: 6,
+      shapes: withEmphasis(shapes, emphasisOf(content, still)),
+      timer: undefined,
+      rows: [],
+    };
   });
 }
 

@@ -75,7 +75,11 @@ export function ems(text: string, font: typeof bold = bold): number {
 export function gridOf(story: Story, size: Size, names: number): Grid {
   const { lanes, whole } = story;
   const floor = textFloor(size);
-  const largest = clamp(size.height / (headingsHeight(story) + 1.5 * LANE * lanes.length), floor, LARGEST_TEXT);
+  const largest = clamp(
+    size.height / (headingsHeight(story) + (story.still.standsAlone ? 1.2 : 1.5) * LANE * lanes.length),
+    floor,
+    LARGEST_TEXT,
+  );
   const least = clamp(size.width / 76, floor, largest);
   // Widths depend on neither the playhead nor the sentence, so that the columns stay in place.
   const timeless = { ...story, subject: undefined, stops: whole.flatMap(({ stops }) => stops) };
@@ -85,7 +89,7 @@ export function gridOf(story: Story, size: Size, names: number): Grid {
   const all = told.length <= MAX_BANDS ? told.map((band) => measure(band)) : [];
   const fitting = size.width / (names + widthOf(all));
   const showsAll = told.length <= MAX_BANDS && fitting >= least;
-  const em = clamp(showsAll ? fitting : size.width / (lanes.length > 2 ? 68 : 54), least, largest);
+  const em = clamp(showsAll ? fitting : size.width / (lanes.length > 2 && !story.isBrief ? 68 : 54), least, largest);
   const left = Math.min(names * em, 0.4 * size.width);
   const room = (size.width - left) / em;
   const hasTally = (index: number) => [...story.wanted, ...story.context].includes(index);

@@ -90,15 +90,17 @@ export function storyOf(still: Still, phases: Phases): Story {
   const say = (text: string) => abridged(withNames(content.named, oneLine(abridged(text))), LONGEST_WORDS);
   const hasParts = whole.some((band) => band.arrows[0]?.part !== undefined);
   const subject = moment?.text.split(/\W/).find((word) => word === moment.process);
-  const isIdleClient = (id: ProcessId) =>
-    scenario.clients.includes(id) &&
+  const hasMessages = (id: ProcessId) =>
+    read.some((band) => band.arrows.some(({ from, to }) => from === id || to === id));
+  const isIdle = (id: ProcessId) =>
+    (scenario.clients.includes(id) || !hasMessages(id)) &&
     !isMentioned(still, id) &&
     !stops.some(({ process }) => process === id) &&
     !arrows.some(({ to }) => to === id);
   return {
     still,
     isBrief,
-    lanes: isBrief ? lanes.filter((id) => !isIdleClient(id)) : lanes,
+    lanes: isBrief ? lanes.filter((id) => !isIdle(id)) : lanes,
     subject,
     hasParts,
     hasBlue: trace.operations.some(({ value }) => value === 'blue'),

@@ -7,6 +7,7 @@ import { withNames } from '../../../story/names.ts';
 import { text } from '../../shapes.ts';
 import { type Font, fitted, textWidth } from '../../text.ts';
 import type { Content } from '../content.ts';
+import { emphasisOf, withEmphasis } from '../marks/emphasis.ts';
 import { emptyPicture, type Form, type Picture } from '../picture.ts';
 import { type Largest, largestIn } from '../room.ts';
 import type { Still } from '../still.ts';
@@ -106,7 +107,7 @@ function draw(still: Still, largest: Largest<PlotMeasures>, size: Size): Picture
   const messages = panels.flatMap((panel) => panel.messages);
   return {
     ...emptyPicture(size),
-    cards,
+    cards: cards.map((card) => ({ ...card, shapes: withEmphasis(card.shapes, emphasisOf(card.content, still)) })),
     focus: isInteractive ? messageTargets(messages, still) : [],
     ground: panels.flatMap(({ ground }) => ground),
     labels: [...labels, ...panels.flatMap((panel) => panel.labels)],

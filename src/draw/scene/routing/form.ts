@@ -1,4 +1,5 @@
 /** A hash ring with routing tables instead of cards (docs/scenes.md). */
+
 import { type Box, between, boxAt, type Point } from '../../../core/base/geometry.ts';
 import type { RoutingTable } from '../../../core/sim/protocol/scene.ts';
 import { soft } from '../../colors.ts';
@@ -12,6 +13,7 @@ import { chord } from '../layout/circle.ts';
 import { drawArrow } from '../marks/arrow.ts';
 import { type CardMark, drawCard } from '../marks/card.ts';
 import { CARDS } from '../marks/cards.ts';
+import { type Emphasis, emphasisOf, outlineOf } from '../marks/emphasis.ts';
 import { drawFocus } from '../marks/focus.ts';
 import { drawHashRing, drawRule } from '../marks/hash-ring.ts';
 import { initialOccupied, isClear, type Occupied } from '../marks/labels.ts';
@@ -51,7 +53,9 @@ function drawRouting(still: Still, board: RoutingBoard): Picture {
   const tables = placeTables(still, board);
   const cards = content.cards
     .filter(({ id }) => only?.includes(id) !== false)
-    .flatMap((card) => drawProcess(card, board, tables.find(({ of }) => of === card.id)?.box) ?? []);
+    .flatMap(
+      (card) => drawProcess(card, emphasisOf(card, still), board, tables.find(({ of }) => of === card.id)?.box) ?? [],
+    );
   const occupied = initialOccupied(
     board.frame,
     [...cards, ...tables].map(({ box }) => box),
@@ -111,22 +115,29 @@ function placeTables({ content, only }: Still, board: RoutingBoard): readonly (R
 }
 
 /** A table counts as the first row of its process, so that a lesson can highlight it. */
-function drawProcess(content: CardContent, board: RoutingBoard, table: Box | undefined): CardMark | undefined {
+function drawProcess(
+  content: CardContent,
+  emphasis: Emphasis,
+  board: RoutingBoard,
+  table: Box | undefined,
+): CardMark | undefined {
   const placed = board.cards.get(content.id);
   const at = board.circle.dots.get(content.id);
   if (at === undefined)
     return (
-      placed && drawCard({ content, placed, before: undefined, timer: undefined, hasTimers: false, cellRanges: [] })
+      placed &&
+      drawCard({ content, placed, emphasis, before: undefined, timer: undefined, hasTimers: false, cellRanges: [] })
     );
   const hue = content.fault === undefined ? content.hue : 'fault';
-  const isSolid = content.fault === undefined && content.role !== '';
+  const isSolid = content.fault === undefined && content.role !== '' && emphasis !== 'quiet';
   const dash = content.fault === 'crashed' ? '4 4' : undefined;
   return {
     content,
     box: boxAt(at, { width: 2 * DOT_RADIUS, height: 2 * DOT_RADIUS }),
     radius: DOT_RADIUS,
     shapes: [
-      circle(at, DOT_RADIUS, { fill: isSolid ? hue : soft(hue), stroke: hue, strokeWidth: 1, dash }),
+      circle(at, DOT_RADIUS, { fill: isSolid ? hue : soft(hue) }),
+      circle(at, DOT_RADIUS, { ...outlineOf(hue, emphasis), dash }),
       text(content.name, at, FONTS.strong, isSolid ? 'surface' : 'ink', 'middle'),
     ],
     timer: undefined,

@@ -1,4 +1,5 @@
 /** The tree form: a block tree with each process's tip, above a row of cards (docs/scenes.md). */
+
 import { type Box, boundsOf, centreOf } from '../../../core/base/geometry.ts';
 import { own } from '../../../core/base/own.ts';
 import type { Tree } from '../../../core/sim/protocol/scene.ts';
@@ -10,6 +11,7 @@ import { bodyLines, headLines, heightOf, type Line, stacked, widthOf } from '../
 import type { CardMark } from '../marks/card.ts';
 import { CARDS } from '../marks/cards.ts';
 import { drawDashKey } from '../marks/dash-key.ts';
+import { emphasisOf, outlineOf, withEmphasis } from '../marks/emphasis.ts';
 import { drawFocus } from '../marks/focus.ts';
 import { initialOccupied } from '../marks/labels.ts';
 import { alongRoutes, type Ends } from '../marks/lanes.ts';
@@ -102,7 +104,9 @@ function drawPicture(still: Still, board: TreeBoard): Picture {
 }
 
 /** A narrow card leaves out each part that does not fit: its role, a row, or its note. */
-function drawProcess(content: CardContent, box: Box, { before, hidesNotes }: Still): CardMark {
+function drawProcess(content: CardContent, box: Box, still: Still): CardMark {
+  const { before, hidesNotes } = still;
+  const emphasis = emphasisOf(content, still);
   const { id, fault, hue } = content;
   const fits = (part: readonly Line[]) => widthOf(part) <= box.width - 2;
   const head = headLines(content);
@@ -120,15 +124,14 @@ function drawProcess(content: CardContent, box: Box, { before, hidesNotes }: Sti
   );
   const outline = rect(box, RADIUS, {
     fill: fault === 'crashed' || fault === 'paused' ? 'sunken' : 'surface',
-    stroke: fault !== undefined || hue === 'fault' ? 'fault' : 'muted',
-    strokeWidth: 1.2,
+    ...outlineOf(fault !== undefined || hue === 'fault' ? 'fault' : 'epoch-0', emphasis),
     dash: fault === 'crashed' ? '7 5' : undefined,
   });
   const rows = [...new Set(lines.flatMap(({ row }) => row ?? []))].map((row) => ({
     row,
     box: boundsOf(lines.filter((one) => one.row === row).map((one) => one.box)),
   }));
-  const shapes = [outline, ...lines.flatMap((one) => one.draw(one.box))];
+  const shapes = withEmphasis([outline, ...lines.flatMap((one) => one.draw(one.box))], emphasis);
   return { content, box, radius: RADIUS, shapes, timer: undefined, rows };
 }
 

@@ -3,7 +3,7 @@
 import * as words from '#strings/scene.ts';
 import { type EventId, type RunSoFar, type Scenario, stateOf, statesIn, type World } from '../../../core/sim/define.ts';
 import { type Card, type Cell, cardsOf, clientCard, type Scene } from '../../../draw/scene/parts.ts';
-import { compactedIndex, entriesBetween, lastIndex, termAt } from '../algorithm/log.ts';
+import { compactedIndex, lastIndex, termAt } from '../algorithm/log.ts';
 import { raftProcess } from '../algorithm/machine.ts';
 import { payloadAt } from '../algorithm/messages.ts';
 import { voterCount } from '../algorithm/quorum.ts';
@@ -15,19 +15,20 @@ import { votesOf } from './describe.ts';
 const SHOWN = 4;
 
 export function scene(world: World, { trace, scenario }: RunSoFar): Scene {
-  const hasTerms = world.isHeld || scenario.rules !== undefined;
-  const showsValues = isAboutReads(scenario) && !hasTerms;
+  const showsVotes = world.isHeld || scenario.rules !== undefined;
+  const showsValues = isAboutReads(scenario) && !showsVotes;
   const firstSide = scenario.faults.find((one) => one.kind === 'partition')?.groups.find((ids) => ids.includes('S1'));
-  const first = Math.max(1, ...statesIn(raftProcess, world).map(({ log }) => lastIndex(log) - SHOWN + 1));
+  const longest = Math.max(0, ...statesIn(raftProcess, world).map(({ log }) => lastIndex(log)));
   return {
     crowd: {
       badge: true,
+      subscript: showsValues ? undefined : strings.term,
       timers: showsValues ? [] : ['electionTimeout'],
       // The last clients sit beside S1, so one wall can separate the sides.
       order: scenario.clients.filter((id) => !firstSide?.includes(id)),
       legend: [
         { mark: 'timer', tone: 'following', label: strings.legendTimer },
-        { mark: 'solid', tone: hasTerms ? 'neutral' : 'leading', label: strings.legendCommitted },
+        { mark: 'solid', label: strings.legendCommitted },
         { mark: 'dashed', label: strings.legendTentative },
         { mark: 'under way', label: words.stillUnderWay },
       ],
@@ -36,7 +37,7 @@ export function scene(world: World, { trace, scenario }: RunSoFar): Scene {
       const state = stateOf(raftProcess, process.snapshot);
       if (state === undefined) return asClient(clientCard(process, trace));
       if (showsValues) return valuesCard(state);
-      return serverCard(state, first, process.status === 'crashed' ? undefined : process.snapshot.value, hasTerms);
+      return serverCard(state, longest, process.status === 'crashed' ? undefined : process.snapshot.value, showsVotes);
     }),
   };
 }
@@ -82,30 +83,32 @@ function valuesCard(context: RaftContext): Card {
   };
 }
 
-/** `hasTerms`: entries show their terms, which explain a move by hand or what a changed rule has done. */
-function serverCard(state: RaftContext, first: number, role: unknown, hasTerms: boolean): Card {
-  const { term, votedFor, log, commitIndex } = state;
-  const from = Math.max(first, compactedIndex(log) + 1);
-  const cells = entriesBetween(log, from, lastIndex(log)).map(
-    (entry, offset): Cell => ({
-      text: from + offset,
-      subscript: hasTerms ? `t${entry.term}` : undefined,
-      color: hasTerms ? entry.term : from + offset <= commitIndex ? 'leading' : 'neutral',
-      style: from + offset <= commitIndex ? 'solid' : 'dashed',
-    }),
-  );
+/** A log that ends before the shown indices has its last entry alone. */
+function logCells({ log, commitIndex }: RaftContext, longest: number): readonly Cell[] {
+  const last = lastIndex(log);
+  const cellAt = (index: number): Cell => {
+    if (index > last) return { text: '' };
+    const term = index < compactedIndex(log) ? undefined : termAt(log, index);
+    return { text: index, subscript: term ?? '·', color: term, style: index <= commitIndex ? 'solid' : 'dashed' };
+  };
+  const length = Math.min(longest, SHOWN);
+  if (last <= longest - length) return last === 0 ? [] : [cellAt(last)];
+  return Array.from({ length }, (_, column) => cellAt(longest - length + 1 + column));
+}
+
+/** `showsVotes`: also after the election, since they explain a move by hand or what a changed rule has done. */
+function serverCard(state: RaftContext, longest: number, role: unknown, showsVotes: boolean): Card {
+  const { term, votedFor, log } = state;
   const votes = words.countOf(votesOf(state).granted.length, voterCount(state));
   // Once a term has entries, its election plays no part any more.
-  const isSettled = !hasTerms && termAt(log, lastIndex(log)) === term && role !== 'pre-candidate';
+  const isSettled = !showsVotes && termAt(log, lastIndex(log)) === term && role !== 'pre-candidate';
   return {
     rows: [
       { label: strings.term, value: term, stable: keepsTerm(state) },
       role === 'candidate' || role === 'pre-candidate' || (role === 'leader' && log.configured === null)
         ? { label: words.votes, value: isSettled ? null : votes }
         : { label: strings.votedFor, value: isSettled ? null : votedFor, stable: keepsVote(state) },
-      cells.length === 0 && lastIndex(log) > 0
-        ? { label: strings.log, value: `1–${lastIndex(log)}`, stable: keepsLog(state) }
-        : { label: strings.log, cells, stable: keepsLog(state) },
+      { label: strings.log, cells: logCells(state, longest), stable: keepsLog(state) },
     ],
   };
 }

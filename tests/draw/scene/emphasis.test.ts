@@ -1,0 +1,72 @@
+import { expect, it } from 'vitest';
+import { centreOf, contains } from '../../../src/core/base/geometry.ts';
+import { PALETTE } from '../../../src/draw/palette.ts';
+import { arrangeScene, fittedRoom } from '../../../src/draw/scene/forms.ts';
+import { emphasisOf, withEmphasis } from '../../../src/draw/scene/marks/emphasis.ts';
+import { galleryRun } from '../../support/gallery-run.ts';
+import { SIZES, sceneOf } from '../../support/scenes.ts';
+
+/** S2 asks for votes behind a partition, and later C1 gets no result. S4 leads the other side. */
+const RAFT = 'raft/minority-cannot-commit';
+
+it.each(['scene', 'logs'])('in Raft’s %s a named client is louder than a leader that stands by', (figure) => {
+  const { stillAt, drawer } = sceneOf(galleryRun(RAFT), figure);
+  const still = stillAt(3_750_000);
+  const shapesOf = (id) => drawer(SIZES.laptop)(still).cards.find(({ content }) => content.id === id).shapes;
+  const isLoud = ({ kind, stroke, fill, opacity = 1 }) =>
+    kind !== 'text' && opacity === 1 && (stroke ?? fill) !== 'surface';
+  expect(shapesOf('C1').some(isLoud)).toBe(true);
+  expect(shapesOf('S4').some(isLoud)).toBe(false);
+  for (const other of [{ hidesNotes: true }, { upcoming: [] }])
+    expect(still.content.cards.map((card) => emphasisOf(card, { ...still, ...other }))).not.toContain('quiet');
+});
+
+it.each([0, 1])('a bystander’s text keeps a contrast of 4.5 in theme %i', (theme) => {
+  const channels = (color) => PALETTE[color][theme].match(/\w\w/g).map((hex) => Number.parseInt(hex, 16) / 255);
+  const luminance = (rgb) =>
+    rgb.reduce((sum, one, index) => sum + [0.2126, 0.7152, 0.0722][index] * ((one + 0.055) / 1.055) ** 2.4, 0.05);
+  for (const hue of Object.keys(PALETTE).filter((name) => `${name}-soft` in PALETTE))
+    for (const [ground, ink] of [
+      [hue, 'surface'],
+      [`${hue}-soft`, hue],
+      [`${hue}-soft`, 'ink'],
+    ]) {
+      const [{ opacity }, { fill }] = withEmphasis(
+        [
+          { kind: 'rect', fill: ground },
+          { kind: 'text', fill: ink },
+        ],
+        'quiet',
+      );
+      const mixed = channels(ground).map((one, index) => one * opacity + channels('surface')[index] * (1 - opacity));
+      const ratio = luminance(mixed) / luminance(channels(fill));
+      expect(Math.max(ratio, 1 / ratio), `${ink} on ${ground}`).toBeGreaterThan(4.5);
+    }
+});
+
+it('a picture that stands alone has larger cards than one of a series', () => {
+  const { room, stillAt, drawer } = sceneOf(galleryRun('lease/store-leader-dies'));
+  const still = stillAt(2_118_002);
+  const alone = { ...still, standsAlone: true };
+  expect(fittedRoom(room, still)).toBe(room);
+  expect(arrangeScene(fittedRoom(room, alone), SIZES.laptop)(alone).scale).toBeGreaterThan(
+    1.3 * drawer(SIZES.laptop)(still).scale,
+  );
+});
+
+it('Raft’s servers show each entry’s term below its index, in the same columns', () => {
+  const { stillAt, drawer } = sceneOf(galleryRun(RAFT), 'scene');
+  const { cards, labels } = drawer(SIZES.laptop)(stillAt(3_750_000));
+  const columnsOf = (lane) => {
+    const { box } = cards[lane].rows.at(-1);
+    return labels
+      .filter((one) => /^\d+$/.test(one.text) && contains(box, one.box))
+      .map((one) => [one.text, Math.round(centreOf(one.box).x - box.x + 0.25)]);
+  };
+  expect(
+    columnsOf(3)
+      .map(([words]) => words)
+      .join(' '),
+  ).toBe('9 1 10 1 11 1 12 1');
+  expect(columnsOf(0)).toEqual(columnsOf(3).slice(0, 4));
+});

@@ -1,0 +1,44 @@
+/** In every form of scene, a message that a partition stops is drawn no farther than its wall. */
+
+import { expect, it } from 'vitest';
+import { printText } from '../../src/core/scenario/print.ts';
+import { galleryRun, runText } from '../support/gallery-run.ts';
+import { picker } from '../support/random-clicks.ts';
+import { runCount } from '../support/run-count.ts';
+import { momentTimes, SIZES, sceneOf, throughWalls } from '../support/scenes.ts';
+
+const SEED = Number(process.env.LIGHTCONE_SEED ?? 1);
+
+it.each([
+  ['crowd', 'raft/start-up', 'scene'],
+  ['logs', 'raft/start-up', 'logs'],
+  ['logs with cards', 'kafka/acks-0', 'scene'],
+  ['cards', 'quorum/read-repair', 'scene'],
+  ['hash ring', 'consistent-hashing/remove-a-server', 'scene'],
+  ['phases', 'consensus/two-proposers', 'phases'],
+  ['routing', 'chord/trust-fingers', 'scene'],
+  ['tree', 'nakamoto/fork', 'scene'],
+])('no lost message goes through a wall of the form “%s”', (form, path, figure) => {
+  const whole = galleryRun(path);
+  const pick = picker(SEED, form);
+  for (let count = 0; count < runCount(2); count += 1) {
+    const { lanes } = whole.trace;
+    const first = pick(lanes);
+    const second = pick(lanes.filter((id) => id !== first));
+    const sides = [[first], [second], []];
+    for (const id of lanes) if (id !== first && id !== second) sides[pick([0, 0, 1, 1, 2])].push(id);
+    const start = pick(momentTimes(whole).slice(0, 3));
+    const line = `@${start / 1000}ms partition ${sides[0]}/${sides[1]}`;
+    const run = runText(`${printText(whole.scenario, whole.protocol)}\n${line}`);
+    const { stillAt, drawer } = sceneOf(run, figure);
+    const size = pick([SIZES.laptop, SIZES.phone]);
+    const stills = momentTimes(run)
+      .filter((at) => at >= start)
+      .flatMap((at) => [at, Math.min(at + 1000, run.reached)])
+      .map(stillAt);
+    expect(
+      stills.flatMap((still) => throughWalls(drawer(size)(still), still)),
+      line,
+    ).toEqual([]);
+  }
+});
