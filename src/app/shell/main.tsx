@@ -1,3 +1,4 @@
+import { siteCommands } from '../tools/commands/site-commands.ts';
 import '@fontsource-variable/inter/wght.css';
 import '@fontsource-variable/jetbrains-mono/wght.css';
 import '../base/styles/layers.css';
@@ -24,7 +25,7 @@ if (new URLSearchParams(location.search).has('notes')) {
   import('../tools/present/notes-page.tsx').then(({ NotesPage }) => page.render(<NotesPage />));
 } else {
   // Before the first render, so that an early key press is not lost.
-  if (!EMBEDDED) listenForKeys();
+  if (!EMBEDDED) listenForKeys(siteCommands);
   openFirstAddress().then(() =>
     page.render(
       <Shell value={ACTIONS}>

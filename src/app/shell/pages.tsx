@@ -1,12 +1,14 @@
 /** Every page but the front page, with the routes that lead to them. */
 
-import { useEffect } from 'react';
+import { useEffect, useLayoutEffect } from 'react';
 import { lazy } from '../../views/ui/lazy.tsx';
 import { EMBEDDED } from '../base/browser/embed.ts';
 import { keepAddress } from '../document/navigation/keep-address.ts';
 import type { Page } from '../document/open/page.ts';
 import { Header } from '../pages/layout/header.tsx';
 import { HeldScene } from '../player/picture/held-scene.ts';
+import { isAvailable, runCommands } from '../tools/commands/commands.ts';
+import { listenForKeys } from '../tools/commands/keyboard.ts';
 import { RunPage } from './routes/run-page.tsx';
 
 export { openAddress } from './routes/routes.ts';
@@ -33,6 +35,7 @@ const PracticePage = lazy(async () => (await import('../pages/practice/load-prac
 export function Pages({ page }: { readonly page: Page }) {
   // An embedded lab touches neither the host page's address nor the runs saved in this browser.
   useEffect(() => (EMBEDDED ? undefined : keepAddress()), []);
+  useLayoutEffect(() => (EMBEDDED ? undefined : listenForKeys(runCommands, isAvailable)), []);
   return (
     <HeldScene value={HandScene}>
       {page.kind === 'topics' && <TopicsPage />}

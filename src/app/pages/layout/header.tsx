@@ -9,7 +9,7 @@ import { MenuButton } from '../../base/controls/menu-button.tsx';
 import { usePage } from '../../document/open/open.ts';
 import { FRONT_ADDRESS } from '../../document/open/trail.ts';
 import { openDialog } from '../../document/session/ui.ts';
-import { showKey } from '../../tools/commands/commands.ts';
+import { showKey } from '../../tools/commands/keyboard.ts';
 import styles from './header.module.css';
 import { PLACES } from './places.ts';
 

@@ -1,4 +1,5 @@
 /** All commands, for menus and the palette: those of `commands.ts`, and those that have no key. */
+
 import * as strings from '#strings/commands.ts';
 import { fitsInLink } from '../../../core/scenario/link.ts';
 import { copyText } from '../../base/browser/clipboard.ts';
@@ -9,7 +10,8 @@ import { backToWork } from '../../document/navigation/open-run.ts';
 import { linkToShare } from '../../document/open/current-run.ts';
 import { session } from '../../document/session/session.ts';
 import { openDialog, openShare, setLetterKeys, showView, useUi } from '../../document/session/ui.ts';
-import { ask, type Command, commands, compare } from './commands.ts';
+import { ask, commands, compare } from './commands.ts';
+import type { Command } from './site-commands.ts';
 
 const IN_MENUS: readonly Omit<Command, 'keys'>[] = [
   { id: 'goal', group: 'tools', run: () => ask('goal') },

@@ -4,7 +4,7 @@ import { TITLES } from '#strings/commands.ts';
 import { present } from '../../../core/base/assert.ts';
 import styles from '../../base/controls/menu.module.css';
 import { commandOf } from './all-commands.ts';
-import { showKey } from './commands.ts';
+import { showKey } from './keyboard.ts';
 
 export function CommandItem({ id, hint }: { readonly id: string; readonly hint?: string }) {
   const { keys, run } = present(commandOf(id), 'command');

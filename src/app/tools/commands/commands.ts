@@ -1,7 +1,6 @@
-/** The commands that have a key. They are part of the first load; `all-commands.ts` adds the others later. */
+/** The commands on a run that have a key. `all-commands.ts` adds the others. */
 
 import { pageNotLoaded, selectALink, selectAProcess } from '#strings/shell.ts';
-import { own } from '../../../core/base/own.ts';
 import { stepBy, stepCausal, stepEvent } from '../../../store/stepping.ts';
 import { pan, fit as whole } from '../../../story/view/time-span.ts';
 import { canMark, editSentence } from '../../document/open/marking.ts';
@@ -11,22 +10,12 @@ import { present } from '../../document/open/presenting.ts';
 import { goToMoment } from '../../document/session/playing.ts';
 import { selectedProcess, session } from '../../document/session/session.ts';
 import { moveWindow, zoomBy } from '../../document/session/time-window.ts';
-import { openDialog, type QuestionKind, showView } from '../../document/session/ui.ts';
-
-export type Group = 'playback' | 'timeline' | 'faults' | 'edit' | 'tools' | 'view';
-
-/** Its title is in `strings/en/commands.ts`. */
-export interface Command {
-  readonly id: string;
-  readonly group: Group;
-  /** `KeyboardEvent.key`, with the prefixes `Mod+` and `Shift+`. The first one is shown. */
-  readonly keys: readonly string[];
-  readonly run: () => void;
-}
+import { type QuestionKind, showView } from '../../document/session/ui.ts';
+import { type Command, siteCommands } from './site-commands.ts';
 
 const STEP = 100_000;
 
-export const commands: readonly Command[] = [
+export const runCommands: readonly Command[] = [
   { id: 'play', group: 'playback', keys: [' ', 'k'], run: () => session.play(!session.getState().playing) },
   { id: 'next', group: 'playback', keys: ['ArrowRight', '.'], run: () => stepEvent(session, 1) },
   { id: 'previous', group: 'playback', keys: ['ArrowLeft', ','], run: () => stepEvent(session, -1) },
@@ -72,9 +61,9 @@ export const commands: readonly Command[] = [
   { id: 'side-by-side', group: 'tools', keys: ['v'], run: compare },
   { id: 'explore', group: 'tools', keys: ['Mod+Shift+f'], run: () => ask() },
   { id: 'present', group: 'tools', keys: ['l'], run: presentWork },
-  { id: 'palette', group: 'view', keys: ['Mod+k'], run: () => openDialog('palette') },
-  { id: 'keys', group: 'view', keys: ['?'], run: () => openDialog('keys') },
 ];
+
+export const commands: readonly Command[] = [...runCommands, ...siteCommands];
 
 /** Commands that do not need the current run, and the pages that show it. */
 const NAVIGATION_COMMANDS = ['import', 'history', 'new-algorithm', 'write-lesson', 'yours'];
@@ -134,17 +123,4 @@ function cut(): void {
   if (selection?.kind === 'link') withActions(({ toggleCut }) => toggleCut(selection.from, selection.to));
   else if (process !== undefined) onProcess('isolate');
   else session.tell(selectALink);
-}
-
-const KEY_NAMES: Readonly<Record<string, string>> = { ' ': 'Space', ArrowLeft: '←', ArrowRight: '→' };
-
-/** Formats a key such as `Mod+Shift+z` for this platform. */
-export function showKey(key: string): string {
-  const mac = navigator.platform.startsWith('Mac');
-  return key
-    .split(/\+(?=.)/)
-    .map((part) =>
-      part === 'Mod' ? (mac ? '⌘' : 'Ctrl') : (own(KEY_NAMES, part) ?? (part.length === 1 ? part.toUpperCase() : part)),
-    )
-    .join(' ');
 }

@@ -1,12 +1,14 @@
 /** Maps keys to commands, except in text fields. Single-letter keys can be switched off. */
 
+import { own } from '../../../core/base/own.ts';
 import { useUi } from '../../document/session/ui.ts';
-import { commands, isAvailable } from './commands.ts';
-
-const BY_KEY = new Map(commands.flatMap((command) => command.keys.map((key) => [key, command] as const)));
+import type { Command } from './site-commands.ts';
 
 /** The returned function stops listening. */
-export function listenForKeys(): () => void {
+export function listenForKeys(
+  commands: readonly Command[],
+  isAvailable: (command: Command) => boolean = () => true,
+): () => void {
   const onKey = (event: KeyboardEvent) => {
     if (event.defaultPrevented || event.altKey) return;
     const { dialog, letterKeys } = useUi.getState();
@@ -17,7 +19,7 @@ export function listenForKeys(): () => void {
     if (!mod && usesKey(event.target, event.key)) return;
     const name = event.key.length === 1 ? event.key.toLowerCase() : event.key;
     const shift = event.shiftKey && (mod || event.key.length > 1) ? 'Shift+' : '';
-    const command = BY_KEY.get(`${mod ? 'Mod+' : ''}${shift}${name}`);
+    const command = commands.find(({ keys }) => keys.includes(`${mod ? 'Mod+' : ''}${shift}${name}`));
     if (command === undefined || !isAvailable(command)) return;
     event.preventDefault();
     command.run();
@@ -45,4 +47,17 @@ function usesKey(target: EventTarget | null, key: string): boolean {
       '[type="range"], [role="slider"], [role="listbox"], [role="tablist"], [role="radiogroup"], [role="dialog"]',
     ) !== null
   );
+}
+
+const KEY_NAMES: Readonly<Record<string, string>> = { ' ': 'Space', ArrowLeft: '←', ArrowRight: '→' };
+
+/** Formats a key such as `Mod+Shift+z` for this platform. */
+export function showKey(key: string): string {
+  const mac = navigator.platform.startsWith('Mac');
+  return key
+    .split(/\+(?=.)/)
+    .map((part) =>
+      part === 'Mod' ? (mac ? '⌘' : 'Ctrl') : (own(KEY_NAMES, part) ?? (part.length === 1 ? part.toUpperCase() : part)),
+    )
+    .join(' ');
 }

@@ -1,10 +1,12 @@
 /** The dialog that lists the keyboard shortcuts of all commands. */
+
 import { Dialog, Switch } from 'radix-ui';
 import * as strings from '#strings/commands.ts';
 import styles from '../../../views/ui/controls.module.css';
 import { Modal } from '../../base/controls/modal.tsx';
 import { openDialog, setLetterKeys, useUi } from '../../document/session/ui.ts';
-import { commands, showKey } from './commands.ts';
+import { commands } from './commands.ts';
+import { showKey } from './keyboard.ts';
 
 export function KeysDialog() {
   const letterKeys = useUi((state) => state.letterKeys);

@@ -7,7 +7,7 @@ import controls from '../../../views/ui/controls.module.css';
 import { English } from '../../../views/ui/english-only.tsx';
 import { openDialog } from '../../document/session/ui.ts';
 import { commandOf } from '../commands/all-commands.ts';
-import { showKey } from '../commands/commands.ts';
+import { showKey } from '../commands/keyboard.ts';
 import type { Entry } from './entry.ts';
 import { allEntries, labelOf, MAX_RESULTS, openEntry, useAnswer } from './lab-search.ts';
 import { isOffered } from './page-actions.ts';
