@@ -30,7 +30,7 @@ const PHRASES = [
 
 /** The author's sentence, else the figure's, else the moment's, else the protocol's summary. */
 export function sentenceAt(run: Run, world: World, moment: Moment | undefined, figure?: string): Sentence {
-  if (moment?.ownText !== undefined) return dated(run, world, moment, [{ text: moment.ownText, color: undefined }]);
+  if (moment?.ownText !== undefined) return dated(run, world, moment, withEmphasis(moment.ownText));
   const content = sceneNamed(run.protocol, figure) && contentOf(run, world, figure);
   const own = figureSentence(run, moment, figure, content?.caption);
   if (own !== undefined) return { parts: [{ text: own, color: undefined }], date: '', age: 'present' };
@@ -59,6 +59,14 @@ export function sentenceAt(run: Run, world: World, moment: Moment | undefined, f
     moment,
     parts.filter((part) => part.text !== ''),
   );
+}
+
+/** `*Words*` between stars are stressed, as in a lesson. The stars of `2*f*n` stay. */
+function withEmphasis(sentence: string): readonly SentencePart[] {
+  return sentence
+    .split(/(?<!\w)\*\*?([^*\s](?:[^*]*[^*\s])?)\*\*?(?!\w)/)
+    .map((text, index): SentencePart => ({ text, color: index % 2 === 1 ? 'accent' : undefined }))
+    .filter(({ text }) => text !== '');
 }
 
 function dated(run: Run, world: World, moment: Moment | undefined, parts: readonly SentencePart[]): Sentence {

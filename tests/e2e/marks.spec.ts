@@ -60,7 +60,7 @@ test('a stroke stays with its moment, and Next works while the pen is on', async
 test('the marked moments become a lesson, which takes more marks and is presented', async ({ page }) => {
   await page.keyboard.press('m');
   await page.getByText('Skip or add moments').click();
-  await page.getByRole('button', { name: 'Keep only the moments' }).click();
+  await page.getByRole('checkbox', { name: 'Keep only the moments' }).click();
   await expect(page.locator('[data-moment]')).toHaveCount(2);
   await page.getByRole('link', { name: 'Continue as a lesson' }).click();
   await expect(sentence(page)).toContainText('S4 crashes');

@@ -48,7 +48,7 @@ describe('dotted version vectors', () => {
     expect(card('dvv/one-replica', 1220, 'S1')?.rows.map(texts)).toEqual([
       'd e f',
       'R1 #4 R1 #5 R1 #6',
-      '[2,0] [3,0] [4,0]',
+      '[2 0] [3 0] [4 0]',
     ]);
   });
 

@@ -1,5 +1,7 @@
 import { expect, it } from 'vitest';
 import { atOnce } from '../../src/core/base/at-once.ts';
+import { worldAt } from '../../src/core/sim/engine/simulation.ts';
+import { sentenceAt } from '../../src/draw/sentence-at.ts';
 import { figureSvg } from '../../src/media/picture-file.ts';
 import { eventQuery } from '../../src/story/marks/mark-query.ts';
 import { findTarget, lostMarks } from '../../src/story/marks/placed-marks.ts';
@@ -93,4 +95,19 @@ it.each([
   [`mark name at=end text=${'a'.repeat(25)}`, 'at most 24'],
 ])('refuses %s', (line, cause) => {
   expect(() => scenarioOf(`raft\n${line}`)).toThrow(new RegExp(`line 2: .*${cause}`));
+});
+
+it('keeps a talk to its marked moments after an edit', () => {
+  const talk = ['mark only at=start', `mark say ${ELECTED} text="A *new* leader: 2*f*n"`];
+  const edited = run(CRASH, ...talk);
+  expect(moments(edited).map(({ at }) => at)).toEqual([electedAt, 7_000_000]);
+  const { parts } = sentenceAt(edited, worldAt(edited, electedAt), moments(edited)[0]);
+  expect(parts.map(({ text, color }) => (color ? [text] : text))).toEqual(['A ', ['new'], ' leader: 2*f*n']);
+});
+
+it('leaves out a phase whose arrows are all hidden', () => {
+  const text = 'two-phase-commit duration=1s\n@50ms C1 write x=1';
+  const hides = ['first', '2nd', '3rd'].map((nth) => `mark hide at=end on="${nth} send Prepare"`);
+  const hasPhase = (lines) => draw(runText([text, ...lines].join('\n')), 1_000_000, 'phases').includes('>prepare<');
+  expect([hides.slice(1), hides].map(hasPhase)).toEqual([true, false]);
 });

@@ -5,7 +5,7 @@
  */
 
 import { namesOf } from '../../core/scenario/cast.ts';
-import { withFittingOptions } from '../../core/scenario/option-fit.ts';
+import { withFittingOptions } from '../../core/scenario/fitting-options.ts';
 import { printText } from '../../core/scenario/print.ts';
 import { asWritten, restaged } from '../../core/sim/as-written.ts';
 import type { ProtocolDefinition } from '../../core/sim/protocol.ts';

@@ -1,10 +1,12 @@
 /** Lists the moves that the user can make next while the run is held. */
+
 import { isRuleDisabled } from '../sim/network/transport/sending.ts';
 import { promptsOf } from '../sim/protocol/runtime.ts';
 import type { ProtocolDefinition } from '../sim/protocol.ts';
 import type { Address, ProcessId, Request, Scenario, TrueTime } from '../sim/scenario.ts';
 import type { Flight, ProcessState, World } from '../sim/world.ts';
-import { holdAt, lastMoveAt, nextRequest, STEP, withNextRequestAt, withRoomForMove } from './play.ts';
+import { holdAt, lastMoveAt, nextRequest, STEP } from './play.ts';
+import { withNextRequestAt, withRoomForMove } from './room-for-moves.ts';
 
 /**
  * An action of the user. `ask` starts a client's next operation. The other kinds become a `Fault` of the scenario once

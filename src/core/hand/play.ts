@@ -3,17 +3,16 @@
  * is a fault or request inside the hold. Other scheduled faults and requests are postponed until the hold ends.
  */
 
-import { asWritten, editWritten } from '../sim/as-written.ts';
+import { asWritten } from '../sim/as-written.ts';
 import { endOf } from '../sim/engine/script.ts';
 import type { Fault, Micros, Request, Scenario, TrueTime } from '../sim/scenario.ts';
-import { without } from '../sim/staging/lines.ts';
 import { isUnresolved, writtenOf } from '../sim/staging/written.ts';
 import { firstTimeOf, postponed, splitAt } from './script-times.ts';
 
 /** The time between two moves. It is short, so that it barely affects timers. */
 export const STEP: Micros = 1_000;
 /** How long a run goes on after a hold that had no end, or that begins at the run's end. */
-const TIME_AFTER_HOLD: Micros = 3_000_000;
+export const TIME_AFTER_HOLD: Micros = 3_000_000;
 
 export type Hold = Extract<Fault, { readonly kind: 'hold' }>;
 
@@ -27,7 +26,7 @@ export function holdAt({ faults }: Scenario, time: TrueTime): Hold | undefined {
   return faults.find((fault): fault is Hold => fault.kind === 'hold' && fault.at <= time && time < endOfHold(fault));
 }
 
-function endOfHold({ until = Number.POSITIVE_INFINITY }: Hold): TrueTime {
+export function endOfHold({ until = Number.POSITIVE_INFINITY }: Hold): TrueTime {
   return until;
 }
 
@@ -70,61 +69,10 @@ export function takeOver(scenario: Scenario, at: TrueTime): Scenario {
   };
 }
 
-/** Undoes the moves after `time`, and ends the hold one step after `next`, the time of the next move. */
-export function withRoomForMove(scenario: Scenario, time: TrueTime, next: TrueTime): Scenario {
-  const hold = holdAt(scenario, time);
-  if (hold === undefined) return scenario;
-  // Moves have fixed times, so their hold gets one too.
-  const faults = scenario.faults.map((fault) => (fault === hold ? without(fault, 'staged') : fault));
-  return editWritten({ ...scenario, faults }, (written) => withMovesUndone(written, time, next));
-}
-
-function withMovesUndone(scenario: Scenario, time: TrueTime, next: TrueTime): Scenario {
-  const closed = withEnd(scenario, time);
-  const hold = holdAt(closed, time);
-  if (hold === undefined) return scenario;
-  const end = endOfHold(hold);
-  const isUndone = (at: TrueTime | undefined) => at !== undefined && at > time && at < end;
-  const faults = closed.faults
-    .filter(({ at }) => !isUndone(at))
-    .map((fault) => (isUndone(endOf(fault)) ? without(fault, 'until') : fault));
-  // An undone operation becomes its client's next operation again.
-  const isAskedLater = ({ when }: Request) => 'at' in when && isUndone(when.at);
-  const undone = closed.workload.filter(isAskedLater).sort((a, b) => firstTimeOf(a) - firstTimeOf(b));
-  const workload = [
-    ...undone.map((request) => ({ ...request, when: { at: end } })),
-    ...closed.workload.filter((request) => !isAskedLater(request)),
-  ];
-  return postponed({ ...closed, faults, workload }, end, next + STEP - end);
-}
-
-/** Ends an open-ended hold after its last move, and extends the run so that it can continue. */
-function withEnd(scenario: Scenario, time: TrueTime): Scenario {
-  const hold = holdAt(scenario, time);
-  if (hold === undefined || hold.until !== undefined) return scenario;
-  const until = Math.max(movesIn(scenario, hold).at(-1)?.at ?? 0, time) + STEP;
-  return {
-    ...scenario,
-    duration: Math.max(scenario.duration, until + TIME_AFTER_HOLD),
-    faults: scenario.faults.map((fault) => (fault === hold ? { ...hold, until } : fault)),
-  };
-}
-
 /** The first request of a client after `time`, as it is written. One with a condition comes by itself. */
 export function nextRequest(scenario: Scenario, client: string, time: TrueTime): Request | undefined {
   const later = asWritten(scenario)
     .workload.filter((request) => request.client === client && !isUnresolved(request))
     .flatMap((one) => splitAt(one, time + 1));
   return later.filter((one) => firstTimeOf(one) > time).sort((a, b) => firstTimeOf(a) - firstTimeOf(b))[0];
-}
-
-/** Reschedules the client's next request to `at`. */
-export function withNextRequestAt(scenario: Scenario, client: string, at: TrueTime): Scenario {
-  return editWritten(scenario, (written) => {
-    const next = nextRequest(written, client, at);
-    if (next === undefined) return written;
-    const [now = next, ...rest] = splitAt(next, firstTimeOf(next) + 1);
-    const others = written.workload.flatMap((request) => (request === next ? rest : [request]));
-    return { ...written, workload: [...others, { ...now, when: { at } }] };
-  });
 }

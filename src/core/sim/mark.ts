@@ -1,6 +1,18 @@
 /** An author's change to how a run is told and drawn. No run depends on it (docs/marks.md). */
 
-export const MARK_KINDS = ['say', 'title', 'note', 'name', 'hide', 'show', 'stop', 'skip', 'view', 'pen'] as const;
+export const MARK_KINDS = [
+  'say',
+  'title',
+  'note',
+  'name',
+  'hide',
+  'show',
+  'stop',
+  'skip',
+  'only',
+  'view',
+  'pen',
+] as const;
 
 export interface Mark {
   readonly kind: (typeof MARK_KINDS)[number];

@@ -7,10 +7,10 @@ import type { Still } from './still.ts';
 
 /** An event stands at its process. */
 export function markableScene(
-  { frame, cards, focus, acting }: Picture,
+  { frame, cards, focus, acting, laneEnds }: Picture,
   { run: { trace }, moment, figure }: Still,
 ): Markable {
-  const cardOf = (id: ProcessId | undefined) => cards.find(({ content }) => content.id === id)?.box;
+  const cardOf = (id: ProcessId = '') => laneEnds?.get(id) ?? cards.find(({ content }) => content.id === id)?.box;
   return {
     view: figure ?? 'scene',
     frame,

@@ -44,23 +44,8 @@ export function walledAt(faults: readonly Fault[], at: TrueTime): Partition {
   return { kind: 'partition', at, groups: isDrawn ? sides : [] };
 }
 
-function placesAll(sides: Sides, partitions: readonly Partition[]): boolean {
+export function placesAll(sides: Sides, partitions: readonly Partition[]): boolean {
   return sides.flat().length === new Set(partitions.flatMap(({ groups }) => groups.flat())).size;
-}
-
-/** Replaces overlapping partitions by one after the other, wherever sides can say who reaches whom. */
-export function withoutOverlaps(faults: readonly Fault[]): readonly Fault[] {
-  const ends = faults.flatMap((one) => (one.kind === 'partition' ? [one.at, one.until ?? Infinity] : []));
-  const times = [...new Set(ends)].sort((a, b) => a - b);
-  if (times.every((at) => partitionsAt(faults, at).length < 2)) return faults;
-  const spans = times.slice(1).flatMap((until, index) => {
-    const at = times[index] ?? 0;
-    const active = partitionsAt(faults, at).map(({ groups }) => groups);
-    const sides = sidesOf(partitionsAt(faults, at));
-    const isExact = active.length > 1 && placesAll(sides, partitionsAt(faults, at));
-    return (isExact ? [sides] : active).map((groups): Partition => ({ kind: 'partition', groups, at, until }));
-  });
-  return [...spans, ...faults.filter(({ kind }) => kind !== 'partition')];
 }
 
 /** Returns the cut links as keys of the form `a-b`. */

@@ -52,6 +52,8 @@ export interface Picture {
   readonly timeAxes?: readonly { readonly box: Box; readonly from: number; readonly to: number }[];
   /** In a form with lanes: where the moment's event is drawn. */
   readonly acting?: Box | undefined;
+  /** In a form with lanes: the latest event of each process. */
+  readonly laneEnds?: ReadonlyMap<string, Box>;
   readonly handles?: readonly FaultHandle[];
   /** The legend, placed in the figure's pixels. */
   readonly key?: Layer | undefined;

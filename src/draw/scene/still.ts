@@ -98,11 +98,12 @@ export function isAtRest({ upcoming, moment, world }: Still): boolean {
 /** The in-flight messages outside the focus. Background traffic is omitted while paused on a moment. */
 export function otherMessages(still: Still): readonly Message[] {
   const { run, world, content, focus, moment, upcoming = [] } = still;
+  const { hidden } = visibilityIn(moment);
   // For its main moments, a built-in protocol has already put the relevant messages in the focus.
   const isChosen = run.scenario.code === undefined && moment?.weight !== 'detail';
   return [...foldedFlights(world).map(({ flight }) => flight), ...upcoming]
     .filter(({ send, copy }) => !focus.some(({ message }) => message?.send === send && message.copy === copy))
-    .filter((flight) => areEndsShown(still, flight))
+    .filter((flight) => areEndsShown(still, flight) && !hidden.includes(flight.send))
     .map((flight) => messageUnderWay(run, content.named, flight))
     .filter(({ isRoutine, waitsAt }) => !isAtRest(still) || (!isRoutine && (!isChosen || waitsAt === 'link')));
 }

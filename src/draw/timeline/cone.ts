@@ -1,6 +1,7 @@
 /** The light cone of one event as shapes: two shaded frontiers, and the arrows and events inside them. */
 
-import { type LightCone, placeIn, ticks } from '../../core/sim/trace/causality.ts';
+import { type LightCone, ticks } from '../../core/sim/trace/causality.ts';
+import { placeIn } from '../../core/sim/trace/light-cone.ts';
 import type { Trace } from '../../core/sim/trace/trace.ts';
 import type { EventId } from '../../core/sim/trace/trace-event.ts';
 import { type Arrows, addArrow, HEAD_LENGTH } from './arrow.ts';

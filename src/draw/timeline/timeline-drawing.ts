@@ -4,7 +4,7 @@ import * as strings from '#strings/timeline-marks.ts';
 import type { Pieces } from '../../core/base/pieces.ts';
 import { joined } from '../../core/base/words.ts';
 import type { TrueTime } from '../../core/sim/scenario.ts';
-import { lightCone } from '../../core/sim/trace/causality.ts';
+import { lightCone } from '../../core/sim/trace/light-cone.ts';
 import { nameOf } from '../../story/names.ts';
 import { type Drawing, layer } from '../drawing.ts';
 import { path, rect, rounded, type Shape, text } from '../shapes.ts';

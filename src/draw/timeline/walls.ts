@@ -4,7 +4,7 @@ import { sum } from 'd3';
 import type { Fault } from '../../core/sim/scenario.ts';
 import type { Trace } from '../../core/sim/trace/trace.ts';
 import type { TimeSpan } from '../../story/view/time-span.ts';
-import { withoutOverlaps } from '../scene/partitions.ts';
+import { withoutOverlaps } from '../scene/partition-overlaps.ts';
 
 export interface Wall extends TimeSpan {
   /** The lanes of each side. The first has the most servers and stays plain, and the others are fenced in. */

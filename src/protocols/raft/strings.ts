@@ -303,3 +303,4 @@ export const wasDeposed = (count: number) => `A newer term deposed the leader ${
 export const endsStranded = (process: string, index: number, leader: string) =>
   `${process} cannot catch up: it lacks entry ${index}, and the leader ${leader} does not send it.`;
 export const refusesVote = (process: string, candidate: string) => `${process} refuses to vote for ${candidate}.`;
+export const hasSentAgain = (client: string, value: string) => `${client} has sent ${value} again.`;

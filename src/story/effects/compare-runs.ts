@@ -22,19 +22,12 @@ import { PROBE } from '../outcome/probe.ts';
 import { tellEntries, tellLater } from '../outcome/tell-account.ts';
 import type { Evidence } from '../path/path.ts';
 import { datedFinding, findingOf } from '../standing.ts';
-import { changedMeasures, changedResult } from './changes.ts';
-import {
-  type Change,
-  changedWaits,
-  countIn,
-  endOfJob,
-  gainedIn,
-  lessDoneIn,
-  newFailures,
-  peerOf,
-} from './compare-work.ts';
+import { changedResult } from './changed-result.ts';
+import { changedMeasures } from './changes.ts';
+import { type Change, changedWaits, countIn, endOfJob, lessDoneIn, peerOf } from './compare-work.ts';
 import type { Effect, EffectSummary, EffectVerdict } from './effect.ts';
 import { ACTS_AND_INPUTS, haveSame } from './reach-of-change.ts';
+import { gainedIn, newFailures } from './work-gained-or-failed.ts';
 
 export interface Comparison extends Pick<Effect, 'kind' | 'verdict' | 'result'> {
   readonly summary?: EffectSummary | undefined;

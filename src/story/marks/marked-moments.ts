@@ -26,7 +26,8 @@ export function* markedMoments(
   chosen: readonly Moment[],
   { from, to }: TimeSpan,
 ): Pieces<readonly Moment[]> {
-  const all = [...chosen];
+  const { at: ownFrom = Infinity } = placedMarks(run).find(({ kind }) => kind === 'only') ?? {};
+  const all = chosen.filter(({ at }) => at < ownFrom || at === run.reached);
   for (const mark of stopsOf(run))
     if (mark.at >= from && mark.at <= to && !all.some(({ at }) => at === mark.at))
       all.push((yield* momentOfInstant(run, mark.at)) ?? addedMoment(run, mark));
@@ -43,9 +44,9 @@ export function latestMarked(run: Simulation, told: Moment | undefined, at: True
   return moment && withMarks(run, moment);
 }
 
-/** The marks that make their time a moment. */
-export function stopsOf(run: Simulation): readonly PlacedMark[] {
-  return placedMarks(run).filter(({ kind }) => kind !== 'name' && kind !== 'skip');
+/** The user's marks that make their time a moment. */
+function stopsOf(run: Simulation): readonly PlacedMark[] {
+  return placedMarks(run).filter(({ kind, isOwn }) => isOwn && !['name', 'skip', 'only'].includes(kind));
 }
 
 function addedMoment(run: Simulation, { at, event }: PlacedMark): Moment {

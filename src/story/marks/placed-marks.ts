@@ -13,6 +13,8 @@ import { originOf } from '../origin.ts';
 
 export interface PlacedMark extends Pick<Mark, 'kind' | 'view'> {
   readonly written: Mark;
+  /** False: it comes with the gallery run. */
+  readonly isOwn: boolean;
   readonly text: string;
   readonly at: TrueTime;
   /** The event of its moment. The start and the end have none. */
@@ -65,7 +67,15 @@ function place(run: Simulation, written: Mark): PlacedMark | undefined {
   if (at === undefined || (written.on !== undefined && on === undefined)) return undefined;
   // A moment shows only its past.
   if (typeof on === 'number' && trace.at(on) > at) return undefined;
-  return { ...written, written, text: written.text ?? '', at, event, on };
+  return {
+    ...written,
+    written,
+    isOwn: run.scenario.marks?.includes(written) === true,
+    text: written.text ?? '',
+    at,
+    event,
+    on,
+  };
 }
 
 export function findTarget(run: Simulation, on: string): MarkTarget | undefined {

@@ -1,7 +1,6 @@
 /** The editor of a moment's marks. */
 
 export const sentence = 'Sentence';
-export const yourSentence = 'Your sentence (leave it empty for the original)';
 export const shortTitle = 'Short title';
 export const note = 'Note';
 export const name = 'Name';
@@ -24,10 +23,9 @@ export const hideOrBringIn = 'Hide or show parts of the picture';
 export const switchToThisView = 'Switch to this view at this moment';
 export const processesFromHere = 'Processes, from this moment on';
 export const labels = 'Labels';
-export const arrows = 'Arrows';
 export const skipOrAdd = 'Skip or add moments';
 export const nextStopsAt = 'Next stops at these moments, and at the end';
-export const skipUnmarked = 'Keep only the moments that I marked';
+export const onlyMarked = 'Keep only the moments that I marked';
 export const oneLost = '1 mark has lost its event';
 export const severalLost = (count: number) => `${count} marks have lost their events`;
 export const lostExplained =
@@ -41,3 +39,6 @@ export const addNote = 'Pin a note…';
 export const addNoteOrName = 'Pin a note or name…';
 export const hide = 'Hide';
 export const howToBringBack = 'Hidden. Press the sentence to bring it back.';
+export const arrowsByKind = 'Arrows by kind';
+export const arrows = 'Single arrows';
+export const yourSentence = 'Your sentence (*stars* stress a word; empty: the original)';

@@ -1,7 +1,9 @@
 /** The moves of a puzzle: read from a scenario, and run by themselves. */
+
 import { shows } from '../../analysis/verify/to-scenario.ts';
 import type { Move } from '../../core/hand/offers.ts';
-import { holdAt, movesIn, nextRequest, type Played, STEP, withNextRequestAt } from '../../core/hand/play.ts';
+import { holdAt, movesIn, nextRequest, type Played, STEP } from '../../core/hand/play.ts';
+import { withNextRequestAt } from '../../core/hand/room-for-moves.ts';
 import { printOperation } from '../../core/scenario/print.ts';
 import { unchanged } from '../../core/sim/changes/rule-changes.ts';
 import { runToEnd, type Simulation } from '../../core/sim/engine/simulation.ts';

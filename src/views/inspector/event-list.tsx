@@ -1,4 +1,5 @@
 /** A virtualized list of the run's events, one per row. It is the text alternative to the timeline. */
+
 import {
   type CSSProperties,
   type KeyboardEvent,
@@ -11,7 +12,8 @@ import {
 } from 'react';
 import * as strings from '#strings/event-details.ts';
 import type { Scenario, TrueTime } from '../../core/sim/scenario.ts';
-import { lightCone, placeIn, ticks } from '../../core/sim/trace/causality.ts';
+import { ticks } from '../../core/sim/trace/causality.ts';
+import { lightCone, placeIn } from '../../core/sim/trace/light-cone.ts';
 import type { Trace } from '../../core/sim/trace/trace.ts';
 import type { EventId } from '../../core/sim/trace/trace-event.ts';
 import type { Selection } from '../../story/view/selection.ts';

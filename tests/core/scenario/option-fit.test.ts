@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { present } from '../../../src/core/base/assert.ts';
+import { withFittingOptions } from '../../../src/core/scenario/fitting-options.ts';
 import { encodeSealedLink } from '../../../src/core/scenario/link.ts';
-import { ceilingOf, unmetNeed, usersOf, withFittingOptions } from '../../../src/core/scenario/option-fit.ts';
+import { ceilingOf, unmetNeed, usersOf } from '../../../src/core/scenario/option-fit.ts';
 import { formatProblem, formatProblems } from '../../../src/core/scenario/problems.ts';
 import { decodeLink } from '../../../src/core/scenario/read-link.ts';
 import { parseNewScenario, parseScenario } from '../../../src/core/scenario/text-or-json.ts';

@@ -1,7 +1,9 @@
 /** Before and after, and the messages that prove it, in long runs: held against a walk over every event. */
+
 import { describe, expect, it } from 'vitest';
 import { causalPath } from '../../../src/core/sim/trace/causal-path.ts';
-import { compare, lightCone, placeIn, ticks } from '../../../src/core/sim/trace/causality.ts';
+import { compare, ticks } from '../../../src/core/sim/trace/causality.ts';
+import { lightCone, placeIn } from '../../../src/core/sim/trace/light-cone.ts';
 import { Trace } from '../../../src/core/sim/trace/trace.ts';
 import type { EventId } from '../../../src/core/sim/trace/trace-event.ts';
 import { runText } from '../../support/gallery-run.ts';

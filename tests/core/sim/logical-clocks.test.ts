@@ -1,8 +1,10 @@
 /** Lamport and vector clocks by the books' rules, and the light cone, held against a walk over the graph of causes. */
+
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { runToEnd } from '../../../src/core/sim/engine/simulation.ts';
-import { compare, lightCone, placeIn, ticks } from '../../../src/core/sim/trace/causality.ts';
+import { compare, ticks } from '../../../src/core/sim/trace/causality.ts';
+import { lightCone, placeIn } from '../../../src/core/sim/trace/light-cone.ts';
 import type { Trace } from '../../../src/core/sim/trace/trace.ts';
 import type { TraceEvent } from '../../../src/core/sim/trace/trace-event.ts';
 import { protocols } from '../../../src/protocols/catalog.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { causalPath } from '../../../src/core/sim/trace/causal-path.ts';
-import { lightCone } from '../../../src/core/sim/trace/causality.ts';
+import { lightCone } from '../../../src/core/sim/trace/light-cone.ts';
 import { coneShape } from '../../../src/draw/timeline/cone.ts';
 import { layoutRows } from '../../../src/draw/timeline/rows.ts';
 import { timeScale, xOf } from '../../../src/draw/timeline/scale.ts';

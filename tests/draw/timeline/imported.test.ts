@@ -1,9 +1,10 @@
 /** Traces of imported logs: one event may send to several hosts and have received itself. */
+
 import { describe, expect, it } from 'vitest';
 import { present } from '../../../src/core/base/assert.ts';
 import { atOnce } from '../../../src/core/base/at-once.ts';
 import { causalPath } from '../../../src/core/sim/trace/causal-path.ts';
-import { lightCone } from '../../../src/core/sim/trace/causality.ts';
+import { lightCone } from '../../../src/core/sim/trace/light-cone.ts';
 import { coneShape } from '../../../src/draw/timeline/cone.ts';
 import { laneSpansOf } from '../../../src/draw/timeline/lane-spans.ts';
 import { logAxis } from '../../../src/draw/timeline/outline/log-axis.ts';

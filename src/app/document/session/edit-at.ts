@@ -1,5 +1,7 @@
 /** When and where an edit takes effect. */
-import { holdAt, lastMoveAt, STEP, withRoomForMove } from '../../../core/hand/play.ts';
+
+import { holdAt, lastMoveAt, STEP } from '../../../core/hand/play.ts';
+import { withRoomForMove } from '../../../core/hand/room-for-moves.ts';
 import type { TrueTime } from '../../../core/sim/scenario.ts';
 import { type Line, timesOf } from '../../../core/sim/staging/lines.ts';
 import { isSameLine, writtenOf } from '../../../core/sim/staging/written.ts';

@@ -33,15 +33,13 @@ export function currentMoment(): Moment | undefined {
 
 /** The user's own marks of a moment. */
 export function ownMarks(run: Simulation, moment: MarkedMoment): readonly PlacedMark[] {
-  return placedMarks(run).filter(
-    ({ at, written }) => at === (moment?.at ?? 0) && run.scenario.marks?.includes(written),
-  );
+  return placedMarks(run).filter(({ at, isOwn }) => at === (moment?.at ?? 0) && isOwn);
 }
 
-/** Takes the place of the moment's marks that `replaces` selects. Without `mark`, it only removes them. */
-export function setMark(
+/** `added` takes the place of the moment's marks that `replaces` selects. */
+export function setMarks(
   moment: MarkedMoment,
-  mark: NewMark | undefined,
+  added: readonly NewMark[],
   replaces: (old: PlacedMark) => boolean = () => false,
 ): void {
   const run = currentRun();
@@ -49,39 +47,42 @@ export function setMark(
   const removed = ownMarks(run, moment)
     .filter(replaces)
     .map(({ written }) => written);
-  editMarks(session, strings.changeMarks, removed, mark && [asWritten(run, moment, mark)]);
+  editMarks(
+    session,
+    strings.changeMarks,
+    removed,
+    added.map((mark) => withQueries(run, moment, mark)),
+  );
 }
 
-function asWritten(run: Simulation, moment: MarkedMoment, { on, ...mark }: NewMark): Mark {
+function withQueries(run: Simulation, moment: MarkedMoment, { on, ...mark }: NewMark): Mark {
   return { ...mark, at: momentQuery(run, moment), ...(on !== undefined && { on: targetQuery(run, on) }) };
 }
 
 /** An empty text brings the lab's own back. */
 export function setWords(moment: MarkedMoment, kind: 'say' | 'title', text: string): void {
-  setMark(moment, text === '' ? undefined : { kind, text }, (old) => old.kind === kind);
+  setMarks(moment, text === '' ? [] : [{ kind, text }], (old) => old.kind === kind);
 }
 
 export function nameEvent(event: EventId, text: string): void {
   const moment = { at: currentRun().trace.at(event), event };
-  setMark(moment, { kind: 'name', text }, (old) => old.kind === 'name' && old.event === event);
+  setMarks(moment, [{ kind: 'name', text }], (old) => old.kind === 'name' && old.event === event);
 }
 
-export function setShown(moment: MarkedMoment, on: MarkTarget, isShown: boolean): void {
-  setMark(
-    moment,
-    { kind: isShown ? 'show' : 'hide', on },
-    (old) => old.on === on && ['hide', 'show'].includes(old.kind),
-  );
+export function setShown(moment: MarkedMoment, targets: readonly MarkTarget[], isShown: boolean): void {
+  const marks = targets.map((on): NewMark => ({ kind: isShown ? 'show' : 'hide', on }));
+  setMarks(moment, marks, ({ kind, on }) => (kind === 'hide' || kind === 'show') && targets.some((one) => one === on));
 }
 
 /** Whether Next stops at the moment. */
 export function setStop(moment: MarkedMoment, isStop: boolean): void {
-  setMark(moment, { kind: isStop ? 'stop' : 'skip' }, ({ kind }) => kind === 'skip' || kind === 'stop');
+  setMarks(moment, [{ kind: isStop ? 'stop' : 'skip' }], ({ kind }) => kind === 'skip' || kind === 'stop');
 }
 
-export function skipAll(moments: readonly Moment[]): void {
-  const skips = moments.map((moment) => asWritten(currentRun(), moment, { kind: 'skip' }));
-  editMarks(session, strings.changeMarks, [], skips);
+/** Whether Next stops only at marked moments. */
+export function setOnlyMarked(isOn: boolean): void {
+  const old = currentRun().scenario.marks?.filter(({ kind }) => kind === 'only') ?? [];
+  editMarks(session, strings.changeMarks, old, isOn ? [{ kind: 'only', at: 'start' }] : []);
 }
 
 /** Without `changed`, it deletes the mark. */
@@ -95,5 +96,5 @@ export function moveMark(mark: Mark, moment: Moment | undefined): void {
   const target = mark.on && findTarget(run, mark.on);
   const isThere = typeof target === 'number' ? run.trace.at(target) <= (moment?.at ?? 0) : target !== undefined;
   const on = isThere ? target : (moment?.process ?? run.trace.lanes[0]);
-  replaceMark(mark, asWritten(run, moment, { ...mark, on: mark.on && on }));
+  replaceMark(mark, withQueries(run, moment, { ...mark, on: mark.on && on }));
 }

@@ -24,7 +24,7 @@ export function MarkButtons({ target }: { readonly target: PopoverTarget }) {
   };
   const hide = () => {
     closePopover();
-    setShown(currentMoment(), on, false);
+    setShown(currentMoment(), [on], false);
     session.tell(strings.howToBringBack);
   };
   return (

@@ -20,7 +20,7 @@ interface ListProps {
 }
 
 export function PinnedMarks({ run, moment }: ListProps) {
-  const marks = (moment?.marks ?? []).filter(({ written }) => run.scenario.marks?.includes(written));
+  const marks = (moment?.marks ?? []).filter(({ isOwn }) => isOwn);
   return marks.map(({ kind, text, written, event, on = event }, index) => {
     if (kind !== 'note' && kind !== 'name' && kind !== 'pen') return null;
     const label = [KIND_TITLES[kind], on === undefined ? [] : targetTitle(run, on)].flat().join(': ');

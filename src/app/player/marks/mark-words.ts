@@ -29,6 +29,7 @@ export const KIND_TITLES: Readonly<Record<Mark['kind'], string>> = {
   show: strings.broughtIn,
   stop: strings.addedMoment,
   skip: strings.skippedMoment,
+  only: strings.onlyMarked,
   view: strings.view,
   pen: strings.penStroke,
 };

@@ -6,7 +6,7 @@ import { MAX_MARK_LENGTHS } from '../../../core/scenario/limits.ts';
 import type { Simulation } from '../../../core/sim/engine/handle.ts';
 import type { MarkTarget } from '../../../story/marks/placed-marks.ts';
 import controls from '../../../views/ui/controls.module.css';
-import { type MarkedMoment, nameEvent, setMark } from './mark-actions.ts';
+import { type MarkedMoment, nameEvent, setMarks } from './mark-actions.ts';
 import { targetTitle } from './mark-words.ts';
 import styles from './marks.module.css';
 import { oneLine, useSaveOnClose } from './words-field.tsx';
@@ -25,7 +25,7 @@ export function NoteForm({ run, moment, targets, takesFocus, onDone }: NoteFormP
   const [typed, setTyped] = useState('');
   const on = targets.find((one) => String(one) === chosen) ?? targets[0] ?? '';
   const text = oneLine(typed);
-  const pin = () => text !== '' && setMark(moment, { kind: 'note', on, text });
+  const pin = () => text !== '' && setMarks(moment, [{ kind: 'note', on, text }]);
   const finish = () => {
     // Closing would otherwise still see the words, and pin them again.
     flushSync(() => setTyped(''));

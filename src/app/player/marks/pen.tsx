@@ -16,7 +16,7 @@ import { useSize } from '../../../views/ui/use-size.ts';
 import { useOpen } from '../../document/open/open.ts';
 import { usePresenting } from '../../document/open/presenting.ts';
 import { session } from '../../document/session/session.ts';
-import { currentMoment, setMark } from './mark-actions.ts';
+import { currentMoment, setMarks } from './mark-actions.ts';
 import styles from './marks.module.css';
 import { shownPictures } from './picture-choices.tsx';
 
@@ -47,7 +47,7 @@ export function Pen({ view }: { readonly view: string }) {
     onCancel: () => setPoints([]),
   });
   const erase = () => {
-    if (step === undefined) setMark(currentMoment(), undefined, ({ kind }) => kind === 'pen');
+    if (step === undefined) setMarks(currentMoment(), [], ({ kind }) => kind === 'pen');
     else setOfSteps(ofSteps.filter((one) => one.step !== step));
   };
   const strokes = [...ofSteps.flatMap((one) => (one.step === step ? [one.points] : [])), points].filter(
@@ -80,7 +80,7 @@ function markStroke(points: Stroke, sheet: Markable, onScreen: Box): void {
     inWindow.map((point) => mapped(point, picture.onScreen, picture.frame)),
     picture,
   );
-  setMark(currentMoment(), { kind: 'pen', view: picture.view, ...stroke });
+  setMarks(currentMoment(), [{ kind: 'pen', view: picture.view, ...stroke }]);
 }
 
 function mapped({ x, y }: Point, from: Box, to: Box): Point {

@@ -1,18 +1,19 @@
 /** Hides the processes, arrows and labels of a moment's picture, or brings them in. */
 
-import { range } from 'd3';
+import { groups, range } from 'd3';
 import { useState } from 'react';
 import * as strings from '#strings/marks.ts';
 import type { Simulation } from '../../../core/sim/engine/handle.ts';
 import type { TrueTime } from '../../../core/sim/scenario.ts';
 import type { EventId } from '../../../core/sim/trace/trace-event.ts';
+import { wordsOfMessage } from '../../../draw/scene/messages.ts';
 import type { MarkTarget } from '../../../story/marks/placed-marks.ts';
 import { visibilityIn } from '../../../story/marks/visibility.ts';
 import type { Moment } from '../../../story/moments/moment-type.ts';
 import { picturesIn } from '../../../views/marks-layer.tsx';
 import { useUi } from '../../document/session/ui.ts';
 import { type Check, CheckList } from './check-list.tsx';
-import { ownMarks, setMark, setShown } from './mark-actions.ts';
+import { ownMarks, setMarks, setShown } from './mark-actions.ts';
 import { targetTitle } from './mark-words.ts';
 
 /** Besides those that are drawn, so many of the latest messages are offered. */
@@ -46,14 +47,24 @@ export function PictureChoices({ run, moment }: { readonly run: Simulation; read
     id,
     title: targetTitle(run, id),
     isOn: !hidden.includes(id) && (drawn.includes(id) || shown.includes(id)),
-    set: (isOn) => setShown(moment, id, isOn),
+    set: (isOn) => setShown(moment, [id], isOn),
+  });
+  const kinds = groups(
+    messages.filter((id) => drawn.includes(id) || hidden.includes(id)),
+    (id) => wordsOfMessage(run, run, id),
+  );
+  const ofKind = ([words, sends]: (typeof kinds)[number]): Check => ({
+    id: words,
+    title: `${words} ×${sends.length}`,
+    isOn: sends.some((id) => ofTarget(id).isOn),
+    set: (isOn) => setShown(moment, sends, isOn),
   });
   const ofLabel = (text: string): Check => ({
     id: text,
     title: text,
     isOn: !hiddenLabels.includes(text),
     set: (isOn) =>
-      setMark(moment, isOn ? undefined : { kind: 'hide', text }, (old) => old.kind === 'hide' && old.text === text),
+      setMarks(moment, isOn ? [] : [{ kind: 'hide', text }], (old) => old.kind === 'hide' && old.text === text),
   });
   const view = useUi(({ shownPane, figure = 'scene' }) => (shownPane === 'timeline' ? shownPane : figure));
   const ofView: Check = {
@@ -61,9 +72,9 @@ export function PictureChoices({ run, moment }: { readonly run: Simulation; read
     title: strings.switchToThisView,
     isOn: marks.some(({ kind }) => kind === 'view'),
     set: (isOn) =>
-      setMark(
+      setMarks(
         moment,
-        isOn ? { kind: 'view', view: shownPictures()[0]?.view ?? view } : undefined,
+        isOn ? [{ kind: 'view', view: shownPictures()[0]?.view ?? view }] : [],
         ({ kind }) => kind === 'view',
       ),
   };
@@ -72,7 +83,8 @@ export function PictureChoices({ run, moment }: { readonly run: Simulation; read
       <CheckList legend={strings.view} checks={[ofView]} />
       <CheckList legend={strings.processesFromHere} checks={trace.lanes.map(ofTarget)} />
       <CheckList legend={strings.labels} checks={labels.map(ofLabel)} />
-      <CheckList legend={strings.arrows} checks={messages.map(ofTarget)} />
+      <CheckList legend={strings.arrowsByKind} checks={kinds.map(ofKind)} />
+      <CheckList legend={strings.arrows} isColumn checks={messages.map(ofTarget)} />
     </>
   );
 }

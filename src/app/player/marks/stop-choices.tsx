@@ -8,11 +8,10 @@ import type { Simulation } from '../../../core/sim/engine/handle.ts';
 import type { TrueTime } from '../../../core/sim/scenario.ts';
 import { placedMarks } from '../../../story/marks/placed-marks.ts';
 import { routineMoment } from '../../../story/moments/moment.ts';
-import { chapterAt, sentencesIn, shownMoment } from '../../../story/moments/moments.ts';
+import { chapterAt, readChapter, sentencesIn, shownMoment } from '../../../story/moments/moments.ts';
 import { withNames } from '../../../story/names.ts';
-import controls from '../../../views/ui/controls.module.css';
 import { type Check, CheckList } from './check-list.tsx';
-import { ownMarks, setStop, skipAll } from './mark-actions.ts';
+import { setOnlyMarked, setStop } from './mark-actions.ts';
 
 /** Besides the moments, so many other sentences are offered on each side of the playhead. */
 const NEARBY = 4;
@@ -30,6 +29,7 @@ export function StopChoices({ run, at }: { readonly run: Simulation; readonly at
     const all = [
       last < 0 ? [] : routineMoment(run, last),
       told.slice(Math.max(next - NEARBY, 0), next + NEARBY),
+      atOnce(readChapter(run, chapter)).moments.filter((one) => one.at < reached),
       skipped,
       stops,
     ];
@@ -43,18 +43,7 @@ export function StopChoices({ run, at }: { readonly run: Simulation; readonly at
       set: (isOn) => setStop(one, isOn),
     }),
   );
-  const unmarked = stops.filter((one) => ownMarks(run, one).length === 0);
-  return (
-    <>
-      <CheckList legend={strings.nextStopsAt} checks={checks} isColumn />
-      <button
-        type="button"
-        className={controls.button}
-        disabled={unmarked.length === 0 || unmarked.length === stops.length}
-        onClick={() => skipAll(unmarked)}
-      >
-        {strings.skipUnmarked}
-      </button>
-    </>
-  );
+  const isOn = placedMarks(run).some(({ kind }) => kind === 'only');
+  const only: Check = { id: 'only', title: strings.onlyMarked, isOn, set: setOnlyMarked };
+  return <CheckList legend={strings.nextStopsAt} checks={[only, ...checks]} isColumn />;
 }

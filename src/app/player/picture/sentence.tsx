@@ -30,11 +30,12 @@ export function Sentence({ figure }: { readonly figure: string | undefined }) {
   const parts = isSilent ? [] : told.map((part) => ({ ...part, text: withUnbrokenVectors(part.text) }));
   const width =
     textWidth(parts.map(({ text }) => text).join(''), FONTS.caption) + DATE_SIZE * textWidth(date, FONTS.caption);
-  const words = parts.map(({ text, color }) =>
+  const words = parts.map(({ text, color }, index) =>
     color === undefined ? (
       text
     ) : (
-      <strong key={color} data-color={color}>
+      // biome-ignore lint/suspicious/noArrayIndexKey: a part has no identity but its place
+      <strong key={index} data-color={color}>
         {text}
       </strong>
     ),

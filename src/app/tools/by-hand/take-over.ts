@@ -1,7 +1,9 @@
 /** Playing by hand: holds the run at the playhead, makes moves, and lets it run again. */
+
 import * as strings from '#strings/workbench.ts';
 import { type Move, withMove } from '../../../core/hand/offers.ts';
-import { holdAt, lastMoveAt, movesIn, STEP, takeOver as withHold, withRoomForMove } from '../../../core/hand/play.ts';
+import { holdAt, lastMoveAt, movesIn, STEP, takeOver as withHold } from '../../../core/hand/play.ts';
+import { withRoomForMove } from '../../../core/hand/room-for-moves.ts';
 import { worldAt } from '../../../core/sim/engine/simulation.ts';
 import type { TrueTime } from '../../../core/sim/scenario.ts';
 import { dueOf, isSameScenario } from '../../../core/sim/staging/written.ts';

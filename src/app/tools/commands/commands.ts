@@ -1,7 +1,7 @@
 /** The commands on a run that have a key. `all-commands.ts` adds the others. */
 
 import { pageNotLoaded, selectALink, selectAProcess } from '#strings/shell.ts';
-import { stepBy, stepCausal, stepEvent } from '../../../store/stepping.ts';
+import { stepBy, stepCausal, stepEvent } from '../../../store/event-steps.ts';
 import { pan, fit as whole } from '../../../story/view/time-span.ts';
 import { canMark, editSentence } from '../../document/open/marking.ts';
 import { currentPage, getOpen } from '../../document/open/open.ts';

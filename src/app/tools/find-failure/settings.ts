@@ -6,7 +6,7 @@ import type { Budget } from '../../../analysis/verify/actions.ts';
 import { present } from '../../../core/base/assert.ts';
 import { namesOf } from '../../../core/scenario/cast.ts';
 import { CUSTOM } from '../../../core/scenario/code.ts';
-import { withFittingOptions } from '../../../core/scenario/option-fit.ts';
+import { withFittingOptions } from '../../../core/scenario/fitting-options.ts';
 import { plainScenario } from '../../../core/scenario/plain-scenario.ts';
 import { printText } from '../../../core/scenario/print.ts';
 import { withPlainWork } from '../../../core/sim/as-written.ts';

@@ -3,9 +3,9 @@
 import { ChevronFirst, ChevronLast, StepBack, StepForward, ZoomIn, ZoomOut } from 'lucide-react';
 import { Popover } from 'radix-ui';
 import * as strings from '#strings/workbench.ts';
+import { stepEvent } from '../../../store/event-steps.ts';
 import { SPEEDS } from '../../../store/play-state.ts';
 import { isCatchingUp } from '../../../store/session.ts';
-import { stepEvent } from '../../../store/stepping.ts';
 import controls from '../../../views/ui/controls.module.css';
 import menu from '../../base/controls/menu.module.css';
 import type { MenuProps } from '../../base/controls/menu-button.tsx';

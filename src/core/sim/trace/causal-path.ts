@@ -1,5 +1,7 @@
 /** Finds the chain of messages that shows that one event happened before another. */
-import { compare, lightCone } from './causality.ts';
+
+import { compare } from './causality.ts';
+import { lightCone } from './light-cone.ts';
 import type { Trace } from './trace.ts';
 import type { EventId } from './trace-event.ts';
 

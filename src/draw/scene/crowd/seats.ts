@@ -56,7 +56,9 @@ export function seatRing(members: readonly Member[], area: Box, hasLine: boolean
   // A few discs have one rotation, so that they do not move when an edit makes a plate wider.
   const free =
     members.length <= MAX_UNTURNED ? [members.length % 2 === 0 ? -step / 2 : 0] : [0, -step / 2, 0.75 + step / 2];
-  const starts = clients === 0 ? free : [0.75 + opening, 0.5 + opening];
+  // An opening at the left moves them least when a client joins them.
+  const keepsLeft = members.length - clients <= MAX_UNTURNED && area.width > area.height;
+  const starts = clients === 0 ? free : keepsLeft ? [0.75 + opening] : [0.75 + opening, 0.5 + opening];
   const rings = starts.flatMap((start) => {
     const turns = members.map(({ isClient }, index) => start + (index - (isClient ? squeeze : 0)) * step);
     return SIDE_LIMITS.map((limit) => fitRing(members, turns, limit, area, hasLine));

@@ -8,17 +8,10 @@ import { initialOccupied } from '../marks/labels.ts';
 import { alongRoutes, boardFor } from '../marks/lanes.ts';
 import type { Room } from '../room.ts';
 import { enlargement } from '../room.ts';
-import {
-  type Arrangement,
-  extentOf,
-  innerSize,
-  LARGEST_SCALE,
-  leastScale,
-  type Placement,
-  scaleToFit,
-} from './arrangement.ts';
+import { type Arrangement, LARGEST_SCALE, leastScale, type Placement } from './arrangement.ts';
 import { type Candidate, candidatesOf } from './candidates.ts';
 import { detailLevelsOf, spacingsOf } from './detail-levels.ts';
+import { extentOf, innerSize, scaleToFit } from './extent.ts';
 
 /** The score penalty if every line of every card wraps. */
 const WRAP_PENALTY = 0.35;

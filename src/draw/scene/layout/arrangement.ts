@@ -1,6 +1,6 @@
 /** Types and measurements of a card layout: card positions and link routes, fixed for a whole run. */
 
-import { type Box, boundsOf, boxAt, type Point, padded, type Size } from '../../../core/base/geometry.ts';
+import type { Box, Point, Size } from '../../../core/base/geometry.ts';
 import type { ProcessId } from '../../../core/sim/scenario.ts';
 import { FONTS, textFloor } from '../../text.ts';
 import type { CardSize } from '../card-size.ts';
@@ -79,48 +79,6 @@ export function groupPadding(depth: number): number {
 /** Half a pill's width: the clearance needed on each side of a detour around cards. */
 export function halfPill({ words }: PairRoom): number {
   return words === 0 ? 0 : Math.min(words, WIDEST_WORDS * 0.7) / 2 + PILL.padding;
-}
-
-/** The bounding box of everything drawn. */
-export function extentOf({ cards, routes, circle }: Placement, room: Room): Box {
-  const padding = groupPadding(room.groupDepth);
-  const ofCards = [...cards].map(([id, { reserved }]) => {
-    if (room.cards.get(id)?.isGrouped !== true) return reserved;
-    const framed = padded(reserved, padding);
-    return { ...framed, y: framed.y - GROUP_LABEL, height: framed.height + GROUP_LABEL };
-  });
-  const around = ({ x, y }: Point, radius: number) => padded({ x, y, width: 0, height: 0 }, radius);
-  // A single picture does not draw a detour that carries nothing.
-  const drawn = [...routes.values()].filter(({ words }) => words > 0 || !room.isOfOneMoment);
-  const bends = drawn.flatMap((route) =>
-    route.waypoints
-      .slice(1, -1)
-      .map((point) =>
-        boxAt(point, { width: 2 * halfPill(route) + LANE, height: route.words > 30 ? 3.4 * PILL.height : LANE }),
-      ),
-  );
-  const bounds = boundsOf([
-    ...ofCards,
-    ...bends,
-    ...(circle === undefined ? [] : [around(circle, circle.radius + circle.margin)]),
-  ]);
-  return room.isOfOneMoment ? padded(bounds, MARGIN) : bounds;
-}
-
-/** The margin around the drawing, px. */
-const MARGIN = 8;
-
-export function scaleToFit(extent: Size, size: Size): number {
-  return Math.max(0.05, Math.min((size.width - 2 * MARGIN) / extent.width, (size.height - 2 * MARGIN) / extent.height));
-}
-
-/** The size available inside the margins, in drawing units. */
-export function innerSize(size: Size, scale: number): Size {
-  return { width: (size.width - 2 * MARGIN) / scale, height: (size.height - 2 * MARGIN) / scale };
-}
-
-export function wholeSize({ width, height, noteHeight }: CardSize): Size {
-  return { width, height: height + noteHeight };
 }
 
 /** The radius of a dot on a hash ring. */

@@ -1,11 +1,13 @@
 /** Generates candidate arrangements: the layout that the scene asks for, and variants that may fit a smaller figure. */
+
 import type { Size } from '../../../core/base/geometry.ts';
 import type { Circle, Tiers } from '../../../core/sim/protocol/scene.ts';
 import type { ProcessId } from '../../../core/sim/scenario.ts';
 import { type CardForm, sizeCards } from '../card-size.ts';
 import { pairKey, type Room } from '../room.ts';
-import { innerSize, LARGEST_SCALE, type Placement } from './arrangement.ts';
+import { LARGEST_SCALE, type Placement } from './arrangement.ts';
 import { CIRCLE_FORMS, placeCircle, RADII } from './circle.ts';
+import { innerSize } from './extent.ts';
 import { placeRing } from './ring.ts';
 import { placeTiers } from './tiers.ts';
 

@@ -16,8 +16,8 @@ import {
   type PlacedCard,
   type Placement,
   type Route,
-  wholeSize,
 } from './arrangement.ts';
+import { wholeSize } from './extent.ts';
 import { spread } from './spread.ts';
 import { transposed } from './tiers.ts';
 

@@ -1,4 +1,5 @@
 /** Cards on an ellipse, the first at the top, with straight links where no card is in the way. */
+
 import { sinCos } from '../../../core/base/elementary.ts';
 import {
   asideOf,
@@ -26,8 +27,8 @@ import {
   type Route,
   type Waypoint,
   WIDEST_WORDS,
-  wholeSize,
 } from './arrangement.ts';
+import { wholeSize } from './extent.ts';
 
 /** A flatter ellipse no longer reads as a ring. */
 const MAX_ASPECT_RATIO = 2.6;

@@ -1,19 +1,13 @@
 /** Cards in rows. Columns are rows with x and y exchanged. */
+
 import { present } from '../../../core/base/assert.ts';
 import { type Box, centreOf, clamp, type Point, type Size } from '../../../core/base/geometry.ts';
 import type { Tiers } from '../../../core/sim/protocol/scene.ts';
 import type { ProcessId } from '../../../core/sim/scenario.ts';
 import type { CardSize } from '../card-size.ts';
 import { type PairRoom, pairKey, type Room } from '../room.ts';
-import {
-  GROUP_LABEL,
-  groupPadding,
-  PILL,
-  type PlacedCard,
-  type Placement,
-  WIDEST_WORDS,
-  wholeSize,
-} from './arrangement.ts';
+import { GROUP_LABEL, groupPadding, PILL, type PlacedCard, type Placement, WIDEST_WORDS } from './arrangement.ts';
+import { wholeSize } from './extent.ts';
 import { spread } from './spread.ts';
 import { routeTiers, type Slot } from './tier-routes.ts';
 

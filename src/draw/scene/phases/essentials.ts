@@ -1,6 +1,8 @@
 /** A picture that stands alone keeps no room for the future, and leaves out bands that its sentence does not need. */
+
 import type { PhaseReader } from '../../../core/sim/protocol/scene-phases.ts';
 import type { ProcessId } from '../../../core/sim/scenario.ts';
+import type { Trace } from '../../../core/sim/trace/trace.ts';
 import type { EventId } from '../../../core/sim/trace/trace-event.ts';
 import { triggerOf } from '../../../story/find-messages.ts';
 import { isAtRest, type Still } from '../still.ts';
@@ -33,10 +35,20 @@ export function essentialBands(
         start.badges.length > 0 ||
         ends.some(({ stop }) => !reader.asides?.includes(title) || (stop?.badges.length ?? 0) > 0),
     );
-  const needed = all.filter(isNeeded);
-  const sends = new Set(needed.flatMap(({ arrows }) => arrows.map(({ send }) => send.id)));
+  return readKeptBands(all.filter(isNeeded), past, first, reader, lanes);
+}
+
+/** Reads the run again, with only the messages of these bands. */
+export function readKeptBands(
+  kept: readonly Band[],
+  trace: Trace,
+  first: EventId,
+  reader: PhaseReader,
+  lanes: readonly ProcessId[],
+): readonly Band[] {
+  const sends = new Set(kept.flatMap(({ arrows }) => arrows.map(({ send }) => send.id)));
   const phaseOf: PhaseReader['phaseOf'] = (send) => (sends.has(send.id) ? reader.phaseOf(send) : undefined);
-  return readBands(past, first, { ...reader, phaseOf }, lanes);
+  return readBands(trace, first, { ...reader, phaseOf }, lanes);
 }
 
 /** The process has a fault, or the sentence or its focus involves it. */

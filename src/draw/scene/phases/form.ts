@@ -4,6 +4,7 @@
 
 import * as strings from '#strings/scene.ts';
 import type { Size } from '../../../core/base/geometry.ts';
+import { visibilityIn } from '../../../story/marks/visibility.ts';
 import { circle } from '../../shapes.ts';
 import { textFloor } from '../../text.ts';
 import { CARDS } from '../marks/cards.ts';
@@ -18,7 +19,7 @@ import { withLostMessages } from './fault-handles.ts';
 import { drawBands, drawHeadings } from './headings.ts';
 import { cutLines, drawBarrier, drawFooter, drawLane, drawNames, drawPartitions, namesWidth } from './lanes.ts';
 import { gridOf, headingsHeight, LANE } from './layout.ts';
-import { actingBox, drawKey, drawLosses, drawNotes } from './notes.ts';
+import { actingBox, drawKey, drawLosses, drawNotes, laneEnds } from './notes.ts';
 import { drawResults } from './results.ts';
 import { type Story, storyOf } from './story.ts';
 
@@ -62,11 +63,12 @@ function drawPhases(story: Story, size: Size, names: number): Picture {
     { ...frame, height: grid.top },
     ...[...cards, ...results].map(({ box }) => box),
   ]);
+  const { hidden } = visibilityIn(story.still.moment);
   const arrows = routeArrows(
     story,
     grid,
     results.map(({ box }) => box),
-  );
+  ).filter(({ message }) => !message || !hidden.includes(message.send));
   const focus = drawFocus(arrows, occupied, Math.min(grid.em, 14)).map((mark) => withStartDot(mark, grid.em));
   const notes = drawNotes(story, grid, occupied);
   const lines = [
@@ -83,6 +85,7 @@ function drawPhases(story: Story, size: Size, names: number): Picture {
     cards: [...cards, ...footer.cards],
     focus,
     acting: actingBox(story, grid),
+    laneEnds: laneEnds(story, grid),
     handles: lines.flatMap(({ handles = [] }) => handles).map((handle) => withLostMessages(handle, story, focus)),
     labels: [
       ...(story.still.isFilmed ? drawProgress(arrows, story.still.world.at) : []),

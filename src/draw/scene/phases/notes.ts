@@ -1,6 +1,8 @@
 /** Words beside the lanes: the sentence's notes, and the names of faults. */
+
 import * as strings from '#strings/scene.ts';
 import { type Box, boxAt, centreOf, clamp, type Point } from '../../../core/base/geometry.ts';
+import type { ProcessId } from '../../../core/sim/scenario.ts';
 import { withNames } from '../../../story/names.ts';
 import { type Hue, soft } from '../../colors.ts';
 import { line, rect, type Shape, text } from '../../shapes.ts';
@@ -42,10 +44,25 @@ function endOfBand({ band }: Stop, { columns, em }: Grid): Place | undefined {
 
 /** The badges of the moment's stop, or its point on the lane. */
 export function actingBox({ acting }: Story, grid: Grid): Box | undefined {
-  const place = acting && grid.placeOf(acting);
+  return acting && stopBox(acting, grid);
+}
+
+export function laneEnds({ stops }: Story, grid: Grid): ReadonlyMap<ProcessId, Box> {
+  return new Map(
+    stops
+      .toSorted((a, b) => a.event - b.event)
+      .flatMap((stop) => {
+        const box = stopBox(stop, grid);
+        return box ? [[stop.process, box]] : [];
+      }),
+  );
+}
+
+function stopBox(stop: Stop, grid: Grid): Box | undefined {
+  const place = grid.placeOf(stop);
   if (!place) return undefined;
-  const y = grid.yOf(acting.process);
-  if (acting.badges.length === 0) return { x: place.x, y, width: 0, height: 0 };
+  const y = grid.yOf(stop.process);
+  if (stop.badges.length === 0) return { x: place.x, y, width: 0, height: 0 };
   return boxAt({ x: (place.left + place.right) / 2, y }, { width: place.right - place.left, height: 1.5 * grid.em });
 }
 

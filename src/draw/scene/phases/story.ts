@@ -1,14 +1,16 @@
 /** Computes the content of the phases form at one time, before layout. */
+
 import { abridged, oneLine } from '../../../core/base/words.ts';
 import type { PhaseReader, Phases, Tally } from '../../../core/sim/protocol/scene-phases.ts';
 import type { EventNote } from '../../../core/sim/protocol/telling.ts';
 import type { ProcessId } from '../../../core/sim/scenario.ts';
 import type { Trace } from '../../../core/sim/trace/trace.ts';
 import type { EventId } from '../../../core/sim/trace/trace-event.ts';
+import { visibilityIn } from '../../../story/marks/visibility.ts';
 import { withNames } from '../../../story/names.ts';
 import type { Still } from '../still.ts';
 import { type Band, bandAt, readBands, type Stop } from './bands.ts';
-import { essentialBands, isMentioned, showsEssentials } from './essentials.ts';
+import { essentialBands, isMentioned, readKeptBands, showsEssentials } from './essentials.ts';
 import { readerOf } from './reader.ts';
 
 export interface Story {
@@ -66,7 +68,9 @@ export function storyOf(still: Still, phases: Phases): Story {
   cache.set(trace, { key, bands: read });
   const essentials = showsEssentials(still) ? essentialBands(still, first, reader, lanes) : [];
   const isBrief = essentials.length > 0;
-  const whole = isBrief ? essentials : read;
+  const whole = withoutHiddenBands(isBrief ? essentials : read, still, (kept) =>
+    readKeptBands(kept, trace.prefix(isBrief ? world.events : end), first, reader, lanes),
+  );
   const bands = whole.filter((band) => band.first < world.events).map((band) => bandAt(band, world.events));
   const arrows = bands.flatMap((band) => band.arrows);
   const bandsOf = (weight: string) =>
@@ -116,6 +120,20 @@ export function storyOf(still: Still, phases: Phases): Story {
     context: bandsOf('sibling'),
     say,
   };
+}
+
+/** A band goes if the author has hidden all its arrows so far. Any other keeps its messages, which its tally counts. */
+function withoutHiddenBands(
+  bands: readonly Band[],
+  { moment, world }: Still,
+  reread: (kept: readonly Band[]) => readonly Band[],
+): readonly Band[] {
+  const { hidden } = visibilityIn(moment);
+  const kept = bands.filter(({ arrows }) => {
+    const sent = arrows.filter(({ send }) => send.id < world.events);
+    return sent.length === 0 || sent.some(({ send }) => !hidden.includes(send.id));
+  });
+  return kept.length === bands.length ? bands : reread(kept);
 }
 
 /** Whether the band may be shown: it has started, or a normal run has it here. Others would reveal the future. */

@@ -98,7 +98,7 @@ function cellOf(state: RaftContext, index: number, leader: RaftContext | undefin
       ? { text: hasOnlyTerms ? entry.term : `${strings.term} ${entry.term}`, color: entry.term }
       : { text: labelOf(entry, configurationAt(state, index - 1)), subscript: entry.term, color: entry.term };
   if (leader !== undefined && leader.term >= entry.term && !hasEntry(leader.log, index, entry.term))
-    return { ...words, color: 'fault' };
+    return { ...words, color: 'fault', ...(index > state.commitIndex && { style: 'dashed' }) };
   return { ...words, style: index <= state.commitIndex ? 'solid' : 'dashed' };
 }
 

@@ -37,6 +37,8 @@ import { committedIndex, rolesTaken, serverIn } from './cluster.ts';
 import { minorityOf, NO_CHAIN } from './tell-election.ts';
 
 const LAST_MESSAGE = { chain: 1, effects: false };
+/** A request's first try is looked for among so many events. */
+const RETRY_EVENTS = 2_000;
 
 /** The leader's request that a follower is handling. It tells a follower's step from a leader's without a replay. */
 function requestAt({ past, event }: Occasion): AppendEntries | undefined {
@@ -47,6 +49,15 @@ function requestAt({ past, event }: Occasion): AppendEntries | undefined {
 export function commitNote(past: Trace, index: number): FocusSpec['notes'] {
   const commit = stepsIn('commit', past).find(({ detail }) => detail.index >= index);
   return commit && [{ event: commit.id, words: strings.commitsEntry(index), tone: 'settled' }];
+}
+
+/** The client whose request a leader appends, if a leader has appended it before. */
+function retryingClient({ past, event }: Occasion): string | undefined {
+  const commandAt = (step: number) => (past.cause(step) < 0 ? undefined : payloadAt('Request', past, past.cause(step)));
+  const command = commandAt(event.id);
+  const earlier = past.steps('append', Math.max(event.id - RETRY_EVENTS, 0), event.id).map(commandAt);
+  const isRetry = earlier.some((one) => one?.client === command?.client && one?.request === command?.request);
+  return isRetry ? command?.client : undefined;
 }
 
 export function ofAppend(at: AtStep<Entered>): Telling | undefined {
@@ -65,7 +76,9 @@ export function ofAppend(at: AtStep<Entered>): Telling | undefined {
   const minority = minorityOf(at);
   if (minority === undefined) {
     const weight = detail.value === null || scenario.faults.some((fault) => fault.at > event.at) ? 'detail' : 'turn';
-    return { text: strings.replicates(who, value, detail.index), title: strings.titleAppends(who), weight, focus };
+    const client = retryingClient(at);
+    const text = joined([client && strings.hasSentAgain(client, value), strings.replicates(who, value, detail.index)]);
+    return { text, title: strings.titleAppends(who), weight, focus };
   }
   const isHeard = world().processes.every(
     ({ id, status, snapshot, client }) =>

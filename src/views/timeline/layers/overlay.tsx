@@ -1,7 +1,8 @@
 /** The layer of the light cone, the selection and broken claims. */
+
 import { memo, useMemo } from 'react';
 import type { Verdict } from '../../../core/sim/protocol/claims.ts';
-import { lightCone } from '../../../core/sim/trace/causality.ts';
+import { lightCone } from '../../../core/sim/trace/light-cone.ts';
 import type { EventId } from '../../../core/sim/trace/trace-event.ts';
 import { drawCone, drawFlags, drawSelection } from '../../../draw/timeline/draw-overlay.ts';
 import { timedEvent } from '../../../draw/timeline/endings.ts';
