@@ -1,3 +1,4 @@
+import { createHash } from 'node:crypto';
 import { fileURLToPath } from 'node:url';
 import react from '@vitejs/plugin-react';
 import { defineConfig } from 'vitest/config';
@@ -28,6 +29,12 @@ export default defineConfig({
     // The package writes a <style> element, which the page's security policy forbids.
     alias: {
       'react-style-singleton': fileURLToPath(new URL('./src/app/base/controls/style-singleton.ts', import.meta.url)),
+    },
+  },
+  css: {
+    // The default names also hold a line number, which compresses badly.
+    modules: {
+      generateScopedName: (name, _file, css) => `${name}_${createHash('sha1').update(css).digest('hex').slice(0, 6)}`,
     },
   },
   worker: { format: 'es', plugins: () => [keyedTexts(), guestSource(), notices.worker] },

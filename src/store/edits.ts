@@ -1,8 +1,6 @@
 /** Edits of a scenario: a scenario in, a scenario out. */
 
-import type { Problem } from '../core/base/result.ts';
 import type { Fault, Scenario, SystemModel } from '../core/sim/scenario.ts';
-import { excludedFault } from '../story/excluded-fault.ts';
 
 export type Edit = (scenario: Scenario) => Scenario;
 
@@ -28,10 +26,4 @@ export function setTitle(title: string): Edit {
 
 export function setModel(change: Partial<SystemModel>): Edit {
   return (scenario) => ({ ...scenario, model: { ...scenario.model, ...change } });
-}
-
-/** Why the edit that led to `refused` is not made. Its label stands in for the path, which means nothing on the page. */
-export function refusalText([problem]: readonly Problem[], refused: Scenario, label: string): string {
-  const excluded = /\.(kind|until)$/.test(problem?.path ?? '') ? excludedFault(refused) : undefined;
-  return excluded?.reason ?? `${label}: ${problem?.message}`;
 }

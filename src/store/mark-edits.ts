@@ -4,7 +4,7 @@ import { isSame } from '../core/base/is-same.ts';
 import { normalScenario } from '../core/scenario/normal.ts';
 import { rewind } from '../core/sim/engine/simulation.ts';
 import type { Mark } from '../core/sim/mark.ts';
-import { refusalText } from './edits.ts';
+import { refusalText } from './refusal.ts';
 import type { SessionStore } from './session.ts';
 
 /** One step of undo. Marks that the scenario cannot hold are refused with a notice. */

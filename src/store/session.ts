@@ -26,11 +26,12 @@ import {
   type ViewState,
 } from '../story/view/view.ts';
 import { advanceFor, type Stopwatch } from './advance.ts';
-import { type Edit, refusalText } from './edits.ts';
+import type { Edit } from './edits.ts';
 import { type Lineage, newLineage } from './lineage.ts';
 import { type Notice, nextNotice } from './notice.ts';
 import { FIRST_PLAY_STATE, type Goal, PAUSED, type PlayState, SPEEDS } from './play-state.ts';
 import type { Recording } from './recording.ts';
+import { refusalText } from './refusal.ts';
 import { afterEdit, runOf, type UndoEntry, undoEntryOf, withinMemory } from './undo.ts';
 import { type Reference, referenceOf, restoreReference } from './what-if.ts';
 

@@ -51,7 +51,7 @@ test('a stroke stays with its moment, and Next works while the pen is on', async
   await page.getByRole('button', { name: 'Next' }).click();
   await expect(page.getByTestId('time')).toHaveText('3.161 s');
   await expect(stroke).toHaveCount(0);
-  await page.keyboard.press('PageUp');
+  await page.keyboard.press('ArrowLeft');
   await expect(stroke).toHaveCount(1);
   await page.getByRole('button', { name: 'Erase' }).click();
   await expect(stroke).toHaveCount(0);

@@ -1,4 +1,5 @@
 /** A button that a popover offers works, or it says beforehand and in plain words why it cannot. */
+
 import { describe, expect, it } from 'vitest';
 import { NEW_FAULTS, newFaultOffers } from '../../src/app/player/offers/add-fault-offers.ts';
 import { castOffers } from '../../src/app/player/offers/cast-offers.ts';
@@ -11,7 +12,7 @@ import { takesClients } from '../../src/core/scenario/cast.ts';
 import { normalEdit } from '../../src/core/scenario/normal.ts';
 import { advance, begin, worldAt } from '../../src/core/sim/engine/simulation.ts';
 import type { SystemModel } from '../../src/core/sim/scenario.ts';
-import { refusalText } from '../../src/store/edits.ts';
+import { refusalText } from '../../src/store/refusal.ts';
 import { ourLessons } from '../../src/teach/lesson/our-lessons.ts';
 import { runTextAt } from '../../src/teach/lesson/step-run.ts';
 import { findText } from '../support/gallery-run.ts';

@@ -2,7 +2,8 @@
 
 import * as strings from '#strings/detection.ts';
 import type { ProcessId, RunSoFar, TraceEvent, World } from '../../core/sim/define.ts';
-import { hasJustResumed, isForced } from './past-events.ts';
+import { isForced } from './past-events.ts';
+import { hasJustResumed } from './recent-history.ts';
 
 type Happening = Pick<TraceEvent, 'id' | 'process'>;
 

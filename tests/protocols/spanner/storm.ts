@@ -1,6 +1,7 @@
 import { statesIn } from '../../../src/core/sim/define.ts';
 import { passingWorld, type Simulation } from '../../../src/core/sim/engine/simulation.ts';
-import { isDownAtEnd, wipedAt } from '../../../src/protocols/common/past-events.ts';
+import { wipedAt } from '../../../src/protocols/common/past-events.ts';
+import { isDownAtEnd } from '../../../src/protocols/common/recent-history.ts';
 import { newestIn } from '../../../src/protocols/spanner/algorithm/ledger.ts';
 import { stepsIn } from '../../../src/protocols/spanner/algorithm/messages.ts';
 import { server } from '../../../src/protocols/spanner/algorithm/server.ts';

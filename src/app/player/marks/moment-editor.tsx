@@ -96,7 +96,7 @@ function Actions({ event }: { readonly event: EventId | undefined }) {
   const hasMarks = useSession(({ simulation }) => simulation.scenario.marks !== undefined);
   const plain = classes(controls.button, controls.plain);
   return (
-    <div className={controls.row}>
+    <div className={classes(controls.row, styles.actions)}>
       <button type="button" className={classes(controls.button, controls.primary)} onClick={closePopover}>
         {strings.done}
       </button>

@@ -8,7 +8,8 @@ import type { TrueTime } from '../../../core/sim/scenario.ts';
 import type { EventId } from '../../../core/sim/trace/trace-event.ts';
 import { wordsOfMessage } from '../../../draw/scene/messages.ts';
 import type { MarkTarget } from '../../../story/marks/placed-marks.ts';
-import { visibilityIn } from '../../../story/marks/visibility.ts';
+import { isHidden, visibilityIn } from '../../../story/marks/visibility.ts';
+import { focusOf } from '../../../story/moments/focus.ts';
 import type { Moment } from '../../../story/moments/moment-type.ts';
 import { picturesIn } from '../../../views/marks-layer.tsx';
 import { useUi } from '../../document/session/ui.ts';
@@ -43,10 +44,13 @@ export function PictureChoices({ run, moment }: { readonly run: Simulation; read
       labels: [...new Set([...words, ...hiddenLabels])],
     };
   });
+  const told = focusOf(run, moment).messages.flatMap(({ send, weight }) => (weight === 'sibling' ? [] : send));
+  const isOff = (id: MarkTarget) =>
+    typeof id === 'string' ? hidden.includes(id) : isHidden(trace, { hidden, shown }, id);
   const ofTarget = (id: MarkTarget): Check => ({
     id,
     title: targetTitle(run, id),
-    isOn: !hidden.includes(id) && (drawn.includes(id) || shown.includes(id)),
+    isOn: !isOff(id) && [...drawn, ...shown, ...told].includes(id),
     set: (isOn) => setShown(moment, [id], isOn),
   });
   const kinds = groups(

@@ -1,6 +1,7 @@
 /** Maps keys to commands, except in text fields. Single-letter keys can be switched off. */
 
 import { own } from '../../../core/base/own.ts';
+import { isField, usesKey } from '../../base/controls/focused-control.ts';
 import { useUi } from '../../document/session/ui.ts';
 import type { Command } from './site-commands.ts';
 
@@ -26,27 +27,6 @@ export function listenForKeys(
   };
   addEventListener('keydown', onKey);
   return () => removeEventListener('keydown', onKey);
-}
-
-function isField(target: EventTarget | null): boolean {
-  return (
-    target instanceof HTMLElement &&
-    target.matches('input:not([type="range"]), textarea, select, [contenteditable="true"]')
-  );
-}
-
-/** Whether the focused control handles the key itself: Space on a button, arrows in a slider, list or tab row. */
-function usesKey(target: EventTarget | null, key: string): boolean {
-  if (!(target instanceof Element)) return false;
-  if (key === ' ')
-    return target.closest('button, a, [role="button"], [role="option"], [role="switch"], [role="tab"]') !== null;
-  const moves = key.startsWith('Arrow') || key === 'Home' || key === 'End';
-  return (
-    moves &&
-    target.closest(
-      '[type="range"], [role="slider"], [role="listbox"], [role="tablist"], [role="radiogroup"], [role="dialog"]',
-    ) !== null
-  );
 }
 
 const KEY_NAMES: Readonly<Record<string, string>> = { ' ': 'Space', ArrowLeft: '←', ArrowRight: '→' };

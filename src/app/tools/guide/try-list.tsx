@@ -4,7 +4,7 @@ import { Check, Play } from 'lucide-react';
 import { useId } from 'react';
 import { normalEdit } from '../../../core/scenario/normal.ts';
 import type { Scenario } from '../../../core/sim/scenario.ts';
-import { refusalText } from '../../../store/edits.ts';
+import { refusalText } from '../../../store/refusal.ts';
 import { langOf } from '../../../views/ui/english-only.tsx';
 import { session, useScenario } from '../../document/session/session.ts';
 import { useNames } from '../../document/session/use-names.ts';

@@ -1,7 +1,9 @@
 import * as strings from '#strings/presenter.ts';
 import { own } from '../../../core/base/own.ts';
+import { stepEvent } from '../../../store/event-steps.ts';
 import { withNames } from '../../../story/names.ts';
 import { copyText } from '../../base/browser/clipboard.ts';
+import { isField, usesKey } from '../../base/controls/focused-control.ts';
 import { getOpen } from '../../document/open/open.ts';
 import { usePresenting } from '../../document/open/presenting.ts';
 import { session } from '../../document/session/session.ts';
@@ -12,8 +14,20 @@ import { handleRemote, turnSlide } from './slides.ts';
 
 /** The returned function stops listening. */
 export function listenForPresenterKeys(): () => void {
-  addEventListener('keydown', onKey, true);
-  return () => removeEventListener('keydown', onKey, true);
+  const listening = new AbortController();
+  const { signal } = listening;
+  addEventListener('keydown', onKey, { capture: true, signal });
+  document.addEventListener('keydown', onArrow, { signal });
+  return () => listening.abort();
+}
+
+/** Arrows turn the slide, unless a focused control or figure uses them. */
+function onArrow(event: KeyboardEvent): void {
+  const { key, target, shiftKey, ctrlKey, metaKey, altKey, defaultPrevented } = event;
+  if ((key !== 'ArrowRight' && key !== 'ArrowLeft') || shiftKey || ctrlKey || metaKey || altKey) return;
+  if (defaultPrevented || isField(target) || usesKey(target, key)) return;
+  event.preventDefault();
+  turnSlide(key === 'ArrowRight' ? 1 : -1);
 }
 
 /** Clickers send Page Down and Page Up, and `b` or `.` for a dark screen. */
@@ -32,6 +46,8 @@ function onKey(event: KeyboardEvent): void {
 const KEYS: Readonly<Record<string, () => void>> = {
   PageDown: () => turnSlide(1),
   PageUp: () => turnSlide(-1),
+  '>': () => stepEvent(session, 1),
+  '<': () => stepEvent(session, -1),
   b: () => handleRemote({ kind: 'blank' }),
   '.': () => handleRemote({ kind: 'blank' }),
   q: () => handleRemote({ kind: 'code' }),

@@ -12,7 +12,7 @@ import {
   stateIn,
   type Telling,
 } from '../../../core/sim/define.ts';
-import { isCausedByTimer } from '../../common/past-events.ts';
+import { isCausedByTimer } from '../../common/recent-history.ts';
 import { ownerOf } from '../algorithm/identifiers.ts';
 import { ownsKey, precedesKey } from '../algorithm/lookup.ts';
 import { closerPredecessor, closerSuccessor } from '../algorithm/maintenance.ts';

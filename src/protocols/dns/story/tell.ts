@@ -15,7 +15,7 @@ import {
 } from '../../../core/sim/define.ts';
 import { endsOf, hasArrived } from '../../../story/find-messages.ts';
 import { tellHeldUp, timedWait } from '../../common/held-up.ts';
-import { isCausedByTimer } from '../../common/past-events.ts';
+import { isCausedByTimer } from '../../common/recent-history.ts';
 import { tellRetry } from '../../common/retries.ts';
 import { addressExpires, answerIsValid, referralIsValid } from '../algorithm/cache.ts';
 import { AUTHORITY, ROOT } from '../algorithm/cast.ts';

@@ -14,7 +14,7 @@ import {
   type Work,
   type World,
 } from '../../../core/sim/define.ts';
-import { isDownAtEnd, receivedSince } from '../../common/past-events.ts';
+import { isDownAtEnd, receivedSince } from '../../common/recent-history.ts';
 import { damageCount, diskMeasure, tellAnswers, waitingClient } from '../../common/request-words.ts';
 import { AUTHORITY } from '../algorithm/cast.ts';
 import { lastReceived, lastSent, stepsIn } from '../algorithm/messages.ts';

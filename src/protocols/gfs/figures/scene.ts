@@ -11,7 +11,7 @@ import {
   withStatus,
 } from '../../../core/sim/define.ts';
 import { type Card, type Cell, cardsOf, firstInMiddle, type Row, type Scene } from '../../../draw/scene/parts.ts';
-import { isDownAtEnd } from '../../common/past-events.ts';
+import { isDownAtEnd } from '../../common/recent-history.ts';
 import { isSame, NO_REPLICA, type Placed, type Slot, sift, slotsOf, TAIL } from '../algorithm/chunk.ts';
 import { type Chunkserver, chunkserver } from '../algorithm/chunkserver.ts';
 import { type Client, client } from '../algorithm/client.ts';

@@ -9,7 +9,7 @@ import {
   type Telling,
   type Trace,
 } from '../../../core/sim/define.ts';
-import { isDownAtEnd } from '../../common/past-events.ts';
+import { isDownAtEnd } from '../../common/recent-history.ts';
 import { isSame, type Placed, quoted, sift, slotsOf, TAIL } from '../algorithm/chunk.ts';
 import { allWritten, chunkserver } from '../algorithm/chunkserver.ts';
 import { nextVersion } from '../algorithm/master.ts';

@@ -9,7 +9,7 @@ import {
   stateIn,
   type Telling,
 } from '../../../core/sim/define.ts';
-import { isCausedByTimer } from '../../common/past-events.ts';
+import { isCausedByTimer } from '../../common/recent-history.ts';
 import { browser } from '../algorithm/browser.ts';
 import { messageAt, type messages, type steps, VERSIONS } from '../algorithm/messages.ts';
 import { heldIn, mayUse } from '../algorithm/receive-buffer.ts';

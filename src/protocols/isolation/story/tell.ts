@@ -2,7 +2,8 @@
 
 import { count, joined, listOf } from '../../../core/base/words.ts';
 import { type AtStep, narration, type Occasion, statesIn, type Telling, withStatus } from '../../../core/sim/define.ts';
-import { isDownAtEnd, triggerOf } from '../../common/past-events.ts';
+import { triggerOf } from '../../common/past-events.ts';
+import { isDownAtEnd } from '../../common/recent-history.ts';
 import { tellRetry } from '../../common/retries.ts';
 import { hasStaleReads, isDangerous } from '../algorithm/commit.ts';
 import { isWriteConflict } from '../algorithm/execute.ts';

@@ -1,8 +1,9 @@
 /** The sentences of a client: its timeouts, and its own judgement of its lease. */
+
 import { joined, lengthText } from '../../../core/base/words.ts';
 import { type AtEvent, type AtStep, type Occasion, type Telling, tellObstacles } from '../../../core/sim/define.ts';
 import { tellHeldUp, timedWait } from '../../common/held-up.ts';
-import { hasJustResumed, isCausedByTimer } from '../../common/past-events.ts';
+import { hasJustResumed, isCausedByTimer } from '../../common/recent-history.ts';
 import { resourceOf, storesOf } from '../algorithm/cast.ts';
 import { leaseEnd, stillValid, usesMonotonicClock } from '../algorithm/holder.ts';
 import { lastStep } from '../algorithm/messages.ts';

@@ -1,7 +1,8 @@
 /** The sentences for reads and writes that the resource accepts or refuses. */
+
 import { roundedLength } from '../../../core/base/words.ts';
 import type { AtStep, MessageQuery, Telling } from '../../../core/sim/define.ts';
-import { beforeStop } from '../../common/past-events.ts';
+import { beforeStop } from '../../common/recent-history.ts';
 import { lastStep, type Served } from '../algorithm/messages.ts';
 import { isCurrentToken, isCurrentVersion } from '../algorithm/resource.ts';
 import { keepsToken, nextToken } from '../algorithm/store.ts';

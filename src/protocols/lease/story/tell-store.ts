@@ -1,4 +1,5 @@
 /** The sentences of the store: it grants, renews, denies and ends the lease. */
+
 import { joined, roundedLength, secondsText } from '../../../core/base/words.ts';
 import {
   type AtStep,
@@ -9,7 +10,7 @@ import {
   tellObstacles,
 } from '../../../core/sim/define.ts';
 import { tellHeldUp } from '../../common/held-up.ts';
-import { beforeStop, hasJustResumed } from '../../common/past-events.ts';
+import { beforeStop, hasJustResumed } from '../../common/recent-history.ts';
 import { resourceOf } from '../algorithm/cast.ts';
 import { leaseEnd, stillValid } from '../algorithm/holder.ts';
 import { type LeaseStep, lastReceived, lastStep } from '../algorithm/messages.ts';

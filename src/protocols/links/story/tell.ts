@@ -1,4 +1,5 @@
 /** The moments of a stream: what the link has done to an item. */
+
 import { joined } from '../../../core/base/words.ts';
 import {
   type AtEvent,
@@ -9,7 +10,7 @@ import {
   type Telling,
   type Trace,
 } from '../../../core/sim/define.ts';
-import { hasJustResumed } from '../../common/past-events.ts';
+import { hasJustResumed } from '../../common/recent-history.ts';
 import { type Accepted, isForged, type messages, type steps, stepsIn } from '../algorithm/messages.ts';
 import { linkProcess } from '../algorithm/process.ts';
 import { itemsInView } from '../figures/scene.ts';

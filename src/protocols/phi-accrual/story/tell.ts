@@ -1,9 +1,10 @@
 /** Tells how long the silence is, how long it usually is, and what φ makes of it. */
+
 import { inMs } from '../../../core/base/words.ts';
 import { type AtArrival, type AtStep, narration, type ProcessId, type Telling } from '../../../core/sim/define.ts';
 import { isDown } from '../../../draw/scene/plot/parts.ts';
 import { hasDrifted } from '../../common/odd-timeout.ts';
-import { hasJustResumed } from '../../common/past-events.ts';
+import { hasJustResumed } from '../../common/recent-history.ts';
 import { ignoresSilence, suspects, windowSize } from '../algorithm/detector.ts';
 import { type About, type Heartbeat, lastStep, type messages, type steps, stepsIn } from '../algorithm/messages.ts';
 import { levelText, subjectAt } from '../figures/courses.ts';

@@ -10,7 +10,7 @@ import {
   type World,
 } from '../../../core/sim/define.ts';
 import { type Card, type Cell, cardsOf, firstInMiddle, type Scene } from '../../../draw/scene/parts.ts';
-import { hasJustResumed } from '../../common/past-events.ts';
+import { hasJustResumed } from '../../common/recent-history.ts';
 import { member } from '../algorithm/machine.ts';
 import { payloadAt } from '../algorithm/messages.ts';
 import { supporters } from '../algorithm/state.ts';

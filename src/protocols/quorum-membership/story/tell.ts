@@ -1,4 +1,5 @@
 /** The sentence of the moment: who is silent, who votes, and what the accused may still do. */
+
 import { count, inMs } from '../../../core/base/words.ts';
 import {
   type AtStep,
@@ -13,7 +14,7 @@ import {
   type Telling,
   type World,
 } from '../../../core/sim/define.ts';
-import { hasJustResumed } from '../../common/past-events.ts';
+import { hasJustResumed } from '../../common/recent-history.ts';
 import { member } from '../algorithm/machine.ts';
 import {
   type Accused,

@@ -12,7 +12,8 @@ import {
   type Telling,
   withStatus,
 } from '../../../core/sim/define.ts';
-import { isCausedByTimer, triggerOf } from '../../common/past-events.ts';
+import { triggerOf } from '../../common/past-events.ts';
+import { isCausedByTimer } from '../../common/recent-history.ts';
 import { restartAfter } from '../../common/restarts.ts';
 import { tellRetry } from '../../common/retries.ts';
 import { type Commit, lastStep, type messages, type OrderStatus, type steps } from '../algorithm/messages.ts';

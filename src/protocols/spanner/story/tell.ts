@@ -1,4 +1,5 @@
 /** The sentences about transfers and leaders. */
+
 import {
   type MessageQuery,
   MS,
@@ -8,7 +9,7 @@ import {
   stateIn,
   type Telling,
 } from '../../../core/sim/define.ts';
-import { isDownAtEnd } from '../../common/past-events.ts';
+import { isDownAtEnd } from '../../common/recent-history.ts';
 import { isInCharge } from '../../raft/algorithm/embedded.ts';
 import { ACCOUNTS, accountOf, dollars, GROUPS, otherThan } from '../algorithm/accounts.ts';
 import { client } from '../algorithm/client.ts';

@@ -14,7 +14,7 @@ import {
 } from '../../../core/sim/define.ts';
 import { triggerOf } from '../../../story/find-messages.ts';
 import { tellHeldUp, timedWait } from '../../common/held-up.ts';
-import { isCausedByTimer } from '../../common/past-events.ts';
+import { isCausedByTimer } from '../../common/recent-history.ts';
 import { acknowledgesSyn } from '../algorithm/handle-segment.ts';
 import { quietTime, timeWait } from '../algorithm/lifecycle.ts';
 import { type Accepted, type messages, type Sent, type steps, stepsIn } from '../algorithm/messages.ts';

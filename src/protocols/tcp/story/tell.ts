@@ -9,7 +9,7 @@ import {
   stateIn,
   type Telling,
 } from '../../../core/sim/define.ts';
-import { hasJustResumed } from '../../common/past-events.ts';
+import { hasJustResumed } from '../../common/recent-history.ts';
 import { seemsLost } from '../algorithm/acknowledging.ts';
 import { checksumMatches } from '../algorithm/handle-segment.ts';
 import { tcpProcess } from '../algorithm/machine.ts';

@@ -10,7 +10,7 @@ import type {
   Trace,
   TrueTime,
 } from '../../../core/sim/define.ts';
-import { receivedSince } from '../../common/past-events.ts';
+import { receivedSince } from '../../common/recent-history.ts';
 import { EARLIER_WRITE, progressAtStart } from '../algorithm/initial.ts';
 import { lastStep, payloadAt, stepsIn } from '../algorithm/messages.ts';
 import { isCoordinator } from '../algorithm/options.ts';

@@ -1,4 +1,5 @@
 /** What atomic commitment is for, and what each process waits for. Three-phase commit shares most of it. */
+
 import { count } from '../../../core/base/words.ts';
 import {
   type EventId,
@@ -16,7 +17,8 @@ import {
   type World,
   withStatus,
 } from '../../../core/sim/define.ts';
-import { isDownAtEnd, triggerOf } from '../../common/past-events.ts';
+import { triggerOf } from '../../common/past-events.ts';
+import { isDownAtEnd } from '../../common/recent-history.ts';
 import { damageCount, tellAnswers, waitingClient } from '../../common/request-words.ts';
 import { countMeasure } from '../../common/upkeep.ts';
 import { coordinator } from '../algorithm/coordinator.ts';

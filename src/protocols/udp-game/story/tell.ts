@@ -3,7 +3,7 @@
 import { count, inMs, joined } from '../../../core/base/words.ts';
 import { type AtEvent, type AtStep, narration, stateIn, statesIn, type Telling } from '../../../core/sim/define.ts';
 import { tellHeldUp } from '../../common/held-up.ts';
-import { hasJustResumed } from '../../common/past-events.ts';
+import { hasJustResumed } from '../../common/recent-history.ts';
 import { type messages, payloadAt, type steps, stepsIn } from '../algorithm/messages.ts';
 import { isNewer, player } from '../algorithm/player.ts';
 import { keepsNumber, server } from '../algorithm/server.ts';
