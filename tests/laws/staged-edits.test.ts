@@ -83,7 +83,11 @@ describe.each(protocols.map((one) => [one.id, one]))('%s', (id, protocol) => {
       for (let count = 0; count < 3; count += 1) {
         const held = advance(played.run, played.run.scenario.duration, WORK * 10);
         const world = worldAt(held, played.at);
-        const next = withMove(held, world, pick(offersIn(held, world).flatMap(({ moves }) => moves)));
+        // Once every server has crashed for good, no move need be left.
+        const isOver = world.processes.every(({ client, status }) => client || status === 'crashed');
+        const moves = offersIn(held, world).flatMap((offer) => offer.moves);
+        if (moves.length === 0 && isOver && scenario.model.process === 'crash-stop') break;
+        const next = withMove(held, world, pick(moves));
         expect(meaningsOf(next.scenario), text).toEqual(kept);
         played = { run: amend(held, next.scenario), at: next.at };
       }
