@@ -239,6 +239,22 @@ describe.each(chosen)('%s', (_, start) => {
     await hand.gone('[aria-label="Presentation"]');
   });
 
+  it('takes an own sentence on the wall, and keeps a stroke where it was drawn', async () => {
+    await open(SPLIT);
+    await hand.present();
+    await hand.press('[data-testid="moment"] button');
+    await hand.until('the field', `document.activeElement.matches('textarea')`);
+    await hand.write('mine');
+    await hand.key('Enter');
+    await hand.until('the sentence', `document.querySelector('[data-testid="moment"]').textContent === 'mine'`);
+    await hand.key('p');
+    await hand.find('button', /^Erase/);
+    await hand.drag({ x: 400, y: 300 }, { x: 600, y: 400 });
+    const box = `document.querySelector('[data-marks] path')?.getBoundingClientRect().toJSON()`;
+    const { x, y, width, height } = await hand.until('the stroke', box);
+    expect(Math.hypot(x + width / 2 - 500, y + height / 2 - 350)).toBeLessThan(4);
+  });
+
   it('draws a message from lane to lane on the enlarged timeline', async () => {
     await open(
       linkOf(['vector processes=3 seed=1 duration=1s', 'network delay=60ms', 'set chatter=false'], 0).slice(2),
