@@ -34,7 +34,7 @@ function jumps({ plot, layers }) {
 /** Checks undrawn losses too, since a zoom shows them. */
 function piercedWalls({ plot, layers }) {
   const { trace, rows } = plot;
-  const fences = layers.ground.filter(({ dash }) => dash).map(({ box }) => box);
+  const fences = layers.ground.filter(({ fill, box }) => fill && box.height > 5).map(({ box }) => box);
   const partitions = plot.faults.filter(isDividing);
   const losses = new Set(partitions.flatMap((fault) => lossesAt(trace, fault, plot.reached).slice(0, 20)));
   return [...losses].flatMap((end) => {

@@ -16,6 +16,10 @@ export interface Markable {
 
 /** Without the labels that the marks hide. */
 export function withoutHiddenLabels(shapes: readonly Shape[], marks: readonly PlacedMark[]): readonly Shape[] {
-  const hidden = marks.filter(({ kind }) => kind === 'hide').map(({ text }) => text);
+  const hidden = hiddenLabels(marks);
   return hidden.length === 0 ? shapes : shapes.filter(({ label }) => !label || !hidden.includes(label));
+}
+
+export function hiddenLabels(marks: readonly PlacedMark[]): readonly string[] {
+  return marks.filter(({ kind }) => kind === 'hide').map(({ text }) => text);
 }

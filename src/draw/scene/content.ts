@@ -67,10 +67,15 @@ export function sceneNamed({ figures = [], scene }: Run['protocol'], figure: str
   return figures.filter((one) => typeof one !== 'string').find(({ id }) => id === figure)?.scene ?? scene;
 }
 
-export function contentOf({ protocol, scenario, trace }: Run, world: World, figure?: string): Content {
+export function contentOf(
+  { protocol, scenario, trace }: Run,
+  world: World,
+  figure?: string,
+  about?: ProcessId,
+): Content {
   const past = trace.prefix(world.events);
   const wanted =
-    sceneNamed(protocol, figure)?.(world, { scenario, trace: past }) ?? defaultScene(protocol, world, past);
+    sceneNamed(protocol, figure)?.(world, { scenario, trace: past, about }) ?? defaultScene(protocol, world, past);
   // Moves by hand are made on cards and messages, which a plot does not have.
   const isByHand = wanted.plots !== undefined && scenario.faults.some(({ kind }) => kind === 'hold');
   const scene: Scene = isByHand

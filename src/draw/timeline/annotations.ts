@@ -1,7 +1,7 @@
 /** All that is written over the lanes. The more important words take their places first, and none covers another. */
 
-import { sum } from 'd3';
-import { type Box, boxAt, overlaps } from '../../core/base/geometry.ts';
+import { extent, sum } from 'd3';
+import { type Box, boxAt, centreOf, overlaps, padded } from '../../core/base/geometry.ts';
 import type { EventNote } from '../../core/sim/protocol/telling.ts';
 import { stampOf } from '../../core/sim/trace/logical-clock.ts';
 import type { EventId } from '../../core/sim/trace/trace-event.ts';
@@ -9,13 +9,14 @@ import { triggerOf } from '../../story/find-messages.ts';
 import { marksIn } from '../../story/marks/visibility.ts';
 import { withNames } from '../../story/names.ts';
 import type { Hue } from '../colors.ts';
-import { type Markable, withoutHiddenLabels } from '../marks/markable.ts';
+import { hiddenLabels, type Markable, withoutHiddenLabels } from '../marks/markable.ts';
 import { drawPenStrokes } from '../marks/pen-strokes.ts';
 import { drawPinnedNotes } from '../marks/pinned-notes.ts';
 import { drawFocus, type FocusMark, type RoutedArrow } from '../scene/marks/focus.ts';
 import { initialOccupied, type Occupied } from '../scene/marks/labels.ts';
 import { path, type Shape, withBackground } from '../shapes.ts';
 import { FONTS } from '../text.ts';
+import type { Track } from '../track.ts';
 import type { AnnotationInput } from './annotation-input.ts';
 import { crossPath } from './arrow.ts';
 import { barriersOf, drawBarrierWords } from './barriers.ts';
@@ -36,6 +37,7 @@ import { crashNotes, currentNotes, earlierNotes, faultNotes, markNotes, placeOfE
 import { spansIn } from './lane-spans.ts';
 import { markableTimeline } from './markable-timeline.ts';
 import { drawNote, type LaneNote } from './notes.ts';
+import { openedFence } from './opened-fence.ts';
 import { drawPeriods } from './periods.ts';
 import type { Plane } from './plane.ts';
 import { pointOf } from './plane.ts';
@@ -51,8 +53,8 @@ export interface Annotations {
   readonly markable: Markable;
 }
 
-/** In the units of a label's cost: about that of covering its own arrow. */
-const RIBBON_COST = 2.5;
+/** For a label. Covering its own arrow costs 3. */
+const COSTS = { line: 3, ribbon: 6, beyond: 8 } as const;
 const HUES = { now: 'accent', settled: 'role-leading', fault: 'fault' } as const;
 /** With more in view there are no captions: few would fit, and placing them is slow. */
 const MAX = { events: 3000, arrows: 80, crosses: 12 } as const;
@@ -75,7 +77,9 @@ export function drawAnnotations(input: AnnotationInput): Annotations {
   taken.labels.push(...losses.map((end) => boxAt(end, { width: 8, height: 8 })));
   const lit = litNotes({ ...input, clocks }, spotlight, now);
   const hues = huesOf(input, lit);
-  const write = (notes: readonly LaneNote[]) => notes.flatMap((note) => drawNote(input, note, taken));
+  const hidden = hiddenLabels(marksIn(spotlight?.moment, 'timeline'));
+  const write = (notes: readonly LaneNote[]) =>
+    notes.filter(({ wordings }) => !hidden.includes(wordings[0] ?? '')).flatMap((note) => drawNote(input, note, taken));
   const arrows = drawLit(routed, taken, rows.wordSize);
   const markable = markableTimeline(input, arrows, others, clocks);
   const authored = spotlight?.isSilent ? [] : marksIn(spotlight?.moment, 'timeline');
@@ -101,7 +105,7 @@ export function drawAnnotations(input: AnnotationInput): Annotations {
     ...(say && !(protocol.logicalClock && input.clock) ? drawCaptions({ ...input, say }, others, taken) : []),
   ];
   const layers = {
-    ground: barriers.flatMap(({ shapes }) => shapes),
+    ground: barriers.flatMap(({ shapes }) => shapes).map((shape) => openedFence(input, shape)),
     lines: [
       ...withoutHiddenLabels(fixed.lines, authored),
       ...(input.outline && spotlight ? drawLosses(others) : []),
@@ -160,19 +164,17 @@ function drawCrashes(input: AnnotationInput, lit: readonly RoutedArrow[], taken:
   return [...crosses, ...crashNotes(input).flatMap((note) => drawNote(input, note, around))];
 }
 
-/** A label lies on a ribbon only if that is much better than any place between the lanes. */
+/** A label stays between the ends of its arrow, since beyond them it would seem to name an event of another lane. */
 function drawLit(routed: readonly RoutedArrow[], taken: Occupied, size: number): readonly FocusMark[] {
-  const attempt = (cards: readonly Box[]) => {
-    const occupied = { ...taken, cards, labels: [...taken.labels], arrows: [...taken.arrows] };
-    const marks = drawFocus(routed, occupied, size);
-    return { occupied, marks, cost: sum(marks, ({ cost = 0, lacksWords }) => (lacksWords ? Infinity : cost)) };
+  const costOf = (box: Box, { points }: Track) => {
+    const [top = 0, bottom = 0] = extent(points, ({ y }) => y);
+    // A flat arrow has room only above and below itself.
+    const reach = bottom - top < 2 * box.height ? 1.5 * box.height : (bottom - top) / 2;
+    const isBeyond = Math.abs(centreOf(box).y - (top + bottom) / 2) > reach;
+    const covered = taken.cards.filter((lane) => overlaps(lane, padded(box, 3)));
+    return (isBeyond ? COSTS.beyond : 0) + sum(covered, ({ height }) => (height > 1 ? COSTS.ribbon : COSTS.line));
   };
-  const between = attempt(taken.cards);
-  const anywhere = between.cost > RIBBON_COST ? attempt([]) : between;
-  const { occupied, marks } = anywhere.cost + RIBBON_COST < between.cost ? anywhere : between;
-  taken.labels.push(...occupied.labels.slice(taken.labels.length));
-  taken.arrows.push(...occupied.arrows.slice(taken.arrows.length));
-  return marks;
+  return drawFocus(routed, { ...taken, cards: [], costOf }, size);
 }
 
 /** Operations, periods and cuts, whose words have no choice of place. */
@@ -186,6 +188,7 @@ function drawFixed(input: AnnotationInput, { marks, height }: ClockMarks, taken:
     {
       ...input,
       events: outline?.events,
+      arrows: linesOf(input, outline?.flights ?? []).map(({ points }) => points),
       lit: spotlight && [...spotlight.evidence, ...(spotlight.isSilent ? [] : [spotlight.moment.event ?? []].flat())],
     },
     calls,

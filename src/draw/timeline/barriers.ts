@@ -10,7 +10,7 @@ import { isClear, isFree, type Occupied } from '../scene/marks/labels.ts';
 import { withoutOverlaps } from '../scene/partition-overlaps.ts';
 import { separates } from '../scene/partitions.ts';
 import { type Paint, rect, type Shape, text } from '../shapes.ts';
-import { FONTS, textWidth } from '../text.ts';
+import { textWidth } from '../text.ts';
 import { firstFrom, timedEvent } from './endings.ts';
 import type { LastingFault } from './fault-kinds.ts';
 import type { FaultLabel } from './fault-label.ts';
@@ -107,7 +107,7 @@ export function drawBarrierWords(
   { x, width, ys, wordings }: Barrier,
   taken: Occupied,
 ): readonly Shape[] {
-  const font = { ...FONTS.label, size: Math.min(smallFont(rows).size, 15) };
+  const font = smallFont(rows);
   const places = wordings.flatMap((words) => {
     const lefts = range(x + 6, x + width - textWidth(words, font), font.size);
     // The shortest wording may be longer than its fault.

@@ -2,12 +2,13 @@
 
 import { waits } from '#strings/timeline-marks.ts';
 import type { Box } from '../../core/base/geometry.ts';
-import { clamp } from '../../core/base/geometry.ts';
+import { clamp, type Point } from '../../core/base/geometry.ts';
 import type { TrueTime } from '../../core/sim/scenario.ts';
 import { operationText } from '../../core/sim/trace/operation-text.ts';
 import type { EventId } from '../../core/sim/trace/trace-event.ts';
 import { path, rect, rounded, type Shape, text, withBackground } from '../shapes.ts';
 import { FONTS, fitted, textWidth } from '../text.ts';
+import { passesThrough } from '../track.ts';
 import { type Interval, intervalsAt, intervalsIn, type KnownCalls, outcomeText } from './operations.ts';
 import type { Plane } from './plane.ts';
 import { type Row, smallFont } from './rows.ts';
@@ -30,6 +31,8 @@ export interface OperationsInput extends Plane {
   readonly until: TrueTime;
   /** The operations that end at these events are filled. */
   readonly lit?: readonly EventId[] | undefined;
+  /** Labels keep clear of these, if they can. */
+  readonly arrows?: readonly (readonly Point[])[];
   /** Only the operations at these events are drawn. Defaults to all. */
   readonly events?: readonly EventId[] | undefined;
 }
@@ -111,7 +114,18 @@ function drawBox(input: OperationsInput, interval: Interval, box: Box, limit: nu
     ...font,
     size: clamp(Math.floor((font.size * (right - left)) / width), Math.min(font.size, 13), font.size),
   };
-  return [outline, text(fitted(words, tight, right - left - 6), { x: (left + right) / 2, y }, tight, color, 'middle')];
+  const labelAt = (shift: number) =>
+    text(
+      fitted(words, tight, right - left - 6),
+      { x: (left + right) / 2 + shift * Math.max(right - left - width, 0), y },
+      tight,
+      color,
+      'middle',
+    );
+  const free = [0, -0.25, 0.25, -0.5, 0.5].find(
+    (shift) => !input.arrows?.some((points) => passesThrough(points, labelAt(shift).box)),
+  );
+  return [outline, labelAt(free ?? 0)];
 }
 
 function drawBars(input: OperationsInput, found: readonly Interval[], place: (one: Interval) => Box): readonly Shape[] {

@@ -1,5 +1,5 @@
 import { greatest, least, sum } from 'd3';
-import { type Box, centreOf, padded } from '../../core/base/geometry.ts';
+import { type Box, centreOf, clamp, padded } from '../../core/base/geometry.ts';
 import { inCell } from '../scene/marks/cells.ts';
 import type { RoutedArrow } from '../scene/marks/focus.ts';
 import { isClear, type Occupied } from '../scene/marks/labels.ts';
@@ -9,7 +9,7 @@ import { passesThrough } from '../track.ts';
 import type { Plane } from './plane.ts';
 import { type Rows, smallFont } from './rows.ts';
 import { xOf } from './scale.ts';
-import { type Item, itemWidth, valueWidth } from './value-items.ts';
+import { type Item, itemWidth, labelOfItems, valueWidth } from './value-items.ts';
 import type { LaneValues } from './values.ts';
 
 /** `boxes` says by lane where the values stand. */
@@ -34,7 +34,10 @@ export function drawValues(plane: Plane, all: readonly LaneValues[], lit: readon
 /** The indices above the first log. */
 function drawRuler(rows: Rows, items: readonly Item[], box: Box, taken: Occupied): readonly Shape[] {
   const { size } = smallFont(rows);
-  const font = { ...FONTS.label, size: Math.min(size, 14) };
+  const font = {
+    ...FONTS.label,
+    size: clamp(Math.floor(box.y - rows.head) - 3, Math.min(size, 12), Math.min(size, 16)),
+  };
   const words = items.flatMap(({ column }, index) => {
     const x = box.x + (0.3 + sum(items.slice(0, index), itemWidth) + (column?.width ?? 0) / 2) * size;
     return column?.heading ? text(column.heading, { x, y: box.y - font.size / 2 - 2 }, font, 'muted', 'middle') : [];
@@ -77,9 +80,11 @@ function placeValues(
   if (box === undefined || width === 0 || room === 0 || now < 0 || now > scale.width) return [];
   taken.labels.push(box);
   const wide = valueWidth(values.before) * size;
+  // Nor must the old ones seem to come before a message that may have brought them.
+  const since = Math.max(...arrivals.filter((x) => x < now - 1));
   const old = [1.5, 4, 7]
     .map((ems) => ({ ...box, x: now - wide - ems * size, width: wide }))
-    .find((place) => wide > 0 && !isCrossed(place) && isClear(place, { ...taken, cards: [] }));
+    .find((place) => wide > 0 && place.x > since && !isCrossed(place) && isClear(place, { ...taken, cards: [] }));
   if (old) taken.labels.push(old);
   return [{ values, box, old }];
 }
@@ -112,7 +117,7 @@ function drawItems(rows: Rows, items: readonly Item[], box: Box, isNamed: boolea
       : [];
     return [...(cell ? [...inCell(cell, own, words), ...subscript] : item.text ? [words] : []), ...frame];
   });
-  return labelled(items.flatMap((item) => item.text || []).join(' '), [
+  return labelled(labelOfItems(items), [
     rect(box, 5, { fill: 'surface', stroke: isNamed ? 'muted' : 'line', strokeWidth: 1.2 }),
     ...shapes,
   ]);

@@ -21,6 +21,7 @@ import { isAction } from './fault-label.ts';
 import { firstRolesOf } from './first-roles.ts';
 import { isNoted } from './lane-notes.ts';
 import { laneOptions } from './lane-options.ts';
+import { laneOrder } from './lane-order.ts';
 import { laneSpansOf } from './lane-spans.ts';
 import {
   bystanders,
@@ -31,11 +32,13 @@ import {
   SLIDE_WIDTH,
   steadyLanes,
   withLines,
+  withToldPeriods,
+  withToldRoles,
 } from './lone-picture.ts';
 import { callsOf } from './operations.ts';
 import { idleLanes } from './outline/idle-lanes.ts';
 import { hiddenLanes } from './outline/marked-parts.ts';
-import { isOutlined, outlineOf } from './outline/outline.ts';
+import { isOutlined, type Outline, outlineOf } from './outline/outline.ts';
 import type { Story } from './outline/parts.ts';
 import { layoutRows, type Rows } from './rows.ts';
 import { PAD, timeScale } from './scale.ts';
@@ -60,7 +63,7 @@ export interface TimelineInput extends TimelineView, Size {
 }
 
 /** The least width of the names beside the lanes, px. */
-const LABELS = { plain: 44, withRoles: 68 } as const;
+const LABELS = { plain: 44, withRoles: 84 } as const;
 export const AXIS = 26;
 export const TRACK_ROW = 22;
 export const NOTE = 18;
@@ -100,16 +103,17 @@ export function frameOf(input: TimelineInput) {
   };
   const compares = protocol.logicalClock === 'vector' && comparedStamps(trace, selected, spotlight?.moment).length > 0;
   const isSlide = isLone && width >= SLIDE_WIDTH;
-  const steadyIn = (view: TimeSpan) => (isLone ? steadyLanes(roles, view, spotlight) : new Map<number, string>());
-  const rowsFor = ({ idle, wordSize, window, outline }: Plan) =>
+  const steadyIn = ({ window, outline }: Pick<Plan, 'window' | 'outline'>) =>
+    isLone ? steadyLanes(withToldPeriods(roles, outline), window, spotlight) : new Map<number, string>();
+  const rowsFor = ({ idle, wordSize, window, outline }: Plan, sides = options.sides) =>
     layoutRows(trace.lanes.length, trace.serverCount, room, {
-      ...{ ...options, idle, wordSize, hidden: outline ? hiddenLanes(trace, spotlight) : [] },
+      ...{ ...options, sides, idle, wordSize, hidden: outline ? hiddenLanes(trace, spotlight) : [] },
       ...(isLone &&
         outline && {
           hidden: [...new Set([...idle, ...hiddenLanes(trace, spotlight)])],
-          idle: bystanders(run, outline, spotlight, [...steadyIn(window).keys()]),
+          idle: bystanders(run, outline, spotlight, [...steadyIn({ window, outline }).keys()]),
           least: Math.max(1.8 * wordSize, Math.floor((BYSTANDER * room) / (trace.lanes.length - idle.length))),
-          hasBand: compares || needsBand(roles, window),
+          hasBand: compares || needsBand(roles, window, spotlight),
           bandLines: compares && isSlide ? TABLE_LINES : 1,
         }),
     });
@@ -117,10 +121,12 @@ export function frameOf(input: TimelineInput) {
   let plan = planOf(input, isSlide ? LONE_WORDS.planned : usual, isLone);
   if (isSlide) plan = planOf(input, largestWords(input, plan, rowsFor(plan), usual), isLone, plan.whole?.room);
   const { left, whole, window, outline } = plan;
-  const steady = steadyIn(window);
-  const rows = withLines(rowsFor(plan), steady);
+  const steady = steadyIn(plan);
+  const sides = isLone && outline ? sidesFor(run, rowsFor(plan), outline, spotlight) : undefined;
+  const rows = withLines(rowsFor(plan, sides), steady);
   const plot: AnnotationInput = {
-    ...{ ...roles, reached, rows, outline, selected, until },
+    ...(isLone ? withToldRoles(withToldPeriods(roles, outline), spotlight) : roles),
+    ...{ reached, rows, outline, selected, until },
     faults: isLone ? faults.filter((one) => !isIdleWall(trace, one, spotlight)) : faults,
     clock: shownClock(protocol, input.clocks),
     scale: timeScale(window, width - left - MARGIN, false, whole?.spacing),
@@ -139,6 +145,21 @@ export function frameOf(input: TimelineInput) {
     height,
     isLone,
   };
+}
+
+/** The counters of a vector and the steps of a cut are in the order of the lanes, so that order stays. */
+function sidesFor(
+  { trace, protocol }: Simulation,
+  { rows, ordered, walls }: Rows,
+  outline: Outline,
+  spotlight: Spotlight,
+) {
+  if (protocol.logicalClock || protocol.cut) return undefined;
+  const drawn = ordered.map(({ lane }) => lane);
+  return [
+    laneOrder(trace, drawn, outline, spotlight, walls),
+    rows.flatMap(({ lane, height }) => (height > 0 ? [] : lane)),
+  ];
 }
 
 /** Only the faults that the lanes do not show have clips. */
@@ -189,7 +210,11 @@ function largestWords({ width }: Size, { whole, left, wordSize }: Plan, { ordere
   const byWidth = (width - MARGIN - 2 * PAD) / ((whole?.room ?? 0) + left / wordSize);
   const byHeight = Math.max(Math.max(...ordered.map(({ height }) => height)) / LANE_EMS, Math.min(usual, wordSize));
   return Math.floor(
-    Math.min(Math.max(byWidth, byWidth < wordSize ? wordSize : LONE_WORDS.squeezed), byHeight, LONE_WORDS.largest),
+    Math.min(
+      Math.max(byWidth, byWidth < LONE_WORDS.crowded ? wordSize : LONE_WORDS.squeezed),
+      byHeight,
+      LONE_WORDS.largest,
+    ),
   );
 }
 
@@ -206,7 +231,12 @@ function drawNames(
       font,
       isIdle ? 'muted' : 'ink',
     );
-    const role = text(roles.get(lane) ?? '', { x: 2 * MARGIN, y: y + font.size / 2 + 10 }, FONTS.label, 'muted');
+    const role = text(
+      roles.get(lane) ?? '',
+      { x: 2 * MARGIN, y: y + font.size },
+      { ...FONTS.label, size: Math.min(font.size - 1, 17) },
+      'muted',
+    );
     return role.text && height > 2.6 * font.size && role.box.x + role.box.width < left + PAD ? [name, role] : [name];
   });
 }

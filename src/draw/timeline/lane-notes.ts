@@ -160,10 +160,10 @@ export function currentNotes(input: AnnotationInput, boxes: ReadonlyMap<number, 
       (one, _, all) =>
         one.isNamed || !all.some((other) => other.note === one.note && (other.isNamed || other.lane < one.lane)),
     )
-    .map(({ lane, at, note, isHarm, isNamed }): LaneNote => {
+    .map(({ lane, at, noteAt = at, note, isHarm, isNamed }): LaneNote => {
       const quiet = { font: smallFont(rows, FONTS.strong), color: isHarm ? 'fault' : 'ink' } as const;
       const isLoud = lane === main || (main < 0 && isHarm && isNamed);
-      return { lane, at, wordings: [note], ...(isLoud ? loud(isHarm) : quiet), isOptional: lane !== main };
+      return { lane, at: noteAt, wordings: [note], ...(isLoud ? loud(isHarm) : quiet), isOptional: lane !== main };
     });
   const title = input.outline && !cards.some(({ lane }) => lane === main) ? titleOf(input, moment) : [];
   const isPlain = (lane: number) =>
@@ -172,7 +172,7 @@ export function currentNotes(input: AnnotationInput, boxes: ReadonlyMap<number, 
     .sort((a, b) => Number(b.lane === main) - Number(a.lane === main))
     .map((one) => ({
       ...one,
-      about: boxes.get(one.lane),
+      about: one.at === moment.at ? boxes.get(one.lane) : undefined,
       onLaneUntil: isPlain(one.lane) && spotlight.span.to === one.at ? one.at + 0.5 : one.at,
     }));
 }

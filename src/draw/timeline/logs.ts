@@ -46,7 +46,7 @@ export function logsOf(content: Content, earlier: Content, moment: Moment): Read
       entries.some((cell) => /\D./.test(cell.text) && quotes(moment.text, cell.text));
     const isMarked = isSaid || logs.some(({ marked }) => marked.includes(index));
     const weight = isMarked
-      ? 3
+      ? 3 + Number(isSaid || quotes(moment.text, heading))
       : entries.some((cell) => !isSameEntry(cell, entries[0]))
         ? 2
         : Number(entries.length > 0 && entries.length < cells.length);
@@ -70,10 +70,14 @@ export function logsOf(content: Content, earlier: Content, moment: Moment): Read
       const shown = columns
         .slice(from, end)
         .map((column) => ({ ...itemOf(cells[column.index]), column, isFramed: marked.includes(column.index) }));
-      const entries = [...(from > 0 ? [MORE] : []), ...shown, ...(cells.slice(to).some(isEntry) ? [MORE] : [])];
+      const entries = [
+        ...(from > 0 || first > 1 ? [MORE] : []),
+        ...shown,
+        ...(cells.slice(to).some(isEntry) ? [MORE] : []),
+      ];
       const items = [
         { text: label, isLabel: true, column: head },
-        ...(cells.some((cell) => cell.text) ? entries : [{ text: strings.empty }]),
+        ...(first > 1 || cells.some((cell) => cell.text) ? entries : [{ text: strings.empty }]),
       ];
       const before =
         gone.length === 0

@@ -1,5 +1,6 @@
 /** A picture that stands alone under its sentence is a slide: it has plain lanes, large words and one line for time. */
 
+import { range } from 'd3';
 import { partition } from '#strings/scene.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
 import type { Fault } from '../../core/sim/scenario.ts';
@@ -12,6 +13,7 @@ import type { AnnotationInput } from './annotation-input.ts';
 import { linePath, stampPath } from './arrow.ts';
 import type { Tick } from './axis-ticks.ts';
 import { lossesAt } from './barriers.ts';
+import { firstFrom } from './endings.ts';
 import { hasBand, stretchesIn } from './epochs.ts';
 import { epochOf, type RoleSpan, spansIn, spansOutside } from './lane-spans.ts';
 import { mentions, quotes } from './mentions.ts';
@@ -25,26 +27,63 @@ import { isDividing } from './walls.ts';
 type Roles = Pick<AnnotationInput, 'trace' | 'protocol' | 'spans' | 'tones' | 'named' | 'periods'>;
 
 /** Font sizes, px. Messages are chosen for the `planned` size, and the words then grow into the room that is left. */
-export const LONE_WORDS = { planned: 16, squeezed: 18, largest: 21 } as const;
+export const LONE_WORDS = { crowded: 13, planned: 16, squeezed: 18, largest: 21 } as const;
 /** A narrower picture keeps the sizes of the page, px. */
 export const SLIDE_WIDTH = 800;
 /** The least height of a lane, in ems. */
-export const LANE_EMS = 3.4;
+export const LANE_EMS = 3.2;
 
 /** More changes of role are only stripes. */
 const MAX_ROLES = 16;
 
-/** The ribbons say who leads, so only two leaders or an announced configuration need the band. */
-export function needsBand(input: Roles, view: TimeSpan): boolean {
+/** The ribbons say who leads, so only two leaders at the moment or a new configuration need the band. */
+export function needsBand(input: Roles, view: TimeSpan, { moment }: Spotlight): boolean {
   const { band } = input.protocol;
-  return stretchesIn(input, view).some(({ kind }) => kind === 'contested' || (band && 'step' in band));
+  return stretchesIn(input, view).some(({ kind, from, to, epoch = 0 }) =>
+    band && 'step' in band
+      ? epoch > 1 || kind === 'contested'
+      : kind === 'contested' && from <= moment.at && moment.at <= to,
+  );
+}
+
+/** A bar that only holds a value must begin at a drawn event. Otherwise the value would seem to come from nowhere. */
+export function withToldPeriods<Input extends Roles>(input: Input, outline: Outline | undefined): Input {
+  const { trace, periods } = input;
+  if (!periods || !outline) return input;
+  const all = periods.all.filter(({ tone, from, process }) => {
+    const causes = range(firstFrom(trace, from), trace.countAt(from)).filter(
+      (id) => trace.lanes[trace.lane(id)] === process,
+    );
+    return tone !== 'neutral' || causes.length === 0 || causes.some((id) => outline.events.includes(id));
+  });
+  return { ...input, periods: { ...periods, all } };
+}
+
+/** Roles that neither lead, nor have an epoch, nor belong to the sentence become one blank stretch of their ribbon. */
+export function withToldRoles<Input extends Roles>(input: Input, { moment }: Spotlight): Input {
+  const { spans, tones } = input;
+  const lanes = spans.lanes.map((lane) => {
+    const said = [...new Set(lane.roles.map(({ role }) => role))].filter(
+      (role) => tones.role(role) === 'leading' || quotes(moment.text, tones.title(role)),
+    );
+    const roles: RoleSpan[] = [];
+    for (const span of lane.roles) {
+      const last = roles.at(-1);
+      if (said.includes(span.role) || [span.from, span.to].includes(moment.at) || epochOf(span.detail))
+        roles.push(span);
+      else if (last?.to === span.from && last.role === undefined) roles[roles.length - 1] = { ...last, to: span.to };
+      else roles.push({ ...span, role: undefined });
+    }
+    return { ...lane, roles };
+  });
+  return { ...input, spans: { ...spans, lanes } };
 }
 
 /** The lanes that need no ribbon for this sentence. Each has its role, if that is steady and tells it apart. */
 export function steadyLanes(
   input: Roles,
   view: TimeSpan,
-  { moment: { text: sentence, at, process }, values }: Spotlight,
+  { moment: { text: sentence, at, process }, values, messages }: Spotlight,
 ): ReadonlyMap<number, string> {
   const { trace, spans, tones, periods } = input;
   const servers = spans.lanes
@@ -56,7 +95,10 @@ export function steadyLanes(
       const id = trace.lanes[lane] ?? '';
       const states = roles.map(({ role, detail }) => {
         const epoch = epochOf(detail);
-        return epoch && mentions(sentence, epoch.name) && mentions(sentence, id) ? `${role} ${epoch.text}` : role;
+        const onlySends = id !== process && messages.some(({ from, weight }) => from === id && weight === 'key');
+        return epoch && !onlySends && mentions(sentence, epoch.name) && mentions(sentence, id)
+          ? `${role} ${epoch.text}`
+          : role;
       });
       const hasBars = periods?.all.some(
         ({ process, from, until }) => process === id && from < view.to && until > view.from,
@@ -79,7 +121,7 @@ export function steadyLanes(
           lane,
           changes ||
           areAlike ||
-          (!hasBand(input.protocol) && tones.role(roles[0]?.role) !== 'leading') ||
+          (!hasBand(input.protocol) && tones.role(roles[0]?.role) !== 'leading' && !quotes(sentence, title)) ||
           mentions(nameOf(input.named, id), title)
             ? ''
             : title,

@@ -38,7 +38,7 @@ export interface RowOptions {
   /** Defaults to the largest that suits the room. */
   readonly wordSize?: number;
   /** The lanes from top to bottom, in the groups that a partition separates. */
-  readonly sides?: readonly (readonly number[])[];
+  readonly sides?: readonly (readonly number[])[] | undefined;
   readonly idle?: readonly number[];
   /** The lanes that are left out. They get no room. */
   readonly hidden?: readonly number[];

@@ -12,16 +12,19 @@ import { operationText } from '../../core/sim/trace/operation-text.ts';
 import type { Trace } from '../../core/sim/trace/trace.ts';
 import type { EventId } from '../../core/sim/trace/trace-event.ts';
 import { fateOf, handlerOf, triggerOf } from '../../story/find-messages.ts';
+import { marksIn } from '../../story/marks/visibility.ts';
 import { type FocusMessage, focusOf, type Silence } from '../../story/moments/focus.ts';
 import type { Moment } from '../../story/moments/moment.ts';
 import { withNames } from '../../story/names.ts';
 import type { TimeSpan } from '../../story/view/time-span.ts';
+import { hiddenLabels } from '../marks/markable.ts';
 import { type Reason, reasonAt } from '../reason.ts';
 import { wordsOfMessage } from '../scene/messages.ts';
 import { firstFrom } from './endings.ts';
 import { type Epoch, epochOf } from './lane-spans.ts';
 import { mentions, quotes, withoutStaleValue } from './mentions.ts';
-import { type LaneValues, valuesAt } from './values.ts';
+import { labelOfItems } from './value-items.ts';
+import { contentAt, type LaneValues, valuesAt } from './values.ts';
 
 export interface LitMessage extends FocusMessage {
   readonly words: string;
@@ -59,11 +62,14 @@ export interface Spotlight {
   readonly span: TimeSpan;
 }
 
+const REPLY = /\b(?:its reply|replies|answers|duplicates)\b/;
 const LENGTH = /\d ms\b/;
 
 export function spotlightOf(run: Simulation, moment: Moment): Spotlight {
   const { trace } = run;
-  const focus = focusOf(run, moment, 'timeline');
+  // A scene may have no room for the reply that the sentence speaks of, but a time axis has.
+  const { effects: _, ...withEffects } = moment.focus ?? {};
+  const focus = focusOf(run, REPLY.test(moment.text) ? { ...moment, focus: withEffects } : moment, 'timeline');
   const near = trace.prefix(trace.countAt(moment.at + 2 * trace.longestFlight));
   const messages = focus.messages.map((message) => {
     const end = fateOf(near, message.send);
@@ -104,11 +110,32 @@ export function withValues(run: Simulation, spotlight: Spotlight, openRule?: str
   const lanes = spotlight.messages.flatMap(({ send, weight }) =>
     weight === 'sibling' ? [] : [trace.from(send), trace.to(send)],
   );
+  const hidden = hiddenLabels(marksIn(spotlight.moment, 'timeline'));
   return {
     ...spotlight,
-    values: valuesAt(run, spotlight, lanes),
+    values: valuesAt(run, spotlight, lanes).map((one) => ({
+      ...one,
+      items: hidden.includes(labelOfItems(one.items)) ? [] : one.items,
+      noteAt: startOfNote(run, spotlight, one),
+    })),
     reason: reasonAt(run, spotlight.moment, openRule),
   };
+}
+
+/** The time of another process's last lit message, if its note begins just then. */
+function startOfNote(
+  run: Simulation,
+  { moment, messages }: Spotlight,
+  { lane, note }: LaneValues,
+): TrueTime | undefined {
+  const { trace } = run;
+  if (note === '' || moment.process === undefined || trace.lanes[lane] === moment.process) return undefined;
+  const times = messages
+    .flatMap(({ send, end = send, weight }) => (weight === 'sibling' ? [] : [send, end]))
+    .flatMap((id) => (trace.lane(id) === lane && trace.at(id) < moment.at ? trace.at(id) : []));
+  const last = Math.max(...times);
+  const hasNote = (at: TrueTime) => contentAt(run, at).cards[lane]?.note === note;
+  return last > 0 && hasNote(last) && !hasNote(last - 1) ? last : undefined;
 }
 
 /** Whether the sentence has a length beside which this one matters. */

@@ -8,7 +8,7 @@ import { lightCone } from '../../core/sim/trace/light-cone.ts';
 import { nameOf } from '../../story/names.ts';
 import { type Drawing, layer } from '../drawing.ts';
 import { path, rect, rounded, type Shape, text } from '../shapes.ts';
-import { FONTS, fitted, textWidth } from '../text.ts';
+import { FONTS, type Font, fitted, textWidth } from '../text.ts';
 import type { AnnotationInput } from './annotation-input.ts';
 import { drawAnnotations } from './annotations.ts';
 import { middleOf, type Tick, ticksOf } from './axis-ticks.ts';
@@ -20,7 +20,7 @@ import { type Clip, roomsOf } from './fault-clips.ts';
 import { groupOf } from './fault-kinds.ts';
 import { faultLabels } from './fault-label.ts';
 import { AXIS, frameOf, MARGIN, NOTE, type TimelineInput, TRACK_ROW } from './file-frame.ts';
-import { drawTimeArrow } from './lone-picture.ts';
+import { drawTimeArrow, SLIDE_WIDTH } from './lone-picture.ts';
 import { drawFolds, scaleNote } from './outline/folds.ts';
 import { isToScale, shown, type TimeScale, xOf } from './scale.ts';
 import { isLit } from './spotlight.ts';
@@ -30,6 +30,7 @@ const VEIL_GAP = 1;
 /** More events are aggregated as on the page. Otherwise the file would be unreadable and too large to open. */
 const MAX_EVENTS = 5000;
 const FONT = { ...FONTS.strong, size: 13 };
+const SLIDE_FONT = { ...FONTS.label, size: 15 };
 const AXIS_FONT = { ...FONTS.label, size: 13 };
 
 export function* timelineDrawing(input: TimelineInput): Pieces<Drawing> {
@@ -80,7 +81,11 @@ export function* timelineDrawing(input: TimelineInput): Pieces<Drawing> {
   const layers = [
     layer([drawFootnote(input, plot, height)]),
     layer(names, { y: header }),
-    layer(drawAxis(ticks, scale, at), { x: left, y: isLone ? header + rows.height : 0, clip }),
+    layer(drawAxis(ticks, scale, at, isLone && width >= SLIDE_WIDTH ? SLIDE_FONT : AXIS_FONT), {
+      x: left,
+      y: isLone ? header + rows.height : 0,
+      clip,
+    }),
     layer(drawClips(clips, input, scale), { x: left, y: top, clip }),
     layer(input.isTransparent ? shapes.flatMap(withoutSurface) : shapes, {
       x: left,
@@ -123,10 +128,11 @@ function drawFootnote(
     !isToScale(scale) && scaleNote(trace, until === undefined ? outline : undefined),
     hidden.length > 0 && strings.notShown(hidden.join(', ')),
   ]);
+  const font = width >= SLIDE_WIDTH && textWidth(omitted, SLIDE_FONT) < width - 4 * MARGIN ? SLIDE_FONT : AXIS_FONT;
   return text(
-    fitted(omitted, AXIS_FONT, width - 4 * MARGIN),
+    fitted(omitted, font, width - 4 * MARGIN),
     { x: width - 2 * MARGIN, y: height - NOTE / 2 },
-    AXIS_FONT,
+    font,
     'muted',
     'end',
   );
@@ -138,10 +144,10 @@ function withoutSurface(shape: Shape): readonly Shape[] {
   return fill || stroke ? [{ ...shape, fill, stroke }] : [];
 }
 
-function drawAxis(ticks: readonly Tick[], scale: TimeScale, at: TrueTime): readonly Shape[] {
+function drawAxis(ticks: readonly Tick[], scale: TimeScale, at: TrueTime, font: Font): readonly Shape[] {
   return ticks.map((tick) => {
-    const x = Math.max(middleOf(tick, scale.width), textWidth(tick.text, AXIS_FONT) / 2);
-    return text(tick.text, { x, y: AXIS / 2 }, AXIS_FONT, tick.at === at ? 'accent' : 'muted', 'middle');
+    const x = Math.max(middleOf(tick, scale.width), textWidth(tick.text, font) / 2);
+    return text(tick.text, { x, y: AXIS / 2 }, font, tick.at === at ? 'accent' : 'muted', 'middle');
   });
 }
 

@@ -90,3 +90,8 @@ export function isReplacedBy(old: readonly Item[], items: readonly Item[]): bool
     from.filter((one) => one.cell && one.text !== '?' && !among.some(({ text: words }) => words === one.text)).length;
   return lacking(old, items) > 0 || (old.length > 0 && lacking(items, old) > 1);
 }
+
+/** The words by which an author hides them. */
+export function labelOfItems(items: readonly Item[]): string {
+  return items.flatMap((item) => item.text || []).join(' ');
+}

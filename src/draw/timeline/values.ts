@@ -30,6 +30,8 @@ export interface LaneValues {
   readonly items: readonly Item[];
   /** The card's consequence in a few words, or empty. */
   readonly note: string;
+  /** The note is about an earlier event of the picture, at this time. */
+  readonly noteAt?: TrueTime | undefined;
   readonly isHarm: boolean;
   /** The row that matters most, and what it was before the moment, if that has changed it. */
   readonly row: RowContent | undefined;
@@ -100,7 +102,11 @@ export function valuesAt(
 function figuresAt(run: Simulation, moment: Moment) {
   const before = passingWorld(run, Math.max(moment.at - 1, 0));
   const world = passingWorld(run, moment.at);
-  const figureOf = (id: string | undefined) => [contentOf(run, world, id), contentOf(run, before, id)] as const;
+  const figureOf = (id: string | undefined) => {
+    const usual = contentOf(run, world, id);
+    const about = endsBeforeFigure(usual, moment.process) ? moment.process : undefined;
+    return [about ? contentOf(run, world, id, about) : usual, contentOf(run, before, id, about)] as const;
+  };
   const figure = figureWithValues(run, world);
   const [content, earlier] = figureOf(figure);
   const hasLogsFigure = run.protocol.figures?.some((one) => typeof one !== 'string' && one.id === 'logs');
@@ -113,6 +119,12 @@ function figuresAt(run: Simulation, moment: Moment) {
     all,
     logs: areLogsWanted([...all.values()], moment.text, table === content) ? all : undefined,
   };
+}
+
+function endsBeforeFigure({ scene, cards }: Content, process = ''): boolean {
+  const { first = 1, of = [] } = scene.logs ?? {};
+  const row = cards.find(({ id }) => id === process)?.rows[0];
+  return first > 1 && of.includes(process) && (row?.kind !== 'cells' || row.cells.length === 0);
 }
 
 /** Subscripts are written only if they differ among `rows`. */

@@ -145,6 +145,8 @@ export interface CutSpec {
 export interface RunSoFar {
   readonly scenario: Scenario;
   readonly trace: Trace;
+  /** A figure that shows only a part of the logs should include the end of this process's log. */
+  readonly about?: string | undefined;
 }
 
 export interface EndedRun extends RunSoFar {

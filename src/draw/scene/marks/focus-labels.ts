@@ -101,7 +101,7 @@ function overlapCost({ box, track }: LabelPlace, { tracks }: Label, occupied: Oc
   const middle = centreOf(box);
   const around = padded(box, 2);
   const far = distanceToTrack(middle, track);
-  let cost = 0;
+  let cost = occupied.costOf?.(box, track) ?? 0;
   for (const points of new Set(occupied.arrows)) {
     const isOwn = tracks.some((own) => own.points === points);
     if (!isOwn && distanceToTrack(middle, { points, length: 0 }) < far + 4) cost += COST.ambiguous;

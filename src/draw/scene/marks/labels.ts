@@ -14,6 +14,8 @@ export interface Occupied {
   readonly arrows: (readonly Point[])[];
   /** The lines of partitions, at which lost messages end. */
   readonly walls: Segment[];
+  /** What the picture adds to the cost of a place for an arrow's label. */
+  readonly costOf?: (box: Box, track: Track) => number;
 }
 
 export function initialOccupied(frame: Box, cards: readonly Box[]): Occupied {

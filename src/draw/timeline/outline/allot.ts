@@ -31,7 +31,12 @@ const LEAST = 0.12;
 const CONTEXT = 0.22;
 
 /** Cuts `span` at the ends of all needs, and widens the gaps until each need is met. */
-export function allot(span: TimeSpan, needs: readonly Need[], idleRoom: (gap: TimeSpan) => number): readonly Gap[] {
+export function allot(
+  span: TimeSpan,
+  needs: readonly Need[],
+  idleRoom: (gap: TimeSpan) => number,
+  busyRoom?: typeof idleRoom,
+): readonly Gap[] {
   const inside = needs
     .filter(({ from, to }) => to >= span.from && from <= span.to)
     .map((need) => ({ ...need, from: Math.max(need.from, span.from), to: Math.min(need.to, span.to) }));
@@ -43,7 +48,7 @@ export function allot(span: TimeSpan, needs: readonly Need[], idleRoom: (gap: Ti
     return { need, own: gaps.slice(first, Math.max(indices.get(need.to) ?? 0, first + 1)) };
   });
   for (const { need, own } of claims) for (const gap of own) gap.isBusy ||= need.isBusy === true;
-  for (const gap of gaps) if (!gap.isBusy) gap.room = idleRoom(gap);
+  for (const gap of gaps) gap.room = gap.isBusy ? LEAST + (busyRoom?.(gap) ?? 0) : idleRoom(gap);
   // Short spans come first, because their room also serves the longer ones around them.
   for (const { need, own } of claims.sort((a, b) => a.own.length - b.own.length)) {
     const lack = need.room - totalRoom(own);

@@ -257,9 +257,10 @@ function originOfValue(run: Simulation, { lane, at, row }: LaneValues): EventId 
 }
 
 /** The last routine messages of the moment's process, or of the one that fell silent. */
-export function latestMessages(run: Simulation, { moment, silences }: Spotlight): readonly Part[] {
+export function latestMessages(run: Simulation, { moment, silences, crashes }: Spotlight): readonly Part[] {
   const { trace } = run;
-  const lane = trace.lanes.indexOf(silences[0]?.from ?? moment.process ?? '');
+  const [crashed] = crashes.map((id) => trace.lanes[trace.lane(id)]);
+  const lane = trace.lanes.indexOf(silences[0]?.from ?? moment.process ?? crashed ?? '');
   const end = firstFrom(trace, moment.at);
   const sends = range(Math.max(end - LOOK_BACK.events, 0), end).filter(
     (id) => trace.kind(id) === 'send' && isRoutine(run, id) && (lane < 0 || trace.lane(id) === lane),

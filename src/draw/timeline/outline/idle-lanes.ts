@@ -21,7 +21,7 @@ export function idleLanes(
   const { trace, protocol, scenario } = run;
   if (protocol.cut || (protocol.logicalClock && !standsAlone)) return [];
   const targets = scenario.faults
-    .filter(({ at }) => at <= span.to)
+    .filter(({ at, kind }) => at <= span.to && !(standsAlone && at === 0 && (kind === 'drift' || kind === 'skew')))
     .flatMap((fault) => ('process' in fault ? [fault.process] : 'from' in fault ? [fault.from, fault.to] : []));
   const busy = new Set([
     ...visibilityIn(spotlight?.moment, 'timeline').shown.map((one) => trace.lanes.indexOf(String(one))),

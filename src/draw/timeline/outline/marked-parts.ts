@@ -20,7 +20,14 @@ export function markedEvents(trace: Trace, spotlight: Spotlight | undefined): Pa
   const needs = events
     .map((id) => ({ from: trace.at(id), to, room: ROOM, isCurrent: true }))
     .filter(({ from }) => from < to);
-  return { flights: [], events, needs };
+  // Arrows fan out after the first event, so its note needs room before it.
+  const first = spotlight?.span.from ?? 0;
+  const isNoted =
+    first > 0 &&
+    needs.every(({ from }) => from >= first) &&
+    events.some((id) => trace.at(id) === first && trace.kind(id) !== 'send');
+  const lead = isNoted ? [{ from: first - 0.5, to: first, room: ROOM }] : [];
+  return { flights: [], events, needs: [...needs, ...lead] };
 }
 
 export function visiblePart(trace: Trace, spotlight: Spotlight | undefined, part: Part): Part {

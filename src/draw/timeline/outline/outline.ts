@@ -55,6 +55,8 @@ export interface OutlineOptions {
 
 /** The room of a time in which nothing is drawn, in ems. */
 const IDLE = { short: 0.8, folded: 3.4 } as const;
+/** A time in which a message travels starts with its share of `whole`, in ems. */
+const BUSY = { whole: 16, most: 2.5 } as const;
 /** Parts may need this much more than there is. They are then squeezed. */
 const SQUEEZE = 1.12;
 /** The room before a picture's first fault, in ems. */
@@ -84,7 +86,12 @@ export function outlineOf(story: Story, options: OutlineOptions): Outline {
     isCropped
       ? croppedGaps(story, needsOf(parts), end, idleRoom)
       : [
-          ...allot({ from: span.from, to: end }, [...needsOf(parts), ...(other?.needs ?? [])], idleRoom),
+          ...allot(
+            { from: span.from, to: end },
+            [...needsOf(parts), ...(other?.needs ?? [])],
+            idleRoom,
+            busyRoomIn(span),
+          ),
           ...laterGaps(trace, { from: end, to: span.to }, flightsOf(parts), later),
         ];
   const values = spotlight && !options.clock && !protocol.logicalClock ? valueNeeds(spotlight) : [];
@@ -104,7 +111,8 @@ export function outlineOf(story: Story, options: OutlineOptions): Outline {
   };
   candidatesOf(story, options, last).forEach(offer);
   // A run of nothing but heartbeats shows the last of them.
-  if (spotlight && flightsOf(parts).length < FEWEST_FLIGHTS && own === 0) latestMessages(run, spotlight).forEach(offer);
+  if (spotlight && flightsOf(parts).length < FEWEST_FLIGHTS && own === 0 && !isAboutLogs(spotlight))
+    latestMessages(run, spotlight).forEach(offer);
   const gaps = gapsOf(parts);
   return {
     span: isCropped ? { from: gaps[0]?.from ?? span.from, to: end } : span,
@@ -135,9 +143,14 @@ function croppedGaps(
   const from = begin < end - 1 ? Math.max(begin - 0.5, span.from) : span.from;
   const lead = { from, to: from, room: faults.some(({ at }) => at === from + 0.5) ? LEAD_IN : 0 };
   const inside = needs.filter((need) => need.to >= from && (!need.isBackground || need.from <= end - 0.5));
-  return allot({ from, to: end }, [lead, ...inside], idleRoom).map((gap) =>
+  return allot({ from, to: end }, [lead, ...inside], idleRoom, busyRoomIn({ from, to: end })).map((gap) =>
     gap.to - gap.from < 1 ? { ...gap, isRigid: true } : gap,
   );
+}
+
+/** Under a slow message, a long gap gets room of its own, so that distant events do not look simultaneous. */
+function busyRoomIn(span: TimeSpan): (gap: TimeSpan) => number {
+  return ({ from, to }) => Math.min((BUSY.whole * (to - from)) / (span.to - span.from), BUSY.most);
 }
 
 /** Without the messages that would leave the picture. */
@@ -156,11 +169,15 @@ function candidatesOf(
   const others = standsAlone && spotlight ? causesOf(story, spotlight) : byImportance(story, spotlight, focusAt);
   const begin = standsAlone ? Math.min(run.scenario.faults[0]?.at ?? Infinity, spotlight?.span.from ?? 0) : 0;
   return [
-    wholeOf(run, { ...span, to: last }, standsAlone) ?? [],
+    standsAlone && spotlight && isAboutLogs(spotlight) ? [] : (wholeOf(run, { ...span, to: last }, standsAlone) ?? []),
     spotlight ? contextOf(run, spotlight, last, standsAlone) : [],
     others.filter(({ moment }) => (moment?.at ?? 0) <= last),
     bare(roles.filter(({ to }) => to > begin)),
   ].flat();
+}
+
+function isAboutLogs({ messages, values }: Spotlight): boolean {
+  return messages.length === 0 && values.some(({ items }) => items[0]?.column);
 }
 
 function bare(needs: readonly Need[]): Part {

@@ -12,18 +12,19 @@ import { committedIndex, lostEntry } from '../story/cluster.ts';
 import { votesOf } from './describe.ts';
 import { withPlainResult } from './scene.ts';
 
-/** The most entries that a row is given. */
+/** The entries up to the end of the longest log, or on each side of the end of the log that the picture is about. */
 const SHOWN = 20;
 /** Logs that begin with this many entries fit only as terms, as in figure 7. */
 const LONG = 8;
 
-export function logsScene(world: World, { scenario, trace }: RunSoFar): Scene {
+export function logsScene(world: World, { scenario, trace, about }: RunSoFar): Scene {
   const servers = statesIn(raftProcess, world);
   const leaders = newestLeaders(world.processes);
   // With two leaders in one term, neither log is the standard.
   const leader = leaders.length === 1 ? leaders[0] : undefined;
   const lost = leader && lostEntry(leader, servers, trace);
-  const first = Math.max(0, ...servers.map(({ log }) => lastIndex(log) - SHOWN)) + 1;
+  const first =
+    Math.max(0, ...servers.map(({ log, self }) => (about && about !== self.id ? 0 : lastIndex(log) - SHOWN))) + 1;
   const committed = committedIndex(trace);
   const hasOnlyTerms = servers.some(({ log }) => compactedIndex(log) === 0 && isInitial(entryAt(log, LONG)));
   const showsVoters = servers.some(({ log, self }) => log.configured !== null || self.options.spares > 0);
@@ -51,7 +52,7 @@ export function logsScene(world: World, { scenario, trace }: RunSoFar): Scene {
           ...withPlainResult(clientCard(process, trace)),
           idle: scenario.workload.every(({ client }) => client !== process.id) || undefined,
         };
-      const length = Math.max(0, lastIndex(state.log) - first + 1);
+      const length = Math.max(0, Math.min(lastIndex(state.log) - first + 1, 2 * SHOWN));
       const cells = Array.from({ length }, (_, place) =>
         cellOf(state, first + place, lost ? undefined : leader, hasOnlyTerms),
       );
