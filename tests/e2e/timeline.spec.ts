@@ -36,6 +36,7 @@ test('a link keeps the view, the window, the clocks and the selected event', asy
   await page.goto('./#/raft/leader-crashes~moment=5');
   await showPane(page, 'Timeline');
   await page.getByRole('combobox', { name: /Logical clocks/ }).selectOption('vector');
+  await expect(page.getByTestId('time')).toHaveText('3.161 s');
   await page.getByTestId('moment').getByRole('button').click();
   await page.getByRole('button', { name: 'Show the event' }).click();
   await page.getByRole('application').press('w');

@@ -39,7 +39,7 @@ export function litArrows(input: SpotlightInput, spotlight: Spotlight, now: True
   // Beside the value "blue", a blue arrow would seem to carry it.
   const hasBlue = mentions(spotlight.moment.text, 'blue');
   const arrows = spotlight.messages
-    .flatMap((message) => route(input, message, spotlight.moment.at, now))
+    .flatMap((message) => route(input, message, spotlight, now))
     .map((one): RoutedArrow => (hasBlue && one.fate === 'arrived' && !one.tone ? { ...one, color: 'muted' } : one));
   // The copies of a broadcast that end at one partition lie on top of each other, so their label counts them.
   const bundles = group(arrows, ({ fate, from, words, points }, index) =>
@@ -55,7 +55,12 @@ export function litNotes(input: SpotlightInput, spotlight: Spotlight | undefined
   return [...newest, ...(spotlight?.notes ?? [])].map((note) => withStamp(input, note));
 }
 
-function route(layout: SpotlightInput, message: LitMessage, toldAt: TrueTime, now: TrueTime): readonly RoutedArrow[] {
+function route(
+  layout: SpotlightInput,
+  message: LitMessage,
+  { moment: { at: toldAt }, isPresented }: Spotlight,
+  now: TrueTime,
+): readonly RoutedArrow[] {
   const { trace, until, scale, clocks, clock } = layout;
   const { send, end, weight, isMissing } = message;
   const endsAt = end === undefined ? Infinity : trace.at(end);
@@ -75,7 +80,7 @@ function route(layout: SpotlightInput, message: LitMessage, toldAt: TrueTime, no
         ? 'crashed'
         : ending;
   // Where the future is hidden, the arrow stops at the playhead. One that has only just left would not be seen at all.
-  const stub = trace.at(send) > until - 1 ? (x1 + x2) / 2 : 0;
+  const stub = isPresented && trace.at(send) > until - 1 ? (x1 + x2) / 2 : 0;
   const right = endsAt > until ? Math.max(xOf(scale, until), stub) : Infinity;
   const points = inView({ x: x1, y: y1 }, { x: x2, y: y2 }, Math.min(right, scale.width + CLIP_MARGIN));
   // A step's number in a circle would be read as a Lamport timestamp.

@@ -58,6 +58,8 @@ export interface Spotlight {
   readonly steps?: readonly (EventId | undefined)[];
   /** Its words could answer an open question. */
   readonly isSilent?: boolean;
+  /** No question is open, so a message that has just left may reach into the hidden future. */
+  readonly isPresented?: boolean;
   /** The part of the run that must be in view. */
   readonly span: TimeSpan;
 }

@@ -46,7 +46,7 @@ export const TITLES: Readonly<Record<string, string>> = {
   cut: 'Cut the selected link, or isolate the selected process',
   undo: 'Undo',
   redo: 'Redo',
-  mark: 'Write your own sentence and notes',
+  mark: 'Edit the sentence and pin notes',
   'take-over': 'Play by hand, or let it run',
   'side-by-side': 'Compare',
   'fault-map': 'Show the fault map',

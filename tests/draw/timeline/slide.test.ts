@@ -72,7 +72,7 @@ describe('the timeline as a slide', () => {
   it('gives no answer away while the future is hidden', () => {
     const { texts, arrows } = slide(galleryRun('lamport/count-forward'), 500_000, SIZES.laptop, 500_000);
     expect(Math.max(...texts.flatMap(({ text }) => text.match(/\d+/g) ?? []).map(Number))).toBe(5);
-    expect(arrows).toMatchObject([{ fate: 'under way', words: 'carries 5' }]);
+    expect(arrows).toEqual([]);
   });
 
   it.each([
@@ -82,7 +82,7 @@ describe('the timeline as a slide', () => {
     ['snapshot/never-happened', '$100 → $80'],
     ['snapshot/money-in-transit', 'after the cut'],
     ['ping-heartbeat/pause', 'wrongly suspects Node 2'],
-    ['fencing/figure-8-5', 'accepts 34'],
+    ['fencing/figure-8-5', 'refuses 33'],
   ])('of %s says “%s”', (name, words) => {
     const run = galleryRun(name);
     const { at } = atOnce(keyMoment(run));

@@ -1,4 +1,5 @@
 /** The focus of the current moment, which the timeline highlights and keeps in view. */
+
 import { useEffect, useMemo } from 'react';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
 import type { TrueTime } from '../../../core/sim/scenario.ts';
@@ -8,6 +9,7 @@ import { useTask } from '../../../scheduling/use-task.ts';
 import { shownMoment } from '../../../story/moments/moments.ts';
 import { session, useSession } from '../../document/session/session.ts';
 import { useUi } from '../../document/session/ui.ts';
+import { useVeil } from '../../document/session/veil.ts';
 import { useFlawPlace } from './flaw-band.tsx';
 import { usePlayingMoment } from './use-moment.ts';
 
@@ -22,9 +24,10 @@ export function useSpotlight(simulation: Simulation, cursor: TrueTime): Spotligh
   const moment = found?.input?.simulation === simulation && (found.value?.at ?? 0) <= cursor ? found.value : undefined;
   const hidesNotes = useUi((state) => state.hidesNotes);
   const openRule = useUi((state) => state.openRule);
+  const isPresented = useVeil() === 'presenter';
   const place = useFlawPlace();
   const spotlight = useMemo(() => {
-    const lit = moment && spotlightOf(simulation, moment);
+    const lit = moment && { ...spotlightOf(simulation, moment), isPresented };
     return lit && (hidesNotes ? withoutNotes(lit) : spotlightWithFlaw(withValues(simulation, lit, openRule), place));
   }, [simulation, moment, hidesNotes, openRule, place]);
   // Scroll only when the playhead is exactly on the moment: the axis must not move during a drag.
