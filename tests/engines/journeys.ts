@@ -244,6 +244,7 @@ describe.each(chosen)('%s', (_, start) => {
     await hand.present();
     await hand.press('[data-testid="moment"] button');
     await hand.until('the field', `document.activeElement.matches('textarea')`);
+    await hand.key('Control+a');
     await hand.write('mine');
     await hand.key('Enter');
     await hand.until('the sentence', `document.querySelector('[data-testid="moment"]').textContent === 'mine'`);

@@ -2,7 +2,6 @@
 
 import type { Size } from '../../core/base/geometry.ts';
 import { marksIn } from '../../story/marks/visibility.ts';
-import { isReplaced } from '../../story/moments/outdated.ts';
 import { withoutHiddenLabels } from '../marks/markable.ts';
 import { drawPenStrokes } from '../marks/pen-strokes.ts';
 import { drawPinnedNotes } from '../marks/pinned-notes.ts';
@@ -17,12 +16,11 @@ import { occupiedIn, withReason } from './with-reason.ts';
 const NOTE_SIZE = 1.35;
 
 function pictureWithMarks(picture: Picture, still: Still, size: Size): Picture {
-  const { run, moment, world } = still;
+  const { moment, world } = still;
   const markable = markableScene(picture, still);
   // A scene shows no earlier events, so it has no place for their names.
   const marks = marksIn(moment, markable.view).filter(({ at }) => at === moment?.at);
-  if (!moment || marks.length === 0 || still.hidesNotes || still.isFilmed || isReplaced(run, moment, world.at))
-    return picture;
+  if (marks.length === 0 || still.hidesNotes || still.isFilmed) return picture;
   const kept = (shapes: readonly Shape[]) => withoutHiddenLabels(shapes, marks);
   const quiet = {
     ...picture,

@@ -8,7 +8,7 @@ import { moments } from '../../../src/story/moments/moments.ts';
 import { galleryRun } from '../../support/gallery-run.ts';
 
 const run = galleryRun('raft/old-leader-comes-back');
-const append = moments(run).find(({ text }) => text.startsWith('S3 appends x=11'));
+const append = moments(run).find(({ text }) => text.startsWith('C1 has sent x=11 again. S3 appends x=11'));
 const arrowsAt = (at: number) => stillOf(run, worldAt(run, at), undefined, append).focus;
 
 it('a moment has no date at its own time, and keeps its arrows while they travel', () => {

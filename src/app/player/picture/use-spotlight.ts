@@ -29,7 +29,7 @@ export function useSpotlight(simulation: Simulation, cursor: TrueTime): Spotligh
   const spotlight = useMemo(() => {
     const lit = moment && { ...spotlightOf(simulation, moment), isPresented };
     return lit && (hidesNotes ? withoutNotes(lit) : spotlightWithFlaw(withValues(simulation, lit, openRule), place));
-  }, [simulation, moment, hidesNotes, openRule, place]);
+  }, [simulation, moment, hidesNotes, isPresented, openRule, place]);
   // Scroll only when the playhead is exactly on the moment: the axis must not move during a drag.
   const span = moment?.at === cursor ? spotlight?.span : undefined;
 
