@@ -8,7 +8,7 @@ import { isLit, type Spotlight } from './spotlight.ts';
 import type { Wall } from './walls.ts';
 
 /** In lanes that a lit arrow crosses: a plain arrow's crossing, a split kind or side, and two lanes that swap. */
-const COSTS = { plain: 0.5, kind: 0.85, side: 100, swap: 0.1 } as const;
+const COSTS = { plain: 0.5, kind: 2.5, side: 100, swap: 0.1 } as const;
 /** With more, the search is slow. */
 const MAX_LANES = 12;
 
