@@ -19,20 +19,21 @@ const PAINTS = {
 const GAPS = [0.5, 1.2, 2, 3, 4.5, 6.5, 9, 12];
 const WIDTHS = [22, 14, 9];
 const LINE_HEIGHT = 1.22;
-const COSTS = { line: 0.5, label: 30, card: 2, wholeCard: 30, arrow: 10, stemOverLabel: 6 } as const;
+const COSTS = { line: 0.5, label: 30, card: 2, wholeCard: 30, arrow: 10, faintArrow: 1.2, stemOverLabel: 6 } as const;
 
-/** Adds their boxes to `taken`. */
+/** Adds their boxes to `taken`. A note rather covers the `faint` ones of its arrows than moves far from its target. */
 export function drawPinnedNotes(
   marks: readonly PlacedMark[],
   picture: Markable,
   fontSize: number,
   taken: Occupied,
+  faint: Occupied['arrows'] = [],
 ): readonly Shape[] {
   return (['name', 'note'] as const).flatMap((wanted) =>
     marks.flatMap(({ kind, text: words, event, on = event }) => {
       const anchor = kind === wanted && on !== undefined && picture.boxOf(on);
       const font = { ...FONTS.strong, size: fontSize };
-      const place = anchor && bestPlace(words, anchor, font, taken);
+      const place = anchor && bestPlace(words, anchor, font, taken, faint);
       if (!place) return [];
       const { box, stem, lines } = place;
       const { fill, stroke, ink } = PAINTS[wanted];
@@ -51,7 +52,7 @@ export function drawPinnedNotes(
   );
 }
 
-function bestPlace(words: string, anchor: Box, font: Font, taken: Occupied) {
+function bestPlace(words: string, anchor: Box, font: Font, taken: Occupied, faint: Occupied['arrows']) {
   const { frame, labels, cards, arrows } = taken;
   const em = font.size;
   const longestWord = Math.max(...wordsOf(words).map((word) => textWidth(word, font)));
@@ -67,13 +68,16 @@ function bestPlace(words: string, anchor: Box, font: Font, taken: Occupied) {
       })),
     );
   });
+  const strong = arrows.filter((points) => !faint.includes(points));
   return cheapestPlace(places, ({ box, stem }) => {
+    const crossed = (lines: typeof arrows) => lines.filter((points) => passesThrough(points, box)).length;
     const covered = (boxes: readonly Box[]) => boxes.filter((one) => overlaps(one, padded(box, 2))).length;
     return (
       COSTS.label * covered([anchor, ...labels]) +
       COSTS.card * covered(cards) +
       COSTS.wholeCard * cards.reduce((sum, card) => sum + shareOver(box, card), 0) +
-      COSTS.arrow * arrows.filter((points) => passesThrough(points, box)).length +
+      COSTS.arrow * crossed(strong) +
+      COSTS.faintArrow * crossed(faint) +
       COSTS.stemOverLabel * labels.filter((one) => passesThrough(stem, padded(one, -1))).length
     );
   });

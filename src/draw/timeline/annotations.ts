@@ -70,7 +70,8 @@ export function drawAnnotations(input: AnnotationInput): Annotations {
   const barriers = barriersOf(known, describeFault, (words) => withNames(input.named, words));
   const routed = spotlight ? litArrows({ ...input, clocks }, spotlight, now) : [];
   const others = linesOf(input, flightsOf(known)).filter(({ sends }) => !sends.some((send) => isLit(spotlight, send)));
-  taken.arrows.push(...others.map(({ points }) => points));
+  const faint = others.map(({ points }) => points);
+  taken.arrows.push(...faint);
   const crashes = drawCrashes(known, routed, taken);
   const values = drawValues(input, spotlight && !input.clock ? spotlight.values : [], routed, taken);
   const losses = others.flatMap(({ points, isLost }) => (isLost ? points.slice(1) : []));
@@ -83,7 +84,7 @@ export function drawAnnotations(input: AnnotationInput): Annotations {
   const arrows = drawLit(routed, taken, rows.wordSize);
   const markable = markableTimeline(input, arrows, others, clocks);
   const authored = spotlight?.isSilent ? [] : marksIn(spotlight?.moment, 'timeline');
-  const pinned = drawPinnedNotes(authored, markable, rows.wordSize, taken);
+  const pinned = drawPinnedNotes(authored, markable, rows.wordSize, taken, faint);
   const marks = write(markNotes(known, hues));
   const measures = spotlight ? measuresOf(trace, spotlight).flatMap((one) => drawMeasure(input, one, taken)) : [];
   const results = write(currentNotes(known, values.boxes));

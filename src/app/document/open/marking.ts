@@ -19,5 +19,5 @@ export function editSentence(): void {
   if (sentence === null || !canMark(getOpen())) return;
   session.play(false);
   // At the right edge it covers the inspector, and leaves the picture in view.
-  openPopover({ kind: 'moment' }, { x: innerWidth, y: sentence.getBoundingClientRect().top, width: 0, height: 0 });
+  openPopover({ kind: 'moment' }, { x: innerWidth, y: sentence.getBoundingClientRect().bottom, width: 0, height: 0 });
 }
