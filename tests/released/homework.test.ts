@@ -64,15 +64,19 @@ it('reads stored progress and homework', async () => {
   expect(storedRecords(homework).map((one) => homeworkSheet(homework, one))).toEqual([sheet]);
 });
 
-describe('the homework of efd0287b', () => {
-  const file = (name: string) => released(`efd0287b/${name}`);
+describe.each([
+  ['efd0287b', 'raft', 'vote', [true, false, true]],
+  ['cef71f97', 'consensus', 'occur-acceptors', [false]],
+])('the homework of %s', (release, topic, kind, practised) => {
+  const file = (name: string) => released(`${release}/${name}`);
   const homework = readPlace(new URL(file('homework.link')).hash).value;
 
   it('has the same questions and keys', async () => {
     const { student, questions } = JSON.parse(file('homework-questions.json'));
-    expect(
-      atOnce(homeworkQuestions([await loadPractice(homework.parts[0].topic)], homework, student).all()),
-    ).toMatchObject(questions);
+    const topics = await Promise.all(homework.parts.map((part) => loadPractice(part.topic)));
+    // A question's words may improve. The key of a question without an answer was not recorded.
+    const pinned = questions.map(({ shown, address, ...rest }) => rest);
+    expect(atOnce(homeworkQuestions(topics, homework, student).all())).toMatchObject(pinned);
   });
 
   it('gives the same table of marks', async () => {
@@ -88,6 +92,13 @@ describe('the homework of efd0287b', () => {
     const { homeworkSheet } = await import('../../src/app/tools/class-answers/homework-sheet.ts');
     const { sheets } = await readSheets(file('handed-in.link'));
     expect(storedRecords(homework).map((one) => homeworkSheet(homework, one))).toEqual(sheets);
-    expect(marksOf('raft', 'vote')).toEqual([true, false, true]);
+    expect(marksOf(topic, kind)).toEqual(practised);
   });
+});
+
+it('links each answer of cef71f97 to the same question', async () => {
+  const { sheets } = await readSheets(released('cef71f97/handed-in.link'));
+  const { questions } = JSON.parse(released('cef71f97/homework-questions.json'));
+  const { steps } = await markAgain(sheets[0]);
+  expect(steps.map(({ checked }) => checked?.address)).toEqual(questions.map(({ address }) => address));
 });
