@@ -66,6 +66,6 @@ it('does not call a broker with an empty disk eligible', () => {
   const story = moments(run)
     .map(({ text }) => text)
     .join(' ');
-  expect(story).toContain('It does not know that B1 has lost its disk.');
+  expect(story).toContain('elects B1. This is an unclean election');
   expect(story).not.toContain('eligible');
 });

@@ -106,6 +106,7 @@ export const kafka = defineProtocol({
   work,
   measures,
   waitsFor,
+  toleratesWipe: (process) => !isController(process),
   sceneCaption,
   options,
   operations: ['write', 'read'],

@@ -42,9 +42,11 @@ function survives(claim: string, run: Simulation | undefined): boolean {
 }
 
 function* diskNotes(run: Simulation, broken: readonly Verdict[]): Pieces<AssumptionNotes> {
-  const wipes = run.scenario.faults.filter((fault) => fault.kind === 'wipe');
+  const wipes = run.scenario.faults
+    .filter((fault) => fault.kind === 'wipe')
+    .filter(({ process }) => !run.protocol.toleratesWipe?.(process));
   if (wipes.length === 0) return NONE;
-  const kept = yield* extraRun(run, withDisksKept(run));
+  const kept = yield* extraRun(run, withDisksKept(run, wipes));
   const notes = new Map<string, string>();
   for (const { claim, at } of broken) {
     const wiped = new Set(wipes.filter((wipe) => wipe.at <= (at ?? run.reached)).map(({ process }) => process));
@@ -53,11 +55,11 @@ function* diskNotes(run: Simulation, broken: readonly Verdict[]): Pieces<Assumpt
   return notes;
 }
 
-/** Of each wipe only its crash and restart are left, because those alone may break a claim. */
-function withDisksKept({ scenario, trace }: Simulation): Scenario {
+/** Of each of `wipes` only its crash and restart are left, because those alone may break a claim. */
+function withDisksKept({ scenario, trace }: Simulation, wipes: readonly Fault[]): Scenario {
   const crashing = new Set(eventsOfKind(trace, 'crash').map((id) => trace.subject(trace.cause(id))));
   const faults = scenario.faults.flatMap((fault, index): Fault[] => {
-    if (fault.kind !== 'wipe') return [fault];
+    if (fault.kind !== 'wipe' || !wipes.includes(fault)) return [fault];
     const { line, condition } = writtenOf(fault);
     const part = (kind: 'crash' | 'restart') =>
       staged<Fault>({ line: { ...line, kind, process: fault.process }, condition }, scenario);

@@ -9,8 +9,8 @@ import { logsOf, replicasOf } from './logs.ts';
 
 const RUNS = runCount(45);
 
-/** Faults end by 3.5 s. The rest of the run is calm. */
-function storm(seed: number) {
+/** Faults end by 3.5 s. The rest of the run is calm. With `wipes`, the lossy brokers lose their whole disks. */
+function storm(seed: number, wipes: boolean) {
   let draws = 0;
   const below = (bound: number) => Math.floor(draw(seed, `storm/${draws++}`) * bound);
   const pick = <One>(...list: One[]) => list[below(list.length)] as One;
@@ -36,7 +36,9 @@ function storm(seed: number) {
     `kafka processes=${brokers.length + 1} clients=3 seed=${seed} duration=5.5s`,
     `set ${producer} min.insync.replicas=${minIsr} unclean.leader.election.enable=${unclean} requestTimeout=100ms`,
     `set replica.lag.time.max.ms=${pick(120, 250, 500)}ms broker.session.timeout.ms=${pick(150, 300)}ms`,
-    ...lossy.map((id) => `set ${id} flush.messages=${pick(3, 1000)}`),
+    ...lossy.flatMap((id) =>
+      wipes ? [1, 2].map(() => `@${below(3400)}ms wipe ${id}`) : `set ${id} flush.messages=${pick(3, 1000)}`,
+    ),
     `@0s..3.5s degrade *-* loss=${pick(0, 5, 15)}% duplicate=${pick(0, 20)}% delay=1..${pick(10, 40, 200)}ms`,
     '@10ms..3s every=130ms C1 write x',
     '@20ms..3s every=210ms C3 write y',
@@ -51,19 +53,23 @@ function storm(seed: number) {
   };
 }
 
-it('keeps its claims, stores no record twice if idempotent, and ends with equal logs', { timeout: 0 }, () => {
-  for (let seed = 1; seed <= RUNS; seed += 1) {
-    const { text, isSafe, isIdempotent } = storm(seed);
-    const run = runText(text);
-    expect(brokenClaims(run), text).toEqual([]);
-    // KIP-966: fewer than min.insync.replicas brokers may lose their unflushed records.
-    if (isSafe) expect([...matches(run, 'acknowledged-lost'), ...matches(run, 'unclean-election')], text).toEqual([]);
-    expect(new Set(logsOf(run)).size, text).toBe(1);
-    for (const { log, highWatermark, partition, settings } of replicasOf(run)) {
-      expect([highWatermark, partition.isr], text).toEqual([log.length, settings.brokers]);
-      const distinct = new Set(log.slice(0).map((one) => `${one.producer} ${one.sequence}`)).size;
-      if (isIdempotent) expect([distinct, matches(run, 'duplicate-record')], text).toEqual([log.length, []]);
-      else if (distinct < log.length) expect(matches(run, 'duplicate-record'), text).not.toEqual([]);
+it.each([false, true])(
+  'keeps its claims, stores no record twice if idempotent, and ends with equal logs (wipes: %s)',
+  { timeout: 0 },
+  (wipes) => {
+    for (let seed = 1; seed <= RUNS; seed += 1) {
+      const { text, isSafe, isIdempotent } = storm(seed, wipes);
+      const run = runText(text);
+      expect(brokenClaims(run), text).toEqual([]);
+      // KIP-966: fewer than min.insync.replicas brokers may lose their unflushed records.
+      if (isSafe) expect([...matches(run, 'acknowledged-lost'), ...matches(run, 'unclean-election')], text).toEqual([]);
+      expect(new Set(logsOf(run)).size, text).toBe(1);
+      for (const { log, highWatermark, partition, settings } of replicasOf(run)) {
+        expect([highWatermark, partition.isr], text).toEqual([log.length, settings.brokers]);
+        const distinct = new Set(log.slice(0).map((one) => `${one.producer} ${one.sequence}`)).size;
+        if (isIdempotent) expect([distinct, matches(run, 'duplicate-record')], text).toEqual([log.length, []]);
+        else if (distinct < log.length) expect(matches(run, 'duplicate-record'), text).not.toEqual([]);
+      }
     }
-  }
-});
+  },
+);

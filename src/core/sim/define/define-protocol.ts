@@ -48,6 +48,7 @@ type PassThrough = Pick<
   | 'work'
   | 'measures'
   | 'waitsFor'
+  | 'toleratesWipe'
   | 'whyImpossibleStart'
   | 'impliedStorage'
   | 'sendsAtCrash'

@@ -54,6 +54,8 @@ export interface ProtocolPresentation {
   readonly cut?: CutSpec;
   /** What its processes are called, by id or by the letters of ids: with `A: 'Acceptor'`, A2 is Acceptor 2. */
   readonly names?: Readonly<Record<string, string>>;
+  /** Whether the algorithm provides for the loss of this process's disk. By default it assumes that disks last. */
+  toleratesWipe?(process: ProcessId): boolean;
   /** Why no run of the algorithm leads to the scenario's `initial` state, as a sentence; undefined if none is known. */
   whyImpossibleStart?(scenario: Scenario): string | undefined;
   /** Users' texts are taken apart, so any word of them may be shown alone. */

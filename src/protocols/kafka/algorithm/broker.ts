@@ -12,7 +12,7 @@ import {
   serveConsumer,
   startLeading,
 } from './leader.ts';
-import { type KafkaEvent, type Of, send } from './messages.ts';
+import { type KafkaEvent, type Of, type Partition, send } from './messages.ts';
 import { createReplica, NEW_EPOCH, type Replica } from './replica.ts';
 
 function scheduleHeartbeat(state: Replica): Reaction<Replica> {
@@ -23,7 +23,7 @@ function scheduleHeartbeat(state: Replica): Reaction<Replica> {
 function sendHeartbeat(state: Replica): Reaction<Replica> {
   const { controller, brokerEpoch, proposed, settings } = state;
   const { partitionEpoch } = state.partition;
-  const isFlushed = settings.options['flush.messages'] === 1;
+  const isFlushed = settings.options['flush.messages'] === 1 && !state.hasLostDisk;
   return [
     state,
     [
@@ -36,6 +36,11 @@ function sendHeartbeat(state: Replica): Reaction<Replica> {
 /** Metadata from before its restart could make it lead with a log that has lost records. */
 function isNewer({ partition, brokerEpoch, settings }: Replica, { payload }: Of<'LeaderAndIsr'>): boolean {
   return payload.partitionEpoch > partition.partitionEpoch && payload.brokerEpochs[settings.id] === brokerEpoch;
+}
+
+/** Metadata for this broker epoch shows that the controller has registered the broker, and knows of a lost disk. */
+function withMetadata(state: Replica, partition: Partition): Replica {
+  return { ...state, partition, hasLostDisk: false };
 }
 
 function changesLeader(state: Replica, event: Of<'LeaderAndIsr'>): boolean {
@@ -71,11 +76,11 @@ export const broker = chart<Replica, KafkaEvent | LagTimeout | { readonly type: 
     sendHeartbeat,
     scheduleHeartbeat,
     changeLeader: (state, { payload }: Of<'LeaderAndIsr'>) => [
-      { ...state, ...NEW_EPOCH, partition: payload },
+      { ...withMetadata(state, payload), ...NEW_EPOCH },
       cancelLagTimers(state),
     ],
     // A newer partition epoch settles an open proposal: the controller has accepted it, or never will.
-    updateIsr: (state, { payload }: Of<'LeaderAndIsr'>) => [{ ...state, partition: payload, proposed: null }, []],
+    updateIsr: (state, { payload }: Of<'LeaderAndIsr'>) => [{ ...withMetadata(state, payload), proposed: null }, []],
     redirect,
     sendMetadata,
     startFollowing,

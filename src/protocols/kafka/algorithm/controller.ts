@@ -119,8 +119,9 @@ function fence(state: Controller, { broker }: SessionTimeout): Reaction<Controll
 }
 
 /**
- * A restarted leader must be elected anew, and a broker that may have lost records is no candidate any more. A follower
- * with its whole log stays in sync, as a quick restart could under ZooKeeper; the KRaft controller removes it too.
+ * A restarted leader must be elected anew, and a broker that may have lost records is no candidate any more
+ * (apache/kafka pull requests 14706 and 18045). A follower with its whole log stays in sync, as a quick restart could
+ * under ZooKeeper; the KRaft controller removes it too.
  */
 function register(state: Controller, { from, payload }: Of<'BrokerHeartbeat'>): Controller {
   const { leader, brokerEpochs } = state.partition;

@@ -38,7 +38,7 @@ type Heartbeat = {
   readonly brokerEpoch: number;
   /** The latest that the broker knows; -1 after a restart. */
   readonly partitionEpoch: number;
-  /** Whether a crash leaves the broker's log whole. */
+  /** Whether the broker's log is whole after a restart: it flushes every record, and has kept its disk. */
   readonly isFlushed: boolean;
 };
 

@@ -34,6 +34,11 @@ export interface Replica {
   readonly log: Log;
   /** The end of what is on disk. */
   readonly flushed: number;
+  /**
+   * It restarted with an empty disk, and has not heard from the controller since. Kafka tells by the missing file of a
+   * clean shutdown. The flag is stored, so that a second crash does not hide the loss.
+   */
+  readonly hasLostDisk: boolean;
   /** The end of the records that it knows to be committed. */
   readonly highWatermark: number;
   /** Follower: it has finished truncating for this leader. */
@@ -73,14 +78,17 @@ export function createReplica(input: KafkaInput): Replica {
     partition: isFirstStart ? first : { ...first, leader: null, partitionEpoch: -1 },
     log: PersistentVector.empty(),
     flushed: 0,
+    hasLostDisk: !isFirstStart && input.stable === undefined,
     highWatermark: 0,
     ...NEW_EPOCH,
     isMatched: isFirstStart,
   };
 }
 
-export function storedOf({ log, flushed, highWatermark }: Replica): Pick<Replica, 'log' | 'flushed' | 'highWatermark'> {
-  return { log: log.take(flushed), flushed, highWatermark: Math.min(highWatermark, flushed) };
+type Stored = Pick<Replica, 'log' | 'flushed' | 'highWatermark' | 'hasLostDisk'>;
+
+export function storedOf({ log, flushed, highWatermark, hasLostDisk }: Replica): Stored {
+  return { log: log.take(flushed), flushed, highWatermark: Math.min(highWatermark, flushed), hasLostDisk };
 }
 
 export function appended(state: Replica, records: readonly LogRecord[]): Replica {

@@ -1,7 +1,7 @@
 /** How a run ends for producers and consumers: records lost, doubled, waiting or safe. */
 
-import { count, joined } from '../../../core/base/words.ts';
-import { type EndedRun, type OutcomeTelling, type Trace, type World, withStatus } from '../../../core/sim/define.ts';
+import { count, joined, listOf } from '../../../core/base/words.ts';
+import { type EndedRun, type OutcomeTelling, type World, withStatus } from '../../../core/sim/define.ts';
 import { comingMessages } from '../../common/coming-messages.ts';
 import { wipedAt } from '../../common/past-events.ts';
 import { checksAgain, cutOffset, firstCut, sendsEpoch } from '../algorithm/follower.ts';
@@ -44,9 +44,7 @@ function ofRecords(leader: Replica, world: World, run: EndedRun): OutcomeTelling
       new Set(gone.map(({ value }) => value)).size === 1
         ? `Record ${namesOf(gone)} was acknowledged and is lost.`
         : `Records ${namesOf(gone)} were acknowledged and are lost.`;
-    const wiped = leader.settings.brokers.find((id) => gone.some(({ at }) => at <= wipedAt(run, id)));
-    const reason = joined([whyLost(leader, gone, trace), wiped && `${wiped} has also lost its disk.`]);
-    return harm('Acked, but lost', loss, reason);
+    return harm('Acked, but lost', loss, whyLost(leader, gone, run));
   }
   const vanished = namesOf(isLeading ? missingFrom(leader, exposedRecords('serve', trace)) : []);
   if (vanished)
@@ -80,12 +78,22 @@ function harm(title: string | undefined, fault: string, reason: string): Outcome
   return { result: 'harm', title, text: joined([fault, reason]), assumes: LOG_RULES, plain: fault, phrases: { fault } };
 }
 
-function whyLost({ settings }: Replica, lost: readonly ExposedRecord[], trace: Trace): string {
-  const { acks, 'unclean.leader.election.enable': allowsUnclean } = settings.options;
-  if (acks === '1') return 'acks=1 allows that: the leader waits for no follower.';
-  const isUnclean = stepsIn('elect', trace).some(
+function whyLost(leader: Replica, lost: readonly ExposedRecord[], run: EndedRun): string {
+  const isUnclean = stepsIn('elect', run.trace).some(
     ({ detail }) => detail.from === 'unclean' && lost.some(({ epoch }) => epoch < detail.epoch),
   );
+  const allowed = whyAllowed(leader, isUnclean);
+  const wiped = leader.settings.brokers.filter((id) => lost.some(({ at }) => at <= wipedAt(run, id)));
+  if (wiped.length === 0) return allowed;
+  const [have, disks] = wiped.length === 1 ? ['has', 'its disk'] : ['have', 'their disks'];
+  if (allowed) return `${allowed} ${listOf(wiped)} ${have} also lost ${disks}.`;
+  const election = isUnclean && 'No broker was known to have every record, so the election was unclean.';
+  return joined([`${listOf(wiped)} ${have} lost ${disks}.`, election]);
+}
+
+function whyAllowed({ settings }: Replica, isUnclean: boolean): string {
+  const { acks, 'unclean.leader.election.enable': allowsUnclean } = settings.options;
+  if (acks === '1') return 'acks=1 allows that: the leader waits for no follower.';
   if (allowsUnclean && isUnclean) return 'An unclean election allows that, even with acks=all.';
   return settings.options['flush.messages'] > 1
     ? 'Even acks=all allows that if brokers lose power before they flush.'

@@ -13,7 +13,7 @@ import {
   type Telling,
   tellObstacles,
 } from '../../../core/sim/define.ts';
-import { isForced, wipedAt } from '../../common/past-events.ts';
+import { isForced } from '../../common/past-events.ts';
 import { broker } from '../algorithm/broker.ts';
 import { controller } from '../algorithm/controller.ts';
 import { checksAgain, cutOffset, firstCut, sendsEpoch } from '../algorithm/follower.ts';
@@ -110,7 +110,7 @@ function tellActing({ world }: Occasion): string | undefined {
 }
 
 function ofElection(at: AtStep<Elected>): Telling {
-  const { who, event, past, scenario, world } = at;
+  const { who, event, past, world } = at;
   const { leader, from } = at.detail;
   const fence = lastStep('fence', past);
   const silence = fence?.at === event.at ? `stops waiting for a heartbeat from ${fence.detail.broker}, and ` : '';
@@ -120,12 +120,8 @@ function ofElection(at: AtStep<Elected>): Telling {
     const text = joined([plain, tellObstacles(world(), who, [leader]), tellActing(at)]);
     return { text, title: `${who} picks ${leader}`, phrases: { now }, focus: { chain: 0, effects: false } };
   }
-  const stores = (['append', 'replicate'] as const).flatMap(
-    (name) => lastStep(name, past, ({ process }) => process === leader)?.at ?? [],
-  );
-  const isEmptied = from !== 'unclean' && wipedAt({ scenario, trace: past }, leader) > Math.max(0, ...stores);
   return {
-    text: `${plain} ${isEmptied ? `It does not know that ${leader} has lost its disk.` : ELECTIONS[from]}`,
+    text: `${plain} ${tellLostDisk(at) ?? ELECTIONS[from]}`,
     assumes: from === 'unclean' ? [] : [hasEnoughInSync, newWatermark, mayRejoin, firstCut, cutOffset],
     plain,
     title: `${leader} is elected`,
@@ -133,6 +129,14 @@ function ofElection(at: AtStep<Elected>): Telling {
     phrases: { now },
     focus: { chain: 0, effects: false, also: [{ type: 'LeaderAndIsr', to: leader }] },
   };
+}
+
+function tellLostDisk({ who, world, detail: { leader, from } }: AtStep<Elected>): string | undefined {
+  const elected = stateIn(broker, world(), leader);
+  if (from === 'unclean' || !elected?.hasLostDisk) return undefined;
+  return stateIn(controller, world(), who)?.partition.brokerEpochs[leader] === elected.brokerEpoch
+    ? `${leader} has lost its disk, but still counts as in sync.`
+    : `It does not know that ${leader} has lost its disk.`;
 }
 
 function ofFence(at: AtStep<{ readonly broker: ProcessId }>): Telling {
