@@ -50,3 +50,13 @@ initial S2 incarnation=9
 @1900ms..2779ms pause S2`);
   expect(verdicts.filter(({ holds }) => holds === false)).toEqual([]);
 });
+
+it('lets a suspicion bring a removed node back, which the topic lists as a difference from memberlist', () => {
+  const { trace } = runText(
+    'swim seed=4 duration=6.3s\nnetwork delay=30ms loss=25%\nset suspicionPeriods=2 rejoin=true',
+  );
+  const [removed, suspected] = ['remove', 'suspect'].map((name) =>
+    stepsIn(name, trace).findLast(({ process, detail }) => process === 'S2' && detail.member === 'S1'),
+  );
+  expect([removed.detail.incarnation, suspected.detail.incarnation]).toEqual([2, 3]);
+});

@@ -53,7 +53,7 @@ export const options = defineOptions({
   },
   pipelining: {
     title: 'Pipelining',
-    hint: 'With HTTP/1.1, a browser sends all requests at once. Each connection returns its responses in request order.',
+    hint: 'With HTTP/1.1, a browser sends all requests at once. Each connection returns its responses in request order. Today’s browsers do not do this.',
     fallback: false,
     perProcess: true,
     usedBy: ({ clients }) => clients,

@@ -40,7 +40,7 @@ const unsafe: readonly ExamChange[] = [
   },
   {
     start: SNAPSHOTS,
-    says: 'The check at commit aborts T only if T has missed a committed write, and a committed transaction has missed a write of T. Write-write conflicts abort as before.',
+    says: 'The check at commit aborts T exactly if T has missed a committed write, and a committed transaction has missed a write of T. Write-write conflicts abort as before.',
     lines: 'rule dangerous-structure "missed and wasMissed"',
     why: 'This is the read-only anomaly. T1 misses the write of T2, and commits while T3 is still open. T3 only reads, so it passes too, although it sees T2 without T1.',
     brokenBy: ['T1 reads y', 'T2 writes y', 'T2 commits', 'T3 scans', 'T1 writes x', 'T1 commits', 'T3 commits'],
@@ -57,7 +57,7 @@ const unsafe: readonly ExamChange[] = [
 const safe: readonly ExamChange[] = [
   {
     start: SNAPSHOTS,
-    says: 'Two concurrent writers of a key may both commit. A commit fails only if what it read or scanned has changed since its snapshot.',
+    says: 'Two concurrent writers of a key may both commit. A commit fails exactly if what it read or scanned has changed since its snapshot.',
     lines: `${NO_WRITE_CHECK}\n${VALIDATES}`,
     why: 'All that a transaction has read is still current at its commit, where its writes take effect. So the order of the commits is a serial order.',
   },

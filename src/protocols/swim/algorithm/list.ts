@@ -87,7 +87,7 @@ export function apply(state: Member, update: Update, from: ProcessId | null): Ne
 /** dead 0 < alive 1 < suspect 1 < dead 1 < … */
 export const newerWins = rule('newer-wins', {
   says: 'A higher incarnation replaces the entry, even a removal. In the same incarnation, the removal wins.',
-  source: 'After HashiCorp’s memberlist, state.go',
+  source: 'After HashiCorp’s memberlist, state.go, which ignores a suspicion of a removed node',
   facts: ['news', 'incarnation', 'status', 'known'],
   is: "incarnation > known or incarnation = known and status != 'dead'",
 });

@@ -187,7 +187,7 @@ function retire(context: RaftContext, event: Timed): Next {
 
 export const ignoresOutsider = rule('ignores-outsider', {
   says: 'A server that hears a leader ignores it, unless the candidate has an entry of a later term.',
-  source: 'Ongaro’s dissertation §4.2.3',
+  source: 'Narrower than Ongaro’s dissertation §4.2.3',
   facts: ['hearsLeader', 'lastTerm', 'currentTerm'],
   is: 'hearsLeader and lastTerm <= currentTerm',
 });
