@@ -1,5 +1,6 @@
 /** A client of the chain: writes go to the head, reads to the tail (with CRAQ to any server). */
 
+import type { Problem } from '../../../core/base/result.ts';
 import {
   type ClientState,
   type Effect,
@@ -8,6 +9,7 @@ import {
   type RuleChanges,
   retryingClient,
 } from '../../../core/sim/define.ts';
+import type { Scenario } from '../../../core/sim/scenario.ts';
 import { type Configuration, chainOf, headOf, isController, UNCONFIGURED } from './configuration.ts';
 import { type messages, send } from './messages.ts';
 import { servesReads } from './reads.ts';
@@ -66,4 +68,15 @@ function readerIn(
     (_, index) => readsAnywhere || servesReads(memory.rules, { position: index + 1, servers: chain.length }),
   );
   return readers[(memory.number + request + tries) % readers.length];
+}
+
+/** `via` stays refused under a changed rule too, so that the scenario is still valid when the change is undone. */
+export function checkReaders({ workload }: Scenario): Problem | undefined {
+  const index = workload.findIndex((request) => request.op === 'read' && (request.staged?.line ?? request).via);
+  if (index < 0) return undefined;
+  return {
+    path: `workload[${index}].via`,
+    message:
+      'in chain, the rule serves-reads chooses the server for a read, so leave out via: with rule serves-reads "position = 1", reads go to the head. In craq, a client can choose',
+  };
 }
