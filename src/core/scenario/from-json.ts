@@ -23,6 +23,7 @@ import { DEFAULTS, withoutLoadDefaults } from './defaults.ts';
 import { issueMessage, problemsOf } from './issues.ts';
 import { type CheckedJson, scenarioSchema } from './json-schema.ts';
 import { isRecord } from './json-values.ts';
+import { queueWarnings } from './option-fit.ts';
 import { printSettings } from './print.ts';
 import { createProblemList, type ProblemList } from './problems.ts';
 import { UPGRADES, type Upgrade, upgradeJson } from './upgrades.ts';
@@ -87,6 +88,7 @@ function readScenario(json: CheckedJson, protocol: ProtocolDefinition, problems:
   const changes = readChanges(json.rules ?? {}, protocol, problems);
   const settings = withRules(plain, protocol, changes);
   warnOfDropped(changes, settings, protocol, problems);
+  for (const warning of queueWarnings(settings, protocol)) problems.warn?.(warning);
   const conflict = problems.found.length === 0 ? protocol.checkScenario?.(settings) : undefined;
   if (conflict !== undefined) problems.add(conflict.path, conflict.message);
   const whole = { ...settings, ...(json.code && { code: { text: json.code, line: 1 } }) };

@@ -53,6 +53,18 @@ export function optionWarnings(settings: Settings, protocol: Protocol): readonly
   );
 }
 
+/** While no message takes time, nothing ever waits in a queue. */
+export function queueWarnings(
+  { model, faults, plot }: Scenario,
+  { hasOwnService }: ProtocolDefinition,
+): readonly Warning[] {
+  const isVaried = Object.keys(plot?.vary ?? {}).some((name) => /\bservice$/.test(name));
+  if (model.service || isVaried || faults.some(({ kind }) => kind === 'slow')) return [];
+  const message = 'has no effect without model service=… or a slow fault';
+  const idle = hasOwnService ? ['queue'] : ['serviceTimes', 'queue'];
+  return idle.filter((key) => key in model).map((key) => ({ path: `model.${key}`, message, isOff: true }));
+}
+
 /** The largest value that these processes allow; Infinity if it does not depend on them. */
 export function ceilingOf({ ceiling }: OptionDefinition, processes: readonly ProcessId[]): number {
   return ceiling?.of(processes) ?? Number.POSITIVE_INFINITY;

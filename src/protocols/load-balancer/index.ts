@@ -65,6 +65,7 @@ export const loadBalancer = defineProtocol({
   measures,
   waitsFor,
   options,
+  hasOwnService: true,
   roles: {
     idle: 'following',
     busy: 'seeking',

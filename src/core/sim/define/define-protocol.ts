@@ -37,6 +37,7 @@ type PassThrough = Pick<
   | 'names'
   | 'band'
   | 'prompts'
+  | 'hasOwnService'
   | 'checkScenario'
   | 'keyWarning'
   | 'initialKinds'

@@ -12,6 +12,8 @@ export type InitialKind = 'process' | 'ballot' | 'list' | 'optional';
 export interface ProtocolSyntax {
   /** The servers that a request's `via` can name. Empty if the client has no choice for this operation. */
   entryPoints?(op: string, scenario: Scenario): readonly ProcessId[];
+  /** Its servers take time by an option of its own, which `model serviceTimes` makes random too. */
+  readonly hasOwnService?: true;
   readonly id: string;
   readonly defaults: { readonly processes: number; readonly clients: number };
   readonly limits: { readonly processes: readonly [min: number, max: number] };
