@@ -9,12 +9,15 @@ import { nearMisses } from './near-misses.ts';
 import { STATEMENTS } from './read-line.ts';
 import { firstWord } from './repair-line.ts';
 import { repairStatements, shownNamesOf } from './repair-text.ts';
+import { settingHint } from './setting-hint.ts';
 import { splitWords } from './words.ts';
 
 /** Keeps the patterns fast, and the message short. */
 const MAX_LINE_LENGTH = 200;
 /** The other lines that are parsed with each candidate, settings first, have at most so many characters. */
 const MAX_CONTEXT_LENGTH = 2_000;
+
+const NOT_BOTH = 'a line begins with a time or with a condition, not both; to wait after the condition, add after=…';
 
 interface Context {
   readonly protocol: ProtocolDefinition;
@@ -24,15 +27,27 @@ interface Context {
 }
 
 export function withHints(problems: readonly Problem[], source: Source, catalog: Catalog): readonly Problem[] {
-  const context = contextOf(problems, source, catalog);
-  if (context === undefined) return problems;
-  return problems.map((problem) => {
+  const [header] = source.lines;
+  const protocol = header && catalog(firstWord(header.text)[0], source.code);
+  if (header === undefined || protocol === undefined) return problems;
+  const context = contextOf(problems, source, header, protocol);
+  return problems.flatMap((problem, place) => {
     const joined = source.lines.slice(1).filter(({ number }) => number === problem.line);
+    if (hasTimeAndCondition(joined))
+      return problems[place - 1]?.line === problem.line ? [] : { ...problem, path: '', message: NOT_BOTH };
+    const misplaced = settingHint(problem.message, protocol);
+    if (misplaced !== undefined) return { ...problem, message: misplaced };
+    if (context === undefined) return problem;
     // Of several statements in one line, a problem does not say whose it is.
     const line = joined.length === 1 ? joined[0] : culpritAmong(joined, problem, context);
     if (line === undefined || isSetting(line) || line.text.length > MAX_LINE_LENGTH) return problem;
     return { ...problem, message: hintFor(line.text, problem, context) ?? problem.message };
   });
+}
+
+/** The repair splits such a line into two statements, of which the first has no action. */
+function hasTimeAndCondition(statements: readonly Line[]): boolean {
+  return /^(?:@\S+\nwhen |when "[^"\n]*"\n@)/m.test(statements.map(({ text }) => text).join('\n'));
 }
 
 function culpritAmong(lines: readonly Line[], { message }: Problem, { attempt }: Context): Line | undefined {
@@ -50,7 +65,9 @@ function hintFor(line: string, { path, message }: Problem, context: Context): st
   const lacksTime = text.startsWith('@') && !line.startsWith('@');
   const cause = isMoved ? 'a condition begins its line, after "when"' : lacksTime ? 'the line needs a time' : undefined;
   if (read?.ok)
-    return cause ? `${cause}: ${read.value}` : `${message.replace(/; did you mean.*/, '')}; write ${read.value}`;
+    return cause
+      ? `${cause}: ${read.value}`
+      : `${message.replace(/(?:; did you mean|: each \w+ has its own line).*/, '')}; write ${read.value}`;
   const words = splitWords(line);
   const isAction = path === '' && words.ok && !isMoved && !line.startsWith('when ');
   const hint = isAction ? actionHint(words.value, protocol, processes, (one) => attempt(one).ok) : undefined;
@@ -58,10 +75,13 @@ function hintFor(line: string, { path, message }: Problem, context: Context): st
 }
 
 /** undefined: the header is invalid, so no line would parse. */
-function contextOf(problems: readonly Problem[], source: Source, catalog: Catalog): Context | undefined {
-  const [header, ...others] = source.lines;
-  const protocol = header && catalog(firstWord(header.text)[0], source.code);
-  if (header === undefined || protocol === undefined) return undefined;
+function contextOf(
+  problems: readonly Problem[],
+  source: Source,
+  header: Line,
+  protocol: ProtocolDefinition,
+): Context | undefined {
+  const others = source.lines.slice(1);
   const parse = (lines: readonly Line[]) => parseSource({ ...source, lines: [header, ...lines] }, () => protocol);
   const sound = others.filter(({ number }) => !problems.some(({ line }) => line === number));
   const settings = sound.filter(isSetting);

@@ -11,6 +11,8 @@ const MAX_CANDIDATES = 16;
 const CUE = '(?:(?:right |just )?after|whenever|when|if|once|upon|as soon as)';
 const ACTION = String.raw`(?:${FAULT_KINDS.join('|')}|C\d+)\b`;
 const HITS = `(?<=\\b(?:drop|delay|duplicate) (?:${ORDINAL} )?)`;
+/** The repair of a partition has put commas between its words. */
+const UNTIL = '[ ,](?:until|till)[ =,]';
 const rewrite = (pattern: string, replacement: string): Rewrite => [new RegExp(pattern, 'gi'), replacement];
 
 /** Applied in turn, to put the time or the condition first. */
@@ -29,6 +31,10 @@ const ORDER: readonly Rewrite[] = [
 
 /** Each may or may not be meant. */
 const WORDING: readonly Rewrite[] = [
+  rewrite(String.raw`^(@\S+)( .*)${UNTIL}(${DURATIONS})$`, '$1..$3$2'),
+  rewrite(String.raw`${UNTIL}(["']?)(.+)\1$`, ' ends="$2"'),
+  rewrite(String.raw`\b(?:(?:an?|any|one|some|of|the|random|current) )+(\w+?)s?\b(?=[^"]*(?:"[^"]*")?$)`, '$1'),
+  rewrite(String.raw`(?<=\b(?:cut|degrade|drop|delay|duplicate) \w+) ?=?> ?(?=[a-z])`, '->'),
   rewrite(String.raw`\b(?:lose|block|discard) `, 'drop '),
   rewrite(String.raw`\bslow (?:down )?(\w+)(?= for\b|$)`, 'slow $1 by=20ms'),
   rewrite(String.raw`\bkill `, 'crash '),

@@ -98,6 +98,8 @@ function readFault(kind: FaultKind, times: Times, words: readonly string[]): Res
   if (!target.ok) return target;
   const known = Object.keys(shape.fields);
   const fields = readPairs(rest, (key) => own(settings, key), known, `no setting of ${kind}`);
+  if (!fields.ok && shape.lasting && rest.some((word) => /^(?:until|till)\b/i.test(word)))
+    return fail('a fault ends at a time, as in @1s..3s, or at a condition, with ends="…"');
   const [stray = '='] = rest;
   if (!fields.ok && shape.target !== 'nothing' && known.length === 0 && !stray.includes('='))
     return fail(

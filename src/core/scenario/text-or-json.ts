@@ -6,6 +6,7 @@ import { isLongerThan } from '../base/utf8.ts';
 import { rulesOf } from '../rules/listing.ts';
 import type { Catalog } from '../sim/protocol.ts';
 import type { Scenario } from '../sim/scenario.ts';
+import { arrowWarnings } from './arrow-warnings.ts';
 import { tooLong, type Warn } from './exact-text.ts';
 import { parseJson } from './from-json.ts';
 import { goalWarning, stagedWarnings } from './goal-warning.ts';
@@ -33,7 +34,11 @@ export function parseScenario(input: string, catalog: Catalog, warn?: Warn): Res
     if (need) warn({ path: `rules.${rule.id}`, message: `has no effect without ${need}`, isOff: true });
   }
   warnAt('goal', atOnce(goalWarning(parsed.value, protocol)));
-  for (const warning of atOnce(stagedWarnings(parsed.value, protocol)).slice(0, MAX_PROBLEMS)) warn(warning);
+  const arrows = arrowWarnings(parsed.value, protocol);
+  const staged = atOnce(stagedWarnings(parsed.value, protocol)).filter(
+    ({ path }) => !arrows.some((one) => one.path === path),
+  );
+  for (const warning of [...arrows, ...staged].slice(0, MAX_PROBLEMS)) warn(warning);
   return parsed;
 }
 
