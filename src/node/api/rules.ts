@@ -1,16 +1,18 @@
-import { unknownWord } from '../../core/base/sentences.ts';
+import { listed, quote } from '../../core/base/sentences.ts';
 import { needText } from '../../core/rules/listing.ts';
 import { mistakesOf } from '../../core/sim/changes/rule-changes.ts';
 import type { ProtocolDefinition } from '../../core/sim/protocol.ts';
 import { load } from '../../protocols/loading.ts';
 import { protocolIds } from '../../protocols/registry.ts';
 import { InputError } from './input-error.ts';
+import { topicSuggestion } from './topic-suggestion.ts';
 import type { Rule } from './types.ts';
 
 export async function openProtocol(name: unknown): Promise<ProtocolDefinition> {
   if (typeof name !== 'string') throw new InputError('name a protocol, such as raft');
   const protocol = await load(name.trim().toLowerCase());
-  if (protocol === undefined) throw new InputError(unknownWord(name, 'not a protocol', protocolIds));
+  if (protocol === undefined)
+    throw new InputError(`${quote(name)} is not a protocol${listed(protocolIds)}${topicSuggestion(name, protocolIds)}`);
   return protocol;
 }
 

@@ -1,8 +1,10 @@
 import type { Pieces } from '../../../core/base/pieces.ts';
+import { quote } from '../../../core/base/sentences.ts';
 import { msText } from '../../../core/base/words.ts';
 import { printText } from '../../../core/scenario/print.ts';
 import { isExam } from '../../../core/sim/protocol/practice.ts';
 import { drawVariant, MAX_VARIANTS, worksheet } from '../../../media/practice/worksheet.ts';
+import { load } from '../../../protocols/loading.ts';
 import { answerWords } from '../../../teach/practice/answers.ts';
 import type { Question } from '../../../teach/practice/question.ts';
 import { DEFAULT_QUESTIONS, MAX_QUESTIONS } from '../../../teach/practice/question-set.ts';
@@ -16,7 +18,7 @@ import {
 } from '../../../teach/practice/topics.ts';
 import { InputError, OptionError } from '../../api/input-error.ts';
 import { readCount } from '../../api/options.ts';
-import { openProtocol } from '../../api/rules.ts';
+import { topicSuggestion } from '../../api/topic-suggestion.ts';
 import { type Command, EXIT } from '../command.ts';
 import { withProgress } from '../stderr.ts';
 import { writeOut } from '../write-out.ts';
@@ -63,12 +65,17 @@ async function openTopics(
 ): Promise<readonly PracticeTopic[]> {
   const topics = new Map<string, PracticeTopic>();
   for (const name of [first, ...others]) {
-    const protocol = await openProtocol(name);
-    const topic = await loadPractice(protocol.id);
+    if (name === undefined) throw new InputError('name a protocol, such as raft');
+    const protocol = await load(name.trim().toLowerCase());
+    const topic = protocol && (await loadPractice(protocol.id));
     const kinds = topic?.kinds.filter((kind) => isExam(kind) === isForExam) ?? [];
-    if (kinds.length === 0) {
-      const having = (isForExam ? examTopics : practiceTopics).join(', ');
-      throw new InputError(`${protocol.id} has no ${isForExam ? 'exam' : 'practice'} questions. These have: ${having}`);
+    if (protocol === undefined || kinds.length === 0) {
+      const having = isForExam ? examTopics : practiceTopics;
+      const questions = `${isForExam ? 'exam' : 'practice'} questions`;
+      const cause = protocol
+        ? `${protocol.id} has no ${questions}. These have`
+        : `${quote(name)} is not a topic${topicSuggestion(name, having) || '.'} These have ${questions}`;
+      throw new InputError(`${cause}: ${having.join(', ')}`);
     }
     // The command was released for one topic, and keeps those questions.
     topics.set(protocol.id, { protocol, kinds: others.length === 0 ? kinds : listedKinds(kinds) });
