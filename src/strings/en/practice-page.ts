@@ -27,6 +27,10 @@ export const why = 'Why';
 export const openThisRun = 'Open the run at this moment';
 
 export const noSuchPractice = 'This version of the lab has no such practice questions.';
+export const tooManyQuestions = (most: number) =>
+  `This link asks for too many questions. Homework has at most ${most}.`;
+export const tooFewQuestions = 'This link asks for too few questions. Homework has at least one for each topic.';
+export const repeatedTopic = 'This link names a topic twice. Homework has each topic once.';
 export const damagedLink = 'This link is damaged. Its end may have been cut off.';
 export const newerLink = 'This link is from a newer version of the lab.';
 export const allPractice = 'All topics with practice';

@@ -60,6 +60,7 @@ export const mistakeGives = (mistake: string, answer: string) => `Usual mistake:
 
 export const isEmpty = 'The field is empty.';
 export const isTooLong = 'It is too long.';
+export const mayBeEmpty = '0 may mean an empty list, [], or a list with one number, [0].';
 export const isNegative = 'No number here can be negative.';
 export const isSeveralNumbers = 'It has more than one number.';
 export const numberIsMissing = 'A number is missing.';

@@ -35,6 +35,8 @@ export type PracticePlace =
       readonly drawn: Drawn | undefined;
     };
 
+export type AddressProblem = 'damaged' | 'newer' | 'too-many' | 'too-few' | 'repeated';
+
 /** Six digits, so that a link that was cut short is noticed. */
 export const SEEDS = [100_000, 999_999] as const;
 /** The answers to these many fit into the 4,096 characters that an LMS keeps. */
@@ -71,16 +73,17 @@ export function topicsOf({ parts }: Homework): readonly string[] {
 }
 
 /** Whether the topic and the kinds exist is not checked. */
-export function readPlace(address: string): Result<PracticePlace, 'damaged' | 'newer'> {
+export function readPlace(address: string): Result<PracticePlace, AddressProblem> {
   const [first, ...rest] = address.split('/').slice(2).filter(Boolean);
   if (first === undefined) return ok({ page: 'topics' });
-  const homework = readHomework(rest);
+  const read = readHomework(rest);
   if (first === 'marks') return ok({ page: 'marks' });
   if (first === 'teach') {
+    const homework = read.ok ? read.value : undefined;
     const topics = homework ? topicsOf(homework) : [...new Set(rest[0]?.split('.'))].slice(0, MAX_HOMEWORK);
     return ok(topics.length === 0 ? { page: 'teachers' } : { page: 'teach', topics, homework });
   }
-  if (first === 'v1' || first === 'v2') return homework ? ok({ page: 'homework', ...homework }) : fail('damaged');
+  if (first === 'v1' || first === 'v2') return read.ok ? ok({ page: 'homework', ...read.value }) : read;
   if (/^v\d+$/.test(first)) return fail('newer');
   const [kind, seed, mode] = rest;
   if (seed !== undefined && !/^\d{1,10}$/.test(seed)) return fail('damaged');
@@ -91,16 +94,17 @@ export function readPlace(address: string): Result<PracticePlace, 'damaged' | 'n
 }
 
 /** A topic and its kinds, once or more, and then the count and the seed. */
-function readHomework(segments: readonly string[]): Homework | undefined {
+function readHomework(segments: readonly string[]): Result<Homework, AddressProblem> {
   const end = segments.findIndex((segment) => /^\d+$/.test(segment));
-  if (end < 2 || end % 2 === 1) return undefined;
+  if (end < 2 || end % 2 === 1) return fail('damaged');
   const parts = Array.from({ length: end / 2 }, (_, place) => {
     const [topic = '', kinds = ''] = segments.slice(2 * place);
     return { topic, kinds: kinds.split('.') };
   });
   const count = Number(segments[end]);
   const seed = segments[end + 1] ?? '';
-  const hasRepeats = new Set(parts.map(({ topic }) => topic)).size < parts.length;
-  if (!/^\d{6}$/.test(seed) || count < parts.length || count > MAX_HOMEWORK || hasRepeats) return undefined;
-  return { parts, count, seed: Number(seed) };
+  if (!/^\d{6}$/.test(seed)) return fail('damaged');
+  if (new Set(parts.map(({ topic }) => topic)).size < parts.length) return fail('repeated');
+  if (count > MAX_HOMEWORK) return fail('too-many');
+  return count < parts.length ? fail('too-few') : ok({ parts, count, seed: Number(seed) });
 }

@@ -87,6 +87,7 @@ function readList(text: string, length: number | undefined): Read {
     if (!number.ok) return number;
     numbers.push(number.value);
   }
+  if (text === '0' && length === undefined) return fail(strings.mayBeEmpty);
   // `114` is more likely a list without its spaces than one entry. In brackets, an entry may have two digits.
   if (numbers.length === 1 && (inner === text ? /\d\d/ : /\d{3}/).test(inner)) return fail(strings.mayBeSeveral(inner));
   return numbers.length === (length ?? numbers.length)

@@ -43,6 +43,9 @@ it.each([
   ['list', ',', undefined],
   ['list', '1144', undefined],
   ['list', '[12]', '[12]'],
+  ['list', '0', undefined],
+  ['list', '[0]', '[0]'],
+  ['list', '0 1', '[0,1]'],
   ['number', '4.5', undefined],
   ...['1250', '1250ms', '1250 MS', '1.25 s', '1,25s', '1 250', '1.25 seconds'].map((text) => ['time', text, '1250 ms']),
   ...['-78', '−78 ms', '– 78', '-0.078s'].map((text) => ['time', text, '-78 ms']),
@@ -154,11 +157,12 @@ it('takes a name as the same however it is typed', () => {
 
 it.each([
   ['#/practice/v1/raft/vote.log/10/12345', 'damaged'],
-  ['#/practice/v1/raft/vote.log/1000/123456', 'damaged'],
+  ['#/practice/v1/raft/vote.log/1000/123456', 'too-many'],
+  ['#/practice/v2/raft/vote/ntp/offset/26/123456', 'too-many'],
   ['#/practice/v1/raft/vote', 'damaged'],
   ['#/practice/v2/raft/vote/chord/10/123456', 'damaged'],
-  ['#/practice/v2/raft/vote/raft/log/10/123456', 'damaged'],
-  ['#/practice/v2/raft/vote/chord/owner/1/123456', 'damaged'],
+  ['#/practice/v2/raft/vote/raft/log/10/123456', 'repeated'],
+  ['#/practice/v2/raft/vote/chord/owner/1/123456', 'too-few'],
   ['#/practice/v3/raft', 'newer'],
 ])('refuses %s as %s', (address, error) => expect(readPlace(address)).toEqual({ ok: false, error }));
 

@@ -3,7 +3,14 @@
 import { useEffect, useState } from 'react';
 import * as strings from '#strings/practice-page.ts';
 import { aboutHomework, homeworkAndWorksheets, introduction, mastered, practice } from '#strings/to-practice.ts';
-import { type PracticePlace, practiceAddress, readPlace, topicsOf } from '../../../teach/practice/addresses.ts';
+import {
+  type AddressProblem,
+  MAX_HOMEWORK,
+  type PracticePlace,
+  practiceAddress,
+  readPlace,
+  topicsOf,
+} from '../../../teach/practice/addresses.ts';
 import { askedTopics } from '../../../teach/practice/homework.ts';
 import { loadTopics, type PracticeTopic, withKinds } from '../../../teach/practice/topics.ts';
 import { NotFetched } from '../../../views/ui/lazy.tsx';
@@ -20,7 +27,7 @@ import { TeachPage } from './teach-page.tsx';
 
 export function PracticePage({ hash }: { readonly hash: string }) {
   const place = readPlace(hash);
-  if (!place.ok) return <Missing text={place.error === 'newer' ? strings.newerLink : strings.damagedLink} />;
+  if (!place.ok) return <Missing text={problemText(place.error)} />;
   if (place.value.page === 'marks') return <Marks />;
   const ids = topicsAt(place.value);
   if (ids.length === 0) return <Topics isForTeachers={place.value.page === 'teachers'} />;
@@ -124,4 +131,14 @@ function Missing({ text }: { readonly text: string }) {
       </div>
     </PageFrame>
   );
+}
+
+function problemText(problem: AddressProblem): string {
+  return {
+    damaged: strings.damagedLink,
+    newer: strings.newerLink,
+    'too-many': strings.tooManyQuestions(MAX_HOMEWORK),
+    'too-few': strings.tooFewQuestions,
+    repeated: strings.repeatedTopic,
+  }[problem];
 }
