@@ -136,3 +136,10 @@ reason: The first to time out wins.
     expect([tellsResult(false), tellsResult(true)]).toEqual([true, false]);
   });
 });
+
+it('keeps the line breaks of the notes on the title slide, as far as they fit', () => {
+  const run = galleryRun('consensus/two-proposers');
+  const bodyOf = (notes: string) => titleSlide({ ...run, scenario: { ...run.scenario, notes } }, 'A', undefined).body;
+  expect(bodyOf('one\n\ntwo').slice(-2)).toEqual(['one', 'two']);
+  expect(bodyOf([...'12345678'].join('\n')).slice(-2)).toEqual(['5', '6 7 8']);
+});
