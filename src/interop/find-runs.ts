@@ -136,7 +136,13 @@ function gapIn(history: History): string | undefined {
 
 /** Jepsen's result may be about another model than the verdict beside it. */
 function scopeOfResults(history: History, note: string): readonly string[] {
-  if (note.includes('for Knossos')) return ['Knossos checks linearizability.'];
+  if (note.includes('for Knossos'))
+    return [
+      'Knossos checks linearizability.',
+      ...(readsNilLate(history)
+        ? ['Knossos accepts a read of nil in any state. This check does not, so the verdicts can differ.']
+        : []),
+    ];
   if (history.object === 'set')
     return ['By default Jepsen checks a set for lost elements: compare the model eventual.'];
   if (history.object === 'counter')
@@ -144,6 +150,17 @@ function scopeOfResults(history: History, note: string): readonly string[] {
   return history.object === 'txn' && history.jepsenLevels === undefined
     ? ['The level that Jepsen checked is unknown: no jepsen.log names it.']
     : [];
+}
+
+/** Whether a read returns nil although a change of its key began before it. */
+function readsNilLate(history: History): boolean {
+  if (history.object !== 'kv' && history.object !== 'register') return false;
+  const changed = new Set<string>();
+  for (const { op, key, status, result } of history.operations.toSorted((a, b) => a.invoke - b.invoke)) {
+    if (op !== 'read') changed.add(key);
+    else if (status === 'ok' && (result ?? 'nil') === 'nil' && changed.has(key)) return true;
+  }
+  return false;
 }
 
 function isInside(path: string, folders: ReadonlySet<string>): boolean {

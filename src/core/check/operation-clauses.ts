@@ -54,6 +54,8 @@ export function hadSaid(operation: DescribedOperation): string {
 }
 
 export function keyText({ key }: { readonly key: string }): string {
+  // A number alone would read as a value.
+  if (/^-?\d/.test(key)) return `key ${key}`;
   return key === '' ? 'the register' : key;
 }
 
