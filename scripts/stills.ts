@@ -10,7 +10,7 @@ import { runToEnd } from '../src/core/sim/engine/simulation.ts';
 import { survey } from '../src/draw/scene/forms.ts';
 import { figureSvg } from '../src/media/picture-file.ts';
 import { loadScenario } from '../src/node/cli/load.ts';
-import { figureTitles } from '../src/protocols/figure-titles.ts';
+import { figureTitles } from '../src/story/figure-titles.ts';
 import { keyMoment, moments } from '../src/story/moments/moments.ts';
 import { originOf } from '../src/story/origin.ts';
 import { picker, withClicks } from '../tests/support/random-clicks.ts';

@@ -1,6 +1,6 @@
 /** What protocols promise: each flaw is caught where it says, and only with the flaw. */
 import { describe, expect, it } from 'vitest';
-import { figureTitles } from '../../src/protocols/figure-titles.ts';
+import { figureTitles } from '../../src/story/figure-titles.ts';
 import { galleryRun } from '../support/gallery-run.ts';
 import { brokenClaims } from '../support/run-queries.ts';
 import { protocols } from '../support/tested-protocols.ts';

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { atOnce } from '../../src/core/base/at-once.ts';
 import { illustrator } from '../../src/media/illustrator.ts';
 import { DECK } from '../../src/media/slide-layout.ts';
-import { pictureIds } from '../../src/protocols/figure-titles.ts';
+import { pictureIds } from '../../src/story/figure-titles.ts';
 import { galleryRun } from '../support/gallery-run.ts';
 import { printed } from '../support/svg.ts';
 import { protocols } from '../support/tested-protocols.ts';

@@ -4,7 +4,7 @@ import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { loadFigure } from '../../src/app/player/picture/load-figure.tsx';
 import { StillTimeline } from '../../src/app/player/picture/still-timeline.tsx';
 import { type Simulation, worldAt } from '../../src/core/sim/engine/simulation.ts';
-import { figureTitles, isScene } from '../../src/protocols/figure-titles.ts';
+import { figureTitles, isScene } from '../../src/story/figure-titles.ts';
 import { nameOf } from '../../src/story/names.ts';
 import { AnySceneView, LAZY_VIEWS } from '../../src/views/scene/any-scene-view.tsx';
 import { AssumedSize } from '../../src/views/ui/use-size.ts';

@@ -5,7 +5,7 @@ import { describe, expect, it } from 'vitest';
 import { type Simulation, worldAt } from '../../src/core/sim/engine/simulation.ts';
 import { namesRow } from '../../src/draw/scene/names-row.ts';
 import { stillOf } from '../../src/draw/scene/still.ts';
-import { figureTitles } from '../../src/protocols/figure-titles.ts';
+import { figureTitles } from '../../src/story/figure-titles.ts';
 import { choiceWithId, keyOfStep } from '../../src/teach/lesson/ids.ts';
 import type { Lesson, Question, RunSource } from '../../src/teach/lesson/lesson.ts';
 import { plainText } from '../../src/teach/lesson/markup.ts';

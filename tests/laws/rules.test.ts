@@ -15,7 +15,7 @@ import { traceHash } from '../../src/core/sim/trace/trace-json.ts';
 import { illustrator } from '../../src/media/illustrator.ts';
 import { DECK } from '../../src/media/slide-layout.ts';
 import { explainRun } from '../../src/node/api/explain.ts';
-import { pictureIds } from '../../src/protocols/figure-titles.ts';
+import { pictureIds } from '../../src/story/figure-titles.ts';
 import { occasionAt, tellByProtocol } from '../../src/story/moments/decision-telling.ts';
 import { toldOutcome } from '../../src/story/outcome/account.ts';
 import { galleryRun, runText } from '../support/gallery-run.ts';

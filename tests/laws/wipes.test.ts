@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { passingWorld, runToEnd } from '../../src/core/sim/engine/simulation.ts';
 import { contentOf } from '../../src/draw/scene/content.ts';
-import { figureTitles, isScene } from '../../src/protocols/figure-titles.ts';
+import { figureTitles, isScene } from '../../src/story/figure-titles.ts';
 import { moments } from '../../src/story/moments/moments.ts';
 import { galleryRun } from '../support/gallery-run.ts';
 import { protocols } from '../support/tested-protocols.ts';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { dns } from '../../src/protocols/dns/index.ts';
-import { figureNamed, figureTitles } from '../../src/protocols/figure-titles.ts';
+import { figureNamed, figureTitles } from '../../src/story/figure-titles.ts';
 
 it('puts a scene first and in place of the cluster, unless its place is given', () => {
   expect(

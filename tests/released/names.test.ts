@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { targetsOf } from '../../src/analysis/explore/target.ts';
 import { catalog } from '../../src/protocols/catalog.ts';
-import { figureTitles } from '../../src/protocols/figure-titles.ts';
+import { figureTitles } from '../../src/story/figure-titles.ts';
 import { runText } from '../support/gallery-run.ts';
 import { released } from './released.ts';
 

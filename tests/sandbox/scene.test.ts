@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { TEMPLATES } from '../../src/app/document/catalog/templates/templates.ts';
 import { type Simulation, worldAt } from '../../src/core/sim/engine/simulation.ts';
-import { figureTitles } from '../../src/protocols/figure-titles.ts';
+import { figureTitles } from '../../src/story/figure-titles.ts';
 import { momentAt } from '../../src/story/moments/moment.ts';
 import { defectsOf, momentTimes, SIZES } from '../support/scenes.ts';
 import { printed, run, runModule } from './run-code.ts';

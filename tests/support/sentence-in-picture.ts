@@ -10,7 +10,7 @@ import { sceneDrawing } from '../../src/draw/scene/scene-drawing.ts';
 import type { Still } from '../../src/draw/scene/still.ts';
 import { plainText, sentenceParts } from '../../src/draw/sentence.ts';
 import { figureDrawer } from '../../src/media/illustrator.ts';
-import { figureTitles, isScene } from '../../src/protocols/figure-titles.ts';
+import { figureTitles, isScene } from '../../src/story/figure-titles.ts';
 import type { Moment } from '../../src/story/moments/moment.ts';
 import { moments } from '../../src/story/moments/moments.ts';
 import { nameOf, withNames } from '../../src/story/names.ts';

@@ -20,7 +20,7 @@ function describeValue(value: unknown): string {
 
 /** `"explode" is <what> (cut, partition); did you mean "cut"?` */
 export function unknownWord(word: unknown, what: string, known: readonly string[]): string {
-  const suggestion = typeof word === 'string' ? closest(word, known) : undefined;
+  const suggestion = typeof word === 'string' ? (closest(word, known) ?? withSameStem(word, known)) : undefined;
   return `${describeValue(word)} is ${what}${listed(known)}${suggestion === undefined ? '' : `; did you mean ${quote(suggestion)}?`}`;
 }
 
@@ -43,6 +43,13 @@ export function closest(word: string, known: readonly string[]): string | undefi
     if (edits <= allowed && (best === undefined || edits < best.edits)) best = { candidate, edits };
   }
   return best?.candidate;
+}
+
+/** The shortest known word that differs only in its ending, as `AppendEntry` and `dropd` do from theirs. */
+function withSameStem(word: string, known: readonly string[]): string | undefined {
+  const stem = word.toLowerCase().slice(0, -1);
+  const alike = known.filter((one) => one.toLowerCase().startsWith(stem) && one.length <= stem.length + 3);
+  return stem.length < 4 ? undefined : alike.sort((a, b) => a.length - b.length)[0];
 }
 
 /** Edit distance with adjacent transpositions (optimal string alignment). */

@@ -41,7 +41,7 @@ export type Operator =
 /** A term is what the language is asked about: a rule's fact, or a question to a run. */
 export type Expression<Term> = { readonly type: Type } & (
   | { readonly kind: 'term'; readonly term: Term }
-  | { readonly kind: 'constant'; readonly value: Value }
+  | { readonly kind: 'constant'; readonly value: Value; readonly unit?: 'time' | 'share' | undefined }
   | { readonly kind: Operator; readonly parts: readonly Expression<Term>[] }
 );
 

@@ -1,7 +1,12 @@
 /** Checks the form of marks. Their events and processes need not exist: a mark outlives an edit that removes them. */
 
 import { own } from '../base/own.ts';
+import { withRelated } from '../language/related.ts';
+import { type GoalNames, goalNames } from '../sim/goal/names.ts';
 import { type Mark, namesProcess } from '../sim/mark.ts';
+import type { ProtocolDefinition } from '../sim/protocol.ts';
+import type { Scenario } from '../sim/scenario.ts';
+import { eventPhrases, idIn, tellEventNames } from '../sim/selection/phrases.ts';
 import { MAX_MARK_LENGTHS } from './limits.ts';
 import type { ProblemList } from './problems.ts';
 import { readEvent } from './query/read-events.ts';
@@ -15,11 +20,18 @@ const NEEDED: Readonly<Partial<Record<Mark['kind'], readonly (keyof Mark)[]>>> =
   view: ['view'],
   pen: ['view', 'text'],
 };
+type Explain = (error: string, text: string) => string;
+
 const POINTS = /^-?\d{1,4},-?\d{1,4}(?: -?\d{1,4},-?\d{1,4})*$/;
 
-export function checkMarks(marks: readonly Mark[], problems: ProblemList): void {
+export function checkMarks(scenario: Scenario, protocol: ProtocolDefinition, problems: ProblemList): void {
+  const { marks = [] } = scenario;
+  // Only a valid scenario has names.
+  const isValid = problems.found.length === 0;
+  const explained: Explain = (error, text) =>
+    isValid ? explainRefusal(error, text, goalNames(scenario, protocol)) : error;
   for (const [index, mark] of marks.entries()) {
-    const wrong = wrongFields(mark) ?? wrongText(mark) ?? wrongQuery(mark);
+    const wrong = wrongFields(mark) ?? wrongText(mark) ?? wrongQuery(mark, explained);
     if (wrong !== undefined) problems.add(`marks[${index}]`, wrong);
   }
 }
@@ -41,10 +53,26 @@ function wrongText({ kind, text }: Mark): string | undefined {
   return kind === 'pen' && !POINTS.test(text) ? 'a stroke is a list of points: text="0,0 12,-5"' : undefined;
 }
 
-function wrongQuery({ at, on }: Mark): string | undefined {
-  const queries = [at === 'start' || at === 'end' ? [] : at, on === undefined || namesProcess(on) ? [] : on];
-  return queries
-    .flat()
-    .map(readEvent)
-    .find((read) => !read.ok)?.error;
+function wrongQuery({ at, on }: Mark, explained: Explain): string | undefined {
+  const moment = at === 'start' || at === 'end' ? undefined : readEvent(at);
+  if (moment?.ok === false) return `at is start, end or one event: ${explained(moment.error, at)}`;
+  if (on && /^\w+(?:, ?\w+)+$/.test(on)) return 'a mark is on one process: write a line for each';
+  const target = on === undefined || namesProcess(on) ? undefined : readEvent(on);
+  return target?.ok === false
+    ? `on is one process, one role or one event: ${explained(target.error, on ?? '')}`
+    : undefined;
+}
+
+function explainRefusal(error: string, text: string, names: GoalNames): string {
+  const claim = idIn(text, names.ids.claim);
+  const situation = /not a kind|not how/.test(error) && idIn(text, names.ids.situation);
+  if (claim) return `for the event that breaks a claim, write "violation of ${claim}"`;
+  if (situation) return `${situation} is a situation, so name the event that shows it. ${tellEventNames(names)}`;
+  const [which = 'first'] = /\b(?:last|second|third|\d+(?:nd|rd|th))\b/.exec(text) ?? [];
+  return withRelated(
+    error,
+    text,
+    eventPhrases(text, names, `${which} `),
+    /not a kind|not how/.test(error) ? tellEventNames(names) : '',
+  );
 }

@@ -52,7 +52,7 @@ export function fieldsIn(
   owners: readonly string[],
 ): readonly ReadonlyMap<string, ReadonlySet<Json>>[] {
   return [...sample.owners].flatMap(([key, fields]) =>
-    owners.some((owner) => key === owner || key.startsWith(`${owner} `)) ? [fields] : [],
+    owners.some((owner) => key === owner || owner === 'event' || key.startsWith(`${owner} `)) ? [fields] : [],
   );
 }
 
@@ -85,15 +85,7 @@ export function wordsOf(field: FieldUse, samples: readonly RunSample[]): readonl
 
 function* sampleRun(first: Simulation): Pieces<RunSample> {
   const { cards, words } = goalNames(first.scenario, first.protocol);
-  const owners = new Map<string, Map<string, Set<Json>>>();
-  const note = (owner: string, data: Json | undefined) => {
-    const fields = owners.get(owner) ?? new Map<string, Set<Json>>();
-    owners.set(owner, fields);
-    for (const [field, json] of Object.entries(isRecord(data) ? data : {})) {
-      const known = fields.get(field) ?? new Set();
-      if (json !== undefined && known.size < MAX_VALUES) fields.set(field, known.add(json));
-    }
-  };
+  const { owners, note } = fieldCollector();
   const noteFields = (now: Simulation) => {
     for (const { id, client, snapshot } of worldAt(now, now.reached).processes)
       if (!client) note(id, { ...visibleFields(now.protocol, snapshot, true), ...cardValues(cards, id, snapshot) });
@@ -115,4 +107,18 @@ function* sampleRun(first: Simulation): Pieces<RunSample> {
     if (slice % 8 === 0 || run.status !== 'running') noteFields(run);
   }
   return { words, owners };
+}
+
+/** `note` adds the fields of a state or an event to `owners`. */
+export function fieldCollector(): Pick<RunSample, 'owners'> & { note(owner: string, data: Json | undefined): void } {
+  const owners = new Map<string, Map<string, Set<Json>>>();
+  const note = (owner: string, data: Json | undefined) => {
+    const fields = owners.get(owner) ?? new Map<string, Set<Json>>();
+    owners.set(owner, fields);
+    for (const [field, json] of Object.entries(isRecord(data) ? data : {})) {
+      const known = fields.get(field) ?? new Set();
+      if (json !== undefined && known.size < MAX_VALUES) fields.set(field, known.add(json));
+    }
+  };
+  return { owners, note };
 }

@@ -84,7 +84,6 @@ function readScenario(json: CheckedJson, protocol: ProtocolDefinition, problems:
     ...(json.marks?.length && { marks: json.marks }),
     ...(json.plot && { plot: json.plot }),
   };
-  checkMarks(json.marks ?? [], problems);
   const changes = readChanges(json.rules ?? {}, protocol, problems);
   const settings = withRules(plain, protocol, changes);
   warnOfDropped(changes, settings, protocol, problems);
@@ -92,6 +91,7 @@ function readScenario(json: CheckedJson, protocol: ProtocolDefinition, problems:
   const conflict = problems.found.length === 0 ? protocol.checkScenario?.(settings) : undefined;
   if (conflict !== undefined) problems.add(conflict.path, conflict.message);
   const whole = { ...settings, ...(json.code && { code: { text: json.code, line: 1 } }) };
+  checkMarks(whole, protocol, problems);
   if (problems.found.length === 0) checkStaged(whole, protocol, problems);
   const goal =
     json.goal !== undefined && problems.found.length === 0

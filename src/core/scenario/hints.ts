@@ -67,7 +67,7 @@ function hintFor(line: string, { path, message }: Problem, context: Context): st
   if (read?.ok)
     return cause
       ? `${cause}: ${read.value}`
-      : `${message.replace(/(?:; did you mean|: each \w+ has its own line).*/, '')}; write ${read.value}`;
+      : `${message.replace(/(?:; did you mean|: each \w+ has its own line|\. Related:|\. Write an event).*/, '')}; write ${read.value}`;
   const words = splitWords(line);
   const isAction = path === '' && words.ok && !isMoved && !line.startsWith('when ');
   const hint = isAction ? actionHint(words.value, protocol, processes, (one) => attempt(one).ok) : undefined;

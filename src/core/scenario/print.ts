@@ -16,6 +16,7 @@ import {
   PLOT_FIELDS,
 } from './shapes.ts';
 import { faultJson, toJson } from './to-json.ts';
+import { printVariedValues } from './varied-values.ts';
 import { printWord } from './words.ts';
 
 /** An object in the output of `toJson`. */
@@ -59,7 +60,9 @@ function settingsOf(scenario: Scenario, protocol: ProtocolDefinition): string {
     ...line('goal', json.goal === undefined ? [] : [JSON.stringify(json.goal)]),
     ...(json.marks ?? []).flatMap((mark) => line(`mark ${mark.kind}`, pairs(mark, MARK_FIELDS))),
     ...line('plot', pairs(json.plot, PLOT_FIELDS)),
-    ...Object.entries(json.plot?.vary ?? {}).flatMap((setting) => line('vary', setting.flat().map(printWord))),
+    ...Object.entries(json.plot?.vary ?? {}).flatMap(([name, values]) =>
+      line('vary', [printWord(name), ...printVariedValues(values)]),
+    ),
   ].join('\n');
 }
 

@@ -4,8 +4,9 @@
  */
 
 import { own } from '../base/own.ts';
-import { allOf, ok, type Result } from '../base/result.ts';
-import { quote, unknownWord } from '../base/sentences.ts';
+import { fail, ok, type Result } from '../base/result.ts';
+import { listed, quote, unknownWord } from '../base/sentences.ts';
+import { MARK_KINDS } from '../sim/mark.ts';
 import type { ProtocolDefinition } from '../sim/protocol.ts';
 import type { Json } from '../sim/scenario.ts';
 import { optionNamed } from './check-options.ts';
@@ -13,7 +14,8 @@ import { type Draft, push, put, readPairs } from './draft.ts';
 import type { FieldKind } from './fields.ts';
 import { readTimedLine } from './read-timed-line.ts';
 import { HEADER_FIELDS, MARK_FIELDS, MODEL_FIELDS, NETWORK_FIELDS, OPTION_FIELDS, PLOT_FIELDS } from './shapes.ts';
-import { readWord, splitPair } from './words.ts';
+import { readVariedValues } from './varied-values.ts';
+import { readWord, splitPair, withStraightQuotes } from './words.ts';
 
 export const HEADER_HINT = 'the first line names the protocol, as in "raft processes=5"';
 
@@ -109,7 +111,8 @@ function readStatement(
       return undefined;
     }
     case 'plot':
-      return putPairs(words, PLOT_FIELDS, 'no setting of a plot', ['plot'], draft, line);
+      if (!words[0]?.includes('=')) return 'plot is followed by named settings: plot measure="count send" seeds=40';
+      return putPairs(words.map(withTextQuoted), PLOT_FIELDS, 'no setting of a plot', ['plot'], draft, line);
     case 'vary':
       return readVaried(words, draft, line);
     case 'break':
@@ -167,19 +170,32 @@ function readNamedText(
 }
 
 function readMark([kind = '', ...words]: readonly string[]): Result<Json, string> {
+  if (/[="]/.test(kind)) return fail(`mark is followed by its kind${listed(MARK_KINDS)}: mark say at=start text="…"`);
+  if (words.some((word) => /^"(?!.*"=)/.test(word)))
+    return fail(`each field of a mark has a name: mark ${kind} at="first crash" text="…"`);
   const pairs = readPairs(
-    words,
+    words.map(withTextQuoted),
     (key) => own<FieldKind>(MARK_FIELDS, key),
     Object.keys(MARK_FIELDS),
     'no field of a mark',
   );
+  if (pairs.ok && !pairs.value.some(([key]) => key === 'at'))
+    return fail('a mark needs its moment: at=start, at=end, or an event as in at="first crash"');
   return pairs.ok ? ok({ kind, ...Object.fromEntries(pairs.value) }) : pairs;
 }
 
+/** A text without blanks, as in Chinese, is a valid word even in curly quotes. So no repair would see it. */
+function withTextQuoted(pair: string): string {
+  return pair.replace(/(?<==).*/, withStraightQuotes);
+}
+
 function readVaried(words: readonly string[], draft: Draft, line: number): string | undefined {
-  const read = allOf(words.map(readWord));
+  const setting = readWord(words[0] ?? '');
+  if (!setting.ok) return setting.error;
+  const read = readVariedValues(words.slice(1));
   if (!read.ok) return read.error;
-  const [name = '', ...values] = read.value;
+  const name = setting.value;
+  const values = read.value;
   if (values.length === 0 || /[=:]/.test(name) || words[1] === '=')
     return 'vary is followed by a setting and its values: vary loss 0% 10% 20%';
   return put(draft, ['plot', 'vary', name], values, line);

@@ -11,6 +11,7 @@ import type { FieldKind } from './fields.ts';
 import { FAULT_KINDS, INTERVALS, PROCESS_MODELS, TIMINGS, TRANSPORTS } from './json-schema.ts';
 import { STATEMENTS } from './read-line.ts';
 import { CAS_FIELDS } from './read-timed-line.ts';
+import { withValuesQuoted } from './repair-mark.ts';
 import {
   isSelection,
   operationsOf,
@@ -117,10 +118,10 @@ export function repairLine(line: string, vocabulary: Vocabulary): string {
       return `goal ${inQuotes(rest)}`;
     case 'mark': {
       const [kind, pairs] = firstWord(rest);
-      return `mark ${matchName(kind, MARK_KINDS)} ${repairPairs(pairs, { kinds: MARK_FIELDS })}`;
+      return `mark ${matchName(kind, MARK_KINDS)} ${withValuesQuoted(pairs, Object.keys(MARK_FIELDS)) ?? repairPairs(pairs, { kinds: MARK_FIELDS })}`;
     }
     case 'plot':
-      return `plot ${repairPairs(rest, { kinds: PLOT_FIELDS })}`;
+      return `plot ${withValuesQuoted(rest, Object.keys(PLOT_FIELDS)) ?? repairPairs(rest, { kinds: PLOT_FIELDS })}`;
     case 'vary':
       return `vary ${rest.replace(/^([\w.-]+) ?[=:] ?/, '$1 ')}`;
     case 'break': {

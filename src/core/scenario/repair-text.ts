@@ -8,6 +8,7 @@ import { MAX_FAULTS, MAX_REQUESTS } from './limits.ts';
 import { type Line, type Source, significantLines } from './lines.ts';
 import { STATEMENTS } from './read-line.ts';
 import { firstWord, isTimed, repairHeader, repairLine, withoutTitle } from './repair-line.ts';
+import { repairMark } from './repair-mark.ts';
 import { ORDINAL, repairCondition, type Vocabulary } from './repair-staged.ts';
 import { plain } from './repair-value.ts';
 import { HEADER_FIELDS } from './shapes.ts';
@@ -26,11 +27,13 @@ const BEFORE_KIND = `(?:drop|delay|duplicate) (?:the )?(?:all|every|${ORDINAL})|
 const NEXT_CONDITION = `(?<=; ?)when |when "\\d+"[,:]? (?:${FAULT_KINDS.join('|')}|every|c\\d+)\\b`;
 /** Where another statement begins, in lines that were joined by semicolons or into a paragraph. Some statements are also plain words. */
 const NEXT_STATEMENT = new RegExp(
-  `(?: ?; ?|(?<!\\b(?:${[...OPERATIONS, ...FAULT_KINDS.filter((kind) => kind !== 'hold'), 'set', 'initial', 'to', BEFORE_KIND].join('|')})|[=.-]) )(?=@ ?\\d|(?:${STATEMENTS.filter((one) => !['name', 'rule', 'goal', 'mark', 'plot', 'vary'].includes(one)).join('|')}) |${NEXT_CONDITION}|goal "|mark \\w+ at ?=|plot (?:measure|seeds) ?=|(?<=; ?)vary |(?:name|rule) [\\w-]+ ")`,
+  `(?: ?; ?|(?<!\\b(?:${[...OPERATIONS, ...FAULT_KINDS.filter((kind) => kind !== 'hold'), 'set', 'initial', 'mark', 'vary', 'to', BEFORE_KIND].join('|')})|[=.-]) )(?=@ ?\\d|(?:${STATEMENTS.filter((one) => !['name', 'rule', 'goal', 'mark', 'plot', 'vary'].includes(one)).join('|')}) |${NEXT_CONDITION}|goal "|mark \\w+ at ?=|plot (?:measure|seeds) ?=|(?<=; ?)vary |(?:name|rule) [\\w-]+ ")`,
   'i',
 );
 /** A mark that was wrapped inside its quotes. */
 const OPEN_MARK = /^mark .{0,500}=["“„][^"“”]{1,1000}$/i;
+/** Its sentence may have a word such as `network`, which then begins no statement. */
+const MARK_WITH_BARE_TEXT = /^mark (?!.*\b(?:mark|break) )[^@;]{0,500} text=[^"=@;]*$/i;
 const BULLET = /^(?:[-*+•◦▪·–—]|\d{1,4}[.)])\s+/;
 /** The longest notes take fewer lines than this in a mail. */
 const MAX_WRAPPED_LINES = 80;
@@ -86,7 +89,9 @@ export function shownNamesOf(scenario: Scenario, protocol: ProtocolDefinition): 
 }
 
 export function repairStatements(line: string, vocabulary: Vocabulary): readonly string[] {
-  return statementsOf(line, (text) => repairLine(text, vocabulary)).map((text) => repairCondition(text, vocabulary));
+  return statementsOf(line, (text) => repairLine(text, vocabulary)).map((text) =>
+    repairMark(repairCondition(text, vocabulary)),
+  );
 }
 
 /** Another kind of rule stands for `---` where code follows it. */
@@ -177,17 +182,15 @@ function statementsOf(written: string, repair: (statement: string, index: number
     return text === undefined ? '' : `"${texts.push(text) - 1}"`;
   });
   if (masked.replace(/"\d+"/g, '').includes('"') || masked.split('"').length > 2 * texts.length + 1) return [line];
-  return squeezed(masked)
-    .replace(/ ?;$/, '')
-    .split(NEXT_STATEMENT)
-    .map((statement, index) =>
-      squeezed(repair(statement, index)).replace(/'"(\d+)"'|(\\?)"(\d+)\2"/g, (whole, single, isNested, at) => {
-        const text = texts[Number(single ?? at)];
-        if (single && text) return `'${text.slice(1, -1)}'`;
-        // The repair may have put quotes around a whole goal or rule.
-        return text === undefined ? whole : isNested ? JSON.stringify(text).slice(1, -1) : text;
-      }),
-    );
+  const whole = squeezed(masked).replace(/ ?;$/, '');
+  return (MARK_WITH_BARE_TEXT.test(whole) ? [whole] : whole.split(NEXT_STATEMENT)).map((statement, index) =>
+    squeezed(repair(statement, index)).replace(/'"(\d+)"'|(\\?)"(\d+)\2"/g, (whole, single, isNested, at) => {
+      const text = texts[Number(single ?? at)];
+      if (single && text) return `'${text.slice(1, -1)}'`;
+      // The repair may have put quotes around a whole goal or rule.
+      return text === undefined ? whole : isNested ? JSON.stringify(text).slice(1, -1) : text;
+    }),
+  );
 }
 
 function squeezed(text: string): string {

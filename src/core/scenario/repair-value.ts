@@ -10,7 +10,7 @@ const UNITS: readonly (readonly [unit: string, spellings: string])[] = [
   ['s', 'seconds?|secs?|seg|s|秒'],
 ];
 const SPELLINGS = UNITS.map(([unit, spellings]) => [unit, new RegExp(`^(?:${spellings})$`, 'i')] as const);
-const AMOUNT = `(${NUMBER}) ?(${UNITS.map(([, spellings]) => spellings).join('|')})?`;
+export const AMOUNT = `(${NUMBER}) ?(${UNITS.map(([, spellings]) => spellings).join('|')})?`;
 
 /** Matches a duration or a range in the output of `plain`: `1.5 s`, `2-10ms`, `1s to 2s`. */
 export const DURATIONS = String.raw`${AMOUNT}(?: ?(?:\.{2,3}|--?|~|to|until) ?@?${AMOUNT})?`;

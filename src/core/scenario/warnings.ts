@@ -32,7 +32,8 @@ const TYPOS: readonly (readonly [RegExp, string])[] = [
 export function warningsIn(lines: readonly Line[], scenario: Scenario): readonly Problem[] {
   const warnings = lines.flatMap(({ number, text }) => {
     const words = splitWords(text);
-    if (!words.ok) return [];
+    // A plot checks its own lines, and the words of a mark may end in any sign.
+    if (!words.ok || /^(?:mark|plot|vary)\b/.test(text)) return [];
     const messages = [
       ...warningsOf(actionWords(words.value), scenario.protocol),
       ...storedTextWarnings(words.value, scenario),
@@ -65,9 +66,8 @@ function warningsOf(words: readonly string[], protocol: string): readonly string
       return [`the key is ${quote(key)}, with its plus: to add to a value, write append ${key.slice(0, -1)}=…`];
     const changed = holdsJson ? changedNumbers(value ?? '') : [];
     if (changed.length > 0) return changed;
-    if (!isOperand && /^(?:loss|duplicate)=1$/.test(word)) return [`${word} means 100%; one percent is ${word}%`];
-    if (!isOperand && /^(?:@|\w+=)[1-9]\d{0,2}\.\d00ms$/.test(word))
-      return [`the point in ${quote(word)} is a decimal point; thousands have no separator`];
+    const ofNumber = !isOperand && numberWarning(word);
+    if (ofNumber) return [ofNumber];
     const formula = isOperand && words[op] === 'write' && protocol === 'isolation' && formulaWarning(key, value ?? '');
     if (formula) return [formula];
     const texts = [
@@ -79,6 +79,14 @@ function warningsOf(words: readonly string[], protocol: string): readonly string
       return typo === undefined ? [] : [`the ${what} is ${quote(text)}: ${typo[1]}`];
     });
   });
+}
+
+/** For a setting or a time, such as `loss=1`. */
+export function numberWarning(word: string): string | undefined {
+  if (/^(?:loss|duplicate)=1$/.test(word)) return `${word} means 100%; one percent is ${word}%`;
+  return /^(?:@|\w+=)[1-9]\d{0,2}\.\d00ms$/.test(word)
+    ? `the point in ${quote(word)} is a decimal point; thousands have no separator`
+    : undefined;
 }
 
 /** For the words of an `initial` line that are stored as text, although they look like something else. */

@@ -22,6 +22,12 @@ export function printWord(text: string): string {
   return isPlainWord(text) ? text : JSON.stringify(text);
 }
 
+/** For a raw value that stands in curly or single quotes. */
+export function withStraightQuotes(raw: string): string {
+  const [, double, inner = double] = /^(?:[“”„«「]([^"“”„«»「」]+)[“”»」]|['‘]([^"'‘’]+)['’])$/.exec(raw) ?? [];
+  return inner === undefined ? raw : JSON.stringify(inner);
+}
+
 /** Unquotes a word. */
 export function readWord(raw: string): Result<string, string> {
   if (raw === '') return fail('a value is missing; an empty one is written ""');

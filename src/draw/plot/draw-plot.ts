@@ -109,12 +109,14 @@ function rowLabels({ labels, settings }: Plot['variants'][number]): readonly str
     : labels;
 }
 
-function keyOf({ dots, variants, published }: Plot): string {
+function keyOf({ dots, variants, metrics, published }: Plot): string {
   const counts = dots.map(({ length }) => length);
   const all = dots.flat();
   const number = (test: (dot: Dot) => boolean) => all.filter(test).length;
   const moot = number(({ isMoot }) => isMoot);
-  const unfinished = number(({ values }) => values.some((value) => value && typeof value === 'object'));
+  const unfinished = number(({ values }) =>
+    values.some((value, index) => value && typeof value === 'object' && metrics[index]?.unit !== 'condition'),
+  );
   const empty = number(({ values }) => values.includes(null));
   return joined([
     strings.key([...new Set([Math.min(...counts), Math.max(...counts)])].join('–')),

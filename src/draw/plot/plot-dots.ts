@@ -33,13 +33,14 @@ export function placeDots(row: DotRow): readonly DotMark[] {
   const ranks = new Map(
     decided.sort((a, b) => Number(b.values[index]) - Number(a.values[index])).map((dot, rank) => [dot, rank]),
   );
+  const counted = dots.filter(({ values }) => values[index] !== null).length;
   let open = 0;
   const marks = dots.map((dot): Omit<DotMark, 'y'> => {
     const value = dot.values[index] ?? null;
     const look = dot.isMoot ? 'moot' : typeof value === 'object' ? 'open' : value === false ? 'pale' : 'full';
     if (typeof value === 'object')
       return { dot, look, x: apart.x + size * (1 + (open++ % Math.floor(apart.width / size - 1))) };
-    return { dot, look, x: scale.x(typeof value === 'number' ? value : ((ranks.get(dot) ?? 0) + 0.5) / ranks.size) };
+    return { dot, look, x: scale.x(typeof value === 'number' ? value : ((ranks.get(dot) ?? 0) + 0.5) / counted) };
   });
   const stacks: (typeof marks)[] = [];
   for (const mark of marks.sort((a, b) => a.x - b.x)) {

@@ -64,7 +64,9 @@ export function drawPanel(
     const heading =
       summaries.some(({ withoutValue }) => withoutValue) || !summaries.some(({ unfinished }) => unfinished)
         ? strings.noValue
-        : strings.unfinishedHeading;
+        : metric.unit === 'condition'
+          ? strings.noVerdict
+          : strings.unfinishedHeading;
     shapes.push(
       rect(apart, 4, { fill: 'role-seeking-soft' }),
       text(heading, { x: apart.x + apart.width, y: box.y - font.size }, font, 'role-seeking', 'end'),
@@ -94,8 +96,12 @@ function numberColumn(
   const bold: Font = { ...font, weight: 650 };
   const small: Font = { ...font, size: Math.max(font.size - 2, 11) };
   const isLow = (bands[0]?.height ?? 0) < 2 * font.size + 2;
-  const texts = summaries.map(({ estimate }, index) =>
-    estimate ? [estimateText(estimate, metric), doubts[index] ?? intervalText(estimate, metric)] : [],
+  const texts = summaries.map(({ estimate, unfinished }, index) =>
+    estimate
+      ? [estimateText(estimate, metric), doubts[index] ?? intervalText(estimate, metric)]
+      : unfinished > 0
+        ? ['–', strings.noVerdict]
+        : [],
   );
   const heading = strings.statistic(statisticOf(metric));
   const valueWidth = Math.max(4 * font.size, ...texts.map(([value = '']) => textWidth(value, bold)));
@@ -141,11 +147,12 @@ function drawAxis(scale: PlotScale, metric: Metric, { box, font }: PanelPlace): 
 }
 
 function drawEstimate(estimate: Estimate | undefined, { x }: PlotScale, row: Box): readonly Shape[] {
-  if (estimate === undefined || estimate.isLowerBound) return [];
+  if (estimate === undefined || (estimate.isLowerBound && estimate.most === undefined)) return [];
   const { value, low, high } = estimate;
   const height = Math.min(row.height - 3, 36);
   const y = row.y + (row.height - height) / 2;
   const interval = rect({ x: x(low), y, width: x(high) - x(low), height }, 2, { fill: 'ink', opacity: 0.14 });
+  if (estimate.isLowerBound) return [interval];
   return [...(low === -Infinity ? [] : [interval]), rect({ x: x(value) - 1, y, width: 2, height }, 1, { fill: 'ink' })];
 }
 

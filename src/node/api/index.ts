@@ -7,6 +7,7 @@ import { linkTo } from './link.ts';
 import { openScenario } from './open-scenario.ts';
 import { knownOptions } from './options.ts';
 import { describeRules, openProtocol } from './rules.ts';
+import { warnOfMarks, warnOfMarksAndPlot } from './run-warnings.ts';
 import { readUntil, runScenario, traceText } from './simulate.ts';
 import { planSweep, SWEEP_OPTIONS } from './sweep-plan.ts';
 import { sweepResult } from './sweep-result.ts';
@@ -46,7 +47,9 @@ export async function simulate(scenario: ScenarioInput, options?: SimulateOption
 export async function explain(scenario: ScenarioInput, options?: ExplainOptions): Promise<Explanation> {
   const { onWarning, map } = knownOptions(options, ['map', 'onWarning']);
   const fault = readMapFault(map);
-  return explainRun(runScenario(await openScenario(scenario, onWarning), undefined), fault);
+  const run = runScenario(await openScenario(scenario, onWarning), undefined);
+  warnOfMarks(run, onWarning);
+  return explainRun(run, fault);
 }
 
 /** Tries every order of messages and timers within a budget. */
@@ -92,7 +95,10 @@ export async function checkHistory(
 /** Returns the link that opens a scenario in the lab. */
 export async function toLink(scenario: ScenarioInput, options?: LinkOptions): Promise<string> {
   const { onWarning, base } = knownOptions(options, ['base', 'onWarning']);
-  return linkTo(await openScenario(scenario, onWarning), base);
+  const opened = await openScenario(scenario, onWarning);
+  const link = linkTo(opened, base);
+  await warnOfMarksAndPlot(opened, onWarning);
+  return link;
 }
 
 /** Lists the rules of a protocol, such as `raft`. The list is empty if it has none. */

@@ -11,7 +11,7 @@ import type { Simulation } from '../../core/sim/engine/handle.ts';
 import type { PlotSpec } from '../../core/sim/scenario.ts';
 import { loadFor } from '../../protocols/load-for.ts';
 import { loaded } from '../../protocols/loading.ts';
-import { type Plot, type PlotPlan, planPlot, USUAL_SEEDS } from '../../story/plot/plot.ts';
+import { type Plot, type PlotPlan, planPlot, plotWarnings, USUAL_SEEDS } from '../../story/plot/plot.ts';
 import { PROTOCOL, SCENARIO } from '../../story/plot/variants.ts';
 import { InputError, OptionError } from './input-error.ts';
 import { asOnPage, type Opened } from './open-scenario.ts';
@@ -53,7 +53,7 @@ export async function planSweep(given: Opened, options: Options, warn?: Warn): P
   const hints = options.vary === undefined ? [] : listHints(vary);
   if (!plan.ok) throw new InputError([plan.error, ...hints].join('; '));
   checkSize(plan.value, shard?.count ?? 1);
-  for (const message of new Set(plan.value.variants.flatMap(({ warnings }) => warnings))) warn?.({ path: '', message });
+  for (const warning of plotWarnings(plan)) warn?.(warning);
   return { ...opened, ...plan.value, seeds, shard, threads };
 }
 

@@ -37,7 +37,7 @@ export interface SweepSummary {
   readonly settings: SweepRow['settings'];
   readonly measure: string;
   readonly statistic: 'median' | 'mean' | 'share';
-  /** null: no run has a value, or too many waits are unfinished. */
+  /** null: no run has a value, too many waits are unfinished, or a run has no verdict on the claim. */
   readonly value: number | null;
   /** The ends of the 95 % confidence interval. null: the runs give no bound. */
   readonly low: number | null;
@@ -45,6 +45,7 @@ export interface SweepSummary {
   readonly runs: number;
   /** The runs behind `value`, unfinished ones included. */
   readonly counted: number;
+  /** For a share: the runs without a verdict on its claim. */
   readonly unfinished: number;
   readonly withoutValue: number;
   readonly moot: number;

@@ -2,7 +2,7 @@
 
 import { partOf } from '../../core/scenario/query/event-fields.ts';
 import { eventsIn } from '../../core/scenario/query/find-events.ts';
-import { readWhole } from '../../core/scenario/query/query-words.ts';
+import { readWhole } from '../../core/scenario/query/query-reader.ts';
 import { readEvents } from '../../core/scenario/query/read-events.ts';
 import { printDuration } from '../../core/scenario/units.ts';
 import type { Simulation } from '../../core/sim/engine/handle.ts';

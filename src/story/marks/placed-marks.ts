@@ -1,14 +1,23 @@
 /** Finds the events of a run's marks. */
 
 import { assert } from '../../core/base/assert.ts';
+import { isSame } from '../../core/base/is-same.ts';
 import { own } from '../../core/base/own.ts';
+import { understood } from '../../core/language/words.ts';
 import { parseExactText } from '../../core/scenario/exact-text.ts';
+import type { RunReading } from '../../core/scenario/query/ask.ts';
 import { eventOf } from '../../core/scenario/query/find-events.ts';
-import { readEvent } from '../../core/scenario/query/read-events.ts';
+import { holderAt } from '../../core/scenario/query/past-roles.ts';
+import { queryNames } from '../../core/scenario/query/query-names.ts';
+import { readEvent, readShownProcess } from '../../core/scenario/query/read-events.ts';
 import type { Simulation } from '../../core/sim/engine/handle.ts';
 import { type Mark, namesProcess } from '../../core/sim/mark.ts';
 import type { ProcessId, Scenario, TrueTime } from '../../core/sim/scenario.ts';
+import { respelled } from '../../core/sim/selection/read-names.ts';
+import { castAll } from '../../core/sim/staging/roles.ts';
+import type { Trace } from '../../core/sim/trace/trace.ts';
 import type { EventId } from '../../core/sim/trace/trace-event.ts';
+import { viewIds } from '../figure-titles.ts';
 import { originOf } from '../origin.ts';
 
 export interface PlacedMark extends Pick<Mark, 'kind' | 'view'> {
@@ -63,12 +72,13 @@ function place(run: Simulation, written: Mark): PlacedMark | undefined {
   const event = findEvent(run, written.at);
   const ends = { start: 0, end: status === 'running' ? undefined : reached };
   const at = event === undefined ? own(ends, written.at) : trace.at(event);
-  const on = written.on === undefined ? undefined : findTarget(run, written.on);
+  const on = written.on === undefined ? undefined : findTarget(run, written.on, event ?? trace.countAt(at ?? 0) - 1);
   if (at === undefined || (written.on !== undefined && on === undefined)) return undefined;
   // A moment shows only its past.
   if (typeof on === 'number' && trace.at(on) > at) return undefined;
   return {
     ...written,
+    ...(written.view && { view: respelled(written.view, viewIds(run.protocol)) ?? written.view }),
     written,
     isOwn: run.scenario.marks?.includes(written) === true,
     text: written.text ?? '',
@@ -78,15 +88,35 @@ function place(run: Simulation, written: Mark): PlacedMark | undefined {
   };
 }
 
-export function findTarget(run: Simulation, on: string): MarkTarget | undefined {
-  return namesProcess(on) ? run.trace.lanes.find((id) => id === on) : findEvent(run, on);
+/** A role stands for the process that has it at the event `now`, or else for one that has crashed in it. */
+export function findTarget(run: Simulation, on: string, now: EventId = run.trace.length): MarkTarget | undefined {
+  if (!namesProcess(on)) return findEvent(run, on);
+  if (run.trace.lanes.includes(on)) return on;
+  const named = understood(() => readShownProcess(on, queryNames(markedPart(run))));
+  if (named.ok) return named.value;
+  const { processes, clients } = run.scenario;
+  const isCrash = now >= 0 && now < run.trace.length && run.trace.kind(now) === 'crash';
+  const holders = processes.flatMap((id) => holderAt(run, id, now - Number(isCrash)) ?? []);
+  const casts = [false, true].map((areDown) => castAll([on], { holders, clients, it: undefined }, areDown));
+  return casts.flatMap((cast) => (cast.ok ? cast.value : [])).find((id) => processes.includes(id));
 }
 
-function findEvent(run: Simulation, query: string): EventId | undefined {
-  const read = readEvent(query);
-  return read.ok ? eventOf(markedPart(run), read.value) : undefined;
+/** A query that finds an event as it is written keeps that event. */
+export function findEvent(run: Simulation, query: string): EventId | undefined {
+  const written = readEvent(query);
+  if (!written.ok) return undefined;
+  const part = markedPart(run);
+  const found = eventOf(part, written.value);
+  if (found !== undefined) return found;
+  const meant = readEvent(query, queryNames(part));
+  return meant.ok && !isSame(meant.value, written.value) ? eventOf(part, meant.value) : undefined;
 }
 
-export function markedPart({ trace, verdicts }: Simulation): Pick<Simulation, 'trace' | 'verdicts'> {
-  return { trace: trace.prefix(Math.min(trace.length, MARKED_EVENTS)), verdicts };
+/** Kept, because the names and roles of a run are cached by its trace. */
+const prefixes = new WeakMap<Trace, Trace>();
+
+export function markedPart(run: Simulation): RunReading {
+  const trace = prefixes.get(run.trace) ?? run.trace.prefix(Math.min(run.trace.length, MARKED_EVENTS));
+  prefixes.set(run.trace, trace);
+  return { ...run, trace };
 }

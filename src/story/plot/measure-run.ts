@@ -1,9 +1,11 @@
 /** Runs a scenario with one seed, as far as its measures need, and keeps only their values. */
 
 import type { Pieces } from '../../core/base/pieces.ts';
+import { partsWithin } from '../../core/language/expression.ts';
 import { resultOf } from '../../core/scenario/query/ask.ts';
 import { numberOf } from '../../core/scenario/query/find-events.ts';
 import type { Query } from '../../core/scenario/query/query.ts';
+import { termsOf } from '../../core/scenario/query/query.ts';
 import { eventsOfKind } from '../../core/sim/define/work.ts';
 import type { Simulation } from '../../core/sim/engine/handle.ts';
 import { beginLean } from '../../core/sim/engine/lean.ts';
@@ -11,9 +13,10 @@ import { advance } from '../../core/sim/engine/simulation.ts';
 import type { Fault, Micros } from '../../core/sim/scenario.ts';
 import { timesOf } from '../../core/sim/staging/lines.ts';
 import { isUnresolved } from '../../core/sim/staging/written.ts';
-import { type Metric, wordOf } from './metric.ts';
+import { type Metric, measureIn } from './metric.ts';
 import { SOURCES } from './readings.ts';
 import type { Subject } from './settings.ts';
+import { isUnmeasured, lacksVerdict, overlooksClaim } from './unknowns.ts';
 import { withSeed } from './variants.ts';
 
 /** One run. */
@@ -25,9 +28,11 @@ export interface Dot {
   readonly isMoot: boolean;
   /** A fault is due to begin or end after the run, so its harm may not show. */
   readonly isCutShort?: true;
+  /** A measure asks about all claims. None is broken, but one has no verdict. */
+  readonly hasOpenClaim?: true;
 }
 
-/** Times are in µs. null: the run has no value, or met a limit. `atLeast`: a wait had not ended. */
+/** Times are in µs. null: the run has no value, or met a limit. `atLeast`: a wait had not ended, or a claim has no verdict. */
 export type DotValue = number | boolean | null | { readonly atLeast: number };
 
 /** The work between two looks at the measures grows from `first` to `most`, which takes a few ms. */
@@ -45,7 +50,14 @@ export function* measureRun(variant: Subject, seed: number, metrics: readonly Me
     const values = metrics.map((metric) => (run.status === 'exhausted' ? null : valueIn(run, metric)));
     const isLate = (fault: Fault) => !isUnresolved(fault) && (timesOf(fault)[1] ?? fault.at) > scenario.duration;
     const isCutShort = run.scenario.faults.some(isLate) && !isSettled(run, metrics);
-    return { seed, values, isMoot: hasMootFault(run, metrics), ...(isCutShort && { isCutShort }) };
+    const hasOpenClaim = metrics.some(({ query }) => overlooksClaim(run, query));
+    return {
+      seed,
+      values,
+      isMoot: hasMootFault(run, metrics),
+      ...(isCutShort && { isCutShort }),
+      ...(hasOpenClaim && { hasOpenClaim }),
+    };
   }
 }
 
@@ -80,15 +92,30 @@ export function* measureRuns(run: Subject, { seeds, metrics }: Batch): Pieces<re
   return dots;
 }
 
-export function valueIn(run: Simulation, { query, sources }: Metric): DotValue {
-  const readings = Object.entries(sources).map(([id, source]) =>
-    SOURCES[source]?.read(run).find((one) => one.id === id),
-  );
+export function valueIn(run: Simulation, metric: Metric): DotValue {
+  const { query } = metric;
+  if (query.kind === 'and' || query.kind === 'or' || query.kind === 'not') {
+    // One part may decide, although another is unknown.
+    const values = query.parts.map((part) => valueIn(run, { ...metric, query: part }));
+    const deciding = query.kind === 'or';
+    const unknown = values.find((value) => typeof value === 'object');
+    if (query.kind !== 'not' && values.includes(deciding)) return deciding;
+    return unknown !== undefined ? unknown : query.kind === 'not' ? !values[0] : !deciding;
+  }
+  if (lacksVerdict(run, query)) return query.type === 'condition' ? { atLeast: 0 } : null;
+  return termsOf(query).some((term) => isUnmeasured(run, term)) ? null : quantityIn(run, metric);
+}
+
+function quantityIn(run: Simulation, { query, sources }: Metric): DotValue {
+  const used = partsWithin(query).map((part) => measureIn(part)?.id);
+  const readings = Object.entries(sources)
+    .filter(([id]) => used.includes(id))
+    .map(([id, source]) => SOURCES[source]?.read(run).find((one) => one.id === id));
   if (readings.some((reading) => reading?.value === undefined)) return null;
   /** The result if each unfinished wait went on for `more`. */
   const resultWith = (more: Micros) => {
     const filled = (part: Query): Query => {
-      const { value, isUnfinished } = readings.find((reading) => reading?.id === wordOf(part)) ?? {};
+      const { value, isUnfinished } = readings.find((reading) => reading?.id === measureIn(part)?.id) ?? {};
       if (value !== undefined) return { kind: 'constant', type: 'any', value: value + (isUnfinished ? more : 0) };
       return 'parts' in part ? { ...part, parts: part.parts.map(filled) } : part;
     };

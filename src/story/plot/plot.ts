@@ -2,7 +2,8 @@
 
 import { evenSample } from '../../core/base/even-sample.ts';
 import type { Pieces } from '../../core/base/pieces.ts';
-import { allOf, ok, type Result } from '../../core/base/result.ts';
+import { ok, type Problem, type Result } from '../../core/base/result.ts';
+import { quote } from '../../core/base/sentences.ts';
 import { MAX_PLOT_VARIANTS } from '../../core/scenario/limits.ts';
 import { printText } from '../../core/scenario/print.ts';
 import type { Simulation } from '../../core/sim/engine/handle.ts';
@@ -12,6 +13,7 @@ import type { PlotSpec } from '../../core/sim/scenario.ts';
 import { extraRun } from '../extra-run.ts';
 import { type Dot, measureRuns } from './measure-run.ts';
 import { type Metric, readMetric } from './metric.ts';
+import { withListsSplit } from './setting-values.ts';
 import { usualMeasure, usualVary } from './suggestions.ts';
 import { type Variant, variantsOf } from './variants.ts';
 
@@ -40,20 +42,30 @@ export function* planPlot(
   wanted = run.scenario.plot,
 ): Pieces<Result<PlotPlan, string>> {
   const measure = wanted?.measure ?? usualMeasure(run);
-  const spec = { seeds: USUAL_SEEDS, ...(wanted ?? { vary: yield* usualVary(run, measure, catalog) }), measure };
+  const vary = wanted ? wanted.vary && withListsSplit(run, wanted.vary) : yield* usualVary(run, measure, catalog);
+  const spec = { seeds: USUAL_SEEDS, ...wanted, ...(vary && { vary }), measure };
   yield;
   const variants = variantsOf(run, spec.vary ?? {}, catalog);
   if (!variants.ok) return variants;
-  const metricsIn = (sample: Simulation) =>
-    allOf([measure, spec.beside ?? []].flat().map((text) => readMetric(text, sample)));
-  let metrics = metricsIn(run);
-  for (const { scenario, protocol } of evenSample(variants.value, MAX_SAMPLES)) {
-    if (metrics.ok) break;
-    const sample = yield* extraRun(begin(scenario, protocol), scenario);
-    const other = sample && metricsIn(sample);
-    if (other?.ok) metrics = other;
+  const metrics: Metric[] = [];
+  for (const text of [measure, spec.beside ?? []].flat()) {
+    const metric = yield* metricFor(text, run, variants.value);
+    if (!metric.ok) return metric;
+    metrics.push(metric.value);
   }
-  return metrics.ok ? ok({ spec, metrics: metrics.value, variants: variants.value }) : metrics;
+  return ok({ spec, metrics, variants: variants.value });
+}
+
+/** A name that the run lacks may belong to a variant, such as `S7` with more processes. */
+function* metricFor(text: string, run: Simulation, variants: readonly Variant[]): Pieces<Result<Metric, string>> {
+  let metric = yield* readMetric(text, run);
+  for (const { scenario, protocol } of evenSample(variants, MAX_SAMPLES)) {
+    if (metric.ok && !metric.value.warning) break;
+    const sample = yield* extraRun(begin(scenario, protocol), scenario);
+    const other = sample && (yield* readMetric(text, sample));
+    if (other?.ok && !(metric.ok && other.value.warning)) metric = other;
+  }
+  return metric;
 }
 
 /** On this thread. Runs that the page has shown are not computed again. */
@@ -92,4 +104,15 @@ export function keepDots(plan: PlotPlan, variant: Variant, dots: readonly Dot[])
   cache.set(key, dots);
   for (const old of [...cache.keys()].slice(0, -MAX_PLOT_VARIANTS)) cache.delete(old);
   return dots;
+}
+
+/** Why a plot is refused, or its values and measures may not be those meant. */
+export function plotWarnings(plan: Result<PlotPlan, string>): readonly Problem[] {
+  if (!plan.ok) return [{ path: 'plot', message: plan.error }];
+  const { variants, metrics } = plan.value;
+  const messages = [
+    ...new Set(variants.flatMap(({ warnings }) => warnings)),
+    ...metrics.flatMap(({ text, warning }) => (warning ? `in ${quote(text)}, ${warning}` : [])),
+  ];
+  return messages.map((message) => ({ path: '', message }));
 }

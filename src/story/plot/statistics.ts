@@ -11,6 +11,8 @@ export interface Estimate {
   readonly high: number;
   /** Because of unfinished waits it is only known to be above `value`. */
   readonly isLowerBound?: boolean;
+  /** The share if all runs without a verdict counted. `value` counts none of them. */
+  readonly most?: number;
 }
 
 export interface Summary {
@@ -19,13 +21,24 @@ export interface Summary {
   readonly runs: number;
   /** The runs behind the estimate, unfinished ones included. */
   readonly counted: number;
+  /** For a condition: the runs in which its claim has no verdict. */
   readonly unfinished: number;
   readonly withoutValue: number;
   readonly moot: number;
 }
 
-/** The standard normal quantiles of two-sided intervals. */
-export const Z = { 95: 1.96, 99: 2.576 } as const;
+/** The standard normal quantile of a two-sided 95 % interval. */
+const Z_95 = 1.96;
+/** For up to so many rows, the 95 % quantile of Tukey's studentized range. */
+// biome-ignore format: a table
+const RANGES = [[5, 3.86], [7, 4.17], [10, 4.47], [15, 4.8], [20, 5.01], [30, 5.3], [50, 5.65], [70, 5.86], [100, 6.09]] as const;
+
+/** The quantile for intervals so wide that, among equal rows, two lie apart in only one plot of 20. */
+export function quantileFor(rows: number): number {
+  const [, range = Infinity] = RANGES.find(([most]) => rows <= most) ?? [];
+  return Math.max(Z_95, range / 2);
+}
+
 /** Fewer runs give no 95 % interval for a median. */
 const FEWEST_RUNS = 6;
 
@@ -39,15 +52,16 @@ export function summaryOf(
   dots: readonly Dot[],
   metric: Pick<Metric, 'unit'>,
   index: number,
-  z: number = Z[95],
+  z: number = Z_95,
 ): Summary {
   const hit = dots.filter(({ isMoot }) => !isMoot);
   const all = (hit.length > 0 ? hit : dots).map(({ values }) => values[index] ?? null);
   const values = all.filter((value) => value !== null);
   const numbers = values.filter((value) => typeof value !== 'object').map(Number);
   const bounds = values.flatMap((value) => (typeof value === 'object' ? value.atLeast : []));
+  const known = metric.unit === 'condition' ? numbers : values;
   return {
-    estimate: values.length === 0 ? undefined : ESTIMATORS[statisticOf(metric)](numbers, z, bounds),
+    estimate: known.length === 0 ? undefined : ESTIMATORS[statisticOf(metric)](numbers, z, bounds),
     runs: dots.length,
     counted: values.length,
     unfinished: bounds.length,
@@ -59,7 +73,11 @@ export function summaryOf(
 const ESTIMATORS = { share: estimateShare, mean: estimateMean, median: estimateMedian };
 
 /** Wilson's score interval. */
-function estimateShare(ones: readonly number[], z: number): Estimate {
+function estimateShare(ones: readonly number[], z: number, open: readonly number[] = []): Estimate {
+  if (open.length > 0) {
+    const { value: most, high } = estimateShare([...ones, ...open.map(() => 1)], z);
+    return { ...estimateShare([...ones, ...open], z), most, high, isLowerBound: true };
+  }
   const value = meanOf(ones) ?? 0;
   const weight = (z * z) / ones.length;
   const centre = (value + weight / 2) / (1 + weight);

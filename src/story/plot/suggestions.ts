@@ -4,13 +4,14 @@ import { evenSample } from '../../core/base/even-sample.ts';
 import type { Pieces } from '../../core/base/pieces.ts';
 import { printField } from '../../core/scenario/fields.ts';
 import { ceilingOf, unmetNeed } from '../../core/scenario/option-fit.ts';
+import { BROKEN } from '../../core/scenario/query/read-query.ts';
 import type { Simulation } from '../../core/sim/engine/handle.ts';
 import type { Catalog } from '../../core/sim/protocol.ts';
 import type { Json, Scenario } from '../../core/sim/scenario.ts';
 import { measuresOf } from '../effects/measures.ts';
 import { originOf } from '../origin.ts';
 import { measureRun } from './measure-run.ts';
-import { BROKEN, type Metric, readingsOf, readMetric } from './metric.ts';
+import { type Metric, readingsOf, readMetric } from './metric.ts';
 import { inJsonUnits, type Setting, type Subject, settingNamed, settingsOf } from './settings.ts';
 import { PROTOCOL, SCENARIO, THIS, type Variant, type Varied, variantsOf } from './variants.ts';
 
@@ -36,7 +37,7 @@ export function usualMeasure(run: Simulation): string {
 /** The changed rule or flaw; else the first option that moves the measure; else the network. */
 export function* usualVary(run: Simulation, measure: string, catalog: Catalog): Pieces<Varied> {
   const { scenario, protocol } = run;
-  const metric = readMetric(measure, run);
+  const metric = yield* readMetric(measure, run);
   if (!metric.ok) return {};
   const used = protocol.options.filter((option) => unmetNeed(option, scenario, protocol) === undefined);
   const options = [

@@ -5,23 +5,22 @@ import { present } from '../../core/base/assert.ts';
 import { allOf, fail, ok, type Result } from '../../core/base/result.ts';
 import { unknownWord } from '../../core/base/sentences.ts';
 import { abridged, listOf } from '../../core/base/words.ts';
+import { withRelated } from '../../core/language/related.ts';
 import { parseExactText } from '../../core/scenario/exact-text.ts';
-import { printField, readField } from '../../core/scenario/fields.ts';
 import { parseJson } from '../../core/scenario/from-json.ts';
 import type { ScenarioJson } from '../../core/scenario/json-schema.ts';
 import { MAX_PLOT_VARIANTS } from '../../core/scenario/limits.ts';
 import type { Warning } from '../../core/scenario/option-fit.ts';
 import { formatProblems } from '../../core/scenario/problems.ts';
 import { decodeLink } from '../../core/scenario/read-link.ts';
-import { repairValue } from '../../core/scenario/repair-value.ts';
 import { toJson } from '../../core/scenario/to-json.ts';
-import { printDurations, readDurations } from '../../core/scenario/units.ts';
 import { UPGRADES } from '../../core/scenario/upgrades.ts';
 import { asMeant } from '../../core/sim/define/runs.ts';
 import type { Catalog } from '../../core/sim/protocol.ts';
 import { drawWithin } from '../../core/sim/randomness.ts';
-import type { Json, Micros, PlotSpec, Range, Scenario } from '../../core/sim/scenario.ts';
+import type { Micros, PlotSpec, Range, Scenario } from '../../core/sim/scenario.ts';
 import { without } from '../../core/sim/staging/lines.ts';
+import { doubtAboutValue, readSetting } from './setting-values.ts';
 import { type Setting, type Subject, settingNamed, settingsOf } from './settings.ts';
 
 /** Its scenario has a `plot` only for the values that each seed draws from a range. */
@@ -52,7 +51,7 @@ export function variantsOf(run: Subject, vary: Varied, catalog: Catalog): Result
     return fail(`the values have ${number} combinations, and ${MAX_PLOT_VARIANTS} are the most`);
   let combinations: readonly (readonly Choice[])[] = [[]];
   for (const [name, values] of Object.entries(vary)) {
-    if (name === 'seed') return fail('every value is run with all seeds, so the seed is not a setting to vary');
+    if (/^seeds?$/i.test(name)) return fail('every value is run with all seeds, so the seed is not a setting to vary');
     if (combinations[0]?.length === MAX_SETTINGS) return fail(`at most ${MAX_SETTINGS} settings can vary`);
     combinations = combinations.flatMap((chosen) =>
       [...new Set(values)].map((value) => [...chosen, [name, value] as const]),
@@ -98,6 +97,7 @@ function variantOf(
   const known = settingsOf(base.value);
   const words: (readonly [title: string, label: string])[] = [];
   const warnings: Warning[] = [];
+  const paths: string[] = [];
   const drawn: Record<string, readonly string[]> = {};
   let json = toJson(without(without(scenario, 'plot'), 'marks'), protocol);
   for (const [name, typed] of chosen) {
@@ -106,14 +106,7 @@ function variantOf(
     else if (name === PROTOCOL) words.push([strings.protocol, typed.replace(/^\S+/, protocol.title)]);
     else {
       const setting = settingNamed(known, name);
-      if (setting === undefined)
-        return fail(
-          unknownWord(
-            name,
-            'not a setting of this run',
-            known.map((one) => shortName(known, one)),
-          ),
-        );
+      if (setting === undefined) return fail(unknownSetting(name, known));
       if (words.some(([title]) => title === setting.title)) return refuse(`${setting.name} is varied twice`);
       const read = readSetting(setting, typed);
       if (!read.ok) return refuse(read.error);
@@ -121,40 +114,24 @@ function variantOf(
       if (range) drawn[name] = [typed];
       json = setting.apply(json, range ? pick(name, range) / 1000 : value) as ScenarioJson; // `parseJson` checks it below
       words.push([setting.title, label]);
-      warnings.push(...overridesOf(setting, scenario));
+      paths.push(setting.name, `options.${setting.name}`);
+      warnings.push(...doubtsAbout(setting, typed, label, scenario));
     }
   }
   const parsed = parseJson(json, catalog, UPGRADES, (warning) => {
-    if (chosen.some(([name]) => warning.path === `options.${name}`)) warnings.push(warning);
+    if (paths.includes(warning.path)) warnings.push(warning);
   });
-  const misfits = warnings.filter(({ isMisfit }) => isMisfit);
+  const misfits = warnings.filter(
+    ({ isMisfit, path }) => isMisfit && chosen.some(([name]) => path === `options.${name}`),
+  );
   if (!parsed.ok || misfits.length > 0) return refuse(formatProblems(parsed.ok ? misfits : parsed.error));
   return ok({
     ...subjectOf({ ...parsed.value, ...(Object.keys(drawn).length > 0 && { plot: { vary: drawn } }) }, catalog),
     settings,
     titles: words.map(([title]) => title),
     labels: words.map(([, label]) => label),
-    warnings: warnings.map(({ path, message }) => `${path.replace('options.', '')} ${message}.`),
+    warnings: warnings.map(({ path, message }) => `${path.replace('options.', '')} ${message}.`.trim()),
   });
-}
-
-/** A range for a time of a fault stands for a random time. */
-function readSetting(
-  { kind, option, title, group }: Setting,
-  typed: string,
-): Result<{ value: Json; label: string; range?: Range }, string> {
-  if (kind === 'word') return ok({ value: typed, label: typed });
-  const text = repairValue(kind, typed, option?.unit);
-  if (kind === 'duration' && group === 'faults' && text.includes('..')) {
-    const range = readDurations(text);
-    if (!range.ok) return range;
-    if (range.value[0] > range.value[1]) return fail('the range ends before it begins');
-    return ok({ value: null, range: range.value, label: strings.atRandom(labelOf(printDurations(range.value))) });
-  }
-  const value = readField(kind, text);
-  // A title such as "Bandwidth, bytes/s" has its unit already.
-  const unit = title.includes(',') ? '' : option?.unit;
-  return value.ok ? ok({ value: value.value, label: labelOf(printField(kind, value.value), unit) }) : value;
 }
 
 /** Without its prefix, if that is clear. */
@@ -163,18 +140,28 @@ export function shortName(settings: readonly Setting[], setting: Setting): strin
   return settingNamed(settings, short) === setting ? short : setting.name;
 }
 
-function overridesOf({ name }: Setting, { processOptions }: Scenario): readonly Warning[] {
-  const owners = Object.keys(processOptions).filter((id) => processOptions[id]?.[name] !== undefined);
-  return owners.length === 0
-    ? []
-    : [{ path: name, message: `is set apart for ${listOf(owners)}, and does not vary there` }];
+function unknownSetting(name: string, known: readonly Setting[]): string {
+  const listed = known.filter(({ group }) => group !== 'processes' || /^\w\d+\./.test(name));
+  const phrases = listed.map((one) => ({ text: shortName(known, one), name: `${one.name} ${one.title}` }));
+  const message = unknownWord(name, 'not a setting of this run', [
+    ...phrases.map(({ text }) => text),
+    PROTOCOL,
+    SCENARIO,
+  ]);
+  return withRelated(
+    message,
+    name,
+    phrases,
+    'There are also processes, clients, duration, and parts of faults such as fault1.at',
+  );
 }
 
-function labelOf(printed: string, unit = ''): string {
-  return `${printed}${unit}`
-    .replace('..', '–')
-    .replace(/(\d)(?=[a-z%$])/g, '$1 ')
-    .replaceAll(' us', ' µs');
+function doubtsAbout(setting: Setting, typed: string, label: string, { processOptions }: Scenario): readonly Warning[] {
+  const owners = Object.keys(processOptions).filter((id) => processOptions[id]?.[setting.name] !== undefined);
+  const overridden = owners.length > 0 && `${setting.name} is set apart for ${listOf(owners)}, and does not vary there`;
+  return [overridden, doubtAboutValue(setting, typed, label)].flatMap((message) =>
+    message ? { path: '', message } : [],
+  );
 }
 
 function subjectOf(scenario: Scenario, catalog: Catalog): Subject {

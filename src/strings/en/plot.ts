@@ -128,3 +128,13 @@ export const castIs = (protocol: string, number: number, parts: string) =>
   `In ${protocol}, ${number} processes are ${parts}.`;
 export const noClearDifference = (name: string, kind: string, typical: string) =>
   `${name}: ${typical}. These ${kind}s show no clear difference.`;
+export const noVerdict = 'no verdict';
+export const withoutVerdict = (runs: number) => `${runs} without a verdict`;
+export const noVerdictIn = (runs: number, all: number) =>
+  `In ${runs} of ${all} runs the claim is not promised or undecided, so it may be violated.`;
+export const openClaimsIn = (runs: number, all: number) =>
+  `In ${runs} of ${all} runs a claim has no verdict, and does not count.`;
+export const apartByChance = (rows: number) => `Among ${rows} rows, two intervals can lie this far apart by chance.`;
+export const markedLeftOut = 'Marked rows are not compared.';
+export const checkMeasure = (measure: string, warning: string) => `Check “${measure}”: ${warning}`;
+export const tooFewRuns = 'There are too few runs to tell.';

@@ -1,6 +1,6 @@
 /** A field of a lesson as people type it: `Until : 3,2 s`, `**Question:** …`. */
 
-import type { Result } from '../../core/base/result.ts';
+import { repairQuery } from '../../core/scenario/query/query-words.ts';
 import { readEvent } from '../../core/scenario/query/read-events.ts';
 import { readCondition, readValue } from '../../core/scenario/query/read-query.ts';
 import { plain, repairDurations, withoutPunctuation } from '../../core/scenario/repair-value.ts';
@@ -57,17 +57,6 @@ export function repairFieldValue({ key, value }: LooseField): string {
     default:
       return value;
   }
-}
-
-/** Only a query that is not understood as it stands, and only if it is understood afterwards. */
-export function repairQuery(query: string, read: (text: string) => Result<unknown, string>): string {
-  if (read(query).ok) return query;
-  const repaired = withoutPunctuation(plain(query))
-    .replace(/[“”„]/g, '"')
-    .replace(/^[A-Z][a-z]+\b/, (word) => word.toLowerCase())
-    .replace(/(\d) (ms|us|s|min)\b/g, '$1$2')
-    .replace(/\bin (\S{1,30})/g, (_, stretch) => `in ${repairDurations(stretch)}`);
-  return read(repaired).ok ? repaired : query;
 }
 
 /** Whether a field that says where to look has a value that no sentence would have. */

@@ -1,10 +1,11 @@
 /** A lesson as people type it, rewritten line by line in the file's own spelling (docs/lessons.md). */
 import type { Problem } from '../../core/base/result.ts';
 import { closest, quote } from '../../core/base/sentences.ts';
+import { repairQuery } from '../../core/scenario/query/query-words.ts';
 import { readCondition } from '../../core/scenario/query/read-query.ts';
 import { isRule, unwrap } from '../../core/scenario/unwrap.ts';
 import { FIELD, KEYS, type Key, type Part, STEP_MARK } from './read-lines.ts';
-import { hasLookValue, type LooseField, looseField, repairFieldValue, repairQuery } from './repair-field.ts';
+import { hasLookValue, type LooseField, looseField, repairFieldValue } from './repair-field.ts';
 
 const CHOICE = /^\s*(?:[-*+•◦▪·–—]|\(?(?:\d{1,2}|[A-Za-z])[.)])\s+(.*)$/s;
 const RIGHT = /^\s*(?:[-*•◦]\s+(?=right when\b))?\(?(?:right|correct)\)?(?:\.?\s*$|(\s+when\b)(.*))/is;

@@ -5,7 +5,7 @@ import { scanned } from '../../../src/core/sim/trace/scan.ts';
 import { textFloor } from '../../../src/draw/text.ts';
 import { figureSvg } from '../../../src/media/picture-file.ts';
 import { protocols } from '../../../src/protocols/catalog.ts';
-import { figureTitles } from '../../../src/protocols/figure-titles.ts';
+import { figureTitles } from '../../../src/story/figure-titles.ts';
 import { keyMoment, moments } from '../../../src/story/moments/moments.ts';
 import { outcomeOf } from '../../../src/story/outcome/outcome.ts';
 import { galleryRun } from '../../support/gallery-run.ts';

@@ -9,7 +9,7 @@ import { passingWorld } from '../../../src/core/sim/engine/simulation.ts';
 import { checkScene } from '../../../src/draw/scene/check-scene.ts';
 import { contentOf } from '../../../src/draw/scene/content.ts';
 import { protocols } from '../../../src/protocols/catalog.ts';
-import { figureTitles, isScene } from '../../../src/protocols/figure-titles.ts';
+import { figureTitles, isScene } from '../../../src/story/figure-titles.ts';
 import { keyMoment } from '../../../src/story/moments/moments.ts';
 import { galleryRun } from '../../support/gallery-run.ts';
 import { defectsAlone, defectsOf, momentTimes, SIZES } from '../../support/scenes.ts';

@@ -59,3 +59,30 @@ it.each([2, 4, 12])('seldom claims a difference between %i rows that differ by c
   );
   expect(told.filter((text) => !text.includes('no clear difference')).length).toBeLessThan(15);
 });
+
+it.each([
+  ['time', (one) => one],
+  ['count', (one) => Math.min(one, 2)],
+  ['condition', (one) => one > 1],
+])(
+  'seldom claims a difference between 100 equal rows of a %s, and says when their bands lie apart',
+  (unit, measure) => {
+    const variants = times(100, (row) => ({ settings: { a: `${row}` }, titles: ['A'], labels: [`${row}`] }));
+    const claims = times(100, (seed) => {
+      const dots = times(100, (row) => dotsOf(exponential(seed * 100 + row, 40).map(measure)));
+      const text = tellPlot({ variants, metrics: [{ name: 'Wait', unit }], dots });
+      const bands = dots.map((row) => summary(unit, row).estimate);
+      const differs = !text.includes('no clear difference');
+      expect(differs || text.includes('by chance')).toBe(bands.some((a) => bands.some((b) => a.high < b.low)));
+      return differs;
+    });
+    expect(claims.filter(Boolean).length).toBeLessThan(10);
+  },
+);
+
+it('bounds a share from both sides if some runs have no verdict', () => {
+  const dots = [dotsOf([true, false, false, { atLeast: 0 }])];
+  expect(tellPlot({ variants: [{}], metrics: [{ name: 'Broken', unit: 'condition' }], dots })).toContain(
+    'in 25–50 % of the runs. In 1 of 4 runs',
+  );
+});

@@ -8,7 +8,7 @@ import { holds } from '../../../src/core/scenario/query/ask.ts';
 import { readCondition } from '../../../src/core/scenario/query/read-query.ts';
 import { runToEnd } from '../../../src/core/sim/engine/simulation.ts';
 import { DECK } from '../../../src/media/slide-layout.ts';
-import { pictureIds } from '../../../src/protocols/figure-titles.ts';
+import { pictureIds } from '../../../src/story/figure-titles.ts';
 import { contents } from '../../../src/teach/contents.ts';
 import { parseIdea } from '../../../src/teach/idea/idea.ts';
 import { loadRun } from '../../../src/teach/idea/load-run.ts';

@@ -81,7 +81,7 @@ describe('a lesson', () => {
     ],
     [
       'lesson: A\n---\nrun: raft/a\nselect: frist step',
-      'line 4: "frist" is no event (first …, last …, 2nd …, cause of …, violation of …)',
+      'line 4: "frist" is not how an event begins (first, last, 2nd, near, cause of, violation); did you mean "first"?',
     ],
     ['lesson: A\n---\nrun: raft/a\nat: 3', 'line 4: "3" needs a unit: us, ms, s or min'],
     [

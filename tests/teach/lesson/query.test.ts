@@ -3,6 +3,7 @@
 import { describe, expect, it } from 'vitest';
 import { holds, resultOf } from '../../../src/core/scenario/query/ask.ts';
 import { eventOf } from '../../../src/core/scenario/query/find-events.ts';
+import { queryNames } from '../../../src/core/scenario/query/query-names.ts';
 import { readEvent } from '../../../src/core/scenario/query/read-events.ts';
 import { readCondition, readValue } from '../../../src/core/scenario/query/read-query.ts';
 import { runText } from '../../support/gallery-run.ts';
@@ -75,4 +76,12 @@ describe('a query', () => {
   ])('that makes no sense says why: %s', (query, sentence) => {
     expect(readCondition(query)).toEqual({ ok: false, error: sentence });
   });
+});
+
+it('grades a lesson by its names as they are written, and tells its author so', () => {
+  const query = 'step role role=Leader';
+  expect(isTrue(query)).toBe(false);
+  expect(readCondition(query, { ...queryNames(run), isExact: true }).mistakes).toMatchObject([
+    { message: 'write "leader" instead of "Leader"' },
+  ]);
 });

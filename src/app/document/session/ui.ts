@@ -3,8 +3,8 @@
 import { create } from 'zustand';
 import type { ProcessId, TrueTime } from '../../../core/sim/scenario.ts';
 import type { ClockKind } from '../../../core/sim/trace/logical-clock.ts';
-import { figureNamed, figureTitles } from '../../../protocols/figure-titles.ts';
 import type { Effect } from '../../../story/effects/effect.ts';
+import { figureNamed, figureTitles, INSPECTOR_TABS } from '../../../story/figure-titles.ts';
 import type { MarkTarget } from '../../../story/marks/placed-marks.ts';
 import type { Selection, Target } from '../../../story/view/selection.ts';
 import type { Anchor } from '../../../views/intents.ts';
@@ -108,8 +108,6 @@ export const useUi = create<Ui>(() => ({
 }));
 
 /** The inspector's tabs. Any other view name is a figure's. */
-const INSPECTOR_TABS = ['step', 'guide', 'hand', 'rules', 'state', 'claims', 'events', 'scenario'];
-
 export function isTab(view: string): boolean {
   return INSPECTOR_TABS.includes(view);
 }

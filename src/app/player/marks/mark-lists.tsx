@@ -5,10 +5,13 @@ import * as strings from '#strings/marks.ts';
 import { MAX_MARK_LENGTHS } from '../../../core/scenario/limits.ts';
 import type { Simulation } from '../../../core/sim/engine/handle.ts';
 import type { Mark } from '../../../core/sim/mark.ts';
+import { useTask } from '../../../scheduling/use-task.ts';
+import { mistakeIn } from '../../../story/marks/mark-warnings.ts';
 import { lostMarks } from '../../../story/marks/placed-marks.ts';
 import type { Moment } from '../../../story/moments/moment-type.ts';
 import { classes } from '../../../views/ui/classes.ts';
 import controls from '../../../views/ui/controls.module.css';
+import { InputWarning } from '../../../views/ui/input-warning.tsx';
 import { moveMark, replaceMark } from './mark-actions.ts';
 import { KIND_TITLES, targetTitle } from './mark-words.ts';
 import styles from './marks.module.css';
@@ -55,7 +58,8 @@ export function LostMarks({ run, moment }: ListProps) {
           // biome-ignore lint/suspicious/noArrayIndexKey: two marks may be equal
           <div key={index} className={styles.line}>
             <p title={mark.at}>
-              <strong>{KIND_TITLES[mark.kind]}</strong> {words ?? <code>{mark.at}</code>}
+              <strong>{KIND_TITLES[mark.kind]}</strong> {words ?? <code>{mark.at}</code>}{' '}
+              <Mistake mark={mark} run={run} />
             </p>
             {words !== undefined && (
               <button type="button" className={controls.button} onClick={() => moveMark(mark, moment)}>
@@ -68,6 +72,10 @@ export function LostMarks({ run, moment }: ListProps) {
       })}
     </section>
   );
+}
+
+function Mistake({ mark, run }: { readonly mark: Mark; readonly run: Simulation }) {
+  return <InputWarning text={useTask(run, () => mistakeIn(mark, run))?.value} />;
 }
 
 function DeleteButton({ mark, what }: { readonly mark: Mark; readonly what: string }) {

@@ -3,7 +3,7 @@
 import type { ComponentType } from 'react';
 import * as strings from '#strings/workbench.ts';
 import { worldAt } from '../../../core/sim/engine/simulation.ts';
-import { drawingIdOf, type FigureTitle, isScene } from '../../../protocols/figure-titles.ts';
+import { drawingIdOf, type FigureTitle, isScene } from '../../../story/figure-titles.ts';
 import type { FigureProps } from '../../../views/figure.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { lazy } from '../../../views/ui/lazy.tsx';

@@ -3,7 +3,7 @@ import type { ComponentProps, ComponentType } from 'react';
 import { type Simulation, worldAt } from '../../../core/sim/engine/simulation.ts';
 import type { ProtocolDefinition } from '../../../core/sim/protocol.ts';
 import type { TrueTime } from '../../../core/sim/scenario.ts';
-import { figureNamed, figureTitles, isScene } from '../../../protocols/figure-titles.ts';
+import { figureNamed, figureTitles, isScene } from '../../../story/figure-titles.ts';
 import type { FigureProps } from '../../../views/figure.ts';
 import { AnySceneView } from '../../../views/scene/any-scene-view.tsx';
 import { StatechartFigure } from '../../../views/statechart/statechart-figure.tsx';

@@ -1,6 +1,6 @@
 /** Chooses the player's view: a figure, the timeline or both, and which figure. */
 
-import { type FigureTitle, figureNamed, figureTitles } from '../../../protocols/figure-titles.ts';
+import { type FigureTitle, figureNamed, figureTitles } from '../../../story/figure-titles.ts';
 import { type MapFault, mapFaultOf, PLOT_FIGURE } from '../../../story/map/map-figure.ts';
 import { useHasHold, useSession } from '../../document/session/session.ts';
 import { type Pane, rememberedPane, useUi } from '../../document/session/ui.ts';

@@ -56,13 +56,17 @@ export function PlayerPlot({ hasChoices }: { readonly hasChoices: boolean }) {
 }
 
 /** A prepared run is often too short for other seeds, or has faults that the question is not about. */
-function Remedies({ run, plot: { spec, dots } }: { readonly run: Simulation; readonly plot: Plot }) {
+function Remedies({ run, plot: { spec, dots, metrics } }: { readonly run: Simulation; readonly plot: Plot }) {
   const { faults, duration } = run.scenario;
   const varies = (setting: RegExp) => Object.keys(spec.vary ?? {}).some((name) => setting.test(name));
   const actions = faults.filter((fault) => isAction(run, fault));
   const isShort = dots
     .flat()
-    .some(({ values, isCutShort }) => isCutShort || values.some((value) => value && typeof value === 'object'));
+    .some(
+      ({ values, isCutShort }) =>
+        isCutShort ||
+        values.some((value, index) => value && typeof value === 'object' && metrics[index]?.unit !== 'condition'),
+    );
   const button = (title: string, change: Partial<Scenario>) => (
     <button
       type="button"

@@ -5,7 +5,7 @@ import * as strings from '#strings/popover.ts';
 import { worldAt } from '../../../core/sim/engine/simulation.ts';
 import type { ProcessId } from '../../../core/sim/scenario.ts';
 import type { ProcessState } from '../../../core/sim/world.ts';
-import { figureTitles } from '../../../protocols/figure-titles.ts';
+import { figureTitles } from '../../../story/figure-titles.ts';
 import { nameOf } from '../../../story/names.ts';
 import styles from '../../../views/ui/controls.module.css';
 import { session, useSimulation } from '../../document/session/session.ts';

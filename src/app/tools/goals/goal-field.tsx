@@ -3,9 +3,12 @@ import { type KeyboardEvent, useId, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
 import * as strings from '#strings/goal.ts';
 import type { GoalNames } from '../../../core/sim/goal/names.ts';
+import { readGoal } from '../../../core/sim/goal/read-goal.ts';
+import { tellGoal } from '../../../story/paraphrase/tell-goal.ts';
 import { classes } from '../../../views/ui/classes.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { InputWarning } from '../../../views/ui/input-warning.tsx';
+import { ReadAs } from '../../../views/ui/read-as.tsx';
 import suggestions from '../../base/controls/suggestions.module.css';
 import { completed, completionsAt, type Declared } from './completions.ts';
 import styles from './goal-editor.module.css';
@@ -28,6 +31,7 @@ export function GoalField({ text, problem, warning, names, samples, protocol, on
     { text, names, samples, protocol, onType },
     id,
   );
+  const read = readGoal(text, names);
   const keys = { onKeyDown, 'aria-activedescendant': active < 0 ? undefined : `${id}-${active}` };
   return (
     <div className={styles.text}>
@@ -77,6 +81,7 @@ export function GoalField({ text, problem, warning, names, samples, protocol, on
       <p id={`${id}-problem`} role="status" lang="en" className={classes(controls.error, styles.problem)}>
         {problem ?? <InputWarning text={warning} />}
       </p>
+      <ReadAs words={read.ok && !problem && !warning ? tellGoal(read.value.condition) : undefined} />
     </div>
   );
 }

@@ -1,10 +1,19 @@
 /** Single-line inputs for plain text and for lesson queries. */
 
-import { useId } from 'react';
+import { useId, useMemo } from 'react';
+import type { Pieces } from '../../../core/base/pieces.ts';
+import { checkQuery, queryOfEvent } from '../../../core/scenario/query/check-query.ts';
+import { queryNames } from '../../../core/scenario/query/query-names.ts';
 import { readEvent } from '../../../core/scenario/query/read-events.ts';
 import { readCondition, readValue } from '../../../core/scenario/query/read-query.ts';
+import type { Simulation } from '../../../core/sim/engine/handle.ts';
+import { useTask } from '../../../scheduling/use-task.ts';
+import { tellEvents, tellQuery } from '../../../story/paraphrase/tell-query.ts';
 import { MAX_LINE_LENGTH } from '../../../teach/lesson/limits.ts';
 import controls from '../../../views/ui/controls.module.css';
+import { InputWarning } from '../../../views/ui/input-warning.tsx';
+import { ReadAs } from '../../../views/ui/read-as.tsx';
+import { useSession } from '../../document/session/session.ts';
 import styles from './lesson-editor.module.css';
 
 interface LineProps {
@@ -34,11 +43,19 @@ interface QueryLineProps extends LineProps {
   readonly list?: string;
 }
 
-/** Shows a syntax error below the field. docs/lessons.md describes the query language. */
+/** Shows below the field what is wrong, or else what was understood. docs/lessons.md describes the query language. */
 export function QueryLine({ name, kind, list, value, onChange }: QueryLineProps) {
   const problem = useId();
   const read = value.trim() === '' ? undefined : READERS[kind](value);
   const wrong = read?.ok === false ? read.error : undefined;
+  const run = useSession(({ simulation, dragBase: shown = simulation }) =>
+    shown.status === 'running' ? undefined : shown,
+  );
+  const { words, warning } =
+    useTask(
+      useMemo(() => ({ kind, value, run }), [kind, value, run]),
+      meaningOf,
+    )?.value ?? {};
   return (
     <span className={styles.query}>
       <input
@@ -57,6 +74,18 @@ export function QueryLine({ name, kind, list, value, onChange }: QueryLineProps)
           {wrong}
         </span>
       )}
+      {read?.ok && (warning ? <InputWarning text={warning} /> : <ReadAs words={words} />)}
     </span>
   );
+}
+
+type Typed = Pick<QueryLineProps, 'kind' | 'value'> & { readonly run: Simulation | undefined };
+
+function* meaningOf({ kind, value, run }: Typed): Pieces<{ words?: string; warning?: string | undefined }> {
+  if (run === undefined) return {};
+  const read = READERS[kind](value, { ...queryNames(run), isExact: true });
+  if (!read.ok) return {};
+  const meaning = read.value;
+  const { warning } = yield* checkQuery('type' in meaning ? meaning : queryOfEvent(meaning), read.mistakes, run);
+  return { warning, words: 'type' in meaning ? tellQuery(meaning) : tellEvents(meaning) };
 }

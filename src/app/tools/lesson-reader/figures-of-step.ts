@@ -1,7 +1,7 @@
 /** Chooses the views of a lesson step: one figure, and optionally a panel or the timeline below it. */
 
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
-import { figureNamed, figureTitles } from '../../../protocols/figure-titles.ts';
+import { figureNamed, figureTitles } from '../../../story/figure-titles.ts';
 import { isOverview } from '../../../story/map/map-figure.ts';
 import type { Lesson, Part, Task } from '../../../teach/lesson/lesson.ts';
 import type { Pane } from '../../document/session/ui.ts';

@@ -10,6 +10,7 @@ import { formatProblem } from '../../../core/scenario/problems.ts';
 import { setCast } from '../../../store/cast-edits.ts';
 import { setDuration } from '../../../store/setting-edits.ts';
 import controls from '../../../views/ui/controls.module.css';
+import { extra } from '../../../views/ui/lazy.tsx';
 import { ManualLink } from '../../base/controls/manual-link.tsx';
 import { NumberField } from '../../base/controls/number-field.tsx';
 import { session, useSession } from '../../document/session/session.ts';
@@ -30,6 +31,9 @@ import {
   useTyped,
   useWarnings,
 } from './typed-text.ts';
+import { WarningList } from './warning-list.tsx';
+
+const RunWarnings = extra(async () => (await import('./run-warnings.tsx')).RunWarnings);
 
 const MS = 1000;
 const NO_PROBLEMS: readonly Problem[] = [];
@@ -80,6 +84,7 @@ export function ScenarioText() {
       />
       <Problems problems={problems} />
       {text === printed && <Warnings printed={printed} />}
+      {text === printed && (scenario.marks || scenario.plot) && <RunWarnings />}
       {isStale && (
         <p role="status" className={controls.error}>
           {strings.theRunHasChanged}
@@ -133,16 +138,7 @@ function Problems({ problems }: { readonly problems: readonly Problem[] }) {
 
 function Warnings({ printed }: { readonly printed: string }) {
   const { text, warnings } = useWarnings();
-  if (text !== printed || warnings.length === 0) return null;
-  return (
-    <div role="status">
-      <ul className={`${controls.problems} ${styles.problems} ${styles.warnings}`}>
-        {warnings.map(formatProblem).map((warning) => (
-          <li key={warning}>{strings.warning(warning)}</li>
-        ))}
-      </ul>
-    </div>
-  );
+  return text === printed && <WarningList warnings={warnings} />;
 }
 
 export function Processes({ children }: { readonly children?: ReactNode }) {

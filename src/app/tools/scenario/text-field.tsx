@@ -8,6 +8,7 @@ import { attributesOf, type Caret, type FieldProps, type TextFieldProps } from '
 
 const LongTextField = lazy(async () => (await import('./long-text-field.tsx')).LongTextField);
 const NextWords = extra(async () => (await import('./next-words.tsx')).NextWords);
+const LineReading = extra(async () => (await import('./line-reading.tsx')).LineReading);
 
 /** A browser lays out all lines of a `<textarea>` on each change. Above this many, that takes longer than a frame. */
 const MAX_TEXTAREA_LINES = 200;
@@ -23,6 +24,7 @@ export function TextField(props: TextFieldProps & { readonly applied: string }) 
           <NextWords text={props.text} caret={caret} />
         </div>
       )}
+      {caret && <LineReading text={props.text} at={caret.at} />}
     </>
   );
 }

@@ -2,10 +2,10 @@
 
 import type { Pieces } from '../../../core/base/pieces.ts';
 import { type PictureFile, pictureAt } from '../../../media/picture-file.ts';
-import { drawingIdOf, figureNamed, figureTitles } from '../../../protocols/figure-titles.ts';
 import { schedule } from '../../../scheduling/scheduler.ts';
 import { toEnd } from '../../../store/advance.ts';
 import { isCatchingUp } from '../../../store/session.ts';
+import { drawingIdOf, figureNamed, figureTitles } from '../../../story/figure-titles.ts';
 import { isOverview } from '../../../story/map/map-figure.ts';
 import type { ShownTheme } from '../../base/browser/theme.ts';
 import { session } from '../../document/session/session.ts';

@@ -7,7 +7,7 @@ import { plot } from '#strings/plot.ts';
 import { figure as figureTitle } from '#strings/workbench.ts';
 import type { ProtocolDefinition } from '../../../core/sim/protocol.ts';
 import type { Style } from '../../../media/illustrator.ts';
-import { figureNamed, figureTitles, pictureIds } from '../../../protocols/figure-titles.ts';
+import { figureNamed, figureTitles, pictureIds } from '../../../story/figure-titles.ts';
 import { MAP_FAULTS, mapFigureId, PLOT_FIGURE } from '../../../story/map/map-figure.ts';
 import { FAULT_TITLES } from '../../../story/map/tell-map.ts';
 import { useUi } from '../../document/session/ui.ts';

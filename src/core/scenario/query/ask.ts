@@ -9,7 +9,7 @@ import { fieldOf } from './event-fields.ts';
 import { comparable, eventOf, eventsIn, numberOf, textOf } from './find-events.ts';
 import type { Aggregate, Phrase, Quantity, Query, Rows } from './query.ts';
 
-export type RunReading = Pick<Simulation, 'trace' | 'verdicts' | 'matches' | 'scenario'>;
+export type RunReading = Pick<Simulation, 'trace' | 'verdicts' | 'matches' | 'scenario' | 'protocol'>;
 
 export function holds(run: RunReading, query: Query): boolean {
   return resultOf(run, query) === true;
@@ -46,6 +46,8 @@ function answer(run: RunReading, term: Phrase | Quantity): Json | undefined {
       return Object.keys(run.scenario.rules ?? {}).some((rule) => rule === (term.rule ?? rule));
     case 'some':
       return !eventsIn(run, term.events).next().done;
+    case 'measure':
+      return undefined; // a plot fills its value in
     case 'text':
       return term.text;
     case 'field': {

@@ -1,5 +1,6 @@
 /** What a query can ask an event: what it says itself, then who, when and where. */
 import { own } from '../../base/own.ts';
+import { follow } from '../../sim/goal/values.ts';
 import type { Json } from '../../sim/scenario.ts';
 import type { Place } from '../../sim/selection/selection.ts';
 import type { Trace } from '../../sim/trace/trace.ts';
@@ -22,11 +23,17 @@ const GENERAL = new Map<string, (trace: Trace, id: EventId) => Json | undefined>
   ['link', (trace, id) => (isMessage(trace, id) ? linkOf(trace, id) : undefined)],
 ]);
 
+export const TIME_FIELDS = ['at', 'clock', 'ahead', 'travel', 'latency'];
+
 /** `term`, or a way into what the event says: `ballot.round`. In a list it is followed for each item. */
 export function fieldOf(trace: Trace, id: EventId, name: string): Json | undefined {
   const [head = '', ...path] = name.split('.');
   const first = said(trace, id, head) ?? GENERAL.get(head)?.(trace, id);
-  return path.reduce<Json | undefined>(inside, first);
+  return partAt(first, path);
+}
+
+export function partAt(whole: Json | undefined, path: readonly string[]): Json | undefined {
+  return path.reduce(inside, whole);
 }
 
 /** Whether the event has this field, but no value in it. An operation without an answer has no result at all. */
@@ -34,43 +41,57 @@ export function isEmptyField(trace: Trace, id: EventId, name: string): boolean {
   return said(trace, id, name) === null && !GENERAL.has(name) && said(trace, id, 'status') !== 'unknown';
 }
 
-export function partOf(trace: Trace, id: EventId, part: 'kind' | 'name' | Place): string | undefined {
+export function partOf(
+  trace: Trace,
+  id: EventId,
+  part: 'kind' | 'name' | Place,
+  byRealSender = true,
+): string | undefined {
   const kind = trace.kind(id);
   if (part === 'kind') return kind;
   if (part === 'on') return trace.lanes[trace.lane(id)];
   if (part === 'name')
     return kind === 'invoke' || kind === 'respond' ? trace.asked(trace.subject(id)).op : trace.word(id);
+  if (part === 'from' && byRealSender && isMessage(trace, id)) return trace.lanes[trace.from(id)];
   const process = fieldOf(trace, id, part === 'to' ? 'receiver' : 'sender');
   return typeof process === 'string' ? process : undefined;
 }
 
 function inside(value: Json | undefined, name: string): Json | undefined {
   if (typeof value !== 'object' || value === null) return undefined;
-  if (Array.isArray(value)) return value.flatMap((item: Json) => inside(item, name) ?? []);
+  if (Array.isArray(value)) {
+    const parts = value.flatMap((item: Json) => inside(item, name) ?? []);
+    return parts.length > 0 ? parts : (follow(value, [name]) ?? []);
+  }
   return own(value as Readonly<Record<string, Json>>, name); // no list is left
 }
 
 function said(trace: Trace, id: EventId, name: string): Json | undefined {
+  return inside(ownFields(trace, id), name);
+}
+
+/** What the event says itself. */
+export function ownFields(trace: Trace, id: EventId): Json | undefined {
   switch (trace.kind(id)) {
     case 'send':
     case 'receive':
     case 'step':
     case 'clock':
-      return inside(trace.extra(id) as Json, name);
+      return trace.extra(id) as Json;
     case 'invoke':
     case 'respond':
-      return ofOperation(trace, trace.subject(id), name);
+      return ofOperation(trace, trace.subject(id));
     default:
       return undefined;
   }
 }
 
 /** `latency`: µs until it was answered; an operation without an answer has none. */
-function ofOperation(trace: Trace, index: number, name: string): Json | undefined {
+function ofOperation(trace: Trace, index: number): Json | undefined {
   const operation = trace.operations[index];
   if (operation === undefined) return undefined;
-  if (name === 'latency') return operation.return === null ? undefined : operation.return - operation.invoke;
-  return inside({ ...operation, ...operation.args } as unknown as Json, name);
+  const latency = operation.return === null ? undefined : operation.return - operation.invoke;
+  return { ...operation, ...operation.args, latency } as unknown as Json;
 }
 
 function isMessage(trace: Trace, id: EventId): boolean {

@@ -6,6 +6,7 @@ import type { Selection } from '../../sim/selection/selection.ts';
 export interface Literal {
   readonly text: string;
   readonly number: number | undefined;
+  readonly unit?: 'time';
 }
 
 /** `place`: from 1, −1 is the last. */
@@ -21,6 +22,8 @@ export interface Events {
   readonly kind: 'selection';
   readonly selection: Selection<Operand>;
   readonly bounds: readonly Bound[];
+  /** Without this, `from` reads a message's own field `sender` if it has one, as stored lessons and marks expect. */
+  readonly byRealSender?: true;
 }
 
 /** `in` has both ends in it, `after` and `before` have none. */
@@ -28,5 +31,15 @@ export type Bound =
   | { readonly kind: 'in'; readonly first: TrueTime; readonly last: TrueTime }
   | { readonly kind: 'after' | 'before'; readonly what: TrueTime | OneEvent };
 
-/** A fixed value, or a field of the same event as in `at>.latest`. */
-export type Operand = { readonly field: string } | Literal;
+/** A fixed value, a field of the same event as in `at>.latest`, or any process with a role. */
+export type Operand = { readonly field: string } | { readonly role: string } | Literal;
+
+/** These events, and all by which they are found. */
+export function eventsWithin(rows: OneEvent | Events): readonly (OneEvent | Events)[] {
+  if (rows.kind === 'violation') return [rows];
+  if (rows.kind !== 'selection') return [rows, ...eventsWithin(rows.kind === 'cause' ? rows.of : rows.events)];
+  const others = rows.bounds.flatMap((bound) =>
+    bound.kind === 'in' || typeof bound.what === 'number' ? [] : bound.what,
+  );
+  return [rows, ...others.flatMap(eventsWithin)];
+}

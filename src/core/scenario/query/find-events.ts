@@ -5,14 +5,14 @@ import type { Simulation } from '../../sim/engine/handle.ts';
 import { ballotIn, valueOfJson } from '../../sim/goal/values.ts';
 import type { Json, TrueTime } from '../../sim/scenario.ts';
 import { type EventReader, matcherOf } from '../../sim/selection/selection.ts';
-import type { Trace } from '../../sim/trace/trace.ts';
 import type { EventId } from '../../sim/trace/trace-event.ts';
 import { isRecord } from '../json-values.ts';
 import { fieldOf, isEmptyField, partOf } from './event-fields.ts';
 import type { Bound, Events, OneEvent, Operand } from './event-query.ts';
+import { hasRole } from './past-roles.ts';
 import { numberIn } from './query-words.ts';
 
-type Run = Pick<Simulation, 'trace' | 'verdicts'>;
+type Run = Pick<Simulation, 'trace' | 'verdicts' | 'scenario' | 'protocol'>;
 
 export function eventOf(run: Run, event: OneEvent): EventId | undefined {
   if (event.kind === 'cause') {
@@ -49,8 +49,12 @@ function violationIn({ verdicts }: Run, claim: string | undefined): EventId | un
 }
 
 /** The events of a selection in their order, or from the last to the first. */
-export function* eventsIn(run: Run, { selection, bounds }: Events, backwards = false): Generator<EventId> {
-  const matches = matcherOf(selection, readerOf(run.trace));
+export function* eventsIn(
+  run: Run,
+  { selection, bounds, byRealSender }: Events,
+  backwards = false,
+): Generator<EventId> {
+  const matches = matcherOf(selection, readerOf(run, byRealSender === true));
   const [first, end] = rangeOf(run, bounds);
   for (let step = 0; step < end - first; step += 1) {
     const id = backwards ? end - 1 - step : first + step;
@@ -58,12 +62,14 @@ export function* eventsIn(run: Run, { selection, bounds }: Events, backwards = f
   }
 }
 
-function readerOf(trace: Trace): EventReader<EventId, Operand> {
+function readerOf(run: Run, byRealSender: boolean): EventReader<EventId, Operand> {
+  const { trace } = run;
   const field = (id: EventId, name: string) => tested(isEmptyField(trace, id, name) ? null : fieldOf(trace, id, name));
   return {
-    part: (id, part) => partOf(trace, id, part),
+    part: (id, part) => partOf(trace, id, part, byRealSender),
     field: (id, path) => field(id, path.join('.')),
-    operand(operand) {
+    operand(operand, place = 'on') {
+      if ('role' in operand) return (id) => hasRole(run, id, place, operand.role) && partOf(trace, id, place);
       if ('field' in operand) return (id) => field(id, operand.field);
       const value = tested(operand.number ?? operand.text);
       return () => value;
@@ -91,7 +97,7 @@ function rangeOf(run: Run, bounds: readonly Bound[]): readonly [first: EventId, 
 }
 
 /** A test of a field also knows the values of goals: `none`, `2.P1` and `[1,2]`. */
-function tested(json: Json | undefined): Value | undefined {
+export function tested(json: Json | undefined): Value | undefined {
   if (json === null || json === 'null' || json === 'none') return null;
   if (typeof json === 'string') return ballotIn(json) ?? comparable(json.replace(/^\[(.*)\]$/, '$1'));
   return isRecord(json) ? valueOfJson(json) : comparable(json);

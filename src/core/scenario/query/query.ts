@@ -4,7 +4,10 @@
  */
 
 import type { Expression } from '../../language/expression.ts';
+import { partsWithin } from '../../language/expression.ts';
+import type { Measure } from '../../sim/protocol/work.ts';
 import type { Events, OneEvent } from './event-query.ts';
+import { eventsWithin } from './event-query.ts';
 
 export type Query = Expression<Phrase | Quantity>;
 
@@ -30,6 +33,7 @@ export type Phrase =
   | { readonly kind: 'some'; readonly events: Events };
 
 export type Quantity =
+  | ({ readonly kind: 'measure' } & NamedMeasure)
   | { readonly kind: 'text'; readonly text: string }
   | { readonly kind: 'field'; readonly field: string; readonly event: OneEvent }
   | { readonly kind: 'count'; readonly events: Rows }
@@ -40,3 +44,15 @@ export const AGGREGATES = ['count', 'different', 'sum', 'smallest', 'largest', '
 export type Aggregate = (typeof AGGREGATES)[number];
 
 export type Rows = OneEvent | Events;
+
+export type NamedMeasure = Pick<Measure, 'id' | 'name' | 'unit'>;
+
+export function termsOf(query: Query): readonly (Phrase | Quantity)[] {
+  return partsWithin(query).flatMap((part) => (part.kind === 'term' ? [part.term] : []));
+}
+
+/** All events that a term names, the outermost first. */
+export function eventsOfTerm(term: Phrase | Quantity): readonly Rows[] {
+  if (term.kind === 'order') return [term.one, term.other].flatMap(eventsWithin);
+  return 'events' in term ? eventsWithin(term.events) : 'event' in term ? eventsWithin(term.event) : [];
+}

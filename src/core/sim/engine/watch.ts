@@ -21,7 +21,7 @@ import type { EventId, TraceEvent } from '../trace/trace-event.ts';
 import { tellOverflow } from './limits.ts';
 
 /** Maximum situation matches kept per run, so that the list stays browsable. */
-const MAX_MATCHES = 200;
+export const MAX_MATCHES = 200;
 
 /** A protocol's monitors and situations, indexed by the event kind or step name they subscribe to. */
 export interface Watch {

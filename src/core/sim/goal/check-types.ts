@@ -1,12 +1,13 @@
-/** Checks a goal by the types of rules. Fields declare no types, so each has that of its example values. */
+/** Checks the types and units of goals and queries. Fields declare no types, so each has that of its example values. */
 
 import { closest, quote, unknownWord } from '../../base/sentences.ts';
-import { type Expression, isComparison, type Operator, type Type } from '../../language/expression.ts';
+import { type Expression, isComparison, type Operator, type Type, type Value } from '../../language/expression.ts';
 import { operation, typeText } from '../../language/types.ts';
 import { misunderstand, understood } from '../../language/words.ts';
 import { printValue } from '../../rules/print-rule.ts';
+import { amountText } from '../protocol/amount-text.ts';
 import type { Json, ProcessId } from '../scenario.ts';
-import { eventText } from '../selection/selection.ts';
+import { eventText, type Selection } from '../selection/selection.ts';
 import type { EventPattern, GoalExpression, GoalTerm, Ranges } from './goal.ts';
 import type { GoalNames } from './names.ts';
 import { follow, pathText, valueOfJson } from './values.ts';
@@ -24,6 +25,9 @@ export interface Typed {
   readonly field?: FieldUse;
   /** For a constant. */
   readonly value?: Json;
+  /** A number that may stand for µs, since fields declare no units. */
+  readonly mayBeTime?: boolean;
+  readonly isShare?: boolean;
 }
 
 export interface Evidence {
@@ -51,15 +55,34 @@ export function typeProblemOf(condition: GoalExpression, evidence: Evidence): st
   return checked.ok ? undefined : checked.error;
 }
 
-function typed(part: GoalExpression, scope: Ranges, evidence: Evidence): Typed {
-  if (part.kind === 'term') return typedTerm(part.term, scope, evidence);
-  if (part.kind === 'constant')
-    return { type: typeOfConstant(part.value), text: printValue(part.value), value: part.value };
+function typed(whole: GoalExpression, scope: Ranges, evidence: Evidence): Typed {
+  return typedExpression(whole, (term) => typedTerm(term, scope, evidence), evidence);
+}
+
+/** This and the other exported checks call `misunderstand` where the types do not fit. */
+export function typedExpression<Term>(
+  part: Expression<Term>,
+  ofTerm: (term: Term) => Typed,
+  evidence: Evidence,
+): Typed {
+  if (part.kind === 'term') return ofTerm(part.term);
+  if (part.kind === 'constant') return typedConstant(part.value, part.unit);
   return applied(
     part.kind,
-    part.parts.map((one) => typed(one, scope, evidence)),
+    part.parts.map((one) => typedExpression(one, ofTerm, evidence)),
     evidence,
   );
+}
+
+export function typedConstant(value: Value, unit?: 'time' | 'share'): Typed {
+  const text = unit ? amountText(Number(value), unit) : printValue(value);
+  return {
+    type: unit === 'time' ? unit : typeOfConstant(value),
+    text,
+    value,
+    mayBeTime: value === 0,
+    isShare: unit === 'share',
+  };
 }
 
 function typedTerm(term: GoalTerm, scope: Ranges, evidence: Evidence): Typed {
@@ -78,21 +101,30 @@ function typedTerm(term: GoalTerm, scope: Ranges, evidence: Evidence): Typed {
   return typedField(name, { owners: ownersOf(term.path[0] ?? '', range, evidence.names), path: term.path }, evidence);
 }
 
-function checkEvent({ kind, name, places, tests }: EventPattern, scope: Ranges, evidence: Evidence): void {
-  const event = eventText(kind, name);
-  const end = places.find(({ place }) => place !== 'on');
-  if (end !== undefined && kind !== 'send' && kind !== 'receive' && kind !== 'lost')
-    misunderstand(`only a message has "${end.place}"; write "${event} on" for the process where it happens`);
-  for (const { path, by, value } of tests)
-    applied(by, [typedField('', { owners: [event], path }, evidence), typed(value, scope, evidence)], evidence);
+function checkEvent(event: EventPattern, scope: Ranges, evidence: Evidence): void {
+  checkPlaces(event);
+  const owners = [eventText(event.kind, event.name)];
+  for (const { path, by, value } of event.tests)
+    applied(by, [typedField('', { owners, path }, evidence), typed(value, scope, evidence)], evidence);
 }
 
-function typedField(owner: string, field: FieldUse, evidence: Evidence): Typed {
+export function checkPlaces({ kind, name, places }: Selection<unknown>): void {
+  const end = places.find(({ place }) => place !== 'on');
+  if (end && kind && kind !== 'send' && kind !== 'receive' && kind !== 'lost')
+    misunderstand(
+      `only a message has "${end.place}"; write "${eventText(kind, name)} on" for the process where it happens`,
+    );
+}
+
+/** A field whose numbers all stay below this is not taken for a time in µs. */
+const LEAST_TIME = 1000;
+
+export function typedField(owner: string, field: FieldUse, evidence: Evidence, partOf = follow): Typed {
   const { path } = field;
   const textOf = (length: number) => pathText([owner, ...path.slice(0, length)].filter(Boolean));
   let values = evidence.examplesOf(field).filter((value) => value !== null);
   for (const [index, name] of path.slice(1).entries()) {
-    const inner = values.map((value) => follow(value, [name]));
+    const inner = values.map((value) => partOf(value, [name]));
     const [first] = values;
     if (first !== undefined && inner.every((value) => value === undefined))
       misunderstand(noSuchPart(name, textOf(index + 1), first));
@@ -100,7 +132,9 @@ function typedField(owner: string, field: FieldUse, evidence: Evidence): Typed {
   }
   const [type = 'any', ...others] = new Set(values.map(typeOfExample));
   const isRole = path.join() === 'role' && evidence.names.roles !== undefined;
-  return { type: isRole ? 'text' : others.length > 0 ? 'any' : type, text: textOf(path.length), field };
+  const sizes = values.flat().map((value) => Math.abs(Number(value)));
+  const mayBeTime = sizes.every((size) => size === 0) || sizes.some((size) => size >= LEAST_TIME);
+  return { mayBeTime, type: isRole ? 'text' : others.length > 0 ? 'any' : type, text: textOf(path.length), field };
 }
 
 function noSuchPart(name: string, whole: string, example: Json): string {
@@ -110,20 +144,37 @@ function noSuchPart(name: string, whole: string, example: Json): string {
   return `${whole} is ${typeText(typeOfExample(example))}, which has no ${quote(name)}; compare ${whole} itself`;
 }
 
-function applied(kind: Operator, parts: readonly Typed[], evidence: Evidence): Typed {
-  const type =
-    resultOf(
-      kind,
-      parts.map((part) => part.type),
-    ) ?? misunderstand(mismatch(kind, parts, evidence.names));
+export function applied(kind: Operator, parts: readonly Typed[], evidence: Evidence): Typed {
+  const hasTime = kind === '/' ? parts[1]?.type === 'time' : kind !== '*' && parts.some(({ type }) => type === 'time');
+  const types = parts.map(({ type, mayBeTime }) => (hasTime && mayBeTime && type === 'number' ? 'time' : type));
+  const type = resultOf(kind, types) ?? misunderstand(mismatch(kind, parts, evidence.names));
+  if (isComparison(kind)) checkShares(parts);
   const [left, right] = parts;
   if (isComparison(kind) && left && right) evidence.onComparison?.(kind, left, right);
   const texts = parts.map(({ text }) => text);
-  return { type, text: /^\w/.test(kind) ? `${kind}(${texts.join(', ')})` : texts.join(` ${kind} `) };
+  const mayBeTime = parts.some((part) => part.mayBeTime);
+  const isShare = kind !== '*' && kind !== '+' && parts.some((part) => part.isShare);
+  return {
+    type,
+    mayBeTime,
+    isShare,
+    text: /^\w/.test(kind) ? `${kind}(${texts.join(', ')})` : texts.join(` ${kind} `),
+  };
+}
+
+function checkShares(sides: readonly Typed[]): void {
+  const limit = sides.find(({ value }) => typeof value === 'number');
+  const other = sides.find(({ value }) => value === undefined);
+  if (limit === undefined || other === undefined) return;
+  if (other.isShare && !limit.isShare && Number(limit.value) > 1)
+    misunderstand(`${other.text} is a share from 0 to 1; for a percentage, write ${limit.text}%`);
+  if (limit.isShare && !other.isShare && !/ [+/] /.test(other.text))
+    misunderstand(`${other.text} is not a share, so ${limit.text} only means ${limit.value}`);
 }
 
 /** Beyond the rules' types, any field may be empty, and a ballot beside a number stands for its round. */
 function resultOf(kind: Operator, types: readonly Type[]): Type | undefined {
+  if (kind === '/' && types.every((type) => type === 'time')) return 'number';
   const isEquality = kind === '=' || kind === '!=';
   if (isEquality && (types.includes('none') || types.includes('any'))) return 'condition';
   if (!isEquality && types.includes('text')) return undefined;
@@ -142,10 +193,16 @@ function mismatch(kind: Operator, parts: readonly Typed[], names: GoalNames): st
   const described = ({ text, type }: Typed) =>
     `${text} (${type === 'condition' ? 'true or false' : type === 'text' ? 'a word' : typeText(type)})`;
   const textOf = (wanted: Type) => parts.find(({ type, field }) => type === wanted && field)?.text;
+  const [time, number] = ['time', 'number'].map((wanted) => parts.find(({ type }) => type === wanted));
+  if (time && number)
+    return number.value === undefined
+      ? `${time.text} is a time, and ${number.text} is a plain number`
+      : `${time.text} is a time, so ${number.text} needs a unit: ms or s`;
   const list = textOf('list');
+  const isOfEvent = parts.some(({ field }) => field && !names.fields.has(field.owners[0] ?? ''));
   const ballot = textOf('ballot');
   const advice = list
-    ? `; write a list as [1,2], or use ${list}[1] or length(${list})`
+    ? `; write a list as [1,2], or use ${isOfEvent ? `${list}.length` : `${list}[1] or length(${list})`}`
     : ballot
       ? `; its number is ${ballot}.round`
       : '';

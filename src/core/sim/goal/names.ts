@@ -1,6 +1,7 @@
 /** What a goal can name in a scenario. */
 
 import { own } from '../../base/own.ts';
+import { rulesOf } from '../../rules/listing.ts';
 import { newRecord } from '../engine/process-record.ts';
 import { promptsOf } from '../protocol/runtime.ts';
 import type { ProtocolDefinition } from '../protocol.ts';
@@ -19,6 +20,8 @@ export interface GoalNames extends CardNames {
   /** Each process without an initial state. Empty for code, whose fields may change their types. */
   readonly starts: ReadonlyMap<ProcessId, Fields>;
   readonly words: KnownWords;
+  /** Only queries can ask about these. */
+  readonly ids: Readonly<Record<'claim' | 'situation' | 'rule' | 'flaw', readonly string[]>>;
   /** See `roleNames`. */
   readonly roleNames: readonly string[];
   /** undefined, here and below, where any name may occur, as in code. */
@@ -78,6 +81,12 @@ export function goalNames(scenario: Scenario, protocol: ProtocolDefinition): Goa
     ...named,
     starts: new Map(isCode ? [] : processes.map(startOf)),
     words: knownWords(scenario, protocol),
+    ids: {
+      claim: idsOf(protocol.monitors),
+      situation: idsOf(protocol.situations),
+      rule: idsOf(rulesOf(protocol)),
+      flaw: idsOf(protocol.flaws),
+    },
     roleNames: roleNames(protocol, scenario.code?.text),
     roles: isCode ? undefined : [...protocol.roles.map(({ id }) => id), DOWN],
     events: {
@@ -94,6 +103,10 @@ export function goalNames(scenario: Scenario, protocol: ProtocolDefinition): Goa
       respond: operations,
     },
   };
+}
+
+function idsOf(all: readonly { readonly id: string }[]): readonly string[] {
+  return all.map(({ id }) => id);
 }
 
 export function firstSnapshot(scenario: Scenario, protocol: ProtocolDefinition, id: ProcessId): Snapshot {

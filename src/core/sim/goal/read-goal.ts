@@ -4,16 +4,16 @@ import { present } from '../../base/assert.ts';
 import { fail, type Result } from '../../base/result.ts';
 import { listed, quote, unknownWord } from '../../base/sentences.ts';
 import { FUNCTIONS, isComparison, type Value } from '../../language/expression.ts';
-import { withAdvice } from '../../language/habits.ts';
 import { Parser } from '../../language/parser.ts';
 import { operation } from '../../language/types.ts';
 import { misunderstand, understood, Words } from '../../language/words.ts';
 import { expressionWords, MAX_RULE_LENGTH } from '../../rules/read-rule.ts';
 import type { ProcessId } from '../scenario.ts';
+import { oneOf, readEventName, readProcess, readRoleName, roleAtPlace } from '../selection/read-names.ts';
 import { readSelection } from '../selection/read-selection.ts';
 import { type FieldTest, ordinalIn, PLACES } from '../selection/selection.ts';
-import { readRole } from '../staging/roles.ts';
 import { evidenceAtStart, ownersOf, typeProblemOf, whoseField } from './check-types.ts';
+import { explainRefusal } from './explain-refusal.ts';
 import {
   EVENT_WORDS,
   type EventPattern,
@@ -50,11 +50,12 @@ export function readGoal(text: string, names: GoalNames): Result<Goal, string> {
   const basic = readWith(text, { ...names, fields: names.basicFields });
   if (basic.ok && basic.value.misfit === undefined) return basic;
   const full = readWith(text, names);
-  return basic.ok && !full.ok ? basic : full;
+  if (full.ok) return full;
+  return basic.ok ? basic : fail(explainRefusal(full.error, text.slice(0, MAX_RULE_LENGTH), names));
 }
 
 function readWith(text: string, names: GoalNames): Result<Goal, string> {
-  const read = understood((): Goal => {
+  return understood((): Goal => {
     const parser = new GoalParser(new Words(expressionWords(text.replace(/\?\s*$/, ''), 'goal')), names);
     const condition = asCondition(parser.expression(), parser.words);
     parser.words.expectEnd();
@@ -66,7 +67,6 @@ function readWith(text: string, names: GoalNames): Result<Goal, string> {
       misfit: typeProblemOf(condition, evidenceAtStart(names)),
     };
   });
-  return read.ok ? read : fail(withAdvice(read.error, text.slice(0, MAX_RULE_LENGTH), 'goal'));
 }
 
 class GoalParser extends Parser<GoalTerm> {
@@ -145,7 +145,7 @@ class GoalParser extends Parser<GoalTerm> {
   private role(first: string, roles: readonly string[]): string {
     const isNext = (role: string) =>
       role.startsWith(`${first.toLowerCase()} `) && this.words.skip(...role.split(' ').slice(1));
-    return spelled(first, roles) ?? roles.find(isNext) ?? oneOf(first, roles, 'not a role');
+    return spelled(first, roles) ?? roles.find(isNext) ?? readRoleName(first, this.names);
   }
 
   private field(subject: Subject, written: readonly string[]): GoalExpression {
@@ -198,6 +198,8 @@ class GoalParser extends Parser<GoalTerm> {
     const nth = ordinalIn(words.peek());
     const isCounted = nth !== undefined && EVENT_WORDS.some((one) => one === words.peek(1));
     if (isCounted) words.take();
+    else if (nth && /^\d/.test(words.peek()))
+      misunderstand(unknownWord(words.peek(1), 'not a kind of event', EVENT_WORDS));
     const word = EVENT_WORDS.find((one) => one === words.peek().toLowerCase());
     // The same word may name a field, or be an entry of a list.
     if (word === undefined || isComparison(words.peek(1)) || /^[-+*/,[\]]$/.test(words.peek(1))) return undefined;
@@ -208,7 +210,7 @@ class GoalParser extends Parser<GoalTerm> {
     const firstLatch = this.latches.length;
     const selection = readSelection(words, {
       isName: () => this.isName() || this.isQuoted(),
-      name: () => oneOf(this.name(), this.names.events[word], `not a name that can follow "${word}"`),
+      name: () => readEventName(this.name(), word, this.names),
       processes: () => this.subjects(roles).map(processTerm),
       test: () => this.eventTest(),
     });
@@ -219,7 +221,7 @@ class GoalParser extends Parser<GoalTerm> {
       unnamed === undefined ? selection.places : [...selection.places, { place: 'on', among: [processTerm(unnamed)] }];
     if (word === 'operation' || word === 'respond')
       for (const subject of subjectsAt('on', places)) this.expectClient(subject);
-    const condition = words.skip('while') ? asCondition(this.comparison(), words) : ALWAYS;
+    const condition = words.skip('while') ? asCondition(this.comparison(), this.words) : ALWAYS;
     if (word === 'crash' && roles.length > 0)
       misunderstand('a process that crashes loses its role: write crash alone, or name the process');
     if (isCounted && this.latches.slice(firstLatch).some(({ isCounting }) => isCounting))
@@ -267,9 +269,8 @@ class GoalParser extends Parser<GoalTerm> {
     const written = [words.take()];
     while (words.skip(',')) written.push(words.take());
     const [word = ''] = written;
-    const isKnown = this.variableNamed(word) !== undefined || spelled(word, [...processes, ...names.clients]);
-    const { role, rank } = (!isKnown && written.length === 1 && readRole(word, names.roleNames)) || {};
-    if (role === undefined || rank !== undefined) return written.map((one) => this.subject(one));
+    const role = this.variableNamed(word) === undefined && written.length === 1 && roleAtPlace(word, names);
+    if (!role) return written.map((one) => this.subject(one));
     const subject = this.variables.length;
     this.variables = [...this.variables, { name: `the ${role}`, range: processes, fields: new Set() }];
     this.limitChoices();
@@ -312,9 +313,7 @@ class GoalParser extends Parser<GoalTerm> {
 
   private subject(word: string): Subject {
     if (word === '') misunderstand('a process is missing');
-    return (
-      this.variableNamed(word) ?? oneOf(word, [...this.processes, ...this.names.clients], 'not a process of this run')
-    );
+    return this.variableNamed(word) ?? readProcess(word, this.names);
   }
 
   private variableNamed(word: string): number | undefined {
@@ -350,17 +349,6 @@ class GoalParser extends Parser<GoalTerm> {
   }
 }
 
-/** The known spelling of a name. */
-function oneOf(word: string, known: readonly string[] | undefined, what: string): string {
-  if (known === undefined) return word;
-  const joined = (name: string) => name.toLowerCase().replace(/[-_ ]/g, '');
-  return (
-    spelled(word, known) ??
-    known.find((one) => joined(one) === joined(word)) ??
-    misunderstand(unknownWord(word, what, known))
-  );
-}
-
 function amount(word: string, { words }: GoalNames): Value {
   const ballot = ballotIn(word);
   if (ballot !== undefined) return { ...ballot, process: spelled(ballot.process, words.processes) ?? ballot.process };
@@ -390,6 +378,12 @@ function hasTerm(expression: GoalExpression): boolean {
 }
 
 function asCondition(expression: GoalExpression, words: Words): GoalExpression {
+  if (expression.kind === 'constant' && typeof expression.value === 'string')
+    misunderstand(
+      ordinalIn(expression.value)
+        ? unknownWord(words.peek(), 'not a kind of event', EVENT_WORDS)
+        : unknownWord(expression.value, 'compared with nothing, and is not a kind of event', EVENT_WORDS),
+    );
   return expression.type === 'condition'
     ? expression
     : misunderstand(`a comparison, such as = or >, is missing${words.found()}`);

@@ -18,10 +18,10 @@ export const WIPED = 'wiped';
 export interface SelectionVocabulary<Operand> {
   /** Whether a name comes next, and not what follows the selection. */
   isName(): boolean;
-  name(): string;
+  name(kind: string): string;
   processes(): readonly Operand[];
-  /** Reads a test, if one comes next. */
-  test(): FieldTest<Operand> | undefined;
+  /** Reads a test, if one comes next. `mayBeName`: a name could stand here too. */
+  test(mayBeName: boolean): FieldTest<Operand> | undefined;
   /** Reads a part in words of its own, if one comes next. */
   phrase?(): boolean;
 }
@@ -30,13 +30,13 @@ export function readSelection<Operand>(words: Words, vocabulary: SelectionVocabu
   const written = words.take();
   const word =
     KIND_WORDS.find((one) => one === written.toLowerCase()) ??
-    misunderstand(unknownWord(written, 'no kind of event', KIND_WORDS));
+    misunderstand(unknownWord(written, 'not a kind of event', KIND_WORDS));
   const kind = word === 'event' ? undefined : word === 'operation' ? 'invoke' : word;
   const places: Selection<Operand>['places'][number][] = [];
   const tests: FieldTest<Operand>[] = [];
   let name: string | undefined;
   for (;;) {
-    const test = vocabulary.test();
+    const test = vocabulary.test(name === undefined && !(OF_A_PROCESS.includes(word) && places.length > 0));
     const place = test ? undefined : PLACES.find((one) => words.skip(one));
     if (test !== undefined) tests.push(test);
     else if (place !== undefined) places.push({ place, among: vocabulary.processes() });
@@ -44,7 +44,7 @@ export function readSelection<Operand>(words: Words, vocabulary: SelectionVocabu
     else if (!vocabulary.isName()) return { kind, name, places, tests };
     else if (OF_A_PROCESS.includes(word) && places.length === 0 && !words.peek().includes(WIPED))
       places.push({ place: 'on', among: vocabulary.processes() });
-    else if (name === undefined) name = vocabulary.name();
-    else misunderstand(unknownWord(words.peek(), 'no way to choose events', [...PLACES, 'FIELD=VALUE']));
+    else if (name === undefined) name = vocabulary.name(word);
+    else misunderstand(unknownWord(words.peek(), 'not a way to choose events', [...PLACES, 'FIELD=VALUE']));
   }
 }

@@ -27,7 +27,8 @@ export interface FieldTest<Operand> {
 export interface EventReader<Event, Operand> {
   part(event: Event, part: 'kind' | 'name' | Place): string | undefined;
   field(event: Event, path: readonly string[]): Value | undefined;
-  operand(operand: Operand): Compiled<Event>;
+  /** `place`: where it stands for a process. */
+  operand(operand: Operand, place?: Place): Compiled<Event>;
 }
 
 export function matcherOf<Event, Operand>(
@@ -36,7 +37,7 @@ export function matcherOf<Event, Operand>(
 ): (event: Event) => boolean {
   const all = [
     ...places.map(({ place, among }) => {
-      const processes = among.map(operand);
+      const processes = among.map((one) => operand(one, place));
       return (event: Event) => processes.some((process) => process(event) === part(event, place));
     }),
     ...tests.map(({ path, by, value }) => comparing<Event>(by, (event) => field(event, path), operand(value))),

@@ -16,7 +16,10 @@ export function readMessages(text: string, names: GoalNames): Result<Omit<Messag
   // A fault gives each role to one process, so here a role is read as a name.
   const roles = text.split(/\W+/).filter((word) => word === IT || readRole(word, names.roleNames));
   const goal = readGoal(`send ${nth ? others.join(' ') : text}`, { ...names, clients: [...names.clients, ...roles] });
-  if (!goal.ok) return fail(goal.error.replace('a name that can follow "send"', 'a kind of message'));
+  if (!goal.ok)
+    return fail(
+      goal.error.replace('a name that can follow "send"', 'a kind of message').replace(/(?<=Related:.*")send /g, ''),
+    );
   const { condition, latches } = goal.value;
   const { event, condition: proviso } = latches[0] ?? {};
   const tests = event && fixedTests(event);

@@ -3,7 +3,7 @@ import { limitMet } from '../../../core/scenario/limit-met.ts';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
 import type { TrueTime } from '../../../core/sim/scenario.ts';
 import { pictureAt, svgOf } from '../../../media/picture-file.ts';
-import { figureNamed, figureTitles, isScene, pictureIds } from '../../../protocols/figure-titles.ts';
+import { figureNamed, figureTitles, isScene, pictureIds } from '../../../story/figure-titles.ts';
 import { isOverview, MAP_FAULTS, mapFaultOf, mapFigureId, PLOT_FIGURE } from '../../../story/map/map-figure.ts';
 import { allMoments, keyMoment } from '../../../story/moments/moments.ts';
 import { endOf } from '../../../story/view/first-view.ts';
@@ -11,12 +11,12 @@ import { timelineViewOf } from '../../../story/view/timeline-view.ts';
 import { OptionError, orThrow } from '../../api/input-error.ts';
 import { asOnPage, galleryRunOf, type Opened } from '../../api/open-scenario.ts';
 import { readChoice, readNumber } from '../../api/options.ts';
+import { warnOfMarks } from '../../api/run-warnings.ts';
 import { runScenario } from '../../api/simulate.ts';
 import { loadPlan } from '../../api/sweep-plan.ts';
 import { type Command, EXIT } from '../command.ts';
 import { loadScenario, SCENARIO_HELP } from '../load.ts';
-import { warnOfLostMarks } from '../lost-marks.ts';
-import { printError, withProgress } from '../stderr.ts';
+import { printError, warn, withProgress } from '../stderr.ts';
 import { isOutputFile, writeFolder, writeOut } from '../write-out.ts';
 
 /** Of a timeline, px. */
@@ -59,7 +59,7 @@ export const command: Command = {
     const asked = ms === undefined ? opened.view?.at : Math.round(ms * 1000);
     const simulation = runScenario(figure === PLOT_FIGURE ? await asOnPage(opened) : opened, undefined);
     if (figure === PLOT_FIGURE) orThrow(await loadPlan(simulation));
-    warnOfLostMarks(simulation);
+    warnOfMarks(simulation, warn);
     const end = endOf(simulation);
     const size = figure === 'timeline' ? SIZE : undefined;
     const draw = (at: TrueTime) => {

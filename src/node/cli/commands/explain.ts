@@ -1,10 +1,10 @@
 import { MAP_FAULTS } from '../../../story/map/map-figure.ts';
 import { explaining, readMapFault } from '../../api/explain.ts';
+import { warnOfMarks } from '../../api/run-warnings.ts';
 import { runScenario } from '../../api/simulate.ts';
 import { type Command, EXIT } from '../command.ts';
 import { loadScenario, SCENARIO_HELP } from '../load.ts';
-import { warnOfLostMarks } from '../lost-marks.ts';
-import { withProgress } from '../stderr.ts';
+import { warn, withProgress } from '../stderr.ts';
 import { storyText } from '../story-text.ts';
 import { print } from '../write-out.ts';
 
@@ -19,7 +19,7 @@ export const command: Command = {
   async run({ positionals, values }) {
     const fault = readMapFault(values.map);
     const run = runScenario(await loadScenario(positionals), undefined);
-    warnOfLostMarks(run);
+    warnOfMarks(run, warn);
     let doing = 'Explaining the run';
     const work = explaining(run, fault, (row, rows) => {
       doing = `Trying one more fault: row ${row} of ${rows}`;

@@ -1,6 +1,8 @@
 import { linkTo } from '../../api/link.ts';
+import { warnOfMarksAndPlot } from '../../api/run-warnings.ts';
 import { type Command, EXIT } from '../command.ts';
 import { loadScenario, SCENARIO_HELP } from '../load.ts';
+import { warn } from '../stderr.ts';
 import { print } from '../write-out.ts';
 
 export const command: Command = {
@@ -8,7 +10,9 @@ export const command: Command = {
   notes: SCENARIO_HELP,
   options: { base: { value: 'URL', help: 'the address of a lab; without it the link starts at #' } },
   async run({ positionals, values }) {
-    print(`${linkTo(await loadScenario(positionals), values.base)}\n`);
+    const opened = await loadScenario(positionals);
+    print(`${linkTo(opened, values.base)}\n`);
+    await warnOfMarksAndPlot(opened, warn);
     return EXIT.ok;
   },
 };

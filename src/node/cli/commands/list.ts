@@ -1,8 +1,8 @@
 import { parseText } from '../../../core/scenario/text.ts';
 import { runToEnd } from '../../../core/sim/engine/simulation.ts';
 import type { ProtocolDefinition } from '../../../core/sim/protocol.ts';
-import { figureTitles } from '../../../protocols/figure-titles.ts';
 import { loadAll } from '../../../protocols/loading.ts';
+import { figureTitles } from '../../../story/figure-titles.ts';
 import { atMost } from '../arguments.ts';
 import { type Command, EXIT } from '../command.ts';
 import { print } from '../write-out.ts';

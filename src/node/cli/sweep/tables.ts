@@ -28,7 +28,7 @@ function tableOf({ spec, variants, dots, published = [] }: Plot, metric: Metric,
       estimate ? estimateText(estimate, metric) : NONE,
       intervalCell(estimate, metric),
       ...ifPublished(source === undefined ? NONE : numberText(source, metric)),
-      [grouped(summary.runs), exceptionsText(summary)].filter(Boolean).join(', of which '),
+      [grouped(summary.runs), exceptionsText(summary, metric)].filter(Boolean).join(', of which '),
     ];
   });
   const headings = [

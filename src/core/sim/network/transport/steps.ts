@@ -3,6 +3,8 @@ import type { Json } from '../../scenario.ts';
 import type { Trace } from '../../trace/trace.ts';
 import type { EventId } from '../../trace/trace-event.ts';
 
+export const TRANSPORT_STEPS = ['segment', 'ack', 'hold', 'deliver', 'discard'];
+
 type Detail = Readonly<Record<string, Json>>;
 
 /**

@@ -3,6 +3,7 @@
 import * as strings from '#strings/figure-titles.ts';
 import type { ProtocolDefinition } from '../core/sim/protocol.ts';
 import { isChart } from '../core/sim/statechart/actor.ts';
+import { MAP_FAULTS, mapFigureId, PLOT_FIGURE } from './map/map-figure.ts';
 
 export interface FigureTitle {
   readonly id: string;
@@ -45,4 +46,22 @@ export function isScene({ figures = [] }: WithFigures, id: string | undefined): 
 /** Every picture that a file can have: the figures, the drawings that are shown with a timeline, and the timeline. */
 export function pictureIds(protocol: WithFigures): readonly string[] {
   return [...new Set([...figureTitles(protocol).map(drawingIdOf), 'timeline'])];
+}
+
+export const INSPECTOR_TABS = ['step', 'guide', 'hand', 'rules', 'state', 'claims', 'events', 'scenario'];
+
+/** All that a mark can switch to, with the pictures first. */
+export function viewIds(protocol: WithFigures): readonly string[] {
+  const others = figureTitles(protocol).flatMap(({ id, formerly = [] }) => [id, ...formerly]);
+  return [
+    ...new Set([
+      ...pictureIds(protocol),
+      PLOT_FIGURE,
+      ...MAP_FAULTS.map(mapFigureId),
+      ...INSPECTOR_TABS,
+      'code',
+      'stage',
+      ...others,
+    ]),
+  ];
 }

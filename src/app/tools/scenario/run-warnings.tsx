@@ -1,0 +1,27 @@
+/** The warnings about a scenario's marks and plot, which need its whole run. */
+
+import type { Pieces } from '../../../core/base/pieces.ts';
+import type { Problem } from '../../../core/base/result.ts';
+import type { Simulation } from '../../../core/sim/engine/handle.ts';
+import { loaded } from '../../../protocols/loading.ts';
+import { useTask } from '../../../scheduling/use-task.ts';
+import { markWarnings } from '../../../story/marks/mark-warnings.ts';
+import { planPlot, plotWarnings } from '../../../story/plot/plot.ts';
+import { PROTOCOL, SCENARIO } from '../../../story/plot/variants.ts';
+import { useSession } from '../../document/session/session.ts';
+import { WarningList } from './warning-list.tsx';
+
+export function RunWarnings() {
+  const run = useSession(({ simulation, dragBase: shown = simulation }) =>
+    shown.status === 'running' ? undefined : shown,
+  );
+  return <WarningList warnings={useTask(run, warningsOf, { priority: 'low' })?.value ?? []} />;
+}
+
+function* warningsOf(run: Simulation | undefined): Pieces<readonly Problem[]> {
+  if (run === undefined) return [];
+  const { plot } = run.scenario;
+  // Only the plot itself loads other protocols.
+  const isChecked = plot && !plot.vary?.[PROTOCOL] && !plot.vary?.[SCENARIO];
+  return [...(yield* markWarnings(run)), ...(isChecked ? plotWarnings(yield* planPlot(run, loaded)) : [])];
+}

@@ -1,0 +1,69 @@
+/** Says why a mark is left out, or may not stand where its author meant it. */
+
+import type { Pieces } from '../../core/base/pieces.ts';
+import type { Problem } from '../../core/base/result.ts';
+import { unknownWord } from '../../core/base/sentences.ts';
+import { understood } from '../../core/language/words.ts';
+import { checkQuery, queryOfEvent } from '../../core/scenario/query/check-query.ts';
+import { eventOf } from '../../core/scenario/query/find-events.ts';
+import { queryNames } from '../../core/scenario/query/query-names.ts';
+import { readEvent, readShownProcess } from '../../core/scenario/query/read-events.ts';
+import type { Simulation } from '../../core/sim/engine/handle.ts';
+import { type Mark, namesProcess } from '../../core/sim/mark.ts';
+import { respelled } from '../../core/sim/selection/read-names.ts';
+import { readRole } from '../../core/sim/staging/roles.ts';
+import { pictureIds, viewIds } from '../figure-titles.ts';
+import { tellEvents } from '../paraphrase/tell-query.ts';
+import { findEvent, lostMarks, MARKED_EVENTS, markedPart } from './placed-marks.ts';
+
+/** `run` has ended. */
+export function* markWarnings(run: Simulation): Pieces<readonly Problem[]> {
+  const lost = lostMarks(run);
+  const warnings: Problem[] = [];
+  for (const mark of run.scenario.marks ?? []) {
+    const { kind, at, on } = mark;
+    const isLost = lost.includes(mark);
+    const why = (yield* mistakeIn(mark, run)) ?? (isLost && whatIsMissing(mark, run));
+    if (why)
+      warnings.push({
+        path: '',
+        message: `mark ${kind} at "${at}"${on ? ` on "${on}"` : ''}${isLost ? ' is left out' : ''}: ${why}`,
+      });
+    yield;
+  }
+  return warnings;
+}
+
+/** What is wrong with the mark itself, rather than missing from this run. */
+export function* mistakeIn({ at, on, view }: Mark, run: Simulation): Pieces<string | undefined> {
+  const names = queryNames(run);
+  if (view && !respelled(view, viewIds(run.protocol)))
+    return unknownWord(view, 'not a view of this run', pictureIds(run.protocol));
+  if (on && namesProcess(on) && !readRole(on, names.roleNames)) {
+    const process = understood(() => readShownProcess(on, names));
+    if (!process.ok) return process.error;
+  }
+  return (yield* mistakeInEvent(at, run)) ?? (on && (yield* mistakeInEvent(on, run)));
+}
+
+function* mistakeInEvent(text: string, run: Simulation): Pieces<string | undefined> {
+  const names = queryNames(run);
+  const read = readEvent(text, names);
+  if (!read.ok) return undefined;
+  const found = findEvent(run, text);
+  if (found !== eventOf(markedPart(run), read.value))
+    return readEvent(text, { ...names, isExact: true }).mistakes?.[0]?.message;
+  // An event that is found shows that its names and equal values exist.
+  if (found !== undefined && !/[<>!,]/.test(text)) return undefined;
+  if (found === undefined && run.trace.length > MARKED_EVENTS && eventOf(run, read.value) !== undefined)
+    return `marks stand only on the first ${MARKED_EVENTS.toLocaleString('en-US')} events of a run`;
+  return (yield* checkQuery(queryOfEvent(read.value), read.mistakes, run)).warning;
+}
+
+function whatIsMissing({ at, on = '' }: Mark, run: Simulation): string {
+  for (const text of [at, on]) {
+    const read = readEvent(text, queryNames(run));
+    if (read.ok && findEvent(run, text) === undefined) return `this run lacks its event, ${tellEvents(read.value)}`;
+  }
+  return namesProcess(on) ? `no process is ${on} at that moment` : 'the event of "on" comes after that of "at"';
+}
