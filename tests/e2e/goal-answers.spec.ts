@@ -19,6 +19,7 @@ test('a link with a mistaken goal opens, and a no says that the time ran out', a
   await expect(goal).toHaveAccessibleDescription(/"self" is not a known value/);
   await expectClean(page, 'body');
   await goal.fill('count(role = leader and term = 1) = 2');
+  await expect(goal).toHaveAccessibleDescription(/^Read as: the number of processes p/);
   await panel.getByText('Search settings').click();
   await panel.getByLabel('Time limit').fill('5');
   await search();

@@ -17,7 +17,7 @@ test('a plot is changed, read by keyboard, saved as CSV, and kept over a reload'
   await page.getByLabel('Values').fill('150-155 ms, 150-300 ms');
   await page.getByLabel('or how often it is above').fill('300 ms');
   await page.keyboard.press('Enter');
-  await expect(sentence(page)).toContainText(/new leader > 300ms: in .* of the runs with election timeout/);
+  await expect(sentence(page)).toContainText(/new leader is above 300 ms: in .* of the runs with election timeout/);
   const told = await sentence(page).textContent();
   await rows(page).first().focus();
   await page.keyboard.press('ArrowDown');
@@ -110,4 +110,13 @@ test('a lesson’s step has its plot, and a dot leads back to it', async ({ page
   await page.getByRole('button', { name: 'Back to the plot' }).click();
   await expect(rows(page)).toHaveCount(2);
   await expect(page.getByText('Look.')).toBeVisible();
+});
+
+test('an own query is said back in words, or gets a warning in place of the sentence', async ({ page }) => {
+  await page.goto('./#v1/raft_duration=2s;@1s_crash_leader;plot_measure=%22count_crash_Leader%22_seeds=6~view=plot');
+  await expect(sentence(page)).toHaveText('The number of times that any leader crashes: 1 in each of 6 runs.');
+  await page.getByRole('textbox', { name: 'Query' }).fill('count step role trem=2');
+  await page.keyboard.press('Enter');
+  await expect(sentence(page)).toHaveText(/^Check .*did you mean "term"\?$/);
+  await expectClean(page);
 });

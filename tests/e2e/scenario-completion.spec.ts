@@ -24,3 +24,12 @@ for (const [editor, requests] of [
     await page.getByRole('button', { name: 'Apply', exact: true }).click();
     await expect(page).toHaveURL(/when_%22send_AppendEntries%22_crash_leader/);
   });
+
+test('the editor says its line back, and why a mark is left out', async ({ page }) => {
+  await open(page, ['raft duration=1s', 'mark stop at="first step comit"', 'mark stop at="2nd send from leader"'], 0);
+  await page.getByRole('tab', { name: 'Scenario' }).click();
+  await page.getByRole('textbox', { name: 'Scenario as text' }).press('Control+End');
+  await expect(page.getByText('Read as: the 2nd time that any leader sends a message.')).toBeVisible();
+  await expect(page.getByText(/is left out: .*did you mean "commit"/)).toBeVisible();
+  await expectClean(page);
+});

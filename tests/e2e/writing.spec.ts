@@ -37,8 +37,11 @@ test('a lesson of three steps with a question and a task is written, tried, kept
   await step.getByRole('checkbox', { name: 'The learner changes the run' }).check();
   await step.getByRole('textbox', { name: 'What to do' }).fill('Crash another one.');
   await step.getByRole('combobox', { name: 'Solved when' }).fill('count crush');
-  await expect(step).toContainText('no kind of event');
+  await expect(step).toContainText('not a kind of event');
+  await step.getByRole('combobox', { name: 'Solved when' }).fill('crash on S9');
+  await expect(step).toContainText('"S9" is not a process');
   await step.getByRole('combobox', { name: 'Solved when' }).fill('count crash >= 2');
+  await expect(step).toContainText('Read as: the number of times that a process crashes is at least 2.');
 
   // Steps move by the keyboard, and each keeps its run.
   const steps = lesson.getByRole('list', { name: 'Steps' }).getByRole('button');

@@ -8,6 +8,11 @@ const OF_BOTH: readonly Habit[] = [
   [/\blen\(|\.size\b/i, 'Write length(…)'],
 ];
 
+const LOST_BY_TYPE: Habit = [
+  /\b(?:lost|dropped) [A-Z][a-z]/,
+  'A loss has no type of message: write "lost" with "from" and "to"',
+];
+
 const HABITS: Readonly<Record<'rule' | 'goal' | 'query', readonly Habit[]>> = {
   rule: [
     [/\+\+|--|[-+*:]=/, 'Write only the new value, as in a + 1'],
@@ -20,6 +25,7 @@ const HABITS: Readonly<Record<'rule' | 'goal' | 'query', readonly Habit[]>> = {
     [/\bis\b/, 'Write = for "is"'],
   ],
   goal: [
+    LOST_BY_TYPE,
     [
       /\bin \w+\.\w|\b(?:contains|includes)\b/,
       'No test asks whether a list has an item: compare the whole list, an entry [1] or its length(…)',
@@ -32,6 +38,13 @@ const HABITS: Readonly<Record<'rule' | 'goal' | 'query', readonly Habit[]>> = {
     [/\.\w+ ?\S{1,2} ?\w+ while\b/, '"while" follows only an event. Join two states with "and"'],
   ],
   query: [
+    LOST_BY_TYPE,
+    [/\b(?:distinct|unique)\b/i, 'Write "count different FIELD of EVENTS"'],
+    [
+      /\b(?:mean|average|avg|median|shortest) (?:gap|interval)\b/i,
+      'Of gaps there is only "longest gap between EVENTS"',
+    ],
+    [/^messages (?:lost|dropped|sent|received)\b/i, 'Write "count lost", "count send" or "count receive"'],
     [
       /\bcount (?:situation|claim|broken|violations)\b/i,
       'A claim or situation is true or false of a run: without "count", the plot shows how often',

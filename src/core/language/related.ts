@@ -23,7 +23,7 @@ const SYNONYMS = [
   'mean average avg', 'median p50 typical', 'longest largest highest max maximum worst slowest', 'rate throughput', 'wait latency',
   'processes servers nodes replicas size', 'length downtime', 'broken violated violation',
   'send sent', 'receive gets got arrives recv', 'respond finishes completes returns answered', 'operation starts invoke',
-  'crash dies fails killed', 'restart recovers reboots', 'leader elected', 'decide decision', 'write records', 'messages msgs', 'smallest lowest min minimum',
+  'crash dies fails killed', 'restart recovers reboots', 'leader elected', 'decide decision', 'write records', 'done success successful', 'messages msgs', 'smallest lowest min minimum',
 ].map((row) => row.split(' ').map(stem));
 
 /** Adds the related phrases to a message, or else `otherwise`. A message that names a likely typo stays as it is. */
@@ -31,6 +31,7 @@ export function withRelated(message: string, text: string, phrases: readonly Phr
   const [, cause = message, word, guess = ''] = /^(.*?"(.+?)".*); did you mean "(.+)"\?$/.exec(message) ?? [];
   // `Refuse` is no typo of `resume` where a message has that name.
   const isKnown = word && phrases.some(({ name }) => stemsOf(name).join() === stemsOf(word).join() && name !== guess);
+  if (word && !isKnown && otherwise) return `${message} ${otherwise}`;
   if ((word && !isKnown) || !VAGUE.test(message)) return message;
   const typed = text.slice(0, MAX_LENGTH);
   const found = relatedTo(typed, phrases).map((one) => `"${one}"`);

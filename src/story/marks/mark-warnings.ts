@@ -41,7 +41,8 @@ export function* mistakeIn({ at, on, view }: Mark, run: Simulation): Pieces<stri
     return unknownWord(view, 'not a view of this run', pictureIds(run.protocol));
   if (on && namesProcess(on) && !readRole(on, names.roleNames)) {
     const process = understood(() => readShownProcess(on, names));
-    if (!process.ok) return process.error;
+    const type = respelled(on, names.events.send ?? []);
+    if (!process.ok) return type ? `a mark is on one message: write on="first send ${type}"` : process.error;
   }
   return (yield* mistakeInEvent(at, run)) ?? (on && (yield* mistakeInEvent(on, run)));
 }

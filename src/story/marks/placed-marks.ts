@@ -11,6 +11,7 @@ import { holderAt } from '../../core/scenario/query/past-roles.ts';
 import { queryNames } from '../../core/scenario/query/query-names.ts';
 import { readEvent, readShownProcess } from '../../core/scenario/query/read-events.ts';
 import type { Simulation } from '../../core/sim/engine/handle.ts';
+import { DOWN } from '../../core/sim/goal/goal.ts';
 import { type Mark, namesProcess } from '../../core/sim/mark.ts';
 import type { ProcessId, Scenario, TrueTime } from '../../core/sim/scenario.ts';
 import { respelled } from '../../core/sim/selection/read-names.ts';
@@ -95,7 +96,7 @@ export function findTarget(run: Simulation, on: string, now: EventId = run.trace
   const named = understood(() => readShownProcess(on, queryNames(markedPart(run))));
   if (named.ok) return named.value;
   const { processes, clients } = run.scenario;
-  const isCrash = now >= 0 && now < run.trace.length && run.trace.kind(now) === 'crash';
+  const isCrash = on !== DOWN && now >= 0 && now < run.trace.length && run.trace.kind(now) === 'crash';
   const holders = processes.flatMap((id) => holderAt(run, id, now - Number(isCrash)) ?? []);
   const casts = [false, true].map((areDown) => castAll([on], { holders, clients, it: undefined }, areDown));
   return casts.flatMap((cast) => (cast.ok ? cast.value : [])).find((id) => processes.includes(id));

@@ -72,6 +72,9 @@ describe('a measure', () => {
     ['write-p50', 'Related: "write-median"'],
     ['max term', '"largest term of step role"'],
     ['not linearizable', '"claim linearizable broken"'],
+    ['count distinct term of step role', 'count different FIELD'],
+    ['count dropped Reply', 'A loss has no type'],
+    ['success rate', '"write-done"'],
     ['messages per write', 'cannot be divided'],
   ])('%s is refused with %s', (measure, hint) => expect(plotOf(RAFT, { measure })).rejects.toThrow(hint));
 

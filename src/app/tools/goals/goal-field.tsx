@@ -78,10 +78,10 @@ export function GoalField({ text, problem, warning, names, samples, protocol, on
           </button>
         ))}
       </div>
-      <p id={`${id}-problem`} role="status" lang="en" className={classes(controls.error, styles.problem)}>
-        {problem ?? <InputWarning text={warning} />}
+      <p id={`${id}-problem`} role="status" className={classes(controls.error, styles.problem)}>
+        {problem ? <span lang="en">{problem}</span> : <InputWarning text={warning} />}
+        {read.ok && !problem && !warning && <ReadAs words={tellGoal(read.value.condition)} />}
       </p>
-      <ReadAs words={read.ok && !problem && !warning ? tellGoal(read.value.condition) : undefined} />
     </div>
   );
 }

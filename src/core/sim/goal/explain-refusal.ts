@@ -16,5 +16,10 @@ export function explainRefusal(error: string, text: string, names: GoalNames): s
   const [nth = ''] = /\b(?:second|third|\d+(?:nd|rd|th)) /.exec(text) ?? [];
   const phrases = [...eventPhrases(text, names, nth), ...statePhrases(text, names)];
   const forms = `Write an event, or compare a field${listed([...new Set([...names.fields.values()].flat())])}`;
-  return withRelated(advised, text, phrases, error.includes('not a kind') ? `${forms}. ${tellEventNames(names)}` : '');
+  return withRelated(
+    advised,
+    text,
+    phrases,
+    error.includes('not a kind') && !error.endsWith('?') ? `${forms}. ${tellEventNames(names)}` : '',
+  );
 }

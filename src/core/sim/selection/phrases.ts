@@ -67,8 +67,8 @@ export function idIn(text: string, ids: readonly string[]): string | undefined {
 }
 
 /** For a text that has no known word. */
-export function tellEventNames({ events: { step = [], send = [] } }: GoalNames): string {
-  return `This protocol has steps${listed(step)} and messages${listed(send)}`;
+export function tellEventNames({ events: { step = [], send = [], timer = [] } }: GoalNames): string {
+  return `This protocol has steps${listed(step)}, messages${listed(send)} and timers${listed(timer)}`;
 }
 
 function processIn(text: string, { words }: GoalNames): ProcessId | undefined {
