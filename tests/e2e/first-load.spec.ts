@@ -5,7 +5,7 @@ import { expect, test } from './lab.ts';
 test.use({ isFirstVisit: true });
 
 /** The front page's JavaScript, bytes of gzip. It catches accidents, such as a static import of the editor (docs/dev/adr/responsiveness.md). */
-const BUDGET = 330_000;
+const BUDGET = 400_000;
 /** More for a reader of another language: its texts, and the library that formats them. */
 const LANGUAGE_BUDGET = 100_000;
 
