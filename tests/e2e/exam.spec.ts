@@ -9,6 +9,8 @@ test('a wrong table earns a part, and its run plays to the step where it goes as
   const cells = page.getByRole('main').getByRole('combobox');
   for (const [place, value] of '2.P1 2.P1 red 2.P3 2.P3 red 2.P3 none none none'.split(' ').entries())
     await cells.nth(place).selectOption(value);
+  await page.reload();
+  await expect(cells.first()).toHaveValue('2.P1');
   await expectClean(page);
   await page.getByRole('button', { name: 'Check' }).click();
   await expect(page.getByText('Partly right: 9 of 10.')).toBeVisible();
@@ -43,9 +45,23 @@ test('a student breaks a change by hand', async ({ page }) => {
   await expect(page.getByText('A3 refuses ballot 1.P2')).toBeVisible();
   await page.getByRole('button', { name: 'Undo' }).click();
   await add('A3 crashes and restarts');
+  await page.goto('./#/topics');
+  await page.goBack();
+  await page.reload();
   await add('Accept 1.P2 arrives', 'A1', 'A3');
   await add('Accept 1.P3 arrives', 'A2', 'A3');
   await expectClean(page);
   await page.getByRole('button', { name: 'It is unsafe: this run shows it' }).click();
   await expect(page.getByText('Right.', { exact: true })).toBeVisible();
+});
+
+test('a half-typed answer of a homework waits for its own student', async ({ page }) => {
+  const homework = '#/practice/v1/vector/receive/3/123456';
+  const field = page.getByRole('main').getByRole('textbox').first();
+  await page.goto(`./?student=Ann${homework}`);
+  await field.fill('7');
+  await page.goto(`./?student=Bob${homework}`);
+  await expect(field).toHaveValue('');
+  await page.goBack();
+  await expect(field).toHaveValue('7');
 });

@@ -7,12 +7,13 @@ import { askedCells } from '../../../teach/practice/exam/cells.ts';
 import type { RunForm } from '../../../teach/practice/exam/own-run.ts';
 import type { Choice, Form } from '../../../teach/practice/question.ts';
 import controls from '../../../views/ui/controls.module.css';
-import { drafts } from './drafts.ts';
+import { keepDraft, readDraft } from './drafts.ts';
 import styles from './practice.module.css';
 import { fieldName, TableFields } from './table-fields.tsx';
 
 interface AnswerFormProps {
   readonly form: Exclude<Form, RunForm>;
+  readonly draftKey: string;
   readonly given: string | undefined;
   readonly answer: string;
   readonly onAnswer: (given: string) => void;
@@ -20,17 +21,23 @@ interface AnswerFormProps {
   readonly labelledBy: string;
 }
 
-/** Both are undefined while the question is open, so that the page holds nothing of the answer. */
 interface Parts {
+  readonly draft: readonly string[];
+  /** Both are undefined while the question is open, so that the page holds nothing of the answer. */
   readonly given: readonly string[] | undefined;
   readonly right: readonly string[] | undefined;
 }
 
-export function AnswerForm({ form, given, answer, onAnswer, canGiveUp, labelledBy }: AnswerFormProps) {
+export function AnswerForm({ form, draftKey, given, answer, onAnswer, canGiveUp, labelledBy }: AnswerFormProps) {
   const [unreadable, setUnreadable] = useState<Unreadable>();
+  const [draft] = useState(() => readDraft(draftKey));
   const hintId = useId();
   const isOpen = given === undefined;
-  const parts: Parts = { given: isOpen ? given : partsOf(form, given), right: isOpen ? given : partsOf(form, answer) };
+  const parts: Parts = {
+    draft,
+    given: isOpen ? given : partsOf(form, given),
+    right: isOpen ? given : partsOf(form, answer),
+  };
   const cells = form.kind === 'table' ? askedCells(form.tables) : undefined;
   const hint = 'labels' in form ? hintFor(form) : hintForCells(cells ?? []);
   const entriesIn = (element: HTMLFormElement) => {
@@ -52,10 +59,10 @@ export function AnswerForm({ form, given, answer, onAnswer, canGiveUp, labelledB
       className={styles.answers}
       aria-labelledby={labelledBy}
       onSubmit={submit}
-      onChange={({ currentTarget }) => drafts.set(form, entriesIn(currentTarget))}
+      onChange={({ currentTarget }) => keepDraft(draftKey, entriesIn(currentTarget))}
     >
       {form.kind === 'table' ? (
-        <TableFields tables={form.tables} {...parts} draft={drafts.get(form)} invalid={unreadable?.field} />
+        <TableFields tables={form.tables} {...parts} invalid={unreadable?.field} />
       ) : 'choices' in form ? (
         <Choices choices={form.choices} parts={parts} onPress={form.kind === 'choice' ? onAnswer : undefined} />
       ) : (
@@ -89,7 +96,7 @@ interface ChoicesProps {
   readonly onPress: ((id: string) => void) | undefined;
 }
 
-function Choices({ choices, parts: { given, right }, onPress }: ChoicesProps) {
+function Choices({ choices, parts: { draft, given, right }, onPress }: ChoicesProps) {
   return choices.map(({ id, words }) => {
     const isMissed = !onPress && right?.includes(id) && given?.[0] !== '' && !given?.includes(id);
     const mark = isMissed ? 'missed' : right?.includes(id) ? 'right' : given?.includes(id) ? 'wrong' : undefined;
@@ -104,7 +111,7 @@ function Choices({ choices, parts: { given, right }, onPress }: ChoicesProps) {
           type="checkbox"
           name="answer"
           value={id}
-          defaultChecked={given?.includes(id)}
+          defaultChecked={(given ?? draft).includes(id)}
           disabled={given !== undefined}
         />
         {words} {isMissed && <small>{strings.missed}</small>}
@@ -122,7 +129,7 @@ interface FieldsProps {
   readonly describedBy: string;
 }
 
-function Fields({ kind, labels, parts: { given, right }, invalid, describedBy }: FieldsProps) {
+function Fields({ kind, labels, parts: { draft, given, right }, invalid, describedBy }: FieldsProps) {
   return labels.map((label, field) => (
     <label
       key={label}
@@ -140,7 +147,7 @@ function Fields({ kind, labels, parts: { given, right }, invalid, describedBy }:
         autoComplete="off"
         autoCapitalize="off"
         spellCheck={false}
-        defaultValue={given?.[field]}
+        defaultValue={(given ?? draft)[field]}
         readOnly={given !== undefined}
         aria-invalid={field === invalid}
         aria-describedby={given ? undefined : describedBy}

@@ -6,7 +6,7 @@ import * as strings from '#strings/practice-page.ts';
 import { present } from '../../../core/base/assert.ts';
 import type { Pieces } from '../../../core/base/pieces.ts';
 import { useTask } from '../../../scheduling/use-task.ts';
-import type { Homework } from '../../../teach/practice/addresses.ts';
+import { type Homework, homeworkAddress } from '../../../teach/practice/addresses.ts';
 import { homeworkQuestions, markAnswer } from '../../../teach/practice/homework.ts';
 import { type Credit, pointsOf } from '../../../teach/practice/points.ts';
 import type { Question } from '../../../teach/practice/question.ts';
@@ -144,6 +144,7 @@ function Questions({ topics, homework, record, latest, onAnswer }: QuestionsProp
       ) : (
         <QuestionView
           key={place}
+          draftKey={`${homeworkAddress(homework)} ${place} ${studentKey(name)}`}
           question={question}
           given={marked?.given}
           onAnswer={(given) => onAnswer(place, markAnswer(question, given))}

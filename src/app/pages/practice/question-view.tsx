@@ -11,6 +11,7 @@ import { pictureLines } from '../../../teach/practice/question-text.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { langOf } from '../../../views/ui/english-only.tsx';
 import { AnswerForm } from './answer-form.tsx';
+import { keepDraft } from './drafts.ts';
 import { Explanation } from './explanation.tsx';
 import styles from './practice.module.css';
 import { RunBuilder } from './run-builder.tsx';
@@ -19,6 +20,8 @@ import { Solution } from './solution.tsx';
 
 interface QuestionViewProps {
   readonly question: Question;
+  /** Names this question of this student, for its unfinished answer. */
+  readonly draftKey: string;
   /** undefined while the question is open, and empty if the student asked for the answer. */
   readonly given: string | undefined;
   readonly onAnswer: (given: string) => void;
@@ -29,7 +32,7 @@ interface QuestionViewProps {
 /** A small diagram is enlarged by at most this much. */
 const MAX_SCALE = { cards: 1.1, events: 1.3, history: 1.6, sheet: SHEET_SCALE };
 
-export function QuestionView({ question, given, onAnswer, canGiveUp = false, next }: QuestionViewProps) {
+export function QuestionView({ question, draftKey, given, onAnswer, canGiveUp = false, next }: QuestionViewProps) {
   const { situation, note, asks, form, answer, protocol } = question;
   const isAnswered = given !== undefined;
   const score = useMemo(() => scoreOf(question, given ?? ''), [question, given]);
@@ -45,6 +48,7 @@ export function QuestionView({ question, given, onAnswer, canGiveUp = false, nex
     if (isAnswered) result.current?.scrollIntoView({ block: 'nearest' });
     else section.current?.firstElementChild?.scrollIntoView({ block: 'nearest' });
   }, [isAnswered]);
+  useEffect(() => (isAnswered ? keepDraft(draftKey, []) : undefined), [isAnswered, draftKey]);
   const lang = langOf(`protocol:${protocol.id}`);
   return (
     <section ref={section} className={`${controls.card} ${styles.question}`} aria-labelledby={asksId} tabIndex={-1}>
@@ -60,9 +64,13 @@ export function QuestionView({ question, given, onAnswer, canGiveUp = false, nex
       </h2>
       {/* The key makes the fields show the answer that counts: as it was read, or as another tab gave it. */}
       {form.kind !== 'run' && (
-        <AnswerForm key={given || undefined} {...{ form, given, answer, onAnswer, canGiveUp }} labelledBy={asksId} />
+        <AnswerForm
+          key={given || undefined}
+          {...{ form, draftKey, given, answer, onAnswer, canGiveUp }}
+          labelledBy={asksId}
+        />
       )}
-      {form.kind === 'run' && !isAnswered && <RunBuilder {...{ form, onAnswer, canGiveUp }} />}
+      {form.kind === 'run' && !isAnswered && <RunBuilder {...{ form, draftKey, onAnswer, canGiveUp }} />}
       {isAnswered && (
         <>
           <div ref={result} className={styles.result} data-right={score === 1} data-exam={question.exam !== undefined}>

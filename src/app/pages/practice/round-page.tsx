@@ -86,6 +86,7 @@ export function RoundPage(props: RoundProps) {
         ) : (
           <QuestionView
             key={key}
+            draftKey={key}
             question={question}
             given={answers.get(key)}
             onAnswer={answer}

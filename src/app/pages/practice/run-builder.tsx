@@ -16,20 +16,21 @@ import {
 import { stepListOf } from '../../../teach/practice/exam/sheet.ts';
 import { toldIn } from '../../../teach/practice/exam/tell-step.ts';
 import controls from '../../../views/ui/controls.module.css';
-import { drafts } from './drafts.ts';
+import { keepDraft, readDraft } from './drafts.ts';
 import exam from './exam.module.css';
 import styles from './practice.module.css';
 import { SheetView } from './sheet-view.tsx';
 
 interface RunBuilderProps {
   readonly form: RunForm;
+  readonly draftKey: string;
   readonly onAnswer: (given: string) => void;
   readonly canGiveUp: boolean;
 }
 
-export function RunBuilder({ form, onAnswer, canGiveUp }: RunBuilderProps) {
-  const [codes, setCodes] = useState(drafts.get(form) ?? []);
-  useEffect(() => void drafts.set(form, codes), [form, codes]);
+export function RunBuilder({ form, draftKey, onAnswer, canGiveUp }: RunBuilderProps) {
+  const [codes, setCodes] = useState(() => readDraft(draftKey));
+  useEffect(() => keepDraft(draftKey, codes), [draftKey, codes]);
   const answer = unsafeAnswer(codes);
   const play = useMemo(() => playAnswer(form, answer), [form, answer]);
   const breach = useMemo(() => breachIn(form, play), [form, play]);

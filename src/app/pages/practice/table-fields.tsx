@@ -11,7 +11,7 @@ interface TableFieldsProps {
   /** By field. Both are undefined while the question is open. */
   readonly given: readonly string[] | undefined;
   readonly right: readonly string[] | undefined;
-  readonly draft: readonly string[] | undefined;
+  readonly draft: readonly string[];
   /** The field that could not be read. */
   readonly invalid: number | undefined;
 }
@@ -27,7 +27,7 @@ export function TableFields({ tables, given, right, draft, invalid }: TableField
     const cell = asked[field];
     if (cell === undefined) return cellText(shown);
     if (right === undefined)
-      return <OpenCell cell={cell} name={fieldName(field)} first={draft?.[field]} isInvalid={field === invalid} />;
+      return <OpenCell cell={cell} name={fieldName(field)} first={draft[field]} isInvalid={field === invalid} />;
     return <MarkedCell given={cellText(given?.[field], cell.takes)} right={cellText(right[field], cell.takes)} />;
   };
   const drawn = tables.map(({ title, columns, rows }, table) => (
