@@ -1,6 +1,35 @@
+import { isSame } from '../core/base/is-same.ts';
+import { printText } from '../core/scenario/print.ts';
+import { isWrittenAlike } from '../core/sim/as-written.ts';
+import type { Simulation } from '../core/sim/engine/simulation.ts';
+import type { Scenario } from '../core/sim/scenario.ts';
+
 /** A run's identity over its edits. Each lineage is saved in its own record, so one run never overwrites another. */
-export type Lineage = symbol;
+export type Lineage = { readonly kind: 'lineage' };
 
 export function newLineage(): Lineage {
-  return Symbol('lineage');
+  return { kind: 'lineage' };
+}
+
+/** Like `isWrittenAlike`, but marks and the plot count. */
+export function hasSameText(one: Scenario, other: Scenario): boolean {
+  return isWrittenAlike(one, other) && isSame(one.marks, other.marks) && isSame(one.plot, other.plot);
+}
+
+type Run = Pick<Simulation, 'scenario' | 'protocol'>;
+
+/** A text that drops fewer lines is an edit, however short the scenario is. */
+const MIN_LOST_LINES = 3;
+
+/** Tells a pasted scenario from an edit: it has another protocol, a new title and more, or few of the old lines. */
+export function isAnotherRun(before: Run, after: Run): boolean {
+  if (before.protocol.id !== after.protocol.id) return true;
+  const old = linesWithoutTitle(before);
+  const kept = new Set(linesWithoutTitle(after));
+  const lost = old.filter((line) => !kept.has(line)).length;
+  return before.scenario.title === after.scenario.title ? lost >= Math.max(MIN_LOST_LINES, old.length / 2) : lost > 0;
+}
+
+function linesWithoutTitle({ scenario, protocol }: Run): readonly string[] {
+  return printText({ ...scenario, title: '' }, protocol).split('\n');
 }

@@ -1,12 +1,10 @@
 /** The undo history keeps every scenario, and computed runs as far as memory allows. */
 
-import { isSame } from '../core/base/is-same.ts';
 import { holdAt } from '../core/hand/play.ts';
-import { isWrittenAlike } from '../core/sim/as-written.ts';
 import { begin, rewind, type Simulation } from '../core/sim/engine/simulation.ts';
 import type { ProtocolDefinition } from '../core/sim/protocol.ts';
 import type { Scenario, TrueTime } from '../core/sim/scenario.ts';
-import type { Lineage } from './lineage.ts';
+import { hasSameText, type Lineage } from './lineage.ts';
 
 export interface UndoEntry {
   readonly scenario: Scenario;
@@ -25,7 +23,7 @@ const MAX_UNDO = 100;
 /** Events of all cached runs, including the current one: about 230 MB in Chromium. */
 const MAX_KEPT_EVENTS = 1_000_000;
 
-interface OpenRun {
+export interface OpenRun {
   readonly simulation: Simulation;
   readonly lineage: Lineage;
   readonly cursor: TrueTime;
@@ -55,13 +53,9 @@ export function afterEdit(
   lineage: Lineage = before.lineage,
 ): UndoStacks & Pick<OpenRun, 'lineage'> {
   const entry = undoEntryOf({ ...before, simulation: before.dragBase ?? before.simulation }, label);
-  const isEqual =
-    isWrittenAlike(entry.scenario, now.scenario) &&
-    isSame(entry.scenario.marks, now.scenario.marks) &&
-    isSame(entry.scenario.plot, now.scenario.plot);
   return {
     ...withinMemory(now, { past: [...before.past, entry], future: [] }),
-    lineage: isEqual ? before.lineage : lineage,
+    lineage: hasSameText(entry.scenario, now.scenario) ? before.lineage : lineage,
   };
 }
 

@@ -9,6 +9,7 @@ import { useGrown } from '../../views/ui/use-grown.ts';
 import { EMBEDDED } from '../base/browser/embed.ts';
 import { runPlayback } from '../base/browser/playback.ts';
 import { FailureBoundary } from '../base/controls/failure-boundary.tsx';
+import { keepAddress } from '../document/navigation/keep-address.ts';
 import { useOpen, usePage } from '../document/open/open.ts';
 import { restorePlace } from '../document/open/place.ts';
 import { onLinkClick } from '../document/open/trail.ts';
@@ -17,6 +18,7 @@ import { closePopover, focusOpener, followSystemTheme, openDialog, useUi } from 
 import { FrontPage } from '../pages/front/front-page.tsx';
 import { Header } from '../pages/layout/header.tsx';
 import { CurrentInputNote } from '../pages/layout/input-note.tsx';
+import { NotKept } from '../pages/layout/not-kept.tsx';
 import { followEdits } from '../player/effects/follow-edits.ts';
 import styles from './app.module.css';
 import { listenForFileDrops } from './files/file-drop.ts';
@@ -41,6 +43,10 @@ export function App() {
   const page = usePage();
   const hasLeftFront = useGrown((before?: boolean) => before === true || page.kind !== 'front');
   useEffect(followAddress, []);
+  // An embedded lab touches neither the host page's address nor the runs saved in this browser.
+  useEffect(() => (EMBEDDED ? undefined : keepAddress()), []);
+  const notKept = useUi((state) => state.notKept);
+  const hasPageEdits = useOpen(({ pageRun, savedId }) => pageRun !== undefined && savedId !== undefined);
   // While a page plays runs of its own, the workbench's run waits.
   const hasPageRun = useOpen(({ pageRun }) => pageRun !== undefined);
   const waits = ['front', 'compare', 'topic', 'failure', 'tape', 'practice'].includes(page.kind) && !hasPageRun;
@@ -59,6 +65,7 @@ export function App() {
       <div className={`${controls.column} ${styles.page}`} onClickCapture={onLinkClick}>
         {!FILL_THE_HEADER.includes(page.kind) && <Header />}
         {(page.kind !== 'workbench' || EMBEDDED) && <CurrentInputNote />}
+        {hasPageEdits && notKept !== undefined && <NotKept reason={notKept} />}
         {page.kind === 'front' && <FrontPage />}
         {hasLeftFront && <Pages page={page} />}
         {(page.kind === 'workbench' || hasPageRun) && <Popover />}

@@ -1,10 +1,10 @@
-/** The front page opens no link and saves no run, so the other pages and their routes are loaded on leaving it. */
+/** The front page opens no link, so the other pages and their routes are loaded on leaving it. */
 
 import { kindOfLink } from '../../core/scenario/link-kind.ts';
 import { lazy } from '../../views/ui/lazy.tsx';
 import { EMBEDDED } from '../base/browser/embed.ts';
 import { NAVIGATE } from '../document/open/navigate.ts';
-import { hasNewHash, showPage } from '../document/open/open.ts';
+import { hasNewHash, leaveEntry, showPage } from '../document/open/open.ts';
 import { WORKBENCH } from '../document/open/page.ts';
 import { restoreAddress } from '../document/open/replace-address.ts';
 import { importPages } from './import-pages.ts';
@@ -30,6 +30,7 @@ export function followAddress(): () => void {
 }
 
 async function openByRoutes(start: boolean): Promise<void> {
+  leaveEntry();
   await Pages.preload();
   await importPages().then(
     ({ openAddress }) => openAddress(start),

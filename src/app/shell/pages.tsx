@@ -1,9 +1,8 @@
 /** Every page but the front page, with the routes that lead to them. */
 
-import { useEffect, useLayoutEffect } from 'react';
+import { useLayoutEffect } from 'react';
 import { lazy } from '../../views/ui/lazy.tsx';
 import { EMBEDDED } from '../base/browser/embed.ts';
-import { keepAddress } from '../document/navigation/keep-address.ts';
 import type { Page } from '../document/open/page.ts';
 import { Header } from '../pages/layout/header.tsx';
 import { HeldScene } from '../player/picture/held-scene.ts';
@@ -33,8 +32,6 @@ const PuzzlesPage = lazy(async () => (await import('../pages/puzzles/puzzles-pag
 const PracticePage = lazy(async () => (await import('../pages/practice/load-practice.ts')).loadPracticePage());
 
 export function Pages({ page }: { readonly page: Page }) {
-  // An embedded lab touches neither the host page's address nor the runs saved in this browser.
-  useEffect(() => (EMBEDDED ? undefined : keepAddress()), []);
   useLayoutEffect(() => (EMBEDDED ? undefined : listenForKeys(runCommands, isAvailable)), []);
   return (
     <HeldScene value={HandScene}>

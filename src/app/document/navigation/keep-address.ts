@@ -1,7 +1,7 @@
 import { kindOfLink } from '../../../core/scenario/link-kind.ts';
 import { isSameScenario } from '../../../core/sim/staging/written.ts';
 import { writeAddress } from '../open/current-run.ts';
-import { getOpen, subscribeToWorkbench, workbenchState } from '../open/open.ts';
+import { getOpen } from '../open/open.ts';
 import { clearAddressChanges, storeAddressChanges } from '../open/replace-address.ts';
 import { keepRuns } from '../saving/autosave.ts';
 import { noteEdits, stashUnsaved, unsaved } from '../saving/edited.ts';
@@ -26,8 +26,8 @@ export function keepAddress(): () => void {
     clearTimeout(timer);
     timer = setTimeout(write, DEBOUNCE_MS);
   };
-  noteEdits(workbenchState());
-  const unsubscribe = subscribeToWorkbench((now, before) => {
+  noteEdits(session.getState());
+  const unsubscribe = session.subscribe((now, before) => {
     const edited = !isSameScenario(now.simulation.scenario, before.simulation.scenario);
     noteEdits(now);
     if (edited && unsaved.size > 0) void keepRuns();
@@ -40,7 +40,7 @@ export function keepAddress(): () => void {
   const onLeave = () => {
     clearTimeout(timer);
     const { hash } = location;
-    stashUnsaved(workbenchState());
+    stashUnsaved(session.getState());
     if (timer !== undefined || unsaved.size > 0) write();
     storeAddressChanges(hash);
   };

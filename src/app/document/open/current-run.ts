@@ -2,12 +2,13 @@
 
 import { encodeLink, encodeSealedLink, fitsInLink } from '../../../core/scenario/link.ts';
 import type { LinkView } from '../../../core/scenario/link-view.ts';
-import type { TrueTime } from '../../../core/sim/scenario.ts';
+import type { Scenario, TrueTime } from '../../../core/sim/scenario.ts';
+import { hasSameText } from '../../../store/lineage.ts';
 import { PLOT_FIGURE } from '../../../story/map/map-figure.ts';
 import { session } from '../session/session.ts';
 import { timelinePairs } from '../session/timeline-view.ts';
 import { useUi } from '../session/ui.ts';
-import { currentPage, getOpen, hasNewHash, setSavedId } from './open.ts';
+import { getOpen, hasNewHash, setSavedId } from './open.ts';
 import { replaceAddress } from './replace-address.ts';
 
 /** Each history entry names its run, so that a reload or Back continues with that run. */
@@ -48,6 +49,8 @@ export interface Entry {
   readonly view: string | undefined;
   /** In a lesson: the step, from 0, whose run the learner has changed. */
   readonly step?: number;
+  /** The address of the page or lesson on which the run was edited. A reload or Back shows the run there. */
+  readonly page?: string;
 }
 
 export function currentEntry(): Entry | null {
@@ -57,15 +60,29 @@ export function currentEntry(): Entry | null {
   return { run: savedId, at: Math.round(session.getState().cursor), view: tab === 'code' ? tab : figure };
 }
 
-/** Does nothing on other pages. A lesson keeps its address, and only its history entry names the run. */
+/** Makes the address share the run that is shown. Does nothing on a page without a run. */
 export function writeAddress(): void {
-  if (currentPage().kind !== 'workbench') return;
   // A new address is being opened and must not be overwritten.
   if (hasNewHash()) return;
+  const { page, pageRun, lesson, ownAddress } = getOpen();
   const entry = currentEntry();
-  const open = getOpen().lesson;
-  if (open !== undefined) return replaceAddress(location.hash, entry && { ...entry, step: open.step });
+  if (pageRun !== undefined) return writeOnPage(pageRun.address ?? ownAddress, pageRun.scenario, entry);
+  if (page.kind !== 'workbench') return;
+  if (lesson !== undefined) {
+    const atStep = entry && { ...entry, step: lesson.step };
+    // A lesson that its author is trying out has no address to return to.
+    if (!ownAddress.startsWith('#/lesson/')) return replaceAddress(location.hash, atStep);
+    return writeOnPage(ownAddress, lesson.scenario, atStep);
+  }
   const address = currentAddress();
   // A run that is too long for a link has no address until it is saved.
   if (address.startsWith('#/') || fitsInLink(address)) replaceAddress(address, entry);
+}
+
+/** A page keeps its own address while it shows its `original` run. */
+function writeOnPage(page: string, original: Scenario, entry: Entry | null): void {
+  if (entry !== null) {
+    const isOriginal = hasSameText(session.getState().simulation.scenario, original);
+    replaceAddress(isOriginal ? page : currentAddress(), { ...entry, page });
+  } else if (history.state?.run !== undefined || page !== getOpen().ownAddress) replaceAddress(page);
 }

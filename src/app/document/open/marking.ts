@@ -5,7 +5,7 @@ import { session } from '../session/session.ts';
 import { openPopover } from '../session/ui.ts';
 import { getOpen, useOpen } from './open.ts';
 
-/** Only the workbench's own run is saved, and so keeps its marks. */
+/** Marks are for authors, so only the workbench's own run offers them. */
 export function useCanMark(): boolean {
   return useOpen(canMark);
 }

@@ -14,23 +14,31 @@ import { rememberedDraft } from './writing.ts';
 interface Open {
   /** A new object after each navigation. */
   readonly page: Page;
-  /** The page's address. While another one is loading, the browser's differs. */
-  readonly hash: string;
+  /** The page's address. undefined: another history entry is being opened. */
+  readonly hash: string | undefined;
+  /** The address that opens this page afresh. It differs from `hash` while that is the link of the reader's edits. */
+  readonly ownAddress: string;
   /** The page whose links led here, such as a course. */
   readonly origin?: Crumb | undefined;
   /** The workbench as it was shown last. Its run stays in the session on other pages. undefined: no run was opened. */
   readonly workbench?: { readonly page: WorkbenchPage; readonly hash: string };
-  /** The record of that run in *Your runs*, from its first edit on. */
+  /** The record of the session's run in *Your runs*, from its first edit on. */
   readonly savedId?: string | undefined;
   /** The lesson that is being read on the workbench. */
   readonly lesson?: OpenLesson | undefined;
   /** The lesson editor is open. It stays while its author looks for runs on other pages. */
   readonly isWriting: boolean;
   readonly isPresenting: boolean;
-  /** The run that another page plays, such as a topic's or a recording. It is never saved. */
+  /** The run that another page plays, such as a topic's or a recording. */
   readonly pageRun?: PageRun | undefined;
   /** The workbench's state meanwhile. */
-  readonly setAside?: { readonly state: Session; readonly view: Partial<Ui> } | undefined;
+  readonly setAside?: SetAside | undefined;
+}
+
+interface SetAside {
+  readonly state: Session;
+  readonly view: Partial<Ui>;
+  readonly savedId: string | undefined;
 }
 
 export interface PageRun extends Subject {
@@ -38,13 +46,16 @@ export interface PageRun extends Subject {
   readonly at: TrueTime;
   /** The width of the timeline. */
   readonly shows: Micros | undefined;
-  /** A recording comes with its run computed. */
+  /** On a page with several runs, the address that opens it with this one. */
+  readonly address?: string;
+  /** A recording comes with its run computed. It has no text, so it is never saved. */
   readonly recorded?: { readonly simulation: Simulation; readonly recording: Recording };
 }
 
 const store = createStore<Open>(() => ({
   page: WORKBENCH,
   hash: '',
+  ownAddress: '',
   isWriting: rememberedDraft() !== null,
   isPresenting: false,
 }));
@@ -63,7 +74,7 @@ export const workbenchState = (): Session => getOpen().setAside?.state ?? sessio
 
 /** Like `session.subscribe`, but silent about the runs of other pages. */
 export function subscribeToWorkbench(listener: (now: Session, before: Session) => void): () => void {
-  return session.subscribe((now, before) => getOpen().pageRun !== undefined || listener(now, before));
+  return session.subscribe((now, before) => getOpen().setAside !== undefined || listener(now, before));
 }
 
 /** Shows `page` as the content of the current history entry. Lessons and presentations end with the workbench. */
@@ -77,6 +88,9 @@ export function showPage(page: Page): void {
   store.setState({ ...atAddress({ ...page }), origin: hasOrigin ? history.state?.origin : undefined });
 }
 
+/** Two entries can have one address, such as a page's and the workbench's with the same run. */
+export const leaveEntry = (): void => store.setState({ hash: undefined });
+
 /** The page has rewritten its own address. */
 export function noteHash(): void {
   store.setState(atAddress(currentPage()));
@@ -84,7 +98,8 @@ export function noteHash(): void {
 
 function atAddress(page: Page): Partial<Open> {
   const shown = { page, hash: location.hash };
-  return page.kind === 'workbench' ? { ...shown, workbench: { ...shown, page } } : shown;
+  const ownAddress = history.state?.page ?? (location.hash || '#/');
+  return { ...shown, ownAddress, ...(page.kind === 'workbench' && { workbench: { ...shown, page } }) };
 }
 
 export const setSavedId = (savedId: string | undefined): void => store.setState({ savedId });
@@ -103,9 +118,7 @@ export function leaveLesson(): void {
 
 /** Sets the workbench's run aside, until the next navigation. */
 export function openPageRun(run: PageRun): void {
-  const { figure, pane, tab, statechartOf } = useUi.getState();
-  const { setAside = { state: session.getState(), view: { figure, pane, tab, statechartOf } } } = getOpen();
-  store.setState({ pageRun: run, setAside });
+  store.setState({ pageRun: run, setAside: workbenchToKeep(), savedId: undefined });
   useUi.setState({ figure: run.figure, pane: undefined, popover: undefined });
   if (run.recorded === undefined) return session.open(run.scenario, run.protocol, run.at, run.shows);
   session.show(run.recorded.simulation, run.at);
@@ -113,9 +126,21 @@ export function openPageRun(run: PageRun): void {
 }
 
 export function closePageRun(): void {
-  const { setAside } = getOpen();
-  if (setAside === undefined) return;
-  useUi.setState({ ...setAside.view, popover: undefined });
-  session.setState({ ...setAside.state, notice: undefined }, true);
-  store.setState({ pageRun: undefined, setAside: undefined });
+  if (getOpen().setAside === undefined) return;
+  const { state, view, savedId } = workbenchToKeep();
+  // While the session changes hands, neither the page nor the workbench takes that for an edit.
+  store.setState({ pageRun: undefined, savedId });
+  useUi.setState({ ...view, popover: undefined });
+  session.setState({ ...state, notice: undefined }, true);
+  store.setState({ setAside: undefined });
+}
+
+/** If a page has edited the record that the workbench has open too, the workbench goes on from those edits. */
+function workbenchToKeep(): SetAside {
+  const { setAside, savedId } = getOpen();
+  const { figure, pane, tab, statechartOf } = useUi.getState();
+  const state = session.getState();
+  if (setAside === undefined) return { state, view: { figure, pane, tab, statechartOf }, savedId };
+  const isEdited = state.past.length + state.future.length > 0;
+  return isEdited && savedId !== undefined && savedId === setAside.savedId ? { ...setAside, state } : setAside;
 }

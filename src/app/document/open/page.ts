@@ -27,7 +27,12 @@ export interface WorkbenchPage {
   readonly hasEarlierRuns?: boolean;
 }
 
-export type Page =
+export type Page = PageOfKind & {
+  /** Opens the saved run that the history entry names, in place of the page's own. */
+  readonly openEdits?: () => void;
+};
+
+type PageOfKind =
   | WorkbenchPage
   | { readonly kind: 'front' | (typeof PLAIN_PAGES)[number] }
   /** `part`: the group of its runs that the page opens at. */

@@ -3,7 +3,8 @@
 import { readStored, removeStored, type StoredFormat, writeStored } from '../../base/browser/storage.ts';
 import { session } from '../session/session.ts';
 import { useUi } from '../session/ui.ts';
-import { currentPage, getOpen, setPresenting } from './open.ts';
+import { writeAddress } from './current-run.ts';
+import { getOpen, setPresenting } from './open.ts';
 import { openQuestion } from './open-question.ts';
 import { usePresenting } from './presenting.ts';
 
@@ -20,10 +21,9 @@ export function place(notice?: string) {
 
 export type Place = ReturnType<typeof place>;
 
-export async function reloadAt(here: Place): Promise<void> {
+export function reloadAt(here: Place): void {
   writeStored(PLACE, here);
-  if (currentPage().kind === 'workbench' && session.getState().past.length > 0)
-    (await import('./current-run.ts')).writeAddress();
+  if (session.getState().past.length > 0) writeAddress();
   location.reload();
 }
 

@@ -2,7 +2,6 @@
 
 import { newId } from '../../base/browser/new-id.ts';
 import { keep, UNSAVED_PREFIX } from '../../base/browser/storage.ts';
-import { subscribeToWorkbench, workbenchState } from '../open/open.ts';
 import { session } from '../session/session.ts';
 import { useUi } from '../session/ui.ts';
 import { contentOf, noteEdits, noteRecord, noteWork, type UnsavedRun, unsaved, type Work, workOf } from './edited.ts';
@@ -12,7 +11,7 @@ import { keepRun } from './runs-database.ts';
 let writing: Promise<void> | undefined;
 
 // Release the lock when another run opens, so that another tab can edit the previous one.
-subscribeToWorkbench((now, before) => {
+session.subscribe((now, before) => {
   if (now.opening !== before.opening) unlockRun();
 });
 
@@ -62,5 +61,5 @@ async function writeOne(work: Work, edit: UnsavedRun): Promise<void> {
   const renamed = run.id !== work.id;
   Object.assign(work, { id: run.id, revision: run.revision, taken: false });
   if (renamed) await lockRun(run.id);
-  noteEdits(workbenchState());
+  noteEdits(session.getState());
 }

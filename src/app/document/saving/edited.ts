@@ -6,9 +6,11 @@ import type { Scenario, TrueTime } from '../../../core/sim/scenario.ts';
 import { isSameScenario } from '../../../core/sim/staging/written.ts';
 import type { Lineage } from '../../../store/lineage.ts';
 import type { Session } from '../../../store/session.ts';
+import type { OpenRun } from '../../../store/undo.ts';
 import { newId } from '../../base/browser/new-id.ts';
 import { keep, UNSAVED_PREFIX } from '../../base/browser/storage.ts';
 import { setCurrentRunId } from '../open/current-run.ts';
+import { getOpen } from '../open/open.ts';
 
 /** The save state of one run of the session. */
 export interface Work {
@@ -27,8 +29,7 @@ export interface UnsavedRun {
   readonly at: TrueTime;
 }
 
-/** The records of the run that was opened last, and of those that have replaced it. */
-let works = new Map<Lineage, Work>();
+const works = new WeakMap<Lineage, Work>();
 let opening = -1;
 
 /** The latest unsaved state of each run. */
@@ -36,11 +37,13 @@ export const unsaved = new Map<Work, UnsavedRun>();
 
 /** Queues the session's scenario for saving if it has changed. A run that was only viewed is not saved. */
 export function noteEdits(state: Session): void {
+  if (getOpen().pageRun?.recorded !== undefined) return;
   const { simulation, lineage, dragBase, past, opening: now } = state;
   if (now !== opening) {
     opening = now;
     const first = past[0] ?? { lineage, scenario: simulation.scenario };
-    works = new Map([[first.lineage, { id: newId(), revision: 0, scenario: first.scenario }]]);
+    // A run that returns from being set aside keeps its record.
+    workOf(first.lineage).scenario ??= first.scenario;
   }
   const work = workOf(lineage);
   if (dragBase === undefined && !isSameScenario(work.scenario, simulation.scenario)) noteWork(state);
@@ -49,7 +52,7 @@ export function noteEdits(state: Session): void {
 }
 
 /** Queues a run for saving, whether or not it was edited. */
-export function noteWork({ simulation: { scenario, protocol }, lineage, cursor }: Session): void {
+export function noteWork({ simulation: { scenario, protocol }, lineage, cursor }: OpenRun): void {
   const work = workOf(lineage);
   work.scenario = scenario;
   unsaved.set(work, { scenario, protocol, at: cursor });

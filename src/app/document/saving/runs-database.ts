@@ -6,6 +6,7 @@ import { isLesson } from '../../../teach/lesson/is-lesson.ts';
 import { newId } from '../../base/browser/new-id.ts';
 import { askToPersist } from '../../base/browser/persist.ts';
 import { keep, keptJson, RUNS, unsavedKeys, withTimeout } from '../../base/browser/storage.ts';
+import { getOpen } from '../open/open.ts';
 
 export interface SavedRun {
   readonly id: string;
@@ -101,7 +102,8 @@ export async function keepRun(content: Content, seen: number): Promise<SavedRun>
   const run = await put(store, content, seen);
   if (before >= MAX_RUNS && (await store.count()) > before) await evictOldest(store);
   await done;
-  void askToPersist();
+  // Firefox prompts, which is too much for a visitor's first press on the front page or a topic.
+  if (getOpen().pageRun === undefined) void askToPersist();
   return run;
 }
 

@@ -13,7 +13,8 @@ import { EnglishOnly } from '../../../views/ui/english-only.tsx';
 import { compareAddress } from '../../base/addresses/compare-address.ts';
 import { usePrefersReducedMotion } from '../../base/browser/use-reduced-motion.ts';
 import { RichText } from '../../base/controls/rich-text.tsx';
-import type { PageRun } from '../../document/open/open.ts';
+import { type PageRun, usePage } from '../../document/open/open.ts';
+import type { Page } from '../../document/open/page.ts';
 import { startRun } from '../../document/session/playing.ts';
 import { SlidesAndEmbedButtons } from '../../tools/share/share-button.tsx';
 import { PagePlayer, useEditedLink } from '../layout/page-player.tsx';
@@ -30,6 +31,8 @@ interface StoryProps {
 }
 
 interface Chosen {
+  /** A choice lasts until the next navigation, whose address names a side. */
+  readonly page: Page;
   readonly side: SideName;
   readonly run: PageRun;
   readonly plays: boolean;
@@ -39,14 +42,16 @@ const TITLES = { left: strings.withoutTheFix, right: strings.withTheFix } as con
 
 export function FailureStory({ failure, first, opened, hasFailed }: StoryProps) {
   const [chosen, setChosen] = useState<Chosen>();
+  const page = usePage();
   const player = useRef<HTMLDivElement>(null);
   const edited = useEditedLink();
   // With reduced motion, starting a run shows its key moment.
   const reducesMotion = usePrefersReducedMotion();
-  const { side, run, plays } = chosen ?? { side: first, run: opened?.runs[first], plays: reducesMotion };
+  const { side, run, plays } =
+    chosen?.page === page ? chosen : { side: first, run: opened?.runs[first], plays: reducesMotion };
   const show = (next: SideName, at?: TrueTime) => {
     if (opened === undefined) return;
-    setChosen({ side: next, run: { ...opened.runs[next], at: at ?? failure.at }, plays: at === undefined });
+    setChosen({ page, side: next, run: { ...opened.runs[next], at: at ?? failure.at }, plays: at === undefined });
     player.current?.scrollIntoView({ block: 'nearest' });
   };
   const isFixed = side === 'right';

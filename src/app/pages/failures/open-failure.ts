@@ -15,6 +15,7 @@ import { type OurFailure, textsOf } from '../../../teach/lesson/our-failures.ts'
 import { runPlayback } from '../../base/browser/playback.ts';
 import { openGalleryRun } from '../../document/catalog/gallery-runs.ts';
 import type { PageRun } from '../../document/open/open.ts';
+import { failureAddress } from './failure-facts.ts';
 
 export interface OpenFailure {
   readonly failure: OurFailure;
@@ -39,7 +40,11 @@ async function openFailure(failure: OurFailure): Promise<OpenFailure> {
   const inGallery = openGalleryRun(id, path)?.run;
   const [broken, fixed] = textsOf(failure, inGallery);
   const view = { figure: failure.view ?? inGallery?.view, at, shows: until - at };
-  const runs = { left: { ...subjectOf(broken), ...view }, right: { ...subjectOf(fixed), ...view } };
+  const address = failureAddress(failure.id);
+  const runs = {
+    left: { ...subjectOf(broken), ...view, address },
+    right: { ...subjectOf(fixed), ...view, address: `${address}/fixed` },
+  };
   return { failure, runs, store: createSideBySide(runs.left, runs.right, at) };
 }
 

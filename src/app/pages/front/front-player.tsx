@@ -3,14 +3,16 @@
 import { ArrowRight, RotateCcw, Zap } from 'lucide-react';
 import { useLayoutEffect } from 'react';
 import * as strings from '#strings/front.ts';
-import { pageNotLoaded } from '#strings/shell.ts';
 import { CROWD } from '../../../draw/scene/crowd/crowd.ts';
 import { SceneView } from '../../../views/scene/scene-view.tsx';
 import { classes } from '../../../views/ui/classes.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { extra, lazy } from '../../../views/ui/lazy.tsx';
 import { useGrown } from '../../../views/ui/use-grown.ts';
-import { currentPage, openPageRun, type PageRun, useOpen, usePage } from '../../document/open/open.ts';
+import { playOnPage } from '../../document/navigation/play-on-page.ts';
+import { currentLink } from '../../document/open/current-run.ts';
+import { navigate } from '../../document/open/navigate.ts';
+import { currentPage, type PageRun, useOpen, usePage } from '../../document/open/open.ts';
 import { playOn, startRun } from '../../document/session/playing.ts';
 import { session, useSession } from '../../document/session/session.ts';
 import { useShownPlayer } from '../../document/session/shown-player.ts';
@@ -74,10 +76,10 @@ function Player({ run }: { readonly run: PageRun }) {
 }
 
 function start(run: PageRun): void {
-  openPageRun(run);
+  const opened = playOnPage(run);
   // The scene needs the whole run before it can be drawn.
   session.compute(run.scenario.duration, Number.POSITIVE_INFINITY);
-  startRun();
+  if (opened === 'fresh') startRun();
 }
 
 const crowdForm = () => CROWD;
@@ -88,11 +90,7 @@ function Scene() {
 
 function Buttons({ onStartOver }: { readonly onStartOver: () => void }) {
   const plain = classes(controls.button, controls.plain);
-  const open = () =>
-    import('../../document/open/current-run.ts').then(
-      ({ currentLink }) => location.assign(currentLink()),
-      () => session.tell(pageNotLoaded),
-    );
+  const open = () => navigate(currentLink());
   const crash = () => (crashLeader(session) ? playOn() : session.tell(strings.noLeader));
   return (
     <div className={styles.buttons}>

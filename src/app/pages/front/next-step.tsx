@@ -1,18 +1,14 @@
 /** Offers unfinished work, and to a newcomer the first lesson. */
 import { ArrowRight } from 'lucide-react';
 import { useEffect, useState } from 'react';
-import * as strings from '#strings/front.ts';
 import controls from '../../../views/ui/controls.module.css';
-import { FIRST_LESSON } from '../layout/places.ts';
 import styles from './front-page.module.css';
-import { type Offer, unfinishedWork } from './unfinished-work.ts';
-
-const FOR_NEWCOMERS: readonly Offer[] = [{ text: strings.takeTheFirstLesson, address: `#/lesson/${FIRST_LESSON}` }];
+import { FOR_NEWCOMERS, type Offer, unfinishedWork } from './unfinished-work.ts';
 
 export function NextStep() {
   const [work, setWork] = useState<readonly Offer[]>([]);
   useEffect(() => void unfinishedWork().then(setWork), []);
-  return (work.length > 0 ? work : FOR_NEWCOMERS).map(({ text, address }) => (
+  return (work.length > 0 ? work : [FOR_NEWCOMERS]).map(({ text, address }) => (
     <a key={address} className={styles.next} href={address} title={text}>
       <span className={controls.line}>{text}</span>
       <ArrowRight size={16} aria-hidden="true" />

@@ -1,12 +1,17 @@
 /** Finds the work that a returning user may want to continue. */
 import * as strings from '#strings/front.ts';
 import { untitled } from '#strings/shell.ts';
+import { isLesson } from '../../../teach/lesson/is-lesson.ts';
 import { kept, mayHaveRuns, OLD_PROGRESS_KEY, PROGRESS_KEY } from '../../base/browser/storage.ts';
+import { allRuns } from '../../document/saving/runs-database.ts';
+import { FIRST_LESSON } from '../layout/places.ts';
 
 export interface Offer {
   readonly text: string;
   readonly address: string;
 }
+
+export const FOR_NEWCOMERS: Offer = { text: strings.takeTheFirstLesson, address: `#/lesson/${FIRST_LESSON}` };
 
 /** Whatever cannot be read is left out. The page *Your runs* says why. */
 export async function unfinishedWork(): Promise<readonly Offer[]> {
@@ -16,24 +21,20 @@ export async function unfinishedWork(): Promise<readonly Offer[]> {
 
 async function lastEdited(): Promise<Offer | undefined> {
   if (!(await mayHaveRuns())) return undefined;
-  const [{ migrateDrafts }, { allRuns }, { isLesson }] = await Promise.all([
-    import('../../document/saving/reopen.ts'),
-    import('../../document/saving/runs-database.ts'),
-    import('../../../teach/lesson/is-lesson.ts'),
-  ]);
-  await migrateDrafts();
+  await (await import('../../document/saving/reopen.ts')).migrateDrafts();
   const [last] = await allRuns();
-  if (last === undefined) return undefined;
+  // The front page may be showing that run itself.
+  if (last === undefined || last.id === history.state?.run) return undefined;
   const address = `${isLesson(last.text) ? '#/write' : '#'}/yours/${last.id}`;
   return { text: strings.continueWork(last.title || untitled), address };
 }
 
 /** The unfinished lesson that was begun last, or else the next on the path. */
 async function lessonToTake(): Promise<Offer | undefined> {
-  if (!kept(PROGRESS_KEY) && !kept(OLD_PROGRESS_KEY)) return undefined;
+  if (!kept(PROGRESS_KEY) && !kept(OLD_PROGRESS_KEY)) return FOR_NEWCOMERS;
   const { readProgress } = await import('../../tools/lessons/stored-progress.ts');
   const progress = new Map(Object.entries(readProgress()));
-  if (progress.size === 0) return undefined;
+  if (progress.size === 0) return FOR_NEWCOMERS;
   const [{ contents }, { nextLesson }] = await Promise.all([
     import('../../../teach/contents.ts'),
     import('../layout/lesson-facts.ts'),

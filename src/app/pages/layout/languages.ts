@@ -17,5 +17,5 @@ export function switchLanguage(language: string): void {
     address.searchParams.delete('lang');
     history.replaceState(history.state, '', address);
   }
-  void reloadAt(place());
+  reloadAt(place());
 }

@@ -2,7 +2,7 @@
 import { type ReactNode, useEffect, useLayoutEffect, useRef } from 'react';
 import * as strings from '#strings/shell.ts';
 import controls from '../../../views/ui/controls.module.css';
-import { usePage } from '../../document/open/open.ts';
+import { getOpen, usePage } from '../../document/open/open.ts';
 import type { Crumb } from '../../document/open/page.ts';
 import { scrollPositions, useTrail } from '../../document/open/trail.ts';
 import { Breadcrumbs } from './breadcrumbs.tsx';
@@ -23,11 +23,9 @@ interface PageFrameProps {
 export function PageFrame({ title, crumbs = [], isOrigin = false, opensAt, children }: PageFrameProps) {
   const page = usePage();
   const scroller = useRef<HTMLElement>(null);
-  const address = useRef('');
   // biome-ignore lint/correctness/useExhaustiveDependencies: `page` is a new object after each navigation
   useLayoutEffect(() => {
-    address.current = location.hash;
-    const position = scrollPositions.get(address.current);
+    const position = scrollPositions.get(getOpen().ownAddress);
     const target = position === undefined && opensAt !== undefined ? document.getElementById(opensAt) : null;
     if (target === null) scroller.current?.scrollTo(0, position ?? 0);
     else target.scrollIntoView();
@@ -36,7 +34,7 @@ export function PageFrame({ title, crumbs = [], isOrigin = false, opensAt, child
   }, [page]);
   // biome-ignore lint/correctness/useExhaustiveDependencies: as above
   useEffect(() => {
-    if (isOrigin) useTrail.setState({ crumb: { title, address: location.hash } });
+    if (isOrigin) useTrail.setState({ crumb: { title, address: getOpen().ownAddress } });
     const before = document.title;
     document.title = strings.titleOf(title);
     return () => {
@@ -49,7 +47,7 @@ export function PageFrame({ title, crumbs = [], isOrigin = false, opensAt, child
       ref={scroller}
       className={`${controls.page} ${styles.page}`}
       tabIndex={-1}
-      onScroll={({ currentTarget }) => scrollPositions.set(address.current, currentTarget.scrollTop)}
+      onScroll={({ currentTarget }) => scrollPositions.set(getOpen().ownAddress, currentTarget.scrollTop)}
     >
       <div className={styles.sheet}>
         {crumbs.length > 0 && <Breadcrumbs crumbs={crumbs} />}

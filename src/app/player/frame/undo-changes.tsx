@@ -4,19 +4,30 @@ import { RotateCcw } from 'lucide-react';
 import { useState } from 'react';
 import * as strings from '#strings/pages.ts';
 import { isWrittenAlike } from '../../../core/sim/as-written.ts';
-import { rewind } from '../../../core/sim/engine/simulation.ts';
+import { begin, rewind } from '../../../core/sim/engine/simulation.ts';
 import { without } from '../../../core/sim/staging/lines.ts';
+import type { Subject } from '../../../store/side-by-side.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { session, useScenario, useSession } from '../../document/session/session.ts';
 import { closePopover } from '../../document/session/ui.ts';
 
-/** Keeps edits made before it mounted, because a teacher may have prepared the run, and keeps all marks. */
-export function UndoChanges() {
-  return <SinceMount key={useSession((state) => state.opening)} />;
+interface UndoChangesProps {
+  /** The run to return to. By default edits made before it mounted stay, because a teacher may have prepared the run. */
+  readonly to?: Subject | undefined;
 }
 
-function SinceMount() {
-  const [original] = useState(() => session.getState().simulation);
+/** Keeps all marks. */
+export function UndoChanges({ to }: UndoChangesProps) {
+  return <SinceMount key={useSession((state) => state.opening)} to={to} />;
+}
+
+function SinceMount({ to }: UndoChangesProps) {
+  const [original] = useState(() => {
+    const { simulation } = session.getState();
+    return to === undefined || isWrittenAlike(to.scenario, simulation.scenario)
+      ? simulation
+      : begin(to.scenario, to.protocol);
+  });
   const [lineage] = useState(() => session.getState().lineage);
   const isChanged = !isWrittenAlike(useScenario(), original.scenario);
   const restore = () => {

@@ -24,5 +24,5 @@ async function reloadIfNewer(here: Place): Promise<void> {
   } catch {
     return; // offline, or no storage: the page reports the failed load
   }
-  await reloadAt(here);
+  reloadAt(here);
 }

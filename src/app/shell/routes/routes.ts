@@ -9,7 +9,7 @@ import { manualPlace } from '../../base/addresses/manual-address.ts';
 import { EMBEDDED } from '../../base/browser/embed.ts';
 import { FIRST_RUN, firstRun } from '../../document/catalog/gallery-runs.ts';
 import { writeAddress } from '../../document/open/current-run.ts';
-import { closePageRun, leaveLesson, showPage } from '../../document/open/open.ts';
+import { closePageRun, leaveEntry, leaveLesson, showPage } from '../../document/open/open.ts';
 import type { Page } from '../../document/open/page.ts';
 import { brokenPage, PLAIN_PAGES } from '../../document/open/page.ts';
 import { restoreAddress } from '../../document/open/replace-address.ts';
@@ -36,14 +36,19 @@ const ROUTES: readonly (readonly [RegExp, LoadRoute])[] = [
   [/^#\/(?:lesson\/|write)/, async (hash) => (await import('./lesson-route.ts')).lessonRoute(hash)],
 ];
 
+/** Counts navigations, since two history entries can have the same address. */
+let latest = 0;
+
 /** Opens what the address names. `isStart`: the page has just been loaded. */
 export async function openAddress(isStart: boolean): Promise<void> {
   if (isStart && !EMBEDDED) restoreAddress();
+  const visit = ++latest;
+  leaveEntry();
   keepOrigin();
   const hash = repairAddress();
-  const saved = EMBEDDED ? undefined : await savedRunRoute(hash);
+  const saved = EMBEDDED ? undefined : await savedRunRoute(hash, (page) => loadRoute(page, isStart));
   const route = saved ?? (await loadRoute(hash, isStart));
-  if (location.hash !== hash) return; // the user has navigated on
+  if (location.hash !== hash || visit !== latest) return; // the user has navigated on
   if (typeof route === 'string') {
     history.replaceState(history.state, '', route);
     return openAddress(isStart);

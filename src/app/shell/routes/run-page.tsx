@@ -9,7 +9,7 @@ import { useUi } from '../../document/session/ui.ts';
 import { Banner } from '../../pages/layout/banner.tsx';
 import { Header } from '../../pages/layout/header.tsx';
 import { CurrentInputNote } from '../../pages/layout/input-note.tsx';
-import { NotKept } from '../../pages/workbench/not-kept.tsx';
+import { NotKept } from '../../pages/layout/not-kept.tsx';
 import { importFrame, importWorkbench } from './fetch-ahead.ts';
 
 const Workbench = lazy(async () => (await importWorkbench()).Workbench);

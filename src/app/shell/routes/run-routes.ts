@@ -21,17 +21,24 @@ import { showLinkView } from '../../document/session/timeline-view.ts';
 import { showView, useUi } from '../../document/session/ui.ts';
 import type { Route } from './route.ts';
 
-/** The run that the address or its history entry names; for the workbench's own address, the last edited run. */
-export async function savedRunRoute(hash: string): Promise<Route | undefined> {
+/**
+ * The run that the address or its history entry names; for the workbench's own address, the last edited run. If a
+ * page's record is gone, the link in the address still opens the run.
+ */
+export async function savedRunRoute(
+  hash: string,
+  loadPage: (address: string) => Promise<Route>,
+): Promise<Route | undefined> {
   const entry: Partial<Entry> = history.state ?? {};
   // A lesson opens the learner's run itself.
-  if (entry.step !== undefined) return undefined;
-  const { workbench, savedId } = getOpen();
+  if (entry.step !== undefined) return entry.page === undefined ? undefined : loadPage(entry.page);
+  const { workbench, setAside } = getOpen();
+  const { savedId } = setAside ?? getOpen();
   const named = /^#\/yours\/(\w+)$/.exec(hash)?.[1];
   const id = named ?? entry.run;
   if (id === undefined && !(hash === WORKBENCH_ADDRESS && !workbench && (await mayHaveRuns()))) return undefined;
   // This is the run that is already open: keep undo and selection.
-  if (workbench && id === savedId) return () => workbench.page;
+  if (workbench && id === savedId && entry.page === undefined) return () => workbench.page;
   const kept = await import('../../document/saving/reopen.ts').then(
     ({ readSavedRun }) => readSavedRun(id, entry.at),
     () => strings.pageNotLoaded,
@@ -39,11 +46,16 @@ export async function savedRunRoute(hash: string): Promise<Route | undefined> {
   if (typeof kept === 'string') useUi.setState({ notKept: 'not available' });
   if (typeof kept !== 'object')
     return named === undefined ? undefined : () => brokenPage(hash, kept ?? strings.thisRunIsNot);
-  return () => {
-    if (!kept.ok) return { kind: 'broken', failure: kept.error, hash };
+  if (!kept.ok) return () => ({ kind: 'broken', failure: kept.error, hash });
+  const openEdits = () => {
     kept.value();
     if (entry.view) showView(entry.view);
     showLinkView(splitView(hash).view);
+  };
+  const openPage = entry.page === undefined ? undefined : await loadPage(entry.page);
+  return () => {
+    if (typeof openPage === 'function') return { ...openPage(), openEdits };
+    openEdits();
     return WORKBENCH;
   };
 }

@@ -13,6 +13,7 @@ import type { TrueTime } from '../../../core/sim/scenario.ts';
 import { loadFor } from '../../../protocols/load-for.ts';
 import { loaded, protocolOf } from '../../../protocols/loading.ts';
 import { schedule } from '../../../scheduling/scheduler.ts';
+import { isAnotherRun, type Lineage, newLineage } from '../../../store/lineage.ts';
 import {
   createSideBySide,
   replaceSide,
@@ -25,9 +26,12 @@ import type { Snapshot } from '../../../store/snapshot.ts';
 import { type MapFault, mapFaultOf, mapFigureId } from '../../../story/map/map-figure.ts';
 import { keyMoment } from '../../../story/moments/moments.ts';
 import { compareAddress } from '../../base/addresses/compare-address.ts';
+import { EMBEDDED } from '../../base/browser/embed.ts';
 import { createSnapshots } from '../../base/browser/snapshots.ts';
 import { openGalleryRun } from '../../document/catalog/gallery-runs.ts';
 import { replaceAddress } from '../../document/open/replace-address.ts';
+import { keepRuns } from '../../document/saving/autosave.ts';
+import { noteWork } from '../../document/saving/edited.ts';
 import { noteInput } from '../../document/session/input-notes.ts';
 import { session } from '../../document/session/session.ts';
 
@@ -130,10 +134,19 @@ function decoded(part: string): string | undefined {
   }
 }
 
-/** Replaces the run on one side, and updates the address. */
+const lineages = new WeakMap<SideBySideStore, Partial<Record<SideName, Lineage>>>();
+
+/** Replaces the run on one side with an edit of it, updates the address, and saves that run. */
 export function setComparedRun(store: SideBySideStore, side: SideName, subject: Subject): void {
+  const before = store.getState()[side];
   replaceSide(store, side, subject);
   replaceAddress(addressOf(store));
+  if (EMBEDDED || linkOf(before) === linkOf(subject)) return;
+  const known = lineages.get(store);
+  const lineage = (isAnotherRun(before, subject) ? undefined : known?.[side]) ?? newLineage();
+  lineages.set(store, { ...known, [side]: lineage });
+  noteWork({ simulation: store.getState()[side], lineage, cursor: store.getState().cursor });
+  void keepRuns();
 }
 
 export function showMaps(store: SideBySideStore, map: MapFault | undefined): void {

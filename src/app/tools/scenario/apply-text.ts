@@ -4,13 +4,10 @@ import type { Problem } from '../../../core/base/result.ts';
 import { normalScenario } from '../../../core/scenario/normal.ts';
 import { printText } from '../../../core/scenario/print.ts';
 import { parseNewScenario } from '../../../core/scenario/text-or-json.ts';
-import type { Simulation } from '../../../core/sim/engine/simulation.ts';
 import { loadFor } from '../../../protocols/load-for.ts';
 import { loaded, protocolOf } from '../../../protocols/loading.ts';
-import { newLineage } from '../../../store/lineage.ts';
+import { isAnotherRun, newLineage } from '../../../store/lineage.ts';
 import { session } from '../../document/session/session.ts';
-
-type Run = Pick<Simulation, 'scenario' | 'protocol'>;
 
 interface Listeners {
   /** Called with an empty list if the text is valid. */
@@ -20,9 +17,6 @@ interface Listeners {
   /** Called if the text is equivalent to the current scenario, so that nothing is edited. */
   readonly onSame: () => void;
 }
-
-/** A text that drops fewer lines is an edit, however short the scenario is. */
-const MIN_LOST_LINES = 3;
 
 let latest = '';
 
@@ -54,17 +48,4 @@ function apply(text: string, { onProblems, onWarnings, onSame }: Listeners): voi
   const lineage = isAnother ? newLineage() : session.getState().lineage;
   if (other === protocol) session.editExactly(() => normal.value, strings.editTheText, lineage);
   else session.replace(normal.value, other, strings.editTheText, lineage);
-}
-
-/** Tells a pasted scenario from an edit: it has another protocol, a new title and more, or few of the old lines. */
-function isAnotherRun(before: Run, after: Run): boolean {
-  if (before.protocol.id !== after.protocol.id) return true;
-  const old = linesWithoutTitle(before);
-  const kept = new Set(linesWithoutTitle(after));
-  const lost = old.filter((line) => !kept.has(line)).length;
-  return before.scenario.title === after.scenario.title ? lost >= Math.max(MIN_LOST_LINES, old.length / 2) : lost > 0;
-}
-
-function linesWithoutTitle({ scenario, protocol }: Run): readonly string[] {
-  return printText({ ...scenario, title: '' }, protocol).split('\n');
 }

@@ -29,7 +29,7 @@ describe('before any run was opened', () => {
 });
 
 describe('a run that was edited', () => {
-  it('keeps its record and its undo while a topic borrows the session, whose edits are not saved', async () => {
+  it('keeps its record and its undo while a topic borrows the session, whose edits get another record', async () => {
     const page = await load(newTab());
     const { openPageRun } = await import('../../../../src/app/document/open/open.ts');
     const { scenario, protocol } = page.session.getState().simulation;
@@ -41,14 +41,14 @@ describe('a run that was edited', () => {
     page.backToWork();
     expect([page.title(), page.session.getState().past.length]).toEqual(['Mine', 1]);
     await page.edit('Mine, later');
-    expect(await page.kept()).toEqual(['Mine, later']);
+    expect(await page.kept()).toEqual(['Mine, later', 'On the topic']);
 
     await page.visit('#/topic/raft');
     openPageRun(topic);
     page.openRun({ scenario: { ...scenario, title: 'Dropped' }, protocol });
     expect(page.title()).toBe('Dropped');
     await page.edit('Dropped, later');
-    expect(await page.kept()).toEqual(['Dropped, later', 'Mine, later']);
+    expect(await page.kept()).toEqual(['Dropped, later', 'Mine, later', 'On the topic']);
   });
 
   it('is offered by the front page, which does not open it unasked', async () => {

@@ -3,7 +3,7 @@ import { useState } from 'react';
 import * as strings from '#strings/shell.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { openShare } from '../../document/session/ui.ts';
-import { Note } from '../layout/banner.tsx';
+import { Note } from './banner.tsx';
 
 export function NotKept({ reason }: { readonly reason: string }) {
   const [closed, setClosed] = useState(false);

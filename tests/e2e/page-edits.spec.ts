@@ -1,0 +1,83 @@
+/** An edit outside the workbench is saved, shared by the address, and found again in its place. */
+import { expect, onStage, test } from './lab.ts';
+
+const button = (page, name) => page.getByRole('button', { name, exact: true });
+const scrollTop = (page) => page.getByRole('main').evaluate((main) => main.scrollTop);
+
+async function crash(page, process) {
+  await onStage(page, process).press('Enter');
+  await button(page.getByRole('dialog'), 'Crash').click();
+}
+
+for (const [address, undo, edit] of [
+  ['#/', 'Start over', (page) => button(page, 'Crash the leader').click()],
+  ['#/topic/fencing', 'Undo my changes', (page) => crash(page, 'S2')],
+  ['#/failure/etcd-stale-reads', 'Undo my changes', (page) => crash(page, 'S2')],
+])
+  for (const width of [390, 1440])
+    test(`${address} keeps an edit, ${width} px wide`, async ({ page, context }) => {
+      await page.setViewportSize({ width, height: 844 });
+      await page.goto(`./${address}`);
+      await onStage(page, 'S2').scrollIntoViewIfNeeded();
+      const heading = page.getByRole('heading', { level: 1 });
+      const title = await heading.textContent();
+      const figure = await page.locator('[data-figure]').elementHandle();
+      const entries = await page.evaluate(() => history.length);
+      await edit(page);
+      await expect(page).toHaveURL(/#v1\/.*_crash_/);
+      expect(await figure.evaluate((one) => [one.isConnected, history.length])).toEqual([true, entries]);
+      const expectEdit = async () => {
+        await expect(heading).toHaveText(title);
+        await expect(onStage(page, 'S2')).toBeVisible();
+        await expect(button(page, undo)).toBeVisible();
+        await expect(page).toHaveURL(/#v1\/.*_crash_/);
+      };
+      const position = await scrollTop(page);
+      await page.goto('./#/yours');
+      await expect(page.getByRole('button', { name: /^Rename/ })).toHaveCount(1);
+      await page.goBack();
+      await expectEdit();
+      expect(await scrollTop(page)).toBe(position);
+      await page.reload();
+      await expectEdit();
+
+      const other = await context.newPage();
+      await other.goto(page.url());
+      await expect(other.locator('[data-fault][aria-label*="is down"]').first()).toBeVisible();
+      await other.close();
+
+      await page.getByText('Open in the workbench').first().click();
+      await expect(button(page, undo)).toBeHidden();
+      await page.goBack();
+      await expectEdit();
+      await page.goForward();
+      await expect(button(page, undo)).toBeHidden();
+      await page.goBack();
+      await button(page, undo).click();
+      await expect(page).toHaveURL(`/${address}`);
+      await page.reload();
+      await expect(onStage(page, 'S2')).toBeVisible();
+      await expect(button(page, 'Undo my changes')).toBeHidden();
+      await expect(page).toHaveURL(`/${address}`);
+    });
+
+test('an edit of the run with the fix returns with the fix', async ({ page }) => {
+  await page.goto('./#/failure/etcd-stale-reads');
+  await button(page, 'Apply the fix').click();
+  await expect(page).toHaveURL(/\/fixed$/);
+  await crash(page, 'S2');
+  await page.reload();
+  await expect(button(page, 'Undo my changes')).toBeVisible();
+  await button(page, 'Remove the fix').click();
+  await expect(page).toHaveURL(/etcd-stale-reads$/);
+});
+
+test('a page says so if its edit cannot be saved', async ({ context }) => {
+  const page = await context.newPage();
+  await page.addInitScript(() => Object.defineProperty(window, 'indexedDB', { value: undefined }));
+  await page.goto('./');
+  await button(page, 'Crash the leader').click();
+  await expect(page.getByRole('alert')).toContainText('storage');
+  await expect(page).toHaveURL(/_crash_/);
+  await page.close();
+});
