@@ -12,6 +12,8 @@ interface AddressChanges {
   readonly last: string;
   readonly to: string;
   readonly entry: unknown;
+  /** The same hash under another query, such as `?student=Bob`, is another visit. */
+  readonly search: string;
 }
 
 /** More addresses than can be written while a page loads. */
@@ -35,7 +37,13 @@ export function replaceAddress(address: string, state: object | null = null): vo
 
 /** `last`: the hash when the page began to unload, which is what Back returns to. */
 export function storeAddressChanges(last: string): void {
-  const changes: AddressChanges = { from: hashesOfEntry(), last, to: location.hash, entry: history.state };
+  const changes: AddressChanges = {
+    from: hashesOfEntry(),
+    last,
+    to: location.hash,
+    entry: history.state,
+    search: location.search,
+  };
   writeStored(ADDRESS_CHANGES, changes);
 }
 
@@ -45,10 +53,16 @@ export function clearAddressChanges(): void {
 }
 
 export function restoreAddress(): void {
-  const { from, last, to, entry }: Partial<AddressChanges> = readStored(ADDRESS_CHANGES) ?? {};
+  const {
+    from,
+    last,
+    to,
+    entry,
+    search = location.search,
+  }: Partial<AddressChanges> = readStored(ADDRESS_CHANGES) ?? {};
   clearAddressChanges();
   const [load] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[];
   // A user who follows a link again, or goes further back, wants that address and not its later edits.
   const isSame = load?.type === 'reload' ? from?.includes(location.hash) : last === location.hash;
-  if (isSame) history.replaceState(entry, '', to);
+  if (isSame && search === location.search) history.replaceState(entry, '', to);
 }
