@@ -1,14 +1,17 @@
 /** The text of a file that was dropped on the page or opened in it. */
+
+import * as strings from '#strings/notices.ts';
 import { decodeText } from '../core/base/decode-text.ts';
 import { fail, type Result } from '../core/base/result.ts';
+import { inEnglish } from './in-english.ts';
 
 /** A failure is a message that names the file. The caller checks the size first. */
 export async function readFile(file: File): Promise<Result<string, string>> {
   try {
     const text = decodeText(new Uint8Array(await file.arrayBuffer()));
-    return text.ok ? text : fail(`${file.name} ${text.error}`);
+    return text.ok ? text : fail(inEnglish(`${file.name} ${text.error}`));
   } catch (error) {
-    return fail(`${file.name} cannot be read: ${error instanceof Error ? error.message : String(error)}`);
+    return fail(strings.cannotBeRead(file.name, error instanceof Error ? error.message : String(error)));
   }
 }
 

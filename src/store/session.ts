@@ -4,8 +4,8 @@
  */
 
 import { createStore, type StoreApi } from 'zustand/vanilla';
+import * as strings from '#strings/notices.ts';
 import { timeText } from '../core/base/words.ts';
-import { limitMet } from '../core/scenario/limit-met.ts';
 import { normalEdit } from '../core/scenario/normal.ts';
 import { begin, furthestOf, rewind, type Simulation } from '../core/sim/engine/simulation.ts';
 import type { ProtocolDefinition } from '../core/sim/protocol.ts';
@@ -27,6 +27,7 @@ import {
 } from '../story/view/view.ts';
 import { advanceFor, type Stopwatch } from './advance.ts';
 import type { Edit } from './edits.ts';
+import { limitText } from './in-english.ts';
 import { type Lineage, newLineage } from './lineage.ts';
 import { type Notice, nextNotice } from './notice.ts';
 import { FIRST_PLAY_STATE, type Goal, PAUSED, type PlayState, SPEEDS } from './play-state.ts';
@@ -193,8 +194,8 @@ function editing({ getState, setState, computeEagerly, opened }: Context) {
     }
     // In a comparison the old run shows what was replaced, so the notice need not.
     const replaced = reference === undefined && same < base.reached;
-    const text = replaced ? `${label}. Run recomputed from ${timeText(same + 1)}` : label;
-    const limit = limitMet(amended);
+    const text = replaced ? strings.recomputed(label, timeText(same + 1)) : label;
+    const limit = limitText(amended);
     setState({
       simulation: amended,
       dragBase: undefined,
@@ -260,7 +261,7 @@ function undoing({ getState, setState, computeEagerly }: Context) {
       selection: undefined,
       comparing: undefined,
       hover: undefined,
-      notice: nextNotice(state.notice, `${from === 'past' ? 'Undone' : 'Done again'}: ${entry.label}`),
+      notice: nextNotice(state.notice, (from === 'past' ? strings.undone : strings.redone)(entry.label)),
     });
   };
 
@@ -286,7 +287,7 @@ function viewing({ getState, setState, computeEagerly, opened }: Context) {
       const { simulation, notice, goal } = getState();
       const known = at > simulation.reached ? computeEagerly(simulation, at) : simulation;
       const cursor = clampCursor(known, Math.round(at));
-      const limit = known === simulation ? undefined : limitMet(known);
+      const limit = known === simulation ? undefined : limitText(known);
       setState({
         cursor,
         simulation: known,
@@ -323,7 +324,7 @@ function computing({ getState, setState, stopwatch }: Context) {
       const { simulation, reference } = state;
       const further = advanceFor(furthestOf(simulation), until, ms, stopwatch);
       if (further === simulation) return;
-      const limit = limitMet(further);
+      const limit = limitText(further);
       const { past, future } = withinMemory(further, state);
       const fit = state.fitting ? fitted(further, state.cursor) : undefined;
       setState({
@@ -371,7 +372,7 @@ function openedAt(
   axis: Session['axis'],
 ): Omit<Session, 'opening'> {
   const cursor = clampCursor(simulation, at);
-  const limit = limitMet(simulation);
+  const limit = limitText(simulation);
   return {
     simulation,
     lineage: newLineage(),

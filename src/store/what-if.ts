@@ -1,5 +1,6 @@
 /** Compare keeps the old run beside the edited one, and can return to it. */
 
+import * as strings from '#strings/notices.ts';
 import { asWritten, isWrittenAlike } from '../core/sim/as-written.ts';
 import type { Simulation } from '../core/sim/engine/simulation.ts';
 import type { TrueTime } from '../core/sim/scenario.ts';
@@ -56,11 +57,11 @@ export function restoreReference(state: WhatIf): Partial<Restored> {
     lineage: reference.lineage,
     reference: undefined,
     dragBase: undefined,
-    ...withinMemory(old, { past: [...past, undoEntryOf(state, 'back to the old run')], future: [] }),
+    ...withinMemory(old, { past: [...past, undoEntryOf(state, strings.backToOld)], future: [] }),
     ...clampView(old, { cursor, window }),
     selection: undefined,
     comparing: undefined,
     hover: undefined,
-    notice: nextNotice(notice, 'Back to the old run', true),
+    notice: nextNotice(notice, strings.backToOld, true),
   };
 }

@@ -1,6 +1,6 @@
 /** The lab speaks the reader's language, and loads that one alone (docs/dev/adr/languages.md). */
 import { readFileSync } from 'node:fs';
-import { expect, known, linkOf, test, time } from './lab.ts';
+import { expect, known, linkOf, onStage, test, time } from './lab.ts';
 
 test.describe('for a browser that prefers Spanish', () => {
   test.use({ locale: 'es-MX' });
@@ -20,6 +20,17 @@ test.describe('for a browser that prefers Spanish', () => {
     await page.getByRole('link', { name: 'Abrir en la mesa de trabajo' }).click();
     await expect(page.getByRole('tabpanel', { name: 'Guía' }).getByText('en inglés').first()).toBeVisible();
     await expect(page.getByTestId('moment')).toHaveAttribute('lang', 'en');
+  });
+
+  test('the notices of an edit are translated, and a message of the parser is marked', async ({ page }) => {
+    await page.goto(linkOf(['raft duration=2s'], 1000));
+    await known(page);
+    await onStage(page, 'S2').click();
+    await page.getByRole('dialog').getByRole('button', { name: 'Hacer caer', exact: true }).click();
+    await page.locator('aside', { hasText: 'Ejecución recalculada desde' }).getByRole('button').click();
+    await expect(page.locator('aside', { hasText: 'Deshecho: ' })).toBeVisible();
+    await page.goto('./#v1/raft;@1s_explode_S1');
+    await expect(page.getByRole('listitem').filter({ hasText: 'explode' })).toContainText('(en inglés)');
   });
 
   test('a lesson loads its translation when it is opened', async ({ page }) => {

@@ -109,3 +109,4 @@ export const gossip = 'Gossip';
 export const newsSpreadsFromProcess = 'News spreads from process to process at random.';
 export const lamportsMutualExclusion = "Lamport's mutual exclusion";
 export const logicalClocksDecideWhoseTurn = 'Logical clocks decide whose turn it is.';
+export const editorName = 'Code';

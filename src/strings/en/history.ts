@@ -86,3 +86,7 @@ export const stableLatenciesAre = (median: number, max: number) =>
   `Stable latency: median ${median} ms, maximum ${max} ms.`;
 export const messagesPerOperationAre = (messages: string) => `Messages between servers: ${messages} per operation.`;
 export const boxesAreOperations = 'A box lasts from request to answer. Time is not to scale.';
+export const exampleReadGoesBack = 'A read goes back';
+export const exampleLostAnswer = 'An answer was lost';
+export const exampleLostAppend = 'A lost append';
+export const exampleWriteSkew = 'Write skew';

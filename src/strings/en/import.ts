@@ -35,3 +35,7 @@ export const isAListOfLinks = (name: string) =>
   `${name} is a list of links. To grade them, drop it on the page Grade answers.`;
 export const isTooLarge = (name: string, most: number) => `${name} is larger than ${most} MiB.`;
 export const isADamagedTrace = (name: string) => `${name} is a damaged trace.`;
+export const stalled = (seconds: number) =>
+  `the reading stood still for ${seconds} s and was ended: the expression tries too many ways; expected one that each line can match in one way only`;
+export const noWorker = 'no worker runs';
+export const logNotRead = (reason: string) => `the log could not be read: ${reason}`;

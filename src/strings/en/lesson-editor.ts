@@ -94,3 +94,6 @@ export const playTheRunOnThePage = 'If it is wrong, play the run on the page up 
 export const playsItsOwnRun = 'If it is wrong, a saved run shows what would happen';
 export const changeTheRunFirst = 'First change the run so that it shows what would happen if this choice were right';
 export const recap = 'What to remember, shown at the end of the lesson';
+export const serverLacks = (file: string) =>
+  `This server has no ${file}, which the export needs. Its host makes it with: npm run build:single`;
+export const markupHint = '*emphasis* · `code` · - list · [link](https://…)';

@@ -110,3 +110,4 @@ export const someHomeworkIsNotChecked = 'Some homework could not be checked. Rel
 export const markedPartly = (points: number, wrong: string) => `${points} points, ${wrong}`;
 export const checkingQuestion = (name: string, number: number, all: number) => `${name}, question ${number} of ${all}`;
 export const withKey = (given: string, key: string) => `${given} (key: ${key})`;
+export const editToSolution = 'a solution';

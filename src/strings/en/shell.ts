@@ -55,3 +55,4 @@ export const searchFieldHint = 'Search: 2PC, split brain, clocks…';
 export const searchTopics = 'Search topics, lessons and runs';
 export const searchIsLoading = 'Loading…';
 export const practice = 'Practice';
+export const spaceKey = 'Space';

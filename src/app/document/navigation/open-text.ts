@@ -1,10 +1,10 @@
 /** Opens a scenario's text as a new run: a template, or a file that somebody saved. */
 import * as strings from '#strings/code.ts';
 import type { Problem } from '../../../core/base/result.ts';
-import { formatProblem } from '../../../core/scenario/problems.ts';
 import { parseScenario } from '../../../core/scenario/text-or-json.ts';
 import { loadFor } from '../../../protocols/load-for.ts';
 import { loaded, protocolOf, taskOf } from '../../../protocols/loading.ts';
+import { problemText } from '../../../store/in-english.ts';
 import { readFile } from '../../../store/read-file.ts';
 import type { BuiltInScenario } from '../catalog/built-in-scenario.ts';
 import { TEMPLATES } from '../catalog/templates/templates.ts';
@@ -15,14 +15,14 @@ import { openRun } from './open-run.ts';
 
 export async function openBuiltIn({ title, text }: BuiltInScenario = TEMPLATES.echo): Promise<void> {
   const problems = await openText(text);
-  if (problems.length > 0) throw new Error(`Lightcone bug: ${title}: ${problems.map(formatProblem).join('; ')}`);
+  if (problems.length > 0) throw new Error(`Lightcone bug: ${title}: ${problems.map(problemText).join('; ')}`);
 }
 
 export async function openFile(file: File): Promise<void> {
   const text = await readFile(file);
   if (!text.ok) return session.tell(text.error);
   const [problem] = await openText(text.value);
-  if (problem !== undefined) session.tell(strings.wasNotOpened(file.name, formatProblem(problem)));
+  if (problem !== undefined) session.tell(strings.wasNotOpened(file.name, problemText(problem)));
 }
 
 export async function openText(text: string): Promise<readonly Problem[]> {

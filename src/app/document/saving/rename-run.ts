@@ -1,5 +1,6 @@
 /** Renames a saved run. The name is the scenario's title, so new links include it. */
 
+import { rename } from '#strings/notices.ts';
 import { MAX_TITLE_LENGTH } from '../../../core/scenario/limits.ts';
 import { printText } from '../../../core/scenario/print.ts';
 import { protocolOf } from '../../../protocols/loading.ts';
@@ -13,7 +14,7 @@ import { findRun, keepRun } from './runs-database.ts';
 export async function renameRun(id: string, wanted: string): Promise<void> {
   const title = wanted.slice(0, MAX_TITLE_LENGTH);
   if (id === getOpen().savedId) {
-    session.edit(setTitle(title), 'rename');
+    session.edit(setTitle(title), rename);
     return keepRuns();
   }
   const run = await findRun(id);

@@ -2,11 +2,11 @@
 import { useState } from 'react';
 import * as strings from '#strings/pages.ts';
 import type { Problem } from '../../../core/base/result.ts';
-import { formatProblem } from '../../../core/scenario/problems.ts';
 import type { LinkFailure } from '../../../core/scenario/read-link.ts';
 import { parseScenario } from '../../../core/scenario/text-or-json.ts';
 import { loadFor } from '../../../protocols/load-for.ts';
 import { loaded, protocolOf } from '../../../protocols/loading.ts';
+import { problemText } from '../../../store/in-english.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { backToWork, openRun } from '../../document/navigation/open-run.ts';
 import { saveCurrentRun } from '../../document/saving/autosave.ts';
@@ -38,7 +38,7 @@ export function BrokenLink({ failure, hash }: { readonly failure: LinkFailure; r
       <div role="alert" data-testid="problems">
         <ul className={controls.problems}>
           {problems.map((problem) => (
-            <li key={formatProblem(problem)}>{formatProblem(problem)}</li>
+            <li key={problemText(problem)}>{problemText(problem)}</li>
           ))}
         </ul>
       </div>

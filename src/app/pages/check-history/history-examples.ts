@@ -1,4 +1,5 @@
 /** Example histories, in several of the supported formats. */
+import * as strings from '#strings/history.ts';
 
 interface HistoryExample {
   readonly title: string;
@@ -22,7 +23,7 @@ const kv = (process: number, type: string, f: string, value: string) =>
 
 export const HISTORY_EXAMPLES: readonly HistoryExample[] = [
   {
-    title: 'A read goes back',
+    title: strings.exampleReadGoesBack,
     text: list(
       operation('C1', 'write', '7', 10, 45),
       operation('C2', 'read', '7', 52, 80),
@@ -32,7 +33,7 @@ export const HISTORY_EXAMPLES: readonly HistoryExample[] = [
     ),
   },
   {
-    title: 'An answer was lost',
+    title: strings.exampleLostAnswer,
     text: [
       jepsen(0, 'invoke', 'write', '1'),
       jepsen(0, 'ok', 'write', '1'),
@@ -49,7 +50,7 @@ export const HISTORY_EXAMPLES: readonly HistoryExample[] = [
     ].join('\n'),
   },
   {
-    title: 'A lost append',
+    title: strings.exampleLostAppend,
     text: [
       kv(0, 'invoke', 'append', '"milk "'),
       kv(1, 'invoke', 'append', '"bread "'),
@@ -64,7 +65,7 @@ export const HISTORY_EXAMPLES: readonly HistoryExample[] = [
     ].join('\n'),
   },
   {
-    title: 'Write skew',
+    title: strings.exampleWriteSkew,
     text: [
       jepsen(0, 'invoke', 'txn', '[[:w :alice :on] [:w :bob :on]]'),
       jepsen(0, 'ok', 'txn', '[[:w :alice :on] [:w :bob :on]]'),

@@ -6,10 +6,10 @@ import * as strings from '#strings/compare.ts';
 import { diffLines, shortened } from '../../../core/base/line-diff.ts';
 import type { Problem } from '../../../core/base/result.ts';
 import { printText } from '../../../core/scenario/print.ts';
-import { formatProblem } from '../../../core/scenario/problems.ts';
 import { parseNewScenario } from '../../../core/scenario/text-or-json.ts';
 import { loadFor } from '../../../protocols/load-for.ts';
 import { loaded, protocolOf } from '../../../protocols/loading.ts';
+import { problemText } from '../../../store/in-english.ts';
 import type { SideBySideStore, SideName } from '../../../store/side-by-side.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { Table } from '../../../views/ui/table.tsx';
@@ -101,7 +101,7 @@ function TextEditor({ store, side, text, onClose }: TextEditorProps) {
       {problems.length > 0 && (
         <ul role="alert" className={controls.problems}>
           {problems.map((problem) => (
-            <li key={formatProblem(problem)}>{formatProblem(problem)}</li>
+            <li key={problemText(problem)}>{problemText(problem)}</li>
           ))}
         </ul>
       )}

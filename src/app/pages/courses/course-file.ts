@@ -1,6 +1,6 @@
 /** Opens and saves course map files. */
 import * as strings from '#strings/courses.ts';
-import { formatProblem } from '../../../core/scenario/problems.ts';
+import { problemText } from '../../../store/in-english.ts';
 import { readFile } from '../../../store/read-file.ts';
 import { type Course, MAX_COURSE_BYTES, printCourse } from '../../../teach/course/course.ts';
 import { packCourse } from '../../../teach/course/course-link.ts';
@@ -17,7 +17,7 @@ export async function openCourseFile(file: File): Promise<void> {
   if (!text.ok) return session.tell(text.error);
   const course = parseCourse(text.value);
   if (course.ok) location.assign(`#/course/${packCourse(course.value)}`);
-  else session.tell(strings.fileNotOpened(file.name, course.error.slice(0, 1).map(formatProblem).join('')));
+  else session.tell(strings.fileNotOpened(file.name, course.error.slice(0, 1).map(problemText).join('')));
 }
 
 export function saveCourseFile(course: Course): void {

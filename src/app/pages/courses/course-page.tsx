@@ -1,7 +1,7 @@
 /** The page for `#/course/…`: a course map, its editor, or an error. */
 import { useMemo } from 'react';
 import * as strings from '#strings/courses.ts';
-import { formatProblem } from '../../../core/scenario/problems.ts';
+import { problemText } from '../../../store/in-english.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { lazy } from '../../../views/ui/lazy.tsx';
 import { CRUMBS } from '../../tools/site-search/course-names.ts';
@@ -21,7 +21,7 @@ export function CoursePage({ hash }: { readonly hash: string }) {
         <div className={styles.head}>
           <h1>{strings.cannotOpenMap}</h1>
           <ul className={controls.problems}>
-            {found.error.map(formatProblem).map((problem) => (
+            {found.error.map(problemText).map((problem) => (
               <li key={problem}>{problem}</li>
             ))}
           </ul>

@@ -5,12 +5,12 @@ import { isLongerThan } from '../../../core/base/utf8.ts';
 import { MAX_CODE_BYTES } from '../../../core/scenario/limits.ts';
 import { encodeLink } from '../../../core/scenario/link.ts';
 import type { LinkView } from '../../../core/scenario/link-view.ts';
-import { formatProblem } from '../../../core/scenario/problems.ts';
 import { decodeLink } from '../../../core/scenario/read-link.ts';
 import { LINK_START } from '../../../core/scenario/repair-link.ts';
 import type { Scenario } from '../../../core/sim/scenario.ts';
 import { loadFor } from '../../../protocols/load-for.ts';
 import { loaded, protocolOf } from '../../../protocols/loading.ts';
+import { problemText } from '../../../store/in-english.ts';
 import type { Item } from '../../../teach/course/course.ts';
 import { itemOfLink } from '../../../teach/course/read-item.ts';
 import { openGalleryRun } from '../../document/catalog/gallery-runs.ts';
@@ -67,5 +67,5 @@ function ownRun(scenario: Scenario, view: LinkView): Added {
 }
 
 function refuse(problems: readonly Problem[]): Added {
-  return fail(strings.runCannotBeAdded(problems.slice(0, 1).map(formatProblem).join('')));
+  return fail(strings.runCannotBeAdded(problems.slice(0, 1).map(problemText).join('')));
 }

@@ -4,8 +4,8 @@ import * as v from 'valibot';
 import { createStore } from 'zustand/vanilla';
 import * as strings from '#strings/grade.ts';
 import { fail, type Result } from '../../../core/base/result.ts';
-import { formatProblem } from '../../../core/scenario/problems.ts';
 import { WorkerError } from '../../../scheduling/worker.ts';
+import { problemText } from '../../../store/in-english.ts';
 import { readFile } from '../../../store/read-file.ts';
 import { answersIn, type HandedIn, MAX_LIST_BYTES, unreadable } from '../../../teach/grade/class-list.ts';
 import { type Answer, type Exercise, readAnswer, readExercise } from '../../../teach/grade/exercise.ts';
@@ -126,7 +126,7 @@ async function graded(exercise: Exercise, { name, text, problem }: HandedIn, mar
   const warnings: string[] = [];
   const answer =
     problem === undefined
-      ? await readAnswer(exercise, text, (warning) => warnings.push(formatProblem(warning)))
+      ? await readAnswer(exercise, text, (warning) => warnings.push(problemText(warning)))
       : fail(problem);
   if (!answer.ok) return { name, mark: answer.error, ignored: [], answer: undefined, warnings };
   const mark = await marker(answer.value).catch((error) => {

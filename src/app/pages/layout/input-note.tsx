@@ -1,7 +1,7 @@
 /** Shows that a link was repaired, or warnings about a text. It stays until it is closed. */
 
 import * as strings from '#strings/shell.ts';
-import { formatProblem } from '../../../core/scenario/problems.ts';
+import { problemText } from '../../../store/in-english.ts';
 import { type InputNotes, noteInput, useInputNotes } from '../../document/session/input-notes.ts';
 import { Note } from './banner.tsx';
 
@@ -13,7 +13,7 @@ function InputNote({ damage, warnings = [] }: InputNotes) {
   const more = warnings.length - MAX_WARNINGS;
   const sentences = [
     ...(damage === undefined ? [] : [DAMAGE[damage]]),
-    ...warnings.slice(0, MAX_WARNINGS).map((warning) => strings.warning(formatProblem(warning))),
+    ...warnings.slice(0, MAX_WARNINGS).map((warning) => strings.warning(problemText(warning))),
     ...(more > 0 ? [strings.moreWarnings(more)] : []),
   ];
   return (

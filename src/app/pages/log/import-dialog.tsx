@@ -3,9 +3,9 @@ import { Dialog } from 'radix-ui';
 import { use, useCallback, useEffect, useRef, useState } from 'react';
 import * as strings from '#strings/import.ts';
 import type { Problem } from '../../../core/base/result.ts';
-import { formatProblem } from '../../../core/scenario/problems.ts';
 import { kindOf } from '../../../interop/file-kind.ts';
 import { GOVECTOR_DELIMITER, GOVECTOR_EXPRESSION, SHIVIZ_EXPRESSION } from '../../../interop/logs/log-format.ts';
+import { problemText } from '../../../store/in-english.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { FilePicker } from '../../base/controls/file-picker.tsx';
 import { Modal } from '../../base/controls/modal.tsx';
@@ -272,6 +272,6 @@ function sizeText(files: readonly File[]): string {
 
 function sentenceOf(problem: Problem): string {
   // The message itself names the field it is about.
-  const text = formatProblem({ ...problem, path: '' });
+  const text = problemText({ ...problem, path: '' });
   return `${text.slice(0, 1).toUpperCase()}${text.slice(1)}.`;
 }

@@ -2,6 +2,7 @@
 
 import { Redo2, Undo2 } from 'lucide-react';
 import { useState } from 'react';
+import { rename } from '#strings/notices.ts';
 import * as strings from '#strings/shell.ts';
 import { CUSTOM } from '../../../core/scenario/code.ts';
 import { setTitle } from '../../../store/edits.ts';
@@ -78,7 +79,7 @@ function Step({ name, title, Icon, onClick }: StepProps) {
 
 function Title({ title }: { readonly title: string }) {
   const [text, setText] = useState(title);
-  const settle = () => text !== title && session.edit(setTitle(text), 'rename');
+  const settle = () => text !== title && session.edit(setTitle(text), rename);
   return (
     <input
       className={styles.title}

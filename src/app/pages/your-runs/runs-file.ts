@@ -5,9 +5,9 @@ import { fail, ok, type Result } from '../../../core/base/result.ts';
 import { VERSION } from '../../../core/scenario/json-schema.ts';
 import { MAX_DURATION, MAX_JSON_BYTES, MAX_TITLE_LENGTH } from '../../../core/scenario/limits.ts';
 import { printText } from '../../../core/scenario/print.ts';
-import { formatProblem } from '../../../core/scenario/problems.ts';
 import { kindOf } from '../../../interop/file-kind.ts';
 import { protocolOf } from '../../../protocols/loading.ts';
+import { problemText } from '../../../store/in-english.ts';
 import { readFile } from '../../../store/read-file.ts';
 import { printCourse } from '../../../teach/course/course.ts';
 import { parseCourse } from '../../../teach/course/parse-course.ts';
@@ -76,7 +76,7 @@ export async function readRunsFile(file: File, now: number): Promise<Result<Save
     return fail(
       problem === undefined
         ? strings.isNoScenario(file.name)
-        : strings.isNoScenarioBecause(file.name, formatProblem(problem)),
+        : strings.isNoScenarioBecause(file.name, problemText(problem)),
     );
   }
   const { title } = read.value;
@@ -86,14 +86,14 @@ export async function readRunsFile(file: File, now: number): Promise<Result<Save
 
 function readLessonFile(name: string, text: string, now: number): Result<SavedWork, string> {
   const parsed = parseLesson(text);
-  if (!parsed.ok) return fail(strings.hasAnError(name, parsed.error.slice(0, 1).map(formatProblem).join('')));
+  if (!parsed.ok) return fail(strings.hasAnError(name, parsed.error.slice(0, 1).map(problemText).join('')));
   const title = parsed.value.title.slice(0, MAX_TITLE_LENGTH);
   return ok({ runs: [{ id: newId(), title, text, version: VERSION, at: 0, edited: now, revision: 1 }], maps: [] });
 }
 
 function readCourseFile(name: string, text: string): Result<SavedWork, string> {
   const parsed = parseCourse(text);
-  if (!parsed.ok) return fail(strings.hasAnError(name, parsed.error.slice(0, 1).map(formatProblem).join('')));
+  if (!parsed.ok) return fail(strings.hasAnError(name, parsed.error.slice(0, 1).map(problemText).join('')));
   return ok({ runs: [], maps: [{ id: newId(), text: printCourse(parsed.value) }] });
 }
 

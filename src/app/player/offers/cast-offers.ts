@@ -4,6 +4,7 @@ import type { Cast } from '../../../core/scenario/cast.ts';
 import { normalEdit } from '../../../core/scenario/normal.ts';
 import type { ProcessId } from '../../../core/sim/scenario.ts';
 import { resizingsOf, setCast } from '../../../store/cast-edits.ts';
+import { inEnglish } from '../../../store/in-english.ts';
 import { nameOf } from '../../../story/names.ts';
 import type { EditPoint, Offer } from './offer.ts';
 
@@ -22,7 +23,9 @@ function castOffer({ scenario, protocol }: Run, title: string, cast: Cast): Offe
   const edit = setCast(cast, protocol);
   const edited = normalEdit(scenario, edit(scenario), protocol);
   const [problem] = edited.ok ? [] : edited.error;
-  const obstacle = problem?.path.startsWith('initial') ? strings.startNeedsTheseProcesses : problem?.message;
+  const obstacle = problem?.path.startsWith('initial')
+    ? strings.startNeedsTheseProcesses
+    : problem && inEnglish(problem.message);
   return { title, label: title, edit, obstacle };
 }
 

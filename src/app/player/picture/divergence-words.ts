@@ -2,12 +2,12 @@
 
 import * as strings from '#strings/what-if.ts';
 import { timeText } from '../../../core/base/words.ts';
-import { limitMet } from '../../../core/scenario/limit-met.ts';
 import { isWrittenAlike } from '../../../core/sim/as-written.ts';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
 import type { Divergence, Pair, PlaceOutcome } from '../../../core/sim/trace/divergence.ts';
 import type { EventId } from '../../../core/sim/trace/trace-event.ts';
 import type { Change } from '../../../draw/timeline/change.ts';
+import { limitText } from '../../../store/in-english.ts';
 import { withNames } from '../../../story/names.ts';
 import { eventSentence } from '../../../views/inspector/event-sentence.ts';
 
@@ -61,7 +61,7 @@ export function divergenceSentence({ at, places, counts, first }: Divergence): s
 
 /** The sentence for two runs that do not diverge. If one hit a limit, they were compared only up to there. */
 export function sameSentence(before: Simulation, now: Simulation): string {
-  const limit = limitMet(before) ?? limitMet(now);
+  const limit = limitText(before) ?? limitText(now);
   return limit === undefined ? strings.allEventsAreTheSame : `${limit}. ${strings.sameUntilThen}`;
 }
 

@@ -10,6 +10,7 @@ import {
 import { localCompletionSource } from '@codemirror/lang-javascript';
 import { syntaxTree } from '@codemirror/language';
 import { type EditorView, hoverTooltip } from '@codemirror/view';
+import { inEnglish } from '../../../store/in-english.ts';
 
 type SyntaxNode = ReturnType<typeof syntaxTree>['topNode'];
 type Help = readonly [word: string, form: string, info: string];
@@ -86,8 +87,8 @@ const members = (help: readonly Help[]) =>
   help.map(
     ([word, form, info]): Completion =>
       form === ''
-        ? { label: word, type: 'property', info }
-        : { label: word, type: 'method', detail: form, info, apply: applyCall },
+        ? { label: word, type: 'property', info: inEnglish(info) }
+        : { label: word, type: 'method', detail: form, info: inEnglish(info), apply: applyCall },
   );
 const NODE_MEMBERS = members(NODE);
 const RUN_MEMBERS = members(RUN);
@@ -95,7 +96,7 @@ const KEYS = MODULE.map(([word, form, info], place) =>
   snippetCompletion(`${word}${form}`, {
     label: word,
     type: 'property',
-    info,
+    info: inEnglish(info),
     sortText: String(place).padStart(2, '0'),
   }),
 );
@@ -171,6 +172,6 @@ function helpFor([word, form, info]: Help): HTMLElement {
   dom.className = 'cm-help';
   const code = document.createElement('code');
   code.textContent = `${word}${form}`;
-  dom.append(code, ` ${info}`);
+  dom.append(code, ` ${inEnglish(info)}`);
   return dom;
 }

@@ -23,6 +23,7 @@ import {
   lineNumbers,
 } from '@codemirror/view';
 import { tags } from '@lezer/highlight';
+import * as strings from '#strings/code.ts';
 import { theme } from '../../base/controls/editor-theme.ts';
 import { multilineInput } from '../../base/controls/text-editor.ts';
 import { completeCode, explainWord } from './completions.ts';
@@ -109,7 +110,11 @@ export function stateOf(code: string, firstLine: number, events: () => EditorEve
         indentWithTab,
         leave,
       ]),
-      EditorView.contentAttributes.of({ 'aria-label': 'Code', tabindex: '0', 'aria-describedby': 'code-says' }),
+      EditorView.contentAttributes.of({
+        'aria-label': strings.editorName,
+        tabindex: '0',
+        'aria-describedby': 'code-says',
+      }),
       EditorView.updateListener.of((update) => {
         if (update.docChanged && !update.transactions.some((one) => one.annotation(Transaction.remote) === true))
           events()?.onChange(update.state.doc.toString());

@@ -1,5 +1,6 @@
 /** Maps keys to commands, except in text fields. Single-letter keys can be switched off. */
 
+import { spaceKey } from '#strings/shell.ts';
 import { own } from '../../../core/base/own.ts';
 import { isField, usesKey } from '../../base/controls/focused-control.ts';
 import { useUi } from '../../document/session/ui.ts';
@@ -29,7 +30,7 @@ export function listenForKeys(
   return () => removeEventListener('keydown', onKey);
 }
 
-const KEY_NAMES: Readonly<Record<string, string>> = { ' ': 'Space', ArrowLeft: '←', ArrowRight: '→' };
+const KEY_NAMES: Readonly<Record<string, string>> = { ' ': spaceKey, ArrowLeft: '←', ArrowRight: '→' };
 
 /** Formats a key such as `Mod+Shift+z` for this platform. */
 export function showKey(key: string): string {

@@ -7,7 +7,6 @@ import { isSame } from '../../../core/base/is-same.ts';
 import { fail, type Result } from '../../../core/base/result.ts';
 import { editText } from '../../../core/scenario/edit-text.ts';
 import { parseExactText } from '../../../core/scenario/exact-text.ts';
-import { formatProblem } from '../../../core/scenario/problems.ts';
 import { isWrittenAlike } from '../../../core/sim/as-written.ts';
 import { asMeant } from '../../../core/sim/define/runs.ts';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
@@ -15,6 +14,7 @@ import type { GalleryRun, GalleryTry } from '../../../core/sim/protocol/presenta
 import type { Catalog } from '../../../core/sim/protocol.ts';
 import type { Fault, Scenario, TrueTime } from '../../../core/sim/scenario.ts';
 import { dueOf } from '../../../core/sim/staging/written.ts';
+import { problemText } from '../../../store/in-english.ts';
 import { applyChange, type Change } from './change.ts';
 
 export interface Try extends Change {
@@ -42,7 +42,7 @@ export function triedScenario(run: GalleryRun, { edit }: GalleryTry, catalog: Ca
   const edited = editText(run.text, edit);
   if (!edited.ok) return edited;
   const parsed = parseExactText(asMeant(run, edited.value), catalog);
-  return parsed.ok ? parsed : fail(parsed.error.map(formatProblem).join('; '));
+  return parsed.ok ? parsed : fail(parsed.error.map(problemText).join('; '));
 }
 
 /** Whether the written outcomes are valid: the scenario is the original, with at most one try applied. */

@@ -29,7 +29,7 @@ function StepForm({ step, recap }: { readonly step: LessonStep; readonly recap: 
           value={step.text}
           onChange={({ target }) => changeStep((now) => ({ ...now, text: target.value }))}
         />
-        <span className={controls.hint}>*emphasis* · `code` · - list · [link](https://…)</span>
+        <span className={controls.hint}>{strings.markupHint}</span>
       </label>
       <QuestionForm question={step.question} onChange={setQuestion} />
       <TaskForm task={step.task} onChange={setTask} />

@@ -5,10 +5,10 @@ import { fail, ok, type Problem, type Result } from '../../../core/base/result.t
 import type { Warn } from '../../../core/scenario/exact-text.ts';
 import { MAX_CODE_BYTES } from '../../../core/scenario/limits.ts';
 import { packCode } from '../../../core/scenario/packing.ts';
-import { formatProblem } from '../../../core/scenario/problems.ts';
 import { unpackCode } from '../../../core/scenario/unpacking.ts';
 import { loadFor } from '../../../protocols/load-for.ts';
 import { currentId } from '../../../protocols/registry.ts';
+import { problemText } from '../../../store/in-english.ts';
 import type { Lesson } from '../../../teach/lesson/lesson.ts';
 import { parseLesson } from '../../../teach/lesson/parse-lesson.ts';
 import { printLesson } from '../../../teach/lesson/print-lesson.ts';
@@ -36,7 +36,7 @@ export async function findLesson(name: string, warn?: Warn): Promise<Result<Foun
   const parsed = parseLesson(text.value, warn);
   return parsed.ok
     ? ok({ name, lesson: parsed.value, next: undefined })
-    : fail(strings.theLessonHasAnError(parsed.error.map(formatProblem).join('; ')));
+    : fail(strings.theLessonHasAnError(parsed.error.map(problemText).join('; ')));
 }
 
 /** The lesson's source text, or an error message. */

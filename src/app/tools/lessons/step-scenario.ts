@@ -1,9 +1,9 @@
 /** The scenarios of a lesson's steps. Its protocols must be loaded. */
 import { fail, type Result } from '../../../core/base/result.ts';
-import { formatProblem } from '../../../core/scenario/problems.ts';
 import { parseText } from '../../../core/scenario/text.ts';
 import type { Scenario } from '../../../core/sim/scenario.ts';
 import { loaded, protocolOf } from '../../../protocols/loading.ts';
+import { problemText } from '../../../store/in-english.ts';
 import { type NamedRun, namedRun } from '../../../story/names.ts';
 import type { Lesson, RunSource } from '../../../teach/lesson/lesson.ts';
 import { runTextAt, sourceText } from '../../../teach/lesson/step-run.ts';
@@ -19,7 +19,7 @@ export function stepScenario(
   const text = own.ok && source !== undefined ? sourceText(source, own.value, galleryText) : own;
   if (!text.ok) return text;
   const scenario = parseText(text.value, loaded);
-  return scenario.ok ? scenario : fail(scenario.error.map(formatProblem).join('; '));
+  return scenario.ok ? scenario : fail(scenario.error.map(problemText).join('; '));
 }
 
 /** The names in a step's picture, as plain data. */

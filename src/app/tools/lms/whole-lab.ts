@@ -1,16 +1,16 @@
 /** Gets the single-file build (`npm run build:single`), and sets the address that it opens by default. */
+
+import * as strings from '#strings/lesson-editor.ts';
 import { fail, ok, type Result } from '../../../core/base/result.ts';
 
 const FILE = 'lightcone.html';
 /** The tag with the default address. `scripts/single-file.ts` writes it. */
 const OPENS = /(<meta name="lightcone-opens" content=")[^"]*/;
 
-const MISSING = `This server has no ${FILE}, which the export needs. Its host makes it with: npm run build:single`;
-
 /** `address`: `#/lesson/…`, or with `?embed` before it. */
 export async function labThatOpens(address: string): Promise<Result<string, string>> {
   const page = await wholeLab();
-  return page === undefined ? fail(MISSING) : ok(withOpening(page, address));
+  return page === undefined ? fail(strings.serverLacks(FILE)) : ok(withOpening(page, address));
 }
 
 export function withOpening(page: string, address: string): string {

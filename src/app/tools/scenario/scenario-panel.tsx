@@ -6,8 +6,8 @@ import type { Problem } from '../../../core/base/result.ts';
 import { namesOf } from '../../../core/scenario/cast.ts';
 import { MAX_DURATION } from '../../../core/scenario/limits.ts';
 import { printText } from '../../../core/scenario/print.ts';
-import { formatProblem } from '../../../core/scenario/problems.ts';
 import { setCast } from '../../../store/cast-edits.ts';
+import { problemText } from '../../../store/in-english.ts';
 import { setDuration } from '../../../store/setting-edits.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { extra } from '../../../views/ui/lazy.tsx';
@@ -129,7 +129,7 @@ function Problems({ problems }: { readonly problems: readonly Problem[] }) {
     <div id="scenario-problems" role="alert">
       <ul className={`${controls.problems} ${styles.problems}`}>
         {problems.map((problem) => (
-          <li key={formatProblem(problem)}>{formatProblem(problem)}</li>
+          <li key={problemText(problem)}>{problemText(problem)}</li>
         ))}
       </ul>
     </div>

@@ -1,0 +1,7 @@
+/** What the session says about an edit or a file. */
+export const recomputed = (edit: string, time: string) => `${edit}. Run recomputed from ${time}`;
+export const undone = (edit: string) => `Undone: ${edit}`;
+export const redone = (edit: string) => `Done again: ${edit}`;
+export const backToOld = 'Back to the old run';
+export const rename = 'rename';
+export const cannotBeRead = (name: string, reason: string) => `${name} cannot be read: ${reason}`;
