@@ -23,9 +23,12 @@ for (const [address, undo, edit] of [
       const title = await heading.textContent();
       const figure = await page.locator('[data-figure]').elementHandle();
       const entries = await page.evaluate(() => history.length);
+      const top = async () => Math.round((await figure.boundingBox()).y + (await scrollTop(page)));
+      const before = await top();
       await edit(page);
       await expect(page).toHaveURL(/#v1\/.*_crash_/);
       expect(await figure.evaluate((one) => [one.isConnected, history.length])).toEqual([true, entries]);
+      expect(await top()).toBe(before);
       const expectEdit = async () => {
         await expect(heading).toHaveText(title);
         await expect(onStage(page, 'S2')).toBeVisible();
