@@ -11,6 +11,7 @@ import { newId } from '../../base/browser/new-id.ts';
 import { keep, UNSAVED_PREFIX } from '../../base/browser/storage.ts';
 import { setCurrentRunId } from '../open/current-run.ts';
 import { getOpen } from '../open/open.ts';
+import { newRunId } from './run-id.ts';
 
 /** The save state of one run of the session. */
 export interface Work {
@@ -66,7 +67,7 @@ export function noteRecord({ simulation, lineage }: Session, id: string, revisio
 
 /** The record of a lineage; it is created on first use. */
 export function workOf(lineage: Lineage): Work {
-  const work = works.get(lineage) ?? { id: newId(), revision: 0, scenario: undefined };
+  const work = works.get(lineage) ?? { id: newRunId(), revision: 0, scenario: undefined };
   works.set(lineage, work);
   return work;
 }

@@ -7,6 +7,7 @@ import { newId } from '../../base/browser/new-id.ts';
 import { askToPersist } from '../../base/browser/persist.ts';
 import { keep, keptJson, RUNS, unsavedKeys, withTimeout } from '../../base/browser/storage.ts';
 import { getOpen } from '../open/open.ts';
+import { isFromPage } from './run-id.ts';
 
 export interface SavedRun {
   readonly id: string;
@@ -25,7 +26,7 @@ export interface SavedRun {
 
 export type Content = Omit<SavedRun, 'revision'>;
 
-/** Beyond this, the oldest runs are deleted. */
+/** Beyond this, the oldest runs are deleted. Those that began on a page are counted apart. */
 export const MAX_RUNS = 100;
 
 interface Schema extends DBSchema {
@@ -100,7 +101,7 @@ export async function keepRun(content: Content, seen: number): Promise<SavedRun>
   const { store, done } = await writing();
   const before = await store.count();
   const run = await put(store, content, seen);
-  if (before >= MAX_RUNS && (await store.count()) > before) await evictOldest(store);
+  if (before >= MAX_RUNS && (await store.count()) > before) await evictOldest(store, isFromPage(run));
   await done;
   // Firefox prompts, which is too much for a visitor's first press on the front page or a topic.
   if (getOpen().pageRun === undefined) void askToPersist();
@@ -123,16 +124,20 @@ async function put(store: Store, content: Content, seen: number): Promise<SavedR
  */
 export async function addRuns(runs: readonly SavedRun[]): Promise<{ added: number; withoutRoom: number }> {
   const { store, done } = await writing();
-  let room = MAX_RUNS - (await countedRuns(store)).length;
+  const room = {
+    page: MAX_RUNS - (await countedRuns(store, true)).length,
+    other: MAX_RUNS - (await countedRuns(store, false)).length,
+  };
   let [added, withoutRoom] = [0, 0];
   for (const run of runs) {
     const existing = await store.get(run.id);
     if (existing?.text === run.text) continue;
-    if (!isLesson(run.text) && room-- <= 0) {
+    const kept = existing === undefined ? run : { ...run, id: newId() };
+    if (!isLesson(run.text) && room[isFromPage(kept) ? 'page' : 'other']-- <= 0) {
       withoutRoom += 1;
       continue;
     }
-    await store.put(existing === undefined ? run : { ...run, id: newId() });
+    await store.put(kept);
     added += 1;
   }
   await done;
@@ -170,10 +175,12 @@ function handled<Transaction extends { readonly done: Promise<void> }>(transacti
 type Store = ReturnType<typeof writingTo>['store'];
 
 /** The runs that count towards `MAX_RUNS`, oldest first. Lessons take hours to write, so they are never evicted. */
-async function countedRuns(store: Store): Promise<readonly SavedRun[]> {
-  return (await store.index('edited').getAll()).filter(({ text }) => !isLesson(text));
+async function countedRuns(store: Store, areFromPages: boolean): Promise<readonly SavedRun[]> {
+  return (await store.index('edited').getAll()).filter(
+    (run) => !isLesson(run.text) && isFromPage(run) === areFromPages,
+  );
 }
 
-async function evictOldest(store: Store): Promise<void> {
-  await Promise.all((await countedRuns(store)).slice(0, -MAX_RUNS).map(({ id }) => store.delete(id)));
+async function evictOldest(store: Store, areFromPages: boolean): Promise<void> {
+  await Promise.all((await countedRuns(store, areFromPages)).slice(0, -MAX_RUNS).map(({ id }) => store.delete(id)));
 }

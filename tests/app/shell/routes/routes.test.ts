@@ -51,6 +51,22 @@ describe('a run that was edited', () => {
     expect(await page.kept()).toEqual(['Dropped, later', 'Mine, later', 'On the topic']);
   });
 
+  it('is not pushed out by any number of edits on topics', async () => {
+    const page = await load(newTab());
+    const { openPageRun } = await import('../../../../src/app/document/open/open.ts');
+    const { newRunId } = await import('../../../../src/app/document/saving/run-id.ts');
+    const { allRuns, keepRun, MAX_RUNS } = await import('../../../../src/app/document/saving/runs-database.ts');
+    const { scenario, protocol } = page.session.getState().simulation;
+    await page.edit('Mine');
+    await page.visit('#/topic/raft');
+    openPageRun({ scenario, protocol, figure: undefined, at: 0, shows: undefined });
+    await page.edit('Oldest on a topic');
+    const [latest] = await allRuns();
+    for (let count = 1; count <= MAX_RUNS; count += 1)
+      await keepRun({ ...latest, id: newRunId(), title: 'Later', edited: latest.edited + count }, 0);
+    expect((await page.kept()).filter((title) => title !== 'Later')).toEqual(['Mine']);
+  });
+
   it('is offered by the front page, which does not open it unasked', async () => {
     await (await load(newTab())).edit('Mine');
     const page = await load(createTab(taken));
