@@ -96,7 +96,10 @@ function tellMetric(plot: Plot, metric: Metric, index: number): string {
     clearestPair([all]);
   if (pair === undefined) {
     const [lowest = first, ...others] = all.toSorted((a, b) => a.estimate.value - b.estimate.value);
-    const ends = [amount(lowest), amount(others.at(-1) ?? first)] as const;
+    const most = Math.max(...all.map(({ estimate }) => estimate.most ?? estimate.value));
+    const ends: readonly [string, string] = all.some(({ estimate }) => estimate.most !== undefined)
+      ? [numberText(lowest.estimate.value, metric), numberText(most, metric)]
+      : [amount(lowest), amount(others.at(-1) ?? first)];
     return joined([
       strings.noClearDifference(name, kind, typical(ends[0] === ends[1] ? ends[0] : strings.fromTo(...ends))),
       all.every(({ estimate }) => estimate.low === -Infinity) && strings.tooFewRuns,

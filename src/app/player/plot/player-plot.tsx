@@ -6,6 +6,7 @@ import { MAX_DURATION } from '../../../core/scenario/limits.ts';
 import { isWrittenAlike } from '../../../core/sim/as-written.ts';
 import type { Simulation } from '../../../core/sim/engine/handle.ts';
 import type { Scenario } from '../../../core/sim/scenario.ts';
+import { inEnglish } from '../../../store/in-english.ts';
 import { isAction } from '../../../story/origin.ts';
 import type { Plot } from '../../../story/plot/plot.ts';
 import { PlotView } from '../../../views/plot/plot-view.tsx';
@@ -43,7 +44,7 @@ export function PlayerPlot({ hasChoices }: { readonly hasChoices: boolean }) {
       )}
       {shown?.plot.ok === false && (
         <p className={styles.problem} role="alert" lang="en">
-          {shown.plot.error}
+          {inEnglish(shown.plot.error)}
         </p>
       )}
       {plot && (

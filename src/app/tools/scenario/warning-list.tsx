@@ -1,6 +1,6 @@
 import * as strings from '#strings/scenario.ts';
 import type { Problem } from '../../../core/base/result.ts';
-import { formatProblem } from '../../../core/scenario/problems.ts';
+import { inEnglish, problemText } from '../../../store/in-english.ts';
 import controls from '../../../views/ui/controls.module.css';
 import styles from './scenario-panel.module.css';
 
@@ -9,9 +9,11 @@ export function WarningList({ warnings }: { readonly warnings: readonly Problem[
   return (
     <div role="status">
       <ul className={`${controls.problems} ${styles.problems} ${styles.warnings}`}>
-        {[...new Set(warnings.map(formatProblem))].map((warning) => (
-          <li key={warning}>{strings.warning(warning)}</li>
-        ))}
+        {[...new Set(warnings.map((one) => (one.line || one.path ? problemText(one) : inEnglish(one.message))))].map(
+          (warning) => (
+            <li key={warning}>{strings.warning(warning)}</li>
+          ),
+        )}
       </ul>
     </div>
   );

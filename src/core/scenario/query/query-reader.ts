@@ -67,7 +67,8 @@ export function readWhole<Meaning>(
       words.expectEnd();
       return whole;
     });
-    const advised = (message: string) => withAdvice(message, text.slice(0, MAX_RULE_LENGTH), 'query');
+    const advised = (message: string) =>
+      withAdvice(withoutNeedlessList(message), text.slice(0, MAX_RULE_LENGTH), 'query');
     const mistakes = words.mistakes.map(({ word, message }) => ({ word, message: advised(message) }));
     return read.ok ? { ...read, mistakes } : fail(mistakes[0]?.message ?? advised(read.error));
   };
@@ -75,4 +76,9 @@ export function readWhole<Meaning>(
   if (!names || names.isExact || exact.mistakes?.length === 0) return exact;
   const loose = attempt(looseWords);
   return exact.ok && !loose.ok ? exact : loose;
+}
+
+/** A likely spelling says more than a long list of names. */
+function withoutNeedlessList(message: string): string {
+  return message.replace(/ \([^()]{60,}\)(?=; did you mean)/, '');
 }
