@@ -100,7 +100,7 @@ const CHANGES = {
       [...reads.map(({ key }) => key), ...results.flatMap(Object.keys)].filter((key) => key !== '*'),
   },
   'no longer tracked': { refuses: clashes },
-  'aborts T only if': { refuses: (txn, others) => clashes(txn, others) || isPivot(txn, others) },
+  'aborts T exactly if': { refuses: (txn, others) => clashes(txn, others) || isPivot(txn, others) },
   'in a row still abort': { refuses: hasPivot },
   'has changed since its snapshot': { refuses: isStale },
   'waits-for graph': {},
