@@ -1,5 +1,6 @@
 /** Adds to the error of a measure what its writer could write instead. */
 
+import { own } from '../../core/base/own.ts';
 import type { Pieces } from '../../core/base/pieces.ts';
 import { type Phrase, withRelated } from '../../core/language/related.ts';
 import type { RunSample } from '../../core/scenario/field-samples.ts';
@@ -9,6 +10,9 @@ import { BROKEN } from '../../core/scenario/query/read-query.ts';
 import { printWord } from '../../core/scenario/words.ts';
 import type { Simulation } from '../../core/sim/engine/handle.ts';
 import { eventPhrases, tellEventNames } from '../../core/sim/selection/phrases.ts';
+
+/** What people call a measure of each unit. */
+const UNIT_WORDS = { time: 'wait time', share: 'rate ratio fraction percentage' };
 
 export function* explainRefusal(error: string, text: string, run: Simulation, names: QueryNames): Pieces<string> {
   const { protocol } = run;
@@ -21,7 +25,7 @@ export function* explainRefusal(error: string, text: string, run: Simulation, na
       .map(({ id, name, unit }) => ({
         text: id,
         name: id,
-        about: unit === 'time' ? `${name} wait time` : name,
+        about: `${name} ${own(UNIT_WORDS, unit) ?? ''}`,
       })),
     { text: BROKEN, name: BROKEN },
     ...protocol.monitors.map(({ id }) => ({ text: `claim ${printWord(id)} broken`, name: id })),

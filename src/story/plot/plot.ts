@@ -1,6 +1,7 @@
 /** A plot of many runs: what it compares, and its dots (docs/plots.md). */
 
 import { evenSample } from '../../core/base/even-sample.ts';
+import { isSame } from '../../core/base/is-same.ts';
 import type { Pieces } from '../../core/base/pieces.ts';
 import { ok, type Problem, type Result } from '../../core/base/result.ts';
 import { quote } from '../../core/base/sentences.ts';
@@ -42,7 +43,9 @@ export function* planPlot(
   wanted = run.scenario.plot,
 ): Pieces<Result<PlotPlan, string>> {
   const measure = wanted?.measure ?? usualMeasure(run);
-  const vary = wanted ? wanted.vary && withListsSplit(run, wanted.vary) : yield* usualVary(run, measure, catalog);
+  const given = wanted ? wanted.vary : yield* usualVary(run, measure, catalog);
+  // Only the scenario's own lines are repaired: an option of `sweep` is one value.
+  const vary = given && isSame(given, run.scenario.plot?.vary) ? withListsSplit(run, given) : given;
   const spec = { seeds: USUAL_SEEDS, ...wanted, ...(vary && { vary }), measure };
   yield;
   const variants = variantsOf(run, spec.vary ?? {}, catalog);
