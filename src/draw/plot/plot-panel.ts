@@ -6,7 +6,14 @@ import type { Box, Point } from '../../core/base/geometry.ts';
 import type { Metric } from '../../story/plot/metric.ts';
 import type { Plot } from '../../story/plot/plot.ts';
 import { type Estimate, type Summary, statisticOf, summaryOf } from '../../story/plot/statistics.ts';
-import { doubtAbout, estimateText, intervalText, tellSummary, variantText } from '../../story/plot/tell-plot.ts';
+import {
+  doubtAbout,
+  estimateText,
+  intervalText,
+  tellSummary,
+  variantText,
+  warningAbout,
+} from '../../story/plot/tell-plot.ts';
 import type { Variant } from '../../story/plot/variants.ts';
 import type { Color } from '../colors.ts';
 import { line, path, rect, rounded, type Shape, text } from '../shapes.ts';
@@ -49,7 +56,8 @@ export function drawPanel(
   const summaries = plot.dots.map((dots) => summaryOf(dots, metric, index));
   const values = plot.dots.flat().map((dot) => dot.values[index]);
   const published = (index === 0 && plot.published) || [];
-  const column = numberColumn(summaries, plot.dots.map(doubtAbout), metric, place);
+  const doubts = plot.dots.map(warningAbout(plot, metric) ? () => strings.seeWarning : doubtAbout);
+  const column = numberColumn(summaries, doubts, metric, place);
   const hasApart = values.some((value) => typeof value === 'object');
   const apart = { ...box, x: column.x - 8 - APART_WIDTH, width: APART_WIDTH };
   const width = (hasApart ? apart.x : column.x) - 18 - box.x;
@@ -79,7 +87,7 @@ export function drawPanel(
     const marks = placeDots(row);
     shapes.push(...drawDots(marks, dotRadius(row), color), ...drawEstimate(summary.estimate, scale, row.box));
     if (published[at] !== undefined) shapes.push(diamond({ x: scale.x(published[at]), y: y + height / 2 }));
-    const told = [tellSummary(summary, metric), doubtAbout(row.dots)].filter(Boolean).join(', ');
+    const told = [tellSummary(summary, metric), doubts[at]].filter(Boolean).join(', ');
     const words = `${[metric.name, variantText(variant)].filter(Boolean).join(', ')}: ${told}.`;
     return { variant, marks, words, summary: told, box: { ...row.box, x: box.x - 8, width: column.x - box.x } };
   });

@@ -35,7 +35,7 @@ export function tellPlot(plot: Plot): string {
 }
 
 /** A word may be right although the sample runs lack it. A wrong one would give every run the same value. */
-function warningAbout({ dots, metrics }: Plot, metric: Metric): string | undefined {
+export function warningAbout({ dots, metrics }: Plot, metric: Metric): string | undefined {
   const { warning, query } = metric;
   if (!warning?.includes('not a known value')) return warning;
   const [term, other] = termsOf(query);

@@ -138,3 +138,4 @@ export const apartByChance = (rows: number) => `Among ${rows} rows, two interval
 export const markedLeftOut = 'Marked rows are not compared.';
 export const checkMeasure = (measure: string, warning: string) => `Check “${measure}”: ${warning}`;
 export const tooFewRuns = 'There are too few runs to tell.';
+export const seeWarning = 'see warning';

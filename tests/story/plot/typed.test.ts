@@ -2,6 +2,7 @@
 
 import { describe, expect, it } from 'vitest';
 import { printText } from '../../../src/core/scenario/print.ts';
+import { drawPlot } from '../../../src/draw/plot/draw-plot.ts';
 import { sweep } from '../../../src/node/api/index.ts';
 import { openScenario } from '../../../src/node/api/open-scenario.ts';
 import { rowsOf } from '../../../src/story/plot/rows.ts';
@@ -77,6 +78,11 @@ describe('a measure', () => {
     ['success rate', '"write-done"'],
     ['messages per write', 'cannot be divided'],
   ])('%s is refused with %s', (measure, hint) => expect(plotOf(RAFT, { measure })).rejects.toThrow(hint));
+
+  it('with a warning marks its rows', async () => {
+    const plot = await plotOf(RAFT, { measure: '500 < new-leader', seeds: 2 });
+    expect(JSON.stringify(drawPlot(plot, { width: 690, height: 400 }).layers)).toContain('see warning');
+  });
 
   it('may name a process that only some rows have', async () => {
     expect((await valuesOf('count send on S7', `${RAFT}vary processes 5 7`)).map(Boolean)).toEqual([
