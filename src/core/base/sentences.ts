@@ -33,6 +33,11 @@ export function listed(known: readonly string[]): string {
   return ` (${(known.length > LISTED + 1 ? [...known.slice(0, LISTED), '…'] : known).join(', ')})`;
 }
 
+/** Takes a long result of `listed` out of a message that has something better to propose. */
+export function withoutLongList(message: string): string {
+  return message.replace(/ \([^()]{60,}\)/, '');
+}
+
 /** The known word within one or two typos of `word`, if any. */
 export function closest(word: string, known: readonly string[]): string | undefined {
   if (word.length > QUOTED_LENGTH) return undefined;

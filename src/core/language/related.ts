@@ -1,5 +1,7 @@
 /** Finds, for a text that cannot be read, the valid phrases that share the most words with it. */
 
+import { withoutLongList } from '../base/sentences.ts';
+
 export interface Phrase {
   /** As it is proposed. */
   readonly text: string;
@@ -23,10 +25,11 @@ const SYNONYMS = [
   'mean average avg', 'median p50 typical', 'longest largest highest max maximum worst slowest', 'rate throughput', 'wait latency',
   'processes servers nodes replicas size', 'length downtime', 'broken violated violation',
   'send sent', 'receive gets got arrives recv', 'respond finishes completes returns answered', 'operation starts invoke',
-  'crash dies fails killed', 'restart recovers reboots', 'leader elected', 'decide decision', 'write records', 'done success successful', 'messages msgs', 'smallest lowest min minimum',
+  'crash dies fails killed', 'restart recovers reboots', 'leader elected', 'decide decision',
+  'write records', 'done success successful', 'messages msgs', 'smallest lowest min minimum',
 ].map((row) => row.split(' ').map(stem));
 
-/** Adds the related phrases to a message, or else `otherwise`. A message that names a likely typo stays as it is. */
+/** Adds the related phrases to a message, or else `otherwise`. A likely typo keeps its correction instead. */
 export function withRelated(message: string, text: string, phrases: readonly Phrase[], otherwise = ''): string {
   const [, cause = message, word, guess = ''] = /^(.*?"(.+?)".*); did you mean "(.+)"\?$/.exec(message) ?? [];
   // `Refuse` is no typo of `resume` where a message has that name.
@@ -37,9 +40,14 @@ export function withRelated(message: string, text: string, phrases: readonly Phr
   const found = relatedTo(typed, phrases).map((one) => `"${one}"`);
   const isBegun = phrases.some((one) => typed.includes(one.core ?? one.text));
   if (found.length === 0) return otherwise && !isBegun && !word ? `${message}. ${otherwise}` : message;
-  return `${cause.replace(/ \([^()]{60,}\)/, '')}. Related: ${found.join(', ')}`;
+  return `${withoutLongList(cause)}. Related: ${found.join(', ')}`;
 }
 
+/**
+ * A phrase gets a point for each word that it shares with the text, up to one more for how much of its name that is,
+ * and a quarter for the exact spelling. Those within half a point of the best are proposed. Words that already form a
+ * valid phrase propose nothing.
+ */
 function relatedTo(text: string, phrases: readonly Phrase[]): readonly string[] {
   const isWritten = (part: string) => ` ${text} `.includes(` ${part} `);
   const right = phrases

@@ -105,7 +105,7 @@ export function measureIn(part: Query | undefined): NamedMeasure | undefined {
   return part?.kind === 'term' && part.term.kind === 'measure' ? part.term : undefined;
 }
 
-/** A mistake in this name is refused, and so is `lacksUnit`. Releases ran measures with any other, so it gets a warning. */
+/** The name that must be right, or the measure is refused. Other wrong names only warn, since stored plots may have them. */
 function mainName(term: Phrase | Quantity, whole: Query, { scenario }: Subject): string | undefined {
   if ('claim' in term) return term.claim;
   if (term.kind === 'situation') return term.situation;
@@ -124,7 +124,7 @@ function comparesField(part: Query): boolean {
   );
 }
 
-/** `new-leader > 500` */
+/** Whether a time is compared with a bare number, as in `new-leader > 500`. Only this form is refused. */
 function lacksUnit(query: Query): boolean {
   const [left, right] = 'parts' in query && isComparison(query.kind) ? query.parts : [];
   return measureIn(left)?.unit === 'time' && right?.kind === 'constant' && !right.unit && Number(right.value) > 0;

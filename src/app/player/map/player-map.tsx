@@ -11,6 +11,7 @@ import controls from '../../../views/ui/controls.module.css';
 import { useSize } from '../../../views/ui/use-size.ts';
 import { playOn } from '../../document/session/playing.ts';
 import { playhead, session, useSession } from '../../document/session/session.ts';
+import { useWholeRun } from '../../document/session/use-whole-run.ts';
 import { titleOf } from '../offers/fault-title.ts';
 import { OverviewSentence } from '../picture/overview-sentence.tsx';
 import { stopWatching, useIsWatching, useWatched } from '../picture/watching.ts';
@@ -68,7 +69,7 @@ export function PlayerMap({ fault, children }: PlayerMapProps) {
 }
 
 function useSessionMap(fault: MapFault, isShown: boolean): RunMap | undefined {
-  const run = useSession(({ simulation, dragBase: run = simulation }) => (run.status === 'running' ? undefined : run));
+  const run = useWholeRun();
   const chapterStart = useSession(({ chapter }) => chapter?.from);
   return useFaultMap(isShown ? run : undefined, fault, chapterStart);
 }

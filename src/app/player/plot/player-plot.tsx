@@ -12,6 +12,7 @@ import type { Plot } from '../../../story/plot/plot.ts';
 import { PlotView } from '../../../views/plot/plot-view.tsx';
 import controls from '../../../views/ui/controls.module.css';
 import { session, useSession } from '../../document/session/session.ts';
+import { useWholeRun } from '../../document/session/use-whole-run.ts';
 import { useOpenedDot } from '../picture/opened-dot.ts';
 import { OverviewSentence } from '../picture/overview-sentence.tsx';
 import styles from './plot.module.css';
@@ -19,11 +20,6 @@ import { PlotChoices } from './plot-choices.tsx';
 import { editPlot, openDot } from './plot-edits.ts';
 import { RunsButton } from './runs-button.tsx';
 import { plotSentence, usePlot } from './use-plot.ts';
-
-/** During a drag the plot stays that of the run before it. */
-function useWholeRun(): Simulation | undefined {
-  return useSession(({ simulation, dragBase: run = simulation }) => (run.status === 'running' ? undefined : run));
-}
 
 export function PlayerPlot({ hasChoices }: { readonly hasChoices: boolean }) {
   const run = useWholeRun();

@@ -13,7 +13,7 @@ import { MAX_LINE_LENGTH } from '../../../teach/lesson/limits.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { InputWarning } from '../../../views/ui/input-warning.tsx';
 import { ReadAs } from '../../../views/ui/read-as.tsx';
-import { useSession } from '../../document/session/session.ts';
+import { useWholeRun } from '../../document/session/use-whole-run.ts';
 import styles from './lesson-editor.module.css';
 
 interface LineProps {
@@ -48,9 +48,7 @@ export function QueryLine({ name, kind, list, value, onChange }: QueryLineProps)
   const problem = useId();
   const read = value.trim() === '' ? undefined : READERS[kind](value);
   const wrong = read?.ok === false ? read.error : undefined;
-  const run = useSession(({ simulation, dragBase: shown = simulation }) =>
-    shown.status === 'running' ? undefined : shown,
-  );
+  const run = useWholeRun();
   const { words, warning } =
     useTask(
       useMemo(() => ({ kind, value, run }), [kind, value, run]),

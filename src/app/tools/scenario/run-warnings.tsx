@@ -8,13 +8,11 @@ import { useTask } from '../../../scheduling/use-task.ts';
 import { markWarnings } from '../../../story/marks/mark-warnings.ts';
 import { planPlot, plotWarnings } from '../../../story/plot/plot.ts';
 import { PROTOCOL, SCENARIO } from '../../../story/plot/variants.ts';
-import { useSession } from '../../document/session/session.ts';
+import { useWholeRun } from '../../document/session/use-whole-run.ts';
 import { WarningList } from './warning-list.tsx';
 
 export function RunWarnings() {
-  const run = useSession(({ simulation, dragBase: shown = simulation }) =>
-    shown.status === 'running' ? undefined : shown,
-  );
+  const run = useWholeRun();
   return <WarningList warnings={useTask(run, warningsOf, { priority: 'low' })?.value ?? []} />;
 }
 

@@ -1,7 +1,7 @@
 /** Reads a query's words with the names of a run. A goal is refused for a wrong name; a query only notes it. */
 
 import { fail, type Result } from '../../base/result.ts';
-import { listed, quote } from '../../base/sentences.ts';
+import { listed, quote, withoutLongList } from '../../base/sentences.ts';
 import { withAdvice } from '../../language/habits.ts';
 import { misunderstand, understood, Words } from '../../language/words.ts';
 import { MAX_RULE_LENGTH } from '../../rules/read-rule.ts';
@@ -68,7 +68,7 @@ export function readWhole<Meaning>(
       return whole;
     });
     const advised = (message: string) =>
-      withAdvice(withoutNeedlessList(message), text.slice(0, MAX_RULE_LENGTH), 'query');
+      withAdvice(message.endsWith('?') ? withoutLongList(message) : message, text.slice(0, MAX_RULE_LENGTH), 'query');
     const mistakes = words.mistakes.map(({ word, message }) => ({ word, message: advised(message) }));
     return read.ok ? { ...read, mistakes } : fail(mistakes[0]?.message ?? advised(read.error));
   };
@@ -76,9 +76,4 @@ export function readWhole<Meaning>(
   if (!names || names.isExact || exact.mistakes?.length === 0) return exact;
   const loose = attempt(looseWords);
   return exact.ok && !loose.ok ? exact : loose;
-}
-
-/** A likely spelling says more than a long list of names. */
-function withoutNeedlessList(message: string): string {
-  return message.replace(/ \([^()]{60,}\)(?=; did you mean)/, '');
 }
