@@ -9,7 +9,7 @@ export const SAMPLED = {
   analysis: ['explore/aimed', 'programs/workloads', 'verify/verdicts'],
   'core/scenario': ['text', 'malformed-text', 'malformed-json'],
   draw: ['scene/picture', 'statechart', 'timeline/segments'],
-  laws: ['by-hand', 'causes', 'claims', 'figures', 'kernel', 'lessons', 'options', 'promises', 'topics', 'world'],
+  laws: ['by-hand', 'causes', 'claims', 'figures', 'kernel', 'lessons', 'options', 'places', 'promises', 'topics', 'world'],
   manual: ['formats', 'names', 'pages'],
   media: ['film'],
   node: ['cli/main', 'cli/simulate'],

@@ -14,8 +14,9 @@ import { historyDrawer } from '../draw/history/history-drawing.ts';
 import { drawPenStrokes, plainMarkable } from '../draw/marks/pen-strokes.ts';
 import type { Shade } from '../draw/palette.ts';
 import { type FocusArrow, focusArrows } from '../draw/scene/focus-arrows.ts';
-import { arrangeScene, fittedRoom, survey, withRoomFor } from '../draw/scene/forms.ts';
+import { arrangeScene, fittedRoom, pageRoom, survey, withRoomFor } from '../draw/scene/forms.ts';
 import type { Picture } from '../draw/scene/picture.ts';
+import { placesIn } from '../draw/scene/places.ts';
 import type { Room } from '../draw/scene/room.ts';
 import { sceneDrawing } from '../draw/scene/scene-drawing.ts';
 import { type Still, stillOf } from '../draw/scene/still.ts';
@@ -153,7 +154,8 @@ function drawStatechart(run: Simulation, at: TrueTime, size: Size, chosen: Proce
 
 /** As in the player, the layout changes only when a still needs more room. */
 function* sceneDrawer(run: Simulation, figure: Style['figure'], size: Size, options: DrawerOptions): Pieces<Drawer> {
-  let room = options.room ?? (yield* survey(run, figure));
+  // An author's marks refer to the page's layout.
+  let room = options.room ?? (yield* (run.scenario.marks ? pageRoom : survey)(run, figure));
   if (options.hasKey === false) room = { ...room, marks: [] };
   let arranged: Room | undefined;
   let draw: ((still: Still) => Picture) | undefined;
@@ -161,7 +163,7 @@ function* sceneDrawer(run: Simulation, figure: Style['figure'], size: Size, opti
     const still = stillFor(run, figure, shot);
     room = withRoomFor(room, still);
     const needed = fittedRoom(room, still);
-    if (draw === undefined || needed !== arranged) draw = arrangeScene(needed, size);
+    if (draw === undefined || needed !== arranged) draw = arrangeScene(needed, size, placesIn(run, figure));
     arranged = needed;
     const picture = pictureWithFlaw(draw(still), shot.hidesNotes ? undefined : options.flaw, shot.at);
     return sceneDrawing(picture, still.world.at, size, shot.standsAlone);

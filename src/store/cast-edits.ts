@@ -127,6 +127,7 @@ function recast({ processes, clients }: Cast, protocol: ProtocolDefinition, stay
           scenario.processes.some((id) => id === request.via && !stays(id)) ? without(request, 'via') : request,
         ),
       names: remaining(scenario.names ?? {}),
+      ...(scenario.marks && { marks: scenario.marks.filter(({ kind, on }) => kind !== 'place' || stays(on)) }),
       initial: remaining(scenario.initial),
       processOptions: remaining(scenario.processOptions),
     };

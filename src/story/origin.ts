@@ -57,6 +57,11 @@ function findOrigin({ scenario, protocol }: Run): Origin {
   return { gallery, original, isEdited, ownFaults, ownRequests, keyAt: prepared?.keyAt };
 }
 
+/** A gallery run's scenario, as the page opens it. */
+export function galleryScenario(gallery: GalleryRun, protocol: Run['protocol']): Scenario | undefined {
+  return formsOf(gallery, gallery, protocol).at(-1);
+}
+
 /** With plain lines, as lessons and older links have it, and then as it is meant, if that differs. */
 function formsOf(source: Prepared, gallery: GalleryRun, protocol: Run['protocol']): readonly Scenario[] {
   const known = parsed.get(source);

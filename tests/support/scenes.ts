@@ -151,7 +151,7 @@ function placesOf({ cards }: Picture): string {
   return JSON.stringify(cards.map(({ box }) => box));
 }
 
-function crossings({ cards, focus, links }: Picture): readonly string[] {
+export function crossings({ cards, focus, links }: Picture): readonly string[] {
   const lines = [...focus, ...links.filter(({ isSeen }) => isSeen).map((link) => ({ ...link, ...link.track }))];
   return lines.flatMap(({ from, to, points }) =>
     cards
@@ -163,7 +163,7 @@ function crossings({ cards, focus, links }: Picture): readonly string[] {
   );
 }
 
-function focusDefects(picture: Picture, { focus }: Still): readonly string[] {
+export function focusDefects(picture: Picture, { focus }: Still): readonly string[] {
   // A plot draws marks of its own instead of messages.
   if (picture.timeAxes !== undefined) return [];
   return focus
@@ -185,7 +185,7 @@ function smallText({ ground, labels, cards, focus, scale }: Picture, size: Size)
     .map(({ text, font }) => `"${text}" has ${(font.size * scale).toFixed(1)} px`);
 }
 
-function pictureDefects(picture: Picture, { world, content }: Still): readonly string[] {
+export function pictureDefects(picture: Picture, { world, content }: Still): readonly string[] {
   const textsOf = (shapes: readonly Shape[], { x, y } = { x: 0, y: 0 }) =>
     shapes.flatMap((one) =>
       one.kind === 'text' && one.text !== ''

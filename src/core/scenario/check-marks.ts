@@ -19,9 +19,11 @@ const NEEDED: Readonly<Partial<Record<Mark['kind'], readonly (keyof Mark)[]>>> =
   show: ['on'],
   view: ['view'],
   pen: ['view', 'text'],
+  place: ['on', 'view', 'text'],
 };
 type Explain = (error: string, text: string) => string;
 
+const PLACE = /^(?:1000|\d{1,3}), ?(?:1000|\d{1,3})$/;
 const POINTS = /^-?\d{1,4},-?\d{1,4}(?: -?\d{1,4},-?\d{1,4})*$/;
 
 export function checkMarks(scenario: Scenario, protocol: ProtocolDefinition, problems: ProblemList): void {
@@ -40,6 +42,8 @@ function wrongFields(mark: Mark): string | undefined {
   const { kind, on, text, view = 'timeline' } = mark;
   const missing = NEEDED[kind]?.find((field) => mark[field] === undefined);
   if (missing !== undefined) return `mark ${kind} needs ${missing}=…`;
+  if (kind === 'place' && (mark.at !== 'start' || !namesProcess(on ?? '') || view === 'timeline'))
+    return 'mark place holds for one process in a scene, from the start: at=start on=S1 view=scene';
   if (kind === 'hide' && (on === undefined) === (text === undefined)) return 'mark hide needs either on=… or text=…';
   return view === 'timeline' || NEEDED[kind]?.includes('view') ? undefined : `mark ${kind} takes no view=${view}`;
 }
@@ -50,6 +54,7 @@ function wrongText({ kind, text }: Mark): string | undefined {
   if (longest === undefined) return `mark ${kind} takes no text`;
   if ([...text].length > longest) return `the text of mark ${kind} has at most ${longest} characters`;
   if (/[\p{Cc}\p{Cs}]/u.test(text)) return 'the text of a mark is one line of printable characters';
+  if (kind === 'place' && !PLACE.test(text)) return 'a place is two whole numbers from 0 to 1000: text="500,250"';
   return kind === 'pen' && !POINTS.test(text) ? 'a stroke is a list of points: text="0,0 12,-5"' : undefined;
 }
 

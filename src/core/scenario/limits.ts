@@ -66,6 +66,7 @@ export const MAX_MARK_LENGTHS = {
   name: 24,
   hide: 400,
   pen: 1_000,
+  place: 24,
 } as const;
 /** More dots in a row of a plot would only be a blot. */
 export const MAX_PLOT_SEEDS = 2_000;

@@ -12,6 +12,7 @@ export const MARK_KINDS = [
   'only',
   'view',
   'pen',
+  'place',
 ] as const;
 
 export interface Mark {
@@ -22,7 +23,10 @@ export interface Mark {
   readonly on?: string;
   /** A figure's id, or `timeline`. */
   readonly view?: string;
-  /** For a pen stroke, its points: `0,0 12,-5`, in thousandths of the picture from the middle of `on`. */
+  /**
+   * For a pen stroke, its points: `0,0 12,-5`, in thousandths of the picture from the middle of `on`. For a place, one
+   * point, from the top left corner.
+   */
   readonly text?: string;
 }
 

@@ -1,5 +1,6 @@
 /** Computes each card's size and row positions from its space requirements (`Room`). */
 
+import type { Size } from '../../core/base/geometry.ts';
 import { lettersOf } from '../../core/sim/display-name.ts';
 import type { ProcessId } from '../../core/sim/scenario.ts';
 import { FONTS, textWidth, wordsOf, wrapped } from '../text.ts';
@@ -64,6 +65,45 @@ export function sizeCards(
         ? wideSize(form === 'full' ? room : { ...room, notes: [] }, stacked, widest(id))
         : tallSize(room, form, Math.max(...alikeOf(id).map((other) => widths.get(other) ?? 0)));
   return new Map(all.map(([id, room]) => [id, sizeOf(id, room)]));
+}
+
+/** Sizes for a card that needs more than its slot was made for, the best first. None is narrower than the slot. */
+export function sizesFor(room: CardRoom, slot: Size, old: CardSize | undefined, form: CardForm): readonly CardSize[] {
+  const withFewerNotes = (size: CardSize) => [
+    size,
+    { ...size, noteHeight: Math.min(size.noteHeight, old?.noteHeight ?? 0) },
+  ];
+  if (old?.form === 'wide') {
+    const { height, rows } = wideSize(room, [room], old.width);
+    const head = {
+      ...old.head,
+      height,
+      width: Math.max(old.head.width, Math.min(room.name + 2 * PADDING, old.width / 2)),
+    };
+    return withFewerNotes({
+      ...old,
+      height,
+      rows,
+      head,
+      noteHeight: form === 'full' ? noteHeight(room, old.width - 2 * PADDING) : 0,
+    });
+  }
+  const named = nameSize(room, Math.max(slot.width, nameSize(room).width));
+  if (form === 'name' || (old?.form === 'name' && !(room.isRelevant && room.isActive))) return [named];
+  // A long row of cells shows its end, but a value should stay whole.
+  const whole = shownRows(room, form).map(
+    ([, row]) => Math.min(row.cells > 2 ? 0 : row.content, WIDEST_CONTENT) + 2 * PADDING,
+  );
+  const bare = { ...room, notes: [], rows: room.rows.map((row) => ({ ...row, withOld: 0 })) };
+  const sizes = [slot.width, Infinity]
+    .map((widest) => tallSize(room, form, Math.max(slot.width, widthOf(bare, form, widest), ...whole)))
+    .sort((a, b) => a.width * a.height - b.width * b.height);
+  return [
+    ...sizes.flatMap(withFewerNotes),
+    ...(old === undefined || old.form === 'name'
+      ? [tallSize(room, 'brief', Math.max(slot.width, widthOf(bare, 'brief', Infinity))), named]
+      : []),
+  ];
 }
 
 /** A fault label replaces the role and timer. Full cards reserve its width, so that a crash causes no layout shift. */
@@ -137,10 +177,10 @@ function wideSize(room: CardRoom, all: readonly CardRoom[], widest: number): Car
   };
 }
 
-function nameSize({ name, role, isRelevant }: CardRoom): CardSize {
+export function nameSize({ name, role, isRelevant }: CardRoom, width?: number): CardSize {
   // An idle card also shows its role, to explain why it is in the scene.
   const more = isRelevant || role === 0 ? 0 : GAP + role;
-  const size = { width: Math.min(name, WIDEST_CONTENT) + more + 2 * PADDING, height: HEAD_HEIGHT + 3 };
+  const size = { width: width ?? Math.min(name, WIDEST_CONTENT) + more + 2 * PADDING, height: HEAD_HEIGHT + 3 };
   return { form: 'name', ...size, noteHeight: 0, head: { ...size, lines: 1 }, rows: [] };
 }
 

@@ -65,13 +65,22 @@ const ROWS: Fields = {
   level: object({ ...LABEL, level: number, of: amount }, ['level', 'of']),
 };
 const row = byKey(ROWS, ROWS.value);
-const card = object({ name: words, role: words, tone, rows: list(row, limits.MAX_ROWS), note: words, idle: flag });
+const card = object({
+  name: words,
+  role: words,
+  tone,
+  color: text,
+  rows: list(row, limits.MAX_ROWS),
+  note: words,
+  idle: flag,
+});
 const crowd = (ids: Check): Check =>
   object({
     order: ids,
     badge: flag,
     timers: list(words, limits.MAX_ROWS),
     ring: flag,
+    first: position,
     subscript: words,
     legend: list(object({ label: words, mark: oneOf(LEGEND_MARKS), tone }, ['label']), limits.MAX_ROWS),
     curve: object({ title: words, axis: words, values: list(amount, limits.MAX_CELLS), of: amount }, [

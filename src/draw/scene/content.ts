@@ -37,6 +37,10 @@ export interface CardContent {
   readonly note: string;
   /** The length of its queue, if that is not empty. */
   readonly queued?: number;
+  /** Replaces the hue of its role on a disc or a log. */
+  readonly color?: Hue;
+  /** How wrong a fault has made its clock. */
+  readonly clock?: string;
 }
 
 export type RowContent = { readonly label: string; readonly stable: boolean } & (
@@ -100,7 +104,8 @@ export function contentOf(
     layout,
     cards: world.processes.map((process) => {
       const card = withRole(own(cards, process.id) ?? {}, process, protocol);
-      const rows = withClock(card.rows ?? [], process, world, scenario);
+      const { rows = [] } = card;
+      const clock = clockError(process, world, scenario);
       const waiting = process.status === 'paused' ? process.inbox.length : 0;
       return {
         id: process.id,
@@ -110,6 +115,8 @@ export function contentOf(
         fault: faultOf(process, world, scenario),
         rows: rows.map((row) => rowContent(row, say)),
         note: waiting > 0 ? strings.messagesWait(waiting) : say(card.note),
+        ...(card.color !== undefined && { color: hueOf(card.color) }),
+        ...(clock !== undefined && { clock }),
         ...(process.queued > 0 && { queued: process.queued }),
       };
     }),
@@ -131,19 +138,17 @@ function withRole(card: Card, { snapshot }: ProcessState, protocol: Run['protoco
   return { ...card, role: card.role ?? role?.title, tone: card.tone ?? role?.tone };
 }
 
-/** Adds a clock row while a skew or drift fault makes the clock wrong, unless the scene already has one. */
-function withClock(
-  rows: readonly Row[],
-  { id, clock }: ProcessState,
-  world: World,
-  { faults }: Scenario,
-): readonly Row[] {
-  const isWrong = faults.some((one) => (one.kind === 'skew' || one.kind === 'drift') && one.process === id);
-  if (!isWrong || rows.some(({ label }) => label === strings.clock)) return rows;
-  const error = clock.drift || clock.reading - world.at;
-  if (error === 0) return rows;
-  const size = clock.drift === 0 ? lengthText(Math.abs(error)) : `${Math.abs(error) / 10_000} %`;
-  return [...rows, { label: strings.clock, value: `${error < 0 ? '−' : '+'}${size}` }];
+/** A skew as a length, and a drift as a rate. */
+function clockError({ id, clock }: ProcessState, { at }: World, { faults }: Scenario): string | undefined {
+  const has = (kind: 'skew' | 'drift') => faults.some((one) => one.kind === kind && one.process === id && one.at <= at);
+  if (!has('skew') && !has('drift')) return undefined;
+  const signed = (error: number, size: string) => (error === 0 ? [] : `${error < 0 ? '−' : '+'}${size}`);
+  const offset = has('skew') || clock.drift === 0 ? clock.reading - at : 0;
+  const errors = [
+    signed(offset, lengthText(Math.abs(offset))),
+    signed(clock.drift, `${Math.abs(clock.drift) / 10_000} %`),
+  ];
+  return errors.flat().join(', ') || undefined;
 }
 
 function faultOf({ id, status }: ProcessState, { at }: World, { faults }: Scenario): CardContent['fault'] {

@@ -1,6 +1,7 @@
 /** A picture that stands alone needs no space for other moments, so it is laid out for its own content. */
 
 import { own } from '../../core/base/own.ts';
+import { without } from '../../core/sim/staging/lines.ts';
 import { marksIn } from '../../story/marks/visibility.ts';
 import type { CardContent } from './content.ts';
 import { formNameOf, isCircle } from './form-name.ts';
@@ -8,6 +9,7 @@ import { emphasisOf } from './marks/emphasis.ts';
 import { isInvolved, isSlide, presenceOf } from './marks/presence.ts';
 import { areSeparated, walledAt } from './partitions.ts';
 import type { FormOf } from './picture.ts';
+import { placesIn } from './places.ts';
 import { mergeRooms, type PairRoom, pairKey, type Room, roomOf } from './room.ts';
 import { roomFor } from './room-for.ts';
 import { hasLinkFaults, otherMessages, type Still } from './still.ts';
@@ -21,7 +23,8 @@ export function momentRoom(formOf: FormOf, whole: Room, still: Still): Room {
   const { content, before, focus } = still;
   if (!still.standsAlone || !isSlide(still) || !['cards', 'crowd', 'logs'].includes(formNameOf(whole.scene)))
     return whole;
-  // An author has placed strokes and notes in the page's layout.
+  // An author has placed processes, strokes and notes in the page's layout.
+  if (placesIn(still.run, still.figure).chosen.size > 0) return whole;
   if (marksIn(still.moment, still.figure ?? 'scene').some(({ kind }) => kind === 'pen' || kind === 'note'))
     return whole;
   const needs = roomOf(content, before);
@@ -52,7 +55,7 @@ export function momentRoom(formOf: FormOf, whole: Room, still: Still): Room {
       return [key, { ...pair, words, hasPointer: pointer !== undefined }] as const;
     });
   return {
-    ...whole,
+    ...without(whole, 'base'),
     scene: { ...withSidesTogether(whole.scene, still), groups: content.scene.groups },
     // Entries that were just removed are still drawn, struck out.
     measures: mergeRooms(roomFor(formOf, content), roomFor(formOf, before ?? content)).measures,

@@ -1,7 +1,7 @@
 /** A `Picture` is a scene at one time, as shapes. Every form produces one, for both the page and the SVG export. */
 
 import type { Box, Point, Size } from '../../core/base/geometry.ts';
-import type { Scene } from '../../core/sim/protocol/scene.ts';
+import type { Scene, Tiers } from '../../core/sim/protocol/scene.ts';
 import type { TrueTime } from '../../core/sim/scenario.ts';
 import type { Layer } from '../drawing.ts';
 import type { Shape } from '../shapes.ts';
@@ -10,6 +10,7 @@ import type { CardMark } from './marks/card.ts';
 import type { FocusMark } from './marks/focus.ts';
 import type { LinkMark } from './marks/links.ts';
 import type { FlightMark } from './marks/travelling.ts';
+import type { Places } from './places.ts';
 import type { Room } from './room.ts';
 import type { Still } from './still.ts';
 
@@ -18,12 +19,10 @@ export type FormOf = (scene: Scene) => Form;
 
 /** One way to draw a scene. `forms.ts` lists them. */
 export interface Form {
-  /** Its arrangement depends on `room.focuses`. */
-  readonly followsFocuses?: true;
   /** Sizes that this content needs. `largestIn(room)` gives each one's maximum over the run. */
   measure?(content: Content): Readonly<Record<string, number>>;
   /** Computes the layout for the whole run, and returns a function that draws one point in time. */
-  arrange(room: Room, size: Size): (still: Still) => Picture;
+  arrange(room: Room, size: Size, places: Places): (still: Still) => Picture;
 }
 
 /** From back to front: ground, links, pointers, arrows, cards, flights, labels, the words of the focus. */
@@ -54,6 +53,14 @@ export interface Picture {
   readonly acting?: Box | undefined;
   /** In a form with lanes: the latest event of each process. */
   readonly laneEnds?: ReadonlyMap<string, Box>;
+  /** The processes that can be dragged to another place. */
+  readonly movable?: readonly string[];
+  /** Those of them that are rows, which only change their order. */
+  readonly rows?: readonly string[];
+  /** The sides of a partition that no straight wall parts. */
+  readonly sides?: Tiers | undefined;
+  /** Its processes show their rows and notes where there is room. */
+  readonly showsState?: true;
   readonly handles?: readonly FaultHandle[];
   /** The legend, placed in the figure's pixels. */
   readonly key?: Layer | undefined;

@@ -4,6 +4,7 @@
  */
 
 import { own } from '../../core/base/own.ts';
+import { lettersOf } from '../../core/sim/display-name.ts';
 import type { Layout, Scene } from '../../core/sim/protocol/scene.ts';
 import type { ProcessId } from '../../core/sim/scenario.ts';
 import { FONTS, textWidth } from '../text.ts';
@@ -29,6 +30,12 @@ export interface Room {
   readonly marks: readonly KeyMark[];
   /** It holds the needs of a single picture, and not those of a run. */
   readonly isOfOneMoment?: true;
+  /** The room that decides places and scale, if that is another one (`base-run.ts`). */
+  readonly base?: Room;
+}
+
+export function baseOf(room: Room): Room {
+  return room.base ?? room;
 }
 
 /** A single picture is meant for a slide, so it aims at larger text than the page does. */
@@ -133,14 +140,14 @@ export function pairKey(a: ProcessId, b: ProcessId): string {
 /** The room that one moment needs for its cards, groups and pointers. */
 export function roomOf({ scene, layout, cards, groups, pointers, named }: Content, before?: Content): Room {
   const depthOf = (id: ProcessId) => groups.filter(({ of }) => of.includes(id)).length;
-  const cardRoom = ({ id, name, role, rows, note, fault }: CardContent, lane: number): CardRoom => ({
+  const cardRoom = ({ id, name, role, rows, note, fault, clock }: CardContent, lane: number): CardRoom => ({
     isClient: named.scenario.clients.includes(id),
     name: textWidth(name, FONTS.name),
     role: textWidth(fault === undefined ? role : FAULT_WORDS[fault], FONTS.strong),
     rows: rows.map((row, index) => rowRoom(row, before?.cards[lane]?.rows[index])),
     notes: note === '' ? [] : [note],
     isGrouped: depthOf(id) > 0,
-    isRelevant: fault !== undefined || own(scene.cards ?? {}, id)?.idle !== true,
+    isRelevant: fault !== undefined || clock !== undefined || own(scene.cards ?? {}, id)?.idle !== true,
     isActive: fault !== undefined || note !== '' || depthOf(id) > 0,
     timers: [],
   });
@@ -189,7 +196,7 @@ export function addPair(
 export function mergeRooms(room: Room, more: Room): Room {
   if (room === NO_ROOM) return more;
   return reuseObject(room, {
-    scene: room.scene,
+    ...room,
     measures: mergeMaps(room.measures, more.measures, Math.max),
     focuses: more.focuses.length > 0 ? more.focuses : room.focuses,
     layout: mergeLayouts(room.layout, more.layout),
@@ -213,6 +220,13 @@ export function withActive(room: Room, ids: readonly ProcessId[], isRelevant = f
     ...NO_ROOM,
     cards: new Map(ids.map((id) => [id, { ...NO_CARD, isActive: true, isRelevant }])),
   });
+}
+
+/** Gives each card the room of all cards of its kind, for a run in which they may swap parts. */
+export function withEqualCards(room: Room): Room {
+  const all = [...room.cards];
+  const alike = (id: ProcessId) => all.flatMap(([other, card]) => (lettersOf(other) === lettersOf(id) ? [card] : []));
+  return { ...room, cards: new Map(all.map(([id, card]) => [id, alike(id).reduce(mergeCards, card)])) };
 }
 
 function mergeLayouts(layout: Layout, more: Layout): Layout {

@@ -63,7 +63,7 @@ export function oldWidth(before: RowContent, row: RowContent): number {
   return old === '' ? 0 : textWidth(old, FONTS.value) + CHANGE_ARROW;
 }
 
-function singleText(row: RowContent): string | undefined {
+export function singleText(row: RowContent): string | undefined {
   if (row.kind === 'value') return row.text;
   return row.kind === 'cells' && row.cells.length === 1 ? row.cells[0]?.text : undefined;
 }

@@ -22,6 +22,7 @@ export function cardName(
     name === id ? '' : id,
     fault === undefined ? role : FAULT_WORDS[fault],
     note,
+    card.clock ? `${strings.clock} ${card.clock}` : '',
     card.queued ? queue(card.queued) : '',
     // A scene also blanks a value that plays no part now, so "voted for nothing" could be false.
     ...rows

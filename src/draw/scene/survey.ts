@@ -21,7 +21,28 @@ const MAX_EVENTS = 20_000;
 const DENSE_SAMPLES = 30;
 const EVENTS_PER_YIELD = 128;
 
-export function* surveyWith(formOf: FormOf, given: Simulation, figure?: string): Pieces<Room> {
+interface Survey {
+  readonly formOf: FormOf;
+  readonly protocol: Simulation['protocol'];
+  readonly figure: string | undefined;
+  readonly room: Room;
+}
+
+/** Finished surveys, so that a figure that is shown again does not replay the run. */
+const surveys = new WeakMap<Simulation['scenario'], readonly Survey[]>();
+
+export function* surveyWith(formOf: FormOf, run: Simulation, figure?: string): Pieces<Room> {
+  const { scenario, protocol } = run;
+  const known = surveys
+    .get(scenario)
+    ?.find((one) => one.figure === figure && one.formOf === formOf && one.protocol === protocol);
+  if (known !== undefined) return known.room;
+  const room = yield* scan(formOf, run, figure);
+  surveys.set(scenario, [...(surveys.get(scenario) ?? []), { formOf, protocol, figure, room }]);
+  return room;
+}
+
+function* scan(formOf: FormOf, given: Simulation, figure?: string): Pieces<Room> {
   const simulation = yield* runForSurvey(given);
   const { trace, scenario } = simulation;
   const pairs = new Map<string, PairRoom>();

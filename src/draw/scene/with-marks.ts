@@ -10,8 +10,8 @@ import { textFloor } from '../text.ts';
 import { markableScene } from './markable-scene.ts';
 import type { Form, Picture } from './picture.ts';
 import type { Still } from './still.ts';
-import { withQueues } from './with-queues.ts';
 import { occupiedIn, withReason } from './with-reason.ts';
+import { withTags } from './with-tags.ts';
 
 /** The size of a note's words, relative to the smallest text. */
 const NOTE_SIZE = 1.35;
@@ -35,13 +35,13 @@ function pictureWithMarks(picture: Picture, still: Still, size: Size): Picture {
   return { ...quiet, marks: [...kept(notes), ...drawPenStrokes(marks, markable)] };
 }
 
-/** Adds to a form what all forms have: queues, the deciding comparison, and the author's marks. */
+/** Adds to a form what all forms have: tags, the deciding comparison, and the author's marks. */
 export function annotated(form: Form): Form {
   return {
     ...form,
-    arrange(room, size) {
-      const draw = form.arrange(room, size);
-      return (still) => pictureWithMarks(withReason(withQueues(draw(still), still, size), still, size), still, size);
+    arrange(room, size, places) {
+      const draw = form.arrange(room, size, places);
+      return (still) => pictureWithMarks(withReason(withTags(draw(still), still, size), still, size), still, size);
     },
   };
 }

@@ -46,7 +46,7 @@ export function latestMarked(run: Simulation, told: Moment | undefined, at: True
 
 /** The user's marks that make their time a moment. */
 function stopsOf(run: Simulation): readonly PlacedMark[] {
-  return placedMarks(run).filter(({ kind, isOwn }) => isOwn && !['name', 'skip', 'only'].includes(kind));
+  return placedMarks(run).filter(({ kind, isOwn }) => isOwn && !['name', 'skip', 'only', 'place'].includes(kind));
 }
 
 function addedMoment(run: Simulation, { at, event }: PlacedMark): Moment {

@@ -42,3 +42,4 @@ export const howToBringBack = 'Hidden. Press the sentence to bring it back.';
 export const arrowsByKind = 'Arrows by kind';
 export const arrows = 'Single arrows';
 export const yourSentence = 'Your sentence (*stars* stress a word; empty: the original)';
+export const place = 'Place';

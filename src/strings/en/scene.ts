@@ -9,7 +9,6 @@ export const notDrawn = 'not drawn:';
 export const paused = 'paused';
 export const cutOff = 'cut off';
 export const reachesAllSides = 'reaches all sides';
-export const withSide = (process: string) => `on ${process}’s side`;
 export const exceptFor = (fault: string, processes: string) => `${fault}, except for ${processes}`;
 export const partition = 'partition';
 export const cut = 'link cut';
@@ -60,3 +59,7 @@ export const sends = (process: string, message: string, receivers: string) =>
   `${process} sends ${message} to ${receivers}.`;
 export const processCount = (count: number) => `${count} processes`;
 export const causalStep = (value: string) => `step ${value}`;
+export const moveProcess = (name: string) => `Move ${name}`;
+export const side = (letter: string) => `side ${letter}`;
+export const moveKeys = 'Shift and an arrow key: move the process.';
+export const endsAt = (position: number) => `← ends at ${position}`;

@@ -23,6 +23,8 @@ import { Card, Flight, FlightArrow, FocusLabel, FocusProgress, type Layer, Link 
 import styles from './scene.module.css';
 import { linkTarget, messageTarget, surfaceOf } from './surface.ts';
 import { useEditing } from './use-editing.ts';
+import { useGlide } from './use-glide.ts';
+import { moveByKey, type OnPlace, type Placing, usePlaces } from './use-places.ts';
 import { useRoom } from './use-room.ts';
 import { useRoving } from './use-roving.ts';
 import { keyOf, type StageActions, selectedKey, useStagePointer } from './use-stage-pointer.ts';
@@ -62,6 +64,8 @@ export interface SceneViewProps extends StageActions {
   readonly isMain?: true;
   /** False hides the legend at any size, as for a thumbnail. */
   readonly hasKey?: boolean;
+  /** Without it, no process can be dragged. */
+  readonly onPlace?: OnPlace;
   /** Changes what is drawn, before the layout. */
   readonly amend?: (still: Still) => Still;
   /** Elements on top of the drawing. */
@@ -81,7 +85,6 @@ export function SceneView({ formOf, ...props }: SceneViewProps & { readonly form
     upcoming,
     name = strings.scene,
     isMain,
-    hasKey = true,
     only,
     hidesNotes,
     hidesFuture,
@@ -97,14 +100,13 @@ export function SceneView({ formOf, ...props }: SceneViewProps & { readonly form
     return amend?.(plain) ?? plain;
   }, [simulation, world, figure, amend, editing, props.moment]);
   const room = useRoom(formOf, simulation, still, props);
-  // Under a hold every message is a move, and needs room for its words.
-  const { isHeld } = world;
+  const { places, placing } = usePlaces(simulation, figure, props.onPlace);
   const draw = useMemo(
     () =>
       room && size && Math.min(size.width, size.height) >= MIN_SIZE
-        ? formOf(room.scene).arrange({ ...room, ...(!hasKey && { marks: [] }), ...(isHeld && { focuses: [] }) }, size)
+        ? formOf(room.scene).arrange(room, size, places)
         : undefined,
-    [formOf, room, size, hasKey, isHeld],
+    [formOf, room, size, places],
   );
   const picture = useMemo(() => {
     const soon = upcoming?.filter(({ send }) => isDrawn(send, still.world.drawnOneIn));
@@ -117,10 +119,17 @@ export function SceneView({ formOf, ...props }: SceneViewProps & { readonly form
     });
     return plain && editing ? editing.withDropsMarked(plain, still.world) : plain;
   }, [still, upcoming, draw, only, hidesNotes, hidesFuture, openRule, editing]);
+  useGlide(box, props.reducedMotion ? undefined : picture, room?.base);
   return (
     <section ref={box} className={styles.stage} aria-label={name} data-main-stage={isMain}>
       {picture && size && (
-        <Drawing {...props} still={still} picture={props.annotate?.(picture) ?? picture} size={size} />
+        <Drawing
+          {...props}
+          placing={placing}
+          still={still}
+          picture={props.annotate?.(picture) ?? picture}
+          size={size}
+        />
       )}
       {picture && props.overlay?.(picture)}
     </section>
@@ -128,6 +137,7 @@ export function SceneView({ formOf, ...props }: SceneViewProps & { readonly form
 }
 
 interface DrawingProps extends SceneViewProps {
+  readonly placing: Placing | undefined;
   readonly still: Still;
   readonly picture: Picture;
   readonly size: Size;
@@ -137,7 +147,7 @@ function Drawing(props: DrawingProps) {
   const { simulation, world, still, picture, size, playhead, reducedMotion, pointedTo = [] } = props;
   const svg = useRef<SVGSVGElement>(null);
   const surface = surfaceOf(picture, size, () => playhead?.now() ?? world.at, reducedMotion, useTrail(playhead));
-  const { stroke, moved, hover, handlers } = useStagePointer(svg, surface, props);
+  const { stroke, moved, hover, handlers } = useStagePointer(svg, surface, props, props.placing);
   const targets = targetsOf(picture);
   const { active, onKeyDown, onKeyUp, onFocus, onPress } = useRoving(svg, targets, props);
   const selected = selectedKey(props.selection, simulation.trace, targets);
@@ -162,11 +172,13 @@ function Drawing(props: DrawingProps) {
       className={styles.ring}
       {...size}
       role="group"
-      aria-label={strings.sceneOf(picture.cards.length)}
+      aria-label={
+        strings.sceneOf(picture.cards.length) + (props.placing && picture.movable ? ` ${strings.moveKeys}` : '')
+      }
       data-pointing={hover !== undefined && stroke === undefined ? '' : undefined}
       data-shows-links={picture.showsLinks && picture.links.some(({ isSeen }) => isSeen)}
       data-can-slice={picture.cards.length > 1 && !picture.timeAxes?.length}
-      onKeyDown={onKeyDown}
+      onKeyDown={(event) => (event.shiftKey ? moveByKey(event, active, picture, props.placing) : onKeyDown(event))}
       onKeyUp={onKeyUp}
       {...handlers}
     >

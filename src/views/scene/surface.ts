@@ -1,4 +1,5 @@
 /** Hit testing for a scene. The priority is: faults, message labels, processes, message dots, arrows, links. */
+
 import { type Box, boxAt, centreOf, distance, distanceToBox, type Point, type Size } from '../../core/base/geometry.ts';
 import type { TrueTime } from '../../core/sim/scenario.ts';
 import { DOT_RADIUS } from '../../draw/scene/layout/arrangement.ts';
@@ -6,6 +7,7 @@ import type { LinkMark } from '../../draw/scene/marks/links.ts';
 import { positionOf } from '../../draw/scene/marks/travelling.ts';
 import type { Message } from '../../draw/scene/messages.ts';
 import type { Picture } from '../../draw/scene/picture.ts';
+import { placeOfPoint } from '../../draw/scene/places.ts';
 import { pairKey } from '../../draw/scene/room.ts';
 import { distanceToTrack, type Track, trackThrough } from '../../draw/track.ts';
 import type { Target } from '../../story/view/selection.ts';
@@ -49,6 +51,12 @@ export function surfaceOf(
       return Math.max(0, Math.round(axis.from + ((point.x - x) / width) * (axis.to - axis.from)));
     },
     boxOf: (process) => boxes.get(process),
+    placerOf: (process) => {
+      const card = cards.find(({ content }) => content.id === process);
+      if (card === undefined || !picture.movable?.includes(process)) return undefined;
+      const { x, y } = centreOf(card.slot ?? card.box);
+      return (by) => placeOfPoint({ x: x + by.x / scale, y: y + by.y / scale }, frame);
+    },
     gripOf: (index) => {
       const handle = picture.handles?.find((one) => one.index === index);
       const [mark] = handle?.boxes ?? [];

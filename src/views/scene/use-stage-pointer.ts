@@ -1,10 +1,10 @@
 /**
  * Pointer handling for a scene. A click opens the target hit on pointerdown; dragging the background draws a stroke,
- * and dragging a fault's mark moves the fault.
+ * and dragging a process or a fault's mark moves it.
  */
 
 import { type MouseEvent, type PointerEvent, type RefObject, useState } from 'react';
-import { type Box, distance, type Point } from '../../core/base/geometry.ts';
+import { type Box, distance, distanceToBox, type Point } from '../../core/base/geometry.ts';
 import type { ProcessId, TrueTime } from '../../core/sim/scenario.ts';
 import type { Trace } from '../../core/sim/trace/trace.ts';
 import type { FaultStop } from '../../draw/scene/picture.ts';
@@ -13,6 +13,7 @@ import type { Anchor } from '../intents.ts';
 import { pointIn, screenScale } from '../ui/on-screen.ts';
 import { useDrag } from '../ui/use-drag.ts';
 import { cutAcross, type ProcessPositions } from './cut-across.ts';
+import type { Placing } from './use-places.ts';
 
 /** The hit-testing interface of a drawing, in its pixels. */
 export interface Surface extends ProcessPositions {
@@ -21,8 +22,13 @@ export interface Surface extends ProcessPositions {
   pick(point: Point, pressedAt?: number): Target | undefined;
   /** The time under a point of a plot. */
   timeAt?(point: Point): number | undefined;
+  /** undefined: the process cannot be moved. */
+  placerOf?(process: ProcessId): Placer | undefined;
   gripOf?(fault: number): FaultGrip | undefined;
 }
+
+/** The place of a process that is dragged by so many pixels. */
+type Placer = (by: Point) => Point;
 
 /** A fault's mark, and the places on its lane to which it can be moved. */
 interface FaultGrip extends Point {
@@ -45,6 +51,7 @@ export interface StageActions {
 interface Press {
   readonly target: Target | undefined;
   readonly grip: FaultGrip | undefined;
+  readonly placer: Placer | undefined;
   readonly start: Point;
   readonly anchor: Anchor;
 }
@@ -52,7 +59,12 @@ interface Press {
 /** The minimum distance between a stroke's points, px. */
 const SPACING = 5;
 
-export function useStagePointer(svg: RefObject<SVGSVGElement | null>, surface: Surface, actions: StageActions) {
+export function useStagePointer(
+  svg: RefObject<SVGSVGElement | null>,
+  surface: Surface,
+  actions: StageActions,
+  placing?: Placing,
+) {
   const [stroke, setStroke] = useState<readonly Point[]>();
   const [moved, setMoved] = useState<FaultDrag>();
   const [hover, setHover] = useState<Target>();
@@ -69,30 +81,33 @@ export function useStagePointer(svg: RefObject<SVGSVGElement | null>, surface: S
   const clear = () => {
     setStroke(undefined);
     setMoved(undefined);
+    placing?.cancel();
   };
   const drag = useDrag<Press>({
     slack: 'any',
     grab: (event) => {
       if (event.ctrlKey) return undefined;
-      const start = spotOf(event);
-      const target = surface.pick(start, performance.now());
-      if (target === undefined) seek(start);
-      const grip = target?.kind === 'fault' && actions.onMoveFault ? surface.gripOf?.(target.fault) : undefined;
-      return { target, grip, start, anchor: anchorOf(target, event, surface, svg.current) };
+      const press = pressOn(surface, event, svg.current, actions);
+      if (press.target === undefined) seek(press.start);
+      return press;
     },
     onLongPress: ({ target, anchor }) => target && (() => open(target, anchor)),
-    onMove: ({ target, grip, start }, _by, event) => {
+    onMove: ({ target, grip, placer, start }, by, event) => {
+      if (placer && target?.kind === 'process') return placing?.show(target.process, placer(by));
       if (grip !== undefined) return setMoved(draggedTo(grip, spotOf(event)));
-      if (target?.kind === 'process' || target?.kind === 'fault') return;
+      if (target?.kind === 'fault' || (target?.kind === 'process' && isOn(start, target.process, surface))) return;
       const point = spotOf(event);
       if (surface.timeAt?.(start) !== undefined) return seek({ ...start, x: point.x });
       setStroke((points = [start]) =>
         distance(points[points.length - 1] as Point, point) < SPACING ? points : [...points, point],
       );
     },
-    onDrop: ({ target, anchor }) => {
+    onDrop: ({ target, anchor, placer, start }, isDragged, event) => {
       clear();
-      if (moved !== undefined) actions.onMoveFault?.(moved.index, moved.stop.at);
+      const { x, y } = spotOf(event);
+      if (isDragged && placer && target?.kind === 'process')
+        placing?.keep(target.process, placer({ x: x - start.x, y: y - start.y }));
+      else if (moved !== undefined) actions.onMoveFault?.(moved.index, moved.stop.at);
       else if (stroke !== undefined) cutAlong(stroke, surface, actions);
       else if (target === undefined) actions.onSelect(undefined);
       else open(target, anchor);
@@ -112,6 +127,21 @@ export function useStagePointer(svg: RefObject<SVGSVGElement | null>, surface: S
   };
   const onPointerLeave = () => setHover(undefined);
   return { stroke, moved, hover, handlers: { ...drag.handlers, onPointerMove, onPointerLeave, onContextMenu } };
+}
+
+function pressOn(surface: Surface, event: PointerEvent, svg: SVGSVGElement | null, actions: StageActions): Press {
+  const start = pointIn(svg, event);
+  const target = surface.pick(start, performance.now());
+  const grip = target?.kind === 'fault' && actions.onMoveFault ? surface.gripOf?.(target.fault) : undefined;
+  const placer =
+    target?.kind === 'process' && isOn(start, target.process, surface) ? surface.placerOf?.(target.process) : undefined;
+  return { target, grip, placer, start, anchor: anchorOf(target, event, surface, svg) };
+}
+
+/** A process can also be pressed at its plate or its log, but a drag from there is a stroke. */
+function isOn(point: Point, process: ProcessId, surface: Surface): boolean {
+  const box = surface.boxOf(process);
+  return box !== undefined && distanceToBox(point, box) <= SPACING;
 }
 
 function draggedTo(grip: FaultGrip, { x }: Point): FaultDrag | undefined {

@@ -54,7 +54,7 @@ describe('a crowd', () => {
       (fault) => `@200ms..900ms ${fault}`,
     );
     const { words, links } = draw([RAFT, ...faults].join('\n'), 300);
-    expect(words).toEqual(expect.arrayContaining(['crashed', 'paused', '2 messages wait', '+20 %']));
+    expect(words).toEqual(expect.arrayContaining(['crashed', 'paused', '2 messages wait', 'clock +20 %']));
     expect(links.filter(({ fault }) => fault !== '')).toMatchObject([{ from: 'S4', to: 'S5' }]);
   });
 

@@ -54,19 +54,18 @@ it('a picture that stands alone has larger cards than one of a series', () => {
   );
 });
 
-it('Raft’s servers show each entry’s term below its index, in the same columns', () => {
+it.each([SIZES.laptop, SIZES.phone])('Raft’s logs stand below each other, aligned by index, at $width px', (size) => {
   const { stillAt, drawer } = sceneOf(galleryRun(RAFT), 'scene');
-  const { cards, labels } = drawer(SIZES.laptop)(stillAt(3_750_000));
-  const columnsOf = (lane) => {
-    const { box } = cards[lane].rows.at(-1);
-    return labels
-      .filter((one) => /^\d+$/.test(one.text) && contains(box, one.box))
-      .map((one) => [one.text, Math.round(centreOf(one.box).x - box.x + 0.25)]);
-  };
+  const { cards, labels } = drawer(size)(stillAt(3_750_000));
+  const entriesOf = (lane) =>
+    labels
+      .filter((one) => /=/.test(one.text) && contains(cards[lane].rows.at(-1).box, one.box))
+      .map((one) => [one.text.slice(0, 3), centreOf(one.box).x]);
   expect(
-    columnsOf(3)
-      .map(([words]) => words)
-      .join(' '),
-  ).toBe('9 1 10 1 11 1 12 1');
-  expect(columnsOf(0)).toEqual(columnsOf(3).slice(0, 4));
+    entriesOf(3)
+      .slice(-4)
+      .map(([words]) => words),
+  ).toEqual(['x=5', 'y=5', 'y=6', 'y=7']);
+  expect(entriesOf(0)).toEqual(entriesOf(3).slice(0, -2));
+  expect(centreOf(labels.find(({ text }) => text === '12').box).x).toBeCloseTo(entriesOf(3).at(-1)[1]);
 });

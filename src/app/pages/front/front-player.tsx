@@ -3,8 +3,7 @@
 import { ArrowRight, RotateCcw, Zap } from 'lucide-react';
 import { useLayoutEffect } from 'react';
 import * as strings from '#strings/front.ts';
-import { CROWD } from '../../../draw/scene/crowd/crowd.ts';
-import { SceneView } from '../../../views/scene/scene-view.tsx';
+import { AnySceneView } from '../../../views/scene/any-scene-view.tsx';
 import { classes } from '../../../views/ui/classes.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { extra, lazy } from '../../../views/ui/lazy.tsx';
@@ -82,10 +81,8 @@ function start(run: PageRun): void {
   if (opened === 'fresh') startRun();
 }
 
-const crowdForm = () => CROWD;
-
 function Scene() {
-  return <SceneView {...useAtPlayhead()} formOf={crowdForm} moment={usePlayingMoment()} isMain />;
+  return <AnySceneView {...useAtPlayhead()} moment={usePlayingMoment()} isMain />;
 }
 
 function Buttons({ onStartOver }: { readonly onStartOver: () => void }) {

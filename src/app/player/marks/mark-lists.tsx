@@ -53,7 +53,7 @@ export function LostMarks({ run, moment }: ListProps) {
     <section className={styles.lost}>
       <p>{strings.lostExplained}</p>
       {lost.map((mark, index) => {
-        const words = mark.kind === 'pen' ? undefined : mark.text;
+        const words = mark.kind === 'pen' || mark.kind === 'place' ? undefined : mark.text;
         return (
           // biome-ignore lint/suspicious/noArrayIndexKey: two marks may be equal
           <div key={index} className={styles.line}>

@@ -31,5 +31,6 @@ export const KIND_TITLES: Readonly<Record<Mark['kind'], string>> = {
   skip: strings.skippedMoment,
   only: strings.onlyMarked,
   view: strings.view,
+  place: strings.place,
   pen: strings.penStroke,
 };

@@ -1,6 +1,8 @@
 import { pageNotLoaded } from '#strings/shell.ts';
+import type { Point } from '../../../core/base/geometry.ts';
 import { worldAt } from '../../../core/sim/engine/simulation.ts';
 import type { ProcessId } from '../../../core/sim/scenario.ts';
+import { placeProcess } from '../../../store/mark-edits.ts';
 import { rateOf } from '../../../store/tempo.ts';
 import { upcoming } from '../../../store/upcoming.ts';
 import { usePrefersReducedMotion } from '../../base/browser/use-reduced-motion.ts';
@@ -25,6 +27,7 @@ export function useAtPlayhead() {
     onOpen: openPopover,
     onSeek: session.seek,
     onCutAcross: cutAcross,
+    onPlace: (figure: string, process: ProcessId, place: Point) => placeProcess(session, figure, process, place),
   };
 }
 

@@ -21,7 +21,7 @@ import { scenarioText } from './moments.ts';
 /** A step for each moment of a run with marks. The author's sentences become the steps' texts. */
 export function stepsOfMarks(run: Simulation, view: string): readonly LessonStep[] {
   const { scenario, protocol } = run;
-  if (scenario.marks === undefined) return [];
+  if (!scenario.marks?.some(({ kind }) => kind !== 'place')) return [];
   const moments = atOnce(allMoments(run)).slice(0, MAX_STEPS);
   const moved = moments.flatMap(({ marks = [] }) =>
     marks.filter(({ kind }) => kind === 'say').map(({ written }) => written),

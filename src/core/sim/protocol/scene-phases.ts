@@ -24,6 +24,8 @@ export type Send = Extract<TraceEvent, { kind: 'send' }>;
 export interface PhaseReader {
   /** The band titles of a normal run. Only these may be shown before their band starts. */
   readonly usual: readonly string[];
+  /** Its phases have a `part`, so room is kept for those headings from the start. */
+  readonly hasParts?: boolean;
   /** By title, what a band is for. It is shown until the band starts. */
   readonly purposes?: Readonly<Record<string, string>>;
   /** The titles of bands that a single picture shows only if they are in focus or lead to a badge. */

@@ -69,8 +69,10 @@ export interface CirclePoint {
 export interface Crowd {
   /** The first row of each server, a value, is written inside its disc. */
   readonly badge?: boolean | undefined;
-  /** Names the cells' subscripts, such as `term`. They then fill the cells, below a ruler of the cells' texts. */
+  /** Names the cells' subscripts, such as `term`. Each server's last row is then a log, in a table beside the ring. */
   readonly subscript?: string | undefined;
+  /** The position of each log's first cell. Without it the table has no ruler. */
+  readonly first?: number | undefined;
   /** The names of the timers whose remaining time is an arc around the disc. */
   readonly timers?: readonly string[] | undefined;
   /** Draws the ring's line instead of every link. */
@@ -103,6 +105,8 @@ export interface Card {
   /** Defaults to the title of the process's role. An empty string hides it. */
   readonly role?: string | undefined;
   readonly tone?: SceneTone | undefined;
+  /** On a disc or a log, it replaces the colour of the tone: a server has the colour of its term. */
+  readonly color?: ColorKey | undefined;
   readonly rows?: readonly Row[] | undefined;
   /** The consequence in a few words. */
   readonly note?: string | undefined;

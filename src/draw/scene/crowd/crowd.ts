@@ -1,10 +1,13 @@
 /** The crowd form: equal processes as discs on a fixed ring (docs/scenes.md). */
 
-import { type Box, boundsOf } from '../../../core/base/geometry.ts';
+import { present } from '../../../core/base/assert.ts';
+import { type Box, boundsOf, padded } from '../../../core/base/geometry.ts';
 import type { LegendEntry } from '../../../core/sim/protocol/scene.ts';
 import { withNames } from '../../../story/names.ts';
 import { path, rounded, type Shape } from '../../shapes.ts';
+import type { CardContent } from '../content.ts';
 import type { Route } from '../layout/arrangement.ts';
+import { narrowestCell } from '../logs/cell.ts';
 import type { Board } from '../marks/arrow.ts';
 import type { CardMark } from '../marks/card.ts';
 import { closeUp } from '../marks/close-up.ts';
@@ -18,35 +21,38 @@ import { isSlide, omitsHealthyLinks, presenceOf } from '../marks/presence.ts';
 import { drawFlights } from '../marks/travelling.ts';
 import { drawWalls, type WallBoard } from '../marks/walls.ts';
 import { emptyPicture, type Form, type Picture } from '../picture.ts';
-import { addPair, largestIn, type Room } from '../room.ts';
+import { addPair, baseOf, largestIn, type Room } from '../room.ts';
 import { areEndsShown, otherMessages, type Still } from '../still.ts';
-import { cellTableOf } from './cell-table.ts';
 import { alongChords, chord } from './chords.ts';
 import { drawCurve } from './curve.ts';
 import { drawDisc, radiusFor } from './disc.ts';
-import { type CrowdLayout, type CrowdMeasures, hidesLinks, layOutCrowd } from './layout.ts';
+import { type CrowdLayout, type CrowdMeasures, hidesLinks, layOutCrowd, rowsElsewhere } from './layout.ts';
 import { drawLegend } from './legend.ts';
+import { cellsOf, drawLogTable } from './log-table.ts';
 import { drawPlate, type Plate } from './plate.ts';
+import { refitCrowd } from './refit.ts';
 import { seatBoxes } from './seats.ts';
 
 export const CROWD: Form = {
   measure(content): CrowdMeasures {
     const { scene, cards, named } = content;
     const { crowd } = scene;
-    const largest = (isClient: boolean) =>
-      cards
-        .filter(({ id }) => named.scenario.clients.includes(id) === isClient)
-        .reduce((most, card) => Math.max(most, radiusFor(card, !isClient && crowd?.badge === true)), 0);
+    const isClient = ({ id }: CardContent) => named.scenario.clients.includes(id);
+    const radii = cards.map((card) => ({ card, radius: radiusFor(card, !isClient(card) && crowd?.badge === true) }));
+    const largest = (ofClients: boolean) =>
+      Math.max(0, ...radii.map(({ card, radius }) => (isClient(card) === ofClients ? radius : 0)));
     return {
       processRadius: largest(false),
       clientRadius: largest(true),
-      tableWidth: cellTableOf(content)?.width ?? 0,
+      ...Object.fromEntries(radii.map(({ card, radius }) => [`radius ${card.id}`, radius])),
+      cellWidth: Math.max(0, ...cards.flatMap(cellsOf).map(narrowestCell)),
       curveSteps: Math.max(4, (crowd?.curve?.values.length ?? 0) - 1),
     };
   },
-  arrange(room, size) {
-    const layout = layOutCrowd(room, size);
-    const empty = emptyPicture(size, layout.scale);
+  arrange(room, size, places) {
+    const base = layOutCrowd(baseOf(room), size);
+    const empty = emptyPicture(size, base.scale);
+    const layout = refitCrowd(base, room, places, empty.frame);
     const boxes = new Map(layout.seats.map((seat) => [seat.id, boundsOf(seatBoxes(seat))]));
     const routes = routesOf(room, layout);
     const board: Board = { room, routes, boxes, cards: new Map(), frame: empty.frame, scale: empty.scale };
@@ -65,8 +71,14 @@ export const CROWD: Form = {
       const shown = cardsOf(still.only);
       const near = isCloseUp(still) ? [...shown.values()].map(({ reserved }) => reserved) : [];
       const framing = closeUp(empty, near);
-      const forWalls = { cards: shown, routes, boxes: new Map(), bottom: layout.legend.y };
-      return { ...empty, ...framing, ...drawCrowd(still, layout, { ...board, ...framing }, forWalls) };
+      const forWalls = { cards: shown, routes, boxes: new Map(), frame: padded(layout.area, -4) };
+      return {
+        ...empty,
+        ...framing,
+        showsState: true,
+        movable: [...cards.keys()],
+        ...drawCrowd(still, layout, { ...board, ...framing }, forWalls),
+      };
     };
   },
 };
@@ -81,18 +93,25 @@ function drawCrowd(
   layout: CrowdLayout,
   board: Board,
   forWalls: WallBoard,
-): Pick<Picture, 'ground' | 'links' | 'showsLinks' | 'pointers' | 'cards' | 'labels' | 'focus' | 'flights'> {
+): Pick<Picture, 'ground' | 'sides' | 'links' | 'showsLinks' | 'pointers' | 'cards' | 'labels' | 'focus' | 'flights'> {
   const { run, world, content } = still;
   const idle = content.cards.filter((card) => presenceOf(card, still, board.room) !== 'full').map(({ id }) => id);
   const isOmitted = (id: string) => still.standsAlone && idle.includes(id);
   const isDrawn = (ends: Ends) => areEndsShown(still, ends) && ![ends.from, ends.to].some(isOmitted);
   const members = drawMembers(still, layout, board.room).filter(({ disc }) => !isOmitted(disc.content.id));
-  const cards = members.map(({ disc, plate }) => ({ ...disc, rows: [...disc.rows, ...plate.rows] }));
+  const servers = members.map(({ disc }) => disc.content).filter(({ id }) => run.scenario.processes.includes(id));
+  const cellWidth = largestIn<CrowdMeasures>(board.room)('cellWidth');
+  const logs = layout.logs && !isCloseUp(still) ? drawLogTable(content, servers, cellWidth, layout.logs) : undefined;
+  const cards = members.map(({ disc, plate }) => ({
+    ...disc,
+    plate: plate.shapes,
+    rows: [...disc.rows, ...plate.rows, ...(logs?.rows.get(disc.content.id) ?? [])],
+  }));
   const occupied = initialOccupied(
     board.frame,
     members.flatMap(({ disc, plate }) => [disc.box, ...plate.boxes]),
   );
-  occupied.labels.push(layout.legend, ...(layout.curve ? [layout.curve] : []));
+  occupied.labels.push(layout.legend, ...[layout.curve ?? [], (logs && layout.logs) ?? []].flat());
   const groups = drawGroups(
     content.groups.filter(({ of }) => of.every((id) => still.only?.includes(id) !== false)),
     board,
@@ -112,6 +131,7 @@ function drawCrowd(
       ...groups.ground,
       ...walls.ground,
     ],
+    sides: walls.sides,
     showsLinks: !isBare,
     links: underArrows(links, focus).map((link) =>
       (omitsHealthyLinks(still) || board.room.isOfOneMoment) && link.fault === '' ? { ...link, shapes: [] } : link,
@@ -122,6 +142,7 @@ function drawCrowd(
       ...members.flatMap(({ plate }) => plate.shapes),
       ...[groups, pointers].flatMap(({ labels }) => labels),
       ...walls.drawLabels(),
+      ...(logs?.shapes ?? []),
       ...(isCloseUp(still) ? [] : drawAside(still, layout, board.room, cards)),
     ],
     focus,
@@ -136,7 +157,7 @@ function drawCrowd(
 
 function drawMembers(
   still: Still,
-  { seats, detail }: CrowdLayout,
+  { seats, detail, logs }: CrowdLayout,
   room: Room,
 ): readonly { readonly disc: CardMark; readonly plate: Plate }[] {
   const { content, before, world, only, hidesNotes } = still;
@@ -145,7 +166,6 @@ function drawMembers(
   const hidesTimers =
     room.isOfOneMoment &&
     still.focus.some(({ weight, fate, message }) => weight === 'key' && fate === 'arrived' && !message?.isRoutine);
-  const table = cellTableOf(content);
   return content.cards.flatMap((given, lane) => {
     const seat = seats.find(({ id }) => id === given.id);
     if (seat === undefined || only?.includes(seat.id) === false) return [];
@@ -158,7 +178,12 @@ function drawMembers(
         : world.processes[lane]?.timers.find(({ name }) => timers.includes(name));
     const emphasis = emphasisOf(given, still, presenceOf(given, still, room));
     const disc = drawDisc(card, seat, { emphasis, hasBadge, hasSmallDisc: detail.hasSmallDisc, timer });
-    const plate = drawPlate(card, before?.cards[lane], seat, hasBadge, detail, table);
+    const plate = drawPlate(
+      card,
+      before?.cards[lane],
+      seat,
+      rowsElsewhere(room, present(room.cards.get(seat.id), 'card'), logs),
+    );
     return [{ disc, plate: { ...plate, shapes: withEmphasis(plate.shapes, emphasis) } }];
   });
 }

@@ -38,8 +38,13 @@ export function radiusFor(card: CardContent, hasBadge: boolean): number {
   return Math.ceil(Math.max(18, ...corners)) + 3;
 }
 
+/** A disc that is too small for its name shows its id. The name then becomes a tag. */
+function nameFits(card: CardContent, { radius }: Seat, hasBadge: boolean): boolean {
+  return radiusFor(card, hasBadge) <= radius;
+}
+
 export function discPaint(hue: Hue, isSolid = hue === 'accent'): Paint {
-  if (hue === 'epoch-0') return { fill: 'surface', stroke: hue, strokeWidth: 1 };
+  if (hue === 'epoch-0' && !isSolid) return { fill: 'surface', stroke: hue, strokeWidth: 1 };
   return { fill: isSolid ? hue : soft(hue), stroke: hue, strokeWidth: hue === 'role-following' ? 0.4 : 1.8 };
 }
 
@@ -50,12 +55,14 @@ export function drawDisc(
 ): CardMark {
   const { fault, role } = content;
   const isDown = fault === 'crashed' || fault === 'paused';
-  const hue = isDown ? 'fault' : content.hue;
-  const isSolid = hue === 'accent' || (hue === 'role-leading' && role !== '' && emphasis !== 'quiet');
+  const hue = isDown ? 'fault' : (content.color ?? content.hue);
+  const isSolid = !isDown && (content.hue === 'accent' || (content.hue === 'role-leading' && role !== ''));
   const box = discBox(seat);
   const radius = seat.isClient ? 15 : seat.radius;
   const inset = (by: number, paint: Paint) => rect(padded(box, -by), radius - by, paint);
-  const lines = hasSmallDisc ? [shortName(content, seat)] : linesOf(content, hasBadge);
+  const lines = hasSmallDisc
+    ? [shortName(content, seat)]
+    : linesOf(nameFits(content, seat, hasBadge) ? content : { ...content, name: content.id }, hasBadge);
   const ink: Color = isSolid ? 'surface' : isDown ? 'fault' : 'ink';
   const lineAt = (index: number) => ({ x: seat.x, y: seat.y + (index - (lines.length - 1) / 2) * LINE });
   const arc = isDown ? undefined : timer;

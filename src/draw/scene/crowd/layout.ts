@@ -1,5 +1,5 @@
 /**
- * Divides the box among ring, curve and legend, and chooses the scale and how much each process shows. A process is a
+ * Divides the box among ring, curve, logs and legend, and chooses the scale and how much each process shows. A process is a
  * disc with a plate: the block of text beside it.
  */
 
@@ -8,6 +8,7 @@ import { leastScale } from '../layout/arrangement.ts';
 import { type CardRoom, enlargement, largestIn, type Room } from '../room.ts';
 import { DISC_MARGIN } from './disc.ts';
 import { legendHeight } from './legend.ts';
+import { LOG_HEIGHT, logRowOf } from './log-table.ts';
 import { type Detail, plateSize } from './plate.ts';
 import { type Member, type Ring, seatRing } from './seats.ts';
 
@@ -15,14 +16,19 @@ export interface CrowdLayout extends Ring {
   readonly scale: number;
   readonly detail: Detail;
   readonly curve: Box | undefined;
+  readonly logs: Box | undefined;
   readonly legend: Box;
+  /** The ring's part of the box. */
+  readonly area: Box;
 }
 
 /** Radii are in px at scale 1. */
 export type CrowdMeasures = {
   readonly processRadius: number;
   readonly clientRadius: number;
-  readonly tableWidth: number;
+  /** Of the widest entry of a log. */
+  readonly cellWidth: number;
+  readonly [radius: `radius ${string}`]: number;
   /** The number of steps on the curve's x axis. */
   readonly curveSteps: number;
 };
@@ -40,6 +46,8 @@ const MARGIN = 8;
 const GROUP_MARGIN = 24;
 /** The curve takes a share of a wide box's width, beside the ring, or else a share of the height, below it. */
 const CURVE = { besideFromRatio: 1.15, widthShare: 0.39, heightShare: 0.34, gap: 16 };
+/** The logs take a share of a wide box's width, or else at most a share of the height. */
+const LOGS = { widthShare: 0.33, heightShare: 0.36 };
 const SMALL_DISC_RADIUS = 16;
 /** In px². A box with four times this area is drawn at scale 2 at most, so that text stays in proportion. */
 const AREA_AT_SCALE_1 = 320_000;
@@ -51,7 +59,11 @@ export function layOutCrowd(room: Room, size: Size): CrowdLayout {
   const { length } = ringMembers(room);
   // In a small crowd, arrows between neighbours need space for their labels.
   const preferredGap = length > 10 ? 14 : length > 6 ? 34 : 70;
-  for (const detail of DETAILS)
+  // A badge is worth more than a plate.
+  const details = room.scene.crowd?.badge
+    ? DETAILS.toSpliced(-2, 0, { lines: 0, hasNotes: false, hasSmallDisc: false })
+    : DETAILS;
+  for (const detail of details)
     for (const scale of scales) {
       const layout = layOut(room, size, scale, detail);
       // At the smallest scale, accept a tight ring before dropping more detail.
@@ -87,17 +99,11 @@ function ringMembers({ scene, cards }: Room): readonly (readonly [id: string, ca
 
 function layOut(room: Room, size: Size, scale: number, detail: Detail): CrowdLayout {
   const inner = padded({ x: 0, y: 0, width: size.width / scale, height: size.height / scale }, -MARGIN);
-  const { ring, curve, legend } = divide(inner, room);
+  const { ring, curve, logs, legend } = divide(inner, room);
   const largest = largestIn<CrowdMeasures>(room);
   const members = ringMembers(room).map(([id, card]): Member => {
     const radius = detail.hasSmallDisc ? SMALL_DISC_RADIUS : largest(card.isClient ? 'clientRadius' : 'processRadius');
-    const plate = plateSize(
-      card,
-      room.scene.crowd?.badge === true && !card.isClient,
-      detail,
-      size.width < size.height,
-      largest('tableWidth'),
-    );
+    const plate = plateSize(card, rowsElsewhere(room, card, logs), detail, size.width < size.height);
     return { id, isClient: card.isClient, radius: radius + DISC_MARGIN, plate };
   });
   return {
@@ -105,11 +111,38 @@ function layOut(room: Room, size: Size, scale: number, detail: Detail): CrowdLay
     scale,
     detail,
     curve,
+    logs,
     legend,
+    area: padded(ring, MARGIN),
   };
 }
 
-function divide(box: Box, { scene }: Room): Pick<CrowdLayout, 'curve' | 'legend'> & { readonly ring: Box } {
+/** The rows of a process that are not on its plate: the badge, and the log. */
+export function rowsElsewhere({ scene }: Room, card: CardRoom, logs: Box | undefined): readonly number[] {
+  return [scene.crowd?.badge && !card.isClient ? 0 : -1, logs ? logRowOf(scene, card) : -1];
+}
+
+/** The logs have their room from the start, unless the box is too low for a row each. */
+function divide(box: Box, room: Room): Pick<CrowdLayout, 'curve' | 'logs' | 'legend'> & { readonly ring: Box } {
+  const parts = withCurve(box, room);
+  const { ring } = parts;
+  const count = [...room.cards.values()].filter((card) => logRowOf(room.scene, card) >= 0).length;
+  const height = (count + 1) * LOG_HEIGHT.least;
+  const isBeside = box.width > CURVE.besideFromRatio * box.height;
+  if (count === 0 || height > ring.height * (isBeside ? 1 : LOGS.heightShare)) return { ...parts, logs: undefined };
+  if (!isBeside) {
+    const [above, logs] = splitOff(ring, height);
+    return { ...parts, ring: { ...above, height: above.height - MARGIN }, logs };
+  }
+  const width = LOGS.widthShare * ring.width;
+  return {
+    ...parts,
+    ring: { ...ring, width: ring.width - width - CURVE.gap },
+    logs: { ...ring, x: ring.x + ring.width - width, width },
+  };
+}
+
+function withCurve(box: Box, { scene }: Room): Pick<CrowdLayout, 'curve' | 'legend'> & { readonly ring: Box } {
   const { curve, legend: entries = [] } = scene.crowd ?? {};
   if (curve !== undefined && box.width > CURVE.besideFromRatio * box.height) {
     const width = CURVE.widthShare * box.width;

@@ -54,6 +54,10 @@ function drawMark({ mark = 'disc', tone = 'neutral' }: LegendEntry, at: Point): 
   if (mark === 'timer')
     return [path(timerPath({ ...at, setAt: 0, dueAt: 10, arc: { radius: 8.5, width: 3 } }, 3), { fill: hue })];
   return [
-    rect(boxAt(at, { width: 15, height: 15 }), 4, mark === 'solid' ? { fill: hue } : { stroke: hue, dash: '3 3' }),
+    rect(
+      boxAt(at, { width: 15, height: 15 }),
+      4,
+      mark === 'solid' ? { fill: hue, opacity: 0.3 } : { stroke: hue, dash: '3 3' },
+    ),
   ];
 }

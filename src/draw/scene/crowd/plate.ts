@@ -11,7 +11,6 @@ import type { CardMark } from '../marks/card.ts';
 import { drawCells } from '../marks/cells.ts';
 import type { CardRoom } from '../room.ts';
 import { contentWidth, PIP, pipsOf } from '../row-size.ts';
-import { type CellTable, drawCellTable, RULER_HEIGHT } from './cell-table.ts';
 import type { Seat } from './seats.ts';
 
 export interface Detail {
@@ -31,8 +30,6 @@ export interface Plate {
 
 interface Line {
   readonly width: number;
-  /** Defaults to `LINE`. */
-  readonly height?: number;
   readonly row?: number;
   readonly isNew?: boolean;
   draw(box: Box): readonly Shape[];
@@ -43,22 +40,16 @@ const GAP = 6;
 const WIDEST = { row: 220, narrowCells: 136, note: 140 };
 const ALIGN = { left: 1, right: 0, above: 0.5, below: 0.5 };
 
+/** `elsewhere`: the rows that the disc or the table of logs shows. */
 export function plateSize(
   card: CardRoom,
-  hasBadge: boolean,
+  elsewhere: readonly number[],
   { lines, hasNotes }: Detail,
   isNarrow: boolean,
-  tableWidth: number,
 ): Size {
-  const tables = tableWidth > 0 ? card.rows.filter(({ cells }) => cells > 0).length : 0;
   const rows = card.rows
-    .slice(hasBadge ? 1 : 0)
-    .filter(({ hasValue }) => hasValue)
-    .map(({ together, cells }) =>
-      tables > 0 && cells > 0
-        ? tableWidth
-        : Math.min(isNarrow && cells > 1 ? WIDEST.narrowCells : WIDEST.row, together + GAP),
-    );
+    .filter(({ hasValue }, index) => hasValue && !elsewhere.includes(index))
+    .map(({ together, cells }) => Math.min(isNarrow && cells > 1 ? WIDEST.narrowCells : WIDEST.row, together + GAP));
   const widths = [card.role, ...rows].filter((width) => width > 0).slice(0, lines);
   const notes = hasNotes ? card.notes.map(noteLines) : [];
   return {
@@ -68,41 +59,42 @@ export function plateSize(
       ...widths,
       ...notes.flat().map((line) => textWidth(line, FONTS.strong)),
     ),
-    height:
-      (lines > 1 ? tables * RULER_HEIGHT : 0) +
-      LINE * (widths.length + Math.max(0, ...notes.map(({ length }) => length))),
+    height: LINE * (widths.length + Math.max(0, ...notes.map(({ length }) => length))),
   };
 }
 
-/** A row without a value is left out. */
+/** Rows without a value are left out, and so is what does not fit. */
 export function drawPlate(
   card: CardContent,
   before: CardContent | undefined,
   { plate, side }: Seat,
-  hasBadge: boolean,
-  detail: Detail,
-  table: CellTable | undefined,
+  elsewhere: readonly number[],
 ): Plate {
-  const { fault, hue } = card;
+  const { fault, color: hue = card.hue } = card;
   const rows = card.rows.map((row, index): Line | undefined => {
-    if (row.kind === 'value' && row.text === NOTHING) return undefined;
+    if (elsewhere.includes(index) || (row.kind === 'value' && row.text === NOTHING)) return undefined;
     const old = before?.rows[index];
     const isNew = old !== undefined && hasChanged(old, row);
-    const line =
-      table && row.kind === 'cells' && detail.lines > 1
-        ? { width: table.width, height: LINE + RULER_HEIGHT, draw: (box: Box) => drawCellTable(row, table, box) }
-        : rowLine(row, hue, isNew);
-    return { ...line, row: index, isNew };
+    const line = rowLine(row, hue, isNew);
+    // Cells and long values can be shortened.
+    const isShortened = row.kind === 'cells' || plate.width >= WIDEST.row;
+    return {
+      ...line,
+      width: isShortened ? Math.min(line.width, Math.max(plate.width, WIDEST.narrowCells)) : line.width,
+      row: index,
+      isNew,
+    };
   });
   const change = `${before?.role} → ${card.role}`;
   const showsChange =
     before?.role && card.role && before.role !== card.role && textWidth(change, FONTS.strong) <= plate.width;
   const role =
     fault === undefined ? wordsLine(showsChange ? change : card.role, hue) : wordsLine(FAULT_WORDS[fault], 'fault');
-  const notes = detail.hasNotes ? noteLines(card.note).map((words) => wordsLine(words, fault ? 'fault' : hue)) : [];
-  const isShown = (line: Line | undefined) => line !== undefined;
-  const kept = mostTelling([role, ...rows.slice(hasBadge ? 1 : 0)].filter(isShown), detail.lines);
-  const lines = [...kept, ...notes.filter(isShown)];
+  const notes = noteLines(card.note).map((words) => wordsLine(words, fault ? 'fault' : hue));
+  const fits = (line: Line | undefined): line is Line => line !== undefined && line.width <= plate.width;
+  const count = Math.round(plate.height / LINE);
+  const kept = mostTelling([role, ...rows].filter(fits), count);
+  const lines = notes.every(fits) && kept.length + notes.length <= count ? [...kept, ...notes] : kept;
   const top = plate.y + (plate.height - heightOf(lines)) * (side === 'above' ? 1 : side === 'below' ? 0 : 0.5);
   const placed = lines.map((line, index) => {
     const width = Math.min(line.width, plate.width);
@@ -132,7 +124,7 @@ function mostTelling(lines: readonly Line[], count: number): readonly Line[] {
 }
 
 function heightOf(lines: readonly Line[]): number {
-  return lines.reduce((sum, { height = LINE }) => sum + height, 0);
+  return lines.length * LINE;
 }
 
 function noteLines(note: string): readonly string[] {

@@ -53,7 +53,7 @@ export function seatRing(members: readonly Member[], area: Box, hasLine: boolean
   const squeeze = clients === 1 && members.length < 8 ? 0.2 : 0;
   const step = 1 / (members.length - 2 * squeeze);
   const opening = ((clients + 1) / 2 - squeeze) * step;
-  // A few discs have one rotation, so that they do not move when an edit makes a plate wider.
+  // A few discs have one rotation, so that they stand alike in all runs.
   const free =
     members.length <= MAX_UNTURNED ? [members.length % 2 === 0 ? -step / 2 : 0] : [0, -step / 2, 0.75 + step / 2];
   // An opening at the left moves them least when a client joins them.
@@ -113,11 +113,11 @@ function fitRing(
   return { seats, outline, gap: gapOf(seats), crossedPlates: seats.filter(isCrossed).length };
 }
 
-function seatAt(member: Member, at: Point, side: Seat['side']): Seat {
+export function seatAt(member: Member, at: Point, side: Seat['side']): Seat {
   const { radius, plate } = member;
   const x = at.x + (side === 'left' ? -1 : side === 'right' ? 1 : 0) * (radius + PLATE_GAP + plate.width / 2);
   const y = at.y + (side === 'above' ? -1 : side === 'below' ? 1 : 0) * (radius + 2 + plate.height / 2);
-  return { ...member, ...at, side, plate: boxAt({ x, y }, plate) };
+  return { ...member, x: at.x, y: at.y, side, plate: boxAt({ x, y }, plate) };
 }
 
 function gapOf(seats: readonly Seat[]): number {

@@ -2,6 +2,7 @@
 
 import { present } from '../../../core/base/assert.ts';
 import { boxAt, centreOf, type Size } from '../../../core/base/geometry.ts';
+import type { CardForm } from '../card-size.ts';
 import { drawFocus } from '../marks/focus.ts';
 import { framesAround } from '../marks/groups.ts';
 import { initialOccupied } from '../marks/labels.ts';
@@ -26,11 +27,16 @@ const KEY = { height: 22, scale: 1 };
 /** A smaller figure has no key. */
 const WITH_KEY = { width: 800, height: 440 };
 
-export function arrange(room: Room, figure: Size): Arrangement {
+export interface CardArrangement extends Arrangement {
+  /** The level of detail that fits. */
+  readonly form: CardForm;
+}
+
+export function arrange(room: Room, figure: Size): CardArrangement {
   const hasKey = room.marks.length > 0 && figure.width >= WITH_KEY.width && figure.height >= WITH_KEY.height;
   const size = { width: figure.width, height: figure.height - (hasKey ? KEY.height : 0) };
   const least = leastScale(figure);
-  let best: { readonly arrangement: Arrangement; readonly score: number } | undefined;
+  let best: { readonly arrangement: CardArrangement; readonly score: number } | undefined;
   const canWin = (score: number) => best === undefined || score > best.score;
   for (const { room: reduced, form, preference } of detailLevelsOf(room))
     for (const [step, spaced] of spacingsOf(reduced).entries()) {
@@ -56,7 +62,7 @@ export function arrange(room: Room, figure: Size): Arrangement {
         if (scale === 0 || !canWin(upperBound)) break;
         const arrangement = expandToFill(candidate, placement, spaced, size);
         const score = scale < least ? upperBound : upperBound * clarity(arrangement) * cohesion(arrangement);
-        if (canWin(score)) best = { arrangement, score };
+        if (canWin(score)) best = { arrangement: { ...arrangement, form }, score };
       }
     }
   const { arrangement } = present(best, 'an arrangement');

@@ -42,6 +42,8 @@ export interface PlacedCard {
   readonly box: Box;
   /** The space reserved for the card over the whole run. Routes end at its edge. */
   readonly reserved: Box;
+  /** The card and its note in the base run. */
+  readonly slot?: Box;
 }
 
 /** From `a` to `b`. */

@@ -3,14 +3,12 @@
 import { sinCos } from '../../../core/base/elementary.ts';
 import {
   asideOf,
-  type Box,
   between,
   boundsOf,
   boxAt,
   centreOf,
   crosses,
   distanceToBox,
-  type Point,
   padded,
   type Size,
 } from '../../../core/base/geometry.ts';
@@ -29,6 +27,7 @@ import {
   WIDEST_WORDS,
 } from './arrangement.ts';
 import { wholeSize } from './extent.ts';
+import { exitPoint } from './free-route.ts';
 
 /** A flatter ellipse no longer reads as a ring. */
 const MAX_ASPECT_RATIO = 2.6;
@@ -105,23 +104,4 @@ function chord(
     return (pull === 0 ? [first, last] : [first, bend, last]).map((point) => ({ ...point, aside }));
   }
   return undefined;
-}
-
-/** The point at which a line from the card's centre leaves the card, with lanes `half` away on both sides. */
-function exitPoint({ box, reserved }: PlacedCard, towards: Point, half: number): Point {
-  const from = centreOf(box);
-  const { x, y } = asideOf(from, towards, half);
-  const outer: Box = {
-    x: reserved.x - Math.abs(x),
-    y: reserved.y - Math.abs(y),
-    width: reserved.width + 2 * Math.abs(x),
-    height: reserved.height + 2 * Math.abs(y),
-  };
-  const shareOf = (start: number, end: number, low: number, length: number) =>
-    end === start ? Infinity : ((end > start ? low + length : low) - start) / (end - start);
-  return between(
-    from,
-    towards,
-    Math.min(shareOf(from.x, towards.x, outer.x, outer.width), shareOf(from.y, towards.y, outer.y, outer.height)),
-  );
 }

@@ -3,6 +3,7 @@
 import * as strings from '#strings/scene.ts';
 import { type Box, boundsOf, boxAt, centreOf, clamp, padded } from '../../../core/base/geometry.ts';
 import { own } from '../../../core/base/own.ts';
+import { soft } from '../../colors.ts';
 import { rect, type Shape, text } from '../../shapes.ts';
 import { FONTS } from '../../text.ts';
 import type { CardContent, CellContent, Content } from '../content.ts';
@@ -16,23 +17,27 @@ import { drawFlights } from '../marks/travelling.ts';
 import type { Message } from '../messages.ts';
 import { emptyPicture, type Form, type Picture } from '../picture.ts';
 import type { Room } from '../room.ts';
+import { baseOf } from '../room.ts';
 import { hasLinkFaults, otherMessages, type Still } from '../still.ts';
 import { drawCell, drawMark, logOf } from './cell.ts';
 import { drawGroups, drawLegend, drawRuler, drawThreshold, drawThresholdLine, markNames } from './guides.ts';
 import { columnX, type LogsLayout, layOutLogs } from './layout.ts';
 import { bodyLines, headLines, stacked } from './lines.ts';
-import { drawLinks, wallsOf } from './links.ts';
+import { drawLinks, scatteredSides, wallsOf } from './links.ts';
 import { CELL_GAP, measureLogs } from './measure.ts';
+import { refitLogs } from './refit.ts';
 import { routeAll, routeOf } from './routes.ts';
 import { drawSpan } from './span.ts';
 
 export const LOGS: Form = {
   measure: measureLogs,
-  arrange(room, size) {
-    const whole = layOutLogs(room, size);
+  arrange(room, size, places) {
+    const whole = refitLogs(layOutLogs(baseOf(room), size), room, places);
     return (still) => {
       const needsGaps = !room.isOfOneMoment || hasWordsBetweenRows(still);
-      return drawLogs(still, still.only || !needsGaps ? layOutLogs(room, size, still.only, needsGaps) : whole, room);
+      if (still.only === undefined && needsGaps) return drawLogs(still, whole, room);
+      const shown = { ...room, cards: new Map([...room.cards].filter(([id]) => still.only?.includes(id) !== false)) };
+      return drawLogs(still, refitLogs(layOutLogs(baseOf(room), size, still.only, needsGaps), shown, places), room);
     };
   },
 };
@@ -89,6 +94,10 @@ function drawLogs(still: Still, layout: LogsLayout, room: Room): Picture {
     cards,
     links,
     showsLinks: true,
+    showsState: true,
+    sides: scatteredSides(still, layout),
+    movable: [...boxes.keys()],
+    rows: layout.logs,
     labels,
     focus,
     flights,
@@ -166,6 +175,14 @@ function drawProcess(
       ...outlineOf(isAlarm ? 'fault' : 'epoch-0', emphasis),
       dash: fault === 'crashed' ? '7 5' : undefined,
     }),
+    ...(isLog && content.color && !isAlarm
+      ? [
+          rect(padded({ ...box, width: headWidth }, -3), RADIUS - 3, {
+            fill: soft(content.color),
+            ...(hue === 'role-leading' && { stroke: content.color, strokeWidth: 2.5 }),
+          }),
+        ]
+      : []),
     ...lines.flatMap((line) => line.draw(line.box)),
     ...(isLog ? drawCells(content, box, still, layout, start) : []),
   ];
@@ -174,7 +191,8 @@ function drawProcess(
     row,
     box: isLog && row === 0 ? cells : boundsOf(lines.filter((line) => line.row === row).map((line) => line.box)),
   }));
-  return { content, box, radius: RADIUS, shapes, timer: undefined, rows };
+  const isShown = ({ row }: { readonly row: number }) => (isLog && row === 0) || lines.some((line) => line.row === row);
+  return { content, box, radius: RADIUS, shapes, timer: undefined, rows: rows.filter(isShown) };
 }
 
 function drawCells(card: CardContent, row: Box, still: Still, layout: LogsLayout, start: number): readonly Shape[] {

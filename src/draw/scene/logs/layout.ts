@@ -20,6 +20,8 @@ export interface LogsLayout {
   /** From top to bottom. */
   readonly logs: readonly ProcessId[];
   readonly boxes: ReadonlyMap<ProcessId, Box>;
+  /** The cards that stand outside their layout's sides and bands, since they are dragged or new. */
+  readonly loose?: readonly ProcessId[];
   /** The bounding box of all logs. */
   readonly block: Box;
   /** Widths of a row's parts before and after its cells. */
@@ -36,6 +38,11 @@ export interface LogsLayout {
   /** The middle of the ruler's numbers. */
   readonly rulerY: number;
 }
+
+type RowParts = Pick<
+  LogsLayout,
+  'headWidth' | 'tailWidth' | 'columns' | 'pitch' | 'cellHeight' | 'cellFont' | 'fitsSubscriptName'
+>;
 
 const LARGEST_SCALE = 1.25;
 /** In a larger box, `LARGEST_SCALE` grows in proportion. */
@@ -129,9 +136,25 @@ function place(plan: Plan, frame: Box, scale: number): LogsLayout {
   const used = row + gaps * (row + gap);
   const block = { x: insets.left, y: insets.top + (height - used) / 2, width, height: used };
   const rows = logs.map((id, index) => [id, { ...block, y: block.y + index * (row + gap), height: row }] as const);
+  return {
+    frame,
+    scale,
+    isPortrait,
+    isDense: plan.isDense,
+    logs,
+    block,
+    boxes: new Map([...rows, ...inBands(plan, block), ...atSides(plan, frame, block)]),
+    hasWideTails: plan.hasWideTails === true,
+    ...rowParts(largest, { width, height: row }),
+    rulerY: block.y - largest('groupLabelHeight') - LABEL_HEIGHT / 2 - 2,
+  };
+}
+
+/** Divides a row among its head, its cells and its tail. */
+export function rowParts(largest: Plan['largest'], { width, height: row }: Size): RowParts {
   const forCells = width - largest('headWidth') - largest('tailWidth');
   // Allow for floating-point error.
-  const fitting = Math.floor(forCells / Math.max(TIGHT.pitch, largest('cellWidth') + CELL_GAP) + 0.001);
+  const fitting = Math.max(1, Math.floor(forCells / Math.max(TIGHT.pitch, largest('cellWidth') + CELL_GAP) + 0.001));
   const named = Math.floor(forCells / (largest('subscriptNameWidth') + largest('subscriptWidth') + PADDING + CELL_GAP));
   const columns = Math.min(
     fitting,
@@ -146,22 +169,13 @@ function place(plan: Plan, frame: Box, scale: number): LogsLayout {
     cellHeight - (largest('subscriptWidth') > 0 ? AROUND_TEXT.withSubscript : AROUND_TEXT.alone),
   );
   return {
-    frame,
-    scale,
-    isPortrait,
-    isDense: plan.isDense,
-    logs,
-    block,
-    boxes: new Map([...rows, ...inBands(plan, block), ...atSides(plan, frame, block)]),
     headWidth: largest('headWidth'),
     tailWidth: largest('tailWidth'),
-    hasWideTails: plan.hasWideTails === true,
     columns,
     pitch: cell + CELL_GAP,
     cellHeight,
     cellFont: Math.floor(clamp((FONTS.strong.size * cell) / (largest('cellWidth') + 2), FONTS.strong.size, maxFont)),
     fitsSubscriptName: largest('subscriptNameWidth') + largest('subscriptWidth') + 4 <= cell,
-    rulerY: block.y - largest('groupLabelHeight') - LABEL_HEIGHT / 2 - 2,
   };
 }
 

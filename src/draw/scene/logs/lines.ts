@@ -1,4 +1,6 @@
 /** The rows and the note of a card as short lines: beside a log, or on a card without one. */
+
+import { group } from 'd3';
 import * as strings from '#strings/scene.ts';
 import { type Box, centreOf } from '../../../core/base/geometry.ts';
 import type { Color } from '../../colors.ts';
@@ -10,6 +12,7 @@ import { drawCell, narrowestCell } from './cell.ts';
 export interface Line {
   /** Its index among the card's rows. */
   readonly row?: number;
+  readonly part?: 'name' | 'note';
   readonly width: number;
   readonly height: number;
   draw(box: Box): readonly Shape[];
@@ -26,7 +29,10 @@ export function headLines({ name, role, fault, hue }: CardContent): readonly Lin
   const words = fault === undefined ? role : FAULT_WORDS[fault];
   const isPlain = fault === undefined && (hue === 'epoch-0' || hue === 'role-following');
   const color = fault ? 'fault' : isPlain ? 'muted' : hue === 'role-leading' ? 'ink' : hue;
-  return [textLine(name, FONTS.name, 'ink'), ...wrappedLines(words, isPlain ? FONTS.label : FONTS.strong, color)];
+  return [
+    { ...textLine(name, FONTS.name, 'ink'), part: 'name' },
+    ...wrappedLines(words, isPlain ? FONTS.label : FONTS.strong, color),
+  ];
 }
 
 /** The lines for the rows from index `first` on, and for the note. */
@@ -37,7 +43,9 @@ export function bodyLines(card: CardContent, first: number, before?: CardContent
     ...card.rows.flatMap((row, index) =>
       index < first ? [] : rowLines(row, before?.rows[index], width).map((line) => ({ ...line, row: index })),
     ),
-    ...wrappedLines(card.note, isAlarm ? FONTS.strong : FONTS.label, isAlarm ? card.hue : 'muted', width),
+    ...wrappedLines(card.note, isAlarm ? FONTS.strong : FONTS.label, isAlarm ? card.hue : 'muted', width).map(
+      (line): Line => ({ ...line, part: 'note' }),
+    ),
   ];
 }
 
@@ -49,8 +57,12 @@ export function widthOf(lines: readonly Line[]): number {
   return Math.max(0, ...lines.map(({ width }) => width));
 }
 
-/** Stacks the lines and centres them vertically in the box. */
-export function stacked(lines: readonly Line[], box: Box): readonly (Line & { readonly box: Box })[] {
+/** Stacks the lines and centres them vertically in the box. A role, row or note that does not fit is left out whole. */
+export function stacked(all: readonly Line[], box: Box): readonly (Line & { readonly box: Box })[] {
+  const lines: Line[] = [];
+  for (const [part, some] of group(all, (line) => line.row ?? line.part))
+    if (part === 'name' || (widthOf(some) <= box.width && heightOf([...lines, ...some]) <= box.height))
+      lines.push(...some);
   const top = centreOf(box).y - heightOf(lines) / 2;
   return lines.map((line, index) => ({
     ...line,
@@ -69,7 +81,7 @@ function textLine(words: string, font: Font, color: Color): Line {
   return {
     width: textWidth(shown, font),
     height: HEIGHT.text,
-    draw: (box) => [text(shown, centreOf(box), font, color, 'middle')],
+    draw: (box) => [text(fitted(shown, font, box.width), centreOf(box), font, color, 'middle')],
   };
 }
 

@@ -2,6 +2,7 @@
 
 import * as strings from '#strings/scene.ts';
 import { boundsOf, centreOf, type Point, padded } from '../../../core/base/geometry.ts';
+import type { Tiers } from '../../../core/sim/protocol/scene.ts';
 import { line, pathThrough } from '../../shapes.ts';
 import { pointOn, type Segment, trackThrough } from '../../track.ts';
 import { drawPill, pillSize } from '../marks/arrow.ts';
@@ -10,8 +11,8 @@ import { isFree, type Occupied, placesBeside, placesOn } from '../marks/labels.t
 import { faultOf, HEALTHY_LINK, type LinkMark, underArrows } from '../marks/links.ts';
 import { isSlide, presenceOf } from '../marks/presence.ts';
 import { drawWall } from '../marks/walls.ts';
-import { areSeparated, partitionedLinks } from '../partitions.ts';
-import { pairKey, type Room } from '../room.ts';
+import { areSeparated, partitionedLinks, walledAt } from '../partitions.ts';
+import { baseOf, pairKey, type Room } from '../room.ts';
 import type { Still } from '../still.ts';
 import type { LogsLayout } from './layout.ts';
 import { areNeighbours, routeOf } from './routes.ts';
@@ -32,6 +33,13 @@ export function wallsOf({ run, world }: Still, { logs, boxes, frame }: LogsLayou
       ],
     ];
   });
+}
+
+/** The sides of a partition, if the rows of one are not all neighbours. Walls alone would then suggest more sides. */
+export function scatteredSides({ run, world }: Still, { logs }: LogsLayout): Tiers | undefined {
+  const { groups } = walledAt(run.scenario.faults, world.at);
+  const sides = logs.map((id) => groups.findIndex((ids) => ids.includes(id))).filter((side) => side >= 0);
+  return sides.some((side, row) => side !== sides[row - 1] && sides.indexOf(side) < row) ? groups : undefined;
 }
 
 /** A wall is drawn along the rows, and as far beyond them as it stops arrows. */
@@ -55,7 +63,7 @@ export function drawLinks(
   const { headWidth, pitch, logs } = layout;
   const parted = partitionedLinks(run.scenario, world.at);
   const changed = world.links.filter(({ cut, degraded }) => cut || degraded);
-  const used = new Set(room.focuses.flat().map(({ from, to }) => pairKey(from, to)));
+  const used = new Set([...room.focuses, ...baseOf(room).focuses].flat().map(({ from, to }) => pairKey(from, to)));
   const pairs = run.trace.lanes.flatMap((from, lane, all) => all.slice(lane + 1).map((to) => ({ from, to })));
   const omitted = still.content.cards.filter(
     (card) => !still.isInteractive && presenceOf(card, still, room) !== 'full',

@@ -1,6 +1,9 @@
 /** Routes messages between logs: straight between neighbours, otherwise around the rows. */
+
 import { type Box, centreOf, clamp, type Point } from '../../../core/base/geometry.ts';
 import type { ProcessId } from '../../../core/sim/scenario.ts';
+import { trackOf } from '../../track.ts';
+import { freeRoute } from '../layout/free-route.ts';
 import { columnX, type LogsLayout } from './layout.ts';
 
 export interface Way {
@@ -49,6 +52,13 @@ export function routeOf(layout: LogsLayout, way: Way, lane = 0): readonly Point[
   const isOfOneKind = logs.includes(from) === logs.includes(to);
   if (isOfOneKind ? start.y > end.y : logs.includes(from))
     return routeOf(layout, { from: to, to: from, column }, lane)?.toReversed();
+  if (layout.loose?.some((id) => id === from || id === to)) {
+    // An arrow meets a log at the nearer end of its row.
+    const x = clamp(centreOf(start).x - end.height / 2, end.x, end.x + end.width - end.height);
+    const slots = logs.includes(to) ? new Map(boxes).set(to, { ...end, x, width: end.height }) : boxes;
+    const route = freeRoute({ a: from, b: to, words: 0, hasPointer: false }, slots, layout.frame);
+    return route && trackOf(route, from, 2 * lane).points;
+  }
   const isStacked = !logs.includes(from) && !logs.includes(to) && hasFreeGap(layout, start, end);
   if (isStacked || (!layout.isDense && areNeighbours(layout, way))) {
     const x =

@@ -6,6 +6,7 @@ import { balanced, FONTS, fitted, textWidth } from '../../text.ts';
 import { NOTE, PADDING, TIMER_WIDTH } from '../card-size.ts';
 import { type CardContent, FAULT_WORDS, hasChanged } from '../content.ts';
 import type { PlacedCard } from '../layout/arrangement.ts';
+import { GAP } from '../row-size.ts';
 import type { CellRange } from './cells.ts';
 import { type Emphasis, isGrey, outlineOf, withEmphasis } from './emphasis.ts';
 import type { Presence } from './presence.ts';
@@ -16,8 +17,12 @@ export interface CardMark {
   readonly content: CardContent;
   /** Includes the current note. */
   readonly box: Box;
+  /** The box whose middle is its place, if that is another one. */
+  readonly slot?: Box | undefined;
   readonly radius: number;
   readonly shapes: readonly Shape[];
+  /** Its words that stand beside it. They are among the picture's labels. */
+  readonly plate?: readonly Shape[];
   readonly timer: TimerMark | undefined;
   readonly presence?: Presence;
   /** The visible rows, each with its index in the content. */
@@ -45,7 +50,8 @@ export function drawCard(drawing: CardDrawing): CardMark {
   const { size, box: body } = placed;
   const isDown = content.fault === 'crashed' || content.fault === 'paused';
   const hue = isDown ? 'fault' : content.hue;
-  const lines = size.noteHeight === 0 ? [] : balanced(content.note, FONTS.strong, body.width - 2 * PADDING);
+  const wanted = balanced(content.note, FONTS.strong, body.width - 2 * PADDING);
+  const lines = wanted.length * NOTE.line < size.noteHeight ? wanted : [];
   const note = {
     ...body,
     y: body.y + body.height,
@@ -89,6 +95,7 @@ export function drawCard(drawing: CardDrawing): CardMark {
   return {
     content,
     box,
+    slot: placed.slot,
     radius: RADIUS,
     shapes: withEmphasis(shapes, emphasis),
     timer: timer && { ...timer, isQuiet: emphasis === 'quiet' },
@@ -111,8 +118,10 @@ function drawHead(
   const head = { x: card.x, y: card.y, width, height };
   const { y } = centreOf(head);
   const isSmall = placed.size.form === 'name';
-  const hasRole = !isSmall || textWidth(name, FONTS.name) + 2 * PADDING < width;
-  const role = !hasRole ? '' : fault === undefined ? content.role : FAULT_WORDS[fault];
+  const status = fault === undefined ? content.role : FAULT_WORDS[fault];
+  const spare =
+    width - 2 * PADDING - textWidth(status, FONTS.strong) - (lines === 1 ? textWidth(name, FONTS.name) + GAP / 2 : 0);
+  const role = spare < 0 ? '' : status;
   const isFilled = fault === 'crashed' && emphasis === 'strong';
   const [nameColor, roleColor]: readonly [Color, Color] = isFilled
     ? ['surface', 'surface']
@@ -132,7 +141,7 @@ function drawHead(
       lines === 1 ? 'end' : 'start',
     ),
   ];
-  if (isSmall || timer === undefined || fault !== undefined) return [shapes, undefined];
+  if (isSmall || spare < TIMER_WIDTH || timer === undefined || fault !== undefined) return [shapes, undefined];
   const x =
     lines === 1
       ? roleAt.x - textWidth(role, FONTS.strong) - TIMER_WIDTH + TIMER_RADIUS + 1

@@ -1,12 +1,14 @@
 /** The usual form of a scene: a card for each process, with arrows between them. */
 
-import { type Box, boxAt } from '../../../core/base/geometry.ts';
+import { type Box, boxAt, type Size } from '../../../core/base/geometry.ts';
+import { isSame } from '../../../core/base/is-same.ts';
 import { trackOf } from '../../track.ts';
 import type { CardContent } from '../content.ts';
-import { arrange } from '../layout/arrange.ts';
+import { arrange, type CardArrangement } from '../layout/arrange.ts';
 import type { Arrangement } from '../layout/arrangement.ts';
+import { refit } from '../layout/refit.ts';
 import type { Form, Picture } from '../picture.ts';
-import { pairKey } from '../room.ts';
+import { baseOf, pairKey, type Room } from '../room.ts';
 import { areEndsShown, otherMessages, type Still } from '../still.ts';
 import { fromCardToCard } from './arrow.ts';
 import { type CardMark, drawCard } from './card.ts';
@@ -25,11 +27,17 @@ import { omitsHealthyLinks, presenceOf, showsTimer } from './presence.ts';
 import { drawFlights } from './travelling.ts';
 import { drawWalls } from './walls.ts';
 
+/** The search for an arrangement is slow, and edits and drags keep its base room. */
+const latest = new WeakMap<Room, { readonly size: Size; readonly arrangement: CardArrangement }>();
+
 export const CARDS: Form = {
-  followsFocuses: true,
-  arrange(room, size) {
-    const arrangement = arrange(room, size);
-    return (still) => drawScene(still, arrangement);
+  arrange(room, size, places) {
+    const base = baseOf(room);
+    const known = latest.get(base);
+    const arrangement = known && isSame(known.size, size) ? known.arrangement : arrange(base, size);
+    latest.set(base, { size, arrangement });
+    const fitted = refit(arrangement, room, places);
+    return (still) => drawScene(still, fitted);
   },
 };
 
@@ -73,6 +81,9 @@ export function drawScene(still: Still, arrangement: Arrangement): Picture {
     scale,
     ground: [...groups.ground, ...ring.ground, ...walls.ground, ...drawDashKey(still, focus, occupied, keySize(scale))],
     showsLinks: true,
+    showsState: true,
+    sides: walls.sides,
+    movable: [...arrangement.cards.keys()],
     links: underArrows(links, arrows).map((link) => (hidesLinks && link.fault === '' ? { ...link, shapes: [] } : link)),
     pointers: pointers.arrows,
     cards: shown,

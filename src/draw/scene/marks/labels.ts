@@ -1,6 +1,15 @@
 /** Collision tests and candidate positions for labels. A label never moves once it is placed. */
 
-import { type Box, boxAt, contains, overlaps, type Point, padded, type Size } from '../../../core/base/geometry.ts';
+import {
+  type Box,
+  boxAt,
+  centreOf,
+  contains,
+  overlaps,
+  type Point,
+  padded,
+  type Size,
+} from '../../../core/base/geometry.ts';
 import { besideTrack } from '../../label-place.ts';
 import { passesThrough, pointOn, type Segment, type Track } from '../../track.ts';
 
@@ -61,4 +70,19 @@ export function placesBeside(track: Track, size: Size, gap: number): readonly Bo
     const { at, normal, far } = besideTrack(track, share, size, gap);
     return [far, -far].map((by) => boxAt({ x: at.x + normal.x * by, y: at.y + normal.y * by }, size));
   });
+}
+
+const TAG_GAP = 3;
+
+export function placesAround(box: Box, size: Size): readonly Box[] {
+  const { x, y } = centreOf(box);
+  const across = (box.width + size.width) / 2 + TAG_GAP;
+  const down = (box.height + size.height) / 2 + TAG_GAP;
+  const centres = [0, -0.5, 0.5, -0.9, 0.9].flatMap((shift) =>
+    [-1, 1].flatMap((sign) => [
+      { x: x + shift * across, y: y + sign * down },
+      { x: x + sign * across, y: y + shift * down },
+    ]),
+  );
+  return centres.map((centre) => boxAt(centre, size));
 }

@@ -9,6 +9,7 @@ import {
   distance,
   distanceToBox,
   type Point,
+  padded,
   type Size,
 } from '../../../core/base/geometry.ts';
 import type { ProcessId } from '../../../core/sim/scenario.ts';
@@ -16,14 +17,14 @@ import type { LinkState, World } from '../../../core/sim/world.ts';
 import { TONE_HUES } from '../../colors.ts';
 import { line, rect, type Shape, text } from '../../shapes.ts';
 import { FONTS, textWidth } from '../../text.ts';
-import { distanceToTrack, linesCross, pointOn, type Track, trackOf, trackThrough } from '../../track.ts';
+import { distanceToTrack, pointOn, type Track, trackOf, trackThrough } from '../../track.ts';
 import type { Content, Run } from '../content.ts';
 import { DOT_RADIUS, type Route } from '../layout/arrangement.ts';
 import { isInForce, partitionedLinks, separates, walledAt } from '../partitions.ts';
 import { pairKey } from '../room.ts';
 import { type Board, drawArrow, drawCross, drawPill, fromCardToCard, pillSize } from './arrow.ts';
 import type { FocusMark } from './focus.ts';
-import { isFree, type Occupied, placesBeside, placesOn } from './labels.ts';
+import { isFree, type Occupied, placesAround, placesBeside, placesOn } from './labels.ts';
 
 export interface LinkMark {
   /** The endpoint that comes first in the scenario. */
@@ -74,7 +75,7 @@ export function drawLinks(
       return { from, to, track, fault: strings.cut, shapes, label: [] };
     }
     const fault = faultOf(states, scenario.network);
-    if (fault === '') return { from, to, track, fault, shapes: plainLink(route, track, board, occupied), label: [] };
+    if (fault === '') return { from, to, track, fault, shapes: plainLink(route, track, board), label: [] };
     const isCut = fault === strings.cut;
     const hue = 'fault';
     const oneWay = isCut ? onlyCut(states) : undefined;
@@ -114,7 +115,8 @@ function labelPlaces(way: Track, size: Size, cross: Point | undefined, others: r
   const gapOf = (box: Box) => (cross ? distanceToBox(cross, box) : 0);
   const isOwn = (at: Point) =>
     others.every(({ points }) => distanceToTrack(at, trackThrough(points)) > distanceToTrack(at, way));
-  return [...placesOn(way, size), ...[3, 12, 22].flatMap((gap) => placesBeside(way, size, gap))]
+  const atCross = cross ? [0, 8].flatMap((gap) => placesAround(padded(boxAt(cross, CROSS), gap), size)) : [];
+  return [...atCross, ...placesOn(way, size), ...[3, 12, 22].flatMap((gap) => placesBeside(way, size, gap))]
     .filter((box) => gapOf(box) < NEAR_CROSS && isOwn(centreOf(box)))
     .sort((a, b) => gapOf(a) - gapOf(b));
 }
@@ -135,15 +137,10 @@ function onlyCut(states: readonly LinkState[]): LinkState | undefined {
   return cut.length === 1 ? cut[0] : undefined;
 }
 
-/** Draws a healthy link, unless it bends around cards, crosses an arrow or leads to an idle process. */
-function plainLink(
-  { waypoints, a, b }: Route,
-  { points }: Track,
-  { routes, room }: Board,
-  { arrows }: Occupied,
-): readonly Shape[] {
+/** A link is drawn for the whole run or never: not if it takes a detour around cards, or leads to an idle process. */
+function plainLink({ waypoints, a, b }: Route, { points }: Track, { routes, room }: Board): readonly Shape[] {
   const isIdle = [a, b].some((id) => room.cards.get(id)?.isRelevant === false);
-  return isIdle || waypoints.length > 2 || arrows.some((arrow) => linesCross(points, arrow))
+  return isIdle || (waypoints.length > 2 && room.scene.crowd === undefined)
     ? []
     : [line(points, routes.size > 40 ? { ...HEALTHY_LINK, opacity: 0.15 } : HEALTHY_LINK)];
 }

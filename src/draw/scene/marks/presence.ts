@@ -48,7 +48,7 @@ export function namedIn({ moment, content }: Still): readonly ProcessId[] {
     .map(({ id }) => id);
 }
 
-export function isInvolved({ id, fault, note, queued }: CardContent, still: Still): boolean {
+export function isInvolved({ id, fault, note, queued, clock }: CardContent, still: Still): boolean {
   const { moment, focus, content, only } = still;
   const named = namedIn(still);
   const linked = [...focus, ...content.pointers].flatMap(({ from, to }) => [from, to]);
@@ -57,6 +57,7 @@ export function isInvolved({ id, fault, note, queued }: CardContent, still: Stil
     fault !== undefined ||
     note !== '' ||
     queued !== undefined ||
+    clock !== undefined ||
     [...named, ...linked, ...grouped, ...(only ?? []), ...visibilityIn(moment).shown].includes(id)
   );
 }

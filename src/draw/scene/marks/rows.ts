@@ -40,7 +40,7 @@ export function drawRow(drawing: RowDrawing): readonly Shape[] {
   const { row, before, place, size, card } = drawing;
   const whole = rowBox(place, size, card);
   const inner = { ...whole, x: whole.x - 1 + PADDING, width: whole.width + 2 - 2 * PADDING, height: ROW_HEIGHT };
-  const indent = size.grid?.label ?? (place.label === 'beside' && labelWidth(row) > 0 ? labelWidth(row) + GAP : 0);
+  const indent = size.grid?.label ?? (place.label === 'beside' ? indentOf(row, inner.width) : 0);
   const y = inner.y + (place.label === 'above' ? SMALL_LINE - 2 : 0);
   const box = { ...inner, x: inner.x + indent, y, width: inner.width - indent };
   const labelAt = { x: inner.x, y: inner.y + (place.label === 'above' ? SMALL_LINE / 2 + 1 : ROW_HEIGHT / 2) };
@@ -48,10 +48,20 @@ export function drawRow(drawing: RowDrawing): readonly Shape[] {
     ...(before === undefined
       ? []
       : [rect({ ...whole, x: whole.x + 2, width: whole.width - 4 }, 5, { fill: 'accent-soft' })]),
-    ...(place.label === 'none' ? [] : drawLabel(row, labelAt, inner.width)),
+    ...(place.label === 'above' || indent > 0 ? drawLabel(row, labelAt, indent > 0 ? indent - GAP : inner.width) : []),
     ...drawContent(drawing, box, inner.x),
     ...(before === undefined || size.form === 'wide' ? [] : drawOld(before, row, box)),
   ];
+}
+
+/** A label is not shortened to less, px. */
+const SHORTEST_LABEL = 40;
+
+/** In a row that is too narrow for both, the label gives way to the value. */
+function indentOf(row: RowContent, width: number): number {
+  const label = labelWidth(row);
+  const left = width - GAP - contentWidth(row.kind === 'cells' ? { ...row, cells: row.cells.slice(-1) } : row);
+  return label === 0 || left < Math.min(label, SHORTEST_LABEL) ? 0 : Math.min(label, left) + GAP;
 }
 
 export function rowBox(place: RowPlace, size: CardSize, card: Box): Box {

@@ -1,5 +1,6 @@
-/** A partition as a wall: a straight line, or else the line that is equally far from the cards on both of its sides. */
+/** A partition as a straight wall. Where no straight line parts its sides, they get tints and letters (`with-tags.ts`). */
 
+import { pairs, range } from 'd3';
 import * as strings from '#strings/scene.ts';
 import { sinCos } from '../../../core/base/elementary.ts';
 import {
@@ -8,30 +9,28 @@ import {
   boundsOf,
   boxAt,
   centreOf,
-  cross,
   distance,
   distanceToBox,
+  lengthOf,
   type Point,
   padded,
-  type Size,
 } from '../../../core/base/geometry.ts';
 import { isCut } from '../../../core/sim/define/obstacles.ts';
 import type { Tiers } from '../../../core/sim/protocol/scene.ts';
 import type { ProcessId } from '../../../core/sim/scenario.ts';
-import { withNames } from '../../../story/names.ts';
 import { path, pathThrough, rect, type Shape } from '../../shapes.ts';
 import type { Segment } from '../../track.ts';
 import type { Arrangement } from '../layout/arrangement.ts';
 import { cutsLinks, isInForce, walledAt } from '../partitions.ts';
 import type { Still } from '../still.ts';
 import { type Board, drawPill, pillSize } from './arrow.ts';
-import { isClear, isFree, type Occupied } from './labels.ts';
+import { isClear, isFree, type Occupied, placesAround } from './labels.ts';
 
 export interface WallBoard extends Pick<Board, 'boxes' | 'routes' | 'circle'> {
-  /** `parts`: the boxes of a process that fills little of its reserved one. */
+  /** `parts`: a disc, and then its plate. */
   readonly cards: ReadonlyMap<ProcessId, { readonly reserved: Box; readonly parts?: readonly Box[] }>;
-  /** The wall ends above this y. */
-  readonly bottom?: number;
+  /** The wall stays in this box. */
+  readonly frame: Box;
 }
 
 interface Wall {
@@ -41,22 +40,19 @@ interface Wall {
   /** Sorted with the farthest from the centre first, because a label there is least in the way. */
   readonly points: readonly Point[];
   readonly ungrouped: readonly ProcessId[];
-  /** The processes that the wall seems to separate from the first of their own side. */
-  readonly islands: readonly (readonly [process: ProcessId, first: ProcessId])[];
 }
 
-/** The cell size of the grid on which the wall is traced. */
+/** The length of a wall's pieces. Those that would cover a process are left out. */
 const STEP = 7;
 /** How far beyond the cards a wall goes. */
 const OVERHANG = 26;
 /** A straight wall needs this much space between the sides, and is tried in so many directions. */
-const STRAIGHT = { gap: 18, directions: 48 };
-const TAG_GAP = 3;
+const STRAIGHT = { gap: 8, directions: 48 };
 export const WALL = { stroke: 'fault', strokeWidth: 3.2 } as const;
 
-const wallCache = new WeakMap<WallBoard['cards'], Map<string, Wall>>();
+const wallCache = new WeakMap<WallBoard['cards'], Map<string, Wall | undefined>>();
 
-export function drawWalls({ run, world, content, moment }: Still, board: WallBoard, occupied: Occupied) {
+export function drawWalls({ run, world, moment }: Still, board: WallBoard, occupied: Occupied) {
   const cuts = run.scenario.faults.filter((one) => cutsLinks(one) && isInForce(one, world.at));
   const ground = cuts.flatMap((fault): readonly Shape[] => {
     const box = fault.kind === 'isolate' ? board.boxes.get(fault.process) : undefined;
@@ -65,6 +61,7 @@ export function drawWalls({ run, world, content, moment }: Still, board: WallBoa
   const { groups } = walledAt(cuts, world.at);
   if (groups.length === 0) return { ground, drawLabels: () => [] };
   const wall = wallOf(groups, board);
+  if (wall === undefined) return { ground, sides: groups, drawLabels: () => [] };
   ground.push(...drawWall(wall.path));
   occupied.walls.push(...wall.segments);
   const pill = (words: string, places: readonly Box[], isHollow: boolean) => {
@@ -93,36 +90,22 @@ export function drawWalls({ run, world, content, moment }: Still, board: WallBoa
         !isTold,
       ),
       ...wall.ungrouped.filter(reachesAll).flatMap((id) => tag(id, strings.reachesAllSides)),
-      ...wall.islands.flatMap(([id, first]) => tag(id, withNames(content.named, strings.withSide(first)))),
     ],
   };
-}
-
-function placesAround(box: Box, size: Size): readonly Box[] {
-  const { x, y } = centreOf(box);
-  const across = (box.width + size.width) / 2 + TAG_GAP;
-  const down = (box.height + size.height) / 2 + TAG_GAP;
-  const centres = [0, -0.5, 0.5, -0.9, 0.9].flatMap((shift) =>
-    [-1, 1].flatMap((sign) => [
-      { x: x + shift * across, y: y + sign * down },
-      { x: x + sign * across, y: y + shift * down },
-    ]),
-  );
-  return centres.map((centre) => boxAt(centre, size));
 }
 
 export function drawWall(data: string): readonly Shape[] {
   return [path(data, { stroke: 'fault-soft', strokeWidth: 9 }), path(data, WALL)];
 }
 
-function wallOf(groups: Tiers, board: WallBoard): Wall {
+function wallOf(groups: Tiers, board: WallBoard): Wall | undefined {
   const { cards, routes } = board;
-  const known = wallCache.get(cards) ?? new Map<string, Wall>();
+  const known = wallCache.get(cards) ?? new Map<string, Wall | undefined>();
   wallCache.set(cards, known);
   const key = groups.join('/');
-  const wall = known.get(key) ?? trace(withUngrouped(groups, routes), board);
-  known.set(key, wall);
-  return wall;
+  if (!known.has(key))
+    known.set(key, straightWall(withUngrouped(groups, routes), board) ?? straightWall(groups, board));
+  return known.get(key);
 }
 
 /** Adds an ungrouped process to a group if all its links lead to that group. */
@@ -134,87 +117,46 @@ function withUngrouped(groups: Tiers, routes: Arrangement['routes']): Tiers {
   return groups.map((group) => [...group, ...unnamed.filter((id) => talksOnlyTo(id, group))]);
 }
 
-/** Traces the wall. It has a gap at the card of an ungrouped process, which can reach both sides. */
-function trace(groups: Tiers, { cards, circle, bottom = Infinity }: WallBoard): Wall {
-  // On a hash ring, links run between dots, so the wall separates the dots too.
-  const boxesOf = (ids: readonly ProcessId[]) => [
-    ...ids.flatMap((id) => cards.get(id)?.parts ?? cards.get(id)?.reserved ?? []),
+/** It has a gap at a plate, and at the card of an ungrouped process, which can reach both sides. */
+function straightWall(groups: Tiers, { cards, circle, frame }: WallBoard): Wall | undefined {
+  const boxesOf = (ids: readonly ProcessId[], parts = Infinity) => [
+    ...ids.flatMap((id) => cards.get(id)?.parts?.slice(0, parts) ?? cards.get(id)?.reserved ?? []),
+    // On a hash ring, links run between dots, so the wall separates the dots too.
     ...ids.flatMap((id) => circle?.dots.get(id) ?? []).map((dot) => ({ ...dot, width: 0, height: 0 })),
   ];
+  const [own, others, third] = groups.filter((ids) => boxesOf(ids).length > 0);
+  if (own === undefined || others === undefined || third !== undefined) return undefined;
   const all = boxesOf([...cards.keys()]);
   const area = padded(boundsOf(all), OVERHANG);
-  const nearest = (point: Point, boxes: readonly Box[]) =>
-    boxes.reduce((least, box) => Math.min(least, distanceToBox(point, box)), 1e6);
-  const segments = groups.slice(0, -1).flatMap((group) => {
-    const own = boxesOf(group);
-    const others = boxesOf(groups.filter((other) => other !== group).flat());
-    const straight = groups.length === 2 ? straightField(own, others) : undefined;
-    return contour(area, straight ?? ((point) => nearest(point, own) - nearest(point, others)));
-  });
-  const ungrouped = [...cards.keys()].filter((id) => !groups.flat().includes(id));
-  const gaps = boxesOf(ungrouped);
-  const isStub = (point: Point) =>
-    nearest(point, gaps) < 2 * OVERHANG && nearest(point, [padded(area, -2 * OVERHANG)]) > 0;
-  const clear = segments.filter(([start]) => nearest(start, all) > 3 && start.y < bottom - STEP && !isStub(start));
+  const whole =
+    partingLine(boxesOf(own), boxesOf(others), area) ?? partingLine(boxesOf(own, 1), boxesOf(others, 1), area);
+  if (whole === undefined) return undefined;
+  const isOpen = (point: Point) =>
+    [area, frame].every((box) => distanceToBox(point, box) === 0) && all.every((box) => distanceToBox(point, box) > 3);
+  const steps = range(0, 1, STEP / distance(...whole)).map((share) => between(...whole, share));
+  const pieces = pairs(steps).filter((ends) => ends.every(isOpen));
   const middle = centreOf(area);
-  const points = clear.map(([start]) => start).sort((a, b) => distance(b, middle) - distance(a, middle));
-  const islands = groups.flatMap((side) => islandsOf(side, cards, segments));
   return {
-    path: clear.map(pathThrough).join(''),
-    segments,
-    points,
-    ungrouped: clear.length > 0 ? ungrouped : [],
-    islands,
+    path: pieces.map(pathThrough).join(''),
+    segments: [whole],
+    points: pieces.map(([start]) => start).sort((a, b) => distance(b, middle) - distance(a, middle)),
+    ungrouped: [...cards.keys()].filter((id) => !groups.flat().includes(id)),
   };
 }
 
-/** The signed distance from the straight line that separates two sides most widely, if there is one. */
-function straightField(own: readonly Box[], others: readonly Box[]): ((point: Point) => number) | undefined {
-  if (own.length === 0 || others.length === 0) return undefined;
-  const lines = Array.from({ length: STRAIGHT.directions }, (_, index) => {
+/** The straight line across the area that separates two sides most widely, if there is one. */
+function partingLine(own: readonly Box[], others: readonly Box[], area: Box): Segment | undefined {
+  const middle = centreOf(area);
+  const half = lengthOf(area.width, area.height);
+  const lines = range(STRAIGHT.directions).map((index) => {
     const [sin, cos] = sinCos(index / STRAIGHT.directions);
-    const along = ({ x, y }: Point) => x * sin + y * cos;
+    const along = ({ x, y }: Point) => (x - middle.x) * sin + (y - middle.y) * cos;
     const reach = ({ width, height }: Box) => (width * Math.abs(sin) + height * Math.abs(cos)) / 2;
     const near = Math.max(...own.map((box) => along(centreOf(box)) + reach(box)));
     const far = Math.min(...others.map((box) => along(centreOf(box)) - reach(box)));
-    return { gap: far - near, field: (point: Point) => along(point) - (near + far) / 2 };
+    const offset = (near + far) / 2;
+    const end = (by: number) => ({ x: middle.x + offset * sin + by * cos, y: middle.y + offset * cos - by * sin });
+    return { gap: far - near, ends: [end(-half), end(half)] as const };
   });
-  return lines.filter(({ gap }) => gap >= STRAIGHT.gap).sort((a, b) => b.gap - a.gap)[0]?.field;
-}
-
-function islandsOf(side: readonly ProcessId[], cards: WallBoard['cards'], wall: readonly Segment[]): Wall['islands'] {
-  const members = [...cards].flatMap(([id, { reserved }]) =>
-    side.includes(id) ? [{ id, ...centreOf(reserved) }] : [],
-  );
-  const [first] = members;
-  if (first === undefined) return [];
-  const joined = new Set([first]);
-  for (const one of joined)
-    for (const other of members)
-      if (!joined.has(other) && !wall.some(([start, end]) => cross(start, end, one, other))) joined.add(other);
-  return members.filter((one) => !joined.has(one)).map(({ id }) => [id, first.id]);
-}
-
-/** The zero contour of `field`, by marching squares. */
-function contour(area: Box, field: (point: Point) => number): readonly Segment[] {
-  const lineAt = (y: number) =>
-    Array.from({ length: Math.ceil(area.width / STEP) + 1 }, (_, index) => {
-      const point = { x: area.x + index * STEP, y };
-      return { ...point, value: field(point) };
-    });
-  const segments: Segment[] = [];
-  let above = lineAt(area.y);
-  for (let y = area.y + STEP; y < area.y + area.height + STEP; y += STEP) {
-    const below = lineAt(y);
-    for (let index = 1; index < below.length; index += 1) {
-      const corners = [above[index - 1], above[index], below[index], below[index - 1]];
-      const [start, end] = corners.flatMap((a, place) => {
-        const b = corners[(place + 1) % 4];
-        return a && b && a.value < 0 !== b.value < 0 ? [between(a, b, a.value / (a.value - b.value))] : [];
-      });
-      if (start !== undefined && end !== undefined) segments.push([start, end]);
-    }
-    above = below;
-  }
-  return segments;
+  return lines.filter(({ gap }) => gap >= STRAIGHT.gap).sort((a, b) => b.gap - a.gap)[0]?.ends;
 }

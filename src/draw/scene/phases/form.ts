@@ -4,6 +4,7 @@
 
 import * as strings from '#strings/scene.ts';
 import type { Size } from '../../../core/base/geometry.ts';
+import { isSame } from '../../../core/base/is-same.ts';
 import { visibilityIn } from '../../../story/marks/visibility.ts';
 import { circle } from '../../shapes.ts';
 import { textFloor } from '../../text.ts';
@@ -12,7 +13,8 @@ import { drawDashKey } from '../marks/dash-key.ts';
 import { drawFocus, type FocusMark } from '../marks/focus.ts';
 import { initialOccupied } from '../marks/labels.ts';
 import { emptyPicture, type Form, type Picture } from '../picture.ts';
-import { largestIn } from '../room.ts';
+import { NO_PLACES, orderedRows, type Places } from '../places.ts';
+import { baseOf, largestIn } from '../room.ts';
 import { drawProgress, routeArrows } from './arrows.ts';
 import { isMentioned } from './essentials.ts';
 import { withLostMessages } from './fault-handles.ts';
@@ -28,14 +30,14 @@ type PhasesMeasures = { readonly namesWidth: number };
 
 export const PHASES: Form = {
   measure: (content): PhasesMeasures => ({ namesWidth: namesWidth(content) }),
-  arrange(room, size) {
-    const largest = largestIn<PhasesMeasures>(room);
+  arrange(room, size, places) {
+    const names = Math.max(...[baseOf(room), room].map((one) => largestIn<PhasesMeasures>(one)('namesWidth')));
     let drawCards: ReturnType<Form['arrange']> | undefined;
     return (still) => {
       const { phases = {} } = still.content.scene;
-      if (!still.world.isHeld) return drawPhases(storyOf(still, phases), size, largest('namesWidth'));
+      if (!still.world.isHeld) return drawPhases(storyOf(still, phases), size, names, places);
       // Playing by hand needs each waiting message with its words, and buttons. Only cards have room for those.
-      drawCards ??= CARDS.arrange(room, size);
+      drawCards ??= CARDS.arrange(room, size, places);
       return drawCards(still);
     };
   },
@@ -45,7 +47,7 @@ export const PHASES: Form = {
 const LEAST_WIDTH = 320;
 const FOOTER = 24;
 
-function drawPhases(story: Story, size: Size, names: number): Picture {
+function drawPhases(story: Story, size: Size, names: number, places: Places): Picture {
   const { content, only, standsAlone } = story.still;
   const others = content.cards
     .filter(({ id }) => !story.lanes.includes(id) && only?.includes(id) !== false)
@@ -55,6 +57,8 @@ function drawPhases(story: Story, size: Size, names: number): Picture {
   const picture = emptyPicture(size, Math.min(1, size.height / leastHeight, size.width / LEAST_WIDTH));
   const frame = { ...picture.frame, height: picture.frame.height - below };
   const grid = gridOf(story, frame, names);
+  const lanes = orderedRows(story.lanes, grid.yOf, places, picture.frame);
+  if (!isSame(lanes, story.lanes)) return drawPhases({ ...story, lanes }, size, names, NO_PLACES);
   const footerEm = standsAlone ? grid.em : textFloor(size);
   const footer = drawFooter(others, { ...frame, y: frame.height, height: FOOTER }, footerEm);
   const cards = drawNames(story, grid);
@@ -83,6 +87,8 @@ function drawPhases(story: Story, size: Size, names: number): Picture {
     ...picture,
     ground: [...drawBands(story, grid), ...lines.flatMap(({ ground }) => ground)],
     cards: [...cards, ...footer.cards],
+    movable: lanes,
+    rows: lanes,
     focus,
     acting: actingBox(story, grid),
     laneEnds: laneEnds(story, grid),

@@ -31,7 +31,10 @@ function roleOf({ id, fault, role }: CardContent, { scene, named }: Content): st
   return fault ? FAULT_WORDS[fault] : withNames(named, abridged(own(scene.phases?.roles ?? {}, id) ?? role));
 }
 
-export function drawNames({ still, lanes, subject }: Story, { em, left, pitch, yOf }: Grid): readonly CardMark[] {
+export function drawNames(
+  { still, lanes, subject }: Story,
+  { nameEm: em, left, pitch, yOf }: Grid,
+): readonly CardMark[] {
   const cards = lanes.flatMap((id) => still.content.cards.filter((card) => card.id === id));
   return cards.map((content) => {
     const role = roleOf(content, still.content);

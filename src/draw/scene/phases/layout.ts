@@ -12,6 +12,8 @@ export interface Grid {
   readonly size: Size;
   /** The base font size, px. All other lengths scale with it. */
   readonly em: number;
+  /** The font size of the names. Like the lanes, it does not depend on the bands. */
+  readonly nameEm: number;
   /** The right edge of the names, and the bottom edge of the headings. */
   readonly left: number;
   readonly top: number;
@@ -55,8 +57,8 @@ export const LANE = 2.6;
 const HEADINGS = 4.9;
 const PARTS = 2;
 
-export function headingsHeight({ hasParts }: Story): number {
-  return HEADINGS + (hasParts ? PARTS : 0);
+export function headingsHeight({ hasParts, reader, still }: Story): number {
+  return HEADINGS + (hasParts || (reader.hasParts && !still.standsAlone) ? PARTS : 0);
 }
 
 export function plain(size: number): Font {
@@ -78,19 +80,20 @@ export function gridOf(story: Story, size: Size, names: number): Grid {
   const largest = clamp(
     size.height / (headingsHeight(story) + (story.still.standsAlone ? 1.2 : 1.5) * LANE * lanes.length),
     floor,
-    LARGEST_TEXT,
+    Math.min(LARGEST_TEXT, floor + size.width / 160),
   );
   const least = clamp(size.width / 76, floor, largest);
+  const nameEm = clamp(size.width / 62, floor, largest);
+  const left = Math.min(names * nameEm, 0.4 * size.width);
   // Widths depend on neither the playhead nor the sentence, so that the columns stay in place.
   const timeless = { ...story, subject: undefined, stops: whole.flatMap(({ stops }) => stops) };
   const measure = (band: Band, hasTally = true) =>
     measureBand(story, band, hasTally ? tallyIn(timeless, whole, band.index) : undefined, size.width < NARROW);
   const told = whole.slice(firstBand(story));
   const all = told.length <= MAX_BANDS ? told.map((band) => measure(band)) : [];
-  const fitting = size.width / (names + widthOf(all));
+  const fitting = (size.width - left) / widthOf(all);
   const showsAll = told.length <= MAX_BANDS && fitting >= least;
   const em = clamp(showsAll ? fitting : size.width / (lanes.length > 2 && !story.isBrief ? 68 : 54), least, largest);
-  const left = Math.min(names * em, 0.4 * size.width);
   const room = (size.width - left) / em;
   const hasTally = (index: number) => [...story.wanted, ...story.context].includes(index);
   const needs = showsAll ? all : windowOf(story, room, (band) => measure(band, hasTally(band.index)));
@@ -108,10 +111,10 @@ export function gridOf(story: Story, size: Size, names: number): Grid {
       tally: showsAll || hasTally(index) ? shownTally(story, index) : undefined,
     };
   });
-  const top = headingsHeight(story) * em;
+  const top = headingsHeight(story) * (story.still.standsAlone ? em : largest);
   const pitch = (size.height - top) / Math.max(1, lanes.length);
   const placeOf = (stop: Stop) => columns.find(({ index }) => index === stop.band)?.places.get(stop);
-  return { size, em, left, top, pitch, columns, placeOf, yOf: (id) => top + (lanes.indexOf(id) + 0.5) * pitch };
+  return { size, em, nameEm, left, top, pitch, columns, placeOf, yOf: (id) => top + (lanes.indexOf(id) + 0.5) * pitch };
 }
 
 /** A brief story begins late, but not after its focus, a crash or a pause. A single band is not worth a torn edge. */

@@ -9,7 +9,7 @@ import { type Font, fitted, textWidth } from '../../text.ts';
 import type { Content } from '../content.ts';
 import { emphasisOf, withEmphasis } from '../marks/emphasis.ts';
 import { emptyPicture, type Form, type Picture } from '../picture.ts';
-import { type Largest, largestIn } from '../room.ts';
+import { baseOf, type Largest, largestIn } from '../room.ts';
 import type { Still } from '../still.ts';
 import { concerns, faultSpans, withFaults } from './faults.ts';
 import { messageTargets } from './message-targets.ts';
@@ -19,7 +19,12 @@ import { detailOf, drawTile, drawTileRow, MARGIN, widthInEms } from './tiles.ts'
 
 export const PLOT: Form = {
   measure,
-  arrange: (room, size) => (still) => draw(still, largestIn<PlotMeasures>(room), size),
+  arrange(room, size) {
+    // Axes grow with the run. What would move a process comes from the base run.
+    const largest: Largest<PlotMeasures> = (name) =>
+      largestIn<PlotMeasures>(/^(role|note)Width/.test(name) ? baseOf(room) : room)(name);
+    return (still) => draw(still, largest, size);
+  },
 };
 
 /** Least sizes, px: of a plot beside another, of one with labels at its right, and of a box that shows minor plots. */
@@ -71,7 +76,8 @@ function draw(still: Still, largest: Largest<PlotMeasures>, size: Size): Picture
   // Without a time axis, a line above the plots names the faults in force.
   const hasFaultLine =
     plots.every(({ x }) => x.unit !== 'time') &&
-    faultSpans(run.scenario, run.trace, Infinity).some((fault) => plots.some((plot) => concerns(fault, plot)));
+    (isInteractive ||
+      faultSpans(run.scenario, run.trace, Infinity).some((fault) => plots.some((plot) => concerns(fault, plot))));
   const top = 6 + (hasFaultLine ? 1.4 * nameFont.size : 0);
   const laneWidth = (lane: string) =>
     Math.max(textWidth(say(lane), nameFont), largest(`roleWidth ${lane}`) * nameFont.size) +

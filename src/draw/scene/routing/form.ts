@@ -34,13 +34,13 @@ export const ROUTING: Form = {
       tableHeight: Math.max(0, ...sizes.map(({ height }) => height)),
     };
   },
-  arrange(room, size) {
+  arrange(room, size, places) {
     const board = isCircle(room.layout) ? layOutRouting(room, room.layout, size) : undefined;
     let drawCards: ((still: Still) => Picture) | undefined;
     return (still) => {
       // Moves by hand are made on cards.
       if (board !== undefined && !still.world.isHeld) return drawRouting(still, board);
-      drawCards ??= CARDS.arrange(room, size);
+      drawCards ??= CARDS.arrange(room, size, places);
       return drawCards(still);
     };
   },
@@ -91,6 +91,7 @@ function drawRouting(still: Still, board: RoutingBoard): Picture {
   return {
     frame: board.frame,
     scale: board.scale,
+    sides: walls.sides,
     ground: [...ring.ground, ...walls.ground, ...entries, ...tables.flatMap((one) => drawTable(one, one.box, content))],
     links: underArrows(links, [...focus, ...content.pointers]),
     pointers: pointers.arrows,
@@ -138,20 +139,25 @@ function drawProcess(
     shapes: [
       circle(at, DOT_RADIUS, { fill: isSolid ? hue : soft(hue) }),
       circle(at, DOT_RADIUS, { ...outlineOf(hue, emphasis), dash }),
-      text(content.name, at, FONTS.strong, isSolid ? 'surface' : 'ink', 'middle'),
+      text(fitsDisc(content.name) ? content.name : content.id, at, FONTS.strong, isSolid ? 'surface' : 'ink', 'middle'),
     ],
     timer: undefined,
     rows: table === undefined || content.rows.length === 0 ? [] : [{ row: 0, box: table }],
   };
 }
 
+function fitsDisc(name: string): boolean {
+  return textWidth(name, FONTS.strong) <= 2 * DOT_RADIUS;
+}
+
 /** Outside the ring if there is room, and else inside. */
 function drawRole(
-  { role, note, fault, hue }: CardContent,
+  { name, role, note, fault, hue }: CardContent,
   at: Point | undefined,
   occupied: Occupied,
 ): readonly Shape[] {
-  const words = fault === undefined ? role || note : FAULT_WORDS[fault];
+  const status = fault === undefined ? role || note : FAULT_WORDS[fault];
+  const words = [fitsDisc(name) ? '' : name, status].filter(Boolean).join(': ');
   if (at === undefined || words === '') return [];
   const aside = (at.x < 0 ? -1 : 1) * (DOT_RADIUS + 5 + textWidth(words, FONTS.strong) / 2);
   const label = [

@@ -1,11 +1,12 @@
 /** A large ring with a routing table on each side, or both below it in a narrow box. */
+
 import { type Box, distance, type Size } from '../../../core/base/geometry.ts';
 import type { Circle } from '../../../core/sim/protocol/scene.ts';
 import { sizeCards } from '../card-size.ts';
 import { DOT_RADIUS, leastScale, type PlacedCircle } from '../layout/arrangement.ts';
 import { chords, dotsOf } from '../layout/circle.ts';
 import type { Board } from '../marks/arrow.ts';
-import { largestIn, type Room } from '../room.ts';
+import { baseOf, largestIn, type Room } from '../room.ts';
 
 export interface RoutingBoard extends Board {
   readonly circle: PlacedCircle;
@@ -25,7 +26,7 @@ const MAX_OUTSIDE = 2;
 
 /** undefined if the box is too small, or discs would touch or could not hold their names. */
 export function layOutRouting(room: Room, layout: Circle, size: Size): RoutingBoard | undefined {
-  const largest = largestIn<RoutingMeasures>(room);
+  const largest = largestIn<RoutingMeasures>(baseOf(room));
   const table = { width: largest('tableWidth'), height: largest('tableHeight') };
   const isWide = size.width > 1.5 * size.height;
   const beside = 2 * (MARGIN.x + (isWide ? table.width + EDGE : 0));
@@ -42,7 +43,7 @@ export function layOutRouting(room: Room, layout: Circle, size: Size): RoutingBo
   const outside = [...sizeCards(room, { form: 'name', widest: () => Infinity })].filter(([id]) => !dots.has(id));
   const isCrowded = [...dots].some(
     ([id, dot]) =>
-      (room.cards.get(id)?.name ?? 0) > 2 * DOT_RADIUS + 2 ||
+      (baseOf(room).cards.get(id)?.name ?? 0) > 2 * DOT_RADIUS + 2 ||
       [...dots.values()].some((other) => other !== dot && distance(dot, other) < 2 * DOT_RADIUS),
   );
   if (isCrowded || radius < RADIUS.least || outside.length > MAX_OUTSIDE || 2 * (table.width + EDGE) > width)

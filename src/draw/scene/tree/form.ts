@@ -1,13 +1,13 @@
 /** The tree form: a block tree with each process's tip, above a row of cards (docs/scenes.md). */
 
-import { type Box, boundsOf, centreOf } from '../../../core/base/geometry.ts';
+import { type Box, boundsOf, centreOf, padded } from '../../../core/base/geometry.ts';
 import { own } from '../../../core/base/own.ts';
 import type { Tree } from '../../../core/sim/protocol/scene.ts';
 import { withNames } from '../../../story/names.ts';
 import { line, rect } from '../../shapes.ts';
 import { trackOf } from '../../track.ts';
 import type { CardContent } from '../content.ts';
-import { bodyLines, headLines, heightOf, type Line, stacked, widthOf } from '../logs/lines.ts';
+import { bodyLines, headLines, heightOf, stacked, widthOf } from '../logs/lines.ts';
 import type { CardMark } from '../marks/card.ts';
 import { CARDS } from '../marks/cards.ts';
 import { drawDashKey } from '../marks/dash-key.ts';
@@ -41,13 +41,13 @@ export const TREE: Form = {
       cardHeight: Math.max(...lines.map(heightOf)),
     };
   },
-  arrange(room, size) {
-    const board = layOutTree(room, size);
+  arrange(room, size, places) {
+    const board = layOutTree(room, size, places);
     let drawCards: ((still: Still) => Picture) | undefined;
     return (still) => {
       // Moves by hand are made on cards.
       if (!still.world.isHeld) return drawPicture(still, board);
-      drawCards ??= CARDS.arrange(room, size);
+      drawCards ??= CARDS.arrange(room, size, places);
       return drawCards(still);
     };
   },
@@ -95,6 +95,9 @@ function drawPicture(still: Still, board: TreeBoard): Picture {
     scale,
     ground: walls.ground,
     showsLinks: true,
+    showsState: true,
+    sides: walls.sides,
+    movable: [...board.boxes.keys()],
     links: underArrows(links, focus),
     cards,
     labels: [...drawTree(tree, nodes, still, grid), ...walls.drawLabels(), ...drawDashKey(still, focus, occupied)],
@@ -103,25 +106,17 @@ function drawPicture(still: Still, board: TreeBoard): Picture {
   };
 }
 
-/** A narrow card leaves out each part that does not fit: its role, a row, or its note. */
 function drawProcess(content: CardContent, box: Box, still: Still): CardMark {
   const { before, hidesNotes } = still;
   const emphasis = emphasisOf(content, still);
   const { id, fault, hue } = content;
-  const fits = (part: readonly Line[]) => widthOf(part) <= box.width - 2;
   const head = headLines(content);
   const body = bodyLines(
     hidesNotes ? { ...content, note: '' } : content,
     0,
     before?.cards.find((card) => card.id === id),
   );
-  const lines = stacked(
-    [
-      ...(fits(head) ? head : head.slice(0, 1)),
-      ...body.filter(({ row }) => fits(body.filter((one) => one.row === row))),
-    ],
-    box,
-  );
+  const lines = stacked([...head, ...body], padded(box, -1));
   const outline = rect(box, RADIUS, {
     fill: fault === 'crashed' || fault === 'paused' ? 'sunken' : 'surface',
     ...outlineOf(fault !== undefined || hue === 'fault' ? 'fault' : 'epoch-0', emphasis),

@@ -3,8 +3,11 @@
 import { sinCos } from '../../../core/base/elementary.ts';
 import { type Box, centreOf, clamp, type Size } from '../../../core/base/geometry.ts';
 import { LARGEST_SCALE, leastScale, type Route, type Waypoint } from '../layout/arrangement.ts';
+import { freeRoute } from '../layout/free-route.ts';
 import type { Board } from '../marks/arrow.ts';
-import { largestIn, type Room } from '../room.ts';
+import type { Places } from '../places.ts';
+import { baseOf, largestIn, type Room } from '../room.ts';
+import { assignSlots } from '../slots.ts';
 
 /** Counts, and sizes in px at scale 1. */
 export type TreeMeasures = Readonly<Record<'columns' | 'rows' | 'blockHeight' | 'cardWidth' | 'cardHeight', number>>;
@@ -38,38 +41,51 @@ const STRAIGHT_GAP = 110;
 const ARC_ROOM = { least: 52, perCard: 14, most: 110 };
 const ARC_POINTS = 12;
 
-export function layOutTree(room: Room, size: Size): TreeBoard {
-  const largest = largestIn<TreeMeasures>(room);
-  const count = room.cards.size;
+export function layOutTree(room: Room, size: Size, places: Places): TreeBoard {
+  const base = baseOf(room);
+  const largest = largestIn<TreeMeasures>(base);
+  const needed = largestIn<TreeMeasures>(room);
+  const count = base.cards.size;
   const card = { width: largest('cardWidth') + 20, height: largest('cardHeight') + 12 };
   const arcRoom =
     size.width > size.height ? clamp(count * ARC_ROOM.perCard, ARC_ROOM.least, ARC_ROOM.most) : ARC_ROOM.most;
   const rowHeight = largest('blockHeight') + TAG_HEIGHT;
   const heightFor = (rows: number) => rows * rowHeight + ROW_GAP + 2 * EDGE + card.height + arcRoom;
-  const wantedRows = clamp(largest('rows'), 1, WANTED.rows);
+  // Any fault may cause a fork, which takes a second row.
+  const wantedRows = clamp(largest('rows'), 2, WANTED.rows);
   const treeWidth = Math.min(largest('columns'), WANTED.columns) * PITCH.least + NOTE_WIDTH + 3 * EDGE;
   const fitting = Math.min(
     size.width / Math.max(treeWidth, count * (card.width + EDGE)),
     size.height / heightFor(wantedRows),
   );
-  const longestName = Math.max(...[...room.cards.values()].map(({ name }) => name));
+  const longestName = Math.max(...[...base.cards.values()].map(({ name }) => name));
   const scale = Math.min(
     clamp(fitting, leastScale(size), LARGEST_SCALE),
     size.width / (count * (longestName + 3 * EDGE)),
     size.height / heightFor(Math.min(wantedRows, 2)),
   );
   const frame = { x: 0, y: 0, width: size.width / scale, height: size.height / scale };
-  const rows = clamp(Math.floor((frame.height + 1 - heightFor(0)) / rowHeight), 1, Math.max(1, largest('rows')));
+  const rows = clamp(
+    Math.floor((frame.height + 1 - heightFor(0)) / rowHeight),
+    1,
+    Math.max(wantedRows, largest('rows')),
+  );
   const spare = (frame.height - heightFor(rows)) / 3;
   const across = frame.width - 2 * EDGE - NOTE_WIDTH;
-  const columns = Math.max(1, Math.min(largest('columns'), Math.floor(across / PITCH.least)));
+  const columns = Math.max(1, Math.min(needed('columns'), Math.floor(across / PITCH.least)));
   const pitch = clamp(across / columns, PITCH.least, PITCH.most);
   const width = columns * pitch + NOTE_WIDTH;
   const area = { x: (frame.width - width) / 2, y: EDGE + spare, width, height: rows * rowHeight + ROW_GAP };
-  const boxes = cardBoxes([...room.cards.keys()], card, frame.width, area.y + area.height + EDGE + spare);
+  const row = cardBoxes([...base.cards.keys()], card, frame.width, area.y + area.height + EDGE + spare);
+  const boxes = assignSlots(row, room, places, { frame, fixed: [area], sizesOf: () => [card] });
   const grid = { area, columns, rows, pitch, block: { width: pitch - COLUMN_GAP, height: largest('blockHeight') } };
   const arcDepth = arcRoom - 16;
-  return { room, scale, frame, grid, arcDepth, boxes, cards: new Map(), routes: routesOf(room, boxes, arcDepth) };
+  const routes = new Map(routesOf(room, row, arcDepth));
+  for (const [key, pair] of room.pairs) {
+    const route = [pair.a, pair.b].some((id) => boxes.get(id) !== row.get(id)) && freeRoute(pair, boxes, frame);
+    if (route) routes.set(key, route);
+  }
+  return { room, scale, frame, grid, arcDepth, boxes, cards: new Map(), routes };
 }
 
 function cardBoxes(ids: readonly string[], card: Size, across: number, y: number): ReadonlyMap<string, Box> {

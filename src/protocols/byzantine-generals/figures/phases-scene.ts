@@ -18,6 +18,7 @@ function bands(scenario: Scenario, trace: Trace): PhaseReader {
   const [, ...lieutenants] = scenario.processes;
   const example = lieutenants.find((id) => !traitorsIn(scenario, 0).has(id));
   return {
+    hasParts: true,
     usual: ROUNDS,
     phaseOf(send) {
       const report = messageOf(send)?.payload;

@@ -38,6 +38,7 @@ export function phasesScene(world: World, run: RunSoFar): Scene {
 
 function bands(scenario: Scenario, trace: Trace): PhaseReader {
   return {
+    hasParts: true,
     usual: ['prepare', 'promise', 'accept', 'accepted'],
     purposes: {
       prepare: 'start a ballot',

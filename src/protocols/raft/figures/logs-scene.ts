@@ -5,11 +5,11 @@ import { type ProcessState, type RunSoFar, stateOf, statesIn, type World } from 
 import { type Card, type Cell, cardsOf, clientCard, type Group, type Scene } from '../../../draw/scene/parts.ts';
 import { compactedIndex, entryAt, hasEntry, lastIndex, termAt } from '../algorithm/log.ts';
 import { raftProcess } from '../algorithm/machine.ts';
-import { type Configuration, describeCommand, type Entry } from '../algorithm/messages.ts';
 import { configurationAt, configurationOf, followersOf, reachedByQuorum } from '../algorithm/quorum.ts';
 import { keepsLog, keepsTerm, type RaftContext } from '../algorithm/state.ts';
 import { committedIndex, lostEntry } from '../story/cluster.ts';
 import { votesOf } from './describe.ts';
+import { COMPACTED, isInitial, labelOf } from './entry-words.ts';
 import { withPlainResult } from './scene.ts';
 
 /** The entries up to the end of the longest log, or on each side of the end of the log that the picture is about. */
@@ -67,6 +67,7 @@ export function logsScene(world: World, { scenario, trace, about }: RunSoFar): S
       if (span) cells[Math.min(span.from, length)] = { ...cells[span.from], color: 'fault' };
       const log = { cells, span, marks: leader && marksOf(leader, process.id, first), stable: keepsLog(state) };
       return {
+        color: state.term,
         rows: [
           log,
           { label: strings.term, value: state.term, stable: keepsTerm(state) },
@@ -92,7 +93,7 @@ function electorsOf(leader: RaftContext): Group {
 
 function cellOf(state: RaftContext, index: number, leader: RaftContext | undefined, hasOnlyTerms: boolean): Cell {
   const entry = index > compactedIndex(state.log) ? entryAt(state.log, index) : undefined;
-  if (entry === undefined) return { text: strings.firstIsCompacted, style: 'solid' };
+  if (entry === undefined) return COMPACTED;
   // The entries that a scenario begins with have only their terms, as in the paper.
   const words =
     hasOnlyTerms || isInitial(entry)
@@ -101,10 +102,6 @@ function cellOf(state: RaftContext, index: number, leader: RaftContext | undefin
   if (leader !== undefined && leader.term >= entry.term && !hasEntry(leader.log, index, entry.term))
     return { ...words, color: 'fault', ...(index > state.commitIndex && { style: 'dashed' }) };
   return { ...words, style: index <= state.commitIndex ? 'solid' : 'dashed' };
-}
-
-function isInitial(entry: Entry | undefined): boolean {
-  return entry?.command?.client === 'initial';
 }
 
 function marksOf(leader: RaftContext, follower: string, first: number): Record<string, number> {
@@ -125,16 +122,4 @@ function newestLeaders(servers: readonly ProcessState[]): readonly RaftContext[]
     .filter(({ status, snapshot }) => status !== 'crashed' && snapshot.value === 'leader')
     .flatMap(({ snapshot }) => stateOf(raftProcess, snapshot) ?? [])
     .filter((one, _, all) => all.every(({ term }) => term <= one.term));
-}
-
-/** A configuration entry is labelled with what it changes. */
-function labelOf(entry: Entry, before: Configuration): string {
-  const { command, configuration } = entry;
-  if (configuration === undefined && command?.servers === undefined) return describeCommand(command) ?? strings.noOp;
-  if (configuration === undefined) return strings.refused;
-  if (configuration.old !== undefined) return strings.jointConfiguration;
-  if (before.old !== undefined) return strings.newConfiguration;
-  const added = configuration.voters.filter((one) => !before.voters.includes(one)).map((one) => `+${one}`);
-  const removed = before.voters.filter((one) => !configuration.voters.includes(one)).map((one) => `−${one}`);
-  return [...added, ...removed].join('') || strings.sameConfiguration;
 }

@@ -3,24 +3,27 @@
 import * as words from '#strings/scene.ts';
 import { type EventId, type RunSoFar, type Scenario, stateOf, statesIn, type World } from '../../../core/sim/define.ts';
 import { type Card, type Cell, cardsOf, clientCard, type Scene } from '../../../draw/scene/parts.ts';
-import { compactedIndex, lastIndex, termAt } from '../algorithm/log.ts';
+import { compactedIndex, entryAt, lastIndex, termAt } from '../algorithm/log.ts';
 import { raftProcess } from '../algorithm/machine.ts';
 import { payloadAt } from '../algorithm/messages.ts';
-import { voterCount } from '../algorithm/quorum.ts';
+import { configurationAt, voterCount } from '../algorithm/quorum.ts';
 import { keepsLog, keepsTerm, keepsVote, type RaftContext } from '../algorithm/state.ts';
 import * as strings from '../strings.ts';
 import { votesOf } from './describe.ts';
+import { COMPACTED, isInitial, labelOf } from './entry-words.ts';
 
-/** All cards show the same latest indices. */
-const SHOWN = 4;
+/** The most values of a server, and the latest indices of the logs. */
+const SHOWN = { values: 4, entries: 12 };
 
 export function scene(world: World, { trace, scenario }: RunSoFar): Scene {
   const showsVotes = world.isHeld || scenario.rules !== undefined;
   const showsValues = isAboutReads(scenario) && !showsVotes;
   const firstSide = scenario.faults.find((one) => one.kind === 'partition')?.groups.find((ids) => ids.includes('S1'));
   const longest = Math.max(0, ...statesIn(raftProcess, world).map(({ log }) => lastIndex(log)));
+  const first = Math.max(0, longest - SHOWN.entries) + 1;
   return {
     crowd: {
+      first,
       badge: true,
       subscript: showsValues ? undefined : strings.term,
       timers: showsValues ? [] : ['electionTimeout'],
@@ -37,7 +40,7 @@ export function scene(world: World, { trace, scenario }: RunSoFar): Scene {
       const state = stateOf(raftProcess, process.snapshot);
       if (state === undefined) return asClient(clientCard(process, trace));
       if (showsValues) return valuesCard(state);
-      return serverCard(state, longest, process.status === 'crashed' ? undefined : process.snapshot.value, showsVotes);
+      return serverCard(state, first, process.status === 'crashed' ? undefined : process.snapshot.value, showsVotes);
     }),
   };
 }
@@ -73,9 +76,10 @@ function valuesCard(context: RaftContext): Card {
   const { term, state } = context;
   const cells = state.values
     .entries()
-    .slice(0, SHOWN)
+    .slice(0, SHOWN.values)
     .map(([key, value]) => ({ text: `${key}=${value}`, color: value }));
   return {
+    color: term,
     rows: [
       { label: strings.term, value: term, stable: keepsTerm(context) },
       { label: strings.stores, cells },
@@ -83,32 +87,31 @@ function valuesCard(context: RaftContext): Card {
   };
 }
 
-/** A log that ends before the shown indices has its last entry alone. */
-function logCells({ log, commitIndex }: RaftContext, longest: number): readonly Cell[] {
-  const last = lastIndex(log);
-  const cellAt = (index: number): Cell => {
-    if (index > last) return { text: '' };
-    const term = index < compactedIndex(log) ? undefined : termAt(log, index);
-    return { text: index, subscript: term ?? '·', color: term, style: index <= commitIndex ? 'solid' : 'dashed' };
-  };
-  const length = Math.min(longest, SHOWN);
-  if (last <= longest - length) return last === 0 ? [] : [cellAt(last)];
-  return Array.from({ length }, (_, column) => cellAt(longest - length + 1 + column));
+function logCells(state: RaftContext, first: number): readonly Cell[] {
+  const { log, commitIndex } = state;
+  return Array.from({ length: Math.max(0, lastIndex(log) - first + 1) }, (_, place): Cell => {
+    const index = first + place;
+    const entry = index > compactedIndex(log) ? entryAt(log, index) : undefined;
+    if (entry === undefined) return COMPACTED;
+    const text = isInitial(entry) ? '·' : labelOf(entry, configurationAt(state, index - 1));
+    return { text, subscript: entry.term, color: entry.term, style: index <= commitIndex ? 'solid' : 'dashed' };
+  });
 }
 
 /** `showsVotes`: also after the election, since they explain a move by hand or what a changed rule has done. */
-function serverCard(state: RaftContext, longest: number, role: unknown, showsVotes: boolean): Card {
+function serverCard(state: RaftContext, first: number, role: unknown, showsVotes: boolean): Card {
   const { term, votedFor, log } = state;
   const votes = words.countOf(votesOf(state).granted.length, voterCount(state));
   // Once a term has entries, its election plays no part any more.
   const isSettled = !showsVotes && termAt(log, lastIndex(log)) === term && role !== 'pre-candidate';
   return {
+    color: term,
     rows: [
       { label: strings.term, value: term, stable: keepsTerm(state) },
       role === 'candidate' || role === 'pre-candidate' || (role === 'leader' && log.configured === null)
         ? { label: words.votes, value: isSettled ? null : votes }
         : { label: strings.votedFor, value: isSettled ? null : votedFor, stable: keepsVote(state) },
-      { label: strings.log, cells: logCells(state, longest), stable: keepsLog(state) },
+      { label: strings.log, cells: logCells(state, first), stable: keepsLog(state) },
     ],
   };
 }

@@ -36,7 +36,13 @@ export function phasesScene(world: World, run: RunSoFar): Scene {
 }
 
 function bands(run: RunSoFar): PhaseReader {
-  return { asides: ['reply'], usual: ['step 1', 'step 2', 'step 3'], phaseOf, badgeOf: (event) => badgeOf(event, run) };
+  return {
+    asides: ['reply'],
+    hasParts: true,
+    usual: ['step 1', 'step 2', 'step 3'],
+    phaseOf,
+    badgeOf: (event) => badgeOf(event, run),
+  };
 }
 
 function phaseOf(send: Send): Phase | undefined {

@@ -16,6 +16,7 @@ export function connectionPhases(world: World, run: RunSoFar): Scene {
 
 function bands(scenario: Scenario, trace: Trace): PhaseReader {
   return {
+    hasParts: true,
     usual: ['SYN', 'SYN-ACK'],
     phaseOf: (send) => phaseOf(send, { scenario, trace }),
     badgeOf: (event) => badgeOf(event, trace),

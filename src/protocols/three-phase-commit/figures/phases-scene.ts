@@ -14,6 +14,7 @@ function bands(scenario: Scenario): PhaseReader {
   const shared = commitBands(scenario, 3);
   return {
     ...shared,
+    hasParts: true,
     usual: ['prepare', 'vote', 'precommit', 'ack', 'decision'],
     asides: ['ack', 'elect'],
     phaseOf: (send) => phaseOf(send) ?? shared.phaseOf(send),

@@ -12,6 +12,7 @@ export function phasesScene(world: World, run: RunSoFar): Scene {
 
 export function commitBands(scenario: Scenario, lastPhase: number): Required<Omit<PhaseReader, 'key'>> {
   return {
+    hasParts: true,
     usual: ['request', 'prepare', 'vote', 'decision'],
     asides: ['request', 'reply', 'ack', 'ask'],
     purposes: { prepare: 'ask every database', vote: 'yes or no', decision: 'commit or abort' },

@@ -1,0 +1,107 @@
+/**
+ * The page lays a scene out for its base run: a run that no added fault or request changes. So edits move no process,
+ * and a link gives the same places.
+ */
+
+import { least } from 'd3';
+import { isSame } from '../../core/base/is-same.ts';
+import type { Pieces } from '../../core/base/pieces.ts';
+import { normalScenario } from '../../core/scenario/normal.ts';
+import { asWritten, isWrittenAlike } from '../../core/sim/as-written.ts';
+import type { Simulation } from '../../core/sim/engine/handle.ts';
+import { advance, begin, passingWorld } from '../../core/sim/engine/simulation.ts';
+import type { ProcessId, Scenario } from '../../core/sim/scenario.ts';
+import { without } from '../../core/sim/staging/lines.ts';
+import { galleryScenario, originOf } from '../../story/origin.ts';
+import { contentOf } from './content.ts';
+import { formNameOf } from './form-name.ts';
+import type { FormOf } from './picture.ts';
+import { mergeRooms, type Room, withEqualCards } from './room.ts';
+import { surveyWith } from './survey.ts';
+
+type Subject = Pick<Simulation, 'scenario' | 'protocol'>;
+
+/** More new clients than this find no free places, so the scene is laid out for all of them. */
+const MAX_NEW_CLIENTS = 2;
+/** Own code is read for this long, because an edit may lengthen its run. */
+const CODE_DURATION = 3_000_000;
+
+/**
+ * The gallery run that the scenario comes from, or else the most similar one, with the scenario's processes. Own code
+ * has no gallery, so it is run without faults. undefined: a recorded run, which cannot be edited.
+ */
+export function baseScenario(run: Subject, figure: string | undefined): Scenario | undefined {
+  const { scenario, protocol } = run;
+  const model = modelOf(run);
+  if (model === undefined) return undefined;
+  const { processes, options, processOptions, initial } = scenario;
+  const adapted = { ...model, processes, clients: clientsOf(scenario, model), options, processOptions, initial };
+  if (isSame(adapted, model)) return model;
+  // The model's lines may name processes, or need options, that the scenario lacks.
+  for (const dropped of [
+    {},
+    { faults: [], flaws: [], names: {} },
+    { faults: [], flaws: [], names: {}, workload: [] },
+  ]) {
+    const valid = normalScenario({ ...adapted, ...dropped }, protocol);
+    if (!valid.ok) continue;
+    const [own, usual] = [valid.value, model].map((one) => structureOf({ scenario: one, protocol }, figure));
+    return own === usual && originOf(run).gallery ? model : valid.value;
+  }
+  return undefined;
+}
+
+function modelOf(run: Subject): Scenario | undefined {
+  const { scenario, protocol } = run;
+  if (scenario.code !== undefined)
+    return { ...without(asWritten(scenario), 'marks'), names: {}, faults: [], duration: CODE_DURATION };
+  const { gallery } = originOf(run);
+  const models = (gallery ? [gallery] : protocol.gallery).flatMap((one) => galleryScenario(one, protocol) ?? []);
+  return least(models, (model) => differences(model, scenario));
+}
+
+/** Other processes count most. Clients do not count, since a request may add one. */
+function differences(model: Scenario, scenario: Scenario): number {
+  const options = Object.keys({ ...model.options, ...scenario.options });
+  return (
+    (isSame(model.processes, scenario.processes) ? 0 : 3) +
+    (['model', 'processOptions', 'initial'] as const).filter((part) => !isSame(model[part], scenario[part])).length +
+    options.filter((name) => !isSame(model.options[name], scenario.options[name])).length
+  );
+}
+
+function clientsOf({ clients, workload }: Scenario, model: Scenario): readonly ProcessId[] {
+  // No press adds a recurring request, so its client has been there from the start.
+  const regular = clients.findLastIndex((id) => workload.some(({ client, when }) => client === id && !('at' in when)));
+  const known = regular < model.clients.length ? model.clients : clients.slice(0, regular + 1);
+  return clients.length > known.length + MAX_NEW_CLIENTS ? clients : known;
+}
+
+/** An option may give the scene another form, layout or rows. */
+function structureOf({ scenario, protocol }: Subject, figure: string | undefined): string {
+  const run = advance(begin(scenario, protocol), 0);
+  const { scene, layout, cards } = contentOf(run, passingWorld(run, 0), figure);
+  return JSON.stringify([formNameOf(scene), layout, cards.map(({ id, rows }) => [id, rows.length])]);
+}
+
+/** The room of the base run. It is the run's own, if that is an unchanged gallery run. */
+export function* surveyBase(formOf: FormOf, run: Simulation, figure?: string): Pieces<Room | undefined> {
+  const base = baseScenario(run, figure);
+  if (base === undefined) return undefined;
+  const isItself = isWrittenAlike(base, run.scenario) && isSame(base.marks, run.scenario.marks);
+  const room = yield* surveyWith(formOf, isItself ? run : begin(base, run.protocol), figure);
+  const { gallery } = originOf(run);
+  return gallery && base === galleryScenario(gallery, run.protocol) ? room : withEqualCards(room);
+}
+
+/** `own` on the places of `base`. Links that an edit has silenced stay. */
+export function onBase(own: Room, base: Room | undefined): Room {
+  if (base === undefined || formNameOf(base.scene) !== formNameOf(own.scene)) return own;
+  const { cards, pairs } = mergeRooms(base, own);
+  return {
+    ...own,
+    base,
+    cards: new Map([...cards].filter(([id]) => own.cards.has(id))),
+    pairs: new Map([...pairs].filter(([, { a, b }]) => own.cards.has(a) && own.cards.has(b))),
+  };
+}

@@ -1,0 +1,49 @@
+/** A scene as the page draws it, and the edits that must not move its processes. */
+
+import { exampleOperations, requestOffer } from '../../src/app/player/offers/request-offers.ts';
+import { atOnce } from '../../src/core/base/at-once.ts';
+import { normalScenario } from '../../src/core/scenario/normal.ts';
+import { passingWorld, runToEnd } from '../../src/core/sim/engine/simulation.ts';
+import { arrangeScene, pageRoom, withRoomFor } from '../../src/draw/scene/forms.ts';
+import { placesIn } from '../../src/draw/scene/places.ts';
+import { stillOf } from '../../src/draw/scene/still.ts';
+import { resizingsOf, setCast } from '../../src/store/cast-edits.ts';
+import { withClicks } from './random-clicks.ts';
+import { momentTimes } from './scenes.ts';
+
+export function pageScene(run, at, size, figure?) {
+  const still = { ...stillOf(run, passingWorld(run, at), figure), isInteractive: true };
+  const room = withRoomFor(atOnce(pageRoom(run, figure)), still);
+  return { ...arrangeScene(room, size, placesIn(run, figure))(still), still };
+}
+
+/** Each process's box, in pixels. */
+export function boxesOf({ cards, frame, scale }) {
+  return new Map(
+    cards.map(({ content, box: { x, y, width, height } }) => [
+      content.id,
+      { x: (x - frame.x) * scale, y: (y - frame.y) * scale, width: width * scale, height: height * scale },
+    ]),
+  );
+}
+
+/** One to three faults, or a request from an old or a new client. */
+export function withRandomEdit(run, pick) {
+  const { protocol } = run;
+  const kind = pick(['faults', 'faults', 'request', 'client']);
+  const cast = kind === 'client' && resizingsOf(run.scenario, protocol)[0]?.larger;
+  const hasNewClient = cast && cast.clients.length > run.scenario.clients.length;
+  const scenario = hasNewClient ? setCast(cast, protocol)(run.scenario) : run.scenario;
+  const at = pick(
+    momentTimes(run)
+      .filter((one) => one < run.reached)
+      .concat(0),
+  );
+  const point = { ...run, scenario, at, world: passingWorld(run, at) };
+  const client = scenario.clients.at(-1);
+  const operations = kind === 'faults' || client === undefined ? [] : exampleOperations(point, client);
+  const edited =
+    operations.length > 0 &&
+    normalScenario(requestOffer(point, client, pick(operations).text).edit(scenario), protocol);
+  return edited?.ok ? runToEnd(edited.value, protocol) : withClicks(run, pick);
+}
