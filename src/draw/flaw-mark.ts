@@ -12,7 +12,7 @@ const SIGN_RADIUS = 10;
 /** How far a rounded corner lies inside its box, as a share of its radius. */
 const CORNER_INSET = 0.25;
 
-export function flawSign(center: Point, radius = SIGN_RADIUS): readonly Shape[] {
+function flawSign(center: Point, radius: number): readonly Shape[] {
   return [
     circle(center, radius, { fill: 'fault', stroke: 'surface' }),
     text('!', center, { ...FONTS.strong, size: 1.5 * radius }, 'surface', 'middle'),

@@ -3,13 +3,12 @@ import type { Size } from '../core/base/geometry.ts';
 import type { Simulation } from '../core/sim/engine/simulation.ts';
 import { briefDepartures, groupedDepartures } from '../story/departures.ts';
 import { type Drawing, layer, placedIn } from './drawing.ts';
-import { flawSign } from './flaw-mark.ts';
 import { drawSentence, type SentencePart } from './sentence.ts';
 import { rect } from './shapes.ts';
 import { FONTS } from './text.ts';
 
 const MARGIN = 4;
-const TEXT = { x: 40, y: 10 };
+const TEXT = { x: 16, y: 10 };
 /** From this width on the picture may be projected, and the note has larger text. */
 const SLIDE_WIDTH = 1000;
 /** A note that would take more of the picture's height is given in brief. */
@@ -40,6 +39,5 @@ function band(parts: readonly SentencePart[], width: number): Drawing {
   });
   const height = Math.round(Math.max(...texts.map(({ box }) => box.y + box.height)) + TEXT.y);
   const box = { x: MARGIN, y: MARGIN, width: width - 2 * MARGIN, height: height - 2 * MARGIN };
-  const sign = flawSign({ x: (MARGIN + TEXT.x) / 2, y: height / 2 });
-  return { width, height, layers: [layer([rect(box, 8, { fill: 'fault-soft' }), ...sign, ...texts])] };
+  return { width, height, layers: [layer([rect(box, 8, { fill: 'fault-soft' }), ...texts])] };
 }

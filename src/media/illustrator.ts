@@ -8,7 +8,6 @@ import { passingWorld, type Simulation } from '../core/sim/engine/simulation.ts'
 import type { Micros, ProcessId, TrueTime } from '../core/sim/scenario.ts';
 import { diagramDrawer } from '../draw/diagram/diagram.ts';
 import { type Drawing, layer, placedIn } from '../draw/drawing.ts';
-import { pictureWithFlaw, spotlightWithFlaw } from '../draw/flaw-mark.ts';
 import { flawNote, withNoteBelow } from '../draw/flaw-note.ts';
 import { historyDrawer } from '../draw/history/history-drawing.ts';
 import { drawPenStrokes, plainMarkable } from '../draw/marks/pen-strokes.ts';
@@ -26,7 +25,6 @@ import { readStory, type Story } from '../draw/timeline/outline/parts.ts';
 import { spotlightOf, withoutNotes, withValues } from '../draw/timeline/spotlight.ts';
 import { timelineDrawing } from '../draw/timeline/timeline-drawing.ts';
 import { diagramOf } from '../protocols/diagrams.ts';
-import { type FlawPlace, findFlawPlace } from '../story/flaw-place.ts';
 import { PLOT_FIGURE } from '../story/map/map-figure.ts';
 import { marksIn } from '../story/marks/visibility.ts';
 import type { Moment } from '../story/moments/moment.ts';
@@ -70,10 +68,6 @@ export interface FigureOptions extends TimelineView {
   readonly shows?: Micros | undefined;
 }
 
-interface DrawerOptions extends FigureOptions {
-  readonly flaw: FlawPlace | undefined;
-}
-
 export interface Illustration extends Drawing {
   readonly theme: Shade;
 }
@@ -111,14 +105,13 @@ export function* figureDrawer(
   size: Size,
   options: FigureOptions,
 ): Pieces<Drawer> {
-  const flaw = yield* findFlawPlace(run);
   const note = figure === PLOT_FIGURE ? undefined : flawNote(run, size);
   const height = Math.max(size.height - (note?.height ?? 0), size.height / 2);
-  const draw = yield* bareDrawer(run, figure, { width: size.width, height }, { ...options, flaw });
+  const draw = yield* bareDrawer(run, figure, { width: size.width, height }, options);
   return (shot) => withNoteBelow(draw(shot), note && shot.hidesNotes ? { ...note, layers: [] } : note);
 }
 
-function* bareDrawer(run: Simulation, figure: Style['figure'], size: Size, options: DrawerOptions): Pieces<Drawer> {
+function* bareDrawer(run: Simulation, figure: Style['figure'], size: Size, options: FigureOptions): Pieces<Drawer> {
   if (figure === 'timeline') return timelineDrawer(run, size, options);
   const overview = (yield* overviewOf(run, figure, options.chapterAt))?.draw(size);
   if (overview !== undefined) return () => overview;
@@ -153,7 +146,7 @@ function drawStatechart(run: Simulation, at: TrueTime, size: Size, chosen: Proce
 }
 
 /** As in the player, the layout changes only when a still needs more room. */
-function* sceneDrawer(run: Simulation, figure: Style['figure'], size: Size, options: DrawerOptions): Pieces<Drawer> {
+function* sceneDrawer(run: Simulation, figure: Style['figure'], size: Size, options: FigureOptions): Pieces<Drawer> {
   // An author's marks refer to the page's layout.
   let room = options.room ?? (yield* (run.scenario.marks ? pageRoom : survey)(run, figure));
   if (options.hasKey === false) room = { ...room, marks: [] };
@@ -165,7 +158,7 @@ function* sceneDrawer(run: Simulation, figure: Style['figure'], size: Size, opti
     const needed = fittedRoom(room, still);
     if (draw === undefined || needed !== arranged) draw = arrangeScene(needed, size, placesIn(run, figure));
     arranged = needed;
-    const picture = pictureWithFlaw(draw(still), shot.hidesNotes ? undefined : options.flaw, shot.at);
+    const picture = draw(still);
     return sceneDrawing(picture, still.world.at, size, shot.standsAlone);
   };
 }
@@ -181,7 +174,7 @@ function stillFor(run: Simulation, figure: Style['figure'], shot: Shot): Still {
 }
 
 /** On the way to a moment, a film has that moment's axis. */
-function timelineDrawer(run: Simulation, size: Size, options: DrawerOptions): Drawer {
+function timelineDrawer(run: Simulation, size: Size, options: FigureOptions): Drawer {
   const stories = new Map<Chapter, Story>();
   return ({ at, towards, hidesNotes, hidesFuture, standsAlone }) => {
     const chapter = atOnce(chapterAt(run, at));
@@ -189,15 +182,7 @@ function timelineDrawer(run: Simulation, size: Size, options: DrawerOptions): Dr
     stories.set(chapter, story);
     const moment = towards ?? atOnce(shownMoment(run, at));
     const lit = moment && spotlightOf(run, moment);
-    // In a picture that stands alone, no arrow would explain an earlier place of the flaw.
-    const spotlight =
-      lit &&
-      (hidesNotes
-        ? withoutNotes(lit)
-        : spotlightWithFlaw(
-            withValues(run, lit),
-            standsAlone && (options.flaw?.at ?? 0) < lit.span.from ? undefined : options.flaw,
-          ));
+    const spotlight = lit && (hidesNotes ? withoutNotes(lit) : withValues(run, lit));
     const until = hidesFuture && at < run.reached ? at : undefined;
     return atOnce(timelineDrawing({ ...options, ...size, run, story, at, until, spotlight, standsAlone }));
   };

@@ -26,13 +26,12 @@ it('keeps the size of a slide, and gives no hint beside a question', () => {
   expect(slides.map((slide) => printed(slide).includes(NOTE))).toEqual([true, false]);
 });
 
-it('marks the process at which the rule would have acted, from then on', () => {
+it('finds the process at which the rule would have acted, and marks it in no export', () => {
   const run = galleryRun('raft/forget-vote');
   const { process, at } = atOnce(findFlawPlace(run));
   expect(process).toBe('S3');
-  // One sign is in the band.
-  expect([at - 1, at].map((time) => figureSvg(run, time).match(/>!</g).length)).toEqual([1, 2]);
-  expect(figureSvg(run, at, { figure: 'timeline' })).toContain('>rule left out<');
+  expect(figureSvg(run, at)).not.toContain('>!<');
+  expect(figureSvg(run, at, { figure: 'timeline' })).not.toContain('>rule left out<');
 });
 
 it('marks no place where the missing rule changes nothing', () => {
@@ -41,11 +40,11 @@ it('marks no place where the missing rule changes nothing', () => {
 
 const FEW_VOTES = 'raft duration=1s\nrule enough-votes "votes>=2"';
 
-it('names a changed rule with its expression, and marks where it first matters', () => {
+it('names a changed rule with its expression, and finds where it first matters', () => {
   const run = runText(FEW_VOTES);
   const place = atOnce(findFlawPlace(run));
   expect(figureSvg(run, 0)).toMatch(/Rule changed:.*majority.* is replaced by votes ≥ 2/s);
-  expect(figureSvg(run, place.at, { figure: 'timeline' })).toContain('>rule changed<');
+  expect(figureSvg(run, place.at, { figure: 'timeline' })).not.toContain('>rule changed<');
   expect(tellFlawPlace(run, place)).toMatch(/^With the original rules/);
   expect(drawPremise(run, { ending: '' }, 900, FONTS.label).shapes[0].text).toContain(
     'Rule changed: enough-votes → votes ≥ 2.',

@@ -1,6 +1,7 @@
 /** Names the rules that the run changes or leaves out, and finds where that first matters. */
 
 import { Fragment } from 'react';
+import { create } from 'zustand';
 import * as strings from '#strings/claims.ts';
 import { isUnchanged } from '../../../core/sim/changes/rule-changes.ts';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
@@ -18,22 +19,26 @@ import styles from './flaw-band.module.css';
 
 const flawPlaceOf = derived((job: Job<FlawPlace | undefined>, run: Simulation) => schedule(findFlawPlace(run), job));
 
+/** The place that the user has asked for. An edited run has another, which is not shown. */
+const useShown = create<{ readonly place: FlawPlace | undefined }>(() => ({ place: undefined }));
+
 export function FlawBand() {
   const scenario = useScenario();
   const protocol = useSession(({ simulation }) => simulation.protocol);
   // The rule could be the answer to a question.
   const isAsked = useUi(({ hidesNotes }) => hidesNotes);
-  const place = useFlawPlace();
+  const place = useFoundPlace();
+  const isShown = useFlawPlace() !== undefined;
   const rules = groupedDepartures({ protocol, scenario });
   if (rules.length === 0 || isAsked) return null;
   const show = () => {
     if (place === undefined) return;
+    useShown.setState({ place });
     session.play(false);
     session.seek(place.at);
   };
   return (
     <div className={styles.band} data-testid="flaw">
-      <span className={styles.sign} aria-hidden="true" />
       <p title={rules.map(({ text }) => text).join(' ')}>
         {rules.map(({ label, text }) => (
           <Fragment key={label}>
@@ -41,6 +46,7 @@ export function FlawBand() {
           </Fragment>
         ))}
       </p>
+      <span className={styles.sign} data-shown={isShown} aria-hidden="true" />
       <button
         type="button"
         disabled={!place}
@@ -53,8 +59,14 @@ export function FlawBand() {
   );
 }
 
-/** A presentation has it once the playhead gets there. */
+/** The first difference is often at a healthy process, and its sign would be read as blame. So it waits for Show where. */
 export function useFlawPlace(): FlawPlace | undefined {
+  const found = useFoundPlace();
+  return useShown(({ place }) => (place === found ? found : undefined));
+}
+
+/** A presentation has it once the playhead gets there. */
+function useFoundPlace(): FlawPlace | undefined {
   const veil = useVeil();
   const run = useSession((state) =>
     forbidsLookingAhead(veil) || state.recording || !isDue(state) ? undefined : state.simulation,
