@@ -18,6 +18,8 @@ export interface Origin {
   readonly gallery: GalleryRun | undefined;
   /** That run's scenario, not resolved. It is plain if this one is. */
   readonly original?: Scenario;
+  /** That run's faults, with ids in place of roles. No edit changes them. */
+  readonly preparedFaults?: readonly Fault[] | undefined;
   /** The time of the key moment, if this is a gallery run or one of its tries, and its header names one. */
   readonly keyAt?: TrueTime | undefined;
   /** Whether it differs from that run in a way that could make the title false. More time alone does not. */
@@ -54,7 +56,15 @@ function findOrigin({ scenario, protocol }: Run): Origin {
   const isOwn = (line: Line) => !lines.some((one) => isSameLine(one, line));
   const ownFaults = scenario.faults.flatMap((fault, index) => (isOwn(fault) ? [index] : []));
   const ownRequests = scenario.workload.filter((request) => 'at' in request.when && isOwn(request));
-  return { gallery, original, isEdited, ownFaults, ownRequests, keyAt: prepared?.keyAt };
+  return {
+    gallery,
+    original,
+    isEdited,
+    ownFaults,
+    ownRequests,
+    preparedFaults: forms[0]?.faults,
+    keyAt: prepared?.keyAt,
+  };
 }
 
 /** A gallery run's scenario, as the page opens it. */

@@ -21,6 +21,7 @@ import type { AnnotationInput } from './annotation-input.ts';
 import { crossPath } from './arrow.ts';
 import { barriersOf, drawBarrierWords } from './barriers.ts';
 import { drawCaptions, drawLosses, linesOf } from './captions.ts';
+import { drawClockFaults } from './clock-faults.ts';
 import { type ClockMarks, clockMarks, NO_CLOCKS } from './clock-marks.ts';
 import { drawComparison } from './comparison.ts';
 import { drawCuts } from './cuts.ts';
@@ -82,6 +83,7 @@ export function drawAnnotations(input: AnnotationInput): Annotations {
   const hidden = hiddenLabels(marksIn(spotlight?.moment, 'timeline'));
   const write = (notes: readonly LaneNote[]) =>
     notes.filter(({ wordings }) => !hidden.includes(wordings[0] ?? '')).flatMap((note) => drawNote(input, note, taken));
+  const skews = drawClockFaults(known, { ...taken, arrows: [...faint, ...routed.map(({ points }) => points)] });
   const arrows = drawLit(routed, taken, rows.wordSize);
   const markable = markableTimeline(input, arrows, others, clocks);
   const authored = spotlight?.isSilent ? [] : marksIn(spotlight?.moment, 'timeline');
@@ -118,7 +120,7 @@ export function drawAnnotations(input: AnnotationInput): Annotations {
       ...arrows.flatMap(({ arrow }) => arrow),
     ],
     words: withoutHiddenLabels(
-      [...drawHead(known, hues), ...fixed.words, ...measures, ...crashes, ...marks, ...words, ...results],
+      [...drawHead(known, hues), ...fixed.words, ...measures, ...crashes, ...skews, ...marks, ...words, ...results],
       authored,
     ),
     focus: withoutHiddenLabels(

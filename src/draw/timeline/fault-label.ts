@@ -68,9 +68,9 @@ export function describeFault(fault: Fault): string {
     case 'delay':
       return strings.messageLate(lengthText(fault.by), linkOfMessage(fault.message));
     case 'skew':
-      return strings.clockJumps(fault.process, signed(fault.by, lengthText(Math.abs(fault.by))));
+      return strings.clockJumps(fault.process, clockChange(fault));
     case 'drift':
-      return strings.clockDrifts(fault.process, signed(fault.ppm, driftText(Math.abs(fault.ppm))));
+      return strings.clockDrifts(fault.process, clockChange(fault));
     case 'corrupt':
       return strings.lies(fault.process, fault.behaviour);
     case 'trigger':
@@ -128,4 +128,11 @@ function percent(share: number): string {
 
 function signed(value: number, text: string): string {
   return `${value < 0 ? '−' : '+'}${text}`;
+}
+
+/** Such as `+200 ms`. */
+export function clockChange(fault: Extract<Fault, { kind: 'skew' | 'drift' }>): string {
+  return fault.kind === 'skew'
+    ? signed(fault.by, lengthText(Math.abs(fault.by)))
+    : signed(fault.ppm, driftText(Math.abs(fault.ppm)));
 }

@@ -100,12 +100,14 @@ export function faultNotes({
         ) ?? [],
     );
   return [
-    ...noted.map((fault) => ({
-      ...look,
-      lane: trace.lanes.indexOf(fault.process),
-      at: fault.at,
-      wordings: [withNames(named, describeFault(fault))],
-    })),
+    ...noted
+      .filter((fault) => groupOf(fault) !== 'clock')
+      .map((fault) => ({
+        ...look,
+        lane: trace.lanes.indexOf(fault.process),
+        at: fault.at,
+        wordings: [withNames(named, describeFault(fault))],
+      })),
 
     ...[...new Set(readings)].map((id) => ({
       ...look,

@@ -43,7 +43,7 @@ export function ribbonLook({ role, detail }: RoleSpan, tones: Tones): Look {
     epoch && tone !== 'neutral' && tones.isColoured(epoch.name)
       ? epochHue(epoch.value)
       : TONE_HUES[epoch ? 'neutral' : tone];
-  if (role !== undefined && role === tones.leader) return { fill: soft(hue), stroke: hue, ink: hue };
+  if (role !== undefined && role === tones.leader) return { fill: hue, stroke: hue, ink: 'surface' };
   return { fill: soft(hue), stroke: undefined, ink: 'muted' };
 }
 

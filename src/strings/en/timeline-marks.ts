@@ -34,6 +34,7 @@ export const pausedFor = (length: string) => `paused for ${length}`;
 export const lostThere = (fault: string, n: number) => `${fault}: ${n} ${n === 1 ? 'message' : 'messages'} lost`;
 export const timerOf = (length: string) => `timer: ${length}`;
 export const clockReads = (time: string) => `clock: ${time}`;
+export const clockSetEarlier = (amount: string) => `clock changed earlier: ${amount}`;
 export const decides = (value: string) => `decides ${value}`;
 export const thenOwnPlusOne = (larger: string) => `${larger}, then own + 1`;
 export const beforeCut = 'before the cut: in the snapshot';

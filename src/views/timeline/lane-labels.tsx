@@ -71,12 +71,7 @@ const LaneLabel = memo(function LaneLabel(props: LaneLabelProps) {
   return (
     <button
       type="button"
-      className={classes(
-        styles.laneLabel,
-        narrow && styles.narrow,
-        row.isIdle && styles.idle,
-        selected && styles.chosenLane,
-      )}
+      className={classes(styles.laneLabel, narrow && styles.narrow, selected && styles.chosenLane)}
       style={{ top: row.y - 12 }}
       data-process={process}
       aria-label={`${name}${now === '' ? '' : `, ${now}`}`}

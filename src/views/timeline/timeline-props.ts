@@ -2,7 +2,7 @@
 
 import type { Match, Verdict } from '../../core/sim/protocol/claims.ts';
 import type { ProtocolDefinition } from '../../core/sim/protocol.ts';
-import type { Scenario, TrueTime } from '../../core/sim/scenario.ts';
+import type { Fault, Scenario, TrueTime } from '../../core/sim/scenario.ts';
 import type { ClockKind } from '../../core/sim/trace/logical-clock.ts';
 import type { Redrawing, TracedStroke } from '../../core/sim/trace/strokes.ts';
 import type { Trace } from '../../core/sim/trace/trace.ts';
@@ -37,6 +37,8 @@ export interface TimelineProps extends UsedIntents {
     Pick<ProtocolDefinition, 'situations' | 'prompts' | 'marks' | 'cut' | 'periods' | 'band'>;
   readonly scenario: Pick<Scenario, 'duration' | 'faults' | 'processes' | 'clients'> &
     Partial<Pick<Scenario, 'model' | 'names'>>;
+  /** The faults that the lanes are arranged for. They must stay the same under edits. Defaults to none. */
+  readonly preparedFaults?: readonly Fault[] | undefined;
   /** Initial roles, for processes that never report a role in the trace. */
   readonly firstRoles?: FirstRoles;
   /** The time up to which the run is computed, µs. */

@@ -13,7 +13,7 @@ import { layoutRows, type Rows } from '../../draw/timeline/rows.ts';
 import { timeScale } from '../../draw/timeline/scale.ts';
 import { namedRun, nameOf } from '../../story/names.ts';
 import { useGrown } from '../ui/use-grown.ts';
-import { trackHeight } from './fault-track/fault-track.tsx';
+import { steadyTrackHeight, trackHeight } from './fault-track/fault-track.tsx';
 import type { TimelineProps } from './timeline-props.ts';
 import { ToolsPlace } from './tools-place.ts';
 import { useGlide, useOutline } from './use-outline.ts';
@@ -38,7 +38,7 @@ export function useGeometry(
   clock: ClockKind | undefined,
   isPressed: boolean,
 ) {
-  const { trace, protocol, scenario, folding, onAddFaultAt, name, other, shared } = props;
+  const { trace, protocol, scenario, folding, onAddFaultAt, name, other, shared, preparedFaults } = props;
   const { duration } = scenario;
   const { lanes, serverCount } = trace;
   const faults = useMemo(() => placedFaults(scenario.faults, trace), [scenario.faults, trace]);
@@ -49,7 +49,11 @@ export function useGeometry(
     const next = lanes.map((id) => nameOf(named, id));
     return before?.join('\n') === next.join('\n') ? before : next;
   });
-  const track = useMemo(() => trackHeight(faults, duration), [faults, duration]);
+  const isAlone = !other && !shared;
+  const track = useMemo(
+    () => (isAlone ? steadyTrackHeight(faults, preparedFaults ?? [], duration) : trackHeight(faults, duration)),
+    [isAlone, faults, preparedFaults, duration],
+  );
   const header = AXIS + (onAddFaultAt === undefined ? 0 : track);
   const footer = props.hasSheetBar === true ? SHEET_BAR[form] : 0;
   const tools = useContext(ToolsPlace) === undefined && (props.onClocks || props.onTrueTime) ? TOOLS : 0;
@@ -57,7 +61,7 @@ export function useGeometry(
   const room = (size?.height ?? 0) - frame;
   // Two runs that are compared keep their lanes in the same order.
   const options = {
-    ...laneOptions(trace, protocol, faults, name === undefined ? faults : []),
+    ...laneOptions(trace, protocol, faults, (name === undefined && preparedFaults) || []),
     width: size?.width ?? 0,
     ...((other || shared) && !narrow && { least: PAIRED_LANE }),
     hasFolds: Boolean(folding ?? props.axis ?? shared?.other),
@@ -70,7 +74,7 @@ export function useGeometry(
     shared?.labels ??
     clamp(wanted, LABELS[onAddFaultAt || other ? form : 'narrow'], narrow ? LABELS.widestNarrow : LABELS.widest);
   const width = Math.max((size?.width ?? 0) - labels, 1);
-  const { whole, idle, ...time } = useAxis(props, { labels, width, wordSize }, clock, isPressed);
+  const { whole, ...time } = useAxis(props, { labels, width, wordSize }, clock, isPressed);
   const { axis, scale } = time;
   const { from, to } = scale.window;
   // A sheet that is being drawn on shows all its events.
@@ -79,7 +83,7 @@ export function useGeometry(
   const next = layoutRows(lanes.length, serverCount, room, {
     ...options,
     wordSize,
-    ...(outline && { idle, hidden: hiddenLanes(trace, props.spotlight) }),
+    ...(outline && { hidden: hiddenLanes(trace, props.spotlight) }),
   });
   const rows = useGrown((before?: Rows) => (before && isSame(before, next) ? before : next));
   const folds = useMemo(
@@ -102,17 +106,16 @@ function useAxis(
   const { timeless } = trace;
   const duration = shared?.duration ?? Math.max(props.scenario.duration, props.other?.run.scenario.duration ?? 0);
   const options = { room: width / wordSize, spotlight, clock, focusAt: props.change?.at };
-  const { outline, axis = props.axis, idle = [], other } = useOutline(folding, options, isPressed, props.other);
+  const { outline, axis = props.axis, other } = useOutline(folding, options, isPressed, props.other);
   const spacing = useGlide(axis?.spacing, folding?.glides === true, width);
   const { from, to } = props.window ?? axis?.span ?? { from: 0, to: duration };
   const scale = useMemo(() => timeScale({ from, to }, width, timeless, spacing), [from, to, width, timeless, spacing]);
   useLayoutEffect(() => onShare?.({ scale, labels, duration, other }), [onShare, scale, labels, duration, other]);
-  if (!shared) return { whole: outline, axis, idle, scale, duration, isGliding: spacing !== axis?.spacing };
+  if (!shared) return { whole: outline, axis, scale, duration, isGliding: spacing !== axis?.spacing };
   const whole = shared.other?.outline;
   return {
     whole,
     axis: whole,
-    idle,
     scale: shared.scale,
     duration,
     isGliding: shared.scale.spacing !== whole?.spacing,

@@ -3,7 +3,6 @@
 import { easeCubicInOut, interpolateNumberArray } from 'd3';
 import { useEffectEvent, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
-import { idleLanes } from '../../draw/timeline/outline/idle-lanes.ts';
 import { keptOutline } from '../../draw/timeline/outline/kept-outline.ts';
 import { type Outline, type OutlineOptions, outlineOf } from '../../draw/timeline/outline/outline.ts';
 import { pairedOutlines } from '../../draw/timeline/outline/paired-outlines.ts';
@@ -30,7 +29,6 @@ export interface OutlinedStory {
 }
 
 interface Planned extends OutlinedStory {
-  readonly idle: readonly number[];
   readonly other?: OutlinedStory;
 }
 
@@ -63,7 +61,7 @@ export function useOutline(
       (planned.story.run === run ? planned.outline : keptOutline(planned.outline, planned.story.run.trace, run)),
     [planned, run],
   );
-  return { outline, axis: planned?.outline, idle: planned?.idle, other: planned?.other };
+  return { outline, axis: planned?.outline, other: planned?.other };
 }
 
 function storyOf({ run, chapter }: FoldedRun): Story {
@@ -73,11 +71,9 @@ function storyOf({ run, chapter }: FoldedRun): Story {
 function plan(story: Story, other: Story | undefined, options: OutlineOptions): Planned {
   if (other !== undefined) {
     const [own, outline] = pairedOutlines(story, other, options);
-    return { story, outline: own, idle: [], other: { story: other, outline } };
+    return { story, outline: own, other: { story: other, outline } };
   }
-  const outline = outlineOf(story, options);
-  const idle = story.moments.length === 0 ? [] : idleLanes(story, [outline, ...story.moments], options.spotlight);
-  return { story, outline, idle };
+  return { story, outline: outlineOf(story, options) };
 }
 
 const GLIDE_MS = 320;

@@ -1,4 +1,4 @@
-/** A small timeline under the front page's figure: terms, roles and the messages of the moments. */
+/** A small timeline under the front page's figure: terms, roles and the messages of the current moment. */
 
 import { useMemo, useRef } from 'react';
 import * as strings from '#strings/timeline.ts';
@@ -9,6 +9,7 @@ import { initialOccupied } from '../../../draw/scene/marks/labels.ts';
 import { text } from '../../../draw/shapes.ts';
 import { FONTS } from '../../../draw/text.ts';
 import { barriersOf } from '../../../draw/timeline/barriers.ts';
+import { drawClockFaults } from '../../../draw/timeline/clock-faults.ts';
 import { drawLanes } from '../../../draw/timeline/draw-lanes.ts';
 import { drawBand, stretchesIn } from '../../../draw/timeline/epochs.ts';
 import { flightsIn } from '../../../draw/timeline/flights.ts';
@@ -25,7 +26,7 @@ import type { Chapter } from '../../../story/moments/moments.ts';
 import { drawn } from '../../../views/shapes.tsx';
 import { useMotion } from '../../../views/ui/motion.ts';
 import { useSize } from '../../../views/ui/use-size.ts';
-import { playhead, useSession, useSimulation } from '../../document/session/session.ts';
+import { playhead, useCursor, useSession, useSimulation } from '../../document/session/session.ts';
 import styles from './front-player.module.css';
 
 /** The width of the names, px. */
@@ -45,6 +46,9 @@ export function FrontTimeline() {
   const last = useRef(fresh);
   const picture = fresh ?? last.current;
   last.current = picture;
+  const cursor = useCursor();
+  const current = picture?.moments.findLastIndex(({ at }) => at <= cursor) ?? -1;
+  const lanes = useMemo(() => picture?.lanesAt(current), [picture, current]);
   const needle = useMotion<HTMLDivElement>(playhead, (mark, at) => {
     if (picture) mark.style.transform = `translateX(${NAMES + xOf(picture.scale, at)}px)`;
   });
@@ -55,7 +59,8 @@ export function FrontTimeline() {
           <svg width="100%" height="100%" aria-hidden="true">
             {picture.names}
             <svg x={NAMES} aria-hidden="true">
-              {picture.plot}
+              {lanes}
+              {picture.words}
             </svg>
           </svg>
           <div ref={needle} className={styles.future} />
@@ -67,12 +72,12 @@ export function FrontTimeline() {
 
 function pictureOf(run: Simulation, chapter: Chapter, { width, height }: Size) {
   const { trace, protocol, scenario, reached } = run;
-  const options = { ...laneOptions(trace, protocol, scenario.faults), least: 1, wordSize: 12 };
+  const options = { ...laneOptions(trace, protocol, scenario.faults, []), least: 1, wordSize: 12 };
   const rows = layoutRows(trace.lanes.length, trace.serverCount, height, options);
   const span = { from: Math.max(chapter.from - LEAD, 0), to: chapter.to };
   const told = { trace, protocol, named: run, spans: laneSpansOf(trace) };
-  const sends = chapter.moments.flatMap((moment) => focusOf(run, moment).messages.map(({ send }) => send));
-  const flights = flightsIn(run, span, Infinity, (send) => sends.includes(send)) ?? [];
+  const sends = chapter.moments.map((moment) => focusOf(run, moment).messages.map(({ send }) => send));
+  const flights = flightsIn(run, span, Infinity, (send) => sends.some((own) => own.includes(send))) ?? [];
   const needs = [
     ...flights.map(({ send, end }) => ({
       from: trace.at(send),
@@ -88,14 +93,21 @@ function pictureOf(run: Simulation, chapter: Chapter, { width, height }: Size) {
     scenario.duration,
   );
   const scale = timeScale(span, width - NAMES, false, spacing);
-  const plane = { ...told, reached, rows, scale, tones: tonesOf(protocol) };
-  const lanes = atOnce(drawLanes({ ...plane, ...scale, window: shown(scale), flights, dense: false, isTold: true }));
+  const plane = { ...told, reached, rows, scale, faults: scenario.faults, tones: tonesOf(protocol) };
+  const lanesAt = (moment: number) => {
+    const own = flights.filter(({ send }) => sends[moment]?.includes(send));
+    return drawn(
+      atOnce(drawLanes({ ...plane, ...scale, window: shown(scale), flights: own, dense: false, isTold: true })).shapes,
+    );
+  };
   const taken = initialOccupied({ x: 0, y: 0, width: scale.width, height }, []);
-  const walls = barriersOf({ ...plane, faults: scenario.faults }, () => '').flatMap(({ shapes }) => shapes);
+  const walls = barriersOf(plane, () => '').flatMap(({ shapes }) => shapes);
   const font = smallFont(rows, FONTS.strong);
   return {
     scale,
     names: drawn(rows.rows.map(({ lane, y }) => text(trace.lanes[lane] ?? '', { x: 0, y }, font, 'ink'))),
-    plot: drawn([...lanes.shapes, ...walls, ...drawBand(plane), ...drawRibbonWords(plane, taken)]),
+    moments: chapter.moments,
+    lanesAt,
+    words: drawn([...walls, ...drawBand(plane), ...drawClockFaults(plane, taken), ...drawRibbonWords(plane, taken)]),
   };
 }

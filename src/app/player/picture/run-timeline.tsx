@@ -9,6 +9,7 @@ import { firstRolesOf } from '../../../draw/timeline/first-roles.ts';
 import type { Spotlight } from '../../../draw/timeline/spotlight.ts';
 import { chapterOf } from '../../../store/chapter.ts';
 import type { Session } from '../../../store/session.ts';
+import { originOf } from '../../../story/origin.ts';
 import type { FoldedAxis } from '../../../story/view/view.ts';
 import { Timeline } from '../../../views/timeline/timeline.tsx';
 import type { Folding } from '../../../views/timeline/use-outline.ts';
@@ -20,6 +21,7 @@ import {
   useCursor,
   useIsHeld,
   useLiveSimulation,
+  useScenario,
   useSession,
   useShownTimeline,
 } from '../../document/session/session.ts';
@@ -44,6 +46,7 @@ export function RunTimeline({ isBare = false, path, ...paired }: RunTimelineProp
   const opening = useSession((state) => state.opening);
   const { trace, protocol, reached } = simulation;
   const scenario = useSession(({ recording }) => recording?.draft) ?? simulation.scenario;
+  const settled = useScenario();
   const { verdicts, matches } = useFindings(simulation);
   const folding = useFolding(simulation, path);
   const window = useSession((state) => (folding && !state.isWindowChosen ? undefined : state.window));
@@ -64,13 +67,9 @@ export function RunTimeline({ isBare = false, path, ...paired }: RunTimelineProp
     <Timeline
       key={opening}
       {...paired}
-      trace={trace}
+      {...{ trace, protocol, scenario, reached, verdicts, matches }}
+      preparedFaults={originOf({ protocol, scenario: settled }).preparedFaults}
       firstRoles={firstRolesOf(simulation)}
-      protocol={protocol}
-      scenario={scenario}
-      reached={reached}
-      verdicts={verdicts}
-      matches={matches}
       window={window}
       folding={folding}
       say={say}

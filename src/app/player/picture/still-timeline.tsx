@@ -33,6 +33,7 @@ export function StillTimeline({ simulation, cursor, ...props }: StillTimelinePro
       {...{ window: undefined, onSeek: noop, onWindow: noop }}
       {...props}
       frozen
+      preparedFaults={scenario.faults}
       firstRoles={firstRolesOf(simulation)}
       cursor={Math.min(cursor, scenario.duration)}
       onOpen={noop}

@@ -49,9 +49,19 @@ interface FaultTrackProps {
 const HEIGHTS = [28, 28, 44, 60, 76, 92, 108] as const;
 const HIGHEST = HEIGHTS[6];
 const INSET = 3;
+/** The lowest row whose words can be read, px. */
+const THIN_ROW = 15;
+const RESERVED_ROWS = 3;
 
 export function trackHeight(faults: readonly Fault[], duration: Micros): number {
   return heightOf(rowCount(trackClips(faults, duration)));
+}
+
+/** The height with room for more faults, so that an edit moves no lane. It grows only when the clips would be too thin. */
+export function steadyTrackHeight(faults: readonly Fault[], prepared: readonly Fault[], duration: Micros): number {
+  const rowsOf = (some: readonly Fault[]) => rowCount(trackClips(some, duration));
+  const rows = Math.max(rowsOf(faults), rowsOf(prepared) + 1, RESERVED_ROWS);
+  return Math.min(rows * THIN_ROW + 2 * INSET, HIGHEST);
 }
 
 function heightOf(rows: number): number {
