@@ -9,8 +9,12 @@ export function displayName(
   scenario: Pick<Scenario, 'names' | 'processes' | 'clients'>,
   id: ProcessId,
 ): string {
-  const given = own(scenario.names ?? {}, id) ?? own(names, id);
+  const given = own(scenario.names ?? {}, id);
   if (given !== undefined) return given;
+  // Among the protocol's names, a single letter stands for the numbered processes of a kind.
+  if (id.length === 1) return id;
+  const named = own(names, id);
+  if (named !== undefined) return named;
   const letters = lettersOf(id);
   const kind = own(names, letters);
   if (kind === undefined) return id;

@@ -17,6 +17,7 @@ import { initialOccupied, type Occupied } from '../scene/marks/labels.ts';
 import { path, type Shape, withBackground } from '../shapes.ts';
 import { FONTS } from '../text.ts';
 import type { Track } from '../track.ts';
+import { passesThrough } from '../track.ts';
 import type { AnnotationInput } from './annotation-input.ts';
 import { crossPath } from './arrow.ts';
 import { barriersOf, drawBarrierWords } from './barriers.ts';
@@ -26,8 +27,8 @@ import { type ClockMarks, clockMarks, NO_CLOCKS } from './clock-marks.ts';
 import { drawComparison } from './comparison.ts';
 import { drawCuts } from './cuts.ts';
 import { drawOperations } from './draw-operations.ts';
-import { drawLitReason, drawMeasure, litArrows, litNotes, measuresOf } from './draw-spotlight.ts';
-import { drawHeads, drawOmissions, drawStamps } from './draw-stamps.ts';
+import { drawLitReason, drawMeasure, isBlank, litArrows, litNotes, measuresOf } from './draw-spotlight.ts';
+import { drawEventDots, drawHeads, drawOmissions, drawStamps } from './draw-stamps.ts';
 import { drawValues } from './draw-values.ts';
 import { drawSteps } from './effect-path.ts';
 import type { Flight } from './endings.ts';
@@ -56,7 +57,7 @@ export interface Annotations {
 }
 
 /** For a label. Covering its own arrow costs 3. */
-const COSTS = { line: 3, ribbon: 6, beyond: 8 } as const;
+const COSTS = { line: 3, ribbon: 6, beyond: 8, besideOther: 5 } as const;
 const HUES = { now: 'accent', settled: 'role-leading', fault: 'fault' } as const;
 /** With more in view there are no captions: few would fit, and placing them is slow. */
 const MAX = { events: 3000, arrows: 80, crosses: 12 } as const;
@@ -100,13 +101,13 @@ export function drawAnnotations(input: AnnotationInput): Annotations {
       color: HUES[tone],
     })),
   );
-  const reason = spotlight ? drawLitReason(input, spotlight, now, taken) : [];
+  const reason = spotlight && !isBlank(input) ? drawLitReason(input, spotlight, now, taken) : [];
   const words = [
     ...(say || input.outline ? barriers : []).flatMap((barrier) => drawBarrierWords(input, barrier, taken)),
     ...write([...faultNotes(known), ...queueNotes(known), ...earlierNotes(known)]),
     ...drawRibbonWords(known, { ...taken, cards: fixed.bars }, spotlight),
     // A message of a logical clock carries the timestamp at its start.
-    ...(say && !(protocol.logicalClock && input.clock) ? drawCaptions({ ...input, say }, others, taken) : []),
+    ...(say && !protocol.logicalClock ? drawCaptions({ ...input, say }, others, taken) : []),
   ];
   const layers = {
     ground: barriers.flatMap(({ shapes }) => shapes).map((shape) => openedFence(input, shape)),
@@ -114,9 +115,7 @@ export function drawAnnotations(input: AnnotationInput): Annotations {
       ...withoutHiddenLabels(fixed.lines, authored),
       ...(input.outline && spotlight ? drawLosses(others) : []),
       ...drawOmissions(input, clocks),
-      ...drawHeads(
-        clocks.flights.filter(({ event }) => others.some(({ sends }) => sends.includes(triggerOf(trace, event) ?? -1))),
-      ),
+      ...drawHeads(clocks.flights.filter(({ event }) => hasPlainArrow(input, event))),
       ...arrows.flatMap(({ arrow }) => arrow),
     ],
     words: withoutHiddenLabels(
@@ -127,10 +126,19 @@ export function drawAnnotations(input: AnnotationInput): Annotations {
       [...arrows.flatMap(({ shapes }) => shapes), ...notes, ...values.shapes, ...reason],
       authored,
     ),
-    stamps: [...drawStamps(trace, clocks, hues, now), ...steps],
+    stamps: [
+      ...(isBlank(input) ? drawEventDots(known) : drawStamps(trace, clocks, hues, now, [...others, ...routed])),
+      ...steps,
+    ],
     authored: [...withoutHiddenLabels(pinned, authored), ...drawPenStrokes(authored, markable)],
   };
   return { arrows, layers, markable };
+}
+
+/** Whether the message that an event has received is drawn, but not lit. */
+function hasPlainArrow({ trace, outline, spotlight }: AnnotationInput, event: EventId): boolean {
+  const send = triggerOf(trace, event) ?? -1;
+  return !isLit(spotlight, send) && (outline?.flights.some((one) => one.send === send) ?? true);
 }
 
 /** The colours of the selected events, or else of those that the sentence speaks of. */
@@ -176,7 +184,13 @@ function drawLit(routed: readonly RoutedArrow[], taken: Occupied, size: number):
     const reach = bottom - top < 2 * box.height ? 1.5 * box.height : (bottom - top) / 2;
     const isBeyond = Math.abs(centreOf(box).y - (top + bottom) / 2) > reach;
     const covered = taken.cards.filter((lane) => overlaps(lane, padded(box, 3)));
-    return (isBeyond ? COSTS.beyond : 0) + sum(covered, ({ height }) => (height > 1 ? COSTS.ribbon : COSTS.line));
+    const { words } = routed.find((one) => one.points === points) ?? {};
+    const isBesideOther = routed.some((one) => one.words !== words && passesThrough(one.points, padded(box, size)));
+    return (
+      (isBeyond ? COSTS.beyond : 0) +
+      (isBesideOther ? COSTS.besideOther : 0) +
+      sum(covered, ({ height }) => (height > 1 ? COSTS.ribbon : COSTS.line))
+    );
   };
   return drawFocus(routed, { ...taken, cards: [], costOf }, size);
 }

@@ -2,7 +2,7 @@
 
 import { group } from 'd3';
 import { lostMessage } from '#strings/scene.ts';
-import { centreOf, type Point } from '../../core/base/geometry.ts';
+import { type Box, centreOf, type Point, padded } from '../../core/base/geometry.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
 import type { ProtocolDefinition } from '../../core/sim/protocol.ts';
 import type { EventId } from '../../core/sim/trace/trace-event.ts';
@@ -11,7 +11,7 @@ import { isFree, type Occupied, placesBeside, placesOn } from '../scene/marks/la
 import { wordsOfMessage } from '../scene/messages.ts';
 import { labelled, line, path, rect, type Shape, text } from '../shapes.ts';
 import { FONTS, textWidth } from '../text.ts';
-import { trackThrough } from '../track.ts';
+import { passesThrough, trackThrough } from '../track.ts';
 import { crossPath } from './arrow.ts';
 import { arrowEnds } from './arrow-ends.ts';
 import { type Flight, spotOf } from './endings.ts';
@@ -62,7 +62,7 @@ export function linesOf(plane: Plane, flights: readonly Flight[]): readonly Mess
 /** A longer caption has two lines, so that it stays near its own arrow. In ems. */
 const LONGEST_LINE = 9;
 
-/** A caption stands beside its arrow, or else on it. Without a free place it is left out. */
+/** A caption stands beside its arrow, or on it if another is as near. Without a free place it is left out. */
 export function drawCaptions(input: CaptionInput, lines: readonly MessageLine[], taken: Occupied): readonly Shape[] {
   const worded = lines.map((one) => ({ ...one, wordings: wordingsOf(input, one.sends) }));
   const captions = group(worded, ({ sends: [send = 0], wordings }) => `${spotOf(input.trace, send)} ${wordings[0]}`);
@@ -82,9 +82,13 @@ export function drawCaptions(input: CaptionInput, lines: readonly MessageLine[],
         width: Math.max(...form.map((one) => textWidth(one, font))) + 4,
         height: form.length * (font.size + 2) - 2,
       };
+      const isApart = (place: Box) =>
+        !others.arrows.some((points) => passesThrough(points, padded(place, font.size / 2)));
+      const beside = tracks.flatMap((track) => placesBeside(track, size, 2));
       const box =
-        tracks.flatMap((track) => placesBeside(track, size, 2)).find((one) => isFree(one, taken, 0)) ??
-        tracks.flatMap((track) => placesOn(track, size)).find((one) => isFree(one, others, 0));
+        beside.find((one) => isFree(one, taken, 0) && isApart(one)) ??
+        tracks.flatMap((track) => placesOn(track, size)).find((one) => isFree(one, others, 0)) ??
+        beside.find((one) => isFree(one, taken, 0));
       if (box === undefined) continue;
       taken.labels.push(box);
       const color = isLost ? 'fault' : isSaid ? 'ink' : 'muted';

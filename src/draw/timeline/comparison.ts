@@ -8,12 +8,13 @@ import type { EventId } from '../../core/sim/trace/trace-event.ts';
 import type { Moment } from '../../story/moments/moment-type.ts';
 import { nameOf } from '../../story/names.ts';
 import { type Hue, soft } from '../colors.ts';
-import { rect, type Shape, text } from '../shapes.ts';
+import { labelled, rect, type Shape, text } from '../shapes.ts';
 import { FONTS, fitted, textWidth } from '../text.ts';
 import type { AnnotationInput } from './annotation-input.ts';
 import { stampFont } from './clock-marks.ts';
 import { smallFont } from './rows.ts';
 import { PAD } from './scale.ts';
+import { notesOf } from './spotlight.ts';
 
 /** The lines of a comparison as a table. */
 export const TABLE_LINES = 3;
@@ -29,7 +30,7 @@ export function comparedStamps(
   selected: readonly EventId[],
   moment: Moment | undefined,
 ): readonly EventId[] {
-  const noted = moment?.focus?.notes?.map(({ event }) => event) ?? [];
+  const noted = moment ? notesOf(trace, moment).map(({ event }) => event) : [];
   const events = selected.length > 0 ? selected : [...noted.slice(1).slice(-1), ...noted.slice(0, 1)];
   const stamps = events.flatMap((event) => stampOf(trace, event) ?? []);
   return stamps.length === 2 ? stamps : [];
@@ -78,16 +79,16 @@ export function drawComparison(input: AnnotationInput, hues: ReadonlyMap<EventId
         ];
       }),
     ]);
-    return [heading, ...cells];
+    return labelled(strings.counters, [heading, ...cells]);
   }
   const form = [0, 1].find((index) =>
     columns.every(({ wordings }) => textWidth(wordings[index] ?? '', font) < width - 8),
   );
   if (form === undefined) return [];
-  return [
+  return labelled(strings.counters, [
     heading,
     ...columns.map(({ ahead, x, wordings }) =>
       text(wordings[form] ?? '', { x, y: rows.head / 2 }, font, ahead?.hue ?? 'epoch-0', 'middle'),
     ),
-  ];
+  ]);
 }

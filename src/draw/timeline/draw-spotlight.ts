@@ -39,20 +39,26 @@ export function litArrows(input: SpotlightInput, spotlight: Spotlight, now: True
   // Beside the value "blue", a blue arrow would seem to carry it.
   const hasBlue = mentions(spotlight.moment.text, 'blue');
   const arrows = spotlight.messages
-    .flatMap((message) => route(input, message, spotlight, now))
+    .flatMap((message) => route(input, isBlank(input) ? { ...message, words: '' } : message, spotlight, now))
     .map((one): RoutedArrow => (hasBlue && one.fate === 'arrived' && !one.tone ? { ...one, color: 'muted' } : one));
   // The copies of a broadcast that end at one partition lie on top of each other, so their label counts them.
   const bundles = group(arrows, ({ fate, from, words, points }, index) =>
     fate === 'lost' ? `${from} ${words} ${points[0]?.x} ${points[1]?.y}` : index,
   );
   return [...bundles.values()].flatMap((all) =>
-    all.map((one) => (all.length > 1 ? { ...one, words: `${one.words} ×${all.length}` } : one)),
+    all.map((one) => (all.length > 1 && one.words ? { ...one, words: `${one.words} ×${all.length}` } : one)),
   );
 }
 
 export function litNotes(input: SpotlightInput, spotlight: Spotlight | undefined, now: TrueTime): readonly EventNote[] {
+  if (isBlank(input)) return [];
   const newest = spotlight?.moment.focus?.notes?.length ? [] : newestStamp(input, spotlight, now);
   return [...newest, ...(spotlight?.notes ?? [])].map((note) => withStamp(input, note));
+}
+
+/** The protocol's own clock is switched off, as for an exercise. No words may give a timestamp away. */
+export function isBlank({ protocol, clock }: Pick<SpotlightInput, 'protocol' | 'clock'>): boolean {
+  return protocol.logicalClock !== undefined && clock === undefined;
 }
 
 function route(

@@ -1,20 +1,23 @@
 /** Draws logical clocks at their events. In a vector, the counters that matter are underlined. */
 
-import { boxAt } from '../../core/base/geometry.ts';
+import { type Box, between, boxAt, type Point } from '../../core/base/geometry.ts';
 import { isTransportStep } from '../../core/sim/network/transport/steps.ts';
 import type { TrueTime } from '../../core/sim/scenario.ts';
 import { ticks } from '../../core/sim/trace/causality.ts';
-import { isStamp, readClock } from '../../core/sim/trace/logical-clock.ts';
+import { isStamp, readClock, stampOf } from '../../core/sim/trace/logical-clock.ts';
 import type { Trace } from '../../core/sim/trace/trace.ts';
 import type { EventId } from '../../core/sim/trace/trace-event.ts';
-import type { Hue } from '../colors.ts';
+import type { Color, Hue } from '../colors.ts';
 import { drawArrow } from '../scene/marks/arrow.ts';
-import { type Paint, path, rect, type Shape, text } from '../shapes.ts';
+import { circle, line, type Paint, path, rect, type Shape, text } from '../shapes.ts';
 import { columnWidth } from '../text.ts';
+import { passesThrough } from '../track.ts';
 import type { AnnotationInput } from './annotation-input.ts';
 import { dotPath, linePath } from './arrow.ts';
 import { type ClockMark, type ClockMarks, stampFont } from './clock-marks.ts';
-import { eventsAtSpot } from './endings.ts';
+import { eventsAtSpot, firstFrom } from './endings.ts';
+import { pointOf } from './plane.ts';
+import { shown } from './scale.ts';
 
 export const FUTURE_PAINT: Paint = { fill: 'surface', stroke: 'muted', strokeWidth: 1, dash: '3 3' };
 
@@ -24,6 +27,7 @@ export function drawStamps(
   clocks: ClockMarks,
   hues: ReadonlyMap<EventId, Hue>,
   now: TrueTime,
+  arrows: readonly { readonly points: readonly Point[] }[] = [],
 ): readonly Shape[] {
   const { marks, height, fontSize } = clocks;
   const lit = marks.filter(({ event }) => hues.has(event));
@@ -41,8 +45,38 @@ export function drawStamps(
       const y = mark.y + 0.58 * fontSize;
       return [path(linePath([x, y, x + digits.length * column, y]), { stroke: words.fill, strokeWidth: 2.5 })];
     });
-    return [rect(boxAt(mark, { width: mark.width, height }), height / 2, paint), words, ...lines];
+    const box = boxAt(mark, { width: mark.width, height });
+    const passing = arrows.flatMap(({ points }) => drawPassing(points, box, words.fill));
+    return [rect(box, height / 2, paint), ...passing, words, ...lines];
   });
+}
+
+/** An arrow that vanished behind another lane's timestamp would seem to be received and sent on. So it shows through. */
+function drawPassing(points: readonly Point[], box: Box, stroke: Color): readonly Shape[] {
+  const [from, to] = points;
+  if (!from || !to || !passesThrough(points, box)) return [];
+  const shares = [box.y, box.y + box.height].map((y) => (y - from.y) / (to.y - from.y));
+  if (!shares.every((share) => share > 0 && share < 1)) return [];
+  return [
+    line(
+      shares.map((share) => between(from, to, share)),
+      { stroke, strokeWidth: 2, opacity: 0.45 },
+    ),
+  ];
+}
+
+/** More dots would merge into a line. */
+const MAX_DOTS = 400;
+
+/** The events of a protocol's own clock, without their timestamps. */
+export function drawEventDots(input: AnnotationInput): readonly Shape[] {
+  const { trace, rows, scale, outline, reached } = input;
+  const { from, to } = shown(scale);
+  const drawn = outline && new Set(outline.events.map((id) => stampOf(trace, id)));
+  const events = trace
+    .steps('stamp', firstFrom(trace, from), trace.countAt(Math.min(to, reached)))
+    .filter((id) => (drawn?.has(id) ?? true) && rows.rows[trace.lane(id)]?.height);
+  return events.length > MAX_DOTS ? [] : events.map((id) => circle(pointOf(input, id), 4, { fill: 'ink' }));
 }
 
 function countersOf(mark: ClockMark): readonly RegExpExecArray[] {

@@ -104,7 +104,7 @@ function drawItems(rows: Rows, items: readonly Item[], box: Box, isNamed: boolea
     const middle = { x: centreOf(own).x - textWidth(cell?.subscript ?? '', font) / 2, y };
     const words = text(item.text, middle, smallFont(rows, isLabel ? FONTS.label : FONTS.strong), ink, 'middle');
     const subscript = cell?.subscript
-      ? [text(cell.subscript, { x: words.box.x + words.box.width + 1.5, y: y + 2 }, font, 'muted')]
+      ? [text(cell.subscript, { x: words.box.x + words.box.width + 2.5, y: y + 2 }, font, 'muted')]
       : [];
     const frame = isFramed
       ? [

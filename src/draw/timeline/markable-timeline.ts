@@ -11,6 +11,9 @@ import type { MessageLine } from './captions.ts';
 import type { ClockMarks } from './clock-marks.ts';
 import { xOf } from './scale.ts';
 
+/** The places along an arrow for a mark, the best first. */
+const SHARES = [0.5, 0.4, 0.6, 0.25, 0.75];
+
 /** A process stands on its lane at the time of the moment. */
 export function markableTimeline(
   input: AnnotationInput,
@@ -30,7 +33,12 @@ export function markableTimeline(
   const onArrow = (send: EventId) => {
     const { points } =
       arrows.find((one) => one.send === send) ?? others.find(({ sends }) => sends.includes(send)) ?? {};
-    return points && boxAt(pointOn(trackThrough(points), 0.5), { width: 0, height: 0 });
+    if (points === undefined) return undefined;
+    // On a lane, the dot of a note would look like an event of that process.
+    const places = SHARES.map((share) => pointOn(trackThrough(points), share));
+    const place =
+      places.find(({ y }) => rows.ordered.every((row) => Math.abs(row.y - y) > row.height / 4)) ?? places[0];
+    return place && boxAt(place, { width: 0, height: 0 });
   };
   return {
     view: 'timeline',

@@ -8,6 +8,7 @@ import type { Simulation } from '../../core/sim/engine/simulation.ts';
 import type { RoleDetail } from '../../core/sim/protocol/runtime.ts';
 import type { EventNote } from '../../core/sim/protocol/telling.ts';
 import type { Micros, ProcessId, TrueTime } from '../../core/sim/scenario.ts';
+import { isStamp } from '../../core/sim/trace/logical-clock.ts';
 import { operationText } from '../../core/sim/trace/operation-text.ts';
 import type { Trace } from '../../core/sim/trace/trace.ts';
 import type { EventId } from '../../core/sim/trace/trace-event.ts';
@@ -88,7 +89,7 @@ export function spotlightOf(run: Simulation, moment: Moment): Spotlight {
     const more = epoch && moment.text.includes(epoch) && !words.includes(epoch) ? epoch : isAlone && length;
     return { ...message, end, words: more ? `${words} (${more})` : words };
   });
-  const notes = (moment.focus?.notes ?? []).map((note) => ({ ...note, words: withNames(run, note.words) }));
+  const notes = notesOf(trace, moment).map((note) => ({ ...note, words: withNames(run, note.words) }));
   const events = [
     ...messages.filter(({ weight }) => weight !== 'sibling').flatMap(({ send, end = send }) => [send, end]),
     ...notes.map(({ event }) => event),
@@ -105,6 +106,11 @@ export function spotlightOf(run: Simulation, moment: Moment): Spotlight {
     values: [],
     span: { from: Math.min(...times), to: Math.max(...times) },
   };
+}
+
+/** Notes on timestamps are the key to the colours of the lab's sentence, so they go when an author replaces it. */
+export function notesOf(trace: Trace, { focus, ownText }: Moment): readonly EventNote[] {
+  return (focus?.notes ?? []).filter(({ event }) => ownText === undefined || !isStamp(trace, event));
 }
 
 export function withValues(run: Simulation, spotlight: Spotlight, openRule?: string): Spotlight {

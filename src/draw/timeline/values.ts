@@ -127,16 +127,17 @@ function endsBeforeFigure({ scene, cards }: Content, process = ''): boolean {
   return first > 1 && of.includes(process) && (row?.kind !== 'cells' || row.cells.length === 0);
 }
 
-/** Subscripts are written only if they differ among `rows`. */
+/** Subscripts are written only if they differ among `rows`. A serial number such as `#2` also needs the sentence to name one. */
 function writerOf(
   rows: readonly RowContent[],
   isSaid: (words: string) => boolean,
 ): (row: RowContent) => readonly Item[] {
   const cells = rows.flatMap((row) => (row.kind === 'cells' ? row.cells : []));
-  const differ = new Set(cells.flatMap(({ subscript }) => subscript ?? [])).size > 1;
+  const subscripts = [...new Set(cells.flatMap(({ subscript }) => subscript ?? []))];
+  const matter = subscripts.length > 1 && subscripts.some((one) => !one.startsWith('#') || isSaid(one.slice(1)));
   return (row) =>
     itemsOf(row, isSaid).map((item) =>
-      item.cell && !differ ? { ...item, cell: { ...item.cell, subscript: '' } } : item,
+      item.cell && !matter ? { ...item, cell: { ...item.cell, subscript: '' } } : item,
     );
 }
 

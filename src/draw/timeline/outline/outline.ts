@@ -17,6 +17,7 @@ import { emsOf } from '../plane.ts';
 import type { Spotlight } from '../spotlight.ts';
 import { valueWidth } from '../value-items.ts';
 import { allot, type Gap, type Need, spacingFor, totalRoom } from './allot.ts';
+import { clearOfStamps } from './clear-stamps.ts';
 import { causesOf, contextOf, latestMessages } from './context.ts';
 import { foldTest } from './folds.ts';
 import { markedEvents, visiblePart } from './marked-parts.ts';
@@ -113,14 +114,14 @@ export function outlineOf(story: Story, options: OutlineOptions): Outline {
   // A run of nothing but heartbeats shows the last of them.
   if (spotlight && flightsOf(parts).length < FEWEST_FLIGHTS && own === 0 && !isAboutLogs(spotlight))
     latestMessages(run, spotlight).forEach(offer);
-  const gaps = gapsOf(parts);
+  const drawn = { flights: flightsOf(parts), events: eventsOf(parts) };
+  const gaps = other ? gapsOf(parts) : clearOfStamps(run, drawn, gapsOf(parts), room);
   return {
     span: isCropped ? { from: gaps[0]?.from ?? span.from, to: end } : span,
     room: totalRoom(gaps),
     spacing: spacingFor(gaps, room, Math.max(scenario.duration, other?.run.scenario.duration ?? 0)),
     needs: needsOf(parts),
-    flights: flightsOf(parts),
-    events: eventsOf(parts),
+    ...drawn,
     moments: [...new Set(parts.flatMap(({ moment }) => moment ?? []))],
     folds: gaps.filter((gap) => !gap.isBusy && gap.to <= end && isFold(gap)),
     end: end < span.to ? end : Infinity,

@@ -33,11 +33,10 @@ export function scene(world: World, { scenario }: RunSoFar): Scene {
 
 function rowsOf({ setup, chat, queue, delivered }: Member): readonly Row[] {
   const { order } = setup.options;
-  const cellOf = (post: Post): Cell => ({
-    text: post.text,
-    color: post.sender,
-    subscript: order === 'fifo' ? post.number : post.position,
-  });
+  const cellOf = (post: Post): Cell => {
+    const number = order === 'fifo' ? post.number : post.position;
+    return { text: post.text, color: post.sender, subscript: number === undefined ? undefined : `#${number}` };
+  };
   const rows: Row[] = [{ label: 'chat', cells: chat.slice(0).map((post) => ({ ...cellOf(post), style: 'solid' })) }];
   if (order === 'best-effort' || order === 'reliable') return rows;
   rows.push({ label: 'held back', cells: queue.map((post) => ({ ...cellOf(post), style: 'dashed' })) });
