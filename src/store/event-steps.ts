@@ -1,15 +1,38 @@
 /** Moves the playhead and the selection from event to event. */
 
-import type { TrueTime } from '../core/sim/scenario.ts';
+import type { Simulation } from '../core/sim/engine/simulation.ts';
+import { isSameScenario } from '../core/sim/staging/written.ts';
+import { stampOf } from '../core/sim/trace/logical-clock.ts';
 import type { Trace } from '../core/sim/trace/trace.ts';
 import type { EventId } from '../core/sim/trace/trace-event.ts';
-import type { SessionStore } from './session.ts';
+import type { TimeSpan } from '../story/view/time-span.ts';
+import type { Session, SessionStore } from './session.ts';
 
-/** To the instant of the next (`1`) or previous (`-1`) event. */
-export function stepEvent(session: SessionStore, direction: 1 | -1): void {
-  const { simulation, cursor } = session.getState();
+/** To the next (`1`) or previous (`-1`) event, also within one instant. The playhead stays inside `span`. */
+export function stepEvent(session: SessionStore, direction: 1 | -1, span?: TimeSpan): void {
   session.play(false);
-  session.seek(neighbour(simulation.trace, cursor, direction) ?? (direction > 0 ? simulation.scenario.duration : 0));
+  const state = session.getState();
+  const { trace, scenario } = state.simulation;
+  const { from, to } = span ?? { from: 0, to: scenario.duration };
+  const event = neighbour(state, direction);
+  const at = event === undefined ? direction * Infinity : trace.at(event);
+  session.seek(Math.min(Math.max(at, from), to));
+  // A lesson may hold the playhead back.
+  if (session.getState().cursor !== at) return;
+  if (session.getState().steppedTo === undefined) whenMoved(session, () => session.setState({ steppedTo: undefined }));
+  session.setState({ steppedTo: event });
+}
+
+/** Calls `leave` once, when the playhead moves or the run changes. The returned function cancels that. */
+export function whenMoved(session: SessionStore, leave: () => void): () => void {
+  const { cursor, simulation, opening } = session.getState();
+  const stop = session.subscribe((now) => {
+    const isSameRun = now.opening === opening && isSameScenario(now.simulation.scenario, simulation.scenario);
+    if (isSameRun && !now.playing && now.cursor === cursor) return;
+    stop();
+    leave();
+  });
+  return stop;
 }
 
 export function stepBy(session: SessionStore, micros: number): void {
@@ -28,13 +51,23 @@ export function stepCausal(session: SessionStore, direction: 1 | -1): void {
   session.seek(trace.at(to));
 }
 
-function neighbour(trace: Trace, cursor: TrueTime, direction: 1 | -1): TrueTime | undefined {
-  if (direction > 0) {
-    const next = trace.countAt(cursor);
-    return next < trace.length ? trace.at(next) : undefined;
-  }
-  const count = trace.countAt(cursor - 1);
-  return count > 0 ? trace.at(count - 1) : undefined;
+function neighbour({ simulation, cursor, steppedTo }: Session, direction: 1 | -1): EventId | undefined {
+  const { trace } = simulation;
+  const seek = (start: EventId, by: 1 | -1) => {
+    for (let id = start; id >= 0 && id < trace.length; id += by) if (!isPartOfStamp(simulation, id)) return id;
+    return undefined;
+  };
+  if (steppedTo !== undefined) return seek(steppedTo + direction, direction);
+  if (direction > 0) return seek(trace.countAt(cursor), 1);
+  const last = seek(trace.countAt(cursor) - 1, -1);
+  return last !== undefined && trace.at(last) === cursor ? seek(last - 1, -1) : last;
+}
+
+/** For a protocol's own clock, a prompt, its timer, the timestamp and the send are one event. */
+function isPartOfStamp({ trace, protocol }: Simulation, id: EventId): boolean {
+  if (protocol.logicalClock === undefined) return false;
+  const isPrompt = trace.kind(id) === 'fault' && id + 1 < trace.length && trace.cause(id + 1) === id;
+  return (stampOf(trace, isPrompt ? id + 1 : id) ?? id) !== id;
 }
 
 function firstEffect(trace: Trace, of: EventId): EventId | undefined {

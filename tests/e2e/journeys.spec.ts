@@ -47,7 +47,6 @@ test('a link opens its run at the start or at its moment, where it plays, pauses
   await expect.poll(() => time(page)).toBeGreaterThan(2.05);
   await page.getByRole('button', { name: 'Pause', exact: true }).click();
   const stopped = await time(page);
-  await openSettings(page);
   await page.getByRole('button', { name: 'Next event' }).click();
   await expect.poll(() => time(page)).toBeGreaterThanOrEqual(stopped);
   await page.getByRole('button', { name: 'Previous event' }).click();

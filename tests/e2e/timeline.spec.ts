@@ -83,3 +83,51 @@ test('an arrow offers its message and its link, and the run stays paused', async
   await expect(page.locator('[data-picture]')).toHaveAttribute('data-losses', '1');
   expect(await time(page)).toBe(at);
 });
+
+test('two pressed events get a verdict, and a near miss adds no event', async ({ page }) => {
+  await page.goto('./#/topic/vector');
+  await expect(page.getByTestId('moment')).toContainText('concurrent');
+  const press = async (stamp: string, beside = 0) => {
+    const { x, y, width, height } = await page.locator('[data-clocks]').getByText(stamp).boundingBox();
+    await page.mouse.click(x + width + beside, y + height / 2);
+  };
+  await press('[0 0 1]', 80);
+  await press('[0 0 1]', 14);
+  await press('[1 0 0]');
+  await expect(page.getByTestId('moment')).toContainText(
+    '[0 0 1] at Process C and [1 0 0] at Process A are concurrent',
+  );
+  await expect(page.locator('[data-handle]')).toHaveCount(7);
+  await expectClean(page);
+  await page.getByRole('button', { name: 'Back', exact: true }).click();
+  await expect(page.getByTestId('moment')).not.toContainText('are concurrent');
+  await page.getByRole('button', { name: 'Draw', exact: true }).click();
+  await press('[0 0 1]', 80);
+  await expect(page.locator('[data-handle]')).toHaveCount(8);
+});
+
+test('steps by event keep the axis', async ({ page }) => {
+  await page.goto('./#/raft/leader-crashes~moment=5&view=timeline');
+  await expect(page.locator('[data-spotlight]')).toContainText('3 of 5');
+  const clip = () => page.locator('[data-fault="0"]').boundingBox();
+  const before = await clip();
+  await page.getByRole('button', { name: 'Next event' }).click({ clickCount: 25 });
+  await expect.poll(() => time(page)).toBeGreaterThan(3.161);
+  await expect(page.locator('[data-step]')).toBeAttached();
+  expect(await clip()).toEqual(before);
+});
+
+test('faults move no lane', async ({ page }) => {
+  const lanesWith = async (faults: string[]) => {
+    await page.goto(`${linkOf(['raft duration=4s', ...faults], 0)}&view=timeline`);
+    await expect(page.locator('[data-fault]')).toHaveCount(faults.length);
+    await expect(page.locator('[data-process]')).toHaveCount(6);
+    await known(page);
+    return page
+      .locator('[data-process]')
+      .evaluateAll((all) => all.map((one) => [one.textContent, one.getBoundingClientRect().y]));
+  };
+  const before = await lanesWith([]);
+  expect(await lanesWith(['@1s partition S1,S3/S2,S4,S5', '@2s crash S4', '@2s pause S2'])).toEqual(before);
+  await expectClean(page);
+});

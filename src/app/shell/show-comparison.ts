@@ -1,8 +1,7 @@
-/** When two events are selected for comparison, shows the Events tab, which compares them. */
+/** When two events are selected for comparison, shows the Events tab, which explains the sentence's verdict. */
 
 import { session } from '../document/session/session.ts';
 import { useUi } from '../document/session/ui.ts';
-import { revealAside } from '../player/picture/reveal-aside.ts';
 
 /** The returned function stops that. */
 export function showComparisons(): () => void {
@@ -10,6 +9,5 @@ export function showComparisons(): () => void {
     if (selection === before || selection?.kind !== 'event' || selection.other === undefined) return;
     useUi.setState({ tab: 'events', popover: undefined });
     session.setState({ notice: undefined });
-    setTimeout(revealAside); // once the tab is drawn
   });
 }

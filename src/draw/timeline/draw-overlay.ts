@@ -59,6 +59,20 @@ export function drawSelection(plane: Plane, selection: Selection): readonly Shap
   return [...(compare(trace, a, b) === 'after' ? drawCausalPath(plane, b, a) : drawCausalPath(plane, a, b)), ...rings];
 }
 
+/** The event that a step has reached, with the message that it sends or ends, even if that is folded away. */
+export function drawStep(plane: Plane, event: EventId): readonly Shape[] {
+  const { trace, rows } = plane;
+  if (event >= trace.length) return [];
+  const kind = trace.kind(event);
+  const hasEnded = kind === 'receive' || kind === 'lost';
+  return [
+    ...(hasEnded || kind === 'send' ? drawMessage(plane, trace.address(event), hasEnded ? trace.copy(event) : 1) : []),
+    ...(kind !== 'lost' && rows.rows[trace.lane(event)]?.height
+      ? [circle(pointOf(plane, event), 6, { fill: 'accent', stroke: 'surface', strokeWidth: 2 })]
+      : []),
+  ];
+}
+
 export function selectedEvents(trace: Trace, selection: Selection): readonly EventId[] {
   const events = selection?.kind === 'event' ? [selection.event, selection.other ?? []].flat() : [];
   return events.filter((event) => event < trace.length).map((event) => timedEvent(trace, event));

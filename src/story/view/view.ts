@@ -3,6 +3,7 @@
 import { asWritten } from '../../core/sim/as-written.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
 import type { Micros, TrueTime } from '../../core/sim/scenario.ts';
+import type { EventId } from '../../core/sim/trace/trace-event.ts';
 import { endOf, fitted } from './first-view.ts';
 import { changeView, placeOf, type Spacing, timeOf } from './spacing.ts';
 import { clamp, follow, type TimeSpan } from './time-span.ts';
@@ -27,6 +28,8 @@ export interface ViewState {
   readonly axis: FoldedAxis | undefined;
   /** The user draws on the timeline, so its axis is kept, and everything stays where it was put. */
   readonly isAxisKept: boolean;
+  /** The event that the user has stepped to. Several share an instant, so the playhead alone does not tell. */
+  readonly steppedTo?: EventId | undefined;
 }
 
 interface RunView extends Pick<ViewState, 'window' | 'isWindowChosen' | 'axis'> {

@@ -18,6 +18,7 @@ export const request = 'Request';
 export const write = 'Write';
 export const howToPartition = 'Drag a line between processes to split the network.';
 export const howToCompare = 'Click an event, then Shift-click another to compare them.';
+export const howToCompareStamps = 'Press two events to compare them.';
 export const howToCompareByTouch = 'Touch and hold an event to compare it with another.';
 export const addOrRemove = 'Add or remove:';
 export const clientOrServer = 'Client or server';

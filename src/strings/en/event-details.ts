@@ -11,6 +11,16 @@ export const knownAfter = (second: string, first: string) =>
 export const areConcurrent = (first: string, second: string) => `${first} and ${second} are concurrent`;
 export const neitherKnows = 'One component is < and another is >: neither event knows of the other.';
 export const vectorsMislead = 'The vectors of the two events do not show this.';
+export const verdict = (order: string, reason: string) => `${order}. ${reason}`;
+export const stampAt = (stamp: string, process: string) => `${stamp} at ${process}`;
+export const numberAt = (stamp: string, process: string) => `Event ${stamp} at ${process}`;
+export const eventAtTime = (process: string, time: string) => `${process}’s event at ${time}`;
+export const eachIsAhead = 'Each is ahead in some counter.';
+export const noneIsLarger = 'None of its counters is larger.';
+export const noChain = 'No chain of messages leads from one to the other.';
+export const chainLeads = 'A chain of messages leads from one to the other.';
+export const sameProcess = 'They are on the same process.';
+export const noOrder = 'These two cannot be compared: one of them has no logical clock.';
 export const thisIsOneEvent = 'This is one event';
 export const selectAnother = 'Select another to compare with.';
 export const eventTitle = (event: number) => `Event ${event}`;

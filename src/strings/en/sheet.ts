@@ -2,6 +2,8 @@
 
 export const drawYourOwn = 'Draw your own diagram';
 export const pointerHint = 'Press a lane to add an event. Drag from lane to lane to send. Drag an event to move it.';
+export const draw = 'Draw';
+export const dragHint = 'Drag from lane to lane to send. Drag an event to move it.';
 export const keysHint = 'The arrow keys move this event. The Delete key removes it.';
 export const addEvent = 'Add event';
 export const addMessage = 'Add message';

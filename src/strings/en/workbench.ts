@@ -11,6 +11,7 @@ export const takeOver = 'Play by hand';
 export const takeOverHint = 'Stop time, and choose which message arrives next';
 export const letItRun = 'Let it run';
 export const toTheStart = 'To the start';
+export const event = 'event';
 export const previousEvent = 'Previous event';
 export const nextEvent = 'Next event';
 export const toTheEnd = 'To the end';

@@ -66,7 +66,7 @@ export function compareEvents(trace: Trace, one: EventId, other: EventId, own = 
 const SIGNS: Readonly<Record<Order, number>> = { before: -1, after: 1, same: 0, concurrent: Number.NaN };
 
 /** Whether the processes' own vectors fail to show the true order, as after a changed rule or a lost disk. */
-function vectorsMislead(trace: Trace, a: EventId, b: EventId, order: Order): boolean {
+export function vectorsMislead(trace: Trace, a: EventId, b: EventId, order: Order): boolean {
   const [first, second] = [a, b].map((event) => readClock(trace, event, 'vector', true)?.value);
   return typeof first === 'object' && !Object.is(Math.sign(orderOf(first, second)), SIGNS[order]);
 }

@@ -8,6 +8,7 @@ import type { Trace } from '../../core/sim/trace/trace.ts';
 import type { EventId } from '../../core/sim/trace/trace-event.ts';
 import type { Tick } from '../../draw/timeline/axis-ticks.ts';
 import type { Change } from '../../draw/timeline/change.ts';
+import { drawStep } from '../../draw/timeline/draw-overlay.ts';
 import type { LaneSpans } from '../../draw/timeline/lane-spans.ts';
 import type { Outline } from '../../draw/timeline/outline/outline.ts';
 import type { Rows } from '../../draw/timeline/rows.ts';
@@ -19,6 +20,7 @@ import { Backdrop } from './layers/backdrop.tsx';
 import { ChangeLayer } from './layers/change-layer.tsx';
 import { Overlay } from './layers/overlay.tsx';
 import { OutlineLayer, PictureLayer } from './layers/picture-layer.tsx';
+import { ShapeLayer } from './layers/shape-layer.tsx';
 import { DrawnLine } from './sheet/drawn-line.tsx';
 import type { DrawnMessage } from './sheet/use-drawing.ts';
 import styles from './timeline.module.css';
@@ -38,6 +40,7 @@ interface PlotProps {
   readonly faults: readonly Fault[];
   readonly verdicts: readonly Verdict[];
   readonly selection: Selection;
+  readonly steppedTo: EventId | undefined;
   readonly hover: EventId | undefined;
   readonly theme: string;
   readonly drawn: DrawnMessage | undefined;
@@ -107,6 +110,7 @@ export const Plot = memo(function Plot(props: PlotProps) {
           verdicts={props.verdicts}
         />
       )}
+      {props.steppedTo !== undefined && <ShapeLayer shapes={drawStep(props, props.steppedTo)} data-step />}
       {props.drawn !== undefined && <DrawnLine {...props.drawn} />}
     </div>
   );

@@ -62,6 +62,10 @@ export interface TimelineProps extends UsedIntents {
   /** The focus of the moment at the playhead. */
   readonly spotlight?: Spotlight | undefined;
   readonly selection: Selection;
+  /** The event that the user has stepped to. It is marked, and the axis stands still. */
+  readonly steppedTo?: EventId | undefined;
+  /** While timestamps are shown, a press on a second event compares the two. */
+  readonly comparesOnPress?: boolean;
   readonly hover: EventId | undefined;
   /** Anything that changes when the colours do. */
   readonly theme: string;

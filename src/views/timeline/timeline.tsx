@@ -165,6 +165,7 @@ function Lanes({ diagram, trace, scenario, cursor, selection, hover, change, ...
         faults={faults}
         verdicts={props.verdicts}
         selection={selection}
+        steppedTo={props.steppedTo}
         hover={hover}
         theme={props.theme}
         isTold={props.say !== undefined}

@@ -2,6 +2,7 @@
 
 import { Portal } from 'radix-ui';
 import { useContext, useMemo } from 'react';
+import { draw, pointerHint } from '#strings/sheet.ts';
 import * as strings from '#strings/timeline-marks.ts';
 import type { ClockKind } from '../../core/sim/trace/logical-clock.ts';
 import { foldWords, MIN_FOLD_WIDTH, scaleNote } from '../../draw/timeline/outline/folds.ts';
@@ -21,10 +22,11 @@ export function Tools({
   window,
   veiled,
   reached,
+  strokes,
   onClocks,
   onTrueTime,
 }: TimelineProps & { readonly diagram: Diagram }) {
-  const { axis, outline, clock, intents } = diagram;
+  const { axis, outline, clock, intents, drawing } = diagram;
   const kinds: readonly ClockKind[] = protocol.logicalClock ? [protocol.logicalClock] : ['lamport', 'vector'];
   // A drag leaves the end of the run out, so the number of its messages is not known.
   const counted = veiled || (outline !== axis && reached < (axis?.span.to ?? 0)) ? undefined : outline;
@@ -56,6 +58,16 @@ export function Tools({
           onClick={() => onTrueTime(Boolean(axis))}
         >
           {strings.trueTime}
+        </button>
+      )}
+      {strokes && (
+        <button
+          type="button"
+          aria-pressed={drawing.isOn}
+          title={pointerHint}
+          onClick={() => drawing.setOn(!drawing.isOn)}
+        >
+          {draw}
         </button>
       )}
       {isZoomed && (

@@ -59,8 +59,9 @@ export function useDiagram(props: TimelineProps) {
   const intents = useIntents(props);
   const until = props.veiled ? veiledAfter(props.cursor ?? 0) : Infinity;
   const reached = Math.min(props.reached, until);
-  const [drawn, drawing] = useDrawing({ ...props, reached, outline, rows, scale, plot });
-  const targets = useTargets({ ...props, until, outline, drawing, rows, scale, plot, body, segments, intents });
+  const [drawn, drawing] = useDrawing({ ...props, reached, clock, outline, rows, scale, plot });
+  const pairs = props.comparesOnPress === true && clock !== undefined;
+  const targets = useTargets({ ...props, pairs, until, outline, drawing, rows, scale, plot, body, segments, intents });
   const { onWindow } = intents;
   const view = useRef(window);
   view.current = window;
@@ -92,6 +93,7 @@ export function useDiagram(props: TimelineProps) {
     drawn,
     drawing,
     gestures,
+    selectEvent: targets.selectEvent,
     clock,
   };
 }

@@ -102,7 +102,10 @@ function useAxis(
   clock: ClockKind | undefined,
   isPressed: boolean,
 ) {
-  const { trace, folding, spotlight, shared, onShare } = props;
+  const { trace, folding, shared, onShare } = props;
+  const { spotlight } = useGrown((before?: Pick<TimelineProps, 'spotlight'>) =>
+    before && props.steppedTo !== undefined ? before : props,
+  );
   const { timeless } = trace;
   const duration = shared?.duration ?? Math.max(props.scenario.duration, props.other?.run.scenario.duration ?? 0);
   const options = { room: width / wordSize, spotlight, clock, focusAt: props.change?.at };

@@ -40,6 +40,11 @@ export function forbidsLookingAhead(veil: Veil | undefined): boolean {
   return veil !== undefined && veil !== 'presenter';
 }
 
+/** A lesson asks about the run, now or later, so the order of two events could be its answer. */
+export function isQuestioned(veil: Veil | undefined): boolean {
+  return forbidsLookingAhead(veil) && veil !== 'move';
+}
+
 /** The trace without its hidden events. */
 export function useShownTrace(): Trace {
   const { trace } = useSimulation();

@@ -10,10 +10,10 @@ import controls from '../../../views/ui/controls.module.css';
 import { anchorOf } from '../../../views/ui/on-screen.ts';
 import { useMediaQuery } from '../../base/browser/use-media-query.ts';
 import { session, useHasHold, useSession } from '../../document/session/session.ts';
-import { openPopover } from '../../document/session/ui.ts';
+import { openPopover, useUi } from '../../document/session/ui.ts';
 import styles from './player.module.css';
 
-/** `canCompare`: a timeline is in view, and so is the inspector that shows the comparison. */
+/** `canCompare`: a timeline is in view. */
 export function PictureFooter({ canCompare = false }: { readonly canCompare?: boolean }) {
   const protocol = useSession((state) => state.simulation.protocol);
   const isRecorded = useSession(({ recording }) => recording !== undefined);
@@ -77,5 +77,9 @@ function NetworkButton() {
 }
 
 function CompareHint() {
-  return useMediaQuery('(pointer: coarse)') ? strings.howToCompareByTouch : strings.howToCompare;
+  const own = useSession(({ simulation }) => simulation.protocol.logicalClock);
+  const hasStamps = useUi(({ clocks = own }) => clocks !== undefined && clocks !== 'none');
+  const isTouch = useMediaQuery('(pointer: coarse)');
+  if (hasStamps) return strings.howToCompareStamps;
+  return isTouch ? strings.howToCompareByTouch : strings.howToCompare;
 }

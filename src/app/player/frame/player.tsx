@@ -22,6 +22,7 @@ import { FlawBand } from '../picture/flaw-band.tsx';
 import { useBackToPlot } from '../picture/opened-dot.ts';
 import { Sentence } from '../picture/sentence.tsx';
 import { TimelineCard } from '../picture/timeline-card.tsx';
+import { useEventSentence } from '../picture/use-event-sentence.tsx';
 import { type FixedView, useView, type View } from '../picture/use-view.ts';
 import { Strip, type StripProps } from '../strip/strip.tsx';
 import { AddFault, StripFaults } from '../strip/strip-faults.tsx';
@@ -89,7 +90,9 @@ function Parts(props: PlayerProps) {
   // The sentence could give away the answer to a question.
   const isAsked = useUi((state) => state.hidesNotes);
   const opening = useSession((state) => state.opening);
-  const told = sentence ?? (!isAsked && <Sentence figure={view.pane === 'timeline' ? undefined : view.figure?.id} />);
+  const ofMoment =
+    sentence ?? (!isAsked && <Sentence figure={view.pane === 'timeline' ? undefined : view.figure?.id} />);
+  const told = useEventSentence(ofMoment);
   const words = picture ? told : headingOf(view, told);
   const isMany = view.chosenMap !== undefined || view.hasPlot;
   const hasTimeline = path !== undefined || (!picture && view.pane !== 'stage');
@@ -131,7 +134,7 @@ function Parts(props: PlayerProps) {
           {!props.picture && !isMany && <FlawBand />}
           {!isSlide && <EditAnswer />}
           <DragAnswer />
-          {hasSwitch && !picture && !isMany && <PictureFooter canCompare={hasTimeline && Boolean(aside)} />}
+          {hasSwitch && !picture && !isMany && <PictureFooter canCompare={hasTimeline} />}
           {props.below}
         </section>
         <div className={styles.strip} data-strip>

@@ -10,6 +10,7 @@ import type { Spotlight } from '../../../draw/timeline/spotlight.ts';
 import { chapterOf } from '../../../store/chapter.ts';
 import type { Session } from '../../../store/session.ts';
 import { originOf } from '../../../story/origin.ts';
+import type { Selection } from '../../../story/view/selection.ts';
 import type { FoldedAxis } from '../../../story/view/view.ts';
 import { Timeline } from '../../../views/timeline/timeline.tsx';
 import type { Folding } from '../../../views/timeline/use-outline.ts';
@@ -27,7 +28,7 @@ import {
 } from '../../document/session/session.ts';
 import { offerFaultAt, openPopover, usePageTheme, useUi } from '../../document/session/ui.ts';
 import { useFindings } from '../../document/session/use-findings.ts';
-import { forbidsLookingAhead, hidesEvents, useVeil } from '../../document/session/veil.ts';
+import { forbidsLookingAhead, hidesEvents, isQuestioned, useVeil } from '../../document/session/veil.ts';
 import { dropFault, moveFault, moveGst } from '../offers/fault-actions.ts';
 import { draw, tidy } from '../offers/sheet-actions.ts';
 import type { PairedProps } from './run-pair.tsx';
@@ -54,6 +55,7 @@ export function RunTimeline({ isBare = false, path, ...paired }: RunTimelineProp
   const cursor = useCursor();
   const spotlight = useSpotlight(simulation, cursor);
   const selection = useSession((state) => state.selection);
+  const steppedTo = useSession((state) => state.steppedTo);
   const hover = useSession((state) => state.hover);
   const segments = useUi((state) => state.segments);
   const clocks = useUi((state) => state.clocks);
@@ -81,13 +83,10 @@ export function RunTimeline({ isBare = false, path, ...paired }: RunTimelineProp
       playhead={playhead}
       veiled={veil === 'move' ? isHeld : hidesEvents(veil)}
       behindVeil={hidesEvents(veil) ? veil : undefined}
-      selection={selection}
-      hover={hover}
-      theme={theme}
-      segments={segments}
-      clocks={clocks}
+      {...{ selection, steppedTo, hover, theme, segments, clocks }}
+      comparesOnPress={!isQuestioned(veil)}
       {...(isBare ? {} : { onClocks: chooseClocks })}
-      onSelect={session.select}
+      onSelect={select}
       onOpen={openPopover}
       onHover={session.hover}
       onSeek={session.seek}
@@ -120,10 +119,17 @@ function useFolding(run: Simulation, path: Spotlight | undefined): Folding | und
   );
 }
 
-/** Where the playhead stands, or where Next will leave it. */
-function restingTime({ playing, cursor, goal }: Session): number | undefined {
+/** Where the playhead stands, or where Next will leave it. Steps by event keep the axis, so they fold nothing. */
+function restingTime({ playing, cursor, goal, steppedTo }: Session): number | undefined {
+  if (steppedTo !== undefined) return undefined;
   if (!playing) return Math.floor(cursor);
   return goal?.isStep ? goal.at : undefined;
+}
+
+/** Events move while the run plays, so a press on one pauses it. */
+function select(selection: Selection): void {
+  if (selection?.kind === 'event') session.play(false);
+  session.select(selection);
 }
 
 function reportAxis(axis: FoldedAxis | undefined): void {

@@ -34,7 +34,7 @@ export function useSpotlight(simulation: Simulation, cursor: TrueTime): Spotligh
   const span = moment?.at === cursor ? spotlight?.span : undefined;
 
   useEffect(() => {
-    if (span !== undefined) session.reveal(span);
+    if (span !== undefined && session.getState().steppedTo === undefined) session.reveal(span);
   }, [span]);
   return spotlight;
 }

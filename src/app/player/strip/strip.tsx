@@ -18,6 +18,7 @@ import { goToMoment, playWithin } from '../../document/session/playing.ts';
 import { playhead, session, useIsHeld, useSession, useSimulation } from '../../document/session/session.ts';
 import { useVeil } from '../../document/session/veil.ts';
 import { goOn } from '../effects/follow-edits.ts';
+import { EventSteps } from './event-steps.tsx';
 import { MomentRail } from './moment-rail.tsx';
 import styles from './strip.module.css';
 import { stripScale } from './strip-scale.ts';
@@ -62,6 +63,7 @@ export function Strip({ span, faults, actions, onStep: ownStep }: StripProps) {
           {(onStep || canGoOn) && <Forward onNext={onStep && !canGoOn ? () => onStep(1) : undefined} />}
         </div>
         <div className={styles.status}>
+          {onStep && <EventSteps span={span} />}
           <TimeText playhead={playhead} className={classes(controls.time, styles.time)} />
           {actions}
           {track && <track.Add />}

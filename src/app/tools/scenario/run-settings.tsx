@@ -1,9 +1,8 @@
-/** The menu of the strip: stepping by event, speed, zoom and the system model. */
+/** The menu of the strip: the ends of the run, speed, zoom and the system model. */
 
-import { ChevronFirst, ChevronLast, StepBack, StepForward, ZoomIn, ZoomOut } from 'lucide-react';
+import { ChevronFirst, ChevronLast, ZoomIn, ZoomOut } from 'lucide-react';
 import { Popover } from 'radix-ui';
 import * as strings from '#strings/workbench.ts';
-import { stepEvent } from '../../../store/event-steps.ts';
 import { SPEEDS } from '../../../store/play-state.ts';
 import { isCatchingUp } from '../../../store/session.ts';
 import controls from '../../../views/ui/controls.module.css';
@@ -49,12 +48,6 @@ function Steps() {
       <button type="button" className={icon} aria-label={strings.toTheStart} onClick={() => session.seek(0)}>
         <ChevronFirst size={18} aria-hidden="true" />
       </button>
-      <button type="button" className={icon} aria-label={strings.previousEvent} onClick={() => stepEvent(session, -1)}>
-        <StepBack size={16} aria-hidden="true" />
-      </button>
-      <button type="button" className={icon} aria-label={strings.nextEvent} onClick={() => stepEvent(session, 1)}>
-        <StepForward size={16} aria-hidden="true" />
-      </button>
       <button
         type="button"
         className={icon}
@@ -71,6 +64,7 @@ function Steps() {
 function EventCount() {
   const cursor = useCursor();
   const { trace, status } = useSimulation();
+  const steppedTo = useSession((state) => state.steppedTo);
   // Whole seconds, because the exact value changes in every frame.
   const computed = useSession((state) =>
     isCatchingUp(state) ? Math.max(0, Math.floor(state.simulation.reached / 1_000_000)) : undefined,
@@ -78,7 +72,7 @@ function EventCount() {
   return (
     <span className={styles.count}>
       {computed === undefined
-        ? strings.eventOf(trace.countAt(cursor), trace.length, status)
+        ? strings.eventOf(steppedTo === undefined ? trace.countAt(cursor) : steppedTo + 1, trace.length, status)
         : strings.computingOfS(computed, Math.ceil(cursor / 1_000_000))}
     </span>
   );

@@ -28,10 +28,12 @@ interface TargetOptions {
   readonly body: RefObject<HTMLElement | null>;
   readonly selection: Selection;
   readonly hover: EventId | undefined;
+  /** A plain press on a second event compares the two. */
+  readonly pairs: boolean;
   readonly segments: boolean;
   readonly outline: Outline | undefined;
 
-  readonly drawing: Pick<Drawing, 'stampAt' | 'press'>;
+  readonly drawing: Pick<Drawing, 'isOn' | 'stampAt' | 'press'>;
   readonly intents: Pick<Intents, 'onSelect' | 'onOpen' | 'onHover' | 'onWindow'>;
 }
 
@@ -43,14 +45,22 @@ export function useTargets(options: TargetOptions) {
     const reach = event.pointerType === 'mouse' ? REACH.fine : REACH.coarse;
     const stamp = drawing.stampAt(event);
     if (stamp !== undefined) return { kind: 'event', event: stamp };
-    return x > xOf(options.scale, Math.min(until, options.reached)) + reach
-      ? undefined
-      : withoutHidden(hitAt(options, x, y, reach), trace.countAt(until));
+    if (x > xOf(options.scale, Math.min(until, options.reached)) + reach) return undefined;
+    const found = withoutHidden(hitAt(options, x, y, reach), trace.countAt(until));
+    const near = found || drawing.isOn ? undefined : drawing.stampAt(event, REACH.coarse);
+    return near === undefined ? found : { kind: 'event', event: near };
   };
   const onPointerHover = (event: PointerEvent | undefined) => {
     const next = event === undefined ? undefined : eventOf(hit(event));
     if (next !== hover) intents.onHover(next);
   };
+  const single = selection?.kind === 'event' && selection.other === undefined ? selection.event : undefined;
+  const selectEvent = (event: EventId) =>
+    intents.onSelect(
+      options.pairs && single !== undefined && single !== event
+        ? { kind: 'event', event: single, other: event }
+        : { kind: 'event', event },
+    );
   const onTap = (event: PointerEvent) => {
     const found = hit(event);
     // With Shift, Ctrl or ⌘, compare the tapped event with the selected one.
@@ -68,8 +78,9 @@ export function useTargets(options: TargetOptions) {
       const message = messageOf(trace, found.send, found.end);
       intents.onSelect(message);
       intents.onOpen(message, { x: event.clientX, y: event.clientY, width: 0, height: 0 });
-    } else if (selection?.kind === 'event' && selection.event === other) onLongPress(event);
-    else intents.onSelect(found && { kind: 'event', event: found.event });
+    } else if (found === undefined) intents.onSelect(undefined);
+    else if (found.event === single) onLongPress(event);
+    else selectEvent(found.event);
   };
   const onLongPress = (event: PointerEvent) => {
     const found = hit(event);
@@ -79,7 +90,7 @@ export function useTargets(options: TargetOptions) {
     intents.onSelect(target);
     if (!trace.timeless) intents.onOpen(target, { x: event.clientX, y: event.clientY, width: 0, height: 0 });
   };
-  return { onPointerHover, onTap, onLongPress };
+  return { onPointerHover, onTap, onLongPress, selectEvent };
 }
 
 /** `shown`: the number of events that are not hidden. A message whose end is hidden is still in flight. */

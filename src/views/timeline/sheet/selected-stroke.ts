@@ -12,8 +12,8 @@ export function selectedStroke(
   return strokes.find(({ fault, send, stamps }) => {
     if (selection?.kind === 'fault') return selection.fault === fault;
     if (selection?.kind === 'message') return send !== undefined && trace.address(send) === selection.message;
-    if (selection?.kind !== 'event' || selection.other !== undefined) return false;
-    const { event } = selection;
+    if (selection?.kind !== 'event') return false;
+    const event = selection.other ?? selection.event;
     return event === send || Object.values(stamps).some((stamp) => event === stamp || event === trace.cause(stamp));
   });
 }

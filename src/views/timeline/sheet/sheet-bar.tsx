@@ -14,11 +14,11 @@ interface SheetBarProps {
   readonly onTidy: (() => void) | undefined;
 }
 
-export function SheetBar({ drawing: { plane, handles, apply }, height, onDelete, onTidy }: SheetBarProps) {
+export function SheetBar({ drawing: { isOn, plane, handles, apply }, height, onDelete, onTidy }: SheetBarProps) {
   const add = (isMessage: boolean) => apply(appended(plane, handles, isMessage), 'from');
   return (
     <div className={styles.bar} style={{ height }} data-grip>
-      <p className={styles.pointerHint}>{strings.pointerHint}</p>
+      <p className={styles.pointerHint}>{isOn ? strings.pointerHint : strings.dragHint}</p>
       <p className={styles.keysHint}>{strings.keysHint}</p>
       <Tool name={strings.addEvent} Icon={CirclePlus} onClick={() => add(false)} />
       <Tool name={strings.addMessage} Icon={MoveDownRight} onClick={() => add(true)} />

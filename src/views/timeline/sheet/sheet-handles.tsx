@@ -48,7 +48,7 @@ export function SheetHandles({ diagram }: { readonly diagram: Diagram }) {
         data-handle
         data-crowded={handle.isCrowded ? crowded.indexOf(handle) % 2 : undefined}
         onKeyDown={(event) => onKeyDown(event, handle)}
-        onClick={() => diagram.intents.onSelect({ kind: 'event', event: handle.event })}
+        onClick={() => diagram.selectEvent(handle.event)}
       >
         {handle.isCrowded && diagram.clock !== undefined && <span>{stamp}</span>}
       </button>

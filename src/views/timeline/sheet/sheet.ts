@@ -56,14 +56,17 @@ export function pointOf({ scale, rows, scenario }: Plane, { process, at }: Spot)
   return { x: xOf(scale, at), y: rows.rows[scenario.processes.indexOf(process)]?.y ?? 0 };
 }
 
-/** Of the marks under a point, the one whose centre is nearest. */
+/** Of the marks under a point, or within `slack` px of it, the one whose centre is nearest. */
 export function markAt<Mark extends Point & { readonly width: number }>(
   marks: readonly Mark[],
   { x, y }: Point,
+  slack = 0,
 ): Mark | undefined {
   const distance = (mark: Mark) => Math.hypot(mark.x - x, mark.y - y);
   return marks
-    .filter((mark) => Math.abs(mark.x - x) <= mark.width / 2 + 2 && Math.abs(mark.y - y) <= REACH.coarse)
+    .filter(
+      (mark) => Math.abs(mark.x - x) <= mark.width / 2 + 2 + slack && Math.abs(mark.y - y) <= REACH.coarse + slack,
+    )
     .sort((a, b) => distance(a) - distance(b))[0];
 }
 

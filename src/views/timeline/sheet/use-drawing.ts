@@ -1,17 +1,19 @@
 /**
  * Drawing by pointer. A drag from lane to lane sends a message, if the protocol has a prompt for that. On a clock's
- * sheet, a press also adds an event, and a drag moves one.
+ * sheet, a drag also moves an event, and a press adds one while Draw is on.
  */
 import { type RefObject, useMemo, useRef, useState } from 'react';
 import type { Point } from '../../../core/base/geometry.ts';
 import { promptsOf } from '../../../core/sim/protocol/runtime.ts';
 import type { ProtocolDefinition } from '../../../core/sim/protocol.ts';
 import type { ProcessId, TrueTime } from '../../../core/sim/scenario.ts';
+import type { ClockKind } from '../../../core/sim/trace/logical-clock.ts';
 import type { Redrawing, Spot, TracedStroke } from '../../../core/sim/trace/strokes.ts';
 import type { EventId } from '../../../core/sim/trace/trace-event.ts';
 import { clockMarks, NO_CLOCKS } from '../../../draw/timeline/clock-marks.ts';
 import type { Outline } from '../../../draw/timeline/outline/outline.ts';
 import { pointIn } from '../../ui/on-screen.ts';
+import { useGrown } from '../../ui/use-grown.ts';
 import { dragged, type Handle, handlesOf, isOnLane, markAt, type Plane, pointOf, spotAt } from './sheet.ts';
 
 export interface DrawnMessage {
@@ -29,6 +31,7 @@ export interface Place {
 
 interface DrawingOptions extends Plane {
   readonly protocol: Pick<ProtocolDefinition, 'prompts' | 'logicalClock'>;
+  readonly clock: ClockKind | undefined;
   readonly reached: TrueTime;
   readonly outline: Outline | undefined;
   readonly plot: RefObject<HTMLElement | null>;
@@ -37,6 +40,9 @@ interface DrawingOptions extends Plane {
 }
 
 export interface Drawing {
+  /** Whether a press on a lane adds an event. A blank sheet starts with it on. */
+  readonly isOn: boolean;
+  readonly setOn: (isOn: boolean) => void;
   readonly plane: Plane;
   readonly handles: readonly Handle[];
   /** The handle at this spot takes the focus once it is drawn. */
@@ -46,8 +52,8 @@ export interface Drawing {
   readonly draw: (from: Place, to: Place) => void;
   /** Ends the drag. An undefined `to` cancels it. */
   readonly finish: (from: Place, to: Place | undefined) => void;
-  /** The event whose timestamp is drawn at this position. */
-  readonly stampAt: (place: Place) => EventId | undefined;
+  /** The event whose timestamp is drawn at this position, or within `slack` px of it. */
+  readonly stampAt: (place: Place, slack?: number) => EventId | undefined;
   /** Adds a local event if `place` is on a lane of a sheet, and says whether it was. */
   readonly press: (place: Place) => boolean;
   /** Makes a change, and gives the focus to one end of its stroke. */
@@ -57,6 +63,13 @@ export interface Drawing {
 export function useDrawing(options: DrawingOptions): readonly [DrawnMessage | undefined, Drawing] {
   const { protocol, scenario, plot, strokes, onDraw } = options;
   const [drawn, setDrawn] = useState<DrawnMessage>();
+  const [chosen, setOn] = useState<boolean>();
+  const isBlank =
+    strokes?.length === 0 &&
+    options.reached >= scenario.duration &&
+    options.trace.steps('stamp', 0, options.trace.length).length === 0;
+  const wasBlank = useGrown((before?: boolean) => before || isBlank);
+  const isOn = strokes !== undefined && (chosen ?? wasBlank);
   const nextFocus = useRef<Spot>(undefined);
   const { plane, handles, marks } = useHandles(options);
   const local = (place: Place) => pointIn(plot.current, place);
@@ -82,7 +95,7 @@ export function useDrawing(options: DrawingOptions): readonly [DrawnMessage | un
   return [
     drawn,
     {
-      ...{ plane, handles, nextFocus, apply },
+      ...{ isOn, setOn, plane, handles, nextFocus, apply },
       canStartAt: (place, by) =>
         onDraw !== undefined &&
         (strokes !== undefined || Math.abs(by.y) > Math.abs(by.x)) &&
@@ -94,9 +107,9 @@ export function useDrawing(options: DrawingOptions): readonly [DrawnMessage | un
         const change = to && changeOf(from, to);
         if (change !== undefined) onDraw?.(change);
       },
-      stampAt: (place) => markAt([...handles, ...marks], local(place))?.event,
+      stampAt: (place, slack) => markAt([...handles, ...marks], local(place), slack)?.event,
       press: (place) => {
-        const from = strokes && isOnLane(plane, local(place)) ? spotAt(plane, local(place)) : undefined;
+        const from = isOn && isOnLane(plane, local(place)) ? spotAt(plane, local(place)) : undefined;
         if (from !== undefined) onDraw?.({ erased: [], stroke: { from } });
         return from !== undefined;
       },
@@ -104,12 +117,12 @@ export function useDrawing(options: DrawingOptions): readonly [DrawnMessage | un
   ];
 }
 
-function useHandles({ trace, scenario, rows, scale, reached, strokes, protocol, outline }: DrawingOptions) {
-  const kind = protocol.logicalClock;
+function useHandles({ trace, scenario, rows, scale, reached, strokes, protocol, outline, clock }: DrawingOptions) {
+  const own = protocol.logicalClock !== undefined;
+  const kind = protocol.logicalClock ?? clock;
   return useMemo(() => {
     const plane: Plane = { trace, scenario, rows, scale };
-    const clocks =
-      kind && strokes ? clockMarks({ ...plane, reached, kind, own: true, events: outline?.events }) : NO_CLOCKS;
+    const clocks = kind ? clockMarks({ ...plane, reached, kind, own, events: outline?.events }) : NO_CLOCKS;
     return {
       plane,
       handles: handlesOf(plane, strokes ?? [], clocks).filter(
@@ -117,5 +130,5 @@ function useHandles({ trace, scenario, rows, scale, reached, strokes, protocol, 
       ),
       marks: clocks.marks,
     };
-  }, [trace, scenario, rows, scale, reached, strokes, kind, outline]);
+  }, [trace, scenario, rows, scale, reached, strokes, kind, own, outline]);
 }

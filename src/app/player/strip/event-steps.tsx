@@ -1,0 +1,27 @@
+/** The buttons that step from event to event. */
+
+import { ChevronLeft, ChevronRight } from 'lucide-react';
+import * as strings from '#strings/workbench.ts';
+import { stepEvent } from '../../../store/event-steps.ts';
+import type { TimeSpan } from '../../../story/view/time-span.ts';
+import { session } from '../../document/session/session.ts';
+import styles from './event-steps.module.css';
+
+export function EventSteps({ span }: { readonly span: TimeSpan | undefined }) {
+  const step = (direction: 1 | -1, name: string) => ({
+    'aria-label': name,
+    title: name,
+    onClick: () => stepEvent(session, direction, span),
+  });
+  return (
+    <div className={styles.steps}>
+      <button type="button" {...step(-1, strings.previousEvent)}>
+        <ChevronLeft size={15} aria-hidden="true" />
+      </button>
+      <button type="button" {...step(1, strings.nextEvent)}>
+        {strings.event}
+        <ChevronRight size={15} aria-hidden="true" />
+      </button>
+    </div>
+  );
+}
