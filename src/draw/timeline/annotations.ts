@@ -23,7 +23,7 @@ import { crossPath } from './arrow.ts';
 import { barriersOf, drawBarrierWords } from './barriers.ts';
 import { drawCaptions, drawLosses, linesOf } from './captions.ts';
 import { drawClockFaults } from './clock-faults.ts';
-import { type ClockMarks, clockMarks, NO_CLOCKS } from './clock-marks.ts';
+import { type ClockMarks, clockMarks, firstStamped, NO_CLOCKS } from './clock-marks.ts';
 import { drawComparison } from './comparison.ts';
 import { drawCuts } from './cuts.ts';
 import { drawOperations } from './draw-operations.ts';
@@ -92,15 +92,7 @@ export function drawAnnotations(input: AnnotationInput): Annotations {
   const marks = write(markNotes(known, hues));
   const measures = spotlight ? measuresOf(trace, spotlight).flatMap((one) => drawMeasure(input, one, taken)) : [];
   const results = write(currentNotes(known, values.boxes));
-  const font = protocol.logicalClock ? { ...FONTS.strong, size: rows.wordSize } : smallFont(rows, FONTS.strong);
-  const notes = write(
-    lit.map(({ event, words, tone }) => ({
-      ...placeOfEvent(trace, event),
-      wordings: [words],
-      font,
-      color: HUES[tone],
-    })),
-  );
+  const notes = write(lit.map((note) => asLaneNote(input, note)));
   const reason = spotlight && !isBlank(input) ? drawLitReason(input, spotlight, now, taken) : [];
   const words = [
     ...(say || input.outline ? barriers : []).flatMap((barrier) => drawBarrierWords(input, barrier, taken)),
@@ -133,6 +125,11 @@ export function drawAnnotations(input: AnnotationInput): Annotations {
     authored: [...withoutHiddenLabels(pinned, authored), ...drawPenStrokes(authored, markable)],
   };
   return { arrows, layers, markable };
+}
+
+function asLaneNote({ trace, protocol, rows }: AnnotationInput, { event, words, tone }: EventNote): LaneNote {
+  const font = protocol.logicalClock ? { ...FONTS.strong, size: rows.wordSize } : smallFont(rows, FONTS.strong);
+  return { ...placeOfEvent(trace, event), wordings: [words], font, color: HUES[tone] };
 }
 
 /** Whether the message that an event has received is drawn, but not lit. */
@@ -232,17 +229,12 @@ function freePlot({ rows, scale }: Plane): Occupied {
 function clocksOf(input: AnnotationInput): ClockMarks {
   const { clock, protocol, outline, selected, spotlight } = input;
   if (clock === undefined) return NO_CLOCKS;
-  const first = [
-    ...selected,
-    ...(spotlight?.notes.map(({ event }) => event) ?? []),
-    spotlight?.moment.event ?? [],
-  ].flat();
   return clockMarks({
     ...input,
     kind: clock,
     own: protocol.logicalClock !== undefined,
     events: outline?.events,
-    first,
+    first: firstStamped(selected, spotlight),
   });
 }
 

@@ -21,6 +21,7 @@ import { eventsAtSpot, firstFrom, spotOf } from './endings.ts';
 import { emsOf, pointOf } from './plane.ts';
 import type { Rows } from './rows.ts';
 import { shown, type TimeScale } from './scale.ts';
+import type { Spotlight } from './spotlight.ts';
 
 export interface ClockMark {
   readonly event: EventId;
@@ -76,6 +77,11 @@ export function clockMarks(input: ClockInput): ClockMarks {
     .reduce((best, next) => (next.marks.length > best.marks.length ? next : best));
   const height = fontSize * MARK.height;
   return { height, fontSize, marks, flights: flightsTo(input, marks, height) };
+}
+
+/** The events whose timestamps get their room first. */
+export function firstStamped(selected: readonly EventId[], spotlight: Spotlight | undefined): readonly EventId[] {
+  return [...selected, ...(spotlight?.notes.map(({ event }) => event) ?? []), spotlight?.moment.event ?? []].flat();
 }
 
 /** Monospaced, so that `[1 0 0]` does not read as 100. */

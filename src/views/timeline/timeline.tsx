@@ -185,7 +185,7 @@ function Lanes({ diagram, trace, scenario, cursor, selection, hover, change, ...
         say={diagram.isGliding || props.folding?.isHeld ? undefined : props.say}
         reached={props.reached}
         cursor={cursor ?? Infinity}
-        spotlight={isLooking || diagram.isGliding ? undefined : props.spotlight}
+        spotlight={isLooking || diagram.isGliding ? undefined : diagram.lit}
       />
       <FoldButtons diagram={diagram} trace={trace} reached={Math.min(props.reached, until)} />
       <SheetHandles diagram={diagram} />

@@ -15,17 +15,8 @@ import type { Diagram } from './use-diagram.ts';
 
 const TITLES = { lamport: strings.lamport, vector: strings.vectors } as const;
 
-export function Tools({
-  diagram,
-  trace,
-  protocol,
-  window,
-  veiled,
-  reached,
-  strokes,
-  onClocks,
-  onTrueTime,
-}: TimelineProps & { readonly diagram: Diagram }) {
+export function Tools(props: TimelineProps & { readonly diagram: Diagram }) {
+  const { diagram, trace, protocol, window, veiled, reached, strokes, onClocks, onTrueTime } = props;
   const { axis, outline, clock, intents, drawing } = diagram;
   const kinds: readonly ClockKind[] = protocol.logicalClock ? [protocol.logicalClock] : ['lamport', 'vector'];
   // A drag leaves the end of the run out, so the number of its messages is not known.
@@ -60,16 +51,7 @@ export function Tools({
           {strings.trueTime}
         </button>
       )}
-      {strokes && (
-        <button
-          type="button"
-          aria-pressed={drawing.isOn}
-          title={pointerHint}
-          onClick={() => drawing.setOn(!drawing.isOn)}
-        >
-          {draw}
-        </button>
-      )}
+      {strokes && <DrawSwitch {...drawing} />}
       {isZoomed && (
         <button
           type="button"
@@ -92,6 +74,14 @@ export function Tools({
           {line}
         </Portal.Root>
       );
+}
+
+function DrawSwitch({ isOn, setOn }: Diagram['drawing']) {
+  return (
+    <button type="button" aria-pressed={isOn} title={pointerHint} onClick={() => setOn(!isOn)}>
+      {draw}
+    </button>
+  );
 }
 
 /** The words under each fold open it, also by keyboard. */

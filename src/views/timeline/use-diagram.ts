@@ -44,22 +44,12 @@ export function useDiagram(props: TimelineProps) {
   );
   const faultLabel = useMemo(() => faultLabels(protocol, named.scenario), [protocol, named]);
   const { spans } = useGrown((before?: KnownSpans) => grownSpans(trace, props.firstRoles, before));
-  const hasTimes = protocol.logicalClock === undefined || spacing === undefined;
-  const ticks = useMemo(
-    () =>
-      hasTimes
-        ? ticksOf(
-            scale,
-            duration,
-            axis?.folds.flatMap(({ from, to }) => [to, from]),
-          )
-        : [],
-    [axis, hasTimes, scale, duration],
-  );
+  const ticks = useTicks(protocol, geometry);
   const intents = useIntents(props);
   const until = props.veiled ? veiledAfter(props.cursor ?? 0) : Infinity;
   const reached = Math.min(props.reached, until);
-  const [drawn, drawing] = useDrawing({ ...props, reached, clock, outline, rows, scale, plot });
+  const lit = litIn(props);
+  const [drawn, drawing] = useDrawing({ ...props, lit, reached, clock, outline, rows, scale, plot });
   const pairs = props.comparesOnPress === true && clock !== undefined;
   const targets = useTargets({ ...props, pairs, until, outline, drawing, rows, scale, plot, body, segments, intents });
   const { onWindow } = intents;
@@ -82,7 +72,7 @@ export function useDiagram(props: TimelineProps) {
   return {
     ...geometry,
     periods: usePeriods(props),
-    ...{ root, body, plot, ready, until },
+    ...{ root, body, plot, ready, until, lit },
     tones,
     promptTitle,
     faultLabel,
@@ -96,6 +86,26 @@ export function useDiagram(props: TimelineProps) {
     selectEvent: targets.selectEvent,
     clock,
   };
+}
+
+/** The moment's focus gives way to an event that the user has selected or stepped to. */
+function litIn({
+  spotlight,
+  selection,
+  steppedTo = spotlight?.moment.event,
+}: TimelineProps): TimelineProps['spotlight'] {
+  return selection?.kind === 'event' || steppedTo !== spotlight?.moment.event ? undefined : spotlight;
+}
+
+function useTicks(
+  { logicalClock }: TimelineProps['protocol'],
+  { scale, duration, axis }: ReturnType<typeof useGeometry>,
+) {
+  const hasTimes = logicalClock === undefined || scale.spacing === undefined;
+  return useMemo(() => {
+    const ends = axis?.folds.flatMap(({ from, to }) => [to, from]);
+    return hasTimes ? ticksOf(scale, duration, ends) : [];
+  }, [axis, hasTimes, scale, duration]);
 }
 
 function usePeriods({ trace, protocol, scenario }: TimelineProps): Periods | undefined {

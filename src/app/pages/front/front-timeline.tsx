@@ -76,7 +76,9 @@ function pictureOf(run: Simulation, chapter: Chapter, { width, height }: Size) {
   const rows = layoutRows(trace.lanes.length, trace.serverCount, height, options);
   const span = { from: Math.max(chapter.from - LEAD, 0), to: chapter.to };
   const told = { trace, protocol, named: run, spans: laneSpansOf(trace) };
-  const sends = chapter.moments.map((moment) => focusOf(run, moment).messages.map(({ send }) => send));
+  const sends = chapter.moments.map((moment) =>
+    focusOf(run, moment).messages.flatMap(({ send, weight }) => (weight === 'sibling' ? [] : send)),
+  );
   const flights = flightsIn(run, span, Infinity, (send) => sends.some((own) => own.includes(send))) ?? [];
   const needs = [
     ...flights.map(({ send, end }) => ({

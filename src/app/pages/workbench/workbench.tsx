@@ -4,7 +4,7 @@ import { type CSSProperties, type ReactNode, useEffect, useRef, useState } from 
 import * as strings from '#strings/workbench.ts';
 import { oldRunOf } from '../../../store/what-if.ts';
 import { extra } from '../../../views/ui/lazy.tsx';
-import { session, useSession } from '../../document/session/session.ts';
+import { useSession } from '../../document/session/session.ts';
 import { Divider } from '../../player/frame/divider.tsx';
 import { Player } from '../../player/frame/player.tsx';
 import { InspectorCard } from '../../tools/inspector/inspector-card.tsx';
@@ -16,6 +16,8 @@ import { TriesButton } from './tries-button.tsx';
 import styles from './workbench.module.css';
 
 export { WorkbenchHeader } from './workbench-header.tsx';
+
+import { session } from '../../document/session/session.ts';
 
 const CompareOffer = extra(async () => (await import('../../tools/compare/compare-offer.tsx')).CompareOffer);
 
@@ -32,9 +34,11 @@ export function Workbench({ note }: { readonly note?: ReactNode }) {
   const [shares, setShares] = useState(SHARES);
   const offersRuns = useSession((state) => state.reference !== undefined && !oldRunOf(state));
   const side = useRef<HTMLDivElement>(null);
-  // On a phone the tabs are below the picture. The guide and the moves by hand leave the picture in view.
+  // On a phone the tabs are below the picture. The guide, moves by hand and a verdict on two events leave the picture in view.
   useEffect(() => {
-    if (tab !== 'guide' && tab !== 'hand') side.current?.scrollIntoView({ block: 'nearest' });
+    const { selection } = session.getState();
+    const hasVerdict = tab === 'events' && selection?.kind === 'event' && selection.other !== undefined;
+    if (tab !== 'guide' && tab !== 'hand' && !hasVerdict) side.current?.scrollIntoView({ block: 'nearest' });
   }, [tab]);
   useEffect(warmUpAtRest, []);
   const share = shares[kind];

@@ -87,12 +87,8 @@ function Parts(props: PlayerProps) {
   const hasSwitch = props.view === undefined && !isSlide;
   const view = useView(props.view, !isSlide && width > ROOM_FOR_BOTH.width && height >= ROOM_FOR_BOTH.height);
   useEffect(() => reportPane(view.pane), [view.pane]);
-  // The sentence could give away the answer to a question.
-  const isAsked = useUi((state) => state.hidesNotes);
   const opening = useSession((state) => state.opening);
-  const ofMoment =
-    sentence ?? (!isAsked && <Sentence figure={view.pane === 'timeline' ? undefined : view.figure?.id} />);
-  const told = useEventSentence(ofMoment);
+  const told = useSentence(sentence, view);
   const words = picture ? told : headingOf(view, told);
   const isMany = view.chosenMap !== undefined || view.hasPlot;
   const hasTimeline = path !== undefined || (!picture && view.pane !== 'stage');
@@ -146,6 +142,12 @@ function Parts(props: PlayerProps) {
       </div>
     </div>
   );
+}
+
+function useSentence(given: ReactNode, { pane, figure }: View): ReactNode {
+  // The sentence could give away the answer to a question.
+  const isAsked = useUi((state) => state.hidesNotes);
+  return useEventSentence(given ?? (!isAsked && <Sentence figure={pane === 'timeline' ? undefined : figure?.id} />));
 }
 
 function headingOf({ map, hasPlot }: View, told: ReactNode): ReactNode {

@@ -1,6 +1,6 @@
 /** The buttons that step from event to event. */
 
-import { ChevronLeft, ChevronRight } from 'lucide-react';
+import { StepBack, StepForward } from 'lucide-react';
 import * as strings from '#strings/workbench.ts';
 import { stepEvent } from '../../../store/event-steps.ts';
 import type { TimeSpan } from '../../../story/view/time-span.ts';
@@ -16,11 +16,11 @@ export function EventSteps({ span }: { readonly span: TimeSpan | undefined }) {
   return (
     <div className={styles.steps}>
       <button type="button" {...step(-1, strings.previousEvent)}>
-        <ChevronLeft size={15} aria-hidden="true" />
+        <StepBack size={14} aria-hidden="true" />
       </button>
       <button type="button" {...step(1, strings.nextEvent)}>
-        {strings.event}
-        <ChevronRight size={15} aria-hidden="true" />
+        <span>{strings.event}</span>
+        <StepForward size={14} aria-hidden="true" />
       </button>
     </div>
   );

@@ -50,7 +50,7 @@ const HEIGHTS = [28, 28, 44, 60, 76, 92, 108] as const;
 const HIGHEST = HEIGHTS[6];
 const INSET = 3;
 /** The lowest row whose words can be read, px. */
-const THIN_ROW = 15;
+const THIN_ROW = 16;
 const RESERVED_ROWS = 3;
 
 export function trackHeight(faults: readonly Fault[], duration: Micros): number {

@@ -10,8 +10,11 @@ import type { ProcessId, TrueTime } from '../../../core/sim/scenario.ts';
 import type { ClockKind } from '../../../core/sim/trace/logical-clock.ts';
 import type { Redrawing, Spot, TracedStroke } from '../../../core/sim/trace/strokes.ts';
 import type { EventId } from '../../../core/sim/trace/trace-event.ts';
-import { clockMarks, NO_CLOCKS } from '../../../draw/timeline/clock-marks.ts';
+import { clockMarks, firstStamped, NO_CLOCKS } from '../../../draw/timeline/clock-marks.ts';
+import { selectedEvents } from '../../../draw/timeline/draw-overlay.ts';
 import type { Outline } from '../../../draw/timeline/outline/outline.ts';
+import type { Spotlight } from '../../../draw/timeline/spotlight.ts';
+import type { Selection } from '../../../story/view/selection.ts';
 import { pointIn } from '../../ui/on-screen.ts';
 import { useGrown } from '../../ui/use-grown.ts';
 import { dragged, type Handle, handlesOf, isOnLane, markAt, type Plane, pointOf, spotAt } from './sheet.ts';
@@ -32,6 +35,8 @@ export interface Place {
 interface DrawingOptions extends Plane {
   readonly protocol: Pick<ProtocolDefinition, 'prompts' | 'logicalClock'>;
   readonly clock: ClockKind | undefined;
+  readonly selection: Selection;
+  readonly lit: Spotlight | undefined;
   readonly reached: TrueTime;
   readonly outline: Outline | undefined;
   readonly plot: RefObject<HTMLElement | null>;
@@ -117,12 +122,14 @@ export function useDrawing(options: DrawingOptions): readonly [DrawnMessage | un
   ];
 }
 
-function useHandles({ trace, scenario, rows, scale, reached, strokes, protocol, outline, clock }: DrawingOptions) {
+function useHandles(options: DrawingOptions) {
+  const { trace, scenario, rows, scale, reached, strokes, protocol, outline, clock, selection, lit } = options;
   const own = protocol.logicalClock !== undefined;
   const kind = protocol.logicalClock ?? clock;
   return useMemo(() => {
     const plane: Plane = { trace, scenario, rows, scale };
-    const clocks = kind ? clockMarks({ ...plane, reached, kind, own, events: outline?.events }) : NO_CLOCKS;
+    const first = firstStamped(selectedEvents(trace, selection), lit);
+    const clocks = kind ? clockMarks({ ...plane, reached, kind, own, first, events: outline?.events }) : NO_CLOCKS;
     return {
       plane,
       handles: handlesOf(plane, strokes ?? [], clocks).filter(
@@ -130,5 +137,5 @@ function useHandles({ trace, scenario, rows, scale, reached, strokes, protocol, 
       ),
       marks: clocks.marks,
     };
-  }, [trace, scenario, rows, scale, reached, strokes, kind, own, outline]);
+  }, [trace, scenario, rows, scale, reached, strokes, kind, own, outline, selection, lit]);
 }
