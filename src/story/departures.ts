@@ -1,12 +1,15 @@
 /** How a run departs from the published algorithm. Pictures say so, or the real algorithm would look wrong. */
+
 import * as strings from '#strings/claims.ts';
 import * as mapStrings from '#strings/map.ts';
+import { isSame } from '../core/base/is-same.ts';
 import { abridged, joined } from '../core/base/words.ts';
 import { rulesOf } from '../core/rules/listing.ts';
 import { printRule } from '../core/rules/print-rule.ts';
 import { versionOf } from '../core/rules/rule.ts';
 import { isSameRule } from '../core/sim/changes/rule-changes.ts';
 import type { Simulation } from '../core/sim/engine/simulation.ts';
+import type { OptionValue } from '../core/sim/scenario.ts';
 
 type Run = Pick<Simulation, 'protocol' | 'scenario'>;
 
@@ -56,6 +59,18 @@ export function briefDepartures(run: Run): string {
     rules.length > 0 && strings.hasChangedRules(rules.join('; ')).replace('….', '…'),
     flaws.length > 0 && mapStrings.hasFlaws(flaws.join('; ')),
   ]);
+}
+
+/** What replaces the rules that only this value of an option has: a flaw's title, or the user's own rule. */
+export function departureFrom(run: Run, option: string, value: OptionValue): string | undefined {
+  const listing = (run.protocol.listing ?? []).filter(
+    ({ needs }) => needs?.option === option && isSame(needs.values, [value]),
+  );
+  const ids = rulesOf({ listing }).map(({ id }) => id);
+  const rule = changedRules(run).find(({ id }) => ids.includes(id));
+  if (rule !== undefined) return `${rule.id} → ${abridged(rule.expression, BRIEF_LENGTH)}`;
+  const left = ids.filter((id) => run.scenario.rules?.[id] === undefined);
+  return flawsInForce(run).find(({ changes = {} }) => left.some((id) => id in changes))?.title;
 }
 
 /** Without a line that only undoes a flaw. */

@@ -47,3 +47,4 @@ export const randomService = 'Random service times';
 export const randomArrivals = 'Random (Poisson) arrivals';
 export const longTail = 'Long tail (99th percentile)';
 export const overridden = (option: string, setting: string) => `${option}: overridden by ${setting}`;
+export const changedValue = (change: string, value: string) => `${change} (changes “${value}”)`;

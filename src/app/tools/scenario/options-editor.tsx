@@ -8,6 +8,7 @@ import type { ProtocolDefinition } from '../../../core/sim/protocol.ts';
 import type { OptionValue, ProcessId, Scenario } from '../../../core/sim/scenario.ts';
 import type { Edit } from '../../../store/edits.ts';
 import { setOption, setProcessOption } from '../../../store/option-edits.ts';
+import { departureFrom } from '../../../story/departures.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { NumberField } from '../../base/controls/number-field.tsx';
 import { session, useSession } from '../../document/session/session.ts';
@@ -83,7 +84,13 @@ export function OptionFields({ scenario, protocol, onEdit, hasDials = false }: O
           return (
             <div key={`${process} ${option.id}`} title={option.hint}>
               {need === undefined ? (
-                <OptionField option={option} value={own ?? common} ceiling={ceilingOf(option, processes)} set={set} />
+                <OptionField
+                  option={option}
+                  value={own ?? common}
+                  ceiling={ceilingOf(option, processes)}
+                  set={set}
+                  departure={(value) => departureFrom({ protocol, scenario }, option.id, value)}
+                />
               ) : (
                 <span className={controls.label}>
                   {override ? strings.overridden(option.title, override.by) : strings.needs(option.title, need)}
@@ -103,10 +110,16 @@ interface OptionFieldProps {
   readonly option: OptionDefinition;
   readonly value: OptionValue;
   readonly ceiling: number;
+  /** What is in force in place of a value's own rules. */
+  readonly departure: (value: OptionValue) => string | undefined;
   readonly set: (next: OptionValue) => void;
 }
 
-function OptionField({ option, value, ceiling, set }: OptionFieldProps) {
+function OptionField({ option, value, ceiling, departure, set }: OptionFieldProps) {
+  const inForce = (one: OptionValue, title: string) => {
+    const change = departure(one);
+    return change === undefined ? title : strings.changedValue(change, title);
+  };
   switch (option.kind) {
     case 'duration':
     case 'number':
@@ -141,7 +154,7 @@ function OptionField({ option, value, ceiling, set }: OptionFieldProps) {
       return (
         <label className={controls.row}>
           <input type="checkbox" checked={value === true} onChange={(event) => set(event.target.checked)} />
-          {option.title}
+          {inForce(value, option.title)}
         </label>
       );
     case 'choice':
@@ -150,7 +163,9 @@ function OptionField({ option, value, ceiling, set }: OptionFieldProps) {
           {option.title}
           <select className={controls.field} value={String(value)} onChange={(event) => set(event.target.value)}>
             {option.choices.map((choice) => (
-              <option key={choice}>{choice}</option>
+              <option key={choice} value={choice}>
+                {inForce(choice, choice)}
+              </option>
             ))}
           </select>
         </label>
@@ -159,7 +174,7 @@ function OptionField({ option, value, ceiling, set }: OptionFieldProps) {
 }
 
 /** Applied on Enter or on leaving the field, because a half-typed text may be invalid. */
-function TextOption({ option, value, set }: Omit<OptionFieldProps, 'ceiling'>) {
+function TextOption({ option, value, set }: Omit<OptionFieldProps, 'ceiling' | 'departure'>) {
   const [text, setText] = useState(String(value));
   useEffect(() => setText(String(value)), [value]);
   const settle = () => text !== value && set(text);
