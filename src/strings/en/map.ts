@@ -94,3 +94,4 @@ export const secondFault = 'Map of one more fault';
 
 export const atAllValues = (result: string) => `All values tried: ${result}`;
 export const atValues = (result: string, values: string) => `If set to ${values}: ${result}`;
+export const asynchronousModel = 'Use the asynchronous model';
