@@ -1,4 +1,4 @@
-import { expect, expectClean, known, leaders, onStage, open, test, time } from './lab.ts';
+import { expect, expectClean, known, leaders, more, onStage, open, test, time } from './lab.ts';
 
 test('a crash at the end makes the run go on, is answered, and is one step of Undo', async ({ page }) => {
   const button = (name) => page.getByRole('button', { name, exact: true });
@@ -38,6 +38,7 @@ test('on a phone the front page answers a press, and a server says what it waits
   await page.goto('./');
   await page.locator('[data-moment]').nth(1).click();
   await onStage(page, 'S4').click();
+  await more(page);
   await expect(page.getByTestId('waits')).toContainText('votes');
   await page.keyboard.press('Escape');
   await page.locator('[data-moment]').last().click();

@@ -1,4 +1,4 @@
-import { expect, expectClean, onStage, open, test } from './lab.ts';
+import { expect, expectClean, more, onStage, open, test } from './lab.ts';
 
 /** Figure 7 of the Raft paper. */
 const LOGS = [
@@ -16,6 +16,7 @@ const field = (within, name) => within.getByRole('textbox', { name, exact: true 
 test('the initial state and a goal are set on cards, and by typing', async ({ page }) => {
   await open(page, ['raft processes=3 duration=1s'], 0);
   await onStage(page, 'S1').click();
+  await more(page);
   await button(page, 'Set the initial state').click();
   const dialog = page.getByRole('dialog');
   await field(dialog, 'Processes').fill('7');

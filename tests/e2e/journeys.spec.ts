@@ -119,6 +119,7 @@ test('a text that does not parse changes nothing; a clock is skewed with the sli
 
   await onStage(page, 'S3').focus();
   await page.keyboard.press('Enter');
+  await page.getByRole('button', { name: 'Clock', exact: true }).click();
   const slider = page.getByRole('slider', { name: 'Clock skew of S3' });
   await slider.focus();
   await page.keyboard.press('ArrowRight');
@@ -126,6 +127,7 @@ test('a text that does not parse changes nothing; a clock is skewed with the sli
   await page.keyboard.press('Escape');
   await onStage(page, 'S3').focus();
   await page.keyboard.press('Enter');
+  await page.getByRole('button', { name: 'Clock', exact: true }).click();
   await expect(page.getByRole('textbox', { name: 'Skew of S3 in ms' })).toHaveValue('10');
   await page.keyboard.press('Escape');
   await page.getByRole('button', { name: 'Undo' }).first().click();
@@ -135,6 +137,7 @@ test('a text that does not parse changes nothing; a clock is skewed with the sli
 test('clock fields that open before the run is computed up to the playhead catch up with it', async ({ page }) => {
   await page.goto(linkOf(['raft duration=120s', '@119s skew S3 by=10ms', '@120s drift S3 ppm=50'], 120_000));
   await onStage(page, 'S3').press('Enter');
+  await page.getByRole('button', { name: 'Clock', exact: true }).click();
   await expect(page.getByRole('textbox', { name: 'Skew of S3 in ms' })).toHaveValue('10');
   await expect(page.getByRole('textbox', { name: 'Drift of S3 in ppm' })).toHaveValue('50');
 });

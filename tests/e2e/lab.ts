@@ -152,3 +152,8 @@ export async function tool(page: Page, name: string): Promise<void> {
   await page.getByRole('button', { name: 'Tools' }).click();
   await page.getByRole('menuitem', { name }).click();
 }
+
+/** Opens the second level of the open menu. */
+export async function more(page: Page): Promise<void> {
+  await page.getByRole('dialog').getByRole('button', { name: 'More…' }).click();
+}

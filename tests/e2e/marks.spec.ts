@@ -1,4 +1,4 @@
-import { expect, expectClean, onStage, test, tool } from './lab.ts';
+import { expect, expectClean, more, onStage, test, tool } from './lab.ts';
 
 const sentence = (page) => page.getByTestId('moment');
 const marks = (page) => page.locator('[data-marks]');
@@ -14,6 +14,7 @@ test.beforeEach(async ({ page }) => {
 
 test('own words are undone and reloaded, and outlive a try and their event', async ({ page }) => {
   await onStage(page, 'S3').click();
+  await more(page);
   await page.getByRole('button', { name: 'Pin a note' }).click();
   await page.keyboard.type('Watch');
   await page.keyboard.press('Enter');

@@ -1,6 +1,6 @@
 /** A newcomer makes several edits at one instant. */
 import type { Locator } from '@playwright/test';
-import { expect, known, onStage, test, time } from './lab.ts';
+import { expect, known, more, onStage, test, time } from './lab.ts';
 
 test.use({ viewport: { width: 375, height: 667 } });
 
@@ -24,6 +24,7 @@ test('the leader crashes, and its entry reaches only one follower', async ({ pag
   };
 
   await pressArrowTo('S1');
+  await more(page);
   await button('More faults on this link…').click();
   await expect(button('Cut')).toBeVisible();
   await expectPlayBelow(page.getByRole('dialog'));

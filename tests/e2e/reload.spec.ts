@@ -7,6 +7,7 @@ test('fractions typed into controls and a title that ends in an emoji survive a 
   await title.fill(`${'x'.repeat(199)}😀`);
   await title.press('Enter');
   await onStage(page, 'S1').click();
+  await page.getByRole('button', { name: 'Clock', exact: true }).click();
   const drift = page.getByRole('textbox', { name: 'Drift of S1 in ppm' });
   await drift.fill('12.5');
   await drift.press('Enter');

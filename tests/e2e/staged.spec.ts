@@ -1,6 +1,6 @@
 /** Faults that are made by pointer are stored by role and event. */
 import type { Page } from '@playwright/test';
-import { expect, expectClean, known, leader, onStage, open, test } from './lab.ts';
+import { expect, expectClean, known, leader, more, onStage, open, test } from './lab.ts';
 
 const clip = (page: Page) => page.locator('[data-fault="0"]').first();
 const press = (page: Page, name: string | RegExp) =>
@@ -18,10 +18,12 @@ test('the coordinator tells one database, and crashes', async ({ page }) => {
   await expect(page.getByTestId('time')).toHaveText('0.130 s');
   await page.locator('[data-key^="T1-S1.2"]').press('Enter');
   await expectClean(page);
+  await more(page);
   await press(page, 'Crash the sender right after this');
   await expect(clip(page)).toHaveAccessibleName(/^Coordinator is down, after it sends “commit”/);
   await expectLine(page, 'when "send Decision on T1 to S1" crash T1');
   await expectClean(page);
+  await more(page);
   await press(page, /^Always at/);
   await expectLine(page, /^@130.001ms crash T1 afterEvent=\d+$/);
 });
@@ -40,6 +42,7 @@ test('a crash keeps the role, and a drag ties it to a moment', async ({ page }) 
   await page.mouse.move(moment.x + moment.width / 2 + 42, from.y + 8, { steps: 4 });
   await page.mouse.up();
   await expectLine(page, /^when "step role role=leader" crash leader/);
+  await more(page);
   await press(page, `Always ${first}`);
   await expectLine(page, /^when "step role role=leader" crash S4/);
 });

@@ -1,5 +1,5 @@
 /** The timeline tells a whole run in one picture, and a link keeps what was chosen on it. */
-import { expect, expectClean, known, linkOf, showPane, test, time } from './lab.ts';
+import { expect, expectClean, known, linkOf, more, showPane, test, time } from './lab.ts';
 
 test.use({ viewport: { width: 1366, height: 768 } });
 test.beforeEach(({ page }) => page.emulateMedia({ reducedMotion: 'reduce' }));
@@ -78,6 +78,7 @@ test('an arrow offers its message and its link, and the run stays paused', async
     .locator('svg:has([data-words]) > g:first-child path[stroke="var(--accent)"]')
     .last()
     .click({ force: true });
+  await more(page);
   await expect(page.getByRole('button', { name: 'More faults on this link…' })).toBeVisible();
   await page.getByRole('button', { name: 'Drop', exact: true }).click();
   await expect(page.locator('[data-picture]')).toHaveAttribute('data-losses', '1');

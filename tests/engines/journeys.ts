@@ -130,6 +130,7 @@ describe.each(chosen)('%s', (_, start) => {
   it('crashes a sender right after a message', async () => {
     await open('#v1/two-phase-commit_duration=1s;network_delay=10ms;@100ms_C1_write_x=1~t=135');
     await hand.press('[data-key^="T1-S1.2"]');
+    await hand.press('[role="dialog"] button', /^More…/);
     await hand.press('[role="dialog"] button', /^Crash the sender/);
     await hand.find('[data-fault="0"]', /Coordinator is down, after it sends “commit”/);
   });

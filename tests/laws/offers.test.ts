@@ -3,7 +3,9 @@
 import { describe, expect, it } from 'vitest';
 import { NEW_FAULTS, newFaultOffers } from '../../src/app/player/offers/add-fault-offers.ts';
 import { castOffers } from '../../src/app/player/offers/cast-offers.ts';
+import { jumpOffers } from '../../src/app/player/offers/clock-offers.ts';
 import { type EditPoint, faultOffer, type Offer } from '../../src/app/player/offers/offer.ts';
+import { processMenu } from '../../src/app/player/offers/process-menu.ts';
 import { adminOffers, requestOffers } from '../../src/app/player/offers/request-offers.ts';
 import { serverRequestOffers } from '../../src/app/player/offers/server-request-offers.ts';
 import { sideOffers } from '../../src/app/player/offers/side-offers.ts';
@@ -47,7 +49,7 @@ function offersAt(point: EditPoint): readonly Offer[] {
     ...states.flatMap((state) => [
       ...[processOffers, promptOffers, timerOffers].flatMap((offers) => offers(point, state)),
       ...(state.client ? requestOffers : adminOffers)(point, state.id),
-      ...[serverRequestOffers, sideOffers].flatMap((offers) => offers(point, state.id)),
+      ...[serverRequestOffers, sideOffers, jumpOffers].flatMap((offers) => offers(point, state.id)),
     ]),
     ...linkOffers(point, from, to),
     faultOffer(point, 'Drop', { kind: 'drop', message, at }),
@@ -77,6 +79,16 @@ describe.each(protocols)('the controls of $id', (protocol) => {
         index % 2 === 0 ? [] : [{ kind: 'crash', process: first.scenario.processes[0], at: 1000 } as const];
       const point = pointOf({ protocol, scenario: { ...first.scenario, model, faults } }, AT);
       expect(complaintsAbout(offersAt(point), point), JSON.stringify(model)).toEqual([]);
+    }
+  });
+
+  it('show at most five actions of a process beside its clock, and keep the others', () => {
+    const point = pointOf(first, AT);
+    for (const state of point.world.processes) {
+      const menu = processMenu(point, state);
+      const all = [processOffers, promptOffers, timerOffers].flatMap((offers) => offers(point, state));
+      expect(menu.filter(({ isExtra }) => !isExtra).length).toBeLessThanOrEqual(5);
+      expect(menu.map(({ title }) => title)).toEqual(expect.arrayContaining(all.map(({ title }) => title)));
     }
   });
 

@@ -31,12 +31,13 @@ export interface EventDetailProps {
   readonly comparing?: boolean;
   /** Turns comparing on or off. Without it the button is hidden. */
   readonly onCompare?: (comparing: boolean) => void;
+  /** Leaves out the payload and the hint about Shift. */
+  readonly isBrief?: boolean;
 }
 
 export function EventDetail(props: EventDetailProps) {
   const { trace, protocol, scenario, event, other, onSelectEvent } = props;
   const cause = trace.cause(event);
-  const payload = payloadOf(trace, event);
   const own = protocol.logicalClock !== undefined;
   return (
     <section
@@ -57,7 +58,7 @@ export function EventDetail(props: EventDetailProps) {
         {strings.eventPlace(placeText(trace, trace.at(event)), event, kindWord(trace, event))}
         {countedAs(trace, event, own) !== undefined && ` · ${eventName(trace, event, own)}`}
       </p>
-      {other === undefined ? <Compare {...props} /> : <Compared {...props} other={other} />}
+      {other === undefined ? !props.isBrief && <Compare {...props} /> : <Compared {...props} other={other} />}
       {cause >= 0 && (
         <p className={styles.cause}>
           {strings.because}{' '}
@@ -66,8 +67,9 @@ export function EventDetail(props: EventDetailProps) {
           </button>
         </p>
       )}
-      {payload !== undefined && <Payload payload={payload} />}
+      {!props.isBrief && <EventPayload trace={trace} event={event} />}
       {trace.lane(event) >= 0 && <Clocks trace={trace} event={event} own={protocol.logicalClock} />}
+      {other === undefined && props.isBrief && <Compare {...props} />}
     </section>
   );
 }
@@ -84,8 +86,10 @@ function payloadOf(trace: Trace, event: EventId): Json | undefined {
   return trace.extra(event) as Json | undefined;
 }
 
-function Payload({ payload }: { payload: Json }) {
-  const { rows, leftOut } = useMemo(() => payloadRows(payload), [payload]);
+export function EventPayload({ trace, event }: Pick<EventDetailProps, 'trace' | 'event'>) {
+  const payload = payloadOf(trace, event);
+  const { rows, leftOut } = useMemo(() => payloadRows(payload ?? null), [payload]);
+  if (payload === undefined) return null;
   return (
     <dl className={styles.payload}>
       {rows.map(({ path, value }) => (
@@ -133,7 +137,7 @@ function Clocks({ trace, event, own }: ClocksProps) {
 }
 
 /** A button that starts a comparison without Shift-click, as on a touch screen. */
-function Compare({ comparing = false, onCompare }: EventDetailProps) {
+function Compare({ comparing = false, onCompare, isBrief }: EventDetailProps) {
   if (onCompare === undefined) return <p className={styles.hint}>{strings.shiftClickToCompare}</p>;
   return (
     <p className={styles.hint}>
@@ -145,7 +149,7 @@ function Compare({ comparing = false, onCompare }: EventDetailProps) {
       >
         {comparing ? strings.doNotCompare : strings.compareWith}
       </button>{' '}
-      {comparing ? strings.chooseOther : strings.orShiftClick}
+      {comparing ? strings.chooseOther : !isBrief && strings.orShiftClick}
     </p>
   );
 }

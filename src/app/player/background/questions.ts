@@ -3,6 +3,7 @@
 import type { Pieces } from '../../../core/base/pieces.ts';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
 import { outcomeAfter, tryMoves, trySettings } from '../../../store/foresight.ts';
+import { clockAdvice } from '../../../story/clocks/clock-advice.ts';
 import { allEffects } from '../../../story/effects/all-effects.ts';
 import { mapRow } from '../../../story/map/fault-map.ts';
 import { measureRuns } from '../../../story/plot/measure-run.ts';
@@ -13,6 +14,7 @@ const ANSWERS = {
   moves: tryMoves,
   settings: trySettings,
   outcome: outcomeAfter,
+  clock: clockAdvice,
   dots: measureRuns,
 };
 

@@ -38,6 +38,14 @@ export interface Offer {
   readonly obstacle?: string | undefined;
   /** Why it does less than usual. */
   readonly note?: string | undefined;
+  /** It is on a menu's second level. */
+  readonly isExtra?: boolean;
+  /** The menu stays open after a press. */
+  readonly keepsMenu?: boolean;
+}
+
+export function asExtra(offer: Offer): Offer {
+  return { ...offer, isExtra: true };
 }
 
 /** A fault that the timing model would exclude is made shorter if that helps, and the title says so. */

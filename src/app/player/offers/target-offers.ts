@@ -13,7 +13,7 @@ import { cutsLinks, isInForce } from '../../../draw/scene/partitions.ts';
 import type { Edit } from '../../../store/edits.ts';
 import { withNames } from '../../../story/names.ts';
 import { titleOf } from './fault-title.ts';
-import { type EditPoint, faultOffer, type Offer, SLOW_BY } from './offer.ts';
+import { asExtra, type EditPoint, faultOffer, type Offer, SLOW_BY } from './offer.ts';
 
 const SHORT_PAUSE = 1_000_000;
 
@@ -26,19 +26,20 @@ export function processOffers(point: EditPoint, { id: process, status, client }:
   const hasOtherCuts = activeFaults(point).some(
     (one) => one.kind === 'cut' || (one.kind === 'isolate' && one.process !== process),
   );
+  const hasOwnCut = activeFaults(point).some((one) => one.kind === 'cut' && [one.from, one.to].includes(process));
   const lies = scenario.model.process === 'arbitrary' && !client ? protocol.behaviours : [];
   return [
     ...(status === 'crashed'
       ? [restartOffer(point, process)]
       : [faultOffer(point, strings.crash, { kind: 'crash', process, at }), pause]),
-    ...(status === 'up' && briefPause.note === undefined ? [briefPause] : []),
+    ...(status === 'up' && briefPause.note === undefined ? [asExtra(briefPause)] : []),
     isolateOffer(point, process),
-    ...(client ? [] : [faultOffer(point, strings.wipe, { kind: 'wipe', process, at })]),
+    ...(client ? [] : [asExtra(faultOffer(point, strings.wipe, { kind: 'wipe', process, at }))]),
     ...(client ? [] : [slowOffer(point, process)]),
     ...endOffers(point, strings.healThePartition, ({ kind }) => kind === 'partition'),
-    ...(hasOtherCuts ? healAllOffers(point) : []),
+    ...(hasOtherCuts ? healAllOffers(point).map((offer) => (hasOwnCut ? offer : asExtra(offer))) : []),
     ...lies.map((behaviour) =>
-      faultOffer(point, strings.misbehave(behaviour), { kind: 'corrupt', process, behaviour, at }),
+      asExtra(faultOffer(point, strings.misbehave(behaviour), { kind: 'corrupt', process, behaviour, at })),
     ),
   ];
 }
@@ -67,7 +68,7 @@ export function isolateOffer(point: EditPoint, process: ProcessId): Offer {
 
 function slowOffer(point: EditPoint, process: ProcessId): Offer {
   const [speedUp] = endOffers(point, strings.restoreSpeed, isOn('slow', process));
-  return speedUp ?? faultOffer(point, strings.slowDown, { kind: 'slow', process, by: SLOW_BY, at: point.at });
+  return speedUp ?? asExtra(faultOffer(point, strings.slowDown, { kind: 'slow', process, by: SLOW_BY, at: point.at }));
 }
 
 export function promptOffers(point: EditPoint, { id: process, client }: ProcessState): readonly Offer[] {
@@ -111,8 +112,8 @@ export function linkOffers(point: EditPoint, one: ProcessId, other: ProcessId): 
   return [
     ...endOffers(point, strings.healThePartition, separates),
     cutOffer(point, one, other),
-    oneWay(one, other),
-    oneWay(other, one),
+    asExtra(oneWay(one, other)),
+    asExtra(oneWay(other, one)),
   ];
 }
 

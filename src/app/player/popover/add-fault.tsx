@@ -15,7 +15,8 @@ import { addTyped } from '../offers/fault-actions.ts';
 import { SLOW_BY } from '../offers/offer.ts';
 import { bringIntoView, FaultLine } from './fault-controls.tsx';
 import { MemberChoice } from './member-choice.tsx';
-import { OfferButtons, Reasons, useOffers } from './offer-buttons.tsx';
+import { More } from './more.tsx';
+import { Offers, useOffers } from './offer-buttons.tsx';
 import styles from './target-popover.module.css';
 
 const LENGTHS = [100_000, 500_000, 1_000_000];
@@ -81,10 +82,9 @@ export function AddFault({ at }: { readonly at: TrueTime }) {
         />
       )}
       <p>{QUESTIONS[choice.kind]}</p>
-      <OfferButtons offers={offers} name={QUESTIONS[choice.kind]} />
-      <Reasons offers={offers} />
-      <details>
-        <summary className={controls.hint}>{strings.typeItInstead}</summary>
+      <Offers offers={offers} name={QUESTIONS[choice.kind]} />
+      <More>
+        {' '}
         <FaultLine
           line={example === undefined ? '' : printFaultLine(example)}
           action={strings.add}
@@ -93,7 +93,7 @@ export function AddFault({ at }: { readonly at: TrueTime }) {
             show(fault);
           }}
         />
-      </details>
+      </More>
     </>
   );
 }

@@ -1,20 +1,17 @@
-/** Lets a client start an operation at the playhead: by a button for each operation, or as scenario text. */
+/** Lets a client start an operation at the playhead, typed as scenario text. */
 import { useState } from 'react';
 import * as strings from '#strings/popover.ts';
 import type { ProcessId } from '../../../core/sim/scenario.ts';
 import styles from '../../../views/ui/controls.module.css';
 import { closePopover } from '../../document/session/ui.ts';
-import { requestOffer } from '../offers/request-offers.ts';
+import { exampleOperations, requestOffer } from '../offers/request-offers.ts';
 import { editPoint, takeOffer } from '../offers/take-offer.ts';
-import { type OfferButton, OfferButtons } from './offer-buttons.tsx';
 
-interface ClientRequestProps {
-  readonly client: ProcessId;
-  readonly offers: readonly OfferButton[];
-}
-
-export function ClientRequest({ client, offers }: ClientRequestProps) {
-  const [text, setText] = useState((offers.find(({ title }) => title.startsWith('write ')) ?? offers[0])?.title ?? '');
+export function ClientRequest({ client }: { readonly client: ProcessId }) {
+  const [text, setText] = useState(() => {
+    const examples = exampleOperations(editPoint(), client);
+    return (examples.find(({ op }) => op === 'write') ?? examples[0])?.text ?? '';
+  });
   const [error, setError] = useState('');
   const send = () => {
     const offer = requestOffer(editPoint(), client, text.trim());
@@ -23,30 +20,27 @@ export function ClientRequest({ client, offers }: ClientRequestProps) {
     closePopover();
   };
   return (
-    <>
-      <OfferButtons offers={offers} name={strings.actionsOf(client)} />
-      <form
-        className={styles.row}
-        onSubmit={(event) => {
-          event.preventDefault();
-          send();
-        }}
-      >
-        <input
-          className={styles.field}
-          aria-label={strings.operationOf(client)}
-          value={text}
-          onChange={(event) => setText(event.target.value)}
-        />
-        <button type="submit" className={styles.button}>
-          {strings.send}
-        </button>
-        {error !== '' && (
-          <span role="alert" className={styles.error}>
-            {error}
-          </span>
-        )}
-      </form>
-    </>
+    <form
+      className={styles.row}
+      onSubmit={(event) => {
+        event.preventDefault();
+        send();
+      }}
+    >
+      <input
+        className={styles.field}
+        aria-label={strings.operationOf(client)}
+        value={text}
+        onChange={(event) => setText(event.target.value)}
+      />
+      <button type="submit" className={styles.button}>
+        {strings.send}
+      </button>
+      {error !== '' && (
+        <span role="alert" className={styles.error}>
+          {error}
+        </span>
+      )}
+    </form>
   );
 }

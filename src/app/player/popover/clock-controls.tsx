@@ -1,4 +1,4 @@
-/** The sliders for a process's clock. They reach only as far as the timing model allows. */
+/** The controls of a process's clock. They reach only as far as the timing model allows. */
 
 import { useState } from 'react';
 import * as strings from '#strings/popover.ts';
@@ -10,7 +10,11 @@ import { NumberField } from '../../base/controls/number-field.tsx';
 import { Slider } from '../../base/controls/slider.tsx';
 import { now } from '../../document/session/edit-at.ts';
 import { useSession } from '../../document/session/session.ts';
+import { useMayLookAhead } from '../background/use-sees-ahead.ts';
+import { jumpOffers } from '../offers/clock-offers.ts';
 import { add } from '../offers/fault-actions.ts';
+import { ClockHint } from './clock-hint.tsx';
+import { Offers, useOffers } from './offer-buttons.tsx';
 
 const SLIDER_SKEW_MS = 500;
 const SLIDER_DRIFT_PPM = 500_000;
@@ -27,8 +31,12 @@ export function ClockControls({ process, offset, drift }: ClockControlsProps) {
   const jump = useSession(({ simulation: { scenario } }) =>
     now() >= boundedFrom(scenario.model) ? scenario.network.delay[1] : undefined,
   );
+  const jumps = useOffers((point) => jumpOffers(point, process));
+  const mayLookAhead = useMayLookAhead();
   return (
     <>
+      {mayLookAhead && <ClockHint process={process} />}
+      <Offers offers={jumps} />
       <Skew process={process} offset={offset} maxJumpMs={jump === undefined ? undefined : jump / 1000} />
       <Drift process={process} drift={drift} isBounded={jump !== undefined} />
       {jump !== undefined && <p className={styles.hint}>{strings.clockBounds(lengthText(jump), MAX_DRIFT_PPM)}</p>}

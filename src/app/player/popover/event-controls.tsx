@@ -2,15 +2,19 @@
 
 import { useStore } from 'zustand';
 import { chooseOther } from '#strings/event-details.ts';
-import type { EventId } from '../../../core/sim/trace/trace-event.ts';
-import { EventDetail } from '../../../views/inspector/event-detail.tsx';
+import type { Target } from '../../../story/view/selection.ts';
+import { EventDetail, EventPayload } from '../../../views/inspector/event-detail.tsx';
 import { goToEvent } from '../../document/session/go-to-event.ts';
 import { session, useSimulation } from '../../document/session/session.ts';
 import { closePopover } from '../../document/session/ui.ts';
 import { useShownTrace } from '../../document/session/veil.ts';
+import { MarkButtons } from '../marks/mark-buttons.tsx';
+import { DeleteStroke } from './delete-stroke.tsx';
 import { AfterButtons } from './event-faults.tsx';
+import { More } from './more.tsx';
 
-export function EventControls({ event, other }: { readonly event: EventId; readonly other?: EventId | undefined }) {
+export function EventControls({ target }: { readonly target: Extract<Target, { readonly kind: 'event' }> }) {
+  const { event, other } = target;
   const { protocol, scenario } = useSimulation();
   const trace = useShownTrace();
   const comparing = useStore(session, (state) => state.comparing === event);
@@ -31,9 +35,15 @@ export function EventControls({ event, other }: { readonly event: EventId; reado
         onSelectEvent={goToEvent}
         comparing={comparing}
         onCompare={compare}
+        isBrief
         {...(other === undefined || other >= trace.length ? {} : { other })}
       />
-      {other === undefined && <AfterButtons event={event} />}
+      <DeleteStroke target={target} />
+      <More>
+        <EventPayload trace={trace} event={event} />
+        {other === undefined && <AfterButtons event={event} />}
+        <MarkButtons target={target} />
+      </More>
     </>
   );
 }

@@ -15,10 +15,12 @@ import { showing } from '../../../story/view/view.ts';
 import styles from '../../../views/ui/controls.module.css';
 import { session, useLiveSimulation } from '../../document/session/session.ts';
 import { closePopover } from '../../document/session/ui.ts';
+import { EffectOfFault } from '../effects/effect-list.tsx';
 import { dropFault } from '../offers/fault-actions.ts';
 import { parseFault } from '../offers/fault-line.ts';
 import { titleOf } from '../offers/fault-title.ts';
 import { fixedWordings } from '../offers/fault-wordings.ts';
+import { More } from './more.tsx';
 
 export function FaultControls({ index }: { readonly index: number }) {
   const simulation = useLiveSimulation();
@@ -43,30 +45,7 @@ export function FaultControls({ index }: { readonly index: number }) {
         onFault={(next) => session.edit(changeFault(index, next), strings.changeFault(titleOf(simulation, next)))}
       />
       <div className={styles.row}>
-        {(moot ? [] : fixedWordings(simulation, fault)).map(({ title, fault: fixed }) => (
-          <button
-            key={title}
-            type="button"
-            className={styles.button}
-            onClick={() => {
-              session.editExactly(changeFault(index, fixed), title);
-              closePopover();
-            }}
-          >
-            {title}
-          </button>
-        ))}
-        <button
-          type="button"
-          className={styles.button}
-          disabled={noCopy !== undefined}
-          onClick={() => {
-            session.edit(addFault(later(fault)), strings.copyFault(titleOf(simulation, fault)));
-            bringIntoView(startingAt(fault, fault.at + COPY_AFTER));
-          }}
-        >
-          {strings.copy500MsLater}
-        </button>
+        {' '}
         <button
           type="button"
           className={`${styles.button} ${styles.danger}`}
@@ -78,7 +57,36 @@ export function FaultControls({ index }: { readonly index: number }) {
           {strings.deleteLabel}
         </button>
       </div>
-      {noCopy !== undefined && <p className={styles.hint}>{noCopy}</p>}
+      <EffectOfFault index={index} />
+      <More>
+        <div className={styles.row}>
+          {(moot ? [] : fixedWordings(simulation, fault)).map(({ title, fault: fixed }) => (
+            <button
+              key={title}
+              type="button"
+              className={styles.button}
+              onClick={() => {
+                session.editExactly(changeFault(index, fixed), title);
+                closePopover();
+              }}
+            >
+              {title}
+            </button>
+          ))}
+          <button
+            type="button"
+            className={styles.button}
+            disabled={noCopy !== undefined}
+            onClick={() => {
+              session.edit(addFault(later(fault)), strings.copyFault(titleOf(simulation, fault)));
+              bringIntoView(startingAt(fault, fault.at + COPY_AFTER));
+            }}
+          >
+            {strings.copy500MsLater}
+          </button>
+        </div>
+        {noCopy !== undefined && <p className={styles.hint}>{noCopy}</p>}
+      </More>
     </>
   );
 }

@@ -1,4 +1,5 @@
 /** The buttons of a popover, and the sentences that say why some are disabled or limited. */
+import type { ReactNode } from 'react';
 import * as strings from '#strings/popover.ts';
 import { printFaultLine } from '../../../core/scenario/print.ts';
 import type { TrueTime } from '../../../core/sim/scenario.ts';
@@ -34,7 +35,7 @@ export function useOffers(
     press: () => {
       const offer = offersAt(editPoint(at)).find(({ label, title }) => title === shown.title && label === shown.label);
       takeOffer(offer ?? shown);
-      afterPress(offer ?? shown);
+      if (!shown.keepsMenu) afterPress(offer ?? shown);
     },
   }));
 }
@@ -43,7 +44,24 @@ function isRecordable({ fault }: Offer): boolean {
   return fault === undefined || session.getState().recording?.parseFault(printFaultLine(fault)).ok !== false;
 }
 
-export function OfferButtons({ offers, name }: { readonly offers: readonly OfferButton[]; readonly name?: string }) {
+interface OfferButtonsProps {
+  readonly offers: readonly OfferButton[];
+  readonly name?: string;
+  /** Other buttons of the same row. */
+  readonly children?: ReactNode;
+}
+
+/** The buttons, and below them their reasons. */
+export function Offers(props: OfferButtonsProps) {
+  return (
+    <>
+      <OfferButtons {...props} />
+      <Reasons offers={props.offers} />
+    </>
+  );
+}
+
+export function OfferButtons({ offers, name, children }: OfferButtonsProps) {
   if (offers.length === 0) return null;
   return (
     <fieldset className={controls.prompts} aria-label={name}>
@@ -60,6 +78,7 @@ export function OfferButtons({ offers, name }: { readonly offers: readonly Offer
           {title}
         </button>
       ))}
+      {children}
     </fieldset>
   );
 }

@@ -2,21 +2,25 @@
 
 import { type ReactNode, useState } from 'react';
 import * as strings from '#strings/popover.ts';
+import { displayName } from '../../../core/sim/display-name.ts';
 import { worldAt } from '../../../core/sim/engine/simulation.ts';
 import type { ProcessId } from '../../../core/sim/scenario.ts';
 import type { ProcessState } from '../../../core/sim/world.ts';
 import { figureTitles } from '../../../story/figure-titles.ts';
-import { nameOf } from '../../../story/names.ts';
+import { classes } from '../../../views/ui/classes.ts';
 import styles from '../../../views/ui/controls.module.css';
 import { session, useSimulation } from '../../document/session/session.ts';
 import { retargetPopover, useUi } from '../../document/session/ui.ts';
-import { adminOffers, requestOffers } from '../offers/request-offers.ts';
-import { serverRequestOffers } from '../offers/server-request-offers.ts';
-import { sideOffers } from '../offers/side-offers.ts';
-import { processOffers, promptOffers, timerOffers } from '../offers/target-offers.ts';
+import { ProcessWait } from '../effects/process-wait.tsx';
+import { MarkButtons } from '../marks/mark-buttons.tsx';
+import { processMenu } from '../offers/process-menu.ts';
+import { processOffers } from '../offers/target-offers.ts';
 import { ClientRequest } from './client-request.tsx';
 import { ClockControls } from './clock-controls.tsx';
-import { OfferButtons, Reasons, useOffers } from './offer-buttons.tsx';
+import { More } from './more.tsx';
+import { Offers, useOffers } from './offer-buttons.tsx';
+import { ProcessName } from './process-name.tsx';
+import menu from './target-popover.module.css';
 
 export function ProcessControls({
   process,
@@ -31,63 +35,77 @@ export function ProcessControls({
   const world = worldAt(simulation, at);
   const state = world.processes.find(({ id }) => id === process);
   if (state === undefined) return null;
-  const description = simulation.protocol.describe(state.snapshot);
+  const { role, badge } = simulation.protocol.describe(state.snapshot);
   const hasStatechart = figureTitles(simulation.protocol).some(({ id }) => id === 'statechart');
-  const isRecorded = session.getState().recording !== undefined;
-  const name = nameOf(simulation, process);
+  const isLive = session.getState().recording === undefined;
+  const name = displayName(simulation.protocol, simulation.scenario, process);
+  const facts = [name !== process && process, role, badge, state.status !== 'up' && state.status].filter(Boolean);
+  const clock = <ClockControls process={process} offset={state.clock.reading - world.at} drift={state.clock.drift} />;
   return (
     <>
-      <h2 className={styles.label}>
-        {name === process ? process : `${name} (${process})`} · {description.role}
-        {description.badge === undefined ? '' : ` · ${description.badge}`}
-        {state.status === 'up' ? '' : ` · ${state.status}`}
+      <h2>
+        {isLive ? <ProcessName process={process} /> : name}
+        <span className={menu.state}> · {facts.join(' · ')}</span>
       </h2>
-      <Actions state={state} />
-      {!isRecorded && (
-        <ClockControls process={process} offset={state.clock.reading - world.at} drift={state.clock.drift} />
-      )}
-      <div className={styles.row}>
-        {!state.client && hasStatechart && (
+      <Actions state={state} isLive={isLive} clock={clock}>
+        {isLive && state.client && <ClientRequest client={process} />}
+        <div className={styles.prompts}>
+          {!state.client && hasStatechart && (
+            <button
+              type="button"
+              className={styles.button}
+              onClick={() => {
+                useUi.setState({ figure: 'statechart', pane: 'stage', statechartOf: process, popover: undefined });
+              }}
+            >
+              {strings.statechart}
+            </button>
+          )}
+          {isLive && !world.isHeld && (
+            <button type="button" className={styles.button} onClick={() => retargetPopover({ kind: 'cast' })}>
+              {strings.addOrRemoveProcesses}
+            </button>
+          )}
+          {isLive && !world.isHeld && !state.client && forServer}
+        </div>
+        <MarkButtons target={{ kind: 'process', process }} />
+        <ProcessWait process={process} />
+      </Actions>
+    </>
+  );
+}
+
+interface ActionsProps {
+  readonly state: ProcessState;
+  /** A recording takes only faults. */
+  readonly isLive: boolean;
+  readonly clock: ReactNode;
+  /** The rest of the second level. */
+  readonly children: ReactNode;
+}
+
+function Actions({ state, isLive, clock, children }: ActionsProps) {
+  const [showsClock, setShowsClock] = useState(false);
+  const offers = useOffers((point) => (isLive ? processMenu : processOffers)(point, state));
+  return (
+    <>
+      <Offers offers={offers.filter(({ isExtra }) => !isExtra)} name={strings.actionsOf(state.id)}>
+        {isLive && (
           <button
             type="button"
-            className={styles.button}
-            onClick={() => {
-              useUi.setState({ figure: 'statechart', pane: 'stage', statechartOf: process, popover: undefined });
-            }}
+            className={classes(styles.button, menu.clock)}
+            aria-expanded={showsClock}
+            onClick={() => setShowsClock(!showsClock)}
           >
-            {strings.statechart}
+            {strings.clock}
           </button>
         )}
-        {!isRecorded && !world.isHeld && (
-          <button type="button" className={styles.button} onClick={() => retargetPopover({ kind: 'cast' })}>
-            {strings.addOrRemoveProcesses}
-          </button>
-        )}
-        {!isRecorded && !world.isHeld && !state.client && forServer}
-      </div>
+      </Offers>
+      {showsClock && clock}
+      <More>
+        <Offers offers={offers.filter(({ isExtra }) => isExtra)} />
+        {children}
+      </More>
     </>
   );
 }
-
-function Actions({ state }: { readonly state: ProcessState }) {
-  const { id, client } = state;
-  const isLive = session.getState().recording === undefined;
-  const faults = useOffers((point) => processOffers(point, state));
-  const prompts = useOffers((point) => (isLive ? promptOffers(point, state) : []), { afterPress: stayOpen });
-  const requests = useOffers((point) => (isLive ? (client ? requestOffers : adminOffers)(point, id) : []));
-  const here = useOffers((point) => (isLive && !client ? serverRequestOffers(point, id) : []));
-  const sides = useOffers((point) => (isLive ? sideOffers(point, id) : []));
-  const timers = useOffers((point) => (isLive ? timerOffers(point, state) : []));
-  return (
-    <>
-      {client && isLive && <ClientRequest client={id} offers={requests} />}
-      <OfferButtons offers={faults} />
-      <OfferButtons offers={[...here, ...sides]} />
-      <OfferButtons offers={prompts} name={strings.actionsOf(id)} />
-      <OfferButtons offers={client ? timers : [...timers, ...requests]} />
-      <Reasons offers={[...faults, ...here, ...sides, ...prompts, ...requests, ...timers]} />
-    </>
-  );
-}
-
-function stayOpen(): void {}

@@ -1,89 +1,70 @@
 /** The popover beside the process, link, message, fault or event that was pressed. */
 
 import { Popover } from 'radix-ui';
-import { type ReactNode, useMemo } from 'react';
+import { type ReactNode, useMemo, useState } from 'react';
 import * as strings from '#strings/popover.ts';
 import type { Anchor } from '../../../views/intents.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { useSession } from '../../document/session/session.ts';
 import { closePopover, type PopoverTarget, useUi } from '../../document/session/ui.ts';
-import { EffectOfFault } from '../effects/effect-list.tsx';
-import { ProcessWait } from '../effects/process-wait.tsx';
-import { MarkButtons } from '../marks/mark-buttons.tsx';
 import { MomentEditor } from '../marks/moment-editor.tsx';
 import { AddFault } from './add-fault.tsx';
 import { CastControls } from './cast-controls.tsx';
-import { DeleteStroke } from './delete-stroke.tsx';
 import { EventControls } from './event-controls.tsx';
 import { FaultControls } from './fault-controls.tsx';
-import { LinkControls, MessageControls } from './link-controls.tsx';
+import { LinkControls } from './link-controls.tsx';
+import { MessageControls } from './message-controls.tsx';
 import { ProcessControls } from './process-controls.tsx';
 import { RequestControls } from './request-controls.tsx';
 import { SplitControls } from './split-controls.tsx';
 import styles from './target-popover.module.css';
-
-/** To the window's edges, px. */
-const MARGIN = 8;
-/** With less room above Play, as in a small frame, a popover needs the whole window, px. */
-const LEAST_ROOM = 400;
-/** The room that a large popover needs, with its margins, px. */
-const ROOM = { width: 396, height: 540 };
+import { usePlace } from './use-place.ts';
 
 /** `forServer`: more controls for a pressed server. */
 export function TargetPopover({ forServer }: { readonly forServer: ReactNode }) {
   const popover = useUi((state) => state.popover);
-  const anchor = useMemo(() => {
-    const { x = 0, y = 0, width = 0, height = 0 } = popover?.anchor ?? {};
-    return { current: { getBoundingClientRect: () => new DOMRect(x, y, width, height) } };
-  }, [popover]);
+  return popover && <Menu key={keyOf(popover.target)} {...popover} forServer={forServer} />;
+}
+
+interface MenuProps {
+  readonly target: PopoverTarget;
+  readonly anchor: Anchor;
+  readonly forServer: ReactNode;
+}
+
+function Menu({ target, anchor, forServer }: MenuProps) {
+  const [content, setContent] = useState<HTMLElement | null>(null);
+  const place = usePlace(content, target, anchor);
+  const { x, y } = place ?? anchor;
+  const corner = useMemo(() => ({ current: { getBoundingClientRect: () => new DOMRect(x, y) } }), [x, y]);
   // Radix would give the focus back to its trigger, and there is none.
-  const opener = useMemo(
-    () => popover && document.querySelector<HTMLElement | SVGElement>(':focus-visible'),
-    [popover],
-  );
-  if (popover === undefined) return null;
+  const [opener] = useState(() => document.querySelector<HTMLElement | SVGElement>(':focus-visible'));
   return (
-    <Popover.Root key={keyOf(popover.target)} open onOpenChange={(open) => !open && closePopover()}>
-      <Popover.Anchor virtualRef={anchor} />
+    <Popover.Root open onOpenChange={(open) => !open && closePopover()}>
+      <Popover.Anchor virtualRef={corner} />
       <Popover.Portal>
         <Popover.Content
           className={styles.popover}
-          {...placeOf(popover.anchor)}
-          sideOffset={8}
-          collisionPadding={{ top: MARGIN, left: MARGIN, right: MARGIN, bottom: MARGIN + roomForPlay(popover.anchor) }}
-          aria-label={nameOf(popover.target)}
+          style={{ maxHeight: place?.height }}
+          align="start"
+          avoidCollisions={false}
+          aria-label={nameOf(target)}
           onCloseAutoFocus={() => document.activeElement === document.body && opener?.focus()}
           onFocusOutside={(event) => event.preventDefault()}
+          onEscapeKeyDown={(event) =>
+            document.activeElement?.matches('[data-handles-escape]') && event.preventDefault()
+          }
         >
-          <Controls forServer={forServer} target={popover.target} />
-          {popover.target.kind === 'process' && <ProcessWait process={popover.target.process} />}
-          {popover.target.kind === 'fault' && <EffectOfFault index={popover.target.fault} />}
-          {(popover.target.kind === 'event' || popover.target.kind === 'message') && (
-            <DeleteStroke target={popover.target} />
-          )}
-          <MarkButtons target={popover.target} />
+          <div ref={setContent} className={styles.content}>
+            <Controls forServer={forServer} target={target} />
+          </div>
         </Popover.Content>
       </Popover.Portal>
     </Popover.Root>
   );
 }
 
-/** In the middle of a low window there is too little room above and below. Beside its target it has the whole height. */
-function placeOf(anchor: Anchor): Pick<Popover.PopoverContentProps, 'side' | 'align'> {
-  const { x, y, width, height } = anchor;
-  if (y >= ROOM.height) return { side: 'top' };
-  if (innerHeight - roomForPlay(anchor) - y - height >= ROOM.height) return { side: 'bottom' };
-  if (innerWidth - x - width >= ROOM.width) return { side: 'right', align: 'start' };
-  return x >= ROOM.width ? { side: 'left', align: 'start' } : { side: 'bottom' };
-}
-
-/** The height at the bottom of the window that stays free, so that a paused run can be played. */
-function roomForPlay({ y }: Anchor): number {
-  const top = document.querySelector('[data-play]')?.getBoundingClientRect().top ?? 0;
-  return top > Math.max(y, LEAST_ROOM) ? Math.max(0, innerHeight - top) : 0;
-}
-
-function Controls({ target, forServer }: { readonly target: PopoverTarget; readonly forServer: ReactNode }) {
+function Controls({ target, forServer }: Omit<MenuProps, 'anchor'>) {
   const readOnly = useSession(({ recording }) => recording?.readOnly);
   if (readOnly !== undefined && target.kind !== 'message' && target.kind !== 'event')
     return <p className={controls.hint}>{readOnly}</p>;
@@ -93,7 +74,7 @@ function Controls({ target, forServer }: { readonly target: PopoverTarget; reado
     case 'link':
       return <LinkControls from={target.from} to={target.to} />;
     case 'message':
-      return <MessageControls message={target.message} />;
+      return <MessageControls target={target} />;
     case 'fault':
       return <FaultControls index={target.fault} />;
     case 'add-fault':
@@ -107,7 +88,7 @@ function Controls({ target, forServer }: { readonly target: PopoverTarget; reado
     case 'request':
       return <RequestControls />;
     case 'event':
-      return <EventControls event={target.event} other={target.other} />;
+      return <EventControls target={target} />;
   }
 }
 

@@ -1,0 +1,110 @@
+/** The popover for a message: its fields, and the faults that can hit it. */
+
+import { useState } from 'react';
+import * as strings from '#strings/popover.ts';
+import { stringifyExact } from '../../../analysis/programs/exact-json.ts';
+import { abridged } from '../../../core/base/words.ts';
+import type { ProcessId } from '../../../core/sim/scenario.ts';
+import { findSend } from '../../../core/sim/trace/find-send.ts';
+import { payloadOf } from '../../../core/sim/trace/payload.ts';
+import type { EventId } from '../../../core/sim/trace/trace-event.ts';
+import { endsOf } from '../../../story/find-messages.ts';
+import type { Target } from '../../../story/view/selection.ts';
+import styles from '../../../views/ui/controls.module.css';
+import { NumberField } from '../../base/controls/number-field.tsx';
+import { session, useSimulation } from '../../document/session/session.ts';
+import { retargetPopover } from '../../document/session/ui.ts';
+import { useNames } from '../../document/session/use-names.ts';
+import { MarkButtons } from '../marks/mark-buttons.tsx';
+import { faultOffer } from '../offers/offer.ts';
+import { cutOffer } from '../offers/target-offers.ts';
+import { DeleteStroke } from './delete-stroke.tsx';
+import { CrashButtons, LikeButtons } from './event-faults.tsx';
+import { MessageFields } from './message-fields.tsx';
+import { More } from './more.tsx';
+import { OfferButtons, Offers, Reasons, useOffers } from './offer-buttons.tsx';
+import menu from './target-popover.module.css';
+
+const USUAL_DELAY_MS = 100;
+
+export function MessageControls({ target }: { readonly target: Extract<Target, { readonly kind: 'message' }> }) {
+  const { message } = target;
+  const named = useNames();
+  const { trace, protocol } = useSimulation();
+  const send = findSend(trace, message);
+  if (send === undefined) return <p className={styles.hint}>{strings.isNotSentInThis(message)}</p>;
+  // Not after the send, or the playhead would move on to the fault.
+  const at = Math.floor(trace.at(send) / 1000) * 1000;
+  const payload = payloadOf(trace, send);
+  const { from, to } = endsOf(trace, send);
+  const isEditable = session.getState().recording?.readOnly === undefined;
+  const sent = { message, send, at, from, to };
+  return (
+    <>
+      <h2>
+        {named(from)} → {named(to)}
+        <span className={menu.state}> · {named(abridged(protocol.caption(trace.word(send), payload)))}</span>
+      </h2>
+      <MessageFields type={trace.word(send)} payload={payload ?? null} />
+      {isEditable && (from === to ? <p className={styles.hint}>{strings.usesNoLink}</p> : <UsualFaults {...sent} />)}
+      <DeleteStroke target={target} />
+      <More>
+        {isEditable && from !== to && <OtherFaults {...sent} />}
+        <MarkButtons target={target} />
+        {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be focusable */}
+        <section className={styles.payload} tabIndex={0} aria-label={strings.messageContent}>
+          {message} {stringifyExact(payload ?? null, 1)}
+        </section>
+      </More>
+    </>
+  );
+}
+
+interface Sent {
+  readonly message: string;
+  readonly send: EventId;
+  readonly at: number;
+  readonly from: ProcessId;
+  readonly to: ProcessId;
+}
+
+function UsualFaults({ message, at }: Sent) {
+  const offers = useOffers((point) => [
+    faultOffer(point, strings.drop, { kind: 'drop', message, at }),
+    faultOffer(point, strings.delay, { kind: 'delay', message, by: USUAL_DELAY_MS * 1000, at }),
+    faultOffer(point, strings.duplicate, { kind: 'duplicate', message, at }),
+  ]);
+  return <Offers offers={offers} />;
+}
+
+/** An arrow hides its link, so the link's faults are offered here too. */
+function OtherFaults({ message, send, at, from, to }: Sent) {
+  const named = useNames();
+  const [by, setBy] = useState(USUAL_DELAY_MS);
+  const cut = useOffers((point) => [cutOffer(point, from, to, strings.cutTheLink(named(from), named(to)))]);
+  const delay = useOffers((point) => [faultOffer(point, strings.delay, { kind: 'delay', message, by: by * 1000, at })]);
+  return (
+    <>
+      <CrashButtons send={send} />
+      <div className={styles.row}>
+        <NumberField
+          label={strings.delayBy}
+          value={by}
+          min={0.001}
+          max={600_000}
+          unit="ms"
+          width={56}
+          onSettle={setBy}
+        />
+        <OfferButtons offers={delay} />
+      </div>
+      <LikeButtons send={send} by={by * 1000} />
+      <OfferButtons offers={cut}>
+        <button type="button" className={styles.button} onClick={() => retargetPopover({ kind: 'link', from, to })}>
+          {strings.moreLinkFaults}
+        </button>
+      </OfferButtons>
+      <Reasons offers={[...delay, ...cut]} />
+    </>
+  );
+}

@@ -1,0 +1,42 @@
+/** The first fields of a message, as a small table. */
+import { moreValues, value as valueTitle } from '#strings/event-details.ts';
+import * as strings from '#strings/popover.ts';
+import { hasLargeInteger, isJsonList, isJsonObject, stringifyExact } from '../../../analysis/programs/exact-json.ts';
+import { abridged } from '../../../core/base/words.ts';
+import type { Json } from '../../../core/sim/scenario.ts';
+import styles from './target-popover.module.css';
+
+/** The whole message is on the menu's second level. */
+const MAX_ROWS = 10;
+const LONGEST_VALUE = 100;
+
+export function MessageFields({ type, payload }: { readonly type: string; readonly payload: Json }) {
+  const fields = isJsonObject(payload)
+    ? Object.entries(payload)
+    : payload === null
+      ? []
+      : [[valueTitle, payload] as const];
+  const rows = [[strings.messageType, type] as const, ...fields.slice(0, MAX_ROWS)];
+  if (fields.length > MAX_ROWS) rows.push(['…', moreValues(fields.length - MAX_ROWS)]);
+  return (
+    <table className={styles.fields} aria-label={strings.messageFields}>
+      <tbody>
+        {rows.map(([name, value], index) => (
+          // biome-ignore lint/suspicious/noArrayIndexKey: a field can have the first row's name
+          <tr key={index}>
+            <th scope="row">{name}</th>
+            <td>{abridged(valueText(value), LONGEST_VALUE)}</td>
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  );
+}
+
+function valueText(value: Json | undefined): string {
+  if (value === null || value === undefined) return '–';
+  if (isJsonList(value)) return `[${value.map(valueText).join(', ')}]`;
+  if (!isJsonObject(value)) return value === '' || hasLargeInteger(value) ? stringifyExact(value) : String(value);
+  const fields = Object.entries(value).map(([name, field]) => `${name}: ${valueText(field)}`);
+  return `{${fields.join(', ')}}`;
+}

@@ -1,0 +1,65 @@
+/** Finds a place for a menu: near its target, and clear of what the user is looking at. */
+import type { Anchor as Box } from '../../../views/intents.ts';
+
+export interface Surroundings {
+  /** The part of the window that a menu may use. */
+  readonly room: Box;
+  readonly target: Box;
+  /** They stay uncovered where there is room. */
+  readonly important: readonly Box[];
+}
+
+type Size = Pick<Box, 'width' | 'height'>;
+
+const GAP = 8;
+/** A menu that is cut lower than this is of no use, px. */
+const LEAST_HEIGHT = 120;
+/** In px of distance: covering an important box, each px to scroll, and opening above the target, with no room to grow. */
+const COST = { covering: 600, scrolling: 30, above: 150 };
+
+/** The result is lower than `size` if the menu must scroll. A menu that changes size stays near its `last` place. */
+export function placeMenu(size: Size, { room, target, important }: Surroundings, last?: Box): Box {
+  const sides = sidesOf(target, room).filter(
+    ({ width, height }) => width >= size.width && height >= Math.min(size.height, LEAST_HEIGHT),
+  );
+  const wanted = last ?? {
+    x: target.x + (target.width - size.width) / 2,
+    y: target.y + (target.height - size.height) / 2,
+  };
+  const boxes = [target, ...important];
+  const xs = [wanted.x, ...boxes.flatMap(({ x, width }) => [x + width + GAP, x - GAP - size.width])];
+  const ys = [wanted.y, ...boxes.flatMap(({ y, height }) => [y + height + GAP, y - GAP - size.height])];
+  const costOf = (place: Box) =>
+    Math.hypot(place.x - wanted.x, place.y - wanted.y) +
+    (last === undefined && place.y + place.height < target.y ? COST.above : 0) +
+    COST.scrolling * (size.height - place.height) +
+    COST.covering * important.filter((box) => overlaps(box, place)).length;
+  return (sides.length > 0 ? sides : [room])
+    .flatMap((side) => xs.flatMap((x) => ys.map((y) => movedInto(side, { ...size, x, y }))))
+    .reduce((best, place) => (costOf(place) < costOf(best) ? place : best));
+}
+
+export function overlaps(a: Box, b: Box): boolean {
+  return a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
+}
+
+/** The room below, above, right and left of the target. */
+function sidesOf(target: Box, room: Box): readonly Box[] {
+  const below = Math.max(room.y, target.y + target.height + GAP);
+  const right = Math.max(room.x, target.x + target.width + GAP);
+  return [
+    { ...room, y: below, height: room.y + room.height - below },
+    { ...room, height: Math.min(room.height, target.y - GAP - room.y) },
+    { ...room, x: right, width: room.x + room.width - right },
+    { ...room, width: Math.min(room.width, target.x - GAP - room.x) },
+  ];
+}
+
+function movedInto(room: Box, { x, y, width, height }: Box): Box {
+  return {
+    x: Math.max(room.x, Math.min(x, room.x + room.width - width)),
+    y: Math.max(room.y, Math.min(y, room.y + room.height - height)),
+    width,
+    height: Math.min(height, room.height),
+  };
+}

@@ -1,0 +1,19 @@
+/** Renames a process. That changes no event, so the playhead and the view stay. */
+import { isSame } from '../core/base/is-same.ts';
+import { normalScenario } from '../core/scenario/normal.ts';
+import { displayName } from '../core/sim/display-name.ts';
+import { rewind } from '../core/sim/engine/simulation.ts';
+import type { ProcessId } from '../core/sim/scenario.ts';
+import { refusalText } from './refusal.ts';
+import type { SessionStore } from './session.ts';
+
+/** One step of undo. An empty name restores the default. */
+export function renameProcess(session: SessionStore, process: ProcessId, name: string, label: string): void {
+  const { simulation } = session.getState();
+  const { scenario, protocol } = simulation;
+  const { [process]: _, ...others } = scenario.names ?? {};
+  const isDefault = name === '' || name === displayName(protocol, { ...scenario, names: others }, process);
+  const edited = normalScenario({ ...scenario, names: isDefault ? others : { ...others, [process]: name } }, protocol);
+  if (!edited.ok) return session.tell(refusalText(edited.error, scenario, label));
+  if (!isSame(edited.value.names, scenario.names)) session.revise(rewind(simulation, edited.value)[0], label);
+}

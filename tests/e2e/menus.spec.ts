@@ -1,0 +1,66 @@
+/** The two levels of a menu, its place, renaming, and the clock's advice. */
+import type { Page } from '@playwright/test';
+import { overlaps } from '../../src/app/player/popover/place-menu.ts';
+import { CLUSTER, expect, expectClean, known, more, onStage, open, test, time } from './lab.ts';
+
+const button = (page: Page, name: string | RegExp) => page.getByRole('dialog').getByRole('button', { name });
+
+for (const viewport of [
+  { width: 1366, height: 768 },
+  { width: 390, height: 844 },
+])
+  test(`a menu leaves its target and the sentence's process free at ${viewport.width} px`, async ({ page }) => {
+    await page.setViewportSize(viewport);
+    await page.goto('./#/raft/start-up~moment=6');
+    await expect(page.getByTestId('moment')).toContainText('S4 appends');
+    const menu = page.getByRole('dialog');
+    const covers = async (id: string) => overlaps(await menu.boundingBox(), await onStage(page, id).boundingBox());
+    for (const id of ['S1', 'S3', 'S5']) {
+      await onStage(page, id).click();
+      await expect(menu).toBeInViewport({ ratio: 0.99 });
+      expect([await covers(id), await covers('S4')]).toEqual([false, false]);
+      await more(page);
+      await expect(button(page, 'Wipe disk')).toBeInViewport();
+      await expect.poll(() => covers(id)).toBe(false);
+      await page.keyboard.press('Escape');
+    }
+    await page.locator('[data-key^="S4-S1."]').first().press('Enter');
+    await expect(menu.getByRole('row', { name: 'term 1', exact: true })).toBeVisible();
+    await expect(menu.getByRole('button')).toHaveText(['Drop', 'Delay', 'Duplicate', 'More…']);
+  });
+
+test('a name is typed over, cancelled, reloaded, emptied and undone', async ({ page }) => {
+  await open(page, CLUSTER);
+  const name = '<b>"Ann" #1;~';
+  const type = async (text: string, key: string) => {
+    await button(page, /^Rename/).click();
+    await page.getByRole('textbox', { name: 'Name of S1' }).fill(text);
+    await page.keyboard.press(key);
+  };
+  await onStage(page, 'S1').click();
+  await type(name, 'Enter');
+  await type('Bob', 'Escape');
+  await expect(button(page, `Rename ${name}`)).toBeFocused();
+  expect(await time(page)).toBe(2);
+  await expect(page).toHaveURL(/Ann/);
+  await page.reload();
+  await expect(onStage(page, 'S1')).toHaveAccessibleName(new RegExp(name));
+  await onStage(page, 'S1').click();
+  await type('', 'Enter');
+  await expect(onStage(page, 'S1')).toHaveAccessibleName(/^S1/);
+  await page.getByRole('button', { name: 'Undo' }).first().click();
+  await expect(onStage(page, 'S1')).toHaveAccessibleName(new RegExp(name));
+});
+
+test('three presses lose a write to a skewed clock', async ({ page }) => {
+  await page.goto('./#/lww/last-write-lost');
+  await known(page);
+  await onStage(page, 'S3').click();
+  await button(page, 'Clock').click();
+  await expect(page.getByRole('dialog')).toContainText('only for timers');
+  await expectClean(page, '[role="dialog"]');
+  await button(page, /^Use the time of day/).click();
+  await expect(page).toHaveURL(/wall-clock-stamps.*skew/);
+  await page.getByRole('tab', { name: 'Scenario' }).click();
+  await expect(page.locator('option:checked[value="lamport"]')).toContainText('time of day');
+});
