@@ -69,9 +69,11 @@ test('the address of a figure that is gone opens the scene, and Export saves it'
 });
 
 test('a flawed run names its missing rule, and shows where it would have acted', async ({ page }) => {
-  await page.goto('./#/raft/forget-vote~t=0');
+  await page.goto('./#/raft/forget-vote~t=400');
   const sign = page.locator('[data-main-stage]').getByText('!', { exact: true });
   await expect(page.getByTestId('flaw')).toContainText(/Rule left out: .*vote/);
+  await expect(page.getByRole('button', { name: 'Show where' })).toBeEnabled();
+  await expect(sign).toHaveCount(0);
   await page.getByRole('button', { name: 'Show where' }).click();
   await expect(sign).toBeVisible();
   await expectClean(page);
