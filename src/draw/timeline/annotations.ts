@@ -17,7 +17,7 @@ import { initialOccupied, type Occupied } from '../scene/marks/labels.ts';
 import { path, type Shape, withBackground } from '../shapes.ts';
 import { FONTS } from '../text.ts';
 import type { Track } from '../track.ts';
-import { passesThrough } from '../track.ts';
+import { linesCross, passesThrough } from '../track.ts';
 import type { AnnotationInput } from './annotation-input.ts';
 import { crossPath } from './arrow.ts';
 import { barriersOf, drawBarrierWords } from './barriers.ts';
@@ -182,7 +182,9 @@ function drawLit(routed: readonly RoutedArrow[], taken: Occupied, size: number):
     const isBeyond = Math.abs(centreOf(box).y - (top + bottom) / 2) > reach;
     const covered = taken.cards.filter((lane) => overlaps(lane, padded(box, 3)));
     const { words } = routed.find((one) => one.points === points) ?? {};
-    const isBesideOther = routed.some((one) => one.words !== words && passesThrough(one.points, padded(box, size)));
+    const isBesideOther = routed.some(
+      (one) => one.words !== words && linesCross(one.points, points) && passesThrough(one.points, padded(box, size)),
+    );
     return (
       (isBeyond ? COSTS.beyond : 0) +
       (isBesideOther ? COSTS.besideOther : 0) +
