@@ -60,7 +60,7 @@ test('three presses lose a write to a skewed clock', async ({ page }) => {
   await expect(page.getByRole('dialog')).toContainText('only for timers');
   await expectClean(page, '[role="dialog"]');
   await button(page, /^Use the time of day/).click();
-  await expect(page).toHaveURL(/wall-clock-stamps.*skew/);
+  await expect(page).toHaveURL(/skew.*wall-clock-stamps/);
   await page.getByRole('tab', { name: 'Scenario' }).click();
   await expect(page.locator('option:checked[value="lamport"]')).toContainText('time of day');
 });
