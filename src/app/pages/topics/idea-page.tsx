@@ -31,7 +31,7 @@ export function IdeaPage({ id, crumbs }: { readonly id: string; readonly crumbs:
       <div className={styles.head}>
         <h1 lang="en">{idea.title}</h1>
         <div className={controls.row}>
-          <PresentButton address={ideaLessonAddress(id)} />
+          <PresentButton className={controls.button} address={ideaLessonAddress(id)} />
           <button
             type="button"
             className={controls.button}

@@ -12,7 +12,6 @@ import { TOPICS_ADDRESS, topicAddress } from '../../document/open/trail.ts';
 import { SheetLink } from '../../tools/guide/sheet-link.tsx';
 import { addressOf } from '../../tools/lessons/lessons.ts';
 import { readProgress } from '../../tools/lessons/stored-progress.ts';
-import { SlidesAndEmbedButtons } from '../../tools/share/share-button.tsx';
 import { type AllProgress, lessonFacts, minutesOf } from '../layout/lesson-facts.ts';
 import { PageFrame } from '../layout/page-frame.tsx';
 import { useEditedLink } from '../layout/page-player.tsx';
@@ -51,10 +50,14 @@ export function TopicPage({ id, part }: { readonly id: string; readonly part: st
           <p className={styles.idea} lang={langOf(`topic:${id}`)}>
             {topic.idea} <EnglishOnly of={`topic:${id}`} />
           </p>
-          <Actions run={`#/${id}/${topic.scene}`} lessons={lessons} progress={progress}>
+          <div className={styles.actions}>
+            <LessonButton lessons={lessons} progress={progress} />
             <PracticeLink topic={id} className={controls.button} />
-            <SheetLink protocol={id} runs={runs} className={controls.button} />
-          </Actions>
+          </div>
+          <div className={styles.links}>
+            <RunLinks original={`#/${id}/${topic.scene}`} />
+            <SheetLink protocol={id} runs={runs} />
+          </div>
         </div>
         <LiveRun protocol={id} path={topic.scene} />
         <Facts topic={topic}>
@@ -79,31 +82,30 @@ export function TopicPage({ id, part }: { readonly id: string; readonly part: st
   );
 }
 
-interface ActionsProps {
-  /** The address of the run that plays on the page. */
-  readonly run: string;
+interface LessonButtonProps {
   readonly lessons: readonly LessonContents[];
   readonly progress: AllProgress;
-  readonly children: ReactNode;
 }
 
-function Actions({ run: original, lessons, progress, children }: ActionsProps) {
-  const run = useEditedLink() ?? original;
+function LessonButton({ lessons, progress }: LessonButtonProps) {
   const lesson = lessons.find(({ name }) => progress.get(name)?.finished !== true) ?? lessons[0];
   return (
-    <div className={styles.actions}>
-      {lesson !== undefined && (
-        <a className={`${controls.button} ${controls.primary}`} href={addressOf(lesson.name)}>
-          {lessonAction(lesson, progress)}
-        </a>
-      )}
-      {children}
-      <a className={controls.button} href={run}>
-        {strings.openInTheWorkbench}
+    lesson && (
+      <a className={`${controls.button} ${controls.primary}`} href={addressOf(lesson.name)}>
+        {lessonAction(lesson, progress)}
       </a>
+    )
+  );
+}
+
+/** `original`: the address of the page's run without the reader's edits. */
+function RunLinks({ original }: { readonly original: string }) {
+  const run = useEditedLink() ?? original;
+  return (
+    <>
+      <a href={run}>{strings.openInTheWorkbench}</a>
       <PresentButton address={run} />
-      <SlidesAndEmbedButtons />
-    </div>
+    </>
   );
 }
 

@@ -5,7 +5,7 @@ import { BLANK_SHEET } from '../../document/catalog/gallery-runs.ts';
 interface SheetLinkProps {
   readonly protocol: string;
   readonly runs: readonly { readonly path: string }[];
-  readonly className: string | undefined;
+  readonly className?: string | undefined;
 }
 
 export function SheetLink({ protocol, runs, className }: SheetLinkProps) {
