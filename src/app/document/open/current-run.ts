@@ -7,7 +7,7 @@ import { hasSameText } from '../../../store/lineage.ts';
 import { PLOT_FIGURE } from '../../../story/map/map-figure.ts';
 import { session } from '../session/session.ts';
 import { timelinePairs } from '../session/timeline-view.ts';
-import { useUi } from '../session/ui.ts';
+import { type Pane, useUi } from '../session/ui.ts';
 import { getOpen, hasNewHash, setSavedId } from './open.ts';
 import { replaceAddress } from './replace-address.ts';
 
@@ -47,6 +47,7 @@ export interface Entry {
   readonly at: TrueTime;
   /** The figure that was chosen, or the editor. */
   readonly view: string | undefined;
+  readonly pane?: Pane | undefined;
   /** In a lesson: the step, from 0, whose run the learner has changed. */
   readonly step?: number;
   /** The address of the page or lesson on which the run was edited. A reload or Back shows the run there. */
@@ -56,8 +57,8 @@ export interface Entry {
 export function currentEntry(): Entry | null {
   const { savedId } = getOpen();
   if (savedId === undefined) return null;
-  const { tab, figure } = useUi.getState();
-  return { run: savedId, at: Math.round(session.getState().cursor), view: tab === 'code' ? tab : figure };
+  const { tab, figure, pane } = useUi.getState();
+  return { run: savedId, at: Math.round(session.getState().cursor), view: tab === 'code' ? tab : figure, pane };
 }
 
 /** Makes the address share the run that is shown. Does nothing on a page without a run. */

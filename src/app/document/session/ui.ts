@@ -37,7 +37,7 @@ export interface Ui {
   };
   /** The id of the rule that the Rules tab shows open. The picture then has its comparison. */
   readonly openRule?: string | undefined;
-  /** undefined: the remembered one, or else the one that suits the run and the screen. */
+  /** undefined: the one that suits the run and the screen. */
   readonly pane: Pane | undefined;
   /** What the player has made of that. */
   readonly shownPane: Pane;
@@ -130,10 +130,10 @@ export function chooseRule(id: string, isOpen = true): void {
 }
 
 function showPane(wanted: Pane): void {
-  useUi.setState(({ pane = rememberedPane() }) => ({ pane: pane === 'both' ? pane : wanted }));
+  useUi.setState(({ pane }) => ({ pane: pane === 'both' ? pane : wanted }));
 }
 
-/** The choice holds for later runs too. Going back to the `usual` pane lets each run open with its best one again. */
+/** The choice holds for the user's own runs too. Going back to the `usual` pane lets each run open with its best one again. */
 export function choosePane(pane: Pane, usual: Pane): void {
   keep(PANE, pane === usual ? '' : pane);
   useUi.setState({ pane });

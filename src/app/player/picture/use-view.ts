@@ -3,7 +3,7 @@
 import { type FigureTitle, figureNamed, figureTitles } from '../../../story/figure-titles.ts';
 import { type MapFault, mapFaultOf, PLOT_FIGURE } from '../../../story/map/map-figure.ts';
 import { useHasHold, useSession } from '../../document/session/session.ts';
-import { type Pane, rememberedPane, useUi } from '../../document/session/ui.ts';
+import { type Pane, useUi } from '../../document/session/ui.ts';
 import { useMayLookAhead } from '../background/use-sees-ahead.ts';
 import { useBackToPlot } from './opened-dot.ts';
 import { useWatched } from './watching.ts';
@@ -42,7 +42,7 @@ export function useView(fixed: FixedView | undefined, hasRoomForBoth: boolean): 
   // The timeline may be listed as a figure, with the drawing that goes with it.
   const drawingOf = (title: FigureTitle) => figureNamed(titles, title.below) ?? title;
   const usual = hasRoomForBoth || (isEditing && hasCode) ? 'both' : named?.below === undefined ? 'stage' : 'timeline';
-  const pane = fixed?.pane ?? chosenPane ?? (hasHold ? undefined : rememberedPane()) ?? usual;
+  const pane = fixed?.pane ?? chosenPane ?? usual;
   const hidesMap = useWatched((state) => state.hidesMap);
   const offersMap = useMayLookAhead();
   const overview = offersMap && pane !== 'timeline' ? (fixed?.figure ?? chosenFigure) : undefined;

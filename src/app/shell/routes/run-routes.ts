@@ -6,6 +6,7 @@ import { encodeLink } from '../../../core/scenario/link.ts';
 import { splitView } from '../../../core/scenario/link-view.ts';
 import { isSameScenario } from '../../../core/sim/staging/written.ts';
 import { loaded, protocolOf, taskOf } from '../../../protocols/loading.ts';
+import { originOf } from '../../../story/origin.ts';
 import { EMBEDDED } from '../../base/browser/embed.ts';
 import { mayHaveRuns } from '../../base/browser/storage.ts';
 import { BLANK_SHEET, firstRun, openGalleryRun } from '../../document/catalog/gallery-runs.ts';
@@ -18,7 +19,7 @@ import { noteInput } from '../../document/session/input-notes.ts';
 import { openAtMoment, startRun } from '../../document/session/playing.ts';
 import { session } from '../../document/session/session.ts';
 import { showLinkView } from '../../document/session/timeline-view.ts';
-import { showView, useUi } from '../../document/session/ui.ts';
+import { type Pane, rememberedPane, showView, useUi } from '../../document/session/ui.ts';
 import type { Route } from './route.ts';
 
 /**
@@ -49,7 +50,9 @@ export async function savedRunRoute(
   if (!kept.ok) return () => ({ kind: 'broken', failure: kept.error, hash });
   const openEdits = () => {
     kept.value();
+    if (entry.page === undefined) useUi.setState({ pane: openingPane() });
     if (entry.view) showView(entry.view);
+    if (entry.pane) useUi.setState({ pane: entry.pane });
     showLinkView(splitView(hash).view);
   };
   const openPage = entry.page === undefined ? undefined : await loadPage(entry.page);
@@ -77,7 +80,7 @@ export async function linkRoute(hash: string, isStart: boolean): Promise<Route> 
       session.seek(view.at ?? 0);
     else {
       session.open(scenario, protocol, view.at);
-      useUi.setState({ pane: undefined });
+      useUi.setState({ pane: openingPane() });
       // An exercise, and a run that is played by hand, wait for the user.
       const waits = taskOf(scenario) !== undefined || scenario.faults.some(({ kind }) => kind === 'hold');
       if (view.at === undefined && view.moment === undefined && !waits) startUnlessPresenting();
@@ -120,6 +123,13 @@ export function openGalleryPath(text: string, hash: string): Page {
   }));
   showLinkView(view);
   return { ...WORKBENCH, gallery };
+}
+
+/** A ready run opens with its own picture, and moves by hand are made on the scene. */
+function openingPane(): Pane | undefined {
+  const { simulation } = session.getState();
+  const hasHold = simulation.scenario.faults.some(({ kind }) => kind === 'hold');
+  return hasHold || originOf(simulation).gallery ? undefined : rememberedPane();
 }
 
 function startUnlessPresenting(shows?: number): void {
