@@ -21,6 +21,9 @@ interface MomentRailProps {
   readonly span: TimeSpan;
 }
 
+/** With less room for each moment, all but the current one are dots, px. */
+const NUMBER_WIDTH = 32;
+
 export function MomentRail({ moments, scale, span }: MomentRailProps) {
   const named = useNames();
   const current = useSession(({ cursor }) => moments.findLastIndex(({ at }) => at <= cursor));
@@ -31,6 +34,7 @@ export function MomentRail({ moments, scale, span }: MomentRailProps) {
     (state) => state.hidesNotes || (forbidsLookingAhead(veil) && state.shownOnly !== undefined),
   );
   const isGoalReached = useUi((state) => state.isGoalReached);
+  const isDense = scale.width > 0 && scale.width < moments.length * NUMBER_WIDTH;
   const handlers = useScrubbing(scale, span);
   const progress = useMotion<HTMLDivElement>(playhead, (mark, at) => {
     mark.style.transform = `scaleX(${at >= span.to ? 1 : Math.max(xOf(scale, at) / (scale.width || 1), 0)})`;
@@ -41,6 +45,7 @@ export function MomentRail({ moments, scale, span }: MomentRailProps) {
       <ol className={styles.moments} aria-label={strings.moments}>
         {moments.map(({ at, title, text, ownText, result }, index) => {
           const showsTitle = !hidesTitles && !(veil && index > current);
+          const isDot = isDense && index !== current;
           const along = { '--along': (index + 0.5) / moments.length } as CSSProperties; // a custom property
           return (
             // biome-ignore lint/suspicious/noArrayIndexKey: a moment is its number, and keeps the focus through an edit
@@ -49,6 +54,8 @@ export function MomentRail({ moments, scale, span }: MomentRailProps) {
                 type="button"
                 className={styles.moment}
                 data-moment={index + 1}
+                data-dot={isDot}
+                tabIndex={isDot ? -1 : undefined}
                 data-passed={index < current}
                 data-result={showsTitle ? (isGoalReached && result === 'broken' ? 'fine' : result) : undefined}
                 aria-current={index === current ? 'step' : undefined}
