@@ -34,12 +34,7 @@ export function Notices() {
         {dragging ? '' : `${notice?.text ?? ''}${broken === undefined ? '' : strings.theClaimIsBroken(broken)}`}
       </p>
       {shown && (
-        <aside
-          ref={(box) => placeAbovePictureText(box)}
-          className={styles.notice}
-          data-top={isQuiet}
-          aria-label={strings.lastChange}
-        >
+        <aside className={styles.notice} data-top={isQuiet} aria-label={strings.lastChange}>
           <span>{notice.text}</span>
           {notice.undoable && (
             <button type="button" className={`${controls.button} ${controls.plain}`} onClick={() => session.undo()}>
@@ -50,10 +45,4 @@ export function Notices() {
       )}
     </>
   );
-}
-
-/** An edit is answered under the picture, as by the band of a changed rule. That may come with any render. */
-function placeAbovePictureText(box: HTMLElement | null): void {
-  const top = box && document.querySelector('[data-figure]')?.getBoundingClientRect().bottom;
-  if (top) box.style.setProperty('--above', `${innerHeight - top}px`);
 }

@@ -17,7 +17,7 @@ import { playOn, startRun } from '../../document/session/playing.ts';
 import { session, useSession } from '../../document/session/session.ts';
 import { useShownPlayer } from '../../document/session/shown-player.ts';
 import { useUi } from '../../document/session/ui.ts';
-import { EditAnswer, PathView } from '../../player/effects/edit-answer.tsx';
+import { PathView } from '../../player/effects/edit-answer.tsx';
 import { PictureFooter } from '../../player/frame/picture-footer.tsx';
 import player from '../../player/frame/player.module.css';
 import { Sentence } from '../../player/picture/sentence.tsx';
@@ -43,7 +43,6 @@ function Player({ run }: { readonly run: PageRun }) {
   // The timeline's code must not delay the first figure.
   const isTold = useSession(({ chapter, cursor, playing }) => chapter !== undefined && (cursor > 0 || !playing));
   const hasBegun = useGrown((before?: boolean) => before === true || isTold);
-  const lanes = useSession(({ simulation }) => simulation.trace.lanes.length);
   const path = useUi((state) => state.path);
   const isOpen = useOpen(({ pageRun }) => pageRun !== undefined);
   // Each navigation closes the page's run, even one that stays on this page.
@@ -63,9 +62,9 @@ function Player({ run }: { readonly run: PageRun }) {
           <div className={player.picture} data-figure>
             {path ? <PathView answer={path} /> : <Scene />}
           </div>
-          <EditAnswer /> <PictureFooter />
+          <PictureFooter />
           <Buttons onStartOver={() => start(run)} />
-          <div className={styles.timeline} hidden={!!path} style={{ height: 32 + 18 * lanes }}>
+          <div className={styles.timeline} hidden={!!path}>
             {hasBegun && !path && <FrontTimeline />}
           </div>
           <ChapterStrip />

@@ -56,6 +56,7 @@ function Run() {
             </div>
           )
         }
+        tools={<UndoChanges />}
         actions={
           <>
             <button
@@ -77,7 +78,6 @@ function Run() {
             >
               <ExternalLink size={16} aria-hidden="true" />
             </a>
-            <UndoChanges />
           </>
         }
       />

@@ -1,6 +1,7 @@
 /** Says what the user's edits did: in the outcome, under the picture, and in a fault's controls. */
 
 import * as strings from '#strings/effect-labels.ts';
+import { undoMyChanges } from '#strings/pages.ts';
 import { isSameLine } from '../../../core/sim/staging/written.ts';
 import { faultLabels } from '../../../draw/timeline/fault-label.ts';
 import type { UndoEntry } from '../../../store/undo.ts';
@@ -64,7 +65,8 @@ function answersOf(effects: Effects, before: UndoEntry | undefined): readonly An
   const answers = ownFaultsOf(run)
     .toSorted((a, b) => isOld(a) - isOld(b) || b - a)
     .flatMap((index) => answerOf(effects, index) ?? []);
-  return !edit || !before ? answers : [{ ...edit, endsWell, label: strings.yourEdit(before.label) }, ...answers];
+  if (!edit || !before || before.label === undoMyChanges) return answers;
+  return [{ ...edit, endsWell, label: strings.yourEdit(before.label) }, ...answers];
 }
 
 function answerOf({ run, faults, endsWell }: Effects, index: number): Answer | undefined {

@@ -1,4 +1,4 @@
-/** The line below the picture: a hint at a gesture that works here, and the buttons for network and processes. */
+/** The room below the picture: the answer to an edit or else a hint, and the buttons for network and processes. */
 import { Plus } from 'lucide-react';
 import * as strings from '#strings/controls.ts';
 import { pageNotLoaded } from '#strings/shell.ts';
@@ -11,10 +11,16 @@ import { anchorOf } from '../../../views/ui/on-screen.ts';
 import { useMediaQuery } from '../../base/browser/use-media-query.ts';
 import { session, useHasHold, useSession } from '../../document/session/session.ts';
 import { openPopover } from '../../document/session/ui.ts';
+import { EditAnswer } from '../effects/edit-answer.tsx';
 import styles from './player.module.css';
 
-/** `canCompare`: a timeline is in view, and so is the inspector that shows the comparison. */
-export function PictureFooter({ canCompare = false }: { readonly canCompare?: boolean }) {
+interface PictureFooterProps {
+  /** A timeline is in view, and so is the inspector that shows the comparison. */
+  readonly canCompare?: boolean;
+  readonly hasButtons?: boolean;
+}
+
+export function PictureFooter({ canCompare = false, hasButtons = true }: PictureFooterProps) {
   const protocol = useSession((state) => state.simulation.protocol);
   const isRecorded = useSession(({ recording }) => recording !== undefined);
   const mayPartition = useSession(({ simulation, cursor }) => cursor < boundedFrom(simulation.scenario.model));
@@ -23,6 +29,7 @@ export function PictureFooter({ canCompare = false }: { readonly canCompare?: bo
   if (useHasHold() || isRecorded) return null;
   return (
     <div className={styles.footer}>
+      <EditAnswer />
       <p className={controls.hint}>
         {canCompare ? (
           <CompareHint />
@@ -34,11 +41,11 @@ export function PictureFooter({ canCompare = false }: { readonly canCompare?: bo
           </>
         )}
       </p>
-      <NetworkButton />
-      {(min < max || takesClients(protocol)) && (
+      {hasButtons && <NetworkButton />}
+      {hasButtons && (min < max || takesClients(protocol)) && (
         <button
           type="button"
-          className={classes(controls.button, controls.plain)}
+          className={classes(controls.button, controls.plain, styles.cast)}
           aria-haspopup="dialog"
           onClick={({ currentTarget }) => openPopover({ kind: 'cast' }, anchorOf(currentTarget))}
         >

@@ -88,12 +88,13 @@ function Parts(props: PlayerProps) {
   useEffect(() => reportPane(view.pane), [view.pane]);
   // The sentence could give away the answer to a question.
   const isAsked = useUi((state) => state.hidesNotes);
-  const opening = useSession((state) => state.opening);
   const told = sentence ?? (!isAsked && <Sentence figure={view.pane === 'timeline' ? undefined : view.figure?.id} />);
   const words = picture ? told : headingOf(view, told);
   const isMany = view.chosenMap !== undefined || view.hasPlot;
   const hasTimeline = path !== undefined || (!picture && view.pane !== 'stage');
   const drawn = picture || <Picture {...view} hasFaults={hasFaults} hasChoices={hasSwitch} />;
+  // Except on a slide, the timeline has the fault track above its lanes.
+  const track = { faults: hasFaults ? FAULTS : undefined, expectsFaults: props.expectsFaults };
   return (
     <div ref={box} className={classes(styles.player, className)} data-slide={isSlide}>
       <div
@@ -102,21 +103,7 @@ function Parts(props: PlayerProps) {
         data-pane={path ? 'both' : view.hasPlot ? 'plot' : view.map ? 'map' : view.pane}
       >
         <section className={classes(controls.card, styles.card)} aria-label={strings.figure}>
-          <div className={styles.head} hidden={path !== undefined}>
-            {words && (
-              <div className={styles.words}>
-                <FailureBoundary key={opening} what={strings.figurePart}>
-                  {words}
-                </FailureBoundary>
-              </div>
-            )}
-            {(hasSwitch || tools) && (
-              <div className={styles.tools}>
-                {hasSwitch && <ViewSwitch {...view} />}
-                {tools}
-              </div>
-            )}
-          </div>
+          <Head words={words} tools={tools} view={hasSwitch ? view : undefined} isHidden={path !== undefined} />
           <WayBack />
           <div className={styles.picture} data-figure>
             {pictureScale === undefined || isMany ? (
@@ -129,18 +116,50 @@ function Parts(props: PlayerProps) {
             <Marks {...view} />
           </div>
           {!props.picture && !isMany && <FlawBand />}
-          {!isSlide && <EditAnswer />}
           <DragAnswer />
-          {hasSwitch && !picture && !isMany && <PictureFooter canCompare={hasTimeline && Boolean(aside)} />}
+          {!isSlide &&
+            (picture || isMany ? (
+              <EditAnswer />
+            ) : (
+              <PictureFooter hasButtons={hasSwitch} canCompare={hasTimeline && Boolean(aside)} />
+            ))}
           {props.below}
         </section>
         <div className={styles.strip} data-strip>
-          {/* Except on a slide, the timeline has the fault track above its lanes. */}
-          <Strip {...{ span, actions, onStep }} faults={hasFaults && (isSlide || !hasTimeline) ? FAULTS : undefined} />
+          <Strip {...{ span, actions, onStep }} {...((isSlide || !hasTimeline) && track)} />
         </div>
         {divider}
         {aside && <div className={styles.aside}>{aside}</div>}
       </div>
+    </div>
+  );
+}
+
+interface HeadProps {
+  readonly words: ReactNode;
+  readonly tools: ReactNode;
+  /** undefined: the user cannot choose it. */
+  readonly view: View | undefined;
+  readonly isHidden: boolean;
+}
+
+function Head({ words, tools, view, isHidden }: HeadProps) {
+  const opening = useSession((state) => state.opening);
+  return (
+    <div className={styles.head} hidden={isHidden}>
+      {(words || view) && (
+        <div className={styles.words}>
+          <FailureBoundary key={opening} what={strings.figurePart}>
+            {words}
+          </FailureBoundary>
+        </div>
+      )}
+      {(view || tools) && (
+        <div className={styles.tools}>
+          {view && <ViewSwitch {...view} />}
+          {tools}
+        </div>
+      )}
     </div>
   );
 }

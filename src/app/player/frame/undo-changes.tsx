@@ -42,7 +42,7 @@ function SinceMount({ to }: UndoChangesProps) {
 
 export function UndoButton({ onClick }: { readonly onClick: () => void }) {
   return (
-    <button type="button" className={controls.button} onClick={onClick}>
+    <button type="button" className={controls.button} title={strings.undoMyChanges} data-undo onClick={onClick}>
       <RotateCcw size={14} aria-hidden="true" />
       {strings.undoMyChanges}
     </button>

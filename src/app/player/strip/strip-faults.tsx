@@ -1,7 +1,7 @@
 /** The fault track of the strip, and the button that adds a fault. */
 
 import { Plus } from 'lucide-react';
-import { useMemo } from 'react';
+import { useMemo, useRef } from 'react';
 import * as strings from '#strings/timeline.ts';
 import type { Trace } from '../../../core/sim/trace/trace.ts';
 import { placedFaults } from '../../../draw/timeline/fault-clips.ts';
@@ -12,7 +12,7 @@ import type { ClipIntents } from '../../../views/timeline/fault-track/fault-clip
 import { FaultTrack } from '../../../views/timeline/fault-track/fault-track.tsx';
 import { useMotion } from '../../../views/ui/motion.ts';
 import { anchorOf } from '../../../views/ui/on-screen.ts';
-import { useOpen } from '../../document/open/open.ts';
+import { useSize } from '../../../views/ui/use-size.ts';
 import { playhead, session, useCursor, useLiveSimulation, useSession } from '../../document/session/session.ts';
 import { offerFaultAt, openPopover } from '../../document/session/ui.ts';
 import { hidesEvents, useVeil } from '../../document/session/veil.ts';
@@ -27,9 +27,6 @@ const INTENTS: ClipIntents = {
   onRemoveFault: dropFault,
 };
 
-/** Two rows of clips still have their words, px. Also in the style sheet. */
-const PRESENTED_HEIGHT = 38;
-
 export function StripFaults({ scale }: { readonly scale: TimeScale }) {
   const simulation = useLiveSimulation();
   const { protocol, trace } = simulation;
@@ -37,7 +34,8 @@ export function StripFaults({ scale }: { readonly scale: TimeScale }) {
   const selection = useSession((state) => state.selection);
   const faults = useMemo(() => placedFaults(scenario.faults, trace), [scenario.faults, trace]);
   const isVeiled = hidesEvents(useVeil());
-  const isPresented = useOpen((state) => state.isPresenting);
+  const box = useRef<HTMLDivElement>(null);
+  const size = useSize(box);
   const cursor = useCursor(isVeiled);
   const shown = isVeiled ? trace.countAt(cursor) : trace.length;
   const moot = useMemo(() => mootFaults(trace, shown), [trace, shown]);
@@ -47,7 +45,7 @@ export function StripFaults({ scale }: { readonly scale: TimeScale }) {
     mark.style.transform = `translateX(${Math.min(Math.max(xOf(scale, at), 0), scale.width)}px)`;
   });
   return (
-    <div className={styles.faults}>
+    <div ref={box} className={styles.faults}>
       <FaultTrack
         {...{ faults, moot, scale, selection, promptTitle, label }}
         duration={scenario.duration}
@@ -56,7 +54,7 @@ export function StripFaults({ scale }: { readonly scale: TimeScale }) {
         onPan={stayInPlace}
         frozen={false}
         hidden={isVeiled ? hiddenParts(simulation, faults, cursor) : undefined}
-        maxHeight={isPresented ? PRESENTED_HEIGHT : undefined}
+        maxHeight={size?.height}
       />
       <div ref={needle} className={styles.needle} />
     </div>

@@ -29,13 +29,15 @@ export interface StripProps {
   readonly faults?:
     | { readonly Track: ComponentType<{ readonly scale: TimeScale }>; readonly Add: ComponentType }
     | undefined;
+  /** Keeps room for a fault track that an edit may bring. */
+  readonly expectsFaults?: boolean | undefined;
   /** Buttons beside the time. */
   readonly actions?: ReactNode;
   /** Replaces what Back (`-1`) and Next (`1`) do; false: the page has its own. */
   readonly onStep?: ((direction: 1 | -1) => void) | false | undefined;
 }
 
-export function Strip({ span, faults, actions, onStep: ownStep }: StripProps) {
+export function Strip({ span, faults, expectsFaults = false, actions, onStep: ownStep }: StripProps) {
   const onStep = ownStep ?? ((direction: 1 | -1) => goToMoment(direction, span));
   const canGoOn = useCanGoOn() && !ownStep;
   const playing = useSession((state) => state.playing);
@@ -47,6 +49,7 @@ export function Strip({ span, faults, actions, onStep: ownStep }: StripProps) {
   );
   // Moves by hand have a list of their own.
   const track = useIsHeld() ? undefined : faults;
+  const hasTrackRoom = faults !== undefined || expectsFaults;
   return (
     <>
       <Progress />
@@ -54,7 +57,8 @@ export function Strip({ span, faults, actions, onStep: ownStep }: StripProps) {
         className={styles.strip}
         aria-label={strings.playback}
         data-events={events}
-        data-compact={!onStep && !track && !actions}
+        data-track-room={hasTrackRoom}
+        data-compact={!onStep && !hasTrackRoom}
       >
         <div className={styles.buttons}>
           <PlayButton playing={playing} onPlay={(plays) => playWithin(plays, span)} />

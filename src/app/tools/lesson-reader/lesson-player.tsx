@@ -52,14 +52,15 @@ export function LessonPlayer({ open, onStep }: Pick<PlayerProps, 'onStep'> & { r
   const whatIf = whatIfChoice(open);
   const isChanged = !isSameScenario(scenario, open.scenario) && whatIf === undefined;
   const isFree = asking === undefined && (task !== undefined || isChanged);
-  const hasFaults = isFree && (task === undefined || allows(task, 'faults'));
+  // A small screen has room for the fault track only in a task.
+  const hasFaults = isFree && (task === undefined ? !isSmall : allows(task, 'faults'));
   const showsPanel = panel !== undefined && isSmall && isPanelFirst !== (swappedAt === step);
   const swap = () => setSwappedAt(swappedAt === step ? undefined : step);
   return (
     <div
       className={`${controls.card} ${styles.figure}`}
       data-supposed={whatIf !== undefined}
-      data-has-faults={hasFaults}
+      data-has-task={task !== undefined}
     >
       {whatIf !== undefined && (
         <p className={styles.supposed}>
@@ -72,6 +73,7 @@ export function LessonPlayer({ open, onStep }: Pick<PlayerProps, 'onStep'> & { r
         }
         span={isFree || asking === 'event' ? undefined : stepSpan(open)}
         hasFaults={hasFaults}
+        expectsFaults={!isSmall}
         pictureScale={isPresenting && !isSmall && showsHistory ? HISTORY_SCALE : undefined}
         onStep={onStep}
         actions={isChanged && <UndoButton onClick={restoreStep} />}

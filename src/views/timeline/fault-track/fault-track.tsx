@@ -71,7 +71,8 @@ export const FaultTrack = memo(function FaultTrack(props: FaultTrackProps) {
   );
   const count = rowCount(clips);
   const height = Math.min(heightOf(count), props.maxHeight ?? HIGHEST);
-  const pitch = (height - 2 * INSET) / count;
+  const inset = height < heightOf(count) ? 1 : INSET;
+  const pitch = (height - 2 * inset) / count;
   const chosen = selection?.kind === 'fault' ? selection.fault : undefined;
   const rooms = useMemo(() => roomsOf(clips, scale), [clips, scale]);
   const draggedIndex = useRef<number>(undefined);
@@ -107,7 +108,7 @@ export const FaultTrack = memo(function FaultTrack(props: FaultTrackProps) {
             hidden={hidden?.[clip.index]}
             promptTitle={props.promptTitle}
             label={props.label}
-            top={INSET + clip.row * pitch}
+            top={inset + clip.row * pitch}
             height={Math.max(pitch - (count > 1 ? 2 : 0), 4)}
             room={clip.instant ? (rooms.get(clip.index) ?? 0) : Math.min(x + width, scale.width) - Math.max(x, 0)}
             effect={props.frozen ? undefined : effects?.[clip.index]}
