@@ -28,7 +28,8 @@ export function editSpan(before: Scenario, run: Simulation): EditSpan | undefine
   const { scenario } = run;
   const isNew = (old: readonly Line[]) => (line: Line, index: number) =>
     !isSameLine(old[index], line) && !old.some((one) => isSameLine(one, line));
-  const faults = scenario.faults.filter(isNew(before.faults));
+  // A new client is written into earlier partitions, but does nothing before its first request.
+  const faults = isSame(before.clients, scenario.clients) ? scenario.faults.filter(isNew(before.faults)) : [];
   const requests = scenario.workload.filter(isNew(before.workload));
   const times = faults.flatMap((fault) => {
     if (isUnresolved(fault)) return dueOf(fault) ?? [];

@@ -28,6 +28,7 @@ import {
 import { advanceFor, type Stopwatch } from './advance.ts';
 import type { Edit } from './edits.ts';
 import { limitText } from './in-english.ts';
+import type { LastEdit } from './last-edit.ts';
 import { type Lineage, newLineage } from './lineage.ts';
 import { type Notice, nextNotice } from './notice.ts';
 import { FIRST_PLAY_STATE, type Goal, PAUSED, type PlayState, SPEEDS } from './play-state.ts';
@@ -35,11 +36,6 @@ import type { Recording } from './recording.ts';
 import { refusalText } from './refusal.ts';
 import { afterEdit, runOf, type UndoEntry, undoEntryOf, withinMemory } from './undo.ts';
 import { type Reference, referenceOf, restoreReference } from './what-if.ts';
-
-export interface LastEdit {
-  readonly before: Scenario;
-  readonly after: Scenario;
-}
 
 export interface Session extends ViewState, PlayState {
   readonly simulation: Simulation;
@@ -87,9 +83,9 @@ interface SessionActions {
    * Rounds the result to what scenario text can express, or refuses it with a notice. `settled` false: the edit is part
    * of a drag, which becomes one undo step.
    */
-  edit(edit: Edit, label: string, settled?: boolean): void;
+  edit(edit: Edit, label: string, settled?: boolean, options?: Pick<EditOptions, 'isPressed'>): void;
   /** The same for an edit whose run is partly computed already. */
-  editTo(run: Simulation, label: string): void;
+  editTo(run: Simulation, label: string, options?: Pick<EditOptions, 'isPressed'>): void;
   /** For typed or prepared text: the run is not made longer afterwards, and does not play on. */
   editExactly(edit: Edit, label: string, lineage?: Lineage): void;
   /** Shows another run, of any protocol, as one step of undo. By default it starts a new lineage. */
@@ -164,13 +160,16 @@ interface Context extends Pick<StoreApi<Session>, 'getState' | 'setState'> {
 }
 
 interface EditOptions {
+  /** The playhead does not go back for it. */
+  readonly isPressed?: boolean;
   readonly isExact?: boolean;
   readonly lineage?: Lineage | undefined;
   readonly known?: Simulation;
 }
 
 function editing({ getState, setState, computeEagerly, opened }: Context) {
-  function edit(change: Edit, label: string, settled = true, { isExact, lineage, known }: EditOptions = {}): void {
+  function edit(change: Edit, label: string, settled = true, options: EditOptions = {}): void {
+    const { isExact, isPressed, lineage, known } = options;
     const { simulation, dragBase, cursor, notice, reference, recording } = getState();
     if (recording !== undefined) return recording.edit(change, settled);
     const base = dragBase ?? simulation;
@@ -196,10 +195,11 @@ function editing({ getState, setState, computeEagerly, opened }: Context) {
     const replaced = reference === undefined && same < base.reached;
     const text = replaced ? strings.recomputed(label, timeText(same + 1)) : label;
     const limit = limitText(amended);
+    const pressedAt = isPressed ? cursor : undefined;
     setState({
       simulation: amended,
       dragBase: undefined,
-      lastEdit: isExact ? undefined : { before: base.scenario, after: amended.scenario },
+      lastEdit: isExact ? undefined : { before: base.scenario, after: amended.scenario, pressedAt },
       ...afterEdit(getState(), amended, label, lineage),
       ...clampView(amended, getState()),
       notice: nextNotice(getState().notice, limit === undefined ? text : `${text}. ${limit}`, true),
@@ -220,7 +220,7 @@ function editing({ getState, setState, computeEagerly, opened }: Context) {
   return {
     edit,
     editExactly: (change, label, lineage) => edit(change, label, true, { isExact: true, lineage }),
-    editTo: (known, label) => edit(() => known.scenario, label, true, { known }),
+    editTo: (known, label, options) => edit(() => known.scenario, label, true, { ...options, known }),
     replace,
     revise: (next, label, lineage) =>
       setState(({ selection }) => ({

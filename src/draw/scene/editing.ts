@@ -1,11 +1,14 @@
 /** What a paused scene adds once the user has edited the run, so that more edits can follow at the same instant. */
 import { distanceToBox } from '../../core/base/geometry.ts';
+import { sendsHitBy } from '../../core/sim/trace/fault-hits.ts';
+import { findSend } from '../../core/sim/trace/find-send.ts';
 import type { World } from '../../core/sim/world.ts';
+import { fateOf } from '../../story/find-messages.ts';
 import { pointOn, trackThrough } from '../track.ts';
 import { foldedFlights } from './flights.ts';
 import type { FocusArrow } from './focus-arrows.ts';
 import { drawCross } from './marks/arrow.ts';
-import { messageUnderWay } from './messages.ts';
+import { messageUnderWay, sentMessage } from './messages.ts';
 import type { Picture } from './picture.ts';
 import { isAtRest, type Still } from './still.ts';
 
@@ -29,6 +32,20 @@ export function withMessagesUnderWay(still: Still): Still {
     return { from, to, words, fate, message, weight: 'sibling', step: undefined };
   });
   return { ...still, focus: [...focus, ...arrows] };
+}
+
+/** A message that is dropped late in its flight is lost before the playhead. Its arrow stays, to show the loss. */
+export function withDroppedMessage(still: Still, index: number | undefined): Still {
+  const { run, world, content, focus } = still;
+  const fault = run.scenario.faults[index ?? -1];
+  if (index === undefined || fault?.kind !== 'drop') return still;
+  const past = run.trace.prefix(world.events);
+  const send = sendsHitBy(past, index)[0] ?? findSend(past, fault.message);
+  if (send === undefined || focus.some(({ message }) => message?.send === send)) return still;
+  const message = sentMessage(run, content.named, send, fateOf(past, send));
+  const { from, to, words, fate } = message;
+  if (fate !== 'lost') return still;
+  return { ...still, focus: [...focus, { from, to, words, fate, message, weight: 'chain', step: undefined }] };
 }
 
 /** A dropped message is lost only halfway. Until then a cross shows that the drop has worked. */

@@ -56,6 +56,8 @@ export interface SceneViewProps extends StageActions {
   readonly isDragged?: boolean;
   /** The run is paused, and the user has edited it. */
   readonly isEditing?: boolean;
+  /** The index of the fault that a press has added at this playhead. */
+  readonly pressedFault?: number | undefined;
   /** The accessible name, which distinguishes scenes on one page. */
   readonly name?: string;
   /** Marks the page's main figure with `data-main-stage`. */
@@ -93,9 +95,9 @@ export function SceneView({ formOf, ...props }: SceneViewProps & { readonly form
   const editing = useEditing(props.isEditing === true);
   const still = useMemo(() => {
     const told = stillOf(simulation, world, figure, props.moment);
-    const plain = editing?.withMessagesUnderWay(told) ?? told;
+    const plain = editing?.withMessagesUnderWay(editing.withDroppedMessage(told, props.pressedFault)) ?? told;
     return amend?.(plain) ?? plain;
-  }, [simulation, world, figure, amend, editing, props.moment]);
+  }, [simulation, world, figure, amend, editing, props.moment, props.pressedFault]);
   const room = useRoom(formOf, simulation, still, props);
   // Under a hold every message is a move, and needs room for its words.
   const { isHeld } = world;

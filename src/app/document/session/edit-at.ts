@@ -11,6 +11,8 @@ import type { Edit } from '../../../store/edits.ts';
 import { mainEventAt, tied } from '../../../store/tie.ts';
 import { session } from './session.ts';
 
+const PRESSED = { isPressed: true } as const;
+
 /**
  * The time at which an edit at the playhead takes effect, in µs. During a drag it uses the run from before the drag.
  */
@@ -27,7 +29,7 @@ export function now(): TrueTime {
 export function editAt(at: TrueTime, edit: Edit, label: string, settled = true): void {
   const last = at - STEP;
   const isMove = at === now() && holdAt(session.getState().simulation.scenario, last) !== undefined;
-  session.edit(isMove ? (scenario) => edit(withRoomForMove(scenario, last, at)) : edit, label, settled);
+  session.edit(isMove ? (scenario) => edit(withRoomForMove(scenario, last, at)) : edit, label, settled, PRESSED);
   const ahead = at - session.getState().cursor;
   if (ahead > 0 && ahead <= 1000) session.seek(at);
 }
@@ -47,6 +49,6 @@ export function stageAt(at: TrueTime, edit: Edit, label: string, event?: EventId
   const next =
     isFree && tied(run, edit(run.scenario), { event: event ?? mainEventAt(run, instant), isNew, endsAt: at });
   if (!next) return editAt(at, edit, label);
-  session.editTo(next, label);
+  session.editTo(next, label, PRESSED);
   if (next.reached > cursor && next.reached - cursor <= 1000) session.seek(next.reached);
 }

@@ -4,7 +4,7 @@ import type { Pieces } from '../../../core/base/pieces.ts';
 import { hasStaged, isSameScenario } from '../../../core/sim/staging/written.ts';
 import { schedule } from '../../../scheduling/scheduler.ts';
 import { editSpan, makeRoom } from '../../../store/follow-edit.ts';
-import type { LastEdit } from '../../../store/session.ts';
+import type { LastEdit } from '../../../store/last-edit.ts';
 import { lengthened } from '../../../story/go-on.ts';
 import { getOpen } from '../../document/open/open.ts';
 import { allowsMotion, playOn } from '../../document/session/playing.ts';
@@ -15,7 +15,7 @@ import { whenWhole } from '../../document/session/when-whole.ts';
 /** *Go on* adds half of the run's duration, up to this. */
 const MAX_ADDED = 5_000_000;
 
-export function afterEdit({ before, after }: LastEdit): void {
+export function afterEdit({ before, after, pressedAt }: LastEdit): void {
   const { simulation, cursor, playing } = session.getState();
   if (!isSameScenario(simulation.scenario, after) || isAsked()) return;
   let span = editSpan(before, simulation);
@@ -26,15 +26,15 @@ export function afterEdit({ before, after }: LastEdit): void {
     const { cursor: now, simulation: run } = session.getState();
     // An event that is drawn elsewhere on the timeline shows at once. One that is made at the playhead is played.
     if (span === undefined || !allowsMotion() || (span.isDrawing && span.at !== now)) return;
+    const from = pressedAt === undefined ? span.at : Math.max(span.at, now);
     // A lesson's author records the playhead with the step.
-    if (span.at >= run.scenario.duration || getOpen().isWriting) return;
-    // A message that is dropped in flight is a fault at its send, so the playhead may go back.
-    session.seek(span.at);
+    if (from >= run.scenario.duration || getOpen().isWriting) return;
+    session.seek(from);
     playOn();
   };
   // A line with a condition has no time until the run gets there.
   const isOpen = span === undefined && hasStaged(after);
-  const isAtEnd = span !== undefined && span.at >= after.duration;
+  const isAtEnd = span !== undefined && Math.max(span.at, pressedAt ?? 0) >= after.duration;
   if (!isAtEnd) play();
   function* settle(): Pieces {
     const now = session.getState();

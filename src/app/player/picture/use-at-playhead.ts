@@ -11,13 +11,17 @@ export function useAtPlayhead() {
   const simulation = useSimulation();
   const cursor = useCursor();
   const playing = useSession((state) => state.playing && !state.isResting);
+  const pressedFault = useSession(({ lastEdit }) =>
+    lastEdit?.pressedAt === cursor ? lastEdit.before.faults.length : undefined,
+  );
   return {
+    pressedFault,
     simulation,
     world: worldAt(simulation, cursor),
     upcoming: playing ? upcoming(simulation, cursor, rateOf({ ...session.getState(), simulation, cursor })) : undefined,
     selection: useSession((state) => state.selection),
     isDragged: useSession((state) => state.dragBase !== undefined),
-    isEditing: useSession((state) => !state.playing && state.lastEdit !== undefined),
+    isEditing: useSession((state) => !state.playing && state.lastEdit !== undefined) || pressedFault !== undefined,
     pointedTo: useUi((state) => state.pointedTo),
     reducedMotion: usePrefersReducedMotion(),
     playhead: knownPlayhead,

@@ -9,7 +9,10 @@ import { session } from '../../document/session/session.ts';
 import { useUi } from '../../document/session/ui.ts';
 import { currentVeil, forbidsLookingAhead } from '../../document/session/veil.ts';
 
-/** The playhead goes back before an edit of the past is drawn, and never ahead. The returned function stops that. */
+/**
+ * The playhead stays at a pressed edit. It goes back before any other edit of the past is drawn, and never ahead. The
+ * returned function stops that.
+ */
 export function waitAtEdits(): () => void {
   let cursorBeforeEdit = 0;
   return session.subscribe(({ simulation, dragBase, lastEdit, opening }, before) => {
@@ -21,15 +24,15 @@ export function waitAtEdits(): () => void {
     if (before.dragBase === undefined) cursorBeforeEdit = before.cursor;
     if (!useUi.getState().isStepwise || forbidsLookingAhead(currentVeil())) return;
     session.play(false);
-    session.seek(Math.min(cursorBeforeEdit, startOfEdit(edited, simulation)));
+    if (dragBase || lastEdit?.pressedAt === undefined)
+      session.seek(Math.min(cursorBeforeEdit, startOfEdit(edited, simulation)));
   });
 }
 
 /** Infinity: the playhead can stay. */
 function startOfEdit(before: Scenario, run: Simulation): TrueTime {
   const after = run.scenario;
-  // A new client is written into earlier partitions, but does nothing before its first request.
-  if (!isSame(before.clients, after.clients)) return Infinity;
+  if (!isSame([before.processes, before.clients], [after.processes, after.clients])) return Infinity;
   if (!sameGlobalFields(before, after)) return 0;
   const span = editSpan(before, run);
   if (span !== undefined) return span.at;
