@@ -54,7 +54,7 @@ export function StripFaults({ scale }: { readonly scale: TimeScale }) {
         onPan={stayInPlace}
         frozen={false}
         hidden={isVeiled ? hiddenParts(simulation, faults, cursor) : undefined}
-        maxHeight={size?.height}
+        height={size?.height}
       />
       <div ref={needle} className={styles.needle} />
     </div>

@@ -39,8 +39,8 @@ interface FaultTrackProps {
   readonly onPan: (share: number) => void;
   /** Makes the track read-only. */
   readonly frozen: boolean;
-  /** More rows then get thinner, so that nothing around the track moves, px. */
-  readonly maxHeight?: number | undefined;
+  /** If it is given, more rows get thinner, so that nothing around the track moves, px. */
+  readonly height?: number | undefined;
   /** By index, for the faults that would give the future away. */
   readonly hidden?: readonly (HiddenPart | undefined)[] | undefined;
 }
@@ -70,8 +70,8 @@ export const FaultTrack = memo(function FaultTrack(props: FaultTrackProps) {
     [],
   );
   const count = rowCount(clips);
-  const height = Math.min(heightOf(count), props.maxHeight ?? HIGHEST);
-  const inset = height < heightOf(count) ? 1 : INSET;
+  const height = props.height ?? heightOf(count);
+  const inset = Math.max(INSET + (height - heightOf(count)) / 2, 1);
   const pitch = (height - 2 * inset) / count;
   const chosen = selection?.kind === 'fault' ? selection.fault : undefined;
   const rooms = useMemo(() => roomsOf(clips, scale), [clips, scale]);
