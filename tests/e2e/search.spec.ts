@@ -34,7 +34,8 @@ test('a search leads to a rule on its topic page, whose deck ends with the rules
   await expect(rule).toContainText('min(leaderCommit, lastNewIndex)');
   await expect(rule).toBeInViewport();
   await expectClean(page);
-  await page.getByRole('button', { name: 'Slides' }).click();
+  await page.getByRole('button', { name: 'Share' }).click();
+  await page.getByRole('tab', { name: 'Slides' }).click();
   await expect(page.getByText(/Slide 1 of/)).toBeVisible();
   await page.getByRole('button', { name: 'Previous slide' }).click();
   await expect(page.getByRole('dialog').getByText(/Raft: the rules/)).toBeVisible();

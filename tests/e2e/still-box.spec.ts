@@ -8,7 +8,7 @@ const PAGES = {
   'the front page': '#/',
   'a failure': '#/failure/etcd-stale-reads',
   'a lesson': '#/lesson/raft/electing-a-leader/3',
-  'a task': '#/lesson/raft/electing-a-leader/12',
+  'a task': '#/lesson/raft/electing-a-leader/5',
   'a frame': '?embed#/raft/start-up',
   'a presentation': '#/raft/start-up~moment=4',
 };

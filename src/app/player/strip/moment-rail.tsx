@@ -63,7 +63,7 @@ export function MomentRail({ moments, scale, span }: MomentRailProps) {
                 title={showsTitle ? (ownText ?? named(text)) : undefined}
                 onClick={() => stopAt(at)}
               >
-                <span className={styles.number}>{index + 1}</span>{' '}
+                <span className={styles.number}>{!isDot && index + 1}</span>{' '}
                 {showsTitle && <span className={styles.title}>{named(title)}</span>}
               </button>
             </li>

@@ -13,8 +13,9 @@ import { openPage } from '../../../support/open-page.ts';
 import { type Pick, picker } from '../../../support/random-clicks.ts';
 
 async function load() {
-  const { session } = await openPage();
+  const { session, visit } = await openPage();
   vi.stubGlobal('matchMedia', () => ({ matches: false }));
+  await visit('#/raft/start-up');
   (await import('../../../../src/app/tools/present/wait-at-edits.ts')).waitAtEdits();
   return {
     session,
@@ -63,7 +64,7 @@ it.each(['playing', 'paused', 'presented'])('no pressed edit moves the playhead 
 });
 
 it('a message that was dropped late in its flight is drawn as lost', () => {
-  const run = runText('raft duration=1s\n@0s drop S1-S2.1\n@10ms trigger S1 timer=election');
+  const run = runText('raft duration=1s\n@0s drop S1-S2.1\n@10ms trigger S1 timer=electionTimeout');
   const still = { ...stillOf(run, worldAt(run, 100_000)), focus: [] };
   expect(withDroppedMessage(still, 0).focus).toMatchObject([{ from: 'S1', to: 'S2', fate: 'lost' }]);
 });
