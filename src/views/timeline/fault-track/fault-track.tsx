@@ -71,7 +71,7 @@ export const FaultTrack = memo(function FaultTrack(props: FaultTrackProps) {
   );
   const count = rowCount(clips);
   const height = props.height ?? heightOf(count);
-  const inset = Math.max(INSET + (height - heightOf(count)) / 2, 1);
+  const inset = Math.max(INSET + (height - heightOf(count)) / 2, 0);
   const pitch = (height - 2 * inset) / count;
   const chosen = selection?.kind === 'fault' ? selection.fault : undefined;
   const rooms = useMemo(() => roomsOf(clips, scale), [clips, scale]);

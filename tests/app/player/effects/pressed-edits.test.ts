@@ -1,5 +1,4 @@
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
-import { crashOffers, likeOffers } from '../../../../src/app/player/offers/event-offers.ts';
 import { type EditPoint, faultOffer } from '../../../../src/app/player/offers/offer.ts';
 import { serverRequestOffers } from '../../../../src/app/player/offers/server-request-offers.ts';
 import { sideOffers } from '../../../../src/app/player/offers/side-offers.ts';
@@ -19,6 +18,7 @@ async function load() {
   (await import('../../../../src/app/tools/present/wait-at-edits.ts')).waitAtEdits();
   return {
     session,
+    ...(await import('../../../../src/app/player/offers/event-offers.ts')),
     ...(await import('../../../../src/app/document/open/open.ts')),
     ...(await import('../../../../src/app/player/effects/after-edit.ts')),
     ...(await import('../../../../src/app/player/offers/take-offer.ts')),
@@ -38,7 +38,7 @@ function randomOffer(run: Simulation, point: EditPoint, pick: Pick) {
     processOffers(point, process),
     serverRequestOffers(point, process.id),
     [...sideOffers(point, process.id), ...healAllOffers(point)],
-    [...crashOffers(run, send), ...likeOffers(run, send, { kind: 'drop' })],
+    [...page.crashOffers(run, send), ...page.likeOffers(run, send, { kind: 'drop' })],
     [faultOffer(point, 'Drop', { kind: 'drop', message: run.trace.address(send), at: run.trace.at(send) })],
   ].map((offers) => offers.filter(({ obstacle }) => obstacle === undefined));
   return pick(pick(groups.filter(({ length }) => length > 0)));
