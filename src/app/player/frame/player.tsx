@@ -87,12 +87,13 @@ function Parts(props: PlayerProps) {
   const hasSwitch = props.view === undefined && !isSlide;
   const view = useView(props.view, !isSlide && width > ROOM_FOR_BOTH.width && height >= ROOM_FOR_BOTH.height);
   useEffect(() => reportPane(view.pane), [view.pane]);
-  const opening = useSession((state) => state.opening);
   const told = useSentence(sentence, view);
   const words = picture ? told : headingOf(view, told);
   const isMany = view.chosenMap !== undefined || view.hasPlot;
   const hasTimeline = path !== undefined || (!picture && view.pane !== 'stage');
   const drawn = picture || <Picture {...view} hasFaults={hasFaults} hasChoices={hasSwitch} />;
+  // Except on a slide, the timeline has the fault track above its lanes.
+  const track = { faults: hasFaults ? FAULTS : undefined, expectsFaults: props.expectsFaults };
   return (
     <div ref={box} className={classes(styles.player, className)} data-slide={isSlide}>
       <div
@@ -101,21 +102,7 @@ function Parts(props: PlayerProps) {
         data-pane={path ? 'both' : view.hasPlot ? 'plot' : view.map ? 'map' : view.pane}
       >
         <section className={classes(controls.card, styles.card)} aria-label={strings.figure}>
-          <div className={styles.head} hidden={path !== undefined}>
-            {words && (
-              <div className={styles.words}>
-                <FailureBoundary key={opening} what={strings.figurePart}>
-                  {words}
-                </FailureBoundary>
-              </div>
-            )}
-            {(hasSwitch || tools) && (
-              <div className={styles.tools}>
-                {hasSwitch && <ViewSwitch {...view} />}
-                {tools}
-              </div>
-            )}
-          </div>
+          <Head words={words} tools={tools} view={hasSwitch ? view : undefined} isHidden={path !== undefined} />
           <WayBack />
           <div className={styles.picture} data-figure>
             {pictureScale === undefined || isMany ? (
@@ -128,14 +115,17 @@ function Parts(props: PlayerProps) {
             <Marks {...view} />
           </div>
           {!props.picture && !isMany && <FlawBand />}
-          {!isSlide && <EditAnswer />}
           <DragAnswer />
-          {hasSwitch && !picture && !isMany && <PictureFooter canCompare={hasTimeline} />}
+          {!isSlide &&
+            (picture || isMany ? (
+              <EditAnswer />
+            ) : (
+              <PictureFooter hasButtons={hasSwitch} canCompare={hasTimeline} />
+            ))}
           {props.below}
         </section>
         <div className={styles.strip} data-strip>
-          {/* Except on a slide, the timeline has the fault track above its lanes. */}
-          <Strip {...{ span, actions, onStep }} faults={hasFaults && (isSlide || !hasTimeline) ? FAULTS : undefined} />
+          <Strip {...{ span, actions, onStep }} {...((isSlide || !hasTimeline) && track)} />
         </div>
         {divider}
         {aside && <div className={styles.aside}>{aside}</div>}
@@ -148,6 +138,35 @@ function useSentence(given: ReactNode, { pane, figure }: View): ReactNode {
   // The sentence could give away the answer to a question.
   const isAsked = useUi((state) => state.hidesNotes);
   return useEventSentence(given ?? (!isAsked && <Sentence figure={pane === 'timeline' ? undefined : figure?.id} />));
+}
+
+interface HeadProps {
+  readonly words: ReactNode;
+  readonly tools: ReactNode;
+  /** undefined: the user cannot choose it. */
+  readonly view: View | undefined;
+  readonly isHidden: boolean;
+}
+
+function Head({ words, tools, view, isHidden }: HeadProps) {
+  const opening = useSession((state) => state.opening);
+  return (
+    <div className={styles.head} hidden={isHidden}>
+      {(words || view) && (
+        <div className={styles.words}>
+          <FailureBoundary key={opening} what={strings.figurePart}>
+            {words}
+          </FailureBoundary>
+        </div>
+      )}
+      {(view || tools) && (
+        <div className={styles.tools}>
+          {view && <ViewSwitch {...view} />}
+          {tools}
+        </div>
+      )}
+    </div>
+  );
 }
 
 function headingOf({ map, hasPlot }: View, told: ReactNode): ReactNode {

@@ -39,8 +39,8 @@ interface FaultTrackProps {
   readonly onPan: (share: number) => void;
   /** Makes the track read-only. */
   readonly frozen: boolean;
-  /** More rows then get thinner, so that nothing around the track moves, px. */
-  readonly maxHeight?: number | undefined;
+  /** If it is given, more rows get thinner, so that nothing around the track moves, px. */
+  readonly height?: number | undefined;
   /** By index, for the faults that would give the future away. */
   readonly hidden?: readonly (HiddenPart | undefined)[] | undefined;
 }
@@ -80,8 +80,9 @@ export const FaultTrack = memo(function FaultTrack(props: FaultTrackProps) {
     [],
   );
   const count = rowCount(clips);
-  const height = Math.min(heightOf(count), props.maxHeight ?? HIGHEST);
-  const pitch = (height - 2 * INSET) / count;
+  const height = props.height ?? heightOf(count);
+  const inset = Math.max(INSET + (height - heightOf(count)) / 2, 0);
+  const pitch = (height - 2 * inset) / count;
   const chosen = selection?.kind === 'fault' ? selection.fault : undefined;
   const rooms = useMemo(() => roomsOf(clips, scale), [clips, scale]);
   const draggedIndex = useRef<number>(undefined);
@@ -117,7 +118,7 @@ export const FaultTrack = memo(function FaultTrack(props: FaultTrackProps) {
             hidden={hidden?.[clip.index]}
             promptTitle={props.promptTitle}
             label={props.label}
-            top={INSET + clip.row * pitch}
+            top={inset + clip.row * pitch}
             height={Math.max(pitch - (count > 1 ? 2 : 0), 4)}
             room={clip.instant ? (rooms.get(clip.index) ?? 0) : Math.min(x + width, scale.width) - Math.max(x, 0)}
             effect={props.frozen ? undefined : effects?.[clip.index]}
