@@ -136,3 +136,4 @@ export const setClockAhead = (process: string, time: string) => `Set ${process}�
 export const runFaster = (process: string, factor: number) => `Run ${process}’s clock ${factor}× faster`;
 export const runSlower = (process: string, factor: number) => `Run ${process}’s clock ${factor}× slower`;
 export const fromTheStart = (action: string) => `${action} from the start`;
+export const resetPlace = 'Reset its place';

@@ -6,11 +6,12 @@ import { displayName } from '../../../core/sim/display-name.ts';
 import { worldAt } from '../../../core/sim/engine/simulation.ts';
 import type { ProcessId } from '../../../core/sim/scenario.ts';
 import type { ProcessState } from '../../../core/sim/world.ts';
+import { editMarks } from '../../../store/mark-edits.ts';
 import { figureTitles } from '../../../story/figure-titles.ts';
 import { classes } from '../../../views/ui/classes.ts';
 import styles from '../../../views/ui/controls.module.css';
 import { session, useSimulation } from '../../document/session/session.ts';
-import { retargetPopover, useUi } from '../../document/session/ui.ts';
+import { closePopover, retargetPopover, useUi } from '../../document/session/ui.ts';
 import { ProcessWait } from '../effects/process-wait.tsx';
 import { MarkButtons } from '../marks/mark-buttons.tsx';
 import { processMenu } from '../offers/process-menu.ts';
@@ -67,11 +68,25 @@ export function ProcessControls({
             </button>
           )}
           {isLive && !world.isHeld && !state.client && forServer}
+          <ResetPlace process={process} />
         </div>
         <MarkButtons target={{ kind: 'process', process }} />
         <ProcessWait process={process} />
       </Actions>
     </>
+  );
+}
+
+function ResetPlace({ process }: { readonly process: ProcessId }) {
+  const places = useSimulation().scenario.marks?.filter(({ kind, on }) => kind === 'place' && on === process) ?? [];
+  const reset = () => {
+    closePopover();
+    editMarks(session, strings.resetPlace, places);
+  };
+  return places.length === 0 ? null : (
+    <button type="button" className={styles.button} onClick={reset}>
+      {strings.resetPlace}
+    </button>
   );
 }
 
