@@ -31,7 +31,7 @@ interface Space {
   readonly avoided?: readonly Box[];
   /** The links that a new process should not stand on. */
   readonly links?: readonly (readonly Point[])[];
-  /** The sizes for a process without a slot, the best first. */
+  /** The sizes for a new process that cannot be as large as the others of its kind, the best first. */
   sizesOf(id: ProcessId): readonly Size[];
 }
 
@@ -51,7 +51,8 @@ export function assignSlots(laidOut: Slots, room: Room, { chosen, servers }: Pla
       ...[...fixed, ...others].map((box) => ({ box, gap: GAP.least })),
     ];
     const own = laidOut.get(id);
-    for (const size of own ? [own] : sizesOf(id)) {
+    const alike = [...laidOut].flatMap(([other, box]) => (lettersOf(other) === lettersOf(id) ? [box] : []));
+    for (const size of own ? [own] : [...alike.slice(0, 1), ...sizesOf(id)]) {
       const box = freeBox(size, near, taken, lines, frame);
       slots.set(id, box);
       if (!taken.some((other) => overlaps(box, other.box))) return;

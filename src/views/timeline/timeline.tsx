@@ -118,7 +118,7 @@ function Header({ diagram, scenario, protocol, cursor, playhead, frozen = false,
             onAddFaultAt={onAddFaultAt}
             onPan={diagram.onPan}
             frozen={frozen}
-            maxHeight={header - AXIS}
+            height={header - AXIS}
           />
         </>
       )}

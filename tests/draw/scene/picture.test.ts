@@ -103,8 +103,8 @@ describe('the renderer', () => {
     expect(says('S3')).toMatch(/^Replica 3 crashed/);
   });
 
-  it('builds a wall while a partition lasts', () => {
-    expect([40, 455, 1600].map((ms) => words(still('consensus/minority', ms).labels).includes('partition'))).toEqual([
+  it('marks the sides while a partition lasts, if no straight wall parts them', () => {
+    expect([40, 455, 1600].map((ms) => still('consensus/minority', ms).sides?.length === 2)).toEqual([
       false,
       true,
       false,

@@ -34,9 +34,9 @@ export interface WallBoard extends Pick<Board, 'boxes' | 'routes' | 'circle'> {
 }
 
 interface Wall {
-  readonly path: string;
-  /** The whole line, without the gaps that `path` leaves at cards. */
-  readonly segments: readonly Segment[];
+  readonly whole: Segment;
+  /** The part that is drawn. */
+  readonly pieces: readonly Segment[];
   /** Sorted with the farthest from the centre first, because a label there is least in the way. */
   readonly points: readonly Point[];
   readonly ungrouped: readonly ProcessId[];
@@ -62,8 +62,17 @@ export function drawWalls({ run, world, moment }: Still, board: WallBoard, occup
   if (groups.length === 0) return { ground, drawLabels: () => [] };
   const wall = wallOf(groups, board);
   if (wall === undefined) return { ground, sides: groups, drawLabels: () => [] };
-  ground.push(...drawWall(wall.path));
-  occupied.walls.push(...wall.segments);
+  // It has a gap at a plate, and at an ungrouped process, which can reach both sides.
+  const isOpen = (point: Point) => occupied.cards.every((box) => distanceToBox(point, box) > 2);
+  ground.push(
+    ...drawWall(
+      wall.pieces
+        .filter((ends) => ends.every(isOpen))
+        .map(pathThrough)
+        .join(''),
+    ),
+  );
+  occupied.walls.push(wall.whole);
   const pill = (words: string, places: readonly Box[], isHollow: boolean) => {
     const place = places.find((one) => isFree(one, occupied)) ?? places.find((one) => isClear(one, occupied));
     if (place === undefined) return [];
@@ -117,7 +126,6 @@ function withUngrouped(groups: Tiers, routes: Arrangement['routes']): Tiers {
   return groups.map((group) => [...group, ...unnamed.filter((id) => talksOnlyTo(id, group))]);
 }
 
-/** It has a gap at a plate, and at the card of an ungrouped process, which can reach both sides. */
 function straightWall(groups: Tiers, { cards, circle, frame }: WallBoard): Wall | undefined {
   const boxesOf = (ids: readonly ProcessId[], parts = Infinity) => [
     ...ids.flatMap((id) => cards.get(id)?.parts?.slice(0, parts) ?? cards.get(id)?.reserved ?? []),
@@ -131,14 +139,13 @@ function straightWall(groups: Tiers, { cards, circle, frame }: WallBoard): Wall 
   const whole =
     partingLine(boxesOf(own), boxesOf(others), area) ?? partingLine(boxesOf(own, 1), boxesOf(others, 1), area);
   if (whole === undefined) return undefined;
-  const isOpen = (point: Point) =>
-    [area, frame].every((box) => distanceToBox(point, box) === 0) && all.every((box) => distanceToBox(point, box) > 3);
+  const isInView = (point: Point) => [area, frame].every((box) => distanceToBox(point, box) === 0);
   const steps = range(0, 1, STEP / distance(...whole)).map((share) => between(...whole, share));
-  const pieces = pairs(steps).filter((ends) => ends.every(isOpen));
+  const pieces = pairs(steps.filter(isInView));
   const middle = centreOf(area);
   return {
-    path: pieces.map(pathThrough).join(''),
-    segments: [whole],
+    whole,
+    pieces,
     points: pieces.map(([start]) => start).sort((a, b) => distance(b, middle) - distance(a, middle)),
     ungrouped: [...cards.keys()].filter((id) => !groups.flat().includes(id)),
   };
