@@ -1,4 +1,6 @@
 /** A tape as an ordinary scenario and protocol. The state of a process is its position on the tape. */
+
+import { PROGRAM_PROTOCOL } from '../../core/scenario/code.ts';
 import { startTimer } from '../../core/sim/define/effects.ts';
 import type { Finding, LiveWorld, Monitor } from '../../core/sim/protocol/claims.ts';
 import type { MessageKind } from '../../core/sim/protocol/presentation.ts';
@@ -7,7 +9,7 @@ import type { Scenario, TrueTime } from '../../core/sim/scenario.ts';
 import type { Effect, ProcessInput, Reaction, Reducer, WithReading } from '../../core/sim/statechart/machine.ts';
 import type { EventId } from '../../core/sim/trace/trace-event.ts';
 import { resultOf, type TestResult } from './result.ts';
-import { effectOf, PROGRAM_PROTOCOL, runtimeOf, scenarioOf, typeOf } from './runtime.ts';
+import { effectOf, runtimeOf, scenarioOf, typeOf } from './runtime.ts';
 import { isClient } from './settings.ts';
 import type { Tape, Turn } from './tape.ts';
 import type { Judgement } from './workloads/workload.ts';

@@ -3,6 +3,7 @@ import { unreachable } from '../../core/base/assert.ts';
 import { ln } from '../../core/base/elementary.ts';
 import { fail } from '../../core/base/result.ts';
 import { abridged } from '../../core/base/words.ts';
+import { PROGRAM_PROTOCOL } from '../../core/scenario/code.ts';
 import { DEFAULTS } from '../../core/scenario/defaults.ts';
 import { invoke, respond, send, step } from '../../core/sim/define/effects.ts';
 import type { ProtocolRuntime } from '../../core/sim/protocol/runtime.ts';
@@ -11,8 +12,6 @@ import type { Effect, Reducer } from '../../core/sim/statechart/machine.ts';
 import { isJsonObject } from './exact-json.ts';
 import { clientsOf, nodesOf, type TestSettings } from './settings.ts';
 import type { Action, Tape } from './tape.ts';
-
-export const PROGRAM_PROTOCOL = 'program';
 
 /**
  * The least mean delay between servers on the virtual clock, µs. With none, operations would never overlap, and a

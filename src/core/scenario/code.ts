@@ -2,6 +2,8 @@
 
 /** The id of the protocol that the scenario's own code defines. */
 export const CUSTOM = 'custom';
+/** The protocol of a program's recorded test. */
+export const PROGRAM_PROTOCOL = 'program';
 /** The line that separates the settings from the code. */
 export const CODE_MARK = '---';
 

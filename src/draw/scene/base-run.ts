@@ -6,6 +6,7 @@
 import { least } from 'd3';
 import { isSame } from '../../core/base/is-same.ts';
 import type { Pieces } from '../../core/base/pieces.ts';
+import { PROGRAM_PROTOCOL } from '../../core/scenario/code.ts';
 import { normalScenario } from '../../core/scenario/normal.ts';
 import { asWritten, isWrittenAlike } from '../../core/sim/as-written.ts';
 import type { Simulation } from '../../core/sim/engine/handle.ts';
@@ -13,7 +14,7 @@ import { advance, begin, passingWorld } from '../../core/sim/engine/simulation.t
 import type { ProcessId, Scenario } from '../../core/sim/scenario.ts';
 import { without } from '../../core/sim/staging/lines.ts';
 import { galleryScenario, originOf } from '../../story/origin.ts';
-import { contentOf } from './content.ts';
+import { type Content, contentOf } from './content.ts';
 import { formNameOf } from './form-name.ts';
 import type { FormOf } from './picture.ts';
 import { mergeRooms, type Room, withEqualCards } from './room.ts';
@@ -23,19 +24,24 @@ type Subject = Pick<Simulation, 'scenario' | 'protocol'>;
 
 /** More new clients than this find no free places, so the scene is laid out for all of them. */
 const MAX_NEW_CLIENTS = 2;
-/** Own code is read for this long, because an edit may lengthen its run. */
-const CODE_DURATION = 3_000_000;
+/** Without a gallery the base run has a fixed length, because an edit may lengthen the run. */
+const DURATIONS = { code: 3_000_000, other: 1_000_000 };
 
 /**
- * The gallery run that the scenario comes from, or else the most similar one, with the scenario's processes. Own code
- * has no gallery, so it is run without faults. undefined: a recorded run, which cannot be edited.
+ * The gallery run that the scenario comes from, or else the most similar one, with the scenario's processes. Without
+ * a gallery it is the scenario without faults. undefined: a recorded run, which cannot be edited.
  */
 export function baseScenario(run: Subject, figure: string | undefined): Scenario | undefined {
   const { scenario, protocol } = run;
   const model = modelOf(run);
   if (model === undefined) return undefined;
   const { processes, options, processOptions, initial } = scenario;
-  const adapted = { ...model, processes, clients: clientsOf(scenario, model), options, processOptions, initial };
+  const { gallery } = originOf(run);
+  // A seat for a client that may never come would leave a gap in the ring.
+  const seatsClients =
+    gallery !== undefined || scenario.code !== undefined || startOf(model, protocol, figure).scene.crowd === undefined;
+  const clients = clientsOf(scenario, model.clients, seatsClients);
+  const adapted = { ...model, processes, clients, options, processOptions, initial };
   if (isSame(adapted, model)) return model;
   // The model's lines may name processes, or need options, that the scenario lacks.
   for (const dropped of [
@@ -45,16 +51,23 @@ export function baseScenario(run: Subject, figure: string | undefined): Scenario
   ]) {
     const valid = normalScenario({ ...adapted, ...dropped }, protocol);
     if (!valid.ok) continue;
-    const [own, usual] = [valid.value, model].map((one) => structureOf({ scenario: one, protocol }, figure));
-    return own === usual && originOf(run).gallery ? model : valid.value;
+    if (gallery === undefined) return valid.value;
+    const [own, usual] = [valid.value, model].map((one) => structureOf(startOf(one, protocol, figure)));
+    return own === usual ? model : valid.value;
   }
   return undefined;
 }
 
 function modelOf(run: Subject): Scenario | undefined {
   const { scenario, protocol } = run;
-  if (scenario.code !== undefined)
-    return { ...without(asWritten(scenario), 'marks'), names: {}, faults: [], duration: CODE_DURATION };
+  if (protocol.id === PROGRAM_PROTOCOL) return undefined;
+  if (scenario.code !== undefined || protocol.gallery.length === 0) {
+    const plain = { ...without(without(asWritten(scenario), 'marks'), 'names'), faults: [] };
+    // Only its requests tell what own code will hold.
+    return scenario.code
+      ? { ...plain, duration: DURATIONS.code }
+      : { ...plain, workload: [], duration: DURATIONS.other };
+  }
   const { gallery } = originOf(run);
   const models = (gallery ? [gallery] : protocol.gallery).flatMap((one) => galleryScenario(one, protocol) ?? []);
   return least(models, (model) => differences(model, scenario));
@@ -70,17 +83,24 @@ function differences(model: Scenario, scenario: Scenario): number {
   );
 }
 
-function clientsOf({ clients, workload }: Scenario, model: Scenario): readonly ProcessId[] {
+function clientsOf(
+  { clients, workload }: Scenario,
+  usual: readonly ProcessId[],
+  seatsClients: boolean,
+): readonly ProcessId[] {
   // No press adds a recurring request, so its client has been there from the start.
   const regular = clients.findLastIndex((id) => workload.some(({ client, when }) => client === id && !('at' in when)));
-  const known = regular < model.clients.length ? model.clients : clients.slice(0, regular + 1);
+  const known = regular < usual.length && seatsClients ? usual : clients.slice(0, regular + 1);
   return clients.length > known.length + MAX_NEW_CLIENTS ? clients : known;
 }
 
-/** An option may give the scene another form, layout or rows. */
-function structureOf({ scenario, protocol }: Subject, figure: string | undefined): string {
+function startOf(scenario: Scenario, protocol: Subject['protocol'], figure: string | undefined): Content {
   const run = advance(begin(scenario, protocol), 0);
-  const { scene, layout, cards } = contentOf(run, passingWorld(run, 0), figure);
+  return contentOf(run, passingWorld(run, 0), figure);
+}
+
+/** An option may give the scene another form, layout or rows. */
+function structureOf({ scene, layout, cards }: Content): string {
   return JSON.stringify([formNameOf(scene), layout, cards.map(({ id, rows }) => [id, rows.length])]);
 }
 

@@ -111,3 +111,5 @@ export const markedPartly = (points: number, wrong: string) => `${points} points
 export const checkingQuestion = (name: string, number: number, all: number) => `${name}, question ${number} of ${all}`;
 export const withKey = (given: string, key: string) => `${given} (key: ${key})`;
 export const editToSolution = 'a solution';
+export const stopsForQuestion =
+  'The run stops here until the lesson’s question is answered. The next step undoes your change.';

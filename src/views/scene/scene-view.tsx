@@ -121,7 +121,8 @@ export function SceneView({ formOf, ...props }: SceneViewProps & { readonly form
     });
     return plain && editing ? editing.withDropsMarked(plain, still.world) : plain;
   }, [still, upcoming, draw, only, hidesNotes, hidesFuture, openRule, editing]);
-  useGlide(box, props.reducedMotion ? undefined : picture, room?.base);
+  const layout = useMemo(() => [room?.base, places.servers.size], [room?.base, places.servers.size]);
+  useGlide(box, props.reducedMotion ? undefined : picture, layout);
   return (
     <section ref={box} className={styles.stage} aria-label={name} data-main-stage={isMain}>
       {picture && size && (

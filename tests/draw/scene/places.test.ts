@@ -1,5 +1,7 @@
 import { describe, expect, it } from 'vitest';
+import { loadFrontRun } from '../../../src/app/pages/front/front-run.ts';
 import { centreOf, distance, overlaps } from '../../../src/core/base/geometry.ts';
+import { runToEnd } from '../../../src/core/sim/engine/simulation.ts';
 import { hueOf, soft } from '../../../src/draw/colors.ts';
 import { figureSvg } from '../../../src/media/picture-file.ts';
 import { galleryRun, runText, textOf } from '../../support/gallery-run.ts';
@@ -97,4 +99,14 @@ describe.each([SIZES.laptop, SIZES.phone])('Raft at $width px', (size) => {
     for (const at of momentTimes(run))
       expect(pageScene(run, at, size).links.filter(({ to, isSeen }) => to !== 'C1' && isSeen)).toHaveLength(10);
   });
+});
+
+it('a write on the front page moves no server', async () => {
+  const { scenario, protocol } = await loadFrontRun();
+  const { clients, workload } = runText('raft duration=1s\n@500ms C1 write x=1 via=S4').scenario;
+  const [before, after] = [scenario, { ...scenario, clients, workload }].map((one) =>
+    boxesOf(pageScene(runToEnd(one, protocol), 600_000, SIZES.laptop)),
+  );
+  expect(after.has('C1')).toBe(true);
+  expect(others(after, 'C1')).toEqual([...before]);
 });

@@ -23,6 +23,7 @@ import { Sentence } from '../../player/picture/sentence.tsx';
 import { useAtPlayhead } from '../../player/picture/use-at-playhead.ts';
 import { usePlayingMoment } from '../../player/picture/use-moment.ts';
 import { Strip } from '../../player/strip/strip.tsx';
+import { ShareButton } from '../../tools/share/share-button.tsx';
 import styles from './front-player.module.css';
 import { crashLeader, loadFrontRun } from './front-run.ts';
 
@@ -54,6 +55,7 @@ function Player({ run }: { readonly run: PageRun }) {
         <>
           <div className={styles.head}>
             <h2>{strings.runTitle}</h2>
+            <ShareButton />
             <div className={player.words} hidden={!!path}>
               <Sentence figure={undefined} />
             </div>

@@ -68,8 +68,8 @@ export function TopicPage({ id, part }: { readonly id: string; readonly part: st
         </Facts>
       </div>
       {lessons.length > 1 && <Lessons lessons={lessons} progress={progress} />}
-      <TopicRules topic={topic} part={part} />
       <Pitfalls topic={topic} runs={runs} />
+      <TopicRules topic={topic} part={part} />
       <TopicQuestions id={id} />
       {topic.maps.length > 0 && <TopicMaps maps={topic.maps} />}
       <TopicPlots id={id} />

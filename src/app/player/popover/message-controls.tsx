@@ -68,20 +68,20 @@ interface Sent {
   readonly to: ProcessId;
 }
 
-function UsualFaults({ message, at }: Sent) {
+/** An arrow hides its link, so the link's faults are offered too. */
+function UsualFaults({ message, at, from, to }: Sent) {
+  const named = useNames();
   const offers = useOffers((point) => [
     faultOffer(point, strings.drop, { kind: 'drop', message, at }),
     faultOffer(point, strings.delay, { kind: 'delay', message, by: USUAL_DELAY_MS * 1000, at }),
     faultOffer(point, strings.duplicate, { kind: 'duplicate', message, at }),
+    cutOffer(point, from, to, strings.cutTheLink(named(from), named(to))),
   ]);
   return <Offers offers={offers} />;
 }
 
-/** An arrow hides its link, so the link's faults are offered here too. */
 function OtherFaults({ message, send, at, from, to }: Sent) {
-  const named = useNames();
   const [by, setBy] = useState(USUAL_DELAY_MS);
-  const cut = useOffers((point) => [cutOffer(point, from, to, strings.cutTheLink(named(from), named(to)))]);
   const delay = useOffers((point) => [faultOffer(point, strings.delay, { kind: 'delay', message, by: by * 1000, at })]);
   return (
     <>
@@ -99,12 +99,12 @@ function OtherFaults({ message, send, at, from, to }: Sent) {
         <OfferButtons offers={delay} />
       </div>
       <LikeButtons send={send} by={by * 1000} />
-      <OfferButtons offers={cut}>
+      <div className={styles.row}>
         <button type="button" className={styles.button} onClick={() => retargetPopover({ kind: 'link', from, to })}>
           {strings.moreLinkFaults}
         </button>
-      </OfferButtons>
-      <Reasons offers={[...delay, ...cut]} />
+      </div>
+      <Reasons offers={delay} />
     </>
   );
 }

@@ -1,5 +1,5 @@
 /** The player as configured by a lesson step, used both in the story and in presentation mode. */
-import { useLayoutEffect, useState } from 'react';
+import { useEffect, useLayoutEffect, useState } from 'react';
 import * as strings from '#strings/lessons.ts';
 import { isSameScenario } from '../../../core/sim/staging/written.ts';
 import { ClaimList } from '../../../views/inspector/claims-panel.tsx';
@@ -9,7 +9,7 @@ import { FailureBoundary } from '../../base/controls/failure-boundary.tsx';
 import { useOpen } from '../../document/open/open.ts';
 import type { OpenLesson } from '../../document/open/open-lesson.ts';
 import { goToEvent } from '../../document/session/go-to-event.ts';
-import { useSession, useSimulation } from '../../document/session/session.ts';
+import { session, useSession, useSimulation } from '../../document/session/session.ts';
 import { useUi } from '../../document/session/ui.ts';
 import { useClaims, useFindings } from '../../document/session/use-findings.ts';
 import { useNames } from '../../document/session/use-names.ts';
@@ -52,6 +52,10 @@ export function LessonPlayer({ open, onStep }: Pick<PlayerProps, 'onStep'> & { r
   const whatIf = whatIfChoice(open);
   const isChanged = !isSameScenario(scenario, open.scenario) && whatIf === undefined;
   const isFree = asking === undefined && (task !== undefined || isChanged);
+  const isStopped = isChanged && asking !== undefined && asking !== 'event';
+  useEffect(() => {
+    if (isStopped) session.tell(strings.stopsForQuestion);
+  }, [isStopped]);
   // A small screen has room for the fault track only in a task.
   const hasFaults = isFree && (task === undefined ? !isSmall : allows(task, 'faults'));
   const showsPanel = panel !== undefined && isSmall && isPanelFirst !== (swappedAt === step);

@@ -47,7 +47,7 @@ const GROUP_MARGIN = 24;
 /** The curve takes a share of a wide box's width, beside the ring, or else a share of the height, below it. */
 const CURVE = { besideFromRatio: 1.15, widthShare: 0.39, heightShare: 0.34, gap: 16 };
 /** The logs take a share of a wide box's width, or else at most a share of the height. */
-const LOGS = { widthShare: 0.33, heightShare: 0.36 };
+const LOGS = { besideFromWidth: 560, widthShare: 0.33, heightShare: 0.36 };
 const SMALL_DISC_RADIUS = 16;
 /** In px². A box with four times this area is drawn at scale 2 at most, so that text stays in proportion. */
 const AREA_AT_SCALE_1 = 320_000;
@@ -128,7 +128,7 @@ function divide(box: Box, room: Room): Pick<CrowdLayout, 'curve' | 'logs' | 'leg
   const { ring } = parts;
   const count = [...room.cards.values()].filter((card) => logRowOf(room.scene, card) >= 0).length;
   const height = (count + 1) * LOG_HEIGHT.least;
-  const isBeside = box.width > CURVE.besideFromRatio * box.height;
+  const isBeside = box.width > Math.max(LOGS.besideFromWidth, CURVE.besideFromRatio * box.height);
   if (count === 0 || height > ring.height * (isBeside ? 1 : LOGS.heightShare)) return { ...parts, logs: undefined };
   if (!isBeside) {
     const [above, logs] = splitOff(ring, height);
