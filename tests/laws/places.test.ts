@@ -1,6 +1,7 @@
 /** No fault or request moves or rescales a process, in any scene, and a wrong clock shows at every size. */
 
 import { afterAll, describe, expect, it } from 'vitest';
+import { contains, padded } from '../../src/core/base/geometry.ts';
 import { runToEnd } from '../../src/core/sim/engine/simulation.ts';
 import { figureTitles, isScene } from '../../src/story/figure-titles.ts';
 import { galleryRun } from '../support/gallery-run.ts';
@@ -14,6 +15,7 @@ const SEED = Number(process.env.LIGHTCONE_SEED ?? 1);
 
 const isNear = (a, b) => Math.abs(a - b) < 0.5;
 const sceneIn = ({ still }) => still.content.scene;
+const rowCount = ({ cards }) => cards.flatMap(({ rows }) => rows).length;
 const hasLanes = (picture) => Boolean(sceneIn(picture).plots ?? sceneIn(picture).phases);
 const lanesOf = (picture) =>
   JSON.stringify([sceneIn(picture).phases?.lanes, sceneIn(picture).plots?.map(({ lanes }) => lanes)]);
@@ -23,6 +25,17 @@ const EXCEPTIONS = {
   'a box widens in its place, for longer words': (before, after, moved) =>
     before.scale === after.scale &&
     moved.every(([a, b]) => b && isNear(a.y, b.y) && Math.abs(a.x - b.x) <= Math.abs(a.width - b.width) + 0.5),
+  'a card at the bottom grows upwards, for another row': (before, after, moved) =>
+    before.scale === after.scale &&
+    rowCount(before) !== rowCount(after) &&
+    moved.every(
+      ([a, b]) =>
+        b &&
+        [
+          [a, b],
+          [b, a],
+        ].some(([outer, inner]) => contains(padded(outer, 0.5), { ...inner, height: 0 })),
+    ),
   'a new client gets a lane or a tile': (before, after) => hasLanes(after) && after.cards.length > before.cards.length,
   'the protocol chooses its lanes by what happens': (before, after) => lanesOf(before) !== lanesOf(after),
 };

@@ -37,18 +37,26 @@ export function baseScenario(run: Subject, figure: string | undefined): Scenario
   if (model === undefined) return undefined;
   const { processes, options, processOptions, initial } = scenario;
   const { gallery } = originOf(run);
+  const isCrowd = gallery === undefined && startOf(model, protocol, figure).scene.crowd !== undefined;
   // A seat for a client that may never come would leave a gap in the ring.
-  const seatsClients =
-    gallery !== undefined || scenario.code !== undefined || startOf(model, protocol, figure).scene.crowd === undefined;
-  const clients = clientsOf(scenario, model.clients, seatsClients);
-  const adapted = { ...model, processes, clients, options, processOptions, initial };
+  const clients = clientsOf(scenario, model.clients, !isCrowd || scenario.code !== undefined);
+  // Own scenarios come with long names. A disc can grow for one, but cards stand too close.
+  const named = Object.entries(gallery || isCrowd ? {} : (scenario.names ?? {})).filter(([id]) =>
+    [...processes, ...clients].includes(id),
+  );
+  const names = Object.fromEntries(named);
+  const adapted = {
+    ...model,
+    ...(named.length > 0 && { names }),
+    processes,
+    clients,
+    options,
+    processOptions,
+    initial,
+  };
   if (isSame(adapted, model)) return model;
   // The model's lines may name processes, or need options, that the scenario lacks.
-  for (const dropped of [
-    {},
-    { faults: [], flaws: [], names: {} },
-    { faults: [], flaws: [], names: {}, workload: [] },
-  ]) {
+  for (const dropped of [{}, { faults: [], flaws: [], names }, { faults: [], flaws: [], names, workload: [] }]) {
     const valid = normalScenario({ ...adapted, ...dropped }, protocol);
     if (!valid.ok) continue;
     if (gallery === undefined) return valid.value;

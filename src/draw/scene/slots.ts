@@ -106,14 +106,21 @@ function freeBox(
   return least(grid, costOf) ?? wanted;
 }
 
-/** The slot at a larger size, if there is room. It keeps its top edge, and widens to both sides where it can. */
-export function grownSlot(slot: Box, { width, height }: Size, others: readonly Box[], frame: Box): Box | undefined {
+/** The slot at a larger size, if there is room. It grows downwards and to both sides where it can. */
+export function grownSlot(
+  slot: Box,
+  { width, height }: Size,
+  others: readonly Box[],
+  frame: Box,
+  mayRise = false,
+): Box | undefined {
   const fits = (box: Box) =>
     contains(padded(frame, -1), box) &&
     // It leaves half of a narrow gap to the arrows.
     others.every((other) => gapBetween(box, other) >= Math.min(GAP.forArrow, gapBetween(slot, other) / 2));
-  return [0.5, 0, 1]
-    .map((share) => ({ x: slot.x - share * (width - slot.width), y: slot.y, width, height }))
+  const tops = mayRise ? [slot.y, slot.y + slot.height - height] : [slot.y];
+  return tops
+    .flatMap((y) => [0.5, 0, 1].map((share) => ({ x: slot.x - share * (width - slot.width), y, width, height })))
     .find(fits);
 }
 

@@ -33,7 +33,11 @@ export function refit(base: CardArrangement, room: Room, places: Places): Arrang
     const needs = present(room.cards.get(id), 'card');
     const isAsBefore = needs === baseOf(room).cards.get(id) && old !== undefined;
     const sizes = isAsBefore ? [] : sizesFor(needs, slot, old?.size, base.form);
-    const grown = (size: CardSize) => grownSlot(slot, wholeSize(size), [...othersThan(id, slots), ...fixed], frame);
+    const others = [...othersThan(id, slots), ...fixed];
+    // Only a further row is worth growing upwards. A note can be a tag.
+    const mayRise = ({ rows, noteHeight }: CardSize) =>
+      old !== undefined && rows.length > old.size.rows.length && noteHeight <= old.size.noteHeight;
+    const grown = (size: CardSize) => grownSlot(slot, wholeSize(size), others, frame, mayRise(size));
     const size = sizes.find(grown) ?? old?.size ?? nameSize(needs, slot.width);
     const isKept = old !== undefined && slot === laidOut.get(id) && isSame(wholeSize(size), wholeSize(old.size));
     const reserved = isKept ? old.reserved : (grown(size) ?? slot);
