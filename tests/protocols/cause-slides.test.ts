@@ -12,7 +12,7 @@ it.each([
   ['mutex/no-fifo', 'overtook its request', 'slow request'],
   ['mutex/second-token', 'made a new token', 'enters too'],
   ['lease/holder-dies', 'until the lease of S1 expired', 'no renewal'],
-  ['lease/drifting-clock', '70 % slow', '−70 %'],
+  ['lease/drifting-clock', '70 % slow', 'clock −70 %'],
   ['quorum-membership/the-long-pause', 'S3 was paused', 'vote: Node 3 dead'],
   ['rpc/synchronous', 'waits for each reply', '3 payments take 886 ms'],
 ])('%s says "%s" and draws "%s"', (path, said, drawn) => {

@@ -23,7 +23,8 @@ export const PLOT: Form = {
     // Axes grow with the run. What would move a process comes from the base run.
     const largest: Largest<PlotMeasures> = (name) =>
       largestIn<PlotMeasures>(/^(role|note)Width/.test(name) ? baseOf(room) : room)(name);
-    return (still) => draw(still, largest, size);
+    const order = [...Object.keys(baseOf(room).scene.cards ?? {}), ...room.cards.keys()];
+    return (still) => draw(still, largest, order, size);
   },
 };
 
@@ -61,13 +62,13 @@ function fontsFor(size: Size): Fonts {
   };
 }
 
-function draw(still: Still, largest: Largest<PlotMeasures>, size: Size): Picture {
+/** `order`: of the tiles. */
+function draw(still: Still, largest: Largest<PlotMeasures>, order: readonly string[], size: Size): Picture {
   const { run, world, content, only, hidesNotes, isInteractive } = still;
-  const { plots = [], cards: given = {} } = content.scene;
+  const { plots = [] } = content.scene;
   const fonts = fontsFor(size);
   const nameFont: Font = { ...fonts.axis, weight: 650 };
   const say = (words: string) => withNames(content.named, oneLine(words));
-  const order = [...Object.keys(given), ...content.cards.map(({ id }) => id)];
   const laneless = content.cards
     .filter(({ id }) => (only?.includes(id) ?? true) && !plots.some(({ lanes }) => lanes?.includes(id)))
     .sort((a, b) => order.indexOf(a.id) - order.indexOf(b.id));
