@@ -26,7 +26,7 @@ for (const viewport of [
     }
     await page.locator('[data-key^="S4-S1."]').first().press('Enter');
     await expect(menu.getByRole('row', { name: 'term 1', exact: true })).toBeVisible();
-    await expect(menu.getByRole('button')).toHaveText(['Drop', 'Delay', 'Duplicate', 'More…']);
+    await expect(menu.getByRole('button')).toHaveText(['Drop', 'Delay', 'Duplicate', /^Cut the link/, 'More…']);
   });
 
 test('a name is typed over, cancelled, reloaded, emptied and undone', async ({ page }) => {

@@ -43,8 +43,8 @@ test('the leader crashes, and its entry reaches only one follower', async ({ pag
   await page.keyboard.press('Escape');
 
   await page.keyboard.press('Shift+ArrowRight');
-  await expect(onStage(page, 'S1')).toHaveAccessibleName(/log 1/);
-  for (const id of ['S2', 'S3', 'S5']) await expect(onStage(page, id)).not.toHaveAccessibleName(/log 1/);
+  await expect(onStage(page, 'S1')).toHaveAccessibleName(/log x=1/);
+  for (const id of ['S2', 'S3', 'S5']) await expect(onStage(page, id)).not.toHaveAccessibleName(/log x=1/);
   await button('Play').click();
   await expect.poll(() => time(page)).toBeGreaterThan(at + 0.11);
 });

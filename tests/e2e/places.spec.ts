@@ -3,6 +3,8 @@
 import { expect, known, onStage, open, test } from './lab.ts';
 
 const RAFT = ['raft seed=42 duration=3s', '@1s partition S3,S4/S1,S2,S5,C1'];
+test.use({ contextOptions: { reducedMotion: 'reduce' } });
+
 const SERVERS = ['S1', 'S2', 'S3', 'S4', 'S5'];
 
 async function middleOf(page, id) {
@@ -20,9 +22,10 @@ test('a write from a new client moves nobody, and a reload gives the same places
   await expect(onStage(page, 'C2')).toBeVisible();
   await known(page);
   expect(await placesOf(page)).toEqual(before);
-  await expect(page).toHaveURL(/via=S4/);
+  await expect(page).toHaveURL(/C2_write/);
+  const client = await middleOf(page, 'C2');
   await page.reload();
-  await expect(onStage(page, 'C2')).toBeVisible();
+  await expect.poll(() => middleOf(page, 'C2')).toEqual(client);
   expect(await placesOf(page)).toEqual(before);
 });
 

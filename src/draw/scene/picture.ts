@@ -61,6 +61,8 @@ export interface Picture {
   readonly sides?: Tiers | undefined;
   /** Its processes show their rows and notes where there is room. */
   readonly showsState?: true;
+  /** A press on a tag is a press on its process. */
+  readonly tags?: readonly { readonly process: string; readonly box: Box }[];
   readonly handles?: readonly FaultHandle[];
   /** The legend, placed in the figure's pixels. */
   readonly key?: Layer | undefined;

@@ -4,6 +4,7 @@ import { least } from 'd3';
 import { type Box, clamp, type Point } from '../../core/base/geometry.ts';
 import type { Simulation } from '../../core/sim/engine/handle.ts';
 import type { ProcessId } from '../../core/sim/scenario.ts';
+import { isUnresolved } from '../../core/sim/staging/written.ts';
 import { placedMarks } from '../../story/marks/placed-marks.ts';
 
 export interface Places {
@@ -25,7 +26,8 @@ export function placesIn(run: Simulation, figure = 'scene'): Places {
     chosen.set(on, { x, y });
   }
   const servers = clients.flatMap((id) => {
-    const via = workload.find(({ client }) => client === id)?.via;
+    const first = workload.find(({ client }) => client === id);
+    const via = first && !isUnresolved(first) ? first.via : undefined;
     return via === undefined ? [] : [[id, via] as const];
   });
   return { chosen, servers: new Map(servers) };

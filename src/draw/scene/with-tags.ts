@@ -1,6 +1,6 @@
 /** Adds tags, and the tints of a partition's sides, to a finished picture of any form, so that they move nothing. */
 
-import { range } from 'd3';
+import { cross, range } from 'd3';
 import { type Box, centreOf, overlaps, padded, type Size } from '../../core/base/geometry.ts';
 import { soft } from '../colors.ts';
 import { labelled, rect, type Shape, text } from '../shapes.ts';
@@ -32,9 +32,14 @@ export function withTags(picture: Picture, still: Still, size: Size): Picture {
   );
   const drawn = tags.flatMap((tag) => {
     const card = cards.find(({ content, shapes }) => content.id === tag.of.id && shapes.length > 0);
-    return drawTag(tag, card?.box, fonts, occupied);
+    return drawTag(tag, card?.box, fonts, occupied) ?? [];
   });
-  return { ...picture, ground: [...tints, ...ground], labels: [...labels, ...drawn] };
+  return {
+    ...picture,
+    ground: [...tints, ...ground],
+    labels: [...labels, ...drawn.flatMap(({ shapes }) => shapes)],
+    tags: drawn,
+  };
 }
 
 /** `card` is undefined if the picture does not draw the process. */
@@ -43,7 +48,7 @@ function drawTag(
   card: Box | undefined,
   fonts: readonly Font[],
   occupied: Occupied,
-): readonly Shape[] {
+): { readonly process: string; readonly box: Box; readonly shapes: readonly Shape[] } | undefined {
   const others = { ...occupied, cards: occupied.cards.filter((box) => box !== card) };
   const atCard = (size: Size) => {
     const clear = (card ? placesAt(card, size) : []).filter(
@@ -59,9 +64,7 @@ function drawTag(
     ...wordings.map((one) => ({ ...one, place: atCard })),
     ...(isOptional ? [] : [{ words: `${of.name}, ${wordings[0]?.words}`, bars: 0, place: anywhere }]),
   ];
-  for (const [{ words, bars = 0, place }, font, width] of attempts.flatMap((one) =>
-    fonts.flatMap((font) => WIDTHS.map((width) => [one, font, width] as const)),
-  )) {
+  for (const [{ words, bars = 0, place }, [font, width]] of cross(attempts, cross(fonts, WIDTHS))) {
     const pitch = font.size / 3;
     const lines = balanced(words, font, width * font.size);
     const longest = Math.max(...lines.map((line) => textWidth(line, font)));
@@ -69,15 +72,16 @@ function drawTag(
     if (box === undefined) continue;
     occupied.labels.push(box);
     const bar = { y: centreOf(box).y - 1.2 * pitch, width: 0.6 * pitch, height: 2.4 * pitch };
-    return labelled(words, [
+    const shapes = labelled(words, [
       rect(box, 4, { fill: soft(hue), stroke: hue, strokeWidth: 1 }),
       ...range(bars).map((index) => rect({ ...bar, x: box.x + (index + 1) * pitch }, 0, { fill: hue })),
       ...lines.map((line, index) =>
         text(line, { x: box.x + (bars + 1.4) * pitch, y: box.y + (index + 0.5) * LINE * font.size }, font, 'ink'),
       ),
     ]);
+    return { process: of.id, box, shapes };
   }
-  return [];
+  return undefined;
 }
 
 /** Each touches the card, so that it cannot be taken for a neighbour's. The best comes first. */

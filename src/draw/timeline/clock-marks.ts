@@ -81,7 +81,9 @@ export function clockMarks(input: ClockInput): ClockMarks {
 
 /** The events whose timestamps get their room first. */
 export function firstStamped(selected: readonly EventId[], spotlight: Spotlight | undefined): readonly EventId[] {
-  return [...selected, ...(spotlight?.notes.map(({ event }) => event) ?? []), spotlight?.moment.event ?? []].flat();
+  // An outcome has no event of its own, and speaks of its messages.
+  const told = spotlight?.moment.event ?? spotlight?.messages.map(({ send }) => send) ?? [];
+  return [...selected, ...(spotlight?.notes.map(({ event }) => event) ?? []), told].flat();
 }
 
 /** Monospaced, so that `[1 0 0]` does not read as 100. */

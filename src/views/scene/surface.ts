@@ -100,6 +100,8 @@ function pick(point: Point, picture: Picture, times: readonly TrueTime[], reduce
     Math.min(...[one, ...one.rows].map(({ box }) => distanceToBox(point, box))),
   );
   if (card !== undefined) return { kind: 'process', process: card.content.id };
+  const tag = picture.tags?.find(({ box }) => distanceToBox(point, box) === 0);
+  if (tag !== undefined) return { kind: 'process', process: tag.process };
   const [onRing] = nearest([...dots], DOT_RADIUS + REACH.card / scale, ([, place]) => distance(point, place)) ?? [];
   if (onRing !== undefined) return { kind: 'process', process: onRing };
   const lost = nearest(focus, REACH.words / scale, ({ cross }) => (cross ? distanceToBox(point, cross) : Infinity));

@@ -1,12 +1,13 @@
 /** Moving a process to another place, by a drag or by keys. */
 
-import { type KeyboardEvent, useMemo, useState } from 'react';
+import { type KeyboardEvent, useMemo, useRef, useState } from 'react';
 import { centreOf, type Point } from '../../core/base/geometry.ts';
 import { own } from '../../core/base/own.ts';
 import type { Simulation } from '../../core/sim/engine/handle.ts';
 import type { ProcessId } from '../../core/sim/scenario.ts';
+import { isUnresolved } from '../../core/sim/staging/written.ts';
 import type { Picture } from '../../draw/scene/picture.ts';
-import { type Places, placeOfPoint, placesIn, withPlace } from '../../draw/scene/places.ts';
+import { NO_PLACES, type Places, placeOfPoint, placesIn, withPlace } from '../../draw/scene/places.ts';
 
 /** `place` is in thousandths of the picture. */
 export type OnPlace = (figure: string, process: ProcessId, place: Point) => void;
@@ -25,8 +26,15 @@ export function usePlaces(
 ): { readonly places: Places; readonly placing: Placing | undefined } {
   const [held, setHeld] = useState<readonly [ProcessId, Point]>();
   const { marks, workload } = simulation.scenario;
+  const known = useRef(NO_PLACES.servers);
   // biome-ignore lint/correctness/useExhaustiveDependencies: places do not depend on events
-  const saved = useMemo(() => placesIn(simulation, figure), [marks, workload, figure]);
+  const saved = useMemo(() => {
+    const { chosen, servers } = placesIn(simulation, figure);
+    // While an edit is computed, a request to a role has no server yet. Its client stays where it is.
+    const waiting = [...known.current].filter(([id]) => workload.some((one) => one.client === id && isUnresolved(one)));
+    known.current = new Map([...waiting, ...servers]);
+    return { chosen, servers: known.current };
+  }, [marks, workload, figure]);
   return {
     places: useMemo(() => (held ? withPlace(saved, ...held) : saved), [saved, held]),
     placing: onPlace && {

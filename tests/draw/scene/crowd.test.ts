@@ -119,6 +119,14 @@ describe('a press on a crowd', () => {
     expect(press({ x: 1, y: 1 })).toBeUndefined();
   });
 
+  it('finds a process by its tag', () => {
+    const { labels, press } = draw(`${RAFT}\n@0s skew S2 by=50ms`, 200);
+    expect(press(centreOf(labels.find(({ text }) => text?.includes('+50')).box))).toEqual({
+      kind: 'process',
+      process: 'S2',
+    });
+  });
+
   it('finds a message where it was a moment ago', () => {
     const { flights, press } = draw('gossip seed=9 duration=900ms\nnetwork delay=40ms', 30, { upcoming: [] });
     const seen = positionOf(flights[0], 12_000);
