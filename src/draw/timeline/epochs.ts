@@ -10,7 +10,7 @@ import type { Trace } from '../../core/sim/trace/trace.ts';
 import { leadingRole } from '../../story/leading-role.ts';
 import { type NamedRun, nameOf, withNames } from '../../story/names.ts';
 import type { TimeSpan } from '../../story/view/time-span.ts';
-import { type Hue, hueOf } from '../colors.ts';
+import { hueOf } from '../colors.ts';
 import { rect, type Shape, text } from '../shapes.ts';
 import { epochOf, type LaneSpans, spanAt, spansIn } from './lane-spans.ts';
 import { extentOf, type Plane } from './plane.ts';
@@ -124,7 +124,7 @@ export function drawBand(input: Plane & BandInput): readonly Shape[] {
     const { kind, epoch, wordings } = stretch;
     const { x, width } = extentOf(input, stretch);
     if (width <= 0) return [];
-    const hue = kind === 'contested' ? 'red' : epoch === undefined ? 'role-leading' : epochHue(epoch);
+    const hue = kind === 'contested' ? 'red' : epoch === undefined ? 'role-leading' : hueOf(epoch);
     const isContested = kind === 'contested';
     const box = { x, y: 2, width: Math.max(width - 3, 1), height: rows.head - 6 };
     const label = wordings
@@ -136,10 +136,4 @@ export function drawBand(input: Plane & BandInput): readonly Shape[] {
     });
     return [rule, label ?? []].flat();
   });
-}
-
-/** As in the logs, except for the first epoch: its pale blue is too near to the grey of a ribbon without one. */
-export function epochHue(epoch: number): Hue {
-  const hue = hueOf(epoch);
-  return hue === 'epoch-1' ? 'epoch-7' : hue;
 }

@@ -4,10 +4,9 @@ import type { Box } from '../../core/base/geometry.ts';
 import { roundedLength } from '../../core/base/words.ts';
 import type { LanePeriod } from '../../core/sim/protocol/presentation.ts';
 import { type NamedRun, withNames } from '../../story/names.ts';
-import { soft, TONE_HUES } from '../colors.ts';
+import { hueOf, soft, TONE_HUES } from '../colors.ts';
 import { labelled, rect, type Shape, text } from '../shapes.ts';
 import { textWidth } from '../text.ts';
-import { epochHue } from './epochs.ts';
 import { spansOutside } from './lane-spans.ts';
 import type { RibbonInput } from './ribbons.ts';
 import { smallFont } from './rows.ts';
@@ -66,7 +65,7 @@ export function drawPeriods(
           .flatMap(timed)
           .map((one) => withNames(named, one))
           .find((one) => textWidth(one, font) + 10 <= box.width);
-        const hue = period.epoch === undefined ? TONE_HUES[period.tone] : epochHue(period.epoch);
+        const hue = period.epoch === undefined ? TONE_HUES[period.tone] : hueOf(period.epoch);
         const label =
           words && height > font.size ? [text(words, { x: x + 5, y: box.y + height / 2 }, font, 'ink')] : [];
         const ground = label.map((one) => rect(one.box, 0, { fill: soft(hue) }));

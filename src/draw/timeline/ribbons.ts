@@ -8,11 +8,10 @@ import { roundedLength } from '../../core/base/words.ts';
 import type { TrueTime } from '../../core/sim/scenario.ts';
 import { type NamedRun, nameOf } from '../../story/names.ts';
 import type { TimeSpan } from '../../story/view/time-span.ts';
-import { type Color, soft, TONE_HUES } from '../colors.ts';
+import { type Color, hueOf, soft, TONE_HUES } from '../colors.ts';
 import { isClear, isFree, type Occupied } from '../scene/marks/labels.ts';
 import { labelled, rect, type Shape, text } from '../shapes.ts';
 import { FONTS, textWidth } from '../text.ts';
-import { epochHue } from './epochs.ts';
 import { epochOf, type LaneSpans, type Outage, type RoleSpan, spansIn, spansOutside } from './lane-spans.ts';
 import { quotes } from './mentions.ts';
 import { extentOf, type Plane } from './plane.ts';
@@ -41,7 +40,7 @@ export function ribbonLook({ role, detail }: RoleSpan, tones: Tones): Look {
   const tone = tones.role(role);
   const hue =
     epoch && tone !== 'neutral' && tones.isColoured(epoch.name)
-      ? epochHue(epoch.value)
+      ? hueOf(epoch.value)
       : TONE_HUES[epoch ? 'neutral' : tone];
   if (role !== undefined && role === tones.leader) return { fill: hue, stroke: hue, ink: 'surface' };
   return { fill: soft(hue), stroke: undefined, ink: 'muted' };
