@@ -46,8 +46,8 @@ const MARGIN = 8;
 const GROUP_MARGIN = 24;
 /** The curve takes a share of a wide box's width, beside the ring, or else a share of the height, below it. */
 const CURVE = { besideFromRatio: 1.15, widthShare: 0.39, heightShare: 0.34, gap: 16 };
-/** The logs take a share of a wide box's width, or else at most a share of the height. */
-const LOGS = { besideFromWidth: 560, widthShare: 0.33, heightShare: 0.36 };
+/** The logs take a share of a wide box's width, or else at most a share of the height. Text shrinks to keep `ringGap`. */
+const LOGS = { ringGap: 60, besideFromWidth: 560, widthShare: 0.33, heightShare: 0.36 };
 const SMALL_DISC_RADIUS = 16;
 /** In px². A box with four times this area is drawn at scale 2 at most, so that text stays in proportion. */
 const AREA_AT_SCALE_1 = 320_000;
@@ -70,7 +70,8 @@ export function layOutCrowd(room: Room, size: Size): CrowdLayout {
       if (
         scale === minScale
           ? layout.gap >= preferredGap / 2
-          : layout.gap >= preferredGap && (layout.crossedPlates === 0 || !hidesLinks(room))
+          : layout.gap >= Math.max(preferredGap, layout.logs ? LOGS.ringGap : 0) &&
+            (layout.crossedPlates === 0 || !hidesLinks(room))
       )
         return layout;
     }
