@@ -76,10 +76,12 @@ function shows({ shapes, plate = [] }: CardMark, words: string): boolean {
   return drawn.replaceAll(' ', '').includes(words.replaceAll(' ', ''));
 }
 
-/** A scene may have a row of its own for the clock. */
-function clockTag({ content: of, rows }: CardMark): Tag | undefined {
+/** A scene may have a row or a role of its own for the clock. */
+function clockTag(card: CardMark): Tag | undefined {
+  const { content: of, rows } = card;
   if (of.clock === undefined || rows.some(({ row }) => of.rows[row]?.label === strings.clock)) return undefined;
-  return { of, hue: 'fault', wordings: [{ words: `${strings.clock} ${of.clock}` }, { words: of.clock }] };
+  const words = `${strings.clock} ${of.clock}`;
+  return shows(card, words) ? undefined : { of, hue: 'fault', wordings: [{ words }, { words: of.clock }] };
 }
 
 /** A fault is always told. A role, a note and changed rows are told of a process that the sentence names. */

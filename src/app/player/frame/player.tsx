@@ -117,11 +117,7 @@ function Parts(props: PlayerProps) {
           {!props.picture && !isMany && <FlawBand />}
           <DragAnswer />
           {!isSlide &&
-            (picture || isMany ? (
-              <EditAnswer />
-            ) : (
-              <PictureFooter hasButtons={hasSwitch} canCompare={hasTimeline} />
-            ))}
+            (picture || isMany ? <EditAnswer /> : <PictureFooter hasButtons={hasSwitch} canCompare={hasTimeline} />)}
           {props.below}
         </section>
         <div className={styles.strip} data-strip>

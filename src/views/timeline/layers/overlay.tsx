@@ -30,11 +30,9 @@ export const Overlay = memo(function Overlay({
   outline,
 }: OverlayProps) {
   const plane = useMemo(() => ({ trace, rows, scale, reached }), [trace, rows, scale, reached]);
-  // Two compared events have the colours of a cone's halves, which would seem to be theirs.
-  const isPair = selection?.kind === 'event' && selection.other !== undefined;
   const cone = useMemo(
-    () => (focus === undefined || isPair ? undefined : lightCone(trace, timedEvent(trace, focus))),
-    [trace, focus, isPair],
+    () => (focus === undefined ? undefined : lightCone(trace, timedEvent(trace, focus))),
+    [trace, focus],
   );
   const selected = useMemo(() => drawSelection(plane, selection), [plane, selection]);
   return (
