@@ -64,3 +64,25 @@ test('three presses lose a write to a skewed clock', async ({ page }) => {
   await page.getByRole('tab', { name: 'Scenario' }).click();
   await expect(page.locator('option:checked[value="lamport"]')).toContainText('time of day');
 });
+
+test('time waits for an open menu, and goes on when it closes', async ({ page }) => {
+  await open(page, CLUSTER);
+  await page.getByRole('button', { name: 'Play', exact: true }).click();
+  await expect.poll(() => time(page)).toBeGreaterThan(2);
+  await onStage(page, 'S1').click();
+  await more(page);
+  const at = await time(page);
+  // Longer than any rest at a moment.
+  await page.waitForTimeout(3600);
+  expect(await time(page)).toBe(at);
+  await page.keyboard.press('Escape');
+  await expect.poll(() => time(page)).toBeGreaterThan(at);
+});
+
+test('the words of a skew open its slider', async ({ page }) => {
+  await open(page, ['raft duration=3s', '@100ms skew S1 +200ms']);
+  await page.locator('[data-fault="0"] span').first().click();
+  await page.getByRole('dialog').getByRole('slider').press('ArrowRight');
+  await expect(page).toHaveURL(/skew_S1_.*210ms/);
+  await expect(page.locator('[data-fault]')).toHaveCount(1);
+});

@@ -12,14 +12,15 @@ test('the leader crashes, and its entry reaches only one follower', async ({ pag
   // The figure picks the nearest line itself, whichever element is on top.
   const pressArrowTo = (follower: string) => page.locator(`[data-key^="S4-${follower}."]`).click({ force: true });
   const expectPlayBelow = async (cover: Locator) => {
-    await expect(button('Play')).toBeInViewport({ ratio: 1 });
     const { y, height } = await cover.boundingBox();
+    await expect(button('Play')).toBeInViewport({ ratio: 1 });
     expect((await button('Play').boundingBox()).y).toBeGreaterThan(y + height);
   };
   const edit = async (name: string) => {
     await button(name).click();
-    await known(page);
+    // The notice goes by itself, on a busy machine before the run is computed.
     await expectPlayBelow(page.getByRole('complementary', { name: 'Last change' }));
+    await known(page);
     expect(await time(page)).toBe(at);
   };
 

@@ -29,7 +29,8 @@ test('the buttons above a process do not move', async ({ page }) => {
   await known(page);
   const tops = await watchTop(page, '[role="dialog"] button');
   await onStage(page, 'S4').press('Enter');
-  await expect(page.getByRole('dialog').getByRole('button', { name: 'More…' })).toBeVisible();
+  await more(page);
+  await expect(page.getByRole('dialog').getByRole('button', { name: /initial state/ })).toBeVisible();
   expect(await tops()).toHaveLength(1);
 });
 
@@ -80,12 +81,11 @@ test('on a laptop no sentence, label of a fault or popover is cut off', async ({
   await page.locator('[data-moment="2"]').click();
   const tops = await watchTop(page, '[role="dialog"] button');
   await onStage(page, 'T1').click();
-  await expect(page.getByRole('dialog')).toBeInViewport({ ratio: 0.99 });
-  expect(await tops()).toHaveLength(1);
   await more(page);
   await expect(page.getByRole('dialog')).toContainText('Coordinator waits');
   await expect(page.getByRole('dialog')).toBeInViewport({ ratio: 0.99 });
   expect(await cutOff()).toEqual([]);
+  expect(await tops()).toHaveLength(1);
 
   await page.getByRole('button', { name: 'Crash', exact: true }).click();
   await expect(page.getByTestId('effect').last()).toBeVisible();

@@ -18,14 +18,6 @@ export class Hand {
 
   /** Presses the middle of the element with this name, once nothing lies over it. */
   async press(selector: string, name: RegExp = /^/): Promise<void> {
-    if (selector.includes('dialog')) {
-      await this.find(selector, name);
-      // A menu that has just grown takes its new place in the next frame.
-      await this.#engine.evaluate(
-        `void (window.isPlaced = false, requestAnimationFrame(() => requestAnimationFrame(() => (window.isPlaced = true))))`,
-      );
-      await this.until('two frames', 'window.isPlaced !== false');
-    }
     const { x, y } = await this.find(selector, name);
     await this.#engine.pointer('move', x, y);
     await this.#engine.pointer('down', x, y);

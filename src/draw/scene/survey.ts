@@ -31,19 +31,29 @@ interface Survey {
 /** Finished surveys, so that a figure that is shown again does not replay the run. */
 const surveys = new WeakMap<Simulation['scenario'], readonly Survey[]>();
 
+export function knownSurvey(formOf: FormOf, { scenario, protocol }: Simulation, figure?: string): Room | undefined {
+  return surveys
+    .get(scenario)
+    ?.find((one) => one.figure === figure && one.formOf === formOf && one.protocol === protocol)?.room;
+}
+
 export function* surveyWith(formOf: FormOf, run: Simulation, figure?: string): Pieces<Room> {
   const { scenario, protocol } = run;
-  const known = surveys
-    .get(scenario)
-    ?.find((one) => one.figure === figure && one.formOf === formOf && one.protocol === protocol);
-  if (known !== undefined) return known.room;
-  const room = yield* scan(formOf, run, figure);
+  const known = knownSurvey(formOf, run, figure);
+  if (known !== undefined) return known;
+  const room = yield* scan(formOf, yield* runForSurvey(run), figure, true);
   surveys.set(scenario, [...(surveys.get(scenario) ?? []), { formOf, protocol, figure, room }]);
   return room;
 }
 
-function* scan(formOf: FormOf, given: Simulation, figure?: string): Pieces<Room> {
-  const simulation = yield* runForSurvey(given);
+/** For a scene that has its places already. A long run's first moments would cost more than all the rest, and tell little. */
+export function* surveyDetail(formOf: FormOf, run: Simulation, figure?: string): Pieces<Room> {
+  const simulation = yield* runForSurvey(run);
+  if (simulation.trace.length < MAX_EVENTS) return yield* surveyWith(formOf, run, figure);
+  return knownSurvey(formOf, run, figure) ?? (yield* scan(formOf, simulation, figure, false));
+}
+
+function* scan(formOf: FormOf, simulation: Simulation, figure: string | undefined, withMoments: boolean): Pieces<Room> {
   const { trace, scenario } = simulation;
   const pairs = new Map<string, PairRoom>();
   const timers = new Map<string, Firings>();
@@ -66,7 +76,7 @@ function* scan(formOf: FormOf, given: Simulation, figure?: string): Pieces<Room>
     notePair(simulation, id, pairs);
     noteTimer(simulation, id, timers);
     // The moments are needed below. Telling them now lets one replay serve them and the samples.
-    if (trace.at(id) !== trace.at(Math.max(id - 1, 0))) yield* momentOfInstant(simulation, trace.at(id));
+    if (withMoments && trace.at(id) !== trace.at(Math.max(id - 1, 0))) yield* momentOfInstant(simulation, trace.at(id));
     if (trace.kind(id) === 'fault') sinceFault = 0;
     if (trace.at(id) === sampledAt || trace.at(id) > simulation.reached || !isNotable(simulation, id)) continue;
     skipped += 1;
@@ -79,7 +89,7 @@ function* scan(formOf: FormOf, given: Simulation, figure?: string): Pieces<Room>
   room = mergeRooms(room, sample(Math.max(0, end < trace.length ? trace.at(end) : simulation.reached)));
   room = withActive(room, [...changed]);
   const focuses: (readonly FocusArrow[])[] = [];
-  for (const moment of (yield* chapterAt(simulation, 0)).moments) {
+  for (const moment of withMoments ? (yield* chapterAt(simulation, 0)).moments : []) {
     const before = contentOf(simulation, passingWorld(simulation, Math.max(0, moment.at - 1)), figure);
     const world = passingWorld(simulation, moment.at);
     const content = contentOf(simulation, world, figure);

@@ -7,7 +7,7 @@ import type { FormOf } from '../../draw/scene/picture.ts';
 import type { Room } from '../../draw/scene/room.ts';
 import { grownRoom, roomFor } from '../../draw/scene/room-for.ts';
 import type { Still } from '../../draw/scene/still.ts';
-import { surveyWith } from '../../draw/scene/survey.ts';
+import { knownSurvey, surveyDetail, surveyWith } from '../../draw/scene/survey.ts';
 import { useTask } from '../../scheduling/use-task.ts';
 
 interface RoomOptions {
@@ -50,11 +50,12 @@ export function useRoom(
   const surveyed = useTask(
     isLaidOut && run,
     function* (one) {
-      return one && { cast: one.cast, room: yield* surveyWith(formOf, one.simulation, figure) };
+      return one && { cast: one.cast, room: yield* (base ? surveyDetail : surveyWith)(formOf, one.simulation, figure) };
     },
-    { priority: run === baseRun ? 'high' : 'low' },
+    { priority: base ? 'low' : 'high' },
   )?.value;
-  const needed = surveyed && surveyed.cast === cast ? surveyed.room : undefined;
+  const needed =
+    knownSurvey(formOf, run.simulation, figure) ?? (surveyed && surveyed.cast === cast ? surveyed.room : undefined);
   // biome-ignore lint/correctness/useExhaustiveDependencies: each survey starts it anew
   const grown = useMemo<{ room?: Room }>(() => ({}), [needed, cast]);
   const own = grownRoom(formOf, grown.room ?? needed ?? roomFor(formOf, still.content), still);

@@ -3,6 +3,7 @@ import { useEffect } from 'react';
 import { hasUrgentWork } from '../../../scheduling/scheduler.ts';
 import { type Player, sessionPlayer } from '../../../store/playback.ts';
 import { session } from './session.ts';
+import { useUi } from './ui.ts';
 
 let mounted = 0;
 
@@ -17,5 +18,10 @@ export function useShownPlayer(): void {
 
 export function shownPlayer(): Player {
   const player = sessionPlayer(session);
-  return { ...player, move: (elapsedMs) => mounted > 0 && !hasUrgentWork() && player.move(elapsedMs) };
+  return { ...player, move: (elapsedMs) => isWatched() && player.move(elapsedMs) };
+}
+
+/** Time also waits for an open menu, so that its action happens in the state that was pressed. */
+function isWatched(): boolean {
+  return mounted > 0 && !hasUrgentWork() && useUi.getState().popover === undefined;
 }

@@ -61,6 +61,19 @@ function Skew({
     const by = Math.round((ms - settledSkew) * 1000);
     add({ kind: 'skew', process, by, at: now() }, settled);
   };
+  return <SkewRow {...{ process, skew, settledSkew, bounds }} onChange={skewBy} />;
+}
+
+interface SkewRowProps {
+  readonly process: ProcessId;
+  /** During a drag, and before it, ms. */
+  readonly skew: number;
+  readonly settledSkew: number;
+  readonly bounds?: { readonly min: number; readonly max: number } | undefined;
+  readonly onChange: (ms: number, settled: boolean) => void;
+}
+
+export function SkewRow({ process, skew, settledSkew, bounds, onChange }: SkewRowProps) {
   return (
     <div className={styles.row}>
       <span className={styles.label}>{strings.clockSkew}</span>
@@ -71,8 +84,8 @@ function Skew({
         max={bounds?.max ?? Math.max(SLIDER_SKEW_MS, settledSkew)}
         step={bounds ? 1 : 10}
         valueText={`${skew} ms`}
-        onChange={(ms) => skewBy(ms, false)}
-        onSettle={(ms) => skewBy(ms, true)}
+        onChange={(ms) => onChange(ms, false)}
+        onSettle={(ms) => onChange(ms, true)}
       />
       <NumberField
         label={strings.skewOfInMs(process)}
@@ -82,7 +95,7 @@ function Skew({
         max={bounds?.max ?? 86_400_000}
         unit="ms"
         width={76}
-        onSettle={(ms) => skewBy(ms, true)}
+        onSettle={(ms) => onChange(ms, true)}
       />
     </div>
   );
@@ -95,6 +108,17 @@ function Drift({ process, drift, isBounded }: Omit<ClockControlsProps, 'offset'>
     setEditedDrift(value);
     add({ kind: 'drift', process, ppm: value, at: now() }, settled);
   };
+  return <DriftRow {...{ process, ppm, isBounded }} onChange={driftAt} />;
+}
+
+interface DriftRowProps {
+  readonly process: ProcessId;
+  readonly ppm: number;
+  readonly isBounded: boolean;
+  readonly onChange: (ppm: number, settled: boolean) => void;
+}
+
+export function DriftRow({ process, ppm, isBounded, onChange }: DriftRowProps) {
   return (
     <div className={styles.row}>
       <span className={styles.label}>{strings.drift}</span>
@@ -105,8 +129,8 @@ function Drift({ process, drift, isBounded }: Omit<ClockControlsProps, 'offset'>
         max={isBounded ? MAX_DRIFT_PPM : SLIDER_DRIFT_PPM}
         step={isBounded ? 10 : 10_000}
         valueText={`${ppm} ppm`}
-        onChange={(value) => driftAt(value, false)}
-        onSettle={(value) => driftAt(value, true)}
+        onChange={(value) => onChange(value, false)}
+        onSettle={(value) => onChange(value, true)}
       />
       <NumberField
         label={strings.driftOfInPpm(process)}
@@ -117,7 +141,7 @@ function Drift({ process, drift, isBounded }: Omit<ClockControlsProps, 'offset'>
         unit="ppm"
         decimals={0}
         width={76}
-        onSettle={(value) => driftAt(value, true)}
+        onSettle={(value) => onChange(value, true)}
       />
     </div>
   );

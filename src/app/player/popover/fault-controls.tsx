@@ -20,6 +20,7 @@ import { dropFault } from '../offers/fault-actions.ts';
 import { parseFault } from '../offers/fault-line.ts';
 import { titleOf } from '../offers/fault-title.ts';
 import { fixedWordings } from '../offers/fault-wordings.ts';
+import { ClockAmount } from './clock-amount.tsx';
 import { More } from './more.tsx';
 
 export function FaultControls({ index }: { readonly index: number }) {
@@ -38,6 +39,7 @@ export function FaultControls({ index }: { readonly index: number }) {
           {fault.staged ? withNames(simulation, tellMoot(simulation, fault)) : strings.mootItsTargetNeverExists}
         </p>
       )}
+      <ClockAmount index={index} fault={fault} />
       <FaultLine
         key={index}
         line={printFaultLine(fault)}

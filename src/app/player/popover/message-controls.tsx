@@ -47,8 +47,8 @@ export function MessageControls({ target }: { readonly target: Extract<Target, {
       </h2>
       <MessageFields type={trace.word(send)} payload={payload ?? null} />
       {isEditable && (from === to ? <p className={styles.hint}>{strings.usesNoLink}</p> : <UsualFaults {...sent} />)}
-      <DeleteStroke target={target} />
       <More>
+        <DeleteStroke target={target} />
         {isEditable && from !== to && <OtherFaults {...sent} />}
         <MarkButtons target={target} />
         {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be focusable */}

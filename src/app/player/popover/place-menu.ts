@@ -7,6 +7,8 @@ export interface Surroundings {
   readonly target: Box;
   /** They stay uncovered where there is room. */
   readonly important: readonly Box[];
+  /** The height that the menu may reach with its second level, px. */
+  readonly grownHeight: number;
 }
 
 type Size = Pick<Box, 'width' | 'height'>;
@@ -14,11 +16,28 @@ type Size = Pick<Box, 'width' | 'height'>;
 const GAP = 8;
 /** A menu that is cut lower than this is of no use, px. */
 const LEAST_HEIGHT = 120;
-/** In px of distance: covering an important box, each px to scroll, and opening above the target, with no room to grow. */
-const COST = { covering: 600, scrolling: 30, above: 150 };
+/** A menu that has grown scrolls in its place, if it has this much room there, px. */
+const ROOMY_HEIGHT = 260;
+/** In px of distance: covering an important box, each px to scroll now, and each px to scroll once it has grown. */
+const COST = { covering: 600, scrolling: 30, scrollingLater: 2 };
 
-/** The result is lower than `size` if the menu must scroll. A menu that changes size stays near its `last` place. */
-export function placeMenu(size: Size, { room, target, important }: Surroundings, last?: Box): Box {
+/** The result is lower than `size` if the menu must scroll. A menu grows downwards from its `last` place, if it can. */
+export function placeMenu(size: Size, around: Surroundings, last?: Box): Box {
+  if (last !== undefined && last.x + size.width <= around.room.x + around.room.width) {
+    const height = Math.min(size.height, heightAt(last, around));
+    if (height >= Math.min(size.height, ROOMY_HEIGHT)) return { ...last, width: size.width, height };
+  }
+  return bestPlace(size, around, last);
+}
+
+/** From the top of `place` down to the target, or else to the end of the room. */
+function heightAt(place: Box, { room, target }: Surroundings): number {
+  const height = room.y + room.height - place.y;
+  return overlaps({ ...place, height }, target) ? target.y - GAP - place.y : height;
+}
+
+function bestPlace(size: Size, around: Surroundings, last: Box | undefined): Box {
+  const { room, target, important, grownHeight } = around;
   const sides = sidesOf(target, room).filter(
     ({ width, height }) => width >= size.width && height >= Math.min(size.height, LEAST_HEIGHT),
   );
@@ -28,10 +47,15 @@ export function placeMenu(size: Size, { room, target, important }: Surroundings,
   };
   const boxes = [target, ...important];
   const xs = [wanted.x, ...boxes.flatMap(({ x, width }) => [x + width + GAP, x - GAP - size.width])];
-  const ys = [wanted.y, ...boxes.flatMap(({ y, height }) => [y + height + GAP, y - GAP - size.height])];
+  const ys = [
+    wanted.y,
+    room.y + room.height - grownHeight,
+    target.y - GAP - grownHeight,
+    ...boxes.flatMap(({ y, height }) => [y + height + GAP, y - GAP - size.height]),
+  ];
   const costOf = (place: Box) =>
     Math.hypot(place.x - wanted.x, place.y - wanted.y) +
-    (last === undefined && place.y + place.height < target.y ? COST.above : 0) +
+    COST.scrollingLater * Math.max(grownHeight - heightAt(place, around), 0) +
     COST.scrolling * (size.height - place.height) +
     COST.covering * important.filter((box) => overlaps(box, place)).length;
   return (sides.length > 0 ? sides : [room])

@@ -31,7 +31,7 @@ export function ProcessControls({
   readonly forServer: ReactNode;
 }) {
   const simulation = useSimulation();
-  // Freeze the time at which the popover opened, so that its buttons do not change during playback.
+  // Freeze the time at which the popover opened, so that its buttons do not change when an edit moves the playhead.
   const [at] = useState(() => session.getState().cursor);
   const world = worldAt(simulation, at);
   const state = world.processes.find(({ id }) => id === process);

@@ -13,15 +13,22 @@ const MARGIN = 8;
 const REACH = 16;
 /** Both borders of the menu, px. */
 const BORDERS = 2;
-/** With less room above Play, as in a small frame, a menu needs the whole window, px. */
-const LEAST_ROOM = 400;
+/** With less room above and beside Play, as in a small frame, a menu needs the whole window, px. */
+const LEAST_ROOM = { above: 400, beside: 800 };
+/** The menus with a long second level open where they have this much room, px. */
+const GROWN_HEIGHTS: Partial<Record<PopoverTarget['kind'], number>> = {
+  process: 420,
+  message: 400,
+  link: 300,
+  event: 300,
+};
 
 /** `content` has the menu's full height, also while the menu scrolls. */
 export function usePlace(content: HTMLElement | null, target: PopoverTarget, anchor: Anchor): Anchor | undefined {
   const [place, setPlace] = useState<Anchor>();
   useLayoutEffect(() => {
     if (content === null) return;
-    // Measured once, so that the menu holds still while the run plays.
+    // Measured once, so that the menu holds still when an edit changes the picture.
     const around = boxesAround(target, anchor);
     let last: Anchor | undefined;
     const update = () => {
@@ -51,6 +58,7 @@ function boxesAround(target: PopoverTarget, anchor: Anchor): Omit<Surroundings, 
   const own = target.kind === 'process' ? boxesOf(target.process) : [];
   return {
     target: own.find((box) => overlaps(box, anchor)) ?? (anchor.width > 0 ? anchor : around),
+    grownHeight: GROWN_HEIGHTS[target.kind] ?? 0,
     important: [...processes.flatMap(boxesOf), ...(sentence ? [sentence.getBoundingClientRect()] : [])],
   };
 }
@@ -61,9 +69,11 @@ function boxesOf(process: string): readonly Anchor[] {
   );
 }
 
-/** Play stays free, so that a paused run can be played. */
-function roomFor({ y }: Anchor): Anchor {
-  const play = document.querySelector('[data-play]')?.getBoundingClientRect().top ?? 0;
-  const bottom = play > Math.max(y, LEAST_ROOM) ? Math.min(play, innerHeight) : innerHeight;
-  return { x: MARGIN, y: MARGIN, width: innerWidth - 2 * MARGIN, height: bottom - 2 * MARGIN };
+/** Play stays free, so that a paused run can be played: a menu stays right of it, or else above it. */
+function roomFor({ x, y }: Anchor): Anchor {
+  const { top = 0, right = 0 } = document.querySelector('[data-play]')?.getBoundingClientRect() ?? {};
+  const isBeside = x > right && innerWidth - right >= LEAST_ROOM.beside;
+  const left = MARGIN + (isBeside ? right : 0);
+  const bottom = !isBeside && top > Math.max(y, LEAST_ROOM.above) ? Math.min(top, innerHeight) : innerHeight;
+  return { x: left, y: MARGIN, width: innerWidth - MARGIN - left, height: bottom - 2 * MARGIN };
 }

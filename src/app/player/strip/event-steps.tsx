@@ -19,9 +19,9 @@ export function EventSteps({ span }: { readonly span: TimeSpan | undefined }) {
         <StepBack size={14} aria-hidden="true" />
       </button>
       <button type="button" {...step(1, strings.nextEvent)}>
-        <span>{strings.event}</span>
         <StepForward size={14} aria-hidden="true" />
       </button>
+      <span aria-hidden="true">{strings.event}</span>
     </div>
   );
 }

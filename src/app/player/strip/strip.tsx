@@ -65,9 +65,9 @@ export function Strip({ span, faults, expectsFaults = false, actions, onStep: ow
           <PlayButton playing={playing} onPlay={(plays) => playWithin(plays, span)} />
           {onStep && <Back onStep={onStep} />}
           {(onStep || canGoOn) && <Forward onNext={onStep && !canGoOn ? () => onStep(1) : undefined} />}
+          {onStep && <EventSteps span={span} />}
         </div>
         <div className={styles.status}>
-          {onStep && <EventSteps span={span} />}
           <TimeText playhead={playhead} className={classes(controls.time, styles.time)} />
           {actions}
           {track && <track.Add />}

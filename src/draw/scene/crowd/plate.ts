@@ -94,7 +94,10 @@ export function drawPlate(
   const fits = (line: Line | undefined): line is Line => line !== undefined && line.width <= plate.width;
   const count = Math.round(plate.height / LINE);
   const kept = mostTelling([role, ...rows].filter(fits), count);
-  const lines = notes.every(fits) && kept.length + notes.length <= count ? [...kept, ...notes] : kept;
+  const told = notes.every(fits) && kept.length + notes.length <= count ? [...kept, ...notes] : kept;
+  // A process that is paused or cut off still believes in its role.
+  const belief = fault && fault !== 'crashed' && told.length < count ? wordsLine(card.role, hue) : undefined;
+  const lines = fits(belief) ? [belief, ...told] : told;
   const top = plate.y + (plate.height - heightOf(lines)) * (side === 'above' ? 1 : side === 'below' ? 0 : 0.5);
   const placed = lines.map((line, index) => {
     const width = Math.min(line.width, plate.width);

@@ -49,22 +49,27 @@ export function ofAnswer(at: AtEvent<'respond'>): Telling | undefined {
 
 /** For a read that skipped the log: what its server relied on, with the followers' answers that it counted. */
 function howServed(
-  { past, world }: Occasion,
+  { past, world, scenario }: Occasion,
   reply: EventId,
 ): { text: string; sends?: readonly EventId[] } | undefined {
   const serve = stepAt(past, reply - 1);
   if (serve?.name !== 'serve') return undefined;
   const server = serve.process;
-  const state = serverIn(world(), server);
-  const answers = state.self.peers.flatMap(
-    (peer) =>
-      lastReceived('AppendEntriesReply', past.prefix(reply), ({ from, to }) => from === peer && to === server) ?? [],
-  );
+  // Only a lease needs the server's state, which takes a replay for each read.
+  const reads = String(scenario.processOptions[server]?.reads ?? scenario.options.reads);
+  const answers = scenario.processes
+    .filter((id) => id !== server)
+    .flatMap(
+      (peer) =>
+        lastReceived('AppendEntriesReply', past.prefix(reply), ({ from, to }) => from === peer && to === server) ?? [],
+    );
   const round = payloadAt('AppendEntriesReply', past, past.cause(reply))?.round;
-  if (round !== undefined && !state.self.options.reads.endsWith('-follower')) {
+  if (round !== undefined && !reads.endsWith('-follower')) {
     const sends = answers.filter(({ payload }) => (payload.round ?? 0) >= round).map(({ send }) => send);
     return { text: strings.answersConfirmed(server), sends };
   }
+  if (reads !== 'lease') return { text: strings.answersAlone(server) };
+  const state = serverIn(world(), server);
   const now = world().processes[past.lane(reply)]?.clock.monotonic ?? 0;
   if (!holdsLease(state, now)) return { text: strings.answersAlone(server) };
   const sends = answers.filter(({ at }) => serve.at - at < state.self.options.leaderLease).map(({ send }) => send);

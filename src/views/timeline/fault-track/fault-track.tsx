@@ -51,6 +51,7 @@ const HIGHEST = HEIGHTS[6];
 const INSET = 3;
 /** The lowest row whose words can be read, px. */
 const THIN_ROW = 16;
+const TALLEST_ROW = 28;
 const RESERVED_ROWS = 3;
 
 export function trackHeight(faults: readonly Fault[], duration: Micros): number {
@@ -81,7 +82,7 @@ export const FaultTrack = memo(function FaultTrack(props: FaultTrackProps) {
   );
   const count = rowCount(clips);
   const height = props.height ?? heightOf(count);
-  const inset = Math.max(INSET + (height - heightOf(count)) / 2, 0);
+  const inset = Math.max((height - count * TALLEST_ROW) / 2, height < heightOf(count) ? 0 : INSET);
   const pitch = (height - 2 * inset) / count;
   const chosen = selection?.kind === 'fault' ? selection.fault : undefined;
   const rooms = useMemo(() => roomsOf(clips, scale), [clips, scale]);
@@ -102,6 +103,7 @@ export const FaultTrack = memo(function FaultTrack(props: FaultTrackProps) {
       className={styles.track}
       style={{ height }}
       onDoubleClick={onDoubleClick}
+      data-many-rows={count > 2}
       inert={props.frozen}
       role="group"
       aria-label={strings.faultTrack}

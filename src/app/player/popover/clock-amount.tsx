@@ -1,0 +1,38 @@
+/** The slider of a skew or a drift that is already on the track. */
+
+import * as strings from '#strings/popover.ts';
+import { boundedFrom } from '../../../core/scenario/check-model.ts';
+import type { Fault } from '../../../core/sim/scenario.ts';
+import { staged, writtenOf } from '../../../core/sim/staging/written.ts';
+import { changeFault } from '../../../store/edits.ts';
+import { session, useSession } from '../../document/session/session.ts';
+import { titleOf } from '../offers/fault-title.ts';
+import { DriftRow, SkewRow } from './clock-controls.tsx';
+
+export function ClockAmount({ index, fault }: { readonly index: number; readonly fault: Fault }) {
+  const before = useSession(({ dragBase, simulation }) => dragBase ?? simulation);
+  const old = before.scenario.faults[index];
+  const change = (amount: { readonly by: number } | { readonly ppm: number }, settled: boolean) => {
+    const { line, condition } = writtenOf(fault);
+    const next = staged({ line: { ...line, ...amount }, condition }, before.scenario);
+    session.edit(changeFault(index, next), strings.changeFault(titleOf(before, next)), settled);
+  };
+  if (fault.kind === 'drift')
+    return (
+      <DriftRow
+        process={fault.process}
+        ppm={fault.ppm}
+        isBounded={fault.at >= boundedFrom(before.scenario.model)}
+        onChange={(ppm, settled) => change({ ppm }, settled)}
+      />
+    );
+  if (fault.kind !== 'skew' || old?.kind !== 'skew') return null;
+  return (
+    <SkewRow
+      process={fault.process}
+      skew={fault.by / 1000}
+      settledSkew={old.by / 1000}
+      onChange={(ms, settled) => change({ by: Math.round(ms * 1000) }, settled)}
+    />
+  );
+}
