@@ -79,10 +79,11 @@ test('time waits for an open menu, and goes on when it closes', async ({ page })
   await expect.poll(() => time(page)).toBeGreaterThan(at);
 });
 
-test('the words of a skew open its slider', async ({ page }) => {
+test('the words of a skew open a menu that changes its size and its time', async ({ page }) => {
   await open(page, ['raft duration=3s', '@100ms skew S1 +200ms']);
   await page.locator('[data-fault="0"] span').first().click();
   await page.getByRole('dialog').getByRole('slider').press('ArrowRight');
   await expect(page).toHaveURL(/skew_S1_.*210ms/);
-  await expect(page.locator('[data-fault]')).toHaveCount(1);
+  await button(page, '1 ms earlier').click();
+  await expect(page.locator('[data-fault]')).toHaveAccessibleName(/0\.099/);
 });

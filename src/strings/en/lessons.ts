@@ -112,4 +112,4 @@ export const checkingQuestion = (name: string, number: number, all: number) => `
 export const withKey = (given: string, key: string) => `${given} (key: ${key})`;
 export const editToSolution = 'a solution';
 export const stopsForQuestion =
-  'The run stops here until the lesson’s question is answered. The next step undoes your change.';
+  'The run waits here, because you are about to predict it. The next step undoes your change.';

@@ -129,11 +129,13 @@ export const readsWallClock = (process: string) =>
 export const readsTimersOnly = (process: string) =>
   `In this run, ${process} uses its clock only for timers and durations, so it ignores a skew.`;
 export const readsNoClock = (process: string) => `In this run, ${process} uses no clock, so it ignores skew and drift.`;
-export const setBack = (time: string) => `Set ${time} back`;
-export const setAhead = (time: string) => `Set ${time} ahead`;
-export const setClockBack = (process: string, time: string) => `Set ${process}’s clock ${time} back`;
-export const setClockAhead = (process: string, time: string) => `Set ${process}’s clock ${time} ahead`;
+export const setBack = (time: string) => `Jump ${time} back`;
+export const setAhead = (time: string) => `Jump ${time} ahead`;
+export const setClockBack = (process: string, time: string) => `Move ${process}’s clock ${time} back`;
+export const setClockAhead = (process: string, time: string) => `Move ${process}’s clock ${time} ahead`;
 export const runFaster = (process: string, factor: number) => `Run ${process}’s clock ${factor}× faster`;
 export const runSlower = (process: string, factor: number) => `Run ${process}’s clock ${factor}× slower`;
 export const fromTheStart = (action: string) => `${action} from the start`;
 export const resetPlace = 'Reset its place';
+export const justEarlier = '1 ms earlier';
+export const justLater = '1 ms later';

@@ -4,6 +4,7 @@ import { memo, type RefObject } from 'react';
 import * as strings from '#strings/timeline.ts';
 import type { Verdict } from '../../core/sim/protocol/claims.ts';
 import type { Fault, Micros, TrueTime } from '../../core/sim/scenario.ts';
+import { stampOf } from '../../core/sim/trace/logical-clock.ts';
 import type { Trace } from '../../core/sim/trace/trace.ts';
 import type { EventId } from '../../core/sim/trace/trace-event.ts';
 import type { Tick } from '../../draw/timeline/axis-ticks.ts';
@@ -56,7 +57,10 @@ export const Plot = memo(function Plot(props: PlotProps) {
     props;
   const comparing = selection?.kind === 'event' && selection.other !== undefined;
   const chosen = selection?.kind === 'event' && !comparing ? selection.event : undefined;
-  const focus = [hover, chosen].find((event) => event !== undefined && event < trace.length);
+  // The pointer rests on the second event, and its cone would have the colours of the two timestamps.
+  const hidesCone =
+    comparing && hover !== undefined && hover < trace.length && stampOf(trace, hover) !== undefined && props.isTold;
+  const focus = [hidesCone ? undefined : hover, chosen].find((event) => event !== undefined && event < trace.length);
   const faded = focus !== undefined || comparing || props.change !== undefined;
   return (
     <div

@@ -4,9 +4,10 @@ import { useEffect, useId, useState } from 'react';
 import * as strings from '#strings/popover.ts';
 import { printFaultLine } from '../../../core/scenario/print.ts';
 import { endOf } from '../../../core/sim/engine/script.ts';
-import type { Fault } from '../../../core/sim/scenario.ts';
+import type { Fault, Micros } from '../../../core/sim/scenario.ts';
 import { startingAt, without } from '../../../core/sim/staging/lines.ts';
 import { isUnresolved, staged, writtenOf } from '../../../core/sim/staging/written.ts';
+import { isPinned } from '../../../draw/timeline/fault-clips.ts';
 import { addFault, changeFault } from '../../../store/edits.ts';
 import { whyExcluded } from '../../../story/excluded-fault.ts';
 import { tellMoot } from '../../../story/moments/tell-fault.ts';
@@ -16,7 +17,7 @@ import styles from '../../../views/ui/controls.module.css';
 import { session, useLiveSimulation } from '../../document/session/session.ts';
 import { closePopover } from '../../document/session/ui.ts';
 import { EffectOfFault } from '../effects/effect-list.tsx';
-import { dropFault } from '../offers/fault-actions.ts';
+import { dropFault, moveFaultTo } from '../offers/fault-actions.ts';
 import { parseFault } from '../offers/fault-line.ts';
 import { titleOf } from '../offers/fault-title.ts';
 import { fixedWordings } from '../offers/fault-wordings.ts';
@@ -47,7 +48,7 @@ export function FaultControls({ index }: { readonly index: number }) {
         onFault={(next) => session.edit(changeFault(index, next), strings.changeFault(titleOf(simulation, next)))}
       />
       <div className={styles.row}>
-        {' '}
+        {!moot && <Nudges index={index} fault={fault} duration={simulation.scenario.duration} />}
         <button
           type="button"
           className={`${styles.button} ${styles.danger}`}
@@ -91,6 +92,35 @@ export function FaultControls({ index }: { readonly index: number }) {
       </More>
     </>
   );
+}
+
+const NUDGE = 1000;
+
+/** A fault comes after the events of its instant. One press puts it before them. */
+function Nudges({
+  index,
+  fault,
+  duration,
+}: {
+  readonly index: number;
+  readonly fault: Fault;
+  readonly duration: Micros;
+}) {
+  if (isPinned(fault) || isUnresolved(fault)) return null;
+  return [fault.at - NUDGE, fault.at + NUDGE].map((at) => {
+    const title = at < fault.at ? strings.justEarlier : strings.justLater;
+    return (
+      <button
+        key={title}
+        type="button"
+        className={styles.button}
+        disabled={at < 0 || at >= duration}
+        onClick={() => moveFaultTo(index, at)}
+      >
+        {title}
+      </button>
+    );
+  });
 }
 
 export function bringIntoView(fault: Fault): void {

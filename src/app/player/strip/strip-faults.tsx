@@ -1,19 +1,27 @@
 /** The fault track of the strip, and the button that adds a fault. */
 
 import { Plus } from 'lucide-react';
-import { useMemo, useRef } from 'react';
+import { type CSSProperties, useMemo, useRef } from 'react';
 import * as strings from '#strings/timeline.ts';
 import type { Trace } from '../../../core/sim/trace/trace.ts';
 import { placedFaults } from '../../../draw/timeline/fault-clips.ts';
 import { faultLabels } from '../../../draw/timeline/fault-label.ts';
 import { type TimeScale, xOf } from '../../../draw/timeline/scale.ts';
+import { originOf } from '../../../story/origin.ts';
 import { promptTitles } from '../../../story/prompt-titles.ts';
 import type { ClipIntents } from '../../../views/timeline/fault-track/fault-clip.tsx';
-import { FaultTrack } from '../../../views/timeline/fault-track/fault-track.tsx';
+import { FaultTrack, thinTrackHeight } from '../../../views/timeline/fault-track/fault-track.tsx';
 import { useMotion } from '../../../views/ui/motion.ts';
 import { anchorOf } from '../../../views/ui/on-screen.ts';
 import { useSize } from '../../../views/ui/use-size.ts';
-import { playhead, session, useCursor, useLiveSimulation, useSession } from '../../document/session/session.ts';
+import {
+  playhead,
+  session,
+  useCursor,
+  useLiveSimulation,
+  useScenario,
+  useSession,
+} from '../../document/session/session.ts';
 import { offerFaultAt, openPopover } from '../../document/session/ui.ts';
 import { hidesEvents, useVeil } from '../../document/session/veil.ts';
 import { dropFault, moveFault } from '../offers/fault-actions.ts';
@@ -26,6 +34,9 @@ const INTENTS: ClipIntents = {
   onChangeFault: moveFault,
   onRemoveFault: dropFault,
 };
+
+/** A ready run whose own faults need more than this gets that room from the start, px. */
+const TALL_TRACK = 48;
 
 export function StripFaults({ scale }: { readonly scale: TimeScale }) {
   const simulation = useLiveSimulation();
@@ -41,11 +52,22 @@ export function StripFaults({ scale }: { readonly scale: TimeScale }) {
   const moot = useMemo(() => mootFaults(trace, shown), [trace, shown]);
   const promptTitle = useMemo(() => promptTitles(protocol, scenario), [protocol, scenario]);
   const label = useMemo(() => faultLabels(protocol, scenario), [protocol, scenario]);
+  const { preparedFaults, original } = originOf({ protocol, scenario: useScenario() });
+  const prepared = useMemo(
+    () => thinTrackHeight(preparedFaults ?? [], original?.duration ?? 0),
+    [preparedFaults, original],
+  );
+  const isTall = prepared > TALL_TRACK;
   const needle = useMotion<HTMLDivElement>(playhead, (mark, at) => {
     mark.style.transform = `translateX(${Math.min(Math.max(xOf(scale, at), 0), scale.width)}px)`;
   });
   return (
-    <div ref={box} className={styles.faults}>
+    <div
+      ref={box}
+      className={styles.faults}
+      data-tall={isTall}
+      style={{ '--prepared': `${prepared}px` } as CSSProperties} // a custom property
+    >
       <FaultTrack
         {...{ faults, moot, scale, selection, promptTitle, label }}
         duration={scenario.duration}

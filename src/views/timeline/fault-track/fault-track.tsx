@@ -65,6 +65,11 @@ export function steadyTrackHeight(faults: readonly Fault[], prepared: readonly F
   return Math.min(rows * THIN_ROW + 2 * INSET, HIGHEST);
 }
 
+/** The least height at which all of these faults have words. */
+export function thinTrackHeight(faults: readonly Fault[], duration: Micros): number {
+  return Math.min(rowCount(trackClips(faults, duration)) * THIN_ROW + INSET, HIGHEST);
+}
+
 function heightOf(rows: number): number {
   return HEIGHTS[rows] ?? HIGHEST;
 }
