@@ -25,11 +25,13 @@ const PIECE = 8192;
 /** Builds the list incrementally as the trace grows. */
 export class GrowingOperations {
   private readonly operations: Operation[] = [];
+  /** What each call has made of its operation. A story reads many prefixes, which share these. */
+  private readonly versions: { readonly id: EventId; readonly index: number; readonly operation: Operation }[] = [];
   private read = 0;
 
   /** In order of invocation. */
   of(trace: Calls): readonly Operation[] {
-    if (trace.length < this.read) return new GrowingOperations().of(trace);
+    if (trace.length < this.read) return this.before(trace.length);
     this.readTo(trace, trace.length);
     return this.operations.slice();
   }
@@ -42,16 +44,25 @@ export class GrowingOperations {
     }
   }
 
+  private before(end: EventId): readonly Operation[] {
+    const operations: Operation[] = [];
+    for (const { id, index, operation } of this.versions) {
+      if (id >= end) break;
+      operations[index] = operation;
+    }
+    return operations;
+  }
+
   private readTo(trace: Calls, end: EventId): void {
-    for (const id of trace.calls(this.read, end)) readCall(trace, id, this.operations);
+    for (const id of trace.calls(this.read, end)) {
+      const index = trace.subject(id);
+      const operation =
+        trace.kind(id) === 'invoke' ? invoked(trace, id) : answered(this.operations[index] as Operation, trace, id);
+      this.operations[index] = operation;
+      this.versions.push({ id, index, operation });
+    }
     this.read = end;
   }
-}
-
-function readCall(trace: Calls, id: EventId, operations: Operation[]): void {
-  const index = trace.subject(id);
-  operations[index] =
-    trace.kind(id) === 'invoke' ? invoked(trace, id) : answered(operations[index] as Operation, trace, id);
 }
 
 /** The pending operation that this `invoke` event starts. */
