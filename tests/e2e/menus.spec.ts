@@ -80,10 +80,19 @@ test('time waits for an open menu, and goes on when it closes', async ({ page })
 });
 
 test('the words of a skew open a menu that changes its size and its time', async ({ page }) => {
-  await open(page, ['raft duration=3s', '@100ms skew S1 +200ms']);
+  await open(page, ['raft duration=3s', '@100ms skew S1 by=200ms']);
   await page.locator('[data-fault="0"] span').first().click();
   await page.getByRole('dialog').getByRole('slider').press('ArrowRight');
   await expect(page).toHaveURL(/skew_S1_.*210ms/);
   await button(page, '1 ms earlier').click();
   await expect(page.locator('[data-fault]')).toHaveAccessibleName(/0\.099/);
+});
+
+test('the slider of a skewed clock changes that skew', async ({ page }) => {
+  await open(page, ['raft duration=3s', '@100ms skew S1 by=200ms']);
+  await onStage(page, 'S1').click();
+  await button(page, 'Clock').click();
+  await page.getByRole('slider', { name: 'Clock skew of S1' }).press('ArrowRight');
+  await expect(page).toHaveURL(/@100ms_skew_S1_by=210ms/);
+  await expect(page.locator('[data-fault]')).toHaveCount(1);
 });

@@ -139,3 +139,4 @@ export const fromTheStart = (action: string) => `${action} from the start`;
 export const resetPlace = 'Reset its place';
 export const justEarlier = '1 ms earlier';
 export const justLater = '1 ms later';
+export const changesTheJumpAt = (time: string) => `This changes the jump at ${time}.`;

@@ -7,7 +7,7 @@ import { staged, writtenOf } from '../../../core/sim/staging/written.ts';
 import { changeFault } from '../../../store/edits.ts';
 import { session, useSession } from '../../document/session/session.ts';
 import { titleOf } from '../offers/fault-title.ts';
-import { DriftRow, SkewRow } from './clock-controls.tsx';
+import { DriftRow, SkewRow } from './clock-rows.tsx';
 
 export function ClockAmount({ index, fault }: { readonly index: number; readonly fault: Fault }) {
   const before = useSession(({ dragBase, simulation }) => dragBase ?? simulation);

@@ -2,22 +2,20 @@
 
 import { useState } from 'react';
 import * as strings from '#strings/popover.ts';
-import { lengthText } from '../../../core/base/words.ts';
+import { lengthText, timeText } from '../../../core/base/words.ts';
 import { boundedFrom, MAX_DRIFT_PPM } from '../../../core/scenario/check-model.ts';
 import type { ProcessId } from '../../../core/sim/scenario.ts';
+import { isUnresolved } from '../../../core/sim/staging/written.ts';
 import styles from '../../../views/ui/controls.module.css';
-import { NumberField } from '../../base/controls/number-field.tsx';
-import { Slider } from '../../base/controls/slider.tsx';
 import { now } from '../../document/session/edit-at.ts';
-import { useSession } from '../../document/session/session.ts';
+import { session, useSession } from '../../document/session/session.ts';
 import { useMayLookAhead } from '../background/use-sees-ahead.ts';
 import { jumpOffers } from '../offers/clock-offers.ts';
 import { add } from '../offers/fault-actions.ts';
+import { ClockAmount } from './clock-amount.tsx';
 import { ClockHint } from './clock-hint.tsx';
+import { DriftRow, SkewRow } from './clock-rows.tsx';
 import { Offers, useOffers } from './offer-buttons.tsx';
-
-const SLIDER_SKEW_MS = 500;
-const SLIDER_DRIFT_PPM = 500_000;
 
 interface ClockControlsProps {
   readonly process: ProcessId;
@@ -32,15 +30,32 @@ export function ClockControls({ process, offset, drift }: ClockControlsProps) {
     now() >= boundedFrom(scenario.model) ? scenario.network.delay[1] : undefined,
   );
   const jumps = useOffers((point) => jumpOffers(point, process));
+  const [index] = useState(() => latestSkewOf(process));
+  const skew = useSession(({ simulation }) => simulation.scenario.faults[index]);
   const mayLookAhead = useMayLookAhead();
   return (
     <>
       {mayLookAhead && <ClockHint process={process} />}
       <Offers offers={jumps} />
-      <Skew process={process} offset={offset} maxJumpMs={jump === undefined ? undefined : jump / 1000} />
+      {skew?.kind === 'skew' && mayLookAhead ? (
+        <>
+          <ClockAmount index={index} fault={skew} />
+          <p className={styles.hint}>{strings.changesTheJumpAt(timeText(skew.at))}</p>
+        </>
+      ) : (
+        <Skew process={process} offset={offset} maxJumpMs={jump === undefined ? undefined : jump / 1000} />
+      )}
       <Drift process={process} drift={drift} isBounded={jump !== undefined} />
       {jump !== undefined && <p className={styles.hint}>{strings.clockBounds(lengthText(jump), MAX_DRIFT_PPM)}</p>}
     </>
+  );
+}
+
+/** The index of the skew that the slider changes; -1: it adds one. */
+function latestSkewOf(process: ProcessId): number {
+  const { faults } = session.getState().simulation.scenario;
+  return faults.findLastIndex(
+    (one) => one.kind === 'skew' && one.process === process && !isUnresolved(one) && one.at <= now(),
   );
 }
 
@@ -64,43 +79,6 @@ function Skew({
   return <SkewRow {...{ process, skew, settledSkew, bounds }} onChange={skewBy} />;
 }
 
-interface SkewRowProps {
-  readonly process: ProcessId;
-  /** During a drag, and before it, ms. */
-  readonly skew: number;
-  readonly settledSkew: number;
-  readonly bounds?: { readonly min: number; readonly max: number } | undefined;
-  readonly onChange: (ms: number, settled: boolean) => void;
-}
-
-export function SkewRow({ process, skew, settledSkew, bounds, onChange }: SkewRowProps) {
-  return (
-    <div className={styles.row}>
-      <span className={styles.label}>{strings.clockSkew}</span>
-      <Slider
-        name={strings.clockSkewOf(process)}
-        value={skew}
-        min={bounds?.min ?? Math.min(-SLIDER_SKEW_MS, settledSkew)}
-        max={bounds?.max ?? Math.max(SLIDER_SKEW_MS, settledSkew)}
-        step={bounds ? 1 : 10}
-        valueText={`${skew} ms`}
-        onChange={(ms) => onChange(ms, false)}
-        onSettle={(ms) => onChange(ms, true)}
-      />
-      <NumberField
-        label={strings.skewOfInMs(process)}
-        hideLabel
-        value={skew}
-        min={bounds?.min ?? -86_400_000}
-        max={bounds?.max ?? 86_400_000}
-        unit="ms"
-        width={76}
-        onSettle={(ms) => onChange(ms, true)}
-      />
-    </div>
-  );
-}
-
 function Drift({ process, drift, isBounded }: Omit<ClockControlsProps, 'offset'> & { readonly isBounded: boolean }) {
   const [editedDrift, setEditedDrift] = useState<number>();
   const ppm = editedDrift ?? drift;
@@ -109,40 +87,4 @@ function Drift({ process, drift, isBounded }: Omit<ClockControlsProps, 'offset'>
     add({ kind: 'drift', process, ppm: value, at: now() }, settled);
   };
   return <DriftRow {...{ process, ppm, isBounded }} onChange={driftAt} />;
-}
-
-interface DriftRowProps {
-  readonly process: ProcessId;
-  readonly ppm: number;
-  readonly isBounded: boolean;
-  readonly onChange: (ppm: number, settled: boolean) => void;
-}
-
-export function DriftRow({ process, ppm, isBounded, onChange }: DriftRowProps) {
-  return (
-    <div className={styles.row}>
-      <span className={styles.label}>{strings.drift}</span>
-      <Slider
-        name={strings.driftOf(process)}
-        value={ppm}
-        min={isBounded ? -MAX_DRIFT_PPM : -SLIDER_DRIFT_PPM}
-        max={isBounded ? MAX_DRIFT_PPM : SLIDER_DRIFT_PPM}
-        step={isBounded ? 10 : 10_000}
-        valueText={`${ppm} ppm`}
-        onChange={(value) => onChange(value, false)}
-        onSettle={(value) => onChange(value, true)}
-      />
-      <NumberField
-        label={strings.driftOfInPpm(process)}
-        hideLabel
-        value={ppm}
-        min={isBounded ? -MAX_DRIFT_PPM : -900_000}
-        max={isBounded ? MAX_DRIFT_PPM : 9_000_000}
-        unit="ppm"
-        decimals={0}
-        width={76}
-        onSettle={(value) => onChange(value, true)}
-      />
-    </div>
-  );
 }
