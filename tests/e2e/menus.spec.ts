@@ -96,3 +96,15 @@ test('the slider of a skewed clock changes that skew', async ({ page }) => {
   await expect(page).toHaveURL(/@100ms_skew_S1_by=210ms/);
   await expect(page.locator('[data-fault]')).toHaveCount(1);
 });
+
+test('the slider of a skew ends where the timing model does', async ({ page }) => {
+  await open(page, [
+    'raft duration=3s',
+    'model timing=synchronous',
+    'network delay=5ms..20ms',
+    '@100ms skew S1 by=2ms',
+  ]);
+  await page.locator('[data-fault="0"]').press('Enter');
+  await page.getByRole('dialog').getByRole('slider').press('End');
+  await expect(page).toHaveURL(/skew_S1_by=20ms/);
+});

@@ -12,6 +12,8 @@ import { DriftRow, SkewRow } from './clock-rows.tsx';
 export function ClockAmount({ index, fault }: { readonly index: number; readonly fault: Fault }) {
   const before = useSession(({ dragBase, simulation }) => dragBase ?? simulation);
   const old = before.scenario.faults[index];
+  const isBounded = fault.at >= boundedFrom(before.scenario.model);
+  const maxJumpMs = before.scenario.network.delay[1] / 1000;
   const change = (amount: { readonly by: number } | { readonly ppm: number }, settled: boolean) => {
     const { line, condition } = writtenOf(fault);
     const next = staged({ line: { ...line, ...amount }, condition }, before.scenario);
@@ -22,7 +24,7 @@ export function ClockAmount({ index, fault }: { readonly index: number; readonly
       <DriftRow
         process={fault.process}
         ppm={fault.ppm}
-        isBounded={fault.at >= boundedFrom(before.scenario.model)}
+        isBounded={isBounded}
         onChange={(ppm, settled) => change({ ppm }, settled)}
       />
     );
@@ -32,6 +34,7 @@ export function ClockAmount({ index, fault }: { readonly index: number; readonly
       process={fault.process}
       skew={fault.by / 1000}
       settledSkew={old.by / 1000}
+      bounds={isBounded ? { min: -maxJumpMs, max: maxJumpMs } : undefined}
       onChange={(ms, settled) => change({ by: Math.round(ms * 1000) }, settled)}
     />
   );
