@@ -15,11 +15,10 @@ import { runToEnd, type Simulation } from '../src/core/sim/engine/simulation.ts'
 import { loadScenario } from '../src/node/cli/load.ts';
 import { storyText } from '../src/node/cli/story-text.ts';
 import { catalog } from '../src/protocols/catalog.ts';
-import { allEffects } from '../src/story/effects/all-effects.ts';
-import { EFFECT_WORDS } from '../src/story/effects/effect-words.ts';
+import { answerToEdit } from '../src/story/answer/answer.ts';
 import { withoutFaults } from '../src/story/extra-run.ts';
 import { moments } from '../src/story/moments/moments.ts';
-import { nameOf, withNames } from '../src/story/names.ts';
+import { nameOf } from '../src/story/names.ts';
 import { originOf } from '../src/story/origin.ts';
 import { printEvents } from '../tests/support/print-run.ts';
 import { picker, withClicks } from '../tests/support/random-clicks.ts';
@@ -78,7 +77,7 @@ async function printCase(number: number, draw = 0): Promise<void> {
   if (run === undefined) return printCase(number, draw + 1);
   const { scenario, protocol, trace } = run;
   const clicks = scenario.faults.filter((_, index) => originOf(run).ownFaults.includes(index));
-  const { edit } = atOnce(allEffects(run, before.scenario));
+  const previous = isSetting ? before.scenario : withoutFaults(scenario, [scenario.faults.length - 1]);
   const text = [
     `=== ${number}: ${path}`,
     printText({ ...scenario, notes: '' }, protocol).trim(),
@@ -86,8 +85,7 @@ async function printCase(number: number, draw = 0): Promise<void> {
       ? `Edit: ${linesOnlyIn(run, before)}; before: ${linesOnlyIn(before, run)}`
       : `Clicks: ${clicks.map(printFaultLine).join('; ')}`,
     `Names: ${trace.lanes.map((id) => `${id}=${nameOf(run, id)}`).join(', ')}`,
-    storyText(run),
-    ...(edit ? [`What the edit did\n   ${EFFECT_WORDS[edit.verdict]}: ${withNames(run, edit.text)}\n`] : []),
+    storyText(run, { answer: atOnce(answerToEdit(run, previous)) }),
   ].join('\n');
   console.log(text);
   if (values.traces === undefined) return;

@@ -87,20 +87,29 @@ function dragging(name, picture) {
   };
 }
 
-/** A release without effects has no such sentence, so it is not measured. */
-export async function effect({ browser, address, isCurrent }) {
-  const figure = 'from a click on Crash to its effect, ms';
-  if (!isCurrent) return { [figure]: Number.NaN };
+/** The crashes are pressed at one moment of a paused run. */
+export async function effect({ browser, address }) {
+  return {
+    'from a click on Crash to its answer, ms': await untilAnswered(browser, address, ['S2']),
+    'the same after two other crashes, ms': await untilAnswered(browser, address, ['S1', 'S3', 'S2']),
+  };
+}
+
+async function untilAnswered(browser, address, servers) {
   const page = await newPage(browser);
   await page.goto(`${address}#/raft/leader-crashes~moment=2`);
   await page.locator('[data-moment]').first().waitFor();
-  await page.locator('[data-key="S2"]').click();
-  const { x, y } = await page.getByRole('button', { name: 'Crash', exact: true }).boundingBox();
-  await page.waitForTimeout(2000);
-  await slowDown(page);
-  const ms = await untilPainted(page, 'pointerup', '[data-testid="effect"]', () => page.mouse.click(x + 9, y + 9));
+  let ms;
+  for (const server of servers) {
+    await page.locator(`[data-key="${server}"]`).click();
+    const { x, y } = await page.getByRole('button', { name: 'Crash', exact: true }).boundingBox();
+    await page.waitForTimeout(2000);
+    await page.getByTestId('effect').evaluateAll((all) => all.map((one) => one.toggleAttribute('data-old', true)));
+    if (server === servers.at(-1)) await slowDown(page);
+    ms = await untilPainted(page, 'pointerup', '[data-testid="effect"]:not([data-old])', () => page.mouse.click(x + 9, y + 9));
+  }
   await page.close();
-  return { [figure]: ms };
+  return ms;
 }
 
 /** The student reads the explanation for a second, in which the next question is drawn. Only in the current checkout. */

@@ -19,7 +19,9 @@ export function derived<Source extends object, Rest extends readonly unknown[], 
   const cache = new WeakMap<Source, readonly (readonly [Rest, Derived<Value>])[]>();
   return (source, ...rest) => {
     const all = cache.get(source) ?? [];
-    const known = all.find(([key]) => key.every((part, index) => part === rest[index]))?.[1];
+    const known = all.find(
+      ([key]) => key.length === rest.length && key.every((part, index) => part === rest[index]),
+    )?.[1];
     const result = known ?? onDemand<Value>((job) => compute(job, source, ...rest));
     if (!known) cache.set(source, [...all, [rest, result]]);
     return result;

@@ -105,3 +105,8 @@ export function isAction({ protocol, scenario }: Run, fault: Fault): boolean {
   const prompt = promptNamed(promptsOf(protocol, fault.process, scenario.processes), fault.timer);
   return prompt !== undefined || holdAt(scenario, fault.at) !== undefined;
 }
+
+/** The indices of the faults that are not actions. */
+export function disturbances(run: Run): readonly number[] {
+  return run.scenario.faults.flatMap((fault, index) => (isAction(run, fault) ? [] : [index]));
+}

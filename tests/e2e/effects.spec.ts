@@ -7,15 +7,13 @@ test('a crash at the end makes the run go on, is answered, and is one step of Un
   await onStage(page, 'S4').click();
   await button('Crash').click();
   await expect(page.getByLabel('Title of the scenario')).toHaveValue(/^Edited from: /);
-  await expect(page.getByTestId('effect').filter({ visible: true })).toContainText(
-    /S4 \(leader\) is down: no harm.*instead of/,
-  );
-  await expect(page.locator('[data-fault="0"]')).toContainText('no harm');
+  await expect(page.getByTestId('effect').filter({ visible: true })).toContainText(/S4 crashes: slower.*ms → /);
+  await expect(page.locator('[data-fault="0"]')).toContainText('slower');
   await expect(leaders(page).and(page.locator(':not([data-key="S4"])'))).toHaveCount(1, { timeout: 40_000 });
   await page.locator('[data-moment]').last().click();
   expect(await time(page)).toBeGreaterThan(10);
   await page.locator('[data-fault="0"]').click();
-  await expect(page.getByRole('dialog').getByTestId('effect')).toContainText('instead of');
+  await expect(page.getByRole('dialog').getByTestId('effect')).toContainText('→');
   await expectClean(page);
   await page.keyboard.press('Escape');
   await page.keyboard.press('Control+z');
@@ -44,10 +42,14 @@ test('on a phone the front page answers a press, and a server says what it waits
   await page.locator('[data-moment]').last().click();
   await onStage(page, 'S4').click();
   await page.getByRole('button', { name: 'Crash', exact: true }).click();
-  await expect(page.getByTestId('effect')).toContainText('instead of');
+  await expect(page.getByTestId('effect')).toContainText('S4 crashes: slower');
   await expect(page.getByRole('button', { name: /S[1235] is leader/ })).toBeVisible();
   await expectClean(page);
   await page.getByTestId('effect').click();
+  const whole = page.getByRole('dialog', { name: 'What happened' });
+  await expect(whole).toContainText(/In the end.*ms → /);
+  await expectClean(page);
+  await whole.getByTestId('effect').click();
   await expect(page.getByRole('application')).toBeInViewport();
   await page.getByRole('button', { name: 'Close', exact: true }).click();
   await expect(onStage(page, 'S4')).toBeVisible();
@@ -55,7 +57,7 @@ test('on a phone the front page answers a press, and a server says what it waits
 
 test('an effect shows its path, and the outcome stands once', async ({ page }) => {
   await open(page, ['chain clients=2 duration=3s', '@300ms..2.7s every=300ms C1 write x', '@341ms cut S2-S3'], 100);
-  const effect = page.getByTestId('effect');
+  const effect = page.getByTestId('effect').filter({ visible: true });
   const path = page.getByRole('region', { name: 'Path of the effect' });
   await effect.press('Enter');
   await expect(path).toBeFocused();
@@ -73,4 +75,26 @@ test('an effect shows its path, and the outcome stands once', async ({ page }) =
   await page.keyboard.press('End');
   await expect(page.getByTestId('moment')).toHaveAttribute('data-result', 'allowed');
   await expect(page.getByTestId('outcome')).toHaveCount(0);
+});
+
+test('only the last of three faults is judged, also after Undo, and a link judges them together', async ({ page }) => {
+  await open(page, ['raft seed=42 duration=4s', '@1s..3.5s every=400ms C1 write x']);
+  const effect = page.getByTestId('effect').filter({ visible: true });
+  const lines = page.getByRole('list', { name: /^Faults/ }).getByRole('listitem');
+  for (const server of ['S1', 'S2', 'S3']) {
+    await onStage(page, server).click();
+    await page.getByRole('button', { name: 'Crash', exact: true }).click();
+  }
+  await expect(effect).toContainText('S3 crashes: work not done.');
+  await expect(lines).toHaveText([/^S1 crashes.*is lost/, /^S2 crashes.*is lost/]);
+  await lines.first().getByRole('button').press('Enter');
+  await expect(lines.first()).toContainText(/work not done.*Show how/);
+  await expectClean(page);
+
+  await page.keyboard.press('Control+z');
+  await expect(effect).toContainText('S2 crashes: no harm.');
+  await expect(page).toHaveURL(/^(?!.*crash_S3).*crash_S2/);
+  await page.reload();
+  await expect(effect).toContainText('2 faults together: no harm.');
+  await expect(lines).toHaveCount(2);
 });

@@ -140,7 +140,7 @@ describe.each(chosen)('%s', (_, start) => {
     await hand.press('[data-key="S4"]');
     await hand.press('[role="dialog"] button', /^Crash$/);
     await hand.find('[data-fault="0"]', /S4 \(leader\) is down/);
-    await hand.until('the effect', `document.querySelector('[data-effect="fine"]') !== null`);
+    await hand.until('the effect', `document.querySelector('[data-effect="slower"]') !== null`);
     await expect.poll(() => hand.time(), { timeout: TIMEOUT_MS }).toBeGreaterThan(10);
   });
 

@@ -2,15 +2,18 @@
 
 import { describe, expect, it } from 'vitest';
 import { atOnce } from '../../src/core/base/at-once.ts';
+import { joined } from '../../src/core/base/words.ts';
 import { printText } from '../../src/core/scenario/print.ts';
 import { eventsOfKind } from '../../src/core/sim/define/work.ts';
 import { passingWorld, runToEnd } from '../../src/core/sim/engine/simulation.ts';
+import { datedName } from '../../src/draw/timeline/fault-name.ts';
 import { explainRun } from '../../src/node/api/explain.ts';
-import { editEffect } from '../../src/story/effects/all-effects.ts';
+import { answerOf } from '../../src/story/answer/answer.ts';
+import { effectBeside } from '../../src/story/answer/effect.ts';
 import { withoutFaults } from '../../src/story/extra-run.ts';
 import { groupOf } from '../../src/story/moments/fault-marks.ts';
 import { withNames } from '../../src/story/names.ts';
-import { isAction, originOf } from '../../src/story/origin.ts';
+import { disturbances, isAction, originOf } from '../../src/story/origin.ts';
 import { accountOf } from '../../src/story/outcome/account.ts';
 import { outcomeOf } from '../../src/story/outcome/outcome.ts';
 import { tellWait } from '../../src/story/outcome/tell-account.ts';
@@ -67,6 +70,27 @@ function expectEffectOfLastClick(run, { effects }) {
   if (kind === 'none') expectSameVerdictsAndWork(run, without);
 }
 
+function expectAnswerToLastClick(run) {
+  const last = run.scenario.faults.length - 1;
+  const before = runToEnd(withoutFaults(run.scenario, [last]), run.protocol);
+  const { effect, lines, outcome } = atOnce(answerOf(run, before.scenario));
+  expect(effect.faults).toEqual([last]);
+  expect(new Set([...lines.flatMap(({ faults }) => faults), last])).toEqual(new Set([...disturbances(run), last]));
+  for (const { faults, text } of lines) expect(joined([datedName(run, faults), text])).not.toMatch(GARBLED);
+  expect(outcome.text).not.toMatch(GARBLED);
+  expectSoundEffect(run, effect);
+  if (brokenClaims(run).some((claim) => !brokenClaims(before).includes(claim)))
+    expect(effect.difference).toBe('broken');
+  if (effect.difference === 'none') expectSameVerdictsAndWork(run, before);
+}
+
+function expectSoundEffect(run, { difference, verdict, text, rows }) {
+  expect(joined([verdict, text, ...rows.flatMap(Object.values)])).not.toMatch(GARBLED);
+  expect(rows.length).toBeLessThanOrEqual(3);
+  for (const { before, now } of rows) expect(now).not.toBe(before);
+  if (difference === 'fine') expect(outcomeOf(run).result).toBe('fine');
+}
+
 /** A later fault excuses no earlier breach. */
 function breaksOnlyAfterLaterFault(run, { trace, verdicts }) {
   const times = eventsOfKind(trace, 'fault').map((id) => trace.at(id));
@@ -115,6 +139,7 @@ describe.each(protocols)('random clicks on $id', ({ id, gallery }) => {
         expectTrueHealings,
         expectEffectOfLastClick,
         expectCausesOnPath,
+        expectAnswerToLastClick,
       ])
         law(run, story);
     } catch (error) {
@@ -127,11 +152,11 @@ describe.each(protocols)('random clicks on $id', ({ id, gallery }) => {
     const pick = picker(SEED, `${id}/setting/${number}`);
     const before = galleryRun(`${id}/${pick(gallery).path}`);
     const run = withSetting(before, pick);
-    const edit = atOnce(editEffect(run, before.scenario));
-    if (run.status !== 'finished') return expect(edit).toBeUndefined();
-    expect(edit.text).not.toMatch(GARBLED);
+    const edit = atOnce(effectBeside(run, { ...before.scenario, duration: run.scenario.duration }));
+    if (run.status !== 'finished') return expect(edit.difference).toBe('unknown');
+    expectSoundEffect(run, edit);
     expectCausesOnPath(run, { effects: [edit] });
-    if (edit.kind === 'none') expectSameVerdictsAndWork(run, before);
+    if (edit.difference === 'none') expectSameVerdictsAndWork(run, before);
   });
 });
 

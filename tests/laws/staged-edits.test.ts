@@ -12,9 +12,9 @@ import { hasStagedWork, isWrittenAlike, withPlainWork } from '../../src/core/sim
 import { advance, amend, begin, runToEnd, worldAt } from '../../src/core/sim/engine/simulation.ts';
 import { withTimes } from '../../src/core/sim/staging/lines.ts';
 import { writtenOf } from '../../src/core/sim/staging/written.ts';
+import { faultEffects } from '../../src/node/api/effects/fault-effects.ts';
 import { resizingsOf, setCast } from '../../src/store/cast-edits.ts';
 import { editSpan, runAfterEdit } from '../../src/store/follow-edit.ts';
-import { faultEffects } from '../../src/story/effects/fault-effects.ts';
 import { lengthened } from '../../src/story/go-on.ts';
 import { tryFault } from '../../src/story/map/fault-map.ts';
 import { placesOf } from '../../src/story/map/places.ts';

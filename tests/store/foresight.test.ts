@@ -5,7 +5,7 @@ import { changeFault } from '../../src/store/edits.ts';
 import { makeRoom } from '../../src/store/follow-edit.ts';
 import { outcomeAfter, tryMoves, trySettings } from '../../src/store/foresight.ts';
 import { createSession } from '../../src/store/session.ts';
-import { faultEffects } from '../../src/story/effects/fault-effects.ts';
+import { effectOfFaults } from '../../src/story/answer/effect.ts';
 import { outcomeOf } from '../../src/story/outcome/outcome.ts';
 import { runText } from '../support/gallery-run.ts';
 
@@ -17,14 +17,14 @@ it('foresees the effect and the outcome that a dropped fault then has, also wher
     fault: startingAt(run.scenario.faults[0], ms * 1000),
   }));
   const samples = atOnce(tryMoves(run, { index: 0, places }));
-  expect(new Set(samples.map(({ kind }) => kind)).size).toBeGreaterThan(1);
-  for (const { fault, kind } of samples) {
+  expect(new Set(samples.map(({ difference }) => difference)).size).toBeGreaterThan(1);
+  for (const { fault, difference } of samples) {
     const session = createSession(run.scenario, run.protocol);
     session.edit(changeFault(0, fault), 'move');
     const foreseen = atOnce(outcomeAfter(run, session.getState().simulation.scenario));
     session.compute(Infinity, Infinity);
     atOnce(makeRoom(session, run.scenario));
-    expect(atOnce(faultEffects(session.getState().simulation))[0].kind).toBe(kind);
+    expect(atOnce(effectOfFaults(session.getState().simulation, [0])).difference).toBe(difference);
     expect(outcomeOf(session.getState().simulation)).toMatchObject(foreseen);
   }
 });

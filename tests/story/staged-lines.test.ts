@@ -9,8 +9,8 @@ import { printFaultLine } from '../../src/core/scenario/print.ts';
 import { runToEnd } from '../../src/core/sim/engine/simulation.ts';
 import { divergenceOf } from '../../src/core/sim/trace/divergence.ts';
 import { faultsOnSend, sendsHitBy } from '../../src/core/sim/trace/fault-hits.ts';
+import { faultEffects } from '../../src/node/api/effects/fault-effects.ts';
 import { setCast } from '../../src/store/cast-edits.ts';
-import { faultEffects } from '../../src/story/effects/fault-effects.ts';
 import { isAllowedBy } from '../../src/teach/lesson/task-parts.ts';
 import { scenarioOf } from '../laws/run.ts';
 

@@ -4,6 +4,7 @@ import { atOnce } from '../../src/core/base/at-once.ts';
 import { runToEnd, type Simulation } from '../../src/core/sim/engine/simulation.ts';
 import { draw } from '../../src/core/sim/randomness.ts';
 import type { Fault } from '../../src/core/sim/scenario.ts';
+import { kindOf } from '../../src/node/api/effects/effect.ts';
 import { compareRuns } from '../../src/story/effects/compare-runs.ts';
 import { whyExcluded } from '../../src/story/excluded-fault.ts';
 import { type FaultMap, withFault } from '../../src/story/map/fault-map.ts';
@@ -18,7 +19,7 @@ export function kindWith(run: Simulation, fault: Fault | undefined) {
   if (fault.kind === 'crash' && fault.until && run.scenario.model.process === 'crash-stop') return 'unknown';
   const scenario = withFault(run.scenario, fault);
   if (whyExcluded(scenario.faults.at(-1) ?? fault, run.scenario) !== undefined) return 'unknown';
-  return atOnce(compareRuns(runToEnd(scenario, run.protocol), run)).kind;
+  return kindOf(atOnce(compareRuns(runToEnd(scenario, run.protocol), run)).difference);
 }
 
 /** Places are spread evenly over the picture. `shown` is undefined where the map says that it tried nothing. */
@@ -29,7 +30,8 @@ export function randomPlaces(run: Simulation, map: FaultMap, count: number, seed
     const at = Math.min(timeAtShare(map, draw(seed, address, 'time')), map.to - 1);
     const contains = ({ from, to }: Place) => from <= at && at < to;
     const fault = faultAt(map, target, at) ?? placesOf(run, map, target).find(contains)?.fault;
-    const shown = spansOf(samples, map, isSameEffect).find(contains)?.samples[0]?.kind;
+    const sample = spansOf(samples, map, isSameEffect).find(contains)?.samples[0];
+    const shown = sample && kindOf(sample.difference);
     return { fault, shown, real: kindWith(run, fault) };
   });
 }

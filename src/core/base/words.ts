@@ -87,3 +87,11 @@ export function kebabCase(text: string): string {
   const words = text.replace(/([a-z])([A-Z])/g, '$1 $2').match(/[\p{L}\d]+/gu) ?? [];
   return words.join('-').toLowerCase();
 }
+
+/** A full stop inside a quotation ends no sentence. */
+export function firstSentences(text: string, most: number): string {
+  return text
+    .split(/(?<=\. |。)(?![^“]*”)/, most)
+    .join('')
+    .trim();
+}

@@ -1,13 +1,14 @@
 /** The picture of a fault map: a row of spans for each process or link, under the run's moments. */
+
 import * as strings from '#strings/map.ts';
 import { type Box, clamp, padded, type Size } from '../../core/base/geometry.ts';
 import { joined, timeText } from '../../core/base/words.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
+import { DIFFERENCES, isWorse } from '../../story/effects/difference.ts';
 import { type FaultMap, isFinished } from '../../story/map/fault-map.ts';
 import { shareAt } from '../../story/map/plan.ts';
 import { GRADE_WORDS, tellSpan, wordingsOf } from '../../story/map/spans.ts';
 import { type RowSpan, spansOfRow, targetName, tellExtent, tellMap, worstSpan } from '../../story/map/tell-map.ts';
-import { GRADES, isDamage } from '../../story/map/trial.ts';
 import { withNames } from '../../story/names.ts';
 import { type Drawing, layer } from '../drawing.ts';
 import type { SentencePart } from '../sentence.ts';
@@ -56,7 +57,9 @@ export function drawMap(run: Simulation, map: FaultMap, size: Size): MapPicture 
   const x = MARGIN.x + (above > 0 ? 0 : nameWidth + 12);
   const across = { x, width: width - x - (width < NARROW ? MARGIN.x : 40) };
   const spans = map.rows.map((row) => spansOfRow(map, row));
-  const grades = GRADES.flatMap((grade) => spans.flat().find(({ shown }) => shown === grade)?.shown ?? []).toReversed();
+  const grades = DIFFERENCES.flatMap(
+    (grade) => spans.flat().find(({ shown }) => shown === grade)?.shown ?? [],
+  ).toReversed();
   const legend = drawLegend(grades, tellExtent(run, map), width - 2 * MARGIN.x, small);
   const axis = drawMapAxis(run, map, across, {
     width,
@@ -92,7 +95,7 @@ export function drawMap(run: Simulation, map: FaultMap, size: Size): MapPicture 
 function markOf(run: Simulation, map: FaultMap, span: RowSpan, row: Box): SpanMark {
   const left = shareAt(map, span.from) * row.width;
   const whole = shareAt(map, span.to) * row.width - left;
-  const width = Math.max(whole > 8 ? whole - 2 : whole, isDamage(span.grade) ? LEAST_DAMAGE : 0);
+  const width = Math.max(whole > 8 ? whole - 2 : whole, isWorse(span.grade) ? LEAST_DAMAGE : 0);
   const name = targetName(run, span.row.target);
   const said = strings.spanIs(name, timeText(span.from), timeText(span.to), GRADE_WORDS[span.shown]);
   const box = { ...row, x: row.x + left + (whole - width) / 2, width };
@@ -105,7 +108,7 @@ function drawSpans(run: Simulation, map: FaultMap, marks: readonly SpanMark[], f
   const framed = marks.filter(({ row, from }) => row === worst?.row && from === worst.from);
   return [
     ...marks
-      .toSorted((a, b) => GRADES.indexOf(a.grade) - GRADES.indexOf(b.grade))
+      .toSorted((a, b) => DIFFERENCES.indexOf(a.grade) - DIFFERENCES.indexOf(b.grade))
       .flatMap((mark) =>
         drawSpan(
           mark.box,

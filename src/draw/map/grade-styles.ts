@@ -1,4 +1,4 @@
-import type { ShownGrade } from '../../story/map/trial.ts';
+import type { Difference } from '../../story/effects/difference.ts';
 import type { Color } from '../colors.ts';
 
 export interface GradeStyle {
@@ -11,13 +11,19 @@ export interface GradeStyle {
   readonly sign: string;
 }
 
-export const GRADE_STYLES: Readonly<Record<ShownGrade, GradeStyle>> = {
-  untried: { fill: 'surface', ink: 'muted', strong: 'muted', sign: '' },
-  impossible: { fill: 'sunken', ink: 'muted', strong: 'muted', sign: '/' },
+const GREEN: GradeStyle = { fill: 'role-leading-soft', ink: 'role-leading', strong: 'role-leading', sign: '' };
+const AMBER: GradeStyle = { fill: 'effect-harm', ink: 'ink', strong: 'role-seeking', sign: '!' };
+
+export const GRADE_STYLES: Readonly<Record<Difference, GradeStyle>> = {
+  unknown: { fill: 'surface', ink: 'muted', strong: 'muted', sign: '' },
+  none: { fill: 'sunken', ink: 'muted', strong: 'muted', sign: '/' },
   better: { fill: 'effect-better', ink: 'ink', strong: 'role-leading', sign: '+' },
-  fine: { fill: 'role-leading-soft', ink: 'role-leading', strong: 'role-leading', sign: '' },
+  fine: GREEN,
   same: { fill: 'role-following-soft', ink: 'muted', strong: 'muted', sign: '=' },
   undecided: { fill: 'line', ink: 'ink', strong: 'muted', sign: '?' },
-  harm: { fill: 'effect-harm', ink: 'ink', strong: 'role-seeking', sign: '!' },
+  slower: GREEN,
+  refused: AMBER,
+  stuck: AMBER,
+  harm: AMBER,
   broken: { fill: 'red', ink: 'surface', strong: 'red', sign: '×' },
 };

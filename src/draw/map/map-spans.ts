@@ -1,8 +1,9 @@
 /** One span of a map, and the legend that explains them all. */
+
 import * as strings from '#strings/map.ts';
 import type { Box } from '../../core/base/geometry.ts';
+import { type Difference, isWorse } from '../../story/effects/difference.ts';
 import { GRADE_WORDS } from '../../story/map/spans.ts';
-import { isDamage, type ShownGrade } from '../../story/map/trial.ts';
 import { rect, type Shape, text } from '../shapes.ts';
 import { balanced, type Font, textWidth, wrapped } from '../text.ts';
 import { GRADE_STYLES } from './grade-styles.ts';
@@ -10,9 +11,9 @@ import { GRADE_STYLES } from './grade-styles.ts';
 const SWATCH = { width: 18, height: 16, gap: 5, after: 14 };
 
 /** It shows the first of `wordings` that fits, or else the grade's sign. */
-export function drawSpan(box: Box, grade: ShownGrade, wordings: readonly string[], plain: Font): readonly Shape[] {
+export function drawSpan(box: Box, grade: Difference, wordings: readonly string[], plain: Font): readonly Shape[] {
   const { fill, ink, sign } = GRADE_STYLES[grade];
-  const font: Font = { ...plain, weight: isDamage(grade) ? 650 : 500 };
+  const font: Font = { ...plain, weight: isWorse(grade) ? 650 : 500 };
   const lineHeight = font.size + 3;
   const fits = (lines: readonly string[]) =>
     lines.length > 0 && lines.length * lineHeight <= box.height - 2 && !lines.some((one) => one.endsWith('…'));
@@ -20,7 +21,7 @@ export function drawSpan(box: Box, grade: ShownGrade, wordings: readonly string[
   const lines = words ? balanced(words, font, box.width - 10) : textWidth(sign, font) + 2 <= box.width ? [sign] : [];
   const top = box.y + (box.height - lines.length * lineHeight) / 2;
   const paint =
-    grade === 'untried' ? ({ stroke: 'muted', strokeWidth: 1, dash: '2 4', opacity: 0.5 } as const) : { fill };
+    grade === 'unknown' ? ({ stroke: 'muted', strokeWidth: 1, dash: '2 4', opacity: 0.5 } as const) : { fill };
   return [
     rect(box, Math.min(5, box.width / 3), paint),
     ...lines
@@ -32,7 +33,7 @@ export function drawSpan(box: Box, grade: ShownGrade, wordings: readonly string[
 }
 
 /** How to read the map, its colours, and the small print. Its corner is the origin. */
-export function drawLegend(grades: readonly ShownGrade[], note: string, width: number, font: Font) {
+export function drawLegend(grades: readonly Difference[], note: string, width: number, font: Font) {
   const lineHeight = font.size + 7;
   const shapes: Shape[] = [];
   let x = 0;

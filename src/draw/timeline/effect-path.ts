@@ -2,7 +2,7 @@
 import { boxAt, clamp, overlaps, type Point } from '../../core/base/geometry.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
 import type { EventId } from '../../core/sim/trace/trace-event.ts';
-import type { Effect } from '../../story/effects/effect.ts';
+import type { Path } from '../../story/path/path.ts';
 import type { Occupied } from '../scene/marks/labels.ts';
 import { circle, line, rect, type Shape, text } from '../shapes.ts';
 import { FONTS } from '../text.ts';
@@ -18,7 +18,7 @@ const MAX_MESSAGES = 12;
 const MARGIN = 1000;
 
 /** The path must not be empty. */
-export function spotlightOfPath(run: Simulation, effect: Pick<Effect, 'path' | 'steps'>): Spotlight {
+export function spotlightOfPath(run: Simulation, effect: Path): Spotlight {
   const { trace } = run;
   // A fault has no lane, but the crash or pause that it makes has one.
   const hasSequel = (event: EventId) =>

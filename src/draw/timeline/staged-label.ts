@@ -1,6 +1,7 @@
 /** The label of a fault with a role, a condition or a kind of message: `S4 (leader) is down, after it sends “entry 3”`. */
 
 import * as strings from '#strings/staging.ts';
+import { own } from '../../core/base/own.ts';
 import { abridged, lengthText } from '../../core/base/words.ts';
 import { inWords } from '../../core/sim/define/messages.ts';
 import { follow } from '../../core/sim/goal/values.ts';
@@ -10,7 +11,7 @@ import { messagesIn, processesIn, withProcesses } from '../../core/sim/staging/l
 import { readRole } from '../../core/sim/staging/roles.ts';
 import { hasBegun, hitsMany, withoutIt } from '../../core/sim/staging/written.ts';
 
-export type Labelling = Partial<Pick<ProtocolDefinition, 'roles' | 'caption'>>;
+export type Labelling = Partial<Pick<ProtocolDefinition, 'roles' | 'caption' | 'marks'>>;
 
 /** A shorter wait is not worth its words, µs. */
 const LEAST_WAIT = 1_000;
@@ -69,7 +70,7 @@ function withRoleTitles(fault: Fault, line: Fault, { roles = [] }: Labelling): F
   return withProcesses(fault, (id) => titled(id, words.shift()));
 }
 
-function eventWords({ said }: Cue, who: string, { caption, roles }: Labelling): string | undefined {
+function eventWords({ said }: Cue, who: string, { caption, roles, marks = {} }: Labelling): string | undefined {
   const { kind, name = '', data = null } = said ?? {};
   if (kind === 'send' || kind === 'receive')
     return (kind === 'send' ? strings.sends : strings.receives)(who, abridged(caption?.(name, data) ?? name, 40));
@@ -79,5 +80,8 @@ function eventWords({ said }: Cue, who: string, { caption, roles }: Labelling): 
   if (kind === 'respond') return strings.getsAnswer(who, name);
   const role = name === 'role' ? roles?.find(({ id }) => id === follow(data, ['role'])) : undefined;
   if (kind !== 'step') return undefined;
-  return role ? strings.becomes(who, role.title) : strings.takesStep(who, name);
+  if (role) return strings.becomes(who, role.title);
+  // The data are the detail of the step for which the mark is declared.
+  const words = own(marks, name)?.(data as never)?.text ?? inWords(name).toLowerCase();
+  return who === strings.it ? strings.itsStep(words) : strings.stepAt(words, who);
 }

@@ -5,7 +5,6 @@ import { asSentence, joined } from '../../core/base/words.ts';
 import { printFaultLine } from '../../core/scenario/print.ts';
 import { decisionsAt } from '../../core/sim/engine/decisions.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
-import { faultEffects } from '../../story/effects/fault-effects.ts';
 import { fittedToModel } from '../../story/excluded-fault.ts';
 import { faultMap, type OnRow, runsOf } from '../../story/map/fault-map.ts';
 import { MAP_FAULTS, type MapFault } from '../../story/map/map-figure.ts';
@@ -16,6 +15,8 @@ import { allMoments } from '../../story/moments/moments.ts';
 import { withNames } from '../../story/names.ts';
 import { outcomeOf } from '../../story/outcome/outcome.ts';
 import { runTitle } from '../../story/title.ts';
+import { kindOf } from './effects/effect.ts';
+import { faultEffects } from './effects/fault-effects.ts';
 import { readChoice } from './options.ts';
 import type { Decision, Explanation, FaultMap } from './types.ts';
 
@@ -25,6 +26,20 @@ export function explainRun(run: Simulation, fault?: MapFault): Explanation {
 }
 
 export function* explaining(run: Simulation, fault?: MapFault, onRow?: OnRow): Pieces<Explanation> {
+  const { map, ...story } = yield* storyOf(run, fault, onRow);
+  const effects = (yield* faultEffects(run)).map((effect) => ({
+    ...effect,
+    text: withNames(run, effect.text),
+    result: withNames(run, effect.result),
+    steps: effect.steps.map((step) => ({ ...step, text: withNames(run, step.text) })),
+  }));
+  return { ...story, effects, ...(map && { map }) };
+}
+
+/** The effects take a run or more for each fault, and the text for a terminal needs none of them. */
+export type Story = Omit<Explanation, 'effects'>;
+
+export function* storyOf(run: Simulation, fault?: MapFault, onRow?: OnRow): Pieces<Story> {
   const { result, text } = present(outcomeOf(run), 'outcome');
   return {
     title: runTitle(run.scenario, run.protocol),
@@ -36,12 +51,6 @@ export function* explaining(run: Simulation, fault?: MapFault, onRow?: OnRow): P
       decisions: event === undefined ? [] : describeDecisions(run, event),
     })),
     outcome: { result, text: withNames(run, text) },
-    effects: (yield* faultEffects(run)).map((effect) => ({
-      ...effect,
-      text: withNames(run, effect.text),
-      result: withNames(run, effect.result),
-      steps: effect.steps.map((step) => ({ ...step, text: withNames(run, step.text) })),
-    })),
     ...(fault && { map: yield* explainMap(run, fault, onRow) }),
   };
 }
@@ -65,7 +74,8 @@ function* explainMap(run: Simulation, kind: MapFault, onRow?: OnRow): Pieces<Fau
   const rows = map.rows.map(({ target, samples }) => ({
     target: target.join('-'),
     spans: spansOf(samples, map, isSameEffect).map((span) => {
-      const { kind = 'unknown', fault } = worstSample(span) ?? {};
+      const { difference = 'unknown', fault } = worstSample(span) ?? {};
+      const kind = kindOf(difference);
       const text = withNames(
         run,
         tellSpan(span) || asSentence(GRADE_WORDS[span.grade].replace(/^./, (first) => first.toUpperCase())),

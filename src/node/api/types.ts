@@ -11,7 +11,7 @@ import type { HistoryModel, HistoryVerdict } from '../../core/check/verdict.ts';
 import type { FaultKind, Json } from '../../core/sim/scenario.ts';
 import type { Operation, TraceEvent } from '../../core/sim/trace/trace-event.ts';
 import type { Figures } from '../../interop/histories/history-content.ts';
-import type { EffectKind, FaultEffect } from '../../story/effects/effect.ts';
+import type { EffectKind, FaultEffect } from './effects/effect.ts';
 
 export type {
   Anomaly,

@@ -1,40 +1,35 @@
 /** The story of a run as text for a terminal. */
 
-import { present } from '../../core/base/assert.ts';
 import { atOnce } from '../../core/base/at-once.ts';
 import { msText } from '../../core/base/words.ts';
-import { printFaultLine } from '../../core/scenario/print.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
-import { EFFECT_WORDS } from '../../story/effects/effect-words.ts';
+import { answerLines } from '../../media/answer-text.ts';
+import { type Answer, answerOf } from '../../story/answer/answer.ts';
 import { focusOf } from '../../story/moments/focus.ts';
 import type { Moment } from '../../story/moments/moment.ts';
 import { allMoments, keyMoment } from '../../story/moments/moments.ts';
 import { withNames } from '../../story/names.ts';
-import { isAction, originOf } from '../../story/origin.ts';
-import { explainRun } from '../api/explain.ts';
+import { type Story, storyOf } from '../api/explain.ts';
 import type { FaultMap } from '../api/types.ts';
 
-export function storyText(run: Simulation, withFocus = false, explanation = explainRun(run)): string {
-  const { title, moments, outcome, effects, map } = explanation;
+interface StoryOptions {
+  readonly story?: Story;
+  readonly answer?: Answer;
+  readonly withFocus?: boolean;
+}
+
+export function storyText(run: Simulation, options: StoryOptions = {}): string {
+  const { story = atOnce(storyOf(run)), answer = atOnce(answerOf(run)), withFocus } = options;
+  const { title, moments, outcome, map } = story;
   const focuses = withFocus ? atOnce(allMoments(run)).map((moment) => focusText(run, moment)) : [];
-  const story = moments.flatMap(({ at, title, text }, index) => [
+  const told = moments.flatMap(({ at, title, text }, index) => [
     `${index + 1}. ${msText(at)}: ${title}${index === moments.length - 1 ? ` (${outcome.result})` : ''}`,
-    ...[text, focuses[index]].flatMap((line) => (line ? [`   ${line}`] : [])),
+    ...[
+      answer.effect && index === moments.length - 1 ? withNames(run, answer.outcome.text) : text,
+      focuses[index],
+    ].flatMap((line) => (line ? [`   ${line}`] : [])),
   ]);
-  const faultAt = (index: number) => present(run.scenario.faults[index], 'fault');
-  const answers = effects
-    .filter(({ fault }) => originOf(run).ownFaults.includes(fault) || !isAction(run, faultAt(fault)))
-    .map(({ fault, together = [fault], ...effect }) => ({
-      ...effect,
-      fault,
-      together: together.filter((one) => effects[one]?.text === effect.text),
-    }))
-    .filter(({ fault, together }) => together[0] === fault)
-    .flatMap(({ together, kind, verdict, text }) => [
-      ...together.map((index) => printFaultLine(faultAt(index))),
-      `   ${kind}: ${verdict === kind ? '' : `(${EFFECT_WORDS[verdict]}) `}${text}`,
-    ]);
-  const lines = [title, '', ...story, ...(answers.length > 0 ? ['', 'What each fault did', ...answers] : [])];
+  const lines = [title, '', ...told, ...(answer.effect ? ['', ...answerLines(run, answer)] : [])];
   if (map !== undefined) lines.push('', ...mapLines(run, map));
   // Titles and values come from links, and must not control the terminal.
   return `${lines.map((line) => line.replace(/\p{Cc}/gu, ' ')).join('\n')}\n`;

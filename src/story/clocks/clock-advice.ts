@@ -7,7 +7,7 @@ import { normalEdit } from '../../core/scenario/normal.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
 import type { ProcessId, Scenario, TrueTime } from '../../core/sim/scenario.ts';
 import { compareRuns } from '../effects/compare-runs.ts';
-import type { EffectKind } from '../effects/effect.ts';
+import { DIFFERENCES, type Difference, isWorse } from '../effects/difference.ts';
 import { type Allowance, extraRun, RUN_WORK } from '../extra-run.ts';
 import { type ClockChange, type ClockFault, type Setting, usualJump, withClockChange } from './clock-change.ts';
 import { type ClockUse, clockUse, readsWallClock } from './clock-use.ts';
@@ -21,7 +21,7 @@ export interface ClockAdvice {
 
 interface Tried extends ClockChange {
   /** Of the fault alone: the run that it is compared with has the setting too. */
-  readonly effect: EffectKind;
+  readonly effect: Difference;
 }
 
 interface Clock {
@@ -30,8 +30,6 @@ interface Clock {
   readonly at: TrueTime;
 }
 
-/** From the least to the most telling. */
-const EFFECTS: readonly EffectKind[] = ['absorbed', 'better', 'slower', 'refused', 'stuck', 'harm', 'broken'];
 /** Bounds on the searches that mostly find nothing: for a setting, and among the other processes. */
 const SETTINGS_WORK = RUN_WORK / 4;
 const OTHERS_WORK = RUN_WORK / 4;
@@ -85,7 +83,7 @@ function* bestOf(run: Simulation, faults: readonly ClockFault[], allowance: Allo
   let best: Tried | undefined;
   for (const fault of faults) {
     const other = yield* validRun(run, withClockChange(run.scenario, { fault }), allowance);
-    if (other) best = stronger(best, { fault, effect: (yield* compareRuns(other, run, { allowance })).kind });
+    if (other) best = stronger(best, { fault, effect: (yield* compareRuns(other, run, allowance)).difference });
     if (isHarm(best)) break;
   }
   return best;
@@ -132,7 +130,14 @@ function* validRun(run: Simulation, scenario: Scenario, allowance: Allowance): P
 
 /** The first wins a tie. */
 function stronger(first: Tried | undefined, second: Tried | undefined): Tried | undefined {
-  return EFFECTS.indexOf(second?.effect ?? 'none') > EFFECTS.indexOf(first?.effect ?? 'none') ? second : first;
+  return rankOf(second) > rankOf(first) ? second : first;
+}
+
+/** Any difference tells more than none, a better run tells more still, and a worse one most. */
+function rankOf(tried: Tried | undefined): number {
+  if (tried === undefined || tried.effect === 'none') return 0;
+  if (isWorse(tried.effect)) return DIFFERENCES.indexOf(tried.effect);
+  return tried.effect === 'better' ? 2 : 1;
 }
 
 function isHarm(tried: Tried | undefined): boolean {

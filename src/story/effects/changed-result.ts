@@ -34,6 +34,7 @@ export function changedResult(run: Simulation, without: Simulation): readonly Ch
       {
         kind: 'absorbed',
         name,
+        row: { name, before: answerTo(other), now: answerTo(operation) },
         evidence: endOfJob(run, job),
         text: strings.instead(name, answerTo(operation), answerTo(other)),
       },

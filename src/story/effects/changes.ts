@@ -17,8 +17,9 @@ export function changedMeasures(run: Simulation, without: Simulation): readonly 
   return results.flatMap(({ name, text, cost }): Change[] => {
     const other = others.find((one) => one.name === name);
     if (other === undefined || other.text === text) return [];
+    const row = { name, before: other.text, now: text };
     const said = strings.instead(name, text, other.text);
-    if (cost === undefined || other.cost === undefined) return [{ kind: 'absorbed', name, text: said }];
+    if (cost === undefined || other.cost === undefined) return [{ kind: 'absorbed', name, text: said, row }];
     const more = cost.value - other.cost.value;
     const gain = cost.kind === 'harm' ? 'better' : 'faster';
     // Harm that both runs have counts only if it doubles under the same load.
@@ -32,6 +33,7 @@ export function changedMeasures(run: Simulation, without: Simulation): readonly 
       {
         kind,
         name,
+        row,
         text: /\d/.test(text) ? strings.insteadHere(name, text, other.text) : said,
         summary: { topic: cost.kind === 'harm' ? name : '', brief: said, size },
       },

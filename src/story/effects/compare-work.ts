@@ -12,7 +12,7 @@ import { type Account, type Entry, isClearlyLonger, longestWait, waitOf } from '
 import { firstUndone } from '../outcome/cause.ts';
 import { PROBE } from '../outcome/probe.ts';
 import type { Evidence } from '../path/path.ts';
-import type { EffectSummary } from './effect.ts';
+import type { EffectSummary, Row } from './difference.ts';
 
 export interface Change {
   /** `absorbed`: it is neither better nor worse. */
@@ -21,6 +21,12 @@ export interface Change {
   readonly evidence?: Evidence;
   readonly text: string;
   readonly summary?: EffectSummary;
+  readonly row: Row;
+}
+
+/** It is told where nothing is better or worse. A count of harm that differs too little for a verdict would read as one. */
+export function isNeutral({ kind, summary }: Change): boolean {
+  return (kind === 'absorbed' && !summary?.topic) || kind === 'faster';
 }
 
 /** With as much undone, no answer is worse than a refusal, and ongoing work is worse if it stops earlier. A run that is short of planned work was not probed. */
@@ -54,8 +60,8 @@ export function endOfJob(run: Simulation, job: Job | undefined): Evidence {
 
 type JobPair = readonly [now: Job, before: Job];
 
-/** For each kind of work, the wait that has changed most. */
-export function changedWaits(now: Account, other: Account): readonly Change[] {
+/** For each kind of work, the wait that has changed most, among the jobs that are done before `until`. */
+export function changedWaits(now: Account, other: Account, until = Infinity): readonly Change[] {
   const { run } = now;
   // Where the delays are what has changed, they are no noise. A changed rule gets a smaller margin too.
   const isSameNetwork = isSame(run.scenario.network.delay, other.run.scenario.network.delay);
@@ -67,7 +73,7 @@ export function changedWaits(now: Account, other: Account): readonly Change[] {
   const lengths = (pair: JobPair) => [roundedLength(waitOf(pair[0])), roundedLength(waitOf(pair[1]))] as const;
   return now.entries.flatMap((entry): Change[] => {
     const { wait, isOngoing } = entry.work;
-    const pairs = jobPairs(entry, peerOf(entry, other)).sort((a, b) => growthOf(b) - growthOf(a));
+    const pairs = jobPairs(entry, peerOf(entry, other), until).sort((a, b) => growthOf(b) - growthOf(a));
     const longer = pairs.find(([job, before]) => isLonger(waitOf(job), waitOf(before)));
     const shorter = pairs.findLast(([job, before]) => isLonger(waitOf(before), waitOf(job)));
     const slight = pairs.find((one) => !isOngoing && isClearlyLonger(run.scenario, growthOf(one), 0));
@@ -78,12 +84,15 @@ export function changedWaits(now: Account, other: Account): readonly Change[] {
       strings.insteadHere(name, ...lengths(pair)),
       longer && shorter && strings.anotherWait(...lengths(shorter)),
     ]);
+    const [length, before] = lengths(pair);
+    const isLater = pair.some((job) => (job.until ?? 0) > run.reached);
+    const row = { name: isLater ? strings.inLongerRun(wait) : wait, before, now: length };
     const size = growthOf(pair);
     // Jobs that swap places are no slower in all.
     const [most = 0, usual = 0] = ([0, 1] as const).map((side) => longestWait(pairs.map((one) => one[side])));
     const isSwap = longer && shorter && !isLonger(size, -growthOf(shorter)) && !isLonger(most, usual);
     const evidence = endOfJob(run, pair[0]);
-    if (isSwap || !(longer ?? shorter)) return [{ kind: 'absorbed', name: wait, text, evidence }];
+    if (isSwap || !(longer ?? shorter)) return [{ kind: 'absorbed', name: wait, text, evidence, row }];
     // A wait is no shorter just because its process is gone.
     if (!longer && goneIn(now, other).length > 0) return [];
     const summary = {
@@ -92,18 +101,19 @@ export function changedWaits(now: Account, other: Account): readonly Change[] {
       size,
       briefest: longer && strings.slowerBy(roundedLength(size)),
     };
-    return [{ kind: longer ? 'slower' : 'faster', name: wait, text, summary, evidence }];
+    return [{ kind: longer ? 'slower' : 'faster', name: wait, text, summary, evidence, row }];
   });
 }
 
 /** Of ongoing work, the longest jobs. */
-function jobPairs({ work, jobs }: Entry, peer: Entry | undefined): JobPair[] {
+function jobPairs({ work, jobs }: Entry, peer: Entry | undefined, until: number): JobPair[] {
+  const isInTime = (job: Job) => (job.until ?? job.from) < until;
   if (!work.isOngoing)
     return [...jobs].flatMap(([key, job]) => {
       const before = peer?.jobs.get(key);
-      return job.status === 'done' && before?.status === 'done' ? [[job, before] as const] : [];
+      return isInTime(job) && job.status === 'done' && before?.status === 'done' ? [[job, before] as const] : [];
     });
-  const lists = [[...jobs.values()], [...(peer?.jobs.values() ?? [])]];
+  const lists = [[...jobs.values()], [...(peer?.jobs.values() ?? [])]].map((list) => list.filter(isInTime));
   const [job, before] = lists.map((list) => list.sort((a, b) => waitOf(b) - waitOf(a))[0]);
   // A wait that has not ended may be the longest.
   return job && before && lists.flat().every(({ status }) => status !== 'waiting') ? [[job, before]] : [];

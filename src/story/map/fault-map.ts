@@ -94,7 +94,7 @@ export function* tryFault(run: Simulation, fault: Fault | undefined): Pieces<Tri
   if (trial.grade === 'stuck' && (endOf(fittedToModel(fault, run.scenario)) ?? 0) >= run.reached)
     return { ...trial, grade: 'undecided', topic: 'late', brief: strings.outlastsRun, isOnTop: false };
   const isMoot = eventsOfKind(other.trace, 'moot').some((id) => other.trace.subject(id) === run.scenario.faults.length);
-  const reason = trial.kind === 'none' ? whyIdle(run, fault, isMoot) : undefined;
+  const reason = trial.difference === 'none' ? whyIdle(run, fault, isMoot) : undefined;
   return reason === undefined ? trial : { ...impossible('none', reason), cost: trial.cost };
 }
 
@@ -113,5 +113,5 @@ export function isCoarselyKnown({ rows }: FaultMap): boolean {
 }
 
 export function runsOf({ rows }: FaultMap): number {
-  return rows.flatMap(({ samples }) => samples).filter(({ cost, grade }) => cost > 0 && grade !== 'untried').length;
+  return rows.flatMap(({ samples }) => samples).filter(({ cost, grade }) => cost > 0 && grade !== 'unknown').length;
 }

@@ -1,26 +1,23 @@
 /** Joins the samples of a line into spans with one result each. */
+
 import * as strings from '#strings/map.ts';
 import { timeText } from '../../core/base/words.ts';
-import { EFFECT_WORDS } from '../effects/effect-words.ts';
-import { RATING_WORDS } from '../effects/rating.ts';
+import { DIFFERENCE_WORDS, type Difference, isWorse } from '../effects/difference.ts';
 import type { MapPlace } from './places.ts';
 import type { Place, Sample } from './sweep.ts';
-import { type Grade, isAlike, isDamage, type ShownGrade, shownGrade } from './trial.ts';
+import { isAlike, shownGrade } from './trial.ts';
 
 export interface Span<Where extends Place = Place> extends Pick<Place, 'from' | 'to'> {
-  readonly grade: Grade;
-  readonly shown: ShownGrade;
+  readonly grade: Difference;
+  readonly shown: Difference;
   /** None between two different results, where nothing was tried. */
   readonly samples: readonly Sample<Where>[];
 }
 
-export const GRADE_WORDS: Readonly<Record<Grade, string>> = {
-  ...EFFECT_WORDS,
-  untried: strings.untried,
-  impossible: strings.impossible,
-  fine: RATING_WORDS.fine,
-  same: EFFECT_WORDS['fails-anyway'],
-  better: EFFECT_WORDS.hides,
+export const GRADE_WORDS: Readonly<Record<Difference, string>> = {
+  ...DIFFERENCE_WORDS,
+  unknown: strings.untried,
+  none: strings.impossible,
 };
 
 /** The spans cover `line`. What lies between two like samples is taken to be like them. */
@@ -32,7 +29,7 @@ export function spansOf<Where extends Place>(
   const spans: Span<Where>[] = [];
   const fillUpTo = (to: number) => {
     const from = spans.at(-1)?.to ?? line.from;
-    if (from < to) spans.push({ from, to, grade: 'untried', shown: 'untried', samples: [] });
+    if (from < to) spans.push({ from, to, grade: 'unknown', shown: 'unknown', samples: [] });
   };
   for (const sample of samples) {
     const last = spans.at(-1);
@@ -64,7 +61,7 @@ export function worstSample<Where extends Place>({ samples }: Span<Where>): Samp
 export function tellSpan(span: Span<MapPlace>): string {
   const { brief = '', size = 0, fault } = worstSample(span) ?? {};
   if (brief === '' || span.samples.every((one) => one.brief === brief)) return brief;
-  const isWorst = isDamage(span.grade) && span.samples.some((one) => one.size < size);
+  const isWorst = isWorse(span.grade) && span.samples.some((one) => one.size < size);
   return isWorst ? strings.atWorst(brief) : fault ? strings.ifAt(timeText(fault.at), brief) : '';
 }
 

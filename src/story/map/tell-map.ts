@@ -1,10 +1,12 @@
 /** A map in words: its question, the answer with the worst span, and what was tried. Texts have the processes' names. */
+
 import * as strings from '#strings/map.ts';
 import { present } from '../../core/base/assert.ts';
 import { joined, lengthText, roundedLength, timeText } from '../../core/base/words.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
 import { hasStaged } from '../../core/sim/staging/written.ts';
 import { findSend } from '../../core/sim/trace/find-send.ts';
+import { DIFFERENCES, type Difference, isWorse } from '../effects/difference.ts';
 import { fittedToModel } from '../excluded-fault.ts';
 import { nameOf, withNames } from '../names.ts';
 import { isAction } from '../origin.ts';
@@ -13,7 +15,7 @@ import type { MapFault } from './map-figure.ts';
 import type { MapPlace } from './places.ts';
 import { type MapPlan, shareAt, type Target } from './plan.ts';
 import { GRADE_WORDS, type Span, spansOf, tellSpan, worstSample } from './spans.ts';
-import { GRADES, type Grade, isDamage, type ShownGrade, shownGrade } from './trial.ts';
+import { shownGrade } from './trial.ts';
 
 export interface RowSpan extends Span<MapPlace> {
   readonly row: MapRow;
@@ -23,7 +25,7 @@ export interface MapSentence {
   readonly question: string;
   /** It takes the colour of `grade`. Empty until the map is finished. */
   readonly answer: string;
-  readonly grade: ShownGrade;
+  readonly grade: Difference;
   readonly detail: string;
 }
 
@@ -52,7 +54,7 @@ const FEW_SAMPLES = 20;
 
 export function tellMap(run: Simulation, map: FaultMap): MapSentence {
   const question = questionOf(run, map);
-  const silent = { question, answer: '', grade: 'untried', detail: '' } as const;
+  const silent = { question, answer: '', grade: 'unknown', detail: '' } as const;
   if (map.obstacle !== undefined || !isFinished(map)) return { ...silent, detail: map.obstacle ?? '' };
   const samples = map.rows.flatMap((row) => row.samples);
   const worst = worstSpan(run, map);
@@ -67,7 +69,7 @@ export function tellMap(run: Simulation, map: FaultMap): MapSentence {
     const detail = tellSpan(worst) === brief ? brief : strings.ifAt(timeText(fault?.at ?? 0), joined([brief, safe]));
     return { question, answer, grade: worst.shown, detail: withNames(run, detail) };
   }
-  const has = (grade: Grade) => samples.some((one) => one.grade === grade);
+  const has = (grade: Difference) => samples.some((one) => one.grade === grade);
   const detail = has('better') ? strings.canHide : '';
   if (has('same') || (has('better') && map.goesWrong))
     return { question, answer: strings.noneWorse(runsOf(map)), grade: 'same', detail };
@@ -119,7 +121,7 @@ export function spansOfRow(map: MapPlan, row: MapRow): readonly RowSpan[] {
 /** The first entry of `rank` that differs decides. undefined: no span has damage. */
 export function worstSpan({ scenario }: Simulation, map: FaultMap): RowSpan | undefined {
   const rank = (span: RowSpan) => [
-    GRADES.indexOf(span.grade),
+    DIFFERENCES.indexOf(span.grade),
     Number(span.samples[0]?.isOnTop === true),
     worstSample(span)?.size ?? 0,
     Number(span.row.target.every((id) => scenario.processes.includes(id))),
@@ -129,7 +131,7 @@ export function worstSpan({ scenario }: Simulation, map: FaultMap): RowSpan | un
     b.map((value, index) => value - (a[index] ?? 0)).find((more) => more !== 0) ?? 0;
   return map.rows
     .flatMap((row) => spansOfRow(map, row))
-    .filter(({ grade }) => isDamage(grade))
+    .filter(({ grade }) => isWorse(grade))
     .sort((a, b) => order(rank(a), rank(b)))[0];
 }
 

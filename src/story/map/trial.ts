@@ -5,34 +5,18 @@ import type { Pieces } from '../../core/base/pieces.ts';
 import { joined } from '../../core/base/words.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
 import type { TrueTime } from '../../core/sim/scenario.ts';
-import { compareRuns } from '../effects/compare-runs.ts';
-import type { Effect, EffectSummary } from '../effects/effect.ts';
+import { tellResult } from '../answer/tell-result.ts';
+import { compareRuns, differenceFromFine, differenceOfEquals } from '../effects/compare-runs.ts';
+import { type Difference, type EffectSummary, isWorse } from '../effects/difference.ts';
 import { RUN_WORK } from '../extra-run.ts';
-import { accountOf, toldOutcome } from '../outcome/account.ts';
+import { accountOf } from '../outcome/account.ts';
 import { causeOf } from '../outcome/cause.ts';
-import { resultOf } from '../outcome/outcome.ts';
 
-/**
- * The results on a map, from the least to the worst. They are the kinds of effect, except that a fault which adds no
- * damage is `fine` only if the run ends well, and otherwise `same` or `undecided`. `impossible`: it cannot happen there.
- */
-export const GRADES = [
-  'untried',
-  'impossible',
-  'better',
-  'fine',
-  'same',
-  'undecided',
-  'slower',
-  'refused',
-  'stuck',
-  'harm',
-  'broken',
-] as const;
-export type Grade = (typeof GRADES)[number];
-
-export interface Trial extends Pick<Effect, 'kind' | 'text'>, EffectSummary {
-  readonly grade: Grade;
+export interface Trial extends EffectSummary {
+  readonly difference: Difference;
+  /** The difference as a map ranks it. A fault without effect counts by how the run ends, and as `none` only if it cannot happen. */
+  readonly grade: Difference;
+  readonly text: string;
   /** The damage that the run had without the fault is there too. */
   readonly isOnTop?: boolean;
   /** About the number of events that were computed; 0 if nothing was run. It does not depend on what was cached. */
@@ -45,9 +29,7 @@ const CODE_COST = 8;
 const READS_PER_EVENT = 4;
 
 /** Pictures have one amber, and a fault that only costs time has the colour of the run's outcome. */
-export type ShownGrade = Exclude<Grade, 'slower' | 'refused' | 'stuck'>;
-
-export function shownGrade({ grade, isOnTop }: Pick<Trial, 'grade' | 'isOnTop'>): ShownGrade {
+export function shownGrade({ grade, isOnTop }: Pick<Trial, 'grade' | 'isOnTop'>): Difference {
   if (grade === 'slower') return isOnTop ? 'same' : 'fine';
   return grade === 'refused' || grade === 'stuck' ? 'harm' : grade;
 }
@@ -61,62 +43,45 @@ export function isAlike(a: Trial, b: Trial): boolean {
 }
 
 export function isSameEffect(a: Trial, b: Trial): boolean {
-  return isAlike(a, b) && a.kind === b.kind;
-}
-
-export function isDamage(grade: Grade): boolean {
-  return GRADES.indexOf(grade) >= GRADES.indexOf('slower');
+  return isAlike(a, b) && a.difference === b.difference;
 }
 
 /** `brief` and `text` say why. */
-export function impossible(kind: 'none' | 'unknown', brief: string, text = brief): Trial {
-  return { kind, grade: 'impossible', text, brief, topic: brief, size: 0, cost: 0 };
+export function impossible(difference: 'none' | 'unknown', brief: string, text = brief): Trial {
+  return { difference, grade: 'none', text, brief, topic: brief, size: 0, cost: 0 };
 }
 
 export function tooCostly(): Trial {
-  return { ...impossible('unknown', strings.tooCostly), grade: 'untried', cost: RUN_WORK };
+  return { ...impossible('unknown', strings.tooCostly), grade: 'unknown', cost: RUN_WORK };
 }
 
 /** Both runs are finished, and the same before `at`. */
 export function* trialOf(run: Simulation, without: Simulation, at: TrueTime): Pieces<Trial> {
-  const { kind, result, undone, remark, summary } = yield* compareRuns(run, without);
-  const text = joined([result, causeOf(run, undone), remark]);
-  const trial = { kind, text, brief: '', topic: '', size: 0, cost: yield* costOf(run, at) };
-  const end = yield* gradeOfEnd(run);
-  const before = yield* gradeOfEnd(without);
-  if (kind === 'none' || kind === 'absorbed' || kind === 'unknown')
-    return { ...trial, grade: !isDamage(end) ? end : isDamage(before) ? 'same' : 'undecided' };
-  const plain = { ...trial, ...summary, grade: kind };
-  if (kind === 'slower' && isDamage(end) && isDamage(before))
+  const comparison = yield* compareRuns(run, without);
+  const { difference, finding } = comparison;
+  const text = joined([tellResult(comparison), causeOf(run, finding?.undone)]);
+  const trial = { difference, text, brief: '', topic: '', size: 0, cost: yield* costOf(run, at) };
+  if (finding === undefined) return { ...trial, grade: yield* differenceOfEquals(run, without) };
+  const end = yield* differenceFromFine(run);
+  const before = yield* differenceFromFine(without);
+  const plain = { ...trial, ...finding.summary, grade: difference };
+  if (difference === 'slower' && isWorse(end) && isWorse(before))
     return { ...plain, topic: 'on top', brief: strings.onTop(plain.brief), briefest: undefined, isOnTop: true };
-  if ((kind !== 'stuck' && kind !== 'refused') || !isHarm(before)) return plain;
+  if ((difference !== 'stuck' && difference !== 'refused') || !isHarm(before)) return plain;
   // Work that is not done can keep the run's own damage from happening.
   const isOnTop = isHarm(end);
   const brief = (isOnTop ? strings.onTop : strings.instead)(plain.brief);
   return { ...plain, topic: `${plain.topic} ${isOnTop}`, brief, isOnTop };
 }
 
-function isHarm(grade: Grade): boolean {
+function isHarm(grade: Difference): boolean {
   return grade === 'harm' || grade === 'broken';
 }
 
 /** A finished run by itself, with nothing to compare it to. */
 export function* trialOfOutcome(run: Simulation): Pieces<Trial> {
-  const grade = yield* gradeOfEnd(run);
-  return { kind: 'unknown', grade, text: '', brief: '', topic: '', size: 0, cost: yield* costOf(run, 0) };
-}
-
-/** An outcome that only needs more time is judged by running on. */
-function* gradeOfEnd(run: Simulation): Pieces<Grade> {
-  const result = yield* resultOf(run);
-  if (result === 'fine' || result === 'broken') return result;
-  const { told, entries, later } = yield* accountOf(run);
-  if (result === 'allowed') {
-    const isStuck = entries.some(({ status, tally }) => status === 'short' && tally.waiting + tally.abandoned > 0);
-    return told?.result === 'harm' ? 'harm' : isStuck ? 'stuck' : 'refused';
-  }
-  if (later === undefined || later.verdicts.some(({ holds }) => holds === false)) return 'undecided';
-  return (toldOutcome(later)?.result ?? 'fine') === 'fine' ? 'fine' : 'undecided';
+  const grade = yield* differenceFromFine(run);
+  return { difference: 'unknown', grade, text: '', brief: '', topic: '', size: 0, cost: yield* costOf(run, 0) };
 }
 
 function* costOf(run: Simulation, from: TrueTime): Pieces<number> {

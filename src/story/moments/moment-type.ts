@@ -1,4 +1,4 @@
-import type { Telling, Weight } from '../../core/sim/protocol/telling.ts';
+import type { Result, Telling, Weight } from '../../core/sim/protocol/telling.ts';
 import type { ProcessId, TrueTime } from '../../core/sim/scenario.ts';
 import type { EventId } from '../../core/sim/trace/trace-event.ts';
 import type { PlacedMark } from '../marks/placed-marks.ts';
@@ -17,6 +17,6 @@ export interface Moment extends Telling {
   readonly ownText?: string | undefined;
   /** The indices of the faults whose beginning it tells. */
   readonly faults?: readonly number[];
-  /** Set on the outcome, where a claim breaks, and where the goal is reached. `allowed`: something bad happened that no claim forbids. */
-  readonly result?: 'fine' | 'allowed' | 'broken' | 'open';
+  /** Set on the outcome, where a claim breaks, and where the goal is reached. */
+  readonly result?: Result;
 }

@@ -6,12 +6,12 @@ import * as work from '#strings/work.ts';
 import * as world from '#strings/world.ts';
 import { atOnce } from '../../core/base/at-once.ts';
 import type { Pieces } from '../../core/base/pieces.ts';
-import { joined } from '../../core/base/words.ts';
+import { firstSentences, joined } from '../../core/base/words.ts';
 import { isNarrated } from '../../core/sim/changes/changed-protocol.ts';
 import { aimedAt } from '../../core/sim/engine/script.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
 import { misfitOf } from '../../core/sim/goal/goal-situation.ts';
-import type { Sentence } from '../../core/sim/protocol/telling.ts';
+import type { Result, Sentence } from '../../core/sim/protocol/telling.ts';
 import { dueOf } from '../../core/sim/staging/written.ts';
 import { endsHeld, hasGoal, statedMatches, successOf, tellMatch } from '../goal.ts';
 import { marksAt } from '../moments/fault-marks.ts';
@@ -27,8 +27,12 @@ import { lossBeside, originalRun, tellUntested } from './changed-rules.ts';
 import { tellEntries, tellHindrance, tellLater, tellUnsent, waitAt } from './tell-account.ts';
 import { findAssumptionNotes } from './unmet-assumptions.ts';
 
-export type Outcome = Moment & Required<Pick<Moment, 'result'>>;
-type Ending = Sentence & Pick<Outcome, 'result'>;
+export interface Outcome extends Moment {
+  readonly result: Result;
+  /** For the answer to a press: as a rule, at most two sentences. */
+  readonly brief: string;
+}
+type Ending = Sentence & Pick<Outcome, 'result'> & { readonly brief?: string };
 
 const cache = new WeakMap<Simulation, Outcome>();
 
@@ -62,7 +66,8 @@ function* conclude(run: Simulation): Pieces<Outcome> {
     const loss = yield* lossBeside(run, yield* originalRun(run));
     const more = loss?.kind === 'work' && !text.includes(loss.fact) ? [loss.fact, loss.comparison] : [];
     const note = (yield* findAssumptionNotes(run)).get(broken.claim);
-    ending = { ...said, text: firstThatFits(run, [text, note, ...more], [text, note]), result: 'broken' };
+    const brief = note ? joined([firstSentences(datedFinding(run, broken), 1), note]) : text;
+    ending = { ...said, brief, text: firstThatFits(run, [text, note, ...more], [text, note]), result: 'broken' };
   } else if (run.overflow) {
     ending = { text: run.overflow.translation ?? run.overflow.message, result: 'open' };
   } else if (run.status === 'finished') {
@@ -79,12 +84,19 @@ function* conclude(run: Simulation): Pieces<Outcome> {
   return {
     ...end,
     ...withLastFaults(run, joined([ending.text, tellUntested(run)])),
+    brief: shortened(briefOf(run, ending)),
     title,
     phrases,
     focus,
     result,
     weight: told?.isKey ? 'key' : 'turn',
   };
+}
+
+/** A goal, a changed rule or a limit adds what must not be left out. */
+function briefOf(run: Simulation, { text, brief = text }: Ending): string {
+  const isPlain = !hasGoal(run) && statedMatches(run).length === 0 && run.scenario.rules === undefined && !run.overflow;
+  return isPlain ? firstSentences(brief, 2) : joined([text, tellUntested(run)]);
 }
 
 /** Under a changed rule, work that only the original does is a failure, and any other loss is not fine. */
@@ -163,7 +175,13 @@ function ofAccount(account: Account, why: string): Ending {
     if (status === 'pending') return { text, result: 'open' };
     // A picture of missing messages shows why the work is undone.
     const focus = told?.focus?.missing && told.focus;
-    return { text, focus, phrases: { fault: amount.slice(0, -1) }, result: 'allowed' };
+    return {
+      text,
+      brief: joined([...entries.map((one) => firstSentences(tellEntries([one]), 1)), why, then]),
+      focus,
+      phrases: { fault: amount.slice(0, -1) },
+      result: 'allowed',
+    };
   }
   if (told === undefined) {
     const { text, result } = ofClaims(run);

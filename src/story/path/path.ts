@@ -7,7 +7,6 @@ import type { Simulation } from '../../core/sim/engine/simulation.ts';
 import type { TrueTime } from '../../core/sim/scenario.ts';
 import type { Trace } from '../../core/sim/trace/trace.ts';
 import type { EventId } from '../../core/sim/trace/trace-event.ts';
-import type { PathStep } from '../effects/effect.ts';
 import { handlerOf } from '../find-messages.ts';
 import { type Alignment, align } from './alignment.ts';
 import { tellStart } from './first-difference.ts';
@@ -23,6 +22,12 @@ export interface Evidence {
   readonly events: readonly EventId[];
   /** The result's own sentence tells these events. */
   readonly isTold?: boolean;
+}
+
+export interface PathStep {
+  /** Absent for something that does not happen. */
+  readonly event?: EventId | undefined;
+  readonly text: string;
 }
 
 export interface Path {

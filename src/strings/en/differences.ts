@@ -9,3 +9,4 @@ export const insteadHere = (name: string, now: string, before: string) =>
   `${name} is ${now} instead of ${before} in this run.`;
 export const slowerBy = (time: string) => `${time} slower`;
 export const timesInRole = (role: string) => `The number of times that a process becomes ${role}`;
+export const inLongerRun = (name: string) => `${name}, in a longer run`;

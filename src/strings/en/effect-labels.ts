@@ -1,7 +1,6 @@
 /** The kinds of effect in a word or two, and the labels around them. */
 
 export const none = 'no effect';
-export const absorbed = 'tolerated';
 export const slower = 'slower';
 export const refused = 'work refused';
 export const stuck = 'work not done';
@@ -10,7 +9,6 @@ export const broken = 'breaks a claim';
 export const better = 'ends better';
 export const failsAnyway = 'fails either way';
 export const undecided = 'undecided';
-export const same = 'ends as well as before';
 export const hides = 'hides a problem';
 export const faster = 'faster';
 export const unknown = 'effect unknown';
@@ -18,7 +16,6 @@ export const effect = 'Effect';
 export const yourEdit = (label: string) => `Your edit (${label})`;
 export const moreTime = 'More time';
 
-export const outage = 'out of service';
 export const showPath = 'Show how';
 export const pathOfEffect = 'Path of the effect';
 export const closePath = 'Close';

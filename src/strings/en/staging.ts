@@ -32,3 +32,5 @@ export const getsAnswer = (client: string, operation: string) => `${client} gets
 export const startsOperation = (client: string, operation: string) => `${client} starts its ${operation}`;
 export const timerRunsOut = (timer: string) => `the timer “${timer}” runs out`;
 export const messageIsLost = 'a message is lost';
+export const itsStep = (words: string) => `its “${words}”`;
+export const stepAt = (words: string, process: string) => `“${words}” at ${process}`;

@@ -83,7 +83,7 @@ function Rows({ run, map, picture, spot, onPoint, onPress }: RowsProps) {
   const elements = useRef<(HTMLElement | null)[]>([]);
   const [tabStop, setTabStop] = useState(0);
   const { plot } = picture;
-  const press = ({ sample }: Spot) => sample?.fault && sample.grade !== 'impossible' && onPress(sample.fault);
+  const press = ({ sample }: Spot) => sample?.fault && sample.grade !== 'none' && onPress(sample.fault);
   return map.targets.map((target, row) => {
     const marks = picture.rows[row] ?? [];
     const current = spot?.row === row ? spot : spotOfSpan(picture, row, 0);

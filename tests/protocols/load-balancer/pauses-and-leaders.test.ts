@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { atOnce } from '../../../src/core/base/at-once.ts';
 import { stepsIn } from '../../../src/protocols/load-balancer/algorithm/messages.ts';
 import { responsesSince } from '../../../src/protocols/load-balancer/story/response-times.ts';
-import { editEffect } from '../../../src/story/effects/all-effects.ts';
+import { effectBeside } from '../../../src/story/answer/effect.ts';
 import { moments } from '../../../src/story/moments/moments.ts';
 import { galleryOf, runText } from '../../support/gallery-run.ts';
 
@@ -38,7 +38,7 @@ it('fails exactly the requests of the crashed leader’s partition', () => {
 it('rates requests that wait for a GC pause as harm', () => {
   const { scenario } = runText(textOf('drain-before-gc'));
   const run = runText(textOf('drain-before-gc').replace(/^set gc=drained/m, 'set gc=unannounced'));
-  expect(atOnce(editEffect(run, scenario)).verdict).toBe('harm');
+  expect(atOnce(effectBeside(run, scenario)).difference).toBe('harm');
 });
 
 it('tells the blast radius of a partition’s leader without a breaker', () => {

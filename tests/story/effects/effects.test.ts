@@ -93,8 +93,8 @@ describe('the effect of a fault', () => {
 
   it('of a flaw is found the same way', () => {
     const [flawed, right] = [galleryRun('mutex/no-tie-break'), mended('mutex/no-tie-break')];
-    expect(atOnce(compareRuns(flawed, right)).kind).toBe('broken');
-    expect(atOnce(compareRuns(right, flawed)).kind).toBe('better');
+    expect(atOnce(compareRuns(flawed, right)).difference).toBe('broken');
+    expect(atOnce(compareRuns(right, flawed)).difference).toBe('better');
   });
 });
 
@@ -188,7 +188,7 @@ describe('the story', () => {
     const text = `${RAFT}\n@1.39s crash S4`;
     const told = await explain(text);
     expect(JSON.parse(lightcone(['explain', '-', '--json'], text).stdout)).toEqual(told);
-    expect(lightcone(['explain', '-'], text).stdout).toContain(`@1.39s crash S4\n   slower: ${told.effects[0].text}`);
+    expect(lightcone(['explain', '-'], text).stdout).toContain(`S4 crashes: ${told.effects[0].kind}.`);
   });
 
   it('names the values that differ in code of one’s own', async () => {

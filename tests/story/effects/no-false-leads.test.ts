@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { atOnce } from '../../../src/core/base/at-once.ts';
 import { explainRun } from '../../../src/node/api/explain.ts';
-import { editEffect } from '../../../src/story/effects/all-effects.ts';
+import { effectBeside } from '../../../src/story/answer/effect.ts';
 import { runText, textOf } from '../../support/gallery-run.ts';
 
 const story = (text) => explainRun(runText(text));
@@ -74,7 +74,7 @@ network delay=10ms
 
   it('of another seed has no path', () => {
     const [run, before] = [1, 2].map((seed) => runText(`raft seed=${seed} duration=1s`));
-    expect(atOnce(editEffect(run, before.scenario))).toMatchObject({ path: [], steps: [] });
+    expect(atOnce(effectBeside(run, before.scenario))).toMatchObject({ path: [], steps: [] });
   });
 });
 
@@ -148,6 +148,6 @@ it('names the first of the alike messages that a cut stops', () => {
 it('does not take one good run for a good rule', () => {
   const before = 'consensus duration=1s\nnetwork delay=10ms\n@100ms C1 write x=red';
   const run = runText(`${before}\nrule next-round "myRound + 2"`);
-  expect(atOnce(editEffect(run, runText(before).scenario)).verdict).toBe('undecided');
+  expect(atOnce(effectBeside(run, runText(before).scenario)).verdict).toBe('undecided');
   expect(explainRun(run).outcome.text).toContain('may still fail in another run');
 });

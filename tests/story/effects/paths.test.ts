@@ -2,11 +2,11 @@ import { describe, expect, it } from 'vitest';
 import { atOnce } from '../../../src/core/base/at-once.ts';
 import { explainRun } from '../../../src/node/api/explain.ts';
 import { countStaleReads } from '../../../src/protocols/common/store-work.ts';
-import { editEffect } from '../../../src/story/effects/all-effects.ts';
+import { effectBeside } from '../../../src/story/answer/effect.ts';
 import { runText, textOf } from '../../support/gallery-run.ts';
 
 const story = (text) => explainRun(runText(text));
-const edit = (text, line) => atOnce(editEffect(runText(`${text}\n${line}`), runText(text).scenario));
+const edit = (text, line) => atOnce(effectBeside(runText(`${text}\n${line}`), runText(text).scenario));
 const RAFT = 'raft seed=42 duration=3s\n@1s..2.6s every=400ms C1 write x';
 
 describe('a path', () => {
@@ -151,22 +151,22 @@ network delay=30ms
     ['smr/replay', 'catchUp=500ms', '500 ms'],
     ['phi-accrual/slow-link', 'threshold=32', '32'],
   ])('names the new value of an option of %s with its unit', (path, setting, value) => {
-    expect(edit(textOf(path), `set ${setting}`).text).toContain(`is now ${value}.`);
+    expect(edit(textOf(path), `set ${setting}`).steps[0].text).toContain(`is now ${value}.`);
   });
 
   it('calls a mode slower whose longest wait grows, although another shrinks', () => {
     const pull = runText(textOf('gossip/pull'));
     const push = runText(textOf('gossip/pull').replace('\nset mode=pull', '\nset mode=push'));
-    expect(atOnce(editEffect(push, pull.scenario)).verdict).toBe('slower');
+    expect(atOnce(effectBeside(push, pull.scenario)).verdict).toBe('slower');
   });
 
   it('does not take a changed rule for the end of harm that is only no longer told', () => {
-    expect(edit(textOf('raft/any-follower'), 'rule keeps-term "false"').kind).toBe('none');
+    expect(edit(textOf('raft/any-follower'), 'rule keeps-term "false"').difference).toBe('none');
   });
 
   it('calls a faster network faster', () => {
     expect(edit('smr\n@100ms C1 write x=1', 'network delay=100us')).toMatchObject({
-      kind: 'better',
+      difference: 'better',
       verdict: 'faster',
     });
   });
@@ -190,7 +190,7 @@ network delay=30ms
     ['break forget-vote', /No process gets to use this rule/],
     ['set requestTimeout=2s', /sets its timer “request timeout” to 2 s/],
   ])('says why %s has no effect', (line, text) => {
-    expect(edit(RAFT, line)).toMatchObject({ kind: 'none', text: expect.stringMatching(text) });
+    expect(edit(RAFT, line)).toMatchObject({ difference: 'none', text: expect.stringMatching(text) });
   });
 });
 
@@ -240,7 +240,7 @@ network delay=150ms
   });
 
   it('is not traced to a reply that nothing answers', () => {
-    const { text } = edit(textOf('retry-storm/recovery'), 'break no-back-off');
+    const text = JSON.stringify(edit(textOf('retry-storm/recovery'), 'break no-back-off'));
     expect(text).toContain('0 requests answered');
     expect(text).not.toContain('The answer to');
   });

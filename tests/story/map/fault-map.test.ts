@@ -32,7 +32,7 @@ describe('a sweep', () => {
   });
 
   it('leaves a border that it could not afford as not tried', () => {
-    expect(spansWith(0).map(({ grade }) => grade)).toEqual(['stuck', 'untried', 'fine']);
+    expect(spansWith(0).map(({ grade }) => grade)).toEqual(['stuck', 'unknown', 'fine']);
   });
 });
 

@@ -3,7 +3,7 @@
 import { create } from 'zustand';
 import type { ProcessId, TrueTime } from '../../../core/sim/scenario.ts';
 import type { ClockKind } from '../../../core/sim/trace/logical-clock.ts';
-import type { Effect } from '../../../story/effects/effect.ts';
+import type { Effect } from '../../../story/answer/effect.ts';
 import { figureNamed, figureTitles, INSPECTOR_TABS } from '../../../story/figure-titles.ts';
 import type { MarkTarget } from '../../../story/marks/placed-marks.ts';
 import type { Selection, Target } from '../../../story/view/selection.ts';
@@ -19,7 +19,7 @@ export type ShareTab = 'link' | 'embed' | 'slides' | 'handout' | 'film' | 'more'
 export type Pane = 'stage' | 'timeline' | 'both';
 
 /** An effect, and the fault or edit that has it. */
-export type Answer = Effect & { readonly label: string; readonly endsWell: boolean };
+export type NamedEffect = Effect & { readonly label: string };
 
 export interface Ui {
   readonly dialog: Dialog | undefined;
@@ -44,7 +44,7 @@ export interface Ui {
   /** The chosen figure. If the protocol has none of that name, its first is shown. */
   readonly figure: string | undefined;
   /** The effect whose path is shown in place of the picture. */
-  readonly path?: Answer | undefined;
+  readonly path?: NamedEffect | undefined;
   readonly statechartOf: ProcessId | undefined;
   readonly theme: ThemeChoice;
   /** Single-letter keys can be switched off (WCAG 2.1.4). */
@@ -77,7 +77,7 @@ export interface Ui {
 export type PopoverTarget =
   | Target
   | { readonly kind: 'add-fault'; readonly at: number }
-  | { readonly kind: 'cast' | 'split' | 'request' }
+  | { readonly kind: 'cast' | 'split' | 'request' | 'answer' }
   /** The editor of the moment at the playhead. `about`: what a note is about to be pinned to. */
   | { readonly kind: 'moment'; readonly about?: MarkTarget };
 

@@ -1,21 +1,21 @@
 /** Gives the fault clips inside it their effects, and the moments to snap to. */
+
 import { type ReactNode, useMemo } from 'react';
+import { isSame } from '../../../core/base/is-same.ts';
 import type { TrueTime } from '../../../core/sim/scenario.ts';
 import { chapterOf } from '../../../store/chapter.ts';
-import { RATING_WORDS, ratingOf } from '../../../story/effects/rating.ts';
 import { withNames } from '../../../story/names.ts';
-import { isAction } from '../../../story/origin.ts';
 import { ClipEffects, SnapTimes, WhileDragged } from '../../../views/timeline/fault-track/clip-effect.ts';
 import { extra } from '../../../views/ui/lazy.tsx';
 import { session } from '../../document/session/session.ts';
-import { type Effects, useEffects } from '../background/use-effects.ts';
+import { type ShownAnswer, useAnswer } from '../background/use-answer.ts';
 import { useSeesAhead } from '../background/use-sees-ahead.ts';
 
 const TrackAhead = extra(async () => (await import('../map/track-ahead.tsx')).TrackAhead);
 
 export function WithClipEffects({ children }: { readonly children: ReactNode }) {
-  const effects = useEffects();
-  const value = useMemo(() => effects && ofClips(effects), [effects]);
+  const answer = useAnswer();
+  const value = useMemo(() => answer && ofClips(answer), [answer]);
   return (
     <ClipEffects value={value}>
       <WhileDragged value={useSeesAhead() ? TrackAhead : undefined}>
@@ -25,11 +25,12 @@ export function WithClipEffects({ children }: { readonly children: ReactNode }) 
   );
 }
 
-function ofClips({ run, faults, endsWell }: Effects) {
-  return run.scenario.faults.map((fault, index) => {
-    const effect = isAction(run, fault) ? undefined : faults[index];
-    const rating = effect && ratingOf(effect.verdict, endsWell);
-    return effect && { word: rating && RATING_WORDS[rating], text: withNames(run, effect.text) };
+/** Only the fault that was compared has a verdict. */
+function ofClips({ run, effect, lines }: ShownAnswer) {
+  return run.scenario.faults.map((_, index) => {
+    if (effect && isSame(effect.faults, [index])) return { word: effect.verdict, text: withNames(run, effect.text) };
+    const line = lines.find(({ faults }) => faults[0] === index);
+    return line && { word: undefined, text: withNames(run, line.text) };
   });
 }
 

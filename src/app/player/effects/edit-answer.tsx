@@ -1,18 +1,19 @@
 /** The line under the picture that answers an edit. Its code is loaded with the first edit. */
+
 import * as strings from '#strings/workbench.ts';
 import { lazy } from '../../../views/ui/lazy.tsx';
 import { FailureBoundary } from '../../base/controls/failure-boundary.tsx';
-import { useSession } from '../../document/session/session.ts';
-import { type Answer, closePath } from '../../document/session/ui.ts';
+import { closePath, type NamedEffect } from '../../document/session/ui.ts';
+import { useHasAnswer } from '../background/use-answer.ts';
 
-const LatestEffect = lazy(async () => (await import('./effect-list.tsx')).LatestEffect);
+const FirstWords = lazy(async () => (await import('./answer.tsx')).FirstWords);
 const LoadedPath = lazy(async () => (await import('./path-view.tsx')).PathView);
 
 export function EditAnswer() {
-  return useSession(({ past }) => past.length > 0) ? <LatestEffect /> : null;
+  return useHasAnswer() ? <FirstWords /> : null;
 }
 
-export function PathView({ answer }: { readonly answer: Answer }) {
+export function PathView({ answer }: { readonly answer: NamedEffect }) {
   return (
     <FailureBoundary what={strings.timelinePart} onFail={closePath}>
       <LoadedPath answer={answer} />

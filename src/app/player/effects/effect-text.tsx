@@ -1,55 +1,71 @@
 /** An effect in words, with its verdict first. A press shows its path. */
 
 import { ChevronRight } from 'lucide-react';
+import { becomes } from '#strings/answer.ts';
 import * as strings from '#strings/effect-labels.ts';
-import { RATING_WORDS, ratingOf } from '../../../story/effects/rating.ts';
-import { session } from '../../document/session/session.ts';
-import { type Answer, closePath, useUi } from '../../document/session/ui.ts';
+import { nameOfFaults } from '../../../draw/timeline/fault-name.ts';
+import { session, useSimulation } from '../../document/session/session.ts';
+import { closePath, type NamedEffect, useUi } from '../../document/session/ui.ts';
 import { useNames } from '../../document/session/use-names.ts';
-import { type Extent, summaryOf } from './effect-summary.ts';
+import { useEffectOf } from '../background/use-answer.ts';
 import styles from './effects.module.css';
 
-interface EffectTextProps {
-  readonly answer: Answer;
+export function EffectText({
+  effect,
+  title = effect.label,
+}: {
+  readonly effect: NamedEffect;
   readonly title?: string;
-  /** It stands nearby, so its sentences are not repeated. */
-  readonly outcome?: string | undefined;
-  readonly extent?: Extent;
-}
-
-export function EffectText({ answer, title = answer.label, outcome = '', extent = 'cause' }: EffectTextProps) {
+}) {
   const named = useNames();
-  const hasPath = answer.path.length > 0;
-  const needsSentence = extent === 'verdict' && !ratingOf(answer.verdict, answer.endsWell);
+  const hasPath = effect.path.length > 0;
   const Tag = hasPath ? 'button' : 'span';
-  const press = { type: 'button', onClick: () => showPath(answer) } as const;
+  const press = { type: 'button', onClick: () => showPath(effect) } as const;
   return (
     <Tag className={styles.effect} data-testid="effect" {...(hasPath && press)}>
-      <Verdict {...answer} label={title} /> {named(summaryOf(answer, outcome, needsSentence ? 'result' : extent))}{' '}
+      <Verdict {...effect} label={title} /> {named(effect.text)}{' '}
       {hasPath && (
         <span className={styles.show}>
           {strings.showPath}
           <ChevronRight size={14} aria-hidden="true" />
         </span>
       )}
+      {effect.rows.map(({ name, before, now }) => (
+        <span key={name + now} className={styles.row}>
+          {name && <span>{named(name)} </span>}
+          <span>
+            {named(before)}{' '}
+            <span role="img" aria-label={becomes}>
+              →
+            </span>{' '}
+            <span className={styles.now}>{named(now)}</span>
+          </span>
+        </span>
+      ))}
     </Tag>
   );
 }
 
-export function Verdict({ label, verdict, endsWell }: Answer) {
-  const rating = ratingOf(verdict, endsWell);
+/** It stands below the name of these faults. */
+export function EffectOfFaults({ faults }: { readonly faults: readonly number[] }) {
+  const run = useSimulation();
+  const effect = useEffectOf(faults);
+  return effect && <EffectText effect={{ ...effect, label: nameOfFaults(run, faults) }} title={strings.effect} />;
+}
+
+export function Verdict({ label, difference, verdict }: NamedEffect) {
   return (
     <strong>
       {label}:{' '}
-      <span className={styles.verdict} data-effect={rating}>
-        {rating && `${RATING_WORDS[rating]}.`}
+      <span className={styles.verdict} data-effect={difference}>
+        {verdict}.
       </span>
     </strong>
   );
 }
 
 /** Its events belong to this run, so any other run closes it, as does playing. */
-function showPath(path: Answer): void {
+function showPath(path: NamedEffect): void {
   session.play(false);
   session.setState({ selection: undefined, notice: undefined });
   useUi.setState({ path, popover: undefined });

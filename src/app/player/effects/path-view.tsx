@@ -6,13 +6,13 @@ import { spotlightOfPath } from '../../../draw/timeline/effect-path.ts';
 import type { TimeSpan } from '../../../story/view/time-span.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { session, useSession } from '../../document/session/session.ts';
-import { type Answer, closePath, useUi } from '../../document/session/ui.ts';
+import { closePath, type NamedEffect, useUi } from '../../document/session/ui.ts';
 import { useNames } from '../../document/session/use-names.ts';
 import { RunTimeline } from '../picture/run-timeline.tsx';
 import { Verdict } from './effect-text.tsx';
 import styles from './path-view.module.css';
 
-export function PathView({ answer }: { readonly answer: Answer }) {
+export function PathView({ answer }: { readonly answer: NamedEffect }) {
   const named = useNames();
   const run = useSession(({ simulation }) => simulation);
   const path = useMemo(() => spotlightOfPath(run, answer), [run, answer]);

@@ -113,6 +113,7 @@ function Parts(props: PlayerProps) {
               </Enlarged>
             )}
             <Marks {...view} />
+            {isSlide && <EditAnswer />}
           </div>
           {!props.picture && !isMany && <FlawBand />}
           <DragAnswer />

@@ -9,8 +9,9 @@ import { GRADE_STYLES } from '../../../draw/map/grade-styles.ts';
 import { useDerived } from '../../../scheduling/derived.ts';
 import type { Settings } from '../../../store/foresight.ts';
 import { setOption } from '../../../store/option-edits.ts';
+import { DIFFERENCES, isWorse } from '../../../story/effects/difference.ts';
 import { GRADE_WORDS, type Span, spansOf } from '../../../story/map/spans.ts';
-import { GRADES, isDamage, looksAlike } from '../../../story/map/trial.ts';
+import { looksAlike } from '../../../story/map/trial.ts';
 import { useScenario, useSession } from '../../document/session/session.ts';
 import { answersTo } from '../background/answers-to.ts';
 import styles from './map.module.css';
@@ -69,8 +70,8 @@ function othersOf(scenario: Scenario, { id, fallback }: OptionDefinition): strin
 
 /** Names the values with the worst result, or else those without harm. */
 function tellSpans(spans: readonly Span[], step: number, textOf: DialAheadProps['textOf']): string {
-  const grades = GRADES.filter((grade) => grade !== 'untried' && spans.some((span) => span.shown === grade));
-  const grade = grades.findLast(isDamage) ?? (grades.includes('fine') ? 'fine' : grades.at(-1));
+  const grades = DIFFERENCES.filter((grade) => grade !== 'unknown' && spans.some((span) => span.shown === grade));
+  const grade = grades.findLast(isWorse) ?? (grades.includes('fine') ? 'fine' : grades.at(-1));
   if (grade === undefined) return '';
   if (grades.length === 1) return strings.atAllValues(GRADE_WORDS[grade]);
   const ranges = spans

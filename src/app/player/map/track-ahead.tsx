@@ -30,7 +30,7 @@ export function TrackAhead({ index, drag, scale }: TrackAheadProps) {
   return (
     <div className={styles.track} aria-hidden="true" data-ahead>
       {spans
-        .filter(({ grade }) => grade !== 'untried')
+        .filter(({ grade }) => grade !== 'unknown')
         .map(({ from, to, shown: grade }) => {
           const { fill, ink, sign } = GRADE_STYLES[grade];
           const style = { left: from, width: to - from, background: `var(--${fill})`, color: `var(--${ink})` };

@@ -16,7 +16,7 @@ import { showing } from '../../../story/view/view.ts';
 import styles from '../../../views/ui/controls.module.css';
 import { session, useLiveSimulation } from '../../document/session/session.ts';
 import { closePopover } from '../../document/session/ui.ts';
-import { EffectOfFault } from '../effects/effect-list.tsx';
+import { EffectOfFaults } from '../effects/effect-text.tsx';
 import { dropFault, moveFaultTo } from '../offers/fault-actions.ts';
 import { parseFault } from '../offers/fault-line.ts';
 import { titleOf } from '../offers/fault-title.ts';
@@ -60,7 +60,7 @@ export function FaultControls({ index }: { readonly index: number }) {
           {strings.deleteLabel}
         </button>
       </div>
-      <EffectOfFault index={index} />
+      <EffectOfFaults faults={[index]} />
       <More>
         <div className={styles.row}>
           {(moot ? [] : fixedWordings(simulation, fault)).map(({ title, fault: fixed }) => (

@@ -2,11 +2,13 @@
 
 import { Popover } from 'radix-ui';
 import { type ReactNode, useMemo, useState } from 'react';
+import { wholeAnswer } from '#strings/answer.ts';
 import * as strings from '#strings/popover.ts';
 import type { Anchor } from '../../../views/intents.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { useSession } from '../../document/session/session.ts';
 import { closePopover, type PopoverTarget, useUi } from '../../document/session/ui.ts';
+import { WholeAnswer } from '../effects/answer.tsx';
 import { MomentEditor } from '../marks/moment-editor.tsx';
 import { AddFault } from './add-fault.tsx';
 import { CastControls } from './cast-controls.tsx';
@@ -83,6 +85,8 @@ function Controls({ target, forServer }: Omit<MenuProps, 'anchor'>) {
       return <MomentEditor about={target.about} />;
     case 'cast':
       return <CastControls />;
+    case 'answer':
+      return <WholeAnswer />;
     case 'split':
       return <SplitControls />;
     case 'request':
@@ -112,6 +116,8 @@ function nameOf(target: PopoverTarget): string {
       return strings.yourMarks;
     case 'cast':
       return strings.addOrRemoveProcesses;
+    case 'answer':
+      return wholeAnswer;
     case 'split':
       return strings.splitTheNetwork;
     case 'request':

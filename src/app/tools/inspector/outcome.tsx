@@ -11,9 +11,8 @@ import { countOf, type ShownClaim } from '../../../story/standing.ts';
 import { useSession, useSimulation } from '../../document/session/session.ts';
 import { showView, useUi } from '../../document/session/ui.ts';
 import { useClaims, useFindings } from '../../document/session/use-findings.ts';
-import { useNames } from '../../document/session/use-names.ts';
-import { EffectList } from '../../player/effects/effect-list.tsx';
-import { useToldOutcome } from '../../player/effects/told-outcome.ts';
+import { Changes, Ending } from '../../player/effects/answer.tsx';
+import { useIsOutcomeTold } from '../../player/effects/told-outcome.ts';
 import { OutcomeAhead, useDragged } from '../../player/map/drag-outcome.tsx';
 import styles from '../../player/map/outcome.module.css';
 
@@ -21,7 +20,6 @@ import styles from '../../player/map/outcome.module.css';
 export function Outcome({ isBrief }: { readonly isBrief: boolean }) {
   const simulation = useSimulation();
   const findings = useFindings();
-  const named = useNames();
   const summary = summaryOf(useClaims(), findings);
   const isGoalReached = useUi((state) => state.isGoalReached);
   const { text, result } = isGoalReached ? { text: strings.goalReached, result: 'fine' } : summary;
@@ -37,24 +35,16 @@ export function Outcome({ isBrief }: { readonly isBrief: boolean }) {
   const addsNews = outcome?.result === 'broken' || simulation.protocol.outcome !== undefined || hasGoal(simulation);
   const needsRoom = useUi(({ tab }) => tab === 'rules') && simulation.scenario.rules !== undefined;
   const isAhead = useDragged() !== undefined;
-  const told = useToldOutcome();
+  const isTold = useIsOutcomeTold();
   // A path ends with its own result.
   const hasPath = useUi(({ path }) => path !== undefined);
   const isShown =
-    !isAhead &&
-    !hasPath &&
-    told === undefined &&
-    outcome !== undefined &&
-    (note !== undefined || (addsNews && !isBrief));
+    !isAhead && !hasPath && !isTold && outcome !== undefined && (note !== undefined || (addsNews && !isBrief));
   return (
     <div className={styles.outcome}>
       {isAhead && <OutcomeAhead />}
-      {isShown && (
-        <span className={styles.ending} data-result={outcome.result} data-testid="outcome">
-          <strong>{strings.inTheEnd}</strong> {named(outcome.text)}
-        </span>
-      )}
-      {!needsRoom && <EffectList outcome={isShown ? outcome.text : told} />}
+      {isShown && <Ending result={outcome.result} text={outcome.brief} />}
+      {!needsRoom && <Changes />}
       <button
         type="button"
         onClick={() => showView('claims')}

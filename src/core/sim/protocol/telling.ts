@@ -74,6 +74,9 @@ export interface Occasion {
   departed<Given, Result>(rule: Rule<Given, Result>, process?: ProcessId): Decision<Given, Result> | undefined;
 }
 
+/** How a run ends. `allowed`: something bad happened that no claim forbids. `open`: the run does not show. */
+export type Result = 'fine' | 'allowed' | 'broken' | 'open';
+
 /** The end of a run in the user's terms. It must be true of every run, so compute it from the state. */
 export interface OutcomeTelling extends Sentence {
   /**

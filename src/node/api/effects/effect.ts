@@ -1,6 +1,10 @@
-import type { EventId } from '../../core/sim/trace/trace-event.ts';
+/** The `effects` of `explain`, as they were released (docs/command-line.md). The page does not use them. */
 
-/** `unknown`: the run without the fault was too costly to compute. The other kinds are in docs/effects.md. */
+import type { EventId } from '../../../core/sim/trace/trace-event.ts';
+import type { Difference } from '../../../story/effects/difference.ts';
+import type { PathStep } from '../../../story/path/path.ts';
+
+/** `unknown`: the run without the fault was too costly to compute. */
 export type EffectKind =
   | 'none'
   | 'absorbed'
@@ -14,12 +18,6 @@ export type EffectKind =
 
 /** It divides the kinds `absorbed`, `stuck` and `better`. */
 export type EffectVerdict = EffectKind | 'fails-anyway' | 'undecided' | 'same' | 'hides' | 'faster' | 'outage' | 'goal';
-
-export interface PathStep {
-  /** Absent for something that does not happen. */
-  readonly event?: EventId | undefined;
-  readonly text: string;
-}
 
 /** How a run differs from the run without some change. Its texts name processes by id. */
 export interface Effect {
@@ -36,20 +34,6 @@ export interface Effect {
   readonly hides: readonly number[];
 }
 
-/** The core of a gain or a loss, by which the effects of many runs are grouped and ranked. */
-export interface EffectSummary {
-  /** The claim, the work or the measure that it concerns. */
-  readonly topic: string;
-  /** It fits into a span of a map. */
-  readonly brief: string;
-  /** For a narrow span. */
-  readonly briefest?: string | undefined;
-  /** What holds although work is undone. */
-  readonly safe?: string | undefined;
-  /** Among effects of one kind, more is worse. */
-  readonly size: number;
-}
-
 export interface FaultEffect extends Effect {
   /** Its index in the scenario. */
   readonly fault: number;
@@ -57,4 +41,8 @@ export interface FaultEffect extends Effect {
   readonly together?: readonly number[];
   /** Later faults that would have had this effect in its place. */
   readonly standIns?: readonly number[];
+}
+
+export function kindOf(difference: Difference): EffectKind {
+  return difference === 'fine' || difference === 'same' || difference === 'undecided' ? 'absorbed' : difference;
 }

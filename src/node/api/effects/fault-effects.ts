@@ -1,19 +1,20 @@
-/** The effect of each fault of a run, computed from the run without it (docs/effects.md). */
+/** The effect of each fault of a run, computed from the run without it (docs/command-line.md). */
 
 import * as strings from '#strings/effects.ts';
-import { present } from '../../core/base/assert.ts';
-import type { Pieces } from '../../core/base/pieces.ts';
-import { joined } from '../../core/base/words.ts';
-import { eventsOfKind } from '../../core/sim/define/work.ts';
-import type { Simulation } from '../../core/sim/engine/simulation.ts';
-import { type Allowance, extraRun, RUN_WORK, withoutFaults } from '../extra-run.ts';
-import { groupOf } from '../moments/fault-marks.ts';
-import { tellMoot } from '../moments/tell-fault.ts';
-import { isAction, originOf } from '../origin.ts';
-import { type Comparison, compareRuns } from './compare-runs.ts';
+import { present } from '../../../core/base/assert.ts';
+import type { Pieces } from '../../../core/base/pieces.ts';
+import { joined } from '../../../core/base/words.ts';
+import { eventsOfKind } from '../../../core/sim/define/work.ts';
+import type { Simulation } from '../../../core/sim/engine/simulation.ts';
+import { labelOf } from '../../../story/answer/other-lines.ts';
+import { compareRuns } from '../../../story/effects/compare-runs.ts';
+import { type Allowance, extraRun, RUN_WORK, withoutFaults } from '../../../story/extra-run.ts';
+import { groupOf } from '../../../story/moments/fault-marks.ts';
+import { tellMoot } from '../../../story/moments/tell-fault.ts';
+import { disturbances, isAction, originOf } from '../../../story/origin.ts';
 import type { Effect, EffectKind, FaultEffect } from './effect.ts';
-import { labelOf } from './other-lines.ts';
 import { plainEffect, tellEffect, withResult } from './tell-effect.ts';
+import { type Judged, judge } from './verdict.ts';
 
 /** For all the extra runs of one scenario. */
 const ALL_WORK = 6 * RUN_WORK;
@@ -133,11 +134,7 @@ function share(effects: Map<number, FaultEffect>, faults: readonly number[], eff
   for (const fault of faults) effects.set(fault, { fault, ...effect, ...together });
 }
 
-function disturbances(run: Simulation): readonly number[] {
-  return run.scenario.faults.flatMap((fault, index) => (isAction(run, fault) ? [] : [index]));
-}
-
-function isDamage(compared: Comparison | undefined): boolean {
+function isDamage(compared: Judged | undefined): boolean {
   return compared !== undefined && DAMAGE.includes(compared.kind);
 }
 
@@ -147,7 +144,7 @@ function* compareWithout(
   absent: readonly number[],
   removed: readonly number[],
   allowance: Allowance,
-): Pieces<(Comparison & { readonly without: Simulation }) | undefined> {
+): Pieces<(Judged & { readonly without: Simulation }) | undefined> {
   if (run.status !== 'finished' || run.overflow) return undefined;
   // A comparison reads both runs whole, even where they share their past.
   allowance.left -= run.trace.length;
@@ -157,7 +154,7 @@ function* compareWithout(
     (fault, index) =>
       !removed.includes(index) || absent.includes(index) || fault.kind === 'restart' || isAction(run, fault),
   );
-  return now && without && { ...(yield* compareRuns(now, without, { allowance, mayImprove })), without };
+  return now && without && { ...judge(yield* compareRuns(now, without, allowance), mayImprove), without };
 }
 
 /**

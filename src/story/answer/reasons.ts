@@ -9,19 +9,15 @@ import { sendsHitBy } from '../../core/sim/trace/fault-hits.ts';
 import { findSend } from '../../core/sim/trace/find-send.ts';
 import { hasArrived } from '../find-messages.ts';
 import { isLostTo } from '../moments/fault-marks.ts';
-import type { EffectKind } from './effect.ts';
+import { beginOf } from './other-lines.ts';
 
-/** The fault must have been applied, unless its effect is unknown. */
-export function reasonFor(run: Simulation, index: number, kind: EffectKind): string | undefined {
-  if (kind !== 'none' && kind !== 'absorbed') return undefined;
+/** The fault must have been applied. */
+export function reasonFor(run: Simulation, index: number, changesNothing: boolean): string | undefined {
   const { scenario, trace } = run;
   const fault = present(scenario.faults[index], 'fault');
-  const begin = present(
-    eventsOfKind(trace, 'fault').find((id) => trace.subject(id) === index),
-    'fault event',
-  );
+  const begin = present(beginOf(run, index), 'fault event');
   if (trace.at(begin) === run.reached) return strings.atTheEnd;
-  if (kind !== 'none') return undefined;
+  if (!changesNothing) return undefined;
   if (fault.kind === 'crash' && !eventsOfKind(trace, 'crash').some((id) => trace.cause(id) === begin))
     return strings.isDownAlready(fault.process);
   return eventsOfKind(trace, 'lost').some(isLostTo(trace, fault)) ? strings.stoppedAnyway : ofNothing(run, fault);
@@ -51,7 +47,8 @@ function hitsOf({ trace, scenario }: Simulation, fault: Fault): readonly number[
 }
 
 /** Says so if a fault's messages do not arrive without the fault either. */
-export function tellNoArrival(run: Simulation, without: Simulation, fault: Fault): string | undefined {
+export function tellNoArrival(run: Simulation, without: Simulation, index: number): string | undefined {
+  const fault = present(run.scenario.faults[index], 'fault');
   const sends = hitsOf(run, fault).map((id) => findSend(without.trace, run.trace.address(id)));
   if (sends.length > 1)
     return sends.some((id) => id === undefined || hasArrived(without.trace, id))

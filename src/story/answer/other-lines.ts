@@ -47,6 +47,7 @@ export function tellOtherLine(run: Simulation, without: Simulation, removed: rea
   return undefined;
 }
 
-function beginOf({ trace }: Simulation, index: number): EventId | undefined {
+/** undefined: the fault does not act in this run. */
+export function beginOf({ trace }: Simulation, index: number): EventId | undefined {
   return eventsOfKind(trace, 'fault').find((id) => trace.subject(id) === index);
 }

@@ -1,0 +1,107 @@
+/** The answer to the last edit and the effect of a pressed fault, each computed once for all views. */
+
+import { useMemo } from 'react';
+import { undoMyChanges } from '#strings/pages.ts';
+import type { Simulation } from '../../../core/sim/engine/simulation.ts';
+import type { Scenario } from '../../../core/sim/scenario.ts';
+import { delay, derived, type Job, useDerived } from '../../../scheduling/derived.ts';
+import { logFailure, schedule } from '../../../scheduling/scheduler.ts';
+import { currentChapter } from '../../../store/chapter.ts';
+import type { UndoEntry } from '../../../store/undo.ts';
+import type { Answer } from '../../../story/answer/answer.ts';
+import { isChangedFrom, ownDisturbances } from '../../../story/answer/edits.ts';
+import type { Effect } from '../../../story/answer/effect.ts';
+import { session, useSession } from '../../document/session/session.ts';
+import { useVeil } from '../../document/session/veil.ts';
+
+export interface ShownAnswer extends Answer {
+  readonly run: Simulation;
+  /** The last edit, as Undo names it. */
+  readonly edit: string;
+}
+
+/** A smaller run has its answer sooner than a worker would start. */
+const WORKER_EVENTS = 2000;
+const REST_POLL_MS = 100;
+
+const answers = derived(
+  async ({ signal }: Job<ShownAnswer | undefined>, run: Simulation, before: Scenario | undefined, edit: string) => {
+    // The work takes frames from a moving picture, so unless it answers an edit it starts at a rest.
+    while (!before && session.getState().playing && !session.getState().isResting) await delay(REST_POLL_MS, signal);
+    const here = () =>
+      import('../../../story/answer/answer.ts').then(({ answerToEdit }) =>
+        schedule(answerToEdit(run, before), { signal, priority: before ? 'high' : 'low' }),
+      );
+    const found = isLarge(run)
+      ? import('./ask.ts').then(({ ask }) => ask(run, 'answer', before, { signal }), here)
+      : here();
+    return found.then((answer) => ({ ...answer, run, edit }), logFailure);
+  },
+);
+
+const effects = derived(({ signal }: Job<Effect | undefined>, run: Simulation, ...faults: readonly number[]) =>
+  import('../../../story/answer/effect.ts')
+    .then(({ effectOfFaults }) => schedule(effectOfFaults(run, faults), { signal, priority: 'high' }))
+    .catch(logFailure),
+);
+
+/** undefined until it is known, and while the run's future is hidden. */
+export function useAnswer(): ShownAnswer | undefined {
+  const run = useEndedRun();
+  const last = useLastEdit();
+  return useDerived(useHasAnswer() && run ? answers(run, last?.scenario, last?.label ?? '') : undefined);
+}
+
+/** The run is compared with the run without these faults. */
+export function useEffectOf(faults: readonly number[]): Effect | undefined {
+  const run = useEndedRun();
+  return useDerived(run && effects(run, ...faults));
+}
+
+/** A gallery run that nobody has edited is told by its moments alone. */
+export function useHasAnswer(): boolean {
+  const { scenario, protocol } = useSettled();
+  const hasOwnFault = useMemo(() => ownDisturbances({ scenario, protocol }).length > 0, [scenario, protocol]);
+  const last = useLastEdit();
+  return !useHidesEffects() && (hasOwnFault || last !== undefined);
+}
+
+/** The step of Undo that last changed a fault or a setting. */
+function useLastEdit(): UndoEntry | undefined {
+  const { scenario, protocol } = useSettled();
+  const past = useSession((state) => state.past);
+  const lineage = useSession((state) => state.lineage);
+  return useMemo(() => {
+    // A run that takes another's place, such as one that a search has found, is no edit of it.
+    const isEdit = (one: UndoEntry) =>
+      one.lineage === lineage && one.protocol === protocol && one.label !== undoMyChanges;
+    const last = past.findLast((one) => !isEdit(one) || isChangedFrom({ scenario, protocol }, one.scenario));
+    return last && isEdit(last) ? last : undefined;
+  }, [past, lineage, scenario, protocol]);
+}
+
+function useSettled(): Pick<Simulation, 'scenario' | 'protocol'> {
+  return {
+    scenario: useSession(({ simulation, dragBase }) => (dragBase ?? simulation).scenario),
+    protocol: useSession(({ simulation }) => simulation.protocol),
+  };
+}
+
+function useEndedRun(): Simulation | undefined {
+  const isHidden = useHidesEffects();
+  return useSession((state) => {
+    const { simulation, dragBase } = state;
+    // The moments come first, unless the user waits for an answer that a worker computes.
+    const isDue = currentChapter(state) !== undefined || (isLarge(simulation) && state.past.length > 0);
+    return isHidden || dragBase || simulation.status === 'running' || !isDue ? undefined : simulation;
+  });
+}
+
+function useHidesEffects(): boolean {
+  const isRecorded = useSession(({ recording }) => recording !== undefined);
+  return useVeil() !== undefined || isRecorded;
+}
+
+function isLarge({ trace, status }: Simulation): boolean {
+  return status === 'finished' && trace.length > WORKER_EVENTS;
+}

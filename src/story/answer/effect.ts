@@ -1,0 +1,144 @@
+/** What a change did, found by comparing just two runs: a verdict, a sentence, a few rows and a path. */
+
+import * as labels from '#strings/effect-labels.ts';
+import * as strings from '#strings/effects.ts';
+import { isSame } from '../../core/base/is-same.ts';
+import type { Pieces } from '../../core/base/pieces.ts';
+import { firstSentences, joined } from '../../core/base/words.ts';
+import { hasDeparted } from '../../core/sim/changes/first-departures.ts';
+import type { Simulation } from '../../core/sim/engine/handle.ts';
+import type { Scenario, TrueTime } from '../../core/sim/scenario.ts';
+import { hitsMany } from '../../core/sim/staging/written.ts';
+import { type Comparison, compareRuns, isBroken, keepsFlaws } from '../effects/compare-runs.ts';
+import { isNeutral } from '../effects/compare-work.ts';
+import { DIFFERENCE_WORDS, type Difference, isWorse, type Row } from '../effects/difference.ts';
+import { ACTS, haveSame } from '../effects/reach-of-change.ts';
+import { extraRun, RUN_WORK, withoutFaults } from '../extra-run.ts';
+import { shortened } from '../moments/moment.ts';
+import { disturbances } from '../origin.ts';
+import { findOutcome } from '../outcome/outcome.ts';
+import { type Path, pathBetween } from '../path/path.ts';
+import { tellFirstHit } from './first-hit.ts';
+import { beginOf, tellOtherLine } from './other-lines.ts';
+import { reasonFor, tellNoArrival } from './reasons.ts';
+import { rowsOf } from './rows.ts';
+import { tellSetting, whyUnused } from './settings.ts';
+import { tellCaveat, tellResult } from './tell-result.ts';
+
+/** Its texts name processes by id. */
+export interface Effect extends Path {
+  /** The faults that the other run lacks. Empty if the runs differ in more than that. */
+  readonly faults: readonly number[];
+  readonly difference: Difference;
+  /** The difference in a word or two. */
+  readonly verdict: string;
+  /** It leads from the change to its result, or says why there is none. */
+  readonly text: string;
+  readonly rows: readonly Row[];
+  /** The end of the path. */
+  readonly result: string;
+}
+
+/** For the other run. */
+const MOST_WORK = 4 * RUN_WORK;
+/** In letters. A reaction is added to what the change hits only if both fit. */
+const LONGEST_LEAD = 190;
+
+export function effectOfFaults(run: Simulation, faults: readonly number[]): Pieces<Effect> {
+  return effectBeside(run, withoutFaults(run.scenario, faults), faults);
+}
+
+export function* effectBeside(run: Simulation, scenario: Scenario, faults: readonly number[] = []): Pieces<Effect> {
+  const plain = (difference: Difference, text: string): Effect => {
+    return {
+      faults,
+      difference,
+      verdict: DIFFERENCE_WORDS[difference],
+      text,
+      rows: [],
+      path: [],
+      steps: [],
+      result: '',
+    };
+  };
+  const before =
+    run.status === 'finished' && !run.overflow ? yield* extraRun(run, scenario, { left: MOST_WORK }) : undefined;
+  if (before === undefined) return plain('unknown', strings.notComputed);
+  const comparison = yield* compareRuns(run, before);
+  const { difference, finding, changes } = comparison;
+  const caveat = tellCaveat(comparison);
+  if (difference === 'none' && comparison.gainsGoal === undefined)
+    return plain(difference, joined([(yield* whyNothing(run, before, faults)) || tellResult(comparison), caveat]));
+  // One run can speak against a changed rule, but not for it.
+  if (!isWorse(difference) && hasDeparted(run) && !isSame(run.scenario.rules, scenario.rules))
+    return plain('undecided', strings.oneRunOnly);
+
+  const { path, steps } = yield* pathBetween(run, before, faults, (finding ?? changes.find(isNeutral))?.evidence);
+  const rows = rowsOf(comparison, nextFault(run, faults));
+  const setting = faults.length === 0 && tellSetting(run, before);
+  const otherLine = faults.length > 0 && tellOtherLine(run, before, faults);
+  const lead = (yield* tellLead(comparison, faults, steps)) || setting;
+  const found = rows.length === 0 && finding !== undefined && firstSentences(finding.result, 1);
+  const isTold = found && (found === caveat || (yield* findOutcome(run))?.brief.includes(found));
+  return {
+    faults,
+    ...(yield* verdictOf(comparison, faults)),
+    text: shortened(joined([lead, otherLine, !isTold && found, caveat])),
+    rows,
+    path,
+    steps: setting ? [{ text: setting }, ...steps] : steps,
+    result: shortened(tellResult(comparison)),
+  };
+}
+
+function* verdictOf(comparison: Comparison, faults: readonly number[]): Pieces<Pick<Effect, 'difference' | 'verdict'>> {
+  const { difference, now, other, finding, avoided, changes, gainsGoal } = comparison;
+  const { run } = now;
+  if (finding === undefined && gainsGoal !== undefined) return { difference: 'undecided', verdict: labels.goal };
+  // A setting or a restart may improve a run. A fault only hides what is wrong with it.
+  if (faults.every((index) => run.scenario.faults[index]?.kind === 'restart')) {
+    if (difference === 'better' && !(avoided?.kind === 'broken' && keepsFlaws(run, other.run)))
+      return { difference, verdict: labels.better };
+    if (finding === undefined && !isBroken(now) && changes.some(({ kind }) => kind === 'faster'))
+      return { difference: 'better', verdict: labels.faster };
+  }
+  // Green would mislead beside an outcome that is not green.
+  const shown = difference === 'fine' && (yield* findOutcome(run))?.result !== 'fine' ? 'undecided' : difference;
+  return { difference: shown, verdict: DIFFERENCE_WORDS[shown] };
+}
+
+function* whyNothing(run: Simulation, before: Simulation, faults: readonly number[]): Pieces<string | undefined> {
+  const [index, second] = faults;
+  if (index === undefined) return yield* whyUnused(run, before);
+  if (second !== undefined) return undefined;
+  if (beginOf(run, index) === undefined) return tellFirstHit(run, index);
+  return tellNoArrival(run, before, index) ?? reasonFor(run, index, true);
+}
+
+function* tellLead(comparison: Comparison, faults: readonly number[], steps: Path['steps']): Pieces<string> {
+  const { difference, now, other, finding, changes } = comparison;
+  // Of several faults, none is singled out. Each has its own line.
+  if (faults.length > 1) return '';
+  const fault = now.run.scenario.faults[faults[0] ?? -1];
+  const [first = '', ...reactions] = steps.map(({ text }) => text);
+  // The name of a fault on one message says what it hits.
+  const isNamed = fault !== undefined && 'message' in fault && !hitsMany(fault);
+  const hit = fault ? firstSentences(first, 1) : first;
+  const start = isNamed ? '' : hit;
+  if (!isWorse(difference) && (yield* haveSame(ACTS, now.run.trace, other.run.trace)))
+    return joined([start, strings.nobodyReacts]);
+  // A result without events of its own, such as a count, has no way that leads to it.
+  const leadsThere = finding ? Boolean(finding.evidence?.events.length) : difference === 'fine' && changes.length === 0;
+  const reaction = leadsThere && reactions.findLast((one) => start.length + one.length <= LONGEST_LEAD);
+  return reaction ? joined([start, reaction]) : hit;
+}
+
+function nextFault(run: Simulation, faults: readonly number[]): TrueTime {
+  const timeOf = (index: number) => run.scenario.faults[index]?.at ?? 0;
+  const last = faults.length === 0 ? Infinity : Math.max(...faults.map(timeOf));
+  return Math.min(
+    ...disturbances(run)
+      .map(timeOf)
+      .filter((at) => at > last),
+  );
+}

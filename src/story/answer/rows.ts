@@ -1,0 +1,74 @@
+/** The few things that differ most between two runs, each as before and now. */
+
+import * as strings from '#strings/answer.ts';
+import { isSame } from '../../core/base/is-same.ts';
+import { abridged, firstSentences, timeText } from '../../core/base/words.ts';
+import type { TrueTime } from '../../core/sim/scenario.ts';
+import { type Comparison, goesWrong, onlyBrokenIn } from '../effects/compare-runs.ts';
+import { type Change, changedWaits, isNeutral, peerOf } from '../effects/compare-work.ts';
+import type { Row } from '../effects/difference.ts';
+import type { Account, Entry } from '../outcome/account.ts';
+import { tellEntries } from '../outcome/tell-account.ts';
+import { shownClaims } from '../standing.ts';
+
+const MAX_ROWS = 3;
+
+/** `nextFault`: when another fault begins. A wait before it is surely not that fault's, and is preferred. */
+export function rowsOf(comparison: Comparison, nextFault: TrueTime): readonly Row[] {
+  const major = [...claimRows(comparison), ...goalRows(comparison), ...workRows(comparison)];
+  const early = changedWaits(comparison.now, comparison.other, nextFault);
+  const minor = shownChanges(comparison, major.length > 0).map(
+    (change) => (early.find(({ name, kind }) => name === change.name && kind === change.kind) ?? change).row,
+  );
+  return [...major, ...minor].filter(({ before, now }) => before !== now).slice(0, MAX_ROWS);
+}
+
+function claimRows({ now, other, finding }: Comparison): readonly Row[] {
+  const broken = finding?.kind === 'broken' ? finding.summary?.topic : undefined;
+  const monitors = [...now.run.protocol.monitors, ...other.run.protocol.monitors];
+  return [broken, onlyBrokenIn(other, now)?.claim].flatMap((claim) => {
+    const monitor = monitors.find(({ id }) => id === claim);
+    if (monitor === undefined) return [];
+    const name = strings.claim(withoutStop(abridged(monitor.claim, 200)));
+    return [{ name, before: standingIn(other, monitor.id), now: standingIn(now, monitor.id) }];
+  });
+}
+
+function standingIn({ run }: Account, claim: string): string {
+  const { standing = 'inapplicable', verdict } = shownClaims(run).find((one) => one.verdict.claim === claim) ?? {};
+  if (standing === 'broken') return strings.brokenAt(timeText(verdict?.at ?? run.reached));
+  return standing === 'holds' || standing === 'warning' ? strings.holds : strings.notJudged;
+}
+
+function goalRows({ gainsGoal }: Comparison): readonly Row[] {
+  const word = (isReached: boolean) => (isReached ? strings.reached : strings.notReached);
+  return gainsGoal === undefined ? [] : [{ name: strings.goal, before: word(!gainsGoal), now: word(gainsGoal) }];
+}
+
+/** Work counts only if another amount of it fails, since its sentence may also name a leader or a time. */
+function workRows({ now, other, finding }: Comparison): readonly Row[] {
+  const failures = ({ tally }: Entry) => [tally.refused, tally.abandoned + tally.waiting];
+  const tell = (entry: Entry) => withoutStop(firstSentences(tellEntries([entry]), 1));
+  return now.entries.flatMap((entry) => {
+    const peer = peerOf(entry, other);
+    if (!peer || (isSame(failures(entry), failures(peer)) && !finding?.entries?.includes(entry))) return [];
+    return tell(peer) === tell(entry) ? [] : [{ name: '', before: tell(peer), now: tell(entry) }];
+  });
+}
+
+/** Where work stops, counts fall and waits shorten for that reason alone. So a number is shown only if it decides. */
+function shownChanges({ now, other, finding, changes }: Comparison, hasMajor: boolean): readonly Change[] {
+  const deciding = changes.find(({ text }) => text === finding?.result);
+  if (finding?.kind === 'slower') {
+    const lessHarm = changes.find(({ kind }) => kind === 'better');
+    return [deciding, lessHarm].filter((one) => one !== undefined);
+  }
+  if (deciding !== undefined) return [deciding];
+  if (hasMajor) return [];
+  if (finding !== undefined) return changes.filter(({ kind }) => kind === finding.kind).slice(0, 1);
+  return goesWrong(now) || goesWrong(other) ? [] : changes.filter(isNeutral).slice(0, 1);
+}
+
+function withoutStop(sentence: string): string {
+  return sentence.replace(/[.。]$/, '');
+}

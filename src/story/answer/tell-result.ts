@@ -1,0 +1,29 @@
+/** What a comparison has found, in sentences that need no path. */
+
+import * as strings from '#strings/answer.ts';
+import { withoutIt } from '#strings/effects.ts';
+import { firstSentences, joined } from '../../core/base/words.ts';
+import { type Comparison, goesWrong, isBroken, isUnjudged, keepsFlaws } from '../effects/compare-runs.ts';
+import { tellEntries } from '../outcome/tell-account.ts';
+import { firstBroken } from '../standing.ts';
+
+export function tellResult(comparison: Comparison): string {
+  const { difference, finding, now } = comparison;
+  if (difference === 'none') return strings.allActAlike;
+  const caveat = tellCaveat(comparison);
+  return joined([finding?.result, !finding?.result.includes(caveat) && caveat]) || tellEntries(now.entries);
+}
+
+/** Keeps a hidden flaw from looking like a cure, and old damage from looking new. */
+export function tellCaveat({ difference, now, other, avoided }: Comparison): string {
+  if (avoided?.kind === 'broken' && !isBroken(now))
+    return keepsFlaws(now.run, other.run) && !isUnjudged(now, other) ? strings.hidesFlaw : '';
+  if (avoided?.kind === 'harm') return withoutIt(firstSentences(avoided.result, 1));
+  if (isBroken(now) && isBroken(other)) {
+    const { claim } = firstBroken(now.run) ?? {};
+    const isShared = other.run.verdicts.some((one) => one.claim === claim && one.holds === false);
+    return isShared ? strings.sameClaimBreaks : strings.someClaimBreaks;
+  }
+  const isOld = difference === 'none' || difference === 'slower' || other.told?.result === 'harm';
+  return isOld && difference !== 'same' && goesWrong(now) && goesWrong(other) ? strings.goesWrongAnyway : '';
+}

@@ -1,0 +1,27 @@
+/** The answer to a press: its rows, its lines, and the names of faults. */
+
+export const claim = (words: string) => `“${words}”`;
+export const holds = 'holds';
+export const brokenAt = (time: string) => `broken at ${time}`;
+export const notJudged = 'not judged';
+export const goal = 'The goal';
+export const reached = 'reached';
+export const notReached = 'not reached';
+export const allActAlike = 'Every process does the same either way.';
+export const hidesFlaw = 'This only hides the flaw.';
+export const sameClaimBreaks = 'The same claim breaks either way.';
+export const someClaimBreaks = 'Some claim breaks either way.';
+export const goesWrongAnyway = 'The run goes wrong either way.';
+export const waits = (message: string) => `${message} waits.`;
+export const isLost = (message: string) => `${message} is lost.`;
+export const together = (count: number) => `${count} faults together`;
+export const andMore = (name: string, count: number) => `${name}, and ${count} more like it`;
+export const wholeAnswer = 'What happened';
+export const faults = 'Faults, each with what it hit first';
+export const becomes = 'becomes';
+export const more = 'More';
+export const dated = (name: string, seconds: string) => `${name} (${seconds} s)`;
+export const firesEarly = (timer: string, process: string) => `“${timer}” of ${process} fires early`;
+export const isLate = (message: string, length: string) => `${message} is ${length} late`;
+export const isDuplicated = (message: string) => `${message} is duplicated`;
+export const isDropped = (message: string) => `${message} is dropped`;

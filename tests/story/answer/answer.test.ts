@@ -1,0 +1,103 @@
+import { describe, expect, it } from 'vitest';
+import { atOnce } from '../../../src/core/base/at-once.ts';
+import { nameOfFaults } from '../../../src/draw/timeline/fault-name.ts';
+import { answerOf, answerToEdit } from '../../../src/story/answer/answer.ts';
+import { isChangedFrom } from '../../../src/story/answer/edits.ts';
+import { effectOfFaults } from '../../../src/story/answer/effect.ts';
+import { lightcone } from '../../node/cli/lightcone.ts';
+import { runText, textOf } from '../../support/gallery-run.ts';
+
+const RAFT = 'raft seed=42 duration=3s\n@1s..2.6s every=400ms C1 write x';
+const runOf = (...lines) => runText(lines.join('\n'));
+const crashes = (...ids) => ids.map((id) => `@1.2s crash ${id}`);
+const afterLast = (...lines) => atOnce(answerOf(runOf(...lines), runOf(...lines.slice(0, -1)).scenario));
+
+describe('the answer to a press', () => {
+  it.each([
+    ['', '@900ms..950ms cut S1-S2', 'none'],
+    ['', '@60ms..400ms pause T1', 'slower'],
+    ['', '@55ms crash S1', 'refused'],
+    ['', '@115ms crash T1', 'stuck'],
+    ['set S3 vote=no', '@0s duplicate T1-S1.1', 'same'],
+  ])('with %j judges %j as %s', (setting, fault, difference) => {
+    expect(afterLast(textOf('two-phase-commit/one-transaction'), setting, fault).effect.difference).toBe(difference);
+  });
+
+  it('judges the last fault, and says of the others only what they hit', () => {
+    const { effect, lines } = afterLast(RAFT, ...crashes('S1', 'S2', 'S3'));
+    expect(effect).toMatchObject({ faults: [2], difference: 'stuck', text: expect.stringContaining('2 of') });
+    expect(effect.rows[0]).toEqual({
+      name: '',
+      before: 'All 5 writes were answered',
+      now: '4 of 5 writes got no answer',
+    });
+    expect(lines).toEqual(
+      [0, 1].map((index) => ({ faults: [index], text: expect.stringContaining(`to S${index + 1} is lost`) })),
+    );
+  });
+
+  it('says that the result stays where faults cover for each other', () => {
+    const run = runOf(RAFT, ...crashes('S1', 'S2', 'S3', 'S5'));
+    expect(atOnce(answerOf(run)).effect).toMatchObject({ faults: [0, 1, 2, 3], difference: 'stuck' });
+    expect(atOnce(effectOfFaults(run, [0]))).toMatchObject({ verdict: 'fails either way', rows: [] });
+  });
+
+  it('does not give one crash the wait that follows the next', () => {
+    const run = runText(`raft seed=42 duration=6s
+@1s..5.5s every=400ms C1 write x
+@2.5s crash S4
+@4s crash S3`);
+    const waits = [0, 1].map((index) => atOnce(effectOfFaults(run, [index])).rows[0].now);
+    expect(waits).toEqual(['285 ms', '540 ms']);
+  });
+
+  it('does not show a hidden flaw as a cure', () => {
+    const run = runText(`timing-models duration=400ms
+title "The timeout forgets the way back"
+network delay=8..10ms
+model timing=synchronous
+@56ms..66ms pause S2
+@56ms..256ms crash S2
+break forget-the-way-back`);
+    expect(atOnce(effectOfFaults(run, [1])).text).toContain('This only hides the flaw.');
+  });
+
+  it('says that the same claim broke before', () => {
+    expect(afterLast(textOf('snapshot/late-markers'), '@130ms..140ms crash S2').effect.text).toContain(
+      'The same claim',
+    );
+  });
+
+  it('compares a restart with the crash that lasted', () => {
+    const before = runOf(RAFT, ...crashes('S1', 'S2', 'S3')).scenario;
+    const { effect } = atOnce(answerToEdit(runOf(RAFT, ...crashes('S1', 'S2'), '@1.2s..2s crash S3'), before));
+    expect(effect).toMatchObject({ faults: [], verdict: 'ends better' });
+  });
+
+  it('stays with the last fault after more time and another request', () => {
+    const run = runOf(RAFT.replace('3s', '4s'), ...crashes('S1'), '@3s C1 read x');
+    expect(isChangedFrom(run, runOf(RAFT, ...crashes('S1')).scenario)).toBe(false);
+    expect(atOnce(answerToEdit(run, runOf(RAFT).scenario)).effect.faults).toEqual([0]);
+  });
+
+  it('names a fault without its role', () => {
+    expect(nameOfFaults(runOf(RAFT, '@1.2s crash leader'), [0])).toBe('S4 crashes');
+  });
+});
+
+describe('explain --before', () => {
+  const explain = (...flags) =>
+    lightcone(['explain', '-', ...flags], 'raft seed=42 duration=2s\n@1s crash S1\n@1s crash S2');
+
+  it('names the run to compare with', () => {
+    expect(explain().stdout).toContain('2 faults together: no harm.');
+    expect(explain('--before', '#v1/raft_seed=42_duration=2s;@1s_crash_S1').stdout).toMatch(
+      /S2 crashes: no harm.*\n- S1 crashes \(1 s\)/s,
+    );
+  });
+
+  it('refuses another protocol, and JSON', () => {
+    expect(explain('--before', '#/chain/one-write').stderr).toContain('the same protocol');
+    expect(explain('--before', '#/raft/start-up', '--json').stderr).toContain('cannot be used with --json');
+  });
+});
