@@ -22,6 +22,7 @@ const HOMES = {
   work: 'story/work.ts',
   measures: 'story/work.ts',
   waitsFor: 'story/work.ts',
+  tolerance: 'story/tolerance.ts',
   scene: 'figures/scene.ts',
 };
 

@@ -22,6 +22,14 @@ export { reducer } from './define/reducer.ts';
 export { type ClientState, nextServer, retryingClient } from './define/retrying-client.ts';
 export { readRuns } from './define/runs.ts';
 export { situationAt } from './define/situation-at.ts';
+export {
+  durationsOnly,
+  independentReplicas,
+  majorityNeed,
+  successions,
+  timersOnly,
+  tolerated,
+} from './define/tolerance.ts';
 export { vocabularyOf } from './define/vocabulary.ts';
 export { eventsOfKind, type OperationJob, operationJobs, operationWork, recurringJobs } from './define/work.ts';
 export type { Claim, Finding, LiveWorld, Monitor, Situation } from './protocol/claims.ts';
@@ -37,6 +45,7 @@ export type {
   OutcomeTelling,
   Telling,
 } from './protocol/telling.ts';
+export type { Tolerance } from './protocol/tolerance.ts';
 export type { Job, Measure, RunResult, Tally, TextResult, Wait, Work } from './protocol/work.ts';
 export type { ProtocolDefinition } from './protocol.ts';
 export { draw, drawExponential, drawWithin, hash } from './randomness.ts';

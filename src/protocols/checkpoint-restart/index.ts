@@ -1,4 +1,5 @@
 /** Two answers to a failed node: restart the whole job from a checkpoint, or carry on with the other nodes. */
+
 import { defineProtocol, kind, readRuns } from '../../core/sim/define.ts';
 import { coordinator } from './algorithm/coordinator.ts';
 import { flaws, listing } from './algorithm/listing.ts';
@@ -9,6 +10,7 @@ import { noStepSkipped, workLost } from './claims/claims.ts';
 import { scene } from './figures/scene.ts';
 import { outcome } from './story/outcome.ts';
 import { tell } from './story/tell.ts';
+import { tolerance } from './story/tolerance.ts';
 import { measures, waitsFor, work } from './story/work.ts';
 
 export const checkpointRestart = defineProtocol({
@@ -42,6 +44,7 @@ export const checkpointRestart = defineProtocol({
   work,
   measures,
   waitsFor,
+  tolerance,
   options,
   roles: { idle: 'neutral', busy: 'following', coordinating: 'neutral' },
   always: [noStepSkipped],

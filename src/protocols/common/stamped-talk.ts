@@ -4,6 +4,7 @@
  */
 
 import * as strings from '#strings/logical-clocks.ts';
+import * as why from '#strings/why.ts';
 import { fail, ok } from '../../core/base/result.ts';
 import { formatMicros, readDuration } from '../../core/scenario/units.ts';
 import { sendWithDelay } from '../../core/sim/define/effects.ts';
@@ -160,6 +161,9 @@ export function talkingProtocol<Value extends ClockValue>(
     sceneCaption: (sent, { trace }) => strings.carries(clockText(payloadAt('Message', trace, sent)?.stamp ?? 0)),
     logicalClock: clock.kind,
     work,
+    tolerance: {
+      needs: ({ scenario }) => [{ among: scenario.processes, count: 1, noun: why.processes, rule: why.countsAlone }],
+    },
     measures,
   });
 }

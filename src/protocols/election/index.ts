@@ -13,6 +13,7 @@ import { phasesScene } from './figures/phases-scene.ts';
 import { scene } from './figures/scene.ts';
 import { outcome } from './story/outcome.ts';
 import { tell } from './story/tell.ts';
+import { tolerance } from './story/tolerance.ts';
 import { measures, waitsFor, work } from './story/work.ts';
 
 export const election = defineProtocol({
@@ -52,6 +53,7 @@ export const election = defineProtocol({
   outcome,
   measures,
   waitsFor,
+  tolerance,
   work,
   options,
   prompts: () => [{ name: 'elect', title: 'Start an election', event: { type: 'elect' } }],

@@ -1,7 +1,7 @@
 /** Record append on one chunk of the Google File System. */
 
 import { processSet } from '../../core/sim/define/card-fields.ts';
-import { defineProtocol, kind, operationText, readRuns } from '../../core/sim/define.ts';
+import { defineProtocol, durationsOnly, kind, operationText, readRuns } from '../../core/sim/define.ts';
 import { NO_REPLICA } from './algorithm/chunk.ts';
 import { chunkserver } from './algorithm/chunkserver.ts';
 import { client } from './algorithm/client.ts';
@@ -97,6 +97,7 @@ export const gfs = defineProtocol({
   work,
   measures,
   waitsFor,
+  tolerance: { ofClock: durationsOnly },
   options,
   ownOperations,
   roles: {

@@ -20,6 +20,7 @@ import {
 import { scene } from './figures/scene.ts';
 import { outcome } from './story/outcome.ts';
 import { sceneCaption, tell } from './story/tell.ts';
+import { tolerance } from './story/tolerance.ts';
 import { measures, waitsFor, work } from './story/work.ts';
 
 export const kafka = defineProtocol({
@@ -106,6 +107,7 @@ export const kafka = defineProtocol({
   work,
   measures,
   waitsFor,
+  tolerance,
   toleratesWipe: (process) => !isController(process),
   sceneCaption,
   options,

@@ -24,6 +24,7 @@ import { scene, sceneCaption } from './figures/scene.ts';
 import { marks, periods } from './figures/timeline.ts';
 import { outcome } from './story/outcome.ts';
 import { tell } from './story/tell.ts';
+import { tolerance } from './story/tolerance.ts';
 import { measures, waitsFor, work } from './story/work.ts';
 
 /** The timers that the page and `explore` let run out early. The end of a lease is none of them. */
@@ -129,6 +130,7 @@ const shared = {
   work,
   measures,
   waitsFor,
+  tolerance,
   scene,
   sceneCaption,
   figures: [{ id: 'timeline', title: 'Timeline', below: 'scene', formerly: ['leases'] }],

@@ -1,4 +1,5 @@
 /** A load balancer with a circuit breaker for each server. */
+
 import { defineProtocol, kind, readRuns } from '../../core/sim/define.ts';
 import { balancer } from './algorithm/balancer.ts';
 import { cast, names } from './algorithm/cast.ts';
@@ -13,6 +14,7 @@ import { requestsPlot } from './figures/requests-plot.ts';
 import { scene } from './figures/scene.ts';
 import { outcome } from './story/outcome.ts';
 import { tell } from './story/tell.ts';
+import { tolerance } from './story/tolerance.ts';
 import { measures, waitsFor, work } from './story/work.ts';
 
 export const loadBalancer = defineProtocol({
@@ -64,6 +66,7 @@ export const loadBalancer = defineProtocol({
   work,
   measures,
   waitsFor,
+  tolerance,
   options,
   hasOwnService: true,
   roles: {

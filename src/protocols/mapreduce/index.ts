@@ -14,6 +14,7 @@ import { scene } from './figures/scene.ts';
 import { taskBars } from './figures/task-bars.ts';
 import { outcome } from './story/outcome.ts';
 import { tell } from './story/tell.ts';
+import { tolerance } from './story/tolerance.ts';
 import { measures, waitsFor, work } from './story/work.ts';
 
 export const mapreduce = defineProtocol({
@@ -85,6 +86,7 @@ export const mapreduce = defineProtocol({
   work,
   measures,
   waitsFor,
+  tolerance,
   options,
   roles: {
     starting: 'neutral',

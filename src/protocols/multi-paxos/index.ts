@@ -13,6 +13,7 @@ import { holesFilled, linearizable, oneValueASlot, situations } from './claims/c
 import { scene, sceneCaption } from './figures/scene.ts';
 import { outcome } from './story/outcome.ts';
 import { tell } from './story/tell.ts';
+import { tolerance } from './story/tolerance.ts';
 import { measures, waitsFor, work } from './story/work.ts';
 
 /** Its memory is the server to ask first: the one that answered last, or after a timeout the next one. */
@@ -71,6 +72,7 @@ export const multiPaxos = defineProtocol({
   outcome,
   measures,
   waitsFor,
+  tolerance,
   work,
   sceneCaption,
   options,

@@ -14,6 +14,7 @@ import { phasesScene } from './figures/phases-scene.ts';
 import { scene } from './figures/scene.ts';
 import { outcome } from './story/outcome.ts';
 import { tell } from './story/tell.ts';
+import { tolerance } from './story/tolerance.ts';
 import { measures, waitsFor, work } from './story/work.ts';
 
 export const pbft = defineProtocol({
@@ -64,6 +65,7 @@ export const pbft = defineProtocol({
   work,
   measures,
   waitsFor,
+  tolerance,
   options,
   operations: ['read', 'write', 'append'],
   roles: {

@@ -14,6 +14,7 @@ import { acknowledgedSurvives, linearizable, onePrimaryAnEpoch, readsInOrder, si
 import { scene } from './figures/scene.ts';
 import { outcome } from './story/outcome.ts';
 import { sceneCaption, tell } from './story/tell.ts';
+import { tolerance } from './story/tolerance.ts';
 import { measures, waitsFor, work } from './story/work.ts';
 
 export const primaryBackup = defineProtocol({
@@ -95,6 +96,7 @@ export const primaryBackup = defineProtocol({
   work,
   measures,
   waitsFor,
+  tolerance,
   options,
   operations: ['read', 'write'],
   roles: {

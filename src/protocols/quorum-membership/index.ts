@@ -2,7 +2,15 @@
 
 import { judgedBeforeFaults } from '../../core/check/before-faults.ts';
 import { processSet } from '../../core/sim/define/card-fields.ts';
-import { defineProtocol, kind, readFields, readRuns, wholeNumber } from '../../core/sim/define.ts';
+import {
+  defineProtocol,
+  durationsOnly,
+  kind,
+  majorityNeed,
+  readFields,
+  readRuns,
+  wholeNumber,
+} from '../../core/sim/define.ts';
 import { flaws, listing } from './algorithm/listing.ts';
 import { member } from './algorithm/machine.ts';
 import { type Member, messages, steps } from './algorithm/messages.ts';
@@ -62,6 +70,12 @@ export const quorumMembership = defineProtocol({
   work,
   measures,
   waitsFor,
+  tolerance: {
+    needs: ({ scenario }) => [
+      majorityNeed(scenario.processes, 'nodes', (count) => `a member needs the support of ${count}`),
+    ],
+    ofClock: durationsOnly,
+  },
   options,
   readsClock: true,
   roles: {

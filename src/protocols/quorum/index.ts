@@ -15,6 +15,7 @@ import { anomalies, linearizable, replicasConverge, seesLastWrite } from './clai
 import { scene, sceneCaption } from './figures/scene.ts';
 import { outcome } from './story/outcome.ts';
 import { tell } from './story/tell.ts';
+import { tolerance } from './story/tolerance.ts';
 import { measures, waitsFor, work } from './story/work.ts';
 
 export const quorum = defineProtocol({
@@ -82,6 +83,7 @@ export const quorum = defineProtocol({
   work,
   measures,
   waitsFor,
+  tolerance,
   impliedStorage,
   earlierWrites,
   checkScenario: checkVersions,

@@ -20,6 +20,7 @@ import { describeServer, roleOf } from './figures/describe.ts';
 import { scene, sceneCaption } from './figures/scene.ts';
 import { outcome } from './story/outcome.ts';
 import { tell } from './story/tell.ts';
+import { tolerance } from './story/tolerance.ts';
 import { measures, waitsFor, work } from './story/work.ts';
 import * as strings from './strings.ts';
 
@@ -71,6 +72,7 @@ export const basicRaft: ProtocolSpec = {
   work,
   measures,
   waitsFor,
+  tolerance,
   whyImpossibleStart,
   earlierWrites,
   options,

@@ -137,6 +137,27 @@ export const isCommittedJointly = (index: number, holders: readonly string[], pr
   `Entry ${index} is on ${listOf(holders)}, a majority of the old voters and of the new: ${process} commits it.`;
 export const refusesPreVote = (voter: string, process: string) =>
   `${voter} would not vote for ${process}. Asking has deposed nobody.`;
+export const refusesPreVoteForLeader = (voter: string, process: string, leads: boolean) =>
+  `${voter} would not vote for ${process}: it still ${leads ? 'leads' : 'hears a leader'}. Asking has deposed nobody.`;
+export const refusesPreVoteByTerm = (voter: string, process: string, term: number) =>
+  `${voter} would not vote for ${process}: it is already in term ${term}.`;
+export const refusesPreVoteForLog = (voter: string, process: string) =>
+  `${voter} would not vote for ${process}, whose log is less up to date than its own.`;
+export const titleIgnored = 'Candidate ignored';
+export const ignoresForLease = (voter: string, process: string, leader: string) =>
+  `${voter} ignores the candidate ${process}: the lease of ${leader} still binds it. Each heartbeat renews its promise not to vote.`;
+export const ignoresForOldLease = (voter: string, process: string) =>
+  `${voter} ignores the candidate ${process}: an earlier leader’s lease may still bind it.`;
+export const ignoresForLeader = (voter: string, process: string, leads: boolean) =>
+  `${voter} ignores the candidate ${process}, because it still ${leads ? 'leads' : 'hears a leader'}.`;
+export const ignoresOutsider = (voter: string, process: string) =>
+  `${voter} ignores the candidate ${process}, which is not a voter in its configuration.`;
+export const leaseBinds = (leader: string, voters: readonly string[]) =>
+  `${leader} has no majority, but keeps renewing the lease that forbids ${listOf(voters)} to vote for another leader.`;
+export const leaderBinds = (leader: string, voters: readonly string[]) =>
+  `${leader} has no majority, but its heartbeats keep ${listOf(voters)} from voting for another leader.`;
+export const standsTooLate = (process: string, term: number, current: number) =>
+  `${process} asks for votes in term ${term}. In the same instant it reads its messages, and becomes a follower in term ${current}.`;
 export const asksForPreVotes = (process: string, term: number) =>
   `${process} timed out. It stays in term ${term} and first asks whether it would be elected. Unlike a newer term, that deposes no leader.`;
 export const takesOver = (process: string, term: number) =>

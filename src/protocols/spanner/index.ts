@@ -17,6 +17,7 @@ import { scene } from './figures/scene.ts';
 import { versionsPlot } from './figures/versions-plot.ts';
 import { outcome } from './story/outcome.ts';
 import { tell } from './story/tell.ts';
+import { tolerance } from './story/tolerance.ts';
 import { measures, waitsFor, work } from './story/work.ts';
 
 /** The inspector lists only the newest versions. */
@@ -61,6 +62,7 @@ export const spanner = defineProtocol({
   work,
   measures,
   waitsFor,
+  tolerance,
   options,
   ownOperations,
   roles: peerRoles,

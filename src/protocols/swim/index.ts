@@ -13,6 +13,7 @@ import { livingRefute } from './claims/living-refute.ts';
 import { scene, sceneCaption } from './figures/scene.ts';
 import { outcome } from './story/outcome.ts';
 import { tell } from './story/tell.ts';
+import { tolerance } from './story/tolerance.ts';
 import { measures, waitsFor, work } from './story/work.ts';
 
 export const swim = defineProtocol({
@@ -60,6 +61,7 @@ export const swim = defineProtocol({
   work,
   measures,
   waitsFor,
+  tolerance,
   impliedStorage,
   options,
   roles: {

@@ -23,6 +23,7 @@ import { phasesScene } from './figures/phases-scene.ts';
 import { scene } from './figures/scene.ts';
 import { outcome } from './story/outcome.ts';
 import { tell } from './story/tell.ts';
+import { tolerance } from './story/tolerance.ts';
 import { waitsFor, work } from './story/work.ts';
 
 export const threePhaseCommit = defineProtocol({
@@ -83,6 +84,7 @@ export const threePhaseCommit = defineProtocol({
   work,
   measures,
   waitsFor,
+  tolerance,
   options,
   operations: ['write'],
   fieldNotes: { decision: 'in its latest transaction' },

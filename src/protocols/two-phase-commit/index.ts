@@ -16,6 +16,7 @@ import { phasesScene } from './figures/phases-scene.ts';
 import { scene } from './figures/scene.ts';
 import { outcome } from './story/outcome.ts';
 import { tell } from './story/tell.ts';
+import { tolerance } from './story/tolerance.ts';
 import { measures, waitsFor, work } from './story/work.ts';
 
 export const twoPhaseCommit = defineProtocol({
@@ -87,6 +88,7 @@ export const twoPhaseCommit = defineProtocol({
   work,
   measures,
   waitsFor,
+  tolerance,
   whyImpossibleStart,
   impliedStorage,
   options,

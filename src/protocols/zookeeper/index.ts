@@ -2,7 +2,7 @@
 
 import { judgedBeforeFaults } from '../../core/check/before-faults.ts';
 import { processSet } from '../../core/sim/define/card-fields.ts';
-import { defineProtocol, kind, readRuns } from '../../core/sim/define.ts';
+import { defineProtocol, durationsOnly, kind, majorityNeed, readRuns } from '../../core/sim/define.ts';
 import { peerRoles, raftOf, storageOf } from '../raft/algorithm/embedded.ts';
 import { client } from './algorithm/client.ts';
 import { flaws, listing } from './algorithm/listing.ts';
@@ -66,6 +66,7 @@ export const zookeeper = defineProtocol({
   work,
   measures,
   waitsFor,
+  tolerance: { needs: ({ scenario }) => [majorityNeed(scenario.processes)], ofClock: durationsOnly },
   options,
   operations: ['read', 'write'],
   ownOperations,

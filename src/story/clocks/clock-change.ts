@@ -1,7 +1,8 @@
 /** A fault of a clock, with the setting that it needs to matter. */
-import type { Fault, Micros, Scenario } from '../../core/sim/scenario.ts';
+import type { ClockFault } from '../../core/sim/protocol/tolerance.ts';
+import type { Micros, Scenario } from '../../core/sim/scenario.ts';
 
-export type ClockFault = Extract<Fault, { readonly kind: 'skew' | 'drift' }>;
+export type { ClockFault };
 
 /** A flaw or an option that makes a process read its wall clock, or a model that allows the fault. */
 export interface Setting {

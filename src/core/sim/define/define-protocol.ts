@@ -49,6 +49,7 @@ type PassThrough = Pick<
   | 'work'
   | 'measures'
   | 'waitsFor'
+  | 'tolerance'
   | 'toleratesWipe'
   | 'whyImpossibleStart'
   | 'impliedStorage'

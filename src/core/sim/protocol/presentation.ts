@@ -12,6 +12,7 @@ import type { World } from '../world.ts';
 import type { Match, Verdict } from './claims.ts';
 import type { Scene } from './scene.ts';
 import type { Occasion, OutcomeTelling, Telling } from './telling.ts';
+import type { Tolerance } from './tolerance.ts';
 import type { RunResult, Wait, Work } from './work.ts';
 
 /** Names, drawings and sentences. None of these affects the trace. */
@@ -92,6 +93,8 @@ export interface ProtocolPresentation {
   measures?(world: World, run: EndedRun): readonly RunResult[];
   /** What a process that is up waits for now; undefined if nothing. */
   waitsFor?(process: ProcessId, world: World, run: RunSoFar): Wait | undefined;
+  /** Why it tolerates a fault, or does not. */
+  readonly tolerance?: Tolerance;
   describe(snapshot: Snapshot): ProcessDescription;
   /** The process's current values of the fields that `initial` accepts. Claims in user code can read these. */
   initialOf?(snapshot: Snapshot, isUp?: boolean): Readonly<Record<string, Json>>;

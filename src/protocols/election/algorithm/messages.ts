@@ -33,4 +33,4 @@ export const steps = {
 /** `elect` is a prompt, and `ack` the timer of one hop. */
 export type NodeEvent = EventsOf<typeof messages> | { readonly type: 'elect' } | ({ readonly type: 'ack' } & Hop);
 export type Of<Type extends NodeEvent['type']> = Extract<NodeEvent, { type: Type }>;
-export const { send, step, stepOf, messageOf } = vocabularyOf(messages, steps);
+export const { send, step, stepOf, messageOf, stepsIn } = vocabularyOf(messages, steps);

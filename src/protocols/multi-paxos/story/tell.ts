@@ -12,6 +12,7 @@ import {
 } from '../../../core/sim/define.ts';
 import { tellRetry } from '../../common/retries.ts';
 import { type Ballot, isSame } from '../../consensus/algorithm/ballot.ts';
+import { mayFollow } from '../algorithm/acceptor.ts';
 import { fillsHoles, hasEnoughAccepts, hasEnoughPromises, keepsReport, votesFor } from '../algorithm/leader.ts';
 import { isNew } from '../algorithm/learner.ts';
 import {
@@ -45,7 +46,7 @@ export const tell = narration<typeof messages, typeof steps>({
       weight: 'detail',
     }),
   },
-  events: { respond: ofDoubledRead, send: tellRetry, step: tellRetry },
+  events: { respond: ofDoubledRead, send: (at) => ofRefusal(at) ?? tellRetry(at), step: tellRetry },
 });
 
 function promisesFor(ballot: Ballot): MessageQuery {
@@ -54,6 +55,13 @@ function promisesFor(ballot: Ballot): MessageQuery {
 
 function inSlot(type: string, slot: number): MessageQuery {
   return { type, where: (one: Pick<Entry, 'slot'>) => one.slot === slot };
+}
+
+function ofRefusal({ who, event }: AtEvent<'send'>): Telling | undefined {
+  if (event.type !== 'Refuse') return undefined;
+  const plain = `${who} refuses the ballot of ${event.to}.`;
+  const text = `${who} refuses the ballot of ${event.to}: it has promised a higher one.`;
+  return { text, plain, title: 'A ballot is refused', rule: mayFollow, weight: 'detail', focus: { chain: 1 } };
 }
 
 function ofStepDown({ who, event, world, past }: Occasion): Telling | undefined {

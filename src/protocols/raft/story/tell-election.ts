@@ -17,7 +17,7 @@ import { isForced } from '../../common/past-events.ts';
 import { hasEnoughVotes, isCurrentCandidate, isFreeToVote, isUpToDate, voteCounts } from '../algorithm/election.ts';
 import { grantsPreVote, preVoteCounts } from '../algorithm/extensions/pre-vote.ts';
 import { lastIndex } from '../algorithm/log.ts';
-import { type RequestVoteReply, stepsIn, type Vote } from '../algorithm/messages.ts';
+import { payloadAt, type RequestVoteReply, stepsIn, type Vote } from '../algorithm/messages.ts';
 import { configurationOf, isVoter, voterCount } from '../algorithm/quorum.ts';
 import { isLaterTerm } from '../algorithm/state.ts';
 import { votesOf } from '../figures/describe.ts';
@@ -36,8 +36,11 @@ export function minorityOf({ who, scenario, world }: Occasion): string | undefin
 export function ofCandidate(at: Occasion): Telling {
   const { who, event, world, past, scenario } = at;
   const state = serverIn(world(), who);
-  const { term, self } = state;
+  const { self } = state;
+  // The world is that after the whole instant, in which a server that resumes may hear of a later term.
+  const term = rolesTaken('candidate', past).at(-1)?.detail.term ?? state.term;
   const asks = { title: strings.titleStands(who), phrases: { now: strings.phraseAsks }, focus: { key: 'RequestVote' } };
+  if (roleIn(world(), who) === 'follower') return { ...asks, text: strings.standsTooLate(who, term, state.term) };
   if (past.word(past.cause(event.id)) === 'TimeoutNow')
     return { title: asks.title, text: strings.takesOver(who, term), focus: { chain: 1, effects: false } };
   if (self.options.preVote)
@@ -68,11 +71,13 @@ export function ofCandidate(at: Occasion): Telling {
   };
 }
 
-/** In the term before, a majority has voted, but not for one candidate. */
+/** In the term before, a candidate has reached a majority that has voted, but not all for it. */
 function ofSplit({ who, past, scenario }: Occasion, term: number, needed: number): Telling | undefined {
   const { votes, counts } = tally(past, term - 1);
   const hasWinner = rolesTaken('leader', past).some(({ detail }) => detail.term === term - 1);
   if (hasWinner || votes.size < needed || Math.max(...counts) >= needed) return undefined;
+  const rivals = contestedBy(past, term - 1, votes, needed);
+  if (rivals < 2) return undefined;
   const weight = scenario.faults.every(({ kind }) => kind === 'trigger') ? 'harm' : 'turn';
   const title = strings.titleSplit(term - 1);
   const all = scenario.processes.length;
@@ -82,7 +87,20 @@ function ofSplit({ who, past, scenario }: Occasion, term: number, needed: number
   };
   return stoodAtOnce(term - 1) && stoodAtOnce(term)
     ? { text: strings.splitsAgain(all, term), title, weight, phrases: undefined, focus: NO_CHAIN }
-    : { text: strings.splitVote(counts.length, term - 1, who, term), title, weight };
+    : { text: strings.splitVote(rivals, term - 1, who, term), title, weight };
+}
+
+/** The number of candidates with votes among `needed` voters that one request reached. A cut-off one takes no vote. */
+function contestedBy(past: Trace, term: number, votes: ReadonlyMap<ProcessId, ProcessId>, needed: number): number {
+  const reached = new Map([...votes.values()].map((candidate) => [candidate, new Set([candidate])]));
+  const first = stepsIn('vote', past, RECENT).find(({ detail }) => detail.term === term)?.id ?? past.length;
+  for (let id = past.next('receive', first); id < past.length; id = past.next('receive', id + 1)) {
+    const voter = past.lanes[past.to(id)] ?? '';
+    if (payloadAt('RequestVote', past, id)?.term === term && votes.has(voter))
+      reached.get(past.lanes[past.from(id)] ?? '')?.add(voter);
+  }
+  const voters = [...reached.values()].flatMap((group) => (group.size >= needed ? [...group] : []));
+  return new Set(voters.flatMap((id) => votes.get(id) ?? [])).size;
 }
 
 /** The vote of each voter in a term, and the number of votes that each candidate got. */

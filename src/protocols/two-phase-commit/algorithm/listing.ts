@@ -38,7 +38,7 @@ export const listing = [
   ),
   section(
     'When a database gets the decision',
-    'It follows the decision and unlocks its data. It confirms the coordinator’s commit with Ack (“done”).',
+    'Unless it has decided before, it follows the decision and unlocks its data. It confirms the coordinator’s commit with Ack (“done”).',
   ),
   section('When the coordinator gets Ack', offer(mayForget, { mistakes: { 'Forget at the first Ack': 'acks >= 1' } })),
   section(

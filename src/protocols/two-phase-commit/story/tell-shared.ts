@@ -13,7 +13,7 @@ import {
 } from '../../../core/sim/define.ts';
 import type { EventNote } from '../../../core/sim/protocol/telling.ts';
 import { triggerOf } from '../../common/past-events.ts';
-import type { Database } from '../algorithm/database.ts';
+import type { Database, NamedDatabase } from '../algorithm/database.ts';
 import type { Decision, Vote, Write } from '../algorithm/messages.ts';
 import { isCoordinator } from '../algorithm/options.ts';
 import { type Voting, voteAborts } from '../algorithm/voting.ts';
@@ -56,6 +56,13 @@ export function ofVote({ who, detail: { txn, yes } }: AtStep<Vote>, state: () =>
     phrases: { fault: 'votes no' },
     focus,
   };
+}
+
+/** Only a changed rule lets a database prepare a transaction that it has ended. */
+export function tellDecidedBefore({ id, prepared, decided }: NamedDatabase): string | undefined {
+  const outcome = prepared && decided.get(String(prepared.txn));
+  if (!prepared || !outcome) return undefined;
+  return `${id} ignores every decision on transaction ${prepared.txn}: it ${outcome === 'abort' ? 'aborted' : 'committed'} before its last yes vote, and never decides twice.`;
 }
 
 export function ofCrash({ who, world }: Occasion, state: Voting | Database | undefined): Telling | undefined {

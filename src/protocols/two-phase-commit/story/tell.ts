@@ -3,6 +3,7 @@
 import { listOf } from '../../../core/base/words.ts';
 import type { Rule } from '../../../core/rules/rule.ts';
 import {
+  type AtArrival,
   type AtEvent,
   type AtStep,
   type FoundStep,
@@ -36,6 +37,7 @@ import {
   ofExchange,
   ofSplit,
   ofVote,
+  tellDecidedBefore,
 } from './tell-shared.ts';
 
 /** The rules by which the coordinator commits. */
@@ -52,6 +54,7 @@ export const tell = narration<typeof messages, typeof steps>({
     }),
     decide: (at) => ofIgnoredVote(at) ?? ofSplit(at, causeOfSplit) ?? ofDecision(at),
   },
+  arrivals: { Decision: ofIgnoredDecision },
   events: {
     crash: (at) => ofCoordinatorCrash(at) ?? ofCrash(at, stateIn(participant, at.world(), at.who)),
     send: ofSend,
@@ -83,6 +86,18 @@ function ofDecision(at: AtStep<Decision>): Telling {
     rule: hasEnoughVotes,
     phrases: { now },
     focus: { chain: 0, effects: false, counted: about('Vote', detail.txn) },
+  };
+}
+
+function ofIgnoredDecision({ who, payload, isOriginal, world }: AtArrival<Decision>): Telling | undefined {
+  const state = isOriginal ? undefined : stateIn(participant, world(), who);
+  const reason = state?.prepared?.txn === payload.txn && tellDecidedBefore(state);
+  if (!reason) return undefined;
+  return {
+    text: `${reason} Its data stay locked.`,
+    title: 'The decision is ignored',
+    weight: 'harm',
+    focus: { chain: 1 },
   };
 }
 

@@ -30,7 +30,7 @@ import { type Participant, participant, whenInDoubt } from '../algorithm/partici
 import { type Voting, voteCounts } from '../algorithm/voting.ts';
 import { forgottenTransactions, missingVotes, votesAndDecisions } from './history.ts';
 import { endings } from './outcome.ts';
-import { databasesText } from './tell-shared.ts';
+import { databasesText, tellDecidedBefore } from './tell-shared.ts';
 
 export function work(world: World, run: RunSoFar): readonly Work[] {
   return workWith(statesIn(participant, world), world, run);
@@ -144,6 +144,8 @@ export function measures(_: World, run: RunSoFar): readonly Measure[] {
 
 export function waitsFor(who: ProcessId, world: World, run: RunSoFar): Wait | undefined {
   const database = stateIn(participant, world, who);
+  const ignoring = database && tellDecidedBefore(database);
+  if (ignoring) return { text: ignoring };
   if (database?.prepared)
     return {
       text: `${who} voted yes on transaction ${database.prepared.txn}, so it must wait for the decision.`,

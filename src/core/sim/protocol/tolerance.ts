@@ -1,0 +1,46 @@
+/** What a protocol declares, so that the lab can say why it tolerates a fault (docs/dev/adding-a-protocol.md). */
+import type { Fault, ProcessId, Scenario, TrueTime } from '../scenario.ts';
+import type { Trace } from '../trace/trace.ts';
+import type { World } from '../world.ts';
+
+export type ClockFault = Extract<Fault, { kind: 'skew' | 'drift' }>;
+
+interface FinishedRun {
+  readonly scenario: Scenario;
+  readonly trace: Trace;
+  /** At the end of the run. */
+  readonly world: World;
+}
+
+/** It is asked only about runs with the original rules. */
+export interface Tolerance {
+  needs?(run: FinishedRun): readonly Need[];
+  recoveries?(run: FinishedRun): readonly Recovery[];
+  ofClock?(fault: ClockFault, run: FinishedRun): Why | undefined;
+}
+
+export interface Why {
+  /** One sentence of about 20 words at most. */
+  readonly text: string;
+  readonly isTolerated: boolean;
+}
+
+/** Throughout the run, the work needs `count` of the processes `among`. */
+export interface Need {
+  readonly among: readonly ProcessId[];
+  readonly count: number;
+  /** The processes that must reach them. By default they must reach each other. */
+  readonly by?: readonly ProcessId[];
+  /** In the plural: "servers". */
+  readonly noun: string;
+  /** Completes "4 of 5 servers remain, and …" as well as "only 2 of 5 servers are running, and …". */
+  readonly rule: string;
+}
+
+/** A step by which `process` goes on without others. It is told if a fault keeps one of them out of its reach. */
+export interface Recovery {
+  readonly at: TrueTime;
+  readonly process: ProcessId;
+  readonly without: readonly ProcessId[];
+  readonly text: string;
+}

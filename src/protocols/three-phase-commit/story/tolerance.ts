@@ -1,0 +1,14 @@
+/** A database can take the place of the coordinator. */
+import type { Tolerance } from '../../../core/sim/define.ts';
+import { isCoordinator } from '../../two-phase-commit/algorithm/options.ts';
+import { stepsIn } from '../algorithm/messages.ts';
+
+export const tolerance: Tolerance = {
+  recoveries: ({ scenario, trace }) =>
+    stepsIn('take-over', trace).map(({ at, process, detail }) => ({
+      at,
+      process,
+      without: scenario.processes.filter(isCoordinator),
+      text: `The databases need not wait for the coordinator: ${process} takes over transaction ${detail.txn}.`,
+    })),
+};

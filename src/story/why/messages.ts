@@ -1,0 +1,88 @@
+/** Why one message may be lost, late or duplicated. */
+import * as strings from '#strings/why.ts';
+import { isSame } from '../../core/base/is-same.ts';
+import { timeText } from '../../core/base/words.ts';
+import { eventsOfKind } from '../../core/sim/define/work.ts';
+import { passingWorld, type Simulation } from '../../core/sim/engine/simulation.ts';
+import type { Need } from '../../core/sim/protocol/tolerance.ts';
+import type { Trace } from '../../core/sim/trace/trace.ts';
+import type { EventId } from '../../core/sim/trace/trace-event.ts';
+import { endsOf, sendsOf, triggerOf } from '../find-messages.ts';
+import { isRoutine } from '../notable.ts';
+import { captionOf } from '../path/message-words.ts';
+
+export function tellMadeUp(
+  run: Simulation,
+  send: EventId,
+  kind: 'drop' | 'delay',
+  needs: readonly Need[],
+): string | undefined {
+  const { trace } = run;
+  const [arrival] = arrivalsOf(trace, send);
+  const byOthers = isRoutine(run, send) ? undefined : needs.map((need) => tellOthers(trace, send, need)).find(Boolean);
+  if (byOthers || kind === 'drop') return byOthers ?? tellRepeat(run, send);
+  if (arrival !== undefined && trace.count('timer', send, arrival) === 0)
+    return strings.isOnlyLate(captionOf(run, send), endsOf(trace, send).to);
+  return trace.streams ? undefined : tellRepeat(run, send);
+}
+
+/** The message is a request to many, or an answer to one, and enough other answers of one type arrive before it. */
+function tellOthers(trace: Trace, send: EventId, { among, count, by = among, noun, rule }: Need): string | undefined {
+  const trigger = triggerOf(trace, send);
+  const roundOf = (request: EventId) => sendsOf(trace, request).filter((id) => trace.word(id) === trace.word(request));
+  const isAnswer = roundOf(send).length === 1 && trigger !== undefined && trace.from(trigger) === trace.to(send);
+  const request = isAnswer ? trigger : send;
+  const { from: asker, to } = endsOf(trace, request);
+  if (!by.includes(asker) || !among.includes(to)) return undefined;
+  const others = roundOf(request).filter((id) => id !== request && among.includes(endsOf(trace, id).to));
+  const answers = eventsOfKind(trace.prefix(arrivalsOf(trace, send)[0] ?? trace.length), 'receive').filter(
+    (id) => trace.to(id) === trace.from(request) && others.includes(triggerOf(trace, trace.cause(id)) ?? -1),
+  );
+  const isPeer = among.includes(asker);
+  const heard = new Set(answers.map((id) => trace.from(id))).size + Number(isPeer);
+  if (heard < count || new Set(answers.map((id) => trace.word(id))).size !== 1) return undefined;
+  return (isPeer ? strings.peersAnswer : strings.othersAnswer)(asker, heard, among.length, noun, rule);
+}
+
+/** The same message arrives in its place, or the next of a routine. A client may ask another server. */
+export function tellRepeat(run: Simulation, send: EventId): string | undefined {
+  const { trace } = run;
+  const [own] = arrivalsOf(trace, send);
+  if (trace.streams && own !== undefined)
+    return strings.linkSendsAgain(captionOf(run, send), endsOf(trace, send).to, timeText(trace.at(own)));
+  const isRegular = isRoutine(run, send);
+  const arrival = eventsOfKind(trace.prefix(own ?? trace.length), 'receive').find(
+    (id) =>
+      trace.at(trace.cause(id)) > trace.at(send) &&
+      trace.word(id) === trace.word(send) &&
+      trace.from(id) === trace.from(send) &&
+      (trace.to(id) === trace.to(send) ||
+        (trace.from(send) >= trace.serverCount && sendsOf(trace, send).length === 1)) &&
+      (isRegular || isSame(trace.extra(id), trace.extra(send))),
+  );
+  if (arrival === undefined) return undefined;
+  const { from, to } = endsOf(trace, arrival);
+  const tell = isRegular ? strings.nextArrives : strings.sendsAgain;
+  return tell(from, captionOf(run, trace.cause(arrival)), to, timeText(trace.at(arrival)));
+}
+
+export function tellCopy(run: Simulation, send: EventId): string | undefined {
+  const { trace } = run;
+  const { to } = endsOf(trace, send);
+  const [first, copy, ...more] = arrivalsOf(trace, send);
+  if (trace.streams && first !== undefined && copy === undefined) return strings.linkDropsCopy(to);
+  if (copy === undefined || more.length > 0) return undefined;
+  const lane = trace.to(send);
+  const end = trace.countAt(trace.at(copy));
+  const later = Array.from({ length: end - copy - 1 }, (_, index) => copy + 1 + index).filter(
+    (id) => trace.lane(id) === lane,
+  );
+  if (later.some((id) => trace.kind(id) !== 'send' || trace.to(id) !== trace.from(send))) return undefined;
+  const state = passingWorld(run, trace.at(copy)).processes[lane];
+  if (!isSame(state?.snapshotBefore?.context, state?.snapshot.context)) return undefined;
+  return (later.length > 0 ? strings.answersCopy : strings.ignoresCopy)(to, captionOf(run, send));
+}
+
+function arrivalsOf(trace: Trace, send: EventId): readonly EventId[] {
+  return eventsOfKind(trace, 'receive').filter((id) => trace.cause(id) === send);
+}

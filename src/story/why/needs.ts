@@ -1,0 +1,112 @@
+/** Counts the processes that an outage leaves, against those that the protocol needs. */
+import * as strings from '#strings/why.ts';
+import { timeText } from '../../core/base/words.ts';
+import { inReach, isCut, withStatus } from '../../core/sim/define/obstacles.ts';
+import { eventsOfKind } from '../../core/sim/define/work.ts';
+import type { Simulation } from '../../core/sim/engine/simulation.ts';
+import type { Need } from '../../core/sim/protocol/tolerance.ts';
+import type { ProtocolDefinition } from '../../core/sim/protocol.ts';
+import type { ProcessId } from '../../core/sim/scenario.ts';
+import type { World } from '../../core/sim/world.ts';
+import { leadingRole } from '../leading-role.ts';
+import type { Period } from './outages.ts';
+
+/** The first time in which too few are left, although the other run has enough. */
+export function tellShortage(
+  { trace }: Simulation,
+  periods: readonly Period[],
+  needs: readonly Need[],
+): string | undefined {
+  const start = periods[0]?.from ?? Infinity;
+  const losses = eventsOfKind(trace, 'lost').filter((id) => trace.at(id) >= start);
+  const hindered = new Set(losses.flatMap((id) => [trace.lanes[trace.from(id)], trace.lanes[trace.to(id)]]));
+  for (const [index, { from, world, usual }] of periods.entries())
+    for (const declared of needs) {
+      // A process that asks nobody lacks nothing.
+      const need = declared.by ? { ...declared, by: declared.by.filter((id) => hindered.has(id)) } : declared;
+      const lack = usual && !lackIn(usual, need) && !hasOneWayCut(world) && lackIn(world, need);
+      if (!lack) continue;
+      const next = periods.slice(index).find((one) => lackIn(one.world, need) !== lack);
+      if (next === undefined) return strings.lacksFrom(timeText(from), lack, need.rule);
+      return lackIn(next.world, need)
+        ? strings.lacksAt(timeText(from), lack, need.rule)
+        : strings.lacksBetween(timeText(from), timeText(next.from), lack, need.rule);
+    }
+  return undefined;
+}
+
+function lackIn(world: World, { among, count, by, noun }: Need): string | undefined {
+  const running = withStatus(world, 'up', among);
+  const all = among.length;
+  const except = (ids: readonly ProcessId[]) => among.filter((id) => !ids.includes(id));
+  if (running.length < count)
+    return count === all
+      ? strings.areStopped(except(running), all - running.length)
+      : strings.fewRun(running.length, all, noun);
+  if (by === undefined) {
+    const most = Math.max(...running.map((id) => inReach(world, id, among).length));
+    return most < count ? strings.fewConnected(most, all, noun) : undefined;
+  }
+  const process = withStatus(world, 'up', by).find((id) => inReach(world, id, among).length < count);
+  if (process === undefined) return undefined;
+  const reached = inReach(world, process, among);
+  return count === all
+    ? strings.isCutOff(process, except(reached))
+    : strings.reachesFew(process, reached.length, all, noun);
+}
+
+/**
+ * The fewest that are left while the outages last, if they are always enough. With `protocol`, its leader must be among
+ * them: the others are no reason unless they replace it.
+ */
+export function tellEnough(
+  periods: readonly Period[],
+  needs: readonly Need[],
+  protocol?: ProtocolDefinition,
+): string | undefined {
+  const leading = protocol && leadingRole(protocol)?.id;
+  const found: Remainder[] = [];
+  for (const { world, usual } of periods)
+    for (const need of needs) {
+      if (usual === undefined) continue;
+      const left = remainderIn(world, need);
+      if (left.group.length < need.count || hasOneWayCut(world)) return undefined;
+      if (left.group.length === remainderIn(usual, need).group.length && found.length === 0) continue;
+      const losesLeader = usual.processes.some(
+        ({ id, status, snapshot }) =>
+          status === 'up' &&
+          need.among.includes(id) &&
+          inReach(world, id, need.among).length * withStatus(world, 'up', [id]).length < need.count &&
+          protocol?.describe(snapshot).role === leading,
+      );
+      if (leading && losesLeader && found.length === 0) return undefined;
+      if (left.group.length < need.among.length) found.push(left);
+    }
+  return found.toSorted((a, b) => a.group.length - b.group.length)[0]?.text;
+}
+
+interface Remainder {
+  readonly group: readonly ProcessId[];
+  readonly text: string;
+}
+
+function remainderIn(world: World, { among, count, by, noun, rule }: Need): Remainder {
+  const running = withStatus(world, 'up', among);
+  const reaches = withStatus(world, 'up', by ?? among)
+    .map((process) => ({ process, group: inReach(world, process, among) }))
+    .sort((a, b) => a.group.length - b.group.length);
+  const [worst] = reaches;
+  if (worst === undefined || worst.group.length === running.length)
+    return { group: running, text: strings.remain(running.length, among.length, noun, rule) };
+  if (by) return { ...worst, text: strings.stillReaches(worst.process, worst.group.length, among.length, noun, rule) };
+  const { group = [] } =
+    reaches.findLast((one) => one.group.every((id) => inReach(world, id, one.group).length === one.group.length)) ?? {};
+  return {
+    group,
+    text: count === 1 ? strings.despiteCut(rule) : strings.stayConnected(group.length, among.length, noun, rule),
+  };
+}
+
+function hasOneWayCut(world: World): boolean {
+  return world.links.some(({ cut, from, to }) => cut && !isCut(world, to, from));
+}

@@ -1,0 +1,69 @@
+/** One sentence on why a run tolerates its new faults, or does not. It reads two finished runs, and computes no other. */
+import * as strings from '#strings/why.ts';
+import { timersOnly, tolerated } from '../../core/sim/define/tolerance.ts';
+import { eventsOfKind } from '../../core/sim/define/work.ts';
+import { passingWorld, type Simulation } from '../../core/sim/engine/simulation.ts';
+import type { Why } from '../../core/sim/protocol/tolerance.ts';
+import type { FaultKind } from '../../core/sim/scenario.ts';
+import { sendsHitBy } from '../../core/sim/trace/fault-hits.ts';
+import { tellCopy, tellMadeUp } from './messages.ts';
+import { tellEnough, tellShortage } from './needs.ts';
+import { periodsOf, tellCatchUp, tellIdle, tellRecovery } from './outages.ts';
+
+const OUTAGES: readonly FaultKind[] = ['crash', 'pause', 'cut', 'partition', 'isolate'];
+/** With one of these, a process that is up and in reach may still be of no use. */
+const UNCOUNTABLE: readonly FaultKind[] = ['wipe', 'corrupt', 'hold'];
+
+/**
+ * `faults` are the indices of the faults that `before` lacks. A passing outage can have a reason of each kind, for the
+ * wait and for its end: `isTolerated` asks for one kind.
+ */
+export function whyOf(
+  run: Simulation,
+  before: Simulation,
+  faults: readonly number[],
+  isTolerated?: boolean,
+): Why | undefined {
+  const applied = new Set(eventsOfKind(run.trace, 'fault').map((id) => run.trace.subject(id)));
+  const acting = faults.filter((index) => applied.has(index));
+  for (const why of reasonsFor(run, before, acting))
+    if (why && why.isTolerated === (isTolerated ?? why.isTolerated)) return why;
+  return undefined;
+}
+
+function* reasonsFor(run: Simulation, before: Simulation, indices: readonly number[]): Generator<Why | undefined> {
+  const { scenario, trace, protocol, verdicts } = run;
+  const faults = indices.flatMap((index) => scenario.faults[index] ?? []);
+  const [fault] = faults;
+  if (fault === undefined || run.status !== 'finished') return;
+  const tolerance = scenario.flaws.length > 0 || scenario.rules ? undefined : protocol.tolerance;
+  const ended = { scenario, trace, world: passingWorld(run, run.reached) };
+  const needs = (!scenario.faults.some(({ kind }) => UNCOUNTABLE.includes(kind)) && tolerance?.needs?.(ended)) || [];
+  const outages = faults.filter(({ kind }) => OUTAGES.includes(kind));
+  const periods = periodsOf(run, before, outages);
+
+  // A shortage explains a wait, but no wrong result.
+  const text =
+    verdicts.every(({ type, holds }) => type !== 'safety' || holds !== false) && tellShortage(run, periods, needs);
+  if (text) yield { text, isTolerated: false };
+  if (faults.length > 1) {
+    if (outages.length === faults.length) yield tolerated(tellEnough(periods, needs));
+  } else if (outages.length > 0) {
+    const recoveries = (one: Simulation) =>
+      tolerance?.recoveries?.({ scenario: one.scenario, trace: one.trace, world: passingWorld(one, one.reached) }) ??
+      [];
+    yield tolerated(tellRecovery(periods, recoveries(run), recoveries(before)));
+    yield tolerated(tellIdle(run, before, fault));
+    yield tolerated(tellEnough(periods, needs, protocol));
+    yield tolerated(tellCatchUp(run, fault));
+  } else if (fault.kind === 'skew' || fault.kind === 'drift') {
+    yield tolerance?.ofClock?.(fault, ended);
+    if (protocol.logicalClock) yield tolerated(strings.countsEvents);
+    if (!protocol.readsClock) yield timersOnly(fault);
+  } else {
+    const [send, ...more] = indices.flatMap((index) => sendsHitBy(trace, index));
+    if (send === undefined || more.length > 0) return;
+    if (fault.kind === 'duplicate') yield tolerated(tellCopy(run, send));
+    if (fault.kind === 'drop' || fault.kind === 'delay') yield tolerated(tellMadeUp(run, send, fault.kind, needs));
+  }
+}

@@ -1,0 +1,62 @@
+/** Why a fault is tolerated, or is not. `rule` and `lack` are clauses, and `noun` is a plural such as "servers". */
+import { list } from '../language.ts';
+
+export const remain = (count: number, all: number, noun: string, rule: string) =>
+  `${count} of ${all} ${noun} ${count === 1 ? 'remains' : 'remain'}, and ${rule}.`;
+export const stayConnected = (count: number, all: number, noun: string, rule: string) =>
+  `${count} of ${all} ${noun} stay connected, and ${rule}.`;
+export const stillReaches = (process: string, count: number, all: number, noun: string, rule: string) =>
+  `${process} still reaches ${count} of ${all} ${noun}, and ${rule}.`;
+export const despiteCut = (rule: string) => `Even while it is cut off, ${rule}.`;
+export const isNotNeeded = (process: string) =>
+  `${process} has nothing to do in that time, and nobody sends it anything.`;
+export const linksAreIdle = 'No message needs a link that this fault cuts.';
+export const catchesUp = (process: string, time: string) =>
+  `A pause loses nothing: ${process} handles its waiting messages at ${time}.`;
+
+export const lacksBetween = (from: string, until: string, lack: string, rule: string) =>
+  `From ${from} to ${until}, ${lack}, and ${rule}.`;
+export const lacksFrom = (from: string, lack: string, rule: string) => `From ${from} on, ${lack}, and ${rule}.`;
+export const lacksAt = (time: string, lack: string, rule: string) => `At ${time}, ${lack}, and ${rule}.`;
+export const fewRun = (count: number, all: number, noun: string) =>
+  `${count === 0 ? 'none' : `only ${count}`} of ${all} ${noun} ${count > 1 ? 'are' : 'is'} running`;
+export const fewConnected = (count: number, all: number, noun: string) =>
+  `the largest connected group has ${count} of ${all} ${noun}`;
+export const reachesFew = (process: string, count: number, all: number, noun: string) =>
+  `${process} reaches ${count === 0 ? 'none' : `only ${count}`} of ${all} ${noun}`;
+export const areStopped = (processes: readonly string[], count: number) =>
+  `${list(processes)} ${count === 1 ? 'is' : 'are'} not running`;
+export const isCutOff = (process: string, others: readonly string[]) => `${process} is cut off from ${list(others)}`;
+
+export const othersAnswer = (process: string, count: number, all: number, noun: string, rule: string) =>
+  `${process} still hears from ${count} of ${all} ${noun}, and ${rule}.`;
+export const peersAnswer = (process: string, count: number, all: number, noun: string, rule: string) =>
+  `${process} still hears from ${count} of ${all} ${noun}, itself included, and ${rule}.`;
+export const sendsAgain = (from: string, caption: string, to: string, time: string) =>
+  `${from} sends “${caption}” again, and it reaches ${to} at ${time}.`;
+export const nextArrives = (from: string, caption: string, to: string, time: string) =>
+  `${from} keeps sending, and a later “${caption}” reaches ${to} at ${time}.`;
+export const linkSendsAgain = (caption: string, to: string, time: string) =>
+  `The reliable link sends “${caption}” again, and it reaches ${to} at ${time}.`;
+export const isOnlyLate = (caption: string, to: string) => `“${caption}” still reaches ${to} before anyone times out.`;
+export const linkDropsCopy = (to: string) =>
+  `The reliable link numbers its messages, so ${to} gets this one only once.`;
+export const ignoresCopy = (to: string, caption: string) =>
+  `${to} already got “${caption}”, and the copy tells it nothing new.`;
+export const answersCopy = (to: string, caption: string) =>
+  `${to} answers the copy of “${caption}” too, but its data stay the same.`;
+
+export const ignoresTimeOfDay = (process: string) =>
+  `${process} never reads the time of day, and a clock’s jump does not move timers.`;
+export const onlyTimers = (process: string, isFast: boolean) =>
+  `The clock of ${process} only drives its timers, which now run ${isFast ? 'faster' : 'slower'}.`;
+export const countsEvents = 'A logical clock counts events, and never reads the time.';
+
+export const servers = 'servers';
+export const replicas = 'replicas';
+export const processes = 'processes';
+export const leaderNeeds = (count: number) => `a leader needs ${count}, a majority`;
+export const worksAlone = 'each replica accepts updates by itself';
+export const countsAlone = 'each process advances its clock without waiting for another';
+export const isReplaced = (leader: string, former: string, time: string) =>
+  `A majority is enough: at ${time} it elects ${leader} in place of ${former}.`;
