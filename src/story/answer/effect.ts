@@ -8,21 +8,18 @@ import { firstSentences, joined } from '../../core/base/words.ts';
 import { hasDeparted } from '../../core/sim/changes/first-departures.ts';
 import type { Simulation } from '../../core/sim/engine/handle.ts';
 import type { Scenario, TrueTime } from '../../core/sim/scenario.ts';
-import { hitsMany } from '../../core/sim/staging/written.ts';
 import { type Comparison, compareRuns, isBroken, keepsFlaws } from '../effects/compare-runs.ts';
 import { isNeutral } from '../effects/compare-work.ts';
 import { DIFFERENCE_WORDS, type Difference, isWorse, type Row } from '../effects/difference.ts';
-import { ACTS, haveSame } from '../effects/reach-of-change.ts';
 import { extraRun, RUN_WORK, withoutFaults } from '../extra-run.ts';
 import { shortened } from '../moments/moment.ts';
 import { disturbances } from '../origin.ts';
 import { findOutcome } from '../outcome/outcome.ts';
 import { type Path, pathBetween } from '../path/path.ts';
-import { tellFirstHit } from './first-hit.ts';
-import { beginOf, tellOtherLine } from './other-lines.ts';
-import { reasonFor, tellNoArrival } from './reasons.ts';
+import { tellLead, whyNothing } from './lead.ts';
+import { tellOtherLine } from './other-lines.ts';
 import { rowsOf } from './rows.ts';
-import { tellSetting, whyUnused } from './settings.ts';
+import { tellSetting } from './settings.ts';
 import { tellCaveat, tellResult } from './tell-result.ts';
 
 /** Its texts name processes by id. */
@@ -41,8 +38,6 @@ export interface Effect extends Path {
 
 /** For the other run. */
 const MOST_WORK = 4 * RUN_WORK;
-/** In letters. A reaction is added to what the change hits only if both fit. */
-const LONGEST_LEAD = 190;
 
 export function effectOfFaults(run: Simulation, faults: readonly number[]): Pieces<Effect> {
   return effectBeside(run, withoutFaults(run.scenario, faults), faults);
@@ -105,32 +100,6 @@ function* verdictOf(comparison: Comparison, faults: readonly number[]): Pieces<P
   // Green would mislead beside an outcome that is not green.
   const shown = difference === 'fine' && (yield* findOutcome(run))?.result !== 'fine' ? 'undecided' : difference;
   return { difference: shown, verdict: DIFFERENCE_WORDS[shown] };
-}
-
-function* whyNothing(run: Simulation, before: Simulation, faults: readonly number[]): Pieces<string | undefined> {
-  const [index, second] = faults;
-  if (index === undefined) return yield* whyUnused(run, before);
-  if (second !== undefined) return undefined;
-  if (beginOf(run, index) === undefined) return tellFirstHit(run, index);
-  return tellNoArrival(run, before, index) ?? reasonFor(run, index, true);
-}
-
-function* tellLead(comparison: Comparison, faults: readonly number[], steps: Path['steps']): Pieces<string> {
-  const { difference, now, other, finding, changes } = comparison;
-  // Of several faults, none is singled out. Each has its own line.
-  if (faults.length > 1) return '';
-  const fault = now.run.scenario.faults[faults[0] ?? -1];
-  const [first = '', ...reactions] = steps.map(({ text }) => text);
-  // The name of a fault on one message says what it hits.
-  const isNamed = fault !== undefined && 'message' in fault && !hitsMany(fault);
-  const hit = fault ? firstSentences(first, 1) : first;
-  const start = isNamed ? '' : hit;
-  if (!isWorse(difference) && (yield* haveSame(ACTS, now.run.trace, other.run.trace)))
-    return joined([start, strings.nobodyReacts]);
-  // A result without events of its own, such as a count, has no way that leads to it.
-  const leadsThere = finding ? Boolean(finding.evidence?.events.length) : difference === 'fine' && changes.length === 0;
-  const reaction = leadsThere && reactions.findLast((one) => start.length + one.length <= LONGEST_LEAD);
-  return reaction ? joined([start, reaction]) : hit;
 }
 
 function nextFault(run: Simulation, faults: readonly number[]): TrueTime {
