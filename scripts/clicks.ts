@@ -1,6 +1,6 @@
 /**
  * Prints the stories of random clicks on gallery runs, for a reader to check:
- * `npm run -s clicks -- [PROTOCOL…] [--seed 1] [--count 10] [--traces FOLDER]`.
+ * `npm run -s clicks -- [PROTOCOL…] [--seed 1] [--count 10] [--faults N] [--traces FOLDER]`.
  * `--settings` changes an option, a flaw, a rule or the network instead, and `--rules` a rule so that the run differs.
  * `--gallery` prints every run unedited, and `--tries` after each of its tries. A PROTOCOL may also be one run's path.
  */
@@ -21,7 +21,7 @@ import { moments } from '../src/story/moments/moments.ts';
 import { nameOf } from '../src/story/names.ts';
 import { originOf } from '../src/story/origin.ts';
 import { printEvents } from '../tests/support/print-run.ts';
-import { picker, withClicks } from '../tests/support/random-clicks.ts';
+import { type Pick, picker, withClicks } from '../tests/support/random-clicks.ts';
 import { withChangedRule } from '../tests/support/random-rule.ts';
 import { withSetting } from '../tests/support/random-settings.ts';
 import { unkeptParts } from '../tests/support/try-promise.ts';
@@ -32,6 +32,7 @@ const { values, positionals } = parseArgs({
   options: {
     seed: { type: 'string', default: '1' },
     count: { type: 'string', default: '10' },
+    faults: { type: 'string' },
     traces: { type: 'string' },
     gallery: { type: 'boolean' },
     tries: { type: 'boolean' },
@@ -73,7 +74,7 @@ async function printCase(number: number, draw = 0): Promise<void> {
   const path = pick(paths);
   const before = await runOf(path);
   const isSetting = values.settings || values.rules;
-  const run = (values.rules ? withChangedRule : values.settings ? withSetting : withClicks)(before, pick);
+  const run = (values.rules ? withChangedRule : values.settings ? withSetting : withFaults)(before, pick);
   if (run === undefined) return printCase(number, draw + 1);
   const { scenario, protocol, trace } = run;
   const clicks = scenario.faults.filter((_, index) => originOf(run).ownFaults.includes(index));
@@ -97,6 +98,10 @@ async function printCase(number: number, draw = 0): Promise<void> {
   if (isSetting) writeFileSync(`${folder}/before.txt`, traceText(before));
   for (const index of scenario.faults.keys())
     writeFileSync(`${folder}/without-${index}.txt`, traceText(runToEnd(withoutFaults(scenario, [index]), protocol)));
+}
+
+function withFaults(run: Simulation, pick: Pick): Simulation {
+  return withClicks(run, pick, values.faults === undefined ? undefined : Number(values.faults));
 }
 
 function traceText(run: Simulation): string {

@@ -3,6 +3,7 @@
 import { present } from '../../core/base/assert.ts';
 import { isSame } from '../../core/base/is-same.ts';
 import type { Pieces } from '../../core/base/pieces.ts';
+import { eventsOfKind } from '../../core/sim/define/work.ts';
 import type { Simulation } from '../../core/sim/engine/handle.ts';
 import type { Scenario } from '../../core/sim/scenario.ts';
 import { groupOf } from '../moments/fault-marks.ts';
@@ -48,8 +49,8 @@ export function answerToEdit(run: Simulation, before: Scenario | undefined): Pie
 }
 
 function* linesOf(run: Simulation, indices: readonly number[]): Pieces<readonly FaultLine[]> {
-  const timeOf = (index: number) => run.scenario.faults[index]?.at ?? 0;
-  const left = new Set(indices.toSorted((a, b) => timeOf(a) - timeOf(b)));
+  const begun = eventsOfKind(run.trace, 'fault').map((id) => run.trace.subject(id));
+  const left = new Set([...begun.filter((index) => indices.includes(index)), ...indices]);
   const lines: FaultLine[] = [];
   for (const index of left) {
     lines.push({ faults: groupOf(run, index).filter((one) => left.has(one)), text: tellFirstHit(run, index) });

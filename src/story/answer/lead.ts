@@ -40,8 +40,8 @@ export function* tellLead(comparison: Comparison, faults: readonly number[], ste
   if (faults.length > 1) return '';
   const fault = now.run.scenario.faults[faults[0] ?? -1];
   const [first = '', ...reactions] = steps.map(({ text }) => text);
-  // The name of a fault on one message says what it hits.
-  const isNamed = fault !== undefined && 'message' in fault && !hitsMany(fault);
+  // The name of a fault on one message or timer says what it hits.
+  const isNamed = fault !== undefined && (fault.kind === 'trigger' || 'message' in fault) && !hitsMany(fault);
   const hit = fault ? firstSentences(first, 1) : first;
   const start = isNamed ? '' : hit;
   if (!isWorse(difference) && (yield* haveSame(ACTS, now.run.trace, other.run.trace)))
@@ -50,5 +50,5 @@ export function* tellLead(comparison: Comparison, faults: readonly number[], ste
   const leadsThere = finding ? Boolean(finding.evidence?.events.length) : difference === 'fine' && changes.length === 0;
   const reaction = leadsThere && reactions.findLast((one) => start.length + one.length <= LONGEST_LEAD);
   const then = reaction || (difference === 'slower' && why(true));
-  return then ? joined([start, then]) : hit;
+  return then ? joined([start, then]) : fault?.kind === 'trigger' ? '' : hit;
 }

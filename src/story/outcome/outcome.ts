@@ -66,7 +66,8 @@ function* conclude(run: Simulation): Pieces<Outcome> {
     const loss = yield* lossBeside(run, yield* originalRun(run));
     const more = loss?.kind === 'work' && !text.includes(loss.fact) ? [loss.fact, loss.comparison] : [];
     const note = (yield* findAssumptionNotes(run)).get(broken.claim);
-    const brief = note ? joined([firstSentences(datedFinding(run, broken), 1), note]) : text;
+    const dated = datedFinding(run, broken);
+    const brief = joined(note ? [firstSentences(dated, 1), note] : [said.text, finding && dated]);
     ending = { ...said, brief, text: firstThatFits(run, [text, note, ...more], [text, note]), result: 'broken' };
   } else if (run.overflow) {
     ending = { text: run.overflow.translation ?? run.overflow.message, result: 'open' };
