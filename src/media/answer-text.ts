@@ -1,5 +1,6 @@
 /** The answer to an edit as plain text. */
 
+import { isNow, wasBefore } from '#strings/answer.ts';
 import { joined } from '../core/base/words.ts';
 import type { Simulation } from '../core/sim/engine/handle.ts';
 import { datedName, nameOfFaults } from '../draw/timeline/fault-name.ts';
@@ -13,7 +14,7 @@ export function answerLines(run: Simulation, { effect, lines }: Answer): readonl
   const named = (words: string) => withNames(run, words);
   return [
     joined([`${faults.length > 0 ? nameOfFaults(run, faults) : 'The change'}: ${verdict}.`, named(text)]),
-    ...rows.map(({ name, before, now }) => named(`   ${name && `${name}: `}${before} → ${now}`)),
+    ...rows.map(({ name, before, now }) => named(`   ${joined([name && `${name}.`, wasBefore(before), isNow(now)])}`)),
     ...lines.map((line) => `- ${datedName(run, line.faults)}${line.text && `: ${named(line.text)}`}`),
   ];
 }

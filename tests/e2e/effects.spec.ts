@@ -7,13 +7,13 @@ test('a crash at the end makes the run go on, is answered, and is one step of Un
   await onStage(page, 'S4').click();
   await button('Crash').click();
   await expect(page.getByLabel('Title of the scenario')).toHaveValue(/^Edited from: /);
-  await expect(page.getByTestId('effect').filter({ visible: true })).toContainText(/S4 crashes: slower.*ms → /);
+  await expect(page.getByTestId('effect').filter({ visible: true })).toContainText(/S4 crashes: slower.*ms\. Now: /);
   await expect(page.locator('[data-fault="0"]')).toContainText('slower');
   await expect(leaders(page).and(page.locator(':not([data-key="S4"])'))).toHaveCount(1, { timeout: 40_000 });
   await page.locator('[data-moment]').last().click();
   expect(await time(page)).toBeGreaterThan(10);
   await page.locator('[data-fault="0"]').click();
-  await expect(page.getByRole('dialog').getByTestId('effect')).toContainText('→');
+  await expect(page.getByRole('dialog').getByTestId('effect')).toContainText('Now:');
   await expectClean(page);
   await page.keyboard.press('Escape');
   await page.keyboard.press('Control+z');
@@ -47,7 +47,7 @@ test('on a phone the front page answers a press, and a server says what it waits
   await expectClean(page);
   await page.getByTestId('effect').click();
   const whole = page.getByRole('dialog', { name: 'What happened' });
-  await expect(whole).toContainText(/In the end.*ms → /);
+  await expect(whole).toContainText(/In the end.*ms\. Now: /);
   await expectClean(page);
   await whole.getByTestId('effect').click();
   await expect(page.getByRole('application')).toBeInViewport();

@@ -1,8 +1,11 @@
 /** The line under the picture that answers an edit. Its code is loaded with the first edit. */
 
 import * as strings from '#strings/workbench.ts';
+import { originOf } from '../../../story/origin.ts';
 import { lazy } from '../../../views/ui/lazy.tsx';
 import { FailureBoundary } from '../../base/controls/failure-boundary.tsx';
+import { useOpen } from '../../document/open/open.ts';
+import { useSession } from '../../document/session/session.ts';
 import { closePath, type NamedEffect } from '../../document/session/ui.ts';
 import { useHasAnswer } from '../background/use-answer.ts';
 
@@ -10,7 +13,12 @@ const FirstWords = lazy(async () => (await import('./answer.tsx')).FirstWords);
 const LoadedPath = lazy(async () => (await import('./path-view.tsx')).PathView);
 
 export function EditAnswer() {
-  return useHasAnswer() ? <FirstWords /> : null;
+  // A reload forgets the steps of Undo. The faults of a lesson or a story are its author's, and need no answer.
+  const isLesson = useOpen(({ lesson }) => lesson !== undefined);
+  const isEdited = useSession(
+    ({ past, simulation, dragBase }) => past.length > 0 || (!isLesson && originOf(dragBase ?? simulation).isEdited),
+  );
+  return useHasAnswer() && isEdited ? <FirstWords /> : null;
 }
 
 export function PathView({ answer }: { readonly answer: NamedEffect }) {

@@ -1,7 +1,7 @@
 /** An effect in words, with its verdict first. A press shows its path. */
 
 import { ChevronRight } from 'lucide-react';
-import { becomes } from '#strings/answer.ts';
+import { isNow, wasBefore } from '#strings/answer.ts';
 import * as strings from '#strings/effect-labels.ts';
 import { nameOfFaults } from '../../../draw/timeline/fault-name.ts';
 import { session, useSimulation } from '../../document/session/session.ts';
@@ -34,11 +34,7 @@ export function EffectText({
         <span key={name + now} className={styles.row}>
           {name && <span>{named(name)} </span>}
           <span>
-            {named(before)}{' '}
-            <span role="img" aria-label={becomes}>
-              →
-            </span>{' '}
-            <span className={styles.now}>{named(now)}</span>
+            {wasBefore(named(before))} <span className={styles.now}>{isNow(named(now))}</span>
           </span>
         </span>
       ))}
