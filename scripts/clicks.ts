@@ -77,7 +77,7 @@ async function printCase(number: number, draw = 0): Promise<void> {
   const run = (values.rules ? withChangedRule : values.settings ? withSetting : withFaults)(before, pick);
   if (run === undefined) return printCase(number, draw + 1);
   const { scenario, protocol, trace } = run;
-  const clicks = scenario.faults.filter((_, index) => originOf(run).ownFaults.includes(index));
+  const clicks = scenario.faults.slice(before.scenario.faults.length);
   const previous = isSetting ? before.scenario : withoutFaults(scenario, [scenario.faults.length - 1]);
   const text = [
     `=== ${number}: ${path}`,

@@ -17,7 +17,7 @@ import { disturbances } from '../origin.ts';
 import { findOutcome } from '../outcome/outcome.ts';
 import { type Path, pathBetween } from '../path/path.ts';
 import { tellLead, whyNothing } from './lead.ts';
-import { tellOtherLine } from './other-lines.ts';
+import { tellOtherLine, tellOtherMessage } from './other-lines.ts';
 import { rowsOf } from './rows.ts';
 import { tellSetting } from './settings.ts';
 import { tellCaveat, tellResult } from './tell-result.ts';
@@ -71,17 +71,17 @@ export function* effectBeside(run: Simulation, scenario: Scenario, faults: reado
   const { path, steps } = yield* pathBetween(run, before, faults, (finding ?? changes.find(isNeutral))?.evidence);
   const rows = rowsOf(comparison, nextFault(run, faults));
   const setting = faults.length === 0 && tellSetting(run, before);
-  const otherLine = faults.length > 0 && tellOtherLine(run, before, faults);
+  const otherLine = faults.length > 0 && (tellOtherLine(run, before, faults) ?? tellOtherMessage(run, before, faults));
   const lead = (yield* tellLead(comparison, faults, steps)) || setting;
   const found = rows.length === 0 && finding !== undefined && firstSentences(finding.result, 1);
   const isTold = found && (found === caveat || (yield* findOutcome(run))?.brief.includes(found));
   return {
     faults,
     ...(yield* verdictOf(comparison, faults)),
-    text: shortened(joined([lead, otherLine, !isTold && found, caveat])),
+    text: shortened(joined([lead, finding && otherLine, !isTold && found, caveat])),
     rows,
     path,
-    steps: setting ? [{ text: setting }, ...steps] : steps,
+    steps: [...(setting ? [{ text: setting }] : []), ...steps, ...(otherLine ? [{ text: otherLine }] : [])],
     result: shortened(tellResult(comparison)),
   };
 }

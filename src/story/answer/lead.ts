@@ -15,7 +15,7 @@ import { beginOf } from './other-lines.ts';
 import { reasonFor, tellNoArrival } from './reasons.ts';
 import { whyUnused } from './settings.ts';
 
-/** In letters. A reaction is added to what the change hits only if both fit. */
+/** In letters. Of two steps that do not fit, only the reaction is told. */
 const LONGEST_LEAD = 190;
 
 export function* whyNothing(
@@ -39,7 +39,7 @@ export function* tellLead(comparison: Comparison, faults: readonly number[], ste
   // Of several faults, none is singled out. Each has its own line.
   if (faults.length > 1) return '';
   const fault = now.run.scenario.faults[faults[0] ?? -1];
-  const [first = '', ...reactions] = steps.map(({ text }) => text);
+  const [first = '', second = ''] = steps.map(({ text }) => text);
   // The name of a fault on one message or timer says what it hits.
   const isNamed = fault !== undefined && (fault.kind === 'trigger' || 'message' in fault) && !hitsMany(fault);
   const hit = fault ? firstSentences(first, 1) : first;
@@ -48,7 +48,9 @@ export function* tellLead(comparison: Comparison, faults: readonly number[], ste
     return joined([start, strings.nobodyReacts]);
   // A result without events of its own, such as a count, has no way that leads to it.
   const leadsThere = finding ? Boolean(finding.evidence?.events.length) : difference === 'fine' && changes.length === 0;
-  const reaction = leadsThere && reactions.findLast((one) => start.length + one.length <= LONGEST_LEAD);
-  const then = reaction || (difference === 'slower' && why(true));
-  return then ? joined([start, then]) : fault?.kind === 'trigger' ? '' : hit;
+  const reaction = leadsThere ? second : '';
+  const end = difference === 'slower' && why(true);
+  if (!reaction && !end) return fault?.kind === 'trigger' ? '' : hit;
+  const both = joined([start, reaction, end].filter(Boolean).slice(-2));
+  return both.length <= LONGEST_LEAD ? both : reaction || both;
 }

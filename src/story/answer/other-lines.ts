@@ -8,8 +8,11 @@ import { eventsOfKind } from '../../core/sim/define/work.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
 import { processesIn } from '../../core/sim/staging/lines.ts';
 import { isUnresolved } from '../../core/sim/staging/written.ts';
+import { findSend } from '../../core/sim/trace/find-send.ts';
 import type { EventId } from '../../core/sim/trace/trace-event.ts';
 import { tellFault } from '../moments/tell-fault.ts';
+import { isAction } from '../origin.ts';
+import { captionOf } from '../path/message-words.ts';
 
 /** A fault that does not begin in this run is named by its line. */
 export function labelOf(run: Simulation, index: number): string {
@@ -50,4 +53,17 @@ export function tellOtherLine(run: Simulation, without: Simulation, removed: rea
 /** undefined: the fault does not act in this run. */
 export function beginOf({ trace }: Simulation, index: number): EventId | undefined {
   return eventsOfKind(trace, 'fault').find((id) => trace.subject(id) === index);
+}
+
+/** A fault on the nth message of a link hits another one if more or fewer are sent before it. */
+export function tellOtherMessage(run: Simulation, without: Simulation, removed: readonly number[]): string | undefined {
+  for (const [index, fault] of run.scenario.faults.entries()) {
+    if (!('message' in fault) || fault.staged || removed.includes(index) || isAction(run, fault)) continue;
+    const [now, usual] = [run, without].map((one) => {
+      const send = findSend(one.trace, fault.message);
+      return send === undefined ? undefined : captionOf(one, send);
+    });
+    if (now && usual && now !== usual) return strings.redirectsFault(labelOf(run, index), `“${usual}”`);
+  }
+  return undefined;
 }

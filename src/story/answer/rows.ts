@@ -1,12 +1,12 @@
 /** The few things that differ most between two runs, each as before and now. */
 
 import * as strings from '#strings/answer.ts';
-import { isSame } from '../../core/base/is-same.ts';
 import { abridged, firstSentences, timeText } from '../../core/base/words.ts';
 import type { TrueTime } from '../../core/sim/scenario.ts';
 import { type Comparison, goesWrong, onlyBrokenIn } from '../effects/compare-runs.ts';
-import { type Change, changedWaits, isNeutral, peerOf } from '../effects/compare-work.ts';
+import { type Change, changedWaits, isNeutral, lessDoneIn, peerOf } from '../effects/compare-work.ts';
 import type { Row } from '../effects/difference.ts';
+import { gainedIn } from '../effects/work-gained-or-failed.ts';
 import type { Account, Entry } from '../outcome/account.ts';
 import { tellEntries } from '../outcome/tell-account.ts';
 import { shownClaims } from '../standing.ts';
@@ -45,13 +45,13 @@ function goalRows({ gainsGoal }: Comparison): readonly Row[] {
   return gainsGoal === undefined ? [] : [{ name: strings.goal, before: word(!gainsGoal), now: word(gainsGoal) }];
 }
 
-/** Work counts only if another amount of it fails, since its sentence may also name a leader or a time. */
-function workRows({ now, other, finding }: Comparison): readonly Row[] {
-  const failures = ({ tally }: Entry) => [tally.refused, tally.abandoned + tally.waiting];
+/** Work counts only if one run does less of it for good. Its sentence also differs by where a run happens to end. */
+function workRows({ now, other }: Comparison): readonly Row[] {
+  const differing = [...lessDoneIn(now, other), ...gainedIn(now, other)].map(({ work }) => work.id);
   const tell = (entry: Entry) => withoutStop(firstSentences(tellEntries([entry]), 1));
   return now.entries.flatMap((entry) => {
     const peer = peerOf(entry, other);
-    if (!peer || (isSame(failures(entry), failures(peer)) && !finding?.entries?.includes(entry))) return [];
+    if (!peer || !differing.includes(entry.work.id)) return [];
     return tell(peer) === tell(entry) ? [] : [{ name: '', before: tell(peer), now: tell(entry) }];
   });
 }

@@ -4,6 +4,7 @@ import * as strings from '#strings/answer.ts';
 import { withoutIt } from '#strings/effects.ts';
 import { firstSentences, joined } from '../../core/base/words.ts';
 import { type Comparison, goesWrong, isBroken, isUnjudged, keepsFlaws } from '../effects/compare-runs.ts';
+import type { Account } from '../outcome/account.ts';
 import { tellEntries } from '../outcome/tell-account.ts';
 import { firstBroken } from '../standing.ts';
 
@@ -15,7 +16,7 @@ export function tellResult(comparison: Comparison): string {
 }
 
 /** Keeps a hidden flaw from looking like a cure, and old damage from looking new. */
-export function tellCaveat({ difference, now, other, avoided }: Comparison): string {
+export function tellCaveat({ difference, now, other, finding, avoided }: Comparison): string {
   if (avoided?.kind === 'broken' && !isBroken(now))
     return keepsFlaws(now.run, other.run) && !isUnjudged(now, other) ? strings.hidesFlaw : '';
   if (avoided?.kind === 'harm') return withoutIt(firstSentences(avoided.result, 1));
@@ -24,6 +25,15 @@ export function tellCaveat({ difference, now, other, avoided }: Comparison): str
     const isShared = other.run.verdicts.some((one) => one.claim === claim && one.holds === false);
     return isShared ? strings.sameClaimBreaks : strings.someClaimBreaks;
   }
-  const isOld = difference === 'none' || difference === 'slower' || other.told?.result === 'harm';
-  return isOld && difference !== 'same' && goesWrong(now) && goesWrong(other) ? strings.goesWrongAnyway : '';
+  if (!goesWrong(now) || !goesWrong(other)) return '';
+  if (!isBroken(now) && !isBroken(other) && tellDamage(now) === tellDamage(other) && !finding)
+    return strings.sameDamage;
+  return !finding || difference === 'slower' || other.told?.result === 'harm' ? strings.goesWrongAnyway : '';
+}
+
+function tellDamage({ told, entries }: Account): string {
+  return joined([
+    told?.result === 'harm' && told.text,
+    tellEntries(entries.filter(({ status }) => status === 'short')),
+  ]);
 }

@@ -100,6 +100,11 @@ function briefOf(run: Simulation, { text, brief = text }: Ending): string {
   return isPlain ? firstSentences(brief, 2) : joined([text, tellUntested(run)]);
 }
 
+/** Joins what a process waits for with who is down. A sentence that begins with a process keeps its spelling. */
+function asOneSentence({ trace }: Simulation, text: string): string {
+  return text.replace(/\. (\w+)/, (all, word: string) => (trace.lanes.includes(word) ? `; ${word}` : all));
+}
+
 /** Under a changed rule, work that only the original does is a failure, and any other loss is not fine. */
 function* withLoss(account: Account, cause: string): Pieces<Ending> {
   const { run } = account;
@@ -178,7 +183,7 @@ function ofAccount(account: Account, why: string): Ending {
     const focus = told?.focus?.missing && told.focus;
     return {
       text,
-      brief: joined([...entries.map((one) => firstSentences(tellEntries([one]), 1)), why, then]),
+      brief: joined([...entries.map((one) => firstSentences(tellEntries([one]), 1)), asOneSentence(run, why), then]),
       focus,
       phrases: { fault: amount.slice(0, -1) },
       result: 'allowed',

@@ -170,6 +170,8 @@ function ofMessage(search: Search, send: EventId): Hit | undefined {
   if (trace.kind(fate) === 'lost') return hit(tellLost(run, fate));
   const time = timeText(trace.at(fate));
   if (fault.kind === 'drop' && trace.streams) return hit(strings.isRetransmitted(message, time));
+  if (trace.streams && trace.copy(fate) > 1)
+    return hit(strings.resentArrives(time, captionOf(run, send), endsOf(trace, send).to));
   const before = usual === undefined ? time : timeText(other.run.trace.at(usual));
   return before === time ? undefined : hit(strings.arrivesLate(message, time, before));
 }

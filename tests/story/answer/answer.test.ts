@@ -39,7 +39,11 @@ describe('the answer to a press', () => {
   it('says that the result stays where faults cover for each other', () => {
     const run = runOf(RAFT, ...crashes('S1', 'S2', 'S3', 'S5'));
     expect(atOnce(answerOf(run)).effect).toMatchObject({ faults: [0, 1, 2, 3], difference: 'stuck' });
-    expect(atOnce(effectOfFaults(run, [0]))).toMatchObject({ verdict: 'fails either way', rows: [] });
+    expect(atOnce(effectOfFaults(run, [0]))).toMatchObject({
+      difference: 'same',
+      text: expect.stringContaining('either'),
+      rows: [],
+    });
   });
 
   it('does not give one crash the wait that follows the next', () => {
@@ -78,6 +82,11 @@ break forget-the-way-back`);
     const run = runOf(RAFT.replace('3s', '4s'), ...crashes('S1'), '@3s C1 read x');
     expect(isChangedFrom(run, runOf(RAFT, ...crashes('S1')).scenario)).toBe(false);
     expect(atOnce(answerToEdit(run, runOf(RAFT).scenario)).effect.faults).toEqual([0]);
+  });
+
+  it('says when a copy makes a drop hit another message', () => {
+    const lines = ['two-phase-commit', '@100ms C1 write x=1', '@0s drop S1-T1.2', '@0s duplicate T1-S1.1'];
+    expect(afterLast(...lines).effect.steps.at(-1).text).toContain('would hit “done” instead');
   });
 
   it('names a fault without its role', () => {
