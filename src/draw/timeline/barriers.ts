@@ -65,7 +65,8 @@ export function barriersOf(input: BarrierInput, labelOf: FaultLabel, named = (id
   const rowsOf = (ids: readonly string[]) => rows.ordered.filter(({ lane }) => ids.includes(trace.lanes[lane] ?? ''));
   return inView(shown.length > MAX_BARRIERS ? [] : withoutOverlaps(shown)).map((fault): Barrier => {
     const { x, width } = spanOf(fault);
-    const lost = lossesAt(trace, fault, input.reached).length;
+    // A message counts once, however many of its copies are lost.
+    const lost = new Set(lossesAt(trace, fault, input.reached).map((id) => timedEvent(trace, id))).size;
     const worded = (...names: string[]) =>
       names.flatMap((name) => (lost > 0 ? [strings.lostThere(name, lost), name] : [name]));
     const label = named(labelOf(fault));

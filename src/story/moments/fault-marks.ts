@@ -84,7 +84,7 @@ function firstVictim({ trace, protocol }: Simulation, fault: Fault, begin: Event
 
 /** Whether the event loses a copy of a message that has already arrived. */
 export function isSpareCopy(trace: Trace, id: EventId): boolean {
-  return trace.kind(id) === 'lost' && trace.copy(id) > 1 && hasArrived(trace.prefix(id), trace.cause(id));
+  return trace.kind(id) === 'lost' && trace.cause(id) >= 0 && hasArrived(trace.prefix(id), trace.cause(id));
 }
 
 /** Tests a `lost` event: did the message meet this crash, or one of the links that this fault cuts? */

@@ -203,10 +203,8 @@ function ofLosses(search: Search): Hit | undefined {
   );
   if (chosen === undefined) return undefined;
   const send = trace.cause(chosen);
-  const count = new Set(losses.map((id) => trace.cause(id))).size;
-  const text = joined([tellLost(run, chosen), count > 1 && strings.lostInAll(count)]);
   return {
-    text,
+    text: tellLost(run, chosen),
     events: [send, chosen],
     at: trace.at(chosen),
     isOnWay: losses.some((id) => isOnWay(search, trace.cause(id))),

@@ -40,7 +40,6 @@ export const isRetransmitted = (message: string, time: string) =>
 export const fact = (name: string, value: string) => `“${name}: ${value}”`;
 export const restarts = (time: string, process: string, facts: readonly string[], hasMore: boolean) =>
   `At ${time}, ${process} restarts, and no longer has ${list(facts)}${hasMore ? ', among other things' : ''}.`;
-export const lostInAll = (count: number) => `The fault stops ${count} messages in all.`;
 export const dropsMany = (count: number) => `The fault drops ${count} messages in all.`;
 export const delaysMany = (count: number) => `The fault delays ${count} messages in all.`;
 export const duplicatesMany = (count: number) => `The fault duplicates ${count} messages in all.`;
