@@ -9,7 +9,7 @@ import { hasDeparted } from '../../core/sim/changes/first-departures.ts';
 import { isUnchanged } from '../../core/sim/changes/rule-changes.ts';
 import { type Decision, decisionsAt } from '../../core/sim/engine/decisions.ts';
 import { lastDeparture } from '../../core/sim/engine/departures.ts';
-import { passingWorld, type Simulation } from '../../core/sim/engine/simulation.ts';
+import type { Simulation } from '../../core/sim/engine/simulation.ts';
 import type { Occasion, Telling, Weight } from '../../core/sim/protocol/telling.ts';
 import { compare } from '../../core/sim/trace/causality.ts';
 import type { EventId, TraceEvent } from '../../core/sim/trace/trace-event.ts';
@@ -18,6 +18,7 @@ import { stepTexts } from './default-telling.ts';
 import { firstThatFits } from './fit.ts';
 import { tellHandler } from './handler-telling.ts';
 import type { Moment } from './moment-type.ts';
+import { worldOfEvent } from './overtaken.ts';
 
 export function occasionAt(run: Simulation, id: EventId): Occasion {
   const event = run.trace.seen(id);
@@ -28,7 +29,7 @@ export function occasionAt(run: Simulation, id: EventId): Occasion {
     scenario: run.scenario,
     isOriginal: run.scenario.flaws.length === 0 && !hasDeparted(run),
     past: run.trace.prefix(id + 1),
-    world: () => passingWorld(run, event.at),
+    world: () => worldOfEvent(run, id),
     decided: ({ definition }, at = id) =>
       decisionsAt(run, at).findLast(({ rule }) => rule.id === definition.id) as never,
     departed: ({ definition }, process) => lastDeparture(run, definition.id, id, process) as never,

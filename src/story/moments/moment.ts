@@ -28,6 +28,7 @@ import { faultMoment } from './fault-moment.ts';
 import { firstThatFits, isSlide } from './fit.ts';
 import { causeText } from './handler-telling.ts';
 import type { Moment } from './moment-type.ts';
+import { withSequel } from './overtaken.ts';
 import { tellFault } from './tell-fault.ts';
 
 export type { Moment };
@@ -181,12 +182,9 @@ function tell(simulation: Simulation, id: EventId): Moment | undefined {
   if (isTransportStep(trace, id)) return undefined;
   const at = occasionAt(simulation, id);
   const { event } = at;
-  const telling = withDifference(
-    simulation,
-    event,
-    tellByProtocol(simulation, at) ?? defaultTelling(simulation, event),
-  );
-  return telling && asMoment(simulation, event, telling);
+  const own = tellByProtocol(simulation, at);
+  const telling = withDifference(simulation, event, own ?? defaultTelling(simulation, event));
+  return telling && asMoment(simulation, event, own ? withSequel(simulation, id, telling) : telling);
 }
 
 /** Under a changed rule, a broken claim may rest on a step that the protocol takes for routine. */

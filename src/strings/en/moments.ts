@@ -45,6 +45,7 @@ export const restartChanges = (process: string, field: string, from: string, to:
 export const answerTo = (request: string) => `Answer: ${request}`;
 export const requestOf = (number: string, client: string) => `request ${number} of ${client}`;
 export const atSameTime = (titles: readonly string[]) => `At the same time, ${list(titles)}.`;
+export const rightAfter = (step: string) => `Right after: ${step}.`;
 export const outcome = 'Outcome';
 export const asksServer = (client: string, request: string, server: string) =>
   `${client} sends the request “${request}” to ${server}.`;

@@ -66,7 +66,7 @@ export interface Occasion {
   readonly isOriginal: boolean;
   /** It ends with the event. */
   readonly past: Trace;
-  /** Just after the event's instant. */
+  /** Just after the event's instant; or after its step, if the process overtakes the event within the instant. */
   world(): World;
   /** How the rule last decided in this step, or in that of an earlier event; undefined if it was not asked there. */
   decided<Given, Result>(rule: Rule<Given, Result>, event?: EventId): Decision<Given, Result> | undefined;

@@ -6,13 +6,11 @@ import {
   type AtStep,
   type FocusSpec,
   narration,
-  stateIn,
   type Telling,
   type Trace,
 } from '../../../core/sim/define.ts';
 import { hasJustResumed } from '../../common/recent-history.ts';
 import { type Accepted, isForged, type messages, type steps, stepsIn } from '../algorithm/messages.ts';
-import { linkProcess } from '../algorithm/process.ts';
 import { itemsInView } from '../figures/scene.ts';
 import * as strings from '../strings.ts';
 import { copiesIn, lastCrashOfSender } from './work.ts';
@@ -42,17 +40,22 @@ function ofAccept(at: AtStep<Accepted>): Telling | undefined {
 }
 
 /** Items that arrive in one instant are told together, at the first. */
-function ofNextItem({ who, event, past, world, detail }: AtStep<Accepted>): Telling | undefined {
+function ofNextItem({ who, event, past, detail }: AtStep<Accepted>): Telling | undefined {
   const { number, from, previous } = detail;
+  const resent = (item: number) =>
+    itemsInView(past).some((one) => one.number === item && one.isResent) && strings.wasResent(item);
   const before = stepsIn('accept', past, { latest: 2 }).at(-2);
-  if (before?.at === event.at) return undefined;
+  if (before?.at === event.at) {
+    const first = stepsIn('accept', past, { since: event.at }).find(({ at }) => at === event.at) ?? before;
+    const isAfterRestart = first.detail.previous === 0 && past.steps('accept', 0, first.id).length > 0;
+    if (!past.streams || first.detail.number >= number || isAfterRestart || hasJustResumed(past, who)) return undefined;
+    const text = joined([resent(first.detail.number), strings.fillsHole(first.detail.number, who, number)]);
+    const focus = { chain: 0, sends: [past.cause(past.cause(first.id))] };
+    return { text, title: strings.gapFilled, weight: 'key', focus };
+  }
   const title = strings.itemArrives(number);
-  const resent = () =>
-    itemsInView(past).some((one) => one.number === number && one.isResent) && strings.wasResent(number);
-  if (previous === 0 && before) return { text: joined([strings.resumes(who, number), resent()]), title, weight: 'key' };
-  const last = past.streams ? (stateIn(linkProcess, world(), who)?.last ?? 0) : 0;
-  if (last > number && !isForged({ number: last }) && !hasJustResumed(past, who))
-    return { text: joined([resent(), strings.fillsHole(number, who, last)]), title: strings.gapFilled, weight: 'key' };
+  if (previous === 0 && before)
+    return { text: joined([strings.resumes(who, number), resent(number)]), title, weight: 'key' };
   return { text: strings.acceptsFirst(who, number, from), title, weight: previous === 0 ? 'turn' : 'detail' };
 }
 

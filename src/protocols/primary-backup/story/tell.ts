@@ -210,8 +210,7 @@ function ofPromotion({ who, detail, decided }: AtStep<Succession>): Telling {
 function ofTakeover(at: Occasion): Telling | undefined {
   const { who, event, past } = at;
   const state = stateIn(server, at.world(), who);
-  // It may have learned of a later epoch in the same instant.
-  if (state?.primary !== who) return undefined;
+  if (state === undefined) return undefined;
   const { epoch } = state;
   const promotion = lastStep('promote', past);
   if ((promotion?.detail.epoch ?? 1) > epoch) {
