@@ -109,6 +109,9 @@ export const oldLeaderTruncates = (process: string, from: number) =>
   `${process} hears from the new leader and steps down. ${process} replaces its entries from index ${from} on with the leader’s.`;
 export const wins = (process: string, term: number) =>
   `${process} has the votes of a majority: it is the leader of term ${term}.`;
+export const winsTooLate = (process: string, term: number, other: string, later: number) =>
+  `${process} wins term ${term} and believes that it leads. But ${other} has already won term ${later}.`;
+export const titleWinsTooLate = (process: string) => `${process} wins too late`;
 export const twoLeaders = (other: string, term: number, process: string) =>
   `${other} leads term ${term}, and now ${process} does too: two leaders in one term.`;
 export const waitForLeader = (servers: number) =>

@@ -69,12 +69,14 @@ export function ofConfiguration(at: AtStep<Announced>): Telling | undefined {
   const isSame = ({ id, detail }: FoundStep<Announced>) =>
     id < event.id && detail.epoch === epoch && detail.chain.join() === chain.join();
   if (controller.member !== null && stepsIn('configure', past).some(isSame)) return undefined;
+  const rival = rivalOf(controller.configuration, past);
+  if (rival !== undefined) return ofSecondChain(at, rival);
+  const outdated = ofOldChain(at, at.detail);
+  if (outdated !== undefined) return outdated;
   if (epoch === 1) {
     const text = `The servers form a chain. Writes enter at ${chain[0]}, the head, and travel to ${chain.at(-1)}, the tail.`;
     return { text, title: 'The chain', focus: NO_MESSAGES };
   }
-  const rival = rivalOf(controller.configuration, past);
-  if (rival !== undefined) return ofSecondChain(at, rival);
   const added = controller.configuration.members.find(({ since }) => since === epoch);
   if (added === undefined) return ofRemoval(at, controller);
   const now = `The chain of epoch ${epoch} is ${chain.join(' → ')}`;
@@ -89,6 +91,14 @@ export function ofConfiguration(at: AtStep<Announced>): Telling | undefined {
     phrases: { now },
     focus: announcing(at),
   };
+}
+
+/** The process takes up a chain that a later one has replaced. */
+function ofOldChain({ who, world }: Occasion, { epoch, chain }: Announced): Telling | undefined {
+  const latest = decidedChain(world());
+  if (latest.epoch <= epoch) return undefined;
+  const text = `${who} believes that the chain is ${chain.join(' → ')}, in epoch ${epoch}. But epoch ${latest.epoch} has replaced it with ${chainOf(latest).join(' → ')}.`;
+  return { text, title: 'An outdated chain', focus: NO_MESSAGES };
 }
 
 function announcing({ who, event, detail }: AtStep<Announced>) {
@@ -168,6 +178,8 @@ export function ofSync(at: AtStep<{ readonly epoch: number; readonly last: numbe
   const state = epoch > 1 || last > 0 ? serverIn(world(), who) : undefined;
   if (state?.configuration.epoch !== epoch) return undefined;
   const chain = chainOf(state.configuration);
+  const outdated = ofOldChain(at, { epoch, chain });
+  if (outdated !== undefined) return outdated;
   const old = chainBefore({ epoch, chain }, past);
   const out = old.filter((one) => !chain.includes(one));
   const before = predecessorOf(state.configuration, who);

@@ -144,7 +144,7 @@ function ofAnswer(at: AtStep<Answer>): Telling {
       ...shared,
       text: timeout
         ? `${timeout} ${fault} as the owner of key ${key}, but ${settled}.`
-        : `${fault} as the owner of key ${key}. But ${settled}, the first live node at or after the key.`,
+        : `${fault} as the owner of key ${key}. But ${settled}, the first live member at or after the key.`,
       despite: [ownsKey],
       // The same node may have named its successor rightly before, and a repeated title is not told.
       ...(link === 'successor' && { title: 'A wrong owner' }),
@@ -202,11 +202,20 @@ function ofSuccessors(at: AtStep<List & { readonly before: ProcessId | null }>):
   const fault = `no answer from ${before}`;
   const now = `goes on with ${first}`;
   const rings = ringsOf(membersAmong(world().processes)).length;
+  const splits = rings > 1 && rings > ringsBefore(at, before);
   return {
-    text: `${who} has ${fault}, so it ${now}, the next in its successor list.${rings > 1 ? ` There are now ${rings} separate rings.` : ''}`,
-    title: rings > 1 ? 'The ring splits' : `${who} skips ${before}`,
-    weight: rings > 1 ? 'harm' : 'key',
+    text: `${who} has ${fault}, so it ${now}, the next in its successor list.${splits ? ` There are now ${rings} separate rings.` : ''}`,
+    title: splits ? 'The ring splits' : `${who} skips ${before}`,
+    weight: splits ? 'harm' : 'key',
     phrases: { fault, now },
     focus: unanswered(who, before),
   };
+}
+
+/** The number of rings if the node still had its former successor. */
+function ringsBefore({ who, world }: Occasion, former: ProcessId): number {
+  const members = new Map(membersAmong(world().processes));
+  const state = members.get(who);
+  if (state) members.set(who, { ...state, successors: [former, ...state.successors] });
+  return ringsOf(members).length;
 }

@@ -150,13 +150,18 @@ function ofRefusal({ who, detail, world }: AtStep<{ readonly key: string; readon
   const { key, client } = detail;
   const state = stateIn(server, world(), who);
   const owner = state && ownerIn(state, key);
-  const isMoving = !statesIn(server, world()).some((one) => serves(one, key));
+  const serving = statesIn(server, world()).filter((one) => serves(one, key));
+  const isMoving = serving.length === 0;
+  const place =
+    isMoving || serving.some(({ id }) => id === owner)
+      ? `The key ${key} ${isMoving ? 'is moving' : 'belongs'} to ${owner}`
+      : `${who} believes that ${key} belongs to ${owner}, but ${serving[0]?.id} serves it`;
   const where = ({ entries }: Of<'Keys'>['payload']) => entries.some((one) => one.key === key);
   return {
     text:
       owner === who || state?.change.epoch === 0
         ? `${who} does not serve ${key} now, so it refuses. ${client} must try again later.`
-        : `The key ${key} ${isMoving ? 'is moving' : 'belongs'} to ${owner}. ${who} refuses, and tells ${client} the new list of servers.`,
+        : `${place}. ${who} refuses, and tells ${client} its list of servers.`,
     title: `${who} refuses`,
     assumes: [mayBegin, keysAreNew],
     plain: `${who} does not serve ${key}, so it refuses.`,

@@ -133,6 +133,12 @@ function ofFollower(at: AtStep<{ readonly leader: ProcessId }>): Telling {
   const news = { phrases: { settled }, focus, despite: [answerWait] };
   if (living.some(({ id }) => id === leader) && living.every((state) => state.leader === leader))
     return { ...news, text: `Every living node now knows that ${settled}.`, title: 'All agree' };
+  const actual = living.find(({ id }) => id === leader)?.leader;
+  if (actual && actual !== leader) {
+    const fault = `${leader} itself follows ${actual}`;
+    const text = `${who} is told that ${settled}, and follows it. But ${fault}.`;
+    return { ...news, text, title: 'Outdated news', weight: wasLeader(at) ? 'key' : 'turn', phrases: { fault } };
+  }
   return wasLeader(at)
     ? { ...news, text: `${who} is told that ${settled}, and steps down.`, title: `${who} steps down`, weight: 'key' }
     : { ...news, text: `${who} is told that ${settled}.`, title: `${who} follows`, weight: 'detail' };

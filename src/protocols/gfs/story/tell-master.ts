@@ -59,7 +59,7 @@ export function ofGrant({ who, detail, scenario, departed }: At<'grant'>): Telli
   if (others.length === 0) return undefined;
   const versions = departed(nextVersion)
     ? 'No version number records that.'
-    : `Only ${listOf(replicas)} ${replicas.length > 1 ? 'have' : 'has'} the new version ${version}.`;
+    : `Only ${listOf(replicas)} ${replicas.length > 1 ? 'have' : 'has'} confirmed the new version ${version}.`;
   const plain = `${who} grants ${primary} a new lease that leaves out ${listOf(others)}.`;
   const focus = { chain: 0, effects: false, also: [{ type: 'Lease', to: primary }] };
   return { text: `${plain} ${versions}`, plain, title: `New lease for ${primary}`, weight: 'key', focus };

@@ -156,10 +156,10 @@ function ofFence(at: AtStep<{ readonly broker: ProcessId }>): Telling {
 function ofTakeover(at: AtStep<Epoch>, state: Replica): Telling | undefined {
   const { who, event, detail, past } = at;
   const title = `${who} leads`;
-  if (detail.epoch === 0)
-    return { text: `${who} is the leader. Producers and consumers talk only to the leader.`, title, weight: 'detail' };
   if ((lastStep('elect', past)?.detail.epoch ?? 0) > detail.epoch)
     return { text: `${who} learns of its election after that epoch is over.`, title: 'An outdated election' };
+  if (detail.epoch === 0)
+    return { text: `${who} is the leader. Producers and consumers talk only to the leader.`, title, weight: 'detail' };
   const previous = lastStep('lead', past, ({ id }) => id < event.id);
   const now = previous?.process === who ? `${who} leads again` : `${who} is the new leader`;
   const text = `${now}, in epoch ${detail.epoch}. The other logs must now match its log.`;
@@ -250,7 +250,7 @@ function ofAck(at: AtStep<Answered>, { settings, partition }: Replica): Telling 
   const isAtOnce = settings.options.acks === '1';
   if (isAtOnce || followers.length === 0) {
     const now = `${who} acknowledges ${record}`;
-    const reason = isAtOnce ? 'at once: acks=1 waits for no follower' : 'alone: it is the only replica in sync';
+    const reason = isAtOnce ? 'at once: acks=1 waits for no follower' : 'alone: it counts no other replica as in sync';
     const text = `${now} ${reason}. The ack promises no second copy.`;
     return {
       text,

@@ -19,7 +19,7 @@ export const gcSteps = {
       ? 'But only the leader can serve its requests, so they cannot go elsewhere.'
       : hasOthers
         ? `${who} drains it: new requests go to other servers.`
-        : `But ${who} has no other healthy server that is ready for its requests.`;
+        : `But ${who} counts no other server as healthy and ready.`;
     return {
       text: `${server} has warned that it needs a GC pause soon. ${reaction}`,
       title: `${server} warns of GC`,

@@ -209,7 +209,7 @@ function ofRepeatedMap({ who, detail, past }: AtStep<Completion>): Telling | und
 
 function ofLastMap({ who, detail }: AtStep<Completion>): Telling | undefined {
   if (!isMap(detail.task) || detail.left > 0) return undefined;
-  const text = `Every map is done. ${who} knows which workers hold the output, and passes that on to the reduce tasks.`;
+  const text = `${who} counts every map as done. It tells the reduce tasks which workers have reported the output.`;
   return { text, title: 'All maps are done', despite: [isLate], focus: { chain: 0 } };
 }
 

@@ -11,7 +11,7 @@ import {
   type Telling,
 } from '../../../core/sim/define.ts';
 import { tellRetry } from '../../common/retries.ts';
-import { type Ballot, isSame } from '../../consensus/algorithm/ballot.ts';
+import { type Ballot, isBelow, isSame } from '../../consensus/algorithm/ballot.ts';
 import { mayFollow } from '../algorithm/acceptor.ts';
 import { fillsHoles, hasEnoughAccepts, hasEnoughPromises, keepsReport, votesFor } from '../algorithm/leader.ts';
 import { isNew } from '../algorithm/learner.ts';
@@ -73,6 +73,11 @@ function ofStepDown({ who, event, world, past }: Occasion): Telling | undefined 
 
 function ofLead({ who, detail: { ballot }, world, past, decided }: AtStep<{ ballot: Ballot }>): Telling {
   const focus = { counted: promisesFor(ballot), effects: false };
+  const later = lastStep('lead', past, ({ detail }) => isBelow(ballot, detail.ballot));
+  if (later !== undefined) {
+    const text = `${who} counts its promises and believes that it leads. But ${later.process} has already won a higher ballot.`;
+    return { text, title: 'An outdated ballot', focus };
+  }
   const state = decided(fillsHoles)?.departs && stateIn(server, world(), who);
   const hole = state && openSlots(state, state.next).find((slot) => votesFor(state, slot).length === 0);
   if (hole) {

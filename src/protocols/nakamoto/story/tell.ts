@@ -57,7 +57,7 @@ export const tell = narration<typeof messages, typeof steps>({
     }),
     decline: ({ who, detail }) => ({ text: `${who} ${detail.reason}.`, title: `${who} cannot pay` }),
     reveal: ({ who, detail }) => ({
-      text: `With ${detail.block}, ${who}’s secret chain is ${count(detail.lead, 'block')} ahead, and the payment has the confirmations that ${SHOP} asks for. So ${who} publishes the chain.`,
+      text: `As far as ${who} knows, ${detail.block} puts the secret chain ${count(detail.lead, 'block')} ahead, and the payment has enough confirmations for ${SHOP}. So ${who} publishes the chain.`,
       plain: `${who} stops mining in secret, and publishes the chain up to ${detail.block}.`,
       title: `${who} publishes the chain`,
       weight: 'key',
@@ -66,7 +66,7 @@ export const tell = narration<typeof messages, typeof steps>({
     }),
     abandon: ({ who, detail }) => ({
       ...KEY,
-      text: `${who} is ${count(detail.behind, 'block')} behind the public chain, and gives up the attack.`,
+      text: `${who} is ${count(detail.behind, 'block')} behind the public chain that ${who} knows, and gives up the attack.`,
       title: `${who} gives up`,
       rule: givesUp,
     }),
@@ -206,7 +206,7 @@ function ofSecretBlock({ who, detail: { block, lead } }: AtStep<Mined>): Telling
   const title = `${who} hides ${block.id}`;
   if (block.payments.length > 0) return { text: `${finds} It pays the same coin back to ${who}.`, title, plain: finds };
   if (lead <= 0) return { text: `${finds} ${tellRace(who, lead)}`, title, plain: finds };
-  const text = `${finds} ${who} is ahead, but publishes only after seeing the payment confirmed, to get the bike.`;
+  const text = `${finds} ${who} knows no chain as long, but publishes only after seeing the payment confirmed, to get the bike.`;
   return { text, title: `${who} is ahead`, plain: finds, assumes: [publishes], weight: 'key', rule: publishes };
 }
 

@@ -21,6 +21,7 @@ import {
   isSameCommand,
   isSameProposal,
   lastReceived,
+  lastStep,
   type messages,
   type Proposal,
   payloadAt,
@@ -74,9 +75,11 @@ function isFollowed(at: Occasion, view: number, steps: readonly FoundStep<unknow
   return backups.find((id) => steps.some((step) => step.process === id && step.at === at.event.at)) === at.who;
 }
 
-function ofProposal({ who, detail: { seq, command } }: AtStep<Proposal>): Telling {
+function ofProposal({ who, past, detail: { view, seq, command } }: AtStep<Proposal>): Telling {
   const now = `gives ${commandText(command)} the number ${seq}`;
-  const text = `${who}, the primary, ${now}. Replicas execute requests in the order of their numbers.`;
+  const text = lastStep('new-view', past, ({ detail }) => detail.view > view)
+    ? `${who} still acts as the primary of the old view ${view}, and ${now}.`
+    : `${who}, the primary, ${now}. Replicas execute requests in the order of their numbers.`;
   return { text, title: 'Primary orders', despite: COUNTS, phrases: { now }, focus: { chain: 1, key: 'PrePrepare' } };
 }
 
@@ -224,6 +227,11 @@ function ofCall(at: AtStep<{ view: number; reason: 'timeout' | 'others' }>): Tel
 
 function ofNewView({ who, event, detail, past, decided }: AtStep<{ view: number; kept: number }>): Telling {
   const { view, kept } = detail;
+  const later = lastStep('new-view', past, (one) => one.detail.view > view);
+  if (later !== undefined) {
+    const text = `${who} starts view ${view} and believes that it is the primary. But ${later.process} has already started view ${later.detail.view}.`;
+    return { text, title: 'An outdated view', despite: COUNTS, focus: QUIET };
+  }
   const since = past.steps('stable').length > 0 ? ' after their last checkpoint' : '';
   const calls = decided(hasEnoughCalls)?.facts.calls;
   const now = `${calls === 1 ? 'One replica asks' : `${calls} replicas ask`} for a view change`;

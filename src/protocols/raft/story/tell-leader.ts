@@ -40,6 +40,11 @@ export function ofLeader({ who, world, past }: Occasion): Telling {
       focus,
     };
   }
+  const later = rolesTaken('leader', past).findLast(({ detail }) => detail.term > term);
+  if (later !== undefined) {
+    const text = strings.winsTooLate(who, term, later.process, later.detail.term);
+    return { text, title: strings.titleWinsTooLate(who), focus: { ...NO_CHAIN, counted: votes } };
+  }
   const title = strings.titleLeads(who);
   const plain = strings.endsWithLeader(who, term);
   const lost = lostEntry(state, servers, past);
