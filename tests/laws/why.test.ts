@@ -74,7 +74,7 @@ it.each(protocols)('gives true reasons for random clicks on $id', ({ id, gallery
     for (const isTolerated of [true, false]) {
       const { text = '' } = whyOf(run, before, [faults.length - 1], isTolerated) ?? {};
       try {
-        expect(text.replace(/“.*”/, '')).not.toMatch(/undefined|NaN|Infinity| {2}|\. /);
+        expect(text.replace(/“.*”/, 'caption')).not.toMatch(/undefined|NaN|Infinity| {2}|\. /);
         for (const [pattern, law] of LAWS) {
           const found = pattern.exec(text);
           if (found) law({ run, before, fault: faults.at(-1) }, ...found.slice(1));

@@ -24,6 +24,7 @@ export { readRuns } from './define/runs.ts';
 export { situationAt } from './define/situation-at.ts';
 export {
   durationsOnly,
+  harmful,
   independentReplicas,
   majorityNeed,
   successions,

@@ -63,7 +63,18 @@ export function tellRepeat(run: Simulation, send: EventId): string | undefined {
   if (arrival === undefined) return undefined;
   const { from, to } = endsOf(trace, arrival);
   const tell = isRegular ? strings.nextArrives : strings.sendsAgain;
-  return tell(from, captionOf(run, trace.cause(arrival)), to, timeText(trace.at(arrival)));
+  return tell(from, captionOf(run, isRegular ? trace.cause(arrival) : send), to, timeText(trace.at(arrival)));
+}
+
+/** Its sender sends nothing of this type later, and so nothing that could stand in for it. */
+export function tellNoRepeat(run: Simulation, send: EventId): string | undefined {
+  const { trace } = run;
+  const isRepeat = (id: EventId) =>
+    trace.at(id) > trace.at(send) && trace.from(id) === trace.from(send) && trace.word(id) === trace.word(send);
+  if (trace.streams || arrivalsOf(trace, send).length > 0 || eventsOfKind(trace, 'send').some(isRepeat))
+    return undefined;
+  const { from, to } = endsOf(trace, send);
+  return strings.isNotRepeated(from, captionOf(run, send), to);
 }
 
 export function tellCopy(run: Simulation, send: EventId): string | undefined {
@@ -71,7 +82,8 @@ export function tellCopy(run: Simulation, send: EventId): string | undefined {
   const { to } = endsOf(trace, send);
   const [first, copy, ...more] = arrivalsOf(trace, send);
   if (trace.streams && first !== undefined && copy === undefined) return strings.linkDropsCopy(to);
-  if (copy === undefined || more.length > 0) return undefined;
+  // The state of a user's code is not in its snapshot.
+  if (copy === undefined || more.length > 0 || run.scenario.code) return undefined;
   const lane = trace.to(send);
   const end = trace.countAt(trace.at(copy));
   const later = Array.from({ length: end - copy - 1 }, (_, index) => copy + 1 + index).filter(

@@ -5,7 +5,6 @@ import { inReach, isCut, withStatus } from '../../core/sim/define/obstacles.ts';
 import { eventsOfKind } from '../../core/sim/define/work.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
 import type { Need } from '../../core/sim/protocol/tolerance.ts';
-import type { ProtocolDefinition } from '../../core/sim/protocol.ts';
 import type { ProcessId } from '../../core/sim/scenario.ts';
 import type { World } from '../../core/sim/world.ts';
 import { leadingRole } from '../leading-role.ts';
@@ -55,34 +54,33 @@ function lackIn(world: World, { among, count, by, noun }: Need): string | undefi
     : strings.reachesFew(process, reached.length, all, noun);
 }
 
-/**
- * The fewest that are left while the outages last, if they are always enough. With `protocol`, its leader must be among
- * them: the others are no reason unless they replace it.
- */
-export function tellEnough(
-  periods: readonly Period[],
-  needs: readonly Need[],
-  protocol?: ProtocolDefinition,
-): string | undefined {
-  const leading = protocol && leadingRole(protocol)?.id;
-  const found: Remainder[] = [];
-  for (const { world, usual } of periods)
-    for (const need of needs) {
-      if (usual === undefined) continue;
-      const left = remainderIn(world, need);
-      if (left.group.length < need.count || hasOneWayCut(world)) return undefined;
-      if (left.group.length === remainderIn(usual, need).group.length && found.length === 0) continue;
-      const losesLeader = usual.processes.some(
-        ({ id, status, snapshot }) =>
-          status === 'up' &&
-          need.among.includes(id) &&
-          inReach(world, id, need.among).length * withStatus(world, 'up', [id]).length < need.count &&
-          protocol?.describe(snapshot).role === leading,
-      );
-      if (leading && losesLeader && found.length === 0) return undefined;
-      if (left.group.length < need.among.length) found.push(left);
-    }
-  return found.toSorted((a, b) => a.group.length - b.group.length)[0]?.text;
+/** The fewest that are left while the outages last, if every need is met all that time. */
+export function tellEnough(periods: readonly Period[], needs: readonly Need[]): string | undefined {
+  const inForce = periods.flatMap(({ world, usual }) => (usual ? { world, usual } : []));
+  const size = (world: World, need: Need) => remainderIn(world, need).group.length;
+  if (inForce.some(({ world }) => hasOneWayCut(world) || needs.some((need) => size(world, need) < need.count)))
+    return undefined;
+  const need = needs.find((one) => inForce.some(({ world, usual }) => size(world, one) < size(usual, one)));
+  return (
+    need &&
+    inForce.map(({ world }) => remainderIn(world, need)).sort((a, b) => a.group.length - b.group.length)[0]?.text
+  );
+}
+
+/** The outage begins by stopping a leader, or by leaving it too few. That others remain then explains nothing. */
+export function hitsLeader({ protocol }: Simulation, [first]: readonly Period[], needs: readonly Need[]): boolean {
+  if (first?.usual === undefined) return false;
+  const { world, usual } = first;
+  const canLead = (when: World, id: ProcessId) =>
+    withStatus(when, 'up', [id]).length > 0 &&
+    needs.every(
+      ({ among, count, by }) => !among.includes(id) || inReach(when, id, by?.length ? by : among).length >= count,
+    );
+  const role = leadingRole(protocol)?.id;
+  return usual.processes.some(
+    ({ id, snapshot }) =>
+      role && protocol.describe(snapshot).role === role && canLead(usual, id) && !canLead(world, id),
+  );
 }
 
 interface Remainder {
@@ -96,7 +94,8 @@ function remainderIn(world: World, { among, count, by, noun, rule }: Need): Rema
     .map((process) => ({ process, group: inReach(world, process, among) }))
     .sort((a, b) => a.group.length - b.group.length);
   const [worst] = reaches;
-  if (worst === undefined || worst.group.length === running.length)
+  const ignoresCuts = count === 1 && by === undefined && running.length < among.length;
+  if (worst === undefined || worst.group.length === running.length || ignoresCuts)
     return { group: running, text: strings.remain(running.length, among.length, noun, rule) };
   if (by) return { ...worst, text: strings.stillReaches(worst.process, worst.group.length, among.length, noun, rule) };
   const { group = [] } =

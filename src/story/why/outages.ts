@@ -75,6 +75,8 @@ export function tellIdle(run: Simulation, before: Simulation, fault: Fault): str
     }
     return false;
   };
+  // The acknowledgements of reliable links are not messages.
+  if (run.trace.streams || eventsOfKind(run.trace, 'lost').some(isLostTo(run.trace, fault))) return undefined;
   if (isUsed(run) || isUsed(before)) return undefined;
   if (stopped === undefined) return strings.linksAreIdle;
   // The other run may end before a timer shows what the process would do.

@@ -1,13 +1,13 @@
 /** One sentence on why a run tolerates its new faults, or does not. It reads two finished runs, and computes no other. */
 import * as strings from '#strings/why.ts';
-import { timersOnly, tolerated } from '../../core/sim/define/tolerance.ts';
+import { harmful, timersOnly, tolerated } from '../../core/sim/define/tolerance.ts';
 import { eventsOfKind } from '../../core/sim/define/work.ts';
 import { passingWorld, type Simulation } from '../../core/sim/engine/simulation.ts';
 import type { Why } from '../../core/sim/protocol/tolerance.ts';
 import type { FaultKind } from '../../core/sim/scenario.ts';
 import { sendsHitBy } from '../../core/sim/trace/fault-hits.ts';
-import { tellCopy, tellMadeUp } from './messages.ts';
-import { tellEnough, tellShortage } from './needs.ts';
+import { tellCopy, tellMadeUp, tellNoRepeat } from './messages.ts';
+import { hitsLeader, tellEnough, tellShortage } from './needs.ts';
 import { periodsOf, tellCatchUp, tellIdle, tellRecovery } from './outages.ts';
 
 const OUTAGES: readonly FaultKind[] = ['crash', 'pause', 'cut', 'partition', 'isolate'];
@@ -43,9 +43,8 @@ function* reasonsFor(run: Simulation, before: Simulation, indices: readonly numb
   const periods = periodsOf(run, before, outages);
 
   // A shortage explains a wait, but no wrong result.
-  const text =
-    verdicts.every(({ type, holds }) => type !== 'safety' || holds !== false) && tellShortage(run, periods, needs);
-  if (text) yield { text, isTolerated: false };
+  const isSafe = verdicts.every(({ type, holds }) => type !== 'safety' || holds !== false);
+  if (isSafe) yield harmful(tellShortage(run, periods, needs));
   if (faults.length > 1) {
     if (outages.length === faults.length) yield tolerated(tellEnough(periods, needs));
   } else if (outages.length > 0) {
@@ -54,7 +53,7 @@ function* reasonsFor(run: Simulation, before: Simulation, indices: readonly numb
       [];
     yield tolerated(tellRecovery(periods, recoveries(run), recoveries(before)));
     yield tolerated(tellIdle(run, before, fault));
-    yield tolerated(tellEnough(periods, needs, protocol));
+    if (!hitsLeader(run, periods, needs)) yield tolerated(tellEnough(periods, needs));
     yield tolerated(tellCatchUp(run, fault));
   } else if (fault.kind === 'skew' || fault.kind === 'drift') {
     yield tolerance?.ofClock?.(fault, ended);
@@ -65,5 +64,6 @@ function* reasonsFor(run: Simulation, before: Simulation, indices: readonly numb
     if (send === undefined || more.length > 0) return;
     if (fault.kind === 'duplicate') yield tolerated(tellCopy(run, send));
     if (fault.kind === 'drop' || fault.kind === 'delay') yield tolerated(tellMadeUp(run, send, fault.kind, needs));
+    if (fault.kind === 'drop' && isSafe) yield harmful(tellNoRepeat(run, send));
   }
 }

@@ -21,7 +21,7 @@ export const lacksAt = (time: string, lack: string, rule: string) => `At ${time}
 export const fewRun = (count: number, all: number, noun: string) =>
   `${count === 0 ? 'none' : `only ${count}`} of ${all} ${noun} ${count > 1 ? 'are' : 'is'} running`;
 export const fewConnected = (count: number, all: number, noun: string) =>
-  `the largest connected group has ${count} of ${all} ${noun}`;
+  count === 1 ? `no two of the ${all} ${noun} are in touch` : `at most ${count} of ${all} ${noun} are in touch`;
 export const reachesFew = (process: string, count: number, all: number, noun: string) =>
   `${process} reaches ${count === 0 ? 'none' : `only ${count}`} of ${all} ${noun}`;
 export const areStopped = (processes: readonly string[], count: number) =>
@@ -38,7 +38,10 @@ export const nextArrives = (from: string, caption: string, to: string, time: str
   `${from} keeps sending, and a later “${caption}” reaches ${to} at ${time}.`;
 export const linkSendsAgain = (caption: string, to: string, time: string) =>
   `The reliable link sends “${caption}” again, and it reaches ${to} at ${time}.`;
-export const isOnlyLate = (caption: string, to: string) => `“${caption}” still reaches ${to} before anyone times out.`;
+export const isOnlyLate = (caption: string, to: string) =>
+  `“${caption}” is late but still reaches ${to}, and nobody times out meanwhile.`;
+export const isNotRepeated = (from: string, caption: string, to: string) =>
+  `“${caption}” is lost on its way to ${to}, and ${from} does not send it again.`;
 export const linkDropsCopy = (to: string) =>
   `The reliable link numbers its messages, so ${to} gets this one only once.`;
 export const ignoresCopy = (to: string, caption: string) =>

@@ -9,6 +9,10 @@ export function tolerated(text: string | false | undefined): Why | undefined {
   return text ? { text, isTolerated: true } : undefined;
 }
 
+export function harmful(text: string | undefined): Why | undefined {
+  return text ? { text, isTolerated: false } : undefined;
+}
+
 export function majorityNeed(
   among: readonly ProcessId[],
   noun: string = strings.servers,

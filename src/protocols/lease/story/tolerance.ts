@@ -1,4 +1,4 @@
-/** A lease outlives no silent holder, but needs its store and its resource. */
+/** The lease of a silent holder expires. Writes need the store and the resource. */
 import { timeText } from '../../../core/base/words.ts';
 import { majorityNeed, type Tolerance, tolerated } from '../../../core/sim/define.ts';
 import { playing, storesOf } from '../algorithm/cast.ts';
@@ -17,7 +17,7 @@ export const tolerance: Tolerance = {
         count: 1,
         by: stores.length > 1 ? [] : stores,
         noun: 'clients',
-        rule: 'the writes need one client with the lease',
+        rule: 'a write needs one client with the lease',
       },
     ];
   },

@@ -1,6 +1,6 @@
 /** The commit wait covers a clock error up to ε, and no more. */
 import { roundedLength, timeText } from '../../../core/base/words.ts';
-import { type Tolerance, tolerated } from '../../../core/sim/define.ts';
+import { harmful, type Tolerance, tolerated } from '../../../core/sim/define.ts';
 import { stepsIn } from '../algorithm/messages.ts';
 
 export const tolerance: Tolerance = {
@@ -9,6 +9,8 @@ export const tolerance: Tolerance = {
       (step) => step.at >= at,
     );
     const wrong = stamps.find((step) => step.at < step.detail.earliest || step.at > step.detail.latest);
+    if (wrong === undefined && stepsIn('stop', trace, { process }).some((step) => step.at > at))
+      return harmful(`${process} finds its clock too far from the others, and stops itself.`);
     if (wrong === undefined)
       return tolerated(
         stamps.length > 0 && `At each later write, the clock of ${process} is within ε, which the commit wait covers.`,
@@ -16,6 +18,6 @@ export const tolerance: Tolerance = {
     const { earliest, latest } = wrong.detail;
     const error = roundedLength(Math.abs((earliest + latest) / 2 - wrong.at));
     const text = `At ${timeText(wrong.at)}, the clock of ${process} is ${error} off, and the commit wait covers only ε = ${roundedLength((latest - earliest) / 2)}.`;
-    return { text, isTolerated: false };
+    return harmful(text);
   },
 };
