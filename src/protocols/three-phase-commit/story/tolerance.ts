@@ -1,6 +1,6 @@
 /** A database can take the place of the coordinator. */
 import type { Tolerance } from '../../../core/sim/define.ts';
-import { isCoordinator } from '../../two-phase-commit/algorithm/options.ts';
+import { isCoordinator } from '../../two-phase-commit/shared.ts';
 import { stepsIn } from '../algorithm/messages.ts';
 
 export const tolerance: Tolerance = {
