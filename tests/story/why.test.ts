@@ -68,6 +68,7 @@ describe('a refusal', () => {
       `${COMMIT}\nset termination=coordinator\nrule votes-yes "willing"\n@0s delay first Prepare to S3 by=400ms`,
     );
     expect(storyOf(run)).toContain('never decides twice. Its data stay locked.');
+    expect(moments(run).at(-1).text).toContain('never decides twice');
     expect(tellWait(run, 'S3', run.reached)).toMatch(/^S3 ignores every decision/);
   });
 });

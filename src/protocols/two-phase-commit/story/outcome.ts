@@ -6,12 +6,14 @@ import type { NamedDatabase } from '../algorithm/database.ts';
 import { type Resolution, stepsIn } from '../algorithm/messages.ts';
 import { participant } from '../algorithm/participant.ts';
 import { forgottenTransactions, votesAndDecisions } from './history.ts';
-import { databasesText } from './tell-shared.ts';
+import { databasesText, tellDecidedBefore } from './tell-shared.ts';
 
 export function outcome(world: World, run: RunSoFar): OutcomeTelling {
   const databases = statesIn(participant, world);
   const usual = outcomeWith(databases, run);
   if (usual.result !== 'fine') return usual;
+  const ignoring = databases.map(tellDecidedBefore).find(Boolean);
+  if (ignoring) return { result: 'harm', text: ignoring };
   const unwilling = databases.filter(({ options }) => options.vote === 'no').map(({ id }) => id);
   const yes = stepsIn('vote', run.trace).find(({ process, detail }) => detail.yes && unwilling.includes(process));
   if (yes)
