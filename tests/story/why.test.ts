@@ -36,6 +36,7 @@ describe('the reason for a fault’s result', () => {
 
   it.each([
     ['@4s..7s crash S3', `${RAFT}\n@2s crash S1\n@3s crash S2`, 'From 4.000 s to 7.000 s, only 2 of 5 servers'],
+    ['@4s crash S3', `${RAFT}\n@1s crash S1\n@2s..4.01s crash S2\n@4.5s crash S5`, 'From 4.500 s on'],
     ['@0s partition C1,S1/S2,S3', QUORUM, 'C1 reaches only 1 of 3 replicas'],
     ['@10ms crash S1', COMMIT, 'needs the coordinator and every database'],
   ])('says why %j is not', (lines, start, text) => {

@@ -10,7 +10,7 @@ import type { World } from '../../core/sim/world.ts';
 import { leadingRole } from '../leading-role.ts';
 import type { Period } from './outages.ts';
 
-/** The first time in which too few are left, although the other run has enough. */
+/** The longest time in which too few are left, although the other run has enough. */
 export function tellShortage(
   { trace }: Simulation,
   periods: readonly Period[],
@@ -19,19 +19,25 @@ export function tellShortage(
   const start = periods[0]?.from ?? Infinity;
   const losses = eventsOfKind(trace, 'lost').filter((id) => trace.at(id) >= start);
   const hindered = new Set(losses.flatMap((id) => [trace.lanes[trace.from(id)], trace.lanes[trace.to(id)]]));
-  for (const [index, { from, world, usual }] of periods.entries())
-    for (const declared of needs) {
-      // A process that asks nobody lacks nothing.
-      const need = declared.by ? { ...declared, by: declared.by.filter((id) => hindered.has(id)) } : declared;
-      const lack = usual && !lackIn(usual, need) && !hasOneWayCut(world) && lackIn(world, need);
-      if (!lack) continue;
-      const next = periods.slice(index).find((one) => lackIn(one.world, need) !== lack);
-      if (next === undefined) return strings.lacksFrom(timeText(from), lack, need.rule);
-      return lackIn(next.world, need)
-        ? strings.lacksAt(timeText(from), lack, need.rule)
-        : strings.lacksBetween(timeText(from), timeText(next.from), lack, need.rule);
-    }
-  return undefined;
+  const shortages = needs.flatMap((declared) => {
+    // A process that asks nobody lacks nothing.
+    const need = declared.by ? { ...declared, by: declared.by.filter((id) => hindered.has(id)) } : declared;
+    const lacks = periods.map(({ world }) => lackIn(world, need));
+    return periods.flatMap(({ from, world, usual }, index) => {
+      const lack = lacks[index];
+      if (!lack || !usual || lackIn(usual, need) || hasOneWayCut(world)) return [];
+      const end = periods.find((_, later) => later > index && !lacks[later]);
+      const change = periods.find((_, later) => later > index && lacks[later] !== lack);
+      const length = (end?.from ?? Number.MAX_SAFE_INTEGER) - from;
+      const time = timeText(from);
+      if (change !== end || lacks[index - 1]) return { length, text: strings.lacksAt(time, lack, need.rule) };
+      const text = end
+        ? strings.lacksBetween(time, timeText(end.from), lack, need.rule)
+        : strings.lacksFrom(time, lack, need.rule);
+      return { length, text };
+    });
+  });
+  return shortages.sort((a, b) => b.length - a.length)[0]?.text;
 }
 
 function lackIn(world: World, { among, count, by, noun }: Need): string | undefined {
