@@ -8,8 +8,10 @@ import { serverClaims } from './claims/claims.ts';
 import { converges, linearizable, readsInOrder } from './claims/reads.ts';
 import { basicRaft } from './definition.ts';
 import { logsScene } from './figures/logs-scene.ts';
+import { waitForBoundVoters } from './story/bound-voters.ts';
 import { tell } from './story/tell.ts';
 import { tellPitfalls } from './story/tell-pitfalls.ts';
+import { waitsFor } from './story/work.ts';
 import * as strings from './strings.ts';
 
 export const raft = defineProtocol({
@@ -24,5 +26,6 @@ export const raft = defineProtocol({
   listing: [...listing, ...extensionListing],
   flaws: [...flaws, ...extensionFlaws],
   tell: (at) => tellPitfalls(at) ?? tell(at),
+  waitsFor: (process, world, run) => waitForBoundVoters(process, world, run) ?? waitsFor(process, world, run),
   runs: readRuns(import.meta.glob('./runs/*.scenario', { query: '?raw', import: 'default', eager: true })),
 });

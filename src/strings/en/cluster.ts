@@ -8,10 +8,6 @@ export const lacksMajority = (process: string, count: number, all: number) =>
   `${process} is in touch with only ${count} of ${all} servers both ways, itself included: no majority.`;
 export const waitsForLeader = (process: string) => `${process} waits for a leader, or for its own election timeout.`;
 export const leaderIs = (process: string, leader: string) => `${process} waits to hear from the leader, ${leader}.`;
-export const leaderKeepsMajority = (leader: string, count: number, all: number) =>
-  `Right after it, the leader ${leader} still has a majority: ${count} of ${all} servers.`;
-export const majorityRemains = (count: number, all: number) =>
-  `It leaves ${count} of ${all} servers in touch, enough to elect a leader.`;
 
 export const waitsForAnswer = (process: string, operation: string) =>
   `${process} waits for the answer to ${operation}.`;

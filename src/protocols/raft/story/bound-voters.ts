@@ -1,15 +1,18 @@
 /** Why a server that hears a leader gives no vote: a lease, PreVote or CheckQuorum binds it. */
+
 import {
   type AtArrival,
   inReach,
   isCut,
   type ProcessId,
+  type RunSoFar,
   type Telling,
   type Wait,
   type World,
   withStatus,
 } from '../../../core/sim/define.ts';
 import { lackOfMajority, roleIn, workingLeader } from '../../common/leader.ts';
+import { currentOperation } from '../../common/retries.ts';
 import { hasEnoughVotes, hearsLeader, isUpToDate, wouldElect } from '../algorithm/election.ts';
 import { ignoresCandidate } from '../algorithm/extensions/check-quorum.ts';
 import { ignoresOutsider } from '../algorithm/extensions/membership.ts';
@@ -55,8 +58,22 @@ export function ofPreVoteReply({
   return { ...told, text: strings.refusesPreVoteForLog(from, who), assumes: [isUpToDate] };
 }
 
+/** A process that is cut off has a nearer reason, and a read from a follower needs no leader. */
+export function waitForBoundVoters(
+  process: ProcessId,
+  world: World,
+  { scenario: { processes, options } }: RunSoFar,
+): Wait | undefined {
+  const operation = currentOperation(world, process);
+  if (operation?.op === 'read' && String(options.reads).endsWith('-follower')) return undefined;
+  const isConcerned = operation
+    ? inReach(world, process, processes).length > 0
+    : processes.includes(process) && !lackOfMajority(clusterOf(world), process);
+  return isConcerned ? blockedElection(world) : undefined;
+}
+
 /** A leader has no majority, and the others would have one but for the servers that still hear it. */
-export function blockedElection(world: World): Wait | undefined {
+function blockedElection(world: World): Wait | undefined {
   const cluster = clusterOf(world);
   const { servers } = cluster;
   const running = withStatus(world, 'up', servers);

@@ -18,6 +18,7 @@ import { followerCommit, hasPrevious } from '../algorithm/replication.ts';
 import { longestTimeout } from '../algorithm/state.ts';
 import { isAboutReads } from '../figures/scene.ts';
 import * as strings from '../strings.ts';
+import { ofIgnoredRequest, ofPreVoteReply } from './bound-voters.ts';
 import { committedIndex, RECENT, serverIn } from './cluster.ts';
 import { LAST_MESSAGE } from './tell-log.ts';
 
@@ -26,7 +27,12 @@ type AtIndex = AtStep<{ readonly index: number }>;
 export const tellPitfalls = narration<typeof messages, typeof steps>({
   roles: { follower: ofLearnedTerm },
   steps: { commit: (at) => ofUncheckedCommit(at) ?? ofFirstCommit(at), serve: ofEarlyRead },
-  arrivals: { PreVote: ofDroppedPreVote, PreVoteReply: ofOldLog, AppendEntries: ofEmptyHeartbeat },
+  arrivals: {
+    PreVote: ofDroppedPreVote,
+    PreVoteReply: (at) => ofOldLog(at) ?? ofPreVoteReply(at),
+    RequestVote: ofIgnoredRequest,
+    AppendEntries: ofEmptyHeartbeat,
+  },
 });
 
 /** A follower commits an entry after those that the request has checked, and it is not the leader's. */

@@ -6,7 +6,6 @@ import { isCaughtUp } from '../algorithm/extensions/membership.ts';
 import { type AppendEntriesReply, type messages, payloadAt, type steps } from '../algorithm/messages.ts';
 import { isAboutReads } from '../figures/scene.ts';
 import * as strings from '../strings.ts';
-import { ofIgnoredRequest, ofPreVoteReply } from './bound-voters.ts';
 import { serverIn } from './cluster.ts';
 import { ofAnswer, ofRetry } from './tell-client.ts';
 import { ofCandidate, ofLastVote, ofRefusal, ofSecondVote, ofVote } from './tell-election.ts';
@@ -47,8 +46,6 @@ export const tell = narration<typeof messages, typeof steps>({
   arrivals: {
     RequestVoteReply: ofVote,
     AppendEntriesReply: (at) => (at.payload.success ? ofOldEntry(at) : ofLostLog(at, [at.from])),
-    RequestVote: ofIgnoredRequest,
-    PreVoteReply: ofPreVoteReply,
   },
   events: {
     send: (at) =>

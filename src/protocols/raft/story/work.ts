@@ -5,7 +5,6 @@ import { joined } from '../../../core/base/words.ts';
 import {
   eventsOfKind,
   harmMeasure,
-  inReach,
   type OperationJob,
   operationJobs,
   operationText,
@@ -19,7 +18,7 @@ import {
   type Work,
   type World,
 } from '../../../core/sim/define.ts';
-import { clusterWait, lackOfMajority, leaderWork, roleIn, workingLeader } from '../../common/leader.ts';
+import { clusterWait, leaderWork, roleIn, workingLeader } from '../../common/leader.ts';
 import type { Instant } from '../../common/outages.ts';
 import { currentOperation } from '../../common/retries.ts';
 import { isCaughtUp } from '../algorithm/extensions/membership.ts';
@@ -38,7 +37,6 @@ import { hasEnoughCopies, isOfOwnTerm } from '../algorithm/replication.ts';
 import type { RaftContext } from '../algorithm/state.ts';
 import { votesOf } from '../figures/describe.ts';
 import * as strings from '../strings.ts';
-import { blockedElection } from './bound-voters.ts';
 import { clusterOf, groupsIn, serverIn } from './cluster.ts';
 import { deposedLeaders, lostEntries, MANY_DEPOSED, missedWrite } from './outcome.ts';
 
@@ -97,12 +95,6 @@ export function waitsFor(process: ProcessId, world: World, { scenario, trace }: 
   // These reads need no majority.
   if (operation?.op === 'read' && String(scenario.options.reads).endsWith('-follower'))
     return { text: waitsForAnswer(process, operationText(operation)), needs: scenario.processes };
-  // A process that is cut off has a nearer reason.
-  const isConcerned = operation
-    ? inReach(world, process, scenario.processes).length > 0
-    : scenario.processes.includes(process) && !lackOfMajority(clusterOf(world), process);
-  const blocked = isConcerned && blockedElection(world);
-  if (blocked) return blocked;
   return clusterWait(clusterOf(world), process, trace, (id) => {
     const state = serverIn(world, id);
     const { log, commitIndex, self, matchIndex, change } = state;
