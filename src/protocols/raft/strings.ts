@@ -159,8 +159,6 @@ export const leaseBinds = (leader: string, voters: readonly string[]) =>
   `${leader} has no majority, but keeps renewing the lease that forbids ${listOf(voters)} to vote for another leader.`;
 export const leaderBinds = (leader: string, voters: readonly string[]) =>
   `${leader} has no majority, but its heartbeats keep ${listOf(voters)} from voting for another leader.`;
-export const standsTooLate = (process: string, term: number, current: number) =>
-  `${process} asks for votes in term ${term}. In the same instant it reads its messages, and becomes a follower in term ${current}.`;
 export const asksForPreVotes = (process: string, term: number) =>
   `${process} timed out. It stays in term ${term} and first asks whether it would be elected. Unlike a newer term, that deposes no leader.`;
 export const takesOver = (process: string, term: number) =>

@@ -36,11 +36,8 @@ export function minorityOf({ who, scenario, world }: Occasion): string | undefin
 export function ofCandidate(at: Occasion): Telling {
   const { who, event, world, past, scenario } = at;
   const state = serverIn(world(), who);
-  const { self } = state;
-  // The world is that after the whole instant, in which a server that resumes may hear of a later term.
-  const term = rolesTaken('candidate', past).at(-1)?.detail.term ?? state.term;
+  const { term, self } = state;
   const asks = { title: strings.titleStands(who), phrases: { now: strings.phraseAsks }, focus: { key: 'RequestVote' } };
-  if (roleIn(world(), who) === 'follower') return { ...asks, text: strings.standsTooLate(who, term, state.term) };
   if (past.word(past.cause(event.id)) === 'TimeoutNow')
     return { title: asks.title, text: strings.takesOver(who, term), focus: { chain: 1, effects: false } };
   if (self.options.preVote)
