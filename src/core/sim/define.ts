@@ -32,7 +32,14 @@ export {
   tolerated,
 } from './define/tolerance.ts';
 export { vocabularyOf } from './define/vocabulary.ts';
-export { eventsOfKind, type OperationJob, operationJobs, operationWork, recurringJobs } from './define/work.ts';
+export {
+  eventsOfKind,
+  longestWait,
+  type OperationJob,
+  operationJobs,
+  operationWork,
+  recurringJobs,
+} from './define/work.ts';
 export type { Claim, Finding, LiveWorld, Monitor, Situation } from './protocol/claims.ts';
 export { HELD } from './protocol/claims.ts';
 export type { EndedRun, Fact, LanePeriod, Role, RunSoFar, Tone } from './protocol/presentation.ts';

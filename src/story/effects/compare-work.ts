@@ -4,11 +4,12 @@ import * as strings from '#strings/differences.ts';
 import { isSame } from '../../core/base/is-same.ts';
 import { joined, roundedLength, timeText } from '../../core/base/words.ts';
 import { withStatus } from '../../core/sim/define/obstacles.ts';
+import { longestWait, waitOf } from '../../core/sim/define/work.ts';
 import { passingWorld, type Simulation } from '../../core/sim/engine/simulation.ts';
 import type { Job } from '../../core/sim/protocol/work.ts';
 import type { Micros, ProcessId } from '../../core/sim/scenario.ts';
 import type { EventId } from '../../core/sim/trace/trace-event.ts';
-import { type Account, type Entry, isClearlyLonger, longestWait, waitOf } from '../outcome/account.ts';
+import { type Account, type Entry, isClearlyLonger } from '../outcome/account.ts';
 import { firstUndone } from '../outcome/cause.ts';
 import { PROBE } from '../outcome/probe.ts';
 import type { Evidence } from '../path/path.ts';
@@ -79,7 +80,8 @@ export function changedWaits(now: Account, other: Account, until = Infinity): re
     const slight = pairs.find((one) => !isOngoing && isClearlyLonger(run.scenario, growthOf(one), 0));
     const pair = longer ?? shorter ?? slight;
     if (pair === undefined) return [];
-    const name = pair[0].from > 0 && !isOngoing ? strings.countedFrom(wait, timeText(pair[0].from)) : wait;
+    const start = pair[0].readyAt ?? pair[0].from;
+    const name = start > 0 && !isOngoing ? strings.countedFrom(wait, timeText(start)) : wait;
     const text = joined([
       strings.insteadHere(name, ...lengths(pair)),
       longer && shorter && strings.anotherWait(...lengths(shorter)),

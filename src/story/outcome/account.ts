@@ -89,7 +89,7 @@ export function worksOf(run: Simulation): readonly Work[] {
 function entryOf(run: Simulation, work: Work, laterJobs: readonly Job[] | undefined): Entry {
   const { scenario, reached } = run;
   const later = byKey(laterJobs ?? []);
-  const usual = longestWait(work.jobs);
+  const usual = longestSinceDue(work.jobs);
   const isLong = (wait: Micros) => isClearlyLonger(scenario, wait, usual);
   const lastsToEnd = scenario.faults.some((fault) => fault.at < reached && (endOf(fault) ?? 0) >= reached);
   const jobs = new Map<string, Job>();
@@ -123,13 +123,12 @@ function byKey(jobs: readonly Job[]): ReadonlyMap<string, Job> {
   );
 }
 
-/** Zero unless the job is done. */
-export function waitOf({ status, from, until = from }: Job): Micros {
-  return status === 'done' ? until - from : 0;
-}
-
-export function longestWait(jobs: readonly Job[]): Micros {
-  return jobs.reduce((most, job) => Math.max(most, waitOf(job)), 0);
+/** With the time behind the client's earlier operations, which `waitOf` leaves out. */
+export function longestSinceDue(jobs: readonly Job[]): Micros {
+  return jobs.reduce(
+    (most, { status, from, until = from }) => (status === 'done' ? Math.max(most, until - from) : most),
+    0,
+  );
 }
 
 /** By more than a third, and by more than chance can add to two round trips. */

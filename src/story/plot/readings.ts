@@ -9,7 +9,7 @@ import type { Measure, Work } from '../../core/sim/protocol/work.ts';
 import type { FaultKind, TrueTime } from '../../core/sim/scenario.ts';
 import type { EventId } from '../../core/sim/trace/trace-event.ts';
 import { measuresOf } from '../effects/measures.ts';
-import { longestWait, waitOf, worksOf } from '../outcome/account.ts';
+import { longestSinceDue, worksOf } from '../outcome/account.ts';
 
 export interface Reading extends Pick<Measure, 'id' | 'name' | 'unit' | 'isUnfinished' | 'needsClaims'> {
   /** undefined: this run has none. */
@@ -59,12 +59,14 @@ const MANY_JOBS = 20;
 
 function workReadings({ id, jobs, wait, isOngoing }: Work, end: TrueTime): readonly Reading[] {
   const done = jobs.filter(({ status }) => status === 'done');
-  const longest = longestWait(done);
+  const longest = longestSinceDue(done);
   // A job that has waited no longer than a finished one is merely under way.
   const overdue = jobs.filter(
     ({ status, from }) => (status === 'waiting' || status === 'abandoned') && end - from > longest,
   );
-  const waits = [...done.map(waitOf), ...overdue.map(({ from }) => end - from)].sort((a, b) => a - b);
+  const waits = [...done.map(({ from, until = from }) => until - from), ...overdue.map(({ from }) => end - from)].sort(
+    (a, b) => a - b,
+  );
   const isMinor = jobs.length < (isOngoing ? MANY_JOBS : 2);
   const subject = isOngoing ? strings.waitFor(id) : wait;
   const ranked = (key: string, name: string, share: number, least: number): Reading => {

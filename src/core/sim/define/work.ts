@@ -5,7 +5,7 @@ import type { ClientRequest } from '../engine/requests.ts';
 import { writeScript } from '../engine/script.ts';
 import type { RunSoFar } from '../protocol/presentation.ts';
 import type { Job, Tally, Work } from '../protocol/work.ts';
-import type { ProcessId, TrueTime } from '../scenario.ts';
+import type { Micros, ProcessId, TrueTime } from '../scenario.ts';
 import type { Trace } from '../trace/trace.ts';
 import type { EventId, EventKind, Operation, OperationInput } from '../trace/trace-event.ts';
 
@@ -69,6 +69,7 @@ function jobsOfClient(
     Math.max(at, crashes[restarts.filter((one) => one <= at).length] ?? Number.POSITIVE_INFINITY);
   const begun = new Set<ClientRequest | undefined>();
   let first = 0;
+  let freeAt = 0;
   const jobs = operations.map((operation): OperationJob => {
     const { invoke, status, op, key } = operation;
     const isGone = (one: ClientRequest | undefined) => one && (begun.has(one) || forgottenAt(one.at) <= invoke);
@@ -76,8 +77,10 @@ function jobsOfClient(
     const due = requests.slice(first, first + LOOK_AHEAD).filter((one) => one.at <= invoke && !begun.has(one));
     const request = due.find((one) => one.op === op && one.key === key) ?? due[0];
     begun.add(request);
-    const job = { process, from: request?.at ?? invoke, input: operation, operation };
+    const from = request?.at ?? invoke;
+    const job = { process, from, readyAt: Math.min(Math.max(from, freeAt), invoke), input: operation, operation };
     const until = operation.return ?? stops[countWhile(stops, (at) => at <= invoke)];
+    freeAt = until ?? invoke;
     if (status === 'unknown') return { ...job, until, status: until === undefined ? 'waiting' : 'abandoned' };
     return { ...job, until, status: status === 'ok' ? 'done' : 'refused' };
   });
@@ -89,6 +92,15 @@ function jobsOfClient(
       return Number.isFinite(until) ? { ...job, status: 'abandoned', until } : { ...job, status: 'waiting' };
     });
   return [...jobs, ...rest];
+}
+
+/** The wait that outcomes and effects tell. Zero unless the job is done. */
+export function waitOf({ status, from, readyAt = from, until = readyAt }: Job): Micros {
+  return status === 'done' ? until - readyAt : 0;
+}
+
+export function longestWait(jobs: readonly Job[]): Micros {
+  return jobs.reduce((most, job) => Math.max(most, waitOf(job)), 0);
 }
 
 /** Ongoing work that should happen again and again: a job for each gap between two `times`, and one after the last. */

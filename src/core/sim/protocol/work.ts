@@ -22,6 +22,8 @@ export interface Job {
   readonly process: ProcessId | undefined;
   /** When it became due. */
   readonly from: TrueTime;
+  /** When its client had finished its earlier operations. Its wait counts from here. Defaults to `from`. */
+  readonly readyAt?: TrueTime;
   /** `abandoned`: it is not done, and nobody waits for it any more. */
   readonly status: 'done' | 'refused' | 'abandoned' | 'waiting';
   /** Its client never sent it, because it was waiting, paused or down. */

@@ -1,7 +1,14 @@
 /** How a run ended for the clients of a chain. */
 
 import { count, roundedLength } from '../../../core/base/words.ts';
-import { type EndedRun, type OutcomeTelling, operationJobs, statesIn, type World } from '../../../core/sim/define.ts';
+import {
+  type EndedRun,
+  longestWait,
+  type OutcomeTelling,
+  operationJobs,
+  statesIn,
+  type World,
+} from '../../../core/sim/define.ts';
 import { headOf } from '../algorithm/configuration.ts';
 import { isTimedOut } from '../algorithm/control.ts';
 import { controlPlane } from '../algorithm/control-plane.ts';
@@ -24,16 +31,12 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling | undefined
   }
   const damage = tellRepeat(serverIn(world, head)) || tellHaste(world, run);
   if (damage !== '' && verdicts.every(({ holds }) => holds !== false)) return { result: 'harm', text: damage };
-  const longest = jobs.reduce(
-    (most, { operation, until = 0 }) => Math.max(most, until - (operation?.invoke ?? until)),
-    0,
-  );
   const reads = jobs.filter(({ input }) => input.op === 'read').length;
   const settled = 'Every request was answered';
   const cost =
     scenario.protocol === 'craq' && reads > 0
       ? `${count(reads, 'read')} needed ${count(trace.steps('query').length, 'question')} to the tail`
-      : `The slowest took ${roundedLength(longest)}`;
+      : `The slowest took ${roundedLength(longestWait(jobs))}`;
   return { result: 'fine', text: `${settled}. ${cost}.`, phrases: { settled } };
 }
 
