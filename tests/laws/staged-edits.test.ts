@@ -15,7 +15,7 @@ import { writtenOf } from '../../src/core/sim/staging/written.ts';
 import { faultEffects } from '../../src/node/api/effects/fault-effects.ts';
 import { resizingsOf, setCast } from '../../src/store/cast-edits.ts';
 import { editSpan, runAfterEdit } from '../../src/store/follow-edit.ts';
-import { lengthened } from '../../src/story/go-on.ts';
+import { lengthened } from '../../src/story/longer-run.ts';
 import { tryFault } from '../../src/story/map/fault-map.ts';
 import { placesOf } from '../../src/story/map/places.ts';
 import { planMap } from '../../src/story/map/plan.ts';

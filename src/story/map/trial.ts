@@ -85,7 +85,8 @@ export function* trialOfOutcome(run: Simulation): Pieces<Trial> {
 }
 
 function* costOf(run: Simulation, from: TrueTime): Pieces<number> {
-  const { trace } = (yield* accountOf(run)).later ?? run;
+  const { ahead, later } = yield* accountOf(run);
+  const { trace } = ahead ?? later ?? run;
   const computed = (trace.length - trace.countAt(from)) * (run.scenario.code === undefined ? 1 : CODE_COST);
   return computed + Math.floor(run.trace.length / READS_PER_EVENT) + 1;
 }

@@ -1,5 +1,8 @@
 /** The account of a finished run: the work that was planned, done, refused and left waiting (docs/effects.md). */
+import { isBroken } from '#strings/moments.ts';
+import * as strings from '#strings/work.ts';
 import type { Pieces } from '../../core/base/pieces.ts';
+import { joined, lengthText } from '../../core/base/words.ts';
 import { MAX_DURATION } from '../../core/scenario/limits.ts';
 import { underChanges } from '../../core/sim/changes/assumed-rules.ts';
 import { operationWork } from '../../core/sim/define/work.ts';
@@ -10,11 +13,13 @@ import type { Job, Tally, Work } from '../../core/sim/protocol/work.ts';
 import type { Micros, Scenario, TrueTime } from '../../core/sim/scenario.ts';
 import { type Allowance, extraRun } from '../extra-run.ts';
 import { endsHeld } from '../goal.ts';
+import { datedFinding, firstBroken } from '../standing.ts';
 import { failedProbe } from './probe.ts';
+import { runAhead } from './run-ahead.ts';
 
 export interface Account {
   readonly run: Simulation;
-  /** The protocol's own words on the end. */
+  /** The protocol's own words on the end, or the harm that only `ahead` shows. */
   readonly told: OutcomeTelling | undefined;
   /** The kinds of work that have jobs. */
   readonly entries: readonly Entry[];
@@ -22,6 +27,8 @@ export interface Account {
   readonly status: 'done' | 'pending' | 'short';
   /** The same run for longer, if something was undecided at the end. */
   readonly later: Simulation | undefined;
+  /** The run after several presses of *Go on*, if this one might end well by luck. */
+  readonly ahead?: Simulation | undefined;
 }
 
 export interface Entry {
@@ -39,11 +46,39 @@ export interface Entry {
 const RUN_ON = { least: 2_000_000, most: 20_000_000 } as const;
 
 const cache = new WeakMap<Simulation, Account>();
+const plannedCache = new WeakMap<Simulation, Account>();
 
 export function* accountOf(run: Simulation, allowance?: Allowance): Pieces<Account> {
-  const account = cache.get(run) ?? (yield* readAccount(run, allowance));
+  const account = cache.get(run) ?? (yield* withHarmAhead(yield* plannedAccountOf(run, allowance)));
   cache.set(run, account);
   return account;
+}
+
+/** Cheaper, because it does not ask what *Go on* would bring. The entries and the status are the same. */
+export function* plannedAccountOf(run: Simulation, allowance?: Allowance): Pieces<Account> {
+  const account = plannedCache.get(run) ?? (yield* readAccount(run, allowance));
+  plannedCache.set(run, account);
+  return account;
+}
+
+/** It has its own allowance, so that a run's colour does not depend on who asks first. */
+function* withHarmAhead(account: Account): Pieces<Account> {
+  const { run, told, status } = account;
+  if (status === 'short' || told?.result === 'harm' || firstBroken(run) || endsHeld(run)) return account;
+  const ahead = yield* runAhead(run, runOnUntil(run));
+  const harm = ahead && (yield* tellHarm(ahead));
+  if (!harm) return { ...account, ahead };
+  return { ...account, ahead, told: { result: 'harm', text: strings.ifGoesOnTo(lengthText(ahead.reached), harm) } };
+}
+
+/** Empty if the run ends well, or only needs more time. */
+function* tellHarm(run: Simulation): Pieces<string> {
+  const broken = firstBroken(run);
+  if (broken !== undefined) return isBroken(datedFinding(run, broken));
+  const told = toldOutcome(run);
+  if (told?.result === 'harm') return told.text;
+  const { entries } = yield* plannedAccountOf(run);
+  return joined(entries.map(({ status, work, tally }) => status === 'short' && work.tell(tally)));
 }
 
 function* readAccount(run: Simulation, allowance: Allowance | undefined): Pieces<Account> {

@@ -13,7 +13,7 @@ import { extraRun, RUN_WORK } from '../extra-run.ts';
 import { endsOf } from '../find-messages.ts';
 import { isAction } from '../origin.ts';
 import { tellLost } from '../path/message-words.ts';
-import { accountOf, type Entry } from './account.ts';
+import { type Entry, plannedAccountOf } from './account.ts';
 import { tellLateAnswer } from './late-answer.ts';
 import { type MissingMessage, missingMessages } from './missing-messages.ts';
 import { tellHindrance, tellWait } from './tell-account.ts';
@@ -43,7 +43,8 @@ export function* firstCauseOf(run: Simulation, entries: readonly Entry[]): Piece
     const faults = scenario.faults.filter((fault) => fault.at < at || isAction(run, fault));
     if (faults.length === scenario.faults.length) return false;
     const fewer = yield* extraRun(run, { ...scenario, faults }, allowance);
-    const peer = fewer && (yield* accountOf(fewer, allowance)).entries.find(({ work }) => work.id === entry?.work.id);
+    const peer =
+      fewer && (yield* plannedAccountOf(fewer, allowance)).entries.find(({ work }) => work.id === entry?.work.id);
     return peer?.status === entry?.status && [...(peer?.undone.values() ?? [])].some(isSameJob);
   }
   if (yield* failsWithoutFaultsFrom(0))

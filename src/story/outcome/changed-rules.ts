@@ -11,7 +11,7 @@ import { changedWaits, countIn, lessDoneIn, peerOf } from '../effects/compare-wo
 import { extraRun } from '../extra-run.ts';
 import { endsHeld } from '../goal.ts';
 import { firstBroken } from '../standing.ts';
-import { type Account, accountOf, type Entry } from './account.ts';
+import { type Account, type Entry, plannedAccountOf } from './account.ts';
 import { tellEntries } from './tell-account.ts';
 
 export interface Loss {
@@ -36,8 +36,8 @@ export function* originalRun(run: Simulation): Pieces<Simulation | undefined> {
 export function* lossBeside(run: Simulation, other: Simulation | undefined): Pieces<Loss | undefined> {
   if (other === undefined || other === run || run.status !== 'finished' || run.overflow || endsHeld(run))
     return undefined;
-  const now = yield* accountOf(run);
-  const before = yield* accountOf(other);
+  const now = yield* plannedAccountOf(run);
+  const before = yield* plannedAccountOf(other);
   const entry = lessDoneIn(now, before).find((one) => isNeverDone(one, now, before));
   if (entry === undefined) return costBeside(now, before);
   const peer = peerOf(entry, before);

@@ -18,6 +18,7 @@ export const stillUndone = (time: string) => `The waiting work is still not done
 export const partlyLater = (time: string) => `Simulating ${time} more finishes only part of it.`;
 export const doneLater = (time: string) => `The waiting work needs ${time} more than the run has.`;
 export const decidedLater = (text: string) => `If the run goes on: ${text}`;
+export const ifGoesOnTo = (time: string, text: string) => `If the run goes on to ${time}: ${text}`;
 export const noClaimBroken = 'No claim is broken.';
 export const atTime = (time: string, text: string) => `At ${time}: ${text}`;
 export const beforeTime = (time: string, text: string) => `Just before ${time}: ${text}`;

@@ -5,15 +5,12 @@ import { hasStaged, isSameScenario } from '../../../core/sim/staging/written.ts'
 import { schedule } from '../../../scheduling/scheduler.ts';
 import { editSpan, makeRoom } from '../../../store/follow-edit.ts';
 import type { LastEdit } from '../../../store/last-edit.ts';
-import { lengthened } from '../../../story/go-on.ts';
+import { afterGoOn } from '../../../story/longer-run.ts';
 import { getOpen } from '../../document/open/open.ts';
 import { allowsMotion, playOn } from '../../document/session/playing.ts';
 import { session } from '../../document/session/session.ts';
 import { useUi } from '../../document/session/ui.ts';
 import { whenWhole } from '../../document/session/when-whole.ts';
-
-/** *Go on* adds half of the run's duration, up to this. */
-const MAX_ADDED = 5_000_000;
 
 export function afterEdit({ before, after, pressedAt }: LastEdit): void {
   const { simulation, cursor, playing } = session.getState();
@@ -54,8 +51,7 @@ export function afterEdit({ before, after, pressedAt }: LastEdit): void {
 /** Makes a run longer at its end, and plays on. */
 export function goOn(): void {
   const { duration } = session.getState().simulation.scenario;
-  const until = duration + Math.min(Math.round(duration / 2), MAX_ADDED);
-  session.editExactly((scenario) => lengthened(scenario, until, duration, !isInTask()), strings.moreTime);
+  session.editExactly((scenario) => afterGoOn(scenario, !isInTask()), strings.moreTime);
   const end = session.getState().simulation.scenario.duration;
   if (allowsMotion() && end > duration) session.play(true);
   else session.seek(end);

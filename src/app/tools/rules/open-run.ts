@@ -4,7 +4,7 @@ import { notWithOriginal } from '#strings/decisions.ts';
 import type { Pieces } from '../../../core/base/pieces.ts';
 import { joined } from '../../../core/base/words.ts';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
-import { accountOf } from '../../../story/outcome/account.ts';
+import { plannedAccountOf } from '../../../story/outcome/account.ts';
 import { lossBeside, originalRun, tellUntested } from '../../../story/outcome/changed-rules.ts';
 import { shownClaims } from '../../../story/standing.ts';
 
@@ -21,7 +21,7 @@ export function* judgeOpenRun(run: Simulation | undefined): Pieces<OpenRun | und
   const isBroken = broken.length > 0;
   if (!isBroken && (run.overflow || run.status === 'exhausted'))
     return { text: strings.openMeetsLimit, isClear: false };
-  const isShort = !isBroken && (yield* accountOf(run)).status === 'short';
+  const isShort = !isBroken && (yield* plannedAccountOf(run)).status === 'short';
   const fact = isBroken ? strings.openBreaks : isShort ? strings.openLeavesWork : '';
   const control = yield* originalRun(run);
   if (control === undefined) return { text: fact, isClear: false };
@@ -29,7 +29,7 @@ export function* judgeOpenRun(run: Simulation | undefined): Pieces<OpenRun | und
   if (fact === '') return { text: joined([loss && strings.openDoesWorse, tellUntested(run)]), isClear: !loss };
   const isShared = isBroken
     ? broken.every((claim) => brokenIn(control).includes(claim))
-    : (yield* accountOf(control)).status === 'short';
+    : (yield* plannedAccountOf(control)).status === 'short';
   if (isShared && loss) return { text: strings.openDoesWorse, isClear: false };
   return {
     text: joined([fact, isShared ? strings.alsoWithOriginal : notWithOriginal, tellUntested(run)]),

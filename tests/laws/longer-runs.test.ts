@@ -1,0 +1,51 @@
+/** No green by luck: an edited run that ends well shows no trouble after presses of *Go on*. */
+import { expect, it } from 'vitest';
+import { atOnce } from '../../src/core/base/at-once.ts';
+import { printText } from '../../src/core/scenario/print.ts';
+import { afterGoOn, validRun } from '../../src/story/longer-run.ts';
+import { plannedAccountOf, runOnUntil } from '../../src/story/outcome/account.ts';
+import { resultOf } from '../../src/story/outcome/outcome.ts';
+import { firstBroken } from '../../src/story/standing.ts';
+import { galleryRun } from '../support/gallery-run.ts';
+import { picker, withClicks } from '../support/random-clicks.ts';
+import { casesPerProtocol } from '../support/run-count.ts';
+import { protocols } from '../support/tested-protocols.ts';
+
+const SEED = Number(process.env.LIGHTCONE_SEED ?? 1);
+const PRESSES = 3;
+
+const greens = [];
+/** Their trouble comes later than the lab looks. */
+const excused = [];
+
+/** Grey is no trouble: work can be under way at any end. */
+function firstInTrouble(run, presses) {
+  const longer = presses > 0 ? atOnce(validRun(run, afterGoOn(run.scenario))) : undefined;
+  if (longer === undefined || ['allowed', 'broken'].includes(atOnce(resultOf(longer)))) return longer;
+  return firstInTrouble(longer, presses - 1);
+}
+
+function showsTroubleItself(run) {
+  const { status, told } = atOnce(plannedAccountOf(run));
+  return firstBroken(run) !== undefined || status === 'short' || told?.result === 'harm';
+}
+
+const cases = protocols.flatMap(({ id, gallery }) =>
+  Array.from({ length: casesPerProtocol(2) }, (_, number) => ({ id, gallery, number })),
+);
+
+it.each(cases)('$id stays green in case $number', ({ id, gallery, number }) => {
+  const pick = picker(SEED, `${id}/longer/${number}`);
+  const run = withClicks(galleryRun(`${id}/${pick(gallery).path}`), pick);
+  if (atOnce(resultOf(run)) !== 'fine') return;
+  const text = printText(run.scenario, run.protocol);
+  greens.push(text);
+  const longer = firstInTrouble(run, PRESSES);
+  if (longer === undefined) return;
+  if (showsTroubleItself(longer)) expect(longer.reached, text).toBeGreaterThan(runOnUntil(run));
+  excused.push(text);
+});
+
+it('excuses fewer than one green run in twenty', () => {
+  expect(20 * excused.length, excused.join('\n')).toBeLessThan(Math.max(greens.length, 1));
+});
