@@ -53,6 +53,7 @@ export function lengthText(micros: number): string {
 
 /** A measured duration, to about three digits: `301 ms`, `2.54 s`. */
 export function roundedLength(micros: number): string {
+  if (micros >= 3_600_000_000) return `${trim(micros / 3_600_000_000)} h`;
   if (micros >= 999_500) return `${Math.round(micros / 10_000) / 100} s`;
   return micros >= 10_000 || micros === 0 ? inMs(micros, 0) : lengthText(micros);
 }

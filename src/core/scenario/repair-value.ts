@@ -59,7 +59,7 @@ export function repairValue(kind: FieldKind, written: string, unit?: string): st
   switch (kind) {
     case 'duration':
     case 'number':
-      return repairDurations(value.replace(/^(\d{1,4}) ?(?:h|hours?)$/i, (_, hours) => `${hours * 60}min`));
+      return repairDurations(inMinutes(value));
     case 'durations':
     case 'numbers':
       // `2,10ms` is ambiguous: it may be a range or a decimal.
@@ -82,6 +82,14 @@ export function repairValue(kind: FieldKind, written: string, unit?: string): st
     case 'word?':
       return written;
   }
+}
+
+/** The grammar has no hours or days. */
+function inMinutes(value: string): string {
+  return value.replace(
+    /^([+-]?)(\d{1,4}) ?(?:(h|hours?)|d|days?)$/i,
+    (_, sign, count, hours) => `${sign}${count * (hours ? 60 : 1440)}min`,
+  );
 }
 
 /** Reads `1 1 2`, `[1 1 2]` and `(1, 1, 2)`, where a list is expected. Other words may be one text with blanks. */

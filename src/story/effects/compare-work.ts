@@ -128,7 +128,9 @@ function goneIn(now: Account, other: Account): readonly ProcessId[] {
 }
 
 export function countIn(entry: Entry | undefined, statuses: readonly Job['status'][]): number {
-  return [...(entry?.jobs.values() ?? [])].filter(({ status }) => statuses.includes(status)).length;
+  return [...(entry?.jobs.values() ?? [])]
+    .filter(({ status }) => statuses.includes(status))
+    .reduce((sum, { partsLeft = 1 }) => sum + partsLeft, 0);
 }
 
 export function peerOf({ work }: Entry, { entries }: Account): Entry | undefined {

@@ -28,6 +28,8 @@ export interface Job {
   readonly status: 'done' | 'refused' | 'abandoned' | 'waiting';
   /** Its client never sent it, because it was waiting, paused or down. */
   readonly isUnsent?: boolean;
+  /** For a job that several processes share: how many have not done their part. A comparison counts each. */
+  readonly partsLeft?: number;
   /** When it stopped waiting. */
   readonly until?: TrueTime | undefined;
   /** A sentence on why it is not done, in place of that from `waitsFor`. */

@@ -1,4 +1,5 @@
 /** What a chain is for, how well it did, and what its processes wait for. */
+import { isSame } from '../../../core/base/is-same.ts';
 import { joined } from '../../../core/base/words.ts';
 import {
   harmMeasure,
@@ -21,6 +22,7 @@ import {
   controllersIn,
   tellBlockedWrites,
   tellControlWait,
+  tellGap,
   tellNoLease,
   tellNoRepair,
   tellQuery,
@@ -34,6 +36,7 @@ export function work(world: World, run: RunSoFar): readonly Work[] {
 }
 
 function outageOf(world: World, { trace }: RunSoFar): Outage | undefined {
+  if (hasWorkingRival(world)) return undefined;
   const chain = chainOf(decidedChain(world));
   const reason = tellBlockedWrites(world);
   if (reason !== '') return { text: 'The chain is blocked.', reason };
@@ -41,6 +44,18 @@ function outageOf(world: World, { trace }: RunSoFar): Outage | undefined {
   const reasons = servers.filter(takesReads).map((state) => tellNoLease(state, world));
   const isBlocked = reasons.every(Boolean) && trace.operations.some(({ op }) => op === 'read');
   return isBlocked ? { text: 'Reads are blocked.', reason: reasons.at(-1) } : undefined;
+}
+
+/** A flaw can give one epoch two chains, and either of them can serve the clients. */
+function hasWorkingRival(world: World): boolean {
+  const decided = decidedChain(world);
+  return world.processes.some(({ id }) => {
+    const rival = serverIn(world, id)?.configuration;
+    if (rival?.epoch !== decided.epoch || isSame(chainOf(rival), chainOf(decided))) return false;
+    const servers = chainOf(rival).flatMap((one) => serverIn(world, one) ?? []);
+    const isReady = servers.every((state) => isSame(state.configuration, rival) && tellUnready(state, world) === '');
+    return isReady && tellGap(world, chainOf(rival)) === '';
+  });
 }
 
 export function measures(world: World, { trace }: RunSoFar): readonly RunResult[] {

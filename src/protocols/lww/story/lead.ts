@@ -1,8 +1,9 @@
 /** How far timestamps run ahead of the clocks. The HLC bounds that, and the naive clock does not (Kulkarni et al. 2014, §3.2). */
-import { MS, type RunSoFar } from '../../../core/sim/define.ts';
+import { MS, type RunSoFar, statesIn, type World } from '../../../core/sim/define.ts';
 import { courseOf } from '../../../draw/scene/clocks/course.ts';
 import { stepsIn, type Version } from '../algorithm/messages.ts';
 import { options, tickOf } from '../algorithm/options.ts';
+import { replica } from '../algorithm/replica.ts';
 
 type Run = Pick<RunSoFar, 'scenario' | 'trace'>;
 
@@ -21,6 +22,13 @@ export function leadOf(time: number, at: number, run: Run): number {
     .flatMap((process) => courseOf(trace, process, at))
     .reduce((most, point) => Math.max(most, point.at + point.error), 0);
   return Math.max(0, time * tickOf(scenario.options) - highest);
+}
+
+/** The µs by which the replicas' time is ahead of every clock at the end, as after a fast clock was put right. */
+export function lastingLead(world: World, run: Run): number {
+  const seen = Math.max(0, ...statesIn(replica, world).map((state) => state.seen));
+  const readings = world.processes.filter(({ client }) => !client).map(({ clock }) => clock.reading);
+  return isHybrid(run) ? seen * tickOf(run.scenario.options) - Math.max(0, ...readings) : 0;
 }
 
 /** Undefined if no write's timestamp was ahead. */

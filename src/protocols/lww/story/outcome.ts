@@ -4,7 +4,7 @@ import type { EndedRun, OutcomeTelling, World } from '../../../core/sim/define.t
 import { hasWipe } from '../../common/has-wipe.ts';
 import { survivorsDo } from '../../common/replication.ts';
 import { lastStep } from '../algorithm/messages.ts';
-import { largestLead, NOTABLE_LEAD } from './lead.ts';
+import { largestLead, lastingLead, NOTABLE_LEAD } from './lead.ts';
 import { CLOCK_RULES, heldWrites, lostWrites, ORDER_RULES, writeText } from './stamps.ts';
 import { contentOf, named, survivingStates, survivorsAgree } from './work.ts';
 
@@ -24,6 +24,13 @@ export function outcome(world: World, { scenario, trace, verdicts }: EndedRun): 
     const fault = `${roundedLength(ahead.lead)} ahead of every clock`;
     const plain = `${ending}. The timestamp of ${writeText(ahead.write)} was ${fault}.`;
     const text = `${plain} The naive hybrid clock puts no bound on that lead.`;
+    return { text, plain, assumes: CLOCK_RULES, result: 'harm', phrases: { ...phrases, fault } };
+  }
+  const lead = lastingLead(world, { scenario, trace });
+  if (lost.length === 0 && lead >= NOTABLE_LEAD) {
+    const fault = `${roundedLength(lead)} ahead of every clock`;
+    const plain = `The hybrid time is still ${fault}.`;
+    const text = `${plain} It never goes back, so timestamps only count up until a clock reaches it. ${ending}.`;
     return { text, plain, assumes: CLOCK_RULES, result: 'harm', phrases: { ...phrases, fault } };
   }
   if (lost.length === 0)

@@ -50,7 +50,8 @@ function tellHarm(world: World, { scenario, trace, verdicts }: EndedRun): Senten
   const deposed = deposedLeaders(trace);
   if (deposed >= MANY_DEPOSED)
     return { text: strings.endsUnstable(deposed), assumes: ELECTION_RULES, plain: strings.wasDeposed(deposed) };
-  return hasWipe(scenario.faults) ? undefined : tellStranded(world, trace);
+  // The leader's next snapshot refills an empty disk.
+  return hasWipe(scenario.faults) && scenario.options.snapshotEvery ? undefined : tellStranded(world, trace);
 }
 
 /** A follower has rightly refused entries, and the leader has not stepped back. */

@@ -26,20 +26,29 @@ export function work(world: World, { scenario, trace }: EndedRun): readonly Work
       .map(({ detail, at }) => [detail.snapshot, at]),
   );
   const finishes = stepsIn('finish', trace);
+  const lateFor = (snapshot: number) =>
+    scenario.processes.filter(
+      (id) => !finishes.some(({ process, detail }) => process === id && detail.snapshot === snapshot),
+    );
   const begun = [...starts]
     .sort(([a], [b]) => a - b)
     .map(([snapshot, from]): Job => {
       const ends = finishes.filter(({ detail }) => detail.snapshot === snapshot);
-      const late = scenario.processes.filter((id) => !ends.some(({ process }) => process === id));
+      const late = lateFor(snapshot);
       const waiting = withStatus(world, 'up', late);
       const process = waiting.find((id) => stateIn(account, world, id)?.recording.length) ?? late[0];
       const job = { id: String(snapshot), process, from };
-      return late.length > 0 ? { ...job, status: 'waiting' } : { ...job, status: 'done', until: ends.at(-1)?.at };
+      return late.length > 0
+        ? { ...job, status: 'waiting', partsLeft: late.length }
+        : { ...job, status: 'done', until: ends.at(-1)?.at };
     });
   const missed = scenario.faults.flatMap((fault): Job[] => {
     if (fault.kind !== 'trigger' || fault.timer !== 'snapshot' || fault.at >= world.at) return [];
     const isServed = begun.some(({ until = Infinity }) => until >= fault.at);
-    return isServed ? [] : [{ process: fault.process, from: fault.at, until: fault.at, status: 'abandoned' }];
+    const partsLeft = scenario.processes.length;
+    return isServed
+      ? []
+      : [{ process: fault.process, from: fault.at, until: fault.at, status: 'abandoned', partsLeft }];
   });
   const snapshots: Work = {
     id: 'snapshots',
@@ -47,8 +56,10 @@ export function work(world: World, { scenario, trace }: EndedRun): readonly Work
     wait: 'The time for a snapshot',
     tell({ planned, done, abandoned }) {
       if (abandoned === planned) return 'No snapshot was started.';
-      if (planned === 1) return `The snapshot is ${done === 1 ? '' : 'not '}finished.`;
-      return `The accounts finished ${done} of ${planned} snapshots.`;
+      const late = [...new Set([...starts.keys()].flatMap(lateFor))];
+      const names = late.length > 3 ? `${late.length} accounts` : listOf(late);
+      if (planned === 1) return `The snapshot is ${done === 1 ? 'finished' : `not finished at ${names}`}.`;
+      return `The accounts finished ${done} of ${planned} snapshots${late.length > 0 ? `, and wait for ${names}` : ''}.`;
     },
   };
   return [snapshots, runningWork(world, scenario.processes, 'No account is running.')];
