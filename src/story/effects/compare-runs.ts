@@ -15,7 +15,7 @@ import type { EventId } from '../../core/sim/trace/trace-event.ts';
 import { type Allowance, extraRun } from '../extra-run.ts';
 import { hasGoal, statedMatches, successOf } from '../goal.ts';
 import { shortened } from '../moments/moment.ts';
-import { type Account, accountOf, type Entry, runOnUntil, toldOutcome } from '../outcome/account.ts';
+import { type Account, accountOf, accountsOf, type Entry, runOnUntil, toldOutcome } from '../outcome/account.ts';
 import { causeOf, firstUndone } from '../outcome/cause.ts';
 import { resultOf } from '../outcome/outcome.ts';
 import { PROBE } from '../outcome/probe.ts';
@@ -56,8 +56,7 @@ export interface Finding {
 
 /** Both runs must be finished. */
 export function* compareRuns(run: Simulation, without: Simulation, allowance?: Allowance): Pieces<Comparison> {
-  const now = yield* accountOf(run);
-  const other = yield* accountOf(without, allowance);
+  const [now, other] = yield* accountsOf(run, without, allowance);
   const waits = changedWaits(now, other);
   const measures = (yield* lastingChanges(now, other, allowance)).filter(({ name }) =>
     waits.every((one) => one.name !== name),

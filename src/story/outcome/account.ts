@@ -15,7 +15,7 @@ import { type Allowance, extraRun } from '../extra-run.ts';
 import { endsHeld } from '../goal.ts';
 import { datedFinding, firstBroken } from '../standing.ts';
 import { failedProbe } from './probe.ts';
-import { runAhead } from './run-ahead.ts';
+import { isStillDisturbed, runAhead } from './run-ahead.ts';
 
 export interface Account {
   readonly run: Simulation;
@@ -45,12 +45,28 @@ export interface Entry {
 /** A run goes on for twice its duration, within these bounds: timeouts can be longer than a short run. */
 const RUN_ON = { least: 2_000_000, most: 20_000_000 } as const;
 
-const cache = new WeakMap<Simulation, Account>();
+const aheadCache = new WeakMap<Simulation, Account>();
 const plannedCache = new WeakMap<Simulation, Account>();
 
 export function* accountOf(run: Simulation, allowance?: Allowance): Pieces<Account> {
-  const account = cache.get(run) ?? (yield* withHarmAhead(yield* plannedAccountOf(run, allowance)));
-  cache.set(run, account);
+  const planned = yield* plannedAccountOf(run, allowance);
+  return isStillDisturbed(run) ? yield* accountAhead(planned) : planned;
+}
+
+/** If only looking ahead shows harm in one run, the other must look ahead too, or it would seem better by luck. */
+export function* accountsOf(
+  run: Simulation,
+  other: Simulation,
+  allowance?: Allowance,
+): Pieces<readonly [Account, Account]> {
+  const both = [yield* accountOf(run), yield* accountOf(other, allowance)] as const;
+  const hasHarmAhead = both.some(({ ahead, told }) => ahead !== undefined && told?.result === 'harm');
+  return hasHarmAhead ? [yield* accountAhead(both[0]), yield* accountAhead(both[1])] : both;
+}
+
+function* accountAhead(planned: Account): Pieces<Account> {
+  const account = aheadCache.get(planned.run) ?? (yield* withHarmAhead(planned));
+  aheadCache.set(planned.run, account);
   return account;
 }
 

@@ -9,15 +9,15 @@ import { afterGoOn, validRun } from '../longer-run.ts';
 /** A stopped process disturbs nobody again, and the probe finds the outage that it leaves. */
 const ACT_ONCE: readonly FaultKind[] = ['crash', 'pause', 'restart', 'trigger', 'deliver', 'lose'];
 
-/** It lasts at least to `until`. undefined: nothing disturbs the run any more, or it costs too much. */
+/** It lasts at least to `until`. undefined: it costs too much. */
 export function* runAhead(run: Simulation, until: TrueTime): Pieces<Simulation | undefined> {
-  if (run.overflow || !isStillDisturbed(run)) return undefined;
+  if (run.overflow) return undefined;
   let { scenario } = run;
   while (scenario.duration < until) scenario = afterGoOn(scenario);
   return scenario === run.scenario ? undefined : yield* validRun(run, scenario);
 }
 
-function isStillDisturbed({ scenario: { faults, flaws, rules, network }, reached }: Simulation): boolean {
+export function isStillDisturbed({ scenario: { faults, flaws, rules, network }, reached }: Simulation): boolean {
   const actsOnce = (fault: Fault) =>
     ACT_ONCE.includes(fault.kind) || (aimedAt(fault) !== undefined && !hitsMany(fault));
   const lasts = (fault: Fault) => fault.at <= reached && (endOf(fault) ?? (actsOnce(fault) ? 0 : reached)) >= reached;

@@ -64,3 +64,12 @@ it('leaves the time behind earlier operations out of a wait', () => {
   expect(outcomeOf(run).text).toContain(`The slowest took ${longest / 1000} ms.`);
   expect(longestSinceDue(operationJobs(run))).toBeGreaterThan(2 * longest);
 });
+
+it('blames no fault for later harm that comes without it too', () => {
+  const run = runText(
+    `${textOf('circuit-switching/packets').replace(/duration=\S+/, 'duration=10s')}\n@1s skew S1 by=1ms`,
+  );
+  const { outcome, effects } = explainRun(run);
+  expect(outcome.text).toMatch(/^If the run goes on/);
+  expect(effects.at(-1).kind).toBe('none');
+});
