@@ -88,7 +88,7 @@ set S1 electionTimeout=100ms
   [
     'a follower that loses its disk',
     clicked('raft/start-up', '@2s wipe S1'),
-    'fine',
+    'allowed',
     /S1 has lost entry 3. S4 still counts/,
     null,
   ],
