@@ -126,6 +126,12 @@ export async function describeExam(topic: string, solvers) {
         }
       });
 
+    if (kind.form === 'paper')
+      it('has a rule for each asked column', () => {
+        const columns = questions().flatMap(({ form }) => form.tables.flatMap((table) => table.columns));
+        expect(columns.filter(({ title, takes }) => takes && !kind.columnRules[title])).toEqual([]);
+      });
+
     if (kind.form === 'safe')
       it('has a title for each step, whatever a student tries, and no such try breaks a safe change', () => {
         const random = new RandomSource(FIRST_SEED);

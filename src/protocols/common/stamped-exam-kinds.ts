@@ -37,6 +37,10 @@ export function paperTimestamps<Value extends ClockValue>(
     },
     steps: [12, 13],
     rules,
+    columnRules: {
+      [strings.timestamp]: takes === 'number' ? strings.numberRule : strings.vectorRule,
+      '': strings.concurrentRule,
+    },
     explain({ events }) {
       const before = events.filter(({ number }) => events[PIVOT - 1]?.past.includes(number));
       const after = events.filter(({ past }) => past.includes(PIVOT));

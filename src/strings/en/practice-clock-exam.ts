@@ -119,3 +119,8 @@ export const dropsLowestBit =
   'Local and send events add 2, and a message omits the lowest bit: T is its timestamp rounded down to an even number. A receiver with clock C takes max(C, T) + 1.';
 export const dropsLowestBitWhy =
   'A receive event can make a clock odd. The next send event then has T + 1, and its receive event can get the same timestamp.';
+export const numberRule = 'Every event adds 1. A receiver first takes the larger of its own number and the message’s.';
+export const vectorRule =
+  'Every event adds 1 to its process’s counter. A receiver first takes the larger of each counter.';
+export const concurrentRule =
+  'Two events are concurrent if no chain of local steps and messages leads from either to the other.';

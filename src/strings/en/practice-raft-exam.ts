@@ -143,3 +143,8 @@ export const canWin = (server: string, servers: readonly string[]) =>
 export const overwritesMajority = (last: number, term: number) =>
   `Its last term ${last} beats term ${term}, so it can overwrite an entry that a majority stores (figure 8 of the paper).`;
 export const commitsIndirectly = 'It keeps this entry, and commits it together with an entry of its new term.';
+export const termRule = 'A candidate adds 1 to its term. A server takes any later term that it sees in a message.';
+export const logRule =
+  'A follower takes entries only if the leader’s term is not old and the entry before them matches. It deletes its own only from a conflict on.';
+export const commitRule =
+  'A leader commits up to an entry of its own term that a majority has. A follower learns of that from a later AppendEntries.';

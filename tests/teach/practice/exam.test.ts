@@ -42,6 +42,16 @@ describe('a table', () => {
     expect([run.to, says, isWrong]).toEqual([to, expect.stringContaining(words), true]);
   });
 
+  it('says the rule that a wrong cell misses, once', () => {
+    const said = (changes) =>
+      question.exam
+        .review(withCells(changes))
+        .map(({ says }) => says)
+        .join(' ');
+    expect(said({ 9: 'red' })).toContain('one and the same ballot');
+    expect(said({ 0: 'none', 3: 'none' }).match(/highest ballot that has reached it/g)).toHaveLength(1);
+  });
+
   it('takes a set in any order', () => {
     const { form, answer } = tableToFill([
       { columns: [{ title: '', takes: 'set' }], rows: [{ name: 'a', cells: [[5, 11]] }] },

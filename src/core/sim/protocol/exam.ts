@@ -107,6 +107,8 @@ export interface PaperKind<State> extends RandomKind<State> {
   readonly form: 'paper';
   /** The draw prefers runs that the usual mistakes in these rules get wrong. */
   readonly rules: readonly Rule[];
+  /** The rule that a wrong cell misses, for each asked column by its title. */
+  readonly columnRules: Readonly<Record<string, string>>;
   /** What is shown of the state before the first step. */
   given?(start: State): readonly StateTable[];
   /** The reason for cells that no single step explains. */

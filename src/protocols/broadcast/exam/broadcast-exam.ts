@@ -29,6 +29,10 @@ const paper = exam<GroupState>({
   },
   steps: [12, 13],
   rules: [causalTurn],
+  columnRules: {
+    delivered: 'A member delivers a message only after all that its sender had delivered or sent before it.',
+    'held back': 'A message that has arrived is held back only while one that it depends on is not delivered.',
+  },
   explain: (state) =>
     joined([
       'A broadcast depends on the messages that its sender has delivered, not on all that have arrived.',

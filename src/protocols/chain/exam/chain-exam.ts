@@ -18,6 +18,11 @@ const paper = exam<ChainState>({
   model,
   steps: [11, 12],
   rules: [isNewRequest],
+  columnRules: {
+    x: 'A server applies updates in the head’s order, and only those that have reached it.',
+    Sent: 'A server keeps each update that it passes on until the ack for it arrives.',
+    'read returns': 'The tail answers a read with the updates that it has at that step.',
+  },
   interest({ servers, reads }) {
     const senders = servers.slice(0, -1);
     const hasLostOne = servers[0]?.history.some((update, place) => update !== place + 1);

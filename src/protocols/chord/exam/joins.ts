@@ -92,6 +92,12 @@ export const paperJoins = exam<Joins>({
   model,
   steps: [STEPS, STEPS],
   rules: [closerSuccessor, closerPredecessor],
+  columnRules: {
+    successor:
+      'A node looks up its successor when it joins. When it stabilizes, it takes its successor’s predecessor if that lies between them.',
+    predecessor: 'A node takes one that notifies it as its predecessor, if it has none or that one is closer.',
+    '': 'A lookup follows the pointers as they are, even if they skip a new node.',
+  },
   // The repair has gone far, but is not complete: a correct ring could be written down without the steps.
   interest({ nodes, answer }) {
     const wrong = nodes.slice(1).filter(({ id }, place) => nodes[place]?.successor !== id).length;

@@ -86,6 +86,10 @@ export const paperLookups = exam<readonly Route[]>({
   model,
   steps: [2, 2],
   rules: [onlySuccessor, ownsKey, precedesKey],
+  columnRules: {
+    node: 'Finger i of node n is the first node at or after n + 2^(i−1), around the ring.',
+    path: 'A node names its successor if that owns the key. Otherwise it passes the lookup to its closest finger before the key.',
+  },
   interest(routes) {
     if (new Set(routes.map(({ owner }) => owner)).size < 2 || !routes.every((one) => isLong(one, 3))) return 0;
     // A finger that points at the owner tempts a student to jump there.

@@ -28,6 +28,13 @@ const paper = exam<PaxosState>({
   },
   steps: [7, 9],
   rules: [mayPromise, keepsReport, adoptsValue, mayAccept, acceptPromises],
+  columnRules: {
+    promised: 'An acceptor’s promise is the highest ballot that has reached it, in a Prepare or an Accept.',
+    accepted: 'An acceptor accepts each Accept that reaches it, unless it has promised a higher ballot.',
+    value:
+      'An acceptor holds the value of the last ballot that it accepted. That is the reported value with the highest ballot, or else the proposer’s own.',
+    '': 'A value is chosen once a majority has accepted it in one and the same ballot. Acceptances in different ballots do not add up.',
+  },
   interest: ({ proposals, acceptors }) =>
     proposals.length < 3 || acceptedBallots(acceptors) < 2 ? 0 : new Set(proposals.map(({ value }) => value)).size - 1,
 });

@@ -12,6 +12,8 @@ import { outcomes } from './outcomes.ts';
 import { type ScheduleState, schedule, WHOLE_SCHEDULE } from './schedule.ts';
 import { dataTable, startWith, statusOf, transactionOf } from './sessions.ts';
 
+const FINAL_VALUES = 'Only the writes of committed transactions count, in the order of their commits.';
+
 const NEVER = 'never';
 const ENDS = { '1': 'first', '2': 'second', '3': 'third', [NEVER]: NEVER };
 
@@ -41,6 +43,13 @@ const versions = exam<ScheduleState>({
   },
   steps: WHOLE_SCHEDULE,
   rules: [hidesWrites, isWriteConflict, hasStaleReads],
+  columnRules: {
+    value:
+      'A read sees its transaction’s own writes, and never another’s uncommitted ones. With a snapshot, it sees only commits from before its transaction began.',
+    committed:
+      'Snapshot isolation aborts a transaction if a concurrent one has committed a key that it writes. Optimistic validation does so if a value that it read has been overwritten.',
+    'committed value': FINAL_VALUES,
+  },
   interest({ store, variables }) {
     const values = new Set(variables.map(({ value }) => value));
     const commits = store.committed.slice(0);
@@ -67,6 +76,12 @@ const locks = exam<ScheduleState>({
   },
   steps: WHOLE_SCHEDULE,
   rules: [keepsReadLocks],
+  columnRules: {
+    'first waits at':
+      'A read waits for another transaction’s write lock. A write waits for any lock of another transaction.',
+    commits: 'A transaction keeps all its locks until it ends, and cannot commit while it waits for one.',
+    'committed value': FINAL_VALUES,
+  },
   interest: ({ store, waits, wokeTwo }) =>
     wokeTwo || waits.length < 2 || store.committed.length < 2 ? 0 : Math.min(waits.length, 3) + store.committed.length,
 });

@@ -20,6 +20,11 @@ const paper = exam<RegisterState>({
   model: { ...partialWrites(READS), start: () => startWith(5, 3, 3, true), show },
   steps: [10, 10],
   rules: [prefersAnswer, replaces, writesBack],
+  columnRules: {
+    version: 'A write takes the highest version that its query finds, and adds 1.',
+    returns: 'A read returns the value with the highest tag among the replicas that answer it.',
+    holds: 'A replica takes a value that reaches it only if its tag is higher. That includes a read’s write-back.',
+  },
   interest(state) {
     const { entries } = state;
     const reads = readsIn(state);

@@ -6,6 +6,7 @@ import type { HeldRun } from '../../../core/sim/engine/held-run.ts';
 import { type ExamAction, exam, type TakenStep } from '../../../core/sim/protocol/exam.ts';
 import { isCurrentLeader } from '../algorithm/election.ts';
 import { deletesRest, hasEnoughCopies, hasPrevious, isOfOwnTerm } from '../algorithm/replication.ts';
+import { log as logTitle, term as termTitle } from '../strings.ts';
 import { election, highestTerm, replication, write } from './actions.ts';
 import { electable, hasConflict, lastTerm, logText, longestLength } from './logs.ts';
 import { model, type Servers, serversIn, showWithCommitIndex } from './model.ts';
@@ -28,6 +29,11 @@ export const fillIn = exam<Servers>({
   given: model.show,
   steps: [7, 8],
   rules: [isCurrentLeader, hasPrevious, deletesRest, hasEnoughCopies, isOfOwnTerm],
+  columnRules: {
+    [termTitle]: strings.termRule,
+    [logTitle]: strings.logRule,
+    [strings.commitColumn]: strings.commitRule,
+  },
   explain: whyCommitLags,
   interest(servers, taken) {
     const leaders = new Set(taken.filter((step) => !isElection(step)).map(({ by }) => by)).size;

@@ -17,6 +17,10 @@ const paper = exam<Bank>({
   model: { ...model, note: 'The sending of markers is not listed. For a channel, give the sum of its payments, or 0.' },
   steps: TO_THE_END,
   rules: [isInTransit, finishes],
+  columnRules: {
+    'recorded dollars':
+      'An account records its balance when it starts the snapshot or gets its first marker. It then records each incoming channel until that channel’s marker arrives.',
+  },
   interest(bank) {
     const count = (sign: number) => bank.payments.filter(({ amount }) => isBeforeCut(bank, sign * amount)).length;
     const afterCut = bank.payments.length - count(-1);

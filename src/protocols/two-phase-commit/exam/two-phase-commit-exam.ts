@@ -10,6 +10,9 @@ import { model } from './model.ts';
 import type { CommitState } from './state.ts';
 import { COORDINATOR, PARTICIPANTS } from './state.ts';
 
+const STATUS_RULE =
+  'A participant that votes no, or is asked before it votes, aborts. After a yes it is in doubt until the decision reaches it.';
+
 const paper = exam<CommitState>({
   form: 'paper',
   id: 'paper-participants',
@@ -25,6 +28,12 @@ const paper = exam<CommitState>({
   },
   steps: [9, 11],
   rules: [votesYes, coordinatorAnswer, peerAnswer],
+  columnRules: {
+    'transaction 1': STATUS_RULE,
+    'transaction 2': STATUS_RULE,
+    learns:
+      'A peer tells its decision, and nothing while it is in doubt. The coordinator is silent during the vote, and otherwise says abort unless it has logged a commit.',
+  },
   interest({ statuses, inquiries }, taken) {
     const answers = new Set(inquiries.map(({ answer }) => answer)).size;
     const states = new Set(statuses.flat()).size;

@@ -1,6 +1,9 @@
 /** Finds the first step at which a filled-in table goes astray. */
 
+import { rule } from '#strings/practice.ts';
 import * as strings from '#strings/practice-exam.ts';
+import { joined } from '../../../core/base/words.ts';
+import type { PaperKind } from '../../../core/sim/protocol/exam.ts';
 import type { Review } from '../question.ts';
 import type { UsualMistake } from '../usual-mistakes.ts';
 import { type AskedCell, askedCells, cellText, joinCells, splitCells } from './cells.ts';
@@ -10,6 +13,8 @@ import type { Play } from './play.ts';
 interface Astray {
   readonly step: number;
   readonly says: string;
+  /** The rule that the answer misses. */
+  readonly missed?: string | undefined;
 }
 
 /** Later errors mostly follow from the first ones. */
@@ -17,9 +22,15 @@ const MAX_TOLD = 3;
 
 /**
  * The student's own steps are not known. A usual mistake is suspected if the table has every wrong cell that it gives.
- * Any other wrong cell is traced to the step that it contradicts. The earliest step comes first.
+ * Any other wrong cell is traced to the step that it contradicts, and gets its column's rule, unless that is said already.
+ * The earliest step comes first.
  */
-export function reviewTable(play: Play, mistakes: readonly UsualMistake[], given: string): readonly Review[] {
+export function reviewTable(
+  play: Play,
+  mistakes: readonly UsualMistake[],
+  rules: PaperKind<unknown>['columnRules'],
+  given: string,
+): readonly Review[] {
   const cells = askedCells(play.tables());
   const typed = splitCells(given);
   const wrongIn = (values: readonly string[]) => cells.filter(({ value }, place) => value !== (values[place] ?? value));
@@ -33,9 +44,10 @@ export function reviewTable(play: Play, mistakes: readonly UsualMistake[], given
     .map((one) => ({ ...one, explains: wrongIn(splitCells(one.answer)) }))
     .sort((a, b) => b.explains.length - a.explains.length || b.step - a.step);
   const history = historyOf(play);
-  const found = cells.flatMap((cell, place) =>
-    slip?.explains.includes(cell) ? [] : (byCell(history, cell, typed[place] ?? cell.value) ?? []),
-  );
+  const found = cells.flatMap((cell, place): Astray[] => {
+    const astray = slip?.explains.includes(cell) ? undefined : byCell(history, cell, typed[place] ?? cell.value);
+    return astray ? [{ ...astray, missed: rules[cell.title] }] : [];
+  });
   if (slip)
     found.unshift({
       step: slip.step,
@@ -44,7 +56,10 @@ export function reviewTable(play: Play, mistakes: readonly UsualMistake[], given
   return found
     .sort((a, b) => a.step - b.step)
     .slice(0, MAX_TOLD)
-    .map((one) => review(one));
+    .map(({ step, says, missed }, place, all) => {
+      const isNew = missed !== undefined && all.findIndex((one) => one.missed === missed) === place;
+      return review({ step, says: joined([says, isNew && `${rule} ${missed}`]) });
+    });
 }
 
 /** The values of the cells by their keys, before the first step and after each. */

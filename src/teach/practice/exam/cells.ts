@@ -9,6 +9,8 @@ export interface AskedCell {
   /** Names the cell at every step of a run. */
   readonly key: string;
   readonly label: string;
+  /** Of its column. */
+  readonly title: string;
   readonly takes: NonNullable<StateColumn['takes']>;
   /** As `readAnswer` writes it. */
   readonly value: string;
@@ -25,7 +27,7 @@ export function askedCells(tables: readonly StateTable[]): readonly AskedCell[] 
       columns.flatMap(({ title, takes }, column) => {
         if (takes === undefined || cells[column] === undefined) return [];
         const label = title === '' ? name : `${name}, ${title}`;
-        return { key: cellKey(table, name, column), label, takes, value: cellText(cells[column]) };
+        return { key: cellKey(table, name, column), label, title, takes, value: cellText(cells[column]) };
       }),
     ),
   );

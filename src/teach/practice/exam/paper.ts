@@ -49,7 +49,7 @@ export function* drawPaper(
     exam: {
       form: 'paper',
       score: (given) => shareRight(answer, given),
-      review: (given) => [...reviewTable(play, usual, given), ...explained],
+      review: (given) => [...reviewTable(play, usual, kind.columnRules, given), ...explained],
     },
   };
 }
