@@ -33,7 +33,7 @@ export function isSolved(task: Task, run: RunReading, given: Scenario): boolean 
   return isAllowedBy(task, run.scenario, given) && isTrue(task.solved, run);
 }
 
-function isTrue(query: string, run: RunReading): boolean {
+export function isTrue(query: string, run: RunReading): boolean {
   return holds(run, checked(readCondition(query)));
 }
 

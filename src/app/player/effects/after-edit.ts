@@ -1,4 +1,5 @@
 /** After an edit, time goes on: the run is made long enough, and plays from the edit unless the user has paused it. */
+
 import * as strings from '#strings/effect-labels.ts';
 import type { Pieces } from '../../../core/base/pieces.ts';
 import { hasStaged, isSameScenario } from '../../../core/sim/staging/written.ts';
@@ -6,6 +7,7 @@ import { schedule } from '../../../scheduling/scheduler.ts';
 import { editSpan, makeRoom } from '../../../store/follow-edit.ts';
 import type { LastEdit } from '../../../store/last-edit.ts';
 import { afterGoOn } from '../../../story/longer-run.ts';
+import { isSolved } from '../../../teach/lesson/truth.ts';
 import { getOpen } from '../../document/open/open.ts';
 import { allowsMotion, playOn } from '../../document/session/playing.ts';
 import { session } from '../../document/session/session.ts';
@@ -19,7 +21,7 @@ export function afterEdit({ before, after, pressedAt }: LastEdit): void {
   // A lesson stops the run itself, and its learner waits for the result.
   const staysPaused = !playing && cursor > 0 && cursor < before.duration && getOpen().lesson === undefined;
   const play = () => {
-    if (staysPaused || useUi.getState().isStepwise) return;
+    if (staysPaused || useUi.getState().isStepwise || solvesTask()) return;
     const { cursor: now, simulation: run } = session.getState();
     // An event that is drawn elsewhere on the timeline shows at once. One that is made at the playhead is played.
     if (span === undefined || !allowsMotion() || (span.isDrawing && span.at !== now)) return;
@@ -65,4 +67,13 @@ function isAsked(): boolean {
 function isInTask(): boolean {
   const open = getOpen().lesson;
   return open?.lesson.steps[open.step]?.task !== undefined;
+}
+
+/** The lesson then shows the deciding moment. */
+function solvesTask(): boolean {
+  const open = getOpen().lesson;
+  const task = open?.lesson.steps[open.step]?.task;
+  const { simulation } = session.getState();
+  if (open === undefined || task === undefined) return false;
+  return simulation.status === 'finished' && isSolved(task, simulation, open.scenario);
 }

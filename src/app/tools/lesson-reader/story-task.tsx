@@ -1,16 +1,19 @@
 /** The task of a step: whether the run solves it, and the controls for what may be changed. */
-import { type ReactNode, useEffect, useMemo } from 'react';
+
+import { type ReactNode, useEffect, useMemo, useRef } from 'react';
 import * as strings from '#strings/lessons.ts';
 import { isWrittenAlike } from '../../../core/sim/as-written.ts';
 import { keyOfStep } from '../../../teach/lesson/ids.ts';
 import type { Part, Task } from '../../../teach/lesson/lesson.ts';
+import { solvedAt } from '../../../teach/lesson/solved-at.ts';
 import { isSolved } from '../../../teach/lesson/truth.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { lazy } from '../../../views/ui/lazy.tsx';
 import { useOpen } from '../../document/open/open.ts';
 import type { OpenLesson } from '../../document/open/open-lesson.ts';
-import { useScenario, useSession } from '../../document/session/session.ts';
+import { session, useScenario, useSession } from '../../document/session/session.ts';
 import { useNames } from '../../document/session/use-names.ts';
+import { currentVeil } from '../../document/session/veil.ts';
 import { showSolution, solutionOf, taskDone } from '../lessons/lessons.ts';
 import { solutionChanges } from '../lessons/solution-changes.ts';
 import { whatIfChoice } from '../lessons/spotlight.ts';
@@ -25,21 +28,28 @@ const FlawSwitches = lazy(async () => (await import('../rules/flaw-switches.tsx'
 const Processes = lazy(async () => (await import('../scenario/scenario-panel.tsx')).Processes);
 const ScenarioText = lazy(async () => (await import('../scenario/scenario-panel.tsx')).ScenarioText);
 
-/** Whether the current run solves the step's task. Saves the first success. */
+/** Whether the current run solves the step's task. Saves the first success, and goes to the moment that decides it. */
 export function useIsSolved(open: OpenLesson): boolean {
   const { lesson, step, scenario: given } = open;
   const task = whatIfChoice(open) === undefined ? lesson.steps[step]?.task : undefined;
   const run = useSession(({ simulation, dragBase }) =>
     task !== undefined && dragBase === undefined && simulation.status === 'finished' ? simulation : undefined,
   );
-  const solved = useMemo(
-    () => task !== undefined && run !== undefined && isSolved(task, run, given),
+  const at = useMemo(
+    () => (task !== undefined && run !== undefined && isSolved(task, run, given) ? solvedAt(task, run) : undefined),
     [task, run, given],
   );
+  const shownAt = useRef(at);
   useEffect(() => {
-    if (solved) taskDone();
-  }, [solved]);
-  return solved;
+    const isNew = at !== shownAt.current;
+    shownAt.current = at;
+    if (at === undefined) return;
+    taskDone();
+    if (!isNew || currentVeil() !== undefined) return;
+    session.play(false);
+    session.seek(at);
+  }, [at]);
+  return at !== undefined;
 }
 
 interface GoalProps {
