@@ -16,8 +16,8 @@ test('a run is taken over, played by pointer and keys, branched, shared and hand
     .getByRole('button', { name: /from S1 to S3/ })
     .last()
     .click({ force: true });
-  await expect(moves).toContainText('S3 gets “vote?” from S1');
-  await expect(moves).toContainText('You also tried: S2 gets “vote?” from S1');
+  await expect(moves).toContainText('S3 gets “vote? (term 1)” from S1');
+  await expect(moves).toContainText('You also tried: S2 gets “vote? (term 1)” from S1');
   await expectClean(page);
 
   await page.getByRole('button', { name: /^Deliver: S3 → S1/ }).press('Enter');

@@ -10,11 +10,10 @@ test('a puzzle is chosen, played into a dead end, solved with hints, and shown w
   await press('Crash S1');
   await expect(puzzle).toContainText('0 crashes left');
   await expect(page.getByRole('button', { name: 'Crash S2' })).toHaveCount(0);
-  await press('Hint');
   await expect(puzzle).toContainText('No solution is left from here');
   await expectClean(page);
 
-  await press(/Before the first move/);
+  await press('Go back to before move 1');
   for (let move = 1; move <= 8; move += 1) {
     await press('Hint');
     await press('Make this move');

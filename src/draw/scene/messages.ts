@@ -21,6 +21,8 @@ export interface Message {
   readonly to: ProcessId;
   readonly type: string;
   readonly words: string;
+  /** For a held message whose words do not fit. */
+  readonly shortWords?: string;
   readonly hue: Hue;
   readonly isReply: boolean;
   readonly isRoutine: boolean;
@@ -43,6 +45,12 @@ export function wordsOfMessage({ protocol, scenario, trace }: Run, named: NamedR
   return abridged(withNames(named, oneLine(abridged(caption))), LONGEST_WORDS);
 }
 
+/** The words of a message that is moved by hand. */
+export function wordsOfHeld(run: Run, named: NamedRun, send: EventId): string {
+  const words = wordsOfMessage(run, named, send);
+  return run.protocol.heldCaption?.(words, payloadOf(run.trace, send)) ?? words;
+}
+
 export function messageUnderWay(
   run: Run,
   named: NamedRun,
@@ -53,7 +61,8 @@ export function messageUnderWay(
   const isRoutine = message.isRoutine && waitsAt !== 'link';
   const blockedAt =
     loss && areSeparated(run.scenario.faults, message.from, message.to, sentAt) ? loss.endsAt : undefined;
-  return { ...message, isRoutine, blockedAt, copy, sentAt, arrivesAt, waitsAt, fate: 'under way' };
+  const held = waitsAt === 'link' && { words: wordsOfHeld(run, named, send), shortWords: message.words };
+  return { ...message, ...held, isRoutine, blockedAt, copy, sentAt, arrivesAt, waitsAt, fate: 'under way' };
 }
 
 /** `end`: its arrival or loss, if it has had one. */

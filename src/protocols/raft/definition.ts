@@ -17,7 +17,7 @@ import { FEWEST_VOTERS, persistent } from './algorithm/state.ts';
 import { serverClaims } from './claims/claims.ts';
 import { raftSituations } from './claims/situations.ts';
 import { describeServer, roleOf } from './figures/describe.ts';
-import { scene, sceneCaption } from './figures/scene.ts';
+import { heldCaption, scene, sceneCaption } from './figures/scene.ts';
 import { outcome } from './story/outcome.ts';
 import { tell } from './story/tell.ts';
 import { tolerance } from './story/tolerance.ts';
@@ -68,6 +68,7 @@ export const basicRaft: ProtocolSpec = {
   steps,
   tell,
   sceneCaption,
+  heldCaption,
   outcome,
   work,
   measures,

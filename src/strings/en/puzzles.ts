@@ -29,11 +29,12 @@ export const makeThisMove = 'Make this move';
 export const searching = 'Looking for a solution…';
 export const nextMove = (move: string, count: number) =>
   `${move}. The goal is ${count} ${count === 1 ? 'move' : 'moves'} away.`;
-export const noneIsLeft = 'No solution is left from here. Go back to an earlier move.';
+export const noneIsLeft = 'No solution is left from here.';
+export const backBefore = (number: number) => `Go back to before move ${number}`;
 export const couldNotTell = (depth: number) =>
   `The search could not tell whether a solution is left. It looked up to move ${depth} from here.`;
 export const searchFailed = 'The search could not be started. Try again.';
-export const noMoveIsLeft = 'No move is left. Go back to an earlier move.';
+export const noMoveIsLeft = 'No move is left.';
 export const refused = (number: number) => `The puzzle does not allow move ${number}. Go back to an earlier move.`;
 export const cannotBePlayed = 'This puzzle cannot be played:';
 export const changed = 'You have changed the puzzle, so your moves do not count.';

@@ -1,16 +1,16 @@
-/** The Hint button: shows the next move of a shortest solution from the current position. */
-import { useState } from 'react';
+/** The Hint button: shows the next move of a shortest solution from the current position. A dead end is told unasked. */
+import { useEffect, useState } from 'react';
 import * as strings from '#strings/puzzles.ts';
 import type { Move } from '../../../core/hand/offers.ts';
 import { type Simulation, worldAt } from '../../../core/sim/engine/simulation.ts';
-import { keyOf } from '../../../teach/puzzle/moves.ts';
+import { keyOf, playedIn } from '../../../teach/puzzle/moves.ts';
 import type { Puzzle } from '../../../teach/puzzle/puzzle.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { offerWords } from './move-words.ts';
 import { offersAt } from './offers-at.ts';
 import styles from './puzzle.module.css';
-import { findSolution, lineOf, type SolutionState, useSolution } from './solutions.ts';
-import { makeMove } from './take-over.ts';
+import { findSolution, lineOf, type SolutionState, useLosingMove, useSolution } from './solutions.ts';
+import { goTo, makeMove } from './take-over.ts';
 
 interface HintProps {
   readonly simulation: Simulation;
@@ -19,26 +19,37 @@ interface HintProps {
   readonly made: readonly Move[];
 }
 
+/** A player who moves on within this time starts no search. */
+const SEARCH_DELAY_MS = 400;
+
 export function Hint({ simulation, cursor, puzzle, made }: HintProps) {
   const [asked, setAsked] = useState<{ readonly puzzle: Puzzle; readonly line: string }>();
   const solution = useSolution(puzzle, made);
+  const losing = useLosingMove(puzzle, made);
+  const isLost = losing !== undefined;
+  const mayBeLost = useSolution(puzzle, [])?.kind === 'found' && !isLost;
+  useEffect(() => {
+    const timer = mayBeLost ? setTimeout(() => void findSolution(puzzle, made), SEARCH_DELAY_MS) : undefined;
+    return () => clearTimeout(timer);
+  }, [mayBeLost, puzzle, made]);
   const hint = asked?.puzzle === puzzle && asked.line === lineOf(made) ? solution : undefined;
   const offers = offersAt(simulation, worldAt(simulation, cursor));
   const move = hint?.kind === 'found' ? hint.moves[0] : undefined;
   const offer = move && offers.find(({ moves }) => moves.map(keyOf).includes(keyOf(move)));
   const words = offer && offerWords(simulation, offer, move);
   const press = () => {
+    if (isLost) return goTo(playedIn(simulation.scenario)[losing - 2]?.at ?? 0);
     if (move !== undefined && words !== undefined) return makeMove(move, words);
     setAsked({ puzzle, line: lineOf(made) });
     void findSolution(puzzle, made);
   };
-  if (offers.length === 0) return null;
+  if (offers.length === 0 && !isLost) return null;
   return (
     <div className={styles.hint}>
       <button type="button" className={controls.button} onClick={press}>
-        {words === undefined ? strings.hint : strings.makeThisMove}
+        {isLost ? strings.backBefore(losing) : words === undefined ? strings.hint : strings.makeThisMove}
       </button>
-      <p role="status">{hint && hintText(hint, words ?? '')}</p>
+      <p role="status">{isLost ? strings.noneIsLeft : hint && hintText(hint, words ?? '')}</p>
     </div>
   );
 }

@@ -7,7 +7,7 @@ import { printOperation } from '../../../core/scenario/print.ts';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
 import type { Fault, MessageMove, ProcessId, Request } from '../../../core/sim/scenario.ts';
 import { findSend } from '../../../core/sim/trace/find-send.ts';
-import { wordsOfMessage } from '../../../draw/scene/messages.ts';
+import { wordsOfHeld } from '../../../draw/scene/messages.ts';
 import { nameOf, withNames } from '../../../story/names.ts';
 import { promptTitles } from '../../../story/prompt-titles.ts';
 
@@ -52,7 +52,7 @@ function messageWords(run: Simulation, move: MessageMove): string {
   const send = findSend(run.trace, move.message);
   if (send === undefined) return describeFault(move);
   const [from = '', to = ''] = move.message.split(/[-.]/).map((id) => nameOf(run, id));
-  const message = `“${wordsOfMessage(run, run, send)}”`;
+  const message = `“${wordsOfHeld(run, run, send)}”`;
   if (move.kind === 'lose') return strings.isLost(message, from, to);
   return move.keep === true ? strings.getsCopy(to, message, from) : strings.gets(to, message, from);
 }

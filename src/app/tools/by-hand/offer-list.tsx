@@ -7,7 +7,7 @@ import { holdAt, movesIn } from '../../../core/hand/play.ts';
 import { suggestedOffer } from '../../../core/hand/suggest.ts';
 import { type Simulation, worldAt } from '../../../core/sim/engine/simulation.ts';
 import type { World } from '../../../core/sim/world.ts';
-import { wordsOfMessage } from '../../../draw/scene/messages.ts';
+import { wordsOfHeld } from '../../../draw/scene/messages.ts';
 import { nameOf } from '../../../story/names.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { gameOf } from './game.ts';
@@ -104,7 +104,7 @@ function useKeptFocus(cursor: number) {
 function subjectOf(run: Simulation, offer: Offer): string {
   if (offer.about === 'message') {
     const { send, from, to } = offer.flight;
-    return `${nameOf(run, from)} → ${nameOf(run, to)}: ${wordsOfMessage(run, run, send)}`;
+    return `${nameOf(run, from)} → ${nameOf(run, to)}: ${wordsOfHeld(run, run, send)}`;
   }
   const [move] = offer.moves;
   if (offer.about === 'timer' && move?.kind === 'trigger')

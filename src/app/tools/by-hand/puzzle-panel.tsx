@@ -117,11 +117,8 @@ function GameStatus(props: GameProps) {
         {budget.length === 0 ? strings.noBudget : budget.join(' · ')}
       </p>
       {best?.kind === 'failed' && <Unplayable reason={best.message} />}
-      {next.length === 0 ? (
-        <p role="status">{strings.noMoveIsLeft}</p>
-      ) : (
-        <Hint {...props} puzzle={puzzle} made={moves} />
-      )}
+      {next.length === 0 && <p role="status">{strings.noMoveIsLeft}</p>}
+      <Hint {...props} puzzle={puzzle} made={moves} />
     </>
   );
 }

@@ -36,6 +36,13 @@ export function useSolution(puzzle: Puzzle, made: readonly Move[]): SolutionStat
   );
 }
 
+/** The number of the first move that is known to leave no solution. */
+export function useLosingMove(puzzle: Puzzle, made: readonly Move[]): number | undefined {
+  const { puzzle: solved, known } = useSolutions();
+  const index = made.findIndex((_, last) => known.get(lineOf(made.slice(0, last + 1)))?.kind === 'none');
+  return solved === puzzle && index >= 0 ? index + 1 : undefined;
+}
+
 /** Searches unless the result is cached. A failed search is retried. */
 export async function findSolution(puzzle: Puzzle, made: readonly Move[]): Promise<void> {
   if (useSolutions.getState().puzzle !== puzzle) useSolutions.reset();
@@ -50,6 +57,9 @@ export async function findSolution(puzzle: Puzzle, made: readonly Move[]): Promi
     for (const moves of open) {
       const solution = await call((api) => api.solveAfter(printText(puzzle.start, puzzle.protocol), moves));
       report({ known: withSolution(useSolutions.getState().known, moves, solution) });
+      // The way back leads to the last position that has a solution.
+      const before = moves.slice(0, -1);
+      if (solution.kind === 'none' && before.length > 0 && isOpen(before)) open.push(before);
     }
   });
 }

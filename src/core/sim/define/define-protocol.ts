@@ -31,6 +31,7 @@ type PassThrough = Pick<
   | 'figuresFormerly'
   | 'scene'
   | 'sceneCaption'
+  | 'heldCaption'
   | 'marks'
   | 'periods'
   | 'cut'

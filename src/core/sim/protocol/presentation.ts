@@ -63,6 +63,8 @@ export interface ProtocolPresentation {
   readonly splitsTexts?: true;
   /** The band of epochs above the timeline's lanes. Defaults to the role `leader` or `primary`; false: none. */
   readonly band?: EpochBand | false;
+  /** The caption of a message that waits for a move by hand, where those of several epochs must be told apart. */
+  heldCaption?(caption: string, payload: unknown): string;
   readonly roles: readonly Role[];
   readonly messages: readonly MessageKind[];
   /**

@@ -45,6 +45,8 @@ const MAX_PILLS = 16;
 /** The gap between a pill and a card, which keeps the arrowhead visible. */
 const CARD_MARGIN = 9;
 const SAMPLES = Array.from({ length: 25 }, (_, index) => index / 24);
+/** From the middle of the lane outwards. */
+const HELD_PLACES = SAMPLES.toSorted((a, b) => Math.abs(a - 0.5) - Math.abs(b - 0.5));
 const FEW_SAMPLES = SAMPLES.filter((_, index) => index % 4 === 0);
 /** Subranges of the unobstructed range to try for a pill, longest first. */
 const PARTS: readonly Stretch[] = [
@@ -114,6 +116,7 @@ export function drawFlights(
     );
     const pills = others.filter(({ pill }) => pill !== undefined);
     if (pills.length >= MAX_PILLS) trajectories.push(dot);
+    else if (message.waitsAt === 'link') trajectories.push(placeHeld(dot, others, siblings, occupied));
     else trajectories.push(placePill(dot, others, siblings, occupied) ?? placeDot(dot, pills));
   }
   // Dots pass under pills.
@@ -147,6 +150,27 @@ function placePill(
     if (found !== undefined) return found;
   }
   return undefined;
+}
+
+/** A held message is a button, so it takes any free place on its lane, if need be with fewer words or as a dot. */
+function placeHeld(
+  dot: Trajectory,
+  others: readonly Trajectory[],
+  siblings: readonly Track[],
+  occupied: Occupied,
+): Trajectory {
+  const { words, shortWords = words } = dot.message;
+  const anywhere = (one: Trajectory) =>
+    HELD_PLACES.map((share): Trajectory => ({ ...one, stretch: [share, share] })).find(
+      (placed) => isApart(placed, others) && isClear(boxAt(positionOf(placed, 0), placed.pill ?? DOT), occupied, 1),
+    );
+  for (const text of new Set([words, shortWords])) {
+    const worded = { ...dot, message: { ...dot.message, words: text } };
+    const usual = placePill(worded, others, siblings, occupied);
+    const found = usual && isApart(usual, others) ? usual : anywhere({ ...worded, pill: pillSize(text) });
+    if (found !== undefined) return found;
+  }
+  return anywhere(dot) ?? placeDot(dot, others);
 }
 
 /** Finds a path for a dot that avoids pills. It never starts near the receiver, where it would look delivered. */

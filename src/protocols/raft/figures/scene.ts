@@ -53,6 +53,11 @@ export function sceneCaption(send: EventId, { scenario, trace }: RunSoFar): stri
   return reads === 'lease' ? strings.grantsLease : reads === 'read-index' ? strings.stillLeads : undefined;
 }
 
+export function heldCaption(caption: string, payload: unknown): string {
+  const term = payload instanceof Object && 'term' in payload ? payload.term : undefined;
+  return typeof term === 'number' ? strings.inTerm(caption, term) : caption;
+}
+
 /** Where reads skip the log, the scene shows the values that each server would answer, and not its log. */
 export function isAboutReads({ options, workload }: Scenario): boolean {
   return (options.reads ?? 'log') !== 'log' && workload.some(({ op }) => op === 'read');
