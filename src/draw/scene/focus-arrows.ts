@@ -1,4 +1,5 @@
 /** Turns a moment's focus (the messages that its sentence is about) into arrows to draw. */
+
 import * as strings from '#strings/scene.ts';
 import type { World } from '../../core/sim/world.ts';
 import { fateOf } from '../../story/find-messages.ts';
@@ -7,6 +8,7 @@ import type { Moment } from '../../story/moments/moment.ts';
 import { type NamedRun, withNames } from '../../story/names.ts';
 import type { Run } from './content.ts';
 import { type Message, messageUnderWay, sentMessage } from './messages.ts';
+import { areSeparated } from './partitions.ts';
 
 export interface FocusArrow extends Pick<FocusMessage, 'from' | 'to' | 'weight' | 'step' | 'tone'> {
   readonly words: string;
@@ -37,7 +39,10 @@ export function focusArrows(
     const message = flight && !isLost ? messageUnderWay(run, named, flight) : sentMessage(run, named, send, end);
     const isAtCrashed = end !== undefined && message.fate === 'lost' && ['crashed', 'refused'].includes(past.word(end));
     const fate = isAtCrashed ? 'crashed' : isMissing && message.fate === 'under way' ? 'missing' : message.fate;
-    return [{ ...arrow, words: message.words, fate, message }];
+    const isCutAt = (at: number) => areSeparated(run.scenario.faults, arrow.from, arrow.to, at);
+    // Otherwise it would seem to get through the cut.
+    const isEarlier = hasArrived && isCutAt(moment?.at ?? 0) && !isCutAt(message.arrivesAt);
+    return [{ ...arrow, words: isEarlier ? strings.earlierMessage(message.words) : message.words, fate, message }];
   });
   const weight = sent.some((arrow) => arrow.weight === 'key') ? 'chain' : 'key';
   const silent = silences.map(({ from, to, words = strings.noMessage }): FocusArrow => {

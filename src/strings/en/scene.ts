@@ -32,6 +32,7 @@ export const onDisk = 'on disk';
 export const tentative = 'tentative';
 export const lost = 'lost';
 export const lostMessage = (words: string) => `lost: ${words}`;
+export const earlierMessage = (words: string) => `earlier: ${words}`;
 export const lateMessage = (words: string) => `late: ${words}`;
 export const noMessage = 'no message';
 export const earlierCells = (count: number) => `${count} earlier`;

@@ -52,8 +52,9 @@ export function drawFocus(
 ): readonly FocusMark[] {
   const unit = fontSize / FONTS.strong.size;
   const isNumbered = arrows.some(({ step = 1 }) => step > 1);
+  const hasValueColors = arrows.some(({ words }) => hueNamedIn(words) !== undefined);
   const routed = arrows.map((whole) => {
-    const arrow = stoppedAtWall(whole, occupied);
+    const arrow = stoppedAtWall(hasValueColors ? withoutAccent(whole) : whole, occupied);
     const track = trackThrough(arrow.points);
     const end = endOf(arrow, track);
     const cross = hasCross(arrow)
@@ -113,6 +114,11 @@ function colorOf({ color, fate, weight, tone, words }: RoutedArrow): Color {
   if (named !== undefined) return named;
   if (tone !== undefined) return color ?? (tone === 'settled' ? 'role-leading' : 'fault');
   return color ?? (weight === 'sibling' ? 'muted' : 'accent');
+}
+
+/** Beside an arrow in the colour of its value, the accent would be read as the value blue. */
+function withoutAccent(arrow: RoutedArrow): RoutedArrow {
+  return colorOf(arrow) === 'accent' ? { ...arrow, color: 'ink' } : arrow;
 }
 
 function isStopped({ fate, message }: FocusArrow): boolean {
