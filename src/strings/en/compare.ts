@@ -44,8 +44,6 @@ export const editTheText = (value: string) => `Edit the text of the ${value} run
 export const textOfTheRun = (value: string) => `Text of the ${value} run`;
 export const noProtocolIsCalled = (protocol: string) => `no protocol is called "${protocol}"`;
 export const thereIsNoRunCalled = (value: string) => `there is no run called "${value}" in the gallery`;
-export const broken = (broken: number) => `✗ ${broken} broken`;
-export const hold = (value: number) => `✓ ${value} hold`;
 export const momentOfBothRuns = 'Moment of both runs';
 export const whatToCompare = 'What to compare';
 export const runs = 'Runs';

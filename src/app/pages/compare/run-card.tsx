@@ -1,18 +1,22 @@
-/** A compared run's picture, under its title, a summary of its claims, and a link to the workbench. */
+/** A compared run's picture, under its title, its outcome, and a link to the workbench. */
 
 import { ChevronDown, ExternalLink } from 'lucide-react';
 import { type MouseEvent, type ReactNode, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import * as strings from '#strings/compare.ts';
+import { inTheEnd } from '#strings/inspector.ts';
 import { encodeLink, fitsInLink } from '../../../core/scenario/link.ts';
+import { useTask } from '../../../scheduling/use-task.ts';
 import type { SideBySideStore, SideName } from '../../../store/side-by-side.ts';
-import { countOf, shownClaims } from '../../../story/standing.ts';
+import { withNames } from '../../../story/names.ts';
+import { findOutcome } from '../../../story/outcome/outcome.ts';
 import { runTitle } from '../../../story/title.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { lazy } from '../../../views/ui/lazy.tsx';
 import { FailureBoundary } from '../../base/controls/failure-boundary.tsx';
 import { Modal } from '../../base/controls/modal.tsx';
 import { openRun } from '../../document/navigation/open-run.ts';
+import outcomeStyles from '../../player/map/outcome.module.css';
 import { addressOf, RUN_NAMES } from '../../tools/compare/compare.ts';
 import styles from './compare-page.module.css';
 
@@ -27,11 +31,8 @@ interface RunCardProps {
 export function RunCard({ store, side, children }: RunCardProps) {
   const scenario = useStore(store, (state) => state[side].scenario);
   const protocol = useStore(store, (state) => state[side].protocol);
-  const verdicts = useStore(store, (state) => state[side].verdicts);
   const link = useMemo(() => encodeLink(scenario, protocol), [scenario, protocol]);
   const [isChoosing, setChoosing] = useState(false);
-  const holding = useStore(store, (state) => countOf(shownClaims(state[side]), 'holds', 'warning'));
-  const broken = verdicts.filter(({ holds }) => holds === false).length;
   const choose = (chosen: string) => {
     setChoosing(false);
     location.assign(addressOf(store, { [side]: chosen }));
@@ -61,9 +62,6 @@ export function RunCard({ store, side, children }: RunCardProps) {
           </span>
           <ChevronDown size={14} aria-hidden="true" />
         </button>
-        <span className={styles.claims} data-broken={broken > 0}>
-          {broken > 0 ? strings.broken(broken) : strings.hold(holding)}
-        </span>
         <a className={controls.link} href={link} onClick={openLong}>
           {strings.openInTheWorkbench}
           <ExternalLink size={13} aria-hidden="true" />
@@ -75,6 +73,22 @@ export function RunCard({ store, side, children }: RunCardProps) {
         )}
       </div>
       <FailureBoundary what={strings.run(RUN_NAMES[side])}>{children}</FailureBoundary>
+      <Ending store={store} side={side} />
     </section>
+  );
+}
+
+function Ending({ store, side }: Omit<RunCardProps, 'children'>) {
+  const run = useStore(store, (state) => state[side]);
+  const found = useTask(run, findOutcome, { priority: 'low' });
+  const outcome = found?.input === run ? found.value : undefined;
+  return (
+    <p className={`${outcomeStyles.ending} ${styles.ending}`} data-result={outcome?.result}>
+      {outcome && (
+        <>
+          <strong>{inTheEnd}</strong> {withNames(run, outcome.text)}
+        </>
+      )}
+    </p>
   );
 }
