@@ -52,12 +52,17 @@ function* adjacentTime(session: SessionStore, start: Session, direction: 1 | -1)
   return moment?.at ?? (direction > 0 ? simulation.reached : 0);
 }
 
-/** Goes to `keyAt` or else to the run's key moment, unless the user acts first. `shows`: the width of the timeline's view. */
-export function* seekKeyMoment(session: SessionStore, shows?: Micros, keyAt?: TrueTime): Pieces {
+/**
+ * Goes to `keyAt` or else to the run's key moment, and returns that time, unless the user acts first. `shows`: the width
+ * of the timeline's view.
+ */
+export function* seekKeyMoment(session: SessionStore, shows?: Micros, keyAt?: TrueTime): Pieces<TrueTime | undefined> {
   const start = session.getState();
   yield* completeChapter(session, start);
   const moment = keyAt === undefined ? yield* keyMoment(session.getState().simulation) : { at: keyAt };
-  if (moment !== undefined) arrive(session, start, moment.at, shows);
+  if (moment === undefined || !isUntouched(session.getState(), start)) return undefined;
+  arrive(session, start, moment.at, shows);
+  return moment.at;
 }
 
 /** The same for a moment of the first chapter, counted from 1. False: there are fewer, and it went to the last. */

@@ -1,13 +1,15 @@
 /** Famous failures. */
 import { expect, expectClean, test, time } from './lab.ts';
 
-test('a story shows the broken claim, and one button plays the run again with the fix', async ({ page }) => {
+test('a story shows the broken claim, and one button goes to where the fix decides', async ({ page }) => {
   await page.goto('./#/failures');
   await expect(page.getByRole('heading', { name: 'Outages' })).toBeVisible();
   await expectClean(page);
   await page.getByRole('link', { name: /The DNS record that became empty/ }).click();
   const without = page.getByRole('region', { name: 'Without the fix' });
   const fixed = page.getByRole('region', { name: 'With the fix' });
+  await expect(without).toContainText('Play the run to see');
+  await page.getByRole('button', { name: 'Show the result' }).click();
   await expect(without.getByRole('img', { name: 'broken' })).toHaveCount(2, { timeout: 20_000 });
   await expect(fixed.getByRole('img', { name: 'holds' })).toHaveCount(2);
   const run = page.getByRole('region', { name: 'The run', exact: true });
@@ -18,7 +20,7 @@ test('a story shows the broken claim, and one button plays the run again with th
   const brokenAt = await time(page);
   await page.getByRole('button', { name: 'Apply the fix' }).press('Enter');
   await expect(page.getByRole('button', { name: 'Remove the fix' })).toBeFocused();
-  await run.getByRole('button', { name: 'Pause', exact: true }).click();
+  await expect(run).toContainText('0.345');
   expect(await time(page)).toBeLessThan(brokenAt);
   await run.locator('[data-moment]').last().click();
   await expect(run.getByTestId('moment')).toHaveAttribute('data-result', 'fine');
@@ -30,4 +32,21 @@ test('a story shows the broken claim, and one button plays the run again with th
 test('an address can open a story with its fix', async ({ page }) => {
   await page.goto('./#/failure/etcd-read-index/fixed');
   await expect(page.getByRole('button', { name: 'Remove the fix' })).toBeEnabled();
+});
+
+test('with reduced motion a failure waits for a guess, and its two runs are told apart', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.goto('./#/failure/github-43-seconds');
+  const guess = page.getByRole('button', { name: 'Harm, but no claim breaks' });
+  await guess.waitFor();
+  expect(await time(page)).toBe(0);
+  await expectClean(page);
+  await guess.press('Enter');
+  await expect(page.getByText('Your guess')).toContainText('Right.');
+  await expect(page.locator('[data-figure]')).toContainText('earlier:');
+  await page.getByRole('button', { name: 'Apply the fix' }).click();
+  await expect(page.getByTestId('moment')).toContainText('may not promote West');
+  await page.getByRole('link', { name: 'Compare side by side' }).click();
+  await expect(page.getByRole('region', { name: /After GitHub/ }).locator('p[data-result="allowed"]')).toBeVisible();
+  await expect(page.getByRole('region', { name: /With the fix: Never/ })).toContainText('In the end');
 });

@@ -1,5 +1,5 @@
 /** The guide beside the figure. */
-import { expect, test } from './lab.ts';
+import { expect, expectClean, test } from './lab.ts';
 
 test('a try edits the run and plays it, and one undo takes it back', async ({ page }) => {
   await page.goto('./#/consensus/two-proposers');
@@ -8,12 +8,28 @@ test('a try edits the run and plays it, and one undo takes it back', async ({ pa
   await ignore.press('Enter');
   await expect(ignore).toHaveAttribute('aria-pressed', 'true');
   await expect(page.getByRole('button', { name: 'Pause', exact: true })).toBeVisible();
+  await expect(page.getByTestId('claims-summary')).toContainText('so far');
+  await guide.getByRole('button', { name: 'Show the result' }).click();
   await expect(page.getByTestId('claims-summary')).toContainText('2 claims broken');
   await page.keyboard.press('Control+z');
   await expect(ignore).toHaveAttribute('aria-pressed', 'false');
   await expect(page.getByTestId('claims-summary')).toContainText('hold');
   await page.getByRole('button', { name: /claims hold/ }).press('Enter');
   await expect(page.getByRole('tab', { name: 'Claims' })).toHaveAttribute('aria-selected', 'true');
+});
+
+test('a try tells its result and marks a guess only when the run gets there', async ({ page }) => {
+  await page.goto('./#/consensus/half-way');
+  const card = page.getByRole('listitem').filter({ hasText: 'Crash Acceptor 1 too' });
+  await card.getByRole('button', { name: 'Guess first' }).click();
+  await expectClean(page);
+  await card.getByRole('button', { name: 'A claim breaks' }).press('Enter');
+  await expect(card.getByText('Your guess')).toBeFocused();
+  await expect(card).not.toContainText(/blue is chosen|The result:/);
+  await page.locator('[data-moment]').last().click();
+  await expect(card).toContainText('The result:');
+  await page.locator('[data-moment]').first().click();
+  await expect(card).toContainText('blue is chosen');
 });
 
 test('a link opens the tab that it names', async ({ page }) => {

@@ -2,7 +2,7 @@
 
 export const famousFailures = 'Famous failures';
 export const introduction =
-  'Each is a small run, modelled after something that went wrong in a real system or a paper. One button applies the fix and plays the same faults again.';
+  'Each is a small run, modelled after something that went wrong in a real system or a paper. One button applies the fix under the same faults.';
 export const outages = 'Outages';
 export const bugs = 'Bugs found by tests or by reasoning';
 export const knownLimits = 'Known limits';
@@ -29,3 +29,4 @@ export const notLoaded = 'The run could not be loaded. Reload the page when the 
 export const theRun = 'The run';
 export const removeTheFix = 'Remove the fix';
 export const beforeYourChanges = 'before your changes';
+export const playFirst = 'Play the run to see how it ends.';

@@ -100,7 +100,7 @@ export interface TimelineProps extends UsedIntents {
   /** Hides everything after the playhead, as while a question is open. */
   readonly veiled?: boolean;
   /** The reason for hiding, which selects the hint. Defaults to `answer`; `later step` and `presenter` have none. */
-  readonly behindVeil?: 'answer' | 'move' | 'later step' | 'presenter' | undefined;
+  readonly behindVeil?: 'answer' | 'move' | 'later step' | 'presenter' | 'result' | undefined;
   /** Makes the faults read-only. */
   readonly frozen?: boolean;
 }

@@ -107,7 +107,7 @@ export const setWriting = (isWriting: boolean): void => store.setState({ isWriti
 export const showLesson = (lesson: OpenLesson): void => store.setState({ lesson });
 
 export function setPresenting(isPresenting: boolean): void {
-  useUi.setState({ isStepwise: isPresenting });
+  useUi.setState({ isStepwise: isPresenting, isResultHidden: false });
   store.setState({ isPresenting });
 }
 

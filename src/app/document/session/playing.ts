@@ -14,9 +14,14 @@ export function allowsMotion(): boolean {
 }
 
 /** Plays the run that was just opened. With reduced motion it shows the key moment, in a timeline `shows` wide. */
-export function startRun(shows?: Micros, keyAt?: TrueTime): void {
+export function startRun(shows?: Micros): void {
   if (allowsMotion()) playOn();
-  else void schedule(seekKeyMoment(session, shows, keyAt), { priority: 'high' });
+  else goToKeyMoment(shows);
+}
+
+export function goToKeyMoment(shows?: Micros, keyAt?: TrueTime): void {
+  session.play(false);
+  void schedule(seekKeyMoment(session, shows, keyAt), { priority: 'high' });
 }
 
 /** Waits briefly so that the sentence can be read, and then plays. A presentation waits for Next, as does reduced motion. */

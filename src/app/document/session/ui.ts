@@ -71,6 +71,8 @@ export interface Ui {
   readonly asking: 'choice' | 'process' | 'link' | 'event' | 'later' | undefined;
   /** A presentation shows the run only up to the playhead, and waits after an edit. */
   readonly isStepwise: boolean;
+  /** A try or a famous failure has not yet played to its result. */
+  readonly isResultHidden: boolean;
 }
 
 /** Something that was pressed in a view, the time of a new fault, or the choice of processes. */
@@ -104,6 +106,7 @@ export const useUi = create<Ui>(() => ({
   dropped: [],
   isGoalReached: false,
   isStepwise: false,
+  isResultHidden: false,
   ...NO_LESSON,
 }));
 

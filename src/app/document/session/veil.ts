@@ -8,14 +8,17 @@ import { type Ui, useUi } from './ui.ts';
 
 /**
  * What the future waits for: the `answer` to a lesson's question, the `pick` of an event that answers one, the question
- * of a `later step`, a `move` by hand, or the `presenter`.
+ * of a `later step`, a `move` by hand, the `presenter`, or the `result` of a try or a famous failure.
  */
-export type Veil = 'answer' | 'pick' | 'later step' | 'move' | 'presenter';
+export type Veil = 'answer' | 'pick' | 'later step' | 'move' | 'presenter' | 'result';
 
-function veilOf({ asking, isStepwise }: Pick<Ui, 'asking' | 'isStepwise'>, state: Session): Veil | undefined {
+type Reasons = Pick<Ui, 'asking' | 'isStepwise' | 'isResultHidden'>;
+
+function veilOf({ asking, isStepwise, isResultHidden }: Reasons, state: Session): Veil | undefined {
   if (asking !== undefined) return asking === 'event' ? 'pick' : asking === 'later' ? 'later step' : 'answer';
   const { scenario, status, reached } = state.simulation;
   if (holdAt(scenario, state.cursor) !== undefined) return 'move';
+  if (isResultHidden) return 'result';
   const end = status === 'exhausted' ? reached : scenario.duration;
   return isStepwise && state.cursor < end ? 'presenter' : undefined;
 }
@@ -27,7 +30,8 @@ export function currentVeil(): Veil | undefined {
 export function useVeil(): Veil | undefined {
   const asking = useUi((state) => state.asking);
   const isStepwise = useUi((state) => state.isStepwise);
-  return useSession((state) => veilOf({ asking, isStepwise }, state));
+  const isResultHidden = useUi((state) => state.isResultHidden);
+  return useSession((state) => veilOf({ asking, isStepwise, isResultHidden }, state));
 }
 
 /** Every veil hides verdicts and effects. A learner who must pick an event has to see the events. */
@@ -35,9 +39,9 @@ export function hidesEvents(veil: Veil | undefined): veil is Exclude<Veil, 'pick
   return veil !== undefined && veil !== 'pick';
 }
 
-/** A presenter may ask for what needs the whole run, such as a fault map or an export. A learner may not. */
+/** Only a question or a move forbids asking for what needs the whole run, such as a fault map or an export. */
 export function forbidsLookingAhead(veil: Veil | undefined): boolean {
-  return veil !== undefined && veil !== 'presenter';
+  return veil !== undefined && veil !== 'presenter' && veil !== 'result';
 }
 
 /** A lesson asks about the run, now or later, so the order of two events could be its answer. */

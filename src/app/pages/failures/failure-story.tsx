@@ -1,7 +1,7 @@
-/** A failure's story beside its run, which starts paused. One button replays the same faults with the fix. */
+/** A failure's story beside its run, which waits before the harm. One button shows where the fix decides. */
 
 import { Wrench } from 'lucide-react';
-import { useRef, useState } from 'react';
+import { type ReactNode, useRef, useState } from 'react';
 import * as strings from '#strings/failures.ts';
 import { encodeLink } from '../../../core/scenario/link.ts';
 import type { TrueTime } from '../../../core/sim/scenario.ts';
@@ -11,11 +11,13 @@ import type { OurFailure } from '../../../teach/lesson/our-failures.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { EnglishOnly } from '../../../views/ui/english-only.tsx';
 import { compareAddress } from '../../base/addresses/compare-address.ts';
-import { usePrefersReducedMotion } from '../../base/browser/use-reduced-motion.ts';
 import { RichText } from '../../base/controls/rich-text.tsx';
-import { type PageRun, usePage } from '../../document/open/open.ts';
+import { type PageRun, useOpen, usePage } from '../../document/open/open.ts';
 import type { Page } from '../../document/open/page.ts';
-import { startRun } from '../../document/session/playing.ts';
+import { allowsMotion, goToKeyMoment, playOn } from '../../document/session/playing.ts';
+import { useUi } from '../../document/session/ui.ts';
+import { Guess } from '../../tools/guess/guess.tsx';
+import { hideResult, showResult } from '../../tools/guess/hide-result.ts';
 import { SlidesAndEmbedButtons } from '../../tools/share/share-button.tsx';
 import { PagePlayer, useEditedLink } from '../layout/page-player.tsx';
 import { KINDS } from './failure-facts.ts';
@@ -35,33 +37,43 @@ interface Chosen {
   readonly page: Page;
   readonly side: SideName;
   readonly run: PageRun;
-  readonly plays: boolean;
+  readonly start: 'hidden' | 'at its key' | 'as it is';
 }
 
 const TITLES = { left: strings.withoutTheFix, right: strings.withTheFix } as const;
+const STARTS = { left: 'hidden', right: 'at its key' } as const;
 
 export function FailureStory({ failure, first, opened, hasFailed }: StoryProps) {
   const [chosen, setChosen] = useState<Chosen>();
   const page = usePage();
   const player = useRef<HTMLDivElement>(null);
   const edited = useEditedLink();
-  // With reduced motion, starting a run shows its key moment.
-  const reducesMotion = usePrefersReducedMotion();
-  const { side, run, plays } =
-    chosen?.page === page ? chosen : { side: first, run: opened?.runs[first], plays: reducesMotion };
+  const isOpen = useOpen(({ pageRun }) => pageRun !== undefined);
+  const scrollToPlayer = () => player.current?.scrollIntoView({ block: 'nearest' });
+  const { side, run, start } =
+    chosen?.page === page ? chosen : { side: first, run: opened?.runs[first], start: STARTS[first] };
   const show = (next: SideName, at?: TrueTime) => {
     if (opened === undefined) return;
-    setChosen({ page, side: next, run: { ...opened.runs[next], at: at ?? failure.at }, plays: at === undefined });
-    player.current?.scrollIntoView({ block: 'nearest' });
+    setChosen({
+      page,
+      side: next,
+      run: { ...opened.runs[next], at: at ?? failure.at },
+      start: at === undefined ? 'at its key' : 'as it is',
+    });
+    scrollToPlayer();
   };
   const isFixed = side === 'right';
   const keyAt = isFixed ? failure.fixedKeyAt : failure.keyAt;
+  const goToKey = () => goToKeyMoment(run?.shows, keyAt);
+  const onOpened = () => (start === 'hidden' ? hideResult() : start === 'at its key' && goToKey());
   return (
     <>
       <div className={styles.top}>
-        <Introduction failure={failure} />
+        <Introduction failure={failure}>
+          <FailureGuess id={failure.id} goToKey={goToKey} onStart={scrollToPlayer} />
+        </Introduction>
         <div ref={player} className={styles.player}>
-          <PagePlayer name={strings.theRun} run={run} onOpened={({ shows }) => plays && startRun(shows, keyAt)}>
+          <PagePlayer name={strings.theRun} run={run} onOpened={onOpened}>
             <p role="status">
               {hasFailed ? strings.notLoaded : TITLES[side]}{' '}
               {isFixed && run && <small lang="en">{withNames(run, failure.fix.title)}</small>}
@@ -78,7 +90,7 @@ export function FailureStory({ failure, first, opened, hasFailed }: StoryProps) 
           </PagePlayer>
         </div>
       </div>
-      {opened !== undefined && (
+      {opened !== undefined && isOpen && (
         <div className={styles.columns}>
           {(['left', 'right'] as const).map((one) => (
             <Account
@@ -95,7 +107,33 @@ export function FailureStory({ failure, first, opened, hasFailed }: StoryProps) 
   );
 }
 
-function Introduction({ failure: { id, title, kind, after, story } }: { readonly failure: OurFailure }) {
+interface FailureGuessProps {
+  readonly id: string;
+  readonly goToKey: () => void;
+  readonly onStart: () => void;
+}
+
+function FailureGuess({ id, goToKey, onStart }: FailureGuessProps) {
+  const isHidden = useUi((state) => state.isResultHidden);
+  const skip = () => {
+    showResult();
+    goToKey();
+    onStart();
+  };
+  const play = () => {
+    if (!allowsMotion()) return skip();
+    playOn();
+    onStart();
+  };
+  return (
+    <div className={styles.guess}>
+      <Guess about={id} isAsking={isHidden} onGuess={play} onSkip={skip} />
+    </div>
+  );
+}
+
+function Introduction({ failure, children }: { readonly failure: OurFailure; readonly children: ReactNode }) {
+  const { id, title, kind, after, story } = failure;
   return (
     <div>
       <h1 lang="en">{title}</h1>
@@ -108,6 +146,7 @@ function Introduction({ failure: { id, title, kind, after, story } }: { readonly
       <div className={styles.actions}>
         <SlidesAndEmbedButtons />
       </div>
+      {children}
     </div>
   );
 }
@@ -123,6 +162,7 @@ interface AccountProps {
 /** What happens in one of the two runs, and its outcome. */
 function Account({ opened, side, edited, onSeek }: AccountProps) {
   const { failure, runs } = opened;
+  const isHidden = useUi((state) => state.isResultHidden);
   const linkOf = (one: SideName) => encodeLink(runs[one].scenario, runs[one].protocol);
   const named = (text: string) => withNames(runs[side], text);
   return (
@@ -132,14 +172,26 @@ function Account({ opened, side, edited, onSeek }: AccountProps) {
           {TITLES[side]} {edited !== undefined && <small>{strings.beforeYourChanges}</small>}
         </h2>
         {side === 'right' && (
-          <a href={compareAddress(linkOf('left').slice(1), linkOf('right').slice(1))}>{strings.compareInDetail}</a>
+          <a href={compareAddress(linkOf('left').slice(1), namedFixLink(opened).slice(1))}>{strings.compareInDetail}</a>
         )}
         <a href={edited ?? linkOf(side)}>{strings.openInTheWorkbench}</a>
       </header>
-      <div className={styles.words} lang="en">
-        <RichText text={side === 'right' ? failure.story.fixed : failure.story.run} named={named} />
-      </div>
-      <Outcome opened={opened} side={side} onSeek={onSeek} />
+      {isHidden ? (
+        <p className={styles.words}>{strings.playFirst}</p>
+      ) : (
+        <>
+          <div className={styles.words} lang="en">
+            <RichText text={side === 'right' ? failure.story.fixed : failure.story.run} named={named} />
+          </div>
+          <Outcome opened={opened} side={side} onSeek={onSeek} />
+        </>
+      )}
     </section>
   );
+}
+
+/** Side by side, the two runs need different titles. */
+function namedFixLink({ failure, runs: { right } }: OpenFailure): string {
+  const title = `${strings.withTheFix}: ${withNames(right, failure.fix.title)}`;
+  return encodeLink({ ...right.scenario, title }, right.protocol);
 }

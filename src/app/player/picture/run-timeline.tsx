@@ -111,7 +111,8 @@ function useFolding(run: Simulation, path: Spotlight | undefined): Folding | und
   const isHeld = useSession(({ dragBase, isAxisKept }) => dragBase !== undefined || isAxisKept);
   // Moves and drawings are made to the right of the playhead, so they need its room.
   const foldsFuture = hidesEvents(veil) && veil !== 'move' && !(veil === 'presenter' && run.protocol.logicalClock);
-  const hiddenFrom = useSession((state) => (foldsFuture ? restingTime(state) : undefined));
+  // The axis must not move when a hidden result is shown.
+  const hiddenFrom = useSession((state) => (foldsFuture && veil !== 'result' ? restingTime(state) : undefined));
   const glides = !usePrefersReducedMotion();
   return useMemo(
     () => (isFolded ? { run, chapter, isHeld, glides, hiddenFrom } : undefined),

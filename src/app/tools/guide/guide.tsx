@@ -22,8 +22,9 @@ export function Guide() {
   const run = useGalleryRun();
   const idea = useSession((state) => ideaOf(state.simulation));
   const notes = useSession((state) => state.simulation.scenario.notes);
-  // A premise or a warning tells how the run goes on.
-  const isVeiled = useVeil() !== undefined;
+  // A premise or a warning tells how the run goes on. After a try, the premise is about the run before it.
+  const veil = useVeil();
+  const isVeiled = veil !== undefined && veil !== 'result';
   const warning = useSession((state) => state.simulation.verdicts.find(isWarning)?.message);
   const protocol = useSession((state) => state.simulation.protocol.id);
   const gallery = useSession((state) => state.simulation.protocol.gallery);
@@ -34,7 +35,7 @@ export function Guide() {
       <p className={styles.idea} lang={langOf(subject)}>
         {hasPremise && !isVeiled ? <Premise run={run} /> : idea} <EnglishOnly of={subject} />
       </p>
-      {warning !== undefined && !isVeiled && <p className={styles.warning}>{warning}</p>}
+      {warning !== undefined && veil === undefined && <p className={styles.warning}>{warning}</p>}
       {notes !== '' && <p className={styles.notes}>{notes}</p>}
       {run !== undefined && hasTour(run) && !isVeiled && (
         <p className={styles.tour}>

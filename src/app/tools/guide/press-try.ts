@@ -1,11 +1,16 @@
 /** Applies one of the guide's "Things to try", and plays the run from just before the first difference. */
 
 import * as strings from '#strings/guide.ts';
+import type { Pieces } from '../../../core/base/pieces.ts';
 import type { TrueTime } from '../../../core/sim/scenario.ts';
 import { isSameScenario } from '../../../core/sim/staging/written.ts';
 import { ignoreAbort, schedule } from '../../../scheduling/scheduler.ts';
+import { seekKeyMoment } from '../../../store/stepping.ts';
+import { getOpen } from '../../document/open/open.ts';
+import { allowsMotion } from '../../document/session/playing.ts';
 import { session } from '../../document/session/session.ts';
 import { useUi } from '../../document/session/ui.ts';
+import { hideResult, showResult } from '../guess/hide-result.ts';
 import { applyChange, isApplied, reversed } from './change.ts';
 import { findFirstDifference } from './first-difference.ts';
 import { scenarioAfter, type Try } from './tries.ts';
@@ -25,6 +30,7 @@ export function pressTry(pressed: Try, tries: readonly Try[], label: string): vo
   if (isSameScenario(now.scenario, before.scenario)) return; // refused, with a notice
   session.play(false);
   if (useUi.getState().isStepwise) session.seek(0);
+  if (!getOpen().isPresenting) hideResult();
   // On a phone the tries are below the picture.
   document.querySelector('[data-figure]')?.parentElement?.scrollIntoView({ block: 'nearest' });
   // Comparing a long run takes a while. Cancel if the user edits, seeks or plays in the meantime.
@@ -40,9 +46,26 @@ export function pressTry(pressed: Try, tries: readonly Try[], label: string): vo
 }
 
 function playFrom(difference: TrueTime | undefined): void {
-  if (difference === undefined) return;
+  if (difference === undefined) return showResult();
   if (useUi.getState().isStepwise) return session.seek(difference - 1);
+  if (!allowsMotion()) {
+    session.seek(difference);
+    return skipToResult();
+  }
   const { from, to } = session.getState().window;
   session.seek(difference - (to - from) * LEAD);
-  session.play(!matchMedia('(prefers-reduced-motion: reduce)').matches);
+  session.play(true);
+}
+
+export function skipToResult(): void {
+  session.play(false);
+  showResult();
+  void schedule(seekResult(), { priority: 'high' });
+}
+
+/** The key moment, or else the end: a key moment that has passed may be one that the try did not change. */
+function* seekResult(): Pieces {
+  const { cursor } = session.getState();
+  const key = yield* seekKeyMoment(session);
+  if (key !== undefined && key < cursor) session.seek(session.getState().simulation.scenario.duration);
 }

@@ -1,17 +1,20 @@
-/** The "Things to try" buttons. A press applies the edit, and a second press reverts it. */
+/** The "Things to try" buttons. A press applies the edit, and a second press reverts it. A guess applies it too. */
 
 import { Check, Play } from 'lucide-react';
-import { useId } from 'react';
+import { useId, useState } from 'react';
+import { LANGUAGE } from '#language';
+import { guessFirst } from '#strings/guess.ts';
 import { normalEdit } from '../../../core/scenario/normal.ts';
 import type { Scenario } from '../../../core/sim/scenario.ts';
 import { refusalText } from '../../../store/refusal.ts';
 import { langOf } from '../../../views/ui/english-only.tsx';
-import { session, useScenario } from '../../document/session/session.ts';
+import { session, useScenario, useSession } from '../../document/session/session.ts';
 import { useNames } from '../../document/session/use-names.ts';
 import { useVeil } from '../../document/session/veil.ts';
+import { Guess } from '../guess/guess.tsx';
 import { isApplied } from './change.ts';
 import styles from './guide.module.css';
-import { pressTry } from './press-try.ts';
+import { pressTry, skipToResult } from './press-try.ts';
 import { isAsWritten, scenarioAfter, type Try } from './tries.ts';
 import { useTries } from './use-guide.ts';
 
@@ -20,6 +23,8 @@ export function TryList() {
   const scenario = useScenario();
   const named = useNames();
   const id = useId();
+  const [asked, setAsked] = useState<string>();
+  const lastEdit = useSession(({ past }) => past.at(-1)?.label);
   const hasOutcomes = useVeil() === undefined && isAsWritten(scenario, tries);
   return (
     <ul className={styles.tries} lang={langOf(`protocol:${scenario.protocol}`)}>
@@ -27,20 +32,46 @@ export function TryList() {
         const isDone = isApplied(scenario, one);
         const Icon = isDone ? Check : Play;
         const obstacle = isDone ? undefined : obstacleTo(one, tries, scenario);
-        const note = obstacle ?? (hasOutcomes ? named(one.outcome) : undefined);
+        const note = obstacle ?? (hasOutcomes && isDone ? named(one.outcome) : undefined);
+        const mayGuess = !isDone && obstacle === undefined;
+        const isAsking = mayGuess && asked === one.action;
+        const label = named(one.action);
+        const press = () => {
+          setAsked(undefined);
+          pressTry(one, tries, label);
+        };
         return (
           <li key={one.action}>
             <button
               type="button"
+              id={`${id}-${index}-action`}
               className={styles.action}
               aria-pressed={isDone}
               disabled={obstacle !== undefined}
               aria-describedby={note !== undefined ? `${id}-${index}` : undefined}
-              onClick={() => pressTry(one, tries, named(one.action))}
+              onClick={press}
             >
               <Icon size={13} aria-hidden="true" />
-              {named(one.action)}
+              {label}
             </button>
+            {mayGuess && (
+              <button
+                type="button"
+                className={styles.ask}
+                lang={LANGUAGE}
+                aria-expanded={isAsking}
+                aria-describedby={`${id}-${index}-action`}
+                onClick={() => setAsked(isAsking ? undefined : one.action)}
+              >
+                {guessFirst}
+              </button>
+            )}
+            <Guess
+              about={one.action}
+              isAsking={isAsking}
+              onGuess={press}
+              onSkip={lastEdit === label ? skipToResult : undefined}
+            />
             {note !== undefined && (
               <p id={`${id}-${index}`} className={styles.outcome}>
                 {note}

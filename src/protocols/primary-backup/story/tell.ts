@@ -1,6 +1,7 @@
 /** The sentence of the moment: what becomes of a write, and each step of a failover. */
 import { count, joined, listOf } from '../../../core/base/words.ts';
 import {
+  type AtArrival,
   type AtEvent,
   type AtStep,
   type EventId,
@@ -14,7 +15,7 @@ import {
 } from '../../../core/sim/define.ts';
 import { isForced } from '../../common/past-events.ts';
 import { acceptsLog } from '../algorithm/backup.ts';
-import { hasEnoughLogs, isNewerLog, keepsEpoch } from '../algorithm/failover.ts';
+import { hasEnoughLogs, isNewerLog, keepsEpoch, monitor } from '../algorithm/failover.ts';
 import { entryAt } from '../algorithm/log.ts';
 import { mayCommit, quorumOf } from '../algorithm/members.ts';
 import {
@@ -81,6 +82,7 @@ export const tell = narration<typeof messages, typeof steps>({
       focus: { chain: 1 },
     }),
   },
+  arrivals: { Position: ofPosition },
   roles: { primary: ofTakeover, backup: ofDemotion },
   events: { send: ofSend, step: tellClient, timer: tellClient },
 });
@@ -190,6 +192,15 @@ function ofSuspicion({ who, event, detail, past, departed }: AtStep<Succession>)
   const fault = `no heartbeat from ${detail.process}`;
   const missing = { type: 'Heartbeat', from: detail.process, since: event.at, words: 'no heartbeat' };
   return { ...head, text: `${who} hears ${fault} in time. ${begins}`, phrases: { fault }, focus: { missing } };
+}
+
+function ofPosition({ who, from, payload, world }: AtArrival<Position>): Telling | undefined {
+  if (payload.promotable) return undefined;
+  const state = stateIn(monitor, world(), who);
+  if (state?.primary !== null || state.epoch !== payload.epoch) return undefined;
+  const now = `may not promote ${from}`;
+  const text = `${from} answers, but ${who} ${now}. It waits for another server.`;
+  return { text, title: `${from} is not promoted`, weight: 'key', phrases: { now }, focus: ARRIVAL };
 }
 
 function ofPromotion({ who, detail, decided }: AtStep<Succession>): Telling {
