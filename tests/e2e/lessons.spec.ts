@@ -186,7 +186,5 @@ test('a picture shows what the step speaks of, and not the answer', async ({ pag
 test('a solved task goes to the moment that decides it', async ({ page }) => {
   await page.goto('./#/lesson/raft/electing-a-leader/12');
   await page.getByRole('button', { name: 'Show a solution' }).click();
-  await expect(page.locator('[data-figure] [data-key]:not([data-key*="-"])').filter({ hasText: /leader/ })).toHaveCount(
-    2,
-  );
+  await expect(page.getByRole('button', { name: /^S\d, leader,/ })).toHaveCount(2);
 });
