@@ -37,11 +37,12 @@ interface Chosen {
   readonly page: Page;
   readonly side: SideName;
   readonly run: PageRun;
-  readonly start: 'hidden' | 'at its key' | 'as it is';
+  /** With its result hidden, at its key moment, or at the given time. */
+  readonly start: 'hidden' | 'key' | 'given';
 }
 
 const TITLES = { left: strings.withoutTheFix, right: strings.withTheFix } as const;
-const STARTS = { left: 'hidden', right: 'at its key' } as const;
+const STARTS = { left: 'hidden', right: 'key' } as const;
 
 export function FailureStory({ failure, first, opened, hasFailed }: StoryProps) {
   const [chosen, setChosen] = useState<Chosen>();
@@ -58,14 +59,14 @@ export function FailureStory({ failure, first, opened, hasFailed }: StoryProps) 
       page,
       side: next,
       run: { ...opened.runs[next], at: at ?? failure.at },
-      start: at === undefined ? 'at its key' : 'as it is',
+      start: at === undefined ? 'key' : 'given',
     });
     scrollToPlayer();
   };
   const isFixed = side === 'right';
   const keyAt = isFixed ? failure.fixedKeyAt : failure.keyAt;
   const goToKey = () => goToKeyMoment(run?.shows, keyAt);
-  const onOpened = () => (start === 'hidden' ? hideResult() : start === 'at its key' && goToKey());
+  const onOpened = () => (start === 'hidden' ? hideResult() : start === 'key' && goToKey());
   return (
     <>
       <div className={styles.top}>
