@@ -27,7 +27,7 @@ function firstInTrouble(run, presses) {
 
 function showsTroubleItself(run) {
   const { status, told } = atOnce(plannedAccountOf(run));
-  return firstBroken(run) !== undefined || status === 'short' || told?.result === 'harm';
+  return firstBroken(run) !== undefined || status === 'short' || told?.result === 'allowed';
 }
 
 const cases = protocols.flatMap(({ id, gallery }) =>

@@ -83,14 +83,14 @@ export function wipeHarm(world: World, replication: Replication): OutcomeTelling
   const gone = updates.find((one) => replicasIn(world).every((id) => arrivalOf(one, id) === Infinity));
   if (gone)
     return {
-      result: 'harm',
+      result: 'allowed',
       text: `${gone.process} accepted ${gone.name}. After the loss of a disk, no replica has it.`,
     };
   const ids = new Set<string>();
   const reused = updates.find(({ stream, rank }) => ids.size === ids.add(`${stream} ${rank}`).size);
   return (
     reused && {
-      result: 'harm',
+      result: 'allowed',
       text: `${reused.process} lost its disk and accepted ${reused.name} without knowing all its earlier updates, so ids can collide.`,
     }
   );

@@ -113,7 +113,10 @@ function misordered(trace: Trace): readonly (StampedEvent<ClockValue> & { readon
 export function wrongOrder({ trace, verdicts }: EndedRun): OutcomeTelling | undefined {
   const [first] = verdicts.some(({ holds }) => holds === false) ? [] : misordered(trace);
   return (
-    first && { result: 'harm', text: strings.wrongOrder(clockText(first.cause), clockText(first.value), first.process) }
+    first && {
+      result: 'allowed',
+      text: strings.wrongOrder(clockText(first.cause), clockText(first.value), first.process),
+    }
   );
 }
 

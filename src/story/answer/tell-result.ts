@@ -1,7 +1,7 @@
 /** What a comparison has found, in sentences that need no path. */
 
 import * as strings from '#strings/answer.ts';
-import { withoutIt } from '#strings/effects.ts';
+import { harmAnyway, withoutIt } from '#strings/effects.ts';
 import { firstSentences, joined } from '../../core/base/words.ts';
 import { type Comparison, goesWrong, isBroken, isUnjudged, keepsFlaws } from '../effects/compare-runs.ts';
 import type { Account } from '../outcome/account.ts';
@@ -28,12 +28,12 @@ export function tellCaveat({ difference, now, other, finding, avoided }: Compari
   if (!goesWrong(now) || !goesWrong(other)) return '';
   if (!isBroken(now) && !isBroken(other) && tellDamage(now) === tellDamage(other) && !finding)
     return strings.sameDamage;
-  return !finding || difference === 'slower' || other.told?.result === 'harm' ? strings.goesWrongAnyway : '';
+  return !finding || difference === 'slower' || other.told?.result === 'allowed' ? harmAnyway : '';
 }
 
 function tellDamage({ told, entries }: Account): string {
   return joined([
-    told?.result === 'harm' && told.text,
+    told?.result === 'allowed' && told.text,
     tellEntries(entries.filter(({ status }) => status === 'short')),
   ]);
 }

@@ -99,7 +99,7 @@ export function* differenceFromFine(run: Simulation): Pieces<Difference> {
   const { told, entries, later } = yield* accountOf(run);
   if (result === 'allowed') {
     const isStuck = entries.some(({ status, tally }) => status === 'short' && tally.waiting + tally.abandoned > 0);
-    return told?.result === 'harm' ? 'harm' : isStuck ? 'stuck' : 'refused';
+    return told?.result === 'allowed' ? 'harm' : isStuck ? 'stuck' : 'refused';
   }
   if (later === undefined || later.verdicts.some(({ holds }) => holds === false)) return 'undecided';
   return (toldOutcome(later)?.result ?? 'fine') === 'fine' ? 'fine' : 'undecided';
@@ -111,8 +111,8 @@ function* lastingChanges(now: Account, other: Account, allowance: Allowance | un
   const isHarm = ({ kind }: Change) => kind === 'harm' || kind === 'better';
   const world = () => passingWorld(other.run, other.run.reached);
   if (
-    now.told?.result !== 'harm' ||
-    other.told?.result !== 'harm' ||
+    now.told?.result !== 'allowed' ||
+    other.told?.result !== 'allowed' ||
     !changes.some(isHarm) ||
     tellWorstCut(world()) === ''
   )
@@ -140,7 +140,7 @@ function ofDamage(one: Account, other: Account, broken = onlyBrokenIn(one, other
     const undone = type === 'safety' ? undefined : firstUndone(entries);
     return { kind: 'broken', result: datedFinding(run, broken), summary, evidence, undone };
   }
-  if (told?.result !== 'harm' || other.told?.result === 'harm' || isBroken(other)) return undefined;
+  if (told?.result !== 'allowed' || other.told?.result === 'allowed' || isBroken(other)) return undefined;
   const amount = tellEntries(entries);
   const summary = { topic: 'outcome', brief: shortened(told.text), size: 0 };
   return {
@@ -236,7 +236,7 @@ export function isUnjudged(now: Account, other: Account): boolean {
   const isUpheld = run.verdicts.some(({ claim, holds }) => claim === broken?.claim && holds === true);
   if (broken === undefined) return false;
   return (
-    (told?.result === 'harm' && (!isUpheld || told.text === other.told?.text)) ||
+    (told?.result === 'allowed' && (!isUpheld || told.text === other.told?.text)) ||
     (broken.type !== 'safety' && status === 'short')
   );
 }
@@ -259,7 +259,7 @@ function isJudgedAlike(now: Account, other: Account): boolean {
 }
 
 export function goesWrong(account: Account): boolean {
-  return isBroken(account) || account.told?.result === 'harm' || account.status === 'short';
+  return isBroken(account) || account.told?.result === 'allowed' || account.status === 'short';
 }
 
 export function isBroken({ run }: Account): boolean {

@@ -60,7 +60,7 @@ export function* accountsOf(
   allowance?: Allowance,
 ): Pieces<readonly [Account, Account]> {
   const both = [yield* accountOf(run), yield* accountOf(other, allowance)] as const;
-  const hasHarmAhead = both.some(({ ahead, told }) => ahead !== undefined && told?.result === 'harm');
+  const hasHarmAhead = both.some(({ ahead, told }) => ahead !== undefined && told?.result === 'allowed');
   return hasHarmAhead ? [yield* accountAhead(both[0]), yield* accountAhead(both[1])] : both;
 }
 
@@ -80,11 +80,11 @@ export function* plannedAccountOf(run: Simulation, allowance?: Allowance): Piece
 /** It has its own allowance, so that a run's colour does not depend on who asks first. */
 function* withHarmAhead(account: Account): Pieces<Account> {
   const { run, told, status } = account;
-  if (status === 'short' || told?.result === 'harm' || firstBroken(run) || endsHeld(run)) return account;
+  if (status === 'short' || told?.result === 'allowed' || firstBroken(run) || endsHeld(run)) return account;
   const ahead = yield* runAhead(run, runOnUntil(run));
   const harm = ahead && (yield* tellHarm(ahead));
   if (!harm) return { ...account, ahead };
-  return { ...account, ahead, told: { result: 'harm', text: strings.ifGoesOnTo(lengthText(ahead.reached), harm) } };
+  return { ...account, ahead, told: { result: 'allowed', text: strings.ifGoesOnTo(lengthText(ahead.reached), harm) } };
 }
 
 /** Empty if the run ends well, or only needs more time. */
@@ -92,7 +92,7 @@ function* tellHarm(run: Simulation): Pieces<string> {
   const broken = firstBroken(run);
   if (broken !== undefined) return isBroken(datedFinding(run, broken));
   const told = toldOutcome(run);
-  if (told?.result === 'harm') return told.text;
+  if (told?.result === 'allowed') return told.text;
   const { entries } = yield* plannedAccountOf(run);
   return joined(entries.map(({ status, work, tally }) => status === 'short' && work.tell(tally)));
 }

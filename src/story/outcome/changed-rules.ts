@@ -69,9 +69,9 @@ function costBeside(now: Account, before: Account): Loss | undefined {
   const changes = [...changedMeasures(now.run, before.run), ...changedWaits(now, before)];
   const [harm, delay] = ['harm', 'slower'].map((wanted) => changes.find(({ kind }) => kind === wanted));
   // A rule that avoids a harm may pay for that with time or messages.
-  const avoidsHarm = firstBroken(before.run) || (before.told?.result === 'harm' && now.told?.result === 'fine');
+  const avoidsHarm = firstBroken(before.run) || (before.told?.result === 'allowed' && now.told?.result === 'fine');
   if (!harm && avoidsHarm) return undefined;
-  if (!harm && now.told?.result === 'harm' && before.told?.result !== 'harm')
+  if (!harm && now.told?.result === 'allowed' && before.told?.result !== 'allowed')
     return cost('outcome', strings.notWithOriginal, now.told.text);
   const worse = harm ?? delay;
   if (worse !== undefined) return cost(worse.name, strings.besideOriginal(worse.summary?.brief ?? worse.text));

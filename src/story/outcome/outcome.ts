@@ -59,7 +59,7 @@ function* conclude(run: Simulation): Pieces<Outcome> {
   let ending: Ending = { text: strings.stoppedEarly, result: 'open' };
   const broken = firstBroken(run);
   if (broken !== undefined) {
-    const said = told?.result === 'harm' ? told : { text: ofBroken(run) };
+    const said = told?.result === 'allowed' ? told : { text: ofBroken(run) };
     // After an edit, the protocol's harm need not be the one that breaks the claim.
     const finding = said === told && originOf(run).isEdited ? ofBroken(run) : '';
     const text = firstThatFits(run, [said.text, finding], [said.text]);
@@ -122,7 +122,7 @@ function* withLoss(account: Account, cause: string): Pieces<Ending> {
   const { kind, fact, comparison } = loss;
   if (kind === 'cost') return { ...ending, text: joined([fact || ending.text, comparison]), result: 'allowed' };
   const entries = account.entries.filter(({ work }) => work.id === loss.id);
-  const harm = account.told?.result === 'harm' && !account.told.text.includes(fact) ? account.told.text : '';
+  const harm = account.told?.result === 'allowed' && !account.told.text.includes(fact) ? account.told.text : '';
   const job = firstUndone(entries);
   // No fault is named, since the original does the work despite it.
   const why = job?.status === 'waiting' && job.process ? waitAt(run, job.process, run.reached)?.text : job?.reason;
@@ -158,7 +158,7 @@ function ofAccount(account: Account, why: string): Ending {
   const { run, told, status, later } = account;
   const entries = account.entries.filter((one) => one.status === status);
   const amount = tellEntries(entries);
-  if (told?.result === 'harm') {
+  if (told?.result === 'allowed') {
     const rest = status === 'short' && !told.text.includes(amount) ? [amount, why] : [];
     return {
       ...told,

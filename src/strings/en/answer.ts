@@ -25,5 +25,4 @@ export const isDropped = (message: string) => `${message} is dropped`;
 export const wasBefore = (value: string) => `Before: ${value}.`;
 export const isNow = (value: string) => `Now: ${value}.`;
 export const sameDamage = 'The outcome is the same either way.';
-export const goesWrongAnyway = 'The run did not end well before, either.';
 export const isLate = (message: string, length: string) => `${message} is delayed by ${length}`;

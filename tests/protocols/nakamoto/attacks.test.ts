@@ -10,12 +10,12 @@ const ATTACK = '@1s trigger M1 timer=attack';
 const PAY = '@1s trigger M1 timer=pay';
 
 it.each([
-  ['one block undoes the payment', [ATTACK, '@1.5s trigger M1 timer=mine'], ['deliver', 'undo'], 'harm'],
+  ['one block undoes the payment', [ATTACK, '@1.5s trigger M1 timer=mine'], ['deliver', 'undo'], 'allowed'],
   [
     'a restart does not hide the loss',
     [ATTACK, '@1.1s..1.2s crash S1', '@1.5s trigger M1 timer=mine'],
     ['deliver', 'undo'],
-    'harm',
+    'allowed',
   ],
   ['an honest payment is confirmed later', [PAY, '@1.5s trigger M2 timer=mine'], ['deliver'], 'fine'],
   [
@@ -32,7 +32,7 @@ it.each([
   const names = events(run, 'step').map(({ name }) => name);
   expect(steps(run, 'deliver')[0].detail).toEqual({ payer: 'M1', block: null, confirmations: 0 });
   expect(names.filter((name) => ['deliver', 'undo', 'regain'].includes(name))).toEqual(acts);
-  expect([outcome(world, run).result, measures(world, run)[0].value]).toEqual([result, result === 'harm' ? 1 : 0]);
+  expect([outcome(world, run).result, measures(world, run)[0].value]).toEqual([result, result === 'allowed' ? 1 : 0]);
 });
 
 it('has no eclipse attack, and says so', () => {

@@ -49,9 +49,9 @@ describe('the moments of a run', () => {
 describe('the outcome', () => {
   it.each([
     ['mutex/central', 'fine', 'fine'],
-    ['mutex/central', 'harm', 'allowed'],
+    ['mutex/central', 'allowed', 'allowed'],
     ['mutex/no-tie-break', 'fine', 'broken'],
-    ['mutex/no-tie-break', 'harm', 'broken'],
+    ['mutex/no-tie-break', 'allowed', 'broken'],
   ])('of %s, told as %s, is %s', (path, result, shown) => {
     expect(outcomeOf(retold(galleryRun(path), { outcome: () => ({ text: 'So.', result }) })).result).toBe(shown);
   });

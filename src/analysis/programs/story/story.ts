@@ -61,15 +61,16 @@ function withClue(answer: Telling, { title, phrases, focus }: Telling, isItsEffe
 
 export function outcomeOf({ judgement, mistake }: Replayed, path: ElementPath | undefined): OutcomeTelling {
   if (mistake !== undefined)
-    return { text: explainMistake(mistake).sentence, title: 'Test stopped', result: 'harm', isKey: true };
+    return { text: explainMistake(mistake).sentence, title: 'Test stopped', result: 'allowed', isKey: true };
   const message = abridged(judgement.message, 220);
   if (judgement.verdict === 'undecided') return { text: message, title: 'Undecided', result: 'open' };
   if (judgement.verdict === 'holds') return { text: `The test passes. ${message}`, title: 'Passed', result: 'fine' };
-  if (path?.lackingRead === undefined) return { text: `The test fails. ${message}`, title: 'Failed', result: 'harm' };
+  if (path?.lackingRead === undefined)
+    return { text: `The test fails. ${message}`, title: 'Failed', result: 'allowed' };
   return {
     text: `The test fails: element ${path.element} is lost. ${causeOfLoss(path, path.lackingRead.node)}`,
     title: 'Failed',
-    result: 'harm',
+    result: 'allowed',
     phrases: { fault: `element ${path.element} is lost` },
     focus: { sends: arrowsOf(path.failed) },
   };

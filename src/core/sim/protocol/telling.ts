@@ -80,10 +80,10 @@ export type Result = 'fine' | 'allowed' | 'broken' | 'open';
 /** The end of a run in the user's terms. It must be true of every run, so compute it from the state. */
 export interface OutcomeTelling extends Sentence {
   /**
-   * `harm`: damage other than undone work, which the account reports. `open`: the run shows nothing yet. `fine`: neither.
-   * Unless it is `harm`, `text` is shown only if all work is done.
+   * `allowed`: damage other than undone work, which the account reports. `open`: the run shows nothing yet. `fine`: neither.
+   * Unless it is `allowed`, `text` is shown only if all work is done.
    */
-  readonly result: 'fine' | 'harm' | 'open';
+  readonly result: Exclude<Result, 'broken'>;
   /** What holds although work is undone: "No update is lost." Defaults to "No claim is broken." */
   readonly safe?: string | undefined;
   /** The picture at the end is the one to show first, as with a chart. */

@@ -66,7 +66,7 @@ function judgeWork(comparison: Comparison, mayImprove: boolean): Judged {
     return { ...finding, kind, verdict: isOutage ? 'outage' : kind, remark, isHiding: avoided !== undefined };
   }
   const rest = tellRest(comparison);
-  const isHarmed = isBroken(now) || now.told?.result === 'harm';
+  const isHarmed = isBroken(now) || now.told?.result === 'allowed';
   const anyway = goesWrong(now) && (avoided || !goesWrong(other) ? rest : isHarmed && strings.harmAnyway);
   if (finding) {
     const less = changes.find(({ summary }) => summary?.topic && summary.size < 0)?.text;
@@ -96,7 +96,7 @@ function tellInstead(other: Account, { kind, summary, entries }: Finding): strin
   if (kind !== 'broken') return '';
   const later = other.run.verdicts.find(({ claim, holds }) => claim === summary?.topic && holds === false);
   if (later !== undefined) return strings.breaksAlike(datedFinding(other.run, later));
-  return other.told?.result === 'harm' ? strings.withoutIt(other.told.text) : '';
+  return other.told?.result === 'allowed' ? strings.withoutIt(other.told.text) : '';
 }
 
 function tellWorkInstead(other: Account, entries: readonly Entry[]): string {
@@ -136,7 +136,7 @@ function tellRest({ now, other, avoided }: Comparison): string {
     const usual = datedFinding(other.run, before);
     return joined([finding !== usual && finding, strings.breaksAlike(usual)]);
   }
-  if (now.told?.result === 'harm')
+  if (now.told?.result === 'allowed')
     return now.told.text === other.told?.text ? strings.eitherWay(now.told.text) : strings.harmAnyway;
   const [short = '', before = ''] = [now, other].map(({ entries }) =>
     tellEntries(entries.filter(({ status }) => status === 'short')),

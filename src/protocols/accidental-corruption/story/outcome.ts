@@ -14,7 +14,7 @@ export function outcome(_: World, { scenario, trace }: EndedRun): OutcomeTelling
   if (wrong > 0) {
     const fault = `${client} accepted a wrong time`;
     const text = `${fault} in ${wrong} of ${rounds}, off by up to ${inMs(worst, 0)}. None of its checks caught that.`;
-    return { text, result: 'harm', phrases: { fault } };
+    return { text, result: 'allowed', phrases: { fault } };
   }
   if (accepted.length === 0) return { text: `The run ends before ${client} has accepted a time.`, result: 'open' };
   const caught = stepsIn('reject', trace).length + stepsIn('outvote', trace).length;

@@ -30,14 +30,14 @@ function tellAgreement([first, ...others]: readonly Member[], all: number): stri
 function forgotten({ setup: { id }, chat }: Member, { trace }: EndedRun): OutcomeTelling | undefined {
   const lost = stepsIn('deliver', trace, { process: id }).length - chat.length;
   return lost > 0
-    ? { result: 'harm', text: `The disk of ${id} was lost, and with it ${count(lost, 'message')} of the chat.` }
+    ? { result: 'allowed', text: `The disk of ${id} was lost, and with it ${count(lost, 'message')} of the chat.` }
     : undefined;
 }
 
 function harm({ setup }: Member, text: string, allowedBy: readonly Order[]): OutcomeTelling {
   const { order } = setup.options;
   return {
-    result: 'harm',
+    result: 'allowed',
     text: allowedBy.includes(order) ? `${text} That is allowed in ${ORDER_TITLES[order]}.` : text,
     assumes: TURNS,
     plain: text,
@@ -72,7 +72,7 @@ function missing(world: World, { trace, verdicts }: EndedRun): OutcomeTelling | 
   const { id, reader, text, isRead } = due;
   const isUnrelayed = isRead && !stateIn(member, world, reader)?.received.get(id) && !lastSent('Relay', trace);
   return {
-    result: verdicts.some(({ holds }) => holds === false) ? 'harm' : 'open',
+    result: verdicts.some(({ holds }) => holds === false) ? 'allowed' : 'open',
     text: `${reader} has not read "${text}"${isRead ? ', although another member has' : ''}.${isUnrelayed ? ' The direct copy did not arrive, and nobody relays the message.' : ''}`,
     phrases: { fault: `${reader} has not read` },
     isKey: true,

@@ -55,7 +55,7 @@ export function outcome(world: World, run: RunSoFar): OutcomeTelling {
       `It takes ${3 * traitors + 1} generals to outvote ${count(traitors, 'traitor')}.`;
     const plain = `${fault}: ${tellDeed(attack, 'attack')}, but ${tellDeed(retreat, 'retreat')}.`;
     return {
-      result: 'harm',
+      result: 'allowed',
       text: joined([plain, reason]),
       plain,
       assumes: [isInTime, relaysAgain, attackWins],

@@ -14,10 +14,10 @@ export function outcome(world: World, run: RunSoFar): OutcomeTelling {
   const { trace } = run;
   const [stale] = staleIn(world);
   if (hasLostRows(run))
-    return { result: 'harm', text: joined([`${DATABASE} lost its data with its disk.`, stale && tellStale(stale)]) };
+    return { result: 'allowed', text: joined([`${DATABASE} lost its data with its disk.`, stale && tellStale(stale)]) };
   if (stale !== undefined)
     return {
-      result: 'harm',
+      result: 'allowed',
       text: `${tellStale(stale)} ${tellRemedy(stale.key, world) ?? 'No delete is on its way, and the old value never expires.'}`,
     };
   const safe =
@@ -27,7 +27,7 @@ export function outcome(world: World, run: RunSoFar): OutcomeTelling {
   const staleReads = countStaleHits(run);
   if (staleReads > 0)
     return {
-      result: 'harm',
+      result: 'allowed',
       text: `${count(staleReads, 'read')} got an old value from ${CACHE}, which holds none at the end.`,
     };
   if (trace.operations.length === 0) return { result: 'open', text: 'No client has read or written anything.' };
@@ -36,7 +36,7 @@ export function outcome(world: World, run: RunSoFar): OutcomeTelling {
   const wasted = countWastedSets(run);
   if (wasted > 0)
     return {
-      result: 'harm',
+      result: 'allowed',
       text: `${count(reads - hits, 'read')} went to ${DATABASE}. ${CACHE} refused ${count(wasted, 'set')}, although no delete had come since the miss.`,
     };
   const load =

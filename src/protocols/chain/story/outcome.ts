@@ -27,10 +27,10 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling | undefined
   const lost = lostWrites(serverIn(world, head), trace).length;
   if (lost > 0) {
     const fault = `${count(lost, 'acknowledged write')} ${lost === 1 ? 'is' : 'are'} missing`;
-    return { result: 'harm', text: `${fault} at ${head}, the head of the chain.`, phrases: { fault } };
+    return { result: 'allowed', text: `${fault} at ${head}, the head of the chain.`, phrases: { fault } };
   }
   const damage = tellRepeat(serverIn(world, head)) || tellHaste(world, run);
-  if (damage !== '' && verdicts.every(({ holds }) => holds !== false)) return { result: 'harm', text: damage };
+  if (damage !== '' && verdicts.every(({ holds }) => holds !== false)) return { result: 'allowed', text: damage };
   const reads = jobs.filter(({ input }) => input.op === 'read').length;
   const settled = 'Every request was answered';
   const cost =

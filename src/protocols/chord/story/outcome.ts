@@ -23,7 +23,7 @@ export function outcome(world: World, { trace, matches, scenario }: EndedRun): O
   const cause = across ? 'In a partition, nodes took the other side for dead. ' : '';
   if (defect !== undefined)
     return {
-      result: 'harm',
+      result: 'allowed',
       text: cause + defect,
       assumes: [closerSuccessor, listLength],
       plain: defect,
@@ -32,7 +32,7 @@ export function outcome(world: World, { trace, matches, scenario }: EndedRun): O
     };
   if (matches.some(({ situation }) => situation === 'wrong-owner')) {
     const fault = 'a node that did not own the key';
-    return { result: 'harm', text: `A lookup named ${fault}.`, phrases: { fault } };
+    return { result: 'allowed', text: `A lookup named ${fault}.`, phrases: { fault } };
   }
   const running = runningMembers(world);
   const wrong = withWrongSuccessor(running);

@@ -20,7 +20,7 @@ export function outcome(_: World, { trace }: EndedRun): OutcomeTelling {
       `${fault}, because ${CLIENT} had no free socket.`,
       late > 0 && `Another ${late} timed out.`,
     ]);
-    return { result: 'harm', title: 'The sockets ran out', text, phrases: { fault }, isKey: true };
+    return { result: 'allowed', title: 'The sockets ran out', text, phrases: { fault }, isKey: true };
   }
   const answers = stepsIn('answer', trace).length;
   if (answers === 0) return { result: 'open', text: 'No response has arrived yet.' };

@@ -10,14 +10,14 @@ import { chosenValues, quorumsIn, wasRequested } from './chosen.ts';
 export function outcome(world: World, run: EndedRun): OutcomeTelling {
   const values = chosenValues(run).map(({ value }) => value);
   const harm = run.verdicts.every(({ holds }) => holds !== false) && tellUnsafeDecision(world, run, values);
-  if (harm) return { result: 'harm', text: harm };
+  if (harm) return { result: 'allowed', text: harm };
   const [value] = values;
   if (value === undefined)
     return { result: 'open', text: 'No value is chosen by the end of the run.', safe: 'No value is chosen.' };
   if (values.length > 1)
-    return { result: 'harm', text: `More than one value was chosen: ${listOf(values)}. There is no consensus.` };
+    return { result: 'allowed', text: `More than one value was chosen: ${listOf(values)}. There is no consensus.` };
   if (!wasRequested(value, run))
-    return { result: 'harm', text: `The chosen value is ${value}, which no client asked for.` };
+    return { result: 'allowed', text: `The chosen value is ${value}, which no client asked for.` };
   const settled = `Only ${value} is chosen`;
   return {
     result: 'fine',

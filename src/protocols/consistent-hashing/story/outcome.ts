@@ -14,7 +14,7 @@ export function outcome(world: World, { trace }: RunSoFar): OutcomeTelling {
     const fault = `The write ${lost.write} is lost`;
     const write = { type: 'Write', where: ({ key, value }: Entry) => `${key}=${value}` === lost.write };
     return {
-      result: 'harm',
+      result: 'allowed',
       text: `${fault}: ${lost.owner} serves that key and does not have it.`,
       phrases: { fault },
       focus: { also: [write], fault: write },
@@ -22,11 +22,11 @@ export function outcome(world: World, { trace }: RunSoFar): OutcomeTelling {
   }
   const served = statesIn(server, world).flatMap(({ hashes }) => hashes);
   const doubled = served.length - new Set(served).size;
-  if (doubled > 0) return { result: 'harm', text: `${percentOf(doubled)} of all hashes have two owners.` };
+  if (doubled > 0) return { result: 'allowed', text: `${percentOf(doubled)} of all hashes have two owners.` };
   const missing = FIRST_KEYS.filter((key) =>
     statesIn(server, world).some((one) => serves(one, key) && one.entries.get(key) === undefined),
   );
-  if (missing.length > 0) return { result: 'harm', text: `A read of ${keysText(missing)} would find nothing.` };
+  if (missing.length > 0) return { result: 'allowed', text: `A read of ${keysText(missing)} would find nothing.` };
   const settled = 'nothing is lost';
   return {
     result: 'fine',

@@ -33,7 +33,7 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling {
       return {
         text: `${fault}. ${ending} after ${made}.`,
         assumes: [mergedCounts],
-        result: 'harm',
+        result: 'allowed',
         phrases: { fault },
       };
   if (!agree) return { text: `${ending}.`, result: 'open' };
@@ -47,7 +47,7 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling {
   const fault = `${changeText(lost)} is lost`;
   return {
     text: `${ending}, but ${fault}. A register keeps only one of two concurrent writes.`,
-    result: 'harm',
+    result: 'allowed',
     phrases: { settled: ending, fault },
   };
 }

@@ -16,7 +16,7 @@ export function outcome(_: World, run: EndedRun): OutcomeTelling {
     const denials = deniedNames(run);
     const loss = `${AUTHORITY} lost its disk, and with it the records of its zone.`;
     return {
-      result: 'harm',
+      result: 'allowed',
       text: joined([loss, denials > 0 && `Since then, ${count(denials, 'answer')} said “no such name”.`]),
     };
   }
@@ -28,7 +28,7 @@ export function outcome(_: World, run: EndedRun): OutcomeTelling {
         ? ' A cache may keep an answer until its own clock says that the time to live is over.'
         : '';
     return {
-      result: 'harm',
+      result: 'allowed',
       text: `${fault}.${why}`,
       assumes: [replyCounts, answerIsValid, addressExpires],
       plain: `${fault}.`,

@@ -21,7 +21,7 @@ export function outcome(world: World, { scenario, trace }: RunSoFar): OutcomeTel
     const { wall, earliest } = miss.detail;
     const plain = `${miss.process} read a clock that was ${offText(wall - miss.at)}, but allowed for only ±${amount(wall - earliest)}.`;
     return {
-      result: 'harm',
+      result: 'allowed',
       title: 'A wrong reading',
       text: `${plain} A process cannot see its own clock’s error.`,
       ...tellLastingMiss(miss.process, world, scenario),

@@ -20,7 +20,7 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling {
         text: `${fault}: ${cause}.`,
         assumes: [replaces, nextDot],
         plain: `${fault.replace(/^A/, 'At least one')}.`,
-        result: 'harm',
+        result: 'allowed',
         phrases: { fault },
       };
   const damage = wipeHarm(world, replicationOf(run));

@@ -16,7 +16,7 @@ export function outcome(world: World, { matches, trace, verdicts, scenario }: En
     const isPatient = living.every((state) => waitOf(state) > 2 * state.delayBound);
     const text = joined([`${fault}.`, isPatient && 'These elections cannot tell a silent node from a crashed one.']);
     const assumes = [answerWait, asks, yields, passesOn, objects, wins];
-    return { result: 'harm', text, assumes, plain: `${fault}.`, phrases: { fault } };
+    return { result: 'allowed', text, assumes, plain: `${fault}.`, phrases: { fault } };
   }
   const [leader] = firstUnled(world) ? [] : leadersAmong(runningNodes(world));
   const every = `every ${living.every((one) => one.leader === leader) ? 'living' : 'running'} node`;
@@ -24,7 +24,7 @@ export function outcome(world: World, { matches, trace, verdicts, scenario }: En
   if (!isBroken && matches.some(({ situation }) => situation === twoLeaders.id)) {
     const fault = 'two nodes led at the same time';
     const text = leader ? `In the end ${every} follows ${leader}, but for a while ${fault}.` : `For a while ${fault}.`;
-    return { result: 'harm', text, phrases: { fault } };
+    return { result: 'allowed', text, phrases: { fault } };
   }
   if (leader === undefined) return { result: 'open', text: UNLED, safe: 'No two nodes led at the same time.' };
   const sent = electionMessages(trace);

@@ -51,7 +51,7 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling | undefined
 
 function harm(title: string, fault: string, reason: string | false = false): OutcomeTelling {
   const assumes = [isCurrent, waitsForExpiry, nextVersion, allWritten, mayRead];
-  return { result: 'harm', title, text: joined([fault, reason]), assumes, plain: fault, phrases: { fault } };
+  return { result: 'allowed', title, text: joined([fault, reason]), assumes, plain: fault, phrases: { fault } };
 }
 
 /** The state of the chunk on the replicas that have the master's version. */

@@ -20,7 +20,7 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling | undefined
   const [worst, ...rest] = loads.toSorted((a, b) => b.blocked - a.blocked);
   if (worst === undefined) return undefined;
   const harm = ofDamage(worst, run) ?? mixUpOutcome(run);
-  if (harm) return { ...harm, result: 'harm', isKey: true };
+  if (harm) return { ...harm, result: 'allowed', isKey: true };
   const slow = slowOutcome(loads);
   if (slow) return slow;
   const end = { result: 'fine', title: 'The page is loaded', isKey: true } as const;

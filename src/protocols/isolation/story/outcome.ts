@@ -23,7 +23,7 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling {
   const dirty = stepsIn('read', run.trace).find(({ detail }) => detail.dirty)?.detail;
   if (dirty !== undefined) {
     const text = `${dirty.client} read ${itemText(dirty)}, which was not committed: a dirty read.${allows}`;
-    return { text, title: 'A dirty read', result: 'harm', phrases: { fault: 'a dirty read' } };
+    return { text, title: 'A dirty read', result: 'allowed', phrases: { fault: 'a dirty read' } };
   }
   const anomaly = latestAnomaly(store) ?? firstAnomaly(store, run);
   if (anomaly === undefined) return { ...withoutAnomaly(store), safe: 'No anomaly was found.' };
@@ -32,7 +32,7 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling {
   return {
     text: `${isNobodyLeft ? `${NOBODY}. ` : ''}${explanationOf(anomaly)}${allows}`,
     title: isNobodyLeft ? NOBODY : undefined,
-    result: 'harm',
+    result: 'allowed',
     isKey: isShown,
     phrases: { fault: isNobodyLeft ? NOBODY : anomaly.name },
     focus: { also: isShown ? messagesOf(anomaly) : [] },
@@ -44,7 +44,7 @@ export function lostData(run: RunSoFar): OutcomeTelling | undefined {
   const wipe = wipedAt(run, id);
   const hadData = run.scenario.initial[id] !== undefined || stepsIn('begin', run.trace).some(({ at }) => at < wipe);
   return wipe >= 0 && hadData
-    ? { result: 'harm', text: `${id} lost its disk, and with it all that it had stored.` }
+    ? { result: 'allowed', text: `${id} lost its disk, and with it all that it had stored.` }
     : undefined;
 }
 
@@ -60,7 +60,7 @@ function withoutAnomaly(store: Store): OutcomeTelling {
   const doctors = onCall(store);
   if (doctors?.length === 0) {
     const text = `${NOBODY}, although no anomaly was found. Isolation cannot keep a rule that a transaction does not check.`;
-    return { text, title: NOBODY, result: 'harm', phrases: { fault: NOBODY } };
+    return { text, title: NOBODY, result: 'allowed', phrases: { fault: NOBODY } };
   }
   if (open.length > 0)
     return {

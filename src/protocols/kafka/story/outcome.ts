@@ -32,7 +32,7 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling | undefined
   const told = ofRecords(leader, world, run);
   const stall = tellUncut(world, trace) || tellShutOut(leader) || tellShortRead(trace);
   if (stall === '') return told;
-  return told.result === 'harm' ? harm(told.title, joined([told.plain, stall]), '') : harm('Held back', stall, '');
+  return told.result === 'allowed' ? harm(told.title, joined([told.plain, stall]), '') : harm('Held back', stall, '');
 }
 
 function ofRecords(leader: Replica, world: World, run: EndedRun): OutcomeTelling {
@@ -75,7 +75,14 @@ function ofRecords(leader: Replica, world: World, run: EndedRun): OutcomeTelling
 }
 
 function harm(title: string | undefined, fault: string, reason: string): OutcomeTelling {
-  return { result: 'harm', title, text: joined([fault, reason]), assumes: LOG_RULES, plain: fault, phrases: { fault } };
+  return {
+    result: 'allowed',
+    title,
+    text: joined([fault, reason]),
+    assumes: LOG_RULES,
+    plain: fault,
+    phrases: { fault },
+  };
 }
 
 function whyLost(leader: Replica, lost: readonly ExposedRecord[], run: EndedRun): string {

@@ -26,7 +26,7 @@ export function outcome(world: World, run: RunSoFar): OutcomeTelling {
     const fault = 'An update is lost';
     const overwritten = accepted[accepted.indexOf(late) - 1];
     return {
-      result: 'harm',
+      result: 'allowed',
       text:
         overwritten && overwritten.token < late.token
           ? `${fault}: ${late.client} overwrote a late write from ${overwritten.client}, which it had not read.`
@@ -39,13 +39,13 @@ export function outcome(world: World, run: RunSoFar): OutcomeTelling {
   const [skipped] = skippedWrites(trace);
   if (skipped !== undefined)
     return {
-      result: 'harm',
+      result: 'allowed',
       text: `An update is lost: ${skipped} used a token that had been used before, and its write was taken for a copy.`,
     };
   const lost = lostUpdates(world, trace);
   const resource = resourceOf(scenario.processes);
   if (lost > 0 && wipedAt(run, resource) >= 0)
-    return { result: 'harm', text: `${resource} lost its disk, and with it ${count(lost, 'update')}.` };
+    return { result: 'allowed', text: `${resource} lost its disk, and with it ${count(lost, 'update')}.` };
   if (accepted.length === 0)
     return { result: 'open', safe: '', text: 'The run ends before the resource has accepted a write.' };
   const settled = 'No update is lost';

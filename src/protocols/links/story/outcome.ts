@@ -13,17 +13,17 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling | undefined
   const broken = verdicts.filter(({ holds }) => holds === false).map(({ claim }) => claim);
   if (broken.length > 0) return broken.includes('delivered') ? blockedStream(run) : undefined;
   const [sender = '', receiver = ''] = scenario.processes;
-  if (fakesIn(trace) > 0) return { result: 'harm', text: strings.wasDeceived(receiver) };
+  if (fakesIn(trace) > 0) return { result: 'allowed', text: strings.wasDeceived(receiver) };
   const items = itemsOf(world, run);
   const lost = countOf(items, 'lost');
-  if (trace.streams && lost > 0) return { result: 'harm', text: strings.forgottenEnd(sender, lost) };
+  if (trace.streams && lost > 0) return { result: 'allowed', text: strings.forgottenEnd(sender, lost) };
   if (lost + countOf(items, 'doubled', 'late') > 0) {
     const isOutage = eventsOfKind(trace, 'lost').some(
       (id) => trace.from(id) === 0 && ['crashed', 'cut'].includes(trace.word(id)),
     );
     const tell = isOutage ? strings.outageEnd : strings.fairLossEnd;
     const text = tell(items.length, lost, countOf(items, 'doubled'), countOf(items, 'late'));
-    return trace.streams ? undefined : { result: 'harm', text };
+    return trace.streams ? undefined : { result: 'allowed', text };
   }
   const received = countOf(items, 'delivered');
   if (received === 0) return { result: 'open', text: strings.gotNothing(receiver) };
@@ -38,5 +38,5 @@ function blockedStream({ trace, scenario }: EndedRun): OutcomeTelling | undefine
   if (!hole || countOf(items, 'held') === 0) return undefined;
   const fault = strings.lostForGood(hole.number);
   const text = joined([fault, strings.staysBlocked(scenario.processes[1] ?? '')]);
-  return { result: 'harm', text, phrases: { fault }, focus: { sends: [hole.send] }, isKey: true };
+  return { result: 'allowed', text, phrases: { fault }, focus: { sends: [hole.send] }, isKey: true };
 }

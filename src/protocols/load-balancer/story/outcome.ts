@@ -24,7 +24,7 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling | undefined
   if (isBroken('only-probes')) return tellFlood(world, run);
   if (isBroken('another-chance')) return tellUnused(world);
   const harm = tellStuck(world, run) ?? tellBlameless(run);
-  if (harm !== undefined) return { result: 'harm', text: harm };
+  if (harm !== undefined) return { result: 'allowed', text: harm };
   const jobs = jobsOf(run.trace);
   const done = jobs.filter(({ status }) => status === 'done').length;
   const underWay = jobs.filter(underWayIn(world)).length;
@@ -45,9 +45,9 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling | undefined
   if (done === 0) return { result: 'open', text: 'No request has succeeded yet.', safe, isKey };
   const plain = `${count(done, 'request')} succeeded, and none failed.`;
   if (bottleneck !== undefined && done + underWay === jobs.length)
-    return { result: 'harm', text: `${bottleneck} No other server can take them.`, isKey };
+    return { result: 'allowed', text: `${bottleneck} No other server can take them.`, isKey };
   if (collects && heldByPauses(run.trace) > 0)
-    return { result: 'harm', text: `${tellPauses(run.trace)} ${tellResponseTimes(run.trace)}`, isKey };
+    return { result: 'allowed', text: `${tellPauses(run.trace)} ${tellResponseTimes(run.trace)}`, isKey };
   if (collects)
     return {
       result: 'fine',
@@ -103,7 +103,7 @@ function tellIgnoredErrors(world: World, { scenario, trace }: EndedRun): Outcome
   const fault = `${calls.filter(({ server }) => server === failing).length} of ${calls.length} requests`;
   const text = `${failing} answers with errors at once${attracts ? ', so it looks least busy' : ''}. It got ${fault}, and its breaker ignores the errors.`;
   const plain = `${failing} answers with errors at once, and got ${fault}.`;
-  return { result: 'harm', text, assumes: [isFailure, hasEnoughResults, opens], plain, phrases: { fault } };
+  return { result: 'allowed', text, assumes: [isFailure, hasEnoughResults, opens], plain, phrases: { fault } };
 }
 
 function tellFlood(world: World, { trace }: EndedRun): OutcomeTelling | undefined {
@@ -115,7 +115,7 @@ function tellFlood(world: World, { trace }: EndedRun): OutcomeTelling | undefine
   const now = `${probes.length} probes instead of ${limit}`;
   const failed = probes.filter(hasFailed).length;
   const waiting = probes.filter(({ end }) => end === undefined).length;
-  const harm = { result: 'harm', assumes: [mayProbe], plain: `${servers} got ${now}.` } as const;
+  const harm = { result: 'allowed', assumes: [mayProbe], plain: `${servers} got ${now}.` } as const;
   if (failed + waiting === 0)
     return { ...harm, text: `Without a limit, ${servers} got ${now}. All succeeded.`, phrases: { now } };
   const fault =
@@ -129,8 +129,8 @@ function tellUnused(world: World): OutcomeTelling {
   const open = state.backends.filter(({ breaker }) => breaker.phase === 'open').map(({ server }) => server);
   const [unused] = inReach(world, BALANCER, open);
   if (unused === undefined || isPanic(phasesOf(state.backends), state))
-    return { result: 'harm', text: 'A breaker is still open after its wait, so no probe tests its server.' };
+    return { result: 'allowed', text: 'A breaker is still open after its wait, so no probe tests its server.' };
   const fault = 'its breaker stays open';
   const text = `${unused} is running, but no probe tests it. So ${fault}, and it gets no requests.`;
-  return { result: 'harm', text, phrases: { fault } };
+  return { result: 'allowed', text, phrases: { fault } };
 }

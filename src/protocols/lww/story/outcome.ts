@@ -24,14 +24,14 @@ export function outcome(world: World, { scenario, trace, verdicts }: EndedRun): 
     const fault = `${roundedLength(ahead.lead)} ahead of every clock`;
     const plain = `${ending}. The timestamp of ${writeText(ahead.write)} was ${fault}.`;
     const text = `${plain} The naive hybrid clock puts no bound on that lead.`;
-    return { text, plain, assumes: CLOCK_RULES, result: 'harm', phrases: { ...phrases, fault } };
+    return { text, plain, assumes: CLOCK_RULES, result: 'allowed', phrases: { ...phrases, fault } };
   }
   const lead = lastingLead(world, { scenario, trace });
   if (lost.length === 0 && lead >= NOTABLE_LEAD) {
     const fault = `${roundedLength(lead)} ahead of every clock`;
     const plain = `The hybrid time is still ${fault}.`;
     const text = `${plain} It never goes back, so timestamps only count up until a clock reaches it. ${ending}.`;
-    return { text, plain, assumes: CLOCK_RULES, result: 'harm', phrases: { ...phrases, fault } };
+    return { text, plain, assumes: CLOCK_RULES, result: 'allowed', phrases: { ...phrases, fault } };
   }
   if (lost.length === 0)
     return { text: `${ending}. No write was lost${agree ? '' : ' so far'}.`, result: agree ? 'fine' : 'open', phrases };
@@ -46,7 +46,7 @@ export function outcome(world: World, { scenario, trace, verdicts }: EndedRun): 
     text: `${ending}. ${fault}.${hasWipe(scenario.faults) ? '' : why}`,
     assumes: isBroken('later-survives') ? [...ORDER_RULES, ...CLOCK_RULES] : ORDER_RULES,
     plain: `${ending}. ${fault}.`,
-    result: 'harm',
+    result: 'allowed',
     phrases: { ...phrases, fault },
   };
 }

@@ -24,11 +24,11 @@ const MAX_COUNTS_TOLD = 6;
 export function outcome(world: World, { scenario, trace }: RunSoFar): OutcomeTelling {
   const { pairs, missing, wrong } = outputIn(world);
   const [end] = stepsIn('end', trace);
-  if (wrong.length > 0) return { ...ofMiscount(world, trace), result: 'harm' };
+  if (wrong.length > 0) return { ...ofMiscount(world, trace), result: 'allowed' };
   if (end === undefined) return ofKeptMap(world, trace) ?? { result: 'open', text: 'The job is not done yet.' };
   if (missing > 0) {
     const text = `The job ended, but the file system has lost ${count(missing, 'output file')}. MapReduce relies on it to keep them.`;
-    return { result: 'harm', text };
+    return { result: 'allowed', text };
   }
   const late = runningReduce(world);
   if (late !== undefined && !lastSent('Rename', trace)) {
@@ -154,5 +154,5 @@ function ofKeptMap(world: World, trace: Trace): OutcomeTelling | undefined {
   const isOnDisk = stateIn(worker, world, kept.worker)?.disk.some(({ task }) => task === kept.task);
   const fault = `The output of ${kept.task} is ${isOnDisk ? 'on the disk of the failed' : 'gone from the disk of'} ${kept.worker}`;
   const text = `${fault}. This master never repeats a finished map, so the job cannot go on.`;
-  return { result: 'harm', text, phrases: { fault }, isKey: true };
+  return { result: 'allowed', text, phrases: { fault }, isKey: true };
 }

@@ -12,7 +12,7 @@ export function outcome(_world: World, { scenario, trace }: RunSoFar): OutcomeTe
   const [first] = off;
   if (first && jobs.some(({ duration, wall }) => duration !== wall))
     return {
-      result: 'harm',
+      result: 'allowed',
       title: 'Wrong durations',
       text: `${off.length} of ${count(jobs.length, 'job')} got a wrong duration. The first was measured as ${durationText(first.duration)} instead of ${durationText(first.monotonic)}.`,
     };
@@ -25,7 +25,7 @@ export function outcome(_world: World, { scenario, trace }: RunSoFar): OutcomeTe
   const jumps = `The time of day jumped by 1 ms or more during ${count(wrong.length, 'job')}.`;
   return off.length > 0
     ? {
-        result: 'harm',
+        result: 'allowed',
         title: 'Wrong durations',
         text: `${jumps} Jobs are timed with that clock, so those durations are wrong.`,
       }

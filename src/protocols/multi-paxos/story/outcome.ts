@@ -9,7 +9,7 @@ import { clusterOf } from './work.ts';
 
 export function outcome(world: World, { trace, verdicts }: EndedRun): OutcomeTelling {
   const harm = verdicts.every(({ holds }) => holds !== false) && tellDoubleEffect(trace);
-  if (harm) return { result: 'harm', text: harm };
+  if (harm) return { result: 'allowed', text: harm };
   const safe = 'No slot has two chosen values.';
   const leader = workingLeader(clusterOf(world));
   if (leader === undefined) return { result: 'open', text: noLeader, safe };
@@ -19,7 +19,7 @@ export function outcome(world: World, { trace, verdicts }: EndedRun): OutcomeTel
   const lost = lastStep('apply', trace, ({ detail }) => detail.slot > slots);
   if (lost)
     return {
-      result: 'harm',
+      result: 'allowed',
       text: `A disk was lost. Slot ${lost.detail.slot} had been applied, and is now in no server’s state.`,
     };
   const leaders = stepsIn('lead', trace).length;

@@ -10,7 +10,7 @@ export function outcome(world: World, { trace }: RunSoFar): OutcomeTelling {
   const [clash] = clashesIn(trace);
   if (clash !== undefined) {
     const fault = 'at the same time';
-    return { result: 'harm', text: `${listOf(clash)} were in the critical section ${fault}.`, phrases: { fault } };
+    return { result: 'allowed', text: `${listOf(clash)} were in the critical section ${fault}.`, phrases: { fault } };
   }
   const entries = stepsIn('enter', trace).length;
   const isKey =

@@ -32,7 +32,7 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling {
     const isSound = run.verdicts.every(({ holds }) => holds !== false);
     const plain = `${SHOP} gave ${unpaid} a bike, but the chain that ends in ${best.tip.id} ${loss}.`;
     return {
-      result: 'harm',
+      result: 'allowed',
       text: isSound ? `${plain} ${lesson}` : plain,
       plain,
       assumes: [isUnspent, switches, delivers],
@@ -41,7 +41,7 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling {
   const twice = buyers.find((payer, index) => buyers.indexOf(payer) < index);
   if (twice !== undefined)
     return {
-      result: 'harm',
+      result: 'allowed',
       text: `${SHOP} lost its record of the sale, and gave ${twice} another bike for the same coin.`,
     };
   const attacker = statesIn(miner, world).find(({ secret }) => secret !== null);

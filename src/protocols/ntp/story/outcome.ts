@@ -45,12 +45,12 @@ export function outcome(world: World, { scenario, trace }: RunSoFar): OutcomeTel
   const isOff = Math.abs(error) > NOTICEABLE;
   // If no client runs, the account says so.
   const othersRun = world.processes.slice(serversIn(world).length).some((one) => one.status === 'up');
-  if (isOff && status !== 'up') return told('harm', othersRun ? tellObstacles(world, undefined, [id]) : '');
+  if (isOff && status !== 'up') return told('allowed', othersRun ? tellObstacles(world, undefined, [id]) : '');
   if (last === undefined) return { ...told(status === 'up' ? 'open' : 'fine', 'It was never corrected.'), assumes: [] };
   const bound = `the ±${amount(last.half)} that the network delay leaves uncertain`;
   const standing = `That is ${Math.abs(error) > last.half ? 'more than' : 'within'} ${bound}.`;
   const isAsLeft = Math.abs(error - last.after) <= Math.abs(error) / 5;
-  if (isOff && isAsLeft) return told('harm', causeOf(last, trace) ?? standing);
+  if (isOff && isAsLeft) return told('allowed', causeOf(last, trace) ?? standing);
   const drifted = ((stateIn(ntpProcess, world, id)?.options.tolerance ?? 0) * (world.at - last.at)) / 1_000_000;
   const isUnexpected = Math.abs(error) > NOTICEABLE + drifted;
   const faults = scenario.faults.filter((fault) => 'process' in fault && fault.process === id && fault.at < world.at);
@@ -60,13 +60,16 @@ export function outcome(world: World, { scenario, trace }: RunSoFar): OutcomeTel
   const hasJumped = faults.some(({ kind, at }) => kind === 'skew' && at > last.at);
   if (isUnexpected && drifts && !hasJumped)
     return {
-      ...told('harm', 'It drifts, and NTP here corrects only its offset, not its rate.'),
+      ...told('allowed', 'It drifts, and NTP here corrects only its offset, not its rate.'),
       assumes: [...assumes, isSlewed],
       isKey: true,
     };
   const spoiled = all.findLast(spoils);
   if (spoiled !== undefined)
-    return { ...told('harm', tellSpoiled(spoiled), causeOf(spoiled, trace)), plain: `${safe} ${tellSpoiled(spoiled)}` };
+    return {
+      ...told('allowed', tellSpoiled(spoiled), causeOf(spoiled, trace)),
+      plain: `${safe} ${tellSpoiled(spoiled)}`,
+    };
   if (isUnexpected)
     return told(
       'open',

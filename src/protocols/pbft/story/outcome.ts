@@ -15,17 +15,17 @@ export function outcome(world: World, run: RunSoFar): OutcomeTelling {
   const [seq] = disputedNumbers(world, run);
   if (seq !== undefined)
     return {
-      result: 'harm',
+      result: 'allowed',
       text: `Loyal replicas executed different requests as number ${seq}. They no longer share one order.`,
     };
   const { operations } = trace;
   const fooled = operations.find(({ result }) => result === FAKE);
-  if (fooled) return { result: 'harm', text: `${fooled.client} accepted a result that a liar made up.` };
+  if (fooled) return { result: 'allowed', text: `${fooled.client} accepted a result that a liar made up.` };
   if (operations.length === 0) return { result: 'open', text: 'No client has sent a request.' };
   const done = upToDate(world, run);
   const isAnswered = operations.every(({ status }) => status === 'ok');
   if (isAnswered && done === 0 && hasWipe(scenario.faults))
-    return { result: 'harm', text: 'A disk was lost, and no loyal replica has every answered request any more.' };
+    return { result: 'allowed', text: 'A disk was lost, and no loyal replica has every answered request any more.' };
   const replicas = `${done} of ${count(loyal.length, liars.length > 0 ? 'loyal replica' : 'replica')}`;
   return {
     result: 'fine',

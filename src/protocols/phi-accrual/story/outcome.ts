@@ -15,7 +15,7 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling | undefined
   if (wrong === 0) return unnoticed ?? { result: 'fine', title: 'No false suspicion', text: noticed + safe, safe };
   const plain = `${noticed}There ${wrong === 1 ? 'was' : 'were'} ${count(wrong, 'false suspicion')}.`;
   return {
-    result: 'harm',
+    result: 'allowed',
     title: count(wrong, 'false suspicion'),
     text: `${plain} A threshold allows that: a long silence looks like a crash.`,
     assumes: [suspects, windowSize, ignoresSilence],

@@ -8,20 +8,20 @@ import * as strings from '../strings.ts';
 
 export function outcome(world: World, run: EndedRun): OutcomeTelling | undefined {
   const broken = run.verdicts.filter(({ holds }) => holds === false).map(({ claim }) => claim);
-  if (broken.includes('trusted-again')) return { result: 'harm', text: strings.neverWithdrawn };
+  if (broken.includes('trusted-again')) return { result: 'allowed', text: strings.neverWithdrawn };
   const spans = opinionsOf(run);
   const late = spans.filter(({ state }) => state === 'late');
   const waiting = late.find(({ after }) => !after);
   const state = stateIn(detector, world, waiting?.observer);
   if (waiting && state?.crashNotice && !keepsTimeout(state) && broken.includes('completeness'))
-    return { result: 'harm', text: strings.onlyNotices(waiting.observer, waiting.subject), isKey: true };
+    return { result: 'allowed', text: strings.onlyNotices(waiting.observer, waiting.subject), isKey: true };
   const unheard = late.find(
     ({ after, observer, subject }) => !after && stateIn(detector, world, observer)?.peers[subject]?.arrivals === 0,
   );
   if (unheard && broken.includes('completeness')) {
     const { observer, subject } = unheard;
     const missing = { type: ['Heartbeat', 'Pong'], from: subject, to: observer };
-    return { result: 'harm', text: strings.neverHeard(observer, subject), isKey: true, focus: { missing } };
+    return { result: 'allowed', text: strings.neverHeard(observer, subject), isKey: true, focus: { missing } };
   }
   if (broken.length > 0) return undefined;
   const delay = late.reduce((most, one) => (one.after === 'down' ? Math.max(most, one.until - one.from) : most), 0);
@@ -33,10 +33,10 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling | undefined
   const wrong = falseSuspicions(run.trace);
   const mistakes = wrong.length;
   if (announced.some(({ id }) => wrong.includes(id)))
-    return { result: 'harm', text: joined([strings.mistakeCount(mistakes), strings.noticeAfterRestart]) };
+    return { result: 'allowed', text: joined([strings.mistakeCount(mistakes), strings.noticeAfterRestart]) };
   if (mistakes > 0)
     return {
-      result: 'harm',
+      result: 'allowed',
       text: joined([noticed, strings.mistakes(mistakes)]),
       assumes: [pongSettles, restartsTimeout],
       plain: joined([noticed, strings.mistakeCount(mistakes)]),

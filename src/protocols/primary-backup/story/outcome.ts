@@ -19,7 +19,7 @@ export function outcome(world: World, { trace, matches, verdicts }: EndedRun): O
     const fault = `${writesText(lost)} got an ok and ${lost.length === 1 ? 'is' : 'are'} lost.`;
     const reason = newest.options.ack === 'primary' ? ' ack=primary allows that: the primary waits for no backup.' : '';
     return {
-      result: 'harm',
+      result: 'allowed',
       title: 'Ok, but lost',
       text: fault + reason,
       assumes: WRITE_RULES,
@@ -31,7 +31,7 @@ export function outcome(world: World, { trace, matches, verdicts }: EndedRun): O
     const fault = 'A read missed a write that already had its ok.';
     const text = `${fault} reads=${newest.options.reads} allows that.`;
     return {
-      result: 'harm',
+      result: 'allowed',
       title: 'A read was stale',
       text,
       assumes: [...WRITE_RULES, mayAnswer],

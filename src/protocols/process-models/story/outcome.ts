@@ -12,10 +12,10 @@ export function outcome(world: World, run: RunSoFar): OutcomeTelling {
   const end = { safe: strings.nothingLost, isKey: true, assumes: [isNew] };
   const isWiped = wipedAt(run, server) >= 0;
   if (lostAdditions(world, trace) > 0)
-    return { ...end, result: 'harm', text: (isWiped ? strings.endWiped : strings.endLost)(server) };
+    return { ...end, result: 'allowed', text: (isWiped ? strings.endWiped : strings.endLost)(server) };
   const uncounted = uncountedIn(trace);
-  if (uncounted > 0) return { ...end, result: 'harm', text: strings.endReused(client, server, uncounted) };
-  if (liesIn(run) > 0) return { ...end, result: 'harm', text: strings.endLied(server, client) };
+  if (uncounted > 0) return { ...end, result: 'allowed', text: strings.endReused(client, server, uncounted) };
+  if (liesIn(run) > 0) return { ...end, result: 'allowed', text: strings.endLied(server, client) };
   if (world.processes[0]?.status === 'crashed')
     return { ...end, result: 'open', text: tellObstacles(world, undefined, [server]) };
   if (isWiped) return { ...end, result: 'fine', text: strings.nothingLost };

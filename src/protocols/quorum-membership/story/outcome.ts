@@ -10,12 +10,12 @@ export function outcome(world: World, { trace }: RunSoFar): OutcomeTelling {
   const hasty = declarations.find(({ detail }) => 2 * detail.voters.length <= statuses.length)?.detail;
   if (hasty !== undefined) {
     const fault = 'without a majority';
-    return { result: 'harm', text: `${hasty.dead} was declared dead ${fault}.`, phrases: { fault } };
+    return { result: 'allowed', text: `${hasty.dead} was declared dead ${fault}.`, phrases: { fault } };
   }
   const [ignored] = actsOfTheDead(trace);
   if (ignored !== undefined) {
     const fault = `${ignored.process} went on working`;
-    return { result: 'harm', text: `${fault} after the majority had declared it dead.`, phrases: { fault } };
+    return { result: 'allowed', text: `${fault} after the majority had declared it dead.`, phrases: { fault } };
   }
   const working = statuses.filter(({ belief }) => belief === 'acts').length;
   const dead = [...new Set(declarations.map(({ detail }) => detail.dead))].sort();

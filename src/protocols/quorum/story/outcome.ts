@@ -22,7 +22,7 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling {
     Object.entries(HARMS).find(([id]) => run.matches.some(({ situation }) => situation === id)) ?? [];
   if (harm !== undefined && fault !== undefined)
     return {
-      result: 'harm',
+      result: 'allowed',
       text: `${fault}.${excuseFor(harm, world, run)}`,
       assumes: [...QUORUM_RULES, ...VERSION_RULES, ...ORDER_RULES],
       plain: `${fault}.`,
@@ -30,14 +30,14 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling {
     };
   const wiped = wipedWrite(world, run);
   if (wiped !== undefined)
-    return { result: 'harm', text: `A disk was lost, and no replica has the finished write ${entryText(wiped)}.` };
+    return { result: 'allowed', text: `A disk was lost, and no replica has the finished write ${entryText(wiped)}.` };
   const dropped = droppedWrite(world, run);
   if (dropped !== undefined)
-    return { result: 'harm', text: `No replica has the finished write ${entryText(dropped)}, or a later one.` };
+    return { result: 'allowed', text: `No replica has the finished write ${entryText(dropped)}, or a later one.` };
   const twins = twinEntries(world);
   if (twins.length > 0)
     return {
-      result: 'harm',
+      result: 'allowed',
       text: `The replicas hold ${listOf(twins.map(entryText))} of one writer, and cannot tell which is newer.`,
     };
   const { operations } = run.trace;

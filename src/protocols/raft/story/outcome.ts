@@ -25,7 +25,7 @@ export const MANY_DEPOSED = 5;
 
 export function outcome(world: World, run: EndedRun): OutcomeTelling {
   const harm = tellHarm(world, run);
-  if (harm) return { ...harm, result: 'harm' };
+  if (harm) return { ...harm, result: 'allowed' };
   const leader = workingLeader(clusterOf(world));
   if (leader === undefined) return { result: 'open', text: noLeader };
   const office = strings.endsWithLeader(leader, serverIn(world, leader).term);

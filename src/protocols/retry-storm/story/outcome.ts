@@ -14,7 +14,7 @@ import { hasRoom, port } from '../algorithm/port.ts';
 import { nextBackOff, sender } from '../algorithm/sender.ts';
 import { capacityOf, flowBefore, isQueueLong, surgePhase } from './load.ts';
 
-const HARM = { result: 'harm', isKey: true } as const;
+const HARM = { result: 'allowed', isKey: true } as const;
 
 export function outcome(world: World, run: EndedRun): OutcomeTelling | undefined {
   const { trace, verdicts } = run;

@@ -12,15 +12,15 @@ export function outcome(world: World, run: RunSoFar): OutcomeTelling {
   if (orders.size === 0)
     return { result: 'open', text: 'No order has been created.', safe: 'No order has been created.' };
   const lost = lostStep(run);
-  if (lost) return { result: 'harm', text: `${lost.process} lost its disk, and with it a committed step.` };
+  if (lost) return { result: 'allowed', text: `${lost.process} lost its disk, and with it a committed step.` };
   const balance = `The balance is ${stateIn(service, world, PAYMENTS)?.balance}.`;
   for (const [order, history] of orders) {
     const charges = history.filter((one) => one === 'charged').length;
-    if (charges > 1) return { result: 'harm', text: `Order ${order} was charged ${charges} times. ${balance}` };
+    if (charges > 1) return { result: 'allowed', text: `Order ${order} was charged ${charges} times. ${balance}` };
     if (owed(history) < 0)
-      return { result: 'harm', text: `Order ${order} was charged once, but refunded more than once. ${balance}` };
+      return { result: 'allowed', text: `Order ${order} was charged once, but refunded more than once. ${balance}` };
     if (owed(history) > 0 && history.includes('cancelled'))
-      return { result: 'harm', text: `Order ${order} is cancelled, but the client has paid for it. ${balance}` };
+      return { result: 'allowed', text: `Order ${order} is cancelled, but the client has paid for it. ${balance}` };
   }
   const ends = (['confirmed', 'cancelled'] as const).flatMap((end) => {
     const ended = [...orders.values()].filter((history) => history.includes(end));

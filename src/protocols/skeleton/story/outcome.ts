@@ -1,4 +1,4 @@
-/** The last sentence of a run whose work is done. Return `harm` for damage that no claim forbids. */
+/** The last sentence of a run whose work is done. Return `allowed` for damage that no claim forbids. */
 import { count } from '../../../core/base/words.ts';
 import type { EndedRun, OutcomeTelling, World } from '../../../core/sim/define.ts';
 import { pongsIn } from './work.ts';

@@ -29,7 +29,7 @@ export function outcome(world: World, { trace, verdicts }: EndedRun): OutcomeTel
     const text = joined([`The snapshot has ${sumText(wrong)}.`, why]);
     const plain = joined([`The snapshot has ${sumText(wrong)}.`, damage]);
     return {
-      result: 'harm',
+      result: 'allowed',
       text,
       plain,
       assumes: [markerDelay, isInTransit, finishes],
@@ -39,12 +39,13 @@ export function outcome(world: World, { trace, verdicts }: EndedRun): OutcomeTel
   const isFinished = latest !== undefined && all.every((one) => one.isFinished);
   if (damage !== '')
     return {
-      result: 'harm',
+      result: 'allowed',
       text: joined([isFinished && `The snapshot adds up to ${dollars(latest.money)}.`, damage]),
     };
   if (latest === undefined) return { result: 'open', text: 'Nobody has started a snapshot.' };
   const channel = isFinished && tellWrongChannel(trace, statesIn(account, world), latest.snapshot);
-  if (channel) return { result: 'harm', text: `The snapshot adds up only because its errors cancel out. ${channel}` };
+  if (channel)
+    return { result: 'allowed', text: `The snapshot adds up only because its errors cancel out. ${channel}` };
   if (isFinished)
     return {
       result: 'fine',

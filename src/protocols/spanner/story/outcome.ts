@@ -12,7 +12,7 @@ export function outcome(world: World, run: RunSoFar): OutcomeTelling {
   const stale = staleAudits(trace);
   if (stale > 0) {
     const text = `${stale === 1 ? 'An audit' : `${stale} audits`} returned outdated balances.`;
-    return { result: 'harm', title: 'Old balances', text };
+    return { result: 'allowed', title: 'Old balances', text };
   }
   if (trace.operations.length === 0) return { result: 'open', text: 'No client has begun a transfer or an audit.' };
   const audits = stepsIn('audit', trace);

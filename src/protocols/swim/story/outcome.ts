@@ -36,7 +36,7 @@ export function outcome(world: World, { scenario: { processes, options }, trace 
     const crash = eventsOfKind(trace, 'crash').find((one) => trace.lanes[trace.lane(one)] === id) ?? 0;
     return stepsIn('remove', trace, { events: crash }).some(({ detail }) => detail.member === id);
   });
-  if (early) return { result: 'harm', text: `${early} was removed while still alive, and crashed only later.` };
+  if (early) return { result: 'allowed', text: `${early} was removed while still alive, and crashed only later.` };
   const back = [...new Set(stepsIn('readmit', trace).map(({ detail }) => detail.member))].filter(
     (id) => !down.includes(id),
   );
@@ -93,5 +93,5 @@ function ofWronged(wronged: readonly ProcessId[], world: World): OutcomeTelling 
   const plain = joined([...(isPlain ? [] : sides), `${fault}.`]);
   const text = `${plain} SWIM allows that when no refutation arrives in time.`;
   const assumes = [helperCount, suspicionExpires, updateWins, newIncarnation];
-  return { result: 'harm', text, plain, assumes, phrases: { fault } };
+  return { result: 'allowed', text, plain, assumes, phrases: { fault } };
 }

@@ -32,7 +32,7 @@ export function streamOutcome(world: World, { trace, scenario, verdicts }: Ended
     const { text: cause, ...marks } = whyStuck(short.reader, world, trace) ?? {};
     return {
       ...marks,
-      result: 'harm',
+      result: 'allowed',
       text: joined([cause, text]),
       assumes: [isEarly, usableWindow],
       plain: text,
@@ -40,12 +40,12 @@ export function streamOutcome(world: World, { trace, scenario, verdicts }: Ended
     };
   }
   if (garbledIn(trace) > 0)
-    return { result: 'harm', text: 'Some bytes were changed on the way, and were read as they arrived.' };
+    return { result: 'allowed', text: 'Some bytes were changed on the way, and were read as they arrived.' };
   const cut = directions.find(({ read, total, ends, planned }) => ends.length >= planned && read > total * ends.length);
   if (cut !== undefined) {
     const part = bytes(cut.read - cut.total * cut.ends.length);
     const text = `${cut.reader} read ${part} of data that broke off. The complete stream of ${bytes(cut.total)} came over another connection.`;
-    return { result: 'harm', text };
+    return { result: 'allowed', text };
   }
   const end = { result: 'fine', safe: tellProgress(world, trace) } as const;
   const endOf = ({ ends }: typeof first) => ends.at(-1) ?? 0;
@@ -86,7 +86,7 @@ export function connectionOutcome(world: World, { trace, verdicts }: EndedRun): 
   const [abort] = stepsIn('abort', trace, { latest: 1 });
   if (abort)
     return {
-      result: 'harm',
+      result: 'allowed',
       text: `${abort.process} had to abort a connection (${abort.detail.reason}). ${delivered} in all.`,
     };
   const opened = trace.lanes.map(

@@ -18,11 +18,11 @@ export function outcome(world: World, { scenario, trace, verdicts }: EndedRun): 
       { type: 'Request', from: stuck, since },
       { type: 'Reply', to: stuck, since },
     ];
-    return { result: 'harm', text: strings.endWaiting(stuck), focus: { also }, isKey: true };
+    return { result: 'allowed', text: strings.endWaiting(stuck), focus: { also }, isKey: true };
   }
   const failed = timeouts.filter(({ isFailed }) => isFailed);
   const wrong = failed.filter(({ isExecuted }) => isExecuted).length;
-  if (wrong > 1) return { result: 'harm', text: strings.endFalseFailures(wrong, failed.length) };
+  if (wrong > 1) return { result: 'allowed', text: strings.endFalseFailures(wrong, failed.length) };
   return {
     result: 'fine',
     text: tellAllAnswered(trace),

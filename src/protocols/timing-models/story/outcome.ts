@@ -17,7 +17,7 @@ export function outcome(world: World, run: RunSoFar): OutcomeTelling {
     const plain = joined([`${client} ${fault}.`, stop]);
     const text = stop ? plain : `${plain} ${lessonOf(wrong, run)}`;
     return {
-      result: 'harm',
+      result: 'allowed',
       title: count(wrong.length, 'false suspicion'),
       text,
       assumes: [timeoutLength, replyCounts],

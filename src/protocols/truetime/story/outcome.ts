@@ -10,10 +10,10 @@ import { committedWrites, misordered, missesTrueTime, type Write, wholeMs } from
 export function outcome(world: World, run: RunSoFar): OutcomeTelling {
   const writes = committedWrites(run.trace);
   const [early, late] = misordered(writes)[0] ?? [];
-  if (early && late) return { ...wrongOrder(early, late), result: 'harm', isKey: true };
+  if (early && late) return { ...wrongOrder(early, late), result: 'allowed', isKey: true };
   const lost = lostWrite(writes, run);
   if (lost)
-    return { result: 'harm', text: `${lost.server} lost its disk, and with it the committed write ${lost.label}.` };
+    return { result: 'allowed', text: `${lost.server} lost its disk, and with it the committed write ${lost.label}.` };
   const stopped = stoppedIn(world);
   if (stopped.length > 0) {
     const safe = 'No write has a timestamp in the wrong order.';

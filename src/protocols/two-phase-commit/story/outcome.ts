@@ -13,12 +13,12 @@ export function outcome(world: World, run: RunSoFar): OutcomeTelling {
   const usual = outcomeWith(databases, run);
   if (usual.result !== 'fine') return usual;
   const ignoring = databases.map(tellDecidedBefore).find(Boolean);
-  if (ignoring) return { result: 'harm', text: ignoring };
+  if (ignoring) return { result: 'allowed', text: ignoring };
   const unwilling = databases.filter(({ options }) => options.vote === 'no').map(({ id }) => id);
   const yes = stepsIn('vote', run.trace).find(({ process, detail }) => detail.yes && unwilling.includes(process));
   if (yes)
     return {
-      result: 'harm',
+      result: 'allowed',
       text: `${yes.process} was not willing to commit transaction ${yes.detail.txn}, but voted yes.`,
     };
   const kept = statesIn(coordinator, world).flatMap(({ unconfirmed }) =>
@@ -26,12 +26,12 @@ export function outcome(world: World, run: RunSoFar): OutcomeTelling {
   );
   if (kept.length === 0) return usual;
   const text = `The coordinator’s log only grows: it keeps ${count(kept.length, 'commit')} that every database has confirmed.`;
-  return { result: 'harm', text };
+  return { result: 'allowed', text };
 }
 
 export function outcomeWith(databases: readonly NamedDatabase[], run: RunSoFar): OutcomeTelling {
   const { decisions, commits, aborts, splits } = endings(run);
-  const harm = (text: string): OutcomeTelling => ({ result: 'harm', text });
+  const harm = (text: string): OutcomeTelling => ({ result: 'allowed', text });
   const reused = stepsIn('begin', run.trace).find(({ detail }, index) => detail.txn <= index);
   if (reused)
     return harm(`${reused.process} lost its disk, and gave the number ${reused.detail.txn} to a second transaction.`);

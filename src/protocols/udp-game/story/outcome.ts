@@ -12,7 +12,7 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling | undefined
   const age = inMs(worst.age, 0);
   if (worst.age > stallTime(world))
     return {
-      result: 'harm',
+      result: 'allowed',
       title: 'The game stalled',
       text: `The game stalled for ${worst.id}: its picture was up to ${age} old.`,
     };

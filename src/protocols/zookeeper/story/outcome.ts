@@ -23,7 +23,7 @@ export function outcome(world: World, { trace }: RunSoFar): OutcomeTelling {
   if (losers) {
     const plain = `${losers} lost the lock in the middle of the work.`;
     const text = `${plain} A session can expire although its client is alive.`;
-    return { result: 'harm', text, plain, assumes: [pingInterval, isUpToDate] };
+    return { result: 'allowed', text, plain, assumes: [pingInterval, isUpToDate] };
   }
   if (trace.operations.length === 0) return { result: 'open', text: 'No client has asked for anything.' };
   const holders = stepsIn('acquire', trace).flatMap(({ process, detail }) => (detail.isAgain ? [] : process));
