@@ -18,6 +18,8 @@ const IN_LAB = [
   // For the front page's timeline.
   'core/base/pieces.ts',
   'story/leading-role.ts',
+  'draw/timeline/fault-kinds.ts',
+  'draw/timeline/fault-label.ts',
   // For the front page's Raft, and for many other protocols.
   'core/sim/define.ts',
   'core/base/persistent-map.ts',

@@ -26,8 +26,10 @@ for (const [locale, pause] of [
     test('the first load brings no more JavaScript than it may', async ({ page }) => {
       const scripts: Promise<Buffer>[] = [];
       const languages: string[] = [];
+      const files: string[] = [];
       page.on('response', (response) => {
         if (new URL(response.url()).pathname.endsWith('.js')) scripts.push(response.body());
+        files.push(response.url());
         languages.push(...(/language\.(\w+)\.texts/.exec(response.url())?.slice(1) ?? []));
       });
       await page.goto('./');
@@ -40,6 +42,7 @@ for (const [locale, pause] of [
       expect(
         bodies.filter((body) => awaits(parse(String(body), { ecmaVersion: 'latest', sourceType: 'module' }))),
       ).toHaveLength(0);
+      expect(files.filter((url) => url.includes('assets/player-'))).toEqual([]);
       const isEnglish = locale === 'en-GB';
       expect(languages).toEqual(isEnglish ? [] : [locale.slice(0, 2)]);
       const bytes = bodies.reduce((sum, body) => sum + gzipSync(body).length, 0);
