@@ -10,10 +10,11 @@ import type { ProcessId } from '../../core/sim/scenario.ts';
 import type { EventId, EventKind } from '../../core/sim/trace/trace-event.ts';
 import { isLostTo, isSpareCopy } from '../moments/fault-marks.ts';
 import { tellMoot } from '../moments/tell-fault.ts';
+import { isRoutine } from '../notable.ts';
 import { messageOf } from '../path/message-words.ts';
 import { beginOf } from './other-lines.ts';
 
-/** Empty if the fault's name says all. */
+/** Routine messages count only if it hits no others. Empty if the fault's name says all. */
 export function tellFirstHit(run: Simulation, index: number): string {
   const { trace, scenario } = run;
   const fault = present(scenario.faults[index], 'fault');
@@ -26,7 +27,9 @@ export function tellFirstHit(run: Simulation, index: number): string {
   if (fault.kind === 'crash' && !eventsOfKind(trace, 'crash').some((id) => trace.cause(id) === begin))
     return isDownAlready(fault.process);
   const isHit = isLostTo(trace, fault);
-  const lost = eventsOfKind(trace, 'lost').find((id) => isHit(id) && !isSpareCopy(trace, id));
+  const losses = eventsOfKind(trace, 'lost').filter(isHit);
+  const isReal = (id: EventId) => !isSpareCopy(trace, id);
+  const lost = losses.find((id) => !isRoutine(run, trace.cause(id)) && isReal(id)) ?? losses.find(isReal);
   return lost === undefined ? '' : strings.isLost(messageOf(run, trace.cause(lost)));
 }
 

@@ -36,8 +36,9 @@ export function* tellLead(comparison: Comparison, faults: readonly number[], ste
   const why = (isTolerated: boolean) => whyOf(now.run, other.run, faults, isTolerated)?.text;
   const reason = isWorse(difference) ? why(false) : difference === 'fine' && why(true);
   if (reason) return reason;
+  const end = difference === 'slower' && why(true);
   // Of several faults, none is singled out. Each has its own line.
-  if (faults.length > 1) return '';
+  if (faults.length > 1) return end || '';
   const fault = now.run.scenario.faults[faults[0] ?? -1];
   const [first = '', second = ''] = steps.map(({ text }) => text);
   // The name of a fault on one message or timer says what it hits.
@@ -49,8 +50,7 @@ export function* tellLead(comparison: Comparison, faults: readonly number[], ste
   // A result without events of its own, such as a count, has no way that leads to it.
   const leadsThere = finding ? Boolean(finding.evidence?.events.length) : difference === 'fine' && changes.length === 0;
   const reaction = leadsThere ? second : '';
-  const end = difference === 'slower' && why(true);
-  if (!reaction && !end) return fault?.kind === 'trigger' ? '' : hit;
+  if (!reaction && !end) return fault?.kind === 'delay' || now.run.trace.streams ? hit : start;
   const both = joined([start, reaction, end].filter(Boolean).slice(-2));
   return both.length <= LONGEST_LEAD ? both : reaction || both;
 }

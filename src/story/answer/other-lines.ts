@@ -63,7 +63,7 @@ export function tellOtherMessage(run: Simulation, without: Simulation, removed: 
       const send = findSend(one.trace, fault.message);
       return send === undefined ? undefined : captionOf(one, send);
     });
-    if (now && usual && now !== usual) return strings.redirectsFault(labelOf(run, index), `“${usual}”`);
+    if (now && usual && now !== usual) return strings.hitsOtherMessage(now, usual);
   }
   return undefined;
 }

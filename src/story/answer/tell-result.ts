@@ -28,7 +28,8 @@ export function tellCaveat({ difference, now, other, finding, avoided }: Compari
   if (!goesWrong(now) || !goesWrong(other)) return '';
   if (!isBroken(now) && !isBroken(other) && tellDamage(now) === tellDamage(other) && !finding)
     return strings.sameDamage;
-  return !finding || difference === 'slower' || other.told?.result === 'allowed' ? harmAnyway : '';
+  // Beside new damage, this would read as an excuse.
+  return !finding || difference === 'slower' ? harmAnyway : '';
 }
 
 function tellDamage({ told, entries }: Account): string {

@@ -67,7 +67,9 @@ function* conclude(run: Simulation): Pieces<Outcome> {
     const more = loss?.kind === 'work' && !text.includes(loss.fact) ? [loss.fact, loss.comparison] : [];
     const note = (yield* findAssumptionNotes(run)).get(broken.claim);
     const dated = datedFinding(run, broken);
-    const brief = joined(note ? [firstSentences(dated, 1), note] : [said.text, finding && dated]);
+    // A finding of two sentences leaves no room to say that a claim is broken.
+    const start = said === told || firstSentences(dated, 1) === dated ? said.text : dated;
+    const brief = joined(note ? [firstSentences(dated, 1), note] : [start, finding && dated]);
     ending = { ...said, brief, text: firstThatFits(run, [text, note, ...more], [text, note]), result: 'broken' };
   } else if (run.overflow) {
     ending = { text: run.overflow.translation ?? run.overflow.message, result: 'open' };
@@ -181,19 +183,22 @@ function ofAccount(account: Account, why: string): Ending {
     if (status === 'pending') return { text, result: 'open' };
     // A picture of missing messages shows why the work is undone.
     const focus = told?.focus?.missing && told.focus;
-    return {
-      text,
-      brief: joined([...entries.map((one) => firstSentences(tellEntries([one]), 1)), asOneSentence(run, why), then]),
-      focus,
-      phrases: { fault: amount.slice(0, -1) },
-      result: 'allowed',
-    };
+    // The reason is that of the first job that is not done, so only its kind of work is counted.
+    const job = firstUndone(entries);
+    const own = entries.filter(({ undone }) => job && [...undone.values()].includes(job));
+    const brief = why ? joined([firstSentences(tellEntries(own), 1), asOneSentence(run, why)]) : text;
+    return { text, brief, focus, phrases: { fault: amount.slice(0, -1) }, result: 'allowed' };
   }
   if (told === undefined) {
     const { text, result } = ofClaims(run);
     const isUnchecked = result === 'fine' && amount === '' && run.verdicts.every(({ type }) => type === 'safety');
     const trouble = isUnchecked ? tellHindrance(run, undefined, run.reached) : '';
-    if (trouble !== '') return { text: joined([trouble, strings.progressUnchecked]), result: 'open' };
+    if (trouble !== '')
+      return {
+        text: joined([trouble, strings.progressUnchecked]),
+        brief: joined([asOneSentence(run, trouble), strings.progressUnchecked]),
+        result: 'open',
+      };
     return { text: joined([amount, text]), result };
   }
   const then = told.result === 'open' && later !== undefined ? toldOutcome(later) : undefined;

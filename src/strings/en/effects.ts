@@ -81,3 +81,5 @@ export const goalNeedsIt = 'Without it, the run does not reach the goal.';
 export const goalWithoutIt = 'Without it, the run reaches the goal.';
 export const oneRunOnly = 'This run cannot show that the changed rule is safe.';
 export const ruleNeeds = (need: string) => `The rule counts only with ${need}.`;
+export const hitsOtherMessage = (words: string, usual: string) =>
+  `Another fault now hits “${words}” instead of “${usual}”.`;

@@ -86,7 +86,35 @@ break forget-the-way-back`);
 
   it('says when a copy makes a drop hit another message', () => {
     const lines = ['two-phase-commit', '@100ms C1 write x=1', '@0s drop S1-T1.2', '@0s duplicate T1-S1.1'];
-    expect(afterLast(...lines).effect.steps.at(-1).text).toContain('would hit “done” instead');
+    expect(afterLast(...lines).effect.steps.at(-1).text).toContain('instead of “done”');
+  });
+
+  it('does not excuse new damage with old harm', () => {
+    const { effect } = afterLast(
+      `raft clients=2 seed=42 duration=8s
+set reads=pinned-follower
+@1s..7.5s every=200ms C1 write x
+@1.1s..7.5s every=200ms C2 read x
+@3s..5.5s partition S1,S2,C2/S3,S4,S5,C1`,
+      '@3.11s crash C2',
+    );
+    expect(effect).toMatchObject({ difference: 'stuck', text: expect.not.stringContaining('without it') });
+  });
+
+  it('names a lost copy rather than the heartbeat before it', () => {
+    const { lines } = afterLast(textOf('primary-backup/read-without-waiting'), '@1.1s crash M1');
+    expect(lines[0].text).toContain('copy x=2');
+  });
+
+  it('keeps the reason in the outcome when two kinds of work fail', () => {
+    const run = runText(`raft processes=5 duration=3s
+set S1 electionTimeout=130ms
+set reads=lease
+@1s isolate S5
+@1s cut S1-S3
+@1s cut S1-S4
+@2s C1 write x=1`);
+    expect(atOnce(answerOf(run)).outcome.text).toContain('lease');
   });
 
   it('names a fault without its role', () => {
