@@ -15,7 +15,7 @@ import { beginOf } from './other-lines.ts';
 import { reasonFor, tellNoArrival } from './reasons.ts';
 import { whyUnused } from './settings.ts';
 
-/** In letters. Of two steps that do not fit, only the reaction is told. */
+/** In letters. A reaction that does not fit is left to the path: by itself it would seem to be the cause. */
 const LONGEST_LEAD = 190;
 
 export function* whyNothing(
@@ -52,5 +52,5 @@ export function* tellLead(comparison: Comparison, faults: readonly number[], ste
   const reaction = leadsThere ? second : '';
   if (!reaction && !end) return fault?.kind === 'delay' || now.run.trace.streams ? hit : start;
   const both = joined([start, reaction, end].filter(Boolean).slice(-2));
-  return both.length <= LONGEST_LEAD ? both : reaction || both;
+  return both.length <= LONGEST_LEAD ? both : end || hit;
 }

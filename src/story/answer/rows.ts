@@ -3,7 +3,7 @@
 import * as strings from '#strings/answer.ts';
 import { abridged, firstSentences, timeText } from '../../core/base/words.ts';
 import type { TrueTime } from '../../core/sim/scenario.ts';
-import { type Comparison, goesWrong, isBroken, onlyBrokenIn } from '../effects/compare-runs.ts';
+import { type Comparison, goesWrong, onlyBrokenIn } from '../effects/compare-runs.ts';
 import { type Change, changedWaits, isNeutral, lessDoneIn, peerOf } from '../effects/compare-work.ts';
 import type { Row } from '../effects/difference.ts';
 import { gainedIn } from '../effects/work-gained-or-failed.ts';
@@ -26,9 +26,7 @@ export function rowsOf(comparison: Comparison, nextFault: TrueTime): readonly Ro
 function claimRows({ now, other, finding }: Comparison): readonly Row[] {
   const broken = finding?.kind === 'broken' ? finding.summary?.topic : undefined;
   const monitors = [...now.run.protocol.monitors, ...other.run.protocol.monitors];
-  // While another claim stays broken, a saved one would look like a cure.
-  const saved = broken !== undefined || !isBroken(now) ? onlyBrokenIn(other, now)?.claim : undefined;
-  return [broken, saved].flatMap((claim) => {
+  return [broken, onlyBrokenIn(other, now)?.claim].flatMap((claim) => {
     const monitor = monitors.find(({ id }) => id === claim);
     if (monitor === undefined) return [];
     const name = strings.claim(withoutStop(abridged(monitor.claim, 200)));

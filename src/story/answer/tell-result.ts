@@ -26,8 +26,8 @@ export function tellCaveat({ difference, now, other, finding, avoided }: Compari
     return isShared ? strings.sameClaimBreaks : strings.someClaimBreaks;
   }
   if (!goesWrong(now) || !goesWrong(other)) return '';
-  if (!isBroken(now) && !isBroken(other) && tellDamage(now) === tellDamage(other) && !finding)
-    return strings.sameDamage;
+  if (!isBroken(now) && !isBroken(other) && tellDamage(now) === tellDamage(other))
+    return finding ? harmAnyway : strings.sameDamage;
   // Beside new damage, this would read as an excuse.
   return !finding || difference === 'slower' ? harmAnyway : '';
 }

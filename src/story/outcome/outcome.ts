@@ -29,7 +29,7 @@ import { findAssumptionNotes } from './unmet-assumptions.ts';
 
 export interface Outcome extends Moment {
   readonly result: Result;
-  /** For the answer to a press: as a rule, at most two sentences. */
+  /** For the answer to a press: two sentences, and one more for each further kind of work that fails. */
   readonly brief: string;
 }
 type Ending = Sentence & Pick<Outcome, 'result'> & { readonly brief?: string };
@@ -69,7 +69,7 @@ function* conclude(run: Simulation): Pieces<Outcome> {
     const dated = datedFinding(run, broken);
     // A finding of two sentences leaves no room to say that a claim is broken.
     const start = said === told || firstSentences(dated, 1) === dated ? said.text : dated;
-    const brief = joined(note ? [firstSentences(dated, 1), note] : [start, finding && dated]);
+    const brief = firstSentences(joined(note ? [firstSentences(dated, 1), note] : [start, finding && dated]), 2);
     ending = { ...said, brief, text: firstThatFits(run, [text, note, ...more], [text, note]), result: 'broken' };
   } else if (run.overflow) {
     ending = { text: run.overflow.translation ?? run.overflow.message, result: 'open' };
@@ -97,9 +97,9 @@ function* conclude(run: Simulation): Pieces<Outcome> {
 }
 
 /** A goal, a changed rule or a limit adds what must not be left out. */
-function briefOf(run: Simulation, { text, brief = text }: Ending): string {
+function briefOf(run: Simulation, { text, brief = firstSentences(text, 2) }: Ending): string {
   const isPlain = !hasGoal(run) && statedMatches(run).length === 0 && run.scenario.rules === undefined && !run.overflow;
-  return isPlain ? firstSentences(brief, 2) : joined([text, tellUntested(run)]);
+  return isPlain ? brief : joined([text, tellUntested(run)]);
 }
 
 /** Joins what a process waits for with who is down. A sentence that begins with a process keeps its spelling. */
@@ -183,10 +183,8 @@ function ofAccount(account: Account, why: string): Ending {
     if (status === 'pending') return { text, result: 'open' };
     // A picture of missing messages shows why the work is undone.
     const focus = told?.focus?.missing && told.focus;
-    // The reason is that of the first job that is not done, so only its kind of work is counted.
-    const job = firstUndone(entries);
-    const own = entries.filter(({ undone }) => job && [...undone.values()].includes(job));
-    const brief = why ? joined([firstSentences(tellEntries(own), 1), asOneSentence(run, why)]) : text;
+    const parts = [...entries.map((one) => tellEntries([one])), asOneSentence(run, why) || then];
+    const brief = joined(parts.map((part) => firstSentences(part, 1)));
     return { text, brief, focus, phrases: { fault: amount.slice(0, -1) }, result: 'allowed' };
   }
   if (told === undefined) {

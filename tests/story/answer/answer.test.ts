@@ -114,7 +114,22 @@ set reads=lease
 @1s cut S1-S3
 @1s cut S1-S4
 @2s C1 write x=1`);
-    expect(atOnce(answerOf(run)).outcome.text).toContain('lease');
+    expect(atOnce(answerOf(run)).outcome.text).toMatch(/got no answer.*no working leader.*lease/);
+  });
+
+  it('names a claim that a fault saves while another stays broken', () => {
+    const { rows } = afterLast(
+      `raft processes=3 clients=0 duration=2s
+set electionTimeout=3..4s
+@0s cut S1-S2
+@100ms trigger S1 timer=electionTimeout
+@100ms trigger S2 timer=electionTimeout
+@100ms delay S2-S3.1 by=200ms
+@150ms..250ms crash S3
+break forget-vote`,
+      '@100ms crash S1',
+    ).effect;
+    expect(rows[0]).toMatchObject({ name: expect.stringContaining('At most one leader'), now: 'holds' });
   });
 
   it('names a fault without its role', () => {
