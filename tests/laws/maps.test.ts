@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { atOnce } from '../../src/core/base/at-once.ts';
 import { hash } from '../../src/core/sim/randomness.ts';
 import { drawMap, mapSentence } from '../../src/draw/map/draw-map.ts';
+import { kindOf } from '../../src/node/api/effects/effect.ts';
 import { faultMap } from '../../src/story/map/fault-map.ts';
 import { MAP_FAULTS } from '../../src/story/map/map-figure.ts';
 import { spansOf } from '../../src/story/map/spans.ts';
@@ -49,7 +50,7 @@ describe.each(cases)('the %s map of %s', { timeout: 180_000 }, (fault, name) => 
     const { run, map } = open();
     for (const { samples } of map.rows) {
       const sample = samples[hash(SEED, name) % samples.length];
-      expect(kindWith(run, sample.fault), JSON.stringify(sample.fault)).toBe(sample.kind);
+      expect(kindWith(run, sample.fault), JSON.stringify(sample.fault)).toBe(kindOf(sample.difference));
       const spans = spansOf(samples, map);
       expect([...spans.map(({ from }) => from), map.to]).toEqual([map.from, ...spans.map(({ to }) => to)]);
     }

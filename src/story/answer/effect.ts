@@ -15,6 +15,7 @@ import { extraRun, RUN_WORK, withoutFaults } from '../extra-run.ts';
 import { shortened } from '../moments/moment.ts';
 import { disturbances } from '../origin.ts';
 import { findOutcome } from '../outcome/outcome.ts';
+import { PROBE } from '../outcome/probe.ts';
 import { type Path, pathBetween } from '../path/path.ts';
 import { tellLead, whyNothing } from './lead.ts';
 import { tellOtherLine, tellOtherMessage } from './other-lines.ts';
@@ -90,6 +91,7 @@ function* verdictOf(comparison: Comparison, faults: readonly number[]): Pieces<P
   const { difference, now, other, finding, avoided, changes, gainsGoal } = comparison;
   const { run } = now;
   if (finding === undefined && gainsGoal !== undefined) return { difference: 'undecided', verdict: labels.goal };
+  if (finding?.summary?.topic === PROBE) return { difference, verdict: labels.outage };
   // A setting or a restart may improve a run. A fault only hides what is wrong with it.
   if (faults.every((index) => run.scenario.faults[index]?.kind === 'restart')) {
     if (difference === 'better' && !(avoided?.kind === 'broken' && keepsFlaws(run, other.run)))

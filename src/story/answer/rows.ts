@@ -56,7 +56,7 @@ function workRows({ now, other }: Comparison): readonly Row[] {
   });
 }
 
-/** Where work stops, counts fall and waits shorten for that reason alone. So a number is shown only if it decides. */
+/** Where work stops, counts fall and waits shorten for that reason alone. So a number is shown only if it decides, or counts more harm. */
 function shownChanges({ now, other, finding, changes }: Comparison, hasMajor: boolean): readonly Change[] {
   const deciding = changes.find(({ text }) => text === finding?.result);
   if (finding?.kind === 'slower') {
@@ -66,6 +66,8 @@ function shownChanges({ now, other, finding, changes }: Comparison, hasMajor: bo
   if (deciding !== undefined) return [deciding];
   if (hasMajor) return [];
   if (finding !== undefined) return changes.filter(({ kind }) => kind === finding.kind).slice(0, 1);
+  const moreHarm = changes.find(({ summary }) => summary?.topic && summary.size > 0);
+  if (moreHarm !== undefined && goesWrong(now)) return [moreHarm];
   return goesWrong(now) || goesWrong(other) ? [] : changes.filter(isNeutral).slice(0, 1);
 }
 

@@ -25,11 +25,9 @@ export function tellCaveat({ difference, now, other, finding, avoided }: Compari
     const isShared = other.run.verdicts.some((one) => one.claim === claim && one.holds === false);
     return isShared ? strings.sameClaimBreaks : strings.someClaimBreaks;
   }
-  if (!goesWrong(now) || !goesWrong(other)) return '';
-  if (!isBroken(now) && !isBroken(other) && tellDamage(now) === tellDamage(other))
-    return finding ? harmAnyway : strings.sameDamage;
+  if (!goesWrong(now) || !goesWrong(other) || difference === 'same') return '';
   // Beside new damage, this would read as an excuse.
-  return !finding || difference === 'slower' ? harmAnyway : '';
+  return !finding || difference === 'slower' || tellDamage(now) === tellDamage(other) ? harmAnyway : '';
 }
 
 function tellDamage({ told, entries }: Account): string {

@@ -26,7 +26,7 @@ export const DIFFERENCE_WORDS: Readonly<Record<Difference, string>> = {
   none: strings.none,
   better: strings.hides,
   fine: strings.fine,
-  same: strings.noWorse,
+  same: strings.failsAnyway,
   undecided: strings.undecided,
   slower: strings.slower,
   refused: strings.refused,

@@ -1,6 +1,5 @@
 /** Joins the samples of a line into spans with one result each. */
 
-import { failsAnyway } from '#strings/effect-labels.ts';
 import * as strings from '#strings/map.ts';
 import { timeText } from '../../core/base/words.ts';
 import { DIFFERENCE_WORDS, type Difference, isWorse } from '../effects/difference.ts';
@@ -19,7 +18,6 @@ export const GRADE_WORDS: Readonly<Record<Difference, string>> = {
   ...DIFFERENCE_WORDS,
   unknown: strings.untried,
   none: strings.impossible,
-  same: failsAnyway,
 };
 
 /** The spans cover `line`. What lies between two like samples is taken to be like them. */

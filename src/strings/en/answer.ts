@@ -24,5 +24,4 @@ export const isDuplicated = (message: string) => `${message} is duplicated`;
 export const isDropped = (message: string) => `${message} is dropped`;
 export const wasBefore = (value: string) => `Before: ${value}.`;
 export const isNow = (value: string) => `Now: ${value}.`;
-export const sameDamage = 'The outcome is the same either way.';
 export const isLate = (message: string, length: string) => `${message} is delayed by ${length}`;

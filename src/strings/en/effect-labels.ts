@@ -21,4 +21,4 @@ export const pathOfEffect = 'Path of the effect';
 export const closePath = 'Close';
 export const goal = 'decides the goal';
 export const fine = 'no harm';
-export const noWorse = 'no worse';
+export const outage = 'out of service';

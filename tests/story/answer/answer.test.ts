@@ -40,8 +40,7 @@ describe('the answer to a press', () => {
     const run = runOf(RAFT, ...crashes('S1', 'S2', 'S3', 'S5'));
     expect(atOnce(answerOf(run)).effect).toMatchObject({ faults: [0, 1, 2, 3], difference: 'stuck' });
     expect(atOnce(effectOfFaults(run, [0]))).toMatchObject({
-      difference: 'same',
-      text: expect.stringContaining('either'),
+      verdict: 'fails either way',
       rows: [],
     });
   });
@@ -130,6 +129,24 @@ break forget-vote`,
       '@100ms crash S1',
     ).effect;
     expect(rows[0]).toMatchObject({ name: expect.stringContaining('At most one leader'), now: 'holds' });
+  });
+
+  it('shows harm that grows too little for a verdict', () => {
+    const { rows } = afterLast(
+      `ping-heartbeat processes=4 seed=6 duration=4.1s
+@1s..2.5s partition S1,S2/S3,S4`,
+      '@2.76s partition S1/S2,S3,S4',
+    ).effect;
+    expect(rows).toMatchObject([{ before: '8', now: '14' }]);
+  });
+
+  it('does not say of finished work that it is not done', () => {
+    const { effect } = afterLast(textOf('consensus/two-proposers'), '@990ms crash P1', '@990ms crash P2');
+    expect(effect.verdict).toBe('out of service');
+  });
+
+  it('is not green where a slow clock only keeps stale reads from being judged', () => {
+    expect(afterLast(textOf('chain/no-lease'), '@1.327s drift S1 ppm=-500000').outcome.result).toBe('allowed');
   });
 
   it('names a fault without its role', () => {

@@ -9,6 +9,7 @@ import {
   statesIn,
   type World,
 } from '../../../core/sim/define.ts';
+import { countStaleReads } from '../../common/store-work.ts';
 import { headOf } from '../algorithm/configuration.ts';
 import { isTimedOut } from '../algorithm/control.ts';
 import { controlPlane } from '../algorithm/control-plane.ts';
@@ -29,7 +30,7 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling | undefined
     const fault = `${count(lost, 'acknowledged write')} ${lost === 1 ? 'is' : 'are'} missing`;
     return { result: 'allowed', text: `${fault} at ${head}, the head of the chain.`, phrases: { fault } };
   }
-  const damage = tellRepeat(serverIn(world, head)) || tellHaste(world, run);
+  const damage = tellRepeat(serverIn(world, head)) || tellHaste(world, run) || tellStaleReads(run);
   if (damage !== '' && verdicts.every(({ holds }) => holds !== false)) return { result: 'allowed', text: damage };
   const reads = jobs.filter(({ input }) => input.op === 'read').length;
   const settled = 'Every request was answered';
@@ -38,6 +39,12 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling | undefined
       ? `${count(reads, 'read')} needed ${count(trace.steps('query').length, 'question')} to the tail`
       : `The slowest took ${roundedLength(longestWait(jobs))}`;
   return { result: 'fine', text: `${settled}. ${cost}.`, phrases: { settled } };
+}
+
+/** With a slow clock no claim judges the reads. */
+function tellStaleReads({ trace }: EndedRun): string {
+  const stale = countStaleReads(trace);
+  return stale > 0 ? `${count(stale, 'read')} returned an outdated value.` : '';
 }
 
 function tellRepeat(head: ServerState | undefined): string {
