@@ -87,7 +87,7 @@ export function repairValue(kind: FieldKind, written: string, unit?: string): st
 /** The grammar has no hours or days. */
 function inMinutes(value: string): string {
   return value.replace(
-    /^([+-]?)(\d{1,4}) ?(?:(h|hours?)|d|days?)$/i,
+    /^([+-]?)(\d{1,4}) ?(?:(h|hours?)|days?)$/i,
     (_, sign, count, hours) => `${sign}${count * (hours ? 60 : 1440)}min`,
   );
 }

@@ -24,10 +24,7 @@ export function storyText(run: Simulation, options: StoryOptions = {}): string {
   const focuses = withFocus ? atOnce(allMoments(run)).map((moment) => focusText(run, moment)) : [];
   const told = moments.flatMap(({ at, title, text }, index) => [
     `${index + 1}. ${msText(at)}: ${title}${index === moments.length - 1 ? ` (${outcome.result})` : ''}`,
-    ...[
-      answer.effect && index === moments.length - 1 ? withNames(run, answer.outcome.text) : text,
-      focuses[index],
-    ].flatMap((line) => (line ? [`   ${line}`] : [])),
+    ...[text, focuses[index]].flatMap((line) => (line ? [`   ${line}`] : [])),
   ]);
   const lines = [title, '', ...told, ...(answer.effect ? ['', ...answerLines(run, answer)] : [])];
   if (map !== undefined) lines.push('', ...mapLines(run, map));

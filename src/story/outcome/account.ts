@@ -80,7 +80,7 @@ export function* plannedAccountOf(run: Simulation, allowance?: Allowance): Piece
 /** It has its own allowance, so that a run's colour does not depend on who asks first. */
 function* withHarmAhead(account: Account): Pieces<Account> {
   const { run, told, status } = account;
-  if (status === 'short' || told?.result === 'allowed' || firstBroken(run) || endsHeld(run)) return account;
+  if (status === 'short' || (told && told.result !== 'fine') || firstBroken(run) || endsHeld(run)) return account;
   const ahead = yield* runAhead(run, runOnUntil(run));
   const harm = ahead && (yield* tellHarm(ahead));
   if (!harm) return { ...account, ahead };
