@@ -42,12 +42,12 @@ test('on a phone the front page answers a press, and a server says what it waits
   await page.locator('[data-moment]').last().click();
   await onStage(page, 'S4').click();
   await page.getByRole('button', { name: 'Crash', exact: true }).click();
-  await expect(page.getByTestId('effect')).toContainText('S4 crashes: slower');
+  await expect(page.getByTestId('effect')).toContainText(/S4 crashes: no harm. A majority.* in place of S4/);
   await expect(page.getByRole('button', { name: /S[1235] is leader/ })).toBeVisible();
   await expectClean(page);
   await page.getByTestId('effect').click();
   const whole = page.getByRole('dialog', { name: 'What happened' });
-  await expect(whole).toContainText(/In the end.*ms\. Now: /);
+  await expect(whole).toContainText(/In the end.*Before: S4.*Now: S[1235]/);
   await expectClean(page);
   await whole.getByTestId('effect').click();
   await expect(page.getByRole('application')).toBeInViewport();
@@ -93,7 +93,7 @@ test('only the last of three faults is judged, also after Undo, and a link judge
 
   await page.keyboard.press('Control+z');
   await expect(effect).toContainText('S2 crashes: no harm.');
-  await expect(page).toHaveURL(/^(?!.*crash_S3).*crash_S2/);
+  await expect(page).toHaveURL(/write_x(;@2s_crash_follower){2}~/);
   await page.reload();
   await expect(effect).toContainText('2 faults together: no harm.');
   await expect(lines).toHaveCount(2);

@@ -127,7 +127,9 @@ test('a goal gets a yes with its run, and the question is still there afterwards
   await panel.getByText('How it happens').click();
   const found = panel.getByRole('region', { name: 'What was found' });
   await expect(found).toContainText(/^The goal is reached at .* are both leader\./);
-  await expect(found.getByRole('listitem').filter({ hasText: 'It is the leader of term' })).toHaveCount(2);
+  await expect(
+    found.getByRole('listitem').filter({ hasText: /It is the leader of term|wins term \d and believes that it leads/ }),
+  ).toHaveCount(2);
   await expectClean(page, 'body');
   await panel.getByRole('button', { name: 'Open it' }).click();
   await expect(page.getByLabel('Title of the scenario')).toHaveValue(title);

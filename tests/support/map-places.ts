@@ -4,7 +4,7 @@ import { atOnce } from '../../src/core/base/at-once.ts';
 import { runToEnd, type Simulation } from '../../src/core/sim/engine/simulation.ts';
 import { draw } from '../../src/core/sim/randomness.ts';
 import type { Fault } from '../../src/core/sim/scenario.ts';
-import { kindOf } from '../../src/node/api/effects/effect.ts';
+import { kindOf } from '../../src/node/api/effects/verdict.ts';
 import { compareRuns } from '../../src/story/effects/compare-runs.ts';
 import { whyExcluded } from '../../src/story/excluded-fault.ts';
 import { type FaultMap, withFault } from '../../src/story/map/fault-map.ts';

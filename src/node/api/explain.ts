@@ -15,8 +15,8 @@ import { allMoments } from '../../story/moments/moments.ts';
 import { withNames } from '../../story/names.ts';
 import { outcomeOf } from '../../story/outcome/outcome.ts';
 import { runTitle } from '../../story/title.ts';
-import { kindOf } from './effects/effect.ts';
 import { faultEffects } from './effects/fault-effects.ts';
+import { kindOf } from './effects/verdict.ts';
 import { readChoice } from './options.ts';
 import type { Decision, Explanation, FaultMap } from './types.ts';
 

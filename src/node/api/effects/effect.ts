@@ -1,8 +1,6 @@
 /** The `effects` of `explain`, as they were released (docs/command-line.md). The page does not use them. */
 
 import type { EventId } from '../../../core/sim/trace/trace-event.ts';
-import type { Difference } from '../../../story/effects/difference.ts';
-import type { PathStep } from '../../../story/path/path.ts';
 
 /** `unknown`: the run without the fault was too costly to compute. */
 export type EffectKind =
@@ -27,7 +25,8 @@ export interface Effect {
   readonly text: string;
   /** The events from the change to its result, ascending. */
   readonly path: readonly EventId[];
-  readonly steps: readonly PathStep[];
+  /** `event` is absent for something that does not happen. */
+  readonly steps: readonly { readonly event?: EventId | undefined; readonly text: string }[];
   /** What becomes of the claims and the work. */
   readonly result: string;
   /** The indices of the faults whose damage it prevents. */
@@ -41,8 +40,4 @@ export interface FaultEffect extends Effect {
   readonly together?: readonly number[];
   /** Later faults that would have had this effect in its place. */
   readonly standIns?: readonly number[];
-}
-
-export function kindOf(difference: Difference): EffectKind {
-  return difference === 'fine' || difference === 'same' || difference === 'undecided' ? 'absorbed' : difference;
 }

@@ -16,12 +16,12 @@ import {
   tellAvoided,
 } from '../../../story/effects/compare-runs.ts';
 import { isNeutral, peerOf } from '../../../story/effects/compare-work.ts';
-import type { EffectSummary } from '../../../story/effects/difference.ts';
+import type { Difference, EffectSummary } from '../../../story/effects/difference.ts';
 import type { Account, Entry } from '../../../story/outcome/account.ts';
 import { tellEntries, tellLater } from '../../../story/outcome/tell-account.ts';
 import type { Evidence } from '../../../story/path/path.ts';
 import { datedFinding, findingOf } from '../../../story/standing.ts';
-import { type Effect, type EffectVerdict, kindOf } from './effect.ts';
+import type { Effect, EffectKind, EffectVerdict } from './effect.ts';
 
 export interface Judged extends Pick<Effect, 'kind' | 'verdict' | 'result'> {
   readonly summary?: EffectSummary | undefined;
@@ -153,4 +153,8 @@ function tellRest({ now, other, avoided }: Comparison): string {
     joined([tellEntries(planned.length > 0 ? planned : now.entries), tellLater(now, now.entries)]) ||
     strings.noClaimBreaks
   );
+}
+
+export function kindOf(difference: Difference): EffectKind {
+  return difference === 'fine' || difference === 'same' || difference === 'undecided' ? 'absorbed' : difference;
 }
