@@ -23,7 +23,7 @@ async function record(page) {
   const clip = page.locator('[data-fault="0"]');
   await clip.waitFor();
   await page.keyboard.press('End');
-  await clip.getByText('breaks a claim').waitFor();
+  await page.locator('[data-testid="moment"][data-result="broken"]').waitFor();
   await page
     .getByText(/^If set to .*: breaks a claim/)
     .nth(1)
