@@ -106,7 +106,9 @@ async function untilAnswered(browser, address, servers) {
     await page.waitForTimeout(2000);
     await page.getByTestId('effect').evaluateAll((all) => all.map((one) => one.toggleAttribute('data-old', true)));
     if (server === servers.at(-1)) await slowDown(page);
-    ms = await untilPainted(page, 'pointerup', '[data-testid="effect"]:not([data-old])', () => page.mouse.click(x + 9, y + 9));
+    ms = await untilPainted(page, 'pointerup', '[data-testid="effect"]:not([data-old])', () =>
+      page.mouse.click(x + 9, y + 9),
+    );
   }
   await page.close();
   return ms;
