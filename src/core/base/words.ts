@@ -96,3 +96,7 @@ export function firstSentences(text: string, most: number): string {
     .join('')
     .trim();
 }
+
+export function withoutStop(sentence: string): string {
+  return sentence.replace(/[.。]$/, '');
+}

@@ -1,7 +1,7 @@
 /** The few things that differ most between two runs, each as before and now. */
 
 import * as strings from '#strings/answer.ts';
-import { abridged, firstSentences, timeText } from '../../core/base/words.ts';
+import { abridged, firstSentences, timeText, withoutStop } from '../../core/base/words.ts';
 import type { TrueTime } from '../../core/sim/scenario.ts';
 import { type Comparison, goesWrong, onlyBrokenIn } from '../effects/compare-runs.ts';
 import { type Change, changedWaits, isNeutral, lessDoneIn, peerOf } from '../effects/compare-work.ts';
@@ -69,8 +69,4 @@ function shownChanges({ now, other, finding, changes }: Comparison, hasMajor: bo
   const moreHarm = changes.find(({ summary }) => summary?.topic && summary.size > 0);
   if (moreHarm !== undefined && goesWrong(now)) return [moreHarm];
   return goesWrong(now) || goesWrong(other) ? [] : changes.filter(isNeutral).slice(0, 1);
-}
-
-function withoutStop(sentence: string): string {
-  return sentence.replace(/[.。]$/, '');
 }

@@ -1,7 +1,7 @@
 /** Joins the samples of a line into spans with one result each. */
 
 import * as strings from '#strings/map.ts';
-import { timeText } from '../../core/base/words.ts';
+import { firstSentences, timeText, withoutStop } from '../../core/base/words.ts';
 import { DIFFERENCE_WORDS, type Difference, isWorse } from '../effects/difference.ts';
 import type { MapPlace } from './places.ts';
 import type { Place, Sample } from './sweep.ts';
@@ -71,9 +71,9 @@ export function wordingsOf(span: Span<MapPlace>): readonly string[] {
   const { briefest, isOnTop } = worstSample(span) ?? {};
   const short = briefest && span.samples.some((one) => one.briefest !== briefest) ? strings.upTo(briefest) : briefest;
   // Each sentence on undone work stands by itself. The first of an outcome may tell only what went well.
-  const first = (span.grade === 'stuck' || span.grade === 'refused') && sentences.split(/(?<=\.) |(?<=。)/)[0];
+  const first = (span.grade === 'stuck' || span.grade === 'refused') && firstSentences(sentences, 1);
   const word = GRADE_WORDS[span.shown];
   return [sentences, first, short, isOnTop && span.shown === 'harm' && strings.onTop(word), word].flatMap((one) =>
-    one ? [one.replace(/[.。]$/, '')] : [],
+    one ? [withoutStop(one)] : [],
   );
 }

@@ -240,7 +240,8 @@ network delay=150ms
   });
 
   it('is not traced to a reply that nothing answers', () => {
-    const text = JSON.stringify(edit(textOf('retry-storm/recovery'), 'break no-back-off'));
+    const { steps, result } = edit(textOf('retry-storm/recovery'), 'break no-back-off');
+    const text = [...steps.map((step) => step.text), result].join(' ');
     expect(text).toContain('0 requests answered');
     expect(text).not.toContain('The answer to');
   });

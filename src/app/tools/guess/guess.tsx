@@ -4,10 +4,11 @@ import { useEffect, useRef } from 'react';
 import { create } from 'zustand';
 import { LANGUAGE } from '#language';
 import * as strings from '#strings/guess.ts';
+import type { Result } from '../../../core/sim/protocol/telling.ts';
 import type { Scenario } from '../../../core/sim/scenario.ts';
 import { isSameScenario } from '../../../core/sim/staging/written.ts';
 import { useTask } from '../../../scheduling/use-task.ts';
-import { findOutcome, type Outcome } from '../../../story/outcome/outcome.ts';
+import { findOutcome } from '../../../story/outcome/outcome.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { session, useSession } from '../../document/session/session.ts';
 import { useUi } from '../../document/session/ui.ts';
@@ -15,8 +16,6 @@ import { useWholeRun } from '../../document/session/use-whole-run.ts';
 import { useVeil } from '../../document/session/veil.ts';
 import styles from './guess.module.css';
 import { RESULT_WORDS, resultWords } from './result-words.ts';
-
-type Result = Outcome['result'];
 
 interface GuessProps {
   /** Names the try or the failure. */
