@@ -3,6 +3,7 @@
 import { LINK_START } from '../core/scenario/repair-link.ts';
 import { isCourse } from '../teach/course/parse-course.ts';
 import { isLesson } from '../teach/lesson/is-lesson.ts';
+import { asHashLink, isPageLink } from '../teach/page-links.ts';
 import { isClojure } from './histories/clojure-source.ts';
 import { notationOf, withoutPasting } from './histories/history-text.ts';
 import { isJepsenLog, isOperationLine } from './histories/jepsen-entries.ts';
@@ -80,6 +81,7 @@ function kindOfLines(head: string): FileKind {
   if (lines.some((line) => SCENARIO_LINE.test(line.split(LINK, 1)[0] ?? ''))) return 'scenario';
   if (links > 0) return links === 1 ? 'link' : 'links';
   if (CLOCK.test(settings)) return 'log';
+  if (said.filter(isPageLink).length === 1) return 'link';
   // A protocol's name alone is a scenario.
   return /^\s*[a-z][\w-]*\s*$/i.test(said[0] ?? '') && (said.length === 1 || settings !== head)
     ? 'scenario'
@@ -88,6 +90,8 @@ function kindOfLines(head: string): FileKind {
 
 /** The link in a file of the kind `link`, from `#` on. */
 export function linkIn(text: string): string {
+  const page = LINK.test(text) ? undefined : text.split('\n').find(isPageLink);
+  if (page !== undefined) return asHashLink(page);
   const start = Math.max(0, text.search(LINK));
   const [link = ''] = WRAPPED_LINK.exec(text.slice(start)) ?? [];
   // Quotes belong to the link unless one stands before it, as in HTML or CSV.

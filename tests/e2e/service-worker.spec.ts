@@ -113,6 +113,35 @@ test('on a good network a new version opens at once, and so does a login', async
   await expect(page).toHaveTitle('Log in');
 });
 
+test('a path leads to its route when the network fails, and is never stored', async ({ page }) => {
+  await firstVisit(page);
+  host.faults.set('raft/', (response) => response.writeHead(200, HTML).end('<title>Raft</title>'));
+  await page.goto(`${host.address}raft/`);
+  await expect(page).toHaveTitle('Raft');
+  host.faults.clear();
+  for (const [fault, path, route] of [
+    [drop, 'raft/', '#/topic/raft'],
+    [drop, 'raft/index.html#v1/raft', '#v1/raft'],
+    [hang, 'raft/start-up?lang=es#~t=5', '?lang=es#/raft/start-up~t=5'],
+  ] as const) {
+    host.faults.set('*', fault);
+    host.requests.length = 0;
+    await page.goto(host.address + path);
+    await expect(page).toHaveURL(host.address + route);
+    await expect(page).toHaveTitle('1');
+    expect(host.requests).not.toContain('index.html');
+  }
+});
+
+test('a slow page in another folder is waited for', async ({ page }) => {
+  await firstVisit(page);
+  host.faults.set('blog/', (response) =>
+    setTimeout(() => response.writeHead(200, HTML).end('<title>Blog</title>'), 3_500),
+  );
+  await page.goto(`${host.address}blog/`);
+  await expect(page).toHaveTitle('Blog');
+});
+
 test('a change of language fetches only its texts', async ({ page }) => {
   await firstVisit(page);
   host.requests.length = 0;

@@ -3,6 +3,7 @@
 import { kindOfLink } from '../../core/scenario/link-kind.ts';
 import { lazy } from '../../views/ui/lazy.tsx';
 import { EMBEDDED } from '../base/browser/embed.ts';
+import { currentHash } from '../base/browser/page-address.ts';
 import { NAVIGATE } from '../document/open/navigate.ts';
 import { hasNewHash, leaveEntry, showPage } from '../document/open/open.ts';
 import { WORKBENCH } from '../document/open/page.ts';
@@ -13,7 +14,7 @@ export const Pages = lazy(async () => (await importPages()).Pages);
 
 export async function openFirstAddress(): Promise<void> {
   // A history entry may name a saved run.
-  const isFront = () => !EMBEDDED && kindOfLink(location.hash).kind === 'empty' && history.state?.run === undefined;
+  const isFront = () => !EMBEDDED && kindOfLink(currentHash()).kind === 'empty' && history.state?.run === undefined;
   if (isFront()) restoreAddress();
   return isFront() ? showPage({ kind: 'front' }) : openByRoutes(true);
 }

@@ -8,6 +8,7 @@ import { createRoot } from 'react-dom/client';
 import { LANGUAGE } from '#language';
 import { watchCode } from '../../protocols/loading.ts';
 import { EMBEDDED } from '../base/browser/embed.ts';
+import { leavePathAtLinks } from '../base/browser/leave-path.ts';
 import { Shell } from '../base/controls/shell-actions.ts';
 import { listenForKeys } from '../tools/commands/keyboard.ts';
 import { ACTIONS } from './actions.ts';
@@ -19,6 +20,7 @@ const root = document.getElementById('root');
 if (root === null) throw new Error('Lightcone bug: the page has no root');
 document.documentElement.lang = LANGUAGE;
 if (!EMBEDDED) keepForOffline();
+leavePathAtLinks();
 watchCode({ now: () => performance.now(), pause: () => new Promise((done) => setTimeout(done)) });
 const page = createRoot(root);
 if (new URLSearchParams(location.search).has('notes')) {

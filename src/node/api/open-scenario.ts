@@ -15,6 +15,7 @@ import type { Scenario } from '../../core/sim/scenario.ts';
 import { kindOf, linkIn } from '../../interop/file-kind.ts';
 import { loadFor } from '../../protocols/load-for.ts';
 import { loaded, protocolOf } from '../../protocols/loading.ts';
+import { asHashLink } from '../../teach/page-links.ts';
 import { InputError, orThrow } from './input-error.ts';
 import { asText } from './options.ts';
 
@@ -32,7 +33,7 @@ export interface Opened {
 /** Text, JSON, a link, or a text that contains one link. */
 export async function openScenario(input: unknown, warn?: Warn): Promise<Opened> {
   const text = asText(input, 'a scenario');
-  if (isLink(text) && !/\s/.test(text)) return openLink(text, warn);
+  if (isLink(asHashLink(text)) && !/\s/.test(text)) return openLink(text, warn);
   return openText(text, warn);
 }
 
@@ -43,7 +44,8 @@ export async function openText(text: string, warn?: Warn): Promise<Opened> {
   return withProtocol(orThrow(scenario));
 }
 
-export async function openLink(link: string, warn?: Warn): Promise<Opened> {
+export async function openLink(address: string, warn?: Warn): Promise<Opened> {
+  const link = asHashLink(address);
   const hash = link.slice(Math.max(link.indexOf('#'), 0));
   const repaired = repairPath(hash);
   const kind = kindOfLink(repaired);

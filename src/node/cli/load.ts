@@ -2,6 +2,7 @@
 import { existsSync } from 'node:fs';
 import { MAX_JSON_BYTES } from '../../core/scenario/limits.ts';
 import { isLink } from '../../core/scenario/read-link.ts';
+import { asHashLink } from '../../teach/page-links.ts';
 import { InputError } from '../api/input-error.ts';
 import { type Opened, openLink, openText } from '../api/open-scenario.ts';
 import { atMost } from './arguments.ts';
@@ -18,7 +19,8 @@ export async function loadScenario(positionals: readonly string[]): Promise<Open
   const [argument] = atMost(1, positionals);
   if (argument === undefined) throw new InputError('name a scenario: a file, or a link in quotes');
   // A file's name may contain a `#` too.
-  if ((argument.includes('#') || isLink(argument)) && !existsSync(argument)) return openLink(argument, warn);
+  if ((argument.includes('#') || isLink(asHashLink(argument))) && !existsSync(argument))
+    return openLink(argument, warn);
   const text = await readFile(argument, MAX_JSON_BYTES);
   if (!text.ok) throw await fileError(argument, ['scenario'], text.error);
   try {

@@ -50,6 +50,6 @@ function unknownCommand(word: string): string {
   const names = COMMANDS.map(([name]) => name);
   const meant = closest(word, names);
   if (meant !== undefined) return `"${word}" is not a command: did you mean ${meant}?`;
-  if (existsSync(word) || word.includes('#')) return `name a command before "${word}", such as serve or simulate`;
+  if (existsSync(word) || /#|:\/\//.test(word)) return `name a command before "${word}", such as serve or simulate`;
   return `"${word}" is not a command (${names.join(', ')})`;
 }

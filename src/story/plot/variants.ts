@@ -11,6 +11,7 @@ import { parseJson } from '../../core/scenario/from-json.ts';
 import type { ScenarioJson } from '../../core/scenario/json-schema.ts';
 import { MAX_PLOT_VARIANTS } from '../../core/scenario/limits.ts';
 import type { Warning } from '../../core/scenario/option-fit.ts';
+import { possiblePaths } from '../../core/scenario/page-path.ts';
 import { formatProblems } from '../../core/scenario/problems.ts';
 import { decodeLink } from '../../core/scenario/read-link.ts';
 import { toJson } from '../../core/scenario/to-json.ts';
@@ -183,7 +184,8 @@ function scenarioNamed(name: string, run: Subject, catalog: Catalog): Result<Sub
     const link = decodeLink(name, catalog);
     return link.ok ? ok(subjectOf(link.value.scenario, catalog)) : fail(formatProblems(link.error.problems));
   }
-  const [id = '', path] = name.replace(/^.*#\/|~.*/g, '').split('/');
+  const ofPage = name.includes('#/') ? undefined : possiblePaths(name).at(-2);
+  const [id = '', path] = (ofPage ?? name.replace(/^.*#\/|~.*/g, '')).split('/');
   const known = catalog(id)?.gallery.find((one) => one.path === path);
   return known ? parsedSubject(asMeant(known), catalog) : fail(`it is not "${THIS}", a run of the gallery or a link`);
 }

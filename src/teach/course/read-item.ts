@@ -5,6 +5,7 @@ import { MAX_LINK_BYTES } from '../../core/scenario/limits.ts';
 import { fitsInLink } from '../../core/scenario/link.ts';
 import { splitView } from '../../core/scenario/link-view.ts';
 import { LINK_START, repairPath } from '../../core/scenario/repair-link.ts';
+import { asHashLink } from '../page-links.ts';
 import { type Item, itemAddress } from './course.ts';
 
 const NAMES: Readonly<Record<Item['kind'], RegExp>> = {
@@ -33,9 +34,9 @@ export function readItem(kind: Item['kind'], written: string): Result<Item, stri
   return ok(item);
 }
 
-/** What a link leads to. Whatever stands before its `#` is dropped. undefined: it is no link to an item. */
+/** What a link leads to. The lab's own address is dropped. undefined: it is no link to an item. */
 export function itemOfLink(link: string): Item | undefined {
-  const hash = repairPath(link.replace(/^[^#]*/, ''));
+  const hash = repairPath(asHashLink(link).replace(/^[^#]*/, ''));
   const [, kind, id = ''] = /^#\/(topic|failure)\/([^/]+)/.exec(hash) ?? [];
   if (kind === 'topic' || kind === 'failure') return { kind, name: id };
   const [, lesson] = /^#\/lesson\/([^/]+\/[^/]+)/.exec(hash) ?? [];

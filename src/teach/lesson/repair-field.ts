@@ -5,6 +5,7 @@ import { readEvent } from '../../core/scenario/query/read-events.ts';
 import { readCondition, readValue } from '../../core/scenario/query/read-query.ts';
 import { plain, repairDurations, withoutPunctuation } from '../../core/scenario/repair-value.ts';
 import { readDuration } from '../../core/scenario/units.ts';
+import { asHashLink } from '../page-links.ts';
 import { KEYS, type Key, LOOSE_FIELD } from './read-lines.ts';
 
 export interface LooseField {
@@ -34,8 +35,8 @@ export function repairFieldValue({ key, value }: LooseField): string {
     case 'run':
     case 'solution':
     case 'no solution':
-      return word
-        .slice(word.indexOf('#') + 1)
+      return asHashLink(word)
+        .replace(/^[^#]*#/, '')
         .replace(/^\/| (?=\/)|(?<=\/) /g, '')
         .toLowerCase();
     case 'level':

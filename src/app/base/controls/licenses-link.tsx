@@ -1,5 +1,6 @@
 /** A link to the licence notices that the build writes (`scripts/licenses.ts`). */
 import * as strings from '#strings/front.ts';
+import { labFile } from '../browser/page-address.ts';
 
 let address: string | undefined;
 
@@ -17,5 +18,5 @@ export function LicensesLink() {
 /** The lab as one HTML file carries the text inside itself. */
 function noticesAddress(): string {
   const text = document.querySelector<HTMLTemplateElement>('template#lightcone-licenses')?.content.textContent;
-  return text ? URL.createObjectURL(new Blob([text], { type: 'text/plain;charset=utf-8' })) : './licenses.txt';
+  return text ? URL.createObjectURL(new Blob([text], { type: 'text/plain;charset=utf-8' })) : labFile('licenses.txt');
 }

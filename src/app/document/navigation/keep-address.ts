@@ -1,5 +1,6 @@
 import { kindOfLink } from '../../../core/scenario/link-kind.ts';
 import { isSameScenario } from '../../../core/sim/staging/written.ts';
+import { currentHash } from '../../base/browser/page-address.ts';
 import { writeAddress } from '../open/current-run.ts';
 import { getOpen } from '../open/open.ts';
 import { clearAddressChanges, storeAddressChanges } from '../open/replace-address.ts';
@@ -19,7 +20,7 @@ export function keepAddress(): () => void {
     const { past, dragBase } = session.getState();
     // A first visit and a gallery run keep their own address until something is edited.
     const isSaved = (getOpen().savedId ?? history.state?.run) !== undefined;
-    const own = past.length === 0 && !isSaved && kindOfLink(location.hash).kind !== 'scenario';
+    const own = past.length === 0 && !isSaved && kindOfLink(currentHash()).kind !== 'scenario';
     if (!own && dragBase === undefined) writeAddress();
   };
   const writeSoon = () => {
@@ -39,7 +40,7 @@ export function keepAddress(): () => void {
   });
   const onLeave = () => {
     clearTimeout(timer);
-    const { hash } = location;
+    const hash = currentHash();
     stashUnsaved(session.getState());
     if (timer !== undefined || unsaved.size > 0) write();
     storeAddressChanges(hash);

@@ -5,6 +5,7 @@ import type { LinkView } from '../../../core/scenario/link-view.ts';
 import type { Scenario, TrueTime } from '../../../core/sim/scenario.ts';
 import { hasSameText } from '../../../store/lineage.ts';
 import { PLOT_FIGURE } from '../../../story/map/map-figure.ts';
+import { currentHash } from '../../base/browser/page-address.ts';
 import { session } from '../session/session.ts';
 import { timelinePairs } from '../session/timeline-view.ts';
 import { type Pane, useUi } from '../session/ui.ts';
@@ -72,7 +73,7 @@ export function writeAddress(): void {
   if (lesson !== undefined) {
     const atStep = entry && { ...entry, step: lesson.step };
     // A lesson that its author is trying out has no address to return to.
-    if (!ownAddress.startsWith('#/lesson/')) return replaceAddress(location.hash, atStep);
+    if (!ownAddress.startsWith('#/lesson/')) return replaceAddress(currentHash(), atStep);
     return writeOnPage(ownAddress, lesson.scenario, atStep);
   }
   const address = currentAddress();

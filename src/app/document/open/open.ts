@@ -5,6 +5,8 @@ import type { Micros, TrueTime } from '../../../core/sim/scenario.ts';
 import type { Recording } from '../../../store/recording.ts';
 import type { Session } from '../../../store/session.ts';
 import type { Subject } from '../../../store/side-by-side.ts';
+import { leaveUnrelatedPath } from '../../base/browser/leave-path.ts';
+import { currentHash } from '../../base/browser/page-address.ts';
 import { session, useSelected } from '../session/session.ts';
 import { NO_LESSON, type Ui, useUi } from '../session/ui.ts';
 import type { OpenLesson } from './open-lesson.ts';
@@ -69,7 +71,7 @@ export function useOpen<Value>(select: (open: Open) => Value): Value {
 
 export const currentPage = (): Page => getOpen().page;
 export const usePage = (): Page => useOpen(({ page }) => page);
-export const hasNewHash = (): boolean => location.hash !== getOpen().hash;
+export const hasNewHash = (): boolean => currentHash() !== getOpen().hash;
 export const workbenchState = (): Session => getOpen().setAside?.state ?? session.getState();
 
 /** Like `session.subscribe`, but silent about the runs of other pages. */
@@ -84,6 +86,7 @@ export function showPage(page: Page): void {
     leaveLesson();
     setPresenting(false);
   }
+  leaveUnrelatedPath();
   const hasOrigin = page.kind === 'workbench' || page.kind === 'topic';
   store.setState({ ...atAddress({ ...page }), origin: hasOrigin ? history.state?.origin : undefined });
 }
@@ -93,12 +96,13 @@ export const leaveEntry = (): void => store.setState({ hash: undefined });
 
 /** The page has rewritten its own address. */
 export function noteHash(): void {
+  leaveUnrelatedPath();
   store.setState(atAddress(currentPage()));
 }
 
 function atAddress(page: Page): Partial<Open> {
-  const shown = { page, hash: location.hash };
-  const ownAddress = history.state?.page ?? (location.hash || '#/');
+  const shown = { page, hash: currentHash() };
+  const ownAddress = history.state?.page ?? (currentHash() || '#/');
   return { ...shown, ownAddress, ...(page.kind === 'workbench' && { workbench: { ...shown, page } }) };
 }
 

@@ -2,6 +2,8 @@
  * A reload restores the address from when it began, but the old page lives on until the new one arrives, for seconds on
  * a slow network. So the old page stores its later address changes for the new one.
  */
+
+import { currentHash } from '../../base/browser/page-address.ts';
 import { readStored, removeStored, type StoredFormat, writeStored } from '../../base/browser/storage.ts';
 import { getOpen, noteHash } from './open.ts';
 
@@ -23,7 +25,7 @@ const MAX_HASHES = 30;
 let written: readonly string[] = [];
 
 function hashesOfEntry(): readonly string[] {
-  return written.at(-1) === location.hash ? written : [location.hash];
+  return written.at(-1) === currentHash() ? written : [currentHash()];
 }
 
 /** `history.replaceState`, in a way that survives a reload in progress. */
@@ -31,7 +33,7 @@ export function replaceAddress(address: string, state: object | null = null): vo
   const before = hashesOfEntry().slice(-MAX_HASHES);
   const { origin } = getOpen();
   history.replaceState(origin ? { ...state, origin } : state, '', address);
-  written = [...before, location.hash];
+  written = [...before, currentHash()];
   noteHash();
 }
 
@@ -40,7 +42,7 @@ export function storeAddressChanges(last: string): void {
   const changes: AddressChanges = {
     from: hashesOfEntry(),
     last,
-    to: location.hash,
+    to: currentHash(),
     entry: history.state,
     search: location.search,
   };
@@ -63,6 +65,6 @@ export function restoreAddress(): void {
   clearAddressChanges();
   const [load] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[];
   // A user who follows a link again, or goes further back, wants that address and not its later edits.
-  const isSame = load?.type === 'reload' ? from?.includes(location.hash) : last === location.hash;
+  const isSame = load?.type === 'reload' ? from?.includes(currentHash()) : last === currentHash();
   if (isSame && search === location.search) history.replaceState(entry, '', to);
 }

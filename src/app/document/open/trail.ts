@@ -1,6 +1,7 @@
 /** Where the reader came from, so that breadcrumbs and Back lead there, to the same scroll position and search. */
 import type { MouseEvent } from 'react';
 import { create } from 'zustand';
+import { currentHash } from '../../base/browser/page-address.ts';
 import { getOpen } from './open.ts';
 import type { Crumb } from './page.ts';
 
@@ -56,5 +57,5 @@ export function noteLink(hash: string): void {
 export function keepOrigin(): void {
   const { link, crumb: origin = getOpen().origin } = useTrail.getState();
   useTrail.setState({ link: undefined });
-  if (origin && link === location.hash && history.state === null) history.replaceState({ origin }, '', link);
+  if (origin && link === currentHash() && history.state === null) history.replaceState({ origin }, '', link);
 }

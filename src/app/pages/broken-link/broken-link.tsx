@@ -8,6 +8,7 @@ import { loadFor } from '../../../protocols/load-for.ts';
 import { loaded, protocolOf } from '../../../protocols/loading.ts';
 import { problemText } from '../../../store/in-english.ts';
 import controls from '../../../views/ui/controls.module.css';
+import { currentHash } from '../../base/browser/page-address.ts';
 import { backToWork, openRun } from '../../document/navigation/open-run.ts';
 import { saveCurrentRun } from '../../document/saving/autosave.ts';
 import { noteInput } from '../../document/session/input-notes.ts';
@@ -17,12 +18,12 @@ export function BrokenLink({ failure, hash }: { readonly failure: LinkFailure; r
   const [text, setText] = useState(failure.text);
   const [problems, setProblems] = useState<readonly Problem[]>(failure.problems);
   const open = async () => {
-    const address = location.hash;
+    const address = currentHash();
     const missing = await loadFor(text);
     if (missing.length > 0) return setProblems(missing);
     const warnings: Problem[] = [];
     const parsed = parseScenario(text, loaded, (warning) => warnings.push(warning));
-    if (location.hash !== address) return; // the user has navigated away
+    if (currentHash() !== address) return; // the user has navigated away
     if (!parsed.ok) return setProblems(parsed.error);
     const protocol = protocolOf(parsed.value);
     if (protocol === undefined) return;

@@ -6,6 +6,7 @@ import type { Fault } from '../../../core/sim/scenario.ts';
 import { play, type SideBySideStore, type SideName, seek } from '../../../store/side-by-side.ts';
 import { withFault } from '../../../story/map/fault-map.ts';
 import type { MapFault } from '../../../story/map/map-figure.ts';
+import { currentHash } from '../../base/browser/page-address.ts';
 import { allowsMotion } from '../../document/session/playing.ts';
 import { ToldMap } from '../../player/map/told-map.tsx';
 import { useFaultMap } from '../../player/map/use-fault-map.ts';
@@ -23,7 +24,7 @@ export function ComparedMap({ store, side, fault }: ComparedMapProps) {
   const onPress = useCallback(
     (pressed: Fault) => {
       // This page has no Undo, so Back returns to the maps.
-      history.pushState(null, '', location.hash);
+      history.pushState(null, '', currentHash());
       useCompared.setState({ map: undefined });
       const edited = valueOrThrow(normalScenario(withFault(scenario, pressed), protocol), 'a tried run');
       setComparedRun(store, side, { scenario: edited, protocol });

@@ -1,6 +1,7 @@
 /** Scrolls to a link's heading, and restores the scroll position on Back and Forward. */
 import { type ComponentProps, useLayoutEffect, useRef } from 'react';
 import type { ManualPlace } from '../../base/addresses/manual-address.ts';
+import { currentHash } from '../../base/browser/page-address.ts';
 import { scrollPositions } from '../../document/open/trail.ts';
 
 /** The props of the element that scrolls. `isPaused`: it shows something other than the page. */
@@ -8,7 +9,7 @@ export function useReadingPosition(place: ManualPlace, isPaused: boolean): Compo
   const ref = useRef<HTMLElement>(null);
   const address = useRef('');
   useLayoutEffect(() => {
-    address.current = location.hash;
+    address.current = currentHash();
     if (ref.current !== null) goTo(ref.current, place.heading, scrollPositions.get(address.current));
   }, [place]);
   useLayoutEffect(() => {

@@ -10,6 +10,7 @@ import { fail, type Result } from '../../../core/base/result.ts';
 import { schedule } from '../../../scheduling/scheduler.ts';
 import { type CallWorker, connectWorker } from '../../../scheduling/worker.ts';
 import { save } from '../../base/browser/download.ts';
+import { currentHash, labFile } from '../../base/browser/page-address.ts';
 import { startWorker } from '../../base/workers/start-worker.ts';
 import { openDialog } from '../../document/session/ui.ts';
 import { programFileKind } from './program-file-kind.ts';
@@ -49,7 +50,7 @@ export async function openTestFile(file: File): Promise<void> {
   const before = useOpenTest.getState();
   const signal = reset(file.name);
   openDialog(undefined);
-  if (location.hash !== '#/tape') location.assign('#/tape');
+  if (currentHash() !== '#/tape') location.assign('#/tape');
   const kind = await programFileKind(file);
   if (signal.aborted) return;
   if (kind === undefined) return useOpenTest.setState({ error: strings.neitherKind });
@@ -69,7 +70,7 @@ export async function openTestFile(file: File): Promise<void> {
 export function fetchTape(name: string): Promise<void> {
   const signal = reset(name.slice(name.lastIndexOf('/') + 1));
   return record(strings.reading, async () => {
-    const url = new URL(name, location.href);
+    const url = new URL(labFile(name));
     if (url.origin !== location.origin || !url.protocol.startsWith('http')) return fail(strings.otherSite);
     const response = await fetch(url, { mode: 'same-origin', cache: 'no-store', signal }).catch(() => undefined);
     return response?.ok ? read(await response.blob()) : fail(strings.notServed);

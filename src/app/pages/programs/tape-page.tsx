@@ -8,6 +8,7 @@ import * as strings from '#strings/tape.ts';
 import type { Fault } from '../../../core/sim/scenario.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { TabList } from '../../../views/ui/tabs.tsx';
+import { currentHash } from '../../base/browser/page-address.ts';
 import { closePageRun, currentPage, useOpen, usePage } from '../../document/open/open.ts';
 import { Player } from '../../player/frame/player.tsx';
 import { UndoButton } from '../../player/frame/undo-changes.tsx';
@@ -35,7 +36,7 @@ export function TapePage() {
   const hasProgram = useOpenTest((state) => state.program !== undefined);
   const isPlayed = useOpen(({ pageRun }) => pageRun?.recorded !== undefined);
   useLayoutEffect(() => {
-    const file = new URLSearchParams(location.hash.replace(/^[^?]*/, '')).get('file');
+    const file = new URLSearchParams(currentHash().replace(/^[^?]*/, '')).get('file');
     if (file && page === currentPage()) void fetchTape(file);
   }, [page]);
   // Each navigation returns the session, even one that stays on this page.

@@ -10,7 +10,7 @@ import { runTitle } from '../../../story/title.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { lazy } from '../../../views/ui/lazy.tsx';
 import { EMBEDDED_VIEW, REPORTS_SCORE } from '../../base/browser/embed.ts';
-import { pageAddress } from '../../base/browser/page-address.ts';
+import { currentHash, pageAddress } from '../../base/browser/page-address.ts';
 import { useOpen } from '../../document/open/open.ts';
 import { useSession } from '../../document/session/session.ts';
 import { useUi } from '../../document/session/ui.ts';
@@ -70,7 +70,7 @@ function Run() {
             </button>
             <a
               className={icon}
-              href={pageAddress(isEdited ? encodeLink(scenario, protocol) : location.hash)}
+              href={pageAddress(isEdited ? encodeLink(scenario, protocol) : currentHash())}
               aria-label={strings.openInTheWorkbench}
               title={strings.openInTheWorkbench}
               target="_blank"

@@ -3,6 +3,7 @@
  * page checks for a new version and reloads once, at the same place.
  */
 import * as strings from '#strings/shell.ts';
+import { pageAddress } from '../../base/browser/page-address.ts';
 import { type Place, place, reloadAt } from '../../document/open/place.ts';
 
 /** The version that this tab last reloaded for, to prevent a reload loop. */
@@ -16,7 +17,7 @@ export function watchForNewVersion(): void {
 async function reloadIfNewer(here: Place): Promise<void> {
   const entry = /assets\/index-[\w-]+\.js/g;
   try {
-    const page = await (await fetch(location.pathname, { cache: 'no-store' })).text();
+    const page = await (await fetch(pageAddress(''), { cache: 'no-store' })).text();
     const version = page.match(entry)?.join();
     const [own = ''] = document.querySelector<HTMLScriptElement>('script[type="module"]')?.src.match(entry) ?? [];
     if (version === undefined || version.includes(own) || sessionStorage.getItem(TRIED) === version) return;

@@ -1,6 +1,7 @@
 /** After the first visit the lab works offline: a service worker, written by the build, caches its files. */
 
 import { LANGUAGE } from '#language';
+import { labFile } from '../../base/browser/page-address.ts';
 import { watchForNewVersion } from './new-version.ts';
 
 /** Registers the service worker after a delay, so that it does not compete with the first load. */
@@ -10,7 +11,7 @@ export function keepForOffline(): void {
   watchForNewVersion();
   setTimeout(() => {
     // This fails in private windows and on file: pages. The lab then works while the page is open.
-    navigator.serviceWorker?.register(LANGUAGE === 'en' ? './sw.js' : `./sw.js?lang=${LANGUAGE}`).catch(() => {});
+    navigator.serviceWorker?.register(labFile(LANGUAGE === 'en' ? 'sw.js' : `sw.js?lang=${LANGUAGE}`)).catch(() => {});
   }, DELAY_MS);
 }
 

@@ -1,6 +1,7 @@
 /** A link to a run fetches its files together with the first load, not one after the other. This is part of the entry. */
 import { importModule } from '../../../protocols/modules.ts';
 import { EMBEDDED } from '../../base/browser/embed.ts';
+import { currentHash } from '../../base/browser/page-address.ts';
 
 let workbench: Promise<typeof import('../../pages/workbench/workbench.tsx')> | undefined;
 let frame: Promise<typeof import('../../pages/workbench/embedded.tsx')> | undefined;
@@ -11,7 +12,7 @@ export const importFrame = () => (frame ??= import('../../pages/workbench/embedd
 
 /** Errors are left to the route, which asks for the same files. */
 export function fetchAhead(): void {
-  const [, version, id = ''] = /^#(v\d+)?\/([a-z0-9-]+)/.exec(location.hash) ?? [];
+  const [, version, id = ''] = /^#(v\d+)?\/([a-z0-9-]+)/.exec(currentHash()) ?? [];
   const protocol = importModule(id);
   if (protocol === undefined && version === undefined) return;
   void Promise.allSettled([

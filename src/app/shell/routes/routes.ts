@@ -7,6 +7,7 @@ import { loadFor } from '../../../protocols/load-for.ts';
 import { currentId } from '../../../protocols/registry.ts';
 import { manualPlace } from '../../base/addresses/manual-address.ts';
 import { EMBEDDED } from '../../base/browser/embed.ts';
+import { currentHash } from '../../base/browser/page-address.ts';
 import { FIRST_RUN, firstRun } from '../../document/catalog/gallery-runs.ts';
 import { writeAddress } from '../../document/open/current-run.ts';
 import { closePageRun, leaveEntry, leaveLesson, showPage } from '../../document/open/open.ts';
@@ -48,7 +49,7 @@ export async function openAddress(isStart: boolean): Promise<void> {
   const hash = repairAddress();
   const saved = EMBEDDED ? undefined : await savedRunRoute(hash, (page) => loadRoute(page, isStart));
   const route = saved ?? (await loadRoute(hash, isStart));
-  if (location.hash !== hash || visit !== latest) return; // the user has navigated on
+  if (currentHash() !== hash || visit !== latest) return; // the user has navigated on
   if (typeof route === 'string') {
     history.replaceState(history.state, '', route);
     return openAddress(isStart);
@@ -63,11 +64,11 @@ export async function openAddress(isStart: boolean): Promise<void> {
 
 /** Repairs a damaged path in the address and returns the hash. A scenario link is repaired later, when it is decoded. */
 function repairAddress(): string {
-  const repaired = repairPath(location.hash);
-  const isDamaged = repaired !== location.hash;
+  const repaired = repairPath(currentHash());
+  const isDamaged = repaired !== currentHash();
   if (isDamaged) history.replaceState(history.state, '', repaired);
   noteInput(isDamaged ? { damage: 'repaired' } : {});
-  return location.hash;
+  return currentHash();
 }
 
 async function loadRoute(hash: string, isStart: boolean): Promise<Route> {

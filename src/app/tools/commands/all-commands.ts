@@ -3,11 +3,11 @@
 import * as strings from '#strings/commands.ts';
 import { fitsInLink } from '../../../core/scenario/link.ts';
 import { copyText } from '../../base/browser/clipboard.ts';
-import { pageAddress } from '../../base/browser/page-address.ts';
 import { applyTheme, nextTheme } from '../../base/browser/theme.ts';
 import { newAlgorithm } from '../../document/navigation/new-algorithm.ts';
 import { backToWork } from '../../document/navigation/open-run.ts';
 import { linkToShare } from '../../document/open/current-run.ts';
+import { sharedAddress } from '../../document/open/shared-address.ts';
 import { session } from '../../document/session/session.ts';
 import { openDialog, openShare, setLetterKeys, showView, useUi } from '../../document/session/ui.ts';
 import { ask, commands, compare } from './commands.ts';
@@ -58,6 +58,6 @@ function saveShiviz(): void {
 async function copyLink(): Promise<void> {
   const link = linkToShare();
   // The Share dialog offers a file for a run that is too long for a link.
-  if (fitsInLink(link) && (await copyText(pageAddress(link)))) session.tell(strings.linkCopied);
+  if (fitsInLink(link) && (await copyText(sharedAddress(link)))) session.tell(strings.linkCopied);
   else openShare();
 }

@@ -3,6 +3,7 @@ import * as strings from '#strings/compare.ts';
 import type { Subject } from '../../../store/side-by-side.ts';
 import { originOf } from '../../../story/origin.ts';
 import { contents } from '../../../teach/contents.ts';
+import { asHashLink } from '../../../teach/page-links.ts';
 import { session } from '../../document/session/session.ts';
 import { CONTENT_ENTRIES } from '../site-search/entries.ts';
 import { searchIn } from '../site-search/search.ts';
@@ -17,7 +18,8 @@ const RUNS = contents.protocols.flatMap(({ id, title: of, runs }) =>
 
 /** Without a query: the run before all edits, the counterpart, and neighbours in the topic. Never the run itself. */
 export function offeredRuns(run: Subject, typed: string): readonly { side: string; title: string }[] {
-  if (typed.includes('#')) return [{ side: typed.replace(/^[^#]*#\/?/, ''), title: strings.theRunOfThisLink }];
+  const link = asHashLink(typed);
+  if (link.includes('#')) return [{ side: link.replace(/^[^#]*#\/?/, ''), title: strings.theRunOfThisLink }];
   const { id, gallery: all } = run.protocol;
   const { gallery, isEdited } = originOf(run);
   const distance = (one: (typeof all)[number]) =>

@@ -3,6 +3,7 @@
 import { create } from 'zustand';
 import { VERSION } from '../../../core/scenario/json-schema.ts';
 import { MAX_TITLE_LENGTH } from '../../../core/scenario/limits.ts';
+import { currentHash } from '../../base/browser/page-address.ts';
 import { keep, UNSAVED_PREFIX } from '../../base/browser/storage.ts';
 import { hasNewHash } from '../../document/open/open.ts';
 import { replaceAddress } from '../../document/open/replace-address.ts';
@@ -73,7 +74,7 @@ async function write(): Promise<void> {
     if (now !== undefined && now.id === id && kept.id !== id) useDraft.setState({ draft: { ...now, id: kept.id } });
     rememberDraft(kept.id);
     // A new address is being opened and must not be overwritten.
-    if (location.hash.startsWith(LESSON_EDITOR_ADDRESS) && !hasNewHash())
+    if (currentHash().startsWith(LESSON_EDITOR_ADDRESS) && !hasNewHash())
       replaceAddress(`${LESSON_EDITOR_ADDRESS}/yours/${kept.id}`);
     useSaveStatus.setState({ state: now?.lesson === lesson ? 'saved' : 'saving' });
   } catch {

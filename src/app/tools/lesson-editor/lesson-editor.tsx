@@ -9,7 +9,7 @@ import * as strings from '#strings/lesson-editor.ts';
 import { LEVELS, type Lesson } from '../../../teach/lesson/lesson.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { copyText } from '../../base/browser/clipboard.ts';
-import { pageAddress } from '../../base/browser/page-address.ts';
+import { currentHash, pageAddress } from '../../base/browser/page-address.ts';
 import { MenuButton, type MenuProps } from '../../base/controls/menu-button.tsx';
 import { backToWork } from '../../document/navigation/open-run.ts';
 import { LESSON_EDITOR_ADDRESS } from '../../document/open/writing.ts';
@@ -174,5 +174,5 @@ async function copyLink(lesson: Lesson): Promise<string> {
 async function close(): Promise<void> {
   await saveDraftNow();
   closeDraft();
-  if (location.hash.startsWith(LESSON_EDITOR_ADDRESS)) backToWork();
+  if (currentHash().startsWith(LESSON_EDITOR_ADDRESS)) backToWork();
 }

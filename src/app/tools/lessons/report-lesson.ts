@@ -2,6 +2,7 @@
 
 import { isSameScenario } from '../../../core/sim/staging/written.ts';
 import { idOfStep } from '../../../teach/lesson/step-ids.ts';
+import { currentHash } from '../../base/browser/page-address.ts';
 import { mergeProgress, NO_PROGRESS, type Progress, parseProgress } from '../../document/open/lesson-progress.ts';
 import { getOpen, showLesson, subscribeToOpen } from '../../document/open/open.ts';
 import { session } from '../../document/session/session.ts';
@@ -43,5 +44,5 @@ function resumeFrom(saved: Progress): void {
   if (!isUntouched || !isSameScenario(open.scenario, session.getState().simulation.scenario))
     return showLesson({ ...open, progress });
   // An address that names a step opens that one.
-  openLesson(open, /\/\d+$/.test(location.hash) ? open.step : undefined, saved);
+  openLesson(open, /\/\d+$/.test(currentHash()) ? open.step : undefined, saved);
 }

@@ -2,6 +2,7 @@
 
 import * as strings from '#strings/lesson-editor.ts';
 import { fail, ok, type Result } from '../../../core/base/result.ts';
+import { labFile } from '../../base/browser/page-address.ts';
 
 const FILE = 'lightcone.html';
 /** The tag with the default address. `scripts/single-file.ts` writes it. */
@@ -23,7 +24,7 @@ async function wholeLab(): Promise<string | undefined> {
   // If this page is the single-file build, copy its head, which has everything. A page on disk cannot fetch files.
   if (document.querySelector('meta[name="lightcone-opens"]') !== null)
     return `<!doctype html>\n<html lang="${document.documentElement.lang}">${document.head.outerHTML}<body><div id="root"></div></body></html>\n`;
-  const response = await fetch(`./${FILE}`);
+  const response = await fetch(labFile(FILE));
   const text = response.ok ? await response.text() : '';
   // Some hosts answer a request for a missing file with index.html.
   return OPENS.test(text) ? text : undefined;

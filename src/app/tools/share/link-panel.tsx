@@ -4,8 +4,8 @@ import { LANGUAGE } from '#language';
 import * as strings from '#strings/share.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { lazy } from '../../../views/ui/lazy.tsx';
-import { pageAddress } from '../../base/browser/page-address.ts';
 import { MAX_QR_CHARACTERS, QrCode } from '../../base/controls/qr-code.tsx';
+import { sharedAddress } from '../../document/open/shared-address.ts';
 import { useShownFigure } from '../../player/picture/watching.ts';
 import { CopyField, KeepLanguage, NoAddress, Select } from './fields.tsx';
 import type { TabProps } from './panel-props.ts';
@@ -21,7 +21,7 @@ export function LinkPanel({ lesson, wasPlaying }: TabProps) {
   const { place, address, select } = useStart(lesson, figure, !wasPlaying);
   const [keepsLanguage, setKeepsLanguage] = useState(false);
   if (!address.ok) return <NoAddress reason={address.error} isRun={lesson === undefined} />;
-  const link = pageAddress(`${keepsLanguage ? `?lang=${LANGUAGE}` : ''}${address.value}`);
+  const link = sharedAddress(address.value, keepsLanguage ? `?lang=${LANGUAGE}` : '');
   const promise = lesson === undefined ? strings.linkOpensThisRun : strings.linkOpensThisLesson;
   return (
     <div className={styles.panel}>

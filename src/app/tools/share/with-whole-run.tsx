@@ -4,7 +4,7 @@ import * as strings from '#strings/export.ts';
 import { runTitle } from '../../../story/title.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { lazy } from '../../../views/ui/lazy.tsx';
-import { pageAddress } from '../../base/browser/page-address.ts';
+import { sharedAddress } from '../../document/open/shared-address.ts';
 import { timelinePairs } from '../../document/session/timeline-view.ts';
 import { useUi } from '../../document/session/ui.ts';
 import { useShownFigure } from '../../player/picture/watching.ts';
@@ -35,7 +35,7 @@ export function withWholeRun(load: () => Promise<ComponentType<PanelProps>>): Co
 }
 
 function urlOf(address: Address): string | undefined {
-  return address.ok ? pageAddress(address.value) : undefined;
+  return address.ok ? sharedAddress(address.value) : undefined;
 }
 
 function Waiting() {

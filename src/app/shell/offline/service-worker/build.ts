@@ -6,6 +6,8 @@ export interface Build {
   readonly files: Readonly<Record<string, string>>;
   /** The assets that the page names. */
   readonly firstLoad: readonly string[];
+  /** Their ids tell the lab's pages from other things in its folder. */
+  readonly topics: readonly string[];
 }
 
 /** The address of `index.html`. Some hosts redirect its full name, and a navigation refuses a cached redirect. */
