@@ -19,10 +19,24 @@ const LAYERS: Readonly<Record<string, readonly string[]>> = {
   teach: ['core', 'story', 'protocols', 'analysis'],
   interop: ['core', 'teach'],
   media: ['core', 'story', 'draw', 'protocols', 'teach', 'fflate', 'gifenc', 'mediabunny', 'pptxgenjs'],
+  prose: ['teach', 'react', 'marked', 'github-slugger'],
   scheduling: ['react', 'comlink'],
   store: ['core', 'story', 'interop', 'scheduling', 'zustand'],
   views: ['core', 'story', 'draw', 'scheduling', 'react', 'comlink', 'd3', 'lucide-react', 'radix-ui'],
-  node: ['core', 'story', 'protocols', 'analysis', 'teach', 'interop', 'media', 'node:*'],
+  node: [
+    'core',
+    'story',
+    'protocols',
+    'analysis',
+    'teach',
+    'interop',
+    'media',
+    'draw',
+    'prose',
+    'strings',
+    'react-dom',
+    'node:*',
+  ],
   app: ['*'],
 };
 
@@ -35,7 +49,7 @@ const PURE = ['core', 'story', 'draw', 'sandbox', 'protocols', 'analysis', 'teac
 /** The only files that import something from outside `src`, and how its path begins. */
 const READS_OUTSIDE: Readonly<Record<string, string>> = {
   'node/cli/help.ts': '../package.json',
-  'app/pages/manual/manual-pages.ts': '../docs/',
+  'prose/manual-pages.ts': '../docs/',
   'app/tools/site-search/manual-entries.ts': '../docs/',
 };
 

@@ -84,6 +84,8 @@ export interface Theme {
   family(name: Font['family']): string;
 }
 
+export const PAGE_THEME: Theme = { color: (name) => `var(--${name})`, family: (name) => `var(--font-${name})` };
+
 /** The distance from a line's top to its baseline, in ems. It centres capitals and digits vertically. */
 const BASELINE = 0.86;
 export const STROKE_WIDTH = 1.5;

@@ -111,7 +111,13 @@ export function* figureDrawer(
   return (shot) => withNoteBelow(draw(shot), note && shot.hidesNotes ? { ...note, layers: [] } : note);
 }
 
-function* bareDrawer(run: Simulation, figure: Style['figure'], size: Size, options: FigureOptions): Pieces<Drawer> {
+/** Without the note on changed rules. */
+export function* bareDrawer(
+  run: Simulation,
+  figure: Style['figure'],
+  size: Size,
+  options: FigureOptions,
+): Pieces<Drawer> {
   if (figure === 'timeline') return timelineDrawer(run, size, options);
   const overview = (yield* overviewOf(run, figure, options.chapterAt))?.draw(size);
   if (overview !== undefined) return () => overview;

@@ -1,9 +1,7 @@
 /** The painter for the page: shapes as elements, in its colours and fonts. */
 import { createElement, type ReactNode } from 'react';
 import type { Layer } from '../draw/drawing.ts';
-import { elementOf, type Shape, type Theme } from '../draw/shapes.ts';
-
-export const PAGE_THEME: Theme = { color: (name) => `var(--${name})`, family: (name) => `var(--font-${name})` };
+import { elementOf, PAGE_THEME, type Shape } from '../draw/shapes.ts';
 
 /** Keys count by tag, so that a new shape does not replace the elements of all that follow it. */
 export function drawn(shapes: readonly Shape[]): ReactNode {

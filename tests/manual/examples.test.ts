@@ -5,11 +5,11 @@
  *   # breaks: CLAIM        # reaches: SITUATION        # says: PART OF A VERDICT        # error: PART OF THE MESSAGE
  */
 import { describe, expect, it } from 'vitest';
-import { expected } from '../../src/app/pages/manual/example-kind.ts';
 import { formatProblems } from '../../src/core/scenario/problems.ts';
 import { decodeLink } from '../../src/core/scenario/read-link.ts';
 import { parseScenario } from '../../src/core/scenario/text-or-json.ts';
 import { runToEnd } from '../../src/core/sim/engine/simulation.ts';
+import { expected } from '../../src/prose/example-kind.ts';
 import { loadFor } from '../../src/protocols/load-for.ts';
 import { loaded, protocolOf } from '../../src/protocols/loading.ts';
 import type { RunSource } from '../../src/teach/lesson/lesson.ts';

@@ -1,7 +1,7 @@
 /** The code blocks of the manual. */
 import { type MarkedToken, marked } from 'marked';
-import { exampleKind } from '../../src/app/pages/manual/example-kind.ts';
-import { allPages, type ManualPage } from '../../src/app/pages/manual/manual-pages.ts';
+import { exampleKind } from '../../src/prose/example-kind.ts';
+import { allPages, type ManualPage } from '../../src/prose/manual-pages.ts';
 
 /** Every token of a page, also those within lists and tables. */
 export function tokensOf({ sections }: ManualPage): MarkedToken[] {

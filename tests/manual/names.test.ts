@@ -1,7 +1,6 @@
 /** The manual names everything that the code has. Names come from the code itself, so a new one fails here. */
 
 import { expect, it } from 'vitest';
-import { manualPage, plainText } from '../../src/app/pages/manual/manual-pages.ts';
 import {
   OPERATIONS,
   PROCESS_MODELS,
@@ -20,6 +19,7 @@ import { isTransportStep } from '../../src/core/sim/network/transport/steps.ts';
 import { KIND_WORDS } from '../../src/core/sim/selection/read-selection.ts';
 import { KINDS } from '../../src/core/sim/trace/kinds.ts';
 import { printTrace } from '../../src/core/sim/trace/trace-json.ts';
+import { manualPage, plainText } from '../../src/prose/manual-pages.ts';
 import { loadFor } from '../../src/protocols/load-for.ts';
 import { loaded, protocolOf } from '../../src/protocols/loading.ts';
 import { CONSISTENCIES, KEYS } from '../../src/sandbox/host/validate-module.ts';

@@ -2,9 +2,12 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { anchorOf, manualAddress, manualPlace } from '../../src/app/base/addresses/manual-address.ts';
 import { PUZZLES } from '../../src/app/document/catalog/puzzles/our-puzzles.ts';
 import { PLAIN_PAGES } from '../../src/app/document/open/page.ts';
+import { searchManual } from '../../src/app/pages/manual/search-manual.ts';
+import { overview } from '../../src/app/tools/site-search/overview.ts';
+import { repairPath } from '../../src/core/scenario/repair-link.ts';
+import { anchorOf, manualAddress, manualPlace } from '../../src/prose/manual-address.ts';
 import {
   allPages,
   LAB_PATH,
@@ -13,10 +16,7 @@ import {
   PAGE_NAMES,
   pagesListedIn,
   pictureUrl,
-} from '../../src/app/pages/manual/manual-pages.ts';
-import { searchManual } from '../../src/app/pages/manual/search-manual.ts';
-import { overview } from '../../src/app/tools/site-search/overview.ts';
-import { repairPath } from '../../src/core/scenario/repair-link.ts';
+} from '../../src/prose/manual-pages.ts';
 import { ourCourses } from '../../src/teach/course/our-courses.ts';
 import { ourIdeas } from '../../src/teach/idea/our-ideas.ts';
 import { ourLessons } from '../../src/teach/lesson/our-lessons.ts';

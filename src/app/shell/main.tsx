@@ -4,6 +4,7 @@ import '@fontsource-variable/jetbrains-mono/wght.css';
 import '../base/styles/layers.css';
 import '../base/styles/tokens.css';
 import '../base/styles/base.css';
+import '../base/styles/markdown.css';
 import { createRoot } from 'react-dom/client';
 import { LANGUAGE } from '#language';
 import { watchCode } from '../../protocols/loading.ts';

@@ -11,9 +11,9 @@ import { type TimerMark, timerPaint, timerPath } from '../../draw/scene/marks/ti
 import { arrowAt, DOT, type FlightMark, positionOf } from '../../draw/scene/marks/travelling.ts';
 import { namesRow } from '../../draw/scene/names-row.ts';
 import { cardName, linkName, messageName } from '../../draw/scene/spoken.ts';
-import { pathThrough } from '../../draw/shapes.ts';
+import { PAGE_THEME, pathThrough } from '../../draw/shapes.ts';
 import { pointOn, trackThrough } from '../../draw/track.ts';
-import { drawn, PAGE_THEME } from '../shapes.tsx';
+import { drawn } from '../shapes.tsx';
 import { type Playhead, useMotion, useStepwiseMotion } from '../ui/motion.ts';
 import { Item } from './item.tsx';
 import styles from './scene.module.css';

@@ -1,6 +1,7 @@
 /** Renders a step's text: paragraphs, lists, emphasis and links. */
-import type { ReactNode } from 'react';
-import { blocksOf, type Inline, inlineOf } from '../../../teach/lesson/markup.ts';
+import type { ComponentProps } from 'react';
+import { drawBlocks, drawInline } from '../../../prose/markup.tsx';
+import { inlineOf } from '../../../teach/lesson/markup.ts';
 import { splitAtNames } from '../../../teach/lesson/split-at-names.ts';
 import { EMBEDDED } from '../browser/embed.ts';
 import { pageAddress } from '../browser/page-address.ts';
@@ -20,47 +21,16 @@ export function RichText({ text, named = String, lit = [] }: RichTextProps) {
       // biome-ignore lint/suspicious/noArrayIndexKey: parts have no id
       place % 2 === 0 ? part : <mark key={place}>{part}</mark>,
     );
-  return (
-    <div className={styles.text}>
-      {blocksOf(text).map((block, place) =>
-        block.kind === 'paragraph' ? (
-          // biome-ignore lint/suspicious/noArrayIndexKey: blocks have no id
-          <p key={place}>
-            <Parts parts={block.parts} named={say} />
-          </p>
-        ) : (
-          // biome-ignore lint/suspicious/noArrayIndexKey: as above
-          <ul key={place}>
-            {block.items.map((item, index) => (
-              // biome-ignore lint/suspicious/noArrayIndexKey: as above
-              <li key={index}>
-                <Parts parts={item} named={say} />
-              </li>
-            ))}
-          </ul>
-        ),
-      )}
-    </div>
-  );
+  return <div className={styles.text}>{drawBlocks(text, { named: say, link })}</div>;
 }
 
 /** The inline version of `RichText`. */
 export function RichLine({ text, named }: Required<Pick<RichTextProps, 'text' | 'named'>>) {
-  return <Parts parts={inlineOf(text)} named={named} />;
+  return drawInline(inlineOf(text), { named, link });
 }
 
-function Parts({ parts, named }: { readonly parts: readonly Inline[]; readonly named: (text: string) => ReactNode }) {
-  return parts.map((part, place) => {
-    const key = `${place} ${part.text}`;
-    if (part.kind === 'emphasis') return <em key={key}>{named(part.text)}</em>;
-    if (part.kind === 'code') return <code key={key}>{part.text}</code>;
-    if (part.href === undefined) return named(part.text);
-    const here = part.href.startsWith('#');
-    const away = here && !EMBEDDED ? {} : { target: '_blank', rel: 'noreferrer' };
-    return (
-      <a key={key} href={here && EMBEDDED ? pageAddress(part.href) : part.href} {...away}>
-        {part.text}
-      </a>
-    );
-  });
+function link(href: string): ComponentProps<'a'> {
+  const isHere = href.startsWith('#');
+  if (isHere && !EMBEDDED) return { href };
+  return { href: isHere ? pageAddress(href) : href, target: '_blank', rel: 'noreferrer' };
 }

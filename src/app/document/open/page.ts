@@ -2,7 +2,7 @@
 
 import type { Problem } from '../../../core/base/result.ts';
 import type { LinkFailure } from '../../../core/scenario/read-link.ts';
-import type { ManualPlace } from '../../base/addresses/manual-address.ts';
+import type { ManualPlace } from '../../../prose/manual-address.ts';
 import type { OpenedRun } from '../catalog/gallery-runs.ts';
 
 /** Pages that need nothing but their address. `yours`: the runs saved in this browser; `log`: an imported log. */

@@ -13,7 +13,7 @@ import {
 } from 'lucide-react';
 import * as strings from '#strings/front.ts';
 import * as shell from '#strings/shell.ts';
-import { manualAddress } from '../../base/addresses/manual-address.ts';
+import { manualAddress } from '../../../prose/manual-address.ts';
 import { FailureBoundary } from '../../base/controls/failure-boundary.tsx';
 import { LicensesLink } from '../../base/controls/licenses-link.tsx';
 import { newAlgorithm } from '../../document/navigation/new-algorithm.ts';

@@ -1,7 +1,7 @@
 /** The table of contents: the lists of links on the manual's first page, and the headings of the open page. */
-import { manualAddress } from '../../base/addresses/manual-address.ts';
+import { manualAddress } from '../../../prose/manual-address.ts';
+import { type ManualPage, manualPage, pagesListedIn } from '../../../prose/manual-pages.ts';
 import styles from './manual-page.module.css';
-import { type ManualPage, manualPage, pagesListedIn } from './manual-pages.ts';
 
 export function Contents({ open }: { readonly open: ManualPage | undefined }) {
   const first = manualPage('');

@@ -4,13 +4,14 @@ import { ChevronDown } from 'lucide-react';
 import { useMemo, useState } from 'react';
 import { LANGUAGE } from '#language';
 import * as strings from '#strings/manual.ts';
+import type { ManualPlace } from '../../../prose/manual-address.ts';
+import { manualPage } from '../../../prose/manual-pages.ts';
+import { Markdown } from '../../../prose/markdown.tsx';
 import controls from '../../../views/ui/controls.module.css';
-import type { ManualPlace } from '../../base/addresses/manual-address.ts';
 import { LicensesLink } from '../../base/controls/licenses-link.tsx';
 import { Contents } from './contents.tsx';
+import { exampleButton } from './example.tsx';
 import styles from './manual-page.module.css';
-import { manualPage } from './manual-pages.ts';
-import { Markdown } from './markdown.tsx';
 import { searchManual } from './search-manual.ts';
 import { useReadingPosition } from './use-reading-position.ts';
 
@@ -63,7 +64,7 @@ export function ManualPage({ place }: { readonly place: ManualPlace }) {
             (page === undefined ? (
               <p role="alert">{strings.noSuchPage(place.page)}</p>
             ) : (
-              <Markdown key={page.name} page={page} />
+              <Markdown key={page.name} page={page} opener={exampleButton} />
             ))}
         </div>
       </div>

@@ -1,6 +1,6 @@
 /** Full-text search of the manual, section by section. */
-import { manualAddress } from '../../base/addresses/manual-address.ts';
-import { allPages, plainText } from './manual-pages.ts';
+import { manualAddress } from '../../../prose/manual-address.ts';
+import { allPages, plainText } from '../../../prose/manual-pages.ts';
 
 export interface Hit {
   readonly address: string;

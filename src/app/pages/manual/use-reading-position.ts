@@ -1,6 +1,6 @@
 /** Scrolls to a link's heading, and restores the scroll position on Back and Forward. */
 import { type ComponentProps, useLayoutEffect, useRef } from 'react';
-import type { ManualPlace } from '../../base/addresses/manual-address.ts';
+import type { ManualPlace } from '../../../prose/manual-address.ts';
 import { currentHash } from '../../base/browser/page-address.ts';
 import { scrollPositions } from '../../document/open/trail.ts';
 

@@ -2,7 +2,7 @@
 import { gossipGlomers } from '#strings/front.ts';
 import * as strings from '#strings/tape.ts';
 import { CHALLENGES, commandOf } from '../../../analysis/programs/challenges.ts';
-import { manualAddress } from '../../base/addresses/manual-address.ts';
+import { manualAddress } from '../../../prose/manual-address.ts';
 import { PageFrame } from '../layout/page-frame.tsx';
 import { CommandLine, WithFlags } from './command-line.tsx';
 import { DropZone } from './drop-zone.tsx';

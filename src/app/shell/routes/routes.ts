@@ -3,9 +3,9 @@
 import * as strings from '#strings/shell.ts';
 import { kindOfLink } from '../../../core/scenario/link-kind.ts';
 import { repairPath } from '../../../core/scenario/repair-link.ts';
+import { manualPlace } from '../../../prose/manual-address.ts';
 import { loadFor } from '../../../protocols/load-for.ts';
 import { currentId } from '../../../protocols/registry.ts';
-import { manualPlace } from '../../base/addresses/manual-address.ts';
 import { EMBEDDED } from '../../base/browser/embed.ts';
 import { currentHash } from '../../base/browser/page-address.ts';
 import { FIRST_RUN, firstRun } from '../../document/catalog/gallery-runs.ts';

@@ -2,6 +2,7 @@
 import { useEffect, useLayoutEffect, useState } from 'react';
 import * as strings from '#strings/lessons.ts';
 import { isSameScenario } from '../../../core/sim/staging/written.ts';
+import { allows, type Panel, viewsOfStep } from '../../../teach/lesson/figures-of-step.ts';
 import { ClaimList } from '../../../views/inspector/claims-panel.tsx';
 import controls from '../../../views/ui/controls.module.css';
 import { useMediaQuery } from '../../base/browser/use-media-query.ts';
@@ -18,7 +19,6 @@ import { UndoButton } from '../../player/frame/undo-changes.tsx';
 import { TabContent } from '../inspector/inspector-card.tsx';
 import { restoreStep } from '../lessons/lessons.ts';
 import { whatIfChoice } from '../lessons/spotlight.ts';
-import { allows, type Panel, viewsOfStep } from './figures-of-step.ts';
 import { reachesQuestion, stepSpan } from './step-span.ts';
 import styles from './story.module.css';
 

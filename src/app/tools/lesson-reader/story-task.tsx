@@ -3,6 +3,7 @@
 import { type ReactNode, useEffect, useMemo, useRef } from 'react';
 import * as strings from '#strings/lessons.ts';
 import { isWrittenAlike } from '../../../core/sim/as-written.ts';
+import { allows } from '../../../teach/lesson/figures-of-step.ts';
 import { keyOfStep } from '../../../teach/lesson/ids.ts';
 import type { Part, Task } from '../../../teach/lesson/lesson.ts';
 import { solvedAt } from '../../../teach/lesson/solved-at.ts';
@@ -19,7 +20,6 @@ import { solutionChanges } from '../lessons/solution-changes.ts';
 import { whatIfChoice } from '../lessons/spotlight.ts';
 import { ModelMenu } from '../scenario/model-menu.tsx';
 import { Seed } from '../scenario/seed.tsx';
-import { allows } from './figures-of-step.ts';
 import styles from './story-task.module.css';
 
 const OptionsEditor = lazy(async () => (await import('../scenario/options-editor.tsx')).OptionsEditor);

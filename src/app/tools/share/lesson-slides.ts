@@ -13,12 +13,12 @@ import { toEnd } from '../../../store/advance.ts';
 import { drawingIdOf, figureNamed, figureTitles } from '../../../story/figure-titles.ts';
 import { isOverview } from '../../../story/map/map-figure.ts';
 import { withNames } from '../../../story/names.ts';
+import { viewsOfStep } from '../../../teach/lesson/figures-of-step.ts';
 import { choiceId, letterOf } from '../../../teach/lesson/ids.ts';
 import type { Lesson, LessonStep, Question, RunSource } from '../../../teach/lesson/lesson.ts';
 import { blocksOf, type Inline, plainText } from '../../../teach/lesson/markup.ts';
 import { questionTimeOf } from '../../../teach/lesson/step-times.ts';
 import { truthOf } from '../../../teach/lesson/truth.ts';
-import { viewsOfStep } from '../lesson-reader/figures-of-step.ts';
 import { answerText } from '../lessons/answer-text.ts';
 import { stepScenario } from '../lessons/step-scenario.ts';
 

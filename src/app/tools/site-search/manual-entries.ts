@@ -1,7 +1,7 @@
 /** The pages in the manual's table of contents, and the words of its glossary. The manual searches its own full text. */
 import glossary from '../../../../docs/glossary.md?raw';
 import contents from '../../../../docs/README.md?raw';
-import { manualAddress } from '../../base/addresses/manual-address.ts';
+import { manualAddress } from '../../../prose/manual-address.ts';
 import type { Entry } from './entry.ts';
 
 const PAGE_WORDS = new Map([

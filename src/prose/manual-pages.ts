@@ -1,7 +1,7 @@
 /** The manual: the Markdown files in `docs`, without those in `docs/dev`. */
 import GithubSlugger from 'github-slugger';
 import { Lexer, type MarkedToken, type Token } from 'marked';
-import { manualAddress, manualPlace } from '../../base/addresses/manual-address.ts';
+import { manualAddress, manualPlace } from './manual-address.ts';
 
 export interface ManualPage {
   /** Its path in `docs` without the ending: `faults`, `protocols/raft`. Empty for the first page. */
@@ -24,13 +24,13 @@ export interface Section {
 /** Inline code such as `#/raft/start-up` is a link in the lab. */
 export const LAB_PATH = /^#\/[a-z0-9/~-]+$/;
 
-const FILES = import.meta.glob(['../../../../docs/*.md', '../../../../docs/protocols/*.md'], {
+const FILES = import.meta.glob(['../../docs/*.md', '../../docs/protocols/*.md'], {
   query: '?raw',
   import: 'default',
   eager: true,
 });
 
-const PICTURES = import.meta.glob<string>('../../../../docs/tutorial/*.webp', { import: 'default', eager: true });
+const PICTURES = import.meta.glob<string>('../../docs/tutorial/*.webp', { import: 'default', eager: true });
 
 const TEXTS = new Map(Object.entries(FILES).map(([file, text]) => [nameOf(file.replace(/^.*?\/docs\//, '')), text]));
 const parsed = new Map<string, ManualPage>();

@@ -1,16 +1,15 @@
 /** Chooses the views of a lesson step: one figure, and optionally a panel or the timeline below it. */
 
-import type { Simulation } from '../../../core/sim/engine/simulation.ts';
-import { figureNamed, figureTitles } from '../../../story/figure-titles.ts';
-import { isOverview } from '../../../story/map/map-figure.ts';
-import type { Lesson, Part, Task } from '../../../teach/lesson/lesson.ts';
-import type { Pane } from '../../document/session/ui.ts';
+import type { Simulation } from '../../core/sim/engine/simulation.ts';
+import { figureNamed, figureTitles } from '../../story/figure-titles.ts';
+import { isOverview } from '../../story/map/map-figure.ts';
+import type { Lesson, Part, Task } from './lesson.ts';
 
 const PANELS = ['rules', 'claims', 'state', 'events', 'scenario'] as const;
 export type Panel = 'code' | (typeof PANELS)[number];
 
 export interface StepViews {
-  readonly pane: Pane;
+  readonly pane: 'stage' | 'timeline' | 'both';
   readonly figure: string | undefined;
   readonly panel: Panel | undefined;
   /** A small screen opens with the panel instead of the picture. */

@@ -1,0 +1,61 @@
+/** Makes a static page of the lab's built `index.html`. */
+import { lightcone, titleOf } from '#strings/shell.ts';
+import { pathOfRoute } from '../../core/scenario/page-path.ts';
+import { type Html, html } from './html.ts';
+import { pageBody } from './page-body.ts';
+import type { SitePage } from './site-page.ts';
+
+interface Site {
+  /** The built `index.html`. */
+  readonly template: string;
+  /** The site's address, ending in a slash. Without it, a page names neither its own address nor a preview. */
+  readonly base?: string | undefined;
+}
+
+/** `public/theme.js` hides the English page from readers of these. */
+const LANGUAGES = Object.keys(import.meta.glob('../../strings/*/shell.json')).map((file) => file.split('/').at(-2));
+
+export function pageHtml(page: SitePage, { template, base }: Site): string {
+  const root = pathOfRoute(page.route).replace(/[^/]+/g, '..') || './';
+  const isFront = page.kind === 'front';
+  const body = pageBody(page, root);
+  const changes: readonly (readonly [RegExp, Html])[] = [
+    [/<html/, html`<html data-root="${root}" data-route="${page.route}" data-languages="${LANGUAGES.join(' ')}"`],
+    [/<meta name="description"[^>]*>/, tagsOf(page, base)],
+    [/<title>.*?<\/title>/, html`<title>${isFront ? lightcone : titleOf(fullTitle(page))}</title>`],
+    [/<noscript>.*?<\/noscript>/s, html``],
+    // The lab's own front page looks nothing like the list of topics.
+    [/<body>/, isFront ? html`<body><noscript>${body}</noscript>` : html`<body>${body}`],
+  ];
+  return changes.reduce(
+    (text, [pattern, { markup }]) => text.replace(pattern, () => markup),
+    template.replace(/(?<= (?:src|href)=")\.\//g, root),
+  );
+}
+
+/** Many protocols have a run called "The leader crashes". */
+function fullTitle({ kind, title, parent }: SitePage): string {
+  return parent === undefined || kind === 'failure' || title.includes(parent.title)
+    ? title
+    : `${title} · ${parent.title}`;
+}
+
+function tagsOf(page: SitePage, base: string | undefined): Html {
+  const address = base && base + pathOfRoute(page.route);
+  return html`<meta name="description" content="${page.description}">
+    <meta property="og:type" content="website">
+    <meta property="og:site_name" content="${lightcone}">
+    <meta property="og:title" content="${fullTitle(page)}">
+    <meta property="og:description" content="${page.description}">
+    ${address && addressTags(address, page.title)}`;
+}
+
+function addressTags(address: string, title: string): Html {
+  return html`<link rel="canonical" href="${address}">
+    <meta property="og:url" content="${address}">
+    <meta property="og:image" content="${address}preview.png">
+    <meta property="og:image:width" content="1200">
+    <meta property="og:image:height" content="630">
+    <meta property="og:image:alt" content="${title}">
+    <meta name="twitter:card" content="summary_large_image">`;
+}
