@@ -42,8 +42,8 @@ async function describe(contents: Files): Promise<Build> {
   for (const [name, content] of contents)
     files[name === 'index.html' ? PAGE : `./${name}`] = await digestOf(Buffer.from(content));
   const version = await digestOf(Buffer.from(JSON.stringify(files)));
-  const topics = readdirSync('src/protocols', { recursive: true, encoding: 'utf8' })
-    .flatMap((name) => /([\w-]+)\.topic$/.exec(name)?.[1] ?? [])
+  const topics = readdirSync('src', { recursive: true, encoding: 'utf8' })
+    .flatMap((name) => /([a-z][\w-]*)\.(?:topic|idea)$/.exec(name)?.[1] ?? [])
     .sort();
   return { version, files, topics, firstLoad: assetsIn(String(contents.get('index.html'))) };
 }

@@ -3,11 +3,15 @@ import { hashAt, isPagePath, pathOfHash, possiblePaths, routeOfPath } from '../c
 import { LINK_START } from '../core/scenario/repair-link.ts';
 import { protocolIds } from '../protocols/registry.ts';
 
+/** Big ideas are topics too. Only the names of their files are bundled. */
+const IDEA_FILES = Object.keys(import.meta.glob('./idea/pages/*.idea', { query: '?raw' }));
+const TOPICS = [...protocolIds, ...IDEA_FILES.map((file) => file.replace(/^.*\/\d+-|\.idea$/g, ''))];
+
 /** The `#` link that a page's address stands for. Any other text, and an address whose hash wins, stay as they are. */
 export function asHashLink(link: string): string {
   // JSON may cite a page.
   if (LINK_START.test(link) || /^\s*\{|#(?!~|%7E|$)/i.test(link)) return link;
-  const path = possiblePaths(link).find((one) => isPagePath(one, protocolIds));
+  const path = possiblePaths(link).find((one) => isPagePath(one, TOPICS));
   return path === undefined ? link : hashAt(path, /#[^\s"\]]*/.exec(link)?.[0] ?? '');
 }
 
@@ -19,7 +23,7 @@ export function isPageLink(text: string): boolean {
 export function asPageLink(hash: string, query: string = ''): string {
   const path = pathOfHash(hash);
   const route = routeOfPath(path);
-  if (!isPagePath(path, protocolIds)) return query + hash;
+  if (!isPagePath(path, TOPICS)) return query + hash;
   if (hash === route) return path + query;
   return path + query + (hash.startsWith(`${route}~`) ? `#${hash.slice(route.length)}` : hash);
 }

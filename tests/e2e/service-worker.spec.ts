@@ -121,6 +121,7 @@ test('a path leads to its route when the network fails, and is never stored', as
   host.faults.clear();
   for (const [fault, path, route] of [
     [drop, 'raft/', '#/topic/raft'],
+    [drop, 'cap/', '#/topic/cap'],
     [drop, 'raft/index.html#v1/raft', '#v1/raft'],
     [hang, 'raft/start-up?lang=es#~t=5', '?lang=es#/raft/start-up~t=5'],
   ] as const) {

@@ -20,6 +20,7 @@ import { homeworkQuestions } from '../../src/teach/practice/homework.ts';
 import { loadPractice } from '../../src/teach/practice/topics.ts';
 import { goBytes, hasGo } from '../analysis/programs/go.ts';
 import { CLUSTER, linkOf } from '../e2e/links.ts';
+import { startSite } from '../e2e/site-host.ts';
 import { run, textOf } from '../sandbox/run-code.ts';
 import { startChromium } from './chromium.ts';
 import { type Engine, SIZE } from './engine.ts';
@@ -95,6 +96,25 @@ describe.each(chosen)('%s', (_, start) => {
     await hand.gone('[role="dialog"]');
     return { digest, link };
   };
+
+  it('opens a page by its path, also offline', async ({ onTestFinished }) => {
+    const site = await startSite();
+    onTestFinished(site.stop);
+    const page = `${site.address}raft/leader-crashes/`;
+    await engine.open(page);
+    await hand.gone('#static-page');
+    expect((await share()).link).toContain(page);
+    await engine.evaluate(`void (location.hash = '#/history')`);
+    await hand.until('the root', `location.href === '${site.address}#/history'`);
+    await expect
+      .poll(() => engine.evaluate('!!navigator.serviceWorker.controller'), { timeout: 180_000, interval: 1_000 })
+      .toBe(true);
+    site.isDown = true;
+    await engine.open(`${page}#~t=1000`);
+    await expect.poll(() => hand.time(), { timeout: TIMEOUT_MS }).toBe(1);
+    expect(await engine.evaluate('location.href')).toBe(`${site.address}#/raft/leader-crashes~t=1000`);
+    await engine.open('about:blank');
+  });
 
   it('shows a run that plays, and crashes a process in it', async () => {
     await open('#/workbench');

@@ -1,7 +1,9 @@
 import { expect, it } from 'vitest';
+import { pathOfRoute } from '../../src/core/scenario/page-path.ts';
 import { kindOf, linkIn } from '../../src/interop/file-kind.ts';
 import { openScenario } from '../../src/node/api/open-scenario.ts';
 import { loadScenario } from '../../src/node/cli/load.ts';
+import { pageRoutes } from '../../src/node/site/pages.ts';
 import { readItem } from '../../src/teach/course/read-item.ts';
 import { parseLesson } from '../../src/teach/lesson/parse-lesson.ts';
 import { asHashLink, asPageLink } from '../../src/teach/page-links.ts';
@@ -17,6 +19,13 @@ it.each([
 ])('shares %s under its page', (hash, link) => {
   expect(asPageLink(hash, '?lang=es')).toBe(link);
   expect(asHashLink(LAB + link).replace(/^[^#]*/, '')).toBe(hash);
+});
+
+it('writes and reads the path of every page', async () => {
+  for (const route of (await pageRoutes()).filter((one) => one !== '#/')) {
+    expect(asPageLink(route)).toBe(pathOfRoute(route));
+    for (const lab of [LAB, 'http://localhost:4173/']) expect(asHashLink(lab + pathOfRoute(route))).toBe(route);
+  }
 });
 
 it('gives no path to what has no page', () => {

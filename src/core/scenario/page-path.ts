@@ -26,7 +26,7 @@ export function pathOfHash(hash: string): string {
   return pathOfRoute(route ?? '#/');
 }
 
-/** Whether a path has the form of a page's. `topics` are the ids of all protocols. */
+/** Whether a path has the form of a page's. `topics` are the ids of protocols and big ideas. */
 export function isPagePath(path: string, topics: readonly string[]): boolean {
   const route = routeOfPath(path);
   const [, ofTopic, ofRunOrLesson = ''] = /^#\/(?:topic\/([\w-]+)|(?:lesson\/)?([\w-]+)\/[\w-]+)$/.exec(route) ?? [];
