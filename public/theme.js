@@ -13,3 +13,23 @@
   show();
   dark.addEventListener('change', show);
 }
+// A static page is in English and shows its own route. If the lab will show anything else, the page is never painted.
+if (document.documentElement.dataset.languages !== undefined) {
+  const page = document.documentElement;
+  const query = new URLSearchParams(location.search);
+  let chosen = null;
+  try {
+    chosen = localStorage.getItem('lightcone.language');
+  } catch {
+    // As above.
+  }
+  // The same order as in `src/strings/load-catalog.ts`.
+  const offered = ['en', ...page.dataset.languages.split(' ')];
+  const [language = 'en'] = [query.get('lang'), chosen, ...navigator.languages].flatMap((wanted) =>
+    offered.filter((code) => `${wanted}-`.startsWith(`${code}-`)),
+  );
+  page.toggleAttribute(
+    'data-skips-page',
+    location.hash !== '' || query.has('embed') || query.has('notes') || language !== 'en',
+  );
+}

@@ -3,8 +3,9 @@ import { loadLanguage } from '../../strings/catalog.ts';
 import { currentHash } from '../base/browser/page-address.ts';
 import { importPages } from './import-pages.ts';
 import { fetchAhead } from './routes/fetch-ahead.ts';
+import { staticPagePainted } from './static-page/first-paint.ts';
 
-void loadLanguage().then(() => {
+void Promise.all([loadLanguage(), staticPagePainted()]).then(() => {
   void import('./main.tsx');
   if (currentHash().length > '#/'.length) void Promise.allSettled([importPages()]);
   else void Promise.allSettled([import('../../protocols/raft/definition.ts')]);

@@ -5,6 +5,7 @@ import '../base/styles/layers.css';
 import '../base/styles/tokens.css';
 import '../base/styles/base.css';
 import '../base/styles/markdown.css';
+import '../base/styles/static-page.css';
 import { createRoot } from 'react-dom/client';
 import { LANGUAGE } from '#language';
 import { watchCode } from '../../protocols/loading.ts';
@@ -16,6 +17,7 @@ import { ACTIONS } from './actions.ts';
 import { App } from './app.tsx';
 import { openFirstAddress } from './front-route.ts';
 import { keepForOffline } from './offline/offline.ts';
+import { takeOverStaticPage } from './static-page/take-over.ts';
 
 const root = document.getElementById('root');
 if (root === null) throw new Error('Lightcone bug: the page has no root');
@@ -23,6 +25,7 @@ document.documentElement.lang = LANGUAGE;
 if (!EMBEDDED) keepForOffline();
 leavePathAtLinks();
 watchCode({ now: () => performance.now(), pause: () => new Promise((done) => setTimeout(done)) });
+takeOverStaticPage(root);
 const page = createRoot(root);
 if (new URLSearchParams(location.search).has('notes')) {
   import('../tools/present/notes-page.tsx').then(({ NotesPage }) => page.render(<NotesPage />));

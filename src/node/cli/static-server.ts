@@ -23,6 +23,8 @@ const CONTENT_TYPES = new Map([
 ]);
 /** Its name changes with its content, so a browser may keep it, and the code that it compiled from it. */
 const HASHED_ASSET = /^\/assets\/[^/]+-[\w-]{8}\.(js|css|woff2)$/;
+/** It gets its closing slash, because a page's addresses are relative. */
+const FOLDER_PATH = /^(?:\/[\w-]+)+$/;
 const PLAIN_TEXT = { 'content-type': 'text/plain' };
 
 /** Called with the path of each request, before its file is read. Bytes that it returns are served instead. */
@@ -57,9 +59,14 @@ async function respond(
   const refusal = hostRefusal(request.headers.host, request.socket.localPort);
   if (refusal !== undefined) return void response.writeHead(403, PLAIN_TEXT).end(refusal);
   const [pathname = '/'] = (request.url ?? '/').split('?');
-  const given = await beforeRead(pathname);
+  const read = async (path: string): Promise<Uint8Array | undefined> => {
+    const found = fileAt(root, path);
+    return found === undefined ? undefined : ((await beforeRead(path)) ?? readFile(found).catch(() => undefined));
+  };
   const file = fileAt(root, pathname);
-  const content = file === undefined ? undefined : (given ?? (await readFile(file).catch(() => undefined)));
+  const content = await read(pathname);
+  if (content === undefined && FOLDER_PATH.test(pathname) && (await read(`${pathname}/`)) !== undefined)
+    return void response.writeHead(302, { location: request.url?.replace(pathname, `${pathname}/`) }).end();
   if (file === undefined || content === undefined) return void response.writeHead(404, PLAIN_TEXT).end('not found');
   const type = CONTENT_TYPES.get(extname(file)) ?? 'application/octet-stream';
   const cache = HASHED_ASSET.test(pathname) ? 'max-age=31536000' : 'no-cache';

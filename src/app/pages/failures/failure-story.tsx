@@ -75,7 +75,7 @@ export function FailureStory({ failure, first, opened, hasFailed }: StoryProps) 
         </Introduction>
         <div ref={player} className={styles.player}>
           <PagePlayer name={strings.theRun} run={run} onOpened={onOpened}>
-            <p role="status">
+            <p role={hasFailed ? 'alert' : 'status'}>
               {hasFailed ? strings.notLoaded : TITLES[side]}{' '}
               {isFixed && run && <small lang="en">{withNames(run, failure.fix.title)}</small>}
             </p>

@@ -35,10 +35,9 @@ export function PageFrame({ title, crumbs = [], isOrigin = false, opensAt, child
   // biome-ignore lint/correctness/useExhaustiveDependencies: as above
   useEffect(() => {
     if (isOrigin) useTrail.setState({ crumb: { title, address: getOpen().ownAddress } });
-    const before = document.title;
     document.title = strings.titleOf(title);
     return () => {
-      document.title = before;
+      document.title = strings.lightcone;
       if (isOrigin) useTrail.setState({ crumb: undefined });
     };
   }, [page, title, isOrigin]);

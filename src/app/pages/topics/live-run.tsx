@@ -20,7 +20,7 @@ export function LiveRun({ protocol, path }: { readonly protocol: string; readonl
   const shown = useSession(({ simulation, dragBase }) => (isOpen ? (dragBase ?? simulation).scenario : undefined));
   return (
     <PagePlayer name={strings.aRunOfThisTopic} run={run} onOpened={({ shows }) => startRun(shows)}>
-      {opened === 'failed' && <p>{strings.runNotLoaded}</p>}
+      {opened === 'failed' && <p role="alert">{strings.runNotLoaded}</p>}
       {run && <p lang={langOf(`protocol:${protocol}`)}>{shownTitle(shown ?? run.scenario, run.protocol)}</p>}
     </PagePlayer>
   );

@@ -63,5 +63,9 @@ function OwnFigure({ protocol, id }: { readonly protocol: string; readonly id: s
 }
 
 function Waiting() {
-  return <p className={controls.nothing}>{strings.loading}</p>;
+  return (
+    <p className={controls.nothing} aria-busy>
+      {strings.loading}
+    </p>
+  );
 }

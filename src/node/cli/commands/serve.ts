@@ -1,6 +1,7 @@
-import { existsSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { withView } from '../../../core/scenario/link-view.ts';
+import { pathOfRoute, routeOfPath } from '../../../core/scenario/page-path.ts';
 import { OptionError } from '../../api/input-error.ts';
 import { linkTo } from '../../api/link.ts';
 import { readCount } from '../../api/options.ts';
@@ -8,6 +9,8 @@ import { type Arguments, type Command, EXIT } from '../command.ts';
 import { loadScenario, SCENARIO_HELP } from '../load.ts';
 import { DEFAULT_PORT, listen, serveFolder } from '../static-server.ts';
 import { print } from '../write-out.ts';
+
+const PAGE_PATH = /^(?:\/[\w-]+)+\/(?:index\.html)?$/;
 
 export const command: Command = {
   usage: ['[SCENARIO] [--port N]'],
@@ -24,14 +27,25 @@ export const command: Command = {
     if (folder === undefined) await page.build();
     else if (!existsSync(join(folder, 'index.html')))
       throw new OptionError('folder', `folder: ${folder} has no index.html`);
-    const beforeRead = async (pathname: string): Promise<undefined> => {
-      if (folder === undefined && pathname === '/lightcone.html') await page.buildSingleFile();
+    const beforeRead = async (pathname: string): Promise<Uint8Array | undefined> => {
+      if (folder !== undefined) return undefined;
+      if (pathname === '/lightcone.html') await page.buildSingleFile();
+      return PAGE_PATH.test(pathname) ? staticPage(pathname, page.folder) : undefined;
     };
     const actual = await listen((chosen) => serveFolder(folder ?? page.folder, chosen, beforeRead), port);
     print(`Lightcone is at http://localhost:${actual}/${hash}\n`);
     return EXIT.ok;
   },
 };
+
+/** Its code is loaded with the first request, so that the server starts without it. */
+async function staticPage(pathname: string, folder: string): Promise<Uint8Array | undefined> {
+  const { pageHtml, readPage } = await import('../../site/pages.ts');
+  const route = routeOfPath(pathname.slice(1));
+  // `/topic/raft/` names a route too, but is not its path.
+  const page = pathname.startsWith(`/${pathOfRoute(route)}`) ? await readPage(route) : undefined;
+  return page && Buffer.from(pageHtml(page, { template: readFileSync(join(folder, 'index.html'), 'utf8') }));
+}
 
 async function openingHash({ positionals, values }: Arguments): Promise<string> {
   if (positionals.length === 0) return values.page?.toString() ?? '';
