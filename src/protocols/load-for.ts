@@ -1,4 +1,4 @@
-/** Apart from `loading.ts`, because the front page reads no link and needs none of their repairs. */
+/** Loads what a text needs before it can be parsed. */
 import type { Problem } from '../core/base/result.ts';
 import { bringsCode } from '../core/scenario/link-kind.ts';
 import { repairedForms } from '../core/scenario/repair-link.ts';

@@ -6,14 +6,14 @@ import { StillTimeline } from '../../src/app/player/picture/still-timeline.tsx';
 import { type Simulation, worldAt } from '../../src/core/sim/engine/simulation.ts';
 import { figureTitles, isScene } from '../../src/story/figure-titles.ts';
 import { nameOf } from '../../src/story/names.ts';
-import { AnySceneView, LAZY_VIEWS } from '../../src/views/scene/any-scene-view.tsx';
+import { AnySceneView, EveryFormView } from '../../src/views/scene/any-scene-view.tsx';
 import { AssumedSize } from '../../src/views/ui/use-size.ts';
 import { galleryRun } from '../support/gallery-run.ts';
 import { protocols } from '../support/tested-protocols.ts';
 
 // A drawing that runs out of time goes on in a later task, which a static render does not wait for.
 beforeAll(async () => {
-  await Promise.all(Object.values(LAZY_VIEWS).map((view) => view.preload()));
+  await EveryFormView.preload();
   vi.spyOn(performance, 'now').mockReturnValue(0);
 });
 

@@ -5,7 +5,6 @@ import * as strings from '#strings/shell.ts';
 import { schedule } from '../../scheduling/scheduler.ts';
 import controls from '../../views/ui/controls.module.css';
 import { lazy } from '../../views/ui/lazy.tsx';
-import { useGrown } from '../../views/ui/use-grown.ts';
 import { EMBEDDED } from '../base/browser/embed.ts';
 import { runPlayback } from '../base/browser/playback.ts';
 import { FailureBoundary } from '../base/controls/failure-boundary.tsx';
@@ -15,15 +14,15 @@ import { restorePlace } from '../document/open/place.ts';
 import { onLinkClick } from '../document/open/trail.ts';
 import { shownPlayer } from '../document/session/shown-player.ts';
 import { closePopover, focusOpener, followSystemTheme, openDialog, useUi } from '../document/session/ui.ts';
-import { FrontPage } from '../pages/front/front-page.tsx';
 import { Header } from '../pages/layout/header.tsx';
 import { CurrentInputNote } from '../pages/layout/input-note.tsx';
 import { NotKept } from '../pages/layout/not-kept.tsx';
 import { followEdits } from '../player/effects/follow-edits.ts';
 import styles from './app.module.css';
 import { listenForFileDrops } from './files/file-drop.ts';
-import { followAddress, Pages } from './front-route.ts';
 import { Notices } from './notices.tsx';
+import { Pages } from './pages.tsx';
+import { followAddress } from './routes/routes.ts';
 import { showComparisons } from './show-comparison.ts';
 
 const ShareDialog = lazy(async () => (await import('../tools/share/share-dialog.tsx')).ShareDialog);
@@ -41,7 +40,6 @@ const PRELOAD_DELAY_MS = 2000;
 
 export function App() {
   const page = usePage();
-  const hasLeftFront = useGrown((before?: boolean) => before === true || page.kind !== 'front');
   useEffect(followAddress, []);
   // An embedded lab touches neither the host page's address nor the runs saved in this browser.
   useEffect(() => (EMBEDDED ? undefined : keepAddress()), []);
@@ -66,8 +64,7 @@ export function App() {
         {!FILL_THE_HEADER.includes(page.kind) && <Header />}
         {(page.kind !== 'workbench' || EMBEDDED) && <CurrentInputNote />}
         {hasPageEdits && notKept !== undefined && <NotKept reason={notKept} />}
-        {page.kind === 'front' && <FrontPage />}
-        {hasLeftFront && <Pages page={page} />}
+        <Pages page={page} />
         {(page.kind === 'workbench' || hasPageRun) && <Popover />}
         <Notices key={page.kind} />
         <Dialogs />

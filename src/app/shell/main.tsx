@@ -1,4 +1,3 @@
-import { siteCommands } from '../tools/commands/site-commands.ts';
 import '@fontsource-variable/inter/wght.css';
 import '@fontsource-variable/jetbrains-mono/wght.css';
 import '../base/styles/layers.css';
@@ -12,8 +11,9 @@ import { Shell } from '../base/controls/shell-actions.ts';
 import { listenForKeys } from '../tools/commands/keyboard.ts';
 import { ACTIONS } from './actions.ts';
 import { App } from './app.tsx';
-import { openFirstAddress } from './front-route.ts';
 import { keepForOffline } from './offline/offline.ts';
+import { openAddress } from './routes/routes.ts';
+import { preloadRunPage } from './routes/run-page.tsx';
 
 const root = document.getElementById('root');
 if (root === null) throw new Error('Lightcone bug: the page has no root');
@@ -25,12 +25,14 @@ if (new URLSearchParams(location.search).has('notes')) {
   import('../tools/present/notes-page.tsx').then(({ NotesPage }) => page.render(<NotesPage />));
 } else {
   // Before the first render, so that an early key press is not lost.
-  if (!EMBEDDED) listenForKeys(siteCommands);
-  openFirstAddress().then(() =>
-    page.render(
-      <Shell value={ACTIONS}>
-        <App />
-      </Shell>,
-    ),
-  );
+  if (!EMBEDDED) listenForKeys();
+  openAddress(true)
+    .then(preloadRunPage)
+    .then(() =>
+      page.render(
+        <Shell value={ACTIONS}>
+          <App />
+        </Shell>,
+      ),
+    );
 }

@@ -1,16 +1,11 @@
-/** Every page but the front page, with the routes that lead to them. */
+/** Every page. Its code is loaded when it is first shown. */
 
-import { useLayoutEffect } from 'react';
 import { lazy } from '../../views/ui/lazy.tsx';
-import { EMBEDDED } from '../base/browser/embed.ts';
 import type { Page } from '../document/open/page.ts';
+import { FrontPage } from '../pages/front/front-page.tsx';
 import { Header } from '../pages/layout/header.tsx';
 import { HeldScene } from '../player/picture/held-scene.ts';
-import { isAvailable, runCommands } from '../tools/commands/commands.ts';
-import { listenForKeys } from '../tools/commands/keyboard.ts';
 import { RunPage } from './routes/run-page.tsx';
-
-export { openAddress } from './routes/routes.ts';
 
 const HandScene = lazy(async () => (await import('../tools/by-hand/hand-scene.tsx')).HandScene);
 const BrokenLink = lazy(async () => (await import('../pages/broken-link/broken-link.tsx')).BrokenLink);
@@ -32,9 +27,9 @@ const PuzzlesPage = lazy(async () => (await import('../pages/puzzles/puzzles-pag
 const PracticePage = lazy(async () => (await import('../pages/practice/load-practice.ts')).loadPracticePage());
 
 export function Pages({ page }: { readonly page: Page }) {
-  useLayoutEffect(() => (EMBEDDED ? undefined : listenForKeys(runCommands, isAvailable)), []);
   return (
     <HeldScene value={HandScene}>
+      {page.kind === 'front' && <FrontPage />}
       {page.kind === 'topics' && <TopicsPage />}
       {page.kind === 'topic' && <TopicPage id={page.id} part={page.part} />}
       {page.kind === 'courses' && <CoursesPage />}

@@ -18,7 +18,8 @@ import { type Content, contentOf } from './content.ts';
 import { formNameOf } from './form-name.ts';
 import type { FormOf } from './picture.ts';
 import { mergeRooms, type Room, withEqualCards } from './room.ts';
-import { surveyWith } from './survey.ts';
+import { startRoom } from './start-room.ts';
+import { knownSurvey, runForSurvey, surveyWith } from './survey.ts';
 
 type Subject = Pick<Simulation, 'scenario' | 'protocol'>;
 
@@ -29,15 +30,17 @@ const DURATIONS = { code: 3_000_000, other: 1_000_000 };
 
 /**
  * The gallery run that the scenario comes from, or else the most similar one, with the scenario's processes. Without
- * a gallery it is the scenario without faults. undefined: a recorded run, which cannot be edited.
+ * a gallery, and for a steady crowd that comes from none, it is the scenario without faults. undefined: a recorded run, which cannot be edited.
  */
 export function baseScenario(run: Subject, figure: string | undefined): Scenario | undefined {
   const { scenario, protocol } = run;
-  const model = modelOf(run);
-  if (model === undefined) return undefined;
+  if (protocol.id === PROGRAM_PROTOCOL) return undefined;
   const { processes, options, processOptions, initial } = scenario;
   const { gallery } = originOf(run);
-  const isCrowd = gallery === undefined && startOf(model, protocol, figure).scene.crowd !== undefined;
+  const crowd = gallery ? undefined : startOf(scenario, protocol, figure).scene.crowd;
+  const isCrowd = crowd !== undefined;
+  const model = modelOf(run, crowd?.steady === true);
+  if (model === undefined) return undefined;
   // A seat for a client that may never come would leave a gap in the ring.
   const clients = clientsOf(scenario, model.clients, !isCrowd || scenario.code !== undefined);
   // Own scenarios come with long names. A disc can grow for one, but cards stand too close.
@@ -66,10 +69,9 @@ export function baseScenario(run: Subject, figure: string | undefined): Scenario
   return undefined;
 }
 
-function modelOf(run: Subject): Scenario | undefined {
+function modelOf(run: Subject, isSteady: boolean): Scenario | undefined {
   const { scenario, protocol } = run;
-  if (protocol.id === PROGRAM_PROTOCOL) return undefined;
-  if (scenario.code !== undefined || protocol.gallery.length === 0) {
+  if (scenario.code !== undefined || protocol.gallery.length === 0 || isSteady) {
     const plain = { ...without(without(asWritten(scenario), 'marks'), 'names'), faults: [] };
     // Only its requests tell what own code will hold.
     return scenario.code
@@ -112,12 +114,22 @@ function structureOf({ scene, layout, cards }: Content): string {
   return JSON.stringify([formNameOf(scene), layout, cards.map(({ id, rows }) => [id, rows.length])]);
 }
 
-/** The room of the base run. It is the run's own, if that is an unchanged gallery run. */
-export function* surveyBase(formOf: FormOf, run: Simulation, figure?: string): Pieces<Room | undefined> {
+/** The room of the base run. If that run has more than `maxEvents`, the room is provisional. */
+export function* surveyBase(
+  formOf: FormOf,
+  run: Simulation,
+  figure?: string,
+  maxEvents = Infinity,
+): Pieces<Room | undefined> {
   const base = baseScenario(run, figure);
   if (base === undefined) return undefined;
+  const start = startOf(base, run.protocol, figure);
+  if (start.scene.crowd?.steady) return startRoom(formOf, start);
   const isItself = isWrittenAlike(base, run.scenario) && isSame(base.marks, run.scenario.marks);
-  const room = yield* surveyWith(formOf, isItself ? run : begin(base, run.protocol), figure);
+  const baseRun = yield* runForSurvey(isItself ? run : begin(base, run.protocol), maxEvents);
+  if (baseRun.trace.length >= maxEvents && knownSurvey(formOf, baseRun, figure) === undefined)
+    return { ...startRoom(formOf, start), isProvisional: true };
+  const room = yield* surveyWith(formOf, baseRun, figure);
   const { gallery } = originOf(run);
   return gallery && base === galleryScenario(gallery, run.protocol) ? room : withEqualCards(room);
 }

@@ -78,6 +78,7 @@ const crowd = (ids: Check): Check =>
   object({
     order: ids,
     badge: flag,
+    steady: flag,
     timers: list(words, limits.MAX_ROWS),
     ring: flag,
     first: position,

@@ -1,4 +1,4 @@
-/** Which form draws a scene. It imports none of them, so that the page can load only that one. */
+/** Which form draws a scene. It imports none of them, so that the page can ask before it loads them. */
 import type { Circle, Layout, RoutingTable, Scene } from '../../core/sim/protocol/scene.ts';
 
 export type FormName = 'plot' | 'crowd' | 'phases' | 'logs' | 'routing' | 'tree' | 'cards';

@@ -32,7 +32,7 @@ const FORMS: Readonly<Record<FormName, Form>> = {
   cards: CARDS,
 };
 
-function formOf(scene: Scene): Form {
+export function formOf(scene: Scene): Form {
   return FORMS[formNameOf(scene)];
 }
 

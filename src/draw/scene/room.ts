@@ -30,6 +30,8 @@ export interface Room {
   readonly marks: readonly KeyMark[];
   /** It holds the needs of a single picture, and not those of a run. */
   readonly isOfOneMoment?: true;
+  /** An estimate that a survey will replace. */
+  readonly isProvisional?: true;
   /** The room that decides places and scale, if that is another one (`base-run.ts`). */
   readonly base?: Room;
 }

@@ -110,8 +110,9 @@ function* scan(formOf: FormOf, simulation: Simulation, figure: string | undefine
   return withTimers(mergeRooms(room, { ...NO_ROOM, pairs, focuses }), notableTimers(timers));
 }
 
-function* runForSurvey(given: Simulation): Pieces<Simulation> {
-  const isShort = ({ status, trace }: Simulation) => status === 'running' && trace.length < MAX_EVENTS;
+export function* runForSurvey(given: Simulation, maxEvents = MAX_EVENTS): Pieces<Simulation> {
+  const isShort = ({ status, trace }: Simulation) =>
+    status === 'running' && trace.length < Math.min(maxEvents, MAX_EVENTS);
   let simulation = furthestOf(given);
   while (isShort(simulation)) {
     yield;

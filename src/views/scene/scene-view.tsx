@@ -10,6 +10,7 @@ import { type Flight as FlightState, isDrawn, type World } from '../../core/sim/
 import { markableScene } from '../../draw/scene/markable-scene.ts';
 import type { FormOf, Picture } from '../../draw/scene/picture.ts';
 import { type Still, stillOf } from '../../draw/scene/still.ts';
+import { annotated } from '../../draw/scene/with-marks.ts';
 import type { Shape } from '../../draw/shapes.ts';
 import type { Moment } from '../../story/moments/moment.ts';
 import type { Selection, Target } from '../../story/view/selection.ts';
@@ -106,7 +107,7 @@ export function SceneView({ formOf, ...props }: SceneViewProps & { readonly form
   const draw = useMemo(
     () =>
       room && size && Math.min(size.width, size.height) >= MIN_SIZE
-        ? formOf(room.scene).arrange(room, size, places)
+        ? annotated(formOf(room.scene)).arrange(room, size, places)
         : undefined,
     [formOf, room, size, places],
   );
@@ -124,7 +125,13 @@ export function SceneView({ formOf, ...props }: SceneViewProps & { readonly form
   const layout = useMemo(() => [room?.base, places.servers.size], [room?.base, places.servers.size]);
   useGlide(box, props.reducedMotion ? undefined : picture, layout);
   return (
-    <section ref={box} className={styles.stage} aria-label={name} data-main-stage={isMain}>
+    <section
+      ref={box}
+      className={styles.stage}
+      aria-label={name}
+      data-main-stage={isMain}
+      aria-busy={room === undefined || room.base?.isProvisional}
+    >
       {picture && size && (
         <Drawing
           {...props}

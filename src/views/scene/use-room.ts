@@ -18,8 +18,11 @@ interface RoomOptions {
   readonly isMain?: true | undefined;
 }
 
+/** A shorter base run is surveyed in less time than a glide from provisional places would take. */
+const AWAITED_EVENTS = 1500;
+
 /**
- * Returns undefined until the base run is surveyed. The run's own survey only adds detail, so the scene does not wait
+ * Returns undefined until there are places. The run's own survey only adds detail, so the scene does not wait
  * for it, and it does not run during a drag. Moves by hand need room for their words and buttons, and have no base.
  */
 export function useRoom(
@@ -41,14 +44,24 @@ export function useRoom(
   );
   // biome-ignore lint/correctness/useExhaustiveDependencies: edits keep the base run
   const baseRun = useMemo(() => run, [opened, run.baseKey]);
-  const laidOut = useTask(baseRun, (one) => surveyBase(formOf, one.simulation, figure), {
+  const first = useTask(baseRun, (one) => surveyBase(formOf, one.simulation, figure, isMain && AWAITED_EVENTS), {
     priority: isMain ? 'urgent' : 'high',
   });
+  const whole = useTask(
+    first,
+    function* (one) {
+      if (one?.value?.isProvisional) return { ...one, value: yield* surveyBase(formOf, one.input.simulation, figure) };
+      return one;
+    },
+    { priority: 'low' },
+  )?.value;
+  // After an edit, the old places are better than provisional ones.
+  const laidOut = first?.value?.isProvisional && whole?.input.opened === opened ? whole : first;
   const isLaidOut = laidOut?.input.opened === opened;
   const base = useMemo(() => withKey(laidOut?.value, hasKey), [laidOut, hasKey]);
   // It starts after the base's survey, which is the same one for a gallery run.
   const surveyed = useTask(
-    isLaidOut && run,
+    isLaidOut && !base?.isProvisional && run,
     function* (one) {
       return one && { cast: one.cast, room: yield* (base ? surveyDetail : surveyWith)(formOf, one.simulation, figure) };
     },

@@ -76,10 +76,7 @@ function Player({ run }: { readonly run: PageRun }) {
 }
 
 function start(run: PageRun): void {
-  const opened = playOnPage(run);
-  // The scene needs the whole run before it can be drawn.
-  session.compute(run.scenario.duration, Number.POSITIVE_INFINITY);
-  if (opened === 'fresh') startRun();
+  if (playOnPage(run) === 'fresh') startRun();
 }
 
 function Scene() {

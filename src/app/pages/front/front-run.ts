@@ -1,13 +1,13 @@
 /** The front page's run, and what its main button does to it. */
 
 import * as strings from '#strings/front.ts';
-import { assert } from '../../../core/base/assert.ts';
+import { assert, present } from '../../../core/base/assert.ts';
 import { atOnce } from '../../../core/base/at-once.ts';
 import { parseExactText } from '../../../core/scenario/exact-text.ts';
-import { defineProtocol } from '../../../core/sim/define/define-protocol.ts';
 import { advance, rewind, type Simulation } from '../../../core/sim/engine/simulation.ts';
 import type { Fault, Scenario } from '../../../core/sim/scenario.ts';
 import { staged } from '../../../core/sim/staging/written.ts';
+import { load } from '../../../protocols/loading.ts';
 import { momentAfter } from '../../../store/edit-moment.ts';
 import type { SessionStore } from '../../../store/session.ts';
 import { readChapter } from '../../../story/moments/moments.ts';
@@ -21,7 +21,7 @@ const AFTERMATH = 1_000_000;
 
 /** It is short, so that it is drawn soon. Each crash makes it longer. */
 export async function loadFrontRun(): Promise<PageRun> {
-  const protocol = defineProtocol((await import('../../../protocols/raft/definition.ts')).basicRaft);
+  const protocol = present(await load('raft'), 'Raft');
   const parsed = parseExactText('raft seed=42 clients=0 duration=1s', () => protocol);
   assert(parsed.ok, 'the run of the front page is valid');
   const scenario = { ...parsed.value, title: strings.runTitle };

@@ -18,6 +18,7 @@ import styles from './workbench.module.css';
 export { WorkbenchHeader } from './workbench-header.tsx';
 
 import { session } from '../../document/session/session.ts';
+import { AfterPicture } from '../../player/frame/after-picture.tsx';
 
 const CompareOffer = extra(async () => (await import('../../tools/compare/compare-offer.tsx')).CompareOffer);
 
@@ -64,7 +65,9 @@ export function Workbench({ note }: { readonly note?: ReactNode }) {
             <div ref={side} className={styles.side} data-kind={kind}>
               {note}
               <section className={styles.inspector} aria-label={strings.inspector}>
-                <InspectorCard />
+                <AfterPicture>
+                  <InspectorCard />
+                </AfterPicture>
               </section>
             </div>
           }

@@ -91,7 +91,7 @@ function Parts(props: PlayerProps) {
   const words = picture ? told : headingOf(view, told);
   const isMany = view.chosenMap !== undefined || view.hasPlot;
   const hasTimeline = path !== undefined || (!picture && view.pane !== 'stage');
-  const drawn = picture || <Picture {...view} hasFaults={hasFaults} hasChoices={hasSwitch} />;
+  const drawn = picture || (width > 0 && <Picture {...view} hasFaults={hasFaults} hasChoices={hasSwitch} />);
   // Except on a slide, the timeline has the fault track above its lanes.
   const track = { faults: hasFaults ? FAULTS : undefined, expectsFaults: props.expectsFaults };
   return (
@@ -226,8 +226,7 @@ function Picture({ pane, figure, chosenMap: map, hasPlot, hasFaults, hasChoices 
   );
   return (
     <div ref={box} className={styles.picture} data-beside={isBeside}>
-      {' '}
-      {pane !== 'timeline' && figure !== undefined && (
+      {(pane === 'stage' || (pane === 'both' && width > 0)) && figure !== undefined && (
         <div
           className={styles.figure}
           style={{ [isBeside ? 'width' : 'height']: `${share * 100}%` }}

@@ -11,13 +11,16 @@ export const importFrame = () => (frame ??= import('../../pages/workbench/embedd
 
 /** Errors are left to the route, which asks for the same files. */
 export function fetchAhead(): void {
-  const [, version, id = ''] = /^#(v\d+)?\/([a-z0-9-]+)/.exec(location.hash) ?? [];
+  const hash = location.hash;
+  if (hash.length <= '#/'.length) return void Promise.allSettled([importModule('raft')]);
+  const [, version, topic, id = ''] = /^#(v\d+)?\/(topic\/)?([a-z0-9-]+)/.exec(hash) ?? [];
   const protocol = importModule(id);
   if (protocol === undefined && version === undefined) return;
   void Promise.allSettled([
     protocol,
-    EMBEDDED ? importFrame() : importWorkbench(),
+    import('../../../draw/scene/forms.ts'),
     import('../../player/frame/player.tsx'),
+    !topic && (EMBEDDED ? importFrame() : importWorkbench()),
     version && import('../../../core/scenario/read-link.ts'),
   ]);
 }

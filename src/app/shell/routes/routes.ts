@@ -9,7 +9,8 @@ import { manualPlace } from '../../base/addresses/manual-address.ts';
 import { EMBEDDED } from '../../base/browser/embed.ts';
 import { FIRST_RUN, firstRun } from '../../document/catalog/gallery-runs.ts';
 import { writeAddress } from '../../document/open/current-run.ts';
-import { closePageRun, leaveEntry, leaveLesson, showPage } from '../../document/open/open.ts';
+import { NAVIGATE } from '../../document/open/navigate.ts';
+import { closePageRun, hasNewHash, leaveEntry, leaveLesson, showPage } from '../../document/open/open.ts';
 import type { Page } from '../../document/open/page.ts';
 import { brokenPage, PLAIN_PAGES } from '../../document/open/page.ts';
 import { restoreAddress } from '../../document/open/replace-address.ts';
@@ -59,6 +60,17 @@ export async function openAddress(isStart: boolean): Promise<void> {
   if (page.kind === 'broken') noteInput();
   showPage(page);
   if (saved !== undefined) writeAddress();
+}
+
+/** Follows navigation. A frame keeps to its run, whatever its host does. The returned function stops that. */
+export function followAddress(): () => void {
+  const open = () => void openAddress(false);
+  const controller = new AbortController();
+  addEventListener(NAVIGATE, open, { signal: controller.signal });
+  if (!EMBEDDED) addEventListener('popstate', open, { signal: controller.signal });
+  // The address may have changed before the listener was added.
+  if (!EMBEDDED && hasNewHash()) open();
+  return () => controller.abort();
 }
 
 /** Repairs a damaged path in the address and returns the hash. A scenario link is repaired later, when it is decoded. */

@@ -1,8 +1,9 @@
 import * as strings from '#strings/shell.ts';
+import { EveryFormView } from '../../../views/scene/any-scene-view.tsx';
 import { lazy } from '../../../views/ui/lazy.tsx';
 import { EMBEDDED } from '../../base/browser/embed.ts';
 import { FailureBoundary } from '../../base/controls/failure-boundary.tsx';
-import { leaveLesson, useOpen } from '../../document/open/open.ts';
+import { currentPage, getOpen, leaveLesson, useOpen } from '../../document/open/open.ts';
 import type { Page } from '../../document/open/page.ts';
 import { stopPresenting } from '../../document/open/presenting.ts';
 import { useUi } from '../../document/session/ui.ts';
@@ -19,6 +20,13 @@ const Story = lazy(async () => (await import('../../pages/workbench/story.tsx'))
 const LabStrip = lazy(async () => (await import('../../tools/lesson-reader/lab-strip.tsx')).LabStrip);
 const LessonEditor = lazy(async () => (await import('../../tools/lesson-editor/lesson-editor.tsx')).LessonEditor);
 const Presenter = lazy(async () => (await import('../../tools/present/presenter.tsx')).Presenter);
+
+/** If a run is open, the first render then has its figure. The entry has asked for these files already. */
+export async function preloadRunPage(): Promise<void> {
+  if (currentPage().kind !== 'workbench' || getOpen().lesson !== undefined) return;
+  const parts = EMBEDDED ? [Embedded] : [Workbench, WorkbenchHeader];
+  await Promise.all([...parts, EveryFormView].map((part) => part.preload()));
+}
 
 export function RunPage({ page }: { readonly page: Extract<Page, { kind: 'workbench' }> }) {
   const notKept = useUi((state) => state.notKept);

@@ -10,8 +10,8 @@ import { backToWork } from '../../document/navigation/open-run.ts';
 import { linkToShare } from '../../document/open/current-run.ts';
 import { session } from '../../document/session/session.ts';
 import { openDialog, openShare, setLetterKeys, showView, useUi } from '../../document/session/ui.ts';
+import type { Command } from './commands.ts';
 import { ask, commands, compare } from './commands.ts';
-import type { Command } from './site-commands.ts';
 
 const IN_MENUS: readonly Omit<Command, 'keys'>[] = [
   { id: 'goal', group: 'tools', run: () => ask('goal') },

@@ -1,4 +1,4 @@
-/** The commands on a run that have a key. `all-commands.ts` adds the others. */
+/** The commands that have a key. `all-commands.ts` adds the others. */
 
 import { pageNotLoaded, selectALink, selectAProcess } from '#strings/shell.ts';
 import { stepBy, stepCausal, stepEvent } from '../../../store/event-steps.ts';
@@ -10,12 +10,22 @@ import { present } from '../../document/open/presenting.ts';
 import { goToMoment } from '../../document/session/playing.ts';
 import { selectedProcess, session } from '../../document/session/session.ts';
 import { moveWindow, zoomBy } from '../../document/session/time-window.ts';
-import { type QuestionKind, showView } from '../../document/session/ui.ts';
-import { type Command, siteCommands } from './site-commands.ts';
+import { openDialog, type QuestionKind, showView } from '../../document/session/ui.ts';
+
+export type Group = 'playback' | 'timeline' | 'faults' | 'edit' | 'tools' | 'view';
+
+/** Its title is in `strings/en/commands.ts`. */
+export interface Command {
+  readonly id: string;
+  readonly group: Group;
+  /** `KeyboardEvent.key`, with the prefixes `Mod+` and `Shift+`. The first one is shown. */
+  readonly keys: readonly string[];
+  readonly run: () => void;
+}
 
 const STEP = 100_000;
 
-export const runCommands: readonly Command[] = [
+export const commands: readonly Command[] = [
   { id: 'play', group: 'playback', keys: [' ', 'k'], run: () => session.play(!session.getState().playing) },
   { id: 'next', group: 'playback', keys: ['ArrowRight', '.'], run: () => stepEvent(session, 1) },
   { id: 'previous', group: 'playback', keys: ['ArrowLeft', ','], run: () => stepEvent(session, -1) },
@@ -61,9 +71,9 @@ export const runCommands: readonly Command[] = [
   { id: 'side-by-side', group: 'tools', keys: ['v'], run: compare },
   { id: 'explore', group: 'tools', keys: ['Mod+Shift+f'], run: () => ask() },
   { id: 'present', group: 'tools', keys: ['l'], run: presentWork },
+  { id: 'palette', group: 'view', keys: ['Mod+k'], run: () => openDialog('palette') },
+  { id: 'keys', group: 'view', keys: ['?'], run: () => openDialog('keys') },
 ];
-
-export const commands: readonly Command[] = [...runCommands, ...siteCommands];
 
 /** Commands that do not need the current run, and the pages that show it. */
 const NAVIGATION_COMMANDS = ['import', 'history', 'new-algorithm', 'write-lesson', 'yours'];

@@ -4,13 +4,9 @@ import { spaceKey } from '#strings/shell.ts';
 import { own } from '../../../core/base/own.ts';
 import { isField, usesKey } from '../../base/controls/focused-control.ts';
 import { useUi } from '../../document/session/ui.ts';
-import type { Command } from './site-commands.ts';
+import { commands, isAvailable } from './commands.ts';
 
-/** The returned function stops listening. */
-export function listenForKeys(
-  commands: readonly Command[],
-  isAvailable: (command: Command) => boolean = () => true,
-): () => void {
+export function listenForKeys(): void {
   const onKey = (event: KeyboardEvent) => {
     if (event.defaultPrevented || event.altKey) return;
     const { dialog, letterKeys } = useUi.getState();
@@ -27,7 +23,6 @@ export function listenForKeys(
     command.run();
   };
   addEventListener('keydown', onKey);
-  return () => removeEventListener('keydown', onKey);
 }
 
 const KEY_NAMES: Readonly<Record<string, string>> = { ' ': spaceKey, ArrowLeft: '←', ArrowRight: '→' };

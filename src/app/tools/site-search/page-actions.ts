@@ -33,14 +33,8 @@ function runCommand(id: string, address?: string): void {
 function share(tab: ShareTab, address?: string): void {
   leaveRecording();
   if (address !== undefined) void openThen(address, null, () => openShare(tab));
-  else if (sharesInPlace()) openShare(tab);
+  else if (currentPage().kind === 'workbench' || getOpen().pageRun !== undefined) openShare(tab);
   else onWorkbench(() => openShare(tab));
-}
-
-/** The front page has only a part of its protocol, so an export from there would lack figures and claims. */
-function sharesInPlace(): boolean {
-  const { kind } = currentPage();
-  return kind === 'workbench' || (kind !== 'front' && getOpen().pageRun !== undefined);
 }
 
 /** Acts on the run that this page plays, or else on the workbench's run. */

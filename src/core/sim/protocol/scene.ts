@@ -69,6 +69,8 @@ export interface CirclePoint {
 export interface Crowd {
   /** The first row of each server, a value, is written inside its disc. */
   readonly badge?: boolean | undefined;
+  /** The first state shows every row, so the ring is laid out from it, before the run is computed. */
+  readonly steady?: boolean | undefined;
   /** Names the cells' subscripts, such as `term`. Each server's last row is then a log, in a table beside the ring. */
   readonly subscript?: string | undefined;
   /** The position of each log's first cell. Without it the table has no ruler. */

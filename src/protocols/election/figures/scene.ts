@@ -12,6 +12,7 @@ export function scene(world: World, { scenario }: RunSoFar): Scene {
   return {
     crowd: {
       ring: scenario.options.algorithm === 'ring' || undefined,
+      steady: true,
       timers: ['answer'],
       legend: [
         { mark: 'timer', label: 'time left for an answer' },

@@ -25,6 +25,7 @@ export function scene(world: World, { trace, scenario }: RunSoFar): Scene {
     crowd: {
       first,
       badge: true,
+      steady: true,
       subscript: showsValues ? undefined : strings.term,
       timers: showsValues ? [] : ['electionTimeout'],
       // The last clients sit beside S1, so one wall can separate the sides.
