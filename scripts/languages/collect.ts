@@ -15,18 +15,6 @@ export function collect(language: string): Translations {
   };
 }
 
-/** Moves the texts whose keys end in their place into `lists`. JSON writes a gap as null. */
-export function inLists(all: Translations['texts']): Pick<Translations, 'texts' | 'lists'> {
-  const texts: Record<string, Translation> = {};
-  const lists: Record<string, Translation[]> = {};
-  for (const [key, text] of Object.entries(all)) {
-    const [, prefix, place] = /^([\w-]+[./])(0|[1-9]\d*)$/.exec(key) ?? [];
-    if (prefix === undefined) texts[key] = text;
-    else lists[prefix] = Object.assign(lists[prefix] ?? [], { [Number(place)]: text });
-  }
-  return { texts, lists };
-}
-
 /** The prefix of a file's keys: `stage.` for `stage.json`, `raft/` for Raft's `strings.json`. */
 export function prefixOf(path: string): string {
   const folder = /^protocols\/([^/]+)\//.exec(path)?.[1];

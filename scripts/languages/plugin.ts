@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { normalizePath, type Plugin } from 'vite';
-import { collect, inLists, prefixOf } from './collect.ts';
+import { collect, prefixOf } from './collect.ts';
 import { exportsOf } from './english.ts';
 import { filesIn, languageCodes, readText, SRC, STRINGS, sourceOf } from './folders.ts';
 
@@ -32,7 +32,7 @@ export function languages(contentsPatch: (language: string) => Promise<unknown>)
       if (wantsLessons) return `export default ${asCode(texts)};`;
       // The dev server computes the contents in the page, which needs the lessons from the start.
       if (this.environment.mode !== 'build') return `export default ${asCode(all)};`;
-      return `export default ${asCode({ ...all, ...inLists(texts), contents: await contentsPatch(language) })};`;
+      return `export default ${asCode({ ...all, texts, contents: await contentsPatch(language) })};`;
     },
   };
 }

@@ -4,13 +4,10 @@ import type { Catalog, Parameter, Translations } from './translations.ts';
 
 type Text = (...values: readonly unknown[]) => string;
 
-export function createCatalog({ lists = {}, ...translations }: Translations): Catalog {
+export function createCatalog(translations: Translations): Catalog {
   const byKey = new Map(Object.entries(translations.texts));
-  for (const [prefix, list] of Object.entries(lists))
-    for (const [place, text] of list.entries()) if (text !== null) byKey.set(prefix + place, text);
   return {
     ...translations,
-    texts: Object.fromEntries(byKey),
     add(more) {
       for (const [key, text] of Object.entries(more)) byKey.set(key, text);
     },

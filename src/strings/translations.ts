@@ -9,8 +9,6 @@ export type Translation = string | readonly [message: string, parameters: readon
 export interface Translations {
   readonly language: string;
   readonly texts: Readonly<Record<string, Translation>>;
-  /** More texts, whose keys are a prefix and their place. Without the keys, the download is a tenth smaller. */
-  readonly lists?: Readonly<Record<string, readonly (Translation | null)[]>>;
   /** `protocol:raft`, `topic:raft`, `lesson:raft/figure-8`. */
   readonly translated: readonly string[];
   /** Where `teach/contents.ts` differs from English (`patch.ts`). */
