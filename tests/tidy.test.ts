@@ -11,7 +11,7 @@ const SRC = resolve(import.meta.dirname, '../src');
 const LAYERS: Readonly<Record<string, readonly string[]>> = {
   strings: ['intl-messageformat'],
   core: ['xstate', 'valibot', 'fflate'],
-  story: ['core'],
+  story: ['core', 'd3-scale'],
   draw: ['core', 'story', 'd3'],
   sandbox: ['core', 'draw', 'acorn', 'quickjs-emscripten-core', '@jitl', 'virtual:guest-source'],
   protocols: ['core', 'story', 'draw', 'sandbox', 'xstate', 'd3'],

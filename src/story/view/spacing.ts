@@ -1,36 +1,16 @@
 /** An axis that is not to scale: a strictly increasing map of true time to places, linear between its knots. */
 
-import { partitionPoint } from '../../core/base/count-while.ts';
+// Not from `d3`, which would bring into the first load all that any page uses of it.
+import { type ScaleLinear, scaleLinear } from 'd3-scale';
 import type { Micros, TrueTime } from '../../core/sim/scenario.ts';
 import type { TimeSpan } from './time-span.ts';
 
-/** Like D3's linear scale, which would bring its colours and number formats into the first load. */
-export interface Spacing {
-  (at: TrueTime): number;
-  invert(place: number): TrueTime;
-  /** The knots, from the beginning of the axis to its end. */
-  domain(): readonly TrueTime[];
-  /** Their places, from 0. */
-  range(): readonly number[];
-}
+/** Its domain has the knots, from the beginning of the axis to its end. Its range begins at 0. */
+export type Spacing = ScaleLinear<number, number>;
 
 /** The times and places of at least two knots, both strictly increasing. */
 export function spacingOf(times: readonly TrueTime[], places = times.map((_, index) => index)): Spacing {
-  return Object.assign(piecewise(times, places), {
-    invert: piecewise(places, times),
-    domain: () => times,
-    range: () => places,
-  });
-}
-
-function piecewise(from: readonly number[], to: readonly number[]): (value: number) => number {
-  return (value) => {
-    const piece = partitionPoint(from.length - 2, (index) => (from[index + 1] ?? 0) <= value);
-    const start = from[piece] ?? 0;
-    const length = (from[piece + 1] ?? 0) - start;
-    const share = length === 0 ? 0.5 : (value - start) / length;
-    return (to[piece] ?? 0) * (1 - share) + (to[piece + 1] ?? 0) * share;
-  };
+  return scaleLinear(times, places);
 }
 
 /** Without a spacing, the place of a time is that time. Beyond the knots, the first and the last stretch go on. */
