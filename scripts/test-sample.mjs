@@ -19,6 +19,7 @@ export const SAMPLED = {
     'options',
     'places',
     'promises',
+    'static-pages',
     'topics',
     'world',
   ],

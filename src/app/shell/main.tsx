@@ -5,6 +5,7 @@ import '../base/styles/tokens.css';
 import '../base/styles/base.css';
 import '../base/styles/markdown.css';
 import '../base/styles/static-page.css';
+import '../base/styles/static-layout.css';
 import { createRoot } from 'react-dom/client';
 import { LANGUAGE } from '#language';
 import { watchCode } from '../../protocols/loading.ts';
@@ -17,7 +18,7 @@ import { App } from './app.tsx';
 import { keepForOffline } from './offline/offline.ts';
 import { openAddress } from './routes/routes.ts';
 import { preloadRunPage } from './routes/run-page.tsx';
-import { takeOverStaticPage } from './static-page/take-over.ts';
+import { takeOverStaticPage } from './take-over.ts';
 
 const root = document.getElementById('root');
 if (root === null) throw new Error('Lightcone bug: the page has no root');

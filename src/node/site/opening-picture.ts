@@ -3,7 +3,7 @@ import { atOnce } from '../../core/base/at-once.ts';
 import type { Box, Size } from '../../core/base/geometry.ts';
 import { passingWorld } from '../../core/sim/engine/simulation.ts';
 import type { ProcessId } from '../../core/sim/scenario.ts';
-import { type Drawing, placedIn } from '../../draw/drawing.ts';
+import type { Drawing } from '../../draw/drawing.ts';
 import { flawNote, withNoteBelow } from '../../draw/flaw-note.ts';
 import { arrangeScene, pageRoom, withRoomFor } from '../../draw/scene/forms.ts';
 import { placesIn } from '../../draw/scene/places.ts';
@@ -22,11 +22,11 @@ export const SCREENS = ['wide', 'large', 'narrow'] as const;
 type Screen = (typeof SCREENS)[number];
 
 /** The size of the player's picture in those windows. A journey compares the result with the lab. */
-export const PICTURE_SIZES: Readonly<Record<PlayerKind, Record<Screen, readonly [number, number]>>> = {
+const PICTURE_SIZES: Readonly<Record<PlayerKind, Record<Screen, readonly [number, number]>>> = {
   run: { wide: [1032, 510], large: [1458, 847], narrow: [372, 396] },
   topic: { wide: [860, 420], large: [860, 536], narrow: [360, 348] },
   failure: { wide: [860, 420], large: [860, 536], narrow: [360, 348] },
-  lesson: { wide: [929, 501], large: [1311, 815], narrow: [376, 512] },
+  lesson: { wide: [929, 501], large: [1311, 815], narrow: [376, 450] },
 };
 /** The figure's share of the picture: above the timeline or beside it, and above a lesson's panel. */
 const SHARES = { above: 0.5, beside: 0.38, claims: 0.7, panel: 0.53 };
@@ -41,11 +41,15 @@ export function openingPicture(run: PicturedRun, kind: PlayerKind, screen: Scree
   const note = isAsked(run) ? undefined : flawNote(run.simulation, { width, height: whole });
   const share = panel === undefined || screen === 'narrow' ? 1 : SHARES[panel === 'claims' ? panel : 'panel'];
   const height = whole * share - (note?.height ?? 0);
-  const picture =
-    pane === 'both'
-      ? withTimeline(run, figure, { width, height }, screen === 'wide')
-      : drawFigure(run, pane === 'timeline' ? pane : figure, { width, height });
-  const noted = withNoteBelow(picture, note);
+  // A timeline with the figure is left to the lab, which draws it later.
+  const withTimeline =
+    screen === 'wide' ? { width: width * SHARES.beside, height } : { width, height: height * SHARES.above };
+  const picture = drawFigure(
+    run,
+    pane === 'timeline' ? pane : figure,
+    pane === 'both' ? withTimeline : { width, height },
+  );
+  const noted = withNoteBelow({ ...picture, width, height: Math.max(picture.height, height) }, note);
   return { ...picture, ...noted, height: Math.max(noted.height, whole) };
 }
 
@@ -72,15 +76,6 @@ function viewsOf(
 
 function isAsked({ lesson }: PicturedRun): boolean {
   return lesson?.steps[0]?.question !== undefined;
-}
-
-function withTimeline(run: PicturedRun, figure: string | undefined, size: Size, isBeside: boolean): OpeningPicture {
-  const x = isBeside ? size.width * SHARES.beside : 0;
-  const y = isBeside ? 0 : size.height * SHARES.above;
-  const first = drawFigure(run, figure, isBeside ? { ...size, width: x } : { ...size, height: y });
-  const rest = { width: size.width - x, height: size.height - y };
-  const timeline = placedIn({ x, y, ...rest }, drawFigure(run, 'timeline', rest));
-  return { ...first, ...size, layers: [...first.layers, ...timeline] };
 }
 
 function drawFigure(run: PicturedRun, figure: string | undefined, size: Size): OpeningPicture {

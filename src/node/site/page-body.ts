@@ -1,4 +1,4 @@
-/** The one template of all static pages. `app/base/styles/static-page.css` lays it out as the lab would. */
+/** The one template of all static pages. `app/base/styles/static-layout.css` lays it out as the lab would. */
 import { basename } from 'node:path';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { manual } from '#strings/manual.ts';

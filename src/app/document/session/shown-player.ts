@@ -2,6 +2,7 @@
 import { useEffect } from 'react';
 import { hasUrgentWork } from '../../../scheduling/scheduler.ts';
 import { type Player, sessionPlayer } from '../../../store/playback.ts';
+import { shownStaticPage } from '../../base/browser/static-page.ts';
 import { session } from './session.ts';
 import { useUi } from './ui.ts';
 
@@ -23,5 +24,5 @@ export function shownPlayer(): Player {
 
 /** Time also waits for an open menu, so that its action happens in the state that was pressed. */
 function isWatched(): boolean {
-  return mounted > 0 && !hasUrgentWork() && useUi.getState().popover === undefined;
+  return mounted > 0 && !shownStaticPage() && !hasUrgentWork() && useUi.getState().popover === undefined;
 }

@@ -1,10 +1,10 @@
 /** The lab renders unseen behind a static page, and replaces it once it shows the same. */
 import { couldNotLoad } from '#strings/controls.ts';
 import { lightcone } from '#strings/shell.ts';
-import { NAVIGATE } from '../../document/open/navigate.ts';
-import { currentPage } from '../../document/open/open.ts';
-import { allowsMotion } from '../../document/session/playing.ts';
-import { shownStaticPage } from './first-paint.ts';
+import { earlyPress, shownStaticPage } from '../base/browser/static-page.ts';
+import { NAVIGATE } from '../document/open/navigate.ts';
+import { currentPage } from '../document/open/open.ts';
+import { allowsMotion } from '../document/session/playing.ts';
 
 const BUSY = '[aria-busy="true"]';
 const FADE_MS = 120;
@@ -28,20 +28,21 @@ export function takeOverStaticPage(root: HTMLElement): void {
 /** A press on the static figure is kept for the lab, and does not wait for the figure's final places. */
 function replaceWhenDrawn(page: HTMLElement, root: HTMLElement): void {
   const picture = page.querySelector('[data-first-picture]');
-  let pressed: Element | undefined;
   const check = (): void => {
     if (!page.isConnected) return observer.disconnect();
     const shown = root.querySelector(picture ? '[data-figure]' : 'main');
     if (currentPage().kind === 'broken' || (shown ?? root).querySelector('[role="alert"]'))
       return page.querySelector('[role="status"]')?.replaceChildren(couldNotLoad);
     if (shown === null || !isDrawn(shown)) return;
-    if (pressed === undefined && (shown.closest(BUSY) ?? shown.querySelector(BUSY))) return;
+    if (earlyPress === undefined && (shown.closest(BUSY) ?? shown.querySelector(BUSY))) return;
     observer.disconnect();
     keepReadingPosition(page, root);
+    // The static figure already has the places that the lab's processes are gliding to.
+    for (const glide of shown.getAnimations({ subtree: true })) if (!(glide instanceof CSSAnimation)) glide.finish();
     page.inert = true;
     root.querySelector<HTMLElement>('main[tabindex], [data-heading]')?.focus({ preventScroll: true });
     fadeOut(page, picture, shown);
-    const process = pressed?.getAttribute('data-process');
+    const process = earlyPress?.process;
     if (process)
       shown
         .querySelector(`[data-key="${CSS.escape(process)}"]`)
@@ -49,10 +50,7 @@ function replaceWhenDrawn(page: HTMLElement, root: HTMLElement): void {
   };
   const observer = new MutationObserver(check);
   observer.observe(root, { subtree: true, childList: true, attributeFilter: ['aria-busy'] });
-  picture?.addEventListener('click', ({ target }) => {
-    if (target instanceof Element) pressed = target;
-    check();
-  });
+  picture?.addEventListener('click', check);
 }
 
 /** Every figure has words. */
@@ -86,6 +84,6 @@ function fadeOut(page: Element, picture: Element | null, figure: Element): void 
 
 function glideBetween(from: DOMRect, to: DOMRect): string | undefined {
   const x = (to.left + to.right - from.left - from.right) / 2;
-  const y = (to.top + to.bottom - from.top - from.bottom) / 2;
+  const y = to.top - from.top;
   return Math.hypot(x, y) < TOLERANCE ? undefined : `translate(${x}px, ${y}px)`;
 }

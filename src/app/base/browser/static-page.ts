@@ -5,7 +5,16 @@ import { onFrame } from '../../../scheduling/frame-loop.ts';
 const LONGEST_WAIT_MS = 300;
 
 export function shownStaticPage(): HTMLElement | null {
-  return document.querySelector(':root:not([data-skips-page]) #static-page');
+  return document.documentElement.hasAttribute('data-skips-page') ? null : document.getElementById('static-page');
+}
+
+/** The last press on the static figure. It may come before the lab has loaded. */
+export let earlyPress: { readonly process: string | null } | undefined;
+
+export function keepEarlyPress(): void {
+  document.querySelector('[data-first-picture]')?.addEventListener('click', ({ target }) => {
+    if (target instanceof Element) earlyPress = { process: target.getAttribute('data-process') };
+  });
 }
 
 export async function staticPagePainted(): Promise<void> {
