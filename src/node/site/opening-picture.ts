@@ -28,8 +28,6 @@ const PICTURE_SIZES: Readonly<Record<PlayerKind, Record<Screen, readonly [number
   failure: { wide: [860, 420], large: [860, 536], narrow: [360, 348] },
   lesson: { wide: [929, 501], large: [1311, 815], narrow: [376, 450] },
 };
-/** The figure's share of the picture: above the timeline or beside it, and above a lesson's panel. */
-const SHARES = { above: 0.5, beside: 0.38, claims: 0.7, panel: 0.53 };
 
 export interface OpeningPicture extends Drawing {
   readonly processes?: ReadonlyMap<ProcessId, Box>;
@@ -37,20 +35,13 @@ export interface OpeningPicture extends Drawing {
 
 export function openingPicture(run: PicturedRun, kind: PlayerKind, screen: Screen): OpeningPicture {
   const [width, whole] = PICTURE_SIZES[kind][screen];
-  const { pane, figure, panel } = viewsOf(run, kind, screen);
+  const { pane, figure } = viewsOf(run, kind, screen);
   const note = isAsked(run) ? undefined : flawNote(run.simulation, { width, height: whole });
-  const share = panel === undefined || screen === 'narrow' ? 1 : SHARES[panel === 'claims' ? panel : 'panel'];
-  const height = whole * share - (note?.height ?? 0);
-  // A timeline with the figure is left to the lab, which draws it later.
-  const withTimeline =
-    screen === 'wide' ? { width: width * SHARES.beside, height } : { width, height: height * SHARES.above };
-  const picture = drawFigure(
-    run,
-    pane === 'timeline' ? pane : figure,
-    pane === 'both' ? withTimeline : { width, height },
-  );
-  const noted = withNoteBelow({ ...picture, width, height: Math.max(picture.height, height) }, note);
-  return { ...picture, ...noted, height: Math.max(noted.height, whole) };
+  const height = whole - (note?.height ?? 0);
+  // A timeline below the figure is left to the lab, which draws it later.
+  const size = { width, height: pane === 'both' ? height / 2 : height };
+  const picture = drawFigure(run, pane === 'timeline' ? pane : figure, size);
+  return { ...picture, ...withNoteBelow({ ...picture, width, height: Math.max(picture.height, height) }, note) };
 }
 
 /** A lesson has its own text, and the run's sentence could answer its question. */
@@ -66,12 +57,12 @@ function viewsOf(
   { simulation, figure, lesson }: PicturedRun,
   kind: PlayerKind,
   screen: Screen,
-): Omit<StepViews, 'isPanelFirst'> {
+): Pick<StepViews, 'pane' | 'figure'> {
   const titles = figureTitles(simulation.protocol);
   const named = figureNamed(titles, figure) ?? titles[0];
   const usual = kind === 'run' && screen === 'large' ? 'both' : named?.below === undefined ? 'stage' : 'timeline';
   const step = lesson && viewsOfStep(lesson, 0, simulation, screen === 'narrow');
-  return { pane: step?.pane ?? usual, panel: step?.panel, figure: named && drawingIdOf(named) };
+  return { pane: step?.pane ?? usual, figure: named && drawingIdOf(named) };
 }
 
 function isAsked({ lesson }: PicturedRun): boolean {

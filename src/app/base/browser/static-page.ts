@@ -1,9 +1,6 @@
 /** A static page is painted before the lab's scripts take the main thread. */
 import { onFrame } from '../../../scheduling/frame-loop.ts';
 
-/** A tab that is hidden gets no frames. */
-const LONGEST_WAIT_MS = 300;
-
 export function shownStaticPage(): HTMLElement | null {
   return document.documentElement.hasAttribute('data-skips-page') ? null : document.getElementById('static-page');
 }
@@ -18,9 +15,9 @@ export function keepEarlyPress(): void {
 }
 
 export async function staticPagePainted(): Promise<void> {
-  if (shownStaticPage() === null) return;
+  // A hidden tab gets no frames.
+  if (shownStaticPage() === null || document.hidden) return;
   await new Promise((resolve) => {
-    setTimeout(resolve, LONGEST_WAIT_MS);
     const stop = onFrame(() => {
       stop();
       setTimeout(resolve);
