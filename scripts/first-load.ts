@@ -19,9 +19,11 @@ const FILES = {
   forms: 'src/draw/scene/forms.ts',
   player: 'src/app/player/frame/player.tsx',
   workbench: 'src/app/pages/workbench/workbench.tsx',
+  // Protocols that are built on Raft need neither its claims nor its story.
+  'raft-server': 'src/protocols/raft/algorithm/machine.ts',
 };
-/** The front page loads these later. What they share with one of the files goes into `lab`. */
-const FRONT_PARTS = ['src/protocols/raft/index.ts', 'src/app/pages/front/front-timeline.tsx'];
+/** The front page loads these later. The helpers that they share with other pages go into `lab`. */
+const FRONT = { raft: 'src/protocols/raft/index.ts', timeline: 'src/app/pages/front/front-timeline.tsx' };
 
 export function firstLoad(): Plugin {
   // As an input, the lab keeps its styles in the order in which it imports them.
@@ -33,15 +35,20 @@ export function firstLoad(): Plugin {
     apply: 'build',
     config: () => ({ build: { rolldownOptions: { input, output: { codeSplitting: { groups } } } } }),
     buildEnd() {
-      const importedBy = (paths: readonly string[]) =>
+      const importedBy = (path: string) =>
         reachable(
-          paths.map((path) => normalizePath(resolve(import.meta.dirname, '..', path))),
-          (id) => this.getModuleInfo(id)?.importedIds ?? [],
+          [normalizePath(resolve(import.meta.dirname, '..', path))],
+          // Of a library, the bundler adds the parts that are used.
+          (id) => this.getModuleInfo(id)?.importedIds.filter((one) => !one.includes('/node_modules/')) ?? [],
         );
-      const front = importedBy(FRONT_PARTS);
+      const ofPlayer = [FILES.forms, FILES.player, FILES.workbench].flatMap(importedBy);
+      const shared = [
+        ...importedBy(FRONT.raft).filter((id) => !id.includes('/protocols/raft/')),
+        ...importedBy(FRONT.timeline).filter((id) => ofPlayer.includes(id)),
+      ];
       for (const [name, path] of Object.entries(FILES))
-        for (const id of importedBy([path]))
-          if (!fileOf.has(id)) fileOf.set(id, name !== 'index' && front.has(id) ? 'lab' : name);
+        for (const id of [...importedBy(path), ...(name === 'lab' ? shared : [])])
+          if (!fileOf.has(id)) fileOf.set(id, name);
     },
     generateBundle: {
       order: 'post',
@@ -72,11 +79,11 @@ export function firstLoad(): Plugin {
 /** A browser finds the imports of an import one round trip later, unless the first file names them too. */
 function indirectImports({ imports }: Rolldown.OutputChunk, bundle: Rolldown.OutputBundle): string {
   const all = reachable(imports, (name) => (bundle[name]?.type === 'chunk' ? bundle[name].imports : []));
-  return [...all].flatMap((name) => (imports.includes(name) ? [] : `\nimport"./${basename(name)}";`)).join('');
+  return all.flatMap((name) => (imports.includes(name) ? [] : `\nimport"./${basename(name)}";`)).join('');
 }
 
-function reachable(starts: readonly string[], next: (one: string) => readonly string[]): ReadonlySet<string> {
+function reachable(starts: readonly string[], next: (one: string) => readonly string[]): readonly string[] {
   const found = new Set(starts);
   for (const one of found) for (const other of next(one)) found.add(other);
-  return found;
+  return [...found];
 }

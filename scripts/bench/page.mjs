@@ -18,35 +18,6 @@ const READING_MS = 5500;
 const EXAM_TOPICS =
   'raft consensus two-phase-commit quorum chain lamport vector broadcast snapshot chord isolation'.split(' ');
 
-/** A process in a figure. */
-const PROCESS = 'svg [data-key]';
-
-export async function load({ browser, address }) {
-  const link = `${address}#/raft/leader-crashes`;
-  return {
-    ...(await firstVisit(browser, address, 'front page')),
-    ...(await firstVisit(browser, link, 'link')),
-    ...(await firstVisit(browser, `${address}#/fencing/figure-8-5`, 'link with cards')),
-    ...(await firstVisit(browser, `${address}#v1/raft_duration=4s;@1s_C1_write_x=1;@2s..3s_crash_S1`, 'own link')),
-    ...(await firstVisit(browser, link, 'link on a slow network', { hasSlowNetwork: true })),
-  };
-}
-
-async function firstVisit(browser, address, name, conditions) {
-  const page = await newPage(browser);
-  await slowDown(page, conditions);
-  const scripts = [];
-  page.on('response', (response) => response.url().endsWith('.js') && scripts.push(response));
-  const ms = await untilDrawn(page, address, PROCESS);
-  const bodies = await Promise.all(scripts.map((response) => response.body()));
-  await page.close();
-  const kB = bodies.reduce((sum, body) => sum + gzipSync(body).length, 0) / 1000;
-  return {
-    [`${name}: until the figure is drawn, ms`]: ms,
-    ...(!conditions && { [`${name}: JavaScript, kB gzip`]: kB }),
-  };
-}
-
 /** The large run is still being computed meanwhile. */
 export const playing = forEachRun(async (page) => {
   await page.getByRole('button', { name: 'Play', exact: true }).click();

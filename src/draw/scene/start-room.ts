@@ -9,7 +9,7 @@ import { roomFor } from './room-for.ts';
 const GROWTH = 14;
 
 export function startRoom(formOf: FormOf, start: Content): Room {
-  const clients = start.named.scenario.workload.map(({ client }) => client);
+  const clients = start.named.scenario.workload?.map(({ client }) => client) ?? [];
   const room = withActive(withEqualCards(roomFor(formOf, start)), clients, true);
   return { ...room, cards: new Map([...room.cards].map(([id, card]) => [id, grown(card)])) };
 }

@@ -5,7 +5,7 @@ import { advance, furthestOf, passingWorld, type Simulation } from '../../core/s
 import type { ProcessId, TrueTime } from '../../core/sim/scenario.ts';
 import type { EventId } from '../../core/sim/trace/trace-event.ts';
 import { momentOfInstant } from '../../story/moments/moment.ts';
-import { chapterAt } from '../../story/moments/moments.ts';
+import { unjudgedMoments } from '../../story/moments/moments.ts';
 import { isNotable, isRoutine } from '../../story/notable.ts';
 import { FONTS, textWidth } from '../text.ts';
 import { contentOf } from './content.ts';
@@ -89,7 +89,7 @@ function* scan(formOf: FormOf, simulation: Simulation, figure: string | undefine
   room = mergeRooms(room, sample(Math.max(0, end < trace.length ? trace.at(end) : simulation.reached)));
   room = withActive(room, [...changed]);
   const focuses: (readonly FocusArrow[])[] = [];
-  for (const moment of withMoments ? (yield* chapterAt(simulation, 0)).moments : []) {
+  for (const moment of withMoments ? yield* unjudgedMoments(simulation) : []) {
     const before = contentOf(simulation, passingWorld(simulation, Math.max(0, moment.at - 1)), figure);
     const world = passingWorld(simulation, moment.at);
     const content = contentOf(simulation, world, figure);

@@ -6,6 +6,7 @@ import type { Simulation } from '../../core/sim/engine/simulation.ts';
 import type { TrueTime } from '../../core/sim/scenario.ts';
 import { successOf } from '../goal.ts';
 import { latestMarked, markedMoments } from '../marks/marked-moments.ts';
+import { toldOutcome } from '../outcome/account.ts';
 import { findOutcome } from '../outcome/outcome.ts';
 import type { TimeSpan } from '../view/time-span.ts';
 import { chooseMoments, keyOf } from './choose-moments.ts';
@@ -79,6 +80,16 @@ function* markedChapter(run: Simulation, span: TimeSpan, isProvisional: boolean)
   const { moments: chosen, key } = yield* readChapter(run, span, isProvisional);
   const all = yield* markedMoments(run, chosen, span);
   return { ...span, moments: all, key: key && (all.find(({ at }) => at >= key.at) ?? all.at(-1)) };
+}
+
+/** The first chapter's moments, for a layout. They end as the protocol tells it, since the outcome needs further runs. */
+export function* unjudgedMoments(run: Simulation): Pieces<readonly Moment[]> {
+  const span = spanAt(run, 0);
+  const { chosen } = yield* chooseIn(run, span, !isChapterComplete(run, 0));
+  if (!hasOutcome(run, span)) return yield* markedMoments(run, chosen, span);
+  const { text = '', focus } = (run.status === 'finished' && toldOutcome(run)) || {};
+  const end: Moment = { at: span.to, event: undefined, process: undefined, title: '', text, focus, weight: 'turn' };
+  return yield* markedMoments(run, [...chosen, end], span);
 }
 
 /** Whether the run is computed to the end of the chapter around `at`. */

@@ -102,6 +102,6 @@ function useHidesEffects(): boolean {
   return useVeil() !== undefined || isRecorded;
 }
 
-function isLarge({ trace, status }: Simulation): boolean {
+export function isLarge({ trace, status }: Simulation): boolean {
   return status === 'finished' && trace.length > WORKER_EVENTS;
 }

@@ -6,7 +6,14 @@ import { hasUrgentWork } from '../../../scheduling/scheduler.ts';
 
 export function AfterPicture({ children }: { readonly children: ReactNode }) {
   const [isDue, setDue] = useState(false);
-  // React renders an update from a frame only after that frame's paint.
-  useEffect(() => (isDue ? undefined : onFrame(() => setDue(!hasUrgentWork()))), [isDue]);
+  useEffect(() => {
+    // The picture is rendered when the urgent work ends, which may be just too late for that frame.
+    let wasFree = false;
+    const wait = () => {
+      setDue(wasFree);
+      wasFree ||= !hasUrgentWork();
+    };
+    return isDue ? undefined : onFrame(wait);
+  }, [isDue]);
   return isDue && children;
 }
