@@ -75,7 +75,9 @@ function partHtml({ heading, text, markup, keepsIds, items, drawing }: Part, { r
   const named = (words: string): string => (run && !keepsIds ? withNames(run.simulation, words) : words);
   const blocks = drawBlocks(markup ?? '', { named, link: (href) => ({ href: resolve(href, root) }) });
   const list = items?.map((item) =>
-    typeof item === 'string' ? html`<li>${item}</li>` : html`<li>${linkHtml(item, root)} ${item.text}</li>`,
+    typeof item === 'string'
+      ? html`<li>${item}</li>`
+      : html`<li>${linkHtml(item, root)}${item.text && `: ${item.text}`}</li>`,
   );
   return html`<section>${[
     heading && html`<h2>${heading}</h2>`,
