@@ -107,7 +107,7 @@ async function watchMoves(selector) {
 
 /** Nothing is built yet, as in a fresh clone. */
 export async function start({ folder }) {
-  for (const built of ['dist', 'node_modules/.cache/lightcone/BUILT'])
+  for (const built of ['dist', 'node_modules/.cache/lightcone/bundles'])
     rmSync(join(folder, built), { recursive: true, force: true });
   const begun = performance.now();
   const server = spawn('node', ['scripts/serve.mjs', '--port=0'], { cwd: folder });

@@ -50,23 +50,44 @@ for (const [locale, pause] of [
     });
   });
 
-test('a link asks for its protocol, player and workbench while the first load is still on its way', async ({
+test('a link asks for its protocol, forms, player and workbench while the first load is still on its way', async ({
   page,
 }) => {
   const asked: string[] = [];
   page.on('request', (request) => asked.push(/([a-z-]+)-[\w-]{8}\.js$/.exec(request.url())?.[1] ?? ''));
   await page.route(/assets\/lab-[\w-]{8}\.js/, async (route) => {
-    await expect.poll(() => asked).toEqual(expect.arrayContaining(['lease', 'player', 'workbench', 'read-link']));
+    await expect
+      .poll(() => asked)
+      .toEqual(expect.arrayContaining(['lease', 'forms', 'player', 'workbench', 'read-link']));
     await route.continue();
   });
   await page.goto('./#v1/fencing');
   await expect(page.locator('[data-main-stage] [data-key]').first()).toBeVisible();
 });
 
-test('a gallery run waits for no other protocol, form of scene or tab, nor for the repairs of links', async ({
-  page,
-}) => {
-  await page.route(/assets\/(?:definition|raft|form|claims-panel|read-link)-[\w-]{8}\.js/, () => {});
+test('a gallery run waits for no other protocol or tab, nor for the repairs of links', async ({ page }) => {
+  await page.route(/assets\/(?:raft|claims-panel|read-link)-[\w-]{8}\.js/, () => {});
   await page.goto('./#/fencing/figure-8-5');
   await expect(page.locator('[data-main-stage] [data-key]').first()).toBeVisible();
 });
+
+for (const address of ['#/raft/leader-crashes', '#/fencing/figure-8-5', '#v1/raft_duration=4s;@2s..3s_crash_S1'])
+  test(`the figure of ${address} comes before the panels, and then stays where it is`, async ({ page }) => {
+    await page.addInitScript(() => {
+      const frames = new Set();
+      const watch = () => {
+        const places = [...document.querySelectorAll('[data-main-stage] [data-process]')]
+          .map((one) => one.getBoundingClientRect())
+          .map(({ x, y }) => [x, y].map(Math.round));
+        if (places.length > 0) frames.add(`${document.querySelector('[role="tablist"]') !== null} ${places}`);
+        requestAnimationFrame(watch);
+      };
+      watch();
+      Object.assign(window, { seen: frames });
+    });
+    await page.goto(`./${address}~t=0`);
+    await expect(page.locator('section[data-events]')).toBeVisible();
+    await expect(page.getByRole('tablist')).toBeVisible();
+    const [first] = await page.evaluate(() => [...window.seen]);
+    await expect.poll(() => page.evaluate(() => [...window.seen])).toEqual([first, first.replace('false', 'true')]);
+  });
