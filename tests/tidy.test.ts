@@ -35,6 +35,8 @@ const LAYERS: Readonly<Record<string, readonly string[]>> = {
     'prose',
     'strings',
     'react-dom',
+    '@resvg',
+    '@expo-google-fonts',
     'node:*',
   ],
   app: ['*'],

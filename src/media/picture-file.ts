@@ -23,7 +23,7 @@ import {
 } from './illustrator.ts';
 import { overviewOf, plotOverview } from './overview.ts';
 
-export interface PictureOptions extends Partial<Style>, FigureOptions, Pick<Shot, 'hidesFuture'> {
+export interface PictureOptions extends Partial<Style>, FigureOptions, Pick<Shot, 'hidesFuture' | 'hidesNotes'> {
   /** Without the sentence. */
   readonly size?: Size | undefined;
 
@@ -50,6 +50,7 @@ export function* pictureAt(run: Simulation, at: TrueTime, options: PictureOption
     at,
     standsAlone,
     hidesFuture: options.hidesFuture === true,
+    hidesNotes: options.hidesNotes === true,
   });
   const parts =
     (yield* overviewOf(run, figure, at))?.sentence ??

@@ -136,6 +136,14 @@ async function useIt(project: string, command: string, page: Page): Promise<void
     const [line] = await once(server.stdout, 'data');
     await page.goto(/http\S+/.exec(line)[0]);
     expect(await hash(page)).toContain(trace.hash);
+    // A whole site takes minutes. `serve` makes the same files one by one.
+    const file = (name: string) => page.request.get(new URL(`/${name}`, page.url()).href);
+    expect((await (await file('raft/start-up/preview.png')).body()).toString('latin1', 1, 4)).toBe('PNG');
+    for (const name of ['sitemap.xml', 'llms.txt'])
+      expect(await (await file(name)).text()).toContain(new URL('/manual/', page.url()).href);
+    const notices = readFileSync(join(project, 'node_modules/lightcone/lib/licenses.txt'), 'utf8');
+    for (const name of ['@resvg/resvg-wasm', 'The Inter Project', 'The JetBrains Mono Project'])
+      expect(notices).toContain(name);
     await page.close();
   } finally {
     server.kill();

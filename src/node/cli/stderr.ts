@@ -24,12 +24,23 @@ export function warn(warning: Problem, source?: string): void {
 /** Rewrites one line of the terminal. Does nothing if standard error is a file or a pipe. */
 export function showProgress(text: string): void {
   const now = performance.now();
-  if (!process.stderr.isTTY || process.env.TERM === 'dumb' || now < nextProgress) return;
+  if (!isTerminal() || now < nextProgress) return;
   nextProgress = now + PROGRESS_INTERVAL;
   // A line that wraps could not be erased.
   const line = `${text} (${Math.round(now / 1000)} s)`.slice(0, (process.stderr.columns || 80) - 1);
   process.stderr.write(`\r${line}\x1b[K`);
   isProgressShown = true;
+}
+
+/** For work that takes minutes: a log gets a line for each tenth. Call it for every value of `done`. */
+export function showCount(what: string, done: number, total: number): void {
+  const text = `${what}: ${grouped(done)} of ${grouped(total)}`;
+  if (isTerminal()) showProgress(text);
+  else if (done % Math.ceil(total / 10) === 0 || done === total) printError(text);
+}
+
+function isTerminal(): boolean {
+  return process.stderr.isTTY && process.env.TERM !== 'dumb';
 }
 
 /** Runs the work to its end, and shows `text` meanwhile. */

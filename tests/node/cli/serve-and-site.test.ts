@@ -8,6 +8,7 @@ import { dirname, join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { afterAll, describe, expect, it, onTestFinished } from 'vitest';
 import { command as site } from '../../../src/node/cli/commands/site.ts';
+import { checkFolder, readLab, writeSite } from '../../../src/node/cli/site-folder.ts';
 import { COMMAND, lightcone } from './lightcone.ts';
 
 const root = mkdtempSync(join(tmpdir(), 'lightcone site '));
@@ -69,8 +70,8 @@ describe('serve', () => {
 });
 
 describe('site', () => {
-  const writeTo = (target: string) =>
-    site.run({ positionals: [target], values: {} }, { folder: lab, async build() {}, async buildSingleFile() {} });
+  const writeTo = (target: string, values = {}) =>
+    site.run({ positionals: [target], values }, { folder: lab, async build() {}, async buildSingleFile() {} });
 
   it('updates an earlier lab, and keeps other files', async () => {
     const target = folderWith('earlier', { 'index.html': `${INDEX} old`, 'sw.js': 'old', CNAME: 'lab.example' });
@@ -85,5 +86,50 @@ describe('site', () => {
     const target = folderWith('blog', { 'index.html': 'My blog' });
     await expect(writeTo(target)).rejects.toThrow('index.html is not part of a lab and would be overwritten');
     expect(readdirSync(target)).toEqual(['index.html']);
+  });
+
+  const base = 'https://example.org/lab/';
+
+  it('refuses a bad base before it builds', async () => {
+    const page = { folder: lab, build: () => expect.unreachable() };
+    await expect(site.run({ positionals: [root], values: { base: '/lab/' } }, page)).rejects.toThrow('base takes');
+  });
+
+  it('keeps pages out of the built lab', () => expect(writeTo(lab, { base })).rejects.toThrow('outside it'));
+
+  it.each(['sitemap.xml', 'raft/index.html', 'raft'])('keeps a foreign %s beside an earlier lab', async (name) => {
+    const target = folderWith(`with ${name.length}`, { 'index.html': INDEX, 'sw.js': 'old', [name]: 'mine' });
+    await expect(writeTo(target, { base })).rejects.toThrow(`${name} is not`);
+    expect(readdirSync(target)).toHaveLength(3);
+  });
+
+  function writePages(target: string, ...paths: string[]) {
+    checkFolder(target, readLab(lab), { base, paths });
+    const pages = paths.map((path) => [`${path}index.html`, 'page'] as const);
+    return writeSite(target, [...pages, ...readLab(lab)], { base, paths });
+  }
+
+  it('updates its own pages, and deletes only those that are gone', () => {
+    const target = folderWith('pages', { 'b/notes.txt': 'mine' });
+    writePages(target, 'a/', 'b/', 'b/run/');
+    expect(writePages(target, 'a/')).toEqual(['b/', 'b/run/']);
+    expect(['a', 'b'].map((name) => readdirSync(join(target, name)))).toEqual([['index.html'], ['notes.txt']]);
+  });
+
+  it('goes on with pages where a folder has them, also without a base', async () => {
+    const target = folderWith('kept base', { 'raft/preview.png': 'mine' });
+    writePages(target, 'a/');
+    await expect(writeTo(target)).rejects.toThrow('preview.png is not part of a lab');
+  });
+
+  it('writes no page while a script is missing', () => {
+    const target = folderWith('interrupted', { assets: 'in the way' });
+    expect(() => writeSite(target, [['a/index.html', ''], ...readLab(lab)], { base, paths: ['a/'] })).toThrow();
+    expect(readdirSync(target)).toEqual(['assets', 'lightcone-site.json']);
+  });
+
+  it('refuses a list of pages that leads out of the folder', async () => {
+    const target = folderWith('damaged', { 'lightcone-site.json': JSON.stringify({ base, paths: ['../lab/'] }) });
+    await expect(writeTo(target)).rejects.toThrow('is damaged');
   });
 });

@@ -1,0 +1,12 @@
+export const INDEX = 'index.html';
+export const PREVIEW = 'preview.png';
+export const SITEMAP = 'sitemap.xml';
+export const LLMS = 'llms.txt';
+
+/** In the folder of each page. */
+export const PAGE_FILES: readonly string[] = [INDEX, PREVIEW];
+/** At the root of a site with pages. */
+export const SITE_FILES: readonly string[] = [SITEMAP, LLMS];
+
+/** The name is a path below the site's root. */
+export type SiteFile = readonly [name: string, content: string | Uint8Array];

@@ -1,0 +1,49 @@
+/** Chooses the picture that a chat shows for a page. */
+import { present } from '../../core/base/assert.ts';
+import { atOnce } from '../../core/base/at-once.ts';
+import type { TrueTime } from '../../core/sim/scenario.ts';
+import { type PictureFile, svgOf } from '../../media/picture-file.ts';
+import { picturePreview, smallPicture, textPreview, titledPreview } from '../../media/preview.ts';
+import { known, manualPage } from '../../prose/manual-pages.ts';
+import { figureNamed, figureTitles } from '../../story/figure-titles.ts';
+import type { Lesson } from '../../teach/lesson/lesson.ts';
+import { questionTimeOf } from '../../teach/lesson/step-times.ts';
+import { openText } from '../api/open-scenario.ts';
+import { runScenario } from '../api/simulate.ts';
+import { type Raster, rasterise } from '../raster/rasterise.ts';
+import type { PicturedRun, SitePage } from './site-page.ts';
+
+export async function pagePreview(page: SitePage): Promise<Raster> {
+  return rasterise(svgOf(await previewPicture(page)));
+}
+
+export async function previewPicture({ kind, title, description, run, parts }: SitePage): Promise<PictureFile> {
+  if (run !== undefined) return runPreview(run, title);
+  if (kind === 'front') return titledPreview(description, await firstExample());
+  const { drawing, heading } = parts.find((part) => part.drawing !== undefined) ?? {};
+  return drawing ? titledPreview(heading ? `${title} · ${heading}` : title, drawing) : textPreview(title, description);
+}
+
+function runPreview({ simulation, figure: view, shows, lesson }: PicturedRun, title: string): PictureFile {
+  const titles = figureTitles(simulation.protocol);
+  const figure = view === 'timeline' ? view : (figureNamed(titles, view) ?? titles[0])?.id;
+  if (lesson === undefined) return picturePreview(atOnce(smallPicture(simulation, { figure, shows })));
+  const at = firstQuestionAt(lesson);
+  const veil = at !== undefined && { hidesFuture: true, hidesNotes: true, standsAlone: false };
+  return titledPreview(title, atOnce(smallPicture(simulation, { figure, hasCaption: false, ...veil }, at)));
+}
+
+/** Where a lesson first asks about its first run. The key moment could show the answer. */
+function firstQuestionAt(lesson: Lesson): TrueTime | undefined {
+  for (const [index, { run, question }] of lesson.steps.entries()) {
+    if (index > 0 && run !== undefined) break;
+    if (question !== undefined) return questionTimeOf(lesson, index);
+  }
+  return undefined;
+}
+
+async function firstExample(): Promise<PictureFile> {
+  const code = known(manualPage('')?.sections[0]?.blocks ?? []).find((block) => block.type === 'code');
+  const opened = await openText(present(code, 'first example of the manual').text);
+  return atOnce(smallPicture(runScenario(opened, undefined), { hasCaption: false }));
+}
