@@ -1,10 +1,10 @@
-import { siteCommands } from '../tools/commands/site-commands.ts';
 import '@fontsource-variable/inter/wght.css';
 import '@fontsource-variable/jetbrains-mono/wght.css';
 import '../base/styles/layers.css';
 import '../base/styles/tokens.css';
 import '../base/styles/base.css';
 import '../base/styles/markdown.css';
+import '../base/styles/static-page.css';
 import { createRoot } from 'react-dom/client';
 import { LANGUAGE } from '#language';
 import { watchCode } from '../../protocols/loading.ts';
@@ -14,8 +14,10 @@ import { Shell } from '../base/controls/shell-actions.ts';
 import { listenForKeys } from '../tools/commands/keyboard.ts';
 import { ACTIONS } from './actions.ts';
 import { App } from './app.tsx';
-import { openFirstAddress } from './front-route.ts';
 import { keepForOffline } from './offline/offline.ts';
+import { openAddress } from './routes/routes.ts';
+import { preloadRunPage } from './routes/run-page.tsx';
+import { takeOverStaticPage } from './static-page/take-over.ts';
 
 const root = document.getElementById('root');
 if (root === null) throw new Error('Lightcone bug: the page has no root');
@@ -23,17 +25,20 @@ document.documentElement.lang = LANGUAGE;
 if (!EMBEDDED) keepForOffline();
 leavePathAtLinks();
 watchCode({ now: () => performance.now(), pause: () => new Promise((done) => setTimeout(done)) });
+takeOverStaticPage(root);
 const page = createRoot(root);
 if (new URLSearchParams(location.search).has('notes')) {
   import('../tools/present/notes-page.tsx').then(({ NotesPage }) => page.render(<NotesPage />));
 } else {
   // Before the first render, so that an early key press is not lost.
-  if (!EMBEDDED) listenForKeys(siteCommands);
-  openFirstAddress().then(() =>
-    page.render(
-      <Shell value={ACTIONS}>
-        <App />
-      </Shell>,
-    ),
-  );
+  if (!EMBEDDED) listenForKeys();
+  openAddress(true)
+    .then(preloadRunPage)
+    .then(() =>
+      page.render(
+        <Shell value={ACTIONS}>
+          <App />
+        </Shell>,
+      ),
+    );
 }
