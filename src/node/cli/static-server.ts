@@ -14,6 +14,7 @@ const CONTENT_TYPES = new Map([
   ['.js', 'text/javascript; charset=utf-8'],
   ['.css', 'text/css; charset=utf-8'],
   ['.txt', 'text/plain; charset=utf-8'],
+  ['.xml', 'application/xml'],
   ['.svg', 'image/svg+xml'],
   ['.woff2', 'font/woff2'],
   ['.json', 'application/json'],
@@ -28,7 +29,7 @@ const FOLDER_PATH = /^(?:\/[\w-]+)+$/;
 const PLAIN_TEXT = { 'content-type': 'text/plain' };
 
 /** Called with the path of each request, before its file is read. Bytes that it returns are served instead. */
-type BeforeRead = (pathname: string) => Promise<Uint8Array | undefined>;
+type BeforeRead = (pathname: string, base: string) => Promise<Uint8Array | undefined>;
 
 /** Returns the port. Port 0 picks a free one. */
 export async function serveFolder(folder: string, port: number, beforeRead: BeforeRead): Promise<number> {
@@ -61,7 +62,9 @@ async function respond(
   const [pathname = '/'] = (request.url ?? '/').split('?');
   const read = async (path: string): Promise<Uint8Array | undefined> => {
     const found = fileAt(root, path);
-    return found === undefined ? undefined : ((await beforeRead(path)) ?? readFile(found).catch(() => undefined));
+    return found === undefined
+      ? undefined
+      : ((await beforeRead(path, baseOf(request))) ?? readFile(found).catch(() => undefined));
   };
   const file = fileAt(root, pathname);
   const content = await read(pathname);
@@ -71,6 +74,12 @@ async function respond(
   const type = CONTENT_TYPES.get(extname(file)) ?? 'application/octet-stream';
   const cache = HASHED_ASSET.test(pathname) ? 'max-age=31536000' : 'no-cache';
   response.writeHead(200, { 'content-type': type, 'cache-control': cache }).end(content);
+}
+
+/** The server's address as the visitor knows it, also behind a proxy. */
+function baseOf({ headers, socket }: IncomingMessage): string {
+  const scheme = headers['x-forwarded-proto'] === 'https' ? 'https' : 'http';
+  return `${scheme}://${headers.host ?? `localhost:${socket.localPort}`}/`;
 }
 
 /** undefined: the path is malformed, or leads outside the folder. */

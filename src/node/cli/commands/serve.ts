@@ -1,16 +1,15 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { withView } from '../../../core/scenario/link-view.ts';
-import { pathOfRoute, routeOfPath } from '../../../core/scenario/page-path.ts';
 import { OptionError } from '../../api/input-error.ts';
 import { linkTo } from '../../api/link.ts';
 import { readCount } from '../../api/options.ts';
+import { INDEX, isAddedFile } from '../../site/file-names.ts';
 import { type Arguments, type Command, EXIT } from '../command.ts';
 import { loadScenario, SCENARIO_HELP } from '../load.ts';
 import { DEFAULT_PORT, listen, serveFolder } from '../static-server.ts';
+import { printError } from '../stderr.ts';
 import { print } from '../write-out.ts';
-
-const PAGE_PATH = /^(?:\/[\w-]+)+\/(?:index\.html)?$/;
 
 export const command: Command = {
   usage: ['[SCENARIO] [--port N]'],
@@ -25,12 +24,12 @@ export const command: Command = {
     const hash = await openingHash(args);
     const folder = args.values.folder?.toString();
     if (folder === undefined) await page.build();
-    else if (!existsSync(join(folder, 'index.html')))
-      throw new OptionError('folder', `folder: ${folder} has no index.html`);
-    const beforeRead = async (pathname: string): Promise<Uint8Array | undefined> => {
+    else if (!existsSync(join(folder, INDEX))) throw new OptionError('folder', `folder: ${folder} has no index.html`);
+    const beforeRead = async (pathname: string, base: string): Promise<Uint8Array | undefined> => {
       if (folder !== undefined) return undefined;
       if (pathname === '/lightcone.html') await page.buildSingleFile();
-      return PAGE_PATH.test(pathname) ? staticPage(pathname, page.folder) : undefined;
+      const name = pathname.replace(/\/$/, `/${INDEX}`).slice(1);
+      return isAddedFile(name) ? makeFile(name, page.folder, base) : undefined;
     };
     const actual = await listen((chosen) => serveFolder(folder ?? page.folder, chosen, beforeRead), port);
     print(`Lightcone is at http://localhost:${actual}/${hash}\n`);
@@ -39,12 +38,11 @@ export const command: Command = {
 };
 
 /** Its code is loaded with the first request, so that the server starts without it. */
-async function staticPage(pathname: string, folder: string): Promise<Uint8Array | undefined> {
-  const { pageHtml, readPage } = await import('../../site/pages.ts');
-  const route = routeOfPath(pathname.slice(1));
-  // `/topic/raft/` names a route too, but is not its path.
-  const page = pathname.startsWith(`/${pathOfRoute(route)}`) ? await readPage(route) : undefined;
-  return page && Buffer.from(pageHtml(page, { template: readFileSync(join(folder, 'index.html'), 'utf8') }));
+async function makeFile(name: string, folder: string, base: string): Promise<Uint8Array | undefined> {
+  const { siteFile } = await import('../../site/site-files.ts');
+  const file = await siteFile(name, { template: readFileSync(join(folder, INDEX), 'utf8'), base });
+  if (file?.warning !== undefined) printError(file.warning);
+  return file && Buffer.from(file.content);
 }
 
 async function openingHash({ positionals, values }: Arguments): Promise<string> {
