@@ -43,6 +43,8 @@ await build({
   ...{ root, configFile: false, mode: 'test', logLevel: 'error' },
   plugins: [whereSourcesLie, ...sourcePlugins],
   resolve: lab.resolve ?? {},
+  // Its inlined WebAssembly makes a folder of this name in the output, which would hide the package.
+  ssr: { noExternal: ['@resvg/resvg-wasm'] },
   build: {
     ...{ ssr: true, target: 'node20', outDir, emptyOutDir: true, copyPublicDir: false, minify: false, sourcemap: true },
     rolldownOptions: {

@@ -52,6 +52,7 @@ export function checkFolder(folder: string, lab: readonly SiteFile[], pages: Pag
     if (fs.existsSync(path) && !isOurs(name))
       throw new InputError(`${path} is not part of a lab and would be overwritten: name another folder`);
     while (!fs.existsSync(dirname(path)) && dirname(path) !== path) path = dirname(path);
+    if (!fs.statSync(dirname(path)).isDirectory()) throw new Error(`${dirname(path)} is not a folder`);
     checkWritable(path);
   }
 }
