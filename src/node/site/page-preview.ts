@@ -18,19 +18,21 @@ export async function pagePreview(page: SitePage): Promise<Raster> {
 }
 
 export async function previewPicture({ kind, title, description, run, parts }: SitePage): Promise<PictureFile> {
-  if (run !== undefined) return runPreview(run, title);
+  // A topic's preview also stands for users' own runs, of which its sentence would be false.
+  if (run !== undefined) return runPreview(run, kind === 'topic' || kind === 'lesson' ? title : undefined);
   if (kind === 'front') return titledPreview(description, await firstExample());
   const { drawing, heading } = parts.find((part) => part.drawing !== undefined) ?? {};
   return drawing ? titledPreview(heading ? `${title} · ${heading}` : title, drawing) : textPreview(title, description);
 }
 
-function runPreview({ simulation, figure: view, shows, lesson }: PicturedRun, title: string): PictureFile {
+/** A title takes the place of the moment's sentence. */
+function runPreview({ simulation, figure: view, shows, lesson }: PicturedRun, title?: string): PictureFile {
   const titles = figureTitles(simulation.protocol);
   const figure = view === 'timeline' ? view : (figureNamed(titles, view) ?? titles[0])?.id;
-  if (lesson === undefined) return picturePreview(atOnce(smallPicture(simulation, { figure, shows })));
-  const at = firstQuestionAt(lesson);
+  if (title === undefined) return picturePreview(atOnce(smallPicture(simulation, { figure, shows })));
+  const at = lesson && firstQuestionAt(lesson);
   const veil = at !== undefined && { hidesFuture: true, hidesNotes: true, standsAlone: false };
-  return titledPreview(title, atOnce(smallPicture(simulation, { figure, hasCaption: false, ...veil }, at)));
+  return titledPreview(title, atOnce(smallPicture(simulation, { figure, shows, hasCaption: false, ...veil }, at)));
 }
 
 /** Where a lesson first asks about its first run. The key moment could show the answer. */

@@ -39,6 +39,10 @@ describe('a preview', () => {
     expect((await previewPicture(await pageAt('#/raft/leader-crashes'))).title).toContain('leader of term 2');
   });
 
+  it('of a topic has no sentence, because own runs share it', async () => {
+    expect((await previewPicture(await pageAt('#/topic/raft'))).title).toBe('Raft');
+  });
+
   it('reports a missing glyph', async () => {
     const { warning } = await pageFile({ ...(await pageAt('#/manual')), title: '<中>' }, 'preview.png', site);
     expect(warning).toBe('warning: manual/preview.png: the fonts lack "中" (U+4E2D)');
