@@ -76,6 +76,14 @@ test('a lesson shares its path, and the manual finds its files', async ({ page }
   await expectLicenses(page);
 });
 
+test('Compare takes the address of a page', async ({ page }) => {
+  await page.goto(`${run}#/compare/raft%2Fstart-up/raft%2Fstart-up`);
+  await page.getByTitle('Choose another run').last().click();
+  await page.getByRole('searchbox').fill(run);
+  await page.getByRole('button', { name: 'The run of this link' }).click();
+  await expect(page).toHaveURL(/lab\/#\/compare\/.*leader-crashes/);
+});
+
 test('without script, links lead from the front page to a run', async ({ browser }) => {
   const page = await browser.newPage({ javaScriptEnabled: false });
   await page.goto(site.address);

@@ -16,7 +16,8 @@ export async function startSite() {
     const { pathname } = new URL(request.url, address);
     const file = pathname.replace(/\/$/, '/index.html').slice(FOLDER.length);
     const content = pathname.startsWith(FOLDER) && (await site.read(file).catch(() => undefined));
-    if (!content) site.missing.push(pathname);
+    // A browser asks for this icon when it shows a text file.
+    if (!content && pathname !== '/favicon.ico') site.missing.push(pathname);
     const type = TYPES[file.split('.').at(-1)] ?? 'text/plain';
     response.writeHead(content ? 200 : 404, { 'content-type': type, 'cache-control': 'no-cache' }).end(content || '');
   });

@@ -3,7 +3,7 @@
  * that page. Leaving it at the start would look like a redirect to a search engine.
  */
 import { pathOfHash, routeOfPath } from '../../../core/scenario/page-path.ts';
-import { currentHash, currentPath, HAS_PAGES, labFile, pageAddress } from './page-address.ts';
+import { currentHash, currentPath, HAS_PAGES, pageAddress } from './page-address.ts';
 
 export function leaveUnrelatedPath(): void {
   if (routeOfPath(pathOfHash(currentHash())) !== routeOfPath(currentPath())) leavePath();
@@ -12,18 +12,20 @@ export function leaveUnrelatedPath(): void {
     for (const tag of document.querySelectorAll('link[rel="canonical"], meta[property="og:url"]')) tag.remove();
 }
 
-/** A `#` link that is copied, dragged or opened in a new tab would take this page's path along. */
-export function leavePathAtLinks(): void {
+/** Keeps relative links right, whichever path the address has. */
+export function keepLinksAtRoot(): void {
+  if (!HAS_PAGES) return;
+  // Browsers resolve these again under each new address.
+  for (const link of document.querySelectorAll<HTMLLinkElement>('link[rel="icon"], link[rel="manifest"]'))
+    link.setAttribute('href', link.href);
+  // A `#` link that is copied, dragged or opened in a new tab would take this page's path along.
   const onPress = ({ target }: Event): void => {
-    if (target instanceof Element && target.closest('a[href^="#"]')) leavePath();
+    if (target instanceof Element && target.closest('a[href^="#"]:not(#static-page *)')) leavePath();
   };
   for (const type of ['pointerdown', 'contextmenu']) addEventListener(type, onPress, { capture: true });
 }
 
 function leavePath(): void {
   if (currentPath() === '') return;
-  // Browsers resolve these again under the new address.
-  for (const link of document.querySelectorAll<HTMLLinkElement>('link[rel="icon"], link[rel="manifest"]'))
-    link.href = labFile(link.href.replace(/.*\//, ''));
   history.replaceState(history.state, '', pageAddress(location.search + currentHash()));
 }

@@ -66,5 +66,5 @@ export function restoreAddress(): void {
   const [load] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[];
   // A user who follows a link again, or goes further back, wants that address and not its later edits.
   const isSame = load?.type === 'reload' ? from?.includes(currentHash()) : last === currentHash();
-  if (isSame && search === location.search) history.replaceState(entry, '', to);
+  if (isSame && search === location.search) history.replaceState(entry, '', to === currentHash() ? location.href : to);
 }
