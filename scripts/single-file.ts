@@ -55,7 +55,7 @@ function textOf(file: Rollup.OutputChunk | Rollup.OutputAsset | undefined): stri
 
 function pageWith(page: string, script: string, style: string): string {
   // A browser turns CRLF into LF before it checks the hash.
-  const begin = `${readFileSync('public/theme.js', 'utf8').replaceAll('\r\n', '\n')}${OPEN_IT}`;
+  const begin = `${readFileSync('public/before-paint.js', 'utf8').replaceAll('\r\n', '\n')}${OPEN_IT}`;
   const code = insideHtml(script);
   const icon = readFileSync('public/favicon.svg').toString('base64');
   const policy = policyText({

@@ -7,7 +7,7 @@ test.describe.configure({ mode: 'serial' });
 let first: { readonly page: Page; readonly state: unknown };
 
 async function stateOf(page: Page) {
-  await page.goto('./theme.js');
+  await page.goto('./before-paint.js');
   return page.evaluate(async () => ({
     stored: [localStorage.length, sessionStorage.length, await indexedDB.databases(), await caches.keys()],
     screen: [innerWidth, matchMedia('(prefers-color-scheme: dark), (prefers-reduced-motion)').matches],

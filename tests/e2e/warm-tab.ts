@@ -67,7 +67,7 @@ async function newTab(browser: Browser, options: string, paintsSeldom: boolean):
 async function empty(page: Page, { baseURL, viewport, colorScheme }: BrowserContextOptions): Promise<void> {
   for (const other of page.context().pages()) if (other !== page) await other.close();
   // The lab saves as it is left, so storage is emptied from another file of its origin.
-  await page.goto('./theme.js');
+  await page.goto('./before-paint.js');
   await page.evaluate(() => sessionStorage.clear());
   await page.goto('about:blank');
   const browser = await page.context().newCDPSession(page);

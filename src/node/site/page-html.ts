@@ -12,7 +12,7 @@ interface Site {
   readonly base?: string | undefined;
 }
 
-/** `public/theme.js` hides the English page from readers of these. */
+/** `public/before-paint.js` hides the English page from readers of these. */
 const LANGUAGES = Object.keys(import.meta.glob('../../strings/*/shell.json')).map((file) => file.split('/').at(-2));
 
 export function pageHtml(page: SitePage, { template, base }: Site): string {

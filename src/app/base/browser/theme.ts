@@ -1,4 +1,4 @@
-/** Light, dark, or the system's theme. `public/theme.js` sets it before the first paint. */
+/** Light, dark, or the system's theme. `public/before-paint.js` sets it before the first paint. */
 
 import { keep, kept } from './storage.ts';
 

@@ -199,7 +199,7 @@ export function usePageTheme(): string {
   return useUi(() => globalThis.document?.documentElement.dataset.theme ?? '');
 }
 
-/** Re-renders canvases when the system's theme changes. The rest of the page follows through `public/theme.js`. */
+/** Re-renders canvases when the system's theme changes. The rest of the page follows through `public/before-paint.js`. */
 export function followSystemTheme(): () => void {
   const dark = matchMedia('(prefers-color-scheme: dark)');
   const rerender = () => useUi.setState({});

@@ -1,3 +1,4 @@
+// After an update, the old service worker still serves its own copy. Rename this file if pages depend on a change to it.
 {
   const dark = matchMedia('(prefers-color-scheme: dark)');
   const show = () => {
