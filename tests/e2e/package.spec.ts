@@ -57,6 +57,7 @@ test('works from a git URL', async ({ page }) => {
     'vite.config.ts',
     'src',
     'scripts',
+    'docs',
   ])
     cpSync(path, join(repository, path), { recursive: true });
   const git = (...args: string[]) =>
