@@ -1,8 +1,10 @@
 /** The entry point. Texts are module constants, so the language must load before any other module runs. */
 import { loadLanguage } from '../../strings/catalog.ts';
+import { keepEarlyPress, staticPagePainted } from '../base/browser/static-page.ts';
 import { fetchAhead } from './routes/fetch-ahead.ts';
 
-void loadLanguage().then(() => {
+keepEarlyPress();
+void Promise.all([loadLanguage(), staticPagePainted()]).then(() => {
   void import('./main.tsx');
   fetchAhead();
 });

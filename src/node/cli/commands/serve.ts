@@ -1,12 +1,14 @@
-import { existsSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { withView } from '../../../core/scenario/link-view.ts';
 import { OptionError } from '../../api/input-error.ts';
 import { linkTo } from '../../api/link.ts';
 import { readCount } from '../../api/options.ts';
+import { INDEX, isAddedFile } from '../../site/file-names.ts';
 import { type Arguments, type Command, EXIT } from '../command.ts';
 import { loadScenario, SCENARIO_HELP } from '../load.ts';
 import { DEFAULT_PORT, listen, serveFolder } from '../static-server.ts';
+import { printError } from '../stderr.ts';
 import { print } from '../write-out.ts';
 
 export const command: Command = {
@@ -22,16 +24,26 @@ export const command: Command = {
     const hash = await openingHash(args);
     const folder = args.values.folder?.toString();
     if (folder === undefined) await page.build();
-    else if (!existsSync(join(folder, 'index.html')))
-      throw new OptionError('folder', `folder: ${folder} has no index.html`);
-    const beforeRead = async (pathname: string): Promise<undefined> => {
-      if (folder === undefined && pathname === '/lightcone.html') await page.buildSingleFile();
+    else if (!existsSync(join(folder, INDEX))) throw new OptionError('folder', `folder: ${folder} has no index.html`);
+    const beforeRead = async (pathname: string, base: string): Promise<Uint8Array | undefined> => {
+      if (folder !== undefined) return undefined;
+      if (pathname === '/lightcone.html') await page.buildSingleFile();
+      const name = pathname.replace(/\/$/, `/${INDEX}`).slice(1);
+      return isAddedFile(name) ? makeFile(name, page.folder, base) : undefined;
     };
     const actual = await listen((chosen) => serveFolder(folder ?? page.folder, chosen, beforeRead), port);
     print(`Lightcone is at http://localhost:${actual}/${hash}\n`);
     return EXIT.ok;
   },
 };
+
+/** Its code is loaded with the first request, so that the server starts without it. */
+async function makeFile(name: string, folder: string, base: string): Promise<Uint8Array | undefined> {
+  const { siteFile } = await import('../../site/site-files.ts');
+  const file = await siteFile(name, { template: readFileSync(join(folder, INDEX), 'utf8'), base });
+  if (file?.warning !== undefined) printError(file.warning);
+  return file && Buffer.from(file.content);
+}
 
 async function openingHash({ positionals, values }: Arguments): Promise<string> {
   if (positionals.length === 0) return values.page?.toString() ?? '';

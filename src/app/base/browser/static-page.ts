@@ -1,0 +1,29 @@
+/** A static page is painted before the lab's scripts take the main thread. */
+import { onFrame } from '../../../scheduling/frame-loop.ts';
+
+/** A tab that is hidden gets no frames. */
+const LONGEST_WAIT_MS = 300;
+
+export function shownStaticPage(): HTMLElement | null {
+  return document.documentElement.hasAttribute('data-skips-page') ? null : document.getElementById('static-page');
+}
+
+/** The last press on the static figure. It may come before the lab has loaded. */
+export let earlyPress: { readonly process: string | null } | undefined;
+
+export function keepEarlyPress(): void {
+  document.querySelector('[data-first-picture]')?.addEventListener('click', ({ target }) => {
+    if (target instanceof Element) earlyPress = { process: target.getAttribute('data-process') };
+  });
+}
+
+export async function staticPagePainted(): Promise<void> {
+  if (shownStaticPage() === null) return;
+  await new Promise((resolve) => {
+    setTimeout(resolve, LONGEST_WAIT_MS);
+    const stop = onFrame(() => {
+      stop();
+      setTimeout(resolve);
+    });
+  });
+}
