@@ -23,20 +23,7 @@ export interface Clip {
  * fixes the rows during a drag.
  */
 export function clipsOf(faults: readonly Fault[], duration: Micros, fixedRows?: readonly number[]): readonly Clip[] {
-  const clips = faults.map((fault, index): Clip => {
-    const lasting = isLasting(fault);
-    const until = lasting ? fault.until : fault.at;
-    const row = fixedRows?.[index] ?? 0;
-    return {
-      index,
-      fault,
-      from: fault.at,
-      to: until ?? Math.max(duration, fault.at),
-      instant: !lasting,
-      open: until === undefined,
-      row,
-    };
-  });
+  const clips = faults.map((fault, index) => clipOf(fault, index, fixedRows?.[index] ?? 0, duration));
   if (fixedRows !== undefined && fixedRows.length === faults.length) return clips;
   const ends: number[] = [];
   const rows = new Map<number, number>();
@@ -47,6 +34,13 @@ export function clipsOf(faults: readonly Fault[], duration: Micros, fixedRows?: 
     rows.set(clip.index, row);
   }
   return clips.map((clip) => ({ ...clip, row: rows.get(clip.index) ?? 0 }));
+}
+
+export function clipOf(fault: Fault, index: number, row: number, duration: Micros): Clip {
+  const lasting = isLasting(fault);
+  const until = lasting ? fault.until : fault.at;
+  const to = until ?? Math.max(duration, fault.at);
+  return { index, fault, from: fault.at, to, instant: !lasting, open: until === undefined, row };
 }
 
 /** The faults for display. A `drop` is moved to the time at which its message is lost. */

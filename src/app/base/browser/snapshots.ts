@@ -3,6 +3,7 @@ import { flushSync } from 'react-dom';
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
 import { isSameScenario } from '../../../core/sim/staging/written.ts';
+import { isPointerAhead } from '../../../scheduling/follower.ts';
 import { throttleToFrames } from '../../../scheduling/frame-loop.ts';
 import { isCatchingUp } from '../../../store/session.ts';
 import {
@@ -38,7 +39,7 @@ export function createSnapshots<State>(
       const now = select(store.getState());
       // On a slow machine the timeline alone follows a dragged fault, and the rest waits until the pointer rests.
       const isBesideDrag = now.dragBase !== undefined && now.hasTimeline;
-      const isMoving = isBesideDrag && !isSameScenario(now.simulation.scenario, dragged);
+      const isMoving = isBesideDrag && (isPointerAhead() || !isSameScenario(now.simulation.scenario, dragged));
       dragged = now.simulation.scenario;
       if (isBesideDrag && isCatchingUp(now)) return;
       if (isMoving && renderMs * BACK_OFF.renders > BACK_OFF.maxMs) return publishSoon();

@@ -5,10 +5,11 @@ import { laterFault } from '#strings/timeline.ts';
 import * as strings from '#strings/timeline-marks.ts';
 import { timeText } from '../../../core/base/words.ts';
 import type { Fault, Micros } from '../../../core/sim/scenario.ts';
-import { type Clip, isPinned } from '../../../draw/timeline/fault-clips.ts';
+import { timesOf, withTimes } from '../../../core/sim/staging/lines.ts';
+import { type Clip, clipOf, extent, isPinned } from '../../../draw/timeline/fault-clips.ts';
 import { isLasting } from '../../../draw/timeline/fault-kinds.ts';
 import { announceFault, type FaultLabel, isAction } from '../../../draw/timeline/fault-label.ts';
-import type { TimeScale } from '../../../draw/timeline/scale.ts';
+import { type TimeScale, timeAt } from '../../../draw/timeline/scale.ts';
 import type { PromptTitle } from '../../../story/prompt-titles.ts';
 import type { Intents } from '../../intents.ts';
 import { classes } from '../../ui/classes.ts';
@@ -36,7 +37,7 @@ interface FaultClipProps {
   readonly height: number;
   /** The clip starts left of the view, so its label is inset. */
   readonly cut: boolean;
-  /** The width available for the label: the visible width or, for an instant, the space up to the next clip. */
+  /** The width available for an instant's label: the space up to the next clip. */
   readonly room: number;
   readonly effect: ClipEffect | undefined;
   readonly moot: boolean;
@@ -61,15 +62,18 @@ const LARGE_NUDGE = 100_000;
 /** The combined width of the two resize handles, px. */
 const NARROW = 12;
 
-export const FaultClip = memo(function FaultClip(props: FaultClipProps) {
-  const { clip, intents, promptTitle, moot, selected, hidden } = props;
-  const { fault, index, instant } = clip;
+export const FaultClip = memo(function FaultClip(inRun: FaultClipProps) {
+  const { intents, promptTitle, moot, selected, hidden } = inRun;
+  const { index, instant } = inRun.clip;
   const element = useRef<HTMLButtonElement>(null);
   const open = () => {
     intents.onSelect({ kind: 'fault', fault: index });
     if (element.current !== null) intents.onOpen({ kind: 'fault', fault: index }, anchorOf(element.current));
   };
-  const { part, handlers } = useClipDrag(element, { ...props, open });
+  const { part, held, handlers } = useClipDrag(element, { ...inRun, open });
+  const props = held ? underPointer(inRun, held) : inRun;
+  const { clip } = props;
+  const { fault } = clip;
   const keys = useClipKeys(element, props, open);
   const label = hidden === 'target' ? () => laterFault : props.label;
   const says = hidden ? label(fault) : announceFault(fault, label);
@@ -101,7 +105,7 @@ export const FaultClip = memo(function FaultClip(props: FaultClipProps) {
         promptTitle={promptTitle}
         label={label}
         effect={props.effect?.word}
-        room={props.room}
+        room={instant ? props.room : Math.min(props.x + props.width, props.scale.width) - Math.max(props.x, 0)}
         height={props.height}
       />
       {hasEdges && <span className={styles.edgeFrom} />}
@@ -113,6 +117,15 @@ export const FaultClip = memo(function FaultClip(props: FaultClipProps) {
     </button>
   );
 });
+
+/** The pointer gives a held clip its times. All else, such as whom it hits, comes from the run, which may be behind. */
+function underPointer(props: FaultClipProps, held: Fault): FaultClipProps {
+  const { scale, duration, hidden, x, width } = props;
+  const { fault, index, row } = props.clip;
+  const clip = clipOf(withTimes(fault, timesOf(held)), index, row, duration);
+  const drawn = hidden === 'end' ? { ...clip, to: timeAt(scale, x + width) } : clip;
+  return { ...props, ...extent(drawn, scale), clip };
+}
 
 function classesOf(
   { clip, promptTitle, moot, selected, cut, height, hidden }: FaultClipProps,

@@ -127,7 +127,7 @@ export const FaultTrack = memo(function FaultTrack(props: FaultTrackProps) {
             label={props.label}
             top={inset + clip.row * pitch}
             height={Math.max(pitch - (count > 1 ? 2 : 0), 4)}
-            room={clip.instant ? (rooms.get(clip.index) ?? 0) : Math.min(x + width, scale.width) - Math.max(x, 0)}
+            room={rooms.get(clip.index) ?? 0}
             effect={props.frozen ? undefined : effects?.[clip.index]}
             moot={moot.has(clip.index)}
             selected={clip.index === chosen}

@@ -1,9 +1,11 @@
 /** Dragging a fault clip: its body moves it, and its ends resize it. The view auto-pans at its edges. */
-import { type PointerEvent, type RefObject, useContext, useEffect, useEffectEvent } from 'react';
+import { type PointerEvent, type RefObject, useContext, useEffect, useEffectEvent, useReducer, useState } from 'react';
+import { flushSync } from 'react-dom';
 import type { Fault, Micros } from '../../../core/sim/scenario.ts';
 import { type Clip, isPinned } from '../../../draw/timeline/fault-clips.ts';
 import { isLasting } from '../../../draw/timeline/fault-kinds.ts';
 import { type TimeScale, xOf } from '../../../draw/timeline/scale.ts';
+import { createFollower } from '../../../scheduling/follower.ts';
 import type { Intents } from '../../intents.ts';
 import { pointIn } from '../../ui/on-screen.ts';
 import { useDrag } from '../../ui/use-drag.ts';
@@ -23,29 +25,34 @@ interface ClipDragOptions {
 }
 
 interface Grip extends ClipDrag {
+  /** The fault as the run has it. */
   latest: Fault;
   /** Where the pointer is now on the screen. */
   clientX: number;
+  /** When the view last panned, while the pointer stays at its edge. Real ms. */
+  pannedAt?: number | undefined;
 }
 
-/** Auto-panning: the width of the edge zone in px, and the maximum fraction of the view per interval. */
+/** Auto-panning: the width of the edge zone in px, and the maximum fraction of the view per ms. */
 const EDGE = 28;
-const PAN_SHARE = 0.02;
-const PAN_EVERY_MS = 30;
+const PAN_SHARE = 1 / 1500;
+/** The time that one step pans for. Its limit keeps a slow machine from leaping. */
+const PAN_MS = { first: 30, most: 150 } as const;
 /** The width of the resize handles for a mouse and for touch, px. Each takes at most a third of the clip. */
 const END = { fine: 7, coarse: 16 } as const;
 
-/** Returns the `part` being dragged, and the `handlers` to put on `element`. */
+/** Returns the `part` being dragged, the fault as it is `held` under the pointer, and the `handlers` for `element`. */
 export function useClipDrag(element: RefObject<HTMLElement | null>, options: ClipDragOptions) {
   const { clip, scale, duration, intents, onDragging, onPan, open } = options;
   const { fault, index } = clip;
   const snapTimes = useContext(SnapTimes);
+  const [, render] = useReducer((count: number) => count + 1, 0);
   const settle = (next: Fault) => {
+    follower.cancel();
     onDragging(undefined);
     if (!isPinned(fault)) intents.onChangeFault(index, next, true);
   };
-  /** Brings the fault under the pointer, after the pointer or the view has moved. */
-  const follow = (grip: Grip) => {
+  const editRun = (grip: Grip) => {
     if (isPinned(fault)) return;
     const next = draggedFault(grip, scale, duration);
     if (sameSpan(next, grip.latest)) return;
@@ -55,49 +62,54 @@ export function useClipDrag(element: RefObject<HTMLElement | null>, options: Cli
   const drag = useDrag<Grip>({
     slack: 'x',
     grab: (event) => {
+      const ends = { from: xOf(scale, clip.from), to: xOf(scale, clip.to) };
+      const pointer = { by: 0, clientX: event.clientX, fine: event.altKey };
       const part = partAt(event, clip.instant);
-      const from = xOf(scale, clip.from);
-      const to = xOf(scale, clip.to);
-      return {
-        part,
-        original: fault,
-        from,
-        to,
-        latest: fault,
-        by: 0,
-        clientX: event.clientX,
-        fine: event.altKey,
-        marks: snapTimes(),
-      };
+      return { ...ends, ...pointer, part, original: fault, latest: fault, marks: snapTimes() };
     },
     onLongPress: () => open,
     onStart: (grip) => {
       onDragging(grip);
       intents.onSelect({ kind: 'fault', fault: index });
     },
-    onMove: (grip, by, { clientX, altKey }) => follow(Object.assign(grip, { by: by.x, clientX, fine: altKey })),
-    onDrop: ({ latest }, moved) => (moved ? settle(latest) : open()),
+    onMove: (grip, by, { clientX, altKey }) => {
+      Object.assign(grip, { by: by.x, clientX, fine: altKey });
+      // Left to itself, React renders a pointer's move after the frame.
+      flushSync(render);
+      follower.request();
+    },
+    onDrop: (grip, moved) => {
+      if (!moved) return open();
+      editRun(grip);
+      settle(grip.latest);
+    },
     onCancel: ({ original }) => settle(original),
   });
   const grip = drag.dragged;
-  const followView = useEffectEvent(() => grip && follow(grip));
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the scale is what has moved
-  useEffect(() => void followView(), [scale]);
-  const panAtEdge = useEffectEvent(() => {
-    const track = element.current?.parentElement?.getBoundingClientRect();
-    const share = track === undefined || grip === undefined ? 0 : edgeShare(grip.clientX, track);
+  const follow = useEffectEvent(() => {
+    if (grip === undefined) return;
+    const share = panStep(grip, element.current?.parentElement);
     if (share !== 0) onPan(share);
+    editRun(grip);
   });
-  const isDragged = grip !== undefined;
-  useEffect(() => {
-    if (!isDragged) return;
-    const panning = setInterval(() => panAtEdge(), PAN_EVERY_MS);
-    return () => clearInterval(panning);
-  }, [isDragged]);
-  return { part: grip?.part, handlers: drag.handlers };
+  const [follower] = useState(() => createFollower(follow));
+  useEffect(() => follower.cancel, [follower]);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a view that has moved puts another time under the pointer
+  useEffect(() => grip && follower.request(), [scale.window.from, scale.window.to, scale.width]);
+  const held = grip && !isPinned(fault) ? draggedFault(grip, scale, duration) : undefined;
+  return { part: grip?.part, held, handlers: drag.handlers };
 }
 
-/** The fraction to pan by, negative to the left. It grows with the pointer's depth in the edge zone. */
+/** The fraction of the view to pan by now. Notes the time in `grip`. */
+function panStep(grip: Grip, track: Element | null | undefined): number {
+  const share = track ? edgeShare(grip.clientX, track.getBoundingClientRect()) : 0;
+  const now = performance.now();
+  const ms = grip.pannedAt === undefined ? PAN_MS.first : Math.min(now - grip.pannedAt, PAN_MS.most);
+  grip.pannedAt = share === 0 ? undefined : now;
+  return share * ms;
+}
+
+/** The fraction to pan by in a ms, negative to the left. It grows with the pointer's depth in the edge zone. */
 function edgeShare(clientX: number, { left, right }: { readonly left: number; readonly right: number }): number {
   const over = clientX > right - EDGE ? clientX - (right - EDGE) : clientX < left + EDGE ? clientX - (left + EDGE) : 0;
   return Math.max(-1, Math.min(1, over / EDGE)) * PAN_SHARE;
