@@ -8,7 +8,8 @@ import { chromium } from '@playwright/test';
 import { preview } from 'vite';
 import { median } from './browser.mjs';
 import { breaking, checkers, deliveries, finding, maps, programs, staged, verify } from './commands.mjs';
-import { drag, effect, load, map, mistake, playing, practice } from './page.mjs';
+import { drag } from './drag.mjs';
+import { effect, load, map, mistake, playing, practice } from './page.mjs';
 import { sweep } from './sweep.mjs';
 
 const CACHE = resolve('node_modules/.cache/lightcone');
@@ -59,7 +60,7 @@ function rounded(value) {
 }
 
 function printRow(figure, ...values) {
-  process.stdout.write(`${figure.padEnd(60)}${values.map((value) => value.padStart(10)).join('')}\n`);
+  process.stdout.write(`${figure.padEnd(70)}${values.map((value) => value.padStart(10)).join('')}\n`);
 }
 
 /** A folder is used as it is. A commit is unpacked into the cache, with its own packages. */

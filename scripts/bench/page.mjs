@@ -1,7 +1,7 @@
 // Benchmarks of the built page. Each gets the browser and the page's address.
 import { execFileSync } from 'node:child_process';
 import { gzipSync } from 'node:zlib';
-import { countRedraws, median, newPage, slowDown, untilDrawn, untilPainted } from './browser.mjs';
+import { median, newPage, slowDown, untilDrawn, untilPainted } from './browser.mjs';
 
 /** `large` has about ten times the events of the gallery's largest run. Each has a fault in view. */
 const RUNS = {
@@ -11,7 +11,6 @@ const RUNS = {
 };
 /** Each zooms the timeline, and counts as answered when the timeline has changed. */
 const KEYS = [...'wswswswswsw'];
-const DRAG_MOVES = 60;
 /** Somebody looks at a run before asking for its map. The page starts a worker meanwhile. */
 const READING_MS = 5500;
 
@@ -63,29 +62,6 @@ export const playing = forEachRun(async (page) => {
   const share = await untilPainted(page, 'pointerup', '[data-testid="link"]', () => page.mouse.click(x + 9, y + 9));
   return { 'frames a second while playing': frames, 'a key while playing, ms': median(times), 'Share, ms': share };
 });
-
-export async function drag(checkout) {
-  return {
-    ...(await forEachRun(dragging('the timeline', '[data-picture]'))(checkout)),
-    ...(await forEachRun(dragging('the figure alone', '[data-main-stage]'), 'Figure', ['cards'])(checkout)),
-  };
-}
-
-/** Not every move changes the picture, so its redraws can be compared between versions, but not with the moves. */
-function dragging(name, picture) {
-  return async (page) => {
-    const { x, y, width, height } = await page.locator('[data-fault="0"]').boundingBox();
-    await page.mouse.move(x + width / 2, y + height / 2);
-    await page.mouse.down();
-    const start = performance.now();
-    const redraws = await countRedraws(page, picture, async () => {
-      for (let move = 1; move <= DRAG_MOVES; move += 1)
-        await page.mouse.move(x + width / 2 + 150 * Math.sin(move / 8), y + height / 2);
-    });
-    const ms = performance.now() - start;
-    return { [`a move with ${name}, ms`]: ms / DRAG_MOVES, [`between redraws of ${name}, ms`]: ms / redraws };
-  };
-}
 
 /** The crashes are pressed at one moment of a paused run. */
 export async function effect({ browser, address }) {
@@ -199,7 +175,7 @@ async function playingBesideMap(browser, address) {
 }
 
 /** Opens each run, and slows the CPU down once the run is computed up to the playhead. */
-function forEachRun(measure, view = 'Both', names = Object.keys(RUNS)) {
+export function forEachRun(measure, view = 'Both', names = Object.keys(RUNS)) {
   return async ({ browser, address }) => {
     const figures = {};
     for (const size of names) {
