@@ -1,6 +1,5 @@
 /** Dragging a fault clip: its body moves it, and its ends resize it. The view auto-pans at its edges. */
-import { type PointerEvent, type RefObject, useContext, useEffect, useEffectEvent, useReducer, useState } from 'react';
-import { flushSync } from 'react-dom';
+import { type PointerEvent, type RefObject, useContext, useEffect, useEffectEvent, useState } from 'react';
 import type { Fault, Micros } from '../../../core/sim/scenario.ts';
 import { type Clip, isPinned } from '../../../draw/timeline/fault-clips.ts';
 import { isLasting } from '../../../draw/timeline/fault-kinds.ts';
@@ -9,6 +8,7 @@ import { createFollower } from '../../../scheduling/follower.ts';
 import type { Intents } from '../../intents.ts';
 import { pointIn } from '../../ui/on-screen.ts';
 import { useDrag } from '../../ui/use-drag.ts';
+import { useRenderNow } from '../../ui/use-render-now.ts';
 import { SnapTimes } from './clip-effect.ts';
 import { type ClipDrag, draggedFault } from './fault-moves.ts';
 
@@ -46,7 +46,7 @@ export function useClipDrag(element: RefObject<HTMLElement | null>, options: Cli
   const { clip, scale, duration, intents, onDragging, onPan, open } = options;
   const { fault, index } = clip;
   const snapTimes = useContext(SnapTimes);
-  const [, render] = useReducer((count: number) => count + 1, 0);
+  const renderNow = useRenderNow();
   const settle = (next: Fault) => {
     follower.cancel();
     onDragging(undefined);
@@ -74,8 +74,7 @@ export function useClipDrag(element: RefObject<HTMLElement | null>, options: Cli
     },
     onMove: (grip, by, { clientX, altKey }) => {
       Object.assign(grip, { by: by.x, clientX, fine: altKey });
-      // Left to itself, React renders a pointer's move after the frame.
-      flushSync(render);
+      renderNow();
       follower.request();
     },
     onDrop: (grip, moved) => {
