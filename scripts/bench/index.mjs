@@ -9,12 +9,24 @@ import { preview } from 'vite';
 import { median } from './browser.mjs';
 import { breaking, checkers, deliveries, finding, maps, programs, staged, verify } from './commands.mjs';
 import { drag } from './drag.mjs';
-import { effect, load, map, mistake, playing, practice } from './page.mjs';
+import { links, load, start } from './load.mjs';
+import { effect, map, mistake, playing, practice } from './page.mjs';
 import { sweep } from './sweep.mjs';
 
 const CACHE = resolve('node_modules/.cache/lightcone');
-const PAGE_BENCHMARKS = { load, playing, drag, effect, practice, map, mistake, sweep };
-const BENCHMARKS = { deliveries, staged, verify, checkers, programs, maps, finding, breaking, ...PAGE_BENCHMARKS };
+const PAGE_BENCHMARKS = { load, links, playing, drag, effect, practice, map, mistake, sweep };
+const BENCHMARKS = {
+  start,
+  deliveries,
+  staged,
+  verify,
+  checkers,
+  programs,
+  maps,
+  finding,
+  breaking,
+  ...PAGE_BENCHMARKS,
+};
 
 const { values: options, positionals } = parseArgs({
   options: { beside: { type: 'string' }, turns: { type: 'string' } },
@@ -91,6 +103,6 @@ async function startPages(checkouts) {
     outDirs.map((outDir) => preview({ configFile: false, build: { outDir }, preview: { port: 0 } })),
   );
   for (const [index, checkout] of checkouts.entries())
-    Object.assign(checkout, { browser, address: servers[index].resolvedUrls.local[0] });
+    Object.assign(checkout, { browser, outDir: outDirs[index], address: servers[index].resolvedUrls.local[0] });
   return () => Promise.all([browser, ...servers].map((one) => one.close()));
 }

@@ -1,7 +1,6 @@
 // Benchmarks of the built page. Each gets the browser and the page's address.
 import { execFileSync } from 'node:child_process';
-import { gzipSync } from 'node:zlib';
-import { median, newPage, slowDown, untilDrawn, untilPainted } from './browser.mjs';
+import { median, newPage, slowDown, untilPainted } from './browser.mjs';
 
 /** `large` has about ten times the events of the gallery's largest run. Each has a fault in view. */
 const RUNS = {
