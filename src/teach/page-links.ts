@@ -4,7 +4,7 @@ import { LINK_START } from '../core/scenario/repair-link.ts';
 import { protocolIds } from '../protocols/registry.ts';
 
 /** Big ideas are topics too. Only the names of their files are bundled. */
-const IDEA_FILES = Object.keys(import.meta.glob('./idea/pages/*.idea', { query: '?raw' }));
+const IDEA_FILES = Object.keys(import.meta.glob('./idea/pages/*.idea', { query: '?raw', import: 'default' }));
 const TOPICS = [...protocolIds, ...IDEA_FILES.map((file) => file.replace(/^.*\/\d+-|\.idea$/g, ''))];
 
 /** The `#` link that a page's address stands for. Any other text, and an address whose hash wins, stay as they are. */
