@@ -24,7 +24,7 @@ export interface Player {
 /** A rest at a moment grows with its sentence, real ms. */
 const REST = { least: 900, perLetter: 22, most: 3400 } as const;
 /** Playing waits this long for the moments of a new run, so as not to pass the first ones. Real ms. */
-const WAIT_FOR_MOMENTS = 600;
+const WAIT_FOR_MOMENTS = { atOpening: 3000, later: 600 } as const;
 
 export function sessionPlayer(session: SessionStore): Player {
   let waitedMs = 0;
@@ -84,7 +84,7 @@ function* updateChapter(session: SessionStore): Pieces {
 function waitOf(state: Session): number {
   if (!state.follows || state.goal?.isStep) return 0;
   const chapter = currentChapter(state);
-  if (chapter === undefined) return WAIT_FOR_MOMENTS;
+  if (chapter === undefined) return WAIT_FOR_MOMENTS[state.cursor === 0 && state.isResting ? 'atOpening' : 'later'];
   if (!state.isResting) return 0;
   const letters = chapter.moments.find(({ at }) => at === state.cursor)?.text.length ?? 0;
   return Math.min(REST.least + letters * REST.perLetter, REST.most) / Math.max(state.speed / SPEEDS.usual, 0.5);

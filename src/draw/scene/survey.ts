@@ -18,7 +18,7 @@ import { roomFor } from './room-for.ts';
 /** Only this many events are scanned. If later content needs more space, the room grows when it is shown. */
 const MAX_EVENTS = 20_000;
 /** After the start and after each fault, this many notable times are all sampled. Then sampling gets sparser. */
-const DENSE_SAMPLES = 30;
+const DENSE_SAMPLES = { usual: 30, steady: 3 };
 const EVENTS_PER_YIELD = 128;
 
 interface Survey {
@@ -46,10 +46,14 @@ export function* surveyWith(formOf: FormOf, run: Simulation, figure?: string): P
   return room;
 }
 
-/** For a scene that has its places already. A long run's first moments would cost more than all the rest, and tell little. */
+/**
+ * For a scene that has its places already. The moments cost more than all the rest, and tell little about a steady
+ * crowd or a long run.
+ */
 export function* surveyDetail(formOf: FormOf, run: Simulation, figure?: string): Pieces<Room> {
   const simulation = yield* runForSurvey(run);
-  if (simulation.trace.length < MAX_EVENTS) return yield* surveyWith(formOf, run, figure);
+  const { crowd } = contentOf(simulation, passingWorld(simulation, 0), figure).scene;
+  if (!crowd?.steady && simulation.trace.length < MAX_EVENTS) return yield* surveyWith(formOf, run, figure);
   return knownSurvey(formOf, run, figure) ?? (yield* scan(formOf, simulation, figure, false));
 }
 
@@ -67,6 +71,7 @@ function* scan(formOf: FormOf, simulation: Simulation, figure: string | undefine
       if (!changed.has(card.id) && JSON.stringify(card) !== atStart[lane]) changed.add(card.id);
     return roomFor(formOf, content);
   };
+  const dense = DENSE_SAMPLES[!withMoments && first.scene.crowd?.steady ? 'steady' : 'usual'];
   let room = sample(0);
   let sampledAt = 0;
   let sinceFault = 0;
@@ -80,7 +85,7 @@ function* scan(formOf: FormOf, simulation: Simulation, figure: string | undefine
     if (trace.kind(id) === 'fault') sinceFault = 0;
     if (trace.at(id) === sampledAt || trace.at(id) > simulation.reached || !isNotable(simulation, id)) continue;
     skipped += 1;
-    if (skipped < sinceFault / DENSE_SAMPLES) continue;
+    if (skipped < sinceFault / dense) continue;
     [sampledAt, sinceFault, skipped] = [trace.at(id), sinceFault + skipped, 0];
     room = mergeRooms(room, sample(sampledAt));
     yield;
