@@ -7,7 +7,10 @@ export function hasGlyph(font: Buffer, character: string): boolean {
   const word = (at: number): number => font.readUInt16BE(at);
   const cmap = font.readUInt32BE(recordOf(font, 'cmap') + 8);
   const subtables = offsets(cmap + 4, word(cmap + 2), 8).map((at) => cmap + font.readUInt32BE(at + 4));
-  const table = present(subtables.find((at) => word(at) === 4), 'character map of format 4');
+  const table = present(
+    subtables.find((at) => word(at) === 4),
+    'character map of format 4',
+  );
   // Four arrays of this size follow: the segments' ends, starts, deltas, and offsets into a list of glyphs.
   const size = word(table + 6);
   const end = offsets(table + 14, size / 2, 2).find((at) => word(at) >= code);
@@ -29,7 +32,10 @@ export function withoutLigatures(font: Buffer): Buffer {
 
 function recordOf(font: Buffer, tag: string): number {
   const records = offsets(12, font.readUInt16BE(4), 16);
-  return present(records.find((at) => font.toString('latin1', at, at + 4) === tag), `table ${tag}`);
+  return present(
+    records.find((at) => font.toString('latin1', at, at + 4) === tag),
+    `table ${tag}`,
+  );
 }
 
 function offsets(first: number, count: number, step: number): readonly number[] {
