@@ -55,23 +55,22 @@ export function firstLoad(): Plugin {
       handler(_, bundle) {
         for (const file of Object.values(bundle)) {
           if (file.type !== 'chunk') continue;
-          if (file.name in FILES) file.code = COMPILE_HINT + file.code;
+          // A page uses one form of seven.
+          if (file.name in FILES && file.name !== 'forms') file.code = COMPILE_HINT + file.code;
           if (file.isDynamicEntry) file.code += indirectImports(file, bundle);
         }
       },
     },
-    transformIndexHtml(_, { bundle = {} }) {
+    transformIndexHtml(html, { bundle = {} }) {
       const lab = Object.values(bundle).find(({ type, name }) => type === 'chunk' && name === 'lab');
       assert(lab?.type === 'chunk', 'the build has the file of the first load');
-      const link = (rel: string) => (file: string) => ({
-        tag: 'link',
-        attrs: { rel, crossorigin: true, href: `./${file}` },
-        injectTo: 'head' as const,
-      });
-      return [
-        ...[lab.fileName, ...lab.imports].map(link('modulepreload')),
+      const link = (rel: string) => (file: string) => `\n    <link rel="${rel}" crossorigin href="./${file}">`;
+      const links = [
         ...[...(lab.viteMetadata?.importedCss ?? [])].map(link('stylesheet')),
+        ...[...lab.imports, lab.fileName].map(link('modulepreload')),
       ];
+      // Before the first script: with a security policy in the page, Chromium does not look past one.
+      return html.replace('</title>', `</title>${links.join('')}`);
     },
   };
 }

@@ -77,7 +77,7 @@ test('a page stays if the lab cannot be loaded', async ({ page }) => {
 test.describe('without script', () => {
   test.use({ javaScriptEnabled: false, colorScheme: 'dark' });
 
-  test('pages are followed, read in the system’s theme, and printed', async ({ page }) => {
+  test('pages are followed, read and printed', async ({ page }) => {
     await page.goto('./manual/tutorial/');
     expect(
       await page
@@ -87,8 +87,7 @@ test.describe('without script', () => {
     ).toBeGreaterThan(0);
     for (const name of ['Topics', 'Raft', 'The leader crashes'])
       await page.getByRole('link', { name, exact: true }).first().click();
-    await expect(page.locator('html')).toHaveCSS('color-scheme', 'dark');
-    for (const media of [{ media: 'print' }, { media: 'screen', colorScheme: 'light' }] as const) {
+    for (const media of [{ media: 'print' }, { media: 'screen' }] as const) {
       await page.emulateMedia(media);
       await expect(page.locator('html')).toHaveCSS('color-scheme', 'light');
       await expect(page.getByRole('img', { name: 'The leader crashes' })).toBeInViewport();

@@ -35,7 +35,7 @@ const ImportDialog = lazy(async () => (await import('../pages/log/import-dialog.
 /** These pages render the header themselves, with their title and actions in it. */
 const FILL_THE_HEADER = ['workbench', 'compare', 'log'];
 
-/** Long enough for the first figure to come first. */
+/** Long enough for the panels and the moments to come first. */
 const PRELOAD_DELAY_MS = 2000;
 
 export function App() {
@@ -75,11 +75,12 @@ export function App() {
 
 /** Loads what is most often opened on the workbench, so that the first press need not wait. Returns a cancellation. */
 function preloadControls(): () => void {
-  function* preload() {
-    for (const control of [RunPopover, ShareDialog]) yield control.preload();
+  function* preload(control: Pick<typeof RunPopover, 'preload'>) {
+    yield control.preload();
   }
-  // As a task of low priority it also waits for a figure that takes longer.
-  const timer = setTimeout(() => void schedule(preload()), PRELOAD_DELAY_MS);
+  // A task of low priority waits for the figure.
+  void schedule(preload(RunPopover));
+  const timer = setTimeout(() => void schedule(preload(ShareDialog)), PRELOAD_DELAY_MS);
   return () => clearTimeout(timer);
 }
 

@@ -34,7 +34,11 @@ function replaceWhenDrawn(page: HTMLElement, root: HTMLElement): void {
     if (currentPage().kind === 'broken' || (shown ?? root).querySelector('[role="alert"]'))
       return page.querySelector('[role="status"]')?.replaceChildren(couldNotLoad);
     if (shown === null || !isDrawn(shown)) return;
-    if (earlyPress === undefined && (shown.closest(BUSY) ?? shown.querySelector(BUSY))) return;
+    if (
+      earlyPress === undefined &&
+      (shown.closest(BUSY) ?? shown.querySelector(BUSY) ?? root.querySelector(`[data-sentence]${BUSY}`))
+    )
+      return;
     observer.disconnect();
     keepReadingPosition(page, root);
     // The static figure already has the places that the lab's processes are gliding to.

@@ -4,15 +4,19 @@ import { useMemo } from 'react';
 import { undoMyChanges } from '#strings/pages.ts';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
 import type { Scenario } from '../../../core/sim/scenario.ts';
+import { isSameScenario, sourceOf } from '../../../core/sim/staging/written.ts';
 import { delay, derived, type Job, useDerived } from '../../../scheduling/derived.ts';
 import { logFailure, schedule } from '../../../scheduling/scheduler.ts';
+import { toEnd } from '../../../store/advance.ts';
 import { currentChapter } from '../../../store/chapter.ts';
+import { isStopped } from '../../../store/session.ts';
 import type { UndoEntry } from '../../../store/undo.ts';
 import type { Answer } from '../../../story/answer/answer.ts';
 import { isChangedFrom, ownDisturbances } from '../../../story/answer/edits.ts';
 import type { Effect } from '../../../story/answer/effect.ts';
 import { session, useSession } from '../../document/session/session.ts';
 import { useVeil } from '../../document/session/veil.ts';
+import { isShortRun } from './short-run.ts';
 
 export interface ShownAnswer extends Answer {
   readonly run: Simulation;
@@ -24,20 +28,24 @@ export interface ShownAnswer extends Answer {
 const WORKER_EVENTS = 2000;
 const REST_POLL_MS = 100;
 
-const answers = derived(
-  async ({ signal }: Job<ShownAnswer | undefined>, run: Simulation, before: Scenario | undefined, edit: string) => {
-    // The work takes frames from a moving picture, so unless it answers an edit it starts at a rest.
-    while (!before && session.getState().playing && !session.getState().isResting) await delay(REST_POLL_MS, signal);
-    const here = () =>
-      import('../../../story/answer/answer.ts').then(({ answerToEdit }) =>
-        schedule(answerToEdit(run, before), { signal, priority: before ? 'high' : 'low' }),
-      );
-    const found = isLarge(run)
+/** For the session's run, which began as `source`. It may still be growing. */
+const answers = derived(async ({ signal }: Job<Answer | undefined>, source: Scenario, before: Scenario | undefined) => {
+  const run = session.getState().simulation;
+  // Another edit may have come since the render. The next render cancels this job.
+  if (!isSameScenario(run.scenario, source)) return new Promise<never>(() => {});
+  // The work takes frames from a moving picture, so unless it answers an edit it starts at a rest.
+  while (!before && session.getState().playing && !session.getState().isResting) await delay(REST_POLL_MS, signal);
+  const here = async () => {
+    const options = { signal, priority: before ? 'high' : 'low' } as const;
+    const { answerToEdit } = await import('../../../story/answer/answer.ts');
+    return schedule(answerToEdit(await schedule(toEnd(run), options), before), options);
+  };
+  const found =
+    run.status === 'running' || isLarge(run)
       ? import('./ask.ts').then(({ ask }) => ask(run, 'answer', before, { signal }), here)
       : here();
-    return found.then((answer) => ({ ...answer, run, edit }), logFailure);
-  },
-);
+  return found.catch(logFailure);
+});
 
 const effects = derived(({ signal }: Job<Effect | undefined>, run: Simulation, ...faults: readonly number[]) =>
   import('../../../story/answer/effect.ts')
@@ -49,7 +57,11 @@ const effects = derived(({ signal }: Job<Effect | undefined>, run: Simulation, .
 export function useAnswer(): ShownAnswer | undefined {
   const run = useEndedRun();
   const last = useLastEdit();
-  return useDerived(useHasAnswer() && run ? answers(run, last?.scenario, last?.label ?? '') : undefined);
+  const source = sourceOf(useSettled().scenario);
+  // A worker computes the edited run itself, so it is asked while the page still does.
+  const isAskedEarly = useSession((state) => !state.dragBase && !isStopped(state)) && suitsWorker(last?.simulation);
+  const answer = useDerived(useHasAnswer() && (run || isAskedEarly) ? answers(source, last?.scenario) : undefined);
+  return useMemo(() => run && answer && { ...answer, run, edit: last?.label ?? '' }, [run, answer, last]);
 }
 
 /** The run is compared with the run without these faults. */
@@ -102,6 +114,11 @@ function useHidesEffects(): boolean {
   return useVeil() !== undefined || isRecorded;
 }
 
-export function isLarge({ trace, status }: Simulation): boolean {
+/** Whether a worker will answer its edits, and can afford to start on them early. */
+export function suitsWorker(run: Simulation | undefined): boolean {
+  return run !== undefined && isLarge(run) && isShortRun(run);
+}
+
+function isLarge({ trace, status }: Simulation): boolean {
   return status === 'finished' && trace.length > WORKER_EVENTS;
 }

@@ -3,12 +3,10 @@
 import '../../../story/answer/answer.ts';
 import { session } from '../../document/session/session.ts';
 import { ask } from '../background/ask.ts';
-import { isLarge } from '../background/use-answer.ts';
-import { isShortRun } from '../map/short-run.ts';
+import { suitsWorker } from '../background/use-answer.ts';
 import './after-edit.ts';
 
 export async function prepareAnswer(signal: AbortSignal): Promise<void> {
   const { simulation, recording } = session.getState();
-  if (recording === undefined && isLarge(simulation) && isShortRun(simulation))
-    await ask(simulation, 'answer', undefined, { signal });
+  if (recording === undefined && suitsWorker(simulation)) await ask(simulation, 'answer', undefined, { signal });
 }

@@ -14,8 +14,8 @@ import { GRADE_WORDS, type Span, spansOf } from '../../../story/map/spans.ts';
 import { looksAlike } from '../../../story/map/trial.ts';
 import { useScenario, useSession } from '../../document/session/session.ts';
 import { answersTo } from '../background/answers-to.ts';
+import { isShortRun } from '../background/short-run.ts';
 import styles from './map.module.css';
-import { isShortRun } from './short-run.ts';
 
 export interface DialAheadProps {
   readonly option: OptionDefinition;

@@ -12,8 +12,8 @@ import type { TrackAheadProps } from '../../../views/timeline/fault-track/clip-e
 import { draggedFault } from '../../../views/timeline/fault-track/fault-moves.ts';
 import { session } from '../../document/session/session.ts';
 import { answersTo } from '../background/answers-to.ts';
+import { isShortRun } from '../background/short-run.ts';
 import styles from './map.module.css';
-import { isShortRun } from './short-run.ts';
 
 const PLACE_PX = 3;
 /** A view that pans has a new scale more often than this. */

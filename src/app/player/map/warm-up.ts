@@ -1,7 +1,7 @@
 /** Starts a worker on the open run, so that the first map or drag need not wait for one. */
 import { session } from '../../document/session/session.ts';
 import { ask } from '../background/ask.ts';
-import { isShortRun } from './short-run.ts';
+import { isShortRun } from '../background/short-run.ts';
 // Preloads the map's view.
 import './player-map.tsx';
 

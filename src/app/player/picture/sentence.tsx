@@ -23,9 +23,9 @@ export function Sentence({ figure }: { readonly figure: string | undefined }) {
   const simulation = useSimulation();
   const cursor = useCursor();
   const isMoving = useSession((state) => state.playing || isCatchingUp(state));
-  const { moment, isStale } = useMoment();
+  const { moment, isStale, isComing } = useMoment();
   // Before the first moment comes the protocol's summary, which could answer a lesson's next question.
-  const isSilent = useVeil() === 'later step' && moment === undefined;
+  const isSilent = (useVeil() === 'later step' && moment === undefined) || isComing;
   const { parts: told, date, age } = sentenceAt(simulation, worldAt(simulation, cursor), moment, figure);
   const parts = isSilent ? [] : told.map((part) => ({ ...part, text: withUnbrokenVectors(part.text) }));
   const width =
@@ -51,9 +51,10 @@ export function Sentence({ figure }: { readonly figure: string | undefined }) {
       data-testid="moment"
       data-result={moment?.result}
       data-age={age}
+      aria-busy={isComing}
       aria-live={isMoving ? 'off' : 'polite'}
     >
-      {isEditable ? (
+      {isEditable && !isComing ? (
         <button
           type="button"
           data-date={date}

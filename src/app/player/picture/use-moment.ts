@@ -6,6 +6,7 @@ import { currentChapter } from '../../../store/chapter.ts';
 import { isCatchingUp } from '../../../store/session.ts';
 import type { Moment } from '../../../story/moments/moment.ts';
 import { shownMoment } from '../../../story/moments/moments.ts';
+import { useGrown } from '../../../views/ui/use-grown.ts';
 import { useCursor, useSession, useSimulation } from '../../document/session/session.ts';
 
 /** While the run plays: the last numbered moment. The sentences between two of them pass too fast to be read. */
@@ -19,8 +20,16 @@ export function usePlayingMoment(): Moment | undefined {
   );
 }
 
-/** The previous moment stays until the new one is found; `isStale`: it belongs to the run before an edit. */
-export function useMoment(): { readonly moment: Moment | undefined; readonly isStale: boolean } {
+interface ShownMoment {
+  readonly moment: Moment | undefined;
+  /** It belongs to the run before an edit. */
+  readonly isStale: boolean;
+  /** The run has just been opened, and its sentence is not known yet. */
+  readonly isComing: boolean;
+}
+
+/** The previous moment stays until the new one is found. */
+export function useMoment(): ShownMoment {
   const simulation = useSimulation();
   const cursor = useCursor();
   const numbered = usePlayingMoment();
@@ -30,5 +39,12 @@ export function useMoment(): { readonly moment: Moment | undefined; readonly isS
   const at = isNumbered || isWaiting ? (numbered?.at ?? -1) : cursor;
   const input = useMemo(() => ({ simulation, at }), [simulation, at]);
   const found = useTask(input, (shown) => shownMoment(shown.simulation, shown.at));
-  return { moment: found?.value, isStale: !isSameScenario(found?.input.simulation.scenario, simulation.scenario) };
+  const hasTold = useGrown(
+    (before?: boolean) => before === true || (found?.input === input && !isWaiting) || found?.value !== undefined,
+  );
+  return {
+    moment: found?.value,
+    isComing: !hasTold,
+    isStale: !isSameScenario(found?.input.simulation.scenario, simulation.scenario),
+  };
 }
