@@ -20,15 +20,19 @@ export function useGlide(
     const before = last.current;
     last.current = { picture, layout };
     if (picture === undefined || before.picture === undefined || before.layout === layout) return;
+    let marks: Element | null | undefined;
     for (const { content, box } of picture.cards) {
       const old = before.picture.cards.find((card) => card.content.id === content.id);
       if (old === undefined) continue;
       const from = pointOfPlace(placeOfPoint(centreOf(old.box), before.picture.frame), picture.frame);
       const { x, y } = centreOf(box);
       if (distance(from, { x, y }) < LEAST_GLIDE) continue;
-      stage.current
-        ?.querySelector(`[data-process="${CSS.escape(content.id)}"]`)
-        ?.animate({ transform: [`translate(${from.x - x}px, ${from.y - y}px)`, 'none'] }, GLIDE);
+      const card = stage.current?.querySelector(`[data-process="${CSS.escape(content.id)}"]`);
+      card?.animate({ transform: [`translate(${from.x - x}px, ${from.y - y}px)`, 'none'] }, GLIDE);
+      marks = card?.parentElement;
     }
+    // Links and labels are at their new places at once, so they appear as the processes arrive.
+    for (const mark of marks?.querySelectorAll(':scope > :not([data-process])') ?? [])
+      mark.animate({ opacity: 0, offset: 0 }, { ...GLIDE, easing: 'ease-in' });
   }, [stage, picture, layout]);
 }

@@ -28,6 +28,10 @@ export interface ShownAnswer extends Answer {
 const WORKER_EVENTS = 2000;
 const REST_POLL_MS = 100;
 
+let asking: Promise<typeof import('./ask.ts')> | undefined;
+/** Imported once, because a further import would wait behind the edit's rendering. */
+const importAsk = () => (asking ??= import('./ask.ts'));
+
 /** For the session's run, which began as `source`. It may still be growing. */
 const answers = derived(async ({ signal }: Job<Answer | undefined>, source: Scenario, before: Scenario | undefined) => {
   const run = session.getState().simulation;
@@ -42,7 +46,7 @@ const answers = derived(async ({ signal }: Job<Answer | undefined>, source: Scen
   };
   const found =
     run.status === 'running' || isLarge(run)
-      ? import('./ask.ts').then(({ ask }) => ask(run, 'answer', before, { signal }), here)
+      ? importAsk().then(({ ask }) => ask(run, 'answer', before, { signal }), here)
       : here();
   return found.catch(logFailure);
 });
@@ -52,6 +56,14 @@ const effects = derived(({ signal }: Job<Effect | undefined>, run: Simulation, .
     .then(({ effectOfFaults }) => schedule(effectOfFaults(run, faults), { signal, priority: 'high' }))
     .catch(logFailure),
 );
+
+/** Loads the code, or starts the worker, that will answer the next edit. */
+export async function prepareAnswer(signal: AbortSignal): Promise<void> {
+  const { simulation, recording } = session.getState();
+  if (recording !== undefined) return;
+  if (suitsWorker(simulation)) await (await importAsk()).ask(simulation, 'answer', undefined, { signal });
+  else await import('../../../story/answer/answer.ts');
+}
 
 /** undefined until it is known, and while the run's future is hidden. */
 export function useAnswer(): ShownAnswer | undefined {
@@ -115,7 +127,7 @@ function useHidesEffects(): boolean {
 }
 
 /** Whether a worker will answer its edits, and can afford to start on them early. */
-export function suitsWorker(run: Simulation | undefined): boolean {
+function suitsWorker(run: Simulation | undefined): boolean {
   return run !== undefined && isLarge(run) && isShortRun(run);
 }
 
