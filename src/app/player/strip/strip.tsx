@@ -123,6 +123,8 @@ function Axis({ span, faults }: StripProps) {
   const width = useSize(box)?.width ?? 0;
   const chapter = useSession((state) => state.chapter);
   const duration = useSession((state) => state.simulation.scenario.duration);
+  // The moments stretch the axis, so a clip that came before them would jump.
+  const isComing = useSession((state) => state.chapter === undefined && !state.lastEdit && !isStopped(state));
   const { from, to } = span ?? { from: 0, to: duration };
   const moments = useMemo(() => chapter?.moments.filter(({ at }) => at >= from && at <= to) ?? [], [chapter, from, to]);
   const scale = useMemo(
@@ -135,7 +137,7 @@ function Axis({ span, faults }: StripProps) {
     [moments, from, to, width],
   );
   return (
-    <div ref={box} className={styles.axis}>
+    <div ref={box} className={styles.axis} data-coming={isComing}>
       <MomentRail moments={moments} scale={scale} span={{ from, to }} />
       {faults && <faults.Track scale={scale} />}
     </div>
