@@ -30,7 +30,8 @@ const DURATIONS = { code: 3_000_000, other: 1_000_000 };
 
 /**
  * The gallery run that the scenario comes from, or else the most similar one, with the scenario's processes. Without
- * a gallery, and for a steady crowd that comes from none, it is the scenario without faults. undefined: a recorded run, which cannot be edited.
+ * a gallery, and for a steady crowd that comes from none, it is the scenario without faults. undefined: a recorded
+ * run, which cannot be edited.
  */
 export function baseScenario(run: Subject, figure: string | undefined): Scenario | undefined {
   const { scenario, protocol } = run;
@@ -71,13 +72,16 @@ export function baseScenario(run: Subject, figure: string | undefined): Scenario
 
 function modelOf(run: Subject, isSteady: boolean): Scenario | undefined {
   const { scenario, protocol } = run;
-  if (scenario.code !== undefined || protocol.gallery.length === 0 || isSteady) {
-    const plain = { ...without(without(asWritten(scenario), 'marks'), 'names'), faults: [] };
-    // Only its requests tell what own code will hold.
-    return scenario.code
-      ? { ...plain, duration: DURATIONS.code }
-      : { ...plain, workload: [], duration: DURATIONS.other };
-  }
+  const plain = { ...without(without(asWritten(scenario), 'marks'), 'names'), faults: [] };
+  // Only its requests tell what own code will hold.
+  if (scenario.code !== undefined) return { ...plain, duration: DURATIONS.code };
+  if (protocol.gallery.length === 0) return { ...plain, workload: [], duration: DURATIONS.other };
+  // Single requests, a goal and a plot may name a client that gets no seat.
+  if (isSteady)
+    return {
+      ...without(without(plain, 'goal'), 'plot'),
+      workload: plain.workload.filter(({ when }) => !('at' in when)),
+    };
   const { gallery } = originOf(run);
   const models = (gallery ? [gallery] : protocol.gallery).flatMap((one) => galleryScenario(one, protocol) ?? []);
   return least(models, (model) => differences(model, scenario));

@@ -26,3 +26,9 @@ it('only a base run above the limit gets provisional places', () => {
   expect(rooms.map(({ isProvisional }) => isProvisional)).toEqual([true, undefined]);
   expect([...rooms[0].cards.keys()]).toEqual([...rooms[1].cards.keys()]);
 });
+
+it('a steady crowd has the rows that its recurring requests bring', () => {
+  const text = 'raft\nset reads=lease\n@2s..4s every=1s C1 read x';
+  const { cards } = atOnce(surveyBase(formOf, opened(text)));
+  expect([cards.get('S1').rows.length, cards.has('C1')]).toEqual([2, true]);
+});
