@@ -67,16 +67,16 @@ async function movePointer(page, { x, y }) {
 function recordFrames(clip) {
   const start = clip.getBoundingClientRect().x;
   window.painted = [];
-  let by;
+  let isInFrame = false;
   const endFrame = () => {
-    if (by !== undefined) window.painted.push({ at: Date.now(), by });
-    by = undefined;
+    if (isInFrame) window.painted.push({ at: Date.now(), by: clip.getBoundingClientRect().x - start });
+    isInFrame = false;
   };
   // On a busy page, the next move or frame comes before any task.
   addEventListener('pointermove', endFrame, true);
   requestAnimationFrame(function beginFrame() {
     endFrame();
-    by = clip.getBoundingClientRect().x - start;
+    isInFrame = true;
     scheduler.postTask(endFrame, { priority: 'user-blocking' });
     requestAnimationFrame(beginFrame);
   });

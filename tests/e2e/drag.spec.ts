@@ -5,13 +5,13 @@ import { expect, known, open, showPane, test } from './lab.ts';
 const RUN = ['raft seed=42 clients=0 duration=3s', '@1s..2s crash S4'];
 const clip = (page: Page) => page.locator('[data-fault="0"]');
 
-/** Moves the pointer and ends the drag in one task, so the run cannot follow between. Returns the clip as it was held. */
+/** Moves the pointer and ends the drag before the next paint, so the run cannot follow between. Returns the clip as it was held. */
 function flick(page: Page, clientX: number, end: 'pointerup' | 'pointercancel') {
   return clip(page).evaluate(
     async (element, { clientX, end }) => {
       const pointer = { bubbles: true, pointerId: 1, buttons: 1, clientX };
       element.dispatchEvent(new PointerEvent('pointermove', pointer));
-      await Promise.resolve();
+      await new Promise(requestAnimationFrame);
       const { left, right } = element.getBoundingClientRect();
       const held = { left, right, name: element.ariaLabel };
       element.dispatchEvent(new PointerEvent(end, pointer));

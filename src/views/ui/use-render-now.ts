@@ -2,7 +2,7 @@ import { useState, useSyncExternalStore } from 'react';
 
 /**
  * Returns a function that renders the component again before the next paint. React does that for a store, but renders
- * state that a pointer's move has set only after the frame.
+ * state that is set in a frame only after that frame.
  */
 export function useRenderNow(): () => void {
   const [{ subscribe, read, increase }] = useState(createCounter);

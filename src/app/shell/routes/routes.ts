@@ -6,6 +6,7 @@ import { repairPath } from '../../../core/scenario/repair-link.ts';
 import { manualPlace } from '../../../prose/manual-address.ts';
 import { loadFor } from '../../../protocols/load-for.ts';
 import { currentId } from '../../../protocols/registry.ts';
+import { isCatchingUp } from '../../../store/session.ts';
 import { EMBEDDED } from '../../base/browser/embed.ts';
 import { currentHash } from '../../base/browser/page-address.ts';
 import { FIRST_RUN, firstRun } from '../../document/catalog/gallery-runs.ts';
@@ -38,6 +39,9 @@ const ROUTES: readonly (readonly [RegExp, LoadRoute])[] = [
   [/^#\/(?:lesson\/|write)/, async (hash) => (await import('./lesson-route.ts')).lessonRoute(hash)],
 ];
 
+/** The first picture shows the time that a link names, unless the run needs longer than this to get there. */
+const CATCH_UP_MS = 600;
+
 /** Counts navigations, since two history entries can have the same address. */
 let latest = 0;
 
@@ -59,6 +63,8 @@ export async function openAddress(isStart: boolean): Promise<void> {
   leaveLesson();
   const page = route();
   if (page.kind === 'broken') noteInput();
+  if (page.kind === 'workbench' && isCatchingUp(session.getState()))
+    session.compute(session.getState().cursor, CATCH_UP_MS);
   showPage(page);
   if (saved !== undefined) writeAddress();
 }

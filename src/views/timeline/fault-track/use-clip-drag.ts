@@ -5,6 +5,7 @@ import { type Clip, isPinned } from '../../../draw/timeline/fault-clips.ts';
 import { isLasting } from '../../../draw/timeline/fault-kinds.ts';
 import { type TimeScale, xOf } from '../../../draw/timeline/scale.ts';
 import { createFollower } from '../../../scheduling/follower.ts';
+import { throttleToFrames } from '../../../scheduling/frame-loop.ts';
 import type { Intents } from '../../intents.ts';
 import { pointIn } from '../../ui/on-screen.ts';
 import { useDrag } from '../../ui/use-drag.ts';
@@ -47,6 +48,8 @@ export function useClipDrag(element: RefObject<HTMLElement | null>, options: Cli
   const { fault, index } = clip;
   const snapTimes = useContext(SnapTimes);
   const renderNow = useRenderNow();
+  // A frame may have many moves, and each would lay out what the one before has rendered.
+  const [renderInFrame] = useState(() => throttleToFrames(renderNow, () => 0));
   const settle = (next: Fault) => {
     follower.cancel();
     onDragging(undefined);
@@ -74,7 +77,7 @@ export function useClipDrag(element: RefObject<HTMLElement | null>, options: Cli
     },
     onMove: (grip, by, { clientX, altKey }) => {
       Object.assign(grip, { by: by.x, clientX, fine: altKey });
-      renderNow();
+      renderInFrame();
       follower.request();
     },
     onDrop: (grip, moved) => {
