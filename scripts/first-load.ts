@@ -55,7 +55,7 @@ export function firstLoad(): Plugin {
       handler(_, bundle) {
         for (const file of Object.values(bundle)) {
           if (file.type !== 'chunk') continue;
-          // A page uses one form of seven.
+          // A page uses only one form, so compiling them all would be wasted.
           if (file.name in FILES && file.name !== 'forms') file.code = COMPILE_HINT + file.code;
           if (file.isDynamicEntry) file.code += indirectImports(file, bundle);
         }

@@ -40,6 +40,12 @@ export function baseOf(room: Room): Room {
   return room.base ?? room;
 }
 
+/** A base that has no key stays the same object, so that nothing glides. */
+export function withoutKey(room: Room): Room {
+  const { base } = room;
+  return { ...room, marks: [], ...(base && base.marks.length > 0 && { base: withoutKey(base) }) };
+}
+
 /** A single picture is meant for a slide, so it aims at larger text than the page does. */
 export function enlargement({ isOfOneMoment }: Room): number {
   return isOfOneMoment ? 1.2 : 1;

@@ -7,7 +7,7 @@ import type { Drawing } from '../../draw/drawing.ts';
 import { flawNote, withNoteBelow } from '../../draw/flaw-note.ts';
 import { arrangeScene, pageRoom, withRoomFor } from '../../draw/scene/forms.ts';
 import { placesIn } from '../../draw/scene/places.ts';
-import type { Room } from '../../draw/scene/room.ts';
+import { withoutKey } from '../../draw/scene/room.ts';
 import { sceneDrawing } from '../../draw/scene/scene-drawing.ts';
 import { stillOf } from '../../draw/scene/still.ts';
 import { type SentencePart, sentenceAt } from '../../draw/sentence-at.ts';
@@ -89,8 +89,4 @@ function drawFigure(run: PicturedRun, figure: string | undefined, size: Size): O
     ...sceneDrawing(picture, at, size),
     processes: new Map(cards.map(({ content, box }) => [content.id, scaled(box)])),
   };
-}
-
-function withoutKey(room: Room): Room {
-  return { ...room, marks: [], ...(room.base && { base: withoutKey(room.base) }) };
 }

@@ -5,6 +5,7 @@ import type { Simulation } from '../../core/sim/engine/simulation.ts';
 import { baseScenario, onBase, surveyBase } from '../../draw/scene/base-run.ts';
 import type { FormOf } from '../../draw/scene/picture.ts';
 import type { Room } from '../../draw/scene/room.ts';
+import { withoutKey } from '../../draw/scene/room.ts';
 import { grownRoom, roomFor } from '../../draw/scene/room-for.ts';
 import type { Still } from '../../draw/scene/still.ts';
 import { knownSurvey, surveyDetail, surveyWith } from '../../draw/scene/survey.ts';
@@ -81,5 +82,5 @@ export function useRoom(
 }
 
 function withKey(room: Room | undefined, hasKey: boolean): Room | undefined {
-  return room && !hasKey ? { ...room, marks: [] } : room;
+  return room && !hasKey ? withoutKey(room) : room;
 }
