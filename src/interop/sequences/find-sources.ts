@@ -1,0 +1,138 @@
+/** Cuts the text of Mermaid and PlantUML diagrams out of Markdown, reST, AsciiDoc, HTML and the comments of code. */
+import { indexFrom, type Line, squeezed } from './line.ts';
+import { mermaidHeader } from './mermaid/header.ts';
+import type { Sequence } from './sequence.ts';
+
+export interface Source {
+  readonly language: Sequence['language'];
+  /** The number of the line that opens it. */
+  readonly start: number;
+  readonly heading: string | undefined;
+  readonly lines: readonly Line[];
+}
+
+interface Opening {
+  /** The word that names the language. */
+  readonly name: string;
+  /** The diagram's text on the opening line. */
+  readonly rest?: string;
+  /** Without it, the diagram ends with its indentation. */
+  readonly closing?: RegExp;
+  readonly isHtml?: boolean;
+}
+
+/** Indentation, and the signs of quotes, lists and comments. */
+const MARGIN = /^(?:[\s>*#;%]|\/[/*]!?\/?|<!--|--?\s|\d{1,3}\.\s){0,200}/;
+const NAME = /\b(?:mermaid|mmd|plantuml|puml|uml)/i;
+const FENCE = /^\s*(?:```|~~~|:::)/;
+const RULER = /^(?:-{4,}|\.{4,})\s*$/;
+/** The end of anything that may hold a diagram without naming its language. */
+const ANY_CLOSING = /^\s*(?:```|~~~|:::|"""|'''|`|-->|\*\/|<\/|-{4}|\.{4}|sequenceDiagram\s*$)/;
+const WRAPPERS = [
+  { opening: /^(?:`{3,}|~{3,}|:{3,})[^`~:][^`]*$/, closing: FENCE },
+  { opening: /^\{\{[<%] ?\w[^}]*\}\}/, closing: /\{\{[<%] ?\// },
+  { opening: /^\{% ?(?:mermaid|plantuml|uml)[^}]*\}/, closing: /\{% ?end/ },
+  {
+    opening: /^(?:<(?:div|pre|code|mermaid|uml)\b[^<>]*> ?){1,3}/,
+    closing: /<\/(?:div|pre|code|mermaid|uml)>/,
+    isHtml: true,
+  },
+  { opening: /^\.\. (?:\w+::|(?:code-block|code|sourcecode):: \w+)$/ },
+];
+
+/** Diagrams of every type, in the file's order. */
+export function findSources(lines: readonly Line[]): readonly Source[] {
+  const sources: Source[] = [];
+  let heading: string | undefined;
+  let isInCode = false;
+  const first = mermaidHeader(lines);
+  for (let index = 0; index < lines.length; index += 1) {
+    const text = lines[index]?.text ?? '';
+    const [margin = ''] = MARGIN.exec(text) ?? [];
+    const words = squeezed({ text: text.slice(margin.length), number: 0 }).text;
+    const isFirst = index === first.index && first.type !== undefined;
+    const opening = isFirst
+      ? { name: 'mermaid', rest: words, closing: ANY_CLOSING }
+      : openingOf(words, lines[index - 1]?.text ?? '');
+    if (opening === undefined) {
+      if (/^\s*(?:```|~~~)[^`]*$/.test(text)) isInCode = !isInCode;
+      else if (!isInCode && index >= first.index) heading = headingOf(text, lines[index + 1]?.text ?? '') ?? heading;
+      continue;
+    }
+    const body = bodyOf(lines, index, margin, opening);
+    const language = /uml/i.test(opening.name) ? 'PlantUML' : 'Mermaid';
+    const own = [...(isFirst ? lines.slice(0, index) : []), ...body].map(squeezed);
+    for (const part of partsOf(own)) sources.push({ language, start: index + 1, heading, lines: part });
+    index += body.length - 1;
+    if (opening.closing === FENCE && FENCE.test(lines[index + 1]?.text ?? '')) index += 1;
+  }
+  return sources;
+}
+
+function openingOf(words: string, previous: string): Opening | undefined {
+  if (/^sequenceDiagram ?(?:$|;|%%)/.test(words)) return { name: 'mermaid', rest: words, closing: ANY_CLOSING };
+  if (/^[@\\]start(?:uml|mindmap|gantt|wbs|json|yaml|salt|ditaa|dot)\b/i.test(words))
+    return { name: 'uml', rest: words, closing: /^\s*(?:[@\\](?:end[a-z]+\s*$|enduml|startuml)|```)/i };
+  if (RULER.test(words)) {
+    const name = /^\["?(?:source, ?)?(mermaid|plantuml)\b/.exec(previous)?.[1];
+    return name === undefined ? undefined : { name, closing: words.startsWith('-') ? /^-{4,}\s*$/ : /^\.{4,}\s*$/ };
+  }
+  for (const { opening, ...wrapper } of WRAPPERS) {
+    const [tag = ''] = opening.exec(words) ?? [];
+    const [name] = NAME.exec(tag) ?? [];
+    if (name !== undefined) return { ...wrapper, name, rest: words.slice(tag.length) };
+  }
+  return undefined;
+}
+
+/** The lines from the opening one to the last of the diagram, without their margins. */
+function bodyOf(lines: readonly Line[], start: number, margin: string, opening: Opening): readonly Line[] {
+  const sign = repeatedSign(margin, lines[start + 1]?.text ?? '');
+  const body: Line[] = [];
+  for (let index = start; index < lines.length; index += 1) {
+    const whole = lines[index]?.text ?? '';
+    const isLater = index > start && whole.trim() !== '';
+    if (isLater && (!whole.trimStart().startsWith(sign) || whole.trim() === '*/')) break;
+    const text = index === start ? (opening.rest ?? '') : whole.slice(whole.indexOf(sign) + sign.length);
+    const column = whole.length - text.trimStart().length;
+    if (isLater && opening.closing === undefined && text.trim() !== '' && column <= margin.length) break;
+    const end = opening.closing === undefined ? -1 : text.search(opening.closing);
+    if (isLater && end === 0) break;
+    const inside = end > 0 ? text.slice(0, end) : text;
+    body.push({ text: opening.isHtml ? unescaped(inside) : inside, number: index + 1 });
+    if (end > 0) break;
+  }
+  // The options of a directive in reST or MyST, such as `:align: center`.
+  const options = indexFrom(body, 0, (text) => !/^\s*(?::[a-z-]+:(?:\s|$)|$)/.test(text));
+  return body.map((line, index) => (index < options ? { ...line, text: '' } : line));
+}
+
+/** The sign of a quote or comment that begins each line. A list's bullet and `<!--` stand only once. */
+function repeatedSign(margin: string, next: string): string {
+  const sign = margin.trim().replace(/^\/\*[*!]?/, '*');
+  return next.trimStart().startsWith(sign) ? sign : '';
+}
+
+function unescaped(html: string): string {
+  return html.replaceAll('&gt;', '>').replaceAll('&lt;', '<').replaceAll('&quot;', '"').replaceAll('&amp;', '&');
+}
+
+/** One fence may hold several diagrams, and PlantUML ignores the text between them. */
+function partsOf(lines: readonly Line[]): readonly (readonly Line[])[] {
+  const starts = lines.flatMap(({ text }, index) => (/^@startuml/i.test(text) ? [index] : []));
+  const endOf = (start: number) => indexFrom(lines, start + 1, (text) => /^@(?:end|start)uml/i.test(text));
+  return starts.length === 0 ? [lines] : starts.map((start) => lines.slice(start, endOf(start)));
+}
+
+function headingOf(text: string, next: string): string | undefined {
+  const isUnderlined =
+    /^[\p{L}\p{N}]/u.test(text) &&
+    /^(?:={3,}|-{3,}|~{4,}|\^{3,}|\*{4,}|#{4,})$/.test(next.trimEnd()) &&
+    next.length >= text.trimEnd().length;
+  const heading = isUnderlined ? text : /^(?:#{1,6}|={1,6})\s(.*)/.exec(text)?.[1];
+  return heading
+    ?.trim()
+    .replace(/ (?:#+|\{#[\w-]+\})$/, '')
+    .replace(/\[([^[\]]*)\]\([^()]*\)/g, '$1')
+    .replace(/`|\*\*/g, '');
+}

@@ -1,0 +1,146 @@
+/** Reads a sequence diagram in Mermaid's syntax. */
+import type { Result } from '../../../core/base/result.ts';
+import type { Source } from '../find-sources.ts';
+import { indexFrom, type Line } from '../line.ts';
+import { mermaidWords } from '../plain-words.ts';
+import type { Sequence } from '../sequence.ts';
+import { SequenceBuilder } from '../sequence-builder.ts';
+import { type Arrow, mermaidArrow } from './arrow.ts';
+import { mermaidHeader } from './header.ts';
+
+type Rule = readonly [RegExp, (builder: SequenceBuilder, first: string, second: string) => void];
+
+/** A keyword and its label. `loop-1->>B` and `alt ->> B` begin with a name instead. */
+const labelled = (keyword: string) => new RegExp(`^(?:${keyword})\\b(?!-| --?[>x)])(.*)`, 'i');
+
+const RULES: readonly Rule[] = [
+  [/^(?:create )?(?:participant|actor) (?!-)(.+)/i, declare],
+  [/^note (?:left of|right of|over) ([^:]+):(.*)/i, note],
+  [labelled('loop'), (builder, label) => builder.openBlock('loop', mermaidWords(label))],
+  [labelled('opt'), (builder, label) => builder.openBlock('opt', mermaidWords(label))],
+  [labelled('alt'), (builder, label) => builder.openBlock('alt', mermaidWords(label))],
+  [labelled('par|par_over'), (builder, label) => builder.openBlock('par', mermaidWords(label))],
+  [labelled('break'), (builder, label) => builder.openBlock('break', mermaidWords(label))],
+  [labelled('critical'), (builder, label) => builder.openBlock('critical', mermaidWords(label))],
+  [labelled('else'), (builder, label) => builder.branch('else', mermaidWords(label), 'alt')],
+  [labelled('and'), (builder, label) => builder.branch('and', mermaidWords(label), 'par')],
+  [labelled('option'), (builder, label) => builder.branch('option', mermaidWords(label), 'critical')],
+  [labelled('rect|box'), (builder) => builder.openFrame()],
+  [/^end ?(?:$|%%|#)/i, (builder) => builder.close()],
+  [labelled('activate|deactivate|destroy'), (builder) => builder.skip('activation')],
+  [labelled('autonumber'), (builder) => builder.skip('numbering')],
+  [labelled('links?|details'), (builder) => builder.skip('include')],
+  [labelled('properties|accTitle|accDescr'), (builder) => builder.skip('styling')],
+  [labelled('title'), entitle],
+];
+
+export function readMermaid(source: Source): Result<Sequence, string> {
+  const builder = new SequenceBuilder();
+  const departures = new Set<string>();
+  let departure: string | undefined;
+  for (const { text, number } of bodyOf(source.lines, builder)) {
+    builder.line = number;
+    // The comments of Lightcone's own export.
+    const [, id = '', verb] = /^%% (m\d+) (is sent|ends) here$/.exec(text) ?? [];
+    if (verb === 'is sent' && !departures.has(id)) {
+      departures.add(id);
+      builder.add({ kind: 'departure', id });
+    }
+    if (verb === 'ends' && !departures.has(id)) builder.skip('unknown');
+    for (const statement of statementsOf(text)) read(builder, statement, departure);
+    departure = verb === 'ends' && departures.has(id) ? id : undefined;
+  }
+  const unclosed = builder.unclosedLine();
+  if (unclosed !== undefined) builder.refuse('this block has no "end"', unclosed);
+  return builder.finish(source);
+}
+
+/** The lines that are left after front matter, directives and descriptions. */
+function bodyOf(lines: readonly Line[], builder: SequenceBuilder): readonly Line[] {
+  const header = mermaidHeader(lines).index;
+  const body: Line[] = [];
+  let skippedUntil = -1;
+  for (const [index, { text, number }] of lines.entries()) {
+    if (index <= skippedUntil || text === '') continue;
+    const closing = text.startsWith('%%{') ? '}%%' : /^accDescr ?\{/.test(text) ? '}' : undefined;
+    if (closing !== undefined) {
+      builder.skip('styling', number);
+      skippedUntil = indexFrom(lines, index, (later) => later.includes(closing));
+      if (skippedUntil === lines.length) builder.refuse(`the closing "${closing}" is missing`, number);
+    } else if (index >= header) body.push({ text: index === header ? text.replace(/^\w+ ?/, '') : text, number });
+    else if (text.startsWith('title:')) builder.title = mermaidWords(text.replace(/^title: ?(["']?)(.*)\1$/, '$2'));
+    else if (text.startsWith('config:')) builder.skip('styling', number);
+  }
+  return body;
+}
+
+/** A semicolon parts statements. One that ends an entity, or that no statement follows, is part of a label. */
+function statementsOf(text: string): readonly string[] {
+  const statements: string[] = [];
+  let hasLabel = false;
+  for (const piece of text.split(/;(?<![#&]\w{1,10};)/)) {
+    const statement = piece.trim();
+    if (/^[%#]/.test(statement)) break;
+    if (statement === '') continue;
+    if (hasLabel && !isStatement(statement)) statements.push(`${statements.pop()};${piece}`);
+    else {
+      statements.push(statement);
+      hasLabel = statement.includes(':');
+    }
+  }
+  return statements;
+}
+
+function isStatement(text: string): boolean {
+  return RULES.some(([pattern]) => pattern.test(text)) || (text.includes(':') && mermaidArrow(text) !== undefined);
+}
+
+function read(builder: SequenceBuilder, statement: string, departure: string | undefined): void {
+  for (const [pattern, apply] of RULES) {
+    const match = pattern.exec(statement);
+    if (match === null) continue;
+    apply(builder, match[1] ?? '', match[2] ?? '');
+    return;
+  }
+  const arrow = mermaidArrow(statement);
+  if (arrow === undefined) builder.skip('unknown');
+  else send(builder, arrow, departure);
+}
+
+function send(builder: SequenceBuilder, arrow: Arrow, departure: string | undefined): void {
+  const { left, right, isReversed, isActivating, label, ...style } = arrow;
+  const ends = [mention(builder, left), mention(builder, right)];
+  const [from, to] = isReversed ? ends.reverse() : ends;
+  builder.add({
+    kind: 'message',
+    from,
+    to,
+    words: mermaidWords(label),
+    ...style,
+    ...(departure === undefined ? {} : { departure }),
+  });
+  if (isActivating) builder.skip('activation');
+}
+
+/** `A`, `A as Alice`, or `A@{ "type": "queue", "alias": "Alice" }`. */
+function declare(builder: SequenceBuilder, declaration: string): void {
+  const [settings = ''] = /@\{[^{}]*\}/.exec(declaration) ?? [];
+  const [id = '', alias] = declaration.replace(settings, '').split(/ as (.*)/i);
+  const name = mermaidWords(alias ?? /alias["']? ?: ?["']([^"']*)/.exec(settings)?.[1] ?? '');
+  const index = mention(builder, id);
+  if (name !== '') builder.change(index, { name });
+}
+
+function note(builder: SequenceBuilder, names: string, label: string): void {
+  const ids = names.split(',');
+  if (ids.some((id) => id.trim() === '')) builder.skip('unknown');
+  else builder.add({ kind: 'note', over: ids.map((id) => mention(builder, id)), words: mermaidWords(label) });
+}
+
+function entitle(builder: SequenceBuilder, title: string): void {
+  builder.title = mermaidWords(title.replace(/^ ?:/, ''));
+}
+
+function mention(builder: SequenceBuilder, id: string): number {
+  return builder.mention(id.trim(), mermaidWords(id));
+}
