@@ -9,6 +9,8 @@ export const SHIVIZ_EXPRESSION = '(?<event>.*)\\n(?<host>\\S*) (?<clock>{.*})';
 export const GOVECTOR_EXPRESSION = '(?<host>\\S*) (?<clock>{.*})\\n(?<event>.*)';
 /** What GoVector writes between executions. */
 export const GOVECTOR_DELIMITER = '^=== (?<trace>.*) ===$';
+/** A trace of TLC whose states begin with the variables `Host` and `Clock`, as in ShiViz's example. */
+const TLC_EXPRESSION = String.raw`^State \d+: <(?<event>\w+)\b.*\n/\\ Host = "?(?<host>[^"\n]*)"?\n/\\ Clock = "(?<clock>.*)"(?:\n(?<state>/\\ .*(?:\n[/ ].*){0,1000}))?`;
 
 export interface CompiledFormat {
   /** For the usual two: where the words stand. Those are read without an expression. */
@@ -59,8 +61,9 @@ function fromLineStart(expression: string, text: string): string {
 /** The format that the lines speak of: `host {clock}` before or after the words, `=== name ===` between executions. */
 export function guessFormat(text: string): LogFormat {
   const isAfter = areWordsAfter(text);
+  const usual = isAfter ? GOVECTOR_EXPRESSION : SHIVIZ_EXPRESSION;
   return {
-    expression: isAfter ? GOVECTOR_EXPRESSION : SHIVIZ_EXPRESSION,
+    expression: new RegExp(TLC_EXPRESSION, 'm').test(text) ? TLC_EXPRESSION : usual,
     delimiter: hasDelimiters(text, isAfter) ? GOVECTOR_DELIMITER : '',
   };
 }

@@ -94,7 +94,8 @@ function readClock(event: MatchedEvent): Result<readonly (readonly [string, numb
     return fail(problem(`the clock of ${quote(host)} has more than ${thousands(LONGEST_CLOCK)} characters`, line));
   let json: unknown;
   try {
-    json = JSON.parse(clock);
+    // TLC prints the clock inside a TLA+ string, so its quotes are escaped.
+    json = JSON.parse(/^\s*\{\s*\\"/.test(clock) ? clock.replaceAll('\\"', '"') : clock);
   } catch {
     return fail(
       problem(

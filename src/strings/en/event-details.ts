@@ -75,3 +75,4 @@ export const fields = (count: number) => `${count} ${count === 1 ? 'field' : 'fi
 export const items = (count: number) => `${count} ${count === 1 ? 'item' : 'items'}`;
 export const entries = (count: number) => `${count} ${count === 1 ? 'entry' : 'entries'}`;
 export const andMore = (count: number) => `and ${count} more`;
+export const searchTheLog = 'Search the log';

@@ -1,7 +1,8 @@
-/** Filters the event list by process and kind. */
+/** Filters the event list by process, kind and words. */
 
 import * as strings from '#strings/event-details.ts';
 import { countWhile } from '../../core/base/count-while.ts';
+import { searchWords } from '../../core/base/search-words.ts';
 import type { ProcessId } from '../../core/sim/scenario.ts';
 import type { Scan } from '../../core/sim/trace/scan.ts';
 import type { Trace } from '../../core/sim/trace/trace.ts';
@@ -15,6 +16,8 @@ export interface EventFilter {
   readonly process: ProcessId | undefined;
   /** undefined: every kind. */
   readonly group: KindGroup | undefined;
+  /** Searched in the events of an imported log. */
+  readonly words?: string;
 }
 
 export const EVERYTHING: EventFilter = { process: undefined, group: undefined };
@@ -45,19 +48,21 @@ export interface Shown {
 }
 
 /** An empty filter needs no scan of the trace. */
-function passesAll({ process, group }: EventFilter): boolean {
-  return process === undefined && group === undefined;
+function passesAll({ process, group, words }: EventFilter): boolean {
+  return process === undefined && group === undefined && !words;
 }
 
 export function allEvents({ length }: Trace): Shown {
   return { length, id: (row) => row, rowOf: (id) => Math.min(id, length) };
 }
 
-export function scanPassing({ process, group }: EventFilter): Scan<Shown> {
+export function scanPassing({ process, group, words }: EventFilter): Scan<Shown> {
   const kinds = GROUPS.find(({ id }) => id === group)?.kinds;
+  const matches = words ? searchWords(words) : undefined;
   const ids: EventId[] = [];
   const read = (trace: Trace, id: EventId) => {
     if (process !== undefined && !concerns(trace, id, trace.lanes.indexOf(process))) return;
+    if (matches?.(trace.word(id)) === false) return;
     if (kinds === undefined || kinds.includes(trace.kind(id))) ids.push(id);
   };
   return {

@@ -31,6 +31,8 @@ export interface EventListProps {
   readonly protocol: Narrator;
   /** Used to describe faults. Without it they are shown by number. */
   readonly scenario?: Scenario | undefined;
+  /** By lane. Defaults to the ids. */
+  readonly names?: readonly string[];
   /** The number of events up to the playhead. Undefined if there is no playhead. */
   readonly count: number | undefined;
   readonly selection: Selection;
@@ -44,12 +46,12 @@ const NAMES = { advance: 8.2, least: 22, most: 130 } as const;
 /** The playhead stays at this fraction of the height, so that the next events are visible too. */
 const PLAYHEAD = 0.72;
 
-export function EventList({ trace, protocol, scenario, count: passed, selection, onSelect, onSeek }: EventListProps) {
+export function EventList(props: EventListProps) {
+  const { trace, protocol, scenario, names = trace.lanes, count: passed, selection, onSelect, onSeek } = props;
   const count = passed ?? trace.length;
   const id = useId();
   const [filter, setFilter] = useState<EventFilter>(EVERYTHING);
   const shown = useShownEvents(trace, filter);
-  const names = useMemo(() => namesWidth(trace.lanes), [trace.lanes]);
   const chosen = selection?.kind === 'event' && selection.event < trace.length ? selection : undefined;
   const happened = shown.rowOf(count);
   const selectedRow = chosen === undefined ? undefined : shown.rowOf(chosen.event);
@@ -101,9 +103,9 @@ export function EventList({ trace, protocol, scenario, count: passed, selection,
         <div
           role="presentation"
           className={styles.sheet}
-          style={{ height: listHeight(geometry), '--names': `${names}px` } as CSSProperties}
+          style={{ height: listHeight(geometry), '--names': `${namesWidth(names)}px` } as CSSProperties}
         >
-          <Rows {...{ trace, protocol, scenario, shown, chosen, count, first, end, top, id, onClick, onSeek }} />
+          <Rows {...{ trace, protocol, scenario, names, shown, chosen, count, first, end, top, id, onClick, onSeek }} />
           {passed !== undefined && geometry.view > 0 && happened >= first && happened <= end && (
             <div className={styles.playhead} style={{ top: top + (happened - first) * ROW }} />
           )}
@@ -180,6 +182,7 @@ function EmptyList({ trace }: Pick<EventListProps, 'trace'>) {
 }
 
 interface RowsProps extends Pick<EventListProps, 'trace' | 'protocol' | 'scenario' | 'onSeek'> {
+  readonly names: readonly string[];
   readonly shown: Shown;
   readonly chosen: { readonly event: EventId; readonly other?: EventId } | undefined;
   /** How many events have happened. */
@@ -192,7 +195,8 @@ interface RowsProps extends Pick<EventListProps, 'trace' | 'protocol' | 'scenari
   readonly onClick: (event: MouseEvent, of: EventId) => void;
 }
 
-function Rows({ trace, protocol, scenario, shown, chosen, count, first, end, top, id, onClick, onSeek }: RowsProps) {
+function Rows(props: RowsProps) {
+  const { trace, protocol, scenario, names, shown, chosen, count, first, end, top, id, onClick, onSeek } = props;
   const cone = useMemo(
     () => (chosen !== undefined && ticks(trace, chosen.event) ? lightCone(trace, chosen.event) : undefined),
     [trace, chosen],
@@ -204,6 +208,7 @@ function Rows({ trace, protocol, scenario, shown, chosen, count, first, end, top
         key={event}
         id={`${id}-${event}`}
         event={event}
+        name={names[trace.lane(event)]}
         trace={trace}
         protocol={protocol}
         scenario={scenario}

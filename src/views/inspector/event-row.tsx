@@ -14,6 +14,8 @@ import { KindGlyph } from './kind-glyph.tsx';
 export interface EventRowProps {
   readonly id: string;
   readonly event: EventId;
+  /** Of its process. */
+  readonly name: string | undefined;
   readonly trace: Trace;
   readonly protocol: Narrator;
   readonly scenario: Scenario | undefined;
@@ -34,6 +36,7 @@ export const EventRow = memo(
   function EventRow({
     id,
     event,
+    name,
     trace,
     protocol,
     scenario,
@@ -53,7 +56,6 @@ export const EventRow = memo(
       cone === undefined ? '' : styles[cone],
       yetToCome ? styles.later : '',
     ];
-    const lane = trace.lane(event);
     return (
       // biome-ignore lint/a11y/useFocusableInteractive: the list has the focus, aria-activedescendant points here
       // biome-ignore lint/a11y/useKeyWithClickEvents: the list handles keys for all its rows
@@ -71,7 +73,7 @@ export const EventRow = memo(
         onDoubleClick={() => onSeek(trace.at(event))}
       >
         <span className={`${controls.small} ${styles.time}`}>{placeText(trace, trace.at(event))}</span>
-        <span className={`${controls.line} ${styles.process}`}>{lane < 0 ? '' : trace.lanes[lane]}</span>
+        <span className={`${controls.line} ${styles.process}`}>{name}</span>
         <KindGlyph
           kind={promptedBy(trace, event, protocol, scenario) === undefined ? trace.kind(event) : 'timer'}
           tone={toneOf(trace, event, protocol)}
@@ -84,6 +86,7 @@ export const EventRow = memo(
   },
   (last, next) =>
     last.event === next.event &&
+    last.name === next.name &&
     last.top === next.top &&
     last.mark === next.mark &&
     last.cone === next.cone &&

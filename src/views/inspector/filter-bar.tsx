@@ -1,4 +1,4 @@
-/** The event list's filter controls, for process and kind of event. */
+/** The event list's filter controls, for words, process and kind of event. */
 import * as strings from '#strings/event-details.ts';
 import type { ProcessId } from '../../core/sim/scenario.ts';
 import controls from '../ui/controls.module.css';
@@ -20,19 +20,8 @@ export interface FilterBarProps {
 export function FilterBar({ filter, lanes, timeless, shown, all, onChange, onFollow }: FilterBarProps) {
   return (
     <div className={styles.filters}>
-      <select
-        aria-label={strings.process}
-        className={controls.field}
-        value={filter.process ?? ''}
-        onChange={(event) => onChange({ ...filter, process: event.target.value || undefined })}
-      >
-        <option value="">{strings.allProcesses}</option>
-        {lanes.map((id) => (
-          <option key={id} value={id}>
-            {id}
-          </option>
-        ))}
-      </select>
+      {timeless && <SearchField words={filter.words ?? ''} onChange={(words) => onChange({ ...filter, words })} />}
+      <ProcessField lanes={lanes} process={filter.process} onChange={(process) => onChange({ ...filter, process })} />
       <select
         aria-label={strings.kindOfEvent}
         className={controls.field}
@@ -57,5 +46,49 @@ export function FilterBar({ filter, lanes, timeless, shown, all, onChange, onFol
         </button>
       )}
     </div>
+  );
+}
+
+export function SearchField({
+  words,
+  onChange,
+}: {
+  readonly words: string;
+  readonly onChange: (words: string) => void;
+}) {
+  return (
+    <input
+      type="search"
+      aria-label={strings.searchTheLog}
+      placeholder={strings.searchTheLog}
+      spellCheck={false}
+      className={`${controls.field} ${styles.search}`}
+      value={words}
+      onChange={(event) => onChange(event.target.value)}
+    />
+  );
+}
+
+interface ProcessFieldProps {
+  readonly lanes: readonly ProcessId[];
+  readonly process: ProcessId | undefined;
+  readonly onChange: (process: ProcessId | undefined) => void;
+}
+
+export function ProcessField({ lanes, process, onChange }: ProcessFieldProps) {
+  return (
+    <select
+      aria-label={strings.process}
+      className={controls.field}
+      value={process ?? ''}
+      onChange={(event) => onChange(event.target.value || undefined)}
+    >
+      <option value="">{strings.allProcesses}</option>
+      {lanes.map((id) => (
+        <option key={id} value={id}>
+          {id}
+        </option>
+      ))}
+    </select>
   );
 }

@@ -1,6 +1,6 @@
 /** What the timeline is given. */
 
-import type { ReactNode } from 'react';
+import type { ReactNode, RefObject } from 'react';
 import type { Match, Verdict } from '../../core/sim/protocol/claims.ts';
 import type { ProtocolDefinition } from '../../core/sim/protocol.ts';
 import type { Fault, Scenario, TrueTime } from '../../core/sim/scenario.ts';
@@ -10,6 +10,7 @@ import type { Trace } from '../../core/sim/trace/trace.ts';
 import type { EventId } from '../../core/sim/trace/trace-event.ts';
 import type { Change } from '../../draw/timeline/change.ts';
 import type { FirstRoles } from '../../draw/timeline/lane-spans.ts';
+import type { Rows } from '../../draw/timeline/rows.ts';
 import type { TimeScale } from '../../draw/timeline/scale.ts';
 import type { Spotlight } from '../../draw/timeline/spotlight.ts';
 import type { Selection } from '../../story/view/selection.ts';
@@ -85,6 +86,8 @@ export interface TimelineProps extends UsedIntents {
   readonly hasSheetBar?: boolean;
   /** Further buttons for that bar. */
   readonly sheetTools?: ReactNode;
+  /** Controls on top of the lanes. `body` is the element that scrolls them. */
+  readonly overLanes?: (body: RefObject<HTMLElement | null>, rows: Rows) => ReactNode;
   /** Spreads the drawn events over the sheet. Without it the button is disabled. */
   readonly onTidy?: (() => void) | undefined;
   /** Called on a double click on the fault track, or a click on its + button. Without it the track is hidden. */

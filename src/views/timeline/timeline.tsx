@@ -48,6 +48,7 @@ export const Timeline = memo(function Timeline(props: TimelineProps) {
         <>
           <Header {...props} diagram={diagram} />
           <Lanes {...props} diagram={diagram} />
+          {props.overLanes?.(diagram.body, rows)}
           {(props.onClocks || props.onTrueTime) && <Tools {...props} diagram={diagram} />}
           {diagram.footer > 0 && (
             <SheetBar drawing={diagram.drawing} height={diagram.footer} onDelete={onDelete} onTidy={props.onTidy}>

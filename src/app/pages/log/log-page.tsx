@@ -1,10 +1,12 @@
 /** The page for an imported log: its timeline, its event list, and a selector for the execution. */
 import { useEffect, useMemo } from 'react';
 import * as strings from '#strings/log.ts';
+import { shortNames } from '../../../draw/log/short-names.ts';
 import { logAxis } from '../../../draw/timeline/outline/log-axis.ts';
 import { fit as whole, zoom } from '../../../story/view/time-span.ts';
 import { EventDetail } from '../../../views/inspector/event-detail.tsx';
 import { EventList } from '../../../views/inspector/event-list.tsx';
+import { LanesOutOfView } from '../../../views/log/lanes-out-of-view.tsx';
 import { Timeline } from '../../../views/timeline/timeline.tsx';
 import type { TimelineProps } from '../../../views/timeline/timeline-props.ts';
 import controls from '../../../views/ui/controls.module.css';
@@ -125,7 +127,11 @@ function LogTimeline() {
   const view = useLog(({ open }) => open?.view);
   const theme = usePageTheme();
   const duration = view?.duration ?? 0;
-  const scenario = useMemo(() => ({ duration, faults: EMPTY, processes: EMPTY, clients: EMPTY }), [duration]);
+  const hosts = view?.execution.hosts ?? EMPTY;
+  const scenario = useMemo(() => {
+    const names = Object.fromEntries(shortNames(hosts).map((name, lane) => [hosts[lane], name]));
+    return { duration, names, faults: EMPTY, processes: EMPTY, clients: EMPTY };
+  }, [duration, hosts]);
   const events = view?.trace;
   const axis = useMemo(() => events && logAxis(events, duration), [events, duration]);
   if (view === undefined) return null;
@@ -144,6 +150,7 @@ function LogTimeline() {
       selection={selection}
       hover={hover}
       theme={theme}
+      overLanes={(body, rows) => <LanesOutOfView body={body} rows={rows.ordered} />}
       onSelect={logStore.select}
       onOpen={noop}
       onHover={logStore.hover}
@@ -161,6 +168,7 @@ function LogEvents() {
   const trace = useLog(({ open }) => open?.view.trace);
   const selection = useLog(({ open }) => open?.view.selection);
   const comparing = useLog(({ open }) => open?.view.comparing);
+  const names = useMemo(() => shortNames(trace?.lanes ?? EMPTY), [trace]);
   if (trace === undefined) return null;
   const event = selection?.kind === 'event' && selection.event < trace.length ? selection : undefined;
   return (
@@ -169,6 +177,7 @@ function LogEvents() {
       <EventList
         trace={trace}
         protocol={LOG_PROTOCOL}
+        names={names}
         count={undefined}
         selection={selection}
         onSelect={logStore.select}
