@@ -1,9 +1,31 @@
 /** A log without vector clocks: entries on lanes. It says nothing about messages or causes. */
 
+/** Of all files together. It holds 200,000 lines of 330 bytes. */
+export const MAX_PLAIN_LOG_BYTES = 64 * 1024 * 1024;
+/** Bounds the time and memory that very short lines take. Empty lines count. */
+export const MAX_PLAIN_LOG_LINES = 500_000;
+
 export interface LogFile {
   /** With its folders, if a folder was opened. */
   readonly path: string;
   readonly text: string;
+}
+
+export interface PlainLog {
+  /** All files in turn, without colour codes. */
+  readonly text: string;
+  readonly paths: readonly string[];
+  /** At least one. */
+  readonly executions: readonly PlainExecution[];
+  readonly hints: LogHints;
+  /** The rules in force: the user's, then the guesses that the user has not refused. */
+  readonly rules: readonly Rule[];
+  /** The key under which to remember the hints. */
+  readonly shape: string;
+  /** `nothing`: no process was found, so the one lane may hold several. */
+  readonly lanesFrom: 'lines' | 'files' | 'nothing';
+  /** `file`: no execution has two files. `unmerged`: their times cannot be compared, so one file follows the other. */
+  readonly order: 'file' | 'time' | 'unmerged';
 }
 
 /** An entry is a line, with the lines that continue it. */
@@ -22,17 +44,63 @@ export interface PlainExecution {
   readonly line: Int32Array;
   /** In the order of the entries. */
   readonly roles: readonly RoleChange[];
+  /** The hosts whose roles are left out, because their lines are of several Raft groups or members. */
+  readonly mixedRoles: readonly string[];
 }
+
+export const ROLES = ['leader', 'candidate', 'follower'] as const;
+export type Role = (typeof ROLES)[number];
 
 export interface RoleChange {
   readonly entry: number;
+  /** The entry at which the ribbon ends: the host's next change, a line such as a shutdown, or its last line. */
+  readonly until: number;
   /** With hearsay, it may have no lane. */
   readonly host: string;
-  readonly role: 'leader' | 'candidate' | 'follower';
+  readonly role: Role;
   readonly term: number | undefined;
   /** Another process says so. That starts no ribbon. */
   readonly isHearsay: boolean;
 }
 
+export const MEANINGS = ['process', 'time', 'term', ...ROLES, 'heading'] as const;
 /** What the user can say about a word of an entry. */
-export type Meaning = 'process' | 'time' | 'term' | RoleChange['role'] | 'heading';
+export type Meaning = (typeof MEANINGS)[number];
+
+export interface LogHints {
+  readonly version: 1;
+  readonly rules: readonly Rule[];
+  /** Guesses that are wrong. */
+  readonly refused: readonly Rule[];
+}
+
+/** A guess or a hint: where lines have a word with this meaning. See docs/log-formats.md. */
+export type Rule = { readonly meaning: Meaning } & (
+  | { readonly by: 'file' }
+  | { readonly by: 'prefix' }
+  | { readonly by: 'known' }
+  | { readonly by: 'key'; readonly key: string }
+  | { readonly by: 'phrase'; readonly words: readonly string[]; readonly at: number }
+  | ({ readonly by: 'place' } & Partial<Place>)
+);
+
+/** How a word stands in its message. Times, levels and source lines do not count. */
+export interface Place {
+  /** `#` for a number, `s#` for S2, `<id>`, `<address>` or `<word>`. */
+  readonly form: string;
+  /** The word that it follows, in lower case: `server` in "Server [1]". All roles are `<role>`. */
+  readonly label: string;
+  /** The characters before and after it. */
+  readonly opens: string;
+  readonly closes: string;
+  /** How many words are before it, and how many of those have a digit. */
+  readonly column: number;
+  readonly rank: number;
+  /** No sentence has begun before it and its label. */
+  readonly leads: boolean;
+}
+
+export interface Span {
+  readonly from: number;
+  readonly to: number;
+}

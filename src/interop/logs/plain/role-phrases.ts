@@ -1,0 +1,74 @@
+/** The phrases that state a role beyond doubt. docs/log-formats.md names their sources. */
+import { type Line, spanAt, textOf } from './line.ts';
+import { ROLES, type Role, type Span } from './plain-log.ts';
+
+/** The span is that of the role's word. */
+export interface Statement extends Span {
+  readonly role: Role;
+  /** `library`: a fixed phrase of a library that logs every change. */
+  readonly kind: 'library' | 'plain' | 'hearsay';
+  /** The member that has the role, if the phrase names it. */
+  readonly member: string | undefined;
+}
+
+const ANY_ROLE = '(?:leader|candidate|follower)';
+const ROLE = `(?:state_?)?(?<role>${ANY_ROLE})`;
+const QUOTE = String.raw`[\s[('":]{0,3}`;
+const MEMBER = String.raw`(?<member>[\w.:-]{0,80}\w)`;
+const CHANGE = '(?:convert|chang|switch|transition|transit|transform|turn|revert|promot|mov)(?:e|s|es|ed|ing)?';
+const RETREAT = '(?:step(?:s|ped|ping)? down|f[ae]ll(?:s|ing)? back)';
+
+const phrases = (kind: Statement['kind'], sources: readonly string[]) =>
+  sources.map((source) => ({ kind, pattern: new RegExp(source, 'i') }));
+
+const PHRASES = [
+  ...phrases('library', [
+    // etcd: becomeFollower, becomeCandidate and becomeLeader in raft.go.
+    String.raw`\b(?<member>[\da-f]{1,16}) became ${ROLE} at term \d`,
+    // hashicorp: runFollower, runCandidate and runLeader in raft.go, before and with structured logging.
+    String.raw`Node at (?<member>\S{1,80}) \[\w+\] entering ${ROLE} state`,
+    String.raw`entering ${ROLE} state(?:.{0,80}?Node at (?<member>\S{1,80}) \[)?`,
+  ]),
+  ...phrases('hearsay', [
+    // etcd: run in node.go.
+    String.raw`raft\.node: \w+ (?:elected|changed) (?<role>leader) (?:from \w+ to )?${MEMBER} at term`,
+    String.raw`\b(?:accept|recogni[sz]e|acknowledge)(?:s|e?d) ${MEMBER} as (?:the )?(?:new )?(?<role>leader)\b`,
+  ]),
+  ...phrases('plain', [
+    String.raw`\b(?:bec[oa]mes?|becoming|now|turn(?:s|ed)|elected(?: as)?|takes over as) (?:a |the )?(?:new )?${QUOTE}${ROLE}\b`,
+    String.raw`\b(?:${CHANGE}|${RETREAT}) (?:(?:its )?(?:state|role|status) )?(?:from \S{1,20} )?(?:in)?to (?:a |the )?${QUOTE}${ROLE}\b`,
+    String.raw`${ANY_ROLE}[\])]? ?(?:[-=]{1,4}>|→)${QUOTE}${ROLE}\b`,
+    `(?:成为|变为|变成|转为|转换为|当选为?)了?(?:新的)? ?${ROLE}`,
+  ]),
+];
+
+const HAS_ROLE = new RegExp(ANY_ROLE, 'i');
+const DOUBTS =
+  'not|cannot|never|no|fail(?:s|ed)?|unable|if|when|until|before|whether|will|would|should|may|might|can|could|must|try|tries|trying|wants?|wait(?:s|ing)?|about|ready|another|other|someone';
+const DOUBT = new RegExp(
+  String.raw`(?:\b(?:${DOUBTS})\b|n['’]t\b|[不未没无想]|尝试|准备)[^,;:.!，\]]{0,40}$|\bto $`,
+  'i',
+);
+/** "leader failed", "leader is 2", "leader 2", "leader's" and "leader?" say something else. */
+const OTHER_SENSE = /^(?:\s?(?:fail|失败|\?)|['’]s| (?:is|if|id|election)\b|[\s:=[(]{1,3}(?:[a-z]*-?\d|false))/i;
+
+export function statementOf(line: Line): Statement | undefined {
+  const message = textOf(line, line.message);
+  if (!HAS_ROLE.test(message)) return undefined;
+  for (const { kind, pattern } of PHRASES) {
+    const found = pattern.exec(message);
+    const role = ROLES.find((one) => one === found?.groups?.role?.toLowerCase());
+    if (found === null || role === undefined) continue;
+    const start = line.message.from + found.index;
+    if (isDoubted(line, start)) continue;
+    if (kind === 'plain' && OTHER_SENSE.test(message.slice(found.index + found[0].length))) continue;
+    const word = spanAt(start + found[0].toLowerCase().lastIndexOf(role), role);
+    return { ...word, role, kind, member: found.groups?.member };
+  }
+  return undefined;
+}
+
+/** Whether the clause before an offset denies what follows, or only wishes it. */
+export function isDoubted({ text, message }: Line, offset: number): boolean {
+  return DOUBT.test(text.slice(Math.max(message.from, offset - 60), offset));
+}
