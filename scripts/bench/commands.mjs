@@ -60,6 +60,11 @@ export function diagram({ isCurrent }) {
 }
 
 /** Only in the current checkout. */
+export function logs({ isCurrent }) {
+  return isCurrent ? jsonOutput('.', 'node', ['scripts/run.mjs', 'scripts/bench/plain-logs.ts']) : {};
+}
+
+/** Only in the current checkout. */
 export function staged({ isCurrent }) {
   return isCurrent ? jsonOutput('.', 'node', ['scripts/run.mjs', 'scripts/bench/staged.ts']) : {};
 }

@@ -7,7 +7,7 @@ import { parseArgs } from 'node:util';
 import { chromium } from '@playwright/test';
 import { preview } from 'vite';
 import { median } from './browser.mjs';
-import { breaking, checkers, deliveries, diagram, finding, maps, programs, staged, verify } from './commands.mjs';
+import { breaking, checkers, deliveries, diagram, finding, logs, maps, programs, staged, verify } from './commands.mjs';
 import { drag } from './drag.mjs';
 import { links, load, start } from './load.mjs';
 import { effect, map, mistake, playing, practice } from './page.mjs';
@@ -24,6 +24,7 @@ const BENCHMARKS = {
   programs,
   maps,
   diagram,
+  logs,
   finding,
   breaking,
   ...PAGE_BENCHMARKS,

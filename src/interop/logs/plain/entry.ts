@@ -1,10 +1,11 @@
 /** One entry as it is shown. Nothing of this is kept in the log. */
 import { finderOf } from './find.ts';
 import { knownTime } from './known-words.ts';
-import { HEADER_PART, type Line, lineAt, textOf } from './line.ts';
+import { HEADER_PART, type Line, lineAt, overlap, textOf } from './line.ts';
 import { hasFileRule } from './log-hints.ts';
 import type { Meaning, PlainExecution, PlainLog, Span } from './plain-log.ts';
-import { roleFinder } from './roles.ts';
+import { roleFinder } from './role-finder.ts';
+import type { Statement } from './role-phrases.ts';
 import { unescaped } from './sample.ts';
 import { fieldsOf, MAX_WORD, tokensOf } from './tokens.ts';
 
@@ -29,10 +30,17 @@ export function entryOf(log: PlainLog, execution: PlainExecution, index: number)
   const raw = log.text.slice(execution.from[index] ?? 0, execution.to[index] ?? 0);
   const line = lineAt(raw, 0);
   const time = finderOf(log.rules, 'time')(line);
-  return { raw, words: wordsOf(line, time), time: time && textOf(line, time), tokens: pointableTokens(log, line) };
+  const host = execution.hosts[execution.lane[index] ?? -1];
+  const said = host === undefined ? undefined : roleFinder(log, execution.hosts)(line, host);
+  return {
+    raw,
+    words: wordsOf(line, time),
+    time: time && textOf(line, time),
+    tokens: pointableTokens(log, line, said),
+  };
 }
 
-export function pointableTokens(log: PlainLog, line: Line): EntryToken[] {
+function pointableTokens(log: PlainLog, line: Line, said: Statement | undefined): EntryToken[] {
   const tokens: EntryToken[] = [];
   const add = (span: Span | undefined, meaning?: Meaning) => {
     if (span === undefined || tokens.some((token) => overlap(token, span))) return;
@@ -41,7 +49,6 @@ export function pointableTokens(log: PlainLog, line: Line): EntryToken[] {
   const words = tokensOf(line);
   const find = (meaning: Meaning) => finderOf(log.rules, meaning)(line);
   const wholeWord = (span: Span | undefined) => span && (words.find((word) => overlap(word, span)) ?? span);
-  const said = roleFinder(log)(line);
   add(find('heading'), 'heading');
   if (!hasFileRule(log.rules)) add(find('process'), 'process');
   add(find('time'), 'time');
@@ -50,10 +57,6 @@ export function pointableTokens(log: PlainLog, line: Line): EntryToken[] {
   const fields = line.isRecord ? fieldsOf(line).filter(({ from, to }) => to - from <= MAX_WORD) : [];
   for (const span of [line.prefix, knownTime(line), ...words, ...fields]) add(span);
   return tokens.sort((one, other) => one.from - other.from);
-}
-
-export function overlap(one: Span, other: Span): boolean {
-  return one.from < other.to && other.from < one.to;
 }
 
 /** A header goes on after a tag or a thread: `[raft] 10:00:02 [INFO]`. */

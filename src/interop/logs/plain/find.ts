@@ -5,7 +5,12 @@ import type { Meaning, Place, Rule, Span } from './plain-log.ts';
 import { isDoubted, statementOf } from './role-phrases.ts';
 import { AFTER_KEY, BEFORE_KEY, MAX_WORD, phraseWord, type Token, tokensOf } from './tokens.ts';
 
-export type Found = Span & { readonly label?: string };
+export interface Found extends Span {
+  readonly label?: string;
+  /** Where its phrase begins. */
+  readonly start?: number;
+}
+
 export type Finder = (line: Line) => Found | undefined;
 
 /** The first rule that fits a line counts. The places count as one rule, which finds the leftmost word. */
@@ -75,7 +80,8 @@ function byPhrase(words: readonly string[], at: number): Finder {
     const start = tokens.findIndex(
       ({ from }, first) => words.every((word, index) => written[first + index] === word) && !isDoubted(line, from),
     );
-    return start < 0 ? undefined : tokens[start + at];
+    const token = start < 0 ? undefined : tokens[start + at];
+    return token && { from: token.from, to: token.to, start: tokens[start]?.from ?? 0 };
   };
 }
 

@@ -6,7 +6,7 @@ import { FILE_IS_PROCESS, keyOf } from './log-hints.ts';
 import { MEANINGS, type Rule } from './plain-log.ts';
 import { statementOf } from './role-phrases.ts';
 import { tally } from './sample.ts';
-import { fieldsOf, hasStem, type Token, tokensOf, WORD } from './tokens.ts';
+import { fieldsOf, hasStem, nounOf, type Token, tokensOf, WORD } from './tokens.ts';
 import { isProcessNoun, OWN_KEYS, PROCESS_KEYS, QUANTITY } from './vocabulary.ts';
 
 const KNOWN = MEANINGS.filter((meaning) => meaning !== 'process').map((meaning): Rule => ({ meaning, by: 'known' }));
@@ -39,7 +39,7 @@ export function placeRule({ form, label, opens, closes, column, rank, leads }: T
 }
 
 /** The processes of the lines that have one. */
-export function valuesOf(rules: readonly Rule[], lines: readonly Line[]): string[] {
+function valuesOf(rules: readonly Rule[], lines: readonly Line[]): string[] {
   const find = finderOf(rules, 'process');
   return lines.flatMap((line) => {
     const found = find(line);
@@ -107,16 +107,12 @@ function guessPlaces(lines: readonly Line[]): Rule[] {
   return [first, ...alike].slice(0, MAX_GUESSED_FORMS).map(({ rule }) => rule);
 }
 
-function likelyWriter(line: Line): Token | undefined {
+export function likelyWriter(line: Line): Token | undefined {
   const tokens = tokensOf(line, LAST_RANK).filter(
     (token) =>
       token.leads && !token.isMentioned && token.form !== WORD && (isNamed(token) || !QUANTITY.test(nounOf(token))),
   );
   return tokens.find(isNamed) ?? tokens.find(({ text, form }) => !form.startsWith('#') || /^\d\d?$/.test(text));
-}
-
-function nounOf({ form, label }: Token): string {
-  return hasStem(form) ? form : label;
 }
 
 function isNamed(token: Token): boolean {

@@ -33,7 +33,7 @@ const NAME = String.raw`(?!(?:${LEVELS})\b)([A-Za-z][\w.-]{1,80})`;
 const UTC = String.raw`\d{4}-\d\d-\d\dT[\d:.]{8,18}(?:Z|[+-][\d:]{4,5})`;
 /** Each has at most one group: the name. */
 const PREFIXES = {
-  composeOrGoreman: String.raw`(?:\d\d:\d\d:\d\d {1,40})?${NAME} {1,60}\|(?: |$)`,
+  composeOrGoreman: String.raw`(?:\d\d:\d\d:\d\d {1,40})?(?![A-Z]|(?:${SMALL_LEVELS}) )${NAME} {1,60}\|(?: |$)`,
   kubectl: String.raw`\[pod/([\w.-]+)/[\w.-]+\] `,
   syslog: String.raw`(?:<\d+>)?\p{L}{3} [ \d]\d [\d:.]{8,15} ${NAME} [\w./()@-]+(?:\[\d+\])?: `,
   journald: String.raw`${UTC} ${NAME} [\w./-]+\[\d{3,}\]: `,
@@ -81,6 +81,10 @@ export function endOf(pattern: RegExp, text: string, from: number): number | und
 
 export function spanAt(from: number, word: string): Span {
   return { from, to: from + word.length };
+}
+
+export function overlap(one: Span, other: Span): boolean {
+  return one.from < other.to && other.from < one.to;
 }
 
 export function textOf({ text }: Line, { from, to }: Span): string {

@@ -72,6 +72,13 @@ export function without(rules: readonly Rule[], removed: readonly Rule[]): Rule[
   return rules.filter((rule) => !keys.has(keyOf(rule)));
 }
 
+/** A hint about the process adds a form of line, and takes none from a guess. Other hints come before the guesses. */
+export function rulesInForce(guesses: readonly Rule[], { rules, refused }: LogHints): Rule[] {
+  const kept = without(guesses, [...rules, ...refused]);
+  const process = kept.filter(({ meaning }) => meaning === 'process');
+  return [...process, ...rules, ...without(kept, process)];
+}
+
 export function hasFileRule(rules: readonly Rule[]): boolean {
   return rules.some(({ by, meaning }) => by === 'file' && meaning === 'process');
 }

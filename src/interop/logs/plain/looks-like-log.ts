@@ -10,7 +10,7 @@ const SIGNS = [
   /^\{.*"@?(?:msg|message|log|level|MESSAGE)":|\b(?:level|msg)=/,
   /^[\w.-]+ +\| |^\[pod\/|^Test \(\w+\):|^=== RUN/,
   // A process or a tick: "1 ", "[1]", "S1", "Server 1".
-  /^(?:\[[^\]]*\] ?)?[[({]?(?:\p{L}+[ :=[(-]{0,2})?\d+(?:\.\d+)?(?:[\]}:, ]|\p{Lo})/u,
+  /^(?:\[[^\]]*\] ?)?[[({]? ?(?:\p{L}+[ :=[(-]{0,4})?\d+(?:\.\d+)?(?:[\]}:, ]|\p{Lo})/u,
 ];
 const SCENARIO = /^@|^(?:title|when) ["“]|^[a-z-]+ (?:\S+=\S+ )*(?:processes|clients|seed)=/;
 

@@ -1,9 +1,9 @@
 /** Puts the sections of several files together. */
-import { type Pieces, walk } from '../../../core/base/pieces.ts';
+import type { Pieces } from '../../../core/base/pieces.ts';
 import type { Finder } from './find.ts';
 import { fileNames, hostsOf } from './hosts.ts';
-import { lineAt, textOf } from './line.ts';
-import type { Entry, Section } from './sections.ts';
+import { textOf } from './line.ts';
+import { type Entry, LINES_PER_SLICE, type Section } from './sections.ts';
 import { type Instant, instantOf } from './times.ts';
 
 /** The sections of each execution: those that have the same heading in their files. */
@@ -58,20 +58,16 @@ export function entriesOf(sections: readonly Section[]): Entry[] {
 }
 
 /** Each file keeps its own order. Undefined: the files' times cannot be compared. */
-export function* mergeByTime(
-  text: string,
-  sections: readonly Section[],
-  findTime: Finder,
-): Pieces<Entry[] | undefined> {
+export function* mergeByTime(sections: readonly Section[], findTime: Finder): Pieces<Entry[] | undefined> {
   const timed: { entry: Entry; time: number }[] = [];
   let origin: Instant | undefined;
   for (const { entries } of sections) {
     const instants: (Instant | undefined)[] = [];
-    yield* walk(0, entries.length, (index) => {
-      const line = lineAt(text, entries[index]?.from ?? 0);
+    for (const { first: line } of entries) {
+      if (instants.length % LINES_PER_SLICE === 0) yield;
       const found = findTime(line);
       instants.push(found === undefined ? undefined : instantOf(textOf(line, found)));
-    });
+    }
     const given = instants.filter((instant) => instant !== undefined);
     origin ??= given[given.length >> 1];
     const usable = given.filter(({ scale }) => scale === origin?.scale);

@@ -18,7 +18,7 @@ export interface PlainLog {
   /** At least one. */
   readonly executions: readonly PlainExecution[];
   readonly hints: LogHints;
-  /** The rules in force: the user's, then the guesses that the user has not refused. */
+  /** The rules in force: the user's, and the guesses that the user has not refused. */
   readonly rules: readonly Rule[];
   /** The key under which to remember the hints. */
   readonly shape: string;

@@ -6,7 +6,7 @@ import { MAX_LOG_EXECUTIONS, MAX_LOG_HOSTS } from '../imported-log.ts';
 import { finderOf } from './find.ts';
 import { guessRules, soleMember } from './guess.ts';
 import { hostsOf, settleHosts, sortedHosts } from './hosts.ts';
-import { NO_HINTS, without } from './log-hints.ts';
+import { NO_HINTS, rulesInForce } from './log-hints.ts';
 import { entriesOf, groupSections, mergeByTime } from './merge.ts';
 import {
   type LogFile,
@@ -38,7 +38,7 @@ export function* readPlainLog(
   const paths = files.map(({ path }) => path);
   yield 0;
   const samples = texts.map((one) => sampleOf(one, SAMPLE_LINES / files.length));
-  const rules = [...hints.rules, ...without(guessRules(samples), [...hints.rules, ...hints.refused])];
+  const rules = rulesInForce(guessRules(samples), hints);
   const sections: Section[][] = [];
   let from = 0;
   for (const [file, { length }] of texts.entries()) {
@@ -76,11 +76,11 @@ function* withExecutions(log: Omit<PlainLog, 'executions' | 'order'>, groups: re
   const executions: PlainExecution[] = [];
   let order: PlainLog['order'] = groups.some(({ length }) => length > 1) ? 'time' : 'file';
   for (const sections of groups) {
-    const merged =
-      sections.length > 1 ? yield* mergeByTime(log.text, sections, finderOf(log.rules, 'time')) : undefined;
+    const merged = sections.length > 1 ? yield* mergeByTime(sections, finderOf(log.rules, 'time')) : undefined;
     if (sections.length > 1 && merged === undefined) order = 'unmerged';
     const entries = merged ?? entriesOf(sections);
-    executions.push({ label: sections[0]?.label ?? '', ...columnsOf(entries), ...(yield* rolesOf(log, entries)) });
+    const columns = columnsOf(entries);
+    executions.push({ label: sections[0]?.label ?? '', ...columns, ...(yield* rolesOf(log, entries, columns.hosts)) });
   }
   return { ...log, executions, order };
 }

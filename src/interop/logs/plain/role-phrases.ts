@@ -5,6 +5,8 @@ import { ROLES, type Role, type Span } from './plain-log.ts';
 /** The span is that of the role's word. */
 export interface Statement extends Span {
   readonly role: Role;
+  /** Where the phrase begins. */
+  readonly start: number;
   /** `library`: a fixed phrase of a library that logs every change. */
   readonly kind: 'library' | 'plain' | 'hearsay';
   /** The member that has the role, if the phrase names it. */
@@ -35,16 +37,18 @@ const PHRASES = [
     String.raw`\b(?:accept|recogni[sz]e|acknowledge)(?:s|e?d) ${MEMBER} as (?:the )?(?:new )?(?<role>leader)\b`,
   ]),
   ...phrases('plain', [
-    String.raw`\b(?:bec[oa]mes?|becoming|now|turn(?:s|ed)|elected(?: as)?|takes over as) (?:a |the )?(?:new )?${QUOTE}${ROLE}\b`,
+    String.raw`\b(?:bec[oa]mes?|becoming|(?<=^|is |am |'m |[\]:] {1,4})now|turn(?:s|ed)|elected(?: as)?(?! a )|takes over as) (?:a |the )?(?:new )?${QUOTE}${ROLE}\b`,
     String.raw`\b(?:${CHANGE}|${RETREAT}) (?:(?:its )?(?:state|role|status) )?(?:from \S{1,20} )?(?:in)?to (?:a |the )?${QUOTE}${ROLE}\b`,
-    String.raw`${ANY_ROLE}[\])]? ?(?:[-=]{1,4}>|→)${QUOTE}${ROLE}\b`,
+    String.raw`\b(?:(?:won|wins?) (?:the )?election|election won)\b`,
+    // "Follower -> Leader" is no step of Raft, so it is the way of a message.
+    String.raw`(?!follower\W+leader)${ANY_ROLE}[\])]? ?(?:[-=]{1,4}>|→)${QUOTE}${ROLE}\b`,
     `(?:成为|变为|变成|转为|转换为|当选为?)了?(?:新的)? ?${ROLE}`,
   ]),
 ];
 
-const HAS_ROLE = new RegExp(ANY_ROLE, 'i');
+const HAS_ROLE = new RegExp(`${ANY_ROLE}|election`, 'i');
 const DOUBTS =
-  'not|cannot|never|no|fail(?:s|ed)?|unable|if|when|until|before|whether|will|would|should|may|might|can|could|must|try|tries|trying|wants?|wait(?:s|ing)?|about|ready|another|other|someone';
+  'not|cannot|never|no|fail(?:s|ed)?|unable|if|when|until|before|whether|will|would|should|may|might|can|could|must|try|tries|trying|wants?|wait(?:s|ing)?|about|ready|another|other|someone|that|who|nobody';
 const DOUBT = new RegExp(
   String.raw`(?:\b(?:${DOUBTS})\b|n['’]t\b|[不未没无想]|尝试|准备)[^,;:.!，\]]{0,40}$|\bto $`,
   'i',
@@ -57,13 +61,14 @@ export function statementOf(line: Line): Statement | undefined {
   if (!HAS_ROLE.test(message)) return undefined;
   for (const { kind, pattern } of PHRASES) {
     const found = pattern.exec(message);
-    const role = ROLES.find((one) => one === found?.groups?.role?.toLowerCase());
-    if (found === null || role === undefined) continue;
+    if (found === null) continue;
+    const written = found.groups?.role?.toLowerCase() ?? 'election';
+    const role = ROLES.find((one) => one === written) ?? 'leader';
     const start = line.message.from + found.index;
     if (isDoubted(line, start)) continue;
     if (kind === 'plain' && OTHER_SENSE.test(message.slice(found.index + found[0].length))) continue;
-    const word = spanAt(start + found[0].toLowerCase().lastIndexOf(role), role);
-    return { ...word, role, kind, member: found.groups?.member };
+    const word = spanAt(start + found[0].toLowerCase().lastIndexOf(written), written);
+    return { from: word.from, to: word.to, start, role, kind, member: found.groups?.member };
   }
   return undefined;
 }

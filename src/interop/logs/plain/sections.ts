@@ -11,6 +11,7 @@ export interface Entry {
   to: number;
   readonly file: number;
   readonly line: number;
+  readonly first: Line;
   /** No process can have written it. */
   readonly isAside: boolean;
   host: string | undefined;
@@ -39,7 +40,8 @@ export function* sectionsOf(
   const findHeading = finderOf(rules, 'heading');
   let entries: Entry[] = [];
   const sections: Section[] = [{ label: '', file, entries }];
-  let first: Line | undefined;
+
+  let isSetUp = true;
   for (let to = span.from - 1, number = 1; to + 1 < span.to; number += 1) {
     const from = to + 1;
     to = text.indexOf('\n', from);
@@ -49,19 +51,19 @@ export function* sectionsOf(
     const line = lineOf(written);
     const isHeading = findHeading(line) !== undefined;
     if (isHeading) {
-      entries = [];
+      // The tester of MIT's labs starts the servers before it prints its heading.
+      if (isSetUp && line.text.startsWith('Test', line.body)) sections.pop();
+      else entries = [];
       sections.push({ label: labelOf(line), file, entries });
     }
     const aside = isHeading || isAside(line);
+    if (aside) isSetUp = line.text.startsWith('=== RUN', line.body);
     const found = aside ? undefined : findProcess(line);
     const host = found === undefined ? undefined : nameOf(line, found);
     const last = entries.at(-1);
     const mayContinue = !aside && (found === undefined || (found === line.prefix && host === last?.host));
-    if (mayContinue && last?.isAside === false && first !== undefined && continues(line, first)) last.to = to;
-    else {
-      entries.push({ from, to, file, line: number, isAside: aside, host });
-      first = line;
-    }
+    if (mayContinue && last?.isAside === false && continues(line, last.first)) last.to = to;
+    else entries.push({ from, to, file, line: number, first: line, isAside: aside, host });
   }
   return sections;
 }

@@ -76,6 +76,11 @@ export function hasStem(form: string): boolean {
   return form[0] !== '#' && form[0] !== '<';
 }
 
+/** The word that says what a value is: `server` of "Server 1", and `s#` of "S1". */
+export function nounOf({ form, label }: Token): string {
+  return hasStem(form) ? form : label;
+}
+
 function formOf(word: string): string {
   return /\d/.test(word) ? word.toLowerCase().replace(/\d+/g, '#') : WORD;
 }

@@ -1,8 +1,8 @@
 /** Turns a word that the user points at into a rule for all like lines. */
-import { overlap, pointableTokens } from './entry.ts';
+import { entryOf } from './entry.ts';
 import { finderOf } from './find.ts';
 import { placeRule } from './guess.ts';
-import { type Line, lineAt } from './line.ts';
+import { type Line, lineAt, overlap } from './line.ts';
 import { FILE_IS_PROCESS, MAX_RULES, without } from './log-hints.ts';
 import {
   type LogHints,
@@ -13,7 +13,9 @@ import {
   type Rule,
   type Span,
 } from './plain-log.ts';
+import { sampleOf } from './sample.ts';
 import { fieldsOf, hasStem, phraseWord, type Token, tokensOf, WORD } from './tokens.ts';
+import { widestRule } from './widen.ts';
 
 /** A phrase has at most so many words on each side of the one that is pointed at. */
 const CONTEXT_WORDS = 3;
@@ -27,7 +29,7 @@ export function withHint(
   meaning: Meaning | undefined,
 ): LogHints {
   const line = lineAt(log.text, execution.from[index] ?? log.text.length);
-  const word = pointableTokens(log, line).find(({ from, to }) => from <= offset && offset < to);
+  const word = entryOf(log, execution, index).tokens.find(({ from, to }) => from <= offset && offset < to);
   if (word === undefined) return log.hints;
   const added = meaning === undefined ? [] : rulesFor(log, line, word, meaning).slice(0, 1);
   if (meaning !== undefined && added.length === 0) return log.hints;
@@ -75,8 +77,11 @@ function rulesFor(log: PlainLog, line: Line, word: Span, meaning: Meaning): Rule
   else {
     const { form, label, rank, column, opens, leads } = token;
     const phrase = phraseRule(tokens, token, meaning, finderOf(log.rules, 'process')(line));
-    if (meaning === 'process') rules.push(...(leads ? [] : keys), placeRule(token));
-    else if (form === WORD || label !== '' || hasStem(form)) rules.push(phrase);
+    if (meaning === 'process') {
+      const others = log.rules.filter((rule) => finderOf([rule], meaning)(line) === undefined);
+      if (!leads || line.text.startsWith('{"', line.body)) rules.push(...keys);
+      rules.push(widestRule(token, others, sampleOf(log.text)), placeRule(token));
+    } else if (form === WORD || label !== '' || hasStem(form)) rules.push(phrase);
     rules.push({ meaning, by: 'place', form, rank, column, opens }, phrase);
   }
   return rules.filter((rule) => {
