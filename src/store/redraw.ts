@@ -3,11 +3,13 @@
 import { present } from '../core/base/assert.ts';
 import { printDuration } from '../core/scenario/units.ts';
 import { runToEnd, type Simulation } from '../core/sim/engine/simulation.ts';
+import { LINE_BREAK } from '../core/sim/mark.ts';
 import { unboundedUntil } from '../core/sim/network/network.ts';
 import { type Prompt, promptNamed, promptsOf, withUnlisted } from '../core/sim/protocol/runtime.ts';
 import type { Address, Fault, Scenario } from '../core/sim/scenario.ts';
 import { hitsMany } from '../core/sim/staging/written.ts';
 import { faultsOnSend } from '../core/sim/trace/fault-hits.ts';
+import type { StrokeLine } from '../core/sim/trace/stroke-lines.ts';
 import {
   isSameSpot,
   type Redrawing,
@@ -24,8 +26,6 @@ import { withFollowingMarks } from './follow-strokes.ts';
 
 /** The new lines, at the indices of the old ones. undefined: deleted. */
 type Lines = readonly (Fault | undefined)[];
-
-type Trigger = Extract<Fault, { kind: 'trigger' }>;
 
 /** The edited scenario. Other messages keep their ends and their faults, and marks follow their strokes. */
 export function redraw(shown: Simulation, change: Redrawing): Scenario {
@@ -57,14 +57,21 @@ function redrawnLines(run: Simulation, { erased, stroke }: Redrawing): Lines {
   const lines = withPinnedDelays(run, strokes, leaving).map((line, index) => {
     if (erased.includes(index) || isOldDelay(line)) return undefined;
     const fellow = fellows.find(({ fault }) => fault === index);
-    if (fellow && newStart) return lineOf(run, startingAt(newStart, fellow), true);
+    if (fellow && newStart) return { ...lookOf(run, [index]), ...lineOf(run, startingAt(newStart, fellow), true) };
     const host = joined.find(({ fault }) => fault === index);
     return host && line.kind === 'trigger'
       ? { ...line, timer: line.timer.replace(/^[^:]+/, nameOf(run, host, true)) }
       : line;
   });
-  lines[place] = stroke && lineOf(run, stroke, fellows.length + joined.length > 0);
+  lines[place] = stroke && { ...lookOf(run, erased), ...lineOf(run, stroke, fellows.length + joined.length > 0) };
   return lines;
+}
+
+/** A stroke keeps the words of those that it replaces. */
+function lookOf({ scenario }: Simulation, indices: readonly number[]): Pick<StrokeLine, 'label' | 'dashed'> {
+  const lines = indices.map((index) => scenario.faults[index]).filter((line) => line?.kind === 'trigger');
+  const label = lines.flatMap((line) => line.label ?? []).join(LINE_BREAK);
+  return { ...(label && { label }), ...(lines[0]?.dashed && { dashed: true }) };
 }
 
 function oldIndicesOf(lines: Lines): readonly number[] {
@@ -75,7 +82,7 @@ function scenarioOf({ scenario }: Simulation, lines: Lines): Scenario {
   return { ...scenario, faults: lines.filter((line) => line !== undefined) };
 }
 
-function lineOf(run: Simulation, { from, to }: Stroke, joins: boolean): Trigger {
+function lineOf(run: Simulation, { from, to }: Stroke, joins: boolean): StrokeLine {
   const name = nameOf(run, { from, to }, joins);
   return { kind: 'trigger', ...from, timer: to === undefined ? name : `${name}:${printDuration(to.at - from.at)}` };
 }

@@ -63,6 +63,10 @@ function checkTarget(fault: Fault, path: string, context: LineContext): void {
   else if ('from' in fault) checkLink(fault, path, context);
   else if (fault.kind !== 'hold') standsForProcess(fault.process, `${path}.process`, context);
   if (fault.kind === 'trigger') {
+    if ((fault.label ?? fault.dashed) !== undefined && context.protocol.logicalClock === undefined)
+      context.problems.add(path, 'label and dashed are only for the sheets of lamport and vector');
+    if (/[\p{Cc}\p{Cs}]/u.test(fault.label ?? ''))
+      context.problems.add(`${path}.label`, 'a label is one line of printable characters');
     const { processes, clients } = context.cast;
     const possible = [...processes, ...clients].includes(fault.process) ? [fault.process] : processes;
     const prompts = possible.flatMap((id) => promptsOf(context.protocol, id, processes));

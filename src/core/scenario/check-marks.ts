@@ -4,13 +4,14 @@ import { own } from '../base/own.ts';
 import { unknownWord } from '../base/sentences.ts';
 import { withRelated } from '../language/related.ts';
 import { type GoalNames, goalNames } from '../sim/goal/names.ts';
-import { DIAGRAM_STYLES, DIAGRAM_SWITCHES, listedIn, type Mark, namesProcess } from '../sim/mark.ts';
+import { DIAGRAM_STYLES, DIAGRAM_SWITCHES, isRemark, listedIn, type Mark, namesProcess } from '../sim/mark.ts';
 import type { ProtocolDefinition } from '../sim/protocol.ts';
 import type { Scenario } from '../sim/scenario.ts';
 import { eventPhrases, idIn, tellEventNames } from '../sim/selection/phrases.ts';
-import { MAX_MARK_LENGTHS } from './limits.ts';
+import { MAX_MARK_LENGTHS, MAX_WORDS_LENGTH } from './limits.ts';
 import type { ProblemList } from './problems.ts';
 import { readEvent } from './query/read-events.ts';
+import { readDurations } from './units.ts';
 
 const NEEDED: Readonly<Partial<Record<Mark['kind'], readonly (keyof Mark)[]>>> = {
   say: ['text'],
@@ -25,6 +26,7 @@ const NEEDED: Readonly<Partial<Record<Mark['kind'], readonly (keyof Mark)[]>>> =
   lanes: ['text'],
   style: ['text'],
   bar: ['on'],
+  aside: ['text'],
   shift: ['text'],
 };
 const KNOWN_WORDS: Readonly<Record<string, readonly string[]>> = {
@@ -44,7 +46,8 @@ export function checkMarks(scenario: Scenario, protocol: ProtocolDefinition, pro
   const explained: Explain = (error, text) =>
     isValid ? explainRefusal(error, text, goalNames(scenario, protocol)) : error;
   for (const [index, mark] of marks.entries()) {
-    const wrong = wrongFields(mark) ?? wrongText(mark) ?? wrongQuery(mark, explained);
+    const wrong =
+      wrongFields(mark) ?? wrongText(mark) ?? (isRemark(mark) ? wrongTime(mark) : wrongQuery(mark, explained));
     if (wrong !== undefined) problems.add(`marks[${index}]`, wrong);
   }
 }
@@ -61,7 +64,7 @@ function wrongFields(mark: Mark): string | undefined {
 
 function wrongText({ kind, text }: Mark): string | undefined {
   if (text === undefined) return undefined;
-  const longest = own<number>(MAX_MARK_LENGTHS, kind);
+  const longest = isRemark({ kind }) ? MAX_WORDS_LENGTH : own<number>(MAX_MARK_LENGTHS, kind);
   if (longest === undefined) return `mark ${kind} takes no text`;
   if ([...text].length > longest) return `the text of mark ${kind} has at most ${longest} characters`;
   if (/[\p{Cc}\p{Cs}]/u.test(text)) return 'the text of a mark is one line of printable characters';
@@ -71,6 +74,13 @@ function wrongText({ kind, text }: Mark): string | undefined {
   if (kind === 'place' && !PLACE.test(text)) return 'a place is two whole numbers from 0 to 1000: text="500,250"';
   if (kind === 'shift' && !SHIFT.test(text)) return 'a shift is two whole numbers below 1000: text="20,-15"';
   return kind === 'pen' && !POINTS.test(text) ? 'a stroke is a list of points: text="0,0 12,-5"' : undefined;
+}
+
+function wrongTime({ kind, at }: Mark): string | undefined {
+  const read = readDurations(at);
+  const [from, to] = read.ok ? read.value : [-1, -1];
+  if (kind === 'frame') return from >= 0 && from < to ? undefined : 'a frame has a span of time: at=100ms..300ms';
+  return from >= 0 && from === to ? undefined : `mark ${kind} stands at a time: at=100ms`;
 }
 
 function wrongQuery({ at, on }: Mark, explained: Explain): string | undefined {

@@ -42,6 +42,7 @@ import {
   MAX_SKEW,
   MAX_TITLE_LENGTH,
   MAX_VALUE_LENGTH,
+  MAX_WORDS_LENGTH,
 } from './limits.ts';
 
 export const VERSION = 1;
@@ -99,7 +100,13 @@ const fault = v.variant(
     instant('skew', { process: id, by: milliseconds(-MAX_SKEW, MAX_SKEW) }),
     lasting('drift', { process: id, ppm: integer(DRIFT_PPM.min, DRIFT_PPM.max) }),
     lasting('corrupt', { process: id, behaviour: name }),
-    instant('trigger', { process: id, timer: name, nth: ordinal }),
+    instant('trigger', {
+      process: id,
+      timer: name,
+      nth: ordinal,
+      label: v.exactOptional(text(1, MAX_WORDS_LENGTH)),
+      dashed: v.exactOptional(v.boolean()),
+    }),
     lasting('snooze', { process: id }),
     lasting('hold', {}),
     instant('deliver', { message: address, keep: v.exactOptional(v.boolean()) }),

@@ -57,6 +57,8 @@ export const MAX_PROBLEMS = 20;
 export const MAX_ORDINAL = 1_000;
 /** Each mark searches the run for its events. */
 export const MAX_MARKS = 200;
+/** The words of a sheet's message or remark: a paragraph, or a short listing. */
+export const MAX_WORDS_LENGTH = 1_000;
 /** The lengths of a mark's texts. Longer words would not fit their place in the picture. */
 export const MAX_MARK_LENGTHS = {
   query: 200,

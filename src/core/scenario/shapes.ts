@@ -9,6 +9,9 @@ export interface FaultShape {
   readonly fields: Readonly<Record<string, FieldKind>>;
 }
 
+/** The settings of a `trigger` that only change how a sheet looks. */
+export const STROKE_FIELDS = { label: 'word', dashed: 'boolean' } as const;
+
 export const FAULT_SHAPES: Readonly<Record<FaultKind, FaultShape>> = {
   cut: { target: 'link', lasting: true, fields: {} },
   partition: { target: 'groups', lasting: true, fields: {} },
@@ -29,7 +32,7 @@ export const FAULT_SHAPES: Readonly<Record<FaultKind, FaultShape>> = {
   skew: { target: 'process', lasting: false, fields: { by: 'duration' } },
   drift: { target: 'process', lasting: true, fields: { ppm: 'integer' } },
   corrupt: { target: 'process', lasting: true, fields: { behaviour: 'word' } },
-  trigger: { target: 'process', lasting: false, fields: { timer: 'word', nth: 'integer' } },
+  trigger: { target: 'process', lasting: false, fields: { timer: 'word', nth: 'integer', ...STROKE_FIELDS } },
   snooze: { target: 'process', lasting: true, fields: {} },
   hold: { target: 'nothing', lasting: true, fields: {} },
   deliver: { target: 'message', lasting: false, fields: { keep: 'boolean' } },

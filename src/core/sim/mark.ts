@@ -3,6 +3,9 @@
 /** They hold only in the plain diagram, whatever the moment (docs/diagram.md). */
 const DIAGRAM_MARKS = ['diagram', 'from', 'until', 'lanes', 'omit', 'label', 'style', 'bar', 'shift'] as const;
 
+/** They stand between the diagram's events, at a time, so that they stay when an event is moved or lost. */
+const REMARKS = ['aside', 'divider', 'frame'] as const;
+
 /** The words of `mark style`. A `cut` crosses the lane after its event. */
 export const DIAGRAM_STYLES = ['dashed', 'cut', 'red', 'blue', 'green', 'purple', 'grey'] as const;
 
@@ -10,6 +13,7 @@ export const DIAGRAM_STYLES = ['dashed', 'cut', 'red', 'blue', 'green', 'purple'
 export const DIAGRAM_SWITCHES = {
   down: { isDown: true },
   'to-scale': { isToScale: true },
+  rows: { hasRows: true },
   lamport: { stamps: 'lamport' },
   vector: { stamps: 'vector' },
   'no-stamps': { stamps: 'none' },
@@ -37,13 +41,17 @@ const STORY_MARKS = [
   'place',
 ] as const;
 
-export const MARK_KINDS: readonly [...typeof STORY_MARKS, ...typeof DIAGRAM_MARKS] = [...STORY_MARKS, ...DIAGRAM_MARKS];
+export const MARK_KINDS: readonly [...typeof STORY_MARKS, ...typeof DIAGRAM_MARKS, ...typeof REMARKS] = [
+  ...STORY_MARKS,
+  ...DIAGRAM_MARKS,
+  ...REMARKS,
+];
 
 export interface Mark {
   readonly kind: (typeof MARK_KINDS)[number];
-  /** Its moment: `start`, `end`, or a query for one event, as a lesson's step selects it. */
+  /** Its moment: `start`, `end`, or a query for one event, as a lesson's step selects it. A remark has a time. */
   readonly at: string;
-  /** A process, or a query for one event. A send stands for its message. */
+  /** A process, or a query for one event. A send stands for its message. An aside has a list of processes. */
   readonly on?: string;
   /** A figure's id, or `timeline`. */
   readonly view?: string;
@@ -60,10 +68,17 @@ export function namesProcess(on: string): boolean {
 }
 
 export function isDiagramMark({ kind }: Pick<Mark, 'kind'>): boolean {
-  return DIAGRAM_MARKS.some((one) => one === kind);
+  return DIAGRAM_MARKS.some((one) => one === kind) || isRemark({ kind });
+}
+
+export function isRemark({ kind }: Pick<Mark, 'kind'>): boolean {
+  return REMARKS.some((one) => one === kind);
 }
 
 /** The words of `mark diagram`, `style` and `lanes`. */
 export function listedIn(text = ''): readonly string[] {
   return text.match(/[^\s,]+/g) ?? [];
 }
+
+/** In a label, as in TeX. */
+export const LINE_BREAK = '\\\\';

@@ -166,6 +166,9 @@ export type Fault =
       readonly process: ProcessId;
       readonly timer: string;
       readonly nth?: number;
+      /** How a sheet shows the message or event that this line draws. No run depends on them. */
+      readonly label?: string;
+      readonly dashed?: boolean;
     } & Instant)
   /** No message arrives and no timer fires by itself. What is overdue happens when the fault ends. */
   | ({ readonly kind: 'hold' } & Lasting)

@@ -2,9 +2,10 @@
 
 import type { Point } from '../../core/base/geometry.ts';
 import type { Simulation } from '../../core/sim/engine/handle.ts';
-import { listedIn } from '../../core/sim/mark.ts';
+import { LINE_BREAK, listedIn } from '../../core/sim/mark.ts';
 import type { ProcessId } from '../../core/sim/scenario.ts';
 import { stampOf } from '../../core/sim/trace/logical-clock.ts';
+import { localLine, type StrokeLine, strokeLine } from '../../core/sim/trace/stroke-lines.ts';
 import type { EventId } from '../../core/sim/trace/trace-event.ts';
 import { nameOf } from '../names.ts';
 import { type PlacedMark, placedMarks } from './placed-marks.ts';
@@ -28,26 +29,25 @@ export interface Styled {
   readonly shift?: Point | undefined;
 }
 
-/** In a label, as in TeX. */
-export const LINE_BREAK = '\\\\';
-
+/** Marks overrule the `line` of a sheet. */
 export function authored(
   run: Simulation,
   isOnIt: (mark: PlacedMark) => boolean,
+  line?: StrokeLine,
 ): Styled & { readonly name: Words | undefined } {
   const marks = placedMarks(run).filter((mark) => !mark.view && isOnIt(mark));
   const last = (kind: PlacedMark['kind']) => marks.findLast((mark) => mark.kind === kind);
-  const label = last('label') ?? last('name');
+  const label = last('label')?.text ?? line?.label ?? last('name')?.text;
   const [x, y = 0] = listedIn(last('shift')?.text).map(Number);
   return {
     shift: x === undefined ? undefined : { x, y },
-    name: label && asWritten(run, label.text),
-    style: listedIn(last('style')?.text),
+    name: label === undefined ? undefined : asWritten(run, label),
+    style: [...listedIn(last('style')?.text), ...(line?.dashed ? ['dashed'] : [])],
   };
 }
 
 /** A line without a formula or a command stays text, so that `{a}` keeps its braces. */
-function asWritten(run: Simulation, text: string): Words {
+export function asWritten(run: Simulation, text: string): Words {
   const lines = text
     .split(LINE_BREAK)
     .map((line) => line.trim())
@@ -74,7 +74,12 @@ export function isBarFrom({ kind, on }: PlacedMark, events: readonly EventId[]):
 }
 
 export function laneWords(run: Simulation, process: ProcessId): Words {
-  return asWritten(run, nameOf(run, process));
+  return authored(run, (mark) => isLaneLabel(mark, process)).name ?? asWritten(run, nameOf(run, process));
+}
+
+/** It may be longer than a name. */
+export function isLaneLabel({ kind, written }: PlacedMark, process: ProcessId): boolean {
+  return kind === 'label' && written.at === 'start' && written.on === process;
 }
 
 export function laneLabel(run: Simulation, process: ProcessId): string {
@@ -82,9 +87,9 @@ export function laneLabel(run: Simulation, process: ProcessId): string {
 }
 
 export function arrowLabel(run: Simulation, send: EventId): string | undefined {
-  return authored(run, (mark) => isOnArrow(mark, send)).name?.text || undefined;
+  return authored(run, (mark) => isOnArrow(mark, send), strokeLine(run, send)).name?.text || undefined;
 }
 
 export function stampLabel(run: Simulation, stamp: EventId): string | undefined {
-  return authored(run, (mark) => isOnDot(run, mark, [stamp])).name?.text || undefined;
+  return authored(run, (mark) => isOnDot(run, mark, [stamp]), localLine(run, stamp)).name?.text || undefined;
 }

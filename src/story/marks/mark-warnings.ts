@@ -1,5 +1,6 @@
 /** Says why a mark is left out, or may not stand where its author meant it. */
 
+import { own } from '../../core/base/own.ts';
 import type { Pieces } from '../../core/base/pieces.ts';
 import type { Problem } from '../../core/base/result.ts';
 import { unknownWord } from '../../core/base/sentences.ts';
@@ -9,7 +10,7 @@ import { eventOf } from '../../core/scenario/query/find-events.ts';
 import { queryNames } from '../../core/scenario/query/query-names.ts';
 import { readEvent, readShownProcess } from '../../core/scenario/query/read-events.ts';
 import type { Simulation } from '../../core/sim/engine/handle.ts';
-import { listedIn, type Mark, namesProcess } from '../../core/sim/mark.ts';
+import { isRemark, listedIn, type Mark, namesProcess } from '../../core/sim/mark.ts';
 import { respelled } from '../../core/sim/selection/read-names.ts';
 import { readRole } from '../../core/sim/staging/roles.ts';
 import { pictureIds, viewIds } from '../figure-titles.ts';
@@ -37,8 +38,9 @@ export function* markWarnings(run: Simulation): Pieces<readonly Problem[]> {
 /** What is wrong with the mark itself, rather than missing from this run. */
 export function* mistakeIn({ kind, at, on, view, text }: Mark, run: Simulation): Pieces<string | undefined> {
   const names = queryNames(run);
-  const lane = kind === 'lanes' && listedIn(text).find((id) => !run.trace.lanes.includes(id));
+  const lane = listedIn(own({ lanes: text, aside: on }, kind)).find((id) => !run.trace.lanes.includes(id));
   if (lane) return unknownWord(lane, 'not a process of this run', run.trace.lanes);
+  if (isRemark({ kind })) return undefined;
   const types = names.events.send ?? [];
   if (kind === 'omit' && text && !types.includes(text)) return unknownWord(text, 'not a kind of message', types);
   if (view && !respelled(view, viewIds(run.protocol)))

@@ -10,9 +10,10 @@ import { eventOf } from '../../core/scenario/query/find-events.ts';
 import { holderAt } from '../../core/scenario/query/past-roles.ts';
 import { queryNames } from '../../core/scenario/query/query-names.ts';
 import { readEvent, readShownProcess } from '../../core/scenario/query/read-events.ts';
+import { readDurations } from '../../core/scenario/units.ts';
 import type { Simulation } from '../../core/sim/engine/handle.ts';
 import { DOWN } from '../../core/sim/goal/goal.ts';
-import { type Mark, namesProcess } from '../../core/sim/mark.ts';
+import { isRemark, type Mark, namesProcess } from '../../core/sim/mark.ts';
 import type { ProcessId, Scenario, TrueTime } from '../../core/sim/scenario.ts';
 import { respelled } from '../../core/sim/selection/read-names.ts';
 import { castAll } from '../../core/sim/staging/roles.ts';
@@ -70,6 +71,13 @@ function galleryMarks(run: Simulation): readonly Mark[] {
 
 function place(run: Simulation, written: Mark): PlacedMark | undefined {
   const { trace, status, reached } = run;
+  const common = {
+    ...written,
+    written,
+    isOwn: run.scenario.marks?.includes(written) === true,
+    text: written.text ?? '',
+  };
+  if (isRemark(written)) return { ...common, at: remarkTimes(written)[0], event: undefined, on: undefined };
   const event = findEvent(run, written.at);
   const ends = { start: 0, end: status === 'running' ? undefined : reached };
   const at = event === undefined ? own(ends, written.at) : trace.at(event);
@@ -78,15 +86,19 @@ function place(run: Simulation, written: Mark): PlacedMark | undefined {
   // A moment shows only its past.
   if (typeof on === 'number' && trace.at(on) > at) return undefined;
   return {
-    ...written,
+    ...common,
     ...(written.view && { view: respelled(written.view, viewIds(run.protocol)) ?? written.view }),
-    written,
-    isOwn: run.scenario.marks?.includes(written) === true,
-    text: written.text ?? '',
     at,
     event,
     on,
   };
+}
+
+/** Only a frame ends later than it begins. */
+export function remarkTimes({ at }: Mark): readonly [from: TrueTime, to: TrueTime] {
+  const read = readDurations(at);
+  assert(read.ok, 'a remark has a time');
+  return read.value;
 }
 
 /** A role stands for the process that has it at the event `now`, or else for one that has crashed in it. */

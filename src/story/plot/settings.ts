@@ -13,7 +13,13 @@ import { MAX_CLIENTS } from '../../core/scenario/limits.ts';
 import { usersOf } from '../../core/scenario/option-fit.ts';
 import { SYSTEM_CHOICES } from '../../core/scenario/repair-line.ts';
 import { matchName } from '../../core/scenario/repair-value.ts';
-import { FAULT_SHAPES, MODEL_FIELDS, NETWORK_FIELDS, OPTION_FIELDS } from '../../core/scenario/shapes.ts';
+import {
+  FAULT_SHAPES,
+  MODEL_FIELDS,
+  NETWORK_FIELDS,
+  OPTION_FIELDS,
+  STROKE_FIELDS,
+} from '../../core/scenario/shapes.ts';
 import { toJson } from '../../core/scenario/to-json.ts';
 import { offeredTexts } from '../../core/sim/changes/rule-changes.ts';
 import type { Simulation } from '../../core/sim/engine/handle.ts';
@@ -150,7 +156,7 @@ function ofFaults(run: Subject, { faults = [] }: ScenarioJson): readonly Setting
         ? []
         : [setting('after', strings.faultDelay, 'duration', fault.after ?? 0, (one, after) => ({ ...one, after }))]),
       ...others
-        .filter(([key]) => key in fault || typed.kind === 'degrade')
+        .filter(([key]) => (key in fault && !Object.hasOwn(STROKE_FIELDS, key)) || typed.kind === 'degrade')
         .map(([key, kind]) =>
           setting(key, key === 'by' ? strings.faultAmount : key, kind, fault[key], (one, value) => ({
             ...one,

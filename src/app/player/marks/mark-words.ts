@@ -43,4 +43,7 @@ export const KIND_TITLES: Readonly<Record<Mark['kind'], string>> = {
   style: diagram.style,
   bar: diagram.bar,
   shift: strings.place,
+  aside: strings.note,
+  divider: strings.note,
+  frame: strings.note,
 };

@@ -1,6 +1,6 @@
 /** What may stand at the caret in a fault or a request. */
 import { FAULT_KINDS } from '../../../core/scenario/json-schema.ts';
-import { FAULT_SHAPES, FILTERING } from '../../../core/scenario/shapes.ts';
+import { FAULT_SHAPES, FILTERING, STROKE_FIELDS } from '../../../core/scenario/shapes.ts';
 import type { GoalNames } from '../../../core/sim/goal/names.ts';
 import type { ProtocolDefinition } from '../../../core/sim/protocol.ts';
 import type { FaultKind, Scenario } from '../../../core/sim/scenario.ts';
@@ -117,7 +117,7 @@ function inRequest(cue: string, rest: readonly string[], { scenario, protocol, n
 
 function settingsOf(cue: string, kind: FaultKind, isLasting: boolean): readonly string[] {
   return [
-    ...Object.keys(FAULT_SHAPES[kind].fields),
+    ...Object.keys(FAULT_SHAPES[kind].fields).filter((key) => !Object.hasOwn(STROKE_FIELDS, key)),
     ...(isCondition(cue) ? ['after'] : []),
     ...(isLasting && !cue.includes('..') ? ['for'] : []),
   ].map((key) => `${key}=`);

@@ -3,7 +3,7 @@
 import { isSame } from '../../../core/base/is-same.ts';
 import { own } from '../../../core/base/own.ts';
 import type { Simulation } from '../../../core/sim/engine/handle.ts';
-import { DIAGRAM_SWITCHES, listedIn, type Mark } from '../../../core/sim/mark.ts';
+import { DIAGRAM_SWITCHES, isRemark, listedIn, type Mark } from '../../../core/sim/mark.ts';
 import type { ProcessId } from '../../../core/sim/scenario.ts';
 import type { ClockKind } from '../../../core/sim/trace/logical-clock.ts';
 import { diagramWords } from '../../../story/marks/diagram-labels.ts';
@@ -13,6 +13,7 @@ import type { TimeSpan } from '../../../story/view/time-span.ts';
 export interface Switches {
   readonly isDown: boolean;
   readonly isToScale: boolean;
+  readonly hasRows: boolean;
   readonly stamps: ClockKind | 'none';
   readonly isBlank: boolean;
   readonly hasLetters: boolean;
@@ -37,7 +38,12 @@ export function diagramChoices(run: Simulation, overrides: Partial<DiagramChoice
     ...overrides,
   };
   const stamps = chosen.isBlank && chosen.stamps === 'none' ? (run.protocol.logicalClock ?? 'lamport') : chosen.stamps;
-  return { ...chosen, stamps, to: Math.max(chosen.from, Math.min(chosen.to, run.reached)) };
+  return {
+    ...chosen,
+    stamps,
+    isToScale: chosen.isToScale && !chosen.hasRows,
+    to: Math.max(chosen.from, Math.min(chosen.to, run.reached)),
+  };
 }
 
 /** The text of the `mark diagram` that gives these switches. */
@@ -48,10 +54,12 @@ export function switchesText(run: Simulation, switches: Switches): string {
     .join(' ');
 }
 
-function usualSwitches({ protocol: { logicalClock } }: Simulation): Switches {
+function usualSwitches({ scenario, protocol: { logicalClock } }: Simulation): Switches {
   return {
     isDown: false,
     isToScale: false,
+    // Only rows have room for remarks.
+    hasRows: scenario.marks?.some(isRemark) ?? false,
     stamps: logicalClock ?? 'none',
     isBlank: false,
     hasLetters: false,

@@ -1,6 +1,7 @@
 /** What a space-time diagram says, before anything has a place. */
 
 import { own } from '../../../core/base/own.ts';
+import type { Mark } from '../../../core/sim/mark.ts';
 import type { TrueTime } from '../../../core/sim/scenario.ts';
 import type { EventId } from '../../../core/sim/trace/trace-event.ts';
 import type { Styled, Words } from '../../../story/marks/diagram-labels.ts';
@@ -16,6 +17,15 @@ export interface Content {
   /** A lane is dashed while its process is crashed or paused. */
   readonly outages: readonly (TimeSpan & { readonly lane: number })[];
   readonly span: TimeSpan;
+  readonly remarks?: readonly Remark[];
+}
+
+/** An aside, a divider or a frame. It is no event. */
+export interface Remark extends TimeSpan {
+  readonly kind: Mark['kind'];
+  readonly words: Words;
+  /** The first and the last that it covers. */
+  readonly lanes: readonly [number, number];
 }
 
 export type { Words };

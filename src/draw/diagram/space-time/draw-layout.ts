@@ -2,7 +2,7 @@
 
 import { pairs } from 'd3';
 import * as strings from '#strings/diagram.ts';
-import { padded } from '../../../core/base/geometry.ts';
+import { boundsOf, padded } from '../../../core/base/geometry.ts';
 import type { TrueTime } from '../../../core/sim/scenario.ts';
 import { type Color, soft } from '../../colors.ts';
 import { type Drawing, layer } from '../../drawing.ts';
@@ -12,8 +12,10 @@ import { passesThrough, type Segment, trackThrough, upTo } from '../../track.ts'
 import { arrowHue, hueOf } from './content.ts';
 import { drawCuts } from './draw-cuts.ts';
 import type { Layout } from './layout.ts';
+import { drawRemark } from './rows/remarks.ts';
 
 const DOT_RADIUS = 3.5;
+const NAMES_MARGIN = 5;
 const BAR_RADIUS = 6;
 const LANE = { stroke: 'muted', strokeWidth: 1.1 } as const;
 const ARROW_WIDTH = 1.5;
@@ -30,9 +32,12 @@ export function drawLayout(layout: Layout, until: TrueTime = Infinity): Drawing 
     ...dots.flatMap((dot) => drawBar(layout, dot)),
     ...arrows.flatMap((arrow) => drawMessage(arrow, arrowHue(content, arrow) ?? 'ink', until)),
     ...drawCuts(layout, until),
+    ...layout.remarks.flatMap((remark) => (remark.from <= until ? drawRemark(remark, layout.isDown) : [])),
     ...dots.map(drawDot),
     ...arrows.flatMap(({ label, points }) =>
-      label && passesThrough(points, label.box) ? rect(label.box, 0, { fill: 'surface' }) : [],
+      label && [points, ...lanes.map(({ ends }) => ends)].some((one) => passesThrough(one, label.box))
+        ? rect(label.box, 0, { fill: 'surface' })
+        : [],
     ),
     ...[...lanes, ...dots, ...arrows].flatMap(({ label }) => label?.draw(label.box) ?? []),
   ];
@@ -42,6 +47,22 @@ export function drawLayout(layout: Layout, until: TrueTime = Infinity): Drawing 
     height: Math.ceil(bounds.height),
     layers: [layer(shapes, { x: -bounds.x, y: -bounds.y })],
     words: strings.summary(content.lanes.map(({ text }) => text).join(', '), dots.length, arrows.length),
+  };
+}
+
+/** The top of a diagram in which time runs down, for a view that scrolls. */
+export function drawLaneNames({ lanes, bounds, isDown }: Layout): Pick<Drawing, 'height' | 'layers'> | undefined {
+  const labels = lanes.flatMap(({ label }) => label ?? []);
+  if (!isDown || labels.length === 0) return undefined;
+  const { y, height } = padded(boundsOf(labels.map(({ box }) => box)), NAMES_MARGIN);
+  return {
+    height,
+    layers: [
+      layer(
+        labels.flatMap((label) => label.draw(label.box)),
+        { x: -bounds.x, y: -y },
+      ),
+    ],
   };
 }
 

@@ -21,15 +21,19 @@ const BLANK = { width: 30, height: 22, margin: 12 };
 /** TeX sets formulas wider than their text. */
 const TEX_ROOM = 1.15;
 
-export function wordsLabel(words: Words | undefined, font: Font = WORDS_FONT, color: Color = 'ink'): Label | undefined {
+export function wordsLabel(
+  words: Words | undefined,
+  font: Font = WORDS_FONT,
+  color: Color = 'ink',
+  width = WIDEST.authored,
+): Label | undefined {
   if (!words?.text.trim()) return undefined;
   const wrap = (line: string, widest: number): NonNullable<Words['lines']> =>
     balanced(line, font, Math.max(widest, ...wordsOf(line).map((word) => textWidth(word, font)))).map((one) => ({
       text: one,
     }));
   const lines =
-    words.lines?.flatMap((line) => (line.tex ? line : wrap(line.text, WIDEST.authored))) ??
-    wrap(words.text, WIDEST.told);
+    words.lines?.flatMap((line) => (line.tex ? line : wrap(line.text, width))) ?? wrap(words.text, WIDEST.told);
   return {
     width: Math.max(...lines.map((line) => textWidth(line.text, font) * (line.tex ? TEX_ROOM : 1))),
     height: lines.length * LINE,
@@ -42,13 +46,13 @@ export function wordsLabel(words: Words | undefined, font: Font = WORDS_FONT, co
 }
 
 /** Each stamp gets the same room, so that no box gives its stamp away, and an exercise has the layout of its answer. */
-export function dotLabels(dots: readonly Dot[]): readonly (Label | undefined)[] {
+export function dotLabels(dots: readonly Dot[], width?: number): readonly (Label | undefined)[] {
   const widths = dots.map(({ stamp = '' }) => textWidth(stamp.replace(/\d/g, '0'), STAMP_FONT) + BLANK.margin);
   const size = { width: Math.max(BLANK.width, ...widths), height: BLANK.height };
   return dots.map((dot) => {
     const { words, stamp, isBlank, isAsked, isTold } = dot;
     const color = isAsked ? 'accent' : (hueOf(dot) ?? 'ink');
-    const above = wordsLabel(words, isAsked ? STAMP_FONT : WORDS_FONT, isTold ? 'muted' : color);
+    const above = wordsLabel(words, isAsked ? STAMP_FONT : WORDS_FONT, isTold ? 'muted' : color, width);
     if (stamp === undefined) return above;
     return {
       width: Math.max(size.width, above?.width ?? 0),

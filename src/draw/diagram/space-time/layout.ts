@@ -1,6 +1,6 @@
 /** Lays out a space-time diagram. All is placed with time along x, and then turned if time runs down. */
 
-import { type ScaleLinear, scaleLinear } from 'd3';
+import { minIndex, type ScaleLinear, scaleLinear } from 'd3';
 import { present } from '../../../core/base/assert.ts';
 import { type Box, boundsOf, boxAt, clamp, type Point, padded, type Size } from '../../../core/base/geometry.ts';
 import type { TrueTime } from '../../../core/sim/scenario.ts';
@@ -13,11 +13,14 @@ import { arrowHue } from './content.ts';
 import { dotLabels, type Label, WORDS_FONT, wordsLabel } from './labels.ts';
 import { placeAll } from './place-all.ts';
 import type { Placed } from './place-events.ts';
+import { placeRows } from './rows/place-rows.ts';
+import type { PlacedRemark } from './rows/remarks.ts';
 import { type SpacingOptions, spacingFor } from './spacing.ts';
 
 export interface LayoutOptions extends SpacingOptions {
   /** The lanes go on before and after the events, so that one can draw there. */
   readonly hasRoomToDraw?: boolean;
+  readonly hasRows?: boolean;
 }
 
 export interface PlacedLabel extends Label {
@@ -30,6 +33,8 @@ export interface Layout {
   readonly lanes: readonly { readonly ends: Segment; readonly label: PlacedLabel | undefined }[];
   readonly dots: readonly (Dot & Point & { readonly label: PlacedLabel | undefined })[];
   readonly arrows: readonly (Arrow & { readonly points: readonly Point[]; readonly label: PlacedLabel | undefined })[];
+  readonly remarks: readonly PlacedRemark[];
+  readonly isDown: boolean;
   /** How many labels of messages have no place. */
   readonly unplaced: number;
   pointAt(lane: number, at: TrueTime): Point;
@@ -40,28 +45,27 @@ export interface Layout {
 }
 
 const MARGIN = 10;
+/** In rows, labels wrap at a lane's share of `all`, px. */
+const ROW_WIDTHS = { all: 1200, least: 170, most: 340 };
 const NO_SIZE = { width: 0, height: 0 };
 /** Around the ends of a sheet's lanes, so that most new labels move nothing. */
 const SHEET_MARGIN = { width: 170, height: 96 };
 
 export function layOut(content: Content, options: LayoutOptions = {}): Layout {
-  const { isDown, isToScale, hasRoomToDraw } = options;
+  const { isDown = false, isToScale, hasRoomToDraw, hasRows } = options;
   const { span } = content;
-  const turned = ({ x, y }: Point): Point => (isDown ? { x: y, y: x } : { x, y });
-  const turnedSize = ({ width, height }: Size): Size => (isDown ? { width: height, height: width } : { width, height });
-  const sizesOf = (some: readonly (Size | undefined)[]) => some.map((size) => size && turnedSize(size));
-  const withBox = (label: Label | undefined, box: Box | undefined) =>
-    label && box && { ...label, box: { ...turned(box), ...turnedSize(box) } };
-  const names = content.lanes.map((words) => wordsLabel(words, FONTS.name));
-  const ofDots = dotLabels(content.dots);
-  const ofArrows = content.arrows.map((arrow) => wordsLabel(arrow.words, WORDS_FONT, arrowHue(content, arrow)));
+  const { turned, turnedBox, sizesOf, withBox } = turning(isDown);
+  const { names, ofDots, ofArrows, ofRemarks } = labelsOf(content, options);
   const spacing = spacingFor(content, options, sizesOf([...names, ...ofArrows]));
   const { step, length } = spacing;
   const sizes = {
+    names: sizesOf(names),
+    remarks: sizesOf(ofRemarks),
     dots: unshifted(content.dots, sizesOf(ofDots)),
     arrows: unshifted(content.arrows, sizesOf(ofArrows)),
   };
-  const { lanes, placed, words, stretch } = placeAll(content, sizes, spacing);
+  const { across, placed, words, stretch, remarks = [] } = (hasRows ? placeRows : placeAll)(content, sizes, spacing);
+  const onLane = (lane: number, x: number): Point => ({ x, y: across[lane] ?? 0 });
   const boxes = [...placed.obstacles, ...words.boxes.filter((box) => box !== undefined)];
   const used = boxes.length > 0 ? boundsOf(boxes) : { x: 0, width: length / 2 };
   const rest = isToScale ? (span.to - (content.dots.at(-1)?.at ?? span.from)) * step * stretch : 4 * step;
@@ -72,9 +76,14 @@ export function layOut(content: Content, options: LayoutOptions = {}): Layout {
   );
   const axis = axisOf(content, placed, [hasRoomToDraw ? -1 : start, end]);
   const parts = {
-    lanes: sizesOf(names).map((size, lane) => ({
-      ends: [turned({ x: start, y: lane * lanes.gap }), turned({ x: end, y: lane * lanes.gap })] as const,
-      label: withBox(names[lane], size && boxAt({ x: start - MARGIN - size.width / 2, y: lane * lanes.gap }, size)),
+    remarks: remarks.map((box, index) => ({
+      ...present(content.remarks?.[index], 'remark'),
+      box: turnedBox(box),
+      label: ofRemarks[index],
+    })),
+    lanes: sizes.names.map((size, lane) => ({
+      ends: [turned(onLane(lane, start)), turned(onLane(lane, end))] as const,
+      label: withBox(names[lane], size && boxAt(onLane(lane, start - MARGIN - size.width / 2), size)),
     })),
     dots: content.dots.map((dot, index) => {
       const point = turned(present(placed.dots[index], 'dot'));
@@ -94,23 +103,56 @@ export function layOut(content: Content, options: LayoutOptions = {}): Layout {
   return {
     ...parts,
     content,
+    isDown,
     turned,
     bounds: boundsOfAll(parts, hasRoomToDraw ? SHEET_MARGIN : undefined),
     unplaced: words.missing.length,
     pointAt: (lane, at) =>
-      parts.dots.findLast((dot) => dot.lane === lane && dot.at === at) ?? turned({ x: axis(at), y: lane * lanes.gap }),
+      parts.dots.findLast((dot) => dot.lane === lane && dot.at === at) ?? turned(onLane(lane, axis(at))),
     spotAt: (point) => ({
-      lane: clamp(Math.round(turned(point).y / lanes.gap), 0, names.length - 1),
+      lane: minIndex(across, (y) => Math.abs(y - turned(point).y)),
       at: axis.invert(turned(point).x),
     }),
   };
 }
 
-function boundsOfAll({ lanes, dots, arrows }: Pick<Layout, 'lanes' | 'dots' | 'arrows'>, around: Size = NO_SIZE): Box {
+function turning(isDown: boolean) {
+  const turned = ({ x, y }: Point): Point => (isDown ? { x: y, y: x } : { x, y });
+  const turnedSize = ({ width, height }: Size): Size => (isDown ? { width: height, height: width } : { width, height });
+  const turnedBox = (box: Box): Box => ({ ...turned(box), ...turnedSize(box) });
+  return {
+    turned,
+    turnedBox,
+    sizesOf: (some: readonly (Size | undefined)[]) => some.map((size) => size && turnedSize(size)),
+    withBox: (label: Label | undefined, box: Box | undefined) => label && box && { ...label, box: turnedBox(box) },
+  };
+}
+
+function labelsOf(content: Content, { hasRows, isDown }: LayoutOptions) {
+  const { lanes, dots, arrows, remarks = [] } = content;
+  const column = isDown ? clamp(ROW_WIDTHS.all / lanes.length, ROW_WIDTHS.least, ROW_WIDTHS.most) : ROW_WIDTHS.least;
+  const between = (from = 0, to = 0) =>
+    hasRows ? column * (isDown ? clamp(Math.abs(to - from), 1, 3) : 1) : undefined;
+  return {
+    names: lanes.map((words) => wordsLabel(words, FONTS.name, 'ink', between())),
+    ofDots: dotLabels(dots, between()),
+    ofArrows: arrows.map((arrow) =>
+      wordsLabel(arrow.words, WORDS_FONT, arrowHue(content, arrow), between(dots[arrow.from]?.lane, arrow.lane)),
+    ),
+    ofRemarks: remarks.map(({ kind, words, lanes: [first, last] }) =>
+      wordsLabel(words, WORDS_FONT, kind === 'frame' ? 'muted' : 'ink', between(first, Math.max(last, first + 1.5))),
+    ),
+  };
+}
+
+function boundsOfAll(
+  { lanes, dots, arrows, remarks }: Pick<Layout, 'lanes' | 'dots' | 'arrows' | 'remarks'>,
+  around: Size = NO_SIZE,
+): Box {
   const ends = lanes.flatMap((lane) => lane.ends.map((end) => boxAt(end, around)));
   const points = arrows.flatMap((arrow) => arrow.points.map((point) => boxAt(point, NO_SIZE)));
   const labels = [...lanes, ...dots, ...arrows].flatMap(({ label }) => label?.box ?? []);
-  return padded(boundsOf([...labels, ...ends, ...points]), MARGIN);
+  return padded(boundsOf([...labels, ...ends, ...points, ...remarks.map(({ box }) => box)]), MARGIN);
 }
 
 /** A label that the author has placed takes no part in the layout. */

@@ -2,9 +2,9 @@
 
 import { least } from 'd3';
 import { present } from '../../../core/base/assert.ts';
-import type { Size } from '../../../core/base/geometry.ts';
+import type { Box, Size } from '../../../core/base/geometry.ts';
 import type { Content } from './content.ts';
-import { type Lanes, placeLanes } from './lanes.ts';
+import { placeLanes } from './lanes.ts';
 import { type Pace, type Placed, placeEvents } from './place-events.ts';
 import { type LabelSide, type PlacedWords, placeWords } from './place-words.ts';
 import type { Spacing } from './spacing.ts';
@@ -25,8 +25,10 @@ const HOPELESS = 80;
 /** To scale, an event that had to move on shifts only those that would come nearer than this. */
 const NEAR = 10;
 
-interface Placement {
-  readonly lanes: Lanes;
+export interface Placement {
+  /** The y of each lane. */
+  readonly across: readonly number[];
+  readonly remarks?: readonly Box[];
   readonly placed: Placed;
   readonly words: PlacedWords;
   readonly stretch: number;
@@ -46,7 +48,7 @@ export function placeAll(
     const words = placeInBestManner(manners, (sides) =>
       placeWords(content, placed, sizes.arrows, { gap: lanes.gap, sides }),
     );
-    tried.push({ lanes, placed, words, stretch });
+    tried.push({ across: content.lanes.map((_, lane) => lane * lanes.gap), placed, words, stretch });
     if (words.missing.length === 0 || (tried.length > 1 && words.missing.length > HOPELESS)) break;
     const wanted = new Map(
       words.missing.flatMap((index) => {

@@ -28,7 +28,7 @@ export interface Pace {
 }
 
 /** A dot, the end of an arrow, or both. */
-interface Stop {
+export interface Stop {
   readonly at: TrueTime;
   readonly dot: number | undefined;
   readonly arrow: Arrow | undefined;
@@ -119,7 +119,7 @@ function placeStop(
   return present(added, 'a free route beyond all earlier events');
 }
 
-function stopsOf({ dots, arrows }: Content): readonly Stop[] {
+export function stopsOf({ dots, arrows }: Content): readonly Stop[] {
   const arriving = new Map(arrows.map((arrow) => [arrow.to, arrow]));
   return [
     ...dots.map(({ at }, dot) => ({ at, dot, arrow: arriving.get(dot) })),

@@ -5,17 +5,19 @@ import { present } from '../../../core/base/assert.ts';
 import { clamp } from '../../../core/base/geometry.ts';
 import { abridged } from '../../../core/base/words.ts';
 import type { Simulation } from '../../../core/sim/engine/handle.ts';
+import { isRemark, listedIn } from '../../../core/sim/mark.ts';
+import { localLine, strokeLine } from '../../../core/sim/trace/stroke-lines.ts';
 import { strokesOf } from '../../../core/sim/trace/strokes.ts';
 import type { Trace } from '../../../core/sim/trace/trace.ts';
 import type { EventId } from '../../../core/sim/trace/trace-event.ts';
-import { authored, isBarFrom, isOnArrow, isOnDot, laneWords } from '../../../story/marks/diagram-labels.ts';
-import { placedMarks } from '../../../story/marks/placed-marks.ts';
+import { asWritten, authored, isBarFrom, isOnArrow, isOnDot, laneWords } from '../../../story/marks/diagram-labels.ts';
+import { placedMarks, remarkTimes } from '../../../story/marks/placed-marks.ts';
 import { withNames } from '../../../story/names.ts';
 import { wordsOfMessage } from '../../scene/messages.ts';
 import { joinMarks } from '../../timeline/marks.ts';
 import type { DiagramChoices } from './choices.ts';
 import { chosenFlights, type Joined, joinedEvents, stepWords } from './chosen-events.ts';
-import type { Arrow, Content, Dot } from './content.ts';
+import type { Arrow, Content, Dot, Remark } from './content.ts';
 import { stampsOf } from './stamps.ts';
 
 const LONGEST_STEPS = 48;
@@ -32,7 +34,7 @@ export function readRun(run: Simulation, choices: DiagramChoices): Content | und
   // A drawn message keeps its slope when it is lost.
   const bound = new Map((run.protocol.logicalClock ? strokesOf(run) : []).map(({ send, to }) => [send, to?.at]));
   const arrows = flights.map(({ send, end, ending }): Arrow => {
-    const { name, ...styled } = authored(run, (mark) => isOnArrow(mark, send));
+    const { name, ...styled } = authored(run, (mark) => isOnArrow(mark, send), strokeLine(run, send));
     return {
       send,
       ending,
@@ -49,7 +51,7 @@ export function readRun(run: Simulation, choices: DiagramChoices): Content | und
   const byLane = sort(lanes.keys(), (dot) => lanes[dot]);
   const dots = joined.map((events, dot): Dot => {
     const [event] = events;
-    const { name, ...styled } = authored(run, (mark) => isOnDot(run, mark, events));
+    const { name, ...styled } = authored(run, (mark) => isOnDot(run, mark, events), localLine(run, event));
     const words = name ?? { text: choices.hasLetters ? letterOf(byLane.indexOf(dot)) : dotWords(run, events, choices) };
     const barTo = dotOf.get(placedMarks(run).findLast((mark) => isBarFrom(mark, events))?.event ?? -1) ?? -1;
     return {
@@ -71,6 +73,7 @@ export function readRun(run: Simulation, choices: DiagramChoices): Content | und
     arrows,
     lanes: choices.lanes.map((id) => laneWords(run, id)),
     outages: outagesOf(trace, choices),
+    remarks: remarksOf(run, choices),
     span: { from: choices.from, to: choices.to },
   };
 }
@@ -107,4 +110,18 @@ function outagesOf(trace: Trace, { lanes, from, to }: DiagramChoices): Content['
       );
     })
     .filter((outage) => outage.to >= from);
+}
+
+/** An aside is hidden with its lanes. */
+function remarksOf(run: Simulation, choices: DiagramChoices): readonly Remark[] {
+  return placedMarks(run)
+    .filter(isRemark)
+    .flatMap(({ kind, text, written }): readonly Remark[] => {
+      const [from, to] = remarkTimes(written);
+      const covered = written.on === undefined ? choices.lanes : listedIn(written.on);
+      const first = choices.lanes.findIndex((id) => covered.includes(id));
+      const last = choices.lanes.findLastIndex((id) => covered.includes(id));
+      if (first < 0 || to < choices.from || from > choices.to) return [];
+      return [{ kind, from, to, words: asWritten(run, text), lanes: [first, last] }];
+    });
 }

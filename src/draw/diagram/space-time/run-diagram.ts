@@ -37,7 +37,11 @@ export function runDiagram(run: Simulation, overrides?: Partial<DiagramChoices>,
     return { choices, layout: undefined, warning, steps: [choices.to], draw };
   }
   const layout = layOut(content, { ...choices, hasRoomToDraw });
-  const times = new Set([...content.dots.map(({ at }) => at), ...content.arrows.map(({ endsAt }) => endsAt)]);
+  const times = new Set([
+    ...content.dots.map(({ at }) => at),
+    ...content.arrows.map(({ endsAt }) => endsAt),
+    ...layout.remarks.flatMap(({ kind, from }) => (kind === 'frame' ? [] : from)),
+  ]);
   return {
     choices,
     layout,

@@ -1,0 +1,38 @@
+/** Finds the `trigger` line that has the author's words for a message or an event of a sheet. */
+
+import { LINE_BREAK } from '../mark.ts';
+import type { Fault, Scenario } from '../scenario.ts';
+import { triggerOf } from './strokes.ts';
+import type { Trace } from './trace.ts';
+import type { EventId } from './trace-event.ts';
+
+export type StrokeLine = Extract<Fault, { readonly kind: 'trigger' }>;
+
+interface Run {
+  readonly trace: Trace;
+  readonly scenario: Pick<Scenario, 'faults'>;
+}
+
+/** `event` is a stamp, a send, a receipt or a loss. */
+export function strokeLine(run: Run, event: EventId): StrokeLine | undefined {
+  const { trace, scenario } = run;
+  const cause = trace.cause(event);
+  if (cause < 0) return undefined;
+  if (trace.kind(cause) === 'send' || (trace.kind(event) === 'step' && trace.kind(cause) === 'receive'))
+    return strokeLine(run, cause);
+  const line = scenario.faults[triggerOf(trace, event)];
+  return line?.kind === 'trigger' ? line : undefined;
+}
+
+export function localLine(run: Run, stamp: EventId): StrokeLine | undefined {
+  const line = strokeLine(run, stamp);
+  return line?.timer === 'local' ? line : undefined;
+}
+
+/** On one line. */
+export function strokeWords(run: Run, event: EventId): string | undefined {
+  return strokeLine(run, event)
+    ?.label?.split(LINE_BREAK)
+    .map((line) => line.trim())
+    .join(' ');
+}
