@@ -4,10 +4,13 @@ import { LINK_START } from '../core/scenario/repair-link.ts';
 import { isCourse } from '../teach/course/parse-course.ts';
 import { isLesson } from '../teach/lesson/is-lesson.ts';
 import { asHashLink, isPageLink } from '../teach/page-links.ts';
+import { traceFormatOf } from './foreign-formats.ts';
 import { isClojure } from './histories/clojure-source.ts';
 import { notationOf, withoutPasting } from './histories/history-text.ts';
 import { isJepsenLog, isOperationLine } from './histories/jepsen-entries.ts';
 import { clockLineOf } from './logs/log-lines.ts';
+import { looksLikeLog } from './logs/plain/looks-like-log.ts';
+import { hasSequence, otherDiagramIn } from './sequences/find-sequences.ts';
 
 export type FileKind =
   | 'scenario'
@@ -24,6 +27,11 @@ export type FileKind =
   | 'results'
   /** A log with vector clocks. */
   | 'log'
+  | 'plain-log'
+  /** Mermaid or PlantUML, or a document with such a diagram. */
+  | 'sequence'
+  /** A known format that the lab does not read. */
+  | 'foreign'
   | 'empty'
   | 'unknown';
 
@@ -36,6 +44,8 @@ const WRAPPED_LINK = /^[^\s<]*(?:\r?\n[> ]*(?=[^\s<]*[_;=~%]|\S{40})[^\s<]+(?=\r
 /** A line with a time or a condition, a title, or a line with the usual settings. */
 const SCENARIO_LINE =
   /^\s*(?:@\s*\d|(?:title|when)\s+["“]|[a-z][\w-]*\s.*\b(?:processes|clients|seed|duration|delay)\s*=)/i;
+/** After any comments, a protocol's name with nothing but settings. */
+const SCENARIO_START = /^(?:#.*\n\s*)*[a-z][a-z\d-]*(?: +\w+=\S+)* *(?:\n|$)/;
 const CLOCK = /\{(?:\s*\\?"[^"]{1,200}"\s*:\s*\d+(?:\s*,)?){1,50}\s{0,9}\}/;
 
 /** Whether the file is valid is for its reader to say. */
@@ -46,7 +56,24 @@ export function kindOf(text: string): FileKind {
   if (isCourse(text)) return 'course';
   const notation = notationOf(head);
   const kind = notation === 'json' ? kindOfJson(head) : notation === 'edn' ? kindOfEdn(head) : undefined;
-  return kind ?? kindOfLines(head);
+  const own = kind ?? kindOfLines(head);
+  return isSure(own, head) ? own : (kindOfOthers(text.slice(0, HEAD_BYTES), head, own) ?? own);
+}
+
+/** The words of a diagram or a log can look like a setting, a link or a clock. These signs leave no such doubt. */
+function isSure(kind: FileKind, head: string): boolean {
+  if (kind === 'scenario')
+    return SCENARIO_START.test(head) || (head.startsWith('{') && /"version"\s*:\s*1\b/.test(head));
+  if (kind === 'link' || kind === 'links') return LINK_START.test(head) || /#\/[a-z-]+\/[a-z]/.test(head);
+  if (kind === 'history') return !/"(?:msg|message|spanID|traceId)"\s*:/.test(head) || /\binvoke|"ClientId"/.test(head);
+  return kind !== 'log' && kind !== 'unknown';
+}
+
+function kindOfOthers(written: string, head: string, own: FileKind): FileKind | undefined {
+  if (hasSequence(written)) return 'sequence';
+  if (traceFormatOf(head, own === 'log') !== undefined) return 'foreign';
+  if (own !== 'log' && looksLikeLog(head)) return 'plain-log';
+  return otherDiagramIn(written) === undefined ? undefined : 'foreign';
 }
 
 function kindOfJson(head: string): FileKind | undefined {

@@ -1,10 +1,11 @@
 /** The error for a file that is meant for another command, or for the page. */
 
 import { type FileKind, HEAD_BYTES, kindOf } from '../../interop/file-kind.ts';
+import { refusalOf } from '../../interop/foreign-formats.ts';
 import { InputError } from '../api/input-error.ts';
 import { nameOf, readBeginning } from './read-file.ts';
 
-const USES: Readonly<Record<Exclude<FileKind, 'empty' | 'unknown'>, string>> = {
+const USES: Readonly<Record<Exclude<FileKind, 'empty' | 'unknown' | 'foreign'>, string>> = {
   scenario: 'a scenario: simulate, explore and verify take it',
   link: 'a link to a run: simulate, explore and verify take it',
   links: 'a list of links: grade takes it as answers',
@@ -15,12 +16,16 @@ const USES: Readonly<Record<Exclude<FileKind, 'empty' | 'unknown'>, string>> = {
   history: 'a history of operations: check-history takes it',
   results: 'Jepsen’s results of a run: check-history takes the run’s folder or its history.edn',
   log: 'a log with vector clocks: drop it on the page to see its timeline',
+  'plain-log': 'a log without vector clocks: draw takes it, and so does the page',
+  sequence: 'a sequence diagram: draw and link take it, and so does the page',
 };
 
 /** The error for a file that could not be read: what the file is for, if it is of another known kind, or else `message`. */
 export async function fileError(path: string, accepted: readonly FileKind[], message: string): Promise<InputError> {
   const head = await readBeginning(path, HEAD_BYTES);
-  const kind = head.ok ? kindOf(head.value) : 'unknown';
+  if (!head.ok) return new InputError(message);
+  const kind = kindOf(head.value);
+  if (kind === 'foreign') return new InputError(refusalOf(nameOf(path), head.value));
   const isOtherKind = kind !== 'empty' && kind !== 'unknown' && !accepted.includes(kind);
   return new InputError(isOtherKind ? `${nameOf(path)} is ${USES[kind]}` : message);
 }

@@ -63,3 +63,9 @@ export const putBack = 'Put the label back';
 export const drawHint =
   'Drag across lanes to send, or along one for a bar. Then type a label, and drag it. Press anything for more.';
 export const newLine = 'Shift+Enter for a new line';
+export const rowsHint =
+  'Press an event to see which are concurrent, or an arrow to lose it. Drag an event along its lane.';
+export const concurrentWith = (count: number) =>
+  `Concurrent with ${count} ${count === 1 ? 'event' : 'events'} (ringed)`;
+export const noneConcurrent = 'No event shown is concurrent with this one.';
+export const rows = 'One row for each message';

@@ -3,9 +3,9 @@
 import { useMemo } from 'react';
 import type { Point } from '../../core/base/geometry.ts';
 import type { TrueTime } from '../../core/sim/scenario.ts';
-import { drawLayout } from '../../draw/diagram/space-time/draw-layout.ts';
+import { drawLaneNames, drawLayout } from '../../draw/diagram/space-time/draw-layout.ts';
 import type { Layout } from '../../draw/diagram/space-time/layout.ts';
-import { line, pathThrough } from '../../draw/shapes.ts';
+import { circle, line, pathThrough } from '../../draw/shapes.ts';
 import { drawn } from '../shapes.tsx';
 import styles from './diagram.module.css';
 import { FittedDrawing } from './fitted-drawing.tsx';
@@ -18,6 +18,8 @@ interface EditorProps extends PointerOptions {
   /** A line marks this time. */
   readonly playhead: TrueTime | undefined;
   readonly open: DiagramPart | undefined;
+  /** These dots of a sheet are ringed while the menu of `dot` is open. */
+  readonly concurrentWith: (dot: number) => readonly number[];
 }
 
 /** How far a key moves a message's label, px. */
@@ -27,9 +29,12 @@ export function DiagramEditor(props: EditorProps) {
   const { layout, sheet, playhead, open, onOpen, onDraw, onShift } = props;
   const { bounds, lanes, dots } = layout;
   const drawing = useMemo(() => drawLayout(layout), [layout]);
+  const head = useMemo(() => drawLaneNames(layout), [layout]);
   const handles = useMemo(() => handlesOf(layout), [layout]);
   const { preview, latest, handlers } = usePointer(props, handles);
   const across = playhead === undefined ? [] : lanes.map((_, lane) => layout.pointAt(lane, playhead));
+  const ringed = sheet && open?.of === 'dot' ? props.concurrentWith(open.index).flatMap((dot) => dots[dot] ?? []) : [];
+  const rings = ringed.map((dot) => circle(dot, REACH, { stroke: 'accent', strokeWidth: 2.5 }));
   const onMove = (handle: Handle, { x, y }: Point) => {
     const dot = handle.of === 'dot' ? dots[handle.index] : undefined;
     if (sheet && dot) onDraw(movedByKey(sheet, dot, x + y));
@@ -42,6 +47,7 @@ export function DiagramEditor(props: EditorProps) {
   return (
     <FittedDrawing
       drawing={drawing}
+      head={head}
       follows={playhead === undefined ? undefined : placeOfTime(layout, playhead)}
       role="group"
       {...handlers}
@@ -55,7 +61,9 @@ export function DiagramEditor(props: EditorProps) {
           />
         )}
         <Handles {...{ handles, open, onOpen, onMove, keyOf }} drawn={sheet && latest && drawnPart(sheet, latest)} />
-        <g className={styles.overlay}>{drawn([line(across, { stroke: 'accent', opacity: 0.5 }), ...preview])}</g>
+        <g className={styles.overlay}>
+          {drawn([line(across, { stroke: 'accent', opacity: 0.5 }), ...rings, ...preview])}
+        </g>
       </g>
     </FittedDrawing>
   );

@@ -1,6 +1,6 @@
 /** A drawing as large as its room allows. Where its words would get too small, it scrolls. */
 
-import { type ComponentProps, useEffect, useMemo, useRef } from 'react';
+import { type ComponentProps, useEffect, useMemo, useRef, useState } from 'react';
 import { clamp, type Point } from '../../core/base/geometry.ts';
 import type { Drawing } from '../../draw/drawing.ts';
 import { drawnLayer } from '../shapes.tsx';
@@ -9,6 +9,8 @@ import styles from './diagram.module.css';
 
 interface FittedProps extends ComponentProps<'svg'> {
   readonly drawing: Drawing;
+  /** It stays at the top once the drawing's own top has scrolled away. */
+  readonly head?: Pick<Drawing, 'height' | 'layers'> | undefined;
   /** It is scrolled into view, in the coordinates of the drawing. */
   readonly follows?: Point | undefined;
 }
@@ -17,7 +19,7 @@ const SCALE = { least: 0.72, most: 1.6 };
 /** Room for a scroll bar, px. */
 const SPARE = 16;
 
-export function FittedDrawing({ drawing, follows, children, ...svg }: FittedProps) {
+export function FittedDrawing({ drawing, head, follows, children, ...svg }: FittedProps) {
   const room = useRef<HTMLDivElement>(null);
   const { width = 0, height = 0 } = useSize(room) ?? {};
   const scale = clamp(
@@ -25,6 +27,7 @@ export function FittedDrawing({ drawing, follows, children, ...svg }: FittedProp
     SCALE.least,
     SCALE.most,
   );
+  const [isScrolled, setScrolled] = useState(false);
   const layers = useMemo(() => drawing.layers.map(drawnLayer), [drawing]);
   const { x, y } = follows ?? {};
   useEffect(() => {
@@ -38,7 +41,12 @@ export function FittedDrawing({ drawing, follows, children, ...svg }: FittedProp
     );
   }, [x, y, scale]);
   return (
-    <div ref={room} className={styles.room} tabIndex={svg.role === undefined ? 0 : undefined}>
+    <div
+      ref={room}
+      className={styles.room}
+      tabIndex={svg.role === undefined ? 0 : undefined}
+      onScroll={({ currentTarget }) => setScrolled(currentTarget.scrollTop > SPARE)}
+    >
       <svg
         role="img"
         aria-label={drawing.words}
@@ -50,6 +58,17 @@ export function FittedDrawing({ drawing, follows, children, ...svg }: FittedProp
         {layers}
         {children}
       </svg>
+      {head && isScrolled && (
+        <svg
+          className={styles.head}
+          aria-hidden="true"
+          width={drawing.width * scale}
+          height={head.height * scale}
+          viewBox={`0 0 ${drawing.width} ${head.height}`}
+        >
+          {head.layers.map(drawnLayer)}
+        </svg>
+      )}
     </div>
   );
 }

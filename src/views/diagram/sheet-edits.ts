@@ -12,7 +12,7 @@ import { type DiagramPart, distanceToLane, dotAt, REACH } from './parts.ts';
 
 export interface Sheet {
   readonly layout: Layout;
-  readonly choices: Pick<DiagramChoices, 'lanes' | 'isToScale'>;
+  readonly choices: Pick<DiagramChoices, 'lanes' | 'isToScale' | 'hasRows'>;
   readonly strokes: readonly TracedStroke[];
 }
 
@@ -87,15 +87,31 @@ function sent(sheet: Sheet, start: Place, end: Place): Redrawing | undefined {
   return to.at > from.at ? { erased, stroke: { from, to } } : undefined;
 }
 
-/** No send passes one of its receipts. A reply that shares its receipt's dot moves with it. */
+/**
+ * No send passes one of its receipts, but in rows, where the two are level, one takes the other along. A reply that
+ * shares its receipt's dot moves with it.
+ */
 function moved(sheet: Sheet, dot: Dot, at: TrueTime): Redrawing | undefined {
   const sends = leaving(sheet, dot);
   const received = strokesAt(sheet, dot).find((one) => !sends.includes(one));
   const spot = freeSpot(sheet, { lane: dot.lane, at }, dot);
   const from = received ? { ...spot, at: spot.at + AT_ONCE } : spot;
-  if (sends.some(({ to }) => to && to.at <= from.at) || (received && received.from.at >= spot.at)) return undefined;
+  if (sends.some(({ to }) => to && to.at <= from.at) || (received && received.from.at >= spot.at))
+    return sheet.choices.hasRows ? movedWhole(sheet, dot, spot.at) : undefined;
   const next = sends[0] && { erased: [sends[0].fault], stroke: { from, to: sends[0].to } };
   return received ? { erased: [received.fault], stroke: { from: received.from, to: spot }, next } : next;
+}
+
+function movedWhole(sheet: Sheet, dot: Dot, at: TrueTime): Redrawing | undefined {
+  const [stroke, other] = strokesAt(sheet, dot);
+  if (stroke?.to === undefined || other !== undefined) return undefined;
+  const { dots, remarks, content } = sheet.layout;
+  const times = [...dots.map((one) => one.at), ...remarks.flatMap(({ from, to }) => [from, to])];
+  const next = Math.min(content.span.to, ...times.filter((time) => time > at));
+  return {
+    erased: [stroke.fault],
+    stroke: { from: { ...stroke.from, at }, to: { ...stroke.to, at: Math.floor((at + next) / 2) } },
+  };
 }
 
 /** A round time at which the lane has no event, and which leaves the pointer between the same two events. */

@@ -6,6 +6,7 @@ import { VERSION } from '../../../core/scenario/json-schema.ts';
 import { MAX_DURATION, MAX_JSON_BYTES, MAX_TITLE_LENGTH } from '../../../core/scenario/limits.ts';
 import { printText } from '../../../core/scenario/print.ts';
 import { kindOf } from '../../../interop/file-kind.ts';
+import { refusalOf } from '../../../interop/foreign-formats.ts';
 import { protocolOf } from '../../../protocols/loading.ts';
 import { problemText } from '../../../store/in-english.ts';
 import { readScenarioFile } from '../../../store/read-scenario-file.ts';
@@ -68,7 +69,9 @@ export async function readRunsFile(file: File, now: number): Promise<Result<Save
   if (kind === 'runs') return readAll(file.name, text);
   if (kind === 'lesson') return readLessonFile(file.name, text, now);
   if (kind === 'course') return readCourseFile(file.name, text);
-  if (kind === 'history' || kind === 'log' || kind === 'trace') return fail(strings.opensOnTheWorkbench(file.name));
+  if (kind === 'foreign') return fail(refusalOf(file.name, text));
+  if (['history', 'log', 'plain-log', 'sequence', 'trace'].includes(kind))
+    return fail(strings.opensOnTheWorkbench(file.name));
   const read = await readRun({ text, version: VERSION });
   const protocol = read.ok ? protocolOf(read.value) : undefined;
   if (!read.ok || protocol === undefined) {

@@ -2,14 +2,17 @@
 
 import { range } from 'd3';
 import * as strings from '#strings/diagram.ts';
+import { isSame } from '../../../core/base/is-same.ts';
 import type { Simulation } from '../../../core/sim/engine/handle.ts';
 import type { Mark } from '../../../core/sim/mark.ts';
 import type { ProcessId } from '../../../core/sim/scenario.ts';
+import type { StrokeLine } from '../../../core/sim/trace/stroke-lines.ts';
 import type { Redrawing } from '../../../core/sim/trace/strokes.ts';
 import type { EventId } from '../../../core/sim/trace/trace-event.ts';
 import { diagramChoices, type Switches, switchesText } from '../../../draw/diagram/space-time/choices.ts';
 import { messageTest } from '../../../draw/diagram/space-time/chosen-events.ts';
 import { flightsIn } from '../../../draw/timeline/flights.ts';
+import { changeFault } from '../../../store/edits.ts';
 import { editMarks } from '../../../store/mark-edits.ts';
 import { eventQuery } from '../../../story/marks/mark-query.ts';
 import { MARKED_EVENTS, type PlacedMark, placedMarks } from '../../../story/marks/placed-marks.ts';
@@ -31,6 +34,11 @@ export function replaceMarks(matches: (mark: PlacedMark) => boolean, ...added: r
     old,
     added.filter((mark) => mark !== false),
   );
+}
+
+export function changeLine(line: StrokeLine, change: (line: StrokeLine) => StrokeLine): void {
+  const index = currentRun().scenario.faults.findIndex((one) => isSame(one, line));
+  if (index >= 0) session.edit(changeFault(index, change(line)), strings.change);
 }
 
 export function markAt(kind: Mark['kind'], event: EventId): Mark {

@@ -2,13 +2,14 @@
 
 import type { KeyboardEvent } from 'react';
 import * as strings from '#strings/diagram.ts';
-import { LINE_BREAK } from '../../../story/marks/diagram-labels.ts';
+import { LINE_BREAK } from '../../../core/sim/mark.ts';
 import type { DiagramPart } from '../../../views/diagram/parts.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { closePopover } from '../../document/session/ui.ts';
 import { CheckList } from '../marks/check-list.tsx';
 import { WordsField } from '../marks/words-field.tsx';
 import { BarChoice } from './bar-choice.tsx';
+import { ConcurrentEvents } from './concurrent-events.tsx';
 import css from './diagram.module.css';
 import { setSwitches } from './diagram-edits.ts';
 import { DiagramOptions } from './diagram-options.tsx';
@@ -38,6 +39,7 @@ export function DiagramMenu({ part }: { readonly part: DiagramPart | undefined }
         onSave={save}
         onEnter={closePopover}
       />
+      {part.of === 'dot' && <ConcurrentEvents index={part.index} />}
       <label className={controls.row}>
         <input type="checkbox" checked={isTex} onChange={() => setSwitches({ isTex: !isTex })} />
         {strings.tex}

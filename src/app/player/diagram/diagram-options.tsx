@@ -3,6 +3,7 @@
 import { useMemo } from 'react';
 import * as strings from '#strings/diagram.ts';
 import type { Simulation } from '../../../core/sim/engine/handle.ts';
+import { isRemark } from '../../../core/sim/mark.ts';
 import type { Switches } from '../../../draw/diagram/space-time/choices.ts';
 import { placedMarks } from '../../../story/marks/placed-marks.ts';
 import { nameOf } from '../../../story/names.ts';
@@ -38,6 +39,10 @@ export function DiagramOptions() {
       set: (isOn) => setLanes(isOn ? [...choices.lanes, id] : choices.lanes.filter((one) => one !== id)),
     }),
   );
+  const spacings = [
+    ...(choices.hasRows ? [] : [check('isToScale', strings.toScale)]),
+    ...(run.scenario.marks?.some(isRemark) ? [] : [check('hasRows', strings.rows)]),
+  ];
   const messages = useMemo(() => messageChecks(run), [run]);
   return (
     <>
@@ -47,7 +52,7 @@ export function DiagramOptions() {
         legend={strings.messages}
         checks={run.protocol.isRoutine && !sheet ? [...messages, check('hasRoutine', strings.routine)] : messages}
       />
-      <CheckList legend={strings.span} checks={[check('isToScale', strings.toScale)]} />
+      <CheckList legend={strings.span} checks={spacings} />
       <div className={controls.row}>
         {run.trace.count('send', 0, run.trace.length) > SLIDE_MESSAGES && (
           <button type="button" className={controls.button} onClick={spanFromPlayhead}>

@@ -3,24 +3,27 @@
 import * as strings from '#strings/diagram.ts';
 import { addEvent, deleteSelected } from '#strings/sheet.ts';
 import { clamp, type Point } from '../../../core/base/geometry.ts';
-import { MAX_MARK_LENGTHS, MAX_PROCESS_NAME_LENGTH } from '../../../core/scenario/limits.ts';
+import { isSame } from '../../../core/base/is-same.ts';
+import { MAX_MARK_LENGTHS, MAX_PROCESS_NAME_LENGTH, MAX_WORDS_LENGTH } from '../../../core/scenario/limits.ts';
 import type { Simulation } from '../../../core/sim/engine/handle.ts';
 import type { Mark } from '../../../core/sim/mark.ts';
 import { DIAGRAM_STYLES } from '../../../core/sim/mark.ts';
 import type { ProcessId } from '../../../core/sim/scenario.ts';
 import { faultsOnSend } from '../../../core/sim/trace/fault-hits.ts';
+import { localLine, type StrokeLine, strokeLine } from '../../../core/sim/trace/stroke-lines.ts';
 import type { Arrow, Dot, Words } from '../../../draw/diagram/space-time/content.ts';
 import { STYLE_HUES } from '../../../draw/diagram/space-time/content.ts';
 import { renameProcess } from '../../../store/name-edits.ts';
-import { isOnArrow, isOnDot } from '../../../story/marks/diagram-labels.ts';
+import { isLaneLabel, isOnArrow, isOnDot } from '../../../story/marks/diagram-labels.ts';
 import type { PlacedMark } from '../../../story/marks/placed-marks.ts';
+import { placedMarks } from '../../../story/marks/placed-marks.ts';
 import type { DiagramPart } from '../../../views/diagram/parts.ts';
 import { addedTo, sentTo, strokesAt } from '../../../views/diagram/sheet-edits.ts';
 import { session } from '../../document/session/session.ts';
 import type { Check } from '../marks/check-list.tsx';
 import { addTyped, dropFault } from '../offers/fault-actions.ts';
 import { draw } from '../offers/sheet-actions.ts';
-import { drawOn, markAt, replaceMarks, setLanes } from './diagram-edits.ts';
+import { changeLine, drawOn, markAt, replaceMarks, setLanes } from './diagram-edits.ts';
 import type { ShownDiagram } from './use-diagram.ts';
 
 export interface PartMenu {
@@ -60,18 +63,22 @@ export function partMenu(diagram: ShownDiagram, { of, index }: DiagramPart): Par
 }
 
 function laneMenu(
-  { layout, sheet, choices: { lanes, isDown } }: ShownDiagram,
+  { run, layout, sheet, choices: { lanes, isDown } }: ShownDiagram,
   process: ProcessId,
   lane: number,
 ): PartMenu {
+  const label = placedMarks(run).findLast((mark) => isLaneLabel(mark, process))?.written;
   const others = lanes.filter((id) => id !== process);
   const move = (title: string, place: number) =>
     lanes[place] ? { title, press: () => setLanes(others.toSpliced(place, 0, process)) } : [];
   return {
     words: layout?.content.lanes[lane],
-    maxLength: MAX_PROCESS_NAME_LENGTH,
+    maxLength: label ? MAX_MARK_LENGTHS.label : MAX_PROCESS_NAME_LENGTH,
     styles: [],
-    save: (name) => renameProcess(session, process, name, strings.change),
+    save: (text) =>
+      label
+        ? replaceMarks(({ written }) => isSame(written, label), text !== '' && { ...label, text })
+        : renameProcess(session, process, text, strings.change),
     actions: [
       move(isDown ? strings.moveLeft : strings.moveUp, lane - 1),
       move(isDown ? strings.moveRight : strings.moveDown, lane + 1),
@@ -97,10 +104,16 @@ function dotMenu(diagram: ShownDiagram, dot: Dot): PartMenu {
     press: () => drawOn(sheet, sentTo(sheet, dot, lane)),
   }));
   return {
-    ...labelling(dot, 'cut', (mark) => isOnDot(run, mark, dot.events ?? []), {
-      ...markAt('label', event),
-      ...(on && { on }),
-    }),
+    ...labelling(
+      dot,
+      'cut',
+      (mark) => isOnDot(run, mark, dot.events ?? []),
+      {
+        ...markAt('label', event),
+        ...(on && { on }),
+      },
+      localLine(run, event),
+    ),
     actions: [
       ...(sends ?? []),
       bound(strings.startHere, 'from'),
@@ -115,7 +128,7 @@ function arrowMenu({ run, sheet }: ShownDiagram, arrow: Arrow): PartMenu {
   const { send } = arrow;
   const erased = sheet?.strokes.filter((one) => one.send === send).map(({ fault }) => fault) ?? [];
   return {
-    ...labelling(arrow, 'dashed', (mark) => isOnArrow(mark, send), markAt('label', send)),
+    ...labelling(arrow, 'dashed', (mark) => isOnArrow(mark, send), markAt('label', send), strokeLine(run, send)),
     actions: [
       ...loss(run, arrow),
       ...(erased.length > 0
@@ -125,20 +138,22 @@ function arrowMenu({ run, sheet }: ShownDiagram, arrow: Arrow): PartMenu {
   };
 }
 
-/** An empty label also hides the lab's own words. */
+/** An empty label also hides the lab's own words. What the `line` of a sheet says is changed there. */
 function labelling(
   { words, shift, style = [] }: Dot | Arrow,
   form: 'cut' | 'dashed',
   isOnIt: (mark: PlacedMark) => boolean,
   label: Mark,
+  line: StrokeLine | undefined,
 ): Omit<PartMenu, 'actions'> {
   const check = (id: keyof typeof STYLE_TITLES): Check => ({
     id,
     title: STYLE_TITLES[id],
     isOn: style.includes(id),
     set(isOn) {
+      if (id === 'dashed' && line?.dashed) return changeLine(line, ({ dashed: _, ...solid }) => solid);
       // A colour replaces any other.
-      const kept = style.filter((word) => (id === form ? word !== form : word === form));
+      const kept = style.filter((word) => (id === form ? word !== form : word === form && !line?.dashed));
       const text = (isOn ? [...kept, id] : kept).join(' ');
       replaceMarks((mark) => mark.kind === 'style' && isOnIt(mark), text !== '' && { ...label, kind: 'style', text });
     },
@@ -154,9 +169,11 @@ function labelling(
     },
     styles: DIAGRAM_STYLES.filter((id) => id === form || Object.hasOwn(STYLE_HUES, id)).map(check),
     words,
-    maxLength: MAX_MARK_LENGTHS.label,
+    maxLength: line?.label ? MAX_WORDS_LENGTH : MAX_MARK_LENGTHS.label,
     save: (text) =>
-      replaceMarks((mark) => mark.kind === 'label' && isOnIt(mark), text === '' ? label : { ...label, text }),
+      line?.label
+        ? changeLine(line, ({ label: _, ...bare }) => (text === '' ? bare : { ...bare, label: text }))
+        : replaceMarks((mark) => mark.kind === 'label' && isOnIt(mark), text === '' ? label : { ...label, text }),
   };
 }
 

@@ -3,12 +3,14 @@
 import { useMemo } from 'react';
 import { flushSync } from 'react-dom';
 import * as strings from '#strings/diagram.ts';
+import { concurrentDots } from '../../../draw/diagram/space-time/concurrent-dots.ts';
 import { DiagramEditor, placeOfTime } from '../../../views/diagram/diagram-editor.tsx';
 import { FittedDrawing } from '../../../views/diagram/fitted-drawing.tsx';
 import type { DiagramPart } from '../../../views/diagram/parts.ts';
 import type { Anchor } from '../../../views/intents.ts';
 import { classes } from '../../../views/ui/classes.ts';
 import controls from '../../../views/ui/controls.module.css';
+import { extra } from '../../../views/ui/lazy.tsx';
 import { anchorOf } from '../../../views/ui/on-screen.ts';
 import { RadioButtons } from '../../../views/ui/tabs.tsx';
 import { session, useCursor, useSession } from '../../document/session/session.ts';
@@ -20,13 +22,16 @@ import { drawOn, SLIDE_MESSAGES, setSwitches, spanFromPlayhead } from './diagram
 import { partMenu } from './part-menus.ts';
 import { useDiagram } from './use-diagram.ts';
 
+const SheetSource = extra(async () => (await import('./sheet-source.tsx')).SheetSource);
+
 export function PlayerDiagram() {
-  const isSheet = useDiagram().sheet !== undefined;
+  const { sheet, choices, run } = useDiagram();
   return (
     <div className={styles.view}>
       <Picture />
-      {isSheet && (
+      {sheet && (
         <div className={styles.orders}>
+          {choices.hasRows && run.scenario.notes !== '' && <SheetSource />}
           <SheetOrders />
         </div>
       )}
@@ -53,6 +58,7 @@ function Picture() {
       {...{ layout, sheet }}
       playhead={!sheet && cursor > choices.from && cursor < (steps.at(-1) ?? 0) ? cursor : undefined}
       open={target?.kind === 'diagram' ? target.part : undefined}
+      concurrentWith={(dot) => concurrentDots(diagram.run, layout, dot)}
       hasMenu={target !== undefined}
       onOpen={openMenu}
       onShift={(part, by) => partMenu(diagram, part)?.shift?.(by)}
@@ -115,11 +121,12 @@ export function DiagramBar() {
 
 /** It also says what the picture leaves out. */
 export function DiagramHint() {
-  const { run, layout, sheet, warning } = useDiagram();
+  const { run, layout, sheet, warning, choices } = useDiagram();
   if (layout === undefined) return null;
   const shown = new Set(layout.arrows.map(({ send }) => send)).size;
   const all = run.trace.count('send', 0, run.trace.length);
-  return [shown < all && strings.shownOf(shown, all), warning, sheet ? strings.drawHint : strings.hint]
+  const sheetHint = choices.hasRows ? strings.rowsHint : strings.drawHint;
+  return [shown < all && strings.shownOf(shown, all), warning, sheet ? sheetHint : strings.hint]
     .filter(Boolean)
     .join(' ');
 }

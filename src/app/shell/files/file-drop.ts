@@ -1,4 +1,4 @@
-/** Opens files that are dropped anywhere on the page, unless the drop target has handled them. */
+/** Opens files that are dropped anywhere on the page, and text that is pasted outside any field, unless the target does. */
 
 /** The returned function stops listening. */
 export function listenForFileDrops(): () => void {
@@ -13,10 +13,18 @@ export function listenForFileDrops(): () => void {
     const entries = [...(event.dataTransfer?.items ?? [])].map((item) => item.webkitGetAsEntry());
     void import('./open-files.ts').then(({ openDropped }) => openDropped(files, entries));
   };
+  const onPaste = ({ target, clipboardData, defaultPrevented }: ClipboardEvent) => {
+    const text = clipboardData?.getData('text');
+    const isInField = target instanceof Element && target.closest('input, textarea, [contenteditable]');
+    if (text && !isInField && !defaultPrevented)
+      void import('./open-files.ts').then(({ openPasted }) => openPasted(text));
+  };
+  addEventListener('paste', onPaste);
   addEventListener('dragover', onOver);
   addEventListener('drop', onDrop);
   return () => {
     removeEventListener('dragover', onOver);
+    removeEventListener('paste', onPaste);
     removeEventListener('drop', onDrop);
   };
 }

@@ -5,6 +5,7 @@ import { unreachable } from '../../../core/base/assert.ts';
 import { ok, type Result } from '../../../core/base/result.ts';
 import { type FileKind, HEAD_BYTES, kindOf, linkIn } from '../../../interop/file-kind.ts';
 import { findRuns, type InputFile, MAX_FOLDER_FILES, type Run } from '../../../interop/find-runs.ts';
+import { refusalOf } from '../../../interop/foreign-formats.ts';
 import { MAX_HISTORY_BYTES } from '../../../interop/histories/history-content.ts';
 import { readBeginning, readFile } from '../../../store/read-file.ts';
 import { isPicture, readScenarioFile } from '../../../store/read-scenario-file.ts';
@@ -30,8 +31,11 @@ const PREFERRED: readonly FileKind[] = [
   'trace',
   'history',
   'log',
+  'plain-log',
+  'sequence',
   'links',
   'results',
+  'foreign',
   'unknown',
   'empty',
 ];
@@ -45,6 +49,12 @@ export async function openDropped(files: readonly File[], entries: readonly (Fil
   } catch (error) {
     session.tell(strings.folderNotRead(error instanceof Error ? error.message : String(error)));
   }
+}
+
+/** Only a text that is clearly a diagram or a log is opened, since a paste may be a slip of the hand. */
+export async function openPasted(text: string): Promise<void> {
+  if (['sequence', 'log', 'plain-log', 'foreign'].includes(kindOf(text)))
+    await openFiles([new File([text], strings.pastedLog)], 'log');
 }
 
 export function openFiles(files: readonly File[], expected: ExpectedFile): Promise<void> {
@@ -80,8 +90,12 @@ async function openInputs(all: readonly InputFile<File>[], expected: ExpectedFil
   if (kind === 'unknown' && ['tape', 'gossip-glomers'].includes(currentPage().kind))
     return (await import('../../pages/programs/open-test.ts')).openTestFile(first.file);
   // Each process of a log may have a file of its own, and some formats are known only by their expression.
-  if (kind === 'log' || (kind === 'unknown' && kindByName(first.file, expected) === 'log')) {
-    const logs = known.filter((other) => other.kind === 'log' || (other.kind === 'unknown' && !isFolder));
+  if (kind === 'log' || kind === 'plain-log' || (kind === 'unknown' && kindByName(first.file, expected) === 'log')) {
+    const logs = known.filter(
+      (other) =>
+        other.kind === kind ||
+        (['plain-log', 'unknown'].includes(other.kind) && (!isFolder || other.file.name.endsWith('.log'))),
+    );
     return useUi.setState({ dialog: 'import', popover: undefined, dropped: logs.map(({ file }) => file) });
   }
   openDialog(undefined);
@@ -132,6 +146,11 @@ async function openOne({ file, kind, head }: KnownFile, expected: ExpectedFile):
     case 'history':
     case 'results':
       return openRuns([{ name: file.name, files: [{ path: file.name, size: file.size, source: file }] }]);
+    case 'sequence':
+      return (await import('../../document/navigation/open-sequence.ts')).openSequenceFile(file);
+    case 'foreign':
+      return session.tell(refusalOf(file.name, head));
+    case 'plain-log':
     case 'log':
       return useUi.setState({ dialog: 'import', dropped: [file] });
     default:

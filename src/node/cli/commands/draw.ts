@@ -20,6 +20,7 @@ import { type Arguments, type Command, EXIT } from '../command.ts';
 import { DIAGRAM_OPTIONS } from '../draw/diagram-options.ts';
 import { planDiagram, planFigure } from '../draw/figure-plan.ts';
 import { loadScenario, SCENARIO_HELP } from '../load.ts';
+import { SEQUENCE_OPTIONS } from '../sequence-file.ts';
 import { printError, warn, withProgress } from '../stderr.ts';
 import { isOutputFile, writeFolder, writeOut } from '../write-out.ts';
 
@@ -46,6 +47,7 @@ export const command: Command = {
       help: 'of the timeline or diagram: even, or true for true time (default: as in the link, or even)',
     },
     ...DIAGRAM_OPTIONS,
+    ...SEQUENCE_OPTIONS,
     theme: { value: 'THEME', help: 'light (default) or dark' },
     format: { value: 'FORMAT', help: 'svg, png, pdf, or tex for the diagram (default: the ending of FILE, or svg)' },
     out: { value: 'FILE', help: 'write to a file, whole or not at all' },
@@ -57,7 +59,7 @@ export const command: Command = {
       throw new OptionError('moment', 'moment all writes several files: name their folder with --out');
     const theme = readChoice(values.theme ?? 'light', 'theme', ['light', 'dark']);
     const format = chosenFormat(values);
-    const named = await loadScenario(positionals);
+    const named = await loadScenario(positionals, values);
     const { protocol } = named;
     const figure = chosenFigure(protocol, values.view, named.view?.view ?? galleryRunOf(named)?.view);
     checkOptions(values, figure, format);

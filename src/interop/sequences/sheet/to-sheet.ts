@@ -1,0 +1,115 @@
+/** Turns a sequence diagram into a sheet of vector clocks, whose notes say what was assumed and skipped. */
+import * as strings from '#strings/sequence.ts';
+import type { Result } from '../../../core/base/result.ts';
+import { fail, ok } from '../../../core/base/result.ts';
+import { VERSION } from '../../../core/scenario/json-schema.ts';
+import {
+  MAX_MARK_LENGTHS,
+  MAX_MARKS,
+  MAX_NOTES_LENGTH,
+  MAX_PROCESS_NAME_LENGTH,
+  MAX_PROCESSES,
+  MAX_TITLE_LENGTH,
+  MAX_WORDS_LENGTH,
+} from '../../../core/scenario/limits.ts';
+import type { Sequence } from '../sequence.ts';
+import { labelText, printable, sheetLines, shortened } from './sheet-lines.ts';
+import { allStatements, type Choice, type Picks, type Step, type Unfolded, unfold } from './steps.ts';
+
+export interface SequenceSheet {
+  /** A scenario, as JSON. */
+  readonly text: string;
+  readonly title: string;
+  readonly notes: string;
+  readonly choices: readonly Choice[];
+}
+
+/** As many as the plain diagram shows at once. */
+export const MAX_SHEET_MESSAGES = 200;
+/** In all branches together. It bounds the work of unfolding. */
+const MAX_STATEMENTS = 1_000;
+/** The other marks name the lanes and set the view. */
+const MAX_REMARKS = MAX_MARKS - MAX_PROCESSES - 4;
+/** How many lines the notes list, and how much of a branch's title. */
+const LISTED = { lines: 10, title: 60 };
+
+const SKIPPED = {
+  activation: strings.activation,
+  numbering: strings.numbering,
+  styling: strings.styling,
+  include: strings.include,
+};
+
+/** `name` is the title of a diagram that has none. */
+export function toSheet(sequence: Sequence, name: string, picks: Picks = {}): Result<SequenceSheet, string> {
+  const { participants, statements } = sequence;
+  if (participants.length > MAX_PROCESSES) return fail(strings.tooManyParticipants(participants.length, MAX_PROCESSES));
+  if (participants.length < 2) return fail(strings.tooFewParticipants);
+  if (allStatements(statements).length > MAX_STATEMENTS) return fail(strings.tooManyStatements(MAX_STATEMENTS));
+  const unfolded = unfold(statements, picks);
+  const messages = unfolded.steps.filter(({ kind }) => kind === 'send' || kind === 'local').length;
+  if (messages > MAX_SHEET_MESSAGES) return fail(strings.tooManyMessages(messages, MAX_SHEET_MESSAGES));
+  const lanes = lanesOf(participants);
+  const processes = lanes.map(({ id }) => id);
+  const { faults, marks, durationMs } = sheetLines(unfolded.steps, processes);
+  if (marks.length > MAX_REMARKS) return fail(strings.tooManyRemarks(MAX_REMARKS));
+  const title = shortened(printable(sequence.title || name), MAX_TITLE_LENGTH);
+  const notes = shortened(notesOn(sequence, unfolded).join(' '), MAX_NOTES_LENGTH);
+  const scenario = {
+    version: VERSION,
+    protocol: 'vector',
+    title,
+    notes,
+    processes,
+    names: Object.fromEntries(lanes.map((lane) => [lane.id, lane.name])),
+    duration: durationMs,
+    options: { chatter: false },
+    faults,
+    marks: [
+      { kind: 'diagram', at: 'start', text: 'down rows' },
+      ...lanes.flatMap(({ id, name, label }) =>
+        label === name ? [] : { kind: 'label', at: 'start', on: id, text: label },
+      ),
+      ...marks,
+    ],
+  };
+  return ok({ text: JSON.stringify(scenario), title, notes, choices: unfolded.choices });
+}
+
+/** Short names are their own ids, if they all can be. */
+function lanesOf(participants: readonly string[]) {
+  const areIds =
+    new Set(participants).size === participants.length &&
+    participants.every((name) => /^[A-Z][A-Za-z0-9]{0,11}$/.test(name));
+  return participants.map((words, index) => {
+    const id = areIds ? words : `P${index + 1}`;
+    return {
+      id,
+      name: shortened(printable(words), MAX_PROCESS_NAME_LENGTH) || id,
+      label: labelText(words, MAX_MARK_LENGTHS.label) || id,
+    };
+  });
+}
+
+/** What the sheet lacks comes first. */
+function notesOn({ language, skipped }: Sequence, { steps, choices, assumptions }: Unfolded): readonly string[] {
+  const unknown = skipped.flatMap(({ what, line }) => (what === 'unknown' ? line : []));
+  const lines = `${unknown.slice(0, LISTED.lines).join(', ')}${unknown.length > LISTED.lines ? ' …' : ''}`;
+  const things = new Set(skipped.flatMap(({ what }) => (what === 'unknown' ? [] : SKIPPED[what])));
+  const branches = choices.flatMap(({ titles, picked }) =>
+    titles.toSpliced(picked, 1).map((title) => `“${shortened(printable(title), LISTED.title)}”`),
+  );
+  return [
+    unknown.length > 0 && strings.notUnderstood(unknown.length, lines),
+    strings.readFrom(language),
+    ...assumptions,
+    things.size > 0 && strings.skipped([...things]),
+    steps.some((step) => labelText(wordsOf(step), Infinity).length > MAX_WORDS_LENGTH) && strings.shortened,
+    branches.length > 0 && strings.notDrawn(branches),
+  ].filter((sentence) => sentence !== false);
+}
+
+function wordsOf(step: Step): string {
+  if (step.kind === 'departure') return '';
+  return step.kind === 'note' || step.kind === 'divider' ? step.words : step.message.words;
+}
