@@ -5,7 +5,7 @@ export function plainText(written: string): string {
       .replaceAll('\ufeff', '')
       .replace(/\r\n?/g, '\n')
       // biome-ignore lint/suspicious/noControlCharactersInRegex: a colour begins with the escape character
-      .replace(/\x1b\[[\d;]{0,20}m/g, '')
+      .replace(/\x1b\[[\d;]{0,40}[mK]/g, '')
       .replaceAll('\u00a0', ' ')
   );
 }

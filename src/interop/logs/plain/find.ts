@@ -20,7 +20,7 @@ export function finderOf(rules: readonly Rule[], meaning: Meaning): Finder {
   const finders = own.flatMap((rule): Finder[] => {
     if (rule.by === 'place') return rule === places[0] ? [byPlace(places)] : [];
     if (rule.by === 'key') return [byKey(rule.key)];
-    if (rule.by === 'phrase') return [byPhrase(rule.words, rule.at)];
+    if (rule.by === 'phrase') return [byPhrase(rule.words, rule.at, meaning === 'heading' && rule.at === 0)];
     if (rule.by === 'known') return [known(meaning)];
     return rule.by === 'prefix' ? [(line) => line.prefix] : [];
   });
@@ -70,7 +70,7 @@ function isAt(token: Token, place: Partial<Place>): boolean {
   );
 }
 
-function byPhrase(words: readonly string[], at: number): Finder {
+function byPhrase(words: readonly string[], at: number, beginsMessage: boolean): Finder {
   // Most lines lack one of the words, and need not be taken apart.
   const needed = words.filter((word) => !/[#<]/.test(word)).map((word) => new RegExp(escaped(word), 'i'));
   return (line) => {
@@ -80,7 +80,7 @@ function byPhrase(words: readonly string[], at: number): Finder {
     const start = tokens.findIndex(
       ({ from }, first) => words.every((word, index) => written[first + index] === word) && !isDoubted(line, from),
     );
-    const token = start < 0 ? undefined : tokens[start + at];
+    const token = start < 0 || (beginsMessage && start > 0) ? undefined : tokens[start + at];
     return token && { from: token.from, to: token.to, start: tokens[start]?.from ?? 0 };
   };
 }

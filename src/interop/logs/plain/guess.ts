@@ -23,9 +23,7 @@ const LAST_RANK = 4;
 export function guessRules(samples: readonly (readonly Line[])[]): Rule[] {
   const lines = samples.flat();
   const process = guessProcess(lines);
-  const hasOneEach = samples.every(
-    (sample) => soleMember(sample) !== undefined || new Set(valuesOf(process, sample)).size < 2,
-  );
+  const hasOneEach = samples.every((sample) => hasOneWriter(sample, process));
   return [...(samples.length > 1 && hasOneEach ? [FILE_IS_PROCESS] : []), ...process, ...guessTicks(samples), ...KNOWN];
 }
 
@@ -55,6 +53,15 @@ export function soleMember(lines: readonly Line[]): string | undefined {
   return members.size === 1 ? [...members][0] : undefined;
 }
 
+/** A server's own log also begins a few lines with the names of its peers. */
+function hasOneWriter(lines: readonly Line[], rules: readonly Rule[]): boolean {
+  const values = valuesOf(rules, lines);
+  const commonest = tally(values)[0]?.[1] ?? 0;
+  return (
+    values.length < MOST * lines.length || commonest >= NEARLY_ALL * values.length || soleMember(lines) !== undefined
+  );
+}
+
 function guessProcess(lines: readonly Line[]): Rule[] {
   const fits = (rules: Rule[], share: number) => valuesOf(rules, lines).length >= Math.max(1, share * lines.length);
   const countOf = (rules: Rule[]) => new Set(valuesOf(rules, lines)).size;
@@ -64,8 +71,10 @@ function guessProcess(lines: readonly Line[]): Rule[] {
   const prefix: Rule[] = [{ meaning: 'process', by: 'prefix' }];
   if (fits(prefix, MOST) && countOf(prefix) > 1) return prefix;
   const own = byKeys(OWN_KEYS);
-  if (countOf(own) === 1) return own;
+
   const places = [...own, ...guessPlaces(lines)];
+  const isOneServer = countOf(own) === 1 && (fits(own, MOST) || !fits(places, NEARLY_ALL));
+  if (isOneServer) return fits(prefix, MOST) ? prefix : own;
   const guesses = [
     ...(fits(own, NEARLY_ALL) ? [own] : []),
     ...(fits(places, NEARLY_ALL) ? [places] : []),
@@ -112,7 +121,11 @@ export function likelyWriter(line: Line): Token | undefined {
     (token) =>
       token.leads && !token.isMentioned && token.form !== WORD && (isNamed(token) || !QUANTITY.test(nounOf(token))),
   );
-  return tokens.find(isNamed) ?? tokens.find(({ text, form }) => !form.startsWith('#') || /^\d\d?$/.test(text));
+  const writer = tokens.find(isNamed) ?? tokens.find(({ text, form }) => !form.startsWith('#') || /^\d\d?$/.test(text));
+  // Servers write "peer 10.0.0.2" of others, and an access log begins with its client.
+  const isPeer =
+    writer?.form.startsWith('<') === true && (/^(?:peer|member)$/.test(writer.label) || /^[\d.]+$/.test(writer.text));
+  return isPeer ? undefined : writer;
 }
 
 function isNamed(token: Token): boolean {

@@ -25,7 +25,7 @@ export function settleHosts(
     for (const entry of written) entry.host = name ?? (names.length === 1 ? names[0] : 'log');
     return name === undefined ? 'nothing' : 'lines';
   }
-  const aliases = aliasesOf(hosts);
+  const aliases = aliasesOf(hosts, rules);
   if (aliases.size > 0) for (const entry of written) entry.host = aliases.get(entry.host ?? '') ?? entry.host;
   return 'lines';
 }
@@ -45,12 +45,14 @@ export function sortedHosts(hosts: readonly string[]): string[] {
 }
 
 /** "S1" is the process that other lines call "Server 1" or "Leader1". */
-function aliasesOf(hosts: readonly string[]): Map<string, string> {
+function aliasesOf(hosts: readonly string[], rules: readonly Rule[]): Map<string, string> {
   const aliases = new Map<string, string>();
   if (!hosts.some((host) => /^(?:(?:leader|candidate|follower)[-_]?)?\d+$/i.test(host))) return aliases;
   for (const host of hosts) {
-    const [, stem = '', number = ''] = /^(\p{L}+)[-_]?(\d+)$/u.exec(host) ?? [];
-    if (isProcessNoun(stem.toLowerCase())) aliases.set(host, number);
+    const [, stem = '', number = ''] = /^(\p{L}+)[-_.]?(\d+)$/u.exec(host) ?? [];
+    const noun = stem.toLowerCase();
+    const isLabel = rules.some((rule) => rule.by === 'place' && rule.label === noun);
+    if (noun !== '' && (isLabel || isProcessNoun(noun))) aliases.set(host, number);
   }
   return aliases;
 }

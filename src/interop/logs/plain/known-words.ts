@@ -12,7 +12,11 @@ export function knownTime(line: Line): Span | undefined {
   const field = line.isRecord || line.text[line.body] === '{' ? endOf(TIME_KEY, line.text, line.body) : undefined;
   if (field !== undefined) return valueAt(line.text, field);
   // The program's own time is finer than that of a prefix.
-  return timeAfter(line, line.body) ?? (line.body > 0 ? timeAfter(line, 0) : undefined);
+  return timeAfter(line, line.body) ?? prefixTime(line);
+}
+
+export function prefixTime(line: Line): Span | undefined {
+  return line.body > 0 ? timeAfter(line, 0) : undefined;
 }
 
 function timeAfter({ text }: Line, from: number): Span | undefined {
@@ -20,7 +24,8 @@ function timeAfter({ text }: Line, from: number): Span | undefined {
   return found === null || found.index > LAST_TIME_COLUMN ? undefined : spanAt(from + found.index, found[0]);
 }
 
-const TERM_LABEL = String.raw`(?<!(?:log|last|prev|previous|old|from|args|reply)[ .-])\b(?:(?:current|curr?|new|my)_?)?term(?: is)?|任期为?`;
+const TERM_LABEL = String.raw`\b(?:(?:current|curr?|new|my)_?)?term(?<!(?:log|last|prev|previous|old|from|args|reply)[ .-]term)(?: is)?|任期为?`;
+const MAY_HAVE_TERM = /term|任期|\bT:?\d/i;
 const TERM = new RegExp(
   String.raw`(?:(?:${TERM_LABEL})["\s:：=[({<-]{0,5}|\bT:?)(\d{1,15})\b(?![:.]\d| ?(?:[-=]+>|→|to \d))`,
   'gi',
@@ -28,6 +33,7 @@ const TERM = new RegExp(
 
 /** None if the line has two that differ. */
 export function knownTerm(line: Line): Span | undefined {
+  if (!MAY_HAVE_TERM.test(line.text)) return undefined;
   let term: Span | undefined;
   TERM.lastIndex = line.body;
   for (let found = TERM.exec(line.text); found !== null; found = TERM.exec(line.text)) {

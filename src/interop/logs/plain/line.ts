@@ -29,19 +29,19 @@ const HEADER = new RegExp(
   'y',
 );
 
-const NAME = String.raw`(?!(?:${LEVELS})\b)([A-Za-z][\w.-]{1,80})`;
+const NAME = String.raw`(?!(?:${LEVELS})\b)([A-Za-z][\w.-]{0,80})`;
 const UTC = String.raw`\d{4}-\d\d-\d\dT[\d:.]{8,18}(?:Z|[+-][\d:]{4,5})`;
 /** Each has at most one group: the name. */
 const PREFIXES = {
   composeOrGoreman: String.raw`(?:\d\d:\d\d:\d\d {1,40})?(?![A-Z]|(?:${SMALL_LEVELS}) )${NAME} {1,60}\|(?: |$)`,
   kubectl: String.raw`\[pod/([\w.-]+)/[\w.-]+\] `,
-  syslog: String.raw`(?:<\d+>)?\p{L}{3} [ \d]\d [\d:.]{8,15} ${NAME} [\w./()@-]+(?:\[\d+\])?: `,
+  syslog: String.raw`(?:<\d+>)?[^\s\d]{3} [ \d]\d [\d:.]{8,15} ${NAME} (?!\d)[\w./()@-]+(?:\[\d+\])?: `,
   journald: String.raw`${UTC} ${NAME} [\w./-]+\[\d{3,}\]: `,
   cri: `${UTC} std(?:out|err) [FP] `,
-  githubActions: String.raw`(?:[^\t]{1,80}\t[^\t]{1,80}\t)?[\d-]{10}T[\d:]{8}\.\d{7}Z `,
+  githubActions: String.raw`(?:[A-Za-z][\w (),./-]{0,80}\t[^\t]{1,80}\t)?[\d-]{10}T[\d:]{8}\.\d{7}Z `,
   jenkins: String.raw`\[${UTC}\] `,
 };
-const PREFIX = new RegExp(Object.values(PREFIXES).join('|'), 'uy');
+const PREFIX = new RegExp(Object.values(PREFIXES).join('|'), 'y');
 const MAX_PREFIXES = 3;
 
 const RECORD = /\s*\{\s*"|[\w.]+=/y;

@@ -1,30 +1,35 @@
-/** Tells a log by its first lines. It imports nothing, as every dropped file is asked. */
+/** Tells a log by its first lines. It does not load the reader, as every dropped file is asked. */
+import { plainText } from '../../plain-text.ts';
 
 const MAX_LINES = 200;
 const MAX_COLUMNS = 400;
 
-/** How a program begins a line, and a person does not. */
-const SIGNS = [
-  /^(?:\S+\s+){0,3}\S*\d:\d\d:\d\d/,
-  /^(?:\S+\s+){0,2}\W?(?:TRACE|DEBUG|INFO|WARN|WARNING|ERROR)\b/,
-  /^\{.*"@?(?:msg|message|log|level|MESSAGE)":|\b(?:level|msg)=/,
-  /^[\w.-]+ +\| |^\[pod\/|^Test \(\w+\):|^=== RUN/,
-  // A process or a tick: "1 ", "[1]", "S1", "Server 1".
-  /^(?:\[[^\]]*\] ?)?[[({]? ?(?:\p{L}+[ :=[(-]{0,4})?\d+(?:\.\d+)?(?:[\]}:, ]|\p{Lo})/u,
+/** A logger wrote the line: a time, a level, a record, or a container's name. */
+const LOGGED = [
+  /^(?![A-Za-z]+ [a-z]+ )(?:\S+\s+){0,4}\S*\d:\d\d:\d\d/,
+  /^(?:\S*[^a-z\s]\s+){0,2}\W?(?:TRACE|DEBUG|INFO|WARN|WARNING|ERROR)\b/,
+  /^\{.*"@?(?:msg|message|log|level|MESSAGE)":|^(?:\S+=\S+ )*(?:level|msg)=/,
+  /^[\w.-]*\d +\| |^\[pod\//,
 ];
-const SCENARIO = /^@|^(?:title|when) ["“]|^[a-z-]+ (?:\S+=\S+ )*(?:processes|clients|seed)=/;
+/** It begins with a process or a tick: "1 ", "S1", "Server 1", "[alice]". */
+const PRINTED = /^[[({]? ?(?:\p{L}+[ :=#_[(-]{0,4})?\d+(?:\.\d+)?(?:[\]}: \t]|, |m?s\b|\p{Lo})|^\[[\w .:-]+\][ :[]/u;
+const GO_TEST = /^Test(?: \(\w+\))?: .*\.\.\.$|^=== RUN /;
+const SCENARIO = /^@\s*\d|^(?:title|when) ["“]|^[a-z-]+ (?:\S+=\S+ )*(?:processes|clients|seed)=/;
+/** A scenario's first line, with any spelling, or a fault that lacks its `@`. */
+const MISTYPED_SCENARIO = /^[a-z][a-z-]*(?:$| +[a-z]+=)|^(?:at )?[\d.]+ ?m?s [a-z]+\b/;
 
 export function looksLikeLog(head: string): boolean {
-  const lines = head
-    .split(/[\r\n]+/, MAX_LINES)
-    .map((line) =>
-      line
-        .slice(0, MAX_COLUMNS)
-        .replace(/\p{Cc}\[[\d;]*m/gu, '')
-        .trim(),
-    )
-    .filter((line) => line !== '' && !/^(?:#|at )/.test(line));
+  const lines = plainText(head)
+    .split(/\n+/, MAX_LINES)
+    .map((line) => line.slice(0, MAX_COLUMNS).trim())
+    .filter((line) => line !== '' && !/^(?:#|at \S+\()/.test(line));
   if (lines.some((line) => SCENARIO.test(line))) return false;
-  const signed = lines.filter((line) => SIGNS.some((sign) => sign.test(line))).length;
-  return signed >= 2 && signed >= lines.length / 2;
+  if (lines.slice(0, 3).some((line) => GO_TEST.test(line))) return true;
+  const logged = lines.filter((line) => LOGGED.some((sign) => sign.test(line))).length;
+  if (logged > lines.length / 3) return true;
+  if (MISTYPED_SCENARIO.test(lines[0] ?? '')) return false;
+  // A numbered list names each number once. Processes write again, and ticks have many digits.
+  const starts = lines.flatMap((line) => PRINTED.exec(line)?.[0] ?? []);
+  const recurs = new Set(starts).size < starts.length || starts.some((start) => /[\d.]{5}|^\W?\d{3}\b/.test(start));
+  return recurs && starts.length >= Math.max(3, lines.length / 2);
 }

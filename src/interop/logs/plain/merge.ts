@@ -2,6 +2,7 @@
 import type { Pieces } from '../../../core/base/pieces.ts';
 import type { Finder } from './find.ts';
 import { fileNames, hostsOf } from './hosts.ts';
+import { prefixTime } from './known-words.ts';
 import { textOf } from './line.ts';
 import { type Entry, LINES_PER_SLICE, type Section } from './sections.ts';
 import { type Instant, instantOf } from './times.ts';
@@ -52,6 +53,8 @@ function areSeparateRuns(files: readonly (readonly Section[])[]): boolean {
 }
 
 export function entriesOf(sections: readonly Section[]): Entry[] {
+  const only = sections.length === 1 ? sections[0] : undefined;
+  if (only !== undefined) return only.entries;
   const all: Entry[] = [];
   for (const { entries } of sections) for (const entry of entries) all.push(entry);
   return all;
@@ -59,6 +62,11 @@ export function entriesOf(sections: readonly Section[]): Entry[] {
 
 /** Each file keeps its own order. Undefined: the files' times cannot be compared. */
 export function* mergeByTime(sections: readonly Section[], findTime: Finder): Pieces<Entry[] | undefined> {
+  // The programs in a journal write their times in many ways, but its prefix has one.
+  return (yield* mergeBy(sections, findTime)) ?? (yield* mergeBy(sections, prefixTime));
+}
+
+function* mergeBy(sections: readonly Section[], findTime: Finder): Pieces<Entry[] | undefined> {
   const timed: { entry: Entry; time: number }[] = [];
   let origin: Instant | undefined;
   for (const { entries } of sections) {

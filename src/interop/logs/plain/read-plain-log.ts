@@ -32,9 +32,10 @@ export function* readPlainLog(
   const refused = plainLogTooLarge(files.reduce((sum, { text }) => sum + text.length, 0));
   if (refused !== undefined) return refusal(refused);
   if (files.length > MAX_LOG_HOSTS) return tooMany('files', MAX_LOG_HOSTS);
-  if (hasTooManyLines(files)) return tooMany('lines', MAX_PLAIN_LOG_LINES);
+
   const texts = files.map((file) => cleanText(file.text));
   const text = [...texts, ''].join('\n');
+  if (hasTooManyLines(texts)) return tooMany('lines', MAX_PLAIN_LOG_LINES);
   const paths = files.map(({ path }) => path);
   yield 0;
   const samples = texts.map((one) => sampleOf(one, SAMPLE_LINES / files.length));
@@ -65,10 +66,11 @@ export function plainLogTooLarge(bytes: number): string | undefined {
   return `the log is too large: ${size} MB, and at most ${MAX_PLAIN_LOG_BYTES / 1024 / 1024} MB are read`;
 }
 
-function hasTooManyLines(files: readonly LogFile[]): boolean {
-  const lineEnd = /\r\n?|\n/g;
+function hasTooManyLines(texts: readonly string[]): boolean {
   let lines = 0;
-  for (const { text } of files) while (lines <= MAX_PLAIN_LOG_LINES && lineEnd.test(text)) lines += 1;
+  for (const text of texts)
+    for (let end = text.indexOf('\n'); end >= 0 && lines <= MAX_PLAIN_LOG_LINES; end = text.indexOf('\n', end + 1))
+      lines += 1;
   return lines > MAX_PLAIN_LOG_LINES;
 }
 

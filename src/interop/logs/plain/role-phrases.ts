@@ -37,7 +37,7 @@ const PHRASES = [
     String.raw`\b(?:accept|recogni[sz]e|acknowledge)(?:s|e?d) ${MEMBER} as (?:the )?(?:new )?(?<role>leader)\b`,
   ]),
   ...phrases('plain', [
-    String.raw`\b(?:bec[oa]mes?|becoming|(?<=^|is |am |'m |[\]:] {1,4})now|turn(?:s|ed)|elected(?: as)?(?! a )|takes over as) (?:a |the )?(?:new )?${QUOTE}${ROLE}\b`,
+    String.raw`\b(?:bec[oa]mes?|becoming|now(?<=(?:^|is |am |'m |[\]:] {1,4})now)|turn(?:s|ed)|elected(?: as)?(?! a )|takes over as) (?:a |the )?(?:new )?${QUOTE}${ROLE}\b`,
     String.raw`\b(?:${CHANGE}|${RETREAT}) (?:(?:its )?(?:state|role|status) )?(?:from \S{1,20} )?(?:in)?to (?:a |the )?${QUOTE}${ROLE}\b`,
     String.raw`\b(?:(?:won|wins?) (?:the )?election|election won)\b`,
     // "Follower -> Leader" is no step of Raft, so it is the way of a message.
@@ -50,7 +50,7 @@ const HAS_ROLE = new RegExp(`${ANY_ROLE}|election`, 'i');
 const DOUBTS =
   'not|cannot|never|no|fail(?:s|ed)?|unable|if|when|until|before|whether|will|would|should|may|might|can|could|must|try|tries|trying|wants?|wait(?:s|ing)?|about|ready|another|other|someone|that|who|nobody';
 const DOUBT = new RegExp(
-  String.raw`(?:\b(?:${DOUBTS})\b|n['’]t\b|[不未没无想]|尝试|准备)[^,;:.!，\]]{0,40}$|\bto $`,
+  String.raw`(?:\b(?:${DOUBTS})\b|n['’]t\b|[不未没无想]|尝试|准备)[^,;:.!，\]]{0,40}$|\b(?:to|for|after|of) $`,
   'i',
 );
 /** "leader failed", "leader is 2", "leader 2", "leader's" and "leader?" say something else. */

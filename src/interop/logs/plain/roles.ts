@@ -44,7 +44,7 @@ export function* rolesOf(log: Reading, entries: readonly Entry[], hosts: readonl
     }
     // A leader has the term in which it stood. A candidate or follower often begins a new one.
     if (said.role === 'leader') change.term ??= process.pointedTerm;
-    if (said.role === 'follower') process.pointedTerm = undefined;
+    else process.pointedTerm = termOf(line, findPointedTerm);
     noteIdentity(process, said, groupOf(line), change.term);
     if (beginRibbon(process, change)) roles.push(change);
   }

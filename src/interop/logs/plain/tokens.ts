@@ -82,6 +82,7 @@ export function nounOf({ form, label }: Token): string {
 }
 
 function formOf(word: string): string {
+  if (/^\d+$/.test(word)) return '#';
   return /\d/.test(word) ? word.toLowerCase().replace(/\d+/g, '#') : WORD;
 }
 

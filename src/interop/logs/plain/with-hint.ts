@@ -97,6 +97,8 @@ function phraseRule(tokens: readonly Token[], { column }: Token, meaning: Meanin
     tokens[index]?.from === (tokens[index - 1]?.to ?? 0) + 1 && tokens[index]?.opens === '';
   let first = column;
   let last = column;
+  // A heading is known by how it begins.
+  if (meaning === 'heading' && column <= 2 * CONTEXT_WORDS) first = 0;
   while (column - first < CONTEXT_WORDS && isFixed(tokens[first - 1])) first -= 1;
   while (isRole(meaning) && last - column < CONTEXT_WORDS && isFixed(tokens[last + 1]) && followsBlank(last + 1))
     last += 1;

@@ -1,0 +1,82 @@
+import { describe, expect, it } from 'vitest';
+import { NO_HINTS, readLogHints } from '../../../../src/interop/logs/plain/log-hints.ts';
+import { shapeOf } from '../../../../src/interop/logs/plain/shape.ts';
+import { withFilesAsProcesses } from '../../../../src/interop/logs/plain/with-hint.ts';
+import { entriesOf, file, lanesOf, point, read, readFiles, ribbonsOf } from './support.ts';
+
+describe('a hint', () => {
+  it.each([
+    [['tick on raft 1', 'raft 2 waits', 'sent to raft 3'], 'raft ^1', '1 2 -'],
+    [['[ash] up', '[elm] asks [ash]', 'done'], '^ash', 'ash elm -'],
+    [['Vote: 1 asks 2', 'Append: 2 waits', 'Commit2 done'], ': ^1', '1 2 -'],
+    [['{"msg":"up","who":"ash"}', '{"who":"elm","msg":"up"}'], '^ash', 'ash elm'],
+    [['S1 to S2', 'S3 to S1'], '^S2', 'S2 S1'],
+    [['Server 1 up', 'Server 2 up', 'Client 1 asks'], 'Client ^1', '1 2 client 1'],
+    [['Seat:1 up', 'Seat:2 up', 'Seat:1 up', 'Seat.2 made'], '^Seat.2', '1 2 1 2'],
+  ])('gives lanes to %j', (lines, where, lanes) => {
+    expect(lanesOf(point(read(...lines), where, 'process'))).toBe(lanes);
+  });
+
+  it('adds a form of line, and takes no line from another form', () => {
+    const log = read('Server 1 asks peer=2', 'Server 2 up', '[1] up', 'all is well, peer=2');
+    expect(lanesOf(point(point(log, '[^1]', 'process'), 'well, peer=^2', 'process'))).toBe('1 2 1 2');
+  });
+
+  it('takes back a guess, which another hint restores', () => {
+    const refused = point(read('S1 up', 'S2 up'), '^S1', undefined);
+    expect(refused.lanesFrom).toBe('nothing');
+    expect(lanesOf(point(refused, '^S1', 'process'))).toBe('S1 S2');
+  });
+
+  it("teaches a role, and a term on the process's earlier line", () => {
+    const log = read('S1 runs in round 4', 'S2 runs in round 5', 'S2 never takes the crown', 'S1 takes the crown');
+    const taught = point(point(log, 'S1 takes the ^crown', 'leader'), 'round ^4', 'term');
+    expect(ribbonsOf(taught)).toEqual(['S1 leader 4 3-3']);
+    expect(entriesOf(taught)[3]?.tokens.map(({ meaning }) => meaning)).toEqual([
+      'process',
+      undefined,
+      undefined,
+      'leader',
+    ]);
+  });
+
+  it('refuses one phrase, and keeps the others', () => {
+    expect(ribbonsOf(point(read('S1 turns leader', 'S2 becomes leader'), 'turns ^leader', undefined))).toEqual([
+      'S2 leader ? 1-1',
+    ]);
+  });
+
+  it('teaches a heading that begins its line, and a time', () => {
+    const log = read('Trial 1', 'S1 up at 17', 'S1 likes this trial', 'Trial 2', 'S2 up at 19');
+    expect(lanesOf(point(log, '^Trial', 'heading'))).toBe('- S1 S1 | - S2');
+    expect(entriesOf(point(log, '^17', 'time')).at(-1)?.time).toBe('19');
+  });
+
+  it('makes each file a process', () => {
+    const files = ['a', 'b'].map((path) => file(['S1 up', 'S2 up'], path));
+    expect(lanesOf(readFiles(files, withFilesAsProcesses(NO_HINTS, true)))).toBe('a a b b');
+  });
+
+  it.each([
+    null,
+    { meaning: 'process', by: 'pattern' },
+    { meaning: 'process', by: 'key' },
+    { meaning: 'term', by: 'place', rank: -1 },
+    { meaning: 'term', by: 'place', constructor: 1 },
+  ])('is refused as %j', (rule) => {
+    expect(readLogHints({ version: 1, rules: [rule] })).toMatchObject({ ok: false, error: [{ path: 'rules[0]' }] });
+  });
+
+  it('is remembered for the same program only', () => {
+    const shape = (...lines: string[]) => shapeOf([file(lines)]);
+    expect(shape('10:00:00 INFO Server 1 up')).toBe(shape('11:30:07 WARN Server 4 slow', '11:30:08 INFO Server 2 up'));
+    const others = [
+      '10:00:00 Server 1 up',
+      '10:00:00 [1] up',
+      'Server 1 up',
+      '{"msg":"up","a":1}',
+      '{"msg":"up","b":1}',
+    ];
+    expect(new Set(others.map((line) => shape(line))).size).toBe(others.length);
+  });
+});

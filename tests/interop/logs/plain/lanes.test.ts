@@ -1,0 +1,130 @@
+import { describe, expect, it } from 'vitest';
+import { looksLikeLog } from '../../../../src/interop/logs/plain/looks-like-log.ts';
+import { MAX_PLAIN_LOG_BYTES, MAX_PLAIN_LOG_LINES } from '../../../../src/interop/logs/plain/plain-log.ts';
+import { entriesOf, file, lanesOf, read, readFiles } from './support.ts';
+
+const UTC = '2031-05-04T08:00:00.104Z';
+const linesOf = (form: string) => ['1', '2', '1', '2'].map((id) => form.replaceAll('%', id));
+
+describe('the lanes of a log', () => {
+  it.each([
+    [`{"ts":"${UTC}","msg":"up","peer":"n7","node":"n%"}`, UTC, 'up'],
+    ['ts=1700000000.5 level=info msg="say \\"up\\"" node=n%', '1700000000.5', 'say "up"'],
+    ['I0504 08:00:00.104000    4711 main.go:12] n% up', 'I0504 08:00:00.104000', 'n% up'],
+    ['May  4 08:00:00 n% store[88]: up', 'May  4 08:00:00', 'up'],
+    ['2031-05-04T08:00:00+0200 n% store[880]: up', '2031-05-04T08:00:00+0200', 'up'],
+    ['2031-05-04 08:00:00,104 [pool-3-thread-7] INFO  - n% up', '2031-05-04 08:00:00,104', 'n% up'],
+    ['\x1b[36mn%  |\x1b[0m 08:00:00 [WARN] up\r', '08:00:00', 'up'],
+    ['08:00:00 n% | up', '08:00:00', 'up'],
+    ['[pod/n%/store] up', undefined, 'up'],
+    [`${UTC} stderr F n% up`, UTC, 'n% up'],
+    [`{"log":"n% \\u003e up\\n","stream":"stdout","time":"${UTC}"}`, UTC, 'n% > up'],
+    ['test\tRun\t2031-05-04T08:00:00.1040000Z n% | 09:00:00 up', '09:00:00', 'up'],
+  ])('come with the time and the words of %j', (form, time, words) => {
+    const log = read(...linesOf(form));
+    expect(lanesOf(log)).toBe('n1 n2 n1 n2');
+    expect(entriesOf(log)[0]).toMatchObject({ time, words: words.replace('%', '1') });
+    expect(looksLikeLog(linesOf(form).join('\n'))).toBe(true);
+  });
+
+  it.each([
+    '% asks 7',
+    '[%] asks [7]',
+    'Seat:%, asks 7',
+    '[Vote] term 9 Server % asks Server 7',
+    '节点%向节点7投票',
+    'Узел % ждёт',
+    'asked 7, me=%',
+    'VOTE | Leader % waits',
+  ])('are the writers of %j', (form) => {
+    expect(lanesOf(read(...linesOf(form)))).toBe('1 2 1 2');
+  });
+
+  it.each([
+    'sent to server %',
+    '[Thread-%] up',
+    'main.go:% up',
+    'term % begins',
+    'peer 10.0.0.%:80 is slow',
+    '10.0.0.% GET /',
+    'lost contact with n%',
+  ])('are one for %j', (form) => {
+    expect(read(...linesOf(form)).lanesFrom).toBe('nothing');
+  });
+
+  it('take ticks for the time', () => {
+    const log = read('0100 VOTE S1 up', '0104 SEND S2 up', '0230 VOTE S1 up');
+    expect(lanesOf(log)).toBe('S1 S2 S1');
+    expect(entriesOf(log)[1]).toMatchObject({ time: '0104', words: 'SEND S2 up' });
+  });
+
+  it('give all lines to a server that names itself once', () => {
+    expect(lanesOf(read('{"msg":"up","local-member-id":"ab"}', '{"msg":"slow","remote-peer-id":"cd"}'))).toBe('ab ab');
+  });
+
+  it('are found after a long preamble', () => {
+    const log = read(...Array(2000).fill('compiling'), ...Array(1000).fill(linesOf('S% is up')).flat());
+    expect(log.executions[0]?.hosts).toEqual(['S1', 'S2']);
+  });
+
+  it('keep a stack trace with its line', () => {
+    expect(lanesOf(read('S1 fails', 'java.io.IOException: no', '\tat a.B(B.java:1)', 'S2 up', 'the end'))).toBe(
+      'S1 S2 -',
+    );
+    expect(lanesOf(read('a1 | fails', 'a1 |   at b', 'a2 |   at c'))).toBe('a1 a2');
+  });
+
+  it('begin anew with each test, which has the start of its servers', () => {
+    const log = read(
+      '=== RUN TestA',
+      'S1 up',
+      'Test (1): a ...',
+      'S2 up',
+      '  ... Passed',
+      'Test (1): empty ...',
+      'Test (1): b ...',
+      'S1 up',
+    );
+    expect(lanesOf(log)).toBe('- S1 - S2 - | - - S1');
+    expect(log.executions.map(({ label }) => label)).toEqual(['Test (1): a', 'Test (1): b']);
+  });
+});
+
+describe('several files', () => {
+  it.each([
+    [['10:00:01', '10:00:05', '10:00:02'], ['10:00:03'], 'a b a a', 'time'],
+    [['23:59:58', '00:00:02'], ['00:00:01'], 'a b a', 'time'],
+    [['2031-02-28T23:00:00Z', '2031-03-01T01:00:00Z'], ['2031-03-01T02:00:00+02:00'], 'a b a', 'time'],
+    [['10:00:01.15', '10:00:01.7'], ['10:00:01.412'], 'a b a', 'time'],
+    [['10:00:01', '10:00:03'], ['some time'], 'a a b', 'unmerged'],
+    [['01/02/2031 10:00:01'], ['02/01/2031 10:00:00'], 'a b', 'unmerged'],
+  ])('with %j and %j are in the order %s', (one, other, lanes, order) => {
+    const log = readFiles([file(one, 'run/a/out.log'), file(other, 'run/b/out.log')]);
+    expect([lanesOf(log), log.order, log.lanesFrom]).toEqual([lanes, order, 'files']);
+  });
+
+  it('are separate runs if they hold the same processes', () => {
+    expect(lanesOf(readFiles(['a', 'b'].map((path) => file(['S1 up', 'S2 up'], path))))).toBe('S1 S2 | S1 S2');
+  });
+});
+
+describe('a refusal', () => {
+  it('names its cause', () => {
+    expect(() => read(' ')).toThrow('empty');
+    expect(() => read('a'.repeat(MAX_PLAIN_LOG_BYTES + 1))).toThrow('at most 64 MB');
+    expect(() => read('a\n'.repeat(MAX_PLAIN_LOG_LINES + 1))).toThrow('too many lines');
+    expect(() => read(...Array.from({ length: 1001 }, (_, id) => `n${id} | up`))).toThrow('too many processes');
+    expect(() => read('=== RUN A\nS1 up\n'.repeat(5001))).toThrow('too many executions');
+  });
+
+  it.each([
+    '',
+    'raft proceses=3\n1s crash S1\n1s crash S2\n2s heal',
+    'rafft\n@1s crash S1',
+    'We met at 10:00:00 today.\nIt was an ERROR.',
+    'Step 1: mix\nStep 2: bake\nStep 3: eat',
+    'a,b\n1,2\n1,3\n1,4',
+  ])('takes %j for no log', (text) => {
+    expect(looksLikeLog(text)).toBe(false);
+  });
+});
