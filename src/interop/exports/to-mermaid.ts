@@ -20,49 +20,85 @@ interface Words {
   readonly roles: readonly { readonly id: string; readonly title: string }[];
 }
 
+/** The line for the event `id`. An arrow also has the id of its `send`. */
+interface Row {
+  readonly id: number;
+  readonly text: string;
+  readonly send?: number;
+}
+
 /** Messages that end between `from` and `to` (µs), roles that change, crashes; or a sentence where they are too many. */
 export function toMermaid(trace: Trace, protocol: Words, from: TrueTime, to: TrueTime): Result<string, string> {
-  const lines = ['sequenceDiagram', ...trace.lanes.map((name) => `    participant ${declaration(name)}`)];
+  const rows: Row[] = [];
   let messages = 0;
   for (let id = trace.countAt(from - 1); id < trace.countAt(to); id += 1) {
-    const event = trace.event(id);
-    const process = idOf(event.process ?? '');
-    switch (event.kind) {
-      case 'receive':
-        messages += 1;
-        lines.push(`    ${idOf(event.from)}->>${process}: ${plain(protocol.caption(event.type, event.payload))}`);
-        break;
-      case 'lost': {
-        const send = trace.event(trace.cause(id));
-        if (send.kind !== 'send') break;
-        messages += 1;
-        lines.push(
-          `    ${idOf(send.process ?? '')}-x${idOf(send.to)}: ${plain(protocol.caption(send.type, send.payload))} (${event.reason})`,
-        );
-        break;
-      }
-      case 'step': {
-        if (event.name !== 'role') break;
-        const { role, ...rest } = event.detail;
-        // Code may have a term and no role.
-        const title =
-          role === undefined ? [] : [protocol.roles.find((one) => one.id === role)?.title ?? valueText(role)];
-        const numbers = Object.entries(rest).map(([name, value]) => `${name} ${valueText(value)}`);
-        lines.push(`    Note over ${process}: ${plain([...title, ...numbers].join(', '))}`);
-        break;
-      }
-      case 'crash':
-      case 'restart':
-      case 'pause':
-      case 'resume':
-        lines.push(`    Note over ${process}: ${'wiped' in event ? 'restart with an empty disk' : event.kind}`);
-        break;
-      default:
-        break;
-    }
+    const row = rowOf(trace, protocol, id);
+    if (row !== undefined) rows.push(row);
+    if (row?.send !== undefined) messages += 1;
     if (messages > MAX_MESSAGES) return fail(`more than ${MAX_MESSAGES} messages are in view: zoom in until fewer are`);
   }
-  return ok(`${lines.join('\n')}\n`);
+  const lines = [...trace.lanes.map((name) => `participant ${declaration(name)}`), ...withDepartures(trace, rows)];
+  return ok(`${['sequenceDiagram', ...lines].join('\n    ')}\n`);
+}
+
+function rowOf(trace: Trace, protocol: Words, id: number): Row | undefined {
+  const event = trace.event(id);
+  const process = idOf(event.process ?? '');
+  switch (event.kind) {
+    case 'receive': {
+      const text = `${idOf(event.from)}->>${process}: ${plain(protocol.caption(event.type, event.payload))}`;
+      return { id, text, send: trace.cause(id) };
+    }
+    case 'lost': {
+      const send = trace.event(trace.cause(id));
+      if (send.kind !== 'send') return undefined;
+      const words = `${plain(protocol.caption(send.type, send.payload))} (${event.reason})`;
+      return { id, text: `${idOf(send.process ?? '')}-x${idOf(send.to)}: ${words}`, send: send.id };
+    }
+    case 'step': {
+      if (event.name !== 'role') return undefined;
+      const { role, ...rest } = event.detail;
+      // Code may have a term and no role.
+      const title = role === undefined ? [] : [protocol.roles.find((one) => one.id === role)?.title ?? valueText(role)];
+      const numbers = Object.entries(rest).map(([name, value]) => `${name} ${valueText(value)}`);
+      return { id, text: `Note over ${process}: ${plain([...title, ...numbers].join(', '))}` };
+    }
+    case 'crash':
+    case 'restart':
+    case 'pause':
+    case 'resume':
+      return { id, text: `Note over ${process}: ${'wiped' in event ? 'restart with an empty disk' : event.kind}` };
+    default:
+      return undefined;
+  }
+}
+
+/** The rows' lines, with the comments by which `readMermaid` puts a send back in its place. */
+function withDepartures(trace: Trace, rows: readonly Row[]): readonly string[] {
+  const sends = displacedSends(trace, rows);
+  const departures = sends.map((id, index): Row => ({ id, text: `%% m${index + 1} is sent here` }));
+  return [...departures, ...rows]
+    .sort((a, b) => a.id - b.id)
+    .flatMap(({ text, send }) =>
+      send !== undefined && sends.includes(send) ? [`%% m${sends.indexOf(send) + 1} ends here`, text] : [text],
+    );
+}
+
+/** The sends that cannot stand at their arrow, in order: the sender's next event is written before it, or there are copies. */
+function displacedSends(trace: Trace, rows: readonly Row[]): readonly number[] {
+  const endsOf = new Map<number, readonly number[]>();
+  for (const { id, send } of rows) if (send !== undefined) endsOf.set(send, [...(endsOf.get(send) ?? []), id]);
+  // A loss is no event of a process.
+  const events = [...endsOf.keys(), ...rows.map(({ id }) => id).filter((id) => trace.kind(id) !== 'lost')];
+  const nextPlaceOfLane = new Map<number, number>();
+  const displaced: number[] = [];
+  for (const id of events.sort((a, b) => b - a)) {
+    const [place = id, ...copies] = endsOf.get(id) ?? [];
+    const isDisplaced = copies.length > 0 || place > (nextPlaceOfLane.get(trace.lane(id)) ?? place);
+    if (isDisplaced) displaced.push(id);
+    nextPlaceOfLane.set(trace.lane(id), isDisplaced ? id : place);
+  }
+  return displaced.reverse();
 }
 
 /** No name of a process has an underscore, so no two get the same id. */

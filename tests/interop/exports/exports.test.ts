@@ -40,7 +40,9 @@ describe('Mermaid', () => {
     expect(lines.filter((line) => line.includes('-x')).length).toBe(count('lost'));
     expect(count('lost')).toBeGreaterThan(0);
     for (const line of lines.slice(1).filter((one) => one !== ''))
-      expect(line).toMatch(/^ {4}(participant \w+|\w+(->>|-x)\w+: [^;#:]+|Note over \w+: [^;#:]+)$/);
+      expect(line).toMatch(
+        /^ {4}(participant \w+|%% m\d+ (is sent|ends) here|\w+(->>|-x)\w+: [^;#:]+|Note over \w+: [^;#:]+)$/,
+      );
   });
 
   it('gives a process that is called like a keyword another id, and shows its name', () => {

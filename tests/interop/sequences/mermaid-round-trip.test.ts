@@ -1,0 +1,69 @@
+import { describe, expect, it } from 'vitest';
+import type { Simulation } from '../../../src/core/sim/engine/simulation.ts';
+import { hash } from '../../../src/core/sim/randomness.ts';
+import type { Trace } from '../../../src/core/sim/trace/trace.ts';
+import { toMermaid } from '../../../src/interop/exports/to-mermaid.ts';
+import { protocols } from '../../../src/protocols/catalog.ts';
+import { galleryRun, runText } from '../../support/gallery-run.ts';
+import { runCount } from '../../support/run-count.ts';
+import { onlySequence } from './outline.ts';
+
+const RUNS = protocols.flatMap(({ id, gallery }) => gallery.map(({ path }) => `${id}/${path}`));
+
+/** Each process's sends and receipts. Arrows are numbered in the order in which they end. */
+function trueOrder(trace: Trace, from: number, to: number): string[][] {
+  const ids = Array.from({ length: trace.countAt(to) }, (_, id) => id);
+  const ends = ids.slice(trace.countAt(from - 1)).filter((id) => ['receive', 'lost'].includes(trace.kind(id)));
+  const lanes = trace.lanes.map((): string[] => []);
+  for (const id of ids) {
+    const sent = ends.flatMap((end, arrow) => (trace.cause(end) === id ? [arrow] : []));
+    if (sent.length > 0) lanes[trace.lane(id)]?.push(`send ${sent}`);
+    if (trace.kind(id) === 'receive' && ends.includes(id)) lanes[trace.lane(id)]?.push(`receive ${ends.indexOf(id)}`);
+  }
+  return lanes;
+}
+
+function readOrder(text: string): string[][] {
+  const { participants, statements } = onlySequence(text);
+  const arrows = statements.filter((one) => one.kind === 'message');
+  const lanes = participants.map((): string[] => []);
+  for (const one of statements) {
+    const sent = arrows.filter((arrow) =>
+      one.kind === 'departure' ? arrow.departure === one.id : arrow === one && arrow.departure === undefined,
+    );
+    lanes[sent[0]?.from ?? -1]?.push(`send ${sent.map((arrow) => arrows.indexOf(arrow))}`);
+    if (one.kind === 'message' && !one.isLost) lanes[one.to ?? -1]?.push(`receive ${arrows.indexOf(one)}`);
+  }
+  return lanes;
+}
+
+/** Halves the window until it can be exported. */
+function expectRoundTrip(run: Simulation, from: number, to: number): string {
+  const text = toMermaid(run.trace, run.protocol, from, to);
+  if (!text.ok) return expectRoundTrip(run, from, Math.floor((from + to - 1) / 2));
+  expect(onlySequence(text.value)).toMatchObject({ participants: run.trace.lanes, skipped: [] });
+  expect(readOrder(text.value)).toEqual(trueOrder(run.trace, from, to));
+  return text.value;
+}
+
+describe('the Mermaid export, read back', () => {
+  it.each(Array.from({ length: runCount(15) }, (_, seed) => seed))(
+    'has the order of each process in gallery run %i',
+    (seed) => {
+      const run = galleryRun(RUNS[hash(seed, 'run') % RUNS.length] ?? '');
+      expectRoundTrip(run, 0, run.scenario.duration);
+      expectRoundTrip(run, run.trace.event(hash(seed, 'from') % run.trace.length).at, run.scenario.duration);
+    },
+  );
+
+  it('has one send for the copies of a message', () => {
+    const text = expectRoundTrip(runText('raft duration=1s\nnetwork duplicate=30% loss=20%'), 0, 1_000_000);
+    expect(text.split('ends here').length).toBeGreaterThan(text.split('is sent here').length);
+  });
+
+  it('needs no comments where messages take turns', () => {
+    const text = expectRoundTrip(runText('raft processes=2 duration=1s\nnetwork delay=1ms'), 0, 1_000_000);
+    expect(text).toContain('->>');
+    expect(text).not.toContain('%%');
+  });
+});
