@@ -7,7 +7,7 @@ import { isBareSequence, plantUmlType } from './plantuml/diagram-type.ts';
 
 const SEQUENCE = 'sequence diagram';
 /** A paste without `@startuml` is short. Longer files, such as logs, are not searched for one. */
-const MAX_BARE_LINES = 1000;
+const MAX_BARE_LINES = 200;
 
 export function hasSequence(text: string): boolean {
   return findSequences(text).length > 0;

@@ -1,5 +1,5 @@
 /** Cuts the text of Mermaid and PlantUML diagrams out of Markdown, reST, AsciiDoc, HTML and the comments of code. */
-import { indexFrom, type Line, squeezed } from './line.ts';
+import { indexFrom, type Line, singleSpaced, squeezed } from './line.ts';
 import { mermaidHeader } from './mermaid/header.ts';
 import type { Sequence } from './sequence.ts';
 
@@ -16,25 +16,29 @@ interface Opening {
   readonly name: string;
   /** The diagram's text on the opening line. */
   readonly rest?: string;
-  /** Without it, the diagram ends with its indentation. */
+  /** Without it, the diagram is what is indented under the opening line. */
   readonly closing?: RegExp;
+  /** It may be an indented block of code, which ends at a paragraph that is indented less. */
+  readonly isIndented?: boolean;
   readonly isHtml?: boolean;
 }
 
 /** Indentation, and the signs of quotes, lists and comments. */
 const MARGIN = /^(?:[\s>*#;%]|\/[/*]!?\/?|<!--|--?\s|\d{1,3}\.\s){0,200}/;
-const NAME = /\b(?:mermaid|mmd|plantuml|puml|uml)/i;
+const NAME = /\b(?:mermaid|mmd|plantuml|puml|uml)(?![\w./-])/i;
 const FENCE = /^\s*(?:```|~~~|:::)/;
 const RULER = /^(?:-{4,}|\.{4,})\s*$/;
 /** The end of anything that may hold a diagram without naming its language. */
 const ANY_CLOSING = /^\s*(?:```|~~~|:::|"""|'''|`|-->|\*\/|<\/|-{4}|\.{4}|sequenceDiagram\s*$)/;
+/** A file that begins with a diagram has nothing around it. */
+const NEXT_DIAGRAM = /^\s*(?:```|sequenceDiagram\s*$)/;
 const WRAPPERS = [
   { opening: /^(?:`{3,}|~{3,}|:{3,})[^`~:][^`]*$/, closing: FENCE },
-  { opening: /^\{\{[<%] ?\w[^}]*\}\}/, closing: /\{\{[<%] ?\// },
+  { opening: /^\{\{[<%] ?(?:mermaid|plantuml)[^}]*\}\}/, closing: /\{\{[<%] ?\// },
   { opening: /^\{% ?(?:mermaid|plantuml|uml)[^}]*\}/, closing: /\{% ?end/ },
   {
-    opening: /^(?:<(?:div|pre|code|mermaid|uml)\b[^<>]*> ?){1,3}/,
-    closing: /<\/(?:div|pre|code|mermaid|uml)>/,
+    opening: /^(?:<(?:div|pre|code|mermaid|plantuml|uml)\b[^<>]*> ?){1,3}/,
+    closing: /<\/(?:div|pre|code|mermaid|plantuml|uml)>|^\s*```/,
     isHtml: true,
   },
   { opening: /^\.\. (?:\w+::|(?:code-block|code|sourcecode):: \w+)$/ },
@@ -49,12 +53,15 @@ export function findSources(lines: readonly Line[]): readonly Source[] {
   for (let index = 0; index < lines.length; index += 1) {
     const text = lines[index]?.text ?? '';
     const [margin = ''] = MARGIN.exec(text) ?? [];
-    const words = squeezed({ text: text.slice(margin.length), number: 0 }).text;
+    const words = singleSpaced(text.slice(margin.length));
     const isFirst = index === first.index && first.type !== undefined;
     const opening = isFirst
-      ? { name: 'mermaid', rest: words, closing: ANY_CLOSING }
+      ? { name: 'mermaid', rest: words, closing: NEXT_DIAGRAM }
       : openingOf(words, lines[index - 1]?.text ?? '');
-    if (opening === undefined) {
+    // A heading or an item of a list may be just the word that begins a diagram.
+    const isMention =
+      opening?.rest === words && /^\s*(?:#+|[*-]|\d+\.)\s/.test(margin) && !isContinued(lines, index, margin);
+    if (opening === undefined || isMention) {
       if (/^\s*(?:```|~~~)[^`]*$/.test(text)) isInCode = !isInCode;
       else if (!isInCode && index >= first.index) heading = headingOf(text, lines[index + 1]?.text ?? '') ?? heading;
       continue;
@@ -70,7 +77,8 @@ export function findSources(lines: readonly Line[]): readonly Source[] {
 }
 
 function openingOf(words: string, previous: string): Opening | undefined {
-  if (/^sequenceDiagram ?(?:$|;|%%)/.test(words)) return { name: 'mermaid', rest: words, closing: ANY_CLOSING };
+  if (/^sequenceDiagram ?(?:$|;|%%)/.test(words))
+    return { name: 'mermaid', rest: words, closing: ANY_CLOSING, isIndented: previous.trim() === '' };
   if (/^[@\\]start(?:uml|mindmap|gantt|wbs|json|yaml|salt|ditaa|dot)\b/i.test(words))
     return { name: 'uml', rest: words, closing: /^\s*(?:[@\\](?:end[a-z]+\s*$|enduml|startuml)|```)/i };
   if (RULER.test(words)) {
@@ -96,6 +104,8 @@ function bodyOf(lines: readonly Line[], start: number, margin: string, opening: 
     const text = index === start ? (opening.rest ?? '') : whole.slice(whole.indexOf(sign) + sign.length);
     const column = whole.length - text.trimStart().length;
     if (isLater && opening.closing === undefined && text.trim() !== '' && column <= margin.length) break;
+    if (isLater && opening.isIndented && sign === '' && column < margin.length && body.at(-1)?.text.trim() === '')
+      break;
     const end = opening.closing === undefined ? -1 : text.search(opening.closing);
     if (isLater && end === 0) break;
     const inside = end > 0 ? text.slice(0, end) : text;
@@ -111,6 +121,10 @@ function bodyOf(lines: readonly Line[], start: number, margin: string, opening: 
 function repeatedSign(margin: string, next: string): string {
   const sign = margin.trim().replace(/^\/\*[*!]?/, '*');
   return next.trimStart().startsWith(sign) ? sign : '';
+}
+
+function isContinued(lines: readonly Line[], index: number, margin: string): boolean {
+  return /[#*]/.test(repeatedSign(margin, lines[index + 1]?.text ?? ''));
 }
 
 function unescaped(html: string): string {

@@ -5,8 +5,12 @@ export interface Line {
 }
 
 /** Trimmed, with single blanks. The grammars rely on it: they match a gap with ` ?`, which cannot backtrack far. */
+export function singleSpaced(text: string): string {
+  return text.replace(/[\s\p{Cc}]+/gu, ' ').trim();
+}
+
 export function squeezed({ text, number }: Line): Line {
-  return { text: text.replace(/[\s\p{Cc}]+/gu, ' ').trim(), number };
+  return { text: singleSpaced(text), number };
 }
 
 /** The index of the first line from `start` on that passes the test, or the number of lines. */

@@ -79,7 +79,9 @@ function withoutTags(text: string): string {
 function characterOf(entity: string): string | undefined {
   if (!/^(?:\d+|x[\da-f]+)$/i.test(entity)) return ENTITIES.get(entity);
   const code = Number(`0${entity}`);
-  return code > 0x10ffff ? undefined : String.fromCodePoint(code).replace(/(?!\n)[\p{Cc}\p{Cs}]/u, ' ');
+  if (code > 0x10ffff) return undefined;
+  const character = String.fromCodePoint(code);
+  return /(?!\s)[\p{Cc}\p{Cs}]/u.test(character) ? undefined : character;
 }
 
 function tidy(text: string): string {

@@ -10,8 +10,8 @@ import { mermaidHeader } from './header.ts';
 
 type Rule = readonly [RegExp, (builder: SequenceBuilder, first: string, second: string) => void];
 
-/** A keyword and its label. `loop-1->>B` and `alt ->> B` begin with a name instead. */
-const labelled = (keyword: string) => new RegExp(`^(?:${keyword})\\b(?!-| --?[>x)])(.*)`, 'i');
+/** A keyword and its label. `loop-1->>B: x` and `alt ->> B: x` begin with a name instead. */
+const labelled = (keyword: string) => new RegExp(`^(?:${keyword})\\b(?!-| --?[>x)][^:]*:)(.*)`, 'i');
 
 const RULES: readonly Rule[] = [
   [/^(?:create )?(?:participant|actor) (?!-)(.+)/i, declare],
@@ -29,7 +29,7 @@ const RULES: readonly Rule[] = [
   [/^end ?(?:$|%%|#)/i, (builder) => builder.close()],
   [labelled('activate|deactivate|destroy'), (builder) => builder.skip('activation')],
   [labelled('autonumber'), (builder) => builder.skip('numbering')],
-  [labelled('links?|details'), (builder) => builder.skip('include')],
+  [/^(?:links?|details) [^:>]+:/i, (builder) => builder.skip('include')],
   [labelled('properties|accTitle|accDescr'), (builder) => builder.skip('styling')],
   [labelled('title'), entitle],
 ];
@@ -66,7 +66,10 @@ function bodyOf(lines: readonly Line[], builder: SequenceBuilder): readonly Line
     if (closing !== undefined) {
       builder.skip('styling', number);
       skippedUntil = indexFrom(lines, index, (later) => later.includes(closing));
-      if (skippedUntil === lines.length) builder.refuse(`the closing "${closing}" is missing`, number);
+      const last = lines[skippedUntil];
+      if (last !== undefined)
+        body.push({ ...last, text: last.text.slice(last.text.indexOf(closing) + closing.length) });
+      else builder.refuse(`the closing "${closing}" is missing`, number);
     } else if (index >= header) body.push({ text: index === header ? text.replace(/^\w+ ?/, '') : text, number });
     else if (text.startsWith('title:')) builder.title = mermaidWords(text.replace(/^title: ?(["']?)(.*)\1$/, '$2'));
     else if (text.startsWith('config:')) builder.skip('styling', number);

@@ -18,7 +18,7 @@ interface Span {
 }
 
 const SPANS: readonly Span[] = [
-  { opening: /^(?:[/&] ?)?[hr]?note\b[^:]*$/i, closing: /^end ?[hr]?note$/i, end: 'end note' },
+  { opening: /^(?:[/&] ?)?[hr]?note\b(?! ")[^:]*$/i, closing: /^end ?[hr]?note$/i, end: 'end note' },
   { opening: /^ref(?: ?#\w+)? over [^:]*$/i, closing: /^end(?: ?ref)?$/i, end: 'end ref' },
   { opening: /^title$/i, closing: /^end ?title$/i, end: 'end title' },
   { opening: /^caption$/i, closing: /^end ?caption$/i, end: 'end caption' },
@@ -46,8 +46,8 @@ export function commandsOf(written: readonly Line[]): readonly Command[] {
   let end = -1;
   for (const [index, line] of lines.entries()) {
     if (index <= end || line.text === '') continue;
-    // A colon in a quoted name begins no label.
-    const outline = line.text.replace(/"[^"]*"/g, '""');
+    // A colon in a quoted name or in a style begins no label.
+    const outline = line.text.replace(/"[^"]*"|[#;](?:back|line|text):(?=\w)/g, '""');
     const span = SPANS.find(({ opening }) => opening.test(outline));
     if (span === undefined || plantUmlArrow(line.text) !== undefined) commands.push(line);
     else {

@@ -9,20 +9,23 @@ const ONLY_IN_SEQUENCES = /^(?:participant |activate |autonumber\b|[hr]?note ove
 const KEYWORD =
   /^(?:(?:alt|else|opt|loop|par|break|critical|group|end|box|[hr]?note|ref|title|(?:de|auto)?activate|create|destroy|return|autonumber|skinparam|hide|@enduml)\b|==.*==$|\.\.\.|\|\||![a-z$])/i;
 
+/** A log's time, address or level. */
+const LOG_WORD = /^(?:[\d@.]|(?:trace|debug|info|warn|warning|error|fatal)$)/i;
+
 const OTHER_TYPES: readonly (readonly [RegExp, string])[] = [
   [/^@startmindmap/i, 'mind map'],
   [/^@startgantt/i, 'Gantt chart'],
   [/^@start(?!uml)/i, 'diagram of another type'],
   [/^(?:robust|concise|binary|clock) /i, 'timing diagram'],
-  [/^(?:abstract|class|enum) /i, 'class diagram'],
+  [/^(?:abstract|class|enum) |^\w+ "[^"]*" ?[<*o]?[-.]/i, 'class diagram'],
   [/^state |^\[\*\]|> ?\[\*\]/i, 'state diagram'],
   [/^(?:start$|stop$|:.*;$|if ?\(|while ?\(|\(\*)/i, 'activity diagram'],
-  [/^usecase |^\([^()]+\)|^[^:]*> \([^()]+\)/i, 'use case diagram'],
+  [/^usecase |^\([^()]+\)|^[^:]*> ?\([^()]+\)/i, 'use case diagram'],
   [/^(?:object|map) /i, 'object diagram'],
   [/^component |^\[[\p{L}][^[\]]*\]|^[^:]*> ?\[[^[\]]+\]/iu, 'component diagram'],
   [/^(?:node|cloud|artifact|storage|agent) /i, 'deployment diagram'],
   [
-    /^(?:(?:package|namespace|rectangle|interface|folder|frame|card|file|digraph) |left to right direction|(?:entity|database) .*\{$)/i,
+    /^(?:(?:package|namespace|rectangle|interface|folder|frame|card|file|digraph) |(?:left to right|top to bottom) direction|(?:entity|database) .*\{$)/i,
     'diagram of another type',
   ],
   [/^[\w"]+ ?(?:<\|[-.]|[*o]--|<?\.\.|-+(?:\|>|\*)|-- |-+(?:up|down|left|right|[udlr])-)/i, 'diagram of another type'],
@@ -31,7 +34,8 @@ const OTHER_TYPES: readonly (readonly [RegExp, string])[] = [
 /** undefined: it has no commands. */
 export function plantUmlType(lines: readonly Line[]): string | undefined {
   const commands = commandsOf(lines)
-    .map(({ text }) => text)
+    // A constant may stand for a name.
+    .map(({ text }) => text.replaceAll('$', ''))
     .filter((text) => !/^.(?:start|end)uml/i.test(text));
   if (commands.length === 0) return undefined;
   const rest = commands.filter((text) => plantUmlArrow(text) === undefined);
@@ -39,15 +43,15 @@ export function plantUmlType(lines: readonly Line[]): string | undefined {
   const telling = rest.filter((text) => !KEYWORD.test(text));
   const other = OTHER_TYPES.find(([pattern]) => telling.some((text) => pattern.test(text)));
   if (other !== undefined) return other[1];
-  if (rest.length < commands.length || rest.some((text) => DECLARATION.test(text))) return 'sequence diagram';
+  if (rest.length < commands.length || rest.some((text) => DECLARATION.test(text) || text.includes('->')))
+    return 'sequence diagram';
   return rest.some((text) => /^!(?!theme|pragma)/.test(text))
     ? 'diagram made of macros or included files'
-    : 'diagram of another type';
+    : 'diagram without messages';
 }
 
 /**
  * Whether a text without `@startuml` is a diagram all the same. Every line must be a command, and one a labelled arrow.
- * A name that begins with a digit may be a log's time or address.
  */
 export function isBareSequence(lines: readonly Line[]): boolean {
   let hasMessage = false;
@@ -55,7 +59,7 @@ export function isBareSequence(lines: readonly Line[]): boolean {
     const arrow = plantUmlArrow(text);
     if (arrow === undefined) {
       if (missing !== undefined || !(KEYWORD.test(text) || DECLARATION.test(text))) return false;
-    } else if ([arrow.left, arrow.right].some((name) => /^[\d@.]/.test(name?.id ?? ''))) return false;
+    } else if ([arrow.left, arrow.right].some((name) => LOG_WORD.test(name?.id ?? ''))) return false;
     else hasMessage ||= arrow.left !== undefined && arrow.right !== undefined && arrow.label !== '';
   }
   return hasMessage;

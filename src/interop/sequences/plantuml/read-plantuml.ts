@@ -14,7 +14,9 @@ interface Reading {
   readonly builder: SequenceBuilder;
   /** The messages that began the open activations. `return` answers the last. */
   readonly calls: Message[];
+  /** The message to which a note or an activation belongs. After an `end`, they belong to the block. */
   last: Message | undefined;
+  lastReturn: Message | undefined;
   isAutoactivating: boolean;
 }
 
@@ -23,7 +25,7 @@ type Parts = Readonly<Record<string, string | undefined>>;
 type Rule = readonly [RegExp, (reading: Reading, parts: Parts) => void];
 
 const BLOCKS: readonly Block['keyword'][] = ['loop', 'opt', 'alt', 'par', 'break', 'critical', 'group'];
-const COLOUR = String.raw`(?: ?#[\w/|\\-]+)?`;
+const COLOUR = String.raw`(?: ?#[\w/|\\;.-]+(?:(?<=[#;](?:back|line|text)):[\w;.]+){0,3})?`;
 const STEREOTYPE = '(?: ?<<.{1,200}?>>)?';
 const LINK = String.raw`(?: ?\[\[[^[\]]*\]\])?`;
 const NAMES = `(?<names>${NAME}(?: ?, ?${NAME}){0,50})`;
@@ -50,7 +52,7 @@ const RULES: readonly Rule[] = [
     whole(`(?:else|also)${COLOUR}(?: (?<label>.*))?`),
     ({ builder }, { label = '' }) => builder.branch('else', plantUmlWords(label)),
   ],
-  [/^end(?: |$)/i, ({ builder }) => builder.close()],
+  [/^end(?: |$)/i, closeBlock],
   [whole(`(?<change>activate|deactivate|destroy)(?: (?<name>${NAME}))?${COLOUR}${COLOUR}`), changeLifeline],
   [whole(`(?<name>${NAME}) ?(?<change>\\+\\+|--)${COLOUR}`), changeLifeline],
   [/^autoactivate(?: (?<state>on|off))?$/i, autoactivate],
@@ -66,7 +68,7 @@ const RULES: readonly Rule[] = [
   [/^autonumber\b/i, ({ builder }) => builder.skip('numbering')],
   [/^url (?:of|for) /i, ({ builder }) => builder.skip('include')],
   [
-    /^(?:skinparam|skin|hide|show|scale|sprite|footbox|mainframe|caption|legend|ignore newpage|autonewpage)\b/i,
+    /^(?:skinparam|skin|hide|show|scale|sprite|footbox|mainframe|caption|legend|ignore newpage|autonewpage|minwidth|rotate)\b/i,
     ({ builder }) => builder.skip('styling'),
   ],
   // Also spacing, and a duration between two anchors.
@@ -78,7 +80,7 @@ const RULES: readonly Rule[] = [
 
 export function readPlantUml(source: Source): Result<Sequence, string> {
   const builder = new SequenceBuilder();
-  const reading: Reading = { builder, calls: [], last: undefined, isAutoactivating: false };
+  const reading: Reading = { builder, calls: [], last: undefined, lastReturn: undefined, isAutoactivating: false };
   for (const command of preprocess(commandsOf(source.lines), builder)) {
     builder.line = command.number;
     const arrow = plantUmlArrow(command.text);
@@ -114,7 +116,8 @@ function send(reading: Reading, arrow: Arrow): void {
 }
 
 function reply(reading: Reading, { label = '' }: Parts): void {
-  const call = reading.calls.pop() ?? reading.last;
+  // Without an activation it answers the last message, unless that is an answer itself.
+  const call = reading.calls.pop() ?? (reading.last === reading.lastReturn ? undefined : reading.last);
   if (call === undefined) {
     reading.builder.skip('unknown');
     return;
@@ -128,6 +131,7 @@ function reply(reading: Reading, { label = '' }: Parts): void {
     isLost: false,
     isTwoWay: false,
   };
+  reading.lastReturn = reading.last;
   reading.builder.add(reading.last);
 }
 
@@ -168,6 +172,11 @@ function besideMessage({ builder, last }: Reading, side: string): readonly numbe
 
 function openBlock({ builder }: Reading, { keyword = '', label = '' }: Parts): void {
   builder.openBlock(BLOCKS.find((one) => one === keyword.toLowerCase()) ?? 'group', plantUmlWords(label));
+}
+
+function closeBlock(reading: Reading): void {
+  reading.builder.close();
+  reading.last = undefined;
 }
 
 /** A delay or a new page is only space, unless it has words. */
