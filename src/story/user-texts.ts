@@ -1,4 +1,6 @@
 /** Finds the ids of processes in the user's own keys, values and names, where they stand for no process. */
+
+import { LINE_BREAK } from '../core/sim/mark.ts';
 import type { ProtocolDefinition } from '../core/sim/protocol.ts';
 import type { Json, ProcessId, Scenario } from '../core/sim/scenario.ts';
 
@@ -62,7 +64,9 @@ function dataOf({
   });
   const stored = Object.values(initial).flatMap((fields) => Object.entries(fields).flat());
   // A prompt's text follows its name: `broadcast:Lunch?`.
-  const prompted = faults.map((fault) => fault.kind === 'trigger' && /:(.+)/s.exec(fault.timer)?.[1]);
+  const prompted = faults.flatMap((fault) =>
+    fault.kind === 'trigger' ? [/:(.+)/s.exec(fault.timer)?.[1], ...(fault.label?.split(LINE_BREAK) ?? [])] : [],
+  );
   return [...asked, ...prompted, ...stored, ...Object.values(options)].filter((one) => typeof one === 'string');
 }
 

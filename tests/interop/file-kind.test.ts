@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { ok } from '../../src/core/base/result.ts';
 import { kindOf, linkIn } from '../../src/interop/file-kind.ts';
 import { findRuns } from '../../src/interop/find-runs.ts';
+import { refusalOf } from '../../src/interop/foreign-formats.ts';
 import { asEdn, historyTxt } from '../support/jepsen.ts';
 
 const TXT = historyTxt('0 write 1');
@@ -33,10 +34,29 @@ describe('a file is told by its content', () => {
     ['log', '(?<host>\\w+)@(?<clock>{.*})\n\n'],
     ['log', '[INFO] [node2] {"node0" : 9, "node2" : 9} Received'],
     ['log', '{"TracerIdentity":"a","VectorClock":{"a":1}}'],
+    ['sequence', '@startuml\ntitle "Votes"\nA -> B : {"term":1}\n@enduml'],
+    ['sequence', '---\ntitle: Votes\n---\nsequenceDiagram\nA->>B: ask'],
+    ['sequence', '---\ntitle: Design\n---\n# Votes\n```mermaid\nsequenceDiagram\nA->>B: ask\n```'],
+    ['scenario', '# @startuml\n# A -> B : ask\n# @enduml\nraft seed=2'],
+    ['plain-log', 'web 10:00:01 served duration=5ms\nweb 10:00:02 served duration=7ms'],
+    ['plain-log', '{"msg":"up","protocol":"tcp","trace_id":"1","span_id":"2"}\n{"msg":"down","protocol":"tcp"}'],
     ['empty', '\ufeff \n'],
     ['unknown', 'Dear all,\nit broke.'],
   ])('%s: %j', (kind, text) => {
     expect(kindOf(text)).toBe(kind);
+  });
+
+  it.each([
+    ['Zipkin', '[{"traceId":"1","id":"2","localEndpoint":{"serviceName":"shop"}}]'],
+    ['Jaeger', '{"data":[{"spans":[{"spanID":"1","operationName":"get","process":{"tags":[{"type":"bool"}]}}]}]}'],
+    ['OpenTelemetry', '\ufeff{\r\n"resourceSpans": []}'],
+    ['TLC', 'State 1: <Initial predicate>\n/\\ x = 0'],
+    ['Quint', '[State 0] { x: 0 }\n[State 1] { x: 1 }'],
+    ['ITF', '{"vars":["x"],"states":[{"#meta":{"index":0},"x":1}]}'],
+    ['Mermaid flowchart', 'flowchart LR\nA --> B'],
+  ])('and %s is refused by its name', (name, text) => {
+    expect(kindOf(text)).toBe('foreign');
+    expect(refusalOf('file', text)).toContain(name);
   });
 
   it('as are all scenarios and lessons of the lab', () => {

@@ -60,7 +60,8 @@ describe.each(protocols)('$id', (protocol) => {
   });
 
   it('lets no arrow pass through another event or a stamp, and no label cover another', () => {
-    for (const { layout } of samples()) {
+    const inRows = samples().map(({ run, choices }) => runDiagram(run, { ...choices, hasRows: true }));
+    for (const { layout } of [...samples(), ...inRows]) {
       for (const { from, to, points } of layout.arrows) {
         const isHit = (dot, index) =>
           (index !== from && index !== to && distanceToTrack(dot, { points }) < 5) ||

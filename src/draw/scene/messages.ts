@@ -3,7 +3,6 @@
 import { abridged, oneLine } from '../../core/base/words.ts';
 import type { Address, ProcessId, TrueTime } from '../../core/sim/scenario.ts';
 import { payloadOf } from '../../core/sim/trace/payload.ts';
-import { strokeWords } from '../../core/sim/trace/stroke-lines.ts';
 import type { EventId } from '../../core/sim/trace/trace-event.ts';
 import type { Flight, World } from '../../core/sim/world.ts';
 import { type NamedRun, withNames } from '../../story/names.ts';
@@ -41,8 +40,6 @@ const LONGEST_WORDS = 24;
 const MAX_LOOKBACK = 600;
 
 export function wordsOfMessage({ protocol, scenario, trace }: Run, named: NamedRun, send: EventId): string {
-  const written = strokeWords({ scenario, trace }, send);
-  if (written !== undefined) return abridged(written, LONGEST_WORDS);
   const caption =
     protocol.sceneCaption?.(send, { scenario, trace }) ?? protocol.caption(trace.word(send), payloadOf(trace, send));
   return abridged(withNames(named, oneLine(abridged(caption))), LONGEST_WORDS);

@@ -4,6 +4,7 @@ import { extent, sum } from 'd3';
 import { type Box, boxAt, centreOf, overlaps, padded } from '../../core/base/geometry.ts';
 import type { EventNote } from '../../core/sim/protocol/telling.ts';
 import { stampOf } from '../../core/sim/trace/logical-clock.ts';
+import { strokeWords } from '../../core/sim/trace/stroke-lines.ts';
 import type { EventId } from '../../core/sim/trace/trace-event.ts';
 import { triggerOf } from '../../story/find-messages.ts';
 import { marksIn } from '../../story/marks/visibility.ts';
@@ -21,7 +22,7 @@ import { linesCross, passesThrough } from '../track.ts';
 import type { AnnotationInput } from './annotation-input.ts';
 import { crossPath } from './arrow.ts';
 import { barriersOf, drawBarrierWords } from './barriers.ts';
-import { drawCaptions, drawLosses, linesOf } from './captions.ts';
+import { drawCaptions, drawLosses, linesOf, type MessageLine } from './captions.ts';
 import { drawClockFaults } from './clock-faults.ts';
 import { type ClockMarks, clockMarks, firstStamped, NO_CLOCKS } from './clock-marks.ts';
 import { drawComparison } from './comparison.ts';
@@ -63,7 +64,7 @@ const HUES = { now: 'accent', settled: 'role-leading', fault: 'fault' } as const
 const MAX = { events: 3000, arrows: 80, crosses: 12 } as const;
 
 export function drawAnnotations(input: AnnotationInput): Annotations {
-  const { trace, protocol, rows, spotlight, say, now } = input;
+  const { trace, rows, spotlight, say, now } = input;
   const until = Math.min(input.until, input.outline?.end ?? Infinity);
   const known = { ...input, reached: Math.min(input.reached, until) };
   const taken = freePlot(input);
@@ -98,8 +99,7 @@ export function drawAnnotations(input: AnnotationInput): Annotations {
     ...(say || input.outline ? barriers : []).flatMap((barrier) => drawBarrierWords(input, barrier, taken)),
     ...write([...faultNotes(known), ...queueNotes(known), ...earlierNotes(known)]),
     ...drawRibbonWords(known, { ...taken, cards: fixed.bars }, spotlight),
-    // A message of a logical clock carries the timestamp at its start.
-    ...(say && !protocol.logicalClock ? drawCaptions({ ...input, say }, others, taken) : []),
+    ...(say ? drawCaptions({ ...input, say }, captioned(input, others), taken) : []),
   ];
   const layers = {
     ground: barriers.flatMap(({ shapes }) => shapes).map((shape) => openedFence(input, shape)),
@@ -125,6 +125,12 @@ export function drawAnnotations(input: AnnotationInput): Annotations {
     authored: [...withoutHiddenLabels(pinned, authored), ...drawPenStrokes(authored, markable)],
   };
   return { arrows, layers, markable };
+}
+
+/** A message of a logical clock carries the timestamp at its start, so only an author's words add anything. */
+function captioned({ trace, protocol, named }: AnnotationInput, lines: readonly MessageLine[]): readonly MessageLine[] {
+  const run = { trace, scenario: { faults: named.scenario.faults ?? [] } };
+  return protocol.logicalClock ? lines.filter(({ sends }) => sends.some((send) => strokeWords(run, send))) : lines;
 }
 
 function asLaneNote({ trace, protocol, rows }: AnnotationInput, { event, words, tone }: EventNote): LaneNote {

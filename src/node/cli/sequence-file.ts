@@ -2,7 +2,7 @@
 import { basename } from 'node:path';
 import { quote } from '../../core/base/sentences.ts';
 import { readSheet } from '../../interop/sequences/sheet/read-sheet.ts';
-import type { Picks } from '../../interop/sequences/sheet/steps.ts';
+import type { Picks } from '../../interop/sequences/sheet/unfold.ts';
 import { DIAGRAM_FIGURE } from '../../story/figure-titles.ts';
 import { InputError, OptionError } from '../api/input-error.ts';
 import { type Opened, openText } from '../api/open-scenario.ts';

@@ -1,6 +1,7 @@
 /** The story that a Lamport clock and vector clocks share: mostly what faults do to them. */
 
 import * as strings from '#strings/logical-clocks.ts';
+import { abridged } from '../../core/base/words.ts';
 import {
   type AtEvent,
   type EndedRun,
@@ -17,8 +18,12 @@ import {
   type World,
 } from '../../core/sim/define.ts';
 import { type ClockValue, clockText } from '../../core/sim/trace/logical-clock.ts';
+import { strokeWords } from '../../core/sim/trace/stroke-lines.ts';
 import { carriedBy, lastStampOf, type StampedEvent, sentBy, stampAt, stampOfSend } from './stamped-events.ts';
 import { runningWork } from './upkeep.ts';
+
+/** Of an author's words before a sentence. */
+const QUOTED_LENGTH = 40;
 
 export function clockIn({ processes }: World, lane: number): ClockValue {
   return processes[lane]?.snapshot.context.counter;
@@ -36,7 +41,9 @@ export function clockNarration<Value extends ClockValue>(
 ) {
   const stamp = (at: Occasion) => {
     const stamped = stampAt<Value>(at.past, at.event.id);
-    return ofSetBack(stamped, at.past) ?? ofStamp(stamped, at);
+    const told = ofSetBack(stamped, at.past) ?? ofStamp(stamped, at);
+    const words = strokeWords({ trace: at.past, scenario: at.scenario }, at.event.id);
+    return words === undefined ? told : { ...told, text: `“${abridged(words, QUOTED_LENGTH)}”: ${told.text}` };
   };
   return narration({ steps: { stamp }, events: { lost: ofLoss, restart: ofRestart, fault: ofFault } });
 }

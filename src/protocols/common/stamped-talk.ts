@@ -33,6 +33,7 @@ import {
   vocabularyOf,
 } from '../../core/sim/define.ts';
 import { type ClockKind, type ClockValue, clockText, type StampDetail } from '../../core/sim/trace/logical-clock.ts';
+import { strokeWords } from '../../core/sim/trace/stroke-lines.ts';
 import { recentStamps } from './stamped-events.ts';
 import { measures, work } from './stamped-story.ts';
 
@@ -168,7 +169,8 @@ export function talkingProtocol<Value extends ClockValue>(
     options,
     prompts,
     roles: { process: { title: 'ready', tone: 'following' } },
-    sceneCaption: (sent, { trace }) => strings.carries(clockText(payloadAt('Message', trace, sent)?.stamp ?? 0)),
+    sceneCaption: (sent, run) =>
+      strokeWords(run, sent) ?? strings.carries(clockText(payloadAt('Message', run.trace, sent)?.stamp ?? 0)),
     logicalClock: clock.kind,
     work,
     tolerance: {

@@ -156,7 +156,9 @@ function ofFaults(run: Subject, { faults = [] }: ScenarioJson): readonly Setting
         ? []
         : [setting('after', strings.faultDelay, 'duration', fault.after ?? 0, (one, after) => ({ ...one, after }))]),
       ...others
-        .filter(([key]) => (key in fault && !Object.hasOwn(STROKE_FIELDS, key)) || typed.kind === 'degrade')
+        .filter(
+          ([key]) => (Object.hasOwn(fault, key) && !Object.hasOwn(STROKE_FIELDS, key)) || typed.kind === 'degrade',
+        )
         .map(([key, kind]) =>
           setting(key, key === 'by' ? strings.faultAmount : key, kind, fault[key], (one, value) => ({
             ...one,

@@ -1,7 +1,8 @@
 /** A sequence diagram that is opened as a sheet. */
 import { list } from '../language.ts';
 
-export const readFrom = (language: string) => `From ${language}. Each process takes its steps from top to bottom.`;
+export const readFrom = (language: string) =>
+  `From ${language}. Each process takes its steps from top to bottom, even if a message is lost. Verdicts are only about the clocks.`;
 export const drawnOnce = 'Each loop and opt is drawn once.';
 export const parInOrder =
   'A process in several branches of par takes them in the order drawn, and the clocks count that order.';
@@ -36,4 +37,5 @@ export const diagram = 'Diagram of the file';
 export const branch = (number: number) => `Branch of choice ${number}`;
 export const notOpened = (name: string, why: string) => `${name} was not opened: ${why}.`;
 export const isTooLarge = (name: string, most: number) =>
-  `${name} is larger than ${most} KiB. Copy the diagram into a file of its own.`;
+  `${name} is larger than ${most} MB. Copy the diagram into a file of its own.`;
+export const pasted = 'Pasted diagram';

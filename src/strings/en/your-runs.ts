@@ -48,3 +48,4 @@ export const exportHasProgress =
 export const importedProgress = 'Progress and answers imported.';
 export const progressNotSaved = 'This browser has no room for some of the progress and answers. Keep the file.';
 export const firstAnswersStay = 'This browser has other first answers to some questions, and keeps them.';
+export const isASequenceDiagram = (name: string) => `${name} is a sequence diagram: drop it on the page to open it`;

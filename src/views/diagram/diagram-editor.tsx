@@ -1,6 +1,6 @@
 /** The plain diagram with its handles. On a sheet, the pointer also draws. */
 
-import { useMemo } from 'react';
+import { useMemo, useState } from 'react';
 import type { Point } from '../../core/base/geometry.ts';
 import type { TrueTime } from '../../core/sim/scenario.ts';
 import { drawLaneNames, drawLayout } from '../../draw/diagram/space-time/draw-layout.ts';
@@ -18,7 +18,7 @@ interface EditorProps extends PointerOptions {
   /** A line marks this time. */
   readonly playhead: TrueTime | undefined;
   readonly open: DiagramPart | undefined;
-  /** These dots of a sheet are ringed while the menu of `dot` is open. */
+  /** These dots of a sheet are ringed while the menu of `dot` is open, and in rows while one points at it. */
   readonly concurrentWith: (dot: number) => readonly number[];
 }
 
@@ -33,7 +33,10 @@ export function DiagramEditor(props: EditorProps) {
   const handles = useMemo(() => handlesOf(layout), [layout]);
   const { preview, latest, handlers } = usePointer(props, handles);
   const across = playhead === undefined ? [] : lanes.map((_, lane) => layout.pointAt(lane, playhead));
-  const ringed = sheet && open?.of === 'dot' ? props.concurrentWith(open.index).flatMap((dot) => dots[dot] ?? []) : [];
+  const [pointed, setPointed] = useState<DiagramPart>();
+  const asked = open ?? (sheet?.choices.hasRows ? pointed : undefined);
+  const ringed =
+    sheet && asked?.of === 'dot' ? props.concurrentWith(asked.index).flatMap((dot) => dots[dot] ?? []) : [];
   const rings = ringed.map((dot) => circle(dot, REACH, { stroke: 'accent', strokeWidth: 2.5 }));
   const onMove = (handle: Handle, { x, y }: Point) => {
     const dot = handle.of === 'dot' ? dots[handle.index] : undefined;
@@ -60,7 +63,11 @@ export function DiagramEditor(props: EditorProps) {
             strokeWidth={3 * REACH}
           />
         )}
-        <Handles {...{ handles, open, onOpen, onMove, keyOf }} drawn={sheet && latest && drawnPart(sheet, latest)} />
+        <Handles
+          {...{ handles, open, onOpen, onMove, keyOf }}
+          onPoint={setPointed}
+          drawn={sheet && latest && drawnPart(sheet, latest)}
+        />
         <g className={styles.overlay}>
           {drawn([line(across, { stroke: 'accent', opacity: 0.5 }), ...rings, ...preview])}
         </g>

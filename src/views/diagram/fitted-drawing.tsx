@@ -15,15 +15,17 @@ interface FittedProps extends ComponentProps<'svg'> {
   readonly follows?: Point | undefined;
 }
 
-const SCALE = { least: 0.72, most: 1.6 };
+/** A drawing that must scroll down anyway may be as large as `scrolling`. */
+const SCALE = { least: 0.72, scrolling: 0.9, most: 1.6 };
 /** Room for a scroll bar, px. */
 const SPARE = 16;
 
 export function FittedDrawing({ drawing, head, follows, children, ...svg }: FittedProps) {
   const room = useRef<HTMLDivElement>(null);
   const { width = 0, height = 0 } = useSize(room) ?? {};
+  const byHeight = (height - SPARE) / drawing.height;
   const scale = clamp(
-    Math.min((width - SPARE) / drawing.width, (height - SPARE) / drawing.height),
+    Math.min((width - SPARE) / drawing.width, byHeight < SCALE.least ? SCALE.scrolling : byHeight),
     SCALE.least,
     SCALE.most,
   );

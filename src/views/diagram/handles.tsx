@@ -13,6 +13,8 @@ interface HandlesProps {
   readonly handles: readonly Handle[];
   readonly open: DiagramPart | undefined;
   readonly onOpen: (part: DiagramPart, anchor: Anchor) => void;
+  /** With the pointer or the focus. */
+  readonly onPoint: (part: DiagramPart | undefined) => void;
   /** An arrow key with Shift. */
   readonly onMove: (handle: Handle, direction: Point) => void;
   /** It takes the focus. */
@@ -21,7 +23,7 @@ interface HandlesProps {
   readonly keyOf: (part: DiagramPart) => string;
 }
 
-export function Handles({ handles, open, drawn, onOpen, onMove, keyOf }: HandlesProps) {
+export function Handles({ handles, open, drawn, onOpen, onPoint, onMove, keyOf }: HandlesProps) {
   const [current, setCurrent] = useState(0);
   const onKey = (event: KeyboardEvent<SVGElement>, handle: Handle, place: number) => {
     const { currentTarget, shiftKey } = event;
@@ -50,7 +52,13 @@ export function Handles({ handles, open, drawn, onOpen, onMove, keyOf }: Handles
           aria-expanded={handle.of === open?.of && handle.index === open.index}
           data-part={handle.of}
           tabIndex={place === Math.min(current, handles.length - 1) ? 0 : -1}
-          onFocus={() => setCurrent(place)}
+          onFocus={() => {
+            setCurrent(place);
+            onPoint(handle);
+          }}
+          onBlur={() => onPoint(undefined)}
+          onPointerEnter={() => onPoint(handle)}
+          onPointerLeave={() => onPoint(undefined)}
           onKeyDown={(event) => onKey(event, handle, place)}
         >
           <path d={pathThrough(handle.points)} fill="none" strokeWidth={handle.of === 'dot' ? 2 * REACH : REACH} />

@@ -10,6 +10,7 @@ import type { ProtocolDefinition } from '../../core/sim/protocol.ts';
 import type { Scenario } from '../../core/sim/scenario.ts';
 import { isUnresolved } from '../../core/sim/staging/written.ts';
 import { operationText } from '../../core/sim/trace/operation-text.ts';
+import { strokeWords } from '../../core/sim/trace/stroke-lines.ts';
 import type { Trace } from '../../core/sim/trace/trace.ts';
 import type { EventId, LossReason, TraceEvent } from '../../core/sim/trace/trace-event.ts';
 import { namedRun, withNames } from '../../story/names.ts';
@@ -55,7 +56,9 @@ export function wholeSentence(
 ): string {
   const event = trace.event(id);
   if (event.kind === 'step' && isTransportStep(trace, id)) return transportSentence(event);
-  return protocol.sentence(event) ?? genericSentence(event, trace, protocol, scenario);
+  const sentence = protocol.sentence(event) ?? genericSentence(event, trace, protocol, scenario);
+  const words = scenario && strokeWords({ trace, scenario }, id);
+  return words ? `“${words}”: ${sentence}` : sentence;
 }
 
 /** If this `fault` event prompts a process to act (to take a local step, say), returns that process. */

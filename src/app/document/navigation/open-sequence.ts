@@ -3,6 +3,7 @@
 import * as v from 'valibot';
 import * as strings from '#strings/sequence.ts';
 import type { Scenario } from '../../../core/sim/scenario.ts';
+import { kindOf } from '../../../interop/file-kind.ts';
 import { MAX_SEQUENCE_BYTES } from '../../../interop/sequences/read-sequences.ts';
 import { type ReadSheet, readSheet, type SheetSource } from '../../../interop/sequences/sheet/read-sheet.ts';
 import { problemText } from '../../../store/in-english.ts';
@@ -22,9 +23,17 @@ const storedSource = v.object({
 });
 
 export async function openSequenceFile(file: File): Promise<void> {
-  if (file.size > MAX_SEQUENCE_BYTES) return session.tell(strings.isTooLarge(file.name, MAX_SEQUENCE_BYTES / 1024));
+  if (file.size > MAX_SEQUENCE_BYTES)
+    return session.tell(strings.isTooLarge(file.name, MAX_SEQUENCE_BYTES / 1_000_000));
   const text = await readFile(file);
   return text.ok ? openSequence({ name: file.name, text: text.value }) : session.tell(text.error);
+}
+
+/** For a text that was given as a scenario. Returns whether a sheet was opened. */
+export async function openIfSequence(text: string): Promise<boolean> {
+  const { opening } = session.getState();
+  if (kindOf(text) === 'sequence') await openSequence({ name: strings.pasted, text });
+  return session.getState().opening !== opening;
 }
 
 /** Each branch is a new run, so the edits of the one before stay in *Your runs*. */

@@ -69,9 +69,9 @@ export async function readRunsFile(file: File, now: number): Promise<Result<Save
   if (kind === 'runs') return readAll(file.name, text);
   if (kind === 'lesson') return readLessonFile(file.name, text, now);
   if (kind === 'course') return readCourseFile(file.name, text);
+  if (kind === 'sequence') return fail(strings.isASequenceDiagram(file.name));
   if (kind === 'foreign') return fail(refusalOf(file.name, text));
-  if (['history', 'log', 'plain-log', 'sequence', 'trace'].includes(kind))
-    return fail(strings.opensOnTheWorkbench(file.name));
+  if (['history', 'log', 'plain-log', 'trace'].includes(kind)) return fail(strings.opensOnTheWorkbench(file.name));
   const read = await readRun({ text, version: VERSION });
   const protocol = read.ok ? protocolOf(read.value) : undefined;
   if (!read.ok || protocol === undefined) {

@@ -22,7 +22,7 @@ import { drawOn, SLIDE_MESSAGES, setSwitches, spanFromPlayhead } from './diagram
 import { partMenu } from './part-menus.ts';
 import { useDiagram } from './use-diagram.ts';
 
-const SheetSource = extra(async () => (await import('./sheet-source.tsx')).SheetSource);
+const BranchChoices = extra(async () => (await import('./branch-choices.tsx')).BranchChoices);
 
 export function PlayerDiagram() {
   const { sheet, choices, run } = useDiagram();
@@ -31,7 +31,7 @@ export function PlayerDiagram() {
       <Picture />
       {sheet && (
         <div className={styles.orders}>
-          {choices.hasRows && run.scenario.notes !== '' && <SheetSource />}
+          {choices.hasRows && run.scenario.notes !== '' && <BranchChoices />}
           <SheetOrders />
         </div>
       )}

@@ -89,4 +89,7 @@ export async function applyTyped(): Promise<void> {
     onWarnings: (warnings, text) => useWarnings.setState({ warnings, text }),
     onSame: () => settle(undefined),
   });
+  if (!useTyped.getState().typed?.problems.length) return;
+  const { openIfSequence } = await import('../../document/navigation/open-sequence.ts');
+  if (await openIfSequence(typed.text)) settle(undefined);
 }

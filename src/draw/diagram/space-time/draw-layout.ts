@@ -27,6 +27,7 @@ export function drawLayout(layout: Layout, until: TrueTime = Infinity): Drawing 
   const { bounds, content, lanes } = layout;
   const dots = layout.dots.filter(({ at }) => at <= until);
   const arrows = layout.arrows.filter(({ from }) => from < dots.length);
+  const lines = [...lanes.map(({ ends }) => ends), ...layout.arrows.map(({ points }) => points)];
   const shapes = [
     ...lanes.flatMap(({ ends }, lane) => drawLane(layout, lane, ends, until)),
     ...dots.flatMap((dot) => drawBar(layout, dot)),
@@ -34,10 +35,8 @@ export function drawLayout(layout: Layout, until: TrueTime = Infinity): Drawing 
     ...drawCuts(layout, until),
     ...layout.remarks.flatMap((remark) => (remark.from <= until ? drawRemark(remark, layout.isDown) : [])),
     ...dots.map(drawDot),
-    ...arrows.flatMap(({ label, points }) =>
-      label && [points, ...lanes.map(({ ends }) => ends)].some((one) => passesThrough(one, label.box))
-        ? rect(label.box, 0, { fill: 'surface' })
-        : [],
+    ...arrows.flatMap(({ label }) =>
+      label && lines.some((one) => passesThrough(one, label.box)) ? rect(label.box, 0, { fill: 'surface' }) : [],
     ),
     ...[...lanes, ...dots, ...arrows].flatMap(({ label }) => label?.draw(label.box) ?? []),
   ];

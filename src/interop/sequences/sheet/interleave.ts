@@ -2,7 +2,7 @@
  * Merges the branches of a `par`. A process that received in one branch and then sent in another would order them,
  * so a receipt waits until its process has made its sends in the other branches. Only if all branches wait does one go on.
  */
-import type { Step } from './steps.ts';
+import type { Step } from './step.ts';
 
 export function interleave(branches: readonly (readonly Step[])[]): readonly Step[] {
   let waiting = branches.map((steps) => [...steps]);

@@ -2,8 +2,8 @@
 import * as strings from '#strings/sequence.ts';
 import { fail, ok, type Result } from '../../../core/base/result.ts';
 import { readSequences } from '../read-sequences.ts';
-import type { Picks } from './steps.ts';
 import { type SequenceSheet, toSheet } from './to-sheet.ts';
+import type { Picks } from './unfold.ts';
 
 export interface SheetSource {
   readonly name: string;

@@ -3,7 +3,7 @@
 import { MAX_WORDS_LENGTH } from '../../../core/scenario/limits.ts';
 import { LINE_BREAK, type Mark } from '../../../core/sim/mark.ts';
 import type { Json, ProcessId } from '../../../core/sim/scenario.ts';
-import type { Frame, Step } from './steps.ts';
+import type { Frame, Step } from './step.ts';
 
 export interface SheetLines {
   /** As in a scenario's JSON. */

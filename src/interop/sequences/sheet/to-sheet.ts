@@ -14,7 +14,8 @@ import {
 } from '../../../core/scenario/limits.ts';
 import type { Sequence } from '../sequence.ts';
 import { labelText, printable, sheetLines, shortened } from './sheet-lines.ts';
-import { allStatements, type Choice, type Picks, type Step, type Unfolded, unfold } from './steps.ts';
+import type { Step } from './step.ts';
+import { allStatements, type Choice, type Picks, type Unfolded, unfold } from './unfold.ts';
 
 export interface SequenceSheet {
   /** A scenario, as JSON. */

@@ -22,7 +22,8 @@ interface Need {
   readonly distance: number;
 }
 
-const LEAST_GAP = 90;
+/** Few lanes share `all`. */
+const LEAST_GAP = { each: 90, all: 480 };
 const CLEARANCE = 8;
 const GUTTER = { first: 20, step: 7 };
 /** How far an aside juts out beyond its lanes. */
@@ -97,7 +98,7 @@ function guttersOf(content: Content, passing: readonly Arrow[]): ReadonlyMap<Arr
 
 /** Neighbours come first, since their gaps often meet the needs of lanes that are further apart. */
 function spread(count: number, needs: readonly Need[]): readonly number[] {
-  let gaps = range(count - 1).map(() => LEAST_GAP);
+  let gaps = range(count - 1).map(() => Math.max(LEAST_GAP.each, LEAST_GAP.all / count));
   for (const { lanes, distance } of sort(needs, ({ lanes: [a, b] }) => Math.abs(a - b))) {
     const first = Math.min(...lanes);
     const last = Math.max(...lanes);

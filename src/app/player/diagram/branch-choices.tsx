@@ -1,36 +1,25 @@
-/** Under a sheet that was a sequence diagram: the choice of its branches, and what was assumed and skipped. */
+/** Under a sheet that was a sequence diagram: the choice among the file's diagrams, and among its branches. */
 
 import { useMemo } from 'react';
 import * as strings from '#strings/sequence.ts';
-import type { Choice } from '../../../interop/sequences/sheet/steps.ts';
+import type { Choice } from '../../../interop/sequences/sheet/unfold.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { openSequence, sourceOf } from '../../document/navigation/open-sequence.ts';
 import { useSession, useSimulation } from '../../document/session/session.ts';
-import { hidesEvents, useVeil } from '../../document/session/veil.ts';
 import styles from './diagram.module.css';
 
-export function SheetSource() {
+export function BranchChoices() {
   const { title, notes } = useSimulation().scenario;
   const opening = useSession((state) => state.opening);
   // biome-ignore lint/correctness/useExhaustiveDependencies: two diagrams of a file can have the same title and notes
   const found = useMemo(() => sourceOf({ title, notes }), [title, notes, opening]);
-  if (hidesEvents(useVeil())) return null;
-  return (
-    <div className={styles.source}>
-      {found && <Choices {...found} />}
-      <details>
-        <summary>{notes}</summary>
-      </details>
-    </div>
-  );
-}
-
-function Choices({ source, sheet }: NonNullable<ReturnType<typeof sourceOf>>) {
+  if (found === undefined) return null;
+  const { source, sheet } = found;
   const diagrams = sheet.titles.map((title, index) =>
     [strings.diagramOf(index + 1, sheet.titles.length), title].filter(Boolean).join(': '),
   );
   return (
-    <>
+    <div className={styles.branches}>
       {diagrams.length > 1 && (
         <Select
           name={strings.diagram}
@@ -48,7 +37,7 @@ function Choices({ source, sheet }: NonNullable<ReturnType<typeof sourceOf>>) {
           onPick={(branch) => openSequence({ ...source, picks: { ...source.picks, [index]: branch } })}
         />
       ))}
-    </>
+    </div>
   );
 }
 

@@ -1,21 +1,8 @@
 /** Unfolds the blocks of a sequence diagram into one list of steps. */
 import * as strings from '#strings/sequence.ts';
-import type { Block, Departure, Divider, Message, Note, Statement } from '../sequence.ts';
+import type { Block, Message, Statement } from '../sequence.ts';
 import { interleave } from './interleave.ts';
-
-/** Its identity counts, since two blocks may have the same words. */
-export interface Frame {
-  readonly words: string;
-}
-
-export type Action =
-  | { readonly kind: 'send' | 'receive' | 'local'; readonly process: number; readonly message: Message }
-  | Note
-  | Divider
-  | Departure;
-
-/** With the frames around it, from the outermost. */
-export type Step = Action & { readonly frames: readonly Frame[] };
+import type { Action, Frame, Step } from './step.ts';
 
 /** A block of which one branch is drawn. */
 export interface Choice {

@@ -1,0 +1,136 @@
+import { describe, expect, it } from 'vitest';
+import { atOnce } from '../../../src/core/base/at-once.ts';
+import { overlaps } from '../../../src/core/base/geometry.ts';
+import { runToEnd } from '../../../src/core/sim/engine/simulation.ts';
+import { strokesOf } from '../../../src/core/sim/trace/strokes.ts';
+import { concurrentDots } from '../../../src/draw/diagram/space-time/concurrent-dots.ts';
+import { runDiagram } from '../../../src/draw/diagram/space-time/run-diagram.ts';
+import { wordsOfMessage } from '../../../src/draw/scene/messages.ts';
+import { passesThrough } from '../../../src/draw/track.ts';
+import { readSheet } from '../../../src/interop/sequences/sheet/read-sheet.ts';
+import { redraw } from '../../../src/store/redraw.ts';
+import { markWarnings } from '../../../src/story/marks/mark-warnings.ts';
+import { picker } from '../../support/random-clicks.ts';
+import { mermaid, sequenceSheet } from '../../support/sequence-sheet.ts';
+
+const sheetOf = (...lines) => sequenceSheet(mermaid(...lines));
+const wordsOf = ({ layout }) => layout.arrows.map(({ words }) => words?.text);
+const stampsOf = ({ layout }) => layout.dots.map(({ stamp }) => stamp);
+const refusal = (...lines) => readSheet({ name: 'file', text: mermaid(...lines) }).error;
+
+describe('the sheet of a sequence diagram', () => {
+  it('counts messages and steps, but neither notes nor lost receipts', () => {
+    const sheet = sheetOf('A->>A: think', 'A->>B: ask', 'Note over A,B: wait', 'B-->>A: yes', 'A-xB: thanks');
+    expect(stampsOf(sheet)).toEqual(['[1 0]', '[2 0]', '[2 1]', '[2 2]', '[3 2]', '[4 2]']);
+    expect(sheet.layout.dots[0].words.text).toBe('think');
+    expect(sheet.layout.arrows).toMatchObject([{ style: [] }, { style: ['dashed'] }, { ending: 'lost' }]);
+    expect(sheet.layout.remarks).toMatchObject([{ kind: 'aside', lanes: [0, 1], words: { text: 'wait' } }]);
+    expect(atOnce(markWarnings(sheet.run))).toEqual([]);
+  });
+
+  it('keeps long names, backslashes and the ids of processes as they are written', () => {
+    const name = 'The coordinator of all transactions in the west';
+    const sheet = sheetOf(`participant c as ${name}`, 'c->>B: tell P2 "now"', String.raw`B->>c: C:\<br>next`);
+    expect(sheet.layout.content.lanes[0].text).toBe(name);
+    expect(wordsOf(sheet)).toEqual(['tell P2 "now"', 'C:\\ next']);
+    expect(wordsOfMessage(sheet.run, sheet.run, sheet.layout.arrows[0].send)).toBe('tell P2 "now"');
+  });
+
+  it('lets no branch of par hear of the reply in another', () => {
+    const sheet = sheetOf('par', 'A->>B: a', 'B->>A: b', 'and', 'A->>C: c', 'C->>A: d', 'end');
+    const onLane = (lane) => sheet.layout.dots.flatMap((dot, index) => (dot.lane === lane ? index : []));
+    for (const dot of onLane(1))
+      expect(concurrentDots(sheet.run, sheet.layout, dot)).toEqual(expect.arrayContaining(onLane(2)));
+    expect(sheet.notes).toContain('par');
+  });
+
+  it('lets the messages of two branches cross', () => {
+    expect(stampsOf(sheetOf('par', 'A->>B: a', 'and', 'B->>A: b', 'end')).sort()).toEqual([
+      '[0 1]',
+      '[1 0]',
+      '[1 2]',
+      '[2 1]',
+    ]);
+  });
+
+  it('draws one branch of alt, and names the others', () => {
+    const text = mermaid('alt busy', 'A->>B: no', 'else free', 'A->>B: yes', 'B->>A: good', 'end');
+    expect(wordsOf(sequenceSheet(text))).toEqual(['yes', 'good']);
+    expect(sequenceSheet(text).notes).toContain('not drawn: “alt 1/2: busy”');
+    expect(wordsOf(sequenceSheet(text, { picks: { 0: 0 } }))).toEqual(['no']);
+  });
+
+  it('draws either a break or the rest of its loop', () => {
+    const text = mermaid('loop', 'break late', 'A->>B: stop', 'end', 'A->>B: more', 'end', 'B->>A: bye');
+    expect(wordsOf(sequenceSheet(text))).toEqual(['more', 'bye']);
+    expect(wordsOf(sequenceSheet(text, { picks: { 0: 0 } }))).toEqual(['stop', 'bye']);
+  });
+
+  it('says what it has skipped', () => {
+    expect(sheetOf('autonumber', 'A->>+B: a', 'what is this').notes).toMatch(
+      /^Not understood: line 4\..*Skipped: numbering and activations/,
+    );
+  });
+
+  it('keeps words and notes when a message is moved', () => {
+    const { run } = sheetOf('A-->>B: first', 'Note over B: hm', 'A->>B: second');
+    const [{ fault, from, to }] = strokesOf(run);
+    const moved = redraw(run, { erased: [fault], stroke: { from, to: { ...to, at: 300_000 } } });
+    const { layout } = runDiagram(runToEnd(moved, run.protocol));
+    expect(layout.arrows.toSorted((a, b) => a.from - b.from)).toMatchObject([
+      { words: { text: 'first' }, style: ['dashed'], to: 3 },
+      { words: { text: 'second' }, to: 2 },
+    ]);
+    expect(layout.remarks).toHaveLength(1);
+  });
+
+  it('holds 200 messages with all their words, and names each limit', () => {
+    const many = (count, line) => Array.from({ length: count }, (_, index) => line(index));
+    const { layout } = sheetOf(...many(200, (index) => `A-->>B: message number ${index} of a long talk`));
+    expect(layout.arrows.filter(({ label }) => label)).toHaveLength(200);
+    expect(refusal(...many(201, () => 'A->>B: x'))).toMatch(/201 messages/);
+    expect(refusal(...many(16, (index) => `A->>B${index}: x`))).toMatch(/17 participants/);
+    expect(refusal('A->>B: x', ...many(181, () => 'Note over A: x'))).toMatch(/180 notes/);
+  });
+});
+
+describe('a random diagram', () => {
+  const SEED = Number(process.env.LIGHTCONE_SEED ?? 1);
+  const WORDS = [
+    'ok',
+    'prepare(n = 1)',
+    '提交事务',
+    'two<br>lines',
+    'a long request that has to wrap, since it goes on and on',
+  ];
+
+  function statements(pick, depth) {
+    const who = () => pick([...'ABCDE']);
+    const inner = () => statements(pick, depth + 1);
+    const message = () => `${who()}${pick(['->>', '->>', '-->>', '-x'])}${who()}: ${pick(WORDS)}`;
+    const simple = [message, message, message, () => `Note over ${who()},${who()}: ${pick(WORDS)}`];
+    const blocks = [
+      () => ['par', ...inner(), 'and', ...inner(), 'end'],
+      () => [`loop ${pick(WORDS)}`, ...inner(), 'end'],
+    ];
+    return Array.from({ length: pick([2, 3, 5]) }, () => pick(depth < 2 ? [...simple, ...blocks] : simple)()).flat();
+  }
+
+  it.each(Array.from({ length: 40 }, (_, number) => number))('%i is whole, and nothing covers anything', (number) => {
+    const lines = ['A->>B: hello', ...statements(picker(SEED, `sequence ${number}`), 0)];
+    const { layout } = runDiagram(sheetOf(...lines).run, { isDown: number % 4 > 0 });
+    const name = (lane) => layout.content.lanes[lane].text;
+    const drawn = layout.arrows.map(
+      ({ from, lane, ending, words }) =>
+        `${name(layout.dots[from].lane)}${ending === 'lost' ? '-x' : '->>'}${name(lane)}: ${words.text}`,
+    );
+    const written = lines.filter((line) => /^(.)-+(?:>>|x)(?!\1)/.test(line));
+    expect(drawn.sort()).toEqual(written.map((line) => line.replace('--', '-').replace('<br>', ' ')).sort());
+    const labels = [...layout.lanes, ...layout.dots, ...layout.arrows].map(({ label }) => label.box);
+    const boxes = [...labels, ...layout.remarks.flatMap(({ kind, box }) => (kind === 'aside' ? box : []))];
+    expect(boxes.filter((box) => boxes.some((other) => other !== box && overlaps(box, other)))).toEqual([]);
+    expect(
+      layout.dots.filter(({ label }) => layout.arrows.some(({ points }) => passesThrough(points, label.box))),
+    ).toEqual([]);
+  });
+});

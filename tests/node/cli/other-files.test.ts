@@ -1,0 +1,29 @@
+import { describe, expect, it } from 'vitest';
+import { lightcone } from './lightcone.ts';
+
+const DIAGRAM =
+  '@startuml\nAnn -> Ben : lunch?\nalt hungry\nBen --> Ann : gladly\nelse busy\nBen --> Ann : sorry\nend\n@enduml';
+
+describe('a file of another tool', { timeout: 120_000 }, () => {
+  it('is drawn and linked if it is a sequence diagram, also as Windows saves it', () => {
+    const linked = lightcone(
+      ['link', '-', '--branch', '1=2'],
+      Buffer.from(`\ufeff${DIAGRAM.replaceAll('\n', '\r\n')}`, 'utf16le'),
+    );
+    expect(linked.stdout).toMatch(/label=sorry.*view=diagram/);
+    expect(linked.stderr).toContain('--branch 1=1 draws "alt 1/2: hungry"');
+    expect(lightcone(['draw', '-'], DIAGRAM).stdout).toMatch(/>\[2 2\]<.*>gladly</s);
+    expect(lightcone(['draw', '-', '--branch', '3'], DIAGRAM)).toMatchObject({ status: 2, stdout: '' });
+  });
+
+  it.each([
+    ['simulate', '10:00:01 S1 votes\n'.repeat(50), /is a log without vector clocks/],
+    ['link', 'Who knows what this is\n'.repeat(50), /is not a scenario/],
+    ['check-history', '[{"traceId":"1","id":"2","localEndpoint":{}}]', /Zipkin spans/],
+  ])('gets one short message from %s', (command, text, message) => {
+    const { status, stderr } = lightcone([command, '-'], text);
+    expect(status).toBe(2);
+    expect(stderr).toMatch(message);
+    expect(stderr.length).toBeLessThan(300);
+  });
+});
