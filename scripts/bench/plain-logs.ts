@@ -34,6 +34,7 @@ for (const lines of [20_000, 200_000]) {
   measure(`${lines} JSON lines of 250 bytes`, filesOf(1, lines, record));
   measure(`${lines} lines in five files`, filesOf(PROCESSES, lines, printed));
 }
+figures['peak of the process, with the generated logs: MB'] = process.resourceUsage().maxRSS / 1024;
 console.log(JSON.stringify(figures));
 
 function filesOf(count: number, lines: number, write: (index: number) => string): LogFile[] {
