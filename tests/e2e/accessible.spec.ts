@@ -79,12 +79,12 @@ test('axe finds nothing in the gallery, on a broken link, in the import of a log
   await expectClean(page);
   await page.getByRole('button', { name: 'Import a log' }).click();
   const dialog = page.getByRole('dialog', { name: 'Import a log' });
-  await dialog.getByRole('textbox', { name: /Paste it/ }).fill('a line without a clock');
-  await dialog.getByRole('button', { name: 'Open the log' }).click();
+  await dialog.getByRole('textbox', { name: /Paste it/ }).fill('a\nA {"A":1,"B":1}');
+  await dialog.getByRole('button', { name: 'Open', exact: true }).click();
   await expect(dialog.getByRole('alert')).toBeVisible();
   await expectClean(page, '[role="dialog"]');
   await dialog.getByRole('button', { name: 'Fill in an example' }).click();
-  await dialog.getByRole('button', { name: 'Open the log' }).click();
+  await dialog.getByRole('button', { name: 'Open', exact: true }).click();
   await page.getByRole('option', { name: /answers the shop/ }).click();
   await expect(page.getByRole('heading', { name: 'answers the shop' })).toBeVisible();
   await expectClean(page);

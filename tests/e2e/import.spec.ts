@@ -76,12 +76,13 @@ test('what is wrong is told with its line, and nothing is lost', async ({ page }
   await openDialog(page);
   const dialog = page.getByRole('dialog', { name: 'Import a log' });
   await dialog.getByRole('textbox', { name: /Paste it/ }).fill('a\nA {"A":1}\nb\nA {"A":2,"B":1}');
-  await dialog.getByRole('button', { name: 'Open the log' }).click();
+  await dialog.getByRole('button', { name: 'Open', exact: true }).click();
   await expect(dialog.getByRole('alert')).toHaveText(
     'Line 4: the clock of "A" names "B", but no event is of that host (hosts: A).',
   );
+  await dialog.getByText('Vector clocks in another format').click();
   await dialog.getByLabel(/for an event/).fill('(?<host>');
-  await dialog.getByRole('button', { name: 'Open the log' }).click();
+  await dialog.getByRole('button', { name: 'Open', exact: true }).click();
   await expect(dialog.getByRole('alert')).toContainText('The expression is no regular expression');
   await page.keyboard.press('Escape');
   await known(page);
@@ -90,6 +91,9 @@ test('what is wrong is told with its line, and nothing is lost', async ({ page }
 
 test('a dropped file is read, and a reading can be cancelled', async ({ page }) => {
   await open(page, CLUSTER, 2000);
+  await openDialog(page);
+  const dialog = page.getByRole('dialog', { name: 'Import a log' });
+  await dialog.getByText('Vector clocks in another format').click();
   await page.evaluate(
     (text) => {
       const data = new DataTransfer();
@@ -98,15 +102,14 @@ test('a dropped file is read, and a reading can be cancelled', async ({ page }) 
     },
     `${'a'.repeat(60)}\n\n${LOG}`,
   );
-  const dialog = page.getByRole('dialog', { name: 'Import a log' });
   await expect(dialog.getByText('trouble.log, 1 kB')).toBeVisible();
   // Nested repetition: more ways to match than there is time for.
   await dialog.getByLabel(/for an event/).fill('(a+)+#(?<host>x)(?<clock>y)');
-  await dialog.getByRole('button', { name: 'Open the log' }).click();
+  await dialog.getByRole('button', { name: 'Open', exact: true }).click();
   await expect(dialog.getByRole('progressbar', { name: 'Reading the log' })).toBeVisible();
   await dialog.getByRole('button', { name: 'Cancel' }).click();
   await dialog.getByLabel(/for an event/).fill('');
-  await dialog.getByRole('button', { name: 'Open the log' }).click();
+  await dialog.getByRole('button', { name: 'Open', exact: true }).click();
   await expect(page.getByRole('heading', { name: 'trouble.log' })).toBeVisible();
 });
 
@@ -116,8 +119,9 @@ test('an expression that never ends is ended, and says so; executions are picked
   await page.getByRole('button', { name: 'Import a log' }).click();
   const dialog = page.getByRole('dialog', { name: 'Import a log' });
   await dialog.getByRole('textbox', { name: /Paste it/ }).fill('a'.repeat(60));
+  await dialog.getByText('Vector clocks in another format').click();
   await dialog.getByLabel(/for an event/).fill('(a+)+#(?<host>x)(?<clock>y)');
-  await dialog.getByRole('button', { name: 'Open the log' }).click();
+  await dialog.getByRole('button', { name: 'Open', exact: true }).click();
   await expect(dialog.getByRole('progressbar', { name: 'Reading the log' })).toBeVisible();
   // Longer than it is waited for.
   await page.clock.fastForward('01:00');
@@ -145,7 +149,6 @@ test('a run saved as a ShiViz log is one that ShiViz takes, and comes back', asy
   await page.keyboard.press('Escape');
   await openDialog(page);
   await page.getByLabel('Log files').setInputFiles(file);
-  await page.getByRole('button', { name: 'Open the log' }).click();
   await expect(page.getByTestId('log-facts')).toContainText(`6 hosts · ${events.length.toLocaleString('en')} events`);
 });
 
@@ -157,7 +160,7 @@ async function openDialog(page: Page): Promise<void> {
 
 async function fillIn(page: Page, text: string): Promise<void> {
   await page.getByRole('textbox', { name: /Paste it/ }).fill(text);
-  await page.getByRole('button', { name: 'Open the log' }).click();
+  await page.getByRole('button', { name: 'Open', exact: true }).click();
 }
 
 async function paste(page: Page, text: string): Promise<void> {

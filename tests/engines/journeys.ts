@@ -23,6 +23,7 @@ import { goBytes, hasGo } from '../analysis/programs/go.ts';
 import { CLUSTER, linkOf } from '../e2e/links.ts';
 import { startSite } from '../e2e/site-host.ts';
 import { run, textOf } from '../sandbox/run-code.ts';
+import { ELECTION_LOG } from '../support/election-log.ts';
 import { startChromium } from './chromium.ts';
 import { type Engine, SIZE } from './engine.ts';
 import { freePort } from './find-program.ts';
@@ -443,6 +444,19 @@ describe.each(chosen)('%s', (_, start) => {
     await says('S1.log changes from [5,7] to [5,8]');
     await hand.press('[aria-label="Find a failure"] button', /^Search without that/);
     await says('Not reached with at most');
+  });
+
+  it('opens a dropped log without clocks, and takes a hint', async () => {
+    await open(SPLIT);
+    await engine.evaluate(
+      `void dispatchEvent(Object.assign(new Event('drop'), { dataTransfer: { files: [new File([${JSON.stringify(ELECTION_LOG)}], 'a.log')] } }))`,
+    );
+    expect(await hand.text('[data-testid="log-facts"]')).toContain('3 processes');
+    await hand.press('[role="option"]', /crown/);
+    await hand.press('main button', /^crown$/);
+    await hand.press('[role="menuitem"]', /^leader$/);
+    await hand.find('button', /^Undo hint$/);
+    expect(await hand.text('[aria-label="Timeline"]')).toContain('leader, term 2');
   });
 
   it('runs a dropped Go program to the same hash as Node', async ({ skip }) => {

@@ -30,7 +30,7 @@ import { isLit } from './spotlight.ts';
 /** The hidden part begins just after the playhead, px. */
 const VEIL_GAP = 1;
 /** More events are aggregated as on the page. Otherwise the file would be unreadable and too large to open. */
-const MAX_EVENTS = 5000;
+export const MAX_EVENTS = 5000;
 const FONT = { ...FONTS.strong, size: 13 };
 const SLIDE_FONT = { ...FONTS.label, size: 15 };
 const AXIS_FONT = { ...FONTS.label, size: 13 };
@@ -160,7 +160,7 @@ function withoutSurface(shape: Shape): readonly Shape[] {
   return fill || stroke ? [{ ...shape, fill, stroke }] : [];
 }
 
-function drawAxis(ticks: readonly Tick[], scale: TimeScale, at: TrueTime, font: Font): readonly Shape[] {
+export function drawAxis(ticks: readonly Tick[], scale: TimeScale, at: TrueTime, font: Font): readonly Shape[] {
   return ticks.map((tick) => {
     const x = Math.max(middleOf(tick, scale.width), textWidth(tick.text, font) / 2);
     return text(tick.text, { x, y: AXIS / 2 }, font, tick.at === at ? 'accent' : 'muted', 'middle');

@@ -11,6 +11,8 @@ export const MAX_LOG_HOSTS = 1_000;
 export const MAX_LOG_EXECUTIONS = 5_000;
 /** An expression without `^` is tried at every character, so its time grows with the square of a line's length. */
 export const MAX_UNANCHORED_LINE = 10_000;
+/** A regular expression may backtrack forever, so a reading that reports no progress for this long is ended. */
+export const STALL_TIMEOUT_MS = 8_000;
 
 /** How the text is to be read, as ShiViz has it. */
 export interface LogFormat {

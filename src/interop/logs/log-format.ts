@@ -63,9 +63,13 @@ export function guessFormat(text: string): LogFormat {
   const isAfter = areWordsAfter(text);
   const usual = isAfter ? GOVECTOR_EXPRESSION : SHIVIZ_EXPRESSION;
   return {
-    expression: new RegExp(TLC_EXPRESSION, 'm').test(text) ? TLC_EXPRESSION : usual,
+    expression: isTlcTrace(text) ? TLC_EXPRESSION : usual,
     delimiter: hasDelimiters(text, isAfter) ? GOVECTOR_DELIMITER : '',
   };
+}
+
+export function isTlcTrace(text: string): boolean {
+  return new RegExp(TLC_EXPRESSION, 'm').test(text);
 }
 
 /** Whether the first clock has no words right above it, or GoVector's first words below it. */

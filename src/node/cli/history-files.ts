@@ -30,6 +30,13 @@ function wholeReport(path: string): string {
 }
 
 async function runsInFolder(root: string): Promise<readonly Run<string>[]> {
+  const runs = await findRuns(filesInFolder(root), readHistoryFile);
+  if (runs.length === 0) throw new InputError(`${root} holds no history`);
+  return runs;
+}
+
+/** At any depth, without hidden ones. */
+export function filesInFolder(root: string): readonly InputFile<string>[] {
   const files: InputFile<string>[] = [];
   const folders = [root];
   // Symbolic links to folders are not followed: in a Jepsen store they point to runs that are found anyway.
@@ -42,9 +49,7 @@ async function runsInFolder(root: string): Promise<readonly Run<string>[]> {
     if (files.length + folders.length > MAX_FOLDER_FILES)
       throw new InputError(`${root} holds more than ${MAX_FOLDER_FILES} files`);
   }
-  const runs = await findRuns(files, readHistoryFile);
-  if (runs.length === 0) throw new InputError(`${root} holds no history`);
-  return runs;
+  return files;
 }
 
 /** The prefix `./` tells `findRuns` that a file in the current folder has a folder too. */

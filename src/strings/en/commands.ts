@@ -58,7 +58,7 @@ export const TITLES: Readonly<Record<string, string>> = {
   'write-lesson': 'Write a lesson',
   share: 'Share',
   export: 'Export',
-  import: 'Import a log',
+  import: 'Import a log or a diagram',
   yours: 'Your runs',
   history: 'Check a history',
   'keep-new': 'Compare: keep the new run',

@@ -12,7 +12,7 @@ export const aboutConsistency = 'Linearizable, sequential, eventual; CAP';
 export const makeYourOwn = 'Make your own';
 export const writeALesson = 'Write a lesson';
 export const newAlgorithm = 'New algorithm';
-export const importALog = 'Import a log';
+export const importALog = 'Import a log or a diagram';
 
 export const lesson = 'Lesson';
 export const lessons = 'Lessons';

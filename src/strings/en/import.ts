@@ -1,18 +1,21 @@
-/** The dialog that imports a log. */
+/** The dialog that imports a log or a diagram. */
 
-export const importALog = 'Import a log';
-export const openALogWithVector =
-  'Open a log with vector clocks, in the format of ShiViz or GoVector. The log stays in this browser. Your open run does not change.';
+export const importALog = 'Import a log or a diagram';
+export const whatOpens =
+  'A program’s log, with or without vector clocks, or a Mermaid or PlantUML sequence diagram. It stays in this browser.';
+export const ownFormat = 'Vector clocks in another format';
+export const openWithoutClocks = 'Open without clocks';
+export const chooseAFolder = 'Choose a folder';
 export const readingTheLog = 'Reading the log';
 export const cancel = 'Cancel';
-export const openTheLog = 'Open the log';
+export const open = 'Open';
 export const close = 'Close';
-export const pasteItDropFilesAnywhere = 'Paste it, drop files anywhere on the page, or';
+export const pasteItDropFilesAnywhere = 'Paste it, drop files, or';
 export const chooseFiles = 'Choose files';
 export const fillInAnExample = 'Fill in an example';
 export const logFiles = 'Log files';
 export const pasteInstead = 'Paste instead';
-export const pastedLog = 'Pasted log';
+export const pastedLog = 'Pasted text';
 export const regularExpressionForAnEvent = 'Regular expression for an event, with the groups';
 export const and = 'and';
 export const detectedFromTheFirstLines = 'detected from the first lines';

@@ -5,9 +5,8 @@ export const timeline = 'timeline';
 export const events = 'events';
 export const noLogIsOpenLogs = 'No log is open. Logs are not saved: import the log again after a reload.';
 export const log = 'Log';
-export const importALog = 'Import a log';
+export const importALog = 'Import a log or a diagram';
 export const execution = 'Execution';
-export const event = 'event';
 export const zoomOut = 'Zoom out';
 export const zoomIn = 'Zoom in';
 export const wholeLog = 'Whole log';
@@ -27,3 +26,5 @@ export const countsRepeated = (count: number, line: number) =>
   `${number(count)} ${count === 1 ? 'count' : 'counts'} repeated, first in line ${line}: kept in the order of the log`;
 export const lanesAbove = (count: number) => `↑ ${number(count)} more ${count === 1 ? 'lane' : 'lanes'}`;
 export const lanesBelow = (count: number) => `↓ ${number(count)} more ${count === 1 ? 'lane' : 'lanes'}`;
+export const savePicture = 'Save picture';
+export const pictureShowsTheView = 'The picture shows all lanes, over the part of the log that is in view.';

@@ -37,7 +37,7 @@ export const COMMAND_WORDS: Readonly<Record<string, string>> = {
   goal: 'possible impossible reachable reach reachability occur ever exam question goal',
   keys: 'shortcuts keyboard help hotkeys',
   theme: 'dark mode light mode night colours appearance',
-  import: 'trace file upload open ShiViz GoVector Jepsen log',
+  import: 'trace file upload open ShiViz GoVector Jepsen log Mermaid PlantUML UML sequence TLC stdout',
   manual: 'help docs documentation reference API syntax guide node.send',
   gallery: 'gallery overview examples all runs lessons home menu',
   history: 'linearizability checker Jepsen Knossos Porcupine consistency Elle txn',

@@ -1,15 +1,6 @@
 /** A virtualized list of the run's events, one per row. It is the text alternative to the timeline. */
 
-import {
-  type CSSProperties,
-  type KeyboardEvent,
-  type MouseEvent,
-  useId,
-  useLayoutEffect,
-  useMemo,
-  useRef,
-  useState,
-} from 'react';
+import { type CSSProperties, type KeyboardEvent, type MouseEvent, useId, useMemo, useState } from 'react';
 import * as strings from '#strings/event-details.ts';
 import type { Scenario, TrueTime } from '../../core/sim/scenario.ts';
 import { ticks } from '../../core/sim/trace/causality.ts';
@@ -18,13 +9,13 @@ import type { Trace } from '../../core/sim/trace/trace.ts';
 import type { EventId } from '../../core/sim/trace/trace-event.ts';
 import type { Selection } from '../../story/view/selection.ts';
 import controls from '../ui/controls.module.css';
-import { useSize } from '../ui/use-size.ts';
 import { EVERYTHING, type EventFilter, type Shown, useShownEvents } from './event-filter.ts';
 import styles from './event-list.module.css';
 import { EventRow } from './event-row.tsx';
 import type { Narrator } from './event-sentence.ts';
 import { FilterBar } from './filter-bar.tsx';
-import { type ListGeometry, listHeight, rowsInView, scrollNear, scrollTo } from './list-window.ts';
+import { listHeight, rowsInView } from './list-window.ts';
+import { ROW, stepOf, useFollowing } from './use-following.ts';
 
 export interface EventListProps {
   readonly trace: Trace;
@@ -40,11 +31,8 @@ export interface EventListProps {
   readonly onSeek: (at: TrueTime) => void;
 }
 
-const ROW = 26;
 /** Room for the names of processes: width of a character, and bounds, px. */
 const NAMES = { advance: 8.2, least: 22, most: 130 } as const;
-/** The playhead stays at this fraction of the height, so that the next events are visible too. */
-const PLAYHEAD = 0.72;
 
 export function EventList(props: EventListProps) {
   const { trace, protocol, scenario, names = trace.lanes, count: passed, selection, onSelect, onSeek } = props;
@@ -116,61 +104,11 @@ export function EventList(props: EventListProps) {
   );
 }
 
-/** Auto-scrolls the list with the playhead until the user scrolls, navigates by keyboard or selects. */
-function useFollowing(
-  count: number,
-  happened: number,
-  follows: boolean,
-  selected: EventId | undefined,
-  selectedRow = 0,
-) {
-  const list = useRef<HTMLDivElement>(null);
-  const size = useSize(list);
-  const [scroll, setScroll] = useState(0);
-  const [following, setFollowing] = useState(follows);
-  const autoScrollTop = useRef(0);
-  const geometry: ListGeometry = { count, row: ROW, view: size?.height ?? 0 };
-  const moveTo = (position: number) => {
-    if (list.current === null) return;
-    list.current.scrollTop = position;
-    autoScrollTop.current = list.current.scrollTop;
-  };
-  const stayAt = (row: number) => {
-    setFollowing(false);
-    moveTo(scrollNear(geometry, row, list.current?.scrollTop ?? 0));
-    setScroll(autoScrollTop.current);
-  };
-  const target = scrollTo(geometry, happened - 1, PLAYHEAD);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: `moveTo` uses only refs
-  useLayoutEffect(() => {
-    if (following && geometry.view > 0) moveTo(target);
-  }, [following, target, geometry.view]);
-  // Scroll to an event that was selected in another view.
-  // biome-ignore lint/correctness/useExhaustiveDependencies: only a new selection moves the list, not a growing run
-  useLayoutEffect(() => {
-    if (selected !== undefined && geometry.view > 0) stayAt(selectedRow);
-  }, [selected, geometry.view]);
-  const onScroll = () => {
-    const position = list.current?.scrollTop ?? 0;
-    setScroll(position);
-    // Programmatic scrolling also fires this event. A different position means that the user scrolled.
-    if (Math.abs(position - autoScrollTop.current) > 2) setFollowing(false);
-  };
-  return { list, geometry, scroll: following ? target : scroll, following, setFollowing, stayAt, onScroll };
-}
-
 /** With Shift an event is compared with the one that was chosen before. */
 function paired(before: EventId | undefined, event: EventId): Selection {
   return before === undefined || before === event
     ? { kind: 'event', event }
     : { kind: 'event', event: before, other: event };
-}
-
-/** The number of rows that a key moves by. 0 means seek to the active row; undefined means an unhandled key. */
-function stepOf(event: KeyboardEvent, page: number, all: number): number | undefined {
-  if (event.ctrlKey || event.metaKey || event.altKey) return undefined;
-  const keys = ['Enter', 'ArrowDown', 'ArrowUp', 'PageDown', 'PageUp', 'Home', 'End'];
-  return [0, 1, -1, page, -page, -all, all][keys.indexOf(event.key)];
 }
 
 function EmptyList({ trace }: Pick<EventListProps, 'trace'>) {

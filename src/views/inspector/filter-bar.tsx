@@ -49,13 +49,14 @@ export function FilterBar({ filter, lanes, timeless, shown, all, onChange, onFol
   );
 }
 
-export function SearchField({
-  words,
-  onChange,
-}: {
+interface SearchFieldProps {
   readonly words: string;
   readonly onChange: (words: string) => void;
-}) {
+  /** Enter goes to the next match, and with Shift to the previous. */
+  readonly onNext?: (by: 1 | -1) => void;
+}
+
+export function SearchField({ words, onChange, onNext }: SearchFieldProps) {
   return (
     <input
       type="search"
@@ -64,6 +65,7 @@ export function SearchField({
       spellCheck={false}
       className={`${controls.field} ${styles.search}`}
       value={words}
+      onKeyDown={({ key, shiftKey }) => key === 'Enter' && onNext?.(shiftKey ? -1 : 1)}
       onChange={(event) => onChange(event.target.value)}
     />
   );

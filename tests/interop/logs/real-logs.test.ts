@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { logFacts } from '../../../src/app/pages/log/log-facts.ts';
 import { eventWords } from '../../../src/interop/logs/imported-log.ts';
 import { GOVECTOR_EXPRESSION } from '../../../src/interop/logs/log-format.ts';
 import { joinLogs, parseLog } from '../../../src/interop/logs/shiviz-log.ts';
+import { logFacts } from '../../../src/media/log/log-facts.ts';
 
 function read(...files: string[]) {
   const log = parseLog(joinLogs(files));

@@ -1,22 +1,16 @@
-/** The dialog that imports a pasted, chosen or dropped log in ShiViz, GoVector or a custom format. */
+/** The dialog that imports a pasted, chosen or dropped log. It passes diagrams and other known files on. */
 import { Dialog } from 'radix-ui';
-import { use, useCallback, useEffect, useRef, useState } from 'react';
+import { use, useEffect, useEffectEvent, useState } from 'react';
 import * as strings from '#strings/import.ts';
-import type { Problem } from '../../../core/base/result.ts';
-import { kindOf } from '../../../interop/file-kind.ts';
+import { type FileKind, kindOf } from '../../../interop/file-kind.ts';
 import { GOVECTOR_DELIMITER, GOVECTOR_EXPRESSION, SHIVIZ_EXPRESSION } from '../../../interop/logs/log-format.ts';
-import { problemText } from '../../../store/in-english.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { FilePicker } from '../../base/controls/file-picker.tsx';
 import { Modal } from '../../base/controls/modal.tsx';
 import { Shell } from '../../base/controls/shell-actions.ts';
-import { navigate } from '../../document/open/navigate.ts';
-import { currentPage } from '../../document/open/open.ts';
-import { session } from '../../document/session/session.ts';
 import { openDialog, useUi } from '../../document/session/ui.ts';
-import { logStore } from './current-log.ts';
 import styles from './import-dialog.module.css';
-import { importLog } from './import-log.ts';
+import { useReading } from './use-reading.ts';
 
 type Source =
   | { readonly kind: 'text'; readonly text: string }
@@ -26,6 +20,9 @@ const EMPTY_SOURCE: Source = { kind: 'text', text: '' };
 
 /** Longer pasted text is treated as a file, because it would make the text field slow. */
 const MAX_PASTED_CHARACTERS = 20_000;
+
+/** The shell opens these, or says what they are. */
+const OTHER_KINDS: readonly FileKind[] = ['history', 'trace', 'lesson', 'sequence', 'foreign'];
 
 /** A request, its reply, and a concurrent local event. */
 const EXAMPLE = `asks for the price
@@ -46,51 +43,59 @@ export function ImportDialog() {
   const [source, setSource] = useState<Source>(EMPTY_SOURCE);
   const [expression, setExpression] = useState('');
   const [delimiter, setDelimiter] = useState('');
-  const { problems, progress, read, cancel, forget } = useReading();
-  const change = useCallback(
-    (next: Source) => {
-      setSource(next);
-      forget();
-    },
-    [forget],
-  );
-  useDropped(change);
+  const [showsFormat, setShowsFormat] = useState(false);
+  const { openFiles } = use(Shell);
+  const { problem, progress, read, cancel } = useReading();
+  const open = (from: Source, ignoresClocks = false) => {
+    const format = { ...(expression.trim() && { expression }), ...(delimiter.trim() && { delimiter }) };
+    const files = from.kind === 'text' ? [fileOf(from.text)] : from.files;
+    if (from.kind === 'text' && !format.expression && OTHER_KINDS.includes(kindOf(from.text))) openFiles(files, 'log');
+    else void read(files, { format, ignoresClocks });
+  };
+  const change = (next: Source, isWhole = false) => {
+    setSource(next);
+    cancel();
+    // With the format unfolded, an expression may still be to come.
+    if (isWhole && !showsFormat) open(next);
+  };
+  useDropped((files) => change({ kind: 'files', files }, true));
   const reading = progress !== undefined;
   const empty = source.kind === 'text' && source.text.trim() === '';
   return (
-    <Modal title={strings.importALog} says={strings.openALogWithVector} onClose={() => openDialog(undefined)}>
+    <Modal title={strings.importALog} says={strings.whatOpens} onClose={() => openDialog(undefined)}>
       <SourceField source={source} disabled={reading} onChange={change} />
-      <FormatFields
-        expression={expression}
-        delimiter={delimiter}
-        disabled={reading}
-        onExpression={setExpression}
-        onDelimiter={setDelimiter}
-      />
-      {problems.length > 0 && (
+      <details onToggle={({ currentTarget }) => setShowsFormat(currentTarget.open)}>
+        <summary className={styles.summary}>{strings.ownFormat}</summary>
+        <FormatFields
+          {...{ expression, delimiter }}
+          disabled={reading}
+          onExpression={setExpression}
+          onDelimiter={setDelimiter}
+        />
+      </details>
+      {problem && (
         <p role="alert" className={styles.problem} data-testid="import-problem">
-          {problems.map(sentenceOf).join(' ')}
+          {problem.text}
         </p>
       )}
       <div className={`${controls.row} ${styles.end}`}>
         {reading ? (
-          <>
-            <progress className={styles.progress} aria-label={strings.readingTheLog} max={1} value={progress} />
-            <span className={controls.hint}>{Math.floor(progress * 100)} %</span>
-            <button type="button" className={controls.button} onClick={cancel}>
-              {strings.cancel}
-            </button>
-          </>
+          <Progress share={progress} onCancel={cancel} />
         ) : (
           <>
             <button
               type="button"
               className={`${controls.button} ${controls.primary}`}
               disabled={empty}
-              onClick={() => read(source, { expression, delimiter })}
+              onClick={() => open(source)}
             >
-              {strings.openTheLog}
+              {strings.open}
             </button>
+            {problem?.hasClocks && (
+              <button type="button" className={controls.button} onClick={() => open(source, true)}>
+                {strings.openWithoutClocks}
+              </button>
+            )}
             <Dialog.Close className={controls.button}>{strings.close}</Dialog.Close>
           </>
         )}
@@ -99,57 +104,38 @@ export function ImportDialog() {
   );
 }
 
+function Progress({ share, onCancel }: { readonly share: number; readonly onCancel: () => void }) {
+  return (
+    <>
+      <progress className={styles.progress} aria-label={strings.readingTheLog} max={1} value={share} />
+      <span className={controls.hint}>{Math.floor(share * 100)} %</span>
+      <button type="button" className={controls.button} onClick={onCancel}>
+        {strings.cancel}
+      </button>
+    </>
+  );
+}
+
 /** Logs that were dropped or chosen anywhere on the page. */
-function useDropped(onFiles: (source: Source) => void): void {
+function useDropped(onFiles: (files: readonly File[]) => void): void {
   const dropped = useUi((state) => state.dropped);
+  const onDropped = useEffectEvent(onFiles);
   useEffect(() => {
     if (dropped.length === 0) return;
     useUi.setState({ dropped: [] });
-    onFiles({ kind: 'files', files: dropped });
-  }, [dropped, onFiles]);
+    onDropped(dropped);
+  }, [dropped]);
 }
 
-interface Format {
-  readonly expression: string;
-  readonly delimiter: string;
-}
-
-/** Reads in a worker, so that it can be cancelled. */
-function useReading() {
-  const [problems, setProblems] = useState<readonly Problem[]>([]);
-  const [progress, setProgress] = useState<number>();
-  const reading = useRef<AbortController>(undefined);
-  useEffect(() => () => reading.current?.abort(), []);
-  const forget = useCallback(() => setProblems([]), []);
-  const read = async (source: Source, { expression, delimiter }: Format) => {
-    const sources = source.kind === 'text' ? [source.text] : source.files;
-    const format = {
-      ...(expression.trim() === '' ? {} : { expression }),
-      ...(delimiter.trim() === '' ? {} : { delimiter }),
-    };
-    forget();
-    setProgress(0);
-    reading.current = new AbortController();
-    const result = await importLog({ sources, format }, reading.current.signal, setProgress);
-    if (result === undefined) return;
-    setProgress(undefined);
-    if (!result.ok) return setProblems(result.error);
-    logStore.open(result.value, nameOf(source));
-    openDialog(undefined);
-    session.play(false);
-    if (currentPage().kind !== 'log') void navigate('#/log');
-  };
-  const cancel = () => {
-    reading.current?.abort();
-    setProgress(undefined);
-  };
-  return { problems, progress, read, cancel, forget };
+function fileOf(text: string): File {
+  return new File([text], strings.pastedLog);
 }
 
 interface SourceFieldProps {
   readonly source: Source;
   readonly disabled: boolean;
-  readonly onChange: (source: Source) => void;
+  /** `isWhole`: it came in one piece, and can open at once. */
+  readonly onChange: (source: Source, isWhole?: boolean) => void;
 }
 
 function SourceField({ source, disabled, onChange }: SourceFieldProps) {
@@ -167,6 +153,9 @@ function SourceField({ source, disabled, onChange }: SourceFieldProps) {
           onFiles={(files) => openFiles(files, 'log')}
         >
           {strings.chooseFiles}
+        </FilePicker>
+        <FilePicker folder disabled={disabled} onFiles={(files) => openFiles(files, 'log')}>
+          {strings.chooseAFolder}
         </FilePicker>
         <button
           type="button"
@@ -194,15 +183,15 @@ function SourceField({ source, disabled, onChange }: SourceFieldProps) {
           spellCheck={false}
           wrap="off"
           disabled={disabled}
-          placeholder={'what happened\nhost {"host":1}'}
           value={source.text}
           onPaste={(event) => {
             const text = event.clipboardData.getData('text');
-            // Text pasted into the empty field may be another kind of input.
-            const isOther = source.text === '' && ['history', 'trace', 'lesson'].includes(kindOf(text));
-            if (text.length < MAX_PASTED_CHARACTERS && !isOther) return;
-            event.preventDefault();
-            openFiles([new File([text], strings.pastedLog)], 'log');
+            const { selectionStart, selectionEnd, value } = event.currentTarget;
+            const isWhole = selectionEnd - selectionStart === value.length && text.trim() !== '';
+            const isLong = text.length >= MAX_PASTED_CHARACTERS;
+            if (isWhole || isLong) event.preventDefault();
+            if (isLong) openFiles([fileOf(text)], 'log');
+            else if (isWhole) onChange({ kind: 'text', text }, true);
           }}
           onChange={(event) => onChange({ kind: 'text', text: event.target.value })}
         />
@@ -259,19 +248,7 @@ function FormatFields({ expression, delimiter, disabled, onExpression, onDelimit
   );
 }
 
-function nameOf(source: Source): string {
-  if (source.kind === 'text') return strings.pastedLog;
-  const [first, ...more] = source.files;
-  return more.length === 0 ? (first?.name ?? strings.log) : strings.andMore(first?.name ?? '', more.length);
-}
-
 function sizeText(files: readonly File[]): string {
   const bytes = files.reduce((sum, { size }) => sum + size, 0);
   return bytes < 1024 * 1024 ? strings.kb(Math.ceil(bytes / 1024)) : strings.mb((bytes / 1024 / 1024).toFixed(1));
-}
-
-function sentenceOf(problem: Problem): string {
-  // The message itself names the field it is about.
-  const text = problemText({ ...problem, path: '' });
-  return `${text.slice(0, 1).toUpperCase()}${text.slice(1)}.`;
 }

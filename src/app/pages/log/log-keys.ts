@@ -2,42 +2,52 @@
 import { own } from '../../../core/base/own.ts';
 import type { EventId } from '../../../core/sim/trace/trace-event.ts';
 import type { LogView } from '../../../store/log.ts';
-import { pan, fit as whole, zoom } from '../../../story/view/time-span.ts';
 import { useUi } from '../../document/session/ui.ts';
-import { logStore } from './current-log.ts';
+import { logStore, panLog, plainStore, showWholeLog, zoomLog } from './current-log.ts';
 
-type Act = (view: LogView) => void;
+/** In widths of the view: beyond the end of any log. */
+const FAR = 1e7;
 
-const KEYS: Readonly<Record<string, Act>> = {
-  ArrowRight: (view) => choose(view, selected(view) + 1),
-  ArrowLeft: (view) => choose(view, selected(view) - 1),
-  '[': (view) => choose(view, causeOf(view, selected(view))),
-  ']': (view) => choose(view, effectOf(view, selected(view))),
-  a: ({ window, duration }) => logStore.setWindow(pan(window, -0.25, duration)),
-  d: ({ window, duration }) => logStore.setWindow(pan(window, 0.25, duration)),
-  w: ({ window, duration }) => logStore.setWindow(zoom(window, 0.6, middle(window), duration)),
-  s: ({ window, duration }) => logStore.setWindow(zoom(window, 1 / 0.6, middle(window), duration)),
-  f: ({ duration }) => logStore.setWindow(whole(duration)),
-  Home: ({ window, duration }) => logStore.setWindow(pan(window, -duration, duration)),
-  End: ({ window, duration }) => logStore.setWindow(pan(window, duration, duration)),
-  Escape: () => logStore.select(undefined),
+const KEYS: Readonly<Record<string, () => void>> = {
+  ArrowRight: () => step('lines', 1, (_, event) => event + 1),
+  ArrowLeft: () => step('lines', -1, (_, event) => event - 1),
+  '[': () => step('roles', -1, causeOf),
+  ']': () => step('roles', 1, effectOf),
+  a: () => panLog(-0.25),
+  d: () => panLog(0.25),
+  w: () => zoomLog(0.6),
+  s: () => zoomLog(1 / 0.6),
+  f: showWholeLog,
+  Home: () => panLog(-FAR),
+  End: () => panLog(FAR),
+  Escape: () => {
+    logStore.select(undefined);
+    plainStore.select(undefined);
+  },
 };
+
+const HAS_OWN_KEYS = 'input, textarea, select, [role="listbox"], [role="menu"], [role="dialog"]';
 
 /** Starts listening; the returned function stops it. */
 export function listenForLogKeys(): () => void {
   const onKey = (event: KeyboardEvent) => {
     const { dialog, letterKeys } = useUi.getState();
-    const view = logStore.getState().open?.view;
     const act = own(KEYS, event.key.length === 1 ? event.key.toLowerCase() : event.key);
-    if (view === undefined || act === undefined || dialog !== undefined || event.defaultPrevented) return;
+    if (act === undefined || dialog !== undefined || event.defaultPrevented) return;
     if (event.altKey || event.ctrlKey || event.metaKey || (event.key.length === 1 && !letterKeys)) return;
-    if (event.target instanceof Element && event.target.closest('input, textarea, select, [role="listbox"]') !== null)
-      return;
+    if (event.target instanceof Element && event.target.closest(HAS_OWN_KEYS) !== null) return;
     event.preventDefault();
-    act(view);
+    act();
   };
   addEventListener('keydown', onKey);
   return () => removeEventListener('keydown', onKey);
+}
+
+/** A log without clocks steps `among` its lines, and one with clocks to the `next` event. */
+function step(among: 'lines' | 'roles', by: 1 | -1, next: (view: LogView, event: EventId) => EventId): void {
+  const view = logStore.getState().open?.view;
+  if (view === undefined) plainStore.step(among, by);
+  else choose(view, next(view, selected(view)));
 }
 
 /** The selected event, or -1. */
@@ -65,8 +75,4 @@ function effectOf({ trace }: LogView, event: EventId): EventId {
   const end = trace.countAt(trace.at(event) + trace.longestFlight);
   for (let id = event + 1; id < end; id += 1) if (trace.cause(id) === event) return id;
   return own < trace.tickCount(lane) ? trace.tick(lane, own + 1) : -1;
-}
-
-function middle({ from, to }: { readonly from: number; readonly to: number }): number {
-  return (from + to) / 2;
 }

@@ -1,53 +1,42 @@
 /** The page for an imported log: its timeline, its event list, and a selector for the execution. */
-import { useEffect, useMemo } from 'react';
+import { useEffect, useRef, useState } from 'react';
+import { flushSync } from 'react-dom';
 import * as strings from '#strings/log.ts';
-import { shortNames } from '../../../draw/log/short-names.ts';
-import { logAxis } from '../../../draw/timeline/outline/log-axis.ts';
-import { fit as whole, zoom } from '../../../story/view/time-span.ts';
-import { EventDetail } from '../../../views/inspector/event-detail.tsx';
-import { EventList } from '../../../views/inspector/event-list.tsx';
-import { LanesOutOfView } from '../../../views/log/lanes-out-of-view.tsx';
-import { Timeline } from '../../../views/timeline/timeline.tsx';
-import type { TimelineProps } from '../../../views/timeline/timeline-props.ts';
+import { entries, nextRole } from '#strings/plain-log.ts';
+import { abridged } from '../../../core/base/words.ts';
+import { logFacts, plainLogCaveats, plainLogFacts } from '../../../media/log/log-facts.ts';
+import { classes } from '../../../views/ui/classes.ts';
 import controls from '../../../views/ui/controls.module.css';
+import { lazy } from '../../../views/ui/lazy.tsx';
 import { FailureBoundary } from '../../base/controls/failure-boundary.tsx';
-import { openDialog, usePageTheme } from '../../document/session/ui.ts';
+import { openDialog } from '../../document/session/ui.ts';
 import { Header } from '../layout/header.tsx';
-import { logStore, useLog } from './current-log.ts';
-import { logFacts } from './log-facts.ts';
+import { LogEvents, LogTimeline } from './clocked-log.tsx';
+import { logStore, plainStore, showWholeLog, useLog, usePlainLog, zoomLog } from './current-log.ts';
 import { listenForLogKeys } from './log-keys.ts';
 import styles from './log-page.module.css';
+import { PlainLanes, PlainLines } from './plain-log.tsx';
 
-/** A log has no protocol. This stand-in describes each event with the log's own text. */
-const LOG_PROTOCOL: TimelineProps['protocol'] = {
-  messages: [],
-  roles: [],
-  situations: [],
-  timers: [],
-  caption: (type) => type,
-  sentence: (event) =>
-    event.kind === 'step' ? event.name : event.kind === 'send' || event.kind === 'receive' ? event.type : undefined,
-};
-
-const EMPTY: readonly never[] = [];
+const SavePicture = lazy(async () => (await import('./save-picture.tsx')).SavePicture);
 
 export function LogPage() {
-  const open = useLog((state) => state.open !== undefined);
+  const shown = usePlainLog((view) => view.shown);
+  const name = useName();
   useEffect(() => listenForLogKeys(), []);
   return (
     <>
       <LogHeader />
-      {open ? (
-        <main className={styles.page}>
+      {name !== undefined ? (
+        <main className={classes(styles.page, shown && styles.plain)}>
           <Facts />
           <div className={`${controls.card} ${styles.card}`}>
             <FailureBoundary what={strings.timeline}>
-              <LogTimeline />
+              {shown ? <PlainLanes shown={shown} /> : <LogTimeline />}
             </FailureBoundary>
           </div>
           <div className={`${controls.card} ${styles.card} ${styles.events}`}>
             <FailureBoundary what={strings.events}>
-              <LogEvents />
+              {shown ? <PlainLines shown={shown} /> : <LogEvents />}
             </FailureBoundary>
           </div>
         </main>
@@ -60,8 +49,13 @@ export function LogPage() {
   );
 }
 
+function useName(): string | undefined {
+  const plain = usePlainLog(({ name }) => name);
+  return useLog(({ open }) => open?.name) ?? plain;
+}
+
 function LogHeader() {
-  const name = useLog(({ open }) => open?.name);
+  const name = useName();
   return (
     <Header
       title={
@@ -70,7 +64,6 @@ function LogHeader() {
           <h1 className={`${controls.line} ${styles.name}`} title={name}>
             {name ?? strings.log}
           </h1>
-          <Executions />
         </>
       }
     >
@@ -82,19 +75,22 @@ function LogHeader() {
 }
 
 function Executions() {
-  const executions = useLog(({ open }) => open?.log.executions);
-  const index = useLog(({ open }) => open?.view.index);
+  const plain = usePlainLog(({ shown }) => shown.log);
+  const plainIndex = usePlainLog((view) => view.index);
+  const executions = useLog(({ open }) => open?.log.executions) ?? plain?.executions;
+  const index = useLog(({ open }) => open?.view.index) ?? plainIndex;
   if (executions === undefined || executions.length < 2) return null;
   return (
     <select
       aria-label={strings.execution}
       className={`${controls.field} ${styles.executions}`}
       value={index}
-      onChange={(event) => logStore.show(Number(event.target.value))}
+      onChange={(event) => (plain ? plainStore : logStore).show(Number(event.target.value))}
     >
       {executions.map(({ label, length }, at) => (
-        <option key={label} value={at}>
-          {label} ({length} {length === 1 ? strings.event : strings.events})
+        // biome-ignore lint/suspicious/noArrayIndexKey: headings repeat, and the order is fixed
+        <option key={at} value={at}>
+          {plain ? `${at + 1}. ${abridged(label)} (${entries(length)})` : `${label} (${strings.countEvents(length)})`}
         </option>
       ))}
     </select>
@@ -104,112 +100,54 @@ function Executions() {
 function Facts() {
   const log = useLog(({ open }) => open?.log);
   const execution = useLog(({ open }) => open?.view.execution);
-  if (log === undefined || execution === undefined) return null;
+  const shown = usePlainLog((view) => view.shown);
+  const facts = shown ? plainLogFacts(shown) : log && execution && logFacts(log, execution);
   return (
     <div className={styles.facts}>
-      <p data-testid="log-facts">{logFacts(log, execution).join(' · ')}</p>
+      <Executions />
+      <p>
+        <span data-testid="log-facts">{facts?.join(' · ')}</span>
+        {shown && ` · ${plainLogCaveats(shown)}`}
+      </p>
       <div className={styles.tools}>
+        {shown?.execution.roles.some(({ isHearsay }) => !isHearsay) && (
+          <button type="button" className={controls.button} onClick={() => plainStore.step('roles', 1)}>
+            {nextRole}
+          </button>
+        )}
         <button type="button" className={controls.button} onClick={() => zoomLog(1 / 0.6)}>
           {strings.zoomOut}
         </button>
         <button type="button" className={controls.button} onClick={() => zoomLog(0.6)}>
           {strings.zoomIn}
         </button>
-        <button type="button" className={controls.button} onClick={wholeLog}>
+        <button type="button" className={controls.button} onClick={showWholeLog}>
           {strings.wholeLog}
         </button>
+        <PictureButton />
       </div>
     </div>
   );
 }
 
-function LogTimeline() {
-  const view = useLog(({ open }) => open?.view);
-  const theme = usePageTheme();
-  const duration = view?.duration ?? 0;
-  const hosts = view?.execution.hosts ?? EMPTY;
-  const scenario = useMemo(() => {
-    const names = Object.fromEntries(shortNames(hosts).map((name, lane) => [hosts[lane], name]));
-    return { duration, names, faults: EMPTY, processes: EMPTY, clients: EMPTY };
-  }, [duration, hosts]);
-  const events = view?.trace;
-  const axis = useMemo(() => events && logAxis(events, duration), [events, duration]);
-  if (view === undefined) return null;
-  const { trace, window, selection, hover } = view;
-  return (
-    <Timeline
-      trace={trace}
-      protocol={LOG_PROTOCOL}
-      scenario={scenario}
-      reached={duration}
-      verdicts={EMPTY}
-      matches={EMPTY}
-      window={window}
-      axis={axis}
-      cursor={undefined}
-      selection={selection}
-      hover={hover}
-      theme={theme}
-      overLanes={(body, rows) => <LanesOutOfView body={body} rows={rows.ordered} />}
-      onSelect={logStore.select}
-      onOpen={noop}
-      onHover={logStore.hover}
-      onSeek={noop}
-      onWindow={logStore.setWindow}
-      onChangeFault={noop}
-      onRemoveFault={noop}
-      onMoveGst={noop}
-      onAddFaultAt={undefined}
-    />
-  );
-}
-
-function LogEvents() {
-  const trace = useLog(({ open }) => open?.view.trace);
-  const selection = useLog(({ open }) => open?.view.selection);
-  const comparing = useLog(({ open }) => open?.view.comparing);
-  const names = useMemo(() => shortNames(trace?.lanes ?? EMPTY), [trace]);
-  if (trace === undefined) return null;
-  const event = selection?.kind === 'event' && selection.event < trace.length ? selection : undefined;
+function PictureButton() {
+  const name = useName();
+  const [isOpen, setOpen] = useState(false);
+  const button = useRef<HTMLButtonElement>(null);
+  const close = () => {
+    flushSync(() => setOpen(false));
+    button.current?.focus();
+  };
   return (
     <>
-      <h2 className={controls.unseen}>{strings.eventsOfTheLog}</h2>
-      <EventList
-        trace={trace}
-        protocol={LOG_PROTOCOL}
-        names={names}
-        count={undefined}
-        selection={selection}
-        onSelect={logStore.select}
-        onSeek={logStore.seek}
-      />
-      {event !== undefined && (
-        <div className={styles.detail}>
-          <EventDetail
-            trace={trace}
-            protocol={LOG_PROTOCOL}
-            event={event.event}
-            comparing={comparing === event.event}
-            onCompare={(on) => logStore.compareWithNext(on ? event.event : undefined)}
-            onSelectEvent={(one) => logStore.select({ kind: 'event', event: one })}
-            {...(event.other === undefined ? {} : { other: event.other })}
-          />
-        </div>
+      <button ref={button} type="button" className={controls.button} onClick={() => setOpen(true)}>
+        {strings.savePicture}
+      </button>
+      {isOpen && (
+        <FailureBoundary what={strings.savePicture} onFail={() => setOpen(false)}>
+          <SavePicture title={name ?? strings.log} onClose={close} />
+        </FailureBoundary>
       )}
     </>
   );
 }
-
-function zoomLog(factor: number): void {
-  const view = logStore.getState().open?.view;
-  if (view === undefined) return;
-  const { window, duration } = view;
-  logStore.setWindow(zoom(window, factor, (window.from + window.to) / 2, duration));
-}
-
-function wholeLog(): void {
-  const view = logStore.getState().open?.view;
-  if (view !== undefined) logStore.setWindow(whole(view.duration));
-}
-
-function noop(): void {}

@@ -5,7 +5,9 @@ import { copyingNotAllowed } from '#strings/export.ts';
 import * as strings from '#strings/picture.ts';
 import { copied } from '#strings/share.ts';
 import { abridged, joined } from '../../../core/base/words.ts';
+import type { CarriedRun } from '../../../interop/pictures/carried-run.ts';
 import { type PictureFormat, pictureBytes } from '../../../media/picture-bytes.ts';
+import type { PictureFile } from '../../../media/picture-file.ts';
 import { DIAGRAM_FIGURE } from '../../../story/figure-titles.ts';
 import { classes } from '../../../views/ui/classes.ts';
 import controls from '../../../views/ui/controls.module.css';
@@ -34,7 +36,8 @@ export function PictureDownloads({ shared, figure, isBlank, hasRun }: PictureDow
   const [hasMarkdown, setHasMarkdown] = useState(false);
   const title = (figure === DIAGRAM_FIGURE && shared?.picture.title) || nameOfRun();
   const name = fileName(`${title.slice(0, LONGEST.name)} ${isBlank ? 'blank' : figure}`);
-  const maker = (format: PictureFormat) => shared && (() => fileOf(shared, format, hasRun));
+  const maker = (format: PictureFormat) =>
+    shared && (() => fileOf(shared.picture, format, hasRun ? { ...shared.run, view: shared.view } : undefined));
   const svg = maker('svg');
   const ofDiagram = [
     { label: 'TikZ', make: maker('tex') },
@@ -55,12 +58,12 @@ export function PictureDownloads({ shared, figure, isBlank, hasRun }: PictureDow
   );
 }
 
-async function fileOf(
-  { picture, run, view }: SharedPicture,
+export async function fileOf(
+  picture: PictureFile,
   format: PictureFormat,
-  hasRun: boolean,
+  carried: CarriedRun | undefined,
 ): Promise<MadeFile> {
-  const { bytes, missing, refused = [] } = await pictureBytes(picture, format, hasRun ? { ...run, view } : undefined);
+  const { bytes, missing, refused = [] } = await pictureBytes(picture, format, carried);
   const list = (texts: readonly string[]) => abridged(texts.join(' '), LONGEST.list);
   const warning = joined([
     missing.length > 0 && (format === 'tex' ? strings.texLacks : strings.fontsLack)(list(missing)),
@@ -74,7 +77,7 @@ async function deckOf({ picture }: SharedPicture): Promise<MadeFile> {
   return [await diagramDeck(picture), 'pptx'];
 }
 
-function CopyImage({ make }: { readonly make: (() => Promise<MadeFile>) | undefined }) {
+export function CopyImage({ make }: { readonly make: (() => Promise<MadeFile>) | undefined }) {
   const [isCopied, setCopied] = useState<boolean>();
   const copy = async (file: Promise<MadeFile>) => {
     try {

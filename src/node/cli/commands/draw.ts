@@ -18,7 +18,10 @@ import { loadPlan } from '../../api/sweep-plan.ts';
 import { fontsLack } from '../../raster/fonts-lack.ts';
 import { type Arguments, type Command, EXIT } from '../command.ts';
 import { DIAGRAM_OPTIONS } from '../draw/diagram-options.ts';
+import { drawLog } from '../draw/draw-log.ts';
 import { planDiagram, planFigure } from '../draw/figure-plan.ts';
+import { logFiles } from '../draw/log-files.ts';
+import { LOG_HELP, LOG_OPTIONS } from '../draw/log-options.ts';
 import { loadScenario, SCENARIO_HELP } from '../load.ts';
 import { SEQUENCE_OPTIONS } from '../sequence-file.ts';
 import { printError, warn, withProgress } from '../stderr.ts';
@@ -30,8 +33,9 @@ export const command: Command = {
     'SCENARIO --view diagram [--time down] [--blank] [--from MS] [--to MS] [--out FILE]',
     'SCENARIO --moment N [--out FILE]',
     'SCENARIO --moment all [--format FORMAT] --out FOLDER',
+    'LOG… [--execution N] [--from N] [--to N] [--filter WORDS] [--hint HINT] [--out FILE]',
   ],
-  notes: SCENARIO_HELP,
+  notes: [...SCENARIO_HELP, ...LOG_HELP],
   options: {
     at: {
       value: 'MS',
@@ -48,17 +52,27 @@ export const command: Command = {
     },
     ...DIAGRAM_OPTIONS,
     ...SEQUENCE_OPTIONS,
+    ...LOG_OPTIONS,
     theme: { value: 'THEME', help: 'light (default) or dark' },
     format: { value: 'FORMAT', help: 'svg, png, pdf, or tex for the diagram (default: the ending of FILE, or svg)' },
     out: { value: 'FILE', help: 'write to a file, whole or not at all' },
   },
-  async run({ positionals, values }) {
+  async run(args) {
+    const { positionals, values } = args;
     if (values.moment !== undefined && values.at !== undefined)
       throw new OptionError('moment', 'moment and --at both say what to draw: leave one out');
     if (values.moment === 'all' && !isOutputFile(values.out))
       throw new OptionError('moment', 'moment all writes several files: name their folder with --out');
     const theme = readChoice(values.theme ?? 'light', 'theme', ['light', 'dark']);
     const format = chosenFormat(values);
+    const logs = await logFiles(args);
+    if (logs !== undefined) {
+      if (format === 'tex') throw new InputError('a log cannot be written as TikZ: use .pdf for LaTeX');
+      const file = await pictureBytes(await drawLog(logs, args, theme), format, undefined, paintPng);
+      writeOut(file.bytes, values.out, 'out');
+      warnOfTexts([file], format);
+      return EXIT.ok;
+    }
     const named = await loadScenario(positionals, values);
     const { protocol } = named;
     const figure = chosenFigure(protocol, values.view, named.view?.view ?? galleryRunOf(named)?.view);

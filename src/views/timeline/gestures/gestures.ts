@@ -34,7 +34,7 @@ interface GestureOptions {
   readonly onLongPress: (event: PointerEvent) => void;
   readonly onPointerHover: (event: PointerEvent | undefined) => void;
   /** Handles drags that start on a lane. */
-  readonly drawing: Drawing;
+  readonly drawing?: Drawing;
 }
 
 interface Press {
@@ -61,18 +61,18 @@ export function useGestures(options: GestureOptions) {
     onLongPress: ({ event, onPlot }) => (onPlot ? () => onLongPress(event) : undefined),
     onStart: () => onPointerHover(undefined),
     onMove: (press, by, event) => {
-      press.mode ??= press.onPlot && drawing.canStartAt(press.event, by) ? 'draw' : 'pan';
-      if (press.mode === 'draw') return drawing.draw(press.event, event);
+      press.mode ??= press.onPlot && drawing?.canStartAt(press.event, by) ? 'draw' : 'pan';
+      if (press.mode === 'draw') return drawing?.draw(press.event, event);
 
       moveView(1, (by.x - press.last.x) * screenScale(plot.current));
       if (body.current !== null) body.current.scrollTop -= by.y - press.last.y;
       press.last = by;
     },
     onDrop: (press, moved, event) => {
-      if (press.mode === 'draw') drawing.finish(press.event, event);
+      if (press.mode === 'draw') drawing?.finish(press.event, event);
       else if (!moved && press.onPlot) onTap(press.event);
     },
-    onCancel: ({ mode, event }) => mode === 'draw' && drawing.finish(event, undefined),
+    onCancel: ({ mode, event }) => mode === 'draw' && drawing?.finish(event, undefined),
   });
   const onPointerDown = (event: ReactPointerEvent) => {
     isTouch.current = event.pointerType !== 'mouse';

@@ -1,0 +1,51 @@
+/** The words of a log's events, stacked above their lane wherever there is room. */
+import { line, type Shape, text, withBackground } from '../shapes.ts';
+import { FONTS, fitted, textWidth } from '../text.ts';
+
+export interface WordedDot {
+  readonly x: number;
+  readonly words: string;
+}
+
+export const WORDS_FONT = { ...FONTS.label, size: 12 };
+/** With less width for each event in view, too few of them would get words, px. */
+export const MIN_WORDED_STEP = 5;
+/** The height of a line of words, px. */
+const TIER = 15;
+/** Longer words are cut, but to no less than the least, px. */
+const WIDTH = { least: 120, most: 380 } as const;
+/** More characters than the widest label holds. */
+const MAX_CHARACTERS = 140;
+const GAP = 4;
+
+/** Places the words from right to left, each in the lowest tier with the most room, so that no stem crosses any. */
+export function drawLaneWords(
+  dots: readonly WordedDot[],
+  { top, y }: { readonly top: number; readonly y: number },
+  width: number,
+): readonly Shape[] {
+  const freeUntil = Array.from({ length: Math.floor((y - top - GAP) / TIER) }, () => width);
+  return dots.toReversed().flatMap(({ x, words }) => {
+    const beginning = words
+      .slice(0, MAX_CHARACTERS)
+      .replace(/[\s\p{Cc}]+/gu, ' ')
+      .trim();
+    const wanted = Math.min(textWidth(beginning, WORDS_FONT), WIDTH.most);
+    const rooms = freeUntil.map((end) => Math.min(end - x - 3 * GAP, wanted));
+    const room = Math.max(...rooms);
+    if (beginning === '' || room < Math.min(wanted, WIDTH.least)) return [];
+    const tier = rooms.indexOf(room);
+    freeUntil.fill(x, 0, tier + 1);
+    const middle = y - GAP - (tier + 0.5) * TIER;
+    const stem = [y - GAP, middle - GAP].map((end) => ({ x, y: end }));
+    return [
+      line(stem, { stroke: 'muted', strokeWidth: 1, opacity: 0.45 }),
+      ...withBackground(text(fitted(beginning, WORDS_FONT, room), { x: x + GAP, y: middle }, WORDS_FONT, 'ink')),
+    ];
+  });
+}
+
+/** Of all texts on the lanes, only the words of events are labelled. */
+export function countWorded(shapes: readonly Shape[]): number {
+  return shapes.filter(({ kind, label }) => kind === 'text' && label !== undefined).length;
+}

@@ -1,0 +1,47 @@
+/** The shown lines of a log without clocks, in the form that is drawn. */
+import * as strings from '#strings/plain-log.ts';
+import type { PlainLanes, Ribbon } from '../../draw/log/plain-lanes.ts';
+import { shortNames } from '../../draw/log/short-names.ts';
+import { placeOfEntry, type ShownLines } from '../../interop/logs/filter-lines.ts';
+import { entryOf } from '../../interop/logs/plain/entry.ts';
+
+export function lanesOf(shown: ShownLines): PlainLanes {
+  const { log, execution, entries, filter } = shown;
+  const isDrawn = (_: unknown, lane: number) =>
+    filter.process === undefined || execution.hosts[lane] === filter.process;
+  const entryAt = (row: number) => entryOf(log, execution, entries[row] ?? 0);
+  return {
+    names: shortNames(execution.hosts).filter(isDrawn),
+    lane: entries.map((entry) => (filter.process === undefined ? (execution.lane[entry] ?? -1) : 0)),
+    ribbons: ribbonsOf(shown).filter(isDrawn),
+    words: (row) => entryAt(row).words,
+    tick: (row) => entryAt(row).time ?? sourceOf(shown, entries[row] ?? 0),
+  };
+}
+
+/** `line 12`, or with several files `a.log:12`. The folders that all files share are left out. */
+export function sourceOf({ log: { paths }, execution }: ShownLines, entry: number): string {
+  const line = String(execution.line[entry]);
+  if (paths.length === 1) return strings.line(line);
+  const path = paths[execution.file[entry] ?? 0] ?? '';
+  const folders = [...path.matchAll(/\//g)].map(({ index }) => path.slice(0, index + 1));
+  const shared = folders.findLast((folder) => paths.every((other) => other.startsWith(folder))) ?? '';
+  return `${path.slice(shared.length)}:${line}`;
+}
+
+function ribbonsOf(shown: ShownLines): readonly (readonly Ribbon[])[] {
+  const { hosts, roles } = shown.execution;
+  const byHost = new Map(hosts.map((host): [string, Ribbon[]] => [host, []]));
+  for (const { host, entry, until, role, term, isHearsay } of roles)
+    if (!isHearsay)
+      byHost.get(host)?.push({ from: placeOfEntry(shown, entry), to: placeOfEntry(shown, until), role, term, entry });
+  return [...byHost.values()].map((ribbons) =>
+    ribbons
+      // A ribbon covers the step of its last line, so a role in a process's very last line shows too.
+      .map((ribbon, index) => ({
+        ...ribbon,
+        to: Math.min(Math.floor(ribbon.to) + 0.5, ribbons[index + 1]?.from ?? Infinity),
+      }))
+      .filter(({ from, to }) => to > from),
+  );
+}

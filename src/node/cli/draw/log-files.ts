@@ -1,0 +1,67 @@
+/** Finds out whether the arguments of `draw` name a log, and reads its files. */
+import { existsSync, statSync } from 'node:fs';
+import { abridged, count } from '../../../core/base/words.ts';
+import { type FileKind, HEAD_BYTES, kindOf } from '../../../interop/file-kind.ts';
+import { type LogFile, MAX_PLAIN_LOG_BYTES } from '../../../interop/logs/plain/plain-log.ts';
+import { plainLogTooLarge } from '../../../interop/logs/plain/read-plain-log.ts';
+import { InputError, messageOf, OptionError, orThrow } from '../../api/input-error.ts';
+import type { Arguments } from '../command.ts';
+import { filesInFolder } from '../history-files.ts';
+import { nameOf, readBeginning, readFile, STDIN } from '../read-file.ts';
+import { printError } from '../stderr.ts';
+import { LOG_OPTIONS } from './log-options.ts';
+
+/** undefined: they name no log. Text of no known kind is a log if its name, an option or the other files say so. */
+export async function logFiles({ positionals, values }: Arguments): Promise<readonly LogFile[] | undefined> {
+  const option = Object.keys(LOG_OPTIONS).find((name) => values[name] !== undefined);
+  const isMeant = option !== undefined || positionals.length > 1;
+  const files: LogFile[] = [];
+  const others: string[] = [];
+  let size = 0;
+  for (const path of new Set(positionals.flatMap(pathsIn))) {
+    const kind = await kindAt(path);
+    const isNamedAsLog = path.endsWith('.log') || (isMeant && positionals.includes(path));
+    if (kind !== 'log' && kind !== 'plain-log' && !(kind === 'unknown' && isNamedAsLog)) {
+      others.push(path);
+      continue;
+    }
+    const text = orThrow(await readFile(path, MAX_PLAIN_LOG_BYTES));
+    size += text.length;
+    const refused = plainLogTooLarge(size);
+    if (refused !== undefined) throw new InputError(refused);
+    files.push({ path: nameOf(path).replaceAll('\\', '/'), text });
+  }
+  if (files.length === 0) {
+    const folder = positionals.find(isFolder);
+    if (folder !== undefined) throw new InputError(`${folder} holds no log`);
+    if (option !== undefined) throw new OptionError(option, `${option} applies only to a log`);
+    return undefined;
+  }
+  if (others.length > 0)
+    printError(`warning: ${count(others.length, 'file')} left out, not read as a log: ${abridged(others.join(', '))}`);
+  return files;
+}
+
+function isFolder(path: string): boolean {
+  return existsSync(path) && statSync(path).isDirectory();
+}
+
+function pathsIn(path: string): readonly string[] {
+  try {
+    return isFolder(path)
+      ? filesInFolder(path)
+          .map(({ source }) => source)
+          .sort()
+      : [path];
+  } catch (error) {
+    throw error instanceof InputError ? error : new InputError(`${path} cannot be read: ${messageOf(error)}`);
+  }
+}
+
+/** undefined: a link, a picture, or another file that is no text. */
+async function kindAt(path: string): Promise<FileKind | undefined> {
+  if (path !== STDIN && !existsSync(path)) return path.includes('#') ? undefined : 'unknown';
+  // Only the first read of standard input gets anything, so it takes all that a later one may need.
+  const head = await readBeginning(path, path === STDIN ? MAX_PLAIN_LOG_BYTES + 1 : HEAD_BYTES);
+  return head.ok && !/^\s*(?:<svg|<\?xml|%)/.test(head.value) ? kindOf(head.value) : undefined;
+}
