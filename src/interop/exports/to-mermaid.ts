@@ -1,6 +1,8 @@
 /** A window of a run as a Mermaid sequence diagram. Sequence diagrams know order, not time: messages stand where they end. */
 import { fail, ok, type Result } from '../../core/base/result.ts';
-import type { Json, TrueTime } from '../../core/sim/scenario.ts';
+import type { Json, Scenario, TrueTime } from '../../core/sim/scenario.ts';
+import { stampOf } from '../../core/sim/trace/logical-clock.ts';
+import { strokeLine, strokeWords } from '../../core/sim/trace/stroke-lines.ts';
 import type { Trace } from '../../core/sim/trace/trace.ts';
 import { valueText } from './value-text.ts';
 
@@ -18,7 +20,11 @@ const KEYWORDS: ReadonlySet<string> = new Set(
 interface Words {
   caption(type: string, payload: Json): string;
   readonly roles: readonly { readonly id: string; readonly title: string }[];
+  readonly logicalClock?: string | undefined;
 }
+
+/** What an author has written: names, and the words of a sheet. */
+type Authored = Pick<Scenario, 'faults' | 'names'>;
 
 /** The line for the event `id`. An arrow also has the id of its `send`. */
 interface Row {
@@ -28,34 +34,49 @@ interface Row {
 }
 
 /** Messages that end between `from` and `to` (µs), roles that change, crashes; or a sentence where they are too many. */
-export function toMermaid(trace: Trace, protocol: Words, from: TrueTime, to: TrueTime): Result<string, string> {
+export function toMermaid(
+  trace: Trace,
+  protocol: Words,
+  from: TrueTime,
+  to: TrueTime,
+  scenario: Authored = { faults: [] },
+): Result<string, string> {
   const rows: Row[] = [];
   let messages = 0;
   for (let id = trace.countAt(from - 1); id < trace.countAt(to); id += 1) {
-    const row = rowOf(trace, protocol, id);
+    const row = rowOf(trace, protocol, scenario, id);
     if (row !== undefined) rows.push(row);
     if (row?.send !== undefined) messages += 1;
     if (messages > MAX_MESSAGES) return fail(`more than ${MAX_MESSAGES} messages are in view: zoom in until fewer are`);
   }
-  const lines = [...trace.lanes.map((name) => `participant ${declaration(name)}`), ...withDepartures(trace, rows)];
+  const lines = [
+    ...trace.lanes.map((name) => `participant ${declaration(name, scenario.names?.[name])}`),
+    ...withDepartures(trace, rows),
+  ];
   return ok(`${['sequenceDiagram', ...lines].join('\n    ')}\n`);
 }
 
-function rowOf(trace: Trace, protocol: Words, id: number): Row | undefined {
+function rowOf(trace: Trace, protocol: Words, scenario: Authored, id: number): Row | undefined {
   const event = trace.event(id);
   const process = idOf(event.process ?? '');
+  const words = strokeWords({ trace, scenario }, id);
+  const line = strokeLine({ trace, scenario }, id)?.dashed ? '--' : '-';
+  // The arrows of a clock's broadcast leave from one event.
+  const startOf = (send: number) => (protocol.logicalClock ? stampOf(trace, send) : undefined) ?? send;
   switch (event.kind) {
     case 'receive': {
-      const text = `${idOf(event.from)}->>${process}: ${plain(protocol.caption(event.type, event.payload))}`;
-      return { id, text, send: trace.cause(id) };
+      const text = `${idOf(event.from)}${line}>>${process}: ${plain(words ?? protocol.caption(event.type, event.payload))}`;
+      return { id, text, send: startOf(trace.cause(id)) };
     }
     case 'lost': {
       const send = trace.event(trace.cause(id));
       if (send.kind !== 'send') return undefined;
-      const words = `${plain(protocol.caption(send.type, send.payload))} (${event.reason})`;
-      return { id, text: `${idOf(send.process ?? '')}-x${idOf(send.to)}: ${words}`, send: send.id };
+      const said = words ? plain(words) : `${plain(protocol.caption(send.type, send.payload))} (${event.reason})`;
+      return { id, text: `${idOf(send.process ?? '')}${line}x${idOf(send.to)}: ${said}`, send: startOf(send.id) };
     }
     case 'step': {
+      if (protocol.logicalClock && event.detail.of === 'local')
+        return { id, text: `${process}->>${process}: ${plain(words ?? 'local step')}` };
       if (event.name !== 'role') return undefined;
       const { role, ...rest } = event.detail;
       // Code may have a term and no role.
@@ -94,7 +115,9 @@ function displacedSends(trace: Trace, rows: readonly Row[]): readonly number[] {
   const displaced: number[] = [];
   for (const id of events.sort((a, b) => b - a)) {
     const [place = id, ...copies] = endsOf.get(id) ?? [];
-    const isDisplaced = copies.length > 0 || place > (nextPlaceOfLane.get(trace.lane(id)) ?? place);
+    // Without its comments, a message to the sender itself would read as one local event.
+    const isToItself = place !== id && trace.from(place) === trace.to(place);
+    const isDisplaced = isToItself || copies.length > 0 || place > (nextPlaceOfLane.get(trace.lane(id)) ?? place);
     if (isDisplaced) displaced.push(id);
     nextPlaceOfLane.set(trace.lane(id), isDisplaced ? id : place);
   }
@@ -106,8 +129,8 @@ function idOf(name: string): string {
   return KEYWORDS.has(name.toLowerCase()) ? `${name}_` : name;
 }
 
-function declaration(name: string): string {
-  return idOf(name) === name ? name : `${idOf(name)} as ${name}`;
+function declaration(name: string, shown = name): string {
+  return idOf(name) === shown ? name : `${idOf(name)} as ${plain(shown)}`;
 }
 
 /**

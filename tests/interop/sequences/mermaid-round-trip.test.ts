@@ -1,11 +1,15 @@
 import { describe, expect, it } from 'vitest';
+import { MAX_PROCESSES } from '../../../src/core/scenario/limits.ts';
 import type { Simulation } from '../../../src/core/sim/engine/simulation.ts';
 import { hash } from '../../../src/core/sim/randomness.ts';
 import type { Trace } from '../../../src/core/sim/trace/trace.ts';
+import { runDiagram } from '../../../src/draw/diagram/space-time/run-diagram.ts';
 import { toMermaid } from '../../../src/interop/exports/to-mermaid.ts';
 import { protocols } from '../../../src/protocols/catalog.ts';
 import { galleryRun, runText } from '../../support/gallery-run.ts';
 import { runCount } from '../../support/run-count.ts';
+import { sequenceSheet } from '../../support/sequence-sheet.ts';
+import { OVERTAKEN, sheetRun } from '../../support/sheet.ts';
 import { onlySequence } from './outline.ts';
 
 const RUNS = protocols.flatMap(({ id, gallery }) => gallery.map(({ path }) => `${id}/${path}`));
@@ -39,10 +43,19 @@ function readOrder(text: string): string[][] {
 
 /** Halves the window until it can be exported. */
 function expectRoundTrip(run: Simulation, from: number, to: number): string {
-  const text = toMermaid(run.trace, run.protocol, from, to);
+  const text = toMermaid(run.trace, { ...run.protocol, logicalClock: undefined }, from, to);
   if (!text.ok) return expectRoundTrip(run, from, Math.floor((from + to - 1) / 2));
   expect(onlySequence(text.value)).toMatchObject({ participants: run.trace.lanes, skipped: [] });
   expect(readOrder(text.value)).toEqual(trueOrder(run.trace, from, to));
+  const endings = onlySequence(text.value).statements.flatMap((one) =>
+    one.kind === 'message' && (one.from !== one.to || one.departure) ? (one.isLost ? 'lost' : 'arrived') : [],
+  );
+  if (run.trace.lanes.length > 1 && run.trace.lanes.length <= MAX_PROCESSES)
+    expect(
+      sequenceSheet(text.value)
+        .layout.arrows.map(({ ending }) => ending)
+        .sort(),
+    ).toEqual(endings.sort());
   return text.value;
 }
 
@@ -55,6 +68,21 @@ describe('the Mermaid export, read back', () => {
       expectRoundTrip(run, run.trace.event(hash(seed, 'from') % run.trace.length).at, run.scenario.duration);
     },
   );
+
+  it('has the names, words and clocks of a sheet', () => {
+    const lines = ['name S1 "Ann; B"', '@50ms trigger S2 timer=local label=wakes', '@1s trigger S3 timer=castS3:50ms'];
+    const run = sheetRun(
+      'vector',
+      ...OVERTAKEN,
+      ...lines,
+      '@1.2s trigger S3 timer=toS1:50ms label="so #1" dashed=true',
+    );
+    const { layout } = sequenceSheet(toMermaid(run.trace, run.protocol, 0, 2_000_000, run.scenario).value);
+    const stampsOf = ({ dots }) => dots.map(({ stamp, words }) => stamp + words.text).sort();
+    expect(stampsOf(layout)).toEqual(stampsOf(runDiagram(run).layout));
+    expect(layout.content.lanes[0].text).toBe('Ann; B');
+    expect(layout.arrows.at(-1)).toMatchObject({ words: { text: 'so #1' }, style: ['dashed'] });
+  });
 
   it('has one send for the copies of a message', () => {
     const text = expectRoundTrip(runText('raft duration=1s\nnetwork duplicate=30% loss=20%'), 0, 1_000_000);

@@ -57,9 +57,9 @@ export async function copyFile(file: DataFile): Promise<void> {
   session.tell(strings.copied(file.title));
 }
 
-function mermaidOf({ trace, protocol }: Simulation): string {
+function mermaidOf({ trace, protocol, scenario }: Simulation): string {
   const { window } = session.getState();
-  const text = toMermaid(trace, protocol, Math.floor(window.from), Math.ceil(window.to));
+  const text = toMermaid(trace, protocol, Math.floor(window.from), Math.ceil(window.to), scenario);
   if (!text.ok) throw new Error(text.error);
   return text.value;
 }
