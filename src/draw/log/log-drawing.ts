@@ -27,7 +27,9 @@ export interface LogDrawing extends Drawing {
 }
 
 /** Many lanes make it higher, and few lower. */
-const SIZE = { width: 1280, height: 560 };
+const SIZE = { width: 1280, height: 480 };
+/** It has room for one line of words, px. */
+const LOWEST_LANE = 40;
 const NOTE_LINE = 18;
 
 export function plainLogDrawing(lanes: PlainLanes, window: TimeSpan, note: string): LogDrawing {
@@ -46,7 +48,11 @@ export function clockedLogDrawing(trace: Trace, duration: number, window: TimeSp
   const left = namesWidth(names, SIZE.width);
   const axis = logAxis(trace, duration);
   const scale = timeScale(window, SIZE.width - left, true, axis?.spacing);
-  const rows = layoutRows(names.length, names.length, SIZE.height, { isPlain: true, hasFolds: axis !== undefined });
+  const rows = layoutRows(names.length, names.length, SIZE.height, {
+    isPlain: true,
+    least: LOWEST_LANE,
+    hasFolds: axis !== undefined,
+  });
   const plane = { trace, rows, scale, reached: duration };
   const view = shown(scale);
   const events = range(firstFrom(trace, view.from), trace.countAt(view.to));

@@ -42,7 +42,7 @@ export const NAME_MARGIN = 12;
 /** Below the lane's line, px. */
 export const RIBBON = { offset: 6, height: 17 } as const;
 /** The room for words above a lane, px. If the least does not fit, the lanes scroll. */
-const ABOVE = { least: 20, most: 130 } as const;
+const ABOVE = { least: 20, most: 200 } as const;
 /** A press this near to a dot means it, px. */
 const REACH = 16;
 

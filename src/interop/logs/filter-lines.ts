@@ -37,7 +37,7 @@ export function filterLines(log: PlainLog, execution: PlainExecution, filter: Li
   return { log, execution, filter, entries: new Int32Array(passing), duration: steps * CAUSAL_STEP };
 }
 
-export function hostOf({ hosts, lane }: PlainExecution, entry: number): string | undefined {
+function hostOf({ hosts, lane }: PlainExecution, entry: number): string | undefined {
   return hosts[lane[entry] ?? -1];
 }
 

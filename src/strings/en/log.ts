@@ -27,4 +27,4 @@ export const countsRepeated = (count: number, line: number) =>
 export const lanesAbove = (count: number) => `↑ ${number(count)} more ${count === 1 ? 'lane' : 'lanes'}`;
 export const lanesBelow = (count: number) => `↓ ${number(count)} more ${count === 1 ? 'lane' : 'lanes'}`;
 export const savePicture = 'Save picture';
-export const pictureShowsTheView = 'The picture shows all lanes, over the part of the log that is in view.';
+export const pictureShowsTheView = 'The picture shows the span of the log that is in view.';

@@ -20,6 +20,7 @@ import controls from '../../../views/ui/controls.module.css';
 import { plainStore, usePlainLog } from './current-log.ts';
 import { LineDetail } from './line-detail.tsx';
 import styles from './plain-log.module.css';
+import { useTypedWords } from './use-typed-words.ts';
 
 interface ShownProps {
   readonly shown: ShownLines;
@@ -83,14 +84,11 @@ function SearchBar({
   search,
   found,
 }: ShownProps & { readonly search: LineSearch; readonly found: number }) {
+  const typed = useTypedWords(search.words, execution.length);
   const icon = classes(controls.button, controls.plain, styles.step);
   return (
     <div className={list.filters}>
-      <SearchField
-        words={search.words}
-        onChange={(words) => plainStore.search({ words })}
-        onNext={(by) => plainStore.step('matches', by)}
-      />
+      <SearchField {...typed} />
       <ProcessField
         lanes={execution.hosts}
         process={search.process}
@@ -98,20 +96,10 @@ function SearchBar({
       />
       {search.words !== '' && (
         <>
-          <button
-            type="button"
-            className={icon}
-            aria-label={strings.previousMatch}
-            onClick={() => plainStore.step('matches', -1)}
-          >
+          <button type="button" className={icon} aria-label={strings.previousMatch} onClick={() => typed.onNext(-1)}>
             <ChevronUp size={16} />
           </button>
-          <button
-            type="button"
-            className={icon}
-            aria-label={strings.nextMatch}
-            onClick={() => plainStore.step('matches', 1)}
-          >
+          <button type="button" className={icon} aria-label={strings.nextMatch} onClick={() => typed.onNext(1)}>
             <ChevronDown size={16} />
           </button>
           <label className={styles.check}>

@@ -5,7 +5,7 @@ import { readStored, writeStored } from '../../base/browser/storage.ts';
 
 const STORED = { key: 'lightcone.log-hints', version: 1 };
 /** The shapes that got a hint last are kept. */
-export const MAX_SHAPES = 20;
+const MAX_SHAPES = 20;
 
 /** Damaged records are left out. */
 export function rememberedHints(): Map<string, LogHints> {

@@ -1,0 +1,28 @@
+/** The words in the search field of a log without clocks. A long log is searched only when the typing pauses. */
+import { useEffect, useState } from 'react';
+import { plainStore } from './current-log.ts';
+
+/** More entries take longer to search than a key takes to press. */
+const LONG_LOG = 20_000;
+const PAUSE_MS = 250;
+
+export function useTypedWords(searched: string, entries: number) {
+  const [pending, setPending] = useState<string>();
+  const flush = () => {
+    if (pending !== undefined) plainStore.search({ words: pending });
+    setPending(undefined);
+  };
+  useEffect(() => {
+    if (pending === undefined) return;
+    const timer = setTimeout(flush, PAUSE_MS);
+    return () => clearTimeout(timer);
+  });
+  return {
+    words: pending ?? searched,
+    onChange: (words: string) => (entries > LONG_LOG ? setPending(words) : plainStore.search({ words })),
+    onNext: (by: 1 | -1) => {
+      flush();
+      plainStore.step('matches', by);
+    },
+  };
+}
