@@ -21,7 +21,7 @@ export interface LogReading {
 /** Clocks are looked for in so many characters at the beginning of each file. */
 const HEAD = 1024 * 1024;
 /** A JSON object of counts alone. */
-const COUNTS = /\{(?:\s{0,9}\\?"[^"]{1,200}"\s{0,9}:\s{0,9}\d{1,10}\s{0,9},?){1,1000}\}/;
+const COUNTS = /\{(?:\s{0,9}\\?"[^"]{1,200}"\s{0,9}:\s{0,9}\d{1,10},?){1,1000}\s{0,9}\}/;
 /** If so many lines have counts, they are clocks, though damaged or in a format that needs an expression. */
 const CLOCKED_SHARE = 1 / 3;
 

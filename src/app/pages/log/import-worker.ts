@@ -5,7 +5,7 @@ import type { LogFile, LogHints } from '../../../interop/logs/plain/plain-log.ts
 import { plainLogTooLarge } from '../../../interop/logs/plain/read-plain-log.ts';
 import { shapeOf } from '../../../interop/logs/plain/shape.ts';
 import { type AnyLog, type LogReading, readAnyLog, readsClocks } from '../../../interop/logs/read-any-log.ts';
-import { reportProgress } from '../../../scheduling/worker.ts';
+import { createProgressTimer, reportProgress } from '../../../scheduling/worker.ts';
 import { inEnglish } from '../../../store/in-english.ts';
 import { readFile } from '../../../store/read-file.ts';
 
@@ -50,10 +50,11 @@ async function read({ files: sources, remembered, ...asked }: ImportRequest): Pr
 
 function readReporting(files: readonly LogFile[], asked: LogReading): Result<AnyLog> {
   const reading = readAnyLog(files, asked);
+  const isDue = createProgressTimer();
   for (;;) {
     const { done, value } = reading.next();
     if (done === true) return value;
-    reportProgress(value);
+    if (isDue()) reportProgress(value);
   }
 }
 
