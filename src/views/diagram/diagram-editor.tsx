@@ -33,11 +33,6 @@ export function DiagramEditor(props: EditorProps) {
   const handles = useMemo(() => handlesOf(layout), [layout]);
   const { preview, latest, handlers } = usePointer(props, handles);
   const across = playhead === undefined ? [] : lanes.map((_, lane) => layout.pointAt(lane, playhead));
-  const [pointed, setPointed] = useState<DiagramPart>();
-  const asked = open ?? (sheet?.choices.hasRows ? pointed : undefined);
-  const ringed =
-    sheet && asked?.of === 'dot' ? props.concurrentWith(asked.index).flatMap((dot) => dots[dot] ?? []) : [];
-  const rings = ringed.map((dot) => circle(dot, REACH, { stroke: 'accent', strokeWidth: 2.5 }));
   const onMove = (handle: Handle, { x, y }: Point) => {
     const dot = handle.of === 'dot' ? dots[handle.index] : undefined;
     if (sheet && dot) onDraw(movedByKey(sheet, dot, x + y));
@@ -47,6 +42,11 @@ export function DiagramEditor(props: EditorProps) {
     const [stroke] = sheet && of === 'dot' ? strokesAt(sheet, dots[index]) : [];
     return stroke ? `${stroke.fault} ${dots[index]?.events?.includes(stroke.stamps.from)}` : `${of} ${index}`;
   };
+  const [pointed, setPointed] = useState<string>();
+  const asked = open ?? (sheet?.choices.hasRows ? handles.find((one) => keyOf(one) === pointed) : undefined);
+  const ringed =
+    sheet && asked?.of === 'dot' ? props.concurrentWith(asked.index).flatMap((dot) => dots[dot] ?? []) : [];
+  const rings = ringed.map((dot) => circle(dot, REACH, { stroke: 'accent', strokeWidth: 2.5 }));
   return (
     <FittedDrawing
       drawing={drawing}

@@ -13,8 +13,8 @@ interface HandlesProps {
   readonly handles: readonly Handle[];
   readonly open: DiagramPart | undefined;
   readonly onOpen: (part: DiagramPart, anchor: Anchor) => void;
-  /** With the pointer or the focus. */
-  readonly onPoint: (part: DiagramPart | undefined) => void;
+  /** Gets the key of the part that has the pointer or the focus. */
+  readonly onPoint: (key: string | undefined) => void;
   /** An arrow key with Shift. */
   readonly onMove: (handle: Handle, direction: Point) => void;
   /** It takes the focus. */
@@ -54,10 +54,10 @@ export function Handles({ handles, open, drawn, onOpen, onPoint, onMove, keyOf }
           tabIndex={place === Math.min(current, handles.length - 1) ? 0 : -1}
           onFocus={() => {
             setCurrent(place);
-            onPoint(handle);
+            onPoint(keyOf(handle));
           }}
           onBlur={() => onPoint(undefined)}
-          onPointerEnter={() => onPoint(handle)}
+          onPointerEnter={() => onPoint(keyOf(handle))}
           onPointerLeave={() => onPoint(undefined)}
           onKeyDown={(event) => onKey(event, handle, place)}
         >

@@ -65,12 +65,13 @@ export function joinedEvents(
     trace.kind(id) === 'send' || trace.kind(id) === 'receive'
       ? ends.has(id)
       : isOwnStamp(id) || stepWords(run, id, choices.hasSteps) !== undefined || named.some(({ event }) => event === id);
-  // By the rules of a clock, a receipt and the send that follows it are two events.
+  // By the rules of a clock, a receipt and the send that follows it are two events. In rows, their arrows would meet.
+  const areApart = choices.stamps !== 'none' || choices.hasRows;
   const needsOwnDot = (id: EventId, dot: Joined) =>
     (isOwnStamp(id) && dot.some(isOwnStamp)) ||
-    (choices.stamps !== 'none' && trace.kind(id) === 'send' && trace.kind(dot[0]) === 'receive');
+    (areApart && trace.kind(id) === 'send' && trace.kind(dot[0]) === 'receive');
   const isReply = (id: EventId, [first]: Joined) =>
-    choices.stamps === 'none' &&
+    !areApart &&
     protocol.logicalClock !== undefined &&
     trace.kind(first) === 'receive' &&
     trace.kind(id) !== 'crash' &&

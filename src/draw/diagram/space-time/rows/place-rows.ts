@@ -86,9 +86,9 @@ function rowsOf(content: Content): readonly Row[] {
 }
 
 /** Whether the row's arrow can end in the row where it begins. */
-function isDirect({ arrows, dots }: Content, { arrow, dot }: Row, before: Row | undefined): boolean {
+function isDirect({ arrows, dots }: Content, { arrow }: Row, before: Row | undefined): boolean {
   if (arrow === undefined || before?.dot !== arrow.from || dots[arrow.from]?.lane === arrow.lane) return false;
-  return !arrows.some((other) => other !== arrow && (other.from === arrow.from || other.from === dot));
+  return !arrows.some((other) => other !== arrow && other.from === arrow.from);
 }
 
 function stack(
@@ -121,7 +121,7 @@ function stack(
     // If arrows leave on both sides, the dot's label comes after them.
     const isBlocked = leaving.some(([, one]) => sidesOf(content, one)[0] === Math.sign(offsets[dot ?? -1] ?? 0));
     const label = isBlocked ? free + half(dot) : x;
-    free = Math.max(free, label + half(dot));
+    free = Math.max(free, label + half(dot) + (content.dots[dot ?? -1]?.words?.text ? PADDING : 0));
     if (arrow) along.ends[arrows.indexOf(arrow)] = x;
     if (dot === undefined) continue;
     along.dots[dot] = x;
