@@ -70,8 +70,8 @@ export class SequenceBuilder {
   }
 
   /** A frame needs an `end`, but its statements belong to the block around it. */
-  openFrame(): void {
-    this.skip('styling');
+  openFrame(what: Skipped['what']): void {
+    this.skip(what);
     this.open.push({ line: this.line, block: undefined, statements: this.current() });
   }
 

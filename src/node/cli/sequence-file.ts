@@ -11,7 +11,7 @@ import { printError } from './stderr.ts';
 
 export const SEQUENCE_OPTIONS = {
   diagram: { value: 'N', help: 'of a file with several sequence diagrams (default: the first)' },
-  branch: { value: 'CHOICE=N', help: 'the branch to draw of an alt or break (default: the longest)', repeatable: true },
+  branch: { value: 'CHOICE=N', help: 'another branch to draw of an alt or break', repeatable: true },
 } as const;
 
 export async function openSequence(name: string, text: string, values: Arguments['values']): Promise<Opened> {

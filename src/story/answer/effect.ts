@@ -8,6 +8,7 @@ import { firstSentences, joined } from '../../core/base/words.ts';
 import { hasDeparted } from '../../core/sim/changes/first-departures.ts';
 import type { Simulation } from '../../core/sim/engine/handle.ts';
 import type { Scenario, TrueTime } from '../../core/sim/scenario.ts';
+import { isWordedSheet } from '../../core/sim/trace/stroke-lines.ts';
 import { type Comparison, compareRuns, isBroken, keepsFlaws } from '../effects/compare-runs.ts';
 import { isNeutral } from '../effects/compare-work.ts';
 import { DIFFERENCE_WORDS, type Difference, isWorse, type Row } from '../effects/difference.ts';
@@ -99,6 +100,8 @@ function* verdictOf(comparison: Comparison, faults: readonly number[]): Pieces<P
     if (finding === undefined && !isBroken(now) && changes.some(({ kind }) => kind === 'faster'))
       return { difference: 'better', verdict: labels.faster };
   }
+  if (difference === 'fine' && isWordedSheet(run.scenario))
+    return { difference: 'undecided', verdict: labels.notJudged };
   // Green would mislead beside an outcome that is not green.
   const shown = difference === 'fine' && (yield* findOutcome(run))?.result !== 'fine' ? 'undecided' : difference;
   return { difference: shown, verdict: DIFFERENCE_WORDS[shown] };

@@ -22,3 +22,4 @@ export const closePath = 'Close';
 export const goal = 'decides the goal';
 export const fine = 'no harm';
 export const outage = 'out of service';
+export const notJudged = 'harm not judged';

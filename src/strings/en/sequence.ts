@@ -2,7 +2,7 @@
 import { list } from '../language.ts';
 
 export const readFrom = (language: string) =>
-  `From ${language}. Each process takes its steps from top to bottom, even if a message is lost. Verdicts are only about the clocks.`;
+  `From ${language}. Each process takes its steps from top to bottom, even if a message is lost. Times only give the order, and claims are only about the clocks.`;
 export const drawnOnce = 'Each loop and opt is drawn once.';
 export const parInOrder =
   'A process in several branches of par takes them in the order drawn, and the clocks count that order.';
@@ -39,3 +39,5 @@ export const notOpened = (name: string, why: string) => `${name} was not opened:
 export const isTooLarge = (name: string, most: number) =>
   `${name} is larger than ${most} MB. Copy the diagram into a file of its own.`;
 export const pasted = 'Pasted diagram';
+export const box = 'boxes around participants';
+export const lost = (words: string) => `${words} (lost)`;

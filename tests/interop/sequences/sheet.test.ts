@@ -9,6 +9,7 @@ import { wordsOfMessage } from '../../../src/draw/scene/messages.ts';
 import { passesThrough } from '../../../src/draw/track.ts';
 import { readSheet } from '../../../src/interop/sequences/sheet/read-sheet.ts';
 import { redraw } from '../../../src/store/redraw.ts';
+import { effectOfFaults } from '../../../src/story/answer/effect.ts';
 import { markWarnings } from '../../../src/story/marks/mark-warnings.ts';
 import { picker } from '../../support/random-clicks.ts';
 import { mermaid, sequenceSheet } from '../../support/sequence-sheet.ts';
@@ -41,6 +42,7 @@ describe('the sheet of a sequence diagram', () => {
     const onLane = (lane) => sheet.layout.dots.flatMap((dot, index) => (dot.lane === lane ? index : []));
     for (const dot of onLane(1))
       expect(concurrentDots(sheet.run, sheet.layout, dot)).toEqual(expect.arrayContaining(onLane(2)));
+    expect(wordsOf(sheet)).toEqual(['a', 'c', 'b', 'd']);
     expect(sheet.notes).toContain('par');
   });
 
@@ -55,15 +57,20 @@ describe('the sheet of a sequence diagram', () => {
 
   it('draws one branch of alt, and names the others', () => {
     const text = mermaid('alt busy', 'A->>B: no', 'else free', 'A->>B: yes', 'B->>A: good', 'end');
-    expect(wordsOf(sequenceSheet(text))).toEqual(['yes', 'good']);
-    expect(sequenceSheet(text).notes).toContain('not drawn: “alt 1/2: busy”');
-    expect(wordsOf(sequenceSheet(text, { picks: { 0: 0 } }))).toEqual(['no']);
+    expect(wordsOf(sequenceSheet(text))).toEqual(['no']);
+    expect(sequenceSheet(text).notes).toContain('not drawn: “alt 2/2: free”');
+    expect(wordsOf(sequenceSheet(text, { picks: { 0: 1 } }))).toEqual(['yes', 'good']);
   });
 
   it('draws either a break or the rest of its loop', () => {
     const text = mermaid('loop', 'break late', 'A->>B: stop', 'end', 'A->>B: more', 'end', 'B->>A: bye');
     expect(wordsOf(sequenceSheet(text))).toEqual(['more', 'bye']);
     expect(wordsOf(sequenceSheet(text, { picks: { 0: 0 } }))).toEqual(['stop', 'bye']);
+  });
+
+  it('does not call a lost message harmless', () => {
+    const { run } = sheetOf('A-xB: commit', 'B->>A: done');
+    expect(atOnce(effectOfFaults(run, [0]))).toMatchObject({ difference: 'undecided', verdict: 'harm not judged' });
   });
 
   it('says what it has skipped', () => {

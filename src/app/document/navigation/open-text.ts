@@ -9,6 +9,7 @@ import { problemText } from '../../../store/in-english.ts';
 import { readScenarioFile } from '../../../store/read-scenario-file.ts';
 import type { BuiltInScenario } from '../catalog/built-in-scenario.ts';
 import { TEMPLATES } from '../catalog/templates/templates.ts';
+import { writeAddress } from '../open/current-run.ts';
 import { noteInput } from '../session/input-notes.ts';
 import { session } from '../session/session.ts';
 import { showLinkView } from '../session/timeline-view.ts';
@@ -39,8 +40,10 @@ export async function openText(text: string, view?: LinkView): Promise<readonly 
   openRun({ scenario: parsed.value, protocol }, view?.at);
   openDialog(undefined);
   const isPuzzle = taskOf(parsed.value)?.puzzle !== undefined;
-  if (view !== undefined) showLinkView(view);
-  else if (parsed.value.code !== undefined) showView(isPuzzle ? 'hand' : 'code');
+  if (view !== undefined) {
+    showLinkView(view);
+    writeAddress();
+  } else if (parsed.value.code !== undefined) showView(isPuzzle ? 'hand' : 'code');
   noteInput({ warnings });
   session.play(view === undefined && !isPuzzle && !matchMedia('(prefers-reduced-motion: reduce)').matches);
   return [];

@@ -4,6 +4,7 @@ import { encodeLink, encodeSealedLink, fitsInLink } from '../../../core/scenario
 import type { LinkView } from '../../../core/scenario/link-view.ts';
 import type { Scenario, TrueTime } from '../../../core/sim/scenario.ts';
 import { hasSameText } from '../../../store/lineage.ts';
+import { DIAGRAM_FIGURE } from '../../../story/figure-titles.ts';
 import { PLOT_FIGURE } from '../../../story/map/map-figure.ts';
 import { currentHash } from '../../base/browser/page-address.ts';
 import { session } from '../session/session.ts';
@@ -39,7 +40,8 @@ export function currentAddress(): string {
 
 /** A plot is the point of its scenario, so its address opens it. */
 function shownPairs(): LinkView {
-  return { ...(useUi.getState().figure === PLOT_FIGURE && { view: PLOT_FIGURE }), ...timelinePairs() };
+  const { figure } = useUi.getState();
+  return { ...((figure === PLOT_FIGURE || figure === DIAGRAM_FIGURE) && { view: figure }), ...timelinePairs() };
 }
 
 /** The state of a saved run's history entry. Any entry may also have an `origin`. */

@@ -56,7 +56,9 @@ function Picture() {
   return (
     <DiagramEditor
       {...{ layout, sheet }}
-      playhead={!sheet && cursor > choices.from && cursor < (steps.at(-1) ?? 0) ? cursor : undefined}
+      playhead={
+        (!sheet || choices.hasRows) && cursor > choices.from && cursor < (steps.at(-1) ?? 0) ? cursor : undefined
+      }
       open={target?.kind === 'diagram' ? target.part : undefined}
       concurrentWith={(dot) => concurrentDots(diagram.run, layout, dot)}
       hasMenu={target !== undefined}

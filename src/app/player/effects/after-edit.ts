@@ -3,6 +3,7 @@
 import * as strings from '#strings/effect-labels.ts';
 import type { Pieces } from '../../../core/base/pieces.ts';
 import { hasStaged, isSameScenario } from '../../../core/sim/staging/written.ts';
+import { isWordedSheet } from '../../../core/sim/trace/stroke-lines.ts';
 import { schedule } from '../../../scheduling/scheduler.ts';
 import { editSpan, makeRoom } from '../../../store/follow-edit.ts';
 import type { LastEdit } from '../../../store/last-edit.ts';
@@ -21,7 +22,7 @@ export function afterEdit({ before, after, pressedAt }: LastEdit): void {
   // A lesson stops the run itself, and its learner waits for the result.
   const staysPaused = !playing && cursor > 0 && cursor < before.duration && getOpen().lesson === undefined;
   const play = () => {
-    if (staysPaused || useUi.getState().isStepwise || solvesTask()) return;
+    if (staysPaused || useUi.getState().isStepwise || solvesTask() || isWordedSheet(after)) return;
     const { cursor: now, simulation: run } = session.getState();
     // An event that is drawn elsewhere on the timeline shows at once. One that is made at the playhead is played.
     if (span === undefined || !allowsMotion() || (span.isDrawing && span.at !== now)) return;

@@ -36,3 +36,8 @@ export function strokeWords(run: Run, event: EventId): string | undefined {
     .map((line) => line.trim())
     .join(' ');
 }
+
+/** Such a sheet pictures another system, of which the lab knows only the order of events. */
+export function isWordedSheet({ faults }: Run['scenario']): boolean {
+  return faults.some((line) => line.kind === 'trigger' && line.label !== undefined);
+}

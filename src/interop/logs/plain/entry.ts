@@ -61,8 +61,11 @@ function pointableTokens(log: PlainLog, line: Line, said: Statement | undefined)
 
 /** A header goes on after a tag or a thread: `[raft] 10:00:02 [INFO]`. */
 const REST_OF_HEADER = new RegExp(
-  String.raw`^(?:(?:\[[^\]]{0,60}\]|\d+(?::[A-Z])? |[a-z]+(?=\d{4}/))?[\s[-]{0,9}(?:${HEADER_PART}) {0,4}[\]:]{0,2}\s{0,9}){1,4}(?:- )?`,
+  String.raw`^(?:(?:\[[^\]]{0,60}\]|\d+(?::[A-Z])? )?[\s[-]{0,9}(?:${HEADER_PART}) {0,4}[\]:]{0,2}\s{0,9}){1,4}(?:- )?`,
 );
+
+/** log4j's thread, class and line: `[Worker[3]:Peer@12] - `. */
+const THREAD = /^\[.{1,200}?[@:]\d+\] - /;
 
 function wordsOf(line: Line, time: Span | undefined): string {
   const message = textOf(line, line.message);
@@ -70,5 +73,5 @@ function wordsOf(line: Line, time: Span | undefined): string {
   const beginsWithTime =
     time !== undefined && time.from >= line.message.from && !/\w/.test(line.text.slice(line.message.from, time.from));
   const rest = beginsWithTime ? line.text.slice(time.to).replace(/^[\]):]+/, '') : message;
-  return rest.replace(REST_OF_HEADER, '').trim() || line.text.trim();
+  return rest.replace(REST_OF_HEADER, '').replace(THREAD, '').trim() || line.text.trim();
 }

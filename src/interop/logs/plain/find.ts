@@ -3,7 +3,7 @@ import { knownHeading, knownTerm, knownTime } from './known-words.ts';
 import { endOf, type Line, valueAt } from './line.ts';
 import type { Meaning, Place, Rule, Span } from './plain-log.ts';
 import { isDoubted, statementOf } from './role-phrases.ts';
-import { AFTER_KEY, BEFORE_KEY, MAX_WORD, phraseWord, type Token, tokensOf } from './tokens.ts';
+import { AFTER_KEY, BEFORE_KEY, END, MAX_WORD, phraseWord, type Token, tokensOf } from './tokens.ts';
 
 export interface Found extends Span {
   readonly label?: string;
@@ -76,7 +76,7 @@ function byPhrase(words: readonly string[], at: number, beginsMessage: boolean):
   return (line) => {
     if (!needed.every((word) => word.test(line.text))) return undefined;
     const tokens = tokensOf(line);
-    const written = tokens.map(phraseWord);
+    const written = [...tokens.map(phraseWord), END];
     const start = tokens.findIndex(
       ({ from }, first) => words.every((word, index) => written[first + index] === word) && !isDoubted(line, from),
     );

@@ -24,8 +24,10 @@ const LEVEL = String.raw`(?:${LEVELS})\b|(?:${SMALL_LEVELS})(?= ?[\]\t])|[DINWEC
 const SOURCE_LINE = String.raw`[\w/.@-]{1,120}\.(?:go|rs|py|java|scala|cc|cpp|[ch]|[jt]s):\d+(?::\d+)?`;
 /** The source of an expression for what a logger adds. */
 export const HEADER_PART = `${TIME}|${LEVEL}|${SOURCE_LINE}`;
+/** Go's logger puts no blank between its prefix and the date. */
+const GO_PREFIX = String.raw`[a-z]{1,20}(?=\d{4}/)`;
 const HEADER = new RegExp(
-  String.raw`(?:[\s|-]{0,20}[[(]? ?(?:${HEADER_PART})(?: {0,4}[\])])?:?){1,6}(?: {1,9}[-|:] )?\s*`,
+  String.raw`(?:${GO_PREFIX})?(?:[\s|-]{0,20}[[(]? ?(?:${HEADER_PART})(?: {0,4}[\])])?:?){1,6}(?: {1,9}[-|:] )?\s*`,
   'y',
 );
 

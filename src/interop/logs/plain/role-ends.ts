@@ -30,10 +30,14 @@ const STATE = /\b(?:state|role|status)\W{1,3}(leader|candidate|follower)\b/i;
 /** Not "Candidate 1": a new leader still counts its votes under that name. */
 const TITLE = /\b(leader|follower)[\s:[(]{0,4}(\w+)/i;
 
-/** The line shows that a change was not logged, or not understood: it has a later term, or another role. */
+const CAMPAIGNS =
+  /\b(?:start|begin)(?:s|ed|ing)? (?:an? |the )?(?:new )?election\b(?! ?time)|\brequest(?:s|ing)? votes\b/i;
+
+/** The line shows that a change was not logged, or not understood: it has a later term, another role or an election. */
 export function contradicts(line: Line, { host, role, term }: RoleChange): boolean {
   const found = term === undefined ? undefined : knownTerm(line);
   if (found !== undefined && Number(textOf(line, found)) > (term ?? 0)) return true;
+  if (role !== 'candidate' && CAMPAIGNS.test(line.text)) return true;
   const title = TITLE.exec(line.text);
   const stated = title?.[2] === host ? title[1] : STATE.exec(line.text)?.[1];
   return stated !== undefined && stated.toLowerCase() !== role;

@@ -23,7 +23,7 @@ export function roleFinder(
   function isAboutAnother(line: Line, host: string, start: number): boolean {
     const before = tokensOf({ text: line.text, message: { from: line.message.from, to: start } });
     const subject = before.findLast(({ text }) => !AUXILIARY.test(text));
-    if (subject === undefined || subject.text === host || /[,;:.]/.test(line.text.slice(subject.to, start)))
+    if (subject === undefined || subject.text === host || /[,;:.]|\] - /.test(line.text.slice(subject.to, start)))
       return false;
     if (subject.form === WORD) return hosts.includes(subject.text);
     const writer = findProcess(line);

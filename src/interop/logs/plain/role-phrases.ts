@@ -37,8 +37,8 @@ const PHRASES = [
     String.raw`\b(?:accept|recogni[sz]e|acknowledge)(?:s|e?d) ${MEMBER} as (?:the )?(?:new )?(?<role>leader)\b`,
   ]),
   ...phrases('plain', [
-    String.raw`\b(?:bec[oa]mes?|becoming|now(?<=(?:^|is |am |'m |[\]:] {1,4})now)|turn(?:s|ed)|elected(?: as)?(?! a )|takes over as) (?:a |the )?(?:new )?${QUOTE}${ROLE}\b`,
-    String.raw`\b(?:${CHANGE}|${RETREAT}) (?:(?:its )?(?:state|role|status) )?(?:from \S{1,20} )?(?:in)?to (?:a |the )?${QUOTE}${ROLE}\b`,
+    String.raw`\b(?:bec[oa]mes?|becoming|now(?<=(?:^|is |am |'m |[\]:] {1,4})now)|turn(?:s|ed)|elected(?: as)?(?! a )|(?:takes over|initiali[sz]ed|start(?:s|ed|ing)) as) (?:a |the )?(?:new )?${QUOTE}${ROLE}\b`,
+    String.raw`\b(?:${CHANGE}|${RETREAT}) (?:(?:its )?(?:state|role|status|(?:it)?self) )?(?:from \S{1,20} )?(?:in)?to (?:a |the )?${QUOTE}${ROLE}\b`,
     String.raw`\b(?:(?:won|wins?) (?:the )?election|election won)\b`,
     // "Follower -> Leader" is no step of Raft, so it is the way of a message.
     String.raw`(?!follower\W+leader)${ANY_ROLE}[\])]? ?(?:[-=]{1,4}>|→)${QUOTE}${ROLE}\b`,

@@ -14,6 +14,8 @@ export interface Field extends Span {
 }
 
 export const WORD = '<word>';
+/** In a phrase, the end of the message. */
+export const END = '<end>';
 /** Bounds the work on one line. */
 const MAX_TOKENS = 80;
 /** A longer word is cut into several. */

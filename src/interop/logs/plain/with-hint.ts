@@ -14,7 +14,7 @@ import {
   type Span,
 } from './plain-log.ts';
 import { sampleOf } from './sample.ts';
-import { fieldsOf, hasStem, phraseWord, type Token, tokensOf, WORD } from './tokens.ts';
+import { END, fieldsOf, hasStem, phraseWord, type Token, tokensOf, WORD } from './tokens.ts';
 import { widestRule } from './widen.ts';
 
 /** A phrase has at most so many words on each side of the one that is pointed at. */
@@ -102,5 +102,12 @@ function phraseRule(tokens: readonly Token[], { column }: Token, meaning: Meanin
   while (column - first < CONTEXT_WORDS && isFixed(tokens[first - 1])) first -= 1;
   while (isRole(meaning) && last - column < CONTEXT_WORDS && isFixed(tokens[last + 1]) && followsBlank(last + 1))
     last += 1;
-  return { meaning, by: 'phrase', words: tokens.slice(first, last + 1).map(phraseWord), at: column - first };
+  // A role's name alone would also be found wherever a line only mentions it.
+  const end = isRole(meaning) && first === tokens.length - 1 ? [END] : [];
+  return {
+    meaning,
+    by: 'phrase',
+    words: [...tokens.slice(first, last + 1).map(phraseWord), ...end],
+    at: column - first,
+  };
 }

@@ -46,7 +46,7 @@ const RULES: readonly Rule[] = [
   ],
   [whole(`[hr]?note${STEREOTYPE} ${SIDE}(?:(?: of)? ${NAMES})?${STEREOTYPE}${COLOUR}${LINK}${LABEL}`), note],
   [whole(`ref${COLOUR} over ${NAMES}${LINK}${LABEL}`), note],
-  [/^(?:box\b|end ?box$)/i, ({ builder }) => builder.skip('styling')],
+  [/^(?:box\b|end ?box$)/i, ({ builder }) => builder.skip('box')],
   [whole(`(?<keyword>${BLOCKS.join('|')}|partition)2?${COLOUR}${COLOUR}(?: (?<label>.*))?`), openBlock],
   [
     whole(`(?:else|also)${COLOUR}(?: (?<label>.*))?`),

@@ -16,10 +16,10 @@ export function interleave(branches: readonly (readonly Step[])[]): readonly Ste
     );
   for (;;) {
     waiting = waiting.filter((steps) => steps.length > 0);
-    const candidates = current.length > 0 ? [current, ...waiting] : waiting;
+    const candidates = current[0]?.kind === 'receive' ? [current, ...waiting] : waiting;
     const free = candidates.filter((steps) => !mustWait(steps, steps[0]));
     // A message reads best in one piece, so a send goes first if its receipt can follow.
-    const whole = free.find((steps) => !mustWait(steps, steps[1]));
+    const whole = free.find((steps) => steps[0]?.kind !== 'send' || !mustWait(steps, steps[1]));
     current = whole ?? free.find((steps) => unblocks(steps, waiting)) ?? candidates[0] ?? [];
     const step = current.shift();
     if (step === undefined) return merged;

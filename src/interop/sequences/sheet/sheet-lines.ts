@@ -85,7 +85,10 @@ export function labelText(words: string, longest = MAX_WORDS_LENGTH): string {
 }
 
 export function printable(words: string): string {
-  return words.replace(/[\s\p{Cc}\p{Cs}]+/gu, ' ').trim();
+  return words
+    .normalize()
+    .replace(/[\s\p{Cc}\p{Cs}]+/gu, ' ')
+    .trim();
 }
 
 export function shortened(text: string, longest: number): string {

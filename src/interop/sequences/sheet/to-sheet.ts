@@ -38,6 +38,7 @@ const SKIPPED = {
   activation: strings.activation,
   numbering: strings.numbering,
   styling: strings.styling,
+  box: strings.box,
   include: strings.include,
 };
 

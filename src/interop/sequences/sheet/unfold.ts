@@ -33,7 +33,7 @@ interface Walk {
   isBroken: boolean;
 }
 
-/** Without a pick, the longest branch is drawn, and no `break` is taken. */
+/** Without a pick, the first branch that is not empty is drawn, and no `break` is taken. */
 export function unfold(statements: readonly Statement[], picks: Picks): Unfolded {
   const forks = allStatements(statements).filter(isChoice);
   const walk: Walk = { picks, forks, choices: [], assumptions: new Set(), isBroken: false };
@@ -62,7 +62,9 @@ function stepsOf(statements: readonly Statement[], frames: readonly Frame[], wal
 }
 
 function actionsOf(message: Message, assumptions: Set<string>): readonly Action[] {
-  const { from, to, words } = message;
+  const { from, to } = message;
+  // A local event has no cross.
+  const words = message.isLost ? strings.lost(message.words) : message.words;
   if (from === undefined || to === undefined) {
     assumptions.add(strings.outsideIsLocal);
     const said = from === undefined ? strings.fromOutside(words) : strings.toOutside(words);
@@ -70,7 +72,7 @@ function actionsOf(message: Message, assumptions: Set<string>): readonly Action[
   }
   if (from === to && message.departure === undefined) {
     assumptions.add(strings.selfIsLocal);
-    return [{ kind: 'local', process: from, message }];
+    return [{ kind: 'local', process: from, message: { ...message, words } }];
   }
   if (message.isLost) assumptions.add(strings.crossIsLost);
   if (message.isTwoWay) assumptions.add(strings.twoWay);
@@ -105,9 +107,8 @@ function choose(block: Block, { forks, picks, choices }: Walk): number {
     ...branches.map((_, branch) => titleOf(block, branch)),
     ...(keyword === 'break' ? [strings.noBreak] : []),
   ];
-  const longest = branches.map(({ statements }) => allStatements(statements).length);
-  const usual =
-    keyword === 'break' ? branches.length : keyword === 'critical' ? 0 : longest.indexOf(Math.max(...longest));
+  const first = branches.findIndex(({ statements }) => statements.length > 0);
+  const usual = keyword === 'break' ? branches.length : Math.max(first, 0);
   const wanted = picks[index] ?? usual;
   const picked = titles[wanted] === undefined ? usual : wanted;
   choices.push({ index, titles, picked });

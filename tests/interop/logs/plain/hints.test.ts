@@ -80,3 +80,24 @@ describe('a hint', () => {
     expect(new Set(others.map((line) => shape(line))).size).toBe(others.length);
   });
 });
+
+describe('behind a long header', () => {
+  it('a role that is the whole message is found there, and not where it is mentioned', () => {
+    const header = '2031-01-01 10:00:00,000 [myid:3] - INFO  [Peer[myid=3]:Peer@12] - ';
+    const log = read(
+      ...['BOSS', 'heard: 2, BOSS (state), 7', 'IDLE', 'heard: 1, BOSS (state), 8'].map((words) => header + words),
+    );
+    expect(entriesOf(log)[0].words).toBe('BOSS');
+    expect(ribbonsOf(point(point(log, '^BOSS', 'leader'), '^IDLE', 'follower'))).toEqual([
+      '3 leader ? 0-2',
+      '3 follower ? 2-3',
+    ]);
+  });
+
+  it('members need no hint, and a follower that asks for votes has no ribbon', () => {
+    const lines = ['1 becomes follower', '2 waits', '1 waits', '1 requests votes', '2 waits'];
+    const log = read(...lines.map((words) => `raft2031/01/01 10:00:00 INFO: ${words}`));
+    expect(lanesOf(log)).toBe('1 2 1 1 2');
+    expect(ribbonsOf(log)).toEqual(['1 follower ? 0-2']);
+  });
+});
