@@ -1,6 +1,5 @@
 import { kindOfLink } from '../../../core/scenario/link-kind.ts';
 import { isSameScenario } from '../../../core/sim/staging/written.ts';
-import { DIAGRAM_FIGURE } from '../../../story/figure-titles.ts';
 import { currentHash } from '../../base/browser/page-address.ts';
 import { writeAddress } from '../open/current-run.ts';
 import { getOpen } from '../open/open.ts';
@@ -37,8 +36,7 @@ export function keepAddress(): () => void {
     if (edited || (isMoved && !now.playing)) writeSoon();
   });
   const stopWatching = useUi.subscribe((now, before) => {
-    const leavesDiagram = before.figure === DIAGRAM_FIGURE && now.figure !== DIAGRAM_FIGURE;
-    if (leavesDiagram || now.shownPane !== before.shownPane || now.clocks !== before.clocks) writeSoon();
+    if (now.figure !== before.figure || now.shownPane !== before.shownPane || now.clocks !== before.clocks) writeSoon();
   });
   const onLeave = () => {
     clearTimeout(timer);

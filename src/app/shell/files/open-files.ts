@@ -77,8 +77,9 @@ async function openInputs(all: readonly InputFile<File>[], expected: ExpectedFil
   const runs = inputs.length > 1 || isFolder ? await findRuns(inputs, readBeginning) : [];
   if (runs.length > 0) return openRuns(runs);
   const known: KnownFile[] = [];
-  for (const { source: file } of inputs) {
-    const one = await recognize(file, isFolder);
+  for (const { source, path } of inputs) {
+    // Only their folders may tell the logs of two servers apart.
+    const one = await recognize(isFolder ? new File([source], path) : source, isFolder);
     if (one.ok) known.push(one.value);
     else if (inputs.length === 1) return session.tell(one.error);
   }

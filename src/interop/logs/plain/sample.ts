@@ -28,7 +28,7 @@ const DOCKER_RECORD = /^\{"log":"(.*)","stream":"(stdout|stderr)","time":"([^"\n
 
 /** Docker's json-file records are written as CRI writes them, where the program's line is not escaped. */
 export function cleanText(written: string): string {
-  const text = plainText(written).normalize();
+  const text = plainText(written).replace(/.[\u0300-\u036f]{1,4}/g, (letter) => letter.normalize());
   if (!text.includes('{"log":"')) return text;
   return text.replace(
     DOCKER_RECORD,
