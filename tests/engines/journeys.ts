@@ -459,6 +459,16 @@ describe.each(chosen)('%s', (_, start) => {
     expect(await hand.text('[aria-label="Timeline"]')).toContain('leader, term 2');
   });
 
+  it('opens a dropped sequence diagram, and names concurrent events', async () => {
+    await open(SPLIT);
+    const diagram = JSON.stringify('sequenceDiagram\nAnn->>Ben: lunch?\nCy->>Cy: naps');
+    await engine.evaluate(
+      `void dispatchEvent(Object.assign(new Event('drop'), { dataTransfer: { files: [new File([${diagram}], 'a.mmd')] } }))`,
+    );
+    await hand.press('[data-part="dot"][aria-label*="naps"] rect');
+    expect(await hand.text('[role="dialog"] summary')).toContain('Concurrent with 2 events');
+  });
+
   it('runs a dropped Go program to the same hash as Node', async ({ skip }) => {
     skip(!hasGo, 'Go is not installed');
     const bytes = await goBytes('solutions');

@@ -25,6 +25,8 @@ export class SequenceBuilder {
   /** The number of the line that is being read. */
   line = 0;
   title: string | undefined;
+  /** In Mermaid, the next message ends a participant. A cross on it shows that, and no loss. */
+  isDestroying = false;
   private readonly byId = new Map<string, Participant>();
   private readonly participants: Participant[] = [];
   private readonly statements: Statement[] = [];

@@ -58,7 +58,7 @@ export interface Branch {
 
 export interface Skipped {
   /** `include` is anything that refers to another file or address. `unknown` is a line that was not understood. */
-  readonly what: 'activation' | 'numbering' | 'styling' | 'box' | 'include' | 'unknown';
+  readonly what: 'activation' | 'numbering' | 'styling' | 'box' | 'destruction' | 'include' | 'unknown';
   /** In the file, from 1. */
   readonly line: number;
 }

@@ -26,10 +26,12 @@ export function plainLogFacts({ log, execution: { hosts, length, lane } }: Shown
 }
 
 /** The limits of the picture, as sentences. */
-export function plainLogCaveats({ log, execution: { file, mixedRoles } }: ShownLines): string {
+export function plainLogCaveats({ execution: { file, mixedRoles, isReversed, isMerged } }: ShownLines): string {
   const hasFiles = file.some((one) => one !== file[0]);
+  const inOneFile = isMerged ? plain.processesMerged : !isReversed && plain.inFileOrder;
   return joined([
-    hasFiles ? (log.order === 'time' ? plain.mergedByTime : plain.notMerged) : plain.inFileOrder,
+    isReversed && plain.reversed,
+    hasFiles ? (isMerged ? plain.mergedByTime : plain.notMerged) : inOneFile,
     mixedRoles.length > 0 && plain.mixedRoles(abridged(mixedRoles.join(', '))),
   ]);
 }

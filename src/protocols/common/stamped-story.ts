@@ -22,8 +22,8 @@ import { strokeWords } from '../../core/sim/trace/stroke-lines.ts';
 import { carriedBy, lastStampOf, type StampedEvent, sentBy, stampAt, stampOfSend } from './stamped-events.ts';
 import { runningWork } from './upkeep.ts';
 
-/** Of an author's words before a sentence. */
-const QUOTED_LENGTH = 40;
+/** How many characters of an author's words a moment quotes. */
+const QUOTED = { title: 24, text: 40 };
 
 export function clockIn({ processes }: World, lane: number): ClockValue {
   return processes[lane]?.snapshot.context.counter;
@@ -43,7 +43,9 @@ export function clockNarration<Value extends ClockValue>(
     const stamped = stampAt<Value>(at.past, at.event.id);
     const told = ofSetBack(stamped, at.past) ?? ofStamp(stamped, at);
     const words = strokeWords({ trace: at.past, scenario: at.scenario }, at.event.id);
-    return words === undefined ? told : { ...told, text: `“${abridged(words, QUOTED_LENGTH)}”: ${told.text}` };
+    return words === undefined
+      ? told
+      : { ...told, title: abridged(words, QUOTED.title), text: `“${abridged(words, QUOTED.text)}”: ${told.text}` };
   };
   return narration({ steps: { stamp }, events: { lost: ofLoss, restart: ofRestart, fault: ofFault } });
 }

@@ -63,8 +63,7 @@ export const putBack = 'Put the label back';
 export const drawHint =
   'Drag across lanes to send, or along one for a bar. Then type a label, and drag it. Press anything for more.';
 export const newLine = 'Shift+Enter for a new line';
-export const rowsHint =
-  'Point at an event to ring those concurrent with it. Drag it along its lane. Press an arrow to lose it.';
+export const rowsHint = 'Point at an event to ring those concurrent with it, or drag it. An arrow’s menu can lose it.';
 export const concurrentWith = (count: number) =>
   `Concurrent with ${count} ${count === 1 ? 'event' : 'events'} (ringed)`;
 export const noneConcurrent = 'No event shown is concurrent with this one.';

@@ -35,3 +35,5 @@ export const forgetHints = 'Forget hints';
 export const remembered = 'Read with your hints from an earlier log.';
 export const hintChangesNothing = 'This hint changes nothing.';
 export const reading = 'Reading…';
+export const reversed = 'A file with its newest line first is read from its end.';
+export const processesMerged = 'The processes are merged by their written times. Their clocks may differ.';

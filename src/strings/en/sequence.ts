@@ -22,7 +22,6 @@ export const notUnderstood = (count: number, lines: string) =>
   `Not understood: ${count === 1 ? 'line' : 'lines'} ${lines}.`;
 export const fromOutside = (words: string) => `From outside: ${words}`;
 export const toOutside = (words: string) => `To outside: ${words}`;
-export const noBreak = 'no break';
 export const tooManyParticipants = (count: number, most: number) =>
   `the diagram has ${count} participants, and a sheet holds ${most}`;
 export const tooFewParticipants = 'a sheet needs two participants';
@@ -41,3 +40,5 @@ export const isTooLarge = (name: string, most: number) =>
 export const pasted = 'Pasted diagram';
 export const box = 'boxes around participants';
 export const lost = (words: string) => `${words} (lost)`;
+export const without = (block: string) => `without ${block}`;
+export const destruction = 'the ends of participants';

@@ -8,7 +8,7 @@ describe('a Mermaid diagram', () => {
     ['node-x ->>+ old leader: a -> b: c', 'node-x->old leader a -> b: c | activation@2'],
     ['Link layer->>loop-1: a\nloop-1->>B: b', 'Link layer->loop-1 a | loop-1->B b'],
     ['A->>B: a\nactor B as Back<br/>end', 'A->Back\nend a'],
-    ['create participant Q@{ "alias": "Jobs" }\ndestroy Q\nA->>Q: a', 'A->Jobs a | activation@3'],
+    ['create participant Q@{ "alias": "Jobs" }\ndestroy Q\nA-xQ: a', 'A->Jobs a | destruction@3'],
     ['A->>B: <b>put</b> List<T>, <ack, n>', 'A->B put List<T>, <ack, n>'],
     ['A->>B:wrap: #60;br> &lt; #9829; try #2; twice', 'A->B <br> < ♥ try #2; twice'],
     ['A->>B: try #2 now; twice', 'A->B try #2 now; twice'],

@@ -16,6 +16,11 @@ describe('a file of another tool', { timeout: 120_000 }, () => {
     expect(lightcone(['draw', '-', '--branch', '3'], DIAGRAM)).toMatchObject({ status: 2, stdout: '' });
   });
 
+  it('is no log if it is a loosely typed scenario', () => {
+    const { stdout } = lightcone(['draw', '-', '--at', '50'], 'Raft\n100ms crash S1\n200ms crash S2\n300ms restart S1');
+    expect(stdout).toMatch(/^<svg/);
+  });
+
   it.each([
     ['simulate', '10:00:01 S1 votes\n'.repeat(50), /is a log without vector clocks/],
     ['link', 'Who knows what this is\n'.repeat(50), /is not a scenario/],

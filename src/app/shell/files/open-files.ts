@@ -111,7 +111,11 @@ async function recognize(file: File, isInFolder: boolean): Promise<Result<KnownF
     return run.ok ? ok({ file, kind: 'scenario', head: '' }) : run;
   }
   const head = await readBeginning(file, HEAD_BYTES);
-  return head.ok ? ok({ file, kind: kindOf(head.value), head: head.value }) : head;
+  if (!head.ok) return head;
+  const kind = kindOf(head.value);
+  // A loosely typed scenario can look like a log.
+  const isScenario = kind === 'plain-log' && file.name.endsWith('.scenario');
+  return ok({ file, kind: isScenario ? 'scenario' : kind, head: head.value });
 }
 
 /** If the content is not recognized, the file name decides which reader gives the error message. */

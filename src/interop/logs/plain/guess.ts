@@ -89,7 +89,7 @@ function guessProcess(lines: readonly Line[]): Rule[] {
 
 interface Form {
   readonly rule: Rule;
-  readonly isNamed: boolean;
+  isNamed: boolean;
   readonly values: string[];
 }
 
@@ -102,6 +102,7 @@ function guessPlaces(lines: readonly Line[]): Rule[] {
     const rule = placeRule(token);
     const form = forms.get(keyOf(rule)) ?? { rule, isNamed: isNamed(token), values: [] };
     forms.set(keyOf(rule), form);
+    form.isNamed ||= isLibraryMember(line, token);
     form.values.push(token.text);
   }
   const [first, ...others] = [...forms.values()]
@@ -126,6 +127,11 @@ export function likelyWriter(line: Line): Token | undefined {
   const isPeer =
     writer?.form.startsWith('<') === true && (/^(?:peer|member)$/.test(writer.label) || /^[\d.]+$/.test(writer.text));
   return isPeer ? undefined : writer;
+}
+
+function isLibraryMember(line: Line, token: Token): boolean {
+  const said = statementOf(line);
+  return said?.kind === 'library' && said.member === token.text;
 }
 
 function isNamed(token: Token): boolean {

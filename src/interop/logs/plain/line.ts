@@ -36,6 +36,7 @@ const UTC = String.raw`\d{4}-\d\d-\d\dT[\d:.]{8,18}(?:Z|[+-][\d:]{4,5})`;
 /** Each has at most one group: the name. */
 const PREFIXES = {
   composeOrGoreman: String.raw`(?:\d\d:\d\d:\d\d {1,40})?(?![A-Z]|(?:${SMALL_LEVELS}) )${NAME} {1,60}\|(?: |$)`,
+  grep: String.raw`([\w./-]{1,120})\.(?:log|out|txt):(?:\d{1,7}:(?!\d\d:\d\d[ .,]))?`,
   kubectl: String.raw`\[pod/([\w.-]+)/[\w.-]+\] `,
   syslog: String.raw`(?:<\d+>)?[^\s\d]{3} [ \d]\d [\d:.]{8,15} ${NAME} (?!\d)[\w./()@-]+(?:\[\d+\])?: `,
   journald: String.raw`${UTC} ${NAME} [\w./-]+\[\d{3,}\]: `,

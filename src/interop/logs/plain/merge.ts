@@ -3,7 +3,7 @@ import type { Pieces } from '../../../core/base/pieces.ts';
 import type { Finder } from './find.ts';
 import { fileNames, hostsOf } from './hosts.ts';
 import { prefixTime } from './known-words.ts';
-import { textOf } from './line.ts';
+import { type Line, textOf } from './line.ts';
 import { type Entry, LINES_PER_SLICE, type Section } from './sections.ts';
 import { type Instant, instantOf } from './times.ts';
 
@@ -73,8 +73,7 @@ function* mergeBy(sections: readonly Section[], findTime: Finder): Pieces<Entry[
     const instants: (Instant | undefined)[] = [];
     for (const { first: line } of entries) {
       if (instants.length % LINES_PER_SLICE === 0) yield;
-      const found = findTime(line);
-      instants.push(found === undefined ? undefined : instantOf(textOf(line, found)));
+      instants.push(instantIn(line, findTime));
     }
     const given = instants.filter((instant) => instant !== undefined);
     origin ??= given[given.length >> 1];
@@ -91,10 +90,15 @@ function* mergeBy(sections: readonly Section[], findTime: Finder): Pieces<Entry[
   return timed.sort((one, other) => one.time - other.time).map(({ entry }) => entry);
 }
 
+export function instantIn(line: Line, findTime: Finder): Instant | undefined {
+  const found = findTime(line);
+  return found && instantOf(textOf(line, found));
+}
+
 /** The share of a file's times that must be on the common scale. The other lines stay after the line before them. */
 const MIN_COMPARABLE = 0.8;
 
 /** 00:01 after 23:59 is on the next day. */
-function nearest({ value, period }: Instant, near: number): number {
+export function nearest({ value, period }: Instant, near: number): number {
   return period === 0 ? value : value + period * Math.round((near - value) / period);
 }

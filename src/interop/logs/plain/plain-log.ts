@@ -24,14 +24,16 @@ export interface PlainLog {
   readonly shape: string;
   /** `nothing`: no process was found, so the one lane may hold several. */
   readonly lanesFrom: 'lines' | 'files' | 'nothing';
-  /** `file`: no execution has two files. `unmerged`: their times cannot be compared, so one file follows the other. */
-  readonly order: 'file' | 'time' | 'unmerged';
 }
 
 /** An entry is a line, with the lines that continue it. */
 export interface PlainExecution {
   /** The heading of its test, if it has one. */
   readonly label: string;
+  /** One of its files has the newest line first, and is read from its end. */
+  readonly isReversed: boolean;
+  /** By time, from several files or from those that were joined into one. */
+  readonly isMerged: boolean;
   readonly hosts: readonly string[];
   readonly length: number;
   /** −1: the entry belongs to no process. */

@@ -20,6 +20,7 @@ import { rolesOf } from './roles.ts';
 import { cleanText, SAMPLE_LINES, sampleOf } from './sample.ts';
 import { type Entry, LINES_PER_SLICE, type Section, sectionsOf } from './sections.ts';
 import { shapeOf } from './shape.ts';
+import { joinedFiles, oldestFirst } from './time-order.ts';
 
 /** The share of the work that is done when all entries are found. */
 const FIRST_PASS = 0.6;
@@ -74,20 +75,29 @@ function hasTooManyLines(texts: readonly string[]): boolean {
   return lines > MAX_PLAIN_LOG_LINES;
 }
 
-function* withExecutions(log: Omit<PlainLog, 'executions' | 'order'>, groups: readonly Section[][]): Pieces<PlainLog> {
+function* withExecutions(log: Omit<PlainLog, 'executions'>, groups: readonly Section[][]): Pieces<PlainLog> {
   const executions: PlainExecution[] = [];
-  let order: PlainLog['order'] = groups.some(({ length }) => length > 1) ? 'time' : 'file';
-  for (const sections of groups) {
-    const merged = sections.length > 1 ? yield* mergeByTime(sections, finderOf(log.rules, 'time')) : undefined;
-    if (sections.length > 1 && merged === undefined) order = 'unmerged';
+  const findTime = finderOf(log.rules, 'time');
+  for (const written of groups) {
+    const turned = written.map((section) => oldestFirst(section, findTime));
+    const sections = turned.flatMap((section) => joinedFiles(section, findTime));
+    const merged = sections.length > 1 ? yield* mergeByTime(sections, findTime) : undefined;
     const entries = merged ?? entriesOf(sections);
     const columns = columnsOf(entries);
-    executions.push({ label: sections[0]?.label ?? '', ...columns, ...(yield* rolesOf(log, entries, columns.hosts)) });
+    executions.push({
+      label: sections[0]?.label ?? '',
+      isReversed: turned.some((section) => !written.includes(section)),
+      isMerged: merged !== undefined,
+      ...columns,
+      ...(yield* rolesOf(log, entries, columns.hosts)),
+    });
   }
-  return { ...log, executions, order };
+  return { ...log, executions };
 }
 
-function columnsOf(entries: readonly Entry[]): Omit<PlainExecution, 'label' | 'roles' | 'mixedRoles'> {
+function columnsOf(
+  entries: readonly Entry[],
+): Omit<PlainExecution, 'label' | 'isReversed' | 'isMerged' | 'roles' | 'mixedRoles'> {
   const hosts = sortedHosts(hostsOf(entries));
   const lanes = new Map<string | undefined, number>(hosts.map((host, lane) => [host, lane]));
   const column = (value: (entry: Entry) => number) => new Int32Array(entries.map(value));

@@ -63,6 +63,9 @@ function extendRibbon(process: Process, line: Line, entry: number): void {
 /** False: the line repeats what the ribbon says. */
 function beginRibbon(process: Process, change: Writable<RoleChange>): boolean {
   const { ribbon } = process;
+  // "wins the election" is often followed at once by "becomes leader in term 2".
+  if (ribbon?.role === 'leader' && change.role === 'leader' && ribbon.until === ribbon.entry)
+    ribbon.term ??= change.term;
   if (ribbon !== undefined && !goesBack(ribbon, change.term)) ribbon.until = change.entry;
   const keepsTerm = change.term === ribbon?.term || (change.role === 'leader' && change.term === undefined);
   if (ribbon?.role === change.role && keepsTerm) return false;

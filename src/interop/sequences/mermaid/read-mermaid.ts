@@ -28,7 +28,8 @@ const RULES: readonly Rule[] = [
   [labelled('rect'), (builder) => builder.openFrame('styling')],
   [labelled('box'), (builder) => builder.openFrame('box')],
   [/^end ?(?:$|%%|#)/i, (builder) => builder.close()],
-  [labelled('activate|deactivate|destroy'), (builder) => builder.skip('activation')],
+  [labelled('destroy'), destroy],
+  [labelled('activate|deactivate'), (builder) => builder.skip('activation')],
   [labelled('autonumber'), (builder) => builder.skip('numbering')],
   [/^(?:links?|details) [^:>]+:/i, (builder) => builder.skip('include')],
   [labelled('properties|accTitle|accDescr'), (builder) => builder.skip('styling')],
@@ -121,8 +122,10 @@ function send(builder: SequenceBuilder, arrow: Arrow, departure: string | undefi
     to,
     words: mermaidWords(label),
     ...style,
+    isLost: style.isLost && !builder.isDestroying,
     ...(departure === undefined ? {} : { departure }),
   });
+  builder.isDestroying = false;
   if (isActivating) builder.skip('activation');
 }
 
@@ -139,6 +142,11 @@ function note(builder: SequenceBuilder, names: string, label: string): void {
   const ids = names.split(',');
   if (ids.some((id) => id.trim() === '')) builder.skip('unknown');
   else builder.add({ kind: 'note', over: ids.map((id) => mention(builder, id)), words: mermaidWords(label) });
+}
+
+function destroy(builder: SequenceBuilder): void {
+  builder.isDestroying = true;
+  builder.skip('destruction');
 }
 
 function entitle(builder: SequenceBuilder, title: string): void {

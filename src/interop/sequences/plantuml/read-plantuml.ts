@@ -139,7 +139,7 @@ function changeLifeline({ builder, calls, last }: Reading, { name, change = '' }
   if (name !== undefined) mention(builder, nameOf(name));
   if (/^(?:activate|\+\+)/i.test(change) && last !== undefined) calls.push(last);
   if (/^(?:deactivate|--)/i.test(change)) calls.pop();
-  builder.skip('activation');
+  builder.skip(/^(?:destroy|!!)/i.test(change) ? 'destruction' : 'activation');
 }
 
 function autoactivate(reading: Reading, { state }: Parts): void {

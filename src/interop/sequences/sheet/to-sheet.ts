@@ -39,6 +39,7 @@ const SKIPPED = {
   numbering: strings.numbering,
   styling: strings.styling,
   box: strings.box,
+  destruction: strings.destruction,
   include: strings.include,
 };
 

@@ -48,7 +48,11 @@ export function allStatements(statements: readonly Statement[]): readonly Statem
 
 function isChoice(statement: Statement): boolean {
   if (statement.kind !== 'block') return false;
-  return statement.keyword === 'break' || (statement.keyword !== 'par' && statement.branches.length > 1);
+  return isOptional(statement) || (statement.keyword !== 'par' && statement.branches.length > 1);
+}
+
+function isOptional({ keyword, branches }: Block): boolean {
+  return keyword === 'break' || (keyword === 'alt' && branches.length === 1);
 }
 
 function stepsOf(statements: readonly Statement[], frames: readonly Frame[], walk: Walk): readonly Step[] {
@@ -99,13 +103,13 @@ function once(block: Block, frames: readonly Frame[], walk: Walk): readonly Step
   return steps;
 }
 
-/** One beyond the last branch stands for a `break` that is not taken. */
+/** One beyond the last branch stands for a block that is not taken. */
 function choose(block: Block, { forks, picks, choices }: Walk): number {
   const { keyword, branches } = block;
   const index = forks.indexOf(block);
   const titles = [
     ...branches.map((_, branch) => titleOf(block, branch)),
-    ...(keyword === 'break' ? [strings.noBreak] : []),
+    ...(isOptional(block) ? [strings.without(titleOf(block, 0))] : []),
   ];
   const first = branches.findIndex(({ statements }) => statements.length > 0);
   const usual = keyword === 'break' ? branches.length : Math.max(first, 0);

@@ -1,9 +1,12 @@
 /** Finds out whether the arguments of `draw` name a log, and reads its files. */
 import { existsSync, statSync } from 'node:fs';
 import { abridged, count } from '../../../core/base/words.ts';
+import { parseScenario } from '../../../core/scenario/text-or-json.ts';
 import { type FileKind, HEAD_BYTES, kindOf } from '../../../interop/file-kind.ts';
 import { type LogFile, MAX_PLAIN_LOG_BYTES } from '../../../interop/logs/plain/plain-log.ts';
 import { plainLogTooLarge } from '../../../interop/logs/plain/read-plain-log.ts';
+import { loadFor } from '../../../protocols/load-for.ts';
+import { loaded } from '../../../protocols/loading.ts';
 import { InputError, messageOf, OptionError, orThrow } from '../../api/input-error.ts';
 import type { Arguments } from '../command.ts';
 import { filesInFolder } from '../history-files.ts';
@@ -63,5 +66,10 @@ async function kindAt(path: string): Promise<FileKind | undefined> {
   if (path !== STDIN && !existsSync(path)) return path.includes('#') ? undefined : 'unknown';
   // Only the first read of standard input gets anything, so it takes all that a later one may need.
   const head = await readBeginning(path, path === STDIN ? MAX_PLAIN_LOG_BYTES + 1 : HEAD_BYTES);
-  return head.ok && !/^\s*(?:<svg|<\?xml|%)/.test(head.value) ? kindOf(head.value) : undefined;
+  if (!head.ok || /^\s*(?:<svg|<\?xml|%)/.test(head.value)) return undefined;
+  const kind = kindOf(head.value);
+  if (!['log', 'plain-log', 'unknown'].includes(kind)) return kind;
+  // A loosely typed scenario can look like a log.
+  await loadFor(head.value.slice(0, HEAD_BYTES));
+  return parseScenario(head.value, loaded).ok ? 'scenario' : kind;
 }

@@ -100,7 +100,7 @@ describe('several files', () => {
     [['01/02/2031 10:00:01'], ['02/01/2031 10:00:00'], 'a b', 'unmerged'],
   ])('with %j and %j are in the order %s', (one, other, lanes, order) => {
     const log = readFiles([file(one, 'run/a/out.log'), file(other, 'run/b/out.log')]);
-    expect([lanesOf(log), log.order, log.lanesFrom]).toEqual([lanes, order, 'files']);
+    expect([lanesOf(log), log.executions[0].isMerged, log.lanesFrom]).toEqual([lanes, order === 'time', 'files']);
   });
 
   it('are separate runs if they hold the same processes', () => {
@@ -126,5 +126,26 @@ describe('a refusal', () => {
     'a,b\n1,2\n1,3\n1,4',
   ])('takes %j for no log', (text) => {
     expect(looksLikeLog(text)).toBe(false);
+  });
+});
+
+describe('a file that is not in the order of time', () => {
+  it('is read from its end if the newest line is first', () => {
+    const log = read('10:00:04 S1 serves', '10:00:03 S1 becomes leader', '10:00:02 S2 waits', '10:00:01 S1 waits');
+    expect(log.executions[0]).toMatchObject({
+      isReversed: true,
+      line: Int32Array.of(4, 3, 2, 1),
+      roles: [{ entry: 2, until: 3 }],
+    });
+  });
+
+  it('is merged if grep has joined it', () => {
+    const log = read('n1.log:10:00:01 up', 'n1.log:10:00:05 down', 'n2.log:10:00:02 up', 'n2.log:10:00:06 down');
+    expect(lanesOf(log)).toBe('n1 n2 n1 n2');
+  });
+
+  it('keeps its order at midnight, and where clocks only differ', () => {
+    for (const log of [read('23:59:59 S1 a', '00:00:01 S2 b'), read('10:00:05 S1 a', '10:00:01 S2 b', '10:00:06 S1 c')])
+      expect(log.executions[0]).toMatchObject({ isReversed: false, isMerged: false });
   });
 });
