@@ -64,6 +64,7 @@ export async function fileOfRun(write: Write, type: string): Promise<Blob> {
   useWriting.setState({ controller });
   const chunks: Blob[] = [];
   let progressTimer = setTimeout(function tell() {
+    if (controller.signal.aborted) return;
     const progress = strings.writingTheFile(Math.round(chunks.reduce((bytes, { size }) => bytes + size, 0) / 1e6));
     useWriting.setState({ progress });
     session.tell(progress);
