@@ -15,7 +15,7 @@ import { checkCast, namedCast, partOf } from './algorithm/cast.ts';
 import { stableGroup } from './algorithm/group.ts';
 import { holderMachine } from './algorithm/holder.ts';
 import { messages, steps } from './algorithm/messages.ts';
-import { options } from './algorithm/options.ts';
+import { checkExpiry, clientsJudge, options } from './algorithm/options.ts';
 import { keepsHighestToken, resourceMachine, stableResource } from './algorithm/resource.ts';
 import { keepsHolder, keepsToken, stableStore } from './algorithm/store.ts';
 import { leaseIn, storeMachine } from './algorithm/store-machine.ts';
@@ -44,6 +44,7 @@ function initialWith(...stored: readonly string[]) {
 const shared = {
   processes: { usual: 4, min: 3 },
   cast: { kindOf: partOf, named: namedCast, check: checkCast },
+  checkScenario: checkExpiry,
   kinds: {
     holder: kind({
       machine: holderMachine,
@@ -69,7 +70,12 @@ const shared = {
     }),
     store: kind({
       machine: storeMachine,
-      cardFields: [{ holder: (state) => leaseIn(state).holder }],
+      cardFields: [
+        {
+          holder: (state) => leaseIn(state).holder,
+          version: (state) => (state.part === 'store' && clientsJudge(state) ? state.version : null),
+        },
+      ],
       // Those of the Raft inside, where the store is a group.
       extensionTimers: ['electionTimeout', 'heartbeat'],
       durable: (state) => (state.part === 'group' ? stableGroup(state) : stableStore(state)),
@@ -77,7 +83,11 @@ const shared = {
       initialHelp: { token: 'a whole number from 0 to 1000000' },
       initialOf: (state) => (state.part === 'group' ? {} : { token: state.token }),
       // Where the store is a group, its roles are those of the Raft inside.
-      role: (state, value) => (state.part === 'group' ? String(state.member.raft.value) : value),
+      role: (state, value) => {
+        if (state.part === 'group') return String(state.member.raft.value);
+        if (value !== 'record') return value;
+        return state.holder === null ? 'free' : 'held';
+      },
       epoch: {
         name: ({ part }) => (part === 'group' ? 'term' : 'token'),
         of: (state) => (state.part === 'group' ? raftOf(state.member).term : state.token || null),
@@ -89,7 +99,9 @@ const shared = {
           facts: [
             { name: 'holder', value: holder ?? 'nobody', stable: state.part === 'group' || keepsHolder(state) },
             { name: 'last token', value: String(token), stable: state.part === 'group' || keepsToken(state) },
-            { name: 'lease ends at', value: holder === null ? '–' : timeText(state.deadline) },
+            state.part === 'store' && clientsJudge(state)
+              ? { name: 'version', value: String(state.version), stable: true }
+              : { name: 'lease ends at', value: holder === null ? '–' : timeText(state.deadline) },
           ],
         };
       },

@@ -13,7 +13,9 @@ import {
 } from '../../../core/sim/define.ts';
 import { resourceOf, storesOf } from './cast.ts';
 import { type Fetch, type HolderEvent, type Of, send, step, type Write } from './messages.ts';
-import type { LeaseInput } from './options.ts';
+import { clientsJudge, type LeaseInput } from './options.ts';
+import { ifUnchanged, isAvailable, noteVersion, type Watched } from './takeover.ts';
+import { shownToken, updatedValue } from './update.ts';
 
 /** A request to the store that is under way. */
 interface Asked {
@@ -42,6 +44,8 @@ export interface HolderContext extends Pick<LeaseInput, 'id' | 'seed' | 'options
   readonly number: number;
   readonly seen: number;
   readonly value: number;
+  /** With `expiry=clients`: the version of the record that it last read or wrote. */
+  readonly watched: Watched | null;
 }
 
 type Next = Reaction<HolderContext>;
@@ -76,6 +80,7 @@ function createHolder({ id, seed, processes, options, rules }: LeaseInput): Hold
     number: 0,
     seen: 0,
     value: 0,
+    watched: null,
   };
 }
 
@@ -90,7 +95,13 @@ function ask(context: HolderContext, { reading }: WithReading): Next {
   const repeated = asked !== null && reading.monotonic - asked.at.monotonic < options.ttl / 2;
   const request = repeated ? asked.request : context.request + 1;
   const next = repeated ? nextStore(context) : { ...context, request, asked: { request, at: reading } };
-  return [next, [send(next.store, 'Acquire', { request })]];
+  return [next, [send(next.store, clientsJudge(context) ? 'Lookup' : 'Acquire', { request })]];
+}
+
+function trySwap(context: HolderContext, event: Of<'Record'>): Next {
+  const request = context.request + 1;
+  const next = { ...noteVersion(context, event), request, asked: { request, at: event.reading } };
+  return [next, [send(next.store, 'Acquire', { request, ...ifUnchanged(next) })]];
 }
 
 /** With several stores, whoever did not answer may be down, or may not be the one that grants. */
@@ -98,7 +109,7 @@ function nextStore(context: HolderContext): HolderContext {
   return { ...context, store: nextServer(context.stores, context.store) };
 }
 
-function isAnswer({ asked }: HolderContext, { payload }: Of<'Grant' | 'Renewed' | 'Deny'>): boolean {
+function isAnswer({ asked }: HolderContext, { payload }: Of<'Grant' | 'Renewed' | 'Deny' | 'Record'>): boolean {
   return asked !== null && asked.request === payload.request;
 }
 
@@ -159,7 +170,7 @@ function isUsable(context: HolderContext, event: Of<'Grant' | 'Renewed'>): boole
 function takeHold(context: HolderContext, event: Of<'Grant'>): Next {
   const { payload, reading, from } = event;
   const lease = { token: payload.token, validUntil: trustedUntil(context, event), heldSince: reading.monotonic };
-  return [{ ...context, ...lease, store: from, asked: null, number: 0 }, []];
+  return [{ ...noteVersion(context, event), ...lease, store: from, asked: null, number: 0 }, []];
 }
 
 /** As holder: asks for more time; a repetition keeps its number, and the time it is counted from. */
@@ -167,11 +178,14 @@ function askForMore(context: HolderContext, { reading }: WithReading): Next {
   const { asked, token } = context;
   const request = asked?.request ?? context.request + 1;
   const next = asked === null ? { ...context, request, asked: { request, at: reading } } : nextStore(context);
-  return [next, [send(next.store, 'Renew', { request, token })]];
+  return [next, [send(next.store, 'Renew', { request, token, ...ifUnchanged(context) })]];
 }
 
 function extend(context: HolderContext, event: Of<'Renewed'>): Next {
-  return [{ ...context, validUntil: trustedUntil(context, event), store: event.from, asked: null }, []];
+  return [
+    { ...noteVersion(context, event), validUntil: trustedUntil(context, event), store: event.from, asked: null },
+    [],
+  ];
 }
 
 function heldLongEnough({ heldSince, options }: HolderContext, { reading }: WithReading): boolean {
@@ -193,7 +207,7 @@ function turn(context: HolderContext, { payload }: Of<'Redirect'>): Next {
 
 function giveBack(context: HolderContext): Next {
   const [waiting] = lose(context);
-  return [waiting, [send(context.store, 'Release', { token: context.token })]];
+  return [waiting, [send(context.store, 'Release', { token: context.token, ...ifUnchanged(context) })]];
 }
 
 /** It has no lease any more, or none that it trusts. */
@@ -222,11 +236,13 @@ function take(context: HolderContext, { payload }: Of<'Value'>): Next {
   return [{ ...context, seen: payload.version, value: payload.value }, []];
 }
 
-/** The work is to add one: a lost update can be counted. */
-function write(context: HolderContext): Next {
-  const { token, number, seen, value, resource, options } = context;
-  const payload: Write = { token, number, seen, value: value + 1 };
-  return [context, [...(options.recheck ? [looked(context, true)] : []), send(resource, 'Write', payload)]];
+function write(context: HolderContext, { reading }: WithReading): Next {
+  const { token, number, seen, validUntil, resource, options } = context;
+  const shown = shownToken(context, { now: clockOf(context, reading), validUntil });
+  const payload: Write = { token: shown, number, seen, value: updatedValue(context) };
+  const check = options.recheck ? [looked(context, true)] : [];
+  const lie = shown === token ? [] : [step('forge', { token, forged: shown })];
+  return [context, [...check, ...lie, send(resource, 'Write', payload)]];
 }
 
 function findItOver(context: HolderContext): Next {
@@ -253,6 +269,7 @@ export const holderMachine = chart<HolderContext, HolderEvent>(createHolder)({
     isUsable,
     isAnswer,
     isHint,
+    mayTakeOver: (state, event: Of<'Record'>) => isAnswer(state, event) && isAvailable(state, event),
     isForThis,
     isFenced: (state, event: Of<'Value' | 'Written'>) =>
       isForThis(state, event) && !event.payload.accepted && state.options.check === 'token',
@@ -260,7 +277,22 @@ export const holderMachine = chart<HolderContext, HolderEvent>(createHolder)({
     mayWrite: (state, event: WithReading) => !state.options.recheck || isValid(state, event),
     heldLongEnough,
   },
-  actions: { ask, takeHold, wait, turn, extend, askForMore, lose, giveBack, findItOver, begin, take, write },
+  actions: {
+    ask,
+    takeHold,
+    wait,
+    turn,
+    extend,
+    askForMore,
+    lose,
+    giveBack,
+    findItOver,
+    begin,
+    take,
+    write,
+    trySwap,
+    keepWatching: (state, event: Of<'Record'>) => lose(noteVersion(state, event)),
+  },
   initial: 'waiting',
   states: {
     waiting: {
@@ -272,6 +304,10 @@ export const holderMachine = chart<HolderContext, HolderEvent>(createHolder)({
         Grant: { guard: 'isUsable', target: 'holding', actions: 'takeHold' },
         Deny: { guard: 'isAnswer', target: 'waiting', actions: 'wait' },
         Redirect: { guard: 'isHint', actions: 'turn' },
+        Record: [
+          { guard: 'mayTakeOver', target: 'asking', reenter: true, actions: 'trySwap' },
+          { guard: 'isAnswer', target: 'waiting', actions: 'keepWatching' },
+        ],
       },
     },
     holding: {

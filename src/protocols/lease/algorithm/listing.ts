@@ -1,29 +1,36 @@
 /** Leases with fencing tokens, as the page lists them, and their flaws. */
 
-import { type Flaw, offer, section } from '../../../core/sim/define.ts';
+import { type Flaw, offer, onlyWith, section } from '../../../core/sim/define.ts';
 import { leaseEnd, stillValid, usesMonotonicClock } from './holder.ts';
+import { maySwap } from './record-store.ts';
 import { isCurrentToken, isCurrentVersion, keepsHighestToken, readCounts } from './resource.ts';
 import { expires, keepsHolder, keepsToken, mayGrant, mayRelease, mayRenew, nextToken } from './store.ts';
+import { mayTakeOver } from './takeover.ts';
+import { shownToken, valueToSet } from './update.ts';
+
+type Mistakes = Readonly<Record<string, string>>;
+
+const STORE_JUDGES = { option: 'expiry', values: ['store'] };
 
 export function listingOf(protocol: 'lease' | 'fencing') {
   // These mistakes give two holders at once, which breaks no claim of `fencing`.
-  const forLeases = (mistakes: Readonly<Record<string, string>>) => (protocol === 'lease' ? mistakes : {});
+  const forLeases = (mistakes: Mistakes) => (protocol === 'lease' ? mistakes : {});
   return [
     section(
       'Terms and assumptions',
       'A lease is a lock that ends by itself after its time to live. A store grants it to one client, the holder, which may then update a separate resource.',
       'Each grant has a number, its fencing token. With it, the resource can refuse a former holder.',
     ),
+    ...acquireSections(forLeases),
     section(
-      'When the store gets Acquire',
-      offer(mayGrant, { leftOut: 'true', guards: ['mayGrant'] }),
-      'If so, it grants the lease for the time to live, with a token of at least 1. Otherwise it denies it, or repeats its Grant to a repeated request.',
+      'When the store grants the lease',
       offer(nextToken, {
         mistakes: {
           'Give everyone the same token': '1',
           'Use the time of day': 'timestamp',
         },
       }),
+      'A token is at least 1.',
     ),
     section(
       'When a client gets Grant or Renewed',
@@ -51,7 +58,54 @@ export function listingOf(protocol: 'lease' | 'fencing') {
       }),
       'A renewal starts the time to live anew. A release frees the lease.',
     ),
-    section('When the time to live runs out', offer(expires, { leftOut: 'false', guards: ['ends', 'isOver'] })),
+    ...onlyWith(
+      STORE_JUDGES,
+      section('When the time to live runs out', offer(expires, { leftOut: 'false', guards: ['ends', 'isOver'] })),
+    ),
+    ...updateSections(),
+    section(
+      'When a process crashes',
+      offer(keepsToken, { leftOut: 'false' }),
+      offer(keepsHolder, { leftOut: 'false' }),
+      'A replicated store has both in its Raft log. A client forgets its lease.',
+      offer(keepsHighestToken, { leftOut: 'false' }),
+    ),
+  ];
+}
+
+function acquireSections(forLeases: (mistakes: Mistakes) => Mistakes) {
+  return [
+    ...onlyWith(
+      STORE_JUDGES,
+      section(
+        'When the store gets Acquire',
+        offer(mayGrant, { leftOut: 'true', guards: ['mayGrant'] }),
+        'If so, it grants the lease for the time to live. Otherwise it denies it, or repeats its Grant to a repeated request.',
+      ),
+    ),
+    ...onlyWith(
+      { option: 'expiry', values: ['clients'] },
+      section(
+        'When a waiting client has read the lease record',
+        offer(mayTakeOver, {
+          mistakes: forLeases({ 'Wait half as long': 'holder = none or 2 * unchangedFor > ttl' }),
+          guards: ['mayTakeOver'],
+        }),
+        'If so, it sends Acquire with the version that it has read. Otherwise it reads again later.',
+      ),
+      section(
+        'When the store gets Acquire, Renew or Release',
+        offer(maySwap, { mistakes: forLeases({ 'Swap without comparing': 'true' }) }),
+        'If not, it changes nothing. Each change gives the record a new version.',
+      ),
+    ),
+  ];
+}
+
+function updateSections() {
+  return [
+    section('When a holder writes', shownToken),
+    ...onlyWith({ option: 'update', values: ['idempotent'] }, section('When the update is idempotent', valueToSet)),
     section(
       'When the resource gets a read or a write',
       offer(isCurrentToken, {
@@ -65,13 +119,6 @@ export function listingOf(protocol: 'lease' | 'fencing') {
       offer(isCurrentVersion, { leftOut: 'true' }),
       'It refuses what fails its check. It applies a write once, and notes the highest token.',
       offer(readCounts, { leftOut: 'false' }),
-    ),
-    section(
-      'When a process crashes',
-      offer(keepsToken, { leftOut: 'false' }),
-      offer(keepsHolder, { leftOut: 'false' }),
-      'A replicated store has both in its Raft log. A client forgets its lease.',
-      offer(keepsHighestToken, { leftOut: 'false' }),
     ),
   ];
 }
@@ -114,4 +161,14 @@ export const neverExpire: Flaw = {
   changes: { expires: 'false' },
   breaks: ['granted'],
   exposedBy: 'never-expires',
+};
+
+export const forgeToken: Flaw = {
+  id: 'forge-token',
+  title: 'Forge a token',
+  rule: 'A client is honest: it does not make up a higher token when its lease is over.',
+  source: 'Kleppmann, chapter 8, “Byzantine faults”',
+  changes: { 'shown-token': 'if now < validUntil then token else token + 100' },
+  breaks: ['no-lost-update'],
+  exposedBy: 'forged-token',
 };

@@ -2,12 +2,16 @@
 import { type EventsOf, message, type ProcessId, vocabularyOf, type WithReading } from '../../../core/sim/define.ts';
 import { peerMessages, peerSteps } from '../../raft/algorithm/embedded.ts';
 
+/** With `expiry=clients`, every change of the lease names the version of the record that it replaces. */
+export type Conditional = { readonly expected?: number };
+export type LeaseRecord = { readonly request: number; readonly holder: string | null; readonly version: number };
+
 /** Compare-and-swap: “the lease is mine if nobody has it”. Sent again with the same number until it is answered. */
-export type Acquire = { readonly request: number };
+export type Acquire = Conditional & { readonly request: number };
 /** “Mine for longer”, only while the store still has it under this token. */
-export type Renew = { readonly request: number; readonly token: number };
+export type Renew = Conditional & { readonly request: number; readonly token: number };
 /** Given back early; nobody answers, for a release that is lost is made good by expiry. */
-export type Release = { readonly token: number };
+export type Release = Conditional & { readonly token: number };
 /**
  * The lease is the asker's for `ttl` µs. `until` is the store's own time of day at which it ends: no other clock
  * can be held against it, and only the flaw `trust-local-clock` does.
@@ -17,6 +21,8 @@ export type Grant = {
   readonly token: number;
   readonly ttl: number;
   readonly until: number;
+  /** With `expiry=clients`: the new version of the record. */
+  readonly version?: number;
 };
 /** `store`: where the lease is granted, as far as the one who was asked knows; null: ask any. */
 export type Deny = { readonly request: number; readonly store: string | null };
@@ -32,13 +38,17 @@ export type Value = Fetch & { readonly accepted: boolean; readonly version: numb
 export type Write = Fetch & { readonly seen: number; readonly value: number };
 export type Written = { readonly token: number; readonly number: number; readonly accepted: boolean };
 
+function captionOf(verb: string) {
+  return ({ expected }: Conditional) => (expected === undefined ? `${verb} lease` : `${verb} if version ${expected}`);
+}
+
 export const messages = {
-  Acquire: message<Acquire>({ tone: 'seeking', caption: () => 'acquire lease' }),
+  Acquire: message<Acquire>({ tone: 'seeking', caption: captionOf('acquire') }),
   Grant: message<Grant>({ reply: true, tone: 'leading', caption: ({ token }) => `lease, token ${token}` }),
   Deny: message<Deny>({ reply: true, tone: 'following', caption: () => 'lease denied' }),
-  Renew: message<Renew>({ tone: 'leading', caption: () => 'renew lease' }),
+  Renew: message<Renew>({ tone: 'leading', caption: captionOf('renew') }),
   Renewed: message<Grant>({ reply: true, tone: 'leading', caption: () => 'lease renewed' }),
-  Release: message<Release>({ tone: 'following', caption: () => 'release lease' }),
+  Release: message<Release>({ tone: 'following', caption: captionOf('release') }),
   Redirect: message<Redirect>({ reply: true, caption: ({ store }) => `ask ${store}` }),
   Fetch: message<Fetch>({ title: 'Read', caption: ({ token }) => `read, token ${token}` }),
   Value: message<Value>({
@@ -48,6 +58,11 @@ export const messages = {
   Write: message<Write>({ caption: ({ token }) => `write, token ${token}` }),
   Written: message<Written>({ reply: true, caption: ({ accepted }) => (accepted ? 'write done' : 'write refused') }),
   ...peerMessages,
+  Lookup: message<{ readonly request: number }>({ tone: 'seeking', caption: () => 'read record' }),
+  Record: message<LeaseRecord>({
+    reply: true,
+    caption: ({ holder, version }) => `${holder ?? 'free'}, version ${version}`,
+  }),
 };
 
 /** `ttl`: µs that the lease lasts from now on. */
@@ -58,6 +73,19 @@ export type Served = {
   readonly version: number;
   readonly accepted: boolean;
 };
+
+export type WriteStep = Served & {
+  readonly seen: number;
+  readonly value: number;
+  /** An idempotent update has found its value already there. */
+  readonly unchanged?: true;
+};
+export type Forgery = { readonly token: number; readonly forged: number };
+
+/** Whether a write has replaced a value that its writer had not read. */
+export function losesUpdate({ accepted, seen, version, unchanged }: WriteStep): boolean {
+  return accepted && seen < version && !unchanged;
+}
 
 export const steps = {
   ...peerSteps,
@@ -80,17 +108,16 @@ export const steps = {
     accepted
       ? `${client} reads version ${version} at ${who} with token ${token}`
       : `${who} refuses ${client} a read with token ${token}`,
-  write: (
-    who: ProcessId,
-    { client, token, value, accepted }: Served & { readonly seen: number; readonly value: number },
-  ) => `${who} ${accepted ? 'accepts' : 'refuses'} ${value} from ${client} with token ${token}`,
+  write: (who: ProcessId, { client, token, value, accepted }: WriteStep) =>
+    `${who} ${accepted ? 'accepts' : 'refuses'} ${value} from ${client} with token ${token}`,
+  forge: (who: ProcessId, { token, forged }: Forgery) => `${who} forges token ${forged} in place of its token ${token}`,
 };
 
 type LeaseEvent = EventsOf<typeof messages> & WithReading;
 export type Of<Type extends LeaseEvent['type']> = Extract<LeaseEvent, { type: Type }>;
 export type StoreEvent = Of<'Acquire' | 'Renew' | 'Release'>;
 export type ResourceEvent = Of<'Fetch' | 'Write'>;
-export type HolderEvent = Of<'Grant' | 'Renewed' | 'Deny' | 'Redirect' | 'Value' | 'Written'>;
+export type HolderEvent = Of<'Grant' | 'Renewed' | 'Deny' | 'Redirect' | 'Record' | 'Value' | 'Written'>;
 export const { send, step, detailOf, lastReceived, lastStep, messageOf, payloadAt, stepAt, stepsIn } = vocabularyOf(
   messages,
   steps,

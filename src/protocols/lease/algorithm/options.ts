@@ -1,8 +1,9 @@
 /** The knobs of leases; durations in µs. */
 
+import type { Problem } from '../../../core/base/result.ts';
 import { defineOptions, MS, type OptionsOf, type ProcessInput } from '../../../core/sim/define.ts';
 import type { ProcessId, Scenario } from '../../../core/sim/scenario.ts';
-import { partOf } from './cast.ts';
+import { partOf, storesOf } from './cast.ts';
 
 export const options = defineOptions({
   ttl: {
@@ -67,7 +68,7 @@ export const options = defineOptions({
   },
   assumedDrift: {
     title: 'Assumed drift',
-    hint: 'How much slower than the store’s clock a holder’s clock may run, in ppm. The holder trusts its lease for that much less.',
+    hint: 'How much slower a holder’s clock may run than the clock that judges expiry, in ppm. The holder trusts its lease for that much less.',
     kind: 'integer',
     unit: 'ppm',
     fallback: 1000,
@@ -87,11 +88,34 @@ export const options = defineOptions({
     fallback: 'token',
     choices: ['token', 'version'],
   },
+  update: {
+    title: 'Update',
+    hint: 'What a holder writes: one more than it has read, or always the same value.',
+    fallback: 'increment',
+    choices: ['increment', 'idempotent'],
+  },
+  expiry: {
+    title: 'Who judges expiry',
+    hint: 'The store ends a lease, or it only offers compare-and-swap and the waiting clients count the time.',
+    fallback: 'store',
+    choices: ['store', 'clients'],
+  },
 });
 
 export type LeaseOptions = OptionsOf<typeof options>;
 /** What processes are started with. */
 export type LeaseInput<Stable = unknown> = ProcessInput<LeaseOptions, Stable>;
+
+export function clientsJudge({ options }: { readonly options: { readonly expiry?: unknown } }): boolean {
+  return options.expiry === 'clients';
+}
+
+export function checkExpiry(scenario: Pick<Scenario, 'processes' | 'options'>): Problem | undefined {
+  const isGroup = storesOf(scenario.processes).length > 1;
+  return isGroup && clientsJudge(scenario)
+    ? { path: 'options.expiry', message: 'can be clients only with a single store, K1' }
+    : undefined;
+}
 
 function holders({ processes }: Pick<Scenario, 'processes'>): readonly ProcessId[] {
   return processes.filter((id) => partOf(id) === 'holder');

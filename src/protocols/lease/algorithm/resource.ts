@@ -16,6 +16,7 @@ export interface ResourceStable {
 
 export interface ResourceContext extends ResourceStable {
   readonly check: 'token' | 'version';
+  readonly isIdempotent: boolean;
   readonly rules: RuleChanges;
 }
 
@@ -80,7 +81,16 @@ function serveWrite(context: ResourceContext, { from, payload }: Of<'Write'>): N
     context.check === 'token'
       ? isCurrentToken(context, { token, update: number, isWrite: true })
       : isCurrentVersion(context, { versionRead: seen, token });
-  const told = { client: from, token, seen, version: context.version, value, accepted };
+  const unchanged = context.isIdempotent && value === context.value;
+  const told = {
+    client: from,
+    token,
+    seen,
+    version: context.version,
+    value,
+    accepted,
+    ...(unchanged && { unchanged }),
+  };
   const effects = [step('write', told), send(from, 'Written', { token, number, accepted })];
   if (!accepted) return [context, effects];
   const newest = age(context, payload) < 0 ? context : { ...context, token, number, wrote: true };
@@ -100,6 +110,11 @@ export function stableResource(context: ResourceContext): Partial<ResourceStable
 
 export const resourceMachine = reducer<ResourceContext, ResourceEvent>({
   id: 'resource',
-  create: ({ options, rules }: LeaseInput) => ({ ...EMPTY, check: options.check, rules }),
+  create: ({ options, rules }: LeaseInput) => ({
+    ...EMPTY,
+    check: options.check,
+    isIdempotent: options.update === 'idempotent',
+    rules,
+  }),
   on: { Fetch: serveFetch, Write: serveWrite },
 });

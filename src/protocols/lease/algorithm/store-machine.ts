@@ -5,6 +5,8 @@ import { onRaftEvents, type RaftMessage, type RaftTimer } from '../../raft/algor
 import { storesOf } from './cast.ts';
 import { createGroup, type GroupContext, heldIn, look, openGroup, passToRaft, serve } from './group.ts';
 import type { Of, StoreEvent } from './messages.ts';
+import { clientsJudge } from './options.ts';
+import { showRecord, swap } from './record-store.ts';
 import {
   createStore,
   denyRenewal,
@@ -51,7 +53,7 @@ export function leaseIn(context: Context): Lease {
   return context.part === 'group' ? heldIn(context) : context;
 }
 
-export const storeMachine = chart<Context, StoreEvent | RaftMessage | RaftTimer>((input) =>
+export const storeMachine = chart<Context, StoreEvent | Of<'Lookup'> | RaftMessage | RaftTimer>((input) =>
   storesOf(input.processes).length > 1 ? createGroup(input) : createStore(input),
 )({
   id: 'store',
@@ -67,6 +69,7 @@ export const storeMachine = chart<Context, StoreEvent | RaftMessage | RaftTimer>
       mayRelease(alone(state), { client: from, token }),
     isOver: (state, event: WithReading) => isOver(alone(state), event),
     ends: (state) => expires(alone(state)),
+    clientsJudge,
     isGroup: (state) => state.part === 'group',
   },
   actions: {
@@ -76,6 +79,8 @@ export const storeMachine = chart<Context, StoreEvent | RaftMessage | RaftTimer>
     denyRenewal: ofStore(upToDate<Of<'Renew'>>(denyRenewal)),
     release: ofStore(release),
     expire: ofStore<unknown>(expire),
+    showRecord: ofStore(showRecord),
+    swap: ofStore(swap),
     open: ofGroup<unknown>(openGroup),
     passToRaft: ofGroup(passToRaft),
     serve: ofGroup(serve),
@@ -87,6 +92,7 @@ export const storeMachine = chart<Context, StoreEvent | RaftMessage | RaftTimer>
     deciding: {
       always: [
         { guard: 'isGroup', target: 'member', actions: 'open' },
+        { guard: 'clientsJudge', target: 'record' },
         { guard: 'isHeldAtStart', target: 'held' },
         { target: 'free' },
       ],
@@ -99,6 +105,14 @@ export const storeMachine = chart<Context, StoreEvent | RaftMessage | RaftTimer>
         Acquire: { actions: 'serve' },
         Renew: { actions: 'serve' },
         Release: { actions: 'serve' },
+      },
+    },
+    record: {
+      on: {
+        Lookup: { actions: 'showRecord' },
+        Acquire: { actions: 'swap' },
+        Renew: { actions: 'swap' },
+        Release: { actions: 'swap' },
       },
     },
     free: {

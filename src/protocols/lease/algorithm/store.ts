@@ -2,7 +2,7 @@
 import { rulesOver } from '../../../core/rules/rule.ts';
 import type { Effect, ProcessId, WithReading } from '../../../core/sim/define.ts';
 import { type Grant, type Of, type StoreEvent, send, step } from './messages.ts';
-import type { LeaseInput } from './options.ts';
+import { clientsJudge, type LeaseInput } from './options.ts';
 
 /** On stable storage before anybody hears of a grant. */
 export interface StoreStable {
@@ -22,6 +22,8 @@ export interface StoreContext extends Lease, Pick<LeaseInput, 'id' | 'options'> 
   readonly deadline: number;
   /** What is left of it as of the last grant or renewal, for the timer. */
   readonly remaining: number;
+  /** With `expiry=clients`: counts the changes of the record. */
+  readonly version: number;
 }
 
 export type StoreOutcome = readonly [StoreContext, readonly Effect[]];
@@ -50,6 +52,7 @@ export function createStore({ id, options, rules, reading }: LeaseInput): StoreC
     request: 0,
     deadline: reading.monotonic + options.ttl,
     remaining: options.ttl,
+    version: 0,
     rules,
   };
 }
@@ -66,9 +69,13 @@ export const keepsHolder = rule('keeps-holder', {
   is: 'true',
 });
 
-export function stableStore(context: StoreContext): Partial<StoreStable> {
-  const { token, holder, request } = context;
-  return { ...(keepsToken(context) && { token }), ...(keepsHolder(context) && { holder, request }) };
+export function stableStore(context: StoreContext): Partial<StoreContext> {
+  const { token, holder, request, version } = context;
+  return {
+    ...(keepsToken(context) && { token }),
+    ...(keepsHolder(context) && { holder, request }),
+    ...(clientsJudge(context) && { version }),
+  };
 }
 
 export const mayGrant = rule('may-grant', {

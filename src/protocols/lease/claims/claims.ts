@@ -6,6 +6,7 @@ import {
   broken,
   type Claim,
   type EventId,
+  type LiveWorld,
   type ProcessId,
   type Situation,
   type Step,
@@ -49,7 +50,7 @@ export const oneBeliever: Claim<Belief> = {
       return [{ ...belief, excused: true }, ENDED_EARLY];
     if (event.kind === 'clock') {
       const drifts = { ...belief.drifts, [present(event.process, 'process of the event')]: event.drift };
-      const excused = belief.excused || tooFarApart(drifts, world.processes, Number(world.option('assumedDrift')));
+      const excused = belief.excused || tooFarApart(drifts, world);
       const first = excused && !belief.excused;
       return [{ ...belief, drifts, excused }, first ? NOTHING_PROMISED : undefined];
     }
@@ -66,14 +67,11 @@ export const oneBeliever: Claim<Belief> = {
 const NOTHING_PROMISED = undecided('The clock of a holder drifts more than assumed: from here on nothing is promised.');
 const ENDED_EARLY = undecided('The store’s timer was made to run out early: from here on nothing is promised.');
 
-function tooFarApart(
-  drifts: Readonly<Record<ProcessId, number>>,
-  processes: readonly ProcessId[],
-  assumed: number,
-): boolean {
+function tooFarApart(drifts: Readonly<Record<ProcessId, number>>, world: LiveWorld): boolean {
   const rate = (process: ProcessId) => 1_000_000 + (drifts[process] ?? 0);
-  const rates = (part: 'holder' | 'store') => playing(part, processes).map(rate);
-  return lagsTooFar(rates('holder'), rates('store'), assumed);
+  const rates = (part: 'holder' | 'store') => playing(part, world.processes).map(rate);
+  const judges = world.option('expiry') === 'clients' ? 'holder' : 'store';
+  return lagsTooFar(rates('holder'), rates(judges), Number(world.option('assumedDrift')));
 }
 
 /** The claim that is meant by “at most one holder acts at a time”: effects come in the order of the leases. */
@@ -88,6 +86,7 @@ export const oneActs: Claim<Granted | null> = {
     if (!write?.accepted) return [newest, undefined];
     const { token, client } = write;
     if (newest === null || token >= newest.token) return [{ token, client, event: event.id }, undefined];
+    if (write.unchanged) return [newest, undefined];
     if (world.option('check') !== 'token') return [newest, VERSIONS_INSTEAD];
     const message = `${client} writes with token ${token} after ${newest.client} has written with token ${newest.token}.`;
     return [newest, broken([newest.event, event.id], message)];
@@ -99,7 +98,7 @@ const VERSIONS_INSTEAD = undecided(
   'A lower token has written after a higher one. This is allowed where versions are checked: the writer had read what it replaced.',
 );
 
-/** Every write is one more than what its writer read: one that replaces something else undoes it. */
+/** A write that replaces an unread value undoes an update. An idempotent one that changes nothing replaces nothing. */
 export const noLostUpdate: Claim<EventId, Step<typeof steps, 'write'>> = {
   id: 'no-lost-update',
   claim: 'No write replaces a value that its writer has not read.',
@@ -108,8 +107,8 @@ export const noLostUpdate: Claim<EventId, Step<typeof steps, 'write'>> = {
   start: -1,
   observe(last, _, step) {
     if (!step.detail.accepted) return [last, undefined];
-    const { client, seen, version } = step.detail;
-    if (seen === version) return [step.id, undefined];
+    const { client, seen, version, unchanged } = step.detail;
+    if (seen === version || unchanged) return [step.id, undefined];
     const message = `${client} has read version ${seen} and overwrites version ${version}: an update is lost.`;
     return [step.id, broken(last < 0 ? [step.id] : [last, step.id], message)];
   },

@@ -14,10 +14,11 @@ import { isInForce } from '../../../draw/scene/partitions.ts';
 import { type Card, type Cell, cardsOf, type Row, type Scene } from '../../../draw/scene/parts.ts';
 import { playing } from '../algorithm/cast.ts';
 import { type HolderContext, holderMachine, timeLeft } from '../algorithm/holder.ts';
-import { lastStep, payloadAt, stepsIn } from '../algorithm/messages.ts';
+import { lastStep, losesUpdate, payloadAt, stepsIn } from '../algorithm/messages.ts';
+import { clientsJudge } from '../algorithm/options.ts';
 import { isCurrentToken, isCurrentVersion, type ResourceContext, resourceMachine } from '../algorithm/resource.ts';
 import { leaseIn, storeMachine } from '../algorithm/store-machine.ts';
-import { currentGrant, forgottenBy, leasesExpire, writeUnderWay } from '../story/owner.ts';
+import { currentGrant, forgottenBy, isForged, leasesExpire, writeUnderWay } from '../story/owner.ts';
 
 /** Steps that are searched for a client's last grant and denial. */
 const LOOKED_AT = 20;
@@ -42,6 +43,9 @@ export function sceneCaption(send: EventId, { scenario, trace }: RunSoFar): stri
   const write = payloadAt('Write', trace, send);
   if (write === undefined) return undefined;
   if (scenario.options.check === 'version') return `write if version ${write.seen}`;
+  const client = trace.lanes[trace.lane(send)] ?? '';
+  if (isForged({ client, token: write.token }, trace)) return `write, forged token ${write.token}`;
+  if (scenario.options.update === 'idempotent') return `set to ${write.value}, token ${write.token}`;
   const isDelayed = faultsOnSend(trace, scenario, send).some(({ kind }) => kind === 'delay');
   return isDelayed ? `slow write, token ${write.token}` : undefined;
 }
@@ -66,7 +70,11 @@ function storeCard({ id, snapshot, clock, status }: ProcessState, world: World, 
       ...(isDeposed && { role: 'old leader', tone: 'fault', note: 'was replaced' }),
     };
   }
-  const rows = [granted, { label: 'last token', value: token || null }, left];
+  const rows = [
+    granted,
+    { label: 'last token', value: token || null },
+    clientsJudge(state) ? { label: 'version', value: state.version } : left,
+  ];
   const forgotten = forgottenBy(id, 0, world, run);
   if (forgotten) return { role: '', tone: 'fault', rows, note: `forgot ${forgotten} in a crash` };
   return { role: '', tone: 'following', rows };
@@ -82,12 +90,19 @@ function holderCard(state: HolderContext, { id, clock, status }: ProcessState, w
   const grant = grants.at(-1);
   const owner = currentGrant(trace)?.detail;
   const isOwner = owner?.client === id && owner.token === token;
+  const { ttl } = state.options;
   const all: readonly Row[] = [
     {
       label: 'token',
       cells: token === 0 ? given : [{ text: token, color: isOwner ? 'leading' : 'fault', style: 'solid' }],
     },
-    { label: 'time left', level: Math.max(0, left), of: state.options.ttl },
+    token === 0 && status !== 'crashed' && state.watched !== null
+      ? {
+          label: `version ${state.watched.version}`,
+          level: Math.min(ttl, clock.monotonic - state.watched.since),
+          of: ttl,
+        }
+      : { label: 'time left', level: Math.max(0, left), of: ttl },
   ];
   const rows = leasesExpire(world) ? all : all.slice(0, 1);
   if (token > 0)
@@ -98,6 +113,8 @@ function holderCard(state: HolderContext, { id, clock, status }: ProcessState, w
   const expired = expiry?.detail.client === id && owner?.client !== id ? 'its lease has expired' : undefined;
   if (status === 'crashed')
     return { rows, tone: 'fault', note: owner?.client === id ? 'still has the lease' : expired };
+  const forgery = lastStep('forge', trace, ({ process }) => process === id);
+  if (forgery) return { tone: 'fault', rows, note: `forged token ${forgery.detail.forged}` };
   if (writeUnderWay(world, id) !== undefined) return { tone: 'fault', rows, note: 'too late: its write is under way' };
   if (hasExpiredInPause(id, run))
     return { rows, role: '', tone: 'fault', note: 'was paused until its lease had expired' };
@@ -142,7 +159,7 @@ function resourceCard(state: ResourceContext, trace: Trace): Card {
   const write = lastStep('write', trace, ({ detail }) => detail.accepted)?.detail;
   const held = { label: 'value', value: state.value };
   // A refusal is the resource doing its job.
-  const isDamaged = write !== undefined && write.seen < write.version;
+  const isDamaged = write !== undefined && losesUpdate(write);
   return { role: '', tone: note !== undefined && isDamaged ? 'fault' : 'neutral', rows: [held, checkRow(state)], note };
 }
 
@@ -158,7 +175,9 @@ function noteOf(state: ResourceContext, trace: Trace): string | undefined {
       : `refuses ${which} read`;
   if (write === undefined) return undefined;
   const { accepted, token, seen, version } = write.detail;
+  if (accepted && isForged(write.detail, trace)) return 'accepts a forged token';
   if (accepted && seen >= version) return undefined;
+  if (accepted && write.detail.unchanged) return 'the same value again';
   if (accepted) return token < highest ? 'a late write overwrites newer ones' : 'an update is overwritten';
   if (check === 'version') return `refuses the write: it read version ${seen}`;
   return token < highest ? `${token} < ${highest}: refused` : `refuses ${which} write`;

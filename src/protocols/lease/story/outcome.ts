@@ -2,6 +2,7 @@
 
 import { count, listOf } from '../../../core/base/words.ts';
 import {
+  type EventId,
   eventsOfKind,
   type OutcomeTelling,
   type ProcessId,
@@ -13,30 +14,28 @@ import {
 import { wipedAt } from '../../common/past-events.ts';
 import { resourceOf } from '../algorithm/cast.ts';
 import { leaseEnd, stillValid } from '../algorithm/holder.ts';
-import { stepsIn } from '../algorithm/messages.ts';
+import { lastStep, losesUpdate, payloadAt, stepsIn, type WriteStep } from '../algorithm/messages.ts';
 import { isCurrentToken, isCurrentVersion, resourceMachine } from '../algorithm/resource.ts';
 import { keepsToken, nextToken } from '../algorithm/store.ts';
+import { isForged } from './owner.ts';
 
 export function outcome(world: World, run: RunSoFar): OutcomeTelling {
   const { scenario, trace } = run;
   const writes = stepsIn('write', trace).map(({ detail }) => detail);
   const accepted = writes.filter((one) => one.accepted);
-  const late = accepted.find(({ seen, version }) => seen < version);
+  const late = accepted.find(losesUpdate);
   if (late !== undefined) {
     const fault = 'An update is lost';
     const overwritten = accepted[accepted.indexOf(late) - 1];
     return {
       result: 'allowed',
-      text:
-        overwritten && overwritten.token < late.token
-          ? `${fault}: ${late.client} overwrote a late write from ${overwritten.client}, which it had not read.`
-          : `${fault}: a late write from ${late.client} overwrote a newer value.`,
+      text: `${fault}: ${tellLoss(late, overwritten, trace)}.`,
       assumes: [nextToken, keepsToken],
       plain: `${fault}: ${late.client} overwrote a value that it had not read.`,
       phrases: { fault },
     };
   }
-  const [skipped] = skippedWrites(trace);
+  const [skipped] = skippedWrites(run);
   if (skipped !== undefined)
     return {
       result: 'allowed',
@@ -52,33 +51,52 @@ export function outcome(world: World, run: RunSoFar): OutcomeTelling {
   const writers = [...new Set(accepted.map(({ client }) => client))];
   const who = writers.length > 3 ? count(writers.length, 'client') : listOf(writers);
   const refused = writes.length - accepted.length;
+  const isLate = lastStep('forge', trace) === undefined;
   const summary = (noun: string) =>
     `${settled}. The resource accepted ${count(accepted.length, 'write')} from ${who}${refused > 0 ? `, and refused ${count(refused, noun)}` : ''}.`;
   return {
     result: 'fine',
     safe: `${settled}.`,
-    text: summary('late write'),
+    text: summary(isLate ? 'late write' : 'write'),
     assumes: [isCurrentToken, isCurrentVersion, nextToken, keepsToken, leaseEnd, stillValid],
     plain: summary('write'),
     phrases: { settled },
   };
 }
 
+function tellLoss(write: WriteStep, overwritten: WriteStep | undefined, trace: Trace): string {
+  if (isForged(write, trace)) return `${write.client} forged token ${write.token} and overwrote a newer value`;
+  return overwritten && (overwritten.token < write.token || isForged(overwritten, trace))
+    ? `${write.client} overwrote a late write from ${overwritten.client}, which it had not read`
+    : `a late write from ${write.client} overwrote a newer value`;
+}
+
 export function acceptedWrites(trace: Trace) {
   return stepsIn('write', trace).filter(({ detail }) => detail.accepted);
 }
 
-/** Each update adds one, so the value shows how many are missing. */
+/** An increment adds one, so the value shows how many are missing. */
 export function lostUpdates(world: World, trace: Trace): number {
   const writes = acceptedWrites(trace);
-  const value = statesIn(resourceMachine, world)[0]?.value ?? 0;
+  const [resource] = statesIn(resourceMachine, world);
+  const value = resource?.value ?? 0;
+  if (resource?.isIdempotent) {
+    const isLastGone = value !== (writes.at(-1)?.detail.value ?? value);
+    return writes.filter(({ detail }) => losesUpdate(detail)).length + Number(isLastGone);
+  }
   return Math.min(writes.length, Math.max(0, (writes[0]?.detail.value ?? 0) - 1 + writes.length - value));
 }
 
 /** The senders of writes that were confirmed but never handled, because their token and number had been seen before. */
-export function skippedWrites(trace: Trace): readonly ProcessId[] {
+export function skippedWrites({ scenario, trace }: RunSoFar): readonly ProcessId[] {
   const handled = new Set(trace.steps('write').map((id) => trace.address(trace.cause(id))));
   return eventsOfKind(trace, 'receive')
     .filter((id) => trace.word(id) === 'Write' && !handled.has(trace.address(id)))
+    .filter((id) => scenario.options.update !== 'idempotent' || !findsItsValue(id, trace))
     .map((id) => trace.lanes[trace.from(id)] ?? '');
+}
+
+function findsItsValue(arrival: EventId, trace: Trace): boolean {
+  const last = lastStep('write', trace.prefix(arrival), ({ detail }) => detail.accepted);
+  return last?.detail.value === payloadAt('Write', trace, trace.cause(arrival))?.value;
 }

@@ -12,7 +12,8 @@ import {
 } from '../../../core/sim/define.ts';
 import { wipedAt } from '../../common/past-events.ts';
 import { holderMachine } from '../algorithm/holder.ts';
-import { lastStep, messageOf, type Write } from '../algorithm/messages.ts';
+import { lastStep, messageOf, type Served, type Write } from '../algorithm/messages.ts';
+import { clientsJudge } from '../algorithm/options.ts';
 import { expires, keepsHolder, keepsToken } from '../algorithm/store.ts';
 import { leaseIn, storeMachine } from '../algorithm/store-machine.ts';
 
@@ -54,11 +55,17 @@ export function forgottenBy(store: ProcessId, since: TrueTime, world: World, run
 }
 
 export function leasesExpire(world: World): boolean {
-  return statesIn(storeMachine, world).every((store) => expires(leaseIn(store)));
+  return statesIn(storeMachine, world).every((store) => clientsJudge(store) || expires(leaseIn(store)));
 }
 
 /** A write of this process that has not reached the resource yet. */
 export function writeUnderWay({ flights }: World, process: ProcessId): Write | undefined {
   const message = flights.flatMap((one) => (one.from === process && one.type === 'Write' ? [messageOf(one)] : []))[0];
   return message?.type === 'Write' ? message.payload : undefined;
+}
+
+/** Whether the client has made up this token, and was never granted it. */
+export function isForged({ client, token }: Pick<Served, 'client' | 'token'>, trace: Trace): boolean {
+  if (!lastStep('forge', trace, ({ process, detail }) => process === client && detail.forged === token)) return false;
+  return !lastStep('grant', trace, ({ detail }) => detail.client === client && detail.token === token);
 }

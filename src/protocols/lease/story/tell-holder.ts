@@ -6,9 +6,12 @@ import { tellHeldUp, timedWait } from '../../common/held-up.ts';
 import { hasJustResumed, isCausedByTimer } from '../../common/recent-history.ts';
 import { resourceOf, storesOf } from '../algorithm/cast.ts';
 import { leaseEnd, stillValid, usesMonotonicClock } from '../algorithm/holder.ts';
-import { lastStep } from '../algorithm/messages.ts';
+import { type Forgery, lastStep } from '../algorithm/messages.ts';
+import { maySwap } from '../algorithm/record-store.ts';
 import { mayGrant, mayRelease } from '../algorithm/store.ts';
-import { forgottenBy, writeUnderWay } from './owner.ts';
+import { mayTakeOver } from '../algorithm/takeover.ts';
+import { shownToken } from '../algorithm/update.ts';
+import { forgottenBy, isForged, writeUnderWay } from './owner.ts';
 import { NO_MESSAGES } from './tell-store.ts';
 
 /** The rules by which a client knows when its lease ends. */
@@ -55,7 +58,7 @@ export function ofCheck(at: AtStep<{ readonly valid: boolean }>): Telling | unde
   return {
     text: joined([cause, plain]),
     plain,
-    assumes: [leaseEnd, stillValid, mayGrant, mayRelease],
+    assumes: [leaseEnd, stillValid, mayGrant, mayRelease, maySwap, mayTakeOver],
     despite: [usesMonotonicClock],
     title: 'A false holder',
     rule: stillValid,
@@ -76,6 +79,7 @@ export function ofOwnExpiry(at: AtEvent<'timer'>): Telling | undefined {
   const { who, event, world, decided } = at;
   if (event.timer !== 'validity' || decided(stillValid)?.result !== false) return undefined;
   const write = writeUnderWay(world(), who);
+  if (write && isForged({ client: who, token: write.token }, at.past)) return undefined;
   const expiry = { rule: stillValid, assumes: TIMING, plain: `${who} takes its lease to be over, and stops writing.` };
   if (write === undefined) {
     const text = `${who} sees on its own clock that its lease is over. It stops writing.`;
@@ -85,6 +89,20 @@ export function ofOwnExpiry(at: AtEvent<'timer'>): Telling | undefined {
   const text = `${who} notices too late that its lease is over: ${now}.`;
   const focus = { ...NO_MESSAGES, also: [{ type: 'Write', from: who }] };
   return afterPause(at, { ...expiry, text, title: 'A late write', weight: 'key', phrases: { now }, focus });
+}
+
+export function ofForgery(at: AtStep<Forgery>): Telling {
+  const { who, detail } = at;
+  const fault = `forges token ${detail.forged}`;
+  return afterPause(at, {
+    text: `${who} lies. It was granted token ${detail.token}, but ${fault} for its write.`,
+    title: `${who} forges a token`,
+    rule: shownToken,
+    despite: [shownToken],
+    weight: 'key',
+    phrases: { fault },
+    focus: { chain: 0, fault: { type: 'Write', from: who } },
+  });
 }
 
 /** Tells the end of a pause within the sentence of the same instant. */

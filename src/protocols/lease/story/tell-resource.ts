@@ -3,10 +3,10 @@
 import { roundedLength } from '../../../core/base/words.ts';
 import type { AtStep, MessageQuery, Telling } from '../../../core/sim/define.ts';
 import { beforeStop } from '../../common/recent-history.ts';
-import { lastStep, type Served } from '../algorithm/messages.ts';
+import { lastStep, losesUpdate, type Served, type WriteStep } from '../algorithm/messages.ts';
 import { isCurrentToken, isCurrentVersion } from '../algorithm/resource.ts';
 import { keepsToken, nextToken } from '../algorithm/store.ts';
-import { currentGrant } from './owner.ts';
+import { currentGrant, isForged } from './owner.ts';
 
 /** A gap between writes is told if it is so many times as long as the one before. */
 const LONG_GAP = 1.5;
@@ -19,18 +19,21 @@ function withToken(type: MessageQuery['type'], token: number): MessageQuery {
   return { type, where: (payload: { readonly token: number }) => payload.token === token };
 }
 
-export function ofWrite(at: AtStep<Served & { readonly seen: number }>): Telling {
+export function ofWrite(at: AtStep<WriteStep>): Telling {
   const { who, event, past } = at;
   const { client, token, seen, version } = at.detail;
   const acceptedBefore = (end: number) => lastStep('write', past, ({ id, detail }) => id < end && detail.accepted);
   const last = acceptedBefore(event.id);
-  if (seen < version) return ofLostUpdate(at, last?.detail ?? at.detail);
+  if (isForged(at.detail, past)) return ofForgedWrite(at);
+  if (losesUpdate(at.detail)) return ofLostUpdate(at, last?.detail ?? at.detail);
+  if (seen < version) return ofHarmlessWrite(at, last?.detail ?? at.detail);
   const isSameLease = last?.detail.token === token;
   const before = isSameLease ? acceptedBefore(last.id) : undefined;
   const gap = event.at - (last?.at ?? 0);
   const isAfterGap = last && before?.detail.token === token && gap > LONG_GAP * (last.at - before.at);
   const earlier = beforeStop(past, client);
-  const now = `${client} ${earlier ? 'wrote' : 'writes'} with token ${token}${earlier}`;
+  const value = at.scenario.options.update === 'idempotent' ? ` the value ${at.detail.value}` : '';
+  const now = `${client} ${earlier ? 'wrote' : 'writes'}${value} with token ${token}${earlier}`;
   return {
     text: `${now}, and ${who} accepts the write${isAfterGap ? `, the first for ${roundedLength(gap)}` : ''}.`,
     despite: CHECKS,
@@ -41,8 +44,36 @@ export function ofWrite(at: AtStep<Served & { readonly seen: number }>): Telling
   };
 }
 
+function ofForgedWrite({ who, detail }: AtStep<WriteStep>): Telling {
+  const fault = `accepts the forged token ${detail.token}`;
+  const loss = losesUpdate(detail) ? ` ${detail.client} overwrites a newer value, so an update is lost.` : '';
+  return {
+    text: `${who} ${fault}: fencing assumes that clients are honest.${loss}`,
+    title: 'A forged token passes',
+    despite: CHECKS,
+    weight: 'harm',
+    phrases: { fault },
+    focus: { chain: 1, effects: false, fault: { type: 'Write', from: detail.client } },
+  };
+}
+
+/** The writer has not read `last`, but sets the same value. */
+function ofHarmlessWrite({ who, detail: { client, value } }: AtStep<WriteStep>, last: Served): Telling {
+  const now =
+    last.client === client ? `Two updates of ${client} overlap` : `${client} and ${last.client} both acted as holder`;
+  const settled = 'no harm is done';
+  return {
+    text: `${now}, and ${who} accepts both writes. Both set the value to ${value}: the update is idempotent, so ${settled}.`,
+    title: 'No harm is done',
+    despite: CHECKS,
+    weight: 'key',
+    phrases: { now, settled },
+    focus: { chain: 1, effects: false, also: [withToken('Write', last.token)], settled: { type: 'Write' } },
+  };
+}
+
 /** The write replaces `last`, which its writer has not read. */
-function ofLostUpdate({ who, scenario, detail: { client, token } }: AtStep<Served>, last: Served): Telling {
+function ofLostUpdate({ who, scenario, past, detail: { client, token } }: AtStep<Served>, last: Served): Telling {
   const late = last.token < token ? last.client : client;
   const fault = `a late write from ${late}`;
   const also = [withToken('Grant', token), withToken('Grant', last.token), withToken('Write', last.token)];
@@ -58,6 +89,7 @@ function ofLostUpdate({ who, scenario, detail: { client, token } }: AtStep<Serve
     phrases: { fault },
     focus,
   } as const;
+  if (isForged(last, past)) return { ...loss, text: plain, phrases: {} };
   if (last.token < token)
     return {
       ...loss,
@@ -76,16 +108,18 @@ export function ofRefusal({ who, detail, past, decided }: AtStep<Served>, access
   const highest = (byVersion ?? decided(isCurrentToken)?.facts)?.highestToken ?? 0;
   const grant = currentGrant(past)?.detail;
   const earlier = beforeStop(past, client);
-  const isOld = !earlier && token < highest && grant?.token !== token;
+  const highestWrite = lastStep('write', past, (one) => one.detail.token === highest);
+  const forged = highestWrite && isForged(highestWrite.detail, past) ? 'the forged ' : '';
+  const isOld = !earlier && !isForged(detail, past) && token < highest && grant?.token !== token;
   const basis = byVersion
     ? `on top of version ${byVersion.versionRead}`
     : `with ${isOld ? 'its old ' : ''}token ${token}`;
   const now = `${earlier ? `sent a ${access}` : `${access}s`} ${basis}`;
   const settled = byVersion
     ? `is at version ${version} by now`
-    : `has already seen ${token < highest ? `token ${highest}` : 'a later request'}`;
+    : `has already seen ${token < highest ? `${forged}token ${highest}` : 'a later request'}`;
   const fault = `refuses the ${access}`;
-  const isFromRead = !byVersion && token < highest && !lastStep('write', past, (one) => one.detail.token === highest);
+  const isFromRead = !byVersion && token < highest && !highestWrite;
   const newer = withToken(byVersion ? 'Write' : ['Write', 'Fetch'], highest);
   const also = [withToken('Grant', token), withToken('Grant', highest), newer];
   return {

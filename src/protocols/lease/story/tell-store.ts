@@ -14,6 +14,7 @@ import { beforeStop, hasJustResumed } from '../../common/recent-history.ts';
 import { resourceOf } from '../algorithm/cast.ts';
 import { leaseEnd, stillValid } from '../algorithm/holder.ts';
 import { type LeaseStep, lastReceived, lastStep } from '../algorithm/messages.ts';
+import { clientsJudge } from '../algorithm/options.ts';
 import { mayGrant, mayRelease, mayRenew, nextToken } from '../algorithm/store.ts';
 import { currentGrant, forgottenBy, lastExtension, leasesExpire, tokenOf } from './owner.ts';
 
@@ -120,7 +121,9 @@ export function ofRenewal(at: AtStep<LeaseStep>): Telling | undefined {
     ]);
     return { text, title: 'The lease survives', assumes: [mayRenew], weight: 'key', phrases: { now, settled }, focus };
   }
-  const text = `${client} ${now}${earlier || ' in time'}, and the store extends it${forHowLong(at)}.`;
+  const text = clientsJudge(at.scenario)
+    ? `${client} ${now}${earlier}, which gives the record a new version.`
+    : `${client} ${now}${earlier || ' in time'}, and the store extends it${forHowLong(at)}.`;
   return {
     text,
     title: `${client} renews`,

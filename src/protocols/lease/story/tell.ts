@@ -6,9 +6,10 @@ import type { messages, steps } from '../algorithm/messages.ts';
 import { keepsHolder, mayRelease } from '../algorithm/store.ts';
 import { storeMachine } from '../algorithm/store-machine.ts';
 import { holdsLease, leasesExpire } from './owner.ts';
-import { ofCheck, ofOwnExpiry, ofResourceTimeout, ofStoreTimeout } from './tell-holder.ts';
+import { ofCheck, ofForgery, ofOwnExpiry, ofResourceTimeout, ofStoreTimeout } from './tell-holder.ts';
 import { ofRefusal, ofWrite } from './tell-resource.ts';
 import { NO_MESSAGES, ofDenial, ofExpiry, ofGrant, ofRenewal } from './tell-store.ts';
+import { ofFailedSwap, ofRecord, ofSwap } from './tell-takeover.ts';
 
 export const tell = narration<typeof messages, typeof steps>({
   roles: {
@@ -21,9 +22,9 @@ export const tell = narration<typeof messages, typeof steps>({
     waiting: ofStart,
   },
   steps: {
-    grant: ofGrant,
+    grant: (at) => ofSwap(at) ?? ofGrant(at),
     renew: ofRenewal,
-    deny: ofDenial,
+    deny: (at) => ofFailedSwap(at) ?? ofDenial(at),
     release: ({ who, detail: { client } }) => ({
       text: `${client} gives the lease back, so it is free again.`,
       plain: `${who} gets a release from ${client}, and frees the lease.`,
@@ -34,9 +35,11 @@ export const tell = narration<typeof messages, typeof steps>({
     }),
     expire: ofExpiry,
     check: ofCheck,
+    forge: ofForgery,
     read: (at) => (at.detail.accepted ? undefined : ofRefusal(at, 'read')),
     write: (at) => (at.detail.accepted ? ofWrite(at) : ofRefusal(at, 'write')),
   },
+  arrivals: { Record: ofRecord },
   events: {
     timer: (at) => ofOwnExpiry(at) ?? ofResourceTimeout(at),
     send: ofStoreTimeout,

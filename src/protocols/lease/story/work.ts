@@ -19,6 +19,7 @@ import {
 import { playing, resourceOf, storesOf } from '../algorithm/cast.ts';
 import { leaseEnd, stillValid } from '../algorithm/holder.ts';
 import { lastStep, stepsIn } from '../algorithm/messages.ts';
+import { clientsJudge } from '../algorithm/options.ts';
 import { storeMachine } from '../algorithm/store-machine.ts';
 import { acceptedWrites, lostUpdates, skippedWrites } from './outcome.ts';
 import { currentGrant, leasesExpire, tokenOf } from './owner.ts';
@@ -39,11 +40,12 @@ export function work(world: World, { scenario, trace }: RunSoFar): readonly Work
   ];
 }
 
-export function measures(world: World, { trace }: RunSoFar): readonly RunResult[] {
+export function measures(world: World, run: RunSoFar): readonly RunResult[] {
+  const { scenario, trace } = run;
   const writes = acceptedWrites(trace);
   const spoiled = spoiledWrites(trace);
   return [
-    harmMeasure('lost-updates', 'The number of lost updates', lostUpdates(world, trace) + skippedWrites(trace).length),
+    harmMeasure('lost-updates', 'The number of lost updates', lostUpdates(world, trace) + skippedWrites(run).length),
     { name: 'The last writer', text: writes.at(-1)?.detail.client ?? 'nobody' },
     countMeasure('accepted-writes', 'The number of accepted writes', writes.length, {
       tolerance: 1,
@@ -51,7 +53,16 @@ export function measures(world: World, { trace }: RunSoFar): readonly RunResult[
       isLessWorse: true,
     }),
     countMeasure('refused-writes', 'The number of refused writes', stepsIn('write', trace).length - writes.length),
-    harmMeasure('double-grants', 'The number of grants while another client still has the lease', doubleGrants(trace)),
+    // If the clients judge expiry, the store does not know whether a lease is still running.
+    ...(clientsJudge(scenario)
+      ? []
+      : [
+          harmMeasure(
+            'double-grants',
+            'The number of grants while another client still has the lease',
+            doubleGrants(trace),
+          ),
+        ]),
     // One write may always be under way when a lease ends.
     harmMeasure(
       'spoiled-writes',
@@ -99,9 +110,10 @@ export function waitsFor(who: ProcessId, world: World, { scenario, trace }: RunS
   if (stores.includes(who)) {
     if (2 * reached.length <= stores.length)
       return { text: `To grant or renew a lease, the store needs ${majority}.`, needs: stores };
+    const end = clientsJudge(scenario) ? ' or taken over' : ' or expires';
     return owner
       ? {
-          text: `The store keeps the lease for ${owner} until it is released${leasesExpire(world) ? ' or expires' : ''}.`,
+          text: `The store keeps the lease for ${owner} until it is released${leasesExpire(world) ? end : ''}.`,
           needs: [owner],
         }
       : undefined;

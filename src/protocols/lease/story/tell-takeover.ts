@@ -1,0 +1,67 @@
+/** The sentences of a lease whose expiry the clients judge. */
+import { lengthText, roundedLength } from '../../../core/base/words.ts';
+import { type AtArrival, type AtStep, type Telling, withStatus } from '../../../core/sim/define.ts';
+import { type LeaseRecord, type LeaseStep, lastStep } from '../algorithm/messages.ts';
+import { maySwap } from '../algorithm/record-store.ts';
+import { nextToken } from '../algorithm/store.ts';
+import { mayTakeOver } from '../algorithm/takeover.ts';
+
+export function ofRecord({
+  who,
+  payload: { holder, version },
+  decided,
+  world,
+}: AtArrival<LeaseRecord>): Telling | undefined {
+  const decision = decided(mayTakeOver);
+  if (decision === undefined || holder === null) return undefined;
+  const unchangedFor = Number(decision.facts.unchangedFor);
+  const reading = { rule: mayTakeOver, despite: [mayTakeOver], focus: { chain: 2 } };
+  if (!decision.result && unchangedFor === 0) {
+    const now = 'starts to count on its own clock';
+    const text = `${who} reads the lease record: ${holder} has it, at version ${version}. That version is new to ${who}, so it ${now}.`;
+    const weight = withStatus(world(), 'up', [holder]).length > 0 ? 'turn' : 'key';
+    return { ...reading, text, title: `${who} sees version ${version}`, weight, phrases: { now } };
+  }
+  const seen = `By its own clock, ${who} has seen version ${version} for ${roundedLength(unchangedFor)}, and a lease lasts ${lengthText(Number(decision.facts.ttl))}.`;
+  if (!decision.result) return { ...reading, text: `${seen} It waits.`, title: `${who} waits`, weight: 'detail' };
+  const now = 'judges the lease expired';
+  const text = `${seen} It ${now}, and tries a compare-and-swap.`;
+  return { ...reading, text, title: `${who} judges it expired`, weight: 'key', phrases: { now } };
+}
+
+export function ofSwap({
+  who,
+  event,
+  detail: { client, token },
+  past,
+  decided,
+}: AtStep<LeaseStep>): Telling | undefined {
+  const decision = decided(maySwap);
+  if (decision === undefined) return undefined;
+  const settled = `${client} gets the lease, with token ${token}`;
+  const isFirst = lastStep('grant', past, ({ id }) => id < event.id) === undefined;
+  return {
+    text: `The lease record is still at version ${decision.facts.version}, so the compare-and-swap succeeds. ${settled}.${isFirst ? ` ${who} does not time it.` : ''}`,
+    plain: `${who} overwrites the lease record. ${settled}.`,
+    title: `${client} gets token ${token}`,
+    rule: maySwap,
+    despite: [nextToken],
+    weight: 'key',
+    phrases: { settled },
+    focus: { chain: 1, settled: { type: 'Grant' } },
+  };
+}
+
+export function ofFailedSwap({ detail: { client }, decided }: AtStep<LeaseStep>): Telling | undefined {
+  const decision = decided(maySwap);
+  if (decision?.result !== false) return undefined;
+  const fault = 'the compare-and-swap fails';
+  return {
+    text: `${client} expects version ${decision.facts.expected}, but the lease record is at version ${decision.facts.version}, so ${fault}.`,
+    title: 'The swap fails',
+    rule: maySwap,
+    weight: 'key',
+    phrases: { fault },
+    focus: { chain: 1, fault: { type: 'Deny' } },
+  };
+}
