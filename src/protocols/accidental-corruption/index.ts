@@ -8,7 +8,7 @@ import { flaws, listing } from './algorithm/listing.ts';
 import { messages, steps } from './algorithm/messages.ts';
 import { options } from './algorithm/options.ts';
 import { timeProcess } from './algorithm/process.ts';
-import { outvoted, rejected, validAnswers, validTime } from './claims/claims.ts';
+import { outvoted, rejected, rightCorrections, validAnswers, validTime } from './claims/claims.ts';
 import { scene, sceneCaption } from './figures/scene.ts';
 import { outcome } from './story/outcome.ts';
 import { tell } from './story/tell.ts';
@@ -61,7 +61,7 @@ export const accidentalCorruption = defineProtocol({
   roles: { resting: 'following', collecting: { title: 'collects answers', tone: 'seeking' }, server: 'neutral' },
   behaviours,
   lie,
-  always: [validTime, validAnswers],
+  always: [validTime, validAnswers, rightCorrections],
   sometimes: [rejected, outvoted],
   listing,
   flaws,

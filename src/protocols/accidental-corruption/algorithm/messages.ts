@@ -2,9 +2,17 @@
 import { count, listOf, timeText } from '../../../core/base/words.ts';
 import { type EventsOf, message, type ProcessId, vocabularyOf, type WithReading } from '../../../core/sim/define.ts';
 import { Fnv64 } from '../../../core/sim/trace/fnv.ts';
+import { checkBitsOf } from './hamming.ts';
 
-/** The server's time of day, µs. */
-export type Time = { readonly round: number; readonly time: number; readonly checksum: string };
+/** The server's time of day, µs. With a `code`, the checksum consists of its check bits. */
+export type Time = {
+  readonly round: number;
+  readonly time: number;
+  readonly checksum: string;
+  readonly code?: 'hamming';
+};
+/** The answer as it arrived, the position in its block that the client flips, and the resulting time. */
+export type Correction = Time & { readonly server: ProcessId; readonly position: number; readonly corrected: number };
 export type Reason = 'checksum' | 'range';
 export type Rejected = { readonly server: ProcessId; readonly reason: Reason; readonly time: number };
 /** `bound`: how far from true time it can be, µs. */
@@ -18,6 +26,8 @@ export const messages = {
 export const steps = {
   reject: (who: ProcessId, { server, reason }: Rejected) =>
     `${who} rejects the answer of ${server}: ${reason === 'checksum' ? 'its checksum is wrong' : 'its time is out of range'}`,
+  correct: (who: ProcessId, { server, position }: Correction) =>
+    `${who} flips bit ${position} of a block in the answer of ${server}`,
   outvote: (who: ProcessId, { server }: { readonly server: ProcessId }) =>
     `${who} ignores ${server}: the majority says otherwise`,
   undecided: (who: ProcessId, { answers }: { readonly answers: number }) =>
@@ -28,10 +38,14 @@ export const steps = {
 
 export type TimeEvent = (EventsOf<typeof messages> | { readonly type: 'interval' | 'timeout' }) & WithReading;
 export type Of<Type extends TimeEvent['type']> = Extract<TimeEvent, { readonly type: Type }>;
-export const { send, step, stepOf, stepAt, stepsIn, payloadAt, messageOf } = vocabularyOf(messages, steps);
+export const { send, step, stepOf, stepAt, stepsIn, payloadAt, messageOf, lastReceived } = vocabularyOf(
+  messages,
+  steps,
+);
 
 /** An accident on the way changes the time and not the checksum. Who means to lie makes a right one. */
-export function checksumOf(round: number, time: number): string {
+export function checksumOf({ round, time, code }: Omit<Time, 'checksum'>): string {
+  if (code === 'hamming') return checkBitsOf(time);
   const sum = new Fnv64();
   sum.add(`${round}/${time}`);
   return sum.digest();

@@ -17,6 +17,12 @@ export const options = defineOptions({
     hint: 'S1 rejects a time that is further than this from its own clock.',
     fallback: 10_000 * MS,
   },
+  code: {
+    title: 'Code',
+    hint: 'A checksum only reveals damage. The check bits of a Hamming code can also correct one flipped bit in a block.',
+    fallback: 'checksum',
+    choices: ['checksum', 'hamming'],
+  },
 });
 
 export type TimeInput = ProcessInput<OptionsOf<typeof options>>;

@@ -1,7 +1,17 @@
 /** The first process asks all others for the time and believes what survives three tests: checksum, range, majority. */
 import { type ProcessId, type Reaction, reducer, rulesOver, startTimer } from '../../../core/sim/define.ts';
 import { agree, type Offer } from './agree.ts';
-import { checksumOf, type Of, type Reason, send, step, type TimeEvent } from './messages.ts';
+import { BLOCKS, blamedIn, diagnose, flipPosition, wordAt } from './hamming.ts';
+import {
+  type Correction,
+  checksumOf,
+  type Of,
+  type Reason,
+  send,
+  step,
+  type Time,
+  type TimeEvent,
+} from './messages.ts';
 import type { TimeInput } from './options.ts';
 
 /** Rounds between two restarts at most. */
@@ -46,6 +56,8 @@ export const timeProcess = reducer<TimeState, TimeEvent>({
 const rule = rulesOver(({ rules }: TimeState) => rules, {
   checksum: ['text', 'the checksum in the answer'],
   computed: ['text', 'the checksum that the client computes from the answer'],
+  odd: ['condition', 'the block has an odd number of ones'],
+  syndrome: ['number', 'the sum of those of the checks 1, 2 and 4 that fail'],
   time: ['time', 'the time in the answer'],
   clock: ['time', 'the client’s own clock'],
   plausible: ['time', 'the plausible range', ({ options }) => options.plausible],
@@ -64,8 +76,9 @@ function askAll(state: TimeState, { reading }: TimeEvent): Next {
 }
 
 function tellTime(state: TimeState, { from, payload: { round }, reading }: Of<'TimeRequest'>): Next {
-  const time = reading.wall;
-  return [state, [send(from, 'Time', { round, time, checksum: checksumOf(round, time) })]];
+  const { code } = state.options;
+  const answer = { round, time: reading.wall, ...(code === 'hamming' && { code }) };
+  return [state, [send(from, 'Time', { ...answer, checksum: checksumOf(answer) })]];
 }
 
 export const isIntact = rule('intact', {
@@ -75,6 +88,25 @@ export const isIntact = rule('intact', {
   is: 'checksum = computed',
 });
 
+export const isCorrectable = rule('correctable', {
+  says: 'The damaged block has an odd number of ones, as after one flip.',
+  source: 'Hamming 1950',
+  facts: ['odd', 'syndrome'],
+  is: 'odd',
+});
+
+/** No fault damages more than one block of an answer. */
+function correct(state: TimeState, server: ProcessId, answer: Time): Correction | undefined {
+  if (answer.code === undefined) return undefined;
+  for (const block of BLOCKS) {
+    const word = wordAt(answer.time, answer.checksum, block);
+    const position = blamedIn(word);
+    if (position !== undefined && isCorrectable(state, diagnose(word)))
+      return { ...answer, server, position, corrected: flipPosition(answer.time, block, position) };
+  }
+  return undefined;
+}
+
 export const isPlausible = rule('plausible', {
   says: 'The time is near its own.',
   source: 'Kleppmann, chapter 8',
@@ -83,15 +115,19 @@ export const isPlausible = rule('plausible', {
 });
 
 function check(state: TimeState, { from, payload, reading }: Of<'Time'>): Next {
-  const { round, time, checksum } = payload;
+  const { round, checksum } = payload;
   const isLate = !state.isCollecting || round !== state.round;
   if (isLate || state.offers.some(({ server }) => server === from)) return [state, []];
-  const reject = (reason: Reason): Next => [state, [step('reject', { server: from, reason, time })]];
-  if (!isIntact(state, { checksum, computed: checksumOf(round, time) })) return reject('checksum');
+  const matches = isIntact(state, { checksum, computed: checksumOf(payload) });
+  const correction = matches ? undefined : correct(state, from, payload);
+  const time = correction?.corrected ?? payload.time;
+  const effects = correction ? [step('correct', correction)] : [];
+  const reject = (reason: Reason): Next => [state, [...effects, step('reject', { server: from, reason, time })]];
+  if (!matches && !correction) return reject('checksum');
   if (!isPlausible(state, { time, clock: reading.wall })) return reject('range');
   // The server read its clock at some moment since the request was sent.
   const offer = { server: from, low: time - reading.monotonic, high: time - state.askedAt };
-  return [{ ...state, offers: [...state.offers, offer] }, []];
+  return [{ ...state, offers: [...state.offers, offer] }, effects];
 }
 
 export const comparesAnswers = rule('compares-answers', {

@@ -1,7 +1,8 @@
 /** What is accepted is the time, as far as a majority of the servers knows it. */
 
-import { broken, type Claim, type EventId, type ProcessId, situationAt } from '../../../core/sim/define.ts';
-import { checksumOf, messageOf, stepOf, steps, type Time } from '../algorithm/messages.ts';
+import { broken, type Claim, type EventId, type ProcessId, type Step, situationAt } from '../../../core/sim/define.ts';
+import { damageOf } from '../algorithm/lies.ts';
+import { checksumOf, messageOf, stepOf, steps, type Time, toldText } from '../algorithm/messages.ts';
 
 /** Readings are whole µs. */
 const ROUNDING = 2;
@@ -50,9 +51,10 @@ interface Answers {
 
 export const validAnswers: Claim<Answers> = {
   id: 'valid-answers',
-  claim: 'No accepted time rests on an answer that has a wrong checksum or is out of the plausible range.',
+  claim:
+    'No accepted time rests on an answer that is out of the plausible range, or has a wrong checksum and was not corrected.',
   source: 'Kleppmann: Designing Data-Intensive Applications, ch. 8',
-  on: ['send', 'receive', 'accept'],
+  on: ['send', 'receive', 'correct', 'accept'],
   start: { round: 0, arrived: [] },
   observe(memory, world, event) {
     const { round, arrived } = memory;
@@ -64,6 +66,10 @@ export const validAnswers: Claim<Answers> = {
       return [{ round, arrived: [...arrived, { from: event.from, event: event.id, defect }] }, undefined];
     }
     const step = stepOf(event);
+    if (step?.name === 'correct') {
+      const defect = rangeDefect(step.detail.corrected, Number(event.clock), Number(world.option('plausible')));
+      return [{ round, arrived: [{ from: step.detail.server, event: event.id, defect }, ...arrived] }, undefined];
+    }
     if (step?.name !== 'accept') return [memory, undefined];
     const valid = arrived.filter(({ defect }) => defect === undefined).map(({ from }) => from);
     const bad = arrived.find(({ from }) => step.detail.servers.includes(from) && !valid.includes(from));
@@ -74,10 +80,33 @@ export const validAnswers: Claim<Answers> = {
   },
 };
 
-function defectOf({ round, time, checksum }: Time, clock: number, plausible: number): string | undefined {
-  if (checksum !== checksumOf(round, time)) return 'has a wrong checksum';
+function defectOf(answer: Time, clock: number, plausible: number): string | undefined {
+  return answer.checksum === checksumOf(answer) ? rangeDefect(answer.time, clock, plausible) : 'has a wrong checksum';
+}
+
+function rangeDefect(time: number, clock: number, plausible: number): string | undefined {
   return Math.abs(time - clock) > plausible ? 'is out of range' : undefined;
 }
+
+/** Memory: whether more than two bits have flipped in a corrected answer. */
+export const rightCorrections: Claim<boolean, Step<typeof steps, 'correct'>> = {
+  id: 'right-corrections',
+  claim: 'If at most two bits flip, a corrected answer has the time that its server sent.',
+  source: 'Hamming 1950',
+  on: ['correct'],
+  start: false,
+  observe(wasExceeded, _world, { id, process, detail }) {
+    const { flips, sent } = damageOf(detail);
+    if (flips > 2) return [true, undefined];
+    if (detail.corrected === sent) return [wasExceeded, undefined];
+    const message = `${process} takes ${flips} flipped bits for one. It reads ${toldText(detail.corrected)}, but ${detail.server} sent ${toldText(sent)}.`;
+    return [wasExceeded, broken([id], message)];
+  },
+  inapplicable: (wasExceeded, { option }) => {
+    if (wasExceeded) return 'more than two bits of a block have flipped.';
+    return option('code') === 'hamming' ? undefined : 'a checksum corrects nothing.';
+  },
+};
 
 export const rejected = situationAt(steps, 'reject', {
   id: 'refused',

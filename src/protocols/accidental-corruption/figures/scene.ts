@@ -2,8 +2,10 @@
 import { roundedLength, timeText } from '../../../core/base/words.ts';
 import type { EventId, ProcessId, RunSoFar, World } from '../../../core/sim/define.ts';
 import { type Card, type Cell, cardsOf, type Group, type Row, type Scene } from '../../../draw/scene/parts.ts';
+import { damageOf, FLIPS } from '../algorithm/lies.ts';
 import { checksumOf, payloadAt, type Time, toldText } from '../algorithm/messages.ts';
 import { type Answer, lastRound, type Round, serversWith } from '../story/readings.ts';
+import { receivedRows, sentRows } from './code-rows.ts';
 
 /** The bits of a time that are shown, worth 4 s down to 66 ms. */
 const BITS = [22, 21, 20, 19, 18, 17, 16];
@@ -20,11 +22,12 @@ const NOTES: Partial<Record<Answer['verdict'], string>> = {
 export function scene(world: World, { scenario, trace }: RunSoFar): Scene {
   const [asker = '', ...servers] = scenario.processes;
   const round = lastRound(trace);
-  const serverWith = (behaviour: string) =>
+  const serverWith = (...behaviours: string[]) =>
     servers.find((id) =>
-      scenario.faults.some((one) => one.kind === 'corrupt' && one.behaviour === behaviour && one.process === id),
+      scenario.faults.some((one) => one.kind === 'corrupt' && behaviours.includes(one.behaviour) && one.process === id),
     );
-  const flipping = serverWith('flip-bit');
+  const flipping = serverWith(...FLIPS.keys());
+  const isCoded = scenario.options.code === 'hamming';
   const watched = flipping ?? serverWith('nonsense');
   // The checksum and the range need no other server.
   const idle =
@@ -40,9 +43,10 @@ export function scene(world: World, { scenario, trace }: RunSoFar): Scene {
         ? askerCard(
             round,
             watched,
+            isCoded,
             flipping === undefined ? { label: 'own clock', value: timeText(clock.reading) } : undefined,
           )
-        : { ...serverCard(round.answers.get(id), id === flipping), idle: idle && id !== watched },
+        : { ...serverCard(round.answers.get(id), id === flipping, isCoded), idle: idle && id !== watched },
     ),
     groups: majority(round, servers.length),
   };
@@ -50,10 +54,10 @@ export function scene(world: World, { scenario, trace }: RunSoFar): Scene {
 
 export function sceneCaption(send: EventId, { trace }: RunSoFar): string | undefined {
   const answer = payloadAt('Time', trace, send);
-  return answer && answer.checksum !== checksumOf(answer.round, answer.time) ? 'one bit flips' : undefined;
+  return answer && ['one bit flips', 'two bits flip', 'three bits flip'][damageOf(answer).flips - 1];
 }
 
-function serverCard(answer: Answer | undefined, showsBits: boolean): Card {
+function serverCard(answer: Answer | undefined, showsBits: boolean, isCoded: boolean): Card {
   const note = answer && NOTES[answer.verdict];
   const rows: readonly Row[] = showsBits
     ? [
@@ -62,20 +66,33 @@ function serverCard(answer: Answer | undefined, showsBits: boolean): Card {
         { label: 'checksum', value: answer?.message.checksum.slice(-DIGITS) },
       ]
     : [{ label: 'says', value: answer && toldText(answer.message.time) }];
-  return { role: '', tone: note === undefined || answer?.verdict === 'unused' ? 'neutral' : 'fault', rows, note };
+  return {
+    role: '',
+    tone: note === undefined || answer?.verdict === 'unused' ? 'neutral' : 'fault',
+    rows: showsBits && isCoded ? sentRows(answer?.message) : rows,
+    note,
+  };
 }
 
 /** `watched`: the server whose answers are damaged or nonsense. `ownClock` takes the place of the bits. */
-function askerCard({ answers, accepted }: Round, watched: ProcessId | undefined, ownClock: Row | undefined): Card {
+function askerCard(
+  { answers, accepted }: Round,
+  watched: ProcessId | undefined,
+  isCoded: boolean,
+  ownClock: Row | undefined,
+): Card {
   const sent = answers.get(watched ?? '');
   const answer = sent?.verdict === 'under way' ? undefined : sent;
   const note = noteOf(answers, accepted);
   const accepts: Row = { label: 'accepts', value: accepted && timeText(accepted.time) };
-  const received: readonly Row[] = [
-    { label: 'reads', value: answer && toldText(answer.message.time) },
-    ownClock ?? { label: 'in binary (part)', cells: bitCells(answer, 'received') },
-    { label: 'checksum', value: answer && checksumsOf(answer.message) },
-  ];
+  const received: readonly Row[] =
+    isCoded && !ownClock
+      ? receivedRows(answer)
+      : [
+          { label: 'reads', value: answer && toldText(answer.message.time) },
+          ownClock ?? { label: 'in binary (part)', cells: bitCells(answer, 'received') },
+          { label: 'checksum', value: answer && checksumsOf(answer.message) },
+        ];
   return {
     role: '',
     tone: accepted === null || isWrong(accepted) ? 'fault' : 'following',
@@ -84,8 +101,9 @@ function askerCard({ answers, accepted }: Round, watched: ProcessId | undefined,
   };
 }
 
-function checksumsOf({ round, time, checksum }: Time): string {
-  const computed = checksumOf(round, time);
+function checksumsOf(answer: Time): string {
+  const { checksum } = answer;
+  const computed = checksumOf(answer);
   return `${computed.slice(-DIGITS)} ${checksum === computed ? '=' : '≠'} ${checksum.slice(-DIGITS)}`;
 }
 
@@ -96,25 +114,31 @@ function isWrong(accepted: Round['accepted']): boolean {
 function noteOf(answers: Round['answers'], accepted: Round['accepted']): string | undefined {
   if (accepted === null) return 'no majority: accepts no time';
   if (accepted !== undefined && isWrong(accepted)) return `${roundedLength(Math.abs(accepted.error))} wrong`;
-  const [server] = [...answers].find(([, { verdict }]) => verdict === 'checksum') ?? [];
+  const [server, damaged] = [...answers].find(([, { verdict }]) => verdict === 'checksum') ?? [];
+  if (damaged?.message.code) return `not corrected: ignores ${server}`;
   if (server !== undefined) return `recomputed checksum differs: ignores ${server}`;
   const [implausible] = [...answers].find(([, { verdict }]) => verdict === 'range') ?? [];
   return implausible && `too far from its own clock: rejects ${implausible}`;
 }
 
-/** The first bit that differs between what was sent and what was received has a cell of its own. */
+/** Each bit that differs between what was sent and what was received has a cell of its own. */
 function bitCells(answer: Answer | undefined, side: 'sent' | 'received'): readonly Cell[] {
   if (answer === undefined) return [];
   // Without bitwise operators, which know 32 bits only.
   const bitsOf = (time: number) => BITS.map((bit) => Math.floor(Math.abs(time) / 2 ** bit) % 2).join('');
   const both = { sent: bitsOf(answer.sent), received: bitsOf(answer.message.time) };
-  const [text, flipped] = [both[side], [...both.sent].findIndex((bit, place) => bit !== both.received[place])];
-  if (flipped < 0) return [{ text }];
-  return [
-    { text: text.slice(0, flipped) },
-    { text: text[flipped], color: side === 'sent' ? 'blue' : 'red', style: 'solid' },
-    { text: text.slice(flipped + 1) },
-  ];
+  const text = both[side];
+  const cells: Cell[] = [];
+  let from = 0;
+  for (const place of BITS.keys()) {
+    if (both.sent[place] === both.received[place]) continue;
+    cells.push(
+      { text: text.slice(from, place) },
+      { text: text[place], color: side === 'sent' ? 'blue' : 'red', style: 'solid' },
+    );
+    from = place + 1;
+  }
+  return [...cells, { text: text.slice(from) }].filter((cell) => cell.text !== '');
 }
 
 /** Shown only where it outvotes somebody. */

@@ -19,7 +19,9 @@ export function outcome(_: World, { scenario, trace }: EndedRun): OutcomeTelling
   if (accepted.length === 0) return { text: `The run ends before ${client} has accepted a time.`, result: 'open' };
   const caught = stepsIn('reject', trace).length + stepsIn('outvote', trace).length;
   const checks = caught === 0 ? '' : ` Its checks filtered out ${count(caught, 'answer')}.`;
+  const corrected = trace.steps('correct').length;
+  const code = corrected === 0 ? '' : ` It corrected ${count(corrected, 'answer')}.`;
   const safe = `Every time that ${client} accepted was within ${Math.ceil(worst / 1000)} ms of true time.`;
   const gaps = undecided.length === 0 ? '' : ` It got no time in ${undecided.length} of ${rounds}.`;
-  return { safe, text: `${safe}${checks}${gaps}`, result: 'fine' };
+  return { safe, text: `${safe}${code}${checks}${gaps}`, result: 'fine' };
 }

@@ -1,12 +1,13 @@
 /** The latest round: what each server sent, what arrived, and what the asker made of it. */
 import { present } from '../../../core/base/assert.ts';
 import type { ProcessId, Trace } from '../../../core/sim/define.ts';
-import { payloadAt, type Reason, stepAt, type Time } from '../algorithm/messages.ts';
+import { type Correction, payloadAt, type Reason, stepAt, type Time } from '../algorithm/messages.ts';
 
 export interface Answer {
   /** What the server's clock read, µs. */
   readonly sent: number;
   readonly message: Time;
+  readonly correction?: Correction;
   readonly verdict: 'under way' | 'waits' | 'agrees' | 'outvoted' | 'unused' | Reason;
 }
 
@@ -41,6 +42,9 @@ export function lastRound(trace: Trace): Round {
       const server = present(trace.lanes[trace.from(id)], 'process of the lane');
       if (isSend && !answers.has(server)) answers.set(server, { sent: trace.clock(id), message, verdict: 'under way' });
       if (!isSend && accepted === undefined) settle(server, 'under way', 'waits');
+    } else if (step?.name === 'correct') {
+      const answer = answers.get(step.detail.server);
+      if (answer) answers.set(step.detail.server, { ...answer, correction: step.detail });
     } else if (step?.name === 'reject') settle(step.detail.server, 'waits', step.detail.reason);
     else if (step?.name === 'outvote') settle(step.detail.server, 'waits', 'outvoted');
     else if (step?.name === 'undecided') accepted = null;

@@ -2,14 +2,24 @@
 
 import { count, inMs, listOf, roundedLength, timeText } from '../../../core/base/words.ts';
 import { type AtEvent, type AtStep, narration, type Telling } from '../../../core/sim/define.ts';
-import { type Accepted, type messages, type Rejected, type steps, toldText } from '../algorithm/messages.ts';
-import { comparesAnswers, isIntact, isMajority, isPlausible } from '../algorithm/process.ts';
+import { damageOf, FLIPS } from '../algorithm/lies.ts';
+import {
+  type Accepted,
+  type Correction,
+  lastReceived,
+  type messages,
+  type Rejected,
+  type steps,
+  toldText,
+} from '../algorithm/messages.ts';
+import { comparesAnswers, isCorrectable, isIntact, isMajority, isPlausible } from '../algorithm/process.ts';
 import { isOutOfBound } from '../claims/claims.ts';
 import { lastRound, serversWith } from './readings.ts';
 import { whyUndecided } from './work.ts';
 
 export const tell = narration<typeof messages, typeof steps>({
   steps: {
+    correct: ofCorrection,
     reject: ofRejected,
     undecided: ({ who, detail, scenario, past, decided }) => ({
       text: `${whyUndecided(detail.answers, scenario)} ${who} accepts no time.`,
@@ -36,11 +46,34 @@ export const tell = narration<typeof messages, typeof steps>({
 
 function ofFault({ event, scenario }: AtEvent<'fault'>): Telling | undefined {
   const fault = scenario.faults[event.fault];
-  if (event.phase !== 'begin' || fault?.kind !== 'corrupt' || fault.behaviour !== 'flip-bit') return undefined;
+  if (event.phase !== 'begin' || fault?.kind !== 'corrupt' || !FLIPS.has(fault.behaviour)) return undefined;
   return { text: `From now on, the answers of ${fault.process} are damaged on the way.`, title: 'Damage begins' };
 }
 
-function ofRejected({ who, event, detail: { server, reason, time }, decided }: AtStep<Rejected>): Telling {
+function flipsText(flips: number): string {
+  return ['A bit flips', 'Two bits flip', 'Three bits flip'][flips - 1] ?? 'No bit flips';
+}
+
+function ofCorrection({ who, detail }: AtStep<Correction>): Telling {
+  const { server, position, corrected } = detail;
+  const { flips, sent } = damageOf(detail);
+  const fault = flipsText(flips);
+  const lead = `${fault} on the way from ${server}. The check bits point to bit ${position}`;
+  const common = {
+    rule: isCorrectable,
+    despite: [isCorrectable],
+    focus: { chain: 1, fault: { type: 'Time', from: server } },
+  };
+  if (corrected !== sent) {
+    const text = `${lead}, which is not one of them. ${who} flips it too, so the block is still wrong.`;
+    return { ...common, text, title: 'A wrong correction', weight: 'harm', phrases: { fault } };
+  }
+  const settled = `${who} flips it back`;
+  const text = `${lead}, so ${settled}.`;
+  return { ...common, text, title: 'One bit is corrected', weight: 'key', phrases: { fault, settled } };
+}
+
+function ofRejected({ who, event, detail: { server, reason, time }, past, decided }: AtStep<Rejected>): Telling {
   if (decided(isIntact)?.departs || decided(isPlausible)?.departs)
     return {
       text: `${who} rejects the answer of ${server}.`,
@@ -55,16 +88,28 @@ function ofRejected({ who, event, detail: { server, reason, time }, decided }: A
       title: 'Judged by a wrong clock',
       weight: 'key',
     };
-  const fault = isDamaged ? 'A bit flips' : `says that its clock reads ${toldText(time)}`;
+  const answer = lastReceived('Time', past, ({ from }) => from === server)?.payload;
+  const flips = answer ? damageOf(answer).flips : 0;
+  const fault = flips > 0 ? flipsText(flips) : `says that its clock reads ${toldText(time)}`;
   const now = `${who} rejects the answer`;
-  return {
-    text: isDamaged
-      ? `${fault} on the way from ${server} and changes the time. The checksum no longer matches, so ${now}.`
-      : `${server} ${fault}. The checksum matches, but that time is not plausible, so ${now}.`,
-    title: isDamaged ? 'The checksum fails' : 'Out of range',
+  const common = {
     weight: 'key',
     phrases: { fault, now },
     focus: { chain: 1, fault: { type: 'Time', from: server } },
+  } as const;
+  if (decided(isCorrectable)) {
+    const why = isDamaged
+      ? 'The check bits show the damage, but not where it is'
+      : 'The corrected time is not plausible';
+    const title = isDamaged ? 'Noticed, not corrected' : 'Out of range';
+    return { ...common, text: `${fault} on the way from ${server}. ${why}, so ${now}.`, title, rule: isCorrectable };
+  }
+  return {
+    ...common,
+    text: isDamaged
+      ? `${fault} on the way from ${server} and ${flips === 1 ? 'changes' : 'change'} the time. The checksum no longer matches, so ${now}.`
+      : `${server} ${fault}. The checksum matches, but that time is not plausible, so ${now}.`,
+    title: isDamaged ? 'The checksum fails' : 'Out of range',
   };
 }
 

@@ -1,5 +1,6 @@
 /** The algorithm as the page lists it, its usual mistakes, and its flaw. */
-import { defineFlaws, offer, section } from '../../../core/sim/define.ts';
+import { defineFlaws, offer, onlyWith, section } from '../../../core/sim/define.ts';
+import { collectsEarly } from './collector.ts';
 import { replyCounts, timeoutLength } from './process.ts';
 
 export const listing = [
@@ -17,6 +18,15 @@ export const listing = [
     'If so, it stops waiting, and trusts the server.',
   ),
   section('When the timeout runs out', 'The client suspects that the server has crashed.'),
+  ...onlyWith(
+    { option: 'realTime', values: [true] },
+    section(
+      'When the server finishes a background job',
+      'A job takes 10 ms and leaves garbage. A pause to collect it takes 6 ms, plus 1 ms for each job.',
+      offer(collectsEarly, { leftOut: 'false', guards: ['mustCollect'] }),
+      'If so, or if 100 jobs have filled its heap, it pauses now. Requests wait until the pause ends.',
+    ),
+  ),
 ];
 
 export const flaws = defineFlaws([
@@ -27,5 +37,13 @@ export const flaws = defineFlaws([
     source: 'Dwork, Lynch, Stockmeyer 1988, §1',
     changes: { timeout: 'd + r' },
     breaks: ['no-false-suspicion'],
+  },
+  {
+    id: 'unbounded-pause',
+    title: 'Collect only when the heap is full',
+    rule: 'A real-time server collects its garbage before a pause would take longer than r.',
+    source: 'Kleppmann, chapter 8',
+    changes: { 'collects-early': 'false' },
+    breaks: ['meets-deadlines'],
   },
 ]);

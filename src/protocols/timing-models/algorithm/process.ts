@@ -7,20 +7,17 @@ import {
   type ProcessId,
   type ProcessInput,
   type Reaction,
-  type RuleChanges,
   rulesOver,
 } from '../../../core/sim/define.ts';
+import { type Collector, collector } from './collector.ts';
 import { send, step, type TimingEvent } from './messages.ts';
 import type { options } from './options.ts';
 
-interface Exchange {
+interface Exchange extends Collector {
   readonly asks: boolean;
   readonly answerer: ProcessId;
   /** Local µs between the end of one exchange and the next request. */
   readonly interval: number;
-  /** The longest delay that the model allows, µs. */
-  readonly delayBound: number;
-  readonly rules: RuleChanges;
   /** Number of the last request; on stable storage, so that no number is used twice. */
   readonly request: number;
   readonly suspects: boolean;
@@ -34,9 +31,11 @@ const MILLION = 1_000_000;
 /** Longer than any run, µs. */
 const MAX_TIMEOUT = 1e12;
 
-function create({ id, processes, options: { interval }, rules, delayBound }: Input): Exchange {
+function create({ id, processes, options: { interval, realTime }, rules, delayBound }: Input): Exchange {
   const [asker = id, answerer = id] = processes;
-  return { asks: id === asker, answerer, interval, delayBound, rules, request: 0, suspects: false };
+  const asks = id === asker;
+  const heap = { hasJobs: realTime && !asks, garbage: 0, deferred: [] };
+  return { ...heap, asks, answerer, interval, delayBound, rules, request: 0, suspects: false };
 }
 
 const rule = rulesOver(({ rules }: Exchange) => rules, {
@@ -91,6 +90,7 @@ function trust(exchange: Exchange, { payload }: TimingEvent): Reaction<Exchange>
 export const timingProcess = chart<Exchange, TimingEvent>(create)({
   id: 'timing',
   delays: { interval: (state) => state.interval, timeout: timeoutOf },
+  extensions: [collector],
   guards: {
     asks: (state) => state.asks,
     isAwaited: (state, { payload }: TimingEvent) => replyCounts(state, { reply: payload.request }),
@@ -118,6 +118,7 @@ export const timingProcess = chart<Exchange, TimingEvent>(create)({
 export const timingKind = kind({
   machine: timingProcess,
   cardFields: ['request', 'suspects'],
+  extensionTimers: ['job', 'gcPause'],
   durable: ['request'],
   describe: (state) => {
     const { asks, answerer, request, suspects } = state;

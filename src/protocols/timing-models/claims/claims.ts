@@ -9,6 +9,7 @@ import {
   type TraceEvent,
 } from '../../../core/sim/define.ts';
 import { stepOf } from '../algorithm/messages.ts';
+import { hasCollector } from '../algorithm/options.ts';
 
 interface Exchange {
   readonly asked: { readonly at: number; readonly event: EventId } | undefined;
@@ -34,7 +35,11 @@ export const noFalseSuspicion: Claim<Exchange> = {
     const { asked } = memory;
     const suspected = falselySuspected(memory, world, event);
     const isPromised =
-      !world.mayBeLate && !memory.streamBroken && asked !== undefined && asked.at >= boundedFrom(world.model);
+      !world.option('realTime') &&
+      !world.mayBeLate &&
+      !memory.streamBroken &&
+      asked !== undefined &&
+      asked.at >= boundedFrom(world.model);
     if (suspected === undefined || !isPromised || event.cause === memory.triggered)
       return [follow(memory, world, event), undefined];
     const message = `${event.process} suspects ${suspected}, which was up all the while`;
@@ -42,6 +47,7 @@ export const noFalseSuspicion: Claim<Exchange> = {
   },
   inapplicable: ({ triggered }, { scenario, hasSeen }) => {
     if (scenario.model.timing === 'asynchronous' || scenario.model.service) return 'delays have no bound.';
+    if (hasCollector(scenario)) return 'the timing model does not bound garbage collection.';
     if (!hasSeen('false-suspicion')) return undefined;
     return triggered < 0 ? 'the false suspicion came while delays had no bound.' : 'a timer was made to run out early.';
   },

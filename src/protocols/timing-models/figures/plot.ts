@@ -10,7 +10,9 @@ import {
   tiles,
   timeAxis,
 } from '../../../draw/scene/plot/parts.ts';
+import { hasCollector } from '../algorithm/options.ts';
 import { timingProcess } from '../algorithm/process.ts';
+import { jobsPlot } from './jobs-plot.ts';
 import { limitsIn, type RoundTrip, scanRoundTrips } from './round-trips.ts';
 
 /** So much of a longer run is in view, µs: stems keep apart. */
@@ -32,8 +34,11 @@ export function roundTripsPlot(world: World, { scenario, trace }: RunSoFar): Sce
       .map(({ at, took }): Pair => [at, took ?? Math.min(fate === 'late' ? Infinity : timeout, world.at - at)]);
   const { timing, gst } = scenario.model;
   const late = stemsOf('late');
+  const collects = hasCollector(scenario);
+  const limit = collects && isUsual ? 'deadline' : 'timeout';
+  const serverDoes = world.processes[1]?.snapshot.value === 'collecting' ? 'GC pause' : 'replies';
   const marks: PlotMark[] = [
-    { rule: 'y', at: timeout, label: `timeout: ${inMs(timeout, 0)}`, side: 'right' },
+    { rule: 'y', at: timeout, label: `${limit}: ${inMs(timeout, 0)}`, side: 'right' },
     { dots: stemsOf('waiting'), stems: true, dashed: true, label: 'waiting' },
     { dots: stemsOf('in time'), stems: true, color: 'green', label: 'replies in time' },
     { dots: stemsOf('crashed'), stems: true, crosses: true, color: 'now', strong: true, label: 'no reply' },
@@ -45,7 +50,7 @@ export function roundTripsPlot(world: World, { scenario, trace }: RunSoFar): Sce
   if (timeout < bound) marks.push({ rule: 'y', at: bound, label: `2d + r = ${inMs(bound, 0)}` });
   return {
     cards: tiles([client, server], (id) =>
-      id === server ? 'replies' : suspects ? 'reports a crash' : 'times each request',
+      id === server ? serverDoes : suspects ? 'reports a crash' : 'times each request',
     ),
     plots: [
       {
@@ -57,15 +62,18 @@ export function roundTripsPlot(world: World, { scenario, trace }: RunSoFar): Sce
           to: bound * (timing === 'synchronous' ? HIGHEST.synchronous : HIGHEST.other),
         },
         marks,
-        note: joined([isUsual && 'Timeout = 2d + r.', boundsNote(scenario, bound)]),
+        note: joined([isUsual && `${collects ? 'Deadline' : 'Timeout'} = 2d + r.`, boundsNote(scenario, bound)]),
       },
+      ...(collects ? [jobsPlot({ scenario, trace }, [from, to], world.at)] : []),
     ],
   };
 }
 
-export function boundsNote({ model, processes }: Scenario, bound: number): string {
+export function boundsNote(scenario: Scenario, bound: number): string {
+  const { model, processes } = scenario;
+  const isGuaranteed = model.timing === 'synchronous' && !model.service && !hasCollector(scenario);
   const d = lengthText(bound / 3);
-  return `${model.timing === 'synchronous' && !model.service ? 'Guaranteed' : 'Assumed'}: a message takes at most d = ${d} each way, and ${processes[1]} pauses for at most r = ${d}.`;
+  return `${isGuaranteed ? 'Guaranteed' : 'Assumed'}: a message takes at most d = ${d} each way, and ${processes[1]} pauses for at most r = ${d}.`;
 }
 
 function fateOf({ took, suspicion }: RoundTrip) {

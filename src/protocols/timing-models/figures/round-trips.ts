@@ -32,6 +32,8 @@ export function limitsIn(world: World) {
 /** In the order of the requests. */
 export function scanRoundTrips(): Scan<readonly RoundTrip[]> {
   const trips = new Map<number, RoundTrip>();
+  // After a wipe the client uses its numbers again.
+  const replaced: RoundTrip[] = [];
   // A scan may begin in the middle of a run.
   let down: Set<number> | undefined;
   const read = (trace: Trace, id: EventId) => {
@@ -44,14 +46,15 @@ export function scanRoundTrips(): Scan<readonly RoundTrip[]> {
     if (reply !== undefined && trip !== undefined && trip.took === undefined)
       trips.set(reply.request, { ...trip, took: trace.at(id) - trip.at });
     const step = stepAt(trace, id);
-    if (step === undefined) return;
+    if (step?.name !== 'ask' && step?.name !== 'suspect') return;
     const { request, process } = step.detail;
     const asked = trips.get(request);
+    if (step.name === 'ask' && asked !== undefined) replaced.push(asked);
     if (step.name === 'ask') trips.set(request, { event: id, at: step.at, took: undefined, suspicion: undefined });
     if (step.name === 'suspect' && asked !== undefined) {
       const isFalse = !down.has(trace.lanes.indexOf(process));
       trips.set(request, { ...asked, suspicion: { event: id, timeout: step.detail.timeout, isFalse } });
     }
   };
-  return { read, result: () => [...trips.values()] };
+  return { read, result: () => [...replaced, ...trips.values()].sort((a, b) => a.event - b.event) };
 }

@@ -4,11 +4,14 @@ import { type OutcomeTelling, type RunSoFar, type TrueTime, type World, withStat
 import { outagesOf } from '../../../draw/scene/plot/parts.ts';
 import { falseSuspicions, opinionsOf, unnoticedOutcome } from '../../common/detection.ts';
 import { lastStep } from '../algorithm/messages.ts';
+import { hasCollector } from '../algorithm/options.ts';
 import { replyCounts, timeoutLength } from '../algorithm/process.ts';
 import { limitsIn } from '../figures/round-trips.ts';
+import { realTimeOutcome } from './real-time.ts';
 
 export function outcome(world: World, run: RunSoFar): OutcomeTelling {
   const { scenario, trace } = run;
+  if (hasCollector(scenario)) return realTimeOutcome(world, run);
   const [client = '', server = ''] = scenario.processes;
   const wrong = falseSuspicions(trace).map((id) => trace.at(id));
   if (wrong.length > 0) {

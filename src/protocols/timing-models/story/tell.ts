@@ -1,9 +1,11 @@
 /** Tells how long the client waits, when it suspects the server, and whether it is right. */
-import { inMs, joined } from '../../../core/base/words.ts';
+import { count, inMs, joined } from '../../../core/base/words.ts';
 import { type AtStep, narration, type Telling } from '../../../core/sim/define.ts';
 import { tellOddTimeout } from '../../common/odd-timeout.ts';
-import type { messages, Suspicion, steps } from '../algorithm/messages.ts';
+import { collectsEarly } from '../algorithm/collector.ts';
+import { lastStep, type messages, type Pause, type Suspicion, type steps } from '../algorithm/messages.ts';
 import { replyCounts, timeoutLength } from '../algorithm/process.ts';
+import { limitsIn } from '../figures/round-trips.ts';
 
 export const tell = narration<typeof messages, typeof steps>({
   steps: {
@@ -17,8 +19,29 @@ export const tell = narration<typeof messages, typeof steps>({
       despite: [replyCounts],
     }),
     suspect: ofSuspicion,
+    collect: ofPause,
+    defer: ({ who, detail }) => ({
+      title: 'A request waits',
+      text: `Request ${detail.request} arrives while ${who} collects garbage, so it waits.`,
+    }),
   },
 });
+
+function ofPause({ who, event, detail, past, decided }: AtStep<Pause>): Telling | undefined {
+  const pause = `collect the garbage of ${count(detail.garbage, 'job')}, which needs ${inMs(detail.length, 0)}.`;
+  const common = { weight: 'key', phrases: { now: 'pauses' } } as const;
+  if (!decided(collectsEarly)?.result)
+    return { ...common, title: 'A long pause', text: `The heap of ${who} is full. It pauses to ${pause}` };
+  if (lastStep('collect', past, ({ id }) => id < event.id)) return undefined;
+  const plain = `${who} pauses to ${pause}`;
+  return {
+    ...common,
+    title: 'An early pause',
+    text: `${plain} Collecting early keeps each pause short.`,
+    plain,
+    rule: collectsEarly,
+  };
+}
 
 function ofSuspicion({ who, event, detail, scenario, past, world, decided }: AtStep<Suspicion>): Telling {
   const server = detail.process;
@@ -36,6 +59,12 @@ function ofSuspicion({ who, event, detail, scenario, past, world, decided }: AtS
   if (status === 'crashed') {
     const text = `${lead} ${verdict}`;
     return { title: 'A correct suspicion', text, phrases: odd ? {} : { now }, weight: 'key', ...basis };
+  }
+  const asked = lastStep('ask', past)?.at ?? event.at;
+  if (!odd && world().processes[1]?.snapshot.value === 'collecting' && event.at - asked > limitsIn(world()).bound) {
+    const fault = 'misses its deadline';
+    const text = `Request ${detail.request} ${fault} while ${server} collects garbage. ${lead}`;
+    return { title: 'A missed deadline', text, phrases: { fault }, weight: 'harm', ...basis };
   }
   const mistake = !odd && decided(timeoutLength)?.departs && 'The timeout allows no time for the reply’s way back.';
   const text = joined([mistake, lead, verdict]);
