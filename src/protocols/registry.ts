@@ -75,6 +75,7 @@ export const sections: readonly Section[] = [
       'circuit-switching',
       'udp-game',
       'head-of-line-blocking',
+      'routing',
       'dns',
       'rpc',
     ],

@@ -250,3 +250,11 @@ it('draining hides GC pauses only while the other servers can carry the load', a
   expectNear([typical[1], typical[3]], [60 * MS, 60 * MS], 0.1);
   expect(Math.min(typical[0], typical[2], typical[5])).toBeGreaterThan(2 * 60 * MS);
 });
+
+it('distances converge in a time that is linear in infinity, and paths after a timeout and two updates', async () => {
+  const { rows } = await compute('time-to-converge', 10);
+  const [to8, , to16, , to32] = rows.map(meanOf);
+  expectNear([to32 - to16], [2 * (to16 - to8)], 0.2);
+  expect([rows[3], rows[5]]).toEqual([rows[1], rows[1]]);
+  expect(Math.max(...rows[1])).toBeLessThanOrEqual((550 + 2 * (250 + 40)) * MS);
+});

@@ -23,7 +23,7 @@ export function checkScene(value: unknown, processes: readonly ProcessId[]): Res
     cards: record(id, card, processes.length),
     logs: logs(ids),
     tree: tree(id, processes.length),
-    crowd: crowd(ids),
+    crowd: crowd(id, ids),
     groups: list(object({ of: ids, label: words, tone }, ['of']), limits.MAX_GROUPS),
     pointers: list(object({ from: id, to: id, label: words, tone }, ['from', 'to']), limits.MAX_POINTERS),
     plots: list(plot(), limits.MAX_PLOTS),
@@ -74,13 +74,14 @@ const card = object({
   note: words,
   idle: flag,
 });
-const crowd = (ids: Check): Check =>
+const crowd = (id: Check, ids: Check): Check =>
   object({
     order: ids,
     badge: flag,
     steady: flag,
     timers: list(words, limits.MAX_ROWS),
     ring: flag,
+    links: list(object({ from: id, to: id }, ['from', 'to']), limits.MAX_LINKS),
     first: position,
     subscript: words,
     legend: list(object({ label: words, mark: oneOf(LEGEND_MARKS), tone }, ['label']), limits.MAX_ROWS),

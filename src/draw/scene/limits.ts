@@ -7,6 +7,8 @@ export const MAX_CELLS = 1000;
 export const MAX_MARKS = 4;
 export const MAX_GROUPS = 8;
 export const MAX_POINTERS = 64;
+/** All pairs of 16 processes. */
+export const MAX_LINKS = 120;
 export const MAX_BAND_TYPES = 32;
 /** Also limits the positions of one process on a circle. */
 export const MAX_POINTS = 256;

@@ -100,7 +100,7 @@ export function Link({ mark, layer, wouldBeCut }: MarkProps<LinkMark> & { readon
     <Item {...item} name={linkName(mark, layer.content.named)}>
       <path d={path} fill="none" className={styles.linkHit} />
       {item.active && <path d={path} fill="none" className={styles.linkFocus} />}
-      {state !== undefined && <path d={path} fill="none" className={state} />}
+      {state !== undefined && <path d={path} fill="none" className={state} data-edge={mark.isEdge} />}
       {wouldBeCut && mark.isSeen && (
         <path d={path} fill="none" stroke={PAGE_THEME.color('fault')} strokeDasharray="5 4" />
       )}

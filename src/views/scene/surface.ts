@@ -1,4 +1,4 @@
-/** Hit testing for a scene. The priority is: faults, message labels, processes, message dots, arrows, links. */
+/** Hit testing for a scene. The priority is: faults, message labels, processes, edges, message dots, arrows, links. */
 
 import { type Box, boxAt, centreOf, distance, distanceToBox, type Point, type Size } from '../../core/base/geometry.ts';
 import type { TrueTime } from '../../core/sim/scenario.ts';
@@ -106,9 +106,25 @@ function pick(point: Point, picture: Picture, times: readonly TrueTime[], reduce
   if (onRing !== undefined) return { kind: 'process', process: onRing };
   const lost = nearest(focus, REACH.words / scale, ({ cross }) => (cross ? distanceToBox(point, cross) : Infinity));
   if (lost?.message !== undefined) return messageTarget(lost.message);
+  const edge = pickEdge(point, picture, gaps);
+  if (edge !== undefined) return linkTarget(edge);
   const dot = nearest(moving, REACH.dot / scale, ({ place }) => distance(point, place));
   if (dot !== undefined) return messageTarget(dot.message);
   return pickLine(point, picture, times[0] ?? 0);
+}
+
+/** Messages run beside an edge of a graph, so the edge wins wherever it is nearer than their arrows. */
+function pickEdge(
+  point: Point,
+  { links, flights, scale }: Picture,
+  focusGaps: readonly number[],
+): LinkMark | undefined {
+  const edges = links.filter(({ isEdge }) => isEdge);
+  if (edges.length === 0) return undefined;
+  const gaps = flights.map(({ way }) => distanceToTrack(point, way));
+  return nearest(edges, Math.min(REACH.link / scale, ...focusGaps, ...gaps), ({ track }) =>
+    distanceToTrack(point, track),
+  );
 }
 
 /** An arrow stands for its message, whose controls offer the link too. So it hides the link that it runs along. */

@@ -79,6 +79,8 @@ export interface Crowd {
   readonly timers?: readonly string[] | undefined;
   /** Draws the ring's line instead of every link. */
   readonly ring?: boolean | undefined;
+  /** The edges of a network that is not fully connected. They replace the faint lines, and exports keep them. */
+  readonly links?: readonly { readonly from: string; readonly to: string }[] | undefined;
   /** Ids, clockwise. Those that it leaves out follow, and clients come last. */
   readonly order?: readonly string[] | undefined;
   readonly legend?: readonly LegendEntry[] | undefined;

@@ -10,6 +10,8 @@ const SHARES = Array.from({ length: 13 }, (_, index) => index / 12);
 /** A line that is shorter, or passes closer to another disc, bends towards the middle of the ring. */
 const LEAST = { length: 44, clearance: 12 };
 const PULLS = [0, 40, 80, 120, 170];
+/** The lane of a message on a graph, which leaves the edge and its pointer free to see and to press. */
+export const BESIDE_EDGE = 2;
 
 /** The path between the edges of two discs. `lane` bends it left, so that a reply does not cover its request. */
 export function chord(
@@ -49,11 +51,12 @@ function curve(a: Seat, control: Point, b: Seat): readonly Point[] {
   return SHARES.map((share) => between(between(start, control, share), between(control, end, share), share));
 }
 
-export function alongChords(ring: Ring, arrows: readonly FocusArrow[]): readonly RoutedArrow[] {
+export function alongChords(ring: Ring, arrows: readonly FocusArrow[], hasEdges = false): readonly RoutedArrow[] {
   return arrows.flatMap((arrow) => {
     const forth = arrows.filter(({ from, to }) => from === arrow.from && to === arrow.to);
     const back = arrows.filter(({ from, to }) => from === arrow.to && to === arrow.from);
-    const points = chord(ring, arrow, 2 * forth.indexOf(arrow) + 1 - forth.length + back.length);
+    const firstLane = hasEdges ? BESIDE_EDGE : 1 - forth.length + back.length;
+    const points = chord(ring, arrow, firstLane + 2 * forth.indexOf(arrow));
     return points === undefined ? [] : [{ ...arrow, points }];
   });
 }

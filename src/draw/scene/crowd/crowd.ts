@@ -4,7 +4,7 @@ import { present } from '../../../core/base/assert.ts';
 import { type Box, boundsOf, padded } from '../../../core/base/geometry.ts';
 import type { LegendEntry } from '../../../core/sim/protocol/scene.ts';
 import { withNames } from '../../../story/names.ts';
-import { path, rounded, type Shape } from '../../shapes.ts';
+import { line, path, rounded, type Shape } from '../../shapes.ts';
 import type { CardContent } from '../content.ts';
 import type { Route } from '../layout/arrangement.ts';
 import { narrowestCell } from '../logs/cell.ts';
@@ -16,14 +16,14 @@ import { drawFocus } from '../marks/focus.ts';
 import { drawGroups } from '../marks/groups.ts';
 import { initialOccupied } from '../marks/labels.ts';
 import type { Ends } from '../marks/lanes.ts';
-import { drawLinks, drawPointers, underArrows } from '../marks/links.ts';
+import { drawLinks, drawPointers, type LinkMark, underArrows } from '../marks/links.ts';
 import { isSlide, omitsHealthyLinks, presenceOf } from '../marks/presence.ts';
 import { drawFlights } from '../marks/travelling.ts';
 import { drawWalls, type WallBoard } from '../marks/walls.ts';
 import { emptyPicture, type Form, type Picture } from '../picture.ts';
-import { addPair, baseOf, largestIn, type Room } from '../room.ts';
+import { addPair, baseOf, largestIn, pairKey, type Room } from '../room.ts';
 import { areEndsShown, otherMessages, type Still } from '../still.ts';
-import { alongChords, chord } from './chords.ts';
+import { alongChords, BESIDE_EDGE, chord } from './chords.ts';
 import { drawCurve } from './curve.ts';
 import { drawDisc, radiusFor } from './disc.ts';
 import { type CrowdLayout, type CrowdMeasures, hidesLinks, layOutCrowd, rowsElsewhere } from './layout.ts';
@@ -32,6 +32,10 @@ import { cellsOf, drawLogTable } from './log-table.ts';
 import { drawPlate, type Plate } from './plate.ts';
 import { refitCrowd } from './refit.ts';
 import { seatBoxes } from './seats.ts';
+
+const EDGE = { stroke: 'muted', strokeWidth: 8, opacity: 0.2 } as const;
+/** For an edge whose fault is shown by a wall or a lost message. */
+const CUT_EDGE = { stroke: 'fault', strokeWidth: 2, opacity: 0.2 } as const;
 
 export const CROWD: Form = {
   measure(content): CrowdMeasures {
@@ -118,7 +122,10 @@ function drawCrowd(
     occupied,
   );
   const walls = drawWalls(still, forWalls, occupied);
-  const focus = drawFocus(alongChords(layout, still.focus.filter(isDrawn)), occupied);
+  const hasEdges = board.room.scene.crowd?.links !== undefined;
+  // Labels keep off the edges where they can.
+  if (hasEdges) occupied.arrows.push(...[...board.routes.values()].map(({ waypoints }) => waypoints));
+  const focus = drawFocus(alongChords(layout, still.focus.filter(isDrawn), hasEdges), occupied);
   const pointers = drawPointers(content.pointers.filter(isDrawn), board, occupied);
   const isBare = hidesLinks(board.room);
   const links = drawLinks(run, world, board, isSlide(still) ? occupied : { ...occupied, arrows: [] }, focus)
@@ -133,9 +140,7 @@ function drawCrowd(
     ],
     sides: walls.sides,
     showsLinks: !isBare,
-    links: underArrows(links, focus).map((link) =>
-      (omitsHealthyLinks(still) || board.room.isOfOneMoment) && link.fault === '' ? { ...link, shapes: [] } : link,
-    ),
+    links: underArrows(links, focus).map((link) => shownLink(link, still, board.room)),
     pointers: pointers.arrows,
     cards,
     labels: [
@@ -148,11 +153,30 @@ function drawCrowd(
     focus,
     flights: drawFlights(
       otherMessages(still).filter(isDrawn),
-      (ends) => chord(layout, ends, world.isHeld ? 1 : 0),
+      (ends) => chord(layout, ends, hasEdges ? BESIDE_EDGE : Number(world.isHeld)),
       occupied,
       isPausedBetween,
     ),
   };
+}
+
+/** The edges of a graph are part of the subject, so they stay under arrows and in exports. */
+function shownLink(link: LinkMark, still: Still, room: Room): LinkMark {
+  const edges = room.scene.crowd?.links;
+  const isEdge = edges?.some(({ from, to }) => pairKey(from, to) === pairKey(link.from, link.to));
+  const isHealthy = link.fault === '';
+  if (isEdge) {
+    const isDrawnAsFault = !isHealthy && link.shapes.length > 0;
+    return {
+      ...link,
+      isEdge,
+      isSeen: true,
+      shapes: isDrawnAsFault ? link.shapes : [line(link.track.points, isHealthy ? EDGE : CUT_EDGE)],
+    };
+  }
+  if (!isHealthy) return link;
+  if (edges) return { ...link, isSeen: false, shapes: [] };
+  return omitsHealthyLinks(still) || room.isOfOneMoment ? { ...link, shapes: [] } : link;
 }
 
 function drawMembers(
@@ -223,7 +247,9 @@ function drawAside(
 
 function routesOf(room: Room, layout: CrowdLayout): ReadonlyMap<string, Route> {
   const pairs = new Map(room.pairs);
-  const linked = hidesLinks(room) ? [] : layout.seats.filter(({ isClient }) => !isClient);
+  const edges = room.scene.crowd?.links;
+  for (const { from, to } of edges ?? []) addPair(pairs, from, to, 0);
+  const linked = edges || hidesLinks(room) ? [] : layout.seats.filter(({ isClient }) => !isClient);
   for (const a of linked) for (const b of linked) addPair(pairs, a.id, b.id, 0);
   return new Map(
     [...pairs]

@@ -83,6 +83,7 @@ export function layOutCrowd(room: Room, size: Size): CrowdLayout {
 }
 
 export function hidesLinks(room: Room): boolean {
+  if (room.scene.crowd?.links) return false;
   return (
     room.scene.crowd?.ring === true || ringMembers(room).filter(([, card]) => !card.isClient).length > MAX_WITH_LINKS
   );

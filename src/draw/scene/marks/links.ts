@@ -35,6 +35,8 @@ export interface LinkMark {
   readonly fault: string;
   /** False if nothing is drawn along the link, as for a healthy link routed around other cards. */
   readonly isSeen: boolean;
+  /** An edge of the scene's graph. It is drawn wide, and its messages run beside it. */
+  readonly isEdge?: boolean;
   readonly shapes: readonly Shape[];
   readonly label: readonly Shape[];
 }

@@ -1,0 +1,88 @@
+/** The sentence for a change of a routing table: its cause, then the new route. */
+import type { AtStep, Telling } from '../../../core/sim/define.ts';
+import { hopsText, lastReceived, pathText, type RouteChange } from '../algorithm/messages.ts';
+import { destinationOf } from '../algorithm/state.ts';
+import { acceptsPath, isBetter, isReachable } from '../algorithm/table.ts';
+import { isInLoop, networkOf } from './network.ts';
+
+type AtChange = AtStep<RouteChange>;
+
+export function tellRoute(at: AtChange): Telling {
+  const { next, hops, neighbor, reason } = at.detail;
+  const focus =
+    reason === 'silence' ? { missing: { type: 'Update', from: neighbor, words: 'no update' } } : { chain: 1 };
+  if (next === null || hops === null) return { focus, ...ofLoss(at) };
+  if (next === neighbor) return { focus, ...ofOffer(at, hops) };
+  return { focus, assumes: reason === 'offer' ? [isBetter] : [], ...ofFallback(at) };
+}
+
+function ofOffer({ who, detail: { neighbor, oldHops, oldNext }, scenario }: AtChange, hops: number): Telling {
+  const destination = destinationOf(scenario.processes);
+  const now = hopsText(hops);
+  const heard = `${neighbor} announces ${neighbor === destination ? 'itself' : `a route of ${hopsText(hops - 1)}`}`;
+  if (hops >= scenario.processes.length)
+    return {
+      text: `${heard}, so ${who} counts ${now}. No real path is that long: the count has gone round a loop.`,
+      title: `${who} counts ${hops}`,
+      phrases: { fault: now },
+    };
+  if (oldHops === null)
+    return {
+      text: `${heard}. ${who} writes in its routing table: ${destination} is ${now} away${neighbor === destination ? '' : `, via ${neighbor}`}.`,
+      title: `${who} learns a route`,
+      phrases: { now },
+    };
+  if (oldNext === neighbor)
+    return { text: `${heard}, so ${who} counts ${now}.`, title: `${who} counts ${hops}`, phrases: { now } };
+  return {
+    text: `${heard}. ${who} switches to it, and counts ${now} instead of ${oldHops}.`,
+    title: `${who} switches`,
+    weight: 'key',
+    phrases: { now },
+  };
+}
+
+function ofFallback(at: AtChange): Telling {
+  const { who, detail, world } = at;
+  const now = hopsText(detail.hops);
+  const text = `${causeOf(at)}. ${who} now counts ${now} via ${detail.next}`;
+  if (!isInLoop(who, networkOf(world())))
+    return { text: `${text}.`, title: `${who} switches`, weight: 'key', phrases: { now } };
+  const fault = `leads back to ${who}`;
+  return { text: `${text}, but that route ${fault}.`, title: 'A loop forms', weight: 'key', phrases: { now, fault } };
+}
+
+function ofLoss(at: AtChange): Telling {
+  const { who, detail } = at;
+  const text = `${causeOf(at)}. ${who} now has no route.`;
+  if (detail.reason === 'infinity') return { text, title: `${who} reaches infinity`, weight: 'key', rule: isReachable };
+  const title = `${who} has no route`;
+  if (detail.reason !== 'silence') return { text, title };
+  const rejected = lastRejection(at);
+  if (rejected === undefined) return { text, title, weight: 'key' };
+  return {
+    text: `${causeOf(at)}. It has rejected the path ${pathText(rejected.payload.path)} of ${rejected.from}, because it is on that path itself. It now has no route.`,
+    plain: text,
+    assumes: [acceptsPath],
+    title,
+    weight: 'key',
+    focus: { missing: { type: 'Update', from: detail.neighbor, words: 'no update' }, sends: [rejected.send] },
+  };
+}
+
+/** The last update from another neighbor, if its path has this router on it. */
+function lastRejection({ who, detail, past }: AtChange) {
+  const update = lastReceived('Update', past, ({ from, to }) => to === who && from !== detail.neighbor);
+  return update?.payload.path.includes(who) ? update : undefined;
+}
+
+function causeOf({ who, detail: { neighbor, reason }, decided }: AtChange): string {
+  if (reason === 'infinity')
+    return `The route via ${neighbor} reaches ${decided(isReachable)?.facts.hops} hops, which counts as infinity`;
+  return {
+    silence: `${who} times out waiting for ${neighbor}`,
+    withdrawn: `${neighbor} offers no route any more`,
+    'own-path': `The path of ${neighbor} leads through ${who}`,
+    offer: `${neighbor} announces a longer route`,
+  }[reason];
+}
