@@ -4,6 +4,7 @@ import { useMemo } from 'react';
 import { flushSync } from 'react-dom';
 import * as strings from '#strings/diagram.ts';
 import { concurrentDots } from '../../../draw/diagram/space-time/concurrent-dots.ts';
+import { drawLaneNames } from '../../../draw/diagram/space-time/draw-layout.ts';
 import { DiagramEditor, placeOfTime } from '../../../views/diagram/diagram-editor.tsx';
 import { FittedDrawing } from '../../../views/diagram/fitted-drawing.tsx';
 import type { DiagramPart } from '../../../views/diagram/parts.ts';
@@ -48,10 +49,16 @@ function Picture() {
   const target = useUi((state) => state.popover?.target);
   const step = steps.findLast((at) => at <= cursor) ?? -1;
   const builtUp = useMemo(() => draw(step), [draw, step]);
+  const head = useMemo(() => layout && drawLaneNames(layout), [layout]);
   if (layout === undefined) return <FittedDrawing drawing={builtUp} />;
   if (isVeiled || (isPlaying && layout.dots.length > 0))
     return (
-      <FittedDrawing drawing={builtUp} follows={placeOfTime(layout, step)} onPointerDown={() => session.play(false)} />
+      <FittedDrawing
+        drawing={builtUp}
+        head={head}
+        follows={placeOfTime(layout, step)}
+        onPointerDown={() => session.play(false)}
+      />
     );
   return (
     <DiagramEditor

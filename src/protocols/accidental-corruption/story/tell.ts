@@ -46,7 +46,10 @@ export const tell = narration<typeof messages, typeof steps>({
 
 function ofFault({ event, scenario }: AtEvent<'fault'>): Telling | undefined {
   const fault = scenario.faults[event.fault];
-  if (event.phase !== 'begin' || fault?.kind !== 'corrupt' || !FLIPS.has(fault.behaviour)) return undefined;
+  if (fault?.kind !== 'corrupt' || !FLIPS.has(fault.behaviour)) return undefined;
+  if (event.phase === 'end')
+    return { text: `This damage to the answers of ${fault.process} ends.`, title: 'Damage ends' };
+  if (event.phase !== 'begin') return undefined;
   return { text: `From now on, the answers of ${fault.process} are damaged on the way.`, title: 'Damage begins' };
 }
 

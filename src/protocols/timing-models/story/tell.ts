@@ -61,7 +61,8 @@ function ofSuspicion({ who, event, detail, scenario, past, world, decided }: AtS
     return { title: 'A correct suspicion', text, phrases: odd ? {} : { now }, weight: 'key', ...basis };
   }
   const asked = lastStep('ask', past)?.at ?? event.at;
-  if (!odd && world().processes[1]?.snapshot.value === 'collecting' && event.at - asked > limitsIn(world()).bound) {
+  const isCollecting = status !== 'paused' && world().processes[1]?.snapshot.value === 'collecting';
+  if (!odd && isCollecting && event.at - asked > limitsIn(world()).bound) {
     const fault = 'misses its deadline';
     const text = `Request ${detail.request} ${fault} while ${server} collects garbage. ${lead}`;
     return { title: 'A missed deadline', text, phrases: { fault }, weight: 'harm', ...basis };
