@@ -30,7 +30,7 @@ export function resetHinting(log: PlainLog | undefined, files: readonly File[]):
 
 export function changeHints(log: PlainLog, hints: LogHints): void {
   if (isSame(hints, log.hints)) useHinting.setState({ status: strings.hintChangesNothing });
-  else void readWith(hints, [...useHinting.getState().earlier, log.hints]);
+  else void readWith(hints, [...useHinting.getState().earlier, log.hints], log);
 }
 
 export function undoHint(): void {
@@ -40,7 +40,7 @@ export function undoHint(): void {
 }
 
 /** Hints with which the log cannot be read change nothing. */
-async function readWith(hints: LogHints, earlier: readonly LogHints[]): Promise<void> {
+async function readWith(hints: LogHints, earlier: readonly LogHints[], before?: PlainLog): Promise<void> {
   const { files, reading: running } = useHinting.getState();
   if (running !== undefined) return;
   const reading = new AbortController();
@@ -50,7 +50,15 @@ async function readWith(hints: LogHints, earlier: readonly LogHints[]): Promise<
   const { log } = answer;
   useHinting.setState({ reading: undefined, status: log.ok ? '' : problemsText(log.error) });
   if (!log.ok || !('hints' in log.value)) return;
-  useHinting.setState({ earlier });
+  useHinting.setState({ earlier, status: before && looksTheSame(before, log.value) ? strings.hintChangesNothing : '' });
   rememberHints(log.value.shape, hints);
   plainStore.replace(log.value);
+}
+
+function looksTheSame(before: PlainLog, after: PlainLog): boolean {
+  const lookOf = ({ rules, executions }: PlainLog) => [
+    rules.filter(({ meaning }) => meaning === 'time' || meaning === 'term'),
+    executions.map(({ hosts, roles, lane }) => [hosts, roles, lane.join()]),
+  ];
+  return isSame(lookOf(before), lookOf(after));
 }

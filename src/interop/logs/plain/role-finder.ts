@@ -4,7 +4,7 @@ import { type Line, overlap } from './line.ts';
 import { type PlainLog, ROLES } from './plain-log.ts';
 import { type Statement, statementOf } from './role-phrases.ts';
 import { nounOf, tokensOf, WORD } from './tokens.ts';
-import { QUANTITY } from './vocabulary.ts';
+import { isProcessNoun, QUANTITY } from './vocabulary.ts';
 
 export type Reading = Pick<PlainLog, 'rules' | 'hints' | 'lanesFrom'>;
 
@@ -28,6 +28,8 @@ export function roleFinder(
     if (subject.form === WORD) return hosts.includes(subject.text);
     const writer = findProcess(line);
     if (QUANTITY.test(nounOf(subject)) || (writer !== undefined && overlap(writer, subject))) return false;
+    // A field such as "now:540" is no subject.
+    if (/[:=]/.test(subject.opens) && !isProcessNoun(nounOf(subject)) && subject.form === '#') return false;
     // A bare number in brackets is a part of the header, such as a term.
     const isHeader = subject.leads && subject.label === '' && subject.closes !== '';
     return !isHeader && numberIn(subject.text) !== numberIn(host);

@@ -25,9 +25,13 @@ export function widestRule(token: Token, others: readonly Rule[], sample: readon
   for (const rule of widerRules(token)) {
     const after = namesBy(rule);
     const gained = after.flatMap((found, index) => (before[index] === undefined ? (found ?? []) : []));
+    const added = gained.map(({ name }) => name).filter((name) => !known.has(name));
+    // Numbers that each come once are rather steps, as in "PASS 4".
+    const counts = token.form === '#' && added.length > 2 && new Set(added).size === added.length;
     const isSafe =
+      !counts &&
       before.every((found, index) => found === undefined || found.name === after[index]?.name) &&
-      new Set(gained.map(({ name }) => name).filter((name) => !known.has(name))).size <= MAX_NEW_NAMES &&
+      new Set(added).size <= MAX_NEW_NAMES &&
       (hasStem(token.form) || !gained.some(({ label }) => QUANTITY.test(label)));
     if (isSafe && gained.length > best.gain) best = { rule, gain: gained.length };
   }

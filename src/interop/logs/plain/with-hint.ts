@@ -68,7 +68,7 @@ function rulesFor(log: PlainLog, line: Line, word: Span, meaning: Meaning): Rule
   const tokens = tokensOf(line);
   const token = tokens.find((one) => overlap(one, word));
   const keys = fieldsOf(line)
-    .filter(({ from }) => from === word.from)
+    .filter(({ from }) => from === word.from && !(line.isRecord && from === line.message.from))
     .map(({ key }): Rule => ({ meaning, by: 'key', key }));
   const rules: Rule[] = [];
   if (meaning === 'process') rules.push({ meaning, by: 'prefix' });

@@ -101,3 +101,19 @@ describe('behind a long header', () => {
     expect(ribbonsOf(log)).toEqual(['1 follower ? 0-2']);
   });
 });
+
+describe('a pointed process', () => {
+  it('is one word of a record’s message', () => {
+    const log = read('{"msg":"ref-1: listens"}', '{"msg":"ref-2: listens"}', '{"msg":"all are up"}');
+    expect(lanesOf(point(log, '^ref-1', 'process'))).toBe('ref-1 ref-2 -');
+  });
+
+  it('makes no lanes of a test’s steps', () => {
+    const log = read('I am 0 and wait', 'I am 1 and wait', ...[1, 2, 3, 4].map((step) => `STAGE ${step}`));
+    expect(lanesOf(point(log, 'am ^0', 'process'))).toBe('0 1 - - - -');
+  });
+
+  it('keeps its role behind a field', () => {
+    expect(ribbonsOf(read('S0 now:540 became leader', 'S1 peer:0 became leader'))).toEqual(['S0 leader ? 0-0']);
+  });
+});
