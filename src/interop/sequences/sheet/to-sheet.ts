@@ -26,7 +26,7 @@ export interface SequenceSheet {
 }
 
 /** As many as the plain diagram shows at once. */
-export const MAX_SHEET_MESSAGES = 200;
+const MAX_SHEET_MESSAGES = 200;
 /** In all branches together. It bounds the work of unfolding. */
 const MAX_STATEMENTS = 1_000;
 /** The other marks name the lanes and set the view. */
