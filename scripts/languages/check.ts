@@ -5,17 +5,9 @@ import { type MessageFormatElement, parse, TYPE } from '@formatjs/icu-messagefor
 import { parseTopic } from '../../src/protocols/topic-file.ts';
 import { parseLesson } from '../../src/teach/lesson/parse-lesson.ts';
 import type { English } from './english.ts';
+import { type Entries, readEntries } from './entries.ts';
 import { expectedTexts } from './expected.ts';
-import {
-  type Entries,
-  filesIn,
-  readCurrentFile,
-  readEntries,
-  readText,
-  STRINGS,
-  sourceOf,
-  stampOf,
-} from './folders.ts';
+import { filesIn, hashOf, readCurrentFile, readText, STRINGS, sourceOf, stampOf } from './folders.ts';
 
 export interface Problem {
   /** `outdated`: the English text has changed since. `surplus`: English no longer has it. */
@@ -34,12 +26,12 @@ export function check(language: string): readonly Problem[] {
 }
 
 export function checkEntries(path: string, texts: readonly English[], entries: Entries): readonly Problem[] {
-  const rest = new Map(Object.entries(entries));
+  const rest = new Map(entries);
   const problems = texts.flatMap(({ key, english, parameters }): readonly Problem[] => {
     const [entry, text] = [rest.get(key), `${path}, ${key}`];
     rest.delete(key);
     if (!entry?.message) return [{ kind: 'missing', text }];
-    if (entry.english !== english) return [{ kind: 'outdated', text }];
+    if (entry.hash !== hashOf(english)) return [{ kind: 'outdated', text }];
     const mistake = parameters && mistakeIn(entry.message, parameters.flat(), english);
     return mistake === undefined ? [] : [{ kind: 'ill-formed', text: `${text}: ${mistake}` }];
   });

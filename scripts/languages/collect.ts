@@ -2,7 +2,8 @@
 import { basename, join } from 'node:path';
 import type { Translation, Translations } from '../../src/strings/translations.ts';
 import { exportsOf } from './english.ts';
-import { filesIn, OVERVIEW, protocolOf, readCurrentFile, readEntries, readText, STRINGS, sourceOf } from './folders.ts';
+import { readEntries } from './entries.ts';
+import { filesIn, OVERVIEW, protocolOf, readCurrentFile, readText, STRINGS, sourceOf } from './folders.ts';
 
 type Texts = readonly (readonly [key: string, text: Translation])[];
 
@@ -26,7 +27,7 @@ function textsOf(language: string, path: string): Texts {
     const text = readCurrentFile(language, path);
     return text === undefined ? [] : [[path, text]];
   }
-  const entries = new Map(Object.entries(readEntries(language, path)).filter(([, { message }]) => message));
+  const entries = new Map([...readEntries(language, path)].filter(([, { message }]) => message));
   if (path === OVERVIEW) return [...entries].map(([key, { message }]) => [key, message]);
   const protocol = protocolOf(path);
   if (protocol !== undefined) return [...entries].map(([key, { message }]) => [`${protocol}:${key}`, message]);

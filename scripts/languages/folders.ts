@@ -9,17 +9,6 @@ export const STRINGS = join(SRC, 'strings');
 /** The title and the short line of every topic, translated or not: the overview shows them all. */
 export const OVERVIEW = 'protocols/overview.json';
 
-export interface Entry {
-  /** The English text that `message` translates. */
-  readonly english: string;
-  /** Empty: still to be written. */
-  readonly message: string;
-  /** The translation of an earlier English text, kept for the translator until there is a new one. */
-  readonly outdated?: string;
-}
-
-export type Entries = Readonly<Record<string, Entry>>;
-
 /** `es`, `zh`: the folders beside English. */
 export function languageCodes(): readonly string[] {
   return readdirSync(STRINGS, { withFileTypes: true })
@@ -46,14 +35,6 @@ export function readText(file: string): string | undefined {
     : undefined;
 }
 
-export function readEntries(language: string, path: string): Entries {
-  try {
-    return JSON.parse(readText(join(STRINGS, language, path)) ?? '{}');
-  } catch (cause) {
-    throw new Error(`src/strings/${language}/${path} is not valid JSON: ${cause}`, { cause });
-  }
-}
-
 /** The protocol of `protocols/tcp/tcp-flow.json`; undefined for every other kind of file. */
 export function protocolOf(path: string): string | undefined {
   return /^protocols\/[^/]+\/(?!strings\.json)([^/]+)\.json$/.exec(path)?.[1];
@@ -64,9 +45,14 @@ export function sourceOf(path: string): string {
   return join(path.startsWith('protocols/') ? SRC : join(STRINGS, 'en'), path.replace(/\.json$/, '.ts'));
 }
 
+/** A translation records this, so that a change of the English text is noticed. */
+export function hashOf(english: string): string {
+  return createHash('sha256').update(english).digest('hex').slice(0, 8);
+}
+
 /** The first line of a translated lesson or topic: it names the version of the English file that was translated. */
 export function stampOf(english: string): string {
-  return `# translates: ${createHash('sha256').update(english).digest('hex').slice(0, 8)}\n`;
+  return `# translates: ${hashOf(english)}\n`;
 }
 
 /** A translated lesson or topic without its first line; undefined: missing, or not of today's English file. */

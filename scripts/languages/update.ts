@@ -3,16 +3,16 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { protocolIds } from '../../src/protocols/registry.ts';
 import { check } from './check.ts';
-import type { English } from './english.ts';
+import { readEntries, updated } from './entries.ts';
 import { expectedTexts, wholeFileOf } from './expected.ts';
-import { type Entries, type Entry, readEntries, readText, STRINGS, sourceOf } from './folders.ts';
+import { readText, STRINGS, sourceOf } from './folders.ts';
 
-/** `added`: ids of protocols, and names of lessons. */
-export function update(language: string, added: readonly string[]): string {
+/** `added`: ids of protocols, and names of lessons. `showsEnglish`: beside finished translations too. */
+export function update(language: string, added: readonly string[], showsEnglish: boolean): string {
   const unknown = added.find((name) => !protocolIds.includes(name) && wholeFileOf(name) === undefined);
   if (unknown !== undefined) throw new Error(`"${unknown}" is neither a protocol nor a lesson`);
   for (const [path, texts] of expectedTexts(language, added))
-    write(language, path, `${JSON.stringify(updated(texts, readEntries(language, path)), null, 2)}\n`);
+    write(language, path, `${JSON.stringify(updated(texts, readEntries(language, path), showsEnglish), null, 2)}\n`);
   for (const path of added.flatMap((name) => wholeFileOf(name) ?? []))
     if (readText(join(STRINGS, language, path)) === undefined)
       write(language, path, `# translates: nothing yet\n${readText(sourceOf(path))}`);
@@ -20,18 +20,6 @@ export function update(language: string, added: readonly string[]): string {
   const missing = problems.filter(({ kind }) => kind === 'missing');
   const others = problems.filter(({ kind }) => kind !== 'missing').map(({ kind, text }) => `${kind}: ${text}`);
   return [`${language}: ${missing.length} texts to translate; search for "message": ""`, ...others].join('\n');
-}
-
-/** In the order of the English file, without keys that it no longer has. */
-export function updated(texts: readonly English[], entries: Entries): Entries {
-  const old = new Map(Object.entries(entries));
-  const entryOf = ({ key, english }: English): Entry => {
-    const before = old.get(key);
-    if (before?.english === english && before.message) return { english, message: before.message };
-    const outdated = before?.message || before?.outdated;
-    return { english, message: '', ...(outdated ? { outdated } : {}) };
-  };
-  return Object.fromEntries(texts.map((text) => [text.key, entryOf(text)]));
 }
 
 function write(language: string, path: string, text: string): void {

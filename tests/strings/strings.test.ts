@@ -4,9 +4,10 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { check, checkEntries, differenceOf } from '../../scripts/languages/check.ts';
 import { exportsOf } from '../../scripts/languages/english.ts';
-import { filesIn, languageCodes, readText, SRC } from '../../scripts/languages/folders.ts';
+import { entriesOf, readEntries, updated } from '../../scripts/languages/entries.ts';
+import { expectedTexts } from '../../scripts/languages/expected.ts';
+import { filesIn, hashOf, languageCodes, readText, SRC, STRINGS } from '../../scripts/languages/folders.ts';
 import { withKeys } from '../../scripts/languages/plugin.ts';
-import { updated } from '../../scripts/languages/update.ts';
 import { createCatalog } from '../../src/strings/create-catalog.ts';
 import { applyPatch, patchOf } from '../../src/strings/patch.ts';
 
@@ -22,6 +23,13 @@ describe.each(languageCodes())('the translations into %s', (language) => {
 
   it.runIf(COMPLETE.includes(language))(`are complete: npm run translate -- ${language}`, () => {
     expect(problems).toEqual([]);
+  });
+
+  it.runIf(COMPLETE.includes(language))(`take one line each: npm run translate -- ${language}`, () => {
+    for (const [path, texts] of expectedTexts(language))
+      expect(JSON.parse(readText(join(STRINGS, language, path))), path).toEqual(
+        updated(texts, readEntries(language, path)),
+      );
   });
 });
 
@@ -43,8 +51,12 @@ describe('a file of English texts', () => {
 describe('an entry', () => {
   const { texts } = exportsOf('export const votes = (n: number, all: number) => `${n} of ${all}`;');
   const english = '${n} of ${all}';
+  const line = { [`votes #${hashOf(english)}`]: '{n} de {all}' };
 
   it.each([
+    [line, []],
+    [{ [`votes #${hashOf('older')}`]: '{n} de {all}' }, ['outdated']],
+    [{ votes: '{n} de {all}' }, ['outdated']],
     [{ votes: { english, message: '{all}: {n, plural, one {# voto} other {# votos}}' } }, []],
     [{}, ['missing']],
     [{ votes: { english, message: '' } }, ['missing']],
@@ -55,13 +67,19 @@ describe('an entry', () => {
     [{ votes: { english, message: '{n} de {all' } }, ['ill-formed']],
     [{ votes: { english, message: '{all} {n, plural, one {voto}}' } }, ['ill-formed']],
   ])('%j is %j', (entries, kinds) => {
-    expect(checkEntries('x.json', texts, entries).map(({ kind }) => kind)).toEqual(kinds);
+    expect(checkEntries('x.json', texts, entriesOf(entries)).map(({ kind }) => kind)).toEqual(kinds);
   });
 
   it('keeps its translation aside when the English text changes, until there is a new one', () => {
-    const once = updated(texts, { votes: { english: 'older', message: 'viejo' }, gone: { english, message: 'x' } });
+    const once = updated(texts, entriesOf({ [`votes #${hashOf('older')}`]: 'viejo', gone: { english, message: 'x' } }));
     expect(once).toEqual({ votes: { english, message: '', outdated: 'viejo' } });
-    expect(updated(texts, once)).toEqual(once);
+    expect(updated(texts, entriesOf(once))).toEqual(once);
+  });
+
+  it('becomes one line when it is translated, and shows its English again on request', () => {
+    const votes = { english, message: '{n} de {all}' };
+    expect(updated(texts, entriesOf({ votes: { ...votes, outdated: 'viejo' } }))).toEqual(line);
+    expect(updated(texts, entriesOf(line), true)).toEqual({ votes });
   });
 });
 
