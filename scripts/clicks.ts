@@ -10,7 +10,7 @@ import { parseArgs } from 'node:util';
 import { triedScenario } from '../src/app/tools/guide/tries.ts';
 import { assert } from '../src/core/base/assert.ts';
 import { atOnce } from '../src/core/base/at-once.ts';
-import { printFaultLine, printText } from '../src/core/scenario/print.ts';
+import { printFaultLine, printText } from '../src/core/scenario/text/print.ts';
 import { runToEnd, type Simulation } from '../src/core/sim/engine/simulation.ts';
 import { loadScenario } from '../src/node/cli/load.ts';
 import { storyText } from '../src/node/cli/story-text.ts';

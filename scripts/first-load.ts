@@ -15,7 +15,7 @@ const FILES = {
   // Open pages, also those of earlier releases, look for this name to tell that there is a new version.
   index: 'src/app/shell/entry.ts',
   lab: 'src/app/shell/main.tsx',
-  'read-link': 'src/core/scenario/read-link.ts',
+  'read-link': 'src/core/scenario/link/read-link.ts',
   forms: 'src/draw/scene/forms.ts',
   player: 'src/app/player/frame/player.tsx',
   workbench: 'src/app/pages/workbench/workbench.tsx',

@@ -7,7 +7,7 @@ import { RANK } from '../src/analysis/explore/breaking/blame.ts';
 import { createBreaker } from '../src/analysis/explore/breaking/search.ts';
 import type { Lead } from '../src/analysis/explore/breaking/tries.ts';
 import { present } from '../src/core/base/assert.ts';
-import { printText } from '../src/core/scenario/print.ts';
+import { printText } from '../src/core/scenario/text/print.ts';
 import { protocolFor } from '../src/core/sim/changes/changed-protocol.ts';
 import { withOriginalRules } from '../src/core/sim/changes/rule-changes.ts';
 import { runToEnd } from '../src/core/sim/engine/simulation.ts';

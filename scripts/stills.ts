@@ -5,7 +5,7 @@ import { createRequire } from 'node:module';
 import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { atOnce } from '../src/core/base/at-once.ts';
-import { printFaultLine } from '../src/core/scenario/print.ts';
+import { printFaultLine } from '../src/core/scenario/text/print.ts';
 import { runToEnd } from '../src/core/sim/engine/simulation.ts';
 import { survey } from '../src/draw/scene/forms.ts';
 import { figureSvg } from '../src/media/picture-file.ts';

@@ -7,7 +7,7 @@ const SAMPLE_PROTOCOLS = ['raft', 'two-phase-commit', 'vector', 'cache'];
 /** Of these slow folders of `tests`, only the named files and subfolders run. All other folders run whole. */
 export const SAMPLED = {
   analysis: ['explore/aimed', 'programs/workloads', 'verify/verdicts'],
-  'core/scenario': ['text', 'malformed-text', 'malformed-json'],
+  'core/scenario': ['text/text', 'text/malformed-text', 'json/malformed-json'],
   draw: ['diagram', 'scene/picture', 'statechart', 'timeline/segments'],
   laws: [
     'by-hand',

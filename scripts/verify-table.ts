@@ -1,7 +1,7 @@
 /** Prints the rows of "Known results" in docs/verifying.md: `node scripts/run.mjs scripts/verify-table.ts`. */
 
 import { type Limits, Search } from '../src/analysis/verify/search.ts';
-import { parseText } from '../src/core/scenario/text.ts';
+import { parseText } from '../src/core/scenario/text/text.ts';
 import { catalog } from '../src/protocols/catalog.ts';
 import { KNOWN_RESULTS, type KnownResult } from '../tests/analysis/verify/known-results.ts';
 

@@ -1,7 +1,7 @@
 /** `deliveries.ts SCENARIO-TEXT`: prints the kernel's speed divided by that of `plain-loop.ts`, as JSON. */
 import { deepStrictEqual } from 'node:assert';
 import { present } from '../../src/core/base/assert.ts';
-import { parseText } from '../../src/core/scenario/text.ts';
+import { parseText } from '../../src/core/scenario/text/text.ts';
 import { runToEnd, worldAt } from '../../src/core/sim/engine/simulation.ts';
 import { loadFor } from '../../src/protocols/load-for.ts';
 import { loaded, protocolOf } from '../../src/protocols/loading.ts';

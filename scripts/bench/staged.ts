@@ -4,7 +4,7 @@ import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { present } from '../../src/core/base/assert.ts';
 import { plainScenario } from '../../src/core/scenario/plain-scenario.ts';
-import { parseText } from '../../src/core/scenario/text.ts';
+import { parseText } from '../../src/core/scenario/text/text.ts';
 import { runToEnd } from '../../src/core/sim/engine/simulation.ts';
 import type { Scenario } from '../../src/core/sim/scenario.ts';
 import { traceHash } from '../../src/core/sim/trace/trace-json.ts';

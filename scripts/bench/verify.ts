@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { Search } from '../../src/analysis/verify/search.ts';
 import { present } from '../../src/core/base/assert.ts';
-import { parseText } from '../../src/core/scenario/text.ts';
+import { parseText } from '../../src/core/scenario/text/text.ts';
 import { loadFor } from '../../src/protocols/load-for.ts';
 import { loaded, protocolOf } from '../../src/protocols/loading.ts';
 import { plainSearch } from './plain-search.ts';

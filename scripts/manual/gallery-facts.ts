@@ -4,7 +4,7 @@
  */
 import { present } from '../../src/core/base/assert.ts';
 import { formatProblems } from '../../src/core/scenario/problems.ts';
-import { parseText } from '../../src/core/scenario/text.ts';
+import { parseText } from '../../src/core/scenario/text/text.ts';
 import { runToEnd, type Simulation } from '../../src/core/sim/engine/simulation.ts';
 import { isTransportStep } from '../../src/core/sim/network/transport/steps.ts';
 import type { ProtocolDefinition } from '../../src/core/sim/protocol.ts';

@@ -2,9 +2,9 @@
 
 import { needText, rulesOf } from '../../src/core/rules/listing.ts';
 import type { RuleDefinition } from '../../src/core/rules/rule.ts';
-import { namesOf, numbered } from '../../src/core/scenario/cast.ts';
 import { MAX_PROCESSES } from '../../src/core/scenario/limits.ts';
 import { printDuration, printDurations } from '../../src/core/scenario/units.ts';
+import { namesOf, numbered } from '../../src/core/scenario/validate/cast.ts';
 import type { ProtocolSpec } from '../../src/core/sim/define/define-protocol.ts';
 import type { Kind } from '../../src/core/sim/define/kind.ts';
 import { inWords } from '../../src/core/sim/define/messages.ts';

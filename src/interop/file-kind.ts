@@ -1,6 +1,6 @@
 /** What a file is, told by its content. The page and the command line both ask here. */
 
-import { LINK_START } from '../core/scenario/repair-link.ts';
+import { LINK_START } from '../core/scenario/repair/repair-link.ts';
 import { isCourse } from '../teach/course/parse-course.ts';
 import { isLesson } from '../teach/lesson/is-lesson.ts';
 import { asHashLink, isPageLink } from '../teach/page-links.ts';

@@ -1,7 +1,7 @@
 /** Loads what a text needs before it can be parsed. */
 import type { Problem } from '../core/base/result.ts';
-import { bringsCode } from '../core/scenario/link-kind.ts';
-import { repairedForms } from '../core/scenario/repair-link.ts';
+import { bringsCode } from '../core/scenario/link/link-kind.ts';
+import { repairedForms } from '../core/scenario/repair/repair-link.ts';
 import { load, loadSandbox } from './loading.ts';
 import { idsIn } from './registry.ts';
 

@@ -1,6 +1,6 @@
 /** Loads protocols and the sandbox on demand. */
 import type { Problem } from '../core/base/result.ts';
-import { CUSTOM } from '../core/scenario/code.ts';
+import { CUSTOM } from '../core/scenario/text/code.ts';
 import { protocolFor } from '../core/sim/changes/changed-protocol.ts';
 import type { Catalog, ProtocolDefinition } from '../core/sim/protocol.ts';
 import type { Scenario } from '../core/sim/scenario.ts';

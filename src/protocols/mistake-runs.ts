@@ -1,6 +1,6 @@
 /** The runs that show what each offered mistake does: the files `ID.mistakes`, and the flaws' gallery runs (docs/dev/rules.md). */
 import { assert, present } from '../core/base/assert.ts';
-import { parseText } from '../core/scenario/text.ts';
+import { parseText } from '../core/scenario/text/text.ts';
 import type { ProtocolDefinition } from '../core/sim/protocol.ts';
 import type { Scenario } from '../core/sim/scenario.ts';
 import { folderOf } from './modules.ts';

@@ -1,6 +1,6 @@
 /** The "Can …?" questions of a topic: the files `ID/questions/NUMBER-NAME.scenario`. The number sets the order. */
 import { present } from '../core/base/assert.ts';
-import { encodeScenario } from '../core/scenario/link-parts.ts';
+import { encodeScenario } from '../core/scenario/link/link-parts.ts';
 
 export interface Question {
   readonly id: string;

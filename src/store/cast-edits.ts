@@ -1,9 +1,9 @@
 /** Edits that add and remove processes and clients. */
 
-import { type Cast, namesOf, numbered, takesClients } from '../core/scenario/cast.ts';
 import { withFittingOptions } from '../core/scenario/fitting-options.ts';
-import { readAddress } from '../core/scenario/json-values.ts';
+import { readAddress } from '../core/scenario/json/json-values.ts';
 import { MAX_CLIENTS, MAX_PROCESSES } from '../core/scenario/limits.ts';
+import { type Cast, namesOf, numbered, takesClients } from '../core/scenario/validate/cast.ts';
 import { editWritten } from '../core/sim/as-written.ts';
 import { lettersOf } from '../core/sim/display-name.ts';
 import { promptNamed, promptsOf } from '../core/sim/protocol/runtime.ts';

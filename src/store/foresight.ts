@@ -8,7 +8,7 @@ import type { OptionDefinition } from '../core/sim/protocol/options.ts';
 import type { Fault, Scenario } from '../core/sim/scenario.ts';
 import { dueOf } from '../core/sim/staging/written.ts';
 import { extraRun, withoutFaults } from '../story/extra-run.ts';
-import { type Place, type Sample, sweep } from '../story/map/sweep.ts';
+import { type Place, type Sample, samplePlaces } from '../story/map/sample-places.ts';
 import { impossible, type Trial, tooCostly, trialOf, trialOfOutcome } from '../story/map/trial.ts';
 import { findOutcome, type Outcome } from '../story/outcome/outcome.ts';
 import { changeFault, type Edit } from './edits.ts';
@@ -38,19 +38,19 @@ export function tryMoves(run: Simulation, { index, places }: Moves, report?: Rep
   function* compare(moved: Simulation, at: number): Pieces<Trial> {
     const scenario = withoutFaults(moved.scenario, [index]);
     if (!isWrittenAlike(without?.scenario, scenario)) without = yield* extraRun(without ?? run, scenario);
-    // A track shows only colours. With one topic for all trials, the sweep refines only where the colour changes.
+    // A track shows only colours. With one topic for all trials, sampling refines only where the colour changes.
     return without === undefined ? tooCostly() : { ...(yield* trialOf(moved, without, at)), topic: '' };
   }
   const tryMove = ({ fault }: Moves['places'][number]) =>
     tryEdit(run, changeFault(index, fault), (moved) =>
       compare(moved, dueOf(moved.scenario.faults[index] ?? fault) ?? 0),
     );
-  return sweep(places, tryMove, TRACK, report);
+  return samplePlaces(places, tryMove, TRACK, report);
 }
 
 /** How the run ends with each value of an option. */
 export function trySettings(run: Simulation, { id, fallback, places }: Settings): Pieces<readonly Sample[]> {
-  return sweep(places, ({ from }) => tryEdit(run, setOption(id, from, fallback), trialOfOutcome), SLIDER);
+  return samplePlaces(places, ({ from }) => tryEdit(run, setOption(id, from, fallback), trialOfOutcome), SLIDER);
 }
 
 /** How the run would end if the drag ended at `scenario`; undefined: that costs too much. */

@@ -1,5 +1,5 @@
 import { isSame } from '../core/base/is-same.ts';
-import { printText } from '../core/scenario/print.ts';
+import { printText } from '../core/scenario/text/print.ts';
 import { isWrittenAlike } from '../core/sim/as-written.ts';
 import type { Simulation } from '../core/sim/engine/simulation.ts';
 import type { Scenario } from '../core/sim/scenario.ts';

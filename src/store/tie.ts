@@ -165,10 +165,10 @@ function besideTied<One extends Line>(run: Simulation, one: One, tying: Tying): 
   const { line, at } = byTime(run, one, tying);
   const isHere = (time = -1) => time >= 0 && time <= at && at - time <= SAME_PLACE;
   const other = [...run.scenario.workload, ...run.scenario.faults].findLast(
-    (some) => some.staged?.cue && timesOf(some).some((time) => isHere(time)),
+    (some) => some.staged?.met && timesOf(some).some((time) => isHere(time)),
   );
-  const { condition, cue } = other?.staged ?? {};
-  return cue && at > cue.at ? { line: startingAt(line, at - cue.at), condition, at } : undefined;
+  const { condition, met } = other?.staged ?? {};
+  return met && at > met.at ? { line: startingAt(line, at - met.at), condition, at } : undefined;
 }
 
 function hitsTheSame(resolved: Line | undefined, pressed: Line, at: TrueTime): boolean {

@@ -2,8 +2,8 @@
 
 import * as strings from '#strings/faults.ts';
 import { lengthText } from '../core/base/words.ts';
-import { boundedFrom, exclusionsOf, MAX_DRIFT_PPM } from '../core/scenario/check-model.ts';
-import { FAULT_SHAPES } from '../core/scenario/shapes.ts';
+import { FAULT_SYNTAX } from '../core/scenario/fault-syntax.ts';
+import { boundedFrom, exclusionsOf, MAX_DRIFT_PPM } from '../core/scenario/validate/check-model.ts';
 import type { ProtocolDefinition } from '../core/sim/protocol.ts';
 import type { Fault, Scenario } from '../core/sim/scenario.ts';
 
@@ -26,7 +26,7 @@ export function whyExcluded(fault: Fault, scenario: Scenario): string | undefine
 
 /** Ends a new fault as late as the timing model allows, if it would otherwise be excluded. */
 export function fittedToModel(fault: Fault, scenario: Scenario): Fault {
-  if (fault.staged || !FAULT_SHAPES[fault.kind].lasting || whyExcluded(fault, scenario) === undefined) return fault;
+  if (fault.staged || !FAULT_SYNTAX[fault.kind].lasting || whyExcluded(fault, scenario) === undefined) return fault;
   const bounded = boundedFrom(scenario.model);
   const until = fault.kind === 'pause' && fault.at >= bounded ? fault.at + scenario.network.delay[1] : bounded;
   const shorter = { ...fault, until };

@@ -5,7 +5,7 @@ import { own } from '../core/base/own.ts';
 import type { Pieces } from '../core/base/pieces.ts';
 import { asSentence } from '../core/base/words.ts';
 import { isComparison } from '../core/language/expression.ts';
-import { goalWarning } from '../core/scenario/goal-warning.ts';
+import { goalWarning } from '../core/scenario/hints/goal-warning.ts';
 import { passingWorld, type Simulation } from '../core/sim/engine/simulation.ts';
 import { type GoalExpression, isStage, within } from '../core/sim/goal/goal.ts';
 import { firstSnapshot, visibleFields } from '../core/sim/goal/names.ts';

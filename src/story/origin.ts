@@ -2,8 +2,8 @@
 
 import { isSame } from '../core/base/is-same.ts';
 import { holdAt } from '../core/hand/play.ts';
-import { editText } from '../core/scenario/edit-text.ts';
-import { parseExactText } from '../core/scenario/exact-text.ts';
+import { editText } from '../core/scenario/text/edit-text.ts';
+import { parseExactText } from '../core/scenario/text/exact-text.ts';
 import { asMeant } from '../core/sim/define/runs.ts';
 import { sameGlobalFields } from '../core/sim/engine/difference.ts';
 import type { Simulation } from '../core/sim/engine/simulation.ts';

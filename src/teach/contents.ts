@@ -4,9 +4,9 @@
  */
 
 import { localized } from '#language';
+import { isExam, isOffered } from '../core/questions/practice.ts';
 import { formatProblem } from '../core/scenario/problems.ts';
-import { parseText } from '../core/scenario/text.ts';
-import { isExam, isOffered } from '../core/sim/protocol/practice.ts';
+import { parseText } from '../core/scenario/text/text.ts';
 import type { GalleryRun } from '../core/sim/protocol/presentation.ts';
 import type { ProtocolDefinition } from '../core/sim/protocol.ts';
 import { loadAll, loaded } from '../protocols/loading.ts';

@@ -1,6 +1,6 @@
 /** Reads and writes the addresses of a site's pages, such as `https://example.org/lab/raft/leader-crashes/#~t=2900`. */
-import { hashAt, isPagePath, pathOfHash, possiblePaths, routeOfPath } from '../core/scenario/page-path.ts';
-import { LINK_START } from '../core/scenario/repair-link.ts';
+import { hashAt, isPagePath, pathOfHash, possiblePaths, routeOfPath } from '../core/scenario/link/page-path.ts';
+import { LINK_START } from '../core/scenario/repair/repair-link.ts';
 import { protocolIds } from '../protocols/registry.ts';
 
 /** Big ideas are topics too. Only the names of their files are bundled. */

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { atOnce } from '../../src/core/base/at-once.ts';
-import { printText } from '../../src/core/scenario/print.ts';
+import { printText } from '../../src/core/scenario/text/print.ts';
 import { passingWorld } from '../../src/core/sim/engine/simulation.ts';
 import { drawReason, reasonAt } from '../../src/draw/reason.ts';
 import { initialOccupied } from '../../src/draw/scene/marks/labels.ts';

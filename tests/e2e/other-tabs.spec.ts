@@ -1,6 +1,6 @@
 /** Answers outlast an older tab, a reload, and the back/forward cache. */
 import { readFileSync } from 'node:fs';
-import { packCode } from '../../src/core/scenario/packing.ts';
+import { packCode } from '../../src/core/scenario/link/packing.ts';
 import { expect, expectClean, test } from './lab.ts';
 
 const HOMEWORK = '#/practice/v1/lamport/send/2/123456';

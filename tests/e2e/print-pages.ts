@@ -1,6 +1,6 @@
 /** Prints the pages of some routes as JSON, by file. The arguments are the site's address and the routes. */
 import { readFileSync } from 'node:fs';
-import { pathOfRoute } from '../../src/core/scenario/page-path.ts';
+import { pathOfRoute } from '../../src/core/scenario/link/page-path.ts';
 import { pageHtml, readPage } from '../../src/node/site/pages.ts';
 
 const [base, ...routes] = process.argv.slice(2);

@@ -9,7 +9,7 @@ import { hashOf } from '../../src/analysis/programs/tape-file.ts';
 import { hostPrograms } from '../../src/analysis/programs/wasm/host.ts';
 import { loadModule } from '../../src/analysis/programs/wasm/load-module.ts';
 import { atOnce } from '../../src/core/base/at-once.ts';
-import { encodeLink } from '../../src/core/scenario/link.ts';
+import { encodeLink } from '../../src/core/scenario/link/link.ts';
 import { parseScenario } from '../../src/core/scenario/text-or-json.ts';
 import { runToEnd } from '../../src/core/sim/engine/simulation.ts';
 import { traceHash } from '../../src/core/sim/trace/trace-json.ts';

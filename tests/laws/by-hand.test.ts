@@ -2,9 +2,9 @@
 
 import { expect, it } from 'vitest';
 import { type Move, offersIn } from '../../src/core/hand/offers.ts';
-import { encodeLink } from '../../src/core/scenario/link.ts';
+import { encodeLink } from '../../src/core/scenario/link/link.ts';
+import { decodeLink } from '../../src/core/scenario/link/read-link.ts';
 import { normalScenario } from '../../src/core/scenario/normal.ts';
-import { decodeLink } from '../../src/core/scenario/read-link.ts';
 import { advance, begin, type Simulation, worldAt } from '../../src/core/sim/engine/simulation.ts';
 import { drawWithin } from '../../src/core/sim/randomness.ts';
 import { catalog } from '../../src/protocols/catalog.ts';

@@ -3,7 +3,7 @@
 import { describe, expect, it } from 'vitest';
 import { atOnce } from '../../src/core/base/at-once.ts';
 import { joined } from '../../src/core/base/words.ts';
-import { printText } from '../../src/core/scenario/print.ts';
+import { printText } from '../../src/core/scenario/text/print.ts';
 import { eventsOfKind } from '../../src/core/sim/define/work.ts';
 import { passingWorld, runToEnd } from '../../src/core/sim/engine/simulation.ts';
 import { datedName } from '../../src/draw/timeline/fault-name.ts';

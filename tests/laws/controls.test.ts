@@ -1,12 +1,12 @@
 /** What a control can set, the text can say: whatever hands did to a run, a reload brings the same run back. */
 import fc from 'fast-check';
 import { describe, it } from 'vitest';
-import { encodeLink, fitsInLink } from '../../src/core/scenario/link.ts';
-import { printText } from '../../src/core/scenario/print.ts';
-import { decodeLink } from '../../src/core/scenario/read-link.ts';
-import { parseText } from '../../src/core/scenario/text.ts';
+import { toJson } from '../../src/core/scenario/json/to-json.ts';
+import { encodeLink, fitsInLink } from '../../src/core/scenario/link/link.ts';
+import { decodeLink } from '../../src/core/scenario/link/read-link.ts';
+import { printText } from '../../src/core/scenario/text/print.ts';
+import { parseText } from '../../src/core/scenario/text/text.ts';
 import { parseScenario } from '../../src/core/scenario/text-or-json.ts';
-import { toJson } from '../../src/core/scenario/to-json.ts';
 import { catalog } from '../../src/protocols/catalog.ts';
 import { createSession } from '../../src/store/session.ts';
 import { controlArbitrary } from '../support/control-arbitrary.ts';

@@ -1,7 +1,7 @@
 /** A goal can name what a card shows. */
 import { describe, expect, it } from 'vitest';
 import { atOnce } from '../../src/core/base/at-once.ts';
-import { goalWarning } from '../../src/core/scenario/goal-warning.ts';
+import { goalWarning } from '../../src/core/scenario/hints/goal-warning.ts';
 import { advance, begin, worldAt } from '../../src/core/sim/engine/simulation.ts';
 import { fieldValue, goalNames } from '../../src/core/sim/goal/names.ts';
 import { valueText } from '../../src/core/sim/goal/print-value.ts';

@@ -2,12 +2,12 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Result } from '../../src/core/base/result.ts';
-import { encodeLink, fitsInLink } from '../../src/core/scenario/link.ts';
-import { printText } from '../../src/core/scenario/print.ts';
-import { decodeLink } from '../../src/core/scenario/read-link.ts';
-import { parseText } from '../../src/core/scenario/text.ts';
+import { toJson } from '../../src/core/scenario/json/to-json.ts';
+import { encodeLink, fitsInLink } from '../../src/core/scenario/link/link.ts';
+import { decodeLink } from '../../src/core/scenario/link/read-link.ts';
+import { printText } from '../../src/core/scenario/text/print.ts';
+import { parseText } from '../../src/core/scenario/text/text.ts';
 import { parseScenario } from '../../src/core/scenario/text-or-json.ts';
-import { toJson } from '../../src/core/scenario/to-json.ts';
 import { catalog } from '../../src/protocols/catalog.ts';
 import { expectSameRun } from '../support/expect-same.ts';
 import { scenarioArbitrary } from '../support/scenario-arbitrary.ts';

@@ -2,7 +2,7 @@
 
 import { expect, it } from 'vitest';
 import { atOnce } from '../../src/core/base/at-once.ts';
-import { printText } from '../../src/core/scenario/print.ts';
+import { printText } from '../../src/core/scenario/text/print.ts';
 import { runToEnd } from '../../src/core/sim/engine/simulation.ts';
 import { successOf } from '../../src/story/goal.ts';
 import { chapterAt, moments, sentencesIn } from '../../src/story/moments/moments.ts';

@@ -1,7 +1,7 @@
 /** No green by luck: an edited run that ends well shows no trouble after presses of *Go on*. */
 import { expect, it } from 'vitest';
 import { atOnce } from '../../src/core/base/at-once.ts';
-import { printText } from '../../src/core/scenario/print.ts';
+import { printText } from '../../src/core/scenario/text/print.ts';
 import { afterGoOn, validRun } from '../../src/story/longer-run.ts';
 import { plannedAccountOf, runOnUntil } from '../../src/story/outcome/account.ts';
 import { resultOf } from '../../src/story/outcome/outcome.ts';

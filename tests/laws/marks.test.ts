@@ -2,7 +2,7 @@
 
 import { expect, it } from 'vitest';
 import { MAX_MARK_LENGTHS } from '../../src/core/scenario/limits.ts';
-import { printText } from '../../src/core/scenario/print.ts';
+import { printText } from '../../src/core/scenario/text/print.ts';
 import { rewind } from '../../src/core/sim/engine/simulation.ts';
 import { figureSvg } from '../../src/media/picture-file.ts';
 import { eventQuery, momentQuery } from '../../src/story/marks/mark-query.ts';

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { sameGalleryRun } from '../../src/app/document/catalog/same-gallery-run.ts';
 import { applyChange, isApplied, reversed } from '../../src/app/tools/guide/change.ts';
 import { galleryTries, isAsWritten } from '../../src/app/tools/guide/tries.ts';
-import { editText } from '../../src/core/scenario/edit-text.ts';
+import { editText } from '../../src/core/scenario/text/edit-text.ts';
 import { asMeant } from '../../src/core/sim/define/runs.ts';
 import { runToEnd } from '../../src/core/sim/engine/simulation.ts';
 import { traceHash } from '../../src/core/sim/trace/trace-json.ts';

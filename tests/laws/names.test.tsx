@@ -3,8 +3,8 @@
 import { renderToStaticMarkup } from 'react-dom/server';
 import { describe, expect, it } from 'vitest';
 import { loadFigure } from '../../src/app/player/picture/load-figure.tsx';
-import { parseJson } from '../../src/core/scenario/from-json.ts';
-import { printText } from '../../src/core/scenario/print.ts';
+import { parseJson } from '../../src/core/scenario/json/from-json.ts';
+import { printText } from '../../src/core/scenario/text/print.ts';
 import { type Simulation, worldAt } from '../../src/core/sim/engine/simulation.ts';
 import type { ProtocolDefinition } from '../../src/core/sim/protocol.ts';
 import { figureSvg } from '../../src/media/picture-file.ts';

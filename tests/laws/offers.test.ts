@@ -10,8 +10,8 @@ import { adminOffers, requestOffers } from '../../src/app/player/offers/request-
 import { serverRequestOffers } from '../../src/app/player/offers/server-request-offers.ts';
 import { sideOffers } from '../../src/app/player/offers/side-offers.ts';
 import { linkOffers, processOffers, promptOffers, timerOffers } from '../../src/app/player/offers/target-offers.ts';
-import { takesClients } from '../../src/core/scenario/cast.ts';
 import { normalEdit } from '../../src/core/scenario/normal.ts';
+import { takesClients } from '../../src/core/scenario/validate/cast.ts';
 import { advance, begin, worldAt } from '../../src/core/sim/engine/simulation.ts';
 import type { SystemModel } from '../../src/core/sim/scenario.ts';
 import { refusalText } from '../../src/store/refusal.ts';

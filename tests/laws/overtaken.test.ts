@@ -1,6 +1,6 @@
 /** A process that wakes from a pause takes many steps in one instant. No sentence mixes them up. */
 import { expect, it } from 'vitest';
-import { printText } from '../../src/core/scenario/print.ts';
+import { printText } from '../../src/core/scenario/text/print.ts';
 import { runToEnd } from '../../src/core/sim/engine/simulation.ts';
 import { occasionAt } from '../../src/story/moments/decision-telling.ts';
 import { momentOfEvent } from '../../src/story/moments/moment.ts';

@@ -3,7 +3,7 @@
 import { describe, expect, it } from 'vitest';
 import { measureMenu } from '../../src/app/player/plot/menus.ts';
 import { atOnce } from '../../src/core/base/at-once.ts';
-import { printText } from '../../src/core/scenario/print.ts';
+import { printText } from '../../src/core/scenario/text/print.ts';
 import { beginLean } from '../../src/core/sim/engine/lean.ts';
 import { advance, runToEnd } from '../../src/core/sim/engine/simulation.ts';
 import { drawPlot } from '../../src/draw/plot/draw-plot.ts';

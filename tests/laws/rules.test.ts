@@ -4,7 +4,7 @@ import { atOnce } from '../../src/core/base/at-once.ts';
 import { rulesOf } from '../../src/core/rules/listing.ts';
 import { printRule } from '../../src/core/rules/print-rule.ts';
 import { originalResult, versionOf } from '../../src/core/rules/rule.ts';
-import { printText } from '../../src/core/scenario/print.ts';
+import { printText } from '../../src/core/scenario/text/print.ts';
 import { hasDeparted } from '../../src/core/sim/changes/first-departures.ts';
 import { changesIn, isSameRule, mistakesOf, withRules } from '../../src/core/sim/changes/rule-changes.ts';
 import { decisionsAt } from '../../src/core/sim/engine/decisions.ts';

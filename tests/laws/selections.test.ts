@@ -2,7 +2,7 @@
 
 import { describe, expect, it } from 'vitest';
 import { atOnce } from '../../src/core/base/at-once.ts';
-import { goalWarning } from '../../src/core/scenario/goal-warning.ts';
+import { goalWarning } from '../../src/core/scenario/hints/goal-warning.ts';
 import { eventOf } from '../../src/core/scenario/query/find-events.ts';
 import { readEvent } from '../../src/core/scenario/query/read-events.ts';
 import { advance, begin, worldAt } from '../../src/core/sim/engine/simulation.ts';

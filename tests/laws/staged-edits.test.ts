@@ -7,7 +7,7 @@ import { atOnce } from '../../src/core/base/at-once.ts';
 import { offersIn, withMove } from '../../src/core/hand/offers.ts';
 import { takeOver } from '../../src/core/hand/play.ts';
 import { normalScenario } from '../../src/core/scenario/normal.ts';
-import { printText } from '../../src/core/scenario/print.ts';
+import { printText } from '../../src/core/scenario/text/print.ts';
 import { hasStagedWork, isWrittenAlike, withPlainWork } from '../../src/core/sim/as-written.ts';
 import { advance, amend, begin, runToEnd, worldAt } from '../../src/core/sim/engine/simulation.ts';
 import { withTimes } from '../../src/core/sim/staging/lines.ts';

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { normalScenario } from '../../src/core/scenario/normal.ts';
 import { plainScenario } from '../../src/core/scenario/plain-scenario.ts';
-import { printText } from '../../src/core/scenario/print.ts';
+import { printText } from '../../src/core/scenario/text/print.ts';
 import { advance, amend, begin, runToEnd, worldAt } from '../../src/core/sim/engine/simulation.ts';
 import { hasStaged } from '../../src/core/sim/staging/written.ts';
 import { traceHash } from '../../src/core/sim/trace/trace-json.ts';

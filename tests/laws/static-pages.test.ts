@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { present } from '../../src/core/base/assert.ts';
 import { escapeXml } from '../../src/core/base/xml.ts';
-import { pathOfRoute } from '../../src/core/scenario/page-path.ts';
+import { pathOfRoute } from '../../src/core/scenario/link/page-path.ts';
 import { pageHtml, pageRoutes, readPage } from '../../src/node/site/pages.ts';
 import { protocolIds } from '../../src/protocols/registry.ts';
 import { moments } from '../../src/story/moments/moments.ts';

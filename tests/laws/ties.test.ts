@@ -4,9 +4,9 @@ import { describe, expect, it } from 'vitest';
 import { afterOffer, likeOffers } from '../../src/app/player/offers/event-offers.ts';
 import { fixedWordings } from '../../src/app/player/offers/fault-wordings.ts';
 import { normalScenario } from '../../src/core/scenario/normal.ts';
-import { printFaultLine } from '../../src/core/scenario/print.ts';
 import { eventOf } from '../../src/core/scenario/query/find-events.ts';
 import { readEvent } from '../../src/core/scenario/query/read-events.ts';
+import { printFaultLine } from '../../src/core/scenario/text/print.ts';
 import { advance, begin, runToEnd } from '../../src/core/sim/engine/simulation.ts';
 import { staged } from '../../src/core/sim/staging/written.ts';
 import { traceHash } from '../../src/core/sim/trace/trace-json.ts';
@@ -45,7 +45,7 @@ describe.each(protocols.map((one) => [one.id, one]))('%s', (id, protocol) => {
       if (condition === undefined) continue;
       const probe = staged({ line: { kind: 'crash', process: 'it', at: 0 }, condition }, run.scenario);
       const { faults } = runToEnd(addFault(probe)(run.scenario), protocol).scenario;
-      expect(faults.at(-1).staged.cue?.event, condition).toBe(event);
+      expect(faults.at(-1).staged.met?.event, condition).toBe(event);
     }
   });
 

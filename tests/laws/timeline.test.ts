@@ -2,7 +2,7 @@
 
 import { expect, it } from 'vitest';
 import { contains, overlaps, padded } from '../../src/core/base/geometry.ts';
-import { printText } from '../../src/core/scenario/print.ts';
+import { printText } from '../../src/core/scenario/text/print.ts';
 import { passingWorld } from '../../src/core/sim/engine/simulation.ts';
 import { stretchesIn } from '../../src/draw/timeline/epochs.ts';
 import { placedFaults } from '../../src/draw/timeline/fault-clips.ts';

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { EXERCISES } from '../../src/app/document/catalog/exercises/exercises.ts';
 import { TEMPLATES } from '../../src/app/document/catalog/templates/templates.ts';
 import { FIRST_LESSON } from '../../src/app/pages/layout/places.ts';
-import { parseUnrepaired } from '../../src/core/scenario/text.ts';
+import { parseUnrepaired } from '../../src/core/scenario/text/text.ts';
 import { catalog } from '../../src/protocols/catalog.ts';
 import { protocolIds } from '../../src/protocols/registry.ts';
 import { parseTopic } from '../../src/protocols/topic-file.ts';

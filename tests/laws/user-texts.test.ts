@@ -1,6 +1,6 @@
 /** A key or a value is shown as it was typed, even if it looks like the id of a process or like a number. */
 import { describe, expect, it } from 'vitest';
-import { parseText } from '../../src/core/scenario/text.ts';
+import { parseText } from '../../src/core/scenario/text/text.ts';
 import { displayName } from '../../src/core/sim/display-name.ts';
 import { figureSvg } from '../../src/media/picture-file.ts';
 import { explainRun } from '../../src/node/api/explain.ts';

@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { guidedTry } from '../../src/analysis/explore/learning/tries.ts';
 import { safetyClaimsOf } from '../../src/analysis/explore/target.ts';
-import { printText } from '../../src/core/scenario/print.ts';
+import { printText } from '../../src/core/scenario/text/print.ts';
 import { IS_LONG } from '../support/run-count.ts';
 import { seeds } from '../support/storm.ts';
 import { protocols } from '../support/tested-protocols.ts';

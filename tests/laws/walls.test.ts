@@ -1,7 +1,7 @@
 /** In every form of scene, a message that a partition stops is drawn no farther than its wall. */
 
 import { expect, it } from 'vitest';
-import { printText } from '../../src/core/scenario/print.ts';
+import { printText } from '../../src/core/scenario/text/print.ts';
 import { galleryRun, runText } from '../support/gallery-run.ts';
 import { picker } from '../support/random-clicks.ts';
 import { runCount } from '../support/run-count.ts';

@@ -1,7 +1,7 @@
 /** The reason for a click's result agrees with the trace, whatever other faults the run has. */
 import { expect, it } from 'vitest';
 import { timeText } from '../../src/core/base/words.ts';
-import { printText } from '../../src/core/scenario/print.ts';
+import { printText } from '../../src/core/scenario/text/print.ts';
 import { eventsOfKind } from '../../src/core/sim/define/work.ts';
 import { passingWorld, runToEnd } from '../../src/core/sim/engine/simulation.ts';
 import { whyOf } from '../../src/story/why/why.ts';

@@ -1,8 +1,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { catalog } from '../../src/protocols/catalog.ts';
-import { parseJson } from '../../src/core/scenario/from-json.ts';
-import { decodeLink } from '../../src/core/scenario/read-link.ts';
+import { parseJson } from '../../src/core/scenario/json/from-json.ts';
+import { decodeLink } from '../../src/core/scenario/link/read-link.ts';
 
 /** Published links and, with all defaults spelled out, what they have meant since. Add to them; change none. */
 const folder = new URL('./v1/', import.meta.url);

@@ -5,8 +5,8 @@
  *   # breaks: CLAIM        # reaches: SITUATION        # says: PART OF A VERDICT        # error: PART OF THE MESSAGE
  */
 import { describe, expect, it } from 'vitest';
+import { decodeLink } from '../../src/core/scenario/link/read-link.ts';
 import { formatProblems } from '../../src/core/scenario/problems.ts';
-import { decodeLink } from '../../src/core/scenario/read-link.ts';
 import { parseScenario } from '../../src/core/scenario/text-or-json.ts';
 import { runToEnd } from '../../src/core/sim/engine/simulation.ts';
 import { expected } from '../../src/prose/example-kind.ts';

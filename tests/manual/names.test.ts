@@ -1,19 +1,19 @@
 /** The manual names everything that the code has. Names come from the code itself, so a new one fails here. */
 
 import { expect, it } from 'vitest';
+import { FAULT_SYNTAX, HEADER_FIELDS, MODEL_FIELDS, NETWORK_FIELDS } from '../../src/core/scenario/fault-syntax.ts';
 import {
   OPERATIONS,
   PROCESS_MODELS,
   scenarioSchema,
   TIMINGS,
   TRANSPORTS,
-} from '../../src/core/scenario/json-schema.ts';
+} from '../../src/core/scenario/json/json-schema.ts';
 import { AGGREGATES } from '../../src/core/scenario/query/query.ts';
 import { readEvent } from '../../src/core/scenario/query/read-events.ts';
 import { readCondition, readValue } from '../../src/core/scenario/query/read-query.ts';
-import { STATEMENTS } from '../../src/core/scenario/read-line.ts';
-import { FAULT_SHAPES, HEADER_FIELDS, MODEL_FIELDS, NETWORK_FIELDS } from '../../src/core/scenario/shapes.ts';
-import { parseText } from '../../src/core/scenario/text.ts';
+import { STATEMENTS } from '../../src/core/scenario/text/read-line.ts';
+import { parseText } from '../../src/core/scenario/text/text.ts';
 import { runToEnd } from '../../src/core/sim/engine/simulation.ts';
 import { isTransportStep } from '../../src/core/sim/network/transport/steps.ts';
 import { KIND_WORDS } from '../../src/core/sim/selection/read-selection.ts';
@@ -81,7 +81,7 @@ it('every line and setting of a scenario is described', () => {
   expect(missingOn('scenario-json', Object.keys(scenarioSchema.pipe[1].entries))).toEqual([]);
 });
 
-it.each(Object.entries(FAULT_SHAPES))(
+it.each(Object.entries(FAULT_SYNTAX))(
   'the fault %s is described, and shown with each of its settings',
   (kind, { fields }) => {
     for (const page of ['faults', 'scenario-json']) expect(missingOn(page, [kind, ...Object.keys(fields)])).toEqual([]);

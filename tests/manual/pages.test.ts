@@ -6,7 +6,7 @@ import { PUZZLES } from '../../src/app/document/catalog/puzzles/our-puzzles.ts';
 import { PLAIN_PAGES } from '../../src/app/document/open/page.ts';
 import { searchManual } from '../../src/app/pages/manual/search-manual.ts';
 import { overview } from '../../src/app/tools/site-search/overview.ts';
-import { repairPath } from '../../src/core/scenario/repair-link.ts';
+import { repairPath } from '../../src/core/scenario/repair/repair-link.ts';
 import { anchorOf, manualAddress, manualPlace } from '../../src/prose/manual-address.ts';
 import {
   allPages,

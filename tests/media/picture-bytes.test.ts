@@ -1,8 +1,8 @@
 import { crc32, deflateSync, inflateSync } from 'node:zlib';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { packCode } from '../../src/core/scenario/packing.ts';
-import { printText } from '../../src/core/scenario/print.ts';
+import { packCode } from '../../src/core/scenario/link/packing.ts';
+import { printText } from '../../src/core/scenario/text/print.ts';
 import { layer } from '../../src/draw/drawing.ts';
 import { path } from '../../src/draw/shapes.ts';
 import { packRun, unpackRun } from '../../src/interop/pictures/carried-run.ts';

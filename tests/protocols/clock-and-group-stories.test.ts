@@ -1,7 +1,7 @@
 /** The stories of clocks, broadcast, snapshots, gossip and SWIM stay true under faults that no gallery run has. */
 import { expect, it } from 'vitest';
-import { printText } from '../../src/core/scenario/print.ts';
-import { parseText } from '../../src/core/scenario/text.ts';
+import { printText } from '../../src/core/scenario/text/print.ts';
+import { parseText } from '../../src/core/scenario/text/text.ts';
 import { runToEnd } from '../../src/core/sim/engine/simulation.ts';
 import { explainRun } from '../../src/node/api/explain.ts';
 import { catalog } from '../../src/protocols/catalog.ts';

@@ -1,6 +1,6 @@
 /** The outcomes of transactions and replicated data follow from the run, edited or not. */
 import { expect, it } from 'vitest';
-import { parseText } from '../../src/core/scenario/text.ts';
+import { parseText } from '../../src/core/scenario/text/text.ts';
 import { statesIn } from '../../src/core/sim/define.ts';
 import { worldAt } from '../../src/core/sim/engine/simulation.ts';
 import { contentOf } from '../../src/draw/scene/content.ts';

@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { checkHistory } from '../../src/core/check/check-history.ts';
 import { formatProblems } from '../../src/core/scenario/problems.ts';
-import { parseText } from '../../src/core/scenario/text.ts';
+import { parseText } from '../../src/core/scenario/text/text.ts';
 import { worldAt } from '../../src/core/sim/engine/simulation.ts';
 import { visibleFields } from '../../src/core/sim/goal/names.ts';
 import { verify } from '../../src/node/api/index.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { parseText } from '../../src/core/scenario/text.ts';
+import { parseText } from '../../src/core/scenario/text/text.ts';
 import { catalog } from '../../src/protocols/catalog.ts';
 import { idsIn, protocolIds, rest } from '../../src/protocols/registry.ts';
 import { bySection, sectionOf } from '../../src/protocols/sections.ts';

@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { openGalleryRun } from '../../src/app/document/catalog/gallery-runs.ts';
 import { galleryText } from '../../src/app/tools/lessons/gallery-text.ts';
-import { printText } from '../../src/core/scenario/print.ts';
+import { printText } from '../../src/core/scenario/text/print.ts';
 import { openLink } from '../../src/node/api/open-scenario.ts';
 import { runTextAt } from '../../src/teach/lesson/step-run.ts';
 

@@ -1,7 +1,7 @@
 /** A new member of an exported union breaks code that handles them all, so the upgrade notes must name it. */
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { FAULT_KINDS } from '../../src/core/scenario/json-schema.ts';
+import { FAULT_KINDS } from '../../src/core/scenario/json/json-schema.ts';
 
 const [NOTES] = /## When you upgrade.*?\n#/s.exec(readFileSync('docs/compatibility.md', 'utf8'));
 const EVENTS = readFileSync('src/core/sim/trace/trace-event.ts', 'utf8');

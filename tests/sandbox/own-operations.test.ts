@@ -1,6 +1,6 @@
 /** Operations that a module declares for its clients. */
 import { expect, it } from 'vitest';
-import { printText } from '../../src/core/scenario/print.ts';
+import { printText } from '../../src/core/scenario/text/print.ts';
 import { checkHistory, simulate, toLink, verify } from '../../src/node/api/index.ts';
 import { broken, open, problemsIn, runModule } from './run-code.ts';
 

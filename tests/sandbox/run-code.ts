@@ -1,9 +1,9 @@
 /** Runs scenarios with code, for the tests of this room. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { toJson } from '../../src/core/scenario/json/to-json.ts';
 import { formatProblem } from '../../src/core/scenario/problems.ts';
 import { parseScenario } from '../../src/core/scenario/text-or-json.ts';
-import { toJson } from '../../src/core/scenario/to-json.ts';
 import { runToEnd, type Simulation, worldAt } from '../../src/core/sim/engine/simulation.ts';
 import type { ProtocolDefinition } from '../../src/core/sim/protocol.ts';
 import type { Scenario } from '../../src/core/sim/scenario.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { printText } from '../../src/core/scenario/print.ts';
-import { parseText } from '../../src/core/scenario/text.ts';
+import { printText } from '../../src/core/scenario/text/print.ts';
+import { parseText } from '../../src/core/scenario/text/text.ts';
 import { catalog } from '../../src/protocols/catalog.ts';
 import type { Edit } from '../../src/store/edits.ts';
 import { setProcessOption } from '../../src/store/option-edits.ts';

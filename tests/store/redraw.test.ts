@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { normalEdit } from '../../src/core/scenario/normal.ts';
-import { printText } from '../../src/core/scenario/print.ts';
-import { parseText } from '../../src/core/scenario/text.ts';
+import { printText } from '../../src/core/scenario/text/print.ts';
+import { parseText } from '../../src/core/scenario/text/text.ts';
 import { advance, amend, runToEnd } from '../../src/core/sim/engine/simulation.ts';
 import { strokesOf } from '../../src/core/sim/trace/strokes.ts';
 import { traceHash } from '../../src/core/sim/trace/trace-json.ts';

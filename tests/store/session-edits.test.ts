@@ -1,7 +1,7 @@
 /** The entry point of the session: an edit comes out as the text will say it, or is refused with a sentence. */
 import { describe, expect, it } from 'vitest';
-import { printText } from '../../src/core/scenario/print.ts';
-import { parseText } from '../../src/core/scenario/text.ts';
+import { printText } from '../../src/core/scenario/text/print.ts';
+import { parseText } from '../../src/core/scenario/text/text.ts';
 import { catalog } from '../../src/protocols/catalog.ts';
 import { addFault, type Edit, setTitle } from '../../src/store/edits.ts';
 import { createSession } from '../../src/store/session.ts';

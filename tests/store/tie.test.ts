@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { printFaultLine } from '../../src/core/scenario/print.ts';
+import { printFaultLine } from '../../src/core/scenario/text/print.ts';
 import { runToEnd } from '../../src/core/sim/engine/simulation.ts';
 import { setCast } from '../../src/store/cast-edits.ts';
 import { addFault } from '../../src/store/edits.ts';

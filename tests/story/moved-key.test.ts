@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { atOnce } from '../../src/core/base/at-once.ts';
-import { printText } from '../../src/core/scenario/print.ts';
+import { printText } from '../../src/core/scenario/text/print.ts';
 import { keyMoment } from '../../src/story/moments/moments.ts';
 import { galleryRun, runText } from '../support/gallery-run.ts';
 

@@ -5,7 +5,7 @@ import { atOnce } from '../../src/core/base/at-once.ts';
 import { takeOver } from '../../src/core/hand/play.ts';
 import { withRoomForMove } from '../../src/core/hand/room-for-moves.ts';
 import { plainScenario } from '../../src/core/scenario/plain-scenario.ts';
-import { printFaultLine } from '../../src/core/scenario/print.ts';
+import { printFaultLine } from '../../src/core/scenario/text/print.ts';
 import { runToEnd } from '../../src/core/sim/engine/simulation.ts';
 import { divergenceOf } from '../../src/core/sim/trace/divergence.ts';
 import { faultsOnSend, sendsHitBy } from '../../src/core/sim/trace/fault-hits.ts';

@@ -1,7 +1,7 @@
 /** Runs arbitrary scenarios in which no rule is left out, and tells which claims are said to be broken all the same. */
 import fc from 'fast-check';
 import { normalScenario } from '../../src/core/scenario/normal.ts';
-import { printText } from '../../src/core/scenario/print.ts';
+import { printText } from '../../src/core/scenario/text/print.ts';
 import { advance, begin } from '../../src/core/sim/engine/simulation.ts';
 import type { OptionDefinition } from '../../src/core/sim/protocol/options.ts';
 import type { ProtocolDefinition } from '../../src/core/sim/protocol.ts';

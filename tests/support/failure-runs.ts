@@ -1,6 +1,6 @@
 /** The runs of a famous failure. */
 
-import { parseText } from '../../src/core/scenario/text.ts';
+import { parseText } from '../../src/core/scenario/text/text.ts';
 import { runToEnd } from '../../src/core/sim/engine/simulation.ts';
 import { loadFor } from '../../src/protocols/load-for.ts';
 import { loaded, protocolOf } from '../../src/protocols/loading.ts';

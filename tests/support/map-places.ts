@@ -10,8 +10,8 @@ import { whyExcluded } from '../../src/story/excluded-fault.ts';
 import { type FaultMap, withFault } from '../../src/story/map/fault-map.ts';
 import { faultAt, placesOf } from '../../src/story/map/places.ts';
 import { timeAtShare } from '../../src/story/map/plan.ts';
+import type { Place } from '../../src/story/map/sample-places.ts';
 import { spansOf } from '../../src/story/map/spans.ts';
-import type { Place } from '../../src/story/map/sweep.ts';
 import { isSameEffect } from '../../src/story/map/trial.ts';
 
 export function kindWith(run: Simulation, fault: Fault | undefined) {

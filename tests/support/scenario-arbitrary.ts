@@ -1,8 +1,8 @@
 /** Arbitrary scenarios of a protocol, valid and in normal form: faults, workloads, options. */
 import fc from 'fast-check';
-import { namesOf } from '../../src/core/scenario/cast.ts';
-import { exclusionsOf } from '../../src/core/scenario/check-model.ts';
-import { parseText } from '../../src/core/scenario/text.ts';
+import { parseText } from '../../src/core/scenario/text/text.ts';
+import { namesOf } from '../../src/core/scenario/validate/cast.ts';
+import { exclusionsOf } from '../../src/core/scenario/validate/check-model.ts';
 import type { OptionDefinition } from '../../src/core/sim/protocol/options.ts';
 import type { ProtocolDefinition } from '../../src/core/sim/protocol.ts';
 import type {

@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import { printText } from '../../src/core/scenario/print.ts';
+import { printText } from '../../src/core/scenario/text/print.ts';
 import { parseScenario } from '../../src/core/scenario/text-or-json.ts';
 import { runToEnd } from '../../src/core/sim/engine/simulation.ts';
 import { runDiagram } from '../../src/draw/diagram/space-time/run-diagram.ts';

@@ -1,4 +1,4 @@
-import { parseText } from '../../src/core/scenario/text.ts';
+import { parseText } from '../../src/core/scenario/text/text.ts';
 import { runToEnd } from '../../src/core/sim/engine/simulation.ts';
 import { catalog } from '../../src/protocols/catalog.ts';
 

@@ -1,6 +1,6 @@
 /** Random lines with roles, conditions and kinds of message, from what a run really has. */
-import { printOperation, printText } from '../../src/core/scenario/print.ts';
-import { parseText } from '../../src/core/scenario/text.ts';
+import { printOperation, printText } from '../../src/core/scenario/text/print.ts';
+import { parseText } from '../../src/core/scenario/text/text.ts';
 import { worldAt } from '../../src/core/sim/engine/simulation.ts';
 import { isTransportStep } from '../../src/core/sim/network/transport/steps.ts';
 import { roleWord } from '../../src/core/sim/staging/roles.ts';

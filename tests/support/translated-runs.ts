@@ -1,8 +1,8 @@
 /** What the gallery runs of some protocols write into their traces, and what the page says about them. */
 
 import { present } from '../../src/core/base/assert.ts';
-import { parseText } from '../../src/core/scenario/text.ts';
-import { toJson } from '../../src/core/scenario/to-json.ts';
+import { toJson } from '../../src/core/scenario/json/to-json.ts';
+import { parseText } from '../../src/core/scenario/text/text.ts';
 import { runToEnd, type Simulation, worldAt } from '../../src/core/sim/engine/simulation.ts';
 import { printTrace } from '../../src/core/sim/trace/trace-json.ts';
 import { load } from '../../src/protocols/loading.ts';

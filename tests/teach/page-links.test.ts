@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { pathOfRoute } from '../../src/core/scenario/page-path.ts';
+import { pathOfRoute } from '../../src/core/scenario/link/page-path.ts';
 import { kindOf, linkIn } from '../../src/interop/file-kind.ts';
 import { openScenario } from '../../src/node/api/open-scenario.ts';
 import { loadScenario } from '../../src/node/cli/load.ts';

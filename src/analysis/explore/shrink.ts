@@ -4,9 +4,9 @@
  * fail, and a code claim must fail in the same way.
  */
 
-import { namesOf } from '../../core/scenario/cast.ts';
 import { withFittingOptions } from '../../core/scenario/fitting-options.ts';
-import { printText } from '../../core/scenario/print.ts';
+import { printText } from '../../core/scenario/text/print.ts';
+import { namesOf } from '../../core/scenario/validate/cast.ts';
 import { asWritten, restaged } from '../../core/sim/as-written.ts';
 import type { ProtocolDefinition } from '../../core/sim/protocol.ts';
 import type { Fault, Request, Scenario } from '../../core/sim/scenario.ts';

@@ -2,8 +2,8 @@
 import * as v from 'valibot';
 import { fail, ok, type Result } from '../../core/base/result.ts';
 import { quote } from '../../core/base/sentences.ts';
-import { printFaultLine } from '../../core/scenario/print.ts';
-import { readTimedLine } from '../../core/scenario/read-timed-line.ts';
+import { printFaultLine } from '../../core/scenario/text/print.ts';
+import { readTimedLine } from '../../core/scenario/text/read-timed-line.ts';
 import type { Fault } from '../../core/sim/scenario.ts';
 import { isAddress } from '../../core/sim/staging/lines.ts';
 import { faultsSchema } from './faults.ts';

@@ -1,6 +1,6 @@
 /** A tape as an ordinary scenario and protocol. The state of a process is its position on the tape. */
 
-import { PROGRAM_PROTOCOL } from '../../core/scenario/code.ts';
+import { PROGRAM_PROTOCOL } from '../../core/scenario/text/code.ts';
 import { startTimer } from '../../core/sim/define/effects.ts';
 import type { Finding, LiveWorld, Monitor } from '../../core/sim/protocol/claims.ts';
 import type { MessageKind } from '../../core/sim/protocol/presentation.ts';

@@ -2,7 +2,7 @@
 
 import { atOnce } from '../../core/base/at-once.ts';
 import type { Value } from '../../core/language/expression.ts';
-import { type RunSample, sampleRuns, wordsOf } from '../../core/scenario/field-samples.ts';
+import { type RunSample, sampleRuns, wordsOf } from '../../core/scenario/validate/field-samples.ts';
 import { DOWN } from '../../core/sim/goal/goal.ts';
 import { knownWords } from '../../core/sim/goal/known-words.ts';
 import { type GoalPart, type Need, needOf, partsOf, passes } from '../../core/sim/goal/parts.ts';

@@ -3,8 +3,8 @@ import { ok, type Result } from '../base/result.ts';
 import type { ProtocolDefinition } from '../sim/protocol.ts';
 import type { Scenario } from '../sim/scenario.ts';
 import { hasStaged } from '../sim/staging/written.ts';
-import { parseJson } from './from-json.ts';
-import { toJson } from './to-json.ts';
+import { parseJson } from './json/from-json.ts';
+import { toJson } from './json/to-json.ts';
 
 /** Scenarios known to be normalized, each with its protocol. */
 const normalized = new WeakMap<Scenario, ProtocolDefinition>();

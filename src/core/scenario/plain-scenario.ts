@@ -5,9 +5,9 @@ import type { Simulation } from '../sim/engine/simulation.ts';
 import type { Fault, Scenario } from '../sim/scenario.ts';
 import { type Line, timesOf, without, withTimes } from '../sim/staging/lines.ts';
 import { hasStaged, isUnresolved } from '../sim/staging/written.ts';
-import type { ScenarioJson } from './json-schema.ts';
+import type { ScenarioJson } from './json/json-schema.ts';
+import { toJson } from './json/to-json.ts';
 import { MAX_DURATION } from './limits.ts';
-import { toJson } from './to-json.ts';
 
 /**
  * Each line keeps its place, and the further messages that a fault has hit follow as faults of their own. A fault that

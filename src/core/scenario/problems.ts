@@ -3,7 +3,7 @@
 import type { Problem } from '../base/result.ts';
 import { oneLine } from '../base/words.ts';
 import { MAX_PROBLEMS } from './limits.ts';
-import type { Warning } from './option-fit.ts';
+import type { Warning } from './validate/option-fit.ts';
 
 /** Keeps the first `MAX_PROBLEMS` problems of one input. */
 export interface ProblemList {

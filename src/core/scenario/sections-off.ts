@@ -3,7 +3,7 @@ import { needText, type Section } from '../rules/listing.ts';
 import type { RuleDefinition } from '../rules/rule.ts';
 import type { ProtocolDefinition } from '../sim/protocol.ts';
 import type { Scenario } from '../sim/scenario.ts';
-import { unmetNeed } from './option-fit.ts';
+import { unmetNeed } from './validate/option-fit.ts';
 
 /** The setting that would switch the section on; undefined if it is on. */
 export function sectionLacks({ needs }: Section, scenario: Scenario, protocol: ProtocolDefinition): string | undefined {

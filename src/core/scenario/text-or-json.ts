@@ -6,18 +6,18 @@ import { isLongerThan } from '../base/utf8.ts';
 import { rulesOf } from '../rules/listing.ts';
 import type { Catalog } from '../sim/protocol.ts';
 import type { Scenario } from '../sim/scenario.ts';
-import { arrowWarnings } from './arrow-warnings.ts';
-import { tooLong, type Warn } from './exact-text.ts';
-import { parseJson } from './from-json.ts';
-import { goalWarning, stagedWarnings } from './goal-warning.ts';
+import { arrowWarnings } from './hints/arrow-warnings.ts';
+import { goalWarning, stagedWarnings } from './hints/goal-warning.ts';
+import { ruleWarning } from './hints/rule-warning.ts';
+import { changedNumbers } from './hints/warnings.ts';
+import { parseJson } from './json/from-json.ts';
 import { MAX_JSON_BYTES, MAX_PROBLEMS } from './limits.ts';
-import type { Warning } from './option-fit.ts';
-import { ruleWarning } from './rule-warning.ts';
+import { unwrap } from './repair/unwrap.ts';
 import { ruleLacks } from './sections-off.ts';
-import { parseText } from './text.ts';
-import { unwrap } from './unwrap.ts';
+import { tooLong, type Warn } from './text/exact-text.ts';
+import { parseText } from './text/text.ts';
 import { UPGRADES } from './upgrades.ts';
-import { changedNumbers } from './warnings.ts';
+import type { Warning } from './validate/option-fit.ts';
 
 /** A string, which stays as it is, or what JSON does not allow: a comment, a comma before a bracket, an odd blank. */
 const NOT_JSON = /("(?:[^"\\\n]|\\.)*"?)|\/\/.*|,(?=\s*[\]}])|[^\S\n]|\p{Cf}/gu;

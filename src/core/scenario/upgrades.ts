@@ -1,6 +1,6 @@
 /** Migrations between versions of the scenario format, so that every published scenario keeps opening. */
 import { fail, ok, type Result } from '../base/result.ts';
-import { VERSION } from './json-schema.ts';
+import { VERSION } from './json/json-schema.ts';
 
 /** Migrates from version `from` to `from + 1`. */
 export interface Upgrade {

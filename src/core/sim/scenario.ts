@@ -80,7 +80,7 @@ export interface Written<Line> {
 export interface Staging<Line> extends Written<Line> {
   /** The plain line as the run has left it. A field that differs from this has been edited since. */
   readonly plain: Line;
-  readonly cue?: Cue;
+  readonly met?: ConditionMet;
   /** The role that nobody had when the line was due. */
   readonly missing?: string;
   readonly messages?: MessageFilter;
@@ -89,7 +89,7 @@ export interface Staging<Line> extends Written<Line> {
 }
 
 /** The event at which a condition first became true. */
-export interface Cue {
+export interface ConditionMet {
   readonly at: TrueTime;
   readonly event: number;
   readonly it: ProcessId | undefined;

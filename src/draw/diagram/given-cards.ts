@@ -1,6 +1,6 @@
 /** What a process has to decide by: a card for the message that arrives, an arrow, and a card for its own state; or one card. */
 import { type Box, centreOf, type Point } from '../../core/base/geometry.ts';
-import type { Cells } from '../../core/sim/protocol/practice.ts';
+import type { Cells } from '../../core/questions/practice.ts';
 import { type Hue, hueNamedIn, hueOf, soft } from '../colors.ts';
 import { type Drawing, layer } from '../drawing.ts';
 import { drawArrow } from '../scene/marks/arrow.ts';

@@ -1,7 +1,7 @@
 /** Numbered steps from top to bottom, beside a lane for each process with the messages between them. */
 
 import type { Point } from '../../core/base/geometry.ts';
-import type { StepArrow, StepList } from '../../core/sim/protocol/exam.ts';
+import type { StepArrow, StepList } from '../../core/questions/exam.ts';
 import type { ProcessId } from '../../core/sim/scenario.ts';
 import { drawArrow } from '../scene/marks/arrow.ts';
 import { circle, line, rect, type Shape, text } from '../shapes.ts';

@@ -6,8 +6,8 @@
 import { least } from 'd3';
 import { isSame } from '../../core/base/is-same.ts';
 import type { Pieces } from '../../core/base/pieces.ts';
-import { PROGRAM_PROTOCOL } from '../../core/scenario/code.ts';
 import { normalScenario } from '../../core/scenario/normal.ts';
+import { PROGRAM_PROTOCOL } from '../../core/scenario/text/code.ts';
 import { asWritten, isWrittenAlike } from '../../core/sim/as-written.ts';
 import type { Simulation } from '../../core/sim/engine/handle.ts';
 import { advance, begin, passingWorld } from '../../core/sim/engine/simulation.ts';

@@ -6,7 +6,7 @@ import { abridged, lengthText } from '../../core/base/words.ts';
 import { inWords } from '../../core/sim/define/messages.ts';
 import { follow } from '../../core/sim/goal/values.ts';
 import type { ProtocolDefinition } from '../../core/sim/protocol.ts';
-import type { Cue, Fault, Staging } from '../../core/sim/scenario.ts';
+import type { ConditionMet, Fault, Staging } from '../../core/sim/scenario.ts';
 import { messagesIn, processesIn, withProcesses } from '../../core/sim/staging/lines.ts';
 import { readRole } from '../../core/sim/staging/roles.ts';
 import { hasBegun, hitsMany, withoutIt } from '../../core/sim/staging/written.ts';
@@ -23,8 +23,8 @@ export function stagedLabel(
   protocol: Labelling,
   describe: (fault: Fault) => string,
 ): string {
-  const { line, condition, cue, isHit } = staging;
-  const messages = messagesIn(withoutIt(line, cue));
+  const { line, condition, met, isHit } = staging;
+  const messages = messagesIn(withoutIt(line, met));
   if (messages !== undefined && isHit && !hitsMany(fault)) return describe(fault);
   const words =
     messages === undefined
@@ -32,7 +32,7 @@ export function stagedLabel(
       : ofMessages(fault, messages);
   if (condition === undefined || isHit) return words;
   const event =
-    cue && eventWords(cue, 'process' in fault && fault.process === cue.it ? strings.it : (cue.it ?? ''), protocol);
+    met && eventWords(met, 'process' in fault && fault.process === met.it ? strings.it : (met.it ?? ''), protocol);
   if (line.at >= LEAST_WAIT) return strings.longAfter(words, lengthText(line.at), event ?? `“${abridged(condition)}”`);
   return event ? strings.after(words, event) : strings.when(words, abridged(condition));
 }
@@ -70,7 +70,11 @@ function withRoleTitles(fault: Fault, line: Fault, { roles = [] }: Labelling): F
   return withProcesses(fault, (id) => titled(id, words.shift()));
 }
 
-function eventWords({ said }: Cue, who: string, { caption, roles, marks = {} }: Labelling): string | undefined {
+function eventWords(
+  { said }: ConditionMet,
+  who: string,
+  { caption, roles, marks = {} }: Labelling,
+): string | undefined {
   const { kind, name = '', data = null } = said ?? {};
   if (kind === 'send' || kind === 'receive')
     return (kind === 'send' ? strings.sends : strings.receives)(who, abridged(caption?.(name, data) ?? name, 40));

@@ -2,7 +2,7 @@
 
 import { type Box, centreOf } from '../../core/base/geometry.ts';
 import { isSame } from '../../core/base/is-same.ts';
-import type { Interval, StateCell, StateColumn, StateTable, StepList } from '../../core/sim/protocol/exam.ts';
+import type { Interval, StateCell, StateColumn, StateTable, StepList } from '../../core/questions/exam.ts';
 import { hueNamedIn, hueOf, soft } from '../../draw/colors.ts';
 import { type Block, LINE, paragraph } from '../../draw/diagram/diagram.ts';
 import { drawStepList } from '../../draw/diagram/step-list.ts';

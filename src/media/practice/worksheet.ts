@@ -6,7 +6,7 @@ import { giveReasons } from '#strings/practice-exam.ts';
 import type { Pieces } from '../../core/base/pieces.ts';
 import { joined } from '../../core/base/words.ts';
 import { escapeXml } from '../../core/base/xml.ts';
-import type { StateCell, StateColumn, StateTable } from '../../core/sim/protocol/exam.ts';
+import type { StateCell, StateColumn, StateTable } from '../../core/questions/exam.ts';
 import { printSvg } from '../../draw/painters/svg.ts';
 import { fileTheme } from '../../draw/palette.ts';
 import { answerWords, hintFor } from '../../teach/practice/answers.ts';

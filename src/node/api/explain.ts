@@ -2,7 +2,7 @@ import { present } from '../../core/base/assert.ts';
 import { atOnce } from '../../core/base/at-once.ts';
 import type { Pieces } from '../../core/base/pieces.ts';
 import { asSentence, joined } from '../../core/base/words.ts';
-import { printFaultLine } from '../../core/scenario/print.ts';
+import { printFaultLine } from '../../core/scenario/text/print.ts';
 import { decisionsAt } from '../../core/sim/engine/decisions.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
 import { fittedToModel } from '../../story/excluded-fault.ts';

@@ -16,8 +16,8 @@ import {
   targetsOf,
 } from '../../analysis/explore/target.ts';
 import { situationNamed } from '../../analysis/verify/never.ts';
-import { encodeLink } from '../../core/scenario/link.ts';
-import { printText } from '../../core/scenario/print.ts';
+import { encodeLink } from '../../core/scenario/link/link.ts';
+import { printText } from '../../core/scenario/text/print.ts';
 import { GOAL } from '../../core/sim/goal/goal.ts';
 import { misfitOf } from '../../core/sim/goal/goal-situation.ts';
 import type { ProtocolDefinition } from '../../core/sim/protocol.ts';

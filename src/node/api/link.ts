@@ -1,5 +1,5 @@
 import { MAX_LINK_BYTES } from '../../core/scenario/limits.ts';
-import { encodeSealedLink, fitsInLink } from '../../core/scenario/link.ts';
+import { encodeSealedLink, fitsInLink } from '../../core/scenario/link/link.ts';
 import { InputError, OptionError } from './input-error.ts';
 import type { Opened } from './open-scenario.ts';
 

@@ -2,11 +2,11 @@
 
 import type { Result } from '../../core/base/result.ts';
 import { unknownWord } from '../../core/base/sentences.ts';
-import type { Warn } from '../../core/scenario/exact-text.ts';
-import { kindOfLink } from '../../core/scenario/link-kind.ts';
-import { type LinkView, splitView } from '../../core/scenario/link-view.ts';
-import { decodeLink, isLink, remarksOn } from '../../core/scenario/read-link.ts';
-import { repairPath } from '../../core/scenario/repair-link.ts';
+import { kindOfLink } from '../../core/scenario/link/link-kind.ts';
+import { type LinkView, splitView } from '../../core/scenario/link/link-view.ts';
+import { decodeLink, isLink, remarksOn } from '../../core/scenario/link/read-link.ts';
+import { repairPath } from '../../core/scenario/repair/repair-link.ts';
+import type { Warn } from '../../core/scenario/text/exact-text.ts';
 import { parseScenario } from '../../core/scenario/text-or-json.ts';
 import { asMeant } from '../../core/sim/define/runs.ts';
 import type { GalleryRun } from '../../core/sim/protocol/presentation.ts';

@@ -1,7 +1,7 @@
 /** The warnings about a scenario's text that only its run can give. */
 
 import { atOnce } from '../../core/base/at-once.ts';
-import type { Warn } from '../../core/scenario/exact-text.ts';
+import type { Warn } from '../../core/scenario/text/exact-text.ts';
 import { runToEnd, type Simulation } from '../../core/sim/engine/simulation.ts';
 import { markWarnings } from '../../story/marks/mark-warnings.ts';
 import { plotWarnings } from '../../story/plot/plot.ts';

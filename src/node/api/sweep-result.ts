@@ -1,5 +1,5 @@
 /** A finished sweep as plain data. */
-import { printText } from '../../core/scenario/print.ts';
+import { printText } from '../../core/scenario/text/print.ts';
 import { rowsOf } from '../../story/plot/rows.ts';
 import { statisticOf, summaryOf } from '../../story/plot/statistics.ts';
 import { tellPlot } from '../../story/plot/tell-plot.ts';

@@ -5,7 +5,7 @@ import type { Order } from '../../analysis/verify/search.ts';
 import type { Task } from '../../analysis/verify/task.ts';
 import { type Helper, helperFor } from '../../analysis/verify/together.ts';
 import { present } from '../../core/base/assert.ts';
-import { printText } from '../../core/scenario/print.ts';
+import { printText } from '../../core/scenario/text/print.ts';
 import { loadFor } from '../../protocols/load-for.ts';
 import { protocolOf } from '../../protocols/loading.ts';
 

@@ -1,8 +1,8 @@
 /** Opens the scenario that a command line names: a file, standard input, a link or a gallery path. */
 import { existsSync } from 'node:fs';
 import { MAX_JSON_BYTES } from '../../core/scenario/limits.ts';
+import { isLink } from '../../core/scenario/link/read-link.ts';
 import { formatProblems } from '../../core/scenario/problems.ts';
-import { isLink } from '../../core/scenario/read-link.ts';
 import { kindOf } from '../../interop/file-kind.ts';
 import { hasSequence } from '../../interop/sequences/find-sequences.ts';
 import { asHashLink } from '../../teach/page-links.ts';

@@ -1,6 +1,6 @@
 /** `llms.txt`: the parts of the manual with which an assistant can write a scenario and its link. */
 import { assert } from '../../core/base/assert.ts';
-import { pathOfRoute } from '../../core/scenario/page-path.ts';
+import { pathOfRoute } from '../../core/scenario/link/page-path.ts';
 import { known, linkTarget, manualPage, PAGE_NAMES } from '../../prose/manual-pages.ts';
 
 /** A section of the manual, and how many of its first blocks are taken. */

@@ -3,7 +3,7 @@ import { basename } from 'node:path';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { manual } from '#strings/manual.ts';
 import * as strings from '#strings/shell.ts';
-import { pathOfRoute } from '../../core/scenario/page-path.ts';
+import { pathOfRoute } from '../../core/scenario/link/page-path.ts';
 import { printSvg } from '../../draw/painters/svg.ts';
 import { PAGE_THEME, rounded } from '../../draw/shapes.ts';
 import { FONTS, textWidth } from '../../draw/text.ts';

@@ -1,6 +1,6 @@
 /** Makes a static page of the lab's built `index.html`. */
 import { lightcone, titleOf } from '#strings/shell.ts';
-import { pathOfRoute } from '../../core/scenario/page-path.ts';
+import { pathOfRoute } from '../../core/scenario/link/page-path.ts';
 import { type Html, html } from './html.ts';
 import { pageBody } from './page-body.ts';
 import type { SitePage } from './site-page.ts';

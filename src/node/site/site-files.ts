@@ -1,7 +1,7 @@
 /** The files that a site adds to the built lab. `site` writes them all, and `serve` makes one when it is asked for. */
 
 import { escapeXml } from '../../core/base/xml.ts';
-import { pathOfRoute, routeOfPath } from '../../core/scenario/page-path.ts';
+import { pathOfRoute, routeOfPath } from '../../core/scenario/link/page-path.ts';
 import { fontsLack } from '../raster/fonts-lack.ts';
 import { INDEX, LLMS, PAGE_FILES, SITEMAP } from './file-names.ts';
 import { llmsText } from './llms-text.ts';

@@ -1,4 +1,4 @@
-import { decision, type QuestionKind } from '../../core/sim/protocol/practice.ts';
+import { decision, type QuestionKind } from '../../core/questions/practice.ts';
 import { isMajority } from './algorithm/process.ts';
 
 const settings = [5, 6, 7].map((processes) => ({

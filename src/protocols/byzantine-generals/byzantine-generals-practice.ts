@@ -1,5 +1,5 @@
 /** Practice questions. One lieutenant’s clock is fast, so that it decides at an instant of its own. */
-import { decision, type QuestionKind } from '../../core/sim/protocol/practice.ts';
+import { decision, type QuestionKind } from '../../core/questions/practice.ts';
 import { attackWins } from './algorithm/state.ts';
 
 const FAULTS = 'model process=arbitrary\n@0s drift S2 ppm=1000\n@0s corrupt S1 behaviour=random';

@@ -1,5 +1,5 @@
 /** Practice questions on leases. */
-import { decision, type QuestionKind } from '../../core/sim/protocol/practice.ts';
+import { decision, type QuestionKind } from '../../core/questions/practice.ts';
 import { setCounts } from './algorithm/cache-server.ts';
 
 const REQUESTS = ['C1 read x', 'C2 read x', 'C3 write x']

@@ -1,5 +1,5 @@
 import { roundedLength } from '../../core/base/words.ts';
-import { decision, fieldOf, type QuestionKind } from '../../core/sim/protocol/practice.ts';
+import { decision, fieldOf, type QuestionKind } from '../../core/questions/practice.ts';
 import { chainOf } from './algorithm/configuration.ts';
 import type { Of } from './algorithm/messages.ts';
 import { hasLease, servesReads } from './algorithm/reads.ts';

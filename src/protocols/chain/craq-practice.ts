@@ -1,5 +1,5 @@
+import { decision, fieldOf, type Given, type QuestionKind } from '../../core/questions/practice.ts';
 import type { Facts } from '../../core/rules/rule.ts';
-import { decision, fieldOf, type Given, type QuestionKind } from '../../core/sim/protocol/practice.ts';
 import { answerVersion, isClean, readVersion } from './algorithm/reads.ts';
 import { chainSettings, updateQuestions } from './practice-kinds.ts';
 

@@ -1,6 +1,6 @@
 /** The practice questions that chain replication and CRAQ share. */
 
-import { decision, type Given, type QuestionKind, type Setting } from '../../core/sim/protocol/practice.ts';
+import { decision, type Given, type QuestionKind, type Setting } from '../../core/questions/practice.ts';
 import { chainOf, predecessorOf } from './algorithm/configuration.ts';
 import type { Of } from './algorithm/messages.ts';
 import { isSynced, lastSeq, type ServerState } from './algorithm/state.ts';

@@ -1,7 +1,7 @@
 /** Chooses the few possibilities that a question asks about, where a state has many. */
 
+import type { Possibility } from '../../core/questions/exam.ts';
 import { hash } from '../../core/sim/define.ts';
-import type { Possibility } from '../../core/sim/protocol/exam.ts';
 import { RandomSource } from '../../core/sim/random-source.ts';
 
 const ASKED = 4;

@@ -1,9 +1,9 @@
 /** Logical clocks as an exam tells them: each step is one event. */
 
 import * as strings from '#strings/practice-clock-exam.ts';
+import type { ExamAction, ExamModel, TakenStep } from '../../core/questions/exam.ts';
 import { vocabularyOf } from '../../core/sim/define.ts';
 import type { HeldRun } from '../../core/sim/engine/held-run.ts';
-import type { ExamAction, ExamModel, TakenStep } from '../../core/sim/protocol/exam.ts';
 import type { ProcessId } from '../../core/sim/scenario.ts';
 import { type ClockKind, type ClockValue, clockText, type StampDetail } from '../../core/sim/trace/logical-clock.ts';
 import type { EventId } from '../../core/sim/trace/trace-event.ts';

@@ -2,8 +2,8 @@
 
 import * as strings from '#strings/practice-topics.ts';
 import { joined } from '../../core/base/words.ts';
+import { decision, fieldOf, type QuestionKind } from '../../core/questions/practice.ts';
 import type { Rule } from '../../core/rules/rule.ts';
-import { decision, fieldOf, type QuestionKind } from '../../core/sim/protocol/practice.ts';
 import type { ClockKind, ClockValue } from '../../core/sim/trace/logical-clock.ts';
 import type { Talker } from './stamped-talk.ts';
 

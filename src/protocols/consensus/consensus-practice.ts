@@ -1,4 +1,4 @@
-import { decision, fieldOf, type Given, type QuestionKind, type Setting } from '../../core/sim/protocol/practice.ts';
+import { decision, fieldOf, type Given, type QuestionKind, type Setting } from '../../core/questions/practice.ts';
 import { type Acceptor, mayAccept, mayPromise } from './algorithm/acceptor.ts';
 import { ballotText, isSame } from './algorithm/ballot.ts';
 import type { Of, Proposal } from './algorithm/messages.ts';

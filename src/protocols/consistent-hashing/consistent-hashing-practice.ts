@@ -1,5 +1,5 @@
 /** Practice questions on moving keys. */
-import { decision, type QuestionKind } from '../../core/sim/protocol/practice.ts';
+import { decision, type QuestionKind } from '../../core/questions/practice.ts';
 import { keysAreNew } from './algorithm/server.ts';
 
 const ORDERS = ['add', 'remove', 'add']

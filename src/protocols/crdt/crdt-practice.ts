@@ -1,5 +1,5 @@
 /** Practice questions on CRDTs. */
-import { decision, type QuestionKind, type Setting } from '../../core/sim/protocol/practice.ts';
+import { decision, type QuestionKind, type Setting } from '../../core/questions/practice.ts';
 import { mayApply } from './algorithm/replica.ts';
 import { mergedCounts } from './algorithm/types/counter.ts';
 

@@ -1,4 +1,4 @@
-import { decision, type QuestionKind } from '../../core/sim/protocol/practice.ts';
+import { decision, type QuestionKind } from '../../core/questions/practice.ts';
 import { errorOf } from './algorithm/process.ts';
 
 const settings = [2, 5, 12].map((accuracy) => ({

@@ -1,5 +1,5 @@
 /** Practice questions on dotted version vectors. */
-import { decision, type QuestionKind } from '../../core/sim/protocol/practice.ts';
+import { decision, type QuestionKind } from '../../core/questions/practice.ts';
 import { nextDot, replaces } from './algorithm/schemes.ts';
 
 const SETUP = 'dvv processes=2 clients=3 duration=900ms\nset stamps=answering\n@0s..800ms every=90ms C1 write x';

@@ -1,5 +1,5 @@
 /** Practice questions on the ring election. */
-import { decision, type QuestionKind } from '../../core/sim/protocol/practice.ts';
+import { decision, type QuestionKind } from '../../core/questions/practice.ts';
 import { passesOn } from './algorithm/ring.ts';
 
 const RING = 'election processes=S3,S1,S5,S2,S6,S4 duration=200ms\nset algorithm=ring check=30ms';

@@ -1,5 +1,5 @@
 /** Practice questions on gossip. */
-import { decision, type QuestionKind } from '../../core/sim/protocol/practice.ts';
+import { decision, type QuestionKind } from '../../core/questions/practice.ts';
 import { stops } from './algorithm/node.ts';
 
 export const kinds: readonly QuestionKind[] = [

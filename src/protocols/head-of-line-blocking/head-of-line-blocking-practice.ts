@@ -1,4 +1,4 @@
-import { decision, type QuestionKind } from '../../core/sim/protocol/practice.ts';
+import { decision, type QuestionKind } from '../../core/questions/practice.ts';
 import { mayUse } from './algorithm/receive-buffer.ts';
 
 export const kinds: readonly QuestionKind[] = [

@@ -1,5 +1,5 @@
 /** Practice: the check for write conflicts under snapshot isolation. */
-import { decision, type QuestionKind } from '../../core/sim/protocol/practice.ts';
+import { decision, type QuestionKind } from '../../core/questions/practice.ts';
 import { isWriteConflict } from './algorithm/execute.ts';
 
 const COUNTER = `isolation duration=600ms

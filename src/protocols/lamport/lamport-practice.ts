@@ -1,5 +1,5 @@
 import { lamportNote } from '#strings/practice-topics.ts';
-import type { QuestionKind } from '../../core/sim/protocol/practice.ts';
+import type { QuestionKind } from '../../core/questions/practice.ts';
 import { clockQuestions } from '../common/stamped-practice-kinds.ts';
 import { onReceive, onSend, sentStamp } from './algorithm/clock.ts';
 

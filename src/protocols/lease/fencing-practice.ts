@@ -1,4 +1,4 @@
-import type { QuestionKind } from '../../core/sim/protocol/practice.ts';
+import type { QuestionKind } from '../../core/questions/practice.ts';
 import { grantQuestion, renewQuestion, tokenQuestion } from './practice-kinds.ts';
 
 export const kinds: readonly QuestionKind[] = [

@@ -1,5 +1,5 @@
 import { msText } from '../../core/base/words.ts';
-import { decision, type QuestionKind } from '../../core/sim/protocol/practice.ts';
+import { decision, type QuestionKind } from '../../core/questions/practice.ts';
 import { leaseEnd } from './algorithm/holder.ts';
 import { grantQuestion, leaseSettings, renewQuestion, versionQuestion } from './practice-kinds.ts';
 

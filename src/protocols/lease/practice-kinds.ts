@@ -1,7 +1,7 @@
 /** The practice questions that leases and fencing share. */
 
 import { msText } from '../../core/base/words.ts';
-import { decision, type QuestionKind, type Setting } from '../../core/sim/protocol/practice.ts';
+import { decision, type QuestionKind, type Setting } from '../../core/questions/practice.ts';
 import type { Of } from './algorithm/messages.ts';
 import { isCurrentToken, isCurrentVersion, type ResourceContext } from './algorithm/resource.ts';
 import { mayGrant, mayRenew, type StoreContext } from './algorithm/store.ts';

@@ -1,5 +1,5 @@
 /** Practice questions on last write wins. */
-import { decision, type QuestionKind } from '../../core/sim/protocol/practice.ts';
+import { decision, type QuestionKind } from '../../core/questions/practice.ts';
 import { laterWins } from './algorithm/replica.ts';
 
 const WRITERS = ['C1', 'C2', 'C3'].map((client) => `@0s..500ms every=100ms ${client} write x`).join('\n');

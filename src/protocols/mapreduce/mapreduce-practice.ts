@@ -1,5 +1,5 @@
 /** Practice questions. A setting is a short scenario in which each answer is frequent. */
-import { decision, type QuestionKind } from '../../core/sim/protocol/practice.ts';
+import { decision, type QuestionKind } from '../../core/questions/practice.ts';
 import { hasAllInput } from './algorithm/worker.ts';
 
 const job = (input: string) => ({ text: `mapreduce duration=500ms\nnetwork delay=5..15ms\nset input="${input}"` });

@@ -1,5 +1,5 @@
 /** Practice questions on mutual exclusion. */
-import { decision, type QuestionKind } from '../../core/sim/protocol/practice.ts';
+import { decision, type QuestionKind } from '../../core/questions/practice.ts';
 import { goesFirst } from './algorithm/state.ts';
 
 export const kinds: readonly QuestionKind[] = [

@@ -1,5 +1,5 @@
 /** Practice questions. Blocks come faster than they spread, so that forks are frequent. */
-import { decision, type QuestionKind } from '../../core/sim/protocol/practice.ts';
+import { decision, type QuestionKind } from '../../core/questions/practice.ts';
 import { switches } from './algorithm/node.ts';
 
 export const kinds: readonly QuestionKind[] = [

@@ -1,5 +1,5 @@
 /** Practice questions, with four to seven replicas. */
-import { decision, type QuestionKind } from '../../core/sim/protocol/practice.ts';
+import { decision, type QuestionKind } from '../../core/questions/practice.ts';
 import { hasEnoughReplies } from './algorithm/client.ts';
 import { quorumSize } from './algorithm/quorums.ts';
 

@@ -1,5 +1,5 @@
 /** Practice questions. A setting is a short scenario in which each answer is frequent. */
-import { decision, type QuestionKind } from '../../core/sim/protocol/practice.ts';
+import { decision, type QuestionKind } from '../../core/questions/practice.ts';
 import { isNewerLog } from './algorithm/failover.ts';
 import { mayAnswer } from './algorithm/reads.ts';
 

@@ -1,5 +1,5 @@
 /** Practice questions on membership by majority. */
-import { decision, type QuestionKind } from '../../core/sim/protocol/practice.ts';
+import { decision, type QuestionKind } from '../../core/questions/practice.ts';
 import { declaresDead } from './algorithm/state.ts';
 
 export const kinds: readonly QuestionKind[] = [

@@ -1,4 +1,4 @@
-import { decision, fieldOf, type Given, type QuestionKind, type Setting } from '../../core/sim/protocol/practice.ts';
+import { decision, fieldOf, type Given, type QuestionKind, type Setting } from '../../core/questions/practice.ts';
 import { type Client, nextVersion, prefersAnswer, replyCounts, writesBack } from './algorithm/client.ts';
 import { type Entry, hasSameTag } from './algorithm/entry.ts';
 import type { Of } from './algorithm/messages.ts';

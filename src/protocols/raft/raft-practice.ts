@@ -7,7 +7,7 @@ import {
   type QuestionKind,
   type Setting,
   type Situation,
-} from '../../core/sim/protocol/practice.ts';
+} from '../../core/questions/practice.ts';
 import {
   hasEnoughVotes,
   isCurrentCandidate,

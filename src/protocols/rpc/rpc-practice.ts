@@ -1,4 +1,4 @@
-import { decision, type QuestionKind } from '../../core/sim/protocol/practice.ts';
+import { decision, type QuestionKind } from '../../core/questions/practice.ts';
 import { ackCounts, type Broker, heldBy } from './algorithm/broker.ts';
 import { isCopy } from './algorithm/server.ts';
 import * as strings from './strings.ts';

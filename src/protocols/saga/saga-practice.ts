@@ -1,5 +1,5 @@
 /** Practice: a compensation whose message may come twice. */
-import { decision, type QuestionKind } from '../../core/sim/protocol/practice.ts';
+import { decision, type QuestionKind } from '../../core/questions/practice.ts';
 import { mayRefund } from './algorithm/transactions.ts';
 
 export const kinds: readonly QuestionKind[] = [

@@ -1,5 +1,5 @@
 /** Only for released links. `npm run new-protocol` leaves this file out. */
-import { decision, type QuestionKind } from '../../core/sim/protocol/practice.ts';
+import { decision, type QuestionKind } from '../../core/questions/practice.ts';
 import { pongCounts } from './algorithm/pinger.ts';
 
 export const kinds: readonly QuestionKind[] = [

@@ -1,5 +1,5 @@
 /** Practice questions. The network reorders messages, so that entries overtake each other. */
-import { decision, type QuestionKind } from '../../core/sim/protocol/practice.ts';
+import { decision, type QuestionKind } from '../../core/questions/practice.ts';
 import { leavesNoGap } from './algorithm/replica.ts';
 import * as strings from './strings.ts';
 

@@ -1,5 +1,5 @@
 /** Practice questions on the marker rules. */
-import { decision, type QuestionKind } from '../../core/sim/protocol/practice.ts';
+import { decision, type QuestionKind } from '../../core/questions/practice.ts';
 import { isInTransit } from './algorithm/account.ts';
 
 const BANK = 'snapshot processes=4 duration=800ms\nnetwork delay=10..200ms fifo=true';

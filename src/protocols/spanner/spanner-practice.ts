@@ -1,5 +1,5 @@
 /** Practice: when a leader may answer a read. */
-import { decision, type QuestionKind } from '../../core/sim/protocol/practice.ts';
+import { decision, type QuestionKind } from '../../core/questions/practice.ts';
 import { canRead } from './algorithm/reads.ts';
 
 const BANK = `spanner duration=250ms

@@ -1,5 +1,5 @@
 /** Practice questions on SWIM. */
-import { decision, type QuestionKind } from '../../core/sim/protocol/practice.ts';
+import { decision, type QuestionKind } from '../../core/questions/practice.ts';
 import { updateWins } from './algorithm/list.ts';
 
 export const kinds: readonly QuestionKind[] = [

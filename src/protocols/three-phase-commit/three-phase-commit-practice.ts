@@ -1,5 +1,5 @@
 /** Practice: what a new coordinator decides. */
-import { decision, type QuestionKind } from '../../core/sim/protocol/practice.ts';
+import { decision, type QuestionKind } from '../../core/questions/practice.ts';
 import { mayCommit } from './algorithm/termination.ts';
 
 const CRASH = `three-phase-commit processes=5 duration=700ms

@@ -1,5 +1,5 @@
 /** Practice: choosing a timestamp, and waiting until it has passed. */
-import { decision, type QuestionKind } from '../../core/sim/protocol/practice.ts';
+import { decision, type QuestionKind } from '../../core/questions/practice.ts';
 import { hasPassed, newTimestamp } from './algorithm/state.ts';
 
 const settings = [{ text: 'truetime duration=500ms\nnetwork delay=10ms\nset epsilon=20ms\n@10ms C1 write x=1' }];

@@ -1,4 +1,4 @@
-import { decision, fieldOf, type Given, type QuestionKind, type Setting } from '../../core/sim/protocol/practice.ts';
+import { decision, fieldOf, type Given, type QuestionKind, type Setting } from '../../core/questions/practice.ts';
 import { atTimeout, type Coordinator, coordinatorAnswer, mayForget } from './algorithm/coordinator.ts';
 import { type Database, peerAnswer, votesYes } from './algorithm/database.ts';
 import type { Of } from './algorithm/messages.ts';

@@ -1,7 +1,7 @@
 /** A module as an ordinary protocol: kernel, store and views need not know that it is code. */
 import { fail, ok, type Result } from '../../core/base/result.ts';
 import { unknownWord } from '../../core/base/sentences.ts';
-import { CUSTOM } from '../../core/scenario/code.ts';
+import { CUSTOM } from '../../core/scenario/text/code.ts';
 import type { OptionDefinition } from '../../core/sim/protocol/options.ts';
 import type { MessageKind } from '../../core/sim/protocol/presentation.ts';
 import type { ProtocolDefinition } from '../../core/sim/protocol.ts';

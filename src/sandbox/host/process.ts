@@ -2,7 +2,7 @@
  * A process that runs untrusted code. It is a reducer, not a statechart: the code's role is ordinary data. Handlers run in
  * the sandbox, and their outputs become the kernel's usual effects.
  */
-import { OPERATIONS } from '../../core/scenario/json-schema.ts';
+import { OPERATIONS } from '../../core/scenario/json/json-schema.ts';
 import type { Prompt } from '../../core/sim/protocol/runtime.ts';
 import { drawWithin } from '../../core/sim/randomness.ts';
 import type { Json, OptionValue, ProcessId } from '../../core/sim/scenario.ts';

@@ -3,7 +3,7 @@
 import * as strings from '#strings/effects.ts';
 import { present } from '../../core/base/assert.ts';
 import { timeText } from '../../core/base/words.ts';
-import { printFaultLine, printOperation } from '../../core/scenario/print.ts';
+import { printFaultLine, printOperation } from '../../core/scenario/text/print.ts';
 import { eventsOfKind } from '../../core/sim/define/work.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
 import { processesIn } from '../../core/sim/staging/lines.ts';

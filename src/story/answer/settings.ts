@@ -8,8 +8,8 @@ import { asSentence, joined, lengthText, roundedLength, timeText } from '../../c
 import { rulesOf } from '../../core/rules/listing.ts';
 import { printValue, reasonOf } from '../../core/rules/print-rule.ts';
 import { type RuleDefinition, type RuleUse, usesIn, versionOf } from '../../core/rules/rule.ts';
-import { ceilingOf, unmetNeed } from '../../core/scenario/option-fit.ts';
 import { ruleLacks } from '../../core/scenario/sections-off.ts';
+import { ceilingOf, unmetNeed } from '../../core/scenario/validate/option-fit.ts';
 import { changesIn } from '../../core/sim/changes/rule-changes.ts';
 import { advance, begin, passingWorld, type Simulation } from '../../core/sim/engine/simulation.ts';
 import type { OptionDefinition } from '../../core/sim/protocol/options.ts';

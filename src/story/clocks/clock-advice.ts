@@ -2,8 +2,8 @@
 
 import { asynchronousModel } from '#strings/map.ts';
 import type { Pieces } from '../../core/base/pieces.ts';
-import { boundedFrom } from '../../core/scenario/check-model.ts';
 import { normalEdit } from '../../core/scenario/normal.ts';
+import { boundedFrom } from '../../core/scenario/validate/check-model.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
 import type { ProcessId, Scenario, TrueTime } from '../../core/sim/scenario.ts';
 import { compareRuns } from '../effects/compare-runs.ts';

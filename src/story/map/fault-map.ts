@@ -12,7 +12,7 @@ import { extraRun } from '../extra-run.ts';
 import type { MapFault } from './map-figure.ts';
 import { type MapPlace, placesOf } from './places.ts';
 import { type MapPlan, planMap, type Target } from './plan.ts';
-import { COARSE_SAMPLES, type Sample, sweep } from './sweep.ts';
+import { COARSE_SAMPLES, type Sample, samplePlaces } from './sample-places.ts';
 import { impossible, type Trial, tooCostly, trialOf } from './trial.ts';
 
 export type MapSample = Sample<MapPlace>;
@@ -65,7 +65,7 @@ export function* mapRow(
 ): Pieces<MapRow> {
   const run = plan.to < whole.reached ? yield* extraRun(whole, { ...whole.scenario, duration: plan.to }) : whole;
   if (run === undefined) return { target, samples: [], isDone: true };
-  const samples = yield* sweep(
+  const samples = yield* samplePlaces(
     placesOf(run, plan, target),
     ({ fault }) => tryFault(run, fault),
     { budget: MAP_BUDGET / plan.targets.length },

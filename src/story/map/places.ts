@@ -6,7 +6,7 @@ import type { Fault, TrueTime } from '../../core/sim/scenario.ts';
 import type { EventId } from '../../core/sim/trace/trace-event.ts';
 import { isNotable } from '../notable.ts';
 import { type MapPlan, shareAt, type Target, timeAtShare } from './plan.ts';
-import type { Place } from './sweep.ts';
+import type { Place } from './sample-places.ts';
 
 export interface MapPlace extends Place {
   /** undefined: the link has no further message to lose. */

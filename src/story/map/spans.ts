@@ -4,7 +4,7 @@ import * as strings from '#strings/map.ts';
 import { firstSentences, timeText, withoutStop } from '../../core/base/words.ts';
 import { DIFFERENCE_WORDS, type Difference, isWorse } from '../effects/difference.ts';
 import type { MapPlace } from './places.ts';
-import type { Place, Sample } from './sweep.ts';
+import type { Place, Sample } from './sample-places.ts';
 import { isAlike, shownGrade } from './trial.ts';
 
 export interface Span<Where extends Place = Place> extends Pick<Place, 'from' | 'to'> {

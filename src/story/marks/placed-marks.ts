@@ -4,19 +4,19 @@ import { assert } from '../../core/base/assert.ts';
 import { isSame } from '../../core/base/is-same.ts';
 import { own } from '../../core/base/own.ts';
 import { understood } from '../../core/language/words.ts';
-import { parseExactText } from '../../core/scenario/exact-text.ts';
 import type { RunReading } from '../../core/scenario/query/ask.ts';
 import { eventOf } from '../../core/scenario/query/find-events.ts';
 import { holderAt } from '../../core/scenario/query/past-roles.ts';
 import { queryNames } from '../../core/scenario/query/query-names.ts';
 import { readEvent, readShownProcess } from '../../core/scenario/query/read-events.ts';
+import { parseExactText } from '../../core/scenario/text/exact-text.ts';
 import { readDurations } from '../../core/scenario/units.ts';
 import type { Simulation } from '../../core/sim/engine/handle.ts';
 import { DOWN } from '../../core/sim/goal/goal.ts';
 import { isRemark, type Mark, namesProcess } from '../../core/sim/mark.ts';
 import type { ProcessId, Scenario, TrueTime } from '../../core/sim/scenario.ts';
 import { respelled } from '../../core/sim/selection/read-names.ts';
-import { castAll } from '../../core/sim/staging/roles.ts';
+import { resolveRoles } from '../../core/sim/staging/roles.ts';
 import type { Trace } from '../../core/sim/trace/trace.ts';
 import type { EventId } from '../../core/sim/trace/trace-event.ts';
 import { viewIds } from '../figure-titles.ts';
@@ -110,7 +110,7 @@ export function findTarget(run: Simulation, on: string, now: EventId = run.trace
   const { processes, clients } = run.scenario;
   const isCrash = on !== DOWN && now >= 0 && now < run.trace.length && run.trace.kind(now) === 'crash';
   const holders = processes.flatMap((id) => holderAt(run, id, now - Number(isCrash)) ?? []);
-  const casts = [false, true].map((areDown) => castAll([on], { holders, clients, it: undefined }, areDown));
+  const casts = [false, true].map((areDown) => resolveRoles([on], { holders, clients, it: undefined }, areDown));
   return casts.flatMap((cast) => (cast.ok ? cast.value : [])).find((id) => processes.includes(id));
 }
 

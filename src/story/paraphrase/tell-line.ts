@@ -3,7 +3,7 @@
 import { queryNames } from '../../core/scenario/query/query-names.ts';
 import { readEvent } from '../../core/scenario/query/read-events.ts';
 import { readQuery } from '../../core/scenario/query/read-query.ts';
-import { readWord, splitPair, splitWords } from '../../core/scenario/words.ts';
+import { readWord, splitPair, splitWords } from '../../core/scenario/text/words.ts';
 import type { Simulation } from '../../core/sim/engine/handle.ts';
 import { goalNames } from '../../core/sim/goal/names.ts';
 import { readGoal } from '../../core/sim/goal/read-goal.ts';

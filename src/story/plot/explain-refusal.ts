@@ -3,11 +3,11 @@
 import { own } from '../../core/base/own.ts';
 import type { Pieces } from '../../core/base/pieces.ts';
 import { type Phrase, withRelated } from '../../core/language/related.ts';
-import type { RunSample } from '../../core/scenario/field-samples.ts';
 import type { QueryNames } from '../../core/scenario/query/query-names.ts';
 import { sampleOfEvents } from '../../core/scenario/query/query-samples.ts';
 import { BROKEN } from '../../core/scenario/query/read-query.ts';
-import { printWord } from '../../core/scenario/words.ts';
+import { printWord } from '../../core/scenario/text/words.ts';
+import type { RunSample } from '../../core/scenario/validate/field-samples.ts';
 import type { Simulation } from '../../core/sim/engine/handle.ts';
 import { eventPhrases, tellEventNames } from '../../core/sim/selection/phrases.ts';
 

@@ -14,8 +14,8 @@ import type { Phrase, Quantity, Query } from '../../core/scenario/query/query.ts
 import { eventsOfTerm, type NamedMeasure, termsOf } from '../../core/scenario/query/query.ts';
 import { queryNames } from '../../core/scenario/query/query-names.ts';
 import { BROKEN, readQuery } from '../../core/scenario/query/read-query.ts';
-import { plain } from '../../core/scenario/repair-value.ts';
-import { printWord } from '../../core/scenario/words.ts';
+import { plain } from '../../core/scenario/repair/repair-value.ts';
+import { printWord } from '../../core/scenario/text/words.ts';
 import type { Simulation } from '../../core/sim/engine/handle.ts';
 import type { MeasureUnit } from '../../core/sim/protocol/work.ts';
 import { tellQuery } from '../paraphrase/tell-query.ts';

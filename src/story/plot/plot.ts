@@ -6,7 +6,7 @@ import type { Pieces } from '../../core/base/pieces.ts';
 import { ok, type Problem, type Result } from '../../core/base/result.ts';
 import { quote } from '../../core/base/sentences.ts';
 import { MAX_PLOT_VARIANTS } from '../../core/scenario/limits.ts';
-import { printText } from '../../core/scenario/print.ts';
+import { printText } from '../../core/scenario/text/print.ts';
 import type { Simulation } from '../../core/sim/engine/handle.ts';
 import { begin } from '../../core/sim/engine/simulation.ts';
 import type { Catalog } from '../../core/sim/protocol.ts';

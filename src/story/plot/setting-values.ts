@@ -3,10 +3,10 @@
 import * as strings from '#strings/plot.ts';
 import { fail, ok, type Result } from '../../core/base/result.ts';
 import { quote } from '../../core/base/sentences.ts';
-import { printField, readField } from '../../core/scenario/fields.ts';
-import { matchName, repairValue, withoutPunctuation } from '../../core/scenario/repair-value.ts';
+import { numberWarning } from '../../core/scenario/hints/warnings.ts';
+import { matchName, repairValue, withoutPunctuation } from '../../core/scenario/repair/repair-value.ts';
+import { printField, readField } from '../../core/scenario/text/fields.ts';
 import { printDurations, readDurations } from '../../core/scenario/units.ts';
-import { numberWarning } from '../../core/scenario/warnings.ts';
 import type { Json, PlotSpec, Range } from '../../core/sim/scenario.ts';
 import { type Setting, type Subject, settingNamed, settingsOf } from './settings.ts';
 

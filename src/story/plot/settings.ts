@@ -4,23 +4,23 @@ import * as strings from '#strings/plot.ts';
 import { clamp } from '../../core/base/geometry.ts';
 import { own } from '../../core/base/own.ts';
 import { rulesOf } from '../../core/rules/listing.ts';
-import { numbered } from '../../core/scenario/cast.ts';
 import { LOAD_DEFAULTS } from '../../core/scenario/defaults.ts';
-import type { FieldKind } from '../../core/scenario/fields.ts';
-import type { ScenarioJson } from '../../core/scenario/json-schema.ts';
-import { isRecord } from '../../core/scenario/json-values.ts';
-import { MAX_CLIENTS } from '../../core/scenario/limits.ts';
-import { usersOf } from '../../core/scenario/option-fit.ts';
-import { SYSTEM_CHOICES } from '../../core/scenario/repair-line.ts';
-import { matchName } from '../../core/scenario/repair-value.ts';
 import {
-  FAULT_SHAPES,
+  FAULT_SYNTAX,
   MODEL_FIELDS,
   NETWORK_FIELDS,
   OPTION_FIELDS,
   STROKE_FIELDS,
-} from '../../core/scenario/shapes.ts';
-import { toJson } from '../../core/scenario/to-json.ts';
+} from '../../core/scenario/fault-syntax.ts';
+import type { ScenarioJson } from '../../core/scenario/json/json-schema.ts';
+import { isRecord } from '../../core/scenario/json/json-values.ts';
+import { toJson } from '../../core/scenario/json/to-json.ts';
+import { MAX_CLIENTS } from '../../core/scenario/limits.ts';
+import { SYSTEM_CHOICES } from '../../core/scenario/repair/repair-line.ts';
+import { matchName } from '../../core/scenario/repair/repair-value.ts';
+import type { FieldKind } from '../../core/scenario/text/fields.ts';
+import { numbered } from '../../core/scenario/validate/cast.ts';
+import { usersOf } from '../../core/scenario/validate/option-fit.ts';
 import { offeredTexts } from '../../core/sim/changes/rule-changes.ts';
 import type { Simulation } from '../../core/sim/engine/handle.ts';
 import { resolveOptions } from '../../core/sim/engine/resolve-options.ts';
@@ -130,7 +130,7 @@ type FaultJson = Readonly<Record<string, Json | undefined>>;
 function ofFaults(run: Subject, { faults = [] }: ScenarioJson): readonly Setting[] {
   return faults.flatMap((typed, index) => {
     const fault: FaultJson = typed;
-    const { fields, lasting } = FAULT_SHAPES[typed.kind];
+    const { fields, lasting } = FAULT_SYNTAX[typed.kind];
     const what = withNames(run, [typed.kind, fault.process].filter(Boolean).join(' '));
     const setting = (
       key: string,

@@ -48,8 +48,8 @@ function trialsOf({ scenario, protocol }: Simulation, conditions: readonly strin
     const other = advance(start, 2 * at, TRIAL_WORK);
     const met = other.scenario.faults
       .slice(scenario.faults.length)
-      .flatMap(({ staged: { condition = '', cue } = {} }) =>
-        cue ? [[condition, { at: cue.at, step: stepAfter(other.trace, cue.event) }] as const] : [],
+      .flatMap(({ staged: { condition = '', met } = {} }) =>
+        met ? [[condition, { at: met.at, step: stepAfter(other.trace, met.event) }] as const] : [],
       );
     return new Map(met);
   });

@@ -1,6 +1,6 @@
 /** The choices on the timeline that links and pictures keep. */
 
-import type { LinkView } from '../../core/scenario/link-view.ts';
+import type { LinkView } from '../../core/scenario/link/link-view.ts';
 import type { Micros } from '../../core/sim/scenario.ts';
 import type { ClockKind } from '../../core/sim/trace/logical-clock.ts';
 import type { Selection } from './selection.ts';

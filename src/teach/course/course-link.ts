@@ -1,7 +1,7 @@
 /** A whole map as the part of an address after `#/course/`. */
 import { fail, type Result } from '../../core/base/result.ts';
-import { packCode } from '../../core/scenario/packing.ts';
-import { unpackCode } from '../../core/scenario/unpacking.ts';
+import { packCode } from '../../core/scenario/link/packing.ts';
+import { unpackCode } from '../../core/scenario/link/unpacking.ts';
 import { type Course, MAX_COURSE_BYTES, printCourse } from './course.ts';
 import { parseCourse } from './parse-course.ts';
 

@@ -5,7 +5,7 @@ import { fail, ok, type Problem, type Result } from '../../core/base/result.ts';
 import { quote, unknownWord } from '../../core/base/sentences.ts';
 import { isLongerThan } from '../../core/base/utf8.ts';
 import { MAX_NOTES_LENGTH, MAX_PROBLEMS, MAX_TITLE_LENGTH } from '../../core/scenario/limits.ts';
-import { unwrap } from '../../core/scenario/unwrap.ts';
+import { unwrap } from '../../core/scenario/repair/unwrap.ts';
 import {
   type Chapter,
   COURSE_VERSION,

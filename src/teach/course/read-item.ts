@@ -2,9 +2,9 @@
 import { fail, ok, type Result } from '../../core/base/result.ts';
 import { quote } from '../../core/base/sentences.ts';
 import { MAX_LINK_BYTES } from '../../core/scenario/limits.ts';
-import { fitsInLink } from '../../core/scenario/link.ts';
-import { splitView } from '../../core/scenario/link-view.ts';
-import { LINK_START, repairPath } from '../../core/scenario/repair-link.ts';
+import { fitsInLink } from '../../core/scenario/link/link.ts';
+import { splitView } from '../../core/scenario/link/link-view.ts';
+import { LINK_START, repairPath } from '../../core/scenario/repair/repair-link.ts';
 import { asHashLink } from '../page-links.ts';
 import { type Item, itemAddress } from './course.ts';
 

@@ -4,12 +4,12 @@
  */
 import { fail, ok, type Problem, type Result } from '../../core/base/result.ts';
 import { isLongerThan } from '../../core/base/utf8.ts';
-import { CUSTOM } from '../../core/scenario/code.ts';
-import { tooLong, type Warn } from '../../core/scenario/exact-text.ts';
 import { MAX_JSON_BYTES } from '../../core/scenario/limits.ts';
-import { printText } from '../../core/scenario/print.ts';
+import { decodeLink, isLink, remarksOn } from '../../core/scenario/link/read-link.ts';
 import { formatProblems } from '../../core/scenario/problems.ts';
-import { decodeLink, isLink, remarksOn } from '../../core/scenario/read-link.ts';
+import { CUSTOM } from '../../core/scenario/text/code.ts';
+import { tooLong, type Warn } from '../../core/scenario/text/exact-text.ts';
+import { printText } from '../../core/scenario/text/print.ts';
 import { parseScenario } from '../../core/scenario/text-or-json.ts';
 import { asWritten } from '../../core/sim/as-written.ts';
 import type { ProtocolDefinition } from '../../core/sim/protocol.ts';

@@ -1,5 +1,5 @@
 /** A big idea as a lesson without questions, which gives it a presentation, slides and a handout. */
-import { printText } from '../../core/scenario/print.ts';
+import { printText } from '../../core/scenario/text/print.ts';
 import type { Lesson, LessonStep } from '../lesson/lesson.ts';
 import { type LoadedRun, loadRun } from './load-run.ts';
 import { ourIdeas } from './our-ideas.ts';

@@ -1,8 +1,8 @@
 /** Turns a run of an idea's page into a scenario. */
 import { assert, present } from '../../core/base/assert.ts';
 import { valueOrThrow } from '../../core/base/result.ts';
-import { editText } from '../../core/scenario/edit-text.ts';
-import { parseText } from '../../core/scenario/text.ts';
+import { editText } from '../../core/scenario/text/edit-text.ts';
+import { parseText } from '../../core/scenario/text/text.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
 import { load, loaded } from '../../protocols/loading.ts';
 import type { IdeaRun } from './idea.ts';

@@ -1,5 +1,5 @@
 import { linesOf } from '../../core/base/lines.ts';
-import { unwrap } from '../../core/scenario/unwrap.ts';
+import { unwrap } from '../../core/scenario/repair/unwrap.ts';
 
 /** More than a greeting and a code fence take before a lesson's first line. */
 const HEAD_LENGTH = 4096;

@@ -2,7 +2,7 @@
 
 import { present } from '../../core/base/assert.ts';
 import { valueOrThrow } from '../../core/base/result.ts';
-import { editText } from '../../core/scenario/edit-text.ts';
+import { editText } from '../../core/scenario/text/edit-text.ts';
 import { asMeant, readRun } from '../../core/sim/define/runs.ts';
 import type { GalleryRun } from '../../core/sim/protocol/presentation.ts';
 import { FAILURE_KINDS, type Failure, parseFailure } from './failure.ts';

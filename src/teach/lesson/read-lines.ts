@@ -1,7 +1,7 @@
 /** The lines of a lesson's file, parted into steps, and these into fields and text. */
 import { type Field as AnyField, type FieldSyntax, type KeyValue, splitFields } from '../../core/base/fields.ts';
 import { linesOf } from '../../core/base/lines.ts';
-import { isRule } from '../../core/scenario/unwrap.ts';
+import { isRule } from '../../core/scenario/repair/unwrap.ts';
 
 /** Between two steps. */
 export const STEP_MARK = '---';

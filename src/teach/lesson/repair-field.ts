@@ -3,7 +3,7 @@
 import { repairQuery } from '../../core/scenario/query/query-words.ts';
 import { readEvent } from '../../core/scenario/query/read-events.ts';
 import { readCondition, readValue } from '../../core/scenario/query/read-query.ts';
-import { plain, repairDurations, withoutPunctuation } from '../../core/scenario/repair-value.ts';
+import { plain, repairDurations, withoutPunctuation } from '../../core/scenario/repair/repair-value.ts';
 import { readDuration } from '../../core/scenario/units.ts';
 import { asHashLink } from '../page-links.ts';
 import { KEYS, type Key, LOOSE_FIELD } from './read-lines.ts';

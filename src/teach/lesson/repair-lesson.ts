@@ -3,7 +3,7 @@ import type { Problem } from '../../core/base/result.ts';
 import { closest, quote } from '../../core/base/sentences.ts';
 import { repairQuery } from '../../core/scenario/query/query-words.ts';
 import { readCondition } from '../../core/scenario/query/read-query.ts';
-import { isRule, unwrap } from '../../core/scenario/unwrap.ts';
+import { isRule, unwrap } from '../../core/scenario/repair/unwrap.ts';
 import { FIELD, KEYS, type Key, type Part, STEP_MARK } from './read-lines.ts';
 import { hasLookValue, type LooseField, looseField, repairFieldValue } from './repair-field.ts';
 

@@ -1,6 +1,6 @@
 /** The run that a step shows: its own, an edit of the one before, or that one as it is. */
 import { fail, ok, type Result } from '../../core/base/result.ts';
-import { editText } from '../../core/scenario/edit-text.ts';
+import { editText } from '../../core/scenario/text/edit-text.ts';
 import type { Lesson, RunSource } from './lesson.ts';
 
 /** The text of a run of the gallery, by its path `raft/start-up`. */

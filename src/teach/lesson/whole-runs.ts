@@ -4,7 +4,7 @@
  */
 import { diffLines } from '../../core/base/line-diff.ts';
 import { fail, ok, type Result } from '../../core/base/result.ts';
-import { editText } from '../../core/scenario/edit-text.ts';
+import { editText } from '../../core/scenario/text/edit-text.ts';
 import type { Lesson, LessonStep, RunSource, Task } from './lesson.ts';
 import { type GalleryText, runTextAt, sourceText } from './step-run.ts';
 

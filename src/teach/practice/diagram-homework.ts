@@ -2,10 +2,10 @@
 
 import * as strings from '#strings/practice-diagram.ts';
 import { fail, ok, type Result } from '../../core/base/result.ts';
-import { parseExactText } from '../../core/scenario/exact-text.ts';
-import { packCode } from '../../core/scenario/packing.ts';
-import { printText } from '../../core/scenario/print.ts';
-import { unpackCode } from '../../core/scenario/unpacking.ts';
+import { packCode } from '../../core/scenario/link/packing.ts';
+import { unpackCode } from '../../core/scenario/link/unpacking.ts';
+import { parseExactText } from '../../core/scenario/text/exact-text.ts';
+import { printText } from '../../core/scenario/text/print.ts';
 import { advance, begin, type Simulation } from '../../core/sim/engine/simulation.ts';
 import type { Mark } from '../../core/sim/mark.ts';
 import type { ProtocolDefinition } from '../../core/sim/protocol.ts';

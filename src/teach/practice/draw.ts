@@ -2,9 +2,9 @@
 
 import { assert, present, unreachable } from '../../core/base/assert.ts';
 import type { Pieces } from '../../core/base/pieces.ts';
-import type { ExamKind } from '../../core/sim/protocol/exam.ts';
-import type { QuestionKind } from '../../core/sim/protocol/practice.ts';
-import { type DecisionKind, isExam, type PictureKind } from '../../core/sim/protocol/practice.ts';
+import type { ExamKind } from '../../core/questions/exam.ts';
+import type { QuestionKind } from '../../core/questions/practice.ts';
+import { type DecisionKind, isExam, type PictureKind } from '../../core/questions/practice.ts';
 import type { ProtocolDefinition } from '../../core/sim/protocol.ts';
 import { RandomSource } from '../../core/sim/random-source.ts';
 import { hash } from '../../core/sim/randomness.ts';

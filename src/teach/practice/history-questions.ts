@@ -5,7 +5,7 @@ import type { Pieces } from '../../core/base/pieces.ts';
 import { asSentence } from '../../core/base/words.ts';
 import { checkHistory } from '../../core/check/check-history.ts';
 import { type Point, violatedBy } from '../../core/check/verdict.ts';
-import type { PictureKind } from '../../core/sim/protocol/practice.ts';
+import type { PictureKind } from '../../core/questions/practice.ts';
 import type { ProtocolDefinition } from '../../core/sim/protocol.ts';
 import type { Scenario } from '../../core/sim/scenario.ts';
 import type { Operation } from '../../core/sim/trace/trace-event.ts';

@@ -3,7 +3,7 @@
 import { title as diagramTitle } from '#strings/practice-diagram.ts';
 import { present } from '../../core/base/assert.ts';
 import type { Pieces } from '../../core/base/pieces.ts';
-import type { QuestionKind } from '../../core/sim/protocol/practice.ts';
+import type { QuestionKind } from '../../core/questions/practice.ts';
 import type { ProtocolDefinition } from '../../core/sim/protocol.ts';
 import { RandomSource } from '../../core/sim/random-source.ts';
 import { hash } from '../../core/sim/randomness.ts';

@@ -1,8 +1,8 @@
 /** A random scenario from a setting. Homework depends on every draw in here: see docs/dev/rules.md before a change. */
 
 import { valueOrThrow } from '../../core/base/result.ts';
-import { parseText } from '../../core/scenario/text.ts';
-import type { RandomFault, Setting } from '../../core/sim/protocol/practice.ts';
+import type { RandomFault, Setting } from '../../core/questions/practice.ts';
+import { parseText } from '../../core/scenario/text/text.ts';
 import type { ProtocolDefinition } from '../../core/sim/protocol.ts';
 import type { RandomSource } from '../../core/sim/random-source.ts';
 import type { Fault, Request, Scenario } from '../../core/sim/scenario.ts';

@@ -1,8 +1,8 @@
 /** The topics that have practice, each loaded when it is needed. */
 
 import { present } from '../../core/base/assert.ts';
-import type { QuestionKind } from '../../core/sim/protocol/practice.ts';
-import { isExam, isOffered } from '../../core/sim/protocol/practice.ts';
+import type { QuestionKind } from '../../core/questions/practice.ts';
+import { isExam, isOffered } from '../../core/questions/practice.ts';
 import type { ProtocolDefinition } from '../../core/sim/protocol.ts';
 import { load } from '../../protocols/loading.ts';
 import { currentId, protocolIds } from '../../protocols/registry.ts';

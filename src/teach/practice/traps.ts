@@ -1,6 +1,6 @@
 /** The mistakes that steer the draw. A released kind keeps those of its release, and so homework keeps its questions. */
 
-import type { QuestionKind } from '../../core/sim/protocol/practice.ts';
+import type { QuestionKind } from '../../core/questions/practice.ts';
 import type { ProtocolDefinition } from '../../core/sim/protocol.ts';
 import type { Mistake } from './question.ts';
 import released from './released-traps.json';

@@ -6,7 +6,7 @@ import { newState } from '../../core/sim/engine/simulation-state.ts';
 import { nextAt, startAll, step } from '../../core/sim/engine/step.ts';
 import type { ProtocolDefinition } from '../../core/sim/protocol.ts';
 import type { ProcessId, Scenario } from '../../core/sim/scenario.ts';
-import { setStage } from '../../core/sim/staging/stage.ts';
+import { attachResolver } from '../../core/sim/staging/resolver.ts';
 import { unresolved } from '../../core/sim/staging/written.ts';
 import type { ProcessEvent } from '../../core/sim/statechart/machine.ts';
 import { Trace } from '../../core/sim/trace/trace.ts';
@@ -43,7 +43,7 @@ export function* watch(scenario: Scenario, protocol: ProtocolDefinition, mistake
   const writer = Trace.empty(scenario.processes, scenario.clients).extend();
   // In a scenario with `rules`, a process that a mistake leaves without a next step halts.
   const state = newState(unresolved(mistaken ? { ...scenario, rules: {} } : scenario), protocol, writer);
-  setStage(state, protocol);
+  attachResolver(state, protocol);
   const steps: Step[] = [];
   startAll(state);
   while (nextAt(state) <= scenario.duration && state.events <= (mistaken?.first ?? Infinity)) {

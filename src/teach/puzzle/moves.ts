@@ -4,7 +4,7 @@ import { shows } from '../../analysis/verify/to-scenario.ts';
 import type { Move } from '../../core/hand/offers.ts';
 import { holdAt, movesIn, nextRequest, type Played, STEP } from '../../core/hand/play.ts';
 import { withNextRequestAt } from '../../core/hand/room-for-moves.ts';
-import { printOperation } from '../../core/scenario/print.ts';
+import { printOperation } from '../../core/scenario/text/print.ts';
 import { unchanged } from '../../core/sim/changes/rule-changes.ts';
 import { runToEnd, type Simulation } from '../../core/sim/engine/simulation.ts';
 import type { Fault, Scenario, TrueTime } from '../../core/sim/scenario.ts';

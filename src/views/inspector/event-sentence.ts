@@ -3,7 +3,7 @@
 import * as strings from '#strings/events.ts';
 import { unreachable } from '../../core/base/assert.ts';
 import { abridged, lengthText, signed } from '../../core/base/words.ts';
-import { printFaultLine } from '../../core/scenario/print.ts';
+import { printFaultLine } from '../../core/scenario/text/print.ts';
 import { isTransportStep } from '../../core/sim/network/transport/steps.ts';
 import { promptNamed } from '../../core/sim/protocol/runtime.ts';
 import type { ProtocolDefinition } from '../../core/sim/protocol.ts';

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { failureIn, RANK } from '../../../src/analysis/explore/breaking/blame.ts';
 import { createBreaker, findLeads } from '../../../src/analysis/explore/breaking/search.ts';
-import { printText } from '../../../src/core/scenario/print.ts';
+import { printText } from '../../../src/core/scenario/text/print.ts';
 import { exploreScenario } from '../../../src/node/api/explore.ts';
 import { openText } from '../../../src/node/api/open-scenario.ts';
 import { outcomeOf } from '../../../src/story/outcome/outcome.ts';

@@ -6,7 +6,7 @@ import { ADDABLE, type SeedSpace, sizeOf, tryOf } from '../../../src/analysis/ex
 import { storyOf } from '../../../src/analysis/explore/story.ts';
 import type { Found } from '../../../src/analysis/explore/target.ts';
 import { hitIn, targetsOf } from '../../../src/analysis/explore/target.ts';
-import { printText } from '../../../src/core/scenario/print.ts';
+import { printText } from '../../../src/core/scenario/text/print.ts';
 import { runToEnd } from '../../../src/core/sim/engine/simulation.ts';
 import { protocols } from '../../../src/protocols/catalog.ts';
 import { scenarioOf, whole } from '../../laws/run.ts';

@@ -5,7 +5,7 @@ import { coverageOf } from '../../../src/analysis/verify/coverage.ts';
 import type { Limits } from '../../../src/analysis/verify/search.ts';
 import { readyTask } from '../../../src/analysis/verify/task.ts';
 import { searchAll } from '../../../src/analysis/verify/together.ts';
-import { printText } from '../../../src/core/scenario/print.ts';
+import { printText } from '../../../src/core/scenario/text/print.ts';
 import { broken, open, run } from '../../sandbox/run-code.ts';
 
 const LIMITS: Limits = { timeouts: 3, crashes: 0, duplicates: 0, losses: 0, depth: 100, states: 200_000 };

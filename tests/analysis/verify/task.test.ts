@@ -13,7 +13,7 @@ import {
   scenarioToSearch,
 } from '../../../src/app/tools/find-failure/settings.ts';
 import { present } from '../../../src/core/base/assert.ts';
-import { printText } from '../../../src/core/scenario/print.ts';
+import { printText } from '../../../src/core/scenario/text/print.ts';
 import { scenarioOf } from '../../laws/run.ts';
 
 const LIMITS: Limits = { timeouts: 0, crashes: 0, duplicates: 0, losses: 0, depth: 100, states: 1_000_000 };

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { checkVerifiable } from '../../../src/analysis/verify/needs-time.ts';
 import { type Limits, Search } from '../../../src/analysis/verify/search.ts';
 import { toScenario } from '../../../src/analysis/verify/to-scenario.ts';
-import { printText } from '../../../src/core/scenario/print.ts';
+import { printText } from '../../../src/core/scenario/text/print.ts';
 import { parseScenario } from '../../../src/core/scenario/text-or-json.ts';
 import { advance, begin } from '../../../src/core/sim/engine/simulation.ts';
 import type { ProtocolDefinition } from '../../../src/core/sim/protocol.ts';

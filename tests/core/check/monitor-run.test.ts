@@ -2,7 +2,7 @@ import '../../../src/protocols/catalog.ts'; // completes the gallery
 import { describe, expect, it } from 'vitest';
 import { checkHistory } from '../../../src/core/check/check-history.ts';
 import { linearizabilityMonitor } from '../../../src/core/check/monitor.ts';
-import { parseText } from '../../../src/core/scenario/text.ts';
+import { parseText } from '../../../src/core/scenario/text/text.ts';
 import { runToEnd } from '../../../src/core/sim/engine/simulation.ts';
 import type { ProtocolDefinition } from '../../../src/core/sim/protocol.ts';
 import { raft } from '../../../src/protocols/raft/index.ts';

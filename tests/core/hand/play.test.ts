@@ -2,8 +2,8 @@
 import { describe, expect, it } from 'vitest';
 import { branchesOf, withLine } from '../../../src/core/hand/branches.ts';
 import { holdAt, STEP } from '../../../src/core/hand/play.ts';
-import { printText } from '../../../src/core/scenario/print.ts';
-import { parseText } from '../../../src/core/scenario/text.ts';
+import { printText } from '../../../src/core/scenario/text/print.ts';
+import { parseText } from '../../../src/core/scenario/text/text.ts';
 import { runToEnd } from '../../../src/core/sim/engine/simulation.ts';
 import { catalog } from '../../../src/protocols/catalog.ts';
 import { loadFor } from '../../../src/protocols/load-for.ts';

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { atOnce } from '../../../src/core/base/at-once.ts';
-import { parseJson } from '../../../src/core/scenario/from-json.ts';
-import { printText } from '../../../src/core/scenario/print.ts';
-import { toJson } from '../../../src/core/scenario/to-json.ts';
+import { parseJson } from '../../../src/core/scenario/json/from-json.ts';
+import { toJson } from '../../../src/core/scenario/json/to-json.ts';
+import { printText } from '../../../src/core/scenario/text/print.ts';
 import { decisionsAt } from '../../../src/core/sim/engine/decisions.ts';
 import { advance, amend, begin, runToEnd } from '../../../src/core/sim/engine/simulation.ts';
 import { verify } from '../../../src/node/api/index.ts';

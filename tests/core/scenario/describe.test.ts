@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { describeFault } from '../../../src/core/scenario/describe.ts';
-import { parseText } from '../../../src/core/scenario/text.ts';
+import { parseText } from '../../../src/core/scenario/text/text.ts';
 import { fakeCatalog } from '../../support/fake-protocol.ts';
 
 describe('a fault in words', () => {

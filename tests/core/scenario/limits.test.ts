@@ -1,12 +1,12 @@
 import { describe, expect, it, vi } from 'vitest';
 import { isLongerThan } from '../../../src/core/base/utf8.ts';
-import { parseJson } from '../../../src/core/scenario/from-json.ts';
-import { encodeLink, fitsInLink } from '../../../src/core/scenario/link.ts';
-import { printText } from '../../../src/core/scenario/print.ts';
+import { parseJson } from '../../../src/core/scenario/json/from-json.ts';
+import { toJson } from '../../../src/core/scenario/json/to-json.ts';
+import { encodeLink, fitsInLink } from '../../../src/core/scenario/link/link.ts';
+import { decodeLink, textOfLink } from '../../../src/core/scenario/link/read-link.ts';
 import { formatProblem } from '../../../src/core/scenario/problems.ts';
-import { decodeLink, textOfLink } from '../../../src/core/scenario/read-link.ts';
+import { printText } from '../../../src/core/scenario/text/print.ts';
 import { parseScenario } from '../../../src/core/scenario/text-or-json.ts';
-import { toJson } from '../../../src/core/scenario/to-json.ts';
 import { fakeCatalog, fakeProtocol } from '../../support/fake-protocol.ts';
 
 const KIB = 1024;

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { parseJson } from '../../../src/core/scenario/from-json.ts';
-import { encodeLink } from '../../../src/core/scenario/link.ts';
+import { parseJson } from '../../../src/core/scenario/json/from-json.ts';
+import { toJson } from '../../../src/core/scenario/json/to-json.ts';
+import { encodeLink } from '../../../src/core/scenario/link/link.ts';
+import { decodeLink } from '../../../src/core/scenario/link/read-link.ts';
 import { normalScenario } from '../../../src/core/scenario/normal.ts';
-import { printText } from '../../../src/core/scenario/print.ts';
 import { formatProblems } from '../../../src/core/scenario/problems.ts';
-import { decodeLink } from '../../../src/core/scenario/read-link.ts';
+import { printText } from '../../../src/core/scenario/text/print.ts';
 import { parseScenario } from '../../../src/core/scenario/text-or-json.ts';
-import { toJson } from '../../../src/core/scenario/to-json.ts';
 import { traceHash } from '../../../src/core/sim/trace/trace-json.ts';
 import { catalog } from '../../../src/protocols/catalog.ts';
 import { nameOf, withNames } from '../../../src/story/names.ts';

@@ -1,12 +1,12 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { parseJson } from '../../../src/core/scenario/from-json.ts';
-import { encodeLink, fitsInLink } from '../../../src/core/scenario/link.ts';
-import { printText } from '../../../src/core/scenario/print.ts';
-import { decodeLink } from '../../../src/core/scenario/read-link.ts';
-import { parseText } from '../../../src/core/scenario/text.ts';
+import { parseJson } from '../../../src/core/scenario/json/from-json.ts';
+import { toJson } from '../../../src/core/scenario/json/to-json.ts';
+import { encodeLink, fitsInLink } from '../../../src/core/scenario/link/link.ts';
+import { decodeLink } from '../../../src/core/scenario/link/read-link.ts';
+import { printText } from '../../../src/core/scenario/text/print.ts';
+import { parseText } from '../../../src/core/scenario/text/text.ts';
 import { parseScenario } from '../../../src/core/scenario/text-or-json.ts';
-import { toJson } from '../../../src/core/scenario/to-json.ts';
 import { fakeCatalog, fakeProtocol } from '../../support/fake-protocol.ts';
 import { scenarioArbitrary } from '../../support/scenario-arbitrary.ts';
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { parseJson } from '../../../src/core/scenario/from-json.ts';
-import { decodeLink } from '../../../src/core/scenario/read-link.ts';
-import { parseText } from '../../../src/core/scenario/text.ts';
+import { parseJson } from '../../../src/core/scenario/json/from-json.ts';
+import { decodeLink } from '../../../src/core/scenario/link/read-link.ts';
+import { parseText } from '../../../src/core/scenario/text/text.ts';
 import { UPGRADES, type Upgrade, upgradeText } from '../../../src/core/scenario/upgrades.ts';
 import { fakeCatalog } from '../../support/fake-protocol.ts';
 

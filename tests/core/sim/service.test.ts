@@ -1,7 +1,7 @@
 /** Servers that take time, random arrivals and the long tail. */
 import { describe, expect, it } from 'vitest';
 import { takeOver } from '../../../src/core/hand/play.ts';
-import { printText } from '../../../src/core/scenario/print.ts';
+import { printText } from '../../../src/core/scenario/text/print.ts';
 import { eventsOfKind } from '../../../src/core/sim/define/work.ts';
 import { beginLean } from '../../../src/core/sim/engine/lean.ts';
 import { advance, amend, runToEnd, type Simulation } from '../../../src/core/sim/engine/simulation.ts';

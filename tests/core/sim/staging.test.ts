@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { scenarioFields } from '../../../src/core/scenario/plain-scenario.ts';
-import { printFaultLine } from '../../../src/core/scenario/print.ts';
+import { printFaultLine } from '../../../src/core/scenario/text/print.ts';
 import { runToEnd, worldAt } from '../../../src/core/sim/engine/simulation.ts';
 import { tellUnmade, whyNotStaged } from '../../../src/story/staging/tell-staged.ts';
 import { scenarioOf } from '../../laws/run.ts';

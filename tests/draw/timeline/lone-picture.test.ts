@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { centreOf } from '../../../src/core/base/geometry.ts';
-import { printText } from '../../../src/core/scenario/print.ts';
+import { printText } from '../../../src/core/scenario/text/print.ts';
 import { xOf } from '../../../src/draw/timeline/scale.ts';
 import { galleryRun, runText } from '../../support/gallery-run.ts';
 import { timelineOf } from '../../support/timeline.ts';

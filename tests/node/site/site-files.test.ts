@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { pathOfRoute } from '../../../src/core/scenario/page-path.ts';
+import { pathOfRoute } from '../../../src/core/scenario/link/page-path.ts';
 import { openScenario } from '../../../src/node/api/open-scenario.ts';
 import { runScenario } from '../../../src/node/api/simulate.ts';
 import { readBaseAddress } from '../../../src/node/site/base-address.ts';

@@ -1,6 +1,6 @@
 /** A control plane that is made to suspect a server which is up. */
 import { describe, expect, it } from 'vitest';
-import { parseText } from '../../../src/core/scenario/text.ts';
+import { parseText } from '../../../src/core/scenario/text/text.ts';
 import { runToEnd, type Simulation } from '../../../src/core/sim/engine/simulation.ts';
 import { catalog } from '../../../src/protocols/catalog.ts';
 import { chains, definition } from './chain-run.ts';

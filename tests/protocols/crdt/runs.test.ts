@@ -1,7 +1,7 @@
 /** The claims in random storms, and what the gallery's runs say. To hunt: `LIGHTCONE_RUNS=3000`. */
 
 import { expect, it } from 'vitest';
-import { parseText } from '../../../src/core/scenario/text.ts';
+import { parseText } from '../../../src/core/scenario/text/text.ts';
 import { statesIn } from '../../../src/core/sim/define.ts';
 import { worldAt } from '../../../src/core/sim/engine/simulation.ts';
 import { drawWithin } from '../../../src/core/sim/randomness.ts';

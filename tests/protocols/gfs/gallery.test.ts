@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { parseText } from '../../../src/core/scenario/text.ts';
+import { parseText } from '../../../src/core/scenario/text/text.ts';
 import { explainRun } from '../../../src/node/api/explain.ts';
 import { catalog } from '../../../src/protocols/catalog.ts';
 import { galleryOf, galleryRun, runText } from '../../support/gallery-run.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { atOnce } from '../../../src/core/base/at-once.ts';
-import { parseText } from '../../../src/core/scenario/text.ts';
+import { parseText } from '../../../src/core/scenario/text/text.ts';
 import type { Simulation } from '../../../src/core/sim/engine/simulation.ts';
 import { catalog } from '../../../src/protocols/catalog.ts';
 import { LEVELS } from '../../../src/protocols/isolation/algorithm/options.ts';

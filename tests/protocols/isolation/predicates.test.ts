@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { parseText } from '../../../src/core/scenario/text.ts';
+import { parseText } from '../../../src/core/scenario/text/text.ts';
 import { draw } from '../../../src/core/sim/define.ts';
 import { catalog } from '../../../src/protocols/catalog.ts';
 import { LEVELS } from '../../../src/protocols/isolation/algorithm/options.ts';

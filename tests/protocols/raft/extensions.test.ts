@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { parseText } from '../../../src/core/scenario/text.ts';
+import { parseText } from '../../../src/core/scenario/text/text.ts';
 import { worldAt } from '../../../src/core/sim/engine/simulation.ts';
 import { statechartOf } from '../../../src/core/sim/statechart/statechart.ts';
 import { catalog } from '../../../src/protocols/catalog.ts';

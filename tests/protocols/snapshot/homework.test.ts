@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { parseText } from '../../../src/core/scenario/text.ts';
+import { parseText } from '../../../src/core/scenario/text/text.ts';
 import type { Simulation } from '../../../src/core/sim/engine/simulation.ts';
 import { catalog } from '../../../src/protocols/catalog.ts';
 import { topicFiles } from '../../../src/protocols/topics.ts';

@@ -6,8 +6,8 @@ import { explainRun } from '../../../src/node/api/explain.ts';
 import { explain } from '../../../src/node/api/index.ts';
 import { faultMap } from '../../../src/story/map/fault-map.ts';
 import { planMap } from '../../../src/story/map/plan.ts';
+import { samplePlaces } from '../../../src/story/map/sample-places.ts';
 import { spansOf } from '../../../src/story/map/spans.ts';
-import { sweep } from '../../../src/story/map/sweep.ts';
 import { tellExtent, tellMap } from '../../../src/story/map/tell-map.ts';
 import { lightcone } from '../../node/cli/lightcone.ts';
 import { textOf as codeText, run as runCode } from '../../sandbox/run-code.ts';
@@ -19,13 +19,13 @@ const spansIn = (map) => map.rows.flatMap(({ spans }) => spans);
 const gradesOf = (run) =>
   new Set(atOnce(faultMap(run, 'crash')).rows.flatMap(({ samples }) => samples.map(({ grade }) => grade)));
 
-describe('a sweep', () => {
+describe('sampling', () => {
   const places = Array.from({ length: 1000 }, (_, from) => ({ from, to: from + 1 }));
   function* tryPlace({ from }) {
     yield;
     return { kind: from < 337 ? 'stuck' : 'none', grade: from < 337 ? 'stuck' : 'fine', topic: '', cost: 1 };
   }
-  const spansWith = (budget) => spansOf(atOnce(sweep(places, tryPlace, { budget })), { from: 0, to: 1000 });
+  const spansWith = (budget) => spansOf(atOnce(samplePlaces(places, tryPlace, { budget })), { from: 0, to: 1000 });
 
   it('finds a border exactly', () => {
     expect(spansWith(100).map(({ to }) => to)).toEqual([337, 1000]);

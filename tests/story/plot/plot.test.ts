@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { TEMPLATES } from '../../../src/app/document/catalog/templates/templates.ts';
 import { printValues, readValues } from '../../../src/app/player/plot/menus.ts';
-import { encodeLink } from '../../../src/core/scenario/link.ts';
-import { printText } from '../../../src/core/scenario/print.ts';
+import { encodeLink } from '../../../src/core/scenario/link/link.ts';
+import { printText } from '../../../src/core/scenario/text/print.ts';
 import { openScenario } from '../../../src/node/api/open-scenario.ts';
 import { tellPremise } from '../../../src/story/plot/premise.ts';
 import { plotCsv, rowsOf } from '../../../src/story/plot/rows.ts';

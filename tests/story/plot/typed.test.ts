@@ -1,7 +1,7 @@
 /** Measures and `vary` lines as people type them. */
 
 import { describe, expect, it } from 'vitest';
-import { printText } from '../../../src/core/scenario/print.ts';
+import { printText } from '../../../src/core/scenario/text/print.ts';
 import { drawPlot } from '../../../src/draw/plot/draw-plot.ts';
 import { sweep } from '../../../src/node/api/index.ts';
 import { openScenario } from '../../../src/node/api/open-scenario.ts';

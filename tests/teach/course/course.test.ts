@@ -2,9 +2,9 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { decodeText } from '../../../src/core/base/decode-text.ts';
-import { packCode } from '../../../src/core/scenario/packing.ts';
+import { packCode } from '../../../src/core/scenario/link/packing.ts';
 import { formatProblem } from '../../../src/core/scenario/problems.ts';
-import { repairPath } from '../../../src/core/scenario/repair-link.ts';
+import { repairPath } from '../../../src/core/scenario/repair/repair-link.ts';
 import { kindOf } from '../../../src/interop/file-kind.ts';
 import {
   type Course,

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { NO_PROGRESS } from '../../../src/app/document/open/lesson-progress.ts';
 import { countLessons, detailsOf } from '../../../src/app/pages/courses/item-details.ts';
 import { progressKey } from '../../../src/app/tools/lessons/stored-progress.ts';
-import { packCode } from '../../../src/core/scenario/packing.ts';
+import { packCode } from '../../../src/core/scenario/link/packing.ts';
 import type { Chapter, Item } from '../../../src/teach/course/course.ts';
 import { ourCourses } from '../../../src/teach/course/our-courses.ts';
 import { ourLessons } from '../../../src/teach/lesson/our-lessons.ts';

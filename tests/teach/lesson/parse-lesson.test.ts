@@ -1,8 +1,8 @@
 /** The file of a lesson: read, written back, and what is said where it is wrong. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { editText } from '../../../src/core/scenario/edit-text.ts';
 import { formatProblem } from '../../../src/core/scenario/problems.ts';
+import { editText } from '../../../src/core/scenario/text/edit-text.ts';
 import { LEVELS, type Lesson, type LessonStep, PARTS, type RunSource } from '../../../src/teach/lesson/lesson.ts';
 import { blocksOf } from '../../../src/teach/lesson/markup.ts';
 import { parseLesson } from '../../../src/teach/lesson/parse-lesson.ts';

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { atOnce } from '../../../src/core/base/at-once.ts';
 import { versionOf } from '../../../src/core/rules/rule.ts';
-import { printText } from '../../../src/core/scenario/print.ts';
-import { parseText } from '../../../src/core/scenario/text.ts';
+import { printText } from '../../../src/core/scenario/text/print.ts';
+import { parseText } from '../../../src/core/scenario/text/text.ts';
 import { decisionsAt } from '../../../src/core/sim/engine/decisions.ts';
 import { runToEnd } from '../../../src/core/sim/engine/simulation.ts';
 import { questionPicture } from '../../../src/media/practice/question-picture.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { encodeLink } from '../../../src/core/scenario/link.ts';
+import { encodeLink } from '../../../src/core/scenario/link/link.ts';
 import { openText } from '../../../src/node/api/open-scenario.ts';
 import { readExercise } from '../../../src/teach/grade/exercise.ts';
 import { asPuzzle } from '../../../src/teach/puzzle/as-puzzle.ts';

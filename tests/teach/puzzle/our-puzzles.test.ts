@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { PUZZLES } from '../../../src/app/document/catalog/puzzles/our-puzzles.ts';
-import { encodeLink } from '../../../src/core/scenario/link.ts';
+import { encodeLink } from '../../../src/core/scenario/link/link.ts';
 import { drawWithin } from '../../../src/core/sim/randomness.ts';
 import { keyOf, withRules } from '../../../src/teach/puzzle/moves.ts';
 import { solve } from '../../../src/teach/puzzle/solve.ts';

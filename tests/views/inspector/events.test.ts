@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { parseText } from '../../../src/core/scenario/text.ts';
+import { parseText } from '../../../src/core/scenario/text/text.ts';
 import { runToEnd } from '../../../src/core/sim/engine/simulation.ts';
 import { scanned } from '../../../src/core/sim/trace/scan.ts';
 import { raft } from '../../../src/protocols/raft/index.ts';

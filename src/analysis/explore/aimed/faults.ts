@@ -1,6 +1,6 @@
 /** Faults that are aimed at one event: at the process that has just acted, or at the messages that it has just sent. */
 import { unreachable } from '../../../core/base/assert.ts';
-import { wrongLink } from '../../../core/scenario/cast.ts';
+import { wrongLink } from '../../../core/scenario/validate/cast.ts';
 import type { RandomSource } from '../../../core/sim/random-source.ts';
 import type { Address, Fault, Micros, ProcessId, Scenario, TrueTime } from '../../../core/sim/scenario.ts';
 import type { AddableKind } from '../space.ts';

@@ -1,6 +1,6 @@
 /** Decides after each event of a try whether a fault follows. The name is Jepsen's. */
 import { present } from '../../../core/base/assert.ts';
-import { boundedFrom, exclusionsOf } from '../../../core/scenario/check-model.ts';
+import { boundedFrom, exclusionsOf } from '../../../core/scenario/validate/check-model.ts';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
 import type { RandomSource } from '../../../core/sim/random-source.ts';
 import type { Micros, Scenario, TrueTime } from '../../../core/sim/scenario.ts';

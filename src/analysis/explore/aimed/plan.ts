@@ -1,5 +1,5 @@
 /** The choices that hold for a whole try. */
-import { boundedFrom } from '../../../core/scenario/check-model.ts';
+import { boundedFrom } from '../../../core/scenario/validate/check-model.ts';
 import type { ProtocolDefinition } from '../../../core/sim/protocol.ts';
 import type { RandomSource } from '../../../core/sim/random-source.ts';
 import type { Request, Scenario, TrueTime } from '../../../core/sim/scenario.ts';

@@ -1,8 +1,8 @@
 /** A try's initial scenario: another seed and, unless a claim depends on them, another size and workload. */
 
-import { namesOf } from '../../../core/scenario/cast.ts';
 import { withFittingOptions } from '../../../core/scenario/fitting-options.ts';
 import { MAX_DURATION } from '../../../core/scenario/limits.ts';
+import { namesOf } from '../../../core/scenario/validate/cast.ts';
 import { withPlainWork } from '../../../core/sim/as-written.ts';
 import { promptsOf } from '../../../core/sim/protocol/runtime.ts';
 import type { ProtocolDefinition } from '../../../core/sim/protocol.ts';

@@ -1,8 +1,8 @@
 /** The scenarios from which the search for a breaking run starts. */
 
 import { rulesOf } from '../../../core/rules/listing.ts';
-import { printText } from '../../../core/scenario/print.ts';
-import { parseText } from '../../../core/scenario/text.ts';
+import { printText } from '../../../core/scenario/text/print.ts';
+import { parseText } from '../../../core/scenario/text/text.ts';
 import { isSameRule } from '../../../core/sim/changes/rule-changes.ts';
 import type { ProtocolDefinition } from '../../../core/sim/protocol.ts';
 import type { Scenario } from '../../../core/sim/scenario.ts';

@@ -1,6 +1,6 @@
 /** The tries of the search for a breaking run: the user's run, kept runs, the gallery's runs, and random ones. */
 import { present } from '../../../core/base/assert.ts';
-import { printText } from '../../../core/scenario/print.ts';
+import { printText } from '../../../core/scenario/text/print.ts';
 import type { ProtocolDefinition } from '../../../core/sim/protocol.ts';
 import { RandomSource } from '../../../core/sim/random-source.ts';
 import type { Scenario } from '../../../core/sim/scenario.ts';

@@ -2,8 +2,9 @@
  * A staged run with a few small changes. A typed change often differs from the original only at a boundary, such as a
  * tie or an even number of processes, which the staged runs avoid and faults seldom produce.
  */
-import { namesOf } from '../../../core/scenario/cast.ts';
+
 import { MAX_DURATION } from '../../../core/scenario/limits.ts';
+import { namesOf } from '../../../core/scenario/validate/cast.ts';
 import type { ProtocolDefinition } from '../../../core/sim/protocol.ts';
 import type { RandomSource } from '../../../core/sim/random-source.ts';
 import type { Scenario } from '../../../core/sim/scenario.ts';

@@ -2,7 +2,7 @@
  * A chat previews an address by its path. So a page's path stays in the address only while the lab shows something of
  * that page. Leaving it at the start would look like a redirect to a search engine.
  */
-import { pathOfHash, routeOfPath } from '../../../core/scenario/page-path.ts';
+import { pathOfHash, routeOfPath } from '../../../core/scenario/link/page-path.ts';
 import { currentHash, currentPath, HAS_PAGES, pageAddress } from './page-address.ts';
 
 export function leaveUnrelatedPath(): void {

@@ -1,5 +1,5 @@
 /** The lab's root, and the route that the browser's address names. The entry uses this too. */
-import { hashAt } from '../../../core/scenario/page-path.ts';
+import { hashAt } from '../../../core/scenario/link/page-path.ts';
 
 /** The way from the loaded page to the root, such as `../../`. Only a site with pages has it. */
 const TO_ROOT = globalThis.document?.documentElement?.dataset.root;

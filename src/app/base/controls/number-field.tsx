@@ -1,7 +1,7 @@
 /** A number input. It applies a valid number on Enter or blur, and otherwise shows an error message. */
 import { useEffect, useId, useState } from 'react';
 import * as strings from '#strings/controls.ts';
-import { bareNumber, repairValue } from '../../../core/scenario/repair-value.ts';
+import { bareNumber, repairValue } from '../../../core/scenario/repair/repair-value.ts';
 import styles from '../../../views/ui/controls.module.css';
 
 interface NumberFieldProps {

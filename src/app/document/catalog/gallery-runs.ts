@@ -1,7 +1,7 @@
 /** Runs of the gallery by their path. */
 
 import { present } from '../../../core/base/assert.ts';
-import { parseExactText } from '../../../core/scenario/exact-text.ts';
+import { parseExactText } from '../../../core/scenario/text/exact-text.ts';
 import { asMeant } from '../../../core/sim/define/runs.ts';
 import type { GalleryRun } from '../../../core/sim/protocol/presentation.ts';
 import type { ProtocolDefinition } from '../../../core/sim/protocol.ts';

@@ -1,7 +1,7 @@
 /** Finds the gallery run that a scenario equals. */
 
-import { parseExactText } from '../../../core/scenario/exact-text.ts';
-import { printText } from '../../../core/scenario/print.ts';
+import { parseExactText } from '../../../core/scenario/text/exact-text.ts';
+import { printText } from '../../../core/scenario/text/print.ts';
 import { asMeant } from '../../../core/sim/define/runs.ts';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
 import type { GalleryRun } from '../../../core/sim/protocol/presentation.ts';

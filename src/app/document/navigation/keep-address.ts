@@ -1,4 +1,4 @@
-import { kindOfLink } from '../../../core/scenario/link-kind.ts';
+import { kindOfLink } from '../../../core/scenario/link/link-kind.ts';
 import { isSameScenario } from '../../../core/sim/staging/written.ts';
 import { currentHash } from '../../base/browser/page-address.ts';
 import { writeAddress } from '../open/current-run.ts';

@@ -1,6 +1,6 @@
 /** Ways to the workbench that start from a run, not from an address. */
 
-import { fitsInLink } from '../../../core/scenario/link.ts';
+import { fitsInLink } from '../../../core/scenario/link/link.ts';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
 import type { TrueTime } from '../../../core/sim/scenario.ts';
 import type { Subject } from '../../../store/side-by-side.ts';

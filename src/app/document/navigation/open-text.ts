@@ -1,7 +1,7 @@
 /** Opens a scenario's text as a new run: a template, or a file that somebody saved. */
 import * as strings from '#strings/code.ts';
 import type { Problem } from '../../../core/base/result.ts';
-import type { LinkView } from '../../../core/scenario/link-view.ts';
+import type { LinkView } from '../../../core/scenario/link/link-view.ts';
 import { parseScenario } from '../../../core/scenario/text-or-json.ts';
 import { loadFor } from '../../../protocols/load-for.ts';
 import { loaded, protocolOf, taskOf } from '../../../protocols/loading.ts';

@@ -1,7 +1,7 @@
 /** The kinds of page. */
 
 import type { Problem } from '../../../core/base/result.ts';
-import type { LinkFailure } from '../../../core/scenario/read-link.ts';
+import type { LinkFailure } from '../../../core/scenario/link/read-link.ts';
 import type { ManualPlace } from '../../../prose/manual-address.ts';
 import type { OpenedRun } from '../catalog/gallery-runs.ts';
 

@@ -1,6 +1,6 @@
 /** Edits that are not in the browser's database yet. They are tracked synchronously, because the page may close first. */
-import { VERSION } from '../../../core/scenario/json-schema.ts';
-import { printText } from '../../../core/scenario/print.ts';
+import { VERSION } from '../../../core/scenario/json/json-schema.ts';
+import { printText } from '../../../core/scenario/text/print.ts';
 import type { ProtocolDefinition } from '../../../core/sim/protocol.ts';
 import type { Scenario, TrueTime } from '../../../core/sim/scenario.ts';
 import { isSameScenario } from '../../../core/sim/staging/written.ts';

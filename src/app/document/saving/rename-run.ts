@@ -2,7 +2,7 @@
 
 import { rename } from '#strings/notices.ts';
 import { MAX_TITLE_LENGTH } from '../../../core/scenario/limits.ts';
-import { printText } from '../../../core/scenario/print.ts';
+import { printText } from '../../../core/scenario/text/print.ts';
 import { protocolOf } from '../../../protocols/loading.ts';
 import { setTitle } from '../../../store/edits.ts';
 import { getOpen } from '../open/open.ts';

@@ -1,7 +1,7 @@
 /** Reopens a saved run in the workbench. */
 import { fail, ok, type Result } from '../../../core/base/result.ts';
-import { VERSION } from '../../../core/scenario/json-schema.ts';
-import type { LinkFailure } from '../../../core/scenario/read-link.ts';
+import { VERSION } from '../../../core/scenario/json/json-schema.ts';
+import type { LinkFailure } from '../../../core/scenario/link/read-link.ts';
 import type { TrueTime } from '../../../core/sim/scenario.ts';
 import { protocolOf } from '../../../protocols/loading.ts';
 import { newId } from '../../base/browser/new-id.ts';

@@ -1,8 +1,8 @@
 /** Parses a saved run's text. A text that does not parse is returned with its problems, and never lost. */
 
 import { fail, type Result } from '../../../core/base/result.ts';
-import { printText } from '../../../core/scenario/print.ts';
-import { decodeLink, type LinkFailure, textOfLink } from '../../../core/scenario/read-link.ts';
+import { decodeLink, type LinkFailure, textOfLink } from '../../../core/scenario/link/read-link.ts';
+import { printText } from '../../../core/scenario/text/print.ts';
 import { parseScenario } from '../../../core/scenario/text-or-json.ts';
 import { upgradeText } from '../../../core/scenario/upgrades.ts';
 import type { Scenario } from '../../../core/sim/scenario.ts';

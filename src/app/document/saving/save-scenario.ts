@@ -1,5 +1,5 @@
 /** Downloads the current scenario as a file. */
-import { printText } from '../../../core/scenario/print.ts';
+import { printText } from '../../../core/scenario/text/print.ts';
 import { save } from '../../base/browser/download.ts';
 import { session } from '../session/session.ts';
 

@@ -1,6 +1,6 @@
 /** The session's run until one is opened, so that the page can start without any protocol's code. No page shows it. */
 import { assert } from '../../../core/base/assert.ts';
-import { parseExactText } from '../../../core/scenario/exact-text.ts';
+import { parseExactText } from '../../../core/scenario/text/exact-text.ts';
 import { defineProtocol } from '../../../core/sim/define/define-protocol.ts';
 import type { Session } from '../../../store/session.ts';
 

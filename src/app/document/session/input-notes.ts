@@ -1,7 +1,7 @@
 /** Notes about the link or the file that was opened last. */
 import { create } from 'zustand';
 import type { Problem } from '../../../core/base/result.ts';
-import type { LinkDamage } from '../../../core/scenario/read-link.ts';
+import type { LinkDamage } from '../../../core/scenario/link/read-link.ts';
 
 export interface InputNotes {
   readonly damage?: LinkDamage | undefined;

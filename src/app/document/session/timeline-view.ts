@@ -1,6 +1,6 @@
 /** The reader's choices on the timeline, for links and pictures. */
 
-import type { LinkView } from '../../../core/scenario/link-view.ts';
+import type { LinkView } from '../../../core/scenario/link/link-view.ts';
 import { isSameScenario } from '../../../core/sim/staging/written.ts';
 import type { EventId } from '../../../core/sim/trace/trace-event.ts';
 import type { Session } from '../../../store/session.ts';

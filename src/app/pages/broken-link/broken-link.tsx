@@ -2,7 +2,7 @@
 import { useState } from 'react';
 import * as strings from '#strings/pages.ts';
 import type { Problem } from '../../../core/base/result.ts';
-import type { LinkFailure } from '../../../core/scenario/read-link.ts';
+import type { LinkFailure } from '../../../core/scenario/link/read-link.ts';
 import { parseScenario } from '../../../core/scenario/text-or-json.ts';
 import { loadFor } from '../../../protocols/load-for.ts';
 import { loaded, protocolOf } from '../../../protocols/loading.ts';

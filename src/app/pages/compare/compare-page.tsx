@@ -3,7 +3,7 @@
 import { useEffect, useMemo } from 'react';
 import { useStore } from 'zustand';
 import * as strings from '#strings/compare.ts';
-import { encodeLink } from '../../../core/scenario/link.ts';
+import { encodeLink } from '../../../core/scenario/link/link.ts';
 import { playheadOf } from '../../../store/playhead.ts';
 import {
   durationOf,

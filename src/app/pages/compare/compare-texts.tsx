@@ -5,7 +5,7 @@ import { useStore } from 'zustand';
 import * as strings from '#strings/compare.ts';
 import { diffLines, shortened } from '../../../core/base/line-diff.ts';
 import type { Problem } from '../../../core/base/result.ts';
-import { printText } from '../../../core/scenario/print.ts';
+import { printText } from '../../../core/scenario/text/print.ts';
 import { parseNewScenario } from '../../../core/scenario/text-or-json.ts';
 import { loadFor } from '../../../protocols/load-for.ts';
 import { loaded, protocolOf } from '../../../protocols/loading.ts';

@@ -5,7 +5,7 @@ import { type MouseEvent, type ReactNode, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import * as strings from '#strings/compare.ts';
 import { inTheEnd } from '#strings/inspector.ts';
-import { encodeLink, fitsInLink } from '../../../core/scenario/link.ts';
+import { encodeLink, fitsInLink } from '../../../core/scenario/link/link.ts';
 import { useTask } from '../../../scheduling/use-task.ts';
 import type { SideBySideStore, SideName } from '../../../store/side-by-side.ts';
 import { withNames } from '../../../story/names.ts';

@@ -4,7 +4,7 @@ import { useMemo, useRef, useState } from 'react';
 import * as strings from '#strings/courses.ts';
 import * as shareStrings from '#strings/share.ts';
 import { MAX_LINK_BYTES } from '../../../core/scenario/limits.ts';
-import { fitsInLink } from '../../../core/scenario/link.ts';
+import { fitsInLink } from '../../../core/scenario/link/link.ts';
 import type { Course } from '../../../teach/course/course.ts';
 import { packCourse } from '../../../teach/course/course-link.ts';
 import controls from '../../../views/ui/controls.module.css';

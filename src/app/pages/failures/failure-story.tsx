@@ -3,7 +3,7 @@
 import { Wrench } from 'lucide-react';
 import { type ReactNode, useRef, useState } from 'react';
 import * as strings from '#strings/failures.ts';
-import { encodeLink } from '../../../core/scenario/link.ts';
+import { encodeLink } from '../../../core/scenario/link/link.ts';
 import type { TrueTime } from '../../../core/sim/scenario.ts';
 import type { SideName } from '../../../store/side-by-side.ts';
 import { withNames } from '../../../story/names.ts';

@@ -1,7 +1,7 @@
 /** Loads what a famous failure needs, and starts its two runs. */
 
 import { useEffect, useState } from 'react';
-import { parseText } from '../../../core/scenario/text.ts';
+import { parseText } from '../../../core/scenario/text/text.ts';
 import { loadFor } from '../../../protocols/load-for.ts';
 import { loaded, protocolOf } from '../../../protocols/loading.ts';
 import {

@@ -1,6 +1,6 @@
 /** The player in a card of a topic or a failure. */
 import { type ReactNode, useEffect, useEffectEvent } from 'react';
-import { encodeLink } from '../../../core/scenario/link.ts';
+import { encodeLink } from '../../../core/scenario/link/link.ts';
 import { hasSameText } from '../../../store/lineage.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { FailureBoundary } from '../../base/controls/failure-boundary.tsx';

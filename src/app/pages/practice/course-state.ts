@@ -2,8 +2,8 @@
 
 import * as v from 'valibot';
 import { readJson } from '../../../core/base/read-json.ts';
-import { packCode } from '../../../core/scenario/packing.ts';
-import { unpackCode } from '../../../core/scenario/unpacking.ts';
+import { packCode } from '../../../core/scenario/link/packing.ts';
+import { unpackCode } from '../../../core/scenario/link/unpacking.ts';
 import { hash } from '../../../core/sim/randomness.ts';
 import { type HomeworkRecord, recordSchema } from '../../tools/class-answers/stored-homework.ts';
 

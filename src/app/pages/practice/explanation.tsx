@@ -2,7 +2,7 @@
 
 import { rule } from '#strings/practice.ts';
 import * as strings from '#strings/practice-page.ts';
-import { encodeLink } from '../../../core/scenario/link.ts';
+import { encodeLink } from '../../../core/scenario/link/link.ts';
 import { answerWords } from '../../../teach/practice/answers.ts';
 import type { Mistake, Question } from '../../../teach/practice/question.ts';
 import { langOf } from '../../../views/ui/english-only.tsx';

@@ -1,7 +1,7 @@
 /** Every list of topics or of kinds has the exam questions first, and then the short ones. */
 
 import * as strings from '#strings/practice-page.ts';
-import { isExam, type QuestionKind } from '../../../core/sim/protocol/practice.ts';
+import { isExam, type QuestionKind } from '../../../core/questions/practice.ts';
 import { contents, type ProtocolContents } from '../../../teach/contents.ts';
 
 interface Group<Member> {

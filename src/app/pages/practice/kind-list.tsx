@@ -3,7 +3,7 @@
 import { Fragment } from 'react';
 import * as strings from '#strings/practice-page.ts';
 import { mastered } from '#strings/to-practice.ts';
-import { isOffered } from '../../../core/sim/protocol/practice.ts';
+import { isOffered } from '../../../core/questions/practice.ts';
 import { ALL_SHORT, practiceAddress, teachAddress } from '../../../teach/practice/addresses.ts';
 import { isMastered, MASTERY, type Marks, streakOf } from '../../../teach/practice/mastery.ts';
 import { listedKinds, type PracticeTopic } from '../../../teach/practice/topics.ts';

@@ -1,6 +1,6 @@
 /** The last marks for each kind of question, stored in this browser under `topic/kind`. */
 
-import { isRecord } from '../../../core/scenario/json-values.ts';
+import { isRecord } from '../../../core/scenario/json/json-values.ts';
 import { isMastered, MASTERY, type Marks } from '../../../teach/practice/mastery.ts';
 import { readStored, type StoredFormat, writeStored } from '../../base/browser/storage.ts';
 

@@ -5,7 +5,7 @@ import * as strings from '#strings/practice-page.ts';
 import { practice, practiceOf } from '#strings/to-practice.ts';
 import { present } from '../../../core/base/assert.ts';
 import type { Pieces } from '../../../core/base/pieces.ts';
-import { isExam, type QuestionKind } from '../../../core/sim/protocol/practice.ts';
+import { isExam, type QuestionKind } from '../../../core/questions/practice.ts';
 import { useTask } from '../../../scheduling/use-task.ts';
 import { type Drawn, practiceAddress, questionAddress } from '../../../teach/practice/addresses.ts';
 import { scoreOf } from '../../../teach/practice/answers.ts';

@@ -3,7 +3,7 @@
 import { useEffect, useMemo, useState } from 'react';
 import * as strings from '#strings/practice-exam.ts';
 import * as pageStrings from '#strings/practice-page.ts';
-import { encodeLink } from '../../../core/scenario/link.ts';
+import { encodeLink } from '../../../core/scenario/link/link.ts';
 import { stepListOf } from '../../../teach/practice/exam/sheet.ts';
 import { toldIn } from '../../../teach/practice/exam/tell-step.ts';
 import type { Marking, Review } from '../../../teach/practice/question.ts';

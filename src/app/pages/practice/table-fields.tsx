@@ -1,6 +1,6 @@
 /** Tables to fill in. Afterwards each wrong cell shows what is right. */
 
-import type { StateCell, StateTable } from '../../../core/sim/protocol/exam.ts';
+import type { StateCell, StateTable } from '../../../core/questions/exam.ts';
 import { type AskedCell, askedCells, cellKey, cellText } from '../../../teach/practice/exam/cells.ts';
 import controls from '../../../views/ui/controls.module.css';
 import exam from './exam.module.css';

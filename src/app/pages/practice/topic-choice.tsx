@@ -2,7 +2,7 @@
 
 import { useRef, useState } from 'react';
 import * as strings from '#strings/practice-page.ts';
-import { isOffered } from '../../../core/sim/protocol/practice.ts';
+import { isOffered } from '../../../core/questions/practice.ts';
 import { type HomeworkPart, MAX_HOMEWORK } from '../../../teach/practice/addresses.ts';
 import { defaultKinds, loadPractice, type PracticeTopic } from '../../../teach/practice/topics.ts';
 import controls from '../../../views/ui/controls.module.css';

@@ -2,8 +2,8 @@
 import { useEffect, useState } from 'react';
 import { compareInDetail } from '#strings/failures.ts';
 import * as strings from '#strings/gallery.ts';
-import { encodeLink } from '../../../core/scenario/link.ts';
-import type { LinkView } from '../../../core/scenario/link-view.ts';
+import { encodeLink } from '../../../core/scenario/link/link.ts';
+import type { LinkView } from '../../../core/scenario/link/link-view.ts';
 import { withNames } from '../../../story/names.ts';
 import type { Idea } from '../../../teach/idea/idea.ts';
 import { type LoadedRun, loadRun } from '../../../teach/idea/load-run.ts';

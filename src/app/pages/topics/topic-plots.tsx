@@ -5,7 +5,7 @@ import { runNotLoaded } from '#strings/gallery.ts';
 import * as strings from '#strings/plot.ts';
 import { present } from '../../../core/base/assert.ts';
 import { valueOrThrow } from '../../../core/base/result.ts';
-import { parseExactText } from '../../../core/scenario/exact-text.ts';
+import { parseExactText } from '../../../core/scenario/text/exact-text.ts';
 import { load, loaded, protocolOf } from '../../../protocols/loading.ts';
 import { type ReadyPlot, readyPlots } from '../../../protocols/ready-plots.ts';
 import { idsIn } from '../../../protocols/registry.ts';

@@ -1,6 +1,6 @@
 /** The listing of a topic's algorithm. `#/topic/raft/rule-up-to-date` opens the page at a rule. */
 import * as strings from '#strings/listing.ts';
-import { withView } from '../../../core/scenario/link-view.ts';
+import { withView } from '../../../core/scenario/link/link-view.ts';
 import { contents, type TopicContents } from '../../../teach/contents.ts';
 import { EnglishOnly, langOf } from '../../../views/ui/english-only.tsx';
 import layout from '../layout/cards.module.css';

@@ -5,7 +5,7 @@ import { type ReactNode, useEffect, useState } from 'react';
 import { flushSync } from 'react-dom';
 import { guide } from '#strings/inspector.ts';
 import * as strings from '#strings/pages.ts';
-import { encodeLink } from '../../../core/scenario/link.ts';
+import { encodeLink } from '../../../core/scenario/link/link.ts';
 import { runTitle } from '../../../story/title.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { lazy } from '../../../views/ui/lazy.tsx';

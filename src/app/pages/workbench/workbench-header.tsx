@@ -4,7 +4,7 @@ import { Redo2, Undo2 } from 'lucide-react';
 import { useState } from 'react';
 import { rename } from '#strings/notices.ts';
 import * as strings from '#strings/shell.ts';
-import { CUSTOM } from '../../../core/scenario/code.ts';
+import { CUSTOM } from '../../../core/scenario/text/code.ts';
 import { setTitle } from '../../../store/edits.ts';
 import { shownTitle } from '../../../story/title.ts';
 import controls from '../../../views/ui/controls.module.css';

@@ -2,9 +2,9 @@
 import * as v from 'valibot';
 import * as strings from '#strings/your-runs.ts';
 import { fail, ok, type Result } from '../../../core/base/result.ts';
-import { VERSION } from '../../../core/scenario/json-schema.ts';
+import { VERSION } from '../../../core/scenario/json/json-schema.ts';
 import { MAX_DURATION, MAX_JSON_BYTES, MAX_TITLE_LENGTH } from '../../../core/scenario/limits.ts';
-import { printText } from '../../../core/scenario/print.ts';
+import { printText } from '../../../core/scenario/text/print.ts';
 import { kindOf } from '../../../interop/file-kind.ts';
 import { refusalOf } from '../../../interop/foreign-formats.ts';
 import { protocolOf } from '../../../protocols/loading.ts';

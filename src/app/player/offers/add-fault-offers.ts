@@ -1,7 +1,7 @@
 /** The targets that "Add a fault" offers for each kind of fault. */
 import * as strings from '#strings/popover.ts';
-import { wrongLink } from '../../../core/scenario/cast.ts';
-import { FAULT_SHAPES } from '../../../core/scenario/shapes.ts';
+import { FAULT_SYNTAX } from '../../../core/scenario/fault-syntax.ts';
+import { wrongLink } from '../../../core/scenario/validate/cast.ts';
 import type { Fault, Micros, ProcessId, Scenario } from '../../../core/sim/scenario.ts';
 import { withNames } from '../../../story/names.ts';
 import { type EditPoint, faultOffer, type Offer, SLOW_BY } from './offer.ts';
@@ -32,7 +32,7 @@ export interface NewFault {
 export const USUAL = { loss: 0.3, skew: 200_000, driftPpm: 200_000 } as const;
 
 export function canEnd(kind: NewFault['kind'], { model }: Scenario): boolean {
-  return FAULT_SHAPES[kind].lasting && !(kind === 'crash' && model.process === 'crash-stop');
+  return FAULT_SYNTAX[kind].lasting && !(kind === 'crash' && model.process === 'crash-stop');
 }
 
 export function newFaultOffers(point: EditPoint, { kind, length, from, side }: NewFault): readonly Offer[] {

@@ -2,7 +2,7 @@
 
 import * as strings from '#strings/popover.ts';
 import { lengthText } from '../../../core/base/words.ts';
-import { boundedFrom } from '../../../core/scenario/check-model.ts';
+import { boundedFrom } from '../../../core/scenario/validate/check-model.ts';
 import type { ProcessId } from '../../../core/sim/scenario.ts';
 import { type ClockChange, type ClockFault, usualJump } from '../../../story/clocks/clock-change.ts';
 import { type NamedRun, nameOf } from '../../../story/names.ts';

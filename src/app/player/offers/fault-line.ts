@@ -1,8 +1,8 @@
 /** Prints and parses a single fault as one line of scenario text. */
 import * as strings from '#strings/popover.ts';
 import { fail, ok, type Result } from '../../../core/base/result.ts';
-import { printText } from '../../../core/scenario/print.ts';
-import { parseText } from '../../../core/scenario/text.ts';
+import { printText } from '../../../core/scenario/text/print.ts';
+import { parseText } from '../../../core/scenario/text/text.ts';
 import type { Fault, Scenario } from '../../../core/sim/scenario.ts';
 import { session } from '../../document/session/session.ts';
 

@@ -26,7 +26,7 @@ export function fixedWordings(run: Simulation, fault: Fault): readonly Wording[]
     return [wording(strings.fixTheMessage, { line: without(plain, 'until') })];
   const { afterEvent } = fault;
   const timed = {
-    ...withoutIt(startingAt(line, fault.at), fault.staged.cue),
+    ...withoutIt(startingAt(line, fault.at), fault.staged.met),
     ...(afterEvent !== undefined && { afterEvent }),
   };
   const ends = endingOf(line);

@@ -1,8 +1,8 @@
 /** The operations that a client can be asked to start. */
 import * as strings from '#strings/popover.ts';
-import { countOperations } from '../../../core/scenario/check-workload.ts';
-import { printOperation, printText } from '../../../core/scenario/print.ts';
+import { printOperation, printText } from '../../../core/scenario/text/print.ts';
 import { parseScenario } from '../../../core/scenario/text-or-json.ts';
+import { countOperations } from '../../../core/scenario/validate/check-workload.ts';
 import type { ProcessId, Scenario } from '../../../core/sim/scenario.ts';
 import { addRequest } from '../../../store/setting-edits.ts';
 import { withNames } from '../../../story/names.ts';

@@ -2,7 +2,7 @@
 
 import { useMemo } from 'react';
 import * as strings from '#strings/what-if.ts';
-import { encodeLink } from '../../../core/scenario/link.ts';
+import { encodeLink } from '../../../core/scenario/link/link.ts';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
 import { playheadOf } from '../../../store/playhead.ts';
 import { mapFaultOf, mapFigureId } from '../../../story/map/map-figure.ts';

@@ -1,7 +1,7 @@
 /** The measures and settings that a run's plot offers, and a setting's values as one line. */
 
 import * as strings from '#strings/plot.ts';
-import { readWord } from '../../../core/scenario/words.ts';
+import { readWord } from '../../../core/scenario/text/words.ts';
 import type { Simulation } from '../../../core/sim/engine/handle.ts';
 import { namedQueries, readingsOf } from '../../../story/plot/metric.ts';
 import { type Subject, settingNamed, settingsOf } from '../../../story/plot/settings.ts';

@@ -3,7 +3,7 @@
 import { useState } from 'react';
 import * as strings from '#strings/popover.ts';
 import { lengthText } from '../../../core/base/words.ts';
-import { printFaultLine } from '../../../core/scenario/print.ts';
+import { printFaultLine } from '../../../core/scenario/text/print.ts';
 import type { Fault, TrueTime } from '../../../core/sim/scenario.ts';
 import { endOfNewFault } from '../../../story/view/view.ts';
 import controls from '../../../views/ui/controls.module.css';

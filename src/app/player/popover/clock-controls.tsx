@@ -3,7 +3,7 @@
 import { useState } from 'react';
 import * as strings from '#strings/popover.ts';
 import { lengthText, timeText } from '../../../core/base/words.ts';
-import { boundedFrom, MAX_DRIFT_PPM } from '../../../core/scenario/check-model.ts';
+import { boundedFrom, MAX_DRIFT_PPM } from '../../../core/scenario/validate/check-model.ts';
 import type { ProcessId } from '../../../core/sim/scenario.ts';
 import { isUnresolved } from '../../../core/sim/staging/written.ts';
 import styles from '../../../views/ui/controls.module.css';

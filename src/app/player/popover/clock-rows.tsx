@@ -1,7 +1,7 @@
 /** A slider and a number field, for a skew and for a drift. */
 
 import * as strings from '#strings/popover.ts';
-import { MAX_DRIFT_PPM } from '../../../core/scenario/check-model.ts';
+import { MAX_DRIFT_PPM } from '../../../core/scenario/validate/check-model.ts';
 import type { ProcessId } from '../../../core/sim/scenario.ts';
 import styles from '../../../views/ui/controls.module.css';
 import { NumberField } from '../../base/controls/number-field.tsx';

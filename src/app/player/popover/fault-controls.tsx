@@ -2,7 +2,7 @@
 
 import { useEffect, useId, useState } from 'react';
 import * as strings from '#strings/popover.ts';
-import { printFaultLine } from '../../../core/scenario/print.ts';
+import { printFaultLine } from '../../../core/scenario/text/print.ts';
 import { endOf } from '../../../core/sim/engine/script.ts';
 import type { Fault, Micros } from '../../../core/sim/scenario.ts';
 import { startingAt, without } from '../../../core/sim/staging/lines.ts';

@@ -1,6 +1,6 @@
 /** Measures a menu and the page around it, and places the menu again when its size changes. */
 import { useLayoutEffect, useState } from 'react';
-import { readAddress } from '../../../core/scenario/json-values.ts';
+import { readAddress } from '../../../core/scenario/json/json-values.ts';
 import { withNames } from '../../../story/names.ts';
 import type { Anchor } from '../../../views/intents.ts';
 import { session } from '../../document/session/session.ts';

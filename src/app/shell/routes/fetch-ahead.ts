@@ -22,6 +22,6 @@ export function fetchAhead(): void {
     import('../../../draw/scene/forms.ts'),
     import('../../player/frame/player.tsx'),
     !topic && (EMBEDDED ? importFrame() : importWorkbench()),
-    version && import('../../../core/scenario/read-link.ts'),
+    version && import('../../../core/scenario/link/read-link.ts'),
   ]);
 }

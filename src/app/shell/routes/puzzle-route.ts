@@ -1,6 +1,6 @@
 /** Redirects `#/puzzle/NAME` to the link of that puzzle's scenario. */
 import * as strings from '#strings/puzzles.ts';
-import { encodeLink } from '../../../core/scenario/link.ts';
+import { encodeLink } from '../../../core/scenario/link/link.ts';
 import { readExercise } from '../../../teach/grade/exercise.ts';
 import { PUZZLES } from '../../document/catalog/puzzles/our-puzzles.ts';
 import { brokenPage } from '../../document/open/page.ts';

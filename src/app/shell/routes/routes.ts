@@ -1,8 +1,8 @@
 /** The table of routes, and the steps of opening an address. */
 
 import * as strings from '#strings/shell.ts';
-import { kindOfLink } from '../../../core/scenario/link-kind.ts';
-import { repairPath } from '../../../core/scenario/repair-link.ts';
+import { kindOfLink } from '../../../core/scenario/link/link-kind.ts';
+import { repairPath } from '../../../core/scenario/repair/repair-link.ts';
 import { manualPlace } from '../../../prose/manual-address.ts';
 import { loadFor } from '../../../protocols/load-for.ts';
 import { currentId } from '../../../protocols/registry.ts';

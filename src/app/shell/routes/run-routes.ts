@@ -2,8 +2,8 @@
 
 import * as strings from '#strings/shell.ts';
 import { present } from '../../../core/base/assert.ts';
-import { encodeLink } from '../../../core/scenario/link.ts';
-import { splitView } from '../../../core/scenario/link-view.ts';
+import { encodeLink } from '../../../core/scenario/link/link.ts';
+import { splitView } from '../../../core/scenario/link/link-view.ts';
 import { isSameScenario } from '../../../core/sim/staging/written.ts';
 import { loaded, protocolOf, taskOf } from '../../../protocols/loading.ts';
 import { originOf } from '../../../story/origin.ts';
@@ -65,7 +65,7 @@ export async function savedRunRoute(
 
 export async function linkRoute(hash: string, isStart: boolean): Promise<Route> {
   const [{ decodeLink }, hasEarlierRuns] = await Promise.all([
-    import('../../../core/scenario/read-link.ts'),
+    import('../../../core/scenario/link/read-link.ts'),
     isStart && !EMBEDDED && mayHaveRuns(),
   ]);
   return () => {

@@ -5,8 +5,8 @@
 import { useCallback, useMemo } from 'react';
 import * as strings from '#strings/hand.ts';
 import type { Offer } from '../../../core/hand/offers.ts';
-import { readAddress } from '../../../core/scenario/json-values.ts';
-import { printOperation } from '../../../core/scenario/print.ts';
+import { readAddress } from '../../../core/scenario/json/json-values.ts';
+import { printOperation } from '../../../core/scenario/text/print.ts';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
 import type { World } from '../../../core/sim/world.ts';
 import type { Still } from '../../../draw/scene/still.ts';

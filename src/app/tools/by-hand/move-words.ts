@@ -3,7 +3,7 @@ import * as strings from '#strings/hand.ts';
 import type { Move, Offer } from '../../../core/hand/offers.ts';
 import type { Played } from '../../../core/hand/play.ts';
 import { describeFault } from '../../../core/scenario/describe.ts';
-import { printOperation } from '../../../core/scenario/print.ts';
+import { printOperation } from '../../../core/scenario/text/print.ts';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
 import type { Fault, MessageMove, ProcessId, Request } from '../../../core/sim/scenario.ts';
 import { findSend } from '../../../core/sim/trace/find-send.ts';

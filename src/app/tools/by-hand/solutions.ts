@@ -1,7 +1,7 @@
 /** Caches the open puzzle's shortest solutions, keyed by the moves already made. */
 import * as strings from '#strings/puzzles.ts';
 import type { Move } from '../../../core/hand/offers.ts';
-import { printText } from '../../../core/scenario/print.ts';
+import { printText } from '../../../core/scenario/text/print.ts';
 import { connectWorker } from '../../../scheduling/worker.ts';
 import { keyOf } from '../../../teach/puzzle/moves.ts';
 import type { Puzzle } from '../../../teach/puzzle/puzzle.ts';

@@ -1,5 +1,5 @@
 /** Which of our puzzles were solved in this browser. */
-import { isRecord } from '../../../core/scenario/json-values.ts';
+import { isRecord } from '../../../core/scenario/json/json-values.ts';
 import { readStored, type StoredFormat, writeStored } from '../../base/browser/storage.ts';
 
 const SOLVED: StoredFormat = { key: 'lightcone.puzzles', version: 1 };

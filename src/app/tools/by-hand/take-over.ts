@@ -74,7 +74,7 @@ export function goTo(at: TrueTime): void {
   session.seek(at);
   const { scenario } = session.getState().simulation;
   // The next move must see what this one has set off.
-  if ([...scenario.faults, ...scenario.workload].some((line) => line.staged?.cue && dueOf(line) === at + 1))
+  if ([...scenario.faults, ...scenario.workload].some((line) => line.staged?.met && dueOf(line) === at + 1))
     session.seek(at + 1);
   const hold = holdAt(scenario, at);
   if (hold === undefined) return;

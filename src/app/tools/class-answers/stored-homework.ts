@@ -1,7 +1,7 @@
 /** The answers to all homework, stored in this browser. */
 
 import * as v from 'valibot';
-import { isRecord } from '../../../core/scenario/json-values.ts';
+import { isRecord } from '../../../core/scenario/json/json-values.ts';
 import { partialSchema } from '../../../teach/answers/sheet-schema.ts';
 import { readStored, type StoredFormat, writeStored } from '../../base/browser/storage.ts';
 

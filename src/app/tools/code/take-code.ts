@@ -1,9 +1,9 @@
 /** Applies typed code as an edit of the current run. If the code has problems, they are returned and the run stays. */
 import * as strings from '#strings/code.ts';
 import type { Problem } from '../../../core/base/result.ts';
-import { CODE_MARK, normalCode } from '../../../core/scenario/code.ts';
-import { printSettings } from '../../../core/scenario/print.ts';
-import { parseText } from '../../../core/scenario/text.ts';
+import { CODE_MARK, normalCode } from '../../../core/scenario/text/code.ts';
+import { printSettings } from '../../../core/scenario/text/print.ts';
+import { parseText } from '../../../core/scenario/text/text.ts';
 import { begin } from '../../../core/sim/engine/simulation.ts';
 import type { Verdict } from '../../../core/sim/protocol/claims.ts';
 import type { Scenario } from '../../../core/sim/scenario.ts';

@@ -3,7 +3,7 @@ import type { EditorState } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
 import { type RefObject, useEffect, useMemo, useRef, useState } from 'react';
 import type { Problem } from '../../../core/base/result.ts';
-import { normalCode } from '../../../core/scenario/code.ts';
+import { normalCode } from '../../../core/scenario/text/code.ts';
 import type { Scenario } from '../../../core/sim/scenario.ts';
 import type { Trace } from '../../../core/sim/trace/trace.ts';
 import type { EventId } from '../../../core/sim/trace/trace-event.ts';

@@ -1,7 +1,7 @@
 /** All commands, for menus and the palette: those of `commands.ts`, and those that have no key. */
 
 import * as strings from '#strings/commands.ts';
-import { fitsInLink } from '../../../core/scenario/link.ts';
+import { fitsInLink } from '../../../core/scenario/link/link.ts';
 import { copyText } from '../../base/browser/clipboard.ts';
 import { applyTheme, nextTheme } from '../../base/browser/theme.ts';
 import { newAlgorithm } from '../../document/navigation/new-algorithm.ts';

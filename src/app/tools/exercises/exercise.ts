@@ -2,7 +2,7 @@
 
 import * as strings from '#strings/code.ts';
 import { ok, type Result } from '../../../core/base/result.ts';
-import { printSettings, printText } from '../../../core/scenario/print.ts';
+import { printSettings, printText } from '../../../core/scenario/text/print.ts';
 import { parseScenario } from '../../../core/scenario/text-or-json.ts';
 import type { Scenario } from '../../../core/sim/scenario.ts';
 import { isSameLine, isSameScenario } from '../../../core/sim/staging/written.ts';

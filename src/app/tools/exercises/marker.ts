@@ -1,6 +1,6 @@
 /** The page's side of `mark-worker.ts`. */
 
-import { printText } from '../../../core/scenario/print.ts';
+import { printText } from '../../../core/scenario/text/print.ts';
 import { connectWorker, type WorkerOptions } from '../../../scheduling/worker.ts';
 import type { Answer, Exercise } from '../../../teach/grade/exercise.ts';
 import type { Mark, Marking } from '../../../teach/grade/mark-answer.ts';

@@ -3,8 +3,8 @@
 import { useLayoutEffect, useRef } from 'react';
 import * as strings from '#strings/explore.ts';
 import type { Pieces } from '../../../core/base/pieces.ts';
-import { goalWarning } from '../../../core/scenario/goal-warning.ts';
-import { parseText } from '../../../core/scenario/text.ts';
+import { goalWarning } from '../../../core/scenario/hints/goal-warning.ts';
+import { parseText } from '../../../core/scenario/text/text.ts';
 import { runToEnd } from '../../../core/sim/engine/simulation.ts';
 import { loaded, protocolOf } from '../../../protocols/loading.ts';
 import { useTask } from '../../../scheduling/use-task.ts';

@@ -4,7 +4,7 @@ import { create } from 'zustand';
 import * as strings from '#strings/explore.ts';
 import { allowanceOf } from '../../../analysis/explore/space.ts';
 import { normalScenario } from '../../../core/scenario/normal.ts';
-import { printText } from '../../../core/scenario/print.ts';
+import { printText } from '../../../core/scenario/text/print.ts';
 import { withRules } from '../../../core/sim/changes/rule-changes.ts';
 import { misfitOf, withGoal, withoutGoal } from '../../../core/sim/goal/goal-situation.ts';
 import type { ProtocolDefinition } from '../../../core/sim/protocol.ts';

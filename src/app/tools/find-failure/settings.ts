@@ -4,11 +4,11 @@ import { aimedSpace, allowanceOf, isWhole, type Space } from '../../../analysis/
 import { safetyClaimsOf, type Target, targetNamed, targetsOf } from '../../../analysis/explore/target.ts';
 import type { Budget } from '../../../analysis/verify/actions.ts';
 import { present } from '../../../core/base/assert.ts';
-import { namesOf } from '../../../core/scenario/cast.ts';
-import { CUSTOM } from '../../../core/scenario/code.ts';
 import { withFittingOptions } from '../../../core/scenario/fitting-options.ts';
 import { plainScenario } from '../../../core/scenario/plain-scenario.ts';
-import { printText } from '../../../core/scenario/print.ts';
+import { CUSTOM } from '../../../core/scenario/text/code.ts';
+import { printText } from '../../../core/scenario/text/print.ts';
+import { namesOf } from '../../../core/scenario/validate/cast.ts';
 import { withPlainWork } from '../../../core/sim/as-written.ts';
 import { Requests } from '../../../core/sim/engine/requests.ts';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';

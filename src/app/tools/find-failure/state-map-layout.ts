@@ -17,7 +17,7 @@ export interface MapLayout {
   readonly levels: readonly (readonly number[])[];
 }
 
-const SWEEPS = 6;
+const PASSES = 6;
 const MARGIN = 18;
 /** Spacing in px, between levels and between the states of one level. */
 const [MIN_LEVEL_GAP, MAX_LEVEL_GAP] = [24, 140];
@@ -40,7 +40,7 @@ export function layoutMap({ states, edges }: StateGraph, availableWidth: number)
   return { width: 2 * MARGIN + steps * levelGap, height, radius: Math.min(gap * 0.34, 6), places, columns, levels };
 }
 
-/** The barycentre heuristic: sorts each level by the mean position of its states' neighbours, in alternating sweeps. */
+/** The barycentre heuristic: sorts each level by the mean position of its states' neighbours, in alternating passes. */
 function orderedLevels(states: StateGraph['states'], edges: StateGraph['edges']): readonly (readonly number[])[] {
   const depth = Math.max(...states.map(({ level }) => level));
   const levels: number[][] = Array.from({ length: depth + 1 }, () => []);
@@ -55,8 +55,8 @@ function orderedLevels(states: StateGraph['states'], edges: StateGraph['edges'])
     for (const [index, state] of members.entries()) heights[state] = index - (members.length - 1) / 2;
   };
   levels.forEach(spread);
-  for (let sweep = 0; sweep < SWEEPS; sweep += 1) {
-    const side = sweep % 2 === 0 ? -1 : 1;
+  for (let pass = 0; pass < PASSES; pass += 1) {
+    const side = pass % 2 === 0 ? -1 : 1;
     for (const members of side < 0 ? levels : [...levels].reverse()) {
       const barycentres = new Map(
         members.map((state) => [state, barycentreOf(state, side, states, neighbours, heights)]),

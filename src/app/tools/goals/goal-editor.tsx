@@ -1,7 +1,7 @@
 /** Edits a scenario's goal, on cards or as text. */
 import { type PropsWithChildren, useEffect, useEffectEvent, useMemo, useState } from 'react';
 import * as strings from '#strings/goal.ts';
-import { goalWarning } from '../../../core/scenario/goal-warning.ts';
+import { goalWarning } from '../../../core/scenario/hints/goal-warning.ts';
 import { type GoalNames, goalNames } from '../../../core/sim/goal/names.ts';
 import { readGoal } from '../../../core/sim/goal/read-goal.ts';
 import { useTask } from '../../../scheduling/use-task.ts';

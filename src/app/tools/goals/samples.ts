@@ -1,7 +1,7 @@
 /** The values of fields that the editors suggest. */
 
 import type { Pieces } from '../../../core/base/pieces.ts';
-import { sampleRuns } from '../../../core/scenario/field-samples.ts';
+import { sampleRuns } from '../../../core/scenario/validate/field-samples.ts';
 import { valueText } from '../../../core/sim/goal/print-value.ts';
 import { valueOfJson } from '../../../core/sim/goal/values.ts';
 import type { ProtocolDefinition } from '../../../core/sim/protocol.ts';

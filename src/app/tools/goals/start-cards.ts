@@ -3,11 +3,11 @@
 import * as strings from '#strings/goal.ts';
 import { own } from '../../../core/base/own.ts';
 import { fail, ok, type Result } from '../../../core/base/result.ts';
-import { CUSTOM } from '../../../core/scenario/code.ts';
-import { printField, readField } from '../../../core/scenario/fields.ts';
 import { normalEdit } from '../../../core/scenario/normal.ts';
-import { repairList } from '../../../core/scenario/repair-value.ts';
-import { isNoneWord } from '../../../core/scenario/words.ts';
+import { repairList } from '../../../core/scenario/repair/repair-value.ts';
+import { CUSTOM } from '../../../core/scenario/text/code.ts';
+import { printField, readField } from '../../../core/scenario/text/fields.ts';
+import { isNoneWord } from '../../../core/scenario/text/words.ts';
 import { firstSnapshot } from '../../../core/sim/goal/names.ts';
 import { valueText } from '../../../core/sim/goal/print-value.ts';
 import { valueOfJson } from '../../../core/sim/goal/values.ts';

@@ -2,7 +2,7 @@
 
 import { useMemo, useState } from 'react';
 import * as strings from '#strings/goal.ts';
-import { initialWarnings } from '../../../core/scenario/initial-spelling.ts';
+import { initialWarnings } from '../../../core/scenario/repair/initial-spelling.ts';
 import { withNames } from '../../../story/names.ts';
 import controls from '../../../views/ui/controls.module.css';
 import type { Card } from './card.ts';

@@ -1,5 +1,5 @@
 /** The summary at the top of the guide. */
-import { CUSTOM } from '../../../core/scenario/code.ts';
+import { CUSTOM } from '../../../core/scenario/text/code.ts';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
 
 /** In characters. A longer comment is documentation, not a summary. */

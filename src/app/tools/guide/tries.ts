@@ -5,8 +5,8 @@
 import * as strings from '#strings/guide.ts';
 import { isSame } from '../../../core/base/is-same.ts';
 import { fail, type Result } from '../../../core/base/result.ts';
-import { editText } from '../../../core/scenario/edit-text.ts';
-import { parseExactText } from '../../../core/scenario/exact-text.ts';
+import { editText } from '../../../core/scenario/text/edit-text.ts';
+import { parseExactText } from '../../../core/scenario/text/exact-text.ts';
 import { isWrittenAlike } from '../../../core/sim/as-written.ts';
 import { asMeant } from '../../../core/sim/define/runs.ts';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';

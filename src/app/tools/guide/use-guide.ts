@@ -1,6 +1,6 @@
 /** Hooks that give the guide its data about the current run. */
 import { useMemo } from 'react';
-import { parseExactText } from '../../../core/scenario/exact-text.ts';
+import { parseExactText } from '../../../core/scenario/text/exact-text.ts';
 import { isWrittenAlike } from '../../../core/sim/as-written.ts';
 import { asMeant } from '../../../core/sim/define/runs.ts';
 import type { GalleryRun } from '../../../core/sim/protocol/presentation.ts';

@@ -1,7 +1,7 @@
 /** Autosaves the lesson draft to the database of saved runs. */
 
 import { create } from 'zustand';
-import { VERSION } from '../../../core/scenario/json-schema.ts';
+import { VERSION } from '../../../core/scenario/json/json-schema.ts';
 import { MAX_TITLE_LENGTH } from '../../../core/scenario/limits.ts';
 import { currentHash } from '../../base/browser/page-address.ts';
 import { keep, UNSAVED_PREFIX } from '../../base/browser/storage.ts';

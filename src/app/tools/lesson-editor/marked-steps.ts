@@ -2,8 +2,8 @@
 
 import { atOnce } from '../../../core/base/at-once.ts';
 import { isSame } from '../../../core/base/is-same.ts';
-import { printText } from '../../../core/scenario/print.ts';
-import { parseText } from '../../../core/scenario/text.ts';
+import { printText } from '../../../core/scenario/text/print.ts';
+import { parseText } from '../../../core/scenario/text/text.ts';
 import type { Simulation } from '../../../core/sim/engine/handle.ts';
 import type { Mark } from '../../../core/sim/mark.ts';
 import type { Scenario } from '../../../core/sim/scenario.ts';

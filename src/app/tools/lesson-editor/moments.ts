@@ -2,8 +2,8 @@
 
 import * as strings from '#strings/lesson-editor.ts';
 import { timeText } from '../../../core/base/words.ts';
-import { printText } from '../../../core/scenario/print.ts';
-import { parseText } from '../../../core/scenario/text.ts';
+import { printText } from '../../../core/scenario/text/print.ts';
+import { parseText } from '../../../core/scenario/text/text.ts';
 import type { ProtocolDefinition } from '../../../core/sim/protocol.ts';
 import type { Scenario } from '../../../core/sim/scenario.ts';
 import { loaded, protocolOf } from '../../../protocols/loading.ts';

@@ -2,10 +2,10 @@
 import { loadLessonTexts } from '#language';
 import * as strings from '#strings/lessons.ts';
 import { fail, ok, type Problem, type Result } from '../../../core/base/result.ts';
-import type { Warn } from '../../../core/scenario/exact-text.ts';
 import { MAX_CODE_BYTES } from '../../../core/scenario/limits.ts';
-import { packCode } from '../../../core/scenario/packing.ts';
-import { unpackCode } from '../../../core/scenario/unpacking.ts';
+import { packCode } from '../../../core/scenario/link/packing.ts';
+import { unpackCode } from '../../../core/scenario/link/unpacking.ts';
+import type { Warn } from '../../../core/scenario/text/exact-text.ts';
 import { loadFor } from '../../../protocols/load-for.ts';
 import { currentId } from '../../../protocols/registry.ts';
 import { problemText } from '../../../store/in-english.ts';

@@ -3,8 +3,8 @@ import * as strings from '#strings/lesson-editor.ts';
 import { fail, ok, type Result } from '../../../core/base/result.ts';
 import { isLongerThan } from '../../../core/base/utf8.ts';
 import { MAX_CODE_BYTES } from '../../../core/scenario/limits.ts';
-import { fitsInLink } from '../../../core/scenario/link.ts';
-import { packCode } from '../../../core/scenario/packing.ts';
+import { fitsInLink } from '../../../core/scenario/link/link.ts';
+import { packCode } from '../../../core/scenario/link/packing.ts';
 import { addressOf } from './lessons.ts';
 
 /** An address that encodes the whole lesson, or an error message if it is too long. */

@@ -1,7 +1,7 @@
 /** Says what a task's solution changes in the step's run, one change to a line. */
 import * as strings from '#strings/lessons.ts';
 import { isSame } from '../../../core/base/is-same.ts';
-import { printSettings } from '../../../core/scenario/print.ts';
+import { printSettings } from '../../../core/scenario/text/print.ts';
 import { resolveOptions } from '../../../core/sim/engine/resolve-options.ts';
 import type { ProtocolDefinition } from '../../../core/sim/protocol.ts';
 import type { Scenario } from '../../../core/sim/scenario.ts';

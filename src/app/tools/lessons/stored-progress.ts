@@ -1,6 +1,6 @@
 /** The progress in all lessons, stored in this browser. */
 
-import { isRecord } from '../../../core/scenario/json-values.ts';
+import { isRecord } from '../../../core/scenario/json/json-values.ts';
 import { Fnv64 } from '../../../core/sim/trace/fnv.ts';
 import { currentId } from '../../../protocols/registry.ts';
 import { askToPersist } from '../../base/browser/persist.ts';

@@ -2,7 +2,7 @@
 
 import { create } from 'zustand';
 import { readJson } from '../../../core/base/read-json.ts';
-import { isRecord } from '../../../core/scenario/json-values.ts';
+import { isRecord } from '../../../core/scenario/json/json-values.ts';
 import type { Connection, Gradebook, Listener, Report } from './gradebook.ts';
 import { findScormApi, openScorm } from './scorm.ts';
 import { openSplice } from './splice.ts';

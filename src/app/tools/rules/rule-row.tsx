@@ -5,7 +5,7 @@ import * as strings from '#strings/rules.ts';
 import { timeText } from '../../../core/base/words.ts';
 import { printValue, tokensOf } from '../../../core/rules/print-rule.ts';
 import { type RuleDefinition, versionOf } from '../../../core/rules/rule.ts';
-import { ruleWarning } from '../../../core/scenario/rule-warning.ts';
+import { ruleWarning } from '../../../core/scenario/hints/rule-warning.ts';
 import { isSameRule } from '../../../core/sim/changes/rule-changes.ts';
 import type { Decision } from '../../../core/sim/engine/decisions.ts';
 import { isSameScenario } from '../../../core/sim/staging/written.ts';

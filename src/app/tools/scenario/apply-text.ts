@@ -2,7 +2,7 @@
 import * as strings from '#strings/scenario.ts';
 import type { Problem } from '../../../core/base/result.ts';
 import { normalScenario } from '../../../core/scenario/normal.ts';
-import { printText } from '../../../core/scenario/print.ts';
+import { printText } from '../../../core/scenario/text/print.ts';
 import { parseNewScenario } from '../../../core/scenario/text-or-json.ts';
 import { loadFor } from '../../../protocols/load-for.ts';
 import { loaded, protocolOf } from '../../../protocols/loading.ts';

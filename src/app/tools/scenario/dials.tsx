@@ -3,7 +3,7 @@
 import { ChartScatter } from 'lucide-react';
 import { useState } from 'react';
 import * as strings from '#strings/inspector.ts';
-import { ceilingOf, unmetNeed } from '../../../core/scenario/option-fit.ts';
+import { ceilingOf, unmetNeed } from '../../../core/scenario/validate/option-fit.ts';
 import type { OptionDefinition } from '../../../core/sim/protocol/options.ts';
 import { logFailure } from '../../../scheduling/scheduler.ts';
 import { setOption } from '../../../store/option-edits.ts';

@@ -1,6 +1,7 @@
 /** What may stand at the caret in a fault or a request. */
-import { FAULT_KINDS } from '../../../core/scenario/json-schema.ts';
-import { FAULT_SHAPES, FILTERING, STROKE_FIELDS } from '../../../core/scenario/shapes.ts';
+
+import { FAULT_SYNTAX, FILTERING, STROKE_FIELDS } from '../../../core/scenario/fault-syntax.ts';
+import { FAULT_KINDS } from '../../../core/scenario/json/json-schema.ts';
 import type { GoalNames } from '../../../core/sim/goal/names.ts';
 import type { ProtocolDefinition } from '../../../core/sim/protocol.ts';
 import type { FaultKind, Scenario } from '../../../core/sim/scenario.ts';
@@ -67,14 +68,14 @@ function inLine(line: string, words: LineWords): Found {
     options: plain(all.filter((one) => one.toLowerCase().startsWith(typed.toLowerCase()) && !isSet(one))),
   });
   if (typed === line) return offer(['when "']);
-  const [, cue, action = ''] = /^(@\S+|when +"(?:[^"\\]|\\.)*") +(?:every=\S+ +)?(.*)$/.exec(line) ?? [];
-  if (cue === undefined) return offer([]);
+  const [, start, action = ''] = /^(@\S+|when +"(?:[^"\\]|\\.)*") +(?:every=\S+ +)?(.*)$/.exec(line) ?? [];
+  if (start === undefined) return offer([]);
   const [verb = '', ...rest] = action.slice(0, action.length - typed.length).split(/ +/);
   if (rest.length === 0) return offer(verb === '' ? [...FAULT_KINDS, ...words.names.clients] : []);
   const kind = FAULT_KINDS.find((one) => one === verb);
-  if (kind === undefined) return offer(words.names.clients.includes(verb) ? inRequest(cue, rest, words) : []);
-  if (!FILTERING.includes(kind) || isAddress(rest[0] ?? '')) return offer(inFault(cue, kind, rest, words));
-  const settings = settingsOf(cue, kind, true);
+  if (kind === undefined) return offer(words.names.clients.includes(verb) ? inRequest(start, rest, words) : []);
+  if (!FILTERING.includes(kind) || isAddress(rest[0] ?? '')) return offer(inFault(start, kind, rest, words));
+  const settings = settingsOf(start, kind, true);
   if (rest.some((word) => settings.some((key) => word.startsWith(key)))) return offer(rest.at(-1) ? [] : settings);
   const selection = rest.slice(ordinalIn(rest[0] ?? '') ? 1 : 0).join(' ');
   const isWhole = inGoal(`send ${selection}`, words).options.some(({ text }) => text === 'and');
@@ -83,7 +84,7 @@ function inLine(line: string, words: LineWords): Found {
     : rest.length === 1
       ? ['first']
       : /\b(?:from|to) $/.test(selection)
-        ? itAfter(cue)
+        ? itAfter(start)
         : [];
   const found = inGoal(`send ${selection}${typed}`, words);
   const options = found.options.filter(({ text }) => !ONLY_IN_GOALS.test(text));
@@ -92,41 +93,50 @@ function inLine(line: string, words: LineWords): Found {
 
 /** Here and below, the last of `rest` is the part of its word before what is being typed, such as `S1/`. */
 function inFault(
-  cue: string,
+  start: string,
   kind: FaultKind,
   rest: readonly string[],
   { scenario, names }: LineWords,
 ): readonly string[] {
-  const { target, lasting } = FAULT_SHAPES[kind];
-  if (rest.length > 1 || target === 'nothing') return rest.at(-1) ? [] : settingsOf(cue, kind, lasting);
+  const { target, lasting } = FAULT_SYNTAX[kind];
+  if (rest.length > 1 || target === 'nothing') return rest.at(-1) ? [] : settingsOf(start, kind, lasting);
   if (target === 'message') return [];
-  const all = [...itAfter(cue), ...roleWords(names), ...scenario.processes, ...(kind === 'wipe' ? [] : names.clients)];
+  const all = [
+    ...itAfter(start),
+    ...roleWords(names),
+    ...scenario.processes,
+    ...(kind === 'wipe' ? [] : names.clients),
+  ];
   if (target === 'link' && rest[0] === '') return all.map((one) => `${one}->`);
   return target === 'groups' && rest[0] !== '' ? [REST, ...all] : all;
 }
 
-function inRequest(cue: string, rest: readonly string[], { scenario, protocol, names }: LineWords): readonly string[] {
+function inRequest(
+  start: string,
+  rest: readonly string[],
+  { scenario, protocol, names }: LineWords,
+): readonly string[] {
   const [op = ''] = rest;
   if (rest.length === 1) return op === '' ? (names.events.operation ?? []) : [];
   const servers = protocol.entryPoints?.(op, scenario) ?? [];
   const lacksKey = rest.length === 2 && protocol.operations.some((one) => one === op);
   if (lacksKey) return [];
-  if (rest.at(-1) === 'via=' && servers.length > 0) return [...servers, ...roleWords(names), ...itAfter(cue)];
-  return rest.at(-1) ? [] : [...(servers.length > 0 ? ['via='] : []), ...(isCondition(cue) ? ['after='] : [])];
+  if (rest.at(-1) === 'via=' && servers.length > 0) return [...servers, ...roleWords(names), ...itAfter(start)];
+  return rest.at(-1) ? [] : [...(servers.length > 0 ? ['via='] : []), ...(isCondition(start) ? ['after='] : [])];
 }
 
-function settingsOf(cue: string, kind: FaultKind, isLasting: boolean): readonly string[] {
+function settingsOf(start: string, kind: FaultKind, isLasting: boolean): readonly string[] {
   return [
-    ...Object.keys(FAULT_SHAPES[kind].fields).filter((key) => !Object.hasOwn(STROKE_FIELDS, key)),
-    ...(isCondition(cue) ? ['after'] : []),
-    ...(isLasting && !cue.includes('..') ? ['for'] : []),
+    ...Object.keys(FAULT_SYNTAX[kind].fields).filter((key) => !Object.hasOwn(STROKE_FIELDS, key)),
+    ...(isCondition(start) ? ['after'] : []),
+    ...(isLasting && !start.includes('..') ? ['for'] : []),
   ].map((key) => `${key}=`);
 }
 
-function itAfter(cue: string): readonly string[] {
-  return isCondition(cue) ? [IT] : [];
+function itAfter(start: string): readonly string[] {
+  return isCondition(start) ? [IT] : [];
 }
 
-function isCondition(cue: string): boolean {
-  return cue.startsWith('when');
+function isCondition(start: string): boolean {
+  return start.startsWith('when');
 }

@@ -3,7 +3,7 @@
 import { Check } from 'lucide-react';
 import { DropdownMenu } from 'radix-ui';
 import * as strings from '#strings/system-model.ts';
-import { boundedFrom } from '../../../core/scenario/check-model.ts';
+import { boundedFrom } from '../../../core/scenario/validate/check-model.ts';
 import type { Scenario } from '../../../core/sim/scenario.ts';
 import { faultLabels } from '../../../draw/timeline/fault-label.ts';
 import { type Edit, setModel } from '../../../store/edits.ts';

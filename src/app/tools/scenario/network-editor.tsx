@@ -2,7 +2,7 @@
 
 import type { ReactNode } from 'react';
 import * as strings from '#strings/scenario.ts';
-import { boundedFrom } from '../../../core/scenario/check-model.ts';
+import { boundedFrom } from '../../../core/scenario/validate/check-model.ts';
 import { setNetwork } from '../../../store/setting-edits.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { NumberField } from '../../base/controls/number-field.tsx';

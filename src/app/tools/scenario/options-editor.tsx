@@ -2,7 +2,7 @@
 
 import { useEffect, useState } from 'react';
 import * as strings from '#strings/scenario.ts';
-import { ceilingOf, overrideOf, unmetNeed, usersOf } from '../../../core/scenario/option-fit.ts';
+import { ceilingOf, overrideOf, unmetNeed, usersOf } from '../../../core/scenario/validate/option-fit.ts';
 import type { OptionDefinition } from '../../../core/sim/protocol/options.ts';
 import type { ProtocolDefinition } from '../../../core/sim/protocol.ts';
 import type { OptionValue, ProcessId, Scenario } from '../../../core/sim/scenario.ts';

@@ -3,9 +3,9 @@
 import { type MouseEvent, type ReactNode, useEffect, useMemo } from 'react';
 import * as strings from '#strings/scenario.ts';
 import type { Problem } from '../../../core/base/result.ts';
-import { namesOf } from '../../../core/scenario/cast.ts';
 import { MAX_DURATION } from '../../../core/scenario/limits.ts';
-import { printText } from '../../../core/scenario/print.ts';
+import { printText } from '../../../core/scenario/text/print.ts';
+import { namesOf } from '../../../core/scenario/validate/cast.ts';
 import { setCast } from '../../../store/cast-edits.ts';
 import { problemText } from '../../../store/in-english.ts';
 import { setDuration } from '../../../store/setting-edits.ts';

@@ -1,6 +1,6 @@
 /** Saves typed code that does not run yet, so that it survives a reload although it is in no scenario. */
 import { readJson } from '../../../core/base/read-json.ts';
-import { isRecord } from '../../../core/scenario/json-values.ts';
+import { isRecord } from '../../../core/scenario/json/json-values.ts';
 import { keep, kept } from '../../base/browser/storage.ts';
 
 const KEY = 'lightcone.typed-code';

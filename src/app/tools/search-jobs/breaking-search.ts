@@ -1,6 +1,6 @@
 /** The search for a run that the session's changed rules break. It outlives the tab, and ends with those rules. */
 import { FIRST_SECONDS, NOT_BEGUN, type Standing } from '../../../analysis/explore/breaking/search.ts';
-import { printText } from '../../../core/scenario/print.ts';
+import { printText } from '../../../core/scenario/text/print.ts';
 import { createProgressTimer } from '../../../scheduling/worker.ts';
 import type { Session } from '../../../store/session.ts';
 import { createJob } from '../../base/workers/job.ts';

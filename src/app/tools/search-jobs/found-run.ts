@@ -1,5 +1,5 @@
 import type { Pieces } from '../../../core/base/pieces.ts';
-import { parseText } from '../../../core/scenario/text.ts';
+import { parseText } from '../../../core/scenario/text/text.ts';
 import { begin, type Simulation } from '../../../core/sim/engine/simulation.ts';
 import { loaded, protocolOf } from '../../../protocols/loading.ts';
 import { toEnd } from '../../../store/advance.ts';

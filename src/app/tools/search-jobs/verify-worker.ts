@@ -11,8 +11,8 @@ import { Grapher, MAX_DRAWN, type StateGraph } from '../../../analysis/verify/st
 import { leavesModel, type ReadyTask, readyTask, type Task } from '../../../analysis/verify/task.ts';
 import { runTo } from '../../../analysis/verify/to-scenario.ts';
 import { type Helper, type Host, helperFor, type SearchOutcome } from '../../../analysis/verify/together.ts';
-import { printText } from '../../../core/scenario/print.ts';
-import { parseText } from '../../../core/scenario/text.ts';
+import { printText } from '../../../core/scenario/text/print.ts';
+import { parseText } from '../../../core/scenario/text/text.ts';
 import type { ProtocolDefinition } from '../../../core/sim/protocol.ts';
 import type { Scenario } from '../../../core/sim/scenario.ts';
 import { loadFor } from '../../../protocols/load-for.ts';

@@ -3,8 +3,8 @@
 import * as strings from '#strings/share.ts';
 import { fail, ok, type Result } from '../../../core/base/result.ts';
 import { MAX_LINK_BYTES } from '../../../core/scenario/limits.ts';
-import { encodeSealedLink, fitsInLink } from '../../../core/scenario/link.ts';
-import { type LinkView, withView } from '../../../core/scenario/link-view.ts';
+import { encodeSealedLink, fitsInLink } from '../../../core/scenario/link/link.ts';
+import { type LinkView, withView } from '../../../core/scenario/link/link-view.ts';
 import { figureNamed, figureTitles } from '../../../story/figure-titles.ts';
 import { isOverview } from '../../../story/map/map-figure.ts';
 import type { Subject } from '../../../story/plot/settings.ts';

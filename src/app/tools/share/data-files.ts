@@ -1,8 +1,8 @@
 /** The run as files for other tools. */
 import * as strings from '#strings/export.ts';
+import { toJson } from '../../../core/scenario/json/to-json.ts';
 import { scenarioFields } from '../../../core/scenario/plain-scenario.ts';
-import { printText } from '../../../core/scenario/print.ts';
-import { toJson } from '../../../core/scenario/to-json.ts';
+import { printText } from '../../../core/scenario/text/print.ts';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
 import { traceParts } from '../../../core/sim/trace/trace-json.ts';
 import { toMermaid } from '../../../interop/exports/to-mermaid.ts';

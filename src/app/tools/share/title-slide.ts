@@ -1,7 +1,7 @@
 /** The first slide of a deck. A run's has the topic, its idea and the premise; a lesson's has its source. */
 import { linesOf } from '../../../core/base/lines.ts';
 import { abridged } from '../../../core/base/words.ts';
-import { CUSTOM } from '../../../core/scenario/code.ts';
+import { CUSTOM } from '../../../core/scenario/text/code.ts';
 import type { Slide } from '../../../media/slides.ts';
 import type { Subject } from '../../../store/side-by-side.ts';
 import { withNames } from '../../../story/names.ts';

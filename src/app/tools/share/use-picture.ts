@@ -2,7 +2,7 @@
 
 import { useMemo, useState } from 'react';
 import type { Pieces } from '../../../core/base/pieces.ts';
-import type { LinkView } from '../../../core/scenario/link-view.ts';
+import type { LinkView } from '../../../core/scenario/link/link-view.ts';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
 import { diagramChoices } from '../../../draw/diagram/space-time/choices.ts';
 import type { Style } from '../../../media/illustrator.ts';

@@ -2,7 +2,7 @@
 
 import * as strings from '#strings/palette.ts';
 import { howOftenHowMuch } from '#strings/plot.ts';
-import { withView } from '../../../core/scenario/link-view.ts';
+import { withView } from '../../../core/scenario/link/link-view.ts';
 import { readyPlots } from '../../../protocols/ready-plots.ts';
 import { PLOT_FIGURE } from '../../../story/map/map-figure.ts';
 import type { OurLesson } from '../../../teach/lesson/our-lessons.ts';

@@ -17,10 +17,10 @@ import {
 } from '../../sim/goal/check-types.ts';
 import type { Micros } from '../../sim/scenario.ts';
 import { eventText } from '../../sim/selection/selection.ts';
-import { checkBySamples } from '../check-values.ts';
-import { fieldsIn, type RunSample, sampleRuns } from '../field-samples.ts';
-import { isRecord } from '../json-values.ts';
+import { isRecord } from '../json/json-values.ts';
 import { printDuration } from '../units.ts';
+import { checkBySamples } from '../validate/check-values.ts';
+import { fieldsIn, type RunSample, sampleRuns } from '../validate/field-samples.ts';
 import { partAt, TIME_FIELDS } from './event-fields.ts';
 import type { Bound, Events, OneEvent } from './event-query.ts';
 import { numberOf, tested, textOf } from './find-events.ts';

@@ -6,7 +6,7 @@ import { ballotIn, valueOfJson } from '../../sim/goal/values.ts';
 import type { Json, TrueTime } from '../../sim/scenario.ts';
 import { type EventReader, matcherOf } from '../../sim/selection/selection.ts';
 import type { EventId } from '../../sim/trace/trace-event.ts';
-import { isRecord } from '../json-values.ts';
+import { isRecord } from '../json/json-values.ts';
 import { fieldOf, isEmptyField, partOf } from './event-fields.ts';
 import type { Bound, Events, OneEvent, Operand } from './event-query.ts';
 import { hasRole } from './past-roles.ts';

@@ -11,7 +11,7 @@ import type { Place } from '../../sim/selection/selection.ts';
 import type { Holder } from '../../sim/staging/roles.ts';
 import type { Trace } from '../../sim/trace/trace.ts';
 import type { EventId } from '../../sim/trace/trace-event.ts';
-import { isRecord } from '../json-values.ts';
+import { isRecord } from '../json/json-values.ts';
 import { ownFields, partOf } from './event-fields.ts';
 
 type Run = Pick<Simulation, 'trace' | 'scenario' | 'protocol'>;

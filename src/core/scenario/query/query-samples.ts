@@ -7,7 +7,7 @@ import { type KnownWords, knownWords } from '../../sim/goal/known-words.ts';
 import type { Json } from '../../sim/scenario.ts';
 import { eventText } from '../../sim/selection/selection.ts';
 import type { Trace } from '../../sim/trace/trace.ts';
-import { fieldCollector, type RunSample } from '../field-samples.ts';
+import { fieldCollector, type RunSample } from '../validate/field-samples.ts';
 import { ownFields, partOf } from './event-fields.ts';
 
 /** Later events seldom bring a new field. */

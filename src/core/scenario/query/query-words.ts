@@ -7,7 +7,7 @@ import { FUNCTIONS } from '../../language/expression.ts';
 import { misunderstand, understood } from '../../language/words.ts';
 import { KIND_WORDS } from '../../sim/selection/read-selection.ts';
 import { PLACES } from '../../sim/selection/selection.ts';
-import { AMOUNT, DURATIONS, plain, repairDurations } from '../repair-value.ts';
+import { AMOUNT, DURATIONS, plain, repairDurations } from '../repair/repair-value.ts';
 import { readDuration } from '../units.ts';
 import type { Literal } from './event-query.ts';
 import { AGGREGATES } from './query.ts';

@@ -73,7 +73,7 @@ function effectAt(one: Line, { trace, reached, scenario }: KnownRun): TrueTime {
   const notYet = Math.min(reached + 1, scenario.duration);
   if (condition !== undefined) {
     const watched = [...scenario.faults, ...scenario.workload].filter(({ staged }) => staged?.condition === condition);
-    return watched.length === 0 ? 0 : Math.min(...watched.map(({ staged }) => staged?.cue?.at ?? notYet));
+    return watched.length === 0 ? 0 : Math.min(...watched.map(({ staged }) => staged?.met?.at ?? notYet));
   }
   const address = 'kind' in line && messagesIn(line) === undefined ? aimedAt(line) : undefined;
   if (address === undefined) return Math.max(timesOf(line)[0] - Number('afterEvent' in line), 0);

@@ -6,7 +6,7 @@ import type { FirstDepartures } from '../changes/first-departures.ts';
 import type { Finding, Match, Verdict } from '../protocol/claims.ts';
 import type { ProtocolDefinition } from '../protocol.ts';
 import type { Scenario, TrueTime } from '../scenario.ts';
-import { type Memories, setStage } from '../staging/stage.ts';
+import { attachResolver, type Memories } from '../staging/resolver.ts';
 import type { Trace } from '../trace/trace.ts';
 import type { World } from '../world.ts';
 import { freeze, type Keyframe, thaw } from './keyframe.ts';
@@ -90,7 +90,7 @@ export function createHandle(
   const limit = status === 'exhausted' ? limitOf(state) : undefined;
   const handle = withEngine(
     { scenario, protocol, trace, verdicts, matches, reached, status, limit, overflow, departures },
-    state.stage ? { ...engine, memories: state.stage.memories() } : engine,
+    state.resolver ? { ...engine, memories: state.resolver.memories() } : engine,
   );
   const { simulation: ahead } = engine.furthest;
   if (ahead === undefined || (ahead.status === 'running' && reached >= ahead.reached))
@@ -115,7 +115,7 @@ export function stateAtEnd(
   while (state.events < length) step(state);
   assert(state.events === length, 'a replay ends where the trace ends');
   state.writer = writer;
-  setStage(state, protocol, memories);
+  attachResolver(state, protocol, memories);
   restoreClocks(state, simulation.trace);
   return state;
 }
@@ -140,5 +140,5 @@ export function lastCheckpoint(
 }
 
 export function checkpointOf(state: SimulationState, findings: Findings): Checkpoint {
-  return { keyframe: freeze(state), findings, scenario: state.scenario, memories: state.stage?.memories() };
+  return { keyframe: freeze(state), findings, scenario: state.scenario, memories: state.resolver?.memories() };
 }

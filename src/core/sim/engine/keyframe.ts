@@ -59,7 +59,7 @@ export function thaw(
     lanes: base.lanes,
     laneOf: base.laneOf,
     script: writeScript(base.scenario),
-    stage: undefined,
+    resolver: undefined,
     ...keyframe.progress,
     records: keyframe.records.map(copyRecord),
     sent: keyframe.sent.slice(),

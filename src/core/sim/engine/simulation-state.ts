@@ -54,8 +54,8 @@ export interface Progress {
   furtherHits: number;
 }
 
-/** Replaces the state's scenario and script as it resolves their lines (`staging/stage.ts`). */
-export interface Stage extends NonNullable<FaultedState['stage']> {
+/** Replaces the state's scenario and script as it resolves their lines (`staging/resolver.ts`). */
+export interface Resolver extends NonNullable<FaultedState['resolver']> {
   begin(line: Line): void;
   afterStep(): void;
   memories(): ReadonlyMap<string | number, GoalMemory>;
@@ -68,7 +68,7 @@ export interface SimulationState extends Progress {
   readonly laneOf: ReadonlyMap<ProcessId, number>;
   script: Script;
   /** undefined during a replay, and if all lines are plain. */
-  stage: Stage | undefined;
+  resolver: Resolver | undefined;
   readonly records: ProcessRecord[];
   /** Number of messages sent on each link, indexed by `from × lanes + to`. */
   readonly sent: Int32Array;
@@ -97,7 +97,7 @@ export function newState(
     lanes,
     laneOf: new Map(lanes.map((id, lane) => [id, lane])),
     script: writeScript(scenario),
-    stage: undefined,
+    resolver: undefined,
     now: 0,
     sequence: 0,
     events: 0,

@@ -3,7 +3,7 @@ import { protocolFor } from '../changes/changed-protocol.ts';
 import { departuresAfter } from '../changes/first-departures.ts';
 import type { ProtocolDefinition } from '../protocol.ts';
 import type { Scenario, TrueTime } from '../scenario.ts';
-import { setStage } from '../staging/stage.ts';
+import { attachResolver } from '../staging/resolver.ts';
 import { unresolved } from '../staging/written.ts';
 import { Trace, type TraceWriter } from '../trace/trace.ts';
 import type { World } from '../world.ts';
@@ -53,7 +53,7 @@ export function begin(
   const protocol = protocolFor(scenario, given);
   const writer = Trace.empty(scenario.processes, scenario.clients).extend();
   const state = newState(unresolved(scenario), protocol, writer);
-  setStage(state, protocol);
+  attachResolver(state, protocol);
   const watch = watchOf(observers ?? protocol);
   const findings = noFindings(watch);
   const world = liveWorld(state, writer);
@@ -205,7 +205,7 @@ export function rewind(
   const before = simulation.trace.prefix(keyframe.progress.events);
   const writer = before.extend();
   const state = thaw(keyframe, { ...engine.live.state, scenario: unresolved(scenario, past) }, writer);
-  setStage(state, engine.protocol, memories);
+  attachResolver(state, engine.protocol, memories);
   restoreClocks(state, before);
   const amended = createHandle(state, writer.done(), keyframe.progress.now - 1, 'running', {
     ...engine,

@@ -31,14 +31,14 @@ export function startAll(state: SimulationState): void {
     carryOutPhase(state, phase);
   for (const record of state.records) ensureStarted(state, record);
   if (state.holds > 0) settle(state);
-  state.stage?.afterStep();
+  state.resolver?.afterStep();
 }
 
 export function step(state: SimulationState): void {
   state.steps += 1;
   executeNext(state);
   if (state.holds > 0) settle(state);
-  state.stage?.afterStep();
+  state.resolver?.afterStep();
 }
 
 function nextArrival({ holds, inFlight }: SimulationState): MessageInFlight | undefined {
@@ -80,7 +80,7 @@ function carryOutPhase(
   state.now = at;
   state.phases += 1;
   if (phase === 'end') return endFault(state, fault);
-  state.stage?.begin(present(state.scenario[phase === 'request' ? 'workload' : 'faults'][fault], 'line'));
+  state.resolver?.begin(present(state.scenario[phase === 'request' ? 'workload' : 'faults'][fault], 'line'));
   if (phase === 'begin') beginFault(state, fault);
 }
 

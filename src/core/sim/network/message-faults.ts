@@ -11,7 +11,7 @@ import type { MessageFaults } from './message.ts';
 export interface FaultedState extends Journal {
   readonly scenario: Pick<Scenario, 'faults'>;
   readonly script: Pick<Script, 'onMessage' | 'filters'>;
-  readonly stage: { atSend(send: EventId): void; noteFirstHit(fault: Fault, message: Address): void } | undefined;
+  readonly resolver: { atSend(send: EventId): void; noteFirstHit(fault: Fault, message: Address): void } | undefined;
   appliedFaults: ReadonlySet<number>;
   counted: ReadonlyMap<number, number>;
   furtherHits: number;
@@ -38,7 +38,7 @@ export function faultsOn(state: FaultedState, sent: Sent): MessageFaults {
     recordWorld(state, 'fault', sent.id, { subject: index, number, word: 'begin' });
     if (isFurther) continue;
     state.appliedFaults = new Set([...state.appliedFaults, index]);
-    if (fault?.staged) state.stage?.noteFirstHit(fault, address);
+    if (fault?.staged) state.resolver?.noteFirstHit(fault, address);
   }
   return faults;
 }

@@ -84,7 +84,7 @@ export function recordSend(
   state.sent[link] = number;
   tickOn(state, sender.lane);
   const id = recordOn(state, 'send', sender, cause, type, payload, link, number);
-  state.stage?.atSend(id);
+  state.resolver?.atSend(id);
   const { onMessage, filters } = state.script;
   const faults =
     onMessage.size + filters.length === 0

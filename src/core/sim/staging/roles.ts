@@ -14,7 +14,7 @@ export interface Holder {
   readonly isDown: boolean;
 }
 
-export interface Casting {
+export interface RoleContext {
   readonly holders: readonly Holder[];
   readonly clients: readonly ProcessId[];
   readonly it: ProcessId | undefined;
@@ -44,9 +44,9 @@ export function holdersOf(role: string, holders: readonly Holder[], areDown = fa
 }
 
 /** A different process for each word. Fails with the word that stands for nobody. */
-export function castAll(
+export function resolveRoles(
   words: readonly string[],
-  { holders, clients, it }: Casting,
+  { holders, clients, it }: RoleContext,
   areDown = false,
 ): Result<ProcessId[], string> {
   const isName = (word: string) => clients.includes(word) || holders.some(({ id }) => id === word);
@@ -57,25 +57,25 @@ export function castAll(
     const all = word === IT ? [it] : holdersOf(role, holders, areDown);
     return rank === undefined ? all : all.slice(rank - 1, rank);
   });
-  const cast = words.map((word) => (isName(word) ? word : ''));
+  const ids = words.map((word) => (isName(word) ? word : ''));
   // Words with one meaning choose first, so that `follower` in `follower,it` is another one.
-  const open = [...choices.entries()].sort(([, a], [, b]) => a.length - b.length).filter(([place]) => !cast[place]);
+  const open = [...choices.entries()].sort(([, a], [, b]) => a.length - b.length).filter(([place]) => !ids[place]);
   for (const [place, some] of open) {
-    const id = some.find((one) => one !== undefined && !cast.includes(one));
+    const id = some.find((one) => one !== undefined && !ids.includes(one));
     if (id === undefined) return fail(words[place] ?? '');
-    cast[place] = id;
+    ids[place] = id;
   }
-  return ok(cast);
+  return ok(ids);
 }
 
 /** The line with a process for each role. */
-export function castLine<One extends Line>(written: One, casting: Casting): Result<One, string> {
-  const { holders, clients } = casting;
+export function withRolesResolved<One extends Line>(written: One, context: RoleContext): Result<One, string> {
+  const { holders, clients } = context;
   const kind = 'kind' in written ? written.kind : undefined;
-  const cast = castAll(processesIn(written), casting, kind === 'restart');
-  if (!cast.ok) return cast;
-  const named = [...cast.value];
-  const line = withProcesses(written, () => cast.value.shift() ?? '');
+  const ids = resolveRoles(processesIn(written), context, kind === 'restart');
+  if (!ids.ok) return ids;
+  const named = [...ids.value];
+  const line = withProcesses(written, () => ids.value.shift() ?? '');
   const hasClient = named.some((id) => clients.includes(id));
   if (hasClient && (kind === 'wipe' || kind === undefined)) return fail(IT);
   const servers = holders.map(({ id }) => id);

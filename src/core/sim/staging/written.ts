@@ -1,7 +1,7 @@
 /** Converts between a line as it was written and the plain line that stands for it (docs/dev/adr/staging.md). */
 
 import { isSame } from '../../base/is-same.ts';
-import type { Cue, Scenario, Staging, TrueTime, Written } from '../scenario.ts';
+import type { ConditionMet, Scenario, Staging, TrueTime, Written } from '../scenario.ts';
 import { ordinalIn } from '../selection/selection.ts';
 import {
   endingOf,
@@ -63,7 +63,7 @@ export function hasBegun(line: Line): boolean {
 export function writtenOf<One extends Line>(edited: One): Written<One> {
   const staging = stagingOf(edited);
   if (staging === undefined) return { line: edited };
-  const { plain, condition, cue } = staging;
+  const { plain, condition, met } = staging;
   const changes = Object.entries(without(edited, 'staged')).filter(
     ([key, value]) => !isSame(value, Reflect.get(plain, key)),
   );
@@ -76,11 +76,11 @@ export function writtenOf<One extends Line>(edited: One): Written<One> {
   const line = keepsEnding ? withTimes(changed, [at, undefined]) : withTimes(without(changed, 'ends'), [at, until]);
   if (at === timesOf(plain)[0] || isUnresolved(edited))
     return { line: startingAt(line, timesOf(staging.line)[0]), condition };
-  return { line: withoutIt(line, cue) };
+  return { line: withoutIt(line, met) };
 }
 
-export function withoutIt<One extends Line>(line: One, cue: Cue | undefined): One {
-  const named = (word: string) => (word === IT && cue?.it) || word;
+export function withoutIt<One extends Line>(line: One, met: ConditionMet | undefined): One {
+  const named = (word: string) => (word === IT && met?.it) || word;
   const messages = messagesIn(line);
   return { ...withProcesses(line, named), ...(messages && { message: withPlaces(messages, named) }) };
 }
@@ -92,11 +92,11 @@ export function isSameLine(one: Line | undefined, other: Line | undefined): bool
 
 /** The time at which a line is to begin. undefined: it waits for its condition. */
 export function dueOf(line: Line): TrueTime | undefined {
-  const { line: written = line, condition, cue } = line.staged ?? {};
+  const { line: written = line, condition, met } = line.staged ?? {};
   const [at] = timesOf(written);
   if (condition === undefined) return at;
   // Faults come first in their instant, so "right after" is the next microsecond.
-  return cue && cue.at + (isImmediate(line) ? 0 : Math.max(at, 1));
+  return met && met.at + (isImmediate(line) ? 0 : Math.max(at, 1));
 }
 
 /** A fault on a kind of message also hits those that are sent in the step that makes its condition true. */
@@ -107,8 +107,8 @@ export function isImmediate({ staged }: Line): boolean {
 /** The `afterEvent` of a fault, also before it has begun. */
 export function eventBefore(line: Line): number | undefined {
   if (!('kind' in line)) return undefined;
-  const { cue, line: written } = line.staged ?? {};
-  return cue?.isWithinInstant && written?.at === 0 && !isImmediate(line) ? cue.event : line.afterEvent;
+  const { met, line: written } = line.staged ?? {};
+  return met?.isWithinInstant && written?.at === 0 && !isImmediate(line) ? met.event : line.afterEvent;
 }
 
 /** Whether the fault is on every message of a kind, and so has a length. */

@@ -2,7 +2,7 @@
 import * as strings from '#strings/sequence.ts';
 import type { Result } from '../../../core/base/result.ts';
 import { fail, ok } from '../../../core/base/result.ts';
-import { VERSION } from '../../../core/scenario/json-schema.ts';
+import { VERSION } from '../../../core/scenario/json/json-schema.ts';
 import {
   MAX_MARK_LENGTHS,
   MAX_MARKS,

@@ -1,4 +1,4 @@
-import { parseText } from '../../../core/scenario/text.ts';
+import { parseText } from '../../../core/scenario/text/text.ts';
 import { runToEnd } from '../../../core/sim/engine/simulation.ts';
 import type { ProtocolDefinition } from '../../../core/sim/protocol.ts';
 import { loadAll } from '../../../protocols/loading.ts';

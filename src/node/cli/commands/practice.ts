@@ -1,8 +1,8 @@
 import type { Pieces } from '../../../core/base/pieces.ts';
 import { quote } from '../../../core/base/sentences.ts';
 import { msText } from '../../../core/base/words.ts';
-import { printText } from '../../../core/scenario/print.ts';
-import { isExam } from '../../../core/sim/protocol/practice.ts';
+import { isExam } from '../../../core/questions/practice.ts';
+import { printText } from '../../../core/scenario/text/print.ts';
 import { drawVariant, MAX_VARIANTS, worksheet } from '../../../media/practice/worksheet.ts';
 import { load } from '../../../protocols/loading.ts';
 import { answerWords } from '../../../teach/practice/answers.ts';

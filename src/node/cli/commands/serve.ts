@@ -1,6 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { withView } from '../../../core/scenario/link-view.ts';
+import { withView } from '../../../core/scenario/link/link-view.ts';
 import { OptionError } from '../../api/input-error.ts';
 import { linkTo } from '../../api/link.ts';
 import { readCount } from '../../api/options.ts';

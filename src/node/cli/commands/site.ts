@@ -1,6 +1,6 @@
 import { existsSync, realpathSync } from 'node:fs';
 import { resolve, sep } from 'node:path';
-import { pathOfRoute } from '../../../core/scenario/page-path.ts';
+import { pathOfRoute } from '../../../core/scenario/link/page-path.ts';
 import { InputError, messageOf } from '../../api/input-error.ts';
 import { readBaseAddress } from '../../site/base-address.ts';
 import { INDEX, type SiteFile } from '../../site/file-names.ts';

@@ -1,6 +1,6 @@
 /** Decides what `draw` shows of a run, and what its files carry. */
 import { atOnce } from '../../../core/base/at-once.ts';
-import type { LinkView } from '../../../core/scenario/link-view.ts';
+import type { LinkView } from '../../../core/scenario/link/link-view.ts';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
 import type { Scenario, TrueTime } from '../../../core/sim/scenario.ts';
 import { runDiagram } from '../../../draw/diagram/space-time/run-diagram.ts';

@@ -1,7 +1,7 @@
 /** Joins the results of a sweep's shards. Each shard must be there once, or the statistics would be of other runs. */
 import { isDeepStrictEqual } from 'node:util';
 import { abridged } from '../../../core/base/words.ts';
-import { isRecord } from '../../../core/scenario/json-values.ts';
+import { isRecord } from '../../../core/scenario/json/json-values.ts';
 import type { Dot } from '../../../story/plot/measure-run.ts';
 import { InputError, messageOf, orThrow } from '../../api/input-error.ts';
 import { openText } from '../../api/open-scenario.ts';

@@ -9,7 +9,7 @@ import { faultsReached, whatWasTried } from '../../../analysis/programs/tried.ts
 import { witnessesOf } from '../../../analysis/programs/workloads/operation-text.ts';
 import type { Finding, TestOperation } from '../../../analysis/programs/workloads/workload.ts';
 import { count, timeText } from '../../../core/base/words.ts';
-import { printFaultLine } from '../../../core/scenario/print.ts';
+import { printFaultLine } from '../../../core/scenario/text/print.ts';
 import { grouped, withProgress } from '../stderr.ts';
 
 const MAX_FAULTS_SHOWN = 5;

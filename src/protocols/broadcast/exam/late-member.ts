@@ -2,7 +2,7 @@
 
 import { compareNames } from '../../../core/base/rank.ts';
 import { joined } from '../../../core/base/words.ts';
-import { exam, type Possibility } from '../../../core/sim/protocol/exam.ts';
+import { exam, type Possibility } from '../../../core/questions/exam.ts';
 import { mixedPossibilities, withDistinctReasons } from '../../common/exam-possibilities.ts';
 import type { Post } from '../algorithm/messages.ts';
 import {

@@ -2,7 +2,7 @@
 
 import { present } from '../../../core/base/assert.ts';
 import { joined, listOf } from '../../../core/base/words.ts';
-import { type ExamKind, exam } from '../../../core/sim/protocol/exam.ts';
+import { type ExamKind, exam } from '../../../core/questions/exam.ts';
 import { isNewRequest } from '../algorithm/updates.ts';
 import { changes } from './changes.ts';
 import { laterReads } from './later-reads.ts';

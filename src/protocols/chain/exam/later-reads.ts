@@ -2,7 +2,7 @@
 
 import { present } from '../../../core/base/assert.ts';
 import { listOf } from '../../../core/base/words.ts';
-import { exam, type Possibility } from '../../../core/sim/protocol/exam.ts';
+import { exam, type Possibility } from '../../../core/questions/exam.ts';
 import { RandomSource } from '../../../core/sim/random-source.ts';
 import { hash } from '../../../core/sim/randomness.ts';
 import { actions, reweighted } from './actions.ts';

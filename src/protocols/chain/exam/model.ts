@@ -1,6 +1,6 @@
 /** Chain replication as in the paper: servers fail by stopping, and a master that never errs removes them. */
 
-import type { ExamModel } from '../../../core/sim/protocol/exam.ts';
+import type { ExamModel } from '../../../core/questions/exam.ts';
 import type { TraceEvent } from '../../../core/sim/trace/trace-event.ts';
 import { detailOf, messageOf } from '../algorithm/messages.ts';
 import { actions } from './actions.ts';

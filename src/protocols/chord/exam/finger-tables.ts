@@ -2,8 +2,8 @@
 
 import { byRank } from '../../../core/base/rank.ts';
 import { joined, listOf } from '../../../core/base/words.ts';
+import { type ExamAction, exam, type ViolatedClaim } from '../../../core/questions/exam.ts';
 import type { HeldRun } from '../../../core/sim/engine/held-run.ts';
-import { type ExamAction, exam, type ViolatedClaim } from '../../../core/sim/protocol/exam.ts';
 import type { ProcessId } from '../../../core/sim/scenario.ts';
 import { fingerStart, ownerOf, placeOf } from '../algorithm/identifiers.ts';
 import {

@@ -3,8 +3,8 @@
 import { present } from '../../../core/base/assert.ts';
 import { byRank } from '../../../core/base/rank.ts';
 import { listOf } from '../../../core/base/words.ts';
+import { choicesOf, type ExamAction, type ExamModel, exam } from '../../../core/questions/exam.ts';
 import type { HeldRun } from '../../../core/sim/engine/held-run.ts';
-import { choicesOf, type ExamAction, type ExamModel, exam } from '../../../core/sim/protocol/exam.ts';
 import type { ProcessId } from '../../../core/sim/scenario.ts';
 import { isBetween, ownerOf, placeOf } from '../algorithm/identifiers.ts';
 import { closerPredecessor, closerSuccessor } from '../algorithm/maintenance.ts';

@@ -2,14 +2,14 @@
 
 import { present } from '../../../core/base/assert.ts';
 import { joined, listOf } from '../../../core/base/words.ts';
-import type { HeldRun } from '../../../core/sim/engine/held-run.ts';
 import {
   type ExamAction,
   type ExamModel,
   exam,
   type StateTable,
   type ViolatedClaim,
-} from '../../../core/sim/protocol/exam.ts';
+} from '../../../core/questions/exam.ts';
+import type { HeldRun } from '../../../core/sim/engine/held-run.ts';
 import type { ProcessId } from '../../../core/sim/scenario.ts';
 import type { TraceEvent } from '../../../core/sim/trace/trace-event.ts';
 import { placeOf } from '../algorithm/identifiers.ts';

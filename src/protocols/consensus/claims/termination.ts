@@ -3,7 +3,7 @@
 import { timeText } from '../../../core/base/words.ts';
 import { type Attempt, unlessUnlucky } from '../../../core/check/luck.ts';
 import { whileTimely } from '../../../core/check/timely.ts';
-import { boundedFrom } from '../../../core/scenario/check-model.ts';
+import { boundedFrom } from '../../../core/scenario/validate/check-model.ts';
 import {
   broken,
   type Claim,

@@ -3,8 +3,8 @@
 import { present } from '../../../core/base/assert.ts';
 import { compareNames, numberOf } from '../../../core/base/rank.ts';
 import { listOf } from '../../../core/base/words.ts';
+import { choicesOf, type ExamAction, type ExamModel } from '../../../core/questions/exam.ts';
 import type { HeldRun, Waiting } from '../../../core/sim/engine/held-run.ts';
-import { choicesOf, type ExamAction, type ExamModel } from '../../../core/sim/protocol/exam.ts';
 import type { ProcessId } from '../../../core/sim/scenario.ts';
 import { type Acceptor, acceptor } from '../algorithm/acceptor.ts';
 import { type Ballot, ballotText, compareBallots, isSame } from '../algorithm/ballot.ts';

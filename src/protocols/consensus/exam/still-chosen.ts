@@ -2,7 +2,7 @@
 
 import { present } from '../../../core/base/assert.ts';
 import { listOf } from '../../../core/base/words.ts';
-import { exam, type Possibility } from '../../../core/sim/protocol/exam.ts';
+import { exam, type Possibility } from '../../../core/questions/exam.ts';
 import { ballotText, compareBallots, isBelow, isSame } from '../algorithm/ballot.ts';
 import { majorityOf } from '../algorithm/cast.ts';
 import { proposer } from '../algorithm/proposer.ts';

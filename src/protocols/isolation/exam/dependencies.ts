@@ -3,7 +3,7 @@
 import { present } from '../../../core/base/assert.ts';
 import { ordersOf } from '../../../core/base/orders-of.ts';
 import { joined, listOf } from '../../../core/base/words.ts';
-import type { ViolatedClaim } from '../../../core/sim/protocol/exam.ts';
+import type { ViolatedClaim } from '../../../core/questions/exam.ts';
 
 /** It has read before it wrote, and its id is the value of its writes. The initial values are 0. */
 export interface Observed {

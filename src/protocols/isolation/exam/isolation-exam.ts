@@ -1,7 +1,7 @@
 /** The exam questions of isolation levels. */
 
 import { joined } from '../../../core/base/words.ts';
-import { choicesOf, type ExamKind, exam, type StateTable } from '../../../core/sim/protocol/exam.ts';
+import { choicesOf, type ExamKind, exam, type StateTable } from '../../../core/questions/exam.ts';
 import { hasStaleReads } from '../algorithm/commit.ts';
 import { isWriteConflict } from '../algorithm/execute.ts';
 import { keepsReadLocks } from '../algorithm/locks.ts';

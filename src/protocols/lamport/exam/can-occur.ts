@@ -3,7 +3,7 @@
 import * as strings from '#strings/practice-clock-exam.ts';
 import { present } from '../../../core/base/assert.ts';
 import { joined } from '../../../core/base/words.ts';
-import { exam, type ViolatedClaim } from '../../../core/sim/protocol/exam.ts';
+import { exam, type ViolatedClaim } from '../../../core/questions/exam.ts';
 import { type ClockEvent, eventsAt } from '../../common/stamped-exam-model.ts';
 import { jumpsIn, type LamportState, model } from './model.ts';
 

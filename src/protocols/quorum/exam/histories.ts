@@ -3,8 +3,8 @@
 import { present } from '../../../core/base/assert.ts';
 import { numberOf } from '../../../core/base/rank.ts';
 import { joined } from '../../../core/base/words.ts';
+import { type ExamAction, exam, type ViolatedClaim } from '../../../core/questions/exam.ts';
 import type { HeldRun } from '../../../core/sim/engine/held-run.ts';
-import { type ExamAction, exam, type ViolatedClaim } from '../../../core/sim/protocol/exam.ts';
 import type { ProcessId } from '../../../core/sim/scenario.ts';
 import { client } from '../algorithm/client.ts';
 import { isNewer } from '../algorithm/entry.ts';

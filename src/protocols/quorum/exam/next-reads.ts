@@ -1,8 +1,8 @@
 /** What can the next reads return, after the writers have crashed halfway? */
 
 import { listOf } from '../../../core/base/words.ts';
+import { type ExamAction, exam, type Possibility } from '../../../core/questions/exam.ts';
 import type { HeldRun } from '../../../core/sim/engine/held-run.ts';
-import { type ExamAction, exam, type Possibility } from '../../../core/sim/protocol/exam.ts';
 import { RandomSource } from '../../../core/sim/random-source.ts';
 import { hash } from '../../../core/sim/randomness.ts';
 import type { ProcessId } from '../../../core/sim/scenario.ts';

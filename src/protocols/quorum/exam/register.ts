@@ -2,8 +2,8 @@
 
 import { present } from '../../../core/base/assert.ts';
 import { joined } from '../../../core/base/words.ts';
+import type { StateTable } from '../../../core/questions/exam.ts';
 import type { HeldRun } from '../../../core/sim/engine/held-run.ts';
-import type { StateTable } from '../../../core/sim/protocol/exam.ts';
 import type { ProcessId, Scenario } from '../../../core/sim/scenario.ts';
 import type { TraceEvent } from '../../../core/sim/trace/trace-event.ts';
 import type { Entry } from '../algorithm/entry.ts';

@@ -2,8 +2,8 @@
 
 import * as strings from '#strings/practice-raft-exam.ts';
 import { joined } from '../../../core/base/words.ts';
+import type { ExamAction, TakenStep } from '../../../core/questions/exam.ts';
 import type { HeldRun, Waiting } from '../../../core/sim/engine/held-run.ts';
-import type { ExamAction, TakenStep } from '../../../core/sim/protocol/exam.ts';
 import type { ProcessId } from '../../../core/sim/scenario.ts';
 import { restartAction } from '../../common/exam-actions.ts';
 import { raftProcess } from '../algorithm/machine.ts';

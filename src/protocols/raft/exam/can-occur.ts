@@ -2,7 +2,7 @@
 
 import * as strings from '#strings/practice-raft-exam.ts';
 import { joined } from '../../../core/base/words.ts';
-import { exam, type ViolatedClaim } from '../../../core/sim/protocol/exam.ts';
+import { exam, type ViolatedClaim } from '../../../core/questions/exam.ts';
 import type { RandomSource } from '../../../core/sim/random-source.ts';
 import {
   compareLogs,

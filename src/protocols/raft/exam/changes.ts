@@ -1,7 +1,7 @@
 /** Changes of Raft that somebody might propose. */
 
 import * as strings from '#strings/practice-raft-exam.ts';
-import { type ExamChange, exam } from '../../../core/sim/protocol/exam.ts';
+import { type ExamChange, exam } from '../../../core/questions/exam.ts';
 import { restartAction } from '../../common/exam-actions.ts';
 import { election, highestTerm, lateArrivals, replication, write } from './actions.ts';
 import { model, type Servers, serversIn, showWithCommitIndex } from './model.ts';

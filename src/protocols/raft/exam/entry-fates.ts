@@ -5,7 +5,7 @@
 
 import * as strings from '#strings/practice-raft-exam.ts';
 import { joined } from '../../../core/base/words.ts';
-import { exam, type Possibility } from '../../../core/sim/protocol/exam.ts';
+import { exam, type Possibility } from '../../../core/questions/exam.ts';
 import { withDistinctReasons } from '../../common/exam-possibilities.ts';
 import {
   compareLogs,

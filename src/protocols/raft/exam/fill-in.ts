@@ -2,8 +2,8 @@
 
 import * as strings from '#strings/practice-raft-exam.ts';
 import { joined } from '../../../core/base/words.ts';
+import { type ExamAction, exam, type TakenStep } from '../../../core/questions/exam.ts';
 import type { HeldRun } from '../../../core/sim/engine/held-run.ts';
-import { type ExamAction, exam, type TakenStep } from '../../../core/sim/protocol/exam.ts';
 import { isCurrentLeader } from '../algorithm/election.ts';
 import { deletesRest, hasEnoughCopies, hasPrevious, isOfOwnTerm } from '../algorithm/replication.ts';
 import { log as logTitle, term as termTitle } from '../strings.ts';

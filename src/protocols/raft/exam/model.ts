@@ -1,8 +1,8 @@
 /** Raft as an exam tells it: the terms and logs that a row of leaders leaves behind. */
 
 import * as strings from '#strings/practice-raft-exam.ts';
+import type { ExamAction, ExamModel, StateTable, TakenStep } from '../../../core/questions/exam.ts';
 import type { HeldRun } from '../../../core/sim/engine/held-run.ts';
-import type { ExamAction, ExamModel, StateTable, TakenStep } from '../../../core/sim/protocol/exam.ts';
 import { termsOf } from '../algorithm/log.ts';
 import { raftProcess } from '../algorithm/machine.ts';
 import { log as logTitle, term as termTitle } from '../strings.ts';

@@ -3,8 +3,8 @@
 import * as strings from '#strings/practice-raft-exam.ts';
 import { isSame } from '../../../core/base/is-same.ts';
 import { joined } from '../../../core/base/words.ts';
+import { type ExamAction, exam, type Possibility } from '../../../core/questions/exam.ts';
 import type { HeldRun } from '../../../core/sim/engine/held-run.ts';
-import { type ExamAction, exam, type Possibility } from '../../../core/sim/protocol/exam.ts';
 import { restartAction } from '../../common/exam-actions.ts';
 import { hasConflict, idsOf, logText, majorityOf, type ServerLog, votersFor } from './logs.ts';
 import { model, type Servers, serversIn } from './model.ts';

@@ -1,5 +1,5 @@
 /** A suspicion is false where the suspected process was up all the while. Whether that may happen depends on the timing model. */
-import { boundedFrom } from '../../../core/scenario/check-model.ts';
+import { boundedFrom } from '../../../core/scenario/validate/check-model.ts';
 import {
   broken,
   type Claim,

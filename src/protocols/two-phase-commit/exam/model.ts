@@ -1,6 +1,6 @@
 /** Two-phase commit as an exam tells it: two transactions that need the same lock. */
 
-import { choicesOf, type ExamModel } from '../../../core/sim/protocol/exam.ts';
+import { choicesOf, type ExamModel } from '../../../core/questions/exam.ts';
 import type { TraceEvent } from '../../../core/sim/trace/trace-event.ts';
 import { messageOf, stepOf, steps } from '../algorithm/messages.ts';
 import { actions } from './actions.ts';

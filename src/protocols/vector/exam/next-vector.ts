@@ -2,7 +2,7 @@
 
 import * as strings from '#strings/practice-clock-exam.ts';
 import { joined } from '../../../core/base/words.ts';
-import { exam, type Possibility } from '../../../core/sim/protocol/exam.ts';
+import { exam, type Possibility } from '../../../core/questions/exam.ts';
 import type { ProcessId } from '../../../core/sim/scenario.ts';
 import { clockText } from '../../../core/sim/trace/logical-clock.ts';
 import { mixedPossibilities, withDistinctReasons } from '../../common/exam-possibilities.ts';

@@ -1,6 +1,6 @@
 /** The exam questions of vector clocks. */
 
-import type { ExamKind } from '../../../core/sim/protocol/exam.ts';
+import type { ExamKind } from '../../../core/questions/exam.ts';
 import { paperTimestamps, safeChange } from '../../common/stamped-exam-kinds.ts';
 import { onReceive, onSend, sentStamp } from '../algorithm/clock.ts';
 import { changes } from './changes.ts';

@@ -3,7 +3,7 @@
 import { rule } from '#strings/practice.ts';
 import * as strings from '#strings/practice-exam.ts';
 import { joined } from '../../../core/base/words.ts';
-import type { PaperKind } from '../../../core/sim/protocol/exam.ts';
+import type { PaperKind } from '../../../core/questions/exam.ts';
 import type { Review } from '../question.ts';
 import type { UsualMistake } from '../usual-mistakes.ts';
 import { type AskedCell, askedCells, cellText, joinCells, splitCells } from './cells.ts';

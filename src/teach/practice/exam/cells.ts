@@ -2,7 +2,7 @@
 
 import * as strings from '#strings/practice-exam.ts';
 import { own } from '../../../core/base/own.ts';
-import type { StateCell, StateColumn, StateTable } from '../../../core/sim/protocol/exam.ts';
+import type { StateCell, StateColumn, StateTable } from '../../../core/questions/exam.ts';
 import type { Posed } from '../question.ts';
 
 export interface AskedCell {

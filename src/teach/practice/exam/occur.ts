@@ -5,7 +5,7 @@ import { assert } from '../../../core/base/assert.ts';
 import { isSame } from '../../../core/base/is-same.ts';
 import type { Pieces } from '../../../core/base/pieces.ts';
 import { joined } from '../../../core/base/words.ts';
-import type { OccurKind, StateTable, ViolatedClaim } from '../../../core/sim/protocol/exam.ts';
+import type { OccurKind, StateTable, ViolatedClaim } from '../../../core/questions/exam.ts';
 import type { ProtocolDefinition } from '../../../core/sim/protocol.ts';
 import type { RandomSource } from '../../../core/sim/random-source.ts';
 import type { Posed } from '../question.ts';

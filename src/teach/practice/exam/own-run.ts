@@ -2,8 +2,8 @@
 
 import { present } from '../../../core/base/assert.ts';
 import { asSentence } from '../../../core/base/words.ts';
+import type { ExamStep } from '../../../core/questions/exam.ts';
 import { runToEnd } from '../../../core/sim/engine/simulation.ts';
-import type { ExamStep } from '../../../core/sim/protocol/exam.ts';
 import { Play, type Setup } from './play.ts';
 
 export interface RunForm {

@@ -1,7 +1,7 @@
 /** Run it on paper: the key is the simulator's state after the given steps. */
 
 import type { Pieces } from '../../../core/base/pieces.ts';
-import type { PaperKind } from '../../../core/sim/protocol/exam.ts';
+import type { PaperKind } from '../../../core/questions/exam.ts';
 import type { ProtocolDefinition } from '../../../core/sim/protocol.ts';
 import type { RandomSource } from '../../../core/sim/random-source.ts';
 import type { Posed } from '../question.ts';

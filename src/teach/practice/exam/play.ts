@@ -2,9 +2,9 @@
 
 import type { Pieces } from '../../../core/base/pieces.ts';
 import { valueOrThrow } from '../../../core/base/result.ts';
-import { parseText } from '../../../core/scenario/text.ts';
+import type { ExamAction, ExamModel, ExamStep, StateTable, TakenStep } from '../../../core/questions/exam.ts';
+import { parseText } from '../../../core/scenario/text/text.ts';
 import { HeldRun } from '../../../core/sim/engine/held-run.ts';
-import type { ExamAction, ExamModel, ExamStep, StateTable, TakenStep } from '../../../core/sim/protocol/exam.ts';
 import type { ProtocolDefinition } from '../../../core/sim/protocol.ts';
 import type { RandomSource } from '../../../core/sim/random-source.ts';
 import type { ProcessId, Scenario, TrueTime } from '../../../core/sim/scenario.ts';

@@ -2,7 +2,7 @@
 
 import { assert } from '../../../core/base/assert.ts';
 import type { Pieces } from '../../../core/base/pieces.ts';
-import type { ExamKind, RandomKind } from '../../../core/sim/protocol/exam.ts';
+import type { ExamKind, RandomKind } from '../../../core/questions/exam.ts';
 import type { ProtocolDefinition } from '../../../core/sim/protocol.ts';
 import type { RandomSource } from '../../../core/sim/random-source.ts';
 import { Play, type Setup, setupOf } from './play.ts';

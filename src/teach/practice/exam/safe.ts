@@ -3,7 +3,7 @@
 import * as strings from '#strings/practice-exam.ts';
 import { present } from '../../../core/base/assert.ts';
 import { joined } from '../../../core/base/words.ts';
-import type { ExamChange, SafeKind } from '../../../core/sim/protocol/exam.ts';
+import type { ExamChange, SafeKind } from '../../../core/questions/exam.ts';
 import type { ProtocolDefinition } from '../../../core/sim/protocol.ts';
 import type { RandomSource } from '../../../core/sim/random-source.ts';
 import type { Marking, Posed, Review } from '../question.ts';

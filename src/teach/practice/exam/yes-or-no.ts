@@ -3,7 +3,7 @@
 import { no, yes } from '#strings/practice.ts';
 import * as strings from '#strings/practice-exam.ts';
 import { joined } from '../../../core/base/words.ts';
-import type { OccurKind, PossibleKind } from '../../../core/sim/protocol/exam.ts';
+import type { OccurKind, PossibleKind } from '../../../core/questions/exam.ts';
 import type { Marking } from '../question.ts';
 import { shareRight, splitCells, tableToFill } from './cells.ts';
 import type { Play } from './play.ts';

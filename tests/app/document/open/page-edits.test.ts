@@ -1,6 +1,6 @@
 /** Edits outside the workbench, in the cases that random visits seldom or never reach. */
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { packCode } from '../../../../src/core/scenario/packing.ts';
+import { packCode } from '../../../../src/core/scenario/link/packing.ts';
 import { closeBrowser, load, newTab, startBrowser } from '../../../support/fake-browser.ts';
 
 beforeEach(startBrowser);

@@ -1,7 +1,7 @@
 /** Random visits against a model of the tab: nothing saved is lost, and address, breadcrumb and run agree. */
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { packCode } from '../../../../src/core/scenario/packing.ts';
+import { packCode } from '../../../../src/core/scenario/link/packing.ts';
 import { setTitle } from '../../../../src/store/edits.ts';
 import { closeBrowser, load, newTab, startBrowser } from '../../../support/fake-browser.ts';
 import { runCount } from '../../../support/run-count.ts';

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { crashLeader, loadFrontRun } from '../../../../src/app/pages/front/front-run.ts';
 import { atOnce } from '../../../../src/core/base/at-once.ts';
-import { encodeLink } from '../../../../src/core/scenario/link.ts';
-import { decodeLink } from '../../../../src/core/scenario/read-link.ts';
+import { encodeLink } from '../../../../src/core/scenario/link/link.ts';
+import { decodeLink } from '../../../../src/core/scenario/link/read-link.ts';
 import { runToEnd, worldAt } from '../../../../src/core/sim/engine/simulation.ts';
 import { traceHash } from '../../../../src/core/sim/trace/trace-json.ts';
 import { raft } from '../../../../src/protocols/raft/index.ts';

@@ -4,7 +4,7 @@ import { requestOffers } from '../../../../src/app/player/offers/request-offers.
 import { serverRequestOffers } from '../../../../src/app/player/offers/server-request-offers.ts';
 import { sideOffers } from '../../../../src/app/player/offers/side-offers.ts';
 import { processOffers } from '../../../../src/app/player/offers/target-offers.ts';
-import { printFaultLine } from '../../../../src/core/scenario/print.ts';
+import { printFaultLine } from '../../../../src/core/scenario/text/print.ts';
 import { worldAt } from '../../../../src/core/sim/engine/simulation.ts';
 import { runText } from '../../../support/gallery-run.ts';
 

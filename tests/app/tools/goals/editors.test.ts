@@ -6,7 +6,7 @@ import { goalCards } from '../../../../src/app/tools/goals/goal-cards.ts';
 import { conditionsOn, saysMore, withCondition, withPart } from '../../../../src/app/tools/goals/goal-text.ts';
 import { collectSamples } from '../../../../src/app/tools/goals/samples.ts';
 import { startCards, withStart } from '../../../../src/app/tools/goals/start-cards.ts';
-import { printText } from '../../../../src/core/scenario/print.ts';
+import { printText } from '../../../../src/core/scenario/text/print.ts';
 import { goalNames } from '../../../../src/core/sim/goal/names.ts';
 import { readGoal } from '../../../../src/core/sim/goal/read-goal.ts';
 import { openText } from '../../../../src/node/api/open-scenario.ts';

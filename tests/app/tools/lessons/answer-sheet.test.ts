@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { NO_PROGRESS } from '../../../../src/app/document/open/lesson-progress.ts';
 import { sheetOf } from '../../../../src/app/tools/class-answers/lesson-sheet.ts';
-import { packCode } from '../../../../src/core/scenario/packing.ts';
-import { unpackCode } from '../../../../src/core/scenario/unpacking.ts';
+import { packCode } from '../../../../src/core/scenario/link/packing.ts';
+import { unpackCode } from '../../../../src/core/scenario/link/unpacking.ts';
 import { classTables, readSheets, sheetAddress, tablesToCsv } from '../../../../src/teach/answers/answer-sheet.ts';
 import { parseLesson } from '../../../../src/teach/lesson/parse-lesson.ts';
 

@@ -1,6 +1,6 @@
 /** What a reload keeps of a lesson's task, and of the run beside the lesson editor. */
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { packCode } from '../../../../src/core/scenario/packing.ts';
+import { packCode } from '../../../../src/core/scenario/link/packing.ts';
 import { addFault } from '../../../../src/store/edits.ts';
 import { closeBrowser, load, newTab, startBrowser } from '../../../support/fake-browser.ts';
 

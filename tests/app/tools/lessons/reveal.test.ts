@@ -1,7 +1,7 @@
 /** Homework: an answer that the lab gave away earns no points, and the teacher's table says what happened. */
 import { afterEach, expect, it, vi } from 'vitest';
 import { mergeProgress, NO_PROGRESS } from '../../../../src/app/document/open/lesson-progress.ts';
-import { packCode } from '../../../../src/core/scenario/packing.ts';
+import { packCode } from '../../../../src/core/scenario/link/packing.ts';
 import { openPage } from '../../../support/open-page.ts';
 
 const NAME = `v1/${packCode(`lesson: Homework

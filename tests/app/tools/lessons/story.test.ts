@@ -1,6 +1,6 @@
 /** What a lesson plays, lights and hides, step by step. */
 import { afterEach, expect, it, vi } from 'vitest';
-import { packCode } from '../../../../src/core/scenario/packing.ts';
+import { packCode } from '../../../../src/core/scenario/link/packing.ts';
 import { withFreeIds } from '../../../../src/teach/lesson/ids.ts';
 import { parseLesson } from '../../../../src/teach/lesson/parse-lesson.ts';
 import { printLesson } from '../../../../src/teach/lesson/print-lesson.ts';

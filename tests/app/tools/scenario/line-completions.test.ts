@@ -3,7 +3,7 @@ import { collectSamples } from '../../../../src/app/tools/goals/samples.ts';
 import { lineCompletions } from '../../../../src/app/tools/scenario/line-completions.ts';
 import { STAGED_PART } from '../../../../src/app/tools/scenario/staged-parts.ts';
 import { atOnce } from '../../../../src/core/base/at-once.ts';
-import { parseText } from '../../../../src/core/scenario/text.ts';
+import { parseText } from '../../../../src/core/scenario/text/text.ts';
 import { goalNames } from '../../../../src/core/sim/goal/names.ts';
 import { raft } from '../../../../src/protocols/raft/index.ts';
 

@@ -4,7 +4,7 @@ import { frameHtml, lessonAddress, runAddress } from '../../../../src/app/tools/
 import { present } from '../../../../src/core/base/assert.ts';
 import { atOnce } from '../../../../src/core/base/at-once.ts';
 import { ok } from '../../../../src/core/base/result.ts';
-import { repairPath } from '../../../../src/core/scenario/repair-link.ts';
+import { repairPath } from '../../../../src/core/scenario/repair/repair-link.ts';
 import { openLink } from '../../../../src/node/api/open-scenario.ts';
 import { createSession } from '../../../../src/store/session.ts';
 import { seekMoment } from '../../../../src/store/stepping.ts';

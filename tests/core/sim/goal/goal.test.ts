@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { printText } from '../../../../src/core/scenario/print.ts';
+import { printText } from '../../../../src/core/scenario/text/print.ts';
 import { amend, runToEnd } from '../../../../src/core/sim/engine/simulation.ts';
 import { openText } from '../../../../src/node/api/open-scenario.ts';
 

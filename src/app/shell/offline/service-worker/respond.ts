@@ -1,4 +1,4 @@
-import { hashAt, isPagePath } from '../../../../core/scenario/page-path.ts';
+import { hashAt, isPagePath } from '../../../../core/scenario/link/page-path.ts';
 import { assetsIn, PAGE } from './build.ts';
 import { download } from './download.ts';
 import { BUILD, CACHE_NAME, worker } from './scope.ts';
