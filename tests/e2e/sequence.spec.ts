@@ -40,6 +40,8 @@ test('a pasted diagram has clocks and branches, and its link keeps an edit', asy
   await page.getByRole('textbox', { name: 'Label' }).fill('not today');
   await page.getByRole('button', { name: 'Lost', exact: true }).click();
   await expect(page).toHaveURL(/not_today.*drop/);
+  await page.reload();
+  await expect(part(page, 'Ben → Ann, not today, Lost')).toBeAttached();
   const link = page.url();
   await page.goto('about:blank');
   await page.goto(link);

@@ -56,8 +56,10 @@ async function write(): Promise<void> {
 async function writeOne(work: Work, edit: UnsavedRun): Promise<void> {
   const hasLock = await lockRun(work.id);
   const content = contentOf(work, edit);
+  work.written = content.text;
   const run = await keepRun(hasLock ? content : { ...content, id: newId() }, hasLock ? work.revision : 0);
-  keep(`${UNSAVED_PREFIX}${work.id}`, null);
+  // A closing page may have stashed a later edit meanwhile.
+  if (unsaved.get(work) === edit) keep(`${UNSAVED_PREFIX}${work.id}`, null);
   const renamed = run.id !== work.id;
   Object.assign(work, { id: run.id, revision: run.revision, taken: false });
   if (renamed) await lockRun(run.id);

@@ -20,6 +20,8 @@ export interface Work {
   revision: number;
   /** Its record is open in another tab, or that is not known yet. */
   taken?: boolean;
+  /** The text of its latest write, which may reach the disk while the page closes. */
+  written?: string;
   /** The last scenario that was saved or queued for saving. */
   scenario: Scenario | undefined;
 }
@@ -91,7 +93,8 @@ export function contentOf({ id }: Work, { scenario, protocol, at }: UnsavedRun) 
 export function stashUnsaved({ lineage }: Session): void {
   for (const [work, edit] of unsaved) {
     if (work.taken) work.id = newId();
-    keep(`${UNSAVED_PREFIX}${work.id}`, JSON.stringify({ ...contentOf(work, edit), revision: work.revision }));
+    const { revision, written } = work;
+    keep(`${UNSAVED_PREFIX}${work.id}`, JSON.stringify({ ...contentOf(work, edit), revision, written }));
   }
   const work = workOf(lineage);
   if (unsaved.has(work)) setCurrentRunId(work.id);

@@ -62,16 +62,22 @@ async function openRuns(forget: () => void): Promise<IDBPDatabase<Schema>> {
   return runs;
 }
 
+/** As `stashUnsaved` writes it. */
+type Stashed = SavedRun & { readonly written?: string };
+
 /** Imports runs that were stashed in localStorage because their page closed before they were saved. */
 async function recoverStashed(runs: IDBPDatabase<Schema>): Promise<void> {
   const names = unsavedKeys();
   // Another tab may be recovering them too.
-  const stashed = names.flatMap((name) => (keptJson(name) as SavedRun | undefined) ?? []); // as `stashUnsaved` wrote it
+  const stashed = names.flatMap((name) => (keptJson(name) as Stashed | undefined) ?? []);
   if (stashed.length === 0) return;
   const { store, done } = writingTo(runs);
-  for (const run of stashed) {
+  for (const { written, ...run } of stashed) {
+    const saved = await store.get(run.id);
     // The original write may have succeeded after all.
-    if ((await store.get(run.id))?.text !== run.text) await put(store, run, run.revision);
+    if (saved?.text === run.text) continue;
+    const isOwnWrite = saved !== undefined && saved.text === written;
+    await put(store, run, isOwnWrite ? saved.revision : run.revision);
   }
   await done;
   for (const name of names) keep(name, null);
