@@ -1,4 +1,4 @@
-import { expect, expectClean, known, leaders, more, onStage, open, test, time } from './lab.ts';
+import { expect, expectClean, known, leaders, more, onStage, open, pressLastMoment, test, time } from './lab.ts';
 
 test('a crash at the end makes the run go on, is answered, and is one step of Undo', async ({ page }) => {
   const button = (name) => page.getByRole('button', { name, exact: true });
@@ -10,7 +10,7 @@ test('a crash at the end makes the run go on, is answered, and is one step of Un
   await expect(page.getByTestId('effect').filter({ visible: true })).toContainText(/S4 crashes: slower.*ms\. Now: /);
   await expect(page.locator('[data-fault="0"]')).toContainText('slower');
   await expect(leaders(page).and(page.locator(':not([data-key="S4"])'))).toHaveCount(1, { timeout: 40_000 });
-  await page.locator('[data-moment]').last().click();
+  await pressLastMoment(page);
   expect(await time(page)).toBeGreaterThan(10);
   await page.locator('[data-fault="0"]').click();
   await expect(page.getByRole('dialog').getByTestId('effect')).toContainText('Now:');
@@ -39,7 +39,7 @@ test('on a phone the front page answers a press, and a server says what it waits
   await more(page);
   await expect(page.getByTestId('waits')).toContainText('votes');
   await page.keyboard.press('Escape');
-  await page.locator('[data-moment]').last().click();
+  await pressLastMoment(page);
   await onStage(page, 'S4').click();
   await page.getByRole('button', { name: 'Crash', exact: true }).click();
   await expect(page.getByTestId('effect')).toContainText(/S4 crashes: no harm. A majority.* in place of S4/);

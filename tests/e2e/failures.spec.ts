@@ -1,5 +1,5 @@
 /** Famous failures. */
-import { expect, expectClean, test, time } from './lab.ts';
+import { expect, expectClean, pressLastMoment, test, time } from './lab.ts';
 
 test('a story shows the broken claim, and one button goes to where the fix decides', async ({ page }) => {
   await page.goto('./#/failures');
@@ -22,7 +22,7 @@ test('a story shows the broken claim, and one button goes to where the fix decid
   await expect(page.getByRole('button', { name: 'Remove the fix' })).toBeFocused();
   await expect(run).toContainText('0.345');
   expect(await time(page)).toBeLessThan(brokenAt);
-  await run.locator('[data-moment]').last().click();
+  await pressLastMoment(page);
   await expect(run.getByTestId('moment')).toHaveAttribute('data-result', 'fine');
   await expectClean(page);
   await fixed.getByRole('link', { name: 'Open in the workbench' }).click();

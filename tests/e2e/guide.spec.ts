@@ -1,5 +1,5 @@
 /** The guide beside the figure. */
-import { expect, expectClean, test } from './lab.ts';
+import { expect, expectClean, pressLastMoment, test } from './lab.ts';
 
 test('a try edits the run and plays it, and one undo takes it back', async ({ page }) => {
   await page.goto('./#/consensus/two-proposers');
@@ -26,7 +26,7 @@ test('a try tells its result and marks a guess only when the run gets there', as
   await card.getByRole('button', { name: 'A claim breaks' }).press('Enter');
   await expect(card.getByText('Your guess')).toBeFocused();
   await expect(card).not.toContainText(/blue is chosen|The result:/);
-  await page.locator('[data-moment]').last().click();
+  await pressLastMoment(page);
   await expect(card).toContainText('The result:');
   await page.locator('[data-moment]').first().click();
   await expect(card).toContainText('blue is chosen');

@@ -160,9 +160,11 @@ test('a dial of the protocol turns an option under the hand, and one undo takes 
 test('dragging a clip changes the run, which its link opens in a fresh browser, and undo brings the old one back', {
   tag: '@main',
 }, async ({ page, browser }) => {
-  await openAndPlay(page, [...CLUSTER, '@1.5s..2.5s partition S1,S2/S3,S4,S5']);
+  await openAndPlaySlowly(page, [...CLUSTER, '@1.5s..2.5s partition S1,S2/S3,S4,S5']);
   const before = await hash(page);
   const clip = page.locator('[data-fault="0"]');
+  // A hidden clip has a box too, in another place.
+  await clip.hover();
   const box = await clip.boundingBox();
   if (box === null) throw new Error('the clip has no place');
   await page.mouse.move(box.x + box.width / 2, box.y + box.height / 2);

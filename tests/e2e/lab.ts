@@ -69,6 +69,12 @@ export async function known(page: Page): Promise<void> {
   await expect(page.locator('section[data-events]')).toBeVisible();
 }
 
+/** After an edit the strip keeps the old moments until the new ones are known. */
+export async function pressLastMoment(page: Page): Promise<void> {
+  await known(page);
+  await page.locator('[data-moment]').last().click();
+}
+
 export async function eventCount(page: Page): Promise<number> {
   return Number(await page.locator('section[data-events]').getAttribute('data-events'));
 }

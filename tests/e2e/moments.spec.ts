@@ -1,6 +1,6 @@
 /** The player: moments, the strip and the choice of view. */
 import type { Page } from '@playwright/test';
-import { expect, known, showPane, test } from './lab.ts';
+import { expect, known, pressLastMoment, showPane, test } from './lab.ts';
 
 const RUN = './#/fencing/figure-8-5';
 
@@ -25,7 +25,7 @@ test('a run plays from its beginning, and Back and Next go through its moments i
   await expectStoppedAt(page, 5);
   await page.getByRole('button', { name: 'Back', exact: true }).click();
   await expectStoppedAt(page, 4);
-  await page.locator('[data-moment]').last().click();
+  await pressLastMoment(page);
   await expect(page.getByTestId('moment')).toHaveAttribute('data-result', 'fine');
   expect(await page.locator('[data-figure]').boundingBox()).toEqual(picture);
 

@@ -1,6 +1,6 @@
 /** A control stays where it first appears, because a press that is on its way would hit its neighbour. */
 import type { Page } from '@playwright/test';
-import { expect, known, more, onStage, open, test, tool } from './lab.ts';
+import { expect, known, more, onStage, open, pressLastMoment, test, tool } from './lab.ts';
 
 test.use({ viewport: { width: 1280, height: 800 }, isFirstVisit: true });
 
@@ -89,8 +89,7 @@ test('on a laptop no sentence, label of a fault or popover is cut off', async ({
 
   await page.getByRole('button', { name: 'Crash', exact: true }).click();
   await expect(page.getByTestId('effect').last()).toBeVisible();
-  await known(page);
-  await page.locator('[data-moment]').last().click();
+  await pressLastMoment(page);
   expect(await cutOff()).toEqual([]);
   await page.getByRole('separator', { name: 'Width of the stage' }).focus();
   for (let press = 0; press < 10; press += 1) {
