@@ -7,7 +7,7 @@ import { parseArgs } from 'node:util';
 import { atOnce } from '../src/core/base/at-once.ts';
 import { printFaultLine } from '../src/core/scenario/text/print.ts';
 import { runToEnd } from '../src/core/sim/engine/simulation.ts';
-import { survey } from '../src/draw/scene/forms.ts';
+import { measureScene } from '../src/draw/scene/forms.ts';
 import { figureSvg } from '../src/media/picture-file.ts';
 import { loadScenario } from '../src/node/cli/load.ts';
 import { figureTitles } from '../src/story/figure-titles.ts';
@@ -54,11 +54,11 @@ for (const [index, argument] of wanted.entries()) {
   const { gallery, ownFaults } = originOf(simulation);
   const clicks = simulation.scenario.faults.filter((_, index) => isClicked && ownFaults.includes(index));
   const figure = view ?? values.view ?? gallery?.view ?? figureTitles(protocol)[0]?.id;
-  const room = atOnce(survey(simulation, figure));
+  const needs = atOnce(measureScene(simulation, figure));
   const told = values.moments === 'all' ? moments(simulation) : [atOnce(keyMoment(simulation))];
   for (const at of times?.split(',').map((ms) => Math.round(Number(ms) * 1000)) ?? told.map((one) => one?.at ?? 0))
     for (const size of sizes) {
-      const svg = figureSvg(simulation, at, { figure, size, theme, room, hasCaption: !values.bare });
+      const svg = figureSvg(simulation, at, { figure, size, theme, needs, hasCaption: !values.bare });
       const name = [`${named}@${at / 1000}`, ...clicks.map(printFaultLine)].join(' + ');
       figures.push(`<figure>${svg}<figcaption>${values.bare || perSheet === 1 ? '' : name}</figcaption></figure>`);
       if (perSheet === 1) console.log(`${figures.length} ${name}`);

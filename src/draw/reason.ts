@@ -7,7 +7,7 @@ import type { Moment } from '../story/moments/moment.ts';
 import { type NamedRun, withNames } from '../story/names.ts';
 import { plainReason } from '../story/plain-reason.ts';
 import { cheapestPlace } from './label-place.ts';
-import { isFree, type Occupied } from './scene/marks/labels.ts';
+import { isFree, type Occupied } from './scene/elements/labels.ts';
 import { circle, line, rect, type Shape, text } from './shapes.ts';
 import { FONTS, textWidth } from './text.ts';
 import { passesThrough } from './track.ts';

@@ -6,7 +6,7 @@ import type { Moment } from '../story/moments/moment.ts';
 import { isOutdated } from '../story/moments/outdated.ts';
 import { withNames } from '../story/names.ts';
 import type { Color } from './colors.ts';
-import { contentOf, type Run, sceneNamed } from './scene/content.ts';
+import { contentOf, type Run, sceneNamed } from './scene/input/content.ts';
 
 export interface SentencePart {
   readonly text: string;

@@ -3,7 +3,7 @@
 import type { Point } from '../core/base/geometry.ts';
 import type { World } from '../core/sim/world.ts';
 import type { Moment } from '../story/moments/moment.ts';
-import type { Run } from './scene/content.ts';
+import type { Run } from './scene/input/content.ts';
 import { type SentencePart, sentenceAt } from './sentence-at.ts';
 import { type TextShape, text } from './shapes.ts';
 import { type Font, textWidth, wrapped } from './text.ts';

@@ -13,17 +13,17 @@ import { flawNote, withNoteBelow } from '../draw/flaw-note.ts';
 import { historyDrawer } from '../draw/history/history-drawing.ts';
 import { drawPenStrokes, plainMarkable } from '../draw/marks/pen-strokes.ts';
 import type { Shade } from '../draw/palette.ts';
-import { type FocusArrow, focusArrows } from '../draw/scene/focus-arrows.ts';
-import { arrangeScene, fittedRoom, pageRoom, survey, withRoomFor } from '../draw/scene/forms.ts';
+import { arrangeScene, fittedNeeds, measureScene, pageNeeds, withNeedsOf } from '../draw/scene/forms.ts';
+import { type FocusArrow, focusArrows } from '../draw/scene/input/focus-arrows.ts';
+import { type SceneInput, sceneInputOf } from '../draw/scene/input/scene-input.ts';
+import { placesIn } from '../draw/scene/layout/places.ts';
+import type { SpaceNeeds } from '../draw/scene/needs/space-needs.ts';
 import type { Picture } from '../draw/scene/picture.ts';
-import { placesIn } from '../draw/scene/places.ts';
-import type { Room } from '../draw/scene/room.ts';
 import { sceneDrawing } from '../draw/scene/scene-drawing.ts';
-import { type Still, stillOf } from '../draw/scene/still.ts';
 import { rect } from '../draw/shapes.ts';
 import { arrangeChart, chartDrawing } from '../draw/statechart/draw-statechart.ts';
+import { type Spotlight, spotlightOf, withoutNotes, withValues } from '../draw/timeline/moment/spotlight.ts';
 import { readStory, type Story } from '../draw/timeline/outline/parts.ts';
-import { type Spotlight, spotlightOf, withoutNotes, withValues } from '../draw/timeline/spotlight.ts';
 import { timelineDrawing } from '../draw/timeline/timeline-drawing.ts';
 import { diagramOf } from '../protocols/diagrams.ts';
 import { DIAGRAM_FIGURE } from '../story/figure-titles.ts';
@@ -59,12 +59,12 @@ export interface Shot {
 }
 
 export interface FigureOptions extends TimelineView {
-  /** A scene explains its marks, including those that appear later in the run. Defaults to true. */
+  /** A scene explains its icons, including those that appear later in the run. Defaults to true. */
   readonly hasKey?: boolean;
   /** A band names the changed rules. Defaults to true. */
   readonly hasFlawNote?: boolean;
-  /** A scene's survey, if the caller has it. */
-  readonly room?: Room;
+  /** A scene's measurement, if the caller has it. */
+  readonly needs?: SpaceNeeds;
   readonly isTransparent?: boolean;
   /** A time in the chapter that a fault map covers. Defaults to the first. */
   readonly chapterAt?: TrueTime;
@@ -161,32 +161,32 @@ function drawStatechart(run: Simulation, at: TrueTime, size: Size, chosen: Proce
   return chartDrawing(arrangeChart(run, state.id, size)(state, at), nameOf(run, state.id));
 }
 
-/** As in the player, the layout changes only when a still needs more room. */
+/** As in the player, the layout changes only when a picture needs more room. */
 function* sceneDrawer(run: Simulation, figure: Style['figure'], size: Size, options: FigureOptions): Pieces<Drawer> {
   // An author's marks refer to the page's layout.
-  let room = options.room ?? (yield* (run.scenario.marks ? pageRoom : survey)(run, figure));
-  if (options.hasKey === false) room = { ...room, marks: [] };
-  let arranged: Room | undefined;
-  let draw: ((still: Still) => Picture) | undefined;
+  let needs = options.needs ?? (yield* (run.scenario.marks ? pageNeeds : measureScene)(run, figure));
+  if (options.hasKey === false) needs = { ...needs, keyIcons: [] };
+  let arranged: SpaceNeeds | undefined;
+  let draw: ((input: SceneInput) => Picture) | undefined;
   return (shot) => {
-    const still = stillFor(run, figure, shot);
-    room = withRoomFor(room, still);
-    const needed = fittedRoom(room, still);
+    const input = inputFor(run, figure, shot);
+    needs = withNeedsOf(needs, input);
+    const needed = fittedNeeds(needs, input);
     if (draw === undefined || needed !== arranged) draw = arrangeScene(needed, size, placesIn(run, figure));
     arranged = needed;
-    const picture = draw(still);
-    return sceneDrawing(picture, still.world.at, size, shot.standsAlone);
+    const picture = draw(input);
+    return sceneDrawing(picture, input.world.at, size, shot.standsAlone);
   };
 }
 
-function stillFor(run: Simulation, figure: Style['figure'], shot: Shot): Still {
+function inputFor(run: Simulation, figure: Style['figure'], shot: Shot): SceneInput {
   const { at, towards, isFast, only, hidesNotes, standsAlone } = shot;
   const world = passingWorld(run, at);
-  const told = stillOf(run, world, figure);
-  const still = { ...told, only: only ?? told.only, hidesNotes, standsAlone };
-  if (towards === undefined) return still;
-  const ended = focusArrows(run, still.content.named, towards, world).filter(({ fate }) => !NOT_ENDED.includes(fate));
-  return { ...still, focus: ended, isFilmed: true, upcoming: isFast ? [] : undefined };
+  const told = sceneInputOf(run, world, figure);
+  const input = { ...told, only: only ?? told.only, hidesNotes, standsAlone };
+  if (towards === undefined) return input;
+  const ended = focusArrows(run, input.content.named, towards, world).filter(({ fate }) => !NOT_ENDED.includes(fate));
+  return { ...input, focus: ended, isFilmed: true, upcoming: isFast ? [] : undefined };
 }
 
 /** On the way to a moment, a film has that moment's axis. */

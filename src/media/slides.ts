@@ -6,7 +6,7 @@ import type { Pieces } from '../core/base/pieces.ts';
 import { abridged, timeText } from '../core/base/words.ts';
 import { passingWorld, type Simulation } from '../core/sim/engine/simulation.ts';
 import type { TrueTime } from '../core/sim/scenario.ts';
-import { contentOf } from '../draw/scene/content.ts';
+import { contentOf } from '../draw/scene/input/content.ts';
 import { cardName } from '../draw/scene/spoken.ts';
 import type { SentencePart } from '../draw/sentence.ts';
 import { nameOf } from '../story/names.ts';

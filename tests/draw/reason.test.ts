@@ -3,8 +3,8 @@ import { atOnce } from '../../src/core/base/at-once.ts';
 import { printText } from '../../src/core/scenario/text/print.ts';
 import { passingWorld } from '../../src/core/sim/engine/simulation.ts';
 import { drawReason, reasonAt } from '../../src/draw/reason.ts';
-import { initialOccupied } from '../../src/draw/scene/marks/labels.ts';
-import { stillOf } from '../../src/draw/scene/still.ts';
+import { initialOccupied } from '../../src/draw/scene/elements/labels.ts';
+import { sceneInputOf } from '../../src/draw/scene/input/scene-input.ts';
 import { passesThrough } from '../../src/draw/track.ts';
 import { illustrator } from '../../src/media/illustrator.ts';
 import { keyDecision } from '../../src/story/moments/decision-telling.ts';
@@ -62,7 +62,9 @@ it.each(SCENES)('in %s as %s it covers no card, text or arrow', (path, figure) =
   const times = reasonsIn(run).map(({ moment }) => moment.at);
   expect(defectsOf(run, [SIZES.laptop, SIZES.phone], times, { figure })).toEqual([]);
   for (const at of times) {
-    const { labels, focus } = sceneOf(run, figure).drawer(SIZES.laptop)(stillOf(run, passingWorld(run, at), figure));
+    const { labels, focus } = sceneOf(run, figure).drawer(SIZES.laptop)(
+      sceneInputOf(run, passingWorld(run, at), figure),
+    );
     const { box } = labels.findLast(({ kind }) => kind === 'rect');
     expect(focus.filter(({ points }) => passesThrough(points, box))).toEqual([]);
   }
@@ -75,9 +77,9 @@ it.each(['raft/start-up', 'quorum-membership/declare-alone'])(
     const [{ moment, words, rule }] = reasonsIn(run);
     for (const figure of ['scene', 'timeline'])
       expect(wordsIn(drawerOf(run, figure)({ at: moment.at }))).not.toContain(words);
-    const { drawer, stillAt } = sceneOf(run, 'scene');
+    const { drawer, inputAt } = sceneOf(run, 'scene');
     const wordsWith = (openRule) =>
-      wordsIn({ layers: [{ shapes: drawer(SIZES.laptop)({ ...stillAt(moment.at), openRule }).labels }] });
+      wordsIn({ layers: [{ shapes: drawer(SIZES.laptop)({ ...inputAt(moment.at), openRule }).labels }] });
     expect(wordsWith(rule)).toContain(words);
     expect(wordsWith('another')).not.toContain(words);
   },
@@ -116,7 +118,7 @@ it('fades once its sentence is outdated', () => {
       .map((ms) => moment.at + 1000 * ms)
       .filter((at) => isOutdated(run, moment, at))
       .map((at) => {
-        const last = draw(stillOf(run, passingWorld(run, at), 'scene', moment)).labels.at(-1);
+        const last = draw(sceneInputOf(run, passingWorld(run, at), 'scene', moment)).labels.at(-1);
         return last?.text && words.endsWith(last.text) ? last.fill : 'gone';
       }),
   );

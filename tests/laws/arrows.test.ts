@@ -2,8 +2,8 @@
 import { expect, it } from 'vitest';
 import { atOnce } from '../../src/core/base/at-once.ts';
 import { passingWorld } from '../../src/core/sim/engine/simulation.ts';
-import { arrangeScene, survey, withRoomFor } from '../../src/draw/scene/forms.ts';
-import { stillOf } from '../../src/draw/scene/still.ts';
+import { arrangeScene, measureScene, withNeedsOf } from '../../src/draw/scene/forms.ts';
+import { sceneInputOf } from '../../src/draw/scene/input/scene-input.ts';
 import { pointOn, trackThrough } from '../../src/draw/track.ts';
 import { moments } from '../../src/story/moments/moments.ts';
 import { messageTarget, surfaceOf } from '../../src/views/scene/surface.ts';
@@ -17,20 +17,20 @@ it.each(protocols.filter(({ gallery }) => gallery.length > 0))(
   'each arrow of $id can be pressed',
   ({ id, gallery }) => {
     const run = galleryRun(`${id}/${gallery[0].path}`);
-    const stills = moments(run)
+    const inputs = moments(run)
       .flatMap(({ at }) => [at, Math.min(at + 1000, run.reached)])
-      .map((at) => stillOf(run, passingWorld(run, at)));
-    const draw = arrangeScene(stills.reduce(withRoomFor, atOnce(survey(run))), SIZES.laptop);
-    for (const still of stills) {
-      const picture = draw({ ...still, isInteractive: true });
+      .map((at) => sceneInputOf(run, passingWorld(run, at)));
+    const draw = arrangeScene(inputs.reduce(withNeedsOf, atOnce(measureScene(run))), SIZES.laptop);
+    for (const input of inputs) {
+      const picture = draw({ ...input, isInteractive: true });
       const { frame, scale, focus, flights } = picture;
-      const { pick } = surfaceOf(picture, SIZES.laptop, () => still.world.at, false);
+      const { pick } = surfaceOf(picture, SIZES.laptop, () => input.world.at, false);
       const others = flights.filter(({ isFaint }) => !isFaint).map(({ message, way }) => ({ message, ...way }));
       for (const arrow of [...focus, ...others].filter(({ message }) => message !== undefined)) {
         const picked = SHARES.map((share) => pointOn(trackThrough(arrow.points), share)).map(({ x, y }) =>
           pick({ x: (x - frame.x) * scale, y: (y - frame.y) * scale }),
         );
-        const place = `${arrow.message.address} at ${still.world.at}`;
+        const place = `${arrow.message.address} at ${input.world.at}`;
         expect(
           picked.filter((one) => one === undefined || one.kind === 'link'),
           place,

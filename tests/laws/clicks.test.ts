@@ -6,7 +6,7 @@ import { joined } from '../../src/core/base/words.ts';
 import { printText } from '../../src/core/scenario/text/print.ts';
 import { eventsOfKind } from '../../src/core/sim/define/work.ts';
 import { passingWorld, runToEnd } from '../../src/core/sim/engine/simulation.ts';
-import { datedName } from '../../src/draw/timeline/fault-name.ts';
+import { datedName } from '../../src/draw/timeline/faults/fault-name.ts';
 import { explainRun } from '../../src/node/api/explain.ts';
 import { answerOf } from '../../src/story/answer/answer.ts';
 import { effectBeside } from '../../src/story/answer/effect.ts';

@@ -3,8 +3,8 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { type Simulation, worldAt } from '../../src/core/sim/engine/simulation.ts';
-import { namesRow } from '../../src/draw/scene/names-row.ts';
-import { stillOf } from '../../src/draw/scene/still.ts';
+import { namesRow } from '../../src/draw/scene/input/names-row.ts';
+import { sceneInputOf } from '../../src/draw/scene/input/scene-input.ts';
 import { figureTitles } from '../../src/story/figure-titles.ts';
 import { choiceWithId, keyOfStep } from '../../src/teach/lesson/ids.ts';
 import type { Lesson, Question, RunSource } from '../../src/teach/lesson/lesson.ts';
@@ -39,7 +39,7 @@ function walked(lesson: Lesson) {
 function canLight(lit: string, run: Simulation, at: number): boolean {
   if (!lit.includes('.'))
     return run.trace.lanes.includes(lit) || run.protocol.messages.some(({ type }) => type === lit);
-  const { cards } = stillOf(run, worldAt(run, at)).content;
+  const { cards } = sceneInputOf(run, worldAt(run, at)).content;
   return cards.some(({ id, rows }) => rows.some(({ label }, index) => namesRow([lit], id, label, index)));
 }
 

@@ -14,7 +14,7 @@ import { protocols } from '../support/tested-protocols.ts';
 const SEED = Number(process.env.LIGHTCONE_SEED ?? 1);
 
 const isNear = (a, b) => Math.abs(a - b) < 0.5;
-const sceneIn = ({ still }) => still.content.scene;
+const sceneIn = ({ input }) => input.content.scene;
 const rowCount = ({ cards }) => cards.flatMap(({ rows }) => rows).length;
 const hasLanes = (picture) => Boolean(sceneIn(picture).plots ?? sceneIn(picture).phases);
 const lanesOf = (picture) =>

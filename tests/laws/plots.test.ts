@@ -69,7 +69,9 @@ describe.each(protocols)('a plot of $id', (protocol) => {
       for (const size of SIZES) {
         const picture = drawPlot(plot, size);
         expect(tellPlot(plot) + JSON.stringify(picture.layers), about).not.toMatch(/undefined|NaN|Infinity|:null/);
-        expect(picture.rows.flatMap(({ marks }) => marks)).toHaveLength(plot.dots.flat().length * plot.metrics.length);
+        expect(picture.rows.flatMap(({ drawnDots }) => drawnDots)).toHaveLength(
+          plot.dots.flat().length * plot.metrics.length,
+        );
         expect(misplacedTexts(picture), `${about} at ${size.width}`).toEqual([]);
       }
     },

@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { eventsOfKind } from '../../src/core/sim/define/work.ts';
 import { passingWorld, runToEnd } from '../../src/core/sim/engine/simulation.ts';
-import { arrangeScene, withRoomFor } from '../../src/draw/scene/forms.ts';
+import { arrangeScene, withNeedsOf } from '../../src/draw/scene/forms.ts';
 import { IS_LONG } from '../support/run-count.ts';
 import { SIZES, sceneOf } from '../support/scenes.ts';
 import { protocols } from '../support/tested-protocols.ts';
@@ -11,12 +11,12 @@ import { scenarioOf } from './run.ts';
 it.each(IS_LONG ? protocols : protocols.slice(0, 4))('$id shows the length of each queue', (protocol) => {
   const { scenario } = scenarioOf(protocol.gallery[0].text);
   const run = runToEnd({ ...scenario, model: { ...scenario.model, service: 20_000, queue: 6 } }, protocol);
-  const { room, stillAt } = sceneOf(run);
+  const { needs, inputAt } = sceneOf(run);
   const arrivals = eventsOfKind(run.trace, 'queued');
   for (const event of arrivals.slice(arrivals.length >> 1).slice(0, 1)) {
     const at = run.trace.at(event);
-    const still = stillAt(at);
-    const { labels } = arrangeScene(withRoomFor(room, still), SIZES.laptop)(still);
+    const input = inputAt(at);
+    const { labels } = arrangeScene(withNeedsOf(needs, input), SIZES.laptop)(input);
     const shown = labels.flatMap((one) => (one.label && /(?:^|queue(?: full)?: )(\d+)$/.exec(one.text)?.[1]) || []);
     expect(shown.map(Number)).toEqual(passingWorld(run, at).processes.flatMap(({ queued }) => queued || []));
   }

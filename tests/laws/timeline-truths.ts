@@ -2,16 +2,16 @@
 
 import { pairs } from 'd3';
 import { centreOf, distanceToBox } from '../../src/core/base/geometry.ts';
-import { arrowEnds } from '../../src/draw/timeline/arrow-ends.ts';
-import { lossesAt } from '../../src/draw/timeline/barriers.ts';
-import { measuresOf } from '../../src/draw/timeline/draw-spotlight.ts';
-import { sendOf } from '../../src/draw/timeline/endings.ts';
-import { pointOf } from '../../src/draw/timeline/plane.ts';
-import { isDividing } from '../../src/draw/timeline/walls.ts';
+import { pointOf } from '../../src/draw/timeline/axes/plane.ts';
+import { lossesAt } from '../../src/draw/timeline/faults/barriers.ts';
+import { isDividing } from '../../src/draw/timeline/faults/walls.ts';
+import { arrowEnds } from '../../src/draw/timeline/messages/arrow-ends.ts';
+import { sendOf } from '../../src/draw/timeline/messages/endings.ts';
+import { measuresOf } from '../../src/draw/timeline/moment/draw-spotlight.ts';
 
 /** Between two vectors of a lane, a foreign counter grows only with a drawn message, or behind dots. */
-function jumps({ plot, layers }) {
-  const { trace, rows, outline } = plot;
+function jumps({ laneArea, layers }) {
+  const { trace, rows, outline } = laneArea;
   const vectors = layers.stamps.filter(({ text }) => text?.startsWith('['));
   const dots = layers.lines
     .filter(({ kind, fill }) => kind === 'path' && fill === 'ink')
@@ -21,7 +21,7 @@ function jumps({ plot, layers }) {
     const own = vectors.filter(({ box }) => Math.abs(centreOf(box).y - y) < 1).sort((a, b) => a.box.x - b.box.x);
     const arrivals = outline.flights
       .filter(({ end, ending }) => ending === 'arrived' && trace.lane(end) === lane)
-      .map(({ end }) => pointOf(plot, end).x);
+      .map(({ end }) => pointOf(laneArea, end).x);
     return pairs(own).flatMap(([a, b]) => {
       const grows = countersOf(b).some((count, index) => index !== lane && count > countersOf(a)[index]);
       const hasMessage = arrivals.some((x) => Math.abs(x - centreOf(b.box).x) <= b.box.width / 2 + 8);
@@ -32,15 +32,15 @@ function jumps({ plot, layers }) {
 }
 
 /** Checks undrawn losses too, since a zoom shows them. */
-function piercedWalls({ plot, layers }) {
-  const { trace, rows } = plot;
+function piercedWalls({ laneArea, layers }) {
+  const { trace, rows } = laneArea;
   const fences = layers.ground.filter(({ fill, box }) => fill && box.height > 5).map(({ box }) => box);
-  const partitions = plot.faults.filter(isDividing);
-  const losses = new Set(partitions.flatMap((fault) => lossesAt(trace, fault, plot.reached).slice(0, 20)));
+  const partitions = laneArea.faults.filter(isDividing);
+  const losses = new Set(partitions.flatMap((fault) => lossesAt(trace, fault, laneArea.reached).slice(0, 20)));
   return [...losses].flatMap((end) => {
     const send = sendOf(trace, end);
     if (send < 0 || [trace.from(end), trace.to(end)].some((lane) => rows.rows[lane].height === 0)) return [];
-    const { x1, y1, x2, y2 } = arrowEnds(plot, send, end, 'lost');
+    const { x1, y1, x2, y2 } = arrowEnds(laneArea, send, end, 'lost');
     const pierces = ({ x, y, width, height }) =>
       [y, y + height].some((edge) => {
         const at = x1 + ((x2 - x1) * (edge - y1)) / (y2 - y1);
@@ -50,8 +50,8 @@ function piercedWalls({ plot, layers }) {
   });
 }
 
-function hiddenCrashes({ plot, layers, texts, input }) {
-  const { trace, spotlight, rows, scale } = plot;
+function hiddenCrashes({ laneArea, layers, texts, input }) {
+  const { trace, spotlight, rows, scale } = laneArea;
   const { text: sentence = '', at = 0 } = spotlight?.moment ?? {};
   if (!/crash|is down|restart/.test(sentence)) return [];
   const all = trace.landmarks(0, trace.countAt(at)).filter((id) => trace.kind(id) === 'crash');
@@ -60,7 +60,7 @@ function hiddenCrashes({ plot, layers, texts, input }) {
   return (named.length > 0 ? named : last)
     .filter((id) => trace.at(id) >= input.story.span.from)
     .flatMap((id) => {
-      const point = pointOf(plot, id);
+      const point = pointOf(laneArea, id);
       const isInView = rows.rows[trace.lane(id)].height > 0 && point.x >= 0 && point.x <= scale.width;
       const isCovered = layers.focus.some(({ box, fill }) => fill && box?.width > 8 && distanceToBox(point, box) === 0);
       const isNamed = texts.some((one) => one.text === 'crashed' && distanceToBox(point, one.box) < 70);
@@ -68,7 +68,7 @@ function hiddenCrashes({ plot, layers, texts, input }) {
     });
 }
 
-function wrongLengths({ plot: { trace, spotlight } }) {
+function wrongLengths({ laneArea: { trace, spotlight } }) {
   return (spotlight ? measuresOf(trace, spotlight) : []).flatMap(({ words, from, to }) => {
     const [, number, unit] = /([\d.]+)\s(ms|s|µs)/.exec(words) ?? [];
     const error = Math.abs(number * { s: 1e6, ms: 1e3, µs: 1 }[unit] - (to - from));

@@ -4,8 +4,8 @@ import { expect, it } from 'vitest';
 import { contains, overlaps, padded } from '../../src/core/base/geometry.ts';
 import { printText } from '../../src/core/scenario/text/print.ts';
 import { passingWorld } from '../../src/core/sim/engine/simulation.ts';
-import { stretchesIn } from '../../src/draw/timeline/epochs.ts';
-import { placedFaults } from '../../src/draw/timeline/fault-clips.ts';
+import { placedFaults } from '../../src/draw/timeline/faults/fault-clips.ts';
+import { stretchesIn } from '../../src/draw/timeline/lanes/epochs.ts';
 import { leadingRole } from '../../src/story/leading-role.ts';
 import { moments } from '../../src/story/moments/moments.ts';
 import { galleryRun, runText } from '../support/gallery-run.ts';
@@ -24,7 +24,7 @@ const VIEWS = [
   { clocks: 'vector' },
 ];
 
-function unreadable({ texts, layers, plot: { scale, rows } }) {
+function unreadable({ texts, layers, laneArea: { scale, rows } }) {
   const frame = padded({ x: 0, y: 0, width: scale.width, height: rows.height }, 1);
   return [
     ...(/NaN|undefined|Infinity|:null/.exec(JSON.stringify(layers)) ?? []),
@@ -38,14 +38,14 @@ function unreadable({ texts, layers, plot: { scale, rows } }) {
   ];
 }
 
-function untrue(run, at, { plot }) {
+function untrue(run, at, { laneArea }) {
   const { trace, scenario, protocol, verdicts } = run;
-  const { spacing, folds, flights } = plot.outline;
+  const { spacing, folds, flights } = laneArea.outline;
   const landmarks = [
     ...placedFaults(scenario.faults, trace).filter(({ kind }) => kind !== 'trigger'),
     ...verdicts.filter(({ holds }) => holds === false),
   ];
-  const { kind } = stretchesIn(plot, { from: at, to: at }).at(-1) ?? {};
+  const { kind } = stretchesIn(laneArea, { from: at, to: at }).at(-1) ?? {};
   const leaders = passingWorld(run, at).processes.filter(
     (one) =>
       !one.client && one.status !== 'crashed' && protocol.describe(one.snapshot).role === leadingRole(protocol)?.id,
@@ -54,7 +54,7 @@ function untrue(run, at, { plot }) {
     spacing.range().some((place, index, all) => index > 0 && !(place > all[index - 1])) && 'the axis does not increase',
     landmarks.some((one) => folds.some(({ from, to }) => from < one.at && one.at < to)) &&
       'a fold hides a fault or a broken claim',
-    flights.some(({ send }) => [trace.from(send), trace.to(send)].some((lane) => plot.rows.rows[lane].isIdle)) &&
+    flights.some(({ send }) => [trace.from(send), trace.to(send)].some((lane) => laneArea.rows.rows[lane].isIdle)) &&
       'an arrow ends on a folded lane',
     kind &&
       !protocol.band?.step &&

@@ -30,14 +30,14 @@ it.each([
     const start = pick(momentTimes(whole).slice(0, 3));
     const line = `@${start / 1000}ms partition ${sides[0]}/${sides[1]}`;
     const run = runText(`${printText(whole.scenario, whole.protocol)}\n${line}`);
-    const { stillAt, drawer } = sceneOf(run, figure);
+    const { inputAt, drawer } = sceneOf(run, figure);
     const size = pick([SIZES.laptop, SIZES.phone]);
-    const stills = momentTimes(run)
+    const inputs = momentTimes(run)
       .filter((at) => at >= start)
       .flatMap((at) => [at, Math.min(at + 1000, run.reached)])
-      .map(stillAt);
+      .map(inputAt);
     expect(
-      stills.flatMap((still) => throughWalls(drawer(size)(still), still)),
+      inputs.flatMap((input) => throughWalls(drawer(size)(input), input)),
       line,
     ).toEqual([]);
   }

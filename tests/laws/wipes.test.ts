@@ -1,7 +1,7 @@
 /** A lost disk puts a protocol into states that its authors rule out. It must still run, and be told and drawn. */
 import { expect, it } from 'vitest';
 import { passingWorld, runToEnd } from '../../src/core/sim/engine/simulation.ts';
-import { contentOf } from '../../src/draw/scene/content.ts';
+import { contentOf } from '../../src/draw/scene/input/content.ts';
 import { figureTitles, isScene } from '../../src/story/figure-titles.ts';
 import { moments } from '../../src/story/moments/moments.ts';
 import { galleryRun } from '../support/gallery-run.ts';

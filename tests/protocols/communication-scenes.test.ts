@@ -2,10 +2,10 @@
 import { describe, expect, it } from 'vitest';
 import { atOnce } from '../../src/core/base/at-once.ts';
 import { passingWorld } from '../../src/core/sim/engine/simulation.ts';
-import { survey } from '../../src/draw/scene/forms.ts';
+import { drawScene } from '../../src/draw/scene/elements/cards.ts';
+import { measureScene } from '../../src/draw/scene/forms.ts';
+import { sceneInputOf } from '../../src/draw/scene/input/scene-input.ts';
 import { arrange } from '../../src/draw/scene/layout/arrange.ts';
-import { drawScene } from '../../src/draw/scene/marks/cards.ts';
-import { stillOf } from '../../src/draw/scene/still.ts';
 import type { Shape } from '../../src/draw/shapes.ts';
 import { keyMoment } from '../../src/story/moments/moments.ts';
 import { galleryRun } from '../support/gallery-run.ts';
@@ -13,11 +13,11 @@ import { SIZES } from '../support/scenes.ts';
 
 function momentAt(path: string, ms: number) {
   const simulation = galleryRun(path);
-  return stillOf(simulation, passingWorld(simulation, Math.round(ms * 1000)));
+  return sceneInputOf(simulation, passingWorld(simulation, Math.round(ms * 1000)));
 }
 
 function pictureAt(path: string, ms: number, size = SIZES.laptop) {
-  return drawScene(momentAt(path, ms), arrange(atOnce(survey(galleryRun(path))), size));
+  return drawScene(momentAt(path, ms), arrange(atOnce(measureScene(galleryRun(path))), size));
 }
 
 const textsOf = (shapes: readonly Shape[] = []) => shapes.flatMap((one) => (one.kind === 'text' ? [one.text] : []));

@@ -1,7 +1,7 @@
 /** What the scenes say follows from a state is true of the run. */
 import { describe, expect, it } from 'vitest';
 import { passingWorld, type Simulation } from '../../src/core/sim/engine/simulation.ts';
-import { contentOf } from '../../src/draw/scene/content.ts';
+import { contentOf } from '../../src/draw/scene/input/content.ts';
 import { momentAt } from '../../src/story/moments/moment.ts';
 import { galleryRun, runText } from '../support/gallery-run.ts';
 

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { TEMPLATES } from '../../src/app/document/catalog/templates/templates.ts';
 import { atOnce } from '../../src/core/base/at-once.ts';
 import { worldAt } from '../../src/core/sim/engine/simulation.ts';
-import { contentOf } from '../../src/draw/scene/content.ts';
+import { contentOf } from '../../src/draw/scene/input/content.ts';
 import { plainText, sentenceParts } from '../../src/draw/sentence.ts';
 import { focusOf } from '../../src/story/moments/focus.ts';
 import { keyMoment, moments } from '../../src/story/moments/moments.ts';

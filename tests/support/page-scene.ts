@@ -4,17 +4,17 @@ import { exampleOperations, requestOffer } from '../../src/app/player/offers/req
 import { atOnce } from '../../src/core/base/at-once.ts';
 import { normalScenario } from '../../src/core/scenario/normal.ts';
 import { passingWorld, runToEnd } from '../../src/core/sim/engine/simulation.ts';
-import { arrangeScene, pageRoom, withRoomFor } from '../../src/draw/scene/forms.ts';
-import { placesIn } from '../../src/draw/scene/places.ts';
-import { stillOf } from '../../src/draw/scene/still.ts';
+import { arrangeScene, pageNeeds, withNeedsOf } from '../../src/draw/scene/forms.ts';
+import { sceneInputOf } from '../../src/draw/scene/input/scene-input.ts';
+import { placesIn } from '../../src/draw/scene/layout/places.ts';
 import { resizingsOf, setCast } from '../../src/store/cast-edits.ts';
 import { withClicks } from './random-clicks.ts';
 import { momentTimes } from './scenes.ts';
 
 export function pageScene(run, at, size, figure?) {
-  const still = { ...stillOf(run, passingWorld(run, at), figure), isInteractive: true };
-  const room = withRoomFor(atOnce(pageRoom(run, figure)), still);
-  return { ...arrangeScene(room, size, placesIn(run, figure))(still), still };
+  const input = { ...sceneInputOf(run, passingWorld(run, at), figure), isInteractive: true };
+  const needs = withNeedsOf(atOnce(pageNeeds(run, figure)), input);
+  return { ...arrangeScene(needs, size, placesIn(run, figure))(input), input };
 }
 
 /** Each process's box, in pixels. */

@@ -4,15 +4,15 @@ import { present } from '../../src/core/base/assert.ts';
 import { atOnce } from '../../src/core/base/at-once.ts';
 import { type Box, contains, overlaps, padded, type Size } from '../../src/core/base/geometry.ts';
 import { passingWorld, type Simulation } from '../../src/core/sim/engine/simulation.ts';
-import { arrangeScene, fittedRoom, survey, withRoomFor } from '../../src/draw/scene/forms.ts';
-import { positionOf } from '../../src/draw/scene/marks/travelling.ts';
-import { WALL } from '../../src/draw/scene/marks/walls.ts';
-import type { Message } from '../../src/draw/scene/messages.ts';
-import { partitionsAt, separates } from '../../src/draw/scene/partitions.ts';
+import { positionOf } from '../../src/draw/scene/elements/travelling.ts';
+import { WALL } from '../../src/draw/scene/elements/walls.ts';
+import { arrangeScene, fittedNeeds, measureScene, withNeedsOf } from '../../src/draw/scene/forms.ts';
+import type { Message } from '../../src/draw/scene/input/messages.ts';
+import { partitionsAt, separates } from '../../src/draw/scene/input/partitions.ts';
+import { type SceneInput, sceneInputOf } from '../../src/draw/scene/input/scene-input.ts';
+import type { SpaceNeeds } from '../../src/draw/scene/needs/space-needs.ts';
+import { linesOf } from '../../src/draw/scene/overlays/with-reason.ts';
 import type { Picture } from '../../src/draw/scene/picture.ts';
-import type { Room } from '../../src/draw/scene/room.ts';
-import { type Still, stillOf } from '../../src/draw/scene/still.ts';
-import { linesOf } from '../../src/draw/scene/with-reason.ts';
 import type { Shape } from '../../src/draw/shapes.ts';
 import { textFloor } from '../../src/draw/text.ts';
 import { linesCross, passesThrough, trackThrough, upTo } from '../../src/draw/track.ts';
@@ -30,24 +30,24 @@ export function momentTimes(simulation: Simulation): readonly number[] {
   return moments(simulation).map(({ at }) => at);
 }
 
-interface Surveyed {
-  readonly room: Room;
-  stillAt(at: number): Still;
-  drawer(size: Size): (still: Still) => Picture;
+interface Measured {
+  readonly needs: SpaceNeeds;
+  inputAt(at: number): SceneInput;
+  drawer(size: Size): (input: SceneInput) => Picture;
 }
 
-let last: { readonly simulation?: Simulation; readonly scenes: Map<string | undefined, Surveyed> } = {
+let last: { readonly simulation?: Simulation; readonly scenes: Map<string | undefined, Measured> } = {
   scenes: new Map(),
 };
 
-/** A scene's room, layouts and pictures take most of a check's time. Checks of one run in a row share them. */
-export function sceneOf(simulation: Simulation, figure?: string): Surveyed {
+/** A scene's needs, layouts and pictures take most of a check's time. Checks of one run in a row share them. */
+export function sceneOf(simulation: Simulation, figure?: string): Measured {
   if (last.simulation !== simulation) last = { simulation, scenes: new Map() };
   if (!last.scenes.has(figure)) {
-    const room = atOnce(survey(simulation, figure));
-    const stillAt = remembered((at: number) => stillOf(simulation, passingWorld(simulation, at), figure));
-    const drawer = remembered((size: Size) => remembered(arrangeScene(room, size)));
-    last.scenes.set(figure, { room, stillAt, drawer });
+    const needs = atOnce(measureScene(simulation, figure));
+    const inputAt = remembered((at: number) => sceneInputOf(simulation, passingWorld(simulation, at), figure));
+    const drawer = remembered((size: Size) => remembered(arrangeScene(needs, size)));
+    last.scenes.set(figure, { needs, inputAt, drawer });
   }
   return present(last.scenes.get(figure), 'scene');
 }
@@ -70,48 +70,51 @@ export function defectsOf(
   times: readonly number[],
   { figure, strictAt = [] }: Options = {},
 ): readonly string[] {
-  const { room, stillAt, drawer } = sceneOf(simulation, figure);
-  const roomWith = remembered((still: Still) => withRoomFor(room, still));
-  const stills = [...new Set(times)].map(stillAt);
+  const { needs, inputAt, drawer } = sceneOf(simulation, figure);
+  const roomWith = remembered((input: SceneInput) => withNeedsOf(needs, input));
+  const inputs = [...new Set(times)].map(inputAt);
   return sizes.flatMap((size) => {
     const draw = drawer(size);
-    return stills.flatMap((still) => {
-      const needed = roomWith(still);
-      const picture = draw(still);
-      const moves = needed !== room && placesOf(arrangeScene(needed, size)(still)) !== placesOf(picture);
+    return inputs.flatMap((input) => {
+      const needed = roomWith(input);
+      const picture = draw(input);
+      const moves = needed !== needs && placesOf(arrangeScene(needed, size)(input)) !== placesOf(picture);
       return [
-        ...(moves ? ['a card moves'] : pictureDefects(picture, still)),
+        ...(moves ? ['a card moves'] : pictureDefects(picture, input)),
         ...crossings(picture),
-        ...throughWalls(picture, still),
-        ...(strictAt.includes(still.world.at) ? [...focusDefects(picture, still), ...smallText(picture, size)] : []),
-      ].map((defect) => `${size.width}x${size.height}: at ${still.world.at / 1000} ms ${defect}`);
+        ...throughWalls(picture, input),
+        ...(strictAt.includes(input.world.at) ? [...focusDefects(picture, input), ...smallText(picture, size)] : []),
+      ].map((defect) => `${size.width}x${size.height}: at ${input.world.at / 1000} ms ${defect}`);
     });
   });
 }
 
 /** The same for the picture of one moment, as it is saved alone. It must also keep the words that the page has. */
 export function defectsAlone(simulation: Simulation, at: number, figure?: string): readonly string[] {
-  const { room, stillAt, drawer } = sceneOf(simulation, figure);
-  const still = { ...stillAt(at), standsAlone: true };
-  const own = fittedRoom(withRoomFor(room, still), still);
+  const { needs, inputAt, drawer } = sceneOf(simulation, figure);
+  const input = { ...inputAt(at), standsAlone: true };
+  const own = fittedNeeds(withNeedsOf(needs, input), input);
   if (!own.isOfOneMoment) return [];
-  const picture = arrangeScene(own, SIZES.laptop)(still);
+  const picture = arrangeScene(own, SIZES.laptop)(input);
   const lacks = (one: Picture) => [
-    ...focusDefects(one, still),
+    ...focusDefects(one, input),
     ...unlabelledSpans(one),
     ...smallText(one, SIZES.laptop).map(() => 'small text'),
   ];
-  const onPage = lacks(drawer(SIZES.laptop)(stillAt(at)));
+  const onPage = lacks(drawer(SIZES.laptop)(inputAt(at)));
   return [
-    ...pictureDefects(picture, still),
+    ...pictureDefects(picture, input),
     ...crossings(picture),
-    ...throughWalls(picture, still),
+    ...throughWalls(picture, input),
     ...lacks(picture).filter((defect) => !onPage.includes(defect)),
   ].map((defect) => `alone at ${at / 1000} ms ${defect}`);
 }
 
 /** The messages that a partition stops, now or soon, and whose drawn line goes on behind a wall. */
-export function throughWalls({ ground, links, focus, flights }: Picture, { run, world }: Still): readonly string[] {
+export function throughWalls(
+  { ground, links, focus, flights }: Picture,
+  { run, world }: SceneInput,
+): readonly string[] {
   const { scenario } = run;
   const walls = [...ground, ...links.flatMap(({ shapes }) => shapes)].flatMap((one) => {
     if (one.kind !== 'path' || one.stroke !== 'fault') return [];
@@ -163,8 +166,8 @@ export function crossings({ cards, focus, links }: Picture): readonly string[] {
   );
 }
 
-export function focusDefects(picture: Picture, { focus }: Still): readonly string[] {
-  // A plot draws marks of its own instead of messages.
+export function focusDefects(picture: Picture, { focus }: SceneInput): readonly string[] {
+  // A chart draws elements of its own instead of messages.
   if (picture.timeAxes !== undefined) return [];
   return focus
     .filter(({ weight }) => weight !== 'sibling')
@@ -185,7 +188,7 @@ function smallText({ ground, labels, cards, focus, scale }: Picture, size: Size)
     .map(({ text, font }) => `"${text}" has ${(font.size * scale).toFixed(1)} px`);
 }
 
-export function pictureDefects(picture: Picture, { world, content }: Still): readonly string[] {
+export function pictureDefects(picture: Picture, { world, content }: SceneInput): readonly string[] {
   const textsOf = (shapes: readonly Shape[], { x, y } = { x: 0, y: 0 }) =>
     shapes.flatMap((one) =>
       one.kind === 'text' && one.text !== ''

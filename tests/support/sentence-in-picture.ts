@@ -4,10 +4,10 @@ import { atOnce } from '../../src/core/base/at-once.ts';
 import type { Size } from '../../src/core/base/geometry.ts';
 import { passingWorld, type Simulation } from '../../src/core/sim/engine/simulation.ts';
 import type { Drawing } from '../../src/draw/drawing.ts';
-import { contentOf } from '../../src/draw/scene/content.ts';
+import { contentOf } from '../../src/draw/scene/input/content.ts';
+import type { SceneInput } from '../../src/draw/scene/input/scene-input.ts';
 import type { Picture } from '../../src/draw/scene/picture.ts';
 import { sceneDrawing } from '../../src/draw/scene/scene-drawing.ts';
-import type { Still } from '../../src/draw/scene/still.ts';
 import { plainText, sentenceParts } from '../../src/draw/sentence.ts';
 import { figureDrawer } from '../../src/media/illustrator.ts';
 import { figureTitles, isScene } from '../../src/story/figure-titles.ts';
@@ -21,7 +21,7 @@ interface Shown {
   readonly drawing: Drawing;
   /** Only a scene has these. */
   readonly picture?: Picture;
-  readonly still?: Still;
+  readonly input?: SceneInput;
 }
 
 /** The value of `x=3`, a vector, an amount of money, a duration, or a number that a noun such as "term" introduces. */
@@ -50,11 +50,11 @@ function shower(run: Simulation, figure: string, size: Size): (at: number) => Sh
     const draw = atOnce(figureDrawer(run, figure, size, {}));
     return (at) => ({ drawing: draw({ at }) });
   }
-  const { stillAt, drawer } = sceneOf(run, figure);
+  const { inputAt, drawer } = sceneOf(run, figure);
   return (at) => {
-    const still = stillAt(at);
-    const picture = drawer(size)(still);
-    return { drawing: sceneDrawing(picture, at, size), picture, still };
+    const input = inputAt(at);
+    const picture = drawer(size)(input);
+    return { drawing: sceneDrawing(picture, at, size), picture, input };
   };
 }
 
@@ -62,10 +62,10 @@ function missingAt(
   run: Simulation,
   figure: string,
   moment: Moment,
-  { drawing, picture, still }: Shown,
+  { drawing, picture, input }: Shown,
 ): readonly string[] {
-  const world = still?.world ?? passingWorld(run, moment.at);
-  const { named } = still?.content ?? contentOf(run, world);
+  const world = input?.world ?? passingWorld(run, moment.at);
+  const { named } = input?.content ?? contentOf(run, world);
   const parts = sentenceParts(run, world, moment, figure);
   const sentence = plainText(parts);
   const isMoments = sentence === withNames(named, moment.text);
@@ -79,7 +79,7 @@ function missingAt(
     .filter((id) => !hasWord(drawn, nameOf(named, id)) && !hasWord(drawn, id));
   const values = (marked.match(VALUE) ?? []).filter((value) => !hasWord(drawn, value));
   // A plot draws marks of its own instead of messages.
-  const arrows = isMoments && picture?.timeAxes === undefined ? (still?.focus ?? []) : [];
+  const arrows = isMoments && picture?.timeAxes === undefined ? (input?.focus ?? []) : [];
   const messages = arrows.filter(
     ({ weight, from, to, message }) =>
       weight !== 'sibling' &&

@@ -1,9 +1,9 @@
 /** The timeline of a run as a file draws it, with its layout. */
 import { atOnce } from '../../src/core/base/at-once.ts';
-import { drawAnnotations } from '../../src/draw/timeline/annotations.ts';
 import { frameOf } from '../../src/draw/timeline/file-frame.ts';
+import { drawAnnotations } from '../../src/draw/timeline/labels/annotations.ts';
+import { spotlightOf, withValues } from '../../src/draw/timeline/moment/spotlight.ts';
 import { readStory } from '../../src/draw/timeline/outline/parts.ts';
-import { spotlightOf, withValues } from '../../src/draw/timeline/spotlight.ts';
 import { chapterAt, keyMoment, shownMoment } from '../../src/story/moments/moments.ts';
 
 export function timelineOf(run, { at = atOnce(keyMoment(run)).at, ...options } = {}) {
@@ -19,7 +19,7 @@ export function timelineOf(run, { at = atOnce(keyMoment(run)).at, ...options } =
     ...options,
   };
   const frame = frameOf(input);
-  const { layers, arrows } = drawAnnotations(frame.plot);
+  const { layers, arrows } = drawAnnotations(frame.laneArea);
   const texts = Object.values(layers)
     .flat()
     .filter(({ kind }) => kind === 'text');

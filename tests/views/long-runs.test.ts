@@ -7,8 +7,8 @@ import { followScan, type Scan, scanned } from '../../src/core/sim/trace/scan.ts
 import { checkedPage, pageAround } from '../../src/draw/history/checked-page.ts';
 import { partOf } from '../../src/draw/scene/clocks/clock-track.ts';
 import { courseOf } from '../../src/draw/scene/clocks/course.ts';
-import { outline, pageAt, spaced } from '../../src/draw/scene/plot/thinned.ts';
-import { walkFlights } from '../../src/draw/timeline/flights.ts';
+import { outline, pageAt, spaced } from '../../src/draw/scene/xy-chart/thinned.ts';
+import { walkFlights } from '../../src/draw/timeline/messages/flights.ts';
 import { scanCaches } from '../../src/protocols/dns/figures/cache-history.ts';
 import { periods } from '../../src/protocols/lease/figures/timeline.ts';
 import { stepsIn } from '../../src/protocols/ntp/algorithm/messages.ts';

@@ -137,7 +137,7 @@ function messageKindsOf({ turns }: Tape): readonly MessageKind[] {
   return [...types].map((type) => ({
     type,
     title: type,
-    form: /_ok$|^error$/.test(type) ? 'reply' : 'request',
+    direction: /_ok$|^error$/.test(type) ? 'reply' : 'request',
     tone: 'neutral',
   }));
 }

@@ -5,7 +5,7 @@ import type { World } from '../../core/sim/world.ts';
 import type { Selection, Target } from '../../story/view/selection.ts';
 import type { Color } from '../colors.ts';
 import { type Drawing, layer } from '../drawing.ts';
-import type { Run } from '../scene/content.ts';
+import type { Run } from '../scene/input/content.ts';
 import { type Shape, text } from '../shapes.ts';
 import { FONTS, type Font, wrapped } from '../text.ts';
 

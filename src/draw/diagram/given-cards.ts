@@ -3,7 +3,7 @@ import { type Box, centreOf, type Point } from '../../core/base/geometry.ts';
 import type { Cells } from '../../core/questions/practice.ts';
 import { type Hue, hueNamedIn, hueOf, soft } from '../colors.ts';
 import { type Drawing, layer } from '../drawing.ts';
-import { drawArrow } from '../scene/marks/arrow.ts';
+import { drawArrow } from '../scene/elements/arrow.ts';
 import { line, rect, type Shape, text } from '../shapes.ts';
 import { FONTS, textWidth, wrapped } from '../text.ts';
 

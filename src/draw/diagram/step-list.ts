@@ -3,7 +3,7 @@
 import type { Point } from '../../core/base/geometry.ts';
 import type { StepArrow, StepList } from '../../core/questions/exam.ts';
 import type { ProcessId } from '../../core/sim/scenario.ts';
-import { drawArrow } from '../scene/marks/arrow.ts';
+import { drawArrow } from '../scene/elements/arrow.ts';
 import { circle, line, rect, type Shape, text } from '../shapes.ts';
 import { FONTS, wrapped } from '../text.ts';
 import { type Block, LINE } from './diagram.ts';

@@ -6,8 +6,8 @@ import { CAUSAL_STEP } from '../../core/sim/trace/trace-event.ts';
 import { hueOf, soft, TONE_HUES } from '../colors.ts';
 import { path, rect, type Shape, text } from '../shapes.ts';
 import { fitted, textWidth } from '../text.ts';
-import { dotPath, linePath, stampPath } from '../timeline/arrow.ts';
-import type { TimeScale } from '../timeline/scale.ts';
+import type { TimeScale } from '../timeline/axes/scale.ts';
+import { dotPath, linePath, stampPath } from '../timeline/messages/arrow.ts';
 import { drawLaneWords, MIN_WORDED_STEP, WORDS_FONT } from './lane-words.ts';
 import {
   NAME_FONT,
@@ -21,7 +21,7 @@ import {
 } from './plain-lanes.ts';
 
 export const AXIS_HEIGHT = 26;
-/** Of marks that are closer on one lane, only the first is drawn, px. */
+/** Of symbols that are closer on one lane, only the first is drawn, px. */
 const GRAIN = 2;
 /** The least distance between the axis's labels, px. */
 const TICK_DISTANCE = 130;

@@ -6,14 +6,14 @@ import type { TimeSpan } from '../../story/view/time-span.ts';
 import { type Drawing, layer } from '../drawing.ts';
 import { type Shape, text } from '../shapes.ts';
 import { wrapped } from '../text.ts';
-import { ticksOf } from '../timeline/axis-ticks.ts';
-import { drawLanes } from '../timeline/draw-lanes.ts';
-import { firstFrom } from '../timeline/endings.ts';
-import { laneSpansOf } from '../timeline/lane-spans.ts';
+import { ticksOf } from '../timeline/axes/axis-ticks.ts';
+import { layoutRows } from '../timeline/axes/rows.ts';
+import { shown, timeScale, xOf } from '../timeline/axes/scale.ts';
+import { drawLanes } from '../timeline/lanes/draw-lanes.ts';
+import { laneSpansOf } from '../timeline/lanes/lane-spans.ts';
+import { firstFrom } from '../timeline/messages/endings.ts';
 import { drawFolds } from '../timeline/outline/folds.ts';
 import { logAxis } from '../timeline/outline/log-axis.ts';
-import { layoutRows } from '../timeline/rows.ts';
-import { shown, timeScale, xOf } from '../timeline/scale.ts';
 import { drawAxis, MAX_EVENTS } from '../timeline/timeline-drawing.ts';
 import { tonesOf } from '../timeline/tones.ts';
 import { AXIS_HEIGHT, drawLaneNames, drawPlainAxis, drawPlainLanes } from './draw-plain-lanes.ts';
@@ -34,11 +34,11 @@ const NOTE_LINE = 18;
 
 export function plainLogDrawing(lanes: PlainLanes, window: TimeSpan, note: string): LogDrawing {
   const layout = layoutPlainLanes(lanes, window, SIZE);
-  const plot = drawPlainLanes(lanes, layout);
+  const laneShapes = drawPlainLanes(lanes, layout);
   const dots = lanes.lane.subarray(...rowsIn(lanes, layout.scale)).filter((lane) => lane >= 0).length;
   return {
-    ...framed(lanes.names, layout, drawPlainAxis(lanes, layout.scale), plot, note),
-    wordless: dots - countWorded(plot),
+    ...framed(lanes.names, layout, drawPlainAxis(lanes, layout.scale), laneShapes, note),
+    wordless: dots - countWorded(laneShapes),
   };
 }
 
@@ -78,7 +78,7 @@ function framed(
   names: readonly string[],
   layout: PlainLayout,
   axis: readonly Shape[],
-  plot: readonly Shape[],
+  laneShapes: readonly Shape[],
   note: string,
 ): Drawing {
   const { left, height, scale } = layout;
@@ -88,7 +88,7 @@ function framed(
   const layers = [
     layer(axis, { x: left }),
     layer([...drawLaneNames(names, layout), ...notes], { y: AXIS_HEIGHT }),
-    layer(plot, { x: left, y: AXIS_HEIGHT, clip: { x: 0, y: 0, width: scale.width, height } }),
+    layer(laneShapes, { x: left, y: AXIS_HEIGHT, clip: { x: 0, y: 0, width: scale.width, height } }),
   ];
   return { width: SIZE.width, height: AXIS_HEIGHT + height + (notes.length + 0.5) * NOTE_LINE, layers };
 }

@@ -4,7 +4,7 @@ import { clamp, type Point, type Size } from '../../core/base/geometry.ts';
 import { CAUSAL_STEP } from '../../core/sim/trace/trace-event.ts';
 import type { TimeSpan } from '../../story/view/time-span.ts';
 import { FONTS, textWidth } from '../text.ts';
-import { shown, type TimeScale, timeAt, timeScale, xOf } from '../timeline/scale.ts';
+import { shown, type TimeScale, timeAt, timeScale, xOf } from '../timeline/axes/scale.ts';
 
 /** A row is a line's index among the lines that pass the filter. */
 export interface PlainLanes {
@@ -77,7 +77,7 @@ export function rowsIn(
   return [Math.max(0, Math.ceil(from / CAUSAL_STEP)), Math.min(lane.length, Math.floor(to / CAUSAL_STEP) + 1)];
 }
 
-/** The ribbon at a point of the plot, or else the row of the nearest dot on that lane. */
+/** The ribbon at a point of the lane area, or else the row of the nearest dot on that lane. */
 export function pointedAt(
   lanes: PlainLanes,
   { places, scale }: PlainLayout,

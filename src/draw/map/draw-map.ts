@@ -22,11 +22,11 @@ import { drawLegend, drawSpan } from './map-spans.ts';
 /** With many rows it is higher than was asked for. */
 export interface MapPicture extends Drawing {
   /** Where the rows are. */
-  readonly plot: Box;
-  readonly rows: readonly (readonly SpanMark[])[];
+  readonly area: Box;
+  readonly rows: readonly (readonly DrawnSpan[])[];
 }
 
-export interface SpanMark extends RowSpan {
+export interface DrawnSpan extends RowSpan {
   readonly box: Box;
   /** For a screen reader. */
   readonly words: string;
@@ -45,7 +45,7 @@ const LOW = 340;
 const LOWEST = 260;
 
 export function drawMap(run: Simulation, map: FaultMap, size: Size): MapPicture {
-  if (map.rows.length === 0) return { ...size, layers: [], plot: { x: 0, y: 0, ...size }, rows: [] };
+  if (map.rows.length === 0) return { ...size, layers: [], area: { x: 0, y: 0, ...size }, rows: [] };
   const { width } = size;
   const font: Font = { ...FONTS.label, size: width < NARROW ? 12 : width < 900 ? 13 : size.height < 480 ? 14 : 15 };
   const small: Font = { ...font, size: Math.min(font.size, 14) };
@@ -74,9 +74,9 @@ export function drawMap(run: Simulation, map: FaultMap, size: Size): MapPicture 
   const pitch = clamp((size.height - around) / spans.length, ROW.least + above, ROW.most + above);
   const needed = around + pitch * spans.length;
   const top = MARGIN.y + premise.height + Math.max(size.height - needed, 0) / 3;
-  const plot = { ...across, y: top + axis.height, height: pitch * spans.length };
-  const rowBox = (index: number) => ({ ...across, y: plot.y + index * pitch + above, height: pitch - above - ROW.gap });
-  const rows = spans.map((row, index) => row.map((span) => markOf(run, map, span, rowBox(index))));
+  const area = { ...across, y: top + axis.height, height: pitch * spans.length };
+  const rowBox = (index: number) => ({ ...across, y: area.y + index * pitch + above, height: pitch - above - ROW.gap });
+  const rows = spans.map((row, index) => row.map((span) => placeSpan(run, map, span, rowBox(index))));
   const labels = names.map((name, index) => {
     const { y, height } = rowBox(index);
     const at = { x: MARGIN.x, y: above > 0 ? y - above / 2 : y + height / 2 };
@@ -86,13 +86,13 @@ export function drawMap(run: Simulation, map: FaultMap, size: Size): MapPicture 
     layer(premise.shapes, { x: MARGIN.x, y: MARGIN.y }),
     layer(axis.shapes, { y: top }),
     layer([...labels, ...drawSpans(run, map, rows.flat(), font)]),
-    layer(legend.shapes, { x: MARGIN.x, y: plot.y + plot.height + MARGIN.y }),
+    layer(legend.shapes, { x: MARGIN.x, y: area.y + area.height + MARGIN.y }),
   ];
-  const words = joined(rows.flat().map((mark) => mark.words));
-  return { width, height: Math.max(size.height, Math.round(needed)), layers, plot, rows, words };
+  const words = joined(rows.flat().map((drawn) => drawn.words));
+  return { width, height: Math.max(size.height, Math.round(needed)), layers, area, rows, words };
 }
 
-function markOf(run: Simulation, map: FaultMap, span: RowSpan, row: Box): SpanMark {
+function placeSpan(run: Simulation, map: FaultMap, span: RowSpan, row: Box): DrawnSpan {
   const left = shareAt(map, span.from) * row.width;
   const whole = shareAt(map, span.to) * row.width - left;
   const width = Math.max(whole > 8 ? whole - 2 : whole, isWorse(span.grade) ? LEAST_DAMAGE : 0);
@@ -103,17 +103,17 @@ function markOf(run: Simulation, map: FaultMap, span: RowSpan, row: Box): SpanMa
 }
 
 /** Worse spans lie on top, and the one that the sentence names has a frame. */
-function drawSpans(run: Simulation, map: FaultMap, marks: readonly SpanMark[], font: Font) {
+function drawSpans(run: Simulation, map: FaultMap, spans: readonly DrawnSpan[], font: Font) {
   const worst = isFinished(map) ? worstSpan(run, map) : undefined;
-  const framed = marks.filter(({ row, from }) => row === worst?.row && from === worst.from);
+  const framed = spans.filter(({ row, from }) => row === worst?.row && from === worst.from);
   return [
-    ...marks
+    ...spans
       .toSorted((a, b) => DIFFERENCES.indexOf(a.grade) - DIFFERENCES.indexOf(b.grade))
-      .flatMap((mark) =>
+      .flatMap((drawn) =>
         drawSpan(
-          mark.box,
-          mark.shown,
-          wordingsOf(mark).map((one) => withNames(run, one)),
+          drawn.box,
+          drawn.shown,
+          wordingsOf(drawn).map((one) => withNames(run, one)),
           font,
         ),
       ),

@@ -16,14 +16,14 @@ const TICK = 5;
 /** The least distance between two moments that have their titles, px. */
 const TITLE_PITCH = 62;
 
-/** `plot` is where the rows are; `width` is that of the picture. With `isLow` there are only numbers. */
+/** `area` is where the rows are; `width` is that of the picture. With `isLow` there are only numbers. */
 export function drawMapAxis(
   run: NamedRun,
   plan: MapPlan,
-  plot: Pick<Box, 'x' | 'width'>,
+  area: Pick<Box, 'x' | 'width'>,
   { width, font, isLow }: { readonly width: number; readonly font: Font; readonly isLow: boolean },
 ): MapAxis {
-  const pitch = plot.width / Math.max(plan.moments.length, 1);
+  const pitch = area.width / Math.max(plan.moments.length, 1);
   const lineHeight = font.size + 3;
   const room = Math.min(pitch - 6, 200);
   const titles = plan.moments.map(({ title }) => {
@@ -36,7 +36,7 @@ export function drawMapAxis(
   const shapes = plan.moments.flatMap(({ at }, index): Shape[] => {
     const fromEnd = plan.moments.length - 1 - index;
     if (fromEnd % Math.ceil((CHIP + 2) / pitch) !== 0) return [];
-    const x = plot.x + shareAt(plan, at) * plot.width;
+    const x = area.x + shareAt(plan, at) * area.width;
     const centred = (words: string, row: number, fill: 'ink' | 'muted') => {
       const half = textWidth(words, font) / 2 + 3;
       return text(

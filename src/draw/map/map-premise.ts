@@ -10,7 +10,7 @@ import { withNames } from '../../story/names.ts';
 import { isAction } from '../../story/origin.ts';
 import { text } from '../shapes.ts';
 import { type Font, fitted, wrapped } from '../text.ts';
-import { faultLabels } from '../timeline/fault-label.ts';
+import { faultLabels } from '../timeline/faults/fault-label.ts';
 
 const MAX_FAULTS_NAMED = 2;
 const MAX_LINES = 2;

@@ -15,25 +15,25 @@ export interface Spot {
 }
 
 export function spotOfSpan({ rows }: MapPicture, row: number, wanted: number): Spot {
-  const marks = present(rows[row], 'row');
-  const span = clamp(wanted, 0, marks.length - 1);
-  const mark = present(marks[span], 'span');
-  return { row, target: mark.row.target, span, sample: worstSample(mark) };
+  const spans = present(rows[row], 'row');
+  const span = clamp(wanted, 0, spans.length - 1);
+  const drawn = present(spans[span], 'span');
+  return { row, target: drawn.row.target, span, sample: worstSample(drawn) };
 }
 
 /** The nearest sample of the nearest span that has any. Where spans overlap, the narrower one is meant. */
 export function spotAt(picture: MapPicture, plan: MapPlan, row: number, x: number): Spot {
-  const marks = present(picture.rows[row], 'row');
-  const mark = nearest(
-    marks.filter(({ samples }) => samples.length > 0).sort((a, b) => a.box.width - b.box.width),
+  const spans = present(picture.rows[row], 'row');
+  const drawn = nearest(
+    spans.filter(({ samples }) => samples.length > 0).sort((a, b) => a.box.width - b.box.width),
     ({ box }) => Math.max(box.x - x, x - box.x - box.width, 0),
   );
-  const sample = nearest(mark?.samples ?? [], (one) => Math.abs(xOfSample(picture, plan, one) - x));
-  return { ...spotOfSpan(picture, row, mark ? marks.indexOf(mark) : 0), sample };
+  const sample = nearest(drawn?.samples ?? [], (one) => Math.abs(xOfSample(picture, plan, one) - x));
+  return { ...spotOfSpan(picture, row, drawn ? spans.indexOf(drawn) : 0), sample };
 }
 
-export function xOfSample({ plot }: MapPicture, plan: MapPlan, { from, to, fault }: MapSample): number {
-  return plot.x + shareAt(plan, clamp(fault?.at ?? from, from, to)) * plot.width;
+export function xOfSample({ area }: MapPicture, plan: MapPlan, { from, to, fault }: MapSample): number {
+  return area.x + shareAt(plan, clamp(fault?.at ?? from, from, to)) * area.width;
 }
 
 function nearest<Item>(items: readonly Item[], distance: (item: Item) => number): Item | undefined {

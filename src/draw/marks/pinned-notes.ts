@@ -4,7 +4,7 @@ import { type Box, boundsOf, centreOf, overlaps, padded, type Size } from '../..
 import type { PlacedMark } from '../../story/marks/placed-marks.ts';
 import { cheapestPlace } from '../label-place.ts';
 import { placesAround } from '../reason.ts';
-import type { Occupied } from '../scene/marks/labels.ts';
+import type { Occupied } from '../scene/elements/labels.ts';
 import { circle, labelled, line, rect, type Shape, text } from '../shapes.ts';
 import { balanced, FONTS, type Font, textWidth, wordsOf } from '../text.ts';
 import { passesThrough } from '../track.ts';

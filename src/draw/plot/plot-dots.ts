@@ -6,7 +6,7 @@ import type { Color } from '../colors.ts';
 import { type Paint, path, rounded, type Shape } from '../shapes.ts';
 import type { PlotScale } from './plot-scale.ts';
 
-export interface DotMark extends Point {
+export interface DrawnDot extends Point {
   readonly dot: Dot;
   readonly look: keyof ReturnType<typeof paints>;
 }
@@ -26,7 +26,7 @@ export function dotRadius({ dots: { length }, box }: DotRow): number {
 }
 
 /** From left to right. The runs in which a condition is true fill their share of the row. */
-export function placeDots(row: DotRow): readonly DotMark[] {
+export function placeDots(row: DotRow): readonly DrawnDot[] {
   const { dots, index, scale, box, apart } = row;
   const size = 2 * dotRadius(row) + 0.6;
   const decided = dots.filter(({ values }) => typeof values[index] === 'boolean');
@@ -35,25 +35,25 @@ export function placeDots(row: DotRow): readonly DotMark[] {
   );
   const counted = dots.filter(({ values }) => values[index] !== null).length;
   let open = 0;
-  const marks = dots.map((dot): Omit<DotMark, 'y'> => {
+  const drawnDots = dots.map((dot): Omit<DrawnDot, 'y'> => {
     const value = dot.values[index] ?? null;
     const look = dot.isMoot ? 'moot' : typeof value === 'object' ? 'open' : value === false ? 'pale' : 'full';
     if (typeof value === 'object')
       return { dot, look, x: apart.x + size * (1 + (open++ % Math.floor(apart.width / size - 1))) };
     return { dot, look, x: scale.x(typeof value === 'number' ? value : ((ranks.get(dot) ?? 0) + 0.5) / counted) };
   });
-  const stacks: (typeof marks)[] = [];
-  for (const mark of marks.sort((a, b) => a.x - b.x)) {
+  const stacks: (typeof drawnDots)[] = [];
+  for (const drawnDot of drawnDots.sort((a, b) => a.x - b.x)) {
     const last = stacks.at(-1);
-    if (last?.[0] && mark.x - last[0].x < size - 0.1) last.push(mark);
-    else stacks.push([mark]);
+    if (last?.[0] && drawnDot.x - last[0].x < size - 0.1) last.push(drawnDot);
+    else stacks.push([drawnDot]);
   }
   // All stacks of a row are equally dense, so that their heights compare.
   const tallest = Math.max(...stacks.map(({ length }) => length));
   return stacks.flatMap((stack) => {
     const pitch = Math.min(size, (box.height - size - 4) / tallest);
-    return stack.map((mark, place) => ({
-      ...mark,
+    return stack.map((drawnDot, place) => ({
+      ...drawnDot,
       y: box.y + box.height / 2 + Math.ceil(place / 2) * (place % 2 === 0 ? pitch : -pitch),
     }));
   });
@@ -69,12 +69,12 @@ function paints(color: Color) {
 }
 
 /** One path for each look, since a plot has thousands of dots. */
-export function drawDots(marks: readonly DotMark[], radius: number, color: Color): readonly Shape[] {
+export function drawDots(drawnDots: readonly DrawnDot[], radius: number, color: Color): readonly Shape[] {
   const r = rounded(radius);
   const disc = ({ x, y }: Point) =>
     `M${rounded(x - r)} ${rounded(y)}a${r} ${r} 0 1 0 ${2 * r} 0a${r} ${r} 0 1 0 ${-2 * r} 0`;
   return Object.entries(paints(color)).flatMap(([look, paint]) => {
-    const data = marks.filter((mark) => mark.look === look).map(disc);
+    const data = drawnDots.filter((drawnDot) => drawnDot.look === look).map(disc);
     return data.length === 0 ? [] : path(data.join(''), paint);
   });
 }

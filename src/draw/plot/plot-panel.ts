@@ -18,7 +18,7 @@ import type { Variant } from '../../story/plot/variants.ts';
 import type { Color } from '../colors.ts';
 import { line, path, rect, rounded, type Shape, text } from '../shapes.ts';
 import { type Font, fitted, textWidth, wrapped } from '../text.ts';
-import { type DotMark, dotRadius, drawDots, placeDots } from './plot-dots.ts';
+import { type DrawnDot, dotRadius, drawDots, placeDots } from './plot-dots.ts';
 import { type PlotScale, plotScale } from './plot-scale.ts';
 
 /** The place of one variant, across all panels. */
@@ -29,7 +29,7 @@ export interface Band extends Pick<Box, 'y' | 'height'> {
 export interface PlotRow {
   readonly variant: Variant;
   readonly box: Box;
-  readonly marks: readonly DotMark[];
+  readonly drawnDots: readonly DrawnDot[];
   readonly summary: string;
   /** For a screen reader. */
   readonly words: string;
@@ -84,12 +84,12 @@ export function drawPanel(
     const { y, height, color } = present(bands[at], 'band');
     const summary = present(summaries[at], 'summary');
     const row = { dots: plot.dots[at] ?? [], index, scale, apart, box: { x: box.x, y, width, height } };
-    const marks = placeDots(row);
-    shapes.push(...drawDots(marks, dotRadius(row), color), ...drawEstimate(summary.estimate, scale, row.box));
+    const drawnDots = placeDots(row);
+    shapes.push(...drawDots(drawnDots, dotRadius(row), color), ...drawEstimate(summary.estimate, scale, row.box));
     if (published[at] !== undefined) shapes.push(diamond({ x: scale.x(published[at]), y: y + height / 2 }));
     const told = [tellSummary(summary, metric), doubts[at]].filter(Boolean).join(', ');
     const words = `${[metric.name, variantText(variant)].filter(Boolean).join(', ')}: ${told}.`;
-    return { variant, marks, words, summary: told, box: { ...row.box, x: box.x - 8, width: column.x - box.x } };
+    return { variant, drawnDots, words, summary: told, box: { ...row.box, x: box.x - 8, width: column.x - box.x } };
   });
   return { shapes, rows };
 }

@@ -2,8 +2,8 @@
 
 import { fail, ok, type Result } from '../../core/base/result.ts';
 import { abridged, listOf } from '../../core/base/words.ts';
-import { CELL_STYLES, LEGEND_MARKS, type Scene, TONES, type Tree } from '../../core/sim/protocol/scene.ts';
-import { SIDES, UNITS } from '../../core/sim/protocol/scene-plot.ts';
+import { CELL_STYLES, LEGEND_ICONS, type Scene, TONES, type Tree } from '../../core/sim/protocol/scene.ts';
+import { SIDES, UNITS } from '../../core/sim/protocol/scene-xy-chart.ts';
 import type { ProcessId } from '../../core/sim/scenario.ts';
 import * as limits from './limits.ts';
 
@@ -26,7 +26,7 @@ export function checkScene(value: unknown, processes: readonly ProcessId[]): Res
     crowd: crowd(id, ids),
     groups: list(object({ of: ids, label: words, tone }, ['of']), limits.MAX_GROUPS),
     pointers: list(object({ from: id, to: id, label: words, tone }, ['from', 'to']), limits.MAX_POINTERS),
-    plots: list(plot(), limits.MAX_PLOTS),
+    plots: list(chart(), limits.MAX_CHARTS),
     caption: string(limits.LONGEST_CAPTION),
     phases: object({ lanes: ids, roles: record(id, words, processes.length), bands }),
   });
@@ -58,7 +58,7 @@ const ROWS: Fields = {
     value: (value, path) => (value === null || typeof value === 'boolean' ? undefined : text(value, path)),
   }),
   cells: object(
-    { ...LABEL, cells: list(cell, limits.MAX_CELLS), marks: record(words, amount, limits.MAX_MARKS), span },
+    { ...LABEL, cells: list(cell, limits.MAX_CELLS), marks: record(words, amount, limits.MAX_NAMED_POSITIONS), span },
     ['cells'],
   ),
   count: object({ ...LABEL, count: amount, of: amount }, ['count', 'of']),
@@ -84,7 +84,7 @@ const crowd = (id: Check, ids: Check): Check =>
     links: list(object({ from: id, to: id }, ['from', 'to']), limits.MAX_LINKS),
     first: position,
     subscript: words,
-    legend: list(object({ label: words, mark: oneOf(LEGEND_MARKS), tone }, ['label']), limits.MAX_ROWS),
+    legend: list(object({ label: words, mark: oneOf(LEGEND_ICONS), tone }, ['label']), limits.MAX_ROWS),
     curve: object({ title: words, axis: words, values: list(amount, limits.MAX_CELLS), of: amount }, [
       'title',
       'axis',
@@ -181,16 +181,16 @@ function treeReferences({ blocks, tips = {} }: Tree, path: string): string | und
   );
 }
 
-function plot(): Check {
+function chart(): Check {
   const two =
     (item: Check): Check =>
     (value, path) =>
       list(item, 2)(value, path) ??
       (Array.isArray(value) && value.length < 2 ? `${path} needs two entries` : undefined);
   const pair = two(number);
-  const points = list(pair, limits.MAX_PLOT_POINTS);
+  const points = list(pair, limits.MAX_CHART_POINTS);
   const style = { color: text, label: words, side: oneOf(SIDES), strong: flag, dashed: flag, send: number };
-  const mark = byKey({
+  const element = byKey({
     curve: object({ curve: points, filled: flag, ...style }, ['curve']),
     dots: object({ dots: points, crosses: flag, stems: flag, ...style }, ['dots']),
     bar: object({ bar: pair, y: number, ...style }, ['bar', 'y']),
@@ -202,7 +202,7 @@ function plot(): Check {
   });
   const axis = object({ title: words, from: number, to: number, unit: oneOf(UNITS) });
   const lanes = list(words, limits.MAX_LANES);
-  const marks = list(mark, limits.MAX_PLOT_MARKS);
+  const marks = list(element, limits.MAX_CHART_ELEMENTS);
   return object({ x: axis, y: axis, lanes, of: lanes, marks, note: words, below: flag, minor: flag }, ['x', 'marks']);
 }
 

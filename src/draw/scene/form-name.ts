@@ -1,10 +1,10 @@
 /** Which form draws a scene. It imports none of them, so that the page can ask before it loads them. */
 import type { Circle, Layout, RoutingTable, Scene } from '../../core/sim/protocol/scene.ts';
 
-export type FormName = 'plot' | 'crowd' | 'phases' | 'logs' | 'routing' | 'tree' | 'cards';
+export type FormName = 'chart' | 'crowd' | 'phases' | 'logs' | 'routing' | 'tree' | 'cards';
 
 export function formNameOf(scene: Scene): FormName {
-  if (scene.plots) return 'plot';
+  if (scene.plots) return 'chart';
   if (scene.crowd) return 'crowd';
   if (scene.phases) return 'phases';
   if (scene.logs) return 'logs';

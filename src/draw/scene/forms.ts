@@ -4,26 +4,26 @@ import type { Size } from '../../core/base/geometry.ts';
 import type { Pieces } from '../../core/base/pieces.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
 import type { Scene } from '../../core/sim/protocol/scene.ts';
-import { onBase, surveyBase } from './base-run.ts';
 import { CROWD } from './crowd/crowd.ts';
+import { CARDS } from './elements/cards.ts';
 import { type FormName, formNameOf } from './form-name.ts';
+import type { SceneInput } from './input/scene-input.ts';
+import { NO_PLACES, type Places } from './layout/places.ts';
 import { LOGS } from './logs/form.ts';
-import { CARDS } from './marks/cards.ts';
-import { momentRoom } from './moment-room.ts';
+import { measureWith } from './needs/measure-scene.ts';
+import { momentNeeds } from './needs/moment-needs.ts';
+import { grownNeeds } from './needs/needs-for.ts';
+import type { SpaceNeeds } from './needs/space-needs.ts';
+import { measureUnedited, withUneditedLayout } from './needs/unedited-run.ts';
+import { annotated } from './overlays/with-marks.ts';
 import { PHASES } from './phases/form.ts';
 import type { Form, Picture } from './picture.ts';
-import { NO_PLACES, type Places } from './places.ts';
-import { PLOT } from './plot/form.ts';
-import type { Room } from './room.ts';
-import { grownRoom } from './room-for.ts';
 import { ROUTING } from './routing/form.ts';
-import type { Still } from './still.ts';
-import { surveyWith } from './survey.ts';
 import { TREE } from './tree/form.ts';
-import { annotated } from './with-marks.ts';
+import { XY_CHART } from './xy-chart/form.ts';
 
 const FORMS: Readonly<Record<FormName, Form>> = {
-  plot: PLOT,
+  chart: XY_CHART,
   crowd: CROWD,
   phases: PHASES,
   logs: LOGS,
@@ -36,23 +36,30 @@ export function formOf(scene: Scene): Form {
   return FORMS[formNameOf(scene)];
 }
 
-export function survey(simulation: Simulation, figure?: string): Pieces<Room> {
-  return surveyWith(formOf, simulation, figure);
+export function measureScene(simulation: Simulation, figure?: string): Pieces<SpaceNeeds> {
+  return measureWith(formOf, simulation, figure);
 }
 
-/** The room with which the page draws the run. */
-export function* pageRoom(simulation: Simulation, figure?: string): Pieces<Room> {
-  return onBase(yield* survey(simulation, figure), yield* surveyBase(formOf, simulation, figure));
+/** The needs with which the page draws the run. */
+export function* pageNeeds(simulation: Simulation, figure?: string): Pieces<SpaceNeeds> {
+  return withUneditedLayout(
+    yield* measureScene(simulation, figure),
+    yield* measureUnedited(formOf, simulation, figure),
+  );
 }
 
-export function withRoomFor(room: Room, still: Still): Room {
-  return grownRoom(formOf, room, still);
+export function withNeedsOf(needs: SpaceNeeds, input: SceneInput): SpaceNeeds {
+  return grownNeeds(formOf, needs, input);
 }
 
-export function arrangeScene(room: Room, size: Size, places: Places = NO_PLACES): (still: Still) => Picture {
-  return annotated(formOf(room.scene)).arrange(room, size, places);
+export function arrangeScene(
+  needs: SpaceNeeds,
+  size: Size,
+  places: Places = NO_PLACES,
+): (input: SceneInput) => Picture {
+  return annotated(formOf(needs.scene)).arrange(needs, size, places);
 }
 
-export function fittedRoom(room: Room, still: Still): Room {
-  return momentRoom(formOf, room, still);
+export function fittedNeeds(needs: SpaceNeeds, input: SceneInput): SpaceNeeds {
+  return momentNeeds(formOf, needs, input);
 }

@@ -5,24 +5,24 @@ import type { Scene, Tiers } from '../../core/sim/protocol/scene.ts';
 import type { TrueTime } from '../../core/sim/scenario.ts';
 import type { Layer } from '../drawing.ts';
 import type { Shape } from '../shapes.ts';
-import type { Content } from './content.ts';
-import type { CardMark } from './marks/card.ts';
-import type { FocusMark } from './marks/focus.ts';
-import type { LinkMark } from './marks/links.ts';
-import type { FlightMark } from './marks/travelling.ts';
-import type { Places } from './places.ts';
-import type { Room } from './room.ts';
-import type { Still } from './still.ts';
+import type { DrawnCard } from './elements/card.ts';
+import type { DrawnFocus } from './elements/focus.ts';
+import type { DrawnLink } from './elements/links.ts';
+import type { DrawnFlight } from './elements/travelling.ts';
+import type { Content } from './input/content.ts';
+import type { SceneInput } from './input/scene-input.ts';
+import type { Places } from './layout/places.ts';
+import type { SpaceNeeds } from './needs/space-needs.ts';
 
 /** Chooses a scene's form. It is a parameter, so that a page with one scene need not load all forms. */
 export type FormOf = (scene: Scene) => Form;
 
 /** One way to draw a scene. `forms.ts` lists them. */
 export interface Form {
-  /** Sizes that this content needs. `largestIn(room)` gives each one's maximum over the run. */
+  /** Sizes that this content needs. `largestIn(needs)` gives each one's maximum over the run. */
   measure?(content: Content): Readonly<Record<string, number>>;
   /** Computes the layout for the whole run, and returns a function that draws one point in time. */
-  arrange(room: Room, size: Size, places: Places): (still: Still) => Picture;
+  arrange(needs: SpaceNeeds, size: Size, places: Places): (input: SceneInput) => Picture;
 }
 
 /** From back to front: ground, links, pointers, arrows, cards, flights, labels, the words of the focus. */
@@ -33,18 +33,18 @@ export interface Picture {
   readonly scale: number;
   /** Frames of groups, walls, a hash ring. */
   readonly ground: readonly Shape[];
-  readonly links: readonly LinkMark[];
+  readonly links: readonly DrawnLink[];
   /** Whether this form draws healthy links too. */
   readonly showsLinks?: boolean;
   readonly pointers: readonly Shape[];
   /** The processes, in any shape. */
-  readonly cards: readonly CardMark[];
+  readonly cards: readonly DrawnCard[];
   /** On a hash ring: where each process can be pressed besides its card. */
   readonly dots: ReadonlyMap<string, Point>;
   /** Labels of groups, walls, pointers and points. */
   readonly labels: readonly Shape[];
-  readonly focus: readonly FocusMark[];
-  readonly flights: readonly FlightMark[];
+  readonly focus: readonly DrawnFocus[];
+  readonly flights: readonly DrawnFlight[];
   /** The author's notes and pen strokes, which lie on top. */
   readonly marks?: readonly Shape[];
   /** Areas in which a press moves the playhead, with the times at their left and right edges. */
@@ -68,11 +68,11 @@ export interface Picture {
   readonly key?: Layer | undefined;
 }
 
-/** A fault's mark, which can be dragged sideways to another time. */
+/** A fault's symbol, which can be dragged sideways to another time. */
 export interface FaultHandle {
   /** The fault's index in the scenario. */
   readonly index: number;
-  /** The mark on its lane, and then what else can be grabbed, such as its label. */
+  /** The symbol on its lane, and then what else can be grabbed, such as its label. */
   readonly boxes: readonly Box[];
   stops(): readonly FaultStop[];
 }

@@ -4,8 +4,8 @@ import type { Size } from '../../core/base/geometry.ts';
 import type { TrueTime } from '../../core/sim/scenario.ts';
 import { type Drawing, layer, placedIn } from '../drawing.ts';
 import { path, type Shape } from '../shapes.ts';
-import { timerPaint, timerPath } from './marks/timer.ts';
-import { arrowAt, positionOf } from './marks/travelling.ts';
+import { timerPaint, timerPath } from './elements/timer.ts';
+import { arrowAt, positionOf } from './elements/travelling.ts';
 import type { Picture } from './picture.ts';
 
 /** A picture that stands alone leaves out faint cards and their links. In a deck or a film they would come and go. */

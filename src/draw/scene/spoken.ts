@@ -3,17 +3,17 @@ import { queue } from '#strings/queues.ts';
 import * as strings from '#strings/scene.ts';
 import { unreachable } from '../../core/base/assert.ts';
 import { type NamedRun, nameOf } from '../../story/names.ts';
-import { type Content, FAULT_WORDS, NOTHING, type RowContent } from './content.ts';
-import type { CardMark } from './marks/card.ts';
-import type { LinkMark } from './marks/links.ts';
-import type { Message } from './messages.ts';
+import type { DrawnCard } from './elements/card.ts';
+import type { DrawnLink } from './elements/links.ts';
+import { type Content, FAULT_WORDS, NOTHING, type RowContent } from './input/content.ts';
+import type { Message } from './input/messages.ts';
 
 /** Only this many cells at the end of a row are read out. */
 const MAX_SPOKEN_CELLS = 8;
 
 /** `Acceptor 2, A2, promised 1.P2 on disk, …, majority: red is chosen`. */
 export function cardName(
-  { content: card, timer }: Pick<CardMark, 'content' | 'timer'>,
+  { content: card, timer }: Pick<DrawnCard, 'content' | 'timer'>,
   { groups, pointers, named }: Content,
 ): string {
   const { id, name, role, fault, rows, note } = card;
@@ -43,7 +43,7 @@ function contentOf(row: RowContent): string {
     case 'cells': {
       const styles = { solid: '', dashed: ` (${strings.tentative})`, struck: ` (${strings.lost})` };
       const cells = row.cells.slice(-MAX_SPOKEN_CELLS).map(({ text, style = 'solid' }) => text + styles[style]);
-      return [...cells, ...row.marks.map(([name, after]) => `${name} ${after}`), row.span?.label ?? '']
+      return [...cells, ...row.positions.map(([name, after]) => `${name} ${after}`), row.span?.label ?? '']
         .join(' ')
         .trim();
     }
@@ -56,7 +56,7 @@ function contentOf(row: RowContent): string {
   }
 }
 
-export function linkName({ from, to, fault }: LinkMark, named: NamedRun): string {
+export function linkName({ from, to, fault }: DrawnLink, named: NamedRun): string {
   return joined([strings.link(nameOf(named, from), nameOf(named, to)), fault]);
 }
 

@@ -11,7 +11,7 @@ import { transitionsTaken } from '../../core/sim/statechart/transitions-taken.ts
 import type { ProcessState } from '../../core/sim/world.ts';
 import { soft, TONE_HUES } from '../colors.ts';
 import { type Drawing, layer } from '../drawing.ts';
-import type { Run } from '../scene/content.ts';
+import type { Run } from '../scene/input/content.ts';
 import { circle, path, rect, type Shape, text, withBackground } from '../shapes.ts';
 import { FONTS } from '../text.ts';
 import { type ChartLayout, FONT, HANDLED_LINE, headAt, LINE, type PlacedArrow, type StateBox } from './chart-layout.ts';

@@ -10,13 +10,13 @@ import type { Selection } from '../../story/view/selection.ts';
 import type { Color } from '../colors.ts';
 import { circle, type Paint, path, type Shape, text } from '../shapes.ts';
 import { FONTS } from '../text.ts';
-import { type Arrows, addArrow, dotPath, headPath, linePath, stampPath } from './arrow.ts';
-import { arrowEnds } from './arrow-ends.ts';
-import { coneShape } from './cone.ts';
-import { timedEvent } from './endings.ts';
-import { eachFlight } from './flights.ts';
+import { type Plane, pointOf } from './axes/plane.ts';
+import { coneShape } from './causality/cone.ts';
+import { type Arrows, addArrow, dotPath, headPath, linePath, stampPath } from './messages/arrow.ts';
+import { arrowEnds } from './messages/arrow-ends.ts';
+import { timedEvent } from './messages/endings.ts';
+import { eachFlight } from './messages/flights.ts';
 import type { Outline } from './outline/outline.ts';
-import { type Plane, pointOf } from './plane.ts';
 
 export function drawArrows(
   { lines, heads }: Arrows,

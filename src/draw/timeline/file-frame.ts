@@ -11,19 +11,21 @@ import { revealing, type TimeSpan, fit as withMargins } from '../../story/view/t
 import type { TimelineView } from '../../story/view/timeline-view.ts';
 import { type Shape, text } from '../shapes.ts';
 import { FONTS, textWidth } from '../text.ts';
-import type { AnnotationInput } from './annotation-input.ts';
-import { isBarrier } from './barriers.ts';
-import { captionerOf } from './captions.ts';
-import { shownClock } from './clock-marks.ts';
-import { comparedStamps, TABLE_LINES } from './comparison.ts';
+import { layoutRows, type Rows } from './axes/rows.ts';
+import { PAD, timeScale } from './axes/scale.ts';
+import { comparedStamps, TABLE_LINES } from './causality/comparison.ts';
+import { shownClock } from './causality/stamps.ts';
 import { selectedEvents } from './draw-overlay.ts';
-import { clipsOf, placedFaults, rowCount } from './fault-clips.ts';
-import { isAction } from './fault-label.ts';
-import { firstRolesOf } from './first-roles.ts';
-import { isNoted } from './lane-notes.ts';
-import { laneOptions } from './lane-options.ts';
-import { laneOrder } from './lane-order.ts';
-import { laneSpansOf } from './lane-spans.ts';
+import { isBarrier } from './faults/barriers.ts';
+import { clipsOf, placedFaults, rowCount } from './faults/fault-clips.ts';
+import { isAction } from './faults/fault-label.ts';
+import type { AnnotationInput } from './labels/annotation-input.ts';
+import { isNoted } from './labels/lane-notes.ts';
+import { firstRolesOf } from './lanes/first-roles.ts';
+import { laneOptions } from './lanes/lane-options.ts';
+import { laneOrder } from './lanes/lane-order.ts';
+import { laneSpansOf } from './lanes/lane-spans.ts';
+import { callsOf } from './lanes/operations.ts';
 import {
   bystanders,
   isIdleWall,
@@ -36,15 +38,13 @@ import {
   withToldPeriods,
   withToldRoles,
 } from './lone-picture.ts';
-import { callsOf } from './operations.ts';
+import { captionerOf } from './messages/captions.ts';
+import type { Spotlight } from './moment/spotlight.ts';
 import { idleLanes } from './outline/idle-lanes.ts';
 import { hiddenLanes, visiblePart } from './outline/marked-parts.ts';
 import { isOutlined, type Outline, outlineOf } from './outline/outline.ts';
 import type { Story } from './outline/parts.ts';
 import { seriesOutline } from './outline/series-outline.ts';
-import { layoutRows, type Rows } from './rows.ts';
-import { PAD, timeScale } from './scale.ts';
-import type { Spotlight } from './spotlight.ts';
 import { tonesOf } from './tones.ts';
 
 export interface TimelineInput extends TimelineView, Size {
@@ -128,7 +128,7 @@ export function frameOf(input: TimelineInput) {
   const steady = steadyIn(plan);
   const sides = isLone && outline ? sidesFor(run, rowsFor(plan), outline, spotlight) : undefined;
   const rows = withLines(rowsFor(plan, sides), steady);
-  const plot: AnnotationInput = {
+  const laneArea: AnnotationInput = {
     ...(isLone ? withToldRoles(withToldPeriods(roles, outline), spotlight) : roles),
     ...{ reached, rows, outline, selected, until },
     faults: isLone ? faults.filter((one) => !isIdleWall(trace, one, spotlight)) : faults,
@@ -143,9 +143,9 @@ export function frameOf(input: TimelineInput) {
   return {
     clips,
     header: track + (isLone ? 0 : AXIS),
-    names: drawNames(plot, plan, steady),
+    names: drawNames(laneArea, plan, steady),
     left,
-    plot,
+    laneArea,
     height,
     isLone,
   };

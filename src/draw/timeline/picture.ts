@@ -1,5 +1,5 @@
 /**
- * The heavy part of the diagram as plain numbers: bands, outages, arrows, losses, small marks.
+ * The heavy part of the diagram as plain numbers: bands, outages, arrows, losses, small symbols.
  * On the page it is wider than the view, so that panning only moves it.
  */
 
@@ -14,17 +14,17 @@ import type { EventId } from '../../core/sim/trace/trace-event.ts';
 import { placeOf, type Spacing } from '../../story/view/spacing.ts';
 import type { TimeSpan } from '../../story/view/time-span.ts';
 import type { Color } from '../colors.ts';
-import { arrowSampler, type Column, MessageBins, thinned } from './aggregate.ts';
-import { type Arrows, addArrow, HEAD_LENGTH } from './arrow.ts';
-import { arrowEnds, clipToWidth, endsBetween, isAtCrashed } from './arrow-ends.ts';
-import { type Ending, type Flight, firstFrom, type Visit } from './endings.ts';
-import { walkFlights } from './flights.ts';
-import { type LaneSpans, spansIn } from './lane-spans.ts';
-import { queueAreas } from './queues.ts';
-import { ribbonLook } from './ribbons.ts';
-import type { Rows } from './rows.ts';
-import { type TimeMap, xOf } from './scale.ts';
-import { type SegmentFlight, walkSegments } from './segments.ts';
+import type { Rows } from './axes/rows.ts';
+import { type TimeMap, xOf } from './axes/scale.ts';
+import { type LaneSpans, spansIn } from './lanes/lane-spans.ts';
+import { queueAreas } from './lanes/queues.ts';
+import { ribbonLook } from './lanes/ribbons.ts';
+import { arrowSampler, type Column, MessageBins, thinned } from './messages/aggregate.ts';
+import { type Arrows, addArrow, HEAD_LENGTH } from './messages/arrow.ts';
+import { arrowEnds, clipToWidth, endsBetween, isAtCrashed } from './messages/arrow-ends.ts';
+import { type Ending, type Flight, firstFrom, type Visit } from './messages/endings.ts';
+import { walkFlights } from './messages/flights.ts';
+import { type SegmentFlight, walkSegments } from './messages/segments.ts';
 import type { Tones } from './tones.ts';
 
 export interface Band {
@@ -37,7 +37,7 @@ export interface Band {
   readonly stroke: Color | undefined;
 }
 
-export interface OutageMark {
+export interface DrawnOutage {
   readonly kind: 'paused' | 'down';
   readonly x: number;
   readonly width: number;
@@ -51,7 +51,7 @@ export interface OutageMark {
 /** Arrows that share a style. */
 export interface PathBatch extends Arrows {
   readonly tone: Tone;
-  readonly form: MessageKind['form'];
+  readonly direction: MessageKind['direction'];
   /**
    * `copy`: a duplicate. `flying`: still in flight, or faded behind segments. `wire`: a segment of the transport.
    * `quiet`: routine traffic, or a message to a crashed process.
@@ -65,7 +65,7 @@ export interface Picture {
   readonly width: number;
   readonly height: number;
   readonly bands: readonly Band[];
-  readonly outages: readonly OutageMark[];
+  readonly outages: readonly DrawnOutage[];
   readonly queues: readonly (readonly Point[])[];
   readonly batches: readonly PathBatch[];
   readonly columns: readonly Column[];
@@ -119,7 +119,7 @@ export function* drawPicture(given: PictureInput): Pieces<Picture> {
     ...messages,
     ...(input.flights && !input.trace.timeless
       ? { dots: [], timers: [], clocks: [] }
-      : yield* smallMarks(input, width)),
+      : yield* smallSymbols(input, width)),
   };
 }
 
@@ -161,22 +161,22 @@ function bandsOf(input: Drawing): readonly Band[] {
   return order.flatMap((tone) => bands.filter((band) => band.tone === tone));
 }
 
-function outagesOf(input: Drawing): readonly OutageMark[] {
+function outagesOf(input: Drawing): readonly DrawnOutage[] {
   const { rows, spans, window } = input;
-  const marks: OutageMark[] = [];
+  const drawn: DrawnOutage[] = [];
   for (const row of rows.ordered) {
     for (const span of spansIn(spans.lanes[row.lane]?.outages ?? [], window.from, Math.min(window.to, input.reached))) {
       const x = place(input, Math.max(span.from, window.from));
       const end = place(input, Math.min(span.to, input.reached, window.to));
-      const mark = { kind: span.kind, x, width: Math.max(end - x, 2), y: row.y, edge: row.edge };
-      marks.push({
-        ...mark,
+      const outage = { kind: span.kind, x, width: Math.max(end - x, 2), y: row.y, edge: row.edge };
+      drawn.push({
+        ...outage,
         starts: span.from >= window.from,
         ends: span.ended && span.to <= Math.min(window.to, input.reached),
       });
     }
   }
-  return marks;
+  return drawn;
 }
 
 type Messages = Pick<Picture, 'batches' | 'columns' | 'losses' | 'arrows'>;
@@ -195,19 +195,19 @@ function* drawMessages(input: Drawing, width: number): Pieces<Messages> {
     const ends = arrowEnds(input, send, end, ending);
     if (ends === undefined) return;
     const { x1, y1, x2, y2 } = clipToWidth(ends, width);
-    const { tone, form } = tones.message(trace.word(send));
+    const { tone, direction } = tones.message(trace.word(send));
     const isLost = ending === 'lost' && !isAtCrashed(trace, end);
     if (isLost && bins?.seenLoss(x2, y2) !== true) losses.push(x2, y2);
     arrows += 1;
     const message = end >= 0 ? end : send;
-    const crossing = { from: trace.from(message), to: trace.to(message), tone, form, lost: isLost };
+    const crossing = { from: trace.from(message), to: trace.to(message), tone, direction, lost: isLost };
     if (bins?.takes(ends, crossing) === true) return;
     // A reliable link delivers a message once, so a retransmitted copy is not drawn as a duplicate.
     const copy = end >= 0 && trace.copy(end) > 1 && !trace.streams;
     const quiet =
       !input.flights && !isLost && (ending === 'lost' || tones.isRoutine(trace.word(send), payloadOf(trace, send)));
     const variant = ending === 'flying' || behind ? 'flying' : copy ? 'copy' : quiet ? 'quiet' : 'plain';
-    const batch = batchOf(batches, tone, form, variant);
+    const batch = batchOf(batches, tone, direction, variant);
     add(
       batch,
       x1,
@@ -234,10 +234,10 @@ function* drawMessages(input: Drawing, width: number): Pieces<Messages> {
     if (course.ending === 'lost' && bins?.seenLoss(x2, y2) !== true) losses.push(x2, y2);
     arrows += 1;
     const tone = send < 0 ? 'neutral' : tones.message(trace.word(send)).tone;
-    const form = kind === 'ack' ? 'reply' : 'request';
-    const crossing = { from: course.from, to: course.to, tone, form, lost: course.ending === 'lost' } as const;
+    const direction = kind === 'ack' ? 'reply' : 'request';
+    const crossing = { from: course.from, to: course.to, tone, direction, lost: course.ending === 'lost' } as const;
     if (bins?.takes(ends, crossing) === true) return;
-    add(batchOf(batches, tone, form, 'wire'), x1, y1, x2, y2, course.ending === 'arrived' && !headless ? 4.5 : 0);
+    add(batchOf(batches, tone, direction, 'wire'), x1, y1, x2, y2, course.ending === 'arrived' && !headless ? 4.5 : 0);
   };
   if (input.segments === true) yield* walkSegments(trace, input.window, input.reached, drawSegment);
   const sorted = batches.sort(bySolidity);
@@ -268,7 +268,9 @@ function bySolidity(a: PathBatch, b: PathBatch): number {
 }
 
 function rank(batch: PathBatch): number {
-  return (batch.form === 'reply' ? 0 : 4) + (batch.variant === 'plain' ? 2 : 0) + (batch.tone === 'neutral' ? 0 : 1);
+  return (
+    (batch.direction === 'reply' ? 0 : 4) + (batch.variant === 'plain' ? 2 : 0) + (batch.tone === 'neutral' ? 0 : 1)
+  );
 }
 
 function tooClose({ trace, rows, window }: PictureInput, width: number): boolean {
@@ -283,21 +285,23 @@ function tooClose({ trace, rows, window }: PictureInput, width: number): boolean
 function batchOf(
   batches: PathBatch[],
   tone: Tone,
-  form: MessageKind['form'],
+  direction: MessageKind['direction'],
   variant: PathBatch['variant'],
 ): PathBatch {
-  const known = batches.find((batch) => batch.tone === tone && batch.form === form && batch.variant === variant);
+  const known = batches.find(
+    (batch) => batch.tone === tone && batch.direction === direction && batch.variant === variant,
+  );
   if (known !== undefined) return known;
-  const batch: PathBatch = { tone, form, variant, lines: [], heads: [] };
+  const batch: PathBatch = { tone, direction, variant, lines: [], heads: [] };
   batches.push(batch);
   return batch;
 }
 
-/** A lane's marks are omitted if they are on average closer together than this, px. */
+/** A lane's symbols are omitted if they are on average closer together than this, px. */
 const SPARSE = 9;
 
 /** Steps and timers on the bands, at most one in two pixels of a lane; clock changes wherever they do not cover each other. */
-function* smallMarks(input: Drawing, width: number): Pieces<Pick<Picture, 'dots' | 'timers' | 'clocks'>> {
+function* smallSymbols(input: Drawing, width: number): Pieces<Pick<Picture, 'dots' | 'timers' | 'clocks'>> {
   const { trace, window, rows } = input;
   const clocks: number[] = [];
   const dots: number[][] = rows.rows.map(() => []);
@@ -322,6 +326,6 @@ function* smallMarks(input: Drawing, width: number): Pieces<Pick<Picture, 'dots'
       (kind === 'timer' ? timers : dots)[lane]?.push(x, row.y + row.edge - 1);
     }
   });
-  const sparse = (marks: readonly number[]) => !input.dense || (marks.length / 2) * SPARSE < width;
+  const sparse = (points: readonly number[]) => !input.dense || (points.length / 2) * SPARSE < width;
   return { clocks, dots: dots.filter(sparse).flat(), timers: timers.filter(sparse).flat() };
 }

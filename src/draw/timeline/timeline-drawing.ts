@@ -10,22 +10,22 @@ import { nameOf } from '../../story/names.ts';
 import { type Drawing, layer } from '../drawing.ts';
 import { path, rect, rounded, type Shape, text } from '../shapes.ts';
 import { FONTS, type Font, fitted, textWidth } from '../text.ts';
-import type { AnnotationInput } from './annotation-input.ts';
-import { type Annotations, drawAnnotations } from './annotations.ts';
-import { linePath } from './arrow.ts';
-import { middleOf, type Tick, ticksOf } from './axis-ticks.ts';
-import { drawGrid, FAULT_COLORS } from './draw-backdrop.ts';
-import { drawLanes } from './draw-lanes.ts';
+import { middleOf, type Tick, ticksOf } from './axes/axis-ticks.ts';
+import { drawGrid, FAULT_COLORS } from './axes/draw-backdrop.ts';
+import { isToScale, shown, type TimeScale, xOf } from './axes/scale.ts';
 import { drawCone, drawFlags, drawSelection } from './draw-overlay.ts';
-import { firstFrom } from './endings.ts';
-import { type Clip, roomsOf } from './fault-clips.ts';
-import { groupOf } from './fault-kinds.ts';
-import { faultLabels } from './fault-label.ts';
+import { type Clip, roomsOf } from './faults/fault-clips.ts';
+import { groupOf } from './faults/fault-kinds.ts';
+import { faultLabels } from './faults/fault-label.ts';
 import { AXIS, frameOf, MARGIN, NOTE, type TimelineInput, TRACK_ROW } from './file-frame.ts';
+import type { AnnotationInput } from './labels/annotation-input.ts';
+import { type Annotations, drawAnnotations } from './labels/annotations.ts';
+import { drawLanes } from './lanes/draw-lanes.ts';
 import { drawTimeArrow, SLIDE_WIDTH } from './lone-picture.ts';
+import { linePath } from './messages/arrow.ts';
+import { firstFrom } from './messages/endings.ts';
+import { isLit } from './moment/spotlight.ts';
 import { drawFolds, scaleNote } from './outline/folds.ts';
-import { isToScale, shown, type TimeScale, xOf } from './scale.ts';
-import { isLit } from './spotlight.ts';
 
 /** The hidden part begins just after the playhead, px. */
 const VEIL_GAP = 1;
@@ -38,17 +38,17 @@ const AXIS_FONT = { ...FONTS.label, size: 13 };
 export function* timelineDrawing(input: TimelineInput): Pieces<Drawing> {
   const { run, width, at, until, selection } = input;
   const { trace, scenario, reached } = run;
-  const { clips, header, names, left, height, plot, isLone } = frameOf(input);
-  const { rows, scale, outline, spotlight } = plot;
+  const { clips, header, names, left, height, laneArea, isLone } = frameOf(input);
+  const { rows, scale, outline, spotlight } = laneArea;
   const view = shown(scale);
   const dense = !outline && trace.countAt(view.to) - firstFrom(trace, view.from) > MAX_EVENTS;
   const {
     layers: { ground, lines, ...labels },
     arrows,
-  } = drawAnnotations(plot);
+  } = drawAnnotations(laneArea);
   const flights = outline?.flights.filter(({ send }) => !isLit(spotlight, send));
   const lanes = yield* drawLanes({
-    ...plot,
+    ...laneArea,
     ...scale,
     reached: Math.min(reached, outline?.end ?? reached),
     window: view,
@@ -57,7 +57,7 @@ export function* timelineDrawing(input: TimelineInput): Pieces<Drawing> {
     complete: !dense,
     isTold: true,
   });
-  const ticks = ticksIn(input, plot, isLone);
+  const ticks = ticksIn(input, laneArea, isLone);
   const edge = until === undefined ? scale.width : Math.max(xOf(scale, until) + VEIL_GAP, 0);
   const top = isLone ? 0 : AXIS;
   // On a slide the clips end by themselves, so that a fault that has just begun keeps its words.
@@ -66,25 +66,25 @@ export function* timelineDrawing(input: TimelineInput): Pieces<Drawing> {
   const playhead = at < reached && ticks.length > 0 ? `M${rounded(xOf(scale, at))} 0V${rows.height - rows.foot}` : '';
   const shapes = [
     isLone
-      ? drawTimeArrow(plot, outline?.folds ?? [], ticks)
-      : drawFolds({ ...plot, reached: Math.min(reached, plot.until) }, outline?.folds ?? []),
-    drawGrid(plot, isLone ? [] : ticks, scenario.duration),
+      ? drawTimeArrow(laneArea, outline?.folds ?? [], ticks)
+      : drawFolds({ ...laneArea, reached: Math.min(reached, laneArea.until) }, outline?.folds ?? []),
+    drawGrid(laneArea, isLone ? [] : ticks, scenario.duration),
     path(playhead, { stroke: 'accent', strokeWidth: 1.5, opacity: 0.25 }),
     ground,
     lanes.shapes,
-    // A flag before the veil would give away what happens behind it, and a moment has its own marks.
-    until === undefined && !input.standsAlone ? drawFlags(plot, run.verdicts) : [],
-    plot.selected.length === 1
-      ? plot.selected.flatMap((event) => drawCone(plot, lightCone(trace, event), outline))
+    // A flag before the veil would give away what happens behind it, and a moment has its own symbols.
+    until === undefined && !input.standsAlone ? drawFlags(laneArea, run.verdicts) : [],
+    laneArea.selected.length === 1
+      ? laneArea.selected.flatMap((event) => drawCone(laneArea, lightCone(trace, event), outline))
       : [],
-    drawSelection(plot, selection),
+    drawSelection(laneArea, selection),
     lines,
-    drawFuture(future, plot, arrows),
+    drawFuture(future, laneArea, arrows),
     ...Object.values(labels),
   ].flat();
   const clip = { x: 0, y: 0, width: scale.width, height };
   const layers = [
-    layer([drawFootnote(input, plot, height)]),
+    layer([drawFootnote(input, laneArea, height)]),
     layer(names, { y: header }),
     layer(drawAxis(ticks, scale, at, isLone && width >= SLIDE_WIDTH ? SLIDE_FONT : AXIS_FONT), {
       x: left,
@@ -113,8 +113,12 @@ function drawFuture(box: Box, { rows, spotlight }: AnnotationInput, lit: Annotat
 }
 
 /** A picture that stands alone dates only its moment, its faults, its first event and its folds. */
-function ticksIn({ run: { scenario }, at }: TimelineInput, plot: AnnotationInput, isLone: boolean): readonly Tick[] {
-  const { trace, protocol, scale, outline, until } = plot;
+function ticksIn(
+  { run: { scenario }, at }: TimelineInput,
+  laneArea: AnnotationInput,
+  isLone: boolean,
+): readonly Tick[] {
+  const { trace, protocol, scale, outline, until } = laneArea;
   if (protocol.logicalClock && outline) return [];
   const landmarks =
     isLone && outline

@@ -15,12 +15,12 @@ export interface Tones {
   isColoured(counter: string): boolean;
   /** The protocol's description of an operation's outcome, if any. */
   outcome(operation: Operation): string | undefined;
-  message(type: string): Pick<MessageKind, 'tone' | 'form'>;
+  message(type: string): Pick<MessageKind, 'tone' | 'direction'>;
   /** Traffic that goes on all the time: drawn faint, so that the rest stands out. */
   isRoutine(type: string, payload: Json): boolean;
 }
 
-const PLAIN = { tone: 'neutral', form: 'request' } as const;
+const PLAIN = { tone: 'neutral', direction: 'request' } as const;
 
 export function tonesOf(
   protocol: Pick<ProtocolDefinition, 'band' | 'roles' | 'messages' | 'outcomeOf' | 'isRoutine'>,

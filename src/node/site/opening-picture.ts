@@ -5,11 +5,11 @@ import { passingWorld } from '../../core/sim/engine/simulation.ts';
 import type { ProcessId } from '../../core/sim/scenario.ts';
 import type { Drawing } from '../../draw/drawing.ts';
 import { flawNote, withNoteBelow } from '../../draw/flaw-note.ts';
-import { arrangeScene, pageRoom, withRoomFor } from '../../draw/scene/forms.ts';
-import { placesIn } from '../../draw/scene/places.ts';
-import { withoutKey } from '../../draw/scene/room.ts';
+import { arrangeScene, pageNeeds, withNeedsOf } from '../../draw/scene/forms.ts';
+import { sceneInputOf } from '../../draw/scene/input/scene-input.ts';
+import { placesIn } from '../../draw/scene/layout/places.ts';
+import { withoutKey } from '../../draw/scene/needs/space-needs.ts';
 import { sceneDrawing } from '../../draw/scene/scene-drawing.ts';
-import { stillOf } from '../../draw/scene/still.ts';
 import { type SentencePart, sentenceAt } from '../../draw/sentence-at.ts';
 import { bareDrawer } from '../../media/illustrator.ts';
 import { drawingIdOf, figureNamed, figureTitles, isScene } from '../../story/figure-titles.ts';
@@ -74,10 +74,10 @@ function drawFigure(run: PicturedRun, figure: string | undefined, size: Size): O
   const veil = { hidesFuture, hidesNotes: isAsked(run) };
   if (!isScene(simulation.protocol, figure))
     return atOnce(bareDrawer(simulation, figure, size, { shows }))({ at, ...veil });
-  const still = stillOf(simulation, passingWorld(simulation, at), figure);
-  const room = withRoomFor(atOnce(pageRoom(simulation, figure)), still);
-  const draw = arrangeScene(lesson ? withoutKey(room) : room, size, placesIn(simulation, figure));
-  const picture = draw({ ...still, ...veil, only: lesson?.steps[0]?.look.show ?? still.only, isInteractive: true });
+  const input = sceneInputOf(simulation, passingWorld(simulation, at), figure);
+  const needs = withNeedsOf(atOnce(pageNeeds(simulation, figure)), input);
+  const draw = arrangeScene(lesson ? withoutKey(needs) : needs, size, placesIn(simulation, figure));
+  const picture = draw({ ...input, ...veil, only: lesson?.steps[0]?.look.show ?? input.only, isInteractive: true });
   const { frame, scale, cards } = picture;
   const scaled = ({ x, y, width, height }: Box): Box => ({
     x: (x - frame.x) * scale,

@@ -24,7 +24,7 @@ export const broadcast = defineProtocol({
     'One member sends, and all deliver. To keep an order, a member holds back each message that arrives before its turn.',
   figures: [{ id: 'timeline', title: 'Timeline', below: 'scene' }, 'scene'],
   scene,
-  marks: {
+  stepLabels: {
     broadcast: ({ text }: Named) => ({ text: `sends ${text}`, tone: 'following' }),
     deliver: ({ text }: Named) => ({ text: `delivers ${text}`, tone: 'following' }),
     hold: ({ text }: Named) => ({ text: `holds ${text}`, tone: 'seeking' }),

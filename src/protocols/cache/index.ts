@@ -10,7 +10,7 @@ import { flaws, listing } from './algorithm/listing.ts';
 import { messages, shown, steps } from './algorithm/messages.ts';
 import { options, PAPER } from './algorithm/options.ts';
 import { cacheConverges, noStaleFill, setRefused, staleHit } from './claims/claims.ts';
-import { orderPlot } from './figures/order-plot.ts';
+import { orderChart } from './figures/order-chart.ts';
 import { scene } from './figures/scene.ts';
 import { outcome } from './story/outcome.ts';
 import { tell } from './story/tell.ts';
@@ -22,7 +22,7 @@ export const cache = defineProtocol({
   source: `${PAPER}, §2, §3.2.1, §4.1`,
   summary: 'Readers fill a cache from the database, and writers delete from it. Leases keep old values out.',
   scene,
-  figures: ['scene', { id: 'order', title: 'Order of messages', scene: orderPlot }],
+  figures: ['scene', { id: 'order', title: 'Order of messages', scene: orderChart }],
   names,
   processes: { usual: 2, min: 2, max: 2 },
   clients: 2,

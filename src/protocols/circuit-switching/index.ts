@@ -9,7 +9,7 @@ import { messages, steps } from './algorithm/messages.ts';
 import { options } from './algorithm/options.ts';
 import { lineSwitch } from './algorithm/switch.ts';
 import { overflow, reservedShare } from './claims/claims.ts';
-import { linePlot } from './figures/plot.ts';
+import { lineChart } from './figures/chart.ts';
 import { scene } from './figures/scene.ts';
 import { outcome } from './story/outcome.ts';
 import { tell } from './story/tell.ts';
@@ -56,6 +56,6 @@ export const circuitSwitching = defineProtocol({
   work,
   measures,
   scene,
-  figures: [{ id: 'line', title: 'Line and delay', scene: linePlot }, 'scene'],
+  figures: [{ id: 'line', title: 'Line and delay', scene: lineChart }, 'scene'],
   runs: readRuns(import.meta.glob('./runs/*.scenario', { query: '?raw', import: 'default', eager: true })),
 });

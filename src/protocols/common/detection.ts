@@ -16,7 +16,7 @@ import {
   type Work,
 } from '../../core/sim/define.ts';
 import { scanned } from '../../core/sim/trace/scan.ts';
-import { isDown } from '../../draw/scene/plot/parts.ts';
+import { isDown } from '../../draw/scene/xy-chart/parts.ts';
 import { type Belief, opinionAt, type Span, scanBeliefs } from './belief-spans.ts';
 
 interface Opinion extends Span<Belief> {

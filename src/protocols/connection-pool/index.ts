@@ -7,7 +7,7 @@ import { CLIENT, messages, SERVER, steps } from './algorithm/messages.ts';
 import { options } from './algorithm/options.ts';
 import { server } from './algorithm/server.ts';
 import { exhausted, ownResponse } from './claims/claims.ts';
-import { socketsPlot } from './figures/plot.ts';
+import { socketsChart } from './figures/chart.ts';
 import { scene } from './figures/scene.ts';
 import { outcome } from './story/outcome.ts';
 import { tell } from './story/tell.ts';
@@ -57,6 +57,6 @@ export const connectionPool = defineProtocol({
   measures,
   waitsFor,
   scene,
-  figures: [{ id: 'sockets', title: 'Sockets', scene: socketsPlot }, 'scene'],
+  figures: [{ id: 'sockets', title: 'Sockets', scene: socketsChart }, 'scene'],
   runs: readRuns(import.meta.glob('./runs/*.scenario', { query: '?raw', import: 'default', eager: true })),
 });

@@ -6,7 +6,7 @@ import { messages, steps } from './algorithm/messages.ts';
 import { knows, node } from './algorithm/node.ts';
 import { options } from './algorithm/options.ts';
 import { allLearn, lastOne } from './claims/claims.ts';
-import { curvePlot, modesPlot } from './figures/plots.ts';
+import { curveChart, modesChart } from './figures/charts.ts';
 import { scene } from './figures/scene.ts';
 import { outcome } from './story/outcome.ts';
 import { tell } from './story/tell.ts';
@@ -26,8 +26,8 @@ export const gossip: ProtocolDefinition = defineProtocol({
   waitsFor,
   figures: [
     'scene',
-    { id: 'curve', title: 'Who knows', scene: curvePlot },
-    { id: 'modes', title: 'Push and pull', scene: (_, run) => modesPlot(run, gossip) },
+    { id: 'curve', title: 'Who knows', scene: curveChart },
+    { id: 'modes', title: 'Push and pull', scene: (_, run) => modesChart(run, gossip) },
   ],
   names: { S: 'Node' },
   processes: { usual: 8, min: 2 },

@@ -9,7 +9,7 @@ import { options } from './algorithm/options.ts';
 import { heldIn } from './algorithm/receive-buffer.ts';
 import { server } from './algorithm/server.ts';
 import { blocked, independentStreams, inOrder, pageLoads, whole } from './claims/claims.ts';
-import { waterfallPlot } from './figures/plot.ts';
+import { waterfallChart } from './figures/chart.ts';
 import { scene } from './figures/scene.ts';
 import { outcome } from './story/outcome.ts';
 import { tell } from './story/tell.ts';
@@ -22,7 +22,7 @@ export const headOfLineBlocking = defineProtocol({
   summary: 'A browser loads a page over HTTP. If a packet is lost or a response is slow, what else has to wait?',
   scene,
   names: { S: 'Server', C: 'Browser' },
-  figures: [{ id: 'waterfall', title: 'Waterfall', scene: waterfallPlot }, 'scene'],
+  figures: [{ id: 'waterfall', title: 'Waterfall', scene: waterfallChart }, 'scene'],
   processes: { usual: 1, max: 3 },
   clients: 1,
   kinds: {

@@ -21,7 +21,7 @@ import { keepsHolder, keepsToken, stableStore } from './algorithm/store.ts';
 import { leaseIn, storeMachine } from './algorithm/store-machine.ts';
 import { leaseSituations } from './claims/claims.ts';
 import { scene, sceneCaption } from './figures/scene.ts';
-import { marks, periods } from './figures/timeline.ts';
+import { periods, stepLabels } from './figures/timeline.ts';
 import { outcome } from './story/outcome.ts';
 import { tell } from './story/tell.ts';
 import { tolerance } from './story/tolerance.ts';
@@ -147,7 +147,7 @@ const shared = {
   sceneCaption,
   figures: [{ id: 'timeline', title: 'Timeline', below: 'scene', formerly: ['leases'] }],
   band: { role: 'holder' },
-  marks,
+  stepLabels,
   periods,
   names: { K: 'Lease store', S: 'Client', R: 'Resource' },
 } satisfies Partial<ProtocolSpec>;

@@ -9,8 +9,8 @@ import { options } from './algorithm/options.ts';
 import { sender } from './algorithm/sender.ts';
 import { server } from './algorithm/server.ts';
 import { allEjected, anotherChance, failingIsEjected, onlyProbes } from './claims/claims.ts';
-import { loadPlot } from './figures/load-plot.ts';
-import { requestsPlot } from './figures/requests-plot.ts';
+import { loadChart } from './figures/load-chart.ts';
+import { requestsChart } from './figures/requests-chart.ts';
 import { scene } from './figures/scene.ts';
 import { outcome } from './story/outcome.ts';
 import { tell } from './story/tell.ts';
@@ -24,8 +24,8 @@ export const loadBalancer = defineProtocol({
   summary: 'A balancer sends each request to a server. If one server is slow or fails, how many requests suffer?',
   scene,
   figures: [
-    { id: 'requests', title: 'Requests', scene: requestsPlot },
-    { id: 'load', title: 'Load', scene: loadPlot },
+    { id: 'requests', title: 'Requests', scene: requestsChart },
+    { id: 'load', title: 'Load', scene: loadChart },
     'scene',
     { id: 'breaker', title: 'Breaker' },
   ],

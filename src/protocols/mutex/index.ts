@@ -10,7 +10,7 @@ import { options, SOURCE } from './algorithm/options.ts';
 import { keepsQueue, storage } from './algorithm/state.ts';
 import { allGetIn, oneInside, tie } from './claims/claims.ts';
 import { scene } from './figures/scene.ts';
-import { turnsPlot } from './figures/turns-plot.ts';
+import { turnsChart } from './figures/turns-chart.ts';
 import { outcome } from './story/outcome.ts';
 import { tell } from './story/tell.ts';
 import { measures, waitsFor, work } from './story/work.ts';
@@ -21,7 +21,7 @@ export const mutex = defineProtocol({
   source: `Lamport 1978; Ricart, Agrawala 1981; ${SOURCE}`,
   summary: 'One process at a time may enter the critical section. Four algorithms decide whose turn it is.',
   scene,
-  figures: [{ id: 'turns', title: 'Turns over time', scene: turnsPlot }],
+  figures: [{ id: 'turns', title: 'Turns over time', scene: turnsChart }],
   names: { S: 'Node' },
   processes: { usual: 3, min: 2 },
   kinds: {

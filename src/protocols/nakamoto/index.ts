@@ -80,7 +80,7 @@ export const nakamoto = defineProtocol({
   prompts,
   messages,
   steps,
-  marks: { mine: ({ block, how }: Mined) => ({ text: block.id, tone: how === 'honest' ? 'leading' : 'seeking' }) },
+  stepLabels: { mine: ({ block, how }: Mined) => ({ text: block.id, tone: how === 'honest' ? 'leading' : 'seeking' }) },
   tell,
   outcome,
   work,

@@ -37,7 +37,7 @@ export const snapshot = defineProtocol({
   summary: 'Markers let accounts record a consistent state of the whole bank, while payments go on.',
   figures: [{ id: 'timeline', title: 'Timeline', below: 'scene' }, 'scene'],
   scene,
-  marks: {
+  stepLabels: {
     record: ({ balance }: Recorded) => ({ text: `records ${dollars(balance)}`, tone: 'following' }),
     'in-transit': ({ amount }: InTransit) => ({ text: `${dollars(amount)} in transit`, tone: 'leading' }),
     'no-channel': () => ({ text: 'no channel', tone: 'seeking' }),

@@ -14,7 +14,7 @@ import { server } from './algorithm/server.ts';
 import { atomicity, externalConsistency, situations, snapshotComplete } from './claims/claims.ts';
 import { nothingBlocked } from './claims/nothing-blocked.ts';
 import { scene } from './figures/scene.ts';
-import { versionsPlot } from './figures/versions-plot.ts';
+import { versionsChart } from './figures/versions-chart.ts';
 import { outcome } from './story/outcome.ts';
 import { tell } from './story/tell.ts';
 import { tolerance } from './story/tolerance.ts';
@@ -30,7 +30,7 @@ export const spanner = defineProtocol({
   summary:
     'Transfers commit across replicated groups, and an audit reads all accounts at one timestamp, without locks.',
   scene,
-  figures: [{ id: 'versions', title: 'Versions', scene: versionsPlot }, 'scene'],
+  figures: [{ id: 'versions', title: 'Versions', scene: versionsChart }, 'scene'],
   names,
   processes: { usual: 6, min: 6, max: 6 },
   clients: 2,

@@ -115,8 +115,8 @@ function messagesOf(module: CodeModule): readonly MessageKind[] {
   return operationsOf(module).length === 0 ? requests : [...requests, messageKind('Reply', 'reply')];
 }
 
-function messageKind(type: string, form: MessageKind['form']): MessageKind {
-  return { type, title: type, form, tone: 'neutral' };
+function messageKind(type: string, direction: MessageKind['direction']): MessageKind {
+  return { type, title: type, direction, tone: 'neutral' };
 }
 
 const CLIENT_OPTIONS: readonly OptionDefinition[] = [

@@ -3,7 +3,7 @@ import { useMemo, useRef } from 'react';
 import * as strings from '#strings/transactions.ts';
 import { codeText } from '../../core/check/transactions/anomaly.ts';
 import type { Anomaly } from '../../core/check/transactions/transaction.ts';
-import { ANOMALY_TITLES, drawAnomaly } from '../../draw/scene/marks/anomaly.ts';
+import { ANOMALY_TITLES, drawAnomaly } from '../../draw/scene/elements/anomaly.ts';
 import { drawn } from '../shapes.tsx';
 import { useSize } from '../ui/use-size.ts';
 import styles from './anomaly-view.module.css';

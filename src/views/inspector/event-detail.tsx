@@ -8,7 +8,7 @@ import { causalPath } from '../../core/sim/trace/causal-path.ts';
 import { type ClockKind, clockText, eventsKnown, readClock } from '../../core/sim/trace/logical-clock.ts';
 import type { Trace } from '../../core/sim/trace/trace.ts';
 import type { EventId } from '../../core/sim/trace/trace-event.ts';
-import { placeText } from '../../draw/timeline/scale.ts';
+import { placeText } from '../../draw/timeline/axes/scale.ts';
 import { namedRun, withNames } from '../../story/names.ts';
 import controls from '../ui/controls.module.css';
 import { Table } from '../ui/table.tsx';

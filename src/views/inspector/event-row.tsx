@@ -4,7 +4,7 @@ import * as strings from '#strings/event-details.ts';
 import type { Scenario, TrueTime } from '../../core/sim/scenario.ts';
 import type { Trace } from '../../core/sim/trace/trace.ts';
 import type { EventId } from '../../core/sim/trace/trace-event.ts';
-import { placeText } from '../../draw/timeline/scale.ts';
+import { placeText } from '../../draw/timeline/axes/scale.ts';
 import controls from '../ui/controls.module.css';
 import type { Tone } from '../ui/tone.ts';
 import styles from './event-list.module.css';

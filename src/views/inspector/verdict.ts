@@ -7,7 +7,7 @@ import { compare, type Order } from '../../core/sim/trace/causality.ts';
 import { type ClockKind, clockText, readClock } from '../../core/sim/trace/logical-clock.ts';
 import type { EventId } from '../../core/sim/trace/trace-event.ts';
 import type { SentencePart } from '../../draw/sentence-at.ts';
-import { timedEvent } from '../../draw/timeline/endings.ts';
+import { timedEvent } from '../../draw/timeline/messages/endings.ts';
 import { nameOf } from '../../story/names.ts';
 import { countedAs, vectorsMislead } from './compare-words.ts';
 

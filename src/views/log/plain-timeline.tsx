@@ -41,19 +41,19 @@ interface PlainTimelineProps {
 export function PlainTimeline({ lanes, window, duration, selectedRow, onWindow, onPress }: PlainTimelineProps) {
   const root = useRef<HTMLElement>(null);
   const body = useRef<HTMLDivElement>(null);
-  const plot = useRef<HTMLDivElement>(null);
+  const laneArea = useRef<HTMLDivElement>(null);
   const { width = 0, height = 0 } = useSize(body) ?? {};
   const layout = useMemo(() => layoutPlainLanes(lanes, window, { width, height }), [lanes, window, width, height]);
   const { left, scale, places } = layout;
   const shapes = useMemo(() => drawn(drawPlainLanes(lanes, layout)), [lanes, layout]);
   const [tip, setTip] = useState<string>();
-  const targetOf = (event?: PointerEvent) => event && pointedAt(lanes, layout, pointIn(plot.current, event));
+  const targetOf = (event?: PointerEvent) => event && pointedAt(lanes, layout, pointIn(laneArea.current, event));
   const onTap = (event: PointerEvent) => {
     const target = targetOf(event);
     if (target !== undefined) onPress(target);
   };
   const { handlers, isPanning } = useGestures({
-    ...{ root, body, plot, scale, window, duration, onWindow, onTap },
+    ...{ root, body, laneArea, scale, window, duration, onWindow, onTap },
     ready: true,
     onLongPress: onTap,
     onPointerHover: (event) => setTip(tipOf(lanes, targetOf(event))),
@@ -87,7 +87,12 @@ export function PlainTimeline({ lanes, window, duration, selectedRow, onWindow, 
         <svg className={frame.labels} width={left} height={layout.height} aria-hidden="true">
           {drawn(drawLaneNames(lanes.names, layout))}
         </svg>
-        <div ref={plot} className={frame.plot} style={{ left, width: scale.width, height: layout.height }} title={tip}>
+        <div
+          ref={laneArea}
+          className={frame.laneArea}
+          style={{ left, width: scale.width, height: layout.height }}
+          title={tip}
+        >
           <svg width={scale.width} height={layout.height} aria-hidden="true">
             <g>{shapes}</g>
             {selectedRow !== undefined && drawn(drawSelected(layout, selectedRow, y))}

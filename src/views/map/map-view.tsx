@@ -56,7 +56,7 @@ export const MapView = memo(function MapView({ run, map, playhead, onPress }: Ma
               <div
                 ref={played}
                 className={styles.played}
-                style={{ left: picture.plot.x, top: picture.plot.y, width: picture.plot.width }}
+                style={{ left: picture.area.x, top: picture.area.y, width: picture.area.width }}
               />
             )}
             <Rows {...{ run, map, onPress, picture, spot }} onPoint={setSpot} />
@@ -82,12 +82,12 @@ interface RowsProps extends MapViewProps {
 function Rows({ run, map, picture, spot, onPoint, onPress }: RowsProps) {
   const elements = useRef<(HTMLElement | null)[]>([]);
   const [tabStop, setTabStop] = useState(0);
-  const { plot } = picture;
+  const { area } = picture;
   const press = ({ sample }: Spot) => sample?.fault && sample.grade !== 'none' && onPress(sample.fault);
   return map.targets.map((target, row) => {
     const marks = picture.rows[row] ?? [];
     const current = spot?.row === row ? spot : spotOfSpan(picture, row, 0);
-    const under = (event: MouseEvent) => spotAt(picture, map, row, plot.x + pointIn(event.currentTarget, event).x);
+    const under = (event: MouseEvent) => spotAt(picture, map, row, area.x + pointIn(event.currentTarget, event).x);
     const onKeyDown = rowKeys({
       press: () => press(current),
       down: (by) => elements.current[row + by]?.focus(),
@@ -98,7 +98,7 @@ function Rows({ run, map, picture, spot, onPoint, onPress }: RowsProps) {
         key={target.join()}
         ref={(element) => void elements.current.splice(row, 1, element)}
         className={styles.row}
-        style={{ left: plot.x, width: plot.width, top: marks[0]?.box.y, height: marks[0]?.box.height }}
+        style={{ left: area.x, width: area.width, top: marks[0]?.box.y, height: marks[0]?.box.height }}
         role="slider"
         tabIndex={row === clamp(tabStop, 0, map.rows.length - 1) ? 0 : -1}
         aria-label={targetName(run, target)}

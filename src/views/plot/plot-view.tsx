@@ -5,7 +5,7 @@ import { type MouseEvent, memo, type ReactNode, useMemo, useRef, useState } from
 import * as strings from '#strings/plot.ts';
 import { clamp } from '../../core/base/geometry.ts';
 import { drawPlot } from '../../draw/plot/draw-plot.ts';
-import type { DotMark } from '../../draw/plot/plot-dots.ts';
+import type { DrawnDot } from '../../draw/plot/plot-dots.ts';
 import type { PlotRow } from '../../draw/plot/plot-panel.ts';
 import type { Dot } from '../../story/plot/measure-run.ts';
 import type { Metric } from '../../story/plot/metric.ts';
@@ -40,7 +40,7 @@ export const PlotView = memo(function PlotView({ plot, onOpen, children }: PlotV
   const layers = useMemo(() => picture?.layers.map(drawnLayer), [picture]);
   const [pointed, setPointed] = useState<Pointed>();
   const row = pointed && picture?.rows[pointed.row];
-  const mark = row?.marks.find(({ dot }) => dot.seed === pointed?.seed);
+  const drawnDot = row?.drawnDots.find(({ dot }) => dot.seed === pointed?.seed);
   return (
     // biome-ignore lint/a11y/useSemanticElements: a drawing with controls in it is a group, not a fieldset
     <div
@@ -53,16 +53,16 @@ export const PlotView = memo(function PlotView({ plot, onOpen, children }: PlotV
       <div ref={box} className={frame.rows}>
         <svg width={picture?.width} height={picture?.height} aria-hidden="true">
           {layers}
-          {mark && <circle className={styles.ring} cx={mark.x} cy={mark.y} r={7} />}
+          {drawnDot && <circle className={styles.ring} cx={drawnDot.x} cy={drawnDot.y} r={7} />}
         </svg>
         {picture && <Rows {...{ plot, pointed, onOpen }} rows={picture.rows} onPoint={setPointed} />}
       </div>
       <div className={styles.foot}>
         <p className={styles.said} data-testid="plot-dot">
-          {row && mark ? (
+          {row && drawnDot ? (
             <>
-              <strong>{tellDot(mark.dot, plot.metrics)}</strong>{' '}
-              <button type="button" onClick={() => onOpen(row.variant, mark.dot, plot.metrics)}>
+              <strong>{tellDot(drawnDot.dot, plot.metrics)}</strong>{' '}
+              <button type="button" onClick={() => onOpen(row.variant, drawnDot.dot, plot.metrics)}>
                 {strings.openThisRun}
               </button>{' '}
               {strings.itsRow(row.summary)}
@@ -91,15 +91,15 @@ function Rows({ plot, rows, pointed, onPoint, onOpen }: RowsProps) {
   const elements = useRef<(HTMLElement | null)[]>([]);
   // A finger covers many dots, so it only chooses one, and a button opens that.
   const isTouch = useRef(false);
-  return [...rows.entries()].map(([row, { box, marks, variant, words }]) => {
-    const found = marks.findIndex(({ dot }) => row === pointed?.row && dot.seed === pointed.seed);
-    const place = found < 0 ? marks.length >> 1 : found;
-    const current = marks[place];
-    const point = (mark: DotMark | undefined) => onPoint({ row, seed: mark?.dot.seed });
-    const open = (mark: DotMark | undefined) => mark && onOpen(variant, mark.dot, plot.metrics);
+  return [...rows.entries()].map(([row, { box, drawnDots, variant, words }]) => {
+    const found = drawnDots.findIndex(({ dot }) => row === pointed?.row && dot.seed === pointed.seed);
+    const place = found < 0 ? drawnDots.length >> 1 : found;
+    const current = drawnDots[place];
+    const point = (drawnDot: DrawnDot | undefined) => onPoint({ row, seed: drawnDot?.dot.seed });
+    const open = (drawnDot: DrawnDot | undefined) => drawnDot && onOpen(variant, drawnDot.dot, plot.metrics);
     const under = (event: MouseEvent) => {
       const { x, y } = pointIn(event.currentTarget, event);
-      return least(marks, (mark) => Math.hypot(mark.x - box.x - x, mark.y - box.y - y));
+      return least(drawnDots, (drawnDot) => Math.hypot(drawnDot.x - box.x - x, drawnDot.y - box.y - y));
     };
     return (
       <div
@@ -112,7 +112,7 @@ function Rows({ plot, rows, pointed, onPoint, onOpen }: RowsProps) {
         aria-label={words}
         aria-description={strings.keys}
         aria-valuemin={1}
-        aria-valuemax={marks.length}
+        aria-valuemax={drawnDots.length}
         aria-valuenow={place + 1}
         aria-valuetext={current && tellDot(current.dot, plot.metrics)}
         onPointerDown={({ pointerType }) => {
@@ -125,7 +125,7 @@ function Rows({ plot, rows, pointed, onPoint, onOpen }: RowsProps) {
         onKeyDown={rowKeys({
           press: () => open(current),
           down: (by) => elements.current[row + by]?.focus(),
-          right: (by) => point(marks[clamp(place + by, 0, marks.length - 1)]),
+          right: (by) => point(drawnDots[clamp(place + by, 0, drawnDots.length - 1)]),
         })}
       />
     );

@@ -1,9 +1,9 @@
 /** A scene of any form. The front page needs only the crowd, so the other forms are a file of their own. */
 import { type ComponentType, useMemo } from 'react';
 import { passingWorld } from '../../core/sim/engine/simulation.ts';
-import { contentOf } from '../../draw/scene/content.ts';
 import { CROWD } from '../../draw/scene/crowd/crowd.ts';
 import { formNameOf } from '../../draw/scene/form-name.ts';
+import { contentOf } from '../../draw/scene/input/content.ts';
 import type { FormOf } from '../../draw/scene/picture.ts';
 import { lazy } from '../ui/lazy.tsx';
 import { SceneView, type SceneViewProps } from './scene-view.tsx';

@@ -1,9 +1,9 @@
 /** Buttons on the cards of a scene. Each gets a row of its own, so that the layout makes room for it. */
 
 import type { ProcessId } from '../../core/sim/scenario.ts';
-import type { CardContent } from '../../draw/scene/content.ts';
+import type { CardContent } from '../../draw/scene/input/content.ts';
+import type { SceneInput } from '../../draw/scene/input/scene-input.ts';
 import type { Picture } from '../../draw/scene/picture.ts';
-import type { Still } from '../../draw/scene/still.ts';
 import styles from './scene.module.css';
 
 export interface CardButton {
@@ -21,13 +21,13 @@ export interface CardControls {
 
 export type Controls = ReadonlyMap<ProcessId, CardControls>;
 
-export function withControls(still: Still, controls: Controls): Still {
+export function withControls(input: SceneInput, controls: Controls): SceneInput {
   const withRows = (card: CardContent): CardContent => {
     const { buttons = [], note = '' } = controls.get(card.id) ?? {};
     const rows = buttons.map(({ text }) => ({ kind: 'value', label: text, text: '', stable: false }) as const);
     return { ...card, note: card.note || note, rows: [...card.rows, ...rows] };
   };
-  return { ...still, content: { ...still.content, cards: still.content.cards.map(withRows) } };
+  return { ...input, content: { ...input.content, cards: input.content.cards.map(withRows) } };
 }
 
 /** A card that is too small for all its rows has no buttons. */

@@ -1,7 +1,7 @@
-/** While a fault's mark is dragged: the places where it can go, and the time at which it would begin. */
+/** While a fault's symbol is dragged: the places where it can go, and the time at which it would begin. */
 import { clamp, type Size } from '../../core/base/geometry.ts';
 import { timeText } from '../../core/base/words.ts';
-import { drawCross } from '../../draw/scene/marks/arrow.ts';
+import { drawCross } from '../../draw/scene/elements/arrow.ts';
 import { circle } from '../../draw/shapes.ts';
 import { drawn } from '../shapes.tsx';
 import { Badge, badgeWidth } from './badge.tsx';

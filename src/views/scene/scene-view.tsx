@@ -7,10 +7,10 @@ import type { Size } from '../../core/base/geometry.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
 import type { ProcessId } from '../../core/sim/scenario.ts';
 import { type Flight as FlightState, isDrawn, type World } from '../../core/sim/world.ts';
-import { markableScene } from '../../draw/scene/markable-scene.ts';
+import { type SceneInput, sceneInputOf } from '../../draw/scene/input/scene-input.ts';
+import { markableScene } from '../../draw/scene/overlays/markable-scene.ts';
+import { annotated } from '../../draw/scene/overlays/with-marks.ts';
 import type { FormOf, Picture } from '../../draw/scene/picture.ts';
-import { type Still, stillOf } from '../../draw/scene/still.ts';
-import { annotated } from '../../draw/scene/with-marks.ts';
 import type { Shape } from '../../draw/shapes.ts';
 import type { Moment } from '../../story/moments/moment.ts';
 import type { Selection, Target } from '../../story/view/selection.ts';
@@ -20,14 +20,14 @@ import { lazy } from '../ui/lazy.tsx';
 import type { Playhead } from '../ui/motion.ts';
 import { useSize } from '../ui/use-size.ts';
 import { cutAcross } from './cut-across.ts';
-import { Card, Flight, FlightArrow, FocusLabel, FocusProgress, type Layer, Link } from './marks.tsx';
+import { Card, Flight, FlightArrow, FocusLabel, FocusProgress, type Layer, Link } from './elements.tsx';
 import styles from './scene.module.css';
 import { linkTarget, messageTarget, surfaceOf } from './surface.ts';
 import { useEditing } from './use-editing.ts';
 import { useGlide } from './use-glide.ts';
 import { moveByKey, type OnPlace, type Placing, usePlaces } from './use-places.ts';
-import { useRoom } from './use-room.ts';
 import { useRoving } from './use-roving.ts';
+import { useSpaceNeeds } from './use-space-needs.ts';
 import { keyOf, type StageActions, selectedKey, useStagePointer } from './use-stage-pointer.ts';
 import { useTrail } from './use-trail.ts';
 
@@ -43,7 +43,7 @@ export interface SceneViewProps extends StageActions {
   readonly moment?: Moment | undefined;
   readonly selection: Selection;
   readonly reducedMotion: boolean;
-  /** Drives the animation between renders. Without it, marks stay at `world.at`. */
+  /** Drives the animation between renders. Without it, elements stay at `world.at`. */
   readonly playhead?: Playhead | undefined;
   /** Messages that will be sent before the next update of `world`. */
   readonly upcoming?: readonly FlightState[] | undefined;
@@ -70,10 +70,10 @@ export interface SceneViewProps extends StageActions {
   /** Without it, no process can be dragged. */
   readonly onPlace?: OnPlace;
   /** Changes what is drawn, before the layout. */
-  readonly amend?: (still: Still) => Still;
+  readonly amend?: (input: SceneInput) => SceneInput;
   /** Elements on top of the drawing. */
   readonly overlay?: (picture: Picture) => ReactNode;
-  /** Adds marks to the finished picture. */
+  /** Adds elements to the finished picture. */
   readonly annotate?: (picture: Picture) => Picture;
 }
 
@@ -97,32 +97,32 @@ export function SceneView({ formOf, ...props }: SceneViewProps & { readonly form
   const box = useRef<HTMLElement>(null);
   const size = useSize(box);
   const editing = useEditing(props.isEditing === true);
-  const still = useMemo(() => {
-    const told = stillOf(simulation, world, figure, props.moment);
+  const input = useMemo(() => {
+    const told = sceneInputOf(simulation, world, figure, props.moment);
     const plain = editing?.withMessagesUnderWay(editing.withDroppedMessage(told, props.pressedFault)) ?? told;
     return amend?.(plain) ?? plain;
   }, [simulation, world, figure, amend, editing, props.moment, props.pressedFault]);
-  const room = useRoom(formOf, simulation, still, props);
+  const needs = useSpaceNeeds(formOf, simulation, input, props);
   const { places, placing } = usePlaces(simulation, figure, props.onPlace);
   const draw = useMemo(
     () =>
-      room && size && Math.min(size.width, size.height) >= MIN_SIZE
-        ? annotated(formOf(room.scene)).arrange(room, size, places)
+      needs && size && Math.min(size.width, size.height) >= MIN_SIZE
+        ? annotated(formOf(needs.scene)).arrange(needs, size, places)
         : undefined,
-    [formOf, room, size, places],
+    [formOf, needs, size, places],
   );
   const picture = useMemo(() => {
-    const soon = upcoming?.filter(({ send }) => isDrawn(send, still.world.drawnOneIn));
+    const soon = upcoming?.filter(({ send }) => isDrawn(send, input.world.drawnOneIn));
     const plain = draw?.({
-      ...still,
+      ...input,
       upcoming: soon,
-      only: only ?? still.only,
+      only: only ?? input.only,
       ...{ hidesNotes, hidesFuture, openRule },
       isInteractive: true,
     });
-    return plain && editing ? editing.withDropsMarked(plain, still.world) : plain;
-  }, [still, upcoming, draw, only, hidesNotes, hidesFuture, openRule, editing]);
-  const layout = useMemo(() => [room?.base, places.servers.size], [room?.base, places.servers.size]);
+    return plain && editing ? editing.withDropsShown(plain, input.world) : plain;
+  }, [input, upcoming, draw, only, hidesNotes, hidesFuture, openRule, editing]);
+  const layout = useMemo(() => [needs?.unedited, places.servers.size], [needs?.unedited, places.servers.size]);
   useGlide(box, props.reducedMotion ? undefined : picture, layout);
   return (
     <section
@@ -130,13 +130,13 @@ export function SceneView({ formOf, ...props }: SceneViewProps & { readonly form
       className={styles.stage}
       aria-label={name}
       data-main-stage={isMain}
-      aria-busy={room === undefined || room.base?.isProvisional}
+      aria-busy={needs === undefined || needs.unedited?.isProvisional}
     >
       {picture && size && (
         <Drawing
           {...props}
           placing={placing}
-          still={still}
+          input={input}
           picture={props.annotate?.(picture) ?? picture}
           size={size}
         />
@@ -148,20 +148,20 @@ export function SceneView({ formOf, ...props }: SceneViewProps & { readonly form
 
 interface DrawingProps extends SceneViewProps {
   readonly placing: Placing | undefined;
-  readonly still: Still;
+  readonly input: SceneInput;
   readonly picture: Picture;
   readonly size: Size;
 }
 
 function Drawing(props: DrawingProps) {
-  const { simulation, world, still, picture, size, playhead, reducedMotion, pointedTo = [] } = props;
+  const { simulation, world, input, picture, size, playhead, reducedMotion, pointedTo = [] } = props;
   const svg = useRef<SVGSVGElement>(null);
   const surface = surfaceOf(picture, size, () => playhead?.now() ?? world.at, reducedMotion, useTrail(playhead));
   const { stroke, moved, hover, handlers } = useStagePointer(svg, surface, props, props.placing);
   const targets = targetsOf(picture);
   const { active, onKeyDown, onKeyUp, onFocus, onPress } = useRoving(svg, targets, props);
   const selected = selectedKey(props.selection, simulation.trace, targets);
-  const { content } = still;
+  const { content } = input;
   const layer: Layer = {
     content,
     at: world.at,
@@ -192,7 +192,7 @@ function Drawing(props: DrawingProps) {
       onKeyUp={onKeyUp}
       {...handlers}
     >
-      <Marks still={still} picture={picture} layer={layer} crossed={cut?.groups.length ? cut.crossed : undefined} />
+      <Elements input={input} picture={picture} layer={layer} crossed={cut?.groups.length ? cut.crossed : undefined} />
       {picture.key && drawnLayer(picture.key)}
       {stroke && cut && <StrokeLayer stroke={stroke} groups={cut.groups} size={size} />}
       {moved && <FaultDragLayer {...moved} size={size} />}
@@ -200,8 +200,8 @@ function Drawing(props: DrawingProps) {
   );
 }
 
-interface MarksProps {
-  readonly still: Still;
+interface ElementsProps {
+  readonly input: SceneInput;
   readonly picture: Picture;
   readonly layer: Layer;
   /** The links that the stroke being drawn would cut. */
@@ -209,36 +209,38 @@ interface MarksProps {
 }
 
 /** From back to front. */
-function Marks({ still, picture, layer, crossed }: MarksProps) {
+function Elements({ input, picture, layer, crossed }: ElementsProps) {
   const { frame, scale, cards, links, flights, focus } = picture;
   const moving = layer.playhead && !layer.reducedMotion ? focus.filter(({ fate }) => fate === 'under way') : [];
   const keyed = ({ message }: Pick<(typeof focus)[number], 'message'>) => message && keyOf(messageTarget(message));
   return (
     <g transform={`scale(${scale}) translate(${-frame.x} ${-frame.y})`} strokeLinecap="round" strokeLinejoin="round">
       <g>{drawn(picture.ground)}</g>
-      {links.map((mark) => {
-        const key = present(keyOf(linkTarget(mark)), 'link key');
-        return <Link key={key} mark={mark} layer={layer} wouldBeCut={crossed?.has(key) === true} />;
+      {links.map((element) => {
+        const key = present(keyOf(linkTarget(element)), 'link key');
+        return <Link key={key} element={element} layer={layer} wouldBeCut={crossed?.has(key) === true} />;
       })}
       <g>{drawn([...picture.pointers, ...focus.flatMap(({ arrow }) => arrow)])}</g>
-      {flights.map((mark) => mark.arrow.length > 0 && <FlightArrow key={keyed(mark)} mark={mark} layer={layer} />)}
-      {moving.map((mark) => (
-        <FocusProgress key={keyed(mark)} mark={mark} layer={layer} />
+      {flights.map(
+        (element) => element.arrow.length > 0 && <FlightArrow key={keyed(element)} element={element} layer={layer} />,
+      )}
+      {moving.map((element) => (
+        <FocusProgress key={keyed(element)} element={element} layer={layer} />
       ))}
-      {cards.map((mark) => (
-        <Card key={mark.content.id} mark={mark} layer={layer} />
+      {cards.map((element) => (
+        <Card key={element.content.id} element={element} layer={layer} />
       ))}
-      {flights.map((mark) => (
-        <Flight key={keyed(mark)} mark={mark} layer={layer} />
+      {flights.map((element) => (
+        <Flight key={keyed(element)} element={element} layer={layer} />
       ))}
       <g>{drawn([...links.flatMap(({ label }) => label), ...picture.labels])}</g>
-      {focus.map((mark) => (
-        <FocusLabel key={keyed(mark) ?? `${mark.from} ${mark.to}`} mark={mark} layer={layer} />
+      {focus.map((element) => (
+        <FocusLabel key={keyed(element) ?? `${element.from} ${element.to}`} element={element} layer={layer} />
       ))}
       <MarksLayer
         frame={frame}
         marks={picture.marks ?? []}
-        picture={() => ({ ...markableScene(picture, still), shapes: labelsOf(picture) })}
+        picture={() => ({ ...markableScene(picture, input), shapes: labelsOf(picture) })}
       />
     </g>
   );

@@ -2,13 +2,13 @@
 
 import { type Box, boxAt, centreOf, distance, distanceToBox, type Point, type Size } from '../../core/base/geometry.ts';
 import type { TrueTime } from '../../core/sim/scenario.ts';
+import type { DrawnLink } from '../../draw/scene/elements/links.ts';
+import { positionOf } from '../../draw/scene/elements/travelling.ts';
+import type { Message } from '../../draw/scene/input/messages.ts';
 import { DOT_RADIUS } from '../../draw/scene/layout/arrangement.ts';
-import type { LinkMark } from '../../draw/scene/marks/links.ts';
-import { positionOf } from '../../draw/scene/marks/travelling.ts';
-import type { Message } from '../../draw/scene/messages.ts';
+import { placeOfPoint } from '../../draw/scene/layout/places.ts';
+import { pairKey } from '../../draw/scene/needs/space-needs.ts';
 import type { Picture } from '../../draw/scene/picture.ts';
-import { placeOfPoint } from '../../draw/scene/places.ts';
-import { pairKey } from '../../draw/scene/room.ts';
 import { distanceToTrack, type Track, trackThrough } from '../../draw/track.ts';
 import type { Target } from '../../story/view/selection.ts';
 import type { Surface } from './use-stage-pointer.ts';
@@ -20,7 +20,7 @@ export function messageTarget({ address, copy }: Message): Target {
   return { kind: 'message', message: address, copy };
 }
 
-export function linkTarget({ from, to }: Pick<LinkMark, 'from' | 'to'>): Target {
+export function linkTarget({ from, to }: Pick<DrawnLink, 'from' | 'to'>): Target {
   return { kind: 'link', from, to };
 }
 
@@ -54,15 +54,15 @@ export function surfaceOf(
     placerOf: (process) => {
       const card = cards.find(({ content }) => content.id === process);
       if (card === undefined || !picture.movable?.includes(process)) return undefined;
-      const { x, y } = centreOf(card.slot ?? card.box);
+      const { x, y } = centreOf(card.assigned ?? card.box);
       return (by) => placeOfPoint({ x: x + by.x / scale, y: y + by.y / scale }, frame);
     },
     gripOf: (index) => {
       const handle = picture.handles?.find((one) => one.index === index);
-      const [mark] = handle?.boxes ?? [];
-      if (handle === undefined || mark === undefined) return undefined;
+      const [symbol] = handle?.boxes ?? [];
+      if (handle === undefined || symbol === undefined) return undefined;
       const stops = handle.stops().map(({ x, at }) => ({ x: (x - frame.x) * scale, at }));
-      return { index, stops, ...centreOf(inPixels(mark)) };
+      return { index, stops, ...centreOf(inPixels(symbol)) };
     },
     pick: ({ x, y }, pressedAt) =>
       pick(
@@ -87,7 +87,7 @@ function pick(point: Point, picture: Picture, times: readonly TrueTime[], reduce
   );
   const words = [
     ...moving.flatMap(({ message, place, pill }) => (pill === undefined ? [] : [{ message, box: boxAt(place, pill) }])),
-    // A plot draws its labels itself.
+    // A chart draws its labels itself.
     ...focus.flatMap(({ message, box, shapes }) =>
       message && (timeAxes || shapes.length > 0) ? [{ message, box }] : [],
     ),
@@ -118,7 +118,7 @@ function pickEdge(
   point: Point,
   { links, flights, scale }: Picture,
   focusGaps: readonly number[],
-): LinkMark | undefined {
+): DrawnLink | undefined {
   const edges = links.filter(({ isEdge }) => isEdge);
   if (edges.length === 0) return undefined;
   const gaps = flights.map(({ way }) => distanceToTrack(point, way));
@@ -145,7 +145,7 @@ function pickLine(point: Point, { scale, focus, flights, links, timeAxes }: Pict
   ];
   const gap = ({ track, penalty = 0 }: { readonly track: Track; readonly penalty?: number }) =>
     distanceToTrack(point, track) + penalty;
-  // In a plot, a press beside an arrow moves the playhead.
+  // In a chart, a press beside an arrow moves the playhead.
   const arrow = nearest(arrows, (timeAxes ? REACH.words : REACH.link) / scale, gap);
   const own = arrow && links.find(({ from, to }) => pairKey(from, to) === pairKey(arrow.from, arrow.to));
   const link = nearest(

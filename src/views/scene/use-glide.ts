@@ -2,8 +2,8 @@
 
 import { type RefObject, useLayoutEffect, useRef } from 'react';
 import { centreOf, distance } from '../../core/base/geometry.ts';
+import { placeOfPoint, pointOfPlace } from '../../draw/scene/layout/places.ts';
 import type { Picture } from '../../draw/scene/picture.ts';
-import { placeOfPoint, pointOfPlace } from '../../draw/scene/places.ts';
 
 /** A note that comes or goes shifts a card's middle by less. */
 const LEAST_GLIDE = 24;
@@ -20,7 +20,7 @@ export function useGlide(
     const before = last.current;
     last.current = { picture, layout };
     if (picture === undefined || before.picture === undefined || before.layout === layout) return;
-    let marks: Element | null | undefined;
+    let parent: Element | null | undefined;
     for (const { content, box } of picture.cards) {
       const old = before.picture.cards.find((card) => card.content.id === content.id);
       if (old === undefined) continue;
@@ -29,10 +29,10 @@ export function useGlide(
       if (distance(from, { x, y }) < LEAST_GLIDE) continue;
       const card = stage.current?.querySelector(`[data-process="${CSS.escape(content.id)}"]`);
       card?.animate({ transform: [`translate(${from.x - x}px, ${from.y - y}px)`, 'none'] }, GLIDE);
-      marks = card?.parentElement;
+      parent = card?.parentElement;
     }
     // Links and labels are at their new places at once, so they appear as the processes arrive.
-    for (const mark of marks?.querySelectorAll(':scope > :not([data-process])') ?? [])
-      mark.animate({ opacity: 0, offset: 0 }, { ...GLIDE, easing: 'ease-in' });
+    for (const element of parent?.querySelectorAll(':scope > :not([data-process])') ?? [])
+      element.animate({ opacity: 0, offset: 0 }, { ...GLIDE, easing: 'ease-in' });
   }, [stage, picture, layout]);
 }

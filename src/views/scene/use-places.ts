@@ -6,8 +6,8 @@ import { own } from '../../core/base/own.ts';
 import type { Simulation } from '../../core/sim/engine/handle.ts';
 import type { ProcessId } from '../../core/sim/scenario.ts';
 import { isUnresolved } from '../../core/sim/staging/written.ts';
+import { NO_PLACES, type Places, placeOfPoint, placesIn, withPlace } from '../../draw/scene/layout/places.ts';
 import type { Picture } from '../../draw/scene/picture.ts';
-import { NO_PLACES, type Places, placeOfPoint, placesIn, withPlace } from '../../draw/scene/places.ts';
 
 /** `place` is in thousandths of the picture. */
 export type OnPlace = (figure: string, process: ProcessId, place: Point) => void;
@@ -60,6 +60,6 @@ export function moveByKey(event: KeyboardEvent, process: string, picture: Pictur
   const [from, step] = rows.includes(process) ? [rows[rows.indexOf(process) + down], 0] : [process, KEY_STEP];
   const card = cards.find(({ content }) => content.id === from);
   if (card === undefined) return;
-  const { x, y } = centreOf(card.slot ?? card.box);
+  const { x, y } = centreOf(card.assigned ?? card.box);
   placing.keep(process, placeOfPoint({ x: x + right * step, y: y + down * step }, frame));
 }

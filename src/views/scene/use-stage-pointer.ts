@@ -1,6 +1,6 @@
 /**
  * Pointer handling for a scene. A click opens the target hit on pointerdown; dragging the background draws a stroke,
- * and dragging a process or a fault's mark moves it.
+ * and dragging a process or a fault's symbol moves it.
  */
 
 import { type MouseEvent, type PointerEvent, type RefObject, useState } from 'react';
@@ -20,7 +20,7 @@ export interface Surface extends ProcessPositions {
   boxOf(process: ProcessId): Box | undefined;
   /** `pressedAt` is the real time of a press. With it, recent positions of moving targets also count. */
   pick(point: Point, pressedAt?: number): Target | undefined;
-  /** The time under a point of a plot. */
+  /** The time under a point of a chart. */
   timeAt?(point: Point): number | undefined;
   /** undefined: the process cannot be moved. */
   placerOf?(process: ProcessId): Placer | undefined;
@@ -30,7 +30,7 @@ export interface Surface extends ProcessPositions {
 /** The place of a process that is dragged by so many pixels. */
 type Placer = (by: Point) => Point;
 
-/** A fault's mark, and the places on its lane to which it can be moved. */
+/** A fault's symbol, and the places on its lane to which it can be moved. */
 interface FaultGrip extends Point {
   readonly index: number;
   readonly stops: readonly FaultStop[];
@@ -138,7 +138,7 @@ function pressOn(surface: Surface, event: PointerEvent, svg: SVGSVGElement | nul
   return { target, grip, placer, start, anchor: anchorOf(target, event, surface, svg) };
 }
 
-/** A process can also be pressed at its plate or its log, but a drag from there is a stroke. */
+/** A process can also be pressed at its text block or its log, but a drag from there is a stroke. */
 function isOn(point: Point, process: ProcessId, surface: Surface): boolean {
   const box = surface.boxOf(process);
   return box !== undefined && distanceToBox(point, box) <= SPACING;

@@ -1,7 +1,7 @@
 /** Positions the playhead's flag (its time label), and finds the ticks that it covers. */
 import type { TrueTime } from '../../core/sim/scenario.ts';
-import { type Tick, ticksWithin } from '../../draw/timeline/axis-ticks.ts';
-import { type TimeScale, xOf } from '../../draw/timeline/scale.ts';
+import { type Tick, ticksWithin } from '../../draw/timeline/axes/axis-ticks.ts';
+import { type TimeScale, xOf } from '../../draw/timeline/axes/scale.ts';
 
 /** Half the flag's width, px. The flag is clamped to stay fully visible. */
 const FLAG = 36;

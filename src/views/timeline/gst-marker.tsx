@@ -4,7 +4,7 @@ import type { KeyboardEvent } from 'react';
 import * as strings from '#strings/timeline-marks.ts';
 import { timeText } from '../../core/base/words.ts';
 import type { Micros, TrueTime } from '../../core/sim/scenario.ts';
-import { type TimeScale, timeAt, xOf } from '../../draw/timeline/scale.ts';
+import { type TimeScale, timeAt, xOf } from '../../draw/timeline/axes/scale.ts';
 import type { Intents } from '../intents.ts';
 import { useDrag } from '../ui/use-drag.ts';
 import styles from './gst-marker.module.css';

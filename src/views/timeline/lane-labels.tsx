@@ -2,8 +2,8 @@
 import { memo } from 'react';
 import type { ProcessId, TrueTime } from '../../core/sim/scenario.ts';
 import type { Trace } from '../../core/sim/trace/trace.ts';
-import { epochOf, type LaneSpans, spanAt } from '../../draw/timeline/lane-spans.ts';
-import type { Row, Rows } from '../../draw/timeline/rows.ts';
+import type { Row, Rows } from '../../draw/timeline/axes/rows.ts';
+import { epochOf, type LaneSpans, spanAt } from '../../draw/timeline/lanes/lane-spans.ts';
 import type { Tones } from '../../draw/timeline/tones.ts';
 import type { Intents } from '../intents.ts';
 import { classes } from '../ui/classes.ts';

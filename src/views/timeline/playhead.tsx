@@ -4,7 +4,7 @@ import type { KeyboardEvent } from 'react';
 import * as strings from '#strings/timeline.ts';
 import { timeText } from '../../core/base/words.ts';
 import type { Micros, TrueTime } from '../../core/sim/scenario.ts';
-import { pointedTime, type TimeScale, xOf } from '../../draw/timeline/scale.ts';
+import { pointedTime, type TimeScale, xOf } from '../../draw/timeline/axes/scale.ts';
 import { classes } from '../ui/classes.ts';
 import { type Playhead as Motion, useMotion, useStepwiseMotion, write } from '../ui/motion.ts';
 import { useDrag } from '../ui/use-drag.ts';
@@ -26,7 +26,7 @@ const STEP = 10_000;
 const LARGE_STEP = 100_000;
 
 export function Playhead({ cursor, playhead, duration, scale, onSeek }: PlayheadProps) {
-  const mark = useMotion<HTMLDivElement>(playhead, (line, at) => moveTo(line, at, scale));
+  const element = useMotion<HTMLDivElement>(playhead, (line, at) => moveTo(line, at, scale));
   const words = useStepwiseMotion<HTMLDivElement>(playhead, updateTime);
   const now = () => playhead?.now() ?? cursor;
   const seek = (at: TrueTime) => onSeek(Math.min(Math.max(Math.round(at), 0), duration));
@@ -45,7 +45,7 @@ export function Playhead({ cursor, playhead, duration, scale, onSeek }: Playhead
     seek(at);
   };
   return (
-    <div ref={mark} className={classes(frame.moment, styles.playhead)} style={{ transform: lineAt(x) }}>
+    <div ref={element} className={classes(frame.moment, styles.playhead)} style={{ transform: lineAt(x) }}>
       <div className={styles.playheadLine} />
       <div
         ref={words}

@@ -1,7 +1,7 @@
 /** A one-sentence summary of the timeline for screen readers. */
 import * as strings from '#strings/timeline.ts';
 import type { Trace } from '../../core/sim/trace/trace.ts';
-import { placeText } from '../../draw/timeline/scale.ts';
+import { placeText } from '../../draw/timeline/axes/scale.ts';
 import type { TimeSpan } from '../../story/view/time-span.ts';
 
 export function summaryOf(trace: Trace, window: TimeSpan, faults: number): string {

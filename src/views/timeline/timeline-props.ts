@@ -8,11 +8,11 @@ import type { ClockKind } from '../../core/sim/trace/logical-clock.ts';
 import type { Redrawing, TracedStroke } from '../../core/sim/trace/strokes.ts';
 import type { Trace } from '../../core/sim/trace/trace.ts';
 import type { EventId } from '../../core/sim/trace/trace-event.ts';
-import type { Change } from '../../draw/timeline/change.ts';
-import type { FirstRoles } from '../../draw/timeline/lane-spans.ts';
-import type { Rows } from '../../draw/timeline/rows.ts';
-import type { TimeScale } from '../../draw/timeline/scale.ts';
-import type { Spotlight } from '../../draw/timeline/spotlight.ts';
+import type { Rows } from '../../draw/timeline/axes/rows.ts';
+import type { TimeScale } from '../../draw/timeline/axes/scale.ts';
+import type { Change } from '../../draw/timeline/causality/change.ts';
+import type { FirstRoles } from '../../draw/timeline/lanes/lane-spans.ts';
+import type { Spotlight } from '../../draw/timeline/moment/spotlight.ts';
 import type { Selection } from '../../story/view/selection.ts';
 import type { TimeSpan } from '../../story/view/time-span.ts';
 import type { FoldedAxis } from '../../story/view/view.ts';
@@ -36,7 +36,7 @@ export interface SharedAxis {
 export interface TimelineProps extends UsedIntents {
   readonly trace: Trace;
   readonly protocol: Narrator &
-    Pick<ProtocolDefinition, 'situations' | 'prompts' | 'marks' | 'cut' | 'periods' | 'band'>;
+    Pick<ProtocolDefinition, 'situations' | 'prompts' | 'stepLabels' | 'cut' | 'periods' | 'band'>;
   readonly scenario: Pick<Scenario, 'duration' | 'faults' | 'processes' | 'clients'> &
     Partial<Pick<Scenario, 'model' | 'names'>>;
   /** The faults that the lanes are arranged for. They must stay the same under edits. Defaults to none. */

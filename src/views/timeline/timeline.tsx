@@ -3,18 +3,18 @@
 import { memo, useMemo } from 'react';
 import * as strings from '#strings/timeline.ts';
 import type { TrueTime } from '../../core/sim/scenario.ts';
-import { isAction } from '../../draw/timeline/fault-label.ts';
+import { isAction } from '../../draw/timeline/faults/fault-label.ts';
 import { classes } from '../ui/classes.ts';
 import { fixedPlayhead } from '../ui/motion.ts';
 import { Axis } from './axis.tsx';
 import { FaultTrack } from './fault-track/fault-track.tsx';
 import { TrackLabel } from './fault-track/track-label.tsx';
 import { GstMarker } from './gst-marker.tsx';
+import { LaneArea } from './lane-area.tsx';
 import { LaneLabels } from './lane-labels.tsx';
 import { AnnotationLayer } from './layers/annotation-layer.tsx';
 import { DivergenceMarker } from './layers/change-layer.tsx';
 import { Playhead } from './playhead.tsx';
-import { Plot } from './plot.tsx';
 import { selectedStroke } from './sheet/selected-stroke.ts';
 import { SheetBar } from './sheet/sheet-bar.tsx';
 import { isDeleteKey, SheetHandles } from './sheet/sheet-handles.tsx';
@@ -41,7 +41,7 @@ export const Timeline = memo(function Timeline(props: TimelineProps) {
       style={{ minHeight: diagram.minHeight }}
       data-panning={gestures.isPanning ? '' : undefined}
       data-sheet={props.strokes && ''}
-      onKeyDown={({ key, target }) => isDeleteKey(key) && target === diagram.plot.current && onDelete?.()}
+      onKeyDown={({ key, target }) => isDeleteKey(key) && target === diagram.laneArea.current && onDelete?.()}
       {...gestures.handlers}
     >
       {ready && (
@@ -129,7 +129,7 @@ function Header({ diagram, scenario, protocol, cursor, playhead, frozen = false,
   );
 }
 
-/** The scrollable area: the lane labels and the plot. */
+/** The scrollable area: the lane labels and the lane area. */
 function Lanes({ diagram, trace, scenario, cursor, selection, hover, change, ...props }: PartProps) {
   const { labels, scale, rows, spans, tones, clock, faults, promptTitle } = diagram;
   const { outline, named, folds, until } = diagram;
@@ -157,8 +157,8 @@ function Lanes({ diagram, trace, scenario, cursor, selection, hover, change, ...
           intents={diagram.intents}
         />
       </div>
-      <Plot
-        ref={diagram.plot}
+      <LaneArea
+        ref={diagram.laneArea}
         left={labels}
         label={summaryOf(trace, seen, faults.filter((one) => !isAction(one, promptTitle) && one.at <= until).length)}
         {...{ trace, spans, rows, tones, scale, outline, folds }}

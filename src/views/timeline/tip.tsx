@@ -4,9 +4,9 @@ import type { Scenario } from '../../core/sim/scenario.ts';
 import { type ClockKind, type ClockValue, clockText, readClock } from '../../core/sim/trace/logical-clock.ts';
 import type { Trace } from '../../core/sim/trace/trace.ts';
 import type { EventId } from '../../core/sim/trace/trace-event.ts';
-import { timedEvent } from '../../draw/timeline/endings.ts';
-import type { Rows } from '../../draw/timeline/rows.ts';
-import { placeText, type TimeScale, xOf } from '../../draw/timeline/scale.ts';
+import type { Rows } from '../../draw/timeline/axes/rows.ts';
+import { placeText, type TimeScale, xOf } from '../../draw/timeline/axes/scale.ts';
+import { timedEvent } from '../../draw/timeline/messages/endings.ts';
 import { eventSentence, type Speaker } from '../inspector/event-sentence.ts';
 import { classes } from '../ui/classes.ts';
 import styles from './tip.module.css';
@@ -20,7 +20,7 @@ interface TipProps {
   readonly clock: ClockKind;
   readonly rows: Rows;
   readonly scale: TimeScale;
-  /** Where the plot begins in the diagram, px. */
+  /** Where the lane area begins in the diagram, px. */
   readonly left: number;
   readonly top: number;
 }

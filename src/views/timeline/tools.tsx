@@ -5,9 +5,9 @@ import { useContext, useMemo } from 'react';
 import { draw, pointerHint } from '#strings/sheet.ts';
 import * as strings from '#strings/timeline-marks.ts';
 import type { ClockKind } from '../../core/sim/trace/logical-clock.ts';
+import { extentOf } from '../../draw/timeline/axes/plane.ts';
+import { isToScale } from '../../draw/timeline/axes/scale.ts';
 import { foldWords, MIN_FOLD_WIDTH, scaleNote } from '../../draw/timeline/outline/folds.ts';
-import { extentOf } from '../../draw/timeline/plane.ts';
-import { isToScale } from '../../draw/timeline/scale.ts';
 import type { TimelineProps } from './timeline-props.ts';
 import styles from './tools.module.css';
 import { ToolsPlace } from './tools-place.ts';
@@ -58,7 +58,7 @@ export function Tools(props: TimelineProps & { readonly diagram: Diagram }) {
           className={styles.out}
           onClick={() => {
             intents.onWindow(axis.span);
-            diagram.plot.current?.focus();
+            diagram.laneArea.current?.focus();
           }}
         >
           {strings.resetZoom}
@@ -90,7 +90,7 @@ export function FoldButtons({
   trace,
   reached,
 }: Pick<TimelineProps, 'trace' | 'reached'> & { readonly diagram: Diagram }) {
-  const { rows, scale, labels, folds, intents, plot } = diagram;
+  const { rows, scale, labels, folds, intents, laneArea } = diagram;
   const names = useMemo(() => folds.map((fold) => strings.openFold(foldWords(trace, fold).join(', '))), [trace, folds]);
   return folds.map((fold, index) => {
     const { x, width } = extentOf({ trace, rows, scale, reached }, fold);
@@ -99,7 +99,7 @@ export function FoldButtons({
     const height = Math.max(rows.foot, MIN_FOLD_WIDTH);
     const open = () => {
       intents.onWindow(fold);
-      plot.current?.focus();
+      laneArea.current?.focus();
     };
     return (
       <button

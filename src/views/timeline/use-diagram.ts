@@ -2,11 +2,11 @@
 
 import { useCallback, useLayoutEffect, useMemo, useRef } from 'react';
 import { followScan } from '../../core/sim/trace/scan.ts';
-import { ticksOf } from '../../draw/timeline/axis-ticks.ts';
-import { shownClock } from '../../draw/timeline/clock-marks.ts';
-import { faultLabels } from '../../draw/timeline/fault-label.ts';
-import { grownSpans, type KnownSpans } from '../../draw/timeline/lane-spans.ts';
-import type { Periods } from '../../draw/timeline/periods.ts';
+import { ticksOf } from '../../draw/timeline/axes/axis-ticks.ts';
+import { shownClock } from '../../draw/timeline/causality/stamps.ts';
+import { faultLabels } from '../../draw/timeline/faults/fault-label.ts';
+import { grownSpans, type KnownSpans } from '../../draw/timeline/lanes/lane-spans.ts';
+import type { Periods } from '../../draw/timeline/lanes/periods.ts';
 import { tonesOf } from '../../draw/timeline/tones.ts';
 import { timeLeft } from '../../scheduling/scheduler.ts';
 import { useTask } from '../../scheduling/use-task.ts';
@@ -31,7 +31,7 @@ export function useDiagram(props: TimelineProps) {
   const { processes } = scenario;
   const root = useRef<HTMLElement>(null);
   const body = useRef<HTMLDivElement>(null);
-  const plot = useRef<HTMLDivElement>(null);
+  const laneArea = useRef<HTMLDivElement>(null);
   const size = useSize(root);
   const clock = shownClock(protocol, props.clocks);
   const geometry = useGeometry(props, size, clock, usePressed(root));
@@ -49,9 +49,21 @@ export function useDiagram(props: TimelineProps) {
   const until = props.veiled ? veiledAfter(props.cursor ?? 0) : Infinity;
   const reached = Math.min(props.reached, until);
   const lit = litIn(props);
-  const [drawn, drawing] = useDrawing({ ...props, lit, reached, clock, outline, rows, scale, plot });
+  const [drawn, drawing] = useDrawing({ ...props, lit, reached, clock, outline, rows, scale, laneArea });
   const pairs = props.comparesOnPress === true && clock !== undefined;
-  const targets = useTargets({ ...props, pairs, until, outline, drawing, rows, scale, plot, body, segments, intents });
+  const targets = useTargets({
+    ...props,
+    pairs,
+    until,
+    outline,
+    drawing,
+    rows,
+    scale,
+    laneArea,
+    body,
+    segments,
+    intents,
+  });
   const { onWindow } = intents;
   const view = useRef(window);
   view.current = window;
@@ -67,12 +79,12 @@ export function useDiagram(props: TimelineProps) {
   }, [onAxis, axis]);
   const ready = size !== undefined;
 
-  const gestures = useGestures({ root, plot, body, scale, window, duration, ready, onWindow, ...targets, drawing });
+  const gestures = useGestures({ root, laneArea, body, scale, window, duration, ready, onWindow, ...targets, drawing });
 
   return {
     ...geometry,
     periods: usePeriods(props),
-    ...{ root, body, plot, ready, until, lit },
+    ...{ root, body, laneArea, ready, until, lit },
     tones,
     promptTitle,
     faultLabel,

@@ -1,8 +1,8 @@
 /** Covers the lanes after the playhead, and continues each as an empty line. */
 import * as strings from '#strings/timeline.ts';
 import type { TrueTime } from '../../core/sim/scenario.ts';
-import type { Rows } from '../../draw/timeline/rows.ts';
-import { type TimeScale, xOf } from '../../draw/timeline/scale.ts';
+import type { Rows } from '../../draw/timeline/axes/rows.ts';
+import { type TimeScale, xOf } from '../../draw/timeline/axes/scale.ts';
 import { useMotion } from '../ui/motion.ts';
 import styles from './timeline.module.css';
 import type { TimelineProps } from './timeline-props.ts';
@@ -11,7 +11,7 @@ interface VeilProps {
   readonly reason: TimelineProps['behindVeil'];
   readonly until: TrueTime;
   readonly motion: TimelineProps['playhead'];
-  /** Where the plot begins in the diagram, px. */
+  /** Where the lane area begins in the diagram, px. */
   readonly x: number;
   readonly rows: Rows;
   readonly scale: TimeScale;
@@ -19,8 +19,8 @@ interface VeilProps {
 
 export function Veil({ reason = 'answer', until, motion, x, rows, scale }: VeilProps) {
   const edgeAt = (at: TrueTime) => x + Math.max(xOf(scale, veiledAfter(at)), 0);
-  const veil = useMotion<HTMLDivElement>(motion, (mark, at) => {
-    mark.style.left = `${edgeAt(at)}px`;
+  const veil = useMotion<HTMLDivElement>(motion, (element, at) => {
+    element.style.left = `${edgeAt(at)}px`;
   });
   return (
     <div ref={veil} className={styles.veil} style={{ left: edgeAt(until), height: rows.height }} data-veil={reason}>

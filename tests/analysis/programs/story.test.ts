@@ -12,8 +12,8 @@ import { lengthText } from '../../../src/core/base/words.ts';
 import { repairPath } from '../../../src/core/scenario/repair/repair-link.ts';
 import { worldAt } from '../../../src/core/sim/engine/simulation.ts';
 import { findSend } from '../../../src/core/sim/trace/find-send.ts';
-import { arrangeScene, survey } from '../../../src/draw/scene/forms.ts';
-import { stillOf } from '../../../src/draw/scene/still.ts';
+import { arrangeScene, measureScene } from '../../../src/draw/scene/forms.ts';
+import { sceneInputOf } from '../../../src/draw/scene/input/scene-input.ts';
 import { orThrow } from '../../../src/node/api/input-error.ts';
 import { focusOf } from '../../../src/story/moments/focus.ts';
 import { rewriting, tell } from './commands.ts';
@@ -89,8 +89,8 @@ describe('the story of a tape', () => {
 it('the figure of a tape has only the clients of its story, and dotted links for a ring of partitions', async () => {
   const ring = ['n0/n1', 'n1/n2', 'n2/n3'].map((sides) => `@0s partition ${sides}`).join(';');
   const { simulation, path } = tell(await inProcess('broadcast-wrong'), `${LINE} --node-count 5 --faults '${ring}'`);
-  const draw = arrangeScene(atOnce(survey(simulation)), { width: 900, height: 500 });
-  const { cards, ground, links } = draw(stillOf(simulation, worldAt(simulation, 1000)));
+  const draw = arrangeScene(atOnce(measureScene(simulation)), { width: 900, height: 500 });
+  const { cards, ground, links } = draw(sceneInputOf(simulation, worldAt(simulation, 1000)));
   const clients = cards.map(({ content }) => content.id).filter((id) => id.startsWith('c'));
   expect(new Set(clients)).toEqual(new Set([path?.add.client, path?.lackingRead?.client]));
   expect(ground).toEqual([]);

@@ -3,11 +3,11 @@ import { atOnce } from '../../../src/core/base/at-once.ts';
 import { centreOf, distanceToBox } from '../../../src/core/base/geometry.ts';
 import { worldAt } from '../../../src/core/sim/engine/simulation.ts';
 import { checkScene } from '../../../src/draw/scene/check-scene.ts';
-import { arrangeScene, survey, withRoomFor } from '../../../src/draw/scene/forms.ts';
-import { positionOf } from '../../../src/draw/scene/marks/travelling.ts';
+import { positionOf } from '../../../src/draw/scene/elements/travelling.ts';
+import { arrangeScene, measureScene, withNeedsOf } from '../../../src/draw/scene/forms.ts';
+import { sceneInputOf } from '../../../src/draw/scene/input/scene-input.ts';
+import { linesOf } from '../../../src/draw/scene/overlays/with-reason.ts';
 import { cardName } from '../../../src/draw/scene/spoken.ts';
-import { stillOf } from '../../../src/draw/scene/still.ts';
-import { linesOf } from '../../../src/draw/scene/with-reason.ts';
 import { distanceToTrack, pointOn, trackThrough } from '../../../src/draw/track.ts';
 import { surfaceOf } from '../../../src/views/scene/surface.ts';
 import { runText } from '../../support/gallery-run.ts';
@@ -17,9 +17,9 @@ const RAFT = 'raft seed=42 duration=1s';
 
 function draw(text: string, ms: number, more = {}) {
   const run = runText(text);
-  const still = { ...stillOf(run, worldAt(run, ms * 1000)), ...more };
-  const picture = arrangeScene(withRoomFor(atOnce(survey(run)), still), SIZES.laptop)(still);
-  const names = picture.cards.map((card) => cardName(card, still.content));
+  const input = { ...sceneInputOf(run, worldAt(run, ms * 1000)), ...more };
+  const picture = arrangeScene(withNeedsOf(atOnce(measureScene(run)), input), SIZES.laptop)(input);
+  const names = picture.cards.map((card) => cardName(card, input.content));
   const words = picture.labels.flatMap((shape) => (shape.kind === 'text' ? [shape.text] : []));
   const press = ({ x, y }, trail = []) =>
     surfaceOf(
@@ -29,7 +29,7 @@ function draw(text: string, ms: number, more = {}) {
       false,
       () => trail,
     ).pick({ x: x * picture.scale, y: y * picture.scale }, 0);
-  return { ...picture, names, words, press, still };
+  return { ...picture, names, words, press, input };
 }
 
 describe('a crowd', () => {
@@ -94,13 +94,13 @@ describe('a crowd', () => {
   });
 
   it('has a strong arrow to each node that learns, and a curve that ends at the playhead', () => {
-    const { focus, cards, still } = draw('gossip seed=9 duration=900ms\nnetwork delay=40ms', 340);
+    const { focus, cards, input } = draw('gossip seed=9 duration=900ms\nnetwork delay=40ms', 340);
     expect(focus.filter(({ weight }) => weight === 'key').map(({ to }) => to)).toEqual(['S5', 'S8']);
     expect(cards.filter(({ content }) => content.hue === 'accent').map(({ content }) => content.id)).toEqual([
       'S5',
       'S8',
     ]);
-    expect(still.content.scene.crowd.curve.values).toEqual([1, 2, 4, 5, 7]);
+    expect(input.content.scene.crowd.curve.values).toEqual([1, 2, 4, 5, 7]);
   });
 
   it('is checked in code of one’s own', () => {

@@ -1,23 +1,21 @@
 import { expect, it } from 'vitest';
 import { atOnce } from '../../../src/core/base/at-once.ts';
 import { worldAt } from '../../../src/core/sim/engine/simulation.ts';
-import { withDropsMarked, withMessagesUnderWay } from '../../../src/draw/scene/editing.ts';
-import { arrangeScene, survey } from '../../../src/draw/scene/forms.ts';
-import { stillOf } from '../../../src/draw/scene/still.ts';
+import { arrangeScene, measureScene } from '../../../src/draw/scene/forms.ts';
+import { sceneInputOf } from '../../../src/draw/scene/input/scene-input.ts';
+import { withDropsShown, withMessagesUnderWay } from '../../../src/draw/scene/overlays/editing.ts';
 import { runText, textOf } from '../../support/gallery-run.ts';
 import { SIZES } from '../../support/scenes.ts';
 
 const run = runText(`${textOf('raft/start-up')}\n@1.02s drop S4-S2.20\n@1.020392s crash S4`);
-const still = withMessagesUnderWay(stillOf(run, worldAt(run, 1_020_392)));
+const input = withMessagesUnderWay(sceneInputOf(run, worldAt(run, 1_020_392)));
 
 it('a crash leaves the arrows of the messages that are on their way', () => {
-  expect(still.moment.title).toBe('S4 crashes');
-  expect(still.focus.map(({ to }) => to).sort()).toEqual(['S1', 'S2', 'S3', 'S5']);
+  expect(input.moment.title).toBe('S4 crashes');
+  expect(input.focus.map(({ to }) => to).sort()).toEqual(['S1', 'S2', 'S3', 'S5']);
 });
 
 it('a dropped message has a cross before it is lost', () => {
-  const picture = arrangeScene(atOnce(survey(run)), SIZES.laptop)(still);
-  expect(withDropsMarked(picture, still.world).labels.slice(picture.labels.length)).toMatchObject([
-    { stroke: 'fault' },
-  ]);
+  const picture = arrangeScene(atOnce(measureScene(run)), SIZES.laptop)(input);
+  expect(withDropsShown(picture, input.world).labels.slice(picture.labels.length)).toMatchObject([{ stroke: 'fault' }]);
 });

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { centreOf, contains } from '../../../src/core/base/geometry.ts';
 import { PALETTE } from '../../../src/draw/palette.ts';
-import { arrangeScene, fittedRoom } from '../../../src/draw/scene/forms.ts';
-import { emphasisOf, withEmphasis } from '../../../src/draw/scene/marks/emphasis.ts';
+import { emphasisOf, withEmphasis } from '../../../src/draw/scene/elements/emphasis.ts';
+import { arrangeScene, fittedNeeds } from '../../../src/draw/scene/forms.ts';
 import { galleryRun } from '../../support/gallery-run.ts';
 import { SIZES, sceneOf } from '../../support/scenes.ts';
 
@@ -10,15 +10,15 @@ import { SIZES, sceneOf } from '../../support/scenes.ts';
 const RAFT = 'raft/minority-cannot-commit';
 
 it.each(['scene', 'logs'])('in Raft’s %s a named client is louder than a leader that stands by', (figure) => {
-  const { stillAt, drawer } = sceneOf(galleryRun(RAFT), figure);
-  const still = stillAt(3_750_000);
-  const shapesOf = (id) => drawer(SIZES.laptop)(still).cards.find(({ content }) => content.id === id).shapes;
+  const { inputAt, drawer } = sceneOf(galleryRun(RAFT), figure);
+  const input = inputAt(3_750_000);
+  const shapesOf = (id) => drawer(SIZES.laptop)(input).cards.find(({ content }) => content.id === id).shapes;
   const isLoud = ({ kind, stroke, fill, opacity = 1 }) =>
     kind !== 'text' && opacity === 1 && (stroke ?? fill) !== 'surface';
   expect(shapesOf('C1').some(isLoud)).toBe(true);
   expect(shapesOf('S4').some(isLoud)).toBe(false);
   for (const other of [{ hidesNotes: true }, { upcoming: [] }])
-    expect(still.content.cards.map((card) => emphasisOf(card, { ...still, ...other }))).not.toContain('quiet');
+    expect(input.content.cards.map((card) => emphasisOf(card, { ...input, ...other }))).not.toContain('quiet');
 });
 
 it.each([0, 1])('a bystander’s text keeps a contrast of 4.5 in theme %i', (theme) => {
@@ -45,18 +45,18 @@ it.each([0, 1])('a bystander’s text keeps a contrast of 4.5 in theme %i', (the
 });
 
 it('a picture that stands alone has larger cards than one of a series', () => {
-  const { room, stillAt, drawer } = sceneOf(galleryRun('lease/store-leader-dies'));
-  const still = stillAt(2_118_002);
-  const alone = { ...still, standsAlone: true };
-  expect(fittedRoom(room, still)).toBe(room);
-  expect(arrangeScene(fittedRoom(room, alone), SIZES.laptop)(alone).scale).toBeGreaterThan(
-    1.3 * drawer(SIZES.laptop)(still).scale,
+  const { needs, inputAt, drawer } = sceneOf(galleryRun('lease/store-leader-dies'));
+  const input = inputAt(2_118_002);
+  const alone = { ...input, standsAlone: true };
+  expect(fittedNeeds(needs, input)).toBe(needs);
+  expect(arrangeScene(fittedNeeds(needs, alone), SIZES.laptop)(alone).scale).toBeGreaterThan(
+    1.3 * drawer(SIZES.laptop)(input).scale,
   );
 });
 
 it.each([SIZES.laptop, SIZES.phone])('Raft’s logs stand below each other, aligned by index, at $width px', (size) => {
-  const { stillAt, drawer } = sceneOf(galleryRun(RAFT), 'scene');
-  const { cards, labels } = drawer(size)(stillAt(3_750_000));
+  const { inputAt, drawer } = sceneOf(galleryRun(RAFT), 'scene');
+  const { cards, labels } = drawer(size)(inputAt(3_750_000));
   const entriesOf = (lane) =>
     labels
       .filter((one) => /=/.test(one.text) && contains(cards[lane].rows.at(-1).box, one.box))

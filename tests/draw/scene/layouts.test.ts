@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { atOnce } from '../../../src/core/base/at-once.ts';
 import { runToEnd } from '../../../src/core/sim/engine/simulation.ts';
-import { survey } from '../../../src/draw/scene/forms.ts';
+import { measureScene } from '../../../src/draw/scene/forms.ts';
 import { arrange } from '../../../src/draw/scene/layout/arrange.ts';
 import { protocols } from '../../../src/protocols/catalog.ts';
 import { raft } from '../../../src/protocols/raft/index.ts';
@@ -33,17 +33,17 @@ describe('the default scene', () => {
 });
 
 describe('where there is little room', () => {
-  const roomOf = (text: string) => atOnce(survey(runText(text)));
+  const needsOf = (text: string) => atOnce(measureScene(runText(text)));
 
   it('columns become rows', () => {
-    const room = roomOf('dns duration=1s\n@200ms C1 read www');
-    const [wide, narrow] = [SIZES.laptop, SIZES.phone].map((size) => arrange(room, size).cards);
+    const needs = needsOf('dns duration=1s\n@200ms C1 read www');
+    const [wide, narrow] = [SIZES.laptop, SIZES.phone].map((size) => arrange(needs, size).cards);
     expect(wide?.get('root')?.box.x).toBe(wide?.get('com')?.box.x);
     expect(narrow?.get('root')?.box.y).toBe(narrow?.get('com')?.box.y);
   });
 
   it.each(Object.values(SIZES))('a chain stays a row with all its values at $width×$height', (size) => {
-    const { cards } = arrange(atOnce(survey(galleryRun('craq/clean-and-dirty'))), size);
+    const { cards } = arrange(atOnce(measureScene(galleryRun('craq/clean-and-dirty'))), size);
     for (const id of ['S1', 'S2', 'S3']) {
       expect(cards.get(id)?.box.y).toBe(cards.get('S1')?.box.y);
       expect(cards.get(id)?.size.rows).toHaveLength(2);
@@ -52,7 +52,7 @@ describe('where there is little room', () => {
   });
 
   it('many cards show their names alone', () => {
-    const { cards } = arrange(roomOf('raft processes=16 clients=8 duration=500ms'), SIZES.phone);
-    expect(new Set([...cards.values()].map(({ size }) => size.form))).toEqual(new Set(['name']));
+    const { cards } = arrange(needsOf('raft processes=16 clients=8 duration=500ms'), SIZES.phone);
+    expect(new Set([...cards.values()].map(({ size }) => size.detail))).toEqual(new Set(['name']));
   });
 });

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { isCut } from '../../../src/core/sim/define/obstacles.ts';
 import { worldAt } from '../../../src/core/sim/engine/simulation.ts';
-import { withoutOverlaps } from '../../../src/draw/scene/partition-overlaps.ts';
-import { partitionedLinks, partitionsAt, sidesOf } from '../../../src/draw/scene/partitions.ts';
+import { withoutOverlaps } from '../../../src/draw/scene/input/partition-overlaps.ts';
+import { partitionedLinks, partitionsAt, sidesOf } from '../../../src/draw/scene/input/partitions.ts';
 import { runText } from '../../support/gallery-run.ts';
 import { picker } from '../../support/random-clicks.ts';
 

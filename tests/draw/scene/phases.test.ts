@@ -3,24 +3,24 @@ import { describe, expect, it } from 'vitest';
 import { atOnce } from '../../../src/core/base/at-once.ts';
 import { passingWorld, type Simulation } from '../../../src/core/sim/engine/simulation.ts';
 import { checkScene } from '../../../src/draw/scene/check-scene.ts';
-import { arrangeScene, survey } from '../../../src/draw/scene/forms.ts';
+import { arrangeScene, measureScene } from '../../../src/draw/scene/forms.ts';
+import { sceneInputOf } from '../../../src/draw/scene/input/scene-input.ts';
 import { routeArrows } from '../../../src/draw/scene/phases/arrows.ts';
 import { namesWidth } from '../../../src/draw/scene/phases/lanes.ts';
 import { gridOf } from '../../../src/draw/scene/phases/layout.ts';
 import { drawResults } from '../../../src/draw/scene/phases/results.ts';
 import { storyOf, tallyIn } from '../../../src/draw/scene/phases/story.ts';
-import { stillOf } from '../../../src/draw/scene/still.ts';
 import { passesThrough } from '../../../src/draw/track.ts';
 import { outcomeOf } from '../../../src/story/outcome/outcome.ts';
 import { edited, galleryRun, runText } from '../../support/gallery-run.ts';
 import { defectsOf, momentTimes, SIZES } from '../../support/scenes.ts';
 
 function look(run: Simulation, ms: number, standsAlone = false) {
-  const still = { ...stillOf(run, passingWorld(run, Math.round(ms * 1000)), 'phases'), standsAlone };
-  const story = storyOf(still, still.content.scene.phases ?? {});
-  const picture = arrangeScene(atOnce(survey(run, 'phases')), SIZES.laptop)(still);
+  const input = { ...sceneInputOf(run, passingWorld(run, Math.round(ms * 1000)), 'phases'), standsAlone };
+  const story = storyOf(input, input.content.scene.phases ?? {});
+  const picture = arrangeScene(atOnce(measureScene(run, 'phases')), SIZES.laptop)(input);
   return {
-    still,
+    input,
     story,
     picture,
     titles: story.bands.map(({ title }) => title).join(', '),
@@ -101,7 +101,7 @@ describe('the phases form', () => {
   });
 
   it('makes the lieutenant who counts the subject of the decision', () => {
-    const { moment } = look(galleryRun('byzantine-generals/four-with-a-false-lieutenant'), 100).still;
+    const { moment } = look(galleryRun('byzantine-generals/four-with-a-false-lieutenant'), 100).input;
     expect(moment?.text).toContain(`${moment?.process} counts`);
   });
 
@@ -114,7 +114,7 @@ describe('the phases form', () => {
     const run = galleryRun('consensus/two-proposers');
     const columns = momentTimes(run).map((time) => {
       const { story } = look(run, time / 1000);
-      const grid = gridOf(story, SIZES.laptop, namesWidth(story.still.content));
+      const grid = gridOf(story, SIZES.laptop, namesWidth(story.input.content));
       const boxes = grid.columns.flatMap((column) => drawResults(story, grid, column)).map(({ box }) => box);
       expect(
         routeArrows(story, grid, boxes).filter(({ points }) => boxes.some((box) => passesThrough(points, box))),
@@ -133,8 +133,8 @@ describe('the phases form', () => {
     ['consensus/accept-is-no-promise', 260, 'from a lower ballot', 'should refuse'],
     ['pbft/lying-backup', 250, 'S4 sent a fake reply', 'fake reply'],
   ])('marks the cause that the sentence of %s gives', (name, ms, cause, note) => {
-    const { still, words } = look(galleryRun(name), ms);
-    expect(still.moment?.text).toContain(cause);
+    const { input, words } = look(galleryRun(name), ms);
+    expect(input.moment?.text).toContain(cause);
     expect(words).toContain(note);
   });
 
@@ -150,7 +150,7 @@ describe('the phases form', () => {
     const phases = { bands: { Vote: { title: 'ballot', needs: 3 } } };
     expect(checkScene({ phases }, ['S1']).ok).toBe(true);
     expect(checkScene({ phases: { bands: { Vote: { needs: 'all' } } } }, ['S1']).ok).toBe(false);
-    const story = storyOf(look(galleryRun('two-phase-commit/all-vote-yes'), 150).still, phases);
+    const story = storyOf(look(galleryRun('two-phase-commit/all-vote-yes'), 150).input, phases);
     expect(story.bands.slice(0, 3).map(({ title }) => title)).toEqual(['Request', 'Prepare', 'ballot']);
     expect(tallyIn(story, story.bands, 2)).toMatchObject({ process: 'T1', heading: 'needs 3' });
   });

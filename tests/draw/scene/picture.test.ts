@@ -5,11 +5,11 @@ import { atOnce } from '../../../src/core/base/at-once.ts';
 import { advance, begin, passingWorld, runToEnd, type Simulation } from '../../../src/core/sim/engine/simulation.ts';
 import { hueOf } from '../../../src/draw/colors.ts';
 import { PALETTE } from '../../../src/draw/palette.ts';
-import { survey } from '../../../src/draw/scene/forms.ts';
+import { drawScene } from '../../../src/draw/scene/elements/cards.ts';
+import { arrowAt, positionOf } from '../../../src/draw/scene/elements/travelling.ts';
+import { measureScene } from '../../../src/draw/scene/forms.ts';
+import { sceneInputOf } from '../../../src/draw/scene/input/scene-input.ts';
 import { arrange } from '../../../src/draw/scene/layout/arrange.ts';
-import { drawScene } from '../../../src/draw/scene/marks/cards.ts';
-import { arrowAt, positionOf } from '../../../src/draw/scene/marks/travelling.ts';
-import { stillOf } from '../../../src/draw/scene/still.ts';
 import type { Shape } from '../../../src/draw/shapes.ts';
 import { FONTS, wrapped } from '../../../src/draw/text.ts';
 import { figureSvg } from '../../../src/media/picture-file.ts';
@@ -19,17 +19,17 @@ import { SIZES } from '../../support/scenes.ts';
 const words = (shapes: readonly Shape[] = []) =>
   shapes.flatMap((one) => (one.kind === 'text' && one.text ? [one.text] : [])).join(' ');
 
-function still(run: string | Simulation, ms: number) {
+function input(run: string | Simulation, ms: number) {
   const simulation = typeof run === 'string' ? galleryRun(run) : run;
-  const moment = stillOf(simulation, passingWorld(simulation, ms * 1000));
-  const picture = drawScene(moment, arrange(atOnce(survey(simulation)), SIZES.laptop));
+  const moment = sceneInputOf(simulation, passingWorld(simulation, ms * 1000));
+  const picture = drawScene(moment, arrange(atOnce(measureScene(simulation)), SIZES.laptop));
   const card = (id: string) => picture.cards.find(({ content }) => content.id === id);
   return { ...picture, card, says: (id: string) => words(card(id)?.shapes) };
 }
 
 describe('the renderer', () => {
   it('numbers the messages of the sentence, requests included, and fills the label of the key one', () => {
-    const { focus, flights } = still('fencing/figure-8-5', 3203.65);
+    const { focus, flights } = input('fencing/figure-8-5', 3203.65);
     expect(focus.map(({ shapes, color }) => [words(shapes), color, shapes[0]?.fill])).toEqual([
       ['1 lease, token 33', 'accent', 'surface'],
       ['2 lease, token 34', 'role-leading', 'surface'],
@@ -41,13 +41,13 @@ describe('the renderer', () => {
   });
 
   it('draws a silence, and ends a message at a crashed process without calling it lost', () => {
-    expect(still('lease/holder-dies', 2912).focus).toMatchObject([{ fate: 'silent', words: 'no renewal' }]);
-    const { focus } = still(runText('quorum duration=1s\nnetwork delay=30ms\n@0s crash S3\n@10ms C1 read x'), 50);
+    expect(input('lease/holder-dies', 2912).focus).toMatchObject([{ fate: 'silent', words: 'no renewal' }]);
+    const { focus } = input(runText('quorum duration=1s\nnetwork delay=30ms\n@0s crash S3\n@10ms C1 read x'), 50);
     expect(focus.map(({ fate }) => fate)).toEqual(['crashed', 'arrived', 'arrived']);
   });
 
   it('lets an arrow grow with its message', () => {
-    const [flight] = still('dns/walk', 232).flights;
+    const [flight] = input('dns/walk', 232).flights;
     if (flight === undefined) throw new Error('No message is under way.');
     const tipAt = (at: number) => {
       const head = arrowAt(flight, at).at(-1);
@@ -59,7 +59,7 @@ describe('the renderer', () => {
 
   it('gives a broadcast one label, and a single step no number', () => {
     expect(
-      still('quorum/overlap', 380)
+      input('quorum/overlap', 380)
         .focus.map(({ shapes }) => words(shapes))
         .sort(),
     ).toEqual(['', '', 'read x']);
@@ -67,10 +67,10 @@ describe('the renderer', () => {
 
   it('has a key of the icons that are in view, but not on a phone', () => {
     const run = galleryRun('quorum/forget-values');
-    expect(words(still(run, 0).key?.shapes)).toBe('');
+    expect(words(input(run, 0).key?.shapes)).toBe('');
     const withDisks = mended('quorum/forget-values');
-    expect(words(still(withDisks, 0).key?.shapes)).toBe('on disk');
-    expect(arrange(atOnce(survey(withDisks)), SIZES.phone).key).toBeUndefined();
+    expect(words(input(withDisks, 0).key?.shapes)).toBe('on disk');
+    expect(arrange(atOnce(measureScene(withDisks)), SIZES.phone).key).toBeUndefined();
   });
 
   it('keeps a name and its number on one line', () => {
@@ -79,22 +79,22 @@ describe('the renderer', () => {
 
   it('leaves nothing of the operation before', () => {
     expect(
-      still('dns/walk', 700)
+      input('dns/walk', 700)
         .focus.map(({ shapes }) => words(shapes))
         .sort(),
     ).toEqual(['1 www?', '2 10.0.0.1']);
   });
 
   it('draws routine traffic without words or arrows', () => {
-    const { flights } = still('chain/one-write', 400);
+    const { flights } = input('chain/one-write', 400);
     const routine = flights.filter(({ message }) => message.isRoutine);
     expect(routine.length).toBeGreaterThan(0);
     expect(routine.flatMap(({ arrow, shapes }) => [...arrow, ...words(shapes)])).toEqual([]);
   });
 
   it('shows what was lost, and who is crashed, paused or cut off', () => {
-    expect(still('quorum/overlap', 444).focus.map(({ shapes }) => words(shapes))).toContain('1 lost: write x=new v2');
-    const { says } = still(
+    expect(input('quorum/overlap', 444).focus.map(({ shapes }) => words(shapes))).toContain('1 lost: write x=new v2');
+    const { says } = input(
       runText('quorum duration=1s\n@50ms C1 read x\n@0s pause S1\n@0s isolate S2\n@0s crash S3'),
       100,
     );
@@ -104,7 +104,7 @@ describe('the renderer', () => {
   });
 
   it('marks the sides while a partition lasts, if no straight wall parts them', () => {
-    expect([40, 455, 1600].map((ms) => still('consensus/minority', ms).sides?.length === 2)).toEqual([
+    expect([40, 455, 1600].map((ms) => input('consensus/minority', ms).sides?.length === 2)).toEqual([
       false,
       true,
       false,
@@ -112,72 +112,74 @@ describe('the renderer', () => {
   });
 
   it('shows a timer that runs out to some effect, and not that of a heartbeat', () => {
-    expect(still('two-phase-commit/vote-timeout', 200).card('T1')?.timer?.name).toBe('voteTimeout');
-    expect(still('chain/one-write', 400).cards.flatMap(({ timer }) => timer ?? [])).toEqual([]);
+    expect(input('two-phase-commit/vote-timeout', 200).card('T1')?.timer?.name).toBe('voteTimeout');
+    expect(input('chain/one-write', 400).cards.flatMap(({ timer }) => timer ?? [])).toEqual([]);
   });
 
   it('leaves stopwatches and healthy links out of a moment that is not about them', () => {
-    const { cards, key } = still('mutex/ricart-agrawala', 50);
+    const { cards, key } = input('mutex/ricart-agrawala', 50);
     expect([...cards.flatMap(({ timer }) => timer ?? []), ...words(key?.shapes)]).toEqual([]);
-    const { links } = still('mutex/ricart-agrawala', 10);
+    const { links } = input('mutex/ricart-agrawala', 10);
     expect(links.map(({ shapes, isSeen }) => [shapes, isSeen])).toEqual(Array(3).fill([[], true]));
   });
 
   it('keeps a client that does nothing on the page, and leaves it out of a file', () => {
     const run = runText('rpc clients=2 duration=1s\n@10ms C1 append rent=1');
-    expect(still(run, 500).says('C2')).toContain('Client 2');
+    expect(input(run, 500).says('C2')).toContain('Client 2');
     expect(figureSvg(run, 500_000)).not.toContain('>Client 2<');
   });
 
   it('lights the row that has just changed, with its old value', () => {
     const run = galleryRun('fencing/figure-8-5');
-    const { cards } = still(run, run.trace.at(run.trace.steps('grant')[1] ?? 0) / 1000);
+    const { cards } = input(run, run.trace.at(run.trace.steps('grant')[1] ?? 0) / 1000);
     const lit = cards.filter(({ shapes }) => shapes.some(({ fill }) => fill === 'accent-soft'));
     expect(lit.map(({ shapes }) => words(shapes))).toEqual([expect.stringContaining('last token 34 33')]);
   });
 
   it('finds the same room however far the run has been computed', () => {
     const whole = galleryRun('consensus/two-proposers');
-    expect(atOnce(survey(advance(begin(whole.scenario, whole.protocol), 120_000)))).toEqual(atOnce(survey(whole)));
+    expect(atOnce(measureScene(advance(begin(whole.scenario, whole.protocol), 120_000)))).toEqual(
+      atOnce(measureScene(whole)),
+    );
   });
 });
 
 describe('the scenes of the gallery', () => {
   it('explains a dashed arrow', () => {
-    expect(words(still('craq/clean-and-dirty', 626.592).ground)).toContain('still on its way');
+    expect(words(input('craq/clean-and-dirty', 626.592).ground)).toContain('still on its way');
   });
 
   it('Paxos: red is chosen, and the second proposer must propose it', () => {
-    const { says, labels } = still('consensus/two-proposers', 262);
+    const { says, labels } = input('consensus/two-proposers', 262);
     expect(words(labels)).toBe('majority: red is chosen');
     expect(says('P2')).toBe(
       'Proposer 2 preparing round 1, ballot 1.P2 wants blue promises 1, needs 2 hears of red: must propose it',
     );
-    expect(words(still('consensus/two-proposers', 130).labels)).toBe('');
-    expect(words(still('consensus/forget-promise', 300).labels)).toContain('blue is chosen too');
+    expect(words(input('consensus/two-proposers', 130).labels)).toBe('');
+    expect(words(input('consensus/forget-promise', 300).labels)).toContain('blue is chosen too');
   });
 
   it('two-phase commit: who has voted yes is blocked while the coordinator is down', () => {
-    expect(still('two-phase-commit/coordinator-crashes', 600).says('S1')).toMatch(
+    expect(input('two-phase-commit/coordinator-crashes', 600).says('S1')).toMatch(
       /in doubt decision \? vote yes locked for x=1 blocked: cannot decide$/,
     );
-    expect(still('two-phase-commit/one-votes-no', 400).says('S3')).toMatch(/decision abort vote no/);
+    expect(input('two-phase-commit/one-votes-no', 400).says('S3')).toMatch(/decision abort vote no/);
   });
 
   it('DNS: the client knows the address only when the reply has arrived', () => {
     const run = galleryRun('dns/walk');
     const answered = (run.trace.operations[0]?.return ?? 0) / 1000;
-    expect(still(run, answered - 0.001).says('C1')).toBe('Client waits looks up www');
-    expect(still(run, answered).says('C1')).toContain('www 10.0.0.1');
-    expect(still('dns/change-seen-late', 1500).says('R1')).toContain('gives an old answer');
+    expect(input(run, answered - 0.001).says('C1')).toBe('Client waits looks up www');
+    expect(input(run, answered).says('C1')).toContain('www 10.0.0.1');
+    expect(input('dns/change-seen-late', 1500).says('R1')).toContain('gives an old answer');
   });
 
   it('chain: the pointers close the gap, and a tail that was taken out is said not to know it', () => {
     const run = galleryRun('chain/middle-fails');
     const pointers = (ms: number) =>
-      stillOf(run, passingWorld(run, ms * 1000)).content.pointers.map(({ from, to }) => `${from}-${to}`);
+      sceneInputOf(run, passingWorld(run, ms * 1000)).content.pointers.map(({ from, to }) => `${from}-${to}`);
     expect([900, 1500].map(pointers)).toEqual([['S1-S2', 'S2-S3'], ['S1-S3']]);
-    expect(still('chain/no-lease', 1500).says('S3')).toContain('taken out, and does not know it');
+    expect(input('chain/no-lease', 1500).says('S3')).toContain('taken out, and does not know it');
   });
 });
 

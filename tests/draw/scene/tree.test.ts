@@ -3,18 +3,18 @@ import { atOnce } from '../../../src/core/base/at-once.ts';
 import { centreOf } from '../../../src/core/base/geometry.ts';
 import { passingWorld, runToEnd } from '../../../src/core/sim/engine/simulation.ts';
 import { checkScene } from '../../../src/draw/scene/check-scene.ts';
-import { arrangeScene, survey } from '../../../src/draw/scene/forms.ts';
+import { arrangeScene, measureScene } from '../../../src/draw/scene/forms.ts';
+import { sceneInputOf } from '../../../src/draw/scene/input/scene-input.ts';
 import { cardName } from '../../../src/draw/scene/spoken.ts';
-import { stillOf } from '../../../src/draw/scene/still.ts';
 import { pointOn } from '../../../src/draw/track.ts';
 import { surfaceOf } from '../../../src/views/scene/surface.ts';
 import { galleryRun, runText } from '../../support/gallery-run.ts';
 import { defectsOf, SIZES } from '../../support/scenes.ts';
 
 function pictureOf(run, at, size = SIZES.laptop) {
-  const still = stillOf(run, passingWorld(run, at));
-  const picture = arrangeScene(atOnce(survey(run)), size)(still);
-  return { ...picture, still, words: picture.labels.flatMap(({ text }) => text ?? []) };
+  const input = sceneInputOf(run, passingWorld(run, at));
+  const picture = arrangeScene(atOnce(measureScene(run)), size)(input);
+  return { ...picture, input, words: picture.labels.flatMap(({ text }) => text ?? []) };
 }
 
 describe('the tree form', () => {
@@ -42,8 +42,8 @@ describe('the tree form', () => {
   });
 
   it('reads out each chain with its card', () => {
-    const { cards, still } = pictureOf(galleryRun('nakamoto/private-chain'), 1_500_000);
-    expect(cardName(cards[0], still.content)).toContain('secret chain Start E1 (Eve pays Eve)');
+    const { cards, input } = pictureOf(galleryRun('nakamoto/private-chain'), 1_500_000);
+    expect(cardName(cards[0], input.content)).toContain('secret chain Start E1 (Eve pays Eve)');
   });
 
   it('keeps the tips, the payment and the fork when it folds', () => {

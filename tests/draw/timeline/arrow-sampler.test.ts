@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { arrowSampler } from '../../../src/draw/timeline/aggregate.ts';
-import type { Arrows } from '../../../src/draw/timeline/arrow.ts';
+import { arrowSampler } from '../../../src/draw/timeline/messages/aggregate.ts';
+import type { Arrows } from '../../../src/draw/timeline/messages/arrow.ts';
 
 function gathered(count: number) {
   const [many, rare]: [Arrows, Arrows] = [

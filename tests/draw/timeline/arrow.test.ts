@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { type Arrows, addArrow, crossPath, headPath, linePath } from '../../../src/draw/timeline/arrow.ts';
+import { type Arrows, addArrow, crossPath, headPath, linePath } from '../../../src/draw/timeline/messages/arrow.ts';
 
 describe('arrows', () => {
   it('end in a head whose tip is the end of the line', () => {

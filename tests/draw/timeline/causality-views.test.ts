@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { causalPath } from '../../../src/core/sim/trace/causal-path.ts';
 import { lightCone } from '../../../src/core/sim/trace/light-cone.ts';
-import { coneShape } from '../../../src/draw/timeline/cone.ts';
-import { layoutRows } from '../../../src/draw/timeline/rows.ts';
-import { timeScale, xOf } from '../../../src/draw/timeline/scale.ts';
+import { layoutRows } from '../../../src/draw/timeline/axes/rows.ts';
+import { timeScale, xOf } from '../../../src/draw/timeline/axes/scale.ts';
+import { coneShape } from '../../../src/draw/timeline/causality/cone.ts';
 import { hitAt } from '../../../src/views/timeline/gestures/hit.ts';
 import { HandTrace } from '../../support/hand-trace.ts';
 

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { cutStrokes } from '../../../src/draw/timeline/cuts.ts';
-import { layoutRows } from '../../../src/draw/timeline/rows.ts';
-import { timeScale, xOf } from '../../../src/draw/timeline/scale.ts';
+import { layoutRows } from '../../../src/draw/timeline/axes/rows.ts';
+import { timeScale, xOf } from '../../../src/draw/timeline/axes/scale.ts';
+import { cutStrokes } from '../../../src/draw/timeline/causality/cuts.ts';
 import { figureSvg } from '../../../src/media/picture-file.ts';
 import { edited, galleryRun } from '../../support/gallery-run.ts';
 

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { Fault } from '../../../src/core/sim/scenario.ts';
-import { clipsOf, extent, rowCount, visibleClips } from '../../../src/draw/timeline/fault-clips.ts';
-import { announceFault, describeFault, faultLabels } from '../../../src/draw/timeline/fault-label.ts';
-import { timeScale, xOf } from '../../../src/draw/timeline/scale.ts';
+import { timeScale, xOf } from '../../../src/draw/timeline/axes/scale.ts';
+import { clipsOf, extent, rowCount, visibleClips } from '../../../src/draw/timeline/faults/fault-clips.ts';
+import { announceFault, describeFault, faultLabels } from '../../../src/draw/timeline/faults/fault-label.ts';
 import { moveFault, SNAP, stretchFault } from '../../../src/views/timeline/fault-track/fault-moves.ts';
 
 const RUN = 10_000_000;

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { advance, begin } from '../../../src/core/sim/engine/simulation.ts';
-import { firstRolesOf } from '../../../src/draw/timeline/first-roles.ts';
+import { firstRolesOf } from '../../../src/draw/timeline/lanes/first-roles.ts';
 import { scenarioOf } from '../../laws/run.ts';
 
 it('knows the first roles by lane, before anything is computed and as the same list for the whole run', () => {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { advance, begin, runToEnd } from '../../../src/core/sim/engine/simulation.ts';
-import { grownSpans, type KnownSpans, laneSpansOf } from '../../../src/draw/timeline/lane-spans.ts';
-import { callsOf, intervalsIn, type KnownCalls } from '../../../src/draw/timeline/operations.ts';
+import { grownSpans, type KnownSpans, laneSpansOf } from '../../../src/draw/timeline/lanes/lane-spans.ts';
+import { callsOf, intervalsIn, type KnownCalls } from '../../../src/draw/timeline/lanes/operations.ts';
 
 import { scenarioOf } from '../../laws/run.ts';
 

@@ -1,6 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { advance, amend, begin } from '../../../src/core/sim/engine/simulation.ts';
-import { epochOf, grownSpans, type KnownSpans, laneSpansOf, spansIn } from '../../../src/draw/timeline/lane-spans.ts';
+import {
+  epochOf,
+  grownSpans,
+  type KnownSpans,
+  laneSpansOf,
+  spansIn,
+} from '../../../src/draw/timeline/lanes/lane-spans.ts';
 import { scenarioOf } from '../../laws/run.ts';
 import { HandTrace } from '../../support/hand-trace.ts';
 

@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest';
 import { centreOf } from '../../../src/core/base/geometry.ts';
 import { printText } from '../../../src/core/scenario/text/print.ts';
-import { xOf } from '../../../src/draw/timeline/scale.ts';
+import { xOf } from '../../../src/draw/timeline/axes/scale.ts';
 import { galleryRun, runText } from '../../support/gallery-run.ts';
 import { timelineOf } from '../../support/timeline.ts';
 
 const still = (name) => timelineOf(galleryRun(name), { standsAlone: true });
-const orderOf = ({ plot }) => plot.rows.ordered.map(({ lane }) => plot.trace.lanes[lane]);
+const orderOf = ({ laneArea }) => laneArea.rows.ordered.map(({ lane }) => laneArea.trace.lanes[lane]);
 
 function edited(name, fault, at) {
   const { scenario, protocol } = galleryRun(name);
@@ -39,7 +39,7 @@ it('shows no value before the message that brings it', () => {
 });
 
 it('keeps distant events apart under a slow message', () => {
-  const { trace, scale } = edited('fencing/write-in-flight', '@4.9s crash K1', 3_175_726).plot;
+  const { trace, scale } = edited('fencing/write-in-flight', '@4.9s crash K1', 3_175_726).laneArea;
   expect(xOf(scale, trace.at(trace.steps('expire')[0])) - xOf(scale, 1_500_000)).toBeGreaterThan(20);
 });
 
@@ -49,7 +49,7 @@ it.each(['timeouts/four-causes', 'dvv/two-replicas'])('has no arrow or label on 
   for (const { from, to, box } of drawn.arrows) {
     expect(Math.abs(order.indexOf(from) - order.indexOf(to))).toBe(1);
     const { y } = centreOf(box);
-    expect([from, to]).toContain(order[drawn.plot.rows.ordered.findIndex(({ top, height }) => y < top + height)]);
+    expect([from, to]).toContain(order[drawn.laneArea.rows.ordered.findIndex(({ top, height }) => y < top + height)]);
   }
 });
 

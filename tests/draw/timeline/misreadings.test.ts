@@ -58,9 +58,9 @@ describe.each([{}, { standsAlone: true }])('%o', (view) => {
   });
 
   it('pins a name between the lanes, and calls a process S by its id', () => {
-    const { layers, plot, names } = atEnd(NAMED);
+    const { layers, laneArea, names } = atEnd(NAMED);
     const dotY = Number(layers.authored[0].path.match(/[\d.]+/g)[1]);
-    expect(Math.min(...plot.rows.ordered.map(({ y }) => Math.abs(y - dotY)))).toBeGreaterThan(20);
+    expect(Math.min(...laneArea.rows.ordered.map(({ y }) => Math.abs(y - dotY)))).toBeGreaterThan(20);
     expect(names.at(-1).text).toBe('S');
   });
 

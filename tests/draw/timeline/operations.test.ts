@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { joined } from '../../../src/draw/timeline/draw-operations.ts';
-import { callsOf, intervalsIn, outcomeText } from '../../../src/draw/timeline/operations.ts';
+import { joined } from '../../../src/draw/timeline/lanes/draw-operations.ts';
+import { callsOf, intervalsIn, outcomeText } from '../../../src/draw/timeline/lanes/operations.ts';
 import { consensus } from '../../../src/protocols/consensus/index.ts';
 import { HandTrace } from '../../support/hand-trace.ts';
 

@@ -1,40 +1,40 @@
 import { describe, expect, it } from 'vitest';
 import { advance, rewind } from '../../../src/core/sim/engine/simulation.ts';
-import { stretchesIn } from '../../../src/draw/timeline/epochs.ts';
+import { xOf } from '../../../src/draw/timeline/axes/scale.ts';
+import { stretchesIn } from '../../../src/draw/timeline/lanes/epochs.ts';
 import { foldWords } from '../../../src/draw/timeline/outline/folds.ts';
 import { keptOutline } from '../../../src/draw/timeline/outline/kept-outline.ts';
-import { xOf } from '../../../src/draw/timeline/scale.ts';
 import { galleryRun, runText } from '../../support/gallery-run.ts';
 import { timelineOf } from '../../support/timeline.ts';
 
 const drawn = (name, options) => timelineOf(galleryRun(name), options);
 const bandOf = (name) => {
-  const { plot } = drawn(name);
-  return stretchesIn(plot, plot.scale.window).map(({ wordings }) => wordings[0]);
+  const { laneArea } = drawn(name);
+  return stretchesIn(laneArea, laneArea.scale.window).map(({ wordings }) => wordings[0]);
 };
 
 describe('the axis', () => {
   it.each([1120, 380])('has the whole run in %i px, and a tenth of it for an election of 15 ms', (width) => {
-    const { scale, spotlight } = drawn('raft/leader-crashes', { width }).plot;
+    const { scale, spotlight } = drawn('raft/leader-crashes', { width }).laneArea;
     expect(scale.window).toEqual({ from: 0, to: 10_000_000 });
     expect(xOf(scale, spotlight.span.to) - xOf(scale, spotlight.span.from)).toBeGreaterThan(width / 10);
   });
 
   it('folds routine, says what the fold holds, and opens it to every message', () => {
-    const { trace, outline } = drawn('raft/leader-crashes').plot;
+    const { trace, outline } = drawn('raft/leader-crashes').laneArea;
     const fold = outline.folds.find(({ to }) => to === 3_000_000);
     expect(foldWords(trace, fold)).toEqual(['2.83 s', '7 writes']);
-    expect(drawn('raft/leader-crashes', { window: fold }).plot.outline).toBeUndefined();
+    expect(drawn('raft/leader-crashes', { window: fold }).laneArea.outline).toBeUndefined();
   });
 
   it('maps a run in which nothing happens', () => {
-    const { scale } = timelineOf(runText('lamport duration=1s\nset chatter=false')).plot;
+    const { scale } = timelineOf(runText('lamport duration=1s\nset chatter=false')).laneArea;
     expect(xOf(scale, 500_000)).toBeCloseTo(scale.width / 2);
   });
 
   it('stands still through an edit, and draws only messages of the edited run', () => {
     const run = galleryRun('raft/leader-crashes');
-    const { outline } = timelineOf(run).plot;
+    const { outline } = timelineOf(run).laneArea;
     const scenario = { ...run.scenario, faults: [{ ...run.scenario.faults[0], at: 2_000_000 }] };
     const edited = advance(rewind(run, scenario)[0], scenario.duration, Infinity);
     const kept = keptOutline(outline, run.trace, edited);
@@ -82,7 +82,7 @@ describe('the lanes', () => {
 
   it('put the sides of a partition together, and count its losses instead of drawing them', () => {
     const {
-      plot: { rows, trace, outline },
+      laneArea: { rows, trace, outline },
       words,
     } = drawn('raft/stale-leader-reads');
     expect(rows.ordered.map(({ lane }) => trace.lanes[lane]).join(' ')).toBe('S1 S2 S3 C1 S4 S5 C2');
@@ -102,20 +102,20 @@ describe('the lanes', () => {
 });
 
 it('draws a held-up message at a question, without saying when it arrives', () => {
-  const { words, plot } = drawn('timeouts/slow', { at: 1_350_000, until: 1_350_000 });
-  expect(plot.outline.flights.some(({ end }) => plot.trace.at(end) > 1_350_000)).toBe(true);
+  const { words, laneArea } = drawn('timeouts/slow', { at: 1_350_000, until: 1_350_000 });
+  expect(laneArea.outline.flights.some(({ end }) => laneArea.trace.at(end) > 1_350_000)).toBe(true);
   expect(words.join()).not.toContain('500 ms');
 });
 
 it('has the last heartbeats of a run that has nothing else', () => {
-  expect(drawn('ping-heartbeat/heartbeats').plot.outline.flights.length).toBeGreaterThan(1);
+  expect(drawn('ping-heartbeat/heartbeats').laneArea.outline.flights.length).toBeGreaterThan(1);
 });
 
 it('keeps overlapping operations as low as single ones', () => {
-  const { layers, plot } = drawn('rpc/asynchronous', { standsAlone: true });
+  const { layers, laneArea } = drawn('rpc/asynchronous', { standsAlone: true });
   const heights = layers.lines.filter(({ kind, stroke }) => kind === 'rect' && stroke).map(({ box }) => box.height);
   expect(heights.length).toBeGreaterThan(1);
-  expect(Math.max(...heights)).toBeLessThan(2 * plot.rows.wordSize);
+  expect(Math.max(...heights)).toBeLessThan(2 * laneArea.rows.wordSize);
 });
 
 it('writes the title of an earlier moment once', () => {

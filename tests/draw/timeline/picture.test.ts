@@ -2,10 +2,10 @@ import { describe, expect, it } from 'vitest';
 import { atOnce } from '../../../src/core/base/at-once.ts';
 import type { ProtocolDefinition } from '../../../src/core/sim/protocol.ts';
 import type { Trace } from '../../../src/core/sim/trace/trace.ts';
-import { eachFlight, isDense } from '../../../src/draw/timeline/flights.ts';
-import { laneSpansOf } from '../../../src/draw/timeline/lane-spans.ts';
+import { layoutRows } from '../../../src/draw/timeline/axes/rows.ts';
+import { laneSpansOf } from '../../../src/draw/timeline/lanes/lane-spans.ts';
+import { eachFlight, isDense } from '../../../src/draw/timeline/messages/flights.ts';
 import { drawPicture } from '../../../src/draw/timeline/picture.ts';
-import { layoutRows } from '../../../src/draw/timeline/rows.ts';
 import { tonesOf } from '../../../src/draw/timeline/tones.ts';
 import { HandTrace } from '../../support/hand-trace.ts';
 
@@ -14,7 +14,7 @@ const protocol = {
     { id: 'leader', title: 'leader', tone: 'leading' },
     { id: 'follower', title: 'follower', tone: 'following' },
   ],
-  messages: [{ type: 'Append', title: 'Append', form: 'request', tone: 'leading' }],
+  messages: [{ type: 'Append', title: 'Append', direction: 'request', tone: 'leading' }],
 } satisfies Pick<ProtocolDefinition, 'roles' | 'messages'>;
 
 function draw(trace: Trace, from: number, to: number, dense: boolean, reached = 10_000_000) {

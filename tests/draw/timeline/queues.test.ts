@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { atOnce } from '../../../src/core/base/at-once.ts';
 import { worldAt } from '../../../src/core/sim/engine/simulation.ts';
-import { queueAreas } from '../../../src/draw/timeline/queues.ts';
+import { queueAreas } from '../../../src/draw/timeline/lanes/queues.ts';
 import { sentencesIn } from '../../../src/story/moments/moments.ts';
 import { runText } from '../../support/gallery-run.ts';
 

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { initialOccupied } from '../../../src/draw/scene/marks/labels.ts';
-import { laneSpansOf } from '../../../src/draw/timeline/lane-spans.ts';
-import { drawRibbonWords } from '../../../src/draw/timeline/ribbons.ts';
-import { layoutRows } from '../../../src/draw/timeline/rows.ts';
-import { timeScale } from '../../../src/draw/timeline/scale.ts';
+import { initialOccupied } from '../../../src/draw/scene/elements/labels.ts';
+import { layoutRows } from '../../../src/draw/timeline/axes/rows.ts';
+import { timeScale } from '../../../src/draw/timeline/axes/scale.ts';
+import { laneSpansOf } from '../../../src/draw/timeline/lanes/lane-spans.ts';
+import { drawRibbonWords } from '../../../src/draw/timeline/lanes/ribbons.ts';
 import { tonesOf } from '../../../src/draw/timeline/tones.ts';
 import { namedRun } from '../../../src/story/names.ts';
 import { HandTrace } from '../../support/hand-trace.ts';

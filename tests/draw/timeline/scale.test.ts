@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { lengthText, timeText } from '../../../src/core/base/words.ts';
 import { CAUSAL_STEP } from '../../../src/core/sim/trace/trace-event.ts';
-import { ticksOf } from '../../../src/draw/timeline/axis-ticks.ts';
-import { timeAt, timeScale, xOf } from '../../../src/draw/timeline/scale.ts';
+import { ticksOf } from '../../../src/draw/timeline/axes/axis-ticks.ts';
+import { timeAt, timeScale, xOf } from '../../../src/draw/timeline/axes/scale.ts';
 
 describe('the time scale', () => {
   const scale = timeScale({ from: 1_000_000, to: 4_000_000 }, 1_300);

@@ -4,12 +4,12 @@ import { describe, expect, it } from 'vitest';
 import { atOnce } from '../../../src/core/base/at-once.ts';
 import { runToEnd, worldAt } from '../../../src/core/sim/engine/simulation.ts';
 import { isTransportStep } from '../../../src/core/sim/network/transport/steps.ts';
-import { foldedFlights } from '../../../src/draw/scene/flights.ts';
-import { eachFlight } from '../../../src/draw/timeline/flights.ts';
-import { laneSpansOf } from '../../../src/draw/timeline/lane-spans.ts';
+import { foldedFlights } from '../../../src/draw/scene/input/flights.ts';
+import { layoutRows } from '../../../src/draw/timeline/axes/rows.ts';
+import { laneSpansOf } from '../../../src/draw/timeline/lanes/lane-spans.ts';
+import { eachFlight } from '../../../src/draw/timeline/messages/flights.ts';
+import { type SegmentFlight, walkSegments } from '../../../src/draw/timeline/messages/segments.ts';
 import { drawPicture } from '../../../src/draw/timeline/picture.ts';
-import { layoutRows } from '../../../src/draw/timeline/rows.ts';
-import { type SegmentFlight, walkSegments } from '../../../src/draw/timeline/segments.ts';
 import { tonesOf } from '../../../src/draw/timeline/tones.ts';
 import { scenarioOf } from '../../laws/run.ts';
 

@@ -3,7 +3,7 @@ import { centreOf } from '../../../src/core/base/geometry.ts';
 import { passingWorld } from '../../../src/core/sim/engine/simulation.ts';
 import { withUnbrokenVectors } from '../../../src/core/sim/trace/logical-clock.ts';
 import { FONTS, wrapped } from '../../../src/draw/text.ts';
-import { measuresOf } from '../../../src/draw/timeline/draw-spotlight.ts';
+import { measuresOf } from '../../../src/draw/timeline/moment/draw-spotlight.ts';
 import { diagrams } from '../../../src/protocols/vector/figures/diagrams.ts';
 import { moments } from '../../../src/story/moments/moments.ts';
 import { misleading } from '../../laws/timeline-truths.ts';
@@ -29,7 +29,7 @@ it('ends lost messages at a second partition, whose sides are not together', () 
 });
 
 it('has one bracket for a silence and the timer that measures it', () => {
-  const { trace, spotlight } = still('ping-heartbeat/bounded-delays').plot;
+  const { trace, spotlight } = still('ping-heartbeat/bounded-delays').laneArea;
   expect(measuresOf(trace, spotlight)).toMatchObject([{ lane: 2, words: 'no heartbeat for 185 ms' }]);
 });
 

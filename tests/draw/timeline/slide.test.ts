@@ -15,7 +15,7 @@ import { timelineOf } from '../../support/timeline.ts';
 const slide = (run, at, size = SIZES.laptop, until = undefined) => timelineOf(run, { at, ...size, until });
 
 function defectsOf(run, at, size, needsWords) {
-  const { input, plot: layout, height, arrows, texts } = slide(run, at, size);
+  const { input, laneArea: layout, height, arrows, texts } = slide(run, at, size);
   const frame = padded({ x: 0, y: 0, width: layout.scale.width, height: layout.rows.height }, 1);
   const lit = input.spotlight.messages.filter(({ weight, end }) => weight !== 'sibling' && end !== undefined);
   const floor = run.trace.lanes.length > 12 ? 11 : textFloor(size);
@@ -58,7 +58,7 @@ describe('the timeline as a slide', () => {
   });
 
   it('ends a message to a crashed process on its lane', () => {
-    const { arrows, plot: layout } = slide(galleryRun('broadcast/sequencer-crashes'));
+    const { arrows, laneArea: layout } = slide(galleryRun('broadcast/sequencer-crashes'));
     expect(arrows.map(({ fate }) => fate)).toEqual(['crashed']);
     expect(Math.abs(arrows[0].points[1].y - layout.rows.rows[0].y)).toBeLessThanOrEqual(layout.rows.rows[0].edge);
   });
@@ -66,7 +66,7 @@ describe('the timeline as a slide', () => {
   it('ends with its focus and has no idle relays when it stands alone', () => {
     const alone = (name) => timelineOf(galleryRun(name), { standsAlone: true });
     expect(alone('lamport/equal-stamps').layers.stamps.flatMap(({ text }) => text ?? [])).toEqual(['1', '1']);
-    expect(alone('broadcast/concurrent').plot.outline.flights).toHaveLength(4);
+    expect(alone('broadcast/concurrent').laneArea.outline.flights).toHaveLength(4);
   });
 
   it('gives no answer away while the future is hidden', () => {

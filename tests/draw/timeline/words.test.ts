@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { ticksOf } from '../../../src/draw/timeline/axis-ticks.ts';
-import { placedFaults } from '../../../src/draw/timeline/fault-clips.ts';
-import { isAction } from '../../../src/draw/timeline/fault-label.ts';
+import { ticksOf } from '../../../src/draw/timeline/axes/axis-ticks.ts';
+import { placedFaults } from '../../../src/draw/timeline/faults/fault-clips.ts';
+import { isAction } from '../../../src/draw/timeline/faults/fault-label.ts';
 import { figureSvg } from '../../../src/media/picture-file.ts';
 import { protocols } from '../../../src/protocols/catalog.ts';
 import { promptTitles } from '../../../src/story/prompt-titles.ts';
@@ -37,7 +37,7 @@ describe('the words of the timeline', () => {
     for (const size of [{ height: 330 }, { width: 370, height: 460 }]) {
       const {
         texts,
-        plot: { scale, rows },
+        laneArea: { scale, rows },
       } = drawn(galleryRun(name), size);
       const words = texts.map(({ box }) => box);
       for (const [index, a] of words.entries()) {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { contains, overlaps } from '../../../src/core/base/geometry.ts';
-import { drawAnomaly } from '../../../src/draw/scene/marks/anomaly.ts';
+import { drawAnomaly } from '../../../src/draw/scene/elements/anomaly.ts';
 import { kindOf } from '../../../src/interop/file-kind.ts';
 import { checkHistory } from '../../../src/node/api/index.ts';
 import { asEdn, historyTxt } from '../../support/jepsen.ts';

@@ -5,7 +5,7 @@ import { runToEnd } from '../../../src/core/sim/engine/simulation.ts';
 import { strokesOf } from '../../../src/core/sim/trace/strokes.ts';
 import { concurrentDots } from '../../../src/draw/diagram/space-time/concurrent-dots.ts';
 import { runDiagram } from '../../../src/draw/diagram/space-time/run-diagram.ts';
-import { wordsOfMessage } from '../../../src/draw/scene/messages.ts';
+import { wordsOfMessage } from '../../../src/draw/scene/input/messages.ts';
 import { passesThrough } from '../../../src/draw/track.ts';
 import { readSheet } from '../../../src/interop/sequences/sheet/read-sheet.ts';
 import { redraw } from '../../../src/store/redraw.ts';

@@ -7,7 +7,7 @@ import { describe, expect, it } from 'vitest';
 import { atOnce } from '../../../src/core/base/at-once.ts';
 import { passingWorld } from '../../../src/core/sim/engine/simulation.ts';
 import { checkScene } from '../../../src/draw/scene/check-scene.ts';
-import { contentOf } from '../../../src/draw/scene/content.ts';
+import { contentOf } from '../../../src/draw/scene/input/content.ts';
 import { protocols } from '../../../src/protocols/catalog.ts';
 import { figureTitles, isScene } from '../../../src/story/figure-titles.ts';
 import { keyMoment } from '../../../src/story/moments/moments.ts';

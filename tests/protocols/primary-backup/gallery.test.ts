@@ -1,7 +1,7 @@
 /** The runs of the gallery show what their words say. */
 import { describe, expect, it } from 'vitest';
 import { passingWorld } from '../../../src/core/sim/engine/simulation.ts';
-import { contentOf } from '../../../src/draw/scene/content.ts';
+import { contentOf } from '../../../src/draw/scene/input/content.ts';
 import { galleryOf, runText } from '../../support/gallery-run.ts';
 import { brokenClaims, matches, sends, stepsBy } from '../../support/run-queries.ts';
 import { acknowledged, logsOf, lostWrites, readsOf, verdictOf } from './read-run.ts';

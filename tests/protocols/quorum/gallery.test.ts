@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { holds } from '../../../src/core/scenario/query/ask.ts';
 import { readCondition } from '../../../src/core/scenario/query/read-query.ts';
 import { passingWorld } from '../../../src/core/sim/engine/simulation.ts';
-import { contentOf } from '../../../src/draw/scene/content.ts';
+import { contentOf } from '../../../src/draw/scene/input/content.ts';
 import { galleryOf } from '../../support/gallery-run.ts';
 import { sends, stepsBy } from '../../support/run-queries.ts';
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { worldAt } from '../../../src/core/sim/engine/simulation.ts';
-import { contentOf } from '../../../src/draw/scene/content.ts';
+import { contentOf } from '../../../src/draw/scene/input/content.ts';
 import { logOf } from '../../../src/draw/scene/logs/cell.ts';
 import { galleryRun } from './raft-run.ts';
 

@@ -46,16 +46,16 @@ it('counts the packets of a wiped source apart from its earlier ones', () => {
 });
 
 it.each([false, true])('draws only the edges, also of eight routers (exported: %s)', (standsAlone) => {
-  const { stillAt, drawer } = sceneOf(runText('routing processes=8 duration=1s\nset links=S1-S2,S2-S6,S7-S8'));
-  const { links } = drawer(SIZES.laptop)({ ...stillAt(500_000), standsAlone });
+  const { inputAt, drawer } = sceneOf(runText('routing processes=8 duration=1s\nset links=S1-S2,S2-S6,S7-S8'));
+  const { links } = drawer(SIZES.laptop)({ ...inputAt(500_000), standsAlone });
   expect(namesOf(links.filter(({ shapes }) => shapes.length > 0))).toBe('S1-S2 S2-S6 S7-S8');
 });
 
 it.each(['laptop', 'phone'])('opens a link that is pressed in its middle at any moment, on a %s', (size) => {
   const run = galleryRun('routing/tables');
-  const { stillAt, drawer } = sceneOf(run);
+  const { inputAt, drawer } = sceneOf(run);
   for (const at of momentTimes(run)) {
-    const picture = drawer(SIZES[size])(stillAt(at));
+    const picture = drawer(SIZES[size])(inputAt(at));
     const { frame, scale, links } = picture;
     const { pick } = surfaceOf(picture, SIZES[size], () => at, false);
     const picked = links

@@ -3,7 +3,7 @@
 import { describe, expect, it } from 'vitest';
 import { advance, begin, passingWorld } from '../../../src/core/sim/engine/simulation.ts';
 import { drawWithin } from '../../../src/core/sim/randomness.ts';
-import { contentOf } from '../../../src/draw/scene/content.ts';
+import { contentOf } from '../../../src/draw/scene/input/content.ts';
 import { scenarioOf } from '../../laws/run.ts';
 import { galleryOf, runText } from '../../support/gallery-run.ts';
 import { runCount } from '../../support/run-count.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { timeScale, xOf } from '../../../src/draw/timeline/scale.ts';
+import { timeScale, xOf } from '../../../src/draw/timeline/axes/scale.ts';
 import { changeFault } from '../../../src/store/edits.ts';
 import { createSession } from '../../../src/store/session.ts';
 import { endOfNewFault, showing, shownWindow } from '../../../src/story/view/view.ts';
@@ -17,7 +17,7 @@ function opened(text) {
 
 function folded(text) {
   const { session } = opened(text);
-  const { outline: axis } = timelineOf(session.getState().simulation).plot;
+  const { outline: axis } = timelineOf(session.getState().simulation).laneArea;
   session.setState({ axis });
   return { session, axis };
 }

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { timeScale } from '../../../src/draw/timeline/scale.ts';
+import { timeScale } from '../../../src/draw/timeline/axes/scale.ts';
 import { visibleMatches } from '../../../src/views/timeline/axis.tsx';
 
 const scale = timeScale({ from: 0, to: 1_000_000 }, 1200);

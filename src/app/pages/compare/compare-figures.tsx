@@ -4,11 +4,11 @@ import { useMemo } from 'react';
 import * as strings from '#strings/compare.ts';
 import { inMs } from '../../../core/base/words.ts';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
-import type { Plot, PlotMark } from '../../../core/sim/protocol/scene-plot.ts';
+import type { XyChart, XyElement } from '../../../core/sim/protocol/scene-xy-chart.ts';
 import { isSameScenario } from '../../../core/sim/staging/written.ts';
 import { useTask } from '../../../scheduling/use-task.ts';
 import { durationOf, type SideBySideStore, seek } from '../../../store/side-by-side.ts';
-import { PlotView } from '../../../views/scene/plot-view.tsx';
+import { XyChartView } from '../../../views/scene/xy-chart-view.tsx';
 import controls from '../../../views/ui/controls.module.css';
 import { Table } from '../../../views/ui/table.tsx';
 import { RUN_NAMES, useSnapshot } from '../../tools/compare/compare.ts';
@@ -54,7 +54,7 @@ export function ComparedFigures({ store }: { readonly store: SideBySideStore }) 
   const names = namesOf(left, right);
   const seconds = duration / 1e6;
   const onSeek = (at: number) => seek(store, at * 1e6);
-  const plot = (title: string, marks: readonly PlotMark[]): Plot => ({
+  const chart = (title: string, marks: readonly XyElement[]): XyChart => ({
     x: { title: strings.timeS },
     y: { title },
     marks: [
@@ -67,24 +67,24 @@ export function ComparedFigures({ store }: { readonly store: SideBySideStore }) 
     <section className={`${controls.card} ${styles.fact}`} aria-label={strings.figures}>
       <h2>{strings.figures}</h2>
       <h3>{strings.latencyOfWrites}</h3>
-      <PlotView
+      <XyChartView
         onSeek={onSeek}
         height={290}
         label={strings.latencyOfEachWrite}
         corner={[seconds, slowest * 1.15]}
-        plot={plot(
+        chart={chart(
           strings.latencyMs,
           answers.map((dots) => ({ dots, stems: true })),
         )}
       />
       <Measures figures={figures} names={names} whole={computed.input.every(({ status }) => status === 'finished')} />
       <h3>{strings.throughput}</h3>
-      <PlotView
+      <XyChartView
         onSeek={onSeek}
         height={180}
         label={strings.completedOperationsPerSecond}
         corner={[seconds, busiest * 1.2]}
-        plot={plot(
+        chart={chart(
           strings.operationsPerSecond,
           flow.map((points) => ({ curve: points.map(([at, rate]) => [at / 1e6, rate]) })),
         )}

@@ -11,7 +11,7 @@ import type { Redrawing } from '../../../core/sim/trace/strokes.ts';
 import type { EventId } from '../../../core/sim/trace/trace-event.ts';
 import { diagramChoices, type Switches, switchesText } from '../../../draw/diagram/space-time/choices.ts';
 import { messageTest } from '../../../draw/diagram/space-time/chosen-events.ts';
-import { flightsIn } from '../../../draw/timeline/flights.ts';
+import { flightsIn } from '../../../draw/timeline/messages/flights.ts';
 import { changeFault } from '../../../store/edits.ts';
 import { editMarks } from '../../../store/mark-edits.ts';
 import { eventQuery } from '../../../story/marks/mark-query.ts';

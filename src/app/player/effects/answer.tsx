@@ -5,7 +5,7 @@ import { useState } from 'react';
 import * as strings from '#strings/answer.ts';
 import { yourEdit } from '#strings/effect-labels.ts';
 import { inTheEnd } from '#strings/inspector.ts';
-import { datedName, nameOfFaults } from '../../../draw/timeline/fault-name.ts';
+import { datedName, nameOfFaults } from '../../../draw/timeline/faults/fault-name.ts';
 import type { Answer, FaultLine } from '../../../story/answer/answer.ts';
 import { anchorOf } from '../../../views/ui/on-screen.ts';
 import { type NamedEffect, openPopover, useUi } from '../../document/session/ui.ts';

@@ -2,7 +2,7 @@
 import { X } from 'lucide-react';
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import * as strings from '#strings/effect-labels.ts';
-import { spotlightOfPath } from '../../../draw/timeline/effect-path.ts';
+import { spotlightOfPath } from '../../../draw/timeline/causality/effect-path.ts';
 import type { TimeSpan } from '../../../story/view/time-span.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { session, useSession } from '../../document/session/session.ts';

@@ -5,7 +5,7 @@ import * as strings from '#strings/controls.ts';
 import { pageNotLoaded } from '#strings/shell.ts';
 import { takesClients } from '../../../core/scenario/validate/cast.ts';
 import { boundedFrom } from '../../../core/scenario/validate/check-model.ts';
-import { cutsLinks, isInForce } from '../../../draw/scene/partitions.ts';
+import { cutsLinks, isInForce } from '../../../draw/scene/input/partitions.ts';
 import { classes } from '../../../views/ui/classes.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { anchorOf } from '../../../views/ui/on-screen.ts';

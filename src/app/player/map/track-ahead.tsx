@@ -3,7 +3,7 @@
 import { useMemo, useState } from 'react';
 import { GRADE_STYLES } from '../../../draw/map/grade-styles.ts';
 import { FONTS, textWidth } from '../../../draw/text.ts';
-import { xOf } from '../../../draw/timeline/scale.ts';
+import { xOf } from '../../../draw/timeline/axes/scale.ts';
 import { useDerived } from '../../../scheduling/derived.ts';
 import type { Moves } from '../../../store/foresight.ts';
 import { GRADE_WORDS, spansOf } from '../../../story/map/spans.ts';

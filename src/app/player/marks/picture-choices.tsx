@@ -6,7 +6,7 @@ import * as strings from '#strings/marks.ts';
 import type { Simulation } from '../../../core/sim/engine/handle.ts';
 import type { TrueTime } from '../../../core/sim/scenario.ts';
 import type { EventId } from '../../../core/sim/trace/trace-event.ts';
-import { wordsOfMessage } from '../../../draw/scene/messages.ts';
+import { wordsOfMessage } from '../../../draw/scene/input/messages.ts';
 import type { MarkTarget } from '../../../story/marks/placed-marks.ts';
 import { isHidden, visibilityIn } from '../../../story/marks/visibility.ts';
 import { focusOf } from '../../../story/moments/focus.ts';

@@ -1,6 +1,6 @@
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
 import type { Fault } from '../../../core/sim/scenario.ts';
-import { faultLabels } from '../../../draw/timeline/fault-label.ts';
+import { faultLabels } from '../../../draw/timeline/faults/fault-label.ts';
 
 /** The words on the fault's clip. */
 export function titleOf({ protocol, scenario }: Pick<Simulation, 'protocol' | 'scenario'>, fault: Fault): string {

@@ -2,7 +2,7 @@
 import * as strings from '#strings/popover.ts';
 import { inReach } from '../../../core/sim/define/obstacles.ts';
 import type { ProcessId } from '../../../core/sim/scenario.ts';
-import { isInForce } from '../../../draw/scene/partitions.ts';
+import { isInForce } from '../../../draw/scene/input/partitions.ts';
 import { resizingsOf, setCast } from '../../../store/cast-edits.ts';
 import type { Edit } from '../../../store/edits.ts';
 import { withNames } from '../../../story/names.ts';

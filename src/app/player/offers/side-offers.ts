@@ -2,7 +2,7 @@
 import * as strings from '#strings/popover.ts';
 import { MAX_FAULTS } from '../../../core/scenario/limits.ts';
 import type { ProcessId } from '../../../core/sim/scenario.ts';
-import { type Partition, partitionsAt, sidesOf } from '../../../draw/scene/partitions.ts';
+import { type Partition, partitionsAt, sidesOf } from '../../../draw/scene/input/partitions.ts';
 import { withNames } from '../../../story/names.ts';
 import { type EditPoint, faultOffer, type Offer } from './offer.ts';
 import { endFaults } from './target-offers.ts';

@@ -9,7 +9,7 @@ import { machineFor, promptsOf } from '../../../core/sim/protocol/runtime.ts';
 import type { Fault, ProcessId } from '../../../core/sim/scenario.ts';
 import { delaysOf } from '../../../core/sim/statechart/chart-nodes.ts';
 import type { ProcessState } from '../../../core/sim/world.ts';
-import { cutsLinks, isInForce } from '../../../draw/scene/partitions.ts';
+import { cutsLinks, isInForce } from '../../../draw/scene/input/partitions.ts';
 import type { Edit } from '../../../store/edits.ts';
 import { withNames } from '../../../story/names.ts';
 import { titleOf } from './fault-title.ts';

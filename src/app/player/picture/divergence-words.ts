@@ -6,7 +6,7 @@ import { isWrittenAlike } from '../../../core/sim/as-written.ts';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
 import type { Divergence, Pair, PlaceOutcome } from '../../../core/sim/trace/divergence.ts';
 import type { EventId } from '../../../core/sim/trace/trace-event.ts';
-import type { Change } from '../../../draw/timeline/change.ts';
+import type { Change } from '../../../draw/timeline/causality/change.ts';
 import { limitText } from '../../../store/in-english.ts';
 import { withNames } from '../../../story/names.ts';
 import { eventSentence } from '../../../views/inspector/event-sentence.ts';

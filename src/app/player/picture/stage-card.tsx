@@ -1,7 +1,7 @@
 /** The statechart or the scene at the playhead. */
 
 import { use } from 'react';
-import { pictureWithFlaw } from '../../../draw/flaw-mark.ts';
+import { pictureWithFlaw } from '../../../draw/flaw-place-label.ts';
 import { AnySceneView } from '../../../views/scene/any-scene-view.tsx';
 import { StatechartFigure } from '../../../views/statechart/statechart-figure.tsx';
 import controls from '../../../views/ui/controls.module.css';

@@ -3,8 +3,8 @@
 import { useEffect, useMemo } from 'react';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
 import type { TrueTime } from '../../../core/sim/scenario.ts';
-import { spotlightWithFlaw } from '../../../draw/flaw-mark.ts';
-import { type Spotlight, spotlightOf, withoutNotes, withValues } from '../../../draw/timeline/spotlight.ts';
+import { spotlightWithFlaw } from '../../../draw/flaw-place-label.ts';
+import { type Spotlight, spotlightOf, withoutNotes, withValues } from '../../../draw/timeline/moment/spotlight.ts';
 import { useTask } from '../../../scheduling/use-task.ts';
 import { shownMoment } from '../../../story/moments/moments.ts';
 import { session, useSession } from '../../document/session/session.ts';

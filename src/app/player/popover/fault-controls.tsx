@@ -7,7 +7,7 @@ import { endOf } from '../../../core/sim/engine/script.ts';
 import type { Fault, Micros } from '../../../core/sim/scenario.ts';
 import { startingAt, without } from '../../../core/sim/staging/lines.ts';
 import { isUnresolved, staged, writtenOf } from '../../../core/sim/staging/written.ts';
-import { isPinned } from '../../../draw/timeline/fault-clips.ts';
+import { isPinned } from '../../../draw/timeline/faults/fault-clips.ts';
 import { addFault, changeFault } from '../../../store/edits.ts';
 import { whyExcluded } from '../../../story/excluded-fault.ts';
 import { tellMoot } from '../../../story/moments/tell-fault.ts';

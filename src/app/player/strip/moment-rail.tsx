@@ -3,7 +3,7 @@
 import type { CSSProperties, PointerEvent } from 'react';
 import * as strings from '#strings/workbench.ts';
 import type { TrueTime } from '../../../core/sim/scenario.ts';
-import { type TimeScale, timeAt, xOf } from '../../../draw/timeline/scale.ts';
+import { type TimeScale, timeAt, xOf } from '../../../draw/timeline/axes/scale.ts';
 import type { Moment } from '../../../story/moments/moment.ts';
 import type { TimeSpan } from '../../../story/view/time-span.ts';
 import { useMotion } from '../../../views/ui/motion.ts';

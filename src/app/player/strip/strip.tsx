@@ -4,7 +4,7 @@ import { ChevronLeft, ChevronRight, ChevronsRight } from 'lucide-react';
 import { type ComponentType, type ReactNode, useMemo, useRef } from 'react';
 import * as strings from '#strings/workbench.ts';
 import { MAX_DURATION } from '../../../core/scenario/limits.ts';
-import type { TimeScale } from '../../../draw/timeline/scale.ts';
+import type { TimeScale } from '../../../draw/timeline/axes/scale.ts';
 import { currentChapter } from '../../../store/chapter.ts';
 import { isStopped } from '../../../store/session.ts';
 import type { TimeSpan } from '../../../story/view/time-span.ts';

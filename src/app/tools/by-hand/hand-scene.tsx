@@ -9,7 +9,7 @@ import { readAddress } from '../../../core/scenario/json/json-values.ts';
 import { printOperation } from '../../../core/scenario/text/print.ts';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
 import type { World } from '../../../core/sim/world.ts';
-import type { Still } from '../../../draw/scene/still.ts';
+import type { SceneInput } from '../../../draw/scene/input/scene-input.ts';
 import { nameOf } from '../../../story/names.ts';
 import type { Target } from '../../../story/view/selection.ts';
 import type { Anchor } from '../../../views/intents.ts';
@@ -26,7 +26,7 @@ const BUTTONS_PER_CARD = 2;
 export function HandScene(props: SceneViewProps) {
   const { simulation: run, world } = props;
   const controls = useMemo(() => controlsOf(run, world), [run, world]);
-  const amend = useCallback((still: Still) => withControls(still, controls), [controls]);
+  const amend = useCallback((input: SceneInput) => withControls(input, controls), [controls]);
   const onOpen = (target: Target, anchor: Anchor) => {
     if (target.kind !== 'message' || !world.isHeld) return props.onOpen(target, anchor);
     const offer = offersAt(run, world).find((one) => one.about === 'message' && one.flight.message === target.message);

@@ -7,7 +7,7 @@ import { printOperation } from '../../../core/scenario/text/print.ts';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
 import type { Fault, MessageMove, ProcessId, Request } from '../../../core/sim/scenario.ts';
 import { findSend } from '../../../core/sim/trace/find-send.ts';
-import { wordsOfHeld } from '../../../draw/scene/messages.ts';
+import { wordsOfHeld } from '../../../draw/scene/input/messages.ts';
 import { nameOf, withNames } from '../../../story/names.ts';
 import { promptTitles } from '../../../story/prompt-titles.ts';
 

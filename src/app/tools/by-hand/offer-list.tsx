@@ -7,7 +7,7 @@ import { holdAt, movesIn } from '../../../core/hand/play.ts';
 import { suggestedOffer } from '../../../core/hand/suggest.ts';
 import { type Simulation, worldAt } from '../../../core/sim/engine/simulation.ts';
 import type { World } from '../../../core/sim/world.ts';
-import { wordsOfHeld } from '../../../draw/scene/messages.ts';
+import { wordsOfHeld } from '../../../draw/scene/input/messages.ts';
 import { nameOf } from '../../../story/names.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { gameOf } from './game.ts';

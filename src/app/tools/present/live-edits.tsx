@@ -1,7 +1,7 @@
 /** The buttons for the edits that a teacher makes most often: split the network, heal it, and send a request. */
 import type { MouseEvent } from 'react';
 import * as strings from '#strings/controls.ts';
-import { cutsLinks, isInForce } from '../../../draw/scene/partitions.ts';
+import { cutsLinks, isInForce } from '../../../draw/scene/input/partitions.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { anchorOf } from '../../../views/ui/on-screen.ts';
 import { useHasHold, useScenario, useSession } from '../../document/session/session.ts';

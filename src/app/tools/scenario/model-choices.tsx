@@ -5,7 +5,7 @@ import { DropdownMenu } from 'radix-ui';
 import * as strings from '#strings/system-model.ts';
 import { boundedFrom } from '../../../core/scenario/validate/check-model.ts';
 import type { Scenario } from '../../../core/sim/scenario.ts';
-import { faultLabels } from '../../../draw/timeline/fault-label.ts';
+import { faultLabels } from '../../../draw/timeline/faults/fault-label.ts';
 import { type Edit, setModel } from '../../../store/edits.ts';
 import { setTransport, withoutGst } from '../../../store/setting-edits.ts';
 import { excludedFault } from '../../../story/excluded-fault.ts';

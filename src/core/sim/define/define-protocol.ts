@@ -32,7 +32,7 @@ type PassThrough = Pick<
   | 'scene'
   | 'sceneCaption'
   | 'heldCaption'
-  | 'marks'
+  | 'stepLabels'
   | 'periods'
   | 'cut'
   | 'names'

@@ -9,7 +9,7 @@ import { send, step } from './effects.ts';
 export interface MessageSpec<Payload extends Json = Json> {
   /** A short label for figures. Defaults to the type, split into words. */
   readonly title: string | undefined;
-  readonly form: 'request' | 'reply';
+  readonly direction: 'request' | 'reply';
   readonly tone: Tone;
   /** A label that includes the payload, e.g. `append 5`. */
   caption(payload: Payload): string;
@@ -21,8 +21,8 @@ type MessageOptions<Payload extends Json> = Partial<MessageSpec<Payload>> & { re
 
 /** A message that carries `Payload`. */
 export function message<Payload extends Json>({ reply, ...spec }: MessageOptions<Payload> = {}): MessageSpec<Payload> {
-  const form = reply === true ? 'reply' : 'request';
-  return { title: undefined, form, tone: 'neutral', caption: () => '', routine: () => false, ...spec };
+  const direction = reply === true ? 'reply' : 'request';
+  return { title: undefined, direction, tone: 'neutral', caption: () => '', routine: () => false, ...spec };
 }
 
 // biome-ignore lint/suspicious/noExplicitAny: each message has its own payload, and functions take it
@@ -69,7 +69,12 @@ export function stepperOf<Steps extends StepSpecs>(
 }
 
 export function messageKinds(messages: MessageSpecs): readonly MessageKind[] {
-  return Object.entries(messages).map(([type, { title = inWords(type), form, tone }]) => ({ type, title, form, tone }));
+  return Object.entries(messages).map(([type, { title = inWords(type), direction, tone }]) => ({
+    type,
+    title,
+    direction,
+    tone,
+  }));
 }
 
 /** `AppendEntries` → `Append entries`. */

@@ -48,7 +48,7 @@ export interface ProtocolPresentation {
   /** The words on a message in the scene and the timeline, where its `caption` would not match what the cards show. */
   sceneCaption?(send: EventId, run: RunSoFar): string | undefined;
   /** By the name of a step: what the timeline writes on the lane where it happens. */
-  readonly marks?: Readonly<Record<string, (detail: never) => LaneMark>>;
+  readonly stepLabels?: Readonly<Record<string, (detail: never) => StepLabel>>;
   /** Reads the periods that the timeline draws at the lanes. */
   readonly periods?: (scenario: Pick<Scenario, 'processes' | 'duration' | 'rules'>) => Scan<readonly LanePeriod[]>;
   /** The steps that the timeline joins to a cut. */
@@ -121,7 +121,7 @@ export type EpochBand =
   | { readonly role: string }
   | { readonly step: string; readonly read: (detail: never) => { readonly epoch: number; readonly words: string } };
 
-export interface LaneMark {
+export interface StepLabel {
   readonly text: string;
   readonly tone: Tone;
 }
@@ -179,7 +179,7 @@ export interface MessageKind {
   readonly type: string;
   /** Short label in figures, e.g. `Append`. */
   readonly title: string;
-  readonly form: 'request' | 'reply';
+  readonly direction: 'request' | 'reply';
   readonly tone: Tone;
 }
 

@@ -4,7 +4,7 @@
  */
 
 import type { Phases } from './scene-phases.ts';
-import type { Plot } from './scene-plot.ts';
+import type { XyChart } from './scene-xy-chart.ts';
 
 /** Processes are given by id. Ids in its texts are shown as names. */
 export interface Scene {
@@ -16,7 +16,7 @@ export interface Scene {
   readonly crowd?: Crowd | undefined;
   readonly groups?: readonly Group[] | undefined;
   /** Charts in place of the cards, which keep only their names and roles. */
-  readonly plots?: readonly Plot[] | undefined;
+  readonly plots?: readonly XyChart[] | undefined;
   readonly pointers?: readonly Pointer[] | undefined;
   readonly phases?: Phases | undefined;
   /** The sentence above the figure. Defaults to the text of the current moment. */
@@ -87,11 +87,11 @@ export interface Crowd {
   readonly curve?: Curve | undefined;
 }
 
-export const LEGEND_MARKS = ['disc', 'arrow', 'under way', 'timer', 'solid', 'dashed'] as const;
+export const LEGEND_ICONS = ['disc', 'arrow', 'under way', 'timer', 'solid', 'dashed'] as const;
 
 export interface LegendEntry {
   readonly label: string;
-  readonly mark?: (typeof LEGEND_MARKS)[number] | undefined;
+  readonly mark?: (typeof LEGEND_ICONS)[number] | undefined;
   readonly tone?: SceneTone | undefined;
 }
 

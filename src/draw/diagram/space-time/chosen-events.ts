@@ -10,9 +10,9 @@ import type { EventId } from '../../../core/sim/trace/trace-event.ts';
 import { leadingRole } from '../../../story/leading-role.ts';
 import { placedMarks } from '../../../story/marks/placed-marks.ts';
 import { isRoutine } from '../../../story/notable.ts';
-import { type Flight, firstFrom } from '../../timeline/endings.ts';
-import { flightsIn } from '../../timeline/flights.ts';
-import { markOf } from '../../timeline/marks.ts';
+import { stepLabelOf } from '../../timeline/labels/step-labels.ts';
+import { type Flight, firstFrom } from '../../timeline/messages/endings.ts';
+import { flightsIn } from '../../timeline/messages/flights.ts';
 import type { DiagramChoices } from './choices.ts';
 
 export const MAX_MESSAGES = 200;
@@ -99,7 +99,7 @@ export function joinedEvents(
 export function stepWords({ trace, protocol }: Simulation, id: EventId, hasSteps: boolean): string | undefined {
   if (trace.kind(id) !== 'step') return own(STATUS_WORDS, trace.kind(id));
   if (!hasSteps || isTransportStep(trace, id)) return undefined;
-  if (trace.word(id) !== 'role' || trace.at(id) === 0) return markOf(trace, protocol, id)?.text;
+  if (trace.word(id) !== 'role' || trace.at(id) === 0) return stepLabelOf(trace, protocol, id)?.text;
   const { role } = trace.extra(id) as { readonly role?: string }; // the detail of a `role` step
   const leading = leadingRole(protocol);
   return role === leading?.id ? leading?.title : undefined;

@@ -7,7 +7,7 @@ import type { EventId } from '../../../core/sim/trace/trace-event.ts';
 import type { Styled, Words } from '../../../story/marks/diagram-labels.ts';
 import type { TimeSpan } from '../../../story/view/time-span.ts';
 import type { Hue } from '../../colors.ts';
-import type { Ending } from '../../timeline/endings.ts';
+import type { Ending } from '../../timeline/messages/endings.ts';
 
 export interface Content {
   readonly lanes: readonly Words[];

@@ -6,7 +6,7 @@ import { boundsOf, padded } from '../../../core/base/geometry.ts';
 import type { TrueTime } from '../../../core/sim/scenario.ts';
 import { type Color, soft } from '../../colors.ts';
 import { type Drawing, layer } from '../../drawing.ts';
-import { drawArrow, drawCross } from '../../scene/marks/arrow.ts';
+import { drawArrow, drawCross } from '../../scene/elements/arrow.ts';
 import { circle, line, rect, type Shape } from '../../shapes.ts';
 import { passesThrough, type Segment, trackThrough, upTo } from '../../track.ts';
 import { arrowHue, hueOf } from './content.ts';

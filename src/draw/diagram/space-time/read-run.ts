@@ -13,8 +13,8 @@ import type { EventId } from '../../../core/sim/trace/trace-event.ts';
 import { asWritten, authored, isBarFrom, isOnArrow, isOnDot, laneWords } from '../../../story/marks/diagram-labels.ts';
 import { placedMarks, remarkTimes } from '../../../story/marks/placed-marks.ts';
 import { withNames } from '../../../story/names.ts';
-import { wordsOfMessage } from '../../scene/messages.ts';
-import { joinMarks } from '../../timeline/marks.ts';
+import { wordsOfMessage } from '../../scene/input/messages.ts';
+import { joinLabels } from '../../timeline/labels/step-labels.ts';
 import type { DiagramChoices } from './choices.ts';
 import { chosenFlights, type Joined, joinedEvents, stepWords } from './chosen-events.ts';
 import type { Arrow, Content, Dot, Remark } from './content.ts';
@@ -88,7 +88,7 @@ function messageWords(run: Simulation, send: EventId, { isBlank }: DiagramChoice
 
 function dotWords(run: Simulation, events: Joined, { hasSteps, isBlank }: DiagramChoices): string {
   const [first = '', ...others] = new Set(events.flatMap((id) => stepWords(run, id, hasSteps && !isBlank) ?? []));
-  return abridged(withNames(run, others.reduce(joinMarks, first)), LONGEST_STEPS);
+  return abridged(withNames(run, others.reduce(joinLabels, first)), LONGEST_STEPS);
 }
 
 /** a to z, then aa, ab and so on. */

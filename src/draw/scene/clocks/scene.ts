@@ -1,21 +1,21 @@
-/** All clocks in one plot: how far each is from true time, and the error that a process allows for. */
+/** All clocks in one chart: how far each is from true time, and the error that a process allows for. */
 import * as strings from '#strings/figures.ts';
 import type { RunSoFar } from '../../../core/sim/protocol/presentation.ts';
 import type { TrueTime } from '../../../core/sim/scenario.ts';
 import type { ProcessState, World } from '../../../core/sim/world.ts';
-import { type Pair, type PlotMark, pageAt, type Scene, seriesColor, tiles, timeAxis } from '../plot/parts.ts';
+import { type Pair, pageAt, type Scene, seriesColor, tiles, timeAxis, type XyElement } from '../xy-chart/parts.ts';
 import { amount, type BandPiece, bandOf, type ClockTrack, partOf, signed } from './clock-track.ts';
 import { courseOf } from './course.ts';
 
-/** Returns a process's error bounds, and marks for its line, from `since` on. */
+/** Returns a process's error bounds, and elements for its line, from `since` on. */
 type Describe = (
   process: ProcessState,
   line: { readonly since: TrueTime; readonly course: ClockTrack['course']; readonly color: string },
-) => { readonly certainty?: ClockTrack['certainty']; readonly marks?: readonly PlotMark[] };
+) => { readonly certainty?: ClockTrack['certainty']; readonly marks?: readonly XyElement[] };
 
 /** The longest visible time window, µs. */
 const SPAN = 60_000_000;
-/** With more clocks than this, the window shrinks and marks have no labels. */
+/** With more clocks than this, the window shrinks and elements have no labels. */
 const FEW = 5;
 /** A smaller jump gets no label, µs. */
 const LEAST_JUMP = 10_000;
@@ -33,7 +33,7 @@ export function clocksScene(world: World, { scenario, trace }: RunSoFar, describ
       return {
         ...track,
         color,
-        marks: [...jumpMarks(track, color), ...marks],
+        marks: [...jumpElements(track, color), ...marks],
         error: track.course.at(-1)?.error ?? 0,
         half: track.certainty.at(-1)?.half,
       };
@@ -48,19 +48,21 @@ export function clocksScene(world: World, { scenario, trace }: RunSoFar, describ
   const errors = clocks.map(({ error }) => error);
   const low = Math.min(...errors);
   const high = Math.max(...errors);
-  const marks: PlotMark[] = [
+  const marks: XyElement[] = [
     ...clocks
       .filter((clock) => !exact.includes(clock))
-      .flatMap(({ process, course, marks: own, color, error }): PlotMark[] => [
+      .flatMap(({ process, course, marks: own, color, error }): XyElement[] => [
         {
           curve: course.map((point) => [point.at, point.error]),
           color,
           label: `${process}: ${signed(error)}`,
           side: 'right',
         },
-        ...own.map((mark) => (clocks.length > FEW ? { ...mark, label: undefined } : mark)),
+        ...own.map((element) => (clocks.length > FEW ? { ...element, label: undefined } : element)),
       ]),
-    ...banded.flatMap((clock) => bandMarks(clock, clock.color, strings.band(clock.process, amount(clock.half ?? 0)))),
+    ...banded.flatMap((clock) =>
+      bandElements(clock, clock.color, strings.band(clock.process, amount(clock.half ?? 0))),
+    ),
     { rule: 'y', at: 0, label: truth, side: 'right' },
   ];
   if (low < 0 && high > 0 && worst !== undefined && missing.length === 0)
@@ -85,7 +87,7 @@ export function clocksScene(world: World, { scenario, trace }: RunSoFar, describ
 }
 
 /** The largest jump in each direction. */
-function jumpMarks({ course }: ClockTrack, color: string): readonly PlotMark[] {
+function jumpElements({ course }: ClockTrack, color: string): readonly XyElement[] {
   const jumps = course
     .flatMap(({ at, error }, index) => {
       const before = course[index - 1];
@@ -112,7 +114,7 @@ function largestError({ course }: ClockTrack): number {
 }
 
 /** Uses the fault colour where true time is outside the band. */
-function bandMarks(track: ClockTrack, color: string, label: string): readonly PlotMark[] {
+function bandElements(track: ClockTrack, color: string, label: string): readonly XyElement[] {
   const stretches: BandPiece[][] = [];
   for (const piece of bandOf(track)) {
     if (stretches.at(-1)?.[0]?.holds !== piece.holds) stretches.push([]);

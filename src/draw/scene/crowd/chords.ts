@@ -1,9 +1,9 @@
 /** The lines between the discs of a ring. */
 import { between, centreOf, distance, type Point, padded } from '../../../core/base/geometry.ts';
 import { passesThrough } from '../../track.ts';
-import type { FocusArrow } from '../focus-arrows.ts';
-import type { RoutedArrow } from '../marks/focus.ts';
-import type { Ends } from '../marks/lanes.ts';
+import type { RoutedArrow } from '../elements/focus.ts';
+import type { Ends } from '../elements/lanes.ts';
+import type { FocusArrow } from '../input/focus-arrows.ts';
 import { discBox, type Ring, type Seat } from './seats.ts';
 
 const SHARES = Array.from({ length: 13 }, (_, index) => index / 12);
@@ -15,7 +15,7 @@ export const BESIDE_EDGE = 2;
 
 /** The path between the edges of two discs. `lane` bends it left, so that a reply does not cover its request. */
 export function chord(
-  { seats, outline, crossedPlates }: Ring,
+  { seats, outline, crossedTextBlocks }: Ring,
   { from, to }: Ends,
   lane = 0,
 ): readonly Point[] | undefined {
@@ -29,7 +29,7 @@ export function chord(
   const others = seats.filter((seat) => seat !== a && seat !== b);
   const obstacles = [
     ...others.map((seat) => padded(discBox(seat), LEAST.clearance - 0.3 * seat.radius)),
-    ...(crossedPlates > 0 ? [a.plate, b.plate] : []),
+    ...(crossedTextBlocks > 0 ? [a.textBlock, b.textBlock] : []),
   ];
   let points: readonly Point[] = [];
   for (const pull of PULLS.slice(isShort ? 2 : 0)) {

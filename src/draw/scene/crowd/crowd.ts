@@ -5,33 +5,33 @@ import { type Box, boundsOf, padded } from '../../../core/base/geometry.ts';
 import type { LegendEntry } from '../../../core/sim/protocol/scene.ts';
 import { withNames } from '../../../story/names.ts';
 import { line, path, rounded, type Shape } from '../../shapes.ts';
-import type { CardContent } from '../content.ts';
+import type { Board } from '../elements/arrow.ts';
+import type { DrawnCard } from '../elements/card.ts';
+import { closeUp } from '../elements/close-up.ts';
+import { emphasisOf, withEmphasis } from '../elements/emphasis.ts';
+import { drawFocus } from '../elements/focus.ts';
+import { drawGroups } from '../elements/groups.ts';
+import { initialOccupied } from '../elements/labels.ts';
+import type { Ends } from '../elements/lanes.ts';
+import { type DrawnLink, drawLinks, drawPointers, underArrows } from '../elements/links.ts';
+import { isSlide, omitsHealthyLinks, presenceOf } from '../elements/presence.ts';
+import { drawFlights } from '../elements/travelling.ts';
+import { drawWalls, type WallBoard } from '../elements/walls.ts';
+import type { CardContent } from '../input/content.ts';
+import { areEndsShown, otherMessages, type SceneInput } from '../input/scene-input.ts';
 import type { Route } from '../layout/arrangement.ts';
 import { narrowestCell } from '../logs/cell.ts';
-import type { Board } from '../marks/arrow.ts';
-import type { CardMark } from '../marks/card.ts';
-import { closeUp } from '../marks/close-up.ts';
-import { emphasisOf, withEmphasis } from '../marks/emphasis.ts';
-import { drawFocus } from '../marks/focus.ts';
-import { drawGroups } from '../marks/groups.ts';
-import { initialOccupied } from '../marks/labels.ts';
-import type { Ends } from '../marks/lanes.ts';
-import { drawLinks, drawPointers, type LinkMark, underArrows } from '../marks/links.ts';
-import { isSlide, omitsHealthyLinks, presenceOf } from '../marks/presence.ts';
-import { drawFlights } from '../marks/travelling.ts';
-import { drawWalls, type WallBoard } from '../marks/walls.ts';
+import { addPair, largestIn, layoutNeeds, pairKey, type SpaceNeeds } from '../needs/space-needs.ts';
 import { emptyPicture, type Form, type Picture } from '../picture.ts';
-import { addPair, baseOf, largestIn, pairKey, type Room } from '../room.ts';
-import { areEndsShown, otherMessages, type Still } from '../still.ts';
 import { alongChords, BESIDE_EDGE, chord } from './chords.ts';
 import { drawCurve } from './curve.ts';
 import { drawDisc, radiusFor } from './disc.ts';
 import { type CrowdLayout, type CrowdMeasures, hidesLinks, layOutCrowd, rowsElsewhere } from './layout.ts';
 import { drawLegend } from './legend.ts';
 import { cellsOf, drawLogTable } from './log-table.ts';
-import { drawPlate, type Plate } from './plate.ts';
 import { refitCrowd } from './refit.ts';
 import { seatBoxes } from './seats.ts';
+import { drawTextBlock, type TextBlock } from './text-block.ts';
 
 const EDGE = { stroke: 'muted', strokeWidth: 8, opacity: 0.2 } as const;
 /** For an edge whose fault is shown by a wall or a lost message. */
@@ -53,27 +53,27 @@ export const CROWD: Form = {
       curveSteps: Math.max(4, (crowd?.curve?.values.length ?? 0) - 1),
     };
   },
-  arrange(room, size, places) {
-    const base = layOutCrowd(baseOf(room), size);
+  arrange(needs, size, places) {
+    const base = layOutCrowd(layoutNeeds(needs), size);
     const empty = emptyPicture(size, base.scale);
-    const layout = refitCrowd(base, room, places, empty.frame);
+    const layout = refitCrowd(base, needs, places, empty.frame);
     const boxes = new Map(layout.seats.map((seat) => [seat.id, boundsOf(seatBoxes(seat))]));
-    const routes = routesOf(room, layout);
-    const board: Board = { room, routes, boxes, cards: new Map(), frame: empty.frame, scale: empty.scale };
+    const routes = routesOf(needs, layout);
+    const board: Board = { needs, routes, boxes, cards: new Map(), frame: empty.frame, scale: empty.scale };
     const cards = new Map(
       layout.seats.map((seat) => [seat.id, { reserved: boundsOf(seatBoxes(seat)), parts: seatBoxes(seat) }]),
     );
     // Walls are cached for each map of cards, so a map must outlive a frame.
     const subsets = new Map<string, typeof cards>();
-    const cardsOf = (only: Still['only']) => {
+    const cardsOf = (only: SceneInput['only']) => {
       if (only === undefined) return cards;
       const subset = subsets.get(only.join()) ?? new Map([...cards].filter(([id]) => only.includes(id)));
       subsets.set(only.join(), subset);
       return subset.size > 0 ? subset : cards;
     };
-    return (still) => {
-      const shown = cardsOf(still.only);
-      const near = isCloseUp(still) ? [...shown.values()].map(({ reserved }) => reserved) : [];
+    return (input) => {
+      const shown = cardsOf(input.only);
+      const near = isCloseUp(input) ? [...shown.values()].map(({ reserved }) => reserved) : [];
       const framing = closeUp(empty, near);
       const forWalls = { cards: shown, routes, boxes: new Map(), frame: padded(layout.area, -4) };
       return {
@@ -81,78 +81,78 @@ export const CROWD: Form = {
         ...framing,
         showsState: true,
         movable: [...cards.keys()],
-        ...drawCrowd(still, layout, { ...board, ...framing }, forWalls),
+        ...drawCrowd(input, layout, { ...board, ...framing }, forWalls),
       };
     };
   },
 };
 
 /** One or two processes are shown without the ring, the curve and the legend. */
-function isCloseUp({ only }: Still): boolean {
+function isCloseUp({ only }: SceneInput): boolean {
   return only !== undefined && only.length <= 2;
 }
 
 function drawCrowd(
-  still: Still,
+  input: SceneInput,
   layout: CrowdLayout,
   board: Board,
   forWalls: WallBoard,
 ): Pick<Picture, 'ground' | 'sides' | 'links' | 'showsLinks' | 'pointers' | 'cards' | 'labels' | 'focus' | 'flights'> {
-  const { run, world, content } = still;
-  const idle = content.cards.filter((card) => presenceOf(card, still, board.room) !== 'full').map(({ id }) => id);
-  const isOmitted = (id: string) => still.standsAlone && idle.includes(id);
-  const isDrawn = (ends: Ends) => areEndsShown(still, ends) && ![ends.from, ends.to].some(isOmitted);
-  const members = drawMembers(still, layout, board.room).filter(({ disc }) => !isOmitted(disc.content.id));
+  const { run, world, content } = input;
+  const idle = content.cards.filter((card) => presenceOf(card, input, board.needs) !== 'full').map(({ id }) => id);
+  const isOmitted = (id: string) => input.standsAlone && idle.includes(id);
+  const isDrawn = (ends: Ends) => areEndsShown(input, ends) && ![ends.from, ends.to].some(isOmitted);
+  const members = drawMembers(input, layout, board.needs).filter(({ disc }) => !isOmitted(disc.content.id));
   const servers = members.map(({ disc }) => disc.content).filter(({ id }) => run.scenario.processes.includes(id));
-  const cellWidth = largestIn<CrowdMeasures>(board.room)('cellWidth');
-  const logs = layout.logs && !isCloseUp(still) ? drawLogTable(content, servers, cellWidth, layout.logs) : undefined;
-  const cards = members.map(({ disc, plate }) => ({
+  const cellWidth = largestIn<CrowdMeasures>(board.needs)('cellWidth');
+  const logs = layout.logs && !isCloseUp(input) ? drawLogTable(content, servers, cellWidth, layout.logs) : undefined;
+  const cards = members.map(({ disc, textBlock }) => ({
     ...disc,
-    plate: plate.shapes,
-    rows: [...disc.rows, ...plate.rows, ...(logs?.rows.get(disc.content.id) ?? [])],
+    textBlock: textBlock.shapes,
+    rows: [...disc.rows, ...textBlock.rows, ...(logs?.rows.get(disc.content.id) ?? [])],
   }));
   const occupied = initialOccupied(
     board.frame,
-    members.flatMap(({ disc, plate }) => [disc.box, ...plate.boxes]),
+    members.flatMap(({ disc, textBlock }) => [disc.box, ...textBlock.boxes]),
   );
   occupied.labels.push(layout.legend, ...[layout.curve ?? [], (logs && layout.logs) ?? []].flat());
   const groups = drawGroups(
-    content.groups.filter(({ of }) => of.every((id) => still.only?.includes(id) !== false)),
+    content.groups.filter(({ of }) => of.every((id) => input.only?.includes(id) !== false)),
     board,
     occupied,
   );
-  const walls = drawWalls(still, forWalls, occupied);
-  const hasEdges = board.room.scene.crowd?.links !== undefined;
+  const walls = drawWalls(input, forWalls, occupied);
+  const hasEdges = board.needs.scene.crowd?.links !== undefined;
   // Labels keep off the edges where they can.
   if (hasEdges) occupied.arrows.push(...[...board.routes.values()].map(({ waypoints }) => waypoints));
-  const focus = drawFocus(alongChords(layout, still.focus.filter(isDrawn), hasEdges), occupied);
+  const focus = drawFocus(alongChords(layout, input.focus.filter(isDrawn), hasEdges), occupied);
   const pointers = drawPointers(content.pointers.filter(isDrawn), board, occupied);
-  const isBare = hidesLinks(board.room);
-  const links = drawLinks(run, world, board, isSlide(still) ? occupied : { ...occupied, arrows: [] }, focus)
+  const isBare = hidesLinks(board.needs);
+  const links = drawLinks(run, world, board, isSlide(input) ? occupied : { ...occupied, arrows: [] }, focus)
     .filter(isDrawn)
     .map((link) => (isBare && link.fault === '' ? { ...link, shapes: [] } : link));
-  const isPausedBetween = still.upcoming === undefined && still.moment?.at !== world.at;
+  const isPausedBetween = input.upcoming === undefined && input.moment?.at !== world.at;
   return {
     ground: [
-      ...(content.scene.crowd?.ring && !isCloseUp(still) ? [drawEllipse(layout.outline)] : []),
+      ...(content.scene.crowd?.ring && !isCloseUp(input) ? [drawEllipse(layout.outline)] : []),
       ...groups.ground,
       ...walls.ground,
     ],
     sides: walls.sides,
     showsLinks: !isBare,
-    links: underArrows(links, focus).map((link) => shownLink(link, still, board.room)),
+    links: underArrows(links, focus).map((link) => shownLink(link, input, board.needs)),
     pointers: pointers.arrows,
     cards,
     labels: [
-      ...members.flatMap(({ plate }) => plate.shapes),
+      ...members.flatMap(({ textBlock }) => textBlock.shapes),
       ...[groups, pointers].flatMap(({ labels }) => labels),
       ...walls.drawLabels(),
       ...(logs?.shapes ?? []),
-      ...(isCloseUp(still) ? [] : drawAside(still, layout, board.room, cards)),
+      ...(isCloseUp(input) ? [] : drawAside(input, layout, board.needs, cards)),
     ],
     focus,
     flights: drawFlights(
-      otherMessages(still).filter(isDrawn),
+      otherMessages(input).filter(isDrawn),
       (ends) => chord(layout, ends, hasEdges ? BESIDE_EDGE : Number(world.isHeld)),
       occupied,
       isPausedBetween,
@@ -161,8 +161,8 @@ function drawCrowd(
 }
 
 /** The edges of a graph are part of the subject, so they stay under arrows and in exports. */
-function shownLink(link: LinkMark, still: Still, room: Room): LinkMark {
-  const edges = room.scene.crowd?.links;
+function shownLink(link: DrawnLink, input: SceneInput, needs: SpaceNeeds): DrawnLink {
+  const edges = needs.scene.crowd?.links;
   const isEdge = edges?.some(({ from, to }) => pairKey(from, to) === pairKey(link.from, link.to));
   const isHealthy = link.fault === '';
   if (isEdge) {
@@ -176,20 +176,20 @@ function shownLink(link: LinkMark, still: Still, room: Room): LinkMark {
   }
   if (!isHealthy) return link;
   if (edges) return { ...link, isSeen: false, shapes: [] };
-  return omitsHealthyLinks(still) || room.isOfOneMoment ? { ...link, shapes: [] } : link;
+  return omitsHealthyLinks(input) || needs.isOfOneMoment ? { ...link, shapes: [] } : link;
 }
 
 function drawMembers(
-  still: Still,
+  input: SceneInput,
   { seats, detail, logs }: CrowdLayout,
-  room: Room,
-): readonly { readonly disc: CardMark; readonly plate: Plate }[] {
-  const { content, before, world, only, hidesNotes } = still;
+  needs: SpaceNeeds,
+): readonly { readonly disc: DrawnCard; readonly textBlock: TextBlock }[] {
+  const { content, before, world, only, hidesNotes } = input;
   const { badge = false, timers = [] } = content.scene.crowd ?? {};
   // A single picture of an exchange is not about waiting.
   const hidesTimers =
-    room.isOfOneMoment &&
-    still.focus.some(({ weight, fate, message }) => weight === 'key' && fate === 'arrived' && !message?.isRoutine);
+    needs.isOfOneMoment &&
+    input.focus.some(({ weight, fate, message }) => weight === 'key' && fate === 'arrived' && !message?.isRoutine);
   return content.cards.flatMap((given, lane) => {
     const seat = seats.find(({ id }) => id === given.id);
     if (seat === undefined || only?.includes(seat.id) === false) return [];
@@ -200,24 +200,24 @@ function drawMembers(
       world.isHeld || hidesTimers || seat.isClient
         ? undefined
         : world.processes[lane]?.timers.find(({ name }) => timers.includes(name));
-    const emphasis = emphasisOf(given, still, presenceOf(given, still, room));
+    const emphasis = emphasisOf(given, input, presenceOf(given, input, needs));
     const disc = drawDisc(card, seat, { emphasis, hasBadge, hasSmallDisc: detail.hasSmallDisc, timer });
-    const plate = drawPlate(
+    const textBlock = drawTextBlock(
       card,
       before?.cards[lane],
       seat,
-      rowsElsewhere(room, present(room.cards.get(seat.id), 'card'), logs),
+      rowsElsewhere(needs, present(needs.cards.get(seat.id), 'card'), logs),
     );
-    return [{ disc, plate: { ...plate, shapes: withEmphasis(plate.shapes, emphasis) } }];
+    return [{ disc, textBlock: { ...textBlock, shapes: withEmphasis(textBlock.shapes, emphasis) } }];
   });
 }
 
-/** Draws the curve and the legend. The legend lists only marks that are visible. */
+/** Draws the curve and the legend. The legend lists only symbols that are visible. */
 function drawAside(
-  { content, focus, upcoming }: Still,
+  { content, focus, upcoming }: SceneInput,
   layout: CrowdLayout,
-  room: Room,
-  cards: readonly CardMark[],
+  needs: SpaceNeeds,
+  cards: readonly DrawnCard[],
 ): readonly Shape[] {
   const { curve, legend = [] } = content.scene.crowd ?? {};
   const say = (words: string) => withNames(content.named, words);
@@ -233,10 +233,10 @@ function drawAside(
     solid: styles.includes('solid'),
     dashed: styles.includes('dashed') || (upcoming !== undefined && styles.length > 0),
   };
-  const isInView = ({ mark = 'disc' }: LegendEntry) => inView[mark];
+  const isInView = ({ mark: icon = 'disc' }: LegendEntry) => inView[icon];
   return [
     ...(curve && layout.curve
-      ? drawCurve({ ...curve, title: say(curve.title) }, largestIn<CrowdMeasures>(room)('curveSteps'), layout.curve)
+      ? drawCurve({ ...curve, title: say(curve.title) }, largestIn<CrowdMeasures>(needs)('curveSteps'), layout.curve)
       : []),
     ...drawLegend(
       legend.filter(isInView).map((entry) => ({ ...entry, label: say(entry.label) })),
@@ -245,11 +245,11 @@ function drawAside(
   ];
 }
 
-function routesOf(room: Room, layout: CrowdLayout): ReadonlyMap<string, Route> {
-  const pairs = new Map(room.pairs);
-  const edges = room.scene.crowd?.links;
+function routesOf(needs: SpaceNeeds, layout: CrowdLayout): ReadonlyMap<string, Route> {
+  const pairs = new Map(needs.pairs);
+  const edges = needs.scene.crowd?.links;
   for (const { from, to } of edges ?? []) addPair(pairs, from, to, 0);
-  const linked = edges || hidesLinks(room) ? [] : layout.seats.filter(({ isClient }) => !isClient);
+  const linked = edges || hidesLinks(needs) ? [] : layout.seats.filter(({ isClient }) => !isClient);
   for (const a of linked) for (const b of linked) addPair(pairs, a.id, b.id, 0);
   return new Map(
     [...pairs]

@@ -5,9 +5,9 @@ import type { TimerState } from '../../../core/sim/world.ts';
 import { type Color, type Hue, soft } from '../../colors.ts';
 import { type Paint, rect, text } from '../../shapes.ts';
 import { FONTS, type Font, fitted, textWidth } from '../../text.ts';
-import type { CardContent } from '../content.ts';
-import type { CardMark } from '../marks/card.ts';
-import { type Emphasis, outlineOf, withEmphasis } from '../marks/emphasis.ts';
+import type { DrawnCard } from '../elements/card.ts';
+import { type Emphasis, outlineOf, withEmphasis } from '../elements/emphasis.ts';
+import type { CardContent } from '../input/content.ts';
 import { discBox, type Seat } from './seats.ts';
 
 /** The margin around each disc, for a timer arc or halo. */
@@ -52,7 +52,7 @@ export function drawDisc(
   content: CardContent,
   seat: Seat,
   { hasBadge, hasSmallDisc, timer, emphasis }: DiscOptions,
-): CardMark {
+): DrawnCard {
   const { fault, role } = content;
   const isDown = fault === 'crashed' || fault === 'paused';
   const hue = isDown ? 'fault' : (content.color ?? content.hue);

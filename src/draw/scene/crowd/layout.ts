@@ -1,16 +1,16 @@
 /**
  * Divides the box among ring, curve, logs and legend, and chooses the scale and how much each process shows. A process is a
- * disc with a plate: the block of text beside it.
+ * disc with a text block beside it.
  */
 
 import { type Box, padded, type Size } from '../../../core/base/geometry.ts';
 import { leastScale } from '../layout/arrangement.ts';
-import { type CardRoom, enlargement, largestIn, type Room } from '../room.ts';
+import { type CardNeeds, enlargement, largestIn, type SpaceNeeds } from '../needs/space-needs.ts';
 import { DISC_MARGIN } from './disc.ts';
 import { legendHeight } from './legend.ts';
 import { LOG_HEIGHT, logRowOf } from './log-table.ts';
-import { type Detail, plateSize } from './plate.ts';
 import { type Member, type Ring, seatRing } from './seats.ts';
+import { type Detail, textBlockSize } from './text-block.ts';
 
 export interface CrowdLayout extends Ring {
   readonly scale: number;
@@ -52,45 +52,45 @@ const SMALL_DISC_RADIUS = 16;
 /** In px². A box with four times this area is drawn at scale 2 at most, so that text stays in proportion. */
 const AREA_AT_SCALE_1 = 320_000;
 
-export function layOutCrowd(room: Room, size: Size): CrowdLayout {
+export function layOutCrowd(needs: SpaceNeeds, size: Size): CrowdLayout {
   const minScale = leastScale(size);
-  const maxScale = Math.max(minScale, Math.sqrt((size.width * size.height) / AREA_AT_SCALE_1) * enlargement(room));
+  const maxScale = Math.max(minScale, Math.sqrt((size.width * size.height) / AREA_AT_SCALE_1) * enlargement(needs));
   const scales = [...new Set([1, 0.75, 0.5, 0.25, 0].map((share) => minScale + share * (maxScale - minScale)))];
-  const { length } = ringMembers(room);
+  const { length } = ringMembers(needs);
   // In a small crowd, arrows between neighbours need space for their labels.
   const preferredGap = length > 10 ? 14 : length > 6 ? 34 : 70;
-  // A badge is worth more than a plate.
-  const details = room.scene.crowd?.badge
+  // A badge is worth more than a text block.
+  const details = needs.scene.crowd?.badge
     ? DETAILS.toSpliced(-2, 0, { lines: 0, hasNotes: false, hasSmallDisc: false })
     : DETAILS;
   for (const detail of details)
     for (const scale of scales) {
-      const layout = layOut(room, size, scale, detail);
+      const layout = layOut(needs, size, scale, detail);
       // At the smallest scale, accept a tight ring before dropping more detail.
       if (
         scale === minScale
           ? layout.gap >= preferredGap / 2
           : layout.gap >= Math.max(preferredGap, layout.logs ? LOGS.ringGap : 0) &&
-            (layout.crossedPlates === 0 || !hidesLinks(room))
+            (layout.crossedTextBlocks === 0 || !hidesLinks(needs))
       )
         return layout;
     }
   // Nothing fits with readable text, so shrink until the discs no longer overlap.
   for (let scale = minScale; ; scale *= 0.85) {
-    const layout = layOut(room, size, scale, { lines: 0, hasNotes: false, hasSmallDisc: true });
+    const layout = layOut(needs, size, scale, { lines: 0, hasNotes: false, hasSmallDisc: true });
     if (layout.gap >= 0 || scale < 0.1) return layout;
   }
 }
 
-export function hidesLinks(room: Room): boolean {
-  if (room.scene.crowd?.links) return false;
+export function hidesLinks(needs: SpaceNeeds): boolean {
+  if (needs.scene.crowd?.links) return false;
   return (
-    room.scene.crowd?.ring === true || ringMembers(room).filter(([, card]) => !card.isClient).length > MAX_WITH_LINKS
+    needs.scene.crowd?.ring === true || ringMembers(needs).filter(([, card]) => !card.isClient).length > MAX_WITH_LINKS
   );
 }
 
 /** In the order of the ring, without idle clients. */
-function ringMembers({ scene, cards }: Room): readonly (readonly [id: string, card: CardRoom])[] {
+function ringMembers({ scene, cards }: SpaceNeeds): readonly (readonly [id: string, card: CardNeeds])[] {
   const order = [...(scene.crowd?.order ?? []), ...cards.keys()];
   return [...cards]
     .filter(([, card]) => card.isRelevant || !card.isClient)
@@ -99,17 +99,17 @@ function ringMembers({ scene, cards }: Room): readonly (readonly [id: string, ca
     );
 }
 
-function layOut(room: Room, size: Size, scale: number, detail: Detail): CrowdLayout {
+function layOut(needs: SpaceNeeds, size: Size, scale: number, detail: Detail): CrowdLayout {
   const inner = padded({ x: 0, y: 0, width: size.width / scale, height: size.height / scale }, -MARGIN);
-  const { ring, curve, logs, legend } = divide(inner, room);
-  const largest = largestIn<CrowdMeasures>(room);
-  const members = ringMembers(room).map(([id, card]): Member => {
+  const { ring, curve, logs, legend } = divide(inner, needs);
+  const largest = largestIn<CrowdMeasures>(needs);
+  const members = ringMembers(needs).map(([id, card]): Member => {
     const radius = detail.hasSmallDisc ? SMALL_DISC_RADIUS : largest(card.isClient ? 'clientRadius' : 'processRadius');
-    const plate = plateSize(card, rowsElsewhere(room, card, logs), detail, size.width < size.height);
-    return { id, isClient: card.isClient, radius: radius + DISC_MARGIN, plate };
+    const textBlock = textBlockSize(card, rowsElsewhere(needs, card, logs), detail, size.width < size.height);
+    return { id, isClient: card.isClient, radius: radius + DISC_MARGIN, textBlock };
   });
   return {
-    ...seatRing(members, padded(ring, room.groupDepth > 0 ? -GROUP_MARGIN : 0), hidesLinks(room)),
+    ...seatRing(members, padded(ring, needs.groupDepth > 0 ? -GROUP_MARGIN : 0), hidesLinks(needs)),
     scale,
     detail,
     curve,
@@ -119,16 +119,16 @@ function layOut(room: Room, size: Size, scale: number, detail: Detail): CrowdLay
   };
 }
 
-/** The rows of a process that are not on its plate: the badge, and the log. */
-export function rowsElsewhere({ scene }: Room, card: CardRoom, logs: Box | undefined): readonly number[] {
+/** The rows of a process that are not on its text block: the badge, and the log. */
+export function rowsElsewhere({ scene }: SpaceNeeds, card: CardNeeds, logs: Box | undefined): readonly number[] {
   return [scene.crowd?.badge && !card.isClient ? 0 : -1, logs ? logRowOf(scene, card) : -1];
 }
 
 /** The logs have their room from the start, unless the box is too low for a row each. */
-function divide(box: Box, room: Room): Pick<CrowdLayout, 'curve' | 'logs' | 'legend'> & { readonly ring: Box } {
-  const parts = withCurve(box, room);
+function divide(box: Box, needs: SpaceNeeds): Pick<CrowdLayout, 'curve' | 'logs' | 'legend'> & { readonly ring: Box } {
+  const parts = withCurve(box, needs);
   const { ring } = parts;
-  const count = [...room.cards.values()].filter((card) => logRowOf(room.scene, card) >= 0).length;
+  const count = [...needs.cards.values()].filter((card) => logRowOf(needs.scene, card) >= 0).length;
   const height = (count + 1) * LOG_HEIGHT.least;
   const isBeside = box.width > Math.max(LOGS.besideFromWidth, CURVE.besideFromRatio * box.height);
   if (count === 0 || height > ring.height * (isBeside ? 1 : LOGS.heightShare)) return { ...parts, logs: undefined };
@@ -144,7 +144,7 @@ function divide(box: Box, room: Room): Pick<CrowdLayout, 'curve' | 'logs' | 'leg
   };
 }
 
-function withCurve(box: Box, { scene }: Room): Pick<CrowdLayout, 'curve' | 'legend'> & { readonly ring: Box } {
+function withCurve(box: Box, { scene }: SpaceNeeds): Pick<CrowdLayout, 'curve' | 'legend'> & { readonly ring: Box } {
   const { curve, legend: entries = [] } = scene.crowd ?? {};
   if (curve !== undefined && box.width > CURVE.besideFromRatio * box.height) {
     const width = CURVE.widthShare * box.width;

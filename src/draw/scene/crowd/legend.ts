@@ -4,12 +4,12 @@ import type { LegendEntry } from '../../../core/sim/protocol/scene.ts';
 import { TONE_HUES } from '../../colors.ts';
 import { circle, path, rect, type Shape, text } from '../../shapes.ts';
 import { FONTS, fitted, textWidth } from '../../text.ts';
-import { drawArrow } from '../marks/arrow.ts';
-import { timerPath } from '../marks/timer.ts';
+import { drawArrow } from '../elements/arrow.ts';
+import { timerPath } from '../elements/timer.ts';
 import { discPaint } from './disc.ts';
 
 const LINE = 24;
-const MARK = 26;
+const ICON_WIDTH = 26;
 const GAP = 16;
 
 export function legendHeight(entries: readonly LegendEntry[], width: number): number {
@@ -21,14 +21,14 @@ export function drawLegend(entries: readonly LegendEntry[], box: Box): readonly 
   return entries.flatMap((entry, index) => {
     const x = box.x + sum(columns.slice(0, index % columns.length));
     const y = box.y + 6 + LINE * (Math.floor(index / columns.length) + 0.5);
-    const label = fitted(entry.label, FONTS.label, box.width - MARK);
-    return [...drawMark(entry, { x: x + 11, y }), text(label, { x: x + MARK, y }, FONTS.label, 'muted')];
+    const label = fitted(entry.label, FONTS.label, box.width - ICON_WIDTH);
+    return [...drawIcon(entry, { x: x + 11, y }), text(label, { x: x + ICON_WIDTH, y }, FONTS.label, 'muted')];
   });
 }
 
 /** Returns the column widths. */
 function columnsOf(entries: readonly LegendEntry[], width: number): readonly number[] {
-  const widths = entries.map(({ label }) => MARK + textWidth(label, FONTS.label) + GAP);
+  const widths = entries.map(({ label }) => ICON_WIDTH + textWidth(label, FONTS.label) + GAP);
   for (let lines = 1; ; lines += 1) {
     const length = Math.ceil(entries.length / lines);
     const columns = Array.from({ length }, (_, column) =>
@@ -42,22 +42,22 @@ function sum(values: readonly number[]): number {
   return values.reduce((total, one) => total + one, 0);
 }
 
-function drawMark({ mark = 'disc', tone = 'neutral' }: LegendEntry, at: Point): readonly Shape[] {
+function drawIcon({ mark: icon = 'disc', tone = 'neutral' }: LegendEntry, at: Point): readonly Shape[] {
   const hue = TONE_HUES[tone];
-  if (mark === 'disc') return [circle(at, 8, discPaint(hue))];
-  if (mark === 'arrow' || mark === 'under way')
+  if (icon === 'disc') return [circle(at, 8, discPaint(hue))];
+  if (icon === 'arrow' || icon === 'under way')
     return drawArrow(
       [-10, 13].map((by) => ({ x: at.x + by, y: at.y })),
       hue,
-      { strokeWidth: 1.2, opacity: 0.7, dash: mark === 'arrow' ? undefined : '3 4' },
+      { strokeWidth: 1.2, opacity: 0.7, dash: icon === 'arrow' ? undefined : '3 4' },
     );
-  if (mark === 'timer')
+  if (icon === 'timer')
     return [path(timerPath({ ...at, setAt: 0, dueAt: 10, arc: { radius: 8.5, width: 3 } }, 3), { fill: hue })];
   return [
     rect(
       boxAt(at, { width: 15, height: 15 }),
       4,
-      mark === 'solid' ? { fill: hue, opacity: 0.3 } : { stroke: hue, dash: '3 3' },
+      icon === 'solid' ? { fill: hue, opacity: 0.3 } : { stroke: hue, dash: '3 3' },
     ),
   ];
 }

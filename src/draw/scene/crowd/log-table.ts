@@ -7,14 +7,14 @@ import type { Scene } from '../../../core/sim/protocol/scene.ts';
 import type { ProcessId } from '../../../core/sim/scenario.ts';
 import { type Shape, text } from '../../shapes.ts';
 import { FONTS, fitted, textWidth } from '../../text.ts';
-import type { CardContent, CellContent, Content } from '../content.ts';
+import type { DrawnCard } from '../elements/card.ts';
+import type { CardContent, CellContent, Content } from '../input/content.ts';
 import { drawCell, TALL_CELL } from '../logs/cell.ts';
-import type { CardMark } from '../marks/card.ts';
-import type { CardRoom } from '../room.ts';
+import type { CardNeeds } from '../needs/space-needs.ts';
 
 export interface LogTable {
   readonly shapes: readonly Shape[];
-  readonly rows: ReadonlyMap<ProcessId, CardMark['rows']>;
+  readonly rows: ReadonlyMap<ProcessId, DrawnCard['rows']>;
 }
 
 /** The height of a log, and of the ruler. */
@@ -24,7 +24,7 @@ const CELL_WIDTH = { least: 54, most: 84 };
 const WIDEST_NAME = 84;
 
 /** The index of the row that the table shows, or −1. */
-export function logRowOf({ crowd }: Scene, { isClient, rows }: CardRoom): number {
+export function logRowOf({ crowd }: Scene, { isClient, rows }: CardNeeds): number {
   return crowd?.subscript === undefined || isClient ? -1 : rows.length - 1;
 }
 

@@ -1,4 +1,4 @@
-/** Seats a run's processes on the ring of its base run. Plates give way, and discs stay. */
+/** Seats a run's processes on the ring of its unedited run. Text blocks give way, and discs stay. */
 
 import { present } from '../../../core/base/assert.ts';
 import {
@@ -12,66 +12,66 @@ import {
   type Size,
 } from '../../../core/base/geometry.ts';
 import type { ProcessId } from '../../../core/sim/scenario.ts';
-import type { Places } from '../places.ts';
-import { baseOf, largestIn, type Room } from '../room.ts';
-import { assignSlots, othersThan, type Slots } from '../slots.ts';
+import type { Places } from '../layout/places.ts';
+import { assignBoxes, othersThan, type ProcessBoxes } from '../layout/process-boxes.ts';
+import { largestIn, layoutNeeds, type SpaceNeeds } from '../needs/space-needs.ts';
 import { DISC_MARGIN } from './disc.ts';
 import { type CrowdLayout, type CrowdMeasures, rowsElsewhere } from './layout.ts';
-import { type Detail, plateSize } from './plate.ts';
 import { discBox, type Seat, seatAt } from './seats.ts';
+import { type Detail, textBlockSize } from './text-block.ts';
 
 const NEW_CLIENT_RADIUS = 28;
 /** The box inside the ring, which is left to the links. */
 const INNER_SHARE = 0.75;
 const SIDES = ['left', 'right', 'above', 'below'] as const;
-const NO_PLATE = { width: 0, height: 0 };
+const NO_TEXT_BLOCK = { width: 0, height: 0 };
 
-export function refitCrowd(base: CrowdLayout, room: Room, places: Places, frame: Box): CrowdLayout {
-  const { area, detail, logs, outline } = base;
-  const known = new Map(base.seats.map((seat) => [seat.id, seat]));
-  const laidOut = new Map(base.seats.map((seat) => [seat.id, discBox(seat)]));
-  const discs = assignSlots(laidOut, room, places, {
+export function refitCrowd(unedited: CrowdLayout, needs: SpaceNeeds, places: Places, frame: Box): CrowdLayout {
+  const { area, detail, logs, outline } = unedited;
+  const known = new Map(unedited.seats.map((seat) => [seat.id, seat]));
+  const laidOut = new Map(unedited.seats.map((seat) => [seat.id, discBox(seat)]));
+  const discs = assignBoxes(laidOut, needs, places, {
     frame,
-    fixed: [base.curve ?? [], logs ?? [], base.legend].flat(),
+    fixed: [unedited.curve ?? [], logs ?? [], unedited.legend].flat(),
     avoided: [boxAt(centreOf(outline), { width: INNER_SHARE * outline.width, height: INNER_SHARE * outline.height })],
     sizesOf: () => [{ width: 2 * NEW_CLIENT_RADIUS, height: 2 * NEW_CLIENT_RADIUS }],
   });
-  const plates = new Map(
-    base.seats.flatMap(({ id, plate }) => (discs.get(id) === laidOut.get(id) ? [[id, plate]] : [])),
+  const textBlocks = new Map(
+    unedited.seats.flatMap(({ id, textBlock }) => (discs.get(id) === laidOut.get(id) ? [[id, textBlock]] : [])),
   );
   const seats = [...discs].map(([id, disc]) => {
-    const card = present(room.cards.get(id), 'card');
+    const card = present(needs.cards.get(id), 'card');
     const old = known.get(id);
-    const radius = radiusOf(id, room, base, discs);
-    const taken = [...othersThan(id, discs), ...othersThan(id, plates)];
-    const fits = ({ plate }: Seat) => contains(area, plate) && !taken.some((box) => overlaps(box, plate));
-    const seated = (plate: Size, side: Seat['side']) =>
-      seatAt({ id, isClient: card.isClient, radius, plate }, centreOf(disc), side);
-    const outwards = (side: Seat['side']) => -distance(seated(NO_PLATE, side).plate, centreOf(outline));
+    const radius = radiusOf(id, needs, unedited, discs);
+    const taken = [...othersThan(id, discs), ...othersThan(id, textBlocks)];
+    const fits = ({ textBlock }: Seat) => contains(area, textBlock) && !taken.some((box) => overlaps(box, textBlock));
+    const seated = (textBlock: Size, side: Seat['side']) =>
+      seatAt({ id, isClient: card.isClient, radius, textBlock }, centreOf(disc), side);
+    const outwards = (side: Seat['side']) => -distance(seated(NO_TEXT_BLOCK, side).textBlock, centreOf(outline));
     const sides = SIDES.toSorted((a, b) => outwards(a) - outwards(b));
     const sizeAt = (less: Partial<Detail>) =>
-      plateSize(card, rowsElsewhere(room, card, logs), { ...detail, ...less }, frame.width < frame.height);
+      textBlockSize(card, rowsElsewhere(needs, card, logs), { ...detail, ...less }, frame.width < frame.height);
     const sizes = [sizeAt({}), sizeAt({ hasNotes: false })];
     const seat =
       [
-        ...(old && plates.has(id) ? sizes.map((size) => seated(size, old.side)) : []),
+        ...(old && textBlocks.has(id) ? sizes.map((size) => seated(size, old.side)) : []),
         ...[sizeAt({ hasNotes: false }), sizeAt({ hasNotes: false, lines: 1 })].flatMap((size) =>
           sides.map((side) => seated(size, side)),
         ),
-      ].find(fits) ?? seated(NO_PLATE, 'below');
-    plates.set(id, seat.plate);
+      ].find(fits) ?? seated(NO_TEXT_BLOCK, 'below');
+    textBlocks.set(id, seat.textBlock);
     return seat;
   });
-  return { ...base, seats };
+  return { ...unedited, seats };
 }
 
 /** A disc grows only for a longer name, and only into free space. */
-function radiusOf(id: ProcessId, room: Room, { area, detail }: CrowdLayout, discs: Slots): number {
+function radiusOf(id: ProcessId, needs: SpaceNeeds, { area, detail }: CrowdLayout, discs: ProcessBoxes): number {
   const disc = present(discs.get(id), 'disc');
   const usual = disc.width / 2;
-  const isRenamed = room.cards.get(id)?.name !== baseOf(room).cards.get(id)?.name;
+  const isRenamed = needs.cards.get(id)?.name !== layoutNeeds(needs).cards.get(id)?.name;
   if (!isRenamed || detail.hasSmallDisc) return usual;
-  const wanted = Math.max(usual, largestIn<CrowdMeasures>(room)(`radius ${id}`) + DISC_MARGIN);
+  const wanted = Math.max(usual, largestIn<CrowdMeasures>(needs)(`radius ${id}`) + DISC_MARGIN);
   const box = padded(disc, wanted - usual);
   return contains(area, box) && !othersThan(id, discs).some((other) => overlaps(box, other)) ? wanted : usual;
 }

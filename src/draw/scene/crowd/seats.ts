@@ -1,4 +1,4 @@
-/** Positions a crowd's discs on a ring. Each disc has a plate (its role and rows) outside the ring. */
+/** Positions a crowd's discs on a ring. Each disc has a text block (its role and rows) outside the ring. */
 import { present } from '../../../core/base/assert.ts';
 import { sinCos } from '../../../core/base/elementary.ts';
 import {
@@ -21,11 +21,11 @@ export interface Member {
   readonly isClient: boolean;
   /** Includes the timer's arc. */
   readonly radius: number;
-  readonly plate: Size;
+  readonly textBlock: Size;
 }
 
 export interface Seat extends Member, Point {
-  readonly plate: Box;
+  readonly textBlock: Box;
   readonly side: 'left' | 'right' | 'above' | 'below';
 }
 
@@ -35,18 +35,18 @@ export interface Ring {
   readonly outline: Box;
   /** The shortest distance between two discs; negative if anything overlaps. */
   readonly gap: number;
-  /** The number of plates that a line between neighbours runs through. */
-  readonly crossedPlates: number;
+  /** The number of text blocks that a line between neighbours runs through. */
+  readonly crossedTextBlocks: number;
 }
 
-const PLATE_GAP = 7;
+const TEXT_BLOCK_GAP = 7;
 const MAX_UNTURNED = 5;
-/** Thresholds to try. A plate goes beside its disc if |sin(angle)| exceeds the threshold, else above or below. */
+/** Thresholds to try. A text block goes beside its disc if |sin(angle)| exceeds the threshold, else above or below. */
 const SIDE_LIMITS = [0.1, -1, 0.8, 2];
 /** The ellipse's maximum aspect ratio. With a visible outline it stays almost circular. */
 const WIDEST = { withLine: 1.2, withoutLine: 2.4 };
 
-/** Tries several rotations and plate positions, and returns the ring with the widest gaps. */
+/** Tries several rotations and text block positions, and returns the ring with the widest gaps. */
 export function seatRing(members: readonly Member[], area: Box, hasLine: boolean): Ring {
   const clients = members.filter(({ isClient }) => isClient).length;
   // Clients share one opening in the ring, at the left or at the bottom.
@@ -63,7 +63,7 @@ export function seatRing(members: readonly Member[], area: Box, hasLine: boolean
     const turns = members.map(({ isClient }, index) => start + (index - (isClient ? squeeze : 0)) * step);
     return SIDE_LIMITS.map((limit) => fitRing(members, turns, limit, area, hasLine));
   });
-  const score = ({ gap, crossedPlates }: Ring) => (gap < 0 ? gap : gap / (1 + crossedPlates));
+  const score = ({ gap, crossedTextBlocks }: Ring) => (gap < 0 ? gap : gap / (1 + crossedTextBlocks));
   return rings.reduce((best, ring) => (score(ring) > score(best) + 0.15 * Math.abs(score(best)) ? ring : best));
 }
 
@@ -72,7 +72,7 @@ export function discBox(seat: Seat): Box {
 }
 
 export function seatBoxes(seat: Seat): readonly Box[] {
-  return seat.plate.height === 0 ? [discBox(seat)] : [discBox(seat), seat.plate];
+  return seat.textBlock.height === 0 ? [discBox(seat)] : [discBox(seat), seat.textBlock];
 }
 
 function fitRing(
@@ -107,17 +107,17 @@ function fitRing(
   const centre = { x: centreOf(area).x - offset.x, y: centreOf(area).y - offset.y };
   const seats = around(centre);
   const isCrossed = (seat: Seat, index: number) =>
-    seat.plate.height > 0 &&
-    [index - 1, index + 1].some((at) => crosses(padded(seat.plate, 6), seat, seats.at(at % seats.length) ?? seat));
+    seat.textBlock.height > 0 &&
+    [index - 1, index + 1].some((at) => crosses(padded(seat.textBlock, 6), seat, seats.at(at % seats.length) ?? seat));
   const outline = boxAt(centre, { width: 2 * radiusX, height: 2 * radiusY });
-  return { seats, outline, gap: gapOf(seats), crossedPlates: seats.filter(isCrossed).length };
+  return { seats, outline, gap: gapOf(seats), crossedTextBlocks: seats.filter(isCrossed).length };
 }
 
 export function seatAt(member: Member, at: Point, side: Seat['side']): Seat {
-  const { radius, plate } = member;
-  const x = at.x + (side === 'left' ? -1 : side === 'right' ? 1 : 0) * (radius + PLATE_GAP + plate.width / 2);
-  const y = at.y + (side === 'above' ? -1 : side === 'below' ? 1 : 0) * (radius + 2 + plate.height / 2);
-  return { ...member, x: at.x, y: at.y, side, plate: boxAt({ x, y }, plate) };
+  const { radius, textBlock } = member;
+  const x = at.x + (side === 'left' ? -1 : side === 'right' ? 1 : 0) * (radius + TEXT_BLOCK_GAP + textBlock.width / 2);
+  const y = at.y + (side === 'above' ? -1 : side === 'below' ? 1 : 0) * (radius + 2 + textBlock.height / 2);
+  return { ...member, x: at.x, y: at.y, side, textBlock: boxAt({ x, y }, textBlock) };
 }
 
 function gapOf(seats: readonly Seat[]): number {

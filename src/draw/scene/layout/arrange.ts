@@ -1,16 +1,16 @@
-/** Chooses the most readable arrangement of cards for a figure size. A pure function of `Room` and size. */
+/** Chooses the most readable arrangement of cards for a figure size. A pure function of `SpaceNeeds` and size. */
 
 import { present } from '../../../core/base/assert.ts';
 import { boxAt, centreOf, type Size } from '../../../core/base/geometry.ts';
-import type { CardForm } from '../card-size.ts';
-import { drawFocus } from '../marks/focus.ts';
-import { framesAround } from '../marks/groups.ts';
-import { initialOccupied } from '../marks/labels.ts';
-import { alongRoutes, boardFor } from '../marks/lanes.ts';
-import type { Room } from '../room.ts';
-import { enlargement } from '../room.ts';
+import { drawFocus } from '../elements/focus.ts';
+import { framesAround } from '../elements/groups.ts';
+import { initialOccupied } from '../elements/labels.ts';
+import { alongRoutes, boardFor } from '../elements/lanes.ts';
+import type { SpaceNeeds } from '../needs/space-needs.ts';
+import { enlargement } from '../needs/space-needs.ts';
 import { type Arrangement, LARGEST_SCALE, leastScale, type Placement } from './arrangement.ts';
 import { type Candidate, candidatesOf } from './candidates.ts';
+import type { CardDetail } from './card-size.ts';
 import { detailLevelsOf, spacingsOf } from './detail-levels.ts';
 import { extentOf, innerSize, scaleToFit } from './extent.ts';
 
@@ -29,31 +29,31 @@ const WITH_KEY = { width: 800, height: 440 };
 
 export interface CardArrangement extends Arrangement {
   /** The level of detail that fits. */
-  readonly form: CardForm;
+  readonly detail: CardDetail;
 }
 
-export function arrange(room: Room, figure: Size): CardArrangement {
-  const hasKey = room.marks.length > 0 && figure.width >= WITH_KEY.width && figure.height >= WITH_KEY.height;
+export function arrange(needs: SpaceNeeds, figure: Size): CardArrangement {
+  const hasKey = needs.keyIcons.length > 0 && figure.width >= WITH_KEY.width && figure.height >= WITH_KEY.height;
   const size = { width: figure.width, height: figure.height - (hasKey ? KEY.height : 0) };
   const least = leastScale(figure);
   let best: { readonly arrangement: CardArrangement; readonly score: number } | undefined;
   const canWin = (score: number) => best === undefined || score > best.score;
-  for (const { room: reduced, form, preference } of detailLevelsOf(room))
+  for (const { needs: reduced, detail, preference } of detailLevelsOf(needs))
     for (const [step, spaced] of spacingsOf(reduced).entries()) {
       const spacing = SPACINGS[step] ?? 1;
       if (!canWin(preference * spacing)) break;
-      const ranked = candidatesOf(spaced, form, size, least)
+      const ranked = candidatesOf(spaced, detail, size, least)
         .map((candidate) => {
           const placement = candidate.place();
           const ofCards = scaleOf({ cards: placement.cards, routes: new Map() }, spaced, size);
-          const scale = ofCards < least && form !== 'name' ? 0 : scaleOf(placement, spaced, size);
+          const scale = ofCards < least && detail !== 'name' ? 0 : scaleOf(placement, spaced, size);
           const factor = preference * spacing * candidate.preference * (1 - WRAP_PENALTY * wrappedFraction(placement));
           // If no candidate reaches the minimum text size, the largest text wins.
           return {
             candidate,
             placement,
             scale,
-            score: scale < least ? scale / 1e6 : factor * legibility(scale / least / enlargement(room)),
+            score: scale < least ? scale / 1e6 : factor * legibility(scale / least / enlargement(needs)),
           };
         })
         .sort((a, b) => b.score - a.score)
@@ -62,28 +62,28 @@ export function arrange(room: Room, figure: Size): CardArrangement {
         if (scale === 0 || !canWin(upperBound)) break;
         const arrangement = expandToFill(candidate, placement, spaced, size);
         const score = scale < least ? upperBound : upperBound * clarity(arrangement) * cohesion(arrangement);
-        if (canWin(score)) best = { arrangement: { ...arrangement, form }, score };
+        if (canWin(score)) best = { arrangement: { ...arrangement, detail }, score };
       }
     }
   const { arrangement } = present(best, 'an arrangement');
   return hasKey ? { ...arrangement, key: KEY } : arrangement;
 }
 
-function scaleOf(placement: Placement, room: Room, size: Size): number {
-  return Math.min(LARGEST_SCALE, scaleToFit(extentOf(placement, room), size));
+function scaleOf(placement: Placement, needs: SpaceNeeds, size: Size): number {
+  return Math.min(LARGEST_SCALE, scaleToFit(extentOf(placement, needs), size));
 }
 
 /** Widens the gaps to fill the remaining space. */
-function expandToFill({ place }: Candidate, tight: Placement, room: Room, size: Size): Arrangement {
-  const scale = scaleOf(tight, room, size);
-  const needed = extentOf(tight, room);
+function expandToFill({ place }: Candidate, tight: Placement, needs: SpaceNeeds, size: Size): Arrangement {
+  const scale = scaleOf(tight, needs, size);
+  const needed = extentOf(tight, needs);
   const available = innerSize(size, scale);
   const width = Math.max(0, available.width - needed.width);
   const height = Math.max(0, available.height - needed.height);
   const grown = [1, 0.6].map((share) => place({ width: width * share, height: height * share }));
-  const placement = grown.find((one) => scaleOf(one, room, size) >= scale * 0.995) ?? tight;
-  const frame = boxAt(centreOf(extentOf(placement, room)), { width: size.width / scale, height: size.height / scale });
-  return { ...placement, room, scale, frame };
+  const placement = grown.find((one) => scaleOf(one, needs, size) >= scale * 0.995) ?? tight;
+  const frame = boxAt(centreOf(extentOf(placement, needs)), { width: size.width / scale, height: size.height / scale });
+  return { ...placement, needs, scale, frame };
 }
 
 /** About 1 for text that is large enough. */
@@ -96,29 +96,29 @@ function clarity(arrangement: Arrangement): number {
   const boxes = new Map(
     [...arrangement.cards].map(([id, { box, size }]) => [id, { ...box, height: box.height + size.noteHeight }]),
   );
-  const marks = arrangement.room.focuses.flatMap((focus) =>
+  const arrows = arrangement.needs.focuses.flatMap((focus) =>
     drawFocus(
       alongRoutes(focus, boardFor(arrangement, boxes, focus)),
       initialOccupied(arrangement.frame, [...boxes.values()]),
     ),
   );
-  const lacking = marks.filter(({ lacksWords, arrow }) => lacksWords || arrow.length === 0).length;
-  const costs = marks.filter(({ shapes, lacksWords }) => shapes.length > 0 && !lacksWords).map(({ cost = 0 }) => cost);
+  const lacking = arrows.filter(({ lacksWords, arrow }) => lacksWords || arrow.length === 0).length;
+  const costs = arrows.filter(({ shapes, lacksWords }) => shapes.length > 0 && !lacksWords).map(({ cost = 0 }) => cost);
   const mean = costs.reduce((sum, cost) => sum + cost, 0) / Math.max(1, costs.length);
-  return (lacking === 0 ? 1 : 0.5 - (0.2 * lacking) / marks.length) / (1 + mean / 25 + Math.max(0, ...costs) / 150);
+  return (lacking === 0 ? 1 : 0.5 - (0.2 * lacking) / arrows.length) / (1 + mean / 25 + Math.max(0, ...costs) / 150);
 }
 
 /** Lowers the score of a single picture in which a group's frame falls apart. Over a run, groups change. */
-function cohesion({ room, cards }: Arrangement): number {
+function cohesion({ needs, cards }: Arrangement): number {
   const boxes = new Map([...cards].map(([id, { box }]) => [id, box]));
-  return room.isOfOneMoment && room.scene.groups?.some(({ of }) => framesAround(of, { boxes }).length > 1)
+  return needs.isOfOneMoment && needs.scene.groups?.some(({ of }) => framesAround(of, { boxes }).length > 1)
     ? SPLIT_GROUP
     : 1;
 }
 
 function wrappedFraction({ cards }: Placement): number {
-  const lines = [...cards.values()].flatMap(({ size: { form, head, rows } }) => [
-    form !== 'wide' && head.lines > 1,
+  const lines = [...cards.values()].flatMap(({ size: { detail, head, rows } }) => [
+    detail !== 'wide' && head.lines > 1,
     ...rows.map(({ label }) => label === 'above'),
   ]);
   return lines.filter(Boolean).length / lines.length;

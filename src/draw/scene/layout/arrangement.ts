@@ -3,15 +3,15 @@
 import type { Box, Point, Size } from '../../../core/base/geometry.ts';
 import type { ProcessId } from '../../../core/sim/scenario.ts';
 import { FONTS, textFloor } from '../../text.ts';
-import type { CardSize } from '../card-size.ts';
-import type { PairRoom, Room } from '../room.ts';
+import type { PairNeeds, SpaceNeeds } from '../needs/space-needs.ts';
+import type { CardSize } from './card-size.ts';
 
 export interface Placement {
   readonly cards: ReadonlyMap<ProcessId, PlacedCard>;
   /** By `pairKey`. */
   readonly routes: ReadonlyMap<string, Route>;
   /** The routes of these pairs if there were no others. */
-  readonly reroute?: (pairs: readonly PairRoom[]) => ReadonlyMap<string, Route>;
+  readonly reroute?: (pairs: readonly PairNeeds[]) => ReadonlyMap<string, Route>;
   /** Present only for a hash ring. */
   readonly circle?: PlacedCircle;
 }
@@ -27,7 +27,7 @@ export interface PlacedCircle extends Point {
 }
 
 export interface Arrangement extends Placement {
-  readonly room: Room;
+  readonly needs: SpaceNeeds;
   /** Pixels for each unit of the drawing. */
   readonly scale: number;
   /** The visible area without the legend, in drawing units. */
@@ -42,12 +42,12 @@ export interface PlacedCard {
   readonly box: Box;
   /** The space reserved for the card over the whole run. Routes end at its edge. */
   readonly reserved: Box;
-  /** The card and its note in the base run. */
-  readonly slot?: Box;
+  /** The card and its note in the unedited run. */
+  readonly assigned?: Box;
 }
 
 /** From `a` to `b`. */
-export interface Route extends PairRoom {
+export interface Route extends PairNeeds {
   readonly waypoints: readonly Waypoint[];
   /** The number of parallel arrows in each direction. */
   readonly lanes: 1 | 2;
@@ -79,7 +79,7 @@ export function groupPadding(depth: number): number {
 }
 
 /** Half a pill's width: the clearance needed on each side of a detour around cards. */
-export function halfPill({ words }: PairRoom): number {
+export function halfPill({ words }: PairNeeds): number {
   return words === 0 ? 0 : Math.min(words, WIDEST_WORDS * 0.7) / 2 + PILL.padding;
 }
 

@@ -6,8 +6,7 @@ import { asideOf, type Box, between, distance, type Point, type Size } from '../
 import { own } from '../../../core/base/own.ts';
 import type { Circle } from '../../../core/sim/protocol/scene.ts';
 import type { ProcessId } from '../../../core/sim/scenario.ts';
-import type { CardSize } from '../card-size.ts';
-import type { PairRoom, Room } from '../room.ts';
+import type { PairNeeds, SpaceNeeds } from '../needs/space-needs.ts';
 import {
   DOT_RADIUS,
   GROUP_LABEL,
@@ -17,13 +16,14 @@ import {
   type Placement,
   type Route,
 } from './arrangement.ts';
+import type { CardSize } from './card-size.ts';
 import { wholeSize } from './extent.ts';
 import { spread } from './spread.ts';
 import { transposed } from './tiers.ts';
 
 export const RADII = [160, 135, 112];
 /** Card positions. `columns`: left and right. `arch`: the same, with dotless cards on top. `rows`: above and below. */
-export const CIRCLE_FORMS = ['columns', 'arch', 'rows'] as const;
+export const CIRCLE_VARIANTS = ['columns', 'arch', 'rows'] as const;
 /** The margin around a circle whose points have labels. */
 const LABEL_MARGIN = { across: 46, along: 28 };
 const CENTRE = { x: 0, y: 0 };
@@ -31,7 +31,7 @@ const CENTRE = { x: 0, y: 0 };
 type Places = ReadonlyMap<ProcessId, Point>;
 
 interface Plan {
-  readonly form: (typeof CIRCLE_FORMS)[number];
+  readonly variant: (typeof CIRCLE_VARIANTS)[number];
   readonly radius: number;
 }
 
@@ -58,28 +58,29 @@ export function dotsOf(layout: Circle, ids: readonly ProcessId[], radius: number
 export function placeCircle(
   layout: Circle,
   sizes: ReadonlyMap<ProcessId, CardSize>,
-  room: Room,
-  { form, radius }: Plan,
+  needs: SpaceNeeds,
+  { variant, radius }: Plan,
 ): Placement {
   const dots = dotsOf(layout, [...sizes.keys()], radius);
   const hasWords = layout.points?.some(({ text }) => text !== undefined) === true;
   const margin = hasWords ? LABEL_MARGIN.along : DOT_RADIUS;
-  const gap = 8 + (room.groupDepth === 0 ? 0 : groupPadding(room.groupDepth) + GROUP_LABEL);
+  const gap = 8 + (needs.groupDepth === 0 ? 0 : groupPadding(needs.groupDepth) + GROUP_LABEL);
   const wholes = new Map([...sizes].map(([id, size]) => [id, wholeSize(size)]));
   const others = [...wholes].filter(([id]) => !dots.has(id));
   const clear = radius + margin + gap;
-  const top = lineUp(form === 'arch' ? others : [], () => 0, { gap, side: -1, far: clear, middle: 0 });
+  const top = lineUp(variant === 'arch' ? others : [], () => 0, { gap, side: -1, far: clear, middle: 0 });
   // The two sides are laid out as rows, and columns are rows with x and y exchanged.
-  const turn = <Value extends Partial<Point> & object>(value: Value) => (form === 'rows' ? value : transposed(value));
+  const turn = <Value extends Partial<Point> & object>(value: Value) =>
+    variant === 'rows' ? value : transposed(value);
   const sides: [Member[], Member[]] = [[], []];
   // The side of a card's dot: −1, 1, or 0 for neither. Cards with 0 are placed last, on the emptier side.
   const sideOf = (id: ProcessId) => Math.sign(Math.round(turn(dots.get(id) ?? CENTRE).y));
-  const atSides = [...wholes].filter(([id]) => form !== 'arch' || dots.has(id));
+  const atSides = [...wholes].filter(([id]) => variant !== 'arch' || dots.has(id));
   for (const [id, whole] of atSides.sort(([a], [b]) => Math.abs(sideOf(b)) - Math.abs(sideOf(a)))) {
     const isFirst = sideOf(id) === 0 ? sides[0].length <= sides[1].length : sideOf(id) < 0;
     sides[isFirst ? 0 : 1].push([id, turn({ ...CENTRE, ...whole })]);
   }
-  const beside = form !== 'rows' && hasWords ? radius + LABEL_MARGIN.across : clear;
+  const beside = variant !== 'rows' && hasWords ? radius + LABEL_MARGIN.across : clear;
   const far = Math.max(beside, ...top.map(({ reserved }) => reserved.x + reserved.width + gap));
   const middle = -Math.max(0, ...top.map(({ reserved }) => reserved.height + gap)) / 2;
   const targets = new Map([...dots].map(([id, dot]) => [id, turn(dot).x]));
@@ -95,7 +96,7 @@ export function placeCircle(
     cards.set(id, { size, reserved, box: { ...reserved, width: size.width, height: size.height } });
   }
   const ports = new Map([...placed].map(([id, { port }]) => [id, port]));
-  return { cards, circle: { ...CENTRE, radius, margin, dots, ports }, routes: chords(dots, ports, room) };
+  return { cards, circle: { ...CENTRE, radius, margin, dots, ports }, routes: chords(dots, ports, needs) };
 }
 
 type Member = readonly [ProcessId, Size];
@@ -145,11 +146,11 @@ function lineUp(members: readonly Member[], along: (id: ProcessId) => number, li
   });
 }
 
-export function chords(dots: Places, ports: Places, room: Room): Placement['routes'] {
-  return new Map([...room.pairs].map(([key, pair]) => [key, chord(dots, ports, pair)]));
+export function chords(dots: Places, ports: Places, needs: SpaceNeeds): Placement['routes'] {
+  return new Map([...needs.pairs].map(([key, pair]) => [key, chord(dots, ports, pair)]));
 }
 
-export function chord(dots: Places, ports: Places, pair: PairRoom): Route {
+export function chord(dots: Places, ports: Places, pair: PairNeeds): Route {
   const endOf = (id: ProcessId) => dots.get(id) ?? ports.get(id) ?? CENTRE;
   const start = endOf(pair.a);
   const end = endOf(pair.b);

@@ -1,21 +1,21 @@
 /** The size of an arrangement, and the scale at which it fits its box. */
 
 import { type Box, boundsOf, boxAt, type Point, padded, type Size } from '../../../core/base/geometry.ts';
-import type { CardSize } from '../card-size.ts';
-import type { Room } from '../room.ts';
+import type { SpaceNeeds } from '../needs/space-needs.ts';
 import { GROUP_LABEL, groupPadding, halfPill, LANE, PILL, type Placement } from './arrangement.ts';
+import type { CardSize } from './card-size.ts';
 
 /** The bounding box of everything drawn. */
-export function extentOf({ cards, routes, circle }: Placement, room: Room): Box {
-  const padding = groupPadding(room.groupDepth);
+export function extentOf({ cards, routes, circle }: Placement, needs: SpaceNeeds): Box {
+  const padding = groupPadding(needs.groupDepth);
   const ofCards = [...cards].map(([id, { reserved }]) => {
-    if (room.cards.get(id)?.isGrouped !== true) return reserved;
+    if (needs.cards.get(id)?.isGrouped !== true) return reserved;
     const framed = padded(reserved, padding);
     return { ...framed, y: framed.y - GROUP_LABEL, height: framed.height + GROUP_LABEL };
   });
   const around = ({ x, y }: Point, radius: number) => padded({ x, y, width: 0, height: 0 }, radius);
   // A single picture does not draw a detour that carries nothing.
-  const drawn = [...routes.values()].filter(({ words }) => words > 0 || !room.isOfOneMoment);
+  const drawn = [...routes.values()].filter(({ words }) => words > 0 || !needs.isOfOneMoment);
   const bends = drawn.flatMap((route) =>
     route.waypoints
       .slice(1, -1)
@@ -28,7 +28,7 @@ export function extentOf({ cards, routes, circle }: Placement, room: Room): Box 
     ...bends,
     ...(circle === undefined ? [] : [around(circle, circle.radius + circle.margin)]),
   ]);
-  return room.isOfOneMoment ? padded(bounds, MARGIN) : bounds;
+  return needs.isOfOneMoment ? padded(bounds, MARGIN) : bounds;
 }
 
 /** The margin around the drawing, px. */

@@ -10,9 +10,9 @@ import {
   padded,
 } from '../../../core/base/geometry.ts';
 import { passesThrough, trackOf } from '../../track.ts';
-import type { PairRoom } from '../room.ts';
-import type { Slots } from '../slots.ts';
+import type { PairNeeds } from '../needs/space-needs.ts';
 import { LANE, type PlacedCard, type Route } from './arrangement.ts';
+import type { ProcessBoxes } from './process-boxes.ts';
 
 /** How far to the side a link may bend. */
 const BENDS = [0, ...[40, 70, 100, 140, 190, 250].flatMap((by) => [by, -by])];
@@ -20,8 +20,8 @@ const SHORTEST = 26;
 const HALF_WIDTH = 0.6 * LANE;
 
 /** Straight, or with the least bend that avoids the others and leaves room for an arrow. */
-export function freeRoute(pair: PairRoom, slots: Slots, frame: Box): Route | undefined {
-  const [a, b] = [pair.a, pair.b].map((id) => slots.get(id));
+export function freeRoute(pair: PairNeeds, boxes: ProcessBoxes, frame: Box): Route | undefined {
+  const [a, b] = [pair.a, pair.b].map((id) => boxes.get(id));
   if (a === undefined || b === undefined) return undefined;
   const [start, end] = [centreOf(a), centreOf(b)];
   const middle = between(start, end, 0.5);
@@ -35,17 +35,17 @@ export function freeRoute(pair: PairRoom, slots: Slots, frame: Box): Route | und
   });
   return (
     routes.find(
-      (route) => isPassable(route, slots, frame, HALF_WIDTH) && trackOf(route, pair.a, 0).length >= SHORTEST,
+      (route) => isPassable(route, boxes, frame, HALF_WIDTH) && trackOf(route, pair.a, 0).length >= SHORTEST,
     ) ?? routes[0]
   );
 }
 
 /** It stays in the frame, and runs through no box. */
-export function isPassable(route: Route, slots: Slots, frame: Box, clearance = 0): boolean {
+export function isPassable(route: Route, boxes: ProcessBoxes, frame: Box, clearance = 0): boolean {
   const { points } = trackOf(route, route.a, 0);
   return (
     points.every((point) => distanceToBox(point, frame) === 0) &&
-    [...slots].every(
+    [...boxes].every(
       ([id, box]) => !passesThrough(points, padded(box, id === route.a || id === route.b ? -2 : clearance)),
     )
   );

@@ -13,8 +13,7 @@ import {
   type Size,
 } from '../../../core/base/geometry.ts';
 import type { ProcessId } from '../../../core/sim/scenario.ts';
-import type { CardSize } from '../card-size.ts';
-import { pairKey, type Room } from '../room.ts';
+import { pairKey, type SpaceNeeds } from '../needs/space-needs.ts';
 import {
   GROUP_LABEL,
   groupPadding,
@@ -26,6 +25,7 @@ import {
   type Waypoint,
   WIDEST_WORDS,
 } from './arrangement.ts';
+import type { CardSize } from './card-size.ts';
 import { wholeSize } from './extent.ts';
 import { exitPoint } from './free-route.ts';
 
@@ -33,9 +33,13 @@ import { exitPoint } from './free-route.ts';
 const MAX_ASPECT_RATIO = 2.6;
 
 /** Places a ring that fills `area`. Returns undefined if the cards would be too close together. */
-export function placeRing(sizes: ReadonlyMap<ProcessId, CardSize>, room: Room, area: Size): Placement | undefined {
+export function placeRing(
+  sizes: ReadonlyMap<ProcessId, CardSize>,
+  needs: SpaceNeeds,
+  area: Size,
+): Placement | undefined {
   const wholes = [...sizes.values()].map(wholeSize);
-  const frames = room.groupDepth === 0 ? 0 : 2 * groupPadding(room.groupDepth) + GROUP_LABEL;
+  const frames = needs.groupDepth === 0 ? 0 : 2 * groupPadding(needs.groupDepth) + GROUP_LABEL;
   const free = {
     width: area.width - frames - Math.max(...wholes.map(({ width }) => width)),
     height: area.height - frames - Math.max(...wholes.map(({ height }) => height)),
@@ -54,9 +58,9 @@ export function placeRing(sizes: ReadonlyMap<ProcessId, CardSize>, room: Room, a
       return [id, { size, reserved, box: { ...reserved, height: size.height } }];
     }),
   );
-  if (isCrowded(cards, room, frames)) return undefined;
+  if (isCrowded(cards, needs, frames)) return undefined;
   const routes = new Map<string, Route>();
-  for (const [key, pair] of room.pairs) {
+  for (const [key, pair] of needs.pairs) {
     const a = cards.get(pair.a);
     const b = cards.get(pair.b);
     const waypoints = a && b && chord(a, b, [...cards.values()], pair.hasPointer);
@@ -66,12 +70,12 @@ export function placeRing(sizes: ReadonlyMap<ProcessId, CardSize>, room: Room, a
   return { cards, routes };
 }
 
-function isCrowded(cards: Placement['cards'], room: Room, frames: number): boolean {
+function isCrowded(cards: Placement['cards'], needs: SpaceNeeds, frames: number): boolean {
   const all = [...cards];
   return all.some(([id, { reserved: a, size }], index) =>
     all.slice(index + 1).some(([other, { reserved: b }]) => {
-      const pair = room.pairs.get(pairKey(id, other));
-      const talks = size.form !== 'name' && pair !== undefined;
+      const pair = needs.pairs.get(pairKey(id, other));
+      const talks = size.detail !== 'name' && pair !== undefined;
       const sideways = talks ? Math.min(pair.words, WIDEST_WORDS) + 2 * PILL.padding + 24 : LANE + frames / 2;
       const upright = talks ? 2 * PILL.height + 4 : LANE + frames / 2;
       return (
@@ -91,7 +95,7 @@ function chord(
 ): readonly Waypoint[] | undefined {
   const start = centreOf(a.box);
   const end = centreOf(b.box);
-  const wanted = a.size.form === 'name' ? LANE / 3 : hasPointer ? 1.4 * LANE : 0.6 * LANE;
+  const wanted = a.size.detail === 'name' ? LANE / 3 : hasPointer ? 1.4 * LANE : 0.6 * LANE;
   const half = Math.min(wanted, a.box.height / 2 - 6, b.box.height / 2 - 6);
   const others = all.filter((card) => card !== a && card !== b).map(({ reserved }) => padded(reserved, half + 3));
   for (const pull of [0, 0.2, 0.4, 0.7, 1]) {

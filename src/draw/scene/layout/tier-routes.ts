@@ -1,26 +1,26 @@
 /** Routes links between rows of cards: straight if unobstructed, otherwise through a gap or around the cards. */
 import { type Box, centreOf, clamp } from '../../../core/base/geometry.ts';
 import type { ProcessId } from '../../../core/sim/scenario.ts';
-import type { PairRoom } from '../room.ts';
+import type { PairNeeds } from '../needs/space-needs.ts';
 import { halfPill, LANE, type Route, type Waypoint } from './arrangement.ts';
 
-export interface Slot {
+export interface TierCard {
   readonly id: ProcessId;
   readonly box: Box;
   readonly reserved: Box;
 }
 
-type Lines = readonly (readonly Slot[])[];
+type Lines = readonly (readonly TierCard[])[];
 
 /** Where a route leaves the top (−1) or the bottom (1) of a card, and the x that it heads for. */
 interface Port {
-  readonly slot: Slot;
+  readonly card: TierCard;
   readonly side: 1 | -1;
   readonly towards: number;
 }
 
 interface Draft {
-  readonly pair: PairRoom;
+  readonly pair: PairNeeds;
   readonly from: Port;
   readonly to: Port;
   /** Waypoints between the ports, or the y of a detour between two cards of one row. */
@@ -36,8 +36,8 @@ const WIDE = 320;
 /** How far before and after a gap a route runs straight. */
 const LEAD = 14;
 
-export function routeTiers(lines: Lines, pairs: readonly PairRoom[], isColumns: boolean): readonly Route[] {
-  const places = new Map(lines.flatMap((line, tier) => line.map((slot, index) => [slot.id, { slot, tier, index }])));
+export function routeTiers(lines: Lines, pairs: readonly PairNeeds[], isColumns: boolean): readonly Route[] {
+  const places = new Map(lines.flatMap((line, tier) => line.map((card, index) => [card.id, { card, tier, index }])));
   const routes: Route[] = [];
   const drafts: Draft[] = [];
   for (const pair of pairs) {
@@ -45,12 +45,12 @@ export function routeTiers(lines: Lines, pairs: readonly PairRoom[], isColumns: 
     const other = places.get(pair.b);
     if (one === undefined || other === undefined) continue;
     const [a, b] = (one.tier - other.tier || one.index - other.index) < 0 ? [one, other] : [other, one];
-    const ordered = { ...pair, a: a.slot.id, b: b.slot.id };
-    const gap = b.slot.reserved.x - rightOf(a.slot.reserved);
-    if (a.tier !== b.tier) drafts.push(routeAcross(ordered, a.slot, b.slot, lines.slice(a.tier + 1, b.tier)));
+    const ordered = { ...pair, a: a.card.id, b: b.card.id };
+    const gap = b.card.reserved.x - rightOf(a.card.reserved);
+    if (a.tier !== b.tier) drafts.push(routeAcross(ordered, a.card, b.card, lines.slice(a.tier + 1, b.tier)));
     else if (b.index - a.index === 1 && gap >= SHORTEST[isColumns ? 'upright' : 'sideways'])
-      routes.push(routeBeside(ordered, a.slot, b.slot, isColumns));
-    else drafts.push(routeAround(ordered, a.slot, b.slot, lines, a.tier, b.index - a.index, isColumns));
+      routes.push(routeBeside(ordered, a.card, b.card, isColumns));
+    else drafts.push(routeAround(ordered, a.card, b.card, lines, a.tier, b.index - a.index, isColumns));
   }
   const ports = drafts.flatMap(({ from, to }) => [from, to]);
   return [...routes, ...drafts.map((draft) => finishRoute(draft, ports, isColumns))];
@@ -61,7 +61,7 @@ function rightOf({ x, width }: Box): number {
 }
 
 /** Routes between neighbours in a row. Between wide cards, the lanes leave space for pills to pass each other. */
-function routeBeside(pair: PairRoom, a: Slot, b: Slot, isColumns: boolean): Route {
+function routeBeside(pair: PairNeeds, a: TierCard, b: TierCard, isColumns: boolean): Route {
   const top = Math.max(a.box.y, b.box.y);
   const height = Math.min(a.box.y + a.box.height, b.box.y + b.box.height) - top;
   const passing = isColumns && height > WIDE ? Math.min(halfPill(pair) + 2, height / 4) : 0;
@@ -72,7 +72,7 @@ function routeBeside(pair: PairRoom, a: Slot, b: Slot, isColumns: boolean): Rout
 }
 
 /** Routes between different rows, through the nearest gap in each row between them. */
-function routeAcross(pair: PairRoom, a: Slot, b: Slot, between: Lines): Draft {
+function routeAcross(pair: PairNeeds, a: TierCard, b: TierCard, between: Lines): Draft {
   const start = centreOf(a.box).x;
   const end = centreOf(b.box).x;
   const through = between.flatMap((line, index) => {
@@ -86,15 +86,15 @@ function routeAcross(pair: PairRoom, a: Slot, b: Slot, between: Lines): Draft {
     const { y = 0, height = 0 } = line[0]?.reserved ?? {};
     return [y - LEAD, y + height + LEAD].map((at) => ({ x, y: at, aside: { x: -half, y: 0 } }));
   });
-  const from: Port = { slot: a, side: 1, towards: through[0]?.x ?? end };
-  return { pair, from, to: { slot: b, side: -1, towards: through.at(-1)?.x ?? start }, through };
+  const from: Port = { card: a, side: 1, towards: through[0]?.x ?? end };
+  return { pair, from, to: { card: b, side: -1, towards: through.at(-1)?.x ?? start }, through };
 }
 
 /** Routes a detour between two cards of one row, on the row's outer side if it has one. */
 function routeAround(
-  pair: PairRoom,
-  a: Slot,
-  b: Slot,
+  pair: PairNeeds,
+  a: TierCard,
+  b: TierCard,
   lines: Lines,
   tier: number,
   span: number,
@@ -110,13 +110,13 @@ function routeAround(
   const far = 1e6 / span;
   return {
     pair,
-    from: { slot: a, side, towards: far },
-    to: { slot: b, side, towards: -far },
+    from: { card: a, side, towards: far },
+    to: { card: b, side, towards: -far },
     through: edge + side * depth,
   };
 }
 
-function edgeOf({ reserved }: Slot, side: Port['side']): number {
+function edgeOf({ reserved }: TierCard, side: Port['side']): number {
   return side === 1 ? reserved.y + reserved.height : reserved.y;
 }
 
@@ -154,15 +154,15 @@ function finishRoute({ pair, from, to, through }: Draft, ports: readonly Port[],
 }
 
 /** Positions a port. Ports on the same side of a card are evenly spaced, ordered by destination. */
-function placePort(port: Port, ports: readonly Port[], { hasPointer }: PairRoom) {
+function placePort(port: Port, ports: readonly Port[], { hasPointer }: PairNeeds) {
   const sharing = ports
-    .filter(({ slot, side }) => slot === port.slot && side === port.side)
+    .filter(({ card, side }) => card === port.card && side === port.side)
     .sort((a, b) => a.towards - b.towards);
-  const { box } = port.slot;
+  const { box } = port.card;
   const pitch = Math.min((box.width - CORNER) / sharing.length, 8 * LANE);
   const x = centreOf(box).x + (sharing.indexOf(port) - (sharing.length - 1) / 2) * pitch;
   const half = hasPointer ? Math.min(2 * LANE, pitch / 3) : Math.min(LANE, pitch / 4);
-  const point: Waypoint = { x, y: edgeOf(port.slot, port.side), aside: { x: -half, y: 0 } };
+  const point: Waypoint = { x, y: edgeOf(port.card, port.side), aside: { x: -half, y: 0 } };
   const reach = (sharing.length === 1 ? box.width - CORNER : pitch) / 2 - 3;
   return { point, left: x - reach, right: x + reach, isRoomy: sharing.length === 1 && pitch >= 7.5 * LANE };
 }

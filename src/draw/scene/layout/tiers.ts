@@ -4,12 +4,12 @@ import { present } from '../../../core/base/assert.ts';
 import { type Box, centreOf, clamp, type Point, type Size } from '../../../core/base/geometry.ts';
 import type { Tiers } from '../../../core/sim/protocol/scene.ts';
 import type { ProcessId } from '../../../core/sim/scenario.ts';
-import type { CardSize } from '../card-size.ts';
-import { type PairRoom, pairKey, type Room } from '../room.ts';
+import { type PairNeeds, pairKey, type SpaceNeeds } from '../needs/space-needs.ts';
 import { GROUP_LABEL, groupPadding, PILL, type PlacedCard, type Placement, WIDEST_WORDS } from './arrangement.ts';
+import type { CardSize } from './card-size.ts';
 import { wholeSize } from './extent.ts';
 import { spread } from './spread.ts';
-import { routeTiers, type Slot } from './tier-routes.ts';
+import { routeTiers, type TierCard } from './tier-routes.ts';
 
 export interface TierPlan {
   readonly tiers: Tiers;
@@ -27,32 +27,32 @@ const ARROW = { sideways: 10, upright: 30 };
 const GROWTH = { sideways: 110, upright: 110 };
 
 /** `spare` is extra width and height to distribute among the gaps. */
-export function placeTiers(plan: TierPlan, room: Room, spare: Size = { width: 0, height: 0 }): Placement {
+export function placeTiers(plan: TierPlan, needs: SpaceNeeds, spare: Size = { width: 0, height: 0 }): Placement {
   const { tiers, sizes, isColumns } = plan;
   const turn = <Value extends Partial<Box>>(value: Value) => (isColumns ? transposed(value) : value);
   const sizeOf = (id: ProcessId) => turn(wholeSize(sizes.get(id) as CardSize)); // every process has one
   const [growAlong, growAcross] = isColumns ? [GROWTH.upright, GROWTH.sideways] : [GROWTH.sideways, GROWTH.upright];
   const lines = tiers.map((ids) =>
-    ids.map((id, index) => ({ id, length: sizeOf(id).width, gap: gapAlong(plan, room, ids[index - 1], id) })),
+    ids.map((id, index) => ({ id, length: sizeOf(id).width, gap: gapAlong(plan, needs, ids[index - 1], id) })),
   );
   const lengths = lines.map((line) => line.reduce((sum, { length, gap }) => sum + length + gap, 0));
   const extent = Math.max(...lengths) + turn(spare).width;
-  const talksWithin = tiers.map((ids) => ids.some((id, index) => room.pairs.has(pairKey(id, ids[index + 1] ?? id))));
+  const talksWithin = tiers.map((ids) => ids.some((id, index) => needs.pairs.has(pairKey(id, ids[index + 1] ?? id))));
   const grown = lines.map((line, index) => {
     // If only other rows have links within them, keep this row compact, so that its cards stay near their partners.
     if (!isColumns && !talksWithin[index] && talksWithin.includes(true)) return line;
     const more = Math.min(growAlong, (extent - present(lengths[index], 'row length')) / Math.max(1, line.length - 1));
     return line.map((one) => ({ ...one, gap: one.gap + more }));
   });
-  const starts = alignLines(grown, extent, room);
+  const starts = alignLines(grown, extent, needs);
   const moreAcross = Math.min(growAcross, turn(spare).height / Math.max(1, tiers.length - 1));
   const cards = new Map<ProcessId, PlacedCard>();
   let y = 0;
-  const slots = tiers.map((ids, index) => {
-    if (index > 0) y += gapAcross(plan, room, index) + moreAcross;
+  const tierCards = tiers.map((ids, index) => {
+    if (index > 0) y += gapAcross(plan, needs, index) + moreAcross;
     const [top, height] = [y, Math.max(...ids.map((id) => sizeOf(id).height))];
     y += height;
-    return ids.map((id): Slot => {
+    return ids.map((id): TierCard => {
       const size = sizes.get(id) as CardSize; // as above
       const reserved = turn({ x: present(starts.get(id), 'card position'), y: top, width: sizeOf(id).width, height });
       const box = {
@@ -65,8 +65,8 @@ export function placeTiers(plan: TierPlan, room: Room, spare: Size = { width: 0,
       return { id, box: turn(box), reserved: turn(reserved) };
     });
   });
-  const reroute = (pairs: readonly PairRoom[]) => {
-    const routes = routeTiers(slots, pairs, isColumns).map((route) => ({
+  const reroute = (pairs: readonly PairNeeds[]) => {
+    const routes = routeTiers(tierCards, pairs, isColumns).map((route) => ({
       ...route,
       waypoints: route.waypoints.map((point) => ({
         ...turn<Point>({ x: point.x, y: point.y }),
@@ -81,7 +81,7 @@ export function placeTiers(plan: TierPlan, room: Room, spare: Size = { width: 0,
     cards,
     reroute,
     get routes() {
-      all ??= reroute([...room.pairs.values()]);
+      all ??= reroute([...needs.pairs.values()]);
       return all;
     },
   };
@@ -95,25 +95,30 @@ function roomForWords(words: number, isSideways: boolean): number {
   return isSideways ? Math.min(words, WIDEST_WORDS) + 2 * PILL.padding + ARROW.sideways : PILL.height + ARROW.upright;
 }
 
-function gapAlong({ isColumns, isTight }: TierPlan, room: Room, before: ProcessId | undefined, id: ProcessId): number {
+function gapAlong(
+  { isColumns, isTight }: TierPlan,
+  needs: SpaceNeeds,
+  before: ProcessId | undefined,
+  id: ProcessId,
+): number {
   if (before === undefined) return 0;
   const [first, second] = [before, id].map((one) =>
-    room.cards.get(one)?.isGrouped ? groupPadding(room.groupDepth) : 0,
+    needs.cards.get(one)?.isGrouped ? groupPadding(needs.groupDepth) : 0,
   );
   const frames =
     Math.max(first ?? 0, second ?? 0) + (isColumns && second ? GROUP_LABEL : 0) + (first && second ? 6 : 0);
-  const pair = room.pairs.get(pairKey(before, id));
+  const pair = needs.pairs.get(pairKey(before, id));
   const talks = !isTight && pair !== undefined && (pair.words > 0 || pair.hasPointer);
   return Math.max(MIN_GAP, frames + 4, talks ? roomForWords(pair.words, !isColumns) + frames / 2 : 0);
 }
 
 /** The gap before the row or column at `index`. */
-function gapAcross({ tiers, isColumns }: TierPlan, room: Room, index: number): number {
+function gapAcross({ tiers, isColumns }: TierPlan, needs: SpaceNeeds, index: number): number {
   const [before = [], after = []] = [tiers[index - 1], tiers[index]];
-  const between = before.flatMap((a) => after.flatMap((b) => room.pairs.get(pairKey(a, b)) ?? []));
+  const between = before.flatMap((a) => after.flatMap((b) => needs.pairs.get(pairKey(a, b)) ?? []));
   const words = Math.max(0, ...between.map((pair) => pair.words));
-  const isGrouped = after.some((id) => room.cards.get(id)?.isGrouped);
-  const frames = isGrouped && !isColumns ? groupPadding(room.groupDepth) + GROUP_LABEL / 2 : 0;
+  const isGrouped = after.some((id) => needs.cards.get(id)?.isGrouped);
+  const frames = isGrouped && !isColumns ? groupPadding(needs.groupDepth) + GROUP_LABEL / 2 : 0;
   // Arrows that fan out must be longer to keep their labels apart.
   const fan = isColumns ? 0 : clamp(between.length - 1, 0, 3) * 9;
   return roomForWords(words, isColumns) + frames + fan;
@@ -126,9 +131,13 @@ interface InLine {
 }
 
 /** Centres the row with the most links. Then works outwards, placing each card near those that it is linked to. */
-function alignLines(lines: readonly (readonly InLine[])[], extent: number, room: Room): ReadonlyMap<ProcessId, number> {
-  const talk = (a: InLine, b: InLine) => room.pairs.has(pairKey(a.id, b.id));
-  const inFocus = new Set(room.focuses.flat().map(({ from, to }) => pairKey(from, to)));
+function alignLines(
+  lines: readonly (readonly InLine[])[],
+  extent: number,
+  needs: SpaceNeeds,
+): ReadonlyMap<ProcessId, number> {
+  const talk = (a: InLine, b: InLine) => needs.pairs.has(pairKey(a.id, b.id));
+  const inFocus = new Set(needs.focuses.flat().map(({ from, to }) => pairKey(from, to)));
   const linksOf = (line: readonly InLine[]) => lines.flat().flatMap((b) => line.filter((a) => talk(a, b))).length;
   const scores = lines.map((line) => linksOf(line) + line.length / 100);
   const first = scores.indexOf(Math.max(...scores));

@@ -1,11 +1,11 @@
-/** One entry of a log, and the marks between entries. */
+/** One entry of a log, and the named positions between entries. */
 
 import { type Box, centreOf, clamp, type Point } from '../../../core/base/geometry.ts';
 import type { Span } from '../../../core/sim/protocol/scene.ts';
 import { soft } from '../../colors.ts';
 import { line, path, rect, rounded, type Shape, text } from '../../shapes.ts';
 import { FONTS, fitted, textWidth } from '../../text.ts';
-import type { CardContent, CellContent, Mark } from '../content.ts';
+import type { CardContent, CellContent, NamedPosition } from '../input/content.ts';
 
 const PADDING = 10;
 const WIDEST = 160;
@@ -24,11 +24,11 @@ interface CellLook {
 /** A card's first row is its log. */
 export function logOf(card: CardContent | undefined): {
   readonly cells: readonly CellContent[];
-  readonly marks: readonly Mark[];
+  readonly positions: readonly NamedPosition[];
   readonly span?: Span | undefined;
 } {
   const row = card?.rows[0];
-  return row?.kind === 'cells' ? row : { cells: [], marks: [] };
+  return row?.kind === 'cells' ? row : { cells: [], positions: [] };
 }
 
 export function narrowestCell({ text: words, subscript = '' }: CellContent): number {
@@ -62,7 +62,7 @@ export function drawCell(cell: CellContent | undefined, box: Box, look: CellLook
 }
 
 /** A triangle. Kinds alternate between pointing up and down; the third and fourth are hollow. */
-export function drawMark({ x, y }: Point, kind: number): Shape {
+export function drawPosition({ x, y }: Point, kind: number): Shape {
   const tip = kind % 2 === 0 ? -4 : 4;
   return path(`M${rounded(x)} ${rounded(y + tip)}l5 ${-2 * tip}h-10z`, {
     fill: kind < 2 ? 'ink' : 'surface',

@@ -6,21 +6,21 @@ import { own } from '../../../core/base/own.ts';
 import { soft } from '../../colors.ts';
 import { rect, type Shape, text } from '../../shapes.ts';
 import { FONTS } from '../../text.ts';
-import type { CardContent, CellContent, Content } from '../content.ts';
-import type { CardMark } from '../marks/card.ts';
-import { drawDashKey, keySize } from '../marks/dash-key.ts';
-import { type Emphasis, emphasisOf, outlineOf, withEmphasis } from '../marks/emphasis.ts';
-import { drawFocus } from '../marks/focus.ts';
-import { initialOccupied } from '../marks/labels.ts';
-import { isSlide, presenceOf } from '../marks/presence.ts';
-import { drawFlights } from '../marks/travelling.ts';
-import type { Message } from '../messages.ts';
+import type { DrawnCard } from '../elements/card.ts';
+import { drawDashKey, keySize } from '../elements/dash-key.ts';
+import { type Emphasis, emphasisOf, outlineOf, withEmphasis } from '../elements/emphasis.ts';
+import { drawFocus } from '../elements/focus.ts';
+import { initialOccupied } from '../elements/labels.ts';
+import { isSlide, presenceOf } from '../elements/presence.ts';
+import { drawFlights } from '../elements/travelling.ts';
+import type { CardContent, CellContent, Content } from '../input/content.ts';
+import type { Message } from '../input/messages.ts';
+import { hasLinkFaults, otherMessages, type SceneInput } from '../input/scene-input.ts';
+import type { SpaceNeeds } from '../needs/space-needs.ts';
+import { layoutNeeds } from '../needs/space-needs.ts';
 import { emptyPicture, type Form, type Picture } from '../picture.ts';
-import type { Room } from '../room.ts';
-import { baseOf } from '../room.ts';
-import { hasLinkFaults, otherMessages, type Still } from '../still.ts';
-import { drawCell, drawMark, logOf } from './cell.ts';
-import { drawGroups, drawLegend, drawRuler, drawThreshold, drawThresholdLine, markNames } from './guides.ts';
+import { drawCell, drawPosition, logOf } from './cell.ts';
+import { drawGroups, drawLegend, drawRuler, drawThreshold, drawThresholdLine, positionNames } from './guides.ts';
 import { columnX, type LogsLayout, layOutLogs } from './layout.ts';
 import { bodyLines, headLines, stacked } from './lines.ts';
 import { drawLinks, scatteredSides, wallsOf } from './links.ts';
@@ -31,61 +31,65 @@ import { drawSpan } from './span.ts';
 
 export const LOGS: Form = {
   measure: measureLogs,
-  arrange(room, size, places) {
-    const whole = refitLogs(layOutLogs(baseOf(room), size), room, places);
-    return (still) => {
-      const needsGaps = !room.isOfOneMoment || hasWordsBetweenRows(still);
-      if (still.only === undefined && needsGaps) return drawLogs(still, whole, room);
-      const shown = { ...room, cards: new Map([...room.cards].filter(([id]) => still.only?.includes(id) !== false)) };
-      return drawLogs(still, refitLogs(layOutLogs(baseOf(room), size, still.only, needsGaps), shown, places), room);
+  arrange(needs, size, places) {
+    const whole = refitLogs(layOutLogs(layoutNeeds(needs), size), needs, places);
+    return (input) => {
+      const needsGaps = !needs.isOfOneMoment || hasWordsBetweenRows(input);
+      if (input.only === undefined && needsGaps) return drawLogs(input, whole, needs);
+      const shown = { ...needs, cards: new Map([...needs.cards].filter(([id]) => input.only?.includes(id) !== false)) };
+      return drawLogs(
+        input,
+        refitLogs(layOutLogs(layoutNeeds(needs), size, input.only, needsGaps), shown, places),
+        needs,
+      );
     };
   },
 };
 
 const RADIUS = 10;
 
-function drawLogs(still: Still, layout: LogsLayout, room: Room): Picture {
-  const { content } = still;
+function drawLogs(input: SceneInput, layout: LogsLayout, needs: SpaceNeeds): Picture {
+  const { content } = input;
   const { frame, scale, boxes, columns } = layout;
-  const start = firstInView(still, layout);
+  const start = firstInView(input, layout);
   const columnOf = (message: Message | undefined) => {
-    const position = positionOf(still, message);
+    const position = positionOf(input, message);
     return position === undefined
       ? undefined
       : clamp(position - start, -0.8, columns - (layout.tailWidth > 40 ? 0.1 : 0.8));
   };
-  const arrows = still.focus
+  const arrows = input.focus
     .map((arrow) => ({ ...arrow, column: columnOf(arrow.message) }))
     .sort((a, b) => (a.message?.send ?? 0) - (b.message?.send ?? 0));
   const groups = drawGroups(content, layout);
   const labels = [
     ...drawRuler(content, layout, start, arrows.find(({ weight }) => weight === 'key')?.column),
-    ...drawThreshold(still, layout, start),
+    ...drawThreshold(input, layout, start),
     ...groups.labels,
     ...drawLegend(content, layout),
   ];
   const occupied = initialOccupied(frame, [...boxes.values()]);
   occupied.labels.push(...labels.flatMap((shape) => (shape.kind === 'path' ? [] : [shape.box])));
-  occupied.walls.push(...wallsOf(still, layout));
+  occupied.walls.push(...wallsOf(input, layout));
   const focus = drawFocus(routeAll(layout, arrows), occupied);
-  const spans = content.cards.map((card) => drawSpan(card, still, layout, start - firstOf(content), occupied));
-  const links = drawLinks(still, layout, room, occupied, focus);
+  const spans = content.cards.map((card) => drawSpan(card, input, layout, start - firstOf(content), occupied));
+  const links = drawLinks(input, layout, needs, occupied, focus);
   labels.unshift(
     ...drawThresholdLine(content, layout, start, occupied),
     ...spans.flatMap((span) => span?.beside ?? []),
   );
-  labels.push(...drawDashKey(still, focus, occupied, keySize(scale)));
+  labels.push(...drawDashKey(input, focus, occupied, keySize(scale)));
   const wayOf = (message: Message) =>
     routeOf(layout, { ...message, column: columnOf(message) }, message.isReply ? 0.5 : -0.5);
-  const isPausedBetween = still.upcoming === undefined && still.moment?.at !== still.world.at;
-  const flights = drawFlights(otherMessages(still), wayOf, occupied, isPausedBetween);
+  const isPausedBetween = input.upcoming === undefined && input.moment?.at !== input.world.at;
+  const flights = drawFlights(otherMessages(input), wayOf, occupied, isPausedBetween);
   const cards = content.cards.flatMap((card, lane) => {
     const box = boxes.get(card.id);
     if (box === undefined) return [];
-    const presence = presenceOf(card, still, room);
-    const emphasis = emphasisOf(card, still, presence);
-    const mark = drawProcess(still.hidesNotes ? { ...card, note: '' } : card, box, still, layout, start, emphasis);
-    return [{ ...mark, shapes: [...withEmphasis(mark.shapes, emphasis), ...(spans[lane]?.inRow ?? [])], presence }];
+    const presence = presenceOf(card, input, needs);
+    const emphasis = emphasisOf(card, input, presence);
+    const drawn = drawProcess(input.hidesNotes ? { ...card, note: '' } : card, box, input, layout, start, emphasis);
+    return [{ ...drawn, shapes: [...withEmphasis(drawn.shapes, emphasis), ...(spans[lane]?.inRow ?? [])], presence }];
   });
   return {
     ...emptyPicture(frame),
@@ -95,7 +99,7 @@ function drawLogs(still: Still, layout: LogsLayout, room: Room): Picture {
     links,
     showsLinks: true,
     showsState: true,
-    sides: scatteredSides(still, layout),
+    sides: scatteredSides(input, layout),
     movable: [...boxes.keys()],
     rows: layout.logs,
     labels,
@@ -105,15 +109,15 @@ function drawLogs(still: Still, layout: LogsLayout, room: Room): Picture {
 }
 
 /** A single kind of message can pass beside the rows. */
-function hasWordsBetweenRows(still: Still): boolean {
-  const { content, focus } = still;
+function hasWordsBetweenRows(input: SceneInput): boolean {
+  const { content, focus } = input;
   const { of = [] } = content.scene.logs ?? {};
   const kinds = focus.flatMap(({ from, to, words, fate }) =>
     of.includes(from) && of.includes(to) ? `${fate} ${words}` : [],
   );
   return (
     new Set(kinds).size > 1 ||
-    hasLinkFaults(still) ||
+    hasLinkFaults(input) ||
     content.cards.map(logOf).some(({ span, cells }) => span && span.to < cells.length)
   );
 }
@@ -122,7 +126,7 @@ function firstOf({ scene }: Content): number {
   return scene.logs?.first ?? 1;
 }
 
-function positionOf({ run, content }: Still, message: Message | undefined): number | undefined {
+function positionOf({ run, content }: SceneInput, message: Message | undefined): number | undefined {
   if (message === undefined) return undefined;
   const { at = {}, after = {} } = content.scene.logs ?? {};
   const field = own(at, message.type) ?? own(after, message.type);
@@ -131,32 +135,32 @@ function positionOf({ run, content }: Still, message: Message | undefined): numb
 }
 
 /** Long logs show their ends, unless the key message, or a span or wrong entry of a named process, comes earlier. */
-function firstInView(still: Still, { logs, columns }: LogsLayout): number {
-  const { content, focus } = still;
+function firstInView(input: SceneInput, { logs, columns }: LogsLayout): number {
+  const { content, focus } = input;
   const first = firstOf(content);
   const rows = content.cards.filter(({ id }) => logs.includes(id)).map((card) => ({ ...logOf(card), id: card.id }));
-  const named = still.moment?.text.split(/\W/) ?? [];
+  const named = input.moment?.text.split(/\W/) ?? [];
   const longest = Math.max(0, ...rows.map(({ cells }) => cells.length));
-  const isHarm = isSlide(still) && still.moment?.weight === 'harm';
-  const marked = rows
+  const isHarm = isSlide(input) && input.moment?.weight === 'harm';
+  const pinned = rows
     .filter(({ id }) => named.includes(id))
     .map(({ cells, span }) => span?.from ?? (isHarm ? cells.findIndex(({ hue }) => hue === 'fault') : -1))
     .filter((index) => index >= 0);
-  const key = positionOf(still, focus.find(({ weight }) => weight === 'key')?.message) ?? Infinity;
-  return Math.max(first, Math.min(first + Math.min(longest - columns, ...marked.map(Math.floor)), key - 1));
+  const key = positionOf(input, focus.find(({ weight }) => weight === 'key')?.message) ?? Infinity;
+  return Math.max(first, Math.min(first + Math.min(longest - columns, ...pinned.map(Math.floor)), key - 1));
 }
 
 function drawProcess(
   content: CardContent,
   box: Box,
-  still: Still,
+  input: SceneInput,
   layout: LogsLayout,
   start: number,
   emphasis: Emphasis,
-): CardMark {
+): DrawnCard {
   const { id, fault, hue } = content;
   const { headWidth, tailWidth } = layout;
-  const before = still.before?.cards.find((card) => card.id === id);
+  const before = input.before?.cards.find((card) => card.id === id);
   const isLog = layout.logs.includes(id);
   const lines = isLog
     ? [
@@ -184,7 +188,7 @@ function drawProcess(
         ]
       : []),
     ...lines.flatMap((line) => line.draw(line.box)),
-    ...(isLog ? drawCells(content, box, still, layout, start) : []),
+    ...(isLog ? drawCells(content, box, input, layout, start) : []),
   ];
   const cells = { ...padded(box, -3), x: box.x + headWidth, width: box.width - headWidth - tailWidth };
   const rows = content.rows.map((_, row) => ({
@@ -195,9 +199,15 @@ function drawProcess(
   return { content, box, radius: RADIUS, shapes, timer: undefined, rows: rows.filter(isShown) };
 }
 
-function drawCells(card: CardContent, row: Box, still: Still, layout: LogsLayout, start: number): readonly Shape[] {
-  const { content, before = content } = still;
-  const { cells, marks, span } = logOf(card);
+function drawCells(
+  card: CardContent,
+  row: Box,
+  input: SceneInput,
+  layout: LogsLayout,
+  start: number,
+): readonly Shape[] {
+  const { content, before = content } = input;
+  const { cells, positions, span } = logOf(card);
   const old = logOf(before.cards.find(({ id }) => id === card.id)).cells;
   const size = { width: layout.pitch - CELL_GAP, height: layout.cellHeight };
   const name = content.scene.logs?.subscript;
@@ -210,16 +220,16 @@ function drawCells(card: CardContent, row: Box, still: Still, layout: LogsLayout
     const box = boxAt({ x: columnX(layout, column + 0.5), y: centreOf(row).y }, size);
     const earlier = old[start + column - firstOf(before)];
     const removed: CellContent | undefined =
-      earlier?.text && isSlide(still) && still.moment?.process === card.id
+      earlier?.text && isSlide(input) && input.moment?.process === card.id
         ? { ...earlier, hue: 'fault', style: 'struck' }
         : undefined;
     return drawCell(cell ?? removed, box, { isNew: differs(cell, earlier), fontSize: layout.cellFont, prefix });
   });
-  const pins = marks
+  const pins = positions
     .filter(([, after]) => after >= hidden && after <= hidden + layout.columns)
     .map(([name, after]) => {
-      const kind = markNames(content).indexOf(name);
-      return drawMark(
+      const kind = positionNames(content).indexOf(name);
+      return drawPosition(
         { x: columnX(layout, after - hidden) - CELL_GAP, y: row.y + (kind % 2 === 0 ? row.height - 2 : 2) },
         kind,
       );

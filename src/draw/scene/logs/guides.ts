@@ -6,10 +6,10 @@ import { withNames } from '../../../story/names.ts';
 import { hueOf, soft } from '../../colors.ts';
 import { line, rect, type Shape, text } from '../../shapes.ts';
 import { FONTS, textWidth } from '../../text.ts';
-import type { Content } from '../content.ts';
-import type { Occupied } from '../marks/labels.ts';
-import type { Still } from '../still.ts';
-import { drawCell, drawMark, logOf } from './cell.ts';
+import type { Occupied } from '../elements/labels.ts';
+import type { Content } from '../input/content.ts';
+import type { SceneInput } from '../input/scene-input.ts';
+import { drawCell, drawPosition, logOf } from './cell.ts';
 import { columnX, type LogsLayout } from './layout.ts';
 import { LABEL_HEIGHT, PADDING } from './measure.ts';
 import { legendLines } from './plan.ts';
@@ -40,7 +40,11 @@ export function drawRuler(
   ];
 }
 
-export function drawThreshold({ content, hidesNotes }: Still, layout: LogsLayout, start: number): readonly Shape[] {
+export function drawThreshold(
+  { content, hidesNotes }: SceneInput,
+  layout: LogsLayout,
+  start: number,
+): readonly Shape[] {
   const given = content.scene.logs?.line;
   const x = thresholdX(content, layout, start);
   if (given === undefined || x === undefined) return [];
@@ -116,8 +120,8 @@ export function drawGroups({ groups }: Content, { logs, boxes, block }: LogsLayo
   return { ground, labels };
 }
 
-export function markNames({ cards }: Content): readonly string[] {
-  return [...new Set(cards.flatMap((card) => logOf(card).marks.map(([name]) => name)))];
+export function positionNames({ cards }: Content): readonly string[] {
+  return [...new Set(cards.flatMap((card) => logOf(card).positions.map(([name]) => name)))];
 }
 
 /** Draws the legend at the bottom. It lists only cell styles that are in use. */
@@ -130,7 +134,7 @@ export function drawLegend(content: Content, { frame, fitsSubscriptName, isPortr
       const icon = (at: Point) => drawCell(like && { ...like, text: ' ' }, boxAt(at, { width: 20, height: 15 }));
       return like === undefined ? [] : [{ words: String(words), icon }];
     }),
-    ...markNames(content).map((words, kind) => ({ words, icon: (at: Point) => [drawMark(at, kind)] })),
+    ...positionNames(content).map((words, kind) => ({ words, icon: (at: Point) => [drawPosition(at, kind)] })),
     ...(subscript && !fitsSubscriptName && cells.length > 0 ? [{ words: strings.lowerNumber(subscript) }] : []),
   ];
   const widthOf = (some: typeof entries) =>

@@ -4,8 +4,8 @@ import { type Box, boundsOf, centreOf, clamp, type Size } from '../../../core/ba
 import type { ProcessId } from '../../../core/sim/scenario.ts';
 import { FONTS } from '../../text.ts';
 import { leastScale } from '../layout/arrangement.ts';
-import type { Room } from '../room.ts';
-import { enlargement } from '../room.ts';
+import type { SpaceNeeds } from '../needs/space-needs.ts';
+import { enlargement } from '../needs/space-needs.ts';
 import { TALL_CELL } from './cell.ts';
 import { CELL_GAP, isEver, LABEL_HEIGHT, PADDING } from './measure.ts';
 import { bandHeight, MARGIN, type Plan, planOf, sum, withWideTails } from './plan.ts';
@@ -65,14 +65,14 @@ const LANDSCAPE_RATIO = 1.4;
 /** Idle processes are hidden in a figure shorter than this, px. */
 const IDLE_HEIGHT = 300;
 
-export function layOutLogs(room: Room, size: Size, only?: readonly ProcessId[], needsGaps = true): LogsLayout {
+export function layOutLogs(needs: SpaceNeeds, size: Size, only?: readonly ProcessId[], needsGaps = true): LogsLayout {
   const isPortrait = size.width < LANDSCAPE_RATIO * size.height;
-  const showsIdle = (!isPortrait && size.height >= IDLE_HEIGHT) || isEver(room, 'hasButtons');
-  const ids = only ?? [...room.cards].flatMap(([id, { isRelevant }]) => (isRelevant || showsIdle ? [id] : []));
+  const showsIdle = (!isPortrait && size.height >= IDLE_HEIGHT) || isEver(needs, 'hasButtons');
+  const ids = only ?? [...needs.cards].flatMap(([id, { isRelevant }]) => (isRelevant || showsIdle ? [id] : []));
   const layOut = (isDense: boolean) => {
-    const plan = planOf(room, isPortrait, isDense, ids);
-    return (room.isOfOneMoment ? [plan, withWideTails(plan)] : [plan])
-      .map((one) => scaleAndPlace(one, size, room))
+    const plan = planOf(needs, isPortrait, isDense, ids);
+    return (needs.isOfOneMoment ? [plan, withWideTails(plan)] : [plan])
+      .map((one) => scaleAndPlace(one, size, needs))
       .reduce((best, one) => (one.scale > best.scale ? one : best));
   };
   const usual = layOut(false);
@@ -82,7 +82,7 @@ export function layOutLogs(room: Room, size: Size, only?: readonly ProcessId[], 
   return dense.scale > usual.scale * (isLegible ? WORTH_DENSE : 1) ? dense : usual;
 }
 
-function scaleAndPlace(plan: Plan, size: Size, room: Room): LogsLayout {
+function scaleAndPlace(plan: Plan, size: Size, needs: SpaceNeeds): LogsLayout {
   const { largest, isDense } = plan;
   const { left, right, top, bottom } = plan.insets;
   const sideHeights = plan.sides.map((ids) => sum(ids.map((id) => largest(`cardHeight ${id}`) + PADDING)));
@@ -104,15 +104,15 @@ function scaleAndPlace(plan: Plan, size: Size, room: Room): LogsLayout {
     );
   };
   const maxScale =
-    enlargement(room) *
+    enlargement(needs) *
     LARGEST_SCALE *
     Math.max(1, Math.min(size.width / REFERENCE_SIZE.width, size.height / REFERENCE_SIZE.height));
   // A span's label goes after the entries of a short log. Dense rows have no other place for it.
   const hasLabelInRow =
-    largest('spanLabelWidth') > 0 && (isDense || (room.isOfOneMoment && wantedColumns(plan) <= COLUMNS.preferred));
+    largest('spanLabelWidth') > 0 && (isDense || (needs.isOfOneMoment && wantedColumns(plan) <= COLUMNS.preferred));
   const roomy = Math.min(
     scaleFor(
-      room.isOfOneMoment && plan.logs.length > 3 ? { ...ROOMY, gap: TIGHT.gap } : ROOMY,
+      needs.isOfOneMoment && plan.logs.length > 3 ? { ...ROOMY, gap: TIGHT.gap } : ROOMY,
       clamp(largest('cellCount'), COLUMNS.fewest, COLUMNS.preferred),
     ),
     scaleFor(TIGHT, largest('spanLength') + 1),

@@ -6,7 +6,7 @@ import { type Box, centreOf } from '../../../core/base/geometry.ts';
 import type { Color } from '../../colors.ts';
 import { type Shape, text } from '../../shapes.ts';
 import { balanced, FONTS, type Font, fitted, textWidth } from '../../text.ts';
-import { type CardContent, FAULT_WORDS, hasChanged, type RowContent } from '../content.ts';
+import { type CardContent, FAULT_WORDS, hasChanged, type RowContent } from '../input/content.ts';
 import { drawCell, narrowestCell } from './cell.ts';
 
 export interface Line {

@@ -5,15 +5,15 @@ import { boundsOf, centreOf, type Point, padded } from '../../../core/base/geome
 import type { Tiers } from '../../../core/sim/protocol/scene.ts';
 import { line, pathThrough } from '../../shapes.ts';
 import { pointOn, type Segment, trackThrough } from '../../track.ts';
-import { drawPill, pillSize } from '../marks/arrow.ts';
-import type { FocusMark } from '../marks/focus.ts';
-import { isFree, type Occupied, placesBeside, placesOn } from '../marks/labels.ts';
-import { faultOf, HEALTHY_LINK, type LinkMark, underArrows } from '../marks/links.ts';
-import { isSlide, presenceOf } from '../marks/presence.ts';
-import { drawWall } from '../marks/walls.ts';
-import { areSeparated, partitionedLinks, walledAt } from '../partitions.ts';
-import { baseOf, pairKey, type Room } from '../room.ts';
-import type { Still } from '../still.ts';
+import { drawPill, pillSize } from '../elements/arrow.ts';
+import type { DrawnFocus } from '../elements/focus.ts';
+import { isFree, type Occupied, placesBeside, placesOn } from '../elements/labels.ts';
+import { type DrawnLink, faultOf, HEALTHY_LINK, underArrows } from '../elements/links.ts';
+import { isSlide, presenceOf } from '../elements/presence.ts';
+import { drawWall } from '../elements/walls.ts';
+import { areSeparated, partitionedLinks, walledAt } from '../input/partitions.ts';
+import type { SceneInput } from '../input/scene-input.ts';
+import { layoutNeeds, pairKey, type SpaceNeeds } from '../needs/space-needs.ts';
 import type { LogsLayout } from './layout.ts';
 import { areNeighbours, routeOf } from './routes.ts';
 
@@ -21,7 +21,7 @@ import { areNeighbours, routeOf } from './routes.ts';
 const OVERHANG = 14;
 
 /** The lines between separated neighbours. They span the picture, so that they also stop arrows beside the rows. */
-export function wallsOf({ run, world }: Still, { logs, boxes, frame }: LogsLayout): readonly Segment[] {
+export function wallsOf({ run, world }: SceneInput, { logs, boxes, frame }: LogsLayout): readonly Segment[] {
   return logs.slice(1).flatMap((id, index): Segment[] => {
     const above = logs[index] ?? id;
     if (!areSeparated(run.scenario.faults, above, id, world.at)) return [];
@@ -36,14 +36,14 @@ export function wallsOf({ run, world }: Still, { logs, boxes, frame }: LogsLayou
 }
 
 /** The sides of a partition, if the rows of one are not all neighbours. Walls alone would then suggest more sides. */
-export function scatteredSides({ run, world }: Still, { logs }: LogsLayout): Tiers | undefined {
+export function scatteredSides({ run, world }: SceneInput, { logs }: LogsLayout): Tiers | undefined {
   const { groups } = walledAt(run.scenario.faults, world.at);
   const sides = logs.map((id) => groups.findIndex((ids) => ids.includes(id))).filter((side) => side >= 0);
   return sides.some((side, row) => side !== sides[row - 1] && sides.indexOf(side) < row) ? groups : undefined;
 }
 
 /** A wall is drawn along the rows, and as far beyond them as it stops arrows. */
-function drawnPart(y: number, { block }: LogsLayout, focus: readonly FocusMark[]): readonly Point[] {
+function drawnPart(y: number, { block }: LogsLayout, focus: readonly DrawnFocus[]): readonly Point[] {
   const stops = focus.flatMap(({ cross }) =>
     cross && Math.abs(centreOf(cross).y - y) < 1 ? padded(cross, OVERHANG) : [],
   );
@@ -53,26 +53,28 @@ function drawnPart(y: number, { block }: LogsLayout, focus: readonly FocusMark[]
 
 /** A link between neighbours runs below their names, and a partition between them is a wall. */
 export function drawLinks(
-  still: Still,
+  input: SceneInput,
   layout: LogsLayout,
-  room: Room,
+  needs: SpaceNeeds,
   occupied: Occupied,
-  focus: readonly FocusMark[],
-): readonly LinkMark[] {
-  const { run, world } = still;
+  focus: readonly DrawnFocus[],
+): readonly DrawnLink[] {
+  const { run, world } = input;
   const { headWidth, pitch, logs } = layout;
   const parted = partitionedLinks(run.scenario, world.at);
   const changed = world.links.filter(({ cut, degraded }) => cut || degraded);
-  const used = new Set([...room.focuses, ...baseOf(room).focuses].flat().map(({ from, to }) => pairKey(from, to)));
+  const used = new Set(
+    [...needs.focuses, ...layoutNeeds(needs).focuses].flat().map(({ from, to }) => pairKey(from, to)),
+  );
   const pairs = run.trace.lanes.flatMap((from, lane, all) => all.slice(lane + 1).map((to) => ({ from, to })));
-  const omitted = still.content.cards.filter(
-    (card) => !still.isInteractive && presenceOf(card, still, room) !== 'full',
+  const omitted = input.content.cards.filter(
+    (card) => !input.isInteractive && presenceOf(card, input, needs) !== 'full',
   );
   // A card's links across a partition fan out, and share one label.
   const labelled = new Set<string>();
   const links = pairs.flatMap(({ from, to }) => {
     const isShort = areNeighbours(layout, { from, to });
-    const pair = room.pairs.get(pairKey(from, to));
+    const pair = needs.pairs.get(pairKey(from, to));
     const points =
       isShort || pair
         ? routeOf({ ...layout, isDense: false }, { from, to, column: -0.5 - headWidth / 2 / pitch })
@@ -87,7 +89,7 @@ export function drawLinks(
     if (fault === '') {
       const isSeen = isShort || (logs.includes(from) !== logs.includes(to) && used.has(pairKey(from, to)));
       return [
-        isSeen && (still.isInteractive || !isSlide(still)) ? { ...link, shapes: [line(points, HEALTHY_LINK)] } : link,
+        isSeen && (input.isInteractive || !isSlide(input)) ? { ...link, shapes: [line(points, HEALTHY_LINK)] } : link,
       ];
     }
     const dotted = line(points, { stroke: 'fault', strokeWidth: 2, dash: '1 6', opacity: 0.8 });
@@ -111,6 +113,6 @@ export function drawLinks(
   // Omit `fate` to keep cuts visible: in this form, a lost message is not drawn on top of its link.
   return underArrows(
     links,
-    still.focus.map(({ from, to }) => ({ from, to })),
+    input.focus.map(({ from, to }) => ({ from, to })),
   );
 }

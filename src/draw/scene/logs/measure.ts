@@ -1,8 +1,8 @@
 /** Measures the content of the logs form. A log's row has a head (name and role), cells, and a tail (other state). */
 import type { ProcessId } from '../../../core/sim/scenario.ts';
 import { FONTS, textWidth } from '../../text.ts';
-import type { Content } from '../content.ts';
-import { largestIn, type Room } from '../room.ts';
+import type { Content } from '../input/content.ts';
+import { largestIn, type SpaceNeeds } from '../needs/space-needs.ts';
 import { logOf, narrowestCell, TALL_CELL } from './cell.ts';
 import { bodyLines, headLines, heightOf, widthOf } from './lines.ts';
 
@@ -46,8 +46,8 @@ const GROUP_LABEL_HEIGHT = 14;
 const MAX_CELLS = 14;
 const LONGEST_SPAN = 8;
 
-export function isEver(room: Room, flag: Flag): boolean {
-  return largestIn<Record<Flag, number>>(room)(flag) > 0;
+export function isEver(needs: SpaceNeeds, flag: Flag): boolean {
+  return largestIn<Record<Flag, number>>(needs)(flag) > 0;
 }
 
 export function measureLogs({ scene, cards, groups }: Content): Record<string, number> {
@@ -69,7 +69,7 @@ export function measureLogs({ scene, cards, groups }: Content): Record<string, n
     // In play by hand, `withControls` reserves a row without a value for each button.
     atLeast('hasButtons', Number(card.rows.some((row) => row.kind === 'value' && row.text === '')));
     if (!isLog) continue;
-    const { cells, marks, span } = logOf(card);
+    const { cells, positions, span } = logOf(card);
     atLeast(`hasLog ${card.id}`, 1);
     atLeast('headWidth', widthOf(head) + 2 * PADDING);
     atLeast('tailWidth', body.length > 0 ? widthOf(body) + 2 * PADDING : CELL_GAP / 2);
@@ -81,7 +81,7 @@ export function measureLogs({ scene, cards, groups }: Content): Record<string, n
     atLeast('spanLabelWidth', span?.label ? textWidth(span.label, FONTS.strong) + 2 * CELL_GAP : 0);
     atLeast('spanLength', span ? Math.min(span.to - span.from, LONGEST_SPAN) : 0);
     atLeast('cellCount', Math.min(Math.max(cells.length, Math.ceil(span?.to ?? 0)), MAX_CELLS));
-    atLeast('legendLineHeight', marks.length > 0 ? LABEL_HEIGHT : 0);
+    atLeast('legendLineHeight', positions.length > 0 ? LABEL_HEIGHT : 0);
     for (const cell of cells) {
       atLeast('cellWidth', narrowestCell(cell));
       if (cell.subscript !== undefined) atLeast('subscriptWidth', textWidth(cell.subscript, FONTS.label));

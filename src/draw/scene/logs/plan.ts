@@ -1,10 +1,10 @@
 /** Decides which cards go on which side of the logs, and how much space they take. Lengths are in px at scale 1. */
 import type { ProcessId } from '../../../core/sim/scenario.ts';
 import { FONTS, textWidth } from '../../text.ts';
-import type { FocusArrow } from '../focus-arrows.ts';
-import { wordsOfArrow } from '../marks/focus.ts';
-import { inTwoLines } from '../marks/focus-labels.ts';
-import { type Largest, largestIn, type Room } from '../room.ts';
+import { wordsOfArrow } from '../elements/focus.ts';
+import { inTwoLines } from '../elements/focus-labels.ts';
+import type { FocusArrow } from '../input/focus-arrows.ts';
+import { type Largest, largestIn, type SpaceNeeds } from '../needs/space-needs.ts';
 import { isEver, LABEL_HEIGHT, type LogsMeasures, PADDING } from './measure.ts';
 
 export interface Plan {
@@ -34,22 +34,22 @@ export function sum(numbers: readonly number[]): number {
   return numbers.reduce((total, one) => total + one, 0);
 }
 
-export function planOf(room: Room, isPortrait: boolean, isDense: boolean, only: readonly ProcessId[]): Plan {
-  const largest = largestIn<LogsMeasures>(room);
-  const { of = [], left = [], right = [] } = room.scene.logs ?? {};
-  const all = [...new Set([...of, ...left, ...right, ...room.cards.keys()])];
+export function planOf(needs: SpaceNeeds, isPortrait: boolean, isDense: boolean, only: readonly ProcessId[]): Plan {
+  const largest = largestIn<LogsMeasures>(needs);
+  const { of = [], left = [], right = [] } = needs.scene.logs ?? {};
+  const all = [...new Set([...of, ...left, ...right, ...needs.cards.keys()])];
   const shown = all.filter((id) => only.includes(id));
-  const logs = shown.filter((id) => isEver(room, `hasLog ${id}`));
+  const logs = shown.filter((id) => isEver(needs, `hasLog ${id}`));
   const others = shown.filter((id) => !logs.includes(id));
   const sides = [others.filter((id) => !right.includes(id)), others.filter((id) => right.includes(id))];
-  const margin = room.isOfOneMoment ? MARGIN + PADDING : MARGIN;
+  const margin = needs.isOfOneMoment ? MARGIN + PADDING : MARGIN;
   const top = margin + LABEL_HEIGHT + largest('thresholdLabelHeight') + largest('groupLabelHeight');
   const bottom =
     MARGIN +
     PADDING +
     largest('thresholdNotesHeight') +
-    largest('legendLineHeight') * legendLines(room.scene, isPortrait);
-  const arrows = room.focuses.flat().filter(({ weight }) => weight !== 'sibling');
+    largest('legendLineHeight') * legendLines(needs.scene, isPortrait);
+  const arrows = needs.focuses.flat().filter(({ weight }) => weight !== 'sibling');
   const passing = arrows.filter(
     ({ from, to }) =>
       logs.includes(from) && logs.includes(to) && Math.abs(logs.indexOf(from) - logs.indexOf(to)) > (isDense ? 0 : 1),
@@ -91,7 +91,7 @@ export function withWideTails(plan: Plan): Plan {
   return { ...plan, largest, hasWideTails: true };
 }
 
-export function legendLines({ logs }: Room['scene'], isPortrait: boolean): number {
+export function legendLines({ logs }: SpaceNeeds['scene'], isPortrait: boolean): number {
   return isPortrait && logs?.key !== undefined ? 2 : 1;
 }
 

@@ -55,8 +55,8 @@ export function routeOf(layout: LogsLayout, way: Way, lane = 0): readonly Point[
   if (layout.loose?.some((id) => id === from || id === to)) {
     // An arrow meets a log at the nearer end of its row.
     const x = clamp(centreOf(start).x - end.height / 2, end.x, end.x + end.width - end.height);
-    const slots = logs.includes(to) ? new Map(boxes).set(to, { ...end, x, width: end.height }) : boxes;
-    const route = freeRoute({ a: from, b: to, words: 0, hasPointer: false }, slots, layout.frame);
+    const obstacles = logs.includes(to) ? new Map(boxes).set(to, { ...end, x, width: end.height }) : boxes;
+    const route = freeRoute({ a: from, b: to, words: 0, hasPointer: false }, obstacles, layout.frame);
     return route && trackOf(route, from, 2 * lane).points;
   }
   const isStacked = !logs.includes(from) && !logs.includes(to) && hasFreeGap(layout, start, end);

@@ -2,14 +2,14 @@
 import { type Box, centreOf, clamp, padded } from '../../../core/base/geometry.ts';
 import { rect, type Shape, text, withBackground } from '../../shapes.ts';
 import { FONTS } from '../../text.ts';
-import type { CardContent } from '../content.ts';
-import { isFree, type Occupied } from '../marks/labels.ts';
-import type { Still } from '../still.ts';
+import { isFree, type Occupied } from '../elements/labels.ts';
+import type { CardContent } from '../input/content.ts';
+import type { SceneInput } from '../input/scene-input.ts';
 import { logOf } from './cell.ts';
 import { columnX, type LogsLayout } from './layout.ts';
 import { CELL_GAP, LABEL_HEIGHT } from './measure.ts';
 
-export interface SpanMark {
+export interface DrawnSpan {
   readonly inRow: readonly Shape[];
   /** The label, if the row has no room for it. */
   readonly beside: readonly Shape[];
@@ -21,18 +21,18 @@ const OFFSETS = { middle: 0, start: 20, end: -20 };
 /** `hidden`: the number of cells before the first column. */
 export function drawSpan(
   card: CardContent,
-  still: Still,
+  input: SceneInput,
   layout: LogsLayout,
   hidden: number,
   occupied: Occupied,
-): SpanMark | undefined {
+): DrawnSpan | undefined {
   const { span, cells } = logOf(card);
   const row = layout.logs.includes(card.id) && layout.boxes.get(card.id);
   const edge = (count: number) => columnX(layout, clamp(count - hidden, 0, layout.columns));
-  if (still.hidesNotes || !span || !row || edge(span.to) <= edge(span.from)) return undefined;
+  if (input.hidesNotes || !span || !row || edge(span.to) <= edge(span.from)) return undefined;
   const { from, to, label = '' } = span;
   const filled = cells.findLastIndex((cell) => cell.text !== '') + 1;
-  const color = card.hue === 'fault' || from >= filled || still.moment?.weight === 'harm' ? 'fault' : 'accent';
+  const color = card.hue === 'fault' || from >= filled || input.moment?.weight === 'harm' ? 'fault' : 'accent';
   const box: Box = { ...padded(row, -3), x: edge(from) + 2, width: edge(to) - edge(from) - 4 };
   const { x, y } = centreOf(box);
   const frame = rect(box, 8, { stroke: color, strokeWidth: 2, fill: from >= filled ? 'surface' : undefined });

@@ -6,10 +6,10 @@ import type { EventId } from '../../../core/sim/trace/trace-event.ts';
 import { hueNamedIn } from '../../colors.ts';
 import { circle, type Shape } from '../../shapes.ts';
 import { passesThrough, pointOn, trackThrough } from '../../track.ts';
-import { progressAt } from '../flights.ts';
-import type { RoutedArrow } from '../marks/focus.ts';
-import { messageUnderWay, sentMessage } from '../messages.ts';
-import { partitionsAt, separates } from '../partitions.ts';
+import type { RoutedArrow } from '../elements/focus.ts';
+import { progressAt } from '../input/flights.ts';
+import { messageUnderWay, sentMessage } from '../input/messages.ts';
+import { partitionsAt, separates } from '../input/partitions.ts';
 import type { Arrow, Stop } from './bands.ts';
 import { lanesBelowWalls } from './lanes.ts';
 import { edgeAfter, type Grid } from './layout.ts';
@@ -33,7 +33,7 @@ export function routeArrows(story: Story, grid: Grid, boxes: readonly Box[]): re
     }),
   );
   const { box } = grid.columns.find(({ index }) => index === story.current) ?? {};
-  const silent = story.still.focus
+  const silent = story.input.focus
     .filter(({ fate, from, to }) => fate === 'silent' && story.lanes.includes(from) && story.lanes.includes(to))
     .flatMap((one) => (box ? { ...one, points: [one.from, one.to].map((id) => ({ x: box.x, y: grid.yOf(id) })) } : []));
   return [...sent, ...silent].sort((a, b) => WEIGHTS.indexOf(a.weight) - WEIGHTS.indexOf(b.weight));
@@ -79,11 +79,11 @@ function endsOf(
 
 /** How far the receiver lies behind the partition that stops the message. */
 function lanesBeyondPartition(
-  { still, lanes }: Story,
+  { input, lanes }: Story,
   { from, to, send }: Arrow,
   loss: EventId | undefined,
 ): number | undefined {
-  const { run, world } = still;
+  const { run, world } = input;
   // A message that was sent into a partition is lost, even if that heals meanwhile.
   const doomed = world.drawnFlights.filter((one) => one.send === send.id && one.loss).map(({ sentAt }) => sentAt);
   const times = loss === undefined ? [world.at, ...doomed] : [run.trace.at(send.id), run.trace.at(loss)];
@@ -116,8 +116,8 @@ function routed(start: Point, end: Point, boxes: readonly Box[], { pitch, em }: 
   return [...bends, ...detours].find(isOpen) ?? [start, end];
 }
 
-function styleOf({ still, bands, hasBlue }: Story, arrow: Arrow, end: number | undefined): Omit<RoutedArrow, 'points'> {
-  const { run, world, content, focus } = still;
+function styleOf({ input, bands, hasBlue }: Story, arrow: Arrow, end: number | undefined): Omit<RoutedArrow, 'points'> {
+  const { run, world, content, focus } = input;
   const { from, to, send, isBad } = arrow;
   const { band } = arrow.start;
   const flight = end === undefined ? world.drawnFlights.find((one) => one.send === send.id) : undefined;

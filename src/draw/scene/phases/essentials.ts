@@ -5,21 +5,21 @@ import type { ProcessId } from '../../../core/sim/scenario.ts';
 import type { Trace } from '../../../core/sim/trace/trace.ts';
 import type { EventId } from '../../../core/sim/trace/trace-event.ts';
 import { triggerOf } from '../../../story/find-messages.ts';
-import { isAtRest, type Still } from '../still.ts';
+import { isAtRest, type SceneInput } from '../input/scene-input.ts';
 import { type Band, readBands } from './bands.ts';
 
 /** So many bands are easy to take in. */
 export const BRIEF_BANDS = 5;
 
 /** A sentence without a focus, such as that of a crash, may speak of any message. */
-export function showsEssentials(still: Still): boolean {
+export function showsEssentials(input: SceneInput): boolean {
   return (
-    still.standsAlone === true && isAtRest(still) && still.focus.length + (still.moment?.focus?.notes?.length ?? 0) > 0
+    input.standsAlone === true && isAtRest(input) && input.focus.length + (input.moment?.focus?.notes?.length ?? 0) > 0
   );
 }
 
 export function essentialBands(
-  { run, world, focus }: Still,
+  { run, world, focus }: SceneInput,
   first: EventId,
   reader: PhaseReader,
   lanes: readonly ProcessId[],
@@ -52,7 +52,7 @@ export function readKeptBands(
 }
 
 /** The process has a fault, or the sentence or its focus involves it. */
-export function isMentioned({ moment, focus, content }: Still, id: ProcessId): boolean {
+export function isMentioned({ moment, focus, content }: SceneInput, id: ProcessId): boolean {
   return (
     moment?.text.split(/\W/).includes(id) === true ||
     focus.some(({ from, to, weight }) => weight !== 'sibling' && (from === id || to === id)) ||

@@ -2,7 +2,7 @@
 import type { Box } from '../../../core/base/geometry.ts';
 import type { EventId } from '../../../core/sim/trace/trace-event.ts';
 import { fateOf } from '../../../story/find-messages.ts';
-import type { FocusMark } from '../marks/focus.ts';
+import type { DrawnFocus } from '../elements/focus.ts';
 import type { FaultHandle, FaultStop } from '../picture.ts';
 import type { Story } from './story.ts';
 
@@ -10,22 +10,22 @@ import type { Story } from './story.ts';
 const REACH = 800;
 const MS = 1000;
 
-/** `xBefore`: where the mark would be drawn if it came just before that event. Empty if no fault began with `event`. */
+/** `xBefore`: where the symbol would be drawn if it came just before that event. Empty if no fault began with `event`. */
 export function handlesOf(
   story: Story,
   event: EventId,
   boxes: readonly Box[],
   xBefore: (event: EventId) => number,
 ): readonly FaultHandle[] {
-  const { trace } = story.still.run;
+  const { trace } = story.input.run;
   const cause = trace.cause(event);
   if (cause < 0 || trace.kind(cause) !== 'fault' || trace.word(cause) !== 'begin') return [];
   return [{ index: trace.subject(cause), boxes, stops: () => stopsOf(story, event, xBefore) }];
 }
 
 /** A message that finds its receiver down ends in a cross like the crash's own, so that cross moves the crash too. */
-export function withLostMessages(handle: FaultHandle, story: Story, arrows: readonly FocusMark[]): FaultHandle {
-  const { trace, scenario } = story.still.run;
+export function withLostMessages(handle: FaultHandle, story: Story, arrows: readonly DrawnFocus[]): FaultHandle {
+  const { trace, scenario } = story.input.run;
   const fault = scenario.faults[handle.index];
   if (fault?.kind !== 'crash') return handle;
   const crosses = arrows.flatMap(({ fate, to, message, cross }) => {
@@ -38,7 +38,7 @@ export function withLostMessages(handle: FaultHandle, story: Story, arrows: read
 
 /** Of the times that share a place, the nearest to the present one. */
 function stopsOf(story: Story, event: EventId, xBefore: (event: EventId) => number): readonly FaultStop[] {
-  const { trace } = story.still.run;
+  const { trace } = story.input.run;
   const present = trace.at(event);
   const times = new Map([[xBefore(event), present]]);
   for (let id = Math.max(story.first, event - REACH, 1); id < Math.min(trace.length, event + REACH); id += 1) {

@@ -8,13 +8,13 @@ import { isSame } from '../../../core/base/is-same.ts';
 import { visibilityIn } from '../../../story/marks/visibility.ts';
 import { circle } from '../../shapes.ts';
 import { textFloor } from '../../text.ts';
-import { CARDS } from '../marks/cards.ts';
-import { drawDashKey } from '../marks/dash-key.ts';
-import { drawFocus, type FocusMark } from '../marks/focus.ts';
-import { initialOccupied } from '../marks/labels.ts';
+import { CARDS } from '../elements/cards.ts';
+import { drawDashKey } from '../elements/dash-key.ts';
+import { type DrawnFocus, drawFocus } from '../elements/focus.ts';
+import { initialOccupied } from '../elements/labels.ts';
+import { NO_PLACES, orderedRows, type Places } from '../layout/places.ts';
+import { largestIn, layoutNeeds } from '../needs/space-needs.ts';
 import { emptyPicture, type Form, type Picture } from '../picture.ts';
-import { NO_PLACES, orderedRows, type Places } from '../places.ts';
-import { baseOf, largestIn } from '../room.ts';
 import { drawProgress, routeArrows } from './arrows.ts';
 import { isMentioned } from './essentials.ts';
 import { withLostMessages } from './fault-handles.ts';
@@ -30,15 +30,15 @@ type PhasesMeasures = { readonly namesWidth: number };
 
 export const PHASES: Form = {
   measure: (content): PhasesMeasures => ({ namesWidth: namesWidth(content) }),
-  arrange(room, size, places) {
-    const names = Math.max(...[baseOf(room), room].map((one) => largestIn<PhasesMeasures>(one)('namesWidth')));
+  arrange(needs, size, places) {
+    const names = Math.max(...[layoutNeeds(needs), needs].map((one) => largestIn<PhasesMeasures>(one)('namesWidth')));
     let drawCards: ReturnType<Form['arrange']> | undefined;
-    return (still) => {
-      const { phases = {} } = still.content.scene;
-      if (!still.world.isHeld) return drawPhases(storyOf(still, phases), size, names, places);
+    return (input) => {
+      const { phases = {} } = input.content.scene;
+      if (!input.world.isHeld) return drawPhases(storyOf(input, phases), size, names, places);
       // Playing by hand needs each waiting message with its words, and buttons. Only cards have room for those.
-      drawCards ??= CARDS.arrange(room, size, places);
-      return drawCards(still);
+      drawCards ??= CARDS.arrange(needs, size, places);
+      return drawCards(input);
     };
   },
 };
@@ -48,10 +48,10 @@ const LEAST_WIDTH = 320;
 const FOOTER = 24;
 
 function drawPhases(story: Story, size: Size, names: number, places: Places): Picture {
-  const { content, only, standsAlone } = story.still;
+  const { content, only, standsAlone } = story.input;
   const others = content.cards
     .filter(({ id }) => !story.lanes.includes(id) && only?.includes(id) !== false)
-    .filter(({ id }) => !standsAlone || isMentioned(story.still, id));
+    .filter(({ id }) => !standsAlone || isMentioned(story.input, id));
   const below = others.length > 0 || standsAlone ? FOOTER + 1 : 0;
   const leastHeight = below + (headingsHeight(story) + LANE * story.lanes.length) * textFloor(size);
   const picture = emptyPicture(size, Math.min(1, size.height / leastHeight, size.width / LEAST_WIDTH));
@@ -67,13 +67,13 @@ function drawPhases(story: Story, size: Size, names: number, places: Places): Pi
     { ...frame, height: grid.top },
     ...[...cards, ...results].map(({ box }) => box),
   ]);
-  const { hidden } = visibilityIn(story.still.moment);
+  const { hidden } = visibilityIn(story.input.moment);
   const arrows = routeArrows(
     story,
     grid,
     results.map(({ box }) => box),
   ).filter(({ message }) => !message || !hidden.includes(message.send));
-  const focus = drawFocus(arrows, occupied, Math.min(grid.em, 14)).map((mark) => withStartDot(mark, grid.em));
+  const focus = drawFocus(arrows, occupied, Math.min(grid.em, 14)).map((drawn) => withStartDot(drawn, grid.em));
   const notes = drawNotes(story, grid, occupied);
   const lines = [
     ...story.lanes.map((id) => drawLane(story, grid, id, occupied)),
@@ -94,11 +94,11 @@ function drawPhases(story: Story, size: Size, names: number, places: Places): Pi
     laneEnds: laneEnds(story, grid),
     handles: lines.flatMap(({ handles = [] }) => handles).map((handle) => withLostMessages(handle, story, focus)),
     labels: [
-      ...(story.still.isFilmed ? drawProgress(arrows, story.still.world.at) : []),
+      ...(story.input.isFilmed ? drawProgress(arrows, story.input.world.at) : []),
       ...footer.labels,
       ...notes,
       ...drawLosses(focus, grid, occupied),
-      ...drawDashKey(story.still, focus, withFooter, footerEm),
+      ...drawDashKey(story.input, focus, withFooter, footerEm),
       ...drawKey(story, footerBox, footerEm, withFooter),
       ...drawHeadings(story, grid),
       ...results.flatMap(({ shapes }) => shapes),
@@ -107,10 +107,10 @@ function drawPhases(story: Story, size: Size, names: number, places: Places): Pi
   };
 }
 
-function withStartDot(mark: FocusMark, em: number): FocusMark {
-  const radius = em * (mark.weight === 'sibling' ? 0.16 : 0.27);
+function withStartDot(drawn: DrawnFocus, em: number): DrawnFocus {
+  const radius = em * (drawn.weight === 'sibling' ? 0.16 : 0.27);
   return {
-    ...mark,
-    arrow: [...mark.arrow, ...mark.points.slice(0, 1).map((at) => circle(at, radius, { fill: mark.color }))],
+    ...drawn,
+    arrow: [...drawn.arrow, ...drawn.points.slice(0, 1).map((at) => circle(at, radius, { fill: drawn.color }))],
   };
 }

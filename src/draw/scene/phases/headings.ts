@@ -5,7 +5,7 @@ import { own } from '../../../core/base/own.ts';
 import { type Color, hueNamedIn } from '../../colors.ts';
 import { circle, line, rect, type Shape, text } from '../../shapes.ts';
 import { balanced, fitted, textWidth } from '../../text.ts';
-import { drawArrow } from '../marks/arrow.ts';
+import { drawArrow } from '../elements/arrow.ts';
 import type { Band } from './bands.ts';
 import { bold, type Column, type Grid, plain } from './layout.ts';
 import { mayShowBand, type Story } from './story.ts';

@@ -9,12 +9,12 @@ import type { EventId } from '../../../core/sim/trace/trace-event.ts';
 import { withNames } from '../../../story/names.ts';
 import { circle, line, type Shape, text } from '../../shapes.ts';
 import { fitted } from '../../text.ts';
-import { type CardContent, type Content, FAULT_WORDS } from '../content.ts';
-import { drawCross } from '../marks/arrow.ts';
-import type { CardMark } from '../marks/card.ts';
-import { emphasisOf, withEmphasis } from '../marks/emphasis.ts';
-import type { Occupied } from '../marks/labels.ts';
-import { type Partition, separates } from '../partitions.ts';
+import { drawCross } from '../elements/arrow.ts';
+import type { DrawnCard } from '../elements/card.ts';
+import { emphasisOf, withEmphasis } from '../elements/emphasis.ts';
+import type { Occupied } from '../elements/labels.ts';
+import { type CardContent, type Content, FAULT_WORDS } from '../input/content.ts';
+import { type Partition, separates } from '../input/partitions.ts';
 import type { Picture } from '../picture.ts';
 import { handlesOf } from './fault-handles.ts';
 import { bold, edgeAfter, ems, type Grid, plain } from './layout.ts';
@@ -32,12 +32,12 @@ function roleOf({ id, fault, role }: CardContent, { scene, named }: Content): st
 }
 
 export function drawNames(
-  { still, lanes, subject }: Story,
+  { input, lanes, subject }: Story,
   { nameEm: em, left, pitch, yOf }: Grid,
-): readonly CardMark[] {
-  const cards = lanes.flatMap((id) => still.content.cards.filter((card) => card.id === id));
+): readonly DrawnCard[] {
+  const cards = lanes.flatMap((id) => input.content.cards.filter((card) => card.id === id));
   return cards.map((content) => {
-    const role = roleOf(content, still.content);
+    const role = roleOf(content, input.content);
     const y = yOf(content.id);
     const box = boxAt({ x: left / 2 - 1, y }, { width: left - 4, height: Math.min(pitch - 1, 3.2 * em) });
     const isBad = content.fault !== undefined || content.hue === 'fault';
@@ -56,7 +56,7 @@ export function drawNames(
       content,
       box,
       radius: 6,
-      shapes: withEmphasis(shapes, emphasisOf(content, still)),
+      shapes: withEmphasis(shapes, emphasisOf(content, input)),
       timer: undefined,
       rows: [],
     };
@@ -93,7 +93,7 @@ export interface Drawn extends Pick<Picture, 'handles'> {
 
 /** A lane is dashed while its process is down. */
 export function drawLane(story: Story, grid: Grid, process: ProcessId, occupied: Occupied): Drawn {
-  const { run, world } = story.still;
+  const { run, world } = story.input;
   const { trace } = run;
   const lane = trace.lanes.indexOf(process);
   const y = grid.yOf(process);
@@ -115,7 +115,7 @@ export function drawLane(story: Story, grid: Grid, process: ProcessId, occupied:
     );
   });
   const words = { crash: strings.crashed, pause: strings.paused, restart: strings.restarted };
-  const marks = changes
+  const symbols = changes
     .filter(({ x }) => x >= grid.left)
     .map(({ stop, kind, x }) => {
       const word = story.notes.some((note) => note.stop === stop) ? undefined : own(words, kind);
@@ -124,8 +124,8 @@ export function drawLane(story: Story, grid: Grid, process: ProcessId, occupied:
         kind === 'crash'
           ? drawCross({ x, y }, 0.55 * grid.em)
           : circle({ x, y }, 0.3 * grid.em, { fill: 'surface', stroke: 'fault', strokeWidth: 2 });
-      const mark = boxAt({ x, y }, { width: grid.em, height: grid.em });
-      const boxes = [mark, ...label.flatMap((shape) => ('box' in shape ? [shape.box] : []))];
+      const symbol = boxAt({ x, y }, { width: grid.em, height: grid.em });
+      const boxes = [symbol, ...label.flatMap((shape) => ('box' in shape ? [shape.box] : []))];
       return {
         shapes: [sign, ...label],
         handles: handlesOf(story, stop.event, boxes, (id) =>
@@ -133,12 +133,16 @@ export function drawLane(story: Story, grid: Grid, process: ProcessId, occupied:
         ),
       };
     });
-  return { ground, labels: marks.flatMap(({ shapes }) => shapes), handles: marks.flatMap(({ handles }) => handles) };
+  return {
+    ground,
+    labels: symbols.flatMap(({ shapes }) => shapes),
+    handles: symbols.flatMap(({ handles }) => handles),
+  };
 }
 
 /** A partition is a line between neighbouring lanes of different groups. */
 export function drawPartitions(story: Story, grid: Grid, occupied: Occupied): readonly Drawn[] {
-  const { run, world, content } = story.still;
+  const { run, world, content } = story.input;
   const xAt = (at: number) => (at > world.at ? grid.size.width - 4 : xBefore(story, grid, run.trace.countAt(at - 1)));
   return run.scenario.faults.flatMap((fault) => {
     if (fault.kind !== 'partition' || fault.at > world.at) return [];
@@ -170,7 +174,7 @@ export function lanesBelowWalls(partition: Partition, lanes: readonly ProcessId[
 
 /** A link that is cut at this moment is a line between its two lanes. Afterwards its lost messages show it. */
 export function cutLines(story: Story, grid: Grid): readonly (readonly [Point, Point])[] {
-  const { run, moment } = story.still;
+  const { run, moment } = story.input;
   return run.scenario.faults.flatMap((fault) => {
     if (fault.kind !== 'cut' || fault.at !== moment?.at) return [];
     const { from, to } = fault;

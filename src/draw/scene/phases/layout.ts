@@ -57,8 +57,8 @@ export const LANE = 2.6;
 const HEADINGS = 4.9;
 const PARTS = 2;
 
-export function headingsHeight({ hasParts, reader, still }: Story): number {
-  return HEADINGS + (hasParts || (reader.hasParts && !still.standsAlone) ? PARTS : 0);
+export function headingsHeight({ hasParts, reader, input }: Story): number {
+  return HEADINGS + (hasParts || (reader.hasParts && !input.standsAlone) ? PARTS : 0);
 }
 
 export function plain(size: number): Font {
@@ -78,7 +78,7 @@ export function gridOf(story: Story, size: Size, names: number): Grid {
   const { lanes, whole } = story;
   const floor = textFloor(size);
   const largest = clamp(
-    size.height / (headingsHeight(story) + (story.still.standsAlone ? 1.2 : 1.5) * LANE * lanes.length),
+    size.height / (headingsHeight(story) + (story.input.standsAlone ? 1.2 : 1.5) * LANE * lanes.length),
     floor,
     Math.min(LARGEST_TEXT, floor + size.width / 160),
   );
@@ -111,7 +111,7 @@ export function gridOf(story: Story, size: Size, names: number): Grid {
       tally: showsAll || hasTally(index) ? shownTally(story, index) : undefined,
     };
   });
-  const top = headingsHeight(story) * (story.still.standsAlone ? em : largest);
+  const top = headingsHeight(story) * (story.input.standsAlone ? em : largest);
   const pitch = (size.height - top) / Math.max(1, lanes.length);
   const placeOf = (stop: Stop) => columns.find(({ index }) => index === stop.band)?.places.get(stop);
   return { size, em, nameEm, left, top, pitch, columns, placeOf, yOf: (id) => top + (lanes.indexOf(id) + 0.5) * pitch };
@@ -144,7 +144,7 @@ function stretched({ stops, widthAt, way: least }: BandSize, box: Box, em: numbe
 
 /** If a band has several receivers, only the acting process shows a tally, from its first message on. */
 function shownTally(story: Story, index: number): LaneTally | undefined {
-  const tally = story.still.hidesNotes ? undefined : tallyIn(story, story.bands, index);
+  const tally = story.input.hidesNotes ? undefined : tallyIn(story, story.bands, index);
   const { arrows = [] } = story.bands[index] ?? {};
   const own = arrows.filter(({ to }) => to === tally?.process);
   const isCounting =

@@ -6,8 +6,8 @@ import type { ProcessId } from '../../../core/sim/scenario.ts';
 import { withNames } from '../../../story/names.ts';
 import { type Hue, soft } from '../../colors.ts';
 import { line, rect, type Shape, text } from '../../shapes.ts';
-import type { FocusMark } from '../marks/focus.ts';
-import { isClear, isFree, type Occupied } from '../marks/labels.ts';
+import type { DrawnFocus } from '../elements/focus.ts';
+import { isClear, isFree, type Occupied } from '../elements/labels.ts';
 import type { Stop } from './bands.ts';
 import { bold, ems, type Grid, plain } from './layout.ts';
 import type { Place } from './spacing.ts';
@@ -67,7 +67,7 @@ function stopBox(stop: Stop, grid: Grid): Box | undefined {
 }
 
 /** One word for the crosses of each band. */
-export function drawLosses(arrows: readonly FocusMark[], grid: Grid, occupied: Occupied): readonly Shape[] {
+export function drawLosses(arrows: readonly DrawnFocus[], grid: Grid, occupied: Occupied): readonly Shape[] {
   const crosses = arrows.flatMap(({ fate, cross }) => (fate === 'lost' && cross ? centreOf(cross) : []));
   const far = (ems(strings.lost) / 2 + 1) * grid.em;
   return grid.columns.flatMap(({ box }) => {
@@ -102,10 +102,10 @@ export function drawWords(
   return [rect(box, 5, { fill: soft(hue) }), text(words, centreOf(box), bold(em), hue, 'middle')];
 }
 
-export function drawKey({ reader, still }: Story, footer: Box, em: number, occupied: Occupied): readonly Shape[] {
+export function drawKey({ reader, input }: Story, footer: Box, em: number, occupied: Occupied): readonly Shape[] {
   if (reader.key === undefined || footer.height === 0) return [];
   const key = text(
-    withNames(still.content.named, reader.key),
+    withNames(input.content.named, reader.key),
     { x: footer.width + 2 * em, y: centreOf(footer).y },
     plain(em),
     'muted',

@@ -3,7 +3,7 @@ import * as strings from '#strings/scene.ts';
 import { own } from '../../../core/base/own.ts';
 import type { PhaseReader, Phases } from '../../../core/sim/protocol/scene-phases.ts';
 import { isRoutine } from '../../../story/notable.ts';
-import type { Run } from '../content.ts';
+import type { Run } from '../input/content.ts';
 
 export function readerOf({ bands = {} }: Phases, run: Run): PhaseReader {
   if (typeof bands === 'function') return bands(run.scenario, run.trace);

@@ -29,7 +29,7 @@ export function drawResults(story: Story, grid: Grid, { places, tally }: Column)
 
 /** A box is lower than its lane, so that arrows can pass between two lanes. */
 function drawResult(
-  { still, say, subject }: Story,
+  { input, say, subject }: Story,
   grid: Grid,
   stop: Stop,
   place: Place,
@@ -37,7 +37,7 @@ function drawResult(
 ): Result | undefined {
   const { em } = grid;
   const most = clamp(Math.floor((grid.pitch / em - 0.7) / LINE), 1, 3);
-  const past = stop.badges.filter(({ event }) => event.id < still.world.events);
+  const past = stop.badges.filter(({ event }) => event.id < input.world.events);
   const unique = past.filter((badge) => past.every((other) => other === badge || other.text !== badge.text));
   const badges = unique.length > 0 ? unique.slice(-2) : past.slice(-1);
   const { note, tone } = badges.at(-1) ?? {};
@@ -53,9 +53,9 @@ function drawResult(
   const width = tally ? room : Math.min(room, Math.max(...badges.map((one) => badgeWidth(one, say))) * em);
   const box = { x: place.left, y: grid.yOf(stop.process) - height / 2, width, height };
 
-  const isNow = stop.process === subject && past.length > 0 && stop.at === still.moment?.at;
+  const isNow = stop.process === subject && past.length > 0 && stop.at === input.moment?.at;
   const own: Hue | undefined = tone ? HUES[tone] : hueNamedIn(badges.map((badge) => badge.text).join(' '));
-  const hue = own ?? (isNow ? HUES[still.moment?.weight === 'harm' ? 'fault' : 'now'] : undefined);
+  const hue = own ?? (isNow ? HUES[input.moment?.weight === 'harm' ? 'fault' : 'now'] : undefined);
   const ink: Color = isNow ? 'surface' : (hue ?? 'ink');
   const lines = rows.flatMap((row, index) => {
     const y = box.y + (PADDING + (index + 0.5) * LINE) * em;

@@ -8,13 +8,13 @@ import type { Trace } from '../../../core/sim/trace/trace.ts';
 import type { EventId } from '../../../core/sim/trace/trace-event.ts';
 import { visibilityIn } from '../../../story/marks/visibility.ts';
 import { withNames } from '../../../story/names.ts';
-import type { Still } from '../still.ts';
+import type { SceneInput } from '../input/scene-input.ts';
 import { type Band, bandAt, readBands, type Stop } from './bands.ts';
 import { essentialBands, isMentioned, readKeptBands, showsEssentials } from './essentials.ts';
 import { readerOf } from './reader.ts';
 
 export interface Story {
-  readonly still: Still;
+  readonly input: SceneInput;
   /** It has only the essential bands. */
   readonly isBrief: boolean;
   readonly lanes: readonly ProcessId[];
@@ -54,8 +54,8 @@ const LONGEST_WORDS = 40;
 
 const cache = new WeakMap<Trace, { readonly key: string; readonly bands: readonly Band[] }>();
 
-export function storyOf(still: Still, phases: Phases): Story {
-  const { run, world, content, moment, focus, only } = still;
+export function storyOf(input: SceneInput, phases: Phases): Story {
+  const { run, world, content, moment, focus, only } = input;
   const { trace, scenario } = run;
   const all = new Set(phases.lanes ?? [...scenario.clients, ...scenario.processes]);
   const lanes = [...all].filter((id) => only?.includes(id) !== false);
@@ -66,9 +66,9 @@ export function storyOf(still: Still, phases: Phases): Story {
   const end = Math.min(trace.length, first + 2 * STRETCH);
   const read = known?.key === key ? known.bands : readBands(trace.prefix(end), first, reader, lanes);
   cache.set(trace, { key, bands: read });
-  const essentials = showsEssentials(still) ? essentialBands(still, first, reader, lanes) : [];
+  const essentials = showsEssentials(input) ? essentialBands(input, first, reader, lanes) : [];
   const isBrief = essentials.length > 0;
-  const whole = withoutHiddenBands(isBrief ? essentials : read, still, (kept) =>
+  const whole = withoutHiddenBands(isBrief ? essentials : read, input, (kept) =>
     readKeptBands(kept, trace.prefix(isBrief ? world.events : end), first, reader, lanes),
   );
   const bands = whole.filter((band) => band.first < world.events).map((band) => bandAt(band, world.events));
@@ -79,7 +79,7 @@ export function storyOf(still: Still, phases: Phases): Story {
       .flatMap(({ start }) => start.band)
       .reverse();
   const stops = whole.flatMap((band) => band.stops).filter(({ event }) => event < world.events);
-  const notes = (still.hidesNotes ? [] : (moment?.focus?.notes ?? [])).flatMap((note) => {
+  const notes = (input.hidesNotes ? [] : (moment?.focus?.notes ?? [])).flatMap((note) => {
     const [drawn] = stopsOf(note.event, stops, trace);
     const stop = drawn ?? (note.event === moment?.event ? looseStop(note.event, bands, trace) : undefined);
     return stop && lanes.includes(stop.process) ? { ...note, stop } : [];
@@ -98,11 +98,11 @@ export function storyOf(still: Still, phases: Phases): Story {
     read.some((band) => band.arrows.some(({ from, to }) => from === id || to === id));
   const isIdle = (id: ProcessId) =>
     (scenario.clients.includes(id) || !hasMessages(id)) &&
-    !isMentioned(still, id) &&
+    !isMentioned(input, id) &&
     !stops.some(({ process }) => process === id) &&
     !arrows.some(({ to }) => to === id);
   return {
-    still,
+    input,
     isBrief,
     lanes: isBrief ? lanes.filter((id) => !isIdle(id)) : lanes,
     subject,
@@ -125,7 +125,7 @@ export function storyOf(still: Still, phases: Phases): Story {
 /** A band goes if the author has hidden all its arrows so far. Any other keeps its messages, which its tally counts. */
 function withoutHiddenBands(
   bands: readonly Band[],
-  { moment, world }: Still,
+  { moment, world }: SceneInput,
   reread: (kept: readonly Band[]) => readonly Band[],
 ): readonly Band[] {
   const { hidden } = visibilityIn(moment);
@@ -137,8 +137,8 @@ function withoutHiddenBands(
 }
 
 /** Whether the band may be shown: it has started, or a normal run has it here. Others would reveal the future. */
-export function mayShowBand({ bands, reader, still }: Story, { index, number, title }: Band): boolean {
-  return index < bands.length || (!still.hidesNotes && !still.hidesFuture && reader.usual[number - 1] === title);
+export function mayShowBand({ bands, reader, input }: Story, { index, number, title }: Band): boolean {
+  return index < bands.length || (!input.hidesNotes && !input.hidesFuture && reader.usual[number - 1] === title);
 }
 
 /** The stop at which an event is drawn, if there is one. */

@@ -6,23 +6,23 @@ import { soft } from '../../colors.ts';
 import { circle, type Shape, text } from '../../shapes.ts';
 import { FONTS, textWidth } from '../../text.ts';
 import { trackOf } from '../../track.ts';
-import { type CardContent, FAULT_WORDS } from '../content.ts';
+import { drawArrow } from '../elements/arrow.ts';
+import { type DrawnCard, drawCard } from '../elements/card.ts';
+import { CARDS } from '../elements/cards.ts';
+import { type Emphasis, emphasisOf, outlineOf } from '../elements/emphasis.ts';
+import { drawFocus } from '../elements/focus.ts';
+import { drawHashRing, drawRule } from '../elements/hash-ring.ts';
+import { initialOccupied, isClear, type Occupied } from '../elements/labels.ts';
+import { alongRoutes, type Ends } from '../elements/lanes.ts';
+import { drawLinks, drawPointers, underArrows } from '../elements/links.ts';
+import { drawFlights } from '../elements/travelling.ts';
+import { drawWalls } from '../elements/walls.ts';
 import { isCircle, tablesOf } from '../form-name.ts';
+import { type CardContent, FAULT_WORDS } from '../input/content.ts';
+import { areEndsShown, otherMessages, type SceneInput } from '../input/scene-input.ts';
 import { DOT_RADIUS } from '../layout/arrangement.ts';
 import { chord } from '../layout/circle.ts';
-import { drawArrow } from '../marks/arrow.ts';
-import { type CardMark, drawCard } from '../marks/card.ts';
-import { CARDS } from '../marks/cards.ts';
-import { type Emphasis, emphasisOf, outlineOf } from '../marks/emphasis.ts';
-import { drawFocus } from '../marks/focus.ts';
-import { drawHashRing, drawRule } from '../marks/hash-ring.ts';
-import { initialOccupied, isClear, type Occupied } from '../marks/labels.ts';
-import { alongRoutes, type Ends } from '../marks/lanes.ts';
-import { drawLinks, drawPointers, underArrows } from '../marks/links.ts';
-import { drawFlights } from '../marks/travelling.ts';
-import { drawWalls } from '../marks/walls.ts';
 import type { Form, Picture } from '../picture.ts';
-import { areEndsShown, otherMessages, type Still } from '../still.ts';
 import { layOutRouting, type RoutingBoard, type RoutingMeasures } from './layout.ts';
 import { drawTable, entryHue, tableSize } from './table.ts';
 
@@ -34,27 +34,27 @@ export const ROUTING: Form = {
       tableHeight: Math.max(0, ...sizes.map(({ height }) => height)),
     };
   },
-  arrange(room, size, places) {
-    const board = isCircle(room.layout) ? layOutRouting(room, room.layout, size) : undefined;
-    let drawCards: ((still: Still) => Picture) | undefined;
-    return (still) => {
+  arrange(needs, size, places) {
+    const board = isCircle(needs.layout) ? layOutRouting(needs, needs.layout, size) : undefined;
+    let drawCards: ((input: SceneInput) => Picture) | undefined;
+    return (input) => {
       // Moves by hand are made on cards.
-      if (board !== undefined && !still.world.isHeld) return drawRouting(still, board);
-      drawCards ??= CARDS.arrange(room, size, places);
-      return drawCards(still);
+      if (board !== undefined && !input.world.isHeld) return drawRouting(input, board);
+      drawCards ??= CARDS.arrange(needs, size, places);
+      return drawCards(input);
     };
   },
 };
 
-function drawRouting(still: Still, board: RoutingBoard): Picture {
-  const { run, world, content, only } = still;
+function drawRouting(input: SceneInput, board: RoutingBoard): Picture {
+  const { run, world, content, only } = input;
   const { dots, ports } = board.circle;
-  const isDrawn = (ends: Ends) => areEndsShown(still, ends);
-  const tables = placeTables(still, board);
+  const isDrawn = (ends: Ends) => areEndsShown(input, ends);
+  const tables = placeTables(input, board);
   const cards = content.cards
     .filter(({ id }) => only?.includes(id) !== false)
     .flatMap(
-      (card) => drawProcess(card, emphasisOf(card, still), board, tables.find(({ of }) => of === card.id)?.box) ?? [],
+      (card) => drawProcess(card, emphasisOf(card, input), board, tables.find(({ of }) => of === card.id)?.box) ?? [],
     );
   const occupied = initialOccupied(
     board.frame,
@@ -63,8 +63,8 @@ function drawRouting(still: Still, board: RoutingBoard): Picture {
   const roles = cards.flatMap((card) => drawRole(card.content, dots.get(card.content.id), occupied));
   const ring = drawHashRing({ ...content, cards: [] }, board, occupied);
   const reserved = new Map(cards.map((card) => [card.content.id, { reserved: card.box }]));
-  const walls = drawWalls(still, { ...board, cards: reserved }, occupied);
-  const focus = drawFocus(alongRoutes(still.focus.filter(isDrawn), board), occupied);
+  const walls = drawWalls(input, { ...board, cards: reserved }, occupied);
+  const focus = drawFocus(alongRoutes(input.focus.filter(isDrawn), board), occupied);
   const isExtra = (ends: Ends) => isDrawn(ends) && !focus.some(({ from, to }) => from === ends.from && to === ends.to);
   const pointers = drawPointers(content.pointers.filter(isExtra), board, occupied);
   const wayOf = ({ from, to }: Ends) =>
@@ -87,7 +87,7 @@ function drawRouting(still: Still, board: RoutingBoard): Picture {
     .filter(isDrawn)
     .map((link) => (link.fault === '' ? { ...link, shapes: [] } : link));
   const rule = drawRule(content, board, occupied);
-  const isPausedBetween = still.upcoming === undefined && still.moment?.at !== world.at;
+  const isPausedBetween = input.upcoming === undefined && input.moment?.at !== world.at;
   return {
     frame: board.frame,
     scale: board.scale,
@@ -99,18 +99,21 @@ function drawRouting(still: Still, board: RoutingBoard): Picture {
     dots: new Map(),
     labels: [...roles, ...ring.labels, ...pointers.labels, ...walls.drawLabels(), ...rule],
     focus,
-    flights: drawFlights(otherMessages(still), wayOf, occupied, isPausedBetween),
+    flights: drawFlights(otherMessages(input), wayOf, occupied, isPausedBetween),
   };
 }
 
 /** A single table goes on its process's side of the ring. Two tables are ordered by their processes' x. */
-function placeTables({ content, only }: Still, board: RoutingBoard): readonly (RoutingTable & { readonly box: Box })[] {
+function placeTables(
+  { content, only }: SceneInput,
+  board: RoutingBoard,
+): readonly (RoutingTable & { readonly box: Box })[] {
   const xOf = ({ of }: RoutingTable) => board.circle.dots.get(of)?.x ?? 0;
   return (tablesOf(content.scene) ?? [])
     .filter(({ of }) => only?.includes(of) !== false)
     .sort((a, b) => xOf(a) - xOf(b))
     .flatMap((table, index, { length }) => {
-      const box = board.slots[length === 1 && xOf(table) > 0 ? 1 : index];
+      const box = board.tableBoxes[length === 1 && xOf(table) > 0 ? 1 : index];
       return box === undefined ? [] : [{ ...table, box }];
     });
 }
@@ -121,7 +124,7 @@ function drawProcess(
   emphasis: Emphasis,
   board: RoutingBoard,
   table: Box | undefined,
-): CardMark | undefined {
+): DrawnCard | undefined {
   const placed = board.cards.get(content.id);
   const at = board.circle.dots.get(content.id);
   if (at === undefined)

@@ -2,16 +2,16 @@
 
 import { type Box, distance, type Size } from '../../../core/base/geometry.ts';
 import type { Circle } from '../../../core/sim/protocol/scene.ts';
-import { sizeCards } from '../card-size.ts';
+import type { Board } from '../elements/arrow.ts';
 import { DOT_RADIUS, leastScale, type PlacedCircle } from '../layout/arrangement.ts';
+import { sizeCards } from '../layout/card-size.ts';
 import { chords, dotsOf } from '../layout/circle.ts';
-import type { Board } from '../marks/arrow.ts';
-import { baseOf, largestIn, type Room } from '../room.ts';
+import { largestIn, layoutNeeds, type SpaceNeeds } from '../needs/space-needs.ts';
 
 export interface RoutingBoard extends Board {
   readonly circle: PlacedCircle;
   /** For the tables: the left one and the right one. */
-  readonly slots: readonly Box[];
+  readonly tableBoxes: readonly Box[];
 }
 
 /** In px at scale 1. */
@@ -25,8 +25,8 @@ const RADIUS = { usual: 170, least: 110 };
 const MAX_OUTSIDE = 2;
 
 /** undefined if the box is too small, or discs would touch or could not hold their names. */
-export function layOutRouting(room: Room, layout: Circle, size: Size): RoutingBoard | undefined {
-  const largest = largestIn<RoutingMeasures>(baseOf(room));
+export function layOutRouting(needs: SpaceNeeds, layout: Circle, size: Size): RoutingBoard | undefined {
+  const largest = largestIn<RoutingMeasures>(layoutNeeds(needs));
   const table = { width: largest('tableWidth'), height: largest('tableHeight') };
   const isWide = size.width > 1.5 * size.height;
   const beside = 2 * (MARGIN.x + (isWide ? table.width + EDGE : 0));
@@ -39,11 +39,11 @@ export function layOutRouting(room: Room, layout: Circle, size: Size): RoutingBo
   const height = size.height / scale;
   const radius = Math.min(width - beside, height - below - 2 * MARGIN.y) / 2;
   const frame = { x: -width / 2, y: -(height - below) / 2, width, height };
-  const dots = dotsOf(layout, [...room.cards.keys()], radius);
-  const outside = [...sizeCards(room, { form: 'name', widest: () => Infinity })].filter(([id]) => !dots.has(id));
+  const dots = dotsOf(layout, [...needs.cards.keys()], radius);
+  const outside = [...sizeCards(needs, { detail: 'name', widest: () => Infinity })].filter(([id]) => !dots.has(id));
   const isCrowded = [...dots].some(
     ([id, dot]) =>
-      (baseOf(room).cards.get(id)?.name ?? 0) > 2 * DOT_RADIUS + 2 ||
+      (layoutNeeds(needs).cards.get(id)?.name ?? 0) > 2 * DOT_RADIUS + 2 ||
       [...dots.values()].some((other) => other !== dot && distance(dot, other) < 2 * DOT_RADIUS),
   );
   if (isCrowded || radius < RADIUS.least || outside.length > MAX_OUTSIDE || 2 * (table.width + EDGE) > width)
@@ -63,13 +63,13 @@ export function layOutRouting(room: Room, layout: Circle, size: Size): RoutingBo
   const far = isWide ? reach : table.width + EDGE;
   const y = isWide ? EDGE - table.height / 2 : frame.y + height - below;
   return {
-    room,
+    needs,
     scale,
     frame,
     cards: new Map(corners.map((card) => [card.id, card])),
     boxes: new Map(corners.map(({ id, box }) => [id, box])),
-    routes: chords(dots, ports, room),
+    routes: chords(dots, ports, needs),
     circle: { x: 0, y: 0, radius, margin: MARGIN.y, dots, ports },
-    slots: [-far, far - table.width].map((x) => ({ x, y, ...table })),
+    tableBoxes: [-far, far - table.width].map((x) => ({ x, y, ...table })),
   };
 }

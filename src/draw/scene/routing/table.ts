@@ -5,7 +5,7 @@ import { withNames } from '../../../story/names.ts';
 import type { Hue } from '../../colors.ts';
 import { rect, type Shape, text } from '../../shapes.ts';
 import { FONTS, textWidth } from '../../text.ts';
-import type { Content } from '../content.ts';
+import type { Content } from '../input/content.ts';
 
 const HEAD = 30;
 const ROW = 22;

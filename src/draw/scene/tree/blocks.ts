@@ -8,15 +8,20 @@ import { withNames } from '../../../story/names.ts';
 import { type Color, hueOf, soft } from '../../colors.ts';
 import { line, path, pathThrough, rect, type Shape, type TextShape, text } from '../../shapes.ts';
 import { balanced, FONTS, type Font, fitted, textWidth } from '../../text.ts';
-import type { Still } from '../still.ts';
+import type { SceneInput } from '../input/scene-input.ts';
 import { byImportance, chainOf, firstDistinct, type TreeNode } from './grid.ts';
 import { COLUMN_GAP, type Grid, NOTE_WIDTH, ROW_GAP, TAG_HEIGHT } from './layout.ts';
 
 const LINE = 16;
 const POINTER = 6;
 
-export function drawTree(tree: Tree, nodes: ReadonlyMap<string, TreeNode>, still: Still, grid: Grid): readonly Shape[] {
-  const { content, hidesNotes, only } = still;
+export function drawTree(
+  tree: Tree,
+  nodes: ReadonlyMap<string, TreeNode>,
+  input: SceneInput,
+  grid: Grid,
+): readonly Shape[] {
+  const { content, hidesNotes, only } = input;
   const say = (words = '') => withNames(content.named, oneLine(words));
   const ranked = byImportance(tree, nodes);
   const heights = firstDistinct(

@@ -6,22 +6,22 @@ import type { Tree } from '../../../core/sim/protocol/scene.ts';
 import { withNames } from '../../../story/names.ts';
 import { line, rect } from '../../shapes.ts';
 import { trackOf } from '../../track.ts';
-import type { CardContent } from '../content.ts';
+import type { DrawnCard } from '../elements/card.ts';
+import { CARDS } from '../elements/cards.ts';
+import { drawDashKey } from '../elements/dash-key.ts';
+import { emphasisOf, outlineOf, withEmphasis } from '../elements/emphasis.ts';
+import { drawFocus } from '../elements/focus.ts';
+import { initialOccupied } from '../elements/labels.ts';
+import { alongRoutes, type Ends } from '../elements/lanes.ts';
+import { drawLinks, HEALTHY_LINK, underArrows } from '../elements/links.ts';
+import { omitsHealthyLinks } from '../elements/presence.ts';
+import { drawFlights } from '../elements/travelling.ts';
+import { drawWalls } from '../elements/walls.ts';
+import type { CardContent } from '../input/content.ts';
+import { areEndsShown, otherMessages, type SceneInput } from '../input/scene-input.ts';
 import { bodyLines, headLines, heightOf, stacked, widthOf } from '../logs/lines.ts';
-import type { CardMark } from '../marks/card.ts';
-import { CARDS } from '../marks/cards.ts';
-import { drawDashKey } from '../marks/dash-key.ts';
-import { emphasisOf, outlineOf, withEmphasis } from '../marks/emphasis.ts';
-import { drawFocus } from '../marks/focus.ts';
-import { initialOccupied } from '../marks/labels.ts';
-import { alongRoutes, type Ends } from '../marks/lanes.ts';
-import { drawLinks, HEALTHY_LINK, underArrows } from '../marks/links.ts';
-import { omitsHealthyLinks } from '../marks/presence.ts';
-import { drawFlights } from '../marks/travelling.ts';
-import { drawWalls } from '../marks/walls.ts';
+import { pairKey } from '../needs/space-needs.ts';
 import { emptyPicture, type Form, type Picture } from '../picture.ts';
-import { pairKey } from '../room.ts';
-import { areEndsShown, otherMessages, type Still } from '../still.ts';
 import { drawTree } from './blocks.ts';
 import { chainOf, nodesOf, type TreeNode } from './grid.ts';
 import { layOutTree, type TreeBoard, type TreeMeasures } from './layout.ts';
@@ -41,29 +41,29 @@ export const TREE: Form = {
       cardHeight: Math.max(...lines.map(heightOf)),
     };
   },
-  arrange(room, size, places) {
-    const board = layOutTree(room, size, places);
-    let drawCards: ((still: Still) => Picture) | undefined;
-    return (still) => {
+  arrange(needs, size, places) {
+    const board = layOutTree(needs, size, places);
+    let drawCards: ((input: SceneInput) => Picture) | undefined;
+    return (input) => {
       // Moves by hand are made on cards.
-      if (!still.world.isHeld) return drawPicture(still, board);
-      drawCards ??= CARDS.arrange(room, size, places);
-      return drawCards(still);
+      if (!input.world.isHeld) return drawPicture(input, board);
+      drawCards ??= CARDS.arrange(needs, size, places);
+      return drawCards(input);
     };
   },
 };
 
-function drawPicture(still: Still, board: TreeBoard): Picture {
-  const { run, world, content, only } = still;
+function drawPicture(input: SceneInput, board: TreeBoard): Picture {
+  const { run, world, content, only } = input;
   const { frame, scale, grid } = board;
   const { tree = NO_TREE } = content.scene;
   const nodes = nodesOf(tree);
-  const isDrawn = (ends: Ends) => areEndsShown(still, ends);
+  const isDrawn = (ends: Ends) => areEndsShown(input, ends);
   const cards = content.cards.flatMap((card) => {
     const box = board.boxes.get(card.id);
     if (box === undefined || only?.includes(card.id) === false) return [];
     const tip = nodes.get(own(tree.tips ?? {}, card.id) ?? '');
-    return [{ ...drawProcess(card, box, still), content: withSpokenChain(card, tip, still) }];
+    return [{ ...drawProcess(card, box, input), content: withSpokenChain(card, tip, input) }];
   });
   const top = grid.area.y + grid.area.height;
   const below = { ...frame, y: top, height: frame.height - top };
@@ -76,9 +76,9 @@ function drawPicture(still: Still, board: TreeBoard): Picture {
     [...board.boxes].map(([id, box]) => [id, { reserved: { ...box, height: box.height + board.arcDepth - RADIUS } }]),
   );
   const aboveLinks = { ...below, height: centreOf(boundsOf([...board.boxes.values()])).y - top };
-  const walls = drawWalls(still, { ...board, cards: reserved }, { ...occupied, frame: aboveLinks });
-  const focus = drawFocus(alongRoutes(still.focus.filter(isDrawn), board), occupied);
-  const hidesLinks = omitsHealthyLinks(still);
+  const walls = drawWalls(input, { ...board, cards: reserved }, { ...occupied, frame: aboveLinks });
+  const focus = drawFocus(alongRoutes(input.focus.filter(isDrawn), board), occupied);
+  const hidesLinks = omitsHealthyLinks(input);
   const links = drawLinks(run, world, board, occupied, focus)
     .filter(isDrawn)
     .map((link) => {
@@ -89,7 +89,7 @@ function drawPicture(still: Still, board: TreeBoard): Picture {
     const route = board.routes.get(pairKey(from, to));
     return route && trackOf(route, from, 1).points;
   };
-  const isPausedBetween = still.upcoming === undefined && still.moment?.at !== world.at;
+  const isPausedBetween = input.upcoming === undefined && input.moment?.at !== world.at;
   return {
     ...emptyPicture(frame),
     scale,
@@ -100,15 +100,15 @@ function drawPicture(still: Still, board: TreeBoard): Picture {
     movable: [...board.boxes.keys()],
     links: underArrows(links, focus),
     cards,
-    labels: [...drawTree(tree, nodes, still, grid), ...walls.drawLabels(), ...drawDashKey(still, focus, occupied)],
+    labels: [...drawTree(tree, nodes, input, grid), ...walls.drawLabels(), ...drawDashKey(input, focus, occupied)],
     focus,
-    flights: drawFlights(otherMessages(still), wayOf, occupied, isPausedBetween),
+    flights: drawFlights(otherMessages(input), wayOf, occupied, isPausedBetween),
   };
 }
 
-function drawProcess(content: CardContent, box: Box, still: Still): CardMark {
-  const { before, hidesNotes } = still;
-  const emphasis = emphasisOf(content, still);
+function drawProcess(content: CardContent, box: Box, input: SceneInput): DrawnCard {
+  const { before, hidesNotes } = input;
+  const emphasis = emphasisOf(content, input);
   const { id, fault, hue } = content;
   const head = headLines(content);
   const body = bodyLines(
@@ -131,7 +131,11 @@ function drawProcess(content: CardContent, box: Box, still: Still): CardMark {
 }
 
 /** Adds the process's chain as a row that is not drawn, so that a screen reader reads it with the card. */
-function withSpokenChain(card: CardContent, tip: TreeNode | undefined, { content, hidesNotes }: Still): CardContent {
+function withSpokenChain(
+  card: CardContent,
+  tip: TreeNode | undefined,
+  { content, hidesNotes }: SceneInput,
+): CardContent {
   if (tip === undefined) return card;
   const cells = chainOf(tip)
     .toReversed()
@@ -141,5 +145,5 @@ function withSpokenChain(card: CardContent, tip: TreeNode | undefined, { content
       style,
     }));
   const label = hidesNotes ? '' : withNames(content.named, tip.block.note ?? '');
-  return { ...card, rows: [...card.rows, { kind: 'cells', label, stable: false, cells, marks: [] }] };
+  return { ...card, rows: [...card.rows, { kind: 'cells', label, stable: false, cells, positions: [] }] };
 }

@@ -2,12 +2,12 @@
 
 import { sinCos } from '../../../core/base/elementary.ts';
 import { type Box, centreOf, clamp, type Size } from '../../../core/base/geometry.ts';
+import type { Board } from '../elements/arrow.ts';
 import { LARGEST_SCALE, leastScale, type Route, type Waypoint } from '../layout/arrangement.ts';
 import { freeRoute } from '../layout/free-route.ts';
-import type { Board } from '../marks/arrow.ts';
-import type { Places } from '../places.ts';
-import { baseOf, largestIn, type Room } from '../room.ts';
-import { assignSlots } from '../slots.ts';
+import type { Places } from '../layout/places.ts';
+import { assignBoxes } from '../layout/process-boxes.ts';
+import { largestIn, layoutNeeds, type SpaceNeeds } from '../needs/space-needs.ts';
 
 /** Counts, and sizes in px at scale 1. */
 export type TreeMeasures = Readonly<Record<'columns' | 'rows' | 'blockHeight' | 'cardWidth' | 'cardHeight', number>>;
@@ -41,10 +41,10 @@ const STRAIGHT_GAP = 110;
 const ARC_ROOM = { least: 52, perCard: 14, most: 110 };
 const ARC_POINTS = 12;
 
-export function layOutTree(room: Room, size: Size, places: Places): TreeBoard {
-  const base = baseOf(room);
+export function layOutTree(needs: SpaceNeeds, size: Size, places: Places): TreeBoard {
+  const base = layoutNeeds(needs);
   const largest = largestIn<TreeMeasures>(base);
-  const needed = largestIn<TreeMeasures>(room);
+  const needed = largestIn<TreeMeasures>(needs);
   const count = base.cards.size;
   const card = { width: largest('cardWidth') + 20, height: largest('cardHeight') + 12 };
   const arcRoom =
@@ -77,15 +77,15 @@ export function layOutTree(room: Room, size: Size, places: Places): TreeBoard {
   const width = columns * pitch + NOTE_WIDTH;
   const area = { x: (frame.width - width) / 2, y: EDGE + spare, width, height: rows * rowHeight + ROW_GAP };
   const row = cardBoxes([...base.cards.keys()], card, frame.width, area.y + area.height + EDGE + spare);
-  const boxes = assignSlots(row, room, places, { frame, fixed: [area], sizesOf: () => [card] });
+  const boxes = assignBoxes(row, needs, places, { frame, fixed: [area], sizesOf: () => [card] });
   const grid = { area, columns, rows, pitch, block: { width: pitch - COLUMN_GAP, height: largest('blockHeight') } };
   const arcDepth = arcRoom - 16;
-  const routes = new Map(routesOf(room, row, arcDepth));
-  for (const [key, pair] of room.pairs) {
+  const routes = new Map(routesOf(needs, row, arcDepth));
+  for (const [key, pair] of needs.pairs) {
     const route = [pair.a, pair.b].some((id) => boxes.get(id) !== row.get(id)) && freeRoute(pair, boxes, frame);
     if (route) routes.set(key, route);
   }
-  return { room, scale, frame, grid, arcDepth, boxes, cards: new Map(), routes };
+  return { needs, scale, frame, grid, arcDepth, boxes, cards: new Map(), routes };
 }
 
 function cardBoxes(ids: readonly string[], card: Size, across: number, y: number): ReadonlyMap<string, Box> {
@@ -100,10 +100,10 @@ function cardBoxes(ids: readonly string[], card: Size, across: number, y: number
   return new Map(ids.map((id, index) => [id, { x: left + index * pitch, y, width, height: card.height }]));
 }
 
-function routesOf(room: Room, boxes: ReadonlyMap<string, Box>, deepest: number): ReadonlyMap<string, Route> {
+function routesOf(needs: SpaceNeeds, boxes: ReadonlyMap<string, Box>, deepest: number): ReadonlyMap<string, Route> {
   const ids = [...boxes.keys()];
   const routes = new Map<string, Route>();
-  for (const [key, pair] of room.pairs) {
+  for (const [key, pair] of needs.pairs) {
     const [a = '', b = ''] = ids.filter((id) => id === pair.a || id === pair.b);
     const left = boxes.get(a);
     const right = boxes.get(b);

@@ -6,7 +6,7 @@ import type { TrueTime } from '../../../core/sim/scenario.ts';
 import { type ClockKind, stampOf } from '../../../core/sim/trace/logical-clock.ts';
 import type { Trace } from '../../../core/sim/trace/trace.ts';
 import type { TimeSpan } from '../../../story/view/time-span.ts';
-import { stampAtSpot, stampWidth } from '../clock-marks.ts';
+import { stampAtSpot, stampWidth } from '../causality/stamps.ts';
 import { type Gap, spacingFor, totalRoom } from './allot.ts';
 import type { Part } from './parts.ts';
 

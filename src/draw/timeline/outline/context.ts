@@ -11,17 +11,17 @@ import type { EventId } from '../../../core/sim/trace/trace-event.ts';
 import { fateOf, sendsOf, triggerOf } from '../../../story/find-messages.ts';
 import type { Moment } from '../../../story/moments/moment-type.ts';
 import { isRoutine } from '../../../story/notable.ts';
-import { hasChanged } from '../../scene/content.ts';
-import { wordsOfMessage } from '../../scene/messages.ts';
-import { isInForce } from '../../scene/partitions.ts';
-import { lossesAt } from '../barriers.ts';
-import { endingOf, firstFrom, sendOf } from '../endings.ts';
-import { hasBand } from '../epochs.ts';
-import { flightsIn } from '../flights.ts';
-import { mentions, quotes, stemsOf, withoutStaleValue } from '../mentions.ts';
-import type { Spotlight } from '../spotlight.ts';
+import { hasChanged } from '../../scene/input/content.ts';
+import { wordsOfMessage } from '../../scene/input/messages.ts';
+import { isInForce } from '../../scene/input/partitions.ts';
+import { lossesAt } from '../faults/barriers.ts';
+import { hasBand } from '../lanes/epochs.ts';
+import { endingOf, firstFrom, sendOf } from '../messages/endings.ts';
+import { flightsIn } from '../messages/flights.ts';
+import { mentions, quotes, stemsOf, withoutStaleValue } from '../moment/mentions.ts';
+import type { Spotlight } from '../moment/spotlight.ts';
+import { contentAt, type LaneValues } from '../moment/values.ts';
 import { tonesOf } from '../tones.ts';
-import { contentAt, type LaneValues } from '../values.ts';
 import { isKey, MAX_FLIGHTS, type Part, partWith, type Story } from './parts.ts';
 
 /** How far back it is searched: in events, along a chain of messages, and in routine messages. */
@@ -35,7 +35,7 @@ export function contextOf(run: Simulation, spotlight: Spotlight, last: TrueTime,
   const recent = range(end - 1, Math.max(end - LOOK_BACK.events, 0) - 1, -1);
   const triggers = (events: readonly (EventId | undefined)[]) =>
     events.flatMap((id) => (id === undefined ? [] : (triggerOf(trace, id) ?? [])));
-  const isReply = (send: EventId) => tonesOf(protocol).message(trace.word(send)).form === 'reply';
+  const isReply = (send: EventId) => tonesOf(protocol).message(trace.word(send)).direction === 'reply';
   const underWay =
     flightsIn(run, { from: moment.at, to: moment.at }, MAX_FLIGHTS, (send) => !isRoutine(run, send)) ?? [];
   const isSaid = (send: EventId) => messages.length === 0 || mentions(moment.text, wordsOfMessage(run, run, send));

@@ -8,8 +8,8 @@ import type { Operation } from '../../../core/sim/trace/trace-event.ts';
 import type { TimeSpan } from '../../../story/view/time-span.ts';
 import { rect, type Shape, text } from '../../shapes.ts';
 import { FONTS } from '../../text.ts';
-import { type Flight, firstFrom } from '../endings.ts';
-import { extentOf, type Plane } from '../plane.ts';
+import { extentOf, type Plane } from '../axes/plane.ts';
+import { type Flight, firstFrom } from '../messages/endings.ts';
 
 /** A shorter gap is not worth a fold: as a share of the chapter, or in events. Nor is one that hides next to nothing. */
 const LEAST = { share: 0.08, events: 40, hidden: 8 } as const;
@@ -57,27 +57,27 @@ export function drawFolds(plane: Plane, folds: readonly TimeSpan[]): readonly Sh
     .toSorted((a, b) => b.width - a.width)
     .flatMap(({ fold, x, width }) => {
       const [length = '', holds = ''] = foldWords(trace, fold);
-      const forms = [
+      const wrappings = [
         [holds ? `${length}, ${holds}` : length],
         ...(rows.foot > 2 * font.size ? [[length, holds]] : []),
         [length],
       ];
-      const lines = forms
-        .map((form) =>
-          form.map((line, index) =>
+      const lines = wrappings
+        .map((wrapping) =>
+          wrapping.map((line, index) =>
             text(
               line,
-              { x: x + width / 2, y: top + (rows.foot * (index + 0.5)) / form.length - index * 2 },
+              { x: x + width / 2, y: top + (rows.foot * (index + 0.5)) / wrapping.length - index * 2 },
               font,
               'muted',
               'middle',
             ),
           ),
         )
-        .find((form) =>
-          form.every(
+        .find((wrapping) =>
+          wrapping.every(
             ({ box }) =>
-              box.width <= width + (form.length - 1) * 3 * font.size + 12 &&
+              box.width <= width + (wrapping.length - 1) * 3 * font.size + 12 &&
               box.x >= 0 &&
               box.x + box.width <= scale.width &&
               !written.some((one) => overlaps(one, box)),

@@ -1,9 +1,9 @@
 import { group, range } from 'd3';
 import { lettersOf } from '../../../core/sim/display-name.ts';
 import { visibilityIn } from '../../../story/marks/visibility.ts';
-import { hasBand } from '../epochs.ts';
-import { mentions } from '../mentions.ts';
-import type { Spotlight } from '../spotlight.ts';
+import { hasBand } from '../lanes/epochs.ts';
+import { mentions } from '../moment/mentions.ts';
+import type { Spotlight } from '../moment/spotlight.ts';
 import type { Part, Story } from './parts.ts';
 
 /** More lanes would make the words of a picture that stands alone too small. */

@@ -4,8 +4,8 @@ import type { Simulation } from '../../../core/sim/engine/simulation.ts';
 import type { Trace } from '../../../core/sim/trace/trace.ts';
 import type { EventId } from '../../../core/sim/trace/trace-event.ts';
 import { isRoutine } from '../../../story/notable.ts';
-import type { Flight } from '../endings.ts';
-import { flightsIn } from '../flights.ts';
+import type { Flight } from '../messages/endings.ts';
+import { flightsIn } from '../messages/flights.ts';
 import { eventsOf, type Outline } from './outline.ts';
 import { MAX_FLIGHTS } from './parts.ts';
 

@@ -6,7 +6,7 @@ import type { Trace } from '../../../core/sim/trace/trace.ts';
 import { CAUSAL_STEP } from '../../../core/sim/trace/trace-event.ts';
 import { spacingOf } from '../../../story/view/spacing.ts';
 import type { FoldedAxis } from '../../../story/view/view.ts';
-import { eachFlight } from '../flights.ts';
+import { eachFlight } from '../messages/flights.ts';
 
 /** In causal steps: a longer stretch without a send or a receipt is folded, to that width. */
 const FOLD = { from: 8, width: 4 } as const;

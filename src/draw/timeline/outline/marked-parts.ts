@@ -3,7 +3,7 @@
 import type { Trace } from '../../../core/sim/trace/trace.ts';
 import type { EventId } from '../../../core/sim/trace/trace-event.ts';
 import { isHidden, marksIn, visibilityIn, visibleProcesses } from '../../../story/marks/visibility.ts';
-import type { Spotlight } from '../spotlight.ts';
+import type { Spotlight } from '../moment/spotlight.ts';
 import type { Need } from './allot.ts';
 import type { Part } from './parts.ts';
 

@@ -7,15 +7,15 @@ import type { EventId } from '../../../core/sim/trace/trace-event.ts';
 import type { Moment } from '../../../story/moments/moment-type.ts';
 import type { TimeSpan } from '../../../story/view/time-span.ts';
 import type { FoldedAxis } from '../../../story/view/view.ts';
-import { stampAtSpot, stampWidth } from '../clock-marks.ts';
-import type { Flight } from '../endings.ts';
-import { placedFaults } from '../fault-clips.ts';
-import { marksAt } from '../marks.ts';
-import { noteWidth } from '../notes.ts';
-import { callsOf, intervalsAt, outcomeText } from '../operations.ts';
-import { emsOf } from '../plane.ts';
-import type { Spotlight } from '../spotlight.ts';
-import { valueWidth } from '../value-items.ts';
+import { emsOf } from '../axes/plane.ts';
+import { stampAtSpot, stampWidth } from '../causality/stamps.ts';
+import { placedFaults } from '../faults/fault-clips.ts';
+import { noteWidth } from '../labels/notes.ts';
+import { stepLabelsAt } from '../labels/step-labels.ts';
+import { callsOf, intervalsAt, outcomeText } from '../lanes/operations.ts';
+import type { Flight } from '../messages/endings.ts';
+import type { Spotlight } from '../moment/spotlight.ts';
+import { valueWidth } from '../moment/value-items.ts';
 import { allot, type Gap, type Need, spacingFor, totalRoom } from './allot.ts';
 import { clearOfStamps } from './clear-stamps.ts';
 import { causesOf, contextOf, latestMessages } from './context.ts';
@@ -25,7 +25,7 @@ import { isKey, MAX_FLIGHTS, type Part, partOf, type Story, wholeOf } from './pa
 
 export interface Outline extends FoldedAxis {
   readonly flights: readonly Flight[];
-  /** Timestamps, marks and operations are drawn at these events only. */
+  /** Timestamps, step labels and operations are drawn at these events only. */
   readonly events: readonly EventId[];
   /** The moments that are not folded. */
   readonly moments: readonly Moment[];
@@ -38,7 +38,7 @@ export interface Outline extends FoldedAxis {
 }
 
 export interface OutlineOptions {
-  /** The width of the plot in ems. */
+  /** The width of the lane area in ems. */
   readonly room: number;
   /** Parts may need this much in all, and are squeezed into `room`. Defaults to a little more than that. */
   readonly budget?: number | undefined;
@@ -240,7 +240,7 @@ export function valueNeeds({ moment, values, span }: Spotlight): readonly Need[]
   ];
 }
 
-/** Keeps the timestamps and marks of one lane apart, and gives each operation room for its words. */
+/** Keeps the timestamps and step labels of one lane apart, and gives each operation room for its words. */
 function labelNeedsOf(
   { run, span }: Story,
   { clock, spotlight, standsAlone }: OutlineOptions,
@@ -250,7 +250,7 @@ function labelNeedsOf(
   const widthAt = (event: EventId) => {
     const stamp = clock && stampAtSpot(trace, event, clock, protocol.logicalClock !== undefined);
     if (stamp) return stampWidth(stamp.text) + (standsAlone ? 2.2 : 0.6);
-    return Math.max(0, ...marksAt(run, [event]).map(({ text }) => 0.6 * emsOf(text) + 1));
+    return Math.max(0, ...stepLabelsAt(run, [event]).map(({ text }) => 0.6 * emsOf(text) + 1));
   };
   const widths = new Map<EventId, number>();
   return (events) => {

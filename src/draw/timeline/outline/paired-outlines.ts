@@ -2,8 +2,8 @@
 
 import { range } from 'd3';
 import type { Trace } from '../../../core/sim/trace/trace.ts';
-import { firstFrom } from '../endings.ts';
-import { flightsIn } from '../flights.ts';
+import { firstFrom } from '../messages/endings.ts';
+import { flightsIn } from '../messages/flights.ts';
 import { eventsOf, type Outline, type OutlineOptions, outlineOf } from './outline.ts';
 import type { Story } from './parts.ts';
 

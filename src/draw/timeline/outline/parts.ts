@@ -11,24 +11,24 @@ import { withNames } from '../../../story/names.ts';
 import { isRoutine } from '../../../story/notable.ts';
 import { promptTitles } from '../../../story/prompt-titles.ts';
 import type { TimeSpan } from '../../../story/view/time-span.ts';
-import { wordsOfMessage } from '../../scene/messages.ts';
-import { hasArrow } from '../arrow-ends.ts';
-import { endingOf, type Flight, firstFrom } from '../endings.ts';
-import { stretchesIn } from '../epochs.ts';
-import { clipsOf, placedFaults } from '../fault-clips.ts';
-import { isAction } from '../fault-label.ts';
-import { firstRolesOf } from '../first-roles.ts';
-import { flightsIn } from '../flights.ts';
-import { laneSpansOf, spansIn } from '../lane-spans.ts';
-import { markedSteps } from '../marks.ts';
-import { emsOf } from '../plane.ts';
-import { type Spotlight, spotlightOf } from '../spotlight.ts';
+import { wordsOfMessage } from '../../scene/input/messages.ts';
+import { emsOf } from '../axes/plane.ts';
+import { clipsOf, placedFaults } from '../faults/fault-clips.ts';
+import { isAction } from '../faults/fault-label.ts';
+import { labelledSteps } from '../labels/step-labels.ts';
+import { stretchesIn } from '../lanes/epochs.ts';
+import { firstRolesOf } from '../lanes/first-roles.ts';
+import { laneSpansOf, spansIn } from '../lanes/lane-spans.ts';
+import { hasArrow } from '../messages/arrow-ends.ts';
+import { endingOf, type Flight, firstFrom } from '../messages/endings.ts';
+import { flightsIn } from '../messages/flights.ts';
+import { type Spotlight, spotlightOf } from '../moment/spotlight.ts';
 import type { Need } from './allot.ts';
 
 /** It is drawn whole, or folded. */
 export interface Part {
   readonly flights: readonly Flight[];
-  /** Besides the ends of the flights, the events whose timestamps, marks and operations are drawn. */
+  /** Besides the ends of the flights, the events whose timestamps, step labels and operations are drawn. */
   readonly events: readonly EventId[];
   readonly needs: readonly Need[];
   readonly moment?: Moment;
@@ -139,7 +139,7 @@ export function wholeOf(run: Simulation, span: TimeSpan, endsThere = false): Par
     ({ end }) => !endsThere || (end >= 0 && trace.at(end) <= span.to),
   );
   if (flights === undefined) return undefined;
-  const events = ['stamp', ...markedSteps(protocol)].flatMap((name) =>
+  const events = ['stamp', ...labelledSteps(protocol)].flatMap((name) =>
     trace.steps(name, firstFrom(trace, span.from), trace.countAt(span.to)),
   );
   return events.length > 3 * MAX_FLIGHTS

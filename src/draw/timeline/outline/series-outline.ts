@@ -1,8 +1,8 @@
 /** One outline for all slides of a chapter, so that events keep their places while it builds up. */
 
-import { placedFaults } from '../fault-clips.ts';
-import { isLasting } from '../fault-kinds.ts';
-import type { Spotlight } from '../spotlight.ts';
+import { placedFaults } from '../faults/fault-clips.ts';
+import { isLasting } from '../faults/fault-kinds.ts';
+import type { Spotlight } from '../moment/spotlight.ts';
 import { contextOf } from './context.ts';
 import { markedEvents } from './marked-parts.ts';
 import { bare, type Outline, type OutlineOptions, outlineOf, valueNeeds } from './outline.ts';

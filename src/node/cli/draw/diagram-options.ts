@@ -4,7 +4,7 @@ import type { Simulation } from '../../../core/sim/engine/simulation.ts';
 import type { Mark } from '../../../core/sim/mark.ts';
 import type { Micros, Scenario, TrueTime } from '../../../core/sim/scenario.ts';
 import { type DiagramChoices, diagramChoices, switchesText } from '../../../draw/diagram/space-time/choices.ts';
-import { firstFrom } from '../../../draw/timeline/endings.ts';
+import { firstFrom } from '../../../draw/timeline/messages/endings.ts';
 import { eventQuery } from '../../../story/marks/mark-query.ts';
 import { findEvent } from '../../../story/marks/placed-marks.ts';
 import type { TimeSpan } from '../../../story/view/time-span.ts';

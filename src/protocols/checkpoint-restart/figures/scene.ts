@@ -1,7 +1,7 @@
 /** A lane for each node with its kept and lost work, and below them the progress of the job. */
 
 import { MS, type RunSoFar, type TrueTime, type World } from '../../../core/sim/define.ts';
-import { type Pair, type PlotMark, pageAt, type Scene, tiles, timeAxis } from '../../../draw/scene/plot/parts.ts';
+import { type Pair, pageAt, type Scene, tiles, timeAxis, type XyElement } from '../../../draw/scene/xy-chart/parts.ts';
 import { coordinatorIn, isInStep, totalOf } from '../algorithm/coordinator.ts';
 import { stepsIn } from '../algorithm/messages.ts';
 import { COORDINATOR } from '../algorithm/options.ts';
@@ -9,7 +9,7 @@ import { type Stint, stintsSince } from '../story/stints.ts';
 
 /** Single tasks can be told apart on a time axis of this length. */
 const PAGE = 10_000 * MS;
-/** For all lanes together. A plot has at most 256 marks. */
+/** For all lanes together. A chart has at most 256 elements. */
 const MAX_BARS = 250;
 /** A curve has at most 4,000 points, and each change takes two. */
 const MAX_CHANGES = 1900;
@@ -66,7 +66,7 @@ export function scene(world: World, { scenario, trace }: RunSoFar): Scene {
 }
 
 /** Stints of one kind share a bar if the gap between them is short. */
-function barsOf(stints: readonly Stint[], lane: number, now: TrueTime): readonly PlotMark[] {
+function barsOf(stints: readonly Stint[], lane: number, now: TrueTime): readonly XyElement[] {
   const bars: { label: keyof typeof COLORS; bar: [TrueTime, TrueTime] }[] = [];
   for (const { activity, isLost, from, until = now } of stints) {
     const label = isLost ? 'lost' : activity;

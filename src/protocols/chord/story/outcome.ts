@@ -2,7 +2,7 @@
 
 import { count } from '../../../core/base/words.ts';
 import type { EndedRun, OutcomeTelling, World } from '../../../core/sim/define.ts';
-import { partitionedLinks } from '../../../draw/scene/partitions.ts';
+import { partitionedLinks } from '../../../draw/scene/input/partitions.ts';
 import { ownerOf } from '../algorithm/identifiers.ts';
 import { closerSuccessor } from '../algorithm/maintenance.ts';
 import { lastStep } from '../algorithm/messages.ts';

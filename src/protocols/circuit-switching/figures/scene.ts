@@ -2,7 +2,7 @@
 
 import { type ProcessId, stateOf, type World } from '../../../core/sim/define.ts';
 import { cardsOf } from '../../../draw/scene/parts.ts';
-import { type Scene, seriesColor } from '../../../draw/scene/plot/parts.ts';
+import { type Scene, seriesColor } from '../../../draw/scene/xy-chart/parts.ts';
 import { RECEIVER, SWITCH } from '../algorithm/cast.ts';
 import { receiver, source } from '../algorithm/ends.ts';
 import { switchIn } from '../algorithm/switch.ts';

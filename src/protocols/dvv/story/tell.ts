@@ -7,7 +7,7 @@ import {
   narration,
   type Telling,
 } from '../../../core/sim/define.ts';
-import { partitionedLinks } from '../../../draw/scene/partitions.ts';
+import { partitionedLinks } from '../../../draw/scene/input/partitions.ts';
 import { hasWipe } from '../../common/has-wipe.ts';
 import { wipedAt } from '../../common/past-events.ts';
 import {

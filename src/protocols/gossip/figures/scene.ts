@@ -3,7 +3,7 @@
 import { type RunSoFar, stateOf, statesIn, type World } from '../../../core/sim/define.ts';
 import { MAX_CELLS } from '../../../draw/scene/limits.ts';
 import { type Card, cardsOf, type Scene } from '../../../draw/scene/parts.ts';
-import { scanSince } from '../../../draw/scene/plot/parts.ts';
+import { scanSince } from '../../../draw/scene/xy-chart/parts.ts';
 import { knows, node } from '../algorithm/node.ts';
 import { intervalOf, roundAt, startOfRound } from '../algorithm/options.ts';
 import { type Spread, scanSpread } from './spread.ts';

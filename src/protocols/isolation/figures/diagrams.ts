@@ -3,7 +3,7 @@ import { codeText } from '../../../core/check/transactions/anomaly.ts';
 import { statesIn } from '../../../core/sim/define.ts';
 import { type Diagram, paragraph } from '../../../draw/diagram/diagram.ts';
 import { type Entry, type TableRow, table } from '../../../draw/diagram/table.ts';
-import { ANOMALY_TITLES, drawAnomaly } from '../../../draw/scene/marks/anomaly.ts';
+import { ANOMALY_TITLES, drawAnomaly } from '../../../draw/scene/elements/anomaly.ts';
 import { FONTS } from '../../../draw/text.ts';
 import { nameOf, withNames } from '../../../story/names.ts';
 import { runWith } from '../../common/run-with.ts';

@@ -10,7 +10,7 @@ import {
   type World,
 } from '../../../core/sim/define.ts';
 import { faultsOnSend } from '../../../core/sim/trace/fault-hits.ts';
-import { isInForce } from '../../../draw/scene/partitions.ts';
+import { isInForce } from '../../../draw/scene/input/partitions.ts';
 import { type Card, type Cell, cardsOf, type Row, type Scene } from '../../../draw/scene/parts.ts';
 import { playing } from '../algorithm/cast.ts';
 import { type HolderContext, holderMachine, timeLeft } from '../algorithm/holder.ts';

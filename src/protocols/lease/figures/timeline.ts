@@ -13,7 +13,7 @@ import type {
 import { partOf } from '../algorithm/cast.ts';
 import { stepAt } from '../algorithm/messages.ts';
 
-export const marks: NonNullable<ProtocolSpec['marks']> = {
+export const stepLabels: NonNullable<ProtocolSpec['stepLabels']> = {
   renew: ({ ttl }: { readonly ttl: number }) => ({ text: `renews for ${lengthText(ttl)}`, tone: 'following' }),
   deny: () => ({ text: 'denies', tone: 'neutral' }),
   write: ({ token, accepted }: { readonly token: number; readonly accepted: boolean }) =>

@@ -10,7 +10,7 @@ import {
   type TrueTime,
   type World,
 } from '../../../core/sim/define.ts';
-import { type PlotMark, type Scene, tiles, timeAxis } from '../../../draw/scene/plot/parts.ts';
+import { type Scene, tiles, timeAxis, type XyElement } from '../../../draw/scene/xy-chart/parts.ts';
 import { hasFailed, master } from '../algorithm/master.ts';
 import { type Assignment, isMap, isSame, lastStep, stepsIn } from '../algorithm/messages.ts';
 import { FILE_SYSTEM, isWorker, MASTER } from '../algorithm/options.ts';
@@ -36,7 +36,7 @@ export function taskBars(world: World, { scenario, trace }: RunSoFar): Scene {
   const lanes = [MASTER, ...scenario.processes.filter(isWorker)];
   const bars = barsIn(trace, world.at);
   const marks = bars.flatMap((bar) => [
-    ...barMarks(bar, lanes.indexOf(bar.worker), world),
+    ...barElements(bar, lanes.indexOf(bar.worker), world),
     ...repeatArrow(bar, lanes.indexOf(bar.worker)),
   ]);
   return {
@@ -48,7 +48,7 @@ export function taskBars(world: World, { scenario, trace }: RunSoFar): Scene {
       {
         x: timeAxis(bars.length < RECENT.latest ? 0 : (bars[0]?.from ?? 0)),
         lanes,
-        marks: [...marks, ...missedPings(world, trace, lanes), ...masterMarks(trace)],
+        marks: [...marks, ...missedPings(world, trace, lanes), ...masterElements(trace)],
       },
     ],
   };
@@ -79,10 +79,10 @@ function barsIn(trace: Trace, now: TrueTime): readonly Bar[] {
   });
 }
 
-function barMarks(bar: Bar, y: number, world: World): readonly PlotMark[] {
+function barElements(bar: Bar, y: number, world: World): readonly XyElement[] {
   const { task, reason, from, computesFrom, to, status, isLost, acceptedAt } = bar;
   const isAccepted = acceptedAt !== undefined;
-  const marks: PlotMark[] = [];
+  const marks: XyElement[] = [];
   const process = world.processes.find(({ id }) => id === bar.worker);
   const state = stateIn(worker, world, bar.worker);
   const lacks = status === 'running' && state ? lackedMaps(state) : [];
@@ -120,7 +120,7 @@ function barMarks(bar: Bar, y: number, world: World): readonly PlotMark[] {
 }
 
 /** The master's order to run a task once more. */
-function repeatArrow({ task, reason, assignedAt, from }: Bar, y: number): readonly PlotMark[] {
+function repeatArrow({ task, reason, assignedAt, from }: Bar, y: number): readonly XyElement[] {
   const label = reason === 'backup' ? `start a backup of ${task}` : `run ${task} again`;
   if (reason === 'first') return [];
   const order = greenArrow([assignedAt, 0], [from, y - 0.18]);
@@ -132,10 +132,10 @@ function greenArrow(from: readonly [TrueTime, number], to: readonly [TrueTime, n
 }
 
 /** The pings that led to the latest failure. */
-function missedPings(world: World, trace: Trace, lanes: readonly ProcessId[]): readonly PlotMark[] {
+function missedPings(world: World, trace: Trace, lanes: readonly ProcessId[]): readonly XyElement[] {
   const state = stateIn(master, world, MASTER);
   const limit = fewest(MAX_PINGS, (missed) => state !== undefined && hasFailed(state, { missed }));
-  return stepsIn('fail', trace, { latest: 1 }).flatMap(({ id: failure, detail }): PlotMark[] => {
+  return stepsIn('fail', trace, { latest: 1 }).flatMap(({ id: failure, detail }): XyElement[] => {
     const y = lanes.indexOf(detail.worker);
     const dots: [TrueTime, number][] = [];
     for (let id = failure; id >= 0 && dots.length < limit; id--)
@@ -153,8 +153,8 @@ function missedPings(world: World, trace: Trace, lanes: readonly ProcessId[]): r
   });
 }
 
-function masterMarks(trace: Trace): readonly PlotMark[] {
-  const dot = (at: TrueTime, color: string, label: string): PlotMark => ({ dots: [[at, 0]], color, label });
+function masterElements(trace: Trace): readonly XyElement[] {
+  const dot = (at: TrueTime, color: string, label: string): XyElement => ({ dots: [[at, 0]], color, label });
   const few = { latest: 4 };
   return [
     ...stepsIn('fail', trace, few).map(({ at, detail: { worker, maps } }) => {

@@ -10,7 +10,7 @@ import {
   type Trace,
 } from '../../../core/sim/define.ts';
 import { courseOf } from '../../../draw/scene/clocks/course.ts';
-import { heightAt } from '../../../draw/scene/plot/parts.ts';
+import { heightAt } from '../../../draw/scene/xy-chart/parts.ts';
 import type { Measured, messages, steps } from '../algorithm/messages.ts';
 import { correctionOf } from '../algorithm/process.ts';
 

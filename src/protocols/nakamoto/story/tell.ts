@@ -13,7 +13,7 @@ import {
   type Trace,
   type TrueTime,
 } from '../../../core/sim/define.ts';
-import { isInForce } from '../../../draw/scene/partitions.ts';
+import { isInForce } from '../../../draw/scene/input/partitions.ts';
 import { isMiner, SHOP } from '../algorithm/cast.ts';
 import {
   type Blocks,

@@ -2,14 +2,14 @@
 
 import { inMs } from '../../../core/base/words.ts';
 import { type AtArrival, type AtStep, narration, type ProcessId, type Telling } from '../../../core/sim/define.ts';
-import { isDown } from '../../../draw/scene/plot/parts.ts';
+import { isDown } from '../../../draw/scene/xy-chart/parts.ts';
 import { hasDrifted } from '../../common/odd-timeout.ts';
 import { hasJustResumed } from '../../common/recent-history.ts';
 import { ignoresSilence, suspects, windowSize } from '../algorithm/detector.ts';
 import { type About, type Heartbeat, lastStep, type messages, type steps, stepsIn } from '../algorithm/messages.ts';
 import { levelText, subjectAt } from '../figures/courses.ts';
 
-/** By this heartbeat the plot shows a rhythm. */
+/** By this heartbeat the chart shows a rhythm. */
 const SETTLED = 7;
 
 export const tell = narration<typeof messages, typeof steps>({

@@ -12,7 +12,7 @@ import {
   type Telling,
   type World,
 } from '../../../core/sim/define.ts';
-import { partitionedLinks } from '../../../draw/scene/partitions.ts';
+import { partitionedLinks } from '../../../draw/scene/input/partitions.ts';
 import { fateOf, findMessages } from '../../../story/find-messages.ts';
 import { timedWait } from '../../common/held-up.ts';
 import { tellOddTimeout } from '../../common/odd-timeout.ts';

@@ -1,7 +1,7 @@
 /** The sentences about leaders: how one takes office, keeps it and loses it. */
 import { joined } from '../../../core/base/words.ts';
 import { type AtEvent, type Occasion, statesIn, type Telling, withStatus } from '../../../core/sim/define.ts';
-import { isInForce, partitionedLinks } from '../../../draw/scene/partitions.ts';
+import { isInForce, partitionedLinks } from '../../../draw/scene/input/partitions.ts';
 import { roleIn } from '../../common/leader.ts';
 import { isForced } from '../../common/past-events.ts';
 import { hasEnoughVotes, isCurrentLeader, isUpToDate, voteCounts } from '../algorithm/election.ts';

@@ -11,7 +11,7 @@ import {
   type Telling,
   type Trace,
 } from '../../../core/sim/define.ts';
-import { isInForce } from '../../../draw/scene/partitions.ts';
+import { isInForce } from '../../../draw/scene/input/partitions.ts';
 import { wipedAt } from '../../common/past-events.ts';
 import { compactedIndex, entriesBetween, hasEntry, lastIndex, termAt } from '../algorithm/log.ts';
 import {

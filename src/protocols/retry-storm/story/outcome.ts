@@ -8,7 +8,7 @@ import {
   type World,
   withStatus,
 } from '../../../core/sim/define.ts';
-import { outagesOf } from '../../../draw/scene/plot/parts.ts';
+import { outagesOf } from '../../../draw/scene/xy-chart/parts.ts';
 import { lastStep, stepsIn } from '../algorithm/messages.ts';
 import { hasRoom, port } from '../algorithm/port.ts';
 import { nextBackOff, sender } from '../algorithm/sender.ts';

@@ -27,7 +27,7 @@ import {
   stepsIn,
 } from '../algorithm/messages.ts';
 import { booksFirst, isCopy, keepsKeys } from '../algorithm/server.ts';
-import { totalOf } from '../figures/calls-plot.ts';
+import { totalOf } from '../figures/calls-chart.ts';
 import * as strings from '../strings.ts';
 
 /** Bookings that are searched for an earlier one of the same payment. */

@@ -11,7 +11,7 @@ import {
   type Trace,
   withStatus,
 } from '../../../core/sim/define.ts';
-import { isInForce } from '../../../draw/scene/partitions.ts';
+import { isInForce } from '../../../draw/scene/input/partitions.ts';
 import { newIncarnation, updateWins } from '../algorithm/list.ts';
 import { helperCount, suspicionExpires } from '../algorithm/member.ts';
 import { type Change, lastSent, lastStep, type messages, type Probe, type steps } from '../algorithm/messages.ts';

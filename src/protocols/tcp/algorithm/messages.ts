@@ -17,11 +17,17 @@ function segment(title: string, tone: Tone, caption = ({ seq }: Segment) => `${t
 
 export const messages = {
   SYN: segment('SYN', 'seeking'),
-  'SYN-ACK': { ...segment('SYN-ACK', 'seeking', ({ seq, ack }) => `SYN ${seq}, ack ${ack}`), form: 'reply' as const },
+  'SYN-ACK': {
+    ...segment('SYN-ACK', 'seeking', ({ seq, ack }) => `SYN ${seq}, ack ${ack}`),
+    direction: 'reply' as const,
+  },
   Data: segment('Data', 'leading', ({ seq, data }) => `${seq} “${data.length > 12 ? `${data.slice(0, 11)}…` : data}”`),
-  ACK: { ...segment('ACK', 'leading', ({ ack, window: room }) => `ack ${ack}, room ${room}`), form: 'reply' as const },
+  ACK: {
+    ...segment('ACK', 'leading', ({ ack, window: room }) => `ack ${ack}, room ${room}`),
+    direction: 'reply' as const,
+  },
   FIN: segment('FIN', 'following'),
-  RST: { ...segment('RST', 'neutral'), form: 'reply' as const },
+  RST: { ...segment('RST', 'neutral'), direction: 'reply' as const },
 };
 export type SegmentKind = keyof typeof messages;
 

@@ -4,8 +4,8 @@ import { boxAt, clamp, type Point, padded } from '../../../core/base/geometry.ts
 import type { ProcessId, Trace } from '../../../core/sim/define.ts';
 import { statechartOf } from '../../../core/sim/statechart/statechart.ts';
 import { type Block, type Diagram, type DiagramView, paragraph } from '../../../draw/diagram/diagram.ts';
-import { FAULT_WORDS } from '../../../draw/scene/content.ts';
-import { drawArrow } from '../../../draw/scene/marks/arrow.ts';
+import { drawArrow } from '../../../draw/scene/elements/arrow.ts';
+import { FAULT_WORDS } from '../../../draw/scene/input/content.ts';
 import { rect, type Shape, text } from '../../../draw/shapes.ts';
 import { FONTS, fitted } from '../../../draw/text.ts';
 import { nameOf } from '../../../story/names.ts';

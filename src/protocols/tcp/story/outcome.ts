@@ -17,7 +17,7 @@ import { tcpProcess } from '../algorithm/machine.ts';
 import { bytes, stepsIn } from '../algorithm/messages.ts';
 import { isEarly } from '../algorithm/receiving.ts';
 import { usableWindow } from '../algorithm/sending.ts';
-import { coursesOf } from '../figures/congestion-plot.ts';
+import { coursesOf } from '../figures/congestion-chart.ts';
 import { lostSegment, lostWindowUpdate, oldestSegment } from './segment-focus.ts';
 import { bytesRead, directionsOf, garbledIn, retransmissions } from './work.ts';
 

@@ -1,7 +1,7 @@
 /** What the timeouts of the run have proved. */
 import { count, inMs, joined } from '../../../core/base/words.ts';
 import { type OutcomeTelling, type RunSoFar, type TrueTime, type World, withStatus } from '../../../core/sim/define.ts';
-import { outagesOf } from '../../../draw/scene/plot/parts.ts';
+import { outagesOf } from '../../../draw/scene/xy-chart/parts.ts';
 import { falseSuspicions, opinionsOf, unnoticedOutcome } from '../../common/detection.ts';
 import { lastStep } from '../algorithm/messages.ts';
 import { hasCollector } from '../algorithm/options.ts';

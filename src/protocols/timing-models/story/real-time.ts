@@ -8,7 +8,7 @@ import {
   type RunSoFar,
   type World,
 } from '../../../core/sim/define.ts';
-import { scanSince } from '../../../draw/scene/plot/parts.ts';
+import { scanSince } from '../../../draw/scene/xy-chart/parts.ts';
 import { hasCollector } from '../algorithm/options.ts';
 import { limitsIn, scanRoundTrips } from '../figures/round-trips.ts';
 

@@ -1,7 +1,7 @@
 /** The writes of a run with their timestamps, read off its trace. */
 
 import type { EventId, ProcessId, Scan, Trace, TrueTime } from '../../../core/sim/define.ts';
-import { scanSince } from '../../../draw/scene/plot/parts.ts';
+import { scanSince } from '../../../draw/scene/xy-chart/parts.ts';
 import { messageAt, type Stamped, stepAt, stepsIn } from '../algorithm/messages.ts';
 
 export interface Write extends Stamped {

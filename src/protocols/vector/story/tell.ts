@@ -2,7 +2,7 @@
 
 import type { AtEvent, Occasion, Telling, Trace } from '../../../core/sim/define.ts';
 import { clockText } from '../../../core/sim/trace/logical-clock.ts';
-import { partitionedLinks } from '../../../draw/scene/partitions.ts';
+import { partitionedLinks } from '../../../draw/scene/input/partitions.ts';
 import { leadsTo, recentStamps, type StampedEvent, sentBy } from '../../common/stamped-events.ts';
 import { clockNarration } from '../../common/stamped-story.ts';
 import { onLocal, onReceive, onSend, sentStamp } from '../algorithm/clock.ts';

@@ -2,7 +2,7 @@
 
 import type { Fault } from '../../../core/sim/scenario.ts';
 import { FONTS, textWidth } from '../../../draw/text.ts';
-import { type FaultLabel, isAction } from '../../../draw/timeline/fault-label.ts';
+import { type FaultLabel, isAction } from '../../../draw/timeline/faults/fault-label.ts';
 import type { PromptTitle } from '../../../story/prompt-titles.ts';
 import { FaultSign } from './fault-sign.tsx';
 import styles from './fault-track.module.css';

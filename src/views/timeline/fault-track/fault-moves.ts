@@ -1,13 +1,13 @@
 /** Computes a fault's new times when its clip is moved or resized. */
 import type { Fault, Micros, TrueTime } from '../../../core/sim/scenario.ts';
-import { isLasting, type LastingFault } from '../../../draw/timeline/fault-kinds.ts';
-import { type TimeScale, timeAt, xOf } from '../../../draw/timeline/scale.ts';
+import { type TimeScale, timeAt, xOf } from '../../../draw/timeline/axes/scale.ts';
+import { isLasting, type LastingFault } from '../../../draw/timeline/faults/fault-kinds.ts';
 
 /** By default, times snap to whole milliseconds. */
 export const SNAP = 1_000;
 
 /** A clip's start snaps to a moment within this distance, px. */
-const MARK_REACH = 5;
+const SNAP_REACH = 5;
 
 /** The shortest lasting fault, µs. */
 const SHORTEST = 1_000;
@@ -21,25 +21,25 @@ export interface ClipDrag {
   readonly to: number;
   readonly by: number;
   /** The times right after the run's moments. */
-  readonly marks?: readonly TrueTime[];
+  readonly snapTo?: readonly TrueTime[];
   /** Disables snapping. */
   readonly fine: boolean;
 }
 
 /** The fault at the drag's current position. */
 export function draggedFault(
-  { part, original, from, to, by, fine, marks = [] }: ClipDrag,
+  { part, original, from, to, by, fine, snapTo = [] }: ClipDrag,
   scale: TimeScale,
   duration: Micros,
 ): Fault {
   const distance = (at: TrueTime) => Math.abs(xOf(scale, at) - from - by);
-  const [mark] =
+  const [nearest] =
     fine || part === 'to'
       ? []
-      : marks.filter((at) => distance(at) <= MARK_REACH).sort((a, b) => distance(a) - distance(b));
-  const start = mark ?? timeAt(scale, from + by);
+      : snapTo.filter((at) => distance(at) <= SNAP_REACH).sort((a, b) => distance(a) - distance(b));
+  const start = nearest ?? timeAt(scale, from + by);
   const end = timeAt(scale, to + by);
-  const snap = fine || mark !== undefined ? 1 : snapAt(scale, part === 'to' ? end : start);
+  const snap = fine || nearest !== undefined ? 1 : snapAt(scale, part === 'to' ? end : start);
   if (part !== 'body') return stretchFault(original, part, part === 'to' ? end : start, duration, snap);
   // The start follows the pointer and the length is kept, so on an axis that is not to scale the clip changes width.
   return moveFault(original, start - original.at, duration, snap);

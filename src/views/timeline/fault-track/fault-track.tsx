@@ -3,6 +3,7 @@
 import { type MouseEvent, memo, useCallback, useContext, useMemo, useRef, useState } from 'react';
 import * as strings from '#strings/faults.ts';
 import type { Fault, Micros, TrueTime } from '../../../core/sim/scenario.ts';
+import { type TimeScale, timeAt } from '../../../draw/timeline/axes/scale.ts';
 import {
   type Clip,
   extent,
@@ -12,9 +13,8 @@ import {
   rowCount,
   trackClips,
   visibleClips,
-} from '../../../draw/timeline/fault-clips.ts';
-import type { FaultLabel } from '../../../draw/timeline/fault-label.ts';
-import { type TimeScale, timeAt } from '../../../draw/timeline/scale.ts';
+} from '../../../draw/timeline/faults/fault-clips.ts';
+import type { FaultLabel } from '../../../draw/timeline/faults/fault-label.ts';
 import type { PromptTitle } from '../../../story/prompt-titles.ts';
 import type { Selection } from '../../../story/view/selection.ts';
 import type { Anchor } from '../../intents.ts';

@@ -1,9 +1,9 @@
 /** Dragging a fault clip: its body moves it, and its ends resize it. The view auto-pans at its edges. */
 import { type PointerEvent, type RefObject, useContext, useEffect, useEffectEvent, useState } from 'react';
 import type { Fault, Micros } from '../../../core/sim/scenario.ts';
-import { type Clip, isPinned } from '../../../draw/timeline/fault-clips.ts';
-import { isLasting } from '../../../draw/timeline/fault-kinds.ts';
-import { type TimeScale, xOf } from '../../../draw/timeline/scale.ts';
+import { type TimeScale, xOf } from '../../../draw/timeline/axes/scale.ts';
+import { type Clip, isPinned } from '../../../draw/timeline/faults/fault-clips.ts';
+import { isLasting } from '../../../draw/timeline/faults/fault-kinds.ts';
 import { createFollower } from '../../../scheduling/follower.ts';
 import { throttleToFrames } from '../../../scheduling/frame-loop.ts';
 import type { Intents } from '../../intents.ts';
@@ -68,7 +68,7 @@ export function useClipDrag(element: RefObject<HTMLElement | null>, options: Cli
       const ends = { from: xOf(scale, clip.from), to: xOf(scale, clip.to) };
       const pointer = { by: 0, clientX: event.clientX, fine: event.altKey };
       const part = partAt(event, clip.instant);
-      return { ...ends, ...pointer, part, original: fault, latest: fault, marks: snapTimes() };
+      return { ...ends, ...pointer, part, original: fault, latest: fault, snapTo: snapTimes() };
     },
     onLongPress: () => open,
     onStart: (grip) => {

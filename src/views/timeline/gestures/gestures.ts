@@ -9,7 +9,7 @@ import {
   useRef,
 } from 'react';
 import type { Micros } from '../../../core/sim/scenario.ts';
-import { PAD, type TimeScale } from '../../../draw/timeline/scale.ts';
+import { PAD, type TimeScale } from '../../../draw/timeline/axes/scale.ts';
 import { changeView } from '../../../story/view/spacing.ts';
 import { pan, type TimeSpan, zoom } from '../../../story/view/time-span.ts';
 import { pointIn, screenScale } from '../../ui/on-screen.ts';
@@ -21,7 +21,7 @@ interface GestureOptions {
   /** Receives wheel and pointer events. Presses on `[data-grip]` elements and buttons are ignored. */
   readonly root: RefObject<HTMLElement | null>;
   /** Its left edge is x = 0. */
-  readonly plot: RefObject<HTMLElement | null>;
+  readonly laneArea: RefObject<HTMLElement | null>;
   /** Scrolls up and down with the pointer. */
   readonly body: RefObject<HTMLElement | null>;
   readonly scale: TimeScale;
@@ -40,14 +40,14 @@ interface GestureOptions {
 interface Press {
   readonly event: PointerEvent;
   /** The press is on the lanes, not on their labels. */
-  readonly onPlot: boolean;
+  readonly onLanes: boolean;
   mode: 'pan' | 'draw' | undefined;
   last: Offset;
 }
 
 /** `handlers` go on the root. */
 export function useGestures(options: GestureOptions) {
-  const { plot, body, drawing, onTap, onLongPress, onPointerHover } = options;
+  const { laneArea, body, drawing, onTap, onLongPress, onPointerHover } = options;
   const moveView = useZoom(options);
   const isTouch = useRef(false);
   const drag = useDrag<Press>({
@@ -55,22 +55,22 @@ export function useGestures(options: GestureOptions) {
     captures: 'move',
     grab: ({ nativeEvent: event }) => {
       if (!isFree(event.target)) return undefined;
-      const onPlot = event.target instanceof Node && plot.current?.contains(event.target) === true;
-      return { event, onPlot, mode: undefined, last: { x: 0, y: 0 } };
+      const onLanes = event.target instanceof Node && laneArea.current?.contains(event.target) === true;
+      return { event, onLanes, mode: undefined, last: { x: 0, y: 0 } };
     },
-    onLongPress: ({ event, onPlot }) => (onPlot ? () => onLongPress(event) : undefined),
+    onLongPress: ({ event, onLanes }) => (onLanes ? () => onLongPress(event) : undefined),
     onStart: () => onPointerHover(undefined),
     onMove: (press, by, event) => {
-      press.mode ??= press.onPlot && drawing?.canStartAt(press.event, by) ? 'draw' : 'pan';
+      press.mode ??= press.onLanes && drawing?.canStartAt(press.event, by) ? 'draw' : 'pan';
       if (press.mode === 'draw') return drawing?.draw(press.event, event);
 
-      moveView(1, (by.x - press.last.x) * screenScale(plot.current));
+      moveView(1, (by.x - press.last.x) * screenScale(laneArea.current));
       if (body.current !== null) body.current.scrollTop -= by.y - press.last.y;
       press.last = by;
     },
     onDrop: (press, moved, event) => {
       if (press.mode === 'draw') drawing?.finish(press.event, event);
-      else if (!moved && press.onPlot) onTap(press.event);
+      else if (!moved && press.onLanes) onTap(press.event);
     },
     onCancel: ({ mode, event }) => mode === 'draw' && drawing?.finish(event, undefined),
   });
@@ -100,13 +100,13 @@ export function useGestures(options: GestureOptions) {
 }
 
 /** Converts zooms and pans on the screen into changes of the window.  */
-function useZoom({ root, plot, scale, window, duration, ready, onWindow }: GestureOptions) {
+function useZoom({ root, laneArea, scale, window, duration, ready, onWindow }: GestureOptions) {
   // Several events can arrive before the next render, so accumulate them in a ref.
   const live = useRef(window);
   live.current = window;
   const moveView = (factor: number, by: number) => {
     const shareAt = (clientX: number) =>
-      (pointIn(plot.current, { clientX, clientY: 0 }).x - PAD) / (scale.width - 2 * PAD);
+      (pointIn(laneArea.current, { clientX, clientY: 0 }).x - PAD) / (scale.width - 2 * PAD);
     live.current = changeView(scale.spacing, live.current, duration, (view, length) => {
       if (Math.abs(factor - 1) < 1e-6) return pan(view, shareAt(0) - shareAt(by), length);
       return zoom(view, 1 / factor, view.from + shareAt(by / (1 - factor)) * (view.to - view.from), length);

@@ -5,13 +5,13 @@ import { distanceToSegment, type Point } from '../../../core/base/geometry.ts';
 import type { TrueTime } from '../../../core/sim/scenario.ts';
 import type { Trace } from '../../../core/sim/trace/trace.ts';
 import type { EventId } from '../../../core/sim/trace/trace-event.ts';
-import { arrowEnds, type Ends, endsBetween } from '../../../draw/timeline/arrow-ends.ts';
-import { firstFrom } from '../../../draw/timeline/endings.ts';
-import { flightsIn } from '../../../draw/timeline/flights.ts';
+import { type Rows, rowAt } from '../../../draw/timeline/axes/rows.ts';
+import { type TimeScale, timeAt, xOf } from '../../../draw/timeline/axes/scale.ts';
+import { arrowEnds, type Ends, endsBetween } from '../../../draw/timeline/messages/arrow-ends.ts';
+import { firstFrom } from '../../../draw/timeline/messages/endings.ts';
+import { flightsIn } from '../../../draw/timeline/messages/flights.ts';
+import { walkSegments } from '../../../draw/timeline/messages/segments.ts';
 import type { Outline } from '../../../draw/timeline/outline/outline.ts';
-import { type Rows, rowAt } from '../../../draw/timeline/rows.ts';
-import { type TimeScale, timeAt, xOf } from '../../../draw/timeline/scale.ts';
-import { walkSegments } from '../../../draw/timeline/segments.ts';
 
 /** The hit radius for a mouse and for touch, px. */
 export const REACH = { fine: 8, coarse: 16 } as const;

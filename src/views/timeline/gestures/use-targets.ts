@@ -7,10 +7,10 @@ import type { RefObject } from 'react';
 import type { TrueTime } from '../../../core/sim/scenario.ts';
 import type { Trace } from '../../../core/sim/trace/trace.ts';
 import type { EventId } from '../../../core/sim/trace/trace-event.ts';
-import { timedEvent } from '../../../draw/timeline/endings.ts';
+import type { Rows } from '../../../draw/timeline/axes/rows.ts';
+import { type TimeScale, timeAt, xOf } from '../../../draw/timeline/axes/scale.ts';
+import { timedEvent } from '../../../draw/timeline/messages/endings.ts';
 import type { Outline } from '../../../draw/timeline/outline/outline.ts';
-import type { Rows } from '../../../draw/timeline/rows.ts';
-import { type TimeScale, timeAt, xOf } from '../../../draw/timeline/scale.ts';
 import type { Selection, Target } from '../../../story/view/selection.ts';
 import type { Intents } from '../../intents.ts';
 import { pointIn } from '../../ui/on-screen.ts';
@@ -24,7 +24,7 @@ interface TargetOptions {
   readonly reached: TrueTime;
   /** Later events are hidden, and cannot be hit. */
   readonly until: TrueTime;
-  readonly plot: RefObject<HTMLElement | null>;
+  readonly laneArea: RefObject<HTMLElement | null>;
   readonly body: RefObject<HTMLElement | null>;
   readonly selection: Selection;
   readonly hover: EventId | undefined;
@@ -38,10 +38,10 @@ interface TargetOptions {
 }
 
 export function useTargets(options: TargetOptions) {
-  const { trace, plot, body, selection, hover, intents, drawing, until } = options;
+  const { trace, laneArea, body, selection, hover, intents, drawing, until } = options;
   const hit = (event: PointerEvent): Hit => {
-    const { x, y } = pointIn(plot.current, event);
-    if (plot.current === null || x < 0 || pointIn(body.current, event).y < 0) return undefined;
+    const { x, y } = pointIn(laneArea.current, event);
+    if (laneArea.current === null || x < 0 || pointIn(body.current, event).y < 0) return undefined;
     const reach = event.pointerType === 'mouse' ? REACH.fine : REACH.coarse;
     const stamp = drawing.stampAt(event);
     if (stamp !== undefined) return { kind: 'event', event: stamp };
@@ -66,7 +66,7 @@ export function useTargets(options: TargetOptions) {
     // With Shift, Ctrl or ⌘, compare the tapped event with the selected one.
     const compares = event.shiftKey || event.ctrlKey || event.metaKey;
     if (!compares && found?.kind !== 'event' && drawing.press(event)) return;
-    const at = timeAt(options.scale, pointIn(plot.current, event).x);
+    const at = timeAt(options.scale, pointIn(laneArea.current, event).x);
     const fold = options.outline?.folds.find(({ from, to }) => from < at && at < to && to <= until);
     if (fold && !found && selection?.kind !== 'event') return intents.onWindow(fold);
     const other = eventOf(found);

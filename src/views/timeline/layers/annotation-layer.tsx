@@ -2,11 +2,11 @@
 
 import { memo, useMemo } from 'react';
 import type { TrueTime } from '../../../core/sim/scenario.ts';
-import type { AnnotationInput } from '../../../draw/timeline/annotation-input.ts';
-import { drawAnnotations } from '../../../draw/timeline/annotations.ts';
 import { selectedEvents } from '../../../draw/timeline/draw-overlay.ts';
-import { markedSteps } from '../../../draw/timeline/marks.ts';
-import { callsOf, type KnownCalls } from '../../../draw/timeline/operations.ts';
+import type { AnnotationInput } from '../../../draw/timeline/labels/annotation-input.ts';
+import { drawAnnotations } from '../../../draw/timeline/labels/annotations.ts';
+import { labelledSteps } from '../../../draw/timeline/labels/step-labels.ts';
+import { callsOf, type KnownCalls } from '../../../draw/timeline/lanes/operations.ts';
 import type { Selection } from '../../../story/view/selection.ts';
 import { MarksLayer } from '../../marks-layer.tsx';
 import { drawn } from '../../shapes.tsx';
@@ -15,7 +15,7 @@ import { useGrown } from '../../ui/use-grown.ts';
 import styles from '../timeline.module.css';
 
 interface AnnotationLayerProps extends Omit<AnnotationInput, 'calls' | 'selected' | 'now'> {
-  /** Where the plot begins in the diagram, px. */
+  /** Where the lane area begins in the diagram, px. */
   readonly left: number;
   readonly cursor: TrueTime;
   readonly selection: Selection;
@@ -25,10 +25,10 @@ interface AnnotationLayerProps extends Omit<AnnotationInput, 'calls' | 'selected
 
 export function AnnotationLayer({ cursor, ...props }: AnnotationLayerProps) {
   const { trace, spotlight, clock, protocol, scale } = props;
-  // The drawing changes only when the playhead passes a timestamp, a mark, or the end of a lit message.
+  // The drawing changes only when the playhead passes a timestamp, a step label, or the end of a lit message.
   const times = useMemo(() => {
     const first = trace.countAt(scale.window.from - 1);
-    const steps = ['stamp', ...markedSteps(protocol)].flatMap((name) =>
+    const steps = ['stamp', ...labelledSteps(protocol)].flatMap((name) =>
       trace.steps(name, first, trace.countAt(scale.window.to)),
     );
     return [...steps, ...(spotlight?.messages ?? []).flatMap(({ end }) => end ?? [])].map((id) => trace.at(id));

@@ -5,12 +5,12 @@
 
 import { memo, useMemo } from 'react';
 import { path } from '../../../draw/shapes.ts';
-import { crossPath, stampPath } from '../../../draw/timeline/arrow.ts';
-import { type Change, type ChangeMarks, changeMarks, conePolygon } from '../../../draw/timeline/change.ts';
+import type { Plane } from '../../../draw/timeline/axes/plane.ts';
+import { type TimeScale, xOf } from '../../../draw/timeline/axes/scale.ts';
+import { type Change, type ChangeShapes, changeShapes, conePolygon } from '../../../draw/timeline/causality/change.ts';
 import { drawArrows, drawRegion } from '../../../draw/timeline/draw-overlay.ts';
+import { crossPath, stampPath } from '../../../draw/timeline/messages/arrow.ts';
 import type { Outline } from '../../../draw/timeline/outline/outline.ts';
-import type { Plane } from '../../../draw/timeline/plane.ts';
-import { type TimeScale, xOf } from '../../../draw/timeline/scale.ts';
 import { useTask } from '../../../scheduling/use-task.ts';
 import { drawn } from '../../shapes.tsx';
 import frame from '../timeline.module.css';
@@ -22,7 +22,7 @@ interface ChangeLayerProps extends Plane {
   readonly outline: Outline | undefined;
 }
 
-const NO_MARKS: ChangeMarks = { lines: [], heads: [], dots: [], losses: [] };
+const NO_MARKS: ChangeShapes = { lines: [], heads: [], dots: [], losses: [] };
 
 export const ChangeLayer = memo(function ChangeLayer({
   trace,
@@ -36,8 +36,8 @@ export const ChangeLayer = memo(function ChangeLayer({
     () => ({ trace, rows, scale, reached, change, outline }),
     [trace, rows, scale, reached, change, outline],
   );
-  const computed = useTask(wanted, (input) => changeMarks(input, input.change, input.outline));
-  // While new marks are computed, show the previous ones translated, unless the zoom or the rows changed.
+  const computed = useTask(wanted, (input) => changeShapes(input, input.change, input.outline));
+  // While new shapes are computed, show the previous ones translated, unless the zoom or the rows changed.
   const fits =
     computed?.input.scale.rate === scale.rate &&
     computed.input.scale.spacing === scale.spacing &&
@@ -45,7 +45,7 @@ export const ChangeLayer = memo(function ChangeLayer({
   const [shape, shift] = fits ? [computed.value, scale.origin - computed.input.scale.origin] : [NO_MARKS, 0];
   const color = `run-${change.side}` as const;
   const isOld = change.side === 'old';
-  const marks = [
+  const shapes = [
     ...drawArrows(shape, color, { strokeWidth: 1.7, dash: isOld ? '2.5 4.5' : undefined }),
     // Round caps make dots of lines without length, which is much faster than circles.
     path(stampPath(shape.dots, 'h0'), { stroke: color, strokeWidth: isOld ? 5 : 6 }),
@@ -57,7 +57,7 @@ export const ChangeLayer = memo(function ChangeLayer({
       data-change={change.side}
       data-differing={shape.dots.length / 2}
     >
-      <g transform={`translate(${shift})`}>{drawn(marks)}</g>
+      <g transform={`translate(${shift})`}>{drawn(shapes)}</g>
     </ShapeLayer>
   );
 });

@@ -4,10 +4,10 @@ import { memo, useMemo } from 'react';
 import type { Verdict } from '../../../core/sim/protocol/claims.ts';
 import { lightCone } from '../../../core/sim/trace/light-cone.ts';
 import type { EventId } from '../../../core/sim/trace/trace-event.ts';
+import type { Plane } from '../../../draw/timeline/axes/plane.ts';
 import { drawCone, drawFlags, drawSelection } from '../../../draw/timeline/draw-overlay.ts';
-import { timedEvent } from '../../../draw/timeline/endings.ts';
+import { timedEvent } from '../../../draw/timeline/messages/endings.ts';
 import type { Outline } from '../../../draw/timeline/outline/outline.ts';
-import type { Plane } from '../../../draw/timeline/plane.ts';
 import type { Selection } from '../../../story/view/selection.ts';
 import { ShapeLayer } from './shape-layer.tsx';
 

@@ -3,7 +3,7 @@
 import { memo, useLayoutEffect, useMemo, useRef } from 'react';
 import { paintShapes } from '../../../draw/painters/canvas.ts';
 import type { Theme } from '../../../draw/shapes.ts';
-import type { DrawnLanes } from '../../../draw/timeline/draw-lanes.ts';
+import type { DrawnLanes } from '../../../draw/timeline/lanes/draw-lanes.ts';
 import styles from './picture.module.css';
 
 /** A higher pixel ratio is not visibly sharper, and its cost is quadratic. */

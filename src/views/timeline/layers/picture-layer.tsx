@@ -4,13 +4,13 @@ import { memo, useEffect, useMemo, useState } from 'react';
 import { atOnce } from '../../../core/base/at-once.ts';
 import type { Micros, TrueTime } from '../../../core/sim/scenario.ts';
 import type { Trace } from '../../../core/sim/trace/trace.ts';
-import { drawLanes } from '../../../draw/timeline/draw-lanes.ts';
-import { isDense } from '../../../draw/timeline/flights.ts';
-import type { LaneSpans } from '../../../draw/timeline/lane-spans.ts';
+import type { Plane } from '../../../draw/timeline/axes/plane.ts';
+import type { Rows } from '../../../draw/timeline/axes/rows.ts';
+import { shown, type TimeScale, timeAt, xOf } from '../../../draw/timeline/axes/scale.ts';
+import { drawLanes } from '../../../draw/timeline/lanes/draw-lanes.ts';
+import type { LaneSpans } from '../../../draw/timeline/lanes/lane-spans.ts';
+import { isDense } from '../../../draw/timeline/messages/flights.ts';
 import type { PictureInput } from '../../../draw/timeline/picture.ts';
-import type { Plane } from '../../../draw/timeline/plane.ts';
-import type { Rows } from '../../../draw/timeline/rows.ts';
-import { shown, type TimeScale, timeAt, xOf } from '../../../draw/timeline/scale.ts';
 import type { Tones } from '../../../draw/timeline/tones.ts';
 import { useTask } from '../../../scheduling/use-task.ts';
 import type { TimeSpan } from '../../../story/view/time-span.ts';
@@ -83,7 +83,7 @@ export const PictureLayer = memo(function PictureLayer(props: PictureLayerProps)
   );
 });
 
-/** An outline has so few marks that it is simply drawn again. */
+/** An outline has so few symbols that it is simply drawn again. */
 export const OutlineLayer = memo(function OutlineLayer(
   props: Plane & Pick<PictureInput, 'spans' | 'tones' | 'flights'>,
 ) {
@@ -153,7 +153,7 @@ function useFrame(scale: TimeScale, duration: Micros, dense: boolean): Frame {
 
 function frameOf(scale: TimeScale, duration: Micros): Frame {
   const margin = scale.width * MARGIN;
-  const edge = 16; // marks at the very ends of the run are whole
+  const edge = 16; // symbols at the very ends of the run are whole
   const from = Math.max(-margin, Math.min(0, xOf(scale, 0) - edge));
   const to = Math.min(scale.width + margin, Math.max(scale.width, xOf(scale, duration) + edge));
   return { window: { from: timeAt(scale, from), to: timeAt(scale, to) }, rate: scale.rate, spacing: scale.spacing };

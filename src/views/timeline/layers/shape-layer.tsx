@@ -1,4 +1,4 @@
-/** Shapes over the whole plot of the timeline. */
+/** Shapes over the whole lane area of the timeline. */
 import { memo, type SVGProps } from 'react';
 import type { Shape } from '../../../draw/shapes.ts';
 import { drawn } from '../../shapes.tsx';

@@ -1,8 +1,8 @@
 /** The preview of the message or event that the user is dragging. */
 
 import { circle } from '../../../draw/shapes.ts';
-import { type Arrows, addArrow } from '../../../draw/timeline/arrow.ts';
 import { drawArrows } from '../../../draw/timeline/draw-overlay.ts';
+import { type Arrows, addArrow } from '../../../draw/timeline/messages/arrow.ts';
 import { ShapeLayer } from '../layers/shape-layer.tsx';
 import type { DrawnMessage } from './use-drawing.ts';
 

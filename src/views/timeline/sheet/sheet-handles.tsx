@@ -24,7 +24,7 @@ export function SheetHandles({ diagram }: { readonly diagram: Diagram }) {
       apply(movedToLane(plane, handle, key === 'ArrowUp' ? -1 : 1), handle.end);
     else if (key === '+') apply(withNextReceiver(plane, handle), 'to');
     else if (isDeleteKey(key)) {
-      diagram.plot.current?.focus();
+      diagram.laneArea.current?.focus();
       const erased = (handle.end === 'from' ? handle.fellows : [handle.stroke]).map(({ fault }) => fault);
       apply({ erased }, handle.end);
     } else return;

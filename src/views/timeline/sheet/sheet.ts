@@ -10,9 +10,9 @@ import {
 } from '../../../core/sim/trace/strokes.ts';
 import type { Trace } from '../../../core/sim/trace/trace.ts';
 import type { EventId } from '../../../core/sim/trace/trace-event.ts';
-import type { ClockMarks } from '../../../draw/timeline/clock-marks.ts';
-import { type Rows, rowAt } from '../../../draw/timeline/rows.ts';
-import { type TimeScale, timeAt, xOf } from '../../../draw/timeline/scale.ts';
+import { type Rows, rowAt } from '../../../draw/timeline/axes/rows.ts';
+import { type TimeScale, timeAt, xOf } from '../../../draw/timeline/axes/scale.ts';
+import type { PlacedStamps } from '../../../draw/timeline/causality/stamps.ts';
 import { REACH } from '../gestures/hit.ts';
 
 export interface Plane {
@@ -45,21 +45,21 @@ const UNITS = [10_000, 1000, 100, 10, 1] as const;
 const LEAST_SLANT = 4;
 
 /** The handles in view. */
-export function handlesOf(plane: Plane, strokes: readonly TracedStroke[], clocks: ClockMarks): readonly Handle[] {
-  const marks = new Map(clocks.marks.map((mark) => [mark.event, mark]));
+export function handlesOf(plane: Plane, strokes: readonly TracedStroke[], clocks: PlacedStamps): readonly Handle[] {
+  const stamps = new Map(clocks.stamps.map((stamp) => [stamp.event, stamp]));
   return strokes.flatMap((stroke) =>
     (['from', 'to'] as const).flatMap((end) => {
       const spot = stroke[end];
       const event = stroke.stamps[end];
       if (spot === undefined || event === undefined) return [];
-      const mark = marks.get(event);
-      const { x, y } = mark ?? pointOf(plane, spot);
-      const size = mark ? { width: mark.width, height: clocks.height } : { width: DOT, height: DOT };
+      const stamp = stamps.get(event);
+      const { x, y } = stamp ?? pointOf(plane, spot);
+      const size = stamp ? { width: stamp.width, height: clocks.height } : { width: DOT, height: DOT };
       if (x < 0 || x > plane.scale.width) return [];
       const fellows = strokesOfEvent(strokes, stroke);
       return end === 'from' && fellows[0] !== stroke
         ? []
-        : [{ stroke, fellows, end, spot, event, x, y, ...size, isCrowded: !mark }];
+        : [{ stroke, fellows, end, spot, event, x, y, ...size, isCrowded: !stamp }];
     }),
   );
 }
@@ -68,16 +68,16 @@ export function pointOf({ scale, rows, scenario }: Plane, { process, at }: Spot)
   return { x: xOf(scale, at), y: rows.rows[scenario.processes.indexOf(process)]?.y ?? 0 };
 }
 
-/** Of the marks under a point, or within `slack` px of it, the one whose centre is nearest. */
-export function markAt<Mark extends Point & { readonly width: number }>(
-  marks: readonly Mark[],
+/** Of the stamps under a point, or within `slack` px of it, the one whose centre is nearest. */
+export function nearestAt<Item extends Point & { readonly width: number }>(
+  stamps: readonly Item[],
   { x, y }: Point,
   slack = 0,
-): Mark | undefined {
-  const distance = (mark: Mark) => Math.hypot(mark.x - x, mark.y - y);
-  return marks
+): Item | undefined {
+  const distance = (stamp: Item) => Math.hypot(stamp.x - x, stamp.y - y);
+  return stamps
     .filter(
-      (mark) => Math.abs(mark.x - x) <= mark.width / 2 + 2 + slack && Math.abs(mark.y - y) <= REACH.coarse + slack,
+      (stamp) => Math.abs(stamp.x - x) <= stamp.width / 2 + 2 + slack && Math.abs(stamp.y - y) <= REACH.coarse + slack,
     )
     .sort((a, b) => distance(a) - distance(b))[0];
 }
@@ -126,12 +126,12 @@ function message(plane: Plane, from: Spot, { x, y }: Point, erased: readonly num
  * that starts on a send joins it. Only a receipt can be dragged to its sender's lane.
  */
 export function dragged(plane: Plane, handles: readonly Handle[], start: Point, end: Point): Redrawing | undefined {
-  const held = markAt(handles, start);
+  const held = nearestAt(handles, start);
   const from = held?.stroke.from ?? spotAt(plane, start);
   if (from === undefined) return undefined;
   if (held?.end !== 'to' && spotAt(plane, end)?.process === from.process) return held && moved(plane, held, end);
   const erased = held === undefined || (held.end === 'from' && held.stroke.to) ? [] : [held.stroke.fault];
-  const receipt = markAt(
+  const receipt = nearestAt(
     handles.filter(({ stroke, spot }) => stroke.to === undefined && spot.at > from.at),
     end,
   );

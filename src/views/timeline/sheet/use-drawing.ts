@@ -10,14 +10,14 @@ import type { ProcessId, TrueTime } from '../../../core/sim/scenario.ts';
 import type { ClockKind } from '../../../core/sim/trace/logical-clock.ts';
 import type { Redrawing, Spot, TracedStroke } from '../../../core/sim/trace/strokes.ts';
 import type { EventId } from '../../../core/sim/trace/trace-event.ts';
-import { clockMarks, firstStamped, NO_CLOCKS } from '../../../draw/timeline/clock-marks.ts';
+import { firstStamped, NO_CLOCKS, placeStamps } from '../../../draw/timeline/causality/stamps.ts';
 import { selectedEvents } from '../../../draw/timeline/draw-overlay.ts';
+import type { Spotlight } from '../../../draw/timeline/moment/spotlight.ts';
 import type { Outline } from '../../../draw/timeline/outline/outline.ts';
-import type { Spotlight } from '../../../draw/timeline/spotlight.ts';
 import type { Selection } from '../../../story/view/selection.ts';
 import { pointIn } from '../../ui/on-screen.ts';
 import { useGrown } from '../../ui/use-grown.ts';
-import { dragged, type Handle, handlesOf, isOnLane, markAt, type Plane, pointOf, spotAt } from './sheet.ts';
+import { dragged, type Handle, handlesOf, isOnLane, nearestAt, type Plane, pointOf, spotAt } from './sheet.ts';
 
 export interface DrawnMessage {
   readonly from: Point;
@@ -39,7 +39,7 @@ interface DrawingOptions extends Plane {
   readonly lit: Spotlight | undefined;
   readonly reached: TrueTime;
   readonly outline: Outline | undefined;
-  readonly plot: RefObject<HTMLElement | null>;
+  readonly laneArea: RefObject<HTMLElement | null>;
   readonly strokes?: readonly TracedStroke[] | undefined;
   readonly onDraw?: ((change: Redrawing) => void) | undefined;
 }
@@ -66,7 +66,7 @@ export interface Drawing {
 }
 
 export function useDrawing(options: DrawingOptions): readonly [DrawnMessage | undefined, Drawing] {
-  const { protocol, scenario, plot, strokes, onDraw } = options;
+  const { protocol, scenario, laneArea, strokes, onDraw } = options;
   const [drawn, setDrawn] = useState<DrawnMessage>();
   const [chosen, setOn] = useState<boolean>();
   const isBlank =
@@ -76,8 +76,8 @@ export function useDrawing(options: DrawingOptions): readonly [DrawnMessage | un
   const wasBlank = useGrown((before?: boolean) => before || isBlank);
   const isOn = strokes !== undefined && (chosen ?? wasBlank);
   const nextFocus = useRef<Spot>(undefined);
-  const { plane, handles, marks } = useHandles(options);
-  const local = (place: Place) => pointIn(plot.current, place);
+  const { plane, handles, stamps } = useHandles(options);
+  const local = (place: Place) => pointIn(laneArea.current, place);
   const receiversOf = (spot: Spot | undefined) =>
     promptsOf(protocol, spot?.process ?? '', scenario.processes).flatMap(({ to }) => to ?? []);
   const changeOf = (start: Place, end: Place) => {
@@ -88,7 +88,7 @@ export function useDrawing(options: DrawingOptions): readonly [DrawnMessage | un
   const lineOf = (start: Place, end: Place): DrawnMessage | undefined => {
     const { from, to } = changeOf(start, end)?.stroke ?? {};
     if (from) return { from: pointOf(plane, from), to: to && pointOf(plane, to), receiver: (to ?? from).process };
-    const held = markAt(handles, local(start));
+    const held = nearestAt(handles, local(start));
     const fixed = held ? held.stroke[held.end === 'to' ? 'from' : 'to'] : spotAt(plane, local(start));
     return fixed && { from: pointOf(plane, fixed), to: local(end), receiver: undefined };
   };
@@ -104,7 +104,7 @@ export function useDrawing(options: DrawingOptions): readonly [DrawnMessage | un
       canStartAt: (place, by) =>
         onDraw !== undefined &&
         (strokes !== undefined || Math.abs(by.y) > Math.abs(by.x)) &&
-        (isOnLane(plane, local(place)) || markAt(handles, local(place)) !== undefined) &&
+        (isOnLane(plane, local(place)) || nearestAt(handles, local(place)) !== undefined) &&
         receiversOf(spotAt(plane, local(place))).length > 0,
       draw: (from, to) => setDrawn(lineOf(from, to)),
       finish: (from, to) => {
@@ -112,7 +112,7 @@ export function useDrawing(options: DrawingOptions): readonly [DrawnMessage | un
         const change = to && changeOf(from, to);
         if (change !== undefined) onDraw?.(change);
       },
-      stampAt: (place, slack) => markAt([...handles, ...marks], local(place), slack)?.event,
+      stampAt: (place, slack) => nearestAt([...handles, ...stamps], local(place), slack)?.event,
       press: (place) => {
         const from = isOn && isOnLane(plane, local(place)) ? spotAt(plane, local(place)) : undefined;
         if (from !== undefined) onDraw?.({ erased: [], stroke: { from } });
@@ -129,13 +129,13 @@ function useHandles(options: DrawingOptions) {
   return useMemo(() => {
     const plane: Plane = { trace, scenario, rows, scale };
     const first = firstStamped(selectedEvents(trace, selection), lit);
-    const clocks = kind ? clockMarks({ ...plane, reached, kind, own, first, events: outline?.events }) : NO_CLOCKS;
+    const clocks = kind ? placeStamps({ ...plane, reached, kind, own, first, events: outline?.events }) : NO_CLOCKS;
     return {
       plane,
       handles: handlesOf(plane, strokes ?? [], clocks).filter(
         ({ isCrowded, spot }) => spot.at <= reached && (!outline || !isCrowded),
       ),
-      marks: clocks.marks,
+      stamps: clocks.stamps,
     };
   }, [trace, scenario, rows, scale, reached, strokes, kind, own, outline, selection, lit]);
 }

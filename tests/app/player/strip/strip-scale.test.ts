@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { stripScale } from '../../../../src/app/player/strip/strip-scale.ts';
-import { PAD, timeAt, xOf } from '../../../../src/draw/timeline/scale.ts';
+import { PAD, timeAt, xOf } from '../../../../src/draw/timeline/axes/scale.ts';
 
 it.each([[[0, 1, 9000]], [[40, 8000, 8001]]])('puts the moments at %j in the middle of equal cells', (times) => {
   const scale = stripScale(times, { from: 0, to: 9000 }, 300 + 2 * PAD);

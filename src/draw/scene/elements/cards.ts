@@ -1,0 +1,139 @@
+/** The usual form of a scene: a card for each process, with arrows between them. */
+
+import { type Box, boxAt, type Size } from '../../../core/base/geometry.ts';
+import { isSame } from '../../../core/base/is-same.ts';
+import { trackOf } from '../../track.ts';
+import type { CardContent } from '../input/content.ts';
+import { areEndsShown, otherMessages, type SceneInput } from '../input/scene-input.ts';
+import { arrange, type CardArrangement } from '../layout/arrange.ts';
+import type { Arrangement } from '../layout/arrangement.ts';
+import { refit } from '../layout/refit.ts';
+import { layoutNeeds, pairKey, type SpaceNeeds } from '../needs/space-needs.ts';
+import type { Form, Picture } from '../picture.ts';
+import { fromCardToCard } from './arrow.ts';
+import { type DrawnCard, drawCard } from './card.ts';
+import { cellRangeOf } from './cells.ts';
+import { closeUp } from './close-up.ts';
+import { drawDashKey, keySize } from './dash-key.ts';
+import { emphasisOf } from './emphasis.ts';
+import { drawFocus } from './focus.ts';
+import { drawGroups } from './groups.ts';
+import { drawHashRing, drawRule } from './hash-ring.ts';
+import { drawKey } from './key.ts';
+import { initialOccupied } from './labels.ts';
+import { alongRoutes, boardFor, type Ends } from './lanes.ts';
+import { drawLinks, drawPointers, underArrows } from './links.ts';
+import { omitsHealthyLinks, presenceOf, showsTimer } from './presence.ts';
+import { drawFlights } from './travelling.ts';
+import { drawWalls } from './walls.ts';
+
+/** The search for an arrangement is slow, and edits and drags keep its layout needs. */
+const latest = new WeakMap<SpaceNeeds, { readonly size: Size; readonly arrangement: CardArrangement }>();
+
+export const CARDS: Form = {
+  arrange(needs, size, places) {
+    const base = layoutNeeds(needs);
+    const known = latest.get(base);
+    const arrangement = known && isSame(known.size, size) ? known.arrangement : arrange(base, size);
+    latest.set(base, { size, arrangement });
+    const fitted = refit(arrangement, needs, places);
+    return (input) => drawScene(input, fitted);
+  },
+};
+
+/** The drawing order sets the priority of labels: each avoids those placed before it. */
+export function drawScene(input: SceneInput, arrangement: Arrangement): Picture {
+  const { run, world, content } = input;
+  const isShown = (id: string) => input.only?.includes(id) !== false;
+  const isDrawn = (ends: Ends) => areEndsShown(input, ends);
+  const cards = drawCards(input, arrangement);
+  const arrows = [...input.focus, ...content.pointers].filter(isDrawn);
+  const board = boardFor(arrangement, new Map(cards.map((card) => [card.content.id, card.box])), arrows);
+  const { frame, scale } = closeUp(arrangement, boxesOf(arrangement, input.only ?? []));
+  const shown = cards.filter((card) => isShown(card.content.id));
+  const occupied = initialOccupied(
+    frame,
+    shown.map(({ box }) => box),
+  );
+  const ring = drawHashRing(content, board, occupied);
+  const groups = drawGroups(
+    content.groups.filter(({ of }) => of.every(isShown)),
+    board,
+    occupied,
+  );
+  const walls = drawWalls(input, board, occupied);
+  const focus = drawFocus(alongRoutes(input.focus.filter(isDrawn), board), occupied);
+  const isDoubled = ({ from, to }: Ends) => focus.some((arrow) => arrow.from === from && arrow.to === to);
+  const lasting = content.pointers.filter((one) => isDrawn(one) && (one.label !== '' || !isDoubled(one)));
+  const pointers = drawPointers(lasting, board, occupied);
+  const links = drawLinks(run, world, board, occupied, focus).filter(isDrawn);
+  const rule = drawRule(content, board, occupied);
+  const wayOf = ({ from, to }: Ends) => {
+    const route = board.routes.get(pairKey(from, to));
+    return route && fromCardToCard(trackOf(route, from, 1), from, to, board);
+  };
+  const isPausedBetween = input.upcoming === undefined && input.moment?.at !== world.at;
+  const tags = walls.drawLabels();
+  const flights = drawFlights(otherMessages(input), wayOf, occupied, isPausedBetween);
+  const hidesLinks = omitsHealthyLinks(input);
+  return {
+    frame,
+    scale,
+    ground: [...groups.ground, ...ring.ground, ...walls.ground, ...drawDashKey(input, focus, occupied, keySize(scale))],
+    showsLinks: true,
+    showsState: true,
+    sides: walls.sides,
+    movable: [...arrangement.cards.keys()],
+    links: underArrows(links, arrows).map((link) => (hidesLinks && link.fault === '' ? { ...link, shapes: [] } : link)),
+    pointers: pointers.arrows,
+    cards: shown,
+    dots: arrangement.circle?.dots ?? new Map(),
+    labels: [...[ring, groups, pointers].flatMap(({ labels }) => labels), ...tags, ...rule],
+    focus,
+    flights,
+    key: drawKey(arrangement, shown),
+  };
+}
+
+/** The shown cards, and the bends of the routes between them. */
+function boxesOf({ cards, routes }: Arrangement, only: readonly string[]): readonly Box[] {
+  const bends = [...routes.values()].flatMap(({ a, b, waypoints }) =>
+    only.includes(a) && only.includes(b) ? waypoints : [],
+  );
+  return [
+    ...only.flatMap((id) => cards.get(id)?.reserved ?? []),
+    ...bends.map((bend) => boxAt(bend, { width: 0, height: 0 })),
+  ];
+}
+
+function drawCards(input: SceneInput, { cards, needs }: Arrangement): readonly DrawnCard[] {
+  const { world, content, before, hidesNotes } = input;
+  const stacked = content.cards.filter(({ id }) => cards.get(id)?.size.detail === 'wide');
+  return content.cards.flatMap((card, lane) => {
+    const placed = cards.get(card.id);
+    // A level shows the time that is left better than a stopwatch does.
+    const hasLevel = card.rows.some(({ kind }) => kind === 'level');
+    const timerNames = hasLevel ? [] : (needs.cards.get(card.id)?.timers ?? []);
+    const [timer] = (world.processes[lane]?.timers ?? [])
+      .filter(({ name }) => timerNames.includes(name))
+      .sort((a, b) => a.dueAt - b.dueAt);
+    const partners = stacked.filter(({ id }) => id === card.id || needs.pairs.has(pairKey(id, card.id)));
+    const rowsAt = (of: readonly CardContent[], index: number) => of.flatMap(({ rows }) => rows[index] ?? []);
+    const cellRanges = card.rows.map((_, index) => cellRangeOf(rowsAt(stacked, index), rowsAt(partners, index)));
+    const presence = presenceOf(card, input, needs);
+    return placed === undefined
+      ? []
+      : [
+          drawCard({
+            content: hidesNotes ? { ...card, note: '' } : card,
+            before: before?.cards[lane],
+            placed,
+            timer: showsTimer(card.id, input) ? timer : undefined,
+            presence,
+            emphasis: emphasisOf(card, input, presence),
+            hasTimers: timerNames.length > 0,
+            cellRanges,
+          }),
+        ];
+  });
+}

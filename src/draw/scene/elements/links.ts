@@ -1,0 +1,210 @@
+/** Draws the persistent connections between processes: links, link faults and pointers. */
+import * as strings from '#strings/scene.ts';
+import {
+  asideOf,
+  type Box,
+  between,
+  boxAt,
+  centreOf,
+  distance,
+  distanceToBox,
+  type Point,
+  padded,
+  type Size,
+} from '../../../core/base/geometry.ts';
+import type { ProcessId } from '../../../core/sim/scenario.ts';
+import type { LinkState, World } from '../../../core/sim/world.ts';
+import { TONE_HUES } from '../../colors.ts';
+import { line, rect, type Shape, text } from '../../shapes.ts';
+import { FONTS, textWidth } from '../../text.ts';
+import { distanceToTrack, pointOn, type Track, trackOf, trackThrough } from '../../track.ts';
+import type { Content, Run } from '../input/content.ts';
+import { isInForce, partitionedLinks, separates, walledAt } from '../input/partitions.ts';
+import { DOT_RADIUS, type Route } from '../layout/arrangement.ts';
+import { pairKey } from '../needs/space-needs.ts';
+import { type Board, drawArrow, drawCross, drawPill, fromCardToCard, pillSize } from './arrow.ts';
+import type { DrawnFocus } from './focus.ts';
+import { isFree, type Occupied, placesAround, placesBeside, placesOn } from './labels.ts';
+
+export interface DrawnLink {
+  /** The endpoint that comes first in the scenario. */
+  readonly from: ProcessId;
+  readonly to: ProcessId;
+  readonly track: Track;
+  /** The fault label, or empty for a healthy link. */
+  readonly fault: string;
+  /** False if nothing is drawn along the link, as for a healthy link routed around other cards. */
+  readonly isSeen: boolean;
+  /** An edge of the scene's graph. It is drawn wide, and its messages run beside it. */
+  readonly isEdge?: boolean;
+  readonly shapes: readonly Shape[];
+  readonly label: readonly Shape[];
+}
+
+type Link = Omit<DrawnLink, 'isSeen'>;
+
+/** The cross before the arrowhead of a one-way cut. */
+const CROSS = { arm: 6, width: 14, height: 14, share: 0.7 };
+/** With more faulty links, one-way cuts share one label. */
+const MAX_LABELS = 2;
+/** The farthest that a label stands from its cross. */
+const NEAR_CROSS = 24;
+export const HEALTHY_LINK = { stroke: 'muted', strokeWidth: 1, opacity: 0.3 } as const;
+const DOTTED = { strokeWidth: 2, dash: '1 6', opacity: 0.8 };
+
+export function drawLinks(
+  { scenario, trace }: Run,
+  world: World,
+  board: Board,
+  occupied: Occupied,
+  focus: readonly DrawnFocus[],
+): readonly Link[] {
+  const walled = partitionedLinks(scenario, world.at);
+  const isolations = scenario.faults.filter((one) => one.kind === 'isolate').filter((one) => isInForce(one, world.at));
+  const walls = [walledAt(scenario.faults, world.at), ...isolations];
+  const hasFaults = scenario.faults.some(({ kind }) => kind === 'cut' || kind === 'degrade');
+  const changed = hasFaults ? world.links.filter(({ cut, degraded }) => cut || degraded) : [];
+  const sharesLabels = new Set(changed.map(({ from, to }) => pairKey(from, to))).size > MAX_LABELS;
+  const labelled = new Set<string>();
+  return [...board.routes.values()].map((route) => {
+    const [from = '', to = ''] = [route.a, route.b].sort((a, b) => trace.lanes.indexOf(a) - trace.lanes.indexOf(b));
+    const track = trackThrough(fromCardToCard(trackOf(route, from, 0), from, to, board));
+    const states = changed.filter((link) => pairKey(link.from, link.to) === pairKey(from, to));
+    if (walled.has(`${from}-${to}`)) {
+      const shapes = walls.some((wall) => separates(wall, from, to))
+        ? []
+        : [line(track.points, { ...DOTTED, stroke: 'fault' })];
+      return { from, to, track, fault: strings.cut, shapes, label: [] };
+    }
+    const fault = faultOf(states, scenario.network);
+    if (fault === '') return { from, to, track, fault, shapes: plainLink(route, track, board), label: [] };
+    const isCut = fault === strings.cut;
+    const hue = 'fault';
+    const oneWay = isCut ? onlyCut(states) : undefined;
+    const words = oneWay === undefined ? fault : strings.cutOneWay;
+    const size = pillSize(words);
+    const lost = focus.find((one) => isCut && one.fate === 'lost' && pairKey(one.from, one.to) === pairKey(from, to));
+    const cutWay = lost
+      ? undefined
+      : oneWay && besideArrows(oneWay.from === from ? track.points : track.points.toReversed(), occupied);
+    const cross = cutWay && pointOn(cutWay, CROSS.share);
+    if (cross !== undefined) occupied.labels.push(boxAt(cross, CROSS));
+    const way = lost ? trackThrough(lost.points) : (cutWay ?? track);
+    const others = focus.filter((one) =>
+      lost || cutWay ? one !== lost : pairKey(one.from, one.to) !== pairKey(from, to),
+    );
+    const places = labelPlaces(way, size, lost?.cross ? centreOf(lost.cross) : cross, others);
+    const place = labelled.has(words) ? undefined : places.find((box) => isFree(box, occupied));
+    if (place !== undefined) occupied.labels.push(place);
+    if (place !== undefined && oneWay && sharesLabels) labelled.add(words);
+    const shapes =
+      cutWay === undefined || cross === undefined
+        ? [line(track.points, { ...DOTTED, stroke: hue })]
+        : [...drawArrow(cutWay.points, hue, DOTTED), drawCross(cross, CROSS.arm)];
+    return {
+      from,
+      to,
+      track,
+      fault,
+      shapes,
+      label: place === undefined ? [] : drawPill(words, centreOf(place), hue, true),
+    };
+  });
+}
+
+/** The places that are nearer to `way` than to other arrows, and next to its cross if it has one. */
+function labelPlaces(way: Track, size: Size, cross: Point | undefined, others: readonly DrawnFocus[]): readonly Box[] {
+  const gapOf = (box: Box) => (cross ? distanceToBox(cross, box) : 0);
+  const isOwn = (at: Point) =>
+    others.every(({ points }) => distanceToTrack(at, trackThrough(points)) > distanceToTrack(at, way));
+  const atCross = cross ? [0, 8].flatMap((gap) => placesAround(padded(boxAt(cross, CROSS), gap), size)) : [];
+  return [...atCross, ...placesOn(way, size), ...[3, 12, 22].flatMap((gap) => placesBeside(way, size, gap))]
+    .filter((box) => gapOf(box) < NEAR_CROSS && isOwn(centreOf(box)))
+    .sort((a, b) => gapOf(a) - gapOf(b));
+}
+
+/** Shifts a link sideways until its cross is clear of the arrows, which may pass in the other direction. */
+function besideArrows(points: readonly Point[], occupied: Occupied): Track {
+  const track = trackThrough(points);
+  const shifted = [0, -15, 15, -26, 26].map((by) => {
+    const aside = asideOf(pointOn(track, 0), pointOn(track, 1), by);
+    return trackThrough(points.map(({ x, y }) => ({ x: x + aside.x, y: y + aside.y })));
+  });
+  return shifted.find((one) => isFree(boxAt(pointOn(one, CROSS.share), CROSS), occupied)) ?? track;
+}
+
+/** The direction that is cut, if the other one works. */
+function onlyCut(states: readonly LinkState[]): LinkState | undefined {
+  const cut = states.filter((link) => link.cut);
+  return cut.length === 1 ? cut[0] : undefined;
+}
+
+/** A link is drawn for the whole run or never: not if it takes a detour around cards, or leads to an idle process. */
+function plainLink({ waypoints, a, b }: Route, { points }: Track, { routes, needs }: Board): readonly Shape[] {
+  const isIdle = [a, b].some((id) => needs.cards.get(id)?.isRelevant === false);
+  return isIdle || (waypoints.length > 2 && needs.scene.crowd === undefined)
+    ? []
+    : [line(points, routes.size > 40 ? { ...HEALTHY_LINK, opacity: 0.15 } : HEALTHY_LINK)];
+}
+
+export function faultOf(states: readonly LinkState[], { loss, delay }: Run['scenario']['network']): string {
+  if (states.length === 0) return '';
+  if (states.some(({ cut }) => cut)) return strings.cut;
+  if (states.some((link) => link.loss > loss)) return strings.lossy;
+  return states.some((link) => link.delay[1] > delay[1]) ? strings.slow : strings.changed;
+}
+
+/** Hides a healthy link under an arrow, and the line of a cut link under a lost message. */
+export function underArrows(
+  links: readonly Link[],
+  arrows: readonly (Pick<DrawnLink, 'from' | 'to'> & { readonly fate?: string })[],
+): readonly DrawnLink[] {
+  const busy = new Set(arrows.map(({ from, to }) => pairKey(from, to)));
+  const losing = new Set(arrows.filter(({ fate }) => fate === 'lost').map(({ from, to }) => pairKey(from, to)));
+  return links.map((link) => {
+    const isBusy = busy.has(pairKey(link.from, link.to));
+    const isLosing = link.fault === strings.cut && losing.has(pairKey(link.from, link.to));
+    return {
+      ...link,
+      shapes: (isBusy && link.fault === '') || isLosing ? [] : link.shapes,
+      isSeen: isBusy || link.shapes.length > 0,
+    };
+  });
+}
+
+export function drawPointers(pointers: Content['pointers'], board: Board, occupied: Occupied) {
+  const drawn = pointers.flatMap(({ from, to, label, tone }) => {
+    const route = board.routes.get(pairKey(from, to));
+    if (route === undefined) return [];
+    const isMutual = pointers.some((other) => other.from === to && other.to === from);
+    // On a hash ring, messages bend inwards. A straight pointer stays clear of them.
+    const [start, end] = [from, to].map((id) => board.circle?.dots.get(id));
+    const share = start && end && !isMutual ? (DOT_RADIUS + 2) / distance(start, end) : 1;
+    const track =
+      start && end && share < 0.35
+        ? trackThrough([between(start, end, share), between(end, start, share)])
+        : trackOf(route, from, isMutual ? 0.45 : 0);
+    return [{ label, tone, track, points: fromCardToCard(track, from, to, board) }];
+  });
+  const labels = drawn.flatMap(({ label, track, points }) => {
+    const size = { width: textWidth(label, FONTS.label) + 8, height: 17 };
+    const others = {
+      ...occupied,
+      arrows: [...occupied.arrows, ...drawn.flatMap((other) => (other.points === points ? [] : [other.points]))],
+    };
+    const place =
+      label === ''
+        ? undefined
+        : [...placesOn(track, size), ...placesBeside(track, size, 3)].find((box) => isFree(box, others, 10));
+    if (place === undefined) return [];
+    occupied.labels.push(place);
+    return [rect(place, 4, { fill: 'surface' }), text(label, centreOf(place), FONTS.label, 'muted', 'middle')];
+  });
+  occupied.arrows.push(...drawn.map(({ points }) => points));
+  return {
+    arrows: drawn.flatMap(({ points, tone }) =>
+      drawArrow(points, tone ? TONE_HUES[tone] : 'muted', { strokeWidth: tone ? 2.6 : 1.8 }),
+    ),
+    labels,
+  };
+}

@@ -1,0 +1,63 @@
+/** Decides which cards and stopwatches play a part in a picture. */
+
+import { own } from '../../../core/base/own.ts';
+import type { ProcessId } from '../../../core/sim/scenario.ts';
+import { visibilityIn } from '../../../story/marks/visibility.ts';
+import type { CardContent } from '../input/content.ts';
+import { isAtRest, type SceneInput } from '../input/scene-input.ts';
+import type { SpaceNeeds } from '../needs/space-needs.ts';
+
+/** `faint`: it plays no part in this moment. `unused`: nor in the run, so a file leaves it out. */
+export type Presence = 'full' | 'faint' | 'unused';
+
+export function presenceOf(card: CardContent, input: SceneInput, needs: SpaceNeeds): Presence {
+  const cardNeeds = needs.cards.get(card.id);
+  if (cardNeeds === undefined || input.world.isHeld || isInvolved(card, input)) return 'full';
+  if (!cardNeeds.isRelevant || (cardNeeds.isClient && !cardNeeds.isActive)) return 'unused';
+  const isIdle = own(input.content.scene.cards ?? {}, card.id)?.idle ?? cardNeeds.isClient;
+  return isIdle && isSlide(input) && input.focus.length > 0 ? 'faint' : 'full';
+}
+
+/** On a slide, a timer matters only to a process that waits in vain for a message of the focus. */
+export function showsTimer(id: ProcessId, input: SceneInput): boolean {
+  return !isSlide(input) || input.focus.some(({ to, fate }) => to === id && fate === 'missing');
+}
+
+/** Beside the arrows of a sentence, healthy links are clutter, unless they can be pressed. */
+export function omitsHealthyLinks(input: SceneInput): boolean {
+  return !input.isInteractive && isSlide(input) && input.focus.length > 0;
+}
+
+/** The run rests on a moment, and nobody is choosing its next move. */
+export function isSlide(input: SceneInput): boolean {
+  return isAtRest(input) && !input.world.isHeld;
+}
+
+/** The processes of the sentence. A protocol writes their ids, and an author may write their names. */
+export function namedIn({ moment, content }: SceneInput): readonly ProcessId[] {
+  const sentence = `${moment?.text} ${content.scene.caption}`;
+  // A ballot such as `2.P1` names nobody.
+  const words = sentence.split(/\d\.[A-Z]\w*|\W/);
+  const hasName = (name: string) =>
+    sentence
+      .split(name)
+      .slice(1)
+      .some((rest) => !/^\w/.test(rest));
+  return content.cards
+    .filter(({ id, name }) => words.includes(id) || (name.length > id.length && hasName(name)))
+    .map(({ id }) => id);
+}
+
+export function isInvolved({ id, fault, note, queued, clock }: CardContent, input: SceneInput): boolean {
+  const { moment, focus, content, only } = input;
+  const named = namedIn(input);
+  const linked = [...focus, ...content.pointers].flatMap(({ from, to }) => [from, to]);
+  const grouped = content.groups.flatMap(({ of }) => of);
+  return (
+    fault !== undefined ||
+    note !== '' ||
+    queued !== undefined ||
+    clock !== undefined ||
+    [...named, ...linked, ...grouped, ...(only ?? []), ...visibilityIn(moment).shown].includes(id)
+  );
+}

@@ -1,0 +1,169 @@
+/** A partition as a straight wall. Where no straight line parts its sides, they get tints and letters (`with-tags.ts`). */
+
+import { pairs, range } from 'd3';
+import * as strings from '#strings/scene.ts';
+import { sinCos } from '../../../core/base/elementary.ts';
+import {
+  type Box,
+  between,
+  boundsOf,
+  boxAt,
+  centreOf,
+  distance,
+  distanceToBox,
+  lengthOf,
+  type Point,
+  padded,
+} from '../../../core/base/geometry.ts';
+import { isCut } from '../../../core/sim/define/obstacles.ts';
+import type { Tiers } from '../../../core/sim/protocol/scene.ts';
+import type { ProcessId } from '../../../core/sim/scenario.ts';
+import { path, pathThrough, rect, type Shape } from '../../shapes.ts';
+import type { Segment } from '../../track.ts';
+import { cutsLinks, isInForce, walledAt } from '../input/partitions.ts';
+import type { SceneInput } from '../input/scene-input.ts';
+import type { Arrangement } from '../layout/arrangement.ts';
+import { type Board, drawPill, pillSize } from './arrow.ts';
+import { isClear, isFree, type Occupied, placesAround } from './labels.ts';
+
+export interface WallBoard extends Pick<Board, 'boxes' | 'routes' | 'circle'> {
+  /** `parts`: a disc, and then its text block. */
+  readonly cards: ReadonlyMap<ProcessId, { readonly reserved: Box; readonly parts?: readonly Box[] }>;
+  /** The wall stays in this box. */
+  readonly frame: Box;
+}
+
+interface Wall {
+  readonly whole: Segment;
+  /** The part that is drawn. */
+  readonly pieces: readonly Segment[];
+  /** Sorted with the farthest from the centre first, because a label there is least in the way. */
+  readonly points: readonly Point[];
+  readonly ungrouped: readonly ProcessId[];
+}
+
+/** The length of a wall's pieces. Those that would cover a process are left out. */
+const STEP = 7;
+/** How far beyond the cards a wall goes. */
+const OVERHANG = 26;
+/** A straight wall needs this much space between the sides, and is tried in so many directions. */
+const STRAIGHT = { gap: 8, directions: 48 };
+export const WALL = { stroke: 'fault', strokeWidth: 3.2 } as const;
+
+const wallCache = new WeakMap<WallBoard['cards'], Map<string, Wall | undefined>>();
+
+export function drawWalls({ run, world, moment }: SceneInput, board: WallBoard, occupied: Occupied) {
+  const cuts = run.scenario.faults.filter((one) => cutsLinks(one) && isInForce(one, world.at));
+  const ground = cuts.flatMap((fault): readonly Shape[] => {
+    const box = fault.kind === 'isolate' ? board.boxes.get(fault.process) : undefined;
+    return box ? [rect(padded(box, 5), 13, { stroke: 'fault', strokeWidth: 2 })] : [];
+  });
+  const { groups } = walledAt(cuts, world.at);
+  if (groups.length === 0) return { ground, drawLabels: () => [] };
+  const wall = wallOf(groups, board);
+  if (wall === undefined) return { ground, sides: groups, drawLabels: () => [] };
+  // It has a gap at a text block, and at an ungrouped process, which can reach both sides.
+  const isOpen = (point: Point) => occupied.cards.every((box) => distanceToBox(point, box) > 2);
+  ground.push(
+    ...drawWall(
+      wall.pieces
+        .filter((ends) => ends.every(isOpen))
+        .map(pathThrough)
+        .join(''),
+    ),
+  );
+  occupied.walls.push(wall.whole);
+  const pill = (words: string, places: readonly Box[], isHollow: boolean) => {
+    const place = places.find((one) => isFree(one, occupied)) ?? places.find((one) => isClear(one, occupied));
+    if (place === undefined) return [];
+    occupied.labels.push(place);
+    return drawPill(words, centreOf(place), 'fault', isHollow);
+  };
+  const tag = (id: ProcessId, words: string) => {
+    const reserved = board.cards.get(id)?.reserved;
+    // A process may be left out of the picture, and a disc is followed by the lines of its text block.
+    const parts = occupied.cards.filter((box) => reserved && distanceToBox(centreOf(box), reserved) === 0);
+    const places = parts.flatMap((box) => placesAround(box, pillSize(words)));
+    const offWall = places.filter((box) => wall.points.every((point) => distanceToBox(point, box) > 3));
+    return pill(words, [...offWall, ...places], true);
+  };
+  const isTold = moment?.faults?.some((index) => run.scenario.faults[index]?.kind === 'partition');
+  const reachesAll = (id: ProcessId) => groups.every((side) => side.some((other) => !isCut(world, id, other)));
+  return {
+    ground,
+    /** The wall's name, and tags that correct what a card's place suggests. Call it after the focus has its labels. */
+    drawLabels: () => [
+      ...pill(
+        strings.partition,
+        wall.points.map((point) => boxAt(point, pillSize(strings.partition))),
+        !isTold,
+      ),
+      ...wall.ungrouped.filter(reachesAll).flatMap((id) => tag(id, strings.reachesAllSides)),
+    ],
+  };
+}
+
+export function drawWall(data: string): readonly Shape[] {
+  return [path(data, { stroke: 'fault-soft', strokeWidth: 9 }), path(data, WALL)];
+}
+
+function wallOf(groups: Tiers, board: WallBoard): Wall | undefined {
+  const { cards, routes } = board;
+  const known = wallCache.get(cards) ?? new Map<string, Wall | undefined>();
+  wallCache.set(cards, known);
+  const key = groups.join('/');
+  if (!known.has(key))
+    known.set(key, straightWall(withUngrouped(groups, routes), board) ?? straightWall(groups, board));
+  return known.get(key);
+}
+
+/** Adds an ungrouped process to a group if all its links lead to that group. */
+function withUngrouped(groups: Tiers, routes: Arrangement['routes']): Tiers {
+  const links = [...routes.values()].flatMap(({ a, b }) => [[a, b] as const, [b, a] as const]);
+  const unnamed = [...new Set(links.map(([id]) => id))].filter((id) => !groups.flat().includes(id));
+  const talksOnlyTo = (id: ProcessId, group: readonly ProcessId[]) =>
+    links.every(([a, b]) => a !== id || group.includes(b));
+  return groups.map((group) => [...group, ...unnamed.filter((id) => talksOnlyTo(id, group))]);
+}
+
+function straightWall(groups: Tiers, { cards, circle, frame }: WallBoard): Wall | undefined {
+  const boxesOf = (ids: readonly ProcessId[], parts = Infinity) => [
+    ...ids.flatMap((id) => cards.get(id)?.parts?.slice(0, parts) ?? cards.get(id)?.reserved ?? []),
+    // On a hash ring, links run between dots, so the wall separates the dots too.
+    ...ids.flatMap((id) => circle?.dots.get(id) ?? []).map((dot) => ({ ...dot, width: 0, height: 0 })),
+  ];
+  const [own, others, third] = groups.filter((ids) => boxesOf(ids).length > 0);
+  if (own === undefined || others === undefined || third !== undefined) return undefined;
+  const all = boxesOf([...cards.keys()]);
+  const area = padded(boundsOf(all), OVERHANG);
+  const whole =
+    partingLine(boxesOf(own), boxesOf(others), area) ?? partingLine(boxesOf(own, 1), boxesOf(others, 1), area);
+  if (whole === undefined) return undefined;
+  const isInView = (point: Point) => [area, frame].every((box) => distanceToBox(point, box) === 0);
+  const steps = range(0, 1, STEP / distance(...whole)).map((share) => between(...whole, share));
+  const pieces = pairs(steps.filter(isInView));
+  const middle = centreOf(area);
+  return {
+    whole,
+    pieces,
+    points: pieces.map(([start]) => start).sort((a, b) => distance(b, middle) - distance(a, middle)),
+    ungrouped: [...cards.keys()].filter((id) => !groups.flat().includes(id)),
+  };
+}
+
+/** The straight line across the area that separates two sides most widely, if there is one. */
+function partingLine(own: readonly Box[], others: readonly Box[], area: Box): Segment | undefined {
+  const middle = centreOf(area);
+  const half = lengthOf(area.width, area.height);
+  const lines = range(STRAIGHT.directions).map((index) => {
+    const [sin, cos] = sinCos(index / STRAIGHT.directions);
+    const along = ({ x, y }: Point) => (x - middle.x) * sin + (y - middle.y) * cos;
+    const reach = ({ width, height }: Box) => (width * Math.abs(sin) + height * Math.abs(cos)) / 2;
+    const near = Math.max(...own.map((box) => along(centreOf(box)) + reach(box)));
+    const far = Math.min(...others.map((box) => along(centreOf(box)) - reach(box)));
+    const offset = (near + far) / 2;
+    const end = (by: number) => ({ x: middle.x + offset * sin + by * cos, y: middle.y + offset * cos - by * sin });
+    return { gap: far - near, ends: [end(-half), end(half)] as const };
+  });
+  return lines.filter(({ gap }) => gap >= STRAIGHT.gap).sort((a, b) => b.gap - a.gap)[0]?.ends;
+}

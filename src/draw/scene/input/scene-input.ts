@@ -1,0 +1,109 @@
+/** A `SceneInput` holds all the data from a run that is needed to draw its scene at one time. */
+
+import { atOnce } from '../../../core/base/at-once.ts';
+import { passingWorld, type Simulation } from '../../../core/sim/engine/simulation.ts';
+import type { ProcessId, TrueTime } from '../../../core/sim/scenario.ts';
+import type { Flight, World } from '../../../core/sim/world.ts';
+import { visibilityIn, visibleProcesses } from '../../../story/marks/visibility.ts';
+import type { Moment } from '../../../story/moments/moment.ts';
+import { shownMoment } from '../../../story/moments/moments.ts';
+import { isReplaced } from '../../../story/moments/outdated.ts';
+import { type Content, contentOf } from './content.ts';
+import { foldedFlights } from './flights.ts';
+import { type FocusArrow, focusArrows } from './focus-arrows.ts';
+import { beforeLastChange, type Message, messageUnderWay } from './messages.ts';
+import { cutsLinks, isInForce } from './partitions.ts';
+
+export interface SceneInput {
+  /** Its trace also contains the events after `world.events`. */
+  readonly run: Simulation;
+  readonly world: World;
+  readonly content: Content;
+  /** undefined: the main scene. */
+  readonly figure?: string | undefined;
+  /** The content before the last notable event. Rows that differ from it are highlighted. */
+  readonly before: Content | undefined;
+  /** The moment whose sentence is shown. */
+  readonly moment: Moment | undefined;
+  /** Its messages. Once they are replaced, only those that are still on their way. */
+  readonly focus: readonly FocusArrow[];
+  /** Messages that are sent before the picture is drawn again. */
+  readonly upcoming?: readonly Flight[] | undefined;
+  /** Draws only these processes and zooms in on them. Defaults to all. */
+  readonly only?: readonly string[] | undefined;
+  readonly hidesNotes?: boolean | undefined;
+  /** Nothing may hint at what comes next, such as the heading of a phase. */
+  readonly hidesFuture?: boolean | undefined;
+  /** The id of the rule that the reader has open. */
+  readonly openRule?: string | undefined;
+  /** It is not one of a series, so its layout need not match that of other moments. */
+  readonly standsAlone?: boolean | undefined;
+  /** A frame of a film between two moments. A form that draws whole arrows marks how far each message has come. */
+  readonly isFilmed?: boolean;
+  /** On the page, a process that plays no part still needs a place to be pressed. */
+  readonly isInteractive?: boolean;
+}
+
+interface Before {
+  readonly at: TrueTime;
+  readonly figure: string | undefined;
+  readonly content: Content;
+}
+
+/** Cached, because going back in time needs a replay, and consecutive inputs often share their `before`. */
+const lastBefore = new WeakMap<Simulation['scenario'], Before>();
+
+/** `figure` selects one of the protocol's additional scenes. `told` is a moment to draw instead of the latest. */
+export function sceneInputOf(simulation: Simulation, world: World, figure?: string, told?: Moment): SceneInput {
+  const moment = told ?? atOnce(shownMoment(simulation, world.at));
+  const isOutcome = moment !== undefined && moment.event === undefined;
+  const at = isOutcome ? undefined : beforeLastChange(simulation, world);
+  let before = lastBefore.get(simulation.scenario);
+  if (at !== undefined && (before?.at !== at || before.figure !== figure)) {
+    before = { at, figure, content: contentOf(simulation, passingWorld(simulation, at), figure) };
+    lastBefore.set(simulation.scenario, before);
+  }
+  const content = contentOf(simulation, world, figure);
+  const focus = focusArrows(simulation, content.named, moment, world);
+  // Among phases, as on the timeline, each arrow stands at its own time.
+  const isPast = moment !== undefined && content.scene.phases === undefined && isReplaced(simulation, moment, world.at);
+  return {
+    run: simulation,
+    world,
+    content,
+    before: at === undefined ? undefined : before?.content,
+    moment,
+    figure,
+    only: visibleProcesses(simulation.trace, visibilityIn(moment)),
+    focus: isPast ? focus.filter(({ message }) => message?.fate === 'under way') : focus,
+  };
+}
+
+export function areEndsShown(
+  { only }: SceneInput,
+  { from, to }: { readonly from: ProcessId; readonly to: ProcessId },
+): boolean {
+  return only === undefined || (only.includes(from) && only.includes(to));
+}
+
+export function hasLinkFaults({ run, world }: SceneInput): boolean {
+  return run.scenario.faults.some((one) => (cutsLinks(one) || one.kind === 'degrade') && isInForce(one, world.at));
+}
+
+/** The run is paused exactly on a moment. */
+export function isAtRest({ upcoming, moment, world }: SceneInput): boolean {
+  return upcoming === undefined && moment?.at === world.at;
+}
+
+/** The in-flight messages outside the focus. Background traffic is omitted while paused on a moment. */
+export function otherMessages(input: SceneInput): readonly Message[] {
+  const { run, world, content, focus, moment, upcoming = [] } = input;
+  const { hidden } = visibilityIn(moment);
+  // For its main moments, a built-in protocol has already put the relevant messages in the focus.
+  const isChosen = run.scenario.code === undefined && moment?.weight !== 'detail';
+  return [...foldedFlights(world).map(({ flight }) => flight), ...upcoming]
+    .filter(({ send, copy }) => !focus.some(({ message }) => message?.send === send && message.copy === copy))
+    .filter((flight) => areEndsShown(input, flight) && !hidden.includes(flight.send))
+    .map((flight) => messageUnderWay(run, content.named, flight))
+    .filter(({ isRoutine, waitsAt }) => !isAtRest(input) || (!isRoutine && (!isChosen || waitsAt === 'link')));
+}

@@ -1,0 +1,178 @@
+/** Scans a run for its scene's `SpaceNeeds`: card contents, links in use, and timers worth showing. */
+
+import type { Pieces } from '../../../core/base/pieces.ts';
+import { advance, furthestOf, passingWorld, type Simulation } from '../../../core/sim/engine/simulation.ts';
+import type { ProcessId, TrueTime } from '../../../core/sim/scenario.ts';
+import type { EventId } from '../../../core/sim/trace/trace-event.ts';
+import { momentOfInstant } from '../../../story/moments/moment.ts';
+import { unjudgedMoments } from '../../../story/moments/moments.ts';
+import { isNotable, isRoutine } from '../../../story/notable.ts';
+import { FONTS, textWidth } from '../../text.ts';
+import { contentOf } from '../input/content.ts';
+import { type FocusArrow, focusArrows } from '../input/focus-arrows.ts';
+import { wordsOfMessage } from '../input/messages.ts';
+import type { FormOf } from '../picture.ts';
+import { needsFor } from './needs-for.ts';
+import {
+  addPair,
+  mergeNeeds,
+  NO_NEEDS,
+  needsOf,
+  type PairNeeds,
+  type SpaceNeeds,
+  withActive,
+  withTimers,
+} from './space-needs.ts';
+
+/** Only this many events are scanned. If later content needs more space, the needs grow when it is shown. */
+const MAX_EVENTS = 20_000;
+/** After the start and after each fault, this many notable times are all sampled. Then sampling gets sparser. */
+const DENSE_SAMPLES = { usual: 30, steady: 3 };
+const EVENTS_PER_YIELD = 128;
+
+interface Measurement {
+  readonly formOf: FormOf;
+  readonly protocol: Simulation['protocol'];
+  readonly figure: string | undefined;
+  readonly needs: SpaceNeeds;
+}
+
+/** Finished measurements, so that a figure that is shown again does not replay the run. */
+const measurements = new WeakMap<Simulation['scenario'], readonly Measurement[]>();
+
+export function cachedNeeds(
+  formOf: FormOf,
+  { scenario, protocol }: Simulation,
+  figure?: string,
+): SpaceNeeds | undefined {
+  return measurements
+    .get(scenario)
+    ?.find((one) => one.figure === figure && one.formOf === formOf && one.protocol === protocol)?.needs;
+}
+
+export function* measureWith(formOf: FormOf, run: Simulation, figure?: string): Pieces<SpaceNeeds> {
+  const { scenario, protocol } = run;
+  const known = cachedNeeds(formOf, run, figure);
+  if (known !== undefined) return known;
+  const needs = yield* scan(formOf, yield* runToMeasure(run), figure, true);
+  measurements.set(scenario, [...(measurements.get(scenario) ?? []), { formOf, protocol, figure, needs }]);
+  return needs;
+}
+
+/**
+ * For a scene that has its places already. The moments cost more than all the rest, and tell little about a steady
+ * crowd or a long run.
+ */
+export function* measureDetail(formOf: FormOf, run: Simulation, figure?: string): Pieces<SpaceNeeds> {
+  const simulation = yield* runToMeasure(run);
+  const { crowd } = contentOf(simulation, passingWorld(simulation, 0), figure).scene;
+  if (!crowd?.steady && simulation.trace.length < MAX_EVENTS) return yield* measureWith(formOf, run, figure);
+  return cachedNeeds(formOf, run, figure) ?? (yield* scan(formOf, simulation, figure, false));
+}
+
+function* scan(
+  formOf: FormOf,
+  simulation: Simulation,
+  figure: string | undefined,
+  withMoments: boolean,
+): Pieces<SpaceNeeds> {
+  const { trace, scenario } = simulation;
+  const pairs = new Map<string, PairNeeds>();
+  const timers = new Map<string, Firings>();
+  const end = Math.min(trace.length, MAX_EVENTS);
+  const first = contentOf(simulation, passingWorld(simulation, 0), figure);
+  const atStart = first.cards.map((card) => JSON.stringify(card));
+  const changed = new Set<ProcessId>();
+  const sample = (at: TrueTime) => {
+    const content = contentOf(simulation, passingWorld(simulation, at), figure);
+    for (const [lane, card] of content.cards.entries())
+      if (!changed.has(card.id) && JSON.stringify(card) !== atStart[lane]) changed.add(card.id);
+    return needsFor(formOf, content);
+  };
+  const dense = DENSE_SAMPLES[!withMoments && first.scene.crowd?.steady ? 'steady' : 'usual'];
+  let needs = sample(0);
+  let sampledAt = 0;
+  let sinceFault = 0;
+  let skipped = 0;
+  for (let id = 0; id < end; id += 1) {
+    if (id % EVENTS_PER_YIELD === 0) yield;
+    notePair(simulation, id, pairs);
+    noteTimer(simulation, id, timers);
+    // The moments are needed below. Telling them now lets one replay serve them and the samples.
+    if (withMoments && trace.at(id) !== trace.at(Math.max(id - 1, 0))) yield* momentOfInstant(simulation, trace.at(id));
+    if (trace.kind(id) === 'fault') sinceFault = 0;
+    if (trace.at(id) === sampledAt || trace.at(id) > simulation.reached || !isNotable(simulation, id)) continue;
+    skipped += 1;
+    if (skipped < sinceFault / dense) continue;
+    [sampledAt, sinceFault, skipped] = [trace.at(id), sinceFault + skipped, 0];
+    needs = mergeNeeds(needs, sample(sampledAt));
+    yield;
+  }
+  for (const fault of scenario.faults) if (fault.kind === 'cut') addPair(pairs, fault.from, fault.to, 0);
+  needs = mergeNeeds(needs, sample(Math.max(0, end < trace.length ? trace.at(end) : simulation.reached)));
+  needs = withActive(needs, [...changed]);
+  const focuses: (readonly FocusArrow[])[] = [];
+  for (const moment of withMoments ? yield* unjudgedMoments(simulation) : []) {
+    const before = contentOf(simulation, passingWorld(simulation, Math.max(0, moment.at - 1)), figure);
+    const world = passingWorld(simulation, moment.at);
+    const content = contentOf(simulation, world, figure);
+    needs = mergeNeeds(mergeNeeds(needs, needsFor(formOf, content)), needsOf(content, before));
+    needs = withActive(
+      needs,
+      moment.text.split(/\W/).filter((word) => trace.lanes.includes(word)),
+    );
+    focuses.push(focusArrows(simulation, content.named, moment, world));
+    yield;
+  }
+  for (const { from, to, words } of focuses.flat()) addPair(pairs, from, to, textWidth(words, FONTS.strong));
+  needs = withActive(
+    needs,
+    focuses.flat().flatMap(({ from, to, weight }) => (weight === 'sibling' ? [] : [from, to])),
+    true,
+  );
+  return withTimers(mergeNeeds(needs, { ...NO_NEEDS, pairs, focuses }), notableTimers(timers));
+}
+
+export function* runToMeasure(given: Simulation, maxEvents = MAX_EVENTS): Pieces<Simulation> {
+  const isShort = ({ status, trace }: Simulation) =>
+    status === 'running' && trace.length < Math.min(maxEvents, MAX_EVENTS);
+  let simulation = furthestOf(given);
+  while (isShort(simulation)) {
+    yield;
+    simulation = advance(furthestOf(simulation), simulation.scenario.duration, EVENTS_PER_YIELD);
+  }
+  return simulation;
+}
+
+function notePair(simulation: Simulation, id: EventId, pairs: Map<string, PairNeeds>): void {
+  const { trace } = simulation;
+  if (trace.kind(id) !== 'send') return;
+  const words = isRoutine(simulation, id) ? 0 : textWidth(wordsOfMessage(simulation, simulation, id), FONTS.strong);
+  addPair(pairs, trace.lanes[trace.from(id)] ?? '', trace.lanes[trace.to(id)] ?? '', words);
+}
+
+interface Firings {
+  readonly process: ProcessId;
+  readonly name: string;
+  /** The number of firings with a notable effect, minus the number without. */
+  readonly balance: number;
+}
+
+function noteTimer(simulation: Simulation, id: EventId, timers: Map<string, Firings>): void {
+  const { trace } = simulation;
+  if (trace.kind(id) !== 'timer') return;
+  const [process = '', name] = [trace.lanes[trace.lane(id)], trace.word(id)];
+  const key = `${process} ${name}`;
+  let next = id + 1;
+  while (next < trace.length && trace.cause(next) === id && !isNotable(simulation, next)) next += 1;
+  const hasEffect = next < trace.length && trace.cause(next) === id;
+  timers.set(key, { process, name, balance: (timers.get(key)?.balance ?? 0) + (hasEffect ? 1 : -1) });
+}
+
+/** The timers worth showing, by process: those whose firings mostly cause more than routine traffic. */
+function notableTimers(timers: ReadonlyMap<string, Firings>): ReadonlyMap<ProcessId, readonly string[]> {
+  const names = new Map<ProcessId, readonly string[]>();
+  for (const { process, name, balance } of timers.values())
+    if (balance > 0) names.set(process, [...(names.get(process) ?? []), name]);
+  return names;
+}

@@ -1,0 +1,65 @@
+/** What a paused scene adds once the user has edited the run, so that more edits can follow at the same instant. */
+import { distanceToBox } from '../../../core/base/geometry.ts';
+import { sendsHitBy } from '../../../core/sim/trace/fault-hits.ts';
+import { findSend } from '../../../core/sim/trace/find-send.ts';
+import type { World } from '../../../core/sim/world.ts';
+import { fateOf } from '../../../story/find-messages.ts';
+import { pointOn, trackThrough } from '../../track.ts';
+import { drawCross } from '../elements/arrow.ts';
+import { foldedFlights } from '../input/flights.ts';
+import type { FocusArrow } from '../input/focus-arrows.ts';
+import { messageUnderWay, sentMessage } from '../input/messages.ts';
+import { isAtRest, type SceneInput } from '../input/scene-input.ts';
+import type { Picture } from '../picture.ts';
+
+/** Enough for a broadcast in the largest cluster. */
+const MAX_ADDED = 16;
+const CROSS = { arm: 7, shares: [0.7, 0.85, 0.5, 0.3] } as const;
+
+/** A new fault or request takes the focus. The messages that are on their way stay, as grey arrows. */
+export function withMessagesUnderWay(input: SceneInput): SceneInput {
+  const { run, world, content, moment, focus } = input;
+  const isEdit =
+    moment?.faults?.length || run.scenario.workload.some(({ when }) => 'at' in when && when.at === world.at);
+  if (!isEdit || !isAtRest(input) || world.isHeld) return input;
+  const added = foldedFlights(world)
+    .filter(({ flight }) => flight.from !== flight.to && !focus.some(({ message }) => message?.send === flight.send))
+    .map(({ flight }) => messageUnderWay(run, content.named, flight))
+    .sort((a, b) => b.send - a.send);
+  const notable = added.filter(({ isRoutine }) => !isRoutine);
+  const arrows = (notable.length > 0 ? notable : added).slice(0, MAX_ADDED).map((message): FocusArrow => {
+    const { from, to, words, fate } = message;
+    return { from, to, words, fate, message, weight: 'sibling', step: undefined };
+  });
+  return { ...input, focus: [...focus, ...arrows] };
+}
+
+/** A message that is dropped late in its flight is lost before the playhead. Its arrow stays, to show the loss. */
+export function withDroppedMessage(input: SceneInput, index: number | undefined): SceneInput {
+  const { run, world, content, focus } = input;
+  const fault = run.scenario.faults[index ?? -1];
+  if (index === undefined || fault?.kind !== 'drop') return input;
+  const past = run.trace.prefix(world.events);
+  const send = sendsHitBy(past, index)[0] ?? findSend(past, fault.message);
+  if (send === undefined || focus.some(({ message }) => message?.send === send)) return input;
+  const message = sentMessage(run, content.named, send, fateOf(past, send));
+  const { from, to, words, fate } = message;
+  if (fate !== 'lost') return input;
+  return { ...input, focus: [...focus, { from, to, words, fate, message, weight: 'chain', step: undefined }] };
+}
+
+/** A dropped message is lost only halfway. Until then a cross shows that the drop has worked. */
+export function withDropsShown(picture: Picture, { drawnFlights }: World): Picture {
+  const dropped = drawnFlights.filter(({ loss }) => loss?.reason === 'dropped');
+  const arrows = [...picture.focus, ...picture.flights.map(({ message, way }) => ({ message, points: way.points }))];
+  const crosses = arrows
+    .filter(({ message }) => dropped.some(({ send, copy }) => send === message?.send && copy === message.copy))
+    .map(({ points }) => {
+      const track = trackThrough(points);
+      const share = CROSS.shares.find((one) =>
+        picture.focus.every(({ box }) => distanceToBox(pointOn(track, one), box) > CROSS.arm),
+      );
+      return drawCross(pointOn(track, share ?? CROSS.shares[0]), CROSS.arm);
+    });
+  return { ...picture, labels: [...picture.labels, ...crosses] };
+}

@@ -1,0 +1,81 @@
+/** The lasting faults of a run, which the renderer adds to every chart. */
+import * as figures from '#strings/figures.ts';
+import * as titles from '#strings/moments.ts';
+import * as strings from '#strings/scene.ts';
+import type { Pair, XyChart, XyElement } from '../../../core/sim/protocol/scene-xy-chart.ts';
+import type { Fault, ProcessId, Scenario, TrueTime } from '../../../core/sim/scenario.ts';
+import type { Trace } from '../../../core/sim/trace/trace.ts';
+import { outagesOf } from './parts.ts';
+
+/** A fault of one process shades only its lane, to this distance in lanes. */
+const HALF_BAND = 0.2;
+
+export interface FaultSpan {
+  readonly span: Pair;
+  readonly label: string;
+  /** A chart shows the fault if it is about these processes. */
+  readonly of: readonly ProcessId[];
+}
+
+export function faultSpans(scenario: Scenario, trace: Trace, now: TrueTime): readonly FaultSpan[] {
+  const stopped = trace.lanes.filter((id) => scenario.faults.some((one) => 'process' in one && one.process === id));
+  const outages = stopped.flatMap((id) =>
+    outagesOf(trace, id, now).map(({ span, kind }) => ({
+      span,
+      label: `${id} ${kind === 'crash' ? strings.crashed : strings.paused}`,
+      of: [id],
+    })),
+  );
+  const others = scenario.faults.flatMap((fault): FaultSpan[] => {
+    const described = fault.at <= now && describe(fault, scenario);
+    const until = ('until' in fault ? fault.until : undefined) ?? now;
+    return described ? [{ ...described, span: [fault.at, Math.min(until, now)] }] : [];
+  });
+  return [...outages, ...others];
+}
+
+function describe(fault: Fault, { network }: Scenario): Omit<FaultSpan, 'span'> | undefined {
+  if (fault.kind === 'partition') return { label: strings.partition, of: [] };
+  if (fault.kind === 'isolate') return { label: `${fault.process} ${strings.cutOff}`, of: [fault.process] };
+  if (fault.kind === 'slow') return { label: titles.slowsDown(fault.process), of: [fault.process] };
+  if (fault.kind === 'corrupt') return { label: titles.lies(fault.process), of: [fault.process] };
+  if (fault.kind !== 'cut' && fault.kind !== 'degrade') return undefined;
+  const of = [fault.from, fault.to].filter((id) => id !== '*');
+  const ends = of.length === 0 ? '' : `: ${of.join(fault.bothWays ? ' – ' : ' → ')}`;
+  if (fault.kind === 'cut') return { label: strings.cut + ends, of };
+  // A link that is the same throughout is part of the setup.
+  if (fault.at === 0 && fault.until === undefined) return undefined;
+  const other = fault.duplicate ? figures.duplicates : strings.changed;
+  const isSlow = (fault.delay?.[1] ?? 0) > network.delay[1];
+  const change = (fault.loss ?? 0) > network.loss ? strings.lossy : isSlow ? strings.slow : other;
+  return { label: change + ends, of };
+}
+
+/** Of equal faults, the latest has the label. A chart below another repeats no label. */
+export function withFaults(chart: XyChart, [start, end]: Pair, faults: readonly FaultSpan[]): XyChart {
+  if (chart.x.unit !== 'time') return chart;
+  const shades = faults
+    .filter((fault) => concerns(fault, chart) && fault.span[1] >= start)
+    .map(({ span, label, of }, index, all): XyElement => {
+      const isNamed = !chart.below && index === all.findLastIndex((one) => one.label === label);
+      const style = { color: 'fault', label: isNamed ? label : undefined };
+      const lane = chart.lanes?.indexOf(of.join()) ?? -1;
+      const [from, to] = span;
+      if (from > end) return { ...style, span: [end, end], label: style.label && figures.later(style.label) };
+      if (lane < 0 || of.length === 0 || from === to) return { span, ...style };
+      return {
+        area: [
+          [from, lane - HALF_BAND],
+          [to, lane - HALF_BAND],
+          [to, lane + HALF_BAND],
+          [from, lane + HALF_BAND],
+        ],
+        ...style,
+      };
+    });
+  return { ...chart, marks: [...shades, ...chart.marks] };
+}
+
+export function concerns({ of }: FaultSpan, chart: XyChart): boolean {
+  return of.every((id) => chart.of?.includes(id) ?? true);
+}

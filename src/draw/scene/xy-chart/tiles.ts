@@ -1,0 +1,73 @@
+/** Draws a chart's processes as tiles, at the start of their lanes or in a row of buttons below the chart. */
+
+import { type Box, centreOf, type Size } from '../../../core/base/geometry.ts';
+import { soft } from '../../colors.ts';
+import { rect, text } from '../../shapes.ts';
+import { type Font, fitted, textFloor, textWidth } from '../../text.ts';
+import type { DrawnCard } from '../elements/card.ts';
+import { type CardContent, FAULT_WORDS } from '../input/content.ts';
+import type { Largest } from '../needs/space-needs.ts';
+import type { ChartMeasures } from './scale.ts';
+
+export const MARGIN = 12;
+const GAP = 6;
+const ROW_HEIGHT = 24;
+/** Widths are measured in this font, and scaled. */
+const UNIT: Font = { family: 'words', size: 100, weight: 650 };
+
+export function widthInEms(words: string): number {
+  return textWidth(words, UNIT) / UNIT.size;
+}
+
+export function detailOf({ fault, role }: CardContent): string {
+  return fault === undefined ? role : FAULT_WORDS[fault];
+}
+
+/** The role stands below the name or beside it, wherever it fits. */
+export function drawTile(content: CardContent, box: Box, font: Font): DrawnCard {
+  const hue = content.fault ? 'fault' : content.hue;
+  const light: Font = { ...font, weight: 500 };
+  const name = fitted(content.name, font, box.width - 4);
+  const detail = detailOf(content);
+  const width = detail === '' ? Infinity : textWidth(detail, light);
+  const isBelow = box.height >= 2.5 * font.size && width + 4 <= box.width;
+  const isBeside = !isBelow && textWidth(name, font) + width + 2 * GAP <= box.width;
+  const { x, y } = centreOf(box);
+  const drop = isBelow ? 0.6 * font.size : 0;
+  const second = { x: isBeside ? x + (textWidth(name, font) + GAP) / 2 : x, y: y + drop };
+  const shapes = [
+    rect(box, 8, { fill: hue === 'epoch-0' ? 'surface' : soft(hue), stroke: hue, dash: content.fault && '5 4' }),
+    text(name, { x: isBeside ? x - (width + GAP) / 2 : x, y: y - drop }, font, 'ink', 'middle'),
+    ...(isBelow || isBeside ? [text(detail, second, light, hue, 'middle')] : []),
+  ];
+  return { content, box, radius: 8, shapes, timer: undefined, rows: [] };
+}
+
+/** A small row at the bottom of the box. To fit, it drops the roles, and then wraps. */
+export function drawTileRow(
+  processes: readonly CardContent[],
+  largest: Largest<ChartMeasures>,
+  size: Size,
+): readonly DrawnCard[] {
+  const font: Font = { family: 'words', size: size.width >= 640 ? 13 : textFloor(size), weight: 500 };
+  const room = size.width - 2 * MARGIN;
+  const widthOf = ({ id, name }: CardContent, hasRole: boolean) =>
+    Math.min(textWidth(name, font) + ((hasRole ? largest(`roleWidth ${id}`) : 0) + 1.3) * font.size, room);
+  const hasRoles = processes.reduce((sum, card) => sum + widthOf(card, true) + GAP, 0) <= room;
+  let x = MARGIN;
+  let row = 0;
+  const places = processes.map((card) => {
+    const width = widthOf(card, hasRoles);
+    if (x + width > MARGIN + room) {
+      x = MARGIN;
+      row += 1;
+    }
+    const place = { card, x, row, width };
+    x += width + GAP;
+    return place;
+  });
+  const top = size.height - (row + 1) * (ROW_HEIGHT + GAP);
+  return places.map(({ card, x, row, width }) =>
+    drawTile(card, { x, y: top + row * (ROW_HEIGHT + GAP), width, height: ROW_HEIGHT }, font),
+  );
+}

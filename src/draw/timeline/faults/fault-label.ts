@@ -1,0 +1,138 @@
+/** Labels and accessible names for faults. */
+
+import * as strings from '#strings/faults.ts';
+import { unreachable } from '../../../core/base/assert.ts';
+import { lengthText, timeText } from '../../../core/base/words.ts';
+import type { ProtocolDefinition } from '../../../core/sim/protocol.ts';
+import type { Fault, ProcessOrAll } from '../../../core/sim/scenario.ts';
+import { startingAt } from '../../../core/sim/staging/lines.ts';
+import { dueOf, hasBegun } from '../../../core/sim/staging/written.ts';
+import { type NamedRun, withNames } from '../../../story/names.ts';
+import { type PromptTitle, promptTitles } from '../../../story/prompt-titles.ts';
+import { isLasting } from './fault-kinds.ts';
+import { type Labelling, stagedLabel } from './staged-label.ts';
+
+/** Whether the fault is a prompt: a request for a process to act, which is stored as a fault but is not a failure. */
+export function isAction(fault: Fault, promptTitle: PromptTitle): boolean {
+  return fault.kind === 'trigger' && promptTitle(fault.process, fault.timer) !== undefined;
+}
+
+/** A fault in a few words, with the names of the picture and without its time: `Alice is paused`. */
+export type FaultLabel = (fault: Fault) => string;
+
+export function faultLabels(
+  protocol: Pick<ProtocolDefinition, 'prompts' | 'names'> & Labelling,
+  scenario: NamedRun['scenario'],
+): FaultLabel {
+  const promptTitle = promptTitles(protocol, scenario);
+  return (fault) =>
+    (fault.kind === 'trigger' && promptTitle(fault.process, fault.timer)) ||
+    withNames(
+      { protocol, scenario },
+      fault.staged ? stagedLabel(fault, fault.staged, protocol, describeFault) : describeFault(fault),
+    );
+}
+
+/** Like a `FaultLabel`, but with process ids instead of names. */
+export function describeFault(fault: Fault): string {
+  switch (fault.kind) {
+    case 'cut':
+      return strings.linkCut(link(fault.from, fault.to, fault.bothWays));
+    case 'partition':
+      return strings.partition(fault.groups.map((group) => group.join(', ')).join(' | '));
+    case 'isolate':
+      return strings.isCutOff(fault.process);
+    case 'pause':
+      return strings.isPaused(fault.process);
+    case 'slow':
+      return strings.isSlow(fault.process, lengthText(fault.by));
+    case 'snooze':
+      return strings.timersWait(fault.process);
+    case 'crash':
+      return strings.isCrashed(fault.process);
+    case 'restart':
+      return strings.restarts(fault.process);
+    case 'wipe':
+      return strings.losesDisk(fault.process);
+    case 'degrade':
+      return `${link(fault.from, fault.to, fault.bothWays)}: ${figures(fault)}`;
+    case 'drop':
+    case 'lose':
+      return strings.messageLost(linkOfMessage(fault.message));
+    case 'duplicate':
+      return strings.messageDuplicated(linkOfMessage(fault.message));
+    case 'deliver':
+      return strings.messageDelivered(linkOfMessage(fault.message));
+    case 'hold':
+      return strings.byHand;
+    case 'delay':
+      return strings.messageLate(lengthText(fault.by), linkOfMessage(fault.message));
+    case 'skew':
+      return strings.clockJumps(fault.process, clockChange(fault));
+    case 'drift':
+      return strings.clockDrifts(fault.process, clockChange(fault));
+    case 'corrupt':
+      return strings.lies(fault.process, fault.behaviour);
+    case 'trigger':
+      return strings.timerExpires(fault.timer, fault.process);
+    default:
+      return unreachable(fault);
+  }
+}
+
+/** With its time, as read aloud: `S4 is paused, from 3.000 s to 5.500 s`. */
+export function announceFault(fault: Fault, label: FaultLabel = describeFault): string {
+  const at = hasBegun(fault) ? fault.at : dueOf(fault);
+  return at === undefined ? label(fault) : `${label(fault)}, ${spanText(startingAt(fault, at))}`;
+}
+
+function spanText(fault: Fault): string {
+  if (!isLasting(fault)) return strings.atTime(timeText(fault.at));
+  return fault.until === undefined
+    ? strings.fromTime(timeText(fault.at))
+    : strings.fromTimeTo(timeText(fault.at), timeText(fault.until));
+}
+
+function linkOfMessage(address: string): string {
+  const [from = '', to = '', ...rest] = address.split(/[-.]/);
+  // The name of a service has a hyphen of its own.
+  return rest.length > 1 ? address : link(from, to, false);
+}
+
+function link(from: ProcessOrAll, to: ProcessOrAll, bothWays: boolean): string {
+  if (from === '*' && to === '*') return strings.allLinks;
+  const name = (end: ProcessOrAll) => (end === '*' ? strings.all : end);
+  return `${name(from)}${bothWays ? ' ↔ ' : ' → '}${name(to)}`;
+}
+
+function figures(fault: Extract<Fault, { kind: 'degrade' }>): string {
+  const parts: string[] = [];
+  if (fault.loss !== undefined) parts.push(strings.loss(percent(fault.loss)));
+  if (fault.duplicate !== undefined) parts.push(strings.duplicates(percent(fault.duplicate)));
+  if (fault.delay !== undefined)
+    parts.push(
+      fault.delay[0] === fault.delay[1]
+        ? strings.delayOf(lengthText(fault.delay[0]))
+        : strings.delayBetween(lengthText(fault.delay[0]), lengthText(fault.delay[1])),
+    );
+  return parts.join(', ');
+}
+
+function driftText(ppm: number): string {
+  return ppm < 10_000 ? `${ppm} ppm` : percent(ppm / 1_000_000);
+}
+
+function percent(share: number): string {
+  return `${Number((share * 100).toFixed(2))} %`;
+}
+
+function signed(value: number, text: string): string {
+  return `${value < 0 ? '−' : '+'}${text}`;
+}
+
+/** Such as `+200 ms`. */
+export function clockChange(fault: Extract<Fault, { kind: 'skew' | 'drift' }>): string {
+  return fault.kind === 'skew'
+    ? signed(fault.by, lengthText(Math.abs(fault.by)))
+    : signed(fault.ppm, driftText(Math.abs(fault.ppm)));
+}

@@ -1,0 +1,91 @@
+/** The label of a fault with a role, a condition or a kind of message: `S4 (leader) is down, after it sends “entry 3”`. */
+
+import * as strings from '#strings/staging.ts';
+import { own } from '../../../core/base/own.ts';
+import { abridged, lengthText } from '../../../core/base/words.ts';
+import { inWords } from '../../../core/sim/define/messages.ts';
+import { follow } from '../../../core/sim/goal/values.ts';
+import type { ProtocolDefinition } from '../../../core/sim/protocol.ts';
+import type { ConditionMet, Fault, Staging } from '../../../core/sim/scenario.ts';
+import { messagesIn, processesIn, withProcesses } from '../../../core/sim/staging/lines.ts';
+import { readRole } from '../../../core/sim/staging/roles.ts';
+import { hasBegun, hitsMany, withoutIt } from '../../../core/sim/staging/written.ts';
+
+export type Labelling = Partial<Pick<ProtocolDefinition, 'roles' | 'caption' | 'stepLabels'>>;
+
+/** A shorter wait is not worth its words, µs. */
+const LEAST_WAIT = 1_000;
+
+/** `describe` labels a plain fault. */
+export function stagedLabel(
+  fault: Fault,
+  staging: Staging<Fault>,
+  protocol: Labelling,
+  describe: (fault: Fault) => string,
+): string {
+  const { line, condition, met, isHit } = staging;
+  const messages = messagesIn(withoutIt(line, met));
+  if (messages !== undefined && isHit && !hitsMany(fault)) return describe(fault);
+  const words =
+    messages === undefined
+      ? describe(hasBegun(fault) ? withRoleTitles(fault, line, protocol) : line)
+      : ofMessages(fault, messages);
+  if (condition === undefined || isHit) return words;
+  const event =
+    met && eventWords(met, 'process' in fault && fault.process === met.it ? strings.it : (met.it ?? ''), protocol);
+  if (line.at >= LEAST_WAIT) return strings.longAfter(words, lengthText(line.at), event ?? `“${abridged(condition)}”`);
+  return event ? strings.after(words, event) : strings.when(words, abridged(condition));
+}
+
+function ofMessages(fault: Fault, messages: string): string {
+  const words = messages.replace(/(\w+)\.length([>=])0\b/g, (_, list, by) =>
+    (by === '>' ? strings.having : strings.lacking)(list),
+  );
+  const which = hitsMany(fault) ? strings.every(words) : words;
+  if (fault.kind === 'delay') return strings.delayed(lengthText(fault.by), which);
+  return (fault.kind === 'drop' ? strings.dropped : strings.duplicated)(which);
+}
+
+function withRoleTitles(fault: Fault, line: Fault, { roles = [] }: Labelling): Fault {
+  const titled = (id: string, word = id) => {
+    const { role } =
+      (word !== id &&
+        readRole(
+          word,
+          roles.map((one) => one.id),
+        )) ||
+      {};
+    const title = roles.find((one) => one.id === role)?.title;
+    return title ? `${id} (${title})` : id;
+  };
+  if ('groups' in fault && 'groups' in line) {
+    // After `rest`, words and processes no longer line up.
+    const words = line.groups.map((group, side) => (group.length === fault.groups[side]?.length ? group : []));
+    return {
+      ...fault,
+      groups: fault.groups.map((group, side) => group.map((id, place) => titled(id, words[side]?.[place]))),
+    };
+  }
+  const words = [...processesIn(line)];
+  return withProcesses(fault, (id) => titled(id, words.shift()));
+}
+
+function eventWords(
+  { said }: ConditionMet,
+  who: string,
+  { caption, roles, stepLabels = {} }: Labelling,
+): string | undefined {
+  const { kind, name = '', data = null } = said ?? {};
+  if (kind === 'send' || kind === 'receive')
+    return (kind === 'send' ? strings.sends : strings.receives)(who, abridged(caption?.(name, data) ?? name, 40));
+  if (kind === 'lost') return strings.messageIsLost;
+  if (kind === 'timer') return strings.timerRunsOut(inWords(name).toLowerCase());
+  if (kind === 'invoke') return strings.startsOperation(who, name);
+  if (kind === 'respond') return strings.getsAnswer(who, name);
+  const role = name === 'role' ? roles?.find(({ id }) => id === follow(data, ['role'])) : undefined;
+  if (kind !== 'step') return undefined;
+  if (role) return strings.becomes(who, role.title);
+  // The data are the detail of the step for which the label is declared.
+  const words = own(stepLabels, name)?.(data as never)?.text ?? inWords(name).toLowerCase();
+  return who === strings.it ? strings.itsStep(words) : strings.stepAt(words, who);
+}

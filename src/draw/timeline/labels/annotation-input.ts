@@ -1,0 +1,31 @@
+/** All that the words over the lanes are computed from. */
+
+import type { ProtocolDefinition } from '../../../core/sim/protocol.ts';
+import type { Fault, TrueTime } from '../../../core/sim/scenario.ts';
+import type { ClockKind } from '../../../core/sim/trace/logical-clock.ts';
+import type { EventId } from '../../../core/sim/trace/trace-event.ts';
+import type { KnownCalls } from '../lanes/operations.ts';
+import type { Periods } from '../lanes/periods.ts';
+import type { RibbonInput } from '../lanes/ribbons.ts';
+import type { CaptionInput } from '../messages/captions.ts';
+import type { Spotlight } from '../moment/spotlight.ts';
+import type { Outline } from '../outline/outline.ts';
+
+export interface AnnotationInput extends RibbonInput {
+  readonly protocol: Pick<ProtocolDefinition, 'messages' | 'stepLabels' | 'cut' | 'logicalClock' | 'band' | 'roles'>;
+
+  readonly faults: readonly Fault[];
+  readonly calls: KnownCalls;
+  /** Returns a message's caption. Without it, messages have no labels. */
+  readonly say: CaptionInput['say'] | undefined;
+  readonly periods: Periods | undefined;
+  /** undefined: every message is drawn. */
+  readonly outline: Outline | undefined;
+  readonly spotlight: Spotlight | undefined;
+  readonly clock: ClockKind | undefined;
+  readonly selected: readonly EventId[];
+  /** Later events are drawn as still to come. */
+  readonly now: TrueTime;
+  /** Later events are hidden, as while a question waits for its answer. */
+  readonly until: TrueTime;
+}

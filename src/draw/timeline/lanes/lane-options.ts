@@ -1,0 +1,23 @@
+/** How a run wants its lanes, on the page and in files. */
+
+import type { ProtocolDefinition } from '../../../core/sim/protocol.ts';
+import type { Fault } from '../../../core/sim/scenario.ts';
+import type { Trace } from '../../../core/sim/trace/trace.ts';
+import type { RowOptions } from '../axes/rows.ts';
+import { laneSides } from '../faults/barriers.ts';
+import { wallsOf } from '../faults/walls.ts';
+import { hasBand } from './epochs.ts';
+
+export function laneOptions(
+  trace: Trace,
+  protocol: Pick<ProtocolDefinition, 'logicalClock' | 'cut' | 'band' | 'roles'>,
+  faults: readonly Fault[],
+  sortedBy = faults,
+): RowOptions {
+  return {
+    sides: laneSides(trace, sortedBy, protocol),
+    walls: wallsOf(trace, faults),
+    hasBand: hasBand(protocol) || protocol.logicalClock === 'vector',
+    isPlain: protocol.roles.length <= 1,
+  };
+}

@@ -1,0 +1,115 @@
+/** Each lane as a ribbon: the colour of the epoch that the process believes in, and its role in words. */
+
+import { greatest, range } from 'd3';
+import { paused } from '#strings/timeline.ts';
+import * as strings from '#strings/timeline-marks.ts';
+import { padded } from '../../../core/base/geometry.ts';
+import { roundedLength } from '../../../core/base/words.ts';
+import type { TrueTime } from '../../../core/sim/scenario.ts';
+import { type NamedRun, nameOf } from '../../../story/names.ts';
+import type { TimeSpan } from '../../../story/view/time-span.ts';
+import { type Color, hueOf, soft, TONE_HUES } from '../../colors.ts';
+import { isClear, isFree, type Occupied } from '../../scene/elements/labels.ts';
+import { labelled, rect, type Shape, text } from '../../shapes.ts';
+import { FONTS, textWidth } from '../../text.ts';
+import { extentOf, type Plane } from '../axes/plane.ts';
+import { smallFont } from '../axes/rows.ts';
+import { shown } from '../axes/scale.ts';
+import { quotes } from '../moment/mentions.ts';
+import type { Spotlight } from '../moment/spotlight.ts';
+import type { Tones } from '../tones.ts';
+import { epochOf, type LaneSpans, type Outage, type RoleSpan, spansIn, spansOutside } from './lane-spans.ts';
+
+interface Look {
+  readonly fill: Color;
+  readonly stroke: Color | undefined;
+  readonly ink: Color;
+}
+
+export interface RibbonInput extends Plane {
+  readonly spans: LaneSpans;
+  readonly tones: Tones;
+  readonly named: NamedRun;
+}
+
+/** A narrower span has no words, px. */
+const MIN_WIDTH = 24;
+
+export function ribbonLook({ role, detail }: RoleSpan, tones: Tones): Look {
+  const epoch = epochOf(detail);
+  const tone = tones.role(role);
+  const hue =
+    epoch && tone !== 'neutral' && tones.isColoured(epoch.name)
+      ? hueOf(epoch.value)
+      : TONE_HUES[epoch ? 'neutral' : tone];
+  if (role !== undefined && role === tones.leader) return { fill: hue, stroke: hue, ink: 'surface' };
+  return { fill: soft(hue), stroke: undefined, ink: 'muted' };
+}
+
+/** The words come last, and take a place on their span that is still free. A role that the sentence names is bold. */
+export function drawRibbonWords(input: RibbonInput, taken: Occupied, spotlight?: Spotlight): readonly Shape[] {
+  const { rows, spans, scale, tones } = input;
+  const { from, to } = shown(scale);
+
+  return rows.ordered.flatMap(({ lane, client, y, edge }) => {
+    const write = (span: TimeSpan, wordings: readonly string[], { fill, ink }: Omit<Look, 'stroke'>, inset = 5) => {
+      const font = smallFont(rows, ink === 'muted' ? FONTS.label : FONTS.strong);
+      const { x, width } = extentOf(input, span);
+      const places = (width < MIN_WIDTH ? [] : wordings).flatMap((words) => {
+        const size = { width: textWidth(words, font), height: font.size - 2 };
+        return range(x + inset, x + width - size.width - 1, font.size).map((left) => ({
+          words,
+          x: left,
+          y: y - size.height / 2,
+          ...size,
+        }));
+      });
+      const place =
+        places.find((box) => isFree(box, taken, 0)) ?? places.find((box) => ink !== 'muted' && isClear(box, taken, 0));
+      if (place === undefined) return [];
+      taken.labels.push(place);
+      return labelled(place.words, [
+        rect(padded(place, fill === 'surface' ? 2 : 0), 2, { fill }),
+        text(place.words, { x: place.x, y }, font, ink),
+      ]);
+    };
+    const { roles = [], outages = [] } = spans.lanes[lane] ?? {};
+    const name = nameOf(input.named, input.trace.lanes[lane] ?? '').toLowerCase();
+    const lookOf = (span: RoleSpan): Look => {
+      const look = ribbonLook(span, tones);
+      const { text: sentence = '', at = -1 } = spotlight?.moment ?? {};
+      const isSaid =
+        span.from === at ||
+        (span.from < at && at <= span.to && quotes(sentence, `${input.trace.lanes[lane]} ${tones.title(span.role)}`));
+      return look.ink === 'muted' && isSaid ? { ...look, ink: 'ink' } : look;
+    };
+    const stops = spansIn(outages, from, to, MIN_WIDTH * scale.grain);
+    return [
+      ...stops
+        .filter(
+          (span) => !spotlight?.crashes.some((id) => input.trace.lane(id) === lane && input.trace.at(id) === span.from),
+        )
+        .flatMap((span) => write(span, outageWordings(span, input.reached), { fill: 'surface', ink: 'fault' }, 12)),
+      ...(client || edge === 1 ? [] : spansIn(roles, from, to, MIN_WIDTH * scale.grain)).flatMap((span) =>
+        write(
+          greatest(spansOutside(span, stops), (part) => extentOf(input, part).width) ?? span,
+          roleWordings(span, tones).filter((words) => !name.includes(words)),
+          lookOf(span),
+        ),
+      ),
+    ];
+  });
+}
+
+function outageWordings({ kind, from, to }: Outage, reached: TrueTime): readonly string[] {
+  if (kind === 'down') return [strings.crashed];
+  return to > reached ? [paused] : [strings.pausedFor(roundedLength(to - from)), paused];
+}
+
+/** The longest first. */
+function roleWordings({ role, detail }: RoleSpan, tones: Tones): readonly string[] {
+  const title = tones.title(role);
+  const epoch = epochOf(detail);
+  if (epoch === undefined || epoch.value === 0) return title === '' ? [] : [title];
+  return [`${title}, ${epoch.text}`, role === 'follower' ? epoch.text : title];
+}

@@ -1,0 +1,131 @@
+/** The captions of the visible message arrows. A broadcast has one caption, as do messages that share a line. */
+
+import { group } from 'd3';
+import { lostMessage } from '#strings/scene.ts';
+import { type Box, centreOf, type Point, padded } from '../../../core/base/geometry.ts';
+import type { Simulation } from '../../../core/sim/engine/simulation.ts';
+import type { ProtocolDefinition } from '../../../core/sim/protocol.ts';
+import type { EventId } from '../../../core/sim/trace/trace-event.ts';
+import { inTwoLines } from '../../scene/elements/focus-labels.ts';
+import { isFree, type Occupied, placesBeside, placesOn } from '../../scene/elements/labels.ts';
+import { wordsOfMessage } from '../../scene/input/messages.ts';
+import { labelled, line, path, rect, type Shape, text } from '../../shapes.ts';
+import { FONTS, textWidth } from '../../text.ts';
+import { passesThrough, trackThrough } from '../../track.ts';
+import type { Plane } from '../axes/plane.ts';
+import { emsOf } from '../axes/plane.ts';
+import { smallFont } from '../axes/rows.ts';
+import { quotes } from '../moment/mentions.ts';
+import type { Spotlight } from '../moment/spotlight.ts';
+import { crossPath } from './arrow.ts';
+import { arrowEnds } from './arrow-ends.ts';
+import { type Flight, spotOf } from './endings.ts';
+
+export interface CaptionInput extends Plane {
+  readonly protocol: Pick<ProtocolDefinition, 'messages'>;
+  /** The caption of a message. */
+  readonly say: (send: EventId) => string;
+  readonly spotlight: Spotlight | undefined;
+}
+
+/** An arrow of the picture. Several messages may share it. */
+export interface MessageLine {
+  readonly sends: readonly EventId[];
+  readonly points: readonly Point[];
+  readonly isLost: boolean;
+}
+
+/** Builds `say` for a run, so that messages have the same captions as in its scene. */
+export function captionerOf(run: Pick<Simulation, 'trace' | 'protocol' | 'scenario'>): CaptionInput['say'] {
+  return (send) => wordsOfMessage(run, run, send);
+}
+
+export function linesOf(plane: Plane, flights: readonly Flight[]): readonly MessageLine[] {
+  const lines = new Map<string, MessageLine>();
+  for (const { send, end, ending } of flights) {
+    const ends = arrowEnds(plane, send, end, ending);
+    if (ends === undefined) continue;
+    const key = Object.values(ends).join();
+    const points = [
+      { x: ends.x1, y: ends.y1 },
+      { x: ends.x2, y: ends.y2 },
+    ];
+    lines.set(key, {
+      points,
+      isLost: ending === 'lost',
+      sends: [...new Set([...(lines.get(key)?.sends ?? []), send])],
+    });
+  }
+  return [...lines.values()];
+}
+
+/** A longer caption has two lines, so that it stays near its own arrow. In ems. */
+const LONGEST_LINE = 9;
+
+/** A caption stands beside its arrow, or on it if another is as near. Without a free place it is left out. */
+export function drawCaptions(input: CaptionInput, lines: readonly MessageLine[], taken: Occupied): readonly Shape[] {
+  const worded = lines.map((one) => ({ ...one, wordings: wordingsOf(input, one.sends) }));
+  const captions = group(worded, ({ sends: [send = 0], wordings }) => `${spotOf(input.trace, send)} ${wordings[0]}`);
+  return [...captions.values()].flatMap((own) => {
+    const tracks = own.map(({ points }) => trackThrough(points));
+    const alike = worded.filter(({ wordings }) => wordings[0] === own[0]?.wordings[0]);
+    const others = { ...taken, arrows: taken.arrows.filter((points) => !alike.some((one) => one.points === points)) };
+    const { wordings = [] } = own[0] ?? {};
+    const isSaid = quotes(input.spotlight?.moment.text ?? '', wordings[0] ?? '');
+    const isLost = own.every((one) => one.isLost);
+    const font = smallFont(input.rows, isSaid ? FONTS.strong : FONTS.label);
+    const wrappings = [...(isLost ? wordings.slice(0, 1).map((one) => lostMessage(one)) : []), ...wordings].flatMap(
+      (words) => (input.rows.isTall && emsOf(words) > LONGEST_LINE ? [inTwoLines(words, font), [words]] : [[words]]),
+    );
+    for (const wrapping of wrappings) {
+      const size = {
+        width: Math.max(...wrapping.map((one) => textWidth(one, font))) + 4,
+        height: wrapping.length * (font.size + 2) - 2,
+      };
+      const isApart = (place: Box) =>
+        !others.arrows.some((points) => passesThrough(points, padded(place, font.size / 2)));
+      const beside = tracks.flatMap((track) => placesBeside(track, size, 2));
+      const box =
+        beside.find((one) => isFree(one, taken, 0) && isApart(one)) ??
+        tracks.flatMap((track) => placesOn(track, size)).find((one) => isFree(one, others, 0)) ??
+        beside.find((one) => isFree(one, taken, 0));
+      if (box === undefined) continue;
+      taken.labels.push(box);
+      const color = isLost ? 'fault' : isSaid ? 'ink' : 'muted';
+      const texts = wrapping.map((words, index) =>
+        text(words, { x: centreOf(box).x, y: box.y + font.size / 2 + index * (font.size + 2) }, font, color, 'middle'),
+      );
+      return labelled(wrapping.join(' '), [rect(box, 3, { fill: 'surface' }), ...texts]);
+    }
+    return [];
+  });
+}
+
+/** The alternative captions for a line. Messages with different captions are listed by title: `FIN + Data ×2`. */
+function wordingsOf({ trace, protocol, say }: CaptionInput, sends: readonly EventId[]): readonly string[] {
+  const types = sends.map((send) => trace.word(send));
+  const titles = [...new Set(types)].map((type) => {
+    const title = protocol.messages.find((message) => message.type === type)?.title ?? type;
+    const times = types.filter((one) => one === type).length;
+    return times === 1 ? title : `${title} ×${times}`;
+  });
+  const [caption = '', ...others] = new Set(sends.map(say));
+  if (others.length > 0 || caption === '') return [titles.join(' + ')];
+  return [
+    ...(sends.length > 1 ? [`${caption} ×${sends.length}`] : []),
+    ...new Set([caption, caption.replace(/, .*/, ' …')]),
+  ];
+}
+
+/** Among the few messages of an outline, a lost one has the colour of a fault. */
+export function drawLosses(lines: readonly MessageLine[]): readonly Shape[] {
+  return lines.flatMap(({ points, isLost }) => {
+    const cross = crossPath(
+      points.slice(1).flatMap(({ x, y }) => [x, y]),
+      6,
+    );
+    return isLost
+      ? [line(points, { stroke: 'fault', strokeWidth: 2 }), path(cross, { stroke: 'fault', strokeWidth: 2.4 })]
+      : [];
+  });
+}

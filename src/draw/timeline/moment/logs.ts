@@ -1,0 +1,149 @@
+import { range, sum } from 'd3';
+import * as strings from '#strings/timeline-marks.ts';
+import type { Moment } from '../../../story/moments/moment-type.ts';
+import type { CellContent, Content, RowContent } from '../../scene/input/content.ts';
+import { emsOf } from '../axes/plane.ts';
+import { quotes } from './mentions.ts';
+import { type Item, itemWidth } from './value-items.ts';
+
+export interface LaneLog {
+  readonly row: RowContent;
+  readonly items: readonly Item[];
+  /** The entries that the moment has replaced or removed. */
+  readonly before: readonly Item[];
+}
+
+/** The width of all cells of a lane, and of one, in ems. */
+const WIDEST = 20;
+const NARROWEST = 1.65;
+/** So many columns are shown before the first that matters. */
+const LEAD = 2;
+const MORE: Item = { text: '…', isLabel: true };
+
+type Cells = readonly CellContent[];
+
+/** By lane. `earlier` is the same figure just before the moment. */
+export function logsOf(content: Content, earlier: Content, moment: Moment): ReadonlyMap<number, LaneLog> {
+  const { first = 1, ruler = '', subscript = '' } = content.scene.logs ?? {};
+  const logs = readLogs(content, earlier, moment);
+  const initial = /^[a-z]/.exec(subscript)?.[0] ?? '';
+  const itemOf = (cell: CellContent | undefined): Item =>
+    cell?.text
+      ? {
+          text: cell.text,
+          cell: {
+            ...cell,
+            subscript: cell.subscript ? initial + cell.subscript : '',
+          },
+        }
+      : { text: '' };
+  const columns = range(Math.max(0, ...logs.map(({ cells }) => cells.length))).map((index) => {
+    const cells = logs.map((log) => log.cells[index]);
+    const entries = cells.filter(isEntry);
+    const heading = String(first + index);
+    const isSaid =
+      new RegExp(`(?:entry|index|offset|slot|item) ${heading}\\b`, 'i').test(moment.text) ||
+      entries.some((cell) => /\D./.test(cell.text) && quotes(moment.text, cell.text));
+    const hasFrame = isSaid || logs.some(({ framed }) => framed.includes(index));
+    const weight = hasFrame
+      ? 3 + Number(isSaid || quotes(moment.text, heading))
+      : entries.some((cell) => !isSameEntry(cell, entries[0]))
+        ? 2
+        : Number(entries.length > 0 && entries.length < cells.length);
+    return {
+      index,
+      heading,
+      weight,
+      width: Math.max(emsOf(heading) + 0.5, NARROWEST, ...cells.map((cell) => itemWidth(itemOf(cell)))),
+    };
+  });
+  const { from, to } = windowOf(columns);
+  const head = {
+    heading: to > from ? ruler : '',
+    width: Math.max(
+      ...[ruler, ...logs.map(({ label }) => label)].map((one) => itemWidth({ text: one, isLabel: true })),
+    ),
+  };
+  return new Map(
+    logs.map(({ lane, row, cells, framed, gone, label }) => {
+      const end = Math.min(to, Math.max(cells.length, ...framed.map((index) => index + 1)));
+      const shown = columns
+        .slice(from, end)
+        .map((column) => ({ ...itemOf(cells[column.index]), column, isFramed: framed.includes(column.index) }));
+      const entries = [
+        ...(from > 0 || first > 1 ? [MORE] : []),
+        ...shown,
+        ...(cells.slice(to).some(isEntry) ? [MORE] : []),
+      ];
+      const items = [
+        { text: label, isLabel: true, column: head },
+        ...(first > 1 || cells.some((cell) => cell.text) ? entries : [{ text: strings.empty }]),
+      ];
+      const before =
+        gone.length === 0
+          ? []
+          : [
+              { text: strings.before, isLabel: true },
+              ...gone.slice(0, LEAD).map(itemOf),
+              ...(gone.length > LEAD ? [MORE] : []),
+            ];
+      return [lane, { row, items, before }];
+    }),
+  );
+}
+
+/** Each log, with the cells that the figure frames or the moment has changed, and those that are gone. */
+function readLogs(content: Content, earlier: Content, moment: Moment) {
+  const { of = [], first = 1 } = content.scene.logs ?? {};
+  return content.cards.flatMap(({ id, rows: [row] }, lane) => {
+    if (row === undefined || !of.includes(id)) return [];
+    const cells = cellsOf(row);
+    const old = cellsOf(earlier.cards[lane]?.rows[0]);
+    const shift = first - (earlier.scene.logs?.first ?? 1);
+    const gone = old.filter(
+      (cell, index) => index >= shift && isEntry(cell) && !isSameEntry(cell, cells[index - shift]),
+    );
+    const changed = range(cells.length).filter(
+      (index) => isEntry(cells[index]) && !isSameEntry(cells[index], old[index + shift]),
+    );
+    const framed =
+      row.kind === 'cells' && row.span
+        ? range(row.span.from, row.span.to)
+        : id === moment.process && moment.at > 0
+          ? changed
+          : [];
+    return [{ lane, row, cells, framed, gone: id === moment.process ? gone : [], label: row.label || strings.log }];
+  });
+}
+
+/** The columns around the first of the weightiest, or else the last ones. */
+function windowOf(columns: readonly { readonly weight: number; readonly width: number }[]) {
+  const most = Math.max(0, ...columns.map(({ weight }) => weight));
+  const focus = most === 0 ? columns.length - 1 : columns.findIndex(({ weight }) => weight === most);
+  const fits = (start: number, end: number) => sum(columns.slice(start, end), ({ width }) => width) <= WIDEST;
+  const isNeeded = (index: number) => index === 0 || index >= focus - LEAD || (columns[index]?.weight ?? 0) > 0;
+  const last = Math.max(
+    focus,
+    columns.findLastIndex(({ weight }) => weight > 0),
+  );
+  let from = Math.max(focus, 0);
+  let to = focus + 1;
+  if (from > 0 && fits(from - 1, to + 1)) from -= 1;
+  while (to < Math.min(columns.length, last + 2) && fits(from, to + 1)) to += 1;
+  while (from > 0 && isNeeded(from - 1) && fits(from - 1, to)) from -= 1;
+  return { from, to };
+}
+
+function cellsOf(row: RowContent | undefined): Cells {
+  return row?.kind === 'cells' ? row.cells : [];
+}
+
+/** A hole is blank or has a sign. */
+function isEntry(cell: CellContent | undefined): cell is CellContent {
+  return /[\p{L}\d]/u.test(cell?.text ?? '');
+}
+
+/** A figure may begin to show subscripts at any time. */
+function isSameEntry(a: CellContent | undefined, b: CellContent | undefined): boolean {
+  return a?.text === b?.text && (!a?.subscript || !b?.subscript || a.subscript === b.subscript);
+}

@@ -1,0 +1,248 @@
+/** The focus of a moment on the timeline, where each message also has the event at which it ends. */
+
+import { range } from 'd3';
+import * as strings from '#strings/scene.ts';
+import { crashed } from '#strings/timeline-marks.ts';
+import { roundedLength } from '../../../core/base/words.ts';
+import type { Simulation } from '../../../core/sim/engine/simulation.ts';
+import type { RoleDetail } from '../../../core/sim/protocol/runtime.ts';
+import type { EventNote } from '../../../core/sim/protocol/telling.ts';
+import type { Micros, ProcessId, TrueTime } from '../../../core/sim/scenario.ts';
+import { isStamp } from '../../../core/sim/trace/logical-clock.ts';
+import { operationText } from '../../../core/sim/trace/operation-text.ts';
+import type { Trace } from '../../../core/sim/trace/trace.ts';
+import type { EventId } from '../../../core/sim/trace/trace-event.ts';
+import { fateOf, handlerOf, triggerOf } from '../../../story/find-messages.ts';
+import { marksIn } from '../../../story/marks/visibility.ts';
+import { type FocusMessage, focusOf, type Silence } from '../../../story/moments/focus.ts';
+import type { Moment } from '../../../story/moments/moment.ts';
+import { withNames } from '../../../story/names.ts';
+import type { TimeSpan } from '../../../story/view/time-span.ts';
+import { hiddenLabels } from '../../marks/markable.ts';
+import { type Reason, reasonAt } from '../../reason.ts';
+import { wordsOfMessage } from '../../scene/input/messages.ts';
+import { type Epoch, epochOf } from '../lanes/lane-spans.ts';
+import { firstFrom } from '../messages/endings.ts';
+import { mentions, quotes, withoutStaleValue } from './mentions.ts';
+import { labelOfItems } from './value-items.ts';
+import { contentAt, type LaneValues, valuesAt } from './values.ts';
+
+export interface LitMessage extends FocusMessage {
+  readonly words: string;
+  /** Its arrival or loss, which may come after the moment. */
+  readonly end: EventId | undefined;
+}
+
+export interface Spotlight {
+  readonly moment: Moment;
+  readonly messages: readonly LitMessage[];
+  readonly silences: readonly {
+    readonly from: ProcessId;
+    readonly to: ProcessId;
+    readonly words: string;
+    readonly since: TrueTime;
+    /** The send of the message that came last. */
+    readonly last: EventId | undefined;
+  }[];
+  readonly notes: readonly EventNote[];
+  /** The timer whose end the moment tells. */
+  readonly wait: (TimeSpan & { readonly lane: number; readonly start: EventId }) | undefined;
+  /** Other events that the sentence rests on: those of a broken claim, and of the operations that it names. */
+  readonly evidence: readonly EventId[];
+  /** The crashes that the sentence speaks of. */
+  readonly crashes: readonly EventId[];
+  /** Empty until `withValues` has replayed the run. */
+  readonly values: readonly LaneValues[];
+  /** It also comes from `withValues`. */
+  readonly reason?: Reason | undefined;
+  /** On an effect's path: the event of each told step, which gets that step's number. */
+  readonly steps?: readonly (EventId | undefined)[];
+  /** Its words could answer an open question. */
+  readonly isSilent?: boolean;
+  /** No question is open, so a message that has just left may reach into the hidden future. */
+  readonly isPresented?: boolean;
+  /** The part of the run that must be in view. */
+  readonly span: TimeSpan;
+}
+
+const REPLY = /\b(?:its reply|replies|answers|duplicates)\b/;
+const LENGTH = /\d ms\b/;
+
+export function spotlightOf(run: Simulation, moment: Moment): Spotlight {
+  const { trace } = run;
+  // A scene may have no room for the reply that the sentence speaks of, but a time axis has.
+  const { effects: _, ...withEffects } = moment.focus ?? {};
+  const focus = focusOf(run, REPLY.test(moment.text) ? { ...moment, focus: withEffects } : moment, 'timeline');
+  const near = trace.prefix(trace.countAt(moment.at + 2 * trace.longestFlight));
+  const messages = focus.messages.map((message) => {
+    const end = fateOf(near, message.send);
+    const words = wordsOfMessage(run, run, message.send);
+    if (end === undefined || trace.at(end) > moment.at) return { ...message, end, words };
+    const epoch = message.weight === 'key' ? epochLearned(trace, end)?.text : undefined;
+    // The axis is not to scale, so a sentence about lengths gets those of its messages.
+    const length =
+      trace.kind(end) === 'receive' &&
+      hasLengthLike(moment.text, trace.at(end) - trace.at(message.send)) &&
+      !LENGTH.test(words) &&
+      roundedLength(trace.at(end) - trace.at(message.send));
+    const isAlone = !focus.messages.some((other) => other !== message && other.step === message.step);
+    const more = epoch && moment.text.includes(epoch) && !words.includes(epoch) ? epoch : isAlone && length;
+    return { ...message, end, words: more ? `${words} (${more})` : words };
+  });
+  const notes = notesOf(trace, moment).map((note) => ({ ...note, words: withNames(run, note.words) }));
+  const events = [
+    ...messages.filter(({ weight }) => weight !== 'sibling').flatMap(({ send, end = send }) => [send, end]),
+    ...notes.map(({ event }) => event),
+  ];
+  const times = [moment.at, ...events.map((event) => trace.at(event))];
+  return {
+    moment,
+    messages,
+    silences: focus.silences.map((one) => silenceOf(run, one, moment)),
+    notes,
+    wait: waitOf(run, moment),
+    evidence: evidenceOf(run, moment),
+    crashes: crashesOf(trace, moment),
+    values: [],
+    span: { from: Math.min(...times), to: Math.max(...times) },
+  };
+}
+
+/** Notes on timestamps are the key to the colours of the lab's sentence, so they go when an author replaces it. */
+export function notesOf(trace: Trace, { focus, ownText }: Moment): readonly EventNote[] {
+  return (focus?.notes ?? []).filter(({ event }) => ownText === undefined || !isStamp(trace, event));
+}
+
+export function withValues(run: Simulation, spotlight: Spotlight, openRule?: string): Spotlight {
+  const { trace } = run;
+  const lanes = spotlight.messages.flatMap(({ send, weight }) =>
+    weight === 'sibling' ? [] : [trace.from(send), trace.to(send)],
+  );
+  const hidden = hiddenLabels(marksIn(spotlight.moment, 'timeline'));
+  return {
+    ...spotlight,
+    values: valuesAt(run, spotlight, lanes).map((one) => ({
+      ...one,
+      items: hidden.includes(labelOfItems(one.items)) ? [] : one.items,
+      noteAt: startOfNote(run, spotlight, one),
+    })),
+    reason: reasonAt(run, spotlight.moment, openRule),
+  };
+}
+
+/** The time of another process's last lit message, if its note begins just then. */
+function startOfNote(
+  run: Simulation,
+  { moment, messages }: Spotlight,
+  { lane, note }: LaneValues,
+): TrueTime | undefined {
+  const { trace } = run;
+  if (note === '' || moment.process === undefined || trace.lanes[lane] === moment.process) return undefined;
+  const times = messages
+    .flatMap(({ send, end = send, weight }) => (weight === 'sibling' ? [] : [send, end]))
+    .flatMap((id) => (trace.lane(id) === lane && trace.at(id) < moment.at ? trace.at(id) : []));
+  const last = Math.max(...times);
+  const hasNote = (at: TrueTime) => contentAt(run, at).cards[lane]?.note === note;
+  return last > 0 && hasNote(last) && !hasNote(last - 1) ? last : undefined;
+}
+
+/** Whether the sentence has a length beside which this one matters. */
+function hasLengthLike(sentence: string, length: Micros): boolean {
+  return [...sentence.matchAll(/([\d.]+) ms\b/g)].some(([, ms]) => 1000 * Number(ms) < 10 * length);
+}
+
+/** The epoch of its sender, if a receiver takes it on as the message arrives. */
+function epochLearned(trace: Trace, arrival: EventId): Epoch | undefined {
+  const steps = trace.steps('role', 0, trace.countAt(trace.at(arrival)));
+  const epochBefore = (end: EventId, lane: number) => {
+    const step = steps.findLast((id) => id < end && trace.lane(id) === lane);
+    return step === undefined ? undefined : epochOf(trace.extra(step) as RoleDetail); // of a `role` step
+  };
+  const sent = epochBefore(trace.cause(arrival), trace.from(arrival));
+  const had = epochBefore(arrival, trace.to(arrival));
+  return had?.text !== sent?.text && epochBefore(Infinity, trace.to(arrival))?.text === sent?.text ? sent : undefined;
+}
+
+/** A silence is followed back no further, in events. */
+const MAX_SILENCE = 4000;
+
+const ANY_LENGTH = /\d[\d.,]*\s[mµ]?s\b/;
+
+/** It begins with the last arrival on its link. A length in its words is that of its span, in true time. */
+function silenceOf(run: Simulation, silence: Silence, { at, focus }: Moment): Spotlight['silences'][number] {
+  const { trace } = run;
+  const { from, to, words = strings.noMessage } = silence;
+  const end = firstFrom(trace, at);
+  const first = Math.max(end - MAX_SILENCE, 0);
+  const arrivals = range(first, end).filter(
+    (id) => trace.kind(id) === 'receive' && trace.lanes[trace.from(id)] === from && trace.lanes[trace.to(id)] === to,
+  );
+  const awaited = arrivals.findLast((id) => trace.word(id) === focus?.missing?.type);
+  const heardAt = trace.at(awaited ?? arrivals.at(-1) ?? first);
+  const since = Math.max(heardAt, ANY_LENGTH.test(words) ? (focus?.missing?.since ?? 0) : 0);
+  const last = awaited === undefined ? undefined : triggerOf(trace, awaited);
+  return { from, to, since, last, words: withNames(run, words.replace(ANY_LENGTH, roundedLength(at - since))) };
+}
+
+/** The last crash of each process that a sentence about crashes names, or else of each that has had one. */
+function crashesOf(trace: Trace, { at, text, event }: Moment): readonly EventId[] {
+  const isCrash = event !== undefined && trace.kind(event) === 'crash';
+  if (!isCrash && !/crash|restart|(?:is|are|was|were) down/i.test(text) && !quotes(text, crashed)) return [];
+  const end = trace.countAt(at);
+  const last = new Map<number, EventId>();
+  for (let id = trace.next('crash', 0, end); id < end; id = trace.next('crash', id + 1, end))
+    last.set(trace.lane(id), id);
+  const named = [...last.values()].filter((id) => mentions(text, trace.lanes[trace.lane(id)] ?? ''));
+  return named.length > 0 ? named : [...last.values()];
+}
+
+function waitOf({ trace, protocol }: Simulation, { event, at, text }: Moment): Spotlight['wait'] {
+  const timer = event === undefined || protocol.logicalClock ? -1 : handlerOf(trace, event);
+  const start = timer >= 0 && trace.kind(timer) === 'timer' ? trace.cause(timer) : -1;
+  if (start >= 0 && LENGTH.test(text) && !text.includes(roundedLength(at - trace.at(start)))) return undefined;
+  // Most timers only make a process look at its state again.
+  return start < 0 || !mentions(text, `${trace.word(timer).replace(/[A-Z]/g, ' $&')} time ms`) || trace.at(start) === at
+    ? undefined
+    : { lane: trace.lane(timer), start, from: trace.at(start), to: at };
+}
+
+/** A sentence rests on no more events than these, from the latest calls. */
+const MAX_EVIDENCE = 4;
+const MAX_CALLS = 200;
+
+function evidenceOf({ trace, verdicts }: Simulation, moment: Moment): readonly EventId[] {
+  const { at, text, result } = moment;
+  const end = trace.countAt(at);
+  const broken = verdicts.find((one) => result === 'broken' && one.holds === false && (one.at ?? 0) <= at);
+  const calls = trace.calls(0, end).slice(-MAX_CALLS);
+  const named: readonly string[] = withoutStaleValue(moment).match(/\w+\+?=\w+/g) ?? [];
+  const writes = calls.filter((id) => {
+    const operation = trace.operations[trace.subject(id)];
+    return trace.kind(id) === 'respond' && operation !== undefined && named.includes(operationText(operation));
+  });
+  const waiting = mentions(text, 'client')
+    ? calls.filter((id) => {
+        const operation = trace.operations[trace.subject(id)];
+        return operation !== undefined && (operation.return ?? Infinity) > at && mentions(text, operation.op);
+      })
+    : [];
+  return [...waiting, ...(writes.length > 0 ? [] : (broken?.events ?? [])).slice(-2), ...writes]
+    .filter((id) => id < end && trace.lane(id) >= 0)
+    .slice(-MAX_EVIDENCE);
+}
+
+/** A note such as "concurrent" could answer an open question. */
+export function withoutNotes(spotlight: Spotlight): Spotlight {
+  return {
+    ...spotlight,
+    isSilent: true,
+    evidence: [],
+    reason: undefined,
+    values: [],
+    notes: spotlight.notes.map((note) => ({ ...note, words: '' })),
+  };
+}
+
+export function isLit(spotlight: Spotlight | undefined, send: EventId): boolean {
+  return spotlight?.messages.some((one) => one.send === send && one.weight !== 'sibling') === true;
+}

@@ -1,0 +1,177 @@
+/** A scene's interactive elements: cards, links and messages. Animation updates the DOM directly, without React. */
+
+import { type Box, boxAt, padded } from '../../core/base/geometry.ts';
+import type { TrueTime } from '../../core/sim/scenario.ts';
+import type { DrawnCard } from '../../draw/scene/elements/card.ts';
+import type { DrawnFocus } from '../../draw/scene/elements/focus.ts';
+import type { DrawnLink } from '../../draw/scene/elements/links.ts';
+import { type DrawnTimer, timerPaint, timerPath } from '../../draw/scene/elements/timer.ts';
+import { arrowAt, DOT, type DrawnFlight, positionOf } from '../../draw/scene/elements/travelling.ts';
+import type { Content } from '../../draw/scene/input/content.ts';
+import { progressAt } from '../../draw/scene/input/flights.ts';
+import { namesRow } from '../../draw/scene/input/names-row.ts';
+import { cardName, linkName, messageName } from '../../draw/scene/spoken.ts';
+import { PAGE_THEME, pathThrough } from '../../draw/shapes.ts';
+import { pointOn, trackThrough } from '../../draw/track.ts';
+import { drawn } from '../shapes.tsx';
+import { type Playhead, useMotion, useStepwiseMotion } from '../ui/motion.ts';
+import { Item } from './item.tsx';
+import styles from './scene.module.css';
+import { linkTarget, messageTarget } from './surface.ts';
+import { keyOf } from './use-stage-pointer.ts';
+
+export interface Layer {
+  /** Drives the animation. Without it the elements are static. */
+  readonly playhead: Playhead | undefined;
+  readonly reducedMotion: boolean;
+  /** The keys of the tab stop, the selected item and the hovered item. */
+  readonly active: string;
+  readonly selected: string | undefined;
+  readonly hovered: string | undefined;
+  readonly onFocus: (key: string) => void;
+  readonly onPress: (key: string) => void;
+  readonly content: Content;
+  readonly at: TrueTime;
+  /** The processes, rows and message types to highlight. */
+  readonly pointedTo: readonly string[];
+}
+
+interface ElementProps<Drawn> {
+  readonly element: Drawn;
+  readonly layer: Layer;
+}
+
+function itemOf(itemKey: string | undefined = '', { active, selected, onFocus, onPress }: Layer) {
+  return { itemKey, active: active === itemKey, selected: selected === itemKey, onFocus, onPress };
+}
+
+/** The focus, selection and hover rings. */
+function outlines(key: string, box: Box, radius: number, { active, selected, hovered }: Layer) {
+  const outline = (by: number, className: string | undefined) => (
+    <rect {...padded(box, by)} rx={radius + by} className={className} />
+  );
+  return (
+    <>
+      {active === key && outline(6, styles.focusRing)}
+      {(selected === key || hovered === key) && outline(3, selected === key ? styles.chosenRing : styles.hoverRing)}
+    </>
+  );
+}
+
+function glow(box: Box, radius: number) {
+  return <rect {...padded(box, 7)} rx={radius + 7} className={styles.pointedRing} />;
+}
+
+export function Card({ element, layer }: ElementProps<DrawnCard>) {
+  const { content, box, radius, shapes, timer, rows } = element;
+  const litRows = rows.filter(({ row }) => namesRow(layer.pointedTo, content.id, content.rows[row]?.label ?? '', row));
+  return (
+    <Item {...itemOf(content.id, layer)} process={content.id} name={cardName(element, layer.content)}>
+      {layer.pointedTo.includes(content.id) && glow(box, radius)}
+      {drawn(shapes)}
+      {litRows.map((lit) => (
+        <rect key={lit.row} {...padded(lit.box, 1)} rx={5} className={styles.pointedRow} />
+      ))}
+      {timer !== undefined && <Timer element={timer} layer={layer} />}
+      {outlines(content.id, box, radius, layer)}
+    </Item>
+  );
+}
+
+function Timer({ element, layer }: ElementProps<DrawnTimer>) {
+  const slice = useStepwiseMotion<SVGPathElement>(layer.playhead, (path, at) =>
+    path.setAttribute('d', timerPath(element, at)),
+  );
+  return (
+    <path
+      ref={slice}
+      d={timerPath(element, layer.at)}
+      fill={PAGE_THEME.color(element.hue)}
+      opacity={timerPaint(element).opacity}
+    />
+  );
+}
+
+export function Link({ element, layer, wouldBeCut }: ElementProps<DrawnLink> & { readonly wouldBeCut: boolean }) {
+  const item = itemOf(keyOf(linkTarget(element)), layer);
+  const path = pathThrough(element.track.points);
+  const state = item.selected ? styles.chosenLink : layer.hovered === item.itemKey ? styles.hoverLink : undefined;
+  return (
+    <Item {...item} name={linkName(element, layer.content.named)}>
+      <path d={path} fill="none" className={styles.linkHit} />
+      {item.active && <path d={path} fill="none" className={styles.linkFocus} />}
+      {state !== undefined && <path d={path} fill="none" className={state} data-edge={element.isEdge} />}
+      {wouldBeCut && element.isSeen && (
+        <path d={path} fill="none" stroke={PAGE_THEME.color('fault')} strokeDasharray="5 4" />
+      )}
+      {drawn(element.shapes)}
+    </Item>
+  );
+}
+
+/** A message's arrow. It may be rendered in advance, and stays hidden until the message is sent. */
+export function FlightArrow({ element, layer }: ElementProps<DrawnFlight>) {
+  const arrow = useMotion<SVGGElement>(layer.playhead, (group, at) => {
+    if (!showWhile(group, at >= element.message.sentAt)) return;
+    for (const [index, shape] of arrowAt(element, at, layer.reducedMotion).entries())
+      if (shape.kind === 'path') group.children[element.arrow.length + index]?.setAttribute('d', shape.path);
+  });
+  return <g ref={arrow}>{drawn([...element.arrow, ...arrowAt(element, layer.at, layer.reducedMotion)])}</g>;
+}
+
+export function Flight({ element, layer }: ElementProps<DrawnFlight>) {
+  const { message, pill = DOT } = element;
+  const item = itemOf(keyOf(messageTarget(message)), layer);
+  const ref = useMotion<SVGGElement>(layer.playhead, (group, at) => {
+    // A non-routine message stays visible after it arrives, until the next render labels its arrow.
+    if (!showWhile(group, at >= message.sentAt && (!message.isRoutine || at <= message.arrivesAt))) return;
+    const { x, y } = positionOf(element, at, layer.reducedMotion);
+    group.setAttribute('transform', `translate(${x} ${y})`);
+  });
+  return (
+    <Item
+      {...item}
+      ref={ref}
+      name={messageName(message, layer.content.named)}
+      {...positionOf(element, layer.at, layer.reducedMotion)}
+    >
+      {layer.pointedTo.includes(message.type) && glow(boxAt({ x: 0, y: 0 }, pill), pill.height / 2)}
+      {drawn(element.shapes)}
+      {outlines(item.itemKey, boxAt({ x: 0, y: 0 }, pill), pill.height / 2, layer)}
+    </Item>
+  );
+}
+
+/** A dot that moves along the arrow of a focus message. */
+export function FocusProgress({ element: { message, points, color = 'accent' }, layer }: ElementProps<DrawnFocus>) {
+  const ref = useMotion<SVGGElement>(layer.playhead, (group, at) => {
+    const share = message === undefined ? 0 : progressAt(message, at);
+    const { x, y } = pointOn(trackThrough(points), share);
+    if (showWhile(group, share > 0 && share < 1)) group.setAttribute('transform', `translate(${x} ${y})`);
+  });
+  return (
+    <g ref={ref}>
+      <circle r={5} fill={PAGE_THEME.color(color)} />
+    </g>
+  );
+}
+
+export function FocusLabel({ element: { message, box, shapes }, layer }: ElementProps<DrawnFocus>) {
+  if (message === undefined) return drawn(shapes);
+  const item = itemOf(keyOf(messageTarget(message)), layer);
+  return (
+    <Item {...item} name={messageName(message, layer.content.named)}>
+      {shapes.length > 0 && layer.pointedTo.includes(message.type) && glow(box, box.height / 2)}
+      <rect {...box} fill="transparent" />
+      {drawn(shapes)}
+      {outlines(item.itemKey, box, box.height / 2, layer)}
+    </Item>
+  );
+}
+
+/** Shows or hides an element between renders. Returns `shown`. */
+function showWhile(element: Element, shown: boolean): boolean {
+  if (shown) element.removeAttribute('visibility');
+  else if (!element.hasAttribute('visibility')) element.setAttribute('visibility', 'hidden');
+  return shown;
+}

@@ -1,0 +1,121 @@
+/** The timeline's lane area, in layers: backdrop, picture and overlays. */
+
+import { memo, type RefObject } from 'react';
+import * as strings from '#strings/timeline.ts';
+import type { Verdict } from '../../core/sim/protocol/claims.ts';
+import type { Fault, Micros, TrueTime } from '../../core/sim/scenario.ts';
+import { stampOf } from '../../core/sim/trace/logical-clock.ts';
+import type { Trace } from '../../core/sim/trace/trace.ts';
+import type { EventId } from '../../core/sim/trace/trace-event.ts';
+import type { Tick } from '../../draw/timeline/axes/axis-ticks.ts';
+import type { Rows } from '../../draw/timeline/axes/rows.ts';
+import type { TimeScale } from '../../draw/timeline/axes/scale.ts';
+import type { Change } from '../../draw/timeline/causality/change.ts';
+import { drawStep } from '../../draw/timeline/draw-overlay.ts';
+import type { LaneSpans } from '../../draw/timeline/lanes/lane-spans.ts';
+import type { Outline } from '../../draw/timeline/outline/outline.ts';
+import type { Tones } from '../../draw/timeline/tones.ts';
+import type { Selection } from '../../story/view/selection.ts';
+import type { TimeSpan } from '../../story/view/time-span.ts';
+import { Backdrop } from './layers/backdrop.tsx';
+import { ChangeLayer } from './layers/change-layer.tsx';
+import { Overlay } from './layers/overlay.tsx';
+import { OutlineLayer, PictureLayer } from './layers/picture-layer.tsx';
+import { ShapeLayer } from './layers/shape-layer.tsx';
+import { DrawnLine } from './sheet/drawn-line.tsx';
+import type { DrawnMessage } from './sheet/use-drawing.ts';
+import styles from './timeline.module.css';
+
+interface LaneAreaProps {
+  readonly ref: RefObject<HTMLDivElement | null>;
+  readonly left: number;
+  readonly label: string;
+  readonly trace: Trace;
+  readonly spans: LaneSpans;
+  readonly rows: Rows;
+  readonly tones: Tones;
+  readonly scale: TimeScale;
+  readonly ticks: readonly Tick[];
+  readonly reached: TrueTime;
+  readonly duration: Micros;
+  readonly faults: readonly Fault[];
+  readonly verdicts: readonly Verdict[];
+  readonly selection: Selection;
+  readonly steppedTo: EventId | undefined;
+  readonly hover: EventId | undefined;
+  readonly theme: string;
+  readonly drawn: DrawnMessage | undefined;
+  readonly isTold: boolean;
+  readonly segments: boolean;
+  readonly outline: Outline | undefined;
+  readonly folds: readonly TimeSpan[];
+  readonly change: Change | undefined;
+}
+
+export const LaneArea = memo(function LaneArea(props: LaneAreaProps) {
+  const { trace, spans, rows, tones, scale, ticks, reached, duration, faults, selection, hover, outline, folds } =
+    props;
+  const comparing = selection?.kind === 'event' && selection.other !== undefined;
+  const chosen = selection?.kind === 'event' && !comparing ? selection.event : undefined;
+  // The pointer rests on the second event, and its cone would have the colours of the two timestamps.
+  const hidesCone =
+    comparing && hover !== undefined && hover < trace.length && stampOf(trace, hover) !== undefined && props.isTold;
+  const focus = [hidesCone ? undefined : hover, chosen].find((event) => event !== undefined && event < trace.length);
+  const faded = focus !== undefined || comparing || props.change !== undefined;
+  return (
+    <div
+      ref={props.ref}
+      className={styles.laneArea}
+      style={{ left: props.left, width: scale.width, height: rows.height }}
+      role="application"
+      aria-roledescription={strings.spaceTimeDiagram}
+      aria-label={props.label}
+      // biome-ignore lint/a11y/noNoninteractiveTabindex: one tab stop, from which the app's keys move through the events
+      tabIndex={0}
+    >
+      <Backdrop
+        {...{ trace, ticks, scale, rows, reached, duration, selection, folds }}
+        fault={selection?.kind === 'fault' ? faults[selection.fault] : undefined}
+      />
+      {outline ? (
+        <OutlineLayer {...{ trace, spans, reached, rows, tones, scale }} flights={outline.flights} />
+      ) : (
+        <PictureLayer
+          // Remount when the lanes change, so that a stale picture never shows under new lanes.
+          key={trace.lanes.join()}
+          {...{ trace, spans, reached, rows, tones, scale, duration, faded }}
+          theme={props.theme}
+          segments={props.segments}
+          isTold={props.isTold}
+        />
+      )}
+      {props.change !== undefined && (
+        <ChangeLayer
+          trace={trace}
+          rows={rows}
+          scale={scale}
+          reached={reached}
+          change={props.change}
+          outline={outline}
+        />
+      )}
+      {(focus !== undefined ||
+        selection?.kind === 'event' ||
+        selection?.kind === 'message' ||
+        props.verdicts.some(({ holds }) => holds === false)) && (
+        <Overlay
+          trace={trace}
+          rows={rows}
+          scale={scale}
+          reached={reached}
+          focus={focus}
+          outline={outline}
+          selection={selection}
+          verdicts={props.verdicts}
+        />
+      )}
+      {props.steppedTo !== undefined && <ShapeLayer shapes={drawStep(props, props.steppedTo)} data-step />}
+      {props.drawn !== undefined && <DrawnLine {...props.drawn} />}
+    </div>
+  );
+});
