@@ -88,6 +88,8 @@ const ENTRY_POINTS: readonly (string | undefined)[] = [
   'shared.ts',
 ];
 
+const RETIRED = 'teach/retired-questions/';
+
 /** What differs between engines, machines or moments. `Math.sqrt` is exact by IEEE 754 and may stay. */
 // `window` is a span of time here. `tsconfig.core.json` keeps the browser's out.
 const BANNED =
@@ -187,10 +189,21 @@ describe('the layers', () => {
     expect(crossing.map(({ path, of }) => `${path} imports ${of}`)).toEqual([]);
   });
 
+  it('keep retired questions in their folder, which only the loading of practice knows', () => {
+    const users = importsBetween((path) => (path.startsWith(RETIRED) ? RETIRED : path)).filter(
+      ([, to]) => to === RETIRED,
+    );
+    expect(users.map(([from]) => from)).toEqual(['teach/practice/topics.ts', 'teach/practice/traps.ts']);
+    const retiring = sources.filter(({ code }) => code.includes('isRetired:'));
+    expect(retiring.map(({ path }) => path)).toEqual([`${RETIRED}loading.ts`]);
+  });
+
   it('meet protocols at their entry points only', () => {
     const trespassing = imports.filter(({ path, of }) => {
       const target = targetOf(path, of);
       if (target === undefined || !target.startsWith('protocols/')) return false;
+      // A question reads the rules and the state of its protocol.
+      if (path.startsWith(RETIRED)) return false;
       const [, folder, ...inside] = target.split('/');
       const file = inside.at(-1);
       // Lessons and failures are collected from the folders of all protocols.

@@ -18,8 +18,7 @@ export function collect(language: string): Translations {
 
 /** The prefix of a file's keys: `stage.` for `stage.json`, `raft/` for Raft's `strings.json`. */
 export function prefixOf(path: string): string {
-  const folder = /^protocols\/([^/]+)\//.exec(path)?.[1];
-  return folder === undefined ? `${basename(path, '.json')}.` : `${folder}/`;
+  return path.replace(/^protocols\/|(?:strings\.)?json$/g, '');
 }
 
 function textsOf(language: string, path: string): Texts {

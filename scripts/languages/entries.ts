@@ -52,3 +52,16 @@ export function updated(texts: readonly English[], entries: Entries, showsEnglis
     }),
   );
 }
+
+/** A text without a translation takes a `surplus` one of the same English: it has moved, or has a new name. */
+export function withMoved(texts: readonly English[], entries: Entries, surplus: readonly [string, Entry][]): Entries {
+  const all = new Map(entries);
+  for (const { key, english } of texts) {
+    if (entries.get(key)?.message) continue;
+    const wanted = hashOf(english);
+    const same = surplus.filter(([, { hash, message }]) => message && hash === wanted);
+    const moved = same.find(([name]) => name === key) ?? same[0];
+    if (moved !== undefined) all.set(key, moved[1]);
+  }
+  return all;
+}

@@ -6,20 +6,22 @@ import { protocols } from '../../src/protocols/catalog.ts';
 import { folderOf } from '../../src/protocols/modules.ts';
 import { topicFiles } from '../../src/protocols/topics.ts';
 import { type English, exportsOf } from './english.ts';
-import { filesIn, OVERVIEW, protocolOf, readText, SRC, STRINGS, sourceOf } from './folders.ts';
+import { filesIn, OVERVIEW, protocolOf, readText, SRC, STRINGS, sourceOf, translationPathOf } from './folders.ts';
 
 /** Keyed by JSON path. Covers the page's texts, and each protocol that is already translated or is in `added`. */
 export function expectedTexts(
   language: string,
   added: readonly string[] = [],
 ): ReadonlyMap<string, readonly English[]> {
-  const ids = [...filesIn(join(STRINGS, language)).map(protocolOf), ...added];
+  const present = filesIn(join(STRINGS, language)).filter((path) => path.endsWith('.json'));
+  const ids = [...present.map(protocolOf), ...added];
   const own = protocols.filter(({ id }) => ids.includes(id));
-  const files = [...filesIn(join(STRINGS, 'en')), ...own.map(({ id }) => `protocols/${folderOf(id)}/strings.ts`)];
+  const folders = [...present.map(protocolFolderIn), ...own.map(({ id }) => folderOf(id))];
   const expected = new Map<string, readonly English[]>();
-  for (const path of files.map((file) => file.replace(/\.ts$/, '.json'))) {
-    const code = readText(sourceOf(path));
-    if (code !== undefined) expected.set(path, exportsOf(code).texts);
+  for (const path of filesIn(SRC).flatMap((source) => translationPathOf(source) ?? [])) {
+    const folder = protocolFolderIn(path);
+    if (folder === undefined || folders.includes(folder))
+      expected.set(path, exportsOf(readText(sourceOf(path)) ?? '').texts);
   }
   for (const protocol of own) {
     const words = new Map<string, English>();
@@ -35,6 +37,10 @@ export function expectedTexts(
 function overviewOf({ id, title }: (typeof protocols)[number]): readonly English[] {
   const short = topicFiles.get(id)?.short;
   return [{ key: `${id}:title`, english: title }, ...(short ? [{ key: `${id}:short`, english: short }] : [])];
+}
+
+function protocolFolderIn(path: string): string | undefined {
+  return /^protocols\/([^/]+)\//.exec(path)?.[1];
 }
 
 /** The topic file of a protocol (`links`) or one lesson (`links/from-datagrams-to-streams`); undefined: neither. */

@@ -37,12 +37,22 @@ export function readText(file: string): string | undefined {
 
 /** The protocol of `protocols/tcp/tcp-flow.json`; undefined for every other kind of file. */
 export function protocolOf(path: string): string | undefined {
-  return /^protocols\/[^/]+\/(?!strings\.json)([^/]+)\.json$/.exec(path)?.[1];
+  return /^protocols\/[^/]+\/(?!.*strings\.json)([^/]+)\.json$/.exec(path)?.[1];
+}
+
+/**
+ * Where a language has the translations of this file under `src`; undefined: it is not a file of texts. Those are the
+ * files of `strings/en`, and every `strings.ts` or `NAME-strings.ts`.
+ */
+export function translationPathOf(source: string): string | undefined {
+  const [, ofPage, other] = /^(?:strings\/en\/([^/]+)|(.+[/-]strings))\.ts$/.exec(source) ?? [];
+  const name = ofPage ?? other;
+  return name && `${name}.json`;
 }
 
 /** The file that a language's file translates: `stage.json` gives `src/strings/en/stage.ts`. */
 export function sourceOf(path: string): string {
-  return join(path.startsWith('protocols/') ? SRC : join(STRINGS, 'en'), path.replace(/\.json$/, '.ts'));
+  return join(path.includes('/') ? SRC : join(STRINGS, 'en'), path.replace(/\.json$/, '.ts'));
 }
 
 /** A translation records this, so that a change of the English text is noticed. */

@@ -4,13 +4,13 @@ import { join } from 'node:path';
 import { normalizePath, type Plugin } from 'vite';
 import { collect, prefixOf } from './collect.ts';
 import { exportsOf } from './english.ts';
-import { filesIn, languageCodes, readText, SRC, STRINGS, sourceOf } from './folders.ts';
+import { filesIn, languageCodes, readText, SRC, STRINGS, sourceOf, translationPathOf } from './folders.ts';
 
 const CATALOG = /\/src\/strings\/catalog\.ts$/;
 /** It names the built file too, and by that name the service worker tells the languages apart. */
 const TEXTS = /language\.([^.]+)\.texts(\.lessons)?$/;
 /** Practice goes with the lessons. So do topics: the built page reads them from its contents, which are translated already. */
-const LESSON = /\/lessons\/.+\.lesson$|\/.+\.topic$|^practice/;
+const LESSON = /\/lessons\/.+\.lesson$|\/.+\.topic$|^practice|^teach\/|\/(?:practice-|exam\/)\d+$/;
 const IMPORT = "import { localized } from '#language';\n";
 
 /** For the page: a language and its lessons are two files, each loaded when needed. Builds for Node stay English. */
@@ -80,8 +80,9 @@ function catalogOfAll(): string {
 function keyedFile(id: string): string | undefined {
   const src = `${normalizePath(SRC)}/`;
   const path = id.startsWith(src) ? id.slice(src.length) : '';
-  const [, page, protocol] = /^(?:strings\/en\/([^/]+)|(protocols\/[^/]+\/strings))\.ts(?:\?.*)?$/.exec(path) ?? [];
-  if (page ?? protocol) return withKeys(readText(id.replace(/\?.*/, '')) ?? '', prefixOf(`${page ?? protocol}.json`));
+  const source = path.replace(/\?.*/, '');
+  const translations = translationPathOf(source);
+  if (translations !== undefined) return withKeys(readText(join(SRC, source)) ?? '', prefixOf(translations));
   const file = /^(.*\.(?:lesson|topic))\?raw$/.exec(path)?.[1];
   if (file === undefined || !languageCodes().some((code) => existsSync(join(STRINGS, code, file)))) return undefined;
   return `${IMPORT}export default localized('${file}', ${JSON.stringify(readText(join(SRC, file)))});`;

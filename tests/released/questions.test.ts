@@ -3,8 +3,9 @@ import { describe, expect, it } from 'vitest';
 import { atOnce } from '../../src/core/base/at-once.ts';
 import { drawQuestion } from '../../src/teach/practice/draw.ts';
 import { homeworkQuestions } from '../../src/teach/practice/homework.ts';
-import traps from '../../src/teach/practice/released-traps.json';
+import livingTraps from '../../src/teach/practice/released-traps.json';
 import { loadPractice } from '../../src/teach/practice/topics.ts';
+import retiredTraps from '../../src/teach/retired-questions/traps.json';
 import { studentsQuestions } from '../support/homework.ts';
 import { isTested } from '../support/tested-protocols.ts';
 import { released } from './released.ts';
@@ -19,6 +20,7 @@ it('every released topic still has its kinds', async () => {
 });
 
 it('every released kind with rules has its traps listed', () => {
+  const traps = { ...livingTraps, ...retiredTraps };
   const kinds = Object.keys(PINNED).flatMap((topic) => kindsOf(topic).map((kind) => `${topic}/${kind}`));
   expect(kinds.filter((kind) => !(kind in traps) && !/\/(concurrent|history)$/.test(kind))).toEqual([]);
 });

@@ -4,9 +4,17 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { check, checkEntries, differenceOf } from '../../scripts/languages/check.ts';
 import { exportsOf } from '../../scripts/languages/english.ts';
-import { entriesOf, readEntries, updated } from '../../scripts/languages/entries.ts';
+import { entriesOf, readEntries, updated, withMoved } from '../../scripts/languages/entries.ts';
 import { expectedTexts } from '../../scripts/languages/expected.ts';
-import { filesIn, hashOf, languageCodes, readText, SRC, STRINGS } from '../../scripts/languages/folders.ts';
+import {
+  filesIn,
+  hashOf,
+  languageCodes,
+  readText,
+  SRC,
+  STRINGS,
+  translationPathOf,
+} from '../../scripts/languages/folders.ts';
 import { withKeys } from '../../scripts/languages/plugin.ts';
 import { createCatalog } from '../../src/strings/create-catalog.ts';
 import { applyPatch, patchOf } from '../../src/strings/patch.ts';
@@ -35,7 +43,7 @@ describe.each(languageCodes())('the translations into %s', (language) => {
 
 describe('a file of English texts', () => {
   it('exports only strings, arrow functions and objects of these', () => {
-    const files = filesIn(SRC).filter((path) => /^strings\/en\/|^protocols\/[^/]+\/strings\.ts$/.test(path));
+    const files = filesIn(SRC).filter(translationPathOf);
     const all = files.map((path) => exportsOf(readText(join(SRC, path)) ?? ''));
     expect(all.flatMap(({ texts }) => texts).length).toBeGreaterThan(900);
     expect(all.flatMap(({ others }) => others)).toEqual([]);
@@ -74,6 +82,15 @@ describe('an entry', () => {
     const once = updated(texts, entriesOf({ [`votes #${hashOf('older')}`]: 'viejo', gone: { english, message: 'x' } }));
     expect(once).toEqual({ votes: { english, message: '', outdated: 'viejo' } });
     expect(updated(texts, entriesOf(once))).toEqual(once);
+  });
+
+  it('follows its English text to another file or name', () => {
+    const taking = (own, surplus) => updated(texts, withMoved(texts, entriesOf(own), [...entriesOf(surplus)]));
+    const other = { english, message: 'otro' };
+    expect(taking({}, { ballots: { english, message: '{n} de {all}' } })).toEqual(line);
+    expect(taking({}, { other, ...line })).toEqual(line);
+    expect(taking(line, { other })).toEqual(line);
+    expect(taking({}, { votes: { ...other, english: 'older' } })).toEqual({ votes: { english, message: '' } });
   });
 
   it('becomes one line when it is translated, and shows its English again on request', () => {

@@ -30,7 +30,7 @@ interface Kind {
   readonly id: string;
   /** What is practised: "Granting a vote". */
   readonly title: string;
-  /** It is too easy to be offered. Released links and commands still get its questions. */
+  /** Set on the kinds of `teach/retired-questions` when they are loaded. */
   readonly isRetired?: boolean;
   readonly settings: readonly Setting[];
   /** A convention that the answer depends on. */

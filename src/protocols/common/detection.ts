@@ -1,6 +1,6 @@
 /** What any failure detector is for: to run, to notice crashes and restarts, and to make few mistakes. */
 
-import * as strings from '#strings/detection.ts';
+import * as strings from '#strings/common-detectors.ts';
 import {
   type EventId,
   harmMeasure,

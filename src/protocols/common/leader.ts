@@ -1,5 +1,5 @@
 /** Work, waits and reasons for servers whose leader needs a majority. A working leader is up and in touch with one. */
-import * as strings from '#strings/cluster.ts';
+import * as strings from '#strings/common-cluster.ts';
 import {
   inReach,
   isCut,

@@ -1,6 +1,6 @@
 /** A timeout proves a silence of its length only if nothing has tampered with its timer. */
 
-import * as strings from '#strings/detection.ts';
+import * as strings from '#strings/common-detectors.ts';
 import type { ProcessId, RunSoFar, TraceEvent, World } from '../../core/sim/define.ts';
 import { isForced } from './past-events.ts';
 import { hasJustResumed } from './recent-history.ts';

@@ -1,5 +1,5 @@
 /** Sentences for clients made by `retryingClient`. */
-import * as strings from '#strings/cluster.ts';
+import * as strings from '#strings/common-cluster.ts';
 import { asSentence } from '../../core/base/words.ts';
 import { tellGiveUp } from '../../core/sim/define/tell.ts';
 import {

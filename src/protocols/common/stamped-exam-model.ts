@@ -1,6 +1,6 @@
 /** Logical clocks as an exam tells them: each step is one event. */
 
-import * as strings from '#strings/practice-clock-exam.ts';
+import * as strings from '#strings/practice-logical-clocks.ts';
 import type { ExamAction, ExamModel, TakenStep } from '../../core/questions/exam.ts';
 import { vocabularyOf } from '../../core/sim/define.ts';
 import type { HeldRun } from '../../core/sim/engine/held-run.ts';

@@ -1,13 +1,14 @@
 /** The practice questions that Lamport's clock and vector clocks share. */
 
-import * as strings from '#strings/practice-topics.ts';
+import * as strings from '#strings/practice-logical-clocks.ts';
 import { joined } from '../../core/base/words.ts';
-import { decision, fieldOf, type QuestionKind } from '../../core/questions/practice.ts';
+import { decision, type QuestionKind } from '../../core/questions/practice.ts';
 import type { Rule } from '../../core/rules/rule.ts';
 import type { ClockKind, ClockValue } from '../../core/sim/trace/logical-clock.ts';
 import type { Talker } from './stamped-talk.ts';
 
-interface Clock extends Readonly<Record<'onSend' | 'sentStamp' | 'onReceive', Rule>> {
+export interface Clock {
+  readonly onReceive: Rule;
   readonly protocol: ClockKind;
   readonly takes: 'number' | 'list';
   readonly note: string;
@@ -16,17 +17,11 @@ interface Clock extends Readonly<Record<'onSend' | 'sentStamp' | 'onReceive', Ru
 }
 
 export function clockQuestions(clock: Clock): readonly QuestionKind[] {
-  const { protocol, takes, note, starts, onSend, sentStamp, onReceive } = clock;
-  const text = `${protocol} duration=900ms\nnetwork delay=20..150ms\nset pace=20..300ms`;
-  const settings = [{ text }];
-  const oneEvent = {
-    settings: starts?.map((start) => ({ text: `${text}\n${start}` })) ?? settings,
-    note: joined([starts && strings.hasRunBefore, note]),
-    takes,
-  };
+  const { protocol, note, onReceive } = clock;
+  const settings = [{ text: scenarioText(protocol) }];
   return [
     decision<Talker<ClockValue>, { readonly payload: { readonly stamp: ClockValue } }>({
-      ...oneEvent,
+      ...aboutOneEvent(clock),
       id: 'receive',
       title: strings.receiveTitle,
       rules: [onReceive],
@@ -34,17 +29,6 @@ export function clockQuestions(clock: Clock): readonly QuestionKind[] {
       why: strings.whyReceive,
       knows: ({ before }) => ({ [strings.lastStamp]: before.counter }),
       carries: ({ event }) => ({ [strings.receivedStamp]: event.payload.stamp }),
-    }),
-    decision<Talker<ClockValue>>({
-      ...oneEvent,
-      id: 'send',
-      isRetired: true,
-      title: strings.sendTitle,
-      rules: [onSend, sentStamp],
-      asks: strings.asksSend,
-      why: strings.whySend,
-      knows: ({ before }) => ({ [strings.lastStamp]: before.counter }),
-      answer: ({ events }) => fieldOf(events, 'Message', 'stamp'),
     }),
     {
       id: 'timestamps',
@@ -55,4 +39,17 @@ export function clockQuestions(clock: Clock): readonly QuestionKind[] {
     },
     { id: 'concurrent', title: strings.concurrentTitle, picture: 'concurrent', settings },
   ];
+}
+
+export function aboutOneEvent({ protocol, takes, note, starts }: Clock) {
+  const text = scenarioText(protocol);
+  return {
+    settings: starts?.map((start) => ({ text: `${text}\n${start}` })) ?? [{ text }],
+    note: joined([starts && strings.hasRunBefore, note]),
+    takes,
+  };
+}
+
+function scenarioText(protocol: ClockKind): string {
+  return `${protocol} duration=900ms\nnetwork delay=20..150ms\nset pace=20..300ms`;
 }

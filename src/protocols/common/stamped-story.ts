@@ -1,6 +1,6 @@
 /** The story that a Lamport clock and vector clocks share: mostly what faults do to them. */
 
-import * as strings from '#strings/logical-clocks.ts';
+import * as strings from '#strings/common-logical-clocks.ts';
 import { abridged } from '../../core/base/words.ts';
 import {
   type AtEvent,

@@ -3,7 +3,7 @@
  * what Lamport's clock and vector clocks have in common. A protocol adds the clock's rules, its claims and its words.
  */
 
-import * as strings from '#strings/logical-clocks.ts';
+import * as strings from '#strings/common-logical-clocks.ts';
 import * as why from '#strings/why.ts';
 import { fail, ok } from '../../core/base/result.ts';
 import { formatMicros, readDuration } from '../../core/scenario/units.ts';

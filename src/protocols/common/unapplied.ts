@@ -1,5 +1,5 @@
 /** The clients' operations as work, where a write is done only if some replica has let it take effect. */
-import { neverApplied } from '#strings/cluster.ts';
+import { neverApplied } from '#strings/common-cluster.ts';
 import { waitForOne } from '#strings/work.ts';
 import {
   type Job,

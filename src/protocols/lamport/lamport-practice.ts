@@ -1,7 +1,7 @@
-import { lamportNote } from '#strings/practice-topics.ts';
 import type { QuestionKind } from '../../core/questions/practice.ts';
-import { clockQuestions } from '../common/stamped-practice-kinds.ts';
-import { onReceive, onSend, sentStamp } from './algorithm/clock.ts';
+import { type Clock, clockQuestions } from '../common/stamped-practice-kinds.ts';
+import { onReceive } from './algorithm/clock.ts';
+import { lamportNote } from './practice-strings.ts';
 
 /** A few events from 0 would keep the numbers small and alike. */
 const starts = [
@@ -11,12 +11,12 @@ const starts = [
   [20, 19, 23],
 ].map((counters) => counters.map((counter, place) => `initial S${place + 1} counter=${counter}`).join('\n'));
 
-export const kinds: readonly QuestionKind[] = clockQuestions({
+export const clock: Clock = {
   protocol: 'lamport',
   takes: 'number',
   note: lamportNote,
   starts,
-  onSend,
-  sentStamp,
   onReceive,
-});
+};
+
+export const kinds: readonly QuestionKind[] = clockQuestions(clock);

@@ -1,10 +1,22 @@
 import { msText } from '../../core/base/words.ts';
-import { decision, type QuestionKind } from '../../core/questions/practice.ts';
+import { decision, type QuestionKind, type Setting } from '../../core/questions/practice.ts';
 import { leaseEnd } from './algorithm/holder.ts';
-import { grantQuestion, leaseSettings, renewQuestion, versionQuestion } from './practice-kinds.ts';
+
+/** All times are whole ms, so that the sums are easy. */
+export function leaseSettings(protocol: string): readonly Setting[] {
+  return [400, 500, 600].map((ttl, place) => ({
+    text: `${protocol} processes=K1,S1,S2,S3,R1 duration=3s
+      network delay=${20 + 5 * place}ms
+      set ttl=${ttl}ms renewEvery=150ms retry=170ms interval=120ms
+      set assumedDrift=50000 margin=${10 * place}ms
+      initial K1 token=${[0, 12, 32][place]}
+      set S2 retry=193ms
+      set S3 retry=227ms`,
+    faults: ['pause', 'pause', 'slow'],
+  }));
+}
 
 export const kinds: readonly QuestionKind[] = [
-  grantQuestion('lease'),
   decision({
     id: 'valid-until',
     title: 'The end of a lease',
@@ -21,6 +33,4 @@ export const kinds: readonly QuestionKind[] = [
     }),
     carries: ({ facts }) => ({ 'time to live': msText(Number(facts.ttl)) }),
   }),
-  renewQuestion('lease'),
-  versionQuestion('lease'),
 ];

@@ -1,9 +1,8 @@
 /** Practice questions, with four to seven replicas. */
 import { decision, type QuestionKind } from '../../core/questions/practice.ts';
-import { hasEnoughReplies } from './algorithm/client.ts';
 import { quorumSize } from './algorithm/quorums.ts';
 
-const settings = [4, 5, 6, 7].map((replicas) => ({
+export const settings = [4, 5, 6, 7].map((replicas) => ({
   text: `pbft processes=${replicas} duration=400ms\nnetwork delay=5..20ms\n@10ms C1 write x=red`,
 }));
 
@@ -16,14 +15,5 @@ export const kinds: readonly QuestionKind[] = [
     takes: 'number',
     asks: (replica) => `How many matching votes does ${replica} need in each phase?`,
     why: 'It is the smallest size at which any two quorums share f + 1 replicas, and so a loyal one.',
-  }),
-  decision({
-    id: 'reply',
-    isRetired: true,
-    title: 'Accepting a result',
-    settings,
-    rules: [hasEnoughReplies],
-    asks: (client) => `Does ${client} accept the result now?`,
-    why: 'All liars could send the same false result. One more reply shows that a loyal replica agrees.',
   }),
 ];

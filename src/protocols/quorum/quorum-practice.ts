@@ -1,9 +1,7 @@
 import { decision, fieldOf, type Given, type QuestionKind, type Setting } from '../../core/questions/practice.ts';
-import { type Client, nextVersion, prefersAnswer, replyCounts, writesBack } from './algorithm/client.ts';
-import { type Entry, hasSameTag } from './algorithm/entry.ts';
+import { type Client, nextVersion, prefersAnswer, writesBack } from './algorithm/client.ts';
+import type { Entry } from './algorithm/entry.ts';
 import type { Of } from './algorithm/messages.ts';
-import { type Replica, replaces } from './algorithm/replica.ts';
-import { hasEnoughAcks } from './algorithm/sizes.ts';
 
 /** Three clients write at nearly the same time, and slow messages leave the replicas with different values. */
 function setting(servers: number, options: string): Setting {
@@ -21,8 +19,9 @@ function setting(servers: number, options: string): Setting {
   };
 }
 
-const settings = [setting(3, 'R=2 W=2'), setting(5, 'R=3 W=3'), setting(4, 'R=2 W=3'), setting(4, 'R=3 W=2')];
-const note = 'Of two values with the same version, Carol’s (C3) wins over Bob’s (C2), and Bob’s over Alice’s (C1).';
+export const settings = [setting(3, 'R=2 W=2'), setting(5, 'R=3 W=3'), setting(4, 'R=2 W=3'), setting(4, 'R=3 W=2')];
+export const note =
+  'Of two values with the same version, Carol’s (C3) wins over Bob’s (C2), and Bob’s over Alice’s (C1).';
 
 /** With R = W = 1 and lost writes, reads can see old values, and see them out of order. */
 const histories = [
@@ -38,7 +37,7 @@ const histories = [
   }),
 );
 
-function entryWords(entry: Entry | null | undefined): string {
+export function entryWords(entry: Entry | null | undefined): string {
   return entry ? `${entry.value}, v${entry.version} by ${entry.writer}` : 'never written';
 }
 
@@ -46,11 +45,11 @@ function earlierAnswers({ round }: Client): Given {
   return Object.fromEntries((round?.answers ?? []).map(({ from, entry }) => [`${from} answered`, entryWords(entry)]));
 }
 
-function quorumsOf({ setup }: Client): Given {
+export function quorumsOf({ setup }: Client): Given {
   return { quorums: `N=${setup.replicas.length}, R=${setup.readQuorum}, W=${setup.writeQuorum}` };
 }
 
-function entryIn({ payload }: Of<'Value' | 'Write'>): Given {
+export function entryIn({ payload }: Of<'Value' | 'Write'>): Given {
   return { value: entryWords(payload.entry) };
 }
 
@@ -71,38 +70,6 @@ export const kinds: readonly QuestionKind[] = [
     where: ({ facts }) => facts.highestVersion !== 0,
     knows: ({ before, facts }) => ({ ...earlierAnswers(before), 'version of own last write': facts.myVersion || null }),
     carries: ({ event }) => entryIn(event),
-  }),
-  decision<Replica, Of<'Write'>>({
-    id: 'store',
-    isRetired: true,
-    title: 'Storing a write',
-    settings,
-    note,
-    on: 'Write',
-    rules: [replaces],
-    asks: (replica) => `Does ${replica} replace its value?`,
-    why: 'Writes arrive in any order. If every replica keeps the one with the highest version and writer, all end with the same value.',
-    where: ({ before, event: { payload } }) => !hasSameTag(before.entries.get('x') ?? payload.entry, payload.entry),
-    knows: ({ before }) => ({ value: entryWords(before.entries.get('x')) }),
-    carries: ({ event }) => entryIn(event),
-  }),
-  decision<Client, Of<'Ack'>>({
-    id: 'write-done',
-    isRetired: true,
-    title: 'Finishing a write',
-    settings,
-    on: 'Ack',
-    rules: [replyCounts, hasEnoughAcks],
-    asks: (client) => `Is the write of ${client} now done?`,
-    why: 'W different replicas must have this very write, so that every read of R replicas meets one of them.',
-    counted: ({ round }) => round?.heard ?? [],
-    knows: ({ before }) => ({
-      ...quorumsOf(before),
-      'current operation': before.request,
-      'Ack so far from': before.round?.heard.join(', ') || null,
-    }),
-    carries: ({ event }) => ({ 'for operation': event.payload.request }),
-    answer: ({ events }) => events.some(({ kind }) => kind === 'respond'),
   }),
   decision<Client, Of<'Value'>>({
     id: 'read',

@@ -1,4 +1,3 @@
-import * as strings from '#strings/practice-topics.ts';
 import { joined } from '../../core/base/words.ts';
 import {
   decision,
@@ -8,14 +7,7 @@ import {
   type Setting,
   type Situation,
 } from '../../core/questions/practice.ts';
-import {
-  hasEnoughVotes,
-  isCurrentCandidate,
-  isCurrentLeader,
-  isFreeToVote,
-  isUpToDate,
-  voteCounts,
-} from './algorithm/election.ts';
+import { isCurrentCandidate, isCurrentLeader, isFreeToVote, isUpToDate } from './algorithm/election.ts';
 import { termsOf } from './algorithm/log.ts';
 import type { Of } from './algorithm/messages.ts';
 import {
@@ -27,6 +19,7 @@ import {
   replyCounts,
 } from './algorithm/replication.ts';
 import type { RaftContext } from './algorithm/state.ts';
+import * as strings from './practice-strings.ts';
 
 /** Each server's term, vote and log, as partitions can leave them. */
 const STARTS = [
@@ -57,7 +50,7 @@ const STARTS = [
 ] as const;
 
 /** Quick elections and few heartbeats give many terms in few events. With small batches, entries arrive in parts. */
-const settings = STARTS.map(
+export const settings = STARTS.map(
   (servers): Setting => ({
     text: `raft processes=${servers.length} clients=2 duration=900ms
       network delay=5..40ms duplicate=10%
@@ -69,7 +62,10 @@ const settings = STARTS.map(
   }),
 );
 
-function isStale({ before, event }: Situation<RaftContext, { readonly payload: { readonly term: number } }>): boolean {
+export function isStale({
+  before,
+  event,
+}: Situation<RaftContext, { readonly payload: { readonly term: number } }>): boolean {
   return event.payload.term < before.term;
 }
 
@@ -102,24 +98,6 @@ export const kinds: readonly QuestionKind[] = [
       [strings.lastTerm]: payload.lastTerm,
     }),
     answer: ({ events }) => fieldOf(events, 'RequestVoteReply', 'granted'),
-  }),
-  decision<RaftContext, Of<'RequestVoteReply'>>({
-    id: 'election',
-    isRetired: true,
-    title: strings.electionTitle,
-    settings,
-    on: 'RequestVoteReply',
-    rules: [voteCounts, hasEnoughVotes],
-    asks: strings.asksElection,
-    why: (step) => (isStale(step) ? strings.isOfOldTerm : strings.whyElection),
-    counted: ({ votes }) => votes,
-    knows: ({ before }) => ({
-      [strings.term]: before.term,
-      [strings.votes]: before.votes.join(', '),
-      [strings.servers]: before.self.processes.length,
-    }),
-    carries: ({ event: { payload } }) => ({ [strings.term]: payload.term, [strings.granted]: payload.granted }),
-    answer: ({ after }) => after.leader === after.self.id,
   }),
   decision<RaftContext, Of<'AppendEntries'>>({
     id: 'entries',

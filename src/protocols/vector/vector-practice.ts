@@ -1,13 +1,13 @@
-import { vectorNote } from '#strings/practice-topics.ts';
 import type { QuestionKind } from '../../core/questions/practice.ts';
-import { clockQuestions } from '../common/stamped-practice-kinds.ts';
-import { onReceive, onSend, sentStamp } from './algorithm/clock.ts';
+import { type Clock, clockQuestions } from '../common/stamped-practice-kinds.ts';
+import { onReceive } from './algorithm/clock.ts';
+import { vectorNote } from './practice-strings.ts';
 
-export const kinds: readonly QuestionKind[] = clockQuestions({
+export const clock: Clock = {
   protocol: 'vector',
   takes: 'list',
   note: vectorNote,
-  onSend,
-  sentStamp,
   onReceive,
-});
+};
+
+export const kinds: readonly QuestionKind[] = clockQuestions(clock);

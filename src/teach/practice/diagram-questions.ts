@@ -1,8 +1,8 @@
 /** The questions on a teacher's diagram: its timestamps, and the orders of its broadcasts. */
 
 import { no, whichTimestamps, yes } from '#strings/practice.ts';
-import * as clocks from '#strings/practice-clock-exam.ts';
 import * as strings from '#strings/practice-diagram.ts';
+import * as clocks from '#strings/practice-logical-clocks.ts';
 import { joined } from '../../core/base/words.ts';
 import type { StateCell, StateColumn } from '../../core/questions/exam.ts';
 import type { Simulation } from '../../core/sim/engine/handle.ts';

@@ -6,6 +6,7 @@ import { isExam, isOffered } from '../../core/questions/practice.ts';
 import type { ProtocolDefinition } from '../../core/sim/protocol.ts';
 import { load } from '../../protocols/loading.ts';
 import { currentId, protocolIds } from '../../protocols/registry.ts';
+import { hasRetired, loadRetired, withRetired } from '../retired-questions/loading.ts';
 import type { Question } from './question.ts';
 
 export interface PracticeTopic {
@@ -24,7 +25,9 @@ const files = Object.entries({
 }).map(([path, file]) => ({ topic: /([^/]+)-\w+\.ts$/.exec(path)?.[1], isExam: path.endsWith('-exam.ts'), file }));
 
 /** With the topics whose kinds are all retired. */
-export const practiceTopics: readonly string[] = protocolIds.filter((id) => files.some(({ topic }) => topic === id));
+export const practiceTopics: readonly string[] = protocolIds.filter(
+  (id) => hasRetired(id) || files.some(({ topic }) => topic === id),
+);
 export const examTopics: readonly string[] = protocolIds.filter((id) =>
   files.some(({ topic, isExam }) => isExam && topic === id),
 );
@@ -32,9 +35,14 @@ export const examTopics: readonly string[] = protocolIds.filter((id) =>
 /** undefined if the topic has no practice. */
 export async function loadPractice(id: string): Promise<PracticeTopic | undefined> {
   const own = files.filter(({ topic }) => topic === id);
-  if (own.length === 0) return undefined;
-  const [protocol, ...loaded] = await Promise.all([load(id), ...own.map(({ file }) => file())]);
-  return { protocol: present(protocol, `protocol ${id}`), kinds: loaded.flatMap(({ kinds }) => kinds) };
+  if (!practiceTopics.includes(id)) return undefined;
+  const [protocol, retired, ...loaded] = await Promise.all([
+    load(id),
+    loadRetired(id),
+    ...own.map(({ file }) => file()),
+  ]);
+  const offered = loaded.flatMap(({ kinds }) => kinds);
+  return { protocol: present(protocol, `protocol ${id}`), kinds: withRetired(offered, retired) };
 }
 
 /** undefined if one of them has no practice. It also takes a topic's former id. */

@@ -1,6 +1,6 @@
 /** An anomaly of transactions: its name and its cycle. It takes the width that it is given and the height that it needs. */
 import { useMemo, useRef } from 'react';
-import * as strings from '#strings/transactions.ts';
+import * as strings from '#strings/transaction-checker.ts';
 import { codeText } from '../../core/check/transactions/anomaly.ts';
 import type { Anomaly } from '../../core/check/transactions/transaction.ts';
 import { ANOMALY_TITLES, drawAnomaly } from '../../draw/scene/elements/anomaly.ts';

@@ -1,7 +1,7 @@
 /** A history of transactions against every isolation level, with the anomaly that rules out the chosen one. */
 import { useState } from 'react';
 import * as historyStrings from '#strings/history.ts';
-import * as strings from '#strings/transactions.ts';
+import * as strings from '#strings/transaction-checker.ts';
 import { ISOLATION_LEVELS, type IsolationLevel, isIsolationLevel } from '../../../core/check/transactions/levels.ts';
 import { AnomalyView } from '../../../views/history/anomaly-view.tsx';
 import controls from '../../../views/ui/controls.module.css';

@@ -1,5 +1,5 @@
 /** An anomaly as shapes: its transactions in a row, or in a column where that is too wide, and an arrow back. */
-import * as strings from '#strings/transactions.ts';
+import * as strings from '#strings/transaction-checker.ts';
 import type { Box, Point, Size } from '../../../core/base/geometry.ts';
 import { abridged } from '../../../core/base/words.ts';
 import { keyText, valueText } from '../../../core/check/transactions/anomaly.ts';

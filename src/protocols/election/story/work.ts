@@ -1,6 +1,6 @@
 /** What an election is for, and what a node waits for. */
 
-import { lastLeader, nobody } from '#strings/cluster.ts';
+import { lastLeader, nobody } from '#strings/common-cluster.ts';
 import { byRank } from '../../../core/base/rank.ts';
 import { listOf } from '../../../core/base/words.ts';
 import {

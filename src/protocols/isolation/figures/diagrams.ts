@@ -1,4 +1,4 @@
-import * as strings from '#strings/transactions.ts';
+import * as strings from '#strings/transaction-checker.ts';
 import { codeText } from '../../../core/check/transactions/anomaly.ts';
 import { statesIn } from '../../../core/sim/define.ts';
 import { type Diagram, paragraph } from '../../../draw/diagram/diagram.ts';

@@ -1,11 +1,12 @@
 /** Can these timestamps occur, with two given events concurrent? The jumps give away some of the messages. */
 
-import * as strings from '#strings/practice-clock-exam.ts';
+import * as clockStrings from '#strings/practice-logical-clocks.ts';
 import { present } from '../../../core/base/assert.ts';
 import { joined } from '../../../core/base/words.ts';
 import { exam, type ViolatedClaim } from '../../../core/questions/exam.ts';
 import { type ClockEvent, eventsAt } from '../../common/stamped-exam-model.ts';
 import { jumpsIn, type LamportState, model } from './model.ts';
+import * as strings from './strings.ts';
 
 type Stamp = ClockEvent<number>;
 type Pair = readonly [earlier: Stamp, later: Stamp];
@@ -24,7 +25,7 @@ export const canOccur = exam<State>({
   asks: strings.sequencesAsks,
   model: {
     ...model,
-    note: strings.openNote,
+    note: clockStrings.openNote,
     read: (run, taken) => withConcurrentPair(model.read(run, taken)),
     show: (state) =>
       model.show(state).map((table) => ({
@@ -56,7 +57,7 @@ export const canOccur = exam<State>({
   explain(state) {
     const [earlier, later] = present(state.pair, 'pair');
     const messages = jumpsIn(state).map((jump) => `${jump.from}:${jump.received} → ${nameOf(jump)}`);
-    return joined([strings.messagesSuffice(messages.join(', ')), strings.noChain(nameOf(earlier), nameOf(later))]);
+    return joined([clockStrings.messagesSuffice(messages.join(', ')), strings.noChain(nameOf(earlier), nameOf(later))]);
   },
 });
 
@@ -96,7 +97,8 @@ function sendersOf(state: State, jump: Stamp): readonly Stamp[] {
 function missingSend(state: State, jump: Stamp): ViolatedClaim | undefined {
   const { process, value } = jump;
   const { length } = sendersOf(state, jump);
-  if (length === 0) return { claim: strings.receiveIsNoSend, because: strings.onlyReceives(process, value, value - 1) };
+  if (length === 0)
+    return { claim: clockStrings.receiveIsNoSend, because: strings.onlyReceives(process, value, value - 1) };
   const rival = jumpsIn(state).find((one) => one.value === value && one !== jump);
   return (
     rival && { claim: strings.oneReceiver, because: strings.oneSendForTwo(process, rival.process, value, value - 1) }
@@ -124,7 +126,7 @@ function orderedPair(state: State): ViolatedClaim | undefined {
     strings.jumpNeeds(nameOf(jump), sendersOf(state, jump).map(nameOf).join(` ${strings.or} `)),
   );
   return {
-    claim: strings.transitivity,
+    claim: clockStrings.transitivity,
     because: joined([...links, strings.soBefore(nameOf(pair[0]), nameOf(pair[1]))]),
   };
 }

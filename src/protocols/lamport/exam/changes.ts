@@ -1,7 +1,7 @@
 /** Changes of the Lamport clock that somebody might propose. */
 
-import * as strings from '#strings/practice-clock-exam.ts';
 import type { ExamChange } from '../../../core/questions/exam.ts';
+import * as strings from './strings.ts';
 
 const ADDS_TWO = 'rule on-local "clock + 2"\nrule on-send "clock + 2"';
 

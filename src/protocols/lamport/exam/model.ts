@@ -1,7 +1,7 @@
 /** Lamport clocks in an exam: the timestamps of each process. */
 
-import * as strings from '#strings/practice-clock-exam.ts';
 import { type ClockEvent, type ClockState, clockModel, eventsAt } from '../../common/stamped-exam-model.ts';
+import * as strings from './strings.ts';
 
 export type LamportState = ClockState<number>;
 

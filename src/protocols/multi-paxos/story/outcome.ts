@@ -1,5 +1,5 @@
 /** How a run ends: whether there is a leader, and one log. */
-import { noLeader } from '#strings/cluster.ts';
+import { noLeader } from '#strings/common-cluster.ts';
 import { count } from '../../../core/base/words.ts';
 import { type EndedRun, type OutcomeTelling, statesIn, type Trace, type World } from '../../../core/sim/define.ts';
 import { workingLeader } from '../../common/leader.ts';

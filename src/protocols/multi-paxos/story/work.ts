@@ -1,6 +1,6 @@
 /** What the servers are for, and what their processes wait for. */
 
-import { lastLeader, nobody } from '#strings/cluster.ts';
+import { lastLeader, nobody } from '#strings/common-cluster.ts';
 import {
   fewest,
   harmMeasure,

@@ -1,6 +1,5 @@
 /** Raft's steps as an exam tells them: whom an election or a leader's log reaches. */
 
-import * as strings from '#strings/practice-raft-exam.ts';
 import { joined } from '../../../core/base/words.ts';
 import type { ExamAction, TakenStep } from '../../../core/questions/exam.ts';
 import type { HeldRun, Waiting } from '../../../core/sim/engine/held-run.ts';
@@ -9,6 +8,7 @@ import { restartAction } from '../../common/exam-actions.ts';
 import { raftProcess } from '../algorithm/machine.ts';
 import type { AppendEntriesReply } from '../algorithm/messages.ts';
 import type { ServerLog } from './logs.ts';
+import * as strings from './strings.ts';
 
 export interface ServerRow extends ServerLog {
   readonly term: number;

@@ -1,6 +1,5 @@
 /** Can these logs occur? */
 
-import * as strings from '#strings/practice-raft-exam.ts';
 import { joined } from '../../../core/base/words.ts';
 import { exam, type ViolatedClaim } from '../../../core/questions/exam.ts';
 import type { RandomSource } from '../../../core/sim/random-source.ts';
@@ -18,6 +17,7 @@ import {
 } from './logs.ts';
 import { model, type Servers } from './model.ts';
 import { explainElection, type Voter, votersIn } from './past-elections.ts';
+import * as strings from './strings.ts';
 
 export const canOccur = exam<readonly Voter[]>({
   form: 'occur',

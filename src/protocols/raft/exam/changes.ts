@@ -1,11 +1,11 @@
 /** Changes of Raft that somebody might propose. */
 
-import * as strings from '#strings/practice-raft-exam.ts';
 import { type ExamChange, exam } from '../../../core/questions/exam.ts';
 import { restartAction } from '../../common/exam-actions.ts';
 import { election, highestTerm, lateArrivals, replication, write } from './actions.ts';
 import { model, type Servers, serversIn, showWithCommitIndex } from './model.ts';
 import { emptyStart } from './starts.ts';
+import * as strings from './strings.ts';
 import { tellEvent } from './tell.ts';
 
 function quorums(votes: number, copies: number): Pick<ExamChange, 'says' | 'lines' | 'start'> {

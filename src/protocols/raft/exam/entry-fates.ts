@@ -3,7 +3,6 @@
  * is given as the log that ends with it.
  */
 
-import * as strings from '#strings/practice-raft-exam.ts';
 import { joined } from '../../../core/base/words.ts';
 import { exam, type Possibility } from '../../../core/questions/exam.ts';
 import { withDistinctReasons } from '../../common/exam-possibilities.ts';
@@ -22,6 +21,7 @@ import {
 } from './logs.ts';
 import { model, type Servers } from './model.ts';
 import { startAfter } from './starts.ts';
+import * as strings from './strings.ts';
 
 type Logs = readonly ServerLog[];
 

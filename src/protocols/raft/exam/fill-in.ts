@@ -1,6 +1,5 @@
 /** Terms, logs and commit indices after elections, writes and partial replication. */
 
-import * as strings from '#strings/practice-raft-exam.ts';
 import { joined } from '../../../core/base/words.ts';
 import { type ExamAction, exam, type TakenStep } from '../../../core/questions/exam.ts';
 import type { HeldRun } from '../../../core/sim/engine/held-run.ts';
@@ -11,6 +10,7 @@ import { election, highestTerm, replication, write } from './actions.ts';
 import { electable, hasConflict, lastTerm, logText, longestLength } from './logs.ts';
 import { model, type Servers, serversIn, showWithCommitIndex } from './model.ts';
 import { startAfter } from './starts.ts';
+import * as strings from './strings.ts';
 
 export const fillIn = exam<Servers>({
   form: 'paper',

@@ -1,6 +1,5 @@
 /** Raft as an exam tells it: the terms and logs that a row of leaders leaves behind. */
 
-import * as strings from '#strings/practice-raft-exam.ts';
 import type { ExamAction, ExamModel, StateTable, TakenStep } from '../../../core/questions/exam.ts';
 import type { HeldRun } from '../../../core/sim/engine/held-run.ts';
 import { termsOf } from '../algorithm/log.ts';
@@ -9,6 +8,7 @@ import { log as logTitle, term as termTitle } from '../strings.ts';
 import { election, highestTerm, replication, type ServerRow, write } from './actions.ts';
 import { idsOf, lastTerm, majorityOf, votersFor } from './logs.ts';
 import { emptyStart } from './starts.ts';
+import * as strings from './strings.ts';
 import { tellEvent, tellOldEntries } from './tell.ts';
 
 export type Servers = readonly ServerRow[];

@@ -1,12 +1,12 @@
 /** Why logs that can occur do not violate the election restriction. */
 
-import * as strings from '#strings/practice-raft-exam.ts';
 import { joined } from '../../../core/base/words.ts';
 import type { HeldRun } from '../../../core/sim/engine/held-run.ts';
 import { detailOf } from '../algorithm/messages.ts';
 import type { ServerRow } from './actions.ts';
 import { compareLogs, idsOf, lastTerm, logText, type Terms } from './logs.ts';
 import { serversIn } from './model.ts';
+import * as strings from './strings.ts';
 
 export interface Voter extends ServerRow {
   /** The terms in which it voted for the winner. */

@@ -1,11 +1,11 @@
 /** The sentences of a solution. */
 
-import * as strings from '#strings/practice-raft-exam.ts';
 import type { ProcessId } from '../../../core/sim/scenario.ts';
 import type { Trace } from '../../../core/sim/trace/trace.ts';
 import type { TraceEvent } from '../../../core/sim/trace/trace-event.ts';
 import { detailOf, messageOf } from '../algorithm/messages.ts';
 import { knowsCommitted, removesEntries, votesFor } from '../strings.ts';
+import * as strings from './strings.ts';
 
 export function tellEvent(event: TraceEvent, trace: Trace): string | undefined {
   const { process = '' } = event;

@@ -1,5 +1,5 @@
 /** The open run under each way to read: how long reads take, how many are answered, whether time runs backwards. */
-import * as strings from '#strings/reads.ts';
+
 import type { Box } from '../../../core/base/geometry.ts';
 import { inMs } from '../../../core/base/words.ts';
 import type { Micros, Operation } from '../../../core/sim/define.ts';
@@ -9,6 +9,7 @@ import { type Entry, table } from '../../../draw/diagram/table.ts';
 import { path, type Shape } from '../../../draw/shapes.ts';
 import { runWith } from '../../common/run-with.ts';
 import { READ_POLICIES, type ReadPolicy } from '../algorithm/options.ts';
+import * as strings from './read-strings.ts';
 
 const TITLES: Readonly<Record<ReadPolicy, string>> = {
   log: strings.byLog,

@@ -1,8 +1,8 @@
 /** How the figures name an entry of a log. */
 
-import * as strings from '#strings/raft-logs.ts';
 import type { Cell } from '../../../draw/scene/parts.ts';
 import { type Configuration, describeCommand, type Entry } from '../algorithm/messages.ts';
+import * as strings from './log-strings.ts';
 
 /** A configuration entry is labelled with what it changes. */
 export function labelOf(entry: Entry, before: Configuration): string {

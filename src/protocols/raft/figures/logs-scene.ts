@@ -1,6 +1,5 @@
 /** The ends of Raft's logs under one ruler, with what the leader believes about each follower. */
 
-import * as strings from '#strings/raft-logs.ts';
 import { type ProcessState, type RunSoFar, stateOf, statesIn, type World } from '../../../core/sim/define.ts';
 import { type Card, type Cell, cardsOf, clientCard, type Group, type Scene } from '../../../draw/scene/parts.ts';
 import { compactedIndex, entryAt, hasEntry, lastIndex, termAt } from '../algorithm/log.ts';
@@ -10,6 +9,7 @@ import { keepsLog, keepsTerm, type RaftContext } from '../algorithm/state.ts';
 import { committedIndex, lostEntry } from '../story/cluster.ts';
 import { votesOf } from './describe.ts';
 import { COMPACTED, isInitial, labelOf } from './entry-words.ts';
+import * as strings from './log-strings.ts';
 import { withPlainResult } from './scene.ts';
 
 /** The entries up to the end of the longest log, or on each side of the end of the log that the picture is about. */

@@ -1,5 +1,5 @@
 /** How a run of Raft ended for its clients. */
-import { noLeader } from '#strings/cluster.ts';
+import { noLeader } from '#strings/common-cluster.ts';
 import type {
   EndedRun,
   Operation,

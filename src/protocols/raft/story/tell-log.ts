@@ -1,5 +1,5 @@
 /** The sentences about entries: appended, committed and replaced. */
-import { noOp } from '#strings/raft-logs.ts';
+
 import { joined } from '../../../core/base/words.ts';
 import {
   type AtArrival,
@@ -31,6 +31,7 @@ import {
   replicatedIndex,
 } from '../algorithm/replication.ts';
 import { keepsLog, type RaftContext } from '../algorithm/state.ts';
+import { noOp } from '../figures/log-strings.ts';
 import * as strings from '../strings.ts';
 import { COPY_RULES, needsMajority } from './assumed.ts';
 import { committedIndex, rolesTaken, serverIn } from './cluster.ts';

@@ -1,6 +1,6 @@
 /** What a Raft cluster is for, how well it did, and what its processes wait for. */
 
-import { lastLeader, nobody, waitsForAnswer } from '#strings/cluster.ts';
+import { lastLeader, nobody, waitsForAnswer } from '#strings/common-cluster.ts';
 import { joined } from '../../../core/base/words.ts';
 import {
   eventsOfKind,

@@ -1,6 +1,6 @@
 /** What the replicas are for, and what their processes wait for. */
 
-import { waitsForAnswer } from '#strings/cluster.ts';
+import { waitsForAnswer } from '#strings/common-cluster.ts';
 import {
   harmMeasure,
   inReach,

@@ -1,7 +1,7 @@
 /** Changes of vector clocks that somebody might propose. */
 
-import * as strings from '#strings/practice-clock-exam.ts';
 import type { ExamChange } from '../../../core/questions/exam.ts';
+import * as strings from './strings.ts';
 
 export const changes: readonly ExamChange[] = [
   {

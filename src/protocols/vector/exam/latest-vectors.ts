@@ -1,6 +1,6 @@
 /** Can the processes have these vectors at the same moment? */
 
-import * as strings from '#strings/practice-clock-exam.ts';
+import * as clockStrings from '#strings/practice-logical-clocks.ts';
 import { joined } from '../../../core/base/words.ts';
 import { exam, type ViolatedClaim } from '../../../core/questions/exam.ts';
 import type { ProcessId } from '../../../core/sim/scenario.ts';
@@ -8,6 +8,7 @@ import { clockText } from '../../../core/sim/trace/logical-clock.ts';
 import { eventsAt } from '../../common/stamped-exam-model.ts';
 import { isLess } from '../algorithm/clock.ts';
 import { latestVector, model, type VectorState } from './model.ts';
+import * as strings from './strings.ts';
 
 type Pair = readonly [holder: ProcessId, owner: ProcessId];
 
@@ -16,7 +17,7 @@ export const latestVectors = exam<VectorState>({
   id: 'occur-vectors',
   title: strings.vectorsTitle,
   asks: strings.vectorsAsks,
-  model: { ...model, note: strings.openNote },
+  model: { ...model, note: clockStrings.openNote },
   steps: [8, 10],
   interest(state) {
     const known = pairsIn(state).filter((pair) => entry(state, pair) > 0);
@@ -49,7 +50,7 @@ export const latestVectors = exam<VectorState>({
             clockText(latestVector(state, holder)),
           ),
         )
-        .concat(strings.messagesSuffice(messagesIn(state))),
+        .concat(clockStrings.messagesSuffice(messagesIn(state))),
     ),
 });
 
@@ -69,7 +70,7 @@ function misordered(state: VectorState, [holder, owner]: Pair): ViolatedClaim | 
   const earlier = latestVector(state, owner);
   const later = latestVector(state, holder);
   if (isLess(earlier, later)) return undefined;
-  return { claim: strings.transitivity, because: strings.lacksPast(holder, owner, clockText(earlier)) };
+  return { claim: clockStrings.transitivity, because: strings.lacksPast(holder, owner, clockText(earlier)) };
 }
 
 /** An entry for another process always names a send event of that process. */
@@ -78,7 +79,7 @@ function neverReceives(state: VectorState, id: ProcessId): ViolatedClaim | undef
   const sends = new Set(others.map((other) => entry(state, [other, id])).filter((count) => count > 0));
   const known = others.find((other) => entry(state, [id, other]) > 0);
   if (known === undefined || sends.size < entry(state, [id, id])) return undefined;
-  return { claim: strings.receiveIsNoSend, because: strings.onlySends(id, [...sends].sort().join(', '), known) };
+  return { claim: clockStrings.receiveIsNoSend, because: strings.onlySends(id, [...sends].sort().join(', '), known) };
 }
 
 function pairsIn({ processes }: VectorState): readonly Pair[] {

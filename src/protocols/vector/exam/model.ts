@@ -1,10 +1,10 @@
 /** Vector clocks in an exam: the vector of each process's latest event. */
 
-import * as strings from '#strings/practice-clock-exam.ts';
 import type { ProcessId } from '../../../core/sim/scenario.ts';
 import { clockText } from '../../../core/sim/trace/logical-clock.ts';
 import { type ClockState, clockModel, eventsAt } from '../../common/stamped-exam-model.ts';
 import type { Vector } from '../algorithm/clock.ts';
+import * as strings from './strings.ts';
 
 export type VectorState = ClockState<Vector>;
 

@@ -1,6 +1,6 @@
 /** Which vectors can the next event of S3 get? Its message can come directly, or bring news through another process. */
 
-import * as strings from '#strings/practice-clock-exam.ts';
+import * as clockStrings from '#strings/practice-logical-clocks.ts';
 import { joined } from '../../../core/base/words.ts';
 import { exam, type Possibility } from '../../../core/questions/exam.ts';
 import type { ProcessId } from '../../../core/sim/scenario.ts';
@@ -9,6 +9,7 @@ import { mixedPossibilities, withDistinctReasons } from '../../common/exam-possi
 import { eventsAt } from '../../common/stamped-exam-model.ts';
 import { isLess, type Vector } from '../algorithm/clock.ts';
 import { latestVector, model, type VectorState } from './model.ts';
+import * as strings from './strings.ts';
 
 const RECEIVER = 'S3';
 const OTHERS = ['S1', 'S2'];
@@ -26,7 +27,7 @@ export const nextVector = exam<VectorState>({
   id: 'possible-vectors',
   title: strings.nextTitle,
   asks: strings.nextAsks,
-  model: { ...model, note: strings.openNote },
+  model: { ...model, note: clockStrings.openNote },
   steps: [8, 10],
   shows: 'steps',
   interest(state) {

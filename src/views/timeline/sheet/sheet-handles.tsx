@@ -1,7 +1,7 @@
 /** The ends of a sheet's events and messages, as tab stops that the keyboard moves and deletes. */
 import type { KeyboardEvent } from 'react';
 import { list } from '#language';
-import * as clocks from '#strings/logical-clocks.ts';
+import * as clocks from '#strings/common-logical-clocks.ts';
 import * as strings from '#strings/sheet.ts';
 import { clockText, type StampDetail } from '../../../core/sim/trace/logical-clock.ts';
 import type { Diagram } from '../use-diagram.ts';

@@ -1,0 +1,3 @@
+/** The texts of the short practice questions. */
+
+export const lamportNote = 'Every event counts.';

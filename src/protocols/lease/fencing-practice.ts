@@ -1,8 +1,0 @@
-import type { QuestionKind } from '../../core/questions/practice.ts';
-import { grantQuestion, renewQuestion, tokenQuestion } from './practice-kinds.ts';
-
-export const kinds: readonly QuestionKind[] = [
-  grantQuestion('fencing'),
-  renewQuestion('fencing'),
-  tokenQuestion('fencing'),
-];
