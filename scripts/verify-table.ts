@@ -1,4 +1,4 @@
-/** Prints the rows of "Known results" in docs/verifying.md: `node scripts/run.mjs scripts/verify-table.ts`. */
+/** Prints the rows of the first table in docs/dev/known-results.md: `node scripts/run.mjs scripts/verify-table.ts`. */
 
 import { type Limits, Search } from '../src/analysis/verify/search.ts';
 import { parseText } from '../src/core/scenario/text/text.ts';

@@ -10,6 +10,8 @@ export interface ManualPlace {
 /** Sections that a release had elsewhere: the page, how their headings begin, and where they are now. */
 const MOVED: readonly (readonly [string, RegExp, Partial<ManualPlace>])[] = [
   ['compatibility', /^(corrected|traces|verdicts|results|goals|marks|typed)\b/, { page: 'corrected-results' }],
+  ['compatibility', /^tests/, { heading: 'releases' }],
+  ['raft-extensions', /^in-the-source/, { heading: '' }],
   ['exploring', /^(how-well-it|what-each-tactic)/, { heading: 'blind-search' }],
   ['scenes', /^the-timeline/, { page: 'timeline' }],
 ];

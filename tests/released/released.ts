@@ -1,4 +1,4 @@
-/** Files that released versions wrote (docs/compatibility.md). Add files; change none. */
+/** Files that released versions wrote (docs/dev/stored-formats.md). Add files; change none. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 

@@ -1,5 +1,5 @@
 /**
- * A gallery path keeps its run: `gallery.hashes` has the trace hash of every path (docs/compatibility.md).
+ * A gallery path keeps its run: `gallery.hashes` has the trace hash of every path (docs/dev/stored-formats.md).
  * `UPDATE_GOLDEN=1 npx vitest run tests/runs` adds new paths. It changes no line and removes none.
  */
 import { readFileSync, writeFileSync } from 'node:fs';

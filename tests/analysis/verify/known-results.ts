@@ -1,4 +1,4 @@
-/** Settings in which a rule that is left out shows, and in which the right algorithm holds (docs/verifying.md). */
+/** Settings in which a rule that is left out shows, and in which the right algorithm holds (docs/dev/known-results.md). */
 import type { Limits } from '../../../src/analysis/verify/search.ts';
 
 export interface KnownResult {

@@ -37,7 +37,7 @@ export function watchStorage(onChange: () => void): () => void {
 
 /**
  * A JSON value in storage. Its version is the end of its key, `lightcone.place.v1`, so an older page in another tab
- * never overwrites a format that it cannot read (docs/compatibility.md).
+ * never overwrites a format that it cannot read (docs/dev/stored-formats.md).
  */
 export interface StoredFormat {
   /** Releases before the first version used this key as it is. */
