@@ -245,7 +245,7 @@ describe.each(chosen)('%s', (_, start) => {
     await open('#/lesson/two-phase-commit/all-or-nothing/6');
     await hand.press('[aria-label^="Lesson"] label', /They abort/);
     await hand.press('[aria-label^="Lesson"] button', /^Answer$/);
-    expect(await hand.text('[aria-label^="Lesson"] [data-mark="right"]')).toContain('Right.');
+    expect(await hand.text('[aria-label^="Lesson"] [data-grade="right"]')).toContain('Right.');
   });
 
   it('presents: a process is pressed on the wall, and Escape closes one thing after the other', async () => {

@@ -1,6 +1,6 @@
-/** Homework that is out keeps its questions, and what was handed in keeps its marks (docs/dev/rules.md). */
+/** Homework that is out keeps its questions, and what was handed in keeps its grades (docs/dev/rules.md). */
 import { afterAll, describe, expect, it, vi } from 'vitest';
-import { markAgain } from '../../src/app/tools/class-answers/homework-sheet.ts';
+import { gradeAgain } from '../../src/app/tools/class-answers/homework-sheet.ts';
 import { atOnce } from '../../src/core/base/at-once.ts';
 import { BYTE_ORDER_MARK } from '../../src/core/base/csv.ts';
 import { cellText, classTables, readSheets, tablesToCsv } from '../../src/teach/answers/answer-sheet.ts';
@@ -18,8 +18,8 @@ afterAll(() => void vi.unstubAllGlobals());
 
 const [sheet] = (await readSheets(released('practice/handed-in.link'))).sheets;
 const cellsOf = async (one) => {
-  const marked = await markAgain(one);
-  return marked.steps.map(({ step }) => cellText(marked, step));
+  const graded = await gradeAgain(one);
+  return graded.steps.map(({ step }) => cellText(graded, step));
 };
 const CELLS = JSON.parse(released('practice/marks.json'));
 
@@ -31,18 +31,18 @@ it.each(Object.entries<string[]>(JSON.parse(released('practice/questions.json'))
   },
 );
 
-it('marks a handed-in sheet as it was marked', async () => {
+it('grades a handed-in sheet as it was graded', async () => {
   expect(CELLS).toEqual(['right', expect.stringMatching(/^wrong/), 'right', 'skipped']);
   expect(await cellsOf(sheet)).toEqual(CELLS);
 });
 
-it('computes the marks, whatever the sheet says of them', async () => {
+it('computes the grades, whatever the sheet says of them', async () => {
   expect(await cellsOf({ ...sheet, steps: sheet.steps.map((one) => ({ ...one, solved: !one.solved })) })).toEqual(
     CELLS,
   );
 });
 
-it('keeps the marks of answers to other questions, and says that they are not checked', async () => {
+it('keeps the grades of answers to other questions, and says that they are not checked', async () => {
   const unchecked = [
     'right (not checked)',
     expect.stringMatching(/^no: .* \(not checked\)$/),
@@ -56,11 +56,11 @@ it('keeps the marks of answers to other questions, and says that they are not ch
 it('reads stored progress and homework', async () => {
   vi.stubGlobal('localStorage', Object.assign(new FakeStorage(), JSON.parse(released('practice/local-storage.json'))));
   vi.stubGlobal('location', { search: '' });
-  const { marksOf } = await import('../../src/app/pages/practice/progress.ts');
+  const { gradesOf } = await import('../../src/app/pages/practice/progress.ts');
   const { storedRecords } = await import('../../src/app/pages/practice/homework-record.ts');
   const { homeworkSheet } = await import('../../src/app/tools/class-answers/homework-sheet.ts');
   const homework = { parts: [{ topic: 'raft', kinds: ['vote', 'log'] }], count: 4, seed: 123456 };
-  expect(marksOf('raft', 'vote')).toEqual([false]);
+  expect(gradesOf('raft', 'vote')).toEqual([false]);
   expect(storedRecords(homework).map((one) => homeworkSheet(homework, one))).toEqual([sheet]);
 });
 
@@ -79,26 +79,26 @@ describe.each([
     expect(atOnce(homeworkQuestions(topics, homework, student).all())).toMatchObject(pinned);
   });
 
-  it('gives the same table of marks', async () => {
+  it('gives the same table of grades', async () => {
     const { sheets } = await readSheets(file('handed-in.link'));
-    expect(BYTE_ORDER_MARK + tablesToCsv(classTables([await markAgain(sheets[0])]))).toBe(file('marks.csv'));
+    expect(BYTE_ORDER_MARK + tablesToCsv(classTables([await gradeAgain(sheets[0])]))).toBe(file('marks.csv'));
   });
 
   it('is handed in from storage as it was, and practice goes on', async () => {
     vi.stubGlobal('localStorage', Object.assign(new FakeStorage(), JSON.parse(file('local-storage.json'))));
     vi.stubGlobal('location', { search: '' });
-    const { marksOf } = await import('../../src/app/pages/practice/progress.ts');
+    const { gradesOf } = await import('../../src/app/pages/practice/progress.ts');
     const { storedRecords } = await import('../../src/app/pages/practice/homework-record.ts');
     const { homeworkSheet } = await import('../../src/app/tools/class-answers/homework-sheet.ts');
     const { sheets } = await readSheets(file('handed-in.link'));
     expect(storedRecords(homework).map((one) => homeworkSheet(homework, one))).toEqual(sheets);
-    expect(marksOf(topic, kind)).toEqual(practised);
+    expect(gradesOf(topic, kind)).toEqual(practised);
   });
 });
 
 it('links each answer of cef71f97 to the same question', async () => {
   const { sheets } = await readSheets(released('cef71f97/handed-in.link'));
   const { questions } = JSON.parse(released('cef71f97/homework-questions.json'));
-  const { steps } = await markAgain(sheets[0]);
+  const { steps } = await gradeAgain(sheets[0]);
   expect(steps.map(({ checked }) => checked?.address)).toEqual(questions.map(({ address }) => address));
 });

@@ -9,7 +9,7 @@ const JOBS: Readonly<Record<WorkerName, () => Promise<unknown>>> = {
   format: () => import('../tools/code/format-worker.ts'),
   history: () => import('../pages/check-history/history-worker.ts'),
   import: () => import('../pages/log/import-worker.ts'),
-  mark: () => import('../tools/exercises/mark-worker.ts'),
+  grade: () => import('../tools/exercises/grade-worker.ts'),
   question: () => import('../player/background/question-worker.ts'),
   solve: () => import('../tools/by-hand/solve-worker.ts'),
   tape: () => import('../pages/programs/tape-worker.ts'),

@@ -1,9 +1,9 @@
-/** Marks homework for `lightcone grade`, into the table of the grading page. */
+/** Grades homework for `lightcone grade`, into the table of the grading page. */
 
 import { atOnce } from '../../core/base/at-once.ts';
 import { count } from '../../core/base/words.ts';
 import { classTables, readSheets, tablesToCsv } from '../../teach/answers/answer-sheet.ts';
-import { markSheet } from '../../teach/answers/mark-sheet.ts';
+import { gradeSheet } from '../../teach/answers/grade-sheet.ts';
 import type { AnswerSheet } from '../../teach/answers/sheet-schema.ts';
 import { MAX_LIST_BYTES } from '../../teach/grade/class-list.ts';
 import { type Homework, homeworkAddress, readPlace, topicsOf } from '../../teach/practice/addresses.ts';
@@ -25,7 +25,7 @@ export async function homeworkIn(text: string): Promise<Homework | undefined> {
 }
 
 export async function gradeHomework(homework: Homework, files: readonly string[]): Promise<string> {
-  const marked: AnswerSheet[] = [];
+  const graded: AnswerSheet[] = [];
   for (const file of files) {
     const tell = (message: string) => warn({ path: '', message }, nameOf(file));
     const text = await readFile(file, MAX_LIST_BYTES);
@@ -35,7 +35,7 @@ export async function gradeHomework(homework: Homework, files: readonly string[]
     else if (sheets.length === 0) tell(text.ok ? 'there is no link to an answer' : text.error);
     if (own.length < sheets.length) tell(`left out ${count(sheets.length - own.length, 'answer')} to something else`);
     for (const sheet of own)
-      marked.push(await markSheet(sheet, atOnce, () => showProgress(`Grading answer ${marked.length + 1}`)));
+      graded.push(await gradeSheet(sheet, atOnce, () => showProgress(`Grading answer ${graded.length + 1}`)));
   }
-  return tablesToCsv(classTables(marked));
+  return tablesToCsv(classTables(graded));
 }

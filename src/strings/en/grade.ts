@@ -1,4 +1,4 @@
-/** Marks for answers to exercises and lessons. */
+/** Grades for answers to exercises and lessons. */
 import { list } from '../language.ts';
 
 export const answersToLessons = 'Answers to lessons';
@@ -35,8 +35,8 @@ export const addTheLinks = 'Add the links';
 export const openFiles = 'Open files…';
 export const openAFolder = 'Open a folder…';
 export const removeAll = 'Remove all';
-export const marks = 'Marks';
-export const n3TheMarks = '3. The marks';
+export const grades = 'Marks';
+export const n3TheGrades = '3. The marks';
 export const chooseTheExerciseThatThese = 'Choose the exercise that these answers belong to.';
 export const claimsHold = 'Claims hold';
 export const details = 'Details';
@@ -44,7 +44,7 @@ export const failingRun = 'Failing run';
 export const step = (step: number) => `Step ${step}`;
 export const question = (number: number) => `Question ${number}`;
 export const of = (value: number, steps: number) => `${value} of ${steps}`;
-export const markingAnswerOf = (rows: number, handedIn: number) => `Marking answer ${rows} of ${handedIn}…`;
+export const gradingAnswerOf = (rows: number, handedIn: number) => `Marking answer ${rows} of ${handedIn}…`;
 export const ofSolved = (solved: number, rows: number) => `${solved} of ${rows} solved`;
 export const ofSolvedAndUndecided = (solved: number, rows: number, undecided: number) =>
   `${solved} of ${rows} solved, ${undecided} not decided`;

@@ -71,7 +71,7 @@ export function classTables(sheets: readonly AnswerSheet[]): readonly ClassTable
   });
 }
 
-/** `yes`, `no` with what was answered instead, or why there is no mark. */
+/** `yes`, `no` with what was answered instead, or why there is no grade. */
 export function cellText({ steps }: AnswerSheet, step: number): string {
   const own = steps.find((one) => one.step === step);
   if (own === undefined) return '';
@@ -83,13 +83,13 @@ export function cellText({ steps }: AnswerSheet, step: number): string {
 
 function homeworkCell(step: SheetStep): string {
   const { solved, partial, given, checked } = step;
-  if (solved) return checked ? strings.markedRight : strings.notChecked(strings.markedRight);
+  if (solved) return checked ? strings.gradedRight : strings.notChecked(strings.gradedRight);
   const parts = checked && (checked.wrong ?? [{ given, key: checked.key }]);
   // The codes of a run's steps mean nothing without its question.
   const wrong = parts
-    ? strings.markedWrong(parts.map((part) => strings.withKey(part.given, part.key)).join('; '))
+    ? strings.gradedWrong(parts.map((part) => strings.withKey(part.given, part.key)).join('; '))
     : strings.notChecked(strings.no(given.replace(/^unsafe .*/, 'unsafe')));
-  return partial === undefined ? wrong : strings.markedPartly(pointsOf([step]), wrong);
+  return partial === undefined ? wrong : strings.gradedPartly(pointsOf([step]), wrong);
 }
 
 /** One table for all lessons, so that it can be sorted and filtered. Each step id gets a column. */

@@ -22,6 +22,7 @@ const stepSchema = v.object({
   /** The answer as text. Empty for a task or an unanswered question. */
   given: v.pipe(v.string(), v.maxLength(MAX_ANSWER_LENGTH)),
   /** Why the question is neither right nor wrong: it has no answer, or was answered after `reveal`. */
+  /** Why the step has no grade. Stored sheets have the field under this name. */
   unmarked: v.optional(v.picklist(['skipped', 'revealed'])),
   /** In homework: the id of the question that was answered. */
   question: v.optional(shortText),
@@ -30,7 +31,7 @@ const stepSchema = v.object({
 export const sheetSchema = v.object({
   lesson: shortText,
   learner: shortText,
-  /** The address of practice homework. Its marks are computed again when it is collected. */
+  /** The address of practice homework. Its grades are computed again when it is collected. */
   homework: v.optional(address),
   /** The steps that have a question or a task. */
   steps: v.pipe(v.array(stepSchema), v.maxLength(MAX_STEPS)),
@@ -38,7 +39,7 @@ export const sheetSchema = v.object({
 
 const checkedStepSchema = v.object({
   ...stepSchema.entries,
-  /** The right answer, and the address of the question. Homework has it once it is marked again. */
+  /** The right answer, and the address of the question. Homework has it once it is graded again. */
   checked: v.optional(
     v.object({
       key: v.string(),
@@ -58,7 +59,7 @@ export const checkedSheetSchema = v.object({
 export type AnswerSheet = Readonly<v.InferOutput<typeof checkedSheetSchema>>;
 export type SheetStep = AnswerSheet['steps'][number];
 
-/** Equal for copies of one sheet, also if one of them has been marked again. */
+/** Equal for copies of one sheet, also if one of them has been graded again. */
 export function sheetKey({ homework, lesson, learner, steps }: AnswerSheet): string {
   const answers = steps.map(({ step, given, unmarked, question, solved }) => [
     step,

@@ -191,13 +191,13 @@ function cellsOfLink(cells: readonly Cell[], first: number, { delimiter, width }
 function splitAtLink(cell: string): { readonly before: string; readonly link: string; readonly after: string } {
   const target = cell.search(/\]\((?:https?:\/\/|#)/);
   const from = target < 0 ? 0 : target + ']('.length;
-  const mark = from + Math.max(cell.slice(from).search(LINK_START), 0);
+  const found = from + Math.max(cell.slice(from).search(LINK_START), 0);
   const start = Math.max(
-    cell.lastIndexOf('https://', mark),
-    cell.lastIndexOf('http://', mark),
-    cell.lastIndexOf('file://', mark),
+    cell.lastIndexOf('https://', found),
+    cell.lastIndexOf('http://', found),
+    cell.lastIndexOf('file://', found),
   );
-  const begin = start < from || /\s/.test(cell.slice(start, mark)) ? mark : start;
+  const begin = start < from || /\s/.test(cell.slice(start, found)) ? found : start;
   const before = cell.slice(0, target < 0 ? begin : target).replace(/=HYPERLINK\("$/i, '');
   const closer = CLOSERS.get(cell.charAt(begin - 1));
   // A line break in a quoted cell is only wrapping, so it does not end the link.

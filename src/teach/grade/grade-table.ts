@@ -2,28 +2,28 @@
 import { csvOf } from '../../core/base/csv.ts';
 import { asSentence, count, listOf } from '../../core/base/words.ts';
 import type { Part } from './exercise.ts';
-import type { Mark } from './mark-answer.ts';
-import { isUndecided, type Orders } from './mark-orders.ts';
+import type { Grade } from './grade-answer.ts';
+import { isUndecided, type Orders } from './grade-orders.ts';
 
 export interface Graded {
   readonly name: string;
   /** An error message if the answer could not be run. */
-  readonly mark: Mark | string;
+  readonly grade: Grade | string;
   /** The changes that the task does not allow. */
   readonly ignored: readonly Part[];
 }
 
 /** The violated claim or missing situation, with a message. A correct answer has what was searched, or its count of moves. */
-function failureOf({ mark }: Graded): { readonly claim: string; readonly message: string } {
-  if (typeof mark === 'string') return { claim: '', message: mark };
-  if (mark.moves !== undefined) return { claim: '', message: `Moves: ${mark.moves}` };
-  const [failure] = mark.failures;
-  const orders = mark.orders === undefined ? '' : sayOrders(mark.orders);
+function failureOf({ grade }: Graded): { readonly claim: string; readonly message: string } {
+  if (typeof grade === 'string') return { claim: '', message: grade };
+  if (grade.moves !== undefined) return { claim: '', message: `Moves: ${grade.moves}` };
+  const [failure] = grade.failures;
+  const orders = grade.orders === undefined ? '' : sayOrders(grade.orders);
   if (failure !== undefined) {
     const message = orders === '' ? failure.message : `${asSentence(failure.message)} ${orders}`;
     return { claim: failure.claim.replace(/\.$/, ''), message };
   }
-  return { claim: mark.missing.join(', '), message: mark.missing.length === 0 ? orders : 'This never happens.' };
+  return { claim: grade.missing.join(', '), message: grade.missing.length === 0 ? orders : 'This never happens.' };
 }
 
 function sayOrders(orders: Orders): string {
@@ -40,9 +40,9 @@ function sayOrders(orders: Orders): string {
 }
 
 /** undefined if the search leaves it open. */
-export function isSolved({ mark }: Graded): boolean | undefined {
-  if (typeof mark === 'string') return false;
-  return isUndecided(mark.orders) ? undefined : mark.solved;
+export function isSolved({ grade }: Graded): boolean | undefined {
+  if (typeof grade === 'string') return false;
+  return isUndecided(grade.orders) ? undefined : grade.solved;
 }
 
 /** Why an answer fails, as one string. */
@@ -70,7 +70,7 @@ export function changesOf({ ignored }: Graded): string {
 /** Course scripts rely on the column names in the first line. */
 export function toCsv(rows: readonly Graded[]): string {
   const lines = rows.map((row) => {
-    const { held, runs } = typeof row.mark === 'string' ? { held: '', runs: '' } : row.mark;
+    const { held, runs } = typeof row.grade === 'string' ? { held: '', runs: '' } : row.grade;
     const { claim, message } = failureOf(row);
     return [row.name, String(isSolved(row) ?? ''), runs, held, claim, message, changesOf(row)];
   });

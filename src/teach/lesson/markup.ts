@@ -1,4 +1,4 @@
-/** The text of a step as paragraphs and lists. Everything that is no mark is text: there is no markup to inject. */
+/** The text of a step as paragraphs and lists. All but its own markup is plain text, so no HTML can be injected. */
 
 export type Inline =
   | { readonly kind: 'text' | 'emphasis' | 'code'; readonly text: string; readonly href?: undefined }
@@ -9,7 +9,7 @@ export type Block =
   | { readonly kind: 'list'; readonly items: readonly (readonly Inline[])[] };
 
 /** `*emphasis*` (or `**emphasis**`, as Markdown has it), `` `code` ``, `[a link](https://…)` or `[a run](#/raft/start-up)`. */
-const MARK =
+const INLINE_MARKUP =
   /\*\*([^*\n]+)\*\*|\*([^*\s](?:[^*\n]*[^*\s])?)\*|`([^`\n]+)`|\[([^[\]\n]+)\]\(((?:https?:\/\/|#)[^\s()]+)\)/g;
 
 export function blocksOf(text: string): readonly Block[] {
@@ -38,7 +38,7 @@ function blocksIn(part: string): readonly Block[] {
 export function inlineOf(text: string): readonly Inline[] {
   const parts: Inline[] = [];
   let end = 0;
-  for (const found of text.matchAll(MARK)) {
+  for (const found of text.matchAll(INLINE_MARKUP)) {
     const [whole, strong, emphasis = strong, code, link, href] = found;
     if (found.index > end) parts.push({ kind: 'text', text: text.slice(end, found.index) });
     if (emphasis !== undefined) parts.push({ kind: 'emphasis', text: emphasis });

@@ -10,7 +10,7 @@ import {
   type RunSource,
   type Task,
 } from './lesson.ts';
-import { escapedLine, type Key, STEP_MARK } from './read-lines.ts';
+import { escapedLine, type Key, STEP_SEPARATOR } from './read-lines.ts';
 import { stepIds } from './step-ids.ts';
 
 export function printLesson({ title, source, level, steps, recap }: Lesson): string {
@@ -22,7 +22,7 @@ export function printLesson({ title, source, level, steps, recap }: Lesson): str
     ...(steps.some(({ stepId }) => stepId !== undefined) ? [`step ids: ${stepIds({ steps }).join(', ')}`] : []),
   ];
   const end = recap?.trim() ? `\n\nrecap:\n${indented(recap.trim())}` : '';
-  return `${[head.join('\n'), ...steps.map(printStep)].join(`\n\n${STEP_MARK}\n`)}${end}\n`;
+  return `${[head.join('\n'), ...steps.map(printStep)].join(`\n\n${STEP_SEPARATOR}\n`)}${end}\n`;
 }
 
 function printStep({ id, text, run, look, question, task }: LessonStep): string {

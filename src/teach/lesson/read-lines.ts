@@ -4,7 +4,7 @@ import { linesOf } from '../../core/base/lines.ts';
 import { isRule } from '../../core/scenario/repair/unwrap.ts';
 
 /** Between two steps. */
-export const STEP_MARK = '---';
+export const STEP_SEPARATOR = '---';
 
 /** In a file of version 1, a line that begins so is text. */
 export const KEYS_OF_VERSION_2 = ['id', 'show', 'ask at', 'recap'] as const;
@@ -51,8 +51,10 @@ export const LOOSE_FIELD = new RegExp(
 );
 
 export function partsOf(lines: readonly string[]): readonly Part[] {
-  const marks = lines.flatMap((line, index) => (line.trimEnd() === STEP_MARK ? [index] : []));
-  return [-1, ...marks].map((mark, index) => readPart(lines.slice(mark + 1, marks[index]), mark + 2));
+  const separators = lines.flatMap((line, index) => (line.trimEnd() === STEP_SEPARATOR ? [index] : []));
+  return [-1, ...separators].map((separator, index) =>
+    readPart(lines.slice(separator + 1, separators[index]), separator + 2),
+  );
 }
 
 /** A field takes the indented and blank lines below it. A question or a recap also takes the items of a list. */

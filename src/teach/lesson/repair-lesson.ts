@@ -4,7 +4,7 @@ import { closest, quote } from '../../core/base/sentences.ts';
 import { repairQuery } from '../../core/scenario/query/query-words.ts';
 import { readCondition } from '../../core/scenario/query/read-query.ts';
 import { isRule, unwrap } from '../../core/scenario/repair/unwrap.ts';
-import { FIELD, KEYS, type Key, type Part, STEP_MARK } from './read-lines.ts';
+import { FIELD, KEYS, type Key, type Part, STEP_SEPARATOR } from './read-lines.ts';
 import { hasLookValue, type LooseField, looseField, repairFieldValue } from './repair-field.ts';
 
 const CHOICE = /^\s*(?:[-*+•◦▪·–—]|\(?(?:\d{1,2}|[A-Za-z])[.)])\s+(.*)$/s;
@@ -29,14 +29,14 @@ export function repairLesson(written: readonly string[]): readonly string[] {
     (line.startsWith(indent) ? line.slice(indent.length) : line).replace(/^\p{Cf}+/u, ''),
   );
   // An indented rule parts a step's scenario from its code.
-  const marked = flush.map((line) => (/^[^\s\\]/.test(line) && isRule(line) ? STEP_MARK : line));
-  return withProcessNames(stepsOf(marked).flatMap((step) => repairStep(step, true)));
+  const separated = flush.map((line) => (/^[^\s\\]/.test(line) && isRule(line) ? STEP_SEPARATOR : line));
+  return withProcessNames(stepsOf(separated).flatMap((step) => repairStep(step, true)));
 }
 
-/** The lines of the head, then those of each step with its mark. */
+/** The lines of the head, then those of each step with its separator. */
 function stepsOf(lines: readonly string[]): readonly (readonly string[])[] {
-  const marks = lines.flatMap((line, index) => (line.trimEnd() === STEP_MARK ? [index] : []));
-  return [0, ...marks].map((mark, index) => lines.slice(mark, marks[index]));
+  const separators = lines.flatMap((line, index) => (line.trimEnd() === STEP_SEPARATOR ? [index] : []));
+  return [0, ...separators].map((separator, index) => lines.slice(separator, separators[index]));
 }
 
 function repairStep(lines: readonly string[], eager: boolean): readonly string[] {
@@ -46,7 +46,7 @@ function repairStep(lines: readonly string[], eager: boolean): readonly string[]
   const last = { question: lastOf('question'), task: lastOf('task') };
   const isAsked = lastOf('press') > last.question || lines.slice(last.question).some((line) => RIGHT.test(line));
   const isSet = lastOf('solved when') >= 0;
-  const isHead = lines[0]?.trimEnd() !== STEP_MARK;
+  const isHead = lines[0]?.trimEnd() !== STEP_SEPARATOR;
   /** The latest field, as long as only its own lines have followed. */
   let open: Key | undefined;
   /** Neither text nor a gap has come yet. */
@@ -111,11 +111,11 @@ export function warningsInLesson(lines: readonly string[], parts: readonly Part[
 }
 
 function sayAsText(line: string, above: string): string | undefined {
-  if (/^[^\s\\]/.test(line) && isRule(line) && line.trimEnd() !== STEP_MARK)
-    return `${quote(line)} is read as text: a step begins with a line ${STEP_MARK}`;
+  if (/^[^\s\\]/.test(line) && isRule(line) && line.trimEnd() !== STEP_SEPARATOR)
+    return `${quote(line)} is read as text: a step begins with a line ${STEP_SEPARATOR}`;
   const field = looseField(line);
   const name = /^([A-Za-z ]{2,16}):/.exec(line)?.[1];
-  const isAmongFields = FIELD.test(above) || above === STEP_MARK;
+  const isAmongFields = FIELD.test(above) || above === STEP_SEPARATOR;
   const meant = field && hasLookValue(field) ? field.key : name && isAmongFields ? closest(name, KEYS) : undefined;
   return meant && `${quote(line)} is read as text: the field is written "${meant}:"`;
 }

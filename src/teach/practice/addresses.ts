@@ -26,7 +26,7 @@ export interface Homework {
 
 export type PracticePlace =
   /** `teachers` lists the topics too, and leads to their homework. */
-  | { readonly page: 'topics' | 'teachers' | 'marks' }
+  | { readonly page: 'topics' | 'teachers' | 'grades' }
   | { readonly page: 'teach'; readonly topics: readonly string[]; readonly homework: Homework | undefined }
   | ({ readonly page: 'homework' } & Homework)
   /** `only`: the one kind that is practised. `isShort`: the address asks for the short kinds, mixed. */
@@ -88,7 +88,7 @@ export function readPlace(address: string): Result<PracticePlace, AddressProblem
   const [first, ...rest] = address.split('/').slice(2).filter(Boolean);
   if (first === undefined) return ok({ page: 'topics' });
   const read = readHomework(rest);
-  if (first === 'marks') return ok({ page: 'marks' });
+  if (first === 'marks') return ok({ page: 'grades' });
   if (first === 'v3' || (first === 'teach' && read.ok && read.value.parts.length === 1 && rest.length > 4))
     return read.ok ? withDiagram(read.value, rest[4] ?? '', first === 'teach') : read;
   if (first === 'teach') {

@@ -13,7 +13,7 @@ import { ORDERS, ordersOf } from '../../story/orders/sheet-orders.ts';
 import { ORDER_NAMES, tellOrder } from '../../story/orders/tell-orders.ts';
 import { shareRight, splitCells, tableToFill } from './exam/cells.ts';
 import { byLetter, letteredEvents } from './lettered-events.ts';
-import type { LetteredEvent, Marking, Question } from './question.ts';
+import type { Grader, LetteredEvent, Question } from './question.ts';
 
 export const MAX_LETTERS = 26;
 
@@ -39,7 +39,7 @@ export function diagramQuestions(run: Simulation, seed: number): readonly Questi
       rows: rows.filter((row) => row.lane === lane).map(({ name, key }) => ({ name, cells: [key] })),
     }));
     const { form, answer } = tableToFill(tables);
-    const exam: Marking = {
+    const exam: Grader = {
       form: 'paper',
       score: (given) => shareRight(answer, given),
       review: (given) =>

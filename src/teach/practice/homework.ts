@@ -1,4 +1,4 @@
-/** Homework: each student's own questions, and their marks. */
+/** Homework: each student's own questions, and their grades. */
 
 import type { Homework } from './addresses.ts';
 import { topicsOf } from './addresses.ts';
@@ -14,13 +14,13 @@ import { type PracticeTopic, withKinds } from './topics.ts';
 const NAMED_TOPICS = 4;
 
 /** A first answer. */
-export interface Marked extends Credit {
+export interface GradedAnswer extends Credit {
   /** The id of its question. */
   readonly question: string;
   readonly given: string;
 }
 
-export function markAnswer(question: Posed, given: string): Marked {
+export function gradeAnswer(question: Posed, given: string): GradedAnswer {
   return { question: question.id, given, ...creditFor(scoreOf(question, given)) };
 }
 

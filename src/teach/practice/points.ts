@@ -1,4 +1,4 @@
-/** Marks with partial credit. A question is worth one point. */
+/** Grades with partial credit. A question is worth one point. */
 
 export interface Credit {
   readonly solved: boolean;
@@ -12,6 +12,6 @@ export function creditFor(score: number): Credit {
 }
 
 /** The sum, to two decimals. */
-export function pointsOf(marks: readonly Credit[]): number {
-  return Number(marks.reduce((sum, { solved, partial = 0 }) => sum + (solved ? 1 : partial), 0).toFixed(2));
+export function pointsOf(grades: readonly Credit[]): number {
+  return Number(grades.reduce((sum, { solved, partial = 0 }) => sum + (solved ? 1 : partial), 0).toFixed(2));
 }

@@ -38,10 +38,10 @@ export interface Posed {
   /** The usual mistakes that give another answer here. */
   readonly mistakes: readonly Mistake[];
   /** Of a question in one of an exam's forms. */
-  readonly exam?: Marking;
+  readonly exam?: Grader;
 }
 
-export interface Marking {
+export interface Grader {
   readonly form: ExamKind['form'];
   /** From 0 to 1. */
   score(given: string): number;

@@ -1,24 +1,24 @@
-/** Nothing in an answer changes the mark, and the table says what was marked. */
+/** Nothing in an answer changes the grade, and the table says what was graded. */
 import { describe, expect, it } from 'vitest';
 import { answersIn } from '../../../src/teach/grade/class-list.ts';
 import { readAnswer } from '../../../src/teach/grade/exercise.ts';
 import { changesOf, toCsv } from '../../../src/teach/grade/grade-table.ts';
+import { exerciseIn, gradeOf } from './grading.ts';
 import { given, rightAnswer, withCode } from './ladder-answers.ts';
-import { exerciseIn, markOf } from './marking.ts';
 
 const exercise = (name) => exerciseIn(given(name), 2);
-const mark = async (name, text) => markOf(await exercise(name), text);
+const grade = async (name, text) => gradeOf(await exercise(name), text);
 
-it('marks faults that bring about what an exercise asks for', async () => {
+it('grades faults that bring about what an exercise asks for', async () => {
   const start = given('two-leaders');
-  expect((await mark('two-leaders', start)).missing).toEqual(['Two servers lead at the same time']);
-  expect((await mark('two-leaders', start.replace('\n---', '\n@1s..2.5s isolate S1\n---'))).solved).toBe(true);
+  expect((await grade('two-leaders', start)).missing).toEqual(['Two servers lead at the same time']);
+  expect((await grade('two-leaders', start.replace('\n---', '\n@1s..2.5s isolate S1\n---'))).solved).toBe(true);
 });
 
 describe('an answer', () => {
   it('cannot bring claims, a calmer network or a task of its own', async () => {
     const calm = given('broadcast').replace('loss=20%', 'loss=0%');
-    const { solved, failures } = await mark(
+    const { solved, failures } = await grade(
       'broadcast',
       calm.replace(/ {2}always: \{[\s\S]*\n {2}consistency/, '  consistency'),
     );
@@ -28,12 +28,12 @@ describe('an answer', () => {
 
   it('that has everything before anybody gave it is seen through', async () => {
     const early = rightAnswer('broadcast').replace('news: []', "news: ['1', '2', '3']");
-    expect((await mark('broadcast', early)).failures[0]?.claim).toBe('No server has news that nobody gave');
+    expect((await grade('broadcast', early)).failures[0]?.claim).toBe('No server has news that nobody gave');
   });
 
   it('is shown its failure with no fault that the failure does not need', async () => {
     // It elects nobody, whatever happens: the faults that each run gets by chance are not to blame.
-    const { failures } = await mark('election', given('election'));
+    const { failures } = await grade('election', given('election'));
     expect(failures[0]?.scenario.faults).toEqual((await exercise('election')).scenario.faults);
   });
 
@@ -45,7 +45,7 @@ describe('an answer', () => {
   });
 });
 
-describe('a table of marks', () => {
+describe('a table of grades', () => {
   it('takes a list of links as one answer each', () => {
     expect(answersIn('class.txt', 'Ann Lee, https://x.y/#v1/a\n#v1/b')).toEqual([
       { name: 'Ann Lee', text: 'https://x.y/#v1/a' },
@@ -55,7 +55,7 @@ describe('a table of marks', () => {
   });
 
   it('holds no formula that a spreadsheet would run', () => {
-    expect(toCsv([{ name: '=1+1', mark: 'no, "never"', ignored: [] }])).toBe(
+    expect(toCsv([{ name: '=1+1', grade: 'no, "never"', ignored: [] }])).toBe(
       `name,solved,runs,held,claim,message,changed\r\n'=1+1,false,,,,"no, ""never""",\r\n`,
     );
   });
@@ -87,6 +87,6 @@ describe('a table of marks', () => {
     ['all of the code', () => rightAnswer('broadcast'), ''],
   ])('says what an answer changed in vain: %s', async (_, change, said) => {
     const answer = await readAnswer(await exercise('broadcast'), change(given('broadcast')));
-    expect(answer.ok && changesOf({ name: '', mark: '', ignored: answer.value.ignored })).toBe(said);
+    expect(answer.ok && changesOf({ name: '', grade: '', ignored: answer.value.ignored })).toBe(said);
   });
 });

@@ -1,8 +1,8 @@
-/** `task.verify`: what a search means for the mark, and what the row says. */
+/** `task.verify`: what a search means for the grade, and what the row says. */
 import { describe, expect, it } from 'vitest';
 import { readExercise } from '../../../src/teach/grade/exercise.ts';
 import { toCsv } from '../../../src/teach/grade/grade-table.ts';
-import { exerciseIn, markOf } from './marking.ts';
+import { exerciseIn, gradeOf } from './grading.ts';
 
 const HEAD = 'custom processes=2 duration=1s\ntitle "Two words"\nnetwork delay=10ms\n---\n';
 
@@ -24,8 +24,8 @@ const WRONG = answer('state.words.push(word)');
 const RIGHT = answer("if (word === 'first') state.words.push(word)");
 
 async function row(verify, text) {
-  const mark = await markOf(await exerciseIn(exercise(verify)), text);
-  return toCsv([{ name: 'Ann', mark, ignored: [] }]).split('\r\n')[1];
+  const grade = await gradeOf(await exerciseIn(exercise(verify)), text);
+  return toCsv([{ name: 'Ann', grade, ignored: [] }]).split('\r\n')[1];
 }
 
 describe('the row', () => {
@@ -69,7 +69,7 @@ describe('the search', () => {
   });
 
   it('gives its violation as moves by hand', async () => {
-    const [failure] = (await markOf(await exerciseIn(exercise('{ timeouts: 1 }')), WRONG)).failures;
+    const [failure] = (await gradeOf(await exerciseIn(exercise('{ timeouts: 1 }')), WRONG)).failures;
     expect(failure.scenario.faults.map(({ kind }) => kind)).toEqual(['hold', 'trigger', 'deliver']);
     expect(failure).toMatchObject({ at: 2_000, scenario: { title: 'Two words' } });
   });
@@ -82,7 +82,7 @@ describe('the search', () => {
   it('leaves out the claims of a protocol of the lab', async () => {
     const text = (claim) => `raft processes=3 clients=0 duration=100ms\nbreak forget-vote\n---
       export default { always: { Mine: ${claim} }, task: { text: 'Wait.', verify: { timeouts: 2, crashes: 1, depth: 5 } } }`;
-    const ordersOf = async (claim) => (await markOf(await exerciseIn(text(claim)), text(claim))).orders;
+    const ordersOf = async (claim) => (await gradeOf(await exerciseIn(text(claim)), text(claim))).orders;
     expect(await ordersOf('() => true')).toMatchObject({ kind: 'hold', depth: 5 });
     expect(await ordersOf('(nodes) => nodes.S1.term < 2')).toMatchObject({ kind: 'broken', claim: 'Mine', moves: 2 });
   });

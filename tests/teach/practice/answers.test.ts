@@ -177,9 +177,9 @@ it('masters a kind by four right answers in a row, and loses it by a wrong one',
 });
 
 it('brings a missed kind back far more often than a mastered one, and never the last one at once', () => {
-  const marks = { missed: [false], mastered: [true, true, true, true], last: [false] };
+  const grades = { missed: [false], mastered: [true, true, true, true], last: [false] };
   const next = Array.from({ length: 300 }, (_, seed) =>
-    nextKind(Object.keys(marks), (kind) => marks[kind], 'last', seed),
+    nextKind(Object.keys(grades), (kind) => grades[kind], 'last', seed),
   );
   expect(new Set(next)).toEqual(new Set(['missed', 'mastered']));
   expect(next.filter((kind) => kind === 'missed').length).toBeGreaterThan(250);

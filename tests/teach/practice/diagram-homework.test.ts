@@ -23,7 +23,7 @@ async function setAsHomework(...lines: string[]) {
   };
 }
 
-it('asks for stamps and decided orders, and marks the answers again', async () => {
+it('asks for stamps and decided orders, and grades the answers again', async () => {
   const { homework, questions } = await setAsHomework();
   expect(questions.map(({ answer }) => answer)).toEqual(['1; 2; 4; 2; 3; 4; 4; 5', 'no; no']);
   const answers = [questions[0].answer, 'yes; no'].map((given, place) => ({

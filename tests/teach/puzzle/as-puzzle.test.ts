@@ -4,7 +4,7 @@ import { openText } from '../../../src/node/api/open-scenario.ts';
 import { readExercise } from '../../../src/teach/grade/exercise.ts';
 import { asPuzzle } from '../../../src/teach/puzzle/as-puzzle.ts';
 import { solve } from '../../../src/teach/puzzle/solve.ts';
-import { markOf, playerOf, puzzleFrom, valueIn } from './player.ts';
+import { gradeOf, playerOf, puzzleFrom, valueIn } from './player.ts';
 
 const BUDGET = { timeouts: 1, crashes: 0, losses: 0, duplicates: 0 };
 const RAFT = 'raft processes=3 clients=1\n@0s C1 write x=a\n@5ms crash S2\ngoal "S1.log = [1]"';
@@ -21,9 +21,9 @@ it.each([
   const { moves } = solve(puzzle, []);
   expect(moves).toHaveLength(length);
   const { scenario } = moves.reduce((player, move) => player.play(move), playerOf(puzzle));
-  expect(await markOf(link, encodeLink(scenario, protocol))).toMatchObject({ solved: true, ignored: [] });
+  expect(await gradeOf(link, encodeLink(scenario, protocol))).toMatchObject({ solved: true, ignored: [] });
   const easier = encodeLink({ ...start, goal: 'S1.role != down' }, protocol);
-  expect(await markOf(link, easier)).toMatchObject({ solved: false, ignored: ['goal'] });
+  expect(await gradeOf(link, easier)).toMatchObject({ solved: false, ignored: ['goal'] });
 });
 
 it('refuses a puzzle with neither a claim nor a goal', async () => {

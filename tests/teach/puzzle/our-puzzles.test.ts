@@ -5,7 +5,7 @@ import { encodeLink } from '../../../src/core/scenario/link/link.ts';
 import { drawWithin } from '../../../src/core/sim/randomness.ts';
 import { keyOf, withRules } from '../../../src/teach/puzzle/moves.ts';
 import { solve } from '../../../src/teach/puzzle/solve.ts';
-import { markOf, playerOf, puzzleFrom } from './player.ts';
+import { gradeOf, playerOf, puzzleFrom } from './player.ts';
 
 const solutions = new Map<string, ReturnType<typeof solve>>();
 
@@ -23,9 +23,9 @@ describe.each(PUZZLES)('the puzzle $id', ({ text, shortest }) => {
     const before = moves.slice(0, -1).reduce((player, move) => player.play(move), playerOf(puzzle));
     const end = before.play(moves.at(-1) as never);
     expect([before.isBroken, end.isBroken]).toEqual([false, true]);
-    const markAt = ({ scenario }: typeof end) => markOf(text, encodeLink(scenario, puzzle.protocol));
-    expect(await markAt(end)).toMatchObject({ solved: true, moves: moves.length, ignored: [] });
-    expect(await markAt(before)).toMatchObject({ solved: false });
+    const gradeAt = ({ scenario }: typeof end) => gradeOf(text, encodeLink(scenario, puzzle.protocol));
+    expect(await gradeAt(end)).toMatchObject({ solved: true, moves: moves.length, ignored: [] });
+    expect(await gradeAt(before)).toMatchObject({ solved: false });
   });
 
   if (text.includes('\nbreak '))

@@ -5,8 +5,8 @@ import { type Move, offersIn, withMove } from '../../../src/core/hand/offers.ts'
 import { normalScenario } from '../../../src/core/scenario/normal.ts';
 import { advance, begin, worldAt } from '../../../src/core/sim/engine/simulation.ts';
 import { readAnswer, readExercise } from '../../../src/teach/grade/exercise.ts';
-import { markAnswer } from '../../../src/teach/grade/mark-answer.ts';
-import { puzzleIn } from '../../../src/teach/grade/mark-puzzle.ts';
+import { gradeAnswer } from '../../../src/teach/grade/grade-answer.ts';
+import { puzzleIn } from '../../../src/teach/grade/grade-puzzle.ts';
 import { keyOf, movesOf, playedIn } from '../../../src/teach/puzzle/moves.ts';
 import { offersWithin, positionAfter } from '../../../src/teach/puzzle/position.ts';
 import type { Puzzle } from '../../../src/teach/puzzle/puzzle.ts';
@@ -20,11 +20,11 @@ export async function puzzleFrom(text: string): Promise<Puzzle> {
   return valueIn(puzzleIn(valueIn(await readExercise(text))));
 }
 
-export async function markOf(text: string, answer: string) {
+export async function gradeOf(text: string, answer: string) {
   const exercise = valueIn(await readExercise(text));
   const read = valueIn(await readAnswer(exercise, answer));
-  const marking = markAnswer(exercise, read);
-  for (let step = marking.next(); ; step = marking.next())
+  const grading = gradeAnswer(exercise, read);
+  for (let step = grading.next(); ; step = grading.next())
     if (step.done) return { ...step.value, ignored: read.ignored };
 }
 

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { readExercise } from '../../../src/teach/grade/exercise.ts';
 import { keyOf } from '../../../src/teach/puzzle/moves.ts';
 import { solve } from '../../../src/teach/puzzle/solve.ts';
-import { markOf, playerOf, puzzleFrom } from './player.ts';
+import { gradeOf, playerOf, puzzleFrom } from './player.ts';
 
 const task = (puzzle: string) => `task: { text: 'Break it.', puzzle: { ${puzzle} } }`;
 const RAFT = 'raft processes=3 clients=1 duration=1s\nbreak forget-vote';
@@ -67,16 +67,16 @@ describe('grading', () => {
   const SOLUTION = [timeout('S1'), 'crash S1', 'restart S1', timeout('S2'), 'deliver S2-S1.1'];
   const answer = (moves: readonly string[]) =>
     [RAFT, '@0s..50ms hold', ...moves.map((move, index) => `@${index + 1}ms ${move}`)].join('\n');
-  const reasonOf = async (text: string, exercise = VOTES) => (await markOf(exercise, text)).failures[0]?.message;
+  const reasonOf = async (text: string, exercise = VOTES) => (await gradeOf(exercise, text)).failures[0]?.message;
 
   it('counts the moves up to the goal', async () => {
     const moves = ['C1 write x=a', ...SOLUTION, 'crash S2'];
-    expect(await markOf(VOTES, answer(moves))).toMatchObject({ solved: true, moves: 6 });
+    expect(await gradeOf(VOTES, answer(moves))).toMatchObject({ solved: true, moves: 6 });
   });
 
   it('reads the end of a crash as a restart', async () => {
     const text = `${answer([timeout('S1')])}\n@2ms..3ms crash S1\n@4ms ${timeout('S2')}\n@5ms deliver S2-S1.1`;
-    expect(await markOf(VOTES, text)).toMatchObject({ solved: true, moves: 5 });
+    expect(await gradeOf(VOTES, text)).toMatchObject({ solved: true, moves: 5 });
   });
 
   it.each(['partition S1 S2 | S3', 'C1 write x=b', 'deliver S1-S2.9', 'crash C1'])('refuses %s', async (move) => {
@@ -88,7 +88,7 @@ describe('grading', () => {
   });
 
   it('shows an unsolved answer at the refused move', async () => {
-    const [failure] = (await markOf(VOTES, answer(['crash S1', 'crash S2', 'restart S1']))).failures;
+    const [failure] = (await gradeOf(VOTES, answer(['crash S1', 'crash S2', 'restart S1']))).failures;
     expect(failure).toMatchObject({ at: 2000, message: 'The puzzle does not allow move 2.' });
   });
 

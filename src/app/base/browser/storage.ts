@@ -20,7 +20,7 @@ export function keep(key: string, value: string | null, where: Storage = 'localS
     else globalThis[where].setItem(key, value);
     return true;
   } catch {
-    // Settings and progress are lost with the tab. For runs and tables of marks the page shows a warning.
+    // Settings and progress are lost with the tab. For runs and tables of grades the page shows a warning.
     return false;
   }
 }

@@ -4,7 +4,7 @@ export type WorkerName =
   | 'format'
   | 'history'
   | 'import'
-  | 'mark'
+  | 'grade'
   | 'question'
   | 'solve'
   | 'tape'

@@ -46,7 +46,7 @@ export function GradePage() {
       </div>
       <ChooseExercise />
       <CollectAnswers />
-      <Marks />
+      <Grades />
       <ClassAnswers />
     </main>
   );
@@ -146,20 +146,20 @@ function CollectAnswers() {
   );
 }
 
-function Marks() {
+function Grades() {
   const { rows, handedIn, exercise } = useStore(grading);
   if (handedIn.length === 0) return null;
   const solved = rows.filter(isSolved).length;
   const undecided = rows.filter((row) => isSolved(row) === undefined).length;
   return (
-    <section className={`${controls.card} ${sheet.card}`} aria-label={strings.marks}>
+    <section className={`${controls.card} ${sheet.card}`} aria-label={strings.grades}>
       <div className={sheet.head}>
-        <h2>{strings.n3TheMarks}</h2>
+        <h2>{strings.n3TheGrades}</h2>
         <p className={controls.hint} role="status">
           {exercise?.ok !== true
             ? strings.chooseTheExerciseThatThese
             : rows.length < handedIn.length
-              ? strings.markingAnswerOf(rows.length + 1, handedIn.length)
+              ? strings.gradingAnswerOf(rows.length + 1, handedIn.length)
               : undecided === 0
                 ? strings.ofSolved(solved, rows.length)
                 : strings.ofSolvedAndUndecided(solved, rows.length, undecided)}
@@ -182,7 +182,7 @@ function Marks() {
           >
             {rows.map((row, index) => (
               // biome-ignore lint/suspicious/noArrayIndexKey: names may repeat, and rows never move
-              <MarkRow key={index} row={row} />
+              <GradeRow key={index} row={row} />
             ))}
           </Table>
         </div>
@@ -191,9 +191,9 @@ function Marks() {
   );
 }
 
-function MarkRow({ row }: { readonly row: Row }) {
-  const { name, mark, answer } = row;
-  const failure = typeof mark === 'object' ? mark.failures[0] : undefined;
+function GradeRow({ row }: { readonly row: Row }) {
+  const { name, grade, answer } = row;
+  const failure = typeof grade === 'object' ? grade.failures[0] : undefined;
   const isPuzzle = useStore(grading, ({ exercise }) => exercise?.ok === true && 'puzzle' in exercise.value.task);
   const solved = isSolved(row);
   const find = useCallback(
@@ -206,7 +206,7 @@ function MarkRow({ row }: { readonly row: Row }) {
       <td data-solved={solved}>
         {solved === undefined ? strings.notDecided : solved ? `✓ ${strings.yes}` : `✗ ${strings.no}`}
       </td>
-      <td>{typeof mark === 'object' && !isPuzzle ? strings.of(mark.held, mark.runs) : '–'}</td>
+      <td>{typeof grade === 'object' && !isPuzzle ? strings.of(grade.held, grade.runs) : '–'}</td>
       <td className={styles.reason}>
         {reasonOf(row)}
         {row.warnings.length > 0 && <p className={controls.hint}>{row.warnings.join('; ')}</p>}

@@ -12,11 +12,11 @@ import { type Answer, type Exercise, readAnswer, readExercise } from '../../../t
 import type { Graded } from '../../../teach/grade/grade-table.ts';
 import { readStored, removeStored, type StoredFormat, writeStored } from '../../base/browser/storage.ts';
 import { createJob, failureText } from '../../base/workers/job.ts';
-import { type Marker, startMarker } from '../../tools/exercises/marker.ts';
+import { type Grader, startGrader } from '../../tools/exercises/grader.ts';
 
 const MAX_ANSWERS = 1_000;
 
-/** What the marks are computed from. Each tab has its own, because two may grade different exercises. */
+/** What the grades are computed from. Each tab has its own, because two may grade different exercises. */
 const INPUTS: StoredFormat = { key: 'lightcone.grading', version: 1, where: 'sessionStorage' };
 const inputsSchema = v.object({
   exerciseText: v.optional(v.string()),
@@ -57,26 +57,26 @@ grading.subscribe(({ exerciseText, handedIn }, before) => {
   grading.setState({ isSaved });
 });
 
-const marking = createJob({});
-marking.subscribe(({ status, error }) => status === 'failed' && grading.setState({ note: error }));
+const job = createJob({});
+job.subscribe(({ status, error }) => status === 'failed' && grading.setState({ note: error }));
 
-/** After a reload, marks the stored answers again. */
+/** After a reload, grades the stored answers again. */
 export async function resumeGrading(): Promise<void> {
   const { exerciseText, exercise } = grading.getState();
   if (exerciseText !== undefined && exercise === undefined) await chooseExercise(exerciseText);
 }
 
 export async function chooseExercise(text: string): Promise<void> {
-  marking.stop();
+  job.stop();
   const exercise = await readExercise(text);
   grading.setState({ exerciseText: text, exercise, rows: [] });
-  await markAll();
+  await gradeAll();
 }
 
 export async function chooseExerciseFile(file: File): Promise<void> {
   const text = await readLimited(file);
   if (text.ok) return chooseExercise(text.value);
-  marking.stop();
+  job.stop();
   grading.setState({ exerciseText: undefined, exercise: text, rows: [] });
 }
 
@@ -85,7 +85,7 @@ export async function addAnswers(added: readonly HandedIn[]): Promise<void> {
   const all = [...handedIn, ...added];
   const note = all.length > MAX_ANSWERS ? strings.onlyTheFirstAnswersAre(MAX_ANSWERS) : '';
   grading.setState({ handedIn: all.slice(0, MAX_ANSWERS), note });
-  if (marking.getState().status !== 'running' || handedIn.length === grading.getState().rows.length) await markAll();
+  if (job.getState().status !== 'running' || handedIn.length === grading.getState().rows.length) await gradeAll();
 }
 
 export async function addFiles(files: readonly File[]): Promise<void> {
@@ -104,37 +104,37 @@ async function readLimited(file: File): Promise<Result<string, string>> {
 }
 
 export function clearAnswers(): void {
-  marking.stop();
+  job.stop();
   grading.setState({ handedIn: [], rows: [], note: '' });
 }
 
-async function markAll(): Promise<void> {
-  marking.stop();
+async function gradeAll(): Promise<void> {
+  job.stop();
   const { exercise, handedIn, rows } = grading.getState();
   if (exercise?.ok !== true || rows.length === handedIn.length) return;
-  await marking.start(async (signal) => {
-    const marker = startMarker(exercise.value, { signal });
+  await job.start(async (signal) => {
+    const grader = startGrader(exercise.value, { signal });
     while (!signal.aborted) {
       const { handedIn, rows } = grading.getState();
       const next = handedIn[rows.length];
       if (next === undefined) return;
-      const row = await graded(exercise.value, next, marker);
+      const row = await graded(exercise.value, next, grader);
       if (!signal.aborted) grading.setState({ rows: [...rows, row] });
     }
   });
 }
 
-async function graded(exercise: Exercise, { name, text, problem }: HandedIn, marker: Marker): Promise<Row> {
+async function graded(exercise: Exercise, { name, text, problem }: HandedIn, grader: Grader): Promise<Row> {
   const warnings: string[] = [];
   const answer =
     problem === undefined
       ? await readAnswer(exercise, text, (warning) => warnings.push(problemText(warning)))
       : fail(problem);
-  if (!answer.ok) return { name, mark: answer.error, ignored: [], answer: undefined, warnings };
-  const mark = await marker(answer.value).catch((error) => {
+  if (!answer.ok) return { name, grade: answer.error, ignored: [], answer: undefined, warnings };
+  const grade = await grader(answer.value).catch((error) => {
     // A worker failure must not count against the answer.
     if (error instanceof WorkerError) throw error;
     return failureText(error);
   });
-  return { name, mark, ignored: answer.value.ignored, answer: answer.value, warnings };
+  return { name, grade, ignored: answer.value.ignored, answer: answer.value, warnings };
 }

@@ -99,8 +99,8 @@ interface ChoicesProps {
 function Choices({ choices, parts: { draft, given, right }, onPress }: ChoicesProps) {
   return choices.map(({ id, words }) => {
     const isMissed = !onPress && right?.includes(id) && given?.[0] !== '' && !given?.includes(id);
-    const mark = isMissed ? 'missed' : right?.includes(id) ? 'right' : given?.includes(id) ? 'wrong' : undefined;
-    const shared = { className: styles.choice, 'data-mark': mark };
+    const grade = isMissed ? 'missed' : right?.includes(id) ? 'right' : given?.includes(id) ? 'wrong' : undefined;
+    const shared = { className: styles.choice, 'data-grade': grade };
     return onPress ? (
       <button key={id} type="button" {...shared} disabled={given !== undefined} onClick={() => onPress(id)}>
         {words}
@@ -135,7 +135,7 @@ function Fields({ kind, labels, parts: { draft, given, right }, invalid, describ
       key={label}
       className={styles.field}
       data-kind={labels.length > 1 ? kind : 'single'}
-      data-mark={given?.[field] ? (given[field] === right?.[field] ? 'right' : 'wrong') : undefined}
+      data-grade={given?.[field] ? (given[field] === right?.[field] ? 'right' : 'wrong') : undefined}
     >
       <span className={label === '' ? controls.unseen : undefined}>{label || strings.yourAnswer}</span>
       <input

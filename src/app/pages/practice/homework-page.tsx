@@ -8,7 +8,7 @@ import { present } from '../../../core/base/assert.ts';
 import type { Pieces } from '../../../core/base/pieces.ts';
 import { useTask } from '../../../scheduling/use-task.ts';
 import { type Homework, homeworkAddress } from '../../../teach/practice/addresses.ts';
-import { homeworkQuestions, markAnswer } from '../../../teach/practice/homework.ts';
+import { gradeAnswer, homeworkQuestions } from '../../../teach/practice/homework.ts';
 import { type Credit, pointsOf } from '../../../teach/practice/points.ts';
 import type { Question } from '../../../teach/practice/question.ts';
 import { type QuestionSet, titleOfSet } from '../../../teach/practice/question-set.ts';
@@ -114,7 +114,7 @@ function Questions({ topics, homework, record, latest, onAnswer }: QuestionsProp
   const places = Array.from({ length: homework.count }, (_, place) => place);
   const open = places.filter((one) => answers[one] === undefined);
   const [place, setPlace] = useState(open[0] ?? END);
-  const marked = answers[place];
+  const graded = answers[place];
   const next = open.find((one) => one > place) ?? open[0] ?? END;
   const question = useQuestion(questions, place, next);
   return (
@@ -125,7 +125,7 @@ function Questions({ topics, homework, record, latest, onAnswer }: QuestionsProp
             key={one}
             type="button"
             className={styles.choice}
-            data-mark={answers[one] && markOf(answers[one])}
+            data-grade={answers[one] && gradeOf(answers[one])}
             aria-current={one === place}
             onClick={() => setPlace(one)}
           >
@@ -141,15 +141,15 @@ function Questions({ topics, homework, record, latest, onAnswer }: QuestionsProp
       )}
       {question === undefined ? (
         place !== END && <p role="status">{strings.drawing}</p>
-      ) : marked !== undefined && marked.question !== question.id ? (
+      ) : graded !== undefined && graded.question !== question.id ? (
         <p>{strings.otherQuestion}</p>
       ) : (
         <QuestionView
           key={place}
           draftKey={`${homeworkAddress(homework)} ${place} ${studentKey(name)}`}
           question={question}
-          given={marked?.given}
-          onAnswer={(given) => onAnswer(place, markAnswer(question, given))}
+          given={graded?.given}
+          onAnswer={(given) => onAnswer(place, gradeAnswer(question, given))}
           next={{ title: next === END ? strings.finish : strings.nextQuestion, go: () => setPlace(next) }}
         />
       )}
@@ -168,21 +168,21 @@ function useQuestion(questions: QuestionSet, place: number, next: number): Quest
   return question;
 }
 
-function markOf({ solved, partial }: Credit): string {
+function gradeOf({ solved, partial }: Credit): string {
   if (solved) return 'right';
   return partial === undefined ? 'wrong' : 'partial';
 }
 
 function Standing({ homework, record, latest }: Pick<QuestionsProps, 'homework' | 'record' | 'latest'>) {
   const connection = useCourse((state) => state.connection);
-  const marks = Object.values(record.answers);
-  const describe = marks.some(({ partial }) => partial !== undefined) ? strings.scoreInPoints : strings.score;
-  const isDone = marks.length === homework.count;
+  const grades = Object.values(record.answers);
+  const describe = grades.some(({ partial }) => partial !== undefined) ? strings.scoreInPoints : strings.score;
+  const isDone = grades.length === homework.count;
   const isReported = isInCourse() && connection !== 'unreachable' && connection !== 'failed';
   return (
     <div className={styles.standing}>
       <p role="status">
-        {describe(record.name, pointsOf(marks), marks.length, homework.count)}
+        {describe(record.name, pointsOf(grades), grades.length, homework.count)}
         {isDone && !isReported && <strong>{strings.remember}</strong>}
       </p>
       {!isReported && <HandIn learner={record.name} sheetFor={() => homeworkSheet(homework, latest())} />}

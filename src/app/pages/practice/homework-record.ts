@@ -2,7 +2,7 @@
 
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import { type Homework, homeworkAddress } from '../../../teach/practice/addresses.ts';
-import type { Marked } from '../../../teach/practice/homework.ts';
+import type { GradedAnswer } from '../../../teach/practice/homework.ts';
 import { pointsOf } from '../../../teach/practice/points.ts';
 import { looseKey, studentKey } from '../../../teach/practice/student-name.ts';
 import { watchStorage } from '../../base/browser/storage.ts';
@@ -19,7 +19,7 @@ export interface OpenHomework {
   /** The empty name asks for another. */
   begin(name: string): void;
   /** Only the first answer counts. */
-  answer(place: number, marked: Marked): void;
+  answer(place: number, graded: GradedAnswer): void;
   /** With the answers that other tabs have given. */
   latest(): HomeworkRecord;
   /** Starts to report to the course, or else to follow other tabs. The returned function stops that. */
@@ -50,7 +50,7 @@ export function openHomework(homework: Homework): OpenHomework {
     store,
     latest,
     begin: (typed) => beginAs(knownName(homework, typed) ?? typed),
-    answer: (place, marked) => add({ [place]: marked }),
+    answer: (place, graded) => add({ [place]: graded }),
     connect: () => (isInCourse() ? report(store, homework) : watchStorage(() => store.setState(latest()))),
   };
 }
@@ -99,11 +99,11 @@ function report(store: StoreApi<HomeworkRecord>, homework: Homework): () => void
     },
     news() {
       const record = store.getState();
-      const marks = Object.values(record.answers);
-      if (marks.length === 0 || record.answers === recorded) return undefined;
+      const grades = Object.values(record.answers);
+      if (grades.length === 0 || record.answers === recorded) return undefined;
       recorded = record.answers;
-      const score = pointsOf(marks) / homework.count;
-      return { score, finished: marks.length === homework.count, state: stateOfRecord(address, record) };
+      const score = pointsOf(grades) / homework.count;
+      return { score, finished: grades.length === homework.count, state: stateOfRecord(address, record) };
     },
   });
 }

@@ -5,13 +5,13 @@ import * as strings from '#strings/practice-page.ts';
 import { mastered } from '#strings/to-practice.ts';
 import { isOffered } from '../../../core/questions/practice.ts';
 import { ALL_SHORT, practiceAddress, teachAddress } from '../../../teach/practice/addresses.ts';
-import { isMastered, MASTERY, type Marks, streakOf } from '../../../teach/practice/mastery.ts';
+import { type Grades, isMastered, MASTERY, streakOf } from '../../../teach/practice/mastery.ts';
 import { listedKinds, type PracticeTopic } from '../../../teach/practice/topics.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { langOf } from '../../../views/ui/english-only.tsx';
 import { kindGroups } from './groups.ts';
 import styles from './practice.module.css';
-import { countMastered, marksOf } from './progress.ts';
+import { countMastered, gradesOf } from './progress.ts';
 
 interface KindListProps {
   readonly topic: PracticeTopic;
@@ -39,7 +39,7 @@ export function KindList({ topic, only, isShort }: KindListProps) {
           {group.members.map((kind) => (
             <a key={kind.id} href={practiceAddress(id, kind.id)} aria-current={kind.id === only}>
               <span lang={langOf(`protocol:${id}`)}>{kind.title}</span>
-              <Streak marks={marksOf(id, kind.id)} />
+              <Streak grades={gradesOf(id, kind.id)} />
             </a>
           ))}
         </Fragment>
@@ -50,15 +50,15 @@ export function KindList({ topic, only, isShort }: KindListProps) {
   );
 }
 
-function Streak({ marks }: { readonly marks: Marks }) {
-  const streak = streakOf(marks);
+function Streak({ grades }: { readonly grades: Grades }) {
+  const streak = streakOf(grades);
   return (
     <span
       className={styles.streak}
       role="img"
-      aria-label={isMastered(marks) ? strings.isMastered : strings.streak(streak, MASTERY)}
+      aria-label={isMastered(grades) ? strings.isMastered : strings.streak(streak, MASTERY)}
     >
-      {isMastered(marks) ? '✓' : '●'.repeat(streak) + '○'.repeat(MASTERY - streak)}
+      {isMastered(grades) ? '✓' : '●'.repeat(streak) + '○'.repeat(MASTERY - streak)}
     </span>
   );
 }

@@ -28,7 +28,7 @@ import { TeachDiagram, TeachPage } from './teach-page.tsx';
 export function PracticePage({ hash }: { readonly hash: string }) {
   const place = readPlace(hash);
   if (!place.ok) return <Missing text={problemText(place.error)} />;
-  if (place.value.page === 'marks') return <Marks />;
+  if (place.value.page === 'grades') return <CollectAnswers />;
   const ids = topicsAt(place.value);
   if (ids.length === 0) return <Topics isForTeachers={place.value.page === 'teachers'} />;
   return <TopicPlace key={ids.join()} ids={ids} place={place.value} />;
@@ -109,7 +109,7 @@ function Topics({ isForTeachers }: { readonly isForTeachers: boolean }) {
   );
 }
 
-function Marks() {
+function CollectAnswers() {
   return (
     <PageFrame
       title={strings.collectAnswers}

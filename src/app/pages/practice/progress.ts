@@ -1,36 +1,37 @@
-/** The last marks for each kind of question, stored in this browser under `topic/kind`. */
+/** The last grades for each kind of question, stored in this browser under `topic/kind`. */
 
 import { isRecord } from '../../../core/scenario/json/json-values.ts';
-import { isMastered, MASTERY, type Marks } from '../../../teach/practice/mastery.ts';
+import { type Grades, isMastered, MASTERY } from '../../../teach/practice/mastery.ts';
 import { readStored, type StoredFormat, writeStored } from '../../base/browser/storage.ts';
 
 const PROGRESS: StoredFormat = { key: 'lightcone.practice', version: 1 };
 
-type ByKind = Readonly<Record<string, Marks>>;
+type ByKind = Readonly<Record<string, Grades>>;
 
 /** Where storage is forbidden, progress lasts as long as the page. */
 let unstored: ByKind = {};
 
-export function readMarks(): ByKind {
+export function readGrades(): ByKind {
   const stored = readStored(PROGRESS);
   if (!isRecord(stored)) return unstored;
-  const valid = (marks: unknown) => (Array.isArray(marks) ? marks.slice(-MASTERY).map((mark) => mark === true) : []);
-  return Object.fromEntries(Object.entries(stored).map(([kind, marks]) => [kind, valid(marks)]));
+  const valid = (grades: unknown) =>
+    Array.isArray(grades) ? grades.slice(-MASTERY).map((grade) => grade === true) : [];
+  return Object.fromEntries(Object.entries(stored).map(([kind, grades]) => [kind, valid(grades)]));
 }
 
-export function writeMarks(changed: ByKind): boolean {
-  unstored = { ...readMarks(), ...changed };
+export function writeGrades(changed: ByKind): boolean {
+  unstored = { ...readGrades(), ...changed };
   return writeStored(PROGRESS, unstored);
 }
 
-export function marksOf(topic: string, kind: string): Marks {
-  return readMarks()[`${topic}/${kind}`] ?? [];
+export function gradesOf(topic: string, kind: string): Grades {
+  return readGrades()[`${topic}/${kind}`] ?? [];
 }
 
-export function noteMark(topic: string, kind: string, isRight: boolean): void {
-  writeMarks({ [`${topic}/${kind}`]: [...marksOf(topic, kind), isRight].slice(-MASTERY) });
+export function noteGrade(topic: string, kind: string, isRight: boolean): void {
+  writeGrades({ [`${topic}/${kind}`]: [...gradesOf(topic, kind), isRight].slice(-MASTERY) });
 }
 
 export function countMastered(topic: string, kinds: readonly { readonly id: string }[]): number {
-  return kinds.filter(({ id }) => isMastered(marksOf(topic, id))).length;
+  return kinds.filter(({ id }) => isMastered(gradesOf(topic, id))).length;
 }

@@ -86,7 +86,7 @@ export function QuestionView({ question, draftKey, given, onAnswer, canGiveUp = 
             </button>
           </div>
           {question.exam ? (
-            <Solution marking={question.exam} given={given} />
+            <Solution grader={question.exam} given={given} />
           ) : (
             <Explanation question={question} given={given} />
           )}

@@ -20,7 +20,7 @@ import { topicAddress } from '../../document/open/trail.ts';
 import { PageFrame } from '../layout/page-frame.tsx';
 import { KindList } from './kind-list.tsx';
 import styles from './practice.module.css';
-import { marksOf, noteMark } from './progress.ts';
+import { gradesOf, noteGrade } from './progress.ts';
 import { QuestionView } from './question-view.tsx';
 import { randomSeed } from './random-seed.ts';
 
@@ -48,7 +48,7 @@ export function RoundPage(props: RoundProps) {
       kind:
         only ??
         present(
-          nextKind(kinds, (kind) => marksOf(id, kind), last, seed),
+          nextKind(kinds, (kind) => gradesOf(id, kind), last, seed),
           'kind',
         ),
       seed,
@@ -66,7 +66,7 @@ export function RoundPage(props: RoundProps) {
   const key = questionAddress(id, drawn, false);
   const answer = (given: string) => {
     answers.set(key, given);
-    noteMark(id, drawn.kind, question !== undefined && scoreOf(question, given) === 1);
+    noteGrade(id, drawn.kind, question !== undefined && scoreOf(question, given) === 1);
     setNext(choose(drawn.kind));
   };
   const crumbs = [

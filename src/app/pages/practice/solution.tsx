@@ -6,7 +6,7 @@ import * as pageStrings from '#strings/practice-page.ts';
 import { encodeLink } from '../../../core/scenario/link/link.ts';
 import { stepListOf } from '../../../teach/practice/exam/sheet.ts';
 import { toldIn } from '../../../teach/practice/exam/tell-step.ts';
-import type { Marking, Review } from '../../../teach/practice/question.ts';
+import type { Grader, Review } from '../../../teach/practice/question.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { EMBEDDED } from '../../base/browser/embed.ts';
 import { usePrefersReducedMotion } from '../../base/browser/use-reduced-motion.ts';
@@ -16,8 +16,8 @@ import { SheetView } from './sheet-view.tsx';
 
 const STEP_MS = 700;
 
-export function Solution({ marking, given }: { readonly marking: Marking; readonly given: string }) {
-  const reviews = useMemo(() => marking.review(given), [marking, given]);
+export function Solution({ grader, given }: { readonly grader: Grader; readonly given: string }) {
+  const reviews = useMemo(() => grader.review(given), [grader, given]);
   const [open, setOpen] = useState(() => reviews.find(({ isWrong, run }) => run && (isWrong || given === '')));
   return reviews.map((review) => (
     <div key={review.says} className={exam.review} data-wrong={review.isWrong}>

@@ -28,7 +28,7 @@ export function TableFields({ tables, given, right, draft, invalid }: TableField
     if (cell === undefined) return cellText(shown);
     if (right === undefined)
       return <OpenCell cell={cell} name={fieldName(field)} first={draft[field]} isInvalid={field === invalid} />;
-    return <MarkedCell given={cellText(given?.[field], cell.takes)} right={cellText(right[field], cell.takes)} />;
+    return <GradedCell given={cellText(given?.[field], cell.takes)} right={cellText(right[field], cell.takes)} />;
   };
   const drawn = tables.map(({ title, columns, rows }, table) => (
     <div key={cellKey(table, '', 0)} className={exam.fill}>
@@ -115,10 +115,10 @@ function OpenCell({ cell: { label, takes }, name, first, isInvalid }: OpenCellPr
 }
 
 /** `given` is empty if the student asked for the answer. */
-function MarkedCell({ given, right }: { readonly given: string; readonly right: string }) {
-  if (given === '') return <span className={exam.marked}>{right}</span>;
+function GradedCell({ given, right }: { readonly given: string; readonly right: string }) {
+  if (given === '') return <span className={exam.graded}>{right}</span>;
   return (
-    <span className={exam.marked} data-right={given === right}>
+    <span className={exam.graded} data-right={given === right}>
       {given === right ? (
         `${right} ✓`
       ) : (

@@ -3,7 +3,7 @@
 import * as v from 'valibot';
 import { own } from '../../../core/base/own.ts';
 import { sheetSchema } from '../../../teach/answers/sheet-schema.ts';
-import { MASTERY, type Marks, streakOf } from '../../../teach/practice/mastery.ts';
+import { type Grades, MASTERY, streakOf } from '../../../teach/practice/mastery.ts';
 import { writeStored } from '../../base/browser/storage.ts';
 import { mergeProgress, type Progress, progressSchema } from '../../document/open/lesson-progress.ts';
 import { noteSolved, readSolved } from '../../tools/by-hand/solved-puzzles.ts';
@@ -16,7 +16,7 @@ import {
 import { addSheets, readEntries } from '../../tools/class-answers/stored-sheets.ts';
 import { EXERCISES, type KeptExercise, keptExercises, MAX_EXERCISES } from '../../tools/exercises/answering.ts';
 import { readProgress, writeLessons } from '../../tools/lessons/stored-progress.ts';
-import { readMarks, writeMarks } from '../practice/progress.ts';
+import { readGrades, writeGrades } from '../practice/progress.ts';
 
 /** Far more than one browser gathers: of lessons, kinds, homework or puzzles, and of students or sheets. */
 const MAX_KEYS = 2_000;
@@ -43,7 +43,7 @@ type ByKey<Value> = Readonly<Record<string, Value>>;
 export function allProgress(): AllProgress | undefined {
   const all = {
     lessons: readProgress(),
-    practice: readMarks(),
+    practice: readGrades(),
     homework: readHomework(),
     puzzles: Object.fromEntries(readSolved()),
     exercises: keptExercises(),
@@ -79,7 +79,7 @@ export function addProgress(added: AllProgress, idOf: (id: string) => string): A
   );
   const saved = [
     writeLessons(merged(readProgress(), Object.fromEntries(lessons), mergeLesson)),
-    writeMarks(merged(readMarks(), added.practice, longerStreak)),
+    writeGrades(merged(readGrades(), added.practice, longerStreak)),
     writeHomework(
       merged(readHomework(), added.homework, (here, other) =>
         Object.values(merged(byName(here), byName(other), mergeStudent)),
@@ -117,7 +117,7 @@ function byName(records: readonly HomeworkRecord[]): ByKey<HomeworkRecord> {
   return Object.fromEntries(records.map((record) => [record.name, record]));
 }
 
-function longerStreak(here: Marks, other: Marks): Marks {
+function longerStreak(here: Grades, other: Grades): Grades {
   return streakOf(other) > streakOf(here) ? other : here;
 }
 

@@ -4,7 +4,7 @@ import { isUnchanged } from '../../../core/sim/changes/rule-changes.ts';
 import type { Scenario, TrueTime } from '../../../core/sim/scenario.ts';
 import { taskOf } from '../../../protocols/loading.ts';
 import { answerOf, type Exercise, exerciseOf } from '../../../teach/grade/exercise.ts';
-import { puzzleIn } from '../../../teach/grade/mark-puzzle.ts';
+import { puzzleIn } from '../../../teach/grade/grade-puzzle.ts';
 import { movesOf, playedIn } from '../../../teach/puzzle/moves.ts';
 import { type Position, positionAfter } from '../../../teach/puzzle/position.ts';
 import type { Puzzle } from '../../../teach/puzzle/puzzle.ts';

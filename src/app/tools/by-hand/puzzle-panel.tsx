@@ -6,7 +6,7 @@ import { unchanged } from '../../../core/sim/changes/rule-changes.ts';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
 import type { Scenario } from '../../../core/sim/scenario.ts';
 import { readExercise } from '../../../teach/grade/exercise.ts';
-import { markPuzzle } from '../../../teach/grade/mark-puzzle.ts';
+import { gradePuzzle } from '../../../teach/grade/grade-puzzle.ts';
 import { playedIn, withRules } from '../../../teach/puzzle/moves.ts';
 import type { Position } from '../../../teach/puzzle/position.ts';
 import type { Puzzle } from '../../../teach/puzzle/puzzle.ts';
@@ -182,6 +182,6 @@ function Result(props: GameProps & { readonly position: Position; readonly short
 async function recordSolved(builtIn: OurPuzzle | undefined, answer: Scenario): Promise<void> {
   if (builtIn === undefined) return;
   const exercise = await readExercise(builtIn.text);
-  const moves = exercise.ok ? markPuzzle(exercise.value, answer) : exercise;
+  const moves = exercise.ok ? gradePuzzle(exercise.value, answer) : exercise;
   if (moves.ok) noteSolved(builtIn.id, moves.value);
 }

@@ -2,7 +2,7 @@
 import { expose } from 'comlink';
 import type { Move } from '../../../core/hand/offers.ts';
 import { readExercise } from '../../../teach/grade/exercise.ts';
-import { puzzleIn } from '../../../teach/grade/mark-puzzle.ts';
+import { puzzleIn } from '../../../teach/grade/grade-puzzle.ts';
 import { type Solution, solve } from '../../../teach/puzzle/solve.ts';
 
 /** The time limit for a hint. */

@@ -71,23 +71,23 @@ export async function resumeCollecting(): Promise<void> {
         report({ checkNote: joined([sheets, strings.checkingQuestion(sheet.learner, step, count)]) });
       };
       // A topic's code may fail to load, which must not hold up the other sheets.
-      const marked = await markedAgain(sheet, onStep).catch(() => undefined);
+      const graded = await gradedAgain(sheet, onStep).catch(() => undefined);
       if (signal.aborted) return;
-      if (marked === undefined) checkNote = strings.someHomeworkIsNotChecked;
-      else storeMarks(sheetKey(sheet), marked);
+      if (graded === undefined) checkNote = strings.someHomeworkIsNotChecked;
+      else storeGrades(sheetKey(sheet), graded);
     }
     report({ checkNote });
   });
 }
 
-function storeMarks(key: string, sheet: AnswerSheet): void {
+function storeGrades(key: string, sheet: AnswerSheet): void {
   writeEntries(readEntries().map((entry) => (sheetKey(entry.sheet) === key ? { sheet, isChecked: true } : entry)));
   showCollected();
 }
 
-async function markedAgain(sheet: AnswerSheet, onStep: (step: number, count: number) => void): Promise<AnswerSheet> {
+async function gradedAgain(sheet: AnswerSheet, onStep: (step: number, count: number) => void): Promise<AnswerSheet> {
   await loadLessonTexts();
-  return (await import('./homework-sheet.ts')).markAgain(sheet, onStep);
+  return (await import('./homework-sheet.ts')).gradeAgain(sheet, onStep);
 }
 
 export function clearCollected(): void {

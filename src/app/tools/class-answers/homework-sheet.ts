@@ -1,7 +1,7 @@
 /** Homework as an answer sheet, which is handed in and collected like that of a lesson. */
 
 import { schedule } from '../../../scheduling/scheduler.ts';
-import { markSheet, SKIPPED } from '../../../teach/answers/mark-sheet.ts';
+import { gradeSheet, SKIPPED } from '../../../teach/answers/grade-sheet.ts';
 import type { AnswerSheet } from '../../../teach/answers/sheet-schema.ts';
 import { type Homework, homeworkAddress } from '../../../teach/practice/addresses.ts';
 import { homeworkName } from '../../../teach/practice/homework.ts';
@@ -15,7 +15,7 @@ export function homeworkSheet(homework: Homework, { name, answers }: HomeworkRec
   return { lesson: homeworkName(homework, ' '), learner: name, homework: homeworkAddress(homework), steps };
 }
 
-/** Marks it without blocking the page. */
-export function markAgain(sheet: AnswerSheet, onStep?: (step: number, count: number) => void): Promise<AnswerSheet> {
-  return markSheet(sheet, (work) => schedule(work, { priority: 'high' }), onStep);
+/** Grades it without blocking the page. */
+export function gradeAgain(sheet: AnswerSheet, onStep?: (step: number, count: number) => void): Promise<AnswerSheet> {
+  return gradeSheet(sheet, (work) => schedule(work, { priority: 'high' }), onStep);
 }

@@ -10,7 +10,7 @@ const MAX_STORED_LENGTH = 1_000_000;
 
 const entrySchema = v.object({
   sheet: checkedSheetSchema,
-  /** Of homework. Its marks are stored, because checking a whole class takes minutes. */
+  /** Of homework. Its grades are stored, because checking a whole class takes minutes. */
   isChecked: v.optional(v.boolean()),
 });
 

@@ -9,7 +9,7 @@ import { encodeSealedLink, fitsInLink } from '../../../core/scenario/link/link.t
 import { printText } from '../../../core/scenario/text/print.ts';
 import { isSameScenario } from '../../../core/sim/staging/written.ts';
 import { type SetTask, taskOf } from '../../../protocols/loading.ts';
-import type { Mark } from '../../../teach/grade/mark-answer.ts';
+import type { Grade } from '../../../teach/grade/grade-answer.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { English } from '../../../views/ui/english-only.tsx';
 import { copyText } from '../../base/browser/clipboard.ts';
@@ -62,7 +62,7 @@ export function TaskPanel({ folded, onFold }: TaskPanelProps) {
   if (task === undefined) return null;
   if (task.puzzle !== undefined) return <PuzzleTask goal={task.text} />;
   const isBuiltIn = Object.values(EXERCISES).some((one) => hasTitle(one, scenario.title));
-  const isSolved = check.marked?.mark.solved === true && isSameScenario(check.marked.of, scenario);
+  const isSolved = check.graded?.grade.solved === true && isSameScenario(check.graded.of, scenario);
   const next = isSolved ? nextOnLadder(scenario.title) : undefined;
   return (
     <section className={styles.task} aria-label={strings.task} data-folded={folded}>
@@ -104,22 +104,22 @@ export function TaskPanel({ folded, onFold }: TaskPanelProps) {
         </span>
       </div>
       <p className={styles.says} role="status" data-solved={isSolved}>
-        {checkText(check, check.marked !== undefined && !isSameScenario(check.marked.of, scenario))}
+        {checkText(check, check.graded !== undefined && !isSameScenario(check.graded.of, scenario))}
       </p>
     </section>
   );
 }
 
-function checkText({ status, error, marking, marked }: JobState<Check>, isStale: boolean): string {
+function checkText({ status, error, grading, graded }: JobState<Check>, isStale: boolean): string {
   if (status === 'failed') return strings.thisCannotBeChecked(error);
-  if (marked !== undefined) return isStale ? strings.youHaveChangedTheRun : markText(marked.mark);
-  if (marking === undefined) return '';
-  const { states, done, runs } = marking;
+  if (graded !== undefined) return isStale ? strings.youHaveChangedTheRun : gradeText(graded.grade);
+  if (grading === undefined) return '';
+  const { states, done, runs } = grading;
   if (states !== undefined) return strings.tryingEveryOrder(states);
   return done === runs ? strings.lookingForTheSmallestFailure : strings.checkingRunOf(done + 1, runs);
 }
 
-function markText({ solved, held, runs, missing, failures, orders }: Mark): string {
+function gradeText({ solved, held, runs, missing, failures, orders }: Grade): string {
   const counted = runs === 1 ? '' : strings.inOfRuns(held, runs);
   if (orders?.kind === 'stopped') return strings.searchStopped(orders.states, orders.depth);
   if (orders?.kind === 'refused') return strings.ordersCannotBeTried(asSentence(orders.reason));

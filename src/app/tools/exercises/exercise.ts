@@ -9,19 +9,19 @@ import { isSameLine, isSameScenario } from '../../../core/sim/staging/written.ts
 import { loaded, protocolOf } from '../../../protocols/loading.ts';
 import { newLineage } from '../../../store/lineage.ts';
 import { answerOf, type Exercise, exerciseOf } from '../../../teach/grade/exercise.ts';
-import type { Mark, Marking } from '../../../teach/grade/mark-answer.ts';
+import type { Grade, GradingProgress } from '../../../teach/grade/grade-answer.ts';
 import { writeStored } from '../../base/browser/storage.ts';
 import { createJob } from '../../base/workers/job.ts';
 import { workOf } from '../../document/saving/edited.ts';
 import { session } from '../../document/session/session.ts';
 import { useUi } from '../../document/session/ui.ts';
 import { EXERCISES, keptExercises, MAX_EXERCISES } from './answering.ts';
-import { startMarker } from './marker.ts';
+import { startGrader } from './grader.ts';
 
 export interface Check {
-  readonly marking?: Marking;
-  /** `of` is the scenario that the mark applies to. Any later edit makes the mark stale. */
-  readonly marked?: { readonly mark: Mark; readonly of: Scenario };
+  readonly grading?: GradingProgress;
+  /** `of` is the scenario that the grade applies to. Any later edit makes the grade stale. */
+  readonly graded?: { readonly grade: Grade; readonly of: Scenario };
 }
 
 export const useCheck = createJob<Check>({});
@@ -136,19 +136,19 @@ export function checkWork(): Promise<void> {
     const { simulation, opening } = session.getState();
     const unsubscribe = session.subscribe((state) => state.opening !== opening && useCheck.reset());
     signal.addEventListener('abort', unsubscribe);
-    const onProgress = (marking: Marking) => report({ marking });
+    const onProgress = (grading: GradingProgress) => report({ grading });
     onProgress({ done: 0, runs: exercise.value.task.runs?.seeds ?? 1 });
-    const mark = await startMarker(exercise.value, { signal, onProgress })(answer.value);
-    // If the learner typed during the check, keep that edit on screen. The mark applies to the earlier version.
+    const grade = await startGrader(exercise.value, { signal, onProgress })(answer.value);
+    // If the learner typed during the check, keep that edit on screen. The grade applies to the earlier version.
     const isEdited = !isSameScenario(session.getState().simulation.scenario, simulation.scenario);
-    if (!isEdited) showMark(mark, own);
+    if (!isEdited) showGrade(grade, own);
     const { scenario } = isEdited ? simulation : session.getState().simulation;
-    report({ marked: { mark, of: scenario } });
+    report({ graded: { grade, of: scenario } });
   });
 }
 
 /** Shows the failing run with the learner's code, or restores the learner's run if nothing failed. Undoable. */
-export function showMark({ failures: [failure], orders }: Mark, own: Scenario): void {
+export function showGrade({ failures: [failure], orders }: Grade, own: Scenario): void {
   const { simulation, opening, lineage } = session.getState();
   const protocol = protocolOf(own);
   if (protocol === undefined) return;

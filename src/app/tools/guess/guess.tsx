@@ -1,4 +1,4 @@
-/** An optional guess of how a run ends, which the run's own outcome marks. */
+/** An optional guess of how a run ends, which the run's own outcome grades. */
 
 import { useEffect, useRef } from 'react';
 import { create } from 'zustand';
@@ -72,7 +72,7 @@ export function Guess({ about, isAsking, onGuess, onSkip }: GuessProps) {
         </fieldset>
       )}
       <p ref={status} tabIndex={-1} aria-live="polite">
-        {guess !== undefined && <Marked guess={guess} />}
+        {guess !== undefined && <Graded guess={guess} />}
       </p>
       {isHidden && onSkip && (
         <button type="button" className={styles.skip} onClick={skip}>
@@ -83,28 +83,28 @@ export function Guess({ about, isAsking, onGuess, onSkip }: GuessProps) {
   );
 }
 
-function Marked({ guess }: { readonly guess: Result }) {
+function Graded({ guess }: { readonly guess: Result }) {
   const run = useWholeRun();
   const found = useTask(useVeil() === undefined ? run : undefined, function* (ended) {
     return ended && (yield* findOutcome(ended));
   });
   const result = found?.input === run ? found?.value?.result : undefined;
   const yours = strings.yourGuess(RESULT_WORDS[guess]);
-  const mark = run && result && (result === guess ? `✓ ${strings.right}` : strings.instead(resultWords(run, result)));
+  const grade = run && result && (result === guess ? `✓ ${strings.right}` : strings.instead(resultWords(run, result)));
   const shown = useRef<HTMLElement>(null);
   // On a phone the picture has scrolled the guess out of view.
   useEffect(() => {
-    if (mark === undefined || shown.current === null) return;
+    if (grade === undefined || shown.current === null) return;
     const observer = new IntersectionObserver(([entry]) => {
       observer.disconnect();
-      if (!entry?.isIntersecting) session.tell(`${yours} ${mark}`);
+      if (!entry?.isIntersecting) session.tell(`${yours} ${grade}`);
     });
     observer.observe(shown.current);
     return () => observer.disconnect();
-  }, [yours, mark]);
+  }, [yours, grade]);
   return (
     <>
-      {yours} <strong ref={shown}>{mark}</strong>
+      {yours} <strong ref={shown}>{grade}</strong>
     </>
   );
 }

@@ -28,8 +28,8 @@ export function StoryQuestion({ question, ...props }: QuestionProps<Question>) {
   const box = useRef<HTMLFieldSetElement>(null);
   const { answering } = props;
   useEffect(() => {
-    const mark = answering.status === 'told' ? 'right' : answering.status;
-    box.current?.querySelector(`[data-mark="${mark}"]`)?.scrollIntoView({ block: 'nearest' });
+    const grade = answering.status === 'told' ? 'right' : answering.status;
+    box.current?.querySelector(`[data-grade="${grade}"]`)?.scrollIntoView({ block: 'nearest' });
   }, [answering]);
   return (
     <fieldset ref={box} className={styles.question}>
@@ -50,9 +50,9 @@ function Choices({ question, answering, chosen, onChoose }: QuestionProps<Choice
   const isRevealed = answering.status === 'told';
   return question.choices.map((choice, index) => {
     const id = choiceId(choice, index);
-    const mark = markOf(id, answering);
+    const grade = gradeOf(id, answering);
     return (
-      <div key={id} className={styles.choice} data-mark={mark}>
+      <div key={id} className={styles.choice} data-grade={grade}>
         <label>
           {/* Not `disabled`: it must keep the focus, so that Enter continues. */}
           <input
@@ -66,10 +66,10 @@ function Choices({ question, answering, chosen, onChoose }: QuestionProps<Choice
           {named(choice.text)}
         </label>
         <p className={styles.reason} aria-live="polite">
-          {mark !== undefined && (
+          {grade !== undefined && (
             <>
-              <strong>{verdictOn(mark, answering)}</strong>{' '}
-              <RichLine text={reasonFor(choice, mark, question, answering)} named={named} />
+              <strong>{verdictOn(grade, answering)}</strong>{' '}
+              <RichLine text={reasonFor(choice, grade, question, answering)} named={named} />
             </>
           )}
         </p>
@@ -78,20 +78,20 @@ function Choices({ question, answering, chosen, onChoose }: QuestionProps<Choice
   });
 }
 
-export function markOf(id: string, answering: Answering): 'right' | 'wrong' | undefined {
+export function gradeOf(id: string, answering: Answering): 'right' | 'wrong' | undefined {
   if (answering.status === 'told' && answering.truth === id) return 'right';
   return answering.given === id && answering.status !== 'checking' ? 'wrong' : undefined;
 }
 
 /** A wrong choice's explanation describes its what-if run, if it has one, and is hidden once the real run is back. */
-export function reasonFor(choice: Choice, mark: 'right' | 'wrong', question: Question, answering: Answering): string {
+export function reasonFor(choice: Choice, grade: 'right' | 'wrong', question: Question, answering: Answering): string {
   const { reason = '', run } = choice;
-  if (mark === 'right') return `${reason} ${question.reason}`.trim();
+  if (grade === 'right') return `${reason} ${question.reason}`.trim();
   return run === undefined || answering.status === 'wrong' ? reason : '';
 }
 
-function verdictOn(mark: 'right' | 'wrong', answering: Answering): string {
-  if (mark === 'wrong') return strings.notRight;
+function verdictOn(grade: 'right' | 'wrong', answering: Answering): string {
+  if (grade === 'wrong') return strings.notRight;
   return answering.status === 'told' && answering.isRight ? strings.right : strings.thisIsTheAnswer;
 }
 
@@ -102,10 +102,10 @@ function PickedAnswer({ question, answering, chosen }: QuestionProps<PickQuestio
   const given = answering.status === 'told' ? answering.given : (chosen ?? answering.given);
   const truth = answering.status === 'told' ? answering.truth : undefined;
   const isRight = answering.status === 'told' && answering.isRight;
-  const isWrong = !isRight && given !== undefined && markOf(given, answering) === 'wrong';
+  const isWrong = !isRight && given !== undefined && gradeOf(given, answering) === 'wrong';
   return (
     <>
-      <div className={styles.choice} data-mark={isRight ? 'right' : isWrong ? 'wrong' : undefined}>
+      <div className={styles.choice} data-grade={isRight ? 'right' : isWrong ? 'wrong' : undefined}>
         <output data-empty={given === undefined}>
           {given === undefined ? PICK_PROMPTS[question.pick] : say(given)}
         </output>
@@ -116,7 +116,7 @@ function PickedAnswer({ question, answering, chosen }: QuestionProps<PickQuestio
       </div>
       <div aria-live="polite">
         {truth !== undefined && !isRight && (
-          <p className={`${styles.choice} ${styles.truth}`} data-mark="right">
+          <p className={`${styles.choice} ${styles.truth}`} data-grade="right">
             <strong>{strings.itIs(say(truth).replace(/\.$/, ''))}</strong>{' '}
             <RichLine text={question.reason} named={named} />
           </p>

@@ -8,7 +8,7 @@ import { RichLine, RichText } from '../../base/controls/rich-text.tsx';
 import type { Answering, OpenLesson } from '../../document/open/open-lesson.ts';
 import { session } from '../../document/session/session.ts';
 import { useNames } from '../../document/session/use-names.ts';
-import { markOf, reasonFor } from '../lesson-reader/story-question.tsx';
+import { gradeOf, reasonFor } from '../lesson-reader/story-question.tsx';
 import { answerText } from '../lessons/answer-text.ts';
 import { answer } from '../lessons/lessons.ts';
 import styles from './presenter.module.css';
@@ -66,7 +66,7 @@ function SlideQuestion({ question, answering }: { readonly question: Question; r
       <p className={styles.asks}>{named(question.question)}</p>
       <div className={styles.choices}>
         {choices.map(({ id, text }, index) => (
-          <button key={id} type="button" data-mark={markOf(id, answering)} onClick={() => answer(id)}>
+          <button key={id} type="button" data-grade={gradeOf(id, answering)} onClick={() => answer(id)}>
             <b>{letterOf(index).toUpperCase()}</b> {named(text)}
           </button>
         ))}

@@ -5,8 +5,8 @@ import { fail } from '../../../core/base/result.ts';
 import { MAX_JSON_BYTES } from '../../../core/scenario/limits.ts';
 import { answersIn, type HandedIn, MAX_LIST_BYTES, unreadable } from '../../../teach/grade/class-list.ts';
 import { type Exercise, readAnswer, readExercise } from '../../../teach/grade/exercise.ts';
+import { gradeAnswer } from '../../../teach/grade/grade-answer.ts';
 import { type Graded, toCsv } from '../../../teach/grade/grade-table.ts';
-import { markAnswer } from '../../../teach/grade/mark-answer.ts';
 import { InputError, messageOf } from '../../api/input-error.ts';
 import { atMost } from '../arguments.ts';
 import { type Command, EXIT } from '../command.ts';
@@ -59,12 +59,12 @@ async function gradeAll(exercise: Exercise, files: readonly string[]): Promise<s
 async function grade(exercise: Exercise, { name, text, problem }: HandedIn, label: string): Promise<Graded> {
   const answer =
     problem === undefined ? await readAnswer(exercise, text, (warning) => warn(warning, name)) : fail(problem);
-  if (!answer.ok) return { name, mark: answer.error, ignored: [] };
-  const marking = markAnswer(exercise, answer.value);
+  if (!answer.ok) return { name, grade: answer.error, ignored: [] };
+  const grading = gradeAnswer(exercise, answer.value);
   for (;;) {
     showProgress(label);
-    const step = marking.next();
-    if (step.done === true) return { name, mark: step.value, ignored: answer.value.ignored };
+    const step = grading.next();
+    if (step.done === true) return { name, grade: step.value, ignored: answer.value.ignored };
   }
 }
 

@@ -6,7 +6,7 @@ import { joined } from '../../../core/base/words.ts';
 import type { ExamChange, SafeKind } from '../../../core/questions/exam.ts';
 import type { ProtocolDefinition } from '../../../core/sim/protocol.ts';
 import type { RandomSource } from '../../../core/sim/random-source.ts';
-import type { Marking, Posed, Review } from '../question.ts';
+import type { Grader, Posed, Review } from '../question.ts';
 import { breachIn, codeOf, playAnswer, type RunForm, SAFE, unsafeAnswer, verdictIn } from './own-run.ts';
 import { Play, setupOf } from './play.ts';
 import { commonParts, stepsText } from './sheet.ts';
@@ -55,11 +55,11 @@ export function askChange(
     form,
     answer,
     reasons: [{ says: joined([change.why, stepsText(play), breach]) }],
-    exam: markingOf(form, answer, change.why),
+    exam: graderOf(form, answer, change.why),
   };
 }
 
-function markingOf(form: RunForm, answer: string, why: string): Marking {
+function graderOf(form: RunForm, answer: string, why: string): Grader {
   const runOf = (play: Play) => (play.taken.length === 0 ? undefined : { play, from: 0, to: play.taken.length });
   const score = (given: string) => {
     if (verdictIn(given) !== verdictIn(answer)) return 0;

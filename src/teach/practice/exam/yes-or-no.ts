@@ -4,7 +4,7 @@ import { no, yes } from '#strings/practice.ts';
 import * as strings from '#strings/practice-exam.ts';
 import { joined } from '../../../core/base/words.ts';
 import type { OccurKind, PossibleKind } from '../../../core/questions/exam.ts';
-import type { Marking } from '../question.ts';
+import type { Grader } from '../question.ts';
 import { shareRight, splitCells, tableToFill } from './cells.ts';
 import type { Play } from './play.ts';
 import { stepsText } from './sheet.ts';
@@ -25,7 +25,7 @@ export function yesOrNo(kind: OccurKind<unknown> | PossibleKind<unknown>, parts:
     return joined([count === 0 ? strings.isAlready(one.name) : strings.isReachedIn(one.name, count), one.why]);
   };
   const withSteps = (one: Settled) => joined([verdictOf(one), 'play' in one && stepsText(one.play, one.from)]);
-  const exam: Marking = {
+  const exam: Grader = {
     form: kind.form,
     score: (given) => shareRight(answer, given),
     review: (given) =>

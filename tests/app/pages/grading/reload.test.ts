@@ -8,7 +8,7 @@ vi.mock('../../../../src/scheduling/scheduler.ts', async (original) => ({
   ...(await original()),
   schedule: (await import('../../../../src/core/base/at-once.ts')).atOnce,
 }));
-vi.mock('../../../../src/app/tools/exercises/marker.ts', () => ({ startMarker: () => async () => 'marked' }));
+vi.mock('../../../../src/app/tools/exercises/grader.ts', () => ({ startGrader: () => async () => 'graded' }));
 
 beforeEach(() => {
   lookAt(createTab(new Set()));
@@ -33,7 +33,7 @@ describe('the table of lessons and homework', () => {
     return { ...page, state, learners: () => state().sheets.map(({ learner }) => learner) };
   }
 
-  it.each(['after', 'during'])('has its marks after a reload %s the check', async (when) => {
+  it.each(['after', 'during'])('has its grades after a reload %s the check', async (when) => {
     const page = await load();
     const write = vi.spyOn(localStorage, 'setItem');
     await page.collect(released('efd0287b/handed-in.link'));
@@ -92,12 +92,12 @@ describe('the table of an exercise', () => {
     return { ...page, state: page.grading.getState };
   }
 
-  it('is marked again after a reload, until it is removed', async () => {
+  it('is graded again after a reload, until it is removed', async () => {
     const page = await load();
     await page.chooseExercise(released('exercise-broadcast.scenario'));
     await page.addAnswers([ANSWER, { name: 'Bo', text: '', problem: 'no link' }]);
     const again = await load();
-    expect(again.state().rows.map(({ name, mark }) => `${name}: ${mark}`)).toEqual(['Ann: marked', 'Bo: no link']);
+    expect(again.state().rows.map(({ name, grade }) => `${name}: ${grade}`)).toEqual(['Ann: graded', 'Bo: no link']);
     again.clearAnswers();
     expect((await load()).state()).toMatchObject({ handedIn: [], exercise: { ok: true } });
   });

@@ -1,7 +1,7 @@
 /** Homework on several topics, with exam questions and partial credit. */
 import { expect, it, vi } from 'vitest';
 import { recordInState, stateOfRecord } from '../../../../src/app/pages/practice/course-state.ts';
-import { homeworkSheet, markAgain } from '../../../../src/app/tools/class-answers/homework-sheet.ts';
+import { gradeAgain, homeworkSheet } from '../../../../src/app/tools/class-answers/homework-sheet.ts';
 import { atOnce } from '../../../../src/core/base/at-once.ts';
 import { RandomSource } from '../../../../src/core/sim/random-source.ts';
 import {
@@ -12,7 +12,7 @@ import {
   tablesToCsv,
 } from '../../../../src/teach/answers/answer-sheet.ts';
 import { homeworkAddress, MAX_HOMEWORK, readPlace } from '../../../../src/teach/practice/addresses.ts';
-import { homeworkQuestions, markAnswer } from '../../../../src/teach/practice/homework.ts';
+import { gradeAnswer, homeworkQuestions } from '../../../../src/teach/practice/homework.ts';
 import { creditFor, pointsOf } from '../../../../src/teach/practice/points.ts';
 import { defaultKinds, loadPractice, loadTopics, practiceTopics } from '../../../../src/teach/practice/topics.ts';
 
@@ -58,30 +58,30 @@ it('hands in partial credit, computes it again, and says in words what was wrong
   const name = [...'ABCDEFGH'].find((one) => atOnce(setOf(one).at(1)).answer !== 'safe');
   const [table, change, short] = atOnce(setOf(name).all());
   const cells = table.answer.split('; ');
-  const marks = [
-    markAnswer(table, cells.with(0, '9.P9').join('; ')),
-    markAnswer(change, 'unsafe 0a'),
-    markAnswer(short, short.answer),
+  const grades = [
+    gradeAnswer(table, cells.with(0, '9.P9').join('; ')),
+    gradeAnswer(change, 'unsafe 0a'),
+    gradeAnswer(short, short.answer),
   ];
-  expect(pointsOf(marks)).toBeCloseTo(2.5 - 1 / cells.length, 1);
-  const sheet = await handIn(homeworkSheet(homework, { name, answers: { ...marks } }));
+  expect(pointsOf(grades)).toBeCloseTo(2.5 - 1 / cells.length, 1);
+  const sheet = await handIn(homeworkSheet(homework, { name, answers: { ...grades } }));
   expect(cellText(sheet, 2)).toBe('0.5 points, no: unsafe (not checked)');
 
   const onStep = vi.fn();
-  const marked = await markAgain({ ...sheet, steps: sheet.steps.map((one) => ({ ...one, partial: 0.99 })) }, onStep);
+  const graded = await gradeAgain({ ...sheet, steps: sheet.steps.map((one) => ({ ...one, partial: 0.99 })) }, onStep);
   expect(onStep).toHaveBeenCalledTimes(3);
-  expect([1, 2, 3].map((step) => cellText(marked, step))).toEqual([
+  expect([1, 2, 3].map((step) => cellText(graded, step))).toEqual([
     expect.stringMatching(/^0\.\d+ points, wrong: A1, [^;]+: 9\.P9 \(key: [^;]+\)$/),
     '0.5 points, wrong: unsafe, but no run shows it (key: unsafe)',
     'right',
   ]);
   expect(
-    tablesToCsv(classTables([marked]))
+    tablesToCsv(classTables([graded]))
       .trim()
       .split(',')
       .at(-1),
-  ).toBe(String(pointsOf(marks)));
-  expect(markAnswer(change, `${change.answer} 0a`).solved).toBe(true);
+  ).toBe(String(pointsOf(grades)));
+  expect(gradeAnswer(change, `${change.answer} 0a`).solved).toBe(true);
 });
 
 it('fits the longest homework into an LMS and into a sheet', async () => {
@@ -92,8 +92,8 @@ it('fits the longest homework into an LMS and into a sheet', async () => {
   const longest = { parts, count: MAX_HOMEWORK, seed: 123456 };
   const random = new RandomSource(1);
   const noise = (length) => Array.from({ length }, () => random.within(0, 35).toString(36)).join('');
-  const marks = parts.map(() => ({ question: noise(7), given: noise(90), ...creditFor(random.within(1, 12) / 13) }));
-  const record = { name: noise(100), answers: { ...marks } };
+  const grades = parts.map(() => ({ question: noise(7), given: noise(90), ...creditFor(random.within(1, 12) / 13) }));
+  const record = { name: noise(100), answers: { ...grades } };
   const stored = JSON.stringify({ version: 1, ...stateOfRecord(homeworkAddress(longest), record) });
   expect(stored.length).toBeLessThanOrEqual(4096);
   expect(recordInState(homeworkAddress(longest), JSON.parse(stored))).toEqual(record);

@@ -9,7 +9,7 @@ afterAll(() => void vi.unstubAllGlobals());
 const storageOf = (parts: object) =>
   Object.fromEntries(Object.entries(parts).map(([name, value]) => [`lightcone.${name}.v1`, JSON.stringify(value)]));
 const stored = (name: string) => JSON.parse(localStorage.getItem(`lightcone.${name}.v1`));
-const mark = (given: string) => ({ question: '1.1', given, solved: given === 'yes' });
+const grade = (given: string) => ({ question: '1.1', given, solved: given === 'yes' });
 const SHEET = { lesson: 'A', learner: 'Ann', steps: [] };
 
 async function exportOf(storage: object, runs = []): Promise<string> {
@@ -41,7 +41,7 @@ it('adds to what is there', async () => {
   const workOf = (key: number, name: string) => ({
     lessons: { a: { ...NO_PROGRESS, answers: { [key]: 'a' }, right: [key] } },
     practice: { 'raft/vote': [true, key === 0], 'raft/log': [true, key === 1] },
-    homework: { h: ['Ann', name].map((one) => ({ name: one, answers: { [key]: mark('yes') } })) },
+    homework: { h: ['Ann', name].map((one) => ({ name: one, answers: { [key]: grade('yes') } })) },
     puzzles: { a: 8 + key, b: 8 - key },
     collected: [{ sheet: { ...SHEET, learner: name } }],
   });
@@ -60,7 +60,7 @@ it('adds to what is there', async () => {
 });
 
 it.each([
-  (given) => ({ homework: { h: [{ name: 'Ann', answers: { 0: mark(given) } }] } }),
+  (given) => ({ homework: { h: [{ name: 'Ann', answers: { 0: grade(given) } }] } }),
   (given) => ({ lessons: { a: { ...NO_PROGRESS, answers: { 0: given } } } }),
 ])('replaces no first answer, and says so: %#', async (workWith) => {
   const file = await exportOf(storageOf(workWith('yes')));

@@ -88,7 +88,7 @@ describe('an exercise', () => {
     const type = (comment: string) => takeCode(`${given.code.text}\n// ${comment}`);
     await type('my answer');
     const fail = (seed: number) =>
-      exercise.showMark({ failures: [{ scenario: { ...given, seed } }] }, exercise.ownWork());
+      exercise.showGrade({ failures: [{ scenario: { ...given, seed } }] }, exercise.ownWork());
     const seeds = async () => (await page.saved()).map((run) => Number(/seed=(\d+)/.exec(run.text)?.[1]));
     return { ...page, ...exercise, given, type, fail, seeds };
   }

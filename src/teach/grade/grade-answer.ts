@@ -9,8 +9,8 @@ import type { Scenario, TrueTime } from '../../core/sim/scenario.ts';
 import type { EventId } from '../../core/sim/trace/trace-event.ts';
 import type { Answer, Exercise } from './exercise.ts';
 import { runsOf } from './exercise-runs.ts';
-import { markOrders, type Orders } from './mark-orders.ts';
-import { markPuzzle } from './mark-puzzle.ts';
+import { gradeOrders, type Orders } from './grade-orders.ts';
+import { gradePuzzle } from './grade-puzzle.ts';
 
 /** Simulation work between two yields. */
 const SLICE = 200;
@@ -26,7 +26,7 @@ export interface Failure {
   readonly events: readonly EventId[];
 }
 
-export interface Mark {
+export interface Grade {
   readonly solved: boolean;
   /** The number of runs in which all claims held. */
   readonly held: number;
@@ -41,7 +41,7 @@ export interface Mark {
   readonly orders?: Orders;
 }
 
-export interface Marking {
+export interface GradingProgress {
   /** Runs finished. Equals `runs` while the smallest failure is being shrunk. */
   readonly done: number;
   readonly runs: number;
@@ -50,34 +50,34 @@ export interface Marking {
 }
 
 /** Each `next()` does a few milliseconds of work. */
-export function* markAnswer(exercise: Exercise, answer: Answer): Generator<Marking, Mark> {
-  if (exercise.task.puzzle !== undefined) return markMoves(exercise, answer);
-  const mark = yield* markRuns(exercise, answer);
+export function* gradeAnswer(exercise: Exercise, answer: Answer): Generator<GradingProgress, Grade> {
+  if (exercise.task.puzzle !== undefined) return gradeMoves(exercise, answer);
+  const grade = yield* gradeRuns(exercise, answer);
   const { verify } = exercise.task;
-  if (verify === undefined || !mark.solved) return mark;
+  if (verify === undefined || !grade.solved) return grade;
   // The runs decide on situations. Their monitor of errors would only slow the search, or refuse it if they read times.
   const monitors = answer.protocol.monitors.filter(
     ({ id, isAboutErrors, untimed }) => counts(id, exercise) && !(isAboutErrors && untimed !== undefined),
   );
-  const search = markOrders(answer.scenario, { ...answer.protocol, monitors }, verify);
+  const search = gradeOrders(answer.scenario, { ...answer.protocol, monitors }, verify);
   let step = search.next();
-  for (; step.done !== true; step = search.next()) yield { done: mark.runs, runs: mark.runs, states: step.value };
+  for (; step.done !== true; step = search.next()) yield { done: grade.runs, runs: grade.runs, states: step.value };
   const orders = step.value;
-  if (orders.kind !== 'broken') return { ...mark, solved: orders.kind === 'hold', orders };
+  if (orders.kind !== 'broken') return { ...grade, solved: orders.kind === 'hold', orders };
   const run = runToEnd(orders.scenario, answer.protocol);
   const verdict = present(
     run.verdicts.find(({ claim }) => claim === orders.claim),
     'verdict',
   );
-  return { ...mark, solved: false, failures: [failureFrom(verdict, run)], orders };
+  return { ...grade, solved: false, failures: [failureFrom(verdict, run)], orders };
 }
 
-function* markRuns(exercise: Exercise, answer: Answer): Generator<Marking, Mark> {
+function* gradeRuns(exercise: Exercise, answer: Answer): Generator<GradingProgress, Grade> {
   const scenarios = runsOf(exercise, answer);
   const missing = new Set(exercise.task.situations);
   const failures: Failure[] = [];
   const runs = scenarios.length;
-  const simulate = function* (scenario: Scenario, done: number): Generator<Marking, Simulation> {
+  const simulate = function* (scenario: Scenario, done: number): Generator<GradingProgress, Simulation> {
     let simulation = begin(scenario, answer.protocol);
     while (simulation.status === 'running' && failureIn(simulation, exercise) === undefined) {
       yield { done, runs };
@@ -107,11 +107,11 @@ function* markRuns(exercise: Exercise, answer: Answer): Generator<Marking, Mark>
   };
 }
 
-function markMoves(exercise: Exercise, { scenario }: Answer): Mark {
-  const moves = markPuzzle(exercise, scenario);
-  const mark = { solved: moves.ok, held: Number(moves.ok), runs: 1, missing: [], failures: [] };
-  if (moves.ok) return { ...mark, moves: moves.value };
-  return { ...mark, failures: [{ ...moves.error, scenario, claim: '', events: [] }] };
+function gradeMoves(exercise: Exercise, { scenario }: Answer): Grade {
+  const moves = gradePuzzle(exercise, scenario);
+  const grade = { solved: moves.ok, held: Number(moves.ok), runs: 1, missing: [], failures: [] };
+  if (moves.ok) return { ...grade, moves: moves.value };
+  return { ...grade, failures: [{ ...moves.error, scenario, claim: '', events: [] }] };
 }
 
 /**
@@ -121,8 +121,8 @@ function markMoves(exercise: Exercise, { scenario }: Answer): Mark {
 function* shrinkFailure(
   failure: Failure,
   ownFaults: number,
-  failureOf: (scenario: Scenario) => Generator<Marking, Failure | undefined>,
-): Generator<Marking, Failure> {
+  failureOf: (scenario: Scenario) => Generator<GradingProgress, Failure | undefined>,
+): Generator<GradingProgress, Failure> {
   const { scenario, claim } = failure;
   for (const remaining of without(scenario.faults.slice(ownFaults))) {
     const smaller = yield* failureOf({ ...scenario, faults: [...scenario.faults.slice(0, ownFaults), ...remaining] });

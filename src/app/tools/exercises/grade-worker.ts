@@ -2,21 +2,21 @@
 import { expose } from 'comlink';
 import { createProgressTimer, reportProgress } from '../../../scheduling/worker.ts';
 import { readAnswer, readExercise } from '../../../teach/grade/exercise.ts';
-import { type Mark, type Marking, markAnswer } from '../../../teach/grade/mark-answer.ts';
+import { type Grade, type GradingProgress, gradeAnswer } from '../../../teach/grade/grade-answer.ts';
 
-const api = { mark };
-export type MarkApi = typeof api;
+const api = { grade };
+export type GradeApi = typeof api;
 expose(api);
 
-async function mark(exerciseText: string, answerText: string): Promise<Mark> {
+async function grade(exerciseText: string, answerText: string): Promise<Grade> {
   const exercise = await readExercise(exerciseText);
   if (!exercise.ok) throw new Error(exercise.error);
   const answer = await readAnswer(exercise.value, answerText);
   if (!answer.ok) throw new Error(answer.error);
   const isProgressDue = createProgressTimer();
-  const marking = markAnswer(exercise.value, answer.value);
-  for (let step = marking.next(); ; step = marking.next()) {
+  const grading = gradeAnswer(exercise.value, answer.value);
+  for (let step = grading.next(); ; step = grading.next()) {
     if (step.done === true) return step.value;
-    if (isProgressDue()) reportProgress<Marking>(step.value);
+    if (isProgressDue()) reportProgress<GradingProgress>(step.value);
   }
 }

@@ -18,7 +18,7 @@ export function puzzleIn(exercise: Exercise): Result<Puzzle, string> {
 }
 
 /** The number of moves that the solution took. */
-export function markPuzzle(exercise: Exercise, answer: Scenario): Result<number, Unsolved> {
+export function gradePuzzle(exercise: Exercise, answer: Scenario): Result<number, Unsolved> {
   const puzzle = puzzleIn(exercise);
   if (!puzzle.ok) return fail({ message: puzzle.error, at: 0 });
   const played = playedIn(answer);

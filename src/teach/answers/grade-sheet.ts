@@ -1,11 +1,11 @@
-/** Marks a sheet of homework that was handed in. */
+/** Grades a sheet of homework that was handed in. */
 
 import { withoutARun } from '#strings/practice-page.ts';
 import type { Pieces } from '../../core/base/pieces.ts';
 import { type Homework, homeworkAddress, questionAddress, readPlace, topicsOf } from '../practice/addresses.ts';
 import { answerWords } from '../practice/answers.ts';
 import { askedCells, cellText, splitCells } from '../practice/exam/cells.ts';
-import { homeworkName, homeworkQuestions, markAnswer } from '../practice/homework.ts';
+import { gradeAnswer, homeworkName, homeworkQuestions } from '../practice/homework.ts';
 import type { Question } from '../practice/question.ts';
 import type { QuestionSet } from '../practice/question-set.ts';
 import { loadTopics } from '../practice/topics.ts';
@@ -14,10 +14,10 @@ import type { AnswerSheet, SheetStep } from './sheet-schema.ts';
 export const SKIPPED = { solved: false, given: '', unmarked: 'skipped' } as const;
 
 /**
- * Computes the marks from the seed, the name and the answers, and calls `onStep` before each.
- * An answer to another question keeps its mark, unchecked.
+ * Computes the grades from the seed, the name and the answers, and calls `onStep` before each.
+ * An answer to another question keeps its grade, unchecked.
  */
-export async function markSheet(
+export async function gradeSheet(
   sheet: AnswerSheet,
   finish: (work: Pieces<SheetStep>) => SheetStep | Promise<SheetStep>,
   onStep?: (step: number, count: number) => void,
@@ -32,12 +32,12 @@ export async function markSheet(
     onStep?.(step, count);
     const own = sheet.steps.find((one) => one.step === step);
     if (own?.question === undefined) steps.push({ step, ...SKIPPED });
-    else steps.push(await finish(markStep(own, questions, homework)));
+    else steps.push(await finish(gradeStep(own, questions, homework)));
   }
   return { ...sheet, lesson: homework ? homeworkName(homework, ' ') : sheet.lesson, steps };
 }
 
-function* markStep(
+function* gradeStep(
   { step, question, given, solved, partial }: SheetStep,
   questions: QuestionSet | undefined,
   homework: Homework | undefined,
@@ -47,9 +47,9 @@ function* markStep(
   const address = homework?.diagram
     ? homeworkAddress(homework, 'teach')
     : questionAddress(drawn.protocol.id, drawn, false);
-  const marked = markAnswer(drawn, given);
-  const words = drawn.exam && !marked.solved && { wrong: wrongParts(drawn, given) };
-  return { step, ...marked, checked: { key: drawn.answer, address, ...words } };
+  const graded = gradeAnswer(drawn, given);
+  const words = drawn.exam && !graded.solved && { wrong: wrongParts(drawn, given) };
+  return { step, ...graded, checked: { key: drawn.answer, address, ...words } };
 }
 
 /** Of an answer that is not fully right: the cells of a table that differ from the key, or else the verdict. */

@@ -1,5 +1,5 @@
 import { readAnswer, readExercise } from '../../../src/teach/grade/exercise.ts';
-import { markAnswer } from '../../../src/teach/grade/mark-answer.ts';
+import { gradeAnswer } from '../../../src/teach/grade/grade-answer.ts';
 
 /** With `seeds`, only that many of its runs count. */
 export async function exerciseIn(text, seeds = undefined) {
@@ -10,12 +10,12 @@ export async function exerciseIn(text, seeds = undefined) {
   return { ...read.value, task: { ...task, runs: { ...task.runs, seeds } } };
 }
 
-export async function markOf(exercise, text) {
+export async function gradeOf(exercise, text) {
   const answer = await readAnswer(exercise, text);
   if (!answer.ok) throw new Error(answer.error);
-  const marking = markAnswer(exercise, answer.value);
+  const grading = gradeAnswer(exercise, answer.value);
   for (;;) {
-    const next = marking.next();
+    const next = grading.next();
     if (next.done === true) return next.value;
   }
 }

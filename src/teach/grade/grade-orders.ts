@@ -22,7 +22,7 @@ export function isUndecided(orders: Orders | undefined): boolean {
 }
 
 /** Checks all safety claims of `protocol`. Yields the number of states so far. */
-export function* markOrders(
+export function* gradeOrders(
   scenario: Scenario,
   protocol: ProtocolDefinition,
   limits: Task['limits'],
