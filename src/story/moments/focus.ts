@@ -47,19 +47,54 @@ type Run = Pick<Simulation, 'trace' | 'protocol'>;
 /** The sends of parallel messages. */
 type Step = readonly EventId[];
 
+/** The sends that a moment's sentence may be about, by their part in it. */
+interface Candidates extends Absences {
+  /** The messages that led to the event, the latest first. */
+  readonly chain: readonly EventId[];
+  /** The replies of a quorum. */
+  readonly counted: Step;
+  /** The messages that the event's handler sends. */
+  readonly effects: readonly Step[];
+}
+
+interface Absences {
+  readonly missing: Step;
+  readonly silences: readonly Silence[];
+}
+
 /** `view` also applies the author's marks that hold in that view alone. */
 export function focusOf({ trace: whole, protocol }: Run, moment: Moment | undefined, view?: string): Focus {
   if (moment === undefined) return NO_FOCUS;
-  const { event, process, focus: spec = {} } = moment;
+  const spec = moment.focus ?? {};
   const trace = whole.prefix(whole.countAt(moment.at));
-  const run = { trace, protocol };
-  const chain = event === undefined ? [] : chainOf(run, event, spec.chain);
-  const effects = event === undefined || spec.effects === false ? [] : effectsOf(run, event, spec.key);
-  const counted = spec.counted ? findMessages(trace, { to: process, ...spec.counted }, 'receive') : [];
-  const { missing, silences } = absencesOf(trace, process, spec.missing);
-  const also = (spec.also ?? []).map((query) => findMessages(trace, query));
+  const visibility = visibilityIn(moment, view);
+  const candidates = candidatesOf({ trace, protocol }, moment);
+  const chosen = chooseSteps(trace, spec, candidates);
+  const steps = visibleSteps(trace, chosen, visibility);
+  const numbered = steps.flat();
+  const key = numbered.findLast((send) => trace.word(send) === spec.key) ?? defaultKey(candidates, numbered);
+  const followed = candidates.chain.filter((send) => chosen.flat().includes(send));
+  const faint = contextOf(trace, spec, followed).filter(
+    (send) => !numbered.includes(send) && !isHidden(trace, visibility, send),
+  );
+  const messages = weighted(steps, key, faint).map(describer(trace, spec, candidates));
+  return { messages, silences: visibleSilences(candidates, visibility) };
+}
 
+function candidatesOf(run: Run, { event, process, focus: spec = {} }: Moment): Candidates {
+  return {
+    chain: event === undefined ? [] : chainOf(run, event, spec.chain),
+    effects: event === undefined || spec.effects === false ? [] : effectsOf(run, event, spec.key),
+    counted: spec.counted ? findMessages(run.trace, { to: process, ...spec.counted }, 'receive') : [],
+    ...absencesOf(run.trace, process, spec.missing),
+  };
+}
+
+/** The effects and all that the protocol asks for, and then as much of the chain as a reader can follow. */
+function chooseSteps(trace: Trace, spec: FocusSpec, { chain, counted, missing, effects }: Candidates): readonly Step[] {
+  const also = (spec.also ?? []).map((query) => findMessages(trace, query));
   let steps = [counted, missing, spec.sends ?? [], ...also, ...effects].reduce(withStep, []);
+  // The requests of a quorum share a step, as its replies do.
   const requests = counted.flatMap((reply) => triggerOf(trace, reply) ?? []);
   for (const send of chain) {
     const parallel = siblingsOf(trace, send).filter((one) => requests.includes(one));
@@ -67,41 +102,58 @@ export function focusOf({ trace: whole, protocol }: Run, moment: Moment | undefi
     if (longer.length > MAX_STEPS && spec.chain === undefined) break;
     steps = longer;
   }
-  const followed = chain.filter((send) => steps.flat().includes(send));
-  const visibility = visibilityIn(moment, view);
-  const isVisible = (send: EventId) => !isHidden(trace, visibility, send);
-  steps = broughtIn(trace, visibility)
+  return steps;
+}
+
+/** Adds and removes messages as the author's marks say, and sorts the steps by their first send. */
+function visibleSteps(trace: Trace, steps: readonly Step[], visibility: Visibility): readonly Step[] {
+  return broughtIn(trace, visibility)
     .reduce(withStep, steps)
-    .map((step) => step.filter(isVisible))
+    .map((step) => step.filter((send) => !isHidden(trace, visibility, send)))
     .filter((step) => step.length > 0)
     .sort((a, b) => Math.min(...a) - Math.min(...b));
+}
 
-  const numbered = steps.flat();
-  const named = numbered.findLast((send) => trace.word(send) === spec.key);
-  const key = named ?? missing[0] ?? (silences.length > 0 ? undefined : (chain[0] ?? numbered.at(-1)));
-  const faint = [
-    ...followed.flatMap((send) => siblingsOf(trace, send)),
-    ...(spec.context ?? []).flatMap((query) => findMessages(trace, query)),
-  ];
-  const [settled, fault] = [spec.settled, spec.fault].map((query) => query && findMessages(trace, query));
-  const message = (send: EventId, weight: FocusMessage['weight'], step?: number): FocusMessage => ({
+function visibleSilences({ silences }: Absences, { hidden }: Visibility): readonly Silence[] {
+  return silences.filter(({ from, to }) => !hidden.includes(from) && !hidden.includes(to));
+}
+
+/** The missing message, else the one that has just arrived, else the last. A sentence about a silence has no key. */
+function defaultKey({ missing, silences, chain }: Candidates, numbered: readonly EventId[]): EventId | undefined {
+  if (missing.length > 0 || silences.length > 0) return missing[0];
+  return chain[0] ?? numbered.at(-1);
+}
+
+/** The rest of each broadcast in the chain, and the messages that the protocol names as context. */
+function contextOf(trace: Trace, { context = [] }: FocusSpec, chain: readonly EventId[]): readonly EventId[] {
+  const siblings = chain.flatMap((send) => siblingsOf(trace, send));
+  return [...new Set([...siblings, ...context.flatMap((query) => findMessages(trace, query))])];
+}
+
+type Weighted = Pick<FocusMessage, 'send' | 'weight' | 'step'>;
+
+/** All messages in the step of the key message have its weight. */
+function weighted(steps: readonly Step[], key: EventId | undefined, faint: readonly EventId[]): readonly Weighted[] {
+  const numbered = steps.flatMap((sends, index) => {
+    const weight = key !== undefined && sends.includes(key) ? 'key' : 'chain';
+    return sends.map((send): Weighted => ({ send, weight, step: index + 1 }));
+  });
+  return [...numbered, ...faint.map((send): Weighted => ({ send, weight: 'sibling', step: undefined }))];
+}
+
+/** Adds a message's ends and colour. If both colours apply, that of faults wins. */
+function describer(trace: Trace, spec: FocusSpec, { missing }: Absences): (message: Weighted) => FocusMessage {
+  const tones = new Map<EventId, FocusMessage['tone']>();
+  for (const tone of ['settled', 'fault'] as const)
+    for (const send of spec[tone] ? findMessages(trace, spec[tone]) : []) tones.set(send, tone);
+  return ({ send, weight, step }) => ({
     send,
     ...endsOf(trace, send),
     weight,
     step,
     isMissing: missing.includes(send),
-    tone: fault?.includes(send) ? 'fault' : settled?.includes(send) ? 'settled' : undefined,
+    tone: tones.get(send),
   });
-  const messages = [
-    ...steps.flatMap((step, index) =>
-      step.map((send) => message(send, key !== undefined && step.includes(key) ? 'key' : 'chain', index + 1)),
-    ),
-    ...[...new Set(faint)]
-      .filter((send) => !numbered.includes(send) && isVisible(send))
-      .map((send) => message(send, 'sibling')),
-  ];
-  const { hidden } = visibility;
-  return { messages, silences: silences.filter(({ from, to }) => !hidden.includes(from) && !hidden.includes(to)) };
 }
 
 /** The messages that the author has brought in. Those of one broadcast are one step. */
@@ -146,11 +198,7 @@ function siblingsOf(trace: Trace, send: EventId): readonly EventId[] {
   return sendsOf(trace, send).filter((one) => trace.to(one) !== trace.to(send) && trace.word(one) === trace.word(send));
 }
 
-function absencesOf(
-  trace: Trace,
-  process: ProcessId | undefined,
-  query: FocusSpec['missing'],
-): { readonly missing: Step; readonly silences: readonly Silence[] } {
+function absencesOf(trace: Trace, process: ProcessId | undefined, query: FocusSpec['missing']): Absences {
   if (query === undefined) return { missing: [], silences: [] };
   const receivers = [present(query.to ?? process, 'the receiver of a missing message')].flat();
   const missing = findMessages(trace, { ...query, to: receivers }).filter((send) => !hasArrived(trace, send));

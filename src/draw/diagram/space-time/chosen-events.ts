@@ -57,35 +57,19 @@ export function joinedEvents(
   choices: DiagramChoices,
   flights: readonly Flight[],
 ): readonly Joined[] | undefined {
-  const { trace, protocol } = run;
-  const ends = new Set(flights.flatMap(({ send, end, ending }) => (ending === 'arrived' ? [send, end] : send)));
-  const named = placedMarks(run).filter(({ kind, text }) => text && (kind === 'name' || kind === 'label'));
-  const isOwnStamp = (id: EventId) => protocol.logicalClock !== undefined && isStamp(trace, id);
-  const isDrawn = (id: EventId) =>
-    trace.kind(id) === 'send' || trace.kind(id) === 'receive'
-      ? ends.has(id)
-      : isOwnStamp(id) || stepWords(run, id, choices.hasSteps) !== undefined || named.some(({ event }) => event === id);
+  const { trace } = run;
+  const isDrawn = eventTest(run, choices, flights);
   // By the rules of a clock, a receipt and the send that follows it are two events. In rows, their arrows would meet.
-  const areApart = choices.stamps !== 'none' || choices.hasRows;
-  const needsOwnDot = (id: EventId, dot: Joined) =>
-    (isOwnStamp(id) && dot.some(isOwnStamp)) ||
-    (areApart && trace.kind(id) === 'send' && trace.kind(dot[0]) === 'receive');
-  const isReply = (id: EventId, [first]: Joined) =>
-    !areApart &&
-    protocol.logicalClock !== undefined &&
-    trace.kind(first) === 'receive' &&
-    trace.kind(id) !== 'crash' &&
-    trace.at(id) === trace.at(first) + AT_ONCE;
+  const splitsReplies = choices.stamps !== 'none' || choices.hasRows;
   const dots: Joined[] = [];
   const open = new Map<number, [EventId, ...EventId[]]>();
   const end = trace.countAt(choices.to);
   for (let id = firstFrom(trace, choices.from); id < end && dots.length <= MAX_EVENTS; id += 1) {
     const lane = trace.lane(id);
     if (trace.kind(id) === 'receive') open.delete(lane);
-    if (!choices.lanes.includes(trace.lanes[lane] ?? '') || !isDrawn(id)) continue;
+    if (!isDrawn(id)) continue;
     const dot = open.get(lane);
-    if (dot !== undefined && (isReply(id, dot) || (trace.at(dot[0]) === trace.at(id) && !needsOwnDot(id, dot))))
-      dot.push(id);
+    if (dot !== undefined && joinsDot(run, id, { dot, splitsReplies })) dot.push(id);
     else {
       const next: [EventId] = [id];
       open.set(lane, next);
@@ -93,6 +77,43 @@ export function joinedEvents(
     }
   }
   return dots.length > MAX_EVENTS ? undefined : dots;
+}
+
+/** Whether an event is on a shown lane, and has an arrow, a stamp or words. */
+function eventTest(run: Simulation, choices: DiagramChoices, flights: readonly Flight[]): (id: EventId) => boolean {
+  const { trace } = run;
+  const ends = new Set(flights.flatMap(({ send, end, ending }) => (ending === 'arrived' ? [send, end] : send)));
+  const named = placedMarks(run).filter(({ kind, text }) => text && (kind === 'name' || kind === 'label'));
+  return (id) => {
+    if (!choices.lanes.includes(trace.lanes[trace.lane(id)] ?? '')) return false;
+    if (trace.kind(id) === 'send' || trace.kind(id) === 'receive') return ends.has(id);
+    return (
+      isOwnStamp(run, id) ||
+      stepWords(run, id, choices.hasSteps) !== undefined ||
+      named.some(({ event }) => event === id)
+    );
+  };
+}
+
+/** Whether an event belongs to the latest dot of its lane. */
+function joinsDot(
+  run: Simulation,
+  id: EventId,
+  { dot, splitsReplies }: { readonly dot: Joined; readonly splitsReplies: boolean },
+): boolean {
+  const { trace, protocol } = run;
+  const followsReceipt = trace.kind(dot[0]) === 'receive';
+  const delay = trace.at(id) - trace.at(dot[0]);
+  // A reply that the user has drawn comes just after its receipt.
+  if (delay === AT_ONCE)
+    return followsReceipt && !splitsReplies && protocol.logicalClock !== undefined && trace.kind(id) !== 'crash';
+  const isSecondStamp = isOwnStamp(run, id) && dot.some((other) => isOwnStamp(run, other));
+  const isSplitReply = splitsReplies && followsReceipt && trace.kind(id) === 'send';
+  return delay === 0 && !isSecondStamp && !isSplitReply;
+}
+
+function isOwnStamp({ trace, protocol }: Simulation, id: EventId): boolean {
+  return protocol.logicalClock !== undefined && isStamp(trace, id);
 }
 
 /** Crashes and pauses always have words. Steps are those that the timeline writes, and the taking of a leading role. */

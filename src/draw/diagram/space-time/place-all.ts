@@ -46,7 +46,7 @@ export function placeAll(
     const lanes = placeLanes(content, sizes.dots, gap * spread);
     const placed = placeEvents(content, lanes, isToScale ? toScale(content, step * stretch) : even(step, room));
     const words = placeInBestManner(manners, (sides) =>
-      placeWords(content, placed, sizes.arrows, { gap: lanes.gap, sides }),
+      placeWords(content, placed, { sizes: sizes.arrows, gap: lanes.gap, sides }),
     );
     tried.push({ across: content.lanes.map((_, lane) => lane * lanes.gap), placed, words, stretch });
     if (words.missing.length === 0 || (tried.length > 1 && words.missing.length > HOPELESS)) break;

@@ -35,57 +35,46 @@ const STEEP = 0.4;
 /** Other arrows keep this distance from a label beside its arrow, and from one on it. */
 const APART = { beside: 10, on: 2 };
 
+interface WordOptions {
+  /** The size of each arrow's label, if it has one. */
+  readonly sizes: readonly (Size | undefined)[];
+  /** Between two lanes. */
+  readonly gap: number;
+  readonly sides: readonly LabelSide[];
+}
+
+/** The search for one label's place. */
+interface Search extends WordOptions {
+  readonly size: Size;
+  /** Of all arrows. */
+  readonly tracks: readonly Track[];
+  /** The arrows at which the label may stand. */
+  readonly own: readonly number[];
+  readonly taken: readonly Box[];
+}
+
+interface Obstacles {
+  readonly boxes: readonly Box[];
+  readonly arrows: readonly Track[];
+}
+
 /** Each label takes the first of `sides` on which it has a place. */
-export function placeWords(
-  { arrows }: Content,
-  placed: Placed,
-  sizes: readonly (Size | undefined)[],
-  { gap, sides }: { readonly gap: number; readonly sides: readonly LabelSide[] },
-): PlacedWords {
+export function placeWords({ arrows }: Content, placed: Placed, options: WordOptions): PlacedWords {
+  const { sizes } = options;
   const boxes: (Box | undefined)[] = arrows.map(() => undefined);
   const missing: number[] = [];
   const taken: Box[] = [...placed.obstacles];
   const tracks = placed.arrows.map(trackThrough);
-  const labels = group(arrows.keys(), (index) => {
-    const { from, words } = present(arrows[index], 'arrow');
-    // The arrows of a broadcast share the lab's label.
-    return words?.lines ? index : `${from} ${words?.text}`;
-  });
   const bySend = group(arrows.keys(), (index) => arrows[index]?.from);
-  for (const worded of labels.values()) {
+  for (const worded of arrowsByLabel(arrows)) {
     const [first = 0] = worded;
     const size = sizes[first];
     if (size === undefined) continue;
     // The one label of a broadcast may stand at any of its arrows.
-    const own = [...worded, ...(bySend.get(arrows[first]?.from)?.filter((one) => !sizes[one]) ?? [])];
-    const [from = 0, to = 0] = extent(
-      own.flatMap((index) => placed.arrows[index] ?? []),
-      ({ x }) => x,
-    );
-    const isNear = (left = 0, right = 0) =>
-      right > from - size.width - 2 * APART.beside && left < to + size.width + 2 * APART.beside;
-    const near = taken.filter(({ x, width }) => isNear(x, x + width));
-    const others = placed.arrows.filter((points, one) => isNear(points[0]?.x, points.at(-1)?.x) && !own.includes(one));
-    const fits = ({ box, index, side }: Place) => {
-      const [close, apart] = [padded(box, GAP), padded(box, side === 0 ? APART.on : APART.beside)];
-      return (
-        (side !== 0 || showsEnds(placed.arrows[index] ?? [], box)) &&
-        !others.some((points) => passesThrough(points, apart)) &&
-        !near.some((other) => overlaps(close, other)) &&
-        !own.some((one) => (side !== 0 || one !== index) && passesThrough(placed.arrows[one] ?? [], box)) &&
-        passesThrough(placed.arrows[index] ?? [], padded(box, 2 * GAP))
-      );
-    };
-    const find = (some: readonly number[]) => {
-      for (const side of sides)
-        for (const [share, index] of cross(SHARES, some)) {
-          const beside = boxesBeside(present(tracks[index], 'track'), { share, side, gap }, size);
-          const place = beside.map((box) => ({ box, index, side })).find(fits);
-          if (place) return place;
-        }
-      return undefined;
-    };
-    const place = find(worded) ?? find(own.slice(worded.length));
+    const wordless = bySend.get(arrows[first]?.from)?.filter((one) => !sizes[one]) ?? [];
+    const search = { ...options, size, tracks, taken, own: [...worded, ...wordless] };
+    const obstacles = obstaclesNear(search);
+    const place = findPlace(worded, search, obstacles) ?? findPlace(wordless, search, obstacles);
     if (place === undefined) missing.push(first);
     else {
       boxes[sizes[place.index] ? place.index : first] = place.box;
@@ -93,6 +82,55 @@ export function placeWords(
     }
   }
   return { boxes, missing };
+}
+
+/** The arrows of a broadcast share the lab's label. */
+function arrowsByLabel(arrows: Content['arrows']): Iterable<readonly number[]> {
+  return group(arrows.keys(), (index) => {
+    const { from, words } = present(arrows[index], 'arrow');
+    return words?.lines ? index : `${from} ${words?.text}`;
+  }).values();
+}
+
+/** Leaves out what the label cannot reach, so that a long diagram stays fast. */
+function obstaclesNear({ size, tracks, own, taken }: Search): Obstacles {
+  const ownPoints = own.flatMap((index) => tracks[index]?.points ?? []);
+  const [from = 0, to = 0] = extent(ownPoints, ({ x }) => x);
+  const reach = size.width + 2 * APART.beside;
+  const isNear = (left = 0, right = 0) => right > from - reach && left < to + reach;
+  return {
+    boxes: taken.filter(({ x, width }) => isNear(x, x + width)),
+    arrows: tracks.filter(({ points }, index) => isNear(points[0]?.x, points.at(-1)?.x) && !own.includes(index)),
+  };
+}
+
+function findPlace(arrows: readonly number[], search: Search, obstacles: Obstacles): Place | undefined {
+  const { sides, tracks, gap, size } = search;
+  for (const side of sides)
+    for (const [share, index] of cross(SHARES, arrows)) {
+      const place = boxesBeside(present(tracks[index], 'track'), { share, side, gap }, size)
+        .map((box) => ({ box, index, side }))
+        .find((one) => isClearOf(obstacles, one) && suitsOwnArrows(search, one));
+      if (place) return place;
+    }
+  return undefined;
+}
+
+function isClearOf({ arrows, boxes }: Obstacles, { box, side }: Place): boolean {
+  const apart = padded(box, side === 0 ? APART.on : APART.beside);
+  const close = padded(box, GAP);
+  return !arrows.some(({ points }) => passesThrough(points, apart)) && !boxes.some((other) => overlaps(close, other));
+}
+
+/** The label is next to its arrow, and covers no arrow of its broadcast but the one that it is meant to be on. */
+function suitsOwnArrows({ tracks, own }: Search, { box, index, side }: Place): boolean {
+  const { points } = present(tracks[index], 'track');
+  if (side === 0 && !showsEnds(points, box)) return false;
+  const uncovered = side === 0 ? own.filter((one) => one !== index) : own;
+  return (
+    passesThrough(points, padded(box, 2 * GAP)) &&
+    !uncovered.some((one) => passesThrough(tracks[one]?.points ?? [], box))
+  );
 }
 
 function showsEnds(points: readonly Point[], box: Box): boolean {

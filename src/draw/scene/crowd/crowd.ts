@@ -128,7 +128,7 @@ function drawCrowd(
   const focus = drawFocus(alongChords(layout, input.focus.filter(isDrawn), hasEdges), occupied);
   const pointers = drawPointers(content.pointers.filter(isDrawn), board, occupied);
   const isBare = hidesLinks(board.needs);
-  const links = drawLinks(run, world, board, isSlide(input) ? occupied : { ...occupied, arrows: [] }, focus)
+  const links = drawLinks(input, { board, focus, occupied: isSlide(input) ? occupied : { ...occupied, arrows: [] } })
     .filter(isDrawn)
     .map((link) => (isBare && link.fault === '' ? { ...link, shapes: [] } : link));
   const isPausedBetween = input.upcoming === undefined && input.moment?.at !== world.at;

@@ -161,7 +161,7 @@ function drawValue(row: RowContent, box: Box, hue: Hue, isNew: boolean): readonl
     case 'value':
       return [text(fitted(row.text, FONTS.value, width), { x, y }, FONTS.value, isNew ? 'accent' : 'ink')];
     case 'cells':
-      return drawCells({ ...row, positions: [], span: undefined }, box, x, undefined);
+      return drawCells({ ...row, positions: [], span: undefined }, box);
     case 'count': {
       const pips = Array.from({ length: pipsOf(row) }, (_, index) =>
         circle({ x: x + PIP.radius + index * PIP.pitch, y }, PIP.radius - 0.5, {

@@ -7,7 +7,7 @@ import { type CardContent, FAULT_WORDS, hasChanged } from '../input/content.ts';
 import type { PlacedCard } from '../layout/arrangement.ts';
 import { NOTE, PADDING, TIMER_WIDTH } from '../layout/card-size.ts';
 import { GAP } from '../layout/row-size.ts';
-import type { CellRange } from './cells.ts';
+import type { CellRange } from './cell-layout.ts';
 import { type Emphasis, isGrey, outlineOf, withEmphasis } from './emphasis.ts';
 import type { Presence } from './presence.ts';
 import { drawRow, rowBox } from './rows.ts';

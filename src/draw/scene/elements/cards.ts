@@ -12,7 +12,7 @@ import { layoutNeeds, pairKey, type SpaceNeeds } from '../needs/space-needs.ts';
 import type { Form, Picture } from '../picture.ts';
 import { fromCardToCard } from './arrow.ts';
 import { type DrawnCard, drawCard } from './card.ts';
-import { cellRangeOf } from './cells.ts';
+import { cellRangeOf } from './cell-layout.ts';
 import { closeUp } from './close-up.ts';
 import { drawDashKey, keySize } from './dash-key.ts';
 import { emphasisOf } from './emphasis.ts';
@@ -43,7 +43,7 @@ export const CARDS: Form = {
 
 /** The drawing order sets the priority of labels: each avoids those placed before it. */
 export function drawScene(input: SceneInput, arrangement: Arrangement): Picture {
-  const { run, world, content } = input;
+  const { world, content } = input;
   const isShown = (id: string) => input.only?.includes(id) !== false;
   const isDrawn = (ends: Ends) => areEndsShown(input, ends);
   const cards = drawCards(input, arrangement);
@@ -66,7 +66,7 @@ export function drawScene(input: SceneInput, arrangement: Arrangement): Picture 
   const isDoubled = ({ from, to }: Ends) => focus.some((arrow) => arrow.from === from && arrow.to === to);
   const lasting = content.pointers.filter((one) => isDrawn(one) && (one.label !== '' || !isDoubled(one)));
   const pointers = drawPointers(lasting, board, occupied);
-  const links = drawLinks(run, world, board, occupied, focus).filter(isDrawn);
+  const links = drawLinks(input, { board, occupied, focus }).filter(isDrawn);
   const rule = drawRule(content, board, occupied);
   const wayOf = ({ from, to }: Ends) => {
     const route = board.routes.get(pairKey(from, to));

@@ -1,184 +1,138 @@
-/** The cells of a row, with their named positions and their span. */
-import * as strings from '#strings/scene.ts';
+import { group } from 'd3';
 import { type Box, centreOf, clamp } from '../../../core/base/geometry.ts';
-import { soft } from '../../colors.ts';
+import { type Color, soft } from '../../colors.ts';
 import { line, rect, type Shape, type TextShape, text } from '../../shapes.ts';
 import { FONTS, fitted, textWidth } from '../../text.ts';
 import type { CellContent, RowContent } from '../input/content.ts';
-import { CELL, cellWidth, GAP, MAX_CELLS_SHOWN, ROW_HEIGHT, SMALL_LINE } from '../layout/row-size.ts';
+import { CELL, GAP, ROW_HEIGHT, SMALL_LINE } from '../layout/row-size.ts';
+import { type CellRange, type Counter, cellRangeOf, layOutCells, xAfter } from './cell-layout.ts';
 
-/** Shared by vertically aligned rows, so that they all show the same range of cells. */
-export interface CellRange {
-  /** The number of cells in the longest row. */
-  readonly length: number;
-  /** The position to keep visible: the start of the last span. If undefined, the end of the row stays visible. */
-  readonly focus: number | undefined;
+const CELL_RADIUS = 5;
+const CELL_DASH = '4 3';
+/** How far a subscript stands below its cell's text, px. */
+const SUBSCRIPT_DROP = 3;
+const STRIKE_WIDTH = 1.2;
+const SPAN_RADIUS = 4;
+const SPAN_FRAME = { stroke: 'ink', strokeWidth: 2.5 } as const;
+const POSITION_LINE = { stroke: 'ink', strokeWidth: 2 } as const;
+/** The space on each side of a position's name, and how far its line reaches below the name's middle, px. */
+const NAME_GAP = 4;
+const LINE_OVERHANG = 6;
+
+interface CellsOptions {
+  /** The x of the row's label. Names of positions may extend left to it. */
+  readonly labelX?: number;
+  /** Makes the cells equally wide and left-aligned. */
+  readonly pitch?: number | undefined;
+  readonly range?: CellRange | undefined;
 }
 
-/** Only spans in `partners` count: the rows of a card and of the cards that it exchanges messages with. */
-export function cellRangeOf(rows: readonly RowContent[], partners = rows): CellRange {
-  const starts = partners.flatMap((row) => (row.kind === 'cells' && row.span ? [row.span.from] : []));
-  return {
-    length: Math.max(0, ...rows.map((row) => (row.kind === 'cells' ? row.cells.length : 0))),
-    focus: starts.length === 0 ? undefined : Math.max(...starts),
-  };
-}
-
-/** The fraction of the visible cells that come after the focus. */
-const AFTER_FOCUS = 0.6;
-
-/** Replaces the count of hidden cells if that text would leave space for fewer than `FEWEST_CELLS`. */
-const DOTS = '···';
-const FEWEST_CELLS = 3;
-
-/**
- * Draws the cells that fit, with counts of the hidden cells on either side. `pitch` makes the cells equally wide and
- * left-aligned. `labelX` is the x of the row's label; names of positions may extend left to it.
- */
+/** Draws the cells that fit, with counts of the hidden cells on either side. */
 export function drawCells(
   row: RowContent & { kind: 'cells' },
   box: Box,
-  labelX: number,
-  pitch: number | undefined,
-  { length, focus } = cellRangeOf([row]),
+  { labelX = box.x, pitch, range = cellRangeOf([row]) }: CellsOptions = {},
 ): readonly Shape[] {
   const { cells, positions, span } = row;
-  const widthOf = (cell: CellContent | undefined) =>
-    Math.min(pitch ?? (cell === undefined ? 0 : cellWidth(cell)), box.width);
-  const lastCells = Array.from({ length: FEWEST_CELLS }, (_, index) => widthOf(cells.at(-1 - index)) + CELL.gap);
-  const wordsWidth = textWidth(strings.earlierCells(length), FONTS.label) * (focus === undefined ? 1 : 2);
-  const hasWords = lastCells.reduce((sum, one) => sum + one, wordsWidth + CELL.gap) <= box.width;
-  const counterOf = (say: (count: number) => string) => (count: number) =>
-    count <= 0 ? '' : hasWords ? say(count) : DOTS;
-  const earlier = counterOf(strings.earlierCells);
-  const later = counterOf(strings.laterCells);
-  const widthBetween = (first: number, end: number) =>
-    Array.from({ length: end - first }, (_, index) => widthOf(cells[first + index]) + CELL.gap).reduce(
-      (sum, one) => sum + one,
-      counterWidth(earlier(first)) + counterWidth(later(length - end)) - CELL.gap,
-    );
-  const firstBefore = (end: number) => {
-    let first = Math.max(0, end - MAX_CELLS_SHOWN);
-    // Allow for floating-point error.
-    while (first < end - 1 && widthBetween(first, end) > box.width + 0.01) first += 1;
-    return first;
-  };
-  const fitting = length - firstBefore(length);
-  // A counter takes the room of one cell, and the cell before the focus stays in view.
-  const after = Math.max(1, Math.min(fitting * AFTER_FOCUS, fitting - 2));
-  const end = focus === undefined ? length : clamp(Math.ceil(focus + after), fitting, length);
-  const first = firstBefore(end);
-  const hasCounters = widthBetween(first, end) <= box.width + 0.01;
-  const before = hasCounters ? counterWidth(earlier(first)) : 0;
-  const isAtLeft = pitch !== undefined || positions.length > 0 || span !== undefined;
-  const start = isAtLeft ? box.x : box.x + box.width - widthBetween(first, end) + counterWidth(earlier(first)) - before;
-  const { y } = centreOf(box);
-  const edges = [start + before];
-  const shapes = cells.slice(first, end).flatMap((cell) => {
-    const x = edges.at(-1) ?? 0;
-    edges.push(x + widthOf(cell) + CELL.gap);
-    return drawCell(cell, { x, y: y - CELL.height / 2, width: widthOf(cell), height: CELL.height });
-  });
-  const counter = (words: string, x: number) =>
-    hasCounters && words !== '' ? [text(words, { x, y }, FONTS.label, 'muted')] : [];
-  const edgeAfter = (count: number) => {
-    const place = clamp(count - first, 0, edges.length - 1);
-    const [left = 0, right = left] = edges.slice(Math.floor(place));
-    return left + (right - left) * (place % 1) - CELL.gap / 2;
-  };
+  const align = pitch !== undefined || positions.length > 0 || span !== undefined ? 'left' : 'right';
+  const layout = layOutCells(cells, { ...range, box, pitch, align });
+  const placed = positions.map(([name, after]) => ({ name, x: xAfter(layout, Math.round(after)) }));
   return [
-    ...counter(earlier(Math.min(first, cells.length)), start),
-    ...shapes,
-    ...counter(later(cells.length - end), (edges.at(-1) ?? 0) + CELL.gap),
-    ...drawPositions(
-      positions.map(([name, after]) => [name, edgeAfter(Math.round(after))]),
-      box,
-      labelX,
-    ),
-    ...(span === undefined ? [] : drawSpan(span.label ?? '', edgeAfter(span.from), edgeAfter(span.to), box)),
+    ...drawCounter(layout.earlier, box),
+    ...layout.cells.flatMap((one) => drawCell(one.cell, one.box)),
+    ...drawCounter(layout.later, box),
+    ...drawPositions(placed, box, labelX),
+    ...(span
+      ? drawSpan(span.label ?? '', box, { left: xAfter(layout, span.from), right: xAfter(layout, span.to) })
+      : []),
   ];
 }
 
-function counterWidth(words: string): number {
-  return words === '' ? 0 : textWidth(words, FONTS.label) + 2 * CELL.gap;
+function drawCounter({ words, x }: Counter, box: Box): readonly Shape[] {
+  return words === '' ? [] : [text(words, { x, y: centreOf(box).y }, FONTS.label, 'muted')];
 }
 
-/** Draws a frame with its label centred below. An empty span is a line, or is omitted if it has no label. */
-function drawSpan(label: string, left: number, right: number, box: Box): readonly Shape[] {
-  if (label === '' && right <= left) return [];
-  const words = fitted(label, FONTS.strong, box.width);
-  const half = textWidth(words, FONTS.strong) / 2;
-  const x = clamp((left + right) / 2, box.x + half, box.x + box.width - half);
-  return [
-    rect({ x: left, y: box.y, width: Math.max(1, right - left), height: ROW_HEIGHT }, 4, {
-      stroke: 'ink',
-      strokeWidth: 2.5,
-    }),
-    text(words, { x, y: box.y + ROW_HEIGHT + SMALL_LINE / 2 }, FONTS.strong, 'ink', 'middle'),
-  ];
-}
-
-function struck(words: TextShape): readonly Shape[] {
-  const { x, width } = words.box;
-  const { y } = centreOf(words.box);
-  return [
-    words,
-    line(
-      [
-        { x: x - 1, y },
-        { x: x + width + 1, y },
-      ],
-      { stroke: words.fill, strokeWidth: 1.2 },
-    ),
-  ];
-}
-
-function drawCell({ text: words, subscript = '', hue, style }: CellContent, box: Box): readonly Shape[] {
-  const ink = style === 'solid' ? 'surface' : hue === 'epoch-0' ? 'ink' : hue;
-  const small = fitted(subscript, FONTS.subscript, box.width / 2);
-  const smallWidth = textWidth(small, FONTS.subscript);
-  const shown = fitted(words, FONTS.value, box.width - CELL.padding - smallWidth);
+function drawCell(cell: CellContent, box: Box): readonly Shape[] {
+  const ink = inkOf(cell);
+  const subscript = fitted(cell.subscript ?? '', FONTS.subscript, box.width / 2);
+  const subscriptWidth = textWidth(subscript, FONTS.subscript);
+  const words = fitted(cell.text, FONTS.value, box.width - CELL.padding - subscriptWidth);
   const { x, y } = centreOf(box);
-  const label = text(shown, { x: x - smallWidth / 2, y }, FONTS.value, ink, 'middle');
-  const after = small === '' ? [] : [text(small, { x: label.box.x + label.box.width, y: y + 3 }, FONTS.subscript, ink)];
-  return [...inCell({ hue, style }, box, label), ...after];
+  const label = text(words, { x: x - subscriptWidth / 2, y }, FONTS.value, ink, 'middle');
+  const shapes = inCell(cell, box, label);
+  if (subscript === '') return shapes;
+  return [
+    ...shapes,
+    text(subscript, { x: label.box.x + label.box.width, y: y + SUBSCRIPT_DROP }, FONTS.subscript, ink),
+  ];
 }
 
+function inkOf({ hue, style }: CellContent): Color {
+  if (style === 'solid') return 'surface';
+  return hue === 'epoch-0' ? 'ink' : hue;
+}
+
+/** Puts a label on the background of a cell. */
 export function inCell(
   { hue, style }: Pick<CellContent, 'hue' | 'style'>,
   box: Box,
   label: TextShape,
 ): readonly Shape[] {
-  if (style === 'solid') return [rect(box, 5, { fill: hue }), label];
-  if (style === 'dashed') return [rect(box, 5, { fill: 'surface', stroke: hue, dash: '4 3' }), label];
-  return [rect(box, 5, { fill: soft(hue) }), ...(style === 'struck' ? struck(label) : [label])];
+  if (style === 'solid') return [rect(box, CELL_RADIUS, { fill: hue }), label];
+  if (style === 'dashed') return [rect(box, CELL_RADIUS, { fill: 'surface', stroke: hue, dash: CELL_DASH }), label];
+  return [rect(box, CELL_RADIUS, { fill: soft(hue) }), label, ...(style === 'struck' ? [strikeThrough(label)] : [])];
 }
 
-/**
- * Draws each named position as a line with its name to the right, or else to the left. A name that fits on neither side goes
- * below a shortened line.
- */
-function drawPositions(
-  positions: readonly (readonly [name: string, x: number])[],
-  box: Box,
-  labelX: number,
-): readonly Shape[] {
-  const places = [...new Set(positions.map(([, x]) => x))].sort((a, b) => a - b);
-  const y = box.y + ROW_HEIGHT + SMALL_LINE / 2 - 2;
+function strikeThrough({ box, fill }: TextShape): Shape {
+  const ends = [box.x - 1, box.x + box.width + 1].map((x) => ({ x, y: centreOf(box).y }));
+  return line(ends, { stroke: fill, strokeWidth: STRIKE_WIDTH });
+}
+
+interface Extent {
+  readonly left: number;
+  readonly right: number;
+}
+
+/** Draws a frame with its label centred below. An empty span is a line, or is omitted if it has no label. */
+function drawSpan(label: string, box: Box, { left, right }: Extent): readonly Shape[] {
+  if (label === '' && right <= left) return [];
+  const words = fitted(label, FONTS.strong, box.width);
+  const half = textWidth(words, FONTS.strong) / 2;
+  const x = clamp((left + right) / 2, box.x + half, box.x + box.width - half);
+  return [
+    rect({ x: left, y: box.y, width: Math.max(1, right - left), height: ROW_HEIGHT }, SPAN_RADIUS, SPAN_FRAME),
+    text(words, { x, y: box.y + ROW_HEIGHT + SMALL_LINE / 2 }, FONTS.strong, 'ink', 'middle'),
+  ];
+}
+
+interface PlacedPosition {
+  readonly name: string;
+  readonly x: number;
+}
+
+/** Positions at the same x share a line. Each name stays between the name before it and the next line. */
+function drawPositions(positions: readonly PlacedPosition[], box: Box, labelX: number): readonly Shape[] {
+  const byX = group(positions, ({ x }) => x);
+  const merged = [...byX].map(([x, same]) => ({ x, name: same.map(({ name }) => name).join(', ') }));
+  merged.sort((a, b) => a.x - b.x);
   let previousEnd = labelX - GAP;
-  return places.flatMap((x, index) => {
-    const name = positions.flatMap(([one, at]) => (at === x ? [one] : [])).join(', ');
-    const left = previousEnd + 4;
-    const right = (places[index + 1] ?? box.x + box.width + 4) - 4;
-    const shown = fitted(name, FONTS.label, right - left);
-    const width = textWidth(shown, FONTS.label);
-    const beside = [x + 4, x - 4 - width].find((start) => start + width <= right && (start > x || start >= left));
-    const start = beside ?? clamp(x - width / 2, left, right - width);
-    previousEnd = Math.max(x, start + width);
-    const ends = [
-      { x, y: box.y + 1 },
-      { x, y: beside === undefined ? box.y + ROW_HEIGHT : y + 6 },
-    ];
-    return [line(ends, { stroke: 'ink', strokeWidth: 2 }), text(shown, { x: start, y }, FONTS.label, 'ink')];
+  return merged.flatMap((position, index) => {
+    const next = merged[index + 1]?.x ?? box.x + box.width + NAME_GAP;
+    const [rule, label] = drawPosition(position, box, { left: previousEnd + NAME_GAP, right: next - NAME_GAP });
+    previousEnd = Math.max(position.x, label.box.x + label.box.width);
+    return [rule, label];
   });
+}
+
+/** A line with its name to the right, or else to the left. A name that fits on neither side goes below a shorter line. */
+function drawPosition({ name, x }: PlacedPosition, box: Box, { left, right }: Extent): readonly [Shape, TextShape] {
+  const words = fitted(name, FONTS.label, right - left);
+  const width = textWidth(words, FONTS.label);
+  const beside = [x + NAME_GAP, x - NAME_GAP - width].find(
+    (start) => start + width <= right && (start > x || start >= left),
+  );
+  const at = { x: beside ?? clamp(x - width / 2, left, right - width), y: box.y + ROW_HEIGHT + SMALL_LINE / 2 - 2 };
+  const bottom = beside === undefined ? box.y + ROW_HEIGHT : at.y + LINE_OVERHANG;
+  const ends = [box.y + 1, bottom].map((y) => ({ x, y }));
+  return [line(ends, POSITION_LINE), text(words, at, FONTS.label, 'ink')];
 }

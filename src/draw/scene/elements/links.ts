@@ -1,4 +1,6 @@
 /** Draws the persistent connections between processes: links, link faults and pointers. */
+
+import { group } from 'd3';
 import * as strings from '#strings/scene.ts';
 import {
   asideOf,
@@ -13,13 +15,14 @@ import {
   type Size,
 } from '../../../core/base/geometry.ts';
 import type { ProcessId } from '../../../core/sim/scenario.ts';
-import type { LinkState, World } from '../../../core/sim/world.ts';
+import type { LinkState } from '../../../core/sim/world.ts';
 import { TONE_HUES } from '../../colors.ts';
 import { line, rect, type Shape, text } from '../../shapes.ts';
 import { FONTS, textWidth } from '../../text.ts';
 import { distanceToTrack, pointOn, type Track, trackOf, trackThrough } from '../../track.ts';
 import type { Content, Run } from '../input/content.ts';
 import { isInForce, partitionedLinks, separates, walledAt } from '../input/partitions.ts';
+import type { SceneInput } from '../input/scene-input.ts';
 import { DOT_RADIUS, type Route } from '../layout/arrangement.ts';
 import { pairKey } from '../needs/space-needs.ts';
 import { type Board, drawArrow, drawCross, drawPill, fromCardToCard, pillSize } from './arrow.ts';
@@ -41,7 +44,7 @@ export interface DrawnLink {
   readonly label: readonly Shape[];
 }
 
-type Link = Omit<DrawnLink, 'isSeen'>;
+export type Link = Omit<DrawnLink, 'isSeen'>;
 
 /** The cross before the arrowhead of a one-way cut. */
 const CROSS = { arm: 6, width: 14, height: 14, share: 0.7 };
@@ -51,69 +54,110 @@ const MAX_LABELS = 2;
 const NEAR_CROSS = 24;
 export const HEALTHY_LINK = { stroke: 'muted', strokeWidth: 1, opacity: 0.3 } as const;
 const DOTTED = { strokeWidth: 2, dash: '1 6', opacity: 0.8 };
+export const FAULTY_LINK = { ...DOTTED, stroke: 'fault' } as const;
 
-export function drawLinks(
-  { scenario, trace }: Run,
-  world: World,
-  board: Board,
-  occupied: Occupied,
-  focus: readonly DrawnFocus[],
-): readonly Link[] {
-  const walled = partitionedLinks(scenario, world.at);
+interface LinkOptions {
+  readonly board: Board;
+  /** Receives the boxes of the new labels and crosses. */
+  readonly occupied: Occupied;
+  readonly focus: readonly DrawnFocus[];
+}
+
+interface FaultOptions extends LinkOptions {
+  /** The direction that is cut, if the other one works. */
+  readonly oneWay: LinkState | undefined;
+  readonly hasLabel: boolean;
+}
+
+export function drawLinks({ run, world }: SceneInput, options: LinkOptions): readonly Link[] {
+  const { scenario } = run;
+  const { board } = options;
+  const parted = partitionedLinks(scenario, world.at);
   const isolations = scenario.faults.filter((one) => one.kind === 'isolate').filter((one) => isInForce(one, world.at));
   const walls = [walledAt(scenario.faults, world.at), ...isolations];
   const hasFaults = scenario.faults.some(({ kind }) => kind === 'cut' || kind === 'degrade');
-  const changed = hasFaults ? world.links.filter(({ cut, degraded }) => cut || degraded) : [];
-  const sharesLabels = new Set(changed.map(({ from, to }) => pairKey(from, to))).size > MAX_LABELS;
-  const labelled = new Set<string>();
+  const changed = changedByPair(hasFaults ? world.links : []);
+  let hasSharedLabel = false;
   return [...board.routes.values()].map((route) => {
-    const [from = '', to = ''] = [route.a, route.b].sort((a, b) => trace.lanes.indexOf(a) - trace.lanes.indexOf(b));
-    const track = trackThrough(fromCardToCard(trackOf(route, from, 0), from, to, board));
-    const states = changed.filter((link) => pairKey(link.from, link.to) === pairKey(from, to));
-    if (walled.has(`${from}-${to}`)) {
-      const shapes = walls.some((wall) => separates(wall, from, to))
-        ? []
-        : [line(track.points, { ...DOTTED, stroke: 'fault' })];
-      return { from, to, track, fault: strings.cut, shapes, label: [] };
+    const link = linkAlong(route, run, board);
+    const { from, to, track } = link;
+    if (parted.has(`${from}-${to}`)) {
+      const isWalled = walls.some((wall) => separates(wall, from, to));
+      return { ...link, fault: strings.cut, shapes: isWalled ? [] : [line(track.points, FAULTY_LINK)] };
     }
+    const states = changed.get(pairKey(from, to));
+    if (states === undefined) return { ...link, shapes: plainLink(route, track, board) };
+    const oneWay = onlyCut(states);
     const fault = faultOf(states, scenario.network);
-    if (fault === '') return { from, to, track, fault, shapes: plainLink(route, track, board), label: [] };
-    const isCut = fault === strings.cut;
-    const hue = 'fault';
-    const oneWay = isCut ? onlyCut(states) : undefined;
-    const words = oneWay === undefined ? fault : strings.cutOneWay;
-    const size = pillSize(words);
-    const lost = focus.find((one) => isCut && one.fate === 'lost' && pairKey(one.from, one.to) === pairKey(from, to));
-    const cutWay = lost
-      ? undefined
-      : oneWay && besideArrows(oneWay.from === from ? track.points : track.points.toReversed(), occupied);
-    const cross = cutWay && pointOn(cutWay, CROSS.share);
-    if (cross !== undefined) occupied.labels.push(boxAt(cross, CROSS));
-    const way = lost ? trackThrough(lost.points) : (cutWay ?? track);
-    const others = focus.filter((one) =>
-      lost || cutWay ? one !== lost : pairKey(one.from, one.to) !== pairKey(from, to),
-    );
-    const places = labelPlaces(way, size, lost?.cross ? centreOf(lost.cross) : cross, others);
-    const place = labelled.has(words) ? undefined : places.find((box) => isFree(box, occupied));
-    if (place !== undefined) occupied.labels.push(place);
-    if (place !== undefined && oneWay && sharesLabels) labelled.add(words);
-    const shapes =
-      cutWay === undefined || cross === undefined
-        ? [line(track.points, { ...DOTTED, stroke: hue })]
-        : [...drawArrow(cutWay.points, hue, DOTTED), drawCross(cross, CROSS.arm)];
-    return {
-      from,
-      to,
-      track,
-      fault,
-      shapes,
-      label: place === undefined ? [] : drawPill(words, centreOf(place), hue, true),
-    };
+    const drawn = drawFaultyLink({ ...link, fault }, { ...options, oneWay, hasLabel: !(oneWay && hasSharedLabel) });
+    hasSharedLabel ||= oneWay !== undefined && drawn.label.length > 0 && changed.size > MAX_LABELS;
+    return drawn;
   });
 }
 
+/** The directions that are cut or degraded, by `pairKey`. */
+export function changedByPair(links: readonly LinkState[]): ReadonlyMap<string, readonly LinkState[]> {
+  const changed = links.filter(({ cut, degraded }) => cut || degraded);
+  return group(changed, ({ from, to }) => pairKey(from, to));
+}
+
+/** A healthy link with nothing drawn yet. */
+function linkAlong(route: Route, { trace }: Run, board: Board): Link {
+  const [from = '', to = ''] = [route.a, route.b].sort((a, b) => trace.lanes.indexOf(a) - trace.lanes.indexOf(b));
+  const track = trackThrough(fromCardToCard(trackOf(route, from, 0), from, to, board));
+  return { from, to, track, fault: '', shapes: [], label: [] };
+}
+
+function drawFaultyLink(link: Link, options: FaultOptions): Link {
+  const { occupied, oneWay, hasLabel } = options;
+  const { shapes, ...target } = faultLine(link, options);
+  const words = oneWay ? strings.cutOneWay : link.fault;
+  return {
+    ...link,
+    shapes,
+    label: drawFaultLabel(words, hasLabel ? labelPlaces(pillSize(words), target) : [], occupied),
+  };
+}
+
+/** The line that a label belongs to, its cross, and the arrows that the label must not seem to belong to. */
+interface LabelTarget {
+  readonly way: Track;
+  readonly cross?: Point | undefined;
+  readonly others: readonly DrawnFocus[];
+}
+
+/** A dotted line. A one-way cut is an arrow with a cross instead, unless a lost message shows its direction. */
+function faultLine(link: Link, { oneWay, occupied, focus }: FaultOptions): LabelTarget & Pick<Link, 'shapes'> {
+  const { from, to, track, fault } = link;
+  const shapes = [line(track.points, FAULTY_LINK)];
+  const onLink = focus.filter((one) => pairKey(one.from, one.to) === pairKey(from, to));
+  const lost = fault === strings.cut && onLink.find(({ fate }) => fate === 'lost');
+  if (lost) {
+    const others = focus.filter((one) => one !== lost);
+    return { shapes, way: trackThrough(lost.points), cross: lost.cross && centreOf(lost.cross), others };
+  }
+  if (oneWay === undefined) return { shapes, way: track, others: focus.filter((one) => !onLink.includes(one)) };
+  const way = besideArrows(oneWay.from === from ? track.points : track.points.toReversed(), occupied);
+  const cross = pointOn(way, CROSS.share);
+  occupied.labels.push(boxAt(cross, CROSS));
+  return {
+    shapes: [...drawArrow(way.points, 'fault', DOTTED), drawCross(cross, CROSS.arm)],
+    way,
+    cross,
+    others: focus,
+  };
+}
+
+/** Takes the first free place, or draws nothing. */
+export function drawFaultLabel(words: string, places: readonly Box[], occupied: Occupied): readonly Shape[] {
+  const place = places.find((box) => isFree(box, occupied));
+  if (place === undefined) return [];
+  occupied.labels.push(place);
+  return drawPill(words, centreOf(place), 'fault', true);
+}
+
 /** The places that are nearer to `way` than to other arrows, and next to its cross if it has one. */
-function labelPlaces(way: Track, size: Size, cross: Point | undefined, others: readonly DrawnFocus[]): readonly Box[] {
+function labelPlaces(size: Size, { way, cross, others }: LabelTarget): readonly Box[] {
   const gapOf = (box: Box) => (cross ? distanceToBox(cross, box) : 0);
   const isOwn = (at: Point) =>
     others.every(({ points }) => distanceToTrack(at, trackThrough(points)) > distanceToTrack(at, way));
@@ -134,7 +178,7 @@ function besideArrows(points: readonly Point[], occupied: Occupied): Track {
 }
 
 /** The direction that is cut, if the other one works. */
-function onlyCut(states: readonly LinkState[]): LinkState | undefined {
+export function onlyCut(states: readonly LinkState[]): LinkState | undefined {
   const cut = states.filter((link) => link.cut);
   return cut.length === 1 ? cut[0] : undefined;
 }

@@ -22,7 +22,8 @@ import {
   SMALL_LINE,
 } from '../layout/row-size.ts';
 import { drawArrow } from './arrow.ts';
-import { type CellRange, drawCells } from './cells.ts';
+import type { CellRange } from './cell-layout.ts';
+import { drawCells } from './cells.ts';
 
 export interface RowDrawing {
   readonly row: RowContent;
@@ -94,7 +95,7 @@ function drawContent({ row, before, size, hue, cellRange }: RowDrawing, box: Box
         ),
       ];
     case 'cells':
-      return drawCells(row, box, labelX, size.grid?.cell, size.grid && cellRange);
+      return drawCells(row, box, { labelX, pitch: size.grid?.cell, range: size.grid && cellRange });
     case 'count': {
       const pips = Array.from({ length: pipsOf(row) }, (_, index) =>
         circle({ x: at.x + PIP.radius + index * PIP.pitch, y: at.y }, PIP.radius - 0.5, {

@@ -1,7 +1,7 @@
 /** Fits a run's cards into the arrangement of its unedited run. */
 
 import { present } from '../../../core/base/assert.ts';
-import { boxAt, distanceToBox, padded } from '../../../core/base/geometry.ts';
+import { type Box, boxAt, distanceToBox, padded } from '../../../core/base/geometry.ts';
 import { isSame } from '../../../core/base/is-same.ts';
 import type { ProcessId } from '../../../core/sim/scenario.ts';
 import { isCircle } from '../form-name.ts';
@@ -29,44 +29,72 @@ export function refit(unedited: CardArrangement, needs: SpaceNeeds, places: Plac
   );
   const cards = new Map<ProcessId, PlacedCard>();
   for (const [id, assigned] of boxes) {
-    const old = unedited.cards.get(id);
-    const cardNeeds = present(needs.cards.get(id), 'card');
-    const isAsBefore = cardNeeds === layoutNeeds(needs).cards.get(id) && old !== undefined;
-    const sizes = isAsBefore ? [] : sizesFor(cardNeeds, assigned, old?.size, unedited.detail);
     const others = [...othersThan(id, boxes), ...fixed];
-    // Only a further row is worth growing upwards. A note can be a tag.
-    const mayRise = ({ rows, noteHeight }: CardSize) =>
-      old !== undefined && rows.length > old.size.rows.length && noteHeight <= old.size.noteHeight;
-    const grown = (size: CardSize) => grownBox(assigned, wholeSize(size), others, frame, mayRise(size));
-    const size = sizes.find(grown) ?? old?.size ?? nameSize(cardNeeds, assigned.width);
+    const { size, reserved } = grownCard(id, { unedited, needs, assigned, others });
+    const old = unedited.cards.get(id);
     const isKept = old !== undefined && assigned === laidOut.get(id) && isSame(wholeSize(size), wholeSize(old.size));
-    const reserved = isKept ? old.reserved : (grown(size) ?? assigned);
+    const place = isKept ? old : { reserved, box: reserved };
     if (!isKept) boxes.set(id, reserved);
-    cards.set(id, { size, assigned, reserved, box: { ...(isKept ? old.box : reserved), height: size.height } });
+    cards.set(id, { size, assigned, reserved: place.reserved, box: { ...place.box, height: size.height } });
   }
   const isChanged = (id: ProcessId) => boxes.get(id) !== laidOut.get(id);
   const pairs = new Map([...needs.pairs].filter(([, { a, b }]) => cards.has(a) && cards.has(b)));
   const fitted = { ...unedited, cards, needs: { ...needs, pairs } };
   if (circle) return { ...fitted, ...aroundCircle(circle, fitted.needs, boxes, isChanged) };
-  if (
-    ![...boxes.keys()].some(isChanged) &&
-    [...pairs.keys()].every((key) => unedited.routes.has(key)) &&
-    cards.size === unedited.cards.size
-  )
-    return fitted;
-  const reroute = (some: readonly PairNeeds[]) => {
-    const usual = unedited.reroute?.(some) ?? unedited.routes;
-    return new Map(
-      some.flatMap((pair) => {
-        const key = pairKey(pair.a, pair.b);
-        const old = [pair.a, pair.b].some((id) => places.chosen.has(id)) ? undefined : usual.get(key);
-        const kept = old && trimmed(old, boxes);
-        const route = kept && isPassable(kept, boxes, frame) ? kept : freeRoute(pair, boxes, frame);
-        return route ? [[key, route] as const] : [];
-      }),
-    );
-  };
+  const hasSameCards = cards.size === unedited.cards.size && ![...boxes.keys()].some(isChanged);
+  if (hasSameCards && [...pairs.keys()].every((key) => unedited.routes.has(key))) return fitted;
+  const reroute = (some: readonly PairNeeds[]) => refitRoutes(some, { unedited, boxes, places });
   return { ...fitted, reroute, routes: reroute([...pairs.values()]) };
+}
+
+interface GrowOptions {
+  readonly unedited: CardArrangement;
+  readonly needs: SpaceNeeds;
+  readonly assigned: Box;
+  /** The card must stay clear of these. */
+  readonly others: readonly Box[];
+}
+
+/** The best size for which there is space around the card's box, and the box at that size. */
+function grownCard(
+  id: ProcessId,
+  { unedited, needs, assigned, others }: GrowOptions,
+): Pick<PlacedCard, 'size' | 'reserved'> {
+  const old = unedited.cards.get(id)?.size;
+  const cardNeeds = present(needs.cards.get(id), 'card');
+  const isAsBefore = old !== undefined && cardNeeds === layoutNeeds(needs).cards.get(id);
+  const sizes = isAsBefore ? [] : sizesFor(cardNeeds, assigned, old, unedited.detail);
+  const boxFor = (size: CardSize) => grownBox(assigned, wholeSize(size), others, unedited.frame, mayRise(size, old));
+  const size = sizes.find(boxFor) ?? old ?? nameSize(cardNeeds, assigned.width);
+  return { size, reserved: boxFor(size) ?? assigned };
+}
+
+/** Only a further row is worth growing upwards. A note can be a tag. */
+function mayRise({ rows, noteHeight }: CardSize, old: CardSize | undefined): boolean {
+  return old !== undefined && rows.length > old.rows.length && noteHeight <= old.noteHeight;
+}
+
+interface RouteOptions {
+  readonly unedited: CardArrangement;
+  readonly boxes: ProcessBoxes;
+  readonly places: Places;
+}
+
+/** A link keeps its route, unless one of its ends was dragged or a card is now in the way. */
+function refitRoutes(
+  pairs: readonly PairNeeds[],
+  { unedited, boxes, places }: RouteOptions,
+): ReadonlyMap<string, Route> {
+  const usual = unedited.reroute?.(pairs) ?? unedited.routes;
+  const routes = new Map<string, Route>();
+  for (const pair of pairs) {
+    const key = pairKey(pair.a, pair.b);
+    const old = places.chosen.has(pair.a) || places.chosen.has(pair.b) ? undefined : usual.get(key);
+    const kept = old && trimmed(old, boxes);
+    const route = kept && isPassable(kept, boxes, unedited.frame) ? kept : freeRoute(pair, boxes, unedited.frame);
+    if (route) routes.set(key, route);
+  }
+  return routes;
 }
 
 /** An end that a grown card covers moves to the card's edge. */

@@ -73,7 +73,7 @@ function drawLogs(input: SceneInput, layout: LogsLayout, needs: SpaceNeeds): Pic
   occupied.walls.push(...wallsOf(input, layout));
   const focus = drawFocus(routeAll(layout, arrows), occupied);
   const spans = content.cards.map((card) => drawSpan(card, input, layout, start - firstOf(content), occupied));
-  const links = drawLinks(input, layout, needs, occupied, focus);
+  const links = drawLinks(input, { layout, needs, occupied, focus });
   labels.unshift(
     ...drawThresholdLine(content, layout, start, occupied),
     ...spans.flatMap((span) => span?.beside ?? []),

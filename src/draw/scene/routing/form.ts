@@ -47,7 +47,7 @@ export const ROUTING: Form = {
 };
 
 function drawRouting(input: SceneInput, board: RoutingBoard): Picture {
-  const { run, world, content, only } = input;
+  const { world, content, only } = input;
   const { dots, ports } = board.circle;
   const isDrawn = (ends: Ends) => areEndsShown(input, ends);
   const tables = placeTables(input, board);
@@ -83,7 +83,7 @@ function drawRouting(input: SceneInput, board: RoutingBoard): Picture {
         ? drawArrow(wayOf(ends), entryHue(ends.to, content), { strokeWidth: 3.8 })
         : drawArrow(wayOf(ends), 'muted', { strokeWidth: 1, opacity: 0.4 }),
     );
-  const links = drawLinks(run, world, board, occupied, focus)
+  const links = drawLinks(input, { board, occupied, focus })
     .filter(isDrawn)
     .map((link) => (link.fault === '' ? { ...link, shapes: [] } : link));
   const rule = drawRule(content, board, occupied);

@@ -54,7 +54,7 @@ export const TREE: Form = {
 };
 
 function drawPicture(input: SceneInput, board: TreeBoard): Picture {
-  const { run, world, content, only } = input;
+  const { world, content, only } = input;
   const { frame, scale, grid } = board;
   const { tree = NO_TREE } = content.scene;
   const nodes = nodesOf(tree);
@@ -79,7 +79,7 @@ function drawPicture(input: SceneInput, board: TreeBoard): Picture {
   const walls = drawWalls(input, { ...board, cards: reserved }, { ...occupied, frame: aboveLinks });
   const focus = drawFocus(alongRoutes(input.focus.filter(isDrawn), board), occupied);
   const hidesLinks = omitsHealthyLinks(input);
-  const links = drawLinks(run, world, board, occupied, focus)
+  const links = drawLinks(input, { board, occupied, focus })
     .filter(isDrawn)
     .map((link) => {
       const faint = line(link.track.points, HEALTHY_LINK);

@@ -1,3 +1,5 @@
+/** Partitions and link faults on the timeline: a fence around lanes, or a strip between two. */
+
 import { group, range } from 'd3';
 import { exceptFor, partition } from '#strings/scene.ts';
 import * as strings from '#strings/timeline-marks.ts';
@@ -35,6 +37,20 @@ interface BarrierInput extends Plane {
 const STRIP = 5;
 const FENCE: Paint = { stroke: 'fault', strokeWidth: 1.5, dash: '6 5' };
 const TINT: Paint = { fill: 'fault', opacity: 0.05 };
+const STRIP_TINT: Paint = { ...TINT, opacity: 0.2 };
+const STRIP_RADIUS = 3;
+const FENCE_RADIUS = 6;
+/** How far inside a fence its words stand, in ems. */
+const WORD_INSET = 0.6;
+
+type Division = Extract<Fault, { kind: 'partition' | 'isolate' }>;
+type LinkFault = Extract<Fault, { kind: 'cut' | 'degrade' }>;
+
+interface Naming {
+  readonly label: string;
+  /** Replaces the ids in a text with names. */
+  named(ids: string): string;
+}
 
 /** The lanes from top to bottom, with the sides of the first partition together, so that one wall can separate them. */
 export function laneSides(
@@ -50,57 +66,75 @@ export function laneSides(
   ];
 }
 
-export function isBarrier(
-  fault: Fault,
-): fault is Extract<Fault, { kind: 'partition' | 'isolate' | 'cut' | 'degrade' }> {
+export function isBarrier(fault: Fault): fault is Division | LinkFault {
   if (fault.kind === 'cut' || fault.kind === 'degrade') return fault.from !== '*' || fault.to !== '*';
   return isDividing(fault);
 }
 
 export function barriersOf(input: BarrierInput, labelOf: FaultLabel, named = (ids: string) => ids): readonly Barrier[] {
-  const { trace, rows } = input;
-  const spanOf = ({ at, until }: LastingFault) => extentOf(input, { from: at, to: until ?? Infinity });
-  const inView = (faults: readonly Fault[]) => faults.filter(isBarrier).filter((fault) => spanOf(fault).width > 0);
-  const shown = inView(input.faults);
-  const rowsOf = (ids: readonly string[]) => rows.ordered.filter(({ lane }) => ids.includes(trace.lanes[lane] ?? ''));
-  return inView(shown.length > MAX_BARRIERS ? [] : withoutOverlaps(shown)).map((fault): Barrier => {
-    const { x, width } = spanOf(fault);
-    // A message counts once, however many of its copies are lost.
-    const lost = new Set(lossesAt(trace, fault, input.reached).map((id) => timedEvent(trace, id))).size;
-    const worded = (...names: string[]) =>
-      names.flatMap((name) => (lost > 0 ? [strings.lostThere(name, lost), name] : [name]));
+  const shown = barriersInView(input, input.faults);
+  if (shown.length > MAX_BARRIERS) return [];
+  return barriersInView(input, withoutOverlaps(shown)).map((fault) => {
     const label = named(labelOf(fault));
-    if (isDividing(fault)) {
-      const sides = wallOf(trace, fault).sides.map((side) => rows.ordered.filter(({ lane }) => side.includes(lane)));
-      const boxes = (sides.some(({ length }) => length === rows.ordered.length) ? [] : sides.slice(1))
-        .flatMap((side) => [...group(side, (row, index) => rows.ordered.indexOf(row) - index).values()])
-        .map((near) => boundsOf(near.map(({ top, height }) => ({ x, y: top + 1, width, height: height - 2 }))));
-      const shapes = boxes.flatMap((box) => [rect(box, 6, TINT), rect(box, 6, FENCE)]);
-      const ys = [0.6 * rows.wordSize, 0].flatMap((inset) =>
-        boxes.flatMap(({ y, height }) => [y + height - inset, y + inset]),
-      );
-      if (fault.kind === 'isolate') return { x, width, ys, shapes, wordings: worded(label) };
-      const free = rows.ordered
-        .map(({ lane }) => trace.lanes[lane] ?? '')
-        .filter((id) => !fault.groups.flat().includes(id));
-      const names = boxes.length === 1 ? [partition] : [label, partition];
-      const exact = free.length > 0 ? names.map((name) => exceptFor(name, named(free.join(', ')))) : [];
-      return { x, width, ys, shapes, wordings: worded(...exact, ...names) };
-    }
-    // The strip lies beside the less busy end, towards the other, where the fewest arrows of other links cross it.
-    const [near, far] = rowsOf([fault.from, fault.to]).sort(
-      (a, b) => trace.tickCount(a.lane) - trace.tickCount(b.lane),
-    );
-    const { y = 0, height: lane = 0 } = near ?? {};
-    const middle = y + ((far && far.y > y ? 1 : -1) * lane) / 2;
-    return {
-      x,
-      width,
-      ys: [middle],
-      shapes: [rect({ x, y: middle - STRIP / 2, width, height: STRIP }, 3, { ...TINT, opacity: 0.2 })],
-      wordings: fault.kind === 'cut' ? [label, strings.linkCut] : worded(label),
-    };
+    return isDividing(fault) ? drawFence(input, fault, { label, named }) : drawStrip(input, fault, label);
   });
+}
+
+function barriersInView(plane: Plane, faults: readonly Fault[]): readonly (Division | LinkFault)[] {
+  return faults.filter(isBarrier).filter((fault) => extentOfFault(plane, fault).width > 0);
+}
+
+function extentOfFault(plane: Plane, { at, until }: LastingFault): Pick<Barrier, 'x' | 'width'> {
+  return extentOf(plane, { from: at, to: until ?? Infinity });
+}
+
+/** A frame around each group of adjacent lanes, on every side but the first. */
+function drawFence(plane: Plane, fault: Division, naming: Naming): Barrier {
+  const { trace, rows } = plane;
+  const { x, width } = extentOfFault(plane, fault);
+  const sides = wallOf(trace, fault).sides.map((side) => rows.ordered.filter(({ lane }) => side.includes(lane)));
+  const boxes = (sides.some(({ length }) => length === rows.ordered.length) ? [] : sides.slice(1))
+    .flatMap((side) => [...group(side, (row, index) => rows.ordered.indexOf(row) - index).values()])
+    .map((adjacent) => boundsOf(adjacent.map(({ top, height }) => ({ x, y: top + 1, width, height: height - 2 }))));
+  const shapes = boxes.flatMap((box) => [rect(box, FENCE_RADIUS, TINT), rect(box, FENCE_RADIUS, FENCE)]);
+  const ys = [WORD_INSET * rows.wordSize, 0].flatMap((inset) =>
+    boxes.flatMap(({ y, height }) => [y + height - inset, y + inset]),
+  );
+  const names = fenceNames(plane, fault, { ...naming, frames: boxes.length });
+  return { x, width, ys, shapes, wordings: withLossCount(plane, fault, names) };
+}
+
+/** The most exact name first. A single frame shows the sides of a partition, so its name need not list them. */
+function fenceNames(
+  { trace, rows }: Plane,
+  fault: Division,
+  { label, named, frames }: Naming & { readonly frames: number },
+): readonly string[] {
+  if (fault.kind === 'isolate') return [label];
+  const free = rows.ordered
+    .map(({ lane }) => trace.lanes[lane] ?? '')
+    .filter((id) => !fault.groups.flat().includes(id));
+  const names = frames === 1 ? [partition] : [label, partition];
+  return free.length > 0 ? [...names.map((name) => exceptFor(name, named(free.join(', ')))), ...names] : names;
+}
+
+/** The strip lies beside the less busy end, towards the other, where the fewest arrows of other links cross it. */
+function drawStrip(plane: Plane, fault: LinkFault, label: string): Barrier {
+  const { trace, rows } = plane;
+  const { x, width } = extentOfFault(plane, fault);
+  const [near, far] = rows.ordered
+    .filter(({ lane }) => [fault.from, fault.to].includes(trace.lanes[lane] ?? ''))
+    .sort((a, b) => trace.tickCount(a.lane) - trace.tickCount(b.lane));
+  const { y = 0, height = 0 } = near ?? {};
+  const middle = far && far.y > y ? y + height / 2 : y - height / 2;
+  const shapes = [rect({ x, y: middle - STRIP / 2, width, height: STRIP }, STRIP_RADIUS, STRIP_TINT)];
+  return { x, width, ys: [middle], shapes, wordings: fault.kind === 'cut' ? [label, strings.linkCut] : [label] };
+}
+
+/** Each name with the number of lost messages, and then without. A message counts once, however many copies are lost. */
+function withLossCount({ trace, reached }: Plane, fault: Division, names: readonly string[]): readonly string[] {
+  const lost = new Set(lossesAt(trace, fault, reached).map((id) => timedEvent(trace, id))).size;
+  return lost > 0 ? names.flatMap((name) => [strings.lostThere(name, lost), name]) : names;
 }
 
 export function drawBarrierWords(

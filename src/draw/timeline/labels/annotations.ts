@@ -101,6 +101,7 @@ export function drawAnnotations(input: AnnotationInput): Annotations {
     ...drawRibbonWords(known, { ...taken, cards: fixed.bars }, spotlight),
     ...(say ? drawCaptions({ ...input, say }, captioned(input, others), taken) : []),
   ];
+  const atEvents = [...measures, ...crashes, ...skews, ...stepLabels];
   const layers = {
     ground: barriers.flatMap(({ shapes }) => shapes).map((shape) => openedFence(input, shape)),
     lines: [
@@ -110,19 +111,7 @@ export function drawAnnotations(input: AnnotationInput): Annotations {
       ...drawHeads(clocks.flights.filter(({ event }) => hasPlainArrow(input, event))),
       ...arrows.flatMap(({ arrow }) => arrow),
     ],
-    words: withoutHiddenLabels(
-      [
-        ...drawHead(known, hues),
-        ...fixed.words,
-        ...measures,
-        ...crashes,
-        ...skews,
-        ...stepLabels,
-        ...words,
-        ...results,
-      ],
-      authored,
-    ),
+    words: withoutHiddenLabels([...drawHead(known, hues), ...fixed.words, ...atEvents, ...words, ...results], authored),
     focus: withoutHiddenLabels(
       [...arrows.flatMap(({ shapes }) => shapes), ...notes, ...values.shapes, ...reason],
       authored,

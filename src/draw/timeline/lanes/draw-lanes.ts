@@ -6,7 +6,9 @@ import type { Tone } from '../../../core/sim/protocol/presentation.ts';
 import { type Color, TONE_HUES } from '../../colors.ts';
 import { circle, line, path, rect, type Shape } from '../../shapes.ts';
 import { crossPath, dotPath, headPath, linePath, stampPath } from '../messages/arrow.ts';
-import { type DrawnOutage, drawPicture, type PathBatch, type Picture, type PictureInput } from '../picture.ts';
+import type { PathBatch } from '../messages/draw-messages.ts';
+import { type DrawnOutage, drawPicture, type Picture } from '../picture.ts';
+import type { PictureInput } from '../picture-input.ts';
 
 export interface LanesInput extends PictureInput {
   /** The run is narrated, so only its focus has colour. */

@@ -39,6 +39,15 @@ interface Start {
   ended: boolean;
 }
 
+/** The segments that one walk has seen so far. It is changed in place. */
+interface Seen {
+  /** By the key of their message. */
+  readonly data: Map<number, Start[]>;
+  /** Whether each acknowledgement has ended. */
+  readonly acks: Map<EventId, boolean>;
+  readonly endedCopies: Set<string>;
+}
+
 /** Calls `visit` for every copy of a segment whose flight touches `window`. */
 export function* walkSegments(
   trace: Trace,
@@ -47,44 +56,59 @@ export function* walkSegments(
   visit: (flight: SegmentFlight) => void,
 ): Pieces {
   if (!trace.streams) return;
-  const data = new Map<number, Start[]>();
-  const acks = new Map<EventId, boolean>();
-  const ended = new Set<string>();
+  const seen: Seen = { data: new Map(), acks: new Map(), endedCopies: new Set() };
   const last = trace.countAt(window.to + trace.longestFlight);
   yield* walk(firstFrom(trace, window.from - trace.longestFlight), last, (id) => {
-    const kind = trace.kind(id);
-    if (isData(trace, id)) {
-      const key = messageOfSegment(trace, id);
-      data.set(key, [...(data.get(key) ?? []), { id, copy: detailOf(trace, id).copy ?? 1, ended: false }]);
-    } else if (isSegment(trace, id)) acks.set(id, false);
-    else if (kind === 'astray' || kind === 'lost' || isTransportStep(trace, id)) {
-      const cause = trace.cause(id);
-      if (cause < 0) return;
-      const copy = kind === 'step' ? (detailOf(trace, id).copy ?? 1) : Math.max(trace.copy(id), 1);
-      const ending = kind === 'step' ? 'arrived' : 'lost';
-      if (trace.kind(cause) === 'send') {
-        const key = keyOfSend(trace, cause);
-        // Only a copy's first end counts: a buffered segment has arrived, even if it is discarded later.
-        if (!isNew(ended, `${key}/${copy}`)) return;
-        const start = data.get(key)?.findLast((one) => one.copy <= copy);
-        if (start === undefined) return;
-        start.ended = true;
-        if (trace.at(start.id) > window.to || trace.at(id) < window.from) return;
-        visit({ kind: 'data', start: start.id, end: id, ending, ...lanesOf(trace, start.id), send: cause });
-      } else if (acks.has(cause)) {
-        acks.set(cause, true);
-        if (trace.at(cause) > window.to || trace.at(id) < window.from) return;
-        visit({ kind: 'ack', start: cause, end: id, ending, ...lanesOf(trace, cause), send: -1 });
-      }
-    }
+    if (isSegment(trace, id)) return recordStart(trace, id, seen);
+    const flight = recordEnd(trace, id, seen);
+    if (flight && trace.at(flight.start) <= window.to && trace.at(id) >= window.from) visit(flight);
   });
   if (window.to <= reached - trace.longestFlight) return;
-  const flying = { end: -1, ending: 'flying', send: -1 } as const;
-  for (const start of [...data.values()].flat())
-    if (!start.ended && trace.at(start.id) <= window.to)
-      visit({ kind: 'data', start: start.id, ...lanesOf(trace, start.id), ...flying });
-  for (const [id, done] of acks)
-    if (!done && trace.at(id) <= window.to) visit({ kind: 'ack', start: id, ...lanesOf(trace, id), ...flying });
+  for (const { kind, start } of unended(seen))
+    if (trace.at(start) <= window.to)
+      visit({ kind, start, end: -1, ending: 'flying', ...lanesOf(trace, start), send: -1 });
+}
+
+function recordStart(trace: Trace, id: EventId, { data, acks }: Seen): void {
+  if (isData(trace, id)) {
+    const key = messageOfSegment(trace, id);
+    data.set(key, [...(data.get(key) ?? []), { id, copy: copyOf(trace, id), ended: false }]);
+  } else acks.set(id, false);
+}
+
+/** Returns the flight that the event ends, if any. */
+function recordEnd(trace: Trace, end: EventId, seen: Seen): SegmentFlight | undefined {
+  const ending = endingAt(trace, end);
+  const cause = trace.cause(end);
+  if (ending === undefined || cause < 0) return undefined;
+  if (seen.acks.has(cause)) {
+    seen.acks.set(cause, true);
+    return { kind: 'ack', start: cause, end, ending, ...lanesOf(trace, cause), send: -1 };
+  }
+  if (trace.kind(cause) !== 'send') return undefined;
+  const key = keyOfSend(trace, cause);
+  const copy = copyOf(trace, end);
+  // Only a copy's first end counts: a buffered segment has arrived, even if it is discarded later.
+  if (!isNew(seen.endedCopies, `${key}/${copy}`)) return undefined;
+  const start = seen.data.get(key)?.findLast((one) => one.copy <= copy);
+  if (start === undefined) return undefined;
+  start.ended = true;
+  return { kind: 'data', start: start.id, end, ending, ...lanesOf(trace, start.id), send: cause };
+}
+
+function endingAt(trace: Trace, id: EventId): Ending | undefined {
+  const kind = trace.kind(id);
+  if (kind === 'astray' || kind === 'lost') return 'lost';
+  return isTransportStep(trace, id) ? 'arrived' : undefined;
+}
+
+function copyOf(trace: Trace, id: EventId): number {
+  return trace.kind(id) === 'step' ? (detailOf(trace, id).copy ?? 1) : Math.max(trace.copy(id), 1);
+}
+
+function* unended({ data, acks }: Seen): Iterable<Pick<SegmentFlight, 'kind' | 'start'>> {
+  for (const { id, ended } of [...data.values()].flat()) if (!ended) yield { kind: 'data', start: id };
+  for (const [id, ended] of acks) if (!ended) yield { kind: 'ack', start: id };
 }
 
 function isSegment(trace: Trace, id: EventId): boolean {

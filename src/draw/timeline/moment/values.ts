@@ -2,21 +2,17 @@
 
 import * as strings from '#strings/timeline-marks.ts';
 import { passingWorld, type Simulation } from '../../../core/sim/engine/simulation.ts';
-import type { RoleDetail } from '../../../core/sim/protocol/runtime.ts';
 import type { TrueTime } from '../../../core/sim/scenario.ts';
 import type { World } from '../../../core/sim/world.ts';
-import { sendsOf } from '../../../story/find-messages.ts';
 import type { Moment } from '../../../story/moments/moment-type.ts';
 import { originOf } from '../../../story/origin.ts';
 import type { TimeSpan } from '../../../story/view/time-span.ts';
-import { type Content, contentOf, hasChanged, type RowContent } from '../../scene/input/content.ts';
+import { type CardContent, type Content, contentOf, type RowContent } from '../../scene/input/content.ts';
 import { emsOf } from '../axes/plane.ts';
-import { hasBand } from '../lanes/epochs.ts';
-import { firstFrom } from '../messages/endings.ts';
-import { tonesOf } from '../tones.ts';
+import { chosenRows, namesProcess, newRole, type ToldCards } from './chosen-rows.ts';
 import { type LaneLog, logsOf } from './logs.ts';
-import { mentions, quotes, stemsOf } from './mentions.ts';
-import { type Item, isReplacedBy, itemsOf, rowsThatFit } from './value-items.ts';
+import { mentions, quotes } from './mentions.ts';
+import { type Item, isReplacedBy, itemsOf } from './value-items.ts';
 
 export interface LaneValues {
   readonly lane: number;
@@ -42,6 +38,22 @@ export interface LaneValues {
   readonly isNamed: boolean;
 }
 
+/** The indent after a new role, as a multiple of the width of its title. */
+const ROLE_INDENT = 1.1;
+/** A row's old value is shown only if it has no more items than these. */
+const MAX_OLD_ITEMS = 2;
+const SEPARATOR: Item = { text: '|', isLabel: true };
+
+type Figures = ToldCards & ReturnType<typeof figuresAt>;
+
+interface Lane {
+  readonly lane: number;
+  readonly card: CardContent;
+  /** The rows to write after its log, the most important first. */
+  readonly rows: readonly RowContent[];
+  write(row: RowContent): readonly Item[];
+}
+
 /** `lanes` take part in the moment. */
 export function valuesAt(
   run: Simulation,
@@ -49,53 +61,70 @@ export function valuesAt(
   lanes: readonly number[],
 ): readonly LaneValues[] {
   if (run.protocol.logicalClock) return [];
-  const { at, process, text: sentence } = moment;
-  const { content, earlier, table, all, logs } = figuresAt(run, moment);
-  const { cards } = content;
-  const isSaid = (words: string) => mentions(sentence, words);
-  const chosen = chosenRows(run, moment, [content, earlier], lanes).map((rows, lane) =>
-    rows
-      .filter((row) => !all.has(lane) || row.label !== strings.log)
-      .slice(0, logs?.has(lane) ? Number(cards[lane]?.id === process && table !== content) : undefined),
+  const { at } = moment;
+  const isSaid = (words: string) => mentions(moment.text, words);
+  const figures = { ...figuresAt(run, moment), run, moment, lanes, isSaid };
+  const chosen = chosenRows(figures).map((rows, lane) => besideLog(figures, rows, lane));
+  const write = writerOf(chosen.flat(), isSaid);
+  const indent = sharedIndent(figures, chosen);
+  const isLeft = at > 0 && span.from === at && span.to > at && figures.logs !== undefined && indent === 0;
+  return figures.content.cards
+    .map((card, lane) => {
+      // A client's operation may go on, and needs its lane.
+      const rows = lane >= run.trace.serverCount && span.to > at ? [] : (chosen[lane] ?? []);
+      return { lane, at, indent, isLeft, ...valuesOfLane(figures, { lane, card, rows, write }) };
+    })
+    .filter(({ items, note }) => items.length > 0 || note !== '');
+}
+
+/** Beside a drawn log, only the moment's process has a row, and only if the log comes from another figure. */
+function besideLog({ all, logs, content, table, moment }: Figures, rows: readonly RowContent[], lane: number) {
+  const others = rows.filter((row) => !all.has(lane) || row.label !== strings.log);
+  if (!logs?.has(lane)) return others;
+  return content.cards[lane]?.id === moment.process && table !== content ? others.slice(0, 1) : [];
+}
+
+/** The values of all lanes line up after the longest new role. */
+function sharedIndent({ run, moment, logs }: Figures, chosen: readonly (readonly RowContent[])[]): number {
+  const widths = chosen.map((rows, lane) =>
+    rows.length > 0 || logs?.has(lane) ? emsOf(newRole(run, lane, moment)) : 0,
   );
-  const written = writerOf(chosen.flat(), isSaid);
-  // The values of all lanes line up.
-  const indent = Math.max(
-    0,
-    ...chosen.map((rows, lane) => (rows.length > 0 || logs?.has(lane) ? emsOf(newRole(run, lane, moment)) * 1.1 : 0)),
-  );
-  const isLeft = at > 0 && span.from === at && span.to > at && logs !== undefined && indent === 0;
-  return cards.flatMap((card, lane) => {
-    // A client's operation may go on, and needs its lane.
-    const kept = lane >= run.trace.serverCount && span.to > at ? [] : (chosen[lane] ?? []);
-    const log = logs?.get(lane);
-    const row = log?.row ?? kept[0];
-    const isMain = card.id === process;
-    const isNamed = isMain || isSaid(card.id);
-    const old = row && isMain ? earlier.cards[lane]?.rows[card.rows.indexOf(row)] : undefined;
-    const others = card.rows
-      .filter((one) => kept.includes(one))
-      .flatMap((one, index) => [...(index > 0 || log ? [{ text: '|', isLabel: true }] : []), ...written(one)]);
-    const items = [...(log?.items ?? []), ...others];
-    const before =
-      log?.before ??
-      (row &&
-      old?.label === row.label &&
-      itemsOf(old, isSaid).length <= 2 &&
-      isReplacedBy(itemsOf(old, isSaid), itemsOf(row, isSaid))
-        ? written({ ...old, label: strings.before })
-        : []);
-    const note =
-      (row?.kind === 'cells' && row.span?.label) ||
-      (isMain || (isNamed && card.hue === 'fault') || ((isNamed || lanes.includes(lane)) && isSaid(card.note))
-        ? card.note
-        : '');
-    const isHarm = card.hue === 'fault' || (isMain && moment.weight === 'harm');
-    const subscript = items.some(({ cell }) => cell?.subscript) ? table.scene.logs?.subscript : undefined;
-    return items.length > 0 || note !== ''
-      ? [{ lane, at, indent, isLeft, items, note, isNamed, isHarm, row, before, subscript }]
-      : [];
-  });
+  return ROLE_INDENT * Math.max(0, ...widths);
+}
+
+function valuesOfLane(figures: Figures, own: Lane) {
+  const { moment, table } = figures;
+  const { lane, card, rows, write } = own;
+  const log = figures.logs?.get(lane);
+  const row = log?.row ?? rows[0];
+  const others = card.rows.filter((one) => rows.includes(one)).flatMap((one) => [SEPARATOR, ...write(one)]);
+  const items = log ? [...log.items, ...others] : others.slice(1);
+  return {
+    items,
+    note: (row?.kind === 'cells' && row.span?.label) || (showsNote(figures, own) ? card.note : ''),
+    isNamed: namesProcess(figures, card),
+    isHarm: card.hue === 'fault' || (card.id === moment.process && moment.weight === 'harm'),
+    row,
+    before: log?.before ?? replacedValue(figures, own),
+    subscript: items.some(({ cell }) => cell?.subscript) ? table.scene.logs?.subscript : undefined,
+  };
+}
+
+function showsNote({ moment, lanes, isSaid }: Figures, { card, lane }: Lane): boolean {
+  if (card.id === moment.process) return true;
+  if (isSaid(card.id)) return card.hue === 'fault' || isSaid(card.note);
+  return lanes.includes(lane) && isSaid(card.note);
+}
+
+/** The old value of the first row, if the moment's process has just replaced it. */
+function replacedValue({ moment, earlier, isSaid }: Figures, { card, lane, rows, write }: Lane): readonly Item[] {
+  const [row] = rows;
+  if (row === undefined || card.id !== moment.process) return [];
+  const old = earlier.cards[lane]?.rows[card.rows.indexOf(row)];
+  if (old?.label !== row.label) return [];
+  const oldItems = itemsOf(old, isSaid);
+  const isShown = oldItems.length <= MAX_OLD_ITEMS && isReplacedBy(oldItems, itemsOf(row, isSaid));
+  return isShown ? write({ ...old, label: strings.before }) : [];
 }
 
 /** The run's figure at the moment and just before it, the figure that has `all` logs, and the `logs` to draw. */
@@ -155,75 +184,8 @@ export function contentAt(run: Simulation, at: TrueTime): Content {
   return contentOf(run, world, figureWithValues(run, world));
 }
 
-/** The run's own figure. If its cards are blank, as those of a lane area are, the main scene. */
+/** The run's own figure. If its cards are blank, as those of a chart are, the main scene. */
 function figureWithValues(run: Simulation, world: World): string | undefined {
   const view = originOf(run).gallery?.view;
   return view && contentOf(run, world, view).cards.some(({ rows }) => rows.length > 0) ? view : undefined;
 }
-
-/** For each lane, the rows of its card that the sentence speaks of, the most important first. */
-function chosenRows(
-  run: Simulation,
-  moment: Moment,
-  [{ cards, scene }, earlier]: readonly [Content, Content],
-  lanes: readonly number[],
-): readonly (readonly RowContent[])[] {
-  // Of `x=first`, a cell may have only the word.
-  const said = [moment.text, ...(moment.text.match(/=\p{L}+/gu) ?? [])].join(' ');
-  const isSaid = (words: string) => mentions(said, words);
-  // A bare digit in a cell is too easily that of a term or a count.
-  const isQuoted = ({ isLabel, cell, text: words }: Item) =>
-    !isLabel && (cell && /^\d$/.test(words) ? isSaid('entry') : isSaid(words) && stemsOf(words).every(isSaid));
-  const scoreOf = (row: RowContent) =>
-    Number(isSaid(row.label) || (row.label !== '' && moment.text.includes(` ${row.label}=`))) +
-    1.5 * Math.min(itemsOf(row, isSaid).filter(isQuoted).length, 2);
-  // A log or a stored value means most beside those of the other processes.
-  const compared = cards.flatMap(({ id, rows }, lane) =>
-    rows
-      .filter(
-        (row) =>
-          (isSaid(id) || (moment.weight === 'harm' && lanes.includes(lane))) &&
-          row.kind === 'cells' &&
-          scoreOf(row) > 0,
-      )
-      .map(({ label }) => label),
-  );
-  const receivers =
-    moment.event === undefined ? [] : sendsOf(run.trace, moment.event).map((send) => run.trace.to(send));
-  return cards.map((card, lane) => {
-    const isMain = card.id === moment.process;
-    const isNamed = isMain || isSaid(card.id);
-    const isLog = (row: RowContent) => row === card.rows[0] && scene.logs?.of.includes(card.id) === true;
-    // The lane of a client already has its operations.
-    const rows = card.rows.filter(
-      (row) =>
-        (lane < run.trace.serverCount || (isNamed && row.kind !== 'value')) &&
-        !isLog(row) &&
-        itemsOf(row, isSaid).length > 0 &&
-        !EPOCH_LABELS.includes(row.label),
-    );
-    const takesPart = isNamed || lanes.includes(lane) || moment.event === undefined;
-    const isCompared = (row: RowContent) =>
-      row.kind === 'cells' && compared.includes(row.label) && (moment.weight === 'harm' || !receivers.includes(lane));
-    const wanted = rows.filter((row) => isCompared(row) || (takesPart && scoreOf(row) >= (isNamed ? 1 : 1.5)));
-    const isNew = (row: RowContent) => hasChanged(earlier.cards[lane]?.rows[card.rows.indexOf(row)] ?? row, row);
-    if (wanted.length === 0 && isMain && lane < run.trace.serverCount && newRole(run, lane, moment) === '')
-      return rowsThatFit(rows.filter(isNew).slice(0, 1), isSaid);
-    wanted.sort((a, b) => scoreOf(b) - scoreOf(a));
-    return rowsThatFit(wanted.slice(0, isMain ? 2 : 1), isSaid);
-  });
-}
-
-/** The title of a role that a lane takes at the moment, if it leads or the sentence names it. Else empty. */
-function newRole({ trace, protocol }: Simulation, lane: number, { at, text: sentence }: Moment): string {
-  const step = trace.steps('role', firstFrom(trace, at), trace.countAt(at)).findLast((id) => trace.lane(id) === lane);
-  if (step === undefined) return '';
-  const role = String((trace.extra(step) as RoleDetail).role); // of a `role` step
-  const tones = tonesOf(protocol);
-  return hasBand(protocol) || tones.role(role) === 'leading' || quotes(sentence, tones.title(role))
-    ? tones.title(role)
-    : '';
-}
-
-/** The ribbon already says these. */
-const EPOCH_LABELS = [strings.term, 'epoch', 'view', 'ballot'];

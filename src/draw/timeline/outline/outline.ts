@@ -1,3 +1,5 @@
+/** Chooses what the timeline draws of a run, and its axis. Parts of the run need width, and are added while they fit. */
+
 import { group, pairs } from 'd3';
 import { clamp } from '../../../core/base/geometry.ts';
 import type { TrueTime } from '../../../core/sim/scenario.ts';
@@ -66,68 +68,102 @@ const SQUEEZE = 1.12;
 const LEAD_IN = 4;
 const FEWEST_FLIGHTS = 2;
 /** A picture that stands alone adds no more arrows than these to those of its moment. */
-const STILL_EXTRAS = 7;
+const MAX_EXTRA_FLIGHTS = 7;
 /** The share of the width that a veil takes. */
 const VEIL = 0.22;
+/** Half a microsecond, in which nothing can happen. After the last event it holds the values and timestamps. */
+const INSTANT = 0.5;
+
+/** All that is fixed before the parts are chosen. */
+interface Plan extends OutlineOptions {
+  readonly story: Story;
+  /** The time of the last event to draw, and the time at which the drawing ends. */
+  readonly last: TrueTime;
+  readonly end: TrueTime;
+  /** The axis covers only what is drawn, and not the whole chapter. */
+  readonly isCropped: boolean;
+  isFold(gap: TimeSpan): boolean;
+  labelNeeds(events: readonly EventId[]): readonly Need[];
+}
 
 export function outlineOf(story: Story, options: OutlineOptions): Outline {
   const { run, span } = story;
-  const { trace, scenario, protocol } = run;
-  const { room, spotlight, standsAlone, hiddenFrom, other, budget = room * SQUEEZE } = options;
-  const last = clamp(hiddenFrom ?? (standsAlone && spotlight ? spotlight.span.to : span.to), span.from, span.to);
-  const isCropped = standsAlone === true && spotlight !== undefined;
-  // Half a microsecond, in which nothing can happen, holds the values and the last timestamps.
-  const end = isCropped ? last + 0.5 : Math.min(last + 0.5, span.to);
-  const foldTests = [story, other ?? []].flat().map((one) => foldTest(one.run.trace, span));
-  const isFold = (gap: TimeSpan) => foldTests.some((test) => test(gap));
-  const labelNeeds = labelNeedsOf({ ...story, span: { from: span.from, to: end } }, options);
-  const needsOf = (parts: readonly Part[]) => [...parts.flatMap(({ needs }) => needs), ...labelNeeds(eventsOf(parts))];
-  // Values stand after the playhead, and need the room more than a veil does.
-  const later = spotlight?.values.length ? IDLE.folded : room * VEIL;
-  const idleRoom = (gap: TimeSpan) => (isFold(gap) ? IDLE.folded : IDLE.short);
-  const gapsOf = (parts: readonly Part[]) =>
-    isCropped
-      ? croppedGaps(story, needsOf(parts), end, idleRoom)
-      : [
-          ...allot(
-            { from: span.from, to: end },
-            [...needsOf(parts), ...(other?.needs ?? [])],
-            idleRoom,
-            busyRoomIn(span),
-          ),
-          ...laterGaps(trace, { from: end, to: span.to }, flightsOf(parts), later),
-        ];
-  const values = spotlight && !options.clock && !protocol.logicalClock ? valueNeeds(spotlight) : [];
-  const visible = (part: Part) => visiblePart(trace, spotlight, part);
-  let parts = [
-    spotlight ? partOf(run, spotlight, true) : (options.given?.required ?? []),
-    markedEvents(trace, spotlight),
-    bare([...values, ...story.landmarks]),
-  ]
-    .flat()
-    .map(visible);
-  const own = flightsOf(parts).length;
-  const limit = standsAlone ? Math.max(own, 2) + STILL_EXTRAS : Math.max(own, MAX_FLIGHTS);
-  const offer = (part: Part) => {
-    const more = [...parts, visible(isCropped ? endedBy(trace, part, last) : part)];
-    if (flightsOf(more).length <= limit && totalRoom(gapsOf(more)) <= budget) parts = more;
-  };
-  candidatesOf(story, options, last).forEach(offer);
-  // A run of nothing but heartbeats shows the last of them.
-  if (spotlight && flightsOf(parts).length < FEWEST_FLIGHTS && own === 0 && !isAboutLogs(spotlight))
-    latestMessages(run, spotlight).forEach(offer);
+  const plan = planOf(story, options);
+  const { room, other, end } = plan;
+  const parts = chooseParts(plan);
   const drawn = { flights: flightsOf(parts), events: eventsOf(parts) };
-  const gaps = other ? gapsOf(parts) : clearOfStamps(run, drawn, gapsOf(parts), room);
+  const gaps = other ? gapsOf(plan, parts) : clearOfStamps(run, drawn, gapsOf(plan, parts), room);
   return {
-    span: isCropped ? { from: gaps[0]?.from ?? span.from, to: end } : span,
+    span: plan.isCropped ? { from: gaps[0]?.from ?? span.from, to: end } : span,
     room: totalRoom(gaps),
-    spacing: spacingFor(gaps, room, Math.max(scenario.duration, other?.run.scenario.duration ?? 0)),
-    needs: needsOf(parts),
+    spacing: spacingFor(gaps, room, Math.max(run.scenario.duration, other?.run.scenario.duration ?? 0)),
+    needs: needsOf(plan, parts),
     ...drawn,
     moments: [...new Set(parts.flatMap(({ moment }) => moment ?? []))],
-    folds: gaps.filter((gap) => !gap.isBusy && gap.to <= end && isFold(gap)),
+    folds: gaps.filter((gap) => !gap.isBusy && gap.to <= end && plan.isFold(gap)),
     end: end < span.to ? end : Infinity,
   };
+}
+
+function planOf(story: Story, options: OutlineOptions): Plan {
+  const { span } = story;
+  const { spotlight, standsAlone, hiddenFrom, other } = options;
+  const isCropped = standsAlone === true && spotlight !== undefined;
+  const last = clamp(hiddenFrom ?? (isCropped ? spotlight.span.to : span.to), span.from, span.to);
+  const end = isCropped ? last + INSTANT : Math.min(last + INSTANT, span.to);
+  const foldTests = [story, other ?? []].flat().map((one) => foldTest(one.run.trace, span));
+  const labelNeeds = labelNeedsOf({ ...story, span: { from: span.from, to: end } }, options);
+  return { ...options, story, last, end, isCropped, labelNeeds, isFold: (gap) => foldTests.some((test) => test(gap)) };
+}
+
+function chooseParts(plan: Plan): readonly Part[] {
+  const { story, spotlight, standsAlone, last } = plan;
+  const required = requiredParts(plan);
+  const own = flightsOf(required).length;
+  const maxFlights = standsAlone ? Math.max(own, FEWEST_FLIGHTS) + MAX_EXTRA_FLIGHTS : Math.max(own, MAX_FLIGHTS);
+  const addIfItFits = partAdder(plan, maxFlights);
+  const parts = candidatesOf(story, plan, last).reduce(addIfItFits, required);
+  // A run of nothing but heartbeats shows the last of them.
+  const isEmpty = spotlight && own === 0 && flightsOf(parts).length < FEWEST_FLIGHTS && !isAboutLogs(spotlight);
+  return isEmpty ? latestMessages(story.run, spotlight).reduce(addIfItFits, parts) : parts;
+}
+
+/** The parts that are drawn whatever room they need. */
+function requiredParts({ story: { run, landmarks }, spotlight, clock, given }: Plan): readonly Part[] {
+  const values = spotlight && !clock && !run.protocol.logicalClock ? valueNeeds(spotlight) : [];
+  const main = spotlight ? partOf(run, spotlight, true) : (given?.required ?? []);
+  return [main, markedEvents(run.trace, spotlight), bare([...values, ...landmarks])]
+    .flat()
+    .map((part) => visiblePart(run.trace, spotlight, part));
+}
+
+/** A reducer that adds a part, unless that gives too many arrows or needs too much width. */
+function partAdder(plan: Plan, maxFlights: number): (parts: readonly Part[], part: Part) => readonly Part[] {
+  const { spotlight, isCropped, last, room, budget = room * SQUEEZE } = plan;
+  const { trace } = plan.story.run;
+  return (parts, part) => {
+    const more = [...parts, visiblePart(trace, spotlight, isCropped ? endedBy(trace, part, last) : part)];
+    return flightsOf(more).length <= maxFlights && totalRoom(gapsOf(plan, more)) <= budget ? more : parts;
+  };
+}
+
+function needsOf({ labelNeeds }: Plan, parts: readonly Part[]): readonly Need[] {
+  return [...parts.flatMap(({ needs }) => needs), ...labelNeeds(eventsOf(parts))];
+}
+
+/** Divides the axis into spans of time, each with the width that these parts ask for. */
+function gapsOf(plan: Plan, parts: readonly Part[]): readonly Gap[] {
+  const { story, end, spotlight, room, other } = plan;
+  const { run, span } = story;
+  const needs = needsOf(plan, parts);
+  const idleRoom = (gap: TimeSpan) => (plan.isFold(gap) ? IDLE.folded : IDLE.short);
+  if (plan.isCropped) return croppedGaps(story, needs, end, idleRoom);
+  // Values stand after the playhead, and need the room more than a veil does.
+  const later = spotlight?.values.length ? IDLE.folded : room * VEIL;
+  return [
+    ...allot({ from: span.from, to: end }, [...needs, ...(other?.needs ?? [])], idleRoom, busyRoomIn(span)),
+    ...laterGaps(run.trace, { from: end, to: span.to }, flightsOf(parts), later),
+  ];
 }
 
 /** The time from the first fault or drawn event to `end`. Half a microsecond before it shows how things stood. */
@@ -143,9 +179,9 @@ function croppedGaps(
   const drawn = needs.filter(({ isBackground, isCurrent }) => isCurrent || !isBackground).map(({ from }) => from);
   const begin = Math.min(...faults.map(({ at }) => at), ...drawn);
   // A single instant tells nothing without its past.
-  const from = begin < end - 1 ? Math.max(begin - 0.5, span.from) : span.from;
-  const lead = { from, to: from, room: faults.some(({ at }) => at === from + 0.5) ? LEAD_IN : 0 };
-  const inside = needs.filter((need) => need.to >= from && (!need.isBackground || need.from <= end - 0.5));
+  const from = begin < end - 1 ? Math.max(begin - INSTANT, span.from) : span.from;
+  const lead = { from, to: from, room: faults.some(({ at }) => at === from + INSTANT) ? LEAD_IN : 0 };
+  const inside = needs.filter((need) => need.to >= from && (!need.isBackground || need.from <= end - INSTANT));
   return allot({ from, to: end }, [lead, ...inside], idleRoom, busyRoomIn({ from, to: end })).map((gap) =>
     gap.to - gap.from < 1 ? { ...gap, isRigid: true } : gap,
   );
@@ -233,7 +269,7 @@ export function valueNeeds({ moment, values, span }: Spotlight): readonly Need[]
     after(span.to, span.to > moment.at || moment.event === undefined ? 3 : Math.max(noteWidth(moment.title) + 2, 6)),
     ...values.map((one) =>
       after(
-        one.isLeft ? one.at - 0.5 : one.at,
+        one.isLeft ? one.at - INSTANT : one.at,
         0.95 * Math.max(valueWidth(one.items) + one.indent, noteWidth(one.note) + 1.5) + 1,
       ),
     ),

@@ -10,7 +10,7 @@ import { shown, type TimeScale, timeAt, xOf } from '../../../draw/timeline/axes/
 import { drawLanes } from '../../../draw/timeline/lanes/draw-lanes.ts';
 import type { LaneSpans } from '../../../draw/timeline/lanes/lane-spans.ts';
 import { isDense } from '../../../draw/timeline/messages/flights.ts';
-import type { PictureInput } from '../../../draw/timeline/picture.ts';
+import type { PictureInput } from '../../../draw/timeline/picture-input.ts';
 import type { Tones } from '../../../draw/timeline/tones.ts';
 import { useTask } from '../../../scheduling/use-task.ts';
 import type { TimeSpan } from '../../../story/view/time-span.ts';
