@@ -1,6 +1,6 @@
-/** Draws stills to look at: `npm run -s stills -- dns/walk@232 rpc --out FILE.png`. See docs/dev/drawing-a-protocol.md. */
+/** Draws pictures to look at: `npm run -s stills -- dns/walk@232 rpc --out FILE.png`. See docs/dev/changing-a-picture.md. */
 
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
@@ -10,12 +10,16 @@ import { runToEnd } from '../src/core/sim/engine/simulation.ts';
 import { measureScene } from '../src/draw/scene/forms.ts';
 import { figureSvg } from '../src/media/picture-file.ts';
 import { loadScenario } from '../src/node/cli/load.ts';
-import { figureTitles } from '../src/story/figure-titles.ts';
+import { figureTitles, pictureIds } from '../src/story/figure-titles.ts';
 import { keyMoment, moments } from '../src/story/moments/moments.ts';
 import { originOf } from '../src/story/origin.ts';
 import { picker, withClicks } from '../tests/support/random-clicks.ts';
 import { SIZES } from '../tests/support/scenes.ts';
 import { galleryPaths } from './gallery-paths.ts';
+import { cross } from 'd3';
+
+/** The pictures of the last `--save`, as pairs of a key and an SVG text. */
+const SAVED = 'node_modules/.cache/lightcone/stills.json';
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
@@ -25,6 +29,8 @@ const { values, positionals } = parseArgs({
     moments: { type: 'string', default: 'key' },
     view: { type: 'string' },
     bare: { type: 'boolean', default: false },
+    save: { type: 'boolean', default: false },
+    changed: { type: 'boolean', default: false },
     random: { type: 'string' },
     clicked: { type: 'string', default: '0' },
     seed: { type: 'string', default: '1' },
@@ -44,25 +50,57 @@ const wanted = values.random
   ? randomRuns(Number(values.random))
   : positionals.flatMap((name) => (/[/.]/.test(name) ? name : galleryPaths([name])));
 
-const figures: string[] = [];
-for (const [index, argument] of wanted.entries()) {
-  const [named = '', times] = argument.split('@');
-  const [run = '', view] = named.split(':');
+interface Picture {
+  readonly name: string;
+  /** Its name with all options that it depends on. */
+  readonly key: string;
+  readonly svg: string;
+}
+
+const pictures: Picture[] = [];
+for (const [index, argument] of wanted.entries())
+  pictures.push(...(await picturesOf(argument, index < Number(values.clicked))));
+if (values.save) {
+  writeFileSync(SAVED, JSON.stringify(pictures.map(({ key, svg }) => [key, svg])));
+  console.log(`Saved ${pictures.length} pictures. After your change, repeat this with --changed instead of --save.`);
+} else await writeSheets(values.changed ? beforeAndAfter(pictures) : pictures);
+
+/** `argument` is `RUN[:FIGURE][@MS,MS]`. */
+async function picturesOf(argument: string, isClicked: boolean): Promise<readonly Picture[]> {
+  const [named = '', ms] = argument.split('@');
+  const [run = '', view = values.view] = named.split(':');
   const { scenario, protocol } = await loadScenario([run.includes('.') ? run : `#/${run}`]);
-  const isClicked = index < Number(values.clicked);
   const simulation = withClicks(runToEnd(scenario, protocol), pick, isClicked ? 1 : 0);
   const { gallery, ownFaults } = originOf(simulation);
   const clicks = simulation.scenario.faults.filter((_, index) => isClicked && ownFaults.includes(index));
-  const figure = view ?? values.view ?? gallery?.view ?? figureTitles(protocol)[0]?.id;
-  const needs = atOnce(measureScene(simulation, figure));
   const told = values.moments === 'all' ? moments(simulation) : [atOnce(keyMoment(simulation))];
-  for (const at of times?.split(',').map((ms) => Math.round(Number(ms) * 1000)) ?? told.map((one) => one?.at ?? 0))
-    for (const size of sizes) {
-      const svg = figureSvg(simulation, at, { figure, size, theme, needs, hasCaption: !values.bare });
-      const name = [`${named}@${at / 1000}`, ...clicks.map(printFaultLine)].join(' + ');
-      figures.push(`<figure>${svg}<figcaption>${values.bare || perSheet === 1 ? '' : name}</figcaption></figure>`);
-      if (perSheet === 1) console.log(`${figures.length} ${name}`);
-    }
+  const times = ms?.split(',').map((one) => Math.round(Number(one) * 1000)) ?? told.map((one) => one?.at ?? 0);
+  const figures = view === 'all' ? pictureIds(protocol) : [view ?? gallery?.view ?? figureTitles(protocol)[0]?.id];
+  return figures.flatMap((figure) => {
+    const needs = atOnce(measureScene(simulation, figure));
+    return cross(times, sizes, (at, size) => {
+      const name = [`${run}:${figure}@${at / 1000}`, ...clicks.map(printFaultLine)].join(' + ');
+      const key = `${name} ${size.width}x${size.height} ${theme}${values.bare ? ' bare' : ''}`;
+      return { name, key, svg: figureSvg(simulation, at, { figure, size, theme, needs, hasCaption: !values.bare }) };
+    });
+  });
+}
+
+/** Lists the pictures that differ from the saved ones, and returns both versions of each. */
+function beforeAndAfter(all: readonly Picture[]): readonly Picture[] {
+  const saved = new Map<string, string>(existsSync(SAVED) ? JSON.parse(readFileSync(SAVED, 'utf8')) : []);
+  const known = all.filter(({ key }) => saved.has(key));
+  const changed = known.filter(({ key, svg }) => saved.get(key) !== svg);
+  for (const { key } of changed) console.log(key);
+  console.log(`${changed.length} of ${known.length} saved pictures changed.`);
+  if (known.length < all.length)
+    console.log(
+      `${all.length - known.length} pictures were not saved. Run the same command with --save before your change.`,
+    );
+  return changed.flatMap(({ name, key, svg }) => [
+    { name: `before: ${name}`, key, svg: saved.get(key) ?? '' },
+    { name: `after: ${name}`, key, svg },
+  ]);
 }
 
 /** Different runs, none of them a topic's first. */
@@ -76,40 +114,49 @@ function randomRuns(count: number): readonly string[] {
   return [...drawn];
 }
 
-const face = (family: string, name: string) => {
+function face(family: string, name: string): string {
   const font = readFileSync(
     `node_modules/@fontsource-variable/${name}/files/${name}-latin-wght-normal.woff2`,
     'base64',
   );
   return `@font-face { font-family: "${family}"; font-weight: 100 900; src: url(data:font/woff2;base64,${font}) }`;
-};
-const widths = sizes.reduce((sum, { width }) => sum + width + 8, 0);
-const width = Math.min(
-  2100,
-  widths *
-    Math.min(Math.ceil(Math.min(figures.length, perSheet) / sizes.length), Math.max(1, Math.floor(2100 / widths))),
-);
-// Required at run time, so that the bundler does not include Playwright.
-const { chromium }: typeof import('@playwright/test') = createRequire(resolve('package.json'))('@playwright/test');
-const browser = await chromium.launch(JSON.parse(readFileSync('node_modules/.cache/lightcone/browser.json', 'utf8')));
-const page = await browser.newPage({ viewport: { width, height: 100 } });
-await page.setContent(`<style>
+}
+
+async function writeSheets(shown: readonly Picture[]): Promise<void> {
+  if (shown.length === 0) return;
+  if (perSheet === 1) for (const [index, { name }] of shown.entries()) console.log(`${index + 1} ${name}`);
+  const hasNames = !values.bare && perSheet > 1;
+  const figures = shown.map(
+    ({ name, svg }) => `<figure>${svg}<figcaption>${hasNames ? name : ''}</figcaption></figure>`,
+  );
+  const widths = sizes.reduce((sum, { width }) => sum + width + 8, 0);
+  const width = Math.min(
+    2100,
+    widths *
+      Math.min(Math.ceil(Math.min(figures.length, perSheet) / sizes.length), Math.max(1, Math.floor(2100 / widths))),
+  );
+  // Required at run time, so that the bundler does not include Playwright.
+  const { chromium }: typeof import('@playwright/test') = createRequire(resolve('package.json'))('@playwright/test');
+  const browser = await chromium.launch(JSON.parse(readFileSync('node_modules/.cache/lightcone/browser.json', 'utf8')));
+  const page = await browser.newPage({ viewport: { width, height: 100 } });
+  await page.setContent(`<style>
   ${face('Inter Variable', 'inter')} ${face('JetBrains Mono Variable', 'jetbrains-mono')}
   body { display: flex; flex-wrap: wrap; margin: 0; background: #999; font: 12px monospace }
   figure { margin: 4px } svg { display: block }
 </style>`);
-for (let first = 0; first < figures.length; first += perSheet) {
-  const path = figures.length > perSheet ? values.out.replace(/\.\w+$/, `-${first / perSheet + 1}$&`) : values.out;
-  await page.evaluate(
-    (html) => {
-      document.body.innerHTML = html;
-      // The layout starts the loading of fonts.
-      document.body.getBoundingClientRect();
-      return document.fonts.ready.then(() => {});
-    },
-    figures.slice(first, first + perSheet).join(''),
-  );
-  await page.screenshot({ path, fullPage: true });
-  console.log(path);
+  for (let first = 0; first < figures.length; first += perSheet) {
+    const path = figures.length > perSheet ? values.out.replace(/\.\w+$/, `-${first / perSheet + 1}$&`) : values.out;
+    await page.evaluate(
+      (html) => {
+        document.body.innerHTML = html;
+        // The layout starts the loading of fonts.
+        document.body.getBoundingClientRect();
+        return document.fonts.ready.then(() => {});
+      },
+      figures.slice(first, first + perSheet).join(''),
+    );
+    await page.screenshot({ path, fullPage: true });
+    console.log(path);
+  }
+  await browser.close();
 }
-await browser.close();
