@@ -38,6 +38,14 @@ test.describe('for a browser that prefers Spanish', () => {
     await expect(page.getByRole('heading', { name: 'Elegir un líder' })).toBeVisible();
   });
 
+  test('questions load their translations, from a protocol’s folder and from the retired ones', async ({ page }) => {
+    await page.goto('./#/practice/raft/election');
+    await expect(page.getByRole('link', { name: 'Conceder un voto' })).toBeVisible();
+    await expect(page.getByText('votos hasta ahora').first()).toBeAttached();
+    await page.goto('./#/practice/vector');
+    await expect(page.getByRole('link', { name: '¿Pueden darse estos vectores?' })).toBeVisible();
+  });
+
   test('a lesson without a translation is marked as English', async ({ page }) => {
     await page.goto('./#/lesson/tcp-flow/closed-window');
     await expect(page.getByRole('banner').getByText('en inglés')).toBeVisible();
