@@ -49,21 +49,10 @@ export function useDiagram(props: TimelineProps) {
   const until = props.veiled ? veiledAfter(props.cursor ?? 0) : Infinity;
   const reached = Math.min(props.reached, until);
   const lit = litIn(props);
-  const [drawn, drawing] = useDrawing({ ...props, lit, reached, clock, outline, rows, scale, laneArea });
+  const laidOut = { ...props, outline, rows, scale, laneArea };
+  const [drawn, drawing] = useDrawing({ ...laidOut, lit, reached, clock });
   const pairs = props.comparesOnPress === true && clock !== undefined;
-  const targets = useTargets({
-    ...props,
-    pairs,
-    until,
-    outline,
-    drawing,
-    rows,
-    scale,
-    laneArea,
-    body,
-    segments,
-    intents,
-  });
+  const targets = useTargets({ ...laidOut, pairs, until, drawing, body, segments, intents });
   const { onWindow } = intents;
   const view = useRef(window);
   view.current = window;
