@@ -61,6 +61,8 @@ export default defineConfig({
     // The property tests take most of the time and are CPU-bound, so use every core.
     maxWorkers: '100%',
     environment: 'node',
+    // A law may have nothing to check in the chosen protocols.
+    passWithNoTests: process.env.LIGHTCONE_ONLY !== undefined,
     isolate: false,
     experimental: { fsModuleCache: true },
     testTimeout: 60_000,

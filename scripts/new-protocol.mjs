@@ -1,50 +1,31 @@
-// `npm run new-protocol NAME`: copies the skeleton under another name, registers it, and writes its first golden run.
+// `npm run new-protocol NAME`: copies `scripts/scaffold` under that name, and registers it as a draft.
 
-import { spawnSync } from 'node:child_process';
-import { cpSync, existsSync, readdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
-import { dirname, join, resolve } from 'node:path';
-import { fileURLToPath } from 'node:url';
+import { cpSync, existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 
-const root = resolve(dirname(fileURLToPath(import.meta.url)), '..');
+const root = join(import.meta.dirname, '..');
 const [name] = process.argv.slice(2);
 if (name === undefined || !/^[a-z][a-z0-9]*(-[a-z0-9]+)*$/.test(name))
   end('usage: npm run new-protocol NAME, in lower case with hyphens');
 const folder = join(root, 'src/protocols', name);
+const registry = join(root, 'src/protocols/registry.ts');
 if (existsSync(folder)) end(`src/protocols/${name} is there already`);
+if (name === 'custom' || readFileSync(registry, 'utf8').includes(`'${name}'`))
+  end(`the name ${name} is taken: see src/protocols/registry.ts`);
 
-const camel = name.replace(/-(.)/g, (_, letter) => letter.toUpperCase());
 const title = `${name.charAt(0).toUpperCase()}${name.slice(1)}`.replaceAll('-', ' ');
-cpSync(join(root, 'src/protocols/skeleton'), folder, {
-  recursive: true,
-  filter: (file) => !file.endsWith('-practice.ts'),
-});
-for (const file of readdirSync(folder, { recursive: true }).filter((one) => /\.(ts|scenario|mistakes)$/.test(one))) {
+cpSync(join(root, 'scripts/scaffold'), folder, { recursive: true });
+for (const file of readdirSync(folder, { recursive: true }).filter((one) => one.includes('.')))
   rewrite(join(folder, file), (text) =>
-    text
-      .replace(/^skeleton\b/gm, name)
-      .replaceAll("'skeleton", `'${name}`)
-      .replaceAll("'Skeleton'", `'${title}'`)
-      .replace('export const skeleton', `export const ${camel}`),
+    text.replace('my-protocol', name).replace('My protocol', title).replace('../../src/', '../../'),
   );
-}
-for (const ending of ['.topic', '.mistakes'])
-  renameSync(join(folder, `skeleton${ending}`), join(folder, `${name}${ending}`));
-writeFileSync(join(folder, 'synonyms.txt'), `${name}: ${title}\n`);
-rewrite(join(root, 'src/protocols/registry.ts'), (text) => text.replace("['skeleton'", `['skeleton', '${name}'`));
-const golden = join(root, 'tests/runs', `${name}-first.scenario`);
-writeFileSync(
-  golden,
-  readFileSync(join(root, 'tests/runs/skeleton-ping.scenario'), 'utf8').replace(/^skeleton/m, name),
+rewrite(registry, (text) =>
+  text.replace(/(const drafts\b.* = \[)(\]?)/, (_, start, close) => `${start}'${name}'${close || ', '}`),
 );
-spawnSync('npx', ['vitest', 'run', 'tests/runs'], {
-  cwd: root,
-  stdio: 'ignore',
-  env: { ...process.env, UPDATE_GOLDEN: '1' },
-});
-spawnSync('npm', ['run', 'manual'], { cwd: root, stdio: 'ignore' });
-process.stdout.write(
-  `src/protocols/${name} runs: npm start, then #/${name}/start-up. Move it to its section in src/protocols/registry.ts.\n`,
-);
+process.stdout.write(`Edit it:  src/protocols/${name}/index.ts (docs/dev/adding-a-protocol.md)
+See it:   npm run dev, then #/${name}/first-run
+Check it: npm run test:protocol ${name}
+`);
 
 function rewrite(file, change) {
   writeFileSync(file, change(readFileSync(file, 'utf8')));

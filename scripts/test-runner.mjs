@@ -11,6 +11,17 @@ export function command(title, ...argv) {
   return { title, argv };
 }
 
+export function typesAndLint() {
+  // tsc is a Go program. With one checker instead of four, and fewer garbage collections, it does half the work.
+  process.env.GOGC ??= '400';
+  const tsc = ['tsc', '--noEmit', '--checkers', '1'];
+  return [
+    command('types of src and scripts', ...tsc, '-p', 'tsconfig.json'),
+    command('types of the core, without DOM or Node', ...tsc, '-p', 'tsconfig.core.json'),
+    command('lint, tests included', 'biome', 'check', '.'),
+  ];
+}
+
 export function vitest(title, config, ...args) {
   const reporters = ['--reporter=dot', '--reporter=json', `--outputFile.json=${reportOf(title)}`];
   return {
@@ -72,7 +83,7 @@ async function run({ title, argv: [program, ...args], env, count }) {
   const counts = { ...NOTHING, ...(count && countReport(title, count)) };
   // A part can fail without a failed test: by a type error, a file that does not load, or a crash.
   const failed = Math.max(counts.failed, status === 0 ? 0 : 1);
-  if (failed + counts.flaky > 0) print(`\n── ${title} (exit ${status})\n${output.replace(/·{4,}/g, '').trim()}\n`);
+  if (failed + counts.flaky > 0) print(`\n── ${title} (exit ${status})\n${output.replace(/[·-]{4,}/g, '').trim()}\n`);
   const line = lineOf(failed > 0 ? 'FAILED' : 'ok', `${counts.passed + counts.flaky + counts.failed} tests`);
   print(line);
   return { ...counts, failed, line };

@@ -3,7 +3,7 @@
 // `--quick [COMMIT]` also leaves out the unit tests that the change since COMMIT does not touch.
 // Tests with "(needs TOOL)" in their title are skipped without that tool. `--no-skips` makes that a failure.
 import { parseArgs } from 'node:util';
-import { command, finish, phase, playwright, vitest } from './test-runner.mjs';
+import { command, finish, phase, playwright, typesAndLint, vitest } from './test-runner.mjs';
 import { LEFT_OUT, MAIN_JOURNEYS, sample } from './test-sample.mjs';
 import { changedFiles, touchedBy } from './touched-tests.mjs';
 
@@ -25,16 +25,8 @@ if (chosen !== undefined) {
   process.env.LIGHTCONE_ONLY = chosen.protocols.join();
 }
 
-// tsc is a Go program. With one checker instead of four, and fewer garbage collections, it does half the work.
-process.env.GOGC ??= '400';
-const tsc = ['tsc', '--noEmit', '--checkers', '1'];
-
 const phases = [
-  [
-    command('types of src and scripts', ...tsc, '-p', 'tsconfig.json'),
-    command('types of the core, without DOM or Node', ...tsc, '-p', 'tsconfig.core.json'),
-    command('lint, tests included', 'biome', 'check', '.'),
-  ],
+  typesAndLint(),
   [
     // A law may have nothing to check in the chosen protocols.
     vitest('unit tests, laws, golden runs', 'scripts/built-tests.config.ts', ...(chosen ? ['--passWithNoTests'] : [])),
@@ -55,6 +47,7 @@ if (browser && flags.all) {
     [vitest('the journeys of test:engines, in Chromium', 'tests/engines/vitest.config.ts')],
   );
 }
+if (flags.all) phases.push([command('a new protocol passes unedited', 'node', 'scripts/test-scaffold.mjs')]);
 
 const results = [];
 const notes = [];

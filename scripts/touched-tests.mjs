@@ -9,6 +9,10 @@ const { dirname, join } = posix;
 const ALWAYS = /^tests\/(tidy[^/]*$|runs\/)/;
 /** Tests of all protocols at once. */
 const OF_PROTOCOLS = /^tests\/(laws\/|protocols\/[^/]+$|strings\/|manual\/protocol-pages)/;
+/** Tests that read the files of all protocols at once. */
+const OF_ALL_FILES = /\/(tidy|laws\/topics|exact-text|strings\/strings|site-search\/search)\.test/;
+/** A test that loops over protocols imports one of these, and has the protocol's id in its title. */
+const LOOPS = ['tests/support/tested-protocols.ts', 'tests/laws/scenes/law.ts'];
 /** The laws run on these after a change to shared code: one with statecharts and logs, one with phases. */
 const SAMPLE = ['raft', 'two-phase-commit'];
 
@@ -40,6 +44,15 @@ export function touchedBy(changed) {
       importsOf(test).some((file) => changed.includes(file)),
   );
   return { tests, protocols: protocols.length > 0 ? protocols : SAMPLE };
+}
+
+/** For `npm run test:protocol`: the files that loop over protocols, and those that run whole. */
+export function testsOfProtocol(id) {
+  const all = unitTests();
+  return {
+    looping: all.filter((test) => importsOf(test).some((file) => LOOPS.includes(file))),
+    whole: all.filter((test) => OF_ALL_FILES.test(test) || test.startsWith(`tests/protocols/${id}/`)),
+  };
 }
 
 export function unitTests() {

@@ -1,9 +1,9 @@
-/** Every protocol's folder has the same few names, and its story rests on evidence (docs/dev/adding-a-protocol.md). */
+/** A published protocol's folder has the same few names, and its story rests on evidence (docs/dev/laws.md). */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { folderOf } from '../src/protocols/modules.ts';
-import { protocols } from './support/tested-protocols.ts';
+import { isPublished, protocols } from './support/tested-protocols.ts';
 
 const ROOT = resolve(import.meta.dirname, '../src/protocols');
 
@@ -26,7 +26,7 @@ const HOMES = {
   scene: 'figures/scene.ts',
 };
 
-describe.each([...new Set(protocols.map(({ id }) => folderOf(id)))])('the folder %s', (folder) => {
+describe.each([...new Set(protocols.filter(isPublished).map(({ id }) => folderOf(id)))])('the folder %s', (folder) => {
   const files = readdirSync(join(ROOT, folder), { recursive: true, encoding: 'utf8' })
     .filter((path) => path.endsWith('.ts'))
     .map((path) => ({ path: path.replaceAll('\\', '/'), text: readFileSync(join(ROOT, folder, path), 'utf8') }));

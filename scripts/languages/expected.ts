@@ -2,7 +2,7 @@
 
 import { join } from 'node:path';
 import { mapWords } from '../../src/core/sim/define/words.ts';
-import { protocols } from '../../src/protocols/catalog.ts';
+import { protocols, published } from '../../src/protocols/catalog.ts';
 import { folderOf } from '../../src/protocols/modules.ts';
 import { topicFiles } from '../../src/protocols/topics.ts';
 import { type English, exportsOf } from './english.ts';
@@ -31,7 +31,7 @@ export function expectedTexts(
     });
     expected.set(`protocols/${folderOf(protocol.id)}/${protocol.id}.json`, [...words.values()]);
   }
-  return expected.set(OVERVIEW, protocols.flatMap(overviewOf));
+  return expected.set(OVERVIEW, published.flatMap(overviewOf));
 }
 
 function overviewOf({ id, title }: (typeof protocols)[number]): readonly English[] {

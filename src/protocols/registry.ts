@@ -82,8 +82,10 @@ export const sections: readonly Section[] = [
   },
 ];
 
-/** The protocol to copy, and what is new: move it from here to its section. */
-export const rest: Section = { title: strings.more, members: ['skeleton'] };
+/** New protocols, which need no optional part. To publish one, move it to a section (docs/dev/laws.md). */
+export const drafts: readonly string[] = [];
+
+export const rest: Section = { title: strings.more, members: ['skeleton', ...drafts] };
 
 /** Names that protocols had before: links live for ever. */
 const FORMERLY = new Map([

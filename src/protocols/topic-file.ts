@@ -47,6 +47,22 @@ export interface TopicMap {
   readonly fault: MapFault;
 }
 
+export const EMPTY_TOPIC: TopicFile = {
+  short: '',
+  idea: '',
+  scene: undefined,
+  sheet: undefined,
+  before: [],
+  usedIn: undefined,
+  read: [],
+  differs: [],
+  wrong: [],
+  maps: [],
+  exercises: [],
+  templates: [],
+  example: undefined,
+};
+
 const REPEATED = ['read', 'differs', 'wrong', 'map', 'scenario'] as const;
 const KEYS = [
   'short',

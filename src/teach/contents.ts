@@ -11,7 +11,7 @@ import type { GalleryRun } from '../core/sim/protocol/presentation.ts';
 import type { ProtocolDefinition } from '../core/sim/protocol.ts';
 import { loadAll, loaded } from '../protocols/loading.ts';
 import type { TopicFile } from '../protocols/topic-file.ts';
-import { topicFiles } from '../protocols/topics.ts';
+import { topicFiles, topicOf } from '../protocols/topics.ts';
 import { type NamedRun, nameOf, withNames } from '../story/names.ts';
 import { type PrintedSection, printedListing } from '../story/printed-listing.ts';
 import { type OurIdea, ourIdeas } from './idea/our-ideas.ts';
@@ -119,10 +119,8 @@ function contentsOf({ id, title, summary, gallery, listing, flaws, monitors }: P
   };
 }
 
-function topicContents({ id, title, gallery }: ProtocolDefinition): TopicContents {
-  const file = topicFiles.get(id);
-  if (file === undefined)
-    throw new Error(`${id}.topic is missing in the protocol's folder (docs/dev/runs-and-topics.md)`);
+function topicContents({ id, title, summary, gallery }: ProtocolDefinition): TopicContents {
+  const file = topicOf({ id, summary });
   const after = protocols.map((other) => other.id).filter((other) => topicFiles.get(other)?.before.includes(id));
   return {
     ...file,

@@ -10,13 +10,21 @@ const cases = protocols.flatMap((protocol) => protocol.flaws.map((flaw) => ({ id
 
 describe('a rule left out', () => {
   it.each(cases)(
-    '$id breaks a claim that it names, in the run that exposes it, and only because of it',
+    '$id of $protocol.id breaks a claim that it names, in the run that exposes it, and only because of it',
     ({ protocol, flaw }) => {
+      const advice = `add runs/NUMBER-${flaw.exposedBy}.scenario, in which "break ${flaw.id}" breaks ${flaw.breaks}`;
+      expect(
+        protocol.gallery.map(({ path }) => path),
+        advice,
+      ).toContain(flaw.exposedBy);
       const simulation = galleryRun(`${protocol.id}/${flaw.exposedBy}`);
       const { scenario } = simulation;
-      expect(scenario.flaws).toContain(flaw.id);
+      expect(scenario.flaws, advice).toContain(flaw.id);
       const found = brokenClaims(simulation);
-      expect(flaw.breaks.filter((claim) => found.includes(claim))).not.toEqual([]);
+      expect(
+        flaw.breaks.filter((claim) => found.includes(claim)),
+        advice,
+      ).not.toEqual([]);
       const mended = { ...scenario, flaws: scenario.flaws.filter((id) => id !== flaw.id) };
       expect(brokenClaims(whole(mended, protocol)).filter((claim) => flaw.breaks.includes(claim))).toEqual([]);
     },

@@ -22,7 +22,7 @@ import { galleryRun } from '../support/gallery-run.ts';
 import { picker, withClicks } from '../support/random-clicks.ts';
 import { withSetting } from '../support/random-settings.ts';
 import { casesPerProtocol } from '../support/run-count.ts';
-import { protocols } from '../support/tested-protocols.ts';
+import { isBoundBy, protocols } from '../support/tested-protocols.ts';
 import { scenarioOf } from './run.ts';
 
 const SEED = Number(process.env.LIGHTCONE_SEED ?? 1);
@@ -160,11 +160,16 @@ describe.each(protocols)('random clicks on $id', ({ id, gallery }) => {
   });
 });
 
-it.each(protocols)('$id names its work, so that a system that is down is amber', ({ id, gallery }) => {
+const withWork = protocols.filter((one) => isBoundBy('work', one));
+
+it.each(withWork)('$id names its work, so that a system that is down is amber', ({ id, gallery }) => {
   const { scenario, protocol } = galleryRun(`${id}/${gallery[0].path}`);
   const crashes = scenario.processes.map((process) => ({ kind: 'crash', at: 1, process }));
   const faults = [...scenario.faults.filter(({ kind }) => kind === 'trigger'), ...crashes];
-  expect(['allowed', 'broken']).toContain(explainRun(runToEnd({ ...scenario, faults }, protocol)).outcome.result);
+  const advice = 'let `work` list the jobs that wait while all are down (docs/dev/protocol-parts.md)';
+  expect(['allowed', 'broken'], advice).toContain(
+    explainRun(runToEnd({ ...scenario, faults }, protocol)).outcome.result,
+  );
 });
 
 it('has a crash on its path that makes earlier work count as done', () => {

@@ -9,7 +9,7 @@ import { readGoal } from '../../src/core/sim/goal/read-goal.ts';
 import { valueOfJson } from '../../src/core/sim/goal/values.ts';
 import { picker } from '../support/random-clicks.ts';
 import { casesPerProtocol } from '../support/run-count.ts';
-import { protocols } from '../support/tested-protocols.ts';
+import { isPublished, protocols } from '../support/tested-protocols.ts';
 import { scenarioOf } from './run.ts';
 
 const WORK = 1_000;
@@ -37,7 +37,8 @@ describe.each(protocols.map((one) => [one.id, one]))('%s', (id, protocol) => {
       const { scenario } = scenarioOf(text);
       const { fields, starts, cards } = goalNames({ ...scenario, workload: [], initial: {} }, protocol);
       for (const process of scenario.processes) {
-        expect(fields.get(process), process).not.toEqual(['role']);
+        if (isPublished(protocol))
+          expect(fields.get(process), `give the kind of ${process} its cardFields`).not.toEqual(['role']);
         expect(Object.keys(starts.get(process))).toEqual(fields.get(process));
         expect(JSON.parse(JSON.stringify(starts.get(process)))).toStrictEqual(starts.get(process));
         expect([...cards.get(process).keys()]).toEqual(protocol.cardOf(process).fields.map(([name]) => name));

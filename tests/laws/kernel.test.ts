@@ -1,10 +1,11 @@
 import fc from 'fast-check';
 import { afterEach, describe, expect, it, vi } from 'vitest';
+import { printText } from '../../src/core/scenario/text/print.ts';
 import type { Fault, Scenario } from '../../src/core/sim/scenario.ts';
 import { scenarioArbitrary } from '../support/scenario-arbitrary.ts';
 import { protocols } from '../support/tested-protocols.ts';
 import { trials } from '../support/trials.ts';
-import { eventsOf, printed, whole } from './run.ts';
+import { BROKEN_CLAIM, eventsOf, printed, whole } from './run.ts';
 
 const SECOND = 1_000_000;
 
@@ -69,7 +70,7 @@ describe.each(protocols)('a run of $id', (protocol) => {
         const broken = whole(scenario, protocol).verdicts.filter(
           ({ type, holds }) => type === 'safety' && holds === false,
         );
-        expect(broken).toEqual([]);
+        expect(broken, `${BROKEN_CLAIM}\n${printText(scenario, protocol)}`).toEqual([]);
       }),
       trials(protocol, 20, 6),
     );

@@ -73,7 +73,11 @@ it.each(protocols.filter(({ id }) => ourLessons.some(({ protocol }) => protocol 
     const choices = steps.flatMap(({ question }) => (question && 'choices' in question ? question.choices : []));
     const shown = new Set([...steps, ...choices].flatMap(({ run }) => (run?.kind === 'gallery' ? [run.path] : [])));
     const visited = new Set(runs.filter(({ path }) => shown.has(`${id}/${path}`)).map(({ section }) => section));
-    expect([...new Set(runs.map(({ section }) => section))].filter((section) => !visited.has(section))).toEqual([]);
+    const advice = 'show a run of these sections in a lesson, or give their runs another "# section:"';
+    expect(
+      [...new Set(runs.map(({ section }) => section))].filter((section) => !visited.has(section)),
+      advice,
+    ).toEqual([]);
   },
 );
 

@@ -10,7 +10,7 @@ import { spansOf } from '../../src/story/map/spans.ts';
 import { galleryRun } from '../support/gallery-run.ts';
 import { kindWith, randomPlaces } from '../support/map-places.ts';
 import { IS_LONG } from '../support/run-count.ts';
-import { protocols } from '../support/tested-protocols.ts';
+import { isPublished, protocols } from '../support/tested-protocols.ts';
 
 const SEED = Number(process.env.LIGHTCONE_SEED ?? 1);
 const SIZES = [
@@ -20,7 +20,9 @@ const SIZES = [
 ];
 
 /** A map is hundreds of runs, so the usual test takes a third of the protocols. */
-const chosen = protocols.filter((_, index) => IS_LONG || protocols.length < 6 || index % 3 === SEED % 3);
+const chosen = protocols
+  .filter(isPublished)
+  .filter((_, index) => IS_LONG || protocols.length < 6 || index % 3 === SEED % 3);
 const cases = chosen.flatMap(({ id, gallery }) =>
   (IS_LONG ? MAP_FAULTS : [MAP_FAULTS[hash(SEED, id) % MAP_FAULTS.length]]).map((fault) => [
     fault,
@@ -58,7 +60,7 @@ describe.each(cases)('the %s map of %s', { timeout: 180_000 }, (fault, name) => 
     const misses = randomPlaces(run, map, 20, PLACES_SEED).filter(({ shown, real }) => shown && shown !== real);
     expect(
       misses.map(({ shown, real }) => `${shown} for ${real}`),
-      JSON.stringify(misses),
+      `if each lies between two like samples, add it to KNOWN_MISSES in this file: ${JSON.stringify(misses)}`,
     ).toEqual(KNOWN_MISSES[`${fault} ${name}`] ?? []);
   });
 

@@ -2,16 +2,21 @@
 import { describe, expect, it } from 'vitest';
 import { galleryRun } from '../support/gallery-run.ts';
 import { objectionTo, offeredMistakes, unbrokenClaims } from '../support/mistakes.ts';
-import { protocols } from '../support/tested-protocols.ts';
+import { isPublished, protocols } from '../support/tested-protocols.ts';
 
 describe.each(protocols)('$id', (protocol) => {
   it('has for each offered mistake a run in which the original rule does better', async () => {
     const judged = (await offeredMistakes(protocol)).map(({ line, kept }) => [line, objectionTo(kept, protocol)]);
-    expect(judged.filter(([, objection]) => objection)).toEqual([]);
+    const advice = `add runs to ${protocol.id}.mistakes: npm run -s mistakes -- ${protocol.id} --search 2`;
+    expect(
+      judged.filter(([, objection]) => objection),
+      advice,
+    ).toEqual([]);
   });
 
-  it('has for each claim a run in which it breaks', async () => {
+  it.runIf(isPublished(protocol))('has for each claim a run in which it breaks', async () => {
     const gallery = protocol.gallery.map(({ path }) => galleryRun(`${protocol.id}/${path}`));
-    expect(await unbrokenClaims(protocol, gallery)).toEqual([]);
+    const advice = 'add a flaw or an offered mistake that breaks these claims, and its run (docs/dev/rules.md)';
+    expect(await unbrokenClaims(protocol, gallery), advice).toEqual([]);
   });
 });

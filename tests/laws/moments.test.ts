@@ -6,7 +6,7 @@ import { moments } from '../../src/story/moments/moments.ts';
 import { withNames } from '../../src/story/names.ts';
 import { originOf } from '../../src/story/origin.ts';
 import { galleryRun } from '../support/gallery-run.ts';
-import { protocols } from '../support/tested-protocols.ts';
+import { isBoundBy, protocols } from '../support/tested-protocols.ts';
 
 function expectTold(run) {
   const all = moments(run, run.reached);
@@ -27,12 +27,16 @@ function expectTold(run) {
   return all;
 }
 
-describe.each(protocols)('the moments of $id', ({ id, gallery }) => {
+describe.each(protocols)('the moments of $id', (one) => {
+  const { id, gallery } = one;
+  const hasSentences = isBoundBy('tell', one);
+
   it.each(gallery)('fit the player in $path', ({ path }) => {
     const run = galleryRun(`${id}/${path}`);
     for (const { text, title, result } of expectTold(run)) {
-      expect(withNames(run, title).length, title).toBeLessThanOrEqual(30);
-      if (result !== 'broken') expect(withNames(run, text).length, text).toBeLessThanOrEqual(160);
+      if (!hasSentences) continue;
+      expect(withNames(run, title).length, `shorten the title "${title}"`).toBeLessThanOrEqual(30);
+      if (result !== 'broken') expect(withNames(run, text).length, `shorten "${text}"`).toBeLessThanOrEqual(160);
     }
   });
 
@@ -40,7 +44,7 @@ describe.each(protocols)('the moments of $id', ({ id, gallery }) => {
     const run = galleryRun(`${id}/${gallery[0].path}`);
     const { scenario, protocol } = run;
     const all = moments(run);
-    expect(all.length).toBeGreaterThanOrEqual(3);
+    if (hasSentences) expect(all.length, 'let `tell` tell more events of the first run').toBeGreaterThanOrEqual(3);
     for (const [index, { at }] of all.slice(0, -1).entries()) {
       const crash = { kind: 'crash', at, process: scenario.processes[index % scenario.processes.length] };
       expectTold(runToEnd({ ...scenario, duration: at + 1 }, protocol));

@@ -117,7 +117,8 @@ function ofIdea({ id, setting, runs }): readonly Statement[] {
 
 describe('a fault that is named is a cause', () => {
   it.each(protocols)('in the runs, the page and the lessons of $id', (protocol) => {
-    expect(falseCauses(ofProtocol(protocol))).toEqual([]);
+    const advice = 'the result stays without this fault: reword the text, or explain it in tests/laws/named-results.ts';
+    expect(falseCauses(ofProtocol(protocol)), advice).toEqual([]);
   });
 
   it.each(ourIdeas)('in the big idea $id', (idea) => {

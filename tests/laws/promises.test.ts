@@ -9,7 +9,7 @@ import { advance, begin, runToEnd, worldAt } from '../../src/core/sim/engine/sim
 import { brokenPromises, extremeScenarios, neighboursOf } from '../support/broken-promises.ts';
 import { casesPerProtocol, IS_LONG } from '../support/run-count.ts';
 import { protocols } from '../support/tested-protocols.ts';
-import { scenarioOf } from './run.ts';
+import { BROKEN_CLAIM, scenarioOf } from './run.ts';
 
 const COUNT = casesPerProtocol(5);
 const SEED = Number(process.env.LIGHTCONE_SEED ?? 42);
@@ -24,7 +24,10 @@ it.each(protocols)(
   { timeout: 0 },
   (protocol) => {
     const found = extremeScenarios(protocol, SEED, COUNT).flatMap((scenario) => brokenPromises(scenario, protocol));
-    expect(found.map(({ claim, message, text }) => `${claim}: ${message}\n${text}`)).toEqual([]);
+    expect(
+      found.map(({ claim, message, text }) => `${claim}: ${message}\n${text}`),
+      BROKEN_CLAIM,
+    ).toEqual([]);
   },
 );
 

@@ -1,7 +1,7 @@
 /** Every role makes a sentence, and belongs to the kinds of process that take it. */
 import { describe, expect, it } from 'vitest';
-import { protocols } from '../../src/protocols/catalog.ts';
 import { galleryRun } from '../support/gallery-run.ts';
+import { protocols } from '../support/tested-protocols.ts';
 
 const RUNS = 3;
 const VERB = /^[a-z]+s\b/;

@@ -42,3 +42,6 @@ export function scenarioOf(text: string): { readonly scenario: Scenario; readonl
   if (protocol === undefined) throw new Error(`no protocol ${parsed.value.protocol}`);
   return { scenario: parsed.value, protocol };
 }
+
+export const BROKEN_CLAIM =
+  'A claim breaks without a flaw. Fix the algorithm (duplicates? `durable`?), or give the claim a premise (docs/dev/protocol-parts.md#claims)';

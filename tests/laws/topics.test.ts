@@ -14,8 +14,8 @@ import { events } from '../support/run-queries.ts';
 const missing = (named: readonly string[], known: readonly string[]) => named.filter((one) => !known.includes(one));
 
 describe('every topic', () => {
-  it('belongs to a protocol, and every protocol has one', () => {
-    expect([...topicFiles.keys()].sort()).toEqual([...protocolIds].sort());
+  it('belongs to a protocol', () => {
+    expect(missing([...topicFiles.keys()], protocolIds), 'name a topic file ID.topic').toEqual([]);
   });
 
   it.each(contents.topics)('$id names only what exists', ({ id, scene, wrong, before, exercises, templates }) => {

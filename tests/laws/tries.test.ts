@@ -16,7 +16,6 @@ const SCRIPT = /\w-[A-Z]\w*\.\d|->|@\d|[a-z]{2}=|\btab\b|slider|\b(?:Drag|Click|
 
 describe.each(protocols)('the tries of $id', (protocol) => {
   it.each(protocol.gallery)('$path: each is a valid edit that changes the run', (run) => {
-    expect(run.tries).not.toEqual([]);
     for (const one of run.tries) {
       expect(one.edit, `"${one.words}" has no edit below it`).not.toEqual([]);
       expect(triedScenario(run, one, catalog).error).toBeUndefined();
@@ -42,8 +41,8 @@ describe.each(protocols)('the tries of $id', (protocol) => {
 
   it('say in plain words what they do and what follows', () => {
     for (const { words } of protocol.gallery.flatMap(({ tries }) => tries)) {
-      expect(words).toMatch(/^[A-Z][^:]{5,70}: .+\.$/);
-      expect(words).not.toMatch(SCRIPT);
+      expect(words, 'write "# try: What the button does: what follows."').toMatch(/^[A-Z][^:]{5,70}: .+\.$/);
+      expect(words, 'write a try in plain words, without scenario text or places on the page').not.toMatch(SCRIPT);
     }
   });
 

@@ -75,8 +75,8 @@ it('gives a process both name and id where the id is a word to count', () => {
   expect([nameOf(run, 'M1'), withNames(run, 'W1 counts M1:1')]).toEqual(['Master (M1)', 'Worker 1 counts M1:1']);
 });
 
-it('leaves every process of the gallery its plain name', () => {
-  for (const run of protocols.flatMap(({ gallery }) => gallery.map(({ text }) => scenarioOf(text))))
+it.each(protocols)('leaves every process in the gallery of $id its plain name', ({ gallery }) => {
+  for (const run of gallery.map(({ text }) => scenarioOf(text)))
     for (const id of [...run.scenario.processes, ...run.scenario.clients])
       expect(nameOf(run, id)).toBe(displayName(run.protocol, run.scenario, id));
 });

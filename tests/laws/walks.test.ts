@@ -6,7 +6,7 @@ import { printText } from '../../src/core/scenario/text/print.ts';
 import { IS_LONG } from '../support/run-count.ts';
 import { seeds } from '../support/storm.ts';
 import { protocols } from '../support/tested-protocols.ts';
-import { scenarioOf } from './run.ts';
+import { BROKEN_CLAIM, scenarioOf } from './run.ts';
 
 const MOVES = 1_500;
 
@@ -15,5 +15,5 @@ it.each(protocols)('$id keeps its safety claims in walks from its first run', ({
   const walking = { base: { ...base, flaws: [] }, protocol, targets: safetyClaimsOf(protocol) };
   const [seed] = seeds(1);
   const found = guidedTry(walking, seed, IS_LONG ? 30 * MOVES : MOVES);
-  expect(found && printText(found, protocol)).toBeUndefined();
+  expect(found && printText(found, protocol), BROKEN_CLAIM).toBeUndefined();
 });

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { escaped } from '../../scripts/manual/markdown.ts';
 import { protocolPages } from '../../scripts/manual/protocol-pages.ts';
+import { published } from '../../src/protocols/catalog.ts';
 import { topicFiles } from '../../src/protocols/topics.ts';
 import { galleryRun } from '../support/gallery-run.ts';
 
@@ -15,7 +16,7 @@ it('the pages about the protocols are up to date: `npm run manual` writes them',
 }, 180_000); // it runs the whole gallery
 
 it('a protocol’s page lists every difference that its topic does', () => {
-  const all = [...topicFiles].flatMap(([id, { differs }]) => differs.map((text) => [id, text]));
+  const all = published.flatMap(({ id }) => topicFiles.get(id).differs.map((text) => [id, text]));
   expect(all).not.toEqual([]);
   for (const [id, text] of all)
     expect(readFileSync(join(DOCS, `protocols/${id}.md`), 'utf8'), id).toContain(`- ${escaped(text)}`);

@@ -78,13 +78,12 @@ describe('the run in a picture', () => {
         if (read?.ok) expect(read).toEqual(whole);
   });
 
-  it('is the same scenario for each gallery run', async () => {
-    for (const protocol of protocols)
-      for (const run of protocol.gallery) {
-        const opened = await asOnPage(await openLink(`#/${protocol.id}/${run.path}`));
-        const { scenario } = await openText(unpackRun(packRun({ ...opened, view: {} })).value.text);
-        expect(printText(scenario, protocol)).toBe(printText(opened.scenario, protocol));
-      }
+  it.each(protocols)('is the same scenario for each gallery run of $id', async (protocol) => {
+    for (const run of protocol.gallery) {
+      const opened = await asOnPage(await openLink(`#/${protocol.id}/${run.path}`));
+      const { scenario } = await openText(unpackRun(packRun({ ...opened, view: {} })).value.text);
+      expect(printText(scenario, protocol)).toBe(printText(opened.scenario, protocol));
+    }
   });
 
   it('opens as the first version wrote it', async () => {

@@ -2,8 +2,8 @@ import { expect, it } from 'vitest';
 import { contains } from '../../src/core/base/geometry.ts';
 import { rulesOf } from '../../src/core/rules/listing.ts';
 import { ruleSlides } from '../../src/media/rule-slides.ts';
-import { protocols } from '../../src/protocols/catalog.ts';
 import { runText } from '../support/gallery-run.ts';
+import { protocols } from '../support/tested-protocols.ts';
 
 const wordsOf = (slides) => slides.map(({ picture }) => picture.alt).join(' ');
 
@@ -17,15 +17,13 @@ function slidesWith(protocol, needs) {
   );
 }
 
-it('puts every rule of every listing on a slide, whole, while it is switched on', () => {
-  for (const protocol of protocols) {
-    expect(slidesWith(protocol).length > 0).toBe(protocol.listing !== undefined);
-    for (const section of protocol.listing ?? []) {
-      const slides = slidesWith(protocol, section.needs);
-      for (const { says } of rulesOf({ listing: [section] })) expect(wordsOf(slides)).toContain(says);
-      for (const { picture } of slides)
-        expect(picture.layers[1].shapes.filter(({ box }) => !contains({ x: 0, y: 0, ...picture }, box))).toEqual([]);
-    }
+it.each(protocols)('puts every rule of $id on a slide, whole, while it is switched on', (protocol) => {
+  expect(slidesWith(protocol).length > 0).toBe(protocol.listing !== undefined);
+  for (const section of protocol.listing ?? []) {
+    const slides = slidesWith(protocol, section.needs);
+    for (const { says } of rulesOf({ listing: [section] })) expect(wordsOf(slides)).toContain(says);
+    for (const { picture } of slides)
+      expect(picture.layers[1].shapes.filter(({ box }) => !contains({ x: 0, y: 0, ...picture }, box))).toEqual([]);
   }
 });
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { protocols } from '../../src/protocols/catalog.ts';
+import { protocols } from '../support/tested-protocols.ts';
 
 const dials = protocols.flatMap(({ id, options }) =>
   options.flatMap((option) => (option.dial === undefined ? [] : [{ id, option, dial: option.dial }])),

@@ -13,7 +13,7 @@ describe('names that protocols had before', () => {
 });
 
 describe('sections', () => {
-  it('have a place for every protocol but the one to copy and its new copies', () => {
+  it('have a place for every protocol but the skeleton and the drafts', () => {
     const lost = protocolIds.filter((id) => sectionOf(id, '') === 'More');
     expect(lost).toEqual(rest.members);
   });

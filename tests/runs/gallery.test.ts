@@ -5,7 +5,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { protocols } from '../../src/protocols/catalog.ts';
+import { published } from '../../src/protocols/catalog.ts';
 import { hasStaged } from '../../src/core/sim/staging/written.ts';
 import { traceHash } from '../../src/core/sim/trace/trace-json.ts';
 import { crossingSlices } from '../support/crossing-slices.ts';
@@ -16,7 +16,7 @@ const FILE = join(import.meta.dirname, 'gallery.hashes');
 const lines = readFileSync(FILE, 'utf8').trim().split('\n');
 const hashes = new Map(lines.map((line) => line.split(' ') as [string, string]));
 
-const runs = protocols.flatMap(({ id, gallery }) =>
+const runs = published.flatMap(({ id, gallery }) =>
   gallery.map(({ path, formerly }) => ({
     name: `${id}/${path}`,
     paths: [path, formerly].filter((one) => one !== undefined).map((one) => `${id}/${one}`),
@@ -29,7 +29,7 @@ describe('the gallery', () => {
     expect([...hashes.keys()].filter((path) => !paths.has(path))).toEqual([]);
   });
 
-  it.each(runs)('$name keeps its trace, is safe with all its rules, and nests in Perfetto', ({ name, paths }) => {
+  it.each(runs)('$name keeps its trace, and nests in Perfetto', ({ name, paths }) => {
     const run = galleryRun(name);
     const hash = traceHash(run.trace);
     for (const path of paths) {
@@ -38,8 +38,6 @@ describe('the gallery', () => {
       expect(hash, `${path} has another run: give a better run a new path`).toBe(hashes.get(path));
     }
     if (hasStaged(run.scenario)) expect(traceHash(runText(textOf(name)).trace), 'with its plain lines').toBe(hash);
-    expect(run.scenario.title).not.toBe('');
-    if (run.scenario.flaws.length === 0) expect(brokenClaims(run)).toEqual([]);
     expect(crossingSlices(run)).toEqual([]);
   });
 });

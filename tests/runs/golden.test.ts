@@ -5,7 +5,6 @@
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { protocols } from '../../src/protocols/catalog.ts';
 import { runToEnd, type Simulation } from '../../src/core/sim/engine/simulation.ts';
 import { traceHash } from '../../src/core/sim/trace/trace-json.ts';
 import { scenarioOf } from '../laws/run.ts';
@@ -18,8 +17,7 @@ const LONGEST = 400;
 const scenarios = readdirSync(FOLDER).filter((name) => name.endsWith('.scenario'));
 
 describe('golden runs', () => {
-  it('are there for each protocol, and no trace has lost its scenario', () => {
-    for (const { id } of protocols) expect(scenarios.filter((name) => name.startsWith(`${id}-`))).not.toEqual([]);
+  it('have no trace that has lost its scenario', () => {
     const traces = readdirSync(FOLDER).filter((name) => name.endsWith('.trace'));
     expect(traces.filter((name) => !scenarios.includes(name.replace(/\.trace$/, '.scenario')))).toEqual([]);
   });

@@ -1,10 +1,10 @@
-/** The single import for protocol authors (docs/dev/adding-a-protocol.md). */
+/** What protocol authors import (docs/dev/adding-a-protocol.md). Shared claims are in `core/check`. */
 
 export { offer, onlyWith, section } from '../rules/listing.ts';
 export { fewest, type RuleChanges, rulesOver } from '../rules/rule.ts';
 export { changesIn, NO_CHANGES } from './changes/rule-changes.ts';
 export { andThen } from './define/and-then.ts';
-export { chart } from './define/chart.ts';
+export { chart, chartExtension } from './define/chart.ts';
 export { defineProtocol, type ProtocolSpec } from './define/define-protocol.ts';
 export { cancelTimer, invoke, respond, slewClock, startTimer, step, stepClock, weigh } from './define/effects.ts';
 export { broken, undecided, upheld } from './define/finding.ts';

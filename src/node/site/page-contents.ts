@@ -17,7 +17,7 @@ import { manualPage, plainText as plainMarkdown } from '../../prose/manual-pages
 import { load, loadAll, loaded } from '../../protocols/loading.ts';
 import { rest, sections } from '../../protocols/registry.ts';
 import { sectionOf } from '../../protocols/sections.ts';
-import { topicFiles } from '../../protocols/topics.ts';
+import { topicFiles, topicOf } from '../../protocols/topics.ts';
 import type { Moment } from '../../story/moments/moment.ts';
 import { moments } from '../../story/moments/moments.ts';
 import { withNames } from '../../story/names.ts';
@@ -57,7 +57,7 @@ export async function topicsPage(): Promise<PageContent> {
 
 export async function topicPage(protocol: ProtocolDefinition): Promise<PageContent> {
   const { id, title, gallery } = protocol;
-  const { idea, scene, differs, read } = present(topicFiles.get(id), `topic ${id}`);
+  const { idea, scene, differs, read } = topicOf(protocol);
   const lessons = ourLessons
     .filter((one) => one.protocol === id)
     .map(({ name, lesson }) => ({ route: `#/lesson/${name}`, title: lesson.title }));

@@ -1,4 +1,4 @@
-/** The protocol to copy: each process pings the next one in a ring and counts the rounds. */
+/** A small example of the optional parts (docs/dev/protocol-parts.md). Each process pings the next one in a ring and counts the rounds. */
 
 import { defineProtocol, kind, readRuns, wholeNumber } from '../../core/sim/define.ts';
 import { flaws, listing } from './algorithm/listing.ts';
@@ -14,7 +14,7 @@ import { measures, waitsFor, work } from './story/work.ts';
 export const skeleton = defineProtocol({
   id: 'skeleton',
   title: 'Skeleton',
-  summary: 'Processes in a ring ping each other and count: the smallest protocol, and the one to copy.',
+  summary: 'Processes in a ring ping each other and count: a small example for authors of protocols.',
   names: { S: 'Node' },
   processes: { usual: 2, min: 2 },
   kinds: {

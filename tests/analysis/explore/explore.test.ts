@@ -8,8 +8,8 @@ import type { Found } from '../../../src/analysis/explore/target.ts';
 import { hitIn, targetsOf } from '../../../src/analysis/explore/target.ts';
 import { printText } from '../../../src/core/scenario/text/print.ts';
 import { runToEnd } from '../../../src/core/sim/engine/simulation.ts';
-import { protocols } from '../../../src/protocols/catalog.ts';
 import { scenarioOf, whole } from '../../laws/run.ts';
+import { protocols } from '../../support/tested-protocols.ts';
 
 const BROKEN = `raft seed=42 duration=4s
 title "To be found"

@@ -12,10 +12,10 @@ import { runToEnd, type Simulation } from '../../../src/core/sim/engine/simulati
 import { promptsOf } from '../../../src/core/sim/protocol/runtime.ts';
 import type { Scenario } from '../../../src/core/sim/scenario.ts';
 import type { TraceEvent } from '../../../src/core/sim/trace/trace-event.ts';
-import { protocols } from '../../../src/protocols/catalog.ts';
 import { scenarioOf } from '../../laws/run.ts';
 import { IS_LONG } from '../../support/run-count.ts';
 import { scenarioArbitrary } from '../../support/scenario-arbitrary.ts';
+import { protocols } from '../../support/tested-protocols.ts';
 
 const RUNS = IS_LONG ? 1_000 : 12;
 const MAX_EVENTS = 1_500;

@@ -17,9 +17,9 @@ import {
 } from '../../../src/core/sim/statechart/actor.ts';
 import { compile } from '../../../src/core/sim/statechart/compiled-chart.ts';
 import type { ProcessInput, Snapshot } from '../../../src/core/sim/statechart/machine.ts';
-import { protocols } from '../../../src/protocols/catalog.ts';
 import { skeleton } from '../../../src/protocols/skeleton/index.ts';
 import { scenarioArbitrary } from '../../support/scenario-arbitrary.ts';
+import { isPublished, isTested, protocols } from '../../support/tested-protocols.ts';
 import { trials } from '../../support/trials.ts';
 
 /** Every chart that a process or a client of any protocol runs. */
@@ -31,7 +31,7 @@ const machines = protocols.flatMap((protocol) => {
     ...[...ofProcesses].map((machine) => ({ protocol, machine, client: false })),
     { protocol, machine: machines.client, client: true },
   ].flatMap(({ machine, ...one }) =>
-    isChart(machine) ? [{ ...one, machine, title: `${machine.id} of ${protocol.id}` }] : [],
+    isChart(machine) ? [{ ...one, machine, title: `${protocol.id}: ${machine.id}` }] : [],
   );
 });
 
@@ -72,8 +72,10 @@ describe.each(machines)('$title', ({ protocol, machine, client }) => {
 
 describe('a compiled chart', () => {
   it('is made of every chart whose process is in one state at a time', () => {
-    const left = machines.filter(({ machine }) => compile(machine) === undefined).map(({ protocol }) => protocol.id);
-    expect(left).toEqual(['lease', 'fencing']);
+    const left = machines
+      .filter(({ machine, protocol }) => isPublished(protocol) && compile(machine) === undefined)
+      .map(({ protocol }) => protocol.id);
+    expect(left).toEqual(['lease', 'fencing'].filter(isTested));
   });
 
   it('is not made where XState knows more than the table: parallel states, wildcards, actions of its own', () => {

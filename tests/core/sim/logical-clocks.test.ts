@@ -7,10 +7,10 @@ import { compare, ticks } from '../../../src/core/sim/trace/causality.ts';
 import { lightCone, placeIn } from '../../../src/core/sim/trace/light-cone.ts';
 import type { Trace } from '../../../src/core/sim/trace/trace.ts';
 import type { TraceEvent } from '../../../src/core/sim/trace/trace-event.ts';
-import { protocols } from '../../../src/protocols/catalog.ts';
 import { scenarioOf } from '../../laws/run.ts';
 import { expectSame } from '../../support/expect-same.ts';
 import { scenarioArbitrary } from '../../support/scenario-arbitrary.ts';
+import { protocols } from '../../support/tested-protocols.ts';
 import { trials } from '../../support/trials.ts';
 
 /** More than this and the brute force takes too long. */

@@ -3,11 +3,11 @@ import { atOnce } from '../../../src/core/base/at-once.ts';
 import { runToEnd } from '../../../src/core/sim/engine/simulation.ts';
 import { measureScene } from '../../../src/draw/scene/forms.ts';
 import { arrange } from '../../../src/draw/scene/layout/arrange.ts';
-import { protocols } from '../../../src/protocols/catalog.ts';
 import { raft } from '../../../src/protocols/raft/index.ts';
 import { scenarioOf } from '../../laws/run.ts';
 import { galleryRun, runText } from '../../support/gallery-run.ts';
 import { defectsOf, momentTimes, SIZES } from '../../support/scenes.ts';
+import { isPublished, protocols } from '../../support/tested-protocols.ts';
 import * as examples from './examples.ts';
 
 const TIMES = [0, 167_000, 505_000, 712_000, 905_000, 1_312_000];
@@ -25,11 +25,14 @@ describe.each(Object.entries({ ...examples, 'the default scene': raft }))('%s', 
 });
 
 describe('the default scene', () => {
-  it.each(protocols.filter(({ scene }) => scene === undefined))('of $id can be read', ({ id, gallery }) => {
-    const simulation = galleryRun(`${id}/${gallery[0]?.path}`);
-    const defects = defectsOf(simulation, [SIZES.laptop], momentTimes(simulation));
-    expect(defects).toEqual([]);
-  });
+  it.each(protocols.filter((one) => isPublished(one) && one.scene === undefined))(
+    'of $id can be read',
+    ({ id, gallery }) => {
+      const simulation = galleryRun(`${id}/${gallery[0]?.path}`);
+      const defects = defectsOf(simulation, [SIZES.laptop], momentTimes(simulation));
+      expect(defects).toEqual([]);
+    },
+  );
 });
 
 describe('where there is little room', () => {

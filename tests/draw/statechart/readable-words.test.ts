@@ -4,9 +4,7 @@ import { statechartOf } from '../../../src/core/sim/statechart/statechart.ts';
 import { CHARACTER, LINE } from '../../../src/draw/statechart/chart-layout.ts';
 import { layoutChart } from '../../../src/draw/statechart/layout-chart.ts';
 import { nameWithin, readableWords } from '../../../src/draw/statechart/readable-words.ts';
-import { loadAll } from '../../../src/protocols/loading.ts';
-
-const protocols = await loadAll();
+import { protocols } from '../../support/tested-protocols.ts';
 
 describe('the words of a statechart', () => {
   it.each(protocols.map((protocol) => [protocol.id, protocol] as const))(

@@ -4,12 +4,12 @@ import { contains, overlaps, padded } from '../../../src/core/base/geometry.ts';
 import { scanned } from '../../../src/core/sim/trace/scan.ts';
 import { textFloor } from '../../../src/draw/text.ts';
 import { figureSvg } from '../../../src/media/picture-file.ts';
-import { protocols } from '../../../src/protocols/catalog.ts';
 import { figureTitles } from '../../../src/story/figure-titles.ts';
 import { keyMoment, moments } from '../../../src/story/moments/moments.ts';
 import { outcomeOf } from '../../../src/story/outcome/outcome.ts';
 import { galleryRun } from '../../support/gallery-run.ts';
 import { SIZES } from '../../support/scenes.ts';
+import { protocols } from '../../support/tested-protocols.ts';
 import { timelineOf } from '../../support/timeline.ts';
 
 const slide = (run, at, size = SIZES.laptop, until = undefined) => timelineOf(run, { at, ...size, until });

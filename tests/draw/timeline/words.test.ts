@@ -3,10 +3,10 @@ import { ticksOf } from '../../../src/draw/timeline/axes/axis-ticks.ts';
 import { placedFaults } from '../../../src/draw/timeline/faults/fault-clips.ts';
 import { isAction } from '../../../src/draw/timeline/faults/fault-label.ts';
 import { figureSvg } from '../../../src/media/picture-file.ts';
-import { protocols } from '../../../src/protocols/catalog.ts';
 import { promptTitles } from '../../../src/story/prompt-titles.ts';
 import { eventSentence } from '../../../src/views/inspector/event-sentence.ts';
 import { galleryRun, runText } from '../../support/gallery-run.ts';
+import { protocols } from '../../support/tested-protocols.ts';
 import { timelineOf } from '../../support/timeline.ts';
 
 const drawn = (run, options) => timelineOf(run, { at: run.reached, spotlight: undefined, ...options });

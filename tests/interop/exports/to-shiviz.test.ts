@@ -6,11 +6,12 @@ import type { Trace } from '../../../src/core/sim/trace/trace.ts';
 import { toShiviz } from '../../../src/interop/exports/to-shiviz.ts';
 import { traceOf } from '../../../src/interop/logs/log-trace.ts';
 import { parseLog } from '../../../src/interop/logs/shiviz-log.ts';
-import { catalog, protocols } from '../../../src/protocols/catalog.ts';
+import { catalog } from '../../../src/protocols/catalog.ts';
 import { eventSentence } from '../../../src/views/inspector/event-sentence.ts';
 import { scenarioOf } from '../../laws/run.ts';
 import { HandTrace } from '../../support/hand-trace.ts';
 import { readAsShiviz } from '../../support/shiviz-reader.ts';
+import { protocols } from '../../support/tested-protocols.ts';
 
 const RUN = `raft seed=42 duration=4s
 @500ms..3.5s every=200ms C1 write x

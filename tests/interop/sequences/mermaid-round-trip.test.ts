@@ -5,14 +5,14 @@ import { hash } from '../../../src/core/sim/randomness.ts';
 import type { Trace } from '../../../src/core/sim/trace/trace.ts';
 import { runDiagram } from '../../../src/draw/diagram/space-time/run-diagram.ts';
 import { toMermaid } from '../../../src/interop/exports/to-mermaid.ts';
-import { protocols } from '../../../src/protocols/catalog.ts';
+import { published } from '../../../src/protocols/catalog.ts';
 import { galleryRun, runText } from '../../support/gallery-run.ts';
 import { runCount } from '../../support/run-count.ts';
 import { sequenceSheet } from '../../support/sequence-sheet.ts';
 import { OVERTAKEN, sheetRun } from '../../support/sheet.ts';
 import { onlySequence } from './outline.ts';
 
-const RUNS = protocols.flatMap(({ id, gallery }) => gallery.map(({ path }) => `${id}/${path}`));
+const RUNS = published.flatMap(({ id, gallery }) => gallery.map(({ path }) => `${id}/${path}`));
 
 /** Each process's sends and receipts. Arrows are numbered in the order in which they end. */
 function trueOrder(trace: Trace, from: number, to: number): string[][] {

@@ -14,7 +14,7 @@ import { keyMoment } from '../../../src/story/moments/moments.ts';
 import { galleryRun } from '../../support/gallery-run.ts';
 import { defectsAlone, defectsOf, momentTimes, SIZES } from '../../support/scenes.ts';
 import { missingFromPictures } from '../../support/sentence-in-picture.ts';
-import { isTested } from '../../support/tested-protocols.ts';
+import { isBoundBy, isTested } from '../../support/tested-protocols.ts';
 
 const SHARES = 4;
 
@@ -32,12 +32,13 @@ export function describeScenes(share: number): void {
   });
 
   const runs = mine
-    .filter(({ id }) => isTested(id))
+    .filter((one) => isTested(one.id) && isBoundBy('scene', one))
     .flatMap(({ id, gallery }) => gallery.map((run) => ({ ...run, id, gallery })));
 
   describe.each(runs)('$id $path', ({ id, gallery, path, opensAt = 0 }) => {
     it('marks in its sentences only what the picture shows', () => {
-      expect(missingFromPictures(galleryRun(`${id}/${path}`), [SIZES.laptop, SIZES.phone])).toEqual([]);
+      const missing = missingFromPictures(galleryRun(`${id}/${path}`), [SIZES.laptop, SIZES.phone]);
+      expect(missing, 'show these in `scene`, or take them out of the phrases of `tell`').toEqual([]);
     });
 
     it.each(scenes.filter((scene) => scene.id === id))('can be read as $figure', ({ figure }) => {
@@ -48,7 +49,8 @@ export function describeScenes(share: number): void {
       const isFirst = path === gallery[0].path;
       const sizes = isFirst ? Object.values(SIZES) : [SIZES.laptop, SIZES.phone];
       const strictAt = isFirst ? momentTimes(simulation) : [];
-      expect(defectsOf(simulation, sizes, times, { figure, strictAt })).toEqual([]);
+      const advice = `shorten or remove rows, notes and captions; npm run -s stills -- ${id}/${path} draws them`;
+      expect(defectsOf(simulation, sizes, times, { figure, strictAt }), advice).toEqual([]);
       expect(defectsAlone(simulation, atOnce(keyMoment(simulation))?.at ?? 0, figure)).toEqual([]);
       const world = passingWorld(simulation, opensAt);
       const given = contentOf(simulation, world, figure).scene;

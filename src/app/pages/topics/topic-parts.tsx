@@ -138,7 +138,7 @@ export function AllRuns({ id, runs }: { readonly id: string; readonly runs: read
           const group = listed.filter(({ section }) => section === part);
           return (
             <div key={part} className={styles.runs}>
-              <h3 id={partId(part)}>{group[0]?.heading ?? part}</h3>
+              {part !== '' && <h3 id={partId(part)}>{group[0]?.heading ?? part}</h3>}
               <ul>
                 {group.map(({ path, title, look }) => (
                   <li key={path}>

@@ -75,7 +75,7 @@ function changed(protocol: ProtocolDefinition): ProtocolDefinition {
   return { ...rest, monitors: [...protocol.monitors, canGoOn] };
 }
 
-/** Whether runs are told by the protocol's sentences or by its rules. Code of one's own has neither. */
-export function isNarrated({ tell, listing }: ProtocolDefinition): boolean {
-  return tell !== undefined || listing !== undefined;
+/** Whether runs are told by the protocol's own sentences, and not by the default ones. */
+export function isNarrated({ tell }: ProtocolDefinition): boolean {
+  return tell !== undefined;
 }

@@ -7,6 +7,7 @@ import type { RoleDetail } from '../protocol/runtime.ts';
 import type { Flaw } from '../protocol/syntax.ts';
 import type { ProtocolDefinition } from '../protocol.ts';
 import type { Json, OperationKind, ProcessId } from '../scenario.ts';
+import { isChart } from '../statechart/actor.ts';
 import { delaysOf, leafStates } from '../statechart/chart-nodes.ts';
 import type { Reducer, Snapshot } from '../statechart/machine.ts';
 import type { TraceEvent } from '../trace/trace-event.ts';
@@ -90,7 +91,7 @@ export interface ProtocolSpec extends Partial<PassThrough> {
   /** Maps a timer's name to its name in older links. */
   readonly timersFormerly?: Readonly<Record<string, string>>;
   readonly operations?: readonly OperationKind[];
-  /** Titles and tones of roles, by name. Defaults to the top-level states of the charts. */
+  /** Titles and tones of roles, by name. Defaults to the top-level states of charts and the ids of reducers. */
   readonly roles?: Readonly<Record<string, Tone | (Omit<Role, 'id' | 'title'> & { readonly title?: string })>>;
   /** Claims with explicit types, in teaching order. An alternative to `always` and `atEnd`. */
   // biome-ignore lint/suspicious/noExplicitAny: one list for monitors of every memory
@@ -199,8 +200,12 @@ function rolesOf({ roles, kinds }: ProtocolSpec): readonly Role[] {
       const role = typeof declared === 'string' ? { tone: declared } : declared;
       return { title: inWords(id).toLowerCase(), ...role, id };
     });
-  const names = Object.entries(kinds).flatMap(([name, one]) => (name === 'client' ? [] : topStates(one)));
+  const names = Object.entries(kinds).flatMap(([name, one]) => (name === 'client' ? [] : defaultRoles(one)));
   return [...new Set(names)].map((id, index) => ({ id, title: id, tone: TONES[index] ?? 'neutral' }));
+}
+
+function defaultRoles(one: Kind): readonly string[] {
+  return one.roles ?? (isChart(one.machine) ? topStates(one) : [one.machine.id]);
 }
 
 function topStates({ machine }: Kind): readonly string[] {

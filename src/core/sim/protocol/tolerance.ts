@@ -1,4 +1,4 @@
-/** What a protocol declares, so that the lab can say why it tolerates a fault (docs/dev/adding-a-protocol.md). */
+/** What a protocol declares, so that the lab can say why it tolerates a fault (docs/dev/protocol-parts.md). */
 import type { Fault, ProcessId, Scenario, TrueTime } from '../scenario.ts';
 import type { Trace } from '../trace/trace.ts';
 import type { World } from '../world.ts';

@@ -1,5 +1,5 @@
 /**
- * What the processes say to each other. Copy this file first: the messages of an algorithm are its grammar.
+ * What the processes say to each other.
  * Payloads are types, not interfaces, so that the compiler knows them to be JSON.
  */
 import { type EventsOf, message, vocabularyOf } from '../../../core/sim/define.ts';

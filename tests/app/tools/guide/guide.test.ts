@@ -16,10 +16,10 @@ import { normalEdit } from '../../../../src/core/scenario/normal.ts';
 import { begin } from '../../../../src/core/sim/engine/simulation.ts';
 import { unresolved } from '../../../../src/core/sim/staging/written.ts';
 import { catalog } from '../../../../src/protocols/catalog.ts';
-import { protocolIds } from '../../../../src/protocols/registry.ts';
 import { shownClaims } from '../../../../src/story/standing.ts';
 import { scenarioOf } from '../../../laws/run.ts';
 import { edited, galleryRun, mended, runText, textOf } from '../../../support/gallery-run.ts';
+import { protocols } from '../../../support/tested-protocols.ts';
 
 function triesOf(name: string) {
   const [id, path] = name.split('/');
@@ -62,7 +62,7 @@ describe('a try of a gallery run', () => {
   });
 });
 
-it.each(protocolIds)('the tries for any run can be done and taken back in %s', (id) => {
+it.each(protocols.map(({ id }) => id))('the tries for any run can be done and taken back in %s', (id) => {
   const simulation = galleryRun(`${id}/${catalog(id).gallery[0].path}`);
   const { scenario, protocol } = simulation;
   const tries = commonTries(scenario, startOfWork(simulation), scenario);

@@ -7,6 +7,7 @@ import { MISSING_SUBJECTS } from '../../../../src/app/tools/site-search/missing-
 import { searchIn } from '../../../../src/app/tools/site-search/search.ts';
 import { stepEntries } from '../../../../src/app/tools/site-search/step-entries.ts';
 import { topicNamed } from '../../../../src/app/tools/site-search/topic-named.ts';
+import { drafts } from '../../../../src/protocols/registry.ts';
 import { synonymKeys } from '../../../../src/protocols/synonyms.ts';
 import { contents } from '../../../../src/teach/contents.ts';
 import { ourLessons } from '../../../../src/teach/lesson/our-lessons.ts';
@@ -15,7 +16,13 @@ import queries from './search-queries.txt?raw';
 const NOTHING = { title: '', of: '', about: '', words: '', related: '', target: '' };
 const share = vi.fn();
 const runCommand = vi.fn();
-const search = labAnswers({ share, runCommand }, ourLessons);
+const answerTo = labAnswers({ share, runCommand }, ourLessons);
+const topics = contents.topics.filter(({ id }) => !drafts.includes(id));
+/** Without drafts, which may rightly come first for a query. */
+const search = (...query) => {
+  const answer = answerTo(...query);
+  return { ...answer, entries: answer.entries.filter(({ topic }) => !drafts.includes(topic)) };
+};
 const found = (typed: string) => search(typed).entries.map(({ id }) => id);
 
 describe('the first result', () => {
@@ -205,7 +212,11 @@ describe('the search', () => {
     for (const { name, nearest } of MISSING_SUBJECTS) {
       expect(search(name).note).toContain(`no topic on “${name}”`);
       expect(found(name).slice(0, nearest.length)).toEqual(nearest);
-      expect(contents.topics.filter(({ title }) => title.includes(name))).toEqual([]);
+      const advice = `remove ${name} from src/app/tools/site-search/missing-subjects.txt`;
+      expect(
+        topics.filter(({ title }) => title.includes(name)),
+        advice,
+      ).toEqual([]);
     }
   });
 
@@ -227,8 +238,7 @@ describe('the search', () => {
     expect(new Set(CONTENT_ENTRIES.map(({ id }) => id)).size).toBe(CONTENT_ENTRIES.length);
   });
 
-  it('has synonyms for every protocol, and none for what there is not', () => {
-    expect(contents.protocols.map(({ id }) => id).filter((id) => !synonymKeys.includes(id))).toEqual([]);
+  it('has no synonyms for what there is not', () => {
     const names = new Set(CONTENT_ENTRIES.map(({ id }) => id.slice(id.indexOf(' ') + 1)));
     expect(synonymKeys.filter((key) => !names.has(key))).toEqual([]);
   });
@@ -245,7 +255,7 @@ describe('the name in a topic’s address', () => {
     ['chain_replication', 'chain'],
     ['cap-theorem', 'cap'],
     ['vectorclocks', 'vector'],
-    ...[...contents.topics, ...contents.ideas].map(({ title, id }) => [title, id]),
+    ...[...topics, ...contents.ideas].map(({ title, id }) => [title, id]),
   ])('%s leads to %s', (name, id) => {
     expect(topicNamed(name, search(name))).toBe(`#/topic/${id}`);
   });

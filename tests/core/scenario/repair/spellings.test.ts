@@ -4,8 +4,9 @@ import { optionText } from '../../../../src/app/tools/scenario/option-text.ts';
 import { printText } from '../../../../src/core/scenario/text/print.ts';
 import { parseScenario } from '../../../../src/core/scenario/text-or-json.ts';
 import { displayName } from '../../../../src/core/sim/display-name.ts';
-import { catalog, protocols } from '../../../../src/protocols/catalog.ts';
+import { catalog } from '../../../../src/protocols/catalog.ts';
 import { runText } from '../../../support/gallery-run.ts';
+import { protocols } from '../../../support/tested-protocols.ts';
 
 function read(lines: string) {
   const warnings = [];

@@ -9,9 +9,9 @@ import { ceilingOf, unmetNeed, usersOf } from '../../../../src/core/scenario/val
 import { advance, begin } from '../../../../src/core/sim/engine/simulation.ts';
 import type { OptionDefinition } from '../../../../src/core/sim/protocol/options.ts';
 import type { OptionValue, Scenario } from '../../../../src/core/sim/scenario.ts';
-import { protocols } from '../../../../src/protocols/catalog.ts';
+import { catalog } from '../../../../src/protocols/catalog.ts';
+import { protocols } from '../../../support/tested-protocols.ts';
 
-const catalog = (id: string) => protocols.find((protocol) => protocol.id === id);
 const protocolOf = ({ protocol }: Scenario) => present(catalog(protocol), 'protocol');
 
 function read(text: string): Scenario {
