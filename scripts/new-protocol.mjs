@@ -1,5 +1,6 @@
 // `npm run new-protocol NAME`: copies `scripts/scaffold` under that name, and registers it as a draft.
 
+import { spawnSync } from 'node:child_process';
 import { cpSync, existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
@@ -22,6 +23,7 @@ for (const file of readdirSync(folder, { recursive: true }).filter((one) => one.
 rewrite(registry, (text) =>
   text.replace(/(const drafts\b.* = \[)(\]?)/, (_, start, close) => `${start}'${name}'${close || ', '}`),
 );
+spawnSync('npx', ['biome', 'format', '--write', registry], { cwd: root });
 process.stdout.write(`Edit it:  src/protocols/${name}/index.ts (docs/dev/adding-a-protocol.md)
 See it:   npm run dev, then #/${name}/first-run
 Check it: npm run test:protocol ${name}

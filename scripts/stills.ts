@@ -1,4 +1,10 @@
-/** Draws pictures to look at: `npm run -s stills -- dns/walk@232 rpc --out FILE.png`. See docs/dev/changing-a-picture.md. */
+/**
+ * Draws pictures to look at: `npm run -s stills -- dns/walk@232 rpc FILE.scenario --out FILE.png`.
+ * `RUN:FIGURE` or `--view FIGURE` names another figure. `--moments all` draws every moment, and `--bare` no sentences.
+ * `--size laptop,lesson,frame,phone,WIDTHxHEIGHT` and `--theme dark` set the boxes and the theme.
+ * `--random 40 --seed 7` takes random runs, and `--clicked 10` gives the first ten a random fault each.
+ * `--per-sheet 6` is the number of pictures in each file. For `--save` and `--changed`, see docs/dev/changing-a-picture.md.
+ */
 
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';

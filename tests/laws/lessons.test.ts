@@ -1,7 +1,7 @@
 /** Every lesson can be walked: its runs run, what it points at exists, its questions have the answer that the trace gives. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { describe, expect, it } from 'vitest';
+import { beforeAll, describe, expect, it } from 'vitest';
 import { type Simulation, worldAt } from '../../src/core/sim/engine/simulation.ts';
 import { namesRow } from '../../src/draw/scene/input/names-row.ts';
 import { sceneInputOf } from '../../src/draw/scene/input/scene-input.ts';
@@ -93,10 +93,13 @@ function answerIn(question: Question, run: Simulation): string | undefined {
 const answers: string[] = [];
 
 describe.each(ourLessons)('the lesson $name', ({ name, lesson }) => {
-  const steps = walked(lesson);
-  for (const [index, { step, simulation }] of steps.entries())
-    if (step.question !== undefined)
-      answers.push(`${name}, step ${keyOfStep(lesson, index) + 1}: ${answerIn(step.question, simulation)}`);
+  let steps: ReturnType<typeof walked>;
+  beforeAll(() => {
+    steps = walked(lesson);
+    for (const [index, { step, simulation }] of steps.entries())
+      if (step.question !== undefined)
+        answers.push(`${name}, step ${keyOfStep(lesson, index) + 1}: ${answerIn(step.question, simulation)}`);
+  }, 120_000);
 
   it('is written back as it was read', () => {
     const back = parseLesson(printLesson(lesson));

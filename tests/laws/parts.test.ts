@@ -32,10 +32,9 @@ it.each(protocols)(
 
 it.each(protocols.filter(isPublished))(
   '$id has the parts of a published protocol',
-  ({ id, listing, tell, scene, figures, gallery }) => {
+  ({ id, tell, scene, figures, gallery }) => {
     const untried = gallery.filter(({ tries }) => tries.length === 0).map(({ path }) => path);
     const demands = {
-      'give defineProtocol a `listing` (docs/dev/rules.md)': listing,
       'give defineProtocol a `tell` (docs/dev/protocol-parts.md)': tell,
       'give defineProtocol a `scene` (docs/dev/drawing-a-protocol.md)': scene ?? figures,
       [`add a "# try:" to the runs ${untried} (docs/dev/runs-and-topics.md)`]: untried.length === 0,

@@ -1,4 +1,4 @@
-/** Homework that is out keeps its questions, and what was handed in keeps its grades (docs/dev/rules.md). */
+/** Homework that is out keeps its questions, and what was handed in keeps its grades (docs/dev/exam-questions.md). */
 import { afterAll, describe, expect, it, vi } from 'vitest';
 import { gradeAgain } from '../../src/app/tools/class-answers/homework-sheet.ts';
 import { atOnce } from '../../src/core/base/at-once.ts';

@@ -1,4 +1,4 @@
-/** A homework link that a teacher has given out keeps its questions and keys (docs/dev/rules.md). */
+/** A homework link that a teacher has given out keeps its questions and keys (docs/dev/exam-questions.md). */
 import { describe, expect, it } from 'vitest';
 import { atOnce } from '../../src/core/base/at-once.ts';
 import { drawQuestion } from '../../src/teach/practice/draw.ts';

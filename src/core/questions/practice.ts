@@ -1,4 +1,4 @@
-/** What a topic offers for practice: the decisions to ask for, and the runs to find them in (docs/dev/rules.md). */
+/** What a topic offers for practice: the decisions to ask for, and the runs to find them in (docs/dev/exam-questions.md). */
 
 import type { Value } from '../language/expression.ts';
 import type { Facts, Rule } from '../rules/rule.ts';

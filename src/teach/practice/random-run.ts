@@ -1,4 +1,4 @@
-/** A random scenario from a setting. Homework depends on every draw in here: see docs/dev/rules.md before a change. */
+/** A random scenario from a setting. Homework depends on every draw in here: see docs/dev/exam-questions.md before a change. */
 
 import { valueOrThrow } from '../../core/base/result.ts';
 import type { RandomFault, Setting } from '../../core/questions/practice.ts';

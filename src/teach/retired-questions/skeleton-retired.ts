@@ -1,4 +1,4 @@
-/** Only for released links. `npm run new-protocol` leaves this file out. */
+/** Only for released links. */
 import { decision, type QuestionKind } from '../../core/questions/practice.ts';
 import { pongCounts } from '../../protocols/skeleton/algorithm/pinger.ts';
 
