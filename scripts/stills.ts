@@ -10,6 +10,7 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
+import { cross } from 'd3';
 import { atOnce } from '../src/core/base/at-once.ts';
 import { printFaultLine } from '../src/core/scenario/text/print.ts';
 import { runToEnd } from '../src/core/sim/engine/simulation.ts';
@@ -22,7 +23,6 @@ import { originOf } from '../src/story/origin.ts';
 import { picker, withClicks } from '../tests/support/random-clicks.ts';
 import { SIZES } from '../tests/support/scenes.ts';
 import { galleryPaths } from './gallery-paths.ts';
-import { cross } from 'd3';
 
 /** The pictures of the last `--save`, as pairs of a key and an SVG text. */
 const SAVED = 'node_modules/.cache/lightcone/stills.json';

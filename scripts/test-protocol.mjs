@@ -12,7 +12,13 @@ if (!readFileSync('src/protocols/registry.ts', 'utf8').includes(`'${id}'`)) {
 const { looping, whole } = testsOfProtocol(id);
 const results = await phase(unitTests(`the laws on ${id}`, looping, '--testNamePattern', `\\b${id}\\b`));
 const hasFailed = results.some(({ failed }) => failed > 0);
-if (!hasFailed) results.push(...(await phase(unitTests('house rules and own tests', whole), ...typesAndLint())));
+if (!hasFailed)
+  results.push(
+    ...(await phase(
+      unitTests('house rules and own tests', whole),
+      ...typesAndLint(['src/protocols', 'tests/protocols']),
+    )),
+  );
 finish(
   // The title pattern skips tests, which says nothing about missing tools.
   results.map((result) => ({ ...result, skipped: [] })),

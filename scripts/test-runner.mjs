@@ -11,14 +11,14 @@ export function command(title, ...argv) {
   return { title, argv };
 }
 
-export function typesAndLint() {
+export function typesAndLint(linted = ['.']) {
   // tsc is a Go program. With one checker instead of four, and fewer garbage collections, it does half the work.
   process.env.GOGC ??= '400';
   const tsc = ['tsc', '--noEmit', '--checkers', '1'];
   return [
     command('types of src and scripts', ...tsc, '-p', 'tsconfig.json'),
     command('types of the core, without DOM or Node', ...tsc, '-p', 'tsconfig.core.json'),
-    command('lint, tests included', 'biome', 'check', '.'),
+    command('lint, tests included', 'biome', 'check', ...linted),
   ];
 }
 

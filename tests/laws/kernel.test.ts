@@ -70,7 +70,7 @@ describe.each(protocols)('a run of $id', (protocol) => {
         const broken = whole(scenario, protocol).verdicts.filter(
           ({ type, holds }) => type === 'safety' && holds === false,
         );
-        expect(broken, `${BROKEN_CLAIM}\n${printText(scenario, protocol)}`).toEqual([]);
+        expect(broken, `${BROKEN_CLAIM}\n${printText(scenario, protocol)}\n`).toEqual([]);
       }),
       trials(protocol, 20, 6),
     );
