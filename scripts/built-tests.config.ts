@@ -86,6 +86,7 @@ export default defineConfig({
   test: {
     // Otherwise a missing snapshot would be written anew, and its test would pass.
     update: 'none',
+    passWithNoTests: lab.test?.passWithNoTests ?? false,
     sequence: { sequencer: SlowFirst },
     projects: [
       { ...lab, test: { ...lab.test, execArgv, name: 'from source', include: fromSource } },

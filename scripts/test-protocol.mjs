@@ -27,5 +27,5 @@ finish(
 
 function unitTests(title, files, ...args) {
   const env = { LIGHTCONE_ONLY: id, LIGHTCONE_TEST_FILES: files.join('\n') };
-  return { ...vitest(title, 'scripts/built-tests.config.ts', '--passWithNoTests', ...args), env };
+  return { ...vitest(title, 'scripts/built-tests.config.ts', ...args), env };
 }

@@ -28,8 +28,7 @@ if (chosen !== undefined) {
 const phases = [
   typesAndLint(),
   [
-    // A law may have nothing to check in the chosen protocols.
-    vitest('unit tests, laws, golden runs', 'scripts/built-tests.config.ts', ...(chosen ? ['--passWithNoTests'] : [])),
+    vitest('unit tests, laws, golden runs', 'scripts/built-tests.config.ts'),
     // The build runs beside the unit tests, because alone it would leave one core idle.
     ...(browser
       ? [

@@ -1,6 +1,5 @@
 /** From the first screen to a topic and its runs, and back to where one was. */
 import type { Page } from '@playwright/test';
-import { protocols } from './catalog.ts';
 import { expect, expectClean, known, onStage, test, time } from './lab.ts';
 
 const scrollTop = (page: Page) => page.getByRole('main').evaluate((main) => main.scrollTop);
@@ -12,9 +11,7 @@ test('the first screen leads to a topic, whose run plays, and every way back kee
   await expect(page.getByText('Watch a distributed system')).toBeVisible();
   await page.getByRole('link', { name: /^Topics/ }).click();
   await expect(page.getByRole('link', { name: /Start here/ })).toHaveAttribute('href', /electing-a-leader/);
-  // Two screens hold 62 topics, and each further one may add its own entry.
-  const height = await page.getByRole('main').evaluate((main) => main.scrollHeight);
-  expect(height).toBeLessThan(2 * 900 + 64 * (protocols.length - 62));
+  expect(await page.getByRole('main').evaluate((main) => main.scrollHeight)).toBeLessThan(2 * 900);
   await expectClean(page);
 
   const topic = page.getByRole('link', { name: /^Fencing tokens/ });
