@@ -22,6 +22,7 @@ import { keyMoment, moments } from '../src/story/moments/moments.ts';
 import { originOf } from '../src/story/origin.ts';
 import { picker, withClicks } from '../tests/support/random-clicks.ts';
 import { SIZES } from '../tests/support/scenes.ts';
+import { changedPictures, type Picture } from './changed-pictures.ts';
 import { galleryPaths } from './gallery-paths.ts';
 
 /** The pictures of the last `--save`, as pairs of a key and an SVG text. */
@@ -56,20 +57,18 @@ const wanted = values.random
   ? randomRuns(Number(values.random))
   : positionals.flatMap((name) => (/[/.]/.test(name) ? name : galleryPaths([name])));
 
-interface Picture {
-  readonly name: string;
-  /** Its name with all options that it depends on. */
-  readonly key: string;
-  readonly svg: string;
-}
-
 const pictures: Picture[] = [];
 for (const [index, argument] of wanted.entries())
   pictures.push(...(await picturesOf(argument, index < Number(values.clicked))));
 if (values.save) {
   writeFileSync(SAVED, JSON.stringify(pictures.map(({ key, svg }) => [key, svg])));
   console.log(`Saved ${pictures.length} pictures. After your change, repeat this with --changed instead of --save.`);
-} else await writeSheets(values.changed ? beforeAndAfter(pictures) : pictures);
+} else if (values.changed) {
+  const saved = new Map<string, string>(existsSync(SAVED) ? JSON.parse(readFileSync(SAVED, 'utf8')) : []);
+  const { report, beforeAndAfter } = changedPictures(saved, pictures);
+  console.log(report.join('\n'));
+  await writeSheets(beforeAndAfter);
+} else await writeSheets(pictures);
 
 /** `argument` is `RUN[:FIGURE][@MS,MS]`. */
 async function picturesOf(argument: string, isClicked: boolean): Promise<readonly Picture[]> {
@@ -90,23 +89,6 @@ async function picturesOf(argument: string, isClicked: boolean): Promise<readonl
       return { name, key, svg: figureSvg(simulation, at, { figure, size, theme, needs, hasCaption: !values.bare }) };
     });
   });
-}
-
-/** Lists the pictures that differ from the saved ones, and returns both versions of each. */
-function beforeAndAfter(all: readonly Picture[]): readonly Picture[] {
-  const saved = new Map<string, string>(existsSync(SAVED) ? JSON.parse(readFileSync(SAVED, 'utf8')) : []);
-  const known = all.filter(({ key }) => saved.has(key));
-  const changed = known.filter(({ key, svg }) => saved.get(key) !== svg);
-  for (const { key } of changed) console.log(key);
-  console.log(`${changed.length} of ${known.length} saved pictures changed.`);
-  if (known.length < all.length)
-    console.log(
-      `${all.length - known.length} pictures were not saved. Run the same command with --save before your change.`,
-    );
-  return changed.flatMap(({ name, key, svg }) => [
-    { name: `before: ${name}`, key, svg: saved.get(key) ?? '' },
-    { name: `after: ${name}`, key, svg },
-  ]);
 }
 
 /** Different runs, none of them a topic's first. */

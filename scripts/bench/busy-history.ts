@@ -1,7 +1,7 @@
 /** Generates seeded histories of a linearizable store for the benchmarks, and variants with one violation. */
 import { effectOn, explains, type State } from '../../src/core/check/register.ts';
+import type { Operation } from '../../src/core/model/trace/trace-event.ts';
 import { draw } from '../../src/core/sim/randomness.ts';
-import type { Operation } from '../../src/core/sim/trace/trace-event.ts';
 
 interface Plan {
   readonly operation: Operation;

@@ -3,12 +3,12 @@
  * the kernel's message delays, so it computes the same run. It has no claims, keyframes, faults, clock drift or limits.
  */
 import { present } from '../../src/core/base/assert.ts';
+import type { Scenario } from '../../src/core/model/scenario.ts';
 import type { ProcessEffect } from '../../src/core/sim/engine/carry-out.ts';
 import { inputOf } from '../../src/core/sim/engine/process-record.ts';
 import { Requests } from '../../src/core/sim/engine/requests.ts';
 import { machineFor, type ProtocolRuntime } from '../../src/core/sim/protocol/runtime.ts';
 import { drawWithin } from '../../src/core/sim/randomness.ts';
-import type { Scenario } from '../../src/core/sim/scenario.ts';
 import { start, transition } from '../../src/core/sim/statechart/actor.ts';
 import type { ClockReading, Effect, Machine, ProcessEvent, Snapshot } from '../../src/core/sim/statechart/machine.ts';
 

@@ -3,11 +3,11 @@ import { strictEqual } from 'node:assert';
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { present } from '../../src/core/base/assert.ts';
+import type { Scenario } from '../../src/core/model/scenario.ts';
 import { plainScenario } from '../../src/core/scenario/plain-scenario.ts';
 import { parseText } from '../../src/core/scenario/text/text.ts';
 import { runToEnd } from '../../src/core/sim/engine/simulation.ts';
-import type { Scenario } from '../../src/core/sim/scenario.ts';
-import { traceHash } from '../../src/core/sim/trace/trace-json.ts';
+import { traceHash } from '../../src/core/sim/trace-json.ts';
 import { raft } from '../../src/protocols/raft/index.ts';
 
 /** Simulated seconds of each form in a round. */

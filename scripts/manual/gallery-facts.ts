@@ -3,12 +3,12 @@
  * types, so they must be observed.
  */
 import { present } from '../../src/core/base/assert.ts';
+import type { Scenario } from '../../src/core/model/scenario.ts';
 import { formatProblems } from '../../src/core/scenario/problems.ts';
 import { parseText } from '../../src/core/scenario/text/text.ts';
 import { runToEnd, type Simulation } from '../../src/core/sim/engine/simulation.ts';
 import { isTransportStep } from '../../src/core/sim/network/transport/steps.ts';
 import type { ProtocolDefinition } from '../../src/core/sim/protocol.ts';
-import type { Scenario } from '../../src/core/sim/scenario.ts';
 import { catalog } from '../../src/protocols/catalog.ts';
 
 export interface GalleryFacts {

@@ -1,6 +1,6 @@
 /** Scene colours, named after the page's CSS variables. */
 import { own } from '../core/base/own.ts';
-import type { ColorKey, SceneTone } from '../core/sim/protocol/scene.ts';
+import type { ColorKey, SceneTone } from '../core/scene/scene.ts';
 
 /** A colour that also has a `-soft` variant. */
 export type Hue =

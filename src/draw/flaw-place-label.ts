@@ -1,7 +1,7 @@
 /** Marks the place where a missing or changed rule first matters, once the run has come that far. */
 import * as strings from '#strings/claims.ts';
 import { boxAt, contains, overlaps, type Point } from '../core/base/geometry.ts';
-import type { TrueTime } from '../core/sim/scenario.ts';
+import type { TrueTime } from '../core/model/scenario.ts';
 import type { FlawPlace } from '../story/flaw-place.ts';
 import type { Picture } from './scene/picture.ts';
 import { circle, type Shape, text } from './shapes.ts';

@@ -1,7 +1,7 @@
 /** The comparison that decided a moment, as a label at its process. Scenes and the timeline share it. */
 import { type Box, boxAt, centreOf, clamp, distance, type Point, padded, type Size } from '../core/base/geometry.ts';
+import type { ProcessId } from '../core/model/scenario.ts';
 import type { Simulation } from '../core/sim/engine/simulation.ts';
-import type { ProcessId } from '../core/sim/scenario.ts';
 import { keyDecision } from '../story/moments/decision-telling.ts';
 import type { Moment } from '../story/moments/moment.ts';
 import { type NamedRun, withNames } from '../story/names.ts';

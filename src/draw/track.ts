@@ -11,7 +11,7 @@ import {
   distanceToSegment,
   type Point,
 } from '../core/base/geometry.ts';
-import type { ProcessId } from '../core/sim/scenario.ts';
+import type { ProcessId } from '../core/model/scenario.ts';
 import type { Route } from './scene/layout/arrangement.ts';
 
 export interface Track {

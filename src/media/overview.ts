@@ -2,8 +2,8 @@
 
 import type { Size } from '../core/base/geometry.ts';
 import type { Pieces } from '../core/base/pieces.ts';
+import type { TrueTime } from '../core/model/scenario.ts';
 import type { Simulation } from '../core/sim/engine/handle.ts';
-import type { TrueTime } from '../core/sim/scenario.ts';
 import type { Drawing } from '../draw/drawing.ts';
 import { drawMap, mapSentence } from '../draw/map/draw-map.ts';
 import { drawPlot } from '../draw/plot/draw-plot.ts';

@@ -1,8 +1,8 @@
 /** The times of a film's frames between two moments: slow while their messages travel, and fast through the rest. */
 
 import { evenSample } from '../core/base/even-sample.ts';
+import type { EventId } from '../core/model/trace/trace-event.ts';
 import type { Simulation } from '../core/sim/engine/simulation.ts';
-import type { EventId } from '../core/sim/trace/trace-event.ts';
 import { fateOf } from '../story/find-messages.ts';
 import { focusOf } from '../story/moments/focus.ts';
 import type { Moment } from '../story/moments/moment.ts';

@@ -3,8 +3,8 @@
 import { atOnce } from '../core/base/at-once.ts';
 import type { Size } from '../core/base/geometry.ts';
 import type { Pieces } from '../core/base/pieces.ts';
+import type { TrueTime } from '../core/model/scenario.ts';
 import { passingWorld, type Simulation } from '../core/sim/engine/simulation.ts';
-import type { TrueTime } from '../core/sim/scenario.ts';
 import type { DiagramChoices } from '../draw/diagram/space-time/choices.ts';
 import { runDiagram } from '../draw/diagram/space-time/run-diagram.ts';
 import { type Drawing, layer, placedIn } from '../draw/drawing.ts';

@@ -5,7 +5,7 @@ import { LANGUAGE } from '#language';
 import * as strings from '#strings/media.ts';
 import type { Box } from '../core/base/geometry.ts';
 import { withXmlCharacters } from '../core/base/xml.ts';
-import { withUnbrokenVectors } from '../core/sim/trace/logical-clock.ts';
+import { withUnbrokenVectors } from '../core/model/trace/logical-clock.ts';
 import type { Color } from '../draw/colors.ts';
 import { printShapeGroup } from '../draw/painters/drawing-ml.ts';
 import { fileTheme, type Shade } from '../draw/palette.ts';

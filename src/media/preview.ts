@@ -1,8 +1,8 @@
 /** The picture that a chat shows for a link. */
 
 import type { Pieces } from '../core/base/pieces.ts';
+import type { TrueTime } from '../core/model/scenario.ts';
 import type { Simulation } from '../core/sim/engine/simulation.ts';
-import type { TrueTime } from '../core/sim/scenario.ts';
 import type { Color } from '../draw/colors.ts';
 import { type Drawing, layer, placedIn } from '../draw/drawing.ts';
 import { circle, path, type Shape, text } from '../draw/shapes.ts';

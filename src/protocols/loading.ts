@@ -1,10 +1,10 @@
 /** Loads protocols and the sandbox on demand. */
 import type { Problem } from '../core/base/result.ts';
+import type { Scenario } from '../core/model/scenario.ts';
+import type { TraceEvent } from '../core/model/trace/trace-event.ts';
 import { CUSTOM } from '../core/scenario/text/code.ts';
 import { protocolFor } from '../core/sim/changes/changed-protocol.ts';
 import type { Catalog, ProtocolDefinition } from '../core/sim/protocol.ts';
-import type { Scenario } from '../core/sim/scenario.ts';
-import type { TraceEvent } from '../core/sim/trace/trace-event.ts';
 import type { PageTime, SetTask } from '../sandbox/index.ts';
 import { currentId, fetchProtocol, protocolIds } from './registry.ts';
 

@@ -1,8 +1,8 @@
 /** The runs that show what each offered mistake does: the files `ID.mistakes`, and the flaws' gallery runs (docs/dev/rules.md). */
 import { assert, present } from '../core/base/assert.ts';
+import type { Scenario } from '../core/model/scenario.ts';
 import { parseText } from '../core/scenario/text/text.ts';
 import type { ProtocolDefinition } from '../core/sim/protocol.ts';
-import type { Scenario } from '../core/sim/scenario.ts';
 import { folderOf } from './modules.ts';
 
 const FILES = import.meta.glob('./*/*.mistakes', { query: '?raw', import: 'default' });

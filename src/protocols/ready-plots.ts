@@ -1,12 +1,12 @@
 /** The plots of the topics' pages: scenarios with `plot` and `vary` lines, in each protocol's folder `plots`. */
 
+import type { Scenario } from '../core/model/scenario.ts';
 import { VERSION } from '../core/scenario/json/json-schema.ts';
 import { encodeScenario } from '../core/scenario/link/link-parts.ts';
 import { withView } from '../core/scenario/link/link-view.ts';
 import { literal } from '../core/scenario/query/query-words.ts';
 import { parseExactText } from '../core/scenario/text/exact-text.ts';
 import { printText } from '../core/scenario/text/print.ts';
-import type { Scenario } from '../core/sim/scenario.ts';
 import { PLOT_FIGURE } from '../story/map/map-figure.ts';
 import type { Subject } from '../story/plot/settings.ts';
 import { loaded } from './loading.ts';

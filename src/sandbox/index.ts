@@ -4,9 +4,9 @@
  */
 import type { DataTree } from '../core/base/data-tree.ts';
 import type { Problem } from '../core/base/result.ts';
+import type { TraceEvent } from '../core/model/trace/trace-event.ts';
 import type { ProtocolDefinition } from '../core/sim/protocol.ts';
 import type { Snapshot } from '../core/sim/statechart/machine.ts';
-import type { TraceEvent } from '../core/sim/trace/trace-event.ts';
 import { readFields } from './host/data-tree.ts';
 import { definitionOf } from './host/definition.ts';
 import { kindOf } from './host/kinds.ts';

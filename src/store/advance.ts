@@ -1,7 +1,7 @@
 /** Computes a run in steps that are bounded by the clock: the same events may take a hundred times as long as others. */
 
+import type { TrueTime } from '../core/model/scenario.ts';
 import { advance, type Simulation } from '../core/sim/engine/simulation.ts';
-import type { TrueTime } from '../core/sim/scenario.ts';
 import { timeLeft } from '../scheduling/scheduler.ts';
 
 /** Real ms since any fixed moment. */

@@ -1,12 +1,12 @@
 /** The marks for the bars of the plain diagram. */
 
+import type { Mark } from '../core/model/mark.ts';
+import type { Scenario } from '../core/model/scenario.ts';
+import { isStamp } from '../core/model/trace/logical-clock.ts';
+import type { Trace } from '../core/model/trace/trace.ts';
+import type { EventId } from '../core/model/trace/trace-event.ts';
 import type { Simulation } from '../core/sim/engine/handle.ts';
-import type { Mark } from '../core/sim/mark.ts';
-import type { Scenario } from '../core/sim/scenario.ts';
-import { isStamp } from '../core/sim/trace/logical-clock.ts';
-import type { Spot } from '../core/sim/trace/strokes.ts';
-import type { Trace } from '../core/sim/trace/trace.ts';
-import type { EventId } from '../core/sim/trace/trace-event.ts';
+import type { Spot } from '../core/sim/strokes/strokes.ts';
 import { eventQuery } from '../story/marks/mark-query.ts';
 
 export function barBetween(run: Simulation, start: EventId, end: EventId): Mark {

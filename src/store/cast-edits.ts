@@ -1,5 +1,6 @@
 /** Edits that add and remove processes and clients. */
 
+import type { Fault, ProcessId, Request } from '../core/model/scenario.ts';
 import { withFittingOptions } from '../core/scenario/fitting-options.ts';
 import { readAddress } from '../core/scenario/json/json-values.ts';
 import { MAX_CLIENTS, MAX_PROCESSES } from '../core/scenario/limits.ts';
@@ -8,7 +9,6 @@ import { editWritten } from '../core/sim/as-written.ts';
 import { lettersOf } from '../core/sim/display-name.ts';
 import { promptNamed, promptsOf } from '../core/sim/protocol/runtime.ts';
 import type { ProtocolDefinition } from '../core/sim/protocol.ts';
-import type { Fault, ProcessId, Request } from '../core/sim/scenario.ts';
 import { endingOf, type Line, messagesIn, without } from '../core/sim/staging/lines.ts';
 import { isUnresolved, REST } from '../core/sim/staging/written.ts';
 import type { Edit } from './edits.ts';

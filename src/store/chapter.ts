@@ -1,7 +1,7 @@
 /** The moments around the playhead, as the session keeps them. */
 import type { Pieces } from '../core/base/pieces.ts';
+import type { TrueTime } from '../core/model/scenario.ts';
 import type { Simulation } from '../core/sim/engine/simulation.ts';
-import type { TrueTime } from '../core/sim/scenario.ts';
 import { isSameScenario } from '../core/sim/staging/written.ts';
 import { type Chapter, chapterAt } from '../story/moments/moments.ts';
 

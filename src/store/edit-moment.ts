@@ -1,8 +1,8 @@
 /** The time at which an edit at the playhead takes effect. */
 
+import type { TrueTime } from '../core/model/scenario.ts';
 import { aimedAt } from '../core/sim/engine/script.ts';
 import type { Simulation } from '../core/sim/engine/simulation.ts';
-import type { TrueTime } from '../core/sim/scenario.ts';
 
 const MS = 1000;
 

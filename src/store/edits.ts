@@ -1,6 +1,6 @@
 /** Edits of a scenario: a scenario in, a scenario out. */
 
-import type { Fault, Scenario, SystemModel } from '../core/sim/scenario.ts';
+import type { Fault, Scenario, SystemModel } from '../core/model/scenario.ts';
 
 export type Edit = (scenario: Scenario) => Scenario;
 

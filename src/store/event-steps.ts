@@ -1,10 +1,10 @@
 /** Moves the playhead and the selection from event to event. */
 
+import { stampOf } from '../core/model/trace/logical-clock.ts';
+import type { Trace } from '../core/model/trace/trace.ts';
+import type { EventId } from '../core/model/trace/trace-event.ts';
 import type { Simulation } from '../core/sim/engine/simulation.ts';
 import { isSameScenario } from '../core/sim/staging/written.ts';
-import { stampOf } from '../core/sim/trace/logical-clock.ts';
-import type { Trace } from '../core/sim/trace/trace.ts';
-import type { EventId } from '../core/sim/trace/trace-event.ts';
 import type { TimeSpan } from '../story/view/time-span.ts';
 import type { Session, SessionStore } from './session.ts';
 

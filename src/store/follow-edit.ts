@@ -3,14 +3,14 @@
 import { isSame } from '../core/base/is-same.ts';
 import type { Pieces } from '../core/base/pieces.ts';
 import { holdAt } from '../core/hand/play.ts';
+import type { Scenario, TrueTime } from '../core/model/scenario.ts';
+import { sendsHitBy } from '../core/model/trace/fault-hits.ts';
 import { asWritten } from '../core/sim/as-written.ts';
 import { sameGlobalFields } from '../core/sim/engine/difference.ts';
 import { endOf } from '../core/sim/engine/script.ts';
 import type { Simulation } from '../core/sim/engine/simulation.ts';
-import type { Scenario, TrueTime } from '../core/sim/scenario.ts';
 import { type Line, withTimes } from '../core/sim/staging/lines.ts';
 import { dueOf, isSameLine, isUnresolved } from '../core/sim/staging/written.ts';
-import { sendsHitBy } from '../core/sim/trace/fault-hits.ts';
 import { settledRun } from '../story/go-on.ts';
 import { isAction } from '../story/origin.ts';
 import type { SessionStore } from './session.ts';

@@ -1,10 +1,11 @@
 /** Keeps marks on the events of their strokes when a sheet is redrawn. */
+
+import type { Mark } from '../core/model/mark.ts';
+import type { Scenario } from '../core/model/scenario.ts';
+import type { Trace } from '../core/model/trace/trace.ts';
+import type { EventId } from '../core/model/trace/trace-event.ts';
 import { runToEnd, type Simulation } from '../core/sim/engine/simulation.ts';
-import type { Mark } from '../core/sim/mark.ts';
-import type { Scenario } from '../core/sim/scenario.ts';
-import { isSameSpot, type Redrawing, strokesOf, type TracedStroke } from '../core/sim/trace/strokes.ts';
-import type { Trace } from '../core/sim/trace/trace.ts';
-import type { EventId } from '../core/sim/trace/trace-event.ts';
+import { isSameSpot, type Redrawing, strokesOf, type TracedStroke } from '../core/sim/strokes/strokes.ts';
 import { eventQuery } from '../story/marks/mark-query.ts';
 import { findEvent } from '../story/marks/placed-marks.ts';
 

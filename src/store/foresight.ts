@@ -1,11 +1,11 @@
 /** What an edit would do, before it is made. Each tried run gets the time that the page would give it. */
 import * as strings from '#strings/map.ts';
 import type { Pieces } from '../core/base/pieces.ts';
+import type { Fault, Scenario } from '../core/model/scenario.ts';
 import { normalEdit } from '../core/scenario/normal.ts';
 import { isWrittenAlike } from '../core/sim/as-written.ts';
 import type { Simulation } from '../core/sim/engine/simulation.ts';
 import type { OptionDefinition } from '../core/sim/protocol/options.ts';
-import type { Fault, Scenario } from '../core/sim/scenario.ts';
 import { dueOf } from '../core/sim/staging/written.ts';
 import { extraRun, withoutFaults } from '../story/extra-run.ts';
 import { type Place, type Sample, samplePlaces } from '../story/map/sample-places.ts';

@@ -1,5 +1,5 @@
 /** The latest edit, which the page follows. */
-import type { Scenario, TrueTime } from '../core/sim/scenario.ts';
+import type { Scenario, TrueTime } from '../core/model/scenario.ts';
 
 export interface LastEdit {
   readonly before: Scenario;

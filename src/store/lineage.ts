@@ -1,8 +1,8 @@
 import { isSame } from '../core/base/is-same.ts';
+import type { Scenario } from '../core/model/scenario.ts';
 import { printText } from '../core/scenario/text/print.ts';
 import { isWrittenAlike } from '../core/sim/as-written.ts';
 import type { Simulation } from '../core/sim/engine/simulation.ts';
-import type { Scenario } from '../core/sim/scenario.ts';
 
 /** A run's identity over its edits. Each lineage is saved in its own record, so one run never overwrites another. */
 export type Lineage = { readonly kind: 'lineage' };

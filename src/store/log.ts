@@ -1,8 +1,8 @@
 /** The imported log: which execution is shown, the view and the selection. It is independent of the session. */
 import { createStore, type StoreApi } from 'zustand/vanilla';
-import type { Trace } from '../core/sim/trace/trace.ts';
-import type { EventId } from '../core/sim/trace/trace-event.ts';
-import { CAUSAL_STEP } from '../core/sim/trace/trace-event.ts';
+import type { Trace } from '../core/model/trace/trace.ts';
+import type { EventId } from '../core/model/trace/trace-event.ts';
+import { CAUSAL_STEP } from '../core/model/trace/trace-event.ts';
 import type { ImportedExecution, ImportedLog } from '../interop/logs/imported-log.ts';
 import { durationOf, traceOf } from '../interop/logs/log-trace.ts';
 import { paired, type Selection } from '../story/view/selection.ts';

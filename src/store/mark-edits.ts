@@ -3,10 +3,10 @@
 import { moveProcess } from '#strings/scene.ts';
 import type { Point } from '../core/base/geometry.ts';
 import { isSame } from '../core/base/is-same.ts';
+import type { Mark } from '../core/model/mark.ts';
+import type { ProcessId } from '../core/model/scenario.ts';
 import { normalScenario } from '../core/scenario/normal.ts';
 import { rewind } from '../core/sim/engine/simulation.ts';
-import type { Mark } from '../core/sim/mark.ts';
-import type { ProcessId } from '../core/sim/scenario.ts';
 import { nameOf } from '../story/names.ts';
 import { refusalText } from './refusal.ts';
 import type { SessionStore } from './session.ts';

@@ -1,9 +1,9 @@
 /** Renames a process. That changes no event, so the playhead and the view stay. */
 import { isSame } from '../core/base/is-same.ts';
+import type { ProcessId } from '../core/model/scenario.ts';
 import { normalScenario } from '../core/scenario/normal.ts';
 import { displayName } from '../core/sim/display-name.ts';
 import { rewind } from '../core/sim/engine/simulation.ts';
-import type { ProcessId } from '../core/sim/scenario.ts';
 import { refusalText } from './refusal.ts';
 import type { SessionStore } from './session.ts';
 

@@ -1,5 +1,5 @@
 /** Edits of options and flaws. */
-import type { Options, OptionValue, ProcessId } from '../core/sim/scenario.ts';
+import type { Options, OptionValue, ProcessId } from '../core/model/scenario.ts';
 import type { Edit } from './edits.ts';
 
 /** `fallback` is the option's default: a scenario holds only what differs. */

@@ -1,7 +1,7 @@
 /** An open log without clocks: which execution is shown, the search, the view and the selected line. */
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import { present } from '../core/base/assert.ts';
-import { CAUSAL_STEP } from '../core/sim/trace/trace-event.ts';
+import { CAUSAL_STEP } from '../core/model/trace/trace-event.ts';
 import { filterLines, rowOfEntry, type ShownLines } from '../interop/logs/filter-lines.ts';
 import type { PlainLog } from '../interop/logs/plain/plain-log.ts';
 import { follow, type TimeSpan, fit as whole } from '../story/view/time-span.ts';

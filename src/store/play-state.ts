@@ -1,5 +1,5 @@
 /** The part of the session that says how the run plays. */
-import type { TrueTime } from '../core/sim/scenario.ts';
+import type { TrueTime } from '../core/model/scenario.ts';
 import type { KnownChapter } from './chapter.ts';
 
 export const SPEEDS = { min: 0.01, max: 10, usual: 0.2 } as const;

@@ -1,7 +1,7 @@
 /** What playback does to the session: it moves the playhead, and computes the run ahead of it. */
 
 import type { Pieces } from '../core/base/pieces.ts';
-import type { TrueTime } from '../core/sim/scenario.ts';
+import type { TrueTime } from '../core/model/scenario.ts';
 import { isSameScenario } from '../core/sim/staging/written.ts';
 import { isChapterComplete } from '../story/moments/moments.ts';
 import { endOf } from '../story/view/first-view.ts';

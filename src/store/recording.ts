@@ -1,6 +1,6 @@
 /** A run that the kernel can replay but not recompute, such as a tape. It has no link, and its owner takes the edits. */
 import type { Result } from '../core/base/result.ts';
-import type { Fault, Scenario } from '../core/sim/scenario.ts';
+import type { Fault, Scenario } from '../core/model/scenario.ts';
 import type { Edit } from './edits.ts';
 
 export interface Recording {

@@ -1,15 +1,16 @@
 /** Draws, moves and deletes the events and messages of a clock's run. Each is one `trigger` line. */
 
 import { present } from '../core/base/assert.ts';
+import { LINE_BREAK } from '../core/model/mark.ts';
+import type { Address, Fault, Scenario } from '../core/model/scenario.ts';
+import { faultsOnSend } from '../core/model/trace/fault-hits.ts';
+import type { Trace } from '../core/model/trace/trace.ts';
 import { printDuration } from '../core/scenario/units.ts';
 import { runToEnd, type Simulation } from '../core/sim/engine/simulation.ts';
-import { LINE_BREAK } from '../core/sim/mark.ts';
 import { unboundedUntil } from '../core/sim/network/network.ts';
 import { type Prompt, promptNamed, promptsOf, withUnlisted } from '../core/sim/protocol/runtime.ts';
-import type { Address, Fault, Scenario } from '../core/sim/scenario.ts';
 import { hitsMany } from '../core/sim/staging/written.ts';
-import { faultsOnSend } from '../core/sim/trace/fault-hits.ts';
-import type { StrokeLine } from '../core/sim/trace/stroke-lines.ts';
+import type { StrokeLine } from '../core/sim/strokes/stroke-lines.ts';
 import {
   isSameSpot,
   type Redrawing,
@@ -19,8 +20,7 @@ import {
   strokesOfEvent,
   type TracedStroke,
   triggerOf,
-} from '../core/sim/trace/strokes.ts';
-import type { Trace } from '../core/sim/trace/trace.ts';
+} from '../core/sim/strokes/strokes.ts';
 import { withBar } from './bars.ts';
 import { withFollowingMarks } from './follow-strokes.ts';
 

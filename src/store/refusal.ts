@@ -1,7 +1,7 @@
 /** The notice for an edit that is not made. */
 
 import type { Problem } from '../core/base/result.ts';
-import type { Scenario } from '../core/sim/scenario.ts';
+import type { Scenario } from '../core/model/scenario.ts';
 import { excludedFault } from '../story/excluded-fault.ts';
 import { inEnglish } from './in-english.ts';
 

@@ -6,12 +6,12 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import * as strings from '#strings/notices.ts';
 import { timeText } from '../core/base/words.ts';
+import type { Micros, Scenario, TrueTime } from '../core/model/scenario.ts';
+import type { EventId } from '../core/model/trace/trace-event.ts';
 import { normalEdit } from '../core/scenario/normal.ts';
 import { begin, furthestOf, rewind, type Simulation } from '../core/sim/engine/simulation.ts';
 import type { ProtocolDefinition } from '../core/sim/protocol.ts';
-import type { Micros, Scenario, TrueTime } from '../core/sim/scenario.ts';
 import { isSameScenario } from '../core/sim/staging/written.ts';
-import type { EventId } from '../core/sim/trace/trace-event.ts';
 import { endOf, FIRST_VIEW, fitted } from '../story/view/first-view.ts';
 import { paired, type Selection } from '../story/view/selection.ts';
 import { revealing, type TimeSpan } from '../story/view/time-span.ts';

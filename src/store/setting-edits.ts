@@ -1,5 +1,5 @@
 /** Edits of the workload, the network and the duration. */
-import type { Micros, Network, Request } from '../core/sim/scenario.ts';
+import type { Micros, Network, Request } from '../core/model/scenario.ts';
 import type { Edit } from './edits.ts';
 
 export function addRequest(request: Request): Edit {

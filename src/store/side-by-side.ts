@@ -1,9 +1,9 @@
 /** Two runs under one playhead. A side can be replaced, but not edited in place. */
 
 import { createStore, type StoreApi } from 'zustand/vanilla';
+import type { Scenario, TrueTime } from '../core/model/scenario.ts';
 import { begin, type Simulation } from '../core/sim/engine/simulation.ts';
 import type { ProtocolDefinition } from '../core/sim/protocol.ts';
-import type { Scenario, TrueTime } from '../core/sim/scenario.ts';
 import type { TimeSpan } from '../story/view/time-span.ts';
 import { advanceFor } from './advance.ts';
 import { SPEEDS } from './play-state.ts';

@@ -1,7 +1,7 @@
 /** What React draws of a run that plays or grows, and which changes may wait for the next snapshot (docs/dev/adr/responsiveness.md). */
 
+import type { TrueTime } from '../core/model/scenario.ts';
 import type { Simulation } from '../core/sim/engine/simulation.ts';
-import type { TrueTime } from '../core/sim/scenario.ts';
 import { isSameScenario } from '../core/sim/staging/written.ts';
 import { isCatchingUp, type Session } from './session.ts';
 

@@ -1,6 +1,6 @@
 /** Moves the playhead from moment to moment. */
 import type { Pieces } from '../core/base/pieces.ts';
-import type { Micros, TrueTime } from '../core/sim/scenario.ts';
+import type { Micros, TrueTime } from '../core/model/scenario.ts';
 import { isSameScenario } from '../core/sim/staging/written.ts';
 import { adjacentMoment, chapterAt, isChapterComplete, keyMoment } from '../story/moments/moments.ts';
 import { endOf, fitted } from '../story/view/first-view.ts';

@@ -3,11 +3,11 @@
  * ms and a lease of 10 s can both be watched without changing the speed.
  */
 
+import type { TrueTime } from '../core/model/scenario.ts';
+import { payloadOf } from '../core/model/trace/payload.ts';
+import type { Trace } from '../core/model/trace/trace.ts';
+import type { EventId } from '../core/model/trace/trace-event.ts';
 import type { Simulation } from '../core/sim/engine/simulation.ts';
-import type { TrueTime } from '../core/sim/scenario.ts';
-import { payloadOf } from '../core/sim/trace/payload.ts';
-import type { Trace } from '../core/sim/trace/trace.ts';
-import type { EventId } from '../core/sim/trace/trace-event.ts';
 import type { TimeSpan } from '../story/view/time-span.ts';
 import { currentChapter } from './chapter.ts';
 import { SPEEDS } from './play-state.ts';

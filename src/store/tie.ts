@@ -3,14 +3,14 @@
 import { atOnce } from '../core/base/at-once.ts';
 import { isSame } from '../core/base/is-same.ts';
 import { holdAt } from '../core/hand/play.ts';
+import type { Fault, Scenario, TrueTime, Written } from '../core/model/scenario.ts';
+import { findSend } from '../core/model/trace/find-send.ts';
+import type { EventId } from '../core/model/trace/trace-event.ts';
 import { normalScenario } from '../core/scenario/normal.ts';
 import { aimedAt, endOf } from '../core/sim/engine/script.ts';
 import { advance, rewind, type Simulation } from '../core/sim/engine/simulation.ts';
-import type { Fault, Scenario, TrueTime, Written } from '../core/sim/scenario.ts';
 import { type Line, messagesIn, processesIn, startingAt, timesOf, without } from '../core/sim/staging/lines.ts';
 import { IT, isSameLine, isUnresolved, staged, writtenOf } from '../core/sim/staging/written.ts';
-import { findSend } from '../core/sim/trace/find-send.ts';
-import type { EventId } from '../core/sim/trace/trace-event.ts';
 import { momentOfInstant } from '../story/moments/moment.ts';
 import { isAction } from '../story/origin.ts';
 import { wordText } from '../story/staging/event-traits.ts';

@@ -1,9 +1,9 @@
 /** The undo history keeps every scenario, and computed runs as far as memory allows. */
 
 import { holdAt } from '../core/hand/play.ts';
+import type { Scenario, TrueTime } from '../core/model/scenario.ts';
 import { begin, rewind, type Simulation } from '../core/sim/engine/simulation.ts';
 import type { ProtocolDefinition } from '../core/sim/protocol.ts';
-import type { Scenario, TrueTime } from '../core/sim/scenario.ts';
 import { hasSameText, type Lineage } from './lineage.ts';
 
 export interface UndoEntry {

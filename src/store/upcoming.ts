@@ -1,9 +1,9 @@
 /** Messages that will be sent before the next snapshot. The stage renders them early, hidden. */
 
 import { present } from '../core/base/assert.ts';
+import type { Json, TrueTime } from '../core/model/scenario.ts';
+import type { EventId } from '../core/model/trace/trace-event.ts';
 import type { Simulation } from '../core/sim/engine/simulation.ts';
-import type { Json, TrueTime } from '../core/sim/scenario.ts';
-import type { EventId } from '../core/sim/trace/trace-event.ts';
 import type { Flight } from '../core/sim/world.ts';
 import { SNAPSHOT_INTERVAL_MS } from './snapshot.ts';
 

@@ -1,9 +1,9 @@
 /** Compare keeps the old run beside the edited one, and can return to it. */
 
 import * as strings from '#strings/notices.ts';
+import type { TrueTime } from '../core/model/scenario.ts';
 import { asWritten, isWrittenAlike } from '../core/sim/as-written.ts';
 import type { Simulation } from '../core/sim/engine/simulation.ts';
-import type { TrueTime } from '../core/sim/scenario.ts';
 import { isSameScenario } from '../core/sim/staging/written.ts';
 import type { TimeSpan } from '../story/view/time-span.ts';
 import { clampView } from '../story/view/view.ts';

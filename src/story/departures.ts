@@ -4,12 +4,12 @@ import * as strings from '#strings/claims.ts';
 import * as mapStrings from '#strings/map.ts';
 import { isSame } from '../core/base/is-same.ts';
 import { abridged, joined } from '../core/base/words.ts';
+import type { OptionValue } from '../core/model/scenario.ts';
 import { rulesOf } from '../core/rules/listing.ts';
 import { printRule } from '../core/rules/print-rule.ts';
 import { versionOf } from '../core/rules/rule.ts';
 import { isSameRule } from '../core/sim/changes/rule-changes.ts';
 import type { Simulation } from '../core/sim/engine/simulation.ts';
-import type { OptionValue } from '../core/sim/scenario.ts';
 
 type Run = Pick<Simulation, 'protocol' | 'scenario'>;
 

@@ -2,10 +2,10 @@
 
 import * as strings from '#strings/faults.ts';
 import { lengthText } from '../core/base/words.ts';
+import type { Fault, Scenario } from '../core/model/scenario.ts';
 import { FAULT_SYNTAX } from '../core/scenario/fault-syntax.ts';
 import { boundedFrom, exclusionsOf, MAX_DRIFT_PPM } from '../core/scenario/validate/check-model.ts';
 import type { ProtocolDefinition } from '../core/sim/protocol.ts';
-import type { Fault, Scenario } from '../core/sim/scenario.ts';
 
 interface ExcludedFault {
   readonly fault: Fault;

@@ -1,9 +1,9 @@
 /** Background runs: the same run for longer, or without a fault. Their cost is bounded in work, not in time. */
 
 import type { Pieces } from '../core/base/pieces.ts';
+import type { Scenario } from '../core/model/scenario.ts';
 import { isWrittenAlike } from '../core/sim/as-written.ts';
 import { advance, rewind, type Simulation } from '../core/sim/engine/simulation.ts';
-import type { Scenario } from '../core/sim/scenario.ts';
 
 /** The work that is left for one question, in the kernel's unit: events, steps and the effort of code. Runs spend it. */
 export interface Allowance {

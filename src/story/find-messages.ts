@@ -1,10 +1,10 @@
 /** Finds messages in a trace. A message is identified by its send event. */
 import { present } from '../core/base/assert.ts';
+import type { ProcessId } from '../core/model/scenario.ts';
+import type { Trace } from '../core/model/trace/trace.ts';
+import type { EventId, EventKind } from '../core/model/trace/trace-event.ts';
 import { MAX_LOOK_BACK } from '../core/sim/define/reader.ts';
 import type { MessageQuery } from '../core/sim/protocol/telling.ts';
-import type { ProcessId } from '../core/sim/scenario.ts';
-import type { Trace } from '../core/sim/trace/trace.ts';
-import type { EventId, EventKind } from '../core/sim/trace/trace-event.ts';
 
 /** The events that a handler produces. */
 const EFFECTS: readonly EventKind[] = ['send', 'step', 'respond'];

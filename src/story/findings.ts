@@ -1,7 +1,7 @@
 /** What may be told of a run while a question about it is open. */
 
+import type { TrueTime } from '../core/model/scenario.ts';
 import type { Simulation } from '../core/sim/engine/simulation.ts';
-import type { TrueTime } from '../core/sim/scenario.ts';
 
 export type Findings = Pick<Simulation, 'verdicts' | 'matches' | 'status' | 'reached'>;
 

@@ -2,11 +2,11 @@
 import * as strings from '#strings/claims.ts';
 import type { Pieces } from '../core/base/pieces.ts';
 import { lengthText } from '../core/base/words.ts';
+import type { ProcessId, TrueTime } from '../core/model/scenario.ts';
+import type { EventId } from '../core/model/trace/trace-event.ts';
 import { isUnchanged, unchanged } from '../core/sim/changes/rule-changes.ts';
+import { findDivergence } from '../core/sim/divergence/divergence.ts';
 import type { Simulation } from '../core/sim/engine/simulation.ts';
-import type { ProcessId, TrueTime } from '../core/sim/scenario.ts';
-import { findDivergence } from '../core/sim/trace/divergence.ts';
-import type { EventId } from '../core/sim/trace/trace-event.ts';
 import { extraRun } from './extra-run.ts';
 import { type NamedRun, nameOf } from './names.ts';
 

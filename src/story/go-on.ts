@@ -1,7 +1,7 @@
 /** Makes a run longer, so that the consequences of an edit fit into it. It only edits the scenario. */
 import type { Pieces } from '../core/base/pieces.ts';
+import type { Micros, Scenario, TrueTime } from '../core/model/scenario.ts';
 import type { Simulation } from '../core/sim/engine/simulation.ts';
-import type { Micros, Scenario, TrueTime } from '../core/sim/scenario.ts';
 import { lengthened, ROUND_TO, roundedUp, validRun } from './longer-run.ts';
 import { lastDoneAt, plannedAccountOf, toldOutcome } from './outcome/account.ts';
 

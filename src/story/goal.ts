@@ -3,13 +3,13 @@ import * as strings from '#strings/moments.ts';
 import { own } from '../core/base/own.ts';
 import { abridged, asSentence, joined, timeText } from '../core/base/words.ts';
 import { holdAt, lastMoveAt } from '../core/hand/play.ts';
+import type { ProcessId } from '../core/model/scenario.ts';
+import { compare, ticks } from '../core/model/trace/causality.ts';
+import type { EventId } from '../core/model/trace/trace-event.ts';
 import { tellRole } from '../core/sim/define/tell.ts';
 import { type Simulation, situationMemories } from '../core/sim/engine/simulation.ts';
 import { GOAL, type Goal, type GoalFact, type GoalStage, isStated } from '../core/sim/goal/goal.ts';
 import type { Match } from '../core/sim/protocol/claims.ts';
-import type { ProcessId } from '../core/sim/scenario.ts';
-import { compare, ticks } from '../core/sim/trace/causality.ts';
-import type { EventId } from '../core/sim/trace/trace-event.ts';
 
 /** Where the scenario's own situations occur, the earliest first. */
 export function statedMatches({ protocol, matches }: Simulation): readonly Match[] {

@@ -1,10 +1,10 @@
 /** The same scenario with more time, in which the clients keep working. */
 import type { Pieces } from '../core/base/pieces.ts';
+import type { Micros, Request, Scenario, TrueTime } from '../core/model/scenario.ts';
 import { MAX_DURATION } from '../core/scenario/limits.ts';
 import { normalScenario } from '../core/scenario/normal.ts';
 import { editWritten } from '../core/sim/as-written.ts';
 import type { Simulation } from '../core/sim/engine/simulation.ts';
-import type { Micros, Request, Scenario, TrueTime } from '../core/sim/scenario.ts';
 import { isUnresolved } from '../core/sim/staging/written.ts';
 import { extraRun } from './extra-run.ts';
 

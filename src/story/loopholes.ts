@@ -5,6 +5,7 @@ import { own } from '../core/base/own.ts';
 import type { Pieces } from '../core/base/pieces.ts';
 import { asSentence } from '../core/base/words.ts';
 import { isComparison } from '../core/language/expression.ts';
+import type { ProcessId, TrueTime } from '../core/model/scenario.ts';
 import { goalWarning } from '../core/scenario/hints/goal-warning.ts';
 import { passingWorld, type Simulation } from '../core/sim/engine/simulation.ts';
 import { type GoalExpression, isStage, within } from '../core/sim/goal/goal.ts';
@@ -12,7 +13,6 @@ import { firstSnapshot, visibleFields } from '../core/sim/goal/names.ts';
 import { needOf, partsOf } from '../core/sim/goal/parts.ts';
 import { valueText } from '../core/sim/goal/print-value.ts';
 import { pathText, valueOfJson } from '../core/sim/goal/values.ts';
-import type { ProcessId, TrueTime } from '../core/sim/scenario.ts';
 import { saidBy } from '../core/sim/selection/said.ts';
 import { factsOf, goalOf, stagesOf, successOf } from './goal.ts';
 

@@ -1,7 +1,7 @@
 /** Puts the names of processes into texts, and leaves the user's own texts as they are. */
 import * as strings from '#strings/moments.ts';
+import type { ProcessId } from '../core/model/scenario.ts';
 import { displayName } from '../core/sim/display-name.ts';
-import type { ProcessId } from '../core/sim/scenario.ts';
 import { isPartOf, lookalikesIn, type NamedRun } from './user-texts.ts';
 
 export type { NamedRun };

@@ -1,9 +1,9 @@
 /** Finds the next decision of a rule. */
 
 import type { Pieces } from '../core/base/pieces.ts';
+import type { EventId } from '../core/model/trace/trace-event.ts';
 import { type Decision, decisionsAt } from '../core/sim/engine/decisions.ts';
 import type { Simulation } from '../core/sim/engine/simulation.ts';
-import type { EventId } from '../core/sim/trace/trace-event.ts';
 
 /** The first use after the step of this event, or else the first of the run. */
 export function* nextUse(run: Simulation, rule: string, after: EventId): Pieces<Decision | undefined> {

@@ -1,8 +1,9 @@
 /** Tells routine traffic, such as heartbeats, from the events that matter to a reader. */
+
+import { payloadOf } from '../core/model/trace/payload.ts';
+import type { EventId } from '../core/model/trace/trace-event.ts';
 import type { Simulation } from '../core/sim/engine/simulation.ts';
 import { isTransportStep } from '../core/sim/network/transport/steps.ts';
-import { payloadOf } from '../core/sim/trace/payload.ts';
-import type { EventId } from '../core/sim/trace/trace-event.ts';
 
 type Run = Pick<Simulation, 'protocol' | 'trace'>;
 

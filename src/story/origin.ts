@@ -2,6 +2,7 @@
 
 import { isSame } from '../core/base/is-same.ts';
 import { holdAt } from '../core/hand/play.ts';
+import type { Fault, Request, Scenario, TrueTime } from '../core/model/scenario.ts';
 import { editText } from '../core/scenario/text/edit-text.ts';
 import { parseExactText } from '../core/scenario/text/exact-text.ts';
 import { asMeant } from '../core/sim/define/runs.ts';
@@ -9,7 +10,6 @@ import { sameGlobalFields } from '../core/sim/engine/difference.ts';
 import type { Simulation } from '../core/sim/engine/simulation.ts';
 import type { GalleryRun, GalleryTry } from '../core/sim/protocol/presentation.ts';
 import { promptNamed, promptsOf } from '../core/sim/protocol/runtime.ts';
-import type { Fault, Request, Scenario, TrueTime } from '../core/sim/scenario.ts';
 import type { Line } from '../core/sim/staging/lines.ts';
 import { hasStaged, isSameLine, writtenOf } from '../core/sim/staging/written.ts';
 

@@ -1,10 +1,10 @@
 /** A decision's comparison as a picture writes it, for readers who have not seen the rule's expression. */
 
 import * as strings from '#strings/decisions.ts';
+import { withPlainVectors } from '../core/model/trace/logical-clock.ts';
 import { printValue, reasonOf, tokensOf, type Wording } from '../core/rules/print-rule.ts';
 import { type Facts, originalResult, type RuleUse, versionOf } from '../core/rules/rule.ts';
 import type { Decision } from '../core/sim/engine/decisions.ts';
-import { withPlainVectors } from '../core/sim/trace/logical-clock.ts';
 
 const SIGNS = new Map([
   [' * ', ' × '],

@@ -1,6 +1,6 @@
+import type { ProcessId } from '../core/model/scenario.ts';
 import { promptNamed, promptsOf } from '../core/sim/protocol/runtime.ts';
 import type { ProtocolDefinition } from '../core/sim/protocol.ts';
-import type { ProcessId } from '../core/sim/scenario.ts';
 import { type NamedRun, withNames } from './names.ts';
 
 /** Returns a prompt's title with process names (`S1: Send to S2`), or undefined if the timer is not a prompt. */

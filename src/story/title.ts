@@ -1,7 +1,7 @@
 /** The title of a scenario as the page shows it: one of the gallery has it in the language of the page, the scenario itself in English. */
 import * as strings from '#strings/moments.ts';
+import type { Scenario } from '../core/model/scenario.ts';
 import type { ProtocolDefinition } from '../core/sim/protocol.ts';
-import type { Scenario } from '../core/sim/scenario.ts';
 import { originOf } from './origin.ts';
 
 /** An edit may have made a gallery run's title false, so the title then says where the run came from. */

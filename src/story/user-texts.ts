@@ -1,8 +1,8 @@
 /** Finds the ids of processes in the user's own keys, values and names, where they stand for no process. */
 
-import { LINE_BREAK } from '../core/sim/mark.ts';
+import { LINE_BREAK } from '../core/model/mark.ts';
+import type { Json, ProcessId, Scenario } from '../core/model/scenario.ts';
 import type { ProtocolDefinition } from '../core/sim/protocol.ts';
-import type { Json, ProcessId, Scenario } from '../core/sim/scenario.ts';
 
 export interface NamedRun {
   readonly protocol: Pick<ProtocolDefinition, 'names' | 'ownOperations' | 'splitsTexts'>;

@@ -1,8 +1,8 @@
 /** What the views of diagrams, histories and statecharts take. */
 
+import type { Scenario, TrueTime } from '../core/model/scenario.ts';
+import type { Trace } from '../core/model/trace/trace.ts';
 import type { ProtocolDefinition } from '../core/sim/protocol.ts';
-import type { Scenario, TrueTime } from '../core/sim/scenario.ts';
-import type { Trace } from '../core/sim/trace/trace.ts';
 import type { World } from '../core/sim/world.ts';
 import type { Selection } from '../story/view/selection.ts';
 import type { Intents } from './intents.ts';

@@ -1,7 +1,7 @@
 /** The callbacks through which views report user actions. Views never change application state themselves. */
 
-import type { Fault, TrueTime } from '../core/sim/scenario.ts';
-import type { EventId } from '../core/sim/trace/trace-event.ts';
+import type { Fault, TrueTime } from '../core/model/scenario.ts';
+import type { EventId } from '../core/model/trace/trace-event.ts';
 import type { Selection, Target } from '../story/view/selection.ts';
 import type { TimeSpan } from '../story/view/time-span.ts';
 

@@ -54,11 +54,11 @@ test('a dragged fault and a slider show what they would do', async ({ page }) =>
   await page.mouse.down();
   await page.mouse.move(clip.x + 30, clip.y + 8);
   const outcome = page.getByTestId('outcome-ahead').filter({ visible: true });
-  await expect(page.locator('[data-grade="harm"]')).toHaveText('does harm');
+  await expect(page.locator('[data-severity="harm"]')).toHaveText('does harm');
   await expect(outcome).toContainText('aborted');
   // The stretches of the track are replaced while their runs come in.
   await expect(async () => {
-    const fine = await page.locator('[data-grade="fine"]').last().boundingBox();
+    const fine = await page.locator('[data-severity="fine"]').last().boundingBox();
     await page.mouse.move(fine.x + fine.width / 2, clip.y + 8);
   }).toPass();
   await expect(outcome).toContainText('1 transaction committed');

@@ -12,7 +12,7 @@ import { atOnce } from '../../src/core/base/at-once.ts';
 import { encodeLink } from '../../src/core/scenario/link/link.ts';
 import { parseScenario } from '../../src/core/scenario/text-or-json.ts';
 import { runToEnd } from '../../src/core/sim/engine/simulation.ts';
-import { traceHash } from '../../src/core/sim/trace/trace-json.ts';
+import { traceHash } from '../../src/core/sim/trace-json.ts';
 import { readPicture } from '../../src/interop/pictures/read-picture.ts';
 import { orThrow } from '../../src/node/api/input-error.ts';
 import { raft } from '../../src/protocols/raft/index.ts';

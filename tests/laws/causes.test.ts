@@ -1,9 +1,9 @@
 /** A what-if differs only where causality makes it differ. */
 import fc from 'fast-check';
 import { afterAll, describe, expect, it } from 'vitest';
+import type { Fault, Scenario } from '../../src/core/model/scenario.ts';
+import type { EventId } from '../../src/core/model/trace/trace-event.ts';
 import type { Simulation } from '../../src/core/sim/engine/simulation.ts';
-import type { Fault, Scenario } from '../../src/core/sim/scenario.ts';
-import type { EventId } from '../../src/core/sim/trace/trace-event.ts';
 import { eventsWhere } from '../support/run-queries.ts';
 import { scenarioArbitrary } from '../support/scenario-arbitrary.ts';
 import { protocols } from '../support/tested-protocols.ts';

@@ -11,7 +11,7 @@ import { explainRun } from '../../src/node/api/explain.ts';
 import { answerOf } from '../../src/story/answer/answer.ts';
 import { effectBeside } from '../../src/story/answer/effect.ts';
 import { withoutFaults } from '../../src/story/extra-run.ts';
-import { groupOf } from '../../src/story/moments/fault-marks.ts';
+import { groupOf } from '../../src/story/moments/fault-occurrences.ts';
 import { withNames } from '../../src/story/names.ts';
 import { disturbances, isAction, originOf } from '../../src/story/origin.ts';
 import { accountOf } from '../../src/story/outcome/account.ts';

@@ -1,8 +1,8 @@
 /** What a clock's control says is true, and the press that it offers changes the run. */
 import { expect, it } from 'vitest';
 import { atOnce } from '../../src/core/base/at-once.ts';
+import type { Scenario } from '../../src/core/model/scenario.ts';
 import { normalEdit } from '../../src/core/scenario/normal.ts';
-import type { Scenario } from '../../src/core/sim/scenario.ts';
 import { clockAdvice } from '../../src/story/clocks/clock-advice.ts';
 import { type ClockFault, withClockChange } from '../../src/story/clocks/clock-change.ts';
 import { clockUse } from '../../src/story/clocks/clock-use.ts';

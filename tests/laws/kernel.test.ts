@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { afterEach, describe, expect, it, vi } from 'vitest';
+import type { Fault, Scenario } from '../../src/core/model/scenario.ts';
 import { printText } from '../../src/core/scenario/text/print.ts';
-import type { Fault, Scenario } from '../../src/core/sim/scenario.ts';
 import { scenarioArbitrary } from '../support/scenario-arbitrary.ts';
 import { protocols } from '../support/tested-protocols.ts';
 import { trials } from '../support/trials.ts';

@@ -6,7 +6,7 @@ import { galleryTries, isAsWritten } from '../../src/app/tools/guide/tries.ts';
 import { editText } from '../../src/core/scenario/text/edit-text.ts';
 import { asMeant } from '../../src/core/sim/define/runs.ts';
 import { runToEnd } from '../../src/core/sim/engine/simulation.ts';
-import { traceHash } from '../../src/core/sim/trace/trace-json.ts';
+import { traceHash } from '../../src/core/sim/trace-json.ts';
 import { catalog } from '../../src/protocols/catalog.ts';
 import { originOf } from '../../src/story/origin.ts';
 import { ourFailures } from '../../src/teach/lesson/our-failures.ts';

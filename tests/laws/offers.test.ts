@@ -10,10 +10,10 @@ import { adminOffers, requestOffers } from '../../src/app/player/offers/request-
 import { serverRequestOffers } from '../../src/app/player/offers/server-request-offers.ts';
 import { sideOffers } from '../../src/app/player/offers/side-offers.ts';
 import { linkOffers, processOffers, promptOffers, timerOffers } from '../../src/app/player/offers/target-offers.ts';
+import type { SystemModel } from '../../src/core/model/scenario.ts';
 import { normalEdit } from '../../src/core/scenario/normal.ts';
 import { takesClients } from '../../src/core/scenario/validate/cast.ts';
 import { advance, begin, worldAt } from '../../src/core/sim/engine/simulation.ts';
-import type { SystemModel } from '../../src/core/sim/scenario.ts';
 import { refusalText } from '../../src/store/refusal.ts';
 import { ourLessons } from '../../src/teach/lesson/our-lessons.ts';
 import { runTextAt } from '../../src/teach/lesson/step-run.ts';

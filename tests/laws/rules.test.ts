@@ -11,7 +11,7 @@ import { decisionsAt } from '../../src/core/sim/engine/decisions.ts';
 import { advance, begin, runToEnd } from '../../src/core/sim/engine/simulation.ts';
 import { machineFor } from '../../src/core/sim/protocol/runtime.ts';
 import { statechartOf } from '../../src/core/sim/statechart/statechart.ts';
-import { traceHash } from '../../src/core/sim/trace/trace-json.ts';
+import { traceHash } from '../../src/core/sim/trace-json.ts';
 import { illustrator } from '../../src/media/illustrator.ts';
 import { DECK } from '../../src/media/slide-layout.ts';
 import { explainRun } from '../../src/node/api/explain.ts';

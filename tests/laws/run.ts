@@ -1,10 +1,10 @@
 /** What the laws compare: a run as text, whole and at moments. */
 
 import { PersistentVector } from '../../src/core/base/persistent-vector.ts';
+import type { Scenario } from '../../src/core/model/scenario.ts';
 import { parseText } from '../../src/core/scenario/text/text.ts';
 import { advance, begin, type Simulation, worldAt } from '../../src/core/sim/engine/simulation.ts';
 import type { ProtocolDefinition } from '../../src/core/sim/protocol.ts';
-import type { Scenario } from '../../src/core/sim/scenario.ts';
 import { catalog } from '../../src/protocols/catalog.ts';
 
 export function eventsOf({ trace }: Simulation): string[] {

@@ -5,7 +5,7 @@ import { plainScenario } from '../../src/core/scenario/plain-scenario.ts';
 import { printText } from '../../src/core/scenario/text/print.ts';
 import { advance, amend, begin, runToEnd, worldAt } from '../../src/core/sim/engine/simulation.ts';
 import { hasStaged } from '../../src/core/sim/staging/written.ts';
-import { traceHash } from '../../src/core/sim/trace/trace-json.ts';
+import { traceHash } from '../../src/core/sim/trace-json.ts';
 import { picker } from '../support/random-clicks.ts';
 import { casesPerProtocol } from '../support/run-count.ts';
 import { withStagedLines } from '../support/staged-lines.ts';

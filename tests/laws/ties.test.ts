@@ -9,7 +9,7 @@ import { readEvent } from '../../src/core/scenario/query/read-events.ts';
 import { printFaultLine } from '../../src/core/scenario/text/print.ts';
 import { advance, begin, runToEnd } from '../../src/core/sim/engine/simulation.ts';
 import { staged } from '../../src/core/sim/staging/written.ts';
-import { traceHash } from '../../src/core/sim/trace/trace-json.ts';
+import { traceHash } from '../../src/core/sim/trace-json.ts';
 import { addFault, changeFault } from '../../src/store/edits.ts';
 import { tied } from '../../src/store/tie.ts';
 import { conditionFor, queryFor } from '../../src/story/staging/name-event.ts';

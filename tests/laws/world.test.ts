@@ -2,8 +2,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { PersistentVector } from '../../src/core/base/persistent-vector.ts';
+import type { EventId } from '../../src/core/model/trace/trace-event.ts';
 import { advance, begin, type Simulation, worldAt } from '../../src/core/sim/engine/simulation.ts';
-import type { EventId } from '../../src/core/sim/trace/trace-event.ts';
 import type { ProcessState, World } from '../../src/core/sim/world.ts';
 import { expectSame } from '../support/expect-same.ts';
 import { scenarioArbitrary } from '../support/scenario-arbitrary.ts';

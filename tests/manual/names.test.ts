@@ -1,6 +1,7 @@
 /** The manual names everything that the code has. Names come from the code itself, so a new one fails here. */
 
 import { expect, it } from 'vitest';
+import { KINDS } from '../../src/core/model/trace/kinds.ts';
 import { FAULT_SYNTAX, HEADER_FIELDS, MODEL_FIELDS, NETWORK_FIELDS } from '../../src/core/scenario/fault-syntax.ts';
 import {
   OPERATIONS,
@@ -17,8 +18,7 @@ import { parseText } from '../../src/core/scenario/text/text.ts';
 import { runToEnd } from '../../src/core/sim/engine/simulation.ts';
 import { isTransportStep } from '../../src/core/sim/network/transport/steps.ts';
 import { KIND_WORDS } from '../../src/core/sim/selection/read-selection.ts';
-import { KINDS } from '../../src/core/sim/trace/kinds.ts';
-import { printTrace } from '../../src/core/sim/trace/trace-json.ts';
+import { printTrace } from '../../src/core/sim/trace-json.ts';
 import { manualPage, plainText } from '../../src/prose/manual-pages.ts';
 import { loadFor } from '../../src/protocols/load-for.ts';
 import { loaded, protocolOf } from '../../src/protocols/loading.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { atOnce } from '../../src/core/base/at-once.ts';
-import { compare } from '../../src/core/sim/trace/causality.ts';
+import { compare } from '../../src/core/model/trace/causality.ts';
 import { illustrator } from '../../src/media/illustrator.ts';
 import { DECK } from '../../src/media/slide-layout.ts';
 import { lamport } from '../../src/protocols/lamport/index.ts';

@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { FAULT_KINDS } from '../../src/core/scenario/json/json-schema.ts';
 
 const [NOTES] = /## When you upgrade.*?\n#/s.exec(readFileSync('docs/compatibility.md', 'utf8'));
-const EVENTS = readFileSync('src/core/sim/trace/trace-event.ts', 'utf8');
+const EVENTS = readFileSync('src/core/model/trace/trace-event.ts', 'utf8');
 const membersIn = (pattern: RegExp) =>
   EVENTS.match(pattern)
     .join()

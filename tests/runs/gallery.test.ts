@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { published } from '../../src/protocols/catalog.ts';
 import { hasStaged } from '../../src/core/sim/staging/written.ts';
-import { traceHash } from '../../src/core/sim/trace/trace-json.ts';
+import { traceHash } from '../../src/core/sim/trace-json.ts';
 import { crossingSlices } from '../support/crossing-slices.ts';
 import { galleryRun, runText, textOf } from '../support/gallery-run.ts';
 import { brokenClaims } from '../support/run-queries.ts';

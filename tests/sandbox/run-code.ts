@@ -1,13 +1,13 @@
 /** Runs scenarios with code, for the tests of this room. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import type { Scenario } from '../../src/core/model/scenario.ts';
 import { toJson } from '../../src/core/scenario/json/to-json.ts';
 import { formatProblem } from '../../src/core/scenario/problems.ts';
 import { parseScenario } from '../../src/core/scenario/text-or-json.ts';
 import { runToEnd, type Simulation, worldAt } from '../../src/core/sim/engine/simulation.ts';
 import type { ProtocolDefinition } from '../../src/core/sim/protocol.ts';
-import type { Scenario } from '../../src/core/sim/scenario.ts';
-import { printTrace } from '../../src/core/sim/trace/trace-json.ts';
+import { printTrace } from '../../src/core/sim/trace-json.ts';
 import { loadFor } from '../../src/protocols/load-for.ts';
 import { loaded, protocolOf } from '../../src/protocols/loading.ts';
 import { stateOf } from '../../src/sandbox/index.ts';

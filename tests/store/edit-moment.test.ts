@@ -1,7 +1,7 @@
 /** What is done at the playhead has happened at the playhead, and undoes nothing that was seen. */
 import { describe, expect, it } from 'vitest';
+import type { Fault } from '../../src/core/model/scenario.ts';
 import { advance, amend, worldAt } from '../../src/core/sim/engine/simulation.ts';
-import type { Fault } from '../../src/core/sim/scenario.ts';
 import { editMoment } from '../../src/store/edit-moment.ts';
 import { addFault } from '../../src/store/edits.ts';
 import { scenarioOf, whole } from '../laws/run.ts';

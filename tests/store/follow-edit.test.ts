@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { atOnce } from '../../src/core/base/at-once.ts';
 import { printText } from '../../src/core/scenario/text/print.ts';
-import { traceHash } from '../../src/core/sim/trace/trace-json.ts';
+import { traceHash } from '../../src/core/sim/trace-json.ts';
 import { addFault, setTitle } from '../../src/store/edits.ts';
 import { makeRoom } from '../../src/store/follow-edit.ts';
 import { createSession } from '../../src/store/session.ts';

@@ -33,6 +33,6 @@ it('shows at which timeout a run goes wrong', () => {
   const run = runText('two-phase-commit duration=1s\nnetwork delay=20ms\n@50ms C1 write x');
   const { id, fallback } = run.protocol.options.find((option) => /vote.?timeout/i.test(option.id));
   const places = [10, 30, 50, 70].map((ms) => ({ from: ms * 1000, to: (ms + 20) * 1000 }));
-  const grades = atOnce(trySettings(run, { id, fallback, places })).map(({ grade }) => grade);
-  expect(grades).toEqual(['refused', 'refused', 'fine', 'fine']);
+  const severities = atOnce(trySettings(run, { id, fallback, places })).map(({ severity }) => severity);
+  expect(severities).toEqual(['refused', 'refused', 'fine', 'fine']);
 });

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { present } from '../../src/core/base/assert.ts';
-import { CAUSAL_STEP } from '../../src/core/sim/trace/trace-event.ts';
+import { CAUSAL_STEP } from '../../src/core/model/trace/trace-event.ts';
 import { parseLog } from '../../src/interop/logs/shiviz-log.ts';
 import { createLogStore, type LogStore, type LogView } from '../../src/store/log.ts';
 import { generateLog } from '../support/generate-log.ts';

@@ -1,6 +1,6 @@
 /** What the session makes of edits: refused ones, those under a dragging hand, and undo, across protocols too. */
 import { describe, expect, it } from 'vitest';
-import type { Scenario } from '../../src/core/sim/scenario.ts';
+import type { Scenario } from '../../src/core/model/scenario.ts';
 import { addFault, changeFault, setTitle } from '../../src/store/edits.ts';
 import { createSession } from '../../src/store/session.ts';
 import { scenarioOf } from '../laws/run.ts';

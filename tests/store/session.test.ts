@@ -1,7 +1,7 @@
 /** The playhead goes where it is sent, and undo loses nothing, however long the run. */
 import { describe, expect, it } from 'vitest';
 import { advance, begin, runToEnd } from '../../src/core/sim/engine/simulation.ts';
-import { traceHash } from '../../src/core/sim/trace/trace-json.ts';
+import { traceHash } from '../../src/core/sim/trace-json.ts';
 import { setSeed } from '../../src/store/edits.ts';
 import { createSession, isCatchingUp } from '../../src/store/session.ts';
 import { runOf, withinMemory } from '../../src/store/undo.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { parseText } from '../../src/core/scenario/text/text.ts';
 import { advance, begin, worldAt } from '../../src/core/sim/engine/simulation.ts';
-import { traceHash } from '../../src/core/sim/trace/trace-json.ts';
+import { traceHash } from '../../src/core/sim/trace-json.ts';
 import { catalog } from '../../src/protocols/catalog.ts';
 import {
   createSideBySide,

@@ -1,11 +1,11 @@
 /** Runs arbitrary scenarios in which no rule is left out, and tells which claims are said to be broken all the same. */
 import fc from 'fast-check';
+import type { OptionValue, Scenario } from '../../src/core/model/scenario.ts';
 import { normalScenario } from '../../src/core/scenario/normal.ts';
 import { printText } from '../../src/core/scenario/text/print.ts';
 import { advance, begin } from '../../src/core/sim/engine/simulation.ts';
 import type { OptionDefinition } from '../../src/core/sim/protocol/options.ts';
 import type { ProtocolDefinition } from '../../src/core/sim/protocol.ts';
-import type { OptionValue, Scenario } from '../../src/core/sim/scenario.ts';
 import { scenarioArbitrary } from './scenario-arbitrary.ts';
 
 export interface BrokenPromise {

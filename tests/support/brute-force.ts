@@ -1,6 +1,6 @@
 /** Consistency by its definition: every order of every subset of what may have happened. Exponential, for tests only. */
 import { effectOn, explains, type State } from '../../src/core/check/register.ts';
-import type { Operation } from '../../src/core/sim/trace/trace-event.ts';
+import type { Operation } from '../../src/core/model/trace/trace-event.ts';
 
 /** Whether `a` must come before `b` in the order looked for. */
 export type Before = (a: Operation, b: Operation, indexA: number, indexB: number) => boolean;

@@ -2,10 +2,10 @@
 import { type Move, offersIn, withMove } from '../../src/core/hand/offers.ts';
 import { takeOver } from '../../src/core/hand/play.ts';
 import '../../src/protocols/catalog.ts';
+import type { Scenario } from '../../src/core/model/scenario.ts';
 import { normalScenario } from '../../src/core/scenario/normal.ts';
 import { parseText } from '../../src/core/scenario/text/text.ts';
 import { advance, begin, rewind, type Simulation, worldAt } from '../../src/core/sim/engine/simulation.ts';
-import type { Scenario } from '../../src/core/sim/scenario.ts';
 import { loaded, protocolOf } from '../../src/protocols/loading.ts';
 import { momentAfter } from '../../src/store/edit-moment.ts';
 

@@ -1,9 +1,9 @@
 /** Whatever the controls of the page can do to a scenario, with values as odd as hands can make them. */
 
 import fc from 'fast-check';
+import type { Fault, OptionValue, Request, Scenario } from '../../src/core/model/scenario.ts';
 import type { OptionDefinition } from '../../src/core/sim/protocol/options.ts';
 import type { ProtocolDefinition } from '../../src/core/sim/protocol.ts';
-import type { Fault, OptionValue, Request, Scenario } from '../../src/core/sim/scenario.ts';
 import { setCast } from '../../src/store/cast-edits.ts';
 import * as edits from '../../src/store/edits.ts';
 import { setOption, setProcessOption, toggleFlaw } from '../../src/store/option-edits.ts';

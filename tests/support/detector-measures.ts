@@ -3,8 +3,8 @@
  * Toueg & Aguilera 2002, “On the quality of service of failure detectors”, §2).
  */
 import { own } from '../../src/core/base/own.ts';
-import type { Micros, ProcessId, TrueTime } from '../../src/core/sim/scenario.ts';
-import type { Trace } from '../../src/core/sim/trace/trace.ts';
+import type { Micros, ProcessId, TrueTime } from '../../src/core/model/scenario.ts';
+import type { Trace } from '../../src/core/model/trace/trace.ts';
 
 /** One period of suspicion. `until` is null if it has not ended. */
 export interface Suspected {

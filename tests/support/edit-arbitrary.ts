@@ -1,7 +1,7 @@
 /** Arbitrary edits of a scenario: what a person does to a run, faults of every kind added, moved and taken away. */
 import fc from 'fast-check';
+import type { Fault, Request, Scenario } from '../../src/core/model/scenario.ts';
 import type { ProtocolDefinition } from '../../src/core/sim/protocol.ts';
-import type { Fault, Request, Scenario } from '../../src/core/sim/scenario.ts';
 import { faultArbitrary, timersOf } from './fault-arbitrary.ts';
 import { timeArbitrary } from './number-arbitrary.ts';
 

@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import type { Scenario } from '../../src/core/sim/scenario.ts';
+import type { Scenario } from '../../src/core/model/scenario.ts';
 
 /** `expect(actual).toBe(expected)` for what is asked a hundred thousand times: `expect` takes longer than most comparisons. */
 export function expectSame<Value>(actual: Value, expected: Value): void {

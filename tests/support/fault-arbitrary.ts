@@ -1,9 +1,9 @@
 /** Arbitrary faults that can be done to a given cast under a given model. */
 import fc from 'fast-check';
+import type { Fault, ProcessId, SystemModel } from '../../src/core/model/scenario.ts';
 import { DRIFT_PPM } from '../../src/core/scenario/limits.ts';
 import { promptsOf } from '../../src/core/sim/protocol/runtime.ts';
 import type { ProtocolDefinition } from '../../src/core/sim/protocol.ts';
-import type { Fault, ProcessId, SystemModel } from '../../src/core/sim/scenario.ts';
 import { probabilityArbitrary, rangeArbitrary, timeArbitrary } from './number-arbitrary.ts';
 
 export interface Cast {

@@ -1,7 +1,8 @@
 /** What a run's faults hit, in words that do not depend on the seed or the delay. */
+
+import type { Scenario } from '../../src/core/model/scenario.ts';
 import { eventsOfKind } from '../../src/core/sim/define/work.ts';
 import { type Simulation, worldAt } from '../../src/core/sim/engine/simulation.ts';
-import type { Scenario } from '../../src/core/sim/scenario.ts';
 import { processesIn } from '../../src/core/sim/staging/lines.ts';
 
 const DELAY_FACTORS = [1, 0.5, 1.5];

@@ -1,7 +1,7 @@
 /** Traces written by hand, for views and checkers that need a run of a known shape. */
-import type { Json } from '../../src/core/sim/scenario.ts';
-import { Trace } from '../../src/core/sim/trace/trace.ts';
-import type { EventId, EventKind, LossReason } from '../../src/core/sim/trace/trace-event.ts';
+import type { Json } from '../../src/core/model/scenario.ts';
+import { Trace } from '../../src/core/model/trace/trace.ts';
+import type { EventId, EventKind, LossReason } from '../../src/core/model/trace/trace-event.ts';
 
 /** Place in the order of writing; `ids` of the finished trace turns it into an event's id. */
 export type Draft = number;

@@ -1,5 +1,5 @@
 /** A history whose sequential consistency takes long to decide: few values, written again and again by many clients. */
-import type { Operation } from '../../src/core/sim/trace/trace-event.ts';
+import type { Operation } from '../../src/core/model/trace/trace-event.ts';
 
 export function hardHistory(): readonly Operation[] {
   const clients = Array.from({ length: 12 }, (_, client) =>

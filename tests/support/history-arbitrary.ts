@@ -1,8 +1,8 @@
 /** Small histories for checkers: random ones, and ones that a real register could have answered. */
 import fc from 'fast-check';
 import { effectOn, explains, type State } from '../../src/core/check/register.ts';
-import type { OperationKind } from '../../src/core/sim/scenario.ts';
-import type { Operation } from '../../src/core/sim/trace/trace-event.ts';
+import type { OperationKind } from '../../src/core/model/scenario.ts';
+import type { Operation } from '../../src/core/model/trace/trace-event.ts';
 
 interface Shape {
   readonly keys: readonly string[];

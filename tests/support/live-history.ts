@@ -1,6 +1,7 @@
 /** Shows a history to a monitor as a run would: invocations and answers, one event at a time. */
+
+import type { EventId, Operation, TraceEvent } from '../../src/core/model/trace/trace-event.ts';
 import type { Finding, LiveWorld, Monitor } from '../../src/core/sim/protocol/claims.ts';
-import type { EventId, Operation, TraceEvent } from '../../src/core/sim/trace/trace-event.ts';
 
 export interface Watched {
   readonly holds: boolean | null;

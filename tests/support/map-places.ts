@@ -1,9 +1,9 @@
 /** Holds places of a finished fault map against runs that are computed from the start. */
 import { present } from '../../src/core/base/assert.ts';
 import { atOnce } from '../../src/core/base/at-once.ts';
+import type { Fault } from '../../src/core/model/scenario.ts';
 import { runToEnd, type Simulation } from '../../src/core/sim/engine/simulation.ts';
 import { draw } from '../../src/core/sim/randomness.ts';
-import type { Fault } from '../../src/core/sim/scenario.ts';
 import { kindOf } from '../../src/node/api/effects/verdict.ts';
 import { compareRuns } from '../../src/story/effects/compare-runs.ts';
 import { whyExcluded } from '../../src/story/excluded-fault.ts';

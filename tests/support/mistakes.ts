@@ -1,10 +1,10 @@
 /** A protocol's offered mistakes, and what their kept runs show. */
 import { failureOf, isSure, RANK, runOf } from '../../src/analysis/explore/breaking/blame.ts';
+import type { Scenario } from '../../src/core/model/scenario.ts';
 import { rulesOf } from '../../src/core/rules/listing.ts';
 import { isSameRule, offeredTexts, withOriginalRules } from '../../src/core/sim/changes/rule-changes.ts';
 import { runToEnd, type Simulation } from '../../src/core/sim/engine/simulation.ts';
 import type { ProtocolDefinition } from '../../src/core/sim/protocol.ts';
-import type { Scenario } from '../../src/core/sim/scenario.ts';
 import { loadMistakeRuns } from '../../src/protocols/mistake-runs.ts';
 import { outcomeOf } from '../../src/story/outcome/outcome.ts';
 

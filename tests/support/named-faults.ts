@@ -1,6 +1,7 @@
 /** Finds the faults of a run that a text names, and computes the run without them. */
+
+import type { Fault, Scenario } from '../../src/core/model/scenario.ts';
 import { advance, rewind, type Simulation } from '../../src/core/sim/engine/simulation.ts';
-import type { Fault, Scenario } from '../../src/core/sim/scenario.ts';
 
 const WORDS = {
   partition:

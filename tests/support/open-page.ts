@@ -18,7 +18,7 @@ export async function openPage(stored = {}, search = '', window: object = {}) {
   const { currentPage } = await import('../../src/app/document/open/open.ts');
   const { getOpen } = await import('../../src/app/document/open/open.ts');
   const { runToEnd } = await import('../../src/core/sim/engine/simulation.ts');
-  const { traceHash } = await import('../../src/core/sim/trace/trace-json.ts');
+  const { traceHash } = await import('../../src/core/sim/trace-json.ts');
   await openAddress(true);
   const outcomeOf = ({ scenario, protocol }: ReturnType<typeof runToEnd>) => {
     const { trace, verdicts } = runToEnd(scenario, protocol);

@@ -1,10 +1,10 @@
 /** Events as lines that a directed test can spell out: no ids and no clocks. */
 
 import { present, unreachable } from '../../src/core/base/assert.ts';
+import type { Json } from '../../src/core/model/scenario.ts';
+import type { EventId, TraceEvent } from '../../src/core/model/trace/trace-event.ts';
 import { describeFault } from '../../src/core/scenario/describe.ts';
 import type { Simulation } from '../../src/core/sim/engine/simulation.ts';
-import type { Json } from '../../src/core/sim/scenario.ts';
-import type { EventId, TraceEvent } from '../../src/core/sim/trace/trace-event.ts';
 
 /** `0.150000  S3 → S1  RequestVote 1  vote t1?` */
 export function printEvents(simulation: Simulation): string[] {

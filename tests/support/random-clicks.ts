@@ -1,12 +1,12 @@
 /** Seeded clicks on a run, as a user makes them: mostly where the player rests, and often at the end. */
 import { present } from '../../src/core/base/assert.ts';
 import { atOnce } from '../../src/core/base/at-once.ts';
+import type { Fault } from '../../src/core/model/scenario.ts';
 import { normalScenario } from '../../src/core/scenario/normal.ts';
 import { eventsOfKind } from '../../src/core/sim/define/work.ts';
 import { endOf } from '../../src/core/sim/engine/script.ts';
 import { passingWorld, runToEnd, type Simulation } from '../../src/core/sim/engine/simulation.ts';
 import { drawWithin } from '../../src/core/sim/randomness.ts';
-import type { Fault } from '../../src/core/sim/scenario.ts';
 import { editMoment } from '../../src/store/edit-moment.ts';
 import { settledRun } from '../../src/story/go-on.ts';
 import { moments } from '../../src/story/moments/moments.ts';

@@ -7,7 +7,7 @@ import type { RuleDefinition } from '../../src/core/rules/rule.ts';
 import { isSameRule, mistakesOf, withRules } from '../../src/core/sim/changes/rule-changes.ts';
 import type { Simulation } from '../../src/core/sim/engine/simulation.ts';
 import type { ProtocolDefinition } from '../../src/core/sim/protocol.ts';
-import { traceHash } from '../../src/core/sim/trace/trace-json.ts';
+import { traceHash } from '../../src/core/sim/trace-json.ts';
 import type { Pick } from './random-clicks.ts';
 
 const CONSTANTS = [

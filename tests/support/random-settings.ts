@@ -1,10 +1,11 @@
 /** A seeded change of an option, a flaw, a rule or the network, as the page offers them. */
+
+import type { Scenario } from '../../src/core/model/scenario.ts';
 import { rulesOf } from '../../src/core/rules/listing.ts';
 import { normalScenario } from '../../src/core/scenario/normal.ts';
 import { mistakesOf } from '../../src/core/sim/changes/rule-changes.ts';
 import { sameGlobalFields } from '../../src/core/sim/engine/difference.ts';
 import { runToEnd, type Simulation } from '../../src/core/sim/engine/simulation.ts';
-import type { Scenario } from '../../src/core/sim/scenario.ts';
 import { setOption, toggleFlaw } from '../../src/store/option-edits.ts';
 import { setRule } from '../../src/store/rule-edits.ts';
 import { setNetwork } from '../../src/store/setting-edits.ts';

@@ -1,6 +1,7 @@
 /** What tests read from a run: its events, steps, messages and verdicts. */
+
+import type { EventId, TraceEvent } from '../../src/core/model/trace/trace-event.ts';
 import type { Simulation } from '../../src/core/sim/engine/simulation.ts';
-import type { EventId, TraceEvent } from '../../src/core/sim/trace/trace-event.ts';
 
 export type Step = Extract<TraceEvent, { kind: 'step' }>;
 type Send = Extract<TraceEvent, { kind: 'send' }>;

@@ -1,10 +1,5 @@
 /** Arbitrary scenarios of a protocol, valid and in normal form: faults, workloads, options. */
 import fc from 'fast-check';
-import { parseText } from '../../src/core/scenario/text/text.ts';
-import { namesOf } from '../../src/core/scenario/validate/cast.ts';
-import { exclusionsOf } from '../../src/core/scenario/validate/check-model.ts';
-import type { OptionDefinition } from '../../src/core/sim/protocol/options.ts';
-import type { ProtocolDefinition } from '../../src/core/sim/protocol.ts';
 import type {
   Fault,
   Json,
@@ -14,7 +9,12 @@ import type {
   Request,
   Scenario,
   SystemModel,
-} from '../../src/core/sim/scenario.ts';
+} from '../../src/core/model/scenario.ts';
+import { parseText } from '../../src/core/scenario/text/text.ts';
+import { namesOf } from '../../src/core/scenario/validate/cast.ts';
+import { exclusionsOf } from '../../src/core/scenario/validate/check-model.ts';
+import type { OptionDefinition } from '../../src/core/sim/protocol/options.ts';
+import type { ProtocolDefinition } from '../../src/core/sim/protocol.ts';
 import { type Cast, type FaultBounds, faultArbitrary, timersOf } from './fault-arbitrary.ts';
 import { probabilityArbitrary, rangeArbitrary, timeArbitrary } from './number-arbitrary.ts';
 

@@ -4,7 +4,7 @@ import { present } from '../../src/core/base/assert.ts';
 import { toJson } from '../../src/core/scenario/json/to-json.ts';
 import { parseText } from '../../src/core/scenario/text/text.ts';
 import { runToEnd, type Simulation, worldAt } from '../../src/core/sim/engine/simulation.ts';
-import { printTrace } from '../../src/core/sim/trace/trace-json.ts';
+import { printTrace } from '../../src/core/sim/trace-json.ts';
 import { load } from '../../src/protocols/loading.ts';
 import { occasionAt } from '../../src/story/moments/decision-telling.ts';
 import { moments } from '../../src/story/moments/moments.ts';

@@ -1,9 +1,9 @@
 /** What figures make of a run that is too long to be read or drawn in one go. */
 
 import { describe, expect, it } from 'vitest';
+import type { Scenario } from '../../src/core/model/scenario.ts';
+import { followScan, type Scan, scanned } from '../../src/core/model/trace/scan.ts';
 import { begin, worldAt } from '../../src/core/sim/engine/simulation.ts';
-import type { Scenario } from '../../src/core/sim/scenario.ts';
-import { followScan, type Scan, scanned } from '../../src/core/sim/trace/scan.ts';
 import { checkedPage, pageAround } from '../../src/draw/history/checked-page.ts';
 import { partOf } from '../../src/draw/scene/clocks/clock-track.ts';
 import { courseOf } from '../../src/draw/scene/clocks/course.ts';

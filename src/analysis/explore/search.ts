@@ -1,6 +1,7 @@
 /** A search is a numbered list of tries. Its answer is the first try that shows a target, whoever runs it. */
+
+import type { Scenario } from '../../core/model/scenario.ts';
 import type { ProtocolDefinition } from '../../core/sim/protocol.ts';
-import type { Scenario } from '../../core/sim/scenario.ts';
 import { aimedTries } from './aimed/tries.ts';
 import { guidedSchedule, guidedTry } from './learning/tries.ts';
 import { aimedSpace, allowanceOf, isWhole, type SeedSpace, type Space, sizeOf, tryOf } from './space.ts';

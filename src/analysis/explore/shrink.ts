@@ -4,12 +4,12 @@
  * fail, and a code claim must fail in the same way.
  */
 
+import type { Fault, Request, Scenario } from '../../core/model/scenario.ts';
 import { withFittingOptions } from '../../core/scenario/fitting-options.ts';
 import { printText } from '../../core/scenario/text/print.ts';
 import { namesOf } from '../../core/scenario/validate/cast.ts';
 import { asWritten, restaged } from '../../core/sim/as-written.ts';
 import type { ProtocolDefinition } from '../../core/sim/protocol.ts';
-import type { Fault, Request, Scenario } from '../../core/sim/scenario.ts';
 import { startingAt, timesOf } from '../../core/sim/staging/lines.ts';
 import { dueOf, isUnresolved } from '../../core/sim/staging/written.ts';
 import { isAllowed } from './space.ts';

@@ -1,10 +1,10 @@
 /** The search space: the base scenario with other seeds and additional faults. */
 
+import type { Fault, FaultKind, ProcessId, Scenario, TrueTime } from '../../core/model/scenario.ts';
 import { normalScenario } from '../../core/scenario/normal.ts';
 import { promptsOf } from '../../core/sim/protocol/runtime.ts';
 import type { ProtocolDefinition } from '../../core/sim/protocol.ts';
 import { draw, drawWithin } from '../../core/sim/randomness.ts';
-import type { Fault, FaultKind, ProcessId, Scenario, TrueTime } from '../../core/sim/scenario.ts';
 
 export interface Space {
   /** The kinds of fault that may be added. If empty, only the seed varies. */

@@ -1,7 +1,7 @@
 /** Picks the events that explain a failure: its chain of causes, plus the relevant faults and roles. */
-import type { Fault } from '../../core/sim/scenario.ts';
-import type { Trace } from '../../core/sim/trace/trace.ts';
-import type { EventId, EventKind } from '../../core/sim/trace/trace-event.ts';
+import type { Fault } from '../../core/model/scenario.ts';
+import type { Trace } from '../../core/model/trace/trace.ts';
+import type { EventId, EventKind } from '../../core/model/trace/trace-event.ts';
 
 /** Maximum causes in a story, and maximum faults. The oldest are dropped. */
 const MAX_EVENTS = 24;

@@ -1,10 +1,10 @@
 /** The target of a search: a claim to violate, or a situation to reach. */
 
 import { present } from '../../core/base/assert.ts';
+import type { Scenario, TrueTime } from '../../core/model/scenario.ts';
+import type { EventId } from '../../core/model/trace/trace-event.ts';
 import { advance, begin, type Simulation } from '../../core/sim/engine/simulation.ts';
 import type { ProtocolDefinition } from '../../core/sim/protocol.ts';
-import type { Scenario, TrueTime } from '../../core/sim/scenario.ts';
-import type { EventId } from '../../core/sim/trace/trace-event.ts';
 import { situationNamed } from '../verify/never.ts';
 
 export interface Target {

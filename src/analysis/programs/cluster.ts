@@ -1,9 +1,9 @@
 /** A live test: sets up the nodes, starts load and faults, and routes messages. Its caller moves the clock. */
 import { assert, present } from '../../core/base/assert.ts';
 import { abridged, secondsText } from '../../core/base/words.ts';
+import type { Fault, Micros, TrueTime } from '../../core/model/scenario.ts';
 import { aimedAt, endOf } from '../../core/sim/engine/script.ts';
 import { hash } from '../../core/sim/randomness.ts';
-import type { Fault, Micros, TrueTime } from '../../core/sim/scenario.ts';
 import type { ProcessStatus } from '../../core/sim/world.ts';
 import { isJsonObject } from './exact-json.ts';
 import { faultsProblem } from './faults.ts';

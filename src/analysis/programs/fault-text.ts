@@ -2,9 +2,9 @@
 import * as v from 'valibot';
 import { fail, ok, type Result } from '../../core/base/result.ts';
 import { quote } from '../../core/base/sentences.ts';
+import type { Fault } from '../../core/model/scenario.ts';
 import { printFaultLine } from '../../core/scenario/text/print.ts';
 import { readTimedLine } from '../../core/scenario/text/read-timed-line.ts';
-import type { Fault } from '../../core/sim/scenario.ts';
 import { isAddress } from '../../core/sim/staging/lines.ts';
 import { faultsSchema } from './faults.ts';
 import type { TestSettings } from './settings.ts';

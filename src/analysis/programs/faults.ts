@@ -1,7 +1,7 @@
 /** The faults that a test can have. Clock faults and moves by hand are not among them. */
 import * as v from 'valibot';
+import type { Fault } from '../../core/model/scenario.ts';
 import { endOf } from '../../core/sim/engine/script.ts';
-import type { Fault } from '../../core/sim/scenario.ts';
 import { hasStaged } from '../../core/sim/staging/written.ts';
 import { MAX_DURATION, MAX_FAULTS } from './limits.ts';
 import { SERVICE_NAMES } from './services/services.ts';

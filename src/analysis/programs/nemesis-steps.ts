@@ -1,5 +1,5 @@
 /** When the nemesis acts. Partitions have one schedule, and kills and pauses share another. */
-import type { Micros, TrueTime } from '../../core/sim/scenario.ts';
+import type { Micros, TrueTime } from '../../core/model/scenario.ts';
 import { pick, randomSequence } from './random.ts';
 import { NEMESIS_NAMES, type TestSettings } from './settings.ts';
 

@@ -1,5 +1,5 @@
 /** The faults of `--nemesis`, by the rules of Jepsen's `nemesis.combined`. */
-import type { Fault } from '../../core/sim/scenario.ts';
+import type { Fault } from '../../core/model/scenario.ts';
 import { hardSteps, randomSteps, type Span } from './nemesis-steps.ts';
 import { pick, randomSequence, shuffled } from './random.ts';
 import { nodesOf, type TestSettings } from './settings.ts';

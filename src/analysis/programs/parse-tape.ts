@@ -1,8 +1,8 @@
 /** Validates the lines of a tape, which is untrusted input. The kernel can play whatever passes. */
 import * as v from 'valibot';
 import { abridged } from '../../core/base/words.ts';
+import type { Json } from '../../core/model/scenario.ts';
 import { MAX_EVENTS } from '../../core/sim/engine/limits.ts';
-import type { Json } from '../../core/sim/scenario.ts';
 import { isJsonObject } from './exact-json.ts';
 import { DELAY_SCHEMA, faultsSchema, TIME_SCHEMA } from './faults.ts';
 import { isTooDeep, MAX_DEPTH } from './limits.ts';

@@ -1,5 +1,5 @@
 /** Runs a test in real time. The caller owns the clock and the processes; times are µs from its start. */
-import type { Micros, TrueTime } from '../../core/sim/scenario.ts';
+import type { Micros, TrueTime } from '../../core/model/scenario.ts';
 import { Cluster, type RunOptions } from './cluster.ts';
 import type { Output, Processes, Program } from './program.ts';
 import { resultOf, type TestResult } from './result.ts';

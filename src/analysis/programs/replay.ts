@@ -1,13 +1,13 @@
 /** A tape as an ordinary scenario and protocol. The state of a process is its position on the tape. */
 
+import type { Scenario, TrueTime } from '../../core/model/scenario.ts';
+import type { EventId } from '../../core/model/trace/trace-event.ts';
 import { PROGRAM_PROTOCOL } from '../../core/scenario/text/code.ts';
 import { startTimer } from '../../core/sim/define/effects.ts';
 import type { Finding, LiveWorld, Monitor } from '../../core/sim/protocol/claims.ts';
 import type { MessageKind } from '../../core/sim/protocol/presentation.ts';
 import type { ProtocolDefinition } from '../../core/sim/protocol.ts';
-import type { Scenario, TrueTime } from '../../core/sim/scenario.ts';
 import type { Effect, ProcessInput, Reaction, Reducer, WithReading } from '../../core/sim/statechart/machine.ts';
-import type { EventId } from '../../core/sim/trace/trace-event.ts';
 import { resultOf, type TestResult } from './result.ts';
 import { effectOf, runtimeOf, scenarioOf, typeOf } from './runtime.ts';
 import { isClient } from './settings.ts';

@@ -1,5 +1,5 @@
 /** Runs a test on the virtual clock. The same settings and program give the same tape. */
-import type { Micros } from '../../core/sim/scenario.ts';
+import type { Micros } from '../../core/model/scenario.ts';
 import { Cluster, type RunOptions } from './cluster.ts';
 import type { StartProgram } from './program.ts';
 import { resultOf, type TestResult } from './result.ts';

@@ -1,8 +1,8 @@
 /** The settings of a test: Maelstrom's flags in their own units, and a seed. */
 import * as v from 'valibot';
 import { secondsText } from '../../core/base/words.ts';
+import type { Micros } from '../../core/model/scenario.ts';
 import { MAX_SEED } from '../../core/scenario/limits.ts';
-import type { Micros } from '../../core/sim/scenario.ts';
 import { MAX_CLIENTS, MAX_LATENCY, MAX_NEMESIS_STEPS, MAX_NODES, MAX_OPERATIONS, MAX_TIME_LIMIT } from './limits.ts';
 import { TOPOLOGY_NAMES, WORKLOAD_NAMES, type WorkloadSettings } from './workloads/workload.ts';
 

@@ -3,8 +3,8 @@
  * The budget is counted, not timed, so the result is the same on every machine.
  */
 
+import type { Fault } from '../../core/model/scenario.ts';
 import { endOf } from '../../core/sim/engine/script.ts';
-import type { Fault } from '../../core/sim/scenario.ts';
 import { without } from '../explore/shrink.ts';
 import { faultsProblem } from './faults.ts';
 import type { Mistake } from './mistake.ts';

@@ -2,7 +2,7 @@
 import { Gunzip, Gzip, strFromU8, strToU8 } from 'fflate';
 import { crc32 } from '../../core/base/crc32.ts';
 import { fail, ok, type Result } from '../../core/base/result.ts';
-import { Fnv64 } from '../../core/sim/trace/fnv.ts';
+import { Fnv64 } from '../../core/model/trace/fnv.ts';
 import { MAX_TAPE_BYTES, MAX_TAPE_CONTAINERS } from './limits.ts';
 import { BadTape, parseTape, TAPE_FORMAT, TAPE_VERSION } from './parse-tape.ts';
 import type { Tape } from './tape.ts';

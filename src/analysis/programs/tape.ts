@@ -1,5 +1,5 @@
 /** A tape: everything that the processes of a test did, as plain data (docs/dev/adr/programs.md). */
-import type { Fault, Json, Range, TrueTime } from '../../core/sim/scenario.ts';
+import type { Fault, Json, Range, TrueTime } from '../../core/model/scenario.ts';
 import type { Mistake } from './mistake.ts';
 import type { TestSettings } from './settings.ts';
 import type { TestOperation } from './workloads/workload.ts';

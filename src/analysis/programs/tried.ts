@@ -1,7 +1,7 @@
 /** The coverage of a test: the conditions that it tried, and those that it did not. */
 import { count, lengthText, listOf } from '../../core/base/words.ts';
+import type { Fault } from '../../core/model/scenario.ts';
 import { endOf } from '../../core/sim/engine/script.ts';
-import type { Fault } from '../../core/sim/scenario.ts';
 import { isCut } from './faults.ts';
 import { hasStaleEnding } from './live/live-services.ts';
 import type { TestResult } from './result.ts';

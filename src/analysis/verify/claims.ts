@@ -3,13 +3,13 @@
  * agrees on the processes that the claim read.
  */
 import { present } from '../../core/base/assert.ts';
+import type { ProcessId, Scenario } from '../../core/model/scenario.ts';
+import type { TraceEvent } from '../../core/model/trace/trace-event.ts';
 import { NO_CHANGES } from '../../core/sim/changes/rule-changes.ts';
 import { resolveOptions } from '../../core/sim/engine/resolve-options.ts';
 import { NotVerifiable, type ReadSet } from '../../core/sim/protocol/any-order.ts';
 import type { Finding, LiveWorld, Monitor } from '../../core/sim/protocol/claims.ts';
 import type { ProtocolDefinition } from '../../core/sim/protocol.ts';
-import type { ProcessId, Scenario } from '../../core/sim/scenario.ts';
-import type { TraceEvent } from '../../core/sim/trace/trace-event.ts';
 import { HashList } from './hash.ts';
 import { FIRST_EVENT, Interner } from './intern.ts';
 import { Judge, type StateView } from './judge.ts';

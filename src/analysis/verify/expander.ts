@@ -2,8 +2,9 @@
  * Expands one level of the breadth-first search: computes the distinct successors of its states, and any violations.
  * The `VisitedSet` decides which successors are new, so that several workers can share a level.
  */
+
+import type { Scenario } from '../../core/model/scenario.ts';
 import type { ProtocolDefinition } from '../../core/sim/protocol.ts';
-import type { Scenario } from '../../core/sim/scenario.ts';
 import type { Budget } from './actions.ts';
 import { type Readings, readingsOf } from './claims.ts';
 import { comesFirst, doubled, FingerprintSet } from './fingerprints.ts';

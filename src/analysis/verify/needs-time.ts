@@ -1,7 +1,7 @@
 /** Rejects protocols and claims that cannot be verified, such as those that depend on clocks. */
 import { fail, ok, type Result } from '../../core/base/result.ts';
+import type { Scenario } from '../../core/model/scenario.ts';
 import type { ProtocolDefinition } from '../../core/sim/protocol.ts';
-import type { Scenario } from '../../core/sim/scenario.ts';
 import { eventText } from '../../core/sim/selection/selection.ts';
 import { checkedMonitors } from './claims.ts';
 import { situationNamed } from './never.ts';

@@ -1,5 +1,6 @@
 /** A search reaches a situation by breaking the claim that it never occurs. */
 
+import type { ProcessId } from '../../core/model/scenario.ts';
 import { broken, undecided } from '../../core/sim/define/finding.ts';
 import { isStated } from '../../core/sim/goal/goal.ts';
 import { topicsOf } from '../../core/sim/goal/goal-situation.ts';
@@ -7,7 +8,6 @@ import { type GoalJudgement, type GoalMemory, goalJudge } from '../../core/sim/g
 import { fieldValue } from '../../core/sim/goal/names.ts';
 import type { Monitor, Situation } from '../../core/sim/protocol/claims.ts';
 import type { ProtocolDefinition } from '../../core/sim/protocol.ts';
-import type { ProcessId } from '../../core/sim/scenario.ts';
 import type { Snapshot } from '../../core/sim/statechart/machine.ts';
 
 export interface Checked extends Monitor {

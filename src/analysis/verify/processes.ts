@@ -5,6 +5,7 @@
 
 import { present, unreachable } from '../../core/base/assert.ts';
 import { ok } from '../../core/base/result.ts';
+import type { Json, ProcessId, Scenario } from '../../core/model/scenario.ts';
 import { tryTransition } from '../../core/sim/changes/changed-protocol.ts';
 import { changesIn } from '../../core/sim/changes/rule-changes.ts';
 import type { ProcessEffect } from '../../core/sim/engine/carry-out.ts';
@@ -15,7 +16,6 @@ import { timerName } from '../../core/sim/engine/timers.ts';
 import { NotVerifiable } from '../../core/sim/protocol/any-order.ts';
 import { machineFor, promptNamed, promptsOf } from '../../core/sim/protocol/runtime.ts';
 import type { ProtocolDefinition } from '../../core/sim/protocol.ts';
-import type { Json, ProcessId, Scenario } from '../../core/sim/scenario.ts';
 import { type Effect, type ProcessEvent, start, transition } from '../../core/sim/statechart/actor.ts';
 import type { ProcessInput, Snapshot } from '../../core/sim/statechart/machine.ts';
 import { nextChoices } from './choices.ts';

@@ -3,7 +3,7 @@ import { present } from '../../core/base/assert.ts';
 import { PersistentMap } from '../../core/base/persistent-map.ts';
 import { PersistentVector } from '../../core/base/persistent-vector.ts';
 import { Queue } from '../../core/base/queue.ts';
-import type { ProcessId } from '../../core/sim/scenario.ts';
+import type { ProcessId } from '../../core/model/scenario.ts';
 
 export class Renaming {
   private readonly names: ReadonlyMap<ProcessId, ProcessId>;

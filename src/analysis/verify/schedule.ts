@@ -1,6 +1,6 @@
 /** Converts a path into the moves of a run by hand: under a `hold`, step k happens at time k × `step`. */
 import { present } from '../../core/base/assert.ts';
-import type { Fault, Micros, Request, Scenario } from '../../core/sim/scenario.ts';
+import type { Fault, Micros, Request, Scenario } from '../../core/model/scenario.ts';
 import type { Way } from './path.ts';
 import type { System } from './system.ts';
 import { Walk } from './walk.ts';

@@ -2,8 +2,9 @@
  * Breadth-first search of all states reachable within a budget, so the first violation found is a shortest one. There
  * is no time: any message may arrive next, and any timer may fire.
  */
+
+import type { Scenario } from '../../core/model/scenario.ts';
 import type { ProtocolDefinition } from '../../core/sim/protocol.ts';
-import type { Scenario } from '../../core/sim/scenario.ts';
 import type { Budget } from './actions.ts';
 import { learnReadings, type Readings, readingsOf } from './claims.ts';
 import {

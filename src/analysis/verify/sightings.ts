@@ -1,12 +1,12 @@
 /** What a search has seen of each part of its goal. It reads only the search's tables, and so costs nothing by state. */
 
+import type { Json, ProcessId } from '../../core/model/scenario.ts';
+import type { TraceEvent } from '../../core/model/trace/trace-event.ts';
 import type { Goal } from '../../core/sim/goal/goal.ts';
 import { fieldValue, type GoalNames, goalNames } from '../../core/sim/goal/names.ts';
 import { type GoalPart, needOf, partsOf } from '../../core/sim/goal/parts.ts';
 import { follow } from '../../core/sim/goal/values.ts';
-import type { Json, ProcessId } from '../../core/sim/scenario.ts';
 import { type Said, saidBy } from '../../core/sim/selection/said.ts';
-import type { TraceEvent } from '../../core/sim/trace/trace-event.ts';
 import { situationNamed } from './never.ts';
 import type { System } from './system.ts';
 

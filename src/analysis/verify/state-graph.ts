@@ -1,7 +1,7 @@
 /** Repeats a small search and keeps every transition, so that the page can draw the state graph. */
 import { present } from '../../core/base/assert.ts';
+import type { ProcessId, Scenario } from '../../core/model/scenario.ts';
 import type { ProtocolDefinition } from '../../core/sim/protocol.ts';
-import type { ProcessId, Scenario } from '../../core/sim/scenario.ts';
 import type { Action, Budget } from './actions.ts';
 import { Expander } from './expander.ts';
 import { FingerprintSet } from './fingerprints.ts';

@@ -3,7 +3,7 @@
  * “Better verification through symmetry”, 1996.
  */
 import { ordersOf } from '../../core/base/orders-of.ts';
-import type { ProcessId } from '../../core/sim/scenario.ts';
+import type { ProcessId } from '../../core/model/scenario.ts';
 import { comesFirst } from './fingerprints.ts';
 import { Renaming } from './rename.ts';
 import type { System } from './system.ts';

@@ -1,8 +1,8 @@
 /** The global state as one row of integers, and the transition function that applies an action to it. */
 
+import type { Fault, Scenario } from '../../core/model/scenario.ts';
 import { asWritten, withPlainWork } from '../../core/sim/as-written.ts';
 import type { ProtocolDefinition } from '../../core/sim/protocol.ts';
-import type { Fault, Scenario } from '../../core/sim/scenario.ts';
 import { type Action, actionsIn, type Budget, isQuiescent, type MessageAction, type State, USED } from './actions.ts';
 import { nextChoices, type Pick } from './choices.ts';
 import { Claims, STEP_END, type Violation } from './claims.ts';

@@ -1,10 +1,10 @@
 /** The types stored in the search's tables: local states, messages, events and reactions. */
 
+import type { Json, ProcessId } from '../../core/model/scenario.ts';
+import type { Operation } from '../../core/model/trace/trace-event.ts';
 import type { RoleDetail } from '../../core/sim/protocol/runtime.ts';
-import type { Json, ProcessId } from '../../core/sim/scenario.ts';
 import type { ProcessEvent } from '../../core/sim/statechart/actor.ts';
 import type { Snapshot } from '../../core/sim/statechart/machine.ts';
-import type { Operation } from '../../core/sim/trace/trace-event.ts';
 import type { Pick } from './choices.ts';
 
 /** The id of a timer that represents a prompt. It stays pending while its process is up, however often it fires. */

@@ -1,11 +1,11 @@
 /** The input of a search. */
 
 import { ok, type Result } from '../../core/base/result.ts';
+import type { Scenario } from '../../core/model/scenario.ts';
 import { DEFAULTS } from '../../core/scenario/defaults.ts';
 import { exclusionsOf } from '../../core/scenario/validate/check-model.ts';
 import { mayBeLate } from '../../core/sim/engine/service.ts';
 import type { ProtocolDefinition } from '../../core/sim/protocol.ts';
-import type { Scenario } from '../../core/sim/scenario.ts';
 import { checkVerifiable } from './needs-time.ts';
 import type { Limits } from './search.ts';
 

@@ -2,12 +2,12 @@
  * Converts a counterexample into an ordinary scenario. It is returned only if the simulator reproduces the violation.
  */
 import { STEP } from '../../core/hand/play.ts';
+import type { ProcessId, Scenario } from '../../core/model/scenario.ts';
+import type { EventKind } from '../../core/model/trace/trace-event.ts';
 import { normalScenario } from '../../core/scenario/normal.ts';
 import { runToEnd, type Simulation } from '../../core/sim/engine/simulation.ts';
 import type { ProtocolDefinition } from '../../core/sim/protocol.ts';
 import { drawWithin } from '../../core/sim/randomness.ts';
-import type { ProcessId, Scenario } from '../../core/sim/scenario.ts';
-import type { EventKind } from '../../core/sim/trace/trace-event.ts';
 import type { Action } from './actions.ts';
 import { situationNamed } from './never.ts';
 import type { Counterexample, Way } from './path.ts';

@@ -1,6 +1,6 @@
 /** Runs a search to its end, on one worker or on several that share each level. */
 import { present } from '../../core/base/assert.ts';
-import type { Scenario } from '../../core/sim/scenario.ts';
+import type { Scenario } from '../../core/model/scenario.ts';
 import { learnReadings, readingsOf } from './claims.ts';
 import { Expander, type Part } from './expander.ts';
 import type { Counterexample } from './path.ts';

@@ -3,9 +3,9 @@
  * ended just before each fault. Such a failure stands until the claim is upheld.
  */
 import { present } from '../base/assert.ts';
+import type { ProcessId } from '../model/scenario.ts';
 import { undecided } from '../sim/define/finding.ts';
 import type { Claim, Finding, LiveWorld } from '../sim/protocol/claims.ts';
-import type { ProcessId } from '../sim/scenario.ts';
 
 type Conditions = Pick<LiveWorld, 'statusOf' | 'driftOf' | 'connected' | 'figuresOf'>;
 

@@ -1,6 +1,6 @@
 /** Entry point of the checkers: does a history satisfy a consistency model? */
 import { unreachable } from '../base/assert.ts';
-import type { EarlierWrite, Operation } from '../sim/trace/trace-event.ts';
+import type { EarlierWrite, Operation } from '../model/trace/trace-event.ts';
 import { EventualCheck } from './eventual.ts';
 import { LinearizableCheck } from './linearizable.ts';
 import type { State } from './register.ts';

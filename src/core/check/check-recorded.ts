@@ -1,6 +1,6 @@
 /** Checks an imported history with the checker for its object type. */
 import { listOf } from '../base/words.ts';
-import type { Operation } from '../sim/trace/trace-event.ts';
+import type { Operation } from '../model/trace/trace-event.ts';
 import { checkBank } from './bank.ts';
 import { beginCheck } from './check-history.ts';
 import { checkCounter } from './counter.ts';

@@ -5,8 +5,8 @@
  * that. These reads must all return the same value, and one that an operation on the key can have left. A write of
  * unknown outcome may still take effect, so differing reads are then undecided.
  */
-import type { Json } from '../sim/scenario.ts';
-import type { Operation } from '../sim/trace/trace-event.ts';
+import type { Json } from '../model/scenario.ts';
+import type { Operation } from '../model/trace/trace-event.ts';
 import { type CheckedOperation, isKnown } from './history.ts';
 import { hadSaid, keyText, says } from './operation-clauses.ts';
 import { onlyObserves, type State } from './register.ts';

@@ -4,8 +4,8 @@
 
 import { atOnce } from '../base/at-once.ts';
 import type { PersistentVector } from '../base/persistent-vector.ts';
+import type { EarlierWrite, EventId } from '../model/trace/trace-event.ts';
 import type { Finding } from '../sim/protocol/claims.ts';
-import type { EarlierWrite, EventId } from '../sim/trace/trace-event.ts';
 import { findingConflict } from './conflict.ts';
 import { afterEarlier, type CheckedOperation } from './history.ts';
 import { KeyCheck } from './key-check.ts';

@@ -1,6 +1,6 @@
 /** The operations without a response in the online linearizability check (`frontier.ts`). */
 import { PersistentVector } from '../base/persistent-vector.ts';
-import type { OperationInput } from '../sim/trace/trace-event.ts';
+import type { OperationInput } from '../model/trace/trace-event.ts';
 
 export interface Pending {
   readonly operation: number;

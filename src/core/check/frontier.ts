@@ -4,8 +4,8 @@
  * linearizability”, §4). It is immutable, because keyframes keep references to it.
  */
 
-import type { Json } from '../sim/scenario.ts';
-import type { OperationInput } from '../sim/trace/trace-event.ts';
+import type { Json } from '../model/scenario.ts';
+import type { OperationInput } from '../model/trace/trace-event.ts';
 import { type Configuration, dominates, keyOf, type ReadView } from './frontier-configuration.ts';
 import { type GivenUp, NONE_GIVEN_UP, type Pending, withGivenUp, withoutGivenUp } from './frontier-pending.ts';
 import { effectOn, explains, onlyObserves, type State } from './register.ts';

@@ -1,7 +1,7 @@
 /** The checkers' form of an operation, and its real-time order. */
 
-import type { Json, ProcessId } from '../sim/scenario.ts';
-import type { EarlierWrite, OperationInput } from '../sim/trace/trace-event.ts';
+import type { Json, ProcessId } from '../model/scenario.ts';
+import type { EarlierWrite, OperationInput } from '../model/trace/trace-event.ts';
 import { onlyObserves } from './register.ts';
 
 /** An operation that may have taken effect. */

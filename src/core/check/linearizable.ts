@@ -4,7 +4,7 @@
  */
 import { present } from '../base/assert.ts';
 import { atOnce } from '../base/at-once.ts';
-import type { EarlierWrite, Operation } from '../sim/trace/trace-event.ts';
+import type { EarlierWrite, Operation } from '../model/trace/trace-event.ts';
 import { findingConflict } from './conflict.ts';
 import { afterEarlier, type CheckedOperation } from './history.ts';
 import { KeyCheck } from './key-check.ts';

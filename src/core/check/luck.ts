@@ -3,10 +3,10 @@
  * probability 1, but by no deadline. So a deadline that was missed through such collisions refutes nothing.
  */
 import type { Bilingual } from '#language';
+import type { Micros, TrueTime } from '../model/scenario.ts';
+import type { TraceEvent } from '../model/trace/trace-event.ts';
 import { undecided } from '../sim/define/finding.ts';
 import type { Finding, LiveWorld, Monitor } from '../sim/protocol/claims.ts';
-import type { Micros, TrueTime } from '../sim/scenario.ts';
-import type { TraceEvent } from '../sim/trace/trace-event.ts';
 
 /** How many of the latest attempts tell why a deadline was missed. */
 const RECENT = 20;

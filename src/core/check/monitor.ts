@@ -1,8 +1,8 @@
 /** An online linearizability monitor for any protocol whose clients read, write, cas and append. */
 import { PersistentMap } from '../base/persistent-map.ts';
 import { PersistentVector } from '../base/persistent-vector.ts';
+import type { EarlierWrite, EventId } from '../model/trace/trace-event.ts';
 import type { Finding, LiveWorld, Monitor } from '../sim/protocol/claims.ts';
-import type { EarlierWrite, EventId } from '../sim/trace/trace-event.ts';
 import { searchAll, violation } from './explain.ts';
 import { abandoned, answered, type Frontier, failed, invoked, newFrontier } from './frontier.ts';
 import { isFinished, type TrackedOperation, undecided } from './noted.ts';

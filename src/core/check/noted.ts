@@ -1,6 +1,7 @@
 /** The linearizability monitor's record of an operation, also used by its offline search. */
+
+import type { EventId } from '../model/trace/trace-event.ts';
 import type { Finding } from '../sim/protocol/claims.ts';
-import type { EventId } from '../sim/trace/trace-event.ts';
 import type { CheckedOperation } from './history.ts';
 
 /** `invoke` and `return` are event ids, which are in real-time order. */

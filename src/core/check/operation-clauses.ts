@@ -1,6 +1,6 @@
 /** Describes operations in words, for verdict messages. */
 import { unreachable } from '../base/assert.ts';
-import type { Json } from '../sim/scenario.ts';
+import type { Json } from '../model/scenario.ts';
 import type { CheckedOperation } from './history.ts';
 import type { State } from './register.ts';
 

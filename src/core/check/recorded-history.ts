@@ -1,6 +1,6 @@
 /** A history imported from another tool, with the metadata that a checker needs. */
-import type { OperationKind } from '../sim/scenario.ts';
-import type { Operation } from '../sim/trace/trace-event.ts';
+import type { OperationKind } from '../model/scenario.ts';
+import type { Operation } from '../model/trace/trace-event.ts';
 
 /** Each of these has one check of its own, and no consistency model to choose. */
 export const OWN_CHECKS = ['bank', 'echo', 'unique-ids', 'kafka'] as const;

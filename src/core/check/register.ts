@@ -1,8 +1,8 @@
 /** The sequential specification: a string register with read, write, compare-and-set and append. */
 
 import { unreachable } from '../base/assert.ts';
-import type { Json } from '../sim/scenario.ts';
-import type { OperationInput } from '../sim/trace/trace-event.ts';
+import type { Json } from '../model/scenario.ts';
+import type { OperationInput } from '../model/trace/trace-event.ts';
 
 /** The register's value; null if it was never written. */
 export type State = string | null;

@@ -4,7 +4,7 @@
  * so the check first tries linearizability as a shortcut and then runs a bounded search.
  */
 import { present } from '../base/assert.ts';
-import type { Operation } from '../sim/trace/trace-event.ts';
+import type { Operation } from '../model/trace/trace-event.ts';
 import { type Exclusion, exclusionOf } from './exclusion.ts';
 import { type Forced, forcedOrder } from './forced-order.ts';
 import { type CheckedOperation, isKnown } from './history.ts';

@@ -7,7 +7,7 @@
  * than one it has seen.
  */
 
-import type { Operation } from '../sim/trace/trace-event.ts';
+import type { Operation } from '../model/trace/trace-event.ts';
 import { type CheckedOperation, isKnown, mayWrite } from './history.ts';
 import { hadSaid, keyText, says } from './operation-clauses.ts';
 import { onlyObserves, type State } from './register.ts';

@@ -3,9 +3,9 @@
  * any number of messages in a row, so without this premise such a claim would fail correct algorithms.
  */
 import { inMs } from '../base/words.ts';
+import type { Micros, TrueTime } from '../model/scenario.ts';
+import type { EventId } from '../model/trace/trace-event.ts';
 import type { Claim, Finding, LiveWorld, Monitor } from '../sim/protocol/claims.ts';
-import type { Micros, TrueTime } from '../sim/scenario.ts';
-import type { EventId } from '../sim/trace/trace-event.ts';
 
 /** The highest loss rate allowed, ppm. At this rate, eight round trips in a row fail about once in 10⁸ times. */
 export const MAX_LOSS_PPM = 50_000;

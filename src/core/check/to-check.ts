@@ -1,5 +1,5 @@
 /** Prepares a history for the checkers. */
-import type { Operation } from '../sim/trace/trace-event.ts';
+import type { Operation } from '../model/trace/trace-event.ts';
 import type { CheckedOperation } from './history.ts';
 
 /** Sorts by invocation, and drops failed operations and reads without a response. */

@@ -1,5 +1,5 @@
 /** The tree of moves. Each line of play is a whole scenario, and two lines branch where their moves first differ. */
-import type { Scenario } from '../sim/scenario.ts';
+import type { Scenario } from '../model/scenario.ts';
 import { writtenOf } from '../sim/staging/written.ts';
 import { type Hold, holdAt, movesIn, type Played } from './play.ts';
 

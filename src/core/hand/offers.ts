@@ -1,9 +1,9 @@
 /** Lists the moves that the user can make next while the run is held. */
 
+import type { Address, ProcessId, Request, Scenario, TrueTime } from '../model/scenario.ts';
 import { isRuleDisabled } from '../sim/network/transport/sending.ts';
 import { promptsOf } from '../sim/protocol/runtime.ts';
 import type { ProtocolDefinition } from '../sim/protocol.ts';
-import type { Address, ProcessId, Request, Scenario, TrueTime } from '../sim/scenario.ts';
 import type { Flight, ProcessState, World } from '../sim/world.ts';
 import { holdAt, lastMoveAt, nextRequest, STEP } from './play.ts';
 import { withNextRequestAt, withRoomForMove } from './room-for-moves.ts';

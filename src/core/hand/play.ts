@@ -3,10 +3,10 @@
  * is a fault or request inside the hold. Other scheduled faults and requests are postponed until the hold ends.
  */
 
+import type { Fault, Micros, Request, Scenario, TrueTime } from '../model/scenario.ts';
 import { asWritten } from '../sim/as-written.ts';
 import { STEP } from '../sim/engine/by-hand.ts';
 import { endOf } from '../sim/engine/script.ts';
-import type { Fault, Micros, Request, Scenario, TrueTime } from '../sim/scenario.ts';
 import { isUnresolved, writtenOf } from '../sim/staging/written.ts';
 import { firstTimeOf, postponed, splitAt } from './script-times.ts';
 

@@ -1,8 +1,8 @@
 /** Edits that make room in a scenario for the next move by hand. */
 
+import type { Request, Scenario, TrueTime } from '../model/scenario.ts';
 import { editWritten } from '../sim/as-written.ts';
 import { endOf } from '../sim/engine/script.ts';
-import type { Request, Scenario, TrueTime } from '../sim/scenario.ts';
 import { without } from '../sim/staging/lines.ts';
 import { endOfHold, holdAt, movesIn, nextRequest, STEP, TIME_AFTER_HOLD } from './play.ts';
 import { firstTimeOf, postponed, splitAt } from './script-times.ts';

@@ -1,8 +1,8 @@
 /** Postpones a scenario's remaining faults and requests, to make time for a hold. */
 
+import type { Fault, Micros, Request, Scenario, TrueTime } from '../model/scenario.ts';
 import { editWritten } from '../sim/as-written.ts';
 import { endOf } from '../sim/engine/script.ts';
-import type { Fault, Micros, Request, Scenario, TrueTime } from '../sim/scenario.ts';
 import { isUnresolved } from '../sim/staging/written.ts';
 
 /** Adds `by` to the duration, and to all fault and request times at or after `from`. Conditions stay as they are. */

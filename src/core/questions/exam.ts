@@ -1,11 +1,11 @@
 /** What a topic declares for questions as an exam asks them (docs/dev/exam-questions.md). */
 
+import type { ProcessId, Range, Scenario, TrueTime } from '../model/scenario.ts';
+import type { Trace } from '../model/trace/trace.ts';
+import type { TraceEvent } from '../model/trace/trace-event.ts';
 import type { Rule } from '../rules/rule.ts';
 import type { HeldRun } from '../sim/engine/held-run.ts';
 import type { RandomSource } from '../sim/random-source.ts';
-import type { ProcessId, Range, Scenario, TrueTime } from '../sim/scenario.ts';
-import type { Trace } from '../sim/trace/trace.ts';
-import type { TraceEvent } from '../sim/trace/trace-event.ts';
 
 export type ExamKind<State = unknown> = PaperKind<State> | OccurKind<State> | PossibleKind<State> | SafeKind<State>;
 

@@ -1,9 +1,9 @@
 /** What a topic offers for practice: the decisions to ask for, and the runs to find them in (docs/dev/exam-questions.md). */
 
 import type { Value } from '../language/expression.ts';
+import type { ProcessId } from '../model/scenario.ts';
+import type { TraceEvent } from '../model/trace/trace-event.ts';
 import type { Facts, Rule } from '../rules/rule.ts';
-import type { ProcessId } from '../sim/scenario.ts';
-import type { TraceEvent } from '../sim/trace/trace-event.ts';
 import type { ExamKind } from './exam.ts';
 
 export type QuestionKind = DecisionKind | PictureKind | ExamKind;

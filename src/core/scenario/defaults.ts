@@ -1,7 +1,7 @@
 /** Default settings. The defaults for processes, clients and options come from the protocol. */
 
+import type { Network, Scenario, SystemModel } from '../model/scenario.ts';
 import { DEFAULT_QUEUE } from '../sim/engine/service.ts';
-import type { Network, Scenario, SystemModel } from '../sim/scenario.ts';
 import { without } from '../sim/staging/lines.ts';
 
 export const DEFAULTS: Pick<Scenario, 'seed' | 'duration' | 'network' | 'model'> = {

@@ -1,6 +1,6 @@
 /** Short labels for faults. */
 import { unreachable } from '../base/assert.ts';
-import type { Fault, Range, TrueTime } from '../sim/scenario.ts';
+import type { Fault, Range, TrueTime } from '../model/scenario.ts';
 import { formatMicros, printProbability } from './units.ts';
 
 /** The fault's kind and target, without its times: `skew S2 +180 ms`, `partition S1 S2 / S3 S4 S5`. */

@@ -1,5 +1,5 @@
 /** The target and fields of each kind of fault. Both the text and the JSON form are driven by this table. */
-import type { FaultKind } from '../sim/scenario.ts';
+import type { FaultKind } from '../model/scenario.ts';
 import type { FieldKind } from './text/fields.ts';
 
 export interface FaultSyntax {

@@ -1,6 +1,6 @@
 /** Adjusts a scenario's options so that they fit it again. */
 
-import type { Options, ProcessId, Scenario } from '../sim/scenario.ts';
+import type { Options, ProcessId, Scenario } from '../model/scenario.ts';
 import { ceilingOf, type Protocol, usersOf } from './validate/option-fit.ts';
 
 /** After the processes have changed: lowers values to their ceilings, and drops those that their process does not use. */

@@ -1,5 +1,5 @@
 /** Limits on scenarios. A link is untrusted input, and the page must survive it. */
-import type { Micros } from '../sim/scenario.ts';
+import type { Micros } from '../model/scenario.ts';
 
 /** About the most that chat programs and email carry intact. */
 export const MAX_LINK_BYTES = 16 * 1024;

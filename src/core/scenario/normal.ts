@@ -1,7 +1,7 @@
 /** Normalizes a scenario, so that it round-trips through its text, JSON and link. */
 import { ok, type Result } from '../base/result.ts';
+import type { Scenario } from '../model/scenario.ts';
 import type { ProtocolDefinition } from '../sim/protocol.ts';
-import type { Scenario } from '../sim/scenario.ts';
 import { hasStaged } from '../sim/staging/written.ts';
 import { parseJson } from './json/from-json.ts';
 import { toJson } from './json/to-json.ts';

@@ -1,8 +1,8 @@
 /** The resolved form of a run: only times, process ids and single messages. */
 
+import type { Fault, Scenario } from '../model/scenario.ts';
 import { eventsOfKind } from '../sim/define/work.ts';
 import type { Simulation } from '../sim/engine/simulation.ts';
-import type { Fault, Scenario } from '../sim/scenario.ts';
 import { type Line, timesOf, without, withTimes } from '../sim/staging/lines.ts';
 import { hasStaged, isUnresolved } from '../sim/staging/written.ts';
 import type { ScenarioJson } from './json/json-schema.ts';

@@ -1,8 +1,9 @@
 /** Which parts of an algorithm a scenario leaves switched off. */
+
+import type { Scenario } from '../model/scenario.ts';
 import { needText, type Section } from '../rules/listing.ts';
 import type { RuleDefinition } from '../rules/rule.ts';
 import type { ProtocolDefinition } from '../sim/protocol.ts';
-import type { Scenario } from '../sim/scenario.ts';
 import { unmetNeed } from './validate/option-fit.ts';
 
 /** The setting that would switch the section on; undefined if it is on. */

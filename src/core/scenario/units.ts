@@ -2,7 +2,7 @@
 import { own } from '../base/own.ts';
 import { fail, ok, type Result } from '../base/result.ts';
 import { quote } from '../base/sentences.ts';
-import type { Micros } from '../sim/scenario.ts';
+import type { Micros } from '../model/scenario.ts';
 
 const UNITS: Readonly<Record<string, number>> = { us: 1, ms: 1_000, s: 1_000_000, min: 60_000_000 };
 /** At most ten digits and nine decimals, which keeps the BigInt arithmetic small. */

@@ -1,7 +1,7 @@
 /** Reads and edits a scenario as it was written, however far a run has resolved it (docs/dev/adr/staging.md). */
 
 import { isSame } from '../base/is-same.ts';
-import type { Fault, Request, Scenario } from './scenario.ts';
+import type { Fault, Request, Scenario } from '../model/scenario.ts';
 import { type Line, processesIn, startingAt, timesOf, without } from './staging/lines.ts';
 import { hasStaged, isUnresolved, staged, UNRESOLVED, writtenOf } from './staging/written.ts';
 

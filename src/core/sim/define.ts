@@ -1,5 +1,20 @@
 /** What protocol authors import (docs/dev/adding-a-protocol.md). Shared claims are in `core/check`. */
 
+export type {
+  Address,
+  Fault,
+  Json,
+  Micros,
+  OperationKind,
+  ProcessId,
+  Range,
+  Scenario,
+  TrueTime,
+} from '../model/scenario.ts';
+export { operationText } from '../model/trace/operation-text.ts';
+export type { Scan } from '../model/trace/scan.ts';
+export type { Trace } from '../model/trace/trace.ts';
+export type { EventId, Operation, OperationInput, TraceEvent } from '../model/trace/trace-event.ts';
 export { offer, onlyWith, section } from '../rules/listing.ts';
 export { fewest, type RuleChanges, rulesOver } from '../rules/rule.ts';
 export { changesIn, NO_CHANGES } from './changes/rule-changes.ts';
@@ -57,11 +72,6 @@ export type { Tolerance } from './protocol/tolerance.ts';
 export type { Job, Measure, RunResult, Tally, TextResult, Wait, Work } from './protocol/work.ts';
 export type { ProtocolDefinition } from './protocol.ts';
 export { draw, drawExponential, drawWithin, hash } from './randomness.ts';
-export type { Address, Fault, Json, Micros, OperationKind, ProcessId, Range, Scenario, TrueTime } from './scenario.ts';
 export { type Action, action } from './statechart/actor.ts';
 export type { ClockReading, Effect, ProcessInput, Reaction, Snapshot, WithReading } from './statechart/machine.ts';
-export { operationText } from './trace/operation-text.ts';
-export type { Scan } from './trace/scan.ts';
-export type { Trace } from './trace/trace.ts';
-export type { EventId, Operation, OperationInput, TraceEvent } from './trace/trace-event.ts';
 export type { Flight, ProcessState, World } from './world.ts';

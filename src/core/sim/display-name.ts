@@ -1,7 +1,7 @@
 /** What a process is called on the page. Scenarios and traces keep its id. */
 import { own } from '../base/own.ts';
+import type { ProcessId, Scenario } from '../model/scenario.ts';
 import type { ProtocolDefinition } from './protocol.ts';
-import type { ProcessId, Scenario } from './scenario.ts';
 
 /** The scenario's name for it, else the protocol's, else its id. The only one of its kind has no number. */
 export function displayName(

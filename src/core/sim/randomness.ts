@@ -3,7 +3,7 @@
  * leaves the draws of every other message unchanged.
  */
 import { ln } from '../base/elementary.ts';
-import type { Range } from './scenario.ts';
+import type { Range } from '../model/scenario.ts';
 
 /**
  * An unsigned 32-bit hash of `address + suffix` under `seed`. Addresses read like paths: `S1-S2.7/delay`. The suffix is

@@ -1,8 +1,8 @@
 /** A snapshot of the whole system at one moment. Views draw it. */
 
-import type { Address, Json, Micros, ProcessId, Range, TrueTime } from './scenario.ts';
+import type { Address, Json, Micros, ProcessId, Range, TrueTime } from '../model/scenario.ts';
+import type { EventId, LossReason } from '../model/trace/trace-event.ts';
 import type { ProcessEvent, Snapshot } from './statechart/machine.ts';
-import type { EventId, LossReason } from './trace/trace-event.ts';
 
 export type ProcessStatus = 'up' | 'paused' | 'crashed';
 

@@ -1,8 +1,8 @@
 /** Numbered steps from top to bottom, beside a lane for each process with the messages between them. */
 
 import type { Point } from '../../core/base/geometry.ts';
+import type { ProcessId } from '../../core/model/scenario.ts';
 import type { StepArrow, StepList } from '../../core/questions/exam.ts';
-import type { ProcessId } from '../../core/sim/scenario.ts';
 import { drawArrow } from '../scene/elements/arrow.ts';
 import { circle, line, rect, type Shape, text } from '../shapes.ts';
 import { FONTS, wrapped } from '../text.ts';

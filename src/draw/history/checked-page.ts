@@ -2,7 +2,7 @@
 import type { Pieces } from '../../core/base/pieces.ts';
 import { beginCheck, outOfBudget } from '../../core/check/check-history.ts';
 import type { HistoryVerdict } from '../../core/check/verdict.ts';
-import type { EarlierWrite, Operation } from '../../core/sim/trace/trace-event.ts';
+import type { EarlierWrite, Operation } from '../../core/model/trace/trace-event.ts';
 import { type Excerpt, type PartVerdict, partOf } from './history-part.ts';
 
 /** A history of more than `LONG` operations is drawn in pages of `PAGE`. */

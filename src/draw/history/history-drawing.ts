@@ -4,7 +4,7 @@ import * as strings from '#strings/history.ts';
 import { clamp } from '../../core/base/geometry.ts';
 import type { Pieces } from '../../core/base/pieces.ts';
 import type { HistoryOperation } from '../../core/check/recorded-history.ts';
-import type { TrueTime } from '../../core/sim/scenario.ts';
+import type { TrueTime } from '../../core/model/scenario.ts';
 import { nameOf, withNames } from '../../story/names.ts';
 import { type Drawing, layer } from '../drawing.ts';
 import type { Run } from '../scene/input/content.ts';

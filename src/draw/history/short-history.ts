@@ -1,7 +1,7 @@
 /** A few operations as a textbook draws them: in their true order but not to scale, so that every label fits. */
 import { scaleLinear } from 'd3';
 import type { HistoryVerdict } from '../../core/check/verdict.ts';
-import type { Operation } from '../../core/sim/trace/trace-event.ts';
+import type { Operation } from '../../core/model/trace/trace-event.ts';
 import { type NamedRun, nameOf, withNames } from '../../story/names.ts';
 import { type Drawing, layer } from '../drawing.ts';
 import { path, text } from '../shapes.ts';

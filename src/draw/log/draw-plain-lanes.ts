@@ -2,7 +2,7 @@
 import { range, tickStep } from 'd3';
 import * as strings from '#strings/plain-log.ts';
 import type { Point } from '../../core/base/geometry.ts';
-import { CAUSAL_STEP } from '../../core/sim/trace/trace-event.ts';
+import { CAUSAL_STEP } from '../../core/model/trace/trace-event.ts';
 import { hueOf, soft, TONE_HUES } from '../colors.ts';
 import { path, rect, type Shape, text } from '../shapes.ts';
 import { fitted, textWidth } from '../text.ts';

@@ -1,7 +1,7 @@
 /** A log for a file: the page's shapes, with names, an axis, and a note on what the picture cannot say. */
 import { group, range } from 'd3';
 import { atOnce } from '../../core/base/at-once.ts';
-import type { Trace } from '../../core/sim/trace/trace.ts';
+import type { Trace } from '../../core/model/trace/trace.ts';
 import type { TimeSpan } from '../../story/view/time-span.ts';
 import { type Drawing, layer } from '../drawing.ts';
 import { type Shape, text } from '../shapes.ts';

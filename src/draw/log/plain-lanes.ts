@@ -1,7 +1,7 @@
 /** A log without clocks as lanes: what is drawn, and where. Lines are evenly spaced, in the order of the log. */
 import { least, range } from 'd3';
 import { clamp, type Point, type Size } from '../../core/base/geometry.ts';
-import { CAUSAL_STEP } from '../../core/sim/trace/trace-event.ts';
+import { CAUSAL_STEP } from '../../core/model/trace/trace-event.ts';
 import type { TimeSpan } from '../../story/view/time-span.ts';
 import { FONTS, textWidth } from '../text.ts';
 import { shown, type TimeScale, timeAt, timeScale, xOf } from '../timeline/axes/scale.ts';

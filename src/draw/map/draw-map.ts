@@ -7,17 +7,17 @@ import type { Simulation } from '../../core/sim/engine/simulation.ts';
 import { DIFFERENCES, isWorse } from '../../story/effects/difference.ts';
 import { type FaultMap, isFinished } from '../../story/map/fault-map.ts';
 import { shareAt } from '../../story/map/plan.ts';
-import { GRADE_WORDS, tellSpan, wordingsOf } from '../../story/map/spans.ts';
+import { SEVERITY_WORDS, tellSpan, wordingsOf } from '../../story/map/spans.ts';
 import { type RowSpan, spansOfRow, targetName, tellExtent, tellMap, worstSpan } from '../../story/map/tell-map.ts';
 import { withNames } from '../../story/names.ts';
 import { type Drawing, layer } from '../drawing.ts';
 import type { SentencePart } from '../sentence.ts';
 import { rect, text } from '../shapes.ts';
 import { FONTS, type Font, fitted, textWidth } from '../text.ts';
-import { GRADE_STYLES } from './grade-styles.ts';
 import { drawMapAxis } from './map-axis.ts';
 import { drawPremise } from './map-premise.ts';
 import { drawLegend, drawSpan } from './map-spans.ts';
+import { SEVERITY_STYLES } from './severity-styles.ts';
 
 /** With many rows it is higher than was asked for. */
 export interface MapPicture extends Drawing {
@@ -57,10 +57,10 @@ export function drawMap(run: Simulation, map: FaultMap, size: Size): MapPicture 
   const x = MARGIN.x + (above > 0 ? 0 : nameWidth + 12);
   const across = { x, width: width - x - (width < NARROW ? MARGIN.x : 40) };
   const spans = map.rows.map((row) => spansOfRow(map, row));
-  const grades = DIFFERENCES.flatMap(
-    (grade) => spans.flat().find(({ shown }) => shown === grade)?.shown ?? [],
+  const severities = DIFFERENCES.flatMap(
+    (severity) => spans.flat().find(({ shown }) => shown === severity)?.shown ?? [],
   ).toReversed();
-  const legend = drawLegend(grades, tellExtent(run, map), width - 2 * MARGIN.x, small);
+  const legend = drawLegend(severities, tellExtent(run, map), width - 2 * MARGIN.x, small);
   const axis = drawMapAxis(run, map, across, {
     width,
     font: small,
@@ -95,9 +95,9 @@ export function drawMap(run: Simulation, map: FaultMap, size: Size): MapPicture 
 function placeSpan(run: Simulation, map: FaultMap, span: RowSpan, row: Box): DrawnSpan {
   const left = shareAt(map, span.from) * row.width;
   const whole = shareAt(map, span.to) * row.width - left;
-  const width = Math.max(whole > 8 ? whole - 2 : whole, isWorse(span.grade) ? LEAST_DAMAGE : 0);
+  const width = Math.max(whole > 8 ? whole - 2 : whole, isWorse(span.severity) ? LEAST_DAMAGE : 0);
   const name = targetName(run, span.row.target);
-  const said = strings.spanIs(name, timeText(span.from), timeText(span.to), GRADE_WORDS[span.shown]);
+  const said = strings.spanIs(name, timeText(span.from), timeText(span.to), SEVERITY_WORDS[span.shown]);
   const box = { ...row, x: row.x + left + (whole - width) / 2, width };
   return { ...span, box, words: joined([said, withNames(run, tellSpan(span))]) };
 }
@@ -108,7 +108,7 @@ function drawSpans(run: Simulation, map: FaultMap, spans: readonly DrawnSpan[], 
   const framed = spans.filter(({ row, from }) => row === worst?.row && from === worst.from);
   return [
     ...spans
-      .toSorted((a, b) => DIFFERENCES.indexOf(a.grade) - DIFFERENCES.indexOf(b.grade))
+      .toSorted((a, b) => DIFFERENCES.indexOf(a.severity) - DIFFERENCES.indexOf(b.severity))
       .flatMap((drawn) =>
         drawSpan(
           drawn.box,
@@ -122,10 +122,10 @@ function drawSpans(run: Simulation, map: FaultMap, spans: readonly DrawnSpan[], 
 }
 
 export function mapSentence(run: Simulation, map: FaultMap): readonly SentencePart[] {
-  const { question, answer, grade, detail } = tellMap(run, map);
+  const { question, answer, severity, detail } = tellMap(run, map);
   return [
     { text: answer ? `${question} ` : question, color: undefined },
-    { text: answer, color: GRADE_STYLES[grade].strong },
+    { text: answer, color: SEVERITY_STYLES[severity].strong },
     { text: detail && ` ${detail}`, color: undefined },
   ].filter((part) => part.text !== '');
 }

@@ -1,9 +1,9 @@
 /** Above a map: which run it is, and how that run ends without the new fault. */
 import * as strings from '#strings/map.ts';
 import { joined, timeText } from '../../core/base/words.ts';
+import type { Fault } from '../../core/model/scenario.ts';
 import { aimedAt, endOf } from '../../core/sim/engine/script.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
-import type { Fault } from '../../core/sim/scenario.ts';
 import { briefDepartures } from '../../story/departures.ts';
 import type { MapPlan } from '../../story/map/plan.ts';
 import { withNames } from '../../story/names.ts';

@@ -3,17 +3,17 @@
 import * as strings from '#strings/map.ts';
 import type { Box } from '../../core/base/geometry.ts';
 import { type Difference, isWorse } from '../../story/effects/difference.ts';
-import { GRADE_WORDS } from '../../story/map/spans.ts';
+import { SEVERITY_WORDS } from '../../story/map/spans.ts';
 import { rect, type Shape, text } from '../shapes.ts';
 import { balanced, type Font, textWidth, wrapped } from '../text.ts';
-import { GRADE_STYLES } from './grade-styles.ts';
+import { SEVERITY_STYLES } from './severity-styles.ts';
 
 const SWATCH = { width: 18, height: 16, gap: 5, after: 14 };
 
-/** It shows the first of `wordings` that fits, or else the grade's sign. */
-export function drawSpan(box: Box, grade: Difference, wordings: readonly string[], plain: Font): readonly Shape[] {
-  const { fill, ink, sign } = GRADE_STYLES[grade];
-  const font: Font = { ...plain, weight: isWorse(grade) ? 650 : 500 };
+/** It shows the first of `wordings` that fits, or else the severity's sign. */
+export function drawSpan(box: Box, severity: Difference, wordings: readonly string[], plain: Font): readonly Shape[] {
+  const { fill, ink, sign } = SEVERITY_STYLES[severity];
+  const font: Font = { ...plain, weight: isWorse(severity) ? 650 : 500 };
   const lineHeight = font.size + 3;
   const fits = (lines: readonly string[]) =>
     lines.length > 0 && lines.length * lineHeight <= box.height - 2 && !lines.some((one) => one.endsWith('…'));
@@ -21,7 +21,7 @@ export function drawSpan(box: Box, grade: Difference, wordings: readonly string[
   const lines = words ? balanced(words, font, box.width - 10) : textWidth(sign, font) + 2 <= box.width ? [sign] : [];
   const top = box.y + (box.height - lines.length * lineHeight) / 2;
   const paint =
-    grade === 'unknown' ? ({ stroke: 'muted', strokeWidth: 1, dash: '2 4', opacity: 0.5 } as const) : { fill };
+    severity === 'unknown' ? ({ stroke: 'muted', strokeWidth: 1, dash: '2 4', opacity: 0.5 } as const) : { fill };
   return [
     rect(box, Math.min(5, box.width / 3), paint),
     ...lines
@@ -33,7 +33,7 @@ export function drawSpan(box: Box, grade: Difference, wordings: readonly string[
 }
 
 /** How to read the map, its colours, and the small print. Its corner is the origin. */
-export function drawLegend(grades: readonly Difference[], note: string, width: number, font: Font) {
+export function drawLegend(severities: readonly Difference[], note: string, width: number, font: Font) {
   const lineHeight = font.size + 7;
   const shapes: Shape[] = [];
   let x = 0;
@@ -50,11 +50,11 @@ export function drawLegend(grades: readonly Difference[], note: string, width: n
     for (const one of wrapped(words, font, width)) shapes.push(text(one, reserve(textWidth(one, font)), font, fill));
   };
   write(strings.howToRead, 'ink');
-  for (const grade of grades) {
-    const at = reserve(SWATCH.width + SWATCH.gap + textWidth(GRADE_WORDS[grade], font));
+  for (const severity of severities) {
+    const at = reserve(SWATCH.width + SWATCH.gap + textWidth(SEVERITY_WORDS[severity], font));
     const box = { x: at.x, y: at.y - SWATCH.height / 2, width: SWATCH.width, height: SWATCH.height };
-    shapes.push(...drawSpan(box, grade, [], font));
-    shapes.push(text(GRADE_WORDS[grade], { ...at, x: at.x + SWATCH.width + SWATCH.gap }, font, 'ink'));
+    shapes.push(...drawSpan(box, severity, [], font));
+    shapes.push(text(SEVERITY_WORDS[severity], { ...at, x: at.x + SWATCH.width + SWATCH.gap }, font, 'ink'));
   }
   x = width;
   write(note, 'muted');

@@ -2,9 +2,9 @@
 
 import { fail, ok, type Result } from '../../core/base/result.ts';
 import { abridged, listOf } from '../../core/base/words.ts';
-import { CELL_STYLES, LEGEND_ICONS, type Scene, TONES, type Tree } from '../../core/sim/protocol/scene.ts';
-import { SIDES, UNITS } from '../../core/sim/protocol/scene-xy-chart.ts';
-import type { ProcessId } from '../../core/sim/scenario.ts';
+import type { ProcessId } from '../../core/model/scenario.ts';
+import { CELL_STYLES, LEGEND_ICONS, type Scene, TONES, type Tree } from '../../core/scene/scene.ts';
+import { SIDES, UNITS } from '../../core/scene/xy-chart.ts';
 import * as limits from './limits.ts';
 
 /** Returns an error message, or undefined if the value is valid. */

@@ -2,10 +2,10 @@
 import * as strings from '#strings/scene.ts';
 import { type DataTree, lineOf, partsOf } from '../../core/base/data-tree.ts';
 import { abridged } from '../../core/base/words.ts';
+import type { Trace } from '../../core/model/trace/trace.ts';
+import type { Card, Cell, Pointer, Row, Scene } from '../../core/scene/scene.ts';
 import type { Fact, ProcessDescription } from '../../core/sim/protocol/presentation.ts';
-import type { Card, Cell, Pointer, Row, Scene } from '../../core/sim/protocol/scene.ts';
 import type { ProtocolDefinition } from '../../core/sim/protocol.ts';
-import type { Trace } from '../../core/sim/trace/trace.ts';
 import type { ProcessState, World } from '../../core/sim/world.ts';
 import { FONTS, fitted } from '../text.ts';
 import { cardsOf, clientCard } from './parts.ts';

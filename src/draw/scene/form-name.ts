@@ -1,5 +1,5 @@
 /** Which form draws a scene. It imports none of them, so that the page can ask before it loads them. */
-import type { Circle, Layout, RoutingTable, Scene } from '../../core/sim/protocol/scene.ts';
+import type { Circle, Layout, RoutingTable, Scene } from '../../core/scene/scene.ts';
 
 export type FormName = 'chart' | 'crowd' | 'phases' | 'logs' | 'routing' | 'tree' | 'cards';
 

@@ -2,8 +2,8 @@
 
 import type { Size } from '../../core/base/geometry.ts';
 import type { Pieces } from '../../core/base/pieces.ts';
+import type { Scene } from '../../core/scene/scene.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
-import type { Scene } from '../../core/sim/protocol/scene.ts';
 import { CROWD } from './crowd/crowd.ts';
 import { CARDS } from './elements/cards.ts';
 import { type FormName, formNameOf } from './form-name.ts';

@@ -1,14 +1,14 @@
 /** Building blocks for the scenes of protocols. */
 import * as strings from '#strings/scene.ts';
 import { abridged } from '../../core/base/words.ts';
-import type { Card, Cell, CellStyle, Row } from '../../core/sim/protocol/scene.ts';
-import { operationText, resultText } from '../../core/sim/trace/operation-text.ts';
-import type { Trace } from '../../core/sim/trace/trace.ts';
-import type { EventId, Operation, OperationInput } from '../../core/sim/trace/trace-event.ts';
+import { operationText, resultText } from '../../core/model/trace/operation-text.ts';
+import type { Trace } from '../../core/model/trace/trace.ts';
+import type { EventId, Operation, OperationInput } from '../../core/model/trace/trace-event.ts';
+import type { Card, Cell, CellStyle, Row } from '../../core/scene/scene.ts';
 import type { ProcessState, World } from '../../core/sim/world.ts';
 
-export type { Arc, Card, Cell, Group, Pointer, RoutingTable, Row, Scene } from '../../core/sim/protocol/scene.ts';
-export type { Badge, Inbox, Phase, PhaseReader, Send, Tally } from '../../core/sim/protocol/scene-phases.ts';
+export type { Badge, Inbox, Phase, PhaseReader, Send, Tally } from '../../core/scene/phases.ts';
+export type { Arc, Card, Cell, Group, Pointer, RoutingTable, Row, Scene } from '../../core/scene/scene.ts';
 
 /** A card for each process. */
 export function cardsOf({ processes }: World, cardOf: (process: ProcessState) => Card): Record<string, Card> {

@@ -1,8 +1,8 @@
 /** A `Picture` is a scene at one time, as shapes. Every form produces one, for both the page and the SVG export. */
 
 import type { Box, Point, Size } from '../../core/base/geometry.ts';
-import type { Scene, Tiers } from '../../core/sim/protocol/scene.ts';
-import type { TrueTime } from '../../core/sim/scenario.ts';
+import type { TrueTime } from '../../core/model/scenario.ts';
+import type { Scene, Tiers } from '../../core/scene/scene.ts';
 import type { Layer } from '../drawing.ts';
 import type { Shape } from '../shapes.ts';
 import type { DrawnCard } from './elements/card.ts';

@@ -1,7 +1,7 @@
 /** A scene's picture at one time, without anything that moves or can be pressed. */
 
 import type { Size } from '../../core/base/geometry.ts';
-import type { TrueTime } from '../../core/sim/scenario.ts';
+import type { TrueTime } from '../../core/model/scenario.ts';
 import { type Drawing, layer, placedIn } from '../drawing.ts';
 import { path, type Shape } from '../shapes.ts';
 import { timerPaint, timerPath } from './elements/timer.ts';

@@ -2,9 +2,9 @@
 import * as strings from '#strings/statechart.ts';
 import { boxAt, padded, type Size } from '../../core/base/geometry.ts';
 import { listOf } from '../../core/base/words.ts';
+import type { ProcessId, TrueTime } from '../../core/model/scenario.ts';
 import type { Role } from '../../core/sim/protocol/presentation.ts';
 import { machineFor } from '../../core/sim/protocol/runtime.ts';
-import type { ProcessId, TrueTime } from '../../core/sim/scenario.ts';
 import { roleChangeTaken, roleChartOf, roleState } from '../../core/sim/statechart/role-chart.ts';
 import { activeStates, type Statechart, statechartOf } from '../../core/sim/statechart/statechart.ts';
 import { transitionsTaken } from '../../core/sim/statechart/transitions-taken.ts';

@@ -1,11 +1,11 @@
 /** What lies over the lanes: a light cone, the selection, and broken claims. */
 import type { Point } from '../../core/base/geometry.ts';
+import { causalPath } from '../../core/model/trace/causal-path.ts';
+import { compare, type LightCone } from '../../core/model/trace/causality.ts';
+import { findSend } from '../../core/model/trace/find-send.ts';
+import type { Trace } from '../../core/model/trace/trace.ts';
+import type { EventId } from '../../core/model/trace/trace-event.ts';
 import type { Verdict } from '../../core/sim/protocol/claims.ts';
-import { causalPath } from '../../core/sim/trace/causal-path.ts';
-import { compare, type LightCone } from '../../core/sim/trace/causality.ts';
-import { findSend } from '../../core/sim/trace/find-send.ts';
-import type { Trace } from '../../core/sim/trace/trace.ts';
-import type { EventId } from '../../core/sim/trace/trace-event.ts';
 import type { Selection } from '../../story/view/selection.ts';
 import type { Color } from '../colors.ts';
 import { circle, type Paint, path, type Shape, text } from '../shapes.ts';

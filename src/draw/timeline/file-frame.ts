@@ -1,9 +1,9 @@
 import { intersection } from 'd3';
 import { present } from '../../core/base/assert.ts';
 import type { Size } from '../../core/base/geometry.ts';
+import type { Fault, FaultKind, Micros, TrueTime } from '../../core/model/scenario.ts';
+import { scanned } from '../../core/model/trace/scan.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
-import type { Fault, FaultKind, Micros, TrueTime } from '../../core/sim/scenario.ts';
-import { scanned } from '../../core/sim/trace/scan.ts';
 import { nameOf } from '../../story/names.ts';
 import { promptTitles } from '../../story/prompt-titles.ts';
 import { fitted as fittedWindow } from '../../story/view/first-view.ts';

@@ -2,9 +2,9 @@
 
 import { range } from 'd3';
 import { partition } from '#strings/scene.ts';
+import type { Fault } from '../../core/model/scenario.ts';
+import type { Trace } from '../../core/model/trace/trace.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
-import type { Fault } from '../../core/sim/scenario.ts';
-import type { Trace } from '../../core/sim/trace/trace.ts';
 import { marksIn } from '../../story/marks/visibility.ts';
 import { nameOf } from '../../story/names.ts';
 import type { TimeSpan } from '../../story/view/time-span.ts';

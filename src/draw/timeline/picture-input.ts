@@ -1,7 +1,7 @@
 /** All that the timeline's bands, arrows and symbols are computed from. */
 
-import type { TrueTime } from '../../core/sim/scenario.ts';
-import type { Trace } from '../../core/sim/trace/trace.ts';
+import type { TrueTime } from '../../core/model/scenario.ts';
+import type { Trace } from '../../core/model/trace/trace.ts';
 import type { Spacing } from '../../story/view/spacing.ts';
 import type { TimeSpan } from '../../story/view/time-span.ts';
 import type { Rows } from './axes/rows.ts';

@@ -5,9 +5,9 @@
 
 import type { Point } from '../../core/base/geometry.ts';
 import { type Pieces, walk } from '../../core/base/pieces.ts';
+import type { TrueTime } from '../../core/model/scenario.ts';
 import { isTransportStep } from '../../core/sim/network/transport/steps.ts';
 import type { Tone } from '../../core/sim/protocol/presentation.ts';
-import type { TrueTime } from '../../core/sim/scenario.ts';
 import { placeOf } from '../../story/view/spacing.ts';
 import type { Color } from '../colors.ts';
 import { xOf } from './axes/scale.ts';

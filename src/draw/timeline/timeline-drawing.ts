@@ -1,11 +1,11 @@
 /** The timeline for a file: the page's layers, and shapes in place of its controls (names, axis and faults). */
 
-import * as strings from '#strings/timeline-marks.ts';
+import * as strings from '#strings/timeline-labels.ts';
 import type { Box } from '../../core/base/geometry.ts';
 import type { Pieces } from '../../core/base/pieces.ts';
 import { joined } from '../../core/base/words.ts';
-import type { TrueTime } from '../../core/sim/scenario.ts';
-import { lightCone } from '../../core/sim/trace/light-cone.ts';
+import type { TrueTime } from '../../core/model/scenario.ts';
+import { lightCone } from '../../core/model/trace/light-cone.ts';
 import { nameOf } from '../../story/names.ts';
 import { type Drawing, layer } from '../drawing.ts';
 import { path, rect, rounded, type Shape, text } from '../shapes.ts';

@@ -1,8 +1,9 @@
 /** Looks up how a protocol presents its roles and messages. */
+
+import type { Json } from '../../core/model/scenario.ts';
+import type { Operation } from '../../core/model/trace/trace-event.ts';
 import type { MessageKind, Role, Tone } from '../../core/sim/protocol/presentation.ts';
 import type { ProtocolDefinition } from '../../core/sim/protocol.ts';
-import type { Json } from '../../core/sim/scenario.ts';
-import type { Operation } from '../../core/sim/trace/trace-event.ts';
 import { leadingRole } from '../../story/leading-role.ts';
 
 export interface Tones {

@@ -1,9 +1,9 @@
 /** A window of a run as a Mermaid sequence diagram. Sequence diagrams know order, not time: messages stand where they end. */
 import { fail, ok, type Result } from '../../core/base/result.ts';
-import type { Json, Scenario, TrueTime } from '../../core/sim/scenario.ts';
-import { stampOf } from '../../core/sim/trace/logical-clock.ts';
-import { strokeLine, strokeWords } from '../../core/sim/trace/stroke-lines.ts';
-import type { Trace } from '../../core/sim/trace/trace.ts';
+import type { Json, Scenario, TrueTime } from '../../core/model/scenario.ts';
+import { stampOf } from '../../core/model/trace/logical-clock.ts';
+import type { Trace } from '../../core/model/trace/trace.ts';
+import { strokeLine, strokeWords } from '../../core/sim/strokes/stroke-lines.ts';
 import { valueText } from './value-text.ts';
 
 /** More than this cannot be read, and few renderers draw it. */

@@ -1,8 +1,8 @@
 /** A run in the Trace Event Format (JSON), which Perfetto and chrome://tracing open: a thread for each process, roles and operations as slices, messages as flows. */
 
-import type { Json } from '../../core/sim/scenario.ts';
-import { operationText } from '../../core/sim/trace/operation-text.ts';
-import type { Trace } from '../../core/sim/trace/trace.ts';
+import type { Json } from '../../core/model/scenario.ts';
+import { operationText } from '../../core/model/trace/operation-text.ts';
+import type { Trace } from '../../core/model/trace/trace.ts';
 import { valueText } from './value-text.ts';
 
 interface Words {

@@ -1,7 +1,7 @@
 /** A run as a log that ShiViz reads with its usual expression: the words of an event, and below them its host and clock. */
-import { ticks } from '../../core/sim/trace/causality.ts';
-import type { Trace } from '../../core/sim/trace/trace.ts';
-import type { EventId } from '../../core/sim/trace/trace-event.ts';
+import { ticks } from '../../core/model/trace/causality.ts';
+import type { Trace } from '../../core/model/trace/trace.ts';
+import type { EventId } from '../../core/model/trace/trace-event.ts';
 
 /** Two words, put before such as the expression would take for a host and its clock. */
 const GUARD = 'the event';

@@ -5,7 +5,7 @@
 import { fail, ok, type Result } from '../../core/base/result.ts';
 import { quote } from '../../core/base/sentences.ts';
 import { count } from '../../core/base/words.ts';
-import type { Operation } from '../../core/sim/trace/trace-event.ts';
+import type { Operation } from '../../core/model/trace/trace-event.ts';
 import { type Edn, ednText, fieldOf, isList, nameOf, numberOf } from './edn.ts';
 import { type Content, type HistoryOptions, MAX_HISTORY_OPERATIONS } from './history-content.ts';
 

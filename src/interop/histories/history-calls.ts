@@ -1,7 +1,7 @@
 /** Pairs the entries of a Jepsen history: each invocation with its completion. */
 import { fail, ok, type Result } from '../../core/base/result.ts';
 import { quote } from '../../core/base/sentences.ts';
-import type { Operation } from '../../core/sim/trace/trace-event.ts';
+import type { Operation } from '../../core/model/trace/trace-event.ts';
 import type { Edn } from './edn.ts';
 import type { Entry } from './jepsen-entries.ts';
 

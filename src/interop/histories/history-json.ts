@@ -1,8 +1,8 @@
 /** Histories in Lightcone's own JSON: an array of operations, or an object that holds one, such as a whole trace. */
 import { fail, ok, type Result } from '../../core/base/result.ts';
 import type { HistoryObject } from '../../core/check/recorded-history.ts';
-import type { Json, OperationKind } from '../../core/sim/scenario.ts';
-import type { Operation } from '../../core/sim/trace/trace-event.ts';
+import type { Json, OperationKind } from '../../core/model/scenario.ts';
+import type { Operation } from '../../core/model/trace/trace-event.ts';
 import { Atom, type Edn, ednText, isMap, numberOf } from './edn.ts';
 import { type Content, type HistoryOptions, objectText } from './history-content.ts';
 

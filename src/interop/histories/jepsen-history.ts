@@ -5,7 +5,7 @@ import { count } from '../../core/base/words.ts';
 import { availabilityOf } from '../../core/check/availability.ts';
 import type { HistoryOperation } from '../../core/check/recorded-history.ts';
 import { stableLatenciesOf } from '../../core/check/stable-latencies.ts';
-import type { Operation } from '../../core/sim/trace/trace-event.ts';
+import type { Operation } from '../../core/model/trace/trace-event.ts';
 import { Atom, type Edn, ednText, isMap, membersOf, nameOf, numberOf, parseValues } from './edn.ts';
 import { callsOf } from './history-calls.ts';
 import type { Content, HistoryOptions, TransactionContent } from './history-content.ts';

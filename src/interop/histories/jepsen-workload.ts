@@ -3,7 +3,7 @@ import { fail, ok, type Result } from '../../core/base/result.ts';
 import { quote } from '../../core/base/sentences.ts';
 import { abridged, count, listOf } from '../../core/base/words.ts';
 import type { OwnCheck, RecordedHistory } from '../../core/check/recorded-history.ts';
-import type { OperationKind } from '../../core/sim/scenario.ts';
+import type { OperationKind } from '../../core/model/scenario.ts';
 import { type Edn, ednText, isList, isMap, numberOf } from './edn.ts';
 import type { Call } from './history-calls.ts';
 import { isTransaction } from './jepsen-entries.ts';

@@ -1,7 +1,7 @@
 /** The part of a log without clocks that is shown. Lanes, list and files all follow it. */
 import { countWhile } from '../../core/base/count-while.ts';
 import { searchWords } from '../../core/base/search-words.ts';
-import { CAUSAL_STEP } from '../../core/sim/trace/trace-event.ts';
+import { CAUSAL_STEP } from '../../core/model/trace/trace-event.ts';
 import type { PlainExecution, PlainLog } from './plain/plain-log.ts';
 
 export interface LineFilter {

@@ -1,7 +1,7 @@
 /** An imported execution as a trace, so that every view of a run works on it too. */
-import type { Json } from '../../core/sim/scenario.ts';
-import { Trace } from '../../core/sim/trace/trace.ts';
-import { CAUSAL_STEP } from '../../core/sim/trace/trace-event.ts';
+import type { Json } from '../../core/model/scenario.ts';
+import { Trace } from '../../core/model/trace/trace.ts';
+import { CAUSAL_STEP } from '../../core/model/trace/trace-event.ts';
 import { eventWords, type ImportedExecution, type ImportedLog } from './imported-log.ts';
 
 /** Said of an event without words. */

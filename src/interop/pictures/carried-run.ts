@@ -3,6 +3,7 @@ import { strToU8 } from 'fflate';
 import { crc32 } from '../../core/base/crc32.ts';
 import { fail, ok, type Result } from '../../core/base/result.ts';
 import { isLongerThan } from '../../core/base/utf8.ts';
+import type { Scenario } from '../../core/model/scenario.ts';
 import { toJson } from '../../core/scenario/json/to-json.ts';
 import { MAX_JSON_BYTES } from '../../core/scenario/limits.ts';
 import { decodeView, type LinkView, viewPairs } from '../../core/scenario/link/link-view.ts';
@@ -10,7 +11,6 @@ import { packCode } from '../../core/scenario/link/packing.ts';
 import { unpackCode } from '../../core/scenario/link/unpacking.ts';
 import { printText } from '../../core/scenario/text/print.ts';
 import type { ProtocolDefinition } from '../../core/sim/protocol.ts';
-import type { Scenario } from '../../core/sim/scenario.ts';
 
 export interface CarriedRun {
   readonly scenario: Scenario;

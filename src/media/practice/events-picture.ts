@@ -1,6 +1,6 @@
 /** The space-time diagram of a question about events. */
 
-import { stampOf, withPlainVectors } from '../../core/sim/trace/logical-clock.ts';
+import { stampOf, withPlainVectors } from '../../core/model/trace/logical-clock.ts';
 import { diagramChoices } from '../../draw/diagram/space-time/choices.ts';
 import type { Arrow, Content, Dot } from '../../draw/diagram/space-time/content.ts';
 import { drawLayout } from '../../draw/diagram/space-time/draw-layout.ts';

@@ -8,7 +8,7 @@ import type { Simulation } from '../../core/sim/engine/simulation.ts';
 import { fittedToModel } from '../../story/excluded-fault.ts';
 import { faultMap, type OnRow, runsOf } from '../../story/map/fault-map.ts';
 import { MAP_FAULTS, type MapFault } from '../../story/map/map-figure.ts';
-import { GRADE_WORDS, spansOf, tellSpan, worstSample } from '../../story/map/spans.ts';
+import { SEVERITY_WORDS, spansOf, tellSpan, worstSample } from '../../story/map/spans.ts';
 import { tellExtent, tellMap } from '../../story/map/tell-map.ts';
 import { isSameEffect } from '../../story/map/trial.ts';
 import { allMoments } from '../../story/moments/moments.ts';
@@ -78,7 +78,7 @@ function* explainMap(run: Simulation, kind: MapFault, onRow?: OnRow): Pieces<Fau
       const kind = kindOf(difference);
       const text = withNames(
         run,
-        tellSpan(span) || asSentence(GRADE_WORDS[span.grade].replace(/^./, (first) => first.toUpperCase())),
+        tellSpan(span) || asSentence(SEVERITY_WORDS[span.severity].replace(/^./, (first) => first.toUpperCase())),
       );
       const example = kind !== 'unknown' && fault && printFaultLine(fittedToModel(fault, run.scenario));
       return { from: span.from, to: span.to, kind, text, ...(example && { example }) };

@@ -2,7 +2,7 @@
 import { findLeads, NOT_BEGUN, type Standing } from '../../analysis/explore/breaking/search.ts';
 import { confirmed, countOf, type Search, type Sharing, shareOut } from '../../analysis/explore/search.ts';
 import type { Found } from '../../analysis/explore/target.ts';
-import type { Scenario } from '../../core/sim/scenario.ts';
+import type { Scenario } from '../../core/model/scenario.ts';
 import { createExploreWorker, type ExploreWorker, onThisThread } from './explore-worker.ts';
 import type { ExploreOptions } from './types.ts';
 

@@ -3,8 +3,8 @@
 import { breakingTries, type Lead } from '../../analysis/explore/breaking/tries.ts';
 import { type Search, type Tries, triesOf } from '../../analysis/explore/search.ts';
 import { present } from '../../core/base/assert.ts';
+import type { Scenario } from '../../core/model/scenario.ts';
 import { printText } from '../../core/scenario/text/print.ts';
-import type { Scenario } from '../../core/sim/scenario.ts';
 import { loadFor } from '../../protocols/load-for.ts';
 import { protocolOf } from '../../protocols/loading.ts';
 import { loadMistakeRuns } from '../../protocols/mistake-runs.ts';

@@ -2,6 +2,7 @@
 
 import type { Result } from '../../core/base/result.ts';
 import { unknownWord } from '../../core/base/sentences.ts';
+import type { Scenario } from '../../core/model/scenario.ts';
 import { kindOfLink } from '../../core/scenario/link/link-kind.ts';
 import { type LinkView, splitView } from '../../core/scenario/link/link-view.ts';
 import { decodeLink, isLink, remarksOn } from '../../core/scenario/link/read-link.ts';
@@ -11,7 +12,6 @@ import { parseScenario } from '../../core/scenario/text-or-json.ts';
 import { asMeant } from '../../core/sim/define/runs.ts';
 import type { GalleryRun } from '../../core/sim/protocol/presentation.ts';
 import type { ProtocolDefinition } from '../../core/sim/protocol.ts';
-import type { Scenario } from '../../core/sim/scenario.ts';
 import { kindOf, linkIn } from '../../interop/file-kind.ts';
 import { loadFor } from '../../protocols/load-for.ts';
 import { loaded, protocolOf } from '../../protocols/loading.ts';

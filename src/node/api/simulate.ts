@@ -1,7 +1,7 @@
 import { MAX_DURATION } from '../../core/scenario/limits.ts';
 import { scenarioFields } from '../../core/scenario/plain-scenario.ts';
 import { advance, begin, type Simulation } from '../../core/sim/engine/simulation.ts';
-import { printTrace } from '../../core/sim/trace/trace-json.ts';
+import { printTrace } from '../../core/sim/trace-json.ts';
 import type { Opened } from './open-scenario.ts';
 import { readNumber } from './options.ts';
 

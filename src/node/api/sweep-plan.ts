@@ -3,12 +3,12 @@
 import { atOnce } from '../../core/base/at-once.ts';
 import type { Result } from '../../core/base/result.ts';
 import { quote } from '../../core/base/sentences.ts';
+import type { PlotSpec } from '../../core/model/scenario.ts';
 import { MAX_RULE_LENGTH } from '../../core/rules/read-rule.ts';
 import { isRecord } from '../../core/scenario/json/json-values.ts';
 import { MAX_LINK_BYTES, MAX_PLOT_SEEDS, MAX_PLOT_VARIANTS } from '../../core/scenario/limits.ts';
 import type { Warn } from '../../core/scenario/text/exact-text.ts';
 import type { Simulation } from '../../core/sim/engine/handle.ts';
-import type { PlotSpec } from '../../core/sim/scenario.ts';
 import { loadFor } from '../../protocols/load-for.ts';
 import { loaded } from '../../protocols/loading.ts';
 import { type Plot, type PlotPlan, planPlot, plotWarnings, USUAL_SEEDS } from '../../story/plot/plot.ts';

@@ -3,7 +3,7 @@ import { setImmediate } from 'node:timers/promises';
 import { present } from '../../core/base/assert.ts';
 import { atOnce } from '../../core/base/at-once.ts';
 import { clamp } from '../../core/base/geometry.ts';
-import type { Scenario } from '../../core/sim/scenario.ts';
+import type { Scenario } from '../../core/model/scenario.ts';
 import { loadProtocolOf } from '../../protocols/loading.ts';
 import { type Dot, measureRuns } from '../../story/plot/measure-run.ts';
 import type { Metric } from '../../story/plot/metric.ts';

@@ -8,8 +8,8 @@ import type { ModelAlias, TransactionModel } from '../../core/check/transactions
 import type { IsolationLevel } from '../../core/check/transactions/levels.ts';
 import type { Anomaly, TransactionsVerdict } from '../../core/check/transactions/transaction.ts';
 import type { HistoryModel, HistoryVerdict } from '../../core/check/verdict.ts';
-import type { FaultKind, Json } from '../../core/sim/scenario.ts';
-import type { Operation, TraceEvent } from '../../core/sim/trace/trace-event.ts';
+import type { FaultKind, Json } from '../../core/model/scenario.ts';
+import type { Operation, TraceEvent } from '../../core/model/trace/trace-event.ts';
 import type { Figures } from '../../interop/histories/history-content.ts';
 import type { EffectKind, FaultEffect } from './effects/effect.ts';
 

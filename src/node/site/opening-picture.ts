@@ -1,8 +1,8 @@
 /** The picture with which the lab's player opens a run, for three sizes of window. */
 import { atOnce } from '../../core/base/at-once.ts';
 import type { Box, Size } from '../../core/base/geometry.ts';
+import type { ProcessId } from '../../core/model/scenario.ts';
 import { passingWorld } from '../../core/sim/engine/simulation.ts';
-import type { ProcessId } from '../../core/sim/scenario.ts';
 import type { Drawing } from '../../draw/drawing.ts';
 import { flawNote, withNoteBelow } from '../../draw/flaw-note.ts';
 import { arrangeScene, pageNeeds, withNeedsOf } from '../../draw/scene/forms.ts';

@@ -1,7 +1,7 @@
 /** Chooses the picture that a chat shows for a page. */
 import { present } from '../../core/base/assert.ts';
 import { atOnce } from '../../core/base/at-once.ts';
-import type { TrueTime } from '../../core/sim/scenario.ts';
+import type { TrueTime } from '../../core/model/scenario.ts';
 import { type PictureFile, svgOf } from '../../media/picture-file.ts';
 import { picturePreview, smallPicture, textPreview, titledPreview } from '../../media/preview.ts';
 import { known, manualPage } from '../../prose/manual-pages.ts';

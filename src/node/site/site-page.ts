@@ -1,6 +1,7 @@
 /** A static page as data. */
+
+import type { Micros, TrueTime } from '../../core/model/scenario.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
-import type { Micros, TrueTime } from '../../core/sim/scenario.ts';
 import type { Drawing } from '../../draw/drawing.ts';
 import type { ManualPage } from '../../prose/manual-pages.ts';
 import type { Lesson } from '../../teach/lesson/lesson.ts';

@@ -1,6 +1,7 @@
 /** What any failure detector is for: to run, to notice crashes and restarts, and to make few mistakes. */
 
 import * as strings from '#strings/common-detectors.ts';
+import { scanned } from '../../core/model/trace/scan.ts';
 import {
   type EventId,
   harmMeasure,
@@ -15,7 +16,6 @@ import {
   type Wait,
   type Work,
 } from '../../core/sim/define.ts';
-import { scanned } from '../../core/sim/trace/scan.ts';
 import { isDown } from '../../draw/scene/xy-chart/parts.ts';
 import { type Belief, opinionAt, type Span, scanBeliefs } from './belief-spans.ts';
 

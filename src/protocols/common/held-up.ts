@@ -1,9 +1,10 @@
 /** At a timeout, a sentence names only the obstacles that have kept a message of that wait away. */
+
+import type { ProcessId } from '../../core/model/scenario.ts';
+import type { Trace } from '../../core/model/trace/trace.ts';
+import type { EventId } from '../../core/model/trace/trace-event.ts';
 import { tellObstacles, withStatus } from '../../core/sim/define/obstacles.ts';
 import type { Occasion } from '../../core/sim/protocol/telling.ts';
-import type { ProcessId } from '../../core/sim/scenario.ts';
-import type { Trace } from '../../core/sim/trace/trace.ts';
-import type { EventId } from '../../core/sim/trace/trace-event.ts';
 import type { World } from '../../core/sim/world.ts';
 
 /** A wait that lasts until the end of `past`. */

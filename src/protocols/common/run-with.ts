@@ -1,6 +1,6 @@
 import type { Pieces } from '../../core/base/pieces.ts';
+import type { Options } from '../../core/model/scenario.ts';
 import { advance, begin, type Simulation } from '../../core/sim/engine/simulation.ts';
-import type { Options } from '../../core/sim/scenario.ts';
 
 const EVENTS_PER_YIELD = 256;
 

@@ -2,6 +2,7 @@
 
 import * as strings from '#strings/common-logical-clocks.ts';
 import { abridged } from '../../core/base/words.ts';
+import { type ClockValue, clockText } from '../../core/model/trace/logical-clock.ts';
 import {
   type AtEvent,
   type EndedRun,
@@ -17,8 +18,7 @@ import {
   type Work,
   type World,
 } from '../../core/sim/define.ts';
-import { type ClockValue, clockText } from '../../core/sim/trace/logical-clock.ts';
-import { strokeWords } from '../../core/sim/trace/stroke-lines.ts';
+import { strokeWords } from '../../core/sim/strokes/stroke-lines.ts';
 import { carriedBy, lastStampOf, type StampedEvent, sentBy, stampAt, stampOfSend } from './stamped-events.ts';
 import { runningWork } from './upkeep.ts';
 

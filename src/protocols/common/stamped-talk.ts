@@ -6,6 +6,7 @@
 import * as strings from '#strings/common-logical-clocks.ts';
 import * as why from '#strings/why.ts';
 import { fail, ok } from '../../core/base/result.ts';
+import { type ClockKind, type ClockValue, clockText, type StampDetail } from '../../core/model/trace/logical-clock.ts';
 import { formatMicros, readDuration } from '../../core/scenario/units.ts';
 import { sendWithDelay } from '../../core/sim/define/effects.ts';
 import type { Kind } from '../../core/sim/define/kind.ts';
@@ -32,8 +33,7 @@ import {
   step,
   vocabularyOf,
 } from '../../core/sim/define.ts';
-import { type ClockKind, type ClockValue, clockText, type StampDetail } from '../../core/sim/trace/logical-clock.ts';
-import { strokeWords } from '../../core/sim/trace/stroke-lines.ts';
+import { strokeWords } from '../../core/sim/strokes/stroke-lines.ts';
 import { recentStamps } from './stamped-events.ts';
 import { measures, work } from './stamped-story.ts';
 

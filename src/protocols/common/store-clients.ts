@@ -1,13 +1,13 @@
 /** Sentences on a `retryingClient` of a data store: what it waits for, its retries, and giving up. */
 
 import { joined } from '../../core/base/words.ts';
+import type { ProcessId } from '../../core/model/scenario.ts';
+import { operationText } from '../../core/model/trace/operation-text.ts';
+import type { Trace } from '../../core/model/trace/trace.ts';
+import type { EventId, OperationInput } from '../../core/model/trace/trace-event.ts';
 import { tellObstacles } from '../../core/sim/define/obstacles.ts';
 import type { Occasion, Telling } from '../../core/sim/protocol/telling.ts';
 import type { Wait } from '../../core/sim/protocol/work.ts';
-import type { ProcessId } from '../../core/sim/scenario.ts';
-import { operationText } from '../../core/sim/trace/operation-text.ts';
-import type { Trace } from '../../core/sim/trace/trace.ts';
-import type { EventId, OperationInput } from '../../core/sim/trace/trace-event.ts';
 import type { World } from '../../core/sim/world.ts';
 import { hasStoppedSince, timedWait, withFeltCuts } from './held-up.ts';
 import { clientIn } from './retries.ts';

@@ -1,9 +1,9 @@
 /** Work and measures that replicated data stores share. */
 import { countWhile } from '../../core/base/count-while.ts';
+import type { ProcessId } from '../../core/model/scenario.ts';
+import type { Trace } from '../../core/model/trace/trace.ts';
+import type { Operation } from '../../core/model/trace/trace-event.ts';
 import type { Work } from '../../core/sim/protocol/work.ts';
-import type { ProcessId } from '../../core/sim/scenario.ts';
-import type { Trace } from '../../core/sim/trace/trace.ts';
-import type { Operation } from '../../core/sim/trace/trace-event.ts';
 import type { World } from '../../core/sim/world.ts';
 
 export interface Outage {

@@ -1,5 +1,5 @@
 /** Takes in the evaluated module: freezes it, and reports its contents for the host to validate. */
-import type { Json } from '../../core/sim/scenario.ts';
+import type { Json } from '../../core/model/scenario.ts';
 import type { KindReport, LoadRequest, Members, ModuleNamespace } from '../shared/calls.ts';
 import { setStepCounter } from './budget.ts';
 import { meteredStringify } from './costs.ts';

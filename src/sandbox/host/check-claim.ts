@@ -2,8 +2,9 @@
  * Checks one claim during a run. A claim is checked after whole steps, never between a handler and its own sends, and
  * only when something that it reads has changed.
  */
+
+import type { EventId, TraceEvent } from '../../core/model/trace/trace-event.ts';
 import type { LiveWorld } from '../../core/sim/protocol/claims.ts';
-import type { EventId, TraceEvent } from '../../core/sim/trace/trace-event.ts';
 import { type ClaimKind, type ClaimResult, READS } from '../shared/calls.ts';
 import { type History, NO_HISTORY, withEvent } from './history.ts';
 import { isVersion, liveStateIn, type StateAccess, statesIn } from './state-access.ts';

@@ -1,10 +1,10 @@
 /** The client of a code protocol. It runs one operation at a time, and retries with the next process after a timeout. */
 import { present } from '../../core/base/assert.ts';
+import type { Json, ProcessId } from '../../core/model/scenario.ts';
+import type { OperationInput } from '../../core/model/trace/trace-event.ts';
 import { chart } from '../../core/sim/define/chart.ts';
-import type { Json, ProcessId } from '../../core/sim/scenario.ts';
 import type { Effect } from '../../core/sim/statechart/actor.ts';
 import type { ProcessInput } from '../../core/sim/statechart/machine.ts';
-import type { OperationInput } from '../../core/sim/trace/trace-event.ts';
 
 type ReplyPayload = Readonly<Record<string, Json>>;
 type ClientEvent =

@@ -1,9 +1,9 @@
 /** The consistency model that a module promises its clients, as a monitor. */
 import { beginCheck, type HistoryModel } from '../../core/check/check-history.ts';
 import { linearizabilityMonitor } from '../../core/check/monitor.ts';
+import type { Operation } from '../../core/model/trace/trace-event.ts';
 import { NotVerifiable, type ReadSet } from '../../core/sim/protocol/any-order.ts';
 import type { LiveWorld, Monitor, StateClaim } from '../../core/sim/protocol/claims.ts';
-import type { Operation } from '../../core/sim/trace/trace-event.ts';
 import { SOURCE } from './errors.ts';
 import { type History, NO_HISTORY, withEvent } from './history.ts';
 import type { CodeModule } from './validate-module.ts';

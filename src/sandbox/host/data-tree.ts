@@ -1,6 +1,6 @@
 /** Turns an encoded state (`shared/tags.ts`) into a tree for display. */
 import type { DataTree } from '../../core/base/data-tree.ts';
-import type { Json } from '../../core/sim/scenario.ts';
+import type { Json } from '../../core/model/scenario.ts';
 import { TAG } from '../shared/tags.ts';
 
 /** Deeper levels are shown as an ellipsis. */

@@ -1,11 +1,11 @@
 /** A module as an ordinary protocol: kernel, store and views need not know that it is code. */
 import { fail, ok, type Result } from '../../core/base/result.ts';
 import { unknownWord } from '../../core/base/sentences.ts';
+import type { Json, OptionValue, ProcessId } from '../../core/model/scenario.ts';
 import { CUSTOM } from '../../core/scenario/text/code.ts';
 import type { OptionDefinition } from '../../core/sim/protocol/options.ts';
 import type { MessageKind } from '../../core/sim/protocol/presentation.ts';
 import type { ProtocolDefinition } from '../../core/sim/protocol.ts';
-import type { Json, OptionValue, ProcessId } from '../../core/sim/scenario.ts';
 import { TAG } from '../shared/tags.ts';
 import { codeInAnyOrder } from './any-order.ts';
 import { codeClient, storedByClient } from './client.ts';

@@ -1,11 +1,11 @@
 /** How the page describes the processes, messages and steps of a module. */
 import { lineOf } from '../../core/base/data-tree.ts';
 import { abridged } from '../../core/base/words.ts';
+import type { Json } from '../../core/model/scenario.ts';
+import { operationText, resultText } from '../../core/model/trace/operation-text.ts';
+import type { OperationInput, TraceEvent } from '../../core/model/trace/trace-event.ts';
 import type { Fact, ProcessDescription, Role, Tone } from '../../core/sim/protocol/presentation.ts';
-import type { Json } from '../../core/sim/scenario.ts';
 import type { Snapshot } from '../../core/sim/statechart/machine.ts';
-import { operationText, resultText } from '../../core/sim/trace/operation-text.ts';
-import type { OperationInput, TraceEvent } from '../../core/sim/trace/trace-event.ts';
 import type { Fields } from '../shared/calls.ts';
 import { readFields } from './data-tree.ts';
 import { isProcess, operationsOf, type ProcessContext } from './process.ts';

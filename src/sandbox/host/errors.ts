@@ -1,6 +1,7 @@
 /** How errors and warnings of code are reported. */
+
+import type { ProcessId } from '../../core/model/scenario.ts';
 import { type LiveWorld, type Monitor, NO_REASON } from '../../core/sim/protocol/claims.ts';
-import type { ProcessId } from '../../core/sim/scenario.ts';
 import type { ClaimResult, Failure } from '../shared/calls.ts';
 import type { ProcessContext } from './process.ts';
 

@@ -1,5 +1,5 @@
 /** The input and the effects of a handler, and their JSON form for what does not fit the mailbox. */
-import type { Json, ProcessId } from '../../core/sim/scenario.ts';
+import type { Json, ProcessId } from '../../core/model/scenario.ts';
 import { type CallFailure, FAILED, type Fields } from '../shared/calls.ts';
 
 /** `name` is the timer's name or the message's type. `now` is the process's clock, in ms. */

@@ -1,8 +1,8 @@
 /** The parts of a run that claims can read besides states. A history is immutable and shared by all claims. */
 import { PersistentVector } from '../../core/base/persistent-vector.ts';
+import type { Address } from '../../core/model/scenario.ts';
+import type { Operation, TraceEvent } from '../../core/model/trace/trace-event.ts';
 import type { LiveWorld } from '../../core/sim/protocol/claims.ts';
-import type { Address } from '../../core/sim/scenario.ts';
-import type { Operation, TraceEvent } from '../../core/sim/trace/trace-event.ts';
 import type { Fields } from '../shared/calls.ts';
 
 const MS = 1000;

@@ -1,7 +1,7 @@
 /** A QuickJS instance with one untrusted module loaded: calls the guest, and aborts what the guest cannot stop (docs/dev/adr/sandbox.md). */
 import { newQuickJSWASMModuleFromVariant, type QuickJSHandle, type QuickJSWASMModule } from 'quickjs-emscripten-core';
 import { present } from '../../core/base/assert.ts';
-import type { ProcessId } from '../../core/sim/scenario.ts';
+import type { ProcessId } from '../../core/model/scenario.ts';
 import type { BootRequest, CallFailure, Failure, Guest, LoadRequest, ModuleReport } from '../shared/calls.ts';
 import { MAX_MESSAGE_LENGTH } from '../shared/limits.ts';
 import { STATUS } from '../shared/mailbox-layout.ts';

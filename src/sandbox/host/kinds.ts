@@ -1,6 +1,6 @@
 /** Which of a module's kinds a process runs. */
 import { fail, ok, type Result } from '../../core/base/result.ts';
-import type { ProcessId } from '../../core/sim/scenario.ts';
+import type { ProcessId } from '../../core/model/scenario.ts';
 import type { Failure } from '../shared/calls.ts';
 import type { Sandbox } from './sandbox.ts';
 import type { CodeModule, Kind } from './validate-module.ts';

@@ -1,5 +1,5 @@
 /** The host's side of the mailbox (`shared/mailbox-layout.ts`). */
-import type { Json, ProcessId } from '../../core/sim/scenario.ts';
+import type { Json, ProcessId } from '../../core/model/scenario.ts';
 import type { Fields } from '../shared/calls.ts';
 import {
   BODY,

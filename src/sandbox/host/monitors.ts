@@ -1,6 +1,7 @@
 /** The claims and situations of a module, as ordinary monitors. */
+
+import type { EventId, TraceEvent } from '../../core/model/trace/trace-event.ts';
 import type { Finding, LiveWorld, Monitor, Situation } from '../../core/sim/protocol/claims.ts';
-import type { EventId, TraceEvent } from '../../core/sim/trace/trace-event.ts';
 import type { ClaimResult } from '../shared/calls.ts';
 import {
   blamedEvents,

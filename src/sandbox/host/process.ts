@@ -2,10 +2,11 @@
  * A process that runs untrusted code. It is a reducer, not a statechart: the code's role is ordinary data. Handlers run in
  * the sandbox, and their outputs become the kernel's usual effects.
  */
+
+import type { Json, OptionValue, ProcessId } from '../../core/model/scenario.ts';
 import { OPERATIONS } from '../../core/scenario/json/json-schema.ts';
 import type { Prompt } from '../../core/sim/protocol/runtime.ts';
 import { drawWithin } from '../../core/sim/randomness.ts';
-import type { Json, OptionValue, ProcessId } from '../../core/sim/scenario.ts';
 import type { ClockReading, Effect, ProcessInput, Reducer } from '../../core/sim/statechart/machine.ts';
 import type { Failure, NodeConfig } from '../shared/calls.ts';
 import type { Output } from './exchange.ts';

@@ -1,6 +1,6 @@
 /** Reads the budget of a task: how many timeouts and faults one run may have. */
 import { unknownWord } from '../../core/base/sentences.ts';
-import type { Json } from '../../core/sim/scenario.ts';
+import type { Json } from '../../core/model/scenario.ts';
 
 const BUDGET_KEYS = ['timeouts', 'crashes', 'losses', 'duplicates'] as const;
 /** No search gets through more. */

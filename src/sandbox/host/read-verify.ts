@@ -1,5 +1,5 @@
 /** Reads `task.verify`: the orders of events in which an answer must hold. */
-import type { Json } from '../../core/sim/scenario.ts';
+import type { Json } from '../../core/model/scenario.ts';
 import { readBudget, type TaskBudget } from './read-budget.ts';
 
 /** The largest `states` fits into the memory of a phone's browser. */

@@ -1,7 +1,7 @@
 /** The `run` argument of a module's `scene`, read from the trace at the playhead. Claims get it while the run is computed. */
 import { PersistentVector } from '../../core/base/persistent-vector.ts';
+import type { Scenario } from '../../core/model/scenario.ts';
 import type { RunSoFar } from '../../core/sim/protocol/presentation.ts';
-import type { Scenario } from '../../core/sim/scenario.ts';
 import type { World } from '../../core/sim/world.ts';
 import type { Fields, RunData } from '../shared/calls.ts';
 import { RUN_PARTS } from './check-claim.ts';

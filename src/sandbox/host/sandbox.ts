@@ -1,9 +1,9 @@
 /** One untrusted module, as the rest of the host uses it: runs its handlers and claims on immutable versions of states. */
 import type { PersistentVector } from '../../core/base/persistent-vector.ts';
 import { fail, ok, type Result } from '../../core/base/result.ts';
+import type { ProcessId } from '../../core/model/scenario.ts';
 import { NotVerifiable } from '../../core/sim/protocol/any-order.ts';
 import { drawWithin } from '../../core/sim/randomness.ts';
-import type { ProcessId } from '../../core/sim/scenario.ts';
 import type {
   CallFailure,
   ClaimRequest,

@@ -1,8 +1,8 @@
 /** The figure of a module: what its `scene` returns, and for the rest what its states hold. */
 import { own } from '../../core/base/own.ts';
+import type { ProcessId } from '../../core/model/scenario.ts';
+import type { Card, Scene } from '../../core/scene/scene.ts';
 import type { ProtocolPresentation, RunSoFar } from '../../core/sim/protocol/presentation.ts';
-import type { Card, Scene } from '../../core/sim/protocol/scene.ts';
-import type { ProcessId } from '../../core/sim/scenario.ts';
 import type { ProcessState, World } from '../../core/sim/world.ts';
 import { checkScene } from '../../draw/scene/check-scene.ts';
 import { sceneOfFacts } from '../../draw/scene/default-scene.ts';

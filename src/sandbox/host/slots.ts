@@ -2,7 +2,7 @@
  * A cache of live states in one module's interpreter. A slot follows the newest version of its process; any other version
  * is rebuilt on demand. So the interpreter can be discarded at any time, and nothing is lost.
  */
-import type { ProcessId } from '../../core/sim/scenario.ts';
+import type { ProcessId } from '../../core/model/scenario.ts';
 import type { NodeConfig } from '../shared/calls.ts';
 import { type HandlerInput, restoreRequest } from './exchange.ts';
 import type { Interpreter } from './interpreter.ts';

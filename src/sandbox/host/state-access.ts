@@ -1,8 +1,9 @@
 /** How claims written as code get at the states of processes, whatever protocol those belong to. */
+
+import type { ProcessId } from '../../core/model/scenario.ts';
 import { visibleFields } from '../../core/sim/goal/names.ts';
 import type { LiveWorld } from '../../core/sim/protocol/claims.ts';
 import type { ProtocolDefinition } from '../../core/sim/protocol.ts';
-import type { ProcessId } from '../../core/sim/scenario.ts';
 import type { Snapshot } from '../../core/sim/statechart/machine.ts';
 import type { Fields, ProcessStates } from '../shared/calls.ts';
 import type { ProcessContext } from './process.ts';

@@ -1,9 +1,9 @@
 /** Claims in code under `verify`: they see no time, and report what they read. */
 import { present } from '../../core/base/assert.ts';
+import type { ProcessId } from '../../core/model/scenario.ts';
+import type { Operation, TraceEvent } from '../../core/model/trace/trace-event.ts';
 import { NotVerifiable, type ProcessView, type ReadSet } from '../../core/sim/protocol/any-order.ts';
 import type { LiveWorld, StateClaim } from '../../core/sim/protocol/claims.ts';
-import type { ProcessId } from '../../core/sim/scenario.ts';
-import type { Operation, TraceEvent } from '../../core/sim/trace/trace-event.ts';
 import { type ClaimKind, type ClaimResult, type Fields, READS, type WorldData } from '../shared/calls.ts';
 import { TAG } from '../shared/tags.ts';
 import { RUN_PARTS } from './check-claim.ts';

@@ -1,8 +1,8 @@
 /** Validates a module's default export: every key is known and every value has the right type. */
 import type { Problem } from '../../core/base/result.ts';
 import { listed, quote, unknownWord } from '../../core/base/sentences.ts';
+import type { Json, OptionValue } from '../../core/model/scenario.ts';
 import { OPERATIONS } from '../../core/scenario/json/json-schema.ts';
-import type { Json, OptionValue } from '../../core/sim/scenario.ts';
 import type { KindReport, Member, Members, ModuleReport } from '../shared/calls.ts';
 import { readBudget, type TaskBudget } from './read-budget.ts';
 import { readVerify, type TaskVerify } from './read-verify.ts';

@@ -1,5 +1,5 @@
 /** The calls between host and guest. Arguments and results cross the border as JSON text, with these types. */
-import type { Json, ProcessId } from '../../core/sim/scenario.ts';
+import type { Json, ProcessId } from '../../core/model/scenario.ts';
 
 export type Fields = Readonly<Record<string, Json>>;
 

@@ -3,10 +3,10 @@
 import { present } from '../../core/base/assert.ts';
 import { isSame } from '../../core/base/is-same.ts';
 import type { Pieces } from '../../core/base/pieces.ts';
+import type { Scenario } from '../../core/model/scenario.ts';
 import { eventsOfKind } from '../../core/sim/define/work.ts';
 import type { Simulation } from '../../core/sim/engine/handle.ts';
-import type { Scenario } from '../../core/sim/scenario.ts';
-import { groupOf } from '../moments/fault-marks.ts';
+import { groupOf } from '../moments/fault-occurrences.ts';
 import { disturbances } from '../origin.ts';
 import { findOutcome, type Outcome } from '../outcome/outcome.ts';
 import { addedFaults, drivenLike, ownDisturbances } from './edits.ts';

@@ -1,10 +1,10 @@
 /** Which edits are answered, and what an edited run is compared with. */
 
 import { isSame } from '../../core/base/is-same.ts';
+import type { Fault, Scenario } from '../../core/model/scenario.ts';
 import { normalScenario } from '../../core/scenario/normal.ts';
 import { sameGlobalFields } from '../../core/sim/engine/difference.ts';
 import type { Simulation } from '../../core/sim/engine/handle.ts';
-import type { Fault, Scenario } from '../../core/sim/scenario.ts';
 import { isSameLine, writtenOf } from '../../core/sim/staging/written.ts';
 import { disturbances, isAction, originOf } from '../origin.ts';
 

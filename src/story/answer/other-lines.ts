@@ -3,13 +3,13 @@
 import * as strings from '#strings/effects.ts';
 import { present } from '../../core/base/assert.ts';
 import { timeText } from '../../core/base/words.ts';
+import { findSend } from '../../core/model/trace/find-send.ts';
+import type { EventId } from '../../core/model/trace/trace-event.ts';
 import { printFaultLine, printOperation } from '../../core/scenario/text/print.ts';
 import { eventsOfKind } from '../../core/sim/define/work.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
 import { processesIn } from '../../core/sim/staging/lines.ts';
 import { isUnresolved } from '../../core/sim/staging/written.ts';
-import { findSend } from '../../core/sim/trace/find-send.ts';
-import type { EventId } from '../../core/sim/trace/trace-event.ts';
 import { tellFault } from '../moments/tell-fault.ts';
 import { isAction } from '../origin.ts';
 import { captionOf } from '../path/message-words.ts';

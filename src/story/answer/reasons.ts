@@ -2,13 +2,13 @@
 
 import * as strings from '#strings/effects.ts';
 import { present } from '../../core/base/assert.ts';
+import type { Fault } from '../../core/model/scenario.ts';
+import { sendsHitBy } from '../../core/model/trace/fault-hits.ts';
+import { findSend } from '../../core/model/trace/find-send.ts';
 import { eventsOfKind } from '../../core/sim/define/work.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
-import type { Fault } from '../../core/sim/scenario.ts';
-import { sendsHitBy } from '../../core/sim/trace/fault-hits.ts';
-import { findSend } from '../../core/sim/trace/find-send.ts';
 import { hasArrived } from '../find-messages.ts';
-import { isLostTo } from '../moments/fault-marks.ts';
+import { isLostTo } from '../moments/fault-occurrences.ts';
 import { beginOf } from './other-lines.ts';
 
 /** The fault must have been applied. */

@@ -2,7 +2,7 @@
 
 import * as strings from '#strings/answer.ts';
 import { abridged, firstSentences, timeText, withoutStop } from '../../core/base/words.ts';
-import type { TrueTime } from '../../core/sim/scenario.ts';
+import type { TrueTime } from '../../core/model/scenario.ts';
 import { type Comparison, goesWrong, onlyBrokenIn } from '../effects/compare-runs.ts';
 import { type Change, changedWaits, isNeutral, lessDoneIn, peerOf } from '../effects/compare-work.ts';
 import type { Row } from '../effects/difference.ts';

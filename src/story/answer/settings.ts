@@ -5,6 +5,8 @@ import { partitionPoint } from '../../core/base/count-while.ts';
 import { isSame } from '../../core/base/is-same.ts';
 import type { Pieces } from '../../core/base/pieces.ts';
 import { asSentence, joined, lengthText, roundedLength, timeText } from '../../core/base/words.ts';
+import type { OptionValue, TrueTime } from '../../core/model/scenario.ts';
+import type { EventId } from '../../core/model/trace/trace-event.ts';
 import { rulesOf } from '../../core/rules/listing.ts';
 import { printValue, reasonOf } from '../../core/rules/print-rule.ts';
 import { type RuleDefinition, type RuleUse, usesIn, versionOf } from '../../core/rules/rule.ts';
@@ -14,8 +16,6 @@ import { changesIn } from '../../core/sim/changes/rule-changes.ts';
 import { advance, begin, passingWorld, type Simulation } from '../../core/sim/engine/simulation.ts';
 import type { OptionDefinition } from '../../core/sim/protocol/options.ts';
 import type { Flaw } from '../../core/sim/protocol/syntax.ts';
-import type { OptionValue, TrueTime } from '../../core/sim/scenario.ts';
-import type { EventId } from '../../core/sim/trace/trace-event.ts';
 import { flawsInForce } from '../departures.ts';
 import { timerWords } from '../path/message-words.ts';
 

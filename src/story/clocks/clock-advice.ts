@@ -2,10 +2,10 @@
 
 import { asynchronousModel } from '#strings/map.ts';
 import type { Pieces } from '../../core/base/pieces.ts';
+import type { ProcessId, Scenario, TrueTime } from '../../core/model/scenario.ts';
 import { normalEdit } from '../../core/scenario/normal.ts';
 import { boundedFrom } from '../../core/scenario/validate/check-model.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
-import type { ProcessId, Scenario, TrueTime } from '../../core/sim/scenario.ts';
 import { compareRuns } from '../effects/compare-runs.ts';
 import { DIFFERENCES, type Difference, isWorse } from '../effects/difference.ts';
 import { type Allowance, extraRun, RUN_WORK } from '../extra-run.ts';

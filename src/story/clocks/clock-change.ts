@@ -1,6 +1,7 @@
 /** A fault of a clock, with the setting that it needs to matter. */
+
+import type { Micros, Scenario } from '../../core/model/scenario.ts';
 import type { ClockFault } from '../../core/sim/protocol/tolerance.ts';
-import type { Micros, Scenario } from '../../core/sim/scenario.ts';
 
 export type { ClockFault };
 

@@ -1,7 +1,7 @@
 /** Finds which clock a process depends on, by running the scenario again with that clock disturbed. */
 import type { Pieces } from '../../core/base/pieces.ts';
+import type { Fault, ProcessId } from '../../core/model/scenario.ts';
 import { passingWorld, type Simulation } from '../../core/sim/engine/simulation.ts';
-import type { Fault, ProcessId } from '../../core/sim/scenario.ts';
 import { ACTS_AND_INPUTS, haveSame } from '../effects/reach-of-change.ts';
 import { type Allowance, extraRun } from '../extra-run.ts';
 

@@ -3,11 +3,11 @@
 import * as strings from '#strings/differences.ts';
 import * as scene from '#strings/scene.ts';
 import { abridged, timeText } from '../../core/base/words.ts';
+import { operationText, resultText } from '../../core/model/trace/operation-text.ts';
+import type { Operation } from '../../core/model/trace/trace-event.ts';
 import { isNarrated } from '../../core/sim/changes/changed-protocol.ts';
 import { type OperationJob, operationJobs } from '../../core/sim/define/work.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
-import { operationText, resultText } from '../../core/sim/trace/operation-text.ts';
-import type { Operation } from '../../core/sim/trace/trace-event.ts';
 import { type Change, endOfJob } from './compare-work.ts';
 import { LONGEST_VALUE } from './measures.ts';
 

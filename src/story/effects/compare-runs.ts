@@ -4,6 +4,7 @@ import * as strings from '#strings/effects.ts';
 import { isSame } from '../../core/base/is-same.ts';
 import type { Pieces } from '../../core/base/pieces.ts';
 import { joined } from '../../core/base/words.ts';
+import type { EventId } from '../../core/model/trace/trace-event.ts';
 import { tellWorstCut } from '../../core/sim/define/obstacles.ts';
 import { eventsOfKind } from '../../core/sim/define/work.ts';
 import { endOf } from '../../core/sim/engine/script.ts';
@@ -11,7 +12,6 @@ import { passingWorld, type Simulation } from '../../core/sim/engine/simulation.
 import { GOAL } from '../../core/sim/goal/goal.ts';
 import type { Verdict } from '../../core/sim/protocol/claims.ts';
 import type { Job } from '../../core/sim/protocol/work.ts';
-import type { EventId } from '../../core/sim/trace/trace-event.ts';
 import { type Allowance, extraRun } from '../extra-run.ts';
 import { hasGoal, statedMatches, successOf } from '../goal.ts';
 import { shortened } from '../moments/moment.ts';

@@ -3,12 +3,12 @@
 import * as strings from '#strings/differences.ts';
 import { isSame } from '../../core/base/is-same.ts';
 import { joined, roundedLength, timeText } from '../../core/base/words.ts';
+import type { Micros, ProcessId } from '../../core/model/scenario.ts';
+import type { EventId } from '../../core/model/trace/trace-event.ts';
 import { withStatus } from '../../core/sim/define/obstacles.ts';
 import { longestWait, waitOf } from '../../core/sim/define/work.ts';
 import { passingWorld, type Simulation } from '../../core/sim/engine/simulation.ts';
 import type { Job } from '../../core/sim/protocol/work.ts';
-import type { Micros, ProcessId } from '../../core/sim/scenario.ts';
-import type { EventId } from '../../core/sim/trace/trace-event.ts';
 import { type Account, type Entry, isClearlyLonger } from '../outcome/account.ts';
 import { firstUndone } from '../outcome/cause.ts';
 import { PROBE } from '../outcome/probe.ts';

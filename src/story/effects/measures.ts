@@ -2,12 +2,12 @@
 
 import * as strings from '#strings/differences.ts';
 import { abridged, kebabCase } from '../../core/base/words.ts';
+import type { ProcessId } from '../../core/model/scenario.ts';
 import { isNarrated } from '../../core/sim/changes/changed-protocol.ts';
 import { countMeasure } from '../../core/sim/define/measures.ts';
 import { passingWorld, type Simulation } from '../../core/sim/engine/simulation.ts';
 import type { Fact } from '../../core/sim/protocol/presentation.ts';
 import type { Measure, RunResult } from '../../core/sim/protocol/work.ts';
-import type { ProcessId } from '../../core/sim/scenario.ts';
 
 export const LONGEST_VALUE = 40;
 

@@ -1,8 +1,8 @@
 /** For a change that makes no result better or worse: does any process act differently at all? */
 
 import type { Pieces } from '../../core/base/pieces.ts';
-import type { Trace } from '../../core/sim/trace/trace.ts';
-import type { EventId, EventKind } from '../../core/sim/trace/trace-event.ts';
+import type { Trace } from '../../core/model/trace/trace.ts';
+import type { EventId, EventKind } from '../../core/model/trace/trace-event.ts';
 import { contentOf } from '../path/alignment.ts';
 
 export const ACTS: readonly EventKind[] = ['send', 'step', 'invoke', 'respond'];

@@ -2,11 +2,11 @@
 import { crashesAreFinal } from '#strings/faults.ts';
 import * as strings from '#strings/map.ts';
 import type { Pieces } from '../../core/base/pieces.ts';
+import type { Fault, Scenario, TrueTime } from '../../core/model/scenario.ts';
 import { normalEdit } from '../../core/scenario/normal.ts';
 import { eventsOfKind } from '../../core/sim/define/work.ts';
 import { endOf } from '../../core/sim/engine/script.ts';
 import { passingWorld, type Simulation } from '../../core/sim/engine/simulation.ts';
-import type { Fault, Scenario, TrueTime } from '../../core/sim/scenario.ts';
 import { excludedFault, fittedToModel } from '../excluded-fault.ts';
 import { extraRun } from '../extra-run.ts';
 import type { MapFault } from './map-figure.ts';
@@ -91,8 +91,8 @@ export function* tryFault(run: Simulation, fault: Fault | undefined): Pieces<Tri
   if (other === undefined) return tooCostly();
   const trial = yield* trialOf(other, run, fault.at);
   // The work may only be waiting for the restart or for the end of the pause.
-  if (trial.grade === 'stuck' && (endOf(fittedToModel(fault, run.scenario)) ?? 0) >= run.reached)
-    return { ...trial, grade: 'undecided', topic: 'late', brief: strings.outlastsRun, isOnTop: false };
+  if (trial.severity === 'stuck' && (endOf(fittedToModel(fault, run.scenario)) ?? 0) >= run.reached)
+    return { ...trial, severity: 'undecided', topic: 'late', brief: strings.outlastsRun, isOnTop: false };
   const isMoot = eventsOfKind(other.trace, 'moot').some((id) => other.trace.subject(id) === run.scenario.faults.length);
   const reason = trial.difference === 'none' ? whyIdle(run, fault, isMoot) : undefined;
   return reason === undefined ? trial : { ...impossible('none', reason), cost: trial.cost };
@@ -113,5 +113,6 @@ export function isCoarselyKnown({ rows }: FaultMap): boolean {
 }
 
 export function runsOf({ rows }: FaultMap): number {
-  return rows.flatMap(({ samples }) => samples).filter(({ cost, grade }) => cost > 0 && grade !== 'unknown').length;
+  return rows.flatMap(({ samples }) => samples).filter(({ cost, severity }) => cost > 0 && severity !== 'unknown')
+    .length;
 }

@@ -1,9 +1,9 @@
 /** The places of a map's row. A fault's effect mostly changes at its target's own events, so places end there. */
 import { countWhile } from '../../core/base/count-while.ts';
+import type { Fault, TrueTime } from '../../core/model/scenario.ts';
+import type { EventId } from '../../core/model/trace/trace-event.ts';
 import { endOf } from '../../core/sim/engine/script.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
-import type { Fault, TrueTime } from '../../core/sim/scenario.ts';
-import type { EventId } from '../../core/sim/trace/trace-event.ts';
 import { isNotable } from '../notable.ts';
 import { type MapPlan, shareAt, type Target, timeAtShare } from './plan.ts';
 import type { Place } from './sample-places.ts';

@@ -1,9 +1,9 @@
 /** What a map will try: its fault, its rows and its axis. */
 import * as strings from '#strings/map.ts';
 import { type Pieces, walk } from '../../core/base/pieces.ts';
+import type { Micros, ProcessId, TrueTime } from '../../core/model/scenario.ts';
 import { wrongLink } from '../../core/scenario/validate/cast.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
-import type { Micros, ProcessId, TrueTime } from '../../core/sim/scenario.ts';
 import type { Moment } from '../moments/moment.ts';
 import { chapterAt } from '../moments/moments.ts';
 import { type Spacing, spacingOf } from '../view/spacing.ts';

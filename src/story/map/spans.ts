@@ -5,16 +5,16 @@ import { firstSentences, timeText, withoutStop } from '../../core/base/words.ts'
 import { DIFFERENCE_WORDS, type Difference, isWorse } from '../effects/difference.ts';
 import type { MapPlace } from './places.ts';
 import type { Place, Sample } from './sample-places.ts';
-import { isAlike, shownGrade } from './trial.ts';
+import { isAlike, shownSeverity } from './trial.ts';
 
 export interface Span<Where extends Place = Place> extends Pick<Place, 'from' | 'to'> {
-  readonly grade: Difference;
+  readonly severity: Difference;
   readonly shown: Difference;
   /** None between two different results, where nothing was tried. */
   readonly samples: readonly Sample<Where>[];
 }
 
-export const GRADE_WORDS: Readonly<Record<Difference, string>> = {
+export const SEVERITY_WORDS: Readonly<Record<Difference, string>> = {
   ...DIFFERENCE_WORDS,
   unknown: strings.untried,
   none: strings.impossible,
@@ -29,7 +29,7 @@ export function spansOf<Where extends Place>(
   const spans: Span<Where>[] = [];
   const fillUpTo = (to: number) => {
     const from = spans.at(-1)?.to ?? line.from;
-    if (from < to) spans.push({ from, to, grade: 'unknown', shown: 'unknown', samples: [] });
+    if (from < to) spans.push({ from, to, severity: 'unknown', shown: 'unknown', samples: [] });
   };
   for (const sample of samples) {
     const last = spans.at(-1);
@@ -40,8 +40,8 @@ export function spansOf<Where extends Place>(
       spans.push({
         from: sample.from,
         to: sample.to,
-        grade: sample.grade,
-        shown: shownGrade(sample),
+        severity: sample.severity,
+        shown: shownSeverity(sample),
         samples: [sample],
       });
     }
@@ -57,11 +57,11 @@ export function worstSample<Where extends Place>({ samples }: Span<Where>): Samp
   return worst[worst.every(({ brief }) => brief === worst[0]?.brief) ? worst.length >> 1 : 0];
 }
 
-/** A short sentence that is true of the whole span, with ids; empty if its grade says all. */
+/** A short sentence that is true of the whole span, with ids; empty if its severity says all. */
 export function tellSpan(span: Span<MapPlace>): string {
   const { brief = '', size = 0, fault } = worstSample(span) ?? {};
   if (brief === '' || span.samples.every((one) => one.brief === brief)) return brief;
-  const isWorst = isWorse(span.grade) && span.samples.some((one) => one.size < size);
+  const isWorst = isWorse(span.severity) && span.samples.some((one) => one.size < size);
   return isWorst ? strings.atWorst(brief) : fault ? strings.ifAt(timeText(fault.at), brief) : '';
 }
 
@@ -71,8 +71,8 @@ export function wordingsOf(span: Span<MapPlace>): readonly string[] {
   const { briefest, isOnTop } = worstSample(span) ?? {};
   const short = briefest && span.samples.some((one) => one.briefest !== briefest) ? strings.upTo(briefest) : briefest;
   // Each sentence on undone work stands by itself. The first of an outcome may tell only what went well.
-  const first = (span.grade === 'stuck' || span.grade === 'refused') && firstSentences(sentences, 1);
-  const word = GRADE_WORDS[span.shown];
+  const first = (span.severity === 'stuck' || span.severity === 'refused') && firstSentences(sentences, 1);
+  const word = SEVERITY_WORDS[span.shown];
   return [sentences, first, short, isOnTop && span.shown === 'harm' && strings.onTop(word), word].flatMap((one) =>
     one ? [withoutStop(one)] : [],
   );

@@ -3,9 +3,9 @@
 import * as strings from '#strings/map.ts';
 import { present } from '../../core/base/assert.ts';
 import { joined, lengthText, roundedLength, timeText } from '../../core/base/words.ts';
+import { findSend } from '../../core/model/trace/find-send.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
 import { hasStaged } from '../../core/sim/staging/written.ts';
-import { findSend } from '../../core/sim/trace/find-send.ts';
 import { DIFFERENCES, type Difference, isWorse } from '../effects/difference.ts';
 import { fittedToModel } from '../excluded-fault.ts';
 import { nameOf, withNames } from '../names.ts';
@@ -14,8 +14,8 @@ import { type FaultMap, isFinished, type MapRow, type MapSample, runsOf } from '
 import type { MapFault } from './map-figure.ts';
 import type { MapPlace } from './places.ts';
 import { type MapPlan, shareAt, type Target } from './plan.ts';
-import { GRADE_WORDS, type Span, spansOf, tellSpan, worstSample } from './spans.ts';
-import { shownGrade } from './trial.ts';
+import { SEVERITY_WORDS, type Span, spansOf, tellSpan, worstSample } from './spans.ts';
+import { shownSeverity } from './trial.ts';
 
 export interface RowSpan extends Span<MapPlace> {
   readonly row: MapRow;
@@ -23,9 +23,9 @@ export interface RowSpan extends Span<MapPlace> {
 
 export interface MapSentence {
   readonly question: string;
-  /** It takes the colour of `grade`. Empty until the map is finished. */
+  /** It takes the colour of `severity`. Empty until the map is finished. */
   readonly answer: string;
-  readonly grade: Difference;
+  readonly severity: Difference;
   readonly detail: string;
 }
 
@@ -54,7 +54,7 @@ const FEW_SAMPLES = 20;
 
 export function tellMap(run: Simulation, map: FaultMap): MapSentence {
   const question = questionOf(run, map);
-  const silent = { question, answer: '', grade: 'unknown', detail: '' } as const;
+  const silent = { question, answer: '', severity: 'unknown', detail: '' } as const;
   if (map.obstacle !== undefined || !isFinished(map)) return { ...silent, detail: map.obstacle ?? '' };
   const samples = map.rows.flatMap((row) => row.samples);
   const worst = worstSpan(run, map);
@@ -62,19 +62,19 @@ export function tellMap(run: Simulation, map: FaultMap): MapSentence {
     const what = HAPPENINGS[map.fault](targetName(run, worst.row.target), tellWhen(run, map, worst));
     const { brief, safe, fault, size } = present(worstSample(worst), 'sample');
     const hasEqual = samples.some(
-      (one) => one.grade === worst.grade && one.size >= size && !worst.samples.includes(one),
+      (one) => one.severity === worst.severity && one.size >= size && !worst.samples.includes(one),
     );
     const answer =
-      worst.grade === 'slower' && !map.goesWrong ? strings.onlySlower(what) : strings.worstCase(what, hasEqual);
+      worst.severity === 'slower' && !map.goesWrong ? strings.onlySlower(what) : strings.worstCase(what, hasEqual);
     const detail = tellSpan(worst) === brief ? brief : strings.ifAt(timeText(fault?.at ?? 0), joined([brief, safe]));
-    return { question, answer, grade: worst.shown, detail: withNames(run, detail) };
+    return { question, answer, severity: worst.shown, detail: withNames(run, detail) };
   }
-  const has = (grade: Difference) => samples.some((one) => one.grade === grade);
+  const has = (severity: Difference) => samples.some((one) => one.severity === severity);
   const detail = has('better') ? strings.canHide : '';
   if (has('same') || (has('better') && map.goesWrong))
-    return { question, answer: strings.noneWorse(runsOf(map)), grade: 'same', detail };
-  if (has('undecided')) return { question, answer: strings.someUndecided(runsOf(map)), grade: 'undecided', detail };
-  if (has('fine') || has('better')) return { question, answer: strings.noHarm(runsOf(map)), grade: 'fine', detail };
+    return { question, answer: strings.noneWorse(runsOf(map)), severity: 'same', detail };
+  if (has('undecided')) return { question, answer: strings.someUndecided(runsOf(map)), severity: 'undecided', detail };
+  if (has('fine') || has('better')) return { question, answer: strings.noHarm(runsOf(map)), severity: 'fine', detail };
   return { ...silent, detail: withNames(run, samples[0]?.text ?? strings.tooCostly) };
 }
 
@@ -97,7 +97,7 @@ function isShortened({ scenario }: Simulation, { rows }: FaultMap): boolean {
   return rows[0]?.samples.some(({ fault }) => fault && fittedToModel(fault, scenario) !== fault) ?? false;
 }
 
-/** One tried run: its fault and grade as a title, and its effect. */
+/** One tried run: its fault and severity as a title, and its effect. */
 export function tellSample(run: Simulation, plan: MapPlan, target: Target, sample: MapSample) {
   const { fault, from, text } = sample;
   const send = fault?.kind === 'drop' ? findSend(run.trace, fault.message) : undefined;
@@ -107,7 +107,7 @@ export function tellSample(run: Simulation, plan: MapPlan, target: Target, sampl
     send === undefined
       ? HAPPENINGS[plan.fault](targetName(run, target), when)
       : strings.messageIsLost(run.trace.word(send), nameOfLane(run.trace.from(send)), when);
-  return { title: strings.ifSo(what, GRADE_WORDS[shownGrade(sample)]), text: withNames(run, text) };
+  return { title: strings.ifSo(what, SEVERITY_WORDS[shownSeverity(sample)]), text: withNames(run, text) };
 }
 
 export function targetName(run: Simulation, target: Target): string {
@@ -121,7 +121,7 @@ export function spansOfRow(map: MapPlan, row: MapRow): readonly RowSpan[] {
 /** The first entry of `rank` that differs decides. undefined: no span has damage. */
 export function worstSpan({ scenario }: Simulation, map: FaultMap): RowSpan | undefined {
   const rank = (span: RowSpan) => [
-    DIFFERENCES.indexOf(span.grade),
+    DIFFERENCES.indexOf(span.severity),
     Number(span.samples[0]?.isOnTop === true),
     worstSample(span)?.size ?? 0,
     Number(span.row.target.every((id) => scenario.processes.includes(id))),
@@ -131,7 +131,7 @@ export function worstSpan({ scenario }: Simulation, map: FaultMap): RowSpan | un
     b.map((value, index) => value - (a[index] ?? 0)).find((more) => more !== 0) ?? 0;
   return map.rows
     .flatMap((row) => spansOfRow(map, row))
-    .filter(({ grade }) => isWorse(grade))
+    .filter(({ severity }) => isWorse(severity))
     .sort((a, b) => order(rank(a), rank(b)))[0];
 }
 

@@ -3,8 +3,8 @@
 import * as strings from '#strings/map.ts';
 import type { Pieces } from '../../core/base/pieces.ts';
 import { joined } from '../../core/base/words.ts';
+import type { TrueTime } from '../../core/model/scenario.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
-import type { TrueTime } from '../../core/sim/scenario.ts';
 import { tellResult } from '../answer/tell-result.ts';
 import { compareRuns, differenceFromFine, differenceOfEquals } from '../effects/compare-runs.ts';
 import { type Difference, type EffectSummary, isWorse } from '../effects/difference.ts';
@@ -15,7 +15,7 @@ import { causeOf } from '../outcome/cause.ts';
 export interface Trial extends EffectSummary {
   readonly difference: Difference;
   /** The difference as a map ranks it. A fault without effect counts by how the run ends, and as `none` only if it cannot happen. */
-  readonly grade: Difference;
+  readonly severity: Difference;
   readonly text: string;
   /** The damage that the run had without the fault is there too. */
   readonly isOnTop?: boolean;
@@ -29,17 +29,17 @@ const CODE_COST = 8;
 const READS_PER_EVENT = 4;
 
 /** Pictures have one amber, and a fault that only costs time has the colour of the run's outcome. */
-export function shownGrade({ grade, isOnTop }: Pick<Trial, 'grade' | 'isOnTop'>): Difference {
-  if (grade === 'slower') return isOnTop ? 'same' : 'fine';
-  return grade === 'refused' || grade === 'stuck' ? 'harm' : grade;
+export function shownSeverity({ severity, isOnTop }: Pick<Trial, 'severity' | 'isOnTop'>): Difference {
+  if (severity === 'slower') return isOnTop ? 'same' : 'fine';
+  return severity === 'refused' || severity === 'stuck' ? 'harm' : severity;
 }
 
 export function looksAlike(a: Trial, b: Trial): boolean {
-  return shownGrade(a) === shownGrade(b);
+  return shownSeverity(a) === shownSeverity(b);
 }
 
 export function isAlike(a: Trial, b: Trial): boolean {
-  return a.grade === b.grade && a.topic === b.topic;
+  return a.severity === b.severity && a.topic === b.topic;
 }
 
 export function isSameEffect(a: Trial, b: Trial): boolean {
@@ -48,11 +48,11 @@ export function isSameEffect(a: Trial, b: Trial): boolean {
 
 /** `brief` and `text` say why. */
 export function impossible(difference: 'none' | 'unknown', brief: string, text = brief): Trial {
-  return { difference, grade: 'none', text, brief, topic: brief, size: 0, cost: 0 };
+  return { difference, severity: 'none', text, brief, topic: brief, size: 0, cost: 0 };
 }
 
 export function tooCostly(): Trial {
-  return { ...impossible('unknown', strings.tooCostly), grade: 'unknown', cost: RUN_WORK };
+  return { ...impossible('unknown', strings.tooCostly), severity: 'unknown', cost: RUN_WORK };
 }
 
 /** Both runs are finished, and the same before `at`. */
@@ -61,10 +61,10 @@ export function* trialOf(run: Simulation, without: Simulation, at: TrueTime): Pi
   const { difference, finding } = comparison;
   const text = joined([tellResult(comparison), causeOf(run, finding?.undone)]);
   const trial = { difference, text, brief: '', topic: '', size: 0, cost: yield* costOf(run, at) };
-  if (finding === undefined) return { ...trial, grade: yield* differenceOfEquals(run, without) };
+  if (finding === undefined) return { ...trial, severity: yield* differenceOfEquals(run, without) };
   const end = yield* differenceFromFine(run);
   const before = yield* differenceFromFine(without);
-  const plain = { ...trial, ...finding.summary, grade: difference };
+  const plain = { ...trial, ...finding.summary, severity: difference };
   if (difference === 'slower' && isWorse(end) && isWorse(before))
     return { ...plain, topic: 'on top', brief: strings.onTop(plain.brief), briefest: undefined, isOnTop: true };
   if ((difference !== 'stuck' && difference !== 'refused') || !isHarm(before)) return plain;
@@ -74,14 +74,14 @@ export function* trialOf(run: Simulation, without: Simulation, at: TrueTime): Pi
   return { ...plain, topic: `${plain.topic} ${isOnTop}`, brief, isOnTop };
 }
 
-function isHarm(grade: Difference): boolean {
-  return grade === 'harm' || grade === 'broken';
+function isHarm(severity: Difference): boolean {
+  return severity === 'harm' || severity === 'broken';
 }
 
 /** A finished run by itself, with nothing to compare it to. */
 export function* trialOfOutcome(run: Simulation): Pieces<Trial> {
-  const grade = yield* differenceFromFine(run);
-  return { difference: 'unknown', grade, text: '', brief: '', topic: '', size: 0, cost: yield* costOf(run, 0) };
+  const severity = yield* differenceFromFine(run);
+  return { difference: 'unknown', severity, text: '', brief: '', topic: '', size: 0, cost: yield* costOf(run, 0) };
 }
 
 function* costOf(run: Simulation, from: TrueTime): Pieces<number> {

@@ -1,12 +1,12 @@
 /** The author's labels and styles in the plain diagram, and in sentences about it. */
 
 import type { Point } from '../../core/base/geometry.ts';
+import { LINE_BREAK, listedIn } from '../../core/model/mark.ts';
+import type { ProcessId } from '../../core/model/scenario.ts';
+import { stampOf } from '../../core/model/trace/logical-clock.ts';
+import type { EventId } from '../../core/model/trace/trace-event.ts';
 import type { Simulation } from '../../core/sim/engine/handle.ts';
-import { LINE_BREAK, listedIn } from '../../core/sim/mark.ts';
-import type { ProcessId } from '../../core/sim/scenario.ts';
-import { stampOf } from '../../core/sim/trace/logical-clock.ts';
-import { localLine, type StrokeLine, strokeLine } from '../../core/sim/trace/stroke-lines.ts';
-import type { EventId } from '../../core/sim/trace/trace-event.ts';
+import { localLine, type StrokeLine, strokeLine } from '../../core/sim/strokes/stroke-lines.ts';
 import { nameOf } from '../names.ts';
 import { type PlacedMark, placedMarks } from './placed-marks.ts';
 import { texAsText } from './tex-text.ts';

@@ -1,5 +1,7 @@
 /** Writes the queries by which a mark finds its moment and its target again after an edit. */
 
+import { stampOf } from '../../core/model/trace/logical-clock.ts';
+import type { EventId } from '../../core/model/trace/trace-event.ts';
 import { fieldOf, partOf } from '../../core/scenario/query/event-fields.ts';
 import { eventsIn } from '../../core/scenario/query/find-events.ts';
 import { readWhole } from '../../core/scenario/query/query-reader.ts';
@@ -7,8 +9,6 @@ import { readEvents } from '../../core/scenario/query/read-events.ts';
 import { printDuration } from '../../core/scenario/units.ts';
 import type { Simulation } from '../../core/sim/engine/handle.ts';
 import { eventText, type Place } from '../../core/sim/selection/selection.ts';
-import { stampOf } from '../../core/sim/trace/logical-clock.ts';
-import type { EventId } from '../../core/sim/trace/trace-event.ts';
 import type { Moment } from '../moments/moment-type.ts';
 import { namesakesOf, seen, sortOf, wordText } from '../staging/event-traits.ts';
 import { ordinal } from '../staging/name-event.ts';

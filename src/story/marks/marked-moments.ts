@@ -2,10 +2,10 @@
 
 import * as strings from '#strings/moments.ts';
 import type { Pieces } from '../../core/base/pieces.ts';
+import type { Mark } from '../../core/model/mark.ts';
+import { isDiagramMark } from '../../core/model/mark.ts';
+import type { TrueTime } from '../../core/model/scenario.ts';
 import type { Simulation } from '../../core/sim/engine/handle.ts';
-import type { Mark } from '../../core/sim/mark.ts';
-import { isDiagramMark } from '../../core/sim/mark.ts';
-import type { TrueTime } from '../../core/sim/scenario.ts';
 import { momentOfInstant, routineMoment } from '../moments/moment.ts';
 import type { Moment } from '../moments/moment-type.ts';
 import type { TimeSpan } from '../view/time-span.ts';

@@ -1,8 +1,8 @@
 /** What an author has hidden in a moment's picture, and brought into it. */
 
-import type { ProcessId } from '../../core/sim/scenario.ts';
-import type { Trace } from '../../core/sim/trace/trace.ts';
-import type { EventId } from '../../core/sim/trace/trace-event.ts';
+import type { ProcessId } from '../../core/model/scenario.ts';
+import type { Trace } from '../../core/model/trace/trace.ts';
+import type { EventId } from '../../core/model/trace/trace-event.ts';
 import type { Moment } from '../moments/moment-type.ts';
 import type { MarkTarget, PlacedMark } from './placed-marks.ts';
 

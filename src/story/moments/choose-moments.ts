@@ -1,11 +1,12 @@
 /** Chooses the moments of a run from all its sentences (docs/dev/moments.md). */
+
+import type { TrueTime } from '../../core/model/scenario.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
-import type { TrueTime } from '../../core/sim/scenario.ts';
 import { leadsTo, statedMatches, successOf } from '../goal.ts';
 import { isAction, originOf } from '../origin.ts';
 import { evidenceAmong } from './decision-telling.ts';
 import type { EditMoments } from './edit-moments.ts';
-import { isRequired, marksAt } from './fault-marks.ts';
+import { faultOccurrencesAt, isRequired } from './fault-occurrences.ts';
 import { isSlide } from './fit.ts';
 import type { KeptMoments } from './kept-moments.ts';
 import type { Moment } from './moment.ts';
@@ -29,7 +30,9 @@ export function chooseMoments(
   const isOpen = ({ at }: Moment) => at >= kept.until;
   const isStop = (one: Moment) =>
     isOwnCall(run, one.at) ||
-    marksAt(run, one.at).some((mark) => isRequired(run, mark) && (mark.phase !== 'end' || isOpen(one)));
+    faultOccurrencesAt(run, one.at).some(
+      (occurrence) => isRequired(run, occurrence) && (occurrence.phase !== 'end' || isOpen(one)),
+    );
   const stops = all.filter((one) => isStop(one) || one.at === keyAt || kept.times.includes(one.at));
   const chosen = new Set([...stops, ...evidenceAmong(run, all)]);
   // In a gallery run, that the same happens again can be the point.
@@ -92,12 +95,13 @@ function rank(run: Simulation, all: readonly Moment[], edit?: EditMoments) {
   let faults = 0;
   const rated = all.map((moment) => {
     const { at, title, text, weight, result } = moment;
-    const marks = marksAt(run, at);
-    const isFault = isOwnCall(run, at) || marks.some(({ fault, phase }) => phase !== 'loss' && !isAction(run, fault));
+    const occurrences = faultOccurrencesAt(run, at);
+    const isFault =
+      isOwnCall(run, at) || occurrences.some(({ fault, phase }) => phase !== 'loss' && !isAction(run, fault));
     if (isFault) faults += 1;
     const isMereLoss =
-      weight === 'turn' && marks.some(({ phase, event }) => phase === 'loss' && event === moment.event);
-    // A protocol marks a repetition by the same title, and a variant by one that differs only in its numbers.
+      weight === 'turn' && occurrences.some(({ phase, event }) => phase === 'loss' && event === moment.event);
+    // A protocol signals a repetition by the same title, and a variant by one that differs only in its numbers.
     const isRepeated = () => countOf(faults, title) > 0 || (countOf(title, text) > 0 && !isSlide(run));
     const isFiller = weight === 'detail' || isMereLoss || (isRepeated() && result === undefined);
     const kind = [weight, isFiller, title.replace(/\d+/g, '')];

@@ -2,6 +2,8 @@
 
 import * as strings from '#strings/decisions.ts';
 import { asSentence, joined } from '../../core/base/words.ts';
+import { compare } from '../../core/model/trace/causality.ts';
+import type { EventId, TraceEvent } from '../../core/model/trace/trace-event.ts';
 import { printValue, reasonOf } from '../../core/rules/print-rule.ts';
 import { originalResult, versionOf } from '../../core/rules/rule.ts';
 import { underChanges } from '../../core/sim/changes/assumed-rules.ts';
@@ -11,8 +13,6 @@ import { type Decision, decisionsAt } from '../../core/sim/engine/decisions.ts';
 import { lastDeparture } from '../../core/sim/engine/departures.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
 import type { Occasion, Telling, Weight } from '../../core/sim/protocol/telling.ts';
-import { compare } from '../../core/sim/trace/causality.ts';
-import type { EventId, TraceEvent } from '../../core/sim/trace/trace-event.ts';
 import { handlerOf } from '../find-messages.ts';
 import { stepTexts } from './default-telling.ts';
 import { firstThatFits } from './fit.ts';

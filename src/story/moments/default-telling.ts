@@ -4,16 +4,16 @@ import * as strings from '#strings/moments.ts';
 import * as scene from '#strings/scene.ts';
 import { asSentence } from '../../core/base/words.ts';
 import { holdAt } from '../../core/hand/play.ts';
+import { operationText, resultText } from '../../core/model/trace/operation-text.ts';
+import type { Trace } from '../../core/model/trace/trace.ts';
+import type { TraceEvent } from '../../core/model/trace/trace-event.ts';
 import { isNarrated } from '../../core/sim/changes/changed-protocol.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
 import { topicsOf } from '../../core/sim/goal/goal-situation.ts';
 import { isTransportStep } from '../../core/sim/network/transport/steps.ts';
 import type { Telling } from '../../core/sim/protocol/telling.ts';
-import { operationText, resultText } from '../../core/sim/trace/operation-text.ts';
-import type { Trace } from '../../core/sim/trace/trace.ts';
-import type { TraceEvent } from '../../core/sim/trace/trace-event.ts';
 import { endsOf, handlerOf } from '../find-messages.ts';
-import { marksAt } from './fault-marks.ts';
+import { faultOccurrencesAt } from './fault-occurrences.ts';
 import { firstThatFits } from './fit.ts';
 import { causeText, tellHandler, tellRestart } from './handler-telling.ts';
 import { ownCalls } from './own-calls.ts';
@@ -59,7 +59,7 @@ export function defaultTelling(simulation: Simulation, event: TraceEvent): Telli
         ? { text: strings.queueHas(endsOf(trace, event.id).to, LONG_QUEUE), title: strings.queueGrows, weight: 'turn' }
         : undefined;
     case 'lost': {
-      const isFault = marksAt(simulation, event.at).some((mark) => mark.event === event.id);
+      const isFault = faultOccurrencesAt(simulation, event.at).some((occurrence) => occurrence.event === event.id);
       if (isFirst(trace, event, (id) => trace.word(id) === 'overflow'))
         return { text: tellLoss(simulation, event.id), weight: 'turn' };
       if (!isMove || isFault) return undefined;
@@ -127,8 +127,8 @@ function answerText(trace: Trace, operation: number): string {
 export function defaultTitle(simulation: Simulation, event: TraceEvent): string {
   const { trace } = simulation;
   const { process = '' } = event;
-  const mark = marksAt(simulation, event.at).find(({ events }) => events.includes(event.id));
-  if (mark !== undefined) return tellFault(simulation, mark).title;
+  const occurrence = faultOccurrencesAt(simulation, event.at).find(({ events }) => events.includes(event.id));
+  if (occurrence !== undefined) return tellFault(simulation, occurrence).title;
   switch (event.kind) {
     case 'lost':
       return strings.messageLost;

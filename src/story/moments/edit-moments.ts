@@ -1,13 +1,13 @@
 /** Finds the moments that the user's edit has brought about, by pairing the events with those of the run without it. */
 import type { Pieces } from '../../core/base/pieces.ts';
+import type { TrueTime } from '../../core/model/scenario.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
-import type { TrueTime } from '../../core/sim/scenario.ts';
 import { extraRun, withoutFaults } from '../extra-run.ts';
 import { isAction, originOf } from '../origin.ts';
 import { type Alignment, align, shapeOf } from '../path/alignment.ts';
 import { ownEvents, traceBack } from '../path/way.ts';
 import type { TimeSpan } from '../view/time-span.ts';
-import { isRequired, marksAt } from './fault-marks.ts';
+import { faultOccurrencesAt, isRequired } from './fault-occurrences.ts';
 import { type Moment, momentOfInstant } from './moment.ts';
 
 export interface EditMoments {
@@ -25,8 +25,12 @@ export interface EditMoments {
 export function* editMoments(run: Simulation, all: readonly Moment[], span: TimeSpan): Pieces<EditMoments | undefined> {
   const { trace, scenario } = run;
   const { ownFaults, original, isEdited } = originOf(run);
-  const marks = all.flatMap(({ at }) => marksAt(run, at)).filter(({ index }) => ownFaults.includes(index));
-  const added = marks.flatMap(({ index, fault, phase }) => (phase === 'begin' && !isAction(run, fault) ? [index] : []));
+  const occurrences = all
+    .flatMap(({ at }) => faultOccurrencesAt(run, at))
+    .filter(({ index }) => ownFaults.includes(index));
+  const added = occurrences.flatMap(({ index, fault, phase }) =>
+    phase === 'begin' && !isAction(run, fault) ? [index] : [],
+  );
   const unedited = added.length > 0 ? withoutFaults(scenario, added) : isEdited && span.from === 0 && original;
   const other = unedited && (yield* extraRun(run, { ...unedited, duration: span.to }));
   if (!other) return undefined;
@@ -37,7 +41,7 @@ export function* editMoments(run: Simulation, all: readonly Moment[], span: Time
   const shapes = new Set<string>();
   const news = all.filter(({ at, event = 0, weight }) => {
     const likeness = now.likeness(event);
-    if (likeness === 'same' || likeness === 'moved' || marksAt(run, at).length > 0) return false;
+    if (likeness === 'same' || likeness === 'moved' || faultOccurrencesAt(run, at).length > 0) return false;
     const shape = `${weight} ${likeness} ${shapeOf(trace, event)}`;
     return !shapes.has(shape) && shapes.add(shape);
   });
@@ -47,8 +51,8 @@ export function* editMoments(run: Simulation, all: readonly Moment[], span: Time
   const way = result ? yield* traceBack(alignment, { side: now, event: result.event ?? 0 }) : [];
   const path = new Set(ownEvents(alignment, way).map((event) => trace.at(event)));
 
-  const losses = all.filter(({ at }) => marksAt(run, at).some(({ phase }) => phase === 'loss'));
-  const clicks = marks.filter((mark) => isRequired(run, mark)).map(({ event }) => trace.at(event));
+  const losses = all.filter(({ at }) => faultOccurrencesAt(run, at).some(({ phase }) => phase === 'loss'));
+  const clicks = occurrences.filter((occurrence) => isRequired(run, occurrence)).map(({ event }) => trace.at(event));
   const firsts = (clicks.length > 0 ? clicks : [0]).flatMap((click) => {
     const later = news.filter(({ at }) => at > click);
     const turns = later.filter(({ weight }) => weight !== 'detail');

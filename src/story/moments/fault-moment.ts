@@ -2,14 +2,14 @@
 import * as strings from '#strings/world.ts';
 import { present } from '../../core/base/assert.ts';
 import { joined } from '../../core/base/words.ts';
+import type { Fault } from '../../core/model/scenario.ts';
+import { findSend } from '../../core/model/trace/find-send.ts';
+import type { EventId } from '../../core/model/trace/trace-event.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
 import { linksCutBy } from '../../core/sim/network/links.ts';
-import type { Fault } from '../../core/sim/scenario.ts';
-import { findSend } from '../../core/sim/trace/find-send.ts';
-import type { EventId } from '../../core/sim/trace/trace-event.ts';
 import { withNames } from '../names.ts';
 import { isAction, originOf } from '../origin.ts';
-import { type FaultMark, groupOf } from './fault-marks.ts';
+import { type FaultOccurrence, groupOf } from './fault-occurrences.ts';
 import { firstThatFits } from './fit.ts';
 import type { Moment } from './moment-type.ts';
 import { tellFault } from './tell-fault.ts';
@@ -22,21 +22,23 @@ const LONGEST_TITLE = 30;
 /** `other`: the instant's most important event besides the faults. `told` gives the protocol's sentence for an event. */
 export function faultMoment(
   run: Simulation,
-  marks: readonly FaultMark[],
+  occurrences: readonly FaultOccurrence[],
   other: Moment | undefined,
   told: MomentOf,
 ): Moment | undefined {
-  const faults = faultsOf(run, marks);
-  const unsaid = marks.filter((mark) => !isToldBy(run, mark, other));
-  const next = other?.weight === 'detail' && unsaid.length === marks.length ? undefined : other;
-  const changes = unsaid.filter((mark) => mark.phase !== 'loss' && !isSuperseded(run, mark, marks));
+  const faults = faultsOf(run, occurrences);
+  const unsaid = occurrences.filter((occurrence) => !isToldBy(run, occurrence, other));
+  const next = other?.weight === 'detail' && unsaid.length === occurrences.length ? undefined : other;
+  const changes = unsaid.filter(
+    (occurrence) => occurrence.phase !== 'loss' && !isSuperseded(run, occurrence, occurrences),
+  );
   const loss = unsaid.find(({ phase }) => phase === 'loss');
-  const first = changes.length > 0 ? momentOfMarks(run, changes, told, !next && !loss) : undefined;
-  const last = loss && momentOfMarks(run, [loss], told, false);
+  const first = changes.length > 0 ? momentOfOccurrences(run, changes, told, !next && !loss) : undefined;
+  const last = loss && momentOfOccurrences(run, [loss], told, false);
   const main = [next, first, last].find((one) => one?.weight === 'harm') ?? next ?? first ?? last;
   if (main === undefined) return undefined;
-  const more = faults.length - marks.filter(isStart).length;
-  const isOneKind = marks.every(({ fault }) => fault.kind === marks[0]?.fault.kind);
+  const more = faults.length - occurrences.filter(isStart).length;
+  const isOneKind = occurrences.every(({ fault }) => fault.kind === occurrences[0]?.fault.kind);
   const group = more > 0 ? (isOneKind ? strings.moreOfThisKind : strings.moreOfTheseKinds)(more) : '';
   // A process that sends and then crashes is told in that order.
   const isEarlier = changes.every(({ event }) => event > (next?.event ?? Infinity));
@@ -44,7 +46,7 @@ export function faultMoment(
   const text = firstThatFits(
     run,
     [...inOrder(first?.text), last?.text],
-    [...inOrder(tellMarks(run, changes)), last?.text],
+    [...inOrder(tellOccurrences(run, changes)), last?.text],
     [listTitles(run, changes), group, next?.text ?? last?.text],
   );
   const phrases = Object.fromEntries(Object.entries(main.phrases ?? {}).filter(([, one]) => text.includes(one)));
@@ -55,13 +57,18 @@ export function faultMoment(
 }
 
 /** A single fault is told in the protocol's words, if it has any. Several are listed. */
-function momentOfMarks(run: Simulation, marks: readonly FaultMark[], told: MomentOf, hasRoom: boolean): Moment {
+function momentOfOccurrences(
+  run: Simulation,
+  occurrences: readonly FaultOccurrence[],
+  told: MomentOf,
+  hasRoom: boolean,
+): Moment {
   const { trace } = run;
-  const mark = present(marks.findLast(({ phase }) => phase === 'begin') ?? marks.at(-1), 'fault');
-  const { event } = mark;
-  const { title, text, remark, isUnusual } = tellFault(run, mark);
+  const occurrence = present(occurrences.findLast(({ phase }) => phase === 'begin') ?? occurrences.at(-1), 'fault');
+  const { event } = occurrence;
+  const { title, text, remark, isUnusual } = tellFault(run, occurrence);
   // The crash within a wipe is over at once, so its sentence would be false.
-  const events = mark.fault.kind === 'wipe' ? [event] : mark.events;
+  const events = occurrence.fault.kind === 'wipe' ? [event] : occurrence.events;
   const moment: Moment = (isUnusual ? undefined : events.map(told).findLast(Boolean)) ?? {
     at: trace.at(event),
     event,
@@ -69,38 +76,43 @@ function momentOfMarks(run: Simulation, marks: readonly FaultMark[], told: Momen
     title,
     text: joined([text, hasRoom && remark]),
     weight: 'turn',
-    focus: focusOn(run, marks),
+    focus: focusOn(run, occurrences),
   };
-  if (marks.length === 1) return moment;
-  const list = tellMarks(run, marks);
-  const heading = withNames(run, list).length <= LONGEST_TITLE ? list.slice(0, -1) : strings.faultCount(marks.length);
+  if (occurrences.length === 1) return moment;
+  const list = tellOccurrences(run, occurrences);
+  const heading =
+    withNames(run, list).length <= LONGEST_TITLE ? list.slice(0, -1) : strings.faultCount(occurrences.length);
   return { ...moment, title: heading, text: joined([list, moment.consequence]) };
 }
 
 /** The shortest way to tell faults. */
-function listTitles(run: Simulation, marks: readonly FaultMark[]): string {
-  const titles = marks.map((mark) => tellFault(run, mark).title);
+function listTitles(run: Simulation, occurrences: readonly FaultOccurrence[]): string {
+  const titles = occurrences.map((occurrence) => tellFault(run, occurrence).title);
   return joined(
     [...new Set(titles)].map((title) => strings.repeated(title, titles.filter((one) => one === title).length)),
   );
 }
 
 /** A cut that gives way to the next at once does not heal: a partition to any other, or a cut to one of the same links. */
-function isSuperseded({ trace }: Simulation, { phase, fault }: FaultMark, marks: readonly FaultMark[]): boolean {
+function isSuperseded(
+  { trace }: Simulation,
+  { phase, fault }: FaultOccurrence,
+  occurrences: readonly FaultOccurrence[],
+): boolean {
   const links = phase === 'end' ? linksCutBy(fault, trace.lanes) : [];
   const replaces = (next: Fault) =>
     (fault.kind === 'partition' && next.kind === 'partition') ||
     links.every((link) => linksCutBy(next, trace.lanes).includes(link));
-  return links.length > 0 && marks.some((one) => one.phase === 'begin' && replaces(one.fault));
+  return links.length > 0 && occurrences.some((one) => one.phase === 'begin' && replaces(one.fault));
 }
 
-function isStart({ phase }: FaultMark): boolean {
+function isStart({ phase }: FaultOccurrence): boolean {
   return phase === 'begin' || phase === 'moot';
 }
 
 /** The faults that begin here, and the groups that they speak for. */
-export function faultsOf(run: Simulation, marks: readonly FaultMark[]): readonly number[] {
-  const indices = marks.filter(isStart).flatMap(({ index, fault }) => {
+export function faultsOf(run: Simulation, occurrences: readonly FaultOccurrence[]): readonly number[] {
+  const indices = occurrences.filter(isStart).flatMap(({ index, fault }) => {
     const group = groupOf(run, index);
     return group[0] === index && !isAction(run, fault) ? group : [index];
   });
@@ -108,25 +120,25 @@ export function faultsOf(run: Simulation, marks: readonly FaultMark[]): readonly
 }
 
 /** An action is told by what it causes. Any other fault only by a sentence that says that it covers it. */
-function isToldBy(run: Simulation, mark: FaultMark, other: Moment | undefined): boolean {
-  const { fault, phase } = mark;
+function isToldBy(run: Simulation, occurrence: FaultOccurrence, other: Moment | undefined): boolean {
+  const { fault, phase } = occurrence;
   if (other === undefined || phase === 'moot' || phase === 'loss') return false;
   const isHere = !('process' in fault) || fault.process === other.process;
   if (fault.kind !== 'hold' && isAction(run, fault) && isHere) return true;
-  return other.covers?.(fault) === true && !tellFault(run, mark).isUnusual;
+  return other.covers?.(fault) === true && !tellFault(run, occurrence).isUnusual;
 }
 
-function focusOn({ trace }: Simulation, marks: readonly FaultMark[]): Moment['focus'] {
-  const sends = marks.flatMap(({ event, fault }) =>
+function focusOn({ trace }: Simulation, occurrences: readonly FaultOccurrence[]): Moment['focus'] {
+  const sends = occurrences.flatMap(({ event, fault }) =>
     trace.kind(event) === 'lost' ? [trace.cause(event)] : ('message' in fault && findSend(trace, fault.message)) || [],
   );
-  const now = trace.at(marks[0]?.event ?? 0);
+  const now = trace.at(occurrences[0]?.event ?? 0);
   return { chain: 1, sends: sends.filter((send) => trace.kind(send) === 'send' && trace.at(send) <= now) };
 }
 
 /** Like faults share a sentence: "S1, S2 and S3 crash." */
-export function tellMarks(run: Simulation, marks: readonly FaultMark[]): string {
-  const all = marks.map((mark) => ({ ...tellFault(run, mark), fault: mark.fault }));
+export function tellOccurrences(run: Simulation, occurrences: readonly FaultOccurrence[]): string {
+  const all = occurrences.map((occurrence) => ({ ...tellFault(run, occurrence), fault: occurrence.fault }));
   const sentences = all.map(({ text, shared }) => {
     const names = all.flatMap((one) => (one.shared === shared && 'process' in one.fault ? [one.fault.process] : []));
     return shared?.([...new Set(names)], new Set(names).size) ?? text;

@@ -1,12 +1,12 @@
 /** The focus of a moment: the messages that its sentence is about, numbered in order. It reads only the past. */
 
 import { present } from '../../core/base/assert.ts';
+import type { ProcessId } from '../../core/model/scenario.ts';
+import { payloadOf } from '../../core/model/trace/payload.ts';
+import type { Trace } from '../../core/model/trace/trace.ts';
+import type { EventId } from '../../core/model/trace/trace-event.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
 import type { FocusSpec } from '../../core/sim/protocol/telling.ts';
-import type { ProcessId } from '../../core/sim/scenario.ts';
-import { payloadOf } from '../../core/sim/trace/payload.ts';
-import type { Trace } from '../../core/sim/trace/trace.ts';
-import type { EventId } from '../../core/sim/trace/trace-event.ts';
 import { endsOf, findMessages, hasArrived, sendsOf, triggerOf } from '../find-messages.ts';
 import { isHidden, type Visibility, visibilityIn } from '../marks/visibility.ts';
 import type { Moment } from './moment.ts';

@@ -3,10 +3,10 @@ import * as strings from '#strings/moments.ts';
 import * as scene from '#strings/scene.ts';
 import { isSame } from '../../core/base/is-same.ts';
 import { abridged, listOf } from '../../core/base/words.ts';
+import { payloadOf } from '../../core/model/trace/payload.ts';
+import type { EventId, TraceEvent } from '../../core/model/trace/trace-event.ts';
 import { passingWorld, type Simulation } from '../../core/sim/engine/simulation.ts';
 import type { Telling } from '../../core/sim/protocol/telling.ts';
-import { payloadOf } from '../../core/sim/trace/payload.ts';
-import type { EventId, TraceEvent } from '../../core/sim/trace/trace-event.ts';
 import { endsOf, handlerOf, sendsOf } from '../find-messages.ts';
 
 /** Finding the changed fields needs a replay, so only the first events of a run name them. */

@@ -3,13 +3,13 @@
  * scenario, not from the undo history, so a link has the same moments as the page that made it.
  */
 import type { Pieces } from '../../core/base/pieces.ts';
+import type { Request, Scenario, TrueTime } from '../../core/model/scenario.ts';
 import { isWrittenAlike } from '../../core/sim/as-written.ts';
 import { sameGlobalFields } from '../../core/sim/engine/difference.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
-import type { Request, Scenario, TrueTime } from '../../core/sim/scenario.ts';
 import { extraRun, withoutFaults } from '../extra-run.ts';
 import { originOf } from '../origin.ts';
-import { groupOf } from './fault-marks.ts';
+import { groupOf } from './fault-occurrences.ts';
 import type { Moment } from './moment.ts';
 
 export interface KeptMoments {

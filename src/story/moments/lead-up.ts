@@ -2,8 +2,8 @@
 import { held } from '#strings/world.ts';
 import type { Pieces } from '../../core/base/pieces.ts';
 import { holdAt } from '../../core/hand/play.ts';
+import type { TrueTime } from '../../core/model/scenario.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
-import type { TrueTime } from '../../core/sim/scenario.ts';
 import { stagesOf } from '../goal.ts';
 import type { Moment } from './moment.ts';
 import { readChapter, sentencesIn } from './moments.ts';

@@ -1,6 +1,6 @@
+import type { ProcessId, TrueTime } from '../../core/model/scenario.ts';
+import type { EventId } from '../../core/model/trace/trace-event.ts';
 import type { Result, Telling, Weight } from '../../core/sim/protocol/telling.ts';
-import type { ProcessId, TrueTime } from '../../core/sim/scenario.ts';
-import type { EventId } from '../../core/sim/trace/trace-event.ts';
 import type { PlacedMark } from '../marks/placed-marks.ts';
 
 /** Its texts name processes by id (see `withNames`). `focusOf` gives its messages. */

@@ -3,13 +3,13 @@ import * as strings from '#strings/moments.ts';
 import { atOnce } from '../../core/base/at-once.ts';
 import type { Pieces } from '../../core/base/pieces.ts';
 import { abridged, asSentence, joined } from '../../core/base/words.ts';
+import type { Scenario, TrueTime } from '../../core/model/scenario.ts';
+import type { EventId, TraceEvent } from '../../core/model/trace/trace-event.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
 import { GOAL } from '../../core/sim/goal/goal.ts';
 import { isTransportStep } from '../../core/sim/network/transport/steps.ts';
 import type { Match } from '../../core/sim/protocol/claims.ts';
 import type { Telling, Weight } from '../../core/sim/protocol/telling.ts';
-import type { Scenario, TrueTime } from '../../core/sim/scenario.ts';
-import type { EventId, TraceEvent } from '../../core/sim/trace/trace-event.ts';
 import { handlerOf } from '../find-messages.ts';
 import { stagesOf, statedMatches, tellMatch, tellStage } from '../goal.ts';
 import { findingOf } from '../standing.ts';
@@ -23,8 +23,8 @@ import {
   withDifference,
 } from './decision-telling.ts';
 import { defaultTelling, defaultTitle } from './default-telling.ts';
-import { isSpareCopy, marksAt } from './fault-marks.ts';
 import { faultMoment } from './fault-moment.ts';
+import { faultOccurrencesAt, isSpareCopy } from './fault-occurrences.ts';
 import { firstThatFits, isSlide } from './fit.ts';
 import { causeText } from './handler-telling.ts';
 import type { Moment } from './moment-type.ts';
@@ -63,11 +63,11 @@ export function* momentOfInstant(simulation: Simulation, at: TrueTime): Pieces<M
   // A slice can end between two events of one instant, whose world is then not known yet.
   if (at > Math.max(reached, 0)) return undefined;
   const end = trace.countAt(at);
-  const marks = marksAt(simulation, at);
+  const occurrences = faultOccurrencesAt(simulation, at);
   const turns: Moment[] = [];
   let best: Moment | undefined;
   for (let event = Math.max(trace.countAt(at - 1), end - MAX_LOOKED_AT); event < end; event += 1) {
-    if (marks.some(({ events }) => events.includes(event))) continue;
+    if (occurrences.some(({ events }) => events.includes(event))) continue;
     const isNew = !cache.get(scenario)?.has(event);
     const moment = momentOfEvent(simulation, event);
     if (moment && (!best || rankOf(simulation, moment) >= rankOf(simulation, best))) best = moment;
@@ -77,7 +77,9 @@ export function* momentOfInstant(simulation: Simulation, at: TrueTime): Pieces<M
   best ??= citedMoment(simulation, at);
   const other = withBrokenClaim(simulation, at, best && withOthers(simulation, best, turns));
   const told =
-    marks.length === 0 ? other : faultMoment(simulation, marks, other, (event) => momentOfEvent(simulation, event));
+    occurrences.length === 0
+      ? other
+      : faultMoment(simulation, occurrences, other, (event) => momentOfEvent(simulation, event));
   return withGoal(simulation, at, told);
 }
 
@@ -164,8 +166,8 @@ function withBrokenClaim(run: Simulation, at: TrueTime, best: Moment | undefined
 
 /** undefined: the event is routine. */
 export function sentenceOf(simulation: Simulation, event: EventId): string | undefined {
-  const mark = marksAt(simulation, simulation.trace.at(event)).find((one) => one.event === event);
-  return momentOfEvent(simulation, event)?.text ?? (mark && tellFault(simulation, mark).text);
+  const occurrence = faultOccurrencesAt(simulation, simulation.trace.at(event)).find((one) => one.event === event);
+  return momentOfEvent(simulation, event)?.text ?? (occurrence && tellFault(simulation, occurrence).text);
 }
 
 export function momentOfEvent(simulation: Simulation, event: EventId): Moment | undefined {

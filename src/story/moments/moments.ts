@@ -2,8 +2,8 @@
 
 import { atOnce } from '../../core/base/at-once.ts';
 import type { Pieces } from '../../core/base/pieces.ts';
+import type { TrueTime } from '../../core/model/scenario.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
-import type { TrueTime } from '../../core/sim/scenario.ts';
 import { successOf } from '../goal.ts';
 import { latestMarked, markedMoments } from '../marks/marked-moments.ts';
 import { toldOutcome } from '../outcome/account.ts';

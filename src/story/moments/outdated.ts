@@ -1,8 +1,8 @@
 /** Decides whether the run has moved past a moment, so that its sentence and arrows may no longer match the state. */
 
+import type { TrueTime } from '../../core/model/scenario.ts';
+import type { EventId } from '../../core/model/trace/trace-event.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
-import type { TrueTime } from '../../core/sim/scenario.ts';
-import type { EventId } from '../../core/sim/trace/trace-event.ts';
 import { triggerOf } from '../find-messages.ts';
 import { latestMarked } from '../marks/marked-moments.ts';
 import { isNotable } from '../notable.ts';

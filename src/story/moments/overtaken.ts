@@ -1,14 +1,14 @@
 /** A process can handle many inputs in one instant, as after a pause. The picture shows only the result of the last. */
 
 import * as strings from '#strings/moments.ts';
+import type { Trace } from '../../core/model/trace/trace.ts';
+import type { EventId } from '../../core/model/trace/trace-event.ts';
 import { passingWorld, type Simulation } from '../../core/sim/engine/simulation.ts';
 import { worldAfterStep } from '../../core/sim/engine/step-world.ts';
 import type { Telling } from '../../core/sim/protocol/telling.ts';
-import type { Trace } from '../../core/sim/trace/trace.ts';
-import type { EventId } from '../../core/sim/trace/trace-event.ts';
 import type { World } from '../../core/sim/world.ts';
 import { handlerOf } from '../find-messages.ts';
-import { marksAt } from './fault-marks.ts';
+import { faultOccurrencesAt } from './fault-occurrences.ts';
 import { firstThatFits, isSlide } from './fit.ts';
 
 /** The last step of the instant in which the event's process, on a later input, changes its role or repeats the step. */
@@ -34,7 +34,7 @@ export function withSequel(run: Simulation, event: EventId, told: Telling): Tell
   // To repeat a harmful step does not undo the harm.
   if (later === undefined || (told.weight === 'harm' && trace.word(later) !== 'role')) return told;
   // A slide has no room for a third sentence beside that of a fault.
-  if (isSlide(run) && marksAt(run, trace.at(event)).length > 0) return told;
+  if (isSlide(run) && faultOccurrencesAt(run, trace.at(event)).length > 0) return told;
   const handler = handlerOf(trace, event);
   const takesRole = (id: EventId) => trace.word(id) === 'role' && trace.cause(id) === handler;
   const wakesInOldRole = (id: EventId) => trace.kind(id) === 'resume' && trace.word(later) === 'role';

@@ -2,9 +2,10 @@
  * Finds when the user's requests are sent and answered: those added to a gallery run, and those that choose their
  * server. The story stops at both.
  */
+
+import type { EventId } from '../../core/model/trace/trace-event.ts';
 import { operationJobs } from '../../core/sim/define/work.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
-import type { EventId } from '../../core/sim/trace/trace-event.ts';
 import { originOf } from '../origin.ts';
 
 /** More than these are a workload, not presses. The latest are told. */

@@ -4,20 +4,20 @@ import * as titles from '#strings/moments.ts';
 import * as strings from '#strings/world.ts';
 import { unreachable } from '../../core/base/assert.ts';
 import { joined, lengthText } from '../../core/base/words.ts';
+import type { Fault, ProcessId } from '../../core/model/scenario.ts';
+import { findSend } from '../../core/model/trace/find-send.ts';
+import type { EventId } from '../../core/model/trace/trace-event.ts';
 import { isCut, tellObstacles, tellWorstCut } from '../../core/sim/define/obstacles.ts';
 import { eventsOfKind } from '../../core/sim/define/work.ts';
 import { passingWorld, type Simulation } from '../../core/sim/engine/simulation.ts';
 import { linksCutBy } from '../../core/sim/network/links.ts';
 import { promptNamed, promptsOf } from '../../core/sim/protocol/runtime.ts';
-import type { Fault, ProcessId } from '../../core/sim/scenario.ts';
 import { hitsMany } from '../../core/sim/staging/written.ts';
-import { findSend } from '../../core/sim/trace/find-send.ts';
-import type { EventId } from '../../core/sim/trace/trace-event.ts';
 import { endsOf } from '../find-messages.ts';
 import { isAction } from '../origin.ts';
 import { messageOf } from '../path/message-words.ts';
 import { tellUnsent, whyNotStaged } from '../staging/tell-staged.ts';
-import type { FaultMark } from './fault-marks.ts';
+import type { FaultOccurrence } from './fault-occurrences.ts';
 
 export interface FaultWords {
   readonly title: string;
@@ -30,36 +30,36 @@ export interface FaultWords {
   readonly isUnusual?: boolean;
 }
 
-export function tellFault(run: Simulation, mark: FaultMark): FaultWords {
+export function tellFault(run: Simulation, occurrence: FaultOccurrence): FaultWords {
   const { trace } = run;
-  const { fault, phase, event } = mark;
+  const { fault, phase, event } = occurrence;
   if (phase === 'moot')
     return {
       title: titles.noTarget,
       text: joined([tellMoot(run, fault), whyNotStaged(run, fault) && strings.faultDoesNothing]),
       isUnusual: true,
     };
-  if (phase === 'end') return ofEnd(run, mark);
+  if (phase === 'end') return ofEnd(run, occurrence);
   const words =
-    trace.kind(event) === 'lost' ? { title: titles.messageLost, text: tellLoss(run, event) } : ofBegin(run, mark);
+    trace.kind(event) === 'lost' ? { title: titles.messageLost, text: tellLoss(run, event) } : ofBegin(run, occurrence);
   if (hitsMany(fault)) return { ...words, text: joined([words.text, strings.soDoMore]), isUnusual: true };
   const unsent = trace.kind(event) === 'crash' ? tellUnsent(run, fault) : undefined;
   return unsent ? { title: words.title, text: unsent, isUnusual: true } : words;
 }
 
-function ofBegin(run: Simulation, mark: FaultMark): FaultWords {
-  const { fault } = mark;
+function ofBegin(run: Simulation, occurrence: FaultOccurrence): FaultWords {
+  const { fault } = occurrence;
   switch (fault.kind) {
     case 'crash':
     case 'restart':
     case 'pause':
-      return ofProcess(run, mark, fault.process);
+      return ofProcess(run, occurrence, fault.process);
     case 'wipe': {
-      const tell = run.trace.kind(mark.event) === 'restart' ? strings.restartedEmpty : strings.wiped;
+      const tell = run.trace.kind(occurrence.event) === 'restart' ? strings.restartedEmpty : strings.wiped;
       return {
         title: titles.losesDisk(fault.process),
         text: tell(fault.process),
-        isUnusual: !isPlainRestart(run, mark),
+        isUnusual: !isPlainRestart(run, occurrence),
       };
     }
     case 'partition': {
@@ -118,19 +118,23 @@ function ofBegin(run: Simulation, mark: FaultMark): FaultWords {
   }
 }
 
-function ofEnd(run: Simulation, mark: FaultMark): FaultWords {
-  const { fault } = mark;
+function ofEnd(run: Simulation, occurrence: FaultOccurrence): FaultWords {
+  const { fault } = occurrence;
   const title = titles.faultEnds;
   switch (fault.kind) {
     case 'crash':
     case 'pause':
-      return ofProcess(run, mark, fault.process);
+      return ofProcess(run, occurrence, fault.process);
     case 'partition':
-      return ofHealing(run, mark, strings.partitionEnds);
+      return ofHealing(run, occurrence, strings.partitionEnds);
     case 'isolate':
-      return ofHealing(run, mark, strings.isolationEnds(fault.process));
+      return ofHealing(run, occurrence, strings.isolationEnds(fault.process));
     case 'cut':
-      return ofHealing(run, mark, (fault.bothWays ? strings.worksBothWays : strings.worksOneWay)(fault.from, fault.to));
+      return ofHealing(
+        run,
+        occurrence,
+        (fault.bothWays ? strings.worksBothWays : strings.worksOneWay)(fault.from, fault.to),
+      );
     case 'hold':
       return { title, text: strings.holdEnds };
     case 'corrupt':
@@ -147,7 +151,7 @@ function ofEnd(run: Simulation, mark: FaultMark): FaultWords {
 }
 
 /** A process that stores nothing loses no more with its disk than in any restart. */
-function isPlainRestart(run: Simulation, { event }: FaultMark): boolean {
+function isPlainRestart(run: Simulation, { event }: FaultOccurrence): boolean {
   const { trace } = run;
   if (trace.kind(event) !== 'restart') return false;
   const before = passingWorld(run, Math.max(trace.at(event) - 1, 0)).processes[trace.lane(event)];
@@ -155,7 +159,7 @@ function isPlainRestart(run: Simulation, { event }: FaultMark): boolean {
 }
 
 /** Faults can overlap, so it tells what happened to the process, not what the fault asked for. */
-function ofProcess(run: Simulation, { event, phase }: FaultMark, process: ProcessId): FaultWords {
+function ofProcess(run: Simulation, { event, phase }: FaultOccurrence, process: ProcessId): FaultWords {
   const at = run.trace.at(event);
   const kind = run.trace.kind(event);
   // What a crash or a pause means is said once in a run.
@@ -186,7 +190,7 @@ function ofProcess(run: Simulation, { event, phase }: FaultMark, process: Proces
 }
 
 /** `healed` is said only if no other fault keeps one of its links cut; for a partition, any link. */
-function ofHealing(run: Simulation, { fault, event }: FaultMark, healed: string): FaultWords {
+function ofHealing(run: Simulation, { fault, event }: FaultOccurrence, healed: string): FaultWords {
   const { lanes } = run.trace;
   const world = passingWorld(run, run.trace.at(event));
   const rest = tellWorstCut(world);

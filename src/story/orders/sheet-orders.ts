@@ -3,11 +3,11 @@
  * of the Broadcast topic differ in one point: here a delivery that is not drawn is unknown, and not missing.
  */
 
+import type { ProcessId } from '../../core/model/scenario.ts';
+import { compare } from '../../core/model/trace/causality.ts';
+import type { EventId } from '../../core/model/trace/trace-event.ts';
 import type { Simulation } from '../../core/sim/engine/handle.ts';
-import type { ProcessId } from '../../core/sim/scenario.ts';
-import { compare } from '../../core/sim/trace/causality.ts';
-import { AT_ONCE, strokesOf } from '../../core/sim/trace/strokes.ts';
-import type { EventId } from '../../core/sim/trace/trace-event.ts';
+import { AT_ONCE, strokesOf } from '../../core/sim/strokes/strokes.ts';
 
 /** All that one event sends. */
 export interface SheetMessage {

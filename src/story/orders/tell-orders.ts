@@ -2,9 +2,9 @@
 
 import * as strings from '#strings/orders.ts';
 import { joined } from '../../core/base/words.ts';
+import type { ProcessId } from '../../core/model/scenario.ts';
 import { fieldOf } from '../../core/scenario/query/event-fields.ts';
 import type { Simulation } from '../../core/sim/engine/handle.ts';
-import type { ProcessId } from '../../core/sim/scenario.ts';
 import { arrowLabel, laneLabel, stampLabel } from '../marks/diagram-labels.ts';
 import { NEVER, type Order, type OrderVerdict, ordersOf, type SheetMessage, sheetMessages } from './sheet-orders.ts';
 

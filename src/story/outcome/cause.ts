@@ -3,12 +3,12 @@
 import * as strings from '#strings/work.ts';
 import type { Pieces } from '../../core/base/pieces.ts';
 import { joined, timeText } from '../../core/base/words.ts';
+import type { Fault, TrueTime } from '../../core/model/scenario.ts';
 import { isCut, tellObstacles, tellWorstCut } from '../../core/sim/define/obstacles.ts';
 import { eventsOfKind } from '../../core/sim/define/work.ts';
 import { endOf } from '../../core/sim/engine/script.ts';
 import { passingWorld, type Simulation } from '../../core/sim/engine/simulation.ts';
 import type { Job } from '../../core/sim/protocol/work.ts';
-import type { Fault, TrueTime } from '../../core/sim/scenario.ts';
 import { extraRun, RUN_WORK } from '../extra-run.ts';
 import { endsOf } from '../find-messages.ts';
 import { isAction } from '../origin.ts';

@@ -1,11 +1,11 @@
 /** Finds a timeout that is shorter than the wait for its answer. */
 import * as strings from '#strings/work.ts';
 import { roundedLength } from '../../core/base/words.ts';
+import type { TrueTime } from '../../core/model/scenario.ts';
+import type { EventId } from '../../core/model/trace/trace-event.ts';
 import { eventsOfKind } from '../../core/sim/define/work.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
 import type { Job } from '../../core/sim/protocol/work.ts';
-import type { TrueTime } from '../../core/sim/scenario.ts';
-import type { EventId } from '../../core/sim/trace/trace-event.ts';
 import { endsOf, sendsOf } from '../find-messages.ts';
 import { isRoutine } from '../notable.ts';
 import { captionOf, timerWords } from '../path/message-words.ts';

@@ -1,8 +1,8 @@
 /** Finds the messages that were sent for a job and never made up for. */
 
+import type { EventId } from '../../core/model/trace/trace-event.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
 import type { Job } from '../../core/sim/protocol/work.ts';
-import type { EventId } from '../../core/sim/trace/trace-event.ts';
 import { isRoutine } from '../notable.ts';
 
 export interface MissingMessage {

@@ -14,8 +14,8 @@ import { misfitOf } from '../../core/sim/goal/goal-situation.ts';
 import type { Result, Sentence } from '../../core/sim/protocol/telling.ts';
 import { dueOf } from '../../core/sim/staging/written.ts';
 import { endsHeld, hasGoal, statedMatches, successOf, tellMatch } from '../goal.ts';
-import { marksAt } from '../moments/fault-marks.ts';
-import { faultsOf, tellMarks } from '../moments/fault-moment.ts';
+import { faultsOf, tellOccurrences } from '../moments/fault-moment.ts';
+import { faultOccurrencesAt } from '../moments/fault-occurrences.ts';
 import { firstThatFits } from '../moments/fit.ts';
 import { type Moment, reachingSentence, shortened } from '../moments/moment.ts';
 import { originOf } from '../origin.ts';
@@ -207,15 +207,15 @@ function ofAccount(account: Account, why: string): Ending {
 
 /** Adds the faults that no earlier moment can tell: those at the very end or after it, and on messages never sent. */
 function withLastFaults(run: Simulation, text: string): Pick<Moment, 'text' | 'faults'> {
-  const marks = marksAt(run, run.reached).filter(({ phase }) => phase === 'begin' || phase === 'moot');
+  const occurrences = faultOccurrencesAt(run, run.reached).filter(({ phase }) => phase === 'begin' || phase === 'moot');
   const late = run.scenario.faults.flatMap((fault, index) =>
     (dueOf(fault) ?? 0) > run.reached && !aimedAt(fault) ? [index] : [],
   );
   const after = joined([late.length > 0 && world.faultsAfterEnd(late.length), tellUnmade(run)]);
-  const brief = marks.length > 0 ? world.faultsDoNotAct(marks.length) : '';
+  const brief = occurrences.length > 0 ? world.faultsDoNotAct(occurrences.length) : '';
   return {
-    text: shortened(firstThatFits(run, [text, tellMarks(run, marks), after], [text, brief, after])),
-    faults: [...faultsOf(run, marks), ...late],
+    text: shortened(firstThatFits(run, [text, tellOccurrences(run, occurrences), after], [text, brief, after])),
+    faults: [...faultsOf(run, occurrences), ...late],
   };
 }
 

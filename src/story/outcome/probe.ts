@@ -2,11 +2,11 @@
 import * as strings from '#strings/work.ts';
 import type { Pieces } from '../../core/base/pieces.ts';
 import { joined, roundedLength } from '../../core/base/words.ts';
+import type { TrueTime } from '../../core/model/scenario.ts';
 import { withPlainWork } from '../../core/sim/as-written.ts';
 import { tellObstacles, tellWorstCut, withStatus } from '../../core/sim/define/obstacles.ts';
 import { passingWorld, type Simulation } from '../../core/sim/engine/simulation.ts';
 import type { Work } from '../../core/sim/protocol/work.ts';
-import type { TrueTime } from '../../core/sim/scenario.ts';
 import { type Allowance, extraRun } from '../extra-run.ts';
 
 export const PROBE = 'probe';

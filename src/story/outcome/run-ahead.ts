@@ -1,8 +1,8 @@
 /** Presses *Go on* unseen, where a run might end well only because it ends early. */
 import type { Pieces } from '../../core/base/pieces.ts';
+import type { Fault, FaultKind, TrueTime } from '../../core/model/scenario.ts';
 import { aimedAt, endOf } from '../../core/sim/engine/script.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
-import type { Fault, FaultKind, TrueTime } from '../../core/sim/scenario.ts';
 import { hitsMany } from '../../core/sim/staging/written.ts';
 import { afterGoOn, validRun } from '../longer-run.ts';
 

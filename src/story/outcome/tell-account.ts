@@ -1,11 +1,11 @@
 /** Sentences on work that is not done: how much, for how long, and what it waits for. */
 import * as strings from '#strings/work.ts';
 import { joined, roundedLength } from '../../core/base/words.ts';
+import type { ProcessId, TrueTime } from '../../core/model/scenario.ts';
 import { underChanges } from '../../core/sim/changes/assumed-rules.ts';
 import { tellObstacles, tellWorstCut, withStatus } from '../../core/sim/define/obstacles.ts';
 import { passingWorld, type Simulation } from '../../core/sim/engine/simulation.ts';
 import type { Wait } from '../../core/sim/protocol/work.ts';
-import type { ProcessId, TrueTime } from '../../core/sim/scenario.ts';
 import { type Account, type Entry, lastDoneAt } from './account.ts';
 
 export function tellEntries(entries: readonly Entry[]): string {

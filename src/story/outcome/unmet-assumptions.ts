@@ -1,10 +1,10 @@
 /** Finds the claims that a lost disk or an impossible start has broken. A second run without it shows which. */
 import * as strings from '#strings/lost-disk.ts';
 import type { Pieces } from '../../core/base/pieces.ts';
+import type { Fault, Scenario } from '../../core/model/scenario.ts';
 import { eventsOfKind } from '../../core/sim/define/work.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
 import type { Verdict } from '../../core/sim/protocol/claims.ts';
-import type { Fault, Scenario } from '../../core/sim/scenario.ts';
 import { staged, writtenOf } from '../../core/sim/staging/written.ts';
 import { extraRun } from '../extra-run.ts';
 

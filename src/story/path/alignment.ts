@@ -1,8 +1,8 @@
 /** Pairs the events of two runs, so that an event that merely comes at another time is not taken for a new one. */
 import { type Pieces, walk } from '../../core/base/pieces.ts';
+import type { Trace } from '../../core/model/trace/trace.ts';
+import type { EventId } from '../../core/model/trace/trace-event.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
-import type { Trace } from '../../core/sim/trace/trace.ts';
-import type { EventId } from '../../core/sim/trace/trace-event.ts';
 
 /** `moved`: the other run has it at another time. `changed`: with other content. `new`: not at all. */
 export type Likeness = 'same' | 'moved' | 'changed' | 'new';

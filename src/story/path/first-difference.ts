@@ -3,9 +3,9 @@
 import * as strings from '#strings/paths.ts';
 import { atTime } from '#strings/work.ts';
 import { roundedLength, timeText } from '../../core/base/words.ts';
+import type { Trace } from '../../core/model/trace/trace.ts';
+import type { EventId } from '../../core/model/trace/trace-event.ts';
 import { eventsOfKind } from '../../core/sim/define/work.ts';
-import type { Trace } from '../../core/sim/trace/trace.ts';
-import type { EventId } from '../../core/sim/trace/trace-event.ts';
 import { handlerOf } from '../find-messages.ts';
 import { tellDifference } from '../moments/decision-telling.ts';
 import { momentOfEvent } from '../moments/moment.ts';

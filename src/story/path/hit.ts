@@ -2,18 +2,18 @@
 
 import * as strings from '#strings/paths.ts';
 import { joined, timeText } from '../../core/base/words.ts';
+import type { Fault, ProcessId, TrueTime } from '../../core/model/scenario.ts';
+import { sendsHitBy } from '../../core/model/trace/fault-hits.ts';
+import { findSend } from '../../core/model/trace/find-send.ts';
+import type { Trace } from '../../core/model/trace/trace.ts';
+import type { EventId } from '../../core/model/trace/trace-event.ts';
 import { withStatus } from '../../core/sim/define/obstacles.ts';
 import { eventsOfKind } from '../../core/sim/define/work.ts';
 import { endOf } from '../../core/sim/engine/script.ts';
 import { passingWorld, type Simulation } from '../../core/sim/engine/simulation.ts';
-import type { Fault, ProcessId, TrueTime } from '../../core/sim/scenario.ts';
 import { hitsMany } from '../../core/sim/staging/written.ts';
-import { sendsHitBy } from '../../core/sim/trace/fault-hits.ts';
-import { findSend } from '../../core/sim/trace/find-send.ts';
-import type { Trace } from '../../core/sim/trace/trace.ts';
-import type { EventId } from '../../core/sim/trace/trace-event.ts';
 import { endsOf, fateOf, hasArrived, sendsOf } from '../find-messages.ts';
-import { isLostTo } from '../moments/fault-marks.ts';
+import { isLostTo } from '../moments/fault-occurrences.ts';
 import { isRoutine } from '../notable.ts';
 import { isAction } from '../origin.ts';
 import { unsentBy } from '../staging/tell-staged.ts';

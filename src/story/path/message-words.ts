@@ -3,10 +3,10 @@
 import * as work from '#strings/work.ts';
 import * as strings from '#strings/world.ts';
 import { abridged, timeText } from '../../core/base/words.ts';
+import type { ProcessId } from '../../core/model/scenario.ts';
+import { payloadOf } from '../../core/model/trace/payload.ts';
+import type { EventId } from '../../core/model/trace/trace-event.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
-import type { ProcessId } from '../../core/sim/scenario.ts';
-import { payloadOf } from '../../core/sim/trace/payload.ts';
-import type { EventId } from '../../core/sim/trace/trace-event.ts';
 import { endsOf, sendsOf } from '../find-messages.ts';
 
 export function captionOf({ trace, protocol, scenario }: Simulation, send: EventId): string {

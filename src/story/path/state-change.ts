@@ -2,9 +2,9 @@
 
 import * as strings from '#strings/paths.ts';
 import { abridged, timeText } from '../../core/base/words.ts';
+import type { TrueTime } from '../../core/model/scenario.ts';
+import type { EventId } from '../../core/model/trace/trace-event.ts';
 import { passingWorld, type Simulation } from '../../core/sim/engine/simulation.ts';
-import type { TrueTime } from '../../core/sim/scenario.ts';
-import type { EventId } from '../../core/sim/trace/trace-event.ts';
 
 const MAX_NAMED = 2;
 

@@ -1,9 +1,9 @@
-/** Follows a difference between two runs back to where they diverge. */
+/** Follows a difference between two runs back to where they diverge. A way has events of both runs; a path is its part in the shown one. */
 
 import { atOnce } from '../../core/base/at-once.ts';
 import type { Pieces } from '../../core/base/pieces.ts';
-import type { Micros, ProcessId, TrueTime } from '../../core/sim/scenario.ts';
-import type { EventId, EventKind } from '../../core/sim/trace/trace-event.ts';
+import type { Micros, ProcessId, TrueTime } from '../../core/model/scenario.ts';
+import type { EventId, EventKind } from '../../core/model/trace/trace-event.ts';
 import { fateOf } from '../find-messages.ts';
 import { isRoutine } from '../notable.ts';
 import type { Aligned, Alignment } from './alignment.ts';

@@ -2,6 +2,7 @@
 
 import type { Pieces } from '../../core/base/pieces.ts';
 import { partsWithin } from '../../core/language/expression.ts';
+import type { Fault, Micros } from '../../core/model/scenario.ts';
 import { resultOf } from '../../core/scenario/query/ask.ts';
 import { numberOf } from '../../core/scenario/query/find-events.ts';
 import type { Query } from '../../core/scenario/query/query.ts';
@@ -10,7 +11,6 @@ import { eventsOfKind } from '../../core/sim/define/work.ts';
 import type { Simulation } from '../../core/sim/engine/handle.ts';
 import { beginLean } from '../../core/sim/engine/lean.ts';
 import { advance } from '../../core/sim/engine/simulation.ts';
-import type { Fault, Micros } from '../../core/sim/scenario.ts';
 import { timesOf } from '../../core/sim/staging/lines.ts';
 import { isUnresolved } from '../../core/sim/staging/written.ts';
 import { type Metric, measureIn } from './metric.ts';

@@ -3,10 +3,10 @@
 import * as strings from '#strings/plot.ts';
 import { isSame } from '../../core/base/is-same.ts';
 import { abridged, joined } from '../../core/base/words.ts';
+import type { Scenario } from '../../core/model/scenario.ts';
 import { printFaultLine, printSettings } from '../../core/scenario/text/print.ts';
 import { printDuration, printDurations } from '../../core/scenario/units.ts';
 import { lettersOf } from '../../core/sim/display-name.ts';
-import type { Scenario } from '../../core/sim/scenario.ts';
 import { nameOf } from '../names.ts';
 import type { Plot } from './plot.ts';
 import type { Variant } from './variants.ts';

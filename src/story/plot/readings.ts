@@ -2,12 +2,12 @@
 
 import * as strings from '#strings/plot.ts';
 import { meanOf } from '../../core/base/mean.ts';
+import type { FaultKind, TrueTime } from '../../core/model/scenario.ts';
+import type { EventId } from '../../core/model/trace/trace-event.ts';
 import { fieldOf } from '../../core/scenario/query/event-fields.ts';
 import { eventsOfKind } from '../../core/sim/define/work.ts';
 import type { Simulation } from '../../core/sim/engine/handle.ts';
 import type { Measure, Work } from '../../core/sim/protocol/work.ts';
-import type { FaultKind, TrueTime } from '../../core/sim/scenario.ts';
-import type { EventId } from '../../core/sim/trace/trace-event.ts';
 import { measuresOf } from '../effects/measures.ts';
 import { longestSinceDue, worksOf } from '../outcome/account.ts';
 

@@ -3,11 +3,11 @@
 import * as strings from '#strings/plot.ts';
 import { fail, ok, type Result } from '../../core/base/result.ts';
 import { quote } from '../../core/base/sentences.ts';
+import type { Json, PlotSpec, Range } from '../../core/model/scenario.ts';
 import { numberWarning } from '../../core/scenario/hints/warnings.ts';
 import { matchName, repairValue, withoutPunctuation } from '../../core/scenario/repair/repair-value.ts';
 import { printField, readField } from '../../core/scenario/text/fields.ts';
 import { printDurations, readDurations } from '../../core/scenario/units.ts';
-import type { Json, PlotSpec, Range } from '../../core/sim/scenario.ts';
 import { type Setting, type Subject, settingNamed, settingsOf } from './settings.ts';
 
 /** Splits `3,5,7` and `fifo,causal`, where the setting cannot take them as one value. */

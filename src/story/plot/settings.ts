@@ -3,6 +3,7 @@
 import * as strings from '#strings/plot.ts';
 import { clamp } from '../../core/base/geometry.ts';
 import { own } from '../../core/base/own.ts';
+import type { Json } from '../../core/model/scenario.ts';
 import { rulesOf } from '../../core/rules/listing.ts';
 import { LOAD_DEFAULTS } from '../../core/scenario/defaults.ts';
 import {
@@ -25,7 +26,6 @@ import { offeredTexts } from '../../core/sim/changes/rule-changes.ts';
 import type { Simulation } from '../../core/sim/engine/handle.ts';
 import { resolveOptions } from '../../core/sim/engine/resolve-options.ts';
 import type { OptionDefinition } from '../../core/sim/protocol/options.ts';
-import type { Json } from '../../core/sim/scenario.ts';
 import { without } from '../../core/sim/staging/lines.ts';
 import { withNames } from '../names.ts';
 

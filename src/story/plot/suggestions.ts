@@ -2,12 +2,12 @@
 
 import { evenSample } from '../../core/base/even-sample.ts';
 import type { Pieces } from '../../core/base/pieces.ts';
+import type { Json, Scenario } from '../../core/model/scenario.ts';
 import { BROKEN } from '../../core/scenario/query/read-query.ts';
 import { printField } from '../../core/scenario/text/fields.ts';
 import { ceilingOf, unmetNeed } from '../../core/scenario/validate/option-fit.ts';
 import type { Simulation } from '../../core/sim/engine/handle.ts';
 import type { Catalog } from '../../core/sim/protocol.ts';
-import type { Json, Scenario } from '../../core/sim/scenario.ts';
 import { measuresOf } from '../effects/measures.ts';
 import { originOf } from '../origin.ts';
 import { measureRun } from './measure-run.ts';

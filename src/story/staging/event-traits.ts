@@ -1,13 +1,13 @@
 /** The words of a selection that are true of one event. Each knows which other events it is true of. */
 
+import type { Json } from '../../core/model/scenario.ts';
+import type { Trace } from '../../core/model/trace/trace.ts';
+import type { EventId } from '../../core/model/trace/trace-event.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
 import { knownWords } from '../../core/sim/goal/known-words.ts';
 import { RESERVED } from '../../core/sim/goal/read-goal.ts';
 import { follow } from '../../core/sim/goal/values.ts';
-import type { Json } from '../../core/sim/scenario.ts';
 import { type Said, saidBy } from '../../core/sim/selection/said.ts';
-import type { Trace } from '../../core/sim/trace/trace.ts';
-import type { EventId } from '../../core/sim/trace/trace-event.ts';
 
 export type Seen = Said & { readonly id: EventId };
 

@@ -1,13 +1,13 @@
 /** Says which event the user has pressed by what it is, so that the words find it again in another run. */
 
+import type { Trace } from '../../core/model/trace/trace.ts';
+import type { EventId, EventKind } from '../../core/model/trace/trace-event.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
 import { EVENT_WORDS } from '../../core/sim/goal/goal.ts';
 import { MAX_ORDINAL } from '../../core/sim/goal/read-goal.ts';
 import { isTransportStep } from '../../core/sim/network/transport/steps.ts';
 import { eventText, type Place } from '../../core/sim/selection/selection.ts';
 import { roleWord } from '../../core/sim/staging/roles.ts';
-import type { Trace } from '../../core/sim/trace/trace.ts';
-import type { EventId, EventKind } from '../../core/sim/trace/trace-event.ts';
 import { leadingRole } from '../leading-role.ts';
 import { isRoutine } from '../notable.ts';
 import { namesakesOf, type Seen, seen, serialsOf, sortOf, type Trait, wordText } from './event-traits.ts';

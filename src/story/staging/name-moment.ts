@@ -1,12 +1,12 @@
 /** Chooses among the conditions for one event by trying them under other seeds. */
 
+import type { Fault, Micros, ProcessId, TrueTime } from '../../core/model/scenario.ts';
+import { compare, ticks } from '../../core/model/trace/causality.ts';
+import type { Trace } from '../../core/model/trace/trace.ts';
+import type { EventId } from '../../core/model/trace/trace-event.ts';
 import { advance, begin, type Simulation } from '../../core/sim/engine/simulation.ts';
 import { isTransportStep } from '../../core/sim/network/transport/steps.ts';
-import type { Fault, Micros, ProcessId, TrueTime } from '../../core/sim/scenario.ts';
 import { staged } from '../../core/sim/staging/written.ts';
-import { compare, ticks } from '../../core/sim/trace/causality.ts';
-import type { Trace } from '../../core/sim/trace/trace.ts';
-import type { EventId } from '../../core/sim/trace/trace-event.ts';
 import { conditionFor, isRoutineMessage } from './name-event.ts';
 import { goesByRole } from './name-processes.ts';
 

@@ -1,8 +1,8 @@
 /** Says which process the user has pressed: by its role where a seed decides who has it, and else by its id. */
 
+import type { ProcessId, TrueTime } from '../../core/model/scenario.ts';
 import { passingWorld, type Simulation } from '../../core/sim/engine/simulation.ts';
 import { DOWN } from '../../core/sim/goal/goal.ts';
-import type { ProcessId, TrueTime } from '../../core/sim/scenario.ts';
 import { type Line, messagesIn, processesIn, withPlaces, withProcesses } from '../../core/sim/staging/lines.ts';
 import { type Holder, holdersOf, roleWord } from '../../core/sim/staging/roles.ts';
 import { IT, REST, writtenOf } from '../../core/sim/staging/written.ts';

@@ -2,11 +2,11 @@
 
 import * as strings from '#strings/world.ts';
 import { abridged, joined, timeText } from '../../core/base/words.ts';
+import type { Fault } from '../../core/model/scenario.ts';
+import type { EventId } from '../../core/model/trace/trace-event.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
-import type { Fault } from '../../core/sim/scenario.ts';
 import { type Line, messagesIn } from '../../core/sim/staging/lines.ts';
 import { dueOf } from '../../core/sim/staging/written.ts';
-import type { EventId } from '../../core/sim/trace/trace-event.ts';
 import { endsOf, fateOf } from '../find-messages.ts';
 import { captionOf } from '../path/message-words.ts';
 

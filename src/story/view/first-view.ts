@@ -1,7 +1,7 @@
 /** The initial view of a new run, and where a run ends. */
 
+import type { Micros, TrueTime } from '../../core/model/scenario.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
-import type { Micros, TrueTime } from '../../core/sim/scenario.ts';
 import type { TimeSpan } from './time-span.ts';
 
 /** The widest initial view, µs. It is narrowed until single messages can be told apart. */

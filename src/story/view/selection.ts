@@ -1,6 +1,6 @@
 /** What can be selected in a run: the same for the session that keeps it and for the views that show it. */
-import type { Address, ProcessId } from '../../core/sim/scenario.ts';
-import type { EventId } from '../../core/sim/trace/trace-event.ts';
+import type { Address, ProcessId } from '../../core/model/scenario.ts';
+import type { EventId } from '../../core/model/trace/trace-event.ts';
 
 /** Something that can be selected, pressed and acted on. */
 export type Target =

@@ -2,7 +2,7 @@
 
 // Not from `d3`, which would bring into the first load all that any page uses of it.
 import { type ScaleLinear, scaleLinear } from 'd3-scale';
-import type { Micros, TrueTime } from '../../core/sim/scenario.ts';
+import type { Micros, TrueTime } from '../../core/model/scenario.ts';
 import type { TimeSpan } from './time-span.ts';
 
 /** Its domain has the knots, from the beginning of the axis to its end. Its range begins at 0. */

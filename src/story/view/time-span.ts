@@ -1,5 +1,5 @@
 /** Stretches of a run, and how the one in view moves and widens; nothing here knows about pixels. */
-import type { Micros, TrueTime } from '../../core/sim/scenario.ts';
+import type { Micros, TrueTime } from '../../core/model/scenario.ts';
 
 /** A stretch of true time, µs. */
 export interface TimeSpan {

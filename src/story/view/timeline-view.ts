@@ -1,8 +1,8 @@
 /** The choices on the timeline that links and pictures keep. */
 
+import type { Micros } from '../../core/model/scenario.ts';
+import type { ClockKind } from '../../core/model/trace/logical-clock.ts';
 import type { LinkView } from '../../core/scenario/link/link-view.ts';
-import type { Micros } from '../../core/sim/scenario.ts';
-import type { ClockKind } from '../../core/sim/trace/logical-clock.ts';
 import type { Selection } from './selection.ts';
 import type { TimeSpan } from './time-span.ts';
 

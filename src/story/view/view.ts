@@ -1,9 +1,9 @@
 /** The part of a run that the timeline shows: how it is fitted, and how it follows the playhead. */
 
+import type { Micros, TrueTime } from '../../core/model/scenario.ts';
+import type { EventId } from '../../core/model/trace/trace-event.ts';
 import { asWritten } from '../../core/sim/as-written.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
-import type { Micros, TrueTime } from '../../core/sim/scenario.ts';
-import type { EventId } from '../../core/sim/trace/trace-event.ts';
 import { endOf, fitted } from './first-view.ts';
 import { changeView, placeOf, type Spacing, timeOf } from './spacing.ts';
 import { clamp, follow, type TimeSpan } from './time-span.ts';

@@ -2,11 +2,11 @@
 import * as strings from '#strings/why.ts';
 import { isSame } from '../../core/base/is-same.ts';
 import { timeText } from '../../core/base/words.ts';
+import type { Trace } from '../../core/model/trace/trace.ts';
+import type { EventId } from '../../core/model/trace/trace-event.ts';
 import { eventsOfKind } from '../../core/sim/define/work.ts';
 import { passingWorld, type Simulation } from '../../core/sim/engine/simulation.ts';
 import type { Need } from '../../core/sim/protocol/tolerance.ts';
-import type { Trace } from '../../core/sim/trace/trace.ts';
-import type { EventId } from '../../core/sim/trace/trace-event.ts';
 import { endsOf, sendsOf, triggerOf } from '../find-messages.ts';
 import { isRoutine } from '../notable.ts';
 import { captionOf } from '../path/message-words.ts';

@@ -1,11 +1,11 @@
 /** Counts the processes that an outage leaves, against those that the protocol needs. */
 import * as strings from '#strings/why.ts';
 import { timeText } from '../../core/base/words.ts';
+import type { ProcessId } from '../../core/model/scenario.ts';
 import { inReach, isCut, withStatus } from '../../core/sim/define/obstacles.ts';
 import { eventsOfKind } from '../../core/sim/define/work.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
 import type { Need } from '../../core/sim/protocol/tolerance.ts';
-import type { ProcessId } from '../../core/sim/scenario.ts';
 import type { World } from '../../core/sim/world.ts';
 import { leadingRole } from '../leading-role.ts';
 import type { Period } from './outages.ts';

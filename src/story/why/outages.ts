@@ -1,15 +1,15 @@
 /** Crashes, pauses and cuts: when they are in force, and how the run gets past them. */
 import * as strings from '#strings/why.ts';
 import { timeText } from '../../core/base/words.ts';
+import type { Fault, TrueTime } from '../../core/model/scenario.ts';
 import { inReach } from '../../core/sim/define/obstacles.ts';
 import { eventsOfKind } from '../../core/sim/define/work.ts';
 import { endOf } from '../../core/sim/engine/script.ts';
 import { passingWorld, type Simulation } from '../../core/sim/engine/simulation.ts';
 import { linksCutBy } from '../../core/sim/network/links.ts';
 import type { Recovery } from '../../core/sim/protocol/tolerance.ts';
-import type { Fault, TrueTime } from '../../core/sim/scenario.ts';
 import type { World } from '../../core/sim/world.ts';
-import { isLostTo } from '../moments/fault-marks.ts';
+import { isLostTo } from '../moments/fault-occurrences.ts';
 import { isRoutine } from '../notable.ts';
 import { tellRepeat } from './messages.ts';
 

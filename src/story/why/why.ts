@@ -1,11 +1,11 @@
 /** One sentence on why a run tolerates its new faults, or does not. It reads two finished runs, and computes no other. */
 import * as strings from '#strings/why.ts';
+import type { FaultKind } from '../../core/model/scenario.ts';
+import { sendsHitBy } from '../../core/model/trace/fault-hits.ts';
 import { harmful, timersOnly, tolerated } from '../../core/sim/define/tolerance.ts';
 import { eventsOfKind } from '../../core/sim/define/work.ts';
 import { passingWorld, type Simulation } from '../../core/sim/engine/simulation.ts';
 import type { Why } from '../../core/sim/protocol/tolerance.ts';
-import type { FaultKind } from '../../core/sim/scenario.ts';
-import { sendsHitBy } from '../../core/sim/trace/fault-hits.ts';
 import { tellCopy, tellMadeUp, tellNoRepeat } from './messages.ts';
 import { hitsLeader, tellEnough, tellShortage } from './needs.ts';
 import { periodsOf, tellCatchUp, tellIdle, tellRecovery } from './outages.ts';

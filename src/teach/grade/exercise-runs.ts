@@ -1,6 +1,7 @@
 /** Generates the runs on which an exercise is graded. They are the same for every learner. */
+
+import type { Fault, ProcessId, Scenario } from '../../core/model/scenario.ts';
 import { drawWithin } from '../../core/sim/randomness.ts';
-import type { Fault, ProcessId, Scenario } from '../../core/sim/scenario.ts';
 import type { Answer, Exercise } from './exercise.ts';
 
 /** Maximum random faults per run. */

@@ -4,6 +4,7 @@
  */
 import { fail, ok, type Problem, type Result } from '../../core/base/result.ts';
 import { isLongerThan } from '../../core/base/utf8.ts';
+import type { Scenario } from '../../core/model/scenario.ts';
 import { MAX_JSON_BYTES } from '../../core/scenario/limits.ts';
 import { decodeLink, isLink, remarksOn } from '../../core/scenario/link/read-link.ts';
 import { formatProblems } from '../../core/scenario/problems.ts';
@@ -13,7 +14,6 @@ import { printText } from '../../core/scenario/text/print.ts';
 import { parseScenario } from '../../core/scenario/text-or-json.ts';
 import { asWritten } from '../../core/sim/as-written.ts';
 import type { ProtocolDefinition } from '../../core/sim/protocol.ts';
-import type { Scenario } from '../../core/sim/scenario.ts';
 import { loadFor } from '../../protocols/load-for.ts';
 import { loaded, loadedSandbox, protocolOf, type SetTask, taskOf } from '../../protocols/loading.ts';
 import { puzzleOf } from '../puzzle/puzzle.ts';

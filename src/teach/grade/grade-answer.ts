@@ -2,11 +2,11 @@
 
 import { without } from '../../analysis/explore/shrink.ts';
 import { present } from '../../core/base/assert.ts';
+import type { Scenario, TrueTime } from '../../core/model/scenario.ts';
+import type { EventId } from '../../core/model/trace/trace-event.ts';
 import { limitMet } from '../../core/scenario/limit-met.ts';
 import { advance, begin, runToEnd, type Simulation } from '../../core/sim/engine/simulation.ts';
 import type { Verdict } from '../../core/sim/protocol/claims.ts';
-import type { Scenario, TrueTime } from '../../core/sim/scenario.ts';
-import type { EventId } from '../../core/sim/trace/trace-event.ts';
 import type { Answer, Exercise } from './exercise.ts';
 import { runsOf } from './exercise-runs.ts';
 import { gradeOrders, type Orders } from './grade-orders.ts';

@@ -3,9 +3,9 @@
 import { Search } from '../../analysis/verify/search.ts';
 import { readyTask, type Task } from '../../analysis/verify/task.ts';
 import { toScenario } from '../../analysis/verify/to-scenario.ts';
+import type { Scenario } from '../../core/model/scenario.ts';
 import { NotVerifiable } from '../../core/sim/protocol/any-order.ts';
 import type { ProtocolDefinition } from '../../core/sim/protocol.ts';
-import type { Scenario } from '../../core/sim/scenario.ts';
 
 export type Orders =
   /** `depth`: longer orders exist, and the task does not ask for them. */

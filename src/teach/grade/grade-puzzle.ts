@@ -1,6 +1,6 @@
 /** Grades the answer to a puzzle: its moves alone are played on the puzzle's own scenario. */
 import { fail, ok, type Result } from '../../core/base/result.ts';
-import type { Scenario, TrueTime } from '../../core/sim/scenario.ts';
+import type { Scenario, TrueTime } from '../../core/model/scenario.ts';
 import { movesOf, playedIn } from '../puzzle/moves.ts';
 import { positionAfter } from '../puzzle/position.ts';
 import { type Puzzle, puzzleOf } from '../puzzle/puzzle.ts';

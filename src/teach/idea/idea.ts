@@ -4,9 +4,9 @@ import { linesOf } from '../../core/base/lines.ts';
 import { fail, ok, okUnless, type Result } from '../../core/base/result.ts';
 import { unknownWord } from '../../core/base/sentences.ts';
 import { HISTORY_MODELS, type HistoryModel } from '../../core/check/check-history.ts';
+import type { TrueTime } from '../../core/model/scenario.ts';
 import { readCondition } from '../../core/scenario/query/read-query.ts';
 import { readDuration } from '../../core/scenario/units.ts';
-import type { TrueTime } from '../../core/sim/scenario.ts';
 
 export interface Idea {
   readonly title: string;

@@ -4,9 +4,9 @@ import { type Field, StrictFields } from '../../core/base/fields.ts';
 import { linesOf } from '../../core/base/lines.ts';
 import { fail, ok, okUnless, type Result } from '../../core/base/result.ts';
 import { unknownWord } from '../../core/base/sentences.ts';
+import type { TrueTime } from '../../core/model/scenario.ts';
 import { readCondition, readValue } from '../../core/scenario/query/read-query.ts';
 import { readDuration } from '../../core/scenario/units.ts';
-import type { TrueTime } from '../../core/sim/scenario.ts';
 
 export const FAILURE_KINDS = ['outage', 'bug', 'known limit'] as const;
 export type FailureKind = (typeof FAILURE_KINDS)[number];

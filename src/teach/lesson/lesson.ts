@@ -1,6 +1,6 @@
 /** A lesson as data: what is said, which run is shown, where to look, what is asked. docs/lessons.md explains the file. */
 
-import type { ProcessId, TrueTime } from '../../core/sim/scenario.ts';
+import type { ProcessId, TrueTime } from '../../core/model/scenario.ts';
 
 /** Of the file's format. A file that names none has version 1. */
 export const LESSON_VERSION = 2;

@@ -1,5 +1,5 @@
+import type { TrueTime } from '../../core/model/scenario.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
-import type { TrueTime } from '../../core/sim/scenario.ts';
 import { findingsAt } from '../../story/findings.ts';
 import type { Task } from './lesson.ts';
 import { isTrue } from './truth.ts';

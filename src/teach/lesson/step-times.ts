@@ -1,5 +1,5 @@
 /** Where the playhead stands in a step. */
-import type { TrueTime } from '../../core/sim/scenario.ts';
+import type { TrueTime } from '../../core/model/scenario.ts';
 import type { Lesson } from './lesson.ts';
 
 /** Without `at`, a step that has no run of its own begins where the one before ended. */

@@ -1,7 +1,7 @@
 /** The parts of a scenario that a task lets the learner change. */
 
+import type { Scenario } from '../../core/model/scenario.ts';
 import { asWritten } from '../../core/sim/as-written.ts';
-import type { Scenario } from '../../core/sim/scenario.ts';
 import { PARTS, type Part, type Task } from './lesson.ts';
 
 export function isAllowedBy({ may }: Task, changed: Scenario, given: Scenario): boolean {

@@ -2,12 +2,12 @@
 
 import { assert } from '../../core/base/assert.ts';
 import type { Result } from '../../core/base/result.ts';
+import type { Scenario } from '../../core/model/scenario.ts';
+import type { EventId } from '../../core/model/trace/trace-event.ts';
 import { holds, type RunReading, resultOf } from '../../core/scenario/query/ask.ts';
 import { eventOf, textOf } from '../../core/scenario/query/find-events.ts';
 import { readEvent } from '../../core/scenario/query/read-events.ts';
 import { readCondition, readValue } from '../../core/scenario/query/read-query.ts';
-import type { Scenario } from '../../core/sim/scenario.ts';
-import type { EventId } from '../../core/sim/trace/trace-event.ts';
 import { choiceId } from './ids.ts';
 import type { Question, Task } from './lesson.ts';
 import { isAllowedBy } from './task-parts.ts';

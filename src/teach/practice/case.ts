@@ -1,7 +1,7 @@
 /** What each kind of question gives to the draw. */
 
 import type { Pieces } from '../../core/base/pieces.ts';
-import type { Scenario } from '../../core/sim/scenario.ts';
+import type { Scenario } from '../../core/model/scenario.ts';
 import type { Posed } from './question.ts';
 
 export interface Source {

@@ -2,12 +2,12 @@
 
 import * as strings from '#strings/practice-diagram.ts';
 import { fail, ok, type Result } from '../../core/base/result.ts';
+import type { Mark } from '../../core/model/mark.ts';
 import { packCode } from '../../core/scenario/link/packing.ts';
 import { unpackCode } from '../../core/scenario/link/unpacking.ts';
 import { parseExactText } from '../../core/scenario/text/exact-text.ts';
 import { printText } from '../../core/scenario/text/print.ts';
 import { advance, begin, type Simulation } from '../../core/sim/engine/simulation.ts';
-import type { Mark } from '../../core/sim/mark.ts';
 import type { ProtocolDefinition } from '../../core/sim/protocol.ts';
 import { diagramWords } from '../../story/marks/diagram-labels.ts';
 import { type Homework, homeworkAddress, MAX_ADDRESS_LENGTH, seedOfDiagram, topicsOf } from './addresses.ts';

@@ -1,11 +1,11 @@
 /** The events of a run with a logical clock, lettered as in a textbook. */
 
+import { compare } from '../../core/model/trace/causality.ts';
+import type { StampDetail } from '../../core/model/trace/logical-clock.ts';
+import { stampOf } from '../../core/model/trace/logical-clock.ts';
+import type { Trace } from '../../core/model/trace/trace.ts';
+import type { EventId } from '../../core/model/trace/trace-event.ts';
 import { printValue } from '../../core/rules/print-rule.ts';
-import { compare } from '../../core/sim/trace/causality.ts';
-import type { StampDetail } from '../../core/sim/trace/logical-clock.ts';
-import { stampOf } from '../../core/sim/trace/logical-clock.ts';
-import type { Trace } from '../../core/sim/trace/trace.ts';
-import type { EventId } from '../../core/sim/trace/trace-event.ts';
 import type { LetteredEvent } from './question.ts';
 
 export function firstStamps(trace: Trace, count: number): readonly EventId[] {

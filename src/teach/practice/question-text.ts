@@ -3,8 +3,8 @@
 import * as strings from '#strings/practice.ts';
 import * as examStrings from '#strings/practice-exam.ts';
 import { joined } from '../../core/base/words.ts';
+import type { Operation } from '../../core/model/trace/trace-event.ts';
 import type { StepList } from '../../core/questions/exam.ts';
-import type { Operation } from '../../core/sim/trace/trace-event.ts';
 import { laneLabel } from '../../story/marks/diagram-labels.ts';
 import { nameOf, withNames } from '../../story/names.ts';
 import { hintFor, hintForCell, hintForCells } from './answers.ts';

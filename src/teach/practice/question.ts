@@ -1,12 +1,12 @@
 /** A practice question as data. Its texts have the names of the picture. docs/practice.md explains the feature. */
 
 import type { HistoryVerdict } from '../../core/check/verdict.ts';
+import type { Scenario, TrueTime } from '../../core/model/scenario.ts';
+import type { EventId, Operation } from '../../core/model/trace/trace-event.ts';
 import type { ExamKind, StateTable, StepList } from '../../core/questions/exam.ts';
 import type { Cells } from '../../core/questions/practice.ts';
 import type { Simulation } from '../../core/sim/engine/handle.ts';
 import type { ProtocolDefinition } from '../../core/sim/protocol.ts';
-import type { Scenario, TrueTime } from '../../core/sim/scenario.ts';
-import type { EventId, Operation } from '../../core/sim/trace/trace-event.ts';
 import type { RunForm } from './exam/own-run.ts';
 import type { Play } from './exam/play.ts';
 

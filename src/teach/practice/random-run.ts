@@ -1,11 +1,11 @@
 /** A random scenario from a setting. Homework depends on every draw in here: see docs/dev/exam-questions.md before a change. */
 
 import { valueOrThrow } from '../../core/base/result.ts';
+import type { Fault, Request, Scenario } from '../../core/model/scenario.ts';
 import type { RandomFault, Setting } from '../../core/questions/practice.ts';
 import { parseText } from '../../core/scenario/text/text.ts';
 import type { ProtocolDefinition } from '../../core/sim/protocol.ts';
 import type { RandomSource } from '../../core/sim/random-source.ts';
-import type { Fault, Request, Scenario } from '../../core/sim/scenario.ts';
 
 const MS = 1_000;
 

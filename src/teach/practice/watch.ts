@@ -1,16 +1,16 @@
 /** Runs a scenario without its claims, and notes each step in which a process uses rules. */
 
 import type { Pieces } from '../../core/base/pieces.ts';
+import type { ProcessId, Scenario } from '../../core/model/scenario.ts';
+import { Trace } from '../../core/model/trace/trace.ts';
+import type { EventId } from '../../core/model/trace/trace-event.ts';
 import { type RuleChanges, type RuleUse, usesIn } from '../../core/rules/rule.ts';
 import { newState } from '../../core/sim/engine/simulation-state.ts';
 import { nextAt, startAll, step } from '../../core/sim/engine/step.ts';
 import type { ProtocolDefinition } from '../../core/sim/protocol.ts';
-import type { ProcessId, Scenario } from '../../core/sim/scenario.ts';
 import { attachResolver } from '../../core/sim/staging/resolver.ts';
 import { unresolved } from '../../core/sim/staging/written.ts';
 import type { ProcessEvent } from '../../core/sim/statechart/machine.ts';
-import { Trace } from '../../core/sim/trace/trace.ts';
-import type { EventId } from '../../core/sim/trace/trace-event.ts';
 
 export interface Step {
   /** Its events are those from `first` to before `end`. */

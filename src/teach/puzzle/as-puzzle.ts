@@ -3,11 +3,11 @@ import * as strings from '#strings/puzzles.ts';
 import type { Budget } from '../../analysis/verify/actions.ts';
 import { fail, type Result } from '../../core/base/result.ts';
 import { takeOver } from '../../core/hand/play.ts';
+import type { Scenario } from '../../core/model/scenario.ts';
 import { DEFAULTS } from '../../core/scenario/defaults.ts';
 import { normalScenario } from '../../core/scenario/normal.ts';
 import { formatProblems } from '../../core/scenario/problems.ts';
 import { withPlainWork } from '../../core/sim/as-written.ts';
-import type { Scenario } from '../../core/sim/scenario.ts';
 import { loadedSandbox, loadProtocolOf } from '../../protocols/loading.ts';
 import { type Puzzle, puzzleOf } from './puzzle.ts';
 

@@ -10,8 +10,8 @@ import { shows } from '../../analysis/verify/to-scenario.ts';
 import { Walk } from '../../analysis/verify/walk.ts';
 import { fail, ok, type Result } from '../../core/base/result.ts';
 import type { Move, Offer } from '../../core/hand/offers.ts';
+import type { Scenario } from '../../core/model/scenario.ts';
 import { NotVerifiable } from '../../core/sim/protocol/any-order.ts';
-import type { Scenario } from '../../core/sim/scenario.ts';
 import { keyOf, type Moves, runOf } from './moves.ts';
 import type { Puzzle } from './puzzle.ts';
 

@@ -6,10 +6,10 @@ import { isDecidable } from '../../analysis/verify/never.ts';
 import { fail, ok, type Result } from '../../core/base/result.ts';
 import { holdAt, STEP, takeOver } from '../../core/hand/play.ts';
 import { withRoomForMove } from '../../core/hand/room-for-moves.ts';
+import type { Scenario } from '../../core/model/scenario.ts';
 import { hasStagedWork } from '../../core/sim/as-written.ts';
 import { GOAL } from '../../core/sim/goal/goal.ts';
 import type { ProtocolDefinition } from '../../core/sim/protocol.ts';
-import type { Scenario } from '../../core/sim/scenario.ts';
 import { dueOf } from '../../core/sim/staging/written.ts';
 
 export interface Puzzle {

@@ -1,9 +1,9 @@
 /** The question that Lamport clocks and vector clocks share. */
 
 import * as clockStrings from '#strings/practice-logical-clocks.ts';
+import type { ClockValue } from '../../core/model/trace/logical-clock.ts';
 import { decision, fieldOf, type QuestionKind } from '../../core/questions/practice.ts';
 import type { Rule } from '../../core/rules/rule.ts';
-import type { ClockValue } from '../../core/sim/trace/logical-clock.ts';
 import { aboutOneEvent, type Clock } from '../../protocols/common/stamped-practice-kinds.ts';
 import type { Talker } from '../../protocols/common/stamped-talk.ts';
 import * as strings from './strings.ts';

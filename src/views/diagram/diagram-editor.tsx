@@ -2,7 +2,7 @@
 
 import { useMemo, useState } from 'react';
 import type { Point } from '../../core/base/geometry.ts';
-import type { TrueTime } from '../../core/sim/scenario.ts';
+import type { TrueTime } from '../../core/model/scenario.ts';
 import { drawLaneNames, drawLayout } from '../../draw/diagram/space-time/draw-layout.ts';
 import type { Layout } from '../../draw/diagram/space-time/layout.ts';
 import { circle, line, pathThrough } from '../../draw/shapes.ts';

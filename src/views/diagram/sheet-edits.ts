@@ -2,9 +2,9 @@
 
 import { present } from '../../core/base/assert.ts';
 import { clamp, type Point } from '../../core/base/geometry.ts';
-import type { TrueTime } from '../../core/sim/scenario.ts';
-import type { Redrawing, Spot, TracedStroke } from '../../core/sim/trace/strokes.ts';
-import { AT_ONCE } from '../../core/sim/trace/strokes.ts';
+import type { TrueTime } from '../../core/model/scenario.ts';
+import type { Redrawing, Spot, TracedStroke } from '../../core/sim/strokes/strokes.ts';
+import { AT_ONCE } from '../../core/sim/strokes/strokes.ts';
 import type { DiagramChoices } from '../../draw/diagram/space-time/choices.ts';
 import type { Dot } from '../../draw/diagram/space-time/content.ts';
 import type { Layout } from '../../draw/diagram/space-time/layout.ts';

@@ -2,7 +2,7 @@
 
 import { type PointerEvent, useState } from 'react';
 import { distanceToBox, type Point } from '../../core/base/geometry.ts';
-import type { Redrawing } from '../../core/sim/trace/strokes.ts';
+import type { Redrawing } from '../../core/sim/strokes/strokes.ts';
 import type { Layout } from '../../draw/diagram/space-time/layout.ts';
 import { drawArrow } from '../../draw/scene/elements/arrow.ts';
 import { circle, line, rect, type Shape } from '../../draw/shapes.ts';

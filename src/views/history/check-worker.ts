@@ -3,7 +3,7 @@ import { expose } from 'comlink';
 import { present } from '../../core/base/assert.ts';
 import { checkHistory } from '../../core/check/check-history.ts';
 import type { HistoryVerdict } from '../../core/check/verdict.ts';
-import type { EarlierWrite, Operation } from '../../core/sim/trace/trace-event.ts';
+import type { EarlierWrite, Operation } from '../../core/model/trace/trace-event.ts';
 import { type CheckedPage, checkedPage, LONG } from '../../draw/history/checked-page.ts';
 import { type Excerpt, excerptOf } from '../../draw/history/history-part.ts';
 

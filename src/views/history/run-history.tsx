@@ -2,9 +2,9 @@
 
 import { useMemo } from 'react';
 import * as strings from '#strings/history.ts';
+import type { Scenario, TrueTime } from '../../core/model/scenario.ts';
+import type { Trace } from '../../core/model/trace/trace.ts';
 import type { ProtocolDefinition } from '../../core/sim/protocol.ts';
-import type { Scenario, TrueTime } from '../../core/sim/scenario.ts';
-import type { Trace } from '../../core/sim/trace/trace.ts';
 import type { World } from '../../core/sim/world.ts';
 import { LONG, PAGE } from '../../draw/history/checked-page.ts';
 import { seconds } from '../../draw/history/operation-words.ts';

@@ -2,9 +2,9 @@
 
 import * as strings from '#strings/events.ts';
 import { timeText } from '../../core/base/words.ts';
+import type { Trace } from '../../core/model/trace/trace.ts';
+import type { EventId } from '../../core/model/trace/trace-event.ts';
 import type { ProtocolDefinition } from '../../core/sim/protocol.ts';
-import type { Trace } from '../../core/sim/trace/trace.ts';
-import type { EventId } from '../../core/sim/trace/trace-event.ts';
 import { type NamedRun, withNames } from '../../story/names.ts';
 import controls from '../ui/controls.module.css';
 import styles from './claims-panel.module.css';

@@ -3,13 +3,13 @@
 import { type ReactNode, useState } from 'react';
 import * as strings from '#strings/claims.ts';
 import { timeText } from '../../core/base/words.ts';
+import type { Scenario, TrueTime } from '../../core/model/scenario.ts';
+import type { Trace } from '../../core/model/trace/trace.ts';
+import type { EventId } from '../../core/model/trace/trace-event.ts';
 import { GOAL } from '../../core/sim/goal/goal.ts';
 import { misfitOf } from '../../core/sim/goal/goal-situation.ts';
 import type { Verdict } from '../../core/sim/protocol/claims.ts';
 import type { ProtocolDefinition } from '../../core/sim/protocol.ts';
-import type { Scenario, TrueTime } from '../../core/sim/scenario.ts';
-import type { Trace } from '../../core/sim/trace/trace.ts';
-import type { EventId } from '../../core/sim/trace/trace-event.ts';
 import { departuresOf } from '../../story/departures.ts';
 import type { Findings } from '../../story/findings.ts';
 import { type NamedRun, withNames } from '../../story/names.ts';

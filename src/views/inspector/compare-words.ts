@@ -1,10 +1,10 @@
 /** Describes and explains the causal order of two events. */
 import * as strings from '#strings/event-details.ts';
 import { orderOf } from '../../core/language/compile.ts';
-import { compare, type Order, ticks } from '../../core/sim/trace/causality.ts';
-import { eventsKnown, readClock, stampOf } from '../../core/sim/trace/logical-clock.ts';
-import type { Trace } from '../../core/sim/trace/trace.ts';
-import type { EventId } from '../../core/sim/trace/trace-event.ts';
+import { compare, type Order, ticks } from '../../core/model/trace/causality.ts';
+import { eventsKnown, readClock, stampOf } from '../../core/model/trace/logical-clock.ts';
+import type { Trace } from '../../core/model/trace/trace.ts';
+import type { EventId } from '../../core/model/trace/trace-event.ts';
 
 export interface Comparison {
   readonly order: Order;

@@ -3,11 +3,11 @@
 import { useMemo } from 'react';
 import * as strings from '#strings/event-details.ts';
 import { abridged, timeText } from '../../core/base/words.ts';
-import type { Json, Scenario } from '../../core/sim/scenario.ts';
-import { causalPath } from '../../core/sim/trace/causal-path.ts';
-import { type ClockKind, clockText, eventsKnown, readClock } from '../../core/sim/trace/logical-clock.ts';
-import type { Trace } from '../../core/sim/trace/trace.ts';
-import type { EventId } from '../../core/sim/trace/trace-event.ts';
+import type { Json, Scenario } from '../../core/model/scenario.ts';
+import { causalPath } from '../../core/model/trace/causal-path.ts';
+import { type ClockKind, clockText, eventsKnown, readClock } from '../../core/model/trace/logical-clock.ts';
+import type { Trace } from '../../core/model/trace/trace.ts';
+import type { EventId } from '../../core/model/trace/trace-event.ts';
 import { placeText } from '../../draw/timeline/axes/scale.ts';
 import { namedRun, withNames } from '../../story/names.ts';
 import controls from '../ui/controls.module.css';

@@ -3,10 +3,10 @@
 import * as strings from '#strings/event-details.ts';
 import { countWhile } from '../../core/base/count-while.ts';
 import { searchWords } from '../../core/base/search-words.ts';
-import type { ProcessId } from '../../core/sim/scenario.ts';
-import type { Scan } from '../../core/sim/trace/scan.ts';
-import type { Trace } from '../../core/sim/trace/trace.ts';
-import type { EventId, EventKind } from '../../core/sim/trace/trace-event.ts';
+import type { ProcessId } from '../../core/model/scenario.ts';
+import type { Scan } from '../../core/model/trace/scan.ts';
+import type { Trace } from '../../core/model/trace/trace.ts';
+import type { EventId, EventKind } from '../../core/model/trace/trace-event.ts';
 import { useScan } from '../ui/use-scan.ts';
 
 export type KindGroup = 'messages' | 'steps' | 'timers' | 'clients' | 'faults';

@@ -2,11 +2,11 @@
 
 import { type CSSProperties, type KeyboardEvent, type MouseEvent, useId, useMemo, useState } from 'react';
 import * as strings from '#strings/event-details.ts';
-import type { Scenario, TrueTime } from '../../core/sim/scenario.ts';
-import { ticks } from '../../core/sim/trace/causality.ts';
-import { lightCone, placeIn } from '../../core/sim/trace/light-cone.ts';
-import type { Trace } from '../../core/sim/trace/trace.ts';
-import type { EventId } from '../../core/sim/trace/trace-event.ts';
+import type { Scenario, TrueTime } from '../../core/model/scenario.ts';
+import { ticks } from '../../core/model/trace/causality.ts';
+import { lightCone, placeIn } from '../../core/model/trace/light-cone.ts';
+import type { Trace } from '../../core/model/trace/trace.ts';
+import type { EventId } from '../../core/model/trace/trace-event.ts';
 import type { Selection } from '../../story/view/selection.ts';
 import controls from '../ui/controls.module.css';
 import { EVERYTHING, type EventFilter, type Shown, useShownEvents } from './event-filter.ts';

@@ -1,9 +1,9 @@
 /** One event of the list. */
 import { type MouseEvent, memo } from 'react';
 import * as strings from '#strings/event-details.ts';
-import type { Scenario, TrueTime } from '../../core/sim/scenario.ts';
-import type { Trace } from '../../core/sim/trace/trace.ts';
-import type { EventId } from '../../core/sim/trace/trace-event.ts';
+import type { Scenario, TrueTime } from '../../core/model/scenario.ts';
+import type { Trace } from '../../core/model/trace/trace.ts';
+import type { EventId } from '../../core/model/trace/trace-event.ts';
 import { placeText } from '../../draw/timeline/axes/scale.ts';
 import controls from '../ui/controls.module.css';
 import type { Tone } from '../ui/tone.ts';

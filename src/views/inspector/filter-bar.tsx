@@ -1,6 +1,6 @@
 /** The event list's filter controls, for words, process and kind of event. */
 import * as strings from '#strings/event-details.ts';
-import type { ProcessId } from '../../core/sim/scenario.ts';
+import type { ProcessId } from '../../core/model/scenario.ts';
 import controls from '../ui/controls.module.css';
 import { type EventFilter, GROUPS, type KindGroup } from './event-filter.ts';
 import styles from './event-list.module.css';

@@ -1,6 +1,6 @@
 /** The inspector's icon for each kind of event. */
 
-import type { EventKind } from '../../core/sim/trace/trace-event.ts';
+import type { EventKind } from '../../core/model/trace/trace-event.ts';
 import { type Tone, toneClass } from '../ui/tone.ts';
 import styles from './kind-glyph.module.css';
 

@@ -1,6 +1,6 @@
 /** JSON as short lines of path and value. */
 import { abridged } from '../../core/base/words.ts';
-import type { Json } from '../../core/sim/scenario.ts';
+import type { Json } from '../../core/model/scenario.ts';
 
 export interface PayloadRow {
   /** E.g. `entries[0].term`; empty: the value itself. */

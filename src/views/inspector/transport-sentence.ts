@@ -1,6 +1,6 @@
 /** Describes a step of the transport layer in a sentence (docs/dev/adr/transport.md). */
 import * as strings from '#strings/transport.ts';
-import type { TraceEvent } from '../../core/sim/trace/trace-event.ts';
+import type { TraceEvent } from '../../core/model/trace/trace-event.ts';
 
 export function transportSentence({ process, name, detail }: Extract<TraceEvent, { kind: 'step' }>): string {
   const text = (key: string) => String(detail[key]);

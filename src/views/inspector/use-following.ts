@@ -1,6 +1,6 @@
 /** The scrolling and the keys of a virtualized list of events or lines. */
 import { type KeyboardEvent, useLayoutEffect, useRef, useState } from 'react';
-import type { EventId } from '../../core/sim/trace/trace-event.ts';
+import type { EventId } from '../../core/model/trace/trace-event.ts';
 import { useSize } from '../ui/use-size.ts';
 import { type ListGeometry, scrollNear, scrollTo } from './list-window.ts';
 

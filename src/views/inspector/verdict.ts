@@ -2,10 +2,10 @@
 
 import * as strings from '#strings/event-details.ts';
 import { timeText } from '../../core/base/words.ts';
+import { compare, type Order } from '../../core/model/trace/causality.ts';
+import { type ClockKind, clockText, readClock } from '../../core/model/trace/logical-clock.ts';
+import type { EventId } from '../../core/model/trace/trace-event.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
-import { compare, type Order } from '../../core/sim/trace/causality.ts';
-import { type ClockKind, clockText, readClock } from '../../core/sim/trace/logical-clock.ts';
-import type { EventId } from '../../core/sim/trace/trace-event.ts';
 import type { SentencePart } from '../../draw/sentence-at.ts';
 import { timedEvent } from '../../draw/timeline/messages/endings.ts';
 import { nameOf } from '../../story/names.ts';

@@ -3,8 +3,8 @@
 import { type MouseEvent, memo, useMemo, useRef, useState } from 'react';
 import * as strings from '#strings/map.ts';
 import { clamp } from '../../core/base/geometry.ts';
+import type { Fault } from '../../core/model/scenario.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
-import type { Fault } from '../../core/sim/scenario.ts';
 import { drawMap, type MapPicture } from '../../draw/map/draw-map.ts';
 import { type Spot, spotAt, spotOfSpan, xOfSample } from '../../draw/map/map-spots.ts';
 import { type FaultMap, isCoarselyKnown, isFinished } from '../../story/map/fault-map.ts';
@@ -83,7 +83,7 @@ function Rows({ run, map, picture, spot, onPoint, onPress }: RowsProps) {
   const elements = useRef<(HTMLElement | null)[]>([]);
   const [tabStop, setTabStop] = useState(0);
   const { area } = picture;
-  const press = ({ sample }: Spot) => sample?.fault && sample.grade !== 'none' && onPress(sample.fault);
+  const press = ({ sample }: Spot) => sample?.fault && sample.severity !== 'none' && onPress(sample.fault);
   return map.targets.map((target, row) => {
     const marks = picture.rows[row] ?? [];
     const current = spot?.row === row ? spot : spotOfSpan(picture, row, 0);

@@ -1,6 +1,6 @@
 /** Buttons on the cards of a scene. Each gets a row of its own, so that the layout makes room for it. */
 
-import type { ProcessId } from '../../core/sim/scenario.ts';
+import type { ProcessId } from '../../core/model/scenario.ts';
 import type { CardContent } from '../../draw/scene/input/content.ts';
 import type { SceneInput } from '../../draw/scene/input/scene-input.ts';
 import type { Picture } from '../../draw/scene/picture.ts';

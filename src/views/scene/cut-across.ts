@@ -1,7 +1,7 @@
 /** Turns a stroke that the user draws across a figure into a partition: the crossed links and the resulting groups. */
 
 import { cross, distance, type Point, type Size } from '../../core/base/geometry.ts';
-import type { ProcessId } from '../../core/sim/scenario.ts';
+import type { ProcessId } from '../../core/model/scenario.ts';
 
 /** The figure's size and the positions of its processes. */
 export interface ProcessPositions {

@@ -1,7 +1,7 @@
 /** A scene's interactive elements: cards, links and messages. Animation updates the DOM directly, without React. */
 
 import { type Box, boxAt, padded } from '../../core/base/geometry.ts';
-import type { TrueTime } from '../../core/sim/scenario.ts';
+import type { TrueTime } from '../../core/model/scenario.ts';
 import type { DrawnCard } from '../../draw/scene/elements/card.ts';
 import type { DrawnFocus } from '../../draw/scene/elements/focus.ts';
 import type { DrawnLink } from '../../draw/scene/elements/links.ts';

@@ -2,7 +2,7 @@
 import { curveCatmullRom, line } from 'd3';
 import * as strings from '#strings/faults.ts';
 import type { Point, Size } from '../../core/base/geometry.ts';
-import type { ProcessId } from '../../core/sim/scenario.ts';
+import type { ProcessId } from '../../core/model/scenario.ts';
 import { Badge, badgeWidth } from './badge.tsx';
 import styles from './scene.module.css';
 

@@ -1,7 +1,7 @@
 /** Hit testing for a scene. The priority is: faults, message labels, processes, edges, message dots, arrows, links. */
 
 import { type Box, boxAt, centreOf, distance, distanceToBox, type Point, type Size } from '../../core/base/geometry.ts';
-import type { TrueTime } from '../../core/sim/scenario.ts';
+import type { TrueTime } from '../../core/model/scenario.ts';
 import type { DrawnLink } from '../../draw/scene/elements/links.ts';
 import { positionOf } from '../../draw/scene/elements/travelling.ts';
 import type { Message } from '../../draw/scene/input/messages.ts';

@@ -3,8 +3,8 @@
 import { type KeyboardEvent, useMemo, useRef, useState } from 'react';
 import { centreOf, type Point } from '../../core/base/geometry.ts';
 import { own } from '../../core/base/own.ts';
+import type { ProcessId } from '../../core/model/scenario.ts';
 import type { Simulation } from '../../core/sim/engine/handle.ts';
-import type { ProcessId } from '../../core/sim/scenario.ts';
 import { isUnresolved } from '../../core/sim/staging/written.ts';
 import { NO_PLACES, type Places, placeOfPoint, placesIn, withPlace } from '../../draw/scene/layout/places.ts';
 import type { Picture } from '../../draw/scene/picture.ts';

@@ -5,8 +5,8 @@
 
 import { type MouseEvent, type PointerEvent, type RefObject, useState } from 'react';
 import { type Box, distance, distanceToBox, type Point } from '../../core/base/geometry.ts';
-import type { ProcessId, TrueTime } from '../../core/sim/scenario.ts';
-import type { Trace } from '../../core/sim/trace/trace.ts';
+import type { ProcessId, TrueTime } from '../../core/model/scenario.ts';
+import type { Trace } from '../../core/model/trace/trace.ts';
 import type { FaultStop } from '../../draw/scene/picture.ts';
 import type { Selection, Target } from '../../story/view/selection.ts';
 import type { Anchor } from '../intents.ts';

@@ -1,6 +1,6 @@
 /** A press on a moving message aims at where the user saw it a moment ago. */
 import { useEffect, useRef } from 'react';
-import type { TrueTime } from '../../core/sim/scenario.ts';
+import type { TrueTime } from '../../core/model/scenario.ts';
 import type { Playhead } from '../ui/motion.ts';
 
 const REACTION_MS = 110;

@@ -1,7 +1,7 @@
 /** A chart outside a scene. A press on it moves the playhead. */
 import { type PointerEvent, useRef } from 'react';
 import { clamp } from '../../core/base/geometry.ts';
-import type { Pair, XyChart } from '../../core/sim/protocol/scene-xy-chart.ts';
+import type { Pair, XyChart } from '../../core/scene/xy-chart.ts';
 import { drawPanel } from '../../draw/scene/xy-chart/panel.ts';
 import { FONTS } from '../../draw/text.ts';
 import { drawn } from '../shapes.tsx';

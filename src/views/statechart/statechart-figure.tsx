@@ -1,7 +1,7 @@
 /** The statechart of one process at the playhead, fitted to its box. */
 import { useRef } from 'react';
 import * as strings from '#strings/figure-titles.ts';
-import type { ProcessId } from '../../core/sim/scenario.ts';
+import type { ProcessId } from '../../core/model/scenario.ts';
 import type { FigureProps } from '../figure.ts';
 import styles from '../scene/scene.module.css';
 import { lazy } from '../ui/lazy.tsx';

@@ -2,8 +2,8 @@
 
 import { memo, type PointerEvent } from 'react';
 import { timeText } from '../../core/base/words.ts';
+import type { Micros, TrueTime } from '../../core/model/scenario.ts';
 import type { Match, Situation } from '../../core/sim/protocol/claims.ts';
-import type { Micros, TrueTime } from '../../core/sim/scenario.ts';
 import { middleOf, type Tick } from '../../draw/timeline/axes/axis-ticks.ts';
 import { pointedTime, type TimeScale, xOf } from '../../draw/timeline/axes/scale.ts';
 import { classes } from '../ui/classes.ts';

@@ -1,5 +1,5 @@
 /** Positions the playhead's flag (its time label), and finds the ticks that it covers. */
-import type { TrueTime } from '../../core/sim/scenario.ts';
+import type { TrueTime } from '../../core/model/scenario.ts';
 import { type Tick, ticksWithin } from '../../draw/timeline/axes/axis-ticks.ts';
 import { type TimeScale, xOf } from '../../draw/timeline/axes/scale.ts';
 

@@ -1,9 +1,9 @@
 /** A draggable line at the global stabilization time (GST) of a partially synchronous run. */
 
 import type { KeyboardEvent } from 'react';
-import * as strings from '#strings/timeline-marks.ts';
+import * as strings from '#strings/timeline-labels.ts';
 import { timeText } from '../../core/base/words.ts';
-import type { Micros, TrueTime } from '../../core/sim/scenario.ts';
+import type { Micros, TrueTime } from '../../core/model/scenario.ts';
 import { type TimeScale, timeAt, xOf } from '../../draw/timeline/axes/scale.ts';
 import type { Intents } from '../intents.ts';
 import { useDrag } from '../ui/use-drag.ts';

@@ -2,11 +2,11 @@
 
 import { memo, type RefObject } from 'react';
 import * as strings from '#strings/timeline.ts';
+import type { Fault, Micros, TrueTime } from '../../core/model/scenario.ts';
+import { stampOf } from '../../core/model/trace/logical-clock.ts';
+import type { Trace } from '../../core/model/trace/trace.ts';
+import type { EventId } from '../../core/model/trace/trace-event.ts';
 import type { Verdict } from '../../core/sim/protocol/claims.ts';
-import type { Fault, Micros, TrueTime } from '../../core/sim/scenario.ts';
-import { stampOf } from '../../core/sim/trace/logical-clock.ts';
-import type { Trace } from '../../core/sim/trace/trace.ts';
-import type { EventId } from '../../core/sim/trace/trace-event.ts';
 import type { Tick } from '../../draw/timeline/axes/axis-ticks.ts';
 import type { Rows } from '../../draw/timeline/axes/rows.ts';
 import type { TimeScale } from '../../draw/timeline/axes/scale.ts';

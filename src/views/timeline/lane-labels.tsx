@@ -1,7 +1,7 @@
 /** The labels beside the lanes: each process's name. Screen readers also get its role at the playhead. */
 import { memo } from 'react';
-import type { ProcessId, TrueTime } from '../../core/sim/scenario.ts';
-import type { Trace } from '../../core/sim/trace/trace.ts';
+import type { ProcessId, TrueTime } from '../../core/model/scenario.ts';
+import type { Trace } from '../../core/model/trace/trace.ts';
 import type { Row, Rows } from '../../draw/timeline/axes/rows.ts';
 import { epochOf, type LaneSpans, spanAt } from '../../draw/timeline/lanes/lane-spans.ts';
 import type { Tones } from '../../draw/timeline/tones.ts';

@@ -3,7 +3,7 @@
 import type { KeyboardEvent } from 'react';
 import * as strings from '#strings/timeline.ts';
 import { timeText } from '../../core/base/words.ts';
-import type { Micros, TrueTime } from '../../core/sim/scenario.ts';
+import type { Micros, TrueTime } from '../../core/model/scenario.ts';
 import { pointedTime, type TimeScale, xOf } from '../../draw/timeline/axes/scale.ts';
 import { classes } from '../ui/classes.ts';
 import { type Playhead as Motion, useMotion, useStepwiseMotion, write } from '../ui/motion.ts';

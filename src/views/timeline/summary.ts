@@ -1,6 +1,6 @@
 /** A one-sentence summary of the timeline for screen readers. */
 import * as strings from '#strings/timeline.ts';
-import type { Trace } from '../../core/sim/trace/trace.ts';
+import type { Trace } from '../../core/model/trace/trace.ts';
 import { placeText } from '../../draw/timeline/axes/scale.ts';
 import type { TimeSpan } from '../../story/view/time-span.ts';
 

@@ -1,13 +1,13 @@
 /** What the timeline is given. */
 
 import type { ReactNode, RefObject } from 'react';
+import type { Fault, Scenario, TrueTime } from '../../core/model/scenario.ts';
+import type { ClockKind } from '../../core/model/trace/logical-clock.ts';
+import type { Trace } from '../../core/model/trace/trace.ts';
+import type { EventId } from '../../core/model/trace/trace-event.ts';
 import type { Match, Verdict } from '../../core/sim/protocol/claims.ts';
 import type { ProtocolDefinition } from '../../core/sim/protocol.ts';
-import type { Fault, Scenario, TrueTime } from '../../core/sim/scenario.ts';
-import type { ClockKind } from '../../core/sim/trace/logical-clock.ts';
-import type { Redrawing, TracedStroke } from '../../core/sim/trace/strokes.ts';
-import type { Trace } from '../../core/sim/trace/trace.ts';
-import type { EventId } from '../../core/sim/trace/trace-event.ts';
+import type { Redrawing, TracedStroke } from '../../core/sim/strokes/strokes.ts';
 import type { Rows } from '../../draw/timeline/axes/rows.ts';
 import type { TimeScale } from '../../draw/timeline/axes/scale.ts';
 import type { Change } from '../../draw/timeline/causality/change.ts';

@@ -2,7 +2,7 @@
 
 import { memo, useMemo } from 'react';
 import * as strings from '#strings/timeline.ts';
-import type { TrueTime } from '../../core/sim/scenario.ts';
+import type { TrueTime } from '../../core/model/scenario.ts';
 import { isAction } from '../../draw/timeline/faults/fault-label.ts';
 import { classes } from '../ui/classes.ts';
 import { fixedPlayhead } from '../ui/motion.ts';
@@ -55,7 +55,7 @@ export const Timeline = memo(function Timeline(props: TimelineProps) {
               {props.sheetTools}
             </SheetBar>
           )}
-          {cursor !== undefined && <TimeMarks {...props} diagram={diagram} cursor={cursor} />}
+          {cursor !== undefined && <VerticalLines {...props} diagram={diagram} cursor={cursor} />}
           {hover !== undefined && hover < trace.countAt(diagram.until) && (
             <Tip
               trace={trace}
@@ -197,7 +197,14 @@ function Lanes({ diagram, trace, scenario, cursor, selection, hover, change, ...
 }
 
 /** Vertical lines across all lanes: the playhead, GST, and the point where two runs diverge. */
-function TimeMarks({ diagram, scenario, cursor, playhead, change, frozen }: PartProps & { readonly cursor: TrueTime }) {
+function VerticalLines({
+  diagram,
+  scenario,
+  cursor,
+  playhead,
+  change,
+  frozen,
+}: PartProps & { readonly cursor: TrueTime }) {
   const { labels, scale, intents } = diagram;
   const { duration, model } = scenario;
   return (

@@ -1,9 +1,9 @@
 /** The tooltip for the hovered event. */
-import * as strings from '#strings/timeline-marks.ts';
-import type { Scenario } from '../../core/sim/scenario.ts';
-import { type ClockKind, type ClockValue, clockText, readClock } from '../../core/sim/trace/logical-clock.ts';
-import type { Trace } from '../../core/sim/trace/trace.ts';
-import type { EventId } from '../../core/sim/trace/trace-event.ts';
+import * as strings from '#strings/timeline-labels.ts';
+import type { Scenario } from '../../core/model/scenario.ts';
+import { type ClockKind, type ClockValue, clockText, readClock } from '../../core/model/trace/logical-clock.ts';
+import type { Trace } from '../../core/model/trace/trace.ts';
+import type { EventId } from '../../core/model/trace/trace-event.ts';
 import type { Rows } from '../../draw/timeline/axes/rows.ts';
 import { placeText, type TimeScale, xOf } from '../../draw/timeline/axes/scale.ts';
 import { timedEvent } from '../../draw/timeline/messages/endings.ts';

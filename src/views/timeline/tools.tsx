@@ -3,8 +3,8 @@
 import { Portal } from 'radix-ui';
 import { useContext, useMemo } from 'react';
 import { draw, pointerHint } from '#strings/sheet.ts';
-import * as strings from '#strings/timeline-marks.ts';
-import type { ClockKind } from '../../core/sim/trace/logical-clock.ts';
+import * as strings from '#strings/timeline-labels.ts';
+import type { ClockKind } from '../../core/model/trace/logical-clock.ts';
 import { extentOf } from '../../draw/timeline/axes/plane.ts';
 import { isToScale } from '../../draw/timeline/axes/scale.ts';
 import { foldWords, MIN_FOLD_WIDTH, scaleNote } from '../../draw/timeline/outline/folds.ts';

@@ -1,7 +1,7 @@
 /** The state that the timeline's layers share. */
 
 import { useCallback, useLayoutEffect, useMemo, useRef } from 'react';
-import { followScan } from '../../core/sim/trace/scan.ts';
+import { followScan } from '../../core/model/trace/scan.ts';
 import { ticksOf } from '../../draw/timeline/axes/axis-ticks.ts';
 import { shownClock } from '../../draw/timeline/causality/stamps.ts';
 import { faultLabels } from '../../draw/timeline/faults/fault-label.ts';

@@ -3,7 +3,7 @@
 import { type RefObject, useContext, useEffect, useLayoutEffect, useMemo, useState } from 'react';
 import { clamp, type Size } from '../../core/base/geometry.ts';
 import { isSame } from '../../core/base/is-same.ts';
-import type { ClockKind } from '../../core/sim/trace/logical-clock.ts';
+import type { ClockKind } from '../../core/model/trace/logical-clock.ts';
 import { FONTS, textWidth } from '../../draw/text.ts';
 import { layoutRows, type Rows } from '../../draw/timeline/axes/rows.ts';
 import { timeScale } from '../../draw/timeline/axes/scale.ts';

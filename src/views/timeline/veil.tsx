@@ -1,6 +1,6 @@
 /** Covers the lanes after the playhead, and continues each as an empty line. */
 import * as strings from '#strings/timeline.ts';
-import type { TrueTime } from '../../core/sim/scenario.ts';
+import type { TrueTime } from '../../core/model/scenario.ts';
 import type { Rows } from '../../draw/timeline/axes/rows.ts';
 import { type TimeScale, xOf } from '../../draw/timeline/axes/scale.ts';
 import { useMotion } from '../ui/motion.ts';

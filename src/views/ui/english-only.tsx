@@ -10,7 +10,7 @@ export function langOf(subject: Subject): string {
 
 /** A small label beside a title. Nothing is drawn on an English page, or if the subject is translated. */
 export function EnglishOnly({ of }: { readonly of: Subject }) {
-  return isEnglishOnly(of) ? <EnglishMark /> : null;
+  return isEnglishOnly(of) ? <EnglishBadge /> : null;
 }
 
 /** A sentence that is English in every language, with the label if the page is in another. */
@@ -18,12 +18,12 @@ export function English({ children }: { readonly children: string }) {
   if (LANGUAGE === 'en') return children;
   return (
     <>
-      <span lang="en">{children}</span> <EnglishMark />
+      <span lang="en">{children}</span> <EnglishBadge />
     </>
   );
 }
 
-function EnglishMark() {
+function EnglishBadge() {
   return (
     <span className={styles.mark} lang={LANGUAGE} title={strings.explanation}>
       {strings.mark}

@@ -3,7 +3,7 @@
  */
 
 import { type RefObject, useLayoutEffect, useRef } from 'react';
-import type { TrueTime } from '../../core/sim/scenario.ts';
+import type { TrueTime } from '../../core/model/scenario.ts';
 import { throttleToFrames } from '../../scheduling/frame-loop.ts';
 
 export interface Playhead {

@@ -1,7 +1,7 @@
 /** Reads a figure's data off the trace, incrementally, as a task of the scheduler. */
 import { useMemo } from 'react';
-import { followScan, type Scan } from '../../core/sim/trace/scan.ts';
-import type { Trace } from '../../core/sim/trace/trace.ts';
+import { followScan, type Scan } from '../../core/model/trace/scan.ts';
+import type { Trace } from '../../core/model/trace/trace.ts';
 import { timeLeft } from '../../scheduling/scheduler.ts';
 import { useTask } from '../../scheduling/use-task.ts';
 

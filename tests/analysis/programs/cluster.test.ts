@@ -7,8 +7,8 @@ import { RealTimeRun } from '../../../src/analysis/programs/real-time.ts';
 import { runVirtual } from '../../../src/analysis/programs/run-virtual.ts';
 import { nodesOf, settingsOf, settingsProblem, type TestSettings } from '../../../src/analysis/programs/settings.ts';
 import { hashOf } from '../../../src/analysis/programs/tape-file.ts';
+import type { Fault } from '../../../src/core/model/scenario.ts';
 import { linksCutBy } from '../../../src/core/sim/network/links.ts';
-import type { Fault } from '../../../src/core/sim/scenario.ts';
 import { echo, expectReplay, flooding, toy } from './toys.ts';
 
 const ECHO = settingsOf({ workload: 'echo', nodeCount: 2, timeLimit: 3, rate: 20 });

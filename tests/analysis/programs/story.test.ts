@@ -9,9 +9,9 @@ import { WORKLOAD_NAMES } from '../../../src/analysis/programs/workloads/workloa
 import { programFileKind } from '../../../src/app/pages/programs/program-file-kind.ts';
 import { atOnce } from '../../../src/core/base/at-once.ts';
 import { lengthText } from '../../../src/core/base/words.ts';
+import { findSend } from '../../../src/core/model/trace/find-send.ts';
 import { repairPath } from '../../../src/core/scenario/repair/repair-link.ts';
 import { worldAt } from '../../../src/core/sim/engine/simulation.ts';
-import { findSend } from '../../../src/core/sim/trace/find-send.ts';
 import { arrangeScene, measureScene } from '../../../src/draw/scene/forms.ts';
 import { sceneInputOf } from '../../../src/draw/scene/input/scene-input.ts';
 import { orThrow } from '../../../src/node/api/input-error.ts';

@@ -7,11 +7,11 @@ import type { Budget } from '../../../src/analysis/verify/actions.ts';
 import type { Reductions } from '../../../src/analysis/verify/expander.ts';
 import { Search } from '../../../src/analysis/verify/search.ts';
 import { isOpening } from '../../../src/analysis/verify/system.ts';
+import type { Fault, Scenario } from '../../../src/core/model/scenario.ts';
 import { runToEnd } from '../../../src/core/sim/engine/simulation.ts';
 import type { Monitor } from '../../../src/core/sim/protocol/claims.ts';
 import type { ProtocolDefinition } from '../../../src/core/sim/protocol.ts';
 import { drawWithin } from '../../../src/core/sim/randomness.ts';
-import type { Fault, Scenario } from '../../../src/core/sim/scenario.ts';
 import { open } from '../../sandbox/run-code.ts';
 import { batches, programOf, usedBy } from './random-program.ts';
 

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { crowdedHistory, withLostAppend } from '../../../scripts/bench/busy-history.ts';
 import { checkHistory, type HistoryModel } from '../../../src/core/check/check-history.ts';
-import type { Operation } from '../../../src/core/sim/trace/trace-event.ts';
+import type { Operation } from '../../../src/core/model/trace/trace-event.ts';
 import { programOrder, someOrderExplains } from '../../support/brute-force.ts';
 import { historyArbitrary } from '../../support/history-arbitrary.ts';
 

@@ -9,7 +9,7 @@ import {
 import { LinearizableCheck } from '../../../src/core/check/linearizable.ts';
 import { effectOn, explains, type State } from '../../../src/core/check/register.ts';
 import type { HistoryVerdict } from '../../../src/core/check/verdict.ts';
-import type { Operation } from '../../../src/core/sim/trace/trace-event.ts';
+import type { Operation } from '../../../src/core/model/trace/trace-event.ts';
 import { realTime, someOrderExplains } from '../../support/brute-force.ts';
 import { historyArbitrary } from '../../support/history-arbitrary.ts';
 

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { linearizabilityMonitor } from '../../../src/core/check/monitor.ts';
-import type { Operation } from '../../../src/core/sim/trace/trace-event.ts';
+import type { Operation } from '../../../src/core/model/trace/trace-event.ts';
 import { realTime, someOrderExplains } from '../../support/brute-force.ts';
 import { historyArbitrary } from '../../support/history-arbitrary.ts';
 import { watch } from '../../support/live-history.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { checkSessions, type Guarantee } from '../../../src/core/check/sessions.ts';
-import type { Operation } from '../../../src/core/sim/trace/trace-event.ts';
+import type { Operation } from '../../../src/core/model/trace/trace-event.ts';
 
 /** Each step `C1 w 1` or `C2 r 1`, one after another; `r -`: nothing was written. */
 function history(...steps: readonly string[]): readonly Operation[] {

@@ -5,7 +5,7 @@ import { firstRefuted } from '../../../src/core/check/first-refuted.ts';
 import { effectOn, explains, type State } from '../../../src/core/check/register.ts';
 import { operationsToCheck } from '../../../src/core/check/to-check.ts';
 import { orderingByZones } from '../../../src/core/check/zones.ts';
-import type { Operation } from '../../../src/core/sim/trace/trace-event.ts';
+import type { Operation } from '../../../src/core/model/trace/trace-event.ts';
 import { realTime, someOrderExplains } from '../../support/brute-force.ts';
 import { historyArbitrary } from '../../support/history-arbitrary.ts';
 

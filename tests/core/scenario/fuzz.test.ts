@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Result } from '../../../src/core/base/result.ts';
+import type { Scenario } from '../../../src/core/model/scenario.ts';
 import { parseJson } from '../../../src/core/scenario/json/from-json.ts';
 import { toJson } from '../../../src/core/scenario/json/to-json.ts';
 import { encodeLink } from '../../../src/core/scenario/link/link.ts';
@@ -9,7 +10,6 @@ import { decodeLink } from '../../../src/core/scenario/link/read-link.ts';
 import { printText } from '../../../src/core/scenario/text/print.ts';
 import { parseText } from '../../../src/core/scenario/text/text.ts';
 import { parseScenario } from '../../../src/core/scenario/text-or-json.ts';
-import type { Scenario } from '../../../src/core/sim/scenario.ts';
 import { fakeCatalog, fakeProtocol } from '../../support/fake-protocol.ts';
 import { scenarioArbitrary } from '../../support/scenario-arbitrary.ts';
 

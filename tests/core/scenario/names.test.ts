@@ -7,7 +7,7 @@ import { normalScenario } from '../../../src/core/scenario/normal.ts';
 import { formatProblems } from '../../../src/core/scenario/problems.ts';
 import { printText } from '../../../src/core/scenario/text/print.ts';
 import { parseScenario } from '../../../src/core/scenario/text-or-json.ts';
-import { traceHash } from '../../../src/core/sim/trace/trace-json.ts';
+import { traceHash } from '../../../src/core/sim/trace-json.ts';
 import { catalog } from '../../../src/protocols/catalog.ts';
 import { nameOf, withNames } from '../../../src/story/names.ts';
 import { runText } from '../../support/gallery-run.ts';

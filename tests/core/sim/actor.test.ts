@@ -1,12 +1,12 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { enqueueActions, initialTransition, setup, transition as xstateTransition } from 'xstate';
+import type { Scenario } from '../../../src/core/model/scenario.ts';
 import { changesIn } from '../../../src/core/sim/changes/rule-changes.ts';
 import { resolveOptions } from '../../../src/core/sim/engine/resolve-options.ts';
 import { runToEnd } from '../../../src/core/sim/engine/simulation.ts';
 import { machineFor } from '../../../src/core/sim/protocol/runtime.ts';
 import type { ProtocolDefinition } from '../../../src/core/sim/protocol.ts';
-import type { Scenario } from '../../../src/core/sim/scenario.ts';
 import {
   action,
   type Effect,

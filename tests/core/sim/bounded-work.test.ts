@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { limitMet } from '../../../src/core/scenario/limit-met.ts';
 import { MAX_WAITING } from '../../../src/core/sim/engine/limits.ts';
 import { advance, amend, begin, runToEnd, worldAt } from '../../../src/core/sim/engine/simulation.ts';
-import { printTrace, traceHash } from '../../../src/core/sim/trace/trace-json.ts';
+import { printTrace, traceHash } from '../../../src/core/sim/trace-json.ts';
 import { scenarioOf } from '../../laws/run.ts';
 
 const PAUSED = `raft clients=1 duration=600s

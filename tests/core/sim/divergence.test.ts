@@ -1,10 +1,10 @@
 /** Two runs compared: what only one of them has lies in the light cone of the change, and the change is found where it was made. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import type { Fault, Scenario } from '../../../src/core/model/scenario.ts';
+import type { EventId } from '../../../src/core/model/trace/trace-event.ts';
+import { type Divergence, divergenceOf, findDivergence } from '../../../src/core/sim/divergence/divergence.ts';
 import { advance, amend, begin, type Simulation } from '../../../src/core/sim/engine/simulation.ts';
-import type { Fault, Scenario } from '../../../src/core/sim/scenario.ts';
-import { type Divergence, divergenceOf, findDivergence } from '../../../src/core/sim/trace/divergence.ts';
-import type { EventId } from '../../../src/core/sim/trace/trace-event.ts';
 import { protocols } from '../../../src/protocols/catalog.ts';
 import { scenarioOf, whole } from '../../laws/run.ts';
 import { editArbitrary } from '../../support/edit-arbitrary.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import type { Fault, Network } from '../../../src/core/model/scenario.ts';
 import { linksCutBy, newLinks, withCuts, withDegrades } from '../../../src/core/sim/network/links.ts';
-import type { Fault, Network } from '../../../src/core/sim/scenario.ts';
 
 const LANES = ['S1', 'S2', 'S3', 'C1'];
 const NETWORK: Network = { delay: [2000, 10_000], loss: 0.01, duplicate: 0, fifo: false, transport: 'datagram' };

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { limitMet } from '../../../src/core/scenario/limit-met.ts';
 import { advance, begin, runToEnd } from '../../../src/core/sim/engine/simulation.ts';
-import { traceHash } from '../../../src/core/sim/trace/trace-json.ts';
+import { traceHash } from '../../../src/core/sim/trace-json.ts';
 import { scenarioOf } from '../../laws/run.ts';
 
 const crowd = (...asks: readonly string[]) =>

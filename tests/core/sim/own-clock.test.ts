@@ -2,12 +2,12 @@
 
 import { describe, expect, it } from 'vitest';
 import { setup } from 'xstate';
+import type { Fault, Scenario } from '../../../src/core/model/scenario.ts';
+import type { TraceEvent } from '../../../src/core/model/trace/trace-event.ts';
 import { advance, amend, begin, runToEnd, type Simulation, worldAt } from '../../../src/core/sim/engine/simulation.ts';
 import type { ProtocolDefinition } from '../../../src/core/sim/protocol.ts';
-import type { Fault, Scenario } from '../../../src/core/sim/scenario.ts';
 import { action, type Effect } from '../../../src/core/sim/statechart/actor.ts';
 import type { ClockReading, ProcessInput } from '../../../src/core/sim/statechart/machine.ts';
-import type { TraceEvent } from '../../../src/core/sim/trace/trace-event.ts';
 import { skeleton } from '../../../src/protocols/skeleton/index.ts';
 import { printed, printedWorld, scenarioOf } from '../../laws/run.ts';
 import { events } from '../../support/run-queries.ts';

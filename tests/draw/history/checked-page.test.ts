@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { Operation } from '../../../src/core/sim/trace/trace-event.ts';
+import type { Operation } from '../../../src/core/model/trace/trace-event.ts';
 import { isHeavy, LONG } from '../../../src/draw/history/checked-page.ts';
 
 const READ = { client: 'C1', op: 'read', key: 'x', invoke: 0, return: 1, status: 'ok' } as const;

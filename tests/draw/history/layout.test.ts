@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { checkHistory } from '../../../src/core/check/check-history.ts';
-import type { Operation } from '../../../src/core/sim/trace/trace-event.ts';
+import type { Operation } from '../../../src/core/model/trace/trace-event.ts';
 import { boxesIn, layoutOf, nearView, ticksOf } from '../../../src/draw/history/layout.ts';
 import { historyArbitrary } from '../../support/history-arbitrary.ts';
 

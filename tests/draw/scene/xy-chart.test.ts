@@ -138,7 +138,7 @@ describe('a value beyond the y axis', () => {
     [9, 4],
     [-9, 0],
   ])('%d does not look like %d', (value, edge) => {
-    const marksAt = (y) => [
+    const faultOccurrencesAt = (y) => [
       { dots: [[50, y]] },
       { rule: 'y', at: y },
       {
@@ -154,8 +154,8 @@ describe('a value beyond the y axis', () => {
         ],
       },
     ];
-    for (const [index, mark] of marksAt(value).entries())
-      expect(drawn(mark).shapes).not.toEqual(drawn(marksAt(edge)[index]).shapes);
+    for (const [index, mark] of faultOccurrencesAt(value).entries())
+      expect(drawn(mark).shapes).not.toEqual(drawn(faultOccurrencesAt(edge)[index]).shapes);
   });
 
   it('keeps the slope of its curve', () => {

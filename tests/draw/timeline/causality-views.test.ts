@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { causalPath } from '../../../src/core/sim/trace/causal-path.ts';
-import { lightCone } from '../../../src/core/sim/trace/light-cone.ts';
+import { causalPath } from '../../../src/core/model/trace/causal-path.ts';
+import { lightCone } from '../../../src/core/model/trace/light-cone.ts';
 import { layoutRows } from '../../../src/draw/timeline/axes/rows.ts';
 import { timeScale, xOf } from '../../../src/draw/timeline/axes/scale.ts';
 import { coneShape } from '../../../src/draw/timeline/causality/cone.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Fault } from '../../../src/core/sim/scenario.ts';
+import type { Fault } from '../../../src/core/model/scenario.ts';
 import { timeScale, xOf } from '../../../src/draw/timeline/axes/scale.ts';
 import { clipsOf, extent, rowCount, visibleClips } from '../../../src/draw/timeline/faults/fault-clips.ts';
 import { announceFault, describeFault, faultLabels } from '../../../src/draw/timeline/faults/fault-label.ts';

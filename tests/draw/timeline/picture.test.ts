@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { atOnce } from '../../../src/core/base/at-once.ts';
+import type { Trace } from '../../../src/core/model/trace/trace.ts';
 import type { ProtocolDefinition } from '../../../src/core/sim/protocol.ts';
-import type { Trace } from '../../../src/core/sim/trace/trace.ts';
 import { layoutRows } from '../../../src/draw/timeline/axes/rows.ts';
 import { laneSpansOf } from '../../../src/draw/timeline/lanes/lane-spans.ts';
 import { eachFlight, isDense } from '../../../src/draw/timeline/messages/flights.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { lengthText, timeText } from '../../../src/core/base/words.ts';
-import { CAUSAL_STEP } from '../../../src/core/sim/trace/trace-event.ts';
+import { CAUSAL_STEP } from '../../../src/core/model/trace/trace-event.ts';
 import { ticksOf } from '../../../src/draw/timeline/axes/axis-ticks.ts';
 import { timeAt, timeScale, xOf } from '../../../src/draw/timeline/axes/scale.ts';
 

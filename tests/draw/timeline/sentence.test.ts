@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { centreOf } from '../../../src/core/base/geometry.ts';
+import { withUnbrokenVectors } from '../../../src/core/model/trace/logical-clock.ts';
 import { passingWorld } from '../../../src/core/sim/engine/simulation.ts';
-import { withUnbrokenVectors } from '../../../src/core/sim/trace/logical-clock.ts';
 import { FONTS, wrapped } from '../../../src/draw/text.ts';
 import { measuresOf } from '../../../src/draw/timeline/moment/draw-spotlight.ts';
 import { diagrams } from '../../../src/protocols/vector/figures/diagrams.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { atOnce } from '../../../src/core/base/at-once.ts';
 import { contains, overlaps, padded } from '../../../src/core/base/geometry.ts';
-import { scanned } from '../../../src/core/sim/trace/scan.ts';
+import { scanned } from '../../../src/core/model/trace/scan.ts';
 import { textFloor } from '../../../src/draw/text.ts';
 import { figureSvg } from '../../../src/media/picture-file.ts';
 import { figureTitles } from '../../../src/story/figure-titles.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { clockText, readClock } from '../../../src/core/model/trace/logical-clock.ts';
 import type { ProtocolDefinition } from '../../../src/core/sim/protocol.ts';
-import { clockText, readClock } from '../../../src/core/sim/trace/logical-clock.ts';
 import { layoutRows } from '../../../src/draw/timeline/axes/rows.ts';
 import { timeScale } from '../../../src/draw/timeline/axes/scale.ts';
 import { jumpText, placeStamps } from '../../../src/draw/timeline/causality/stamps.ts';

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { present } from '../../../src/core/base/assert.ts';
+import { compare, ticks } from '../../../src/core/model/trace/causality.ts';
+import type { Trace } from '../../../src/core/model/trace/trace.ts';
 import { runToEnd } from '../../../src/core/sim/engine/simulation.ts';
-import { compare, ticks } from '../../../src/core/sim/trace/causality.ts';
-import type { Trace } from '../../../src/core/sim/trace/trace.ts';
 import { toShiviz } from '../../../src/interop/exports/to-shiviz.ts';
 import { traceOf } from '../../../src/interop/logs/log-trace.ts';
 import { parseLog } from '../../../src/interop/logs/shiviz-log.ts';

@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { present } from '../../../src/core/base/assert.ts';
-import { compare } from '../../../src/core/sim/trace/causality.ts';
-import { lightCone } from '../../../src/core/sim/trace/light-cone.ts';
-import { CAUSAL_STEP } from '../../../src/core/sim/trace/trace-event.ts';
+import { compare } from '../../../src/core/model/trace/causality.ts';
+import { lightCone } from '../../../src/core/model/trace/light-cone.ts';
+import { CAUSAL_STEP } from '../../../src/core/model/trace/trace-event.ts';
 import type { ImportedExecution, ImportedLog, LogFormat } from '../../../src/interop/logs/imported-log.ts';
 import { eventWords } from '../../../src/interop/logs/imported-log.ts';
 import {

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
+import type { Trace } from '../../../src/core/model/trace/trace.ts';
 import { MAX_PROCESSES } from '../../../src/core/scenario/limits.ts';
 import type { Simulation } from '../../../src/core/sim/engine/simulation.ts';
 import { hash } from '../../../src/core/sim/randomness.ts';
-import type { Trace } from '../../../src/core/sim/trace/trace.ts';
 import { runDiagram } from '../../../src/draw/diagram/space-time/run-diagram.ts';
 import { toMermaid } from '../../../src/interop/exports/to-mermaid.ts';
 import { published } from '../../../src/protocols/catalog.ts';

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { atOnce } from '../../../src/core/base/at-once.ts';
 import { overlaps } from '../../../src/core/base/geometry.ts';
 import { runToEnd } from '../../../src/core/sim/engine/simulation.ts';
-import { strokesOf } from '../../../src/core/sim/trace/strokes.ts';
+import { strokesOf } from '../../../src/core/sim/strokes/strokes.ts';
 import { concurrentDots } from '../../../src/draw/diagram/space-time/concurrent-dots.ts';
 import { runDiagram } from '../../../src/draw/diagram/space-time/run-diagram.ts';
 import { wordsOfMessage } from '../../../src/draw/scene/input/messages.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { compare } from '../../../src/core/sim/trace/causality.ts';
+import { compare } from '../../../src/core/model/trace/causality.ts';
 import { runText } from '../../support/gallery-run.ts';
 import { brokenClaims, sends, stepsBy } from '../../support/run-queries.ts';
 import { dice, seeds } from '../../support/storm.ts';

@@ -1,8 +1,8 @@
 /** What the tests of chain replication ask a run: chains, updates, reads, answers, latencies. */
 
+import type { Operation } from '../../../src/core/model/trace/trace-event.ts';
 import { type Simulation, worldAt } from '../../../src/core/sim/engine/simulation.ts';
 import type { ProtocolDefinition } from '../../../src/core/sim/protocol.ts';
-import type { Operation } from '../../../src/core/sim/trace/trace-event.ts';
 import { catalog } from '../../../src/protocols/catalog.ts';
 import { galleryOf } from '../../support/gallery-run.ts';
 import { steps } from '../../support/run-queries.ts';

@@ -1,8 +1,8 @@
 /** What each run of the gallery says must be seen in its trace. */
 
 import { describe, expect, it } from 'vitest';
+import { scanned } from '../../../src/core/model/trace/scan.ts';
 import type { Simulation } from '../../../src/core/sim/engine/simulation.ts';
-import { scanned } from '../../../src/core/sim/trace/scan.ts';
 import { outdatedAt, scanCaches } from '../../../src/protocols/dns/figures/cache-history.ts';
 import { galleryOf } from '../../support/gallery-run.ts';
 import { brokenClaims } from '../../support/run-queries.ts';

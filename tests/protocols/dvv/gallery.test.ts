@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { scanned } from '../../../src/core/model/trace/scan.ts';
 import { runToEnd, type Simulation, worldAt } from '../../../src/core/sim/engine/simulation.ts';
-import { scanned } from '../../../src/core/sim/trace/scan.ts';
 import type { SchemeId } from '../../../src/protocols/dvv/algorithm/messages.ts';
 import type { Replica } from '../../../src/protocols/dvv/algorithm/replica.ts';
 import { dvv } from '../../../src/protocols/dvv/index.ts';

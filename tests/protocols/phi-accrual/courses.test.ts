@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { scanned } from '../../../src/core/sim/trace/scan.ts';
+import { scanned } from '../../../src/core/model/trace/scan.ts';
 import { heightAt } from '../../../src/draw/scene/xy-chart/curves.ts';
 import { scanCourses } from '../../../src/protocols/phi-accrual/figures/courses.ts';
 import { galleryOf } from '../../support/gallery-run.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { scanned } from '../../../src/core/sim/trace/scan.ts';
+import { scanned } from '../../../src/core/model/trace/scan.ts';
 import { scanBeliefs } from '../../../src/protocols/common/belief-spans.ts';
 import { runText } from '../../support/gallery-run.ts';
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Operation } from '../../../src/core/sim/trace/trace-event.ts';
+import type { Operation } from '../../../src/core/model/trace/trace-event.ts';
 import { quantile, readLatencies } from '../../../src/protocols/raft/figures/diagrams.ts';
 
 const read = (invoke: number, answered: number | null): Operation => ({

@@ -1,7 +1,7 @@
 /** What the tests of Raft ask a run: its steps, leaders, logs, messages and answers. */
 
+import type { Operation } from '../../../src/core/model/trace/trace-event.ts';
 import { type Simulation, worldAt } from '../../../src/core/sim/engine/simulation.ts';
-import type { Operation } from '../../../src/core/sim/trace/trace-event.ts';
 import type { RaftContext } from '../../../src/protocols/raft/algorithm/state.ts';
 import { galleryOf } from '../../support/gallery-run.ts';
 import { steps } from '../../support/run-queries.ts';

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { scanned } from '../../../src/core/model/trace/scan.ts';
 import { runToEnd, type Simulation } from '../../../src/core/sim/engine/simulation.ts';
-import { scanned } from '../../../src/core/sim/trace/scan.ts';
 import { retryStorm } from '../../../src/protocols/retry-storm/index.ts';
 import { type Slice, scanSlices } from '../../../src/protocols/retry-storm/story/flow.ts';
 import { whole } from '../../laws/run.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import type { Trace } from '../../../src/core/model/trace/trace.ts';
 import type { Simulation } from '../../../src/core/sim/engine/simulation.ts';
-import type { Trace } from '../../../src/core/sim/trace/trace.ts';
 import { stepsIn } from '../../../src/protocols/tcp/algorithm/messages.ts';
 import { windowHistory } from '../../../src/protocols/tcp/figures/window-history.ts';
 import { tcpCongestion, tcpConnection, tcpFlow, tcpReliability } from '../../../src/protocols/tcp/index.ts';

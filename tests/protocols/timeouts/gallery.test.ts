@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { scanRoundTrips, timeoutChoices } from '../../../src/core/check/detection/round-trips.ts';
+import { scanned } from '../../../src/core/model/trace/scan.ts';
 import { runToEnd, type Simulation, worldAt } from '../../../src/core/sim/engine/simulation.ts';
-import { scanned } from '../../../src/core/sim/trace/scan.ts';
 import { stepsIn } from '../../../src/protocols/timeouts/algorithm/messages.ts';
 import { scene } from '../../../src/protocols/timeouts/figures/scene.ts';
 import { timeouts } from '../../../src/protocols/timeouts/index.ts';

@@ -1,8 +1,8 @@
 /** What the panel tells of requests agrees with what each model of time promises. */
 
 import { expect, it } from 'vitest';
+import { scanned } from '../../../src/core/model/trace/scan.ts';
 import { runToEnd } from '../../../src/core/sim/engine/simulation.ts';
-import { scanned } from '../../../src/core/sim/trace/scan.ts';
 import { type RoundTrip, scanRoundTrips } from '../../../src/protocols/timing-models/figures/round-trips.ts';
 import { timingModels } from '../../../src/protocols/timing-models/index.ts';
 import { scenarioOf } from '../../laws/run.ts';

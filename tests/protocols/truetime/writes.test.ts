@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { scanned } from '../../../src/core/sim/trace/scan.ts';
+import { scanned } from '../../../src/core/model/trace/scan.ts';
 import { scanWrites } from '../../../src/protocols/truetime/story/writes.ts';
 import { galleryOf } from '../../support/gallery-run.ts';
 

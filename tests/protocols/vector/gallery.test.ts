@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { compare } from '../../../src/core/model/trace/causality.ts';
 import { runToEnd, type Simulation } from '../../../src/core/sim/engine/simulation.ts';
-import { compare } from '../../../src/core/sim/trace/causality.ts';
 import { vector } from '../../../src/protocols/vector/index.ts';
 import { galleryOf, runText } from '../../support/gallery-run.ts';
 import { brokenClaims, events, matches, steps } from '../../support/run-queries.ts';

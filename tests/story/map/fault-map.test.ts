@@ -17,13 +17,13 @@ const ONE = 'two-phase-commit seed=1 duration=600ms\nnetwork delay=10..40ms\n@50
 const mapOf = (run, fault = 'crash') => explainRun(run, fault).map;
 const spansIn = (map) => map.rows.flatMap(({ spans }) => spans);
 const gradesOf = (run) =>
-  new Set(atOnce(faultMap(run, 'crash')).rows.flatMap(({ samples }) => samples.map(({ grade }) => grade)));
+  new Set(atOnce(faultMap(run, 'crash')).rows.flatMap(({ samples }) => samples.map(({ severity }) => severity)));
 
 describe('sampling', () => {
   const places = Array.from({ length: 1000 }, (_, from) => ({ from, to: from + 1 }));
   function* tryPlace({ from }) {
     yield;
-    return { kind: from < 337 ? 'stuck' : 'none', grade: from < 337 ? 'stuck' : 'fine', topic: '', cost: 1 };
+    return { kind: from < 337 ? 'stuck' : 'none', severity: from < 337 ? 'stuck' : 'fine', topic: '', cost: 1 };
   }
   const spansWith = (budget) => spansOf(atOnce(samplePlaces(places, tryPlace, { budget })), { from: 0, to: 1000 });
 
@@ -32,7 +32,7 @@ describe('sampling', () => {
   });
 
   it('leaves a border that it could not afford as not tried', () => {
-    expect(spansWith(0).map(({ grade }) => grade)).toEqual(['stuck', 'unknown', 'fine']);
+    expect(spansWith(0).map(({ severity }) => severity)).toEqual(['stuck', 'unknown', 'fine']);
   });
 });
 

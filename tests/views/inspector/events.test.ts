@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
+import { scanned } from '../../../src/core/model/trace/scan.ts';
 import { parseText } from '../../../src/core/scenario/text/text.ts';
 import { runToEnd } from '../../../src/core/sim/engine/simulation.ts';
-import { scanned } from '../../../src/core/sim/trace/scan.ts';
 import { raft } from '../../../src/protocols/raft/index.ts';
 import { compareEvents, eventName } from '../../../src/views/inspector/compare-words.ts';
 import { allEvents, scanPassing } from '../../../src/views/inspector/event-filter.ts';

@@ -1,8 +1,8 @@
 /** Faults that are aimed at one event: at the process that has just acted, or at the messages that it has just sent. */
 import { unreachable } from '../../../core/base/assert.ts';
+import type { Address, Fault, Micros, ProcessId, Scenario, TrueTime } from '../../../core/model/scenario.ts';
 import { wrongLink } from '../../../core/scenario/validate/cast.ts';
 import type { RandomSource } from '../../../core/sim/random-source.ts';
-import type { Address, Fault, Micros, ProcessId, Scenario, TrueTime } from '../../../core/sim/scenario.ts';
 import type { AddableKind } from '../space.ts';
 import { MS } from './setting.ts';
 

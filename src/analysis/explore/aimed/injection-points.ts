@@ -1,7 +1,7 @@
 /** The events at which faults are aimed. Rare ones, such as a change of role, count most. */
-import type { Address } from '../../../core/sim/scenario.ts';
-import type { Trace } from '../../../core/sim/trace/trace.ts';
-import type { EventId } from '../../../core/sim/trace/trace-event.ts';
+import type { Address } from '../../../core/model/scenario.ts';
+import type { Trace } from '../../../core/model/trace/trace.ts';
+import type { EventId } from '../../../core/model/trace/trace-event.ts';
 
 /** Reads the events of one run, in order. It keeps each process's role, and counts the injection points. */
 export class InjectionPoints {

@@ -1,10 +1,10 @@
 /** Decides after each event of a try whether a fault follows. The name is Jepsen's. */
 import { present } from '../../../core/base/assert.ts';
+import type { Micros, Scenario, TrueTime } from '../../../core/model/scenario.ts';
+import type { EventId } from '../../../core/model/trace/trace-event.ts';
 import { boundedFrom, exclusionsOf } from '../../../core/scenario/validate/check-model.ts';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
 import type { RandomSource } from '../../../core/sim/random-source.ts';
-import type { Micros, Scenario, TrueTime } from '../../../core/sim/scenario.ts';
-import type { EventId } from '../../../core/sim/trace/trace-event.ts';
 import { type Aim, type AimedKind, crashLoop, faultsAt } from './faults.ts';
 import { InjectionPoints, sentAt } from './injection-points.ts';
 import type { Aiming, Plan } from './plan.ts';

@@ -1,8 +1,9 @@
 /** The choices that hold for a whole try. */
+
+import type { Request, Scenario, TrueTime } from '../../../core/model/scenario.ts';
 import { boundedFrom } from '../../../core/scenario/validate/check-model.ts';
 import type { ProtocolDefinition } from '../../../core/sim/protocol.ts';
 import type { RandomSource } from '../../../core/sim/random-source.ts';
-import type { Request, Scenario, TrueTime } from '../../../core/sim/scenario.ts';
 import { delayOf, isAllowed, type Space } from '../space.ts';
 import { isGoal, type Target } from '../target.ts';
 import type { AimedKind } from './faults.ts';

@@ -1,5 +1,6 @@
 /** A try's initial scenario: another seed and, unless a claim depends on them, another size and workload. */
 
+import type { Fault, Request, Scenario, TrueTime } from '../../../core/model/scenario.ts';
 import { withFittingOptions } from '../../../core/scenario/fitting-options.ts';
 import { MAX_DURATION } from '../../../core/scenario/limits.ts';
 import { namesOf } from '../../../core/scenario/validate/cast.ts';
@@ -7,7 +8,6 @@ import { withPlainWork } from '../../../core/sim/as-written.ts';
 import { promptsOf } from '../../../core/sim/protocol/runtime.ts';
 import type { ProtocolDefinition } from '../../../core/sim/protocol.ts';
 import type { RandomSource } from '../../../core/sim/random-source.ts';
-import type { Fault, Request, Scenario, TrueTime } from '../../../core/sim/scenario.ts';
 import { isAllowed } from '../space.ts';
 
 export const MS = 1_000;

@@ -1,7 +1,8 @@
 /** Tries that watch their own run and aim faults at its events (docs/dev/adr/search.md). */
+
+import type { Scenario } from '../../../core/model/scenario.ts';
 import { advance, begin, rewind } from '../../../core/sim/engine/simulation.ts';
 import { RandomSource } from '../../../core/sim/random-source.ts';
-import type { Scenario } from '../../../core/sim/scenario.ts';
 import { isAllowed } from '../space.ts';
 import { firstHitIn, MAX_EVENTS, runUpTo } from '../target.ts';
 import { InjectionPoints } from './injection-points.ts';

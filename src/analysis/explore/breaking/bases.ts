@@ -1,11 +1,11 @@
 /** The scenarios from which the search for a breaking run starts. */
 
+import type { Scenario } from '../../../core/model/scenario.ts';
 import { rulesOf } from '../../../core/rules/listing.ts';
 import { printText } from '../../../core/scenario/text/print.ts';
 import { parseText } from '../../../core/scenario/text/text.ts';
 import { isSameRule } from '../../../core/sim/changes/rule-changes.ts';
 import type { ProtocolDefinition } from '../../../core/sim/protocol.ts';
-import type { Scenario } from '../../../core/sim/scenario.ts';
 import { isOfOneKind, smaller, withThreeClients } from '../aimed/setting.ts';
 import { isAllowed } from '../space.ts';
 import type { Target } from '../target.ts';

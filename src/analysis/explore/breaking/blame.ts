@@ -1,12 +1,12 @@
 import { atOnce } from '../../../core/base/at-once.ts';
 import { joined } from '../../../core/base/words.ts';
+import type { Scenario } from '../../../core/model/scenario.ts';
 import { MAX_DURATION } from '../../../core/scenario/limits.ts';
 import { canGoOn, FLOOD, protocolFor } from '../../../core/sim/changes/changed-protocol.ts';
 import { hasDeparted } from '../../../core/sim/changes/first-departures.ts';
 import { unchanged, withOriginalRules } from '../../../core/sim/changes/rule-changes.ts';
 import { advance, begin, type Simulation } from '../../../core/sim/engine/simulation.ts';
 import type { ProtocolDefinition } from '../../../core/sim/protocol.ts';
-import type { Scenario } from '../../../core/sim/scenario.ts';
 import { lossBeside } from '../../../story/outcome/changed-rules.ts';
 import { type Found, firstHitIn, type Hit, runUpTo, safetyClaimsOf, type Target, targetsOf } from '../target.ts';
 

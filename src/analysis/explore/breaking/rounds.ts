@@ -2,9 +2,10 @@
  * A try in rounds, each with a partition of its own. The network never heals in between, so a process that was left
  * behind meets the others before anybody has repaired it. Aimed faults seldom follow each other that closely.
  */
+
+import type { Fault, Request, Scenario } from '../../../core/model/scenario.ts';
 import type { ProtocolDefinition } from '../../../core/sim/protocol.ts';
 import type { RandomSource } from '../../../core/sim/random-source.ts';
-import type { Fault, Request, Scenario } from '../../../core/sim/scenario.ts';
 import { MS, requestsFor, withOwnValue } from '../aimed/setting.ts';
 
 /** The longest round of a try, in message delays: time for one exchange, or for timeouts to pass. */

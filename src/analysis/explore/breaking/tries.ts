@@ -1,9 +1,9 @@
 /** The tries of the search for a breaking run: the user's run, kept runs, the gallery's runs, and random ones. */
 import { present } from '../../../core/base/assert.ts';
+import type { Scenario } from '../../../core/model/scenario.ts';
 import { printText } from '../../../core/scenario/text/print.ts';
 import type { ProtocolDefinition } from '../../../core/sim/protocol.ts';
 import { RandomSource } from '../../../core/sim/random-source.ts';
-import type { Scenario } from '../../../core/sim/scenario.ts';
 import { without } from '../../../core/sim/staging/lines.ts';
 import { isOfOneKind } from '../aimed/setting.ts';
 import { aimedTries } from '../aimed/tries.ts';

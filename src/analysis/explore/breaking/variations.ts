@@ -3,11 +3,11 @@
  * tie or an even number of processes, which the staged runs avoid and faults seldom produce.
  */
 
+import type { Scenario } from '../../../core/model/scenario.ts';
 import { MAX_DURATION } from '../../../core/scenario/limits.ts';
 import { namesOf } from '../../../core/scenario/validate/cast.ts';
 import type { ProtocolDefinition } from '../../../core/sim/protocol.ts';
 import type { RandomSource } from '../../../core/sim/random-source.ts';
-import type { Scenario } from '../../../core/sim/scenario.ts';
 import { MS, requestsFor, withRequests } from '../aimed/setting.ts';
 import { isAllowed } from '../space.ts';
 

@@ -1,8 +1,8 @@
 /** State abstraction: drops the names of processes, and keeps only the order of numbers. */
 import { PersistentMap } from '../../../core/base/persistent-map.ts';
 import { PersistentVector } from '../../../core/base/persistent-vector.ts';
+import type { ProcessId } from '../../../core/model/scenario.ts';
 import { hash } from '../../../core/sim/randomness.ts';
-import type { ProcessId } from '../../../core/sim/scenario.ts';
 import { mixLow } from '../../verify/hash.ts';
 
 export interface Abstraction {

@@ -1,8 +1,9 @@
 /** A guided try's initial scenario for a built-in claim: few processes and a small workload. */
+
+import type { Fault, Request, Scenario } from '../../../core/model/scenario.ts';
 import { promptsOf } from '../../../core/sim/protocol/runtime.ts';
 import type { ProtocolDefinition } from '../../../core/sim/protocol.ts';
 import type { RandomSource } from '../../../core/sim/random-source.ts';
-import type { Fault, Request, Scenario } from '../../../core/sim/scenario.ts';
 import { isOfOneKind, requestsFor, smaller, withOwnValue, withThreeClients } from '../aimed/setting.ts';
 import { isAllowed } from '../space.ts';
 

@@ -1,9 +1,10 @@
 /** The coverage-guided tries of a search: their positions, what they start from, and how long they walk. */
+
+import type { Scenario } from '../../../core/model/scenario.ts';
 import { mayBeLate } from '../../../core/sim/engine/service.ts';
 import { NotVerifiable } from '../../../core/sim/protocol/any-order.ts';
 import type { ProtocolDefinition } from '../../../core/sim/protocol.ts';
 import { RandomSource } from '../../../core/sim/random-source.ts';
-import type { Scenario } from '../../../core/sim/scenario.ts';
 import { ReadSetGrew } from '../../verify/judge.ts';
 import type { Limits } from '../../verify/search.ts';
 import { System } from '../../verify/system.ts';

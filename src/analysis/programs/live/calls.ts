@@ -1,5 +1,5 @@
 /** Clients' requests that wait for an answer. */
-import type { Micros } from '../../../core/sim/scenario.ts';
+import type { Micros } from '../../../core/model/scenario.ts';
 import { isJsonObject } from '../exact-json.ts';
 import { typeOf } from '../runtime.ts';
 import type { Body } from '../workloads/workload.ts';

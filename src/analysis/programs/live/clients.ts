@@ -1,7 +1,7 @@
 /** The clients of a test: the load, a time for recovery, and the final reads. */
 
 import { abridged } from '../../../core/base/words.ts';
-import type { Micros, TrueTime } from '../../../core/sim/scenario.ts';
+import type { Micros, TrueTime } from '../../../core/model/scenario.ts';
 import type { Span } from '../nemesis-steps.ts';
 import { pick, randomSequence } from '../random.ts';
 import { typeOf } from '../runtime.ts';

@@ -1,5 +1,5 @@
 /** One start of a node's program: gives it input, wakes it, and sends what it prints. */
-import type { TrueTime } from '../../../core/sim/scenario.ts';
+import type { TrueTime } from '../../../core/model/scenario.ts';
 import type { Program } from '../program.ts';
 import { typeOf } from '../runtime.ts';
 import { isClient } from '../settings.ts';

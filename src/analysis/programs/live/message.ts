@@ -1,7 +1,7 @@
 /** Reads a line of a program's standard output as one of Maelstrom's messages. */
 import { fail, ok, type Result } from '../../../core/base/result.ts';
 import { abridged } from '../../../core/base/words.ts';
-import type { Json } from '../../../core/sim/scenario.ts';
+import type { Json } from '../../../core/model/scenario.ts';
 import { isJsonObject, parseExact, stringifyExact } from '../exact-json.ts';
 import { isTooDeep, MAX_DEPTH, MAX_LINE_CHARACTERS } from '../limits.ts';
 import type { Complaint } from '../mistake.ts';

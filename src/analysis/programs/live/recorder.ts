@@ -3,11 +3,11 @@
  * each process does. Timers stay outside the kernel, so one that leads to nothing leaves nothing on the tape.
  */
 import { assert } from '../../../core/base/assert.ts';
+import type { Json, TrueTime } from '../../../core/model/scenario.ts';
 import { send } from '../../../core/sim/define/effects.ts';
 import { ForwardRun } from '../../../core/sim/engine/forward-run.ts';
 import { MAX_EVENTS, MAX_WAITING } from '../../../core/sim/engine/limits.ts';
 import { TimerQueue } from '../../../core/sim/engine/timer-queue.ts';
-import type { Json, TrueTime } from '../../../core/sim/scenario.ts';
 import type { Effect, Reducer } from '../../../core/sim/statechart/machine.ts';
 import { MAX_DURATION, MAX_KEPT_CHARACTERS, MAX_WAKE_UPS, WHOLE_BODY_CHARACTERS } from '../limits.ts';
 import type { Complaint } from '../mistake.ts';

@@ -1,5 +1,5 @@
 /** Long answers repeat each other, and a list takes many times the memory of its text. So equal lists are kept once. */
-import type { Json } from '../../../core/sim/scenario.ts';
+import type { Json } from '../../../core/model/scenario.ts';
 import { isJsonList, isJsonObject } from '../exact-json.ts';
 
 /** Longer lists are seldom equal. */

@@ -1,5 +1,5 @@
 /** The requests that all three key-value services take: `read`, `write` and `cas`. */
-import type { Json } from '../../../core/sim/scenario.ts';
+import type { Json } from '../../../core/model/scenario.ts';
 import { canonicalText } from '../exact-json.ts';
 import type { Body } from '../workloads/workload.ts';
 

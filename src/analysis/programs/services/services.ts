@@ -1,7 +1,7 @@
 /** Maelstrom's four services, as pure functions. */
 import { assert, unreachable } from '../../../core/base/assert.ts';
 import { PersistentMap } from '../../../core/base/persistent-map.ts';
-import type { Json } from '../../../core/sim/scenario.ts';
+import type { Json } from '../../../core/model/scenario.ts';
 import { canonicalText } from '../exact-json.ts';
 import type { Body, Random } from '../workloads/workload.ts';
 import { execute, keyOf, notSupported } from './key-value.ts';

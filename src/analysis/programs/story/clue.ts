@@ -1,7 +1,7 @@
 /** A clue: an event behind a wrong answer. A program's state is unknown, so it says only what the messages show. */
 import { abridged } from '../../../core/base/words.ts';
+import type { EventId } from '../../../core/model/trace/trace-event.ts';
 import type { Telling } from '../../../core/sim/protocol/telling.ts';
-import type { EventId } from '../../../core/sim/trace/trace-event.ts';
 import type { TestOperation } from '../workloads/workload.ts';
 import type { Replayed } from './replayed.ts';
 import { type Flight, NO_VALUE, type StoreCall } from './traffic.ts';

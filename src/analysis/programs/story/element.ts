@@ -3,9 +3,9 @@
  * counts as carrying elements if every number that it ever holds had been added by then. That rules out most counters.
  */
 import type { Pieces } from '../../../core/base/pieces.ts';
-import type { Json } from '../../../core/sim/scenario.ts';
-import { payloadOf } from '../../../core/sim/trace/payload.ts';
-import type { EventId } from '../../../core/sim/trace/trace-event.ts';
+import type { Json } from '../../../core/model/scenario.ts';
+import { payloadOf } from '../../../core/model/trace/payload.ts';
+import type { EventId } from '../../../core/model/trace/trace-event.ts';
 import { isJsonList, isJsonObject } from '../exact-json.ts';
 import { isClient } from '../settings.ts';
 import { itemsOf } from '../workloads/answers.ts';

@@ -1,6 +1,6 @@
 /** Why a log gives one offset twice, or a poll lacks a message. */
-import type { Json } from '../../../core/sim/scenario.ts';
-import { payloadOf } from '../../../core/sim/trace/payload.ts';
+import type { Json } from '../../../core/model/scenario.ts';
+import { payloadOf } from '../../../core/model/trace/payload.ts';
 import { canonicalText } from '../exact-json.ts';
 import { itemsOf } from '../workloads/answers.ts';
 import { entriesOf } from '../workloads/operation-text.ts';

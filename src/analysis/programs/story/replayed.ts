@@ -1,7 +1,7 @@
 /** A tape's result beside its whole trace, with the indices that lead from one to the other. */
 import type { Pieces } from '../../../core/base/pieces.ts';
-import type { Trace } from '../../../core/sim/trace/trace.ts';
-import type { EventId } from '../../../core/sim/trace/trace-event.ts';
+import type { Trace } from '../../../core/model/trace/trace.ts';
+import type { EventId } from '../../../core/model/trace/trace-event.ts';
 import type { TestResult } from '../result.ts';
 import type { TestOperation } from '../workloads/workload.ts';
 

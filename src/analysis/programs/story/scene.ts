@@ -2,7 +2,7 @@
 
 import { countWhile } from '../../../core/base/count-while.ts';
 import { abridged, count } from '../../../core/base/words.ts';
-import type { Card, LegendEntry, Scene } from '../../../core/sim/protocol/scene.ts';
+import type { Card, LegendEntry, Scene } from '../../../core/scene/scene.ts';
 import type { World } from '../../../core/sim/world.ts';
 import { isJsonList, stringifyExact } from '../exact-json.ts';
 import { clientsOf, nodesOf } from '../settings.ts';

@@ -1,11 +1,11 @@
 /** Sentences about the single events of a tape. */
 import { abridged, count, listOf } from '../../../core/base/words.ts';
+import type { Fault, Json, TrueTime } from '../../../core/model/scenario.ts';
+import { payloadOf } from '../../../core/model/trace/payload.ts';
+import type { Trace } from '../../../core/model/trace/trace.ts';
+import type { EventId } from '../../../core/model/trace/trace-event.ts';
 import { endOf } from '../../../core/sim/engine/script.ts';
 import type { Telling } from '../../../core/sim/protocol/telling.ts';
-import type { Fault, Json, TrueTime } from '../../../core/sim/scenario.ts';
-import { payloadOf } from '../../../core/sim/trace/payload.ts';
-import type { Trace } from '../../../core/sim/trace/trace.ts';
-import type { EventId } from '../../../core/sim/trace/trace-event.ts';
 import { isJsonList, isJsonObject, stringifyExact } from '../exact-json.ts';
 import { isCut } from '../faults.ts';
 import { isClient } from '../settings.ts';

@@ -1,9 +1,9 @@
 /** Chooses the few moments that explain a tape's verdict, and tells its outcome. */
 import { abridged, count, lengthText } from '../../../core/base/words.ts';
+import type { TrueTime } from '../../../core/model/scenario.ts';
+import type { EventId } from '../../../core/model/trace/trace-event.ts';
 import { aimedAt, endOf } from '../../../core/sim/engine/script.ts';
 import type { OutcomeTelling, Telling } from '../../../core/sim/protocol/telling.ts';
-import type { TrueTime } from '../../../core/sim/scenario.ts';
-import type { EventId } from '../../../core/sim/trace/trace-event.ts';
 import { isCut } from '../faults.ts';
 import { explainMistake } from '../mistake-text.ts';
 import { nodesOf } from '../settings.ts';

@@ -2,9 +2,9 @@
 
 import type { Pieces } from '../../../core/base/pieces.ts';
 import { count } from '../../../core/base/words.ts';
+import type { Micros } from '../../../core/model/scenario.ts';
 import { advance, begin, type Simulation } from '../../../core/sim/engine/simulation.ts';
 import type { ProtocolDefinition } from '../../../core/sim/protocol.ts';
-import type { Micros } from '../../../core/sim/scenario.ts';
 import { stringifyExact } from '../exact-json.ts';
 import { replayOf } from '../replay.ts';
 import type { TestResult } from '../result.ts';

@@ -1,9 +1,9 @@
 /** The messages of a tape with their fates, and what the key-value services held when they answered. */
 import type { Pieces } from '../../../core/base/pieces.ts';
-import type { Json } from '../../../core/sim/scenario.ts';
-import { payloadOf } from '../../../core/sim/trace/payload.ts';
-import type { Trace } from '../../../core/sim/trace/trace.ts';
-import type { EventId } from '../../../core/sim/trace/trace-event.ts';
+import type { Json } from '../../../core/model/scenario.ts';
+import { payloadOf } from '../../../core/model/trace/payload.ts';
+import type { Trace } from '../../../core/model/trace/trace.ts';
+import type { EventId } from '../../../core/model/trace/trace-event.ts';
 import { canonicalText, isJsonObject } from '../exact-json.ts';
 import { keyOf } from '../services/key-value.ts';
 import { KEPT_VERSIONS } from '../services/services.ts';

@@ -1,7 +1,7 @@
 /** How a client reads an answer: its error code, its type and its one field. Other fields are ignored. */
 import { own } from '../../../core/base/own.ts';
 import { abridged, listOf, oneLine } from '../../../core/base/words.ts';
-import type { Json } from '../../../core/sim/scenario.ts';
+import type { Json } from '../../../core/model/scenario.ts';
 import { hasLargeInteger, isJsonList, isJsonObject, stringifyExact } from '../exact-json.ts';
 import { type Body, type Memory, type Move, TIMEOUT } from './workload.ts';
 

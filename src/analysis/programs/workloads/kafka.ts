@@ -5,7 +5,7 @@
 import { own } from '../../../core/base/own.ts';
 import { checkKafka, type Doubts } from '../../../core/check/kafka.ts';
 import type { HistoryOperation, PolledLog } from '../../../core/check/recorded-history.ts';
-import type { Json } from '../../../core/sim/scenario.ts';
+import type { Json } from '../../../core/model/scenario.ts';
 import { canonicalText } from '../exact-json.ts';
 import { exchange, fieldsOf, INTEGER, isListOf, isObjectOf, itemsOf, type Shape, succeeded } from './answers.ts';
 import { findingOf, recorded } from './checking.ts';

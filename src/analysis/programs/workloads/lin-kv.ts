@@ -2,7 +2,7 @@
 import { count } from '../../../core/base/words.ts';
 import { checkHistory } from '../../../core/check/check-history.ts';
 import { undecided } from '../../../core/check/verdict.ts';
-import type { Operation } from '../../../core/sim/trace/trace-event.ts';
+import type { Operation } from '../../../core/model/trace/trace-event.ts';
 import { canonicalText } from '../exact-json.ts';
 import { ANYTHING, exchange, itemsOf } from './answers.ts';
 import { findingOf, recorded } from './checking.ts';

@@ -1,6 +1,6 @@
 import { own } from '../../../core/base/own.ts';
 import { abridged } from '../../../core/base/words.ts';
-import type { Json } from '../../../core/sim/scenario.ts';
+import type { Json } from '../../../core/model/scenario.ts';
 import { isJsonObject, stringifyExact } from '../exact-json.ts';
 import { itemsOf } from './answers.ts';
 import type { Finding, TestOperation } from './workload.ts';

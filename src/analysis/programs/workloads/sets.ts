@@ -4,7 +4,7 @@ import type { HistoryOperation } from '../../../core/check/recorded-history.ts';
 import { checkSet } from '../../../core/check/set.ts';
 import { elementsOf } from '../../../core/check/set-order.ts';
 import { stableLatenciesOf } from '../../../core/check/stable-latencies.ts';
-import type { Json } from '../../../core/sim/scenario.ts';
+import type { Json } from '../../../core/model/scenario.ts';
 import { stringifyExact } from '../exact-json.ts';
 import { exchange, itemsOf, LIST } from './answers.ts';
 import { findingOf, recorded } from './checking.ts';

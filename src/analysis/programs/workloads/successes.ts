@@ -1,7 +1,7 @@
 /** Did the nodes do enough for a pass to mean something? A node that hardly answers gives no wrong answer either. */
 import { count, timeText } from '../../../core/base/words.ts';
+import type { Micros } from '../../../core/model/scenario.ts';
 import { aimedAt, endOf } from '../../../core/sim/engine/script.ts';
-import type { Micros } from '../../../core/sim/scenario.ts';
 import { loadLengthOf } from '../settings.ts';
 import type { Tape } from '../tape.ts';
 import type { Finding, TestOperation } from './workload.ts';

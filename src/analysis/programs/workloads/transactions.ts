@@ -2,7 +2,7 @@
 import { count } from '../../../core/base/words.ts';
 import type { Access, Transaction } from '../../../core/check/transactions/transaction.ts';
 import { undecided } from '../../../core/check/verdict.ts';
-import type { Json } from '../../../core/sim/scenario.ts';
+import type { Json } from '../../../core/model/scenario.ts';
 import { canonicalText } from '../exact-json.ts';
 import { ANYTHING, exchange, isListOf, itemsOf, LIST, type Shape } from './answers.ts';
 import { findingOf, worstOf } from './checking.ts';

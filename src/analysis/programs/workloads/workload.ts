@@ -1,6 +1,6 @@
 /** A workload: what clients ask of the nodes, and how the answers are judged. Every function is deterministic. */
 import type { StableLatencies } from '../../../core/check/stable-latencies.ts';
-import type { Json } from '../../../core/sim/scenario.ts';
+import type { Json } from '../../../core/model/scenario.ts';
 
 export const WORKLOAD_NAMES = [
   'echo',

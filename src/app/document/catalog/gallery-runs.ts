@@ -1,11 +1,11 @@
 /** Runs of the gallery by their path. */
 
 import { present } from '../../../core/base/assert.ts';
+import type { Scenario } from '../../../core/model/scenario.ts';
 import { parseExactText } from '../../../core/scenario/text/exact-text.ts';
 import { asMeant } from '../../../core/sim/define/runs.ts';
 import type { GalleryRun } from '../../../core/sim/protocol/presentation.ts';
 import type { ProtocolDefinition } from '../../../core/sim/protocol.ts';
-import type { Scenario } from '../../../core/sim/scenario.ts';
 import { loaded } from '../../../protocols/loading.ts';
 
 export interface OpenedRun {

@@ -1,8 +1,8 @@
 /** Ways to the workbench that start from a run, not from an address. */
 
+import type { TrueTime } from '../../../core/model/scenario.ts';
 import { fitsInLink } from '../../../core/scenario/link/link.ts';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
-import type { TrueTime } from '../../../core/sim/scenario.ts';
 import type { Subject } from '../../../store/side-by-side.ts';
 import { currentAddress, currentEntry, currentLink } from '../open/current-run.ts';
 import { navigate } from '../open/navigate.ts';

@@ -2,7 +2,7 @@
 
 import * as v from 'valibot';
 import * as strings from '#strings/sequence.ts';
-import type { Scenario } from '../../../core/sim/scenario.ts';
+import type { Scenario } from '../../../core/model/scenario.ts';
 import { kindOf } from '../../../interop/file-kind.ts';
 import { MAX_SEQUENCE_BYTES } from '../../../interop/sequences/read-sequences.ts';
 import { type ReadSheet, readSheet, type SheetSource } from '../../../interop/sequences/sheet/read-sheet.ts';

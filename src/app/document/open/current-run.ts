@@ -1,8 +1,8 @@
 /** The current run's link and address, and the id under which this browser saves it. */
 
+import type { Scenario, TrueTime } from '../../../core/model/scenario.ts';
 import { encodeLink, encodeSealedLink, fitsInLink } from '../../../core/scenario/link/link.ts';
 import type { LinkView } from '../../../core/scenario/link/link-view.ts';
-import type { Scenario, TrueTime } from '../../../core/sim/scenario.ts';
 import { hasSameText } from '../../../store/lineage.ts';
 import { DIAGRAM_FIGURE } from '../../../story/figure-titles.ts';
 import { PLOT_FIGURE } from '../../../story/map/map-figure.ts';

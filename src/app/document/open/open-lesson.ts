@@ -1,4 +1,4 @@
-import type { Scenario, TrueTime } from '../../../core/sim/scenario.ts';
+import type { Scenario, TrueTime } from '../../../core/model/scenario.ts';
 import type { Lesson } from '../../../teach/lesson/lesson.ts';
 import type { Progress } from './lesson-progress.ts';
 

@@ -1,7 +1,7 @@
 /** What is open, as one value. Only the transitions in this file change it (docs/dev/adr/page-state.md). */
 import { createStore } from 'zustand/vanilla';
+import type { Micros, TrueTime } from '../../../core/model/scenario.ts';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
-import type { Micros, TrueTime } from '../../../core/sim/scenario.ts';
 import type { Recording } from '../../../store/recording.ts';
 import type { Session } from '../../../store/session.ts';
 import type { Subject } from '../../../store/side-by-side.ts';

@@ -1,8 +1,9 @@
 /** Edits that are not in the browser's database yet. They are tracked synchronously, because the page may close first. */
+
+import type { Scenario, TrueTime } from '../../../core/model/scenario.ts';
 import { VERSION } from '../../../core/scenario/json/json-schema.ts';
 import { printText } from '../../../core/scenario/text/print.ts';
 import type { ProtocolDefinition } from '../../../core/sim/protocol.ts';
-import type { Scenario, TrueTime } from '../../../core/sim/scenario.ts';
 import { isSameScenario } from '../../../core/sim/staging/written.ts';
 import type { Lineage } from '../../../store/lineage.ts';
 import type { Session } from '../../../store/session.ts';

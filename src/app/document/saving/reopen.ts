@@ -1,8 +1,8 @@
 /** Reopens a saved run in the workbench. */
 import { fail, ok, type Result } from '../../../core/base/result.ts';
+import type { TrueTime } from '../../../core/model/scenario.ts';
 import { VERSION } from '../../../core/scenario/json/json-schema.ts';
 import type { LinkFailure } from '../../../core/scenario/link/read-link.ts';
-import type { TrueTime } from '../../../core/sim/scenario.ts';
 import { protocolOf } from '../../../protocols/loading.ts';
 import { newId } from '../../base/browser/new-id.ts';
 import { keep, kept, OLD_DRAFTS } from '../../base/browser/storage.ts';

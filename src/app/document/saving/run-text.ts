@@ -1,11 +1,11 @@
 /** Parses a saved run's text. A text that does not parse is returned with its problems, and never lost. */
 
 import { fail, type Result } from '../../../core/base/result.ts';
+import type { Scenario } from '../../../core/model/scenario.ts';
 import { decodeLink, type LinkFailure, textOfLink } from '../../../core/scenario/link/read-link.ts';
 import { printText } from '../../../core/scenario/text/print.ts';
 import { parseScenario } from '../../../core/scenario/text-or-json.ts';
 import { upgradeText } from '../../../core/scenario/upgrades.ts';
-import type { Scenario } from '../../../core/sim/scenario.ts';
 import { loadFor } from '../../../protocols/load-for.ts';
 import { loaded, protocolOf } from '../../../protocols/loading.ts';
 import type { Content, SavedRun } from './runs-database.ts';

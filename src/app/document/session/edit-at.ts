@@ -2,10 +2,10 @@
 
 import { holdAt, lastMoveAt, STEP } from '../../../core/hand/play.ts';
 import { withRoomForMove } from '../../../core/hand/room-for-moves.ts';
-import type { TrueTime } from '../../../core/sim/scenario.ts';
+import type { TrueTime } from '../../../core/model/scenario.ts';
+import type { EventId } from '../../../core/model/trace/trace-event.ts';
 import { type Line, timesOf } from '../../../core/sim/staging/lines.ts';
 import { isSameLine, writtenOf } from '../../../core/sim/staging/written.ts';
-import type { EventId } from '../../../core/sim/trace/trace-event.ts';
 import { editMoment } from '../../../store/edit-moment.ts';
 import type { Edit } from '../../../store/edits.ts';
 import { mainEventAt, tied } from '../../../store/tie.ts';

@@ -1,5 +1,5 @@
 /** Selects an event and puts the playhead on it. */
-import type { EventId } from '../../../core/sim/trace/trace-event.ts';
+import type { EventId } from '../../../core/model/trace/trace-event.ts';
 import { session } from './session.ts';
 
 export function goToEvent(event: EventId): void {

@@ -1,7 +1,7 @@
 /** How a run starts, and how Back and Next move through it. */
 
 import * as strings from '#strings/moments.ts';
-import type { Micros, TrueTime } from '../../../core/sim/scenario.ts';
+import type { Micros, TrueTime } from '../../../core/model/scenario.ts';
 import { schedule } from '../../../scheduling/scheduler.ts';
 import { seekKeyMoment, seekMoment, stepMoment } from '../../../store/stepping.ts';
 import type { TimeSpan } from '../../../story/view/time-span.ts';

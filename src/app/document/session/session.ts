@@ -3,8 +3,8 @@
 import { useEffect, useSyncExternalStore } from 'react';
 import type { StoreApi } from 'zustand/vanilla';
 import { holdAt } from '../../../core/hand/play.ts';
+import type { ProcessId, Scenario } from '../../../core/model/scenario.ts';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
-import type { ProcessId, Scenario } from '../../../core/sim/scenario.ts';
 import { playheadOf } from '../../../store/playhead.ts';
 import { createSession, type Session } from '../../../store/session.ts';
 import { shownMoveOf } from '../../../store/shown-move.ts';

@@ -1,8 +1,8 @@
 /** The reader's choices on the timeline, for links and pictures. */
 
+import type { EventId } from '../../../core/model/trace/trace-event.ts';
 import type { LinkView } from '../../../core/scenario/link/link-view.ts';
 import { isSameScenario } from '../../../core/sim/staging/written.ts';
-import type { EventId } from '../../../core/sim/trace/trace-event.ts';
 import type { Session } from '../../../store/session.ts';
 import type { Target } from '../../../story/view/selection.ts';
 import { linkViewOf, type TimelineView, timelineViewOf } from '../../../story/view/timeline-view.ts';

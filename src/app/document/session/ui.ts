@@ -1,8 +1,8 @@
 /** UI state. Nothing here affects a run. */
 
 import { create } from 'zustand';
-import type { ProcessId, TrueTime } from '../../../core/sim/scenario.ts';
-import type { ClockKind } from '../../../core/sim/trace/logical-clock.ts';
+import type { ProcessId, TrueTime } from '../../../core/model/scenario.ts';
+import type { ClockKind } from '../../../core/model/trace/logical-clock.ts';
 import type { Effect } from '../../../story/answer/effect.ts';
 import { DIAGRAM_FIGURE, figureNamed, figureTitles, INSPECTOR_TABS } from '../../../story/figure-titles.ts';
 import type { MarkTarget } from '../../../story/marks/placed-marks.ts';

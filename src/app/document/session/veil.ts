@@ -1,7 +1,7 @@
 /** Whether the run is hidden after the playhead, and why. Every view asks here, so that none reveals more than another. */
 import { useMemo } from 'react';
 import { holdAt } from '../../../core/hand/play.ts';
-import type { Trace } from '../../../core/sim/trace/trace.ts';
+import type { Trace } from '../../../core/model/trace/trace.ts';
 import type { Session } from '../../../store/session.ts';
 import { session, useCursor, useSession, useSimulation } from './session.ts';
 import { type Ui, useUi } from './ui.ts';

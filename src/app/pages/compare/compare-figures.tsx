@@ -3,8 +3,8 @@
 import { useMemo } from 'react';
 import * as strings from '#strings/compare.ts';
 import { inMs } from '../../../core/base/words.ts';
+import type { XyChart, XyElement } from '../../../core/scene/xy-chart.ts';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
-import type { XyChart, XyElement } from '../../../core/sim/protocol/scene-xy-chart.ts';
 import { isSameScenario } from '../../../core/sim/staging/written.ts';
 import { useTask } from '../../../scheduling/use-task.ts';
 import { durationOf, type SideBySideStore, seek } from '../../../store/side-by-side.ts';

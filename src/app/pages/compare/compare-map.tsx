@@ -1,8 +1,8 @@
 /** One run's fault map on the Compare page. A press adds the fault to that run, and plays both. */
 import { useCallback } from 'react';
 import { valueOrThrow } from '../../../core/base/result.ts';
+import type { Fault } from '../../../core/model/scenario.ts';
 import { normalScenario } from '../../../core/scenario/normal.ts';
-import type { Fault } from '../../../core/sim/scenario.ts';
 import { play, type SideBySideStore, type SideName, seek } from '../../../store/side-by-side.ts';
 import { withFault } from '../../../story/map/fault-map.ts';
 import type { MapFault } from '../../../story/map/map-figure.ts';

@@ -1,8 +1,8 @@
 /** A run's performance statistics (latency, throughput, message counts), for comparing two runs. */
 import { type Pieces, walk } from '../../../core/base/pieces.ts';
-import type { TrueTime } from '../../../core/sim/scenario.ts';
-import type { Trace } from '../../../core/sim/trace/trace.ts';
-import type { EventId, Operation } from '../../../core/sim/trace/trace-event.ts';
+import type { TrueTime } from '../../../core/model/scenario.ts';
+import type { Trace } from '../../../core/model/trace/trace.ts';
+import type { EventId, Operation } from '../../../core/model/trace/trace-event.ts';
 
 export interface RunFigures {
   readonly writes: Latencies;

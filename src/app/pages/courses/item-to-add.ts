@@ -2,12 +2,12 @@
 import * as strings from '#strings/courses.ts';
 import { fail, ok, type Problem, type Result } from '../../../core/base/result.ts';
 import { isLongerThan } from '../../../core/base/utf8.ts';
+import type { Scenario } from '../../../core/model/scenario.ts';
 import { MAX_CODE_BYTES } from '../../../core/scenario/limits.ts';
 import { encodeLink } from '../../../core/scenario/link/link.ts';
 import type { LinkView } from '../../../core/scenario/link/link-view.ts';
 import { decodeLink } from '../../../core/scenario/link/read-link.ts';
 import { LINK_START } from '../../../core/scenario/repair/repair-link.ts';
-import type { Scenario } from '../../../core/sim/scenario.ts';
 import { loadFor } from '../../../protocols/load-for.ts';
 import { loaded, protocolOf } from '../../../protocols/loading.ts';
 import { problemText } from '../../../store/in-english.ts';

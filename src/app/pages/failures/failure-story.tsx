@@ -3,8 +3,8 @@
 import { Wrench } from 'lucide-react';
 import { type ReactNode, useRef, useState } from 'react';
 import * as strings from '#strings/failures.ts';
+import type { TrueTime } from '../../../core/model/scenario.ts';
 import { encodeLink } from '../../../core/scenario/link/link.ts';
-import type { TrueTime } from '../../../core/sim/scenario.ts';
 import type { SideName } from '../../../store/side-by-side.ts';
 import { withNames } from '../../../story/names.ts';
 import type { OurFailure } from '../../../teach/lesson/our-failures.ts';

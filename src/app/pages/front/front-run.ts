@@ -3,9 +3,9 @@
 import * as strings from '#strings/front.ts';
 import { assert, present } from '../../../core/base/assert.ts';
 import { atOnce } from '../../../core/base/at-once.ts';
+import type { Fault, Scenario } from '../../../core/model/scenario.ts';
 import { parseExactText } from '../../../core/scenario/text/exact-text.ts';
 import { advance, rewind, type Simulation } from '../../../core/sim/engine/simulation.ts';
-import type { Fault, Scenario } from '../../../core/sim/scenario.ts';
 import { staged } from '../../../core/sim/staging/written.ts';
 import { load } from '../../../protocols/loading.ts';
 import { momentAfter } from '../../../store/edit-moment.ts';

@@ -1,6 +1,6 @@
 /** The stores for a log with clocks and for one without. At most one of them has a log. */
 import { useStore } from 'zustand';
-import { CAUSAL_STEP } from '../../../core/sim/trace/trace-event.ts';
+import { CAUSAL_STEP } from '../../../core/model/trace/trace-event.ts';
 import { rowOfEntry } from '../../../interop/logs/filter-lines.ts';
 import { createLogStore, type LogState } from '../../../store/log.ts';
 import { createPlainLogStore, type PlainView } from '../../../store/plain-log.ts';

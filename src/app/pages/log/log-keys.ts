@@ -1,6 +1,6 @@
 /** Keyboard shortcuts of the log page. They mirror the workbench's keys for stepping and for the timeline. */
 import { own } from '../../../core/base/own.ts';
-import type { EventId } from '../../../core/sim/trace/trace-event.ts';
+import type { EventId } from '../../../core/model/trace/trace-event.ts';
 import type { LogView } from '../../../store/log.ts';
 import { useUi } from '../../document/session/ui.ts';
 import { logStore, panLog, plainStore, showWholeLog, zoomLog } from './current-log.ts';

@@ -2,8 +2,8 @@
 import { useEffect, useMemo, useState } from 'react';
 import * as strings from '#strings/practice-exam.ts';
 import * as pageStrings from '#strings/practice-page.ts';
+import type { ProcessId } from '../../../core/model/scenario.ts';
 import type { ExamAction, ExamStep } from '../../../core/questions/exam.ts';
-import type { ProcessId } from '../../../core/sim/scenario.ts';
 import {
   breachIn,
   codeOf,

@@ -3,7 +3,7 @@ import * as popover from '#strings/popover.ts';
 import * as strings from '#strings/tape.ts';
 import { printFaults, readFaults } from '../../../analysis/programs/fault-text.ts';
 import { fail, ok } from '../../../core/base/result.ts';
-import type { Scenario } from '../../../core/sim/scenario.ts';
+import type { Scenario } from '../../../core/model/scenario.ts';
 import type { Edit } from '../../../store/edits.ts';
 import type { Recording } from '../../../store/recording.ts';
 import { clampView } from '../../../story/view/view.ts';

@@ -5,7 +5,7 @@ import { useEffect, useLayoutEffect } from 'react';
 import { gossipGlomers } from '#strings/front.ts';
 import { titleOf } from '#strings/shell.ts';
 import * as strings from '#strings/tape.ts';
-import type { Fault } from '../../../core/sim/scenario.ts';
+import type { Fault } from '../../../core/model/scenario.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { TabList } from '../../../views/ui/tabs.tsx';
 import { currentHash } from '../../base/browser/page-address.ts';

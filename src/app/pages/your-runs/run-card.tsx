@@ -3,8 +3,8 @@
 import { useCallback, useEffect, useRef, useState } from 'react';
 import { LOCALE } from '#language';
 import * as strings from '#strings/your-runs.ts';
+import type { Scenario } from '../../../core/model/scenario.ts';
 import type { ProtocolDefinition } from '../../../core/sim/protocol.ts';
-import type { Scenario } from '../../../core/sim/scenario.ts';
 import { protocolOf } from '../../../protocols/loading.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { readRun } from '../../document/saving/run-text.ts';

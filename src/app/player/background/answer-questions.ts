@@ -1,10 +1,10 @@
 /** Inside a worker: open questions take turns, so that each makes progress and any can be cancelled. */
 import { present } from '../../../core/base/assert.ts';
 import type { Pieces } from '../../../core/base/pieces.ts';
+import type { Scenario } from '../../../core/model/scenario.ts';
 import { isWrittenAlike } from '../../../core/sim/as-written.ts';
 import { begin, furthestOf, rewind, type Simulation } from '../../../core/sim/engine/simulation.ts';
 import type { ProtocolDefinition } from '../../../core/sim/protocol.ts';
-import type { Scenario } from '../../../core/sim/scenario.ts';
 import { loadProtocolOf } from '../../../protocols/loading.ts';
 import { createProgressTimer, reportProgress } from '../../../scheduling/worker.ts';
 import { advanceFor } from '../../../store/advance.ts';

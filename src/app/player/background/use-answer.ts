@@ -2,8 +2,8 @@
 
 import { useMemo } from 'react';
 import { undoMyChanges } from '#strings/pages.ts';
+import type { Scenario } from '../../../core/model/scenario.ts';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
-import type { Scenario } from '../../../core/sim/scenario.ts';
 import { isSameScenario, sourceOf } from '../../../core/sim/staging/written.ts';
 import { delay, derived, type Job, useDerived } from '../../../scheduling/derived.ts';
 import { logFailure, schedule } from '../../../scheduling/scheduler.ts';

@@ -3,12 +3,12 @@
 import { range } from 'd3';
 import * as strings from '#strings/diagram.ts';
 import { isSame } from '../../../core/base/is-same.ts';
+import type { Mark } from '../../../core/model/mark.ts';
+import type { ProcessId } from '../../../core/model/scenario.ts';
+import type { EventId } from '../../../core/model/trace/trace-event.ts';
 import type { Simulation } from '../../../core/sim/engine/handle.ts';
-import type { Mark } from '../../../core/sim/mark.ts';
-import type { ProcessId } from '../../../core/sim/scenario.ts';
-import type { StrokeLine } from '../../../core/sim/trace/stroke-lines.ts';
-import type { Redrawing } from '../../../core/sim/trace/strokes.ts';
-import type { EventId } from '../../../core/sim/trace/trace-event.ts';
+import type { StrokeLine } from '../../../core/sim/strokes/stroke-lines.ts';
+import type { Redrawing } from '../../../core/sim/strokes/strokes.ts';
 import { diagramChoices, type Switches, switchesText } from '../../../draw/diagram/space-time/choices.ts';
 import { messageTest } from '../../../draw/diagram/space-time/chosen-events.ts';
 import { flightsIn } from '../../../draw/timeline/messages/flights.ts';

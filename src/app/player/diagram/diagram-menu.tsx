@@ -2,7 +2,7 @@
 
 import type { KeyboardEvent } from 'react';
 import * as strings from '#strings/diagram.ts';
-import { LINE_BREAK } from '../../../core/sim/mark.ts';
+import { LINE_BREAK } from '../../../core/model/mark.ts';
 import type { DiagramPart } from '../../../views/diagram/parts.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { closePopover } from '../../document/session/ui.ts';

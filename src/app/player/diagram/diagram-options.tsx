@@ -2,8 +2,8 @@
 
 import { useMemo } from 'react';
 import * as strings from '#strings/diagram.ts';
+import { isRemark } from '../../../core/model/mark.ts';
 import type { Simulation } from '../../../core/sim/engine/handle.ts';
-import { isRemark } from '../../../core/sim/mark.ts';
 import type { Switches } from '../../../draw/diagram/space-time/choices.ts';
 import { placedMarks } from '../../../story/marks/placed-marks.ts';
 import { nameOf } from '../../../story/names.ts';

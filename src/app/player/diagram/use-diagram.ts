@@ -2,7 +2,7 @@
 
 import { useRef } from 'react';
 import type { Simulation } from '../../../core/sim/engine/handle.ts';
-import { strokesOf } from '../../../core/sim/trace/strokes.ts';
+import { strokesOf } from '../../../core/sim/strokes/strokes.ts';
 import { type RunDiagram, runDiagram } from '../../../draw/diagram/space-time/run-diagram.ts';
 import { isStopped } from '../../../store/session.ts';
 import type { Sheet } from '../../../views/diagram/sheet-edits.ts';

@@ -3,7 +3,7 @@
 import * as strings from '#strings/effect-labels.ts';
 import type { Pieces } from '../../../core/base/pieces.ts';
 import { hasStaged, isSameScenario } from '../../../core/sim/staging/written.ts';
-import { isWordedSheet } from '../../../core/sim/trace/stroke-lines.ts';
+import { isWordedSheet } from '../../../core/sim/strokes/stroke-lines.ts';
 import { schedule } from '../../../scheduling/scheduler.ts';
 import { editSpan, makeRoom } from '../../../store/follow-edit.ts';
 import type { LastEdit } from '../../../store/last-edit.ts';

@@ -2,7 +2,7 @@
 
 import { type ReactNode, useMemo } from 'react';
 import { isSame } from '../../../core/base/is-same.ts';
-import type { TrueTime } from '../../../core/sim/scenario.ts';
+import type { TrueTime } from '../../../core/model/scenario.ts';
 import { chapterOf } from '../../../store/chapter.ts';
 import { withNames } from '../../../story/names.ts';
 import { ClipEffects, SnapTimes, WhileDragged } from '../../../views/timeline/fault-track/clip-effect.ts';

@@ -1,6 +1,6 @@
 /** What a process waits for at the playhead, and who of those that it needs is down or out of reach. */
 
-import type { ProcessId } from '../../../core/sim/scenario.ts';
+import type { ProcessId } from '../../../core/model/scenario.ts';
 import { tellWait } from '../../../story/outcome/tell-account.ts';
 import { useCursor, useSimulation } from '../../document/session/session.ts';
 import { useUi } from '../../document/session/ui.ts';

@@ -2,15 +2,15 @@
 
 import { useMemo } from 'react';
 import * as strings from '#strings/map.ts';
+import type { Scenario } from '../../../core/model/scenario.ts';
 import { asWritten } from '../../../core/sim/as-written.ts';
 import type { OptionDefinition } from '../../../core/sim/protocol/options.ts';
-import type { Scenario } from '../../../core/sim/scenario.ts';
-import { GRADE_STYLES } from '../../../draw/map/grade-styles.ts';
+import { SEVERITY_STYLES } from '../../../draw/map/severity-styles.ts';
 import { useDerived } from '../../../scheduling/derived.ts';
 import type { Settings } from '../../../store/foresight.ts';
 import { setOption } from '../../../store/option-edits.ts';
 import { DIFFERENCES, isWorse } from '../../../story/effects/difference.ts';
-import { GRADE_WORDS, type Span, spansOf } from '../../../story/map/spans.ts';
+import { SEVERITY_WORDS, type Span, spansOf } from '../../../story/map/spans.ts';
 import { looksAlike } from '../../../story/map/trial.ts';
 import { useScenario, useSession } from '../../document/session/session.ts';
 import { answersTo } from '../background/answers-to.ts';
@@ -51,7 +51,7 @@ export function DialAhead({ option, min, max, step, textOf }: DialAheadProps) {
   const spans = spansOf(samples, { from: min, to: max }, looksAlike);
   const percent = (value: number) => `${(100 * (value - step / 2 - min)) / (max - min)}%`;
   const stops = spans.map(
-    ({ from, to, shown }) => `var(--${GRADE_STYLES[shown].fill}) ${percent(from)} ${percent(to)}`,
+    ({ from, to, shown }) => `var(--${SEVERITY_STYLES[shown].fill}) ${percent(from)} ${percent(to)}`,
   );
   const words = tellSpans(spans, step, textOf);
   return (
@@ -70,12 +70,14 @@ function othersOf(scenario: Scenario, { id, fallback }: OptionDefinition): strin
 
 /** Names the values with the worst result, or else those without harm. */
 function tellSpans(spans: readonly Span[], step: number, textOf: DialAheadProps['textOf']): string {
-  const grades = DIFFERENCES.filter((grade) => grade !== 'unknown' && spans.some((span) => span.shown === grade));
-  const grade = grades.findLast(isWorse) ?? (grades.includes('fine') ? 'fine' : grades.at(-1));
-  if (grade === undefined) return '';
-  if (grades.length === 1) return strings.atAllValues(GRADE_WORDS[grade]);
+  const severities = DIFFERENCES.filter(
+    (severity) => severity !== 'unknown' && spans.some((span) => span.shown === severity),
+  );
+  const severity = severities.findLast(isWorse) ?? (severities.includes('fine') ? 'fine' : severities.at(-1));
+  if (severity === undefined) return '';
+  if (severities.length === 1) return strings.atAllValues(SEVERITY_WORDS[severity]);
   const ranges = spans
-    .filter((span) => span.shown === grade)
+    .filter((span) => span.shown === severity)
     .map(({ from, to }) => (to - step > from ? `${textOf(from)}–${textOf(to - step)}` : textOf(from)));
-  return strings.atValues(GRADE_WORDS[grade], ranges.join(', '));
+  return strings.atValues(SEVERITY_WORDS[severity], ranges.join(', '));
 }

@@ -2,7 +2,7 @@
 
 import { type ReactNode, useCallback, useEffect, useLayoutEffect, useRef } from 'react';
 import * as strings from '#strings/map.ts';
-import type { Fault } from '../../../core/sim/scenario.ts';
+import type { Fault } from '../../../core/model/scenario.ts';
 import { mapSentence } from '../../../draw/map/draw-map.ts';
 import { plainText } from '../../../draw/sentence.ts';
 import { withFault } from '../../../story/map/fault-map.ts';

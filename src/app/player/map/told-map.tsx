@@ -1,6 +1,6 @@
 /** A fault map under its sentence. */
 import * as strings from '#strings/map.ts';
-import type { Fault } from '../../../core/sim/scenario.ts';
+import type { Fault } from '../../../core/model/scenario.ts';
 import { mapSentence } from '../../../draw/map/draw-map.ts';
 import { MapView } from '../../../views/map/map-view.tsx';
 import controls from '../../../views/ui/controls.module.css';

@@ -1,12 +1,12 @@
 /** Colours a dragged fault's track by what the fault would do with its dragged end at each place. */
 
 import { useMemo, useState } from 'react';
-import { GRADE_STYLES } from '../../../draw/map/grade-styles.ts';
+import { SEVERITY_STYLES } from '../../../draw/map/severity-styles.ts';
 import { FONTS, textWidth } from '../../../draw/text.ts';
 import { xOf } from '../../../draw/timeline/axes/scale.ts';
 import { useDerived } from '../../../scheduling/derived.ts';
 import type { Moves } from '../../../store/foresight.ts';
-import { GRADE_WORDS, spansOf } from '../../../story/map/spans.ts';
+import { SEVERITY_WORDS, spansOf } from '../../../story/map/spans.ts';
 import { looksAlike } from '../../../story/map/trial.ts';
 import type { TrackAheadProps } from '../../../views/timeline/fault-track/clip-effect.ts';
 import { draggedFault } from '../../../views/timeline/fault-track/fault-moves.ts';
@@ -30,13 +30,13 @@ export function TrackAhead({ index, drag, scale }: TrackAheadProps) {
   return (
     <div className={styles.track} aria-hidden="true" data-ahead>
       {spans
-        .filter(({ grade }) => grade !== 'unknown')
-        .map(({ from, to, shown: grade }) => {
-          const { fill, ink, sign } = GRADE_STYLES[grade];
+        .filter(({ severity }) => severity !== 'unknown')
+        .map(({ from, to, shown: severity }) => {
+          const { fill, ink, sign } = SEVERITY_STYLES[severity];
           const style = { left: from, width: to - from, background: `var(--${fill})`, color: `var(--${ink})` };
           return (
-            <span key={from} style={style} data-grade={grade}>
-              {[GRADE_WORDS[grade], sign].find((words) => textWidth(words, FONT) + 4 <= to - from)}
+            <span key={from} style={style} data-severity={severity}>
+              {[SEVERITY_WORDS[severity], sign].find((words) => textWidth(words, FONT) + 4 <= to - from)}
             </span>
           );
         })}

@@ -1,7 +1,7 @@
 /** A run's fault map, which workers fill in row by row. */
 
+import type { TrueTime } from '../../../core/model/scenario.ts';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
-import type { TrueTime } from '../../../core/sim/scenario.ts';
 import { derived, type Job, useDerived } from '../../../scheduling/derived.ts';
 import { throttleToFrames } from '../../../scheduling/frame-loop.ts';
 import { schedule } from '../../../scheduling/scheduler.ts';

@@ -1,7 +1,7 @@
 /** Says that marks have lost their events. A press lists them. */
 
 import * as strings from '#strings/marks.ts';
-import type { Mark } from '../../../core/sim/mark.ts';
+import type { Mark } from '../../../core/model/mark.ts';
 import { lostMarks } from '../../../story/marks/placed-marks.ts';
 import { editSentence, useCanMark } from '../../document/open/marking.ts';
 import { useSession } from '../../document/session/session.ts';

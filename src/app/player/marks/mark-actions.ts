@@ -2,9 +2,9 @@
 
 import * as strings from '#strings/marks.ts';
 import { atOnce } from '../../../core/base/at-once.ts';
+import type { Mark } from '../../../core/model/mark.ts';
+import type { EventId } from '../../../core/model/trace/trace-event.ts';
 import type { Simulation } from '../../../core/sim/engine/handle.ts';
-import type { Mark } from '../../../core/sim/mark.ts';
-import type { EventId } from '../../../core/sim/trace/trace-event.ts';
 import { editMarks } from '../../../store/mark-edits.ts';
 import { momentQuery, targetQuery } from '../../../story/marks/mark-query.ts';
 import {

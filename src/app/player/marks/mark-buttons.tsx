@@ -1,8 +1,8 @@
 /** The buttons that mark a pressed process, message or event. */
 
 import * as strings from '#strings/marks.ts';
-import { findSend } from '../../../core/sim/trace/find-send.ts';
-import type { Trace } from '../../../core/sim/trace/trace.ts';
+import { findSend } from '../../../core/model/trace/find-send.ts';
+import type { Trace } from '../../../core/model/trace/trace.ts';
 import type { MarkTarget } from '../../../story/marks/placed-marks.ts';
 import { classes } from '../../../views/ui/classes.ts';
 import controls from '../../../views/ui/controls.module.css';

@@ -2,9 +2,9 @@
 
 import { Trash2 } from 'lucide-react';
 import * as strings from '#strings/marks.ts';
+import type { Mark } from '../../../core/model/mark.ts';
 import { MAX_MARK_LENGTHS } from '../../../core/scenario/limits.ts';
 import type { Simulation } from '../../../core/sim/engine/handle.ts';
-import type { Mark } from '../../../core/sim/mark.ts';
 import { useTask } from '../../../scheduling/use-task.ts';
 import { mistakeIn } from '../../../story/marks/mark-warnings.ts';
 import { lostMarks } from '../../../story/marks/placed-marks.ts';

@@ -3,8 +3,8 @@
 import * as diagram from '#strings/diagram.ts';
 import * as strings from '#strings/marks.ts';
 import { timeText } from '../../../core/base/words.ts';
+import type { Mark } from '../../../core/model/mark.ts';
 import type { Simulation } from '../../../core/sim/engine/handle.ts';
-import type { Mark } from '../../../core/sim/mark.ts';
 import { wordsOfMessage } from '../../../draw/scene/input/messages.ts';
 import type { MarkTarget } from '../../../story/marks/placed-marks.ts';
 import { momentOfEvent, routineMoment } from '../../../story/moments/moment.ts';

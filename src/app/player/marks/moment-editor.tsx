@@ -3,10 +3,10 @@
 import { type ReactNode, useEffect, useMemo, useState } from 'react';
 import * as strings from '#strings/marks.ts';
 import { atOnce } from '../../../core/base/at-once.ts';
+import type { TrueTime } from '../../../core/model/scenario.ts';
+import type { EventId } from '../../../core/model/trace/trace-event.ts';
 import { MAX_MARK_LENGTHS } from '../../../core/scenario/limits.ts';
 import type { Simulation } from '../../../core/sim/engine/handle.ts';
-import type { TrueTime } from '../../../core/sim/scenario.ts';
-import type { EventId } from '../../../core/sim/trace/trace-event.ts';
 import type { MarkTarget } from '../../../story/marks/placed-marks.ts';
 import { focusOf } from '../../../story/moments/focus.ts';
 import type { Moment } from '../../../story/moments/moment-type.ts';

@@ -3,9 +3,9 @@
 import { groups, range } from 'd3';
 import { useState } from 'react';
 import * as strings from '#strings/marks.ts';
+import type { TrueTime } from '../../../core/model/scenario.ts';
+import type { EventId } from '../../../core/model/trace/trace-event.ts';
 import type { Simulation } from '../../../core/sim/engine/handle.ts';
-import type { TrueTime } from '../../../core/sim/scenario.ts';
-import type { EventId } from '../../../core/sim/trace/trace-event.ts';
 import { wordsOfMessage } from '../../../draw/scene/input/messages.ts';
 import type { MarkTarget } from '../../../story/marks/placed-marks.ts';
 import { isHidden, visibilityIn } from '../../../story/marks/visibility.ts';

@@ -1,8 +1,8 @@
 /** The targets that "Add a fault" offers for each kind of fault. */
 import * as strings from '#strings/popover.ts';
+import type { Fault, Micros, ProcessId, Scenario } from '../../../core/model/scenario.ts';
 import { FAULT_SYNTAX } from '../../../core/scenario/fault-syntax.ts';
 import { wrongLink } from '../../../core/scenario/validate/cast.ts';
-import type { Fault, Micros, ProcessId, Scenario } from '../../../core/sim/scenario.ts';
 import { withNames } from '../../../story/names.ts';
 import { type EditPoint, faultOffer, type Offer, SLOW_BY } from './offer.ts';
 

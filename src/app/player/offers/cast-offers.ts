@@ -1,8 +1,8 @@
 /** The processes and clients that can be added or removed. */
 import * as strings from '#strings/popover.ts';
+import type { ProcessId } from '../../../core/model/scenario.ts';
 import { normalEdit } from '../../../core/scenario/normal.ts';
 import type { Cast } from '../../../core/scenario/validate/cast.ts';
-import type { ProcessId } from '../../../core/sim/scenario.ts';
 import { resizingsOf, setCast } from '../../../store/cast-edits.ts';
 import { inEnglish } from '../../../store/in-english.ts';
 import { nameOf } from '../../../story/names.ts';

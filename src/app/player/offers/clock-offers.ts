@@ -2,8 +2,8 @@
 
 import * as strings from '#strings/popover.ts';
 import { lengthText } from '../../../core/base/words.ts';
+import type { ProcessId } from '../../../core/model/scenario.ts';
 import { boundedFrom } from '../../../core/scenario/validate/check-model.ts';
-import type { ProcessId } from '../../../core/sim/scenario.ts';
 import { type ClockChange, type ClockFault, usualJump } from '../../../story/clocks/clock-change.ts';
 import { type NamedRun, nameOf } from '../../../story/names.ts';
 import { type EditPoint, faultOffer, type Offer } from './offer.ts';

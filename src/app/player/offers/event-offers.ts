@@ -1,9 +1,9 @@
 /** The faults that a message or an event offers: right after it, or on all messages like it. */
 import * as strings from '#strings/staging.ts';
+import type { Fault, Micros } from '../../../core/model/scenario.ts';
+import type { EventId } from '../../../core/model/trace/trace-event.ts';
 import { passingWorld, type Simulation } from '../../../core/sim/engine/simulation.ts';
-import type { Fault, Micros } from '../../../core/sim/scenario.ts';
 import { staged } from '../../../core/sim/staging/written.ts';
-import type { EventId } from '../../../core/sim/trace/trace-event.ts';
 import { endsOf, fateOf } from '../../../story/find-messages.ts';
 import { withNames } from '../../../story/names.ts';
 import { likeMessage } from '../../../story/staging/name-event.ts';

@@ -1,8 +1,8 @@
 /** Edits at the playhead that add, move or remove faults on processes, links and messages. */
 
 import * as strings from '#strings/faults.ts';
+import type { Fault, ProcessId, TrueTime } from '../../../core/model/scenario.ts';
 import { aimedAt } from '../../../core/sim/engine/script.ts';
-import type { Fault, ProcessId, TrueTime } from '../../../core/sim/scenario.ts';
 import { startingAt } from '../../../core/sim/staging/lines.ts';
 import { dueOf } from '../../../core/sim/staging/written.ts';
 import { addFault, changeFault, removeFault, setModel } from '../../../store/edits.ts';

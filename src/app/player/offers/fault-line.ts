@@ -1,9 +1,9 @@
 /** Prints and parses a single fault as one line of scenario text. */
 import * as strings from '#strings/popover.ts';
 import { fail, ok, type Result } from '../../../core/base/result.ts';
+import type { Fault, Scenario } from '../../../core/model/scenario.ts';
 import { printText } from '../../../core/scenario/text/print.ts';
 import { parseText } from '../../../core/scenario/text/text.ts';
-import type { Fault, Scenario } from '../../../core/sim/scenario.ts';
 import { session } from '../../document/session/session.ts';
 
 export function parseFault(line: string): Result<Fault, string> {

@@ -1,5 +1,5 @@
+import type { Fault } from '../../../core/model/scenario.ts';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
-import type { Fault } from '../../../core/sim/scenario.ts';
 import { faultLabels } from '../../../draw/timeline/faults/fault-label.ts';
 
 /** The words on the fault's clip. */

@@ -2,9 +2,9 @@
 import * as strings from '#strings/staging.ts';
 import { isSame } from '../../../core/base/is-same.ts';
 import { timeText } from '../../../core/base/words.ts';
+import type { Fault, Written } from '../../../core/model/scenario.ts';
 import { aimedAt } from '../../../core/sim/engine/script.ts';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
-import type { Fault, Written } from '../../../core/sim/scenario.ts';
 import { endingOf, processesIn, startingAt, without } from '../../../core/sim/staging/lines.ts';
 import { hitsMany, isUnresolved, staged, withoutIt, writtenOf } from '../../../core/sim/staging/written.ts';
 import { withNames } from '../../../story/names.ts';

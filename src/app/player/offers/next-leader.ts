@@ -1,5 +1,5 @@
+import type { ProcessId, TrueTime } from '../../../core/model/scenario.ts';
 import { type Simulation, worldAt } from '../../../core/sim/engine/simulation.ts';
-import type { ProcessId, TrueTime } from '../../../core/sim/scenario.ts';
 
 interface Leader {
   readonly process: ProcessId;

@@ -2,12 +2,12 @@
 import * as strings from '#strings/popover.ts';
 import { isSame } from '../../../core/base/is-same.ts';
 import { lengthText } from '../../../core/base/words.ts';
+import type { Fault, Scenario, TrueTime } from '../../../core/model/scenario.ts';
+import type { EventId } from '../../../core/model/trace/trace-event.ts';
 import { MAX_FAULTS } from '../../../core/scenario/limits.ts';
 import { endOf } from '../../../core/sim/engine/script.ts';
 import type { ProtocolDefinition } from '../../../core/sim/protocol.ts';
-import type { Fault, Scenario, TrueTime } from '../../../core/sim/scenario.ts';
 import { isSameLine } from '../../../core/sim/staging/written.ts';
-import type { EventId } from '../../../core/sim/trace/trace-event.ts';
 import type { World } from '../../../core/sim/world.ts';
 import { addFault, type Edit } from '../../../store/edits.ts';
 import { fittedToModel, whyExcluded } from '../../../story/excluded-fault.ts';

@@ -1,9 +1,9 @@
 /** The operations that a client can be asked to start. */
 import * as strings from '#strings/popover.ts';
+import type { ProcessId, Scenario } from '../../../core/model/scenario.ts';
 import { printOperation, printText } from '../../../core/scenario/text/print.ts';
 import { parseScenario } from '../../../core/scenario/text-or-json.ts';
 import { countOperations } from '../../../core/scenario/validate/check-workload.ts';
-import type { ProcessId, Scenario } from '../../../core/sim/scenario.ts';
 import { addRequest } from '../../../store/setting-edits.ts';
 import { withNames } from '../../../story/names.ts';
 import type { EditPoint, Offer } from './offer.ts';

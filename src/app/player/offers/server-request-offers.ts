@@ -1,7 +1,7 @@
 /** The requests that a server's menu offers. Each needs a client that can send it there now. */
 import * as strings from '#strings/popover.ts';
+import type { ProcessId } from '../../../core/model/scenario.ts';
 import { inReach } from '../../../core/sim/define/obstacles.ts';
-import type { ProcessId } from '../../../core/sim/scenario.ts';
 import { isInForce } from '../../../draw/scene/input/partitions.ts';
 import { resizingsOf, setCast } from '../../../store/cast-edits.ts';
 import type { Edit } from '../../../store/edits.ts';

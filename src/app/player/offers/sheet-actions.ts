@@ -5,7 +5,7 @@ import { holdAt } from '../../../core/hand/play.ts';
 import { type Simulation, worldAt } from '../../../core/sim/engine/simulation.ts';
 import { promptsOf } from '../../../core/sim/protocol/runtime.ts';
 import { isSameScenario } from '../../../core/sim/staging/written.ts';
-import { type Redrawing, type Spot, type Stroke, strokesOf } from '../../../core/sim/trace/strokes.ts';
+import { type Redrawing, type Spot, type Stroke, strokesOf } from '../../../core/sim/strokes/strokes.ts';
 import { redraw } from '../../../store/redraw.ts';
 import { excludedFault } from '../../../story/excluded-fault.ts';
 import { nameOf } from '../../../story/names.ts';

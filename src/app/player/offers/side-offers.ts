@@ -1,7 +1,7 @@
 /** Splitting the network, and moving a process to another side. */
 import * as strings from '#strings/popover.ts';
+import type { ProcessId } from '../../../core/model/scenario.ts';
 import { MAX_FAULTS } from '../../../core/scenario/limits.ts';
-import type { ProcessId } from '../../../core/sim/scenario.ts';
 import { type Partition, partitionsAt, sidesOf } from '../../../draw/scene/input/partitions.ts';
 import { withNames } from '../../../story/names.ts';
 import { type EditPoint, faultOffer, type Offer } from './offer.ts';

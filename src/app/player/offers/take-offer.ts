@@ -1,6 +1,7 @@
 /** Carries out offers in the page's session. */
+
+import type { ProcessId, TrueTime } from '../../../core/model/scenario.ts';
 import { worldAt } from '../../../core/sim/engine/simulation.ts';
-import type { ProcessId, TrueTime } from '../../../core/sim/scenario.ts';
 import { dueOf } from '../../../core/sim/staging/written.ts';
 import { now, stageAt } from '../../document/session/edit-at.ts';
 import { session } from '../../document/session/session.ts';

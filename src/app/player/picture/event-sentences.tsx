@@ -2,8 +2,8 @@
 
 import { type CSSProperties, type ReactNode, useDeferredValue, useEffect } from 'react';
 import { asSentence } from '../../../core/base/words.ts';
-import { withUnbrokenVectors } from '../../../core/sim/trace/logical-clock.ts';
-import type { EventId } from '../../../core/sim/trace/trace-event.ts';
+import { withUnbrokenVectors } from '../../../core/model/trace/logical-clock.ts';
+import type { EventId } from '../../../core/model/trace/trace-event.ts';
 import type { SentencePart } from '../../../draw/sentence-at.ts';
 import { FONTS, textWidth } from '../../../draw/text.ts';
 import { whenMoved } from '../../../store/event-steps.ts';

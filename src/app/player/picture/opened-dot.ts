@@ -1,7 +1,7 @@
 /** A run that was opened from a plot, and the way back. */
 
 import { create } from 'zustand';
-import type { Scenario } from '../../../core/sim/scenario.ts';
+import type { Scenario } from '../../../core/model/scenario.ts';
 import type { Lineage } from '../../../store/lineage.ts';
 import { useSession } from '../../document/session/session.ts';
 

@@ -1,8 +1,8 @@
 /** A read-only figure of a run, for use outside the workbench. */
 import type { ComponentProps, ComponentType } from 'react';
+import type { TrueTime } from '../../../core/model/scenario.ts';
 import { type Simulation, worldAt } from '../../../core/sim/engine/simulation.ts';
 import type { ProtocolDefinition } from '../../../core/sim/protocol.ts';
-import type { TrueTime } from '../../../core/sim/scenario.ts';
 import { DIAGRAM_FIGURE, figureNamed, figureTitles, isScene } from '../../../story/figure-titles.ts';
 import type { FigureProps } from '../../../views/figure.ts';
 import { AnySceneView } from '../../../views/scene/any-scene-view.tsx';

@@ -1,10 +1,10 @@
 /** Two timelines on one axis, and the words on where the runs diverge. */
 import { type ReactNode, useMemo, useState } from 'react';
 import * as strings from '#strings/what-if.ts';
+import type { TrueTime } from '../../../core/model/scenario.ts';
+import type { Pair } from '../../../core/sim/divergence/divergence.ts';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
-import type { TrueTime } from '../../../core/sim/scenario.ts';
 import { isSameScenario } from '../../../core/sim/staging/written.ts';
-import type { Pair } from '../../../core/sim/trace/divergence.ts';
 import type { SharedAxis, TimelineProps } from '../../../views/timeline/timeline-props.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { changeOf, firstWords, isUnrelated, pairSentence } from './divergence-words.ts';

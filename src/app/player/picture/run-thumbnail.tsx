@@ -1,10 +1,10 @@
 /** A run's thumbnail: its figure at the key moment, computed when the card scrolls into view. */
 
 import { type ComponentType, useEffect, useRef, useState } from 'react';
+import type { Scenario, TrueTime } from '../../../core/model/scenario.ts';
 import { advance, begin, type Simulation } from '../../../core/sim/engine/simulation.ts';
 import type { GalleryRun } from '../../../core/sim/protocol/presentation.ts';
 import type { ProtocolDefinition } from '../../../core/sim/protocol.ts';
-import type { Scenario, TrueTime } from '../../../core/sim/scenario.ts';
 import { schedule } from '../../../scheduling/scheduler.ts';
 import { keyMoment } from '../../../story/moments/moments.ts';
 import { endOf } from '../../../story/view/first-view.ts';

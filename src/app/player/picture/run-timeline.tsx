@@ -1,9 +1,9 @@
 /** The timeline with the fault track, wired to the session. */
 
 import { useMemo } from 'react';
+import type { ClockKind } from '../../../core/model/trace/logical-clock.ts';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
-import type { ClockKind } from '../../../core/sim/trace/logical-clock.ts';
-import { strokesOf } from '../../../core/sim/trace/strokes.ts';
+import { strokesOf } from '../../../core/sim/strokes/strokes.ts';
 import { firstRolesOf } from '../../../draw/timeline/lanes/first-roles.ts';
 import { captionerOf } from '../../../draw/timeline/messages/captions.ts';
 import type { Spotlight } from '../../../draw/timeline/moment/spotlight.ts';

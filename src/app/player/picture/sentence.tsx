@@ -3,8 +3,8 @@
 import { Pencil } from 'lucide-react';
 import type { CSSProperties } from 'react';
 import * as strings from '#strings/workbench.ts';
+import { withUnbrokenVectors } from '../../../core/model/trace/logical-clock.ts';
 import { worldAt } from '../../../core/sim/engine/simulation.ts';
-import { withUnbrokenVectors } from '../../../core/sim/trace/logical-clock.ts';
 import { sentenceAt } from '../../../draw/sentence-at.ts';
 import { FONTS, textWidth } from '../../../draw/text.ts';
 import { isCatchingUp } from '../../../store/session.ts';

@@ -1,9 +1,9 @@
 /** A read-only timeline. Hovering over an event shows its light cone. */
 
 import { useMemo, useState } from 'react';
+import type { TrueTime } from '../../../core/model/scenario.ts';
+import type { EventId } from '../../../core/model/trace/trace-event.ts';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
-import type { TrueTime } from '../../../core/sim/scenario.ts';
-import type { EventId } from '../../../core/sim/trace/trace-event.ts';
 import { firstRolesOf } from '../../../draw/timeline/lanes/first-roles.ts';
 import { captionerOf } from '../../../draw/timeline/messages/captions.ts';
 import { useTask } from '../../../scheduling/use-task.ts';

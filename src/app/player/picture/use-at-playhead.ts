@@ -1,7 +1,7 @@
 import { pageNotLoaded } from '#strings/shell.ts';
 import type { Point } from '../../../core/base/geometry.ts';
+import type { ProcessId } from '../../../core/model/scenario.ts';
 import { worldAt } from '../../../core/sim/engine/simulation.ts';
-import type { ProcessId } from '../../../core/sim/scenario.ts';
 import { placeProcess } from '../../../store/mark-edits.ts';
 import { rateOf } from '../../../store/tempo.ts';
 import { upcoming } from '../../../store/upcoming.ts';

@@ -2,9 +2,9 @@
 
 import { useMemo } from 'react';
 import type { Pieces } from '../../../core/base/pieces.ts';
+import { type Divergence, divergenceOf, findDivergence } from '../../../core/sim/divergence/divergence.ts';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
 import { isSameScenario } from '../../../core/sim/staging/written.ts';
-import { type Divergence, divergenceOf, findDivergence } from '../../../core/sim/trace/divergence.ts';
 import { useTask } from '../../../scheduling/use-task.ts';
 
 interface Comparison {

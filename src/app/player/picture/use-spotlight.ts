@@ -1,8 +1,8 @@
 /** The focus of the current moment, which the timeline highlights and keeps in view. */
 
 import { useEffect, useMemo } from 'react';
+import type { TrueTime } from '../../../core/model/scenario.ts';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
-import type { TrueTime } from '../../../core/sim/scenario.ts';
 import { spotlightWithFlaw } from '../../../draw/flaw-place-label.ts';
 import { type Spotlight, spotlightOf, withoutNotes, withValues } from '../../../draw/timeline/moment/spotlight.ts';
 import { useTask } from '../../../scheduling/use-task.ts';

@@ -2,10 +2,10 @@
 
 import { useCallback, useEffect } from 'react';
 import * as strings from '#strings/plot.ts';
+import type { Scenario } from '../../../core/model/scenario.ts';
 import { MAX_DURATION } from '../../../core/scenario/limits.ts';
 import { isWrittenAlike } from '../../../core/sim/as-written.ts';
 import type { Simulation } from '../../../core/sim/engine/handle.ts';
-import type { Scenario } from '../../../core/sim/scenario.ts';
 import { inEnglish } from '../../../store/in-english.ts';
 import { isAction } from '../../../story/origin.ts';
 import type { Plot } from '../../../story/plot/plot.ts';

@@ -1,9 +1,9 @@
 /** What the plot does to the session. */
 
 import * as strings from '#strings/plot.ts';
+import type { PlotSpec } from '../../../core/model/scenario.ts';
 import { normalScenario } from '../../../core/scenario/normal.ts';
 import { rewind } from '../../../core/sim/engine/simulation.ts';
-import type { PlotSpec } from '../../../core/sim/scenario.ts';
 import { loaded } from '../../../protocols/loading.ts';
 import { refusalText } from '../../../store/refusal.ts';
 import { PLOT_FIGURE } from '../../../story/map/map-figure.ts';

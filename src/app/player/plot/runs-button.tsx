@@ -1,9 +1,9 @@
 /** Stops a plot, continues it, or doubles its runs. */
 
 import * as strings from '#strings/plot.ts';
+import type { PlotSpec } from '../../../core/model/scenario.ts';
 import { MAX_PLOT_SEEDS } from '../../../core/scenario/limits.ts';
 import type { Simulation } from '../../../core/sim/engine/handle.ts';
-import type { PlotSpec } from '../../../core/sim/scenario.ts';
 import { isComplete } from '../../../story/plot/plot.ts';
 import { classes } from '../../../views/ui/classes.ts';
 import controls from '../../../views/ui/controls.module.css';

@@ -3,8 +3,8 @@
 import { useState } from 'react';
 import * as strings from '#strings/popover.ts';
 import { lengthText } from '../../../core/base/words.ts';
+import type { Fault, TrueTime } from '../../../core/model/scenario.ts';
 import { printFaultLine } from '../../../core/scenario/text/print.ts';
-import type { Fault, TrueTime } from '../../../core/sim/scenario.ts';
 import { endOfNewFault } from '../../../story/view/view.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { RadioButtons } from '../../../views/ui/tabs.tsx';

@@ -1,7 +1,7 @@
 /** Lets a client start an operation at the playhead, typed as scenario text. */
 import { useState } from 'react';
 import * as strings from '#strings/popover.ts';
-import type { ProcessId } from '../../../core/sim/scenario.ts';
+import type { ProcessId } from '../../../core/model/scenario.ts';
 import styles from '../../../views/ui/controls.module.css';
 import { closePopover } from '../../document/session/ui.ts';
 import { exampleOperations, requestOffer } from '../offers/request-offers.ts';

@@ -1,8 +1,8 @@
 /** The slider of a skew or a drift that is already on the track. */
 
 import * as strings from '#strings/popover.ts';
+import type { Fault } from '../../../core/model/scenario.ts';
 import { boundedFrom } from '../../../core/scenario/validate/check-model.ts';
-import type { Fault } from '../../../core/sim/scenario.ts';
 import { staged, writtenOf } from '../../../core/sim/staging/written.ts';
 import { changeFault } from '../../../store/edits.ts';
 import { session, useSession } from '../../document/session/session.ts';

@@ -3,8 +3,8 @@
 import { useState } from 'react';
 import * as strings from '#strings/popover.ts';
 import { lengthText, timeText } from '../../../core/base/words.ts';
+import type { ProcessId } from '../../../core/model/scenario.ts';
 import { boundedFrom, MAX_DRIFT_PPM } from '../../../core/scenario/validate/check-model.ts';
-import type { ProcessId } from '../../../core/sim/scenario.ts';
 import { isUnresolved } from '../../../core/sim/staging/written.ts';
 import styles from '../../../views/ui/controls.module.css';
 import { now } from '../../document/session/edit-at.ts';

@@ -2,7 +2,7 @@
 
 import { useMemo } from 'react';
 import * as strings from '#strings/popover.ts';
-import type { ProcessId } from '../../../core/sim/scenario.ts';
+import type { ProcessId } from '../../../core/model/scenario.ts';
 import { sourceOf } from '../../../core/sim/staging/written.ts';
 import { useDerived } from '../../../scheduling/derived.ts';
 import { type ClockChange, withClockChange } from '../../../story/clocks/clock-change.ts';

@@ -1,8 +1,8 @@
 /** A slider and a number field, for a skew and for a drift. */
 
 import * as strings from '#strings/popover.ts';
+import type { ProcessId } from '../../../core/model/scenario.ts';
 import { MAX_DRIFT_PPM } from '../../../core/scenario/validate/check-model.ts';
-import type { ProcessId } from '../../../core/sim/scenario.ts';
 import styles from '../../../views/ui/controls.module.css';
 import { NumberField } from '../../base/controls/number-field.tsx';
 import { Slider } from '../../base/controls/slider.tsx';

@@ -1,6 +1,6 @@
 /** The button that deletes an event or a message of a clock's sheet. */
 import * as strings from '#strings/sheet.ts';
-import { strokesOf } from '../../../core/sim/trace/strokes.ts';
+import { strokesOf } from '../../../core/sim/strokes/strokes.ts';
 import type { Target } from '../../../story/view/selection.ts';
 import { selectedStroke } from '../../../views/timeline/sheet/selected-stroke.ts';
 import controls from '../../../views/ui/controls.module.css';

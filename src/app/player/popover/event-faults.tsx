@@ -2,9 +2,9 @@
 import { useMemo } from 'react';
 import * as strings from '#strings/staging.ts';
 import { holdAt } from '../../../core/hand/play.ts';
+import type { Micros } from '../../../core/model/scenario.ts';
+import type { EventId } from '../../../core/model/trace/trace-event.ts';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
-import type { Micros } from '../../../core/sim/scenario.ts';
-import type { EventId } from '../../../core/sim/trace/trace-event.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { session, useSimulation } from '../../document/session/session.ts';
 import { afterOffer, crashOffers, likeOffers } from '../offers/event-offers.ts';

@@ -2,9 +2,9 @@
 
 import { useEffect, useId, useState } from 'react';
 import * as strings from '#strings/popover.ts';
+import type { Fault, Micros } from '../../../core/model/scenario.ts';
 import { printFaultLine } from '../../../core/scenario/text/print.ts';
 import { endOf } from '../../../core/sim/engine/script.ts';
-import type { Fault, Micros } from '../../../core/sim/scenario.ts';
 import { startingAt, without } from '../../../core/sim/staging/lines.ts';
 import { isUnresolved, staged, writtenOf } from '../../../core/sim/staging/written.ts';
 import { isPinned } from '../../../draw/timeline/faults/fault-clips.ts';

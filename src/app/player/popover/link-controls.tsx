@@ -2,7 +2,7 @@
 
 import { useState } from 'react';
 import * as strings from '#strings/popover.ts';
-import type { ProcessId } from '../../../core/sim/scenario.ts';
+import type { ProcessId } from '../../../core/model/scenario.ts';
 import styles from '../../../views/ui/controls.module.css';
 import { NumberField } from '../../base/controls/number-field.tsx';
 import { useNames } from '../../document/session/use-names.ts';

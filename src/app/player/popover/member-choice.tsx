@@ -1,4 +1,4 @@
-import type { ProcessId } from '../../../core/sim/scenario.ts';
+import type { ProcessId } from '../../../core/model/scenario.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { useNames } from '../../document/session/use-names.ts';
 import styles from './target-popover.module.css';

@@ -3,7 +3,7 @@ import { moreValues, value as valueTitle } from '#strings/event-details.ts';
 import * as strings from '#strings/popover.ts';
 import { hasLargeInteger, isJsonList, isJsonObject, stringifyExact } from '../../../analysis/programs/exact-json.ts';
 import { abridged } from '../../../core/base/words.ts';
-import type { Json } from '../../../core/sim/scenario.ts';
+import type { Json } from '../../../core/model/scenario.ts';
 import styles from './target-popover.module.css';
 
 /** The whole message is on the menu's second level. */

@@ -1,8 +1,8 @@
 /** The buttons of a popover, and the sentences that say why some are disabled or limited. */
 import type { ReactNode } from 'react';
 import * as strings from '#strings/popover.ts';
+import type { TrueTime } from '../../../core/model/scenario.ts';
 import { printFaultLine } from '../../../core/scenario/text/print.ts';
-import type { TrueTime } from '../../../core/sim/scenario.ts';
 import { isAllowedBy } from '../../../teach/lesson/task-parts.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { useOpen } from '../../document/open/open.ts';

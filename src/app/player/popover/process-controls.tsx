@@ -2,9 +2,9 @@
 
 import { type ReactNode, useState } from 'react';
 import * as strings from '#strings/popover.ts';
+import type { ProcessId } from '../../../core/model/scenario.ts';
 import { displayName } from '../../../core/sim/display-name.ts';
 import { worldAt } from '../../../core/sim/engine/simulation.ts';
-import type { ProcessId } from '../../../core/sim/scenario.ts';
 import type { ProcessState } from '../../../core/sim/world.ts';
 import { editMarks } from '../../../store/mark-edits.ts';
 import { figureTitles } from '../../../story/figure-titles.ts';

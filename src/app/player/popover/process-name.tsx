@@ -2,9 +2,9 @@
 import { Pencil } from 'lucide-react';
 import { useRef, useState } from 'react';
 import * as strings from '#strings/popover.ts';
+import type { ProcessId } from '../../../core/model/scenario.ts';
 import { MAX_PROCESS_NAME_LENGTH } from '../../../core/scenario/limits.ts';
 import { displayName } from '../../../core/sim/display-name.ts';
-import type { ProcessId } from '../../../core/sim/scenario.ts';
 import { renameProcess } from '../../../store/name-edits.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { session, useSimulation } from '../../document/session/session.ts';

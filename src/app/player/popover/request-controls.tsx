@@ -1,7 +1,7 @@
 /** The popover that sends a request at the playhead: to a chosen server if the protocol allows that, or else from a client. */
 import { useState } from 'react';
 import * as strings from '#strings/popover.ts';
-import type { ProcessId } from '../../../core/sim/scenario.ts';
+import type { ProcessId } from '../../../core/model/scenario.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { useNames } from '../../document/session/use-names.ts';
 import { requestOffers } from '../offers/request-offers.ts';

@@ -1,7 +1,7 @@
 /** The popover that splits the network at the playhead, until it is healed. */
 import { useState } from 'react';
 import * as strings from '#strings/popover.ts';
-import type { ProcessId } from '../../../core/sim/scenario.ts';
+import type { ProcessId } from '../../../core/model/scenario.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { useSimulation } from '../../document/session/session.ts';
 import { nextLeader } from '../offers/next-leader.ts';

@@ -1,6 +1,7 @@
 /** What the fault track leaves out while the future is hidden. */
+
+import type { Fault, TrueTime } from '../../../core/model/scenario.ts';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
-import type { Fault, TrueTime } from '../../../core/sim/scenario.ts';
 import { originOf } from '../../../story/origin.ts';
 import type { HiddenPart } from '../../../views/timeline/fault-track/fault-clip.tsx';
 

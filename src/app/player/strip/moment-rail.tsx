@@ -2,7 +2,7 @@
 
 import type { CSSProperties, PointerEvent } from 'react';
 import * as strings from '#strings/workbench.ts';
-import type { TrueTime } from '../../../core/sim/scenario.ts';
+import type { TrueTime } from '../../../core/model/scenario.ts';
 import { type TimeScale, timeAt, xOf } from '../../../draw/timeline/axes/scale.ts';
 import type { Moment } from '../../../story/moments/moment.ts';
 import type { TimeSpan } from '../../../story/view/time-span.ts';
@@ -36,8 +36,8 @@ export function MomentRail({ moments, scale, span }: MomentRailProps) {
   const isGoalReached = useUi((state) => state.isGoalReached);
   const isDense = scale.width > 0 && scale.width < moments.length * NUMBER_WIDTH;
   const handlers = useScrubbing(scale, span);
-  const progress = useMotion<HTMLDivElement>(playhead, (mark, at) => {
-    mark.style.transform = `scaleX(${at >= span.to ? 1 : Math.max(xOf(scale, at) / (scale.width || 1), 0)})`;
+  const progress = useMotion<HTMLDivElement>(playhead, (element, at) => {
+    element.style.transform = `scaleX(${at >= span.to ? 1 : Math.max(xOf(scale, at) / (scale.width || 1), 0)})`;
   });
   return (
     <div className={styles.rail} data-outdated={isDragging} {...handlers}>

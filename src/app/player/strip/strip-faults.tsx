@@ -3,7 +3,7 @@
 import { Plus } from 'lucide-react';
 import { type CSSProperties, useMemo, useRef } from 'react';
 import * as strings from '#strings/timeline.ts';
-import type { Trace } from '../../../core/sim/trace/trace.ts';
+import type { Trace } from '../../../core/model/trace/trace.ts';
 import { type TimeScale, xOf } from '../../../draw/timeline/axes/scale.ts';
 import { placedFaults } from '../../../draw/timeline/faults/fault-clips.ts';
 import { faultLabels } from '../../../draw/timeline/faults/fault-label.ts';
@@ -58,8 +58,8 @@ export function StripFaults({ scale }: { readonly scale: TimeScale }) {
     [preparedFaults, original],
   );
   const isTall = prepared > TALL_TRACK;
-  const needle = useMotion<HTMLDivElement>(playhead, (mark, at) => {
-    mark.style.transform = `translateX(${Math.min(Math.max(xOf(scale, at), 0), scale.width)}px)`;
+  const needle = useMotion<HTMLDivElement>(playhead, (element, at) => {
+    element.style.transform = `translateX(${Math.min(Math.max(xOf(scale, at), 0), scale.width)}px)`;
   });
   return (
     <div

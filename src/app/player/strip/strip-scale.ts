@@ -1,6 +1,6 @@
 /** The strip's time scale. Each moment is centred in a cell, and all cells are equally wide. */
 
-import type { TrueTime } from '../../../core/sim/scenario.ts';
+import type { TrueTime } from '../../../core/model/scenario.ts';
 import { type TimeScale, timeScale } from '../../../draw/timeline/axes/scale.ts';
 import { spacingOf } from '../../../story/view/spacing.ts';
 import type { TimeSpan } from '../../../story/view/time-span.ts';

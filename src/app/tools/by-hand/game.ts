@@ -1,7 +1,7 @@
 /** The current run's puzzle, and the player's position in it. */
 import { ok, type Result } from '../../../core/base/result.ts';
+import type { Scenario, TrueTime } from '../../../core/model/scenario.ts';
 import { isUnchanged } from '../../../core/sim/changes/rule-changes.ts';
-import type { Scenario, TrueTime } from '../../../core/sim/scenario.ts';
 import { taskOf } from '../../../protocols/loading.ts';
 import { answerOf, type Exercise, exerciseOf } from '../../../teach/grade/exercise.ts';
 import { puzzleIn } from '../../../teach/grade/grade-puzzle.ts';

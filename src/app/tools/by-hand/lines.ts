@@ -2,7 +2,7 @@
 
 import { create } from 'zustand';
 import { withLine } from '../../../core/hand/branches.ts';
-import type { Scenario } from '../../../core/sim/scenario.ts';
+import type { Scenario } from '../../../core/model/scenario.ts';
 import { isSameScenario } from '../../../core/sim/staging/written.ts';
 import type { Session } from '../../../store/session.ts';
 import { subscribeToWorkbench, workbenchState } from '../../document/open/open.ts';

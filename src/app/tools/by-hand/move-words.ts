@@ -2,11 +2,11 @@
 import * as strings from '#strings/hand.ts';
 import type { Move, Offer } from '../../../core/hand/offers.ts';
 import type { Played } from '../../../core/hand/play.ts';
+import type { Fault, MessageMove, ProcessId, Request } from '../../../core/model/scenario.ts';
+import { findSend } from '../../../core/model/trace/find-send.ts';
 import { describeFault } from '../../../core/scenario/describe.ts';
 import { printOperation } from '../../../core/scenario/text/print.ts';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
-import type { Fault, MessageMove, ProcessId, Request } from '../../../core/sim/scenario.ts';
-import { findSend } from '../../../core/sim/trace/find-send.ts';
 import { wordsOfHeld } from '../../../draw/scene/input/messages.ts';
 import { nameOf, withNames } from '../../../story/names.ts';
 import { promptTitles } from '../../../story/prompt-titles.ts';

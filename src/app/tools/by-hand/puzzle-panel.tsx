@@ -2,9 +2,9 @@
 import { useEffect, useMemo } from 'react';
 import * as strings from '#strings/puzzles.ts';
 import type { Move } from '../../../core/hand/offers.ts';
+import type { Scenario } from '../../../core/model/scenario.ts';
 import { unchanged } from '../../../core/sim/changes/rule-changes.ts';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
-import type { Scenario } from '../../../core/sim/scenario.ts';
 import { readExercise } from '../../../teach/grade/exercise.ts';
 import { gradePuzzle } from '../../../teach/grade/grade-puzzle.ts';
 import { playedIn, withRules } from '../../../teach/puzzle/moves.ts';

@@ -1,12 +1,12 @@
 /** Applies typed code as an edit of the current run. If the code has problems, they are returned and the run stays. */
 import * as strings from '#strings/code.ts';
 import type { Problem } from '../../../core/base/result.ts';
-import { CODE_MARK, normalCode } from '../../../core/scenario/text/code.ts';
+import type { Scenario } from '../../../core/model/scenario.ts';
+import { CODE_SEPARATOR, normalCode } from '../../../core/scenario/text/code.ts';
 import { printSettings } from '../../../core/scenario/text/print.ts';
 import { parseText } from '../../../core/scenario/text/text.ts';
 import { begin } from '../../../core/sim/engine/simulation.ts';
 import type { Verdict } from '../../../core/sim/protocol/claims.ts';
-import type { Scenario } from '../../../core/sim/scenario.ts';
 import { isSameScenario } from '../../../core/sim/staging/written.ts';
 import { loadFor } from '../../../protocols/load-for.ts';
 import { loaded, protocolOf } from '../../../protocols/loading.ts';
@@ -44,7 +44,7 @@ export async function takeCode(code: string, anyway = false): Promise<Taken> {
   if (normalCode(code) === before.scenario.code?.text) return { kind: 'shown' };
   latestCall += 1;
   const thisCall = latestCall;
-  const text = `${printSettings(before.scenario, before.protocol)}\n${CODE_MARK}\n${code}`;
+  const text = `${printSettings(before.scenario, before.protocol)}\n${CODE_SEPARATOR}\n${code}`;
   const missing = await loadFor(text);
   if (missing.length > 0) return { kind: 'wrong', problems: missing };
   const parsed = parseText(text, loaded);

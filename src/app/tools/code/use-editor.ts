@@ -3,10 +3,10 @@ import type { EditorState } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
 import { type RefObject, useEffect, useMemo, useRef, useState } from 'react';
 import type { Problem } from '../../../core/base/result.ts';
+import type { Scenario } from '../../../core/model/scenario.ts';
+import type { Trace } from '../../../core/model/trace/trace.ts';
+import type { EventId } from '../../../core/model/trace/trace-event.ts';
 import { normalCode } from '../../../core/scenario/text/code.ts';
-import type { Scenario } from '../../../core/sim/scenario.ts';
-import type { Trace } from '../../../core/sim/trace/trace.ts';
-import type { EventId } from '../../../core/sim/trace/trace-event.ts';
 import { handlerLineOf } from '../../../protocols/loading.ts';
 import { setCode, showProblems } from '../../base/controls/text-editor.ts';
 import { session, useSession } from '../../document/session/session.ts';
@@ -36,7 +36,7 @@ export interface CodeEditor {
 }
 
 /** Highlights the handler that ran for the selected event. */
-function useHandlerMark(view: EditorView | undefined): void {
+function useHandlerHighlight(view: EditorView | undefined): void {
   const handler = useSession(({ selection, simulation: { trace, scenario } }) =>
     selection?.kind === 'event' && selection.event < trace.length
       ? handlerOf(scenario, trace, selection.event)
@@ -142,7 +142,7 @@ export function useEditor(container: RefObject<HTMLDivElement | null>, { onLeave
   useEffect(() => view && setFirstLine(view, firstLine), [view, firstLine]);
 
   const problems = useProblems(view, taken, firstLine);
-  useHandlerMark(view);
+  useHandlerHighlight(view);
 
   const format = () => {
     if (view === undefined) return;

@@ -3,13 +3,13 @@
 import { create, type StoreApi, useStore } from 'zustand';
 import * as strings from '#strings/compare.ts';
 import type { Problem } from '../../../core/base/result.ts';
+import type { TrueTime } from '../../../core/model/scenario.ts';
 import { encodeLink } from '../../../core/scenario/link/link.ts';
 import { kindOfLink } from '../../../core/scenario/link/link-kind.ts';
 import { type LinkView, splitView } from '../../../core/scenario/link/link-view.ts';
 import { decodeLongLink, type LinkDamage } from '../../../core/scenario/link/read-link.ts';
 import { LINK_START, repairPath } from '../../../core/scenario/repair/repair-link.ts';
 import { isWrittenAlike } from '../../../core/sim/as-written.ts';
-import type { TrueTime } from '../../../core/sim/scenario.ts';
 import { loadFor } from '../../../protocols/load-for.ts';
 import { loaded, protocolOf } from '../../../protocols/loading.ts';
 import { schedule } from '../../../scheduling/scheduler.ts';

@@ -2,9 +2,9 @@
 
 import * as strings from '#strings/code.ts';
 import { ok, type Result } from '../../../core/base/result.ts';
+import type { Scenario } from '../../../core/model/scenario.ts';
 import { printSettings, printText } from '../../../core/scenario/text/print.ts';
 import { parseScenario } from '../../../core/scenario/text-or-json.ts';
-import type { Scenario } from '../../../core/sim/scenario.ts';
 import { isSameLine, isSameScenario } from '../../../core/sim/staging/written.ts';
 import { loaded, protocolOf } from '../../../protocols/loading.ts';
 import { newLineage } from '../../../store/lineage.ts';

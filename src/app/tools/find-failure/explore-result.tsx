@@ -1,9 +1,9 @@
 /** The result of a search: the failing scenario and the moments that lead to the failure or goal. */
 
 import * as strings from '#strings/explore.ts';
+import type { TrueTime } from '../../../core/model/scenario.ts';
+import type { EventId } from '../../../core/model/trace/trace-event.ts';
 import { amend } from '../../../core/sim/engine/simulation.ts';
-import type { TrueTime } from '../../../core/sim/scenario.ts';
-import type { EventId } from '../../../core/sim/trace/trace-event.ts';
 import { setTitle } from '../../../store/edits.ts';
 import { withNames } from '../../../story/names.ts';
 import controls from '../../../views/ui/controls.module.css';

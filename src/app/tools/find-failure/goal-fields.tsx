@@ -3,8 +3,8 @@
 import { type ReactNode, useEffect, useLayoutEffect, useRef, useState } from 'react';
 import * as strings from '#strings/explore.ts';
 import { initialState } from '#strings/goal.ts';
+import type { Scenario } from '../../../core/model/scenario.ts';
 import { parseText } from '../../../core/scenario/text/text.ts';
-import type { Scenario } from '../../../core/sim/scenario.ts';
 import { loadFor } from '../../../protocols/load-for.ts';
 import { loaded, protocolOf } from '../../../protocols/loading.ts';
 import { questionsOf } from '../../../protocols/questions.ts';

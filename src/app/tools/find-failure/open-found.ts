@@ -1,6 +1,6 @@
+import type { TrueTime } from '../../../core/model/scenario.ts';
 import { isWrittenAlike } from '../../../core/sim/as-written.ts';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
-import type { TrueTime } from '../../../core/sim/scenario.ts';
 import { openRun } from '../../document/navigation/open-run.ts';
 import { session } from '../../document/session/session.ts';
 import { revealPicture } from '../../player/picture/reveal-aside.ts';

@@ -3,12 +3,12 @@
 import { create } from 'zustand';
 import * as strings from '#strings/explore.ts';
 import { allowanceOf } from '../../../analysis/explore/space.ts';
+import type { Scenario } from '../../../core/model/scenario.ts';
 import { normalScenario } from '../../../core/scenario/normal.ts';
 import { printText } from '../../../core/scenario/text/print.ts';
 import { withRules } from '../../../core/sim/changes/rule-changes.ts';
 import { misfitOf, withGoal, withoutGoal } from '../../../core/sim/goal/goal-situation.ts';
 import type { ProtocolDefinition } from '../../../core/sim/protocol.ts';
-import type { Scenario } from '../../../core/sim/scenario.ts';
 import { isSameScenario } from '../../../core/sim/staging/written.ts';
 import { session } from '../../document/session/session.ts';
 import { withPart } from '../goals/goal-text.ts';

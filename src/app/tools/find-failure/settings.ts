@@ -4,6 +4,7 @@ import { aimedSpace, allowanceOf, isWhole, type Space } from '../../../analysis/
 import { safetyClaimsOf, type Target, targetNamed, targetsOf } from '../../../analysis/explore/target.ts';
 import type { Budget } from '../../../analysis/verify/actions.ts';
 import { present } from '../../../core/base/assert.ts';
+import type { Fault, Request, Scenario, TrueTime } from '../../../core/model/scenario.ts';
 import { withFittingOptions } from '../../../core/scenario/fitting-options.ts';
 import { plainScenario } from '../../../core/scenario/plain-scenario.ts';
 import { CUSTOM } from '../../../core/scenario/text/code.ts';
@@ -15,7 +16,6 @@ import type { Simulation } from '../../../core/sim/engine/simulation.ts';
 import { GOAL } from '../../../core/sim/goal/goal.ts';
 import { promptNamed, promptsOf } from '../../../core/sim/protocol/runtime.ts';
 import type { ProtocolDefinition } from '../../../core/sim/protocol.ts';
-import type { Fault, Request, Scenario, TrueTime } from '../../../core/sim/scenario.ts';
 import { setCast } from '../../../store/cast-edits.ts';
 import type { QuestionKind } from '../../document/session/ui.ts';
 

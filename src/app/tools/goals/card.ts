@@ -1,7 +1,7 @@
 /** What the cards of both editors show, and the edits of a log. */
 
+import type { Json, ProcessId } from '../../../core/model/scenario.ts';
 import type { ProtocolDefinition } from '../../../core/sim/protocol.ts';
-import type { Json, ProcessId } from '../../../core/sim/scenario.ts';
 
 export interface Card {
   readonly id: ProcessId;

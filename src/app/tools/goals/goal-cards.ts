@@ -2,9 +2,9 @@
 
 import * as strings from '#strings/goal.ts';
 import { own } from '../../../core/base/own.ts';
+import type { Scenario } from '../../../core/model/scenario.ts';
 import { firstSnapshot, type GoalNames, visibleFields } from '../../../core/sim/goal/names.ts';
 import type { ProtocolDefinition } from '../../../core/sim/protocol.ts';
-import type { Scenario } from '../../../core/sim/scenario.ts';
 import { type Card, type CardField, isLog, withoutTwins } from './card.ts';
 import { conditionsOn } from './goal-text.ts';
 import { peersOf, type Samples, valuesOf } from './samples.ts';

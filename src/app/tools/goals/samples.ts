@@ -1,11 +1,11 @@
 /** The values of fields that the editors suggest. */
 
 import type { Pieces } from '../../../core/base/pieces.ts';
+import type { ProcessId, Scenario } from '../../../core/model/scenario.ts';
 import { sampleRuns } from '../../../core/scenario/validate/field-samples.ts';
 import { valueText } from '../../../core/sim/goal/print-value.ts';
 import { valueOfJson } from '../../../core/sim/goal/values.ts';
 import type { ProtocolDefinition } from '../../../core/sim/protocol.ts';
-import type { ProcessId, Scenario } from '../../../core/sim/scenario.ts';
 
 /** The values seen of each field, by owner. An owner is a process, or an event such as `step commit`. */
 export type Samples = ReadonlyMap<string, ReadonlyMap<string, readonly string[]>>;

@@ -3,6 +3,7 @@
 import * as strings from '#strings/goal.ts';
 import { own } from '../../../core/base/own.ts';
 import { fail, ok, type Result } from '../../../core/base/result.ts';
+import type { Json, ProcessId, Scenario } from '../../../core/model/scenario.ts';
 import { normalEdit } from '../../../core/scenario/normal.ts';
 import { repairList } from '../../../core/scenario/repair/repair-value.ts';
 import { CUSTOM } from '../../../core/scenario/text/code.ts';
@@ -12,7 +13,6 @@ import { firstSnapshot } from '../../../core/sim/goal/names.ts';
 import { valueText } from '../../../core/sim/goal/print-value.ts';
 import { valueOfJson } from '../../../core/sim/goal/values.ts';
 import type { ProtocolDefinition } from '../../../core/sim/protocol.ts';
-import type { Json, ProcessId, Scenario } from '../../../core/sim/scenario.ts';
 import { type Card, type CardField, entriesIn, isLog, logText, withoutTwins } from './card.ts';
 import { NO_SAMPLES, peersOf, type Samples, valuesOf } from './samples.ts';
 

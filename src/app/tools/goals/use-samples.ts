@@ -1,9 +1,9 @@
 /** A hook that collects a scenario's samples in the background. */
 import { useEffect, useEffectEvent, useState } from 'react';
+import type { Scenario } from '../../../core/model/scenario.ts';
 import { asWritten } from '../../../core/sim/as-written.ts';
 import { withoutGoal } from '../../../core/sim/goal/goal-situation.ts';
 import type { ProtocolDefinition } from '../../../core/sim/protocol.ts';
-import type { Scenario } from '../../../core/sim/scenario.ts';
 import { ignoreAbort, schedule } from '../../../scheduling/scheduler.ts';
 import { collectSamples, NO_SAMPLES, type Samples } from './samples.ts';
 

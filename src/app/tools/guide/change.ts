@@ -1,7 +1,7 @@
 /** A three-way merge: applies the difference between two scenarios to a third. */
 import { isSame } from '../../../core/base/is-same.ts';
+import type { Scenario } from '../../../core/model/scenario.ts';
 import { asWritten, isWrittenAlike, restaged } from '../../../core/sim/as-written.ts';
-import type { Scenario } from '../../../core/sim/scenario.ts';
 
 export interface Change {
   readonly before: Scenario;

@@ -2,9 +2,9 @@
  * Finds when an edit first affects the run. That can be long after the edited line's time, and an option has no time.
  */
 
+import type { TrueTime } from '../../../core/model/scenario.ts';
+import { findDivergence } from '../../../core/sim/divergence/divergence.ts';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
-import type { TrueTime } from '../../../core/sim/scenario.ts';
-import { findDivergence } from '../../../core/sim/trace/divergence.ts';
 import { timeLeft } from '../../../scheduling/scheduler.ts';
 import { advanceFor } from '../../../store/advance.ts';
 

@@ -2,8 +2,8 @@
 
 import type { ReactNode } from 'react';
 import * as strings from '#strings/banner.ts';
+import type { ProcessId } from '../../../core/model/scenario.ts';
 import { worldAt } from '../../../core/sim/engine/simulation.ts';
-import type { ProcessId } from '../../../core/sim/scenario.ts';
 import { isUnresolved } from '../../../core/sim/staging/written.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { newAlgorithm } from '../../document/navigation/new-algorithm.ts';

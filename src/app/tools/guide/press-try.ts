@@ -2,7 +2,7 @@
 
 import * as strings from '#strings/guide.ts';
 import type { Pieces } from '../../../core/base/pieces.ts';
-import type { TrueTime } from '../../../core/sim/scenario.ts';
+import type { TrueTime } from '../../../core/model/scenario.ts';
 import { isSameScenario } from '../../../core/sim/staging/written.ts';
 import { ignoreAbort, schedule } from '../../../scheduling/scheduler.ts';
 import { seekKeyMoment } from '../../../store/stepping.ts';

@@ -5,6 +5,7 @@
 import * as strings from '#strings/guide.ts';
 import { isSame } from '../../../core/base/is-same.ts';
 import { fail, type Result } from '../../../core/base/result.ts';
+import type { Fault, Scenario, TrueTime } from '../../../core/model/scenario.ts';
 import { editText } from '../../../core/scenario/text/edit-text.ts';
 import { parseExactText } from '../../../core/scenario/text/exact-text.ts';
 import { isWrittenAlike } from '../../../core/sim/as-written.ts';
@@ -12,7 +13,6 @@ import { asMeant } from '../../../core/sim/define/runs.ts';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
 import type { GalleryRun, GalleryTry } from '../../../core/sim/protocol/presentation.ts';
 import type { Catalog } from '../../../core/sim/protocol.ts';
-import type { Fault, Scenario, TrueTime } from '../../../core/sim/scenario.ts';
 import { dueOf } from '../../../core/sim/staging/written.ts';
 import { problemText } from '../../../store/in-english.ts';
 import { applyChange, type Change } from './change.ts';

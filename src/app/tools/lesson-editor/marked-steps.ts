@@ -2,11 +2,11 @@
 
 import { atOnce } from '../../../core/base/at-once.ts';
 import { isSame } from '../../../core/base/is-same.ts';
+import type { Mark } from '../../../core/model/mark.ts';
+import type { Scenario } from '../../../core/model/scenario.ts';
 import { printText } from '../../../core/scenario/text/print.ts';
 import { parseText } from '../../../core/scenario/text/text.ts';
 import type { Simulation } from '../../../core/sim/engine/handle.ts';
-import type { Mark } from '../../../core/sim/mark.ts';
-import type { Scenario } from '../../../core/sim/scenario.ts';
 import { without } from '../../../core/sim/staging/lines.ts';
 import { loaded } from '../../../protocols/loading.ts';
 import { placedMarks } from '../../../story/marks/placed-marks.ts';

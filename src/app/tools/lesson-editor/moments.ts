@@ -2,10 +2,10 @@
 
 import * as strings from '#strings/lesson-editor.ts';
 import { timeText } from '../../../core/base/words.ts';
+import type { Scenario } from '../../../core/model/scenario.ts';
 import { printText } from '../../../core/scenario/text/print.ts';
 import { parseText } from '../../../core/scenario/text/text.ts';
 import type { ProtocolDefinition } from '../../../core/sim/protocol.ts';
-import type { Scenario } from '../../../core/sim/scenario.ts';
 import { loaded, protocolOf } from '../../../protocols/loading.ts';
 import { figureNamed, figureTitles } from '../../../story/figure-titles.ts';
 import { isOverview } from '../../../story/map/map-figure.ts';

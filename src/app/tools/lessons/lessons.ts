@@ -2,7 +2,7 @@
 
 import * as strings from '#strings/lessons.ts';
 import { isSame } from '../../../core/base/is-same.ts';
-import type { Scenario } from '../../../core/sim/scenario.ts';
+import type { Scenario } from '../../../core/model/scenario.ts';
 import { isSameScenario } from '../../../core/sim/staging/written.ts';
 import { protocolOf } from '../../../protocols/loading.ts';
 import { newLineage } from '../../../store/lineage.ts';

@@ -1,8 +1,8 @@
 /** Answers given by selecting a process, link or event in a view. */
 import * as strings from '#strings/lessons.ts';
+import type { ProcessId } from '../../../core/model/scenario.ts';
+import type { Trace } from '../../../core/model/trace/trace.ts';
 import { readAddress } from '../../../core/scenario/json/json-values.ts';
-import type { ProcessId } from '../../../core/sim/scenario.ts';
-import type { Trace } from '../../../core/sim/trace/trace.ts';
 import type { Selection } from '../../../story/view/selection.ts';
 import type { PickQuestion } from '../../../teach/lesson/lesson.ts';
 

@@ -1,10 +1,10 @@
 /** Says what a task's solution changes in the step's run, one change to a line. */
 import * as strings from '#strings/lessons.ts';
 import { isSame } from '../../../core/base/is-same.ts';
+import type { Scenario } from '../../../core/model/scenario.ts';
 import { printSettings } from '../../../core/scenario/text/print.ts';
 import { resolveOptions } from '../../../core/sim/engine/resolve-options.ts';
 import type { ProtocolDefinition } from '../../../core/sim/protocol.ts';
-import type { Scenario } from '../../../core/sim/scenario.ts';
 import { unresolved } from '../../../core/sim/staging/written.ts';
 import { announceFault, faultLabels } from '../../../draw/timeline/faults/fault-label.ts';
 import { optionText } from '../scenario/option-text.ts';

@@ -1,7 +1,7 @@
 /** The scenarios of a lesson's steps. Its protocols must be loaded. */
 import { fail, type Result } from '../../../core/base/result.ts';
+import type { Scenario } from '../../../core/model/scenario.ts';
 import { parseText } from '../../../core/scenario/text/text.ts';
-import type { Scenario } from '../../../core/sim/scenario.ts';
 import { loaded, protocolOf } from '../../../protocols/loading.ts';
 import { problemText } from '../../../store/in-english.ts';
 import { type NamedRun, namedRun } from '../../../story/names.ts';

@@ -1,7 +1,7 @@
 /** The progress in all lessons, stored in this browser. */
 
+import { Fnv64 } from '../../../core/model/trace/fnv.ts';
 import { isRecord } from '../../../core/scenario/json/json-values.ts';
-import { Fnv64 } from '../../../core/sim/trace/fnv.ts';
 import { currentId } from '../../../protocols/registry.ts';
 import { askToPersist } from '../../base/browser/persist.ts';
 import { keep, keptJson, OLD_PROGRESS_KEY, PROGRESS_KEY } from '../../base/browser/storage.ts';

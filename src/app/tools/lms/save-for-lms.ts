@@ -1,7 +1,7 @@
 /** Saves a SCORM package that opens an address of the lab. */
 
 import * as strings from '#strings/lesson-editor.ts';
-import { Fnv64 } from '../../../core/sim/trace/fnv.ts';
+import { Fnv64 } from '../../../core/model/trace/fnv.ts';
 import { schedule } from '../../../scheduling/scheduler.ts';
 import { save } from '../../base/browser/download.ts';
 import { scormPackage } from './scorm-package.ts';

@@ -1,8 +1,8 @@
 /** A presentation stops at each edit, so that the teacher can ask what will happen. */
 import { isSame } from '../../../core/base/is-same.ts';
+import type { Scenario, TrueTime } from '../../../core/model/scenario.ts';
 import { sameGlobalFields } from '../../../core/sim/engine/difference.ts';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
-import type { Scenario, TrueTime } from '../../../core/sim/scenario.ts';
 import { isSameLine } from '../../../core/sim/staging/written.ts';
 import { editSpan } from '../../../store/follow-edit.ts';
 import { session } from '../../document/session/session.ts';

@@ -1,10 +1,10 @@
 /** What may stand at the caret in a fault or a request. */
 
+import type { FaultKind, Scenario } from '../../../core/model/scenario.ts';
 import { FAULT_SYNTAX, FILTERING, STROKE_FIELDS } from '../../../core/scenario/fault-syntax.ts';
 import { FAULT_KINDS } from '../../../core/scenario/json/json-schema.ts';
 import type { GoalNames } from '../../../core/sim/goal/names.ts';
 import type { ProtocolDefinition } from '../../../core/sim/protocol.ts';
-import type { FaultKind, Scenario } from '../../../core/sim/scenario.ts';
 import { ordinalIn } from '../../../core/sim/selection/selection.ts';
 import { isAddress } from '../../../core/sim/staging/lines.ts';
 import { IT, REST } from '../../../core/sim/staging/written.ts';

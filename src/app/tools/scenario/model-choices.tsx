@@ -3,8 +3,8 @@
 import { Check } from 'lucide-react';
 import { DropdownMenu } from 'radix-ui';
 import * as strings from '#strings/system-model.ts';
+import type { Scenario } from '../../../core/model/scenario.ts';
 import { boundedFrom } from '../../../core/scenario/validate/check-model.ts';
-import type { Scenario } from '../../../core/sim/scenario.ts';
 import { faultLabels } from '../../../draw/timeline/faults/fault-label.ts';
 import { type Edit, setModel } from '../../../store/edits.ts';
 import { setTransport, withoutGst } from '../../../store/setting-edits.ts';

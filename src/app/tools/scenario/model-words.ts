@@ -1,6 +1,6 @@
 /** Display names for the system model. */
 import * as strings from '#strings/model-words.ts';
-import type { Scenario } from '../../../core/sim/scenario.ts';
+import type { Scenario } from '../../../core/model/scenario.ts';
 
 /** A link, process or timing model. */
 export type Part = Scenario['network']['transport'] | Scenario['model']['process'] | Scenario['model']['timing'];

@@ -2,10 +2,10 @@
 
 import { useEffect, useState } from 'react';
 import * as strings from '#strings/scenario.ts';
+import type { OptionValue, ProcessId, Scenario } from '../../../core/model/scenario.ts';
 import { ceilingOf, overrideOf, unmetNeed, usersOf } from '../../../core/scenario/validate/option-fit.ts';
 import type { OptionDefinition } from '../../../core/sim/protocol/options.ts';
 import type { ProtocolDefinition } from '../../../core/sim/protocol.ts';
-import type { OptionValue, ProcessId, Scenario } from '../../../core/sim/scenario.ts';
 import type { Edit } from '../../../store/edits.ts';
 import { setOption, setProcessOption } from '../../../store/option-edits.ts';
 import { departureFrom } from '../../../story/departures.ts';

@@ -11,10 +11,10 @@ import { Grapher, MAX_DRAWN, type StateGraph } from '../../../analysis/verify/st
 import { leavesModel, type ReadyTask, readyTask, type Task } from '../../../analysis/verify/task.ts';
 import { runTo } from '../../../analysis/verify/to-scenario.ts';
 import { type Helper, type Host, helperFor, type SearchOutcome } from '../../../analysis/verify/together.ts';
+import type { Scenario } from '../../../core/model/scenario.ts';
 import { printText } from '../../../core/scenario/text/print.ts';
 import { parseText } from '../../../core/scenario/text/text.ts';
 import type { ProtocolDefinition } from '../../../core/sim/protocol.ts';
-import type { Scenario } from '../../../core/sim/scenario.ts';
 import { loadFor } from '../../../protocols/load-for.ts';
 import { loaded, protocolOf } from '../../../protocols/loading.ts';
 import { createProgressTimer, reportProgress } from '../../../scheduling/worker.ts';

@@ -4,7 +4,7 @@ import { toJson } from '../../../core/scenario/json/to-json.ts';
 import { scenarioFields } from '../../../core/scenario/plain-scenario.ts';
 import { printText } from '../../../core/scenario/text/print.ts';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
-import { traceParts } from '../../../core/sim/trace/trace-json.ts';
+import { traceParts } from '../../../core/sim/trace-json.ts';
 import { toMermaid } from '../../../interop/exports/to-mermaid.ts';
 import { toPerfetto } from '../../../interop/exports/to-perfetto.ts';
 import { copyText } from '../../base/browser/clipboard.ts';

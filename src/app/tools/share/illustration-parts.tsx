@@ -1,7 +1,7 @@
 /** A picture and its sentence on the page, for previews and for print. */
 
 import { useEffect, useRef } from 'react';
-import { withUnbrokenVectors } from '../../../core/sim/trace/logical-clock.ts';
+import { withUnbrokenVectors } from '../../../core/model/trace/logical-clock.ts';
 import { fileTheme, type Shade } from '../../../draw/palette.ts';
 import type { SentencePart } from '../../../draw/sentence.ts';
 import type { Illustration } from '../../../media/illustrator.ts';

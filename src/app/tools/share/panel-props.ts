@@ -1,7 +1,7 @@
 /** What the Share dialog gives its panels. */
 
+import type { TrueTime } from '../../../core/model/scenario.ts';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
-import type { TrueTime } from '../../../core/sim/scenario.ts';
 import type { Lesson } from '../../../teach/lesson/lesson.ts';
 import type { SharedLesson } from './addresses.ts';
 

@@ -3,7 +3,7 @@
 import * as strings from '#strings/export.ts';
 import type { Pieces } from '../../../core/base/pieces.ts';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
-import { hashSteps } from '../../../core/sim/trace/trace-json.ts';
+import { hashSteps } from '../../../core/sim/trace-json.ts';
 import { useTask } from '../../../scheduling/use-task.ts';
 import styles from '../../../views/ui/controls.module.css';
 import { useWholeRun } from './use-whole-run.ts';

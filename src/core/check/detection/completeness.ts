@@ -2,9 +2,9 @@
  * Strong completeness: every crashed process is eventually suspected by every correct one (Chandra & Toueg 1996, §2.2).
  */
 import { inMs } from '../../base/words.ts';
+import type { Micros, ProcessId, TrueTime } from '../../model/scenario.ts';
+import type { EventId, TraceEvent } from '../../model/trace/trace-event.ts';
 import type { Finding, LiveWorld, Monitor } from '../../sim/protocol/claims.ts';
-import type { Micros, ProcessId, TrueTime } from '../../sim/scenario.ts';
-import type { EventId, TraceEvent } from '../../sim/trace/trace-event.ts';
 import { type Opinions, opinionsAfter } from './opinions.ts';
 
 interface Moment {

@@ -1,6 +1,6 @@
 /** Tracks who suspects whom, from the `suspect` and `trust` steps that all failure detectors record. */
-import type { ProcessId, TrueTime } from '../../sim/scenario.ts';
-import type { EventId, TraceEvent } from '../../sim/trace/trace-event.ts';
+import type { ProcessId, TrueTime } from '../../model/scenario.ts';
+import type { EventId, TraceEvent } from '../../model/trace/trace-event.ts';
 
 /** The time and step at which a suspicion began. */
 export interface Suspicion {

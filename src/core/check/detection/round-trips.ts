@@ -1,10 +1,10 @@
 /** Estimates how other timeouts would have performed, from the round trips in a run. */
 
 import { countWhile } from '../../base/count-while.ts';
-import type { Micros, TrueTime } from '../../sim/scenario.ts';
-import type { Scan } from '../../sim/trace/scan.ts';
-import type { Trace } from '../../sim/trace/trace.ts';
-import type { EventId } from '../../sim/trace/trace-event.ts';
+import type { Micros, TrueTime } from '../../model/scenario.ts';
+import type { Scan } from '../../model/trace/scan.ts';
+import type { Trace } from '../../model/trace/trace.ts';
+import type { EventId } from '../../model/trace/trace-event.ts';
 
 export interface RoundTrip {
   readonly sentAt: TrueTime;

@@ -1,9 +1,10 @@
 /**
  * The claim that a suspected process is trusted again once it is heard from (Chandra & Toueg 1996, §3, on Ω and ◊P).
  */
+
+import type { ProcessId } from '../../model/scenario.ts';
+import type { EventId, TraceEvent } from '../../model/trace/trace-event.ts';
 import type { LiveWorld, Monitor } from '../../sim/protocol/claims.ts';
-import type { ProcessId } from '../../sim/scenario.ts';
-import type { EventId, TraceEvent } from '../../sim/trace/trace-event.ts';
 import { type Opinions, opinionsAfter } from './opinions.ts';
 
 /** The claim fails at this many ignored signs of life. A correct detector needs only one. */

@@ -1,9 +1,9 @@
 /** Messages for lines in the style of an exercise sheet, such as `T1 read x` and `@10ms S1 send S2`. */
 
 import { listed, unknownWord } from '../../base/sentences.ts';
+import type { ProcessId } from '../../model/scenario.ts';
 import { promptsOf } from '../../sim/protocol/runtime.ts';
 import type { ProtocolDefinition } from '../../sim/protocol.ts';
-import type { ProcessId } from '../../sim/scenario.ts';
 import { FAULT_KINDS } from '../json/json-schema.ts';
 import { printWord } from '../text/words.ts';
 

@@ -1,9 +1,9 @@
 /** `drop S1>S2` is valid, as a test of a field S1. Its writer meant an arrow. */
 import type { Problem } from '../../base/result.ts';
 import { quote } from '../../base/sentences.ts';
+import type { Scenario } from '../../model/scenario.ts';
 import { spelled } from '../../sim/goal/known-words.ts';
 import type { ProtocolDefinition } from '../../sim/protocol.ts';
-import type { Scenario } from '../../sim/scenario.ts';
 import { messagesIn } from '../../sim/staging/lines.ts';
 import { readRole } from '../../sim/staging/roles.ts';
 

@@ -1,7 +1,7 @@
 /** Adds to the problem of a line how to write it. Every line that is proposed has been parsed in its scenario. */
 import { fail, ok, type Problem, type Result } from '../../base/result.ts';
+import type { ProcessId } from '../../model/scenario.ts';
 import type { Catalog, ProtocolDefinition } from '../../sim/protocol.ts';
-import type { ProcessId } from '../../sim/scenario.ts';
 import { firstWord } from '../repair/repair-line.ts';
 import { repairStatements, shownNamesOf } from '../repair/repair-text.ts';
 import { parseSource } from '../text/exact-text.ts';

@@ -4,7 +4,7 @@ import { own } from '../../base/own.ts';
 import type { Problem } from '../../base/result.ts';
 import { quote } from '../../base/sentences.ts';
 import { abridged } from '../../base/words.ts';
-import type { Scenario } from '../../sim/scenario.ts';
+import type { Scenario } from '../../model/scenario.ts';
 import { FAULT_SYNTAX, FILTERING, WHEN_FIELDS } from '../fault-syntax.ts';
 import { OPERATIONS } from '../json/json-schema.ts';
 import { MAX_PROBLEMS } from '../limits.ts';

@@ -3,14 +3,14 @@
 import * as v from 'valibot';
 import { fail, ok, type Problem, type Result } from '../../base/result.ts';
 import { quote, unknownWord } from '../../base/sentences.ts';
+import type { Scenario } from '../../model/scenario.ts';
 import { withRules } from '../../sim/changes/rule-changes.ts';
 import { goalNames, roleNames } from '../../sim/goal/names.ts';
 import { readGoal } from '../../sim/goal/read-goal.ts';
 import type { Catalog, ProtocolDefinition } from '../../sim/protocol.ts';
-import type { Scenario } from '../../sim/scenario.ts';
 import { DEFAULTS, withoutLoadDefaults } from '../defaults.ts';
 import { createProblemList, type ProblemList } from '../problems.ts';
-import { CODE_MARK, CUSTOM } from '../text/code.ts';
+import { CODE_SEPARATOR, CUSTOM } from '../text/code.ts';
 import { printSettings } from '../text/print.ts';
 import { UPGRADES, type Upgrade, upgradeJson } from '../upgrades.ts';
 import { castOf } from '../validate/cast.ts';
@@ -107,7 +107,7 @@ function readScenario(json: CheckedJson, protocol: ProtocolDefinition, problems:
 
 function unknownProtocolMessage(id: string): string {
   return id === CUSTOM
-    ? `${CUSTOM} is an algorithm of one's own: its code follows below a line ${CODE_MARK}`
+    ? `${CUSTOM} is an algorithm of one's own: its code follows below a line ${CODE_SEPARATOR}`
     : `${quote(id)} is no protocol of this lab`;
 }
 

@@ -2,9 +2,9 @@
 
 import * as v from 'valibot';
 import { quote, unknownWord } from '../../base/sentences.ts';
+import { MARK_KINDS } from '../../model/mark.ts';
+import type { FaultKind, OperationKind } from '../../model/scenario.ts';
 import { MAX_RULE_LENGTH } from '../../rules/read-rule.ts';
-import { MARK_KINDS } from '../../sim/mark.ts';
-import type { FaultKind, OperationKind } from '../../sim/scenario.ts';
 import { isAddress } from '../../sim/staging/lines.ts';
 import {
   DRIFT_PPM,

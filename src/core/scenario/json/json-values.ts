@@ -2,7 +2,7 @@
 import * as v from 'valibot';
 import { quote } from '../../base/sentences.ts';
 import { countCharacters, isLongerThan } from '../../base/utf8.ts';
-import type { Json, Micros } from '../../sim/scenario.ts';
+import type { Json, Micros } from '../../model/scenario.ts';
 import {
   MAX_CODE_BYTES,
   MAX_DURATION,

@@ -4,8 +4,8 @@
  */
 
 import { clipped } from '../../base/utf8.ts';
+import type { Fault, Micros, Options, OptionValue, Range, Request, Scenario, Written } from '../../model/scenario.ts';
 import type { ProtocolDefinition } from '../../sim/protocol.ts';
-import type { Fault, Micros, Options, OptionValue, Range, Request, Scenario, Written } from '../../sim/scenario.ts';
 import { endingOf, type Line, timesOf } from '../../sim/staging/lines.ts';
 import { writtenOf } from '../../sim/staging/written.ts';
 import { DEFAULTS, LOAD_DEFAULTS } from '../defaults.ts';

@@ -3,19 +3,19 @@
  * checksum comment and ends with `end`. Truncation removes `end` but leaves the checksum, so it can be detected.
  */
 
-import { Fnv64 } from '../../sim/trace/fnv.ts';
-import { CODE_MARK } from '../text/code.ts';
+import { Fnv64 } from '../../model/trace/fnv.ts';
+import { CODE_SEPARATOR } from '../text/code.ts';
 import { encodeFragment } from './fragment.ts';
 import { packCode } from './packing.ts';
 
 export const END = 'end';
 /** The separator line before packed code, as encoded in a link. */
-export const MARK = `;${CODE_MARK};`;
+export const BEFORE_CODE = `;${CODE_SEPARATOR};`;
 /** Encodes the part between `v1/` and `~`. */
 export function encodeScenario(settings: string, code: string | undefined, sealed: boolean): string {
-  const text = code === undefined ? settings : `${settings}\n${CODE_MARK}\n${code}`;
+  const text = code === undefined ? settings : `${settings}\n${CODE_SEPARATOR}\n${code}`;
   const seal = sealed ? `#check=${checksumOf(text)}\n` : '';
-  return `${encodeFragment(seal + settings)}${code === undefined ? '' : MARK + packCode(code)}`;
+  return `${encodeFragment(seal + settings)}${code === undefined ? '' : BEFORE_CODE + packCode(code)}`;
 }
 
 /** Detects accidental damage, not forgery. */

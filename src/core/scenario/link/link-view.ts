@@ -1,5 +1,5 @@
 /** The view state of a link, after `~`. */
-import type { TrueTime } from '../../sim/scenario.ts';
+import type { TrueTime } from '../../model/scenario.ts';
 import { MAX_DURATION } from '../limits.ts';
 import { decodeFragment, encodeFragment } from './fragment.ts';
 

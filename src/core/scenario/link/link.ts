@@ -1,8 +1,8 @@
 /** Scenarios as links: writes the part of an address after `#`. `read-link.ts` reads it. */
 
 import { isLongerThan } from '../../base/utf8.ts';
+import type { Scenario } from '../../model/scenario.ts';
 import type { ProtocolDefinition } from '../../sim/protocol.ts';
-import type { Scenario } from '../../sim/scenario.ts';
 import { VERSION } from '../json/json-schema.ts';
 import { MAX_LINK_BYTES } from '../limits.ts';
 import { printSettings } from '../text/print.ts';

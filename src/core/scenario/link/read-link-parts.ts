@@ -1,9 +1,9 @@
 /** Splits a link into the parts that `link-parts.ts` describes, and checks its seal. */
 import { quote } from '../../base/sentences.ts';
 import { MAX_CODE_BYTES } from '../limits.ts';
-import { CODE_MARK } from '../text/code.ts';
+import { CODE_SEPARATOR } from '../text/code.ts';
 import { decodeFragment } from './fragment.ts';
-import { checksumOf, MARK } from './link-parts.ts';
+import { BEFORE_CODE, checksumOf } from './link-parts.ts';
 import { unpackCode } from './unpacking.ts';
 
 const PARTS = /^v(\d{1,6})\/([^~]*)(?:~(.*))?$/s;
@@ -33,16 +33,16 @@ export function partsOf(fragment: string): LinkParts | undefined {
 }
 
 function decodeScenario(fragment: string): Pick<LinkParts, 'text' | 'unreadable'> {
-  const mark = fragment.indexOf(MARK);
-  const { text, malformed } = decodeFragment(mark < 0 ? fragment : fragment.slice(0, mark));
+  const split = fragment.indexOf(BEFORE_CODE);
+  const { text, malformed } = decodeFragment(split < 0 ? fragment : fragment.slice(0, split));
   const unreadable =
     malformed === undefined ? undefined : `the link is damaged: ${quote(malformed)} encodes no character`;
-  if (mark < 0) return { text, unreadable };
-  const code = unpackCode(fragment.slice(mark + MARK.length));
-  if (code.ok) return { text: `${text}\n${CODE_MARK}\n${code.value}`, unreadable };
+  if (split < 0) return { text, unreadable };
+  const code = unpackCode(fragment.slice(split + BEFORE_CODE.length));
+  if (code.ok) return { text: `${text}\n${CODE_SEPARATOR}\n${code.value}`, unreadable };
   const reason =
     code.error === 'too long'
       ? `the code in the link is longer than ${MAX_CODE_BYTES / 1024} KiB`
       : 'the link is damaged: its code was cut short or changed';
-  return { text: `${text}\n${CODE_MARK}\n`, unreadable: unreadable ?? reason };
+  return { text: `${text}\n${CODE_SEPARATOR}\n`, unreadable: unreadable ?? reason };
 }

@@ -3,8 +3,8 @@
 import { present } from '../../base/assert.ts';
 import { fail, ok, type Problem, type Result } from '../../base/result.ts';
 import { isLongerThan } from '../../base/utf8.ts';
+import type { Scenario } from '../../model/scenario.ts';
 import type { Catalog } from '../../sim/protocol.ts';
-import type { Scenario } from '../../sim/scenario.ts';
 import { VERSION } from '../json/json-schema.ts';
 import { MAX_JSON_BYTES, MAX_LINK_BYTES } from '../limits.ts';
 import { LINK_START, repairedForms } from '../repair/repair-link.ts';

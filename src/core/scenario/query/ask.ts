@@ -1,10 +1,10 @@
 /** What a run answers to a query. */
 
 import { compile } from '../../language/compile.ts';
+import type { Json } from '../../model/scenario.ts';
+import { compare } from '../../model/trace/causality.ts';
+import type { EventId } from '../../model/trace/trace-event.ts';
 import type { Simulation } from '../../sim/engine/handle.ts';
-import type { Json } from '../../sim/scenario.ts';
-import { compare } from '../../sim/trace/causality.ts';
-import type { EventId } from '../../sim/trace/trace-event.ts';
 import { fieldOf } from './event-fields.ts';
 import { comparable, eventOf, eventsIn, numberOf, textOf } from './find-events.ts';
 import type { Aggregate, Phrase, Quantity, Query, Rows } from './query.ts';

@@ -5,6 +5,7 @@ import type { Pieces } from '../../base/pieces.ts';
 import { listed, quote } from '../../base/sentences.ts';
 import { partsWithin, type Type } from '../../language/expression.ts';
 import { misunderstand, understood } from '../../language/words.ts';
+import type { Micros } from '../../model/scenario.ts';
 import type { Simulation } from '../../sim/engine/handle.ts';
 import {
   applied,
@@ -15,7 +16,6 @@ import {
   typedExpression,
   typedField,
 } from '../../sim/goal/check-types.ts';
-import type { Micros } from '../../sim/scenario.ts';
 import { eventText } from '../../sim/selection/selection.ts';
 import { isRecord } from '../json/json-values.ts';
 import { printDuration } from '../units.ts';

@@ -1,10 +1,10 @@
 /** What a query can ask an event: what it says itself, then who, when and where. */
 import { own } from '../../base/own.ts';
+import type { Json } from '../../model/scenario.ts';
+import type { Trace } from '../../model/trace/trace.ts';
+import type { EventId } from '../../model/trace/trace-event.ts';
 import { follow } from '../../sim/goal/values.ts';
-import type { Json } from '../../sim/scenario.ts';
 import type { Place } from '../../sim/selection/selection.ts';
-import type { Trace } from '../../sim/trace/trace.ts';
-import type { EventId } from '../../sim/trace/trace-event.ts';
 
 /** Found on every event that has them, unless it says something of that name itself. Times in µs. */
 const GENERAL = new Map<string, (trace: Trace, id: EventId) => Json | undefined>([

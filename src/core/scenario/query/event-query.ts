@@ -1,5 +1,5 @@
 /** A query for events of a whole run, such as `first step commit on S1 after 2s`. Lessons and marks share it. */
-import type { TrueTime } from '../../sim/scenario.ts';
+import type { TrueTime } from '../../model/scenario.ts';
 import type { Selection } from '../../sim/selection/selection.ts';
 
 /** A number where the text is one; durations are µs. */

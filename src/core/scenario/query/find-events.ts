@@ -1,11 +1,11 @@
 /** Finds the events that a query selects. A selection is one walk over the run's events. */
 
 import type { Value } from '../../language/expression.ts';
+import type { Json, TrueTime } from '../../model/scenario.ts';
+import type { EventId } from '../../model/trace/trace-event.ts';
 import type { Simulation } from '../../sim/engine/handle.ts';
 import { ballotIn, valueOfJson } from '../../sim/goal/values.ts';
-import type { Json, TrueTime } from '../../sim/scenario.ts';
 import { type EventReader, matcherOf } from '../../sim/selection/selection.ts';
-import type { EventId } from '../../sim/trace/trace-event.ts';
 import { isRecord } from '../json/json-values.ts';
 import { fieldOf, isEmptyField, partOf } from './event-fields.ts';
 import type { Bound, Events, OneEvent, Operand } from './event-query.ts';

@@ -2,15 +2,15 @@
 
 import { countWhile } from '../../base/count-while.ts';
 import { roundOf } from '../../language/compile.ts';
+import type { ProcessId } from '../../model/scenario.ts';
+import type { Trace } from '../../model/trace/trace.ts';
+import type { EventId } from '../../model/trace/trace-event.ts';
 import type { Simulation } from '../../sim/engine/handle.ts';
 import { DOWN } from '../../sim/goal/goal.ts';
 import { firstSnapshot } from '../../sim/goal/names.ts';
 import { valueOfJson } from '../../sim/goal/values.ts';
-import type { ProcessId } from '../../sim/scenario.ts';
 import type { Place } from '../../sim/selection/selection.ts';
 import type { Holder } from '../../sim/staging/roles.ts';
-import type { Trace } from '../../sim/trace/trace.ts';
-import type { EventId } from '../../sim/trace/trace-event.ts';
 import { isRecord } from '../json/json-values.ts';
 import { ownFields, partOf } from './event-fields.ts';
 

@@ -1,11 +1,11 @@
 /** What a query can name in a run: all that a goal can, and more. */
 
+import type { ProcessId, Scenario } from '../../model/scenario.ts';
+import type { Trace } from '../../model/trace/trace.ts';
 import { displayName } from '../../sim/display-name.ts';
 import type { Simulation } from '../../sim/engine/handle.ts';
 import { type GoalNames, goalNames } from '../../sim/goal/names.ts';
 import { TRANSPORT_STEPS } from '../../sim/network/transport/steps.ts';
-import type { ProcessId, Scenario } from '../../sim/scenario.ts';
-import type { Trace } from '../../sim/trace/trace.ts';
 import { partOf } from './event-fields.ts';
 import type { NamedMeasure } from './query.ts';
 

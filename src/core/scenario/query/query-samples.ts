@@ -2,11 +2,11 @@
 
 import { own } from '../../base/own.ts';
 import type { Pieces } from '../../base/pieces.ts';
+import type { Json } from '../../model/scenario.ts';
+import type { Trace } from '../../model/trace/trace.ts';
 import type { Simulation } from '../../sim/engine/handle.ts';
 import { type KnownWords, knownWords } from '../../sim/goal/known-words.ts';
-import type { Json } from '../../sim/scenario.ts';
 import { eventText } from '../../sim/selection/selection.ts';
-import type { Trace } from '../../sim/trace/trace.ts';
 import { fieldCollector, type RunSample } from '../validate/field-samples.ts';
 import { ownFields, partOf } from './event-fields.ts';
 

@@ -3,7 +3,7 @@
 import { quote, unknownWord } from '../../base/sentences.ts';
 import { COMPARISONS, isComparison } from '../../language/expression.ts';
 import { misunderstand } from '../../language/words.ts';
-import type { ProcessId, TrueTime } from '../../sim/scenario.ts';
+import type { ProcessId, TrueTime } from '../../model/scenario.ts';
 import { readEventName, readProcess, readRoleName, respelled, roleAtPlace } from '../../sim/selection/read-names.ts';
 import { KIND_WORDS, readSelection } from '../../sim/selection/read-selection.ts';
 import type { FieldTest } from '../../sim/selection/selection.ts';

@@ -1,8 +1,8 @@
 /** Reads the values of `initial` as people spell them, in the fields whose kind the protocol declares. */
 import { own } from '../../base/own.ts';
 import { quote, unknownWord } from '../../base/sentences.ts';
+import type { Json, ProcessId } from '../../model/scenario.ts';
 import type { ProtocolDefinition } from '../../sim/protocol.ts';
-import type { Json, ProcessId } from '../../sim/scenario.ts';
 import { isNoneWord } from '../text/words.ts';
 
 type Values = Readonly<Record<string, Json>>;

@@ -1,8 +1,8 @@
 /** Rewrites one loosely typed line into the grammar that `read-line.ts` accepts. */
 
 import { own } from '../../base/own.ts';
+import { MARK_KINDS } from '../../model/mark.ts';
 import { rulesOf } from '../../rules/listing.ts';
-import { MARK_KINDS } from '../../sim/mark.ts';
 import { promptsOf } from '../../sim/protocol/runtime.ts';
 import type { OwnOperation } from '../../sim/protocol/syntax.ts';
 import type { ProtocolDefinition } from '../../sim/protocol.ts';

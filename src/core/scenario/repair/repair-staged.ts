@@ -1,9 +1,9 @@
 /** Repairs conditions, roles and kinds of message. As in `repair-line.ts`, quoted texts are masked. */
 
+import type { ProcessId } from '../../model/scenario.ts';
 import { MAX_RULE_LENGTH } from '../../rules/read-rule.ts';
 import { DOWN } from '../../sim/goal/goal.ts';
 import type { ProtocolDefinition } from '../../sim/protocol.ts';
-import type { ProcessId } from '../../sim/scenario.ts';
 import { isAddress } from '../../sim/staging/lines.ts';
 import { readRole, roleWord } from '../../sim/staging/roles.ts';
 import { IT, REST } from '../../sim/staging/written.ts';

@@ -1,11 +1,11 @@
 import type { Result } from '../../base/result.ts';
+import type { Scenario } from '../../model/scenario.ts';
 import { displayName } from '../../sim/display-name.ts';
 import type { Catalog, ProtocolDefinition } from '../../sim/protocol.ts';
-import type { Scenario } from '../../sim/scenario.ts';
 import { HEADER_FIELDS } from '../fault-syntax.ts';
 import { FAULT_KINDS, OPERATIONS } from '../json/json-schema.ts';
 import { MAX_FAULTS, MAX_REQUESTS } from '../limits.ts';
-import { CODE_MARK, splitCode } from '../text/code.ts';
+import { CODE_SEPARATOR, splitCode } from '../text/code.ts';
 import { type Line, type Source, significantLines } from '../text/lines.ts';
 import { STATEMENTS } from '../text/read-line.ts';
 import { firstWord, isTimed, repairHeader, repairLine, withoutTitle } from './repair-line.ts';
@@ -42,7 +42,7 @@ const MAX_LINES = 2 * (MAX_REQUESTS + MAX_FAULTS);
 
 /** `written`: the lines of the text after `unwrap`. Each line keeps its number. */
 export function repairText(written: readonly string[], catalog: Catalog, parse: Parse): Source {
-  const { settings, code, line: codeLine } = splitCode(withCodeMark(written).join('\n'));
+  const { settings, code, line: codeLine } = splitCode(withCodeSeparator(written).join('\n'));
   const lines = joinWrapped(withoutSemicolons(withoutDecoration(significantLines(settings))));
   const place = lines.findIndex(({ text }) => !isStatement(text));
   const [first, ...others] = place <= 0 ? lines : [...lines.slice(place, place + 1), ...lines.toSpliced(place, 1)];
@@ -95,11 +95,11 @@ export function repairStatements(line: string, vocabulary: Vocabulary): readonly
 }
 
 /** Another kind of rule stands for `---` where code follows it. */
-function withCodeMark(lines: readonly string[]): readonly string[] {
-  if (lines.some((line) => line.trim() === CODE_MARK)) return lines;
+function withCodeSeparator(lines: readonly string[]): readonly string[] {
+  if (lines.some((line) => line.trim() === CODE_SEPARATOR)) return lines;
   const code = lines.findIndex((line) => /\bexport\s+default\b/.test(line));
   const rule = lines.findIndex(isRule);
-  return rule >= 0 && rule < code ? lines.with(rule, CODE_MARK) : lines;
+  return rule >= 0 && rule < code ? lines.with(rule, CODE_SEPARATOR) : lines;
 }
 
 /** Without rules, bullets, backticks, HTML escapes, and comments that take whole lines. */

@@ -5,7 +5,7 @@ export const CUSTOM = 'custom';
 /** The protocol of a program's recorded test. */
 export const PROGRAM_PROTOCOL = 'program';
 /** The line that separates the settings from the code. */
-export const CODE_MARK = '---';
+export const CODE_SEPARATOR = '---';
 
 /** Normalizes code so that it round-trips through text, JSON and links: `\n` line ends and no trailing white space. */
 export function normalCode(written: string): string {
@@ -23,7 +23,7 @@ export interface Parts {
 /** Splits at the first separator line. The code may contain further ones. */
 export function splitCode(text: string): Parts {
   const lines = text.split(/\r\n|\n|\r/);
-  const mark = lines.findIndex((line) => line.trim() === CODE_MARK);
+  const mark = lines.findIndex((line) => line.trim() === CODE_SEPARATOR);
   if (mark < 0) return { settings: text, code: undefined, line: 0 };
   return {
     settings: lines.slice(0, mark).join('\n'),

@@ -1,7 +1,7 @@
 /** The JSON form that the text parser builds, with the source line of each part. */
 import { fail, ok, type Problem, type Result } from '../../base/result.ts';
 import { quote, unknownWord } from '../../base/sentences.ts';
-import type { Json } from '../../sim/scenario.ts';
+import type { Json } from '../../model/scenario.ts';
 import { VERSION } from '../json/json-schema.ts';
 import { isRecord } from '../json/json-values.ts';
 import { type FieldKind, readField } from './fields.ts';

@@ -1,13 +1,13 @@
 /** A scenario's text, without some of its lines and with others: how a try or a lesson's step changes a run. */
 import { fail, ok, type Result } from '../../base/result.ts';
 import { quote } from '../../base/sentences.ts';
-import { CODE_MARK } from './code.ts';
+import { CODE_SEPARATOR } from './code.ts';
 
 /** Each line begins with `- ` or `+ `. What is put in right after what was taken out stands in its place, else at the end. */
 export function editText(text: string, lines: readonly string[]): Result<string, string> {
   // Each line has a slot, which also takes what replaces it: no edit moves or searches the other lines.
   const slots: Slot[] = text.split('\n').map((line) => [line]);
-  const mark = slots.findIndex(([line]) => line?.trim() === CODE_MARK);
+  const mark = slots.findIndex(([line]) => line?.trim() === CODE_SEPARATOR);
   const end: Slot = [];
   slots.splice(mark < 0 ? slots.length : mark, 0, end);
   const places = new Map<string, { readonly all: [Slot, number][]; taken: number }>();

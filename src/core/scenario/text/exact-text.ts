@@ -1,8 +1,8 @@
 /** Parses a scenario by its grammar. The lab's own texts need no repairs, so the first load has only this. */
 import { fail, ok, type Problem, type Result } from '../../base/result.ts';
 import { isLongerThan } from '../../base/utf8.ts';
+import type { Scenario } from '../../model/scenario.ts';
 import type { Catalog, ProtocolDefinition } from '../../sim/protocol.ts';
-import type { Scenario } from '../../sim/scenario.ts';
 import { parseJson } from '../json/from-json.ts';
 import { MAX_JSON_BYTES, MAX_PROBLEMS } from '../limits.ts';
 import { UPGRADES } from '../upgrades.ts';

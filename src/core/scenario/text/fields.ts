@@ -1,7 +1,7 @@
 /** Converts a field's value between its text form and its JSON form, in which times are in ms. */
 import { allOf, fail, ok, type Result } from '../../base/result.ts';
 import { quote } from '../../base/sentences.ts';
-import type { Json } from '../../sim/scenario.ts';
+import type { Json } from '../../model/scenario.ts';
 import {
   printDuration,
   printDurations,

@@ -1,7 +1,7 @@
 /** Prints a scenario's canonical text: header, settings, requests, faults, then per-process settings. */
 
+import type { Fault, FaultKind, Json, Scenario } from '../../model/scenario.ts';
 import type { ProtocolDefinition } from '../../sim/protocol.ts';
-import type { Fault, FaultKind, Json, Scenario } from '../../sim/scenario.ts';
 import {
   FAULT_SYNTAX,
   HEADER_FIELDS,
@@ -14,7 +14,7 @@ import {
 } from '../fault-syntax.ts';
 import type { ScenarioJson } from '../json/json-schema.ts';
 import { faultJson, toJson } from '../json/to-json.ts';
-import { CODE_MARK } from './code.ts';
+import { CODE_SEPARATOR } from './code.ts';
 import { type FieldKind, printField } from './fields.ts';
 import { printVariedValues } from './varied-values.ts';
 import { printWord } from './words.ts';
@@ -25,7 +25,7 @@ type Form = Readonly<Record<string, Json>>;
 /** Lines are separated by `\n`, with none at the end. */
 export function printText(scenario: Scenario, protocol: ProtocolDefinition): string {
   const settings = printSettings(scenario, protocol);
-  return scenario.code === undefined ? settings : `${settings}\n${CODE_MARK}\n${scenario.code.text}`;
+  return scenario.code === undefined ? settings : `${settings}\n${CODE_SEPARATOR}\n${scenario.code.text}`;
 }
 
 /** Caches the last result: after an edit, the editor, the URL and the database all ask for the same text. */

@@ -6,9 +6,9 @@
 import { own } from '../../base/own.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { listed, quote, unknownWord } from '../../base/sentences.ts';
-import { MARK_KINDS } from '../../sim/mark.ts';
+import { MARK_KINDS } from '../../model/mark.ts';
+import type { Json } from '../../model/scenario.ts';
 import type { ProtocolDefinition } from '../../sim/protocol.ts';
-import type { Json } from '../../sim/scenario.ts';
 import {
   HEADER_FIELDS,
   MARK_FIELDS,

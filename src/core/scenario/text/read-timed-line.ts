@@ -3,7 +3,7 @@ import { own } from '../../base/own.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { quote, unknownWord } from '../../base/sentences.ts';
 import { abridged } from '../../base/words.ts';
-import type { FaultKind, Json } from '../../sim/scenario.ts';
+import type { FaultKind, Json } from '../../model/scenario.ts';
 import { isAddress } from '../../sim/staging/lines.ts';
 import { FAULT_SYNTAX, type FaultSyntax, FILTERING, WHEN_FIELDS } from '../fault-syntax.ts';
 import { FAULT_KINDS, OPERATIONS } from '../json/json-schema.ts';

@@ -1,8 +1,8 @@
 /** The processes and clients of a run (its cast), and validation of references to them. */
 
 import { listed, quote, unknownWord } from '../../base/sentences.ts';
+import type { ProcessId } from '../../model/scenario.ts';
 import type { ProtocolDefinition } from '../../sim/protocol.ts';
-import type { ProcessId } from '../../sim/scenario.ts';
 import type { CheckedJson } from '../json/json-schema.ts';
 import { MAX_PROCESSES } from '../limits.ts';
 import type { ProblemList } from '../problems.ts';

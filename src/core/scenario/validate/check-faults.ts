@@ -1,10 +1,10 @@
 /** Validates faults: their targets must exist, and they must end after they start. */
 
 import { listed, quote, unknownWord } from '../../base/sentences.ts';
+import type { Fault } from '../../model/scenario.ts';
 import { aimedAt, endOf } from '../../sim/engine/script.ts';
 import { machineFor, parsePrompt, promptsOf, withUnlisted } from '../../sim/protocol/runtime.ts';
 import type { ProtocolDefinition } from '../../sim/protocol.ts';
-import type { Fault } from '../../sim/scenario.ts';
 import { messagesIn, withProcesses, withTimes } from '../../sim/staging/lines.ts';
 import { readRole } from '../../sim/staging/roles.ts';
 import { staged } from '../../sim/staging/written.ts';

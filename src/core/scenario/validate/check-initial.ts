@@ -2,8 +2,8 @@
 
 import * as v from 'valibot';
 import { quote, unknownWord } from '../../base/sentences.ts';
+import type { Json, ProcessId, Scenario } from '../../model/scenario.ts';
 import type { ProtocolDefinition } from '../../sim/protocol.ts';
-import type { Json, ProcessId, Scenario } from '../../sim/scenario.ts';
 import { countValues, isRecord, storable } from '../json/json-values.ts';
 import { MAX_INITIAL_DEPTH, MAX_INITIAL_VALUES, MAX_KEY_LENGTH } from '../limits.ts';
 import type { ProblemList } from '../problems.ts';

@@ -3,10 +3,10 @@
 import { own } from '../../base/own.ts';
 import { unknownWord } from '../../base/sentences.ts';
 import { withRelated } from '../../language/related.ts';
+import { DIAGRAM_STYLES, DIAGRAM_SWITCHES, isRemark, listedIn, type Mark, namesProcess } from '../../model/mark.ts';
+import type { Scenario } from '../../model/scenario.ts';
 import { type GoalNames, goalNames } from '../../sim/goal/names.ts';
-import { DIAGRAM_STYLES, DIAGRAM_SWITCHES, isRemark, listedIn, type Mark, namesProcess } from '../../sim/mark.ts';
 import type { ProtocolDefinition } from '../../sim/protocol.ts';
-import type { Scenario } from '../../sim/scenario.ts';
 import { eventPhrases, idIn, tellEventNames } from '../../sim/selection/phrases.ts';
 import { MAX_MARK_LENGTHS, MAX_WORDS_LENGTH } from '../limits.ts';
 import type { ProblemList } from '../problems.ts';

@@ -2,8 +2,9 @@
  * Rejects faults that the scenario's process or timing model excludes. Such a run would say nothing about the model, so
  * the error names both model and fault (docs/dev/adr/system-model.md).
  */
+
+import type { Fault, Network, ProcessId, Scenario, SystemModel, TrueTime } from '../../model/scenario.ts';
 import { type ProtocolRuntime, promptNamed, promptsOf } from '../../sim/protocol/runtime.ts';
-import type { Fault, Network, ProcessId, Scenario, SystemModel, TrueTime } from '../../sim/scenario.ts';
 import { messagesIn, startingAt, timesOf } from '../../sim/staging/lines.ts';
 import { UNRESOLVED, writtenOf } from '../../sim/staging/written.ts';
 import { formatMicros, printDuration } from '../units.ts';

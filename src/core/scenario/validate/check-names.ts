@@ -1,7 +1,7 @@
 /** The names that a scenario gives to its processes and clients. */
 
 import { unknownWord } from '../../base/sentences.ts';
-import type { ProcessId } from '../../sim/scenario.ts';
+import type { ProcessId } from '../../model/scenario.ts';
 import { MAX_PROCESS_NAME_LENGTH } from '../limits.ts';
 import type { ProblemList } from '../problems.ts';
 import type { Cast } from './cast.ts';

@@ -2,9 +2,9 @@
 
 import * as v from 'valibot';
 import { quote, unknownWord } from '../../base/sentences.ts';
+import type { Options, OptionValue, ProcessId } from '../../model/scenario.ts';
 import type { OptionDefinition } from '../../sim/protocol/options.ts';
 import type { ProtocolDefinition } from '../../sim/protocol.ts';
-import type { Options, OptionValue, ProcessId } from '../../sim/scenario.ts';
 import { issueMessage } from '../json/issues.ts';
 import { integer, isRecord, milliseconds, millisecondsRange, text } from '../json/json-values.ts';
 import { MAX_VALUE_LENGTH } from '../limits.ts';

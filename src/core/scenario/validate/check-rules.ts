@@ -2,12 +2,12 @@
 
 import { own } from '../../base/own.ts';
 import { unknownWord } from '../../base/sentences.ts';
+import type { Scenario } from '../../model/scenario.ts';
 import { rulesOf } from '../../rules/listing.ts';
 import { printRule } from '../../rules/print-rule.ts';
 import { readRule } from '../../rules/read-rule.ts';
 import { type RuleChanges, versionOf } from '../../rules/rule.ts';
 import type { ProtocolDefinition } from '../../sim/protocol.ts';
-import type { Scenario } from '../../sim/scenario.ts';
 import type { ProblemList } from '../problems.ts';
 
 /** Returns the valid changes. */

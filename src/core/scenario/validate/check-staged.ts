@@ -2,13 +2,13 @@
 
 import { listed, quote, unknownWord } from '../../base/sentences.ts';
 import { partsWithin } from '../../language/expression.ts';
+import type { Micros, ProcessId, Scenario } from '../../model/scenario.ts';
 import { displayName } from '../../sim/display-name.ts';
 import type { Goal, GoalExpression, Ranges } from '../../sim/goal/goal.ts';
 import { spelled } from '../../sim/goal/known-words.ts';
 import { type GoalNames, goalNames } from '../../sim/goal/names.ts';
 import { readGoal } from '../../sim/goal/read-goal.ts';
 import type { ProtocolDefinition } from '../../sim/protocol.ts';
-import type { Micros, ProcessId, Scenario } from '../../sim/scenario.ts';
 import { endingOf, type Line, messagesIn, processesIn, type Times } from '../../sim/staging/lines.ts';
 import { readMessages } from '../../sim/staging/read-messages.ts';
 import { readRole, roleWord } from '../../sim/staging/roles.ts';

@@ -2,13 +2,13 @@ import { listed, quote, unknownWord } from '../../base/sentences.ts';
 import { isBallot } from '../../language/compile.ts';
 import type { Operator } from '../../language/expression.ts';
 import { misunderstand } from '../../language/words.ts';
+import type { Json } from '../../model/scenario.ts';
 import { type Evidence, type FieldUse, type Typed, whoseField } from '../../sim/goal/check-types.ts';
 import { DOWN } from '../../sim/goal/goal.ts';
 import { spelled } from '../../sim/goal/known-words.ts';
 import type { GoalNames } from '../../sim/goal/names.ts';
 import { valueOfJson } from '../../sim/goal/values.ts';
 import type { ProtocolDefinition } from '../../sim/protocol.ts';
-import type { Json } from '../../sim/scenario.ts';
 import { isNoneWord } from '../text/words.ts';
 import { fieldsIn, MAX_VALUES, type RunSample, valuesIn, wordsOf } from './field-samples.ts';
 

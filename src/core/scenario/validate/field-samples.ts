@@ -1,6 +1,7 @@
 /** Protocols declare neither the fields of their events nor the values of their fields, so short runs supply them. */
 
 import type { Pieces } from '../../base/pieces.ts';
+import type { Json, Scenario } from '../../model/scenario.ts';
 import { advance, begin, type Simulation, worldAt } from '../../sim/engine/simulation.ts';
 import { cardValues } from '../../sim/goal/card-names.ts';
 import type { FieldUse } from '../../sim/goal/check-types.ts';
@@ -9,7 +10,6 @@ import type { KnownWords } from '../../sim/goal/known-words.ts';
 import { goalNames, visibleFields } from '../../sim/goal/names.ts';
 import { follow } from '../../sim/goal/values.ts';
 import type { ProtocolDefinition } from '../../sim/protocol.ts';
-import type { Json, Scenario } from '../../sim/scenario.ts';
 import { saidBy } from '../../sim/selection/said.ts';
 import { eventText } from '../../sim/selection/selection.ts';
 import { isRecord } from '../json/json-values.ts';

@@ -1,11 +1,11 @@
 /** Finds values that are within their bounds, but that this run would ignore or clip. */
 import type { Problem } from '../../base/result.ts';
 import { listed } from '../../base/sentences.ts';
+import type { OptionValue, ProcessId, Scenario } from '../../model/scenario.ts';
 import { type Need, needText } from '../../rules/listing.ts';
 import { resolveOptions } from '../../sim/engine/resolve-options.ts';
 import type { OptionDefinition } from '../../sim/protocol/options.ts';
 import type { ProtocolDefinition } from '../../sim/protocol.ts';
-import type { OptionValue, ProcessId, Scenario } from '../../sim/scenario.ts';
 import { CUSTOM } from '../text/code.ts';
 
 export type Protocol = Pick<ProtocolDefinition, 'id' | 'options'>;

@@ -1,9 +1,9 @@
 /** Withholds the texts of a protocol that assume a rule which the user has changed (docs/dev/rules.md). */
 
+import type { EventId } from '../../model/trace/trace-event.ts';
 import { rulesOf } from '../../rules/listing.ts';
 import type { Simulation } from '../engine/simulation.ts';
 import type { Assuming } from '../protocol/telling.ts';
-import type { EventId } from '../trace/trace-event.ts';
 import { hasDeparted, NEVER } from './first-departures.ts';
 import { isSameRule } from './rule-changes.ts';
 

@@ -4,12 +4,12 @@ import { bilingual } from '#language';
 import * as strings from '#strings/decisions.ts';
 import { noteOverflow } from '../../base/overflow.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
+import type { Scenario } from '../../model/scenario.ts';
 import { step } from '../define/effects.ts';
 import { broken } from '../define/finding.ts';
 import { withGoal, withoutGoal } from '../goal/goal-situation.ts';
 import type { Monitor } from '../protocol/claims.ts';
 import type { ProtocolDefinition } from '../protocol.ts';
-import type { Scenario } from '../scenario.ts';
 import { transition } from '../statechart/actor.ts';
 import type { Effect, Machine, ProcessEvent, Reaction, Snapshot } from '../statechart/machine.ts';
 

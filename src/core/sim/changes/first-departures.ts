@@ -1,6 +1,7 @@
 /** Notes whether a run uses its changed rules, and where each first decides otherwise than the original. */
+
+import type { EventId } from '../../model/trace/trace-event.ts';
 import { originalResult, type RuleChanges, usesIn } from '../../rules/rule.ts';
-import type { EventId } from '../trace/trace-event.ts';
 
 /** For each `rule` line that was used: the first event of the step in which it first departs, or `NEVER` so far. */
 export type FirstDepartures = Readonly<Record<string, EventId>>;

@@ -1,9 +1,9 @@
 /** The rules that a scenario changes, by its `rule` lines and by its flaws. */
 
+import type { Scenario } from '../../model/scenario.ts';
 import { rulesOf } from '../../rules/listing.ts';
 import { type RuleChanges, type RuleDefinition, versionOf } from '../../rules/rule.ts';
 import type { ProtocolSyntax } from '../protocol/syntax.ts';
-import type { Scenario } from '../scenario.ts';
 
 type Changing = Pick<Scenario, 'flaws' | 'rules'>;
 type Changeable = Partial<Pick<ProtocolSyntax, 'flaws' | 'listing'>>;

@@ -1,7 +1,7 @@
 /** What a process's card shows, for goals. Each field is computed only when a goal names it. */
 
 import type { PersistentVector } from '../../base/persistent-vector.ts';
-import type { Json, ProcessId } from '../scenario.ts';
+import type { Json, ProcessId } from '../../model/scenario.ts';
 
 /** undefined is `none`. */
 type Read<State> = (state: State) => Json | undefined;

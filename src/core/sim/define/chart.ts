@@ -3,7 +3,7 @@
  * event. The compiler checks that each transition uses only functions that accept its event.
  */
 
-import type { Micros } from '../scenario.ts';
+import type { Micros } from '../../model/scenario.ts';
 import { type Action, action, createMachine, query } from '../statechart/actor.ts';
 import type { Chart, Reaction, WithReading } from '../statechart/machine.ts';
 import { type ChartExtension, extend } from './extend-chart.ts';

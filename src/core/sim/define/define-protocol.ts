@@ -1,16 +1,16 @@
 /** `defineProtocol` builds a protocol from one object. Only the id, title, process kinds and messages are required. */
 import { localized } from '#language';
 import type { Result } from '../../base/result.ts';
+import type { Json, OperationKind, ProcessId } from '../../model/scenario.ts';
+import type { TraceEvent } from '../../model/trace/trace-event.ts';
 import type { Claim, Monitor, Situation } from '../protocol/claims.ts';
 import type { GalleryRun, Role, Tone } from '../protocol/presentation.ts';
 import type { RoleDetail } from '../protocol/runtime.ts';
 import type { Flaw } from '../protocol/syntax.ts';
 import type { ProtocolDefinition } from '../protocol.ts';
-import type { Json, OperationKind, ProcessId } from '../scenario.ts';
 import { isChart } from '../statechart/actor.ts';
 import { delaysOf, leafStates } from '../statechart/chart-nodes.ts';
 import type { Reducer, Snapshot } from '../statechart/machine.ts';
-import type { TraceEvent } from '../trace/trace-event.ts';
 import { readFields } from './initial.ts';
 import { type Cast, cardOf, describe, epochNameOf, type Kind, kind, roleOf, selected } from './kind.ts';
 import { inWords, type MessageSpecs, messageKinds, type StepSpecs } from './messages.ts';

@@ -1,8 +1,8 @@
 /** Effects as data. A handler returns them with its new state, and the kernel executes them. */
 
-import type { Json, Micros, ProcessId } from '../scenario.ts';
+import type { Json, Micros, ProcessId } from '../../model/scenario.ts';
+import type { OperationInput } from '../../model/trace/trace-event.ts';
 import type { Effect } from '../statechart/actor.ts';
-import type { OperationInput } from '../trace/trace-event.ts';
 
 export function send(to: ProcessId, type: string, payload: Json): Effect {
   return { type: 'send', params: { to, type, payload } };

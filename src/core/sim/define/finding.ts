@@ -1,7 +1,7 @@
 /** Constructors for a claim's findings. A message is English, or `bilingual(strings.text, …)` if it has translations. */
 import type { Bilingual } from '#language';
+import type { EventId } from '../../model/trace/trace-event.ts';
 import type { Finding } from '../protocol/claims.ts';
-import type { EventId } from '../trace/trace-event.ts';
 
 /** A violation. List the earlier event first, then the one that conflicts with it. */
 export function broken(events: readonly EventId[], message: string | Bilingual): Finding {

@@ -1,6 +1,6 @@
 /** Validates the fields of `initial S1 term=6`. The values are user input, so errors are readable messages. */
 import { fail, ok, type Result } from '../../base/result.ts';
-import type { Json } from '../scenario.ts';
+import type { Json } from '../../model/scenario.ts';
 
 /** Validates one value. The error text follows the field's name, e.g. `must be a whole number`. */
 export type FieldReader = (value: Json) => Result<unknown, string>;

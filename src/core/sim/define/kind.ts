@@ -1,9 +1,9 @@
 /** A kind of process: its machine, its durable state, and its description. */
 
 import type { Result } from '../../base/result.ts';
+import type { Json, ProcessId } from '../../model/scenario.ts';
 import type { CardAccess, Fact, ProcessDescription } from '../protocol/presentation.ts';
 import type { ProtocolSyntax } from '../protocol/syntax.ts';
-import type { Json, ProcessId } from '../scenario.ts';
 import type { Machine, Reducer, Snapshot } from '../statechart/machine.ts';
 import type { World } from '../world.ts';
 import { type CardFields, readersOf } from './card-fields.ts';

@@ -1,6 +1,7 @@
 /** The usual kinds of measure. */
+
+import type { Micros } from '../../model/scenario.ts';
 import type { Cost, Measure } from '../protocol/work.ts';
-import type { Micros } from '../scenario.ts';
 
 export function countMeasure(id: string, name: string, value: number, cost?: Cost): Measure {
   return { id, name, value, unit: 'count', cost };

@@ -1,7 +1,7 @@
 /** Declares a protocol's messages and steps: their data types and their display text. */
 
+import type { Json, ProcessId } from '../../model/scenario.ts';
 import type { MessageKind, Tone } from '../protocol/presentation.ts';
-import type { Json, ProcessId } from '../scenario.ts';
 import type { Effect } from '../statechart/actor.ts';
 import type { ClockReading } from '../statechart/machine.ts';
 import { send, step } from './effects.ts';

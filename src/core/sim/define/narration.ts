@@ -1,9 +1,9 @@
 /** A protocol's sentences as a table, with one entry for each step, arrival or other event that it tells. */
 
 import { own } from '../../base/own.ts';
+import type { ProcessId } from '../../model/scenario.ts';
+import type { EventKind, TraceEvent } from '../../model/trace/trace-event.ts';
 import type { Occasion, Telling } from '../protocol/telling.ts';
-import type { ProcessId } from '../scenario.ts';
-import type { EventKind, TraceEvent } from '../trace/trace-event.ts';
 import type { DetailOf, MessageSpecs, PayloadOf, StepSpecs } from './messages.ts';
 import { isProtocolStep } from './reader.ts';
 

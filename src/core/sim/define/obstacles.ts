@@ -1,6 +1,6 @@
 /** Says who is up and in reach, for sentences. Claims use `reach.ts`. */
 import * as strings from '#strings/work.ts';
-import type { ProcessId } from '../scenario.ts';
+import type { ProcessId } from '../../model/scenario.ts';
 import type { ProcessStatus, World } from '../world.ts';
 
 export function isCut({ links }: World, from: ProcessId, to: ProcessId): boolean {

@@ -1,7 +1,7 @@
 /** Declares a protocol's options. The types of their values are inferred from the declarations. */
 import { own } from '../../base/own.ts';
+import type { OptionValue, Range } from '../../model/scenario.ts';
 import type { OptionDefinition, TextOption } from '../protocol/options.ts';
-import type { OptionValue, Range } from '../scenario.ts';
 
 /** A millisecond in µs, the unit of all durations. */
 export const MS = 1000;

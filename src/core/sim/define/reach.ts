@@ -1,6 +1,7 @@
 /** Connectivity checks, the premise of most liveness claims. */
+
+import type { ProcessId } from '../../model/scenario.ts';
 import type { LiveWorld } from '../protocol/claims.ts';
-import type { ProcessId } from '../scenario.ts';
 
 export function connectedBothWays(world: LiveWorld, one: ProcessId, other: ProcessId): boolean {
   return world.connected(one, other) && world.connected(other, one);

@@ -1,9 +1,9 @@
 /** Typed access to a protocol's messages and steps in a trace, for claims, sentences and figures. */
 
+import type { Json, ProcessId, TrueTime } from '../../model/scenario.ts';
+import type { Trace } from '../../model/trace/trace.ts';
+import type { EventId, TraceEvent } from '../../model/trace/trace-event.ts';
 import { isTransportDetail, isTransportStep } from '../network/transport/steps.ts';
-import type { Json, ProcessId, TrueTime } from '../scenario.ts';
-import type { Trace } from '../trace/trace.ts';
-import type { EventId, TraceEvent } from '../trace/trace-event.ts';
 import type { DetailOf, MessageSpecs, PayloadOf, StepSpecs } from './messages.ts';
 
 /** A union with one member per message type. */

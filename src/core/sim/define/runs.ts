@@ -5,8 +5,8 @@
 
 import { assert, present } from '../../base/assert.ts';
 import { linesOf } from '../../base/lines.ts';
+import type { Micros } from '../../model/scenario.ts';
 import type { GalleryRun, GalleryTry } from '../protocol/presentation.ts';
-import type { Micros } from '../scenario.ts';
 
 const HEAD = /^# (section|look|try|mark|claims|at|key|view|shows|beside|formerly|repeats): (.*)$/;
 /** A line of the `try` above it: a part of its edit, or a field. */

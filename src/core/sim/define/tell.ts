@@ -1,6 +1,6 @@
 /** Sentences for the steps that all protocols share. */
 import * as strings from '#strings/world.ts';
-import type { Json } from '../scenario.ts';
+import type { Json } from '../../model/scenario.ts';
 
 /** For the `give-up` step of `retryingClient`. */
 export function tellGiveUp(process: string): string {

@@ -1,8 +1,8 @@
 /** The usual parts of a protocol's `tolerance`. */
 import * as strings from '#strings/why.ts';
 import { timeText } from '../../base/words.ts';
+import type { ProcessId } from '../../model/scenario.ts';
 import type { ClockFault, Need, Recovery, Tolerance, Why } from '../protocol/tolerance.ts';
-import type { ProcessId } from '../scenario.ts';
 import type { FoundStep } from './reader.ts';
 
 export function tolerated(text: string | false | undefined): Why | undefined {

@@ -1,13 +1,13 @@
 /** The usual kinds of work: clients' operations, and a service that should always be there. */
 import * as strings from '#strings/work.ts';
 import { countWhile } from '../../base/count-while.ts';
+import type { Micros, ProcessId, TrueTime } from '../../model/scenario.ts';
+import type { Trace } from '../../model/trace/trace.ts';
+import type { EventId, EventKind, Operation, OperationInput } from '../../model/trace/trace-event.ts';
 import type { ClientRequest } from '../engine/requests.ts';
 import { writeScript } from '../engine/script.ts';
 import type { RunSoFar } from '../protocol/presentation.ts';
 import type { Job, Tally, Work } from '../protocol/work.ts';
-import type { Micros, ProcessId, TrueTime } from '../scenario.ts';
-import type { Trace } from '../trace/trace.ts';
-import type { EventId, EventKind, Operation, OperationInput } from '../trace/trace-event.ts';
 
 export interface OperationJob extends Job {
   readonly input: OperationInput;

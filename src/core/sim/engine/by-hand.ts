@@ -1,12 +1,12 @@
 /** While a `hold` lasts, nothing arrives and no timer fires by itself: `deliver`, `lose` and `trigger` decide. */
 
 import { present } from '../../base/assert.ts';
+import type { MessageMove, Micros } from '../../model/scenario.ts';
+import type { EventId } from '../../model/trace/trace-event.ts';
 import type { MessageInFlight } from '../network/message.ts';
 import { recordLoss } from '../network/network.ts';
 import { carriesMessage } from '../network/transport/describe.ts';
 import { keptEntry, sendSegment } from '../network/transport/sending.ts';
-import type { MessageMove, Micros } from '../scenario.ts';
-import type { EventId } from '../trace/trace-event.ts';
 import { arrive } from './process.ts';
 import { beginService } from './service.ts';
 import type { SimulationState } from './simulation-state.ts';

@@ -1,12 +1,12 @@
 /** Executes the effects that a process returns: sends, steps, timers and clock changes. */
 import { present, unreachable } from '../../base/assert.ts';
+import type { Json, Micros, ProcessId } from '../../model/scenario.ts';
+import { deduplicate } from '../../model/trace/payload.ts';
+import type { EventId, Operation } from '../../model/trace/trace-event.ts';
 import { send, sendToItself } from '../network/network.ts';
 import { sendReliably } from '../network/transport/sending.ts';
-import type { Json, Micros, ProcessId } from '../scenario.ts';
 import type { ProcessEvent } from '../statechart/actor.ts';
 import type { Effect } from '../statechart/machine.ts';
-import { deduplicate } from '../trace/payload.ts';
-import type { EventId, Operation } from '../trace/trace-event.ts';
 import { drifting, skewed } from './clock.ts';
 import { lieOf } from './lies.ts';
 import { setClock } from './process-clock.ts';

@@ -2,7 +2,7 @@
  * Local clocks in integer arithmetic. A clock reads `offset + (1 + drift) × true time`. Timers use the monotonic
  * reading, so drift affects them but a jump of the offset does not.
  */
-import type { Micros, TrueTime } from '../scenario.ts';
+import type { Micros, TrueTime } from '../../model/scenario.ts';
 
 const MILLION = 1_000_000;
 

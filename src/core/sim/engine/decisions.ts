@@ -1,11 +1,11 @@
 /** Decisions are not in the trace: they come from replaying a step while its rules are recorded. */
 
 import { isSame } from '../../base/is-same.ts';
+import type { Scenario } from '../../model/scenario.ts';
+import type { EventId } from '../../model/trace/trace-event.ts';
 import { rulesOf } from '../../rules/listing.ts';
 import { originalResult, type RuleUse, usesIn } from '../../rules/rule.ts';
 import type { Decision } from '../protocol/telling.ts';
-import type { Scenario } from '../scenario.ts';
-import type { EventId } from '../trace/trace-event.ts';
 import { replayBefore, type Simulation } from './simulation.ts';
 import type { SimulationState } from './simulation-state.ts';
 import { step } from './step.ts';

@@ -1,10 +1,10 @@
 /** Finds the decisions that a flaw or a changed rule has turned, by replaying the events before a moment. */
 
+import type { ProcessId, Scenario } from '../../model/scenario.ts';
+import type { EventId } from '../../model/trace/trace-event.ts';
 import { changesIn } from '../changes/rule-changes.ts';
 import { MAX_LOOK_BACK } from '../define/reader.ts';
 import type { Decision } from '../protocol/telling.ts';
-import type { ProcessId, Scenario } from '../scenario.ts';
-import type { EventId } from '../trace/trace-event.ts';
 import { decisionsAt } from './decisions.ts';
 import type { Simulation } from './simulation.ts';
 

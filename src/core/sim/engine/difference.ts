@@ -1,11 +1,11 @@
 /** Finds the earliest time at which an edit can affect a run. `amend` keeps everything before it. */
 
 import { isSame } from '../../base/is-same.ts';
-import type { Scenario, TrueTime } from '../scenario.ts';
+import type { Scenario, TrueTime } from '../../model/scenario.ts';
+import { findSend } from '../../model/trace/find-send.ts';
+import type { Trace } from '../../model/trace/trace.ts';
 import { type Line, messagesIn, timesOf } from '../staging/lines.ts';
 import { hitsMany, isSameLine, writtenOf } from '../staging/written.ts';
-import { findSend } from '../trace/find-send.ts';
-import type { Trace } from '../trace/trace.ts';
 import { aimedAt } from './script.ts';
 
 const NEVER = Number.POSITIVE_INFINITY;

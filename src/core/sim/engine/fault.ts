@@ -2,13 +2,13 @@
 
 import { present, unreachable } from '../../base/assert.ts';
 import { Queue } from '../../base/queue.ts';
+import type { Fault, Micros, ProcessId } from '../../model/scenario.ts';
+import type { EventId } from '../../model/trace/trace-event.ts';
 import { linksCutBy, withCuts, withDegrades } from '../network/links.ts';
 import { loseSendsAfter, recordLoss } from '../network/network.ts';
 import { afterCrash } from '../network/transport/state.ts';
 import { promptNamed, promptsOf } from '../protocol/runtime.ts';
-import type { Fault, Micros, ProcessId } from '../scenario.ts';
 import { dueOf, isUnresolved } from '../staging/written.ts';
-import type { EventId } from '../trace/trace-event.ts';
 import { canMove, carryOutMove, changeHolds, noteWaiting } from './by-hand.ts';
 import { carryOut } from './carry-out.ts';
 import { drifting, skewed } from './clock.ts';

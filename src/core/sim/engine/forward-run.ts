@@ -4,8 +4,8 @@
  */
 
 import { assert, present } from '../../base/assert.ts';
+import type { Fault, Json, ProcessId, Scenario, TrueTime } from '../../model/scenario.ts';
 import type { ProtocolRuntime } from '../protocol/runtime.ts';
-import type { Fault, Json, ProcessId, Scenario, TrueTime } from '../scenario.ts';
 import type { Effect } from '../statechart/machine.ts';
 import type { ProcessStatus } from '../world.ts';
 import { carryOut } from './carry-out.ts';

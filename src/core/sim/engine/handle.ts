@@ -2,12 +2,12 @@
 
 import { assert } from '../../base/assert.ts';
 import { partitionPoint } from '../../base/count-while.ts';
+import type { Scenario, TrueTime } from '../../model/scenario.ts';
+import type { Trace } from '../../model/trace/trace.ts';
 import type { FirstDepartures } from '../changes/first-departures.ts';
 import type { Finding, Match, Verdict } from '../protocol/claims.ts';
 import type { ProtocolDefinition } from '../protocol.ts';
-import type { Scenario, TrueTime } from '../scenario.ts';
 import { attachResolver, type Memories } from '../staging/resolver.ts';
-import type { Trace } from '../trace/trace.ts';
 import type { World } from '../world.ts';
 import { freeze, type Keyframe, thaw } from './keyframe.ts';
 import type { Spacing } from './keyframe-spacing.ts';

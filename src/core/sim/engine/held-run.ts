@@ -1,12 +1,12 @@
 /** A run by hand that a program plays. It has a trace, but no keyframes and no claims, so a move is cheap. */
 
 import { present } from '../../base/assert.ts';
+import type { Fault, ProcessId, Request, Scenario, TrueTime } from '../../model/scenario.ts';
+import { Trace, type TraceWriter } from '../../model/trace/trace.ts';
 import { type StateOf, stateOf } from '../define/kind.ts';
 import { carriesMessage } from '../network/transport/describe.ts';
 import type { ProtocolRuntime } from '../protocol/runtime.ts';
-import type { Fault, ProcessId, Request, Scenario, TrueTime } from '../scenario.ts';
 import type { Machine } from '../statechart/machine.ts';
-import { Trace, type TraceWriter } from '../trace/trace.ts';
 import type { Flight, World } from '../world.ts';
 import { canMove, STEP } from './by-hand.ts';
 import { restoreClocks } from './handle.ts';

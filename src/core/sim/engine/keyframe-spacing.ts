@@ -1,5 +1,5 @@
 /** When to take a keyframe: they are spaced by work, so that a seek costs about the same anywhere in a run. */
-import type { TrueTime } from '../scenario.ts';
+import type { TrueTime } from '../../model/scenario.ts';
 import type { Keyframe } from './keyframe.ts';
 import type { Progress, SimulationState } from './simulation-state.ts';
 

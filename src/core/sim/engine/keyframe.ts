@@ -1,7 +1,8 @@
 /** Saves and restores the simulation state. Edits and seeks resume from a keyframe. */
+
+import type { TraceWriter } from '../../model/trace/trace.ts';
 import { EventQueue } from '../network/event-queue.ts';
 import type { MessageInFlight } from '../network/message.ts';
-import type { TraceWriter } from '../trace/trace.ts';
 import type { ProcessRecord } from './process-record.ts';
 import { writeScript } from './script.ts';
 import { newVectors, type Progress, type SimulationState } from './simulation-state.ts';

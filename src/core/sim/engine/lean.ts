@@ -1,6 +1,7 @@
 /** A run that is measured once and thrown away, as in a sweep. */
+
+import type { Scenario } from '../../model/scenario.ts';
 import type { ProtocolDefinition } from '../protocol.ts';
-import type { Scenario } from '../scenario.ts';
 import { begin, type Simulation } from './simulation.ts';
 import type { Observers } from './watch.ts';
 

@@ -1,7 +1,8 @@
 /** Computes the message that a process under a `corrupt` fault sends instead of the honest one. */
+
+import type { Json, ProcessId, Scenario } from '../../model/scenario.ts';
 import type { NetworkState } from '../network/network.ts';
 import type { HonestMessage, ProtocolRuntime } from '../protocol/runtime.ts';
-import type { Json, ProcessId, Scenario } from '../scenario.ts';
 
 interface LieContext extends Pick<NetworkState, 'lanes' | 'sent'> {
   readonly scenario: Pick<Scenario, 'seed' | 'processes' | 'faults'>;

@@ -4,8 +4,8 @@ import { type Bilingual, bilingual } from '#language';
 import * as strings from '#strings/decisions.ts';
 import type { Overflow } from '../../base/overflow.ts';
 import { timeText } from '../../base/words.ts';
+import type { TrueTime } from '../../model/scenario.ts';
 import { FLOOD } from '../changes/changed-protocol.ts';
-import type { TrueTime } from '../scenario.ts';
 import { countWaiting, type SimulationState } from './simulation-state.ts';
 
 export type Limit = 'events' | 'waiting' | 'weight' | 'hits';

@@ -1,11 +1,11 @@
 /** The read-only view of the simulation state that monitors and situations get. */
 
+import type { OptionValue, Scenario } from '../../model/scenario.ts';
+import type { TraceWriter } from '../../model/trace/trace.ts';
 import { NO_CHANGES } from '../changes/rule-changes.ts';
 import type { Figures } from '../network/links.ts';
 import { keepsMessage } from '../network/transport/sending.ts';
 import type { LiveWorld } from '../protocol/claims.ts';
-import type { OptionValue, Scenario } from '../scenario.ts';
-import type { TraceWriter } from '../trace/trace.ts';
 import { readClock } from './process-clock.ts';
 import type { ProcessRecord } from './process-record.ts';
 import { resolveOptions } from './resolve-options.ts';

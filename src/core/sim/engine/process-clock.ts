@@ -1,7 +1,7 @@
 /** Reads and sets a process's local clock. */
 
+import type { EventId } from '../../model/trace/trace-event.ts';
 import type { ClockReading } from '../statechart/machine.ts';
-import type { EventId } from '../trace/trace-event.ts';
 import { type Clock, monotonicReading, reading } from './clock.ts';
 import { type Author, type Journal, recordOn } from './record.ts';
 import { retimeTimers, type TimerOwner } from './timers.ts';

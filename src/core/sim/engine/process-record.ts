@@ -2,11 +2,11 @@
 
 import { PersistentVector } from '../../base/persistent-vector.ts';
 import { Queue } from '../../base/queue.ts';
+import type { ProcessId, Scenario } from '../../model/scenario.ts';
 import { changesIn } from '../changes/rule-changes.ts';
 import type { MessageInFlight } from '../network/message.ts';
 import { NEW_TRANSPORT, type Transport } from '../network/transport/state.ts';
 import { machineFor, type ProtocolRuntime, type RoleDetail } from '../protocol/runtime.ts';
-import type { ProcessId, Scenario } from '../scenario.ts';
 import { start } from '../statechart/actor.ts';
 import type { ClockReading, Machine, ProcessEvent, ProcessInput, Snapshot } from '../statechart/machine.ts';
 import type { ProcessStatus } from '../world.ts';

@@ -2,16 +2,16 @@
 
 import { assert, present } from '../../base/assert.ts';
 import { Queue } from '../../base/queue.ts';
+import type { ProcessId } from '../../model/scenario.ts';
+import type { EventId } from '../../model/trace/trace-event.ts';
 import { FLOOD, haltInFlood, tryTransition } from '../changes/changed-protocol.ts';
 import type { MessageInFlight } from '../network/message.ts';
 import { recordLoss, recordReceive } from '../network/network.ts';
 import { carriesMessage } from '../network/transport/describe.ts';
 import { receiveSegment } from '../network/transport/receiving.ts';
 import { retransmit } from '../network/transport/sending.ts';
-import type { ProcessId } from '../scenario.ts';
 import { type ProcessEvent, start, transition } from '../statechart/actor.ts';
 import type { ClockReading, Reaction, Snapshot } from '../statechart/machine.ts';
-import type { EventId } from '../trace/trace-event.ts';
 import { carryOut } from './carry-out.ts';
 import { readClock } from './process-clock.ts';
 import { inputOf, type ProcessRecord } from './process-record.ts';

@@ -1,8 +1,8 @@
 /** Appends events to the trace with their clocks. During a replay, only the event count advances. */
 
-import type { TrueTime } from '../scenario.ts';
-import type { TraceWriter } from '../trace/trace.ts';
-import type { EventId, EventKind } from '../trace/trace-event.ts';
+import type { TrueTime } from '../../model/scenario.ts';
+import type { TraceWriter } from '../../model/trace/trace.ts';
+import type { EventId, EventKind } from '../../model/trace/trace-event.ts';
 import type { ProcessStatus } from '../world.ts';
 import { type Clock, reading } from './clock.ts';
 

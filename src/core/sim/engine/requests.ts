@@ -1,8 +1,8 @@
 /** Expands a workload into client requests in time order. Lazy, because a workload can have 100,000 operations. */
 
 import { assert, present } from '../../base/assert.ts';
+import type { ProcessId, Request, Scenario, TrueTime } from '../../model/scenario.ts';
 import { drawExponential } from '../randomness.ts';
-import type { ProcessId, Request, Scenario, TrueTime } from '../scenario.ts';
 
 /** One client request, with its value filled in. */
 export interface ClientRequest extends Omit<Request, 'when'> {

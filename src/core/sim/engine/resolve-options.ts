@@ -1,6 +1,7 @@
 /** Resolves option values from defaults and scenario settings. */
+
+import type { Options, OptionValue, ProcessId } from '../../model/scenario.ts';
 import type { ProtocolRuntime } from '../protocol/runtime.ts';
-import type { Options, OptionValue, ProcessId } from '../scenario.ts';
 
 /** The value of every option of `protocol`. With `process`, includes that process's overrides. */
 export function resolveOptions(

@@ -1,6 +1,6 @@
 /** The scenario's external inputs in time order: fault starts, fault ends and client requests. */
 
-import type { Address, Fault, Scenario, TrueTime } from '../scenario.ts';
+import type { Address, Fault, Scenario, TrueTime } from '../../model/scenario.ts';
 import { matchMessages, type Sent } from '../selection/match-messages.ts';
 import { dueOf, eventBefore, isImmediate } from '../staging/written.ts';
 import { NOT_AGAIN, Requests } from './requests.ts';

@@ -1,8 +1,8 @@
 /** A server takes time for each message, one at a time, and the rest wait (docs/dev/adr/system-model.md). */
 import { present } from '../../base/assert.ts';
+import type { Micros, Scenario, TrueTime } from '../../model/scenario.ts';
 import type { MessageInFlight } from '../network/message.ts';
 import { drawExponential } from '../randomness.ts';
-import type { Micros, Scenario, TrueTime } from '../scenario.ts';
 import type { ProcessRecord } from './process-record.ts';
 import { recordWorld } from './record.ts';
 import type { SimulationState } from './simulation-state.ts';

@@ -1,16 +1,16 @@
 /** The complete state of a run. `step` mutates it, and it never leaves the kernel. */
 
 import { Queue } from '../../base/queue.ts';
+import type { Json, ProcessId, Scenario, TrueTime } from '../../model/scenario.ts';
+import type { TraceWriter } from '../../model/trace/trace.ts';
+import type { EventId } from '../../model/trace/trace-event.ts';
 import type { GoalMemory } from '../goal/judge-goal.ts';
 import { EventQueue } from '../network/event-queue.ts';
 import { type Links, newLinks } from '../network/links.ts';
 import type { MessageInFlight } from '../network/message.ts';
 import type { FaultedState } from '../network/message-faults.ts';
 import type { ProtocolRuntime } from '../protocol/runtime.ts';
-import type { Json, ProcessId, Scenario, TrueTime } from '../scenario.ts';
 import type { Line } from '../staging/lines.ts';
-import type { TraceWriter } from '../trace/trace.ts';
-import type { EventId } from '../trace/trace-event.ts';
 import { newRecord, type ProcessRecord } from './process-record.ts';
 import { type Script, writeScript } from './script.ts';
 

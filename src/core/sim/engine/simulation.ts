@@ -1,11 +1,11 @@
 import { type Overflow, overflowIn } from '../../base/overflow.ts';
+import type { Scenario, TrueTime } from '../../model/scenario.ts';
+import { Trace, type TraceWriter } from '../../model/trace/trace.ts';
 import { protocolFor } from '../changes/changed-protocol.ts';
 import { departuresAfter } from '../changes/first-departures.ts';
 import type { ProtocolDefinition } from '../protocol.ts';
-import type { Scenario, TrueTime } from '../scenario.ts';
 import { attachResolver } from '../staging/resolver.ts';
 import { unresolved } from '../staging/written.ts';
-import { Trace, type TraceWriter } from '../trace/trace.ts';
 import type { World } from '../world.ts';
 import { firstDifference } from './difference.ts';
 import { concludeFaults } from './fault.ts';

@@ -1,7 +1,7 @@
 /** The world in the middle of an instant, which `worldAt` passes over. */
 
-import type { Scenario } from '../scenario.ts';
-import type { EventId } from '../trace/trace-event.ts';
+import type { Scenario } from '../../model/scenario.ts';
+import type { EventId } from '../../model/trace/trace-event.ts';
 import type { World } from '../world.ts';
 import { replayBefore, type Simulation } from './simulation.ts';
 import type { SimulationState } from './simulation-state.ts';

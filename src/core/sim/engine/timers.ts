@@ -1,8 +1,8 @@
 /** A process's timers. Deadlines are in local time and are converted to true time through the process's clock. */
 
-import type { Micros, TrueTime } from '../scenario.ts';
+import type { Micros, TrueTime } from '../../model/scenario.ts';
+import type { EventId } from '../../model/trace/trace-event.ts';
 import type { ProcessEvent } from '../statechart/actor.ts';
-import type { EventId } from '../trace/trace-event.ts';
 import type { ProcessStatus } from '../world.ts';
 import { type Clock, monotonicReading, trueTimeOf } from './clock.ts';
 import { type Due, isBefore, type TimerQueue } from './timer-queue.ts';

@@ -1,6 +1,8 @@
 /** Runs monitors and situations on each step and collects their results. */
 
 import type { Overflow } from '../../base/overflow.ts';
+import type { TraceWriter } from '../../model/trace/trace.ts';
+import type { EventId, TraceEvent } from '../../model/trace/trace-event.ts';
 import type { FirstDepartures } from '../changes/first-departures.ts';
 import { undecided } from '../define/finding.ts';
 import { isStated } from '../goal/goal.ts';
@@ -16,8 +18,6 @@ import {
   type Verdict,
 } from '../protocol/claims.ts';
 import type { ProtocolRuntime } from '../protocol/runtime.ts';
-import type { TraceWriter } from '../trace/trace.ts';
-import type { EventId, TraceEvent } from '../trace/trace-event.ts';
 import { tellOverflow } from './limits.ts';
 
 /** Maximum situation matches kept per run, so that the list stays browsable. */

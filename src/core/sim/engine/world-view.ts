@@ -2,12 +2,12 @@
 
 import { partitionPoint } from '../../base/count-while.ts';
 import { lazyFields } from '../../base/lazy-fields.ts';
+import type { ProcessId, TrueTime } from '../../model/scenario.ts';
+import type { Trace } from '../../model/trace/trace.ts';
+import type { EventId } from '../../model/trace/trace-event.ts';
 import type { Figures } from '../network/links.ts';
 import type { MessageInFlight } from '../network/message.ts';
 import { acknowledgementOf, carriesMessage, isSuperfluous, waitingMessages } from '../network/transport/describe.ts';
-import type { ProcessId, TrueTime } from '../scenario.ts';
-import type { Trace } from '../trace/trace.ts';
-import type { EventId } from '../trace/trace-event.ts';
 import type { Flight, LinkState, ProcessState, TimerState, World } from '../world.ts';
 import { isDrawn } from '../world.ts';
 import { monotonicReading, reading } from './clock.ts';

@@ -1,7 +1,7 @@
 /** Adds the fields of cards to those that claims in code see, without taking a name from them. */
 
+import type { ProcessId } from '../../model/scenario.ts';
 import type { ProtocolDefinition } from '../protocol.ts';
-import type { ProcessId } from '../scenario.ts';
 import type { Snapshot } from '../statechart/machine.ts';
 import type { CardReaders } from './goal.ts';
 import type { Fields } from './values.ts';

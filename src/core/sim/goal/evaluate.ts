@@ -2,10 +2,10 @@
 
 import { present } from '../../base/assert.ts';
 import { type Compiled, compile } from '../../language/compile.ts';
+import type { Json, ProcessId } from '../../model/scenario.ts';
+import type { EventId } from '../../model/trace/trace-event.ts';
 import type { LiveWorld } from '../protocol/claims.ts';
 import type { ProtocolDefinition } from '../protocol.ts';
-import type { Json, ProcessId } from '../scenario.ts';
-import type { EventId } from '../trace/trace-event.ts';
 import type { Goal, GoalExpression, GoalTerm, Latch, Ranges, Subject } from './goal.ts';
 import { fieldValue } from './names.ts';
 import { follow, valueOfJson } from './values.ts';

@@ -1,6 +1,6 @@
+import type { ProcessId } from '../../model/scenario.ts';
 import type { LiveWorld } from '../protocol/claims.ts';
 import type { ProtocolDefinition } from '../protocol.ts';
-import type { ProcessId } from '../scenario.ts';
 import { choicesOf, compiled, fieldIn, keyOf, type Latched, processOf, type Scope } from './evaluate.ts';
 import { type Goal, type GoalExpression, type GoalFact, type GoalStage, isStage } from './goal.ts';
 import { pathText } from './values.ts';

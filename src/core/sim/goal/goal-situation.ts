@@ -1,9 +1,9 @@
 /** A scenario's goal as a situation of its protocol, so that runs, views and searches treat it like any other. */
 
+import type { Scenario } from '../../model/scenario.ts';
+import type { EventId } from '../../model/trace/trace-event.ts';
 import type { LiveWorld, Situation } from '../protocol/claims.ts';
 import type { ProtocolDefinition } from '../protocol.ts';
-import type { Scenario } from '../scenario.ts';
-import type { EventId } from '../trace/trace-event.ts';
 import type { Latched } from './evaluate.ts';
 import { goalFacts, goalStages } from './facts.ts';
 import { GOAL, type Goal, type GoalFact, type GoalStage } from './goal.ts';

@@ -1,6 +1,6 @@
 /** A goal is a condition on the states and events of a run, in the language of rules (docs/goals.md). */
 import { type Expression, partsWithin, type Value } from '../../language/expression.ts';
-import type { Json, ProcessId, TrueTime } from '../scenario.ts';
+import type { Json, ProcessId, TrueTime } from '../../model/scenario.ts';
 import type { FieldTest, Place, Selection } from '../selection/selection.ts';
 import type { Snapshot } from '../statechart/machine.ts';
 

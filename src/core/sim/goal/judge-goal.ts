@@ -1,11 +1,11 @@
 /** Follows a goal through the steps of a run. The simulator and the searches share it. */
 
 import { own } from '../../base/own.ts';
+import type { TraceEvent } from '../../model/trace/trace-event.ts';
 import type { LiveWorld } from '../protocol/claims.ts';
 import type { ProtocolDefinition } from '../protocol.ts';
 import { type Said, saidBy } from '../selection/said.ts';
 import { type EventReader, matcherOf } from '../selection/selection.ts';
-import type { TraceEvent } from '../trace/trace-event.ts';
 import { choicesOf, compiled, keyOf, type Latched, type Scope } from './evaluate.ts';
 import type { Goal, GoalExpression, Latch } from './goal.ts';
 import { follow, valueOfJson } from './values.ts';

@@ -2,10 +2,10 @@
 
 import { own } from '../../base/own.ts';
 import type { Value } from '../../language/expression.ts';
+import type { Scenario } from '../../model/scenario.ts';
 import { rulesOf } from '../../rules/listing.ts';
 import { CONSTANTS } from '../../rules/read-rule.ts';
 import type { ProtocolDefinition } from '../protocol.ts';
-import type { Scenario } from '../scenario.ts';
 import { valueOfJson } from './values.ts';
 
 /** `choices` are those of the rules, and `code` has the texts in quotes. */

@@ -1,15 +1,15 @@
 /** What a goal can name in a scenario. */
 
 import { own } from '../../base/own.ts';
+import type { Json, ProcessId, Scenario } from '../../model/scenario.ts';
+import type { LossReason } from '../../model/trace/trace-event.ts';
 import { rulesOf } from '../../rules/listing.ts';
 import { newRecord } from '../engine/process-record.ts';
 import { promptsOf } from '../protocol/runtime.ts';
 import type { ProtocolDefinition } from '../protocol.ts';
-import type { Json, ProcessId, Scenario } from '../scenario.ts';
 import { WIPED } from '../selection/read-selection.ts';
 import { delaysOf } from '../statechart/chart-nodes.ts';
 import type { Snapshot } from '../statechart/machine.ts';
-import type { LossReason } from '../trace/trace-event.ts';
 import { type CardNames, cardNames, cardValues } from './card-names.ts';
 import { type CardReaders, DOWN, type EVENT_WORDS } from './goal.ts';
 import { type KnownWords, knownWords, quotedIn } from './known-words.ts';

@@ -2,7 +2,7 @@
 
 import { comparing, roundOf } from '../../language/compile.ts';
 import { type Comparison, isComparison, type Value } from '../../language/expression.ts';
-import type { ProcessId } from '../scenario.ts';
+import type { ProcessId } from '../../model/scenario.ts';
 import { PLACES, type Place } from '../selection/selection.ts';
 import { type EventPattern, type GoalExpression, type GoalTerm, subjectsAt } from './goal.ts';
 

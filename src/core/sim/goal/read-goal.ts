@@ -7,8 +7,8 @@ import { FUNCTIONS, isComparison, type Value } from '../../language/expression.t
 import { Parser } from '../../language/parser.ts';
 import { operation } from '../../language/types.ts';
 import { misunderstand, understood, Words } from '../../language/words.ts';
+import type { ProcessId } from '../../model/scenario.ts';
 import { expressionWords, MAX_RULE_LENGTH } from '../../rules/read-rule.ts';
-import type { ProcessId } from '../scenario.ts';
 import { oneOf, readEventName, readProcess, readRoleName, roleAtPlace } from '../selection/read-names.ts';
 import { readSelection } from '../selection/read-selection.ts';
 import { type FieldTest, ordinalIn, PLACES } from '../selection/selection.ts';

@@ -2,7 +2,7 @@
 
 import { own } from '../../base/own.ts';
 import type { Ballot, Value } from '../../language/expression.ts';
-import type { Json } from '../scenario.ts';
+import type { Json } from '../../model/scenario.ts';
 
 export type Fields = Readonly<Record<string, Json>>;
 

@@ -1,6 +1,7 @@
 /** The state of every directed link. Immutable: a fault replaces it. */
+
+import type { Fault, Network, ProcessId, Range } from '../../model/scenario.ts';
 import { applyFaultEvent, NEW_LINK } from '../engine/lifecycle.ts';
-import type { Fault, Network, ProcessId, Range } from '../scenario.ts';
 import type { Snapshot } from '../statechart/machine.ts';
 
 export interface Figures {

@@ -1,10 +1,10 @@
 /** Applies the faults that name a message, by its address or its kind, as it is sent. */
 
+import type { Address, Fault, Scenario } from '../../model/scenario.ts';
+import type { EventId } from '../../model/trace/trace-event.ts';
 import { type Journal, recordWorld } from '../engine/record.ts';
 import type { Script } from '../engine/script.ts';
-import type { Address, Fault, Scenario } from '../scenario.ts';
 import type { Sent } from '../selection/match-messages.ts';
-import type { EventId } from '../trace/trace-event.ts';
 import type { MessageFaults } from './message.ts';
 
 /** The part of the simulation state that is used here. */

@@ -1,6 +1,6 @@
 /** The kernel's types for messages in flight. */
-import type { Json, Micros, TrueTime } from '../scenario.ts';
-import type { EventId, LossReason } from '../trace/trace-event.ts';
+import type { Json, Micros, TrueTime } from '../../model/scenario.ts';
+import type { EventId, LossReason } from '../../model/trace/trace-event.ts';
 
 /** One copy of a message in flight. */
 export interface MessageInFlight {

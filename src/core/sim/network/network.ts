@@ -1,10 +1,10 @@
 /** The datagram network: sends, delays, duplicates, loses and receives messages. */
 
+import type { Json, Micros, ProcessId, Scenario, SystemModel, TrueTime } from '../../model/scenario.ts';
+import type { EventId, LossReason } from '../../model/trace/trace-event.ts';
 import { type Author, mergeFrom, recordOn, recordWorld, tickOn } from '../engine/record.ts';
 import type { ProtocolRuntime } from '../protocol/runtime.ts';
 import { draw, drawHeavy, drawTail, drawWithin } from '../randomness.ts';
-import type { Json, Micros, ProcessId, Scenario, SystemModel, TrueTime } from '../scenario.ts';
-import type { EventId, LossReason } from '../trace/trace-event.ts';
 import type { EventQueue } from './event-queue.ts';
 import type { Figures, Links } from './links.ts';
 import type { MessageFaults, MessageInFlight, OutgoingMessage } from './message.ts';

@@ -3,7 +3,7 @@
  * recognize equal states. Statecharts need none of this, because their snapshots are plain values.
  */
 
-import type { Json, ProcessId } from '../scenario.ts';
+import type { Json, ProcessId } from '../../model/scenario.ts';
 import type { Snapshot } from '../statechart/machine.ts';
 
 /** The scenario cannot be verified. The message is shown to the user. */

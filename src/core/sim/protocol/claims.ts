@@ -1,8 +1,5 @@
 /** Claims and situations: the observers of a run. */
 
-import type { RuleChanges } from '../../rules/rule.ts';
-import type { Goal } from '../goal/goal.ts';
-import type { Figures } from '../network/links.ts';
 import type {
   Address,
   FaultKind,
@@ -13,9 +10,12 @@ import type {
   Scenario,
   SystemModel,
   TrueTime,
-} from '../scenario.ts';
+} from '../../model/scenario.ts';
+import type { EventId, Operation, TraceEvent } from '../../model/trace/trace-event.ts';
+import type { RuleChanges } from '../../rules/rule.ts';
+import type { Goal } from '../goal/goal.ts';
+import type { Figures } from '../network/links.ts';
 import type { Snapshot } from '../statechart/machine.ts';
-import type { EventId, Operation, TraceEvent } from '../trace/trace-event.ts';
 import type { InFlightMessage, Judgement, ProcessView, ReadSet } from './any-order.ts';
 
 /** `holds` is null while the claim is undecided. */

@@ -1,8 +1,8 @@
 /** The options of a protocol. */
 
 import type { Result } from '../../base/result.ts';
+import type { ProcessId, Scenario } from '../../model/scenario.ts';
 import type { Need } from '../../rules/listing.ts';
-import type { ProcessId, Scenario } from '../scenario.ts';
 
 /** Values of the kinds `duration` and `durations` (a range) are in µs. */
 export type OptionDefinition = {

@@ -1,16 +1,16 @@
 /** The part of a protocol that the page reads. */
 
 import type { DataTree } from '../../base/data-tree.ts';
+import type { Json, Micros, ProcessId, Scenario, TrueTime } from '../../model/scenario.ts';
+import type { ClockKind } from '../../model/trace/logical-clock.ts';
+import type { Scan } from '../../model/trace/scan.ts';
+import type { Trace } from '../../model/trace/trace.ts';
+import type { EarlierWrite, EventId, Operation, TraceEvent } from '../../model/trace/trace-event.ts';
+import type { Scene } from '../../scene/scene.ts';
 import type { FirstDepartures } from '../changes/first-departures.ts';
-import type { Json, Micros, ProcessId, Scenario, TrueTime } from '../scenario.ts';
 import type { Snapshot } from '../statechart/machine.ts';
-import type { ClockKind } from '../trace/logical-clock.ts';
-import type { Scan } from '../trace/scan.ts';
-import type { Trace } from '../trace/trace.ts';
-import type { EarlierWrite, EventId, Operation, TraceEvent } from '../trace/trace-event.ts';
 import type { World } from '../world.ts';
 import type { Match, Verdict } from './claims.ts';
-import type { Scene } from './scene.ts';
 import type { Occasion, OutcomeTelling, Telling } from './telling.ts';
 import type { Tolerance } from './tolerance.ts';
 import type { RunResult, Wait, Work } from './work.ts';

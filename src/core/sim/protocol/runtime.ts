@@ -1,6 +1,6 @@
 /** The part of a protocol that the kernel reads. */
 import { fail, ok, type Result } from '../../base/result.ts';
-import type { Json, Micros, ProcessId, Range, Scenario } from '../scenario.ts';
+import type { Json, Micros, ProcessId, Range, Scenario } from '../../model/scenario.ts';
 import type { Effect, Machine, Snapshot } from '../statechart/machine.ts';
 import type { Monitor, Situation } from './claims.ts';
 import type { OptionDefinition } from './options.ts';

@@ -1,8 +1,8 @@
 /** The part of a protocol that the scenario parser reads. */
 import type { Problem } from '../../base/result.ts';
+import type { Json, ProcessId, Scenario } from '../../model/scenario.ts';
 import type { Listing } from '../../rules/listing.ts';
 import type { RuleChanges } from '../../rules/rule.ts';
-import type { Json, ProcessId, Scenario } from '../scenario.ts';
 import type { Unit } from './options.ts';
 
 /** `optional` is any other value that can be none. */

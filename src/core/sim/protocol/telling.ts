@@ -1,10 +1,10 @@
 /** How a protocol tells its runs: a sentence for an event, the messages behind it, and the outcome (docs/dev/moments.md). */
 
 import type { Value } from '../../language/expression.ts';
+import type { Fault, ProcessId, Scenario, TrueTime } from '../../model/scenario.ts';
+import type { Trace } from '../../model/trace/trace.ts';
+import type { EventId, TraceEvent } from '../../model/trace/trace-event.ts';
 import type { Facts, Rule, RuleUse } from '../../rules/rule.ts';
-import type { Fault, ProcessId, Scenario, TrueTime } from '../scenario.ts';
-import type { Trace } from '../trace/trace.ts';
-import type { EventId, TraceEvent } from '../trace/trace-event.ts';
 import type { World } from '../world.ts';
 
 /**

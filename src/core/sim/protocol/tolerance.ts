@@ -1,6 +1,6 @@
 /** What a protocol declares, so that the lab can say why it tolerates a fault (docs/dev/protocol-parts.md). */
-import type { Fault, ProcessId, Scenario, TrueTime } from '../scenario.ts';
-import type { Trace } from '../trace/trace.ts';
+import type { Fault, ProcessId, Scenario, TrueTime } from '../../model/scenario.ts';
+import type { Trace } from '../../model/trace/trace.ts';
 import type { World } from '../world.ts';
 
 export type ClockFault = Extract<Fault, { kind: 'skew' | 'drift' }>;

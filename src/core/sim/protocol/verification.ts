@@ -1,6 +1,6 @@
 /** The part of a protocol that `verify` reads. */
 import type { Result } from '../../base/result.ts';
-import type { ProcessId, Scenario } from '../scenario.ts';
+import type { ProcessId, Scenario } from '../../model/scenario.ts';
 import type { CodeInAnyOrder } from './any-order.ts';
 
 export interface ProtocolVerification {

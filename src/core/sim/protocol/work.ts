@@ -1,5 +1,5 @@
 /** How a protocol says what its system is for. The outcome's colour and each fault's effect follow (docs/effects.md). */
-import type { ProcessId, TrueTime } from '../scenario.ts';
+import type { ProcessId, TrueTime } from '../../model/scenario.ts';
 import type { Assuming } from './telling.ts';
 
 /** One kind of work, such as writes, or having a leader. */

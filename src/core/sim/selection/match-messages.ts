@@ -1,7 +1,7 @@
 import type { Value } from '../../language/expression.ts';
+import type { Json, MessageFilter, ProcessId } from '../../model/scenario.ts';
+import type { EventId } from '../../model/trace/trace-event.ts';
 import { follow, valueOfJson } from '../goal/values.ts';
-import type { Json, MessageFilter, ProcessId } from '../scenario.ts';
-import type { EventId } from '../trace/trace-event.ts';
 import { type EventReader, matcherOf } from './selection.ts';
 
 /** A message as it is sent. A replay has no trace to read it from. */

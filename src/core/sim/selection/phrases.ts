@@ -3,10 +3,10 @@
 import { own } from '../../base/own.ts';
 import { listed } from '../../base/sentences.ts';
 import type { Phrase } from '../../language/related.ts';
+import type { ProcessId } from '../../model/scenario.ts';
 import { DOWN, EVENT_WORDS } from '../goal/goal.ts';
 import { spelled } from '../goal/known-words.ts';
 import type { GoalNames } from '../goal/names.ts';
-import type { ProcessId } from '../scenario.ts';
 import { roleWord } from '../staging/roles.ts';
 
 const NAMELESS = ['crash', 'restart', 'pause', 'resume', 'lost'];

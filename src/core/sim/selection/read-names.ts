@@ -3,9 +3,9 @@
 import { own } from '../../base/own.ts';
 import { listed, quote, unknownWord } from '../../base/sentences.ts';
 import { misunderstand } from '../../language/words.ts';
+import type { ProcessId } from '../../model/scenario.ts';
 import { spelled } from '../goal/known-words.ts';
 import type { GoalNames } from '../goal/names.ts';
-import type { ProcessId } from '../scenario.ts';
 import { readRole, roleWord } from '../staging/roles.ts';
 
 export function readEventName(word: string, kind: string, { events }: GoalNames): string {

@@ -1,8 +1,8 @@
 /** What a selection sees of an event while the run goes on. */
 
+import type { Json } from '../../model/scenario.ts';
+import type { TraceEvent } from '../../model/trace/trace-event.ts';
 import type { LiveWorld } from '../protocol/claims.ts';
-import type { Json } from '../scenario.ts';
-import type { TraceEvent } from '../trace/trace-event.ts';
 import { WIPED } from './read-selection.ts';
 import type { Place } from './selection.ts';
 

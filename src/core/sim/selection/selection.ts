@@ -2,7 +2,7 @@
 
 import { type Compiled, comparing } from '../../language/compile.ts';
 import type { Comparison, Value } from '../../language/expression.ts';
-import type { EventKind } from '../trace/trace-event.ts';
+import type { EventKind } from '../../model/trace/trace-event.ts';
 
 export const PLACES = ['on', 'to', 'from'] as const;
 export type Place = (typeof PLACES)[number];

@@ -1,18 +1,18 @@
 /** Watches a run for the first event at which a condition is true. */
 
+import type { Json, ProcessId } from '../../model/scenario.ts';
+import { payloadOf } from '../../model/trace/payload.ts';
+import type { Trace } from '../../model/trace/trace.ts';
+import type { EventId } from '../../model/trace/trace-event.ts';
 import { fixedTests, type Goal, within } from '../goal/goal.ts';
 import { type GoalMemory, goalJudge } from '../goal/judge-goal.ts';
 import { fieldValue } from '../goal/names.ts';
 import { isTransportStep } from '../network/transport/steps.ts';
 import type { LiveWorld } from '../protocol/claims.ts';
 import type { ProtocolDefinition } from '../protocol.ts';
-import type { Json, ProcessId } from '../scenario.ts';
 import { matchData } from '../selection/match-messages.ts';
 import { saidBy } from '../selection/said.ts';
 import type { Snapshot } from '../statechart/machine.ts';
-import { payloadOf } from '../trace/payload.ts';
-import type { Trace } from '../trace/trace.ts';
-import type { EventId } from '../trace/trace-event.ts';
 
 /** The state after the step makes the condition true. */
 export const BY_STATE = -1;

@@ -1,6 +1,6 @@
 /** The parts that faults and requests have in common: their times, and the processes that they name. */
 
-import type { Fault, ProcessId, Request, TrueTime } from '../scenario.ts';
+import type { Fault, ProcessId, Request, TrueTime } from '../../model/scenario.ts';
 
 export type Line = Fault | Request;
 export type Times = readonly [at: TrueTime, until: TrueTime | undefined];

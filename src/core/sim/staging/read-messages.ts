@@ -1,10 +1,10 @@
 /** Reads the messages of `drop 2nd Vote from S1 yes=true` as a goal's event `send …`. */
 
 import { fail, ok, type Result } from '../../base/result.ts';
+import type { MessageFilter } from '../../model/scenario.ts';
 import { fixedTests, subjectsAt } from '../goal/goal.ts';
 import type { GoalNames } from '../goal/names.ts';
 import { readGoal } from '../goal/read-goal.ts';
-import type { MessageFilter } from '../scenario.ts';
 import { ordinalIn } from '../selection/selection.ts';
 import { readRole } from './roles.ts';
 import { IT } from './written.ts';

@@ -1,6 +1,9 @@
 /** Resolves a run's roles and conditions as it gets to them. A replay needs no resolver: its scenario has the results. */
 
 import { fail, ok, type Result } from '../../base/result.ts';
+import type { Address, ConditionMet, Staging } from '../../model/scenario.ts';
+import type { Trace, TraceWriter } from '../../model/trace/trace.ts';
+import type { EventId } from '../../model/trace/trace-event.ts';
 import { liveWorld } from '../engine/live-world.ts';
 import { writeScript } from '../engine/script.ts';
 import type { Resolver, SimulationState } from '../engine/simulation-state.ts';
@@ -10,10 +13,7 @@ import { type GoalNames, goalNames } from '../goal/names.ts';
 import { readGoal } from '../goal/read-goal.ts';
 import type { LiveWorld } from '../protocol/claims.ts';
 import type { ProtocolDefinition } from '../protocol.ts';
-import type { Address, ConditionMet, Staging } from '../scenario.ts';
 import { saidBy } from '../selection/said.ts';
-import type { Trace, TraceWriter } from '../trace/trace.ts';
-import type { EventId } from '../trace/trace-event.ts';
 import { BY_STATE, type Condition, conditionOf } from './condition.ts';
 import { endingOf, type Line, messagesIn, startingAt, without } from './lines.ts';
 import { readMessages } from './read-messages.ts';

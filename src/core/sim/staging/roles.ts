@@ -1,8 +1,8 @@
 /** Finds the processes that roles stand for. */
 
 import { fail, ok, type Result } from '../../base/result.ts';
+import type { ProcessId } from '../../model/scenario.ts';
 import { DOWN } from '../goal/goal.ts';
-import type { ProcessId } from '../scenario.ts';
 import { type Line, processesIn, withProcesses } from './lines.ts';
 import { IT, REST } from './written.ts';
 

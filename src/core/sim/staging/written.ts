@@ -1,7 +1,7 @@
 /** Converts between a line as it was written and the plain line that stands for it (docs/dev/adr/staging.md). */
 
 import { isSame } from '../../base/is-same.ts';
-import type { ConditionMet, Scenario, Staging, TrueTime, Written } from '../scenario.ts';
+import type { ConditionMet, Scenario, Staging, TrueTime, Written } from '../../model/scenario.ts';
 import { ordinalIn } from '../selection/selection.ts';
 import {
   endingOf,

@@ -1,7 +1,7 @@
 /** Types for the machine that a process runs, its input and its output. */
 import type { AnyMachineSnapshot, AnyStateMachine } from 'xstate';
+import type { OptionValue, ProcessId, SystemModel } from '../../model/scenario.ts';
 import type { RuleChanges } from '../../rules/rule.ts';
-import type { OptionValue, ProcessId, SystemModel } from '../scenario.ts';
 
 export type Snapshot = AnyMachineSnapshot;
 export type Chart = AnyStateMachine;

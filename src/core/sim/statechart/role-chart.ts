@@ -1,9 +1,9 @@
 /** Derives a statechart from the role changes in a run, for processes that have no chart of their own. */
 import { present } from '../../base/assert.ts';
+import type { Trace } from '../../model/trace/trace.ts';
+import type { EventId } from '../../model/trace/trace-event.ts';
 import type { MessageKind } from '../protocol/presentation.ts';
 import type { ProtocolDefinition } from '../protocol.ts';
-import type { Trace } from '../trace/trace.ts';
-import type { EventId } from '../trace/trace-event.ts';
 import type { ProcessState } from '../world.ts';
 import type { ChartTransition, Statechart, Trigger } from './statechart.ts';
 

@@ -2,10 +2,10 @@
 
 import { isSame } from '../../../core/base/is-same.ts';
 import { own } from '../../../core/base/own.ts';
+import { DIAGRAM_SWITCHES, isRemark, listedIn, type Mark } from '../../../core/model/mark.ts';
+import type { ProcessId } from '../../../core/model/scenario.ts';
+import type { ClockKind } from '../../../core/model/trace/logical-clock.ts';
 import type { Simulation } from '../../../core/sim/engine/handle.ts';
-import { DIAGRAM_SWITCHES, isRemark, listedIn, type Mark } from '../../../core/sim/mark.ts';
-import type { ProcessId } from '../../../core/sim/scenario.ts';
-import type { ClockKind } from '../../../core/sim/trace/logical-clock.ts';
 import { diagramWords } from '../../../story/marks/diagram-labels.ts';
 import { placedMarks } from '../../../story/marks/placed-marks.ts';
 import type { TimeSpan } from '../../../story/view/time-span.ts';

@@ -2,11 +2,11 @@
 
 import * as strings from '#strings/diagram.ts';
 import { own } from '../../../core/base/own.ts';
+import { isStamp } from '../../../core/model/trace/logical-clock.ts';
+import type { EventId } from '../../../core/model/trace/trace-event.ts';
 import type { Simulation } from '../../../core/sim/engine/handle.ts';
 import { isTransportStep } from '../../../core/sim/network/transport/steps.ts';
-import { isStamp } from '../../../core/sim/trace/logical-clock.ts';
-import { AT_ONCE } from '../../../core/sim/trace/strokes.ts';
-import type { EventId } from '../../../core/sim/trace/trace-event.ts';
+import { AT_ONCE } from '../../../core/sim/strokes/strokes.ts';
 import { leadingRole } from '../../../story/leading-role.ts';
 import { placedMarks } from '../../../story/marks/placed-marks.ts';
 import { isRoutine } from '../../../story/notable.ts';

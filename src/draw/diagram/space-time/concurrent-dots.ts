@@ -1,7 +1,7 @@
 /** Which events of a diagram are concurrent with one of them. Messages that it leaves out count too. */
 import { cross } from 'd3';
+import { compare, ticks } from '../../../core/model/trace/causality.ts';
 import type { Simulation } from '../../../core/sim/engine/handle.ts';
-import { compare, ticks } from '../../../core/sim/trace/causality.ts';
 import type { Dot } from './content.ts';
 import type { Layout } from './layout.ts';
 

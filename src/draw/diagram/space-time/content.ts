@@ -1,9 +1,9 @@
 /** What a space-time diagram says, before anything has a place. */
 
 import { own } from '../../../core/base/own.ts';
-import type { Mark } from '../../../core/sim/mark.ts';
-import type { TrueTime } from '../../../core/sim/scenario.ts';
-import type { EventId } from '../../../core/sim/trace/trace-event.ts';
+import type { Mark } from '../../../core/model/mark.ts';
+import type { TrueTime } from '../../../core/model/scenario.ts';
+import type { EventId } from '../../../core/model/trace/trace-event.ts';
 import type { Styled, Words } from '../../../story/marks/diagram-labels.ts';
 import type { TimeSpan } from '../../../story/view/time-span.ts';
 import type { Hue } from '../../colors.ts';

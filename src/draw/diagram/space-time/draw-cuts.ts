@@ -2,7 +2,7 @@
 
 import { max, range } from 'd3';
 import { between, distance } from '../../../core/base/geometry.ts';
-import type { TrueTime } from '../../../core/sim/scenario.ts';
+import type { TrueTime } from '../../../core/model/scenario.ts';
 import { line, type Shape } from '../../shapes.ts';
 import { withRoundBends } from '../../track.ts';
 import type { Layout } from './layout.ts';

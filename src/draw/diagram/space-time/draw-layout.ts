@@ -3,7 +3,7 @@
 import { pairs } from 'd3';
 import * as strings from '#strings/diagram.ts';
 import { boundsOf, padded } from '../../../core/base/geometry.ts';
-import type { TrueTime } from '../../../core/sim/scenario.ts';
+import type { TrueTime } from '../../../core/model/scenario.ts';
 import { type Color, soft } from '../../colors.ts';
 import { type Drawing, layer } from '../../drawing.ts';
 import { drawArrow, drawCross } from '../../scene/elements/arrow.ts';

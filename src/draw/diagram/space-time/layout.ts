@@ -3,7 +3,7 @@
 import { minIndex, type ScaleLinear, scaleLinear } from 'd3';
 import { present } from '../../../core/base/assert.ts';
 import { type Box, boundsOf, boxAt, clamp, type Point, padded, type Size } from '../../../core/base/geometry.ts';
-import type { TrueTime } from '../../../core/sim/scenario.ts';
+import type { TrueTime } from '../../../core/model/scenario.ts';
 import type { Styled } from '../../../story/marks/diagram-labels.ts';
 import { FONTS } from '../../text.ts';
 import type { Segment } from '../../track.ts';

@@ -5,7 +5,7 @@
 
 import { present } from '../../../core/base/assert.ts';
 import { type Box, boxAt, type Point, padded } from '../../../core/base/geometry.ts';
-import type { TrueTime } from '../../../core/sim/scenario.ts';
+import type { TrueTime } from '../../../core/model/scenario.ts';
 import { passesThrough } from '../../track.ts';
 import { type Board, blocks, boardFrom, isFree, moveAlong, type Piece, stepAside } from './board.ts';
 import type { Arrow, Content } from './content.ts';

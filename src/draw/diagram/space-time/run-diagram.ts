@@ -3,8 +3,8 @@
 import { sort } from 'd3';
 import * as strings from '#strings/diagram.ts';
 import { boxAt } from '../../../core/base/geometry.ts';
+import type { TrueTime } from '../../../core/model/scenario.ts';
 import type { Simulation } from '../../../core/sim/engine/handle.ts';
-import type { TrueTime } from '../../../core/sim/scenario.ts';
 import { type Drawing, layer } from '../../drawing.ts';
 import { paragraph } from '../diagram.ts';
 import { type DiagramChoices, diagramChoices } from './choices.ts';

@@ -1,14 +1,14 @@
 /** The stamps of a diagram's dots. A vector's counters are in the order of the lanes. */
 
 import { max, range } from 'd3';
-import type { Simulation } from '../../../core/sim/engine/handle.ts';
 import {
   type ClockKind,
   type ClockValue,
   clockText,
   isStamp,
   readClock,
-} from '../../../core/sim/trace/logical-clock.ts';
+} from '../../../core/model/trace/logical-clock.ts';
+import type { Simulation } from '../../../core/sim/engine/handle.ts';
 import type { DiagramChoices } from './choices.ts';
 import type { Joined } from './chosen-events.ts';
 import type { Arrow } from './content.ts';

@@ -1,6 +1,6 @@
 /** The data plotted for one clock: its error and its uncertainty band. */
 import { inMs, timeText } from '../../../core/base/words.ts';
-import type { ProcessId, TrueTime } from '../../../core/sim/scenario.ts';
+import type { ProcessId, TrueTime } from '../../../core/model/scenario.ts';
 import { type CoursePoint, pointAt } from './course.ts';
 
 /** The process believes that true time is within ± `half` µs of its reading. Interpolated linearly. */

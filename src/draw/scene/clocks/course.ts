@@ -1,8 +1,8 @@
 /** Reconstructs a clock's offset from true time over a run, from the trace's `clock` events. */
 
-import type { ProcessId, TrueTime } from '../../../core/sim/scenario.ts';
-import type { Trace } from '../../../core/sim/trace/trace.ts';
-import type { EventId } from '../../../core/sim/trace/trace-event.ts';
+import type { ProcessId, TrueTime } from '../../../core/model/scenario.ts';
+import type { Trace } from '../../../core/model/trace/trace.ts';
+import type { EventId } from '../../../core/model/trace/trace-event.ts';
 
 const MILLION = 1_000_000;
 

@@ -1,7 +1,7 @@
 /** All clocks in one chart: how far each is from true time, and the error that a process allows for. */
 import * as strings from '#strings/figures.ts';
+import type { TrueTime } from '../../../core/model/scenario.ts';
 import type { RunSoFar } from '../../../core/sim/protocol/presentation.ts';
-import type { TrueTime } from '../../../core/sim/scenario.ts';
 import type { ProcessState, World } from '../../../core/sim/world.ts';
 import { type Pair, pageAt, type Scene, seriesColor, tiles, timeAxis, type XyElement } from '../xy-chart/parts.ts';
 import { amount, type BandPiece, bandOf, type ClockTrack, partOf, signed } from './clock-track.ts';

@@ -2,7 +2,7 @@
 
 import { present } from '../../../core/base/assert.ts';
 import { type Box, boundsOf, padded } from '../../../core/base/geometry.ts';
-import type { LegendEntry } from '../../../core/sim/protocol/scene.ts';
+import type { LegendEntry } from '../../../core/scene/scene.ts';
 import { withNames } from '../../../story/names.ts';
 import { line, path, rounded, type Shape } from '../../shapes.ts';
 import type { Board } from '../elements/arrow.ts';

@@ -3,7 +3,7 @@
 import { range, type ScaleLinear, scaleLinear } from 'd3';
 import * as strings from '#strings/scene.ts';
 import type { Box, Point } from '../../../core/base/geometry.ts';
-import type { Curve } from '../../../core/sim/protocol/scene.ts';
+import type { Curve } from '../../../core/scene/scene.ts';
 import { circle, line, path, pathThrough, type Shape, type TextShape, text } from '../../shapes.ts';
 import { FONTS, fitted, textWidth } from '../../text.ts';
 

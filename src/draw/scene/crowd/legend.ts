@@ -1,6 +1,6 @@
 /** The legend of a crowd: one line, or columns where that is too long. */
 import { type Box, boxAt, type Point } from '../../../core/base/geometry.ts';
-import type { LegendEntry } from '../../../core/sim/protocol/scene.ts';
+import type { LegendEntry } from '../../../core/scene/scene.ts';
 import { TONE_HUES } from '../../colors.ts';
 import { circle, path, rect, type Shape, text } from '../../shapes.ts';
 import { FONTS, fitted, textWidth } from '../../text.ts';

@@ -3,8 +3,8 @@
 import { range } from 'd3';
 import * as strings from '#strings/scene.ts';
 import { type Box, centreOf, clamp } from '../../../core/base/geometry.ts';
-import type { Scene } from '../../../core/sim/protocol/scene.ts';
-import type { ProcessId } from '../../../core/sim/scenario.ts';
+import type { ProcessId } from '../../../core/model/scenario.ts';
+import type { Scene } from '../../../core/scene/scene.ts';
 import { type Shape, text } from '../../shapes.ts';
 import { FONTS, fitted, textWidth } from '../../text.ts';
 import type { DrawnCard } from '../elements/card.ts';

@@ -11,7 +11,7 @@ import {
   padded,
   type Size,
 } from '../../../core/base/geometry.ts';
-import type { ProcessId } from '../../../core/sim/scenario.ts';
+import type { ProcessId } from '../../../core/model/scenario.ts';
 import type { Places } from '../layout/places.ts';
 import { assignBoxes, othersThan, type ProcessBoxes } from '../layout/process-boxes.ts';
 import { largestIn, layoutNeeds, type SpaceNeeds } from '../needs/space-needs.ts';

@@ -14,7 +14,7 @@ import {
   padded,
   type Size,
 } from '../../../core/base/geometry.ts';
-import type { ProcessId } from '../../../core/sim/scenario.ts';
+import type { ProcessId } from '../../../core/model/scenario.ts';
 
 export interface Member {
   readonly id: ProcessId;

@@ -10,7 +10,7 @@ import {
   padded,
   type Size,
 } from '../../../core/base/geometry.ts';
-import type { ProcessId } from '../../../core/sim/scenario.ts';
+import type { ProcessId } from '../../../core/model/scenario.ts';
 import type { Color, Hue } from '../../colors.ts';
 import { line, type Paint, path, pathThrough, rect, rounded, type Shape, text } from '../../shapes.ts';
 import { FONTS, textWidth } from '../../text.ts';

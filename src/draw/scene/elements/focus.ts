@@ -2,7 +2,7 @@
 
 import * as strings from '#strings/scene.ts';
 import { type Box, boxAt, type Point } from '../../../core/base/geometry.ts';
-import type { EventId } from '../../../core/sim/trace/trace-event.ts';
+import type { EventId } from '../../../core/model/trace/trace-event.ts';
 import { type Color, hueNamedIn } from '../../colors.ts';
 import { line, type Shape } from '../../shapes.ts';
 import { FONTS } from '../../text.ts';

@@ -1,7 +1,7 @@
 /** Draws labelled frames around groups of processes. A group is split if non-members lie between its members. */
 import { present } from '../../../core/base/assert.ts';
 import { type Box, boundsOf, centreOf, contains, overlaps, padded, type Size } from '../../../core/base/geometry.ts';
-import type { ProcessId } from '../../../core/sim/scenario.ts';
+import type { ProcessId } from '../../../core/model/scenario.ts';
 import { soft } from '../../colors.ts';
 import { rect, type Shape, text } from '../../shapes.ts';
 import { FONTS, textWidth } from '../../text.ts';

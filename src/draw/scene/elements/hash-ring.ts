@@ -1,7 +1,7 @@
 /** The circle of a hash ring: its arcs, a dot for each position of a process, and its points. */
 
 import { boundsOf, boxAt, centreOf, distance } from '../../../core/base/geometry.ts';
-import type { Circle } from '../../../core/sim/protocol/scene.ts';
+import type { Circle } from '../../../core/scene/scene.ts';
 import { withNames } from '../../../story/names.ts';
 import { type Hue, hueOf } from '../../colors.ts';
 import { circle as disc, line, path, rect, rounded, type Shape, text } from '../../shapes.ts';

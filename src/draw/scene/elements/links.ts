@@ -14,7 +14,7 @@ import {
   padded,
   type Size,
 } from '../../../core/base/geometry.ts';
-import type { ProcessId } from '../../../core/sim/scenario.ts';
+import type { ProcessId } from '../../../core/model/scenario.ts';
 import type { LinkState } from '../../../core/sim/world.ts';
 import { TONE_HUES } from '../../colors.ts';
 import { line, rect, type Shape, text } from '../../shapes.ts';

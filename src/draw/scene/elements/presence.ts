@@ -1,7 +1,7 @@
 /** Decides which cards and stopwatches play a part in a picture. */
 
 import { own } from '../../../core/base/own.ts';
-import type { ProcessId } from '../../../core/sim/scenario.ts';
+import type { ProcessId } from '../../../core/model/scenario.ts';
 import { visibilityIn } from '../../../story/marks/visibility.ts';
 import type { CardContent } from '../input/content.ts';
 import { isAtRest, type SceneInput } from '../input/scene-input.ts';

@@ -2,7 +2,7 @@
 
 import { sinCos } from '../../../core/base/elementary.ts';
 import { clamp, type Point } from '../../../core/base/geometry.ts';
-import type { TrueTime } from '../../../core/sim/scenario.ts';
+import type { TrueTime } from '../../../core/model/scenario.ts';
 import type { TimerState } from '../../../core/sim/world.ts';
 import type { Hue } from '../../colors.ts';
 import { circle, type Paint, path, rounded, type Shape } from '../../shapes.ts';

@@ -3,7 +3,7 @@
  */
 
 import { type Box, boundsOf, boxAt, distanceToBox, type Point, type Size } from '../../../core/base/geometry.ts';
-import type { TrueTime } from '../../../core/sim/scenario.ts';
+import type { TrueTime } from '../../../core/model/scenario.ts';
 import { circle, line, type Shape } from '../../shapes.ts';
 import { passesThrough, pointOn, type Track, trackThrough, upTo, upToWall } from '../../track.ts';
 import { inSteps, progressAt } from '../input/flights.ts';

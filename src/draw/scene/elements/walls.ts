@@ -15,9 +15,9 @@ import {
   type Point,
   padded,
 } from '../../../core/base/geometry.ts';
+import type { ProcessId } from '../../../core/model/scenario.ts';
+import type { Tiers } from '../../../core/scene/scene.ts';
 import { isCut } from '../../../core/sim/define/obstacles.ts';
-import type { Tiers } from '../../../core/sim/protocol/scene.ts';
-import type { ProcessId } from '../../../core/sim/scenario.ts';
 import { path, pathThrough, rect, type Shape } from '../../shapes.ts';
 import type { Segment } from '../../track.ts';
 import { cutsLinks, isInForce, walledAt } from '../input/partitions.ts';

@@ -2,19 +2,9 @@
 import * as strings from '#strings/scene.ts';
 import { own } from '../../../core/base/own.ts';
 import { abridged, lengthText, oneLine } from '../../../core/base/words.ts';
+import type { ProcessId, Scenario } from '../../../core/model/scenario.ts';
+import type { Card, Cell, CellStyle, Layout, Pointer, Row, Scene, Span, Text } from '../../../core/scene/scene.ts';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
-import type {
-  Card,
-  Cell,
-  CellStyle,
-  Layout,
-  Pointer,
-  Row,
-  Scene,
-  Span,
-  Text,
-} from '../../../core/sim/protocol/scene.ts';
-import type { ProcessId, Scenario } from '../../../core/sim/scenario.ts';
 import type { ProcessState, World } from '../../../core/sim/world.ts';
 import { type NamedRun, nameOf, withNames } from '../../../story/names.ts';
 import { type Hue, hueOf, TONE_HUES } from '../../colors.ts';

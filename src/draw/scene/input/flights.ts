@@ -1,6 +1,6 @@
 /** Selects the in-flight messages to draw, and computes their progress. */
 import { clamp } from '../../../core/base/geometry.ts';
-import type { TrueTime } from '../../../core/sim/scenario.ts';
+import type { TrueTime } from '../../../core/model/scenario.ts';
 import type { Flight, World } from '../../../core/sim/world.ts';
 
 /** A drawn message, and the number of messages queued behind it. */

@@ -1,9 +1,9 @@
 /** The messages that a scene shows at one moment. */
 
 import { abridged, oneLine } from '../../../core/base/words.ts';
-import type { Address, ProcessId, TrueTime } from '../../../core/sim/scenario.ts';
-import { payloadOf } from '../../../core/sim/trace/payload.ts';
-import type { EventId } from '../../../core/sim/trace/trace-event.ts';
+import type { Address, ProcessId, TrueTime } from '../../../core/model/scenario.ts';
+import { payloadOf } from '../../../core/model/trace/payload.ts';
+import type { EventId } from '../../../core/model/trace/trace-event.ts';
 import type { Flight, World } from '../../../core/sim/world.ts';
 import { type NamedRun, withNames } from '../../../story/names.ts';
 import { isNotable, isRoutine } from '../../../story/notable.ts';

@@ -1,4 +1,4 @@
-import type { ProcessId } from '../../../core/sim/scenario.ts';
+import type { ProcessId } from '../../../core/model/scenario.ts';
 
 /** Whether `highlight` names a row of a card: `S1.last-heard` by its label, or `S1.2` by its place. */
 export function namesRow(highlight: readonly string[], process: ProcessId, label: string, index: number): boolean {

@@ -1,6 +1,6 @@
 /** Partitions on a time axis, where two cannot be drawn over each other. */
 
-import type { Fault } from '../../../core/sim/scenario.ts';
+import type { Fault } from '../../../core/model/scenario.ts';
 import { type Partition, partitionsAt, placesAll, sidesOf } from './partitions.ts';
 
 /** Replaces overlapping partitions by one after the other, wherever sides can say who reaches whom. */

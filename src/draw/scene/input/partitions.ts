@@ -1,5 +1,5 @@
 /** Finds the links that an active partition or isolation cuts. */
-import type { Fault, ProcessId, Scenario, TrueTime } from '../../../core/sim/scenario.ts';
+import type { Fault, ProcessId, Scenario, TrueTime } from '../../../core/model/scenario.ts';
 
 export type Partition = Extract<Fault, { kind: 'partition' }>;
 type Sides = Partition['groups'];

@@ -1,8 +1,8 @@
 /** A `SceneInput` holds all the data from a run that is needed to draw its scene at one time. */
 
 import { atOnce } from '../../../core/base/at-once.ts';
+import type { ProcessId, TrueTime } from '../../../core/model/scenario.ts';
 import { passingWorld, type Simulation } from '../../../core/sim/engine/simulation.ts';
-import type { ProcessId, TrueTime } from '../../../core/sim/scenario.ts';
 import type { Flight, World } from '../../../core/sim/world.ts';
 import { visibilityIn, visibleProcesses } from '../../../story/marks/visibility.ts';
 import type { Moment } from '../../../story/moments/moment.ts';

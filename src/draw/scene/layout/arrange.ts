@@ -19,7 +19,7 @@ const WRAP_PENALTY = 0.35;
 /** Text larger than this multiple of the minimum size adds little to the score. */
 const LARGE_ENOUGH = 1.35;
 /** The number of candidates per spacing that are scored by drawing their focus arrows. */
-const TRIALS = 3;
+const SHORTLIST = 3;
 /** The score factor for each result of `spacingsOf`. */
 const SPACINGS = [1, 0.98, 0.85];
 const SPLIT_GROUP = 0.7;
@@ -32,41 +32,78 @@ export interface CardArrangement extends Arrangement {
   readonly detail: CardDetail;
 }
 
+/** One level of detail with one spacing. */
+interface Attempt {
+  readonly needs: SpaceNeeds;
+  readonly detail: CardDetail;
+  /** The factor of all its scores. */
+  readonly preference: number;
+}
+
+interface Space {
+  readonly size: Size;
+  /** The smallest scale at which text is readable. */
+  readonly least: number;
+  /** How many times larger than that the text is meant to be. */
+  readonly enlargement: number;
+}
+
+interface Estimate {
+  readonly candidate: Candidate;
+  readonly placement: Placement;
+  readonly scale: number;
+  /** Its score if its arrows and groups turn out ideal. */
+  readonly upperBound: number;
+}
+
 export function arrange(needs: SpaceNeeds, figure: Size): CardArrangement {
   const hasKey = needs.keyIcons.length > 0 && figure.width >= WITH_KEY.width && figure.height >= WITH_KEY.height;
   const size = { width: figure.width, height: figure.height - (hasKey ? KEY.height : 0) };
-  const least = leastScale(figure);
-  let best: { readonly arrangement: CardArrangement; readonly score: number } | undefined;
-  const canWin = (score: number) => best === undefined || score > best.score;
-  for (const { needs: reduced, detail, preference } of detailLevelsOf(needs))
-    for (const [step, spaced] of spacingsOf(reduced).entries()) {
-      const spacing = SPACINGS[step] ?? 1;
-      if (!canWin(preference * spacing)) break;
-      const ranked = candidatesOf(spaced, detail, size, least)
-        .map((candidate) => {
-          const placement = candidate.place();
-          const ofCards = scaleOf({ cards: placement.cards, routes: new Map() }, spaced, size);
-          const scale = ofCards < least && detail !== 'name' ? 0 : scaleOf(placement, spaced, size);
-          const factor = preference * spacing * candidate.preference * (1 - WRAP_PENALTY * wrappedFraction(placement));
-          // If no candidate reaches the minimum text size, the largest text wins.
-          return {
-            candidate,
-            placement,
-            scale,
-            score: scale < least ? scale / 1e6 : factor * legibility(scale / least / enlargement(needs)),
-          };
-        })
-        .sort((a, b) => b.score - a.score)
-        .filter(({ score }, index, all) => score !== all[index - 1]?.score);
-      for (const { candidate, placement, scale, score: upperBound } of ranked.slice(0, TRIALS)) {
-        if (scale === 0 || !canWin(upperBound)) break;
-        const arrangement = expandToFill(candidate, placement, spaced, size);
-        const score = scale < least ? upperBound : upperBound * clarity(arrangement) * cohesion(arrangement);
-        if (canWin(score)) best = { arrangement: { ...arrangement, detail }, score };
-      }
+  const best = bestArrangement(needs, { size, least: leastScale(figure), enlargement: enlargement(needs) });
+  return hasKey ? { ...best, key: KEY } : best;
+}
+
+/** Branch and bound: drawing the arrows is slow, so only candidates that could still win get a full score. */
+function bestArrangement(needs: SpaceNeeds, space: Space): CardArrangement {
+  let best: CardArrangement | undefined;
+  let bestScore = -Infinity;
+  for (const attempt of attemptsFor(needs)) {
+    if (attempt.preference <= bestScore) continue;
+    for (const { candidate, placement, scale, upperBound } of shortlist(attempt, space)) {
+      if (scale === 0 || upperBound <= bestScore) break;
+      const arrangement = expandToFill(candidate, placement, attempt.needs, space.size);
+      const score = scale < space.least ? upperBound : upperBound * clarity(arrangement) * cohesion(arrangement);
+      if (best === undefined || score > bestScore)
+        [best, bestScore] = [{ ...arrangement, detail: attempt.detail }, score];
     }
-  const { arrangement } = present(best, 'an arrangement');
-  return hasKey ? { ...arrangement, key: KEY } : arrangement;
+  }
+  return present(best, 'an arrangement');
+}
+
+function attemptsFor(full: SpaceNeeds): readonly Attempt[] {
+  return detailLevelsOf(full).flatMap(({ needs: reduced, detail, preference }) =>
+    spacingsOf(reduced).map((needs, step) => ({ needs, detail, preference: preference * (SPACINGS[step] ?? 1) })),
+  );
+}
+
+/** The most promising candidates, the best first. */
+function shortlist(attempt: Attempt, space: Space): readonly Estimate[] {
+  return candidatesOf(attempt.needs, attempt.detail, space.size, space.least)
+    .map((candidate) => estimate(candidate, attempt, space))
+    .sort((a, b) => b.upperBound - a.upperBound)
+    .filter(({ upperBound }, index, all) => upperBound !== all[index - 1]?.upperBound)
+    .slice(0, SHORTLIST);
+}
+
+function estimate(candidate: Candidate, { needs, detail, preference }: Attempt, space: Space): Estimate {
+  const { size, least } = space;
+  const placement = candidate.place();
+  const ofCards = scaleOf({ cards: placement.cards, routes: new Map() }, needs, size);
+  const scale = ofCards < least && detail !== 'name' ? 0 : scaleOf(placement, needs, size);
+  const factor = preference * candidate.preference * (1 - WRAP_PENALTY * wrappedFraction(placement));
+  // If no candidate reaches the minimum text size, the largest text wins.
+  const upperBound = scale < least ? scale / 1e6 : factor * legibility(scale / least / space.enlargement);
+  return { candidate, placement, scale, upperBound };
 }
 
 function scaleOf(placement: Placement, needs: SpaceNeeds, size: Size): number {

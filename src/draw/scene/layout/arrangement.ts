@@ -1,7 +1,7 @@
 /** Types and measurements of a card layout: card positions and link routes, fixed for a whole run. */
 
 import type { Box, Point, Size } from '../../../core/base/geometry.ts';
-import type { ProcessId } from '../../../core/sim/scenario.ts';
+import type { ProcessId } from '../../../core/model/scenario.ts';
 import { FONTS, textFloor } from '../../text.ts';
 import type { PairNeeds, SpaceNeeds } from '../needs/space-needs.ts';
 import type { CardSize } from './card-size.ts';

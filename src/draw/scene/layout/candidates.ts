@@ -1,8 +1,8 @@
 /** Generates candidate arrangements: the layout that the scene asks for, and variants that may fit a smaller figure. */
 
 import type { Size } from '../../../core/base/geometry.ts';
-import type { Circle, Tiers } from '../../../core/sim/protocol/scene.ts';
-import type { ProcessId } from '../../../core/sim/scenario.ts';
+import type { ProcessId } from '../../../core/model/scenario.ts';
+import type { Circle, Tiers } from '../../../core/scene/scene.ts';
 import { pairKey, type SpaceNeeds } from '../needs/space-needs.ts';
 import { LARGEST_SCALE, type Placement } from './arrangement.ts';
 import { type CardDetail, sizeCards } from './card-size.ts';

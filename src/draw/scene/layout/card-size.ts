@@ -1,8 +1,8 @@
 /** Computes each card's size and row positions from its `SpaceNeeds`. */
 
 import type { Size } from '../../../core/base/geometry.ts';
+import type { ProcessId } from '../../../core/model/scenario.ts';
 import { lettersOf } from '../../../core/sim/display-name.ts';
-import type { ProcessId } from '../../../core/sim/scenario.ts';
 import { FONTS, textWidth, wordsOf, wrapped } from '../../text.ts';
 import { FAULT_WORDS } from '../input/content.ts';
 import type { CardNeeds, RowNeeds, SpaceNeeds } from '../needs/space-needs.ts';

@@ -4,8 +4,8 @@ import { present } from '../../../core/base/assert.ts';
 import { sinCos } from '../../../core/base/elementary.ts';
 import { asideOf, type Box, between, distance, type Point, type Size } from '../../../core/base/geometry.ts';
 import { own } from '../../../core/base/own.ts';
-import type { Circle } from '../../../core/sim/protocol/scene.ts';
-import type { ProcessId } from '../../../core/sim/scenario.ts';
+import type { ProcessId } from '../../../core/model/scenario.ts';
+import type { Circle } from '../../../core/scene/scene.ts';
 import type { PairNeeds, SpaceNeeds } from '../needs/space-needs.ts';
 import {
   DOT_RADIUS,

@@ -2,8 +2,8 @@
 
 import { least } from 'd3';
 import { type Box, clamp, type Point } from '../../../core/base/geometry.ts';
+import type { ProcessId } from '../../../core/model/scenario.ts';
 import type { Simulation } from '../../../core/sim/engine/handle.ts';
-import type { ProcessId } from '../../../core/sim/scenario.ts';
 import { isUnresolved } from '../../../core/sim/staging/written.ts';
 import { placedMarks } from '../../../story/marks/placed-marks.ts';
 

@@ -15,8 +15,8 @@ import {
   padded,
   type Size,
 } from '../../../core/base/geometry.ts';
+import type { ProcessId } from '../../../core/model/scenario.ts';
 import { lettersOf } from '../../../core/sim/display-name.ts';
-import type { ProcessId } from '../../../core/sim/scenario.ts';
 import { passesThrough } from '../../track.ts';
 import { layoutNeeds, type SpaceNeeds } from '../needs/space-needs.ts';
 import { type Places, pointOfPlace } from './places.ts';

@@ -3,7 +3,7 @@
 import { present } from '../../../core/base/assert.ts';
 import { type Box, boxAt, distanceToBox, padded } from '../../../core/base/geometry.ts';
 import { isSame } from '../../../core/base/is-same.ts';
-import type { ProcessId } from '../../../core/sim/scenario.ts';
+import type { ProcessId } from '../../../core/model/scenario.ts';
 import { isCircle } from '../form-name.ts';
 import { layoutNeeds, type PairNeeds, pairKey, type SpaceNeeds } from '../needs/space-needs.ts';
 import type { CardArrangement } from './arrange.ts';

@@ -12,7 +12,7 @@ import {
   padded,
   type Size,
 } from '../../../core/base/geometry.ts';
-import type { ProcessId } from '../../../core/sim/scenario.ts';
+import type { ProcessId } from '../../../core/model/scenario.ts';
 import { pairKey, type SpaceNeeds } from '../needs/space-needs.ts';
 import {
   GROUP_LABEL,

@@ -1,6 +1,6 @@
 /** Routes links between rows of cards: straight if unobstructed, otherwise through a gap or around the cards. */
 import { type Box, centreOf, clamp } from '../../../core/base/geometry.ts';
-import type { ProcessId } from '../../../core/sim/scenario.ts';
+import type { ProcessId } from '../../../core/model/scenario.ts';
 import type { PairNeeds } from '../needs/space-needs.ts';
 import { halfPill, LANE, type Route, type Waypoint } from './arrangement.ts';
 

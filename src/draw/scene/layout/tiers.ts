@@ -2,8 +2,8 @@
 
 import { present } from '../../../core/base/assert.ts';
 import { type Box, centreOf, clamp, type Point, type Size } from '../../../core/base/geometry.ts';
-import type { Tiers } from '../../../core/sim/protocol/scene.ts';
-import type { ProcessId } from '../../../core/sim/scenario.ts';
+import type { ProcessId } from '../../../core/model/scenario.ts';
+import type { Tiers } from '../../../core/scene/scene.ts';
 import { type PairNeeds, pairKey, type SpaceNeeds } from '../needs/space-needs.ts';
 import { GROUP_LABEL, groupPadding, PILL, type PlacedCard, type Placement, WIDEST_WORDS } from './arrangement.ts';
 import type { CardSize } from './card-size.ts';

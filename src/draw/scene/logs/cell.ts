@@ -1,7 +1,7 @@
 /** One entry of a log, and the named positions between entries. */
 
 import { type Box, centreOf, clamp, type Point } from '../../../core/base/geometry.ts';
-import type { Span } from '../../../core/sim/protocol/scene.ts';
+import type { Span } from '../../../core/scene/scene.ts';
 import { soft } from '../../colors.ts';
 import { line, path, rect, rounded, type Shape, text } from '../../shapes.ts';
 import { FONTS, fitted, textWidth } from '../../text.ts';

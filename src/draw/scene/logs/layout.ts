@@ -1,7 +1,7 @@
 /** Stacks the logs vertically. Other processes go beside them or, in a portrait figure, above and below. */
 
 import { type Box, boundsOf, centreOf, clamp, type Size } from '../../../core/base/geometry.ts';
-import type { ProcessId } from '../../../core/sim/scenario.ts';
+import type { ProcessId } from '../../../core/model/scenario.ts';
 import { FONTS } from '../../text.ts';
 import { leastScale } from '../layout/arrangement.ts';
 import type { SpaceNeeds } from '../needs/space-needs.ts';

@@ -2,8 +2,8 @@
 
 import * as strings from '#strings/scene.ts';
 import { boundsOf, centreOf, type Point, padded } from '../../../core/base/geometry.ts';
-import type { Tiers } from '../../../core/sim/protocol/scene.ts';
-import type { ProcessId } from '../../../core/sim/scenario.ts';
+import type { ProcessId } from '../../../core/model/scenario.ts';
+import type { Tiers } from '../../../core/scene/scene.ts';
 import { line, pathThrough, type Shape } from '../../shapes.ts';
 import { pointOn, type Segment, trackThrough } from '../../track.ts';
 import { pillSize } from '../elements/arrow.ts';

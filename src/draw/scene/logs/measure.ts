@@ -1,5 +1,5 @@
 /** Measures the content of the logs form. A log's row has a head (name and role), cells, and a tail (other state). */
-import type { ProcessId } from '../../../core/sim/scenario.ts';
+import type { ProcessId } from '../../../core/model/scenario.ts';
 import { FONTS, textWidth } from '../../text.ts';
 import type { Content } from '../input/content.ts';
 import { largestIn, type SpaceNeeds } from '../needs/space-needs.ts';

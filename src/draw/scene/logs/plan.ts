@@ -1,5 +1,5 @@
 /** Decides which cards go on which side of the logs, and how much space they take. Lengths are in px at scale 1. */
-import type { ProcessId } from '../../../core/sim/scenario.ts';
+import type { ProcessId } from '../../../core/model/scenario.ts';
 import { FONTS, textWidth } from '../../text.ts';
 import { wordsOfArrow } from '../elements/focus.ts';
 import { inTwoLines } from '../elements/focus-labels.ts';

@@ -1,7 +1,7 @@
 /** Fits a run's logs and cards into the layout of its unedited run. */
 
 import { centreOf, clamp } from '../../../core/base/geometry.ts';
-import type { ProcessId } from '../../../core/sim/scenario.ts';
+import type { ProcessId } from '../../../core/model/scenario.ts';
 import { orderedRows, type Places } from '../layout/places.ts';
 import { assignBoxes, grownBox, othersThan } from '../layout/process-boxes.ts';
 import { largestIn, layoutNeeds, mergeNeeds, type SpaceNeeds } from '../needs/space-needs.ts';

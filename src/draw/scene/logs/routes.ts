@@ -1,7 +1,7 @@
 /** Routes messages between logs: straight between neighbours, otherwise around the rows. */
 
 import { type Box, centreOf, clamp, type Point } from '../../../core/base/geometry.ts';
-import type { ProcessId } from '../../../core/sim/scenario.ts';
+import type { ProcessId } from '../../../core/model/scenario.ts';
 import { trackOf } from '../../track.ts';
 import { freeRoute } from '../layout/free-route.ts';
 import { columnX, type LogsLayout } from './layout.ts';

@@ -1,9 +1,9 @@
 /** Scans a run for its scene's `SpaceNeeds`: card contents, links in use, and timers worth showing. */
 
 import type { Pieces } from '../../../core/base/pieces.ts';
+import type { ProcessId, TrueTime } from '../../../core/model/scenario.ts';
+import type { EventId } from '../../../core/model/trace/trace-event.ts';
 import { advance, furthestOf, passingWorld, type Simulation } from '../../../core/sim/engine/simulation.ts';
-import type { ProcessId, TrueTime } from '../../../core/sim/scenario.ts';
-import type { EventId } from '../../../core/sim/trace/trace-event.ts';
 import { momentOfInstant } from '../../../story/moments/moment.ts';
 import { unjudgedMoments } from '../../../story/moments/moments.ts';
 import { isNotable, isRoutine } from '../../../story/notable.ts';

@@ -4,9 +4,9 @@
  */
 
 import { own } from '../../../core/base/own.ts';
+import type { ProcessId } from '../../../core/model/scenario.ts';
+import type { Layout, Scene } from '../../../core/scene/scene.ts';
 import { lettersOf } from '../../../core/sim/display-name.ts';
-import type { Layout, Scene } from '../../../core/sim/protocol/scene.ts';
-import type { ProcessId } from '../../../core/sim/scenario.ts';
 import { FONTS, textWidth } from '../../text.ts';
 import { type CardContent, type Content, FAULT_WORDS, NOTHING, type RowContent } from '../input/content.ts';
 import type { FocusArrow } from '../input/focus-arrows.ts';

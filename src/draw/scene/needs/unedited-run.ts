@@ -6,12 +6,12 @@
 import { least } from 'd3';
 import { isSame } from '../../../core/base/is-same.ts';
 import type { Pieces } from '../../../core/base/pieces.ts';
+import type { ProcessId, Scenario } from '../../../core/model/scenario.ts';
 import { normalScenario } from '../../../core/scenario/normal.ts';
 import { PROGRAM_PROTOCOL } from '../../../core/scenario/text/code.ts';
 import { asWritten, isWrittenAlike } from '../../../core/sim/as-written.ts';
 import type { Simulation } from '../../../core/sim/engine/handle.ts';
 import { advance, begin, passingWorld } from '../../../core/sim/engine/simulation.ts';
-import type { ProcessId, Scenario } from '../../../core/sim/scenario.ts';
 import { without } from '../../../core/sim/staging/lines.ts';
 import { galleryScenario, originOf } from '../../../story/origin.ts';
 import { formNameOf } from '../form-name.ts';

@@ -1,7 +1,7 @@
 /** What a paused scene adds once the user has edited the run, so that more edits can follow at the same instant. */
 import { distanceToBox } from '../../../core/base/geometry.ts';
-import { sendsHitBy } from '../../../core/sim/trace/fault-hits.ts';
-import { findSend } from '../../../core/sim/trace/find-send.ts';
+import { sendsHitBy } from '../../../core/model/trace/fault-hits.ts';
+import { findSend } from '../../../core/model/trace/find-send.ts';
 import type { World } from '../../../core/sim/world.ts';
 import { fateOf } from '../../../story/find-messages.ts';
 import { pointOn, trackThrough } from '../../track.ts';

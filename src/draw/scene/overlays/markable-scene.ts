@@ -1,6 +1,6 @@
 /** Where a scene draws the targets of an author's marks. */
 
-import type { ProcessId } from '../../../core/sim/scenario.ts';
+import type { ProcessId } from '../../../core/model/scenario.ts';
 import type { Markable } from '../../marks/markable.ts';
 import type { SceneInput } from '../input/scene-input.ts';
 import type { Picture } from '../picture.ts';

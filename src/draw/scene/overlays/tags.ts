@@ -3,8 +3,8 @@
 import * as queues from '#strings/queues.ts';
 import * as strings from '#strings/scene.ts';
 import { own } from '../../../core/base/own.ts';
+import type { Tiers } from '../../../core/scene/scene.ts';
 import { DEFAULT_QUEUE } from '../../../core/sim/engine/service.ts';
-import type { Tiers } from '../../../core/sim/protocol/scene.ts';
 import type { Hue } from '../../colors.ts';
 import type { DrawnCard } from '../elements/card.ts';
 import { isSlide, namedIn } from '../elements/presence.ts';

@@ -1,8 +1,8 @@
 /** Routes and styles the arrows of the visible bands. Focus messages and those to the acting process are emphasized. */
 
 import { type Box, between, clamp, type Point, padded } from '../../../core/base/geometry.ts';
-import type { TrueTime } from '../../../core/sim/scenario.ts';
-import type { EventId } from '../../../core/sim/trace/trace-event.ts';
+import type { TrueTime } from '../../../core/model/scenario.ts';
+import type { EventId } from '../../../core/model/trace/trace-event.ts';
 import { hueNamedIn } from '../../colors.ts';
 import { circle, type Shape } from '../../shapes.ts';
 import { passesThrough, pointOn, trackThrough } from '../../track.ts';

@@ -1,9 +1,9 @@
 /** Sorts the events of a trace into bands. Each lane keeps the order of the trace, and no event depends on later ones. */
 
-import type { Badge, Phase, PhaseReader, Send } from '../../../core/sim/protocol/scene-phases.ts';
-import type { ProcessId, TrueTime } from '../../../core/sim/scenario.ts';
-import type { Trace } from '../../../core/sim/trace/trace.ts';
-import type { EventId, TraceEvent } from '../../../core/sim/trace/trace-event.ts';
+import type { ProcessId, TrueTime } from '../../../core/model/scenario.ts';
+import type { Trace } from '../../../core/model/trace/trace.ts';
+import type { EventId, TraceEvent } from '../../../core/model/trace/trace-event.ts';
+import type { Badge, Phase, PhaseReader, Send } from '../../../core/scene/phases.ts';
 import { handlerOf, triggerOf } from '../../../story/find-messages.ts';
 
 export interface Band extends Pick<Phase, 'title' | 'round'> {

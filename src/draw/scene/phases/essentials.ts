@@ -1,9 +1,9 @@
 /** A picture that stands alone keeps no room for the future, and leaves out bands that its sentence does not need. */
 
-import type { PhaseReader } from '../../../core/sim/protocol/scene-phases.ts';
-import type { ProcessId } from '../../../core/sim/scenario.ts';
-import type { Trace } from '../../../core/sim/trace/trace.ts';
-import type { EventId } from '../../../core/sim/trace/trace-event.ts';
+import type { ProcessId } from '../../../core/model/scenario.ts';
+import type { Trace } from '../../../core/model/trace/trace.ts';
+import type { EventId } from '../../../core/model/trace/trace-event.ts';
+import type { PhaseReader } from '../../../core/scene/phases.ts';
 import { triggerOf } from '../../../story/find-messages.ts';
 import { isAtRest, type SceneInput } from '../input/scene-input.ts';
 import { type Band, readBands } from './bands.ts';

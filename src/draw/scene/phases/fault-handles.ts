@@ -1,6 +1,6 @@
 /** Where a crash or a pause can be dragged. The axis is phases, not time, so only some places stand for a time. */
 import type { Box } from '../../../core/base/geometry.ts';
-import type { EventId } from '../../../core/sim/trace/trace-event.ts';
+import type { EventId } from '../../../core/model/trace/trace-event.ts';
 import { fateOf } from '../../../story/find-messages.ts';
 import type { DrawnFocus } from '../elements/focus.ts';
 import type { FaultHandle, FaultStop } from '../picture.ts';

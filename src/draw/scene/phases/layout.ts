@@ -1,7 +1,7 @@
 /** Places lanes and bands. If not all bands fit, those around the current moment are shown. */
 import { type Box, clamp, type Size } from '../../../core/base/geometry.ts';
-import type { Badge } from '../../../core/sim/protocol/scene-phases.ts';
-import type { ProcessId } from '../../../core/sim/scenario.ts';
+import type { ProcessId } from '../../../core/model/scenario.ts';
+import type { Badge } from '../../../core/scene/phases.ts';
 import { type Font, textFloor, textWidth, wordsOf } from '../../text.ts';
 import type { Band, Stop } from './bands.ts';
 import { BRIEF_BANDS } from './essentials.ts';

@@ -2,7 +2,7 @@
 
 import * as strings from '#strings/scene.ts';
 import { type Box, boxAt, centreOf, clamp, type Point } from '../../../core/base/geometry.ts';
-import type { ProcessId } from '../../../core/sim/scenario.ts';
+import type { ProcessId } from '../../../core/model/scenario.ts';
 import { withNames } from '../../../story/names.ts';
 import { type Hue, soft } from '../../colors.ts';
 import { line, rect, type Shape, text } from '../../shapes.ts';

@@ -1,7 +1,7 @@
 /** Reads messages as the bands of a scene describe them. */
 import * as strings from '#strings/scene.ts';
 import { own } from '../../../core/base/own.ts';
-import type { PhaseReader, Phases } from '../../../core/sim/protocol/scene-phases.ts';
+import type { PhaseReader, Phases } from '../../../core/scene/phases.ts';
 import { isRoutine } from '../../../story/notable.ts';
 import type { Run } from '../input/content.ts';
 

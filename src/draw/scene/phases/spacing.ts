@@ -1,5 +1,5 @@
 /** Spaces the stops of one band: each is right of the one before it on its lane, and of the sends that it receives. */
-import type { ProcessId } from '../../../core/sim/scenario.ts';
+import type { ProcessId } from '../../../core/model/scenario.ts';
 import type { Stop } from './bands.ts';
 
 export interface Place {

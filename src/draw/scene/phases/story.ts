@@ -1,11 +1,11 @@
 /** Computes the content of the phases form at one time, before layout. */
 
 import { abridged, oneLine } from '../../../core/base/words.ts';
-import type { PhaseReader, Phases, Tally } from '../../../core/sim/protocol/scene-phases.ts';
+import type { ProcessId } from '../../../core/model/scenario.ts';
+import type { Trace } from '../../../core/model/trace/trace.ts';
+import type { EventId } from '../../../core/model/trace/trace-event.ts';
+import type { PhaseReader, Phases, Tally } from '../../../core/scene/phases.ts';
 import type { EventNote } from '../../../core/sim/protocol/telling.ts';
-import type { ProcessId } from '../../../core/sim/scenario.ts';
-import type { Trace } from '../../../core/sim/trace/trace.ts';
-import type { EventId } from '../../../core/sim/trace/trace-event.ts';
 import { visibilityIn } from '../../../story/marks/visibility.ts';
 import { withNames } from '../../../story/names.ts';
 import type { SceneInput } from '../input/scene-input.ts';

@@ -1,7 +1,7 @@
 /** A hash ring with routing tables instead of cards (docs/scenes.md). */
 
 import { type Box, between, boxAt, type Point } from '../../../core/base/geometry.ts';
-import type { RoutingTable } from '../../../core/sim/protocol/scene.ts';
+import type { RoutingTable } from '../../../core/scene/scene.ts';
 import { soft } from '../../colors.ts';
 import { circle, type Shape, text } from '../../shapes.ts';
 import { FONTS, textWidth } from '../../text.ts';

@@ -1,7 +1,7 @@
 /** A large ring with a routing table on each side, or both below it in a narrow box. */
 
 import { type Box, distance, type Size } from '../../../core/base/geometry.ts';
-import type { Circle } from '../../../core/sim/protocol/scene.ts';
+import type { Circle } from '../../../core/scene/scene.ts';
 import type { Board } from '../elements/arrow.ts';
 import { DOT_RADIUS, leastScale, type PlacedCircle } from '../layout/arrangement.ts';
 import { sizeCards } from '../layout/card-size.ts';

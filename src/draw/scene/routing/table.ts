@@ -1,6 +1,6 @@
 /** A routing table in two columns, with the entry in use filled. */
 import type { Box, Size } from '../../../core/base/geometry.ts';
-import type { RoutingTable } from '../../../core/sim/protocol/scene.ts';
+import type { RoutingTable } from '../../../core/scene/scene.ts';
 import { withNames } from '../../../story/names.ts';
 import type { Hue } from '../../colors.ts';
 import { rect, type Shape, text } from '../../shapes.ts';

@@ -3,7 +3,7 @@ import * as strings from '#strings/scene.ts';
 import { type Box, boxAt, centreOf, overlaps, type Point, padded } from '../../../core/base/geometry.ts';
 import { own } from '../../../core/base/own.ts';
 import { oneLine } from '../../../core/base/words.ts';
-import type { Tree, TreeBlock } from '../../../core/sim/protocol/scene.ts';
+import type { Tree, TreeBlock } from '../../../core/scene/scene.ts';
 import { withNames } from '../../../story/names.ts';
 import { type Color, hueOf, soft } from '../../colors.ts';
 import { line, path, pathThrough, rect, type Shape, type TextShape, text } from '../../shapes.ts';

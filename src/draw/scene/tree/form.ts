@@ -2,7 +2,7 @@
 
 import { type Box, boundsOf, centreOf, padded } from '../../../core/base/geometry.ts';
 import { own } from '../../../core/base/own.ts';
-import type { Tree } from '../../../core/sim/protocol/scene.ts';
+import type { Tree } from '../../../core/scene/scene.ts';
 import { withNames } from '../../../story/names.ts';
 import { line, rect } from '../../shapes.ts';
 import { trackOf } from '../../track.ts';

@@ -1,5 +1,5 @@
 /** Gives the blocks of a tree their rows, and chooses the heights to show. */
-import type { Tree, TreeBlock } from '../../../core/sim/protocol/scene.ts';
+import type { Tree, TreeBlock } from '../../../core/scene/scene.ts';
 
 export interface TreeNode {
   readonly block: TreeBlock;

@@ -1,5 +1,5 @@
 /** Reading values off a curve. */
-import type { Pair } from '../../../core/sim/protocol/scene-xy-chart.ts';
+import type { Pair } from '../../../core/scene/xy-chart.ts';
 
 /** Interpolates y at `x`. At a jump, returns the value after it; beyond the ends, the nearest value. */
 export function heightAt(points: readonly Pair[], x: number): number {

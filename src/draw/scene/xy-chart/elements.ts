@@ -11,7 +11,7 @@ import type {
   Shade,
   Side,
   XyElement,
-} from '../../../core/sim/protocol/scene-xy-chart.ts';
+} from '../../../core/scene/xy-chart.ts';
 import { type Hue, soft } from '../../colors.ts';
 import { line, path, pathThrough, rect, type Shape, type TextShape, text } from '../../shapes.ts';
 import { type Font, textWidth } from '../../text.ts';

@@ -2,9 +2,9 @@
 import * as figures from '#strings/figures.ts';
 import * as titles from '#strings/moments.ts';
 import * as strings from '#strings/scene.ts';
-import type { Pair, XyChart, XyElement } from '../../../core/sim/protocol/scene-xy-chart.ts';
-import type { Fault, ProcessId, Scenario, TrueTime } from '../../../core/sim/scenario.ts';
-import type { Trace } from '../../../core/sim/trace/trace.ts';
+import type { Fault, ProcessId, Scenario, TrueTime } from '../../../core/model/scenario.ts';
+import type { Trace } from '../../../core/model/trace/trace.ts';
+import type { Pair, XyChart, XyElement } from '../../../core/scene/xy-chart.ts';
 import { outagesOf } from './parts.ts';
 
 /** A fault of one process shades only its lane, to this distance in lanes. */

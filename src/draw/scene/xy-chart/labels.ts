@@ -12,7 +12,7 @@ import {
   padded,
   type Size,
 } from '../../../core/base/geometry.ts';
-import type { Side } from '../../../core/sim/protocol/scene-xy-chart.ts';
+import type { Side } from '../../../core/scene/xy-chart.ts';
 import type { Hue } from '../../colors.ts';
 import { cheapestPlace } from '../../label-place.ts';
 import { line, rect, type Shape, text } from '../../shapes.ts';

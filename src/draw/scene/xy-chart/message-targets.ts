@@ -1,6 +1,6 @@
 /** Makes the messages in a chart pressable, on their line and on their label. */
 import { type Box, boxAt, type Point } from '../../../core/base/geometry.ts';
-import type { EventId } from '../../../core/sim/trace/trace-event.ts';
+import type { EventId } from '../../../core/model/trace/trace-event.ts';
 import { fateOf } from '../../../story/find-messages.ts';
 import { pointOn, trackThrough } from '../../track.ts';
 import type { DrawnFocus } from '../elements/focus.ts';

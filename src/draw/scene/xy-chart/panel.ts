@@ -1,6 +1,6 @@
 /** One chart in its box: heading, axes, elements, labels and note. */
 import { type Box, overlaps } from '../../../core/base/geometry.ts';
-import type { Pair, XyChart } from '../../../core/sim/protocol/scene-xy-chart.ts';
+import type { Pair, XyChart } from '../../../core/scene/xy-chart.ts';
 import { hueOf } from '../../colors.ts';
 import { line, type Shape, type TextShape, text } from '../../shapes.ts';
 import { balanced, type Font, fitted, textWidth } from '../../text.ts';

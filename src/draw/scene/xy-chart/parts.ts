@@ -1,15 +1,15 @@
 /** Building blocks for the charts of protocols. */
 import * as figures from '#strings/figures.ts';
-import type { Card } from '../../../core/sim/protocol/scene.ts';
-import type { Axis, ElementStyle, Pair, XyElement } from '../../../core/sim/protocol/scene-xy-chart.ts';
-import type { ProcessId, TrueTime } from '../../../core/sim/scenario.ts';
-import type { Scan } from '../../../core/sim/trace/scan.ts';
-import type { Trace } from '../../../core/sim/trace/trace.ts';
-import type { EventId } from '../../../core/sim/trace/trace-event.ts';
+import type { ProcessId, TrueTime } from '../../../core/model/scenario.ts';
+import type { Scan } from '../../../core/model/trace/scan.ts';
+import type { Trace } from '../../../core/model/trace/trace.ts';
+import type { EventId } from '../../../core/model/trace/trace-event.ts';
+import type { Card } from '../../../core/scene/scene.ts';
+import type { Axis, ElementStyle, Pair, XyElement } from '../../../core/scene/xy-chart.ts';
 import { fateOf } from '../../../story/find-messages.ts';
 
-export type { Scene } from '../../../core/sim/protocol/scene.ts';
-export type { Pair, XyChart, XyElement } from '../../../core/sim/protocol/scene-xy-chart.ts';
+export type { Scene } from '../../../core/scene/scene.ts';
+export type { Pair, XyChart, XyElement } from '../../../core/scene/xy-chart.ts';
 export { heightAt } from './curves.ts';
 export { pageAt } from './thinned.ts';
 

@@ -1,7 +1,7 @@
 /** Ranges and ticks of axes. */
 
 import { clamp } from '../../../core/base/geometry.ts';
-import type { Axis, Pair, XyChart, XyElement } from '../../../core/sim/protocol/scene-xy-chart.ts';
+import type { Axis, Pair, XyChart, XyElement } from '../../../core/scene/xy-chart.ts';
 import type { Largest } from '../needs/space-needs.ts';
 
 type Dimension = 'x' | 'y';

@@ -2,8 +2,8 @@
 
 import { ticks } from 'd3';
 import { timeText } from '../../../core/base/words.ts';
-import type { Micros, TrueTime } from '../../../core/sim/scenario.ts';
-import { CAUSAL_STEP } from '../../../core/sim/trace/trace-event.ts';
+import type { Micros, TrueTime } from '../../../core/model/scenario.ts';
+import { CAUSAL_STEP } from '../../../core/model/trace/trace-event.ts';
 import { FONTS, textWidth } from '../../text.ts';
 import { isToScale, PAD, shown, stepText, type TimeScale, xOf } from './scale.ts';
 

@@ -1,6 +1,6 @@
 /** What lies behind the lanes: the grid, and the selected lane or fault. */
 
-import type { Fault, Micros } from '../../../core/sim/scenario.ts';
+import type { Fault, Micros } from '../../../core/model/scenario.ts';
 import { path, rect, type Shape } from '../../shapes.ts';
 import { groupOf, isLasting } from '../faults/fault-kinds.ts';
 import { linePath } from '../messages/arrow.ts';

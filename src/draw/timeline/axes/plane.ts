@@ -1,9 +1,9 @@
 /** The coordinates that all layers of the timeline share. */
 
 import type { Box, Point } from '../../../core/base/geometry.ts';
-import type { TrueTime } from '../../../core/sim/scenario.ts';
-import type { Trace } from '../../../core/sim/trace/trace.ts';
-import type { EventId } from '../../../core/sim/trace/trace-event.ts';
+import type { TrueTime } from '../../../core/model/scenario.ts';
+import type { Trace } from '../../../core/model/trace/trace.ts';
+import type { EventId } from '../../../core/model/trace/trace-event.ts';
 import type { TimeSpan } from '../../../story/view/time-span.ts';
 import { FONTS, type Font, textWidth } from '../../text.ts';
 import type { Rows } from './rows.ts';

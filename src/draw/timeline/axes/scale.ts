@@ -2,8 +2,8 @@
 
 import { causalStep } from '#strings/scene.ts';
 import { thousands, timeText } from '../../../core/base/words.ts';
-import type { Micros, TrueTime } from '../../../core/sim/scenario.ts';
-import { CAUSAL_STEP } from '../../../core/sim/trace/trace-event.ts';
+import type { Micros, TrueTime } from '../../../core/model/scenario.ts';
+import { CAUSAL_STEP } from '../../../core/model/trace/trace-event.ts';
 import { placeOf, type Spacing, timeOf } from '../../../story/view/spacing.ts';
 import type { TimeSpan } from '../../../story/view/time-span.ts';
 

@@ -1,7 +1,7 @@
 /** Computes the shapes for a comparison: the change's light cone, and the events and messages unique to one run. */
 import { type Pieces, walk } from '../../../core/base/pieces.ts';
-import type { TrueTime } from '../../../core/sim/scenario.ts';
-import type { EventId } from '../../../core/sim/trace/trace-event.ts';
+import type { TrueTime } from '../../../core/model/scenario.ts';
+import type { EventId } from '../../../core/model/trace/trace-event.ts';
 import type { Plane } from '../axes/plane.ts';
 import { shown, xOf } from '../axes/scale.ts';
 import { type Arrows, addArrow, HEAD_LENGTH } from '../messages/arrow.ts';

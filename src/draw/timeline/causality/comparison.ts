@@ -1,10 +1,10 @@
 /** In place of a band: two vectors counter by counter, each counter in the colour of the vector that is ahead. */
 
-import * as strings from '#strings/timeline-marks.ts';
+import * as strings from '#strings/timeline-labels.ts';
 import { boxAt } from '../../../core/base/geometry.ts';
-import { readClock, stampOf } from '../../../core/sim/trace/logical-clock.ts';
-import type { Trace } from '../../../core/sim/trace/trace.ts';
-import type { EventId } from '../../../core/sim/trace/trace-event.ts';
+import { readClock, stampOf } from '../../../core/model/trace/logical-clock.ts';
+import type { Trace } from '../../../core/model/trace/trace.ts';
+import type { EventId } from '../../../core/model/trace/trace-event.ts';
 import type { Moment } from '../../../story/moments/moment-type.ts';
 import { nameOf } from '../../../story/names.ts';
 import { type Hue, soft } from '../../colors.ts';

@@ -1,9 +1,9 @@
 /** The light cone of one event as shapes: two shaded frontiers, and the arrows and events inside them. */
 
-import { type LightCone, ticks } from '../../../core/sim/trace/causality.ts';
-import { placeIn } from '../../../core/sim/trace/light-cone.ts';
-import type { Trace } from '../../../core/sim/trace/trace.ts';
-import type { EventId } from '../../../core/sim/trace/trace-event.ts';
+import { type LightCone, ticks } from '../../../core/model/trace/causality.ts';
+import { placeIn } from '../../../core/model/trace/light-cone.ts';
+import type { Trace } from '../../../core/model/trace/trace.ts';
+import type { EventId } from '../../../core/model/trace/trace-event.ts';
 import type { Plane } from '../axes/plane.ts';
 import type { Rows } from '../axes/rows.ts';
 import { shown, type TimeScale, xOf } from '../axes/scale.ts';

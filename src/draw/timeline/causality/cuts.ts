@@ -1,10 +1,10 @@
 /** The cuts that a protocol declares: a line through one step of each process, and the messages that cross it. */
-import * as strings from '#strings/timeline-marks.ts';
+import * as strings from '#strings/timeline-labels.ts';
+import type { Json, TrueTime } from '../../../core/model/scenario.ts';
+import type { Trace } from '../../../core/model/trace/trace.ts';
+import type { EventId } from '../../../core/model/trace/trace-event.ts';
 import { isTransportStep } from '../../../core/sim/network/transport/steps.ts';
 import type { CutSpec } from '../../../core/sim/protocol/presentation.ts';
-import type { Json, TrueTime } from '../../../core/sim/scenario.ts';
-import type { Trace } from '../../../core/sim/trace/trace.ts';
-import type { EventId } from '../../../core/sim/trace/trace-event.ts';
 import type { Color } from '../../colors.ts';
 import { type Shape, type TextShape, text } from '../../shapes.ts';
 import { FONTS } from '../../text.ts';

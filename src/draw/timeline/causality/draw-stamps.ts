@@ -1,12 +1,12 @@
 /** Draws logical clocks at their events. In a vector, the counters that matter are underlined. */
 
 import { type Box, between, boxAt, type Point } from '../../../core/base/geometry.ts';
+import type { TrueTime } from '../../../core/model/scenario.ts';
+import { ticks } from '../../../core/model/trace/causality.ts';
+import { isStamp, readClock, stampOf } from '../../../core/model/trace/logical-clock.ts';
+import type { Trace } from '../../../core/model/trace/trace.ts';
+import type { EventId } from '../../../core/model/trace/trace-event.ts';
 import { isTransportStep } from '../../../core/sim/network/transport/steps.ts';
-import type { TrueTime } from '../../../core/sim/scenario.ts';
-import { ticks } from '../../../core/sim/trace/causality.ts';
-import { isStamp, readClock, stampOf } from '../../../core/sim/trace/logical-clock.ts';
-import type { Trace } from '../../../core/sim/trace/trace.ts';
-import type { EventId } from '../../../core/sim/trace/trace-event.ts';
 import type { Color, Hue } from '../../colors.ts';
 import { drawArrow } from '../../scene/elements/arrow.ts';
 import { circle, line, type Paint, path, rect, type Shape, text } from '../../shapes.ts';

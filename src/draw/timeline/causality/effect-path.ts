@@ -1,7 +1,7 @@
 /** An effect's path on the timeline: its messages and events are lit, and its told steps have numbers. */
 import { boxAt, clamp, overlaps, type Point } from '../../../core/base/geometry.ts';
+import type { EventId } from '../../../core/model/trace/trace-event.ts';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
-import type { EventId } from '../../../core/sim/trace/trace-event.ts';
 import type { Path } from '../../../story/path/path.ts';
 import type { Occupied } from '../../scene/elements/labels.ts';
 import { circle, line, rect, type Shape, text } from '../../shapes.ts';

@@ -1,20 +1,20 @@
 /** Logical clocks at the events of the timeline: a number in a circle, or a vector, wherever there is room for it. */
 
 import { group, range } from 'd3';
-import * as strings from '#strings/timeline-marks.ts';
+import * as strings from '#strings/timeline-labels.ts';
 import { clamp, lengthOf } from '../../../core/base/geometry.ts';
-import { isTransportStep } from '../../../core/sim/network/transport/steps.ts';
-import type { ProtocolDefinition } from '../../../core/sim/protocol.ts';
-import type { TrueTime } from '../../../core/sim/scenario.ts';
+import type { TrueTime } from '../../../core/model/scenario.ts';
 import {
   type ClockKind,
   type ClockReadingAt,
   clockText,
   isStamp,
   readClock,
-} from '../../../core/sim/trace/logical-clock.ts';
-import type { Trace } from '../../../core/sim/trace/trace.ts';
-import type { EventId } from '../../../core/sim/trace/trace-event.ts';
+} from '../../../core/model/trace/logical-clock.ts';
+import type { Trace } from '../../../core/model/trace/trace.ts';
+import type { EventId } from '../../../core/model/trace/trace-event.ts';
+import { isTransportStep } from '../../../core/sim/network/transport/steps.ts';
+import type { ProtocolDefinition } from '../../../core/sim/protocol.ts';
 import type { Font } from '../../text.ts';
 import { emsOf, pointOf } from '../axes/plane.ts';
 import type { Rows } from '../axes/rows.ts';

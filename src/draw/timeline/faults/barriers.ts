@@ -2,12 +2,12 @@
 
 import { group, range } from 'd3';
 import { exceptFor, partition } from '#strings/scene.ts';
-import * as strings from '#strings/timeline-marks.ts';
+import * as strings from '#strings/timeline-labels.ts';
 import { boundsOf } from '../../../core/base/geometry.ts';
+import type { Fault, TrueTime } from '../../../core/model/scenario.ts';
+import type { Trace } from '../../../core/model/trace/trace.ts';
+import type { EventId } from '../../../core/model/trace/trace-event.ts';
 import type { ProtocolDefinition } from '../../../core/sim/protocol.ts';
-import type { Fault, TrueTime } from '../../../core/sim/scenario.ts';
-import type { Trace } from '../../../core/sim/trace/trace.ts';
-import type { EventId } from '../../../core/sim/trace/trace-event.ts';
 import { isClear, isFree, type Occupied } from '../../scene/elements/labels.ts';
 import { withoutOverlaps } from '../../scene/input/partition-overlaps.ts';
 import { separates } from '../../scene/input/partitions.ts';

@@ -1,8 +1,8 @@
 /** Skews and drifts on their lanes. Each has a clock face, and as many words as there is room for. */
 
-import * as strings from '#strings/timeline-marks.ts';
+import * as strings from '#strings/timeline-labels.ts';
 import { boxAt } from '../../../core/base/geometry.ts';
-import type { Fault } from '../../../core/sim/scenario.ts';
+import type { Fault } from '../../../core/model/scenario.ts';
 import { type NamedRun, withNames } from '../../../story/names.ts';
 import type { Occupied } from '../../scene/elements/labels.ts';
 import { circle, path, type Shape } from '../../shapes.ts';

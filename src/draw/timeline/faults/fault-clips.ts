@@ -1,9 +1,9 @@
 /** Clips of the fault track, their rows and their places. */
-import type { Fault, Micros, TrueTime } from '../../../core/sim/scenario.ts';
+import type { Fault, Micros, TrueTime } from '../../../core/model/scenario.ts';
+import { findSend } from '../../../core/model/trace/find-send.ts';
+import type { Trace } from '../../../core/model/trace/trace.ts';
 import { startingAt } from '../../../core/sim/staging/lines.ts';
 import { dueOf, hasBegun } from '../../../core/sim/staging/written.ts';
-import { findSend } from '../../../core/sim/trace/find-send.ts';
-import type { Trace } from '../../../core/sim/trace/trace.ts';
 import { type TimeScale, xOf } from '../axes/scale.ts';
 import { isLasting } from './fault-kinds.ts';
 

@@ -1,5 +1,5 @@
 /** Classifies faults by their target and by whether they have a duration. */
-import type { Fault, FaultKind } from '../../../core/sim/scenario.ts';
+import type { Fault, FaultKind } from '../../../core/model/scenario.ts';
 import { hitsMany } from '../../../core/sim/staging/written.ts';
 
 /** The kind of target, which determines the fault's colour. */

@@ -3,8 +3,8 @@
 import * as strings from '#strings/faults.ts';
 import { unreachable } from '../../../core/base/assert.ts';
 import { lengthText, timeText } from '../../../core/base/words.ts';
+import type { Fault, ProcessOrAll } from '../../../core/model/scenario.ts';
 import type { ProtocolDefinition } from '../../../core/sim/protocol.ts';
-import type { Fault, ProcessOrAll } from '../../../core/sim/scenario.ts';
 import { startingAt } from '../../../core/sim/staging/lines.ts';
 import { dueOf, hasBegun } from '../../../core/sim/staging/written.ts';
 import { type NamedRun, withNames } from '../../../story/names.ts';

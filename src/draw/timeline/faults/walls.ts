@@ -1,8 +1,8 @@
 /** The frames around the sides of a partition. Their drawing and the messages that end at them share this. */
 
 import { sum } from 'd3';
-import type { Fault } from '../../../core/sim/scenario.ts';
-import type { Trace } from '../../../core/sim/trace/trace.ts';
+import type { Fault } from '../../../core/model/scenario.ts';
+import type { Trace } from '../../../core/model/trace/trace.ts';
 import type { TimeSpan } from '../../../story/view/time-span.ts';
 import { withoutOverlaps } from '../../scene/input/partition-overlaps.ts';
 

@@ -1,9 +1,9 @@
 /** All that the words over the lanes are computed from. */
 
+import type { Fault, TrueTime } from '../../../core/model/scenario.ts';
+import type { ClockKind } from '../../../core/model/trace/logical-clock.ts';
+import type { EventId } from '../../../core/model/trace/trace-event.ts';
 import type { ProtocolDefinition } from '../../../core/sim/protocol.ts';
-import type { Fault, TrueTime } from '../../../core/sim/scenario.ts';
-import type { ClockKind } from '../../../core/sim/trace/logical-clock.ts';
-import type { EventId } from '../../../core/sim/trace/trace-event.ts';
 import type { KnownCalls } from '../lanes/operations.ts';
 import type { Periods } from '../lanes/periods.ts';
 import type { RibbonInput } from '../lanes/ribbons.ts';

@@ -2,10 +2,10 @@
 
 import { extent, sum } from 'd3';
 import { type Box, boxAt, centreOf, overlaps, padded } from '../../../core/base/geometry.ts';
+import { stampOf } from '../../../core/model/trace/logical-clock.ts';
+import type { EventId } from '../../../core/model/trace/trace-event.ts';
 import type { EventNote } from '../../../core/sim/protocol/telling.ts';
-import { stampOf } from '../../../core/sim/trace/logical-clock.ts';
-import { strokeWords } from '../../../core/sim/trace/stroke-lines.ts';
-import type { EventId } from '../../../core/sim/trace/trace-event.ts';
+import { strokeWords } from '../../../core/sim/strokes/stroke-lines.ts';
 import { triggerOf } from '../../../story/find-messages.ts';
 import { marksIn } from '../../../story/marks/visibility.ts';
 import { withNames } from '../../../story/names.ts';

@@ -1,11 +1,11 @@
 /** What is written at points of the lanes: labelled steps, faults, and the titles of moments. */
 
-import * as strings from '#strings/timeline-marks.ts';
+import * as strings from '#strings/timeline-labels.ts';
 import type { Box } from '../../../core/base/geometry.ts';
 import { timeText } from '../../../core/base/words.ts';
-import type { Fault } from '../../../core/sim/scenario.ts';
-import type { Trace } from '../../../core/sim/trace/trace.ts';
-import type { EventId } from '../../../core/sim/trace/trace-event.ts';
+import type { Fault } from '../../../core/model/scenario.ts';
+import type { Trace } from '../../../core/model/trace/trace.ts';
+import type { EventId } from '../../../core/model/trace/trace-event.ts';
 import type { Moment } from '../../../story/moments/moment-type.ts';
 import { withNames } from '../../../story/names.ts';
 import { type Color, type Hue, soft, TONE_HUES } from '../../colors.ts';

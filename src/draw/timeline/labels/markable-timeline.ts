@@ -1,8 +1,8 @@
 /** Where the timeline draws the targets of an author's marks. */
 
 import { boxAt, distanceToBox } from '../../../core/base/geometry.ts';
-import type { TrueTime } from '../../../core/sim/scenario.ts';
-import type { EventId } from '../../../core/sim/trace/trace-event.ts';
+import type { TrueTime } from '../../../core/model/scenario.ts';
+import type { EventId } from '../../../core/model/trace/trace-event.ts';
 import type { Markable } from '../../marks/markable.ts';
 import type { DrawnFocus } from '../../scene/elements/focus.ts';
 import { pointOn, trackThrough } from '../../track.ts';

@@ -2,7 +2,7 @@
 
 import { least } from 'd3';
 import { type Box, centreOf, clamp } from '../../../core/base/geometry.ts';
-import type { TrueTime } from '../../../core/sim/scenario.ts';
+import type { TrueTime } from '../../../core/model/scenario.ts';
 import type { Color } from '../../colors.ts';
 import { inTwoLines } from '../../scene/elements/focus-labels.ts';
 import { isClear, isFree, type Occupied } from '../../scene/elements/labels.ts';

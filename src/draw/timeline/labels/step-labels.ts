@@ -1,12 +1,12 @@
 /** The steps that are written at their events: decisions, and those that the protocol labels. */
 
-import * as strings from '#strings/timeline-marks.ts';
+import * as strings from '#strings/timeline-labels.ts';
 import { own } from '../../../core/base/own.ts';
+import type { Trace } from '../../../core/model/trace/trace.ts';
+import type { EventId } from '../../../core/model/trace/trace-event.ts';
 import { isTransportStep } from '../../../core/sim/network/transport/steps.ts';
 import type { StepLabel } from '../../../core/sim/protocol/presentation.ts';
 import type { ProtocolDefinition } from '../../../core/sim/protocol.ts';
-import type { Trace } from '../../../core/sim/trace/trace.ts';
-import type { EventId } from '../../../core/sim/trace/trace-event.ts';
 import { eventsAtSpot, spotOf } from '../messages/endings.ts';
 
 export interface EventLabel extends StepLabel {

@@ -1,11 +1,11 @@
 /** Operations of clients: labelled boxes while they are few, bars where they are many. */
 
-import { waits } from '#strings/timeline-marks.ts';
+import { waits } from '#strings/timeline-labels.ts';
 import type { Box } from '../../../core/base/geometry.ts';
 import { clamp, type Point } from '../../../core/base/geometry.ts';
-import type { TrueTime } from '../../../core/sim/scenario.ts';
-import { operationText } from '../../../core/sim/trace/operation-text.ts';
-import type { EventId } from '../../../core/sim/trace/trace-event.ts';
+import type { TrueTime } from '../../../core/model/scenario.ts';
+import { operationText } from '../../../core/model/trace/operation-text.ts';
+import type { EventId } from '../../../core/model/trace/trace-event.ts';
 import { path, rect, rounded, type Shape, text, withBackground } from '../../shapes.ts';
 import { FONTS, fitted, textWidth } from '../../text.ts';
 import { passesThrough } from '../../track.ts';

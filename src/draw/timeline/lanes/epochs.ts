@@ -1,12 +1,12 @@
 /** The band above the lanes: which epoch is in force, and who leads it. */
 
 import { greatest, group } from 'd3';
-import * as strings from '#strings/timeline-marks.ts';
+import * as strings from '#strings/timeline-labels.ts';
 import { centreOf } from '../../../core/base/geometry.ts';
+import type { TrueTime } from '../../../core/model/scenario.ts';
+import type { Trace } from '../../../core/model/trace/trace.ts';
 import type { EpochBand, Role } from '../../../core/sim/protocol/presentation.ts';
 import type { ProtocolDefinition } from '../../../core/sim/protocol.ts';
-import type { TrueTime } from '../../../core/sim/scenario.ts';
-import type { Trace } from '../../../core/sim/trace/trace.ts';
 import { leadingRole } from '../../../story/leading-role.ts';
 import { type NamedRun, nameOf, withNames } from '../../../story/names.ts';
 import type { TimeSpan } from '../../../story/view/time-span.ts';

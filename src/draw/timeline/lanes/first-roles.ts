@@ -1,7 +1,7 @@
 /** The initial role of each process in a run. */
 
+import type { Scenario } from '../../../core/model/scenario.ts';
 import { type Simulation, worldAt } from '../../../core/sim/engine/simulation.ts';
-import type { Scenario } from '../../../core/sim/scenario.ts';
 import { descriptionOf } from '../../../story/description.ts';
 import type { FirstRoles } from './lane-spans.ts';
 

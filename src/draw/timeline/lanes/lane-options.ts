@@ -1,8 +1,8 @@
 /** How a run wants its lanes, on the page and in files. */
 
+import type { Fault } from '../../../core/model/scenario.ts';
+import type { Trace } from '../../../core/model/trace/trace.ts';
 import type { ProtocolDefinition } from '../../../core/sim/protocol.ts';
-import type { Fault } from '../../../core/sim/scenario.ts';
-import type { Trace } from '../../../core/sim/trace/trace.ts';
 import type { RowOptions } from '../axes/rows.ts';
 import { laneSides } from '../faults/barriers.ts';
 import { wallsOf } from '../faults/walls.ts';

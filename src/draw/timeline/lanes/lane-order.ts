@@ -1,8 +1,8 @@
 /** The order of the lanes in a picture that stands alone: processes that talk to each other are neighbours. */
 
 import { least, pairs, range, sum } from 'd3';
+import type { Trace } from '../../../core/model/trace/trace.ts';
 import { lettersOf } from '../../../core/sim/display-name.ts';
-import type { Trace } from '../../../core/sim/trace/trace.ts';
 import type { Wall } from '../faults/walls.ts';
 import { isLit, type Spotlight } from '../moment/spotlight.ts';
 import type { Outline } from '../outline/outline.ts';

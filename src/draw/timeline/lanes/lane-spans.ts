@@ -1,10 +1,10 @@
 /** Each process's roles, outages and clock changes as spans of time, from one pass over the trace's landmarks. */
 
-import * as strings from '#strings/timeline-marks.ts';
+import * as strings from '#strings/timeline-labels.ts';
 import { countWhile } from '../../../core/base/count-while.ts';
-import type { ProcessId, TrueTime } from '../../../core/sim/scenario.ts';
-import type { Trace } from '../../../core/sim/trace/trace.ts';
-import type { EventId, EventKind } from '../../../core/sim/trace/trace-event.ts';
+import type { ProcessId, TrueTime } from '../../../core/model/scenario.ts';
+import type { Trace } from '../../../core/model/trace/trace.ts';
+import type { EventId, EventKind } from '../../../core/model/trace/trace-event.ts';
 import type { TimeSpan } from '../../../story/view/time-span.ts';
 
 export interface RoleSpan {

@@ -2,11 +2,11 @@
 
 import * as strings from '#strings/timeline.ts';
 import { abridged } from '../../../core/base/words.ts';
-import type { TrueTime } from '../../../core/sim/scenario.ts';
-import { operationText, resultText } from '../../../core/sim/trace/operation-text.ts';
-import { answered, invoked } from '../../../core/sim/trace/operations.ts';
-import type { Trace } from '../../../core/sim/trace/trace.ts';
-import type { EventId, Operation } from '../../../core/sim/trace/trace-event.ts';
+import type { TrueTime } from '../../../core/model/scenario.ts';
+import { operationText, resultText } from '../../../core/model/trace/operation-text.ts';
+import { answered, invoked } from '../../../core/model/trace/operations.ts';
+import type { Trace } from '../../../core/model/trace/trace.ts';
+import type { EventId, Operation } from '../../../core/model/trace/trace-event.ts';
 
 export interface Interval {
   /** Index into the trace's operations. */

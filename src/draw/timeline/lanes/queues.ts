@@ -3,9 +3,9 @@
 import * as strings from '#strings/queues.ts';
 import type { Point } from '../../../core/base/geometry.ts';
 import { type Pieces, walk } from '../../../core/base/pieces.ts';
-import type { TrueTime } from '../../../core/sim/scenario.ts';
-import type { Trace } from '../../../core/sim/trace/trace.ts';
-import type { EventId } from '../../../core/sim/trace/trace-event.ts';
+import type { TrueTime } from '../../../core/model/scenario.ts';
+import type { Trace } from '../../../core/model/trace/trace.ts';
+import type { EventId } from '../../../core/model/trace/trace-event.ts';
 import type { TimeSpan } from '../../../story/view/time-span.ts';
 import { FONTS } from '../../text.ts';
 import type { Plane } from '../axes/plane.ts';

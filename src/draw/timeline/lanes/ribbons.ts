@@ -2,10 +2,10 @@
 
 import { greatest, range } from 'd3';
 import { paused } from '#strings/timeline.ts';
-import * as strings from '#strings/timeline-marks.ts';
+import * as strings from '#strings/timeline-labels.ts';
 import { padded } from '../../../core/base/geometry.ts';
 import { roundedLength } from '../../../core/base/words.ts';
-import type { TrueTime } from '../../../core/sim/scenario.ts';
+import type { TrueTime } from '../../../core/model/scenario.ts';
 import { type NamedRun, nameOf } from '../../../story/names.ts';
 import type { TimeSpan } from '../../../story/view/time-span.ts';
 import { type Color, hueOf, soft, TONE_HUES } from '../../colors.ts';

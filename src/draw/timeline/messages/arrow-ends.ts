@@ -1,10 +1,10 @@
 /** Where one message's arrow starts and ends. */
 
 import { clamp, lengthOf } from '../../../core/base/geometry.ts';
-import type { TrueTime } from '../../../core/sim/scenario.ts';
-import { stampOf } from '../../../core/sim/trace/logical-clock.ts';
-import type { Trace } from '../../../core/sim/trace/trace.ts';
-import type { EventId } from '../../../core/sim/trace/trace-event.ts';
+import type { TrueTime } from '../../../core/model/scenario.ts';
+import { stampOf } from '../../../core/model/trace/logical-clock.ts';
+import type { Trace } from '../../../core/model/trace/trace.ts';
+import type { EventId } from '../../../core/model/trace/trace-event.ts';
 import type { Row, Rows } from '../axes/rows.ts';
 import { type TimeMap, xOf } from '../axes/scale.ts';
 import { isFenced } from '../faults/walls.ts';

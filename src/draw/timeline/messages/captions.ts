@@ -3,9 +3,9 @@
 import { group } from 'd3';
 import { lostMessage } from '#strings/scene.ts';
 import { type Box, centreOf, type Point, padded } from '../../../core/base/geometry.ts';
+import type { EventId } from '../../../core/model/trace/trace-event.ts';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
 import type { ProtocolDefinition } from '../../../core/sim/protocol.ts';
-import type { EventId } from '../../../core/sim/trace/trace-event.ts';
 import { inTwoLines } from '../../scene/elements/focus-labels.ts';
 import { isFree, type Occupied, placesBeside, placesOn } from '../../scene/elements/labels.ts';
 import { wordsOfMessage } from '../../scene/input/messages.ts';

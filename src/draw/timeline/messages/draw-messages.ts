@@ -1,10 +1,10 @@
 /** The timeline's ordinary arrows as numbers, in one batch for each style. */
 
 import type { Pieces } from '../../../core/base/pieces.ts';
+import { payloadOf } from '../../../core/model/trace/payload.ts';
+import type { Trace } from '../../../core/model/trace/trace.ts';
+import type { EventId } from '../../../core/model/trace/trace-event.ts';
 import type { MessageKind, Tone } from '../../../core/sim/protocol/presentation.ts';
-import { payloadOf } from '../../../core/sim/trace/payload.ts';
-import type { Trace } from '../../../core/sim/trace/trace.ts';
-import type { EventId } from '../../../core/sim/trace/trace-event.ts';
 import type { PictureInput, ScaledInput } from '../picture-input.ts';
 import { arrowSampler, type Column, MessageBins, thinned } from './aggregate.ts';
 import { type Arrows, addArrow, HEAD_LENGTH } from './arrow.ts';

@@ -1,7 +1,7 @@
 /** Helpers for finding a message's send and end events in a trace. */
-import type { TrueTime } from '../../../core/sim/scenario.ts';
-import type { Trace } from '../../../core/sim/trace/trace.ts';
-import type { EventId } from '../../../core/sim/trace/trace-event.ts';
+import type { TrueTime } from '../../../core/model/scenario.ts';
+import type { Trace } from '../../../core/model/trace/trace.ts';
+import type { EventId } from '../../../core/model/trace/trace-event.ts';
 
 /** How a message ended: `flying` has no end yet, and `end` is −1. */
 export type Ending = 'arrived' | 'lost' | 'flying';

@@ -2,10 +2,10 @@
 
 import { atOnce } from '../../../core/base/at-once.ts';
 import { type Pieces, walk } from '../../../core/base/pieces.ts';
+import type { TrueTime } from '../../../core/model/scenario.ts';
+import type { Trace } from '../../../core/model/trace/trace.ts';
+import type { EventId } from '../../../core/model/trace/trace-event.ts';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
-import type { TrueTime } from '../../../core/sim/scenario.ts';
-import type { Trace } from '../../../core/sim/trace/trace.ts';
-import type { EventId } from '../../../core/sim/trace/trace-event.ts';
 import type { TimeSpan } from '../../../story/view/time-span.ts';
 import { type Flight, firstFrom, sendOf, type Visit } from './endings.ts';
 import { finalLosses } from './messages.ts';

@@ -3,9 +3,9 @@
  * lost message while the transport retransmits it.
  */
 
-import type { TrueTime } from '../../../core/sim/scenario.ts';
-import type { Trace } from '../../../core/sim/trace/trace.ts';
-import type { EventId } from '../../../core/sim/trace/trace-event.ts';
+import type { TrueTime } from '../../../core/model/scenario.ts';
+import type { Trace } from '../../../core/model/trace/trace.ts';
+import type { EventId } from '../../../core/model/trace/trace-event.ts';
 import { isData, keyOfSend, messageOfSegment } from './segments.ts';
 
 /** The losses in [first, last) after which the message was neither received nor retransmitted. */

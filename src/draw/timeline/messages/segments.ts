@@ -1,10 +1,10 @@
 /** The transport's segments in the visible window, each as a pair of events (docs/dev/adr/transport.md). */
 
 import { type Pieces, walk } from '../../../core/base/pieces.ts';
+import type { TrueTime } from '../../../core/model/scenario.ts';
+import type { Trace } from '../../../core/model/trace/trace.ts';
+import type { EventId } from '../../../core/model/trace/trace-event.ts';
 import { isTransportStep } from '../../../core/sim/network/transport/steps.ts';
-import type { TrueTime } from '../../../core/sim/scenario.ts';
-import type { Trace } from '../../../core/sim/trace/trace.ts';
-import type { EventId } from '../../../core/sim/trace/trace-event.ts';
 import type { TimeSpan } from '../../../story/view/time-span.ts';
 import { type Ending, firstFrom } from './endings.ts';
 

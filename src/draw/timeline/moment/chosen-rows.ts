@@ -1,6 +1,6 @@
 /** Chooses the rows of each card that a moment's sentence speaks of. */
 
-import * as strings from '#strings/timeline-marks.ts';
+import * as strings from '#strings/timeline-labels.ts';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
 import type { RoleDetail } from '../../../core/sim/protocol/runtime.ts';
 import { sendsOf } from '../../../story/find-messages.ts';

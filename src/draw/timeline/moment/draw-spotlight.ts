@@ -1,7 +1,7 @@
 /** Draws a moment's focus on the timeline: labelled arrows as in a scene, and notes on single events. */
 
 import { group } from 'd3';
-import { timerOf } from '#strings/timeline-marks.ts';
+import { timerOf } from '#strings/timeline-labels.ts';
 import {
   type Box,
   between,
@@ -12,11 +12,11 @@ import {
   type Point,
 } from '../../../core/base/geometry.ts';
 import { roundedLength } from '../../../core/base/words.ts';
+import type { TrueTime } from '../../../core/model/scenario.ts';
+import { type ClockKind, clockText, isStamp, readClock } from '../../../core/model/trace/logical-clock.ts';
+import type { Trace } from '../../../core/model/trace/trace.ts';
 import type { EventNote } from '../../../core/sim/protocol/telling.ts';
 import type { ProtocolDefinition } from '../../../core/sim/protocol.ts';
-import type { TrueTime } from '../../../core/sim/scenario.ts';
-import { type ClockKind, clockText, isStamp, readClock } from '../../../core/sim/trace/logical-clock.ts';
-import type { Trace } from '../../../core/sim/trace/trace.ts';
 import type { NamedRun } from '../../../story/names.ts';
 import type { TimeSpan } from '../../../story/view/time-span.ts';
 import type { Color } from '../../colors.ts';

@@ -1,5 +1,5 @@
 import { range, sum } from 'd3';
-import * as strings from '#strings/timeline-marks.ts';
+import * as strings from '#strings/timeline-labels.ts';
 import type { Moment } from '../../../story/moments/moment-type.ts';
 import type { CellContent, Content, RowContent } from '../../scene/input/content.ts';
 import { emsOf } from '../axes/plane.ts';

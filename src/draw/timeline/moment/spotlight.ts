@@ -2,16 +2,16 @@
 
 import { range } from 'd3';
 import * as strings from '#strings/scene.ts';
-import { crashed } from '#strings/timeline-marks.ts';
+import { crashed } from '#strings/timeline-labels.ts';
 import { roundedLength } from '../../../core/base/words.ts';
+import type { Micros, ProcessId, TrueTime } from '../../../core/model/scenario.ts';
+import { isStamp } from '../../../core/model/trace/logical-clock.ts';
+import { operationText } from '../../../core/model/trace/operation-text.ts';
+import type { Trace } from '../../../core/model/trace/trace.ts';
+import type { EventId } from '../../../core/model/trace/trace-event.ts';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
 import type { RoleDetail } from '../../../core/sim/protocol/runtime.ts';
 import type { EventNote } from '../../../core/sim/protocol/telling.ts';
-import type { Micros, ProcessId, TrueTime } from '../../../core/sim/scenario.ts';
-import { isStamp } from '../../../core/sim/trace/logical-clock.ts';
-import { operationText } from '../../../core/sim/trace/operation-text.ts';
-import type { Trace } from '../../../core/sim/trace/trace.ts';
-import type { EventId } from '../../../core/sim/trace/trace-event.ts';
 import { fateOf, handlerOf, triggerOf } from '../../../story/find-messages.ts';
 import { marksIn } from '../../../story/marks/visibility.ts';
 import { type FocusMessage, focusOf, type Silence } from '../../../story/moments/focus.ts';

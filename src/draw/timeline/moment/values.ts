@@ -1,8 +1,8 @@
 /** The values that a moment is about, taken from the cards of the protocol's scene, for their lanes. */
 
-import * as strings from '#strings/timeline-marks.ts';
+import * as strings from '#strings/timeline-labels.ts';
+import type { TrueTime } from '../../../core/model/scenario.ts';
 import { passingWorld, type Simulation } from '../../../core/sim/engine/simulation.ts';
-import type { TrueTime } from '../../../core/sim/scenario.ts';
 import type { World } from '../../../core/sim/world.ts';
 import type { Moment } from '../../../story/moments/moment-type.ts';
 import { originOf } from '../../../story/origin.ts';

@@ -1,7 +1,7 @@
 /** Shares out the width of the timeline among the spans of time that need it. All widths are in ems. */
 
 import { cumsum, pairs, sum } from 'd3';
-import type { Micros } from '../../../core/sim/scenario.ts';
+import type { Micros } from '../../../core/model/scenario.ts';
 import { type Spacing, spacingOf } from '../../../story/view/spacing.ts';
 import type { TimeSpan } from '../../../story/view/time-span.ts';
 

@@ -1,10 +1,10 @@
 /** Widens gaps of the axis, so that no arrow runs through a timestamp on a lane between its ends. All widths are in ems. */
 
 import { least } from 'd3';
+import type { TrueTime } from '../../../core/model/scenario.ts';
+import { type ClockKind, stampOf } from '../../../core/model/trace/logical-clock.ts';
+import type { Trace } from '../../../core/model/trace/trace.ts';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
-import type { TrueTime } from '../../../core/sim/scenario.ts';
-import { type ClockKind, stampOf } from '../../../core/sim/trace/logical-clock.ts';
-import type { Trace } from '../../../core/sim/trace/trace.ts';
 import type { TimeSpan } from '../../../story/view/time-span.ts';
 import { stampAtSpot, stampWidth } from '../causality/stamps.ts';
 import { type Gap, spacingFor, totalRoom } from './allot.ts';

@@ -1,10 +1,10 @@
 /** Folds: the stretches of a run whose messages are counted instead of drawn. */
 
-import * as strings from '#strings/timeline-marks.ts';
+import * as strings from '#strings/timeline-labels.ts';
 import { type Box, overlaps, padded } from '../../../core/base/geometry.ts';
 import { roundedLength } from '../../../core/base/words.ts';
-import type { Trace } from '../../../core/sim/trace/trace.ts';
-import type { Operation } from '../../../core/sim/trace/trace-event.ts';
+import type { Trace } from '../../../core/model/trace/trace.ts';
+import type { Operation } from '../../../core/model/trace/trace-event.ts';
 import type { TimeSpan } from '../../../story/view/time-span.ts';
 import { rect, type Shape, text } from '../../shapes.ts';
 import { FONTS } from '../../text.ts';

@@ -1,8 +1,8 @@
 /** The outline of an edited run on the axis from before the edit: during a drag, and until its moments are known. */
 
+import type { Trace } from '../../../core/model/trace/trace.ts';
+import type { EventId } from '../../../core/model/trace/trace-event.ts';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
-import type { Trace } from '../../../core/sim/trace/trace.ts';
-import type { EventId } from '../../../core/sim/trace/trace-event.ts';
 import { isRoutine } from '../../../story/notable.ts';
 import type { Flight } from '../messages/endings.ts';
 import { flightsIn } from '../messages/flights.ts';

@@ -1,9 +1,9 @@
 /** The axis of an imported log. It has no moments, so every message has room, and long runs of local events fold. */
 
 import { cumsum, pairs } from 'd3';
-import type { Micros } from '../../../core/sim/scenario.ts';
-import type { Trace } from '../../../core/sim/trace/trace.ts';
-import { CAUSAL_STEP } from '../../../core/sim/trace/trace-event.ts';
+import type { Micros } from '../../../core/model/scenario.ts';
+import type { Trace } from '../../../core/model/trace/trace.ts';
+import { CAUSAL_STEP } from '../../../core/model/trace/trace-event.ts';
 import { spacingOf } from '../../../story/view/spacing.ts';
 import type { FoldedAxis } from '../../../story/view/view.ts';
 import { eachFlight } from '../messages/flights.ts';

@@ -1,7 +1,7 @@
 /** What an author's marks add to the timeline's outline, and take from it. */
 
-import type { Trace } from '../../../core/sim/trace/trace.ts';
-import type { EventId } from '../../../core/sim/trace/trace-event.ts';
+import type { Trace } from '../../../core/model/trace/trace.ts';
+import type { EventId } from '../../../core/model/trace/trace-event.ts';
 import { isHidden, marksIn, visibilityIn, visibleProcesses } from '../../../story/marks/visibility.ts';
 import type { Spotlight } from '../moment/spotlight.ts';
 import type { Need } from './allot.ts';

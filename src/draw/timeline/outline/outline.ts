@@ -2,10 +2,10 @@
 
 import { group, pairs } from 'd3';
 import { clamp } from '../../../core/base/geometry.ts';
-import type { TrueTime } from '../../../core/sim/scenario.ts';
-import type { ClockKind } from '../../../core/sim/trace/logical-clock.ts';
-import type { Trace } from '../../../core/sim/trace/trace.ts';
-import type { EventId } from '../../../core/sim/trace/trace-event.ts';
+import type { TrueTime } from '../../../core/model/scenario.ts';
+import type { ClockKind } from '../../../core/model/trace/logical-clock.ts';
+import type { Trace } from '../../../core/model/trace/trace.ts';
+import type { EventId } from '../../../core/model/trace/trace-event.ts';
 import type { Moment } from '../../../story/moments/moment-type.ts';
 import type { TimeSpan } from '../../../story/view/time-span.ts';
 import type { FoldedAxis } from '../../../story/view/view.ts';

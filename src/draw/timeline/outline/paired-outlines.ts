@@ -1,7 +1,7 @@
 /** The outlines of two runs on one axis. A stretch is folded only if neither run draws a message in it. */
 
 import { range } from 'd3';
-import type { Trace } from '../../../core/sim/trace/trace.ts';
+import type { Trace } from '../../../core/model/trace/trace.ts';
 import { firstFrom } from '../messages/endings.ts';
 import { flightsIn } from '../messages/flights.ts';
 import { eventsOf, type Outline, type OutlineOptions, outlineOf } from './outline.ts';

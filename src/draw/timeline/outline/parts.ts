@@ -1,9 +1,9 @@
 /** The parts of a run that compete for the timeline's width: its moments, its faults and epochs, and all the rest. */
 
 import { clamp } from '../../../core/base/geometry.ts';
+import { scanned } from '../../../core/model/trace/scan.ts';
+import type { EventId } from '../../../core/model/trace/trace-event.ts';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
-import { scanned } from '../../../core/sim/trace/scan.ts';
-import type { EventId } from '../../../core/sim/trace/trace-event.ts';
 import { triggerOf } from '../../../story/find-messages.ts';
 import type { Moment } from '../../../story/moments/moment-type.ts';
 import type { Chapter } from '../../../story/moments/moments.ts';

@@ -1,8 +1,8 @@
 /** Gives the steps of a sequence diagram their times, and writes them as the lines of a sheet. */
 
+import { LINE_BREAK, type Mark } from '../../../core/model/mark.ts';
+import type { Json, ProcessId } from '../../../core/model/scenario.ts';
 import { MAX_WORDS_LENGTH } from '../../../core/scenario/limits.ts';
-import { LINE_BREAK, type Mark } from '../../../core/sim/mark.ts';
-import type { Json, ProcessId } from '../../../core/sim/scenario.ts';
 import type { Frame, Step } from './step.ts';
 
 export interface SheetLines {

@@ -1,6 +1,6 @@
 /** The `effects` of `explain`, as they were released (docs/command-line.md). The page does not use them. */
 
-import type { EventId } from '../../../core/sim/trace/trace-event.ts';
+import type { EventId } from '../../../core/model/trace/trace-event.ts';
 
 /** `unknown`: the run without the fault was too costly to compute. */
 export type EffectKind =

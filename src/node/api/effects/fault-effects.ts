@@ -9,7 +9,7 @@ import type { Simulation } from '../../../core/sim/engine/simulation.ts';
 import { labelOf } from '../../../story/answer/other-lines.ts';
 import { compareRuns } from '../../../story/effects/compare-runs.ts';
 import { type Allowance, extraRun, RUN_WORK, withoutFaults } from '../../../story/extra-run.ts';
-import { groupOf } from '../../../story/moments/fault-marks.ts';
+import { groupOf } from '../../../story/moments/fault-occurrences.ts';
 import { tellMoot } from '../../../story/moments/tell-fault.ts';
 import { disturbances, isAction, originOf } from '../../../story/origin.ts';
 import type { Effect, EffectKind, FaultEffect } from './effect.ts';

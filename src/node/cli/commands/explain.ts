@@ -1,6 +1,6 @@
 import type { Pieces } from '../../../core/base/pieces.ts';
+import type { Scenario } from '../../../core/model/scenario.ts';
 import type { Simulation } from '../../../core/sim/engine/handle.ts';
-import type { Scenario } from '../../../core/sim/scenario.ts';
 import { answerOf } from '../../../story/answer/answer.ts';
 import { MAP_FAULTS } from '../../../story/map/map-figure.ts';
 import { explaining, readMapFault, type Story, storyOf } from '../../api/explain.ts';

@@ -1,8 +1,9 @@
 /** The options of `draw` that overrule a diagram's marks, and the marks that keep them in the file. */
+
+import type { Mark } from '../../../core/model/mark.ts';
+import type { Micros, Scenario, TrueTime } from '../../../core/model/scenario.ts';
 import { MAX_MARKS } from '../../../core/scenario/limits.ts';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
-import type { Mark } from '../../../core/sim/mark.ts';
-import type { Micros, Scenario, TrueTime } from '../../../core/sim/scenario.ts';
 import { type DiagramChoices, diagramChoices, switchesText } from '../../../draw/diagram/space-time/choices.ts';
 import { firstFrom } from '../../../draw/timeline/messages/endings.ts';
 import { eventQuery } from '../../../story/marks/mark-query.ts';

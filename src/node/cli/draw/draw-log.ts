@@ -1,7 +1,7 @@
 /** The picture of `lightcone draw LOG`. Standard error gets what was guessed and what was left out. */
 import { basename } from 'node:path';
 import { abridged, count } from '../../../core/base/words.ts';
-import { CAUSAL_STEP } from '../../../core/sim/trace/trace-event.ts';
+import { CAUSAL_STEP } from '../../../core/model/trace/trace-event.ts';
 import { filterLines, type ShownLines } from '../../../interop/logs/filter-lines.ts';
 import type { ImportedLog } from '../../../interop/logs/imported-log.ts';
 import { durationOf } from '../../../interop/logs/log-trace.ts';

@@ -1,8 +1,8 @@
 /** Decides what `draw` shows of a run, and what its files carry. */
 import { atOnce } from '../../../core/base/at-once.ts';
+import type { Scenario, TrueTime } from '../../../core/model/scenario.ts';
 import type { LinkView } from '../../../core/scenario/link/link-view.ts';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
-import type { Scenario, TrueTime } from '../../../core/sim/scenario.ts';
 import { runDiagram } from '../../../draw/diagram/space-time/run-diagram.ts';
 import { isExercise } from '../../../media/is-exercise.ts';
 import { type PictureOptions, TIMELINE_SIZE } from '../../../media/picture-file.ts';

@@ -1,8 +1,8 @@
 /** Each member with its chat and its hold-back queue, in a frame that names the order and counts the messages. */
 
 import { count } from '../../../core/base/words.ts';
+import { clockText } from '../../../core/model/trace/logical-clock.ts';
 import { type RunSoFar, stateOf, statesIn, type World } from '../../../core/sim/define.ts';
-import { clockText } from '../../../core/sim/trace/logical-clock.ts';
 import { type Card, type Cell, cardsOf, type Row, type Scene } from '../../../draw/scene/parts.ts';
 import { awaitedBy, isSequencer, type Member, member } from '../algorithm/member.ts';
 import { idOf, lacksQuestion, type Post } from '../algorithm/messages.ts';

@@ -3,8 +3,9 @@
  * Keys come from the seed. Nobody but `sign` uses one, and whoever lies calls it with no name but its own: a tag in
  * another's name cannot be had, which is what the paper asks of signatures (§4, A4). It is no cryptography.
  */
+
+import { Fnv64 } from '../../../core/model/trace/fnv.ts';
 import type { ProcessId } from '../../../core/sim/define.ts';
-import { Fnv64 } from '../../../core/sim/trace/fnv.ts';
 import type { Report, Value } from './messages.ts';
 
 export function sign(seed: number, signer: ProcessId, value: Value, earlier: readonly string[]): string {

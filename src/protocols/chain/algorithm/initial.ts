@@ -3,9 +3,9 @@
  * a value of its own is a newer write on its way down. So every start is one that a run can reach.
  */
 import { fail } from '../../../core/base/result.ts';
+import type { EarlierWrite } from '../../../core/model/trace/trace-event.ts';
 import type { StateAccessors } from '../../../core/sim/define/kind.ts';
 import { type ProcessId, readTexts, type Scenario } from '../../../core/sim/define.ts';
-import type { EarlierWrite } from '../../../core/sim/trace/trace-event.ts';
 import { isController } from './configuration.ts';
 import {
   cleanOf,

@@ -1,6 +1,7 @@
 /** What a scenario can choose: what a node knows, and how often it checks that. */
 
 import type { Problem } from '../../../core/base/result.ts';
+import type { Scenario } from '../../../core/model/scenario.ts';
 import {
   CLIENT_OPTIONS,
   defineOptions,
@@ -10,7 +11,6 @@ import {
   type ProcessInput,
 } from '../../../core/sim/define.ts';
 import type { OwnOperation } from '../../../core/sim/protocol/syntax.ts';
-import type { Scenario } from '../../../core/sim/scenario.ts';
 import { MAX_BITS, placeOf, sizeOf } from './identifiers.ts';
 
 export const STOICA = 'Stoica et al. 2003';

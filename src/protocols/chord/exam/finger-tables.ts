@@ -2,9 +2,9 @@
 
 import { byRank } from '../../../core/base/rank.ts';
 import { joined, listOf } from '../../../core/base/words.ts';
+import type { ProcessId } from '../../../core/model/scenario.ts';
 import { type ExamAction, exam, type ViolatedClaim } from '../../../core/questions/exam.ts';
 import type { HeldRun } from '../../../core/sim/engine/held-run.ts';
-import type { ProcessId } from '../../../core/sim/scenario.ts';
 import { fingerStart, ownerOf, placeOf } from '../algorithm/identifiers.ts';
 import {
   BITS,

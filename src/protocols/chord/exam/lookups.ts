@@ -2,6 +2,8 @@
 
 import { present } from '../../../core/base/assert.ts';
 import { joined, listOf } from '../../../core/base/words.ts';
+import type { ProcessId } from '../../../core/model/scenario.ts';
+import type { TraceEvent } from '../../../core/model/trace/trace-event.ts';
 import {
   type ExamAction,
   type ExamModel,
@@ -10,8 +12,6 @@ import {
   type ViolatedClaim,
 } from '../../../core/questions/exam.ts';
 import type { HeldRun } from '../../../core/sim/engine/held-run.ts';
-import type { ProcessId } from '../../../core/sim/scenario.ts';
-import type { TraceEvent } from '../../../core/sim/trace/trace-event.ts';
 import { placeOf } from '../algorithm/identifiers.ts';
 import { onlySuccessor, ownsKey, precedesKey } from '../algorithm/lookup.ts';
 import type { Answer } from '../algorithm/messages.ts';

@@ -3,10 +3,10 @@
 import { present } from '../../../core/base/assert.ts';
 import { byRank } from '../../../core/base/rank.ts';
 import { listOf } from '../../../core/base/words.ts';
+import type { ProcessId } from '../../../core/model/scenario.ts';
 import type { ExamAction } from '../../../core/questions/exam.ts';
 import type { HeldRun } from '../../../core/sim/engine/held-run.ts';
 import type { RandomSource } from '../../../core/sim/random-source.ts';
-import type { ProcessId } from '../../../core/sim/scenario.ts';
 import { fingerStart, placeOf, sizeOf } from '../algorithm/identifiers.ts';
 import { node } from '../algorithm/node.ts';
 

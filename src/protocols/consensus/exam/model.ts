@@ -3,9 +3,9 @@
 import { present } from '../../../core/base/assert.ts';
 import { compareNames, numberOf } from '../../../core/base/rank.ts';
 import { listOf } from '../../../core/base/words.ts';
+import type { ProcessId } from '../../../core/model/scenario.ts';
 import { choicesOf, type ExamAction, type ExamModel } from '../../../core/questions/exam.ts';
 import type { HeldRun, Waiting } from '../../../core/sim/engine/held-run.ts';
-import type { ProcessId } from '../../../core/sim/scenario.ts';
 import { type Acceptor, acceptor } from '../algorithm/acceptor.ts';
 import { type Ballot, ballotText, compareBallots, isSame } from '../algorithm/ballot.ts';
 import { majorityOf, those } from '../algorithm/cast.ts';

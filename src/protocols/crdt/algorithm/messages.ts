@@ -1,6 +1,7 @@
 /** What clients and replicas say to each other, and the steps that replicas record. */
 
 import { listOf } from '../../../core/base/words.ts';
+import { clockText } from '../../../core/model/trace/logical-clock.ts';
 import {
   type EventsOf,
   message,
@@ -9,7 +10,6 @@ import {
   type ProcessId,
   vocabularyOf,
 } from '../../../core/sim/define.ts';
-import { clockText } from '../../../core/sim/trace/logical-clock.ts';
 import type { Data, Update } from './data.ts';
 import { hasCounts } from './types/counter.ts';
 import { type Tag, tagText, type Vector } from './types/ids.ts';

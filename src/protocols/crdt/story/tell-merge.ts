@@ -1,7 +1,7 @@
 /** The sentence for a merge: which rule has joined the two states, and with what result. */
 
+import { clockText } from '../../../core/model/trace/logical-clock.ts';
 import { type AtStep, stateOf, type Telling } from '../../../core/sim/define.ts';
-import { clockText } from '../../../core/sim/trace/logical-clock.ts';
 import { areConcurrent, type Data, emptyData, type Update } from '../algorithm/data.ts';
 import type { Merged } from '../algorithm/messages.ts';
 import { isSame, replica } from '../algorithm/replica.ts';

@@ -1,6 +1,7 @@
 /** The values of one key at each replica, each with its dot and its vector, and what each client has read. */
 
 import { count } from '../../../core/base/words.ts';
+import { clockText } from '../../../core/model/trace/logical-clock.ts';
 import { isUnchanged } from '../../../core/sim/changes/rule-changes.ts';
 import {
   type ClientState,
@@ -12,7 +13,6 @@ import {
   statesIn,
   type World,
 } from '../../../core/sim/define.ts';
-import { clockText } from '../../../core/sim/trace/logical-clock.ts';
 import { type Card, type Cell, cardsOf, clientCard, type Scene } from '../../../draw/scene/parts.ts';
 import {
   answering,

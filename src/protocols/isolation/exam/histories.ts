@@ -2,9 +2,9 @@
 
 import { numberOf } from '../../../core/base/rank.ts';
 import { joined, listOf } from '../../../core/base/words.ts';
+import type { ProcessId } from '../../../core/model/scenario.ts';
 import { type ExamAction, exam } from '../../../core/questions/exam.ts';
 import type { HeldRun } from '../../../core/sim/engine/held-run.ts';
-import type { ProcessId } from '../../../core/sim/scenario.ts';
 import { openOf, type Transaction, versionAt } from '../algorithm/state.ts';
 import {
   type Cycle,

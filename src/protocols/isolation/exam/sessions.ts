@@ -3,10 +3,10 @@
 import { own } from '../../../core/base/own.ts';
 import { numberOf } from '../../../core/base/rank.ts';
 import { listOf } from '../../../core/base/words.ts';
+import type { ProcessId, Scenario } from '../../../core/model/scenario.ts';
+import type { Operation, TraceEvent } from '../../../core/model/trace/trace-event.ts';
 import type { StateTable } from '../../../core/questions/exam.ts';
 import type { HeldRun } from '../../../core/sim/engine/held-run.ts';
-import type { ProcessId, Scenario } from '../../../core/sim/scenario.ts';
-import type { Operation, TraceEvent } from '../../../core/sim/trace/trace-event.ts';
 import { deadlocked } from '../algorithm/locks.ts';
 import { messageOf, REASONS, type Reason, stepOf } from '../algorithm/messages.ts';
 import { type Level, options } from '../algorithm/options.ts';

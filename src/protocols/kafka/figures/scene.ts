@@ -1,5 +1,6 @@
 /** The brokers' logs under each other, between the clients and the controller. */
 
+import type { Span } from '../../../core/scene/scene.ts';
 import {
   type ProcessState,
   type RunSoFar,
@@ -8,7 +9,6 @@ import {
   type Trace,
   type World,
 } from '../../../core/sim/define.ts';
-import type { Span } from '../../../core/sim/protocol/scene.ts';
 import {
   type Card,
   type Cell,

@@ -1,8 +1,8 @@
 /** The sentences of lost records and of logs that differ. */
 
 import { joined } from '../../../core/base/words.ts';
+import { faultsOnSend } from '../../../core/model/trace/fault-hits.ts';
 import { type AtEvent, type Occasion, stateIn, type Telling } from '../../../core/sim/define.ts';
-import { faultsOnSend } from '../../../core/sim/trace/fault-hits.ts';
 import { wipedAt } from '../../common/past-events.ts';
 import { broker } from '../algorithm/broker.ts';
 import { checksAgain, cutOffset, firstCut, sendsEpoch } from '../algorithm/follower.ts';

@@ -2,8 +2,8 @@
 
 import { centreOf } from '../../../core/base/geometry.ts';
 import { byRank } from '../../../core/base/rank.ts';
+import { compare } from '../../../core/model/trace/causality.ts';
 import type { Trace } from '../../../core/sim/define.ts';
-import { compare } from '../../../core/sim/trace/causality.ts';
 import {
   type Block,
   type Diagram,

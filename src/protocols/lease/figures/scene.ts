@@ -1,5 +1,6 @@
 /** The store that grants the lease, the clients and what they believe, and the resource that they write to. */
 
+import { faultsOnSend } from '../../../core/model/trace/fault-hits.ts';
 import {
   type EventId,
   type ProcessId,
@@ -9,7 +10,6 @@ import {
   type Trace,
   type World,
 } from '../../../core/sim/define.ts';
-import { faultsOnSend } from '../../../core/sim/trace/fault-hits.ts';
 import { isInForce } from '../../../draw/scene/input/partitions.ts';
 import { type Card, type Cell, cardsOf, type Row, type Scene } from '../../../draw/scene/parts.ts';
 import { playing } from '../algorithm/cast.ts';

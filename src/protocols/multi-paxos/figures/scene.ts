@@ -1,5 +1,6 @@
 /** Each server's latest slots: what is accepted in which ballot, what is chosen, and where the holes are. */
 
+import type { Span } from '../../../core/scene/scene.ts';
 import {
   type EventId,
   type ProcessState,
@@ -9,7 +10,6 @@ import {
   type Trace,
   type World,
 } from '../../../core/sim/define.ts';
-import type { Span } from '../../../core/sim/protocol/scene.ts';
 import { type Card, type Cell, cardsOf, clientCard, firstInMiddle, type Scene } from '../../../draw/scene/parts.ts';
 import { isBelow } from '../../consensus/algorithm/ballot.ts';
 import { commandText, isSameCommand, payloadAt, stepsIn } from '../algorithm/messages.ts';

@@ -1,4 +1,6 @@
 /** The messages over time, and when each node is in the critical section. */
+
+import type { XyElement } from '../../../core/scene/xy-chart.ts';
 import {
   eventsOfKind,
   type ProcessId,
@@ -8,7 +10,6 @@ import {
   type Trace,
   type World,
 } from '../../../core/sim/define.ts';
-import type { XyElement } from '../../../core/sim/protocol/scene-xy-chart.ts';
 import { cardsOf, firstInMiddle, type Scene } from '../../../draw/scene/parts.ts';
 import { journeyElements, journeysSince, recentTimes } from '../../common/message-elements.ts';
 import { coordinatorOf } from '../algorithm/central.ts';

@@ -1,6 +1,7 @@
 /** One node's signs of life over time, and the timeouts that run out when they stop. */
 import * as common from '#strings/scene.ts';
 import { lengthText, msText } from '../../../core/base/words.ts';
+import type { Pair, XyElement } from '../../../core/scene/xy-chart.ts';
 import {
   eventsOfKind,
   type ProcessId,
@@ -10,7 +11,6 @@ import {
   type Trace,
   type World,
 } from '../../../core/sim/define.ts';
-import type { Pair, XyElement } from '../../../core/sim/protocol/scene-xy-chart.ts';
 import { cardsOf, firstInMiddle, type Scene } from '../../../draw/scene/parts.ts';
 import { type Journey, journeyElements, journeysSince } from '../../common/message-elements.ts';
 import { detector } from '../algorithm/detector.ts';

@@ -1,9 +1,9 @@
 /** Changes of ABD that somebody might propose. */
 
 import { count } from '../../../core/base/words.ts';
+import type { ProcessId } from '../../../core/model/scenario.ts';
 import { type ExamAction, type ExamChange, exam } from '../../../core/questions/exam.ts';
 import type { HeldRun } from '../../../core/sim/engine/held-run.ts';
-import type { ProcessId } from '../../../core/sim/scenario.ts';
 import { restartAction } from '../../common/exam-actions.ts';
 import { beginAction, isIdle, queryArrivals, writeArrivals } from './actions.ts';
 import {

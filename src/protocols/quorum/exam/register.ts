@@ -2,10 +2,10 @@
 
 import { present } from '../../../core/base/assert.ts';
 import { joined } from '../../../core/base/words.ts';
+import type { ProcessId, Scenario } from '../../../core/model/scenario.ts';
+import type { TraceEvent } from '../../../core/model/trace/trace-event.ts';
 import type { StateTable } from '../../../core/questions/exam.ts';
 import type { HeldRun } from '../../../core/sim/engine/held-run.ts';
-import type { ProcessId, Scenario } from '../../../core/sim/scenario.ts';
-import type { TraceEvent } from '../../../core/sim/trace/trace-event.ts';
 import type { Entry } from '../algorithm/entry.ts';
 import { isNewer } from '../algorithm/entry.ts';
 import { messageOf, stepOf, stepsIn } from '../algorithm/messages.ts';

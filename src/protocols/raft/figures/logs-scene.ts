@@ -65,7 +65,7 @@ export function logsScene(world: World, { scenario, trace, about }: RunSoFar): S
             }
           : undefined;
       if (span) cells[Math.min(span.from, length)] = { ...cells[span.from], color: 'fault' };
-      const log = { cells, span, marks: leader && marksOf(leader, process.id, first), stable: keepsLog(state) };
+      const log = { cells, span, marks: leader && positionsOf(leader, process.id, first), stable: keepsLog(state) };
       return {
         color: state.term,
         rows: [
@@ -104,7 +104,7 @@ function cellOf(state: RaftContext, index: number, leader: RaftContext | undefin
   return { ...words, style: index <= state.commitIndex ? 'solid' : 'dashed' };
 }
 
-function marksOf(leader: RaftContext, follower: string, first: number): Record<string, number> {
+function positionsOf(leader: RaftContext, follower: string, first: number): Record<string, number> {
   const match = leader.matchIndex[leader.self.processes.indexOf(follower)] ?? 0;
   return followersOf(leader).includes(follower) && match >= first ? { [strings.confirmedUpTo]: match - first + 1 } : {};
 }

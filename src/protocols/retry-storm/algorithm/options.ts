@@ -1,7 +1,7 @@
 /** The options of port and senders; durations in µs. */
 
+import type { ProcessId, Scenario } from '../../../core/model/scenario.ts';
 import { defineOptions, MS, type OptionsOf, type ProcessInput } from '../../../core/sim/define.ts';
-import type { ProcessId, Scenario } from '../../../core/sim/scenario.ts';
 
 export const options = defineOptions({
   retry: {

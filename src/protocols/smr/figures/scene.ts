@@ -1,6 +1,7 @@
 /** The logs of the replicas under each other, and the state that each has computed from its log. */
 
 import { timeText } from '../../../core/base/words.ts';
+import type { Span } from '../../../core/scene/scene.ts';
 import {
   operationText,
   type ProcessState,
@@ -10,7 +11,6 @@ import {
   type Trace,
   type World,
 } from '../../../core/sim/define.ts';
-import type { Span } from '../../../core/sim/protocol/scene.ts';
 import { type Card, type Cell, cardsOf, clientCard, firstInMiddle, type Scene } from '../../../draw/scene/parts.ts';
 import { type Applied, commandText, type Entry, nameOf, stepsIn } from '../algorithm/messages.ts';
 import { mayReadClock, type Replica, replica } from '../algorithm/replica.ts';

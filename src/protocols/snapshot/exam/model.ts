@@ -2,10 +2,10 @@
 
 import { assert, present } from '../../../core/base/assert.ts';
 import { listOf } from '../../../core/base/words.ts';
+import type { ProcessId, Scenario } from '../../../core/model/scenario.ts';
 import type { ExamAction, ExamModel } from '../../../core/questions/exam.ts';
 import { eventsOfKind } from '../../../core/sim/define/work.ts';
 import type { HeldRun } from '../../../core/sim/engine/held-run.ts';
-import type { ProcessId, Scenario } from '../../../core/sim/scenario.ts';
 import type { Flight } from '../../../core/sim/world.ts';
 import { account, partOf } from '../algorithm/account.ts';
 import { dollars, messageOf, payloadAt, stepOf, steps, stepsIn } from '../algorithm/messages.ts';

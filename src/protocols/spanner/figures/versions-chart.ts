@@ -30,14 +30,14 @@ export function versionsChart(world: World, run: RunSoFar): Scene {
   const lanes = [leaderOf(trace, 'Alice'), auditor, leaderOf(trace, 'Bob')];
   const range = rangeOf(world, trace, audit);
   const shown = audit && (audit.ended?.at ?? world.at) >= range[0] ? audit : undefined;
-  const marksOf = (account: Account) => {
+  const elementsOf = (account: Account) => {
     const settled: Pair = [range[0], openFrom(world, trace, account) ?? range[1]];
     const versions = versionElements(run, account, settled, range[1] - range[0], shown);
     return [...versions, ...lockElements(world, trace, account, range[1])];
   };
   const marks = [
     ...(shown ? [timestampLine(shown, range, scenario)] : []),
-    ...ACCOUNTS.flatMap(marksOf),
+    ...ACCOUNTS.flatMap(elementsOf),
     ...pendingDecision(world, trace),
     ...(shown ? auditElements(shown, run, world.at) : []),
   ];

@@ -1,7 +1,7 @@
 /** A band for each kind of segment, with its numbers, and the states of RFC 9293 on the lanes. */
 
+import { faultsOnSend } from '../../../core/model/trace/fault-hits.ts';
 import type { RunSoFar, Scenario, Trace, TraceEvent, World } from '../../../core/sim/define.ts';
-import { faultsOnSend } from '../../../core/sim/trace/fault-hits.ts';
 import type { Badge, Phase, PhaseReader, Scene, Send } from '../../../draw/scene/parts.ts';
 import { fateOf } from '../../../story/find-messages.ts';
 import { messageOf, stepOf, stepsIn } from '../algorithm/messages.ts';

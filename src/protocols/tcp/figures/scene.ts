@@ -1,6 +1,7 @@
 /** The stream as segments at both ends, under each other, with a frame for the window that slides along them. */
 import { clamp } from '../../../core/base/geometry.ts';
 import { count } from '../../../core/base/words.ts';
+import type { Span } from '../../../core/scene/scene.ts';
 import {
   type ProtocolSpec,
   type RunSoFar,
@@ -9,7 +10,6 @@ import {
   type Trace,
   type World,
 } from '../../../core/sim/define.ts';
-import type { Span } from '../../../core/sim/protocol/scene.ts';
 import { MAX_CELLS } from '../../../draw/scene/limits.ts';
 import { type Card, type Cell, cardsOf, type Row, type Scene } from '../../../draw/scene/parts.ts';
 import { tcpProcess } from '../algorithm/machine.ts';

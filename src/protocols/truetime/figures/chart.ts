@@ -69,7 +69,7 @@ export function commitWaitChart(world: World, { scenario, trace }: RunSoFar): Sc
           ...(failure ? failureElements(failure, lanes, trace) : []),
           ...pair.flatMap((write) => [
             ...stampElements(write, lanes, hasIntervals, write === misplaced),
-            ...marksOf(write, lanes, world.at),
+            ...elementsOf(write, lanes, world.at),
           ]),
         ],
         note: last && noteOn(last, rules === undefined),
@@ -173,7 +173,7 @@ function stampElements(
   ];
 }
 
-function marksOf(write: Write, lanes: readonly string[], now: TrueTime): readonly XyElement[] {
+function elementsOf(write: Write, lanes: readonly string[], now: TrueTime): readonly XyElement[] {
   const { label, sent, arrived, at, known, failed, answered } = write;
   const client = lanes.indexOf(write.client);
   const server = lanes.indexOf(write.server);

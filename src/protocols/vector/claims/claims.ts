@@ -4,6 +4,7 @@
  * below a stamp are the first ones, those above it the last ones, and borders tell of all the others.
  */
 
+import { clockText } from '../../../core/model/trace/logical-clock.ts';
 import {
   broken,
   type Claim,
@@ -12,7 +13,6 @@ import {
   type Situation,
   undecided,
 } from '../../../core/sim/define.ts';
-import { clockText } from '../../../core/sim/trace/logical-clock.ts';
 import {
   knownOf,
   noStamps,

@@ -2,9 +2,9 @@
 
 import * as clockStrings from '#strings/practice-logical-clocks.ts';
 import { joined } from '../../../core/base/words.ts';
+import type { ProcessId } from '../../../core/model/scenario.ts';
+import { clockText } from '../../../core/model/trace/logical-clock.ts';
 import { exam, type ViolatedClaim } from '../../../core/questions/exam.ts';
-import type { ProcessId } from '../../../core/sim/scenario.ts';
-import { clockText } from '../../../core/sim/trace/logical-clock.ts';
 import { eventsAt } from '../../common/stamped-exam-model.ts';
 import { isLess } from '../algorithm/clock.ts';
 import { latestVector, model, type VectorState } from './model.ts';

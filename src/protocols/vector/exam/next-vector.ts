@@ -2,9 +2,9 @@
 
 import * as clockStrings from '#strings/practice-logical-clocks.ts';
 import { joined } from '../../../core/base/words.ts';
+import type { ProcessId } from '../../../core/model/scenario.ts';
+import { clockText } from '../../../core/model/trace/logical-clock.ts';
 import { exam, type Possibility } from '../../../core/questions/exam.ts';
-import type { ProcessId } from '../../../core/sim/scenario.ts';
-import { clockText } from '../../../core/sim/trace/logical-clock.ts';
 import { mixedPossibilities, withDistinctReasons } from '../../common/exam-possibilities.ts';
 import { eventsAt } from '../../common/stamped-exam-model.ts';
 import { isLess, type Vector } from '../algorithm/clock.ts';

@@ -1,7 +1,7 @@
 import { range, scaleBand, scaleLinear } from 'd3';
 import { centreOf } from '../../../core/base/geometry.ts';
-import { compare } from '../../../core/sim/trace/causality.ts';
-import { clockText } from '../../../core/sim/trace/logical-clock.ts';
+import { compare } from '../../../core/model/trace/causality.ts';
+import { clockText } from '../../../core/model/trace/logical-clock.ts';
 import { type Block, type Diagram, type DiagramView, LINE, paragraph } from '../../../draw/diagram/diagram.ts';
 import { table } from '../../../draw/diagram/table.ts';
 import { path, rect, text } from '../../../draw/shapes.ts';

@@ -1,6 +1,7 @@
 /** What the vectors at the end of a run say about their events. */
+
+import { clockText } from '../../../core/model/trace/logical-clock.ts';
 import { type EndedRun, eventsOfKind, type OutcomeTelling, type Trace, type World } from '../../../core/sim/define.ts';
-import { clockText } from '../../../core/sim/trace/logical-clock.ts';
 import { lastStampOf, leadsTo, messageTo, recentStamps, stampAt, stampOfSend } from '../../common/stamped-events.ts';
 import { clockIn, wrongOrder } from '../../common/stamped-story.ts';
 import { sentStamp } from '../algorithm/clock.ts';

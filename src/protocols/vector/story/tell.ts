@@ -1,7 +1,7 @@
 /** The moments of vector clocks: how each vector comes about. */
 
+import { clockText } from '../../../core/model/trace/logical-clock.ts';
 import type { AtEvent, Occasion, Telling, Trace } from '../../../core/sim/define.ts';
-import { clockText } from '../../../core/sim/trace/logical-clock.ts';
 import { partitionedLinks } from '../../../draw/scene/input/partitions.ts';
 import { leadsTo, recentStamps, type StampedEvent, sentBy } from '../../common/stamped-events.ts';
 import { clockNarration } from '../../common/stamped-story.ts';

@@ -2,12 +2,12 @@
 
 import type { Pieces } from '../../../core/base/pieces.ts';
 import { valueOrThrow } from '../../../core/base/result.ts';
+import type { ProcessId, Scenario, TrueTime } from '../../../core/model/scenario.ts';
 import type { ExamAction, ExamModel, ExamStep, StateTable, TakenStep } from '../../../core/questions/exam.ts';
 import { parseText } from '../../../core/scenario/text/text.ts';
 import { HeldRun } from '../../../core/sim/engine/held-run.ts';
 import type { ProtocolDefinition } from '../../../core/sim/protocol.ts';
 import type { RandomSource } from '../../../core/sim/random-source.ts';
-import type { ProcessId, Scenario, TrueTime } from '../../../core/sim/scenario.ts';
 
 export interface Setup {
   readonly protocol: ProtocolDefinition;

@@ -1,11 +1,11 @@
 /** The parts of a question that all forms make alike. */
 
 import { valueOrThrow } from '../../../core/base/result.ts';
+import type { ProcessId } from '../../../core/model/scenario.ts';
+import type { EventId } from '../../../core/model/trace/trace-event.ts';
 import type { StepArrow, StepList } from '../../../core/questions/exam.ts';
 import { normalScenario } from '../../../core/scenario/normal.ts';
 import { hash } from '../../../core/sim/randomness.ts';
-import type { ProcessId } from '../../../core/sim/scenario.ts';
-import type { EventId } from '../../../core/sim/trace/trace-event.ts';
 import type { Play } from './play.ts';
 
 export function stepListOf(play: Play): StepList {

@@ -1,8 +1,8 @@
 /** A step in the words of its solution. */
 
 import { asSentence, joined } from '../../../core/base/words.ts';
+import type { EventId } from '../../../core/model/trace/trace-event.ts';
 import { isProtocolStep } from '../../../core/sim/define/reader.ts';
-import type { EventId } from '../../../core/sim/trace/trace-event.ts';
 import type { Play } from './play.ts';
 
 /** What happens in the step with this number. */

@@ -1,6 +1,6 @@
 /** The effects that fault clips show. They come late, and as a context they do not render the timeline again. */
 import { type ComponentType, createContext } from 'react';
-import type { TrueTime } from '../../../core/sim/scenario.ts';
+import type { TrueTime } from '../../../core/model/scenario.ts';
 import type { TimeScale } from '../../../draw/timeline/axes/scale.ts';
 import type { ClipDrag } from './fault-moves.ts';
 

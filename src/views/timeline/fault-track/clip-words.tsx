@@ -1,6 +1,6 @@
 /** A fault clip's label: its text, its first clause or an icon, whichever fits. The tooltip always has the full text. */
 
-import type { Fault } from '../../../core/sim/scenario.ts';
+import type { Fault } from '../../../core/model/scenario.ts';
 import { FONTS, textWidth } from '../../../draw/text.ts';
 import { type FaultLabel, isAction } from '../../../draw/timeline/faults/fault-label.ts';
 import type { PromptTitle } from '../../../story/prompt-titles.ts';

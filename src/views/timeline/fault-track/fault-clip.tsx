@@ -2,9 +2,9 @@
 
 import { type KeyboardEvent, memo, type RefObject, useRef } from 'react';
 import { laterFault } from '#strings/timeline.ts';
-import * as strings from '#strings/timeline-marks.ts';
+import * as strings from '#strings/timeline-labels.ts';
 import { timeText } from '../../../core/base/words.ts';
-import type { Fault, Micros } from '../../../core/sim/scenario.ts';
+import type { Fault, Micros } from '../../../core/model/scenario.ts';
 import { timesOf, withTimes } from '../../../core/sim/staging/lines.ts';
 import { type TimeScale, timeAt } from '../../../draw/timeline/axes/scale.ts';
 import { type Clip, clipOf, extent, isPinned } from '../../../draw/timeline/faults/fault-clips.ts';

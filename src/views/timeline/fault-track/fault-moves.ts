@@ -1,5 +1,5 @@
 /** Computes a fault's new times when its clip is moved or resized. */
-import type { Fault, Micros, TrueTime } from '../../../core/sim/scenario.ts';
+import type { Fault, Micros, TrueTime } from '../../../core/model/scenario.ts';
 import { type TimeScale, timeAt, xOf } from '../../../draw/timeline/axes/scale.ts';
 import { isLasting, type LastingFault } from '../../../draw/timeline/faults/fault-kinds.ts';
 

@@ -21,7 +21,7 @@ import {
   Unplug,
   Zap,
 } from 'lucide-react';
-import type { FaultKind } from '../../../core/sim/scenario.ts';
+import type { FaultKind } from '../../../core/model/scenario.ts';
 
 const SIGNS: Readonly<Record<FaultKind, LucideIcon>> = {
   cut: Scissors,

@@ -2,7 +2,7 @@
 
 import { type MouseEvent, memo, useCallback, useContext, useMemo, useRef, useState } from 'react';
 import * as strings from '#strings/faults.ts';
-import type { Fault, Micros, TrueTime } from '../../../core/sim/scenario.ts';
+import type { Fault, Micros, TrueTime } from '../../../core/model/scenario.ts';
 import { type TimeScale, timeAt } from '../../../draw/timeline/axes/scale.ts';
 import {
   type Clip,

@@ -1,6 +1,6 @@
 /** The name of the fault track, and the button that adds a fault at the playhead. */
 import * as strings from '#strings/timeline.ts';
-import type { TrueTime } from '../../../core/sim/scenario.ts';
+import type { TrueTime } from '../../../core/model/scenario.ts';
 import type { Anchor } from '../../intents.ts';
 import { classes } from '../../ui/classes.ts';
 import { anchorOf } from '../../ui/on-screen.ts';

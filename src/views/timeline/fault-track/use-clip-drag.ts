@@ -1,6 +1,6 @@
 /** Dragging a fault clip: its body moves it, and its ends resize it. The view auto-pans at its edges. */
 import { type PointerEvent, type RefObject, useContext, useEffect, useEffectEvent, useState } from 'react';
-import type { Fault, Micros } from '../../../core/sim/scenario.ts';
+import type { Fault, Micros } from '../../../core/model/scenario.ts';
 import { type TimeScale, xOf } from '../../../draw/timeline/axes/scale.ts';
 import { type Clip, isPinned } from '../../../draw/timeline/faults/fault-clips.ts';
 import { isLasting } from '../../../draw/timeline/faults/fault-kinds.ts';

@@ -8,7 +8,7 @@ import {
   useEffectEvent,
   useRef,
 } from 'react';
-import type { Micros } from '../../../core/sim/scenario.ts';
+import type { Micros } from '../../../core/model/scenario.ts';
 import { PAD, type TimeScale } from '../../../draw/timeline/axes/scale.ts';
 import { changeView } from '../../../story/view/spacing.ts';
 import { pan, type TimeSpan, zoom } from '../../../story/view/time-span.ts';

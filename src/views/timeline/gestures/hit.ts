@@ -2,9 +2,9 @@
 import { least } from 'd3';
 import { atOnce } from '../../../core/base/at-once.ts';
 import { distanceToSegment, type Point } from '../../../core/base/geometry.ts';
-import type { TrueTime } from '../../../core/sim/scenario.ts';
-import type { Trace } from '../../../core/sim/trace/trace.ts';
-import type { EventId } from '../../../core/sim/trace/trace-event.ts';
+import type { TrueTime } from '../../../core/model/scenario.ts';
+import type { Trace } from '../../../core/model/trace/trace.ts';
+import type { EventId } from '../../../core/model/trace/trace-event.ts';
 import { type Rows, rowAt } from '../../../draw/timeline/axes/rows.ts';
 import { type TimeScale, timeAt, xOf } from '../../../draw/timeline/axes/scale.ts';
 import { arrowEnds, type Ends, endsBetween } from '../../../draw/timeline/messages/arrow-ends.ts';

@@ -1,7 +1,7 @@
 /** The layer of labels, logical clocks, cuts and focus arrows, on top of the lanes and the playhead. */
 
 import { memo, useMemo } from 'react';
-import type { TrueTime } from '../../../core/sim/scenario.ts';
+import type { TrueTime } from '../../../core/model/scenario.ts';
 import { selectedEvents } from '../../../draw/timeline/draw-overlay.ts';
 import type { AnnotationInput } from '../../../draw/timeline/labels/annotation-input.ts';
 import { drawAnnotations } from '../../../draw/timeline/labels/annotations.ts';

@@ -3,8 +3,8 @@
  */
 import { memo } from 'react';
 import * as strings from '#strings/timeline.ts';
-import type { Fault, Micros, TrueTime } from '../../../core/sim/scenario.ts';
-import type { Trace } from '../../../core/sim/trace/trace.ts';
+import type { Fault, Micros, TrueTime } from '../../../core/model/scenario.ts';
+import type { Trace } from '../../../core/model/trace/trace.ts';
 import type { Tick } from '../../../draw/timeline/axes/axis-ticks.ts';
 import { drawChosenLane, drawFaultSpan, drawGrid } from '../../../draw/timeline/axes/draw-backdrop.ts';
 import type { Rows } from '../../../draw/timeline/axes/rows.ts';

@@ -1,9 +1,9 @@
 /** The layer of the light cone, the selection and broken claims. */
 
 import { memo, useMemo } from 'react';
+import { lightCone } from '../../../core/model/trace/light-cone.ts';
+import type { EventId } from '../../../core/model/trace/trace-event.ts';
 import type { Verdict } from '../../../core/sim/protocol/claims.ts';
-import { lightCone } from '../../../core/sim/trace/light-cone.ts';
-import type { EventId } from '../../../core/sim/trace/trace-event.ts';
 import type { Plane } from '../../../draw/timeline/axes/plane.ts';
 import { drawCone, drawFlags, drawSelection } from '../../../draw/timeline/draw-overlay.ts';
 import { timedEvent } from '../../../draw/timeline/messages/endings.ts';

@@ -2,8 +2,8 @@
 
 import { memo, useEffect, useMemo, useState } from 'react';
 import { atOnce } from '../../../core/base/at-once.ts';
-import type { Micros, TrueTime } from '../../../core/sim/scenario.ts';
-import type { Trace } from '../../../core/sim/trace/trace.ts';
+import type { Micros, TrueTime } from '../../../core/model/scenario.ts';
+import type { Trace } from '../../../core/model/trace/trace.ts';
 import type { Plane } from '../../../draw/timeline/axes/plane.ts';
 import type { Rows } from '../../../draw/timeline/axes/rows.ts';
 import { shown, type TimeScale, timeAt, xOf } from '../../../draw/timeline/axes/scale.ts';

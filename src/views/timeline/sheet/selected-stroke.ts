@@ -1,7 +1,7 @@
 /** Finds the stroke that a selected event, message or clip belongs to. */
 
-import type { TracedStroke } from '../../../core/sim/trace/strokes.ts';
-import type { Trace } from '../../../core/sim/trace/trace.ts';
+import type { Trace } from '../../../core/model/trace/trace.ts';
+import type { TracedStroke } from '../../../core/sim/strokes/strokes.ts';
 import type { Selection } from '../../../story/view/selection.ts';
 
 export function selectedStroke(

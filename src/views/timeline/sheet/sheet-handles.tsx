@@ -3,7 +3,7 @@ import type { KeyboardEvent } from 'react';
 import { list } from '#language';
 import * as clocks from '#strings/common-logical-clocks.ts';
 import * as strings from '#strings/sheet.ts';
-import { clockText, type StampDetail } from '../../../core/sim/trace/logical-clock.ts';
+import { clockText, type StampDetail } from '../../../core/model/trace/logical-clock.ts';
 import type { Diagram } from '../use-diagram.ts';
 import styles from './sheet.module.css';
 import { type Handle, moved, movedToLane, pointOf, withNextReceiver } from './sheet.ts';

@@ -1,15 +1,15 @@
 /** The geometry of drawing on the lanes: where events can be grabbed, and what a drag or a key makes of them. */
 import { clamp, type Point } from '../../../core/base/geometry.ts';
-import type { Scenario, TrueTime } from '../../../core/sim/scenario.ts';
+import type { Scenario, TrueTime } from '../../../core/model/scenario.ts';
+import type { Trace } from '../../../core/model/trace/trace.ts';
+import type { EventId } from '../../../core/model/trace/trace-event.ts';
 import {
   type Redrawing,
   type Spot,
   startingAt,
   strokesOfEvent,
   type TracedStroke,
-} from '../../../core/sim/trace/strokes.ts';
-import type { Trace } from '../../../core/sim/trace/trace.ts';
-import type { EventId } from '../../../core/sim/trace/trace-event.ts';
+} from '../../../core/sim/strokes/strokes.ts';
 import { type Rows, rowAt } from '../../../draw/timeline/axes/rows.ts';
 import { type TimeScale, timeAt, xOf } from '../../../draw/timeline/axes/scale.ts';
 import type { PlacedStamps } from '../../../draw/timeline/causality/stamps.ts';

@@ -4,12 +4,12 @@
  */
 import { type RefObject, useMemo, useRef, useState } from 'react';
 import type { Point } from '../../../core/base/geometry.ts';
+import type { ProcessId, TrueTime } from '../../../core/model/scenario.ts';
+import type { ClockKind } from '../../../core/model/trace/logical-clock.ts';
+import type { EventId } from '../../../core/model/trace/trace-event.ts';
 import { promptsOf } from '../../../core/sim/protocol/runtime.ts';
 import type { ProtocolDefinition } from '../../../core/sim/protocol.ts';
-import type { ProcessId, TrueTime } from '../../../core/sim/scenario.ts';
-import type { ClockKind } from '../../../core/sim/trace/logical-clock.ts';
-import type { Redrawing, Spot, TracedStroke } from '../../../core/sim/trace/strokes.ts';
-import type { EventId } from '../../../core/sim/trace/trace-event.ts';
+import type { Redrawing, Spot, TracedStroke } from '../../../core/sim/strokes/strokes.ts';
 import { firstStamped, NO_CLOCKS, placeStamps } from '../../../draw/timeline/causality/stamps.ts';
 import { selectedEvents } from '../../../draw/timeline/draw-overlay.ts';
 import type { Spotlight } from '../../../draw/timeline/moment/spotlight.ts';

@@ -4,7 +4,7 @@ import { atOnce } from '../../../../src/core/base/at-once.ts';
 import { encodeLink } from '../../../../src/core/scenario/link/link.ts';
 import { decodeLink } from '../../../../src/core/scenario/link/read-link.ts';
 import { runToEnd, worldAt } from '../../../../src/core/sim/engine/simulation.ts';
-import { traceHash } from '../../../../src/core/sim/trace/trace-json.ts';
+import { traceHash } from '../../../../src/core/sim/trace-json.ts';
 import { raft } from '../../../../src/protocols/raft/index.ts';
 import { currentChapter } from '../../../../src/store/chapter.ts';
 import { createSession } from '../../../../src/store/session.ts';

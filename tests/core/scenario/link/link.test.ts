@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
+import type { Scenario } from '../../../../src/core/model/scenario.ts';
 import { encodeLink } from '../../../../src/core/scenario/link/link.ts';
 import { kindOfLink } from '../../../../src/core/scenario/link/link-kind.ts';
 import { decodeLink } from '../../../../src/core/scenario/link/read-link.ts';
 import { formatProblem } from '../../../../src/core/scenario/problems.ts';
 import { parseText } from '../../../../src/core/scenario/text/text.ts';
-import type { Scenario } from '../../../../src/core/sim/scenario.ts';
 import { fakeCatalog, fakeProtocol } from '../../../support/fake-protocol.ts';
 
 function read(text: string): Scenario {

@@ -1,5 +1,6 @@
 /** Code at the end of a scenario: in text, in JSON, in links. The code itself is not read here. */
 import { describe, expect, it } from 'vitest';
+import type { Scenario } from '../../../../src/core/model/scenario.ts';
 import { toJson } from '../../../../src/core/scenario/json/to-json.ts';
 import { encodeLink, fitsInLink } from '../../../../src/core/scenario/link/link.ts';
 import { bringsCode } from '../../../../src/core/scenario/link/link-kind.ts';
@@ -8,7 +9,6 @@ import { printText } from '../../../../src/core/scenario/text/print.ts';
 import { parseText } from '../../../../src/core/scenario/text/text.ts';
 import { parseScenario } from '../../../../src/core/scenario/text-or-json.ts';
 import type { Catalog } from '../../../../src/core/sim/protocol.ts';
-import type { Scenario } from '../../../../src/core/sim/scenario.ts';
 import { fakeProtocol } from '../../../support/fake-protocol.ts';
 
 const CODE = "// ~ # ; _ % ---\nexport default {\n\n  state: { name: 'é 🙂' },\n}";

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
+import type { Scenario } from '../../../../src/core/model/scenario.ts';
 import { formatProblem } from '../../../../src/core/scenario/problems.ts';
 import { printText } from '../../../../src/core/scenario/text/print.ts';
 import { parseText } from '../../../../src/core/scenario/text/text.ts';
-import type { Scenario } from '../../../../src/core/sim/scenario.ts';
 import { fakeCatalog, fakeProtocol } from '../../../support/fake-protocol.ts';
 
 function read(text: string): Scenario {

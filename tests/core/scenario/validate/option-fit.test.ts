@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { present } from '../../../../src/core/base/assert.ts';
+import type { OptionValue, Scenario } from '../../../../src/core/model/scenario.ts';
 import { withFittingOptions } from '../../../../src/core/scenario/fitting-options.ts';
 import { encodeSealedLink } from '../../../../src/core/scenario/link/link.ts';
 import { decodeLink } from '../../../../src/core/scenario/link/read-link.ts';
@@ -8,7 +9,6 @@ import { parseNewScenario, parseScenario } from '../../../../src/core/scenario/t
 import { ceilingOf, unmetNeed, usersOf } from '../../../../src/core/scenario/validate/option-fit.ts';
 import { advance, begin } from '../../../../src/core/sim/engine/simulation.ts';
 import type { OptionDefinition } from '../../../../src/core/sim/protocol/options.ts';
-import type { OptionValue, Scenario } from '../../../../src/core/sim/scenario.ts';
 import { catalog } from '../../../../src/protocols/catalog.ts';
 import { protocols } from '../../../support/tested-protocols.ts';
 

@@ -1,8 +1,8 @@
 /** Describes the transport's state for views: acknowledgements and queued messages. */
 
+import type { ProcessId } from '../../../model/scenario.ts';
 import type { ProcessRecord } from '../../engine/process-record.ts';
 import type { PastState } from '../../engine/simulation-state.ts';
-import type { ProcessId } from '../../scenario.ts';
 import type { Acknowledgement, Flight } from '../../world.ts';
 import type { MessageInFlight } from '../message.ts';
 import type { Entry, Receiving } from './state.ts';

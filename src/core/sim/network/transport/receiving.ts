@@ -1,9 +1,9 @@
 /** The receiving side of reliable links: discards duplicates, buffers out-of-order segments, and acknowledges data. */
 
 import { present } from '../../../base/assert.ts';
+import type { Json, ProcessId } from '../../../model/scenario.ts';
+import type { EventId } from '../../../model/trace/trace-event.ts';
 import { recordOn, tickOn } from '../../engine/record.ts';
-import type { Json, ProcessId } from '../../scenario.ts';
-import type { EventId } from '../../trace/trace-event.ts';
 import type { MessageInFlight, Segment } from '../message.ts';
 import { NO_FAULTS } from '../message-faults.ts';
 import { recordLoss, transmit } from '../network.ts';

@@ -1,9 +1,9 @@
 /** The sending side of reliable links: numbers messages and retransmits them until they are acknowledged. */
 
+import type { Address, Json, Micros, ProcessId, Scenario } from '../../../model/scenario.ts';
+import type { EventId } from '../../../model/trace/trace-event.ts';
 import { recordOn, tickOn } from '../../engine/record.ts';
 import { cancelTimer, refreshNext, setTimer } from '../../engine/timers.ts';
-import type { Address, Json, Micros, ProcessId, Scenario } from '../../scenario.ts';
-import type { EventId } from '../../trace/trace-event.ts';
 import type { Segment } from '../message.ts';
 import { NO_FAULTS } from '../message-faults.ts';
 import { recordSend, transmit } from '../network.ts';

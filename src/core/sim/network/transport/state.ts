@@ -3,10 +3,10 @@
  * position in each incoming stream. The state is immutable, because keyframes keep references to it.
  */
 import { Queue } from '../../../base/queue.ts';
+import type { Json, Scenario } from '../../../model/scenario.ts';
+import type { EventId } from '../../../model/trace/trace-event.ts';
 import type { TimerOwner } from '../../engine/timers.ts';
 import type { ProtocolRuntime } from '../../protocol/runtime.ts';
-import type { Json, Scenario } from '../../scenario.ts';
-import type { EventId } from '../../trace/trace-event.ts';
 import type { MessageFaults, MessageInFlight } from '../message.ts';
 import type { NetworkState, Sender } from '../network.ts';
 

@@ -1,7 +1,7 @@
 /** Identifies the transport's own steps. Views hide them by default, and protocols and claims never see them. */
-import type { Json } from '../../scenario.ts';
-import type { Trace } from '../../trace/trace.ts';
-import type { EventId } from '../../trace/trace-event.ts';
+import type { Json } from '../../../model/scenario.ts';
+import type { Trace } from '../../../model/trace/trace.ts';
+import type { EventId } from '../../../model/trace/trace-event.ts';
 
 export const TRANSPORT_STEPS = ['segment', 'ack', 'hold', 'deliver', 'discard'];
 

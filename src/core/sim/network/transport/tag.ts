@@ -4,8 +4,8 @@
  * processes never guess keys.
  */
 
-import type { Json, ProcessId } from '../../scenario.ts';
-import { Fnv64 } from '../../trace/fnv.ts';
+import type { Json, ProcessId } from '../../../model/scenario.ts';
+import { Fnv64 } from '../../../model/trace/fnv.ts';
 
 export interface Tagged {
   readonly to: ProcessId;

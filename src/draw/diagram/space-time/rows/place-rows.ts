@@ -5,7 +5,7 @@
 import { sort } from 'd3';
 import { present } from '../../../../core/base/assert.ts';
 import { boxAt } from '../../../../core/base/geometry.ts';
-import type { TrueTime } from '../../../../core/sim/scenario.ts';
+import type { TrueTime } from '../../../../core/model/scenario.ts';
 import type { Arrow, Content } from '../content.ts';
 import { sidesOf } from '../lanes.ts';
 import type { Placement } from '../place-all.ts';

@@ -1,11 +1,11 @@
 /** Before and after, and the messages that prove it, in long runs: held against a walk over every event. */
 
 import { describe, expect, it } from 'vitest';
-import { causalPath } from '../../../src/core/sim/trace/causal-path.ts';
-import { compare, ticks } from '../../../src/core/sim/trace/causality.ts';
-import { lightCone, placeIn } from '../../../src/core/sim/trace/light-cone.ts';
-import { Trace } from '../../../src/core/sim/trace/trace.ts';
-import type { EventId } from '../../../src/core/sim/trace/trace-event.ts';
+import { causalPath } from '../../../src/core/model/trace/causal-path.ts';
+import { compare, ticks } from '../../../src/core/model/trace/causality.ts';
+import { lightCone, placeIn } from '../../../src/core/model/trace/light-cone.ts';
+import { Trace } from '../../../src/core/model/trace/trace.ts';
+import type { EventId } from '../../../src/core/model/trace/trace-event.ts';
 import { runText } from '../../support/gallery-run.ts';
 
 const short = runText('vector processes=5 seed=3 duration=1500ms\nnetwork loss=10%\n@400ms..600ms crash S2').trace;

@@ -1,18 +1,19 @@
 /** Finds the events at which each fault is told. */
 import { present } from '../../core/base/assert.ts';
+import type { Fault, TrueTime } from '../../core/model/scenario.ts';
+import { payloadOf } from '../../core/model/trace/payload.ts';
+import type { Trace } from '../../core/model/trace/trace.ts';
+import type { EventId, EventKind } from '../../core/model/trace/trace-event.ts';
 import { eventsOfKind } from '../../core/sim/define/work.ts';
 import { endOf } from '../../core/sim/engine/script.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
 import { linksCutBy } from '../../core/sim/network/links.ts';
-import type { Fault, TrueTime } from '../../core/sim/scenario.ts';
-import { payloadOf } from '../../core/sim/trace/payload.ts';
-import type { Trace } from '../../core/sim/trace/trace.ts';
-import type { EventId, EventKind } from '../../core/sim/trace/trace-event.ts';
 import { hasArrived } from '../find-messages.ts';
 import { isAction, originOf } from '../origin.ts';
 import { unsentBy } from '../staging/tell-staged.ts';
 
-export interface FaultMark {
+/** A point of a run at which a fault shows. */
+export interface FaultOccurrence {
   readonly index: number;
   readonly fault: Fault;
   /** `loss`: the first message, other than routine, that a crash or cut of the user's destroys. */
@@ -30,31 +31,31 @@ const SMALLEST_GROUP = 4;
 const MAX_READ = 4_000;
 const RECORDS: readonly EventKind[] = ['crash', 'restart', 'pause', 'resume', 'clock'];
 
-const times = new WeakMap<Simulation, ReadonlyMap<TrueTime, readonly FaultMark[]>>();
+const times = new WeakMap<Simulation, ReadonlyMap<TrueTime, readonly FaultOccurrence[]>>();
 
-export function marksAt(run: Simulation, at: TrueTime): readonly FaultMark[] {
-  const known = times.get(run) ?? findMarks(run);
+export function faultOccurrencesAt(run: Simulation, at: TrueTime): readonly FaultOccurrence[] {
+  const known = times.get(run) ?? findOccurrences(run);
   times.set(run, known);
   return known.get(at) ?? [];
 }
 
-function findMarks(run: Simulation): ReadonlyMap<TrueTime, readonly FaultMark[]> {
+function findOccurrences(run: Simulation): ReadonlyMap<TrueTime, readonly FaultOccurrence[]> {
   const { trace, scenario } = run;
-  const byTime = new Map<TrueTime, readonly FaultMark[]>();
+  const byTime = new Map<TrueTime, readonly FaultOccurrence[]>();
   if (scenario.faults.length === 0) return byTime;
   for (const id of [...eventsOfKind(trace, 'fault'), ...eventsOfKind(trace, 'moot')])
-    for (const mark of marksOf(run, id))
-      byTime.set(trace.at(mark.event), [...(byTime.get(trace.at(mark.event)) ?? []), mark]);
+    for (const occurrence of occurrencesOf(run, id))
+      byTime.set(trace.at(occurrence.event), [...(byTime.get(trace.at(occurrence.event)) ?? []), occurrence]);
   return byTime;
 }
 
-function marksOf(run: Simulation, id: EventId): readonly FaultMark[] {
+function occurrencesOf(run: Simulation, id: EventId): readonly FaultOccurrence[] {
   const { trace, scenario } = run;
   // A fault on a kind of message is told at the first.
   if (trace.number(id) > 0) return [];
   const index = trace.subject(id);
   const fault = present(scenario.faults[index], 'fault');
-  const mark = (phase: FaultMark['phase'], event: EventId, events = [event]) => ({
+  const occurrence = (phase: FaultOccurrence['phase'], event: EventId, events = [event]) => ({
     index,
     fault,
     phase,
@@ -62,18 +63,22 @@ function marksOf(run: Simulation, id: EventId): readonly FaultMark[] {
     events,
   });
   const isBegin = trace.word(id) === 'begin';
-  if (trace.kind(id) === 'moot') return isBegin ? [mark('moot', id)] : [];
+  if (trace.kind(id) === 'moot') return isBegin ? [occurrence('moot', id)] : [];
   if (fault.kind === 'drop' || fault.kind === 'lose') {
     const loss = firstLoss(trace, id, (lost) => trace.address(lost) === fault.message);
-    return [mark('begin', loss ?? id)];
+    return [occurrence('begin', loss ?? id)];
   }
   const events = [id];
   for (let next = id + 1; next < trace.length && trace.at(next) === trace.at(id) && next < id + MAX_READ; next += 1)
     if (trace.cause(next) === id && RECORDS.includes(trace.kind(next))) events.push(next);
-  const own = mark(isBegin ? 'begin' : 'end', events.findLast((one) => trace.kind(one) !== 'clock') ?? id, events);
+  const own = occurrence(
+    isBegin ? 'begin' : 'end',
+    events.findLast((one) => trace.kind(one) !== 'clock') ?? id,
+    events,
+  );
   const isFollowed = isBegin && originOf(run).ownFaults.includes(index) && groupOf(run, index).length === 1;
   const loss = isFollowed ? firstVictim(run, fault, id) : undefined;
-  return loss === undefined ? [own] : [own, mark('loss', loss)];
+  return loss === undefined ? [own] : [own, occurrence('loss', loss)];
 }
 
 function firstVictim({ trace, protocol }: Simulation, fault: Fault, begin: EventId): EventId | undefined {
@@ -124,7 +129,7 @@ export function groupOf(run: Simulation, index: number): readonly number[] {
 }
 
 /** Whether the story must stop here. The actions of a gallery run are its workload, and compete like other events. */
-export function isRequired(run: Simulation, { index, fault, phase }: FaultMark): boolean {
+export function isRequired(run: Simulation, { index, fault, phase }: FaultOccurrence): boolean {
   const { ownFaults, isEdited } = originOf(run);
   const group = groupOf(run, index);
   const isOwn = ownFaults.includes(index);

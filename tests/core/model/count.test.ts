@@ -1,7 +1,7 @@
 import { range } from 'd3';
 import { expect, it } from 'vitest';
-import { advance, amend, begin } from '../../../../src/core/sim/engine/simulation.ts';
-import { scenarioOf } from '../../../laws/run.ts';
+import { advance, amend, begin } from '../../../src/core/sim/engine/simulation.ts';
+import { scenarioOf } from '../../laws/run.ts';
 
 function expectCounts({ trace }) {
   const places = [0, 7, 1023, 1024, 1025, 2048, trace.length].filter((id) => id <= trace.length);

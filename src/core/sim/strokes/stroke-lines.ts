@@ -1,10 +1,10 @@
 /** Finds the `trigger` line that has the author's words for a message or an event of a sheet. */
 
-import { LINE_BREAK } from '../mark.ts';
-import type { Fault, Scenario } from '../scenario.ts';
+import { LINE_BREAK } from '../../model/mark.ts';
+import type { Fault, Scenario } from '../../model/scenario.ts';
+import type { Trace } from '../../model/trace/trace.ts';
+import type { EventId } from '../../model/trace/trace-event.ts';
 import { triggerOf } from './strokes.ts';
-import type { Trace } from './trace.ts';
-import type { EventId } from './trace-event.ts';
 
 export type StrokeLine = Extract<Fault, { readonly kind: 'trigger' }>;
 

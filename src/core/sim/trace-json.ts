@@ -1,10 +1,10 @@
 /** Serializes a run as JSON (trace version 1) for external checkers, and computes its hash. */
-import { atOnce } from '../../base/at-once.ts';
-import type { Simulation } from '../engine/simulation.ts';
-import { isStated } from '../goal/goal.ts';
-import type { Json } from '../scenario.ts';
-import { Fnv64 } from './fnv.ts';
-import type { Trace } from './trace.ts';
+import { atOnce } from '../base/at-once.ts';
+import type { Json } from '../model/scenario.ts';
+import { Fnv64 } from '../model/trace/fnv.ts';
+import type { Trace } from '../model/trace/trace.ts';
+import type { Simulation } from './engine/simulation.ts';
+import { isStated } from './goal/goal.ts';
 
 /** Prints one event per line, so that traces can be diffed. `scenario` and `written` are in JSON form. */
 export function printTrace(simulation: Simulation, scenario: Json, written?: Json): string {

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { Trace } from '../../../src/core/model/trace/trace.ts';
+import type { TraceEvent } from '../../../src/core/model/trace/trace-event.ts';
 import { runToEnd } from '../../../src/core/sim/engine/simulation.ts';
-import { Trace } from '../../../src/core/sim/trace/trace.ts';
-import type { TraceEvent } from '../../../src/core/sim/trace/trace-event.ts';
 import { scenarioOf } from '../../laws/run.ts';
 
 /** Appends steps named by number, so that whose events a handle shows can be seen. */

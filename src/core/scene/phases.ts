@@ -1,7 +1,7 @@
 /** The phases form: a lane for each process, and a headed band for each type of message (docs/scenes.md). */
-import type { ProcessId, Scenario } from '../scenario.ts';
-import type { Trace } from '../trace/trace.ts';
-import type { TraceEvent } from '../trace/trace-event.ts';
+import type { ProcessId, Scenario } from '../model/scenario.ts';
+import type { Trace } from '../model/trace/trace.ts';
+import type { TraceEvent } from '../model/trace/trace-event.ts';
 
 export interface Phases {
   /** From top to bottom. Defaults to the clients and then the other processes. */

@@ -1,8 +1,8 @@
 /** One side of a comparison of two runs. Its lanes are mapped to places: process indices that both runs share. */
 import { type Pieces, walk } from '../../base/pieces.ts';
-import type { Fault, ProcessId, TrueTime } from '../scenario.ts';
-import type { Trace } from './trace.ts';
-import type { EventId } from './trace-event.ts';
+import type { Fault, ProcessId, TrueTime } from '../../model/scenario.ts';
+import type { Trace } from '../../model/trace/trace.ts';
+import type { EventId } from '../../model/trace/trace-event.ts';
 
 /** The parts of a run that are compared. */
 export interface Compared {

@@ -2,11 +2,11 @@
 
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { compare, ticks } from '../../../src/core/model/trace/causality.ts';
+import { lightCone, placeIn } from '../../../src/core/model/trace/light-cone.ts';
+import type { Trace } from '../../../src/core/model/trace/trace.ts';
+import type { TraceEvent } from '../../../src/core/model/trace/trace-event.ts';
 import { runToEnd } from '../../../src/core/sim/engine/simulation.ts';
-import { compare, ticks } from '../../../src/core/sim/trace/causality.ts';
-import { lightCone, placeIn } from '../../../src/core/sim/trace/light-cone.ts';
-import type { Trace } from '../../../src/core/sim/trace/trace.ts';
-import type { TraceEvent } from '../../../src/core/sim/trace/trace-event.ts';
 import { scenarioOf } from '../../laws/run.ts';
 import { expectSame } from '../../support/expect-same.ts';
 import { scenarioArbitrary } from '../../support/scenario-arbitrary.ts';

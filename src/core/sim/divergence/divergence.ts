@@ -4,13 +4,13 @@
 import { present } from '../../base/assert.ts';
 import { atOnce } from '../../base/at-once.ts';
 import { type Pieces, walk } from '../../base/pieces.ts';
-import type { Fault, ProcessId, TrueTime } from '../scenario.ts';
+import type { Fault, ProcessId, TrueTime } from '../../model/scenario.ts';
+import { isTicking } from '../../model/trace/causality.ts';
+import type { Trace } from '../../model/trace/trace.ts';
+import type { EventId } from '../../model/trace/trace-event.ts';
 import { without } from '../staging/lines.ts';
 import { isSameLine, isUnresolved } from '../staging/written.ts';
-import { isTicking } from './causality.ts';
 import { type Borders, type Compared, type Side, sideOf, widen } from './divergence-side.ts';
-import type { Trace } from './trace.ts';
-import type { EventId } from './trace-event.ts';
 
 /**
  * `differs`: behaves differently. `reached`: inside the change's light cone, but unchanged. `outside`: not in the cone.

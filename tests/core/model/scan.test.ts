@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { followScan } from '../../../src/core/sim/trace/scan.ts';
+import { followScan } from '../../../src/core/model/trace/scan.ts';
 import { runText } from '../../support/gallery-run.ts';
 
 it('a scan reads each event once, keeps its result while it is behind, and begins anew where the past differs', () => {

@@ -1,7 +1,7 @@
 import type { Difference } from '../../story/effects/difference.ts';
 import type { Color } from '../colors.ts';
 
-export interface GradeStyle {
+export interface SeverityStyle {
   readonly fill: Color;
   /** Of words on the fill. */
   readonly ink: Color;
@@ -11,10 +11,10 @@ export interface GradeStyle {
   readonly sign: string;
 }
 
-const GREEN: GradeStyle = { fill: 'role-leading-soft', ink: 'role-leading', strong: 'role-leading', sign: '' };
-const AMBER: GradeStyle = { fill: 'effect-harm', ink: 'ink', strong: 'role-seeking', sign: '!' };
+const GREEN: SeverityStyle = { fill: 'role-leading-soft', ink: 'role-leading', strong: 'role-leading', sign: '' };
+const AMBER: SeverityStyle = { fill: 'effect-harm', ink: 'ink', strong: 'role-seeking', sign: '!' };
 
-export const GRADE_STYLES: Readonly<Record<Difference, GradeStyle>> = {
+export const SEVERITY_STYLES: Readonly<Record<Difference, SeverityStyle>> = {
   unknown: { fill: 'surface', ink: 'muted', strong: 'muted', sign: '' },
   none: { fill: 'sunken', ink: 'muted', strong: 'muted', sign: '/' },
   better: { fill: 'effect-better', ink: 'ink', strong: 'role-leading', sign: '+' },

@@ -3,8 +3,8 @@
  * (docs/scenes.md).
  */
 
-import type { Phases } from './scene-phases.ts';
-import type { XyChart } from './scene-xy-chart.ts';
+import type { Phases } from './phases.ts';
+import type { XyChart } from './xy-chart.ts';
 
 /** Processes are given by id. Ids in its texts are shown as names. */
 export interface Scene {

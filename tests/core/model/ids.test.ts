@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { IdTable } from '../../../src/core/sim/ids.ts';
+import { IdTable } from '../../../src/core/model/ids.ts';
 
 const evens = (count: number) => Array.from({ length: count }, (_, index) => 2 * index);
 

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { Fnv64 } from '../../../src/core/sim/trace/fnv.ts';
+import { Fnv64 } from '../../../src/core/model/trace/fnv.ts';
 
 function digest(...parts: string[]): string {
   const hash = new Fnv64();

@@ -1,9 +1,10 @@
 /** The events and messages of a clock's run that the user can redraw: those that `trigger` lines ask for. */
+
+import type { ProcessId, Scenario, TrueTime } from '../../model/scenario.ts';
+import { stampOf } from '../../model/trace/logical-clock.ts';
+import type { Trace } from '../../model/trace/trace.ts';
+import type { EventId } from '../../model/trace/trace-event.ts';
 import { type ProtocolRuntime, promptNamed, promptsOf } from '../protocol/runtime.ts';
-import type { ProcessId, Scenario, TrueTime } from '../scenario.ts';
-import { stampOf } from './logical-clock.ts';
-import type { Trace } from './trace.ts';
-import type { EventId } from './trace-event.ts';
 
 /** A point on a lane. */
 export interface Spot {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { Json } from '../../../src/core/sim/scenario.ts';
-import { deduplicate } from '../../../src/core/sim/trace/payload.ts';
+import type { Json } from '../../../src/core/model/scenario.ts';
+import { deduplicate } from '../../../src/core/model/trace/payload.ts';
 
 describe('what is said again', () => {
   const entry = { term: 1 };
