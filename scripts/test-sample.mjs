@@ -1,40 +1,53 @@
 // What plain `npm test` takes of the whole suite. The choice is fixed, so that a failure repeats.
-import { unitTests } from './touched-tests.mjs';
+import { readFileSync } from 'node:fs';
+import { filesIn, unitTests } from './touched-tests.mjs';
 
 /** The laws run on these: statecharts and logs, phases, clocks, and a client with a store. */
 const SAMPLE_PROTOCOLS = ['raft', 'two-phase-commit', 'vector', 'cache'];
 
 /** Of these slow folders of `tests`, only the named files and subfolders run. All other folders run whole. */
 export const SAMPLED = {
-  analysis: ['explore/aimed', 'programs/workloads', 'verify/verdicts'],
+  analysis: ['programs/workloads', 'verify/verdicts'],
+  app: ['base', 'document/saving', 'player/popover', 'player/strip', 'tools/share'],
+  'core/check': ['check-history', 'monitor', 'sessions', 'sets-and-counters'],
+  'core/model': ['operations', 'payload', 'scan', 'trace'],
   'core/scenario': ['text/text', 'text/malformed-text', 'json/malformed-json'],
-  draw: ['diagram', 'scene/picture', 'statechart', 'timeline/segments'],
-  laws: [
-    'by-hand',
-    'causes',
-    'claims',
-    'diagram',
-    'figures',
-    'kernel',
-    'lessons',
-    'options',
-    'places',
-    'promises',
-    'static-pages',
-    'topics',
-    'world',
+  'core/sim': [
+    'clock',
+    'define',
+    'event-queue',
+    'lifecycle',
+    'links',
+    'randomness',
+    'staging',
+    'statechart',
+    'ties',
+    'world-at',
   ],
+  draw: ['diagram', 'statechart', 'timeline/segments'],
+  interop: ['file-kind', 'histories', 'logs/shiviz-log', 'sequences/read-sequences'],
+  laws: ['causes', 'claims', 'figures', 'kernel', 'options', 'perfetto', 'promises', 'topics', 'world'],
   manual: ['formats', 'names', 'pages'],
   media: ['film'],
-  node: ['cli/main', 'cli/simulate'],
-  protocols: [...SAMPLE_PROTOCOLS.map((id) => `${id}/gallery`), 'ready-plots'],
+  node: ['cli/simulate'],
+  protocols: SAMPLE_PROTOCOLS.map((id) => `${id}/gallery`),
   sandbox: ['algorithms'],
-  story: ['moments/moments', 'outcome', 'view'],
-  teach: ['course/course', 'grade/class-list', 'lesson/parse-lesson', 'practice/answers', 'practice/exam'],
+  store: ['edits', 'playback', 'session', 'session-edits', 'session-undo'],
+  story: ['moments/moments', 'outcome'],
+  strings: ['strings'],
+  teach: ['course/course', 'grade/class-list', 'lesson/parse-lesson', 'practice/answers'],
 };
 
 /** The tag of the journeys in the sample. */
-export const MAIN_JOURNEYS = '@main';
+const MAIN_JOURNEYS = '@main';
+
+/** Playwright's arguments. They name the files, because it would otherwise compile all to look for the tag. */
+export function mainJourneys() {
+  const files = filesIn('tests/e2e', /\.spec\.ts$/).filter((file) =>
+    readFileSync(file, 'utf8').includes(MAIN_JOURNEYS),
+  );
+  return ['--grep', MAIN_JOURNEYS, ...files];
+}
 
 export function sample() {
   return { tests: unitTests().filter(isInSample), protocols: SAMPLE_PROTOCOLS };

@@ -4,7 +4,7 @@
 // Tests with "(needs TOOL)" in their title are skipped without that tool. `--no-skips` makes that a failure.
 import { parseArgs } from 'node:util';
 import { command, finish, phase, playwright, typesAndLint, vitest } from './test-runner.mjs';
-import { LEFT_OUT, MAIN_JOURNEYS, sample } from './test-sample.mjs';
+import { LEFT_OUT, mainJourneys, sample } from './test-sample.mjs';
 import { changedFiles, touchedBy } from './touched-tests.mjs';
 
 const { values: flags, positionals } = parseArgs({
@@ -38,7 +38,7 @@ const phases = [
       : []),
   ],
 ];
-if (browser && isSample) phases.push([playwright('the main journeys in a real browser', '--grep', MAIN_JOURNEYS)]);
+if (browser && isSample) phases.push([playwright('the main journeys in a real browser', ...mainJourneys())]);
 if (browser && flags.all) {
   process.env.ENGINE = 'Chromium';
   phases.push(

@@ -81,7 +81,7 @@ function importsOf(file) {
   return paths.map((path) => join(dirname(file), path));
 }
 
-function filesIn(folder, pattern) {
+export function filesIn(folder, pattern) {
   return readdirSync(folder, { recursive: true })
     .filter((file) => pattern.test(file))
     .map((file) => join(folder, file.replaceAll('\\', '/')));

@@ -8,9 +8,7 @@ import { describe, expect, it } from 'vitest';
 import { published } from '../../src/protocols/catalog.ts';
 import { hasStaged } from '../../src/core/sim/staging/written.ts';
 import { traceHash } from '../../src/core/sim/trace-json.ts';
-import { crossingSlices } from '../support/crossing-slices.ts';
 import { galleryRun, runText, textOf } from '../support/gallery-run.ts';
-import { brokenClaims } from '../support/run-queries.ts';
 
 const FILE = join(import.meta.dirname, 'gallery.hashes');
 const lines = readFileSync(FILE, 'utf8').trim().split('\n');
@@ -29,7 +27,7 @@ describe('the gallery', () => {
     expect([...hashes.keys()].filter((path) => !paths.has(path))).toEqual([]);
   });
 
-  it.each(runs)('$name keeps its trace, and nests in Perfetto', ({ name, paths }) => {
+  it.each(runs)('$name keeps its trace', ({ name, paths }) => {
     const run = galleryRun(name);
     const hash = traceHash(run.trace);
     for (const path of paths) {
@@ -38,7 +36,6 @@ describe('the gallery', () => {
       expect(hash, `${path} has another run: give a better run a new path`).toBe(hashes.get(path));
     }
     if (hasStaged(run.scenario)) expect(traceHash(runText(textOf(name)).trace), 'with its plain lines').toBe(hash);
-    expect(crossingSlices(run)).toEqual([]);
   });
 });
 

@@ -1,0 +1,10 @@
+import { expect, it } from 'vitest';
+import { crossingSlices } from '../support/crossing-slices.ts';
+import { galleryRun } from '../support/gallery-run.ts';
+import { isPublished, protocols } from '../support/tested-protocols.ts';
+
+const runs = protocols.filter(isPublished).flatMap(({ id, gallery }) => gallery.map(({ path }) => `${id}/${path}`));
+
+it.each(runs)('%s nests in Perfetto', (name) => {
+  expect(crossingSlices(galleryRun(name))).toEqual([]);
+});
