@@ -66,5 +66,7 @@ export default defineConfig({
     isolate: false,
     experimental: { fsModuleCache: true },
     testTimeout: 60_000,
+    // The first test or hook that opens the page also compiles it.
+    hookTimeout: 60_000,
   },
 });
