@@ -115,3 +115,12 @@ test('a saved run opens as itself beside the editor, after a reload', async ({ p
   await expect(editor(page)).toBeVisible();
   await expect(title).toHaveValue('My own run');
 });
+
+test('a puzzle can be played while a lesson is being written', async ({ page }) => {
+  await page.goto('./#/write');
+  await editor(page).getByRole('button', { name: 'Add this moment as a step' }).click();
+  await page.goto('./#/puzzle/figure-8');
+  await page.getByRole('tab', { name: 'By hand' }).click();
+  await expect(page.getByRole('region', { name: 'Puzzle' })).toBeVisible();
+  await expect(page.getByRole('tab', { name: 'Step' })).toBeVisible();
+});

@@ -63,9 +63,7 @@ export const ordersCannotBeTried = (reason: string) =>
   `Not decided. All runs hold, but this code cannot be tried in every order: ${reason}`;
 export const stop = 'Stop';
 export const nextExercise = (title: string) => `Next: ${title}`;
-export const backToYourRun = 'go back to your own run';
 export const startTheExerciseAgain = 'start the exercise again';
-export const showTheRunThatFails = 'show the run that fails';
 export const editTheCode = 'edit the code';
 export const twoLeadersAtOnce = 'Two leaders at once';
 export const addFaultsToARun = 'Add faults to a run of Raft.';

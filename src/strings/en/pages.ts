@@ -13,5 +13,7 @@ export const openInTheWorkbench = 'Open in the workbench';
 export const lightcone = (title: string) => `Lightcone: ${title}`;
 export const linksGetCut =
   'Chat and mail programs sometimes cut a long link. Compare its end with the one that was sent.';
+export const showTheRunThatFails = 'show the run that fails';
+export const backToYourRun = 'go back to your own run';
 export const undoMyChanges = 'Undo my changes';
 export const details = 'Guide and details';

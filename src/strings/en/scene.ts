@@ -50,7 +50,7 @@ export const wasLost = (words: string, from: string, to: string) => `message ${w
 export const timerRuns = (timer: string) => `timer ${timer} runs`;
 export const pointsTo = (label: string, name: string) => `${label} → ${name}`;
 export const sceneOf = (processes: number) =>
-  `Scene of ${processes} processes. Left and right arrow keys: processes. Up and down: links and messages. Enter: open.`;
+  `Scene of ${processes === 1 ? 'one process' : `${processes} processes`}. Left and right arrow keys: processes. Up and down: links and messages. Enter: open.`;
 export const receives = (process: string, message: string, sender: string) =>
   `${process} receives ${message} from ${sender}.`;
 export const isLost = (from: string, to: string) => `A message from ${from} to ${to} is lost.`;

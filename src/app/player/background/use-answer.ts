@@ -1,7 +1,7 @@
 /** The answer to the last edit and the effect of a pressed fault, each computed once for all views. */
 
 import { useMemo } from 'react';
-import { undoMyChanges } from '#strings/pages.ts';
+import { backToYourRun, showTheRunThatFails, undoMyChanges } from '#strings/pages.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
 import { isSameScenario, sourceOf } from '../../../core/sim/staging/written.ts';
@@ -27,6 +27,8 @@ export interface ShownAnswer extends Answer {
 /** A smaller run has its answer sooner than a worker would start. */
 const WORKER_EVENTS = 2000;
 const REST_POLL_MS = 100;
+/** Steps of Undo that put another run into the same record. */
+const REPLACEMENTS: readonly string[] = [undoMyChanges, showTheRunThatFails, backToYourRun];
 
 let asking: Promise<typeof import('./ask.ts')> | undefined;
 /** Imported once, because a further import would wait behind the edit's rendering. */
@@ -98,7 +100,7 @@ function useLastEdit(): UndoEntry | undefined {
   return useMemo(() => {
     // A run that takes another's place, such as one that a search has found, is no edit of it.
     const isEdit = (one: UndoEntry) =>
-      one.lineage === lineage && one.protocol === protocol && one.label !== undoMyChanges;
+      one.lineage === lineage && one.protocol === protocol && !REPLACEMENTS.includes(one.label);
     const last = past.findLast((one) => !isEdit(one) || isChangedFrom({ scenario, protocol }, one.scenario));
     return last && isEdit(last) ? last : undefined;
   }, [past, lineage, scenario, protocol]);

@@ -1,6 +1,7 @@
 /** The current exercise: remembers its original claims and checks the learner's work against them. */
 
 import * as strings from '#strings/code.ts';
+import { backToYourRun, showTheRunThatFails } from '#strings/pages.ts';
 import { ok, type Result } from '../../../core/base/result.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import { printSettings, printText } from '../../../core/scenario/text/print.ts';
@@ -153,7 +154,7 @@ export function showGrade({ failures: [failure], orders }: Grade, own: Scenario)
   const protocol = protocolOf(own);
   if (protocol === undefined) return;
   if (failure === undefined) {
-    if (!isSameScenario(own, simulation.scenario)) session.replace(own, protocol, strings.backToYourRun, lineage);
+    if (!isSameScenario(own, simulation.scenario)) session.replace(own, protocol, backToYourRun, lineage);
     shown = undefined;
     return;
   }
@@ -162,7 +163,7 @@ export function showGrade({ failures: [failure], orders }: Grade, own: Scenario)
   shown = { as: scenario, own, opening, isOrder: orders?.kind === 'broken' };
   // The code goes on in the failing run. A record for every check would crowd out the other saved runs.
   const losesWork = isSameScenario(own, simulation.scenario) && hasOwnSettings(own);
-  session.replace(scenario, protocol, strings.showTheRunThatFails, losesWork ? newLineage() : lineage);
+  session.replace(scenario, protocol, showTheRunThatFails, losesWork ? newLineage() : lineage);
   session.play(false);
   session.seek(failure.at ?? scenario.duration);
   // The moves of an order add a tab, which must not replace the task and its verdict.

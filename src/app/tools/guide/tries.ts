@@ -72,6 +72,7 @@ export function commonTries(scenario: Scenario, start: TrueTime, opened: Scenari
   const { processes, duration, network, model } = scenario;
   const {
     flaws,
+    faults,
     network: { loss: usualLoss },
   } = opened.protocol === scenario.protocol ? opened : scenario;
   const change = (action: string, before: Partial<Scenario>, after: Partial<Scenario>): Try => ({
@@ -84,7 +85,12 @@ export function commonTries(scenario: Scenario, start: TrueTime, opened: Scenari
   const at = Math.min(start, duration);
   const until = at + Math.ceil(duration / 4 / MS) * MS;
   const span = until < duration ? { at, until } : { at };
-  const [first = ''] = processes;
+  // A link may have been made with this very try, which then stays in the list.
+  const crash = processes
+    .map((process) => ({ kind: 'crash' as const, process, ...span }))
+    .find(
+      (one) => !faults.some((fault) => fault.kind === 'crash' && fault.process === one.process && !isSame(fault, one)),
+    );
   const half = Math.floor(processes.length / 2);
   // The synchronous model excludes lost messages.
   const mayLose = model.timing !== 'synchronous';
@@ -92,7 +98,7 @@ export function commonTries(scenario: Scenario, start: TrueTime, opened: Scenari
   const lossy = (loss: number) => ({ network: { ...network, loss } });
   return [
     flaws.length > 0 && change(strings.restoreTheRule, { flaws }, { flaws: [] }),
-    add(strings.crash(first), { kind: 'crash', process: first, ...span }),
+    crash !== undefined && add(strings.crash(crash.process), crash),
     mayLose && half > 0 && add(strings.cutTheNetworkInTwo, { kind: 'partition', groups, ...span }),
     mayLose && usualLoss < LOSS && change(strings.loseMessages, lossy(usualLoss), lossy(LOSS)),
   ].filter((one) => one !== false);

@@ -35,7 +35,8 @@ export function useTabs(): { readonly tabs: readonly Choice<string>[]; readonly 
   // An exercise opens on its task, even if the learner has deleted the task from the code.
   const hasTask = code && (taskOf({ protocol, code }) || answersExercise(workOf(lineage).id));
   // The step being written, the moves by hand, a lesson or a task take the place of the guide.
-  const first = writing && !learning ? [STEP] : hasHold ? [HAND] : learning || hasTask ? [] : [GUIDE];
+  const activities = [...(writing && !learning ? [STEP] : []), ...(hasHold ? [HAND] : [])];
+  const first = activities.length > 0 || learning || hasTask ? activities : [GUIDE];
   const own = [...first, ...(code === undefined ? [] : [CODE])];
   const tabs = [...own, ...(hasRules ? [RULES] : []), ...TABS];
   return { tabs, tab: tabs.some(({ id }) => id === chosen) ? chosen : (own[0]?.id ?? 'claims') };

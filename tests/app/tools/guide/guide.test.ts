@@ -139,3 +139,11 @@ describe('a claim whose premise fails', () => {
     expect(standing(galleryRun('monotonic/measure-with-time-of-day'), 'never-negative')).toBe('broken');
   });
 });
+
+it('the crash to try is of a process that the run does not crash yet, also in a link made with it', () => {
+  const { scenario } = runText('raft duration=2s\n@1.2s crash S1\n@1.2s crash S2');
+  const tries = commonTries(scenario, 1_000_000, scenario);
+  expect(tries[0].action).toBe('Crash S3');
+  const tried = scenarioAfter(scenario, tries[0], tries);
+  expect(commonTries(tried, 1_000_000, tried)[0].action).toBe('Crash S3');
+});
