@@ -1,6 +1,6 @@
-// `npm run test:protocol ID`: the laws and other unit tests of one protocol, then the house rules, types and lint.
+// `npm run test:protocol ID`: types and lint, the laws on one protocol, then the house rules and its own tests.
 import { readFileSync } from 'node:fs';
-import { finish, phase, typesAndLint, vitest } from './test-runner.mjs';
+import { finish, typesAndLint, untilFailure, vitest } from './test-runner.mjs';
 import { testsOfProtocol } from './touched-tests.mjs';
 
 const [id] = process.argv.slice(2);
@@ -10,19 +10,15 @@ if (!readFileSync('src/protocols/registry.ts', 'utf8').includes(`'${id}'`)) {
 }
 
 const { looping, whole } = testsOfProtocol(id);
-const results = await phase(unitTests(`the laws on ${id}`, looping, '--testNamePattern', `\\b${id}\\b`));
-const hasFailed = results.some(({ failed }) => failed > 0);
-if (!hasFailed)
-  results.push(
-    ...(await phase(
-      unitTests('house rules and own tests', whole),
-      ...typesAndLint(['src/protocols', 'tests/protocols']),
-    )),
-  );
+const { results, notes } = await untilFailure([
+  typesAndLint(['src/protocols', 'tests/protocols']),
+  [unitTests(`the laws on ${id}`, looping, '--testNamePattern', `\\b${id}\\b`)],
+  [unitTests('house rules and own tests', whole)],
+]);
 finish(
   // The title pattern skips tests, which says nothing about missing tools.
   results.map((result) => ({ ...result, skipped: [] })),
-  hasFailed ? ['docs/dev/laws.md explains the laws. House rules, types and lint run once they pass.'] : [],
+  notes.length > 0 ? [...notes, 'docs/dev/laws.md explains the laws.'] : [],
 );
 
 function unitTests(title, files, ...args) {

@@ -53,6 +53,17 @@ export function phase(...parts) {
   return Promise.all(parts.map(run));
 }
 
+/** Runs lists of parts in turn. After a failure, the `notes` name the parts that are left. */
+export async function untilFailure(phases) {
+  const results = [];
+  const notes = [];
+  for (const parts of phases) {
+    if (results.every(({ failed }) => failed === 0)) results.push(...(await phase(...parts)));
+    else notes.push(...parts.map(({ title }) => `Not run after the failure: ${title}`));
+  }
+  return { results, notes };
+}
+
 /** Prints the skipped tests, the notes and the totals, and sets the exit code. */
 export function finish(results, notes, { areSkipsFailures = false } = {}) {
   const sum = (key) => results.reduce((total, result) => total + result[key], 0);

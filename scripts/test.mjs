@@ -3,7 +3,7 @@
 // `--quick [COMMIT]` also leaves out the unit tests that the change since COMMIT does not touch.
 // Tests with "(needs TOOL)" in their title are skipped without that tool. `--no-skips` makes that a failure.
 import { parseArgs } from 'node:util';
-import { command, finish, phase, playwright, typesAndLint, vitest } from './test-runner.mjs';
+import { command, finish, playwright, typesAndLint, untilFailure, vitest } from './test-runner.mjs';
 import { LEFT_OUT, mainJourneys, sample } from './test-sample.mjs';
 import { changedFiles, touchedBy } from './touched-tests.mjs';
 
@@ -48,12 +48,7 @@ if (browser && flags.all) {
 }
 if (flags.all) phases.push([command('a new protocol passes unedited', 'node', 'scripts/test-scaffold.mjs')]);
 
-const results = [];
-const notes = [];
-for (const parts of phases) {
-  if (results.every(({ failed }) => failed === 0)) results.push(...(await phase(...parts)));
-  else notes.push(...parts.map(({ title }) => `Not run after the failure: ${title}`));
-}
+const { results, notes } = await untilFailure(phases);
 if (touched !== undefined) {
   const { tests, protocols } = touched;
   notes.push(

@@ -28,5 +28,5 @@ export function useTries(): readonly Try[] {
   const scenario = useScenario();
   const start = useSession(({ dragBase, simulation }) => startOfWork(dragBase ?? simulation));
   const opened = useSession(({ past, dragBase, simulation }) => (past[0] ?? dragBase ?? simulation).scenario);
-  return own ?? commonTries(scenario, start, opened);
+  return own?.length ? own : commonTries(scenario, start, opened);
 }

@@ -158,9 +158,13 @@ function factsOf(state: Readonly<Record<string, unknown>>, durable: readonly str
 
 function shortText(value: unknown): string | undefined {
   if (value === null) return '–';
-  if (typeof value === 'number' || typeof value === 'string' || typeof value === 'boolean') return String(value);
-  if (Array.isArray(value) && value.every((one) => typeof one === 'string')) return value.join(' ') || '–';
+  if (isScalar(value)) return String(value);
+  if (Array.isArray(value) && value.every(isScalar)) return value.join(' ') || '–';
   return undefined;
+}
+
+function isScalar(value: unknown): boolean {
+  return typeof value === 'number' || typeof value === 'string' || typeof value === 'boolean';
 }
 
 /** The top-level state, e.g. `holding` for `{ holding: 'reading' }`. Substates do not change the role. */

@@ -61,10 +61,15 @@ export type StepSpecs = Readonly<Record<string, StepSpec<any>>>;
 
 export type DetailOf<Spec> = Spec extends StepSpec<infer Detail> ? Detail : never;
 
+/** A step whose sentence takes no detail needs none. */
+type DetailArgument<Spec> = Spec extends (process: ProcessId) => string
+  ? [detail?: StepDetail]
+  : [detail: DetailOf<Spec>];
+
 /** `step`, typed by the protocol's steps. */
 export function stepperOf<Steps extends StepSpecs>(
   _: Steps,
-): <Name extends keyof Steps & string>(name: Name, detail: DetailOf<Steps[Name]>) => Effect {
+): <Name extends keyof Steps & string>(name: Name, ...detail: DetailArgument<Steps[Name]>) => Effect {
   return step;
 }
 

@@ -22,8 +22,8 @@ export type StepsOf<Steps extends StepSpecs> = {
   };
 }[keyof Steps & string];
 
-/** The event type for a claim whose `on` lists only these step names. */
-export type Step<Steps extends StepSpecs, Name extends keyof Steps & string> = Pick<
+/** The event type for a claim whose `on` lists only these step names, by default all. */
+export type Step<Steps extends StepSpecs, Name extends keyof Steps & string = keyof Steps & string> = Pick<
   TraceEvent,
   'cause' | 'clock' | 'lamport' | 'vector'
 > & { readonly kind: 'step' } & StepsOf<Pick<Steps, Name>>;

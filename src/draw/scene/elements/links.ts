@@ -1,14 +1,12 @@
-/** Draws the persistent connections between processes: links, link faults and pointers. */
+/** Draws the links between processes, and their faults. */
 
 import { group } from 'd3';
 import * as strings from '#strings/scene.ts';
 import {
   asideOf,
   type Box,
-  between,
   boxAt,
   centreOf,
-  distance,
   distanceToBox,
   type Point,
   padded,
@@ -16,14 +14,12 @@ import {
 } from '../../../core/base/geometry.ts';
 import type { ProcessId } from '../../../core/model/scenario.ts';
 import type { LinkState } from '../../../core/sim/world.ts';
-import { TONE_HUES } from '../../colors.ts';
-import { line, rect, type Shape, text } from '../../shapes.ts';
-import { FONTS, textWidth } from '../../text.ts';
+import { line, type Shape } from '../../shapes.ts';
 import { distanceToTrack, pointOn, type Track, trackOf, trackThrough } from '../../track.ts';
-import type { Content, Run } from '../input/content.ts';
+import type { Run } from '../input/content.ts';
 import { isInForce, partitionedLinks, separates, walledAt } from '../input/partitions.ts';
 import type { SceneInput } from '../input/scene-input.ts';
-import { DOT_RADIUS, type Route } from '../layout/arrangement.ts';
+import type { Route } from '../layout/arrangement.ts';
 import { pairKey } from '../needs/space-needs.ts';
 import { type Board, drawArrow, drawCross, drawPill, fromCardToCard, pillSize } from './arrow.ts';
 import type { DrawnFocus } from './focus.ts';
@@ -214,41 +210,4 @@ export function underArrows(
       isSeen: isBusy || link.shapes.length > 0,
     };
   });
-}
-
-export function drawPointers(pointers: Content['pointers'], board: Board, occupied: Occupied) {
-  const drawn = pointers.flatMap(({ from, to, label, tone }) => {
-    const route = board.routes.get(pairKey(from, to));
-    if (route === undefined) return [];
-    const isMutual = pointers.some((other) => other.from === to && other.to === from);
-    // On a hash ring, messages bend inwards. A straight pointer stays clear of them.
-    const [start, end] = [from, to].map((id) => board.circle?.dots.get(id));
-    const share = start && end && !isMutual ? (DOT_RADIUS + 2) / distance(start, end) : 1;
-    const track =
-      start && end && share < 0.35
-        ? trackThrough([between(start, end, share), between(end, start, share)])
-        : trackOf(route, from, isMutual ? 0.45 : 0);
-    return [{ label, tone, track, points: fromCardToCard(track, from, to, board) }];
-  });
-  const labels = drawn.flatMap(({ label, track, points }) => {
-    const size = { width: textWidth(label, FONTS.label) + 8, height: 17 };
-    const others = {
-      ...occupied,
-      arrows: [...occupied.arrows, ...drawn.flatMap((other) => (other.points === points ? [] : [other.points]))],
-    };
-    const place =
-      label === ''
-        ? undefined
-        : [...placesOn(track, size), ...placesBeside(track, size, 3)].find((box) => isFree(box, others, 10));
-    if (place === undefined) return [];
-    occupied.labels.push(place);
-    return [rect(place, 4, { fill: 'surface' }), text(label, centreOf(place), FONTS.label, 'muted', 'middle')];
-  });
-  occupied.arrows.push(...drawn.map(({ points }) => points));
-  return {
-    arrows: drawn.flatMap(({ points, tone }) =>
-      drawArrow(points, tone ? TONE_HUES[tone] : 'muted', { strokeWidth: tone ? 2.6 : 1.8 }),
-    ),
-    labels,
-  };
 }

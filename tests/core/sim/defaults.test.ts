@@ -1,0 +1,18 @@
+import { expect, it } from 'vitest';
+import { describe } from '../../../src/core/sim/define/kind.ts';
+import { vocabularyOf } from '../../../src/core/sim/define.ts';
+
+it('a step without a detail has an empty one', () => {
+  const { step } = vocabularyOf({}, { done: (who) => `${who} is done` });
+  expect(step('done')).toEqual(step('done', {}));
+});
+
+it.each([
+  [[], '–'],
+  [[1, 2], '1 2'],
+  [['a', true], 'a true'],
+])('the list %j is described as %s', (seen, value) => {
+  expect(describe({}, { value: 'running', context: { id: 'S1', seen } }).facts).toMatchObject([
+    { name: 'seen', value },
+  ]);
+});
