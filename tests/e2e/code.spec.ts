@@ -306,3 +306,13 @@ test('code that no link can hold is saved as a file, and is there after a reload
   await page.reload();
   await expect(editor(page)).toContainText(notes.slice(0, 50), FETCHED);
 });
+
+test('the failing run of a check gets no answer as if it were the learner’s edit', async ({ page }) => {
+  await page.goto('./#/manual/exercises');
+  await page.getByRole('link', { name: /^Open/ }).first().click();
+  const task = page.getByRole('region', { name: 'Task' });
+  await task.getByRole('button', { name: 'Check' }).click(FETCHED);
+  await expect(task.getByRole('status')).toContainText('The claims hold in 3 of 20 runs', CHECKED);
+  await known(page);
+  await expect(page.locator('[data-answer]')).toHaveCount(0);
+});
