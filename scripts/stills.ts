@@ -42,13 +42,14 @@ const { values, positionals } = parseArgs({
     clicked: { type: 'string', default: '0' },
     seed: { type: 'string', default: '1' },
     'per-sheet': { type: 'string', default: '6' },
-    out: { type: 'string', default: 'stills.png' },
+    out: { type: 'string' },
   },
 });
 const sizes = values.size.split(',').map((name) => {
   const [width = 0, height = 0] = name.split('x').map(Number);
   return new Map(Object.entries(SIZES)).get(name) ?? { width, height };
 });
+const out = values.out ?? 'stills.png';
 const perSheet = Number(values['per-sheet']);
 const theme = values.theme === 'dark' ? 'dark' : 'light';
 
@@ -63,6 +64,7 @@ for (const [index, argument] of wanted.entries())
 if (values.save) {
   writeFileSync(SAVED, JSON.stringify(pictures.map(({ key, svg }) => [key, svg])));
   console.log(`Saved ${pictures.length} pictures. After your change, repeat this with --changed instead of --save.`);
+  if (values.out !== undefined) await writeSheets(pictures);
 } else if (values.changed) {
   const saved = new Map<string, string>(existsSync(SAVED) ? JSON.parse(readFileSync(SAVED, 'utf8')) : []);
   const { report, beforeAndAfter } = changedPictures(saved, pictures);
@@ -133,7 +135,7 @@ async function writeSheets(shown: readonly Picture[]): Promise<void> {
   figure { margin: 4px } svg { display: block }
 </style>`);
   for (let first = 0; first < figures.length; first += perSheet) {
-    const path = figures.length > perSheet ? values.out.replace(/\.\w+$/, `-${first / perSheet + 1}$&`) : values.out;
+    const path = figures.length > perSheet ? out.replace(/\.\w+$/, `-${first / perSheet + 1}$&`) : out;
     await page.evaluate(
       (html) => {
         document.body.innerHTML = html;

@@ -29,7 +29,9 @@ export function sceneOfFacts(
   const servers = world.processes.filter(({ client }) => !client);
   const pointersOf = (process: ProcessState): readonly Pointer[] =>
     describe(process)
-      .facts.filter(({ value }) => value !== process.id && trace.lanes.includes(value))
+      .facts.filter(
+        ({ value, inside }) => inside?.kind !== 'list' && value !== process.id && trace.lanes.includes(value),
+      )
       .slice(0, POINTERS)
       .map(({ name, value }) => ({ from: process.id, to: value, label: name }));
   return {

@@ -1,5 +1,6 @@
 /** A kind of process: its machine, its durable state, and its description. */
 
+import type { DataTree } from '../../base/data-tree.ts';
 import type { Result } from '../../base/result.ts';
 import type { Json, ProcessId } from '../../model/scenario.ts';
 import type { CardAccess, Fact, ProcessDescription } from '../protocol/presentation.ts';
@@ -152,8 +153,15 @@ function roundOf(number: EpochNumber): number {
 function factsOf(state: Readonly<Record<string, unknown>>, durable: readonly string[]): readonly Fact[] {
   return Object.entries(state ?? {}).flatMap(([name, value]) => {
     const text = shortText(value);
-    return text === undefined || name === 'id' ? [] : [{ name, value: text, stable: durable.includes(name) }];
+    if (text === undefined || name === 'id') return [];
+    return [
+      { name, value: text, stable: durable.includes(name), ...(Array.isArray(value) && { inside: treeOf(value) }) },
+    ];
   });
+}
+
+function treeOf(list: readonly unknown[]): DataTree {
+  return { kind: 'list', items: list.map((item) => ({ kind: 'value', text: JSON.stringify(item) })) };
 }
 
 function shortText(value: unknown): string | undefined {
