@@ -309,7 +309,7 @@ test('code that no link can hold is saved as a file, and is there after a reload
 
 test('the failing run of a check gets no answer as if it were the learner’s edit', async ({ page }) => {
   await page.goto('./#/manual/exercises');
-  await page.getByRole('link', { name: /^Open/ }).first().click();
+  await page.getByRole('button', { name: /^Open/ }).first().click();
   const task = page.getByRole('region', { name: 'Task' });
   await task.getByRole('button', { name: 'Check' }).click(FETCHED);
   await expect(task.getByRole('status')).toContainText('The claims hold in 3 of 20 runs', CHECKED);
