@@ -13,8 +13,9 @@ import { measuresOf } from '../../src/draw/timeline/moment/draw-spotlight.ts';
 function jumps({ laneArea, layers }) {
   const { trace, rows, outline } = laneArea;
   const vectors = layers.stamps.filter(({ text }) => text?.startsWith('['));
+  // Dots are made of arcs. An arrowhead can have the same colour.
   const dots = layers.lines
-    .filter(({ kind, fill }) => kind === 'path' && fill === 'ink')
+    .filter(({ kind, fill, path }) => kind === 'path' && fill === 'ink' && path.includes('a'))
     .map((one) => one.path.split('M')[2].split(/[,m]/).map(Number));
   const countersOf = (one) => one.text.match(/-?\d+/g).map(Number);
   return rows.ordered.flatMap(({ lane, y }) => {
