@@ -27,7 +27,7 @@ export interface ShownAnswer extends Answer {
 /** A smaller run has its answer sooner than a worker would start. */
 const WORKER_EVENTS = 2000;
 const REST_POLL_MS = 100;
-/** Steps of Undo that put another run into the same record. */
+/** Labels of the undo steps that replace the whole run, and so are not the user's edits. */
 const REPLACEMENTS: readonly string[] = [undoMyChanges, showTheRunThatFails, backToYourRun];
 
 let asking: Promise<typeof import('./ask.ts')> | undefined;

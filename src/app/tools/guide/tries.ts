@@ -85,7 +85,7 @@ export function commonTries(scenario: Scenario, start: TrueTime, opened: Scenari
   const at = Math.min(start, duration);
   const until = at + Math.ceil(duration / 4 / MS) * MS;
   const span = until < duration ? { at, until } : { at };
-  // A link may have been made with this very try, which then stays in the list.
+  // Skip processes that the opened run crashes already, unless that crash is this suggestion, saved in a link.
   const crash = processes
     .map((process) => ({ kind: 'crash' as const, process, ...span }))
     .find(
