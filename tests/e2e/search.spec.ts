@@ -1,5 +1,5 @@
 /** From a question to a lesson's step, and from a page without a run to Share. */
-import { expect, expectClean, test } from './lab.ts';
+import { expect, expectClean, known, test } from './lab.ts';
 
 test('a search leads to the step that answers it, and to actions from a page without a run', async ({ page }) => {
   await page.goto('./#/topics');
@@ -21,6 +21,28 @@ test('a search leads to the step that answers it, and to actions from a page wit
   await page.getByRole('dialog').getByRole('combobox').fill('model checking');
   await page.keyboard.press('Enter');
   await expect(page.getByRole('region', { name: 'Find a failure' })).toBeVisible();
+});
+
+test.describe('on a first visit', () => {
+  test.use({ isFirstVisit: true });
+
+  test('the search keeps what is typed while its code loads', async ({ page }) => {
+    await page.goto('./#/fencing/figure-8-5~t=0');
+    await known(page);
+    let release = () => {};
+    const typed = new Promise((done) => (release = done));
+    await page.route(/assets\/palette-.*\.js/, (route) => typed.then(() => route.continue()));
+    await page.keyboard.press('Control+k');
+    await page.keyboard.type('split br');
+    release();
+    const field = page.getByRole('dialog').getByRole('combobox');
+    await expect(field).toBeFocused();
+    await page.keyboard.type('ain');
+    await expect(field).toHaveValue('split brain');
+    await page.keyboard.press('Escape');
+    await page.keyboard.press('Control+k');
+    await expect(field).toHaveValue('');
+  });
 });
 
 test('a search leads to a rule on its topic page, whose deck ends with the rules', async ({ page }) => {

@@ -19,6 +19,7 @@ import { Header } from '../pages/layout/header.tsx';
 import { CurrentInputNote } from '../pages/layout/input-note.tsx';
 import { NotKept } from '../pages/layout/not-kept.tsx';
 import { followEdits } from '../player/effects/follow-edits.ts';
+import { LoadingPalette } from '../tools/site-search/loading-palette.tsx';
 import styles from './app.module.css';
 import { listenForFileDrops } from './files/file-drop.ts';
 import { Notices } from './notices.tsx';
@@ -29,7 +30,7 @@ import { showComparisons } from './show-comparison.ts';
 const ShareDialog = lazy(async () => (await import('../tools/share/share-dialog.tsx')).ShareDialog);
 const StartDialog = lazy(async () => (await import('../tools/goals/start-dialog.tsx')).StartDialog);
 const KeysDialog = lazy(async () => (await import('../tools/commands/keys-dialog.tsx')).KeysDialog);
-const Palette = lazy(async () => (await import('../tools/site-search/palette.tsx')).Palette);
+const Palette = lazy(async () => (await import('../tools/site-search/palette.tsx')).Palette, LoadingPalette);
 const RunPopover = lazy(async () => (await import('../pages/layout/run-popover.tsx')).RunPopover, LoadingPopover);
 const ImportDialog = lazy(async () => (await import('../pages/log/import-dialog.tsx')).ImportDialog);
 

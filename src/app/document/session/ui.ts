@@ -25,6 +25,8 @@ export type NamedEffect = Effect & { readonly label: string };
 export interface Ui {
   readonly dialog: Dialog | undefined;
   readonly shareTab: ShareTab;
+  /** The text in the palette's field. */
+  readonly searchText: string;
   readonly popover: { readonly target: PopoverTarget; readonly anchor: Anchor } | undefined;
   readonly tab: string;
   /** The question that is unfolded in the Claims tab. */
@@ -93,6 +95,7 @@ export const NO_LESSON = { pointedTo: [], shownOnly: undefined, hidesNotes: fals
 export const useUi = create<Ui>(() => ({
   dialog: undefined,
   shareTab: 'link',
+  searchText: '',
   popover: undefined,
   tab: 'guide',
   pane: undefined,
@@ -154,7 +157,11 @@ let opener: Element | null = null;
 
 export function openDialog(dialog: Dialog | undefined): void {
   if (useUi.getState().dialog === undefined) opener = document.activeElement;
-  useUi.setState({ dialog, popover: undefined });
+  useUi.setState({ dialog, popover: undefined, searchText: '' });
+}
+
+export function setSearchText(searchText: string): void {
+  useUi.setState({ searchText });
 }
 
 export function openShare(tab?: ShareTab): void {

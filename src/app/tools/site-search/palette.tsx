@@ -5,7 +5,7 @@ import { useEffect, useState } from 'react';
 import * as strings from '#strings/palette.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { English } from '../../../views/ui/english-only.tsx';
-import { openDialog } from '../../document/session/ui.ts';
+import { openDialog, setSearchText, useUi } from '../../document/session/ui.ts';
 import { commandOf } from '../commands/all-commands.ts';
 import { showKey } from '../commands/keyboard.ts';
 import type { Entry } from './entry.ts';
@@ -14,7 +14,7 @@ import { isOffered } from './page-actions.ts';
 import styles from './palette.module.css';
 
 export function Palette() {
-  const [typed, setTyped] = useState('');
+  const typed = useUi((state) => state.searchText);
   const answer = useAnswer(typed);
   const found =
     answer?.entries.slice(0, MAX_RESULTS) ??
@@ -36,10 +36,12 @@ export function Palette() {
       contentClassName={styles.palette ?? ''}
     >
       <Command.Input
+        // The dialog would focus it too, but would select the text, which the next key then replaces.
+        autoFocus
         className={styles.input}
         placeholder={strings.searchPaxosSplitBrainExport}
         value={typed}
-        onValueChange={setTyped}
+        onValueChange={setSearchText}
       />
       <p className={styles.note} role="status">
         {answer?.note}
