@@ -11,7 +11,7 @@ const HANDLERS = 'on: { A() {} }, timers: { t() {} }';
 
 describe('a handler that', () => {
   it.each([
-    ['never ends', 'for (;;) {}', 'does not end'],
+    ['never ends', 'for (;;) {}', 'does not end: it was stopped after 10000 steps'],
     ['catches what stops it', 'for (;;) try { for (;;) {} } catch {}', 'does not end'],
     [
       'never ends in a generator',

@@ -12,6 +12,8 @@ const WORK_PER_STEP = 10;
 const STEPS_PER_EVENT = 500;
 
 export let work = 0;
+/** `start`, and each of many claims, may take fewer than `MAX_STEPS`. */
+let allowedSteps = MAX_STEPS;
 
 /** Sets the module's step count and returns the previous one. */
 export let swapSteps: (count: number) => number = () => 0;
@@ -27,6 +29,7 @@ export function setWork(amount: number): void {
 /** Starts counting from these amounts. A call that starts above zero has less to spend. */
 export function resetBudget(usedSteps: number, usedWork: number): void {
   work = usedWork;
+  allowedSteps = MAX_STEPS - usedSteps;
   swapSteps(usedSteps);
 }
 
@@ -41,7 +44,7 @@ export function exhaustWork(): void {
 }
 
 export function throwTooManySteps(): never {
-  throw new RangeError('this does not end: it was stopped after ' + MAX_STEPS + ' steps');
+  throw new RangeError('this does not end: it was stopped after ' + allowedSteps + ' steps');
 }
 
 export function throwOverdue(): never {
