@@ -35,7 +35,13 @@ export interface Answer {
 /** `text` is a scenario or a link. */
 export async function readExercise(text: string, warn?: Warn): Promise<Result<Exercise, string>> {
   const read = await readScenario(text, warn);
-  return read.ok ? exerciseOf(read.value) : read;
+  if (!read.ok) return read;
+  if (taskOf(read.value)?.runs?.faults.length && read.value.processes.length < 3)
+    warn?.({
+      path: '',
+      message: 'runs.faults adds no faults, because fewer than three processes would lose their majority',
+    });
+  return exerciseOf(read.value);
 }
 
 export function exerciseOf(scenario: Scenario): Result<Exercise, string> {

@@ -1,7 +1,7 @@
 /** Nothing in an answer changes the grade, and the table says what was graded. */
 import { describe, expect, it } from 'vitest';
 import { answersIn } from '../../../src/teach/grade/class-list.ts';
-import { readAnswer } from '../../../src/teach/grade/exercise.ts';
+import { readAnswer, readExercise } from '../../../src/teach/grade/exercise.ts';
 import { changesOf, toCsv } from '../../../src/teach/grade/grade-table.ts';
 import { exerciseIn, gradeOf } from './grading.ts';
 import { given, rightAnswer, withCode } from './ladder-answers.ts';
@@ -13,6 +13,19 @@ it('grades faults that bring about what an exercise asks for', async () => {
   const start = given('two-leaders');
   expect((await grade('two-leaders', start)).missing).toEqual(['Two servers lead at the same time']);
   expect((await grade('two-leaders', start.replace('\n---', '\n@1s..2.5s isolate S1\n---'))).solved).toBe(true);
+});
+
+it.each([
+  [2, [expect.stringContaining('runs.faults adds no faults')]],
+  [3, []],
+])('warns of random faults only if %i processes are too few for them', async (processes, expected) => {
+  const code = "export default { state: {}, task: { text: 'Survive.', runs: { seeds: 2, faults: ['crash'] } } }";
+  const warnings = [];
+  const read = await readExercise(`custom processes=${processes}\n---\n${code}`, ({ message }) =>
+    warnings.push(message),
+  );
+  expect(read.ok).toBe(true);
+  expect(warnings).toEqual(expected);
 });
 
 describe('an answer', () => {
