@@ -178,14 +178,16 @@ test('dragging a clip changes the run, which its link opens in a fresh browser, 
   await page.getByRole('button', { name: 'Share' }).click();
   const link = await page.getByTestId('link').inputValue();
   await page.keyboard.press('Escape');
+  await page.getByRole('button', { name: 'Undo' }).first().click();
+  expect(await hash(page)).toBe(before);
+
+  // A second playing page would compete with the friend's for the processor.
+  await page.getByRole('button', { name: 'Pause', exact: true }).click();
   const friend = await pageElsewhere(browser);
   await friend.goto(link);
   await known(friend);
   expect(await hash(friend)).toBe(changed);
   await friend.close();
-
-  await page.getByRole('button', { name: 'Undo' }).first().click();
-  expect(await hash(page)).toBe(before);
 });
 
 test('breaking a rule turns a claim red and points to the event', { tag: '@main' }, async ({ page }) => {
