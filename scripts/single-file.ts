@@ -37,9 +37,7 @@ export function singleFile(fileName: string): Plugin {
         const files = Object.values(bundle);
         const page = textOf(files.find((file) => file.fileName === 'index.html'));
         const script = textOf(files.find((file) => file.type === 'chunk'));
-        // The first mention of a layer fixes its rank, and here a lazy module's styles can come before the page's.
-        const layers = readFileSync('src/app/base/styles/layers.css', 'utf8').replaceAll('\r\n', '\n');
-        const style = layers + textOf(files.find((file) => file.fileName.endsWith('.css')));
+        const style = textOf(files.find((file) => file.fileName.endsWith('.css')));
         const notices = textOf(bundle[LICENSES_FILE]);
         for (const name of Object.keys(bundle)) delete bundle[name];
         this.emitFile({ type: 'asset', fileName, source: withNotices(pageWith(page, script, style), notices) });

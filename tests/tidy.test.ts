@@ -309,6 +309,16 @@ describe('the files', () => {
   });
 });
 
+it('cascade layers are nested, so that the order in which styles load does not matter', () => {
+  const styles = readdirSync(SRC, { recursive: true, encoding: 'utf8' }).filter((file) => file.endsWith('.css'));
+  const layers = styles.flatMap((file) => readFileSync(join(SRC, file), 'utf8').match(/(?<=@layer )[^{;]+/g) ?? []);
+  expect([...new Set(layers.map((name) => name.trim()))].sort()).toEqual([
+    'shared',
+    'shared.base',
+    'shared.base.tokens',
+  ]);
+});
+
 describe('the docs', () => {
   const root = resolve(SRC, '..');
   const files = ['src', 'scripts', 'tests', 'docs']

@@ -1,6 +1,5 @@
 import '@fontsource-variable/inter/wght.css';
 import '@fontsource-variable/jetbrains-mono/wght.css';
-import '../base/styles/layers.css';
 import '../base/styles/tokens.css';
 import '../base/styles/base.css';
 import '../base/styles/markdown.css';
