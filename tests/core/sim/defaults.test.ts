@@ -7,6 +7,11 @@ it('a step without a detail has an empty one', () => {
   expect(step('done')).toEqual(step('done', {}));
 });
 
+it('a description leaves out the names of the processes', () => {
+  const context = { id: 'S1', processes: ['S1', 'S2'], votes: 1 };
+  expect(describe({}, { value: 'running', context }).facts.map(({ name }) => name)).toEqual(['votes']);
+});
+
 it.each([
   [[], '–'],
   [[1, 2], '1 2'],

@@ -149,11 +149,11 @@ function roundOf(number: EpochNumber): number {
   return typeof number === 'number' ? number : number.round;
 }
 
-/** One fact for each state field with a short text form. */
+/** One fact for each state field with a short text form, except those that the picture shows anyway. */
 function factsOf(state: Readonly<Record<string, unknown>>, durable: readonly string[]): readonly Fact[] {
   return Object.entries(state ?? {}).flatMap(([name, value]) => {
     const text = shortText(value);
-    if (text === undefined || name === 'id') return [];
+    if (text === undefined || name === 'id' || name === 'processes') return [];
     return [
       { name, value: text, stable: durable.includes(name), ...(Array.isArray(value) && { inside: treeOf(value) }) },
     ];
