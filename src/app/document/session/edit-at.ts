@@ -8,7 +8,7 @@ import { type Line, timesOf } from '../../../core/sim/staging/lines.ts';
 import { isSameLine, writtenOf } from '../../../core/sim/staging/written.ts';
 import { editMoment } from '../../../store/edit-moment.ts';
 import type { Edit } from '../../../store/edits.ts';
-import { mainEventAt, tied } from '../../../store/tie.ts';
+import { mainEventAt, stageNewLines } from '../../../store/stage-edit.ts';
 import { session } from './session.ts';
 
 const PRESSED = { isPressed: true } as const;
@@ -34,7 +34,7 @@ export function editAt(at: TrueTime, edit: Edit, label: string, settled = true):
   if (ahead > 0 && ahead <= 1000) session.seek(at);
 }
 
-/** Like `editAt`, but stores the lines that it adds by role, and ties them to `event` or to the moment at the playhead. */
+/** Like `editAt`, but stages the lines that it adds: they name roles, and follow `event` or the playhead's moment. */
 export function stageAt(at: TrueTime, edit: Edit, label: string, event?: EventId): void {
   const { simulation, dragBase, cursor, recording, playing, isResting } = session.getState();
   const run = dragBase ?? simulation;
@@ -47,7 +47,7 @@ export function stageAt(at: TrueTime, edit: Edit, label: string, event?: EventId
   const instant = isAtPlayhead && (!playing || isResting) ? cursor : at - 1;
   const isFree = recording === undefined && holdAt(run.scenario, cursor) === undefined;
   const next =
-    isFree && tied(run, edit(run.scenario), { event: event ?? mainEventAt(run, instant), isNew, endsAt: at });
+    isFree && stageNewLines(run, edit(run.scenario), { event: event ?? mainEventAt(run, instant), isNew, endsAt: at });
   if (!next) return editAt(at, edit, label);
   session.editTo(next, label, PRESSED);
   if (next.reached > cursor && next.reached - cursor <= 1000) session.seek(next.reached);

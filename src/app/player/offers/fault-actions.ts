@@ -6,7 +6,7 @@ import { aimedAt } from '../../../core/sim/engine/script.ts';
 import { startingAt } from '../../../core/sim/staging/lines.ts';
 import { dueOf } from '../../../core/sim/staging/written.ts';
 import { addFault, changeFault, removeFault, setModel } from '../../../store/edits.ts';
-import { retied } from '../../../store/tie.ts';
+import { stageMovedFault } from '../../../store/stage-edit.ts';
 import { fittedToModel } from '../../../story/excluded-fault.ts';
 import { withNames } from '../../../story/names.ts';
 import { editAt, now, stageAt } from '../../document/session/edit-at.ts';
@@ -32,13 +32,13 @@ export function prompt(process: ProcessId, timer: string, at: number = now()): v
   add({ kind: 'trigger', process, timer, at });
 }
 
-/** A fault that is put right after a moment is tied to it. Anywhere else it gets a time, and keeps its roles. */
+/** A fault that is put right after a moment follows its event. Anywhere else it gets a time, and keeps its roles. */
 export function moveFault(index: number, fault: Fault, settled: boolean): void {
   const { simulation, dragBase = simulation, recording } = session.getState();
   const edit = changeFault(index, fault);
   const label = strings.move(titleOf(simulation, fault));
   const isMoved = settled && recording === undefined && dragBase.scenario.faults[index]?.at !== fault.at;
-  const next = isMoved && aimedAt(fault) === undefined && retied(simulation, index, fault);
+  const next = isMoved && aimedAt(fault) === undefined && stageMovedFault(simulation, index, fault);
   if (next) session.editTo(next, label);
   else session.edit(edit, label, settled);
 }

@@ -3,7 +3,7 @@ import { printFaultLine } from '../../src/core/scenario/text/print.ts';
 import { runToEnd } from '../../src/core/sim/engine/simulation.ts';
 import { setCast } from '../../src/store/cast-edits.ts';
 import { addFault } from '../../src/store/edits.ts';
-import { mainEventAt, tied } from '../../src/store/tie.ts';
+import { mainEventAt, stageNewLines } from '../../src/store/stage-edit.ts';
 import { conditionAt, racesOf } from '../../src/story/staging/name-moment.ts';
 import { scenarioOf } from '../laws/run.ts';
 
@@ -16,8 +16,10 @@ function runOf(text: string) {
 function pressedAt(run, event: number, wanted) {
   const at = run.trace.at(event);
   const fault = { ...wanted, at: at + 1 };
-  return tied(run, addFault(fault)(run.scenario), { event: mainEventAt(run, at), isNew: (line) => line === fault })
-    .scenario;
+  return stageNewLines(run, addFault(fault)(run.scenario), {
+    event: mainEventAt(run, at),
+    isNew: (line) => line === fault,
+  }).scenario;
 }
 
 const processOf = ({ trace }, event: number) => trace.lanes[trace.lane(event)];
@@ -54,7 +56,7 @@ it('heals after the event at which it was healed, under any seed', () => {
   const electionOf = ({ trace }) => trace.steps('role').findLast((id) => trace.extra(id).role === 'leader');
   const endsAt = run.trace.at(electionOf(run)) + 500;
   const edited = { ...run.scenario, faults: [{ ...run.scenario.faults[0], until: endsAt }] };
-  const { scenario } = tied(run, edited, { event: electionOf(run), isNew: () => false, endsAt });
+  const { scenario } = stageNewLines(run, edited, { event: electionOf(run), isNew: () => false, endsAt });
   expect(printFaultLine(scenario.faults[0])).toBe('@1s isolate leader ends="step role role=leader"');
   expect(printFaultLine({ ...scenario.faults[0], until: 1_900_000 })).toBe('@1s..1.9s isolate leader');
   for (const seed of [2, 3, 4]) {

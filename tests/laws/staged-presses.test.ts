@@ -1,4 +1,4 @@
-/** A pressed event has words that find it again, and a fault that is tied to it hits what was pressed. */
+/** A pressed event has words that find it again, and a fault that is staged on it hits what was pressed. */
 
 import { describe, expect, it } from 'vitest';
 import { afterOffer, likeOffers } from '../../src/app/player/offers/event-offers.ts';
@@ -11,7 +11,7 @@ import { advance, begin, runToEnd } from '../../src/core/sim/engine/simulation.t
 import { staged } from '../../src/core/sim/staging/written.ts';
 import { traceHash } from '../../src/core/sim/trace-json.ts';
 import { addFault, changeFault } from '../../src/store/edits.ts';
-import { tied } from '../../src/store/tie.ts';
+import { stageNewLines } from '../../src/store/stage-edit.ts';
 import { conditionFor, queryFor } from '../../src/story/staging/name-event.ts';
 import { picker } from '../support/random-clicks.ts';
 import { casesPerProtocol } from '../support/run-count.ts';
@@ -49,13 +49,13 @@ describe.each(protocols.map((one) => [one.id, one]))('%s', (id, protocol) => {
     }
   });
 
-  it('gives the same run whether a pressed fault is tied or fixed', () => {
+  it('gives the same run whether a pressed fault is staged or plain', () => {
     for (const { run, event, pick } of presses(['send', 'receive', 'step'])) {
       const like = run.trace.kind(event) === 'send' ? likeOffers(run, event, { kind: 'drop' }) : [];
       const offer = pick([afterOffer(run, event, '', pick(['crash', 'pause'])), ...like]);
       if (offer.obstacle !== undefined) continue;
       const edited = offer.edit(run.scenario);
-      const tie = tied(run, edited, { event: offer.event, isNew: (line) => line === offer.fault });
+      const tie = stageNewLines(run, edited, { event: offer.event, isNew: (line) => line === offer.fault });
       const whole = runToEnd(normalScenario(tie?.scenario ?? edited, protocol).value, protocol);
       const index = run.scenario.faults.length;
       const fault = whole.scenario.faults[index];

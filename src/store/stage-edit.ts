@@ -1,4 +1,8 @@
-/** Stores the lines that the pointer makes by role and event, so that they mean the same under another seed or delay. */
+/**
+ * Rewrites the faults and requests that a press adds as staged lines, which mean the same under another seed or delay
+ * (docs/dev/adr/staging.md). Crashing S4 as it wins an election first gives `@168ms crash S4`. Here the time becomes a
+ * condition on that event, and S4 becomes `it` or `leader`. A short run then checks that the line still crashes S4.
+ */
 
 import { atOnce } from '../core/base/at-once.ts';
 import { isSame } from '../core/base/is-same.ts';
@@ -21,13 +25,13 @@ import { changeFault } from './edits.ts';
 
 /** A new condition is tested from the start of the run, within the press. Later lines keep their time. */
 const MAX_WORK = 60_000;
-/** A line this close after a tied one was made at the same place, µs. */
+/** A line this close after a staged one was made at the same place, µs. */
 const SAME_PLACE = 2_000;
 
-/** A way to write a line, and the time at which it must then begin. */
-type Wording<One extends Line> = Written<One> & { readonly at: TrueTime };
+/** A line in its new form, and the time at which a run must begin it. */
+type Rewritten<One extends Line> = Written<One> & { readonly at: TrueTime };
 
-export interface Tying {
+export interface StageOptions {
   /** The event that the lines follow. */
   readonly event?: EventId | undefined;
   readonly isNew: (line: Line) => boolean;
@@ -38,20 +42,23 @@ export interface Tying {
 }
 
 /**
- * The run of `edited` with its new lines tied, computed until they have begun. It has confirmed that they hit what was
- * pressed. undefined: they stay as they are.
+ * Returns the run of `edited` with its new lines staged, computed until they have begun. It tries conditions and roles
+ * first, and then roles alone. Returns undefined if neither hits what was pressed, so the lines must stay plain.
  */
-export function tied(run: Simulation, edited: Scenario, tying: Tying): Simulation | undefined {
-  return attempt(run, edited, tying, true) ?? attempt(run, edited, tying, false);
+export function stageNewLines(run: Simulation, edited: Scenario, options: StageOptions): Simulation | undefined {
+  return attempt(run, edited, options, true) ?? attempt(run, edited, options, false);
 }
 
-/** Like `tied`, for a fault that has been moved. `it` may mean nobody there, so it becomes a role. */
-export function retied(run: Simulation, index: number, moved: Fault): Simulation | undefined {
+/**
+ * The same for a fault that has been dragged. It keeps its target, unless that is `it`: the process of the old
+ * condition's event, which the fault has now left.
+ */
+export function stageMovedFault(run: Simulation, index: number, moved: Fault): Simulation | undefined {
   const edited = changeFault(index, moved)(run.scenario);
   const there = advance(rewind(run, edited)[0], moved.at, MAX_WORK);
   const keepsTargets = !processesIn(moved.staged?.line ?? moved).includes(IT);
   const isNew = (line: Line) => line === there.scenario.faults[index];
-  return tied(there, there.scenario, { event: mainEventAt(there, moved.at - 1), isNew, keepsTargets });
+  return stageNewLines(there, there.scenario, { event: mainEventAt(there, moved.at - 1), isNew, keepsTargets });
 }
 
 /** The most telling event at exactly this time, unless a line of the scenario has set that time. */
@@ -76,11 +83,17 @@ function isRoutineAt(run: Simulation, first: EventId, end: EventId): boolean {
   return true;
 }
 
-function attempt(run: Simulation, edited: Scenario, tying: Tying, hasEvents: boolean): Simulation | undefined {
+/** Rewrites the lines, and runs the result to check that each begins or ends where it did before. */
+function attempt(
+  run: Simulation,
+  edited: Scenario,
+  options: StageOptions,
+  usesEvents: boolean,
+): Simulation | undefined {
   const checks: { readonly at: TrueTime; readonly holds: (resolved: Scenario) => boolean }[] = [];
-  const tie = <One extends Line>(lines: readonly One[], list: 'faults' | 'workload') =>
+  const stageAll = <One extends Line>(lines: readonly One[], list: 'faults' | 'workload') =>
     lines.map((line, index) => {
-      const ending = hasEvents && endedByEvent(run, line, tying);
+      const ending = usesEvents && endedByEvent(run, line, options);
       if (ending) {
         checks.push({
           at: ending.at,
@@ -88,13 +101,17 @@ function attempt(run: Simulation, edited: Scenario, tying: Tying, hasEvents: boo
         });
         return staged(ending, edited);
       }
-      if (!tying.isNew(line) || !canBeTied(run, line)) return line;
-      const { at, ...written } = (hasEvents && byEvent(run, line, tying)) || byTime(run, line, tying);
+      if (!options.isNew(line) || !canBeStaged(run, line)) return line;
+      const { at, ...written } = (usesEvents && byEvent(run, line, options)) || byTime(run, line, options);
       if (isSame(written, writtenOf(line))) return line;
       checks.push({ at, holds: (resolved) => hitsTheSame(resolved[list][index], line, at) });
       return staged(written, edited);
     });
-  const scenario = { ...edited, faults: tie(edited.faults, 'faults'), workload: tie(edited.workload, 'workload') };
+  const scenario = {
+    ...edited,
+    faults: stageAll(edited.faults, 'faults'),
+    workload: stageAll(edited.workload, 'workload'),
+  };
   const normal = checks.length > 0 ? normalScenario(scenario, run.protocol) : undefined;
   if (!normal?.ok) return undefined;
   const next = advance(rewind(run, normal.value)[0], Math.max(...checks.map(({ at }) => at)), MAX_WORK);
@@ -102,14 +119,15 @@ function attempt(run: Simulation, edited: Scenario, tying: Tying, hasEvents: boo
 }
 
 /** Moves by hand and drawn events have their order from their times. */
-function canBeTied(run: Simulation, line: Line): boolean {
+function canBeStaged(run: Simulation, line: Line): boolean {
   const written = writtenOf(line);
   const [at] = timesOf(written.line);
   const isDrawn = run.protocol.logicalClock !== undefined || ('kind' in line && isAction(run, line));
   return written.condition === undefined && at <= run.reached + 1 && !isDrawn && !holdAt(run.scenario, at);
 }
 
-function byTime<One extends Line>(run: Simulation, one: One, { keepsTargets }: Tying): Wording<One> {
+/** The line keeps its time, and names its processes by their roles. */
+function byTime<One extends Line>(run: Simulation, one: One, { keepsTargets }: StageOptions): Rewritten<One> {
   const { line } = writtenOf(one);
   const [at] = timesOf(line);
   return { line: keepsTargets ? line : withRoles(run, line, lastStateFor(run, one, at)), at };
@@ -122,34 +140,51 @@ function lastStateFor({ scenario }: Simulation, line: Line, at: TrueTime): TrueT
     : Math.max(at - 1, 0);
 }
 
-function byEvent<One extends Line>(run: Simulation, one: One, tying: Tying): Wording<One> | undefined {
-  const { trace } = run;
+/** The line waits for an event: the send of the message that it hits, or else the event of the press. */
+function byEvent<One extends Line>(run: Simulation, one: One, options: StageOptions): Rewritten<One> | undefined {
   const { line } = writtenOf(one);
-  const isOnKind = messagesIn(line) !== undefined;
-  const address = 'kind' in line && !isOnKind ? aimedAt(line) : undefined;
-  const event = address === undefined ? tying.event : findSend(trace, address);
-  if (event === undefined) return besideTied(run, one, tying);
-  const isPressed = address !== undefined || isOnKind || 'afterEvent' in line;
-  const at = trace.at(event);
-  const cast = tying.keepsTargets ? line : withRoles(run, line, at, trace.lanes[trace.lane(event)]);
-  // With several events in the condition, `it` would be whoever comes last.
-  const isSingle = isPressed || processesIn(cast).includes(IT);
+  const message = 'kind' in line && messagesIn(line) === undefined ? aimedAt(line) : undefined;
+  const event = message === undefined ? options.event : findSend(run.trace, message);
+  if (event === undefined) return byNeighbour(run, one, options);
   if (event >= MAX_WORK) return undefined;
-  const condition = conditionAt(
-    run,
-    event,
-    isSingle ? [] : racesOf(run, event, 'process' in line ? line.process : undefined),
-  );
-  if (condition === undefined) return undefined;
-  if (address !== undefined)
-    return { line: { ...startingAt(line, 0), message: `first ${wordText(trace.word(event))}` }, condition, at };
-  // The whole step stays, as the picture shows it, unless the press has asked to cut it short.
-  const after = 'kind' in line && !isPressed ? 1 : 0;
-  return { line: startingAt(without(cast, 'afterEvent'), after), condition, at: isOnKind ? at : at + 1 };
+  return message === undefined ? followEvent(run, line, event, options) : atSend(run, line, event);
 }
 
-/** Ties the end of a fault that the edit has ended. The result's `at` is the time of that end. */
-function endedByEvent<One extends Line>(run: Simulation, one: One, { event, endsAt }: Tying): Wording<One> | undefined {
+/** A fault on one message becomes a fault on the first of its kind, counted from that send. */
+function atSend<One extends Line>(run: Simulation, line: One, send: EventId): Rewritten<One> | undefined {
+  const condition = conditionAt(run, send);
+  if (condition === undefined) return undefined;
+  const message = `first ${wordText(run.trace.word(send))}`;
+  return { line: { ...startingAt(line, 0), message }, condition, at: run.trace.at(send) };
+}
+
+function followEvent<One extends Line>(
+  run: Simulation,
+  line: One,
+  event: EventId,
+  { keepsTargets }: StageOptions,
+): Rewritten<One> | undefined {
+  const { trace } = run;
+  const at = trace.at(event);
+  const isOnKind = messagesIn(line) !== undefined;
+  const cutsStep = isOnKind || 'afterEvent' in line;
+  const byRole = keepsTargets ? line : withRoles(run, line, at, trace.lanes[trace.lane(event)]);
+  // The condition may also wait for concurrent events, but `it` would then be the process of whichever comes last.
+  const needsOneEvent = cutsStep || processesIn(byRole).includes(IT);
+  const concurrent = needsOneEvent ? [] : racesOf(run, event, 'process' in line ? line.process : undefined);
+  const condition = conditionAt(run, event, concurrent);
+  if (condition === undefined) return undefined;
+  // A fault waits 1 µs, so that the event's whole step happens, as the picture shows it.
+  const delay = 'kind' in line && !cutsStep ? 1 : 0;
+  return { line: startingAt(without(byRole, 'afterEvent'), delay), condition, at: isOnKind ? at : at + 1 };
+}
+
+/** A fault that the edit has ended now ends at the event. The result's `at` is the time of that end. */
+function endedByEvent<One extends Line>(
+  run: Simulation,
+  one: One,
+  { event, endsAt }: StageOptions,
+): Rewritten<One> | undefined {
   const { trace, scenario } = run;
   const [from, until] = timesOf(one);
   const isEnded =
@@ -160,9 +195,9 @@ function endedByEvent<One extends Line>(run: Simulation, one: One, { event, ends
   return ends ? { line: { ...without(line, 'until'), ends }, condition, at: trace.at(event) + 1 } : undefined;
 }
 
-/** Lines that are made at one place stay together, and in their order. */
-function besideTied<One extends Line>(run: Simulation, one: One, tying: Tying): Wording<One> | undefined {
-  const { line, at } = byTime(run, one, tying);
+/** The line takes the condition of one that was made at the same place, so that the two keep their order. */
+function byNeighbour<One extends Line>(run: Simulation, one: One, options: StageOptions): Rewritten<One> | undefined {
+  const { line, at } = byTime(run, one, options);
   const isHere = (time = -1) => time >= 0 && time <= at && at - time <= SAME_PLACE;
   const other = [...run.scenario.workload, ...run.scenario.faults].findLast(
     (some) => some.staged?.met && timesOf(some).some((time) => isHere(time)),
