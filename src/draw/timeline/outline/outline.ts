@@ -1,4 +1,12 @@
-/** Chooses what the timeline draws of a run, and its axis. Parts of the run need width, and are added while they fit. */
+/**
+ * Chooses what the timeline draws of a run, and its axis. A run has far more messages than fit, so:
+ *
+ * 1. It is cut into *parts*, such as the messages of one moment (`parts.ts`). Each part lists its *needs*: an arrow
+ *    from 10 ms to 30 ms, for example, needs that span to be some ems wide.
+ * 2. Some parts are always drawn: the faults, and the *spotlight*, which is the moment being told.
+ * 3. The others are added by importance, for as long as the total width fits the *room*.
+ * 4. `allot.ts` turns the needs into the axis. A span in which messages are left out becomes a narrow *fold*.
+ */
 
 import { group, pairs } from 'd3';
 import { clamp } from '../../../core/base/geometry.ts';
