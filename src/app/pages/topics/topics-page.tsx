@@ -22,6 +22,9 @@ import { PageFrame } from '../layout/page-frame.tsx';
 import { galleryPicture } from './pictures.ts';
 import styles from './topics-page.module.css';
 
+const SECTIONS = overview.filter(({ title }) => title !== rest.title);
+const DRAFTS = overview.find(({ title }) => title === rest.title)?.entries ?? [];
+
 export function TopicsPage() {
   const typed = useTrail((state) => state.search);
   const progress = useMemo(() => new Map(Object.entries(readProgress())), []);
@@ -51,10 +54,11 @@ export function TopicsPage() {
             </a>
           </div>
           <div className={styles.sections}>
-            {overview.map((section) => (
+            {SECTIONS.map((section) => (
               <Section key={section.title} section={section} progress={progress} />
             ))}
           </div>
+          <Drafts />
         </>
       )}
       <MakeYourOwn />
@@ -103,7 +107,7 @@ function LessonPath({ progress }: { readonly progress: AllProgress }) {
 
 function BigIdeas() {
   return (
-    <section className={styles.ideas}>
+    <section className={styles.linkRow}>
       <h2>
         {strings.bigIdeas} <EnglishOnly of="topic:cap" />
       </h2>
@@ -120,6 +124,26 @@ function BigIdeas() {
   );
 }
 
+/** The skeleton and the drafts share a row, so that a new protocol does not make the page longer. */
+function Drafts() {
+  return (
+    <section className={styles.linkRow}>
+      <h2>{rest.title}</h2>
+      <ul>
+        {DRAFTS.map(({ id, address, title, short }) => (
+          <li key={id}>
+            <a className={styles.entry} href={address} title={short}>
+              <strong>
+                {title} <EnglishOnly of={`topic:${id}`} />
+              </strong>
+            </a>
+          </li>
+        ))}
+      </ul>
+    </section>
+  );
+}
+
 /** The thumbnail shows the topic that was last hovered or focused. */
 function Section({ section, progress }: { readonly section: OverviewSection; readonly progress: AllProgress }) {
   const { title, entries } = section;
@@ -128,7 +152,7 @@ function Section({ section, progress }: { readonly section: OverviewSection; rea
   return (
     <section className={`${controls.card} ${styles.section}`}>
       <h2>{title}</h2>
-      {title !== rest.title && <RunThumbnail find={find} />}
+      <RunThumbnail find={find} />
       <ul>
         {entries.map((entry) => (
           <li key={entry.address}>
