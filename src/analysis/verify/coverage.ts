@@ -44,6 +44,7 @@ export function coverageOf({ task, withoutTime }: ReadyTask, outcome: SearchOutc
     hasOwnClaim ? '' : 'No claim of the scenario was checked.',
     ...uncheckedClaims(search, task.limits.atEnd === true),
     stoppedEarly ? `The search stopped early: runs of more than ${depth} steps were not tried.` : '',
+    found === undefined && !stoppedEarly ? unreachedSteps(search) : '',
     beyondBudget(system),
     ...untriedFaults(system),
     hasStagedWork(task.scenario) ? STAGED_WORK : '',
@@ -86,6 +87,17 @@ function uncheckedClaims({ system, remarks }: Search, atEnd: boolean): readonly 
       ? 'Whether the situations of the code come about was not checked.'
       : '',
   ];
+}
+
+/** A built-in claim holds trivially if the budget is too small for the steps that it judges. */
+function unreachedSteps({ system, remarks }: Search): string {
+  const { protocol } = system.processes;
+  const claims = system.claims.monitors.filter((one) => one.untimed === undefined && protocol.monitors.includes(one));
+  const unreached = (protocol.stepNames ?? []).filter(
+    (step) => !remarks.steps.has(step) && claims.some(({ on }) => on.includes(step)),
+  );
+  const names = unreached.map((step) => `“${step}”`).join(', ');
+  return names && `The claims also judge steps that never happened in this search: ${names}.`;
 }
 
 function listed(heading: string, claims: readonly Monitor[]): string {

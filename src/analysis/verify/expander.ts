@@ -51,6 +51,8 @@ export interface Remarks {
   /** Whether the `atEnd` claims were checked in any state. */
   readonly reachedQuiescence: boolean;
   readonly sightings: readonly Sighting[];
+  /** The names of the steps that claims read and that some process has taken. */
+  readonly steps: ReadonlySet<string>;
 }
 
 /** Violations kept per level. If the first cannot be turned into a scenario, another may be. */
@@ -152,7 +154,9 @@ export class Expander {
 
   get remarks(): Remarks {
     const { undecided, reachedQuiescence } = this.system.claims;
-    return { warnings: this.system.processes.warnings, undecided, reachedQuiescence, sightings: this.sightings.all() };
+    const { warnings, observations } = this.system.processes;
+    const steps = new Set(observations.flatMap((one) => (one.kind === 'step' ? [one.name] : [])));
+    return { warnings, undecided, reachedQuiescence, sightings: this.sightings.all(), steps };
   }
 
   /**

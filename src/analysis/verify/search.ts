@@ -90,6 +90,7 @@ export class Search {
       undecided: new Map(all.flatMap(({ undecided }) => [...undecided])),
       reachedQuiescence: all.some(({ reachedQuiescence }) => reachedQuiescence),
       sightings: all.flatMap(({ sightings }) => sightings),
+      steps: new Set(all.flatMap(({ steps }) => [...steps])),
     };
   }
 

@@ -114,3 +114,13 @@ describe('the form', () => {
     expect(changes.map((change) => isSameSearch(usual, { ...usual, ...change }))).toEqual([true, false, false, false]);
   });
 });
+
+it('names the steps that claims judge and that the budget is too small to reach', async () => {
+  const unreached = async (timeouts) => {
+    const { leftAside } = await verify('raft processes=2 clients=0', { timeouts });
+    return /never happened in this search: [^.]*/.exec(leftAside)[0];
+  };
+  expect(await unreached(0)).toContain('“vote”');
+  expect(await unreached(1)).not.toContain('“vote”');
+  expect(await unreached(1)).toContain('“commit”');
+});
