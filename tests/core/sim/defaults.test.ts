@@ -16,6 +16,7 @@ it.each([
   [[], '–'],
   [[1, 2], '1 2'],
   [['a', true], 'a true'],
+  [[{ job: 1 }, { job: 2 }], '2 items'],
 ])('the list %j is described as %s', (seen, value) => {
   expect(describe({}, { value: 'running', context: { id: 'S1', seen } }).facts).toMatchObject([
     { name: 'seen', value },

@@ -2,6 +2,7 @@
 
 import type { DataTree } from '../../base/data-tree.ts';
 import type { Result } from '../../base/result.ts';
+import { count } from '../../base/words.ts';
 import type { Json, ProcessId } from '../../model/scenario.ts';
 import type { CardAccess, Fact, ProcessDescription } from '../protocol/presentation.ts';
 import type { ProtocolSyntax } from '../protocol/syntax.ts';
@@ -155,7 +156,7 @@ function factsOf(state: Readonly<Record<string, unknown>>, durable: readonly str
     const text = shortText(value);
     if (text === undefined || name === 'id' || name === 'processes') return [];
     return [
-      { name, value: text, stable: durable.includes(name), ...(Array.isArray(value) && { inside: treeOf(value) }) },
+      { name, value: text, stable: durable.includes(name), ...(isScalarList(value) && { inside: treeOf(value) }) },
     ];
   });
 }
@@ -167,8 +168,13 @@ function treeOf(list: readonly unknown[]): DataTree {
 function shortText(value: unknown): string | undefined {
   if (value === null) return '–';
   if (isScalar(value)) return String(value);
-  if (Array.isArray(value) && value.every(isScalar)) return value.join(' ') || '–';
-  return undefined;
+  if (isScalarList(value)) return value.join(' ') || '–';
+  // A list has a row while it is empty, so it must keep that row whatever it comes to hold.
+  return Array.isArray(value) ? count(value.length, 'item') : undefined;
+}
+
+function isScalarList(value: unknown): value is readonly unknown[] {
+  return Array.isArray(value) && value.every(isScalar);
 }
 
 function isScalar(value: unknown): boolean {
