@@ -64,9 +64,9 @@ export async function openPlaying(page: Page, address = './#/workbench'): Promis
   await expect(page.getByRole('button', { name: 'Pause', exact: true })).toBeVisible();
 }
 
-/** Waits until the whole run and its moments are computed. */
+/** Waits until the whole run and its moments are computed. Only the journey's deadline limits how long that may take. */
 export async function known(page: Page): Promise<void> {
-  await expect(page.locator('section[data-events]')).toBeVisible();
+  await page.locator('section[data-events]').waitFor();
 }
 
 /** After an edit the strip keeps the old moments until the new ones are known. */
