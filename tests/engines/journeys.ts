@@ -171,6 +171,8 @@ describe.each(chosen)('%s', (_, start) => {
     const { digest: before } = await share();
     await play();
     const drag = async () => {
+      // Until the moments are known, the clip is hidden or in its old place.
+      await hand.until('the moments', `document.querySelector('section[data-events]') !== null`);
       const clip = await hand.find('[data-fault="0"]');
       await hand.drag(clip, { x: clip.x + 90, y: clip.y });
       return (await share()).digest;
