@@ -1,8 +1,13 @@
 // Runs the parts of `npm test` and `npm run test:long`. A part prints one line, and its whole output if a test fails.
 import { spawn } from 'node:child_process';
 import { mkdirSync, readFileSync, rmSync } from 'node:fs';
+import { resolve } from 'node:path';
+import { createInterface } from 'node:readline';
+import { fileURLToPath } from 'node:url';
+import { FAILING } from './failure-reporter.mjs';
 
-const REPORTS = 'node_modules/.cache/lightcone/reports';
+const REPORTS = resolve('node_modules/.cache/lightcone/reports');
+const FAILURE_REPORTER = fileURLToPath(new URL('failure-reporter.mjs', import.meta.url));
 const PROGRESS_MS = 60_000;
 const NOTHING = { passed: 0, failed: 0, flaky: 0, skipped: [] };
 
@@ -23,10 +28,11 @@ export function typesAndLint(linted = ['.']) {
 }
 
 export function vitest(title, config, ...args) {
-  const reporters = ['--reporter=dot', '--reporter=json', `--outputFile.json=${reportOf(title)}`];
+  const reporters = ['dot', 'json', FAILURE_REPORTER].map((name) => `--reporter=${name}`);
+  const report = `--outputFile.json=${reportOf(title)}`;
   return {
     title,
-    argv: ['vitest', 'run', '--config', config, '--silent=passed-only', ...reporters, ...args],
+    argv: ['vitest', 'run', '--config', config, '--silent=passed-only', ...reporters, report, ...args],
     count: ({ numPassedTests, numFailedTests, testResults }) => ({
       passed: numPassedTests,
       failed: numFailedTests,
@@ -85,6 +91,7 @@ async function run({ title, argv: [program, ...args], env, count }) {
   let output = '';
   const child = spawn(program, args, { stdio: ['ignore', 'pipe', 'pipe'], env: { ...process.env, ...env } });
   for (const stream of [child.stdout, child.stderr]) stream.setEncoding('utf8').on('data', (text) => (output += text));
+  createInterface(child.stdout).on('line', (line) => line.startsWith(`${FAILING} `) && print(line));
   child.on('error', (error) => (output += error.message));
   // Both dot reporters print one · for each test that passes.
   const progress = setInterval(() => print(lineOf('running', `${output.split('·').length - 1} so far`)), PROGRESS_MS);

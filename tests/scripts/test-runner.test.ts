@@ -1,5 +1,10 @@
 /** The runner of `npm test` is quiet, but hides no failure. */
-import { expect, it } from 'vitest';
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { delimiter, join, resolve } from 'node:path';
+import { expect, it, onTestFinished } from 'vitest';
 import { runProgram } from '../support/run-program.ts';
 
 /** Runs a stand-in for Playwright, which prints a word, writes `stats` as its report and ends with `end`. */
@@ -23,4 +28,28 @@ it('prints the output of a part only if a test failed, if only at the first try'
 it('fails if a part is killed, or leaves no new report', () => {
   expect(summaryOf(PASSED, 'process.kill(process.pid)')).toEqual([1, true, '3 passed, 1 failed']);
   expect(summaryOf(undefined)).toEqual([1, true, '0 passed, 1 failed']);
+});
+
+it('names a failing unit test while the others still run', { timeout: 60_000 }, async () => {
+  const root = mkdtempSync(join(tmpdir(), 'lightcone-runner-'));
+  onTestFinished(() => rmSync(root, { recursive: true }));
+  const [config, named] = [join(root, 'vitest.config.mjs'), join(root, 'named')];
+  writeFileSync(config, `export default ${JSON.stringify({ root, test: { globals: true, testTimeout: 50_000 } })}`);
+  writeFileSync(
+    join(root, 'two.test.mjs'),
+    `import { existsSync } from 'node:fs';
+    it('breaks', () => { throw new Error('a reason'); });
+    it('waits', () => vi.waitUntil(() => existsSync(${JSON.stringify(named)}), 40_000));`,
+  );
+  const script = `import { finish, phase, vitest } from './scripts/test-runner.mjs';
+    finish(await phase(vitest('stand-in', ${JSON.stringify(config)})), []);`;
+  const env = { ...process.env, PATH: resolve('node_modules/.bin') + delimiter + process.env.PATH };
+  const runner = spawn('node', ['--input-type=module', '-e', script], { env });
+  let output = '';
+  runner.stdout.on('data', (text) => {
+    output += text;
+    if (output.includes('failing two.test.mjs > breaks: a reason')) writeFileSync(named, '');
+  });
+  await once(runner, 'close');
+  expect(output.trim().split('\n').at(-1)).toBe('1 passed, 1 failed');
 });
