@@ -34,6 +34,19 @@ test('the buttons above a process do not move', async ({ page }) => {
   expect(await tops()).toHaveLength(1);
 });
 
+test('the messages among phases do not move while the rest of the run is computed', async ({ page }) => {
+  await page.addInitScript(() => {
+    window.places = new Set();
+    new MutationObserver(() => {
+      const message = document.querySelector('[data-main-stage] [data-key^="T1-S1.2"]');
+      if (message) window.places.add(Math.round(message.getBoundingClientRect().left));
+    }).observe(document, { subtree: true, childList: true, attributes: true });
+  });
+  await page.goto('./#v1/two-phase-commit_duration=1s;network_delay=10ms;@100ms_C1_write_x=1~t=135');
+  await known(page);
+  expect(await page.evaluate(() => [...window.places])).toHaveLength(1);
+});
+
 test('the lanes of a presentation do not move', async ({ page }) => {
   await open(page, ['vector processes=3 duration=1s', 'set chatter=false'], 0);
   await expect(page.getByRole('button', { name: /^Process A/ })).toBeVisible();

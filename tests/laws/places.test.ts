@@ -2,7 +2,8 @@
 
 import { afterAll, describe, expect, it } from 'vitest';
 import { contains, padded } from '../../src/core/base/geometry.ts';
-import { runToEnd } from '../../src/core/sim/engine/simulation.ts';
+import { advance, begin, runToEnd } from '../../src/core/sim/engine/simulation.ts';
+import { formOf } from '../../src/draw/scene/forms.ts';
 import { figureTitles, isScene } from '../../src/story/figure-titles.ts';
 import { galleryRun } from '../support/gallery-run.ts';
 import { boxesOf, pageScene, withRandomEdit } from '../support/page-scene.ts';
@@ -80,6 +81,21 @@ describe.each(scenes)('$id as $figure', ({ id, gallery, figure }) => {
           `${size.width} px, at ${at}: ${JSON.stringify([before, after].map((one) => [...boxesOf(one)]))}`,
         ).toBeDefined();
       }
+    }
+  });
+
+  it(`holds still while the rest of ${path} is computed`, () => {
+    const run = galleryRun(`${id}/${path}`);
+    const placesOf = (picture) => [...boxesOf(picture), ...picture.focus.map(({ points }) => points)];
+    for (let count = 0; count < casesPerProtocol(1); count += 1) {
+      const at = pick(momentTimes(run));
+      const whole = pageScene(run, at, SIZES.laptop, figure);
+      const { readsAhead = 0 } = formOf(sceneIn(whole));
+      let part = advance(begin(run.scenario, run.protocol), at);
+      while (part.status === 'running' && part.trace.length < whole.input.world.events + readsAhead)
+        part = advance(part, run.scenario.duration, 100);
+      const first = pageScene(part, at, SIZES.laptop, figure, whole.input.moment);
+      expect(placesOf(first), `at ${at}: does the form read more events than its readsAhead?`).toEqual(placesOf(whole));
     }
   });
 

@@ -11,8 +11,8 @@ import { resizingsOf, setCast } from '../../src/store/cast-edits.ts';
 import { withClicks } from './random-clicks.ts';
 import { momentTimes } from './scenes.ts';
 
-export function pageScene(run, at, size, figure?) {
-  const input = { ...sceneInputOf(run, passingWorld(run, at), figure), isInteractive: true };
+export function pageScene(run, at, size, figure?, moment?) {
+  const input = { ...sceneInputOf(run, passingWorld(run, at), figure, moment), isInteractive: true };
   const needs = withNeedsOf(atOnce(pageNeeds(run, figure)), input);
   return { ...arrangeScene(needs, size, placesIn(run, figure))(input), input };
 }

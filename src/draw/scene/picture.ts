@@ -21,6 +21,8 @@ export type FormOf = (scene: Scene) => Form;
 export interface Form {
   /** Sizes that this content needs. `largestIn(needs)` gives each one's maximum over the run. */
   measure?(content: Content): Readonly<Record<string, number>>;
+  /** The layout also depends on up to this many events after the playhead, so the page's first picture waits for them. */
+  readonly readsAhead?: number;
   /** Computes the layout for the whole run, and returns a function that draws one point in time. */
   arrange(needs: SpaceNeeds, size: Size, places: Places): (input: SceneInput) => Picture;
 }

@@ -71,6 +71,7 @@ export function useSpaceNeeds(
     function* (one) {
       return (
         one && {
+          opened: one.opened,
           cast: one.cast,
           needs: yield* (unedited ? measureDetail : measureWith)(formOf, one.simulation, figure),
         }
@@ -84,11 +85,19 @@ export function useSpaceNeeds(
   const grown = useMemo<{ needs?: SpaceNeeds }>(() => ({}), [needed, cast]);
   const own = grownNeeds(formOf, grown.needs ?? needed ?? needsFor(formOf, input.content), input);
   grown.needs = own;
-  const isReady = isLaidOut && (unedited ?? needed) !== undefined;
+  // Only the first picture waits for events. If nobody computes them, the end of the measurement ends the wait.
+  const awaited = useRef<string>(undefined);
+  if (!isMain || hasEventsAhead(formOf, input) || measured?.opened === opened) awaited.current = opened;
+  const isReady = isLaidOut && awaited.current === opened && (unedited ?? needed) !== undefined;
   return useMemo(() => {
     if (isHeld) return withKey({ ...own, focuses: [] }, hasKey);
     return isReady ? withKey(withUneditedLayout(own, unedited), hasKey) : undefined;
   }, [own, unedited, isHeld, isReady, hasKey]);
+}
+
+function hasEventsAhead(formOf: FormOf, { run, world, content }: SceneInput): boolean {
+  const { readsAhead = 0 } = formOf(content.scene);
+  return run.status !== 'running' || run.trace.length >= world.events + readsAhead;
 }
 
 function withKey(needs: SpaceNeeds | undefined, hasKey: boolean): SpaceNeeds | undefined {

@@ -23,13 +23,14 @@ import { cutLines, drawBarrier, drawFooter, drawLane, drawNames, drawPartitions,
 import { gridOf, headingsHeight, LANE } from './layout.ts';
 import { actingBox, drawKey, drawLosses, drawNotes, laneEnds } from './notes.ts';
 import { drawResults } from './results.ts';
-import { type Story, storyOf } from './story.ts';
+import { type Story, storyOf, WINDOW } from './story.ts';
 
 /** The width of the column of process names, in px at scale 1. */
 type PhasesMeasures = { readonly namesWidth: number };
 
 export const PHASES: Form = {
   measure: (content): PhasesMeasures => ({ namesWidth: namesWidth(content) }),
+  readsAhead: WINDOW,
   arrange(needs, size, places) {
     const names = Math.max(...[layoutNeeds(needs), needs].map((one) => largestIn<PhasesMeasures>(one)('namesWidth')));
     let drawCards: ReturnType<Form['arrange']> | undefined;

@@ -50,6 +50,8 @@ export type LaneTally = Tally & { readonly process: ProcessId; readonly stop: St
 
 /** A long run is read in overlapping windows that advance by this many events, to bound the cost of a picture. */
 const STRETCH = 800;
+/** The most events that one picture reads. */
+export const WINDOW = 2 * STRETCH;
 const LONGEST_WORDS = 40;
 
 const cache = new WeakMap<Trace, { readonly key: string; readonly bands: readonly Band[] }>();
@@ -63,7 +65,7 @@ export function storyOf(input: SceneInput, phases: Phases): Story {
   const first = Math.max(0, Math.floor(world.events / STRETCH) - 1) * STRETCH;
   const key = JSON.stringify([first, lanes, phases.bands]);
   const known = cache.get(trace);
-  const end = Math.min(trace.length, first + 2 * STRETCH);
+  const end = Math.min(trace.length, first + WINDOW);
   const read = known?.key === key ? known.bands : readBands(trace.prefix(end), first, reader, lanes);
   cache.set(trace, { key, bands: read });
   const essentials = showsEssentials(input) ? essentialBands(input, first, reader, lanes) : [];
