@@ -85,7 +85,10 @@ function expectAnswerToLastClick(run) {
 }
 
 function expectSoundEffect(run, { difference, verdict, text, rows }) {
-  expect(joined([verdict, text, ...rows.flatMap(Object.values)])).not.toMatch(GARBLED);
+  const said = joined([verdict, text, ...rows.flatMap(Object.values)]);
+  // A setting may be called “Infinity”.
+  const titles = run.protocol.options.map(({ title }) => `“${title}”`);
+  expect(titles.reduce((rest, title) => rest.replaceAll(title, 'setting'), said)).not.toMatch(GARBLED);
   expect(rows.length).toBeLessThanOrEqual(3);
   for (const { before, now } of rows) expect(now).not.toBe(before);
   if (difference === 'fine') expect(outcomeOf(run).result).toBe('fine');
