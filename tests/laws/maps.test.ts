@@ -39,7 +39,6 @@ const KNOWN_MISSES = {
   'pause timing-models/synchronous': ['none for absorbed'],
   'pause vector/by-hand': ['absorbed for none'],
   'pause nakamoto/fork': ['slower for absorbed'],
-  'isolate smr/same-log': ['none for absorbed'],
   'restart load-balancer/breaker': ['stuck for absorbed'],
   'pause tcp-congestion/saw-tooth': ['absorbed for slower'],
   'pause skeleton/start-up': ['absorbed for slower'],
