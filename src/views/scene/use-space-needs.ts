@@ -86,8 +86,9 @@ export function useSpaceNeeds(
   const own = grownNeeds(formOf, grown.needs ?? needed ?? needsFor(formOf, input.content), input);
   grown.needs = own;
   // Only the first picture waits for events. If nobody computes them, the end of the measurement ends the wait.
+  const isMeasured = measured && measured.opened === opened;
   const awaited = useRef<string>(undefined);
-  if (!isMain || hasEventsAhead(formOf, input) || measured?.opened === opened) awaited.current = opened;
+  if (!isMain || hasEventsAhead(formOf, input) || isMeasured) awaited.current = opened;
   const isReady = isLaidOut && awaited.current === opened && (unedited ?? needed) !== undefined;
   return useMemo(() => {
     if (isHeld) return withKey({ ...own, focuses: [] }, hasKey);
