@@ -1,6 +1,7 @@
 /** The bar above the workbench while a lesson is open there. It shows the task and a button back to the lesson. */
 
 import { ArrowLeft } from 'lucide-react';
+import { useEffect, useRef } from 'react';
 import * as strings from '#strings/lessons.ts';
 import { isSameScenario } from '../../../core/sim/staging/written.ts';
 import controls from '../../../views/ui/controls.module.css';
@@ -29,14 +30,18 @@ function Strip({ open }: { readonly open: OpenLesson }) {
   const isSolved = useIsSolved(open);
   const named = useNames();
   const whatIf = whatIfChoice(open);
+  const back = useRef<HTMLButtonElement>(null);
+  // It takes the place of the button that was pressed. It may load late, when something else has the focus.
+  useEffect(() => {
+    if (document.activeElement === document.body) back.current?.focus();
+  }, []);
   return (
     <aside className={styles.strip} aria-label={strings.lesson(lesson.title)}>
       <div className={controls.row}>
         <button
+          ref={back}
           type="button"
           className={`${controls.button} ${controls.primary}`}
-          // biome-ignore lint/a11y/noAutofocus: it takes the place of the button that was pressed
-          autoFocus
           onClick={() => goToPlace('story')}
         >
           <ArrowLeft size={14} aria-hidden="true" />
