@@ -85,11 +85,12 @@ export function useSpaceNeeds(
   const grown = useMemo<{ needs?: SpaceNeeds }>(() => ({}), [needed, cast]);
   const own = grownNeeds(formOf, grown.needs ?? needed ?? needsFor(formOf, input.content), input);
   grown.needs = own;
-  // Only the first picture waits for events. If nobody computes them, the end of the measurement ends the wait.
+  // The first picture waits for the events that its form reads ahead, but a picture that is shown never goes blank.
+  // A stopped run never gets those events, so the wait also ends when the run is measured.
   const isMeasured = measured && measured.opened === opened;
-  const awaited = useRef<string>(undefined);
-  if (!isMain || hasEventsAhead(formOf, input) || isMeasured) awaited.current = opened;
-  const isReady = isLaidOut && awaited.current === opened && (unedited ?? needed) !== undefined;
+  const doneWaitingFor = useRef<string>(undefined);
+  if (!isMain || hasEventsAhead(formOf, input) || isMeasured) doneWaitingFor.current = opened;
+  const isReady = isLaidOut && doneWaitingFor.current === opened && (unedited ?? needed) !== undefined;
   return useMemo(() => {
     if (isHeld) return withKey({ ...own, focuses: [] }, hasKey);
     return isReady ? withKey(withUneditedLayout(own, unedited), hasKey) : undefined;

@@ -31,7 +31,7 @@ function Strip({ open }: { readonly open: OpenLesson }) {
   const named = useNames();
   const whatIf = whatIfChoice(open);
   const back = useRef<HTMLButtonElement>(null);
-  // It takes the place of the button that was pressed. It may load late, when something else has the focus.
+  // The button that led here is gone, so this one takes the focus, unless another control has it by now.
   useEffect(() => {
     if (document.activeElement === document.body) back.current?.focus();
   }, []);
