@@ -1,5 +1,5 @@
 /** An edit outside the workbench is saved, shared by the address, and found again in its place. */
-import { expect, onStage, test } from './lab.ts';
+import { expect, known, onStage, test } from './lab.ts';
 
 const button = (page, name) => page.getByRole('button', { name, exact: true });
 const scrollTop = (page) => page.getByRole('main').evaluate((main) => main.scrollTop);
@@ -46,6 +46,7 @@ for (const [address, undo, edit] of [
 
       const other = await context.newPage();
       await other.goto(page.url());
+      await known(other);
       await expect(other.locator('[data-fault][aria-label*="is down"]').first()).toBeVisible();
       await other.close();
 
