@@ -6,10 +6,14 @@ import { expect, expectClean, test } from './lab.ts';
 const HOMEWORK = '#/practice/v1/lamport/send/2/123456';
 const LESSON = `#/lesson/v1/${packCode('lesson: Votes\n---\nrun: raft/start-up\nquestion: How many?\n- Three\n  right\n- Five\n---\nDone.\n')}`;
 
-// Playwright switches the cache off.
+// Playwright switches the cache off, and Chromium's headless shell has none unless it is asked for.
 test.use({
   launchOptions: ({ launchOptions }, use) =>
-    use({ ...launchOptions, ignoreDefaultArgs: ['--disable-back-forward-cache'] }),
+    use({
+      ...launchOptions,
+      args: [...launchOptions.args, '--enable-bfcache'],
+      ignoreDefaultArgs: ['--disable-back-forward-cache'],
+    }),
 });
 
 const press = (page, name: string) => page.getByRole('button', { name, exact: true }).click();
