@@ -30,6 +30,7 @@ test('a plot is changed, read by keyboard, saved as CSV, and kept over a reload'
   await page.keyboard.press('Enter');
   await expect(page).toHaveURL(/vary_electionTimeout.*view=plot/);
   await page.reload();
+  await finished(page);
   await expect(sentence(page)).toHaveText(told);
   await button(page, 'More choices').click();
   const [file] = await Promise.all([page.waitForEvent('download'), button(page, 'Save as CSV').click()]);
