@@ -8,7 +8,8 @@ const FOUND = 'node_modules/.cache/lightcone/browser.json';
 export async function startChromium(): Promise<Engine> {
   if (!existsSync(FOUND)) throw new Error('Chromium is missing: node scripts/find-browser.mjs finds or fetches one.');
   const browser = await chromium.launch(JSON.parse(readFileSync(FOUND, 'utf8')));
-  const page = await browser.newPage({ viewport: SIZE });
+  // A browser lets a page copy during a press, but the headless shell must be told to.
+  const page = await browser.newPage({ viewport: SIZE, permissions: ['clipboard-write'] });
   return {
     open: async (url) => void (await page.goto(url)),
     evaluate: (expression) => page.evaluate(expression),
