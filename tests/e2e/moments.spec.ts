@@ -60,3 +60,42 @@ test('reduced motion opens at the key moment, moments wait for a dragged fault, 
   await page.goto('./#v1/fencing~view=scene');
   await expect(page.getByRole('radio', { name: 'Figure' })).toBeChecked();
 });
+
+/** Every budget of time is used up at once, so an edited run has not come to the fault's condition when the hand lets go. */
+async function whileSlow(page: Page, act: () => Promise<void>): Promise<void> {
+  await page.evaluate(() => {
+    const now = performance.now.bind(performance);
+    let lost = 0;
+    window.isSlow = true;
+    performance.now = () => {
+      if (window.isSlow) lost += 100;
+      return now() + lost;
+    };
+  });
+  await act();
+  await page.evaluate('window.isSlow = false');
+}
+
+for (const [how, shorten] of Object.entries({
+  pointer: async (page, clip) => {
+    const { x, y, width } = await clip.boundingBox();
+    await page.mouse.move(x + width - 3, y + 10);
+    await page.mouse.down();
+    await page.mouse.move(x + width / 2, y + 10);
+    await expect(page.locator('[data-outdated="true"]')).toBeVisible();
+    await page.mouse.up();
+  },
+  keyboard: (_, clip) => clip.press('Alt+ArrowLeft'),
+}))
+  test(`a fault with a condition is shortened by ${how} before the run has caught up`, async ({ page }) => {
+    await page.emulateMedia({ reducedMotion: 'reduce' });
+    await page.goto(RUN);
+    await known(page);
+    const clip = page.locator('[data-fault="0"]');
+    const before = await clip.getAttribute('aria-label');
+    await whileSlow(page, () => shorten(page, clip));
+    await expect(page.getByRole('banner').getByRole('button', { name: 'Undo', exact: true })).toBeEnabled();
+    await known(page);
+    await expect(clip).toHaveAccessibleName(/after it receives “value is 2”, from 1\.300 s to/);
+    await expect(clip).not.toHaveAccessibleName(before);
+  });

@@ -150,11 +150,13 @@ function classesOf(
 function useClipKeys(element: RefObject<HTMLElement | null>, props: FaultClipProps, open: () => void) {
   const { clip, intents, duration } = props;
   const { fault, index } = clip;
-  const nudged = useRef(false);
+  const nudged = useRef<Fault>(undefined);
+  // After a nudge, a fault with a condition has no time until the run has caught up.
+  const latest = () => (isPinned(fault) ? (nudged.current ?? fault) : fault);
   const onKeyDown = (event: KeyboardEvent) => {
-    const next = nudge(event, fault, duration);
+    const next = nudge(event, latest(), duration);
     if (next !== undefined) {
-      nudged.current = true;
+      nudged.current = next;
       intents.onChangeFault(index, next, false);
     } else if (event.key === 'Delete' || event.key === 'Backspace') {
       keepFocus(element.current);
@@ -166,9 +168,10 @@ function useClipKeys(element: RefObject<HTMLElement | null>, props: FaultClipPro
   };
   /** Key repeats count as one change, which is committed on keyup or blur. */
   const settleNudge = () => {
-    if (!nudged.current) return;
-    nudged.current = false;
-    intents.onChangeFault(index, fault, true);
+    if (nudged.current === undefined) return;
+    const last = latest();
+    nudged.current = undefined;
+    intents.onChangeFault(index, last, true);
   };
   return { onKeyDown, onKeyUp: settleNudge, onBlur: settleNudge };
 }
