@@ -61,7 +61,7 @@ test('reduced motion opens at the key moment, moments wait for a dragged fault, 
   await expect(page.getByRole('radio', { name: 'Figure' })).toBeChecked();
 });
 
-/** Every budget of time is used up at once, so an edited run has not come to the fault's condition when the hand lets go. */
+/** The page's clock leaps 100 ms at each reading, so the page computes almost nothing of an edited run during `act`. */
 async function whileSlow(page: Page, act: () => Promise<void>): Promise<void> {
   await page.evaluate(() => {
     const now = performance.now.bind(performance);

@@ -26,8 +26,6 @@ interface ClipDragOptions {
 }
 
 interface Grip extends ClipDrag {
-  /** At the press. After a move, a fault with a condition looks pinned until the run has caught up. */
-  readonly isPinned: boolean;
   /** The fault as the run has it. */
   latest: Fault;
   /** Where the pointer is now on the screen. */
@@ -52,13 +50,14 @@ export function useClipDrag(element: RefObject<HTMLElement | null>, options: Cli
   const renderNow = useRenderNow();
   // A frame may have many moves, and each would lay out what the one before has rendered.
   const [renderInFrame] = useState(() => throttleToFrames(renderNow, () => 0));
+  // Ask the original: after a move, a fault with a condition looks pinned until the run has caught up.
   const settle = (grip: Grip, next: Fault) => {
     follower.cancel();
     onDragging(undefined);
-    if (!grip.isPinned) intents.onChangeFault(index, next, true);
+    if (!isPinned(grip.original)) intents.onChangeFault(index, next, true);
   };
   const editRun = (grip: Grip) => {
-    if (grip.isPinned) return;
+    if (isPinned(grip.original)) return;
     const next = draggedFault(grip, scale, duration);
     if (sameSpan(next, grip.latest)) return;
     grip.latest = next;
@@ -70,15 +69,7 @@ export function useClipDrag(element: RefObject<HTMLElement | null>, options: Cli
       const ends = { from: xOf(scale, clip.from), to: xOf(scale, clip.to) };
       const pointer = { by: 0, clientX: event.clientX, fine: event.altKey };
       const part = partAt(event, clip.instant);
-      return {
-        ...ends,
-        ...pointer,
-        part,
-        original: fault,
-        latest: fault,
-        isPinned: isPinned(fault),
-        snapTo: snapTimes(),
-      };
+      return { ...ends, ...pointer, part, original: fault, latest: fault, snapTo: snapTimes() };
     },
     onLongPress: () => open,
     onStart: (grip) => {
@@ -108,7 +99,7 @@ export function useClipDrag(element: RefObject<HTMLElement | null>, options: Cli
   useEffect(() => follower.cancel, [follower]);
   // biome-ignore lint/correctness/useExhaustiveDependencies: a view that has moved puts another time under the pointer
   useEffect(() => grip && follower.request(), [scale.window.from, scale.window.to, scale.width]);
-  const held = grip && !grip.isPinned ? draggedFault(grip, scale, duration) : undefined;
+  const held = grip && !isPinned(grip.original) ? draggedFault(grip, scale, duration) : undefined;
   return { part: grip?.part, held, handlers: drag.handlers };
 }
 
