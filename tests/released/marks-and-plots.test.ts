@@ -6,12 +6,12 @@ import { placedMarks } from '../../src/story/marks/placed-marks.ts';
 import { lightcone } from '../node/cli/lightcone.ts';
 import { runText } from '../support/gallery-run.ts';
 import { openPage } from '../support/open-page.ts';
-import { released, releasedPath } from './released.ts';
+import { released, releasedHashes, releasedPath } from './released.ts';
 
 const file = (name: string) => released(`cef71f97/${name}`);
 const { runs } = JSON.parse(file('lightcone-runs.json'));
 const STORAGE: Record<string, string> = JSON.parse(file('local-storage.json'));
-const HASHES = [...file('hashes.txt').matchAll(/(\w+) "hash":"(\w+)"/g)].map(([, name, hash]) => [name, hash]);
+const HASHES = releasedHashes('cef71f97');
 
 afterAll(() => void vi.unstubAllGlobals());
 
@@ -22,7 +22,9 @@ async function pageWithExport() {
   return page;
 }
 
-describe.each(HASHES)('the run "%s"', (name, hash) => {
+describe.each(['staged', 'marks', 'plot'])('the run "%s"', (name) => {
+  const hash = HASHES[name];
+
   it('has the same trace as a file', async () => {
     expect((await simulate(file(`${name}.scenario`))).hash).toBe(hash);
   });

@@ -9,3 +9,9 @@ export function releasedPath(name: string): string {
 export function released(name: string): string {
   return readFileSync(releasedPath(name), 'utf8');
 }
+
+/** The trace hashes in a release's `hashes.txt`, by name. */
+export function releasedHashes(release: string): Record<string, string> {
+  const lines = released(`${release}/hashes.txt`).matchAll(/([\w-]+) "hash":"(\w+)"/g);
+  return Object.fromEntries([...lines].map(([, name, hash]) => [name, hash]));
+}

@@ -1,0 +1,70 @@
+/** What 09d3abd2 left in a browser shows on today's page. The rest of that release is tested in `tests/released`. */
+import { released, releasedPath } from '../released/released.ts';
+import { expect, test } from './lab.ts';
+
+const file = (name: string) => released(`09d3abd2/${name}`);
+
+/** Fills a storage from a file of the lab's origin, before any code of the lab runs. */
+async function restore(page, storage: 'localStorage' | 'sessionStorage', name: string) {
+  await page.goto('./before-paint.js');
+  await page.evaluate(([where, items]) => void Object.assign(window[where], items), [storage, JSON.parse(file(name))]);
+}
+
+test('unfinished answers are in their fields, and a sheet offers both branches', async ({ page }) => {
+  const fields = page.getByRole('main').locator('form').locator('input, select');
+  const entries = () => fields.evaluateAll((all) => all.map(({ value }) => value));
+  await restore(page, 'sessionStorage', 'session-storage.json');
+  await page.goto('./#/practice/vector/receive/123456');
+  await expect.poll(entries).toEqual(['1 2']);
+  await page.goto('./#/practice/consensus/paper-acceptors/162434');
+  await expect.poll(entries).toEqual(['2.P1', '2.P1', 'red', '', '', '', '', '', '', '']);
+  await page.goto(`./${new URL(file('order-branch.link')).hash}`);
+  const branch = page.getByRole('combobox', { name: 'Branch of choice 1' });
+  await expect(branch.getByRole('option')).toHaveText(['alt 1/2: in stock', 'alt 2/2: sold out']);
+  await expect(branch).toHaveValue('alt 2/2: sold out');
+});
+
+test('a hint still makes S2 the leader of its log', async ({ page }) => {
+  await restore(page, 'localStorage', 'local-storage.json');
+  await page.goto('./#/log');
+  await page.getByRole('button', { name: 'Import a log' }).click();
+  await page
+    .getByRole('dialog')
+    .locator('input[type="file"]')
+    .first()
+    .setInputFiles(releasedPath('09d3abd2/election.log'));
+  await page.getByRole('region', { name: 'Timeline' }).getByText('leader, term 2').click();
+  await expect(page.getByRole('listbox').getByRole('option', { selected: true })).toContainText('S2 wears the crown');
+});
+
+const { entries, runs } = JSON.parse(file('page-edits.json'));
+
+for (const { page: route, address, state } of entries)
+  test(`the history entry of an edit on ${route} returns to that page, with the edit`, async ({ page }) => {
+    const { hash } = new URL(address);
+    await page.goto(`./${route}`);
+    const heading = page.getByRole('heading', { level: 1 });
+    const title = await heading.textContent();
+    await page.goto('./before-paint.js');
+    await page.evaluate(restoreDatabase, { ...JSON.parse(released('5032943b/database.json')), records: runs });
+    await page.evaluate((entry) => history.replaceState(entry.state, '', `./${entry.hash}`), { state, hash });
+    await page.reload();
+    await expect(page.getByRole('button', { name: /^(Start over|Undo my changes)$/ })).toBeVisible();
+    await expect(heading).toHaveText(title);
+    await expect(page.locator('[data-key][aria-label*="crashed"]')).toHaveCount(1);
+    expect(new URL(page.url()).hash).toBe(hash);
+  });
+
+/** In the page. The database's layout has not changed since 5032943b. */
+function restoreDatabase({ name, version, store, keyPath, indexes, records }) {
+  return new Promise<void>((done, fail) => {
+    const request = indexedDB.open(name, version);
+    request.onupgradeneeded = () => {
+      const runs = request.result.createObjectStore(store, { keyPath });
+      for (const [index, path] of indexes) runs.createIndex(index, path);
+      for (const record of records) runs.put(record);
+    };
+    request.onsuccess = () => done(request.result.close());
+    request.onerror = () => fail(request.error);
+  });
+}
