@@ -1,4 +1,7 @@
-/** `llms.txt`: the parts of the manual with which an assistant can write a scenario and its link. */
+/**
+ * `llms.txt`: the parts of the manual with which an assistant can write a scenario and its link. In this format
+ * (llmstxt.org) the text has no headings, and a section under `##` is only a list of links.
+ */
 import { assert } from '../../core/base/assert.ts';
 import { pathOfRoute } from '../../core/scenario/link/page-path.ts';
 import { known, linkTarget, manualPage, PAGE_NAMES } from '../../prose/manual-pages.ts';
@@ -40,21 +43,21 @@ To answer with a run:
 
 The protocols are: ${protocols.join(', ')}.
 
-## Scenarios
+**Scenarios**
 
 ${quote(SCENARIOS)}
 
-## Faults
+**Faults**
 
 ${quote(FAULTS)}
 
-## The link to a run
+**The link to a run**
 
 ${quote(LINKS)}
 
 The part from \`~\` on is optional. \`t\` is the time at which the run opens, in ms.
 
-## More
+## Docs
 
 - [Protocols](${base}manual/protocols/): what each one shows
 - [Manual](${base}manual/): the whole language
@@ -71,10 +74,7 @@ function excerptText([page, id, count]: Excerpt, base: string): string {
     const target = linkTarget(href, page) ?? '#/manual';
     return target.startsWith('#') ? base + pathOfRoute(target.replace(/~.*/, '')) : target;
   };
-  return [
-    ...(section.depth > 1 ? [`### ${section.title}`] : []),
-    ...blocks.slice(0, count).map(({ raw }) => raw.trim()),
-  ]
+  return [...(section.depth > 1 ? [`*${section.title}*`] : []), ...blocks.slice(0, count).map(({ raw }) => raw.trim())]
     .join('\n\n')
     .replace(/(?<=\]\()[^)]+/g, address)
     .replace(/^(?=#v1\/)/gm, () => base);

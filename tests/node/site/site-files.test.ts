@@ -1,3 +1,4 @@
+import { lexer } from 'marked';
 import { describe, expect, it } from 'vitest';
 import { pathOfRoute } from '../../../src/core/scenario/link/page-path.ts';
 import { openScenario } from '../../../src/node/api/open-scenario.ts';
@@ -68,6 +69,16 @@ describe('llms.txt', () => {
   const text = llmsText(base);
 
   it('is short, and in ASCII', () => expect(text).toMatch(/^[ -~\n]{1,10000}$/));
+
+  it('has a title, a summary, text without headings, and then only sections that list links', () => {
+    const blocks = lexer(text).filter(({ type }) => type !== 'space');
+    const kindOf = ({ type, depth, items }) => {
+      if (type === 'heading') return `h${depth}`;
+      if (type === 'list' && items.every((item) => /^\[[^\]]+\]\(https:\S+\)(: .+)?$/.test(item.text))) return 'links';
+      return type === 'blockquote' ? 'summary' : 'text';
+    };
+    expect(blocks.map(kindOf).join(' ')).toMatch(/^h1 summary( text)+( h2 links)+$/);
+  });
 
   it('has scenarios and links that run, and break only what they say', async () => {
     const examples = text.match(/(?<=```\w+\n)[^`]+(?=\n```)/g) ?? [];
