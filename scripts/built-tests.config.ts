@@ -89,7 +89,16 @@ export default defineConfig({
     passWithNoTests: lab.test?.passWithNoTests ?? false,
     sequence: { sequencer: SlowFirst },
     projects: [
-      { ...lab, test: { ...lab.test, execArgv, name: 'from source', include: fromSource } },
+      {
+        ...lab,
+        test: {
+          ...lab.test,
+          execArgv,
+          name: 'from source',
+          include: fromSource,
+          setupFiles: ['tests/setup.ts', 'tests/fresh-modules.ts'],
+        },
+      },
       {
         test: {
           ...lab.test,
