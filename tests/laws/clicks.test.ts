@@ -18,8 +18,9 @@ import { accountOf } from '../../src/story/outcome/account.ts';
 import { outcomeOf } from '../../src/story/outcome/outcome.ts';
 import { tellWait } from '../../src/story/outcome/tell-account.ts';
 import { datedFinding } from '../../src/story/standing.ts';
+import { clickedRun } from '../support/clicked-runs.ts';
 import { galleryRun } from '../support/gallery-run.ts';
-import { picker, withClicks } from '../support/random-clicks.ts';
+import { picker } from '../support/random-clicks.ts';
 import { withSetting } from '../support/random-settings.ts';
 import { casesPerProtocol } from '../support/run-count.ts';
 import { isBoundBy, protocols } from '../support/tested-protocols.ts';
@@ -132,8 +133,7 @@ function expectCausesOnPath(run, { effects }) {
 
 describe.each(protocols)('random clicks on $id', ({ id, gallery }) => {
   it.each([...Array(RUNS).keys()])('are answered in case %i', (number) => {
-    const pick = picker(SEED, `${id}/${number}`);
-    const run = withClicks(galleryRun(`${id}/${pick(gallery).path}`), pick);
+    const run = clickedRun(id, number);
     try {
       const story = explainRun(run);
       for (const law of [

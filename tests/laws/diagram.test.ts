@@ -3,8 +3,9 @@ import { describe, expect, it } from 'vitest';
 import { distanceToBox, distanceToSegment, overlaps } from '../../src/core/base/geometry.ts';
 import { runDiagram } from '../../src/draw/diagram/space-time/run-diagram.ts';
 import { distanceToTrack, passesThrough } from '../../src/draw/track.ts';
-import { runText } from '../support/gallery-run.ts';
-import { picker, withClicks } from '../support/random-clicks.ts';
+import { clickedRun } from '../support/clicked-runs.ts';
+import { galleryRun } from '../support/gallery-run.ts';
+import { picker } from '../support/random-clicks.ts';
 import { casesPerProtocol } from '../support/run-count.ts';
 import { protocols } from '../support/tested-protocols.ts';
 
@@ -12,7 +13,8 @@ const SEED = Number(process.env.LIGHTCONE_SEED ?? 1);
 
 function sample(protocol, number) {
   const pick = picker(SEED, `${protocol.id} ${number}`);
-  const run = withClicks(runText(pick(protocol.gallery).text), pick, pick([0, 1, 2]));
+  const run =
+    number % 3 === 2 ? galleryRun(`${protocol.id}/${pick(protocol.gallery).path}`) : clickedRun(protocol.id, number);
   const choices = {
     isDown: pick([true, false]),
     isToScale: pick([true, false, false]),

@@ -6,13 +6,10 @@ import { printText } from '../../src/core/scenario/text/print.ts';
 import { runToEnd } from '../../src/core/sim/engine/simulation.ts';
 import { successOf } from '../../src/story/goal.ts';
 import { chapterAt, moments, sentencesIn } from '../../src/story/moments/moments.ts';
-import { galleryRun } from '../support/gallery-run.ts';
-import { picker, withClicks } from '../support/random-clicks.ts';
+import { lastClick } from '../support/clicked-runs.ts';
 import { casesPerProtocol } from '../support/run-count.ts';
 import { protocols } from '../support/tested-protocols.ts';
 import { scenarioOf } from './run.ts';
-
-const SEED = Number(process.env.LIGHTCONE_SEED ?? 1);
 
 const timesBefore = (run, end) => moments(run).flatMap(({ at, event }) => (at < end && event !== undefined ? at : []));
 const offeredBefore = (run, end) =>
@@ -20,11 +17,9 @@ const offeredBefore = (run, end) =>
     .map(({ at, title }) => [at, title])
     .join();
 
-it.each(protocols)('a click on a run of $id keeps the moments before it', { timeout: 0 }, ({ id, gallery }) => {
+it.each(protocols)('a click on a run of $id keeps the moments before it', { timeout: 0 }, ({ id }) => {
   for (let number = 0; number < casesPerProtocol(2); number += 1) {
-    const pick = picker(SEED, `${id}/kept/${number}`);
-    const before = galleryRun(`${id}/${pick(gallery).path}`);
-    const run = withClicks(before, pick, 1);
+    const { before, run } = lastClick(id, number);
     const text = printText(run.scenario, run.protocol);
     const { at } = run.scenario.faults.at(-1);
     // The documented exceptions: sentences that read later faults, a goal, and several chapters.

@@ -6,12 +6,10 @@ import { afterGoOn, validRun } from '../../src/story/longer-run.ts';
 import { plannedAccountOf, runOnUntil } from '../../src/story/outcome/account.ts';
 import { resultOf } from '../../src/story/outcome/outcome.ts';
 import { firstBroken } from '../../src/story/standing.ts';
-import { galleryRun } from '../support/gallery-run.ts';
-import { picker, withClicks } from '../support/random-clicks.ts';
+import { clickedRun } from '../support/clicked-runs.ts';
 import { casesPerProtocol } from '../support/run-count.ts';
 import { protocols } from '../support/tested-protocols.ts';
 
-const SEED = Number(process.env.LIGHTCONE_SEED ?? 1);
 const PRESSES = 3;
 
 const greens = [];
@@ -30,13 +28,12 @@ function showsTroubleItself(run) {
   return firstBroken(run) !== undefined || status === 'short' || told?.result === 'allowed';
 }
 
-const cases = protocols.flatMap(({ id, gallery }) =>
-  Array.from({ length: casesPerProtocol(2) }, (_, number) => ({ id, gallery, number })),
+const cases = protocols.flatMap(({ id }) =>
+  Array.from({ length: casesPerProtocol(2) }, (_, number) => ({ id, number })),
 );
 
-it.each(cases)('$id stays green in case $number', ({ id, gallery, number }) => {
-  const pick = picker(SEED, `${id}/longer/${number}`);
-  const run = withClicks(galleryRun(`${id}/${pick(gallery).path}`), pick);
+it.each(cases)('$id stays green in case $number', ({ id, number }) => {
+  const run = clickedRun(id, number);
   if (atOnce(resultOf(run)) !== 'fine') return;
   const text = printText(run.scenario, run.protocol);
   greens.push(text);

@@ -18,8 +18,9 @@ import { explainRun } from '../../src/node/api/explain.ts';
 import { pictureIds } from '../../src/story/figure-titles.ts';
 import { occasionAt, tellByProtocol } from '../../src/story/moments/decision-telling.ts';
 import { toldOutcome } from '../../src/story/outcome/account.ts';
+import { clickedRun } from '../support/clicked-runs.ts';
 import { galleryRun, runText } from '../support/gallery-run.ts';
-import { picker, withClicks } from '../support/random-clicks.ts';
+import { picker } from '../support/random-clicks.ts';
 import { randomText } from '../support/random-rule.ts';
 import { casesPerProtocol } from '../support/run-count.ts';
 import { printed } from '../support/svg.ts';
@@ -87,8 +88,8 @@ describe.each(protocols.filter(({ listing }) => listing))('the rules of $id', (p
 
   it.each([...Array(casesPerProtocol(10)).keys()])('survive random changes in case %i', (number) => {
     const pick = picker(SEED, `rules/${id}/${number}`);
-    const opened = galleryRun(`${id}/${pick(gallery).path}`);
-    const base = { ...(pick([true, false]) ? withClicks(opened, pick) : opened).scenario, flaws: [] };
+    const opened = number % 2 === 0 ? clickedRun(id, number / 2) : galleryRun(`${id}/${pick(gallery).path}`);
+    const base = { ...opened.scenario, flaws: [] };
     const lines = Array.from({ length: pick([1, 1, 2, 3]) }, () => pick(rules)).map((rule) => [
       rule.id,
       randomText(rule, protocol, pick),

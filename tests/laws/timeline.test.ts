@@ -8,8 +8,9 @@ import { placedFaults } from '../../src/draw/timeline/faults/fault-clips.ts';
 import { stretchesIn } from '../../src/draw/timeline/lanes/epochs.ts';
 import { leadingRole } from '../../src/story/leading-role.ts';
 import { moments } from '../../src/story/moments/moments.ts';
+import { clickedRun } from '../support/clicked-runs.ts';
 import { galleryRun, runText } from '../support/gallery-run.ts';
-import { picker, withClicks } from '../support/random-clicks.ts';
+import { picker } from '../support/random-clicks.ts';
 import { casesPerProtocol } from '../support/run-count.ts';
 import { protocols } from '../support/tested-protocols.ts';
 import { timelineOf } from '../support/timeline.ts';
@@ -66,7 +67,7 @@ function untrue(run, at, { laneArea }) {
 it.each(protocols.map((protocol) => [protocol.id, protocol]))('%s', (id, protocol) => {
   const pick = picker(SEED, `timeline/${id}`);
   for (let round = 0; round < casesPerProtocol(2); round += 1) {
-    const run = withClicks(galleryRun(`${id}/${pick(protocol.gallery).path}`), pick);
+    const run = clickedRun(id, round);
     for (const view of VIEWS) {
       const { at } = pick(moments(run));
       const drawn = timelineOf(run, { at, ...view });

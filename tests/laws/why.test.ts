@@ -5,12 +5,9 @@ import { printText } from '../../src/core/scenario/text/print.ts';
 import { eventsOfKind } from '../../src/core/sim/define/work.ts';
 import { passingWorld, runToEnd } from '../../src/core/sim/engine/simulation.ts';
 import { whyOf } from '../../src/story/why/why.ts';
-import { galleryRun } from '../support/gallery-run.ts';
-import { picker, withClicks } from '../support/random-clicks.ts';
+import { clickedRun } from '../support/clicked-runs.ts';
 import { casesPerProtocol } from '../support/run-count.ts';
 import { protocols } from '../support/tested-protocols.ts';
-
-const SEED = Number(process.env.LIGHTCONE_SEED ?? 1);
 
 const sends = ({ trace }) =>
   eventsOfKind(trace, 'send').map((id) => `${trace.at(id)} ${trace.address(id)} ${trace.word(id)}`);
@@ -65,10 +62,9 @@ const LAWS = [
   ],
 ] as const;
 
-it.each(protocols)('gives true reasons for random clicks on $id', ({ id, gallery, tolerance }) => {
+it.each(protocols)('gives true reasons for random clicks on $id', ({ id, tolerance }) => {
   for (let number = 0; number < casesPerProtocol(tolerance ? 6 : 2); number += 1) {
-    const pick = picker(SEED, `${id}/why/${number}`);
-    const run = withClicks(galleryRun(`${id}/${pick(gallery).path}`), pick);
+    const run = clickedRun(id, number);
     const { faults } = run.scenario;
     const before = runToEnd({ ...run.scenario, faults: faults.slice(0, -1) }, run.protocol);
     for (const isTolerated of [true, false]) {

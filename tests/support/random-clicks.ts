@@ -18,8 +18,10 @@ export function picker(seed: number, name: string): Pick {
   return (items) => present(items[drawWithin(seed, `${name}/${count++}`, [0, items.length - 1])], 'item');
 }
 
+export const CLICK_COUNTS = [1, 1, 1, 1, 2, 2, 3];
+
 /** The run after some clicks, made longer as the page does it. */
-export function withClicks(start: Simulation, pick: Pick, count: number = pick([1, 1, 1, 1, 2, 2, 3])): Simulation {
+export function withClicks(start: Simulation, pick: Pick, count: number = pick(CLICK_COUNTS)): Simulation {
   let run = start;
   const wanted = start.scenario.faults.length + count;
   while (run.scenario.faults.length < wanted) {
