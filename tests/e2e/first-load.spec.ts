@@ -1,12 +1,14 @@
+import { readFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
-import type { Route } from '@playwright/test';
+import type { Page } from '@playwright/test';
 import { parse } from 'acorn';
-import { expect, test } from './lab.ts';
+import { chunks } from './chunks.ts';
+import { expect, known, test } from './lab.ts';
 
 test.use({ isFirstVisit: true });
 
-/** The JavaScript with which the front page plays its run, bytes of gzip. It catches accidents, such as a static import of the editor (docs/dev/adr/responsiveness.md). */
-const BUDGET = 400_000;
+/** All scripts that the page fetches on a first visit, in bytes of gzip. It only catches accidents, such as a static import of the editor (docs/dev/adr/responsiveness.md). */
+const BUDGET = 650_000;
 /** More for a reader of another language: its texts, and the library that formats them. */
 const LANGUAGE_BUDGET = 125_000;
 
@@ -16,44 +18,49 @@ const awaits = (node) =>
   !/Function/.test(node.type) &&
   (node.type === 'AwaitExpression' || Object.values(node).some(awaits));
 
-for (const [locale, pause] of [
-  ['en-GB', 'Pause'],
-  ['es-MX', 'Pausar'],
-  ['zh-CN', '暂停'],
-] as const)
+/** Each kind of first visit, with the last script that the page fetches unasked. */
+const VISITS = {
+  '#/': 'front-timeline',
+  '#/raft/leader-crashes': 'share-dialog',
+  '#v1/fencing_seed=3;@1s..2s_crash_S1': 'share-dialog',
+};
+
+/** The addresses of all scripts that the page has fetched. A worker fetches its own. */
+function scriptsOf(page: Page): Promise<string[]> {
+  return page.evaluate(() => [
+    ...new Set(performance.getEntriesByType('resource').flatMap(({ name }) => (name.endsWith('.js') ? name : []))),
+  ]);
+}
+
+for (const locale of ['en-GB', 'es-MX', 'zh-CN'])
   test.describe(`for a browser that prefers ${locale}`, () => {
     test.use({ locale });
+    const isEnglish = locale === 'en-GB';
 
-    test('the first load brings no more JavaScript than it may', async ({ page }) => {
-      const scripts: Promise<Buffer>[] = [];
-      const languages: string[] = [];
-      const files: string[] = [];
-      page.on('response', (response) => {
-        if (new URL(response.url()).pathname.endsWith('.js')) scripts.push(response.body());
-        files.push(response.url());
-        languages.push(...(/language\.(\w+)\.texts/.exec(response.url())?.slice(1) ?? []));
+    // A language is the same file on each kind of visit.
+    for (const [address, last] of Object.entries(VISITS).slice(0, isEnglish ? undefined : 1))
+      test(`a first visit to ${address} brings no more JavaScript than it may`, async ({ page }) => {
+        await page.addInitScript(() => performance.setResourceTimingBufferSize(10_000));
+        await page.goto(`./${address}`);
+        await known(page);
+        await expect(page.locator('[data-key="S1"]')).toBeVisible();
+        await expect.poll(() => scriptsOf(page), { timeout: 0 }).toContainEqual(expect.stringMatching(chunks(last)));
+        // An import ends when all that it imports has arrived.
+        await page.evaluate(
+          (url) => import(url).then(() => {}),
+          (await scriptsOf(page)).find((url) => chunks(last).test(url)),
+        );
+        const scripts = await scriptsOf(page);
+        const bodies = scripts.map((url) => readFileSync(`dist${new URL(url).pathname}`));
+        expect(
+          bodies.filter((body) => awaits(parse(String(body), { ecmaVersion: 'latest', sourceType: 'module' }))),
+        ).toHaveLength(0);
+        expect(scripts.filter((url) => chunks('player').test(url))).toHaveLength(address === '#/' ? 0 : 1);
+        const languages = scripts.flatMap((url) => /language\.(\w+)\.texts/.exec(url)?.[1] ?? []);
+        expect(languages).toEqual(isEnglish ? [] : [locale.slice(0, 2)]);
+        const bytes = bodies.reduce((sum, body) => sum + gzipSync(body).length, 0);
+        expect(bytes).toBeLessThanOrEqual(BUDGET + (isEnglish ? 0 : LANGUAGE_BUDGET));
       });
-      // The small timeline follows the figure.
-      const timeline = new Promise<Route>((done) => void page.route(/assets\/front-timeline-/, done));
-      await page.goto('./');
-      await expect(page.getByRole('button', { name: pause, exact: true })).toBeVisible();
-      await expect(page.locator('[data-key="S1"]')).toBeVisible();
-      const waiting = await timeline;
-      const firstLoad = await Promise.all(scripts);
-      await waiting.continue();
-      await expect(page.locator('[role="img"] svg svg')).toBeVisible();
-      await page.waitForLoadState('networkidle');
-      const bodies = await Promise.all(scripts);
-      expect(bodies.length).toBeGreaterThan(1);
-      expect(
-        bodies.filter((body) => awaits(parse(String(body), { ecmaVersion: 'latest', sourceType: 'module' }))),
-      ).toHaveLength(0);
-      expect(files.filter((url) => url.includes('assets/player-'))).toEqual([]);
-      const isEnglish = locale === 'en-GB';
-      expect(languages).toEqual(isEnglish ? [] : [locale.slice(0, 2)]);
-      const bytes = firstLoad.reduce((sum, body) => sum + gzipSync(body).length, 0);
-      expect(bytes).toBeLessThanOrEqual(BUDGET + (isEnglish ? 0 : LANGUAGE_BUDGET));
-    });
   });
 
 test('a link asks for its protocol, forms, player and workbench while the first load is still on its way', async ({
@@ -61,7 +68,7 @@ test('a link asks for its protocol, forms, player and workbench while the first 
 }) => {
   const asked: string[] = [];
   page.on('request', (request) => asked.push(/([a-z-]+)-[\w-]{8}\.js$/.exec(request.url())?.[1] ?? ''));
-  await page.route(/assets\/lab-[\w-]{8}\.js/, async (route) => {
+  await page.route(chunks('lab'), async (route) => {
     await expect
       .poll(() => asked)
       .toEqual(expect.arrayContaining(['lease', 'forms', 'player', 'workbench', 'read-link']));
@@ -72,7 +79,7 @@ test('a link asks for its protocol, forms, player and workbench while the first 
 });
 
 test('a gallery run waits for no other protocol or tab, nor for the repairs of links', async ({ page }) => {
-  await page.route(/assets\/(?:raft|claims-panel|read-link)-[\w-]{8}\.js/, () => {});
+  await page.route(chunks('raft', 'claims-panel', 'read-link'), () => {});
   await page.goto('./#/fencing/figure-8-5');
   await expect(page.locator('[data-main-stage] [data-key]').first()).toBeVisible();
 });

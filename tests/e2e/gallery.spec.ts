@@ -38,11 +38,15 @@ async function look(page: Page, { id, runs, first }: (typeof protocols)[number])
   await showPane(page, 'Figure');
   // A single figure has no list.
   const titles = await figureList(page).getByRole('option').allTextContents();
+  let words = 0;
   for (const title of titles.length > 0 ? titles : ['']) {
     if (title !== '') await showFigure(page, title);
     await expect(page.getByText('Loading…')).toBeHidden();
-    expect.soft((await flawsOfPictures(page)).flaws, `${id}: ${title}`).toEqual([]);
+    const { looked, flaws } = await flawsOfPictures(page);
+    expect.soft(flaws, `${id}: ${title}`).toEqual([]);
+    words += looked;
   }
+  expect.soft(words, `the words that were looked at in the figures of ${id}`).toBeGreaterThan(0);
   await expectClean(page, '[aria-label="Figure"]');
   for (const { width, height } of place % 4 === 0 ? SIZES : []) {
     await page.setViewportSize({ width, height });

@@ -1,4 +1,5 @@
 /** From a question to a lesson's step, and from a page without a run to Share. */
+import { chunks } from './chunks.ts';
 import { expect, expectClean, known, test } from './lab.ts';
 
 test('a search leads to the step that answers it, and to actions from a page without a run', async ({ page }) => {
@@ -31,7 +32,7 @@ test.describe('on a first visit', () => {
     await known(page);
     let release = () => {};
     const typed = new Promise((done) => (release = done));
-    await page.route(/assets\/palette-.*\.js/, (route) => typed.then(() => route.continue()));
+    await page.route(chunks('palette'), (route) => typed.then(() => route.continue()));
     await page.keyboard.press('Control+k');
     await page.keyboard.type('split br');
     release();
