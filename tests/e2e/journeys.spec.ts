@@ -3,6 +3,7 @@ import {
   eventCount,
   expect,
   hash,
+  hurried,
   known,
   leader,
   leaders,
@@ -284,5 +285,5 @@ test('the logs of 16 processes can all be reached, and stay at their end while t
   await expect(last).toBeInViewport();
   const newest = async () => Number((await last.getAttribute('aria-label')).match(/(?<=x=)\d+/g)?.at(-1) ?? 0);
   const first = await newest();
-  await expect.poll(newest, { timeout: 20_000 }).toBeGreaterThan(first + 3);
+  await hurried(page, () => expect.poll(newest).toBeGreaterThan(first + 3));
 });

@@ -163,3 +163,10 @@ export async function tool(page: Page, name: string): Promise<void> {
 export async function more(page: Page): Promise<void> {
   await page.getByRole('dialog').getByRole('button', { name: 'More…' }).click();
 }
+
+/** Plays four times as fast until `wait` is over, for a journey that is not about the pace. */
+export async function hurried(page: Page, wait: () => Promise<void>): Promise<void> {
+  for (const key of '++') await page.keyboard.press(key);
+  await wait();
+  for (const key of '--') await page.keyboard.press(key);
+}

@@ -1,10 +1,10 @@
 /** What a newcomer presses first, while the first run plays. */
-import { expect, leader, onStage, test, tool } from './lab.ts';
+import { expect, hurried, known, leader, onStage, test, tool } from './lab.ts';
 
 test('a crash has happened when its button is let go, and one undo brings the leader back', async ({ page }) => {
   await page.goto('./#/workbench');
-  // The election is played so that it can be followed.
-  await expect(page.getByRole('button', { name: /^S\d, leader/ }).first()).toBeVisible({ timeout: 20_000 });
+  await known(page);
+  await hurried(page, () => expect(page.getByRole('button', { name: /^S\d, leader/ }).first()).toBeVisible());
   const first = await leader(page);
   await onStage(page, first).click();
   await page.getByRole('dialog').getByRole('button', { name: 'Crash', exact: true }).click();
