@@ -53,6 +53,16 @@ export function playwright(title, ...args) {
   };
 }
 
+/** `2/4`: the second of four machines. Vitest and Playwright divide their tests by `args`. Other parts go to one end. */
+export function readShard(text = '1/1') {
+  const [index, count] = /^(\d+)\/(\d+)$/.exec(text)?.slice(1).map(Number) ?? [];
+  if (!(1 <= index && index <= count)) {
+    process.stderr.write(`--shard takes a part and the number of parts, such as 2/4, and not "${text}"\n`);
+    process.exit(2);
+  }
+  return { args: count > 1 ? [`--shard=${text}`] : [], isFirst: index === 1, isLast: index === count };
+}
+
 /** Runs independent parts in parallel. Each result has the part's counts, and the `line` that it printed. */
 export function phase(...parts) {
   mkdirSync(REPORTS, { recursive: true });

@@ -64,8 +64,14 @@ export function isAt(file, path) {
 }
 
 export const LEFT_OUT = [
-  'Left to `npm test -- --all`, which CI runs:',
+  'Left to `npm test -- --ci`:',
   `  most tests in ${Object.keys(SAMPLED).join(', ')}`,
   `  the laws and the released homework of protocols other than ${SAMPLE_PROTOCOLS.join(', ')}`,
   `  the journeys without the tag ${MAIN_JOURNEYS}, those of test:engines, the single file and the installed package`,
+].join('\n');
+
+export const LEFT_OUT_OF_CI = [
+  'Left to `npm test -- --all`, which runs weekly (docs/dev/laws.md):',
+  '  the laws about the lab and the short questions of practice, on protocols outside LAB_SAMPLE',
+  '  most random cases of a few slow tests',
 ].join('\n');

@@ -1,10 +1,13 @@
-// Part of `npm test -- --all`: in a copy of the checkout, a new protocol passes `test:protocol` unedited.
+// Part of `npm test -- --ci` and `--all`: in a copy of the checkout, a new protocol passes `test:protocol` unedited.
 import { execFileSync } from 'node:child_process';
 import { cpSync, mkdirSync, mkdtempSync, readdirSync, realpathSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 
 const FOLDERS = ['docs', 'public', 'scripts', 'src', 'tests'];
+
+// The new protocol is in no sample, and must meet every law.
+delete process.env.LIGHTCONE_SAMPLE;
 
 const copy = realpathSync(mkdtempSync(join(tmpdir(), 'lightcone-scaffold-')));
 try {

@@ -1,15 +1,19 @@
 // `npm test`: types, lint and the sample of `test-sample.mjs`. `--all` runs every check.
+// `--ci` runs every test file too, but some on a fixed sample (docs/dev/laws.md).
+// `--shard 2/4`, with either of them, runs one of four parts.
 // `--no-browser` leaves out the build, the browser tests and the package test.
 // `--quick [COMMIT]` also leaves out the unit tests that the change since COMMIT does not touch.
 // Tests with "(needs TOOL)" in their title are skipped without that tool. `--no-skips` makes that a failure.
 import { parseArgs } from 'node:util';
-import { command, finish, playwright, typesAndLint, untilFailure, vitest } from './test-runner.mjs';
-import { LEFT_OUT, mainJourneys, sample } from './test-sample.mjs';
+import { command, finish, playwright, readShard, typesAndLint, untilFailure, vitest } from './test-runner.mjs';
+import { LEFT_OUT, LEFT_OUT_OF_CI, mainJourneys, sample } from './test-sample.mjs';
 import { changedFiles, touchedBy } from './touched-tests.mjs';
 
 const { values: flags, positionals } = parseArgs({
   options: {
     all: { type: 'boolean' },
+    ci: { type: 'boolean' },
+    shard: { type: 'string' },
     quick: { type: 'boolean' },
     'no-browser': { type: 'boolean' },
     'no-skips': { type: 'boolean' },
@@ -17,18 +21,21 @@ const { values: flags, positionals } = parseArgs({
   allowPositionals: true,
 });
 const browser = !flags['no-browser'] && !flags.quick;
+const isEveryFile = flags.all || flags.ci;
+const isSample = !isEveryFile && !flags.quick;
+const shard = readShard(flags.shard);
 const touched = flags.quick ? touchedBy(changedFiles(positionals[0])) : undefined;
-const isSample = !flags.all && !flags.quick;
 const chosen = isSample ? sample() : touched;
 if (chosen !== undefined) {
   process.env.LIGHTCONE_TEST_FILES = chosen.tests.join('\n');
   process.env.LIGHTCONE_ONLY = chosen.protocols.join();
 }
+if (flags.ci && !flags.all) process.env.LIGHTCONE_SAMPLE = '1';
 
 const phases = [
   typesAndLint(),
   [
-    vitest('unit tests, laws, golden runs', 'scripts/built-tests.config.ts'),
+    vitest('unit tests, laws, golden runs', 'scripts/built-tests.config.ts', ...shard.args),
     // The build runs beside the unit tests, because alone it would leave one core idle.
     ...(browser
       ? [
@@ -38,15 +45,18 @@ const phases = [
       : []),
   ],
 ];
-if (browser && isSample) phases.push([playwright('the main journeys in a real browser', ...mainJourneys())]);
-if (browser && flags.all) {
+if (browser && isSample)
+  phases.push([playwright('the main journeys in a real browser', ...mainJourneys(), ...shard.args)]);
+if (browser && isEveryFile)
+  phases.push([playwright('journeys in a real browser, and the installed package', ...shard.args)]);
+if (isEveryFile && shard.isFirst) {
   process.env.ENGINE = 'Chromium';
-  phases.push(
-    [playwright('journeys in a real browser, and the installed package')],
-    [vitest('the journeys of test:engines, in Chromium', 'tests/engines/vitest.config.ts')],
-  );
+  // Each of these alone leaves a core idle.
+  phases.push([
+    command('a new protocol passes unedited', 'node', 'scripts/test-scaffold.mjs'),
+    ...(browser ? [vitest('the journeys of test:engines, in Chromium', 'tests/engines/vitest.config.ts')] : []),
+  ]);
 }
-if (flags.all) phases.push([command('a new protocol passes unedited', 'node', 'scripts/test-scaffold.mjs')]);
 
 const { results, notes } = await untilFailure(phases);
 if (touched !== undefined) {
@@ -56,4 +66,6 @@ if (touched !== undefined) {
   );
 }
 if (isSample) notes.push(LEFT_OUT);
+if (process.env.LIGHTCONE_SAMPLE !== undefined) notes.push(LEFT_OUT_OF_CI);
+if (flags.shard !== undefined) notes.push(`This was only the shard ${flags.shard}.`);
 finish(results, notes, { areSkipsFailures: flags['no-skips'] });

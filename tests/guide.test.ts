@@ -32,3 +32,13 @@ it('docs/dev/laws.md lists a law that spares drafts under the part that binds th
     expect(parts.includes('Been published'), file).toBe(code.includes('isPublished'));
   }
 });
+
+it('CI leaves protocols out of no law but those about the lab, and cases out of no law about claims', () => {
+  const aboutLab = read('docs/dev/laws.md').split('| The lab must |')[1].split('\n\n')[0];
+  const aboutClaims = ['kernel', 'promises', 'single-faults', 'walks', 'wipes', 'initial', 'claims', 'mistakes'];
+  const lawsUsing = (name: RegExp) => files.filter((file) => name.test(read(`tests/laws/${file}`))).map(lawOf);
+  const [onFewProtocols, onFewCases] = [/\blabProtocols\b/, /\b(sampled|IS_SAMPLE)\b/].map(lawsUsing);
+  expect(Math.min(onFewProtocols.length, onFewCases.length)).toBeGreaterThan(0);
+  expect(onFewProtocols.filter((law) => !aboutLab.includes(`\`${law}\``))).toEqual([]);
+  expect(aboutClaims.filter((law) => onFewCases.includes(law) || !files.map(lawOf).includes(law))).toEqual([]);
+});

@@ -9,11 +9,11 @@ import { moments } from '../../src/story/moments/moments.ts';
 import { messageTarget, surfaceOf } from '../../src/views/scene/surface.ts';
 import { galleryRun } from '../support/gallery-run.ts';
 import { SIZES } from '../support/scenes.ts';
-import { protocols } from '../support/tested-protocols.ts';
+import { labProtocols } from '../support/tested-protocols.ts';
 
 const SHARES = Array.from({ length: 49 }, (_, index) => (index + 1) / 50);
 
-it.each(protocols.filter(({ gallery }) => gallery.length > 0))(
+it.each(labProtocols.filter(({ gallery }) => gallery.length > 0))(
   'each arrow of $id can be pressed',
   ({ id, gallery }) => {
     const run = galleryRun(`${id}/${gallery[0].path}`);

@@ -19,16 +19,18 @@ import { outcomeOf } from '../../src/story/outcome/outcome.ts';
 import { tellWait } from '../../src/story/outcome/tell-account.ts';
 import { datedFinding } from '../../src/story/standing.ts';
 import { clickedRun } from '../support/clicked-runs.ts';
-import { galleryRun } from '../support/gallery-run.ts';
+import { galleryRun, runText } from '../support/gallery-run.ts';
 import { picker } from '../support/random-clicks.ts';
 import { withSetting } from '../support/random-settings.ts';
-import { casesPerProtocol } from '../support/run-count.ts';
+import { casesPerProtocol, sampled } from '../support/run-count.ts';
 import { isBoundBy, protocols } from '../support/tested-protocols.ts';
 import { scenarioOf } from './run.ts';
 
 const SEED = Number(process.env.LIGHTCONE_SEED ?? 1);
-const RUNS = casesPerProtocol(8);
+const RUNS = sampled(casesPerProtocol(8));
 const GARBLED = /undefined|NaN|Infinity|\[object| {2}|^ |^\.(?!com)|^$/;
+const ALL_HEALED = /network is connected again/;
+const HEALED = /connected again|links? [^.]*works? again|\bheal(s|ed)\b/;
 
 const brokenClaims = ({ verdicts }) => verdicts.filter(({ holds }) => holds === false).map(({ claim }) => claim);
 
@@ -55,8 +57,8 @@ function expectColourOfAccount(run, { outcome: { result } }) {
 function expectTrueHealings(run, { moments }) {
   for (const { at, text } of moments.slice(0, -1)) {
     const cutAt = (time) => passingWorld(run, time).links.map(({ cut }) => cut);
-    if (/network is connected again/.test(text)) expect(cutAt(at), text).not.toContain(true);
-    if (!/connected again|links? [^.]*works? again|\bheal(s|ed)\b/.test(text)) continue;
+    if (ALL_HEALED.test(text)) expect(cutAt(at), text).not.toContain(true);
+    if (!HEALED.test(text)) continue;
     const [before, now] = [cutAt(at - 1), cutAt(at)];
     expect(!now.includes(true) || before.some((cut, link) => cut && !now[link]), text).toBe(true);
   }
@@ -151,16 +153,31 @@ describe.each(protocols)('random clicks on $id', ({ id, gallery }) => {
     }
   });
 
-  it.each([...Array(casesPerProtocol(2)).keys()])('are answered for a changed setting in case %i', (number) => {
-    const pick = picker(SEED, `${id}/setting/${number}`);
-    const before = galleryRun(`${id}/${pick(gallery).path}`);
-    const run = withSetting(before, pick);
-    const edit = atOnce(effectBeside(run, { ...before.scenario, duration: run.scenario.duration }));
-    if (run.status !== 'finished') return expect(edit.difference).toBe('unknown');
-    expectSoundEffect(run, edit);
-    expectCausesOnPath(run, { effects: [edit] });
-    if (edit.difference === 'none') expectSameVerdictsAndWork(run, before);
-  });
+  it.each([...Array(sampled(casesPerProtocol(2))).keys()])(
+    'are answered for a changed setting in case %i',
+    (number) => {
+      const pick = picker(SEED, `${id}/setting/${number}`);
+      const before = galleryRun(`${id}/${pick(gallery).path}`);
+      const run = withSetting(before, pick);
+      const edit = atOnce(effectBeside(run, { ...before.scenario, duration: run.scenario.duration }));
+      if (run.status !== 'finished') return expect(edit.difference).toBe('unknown');
+      expectSoundEffect(run, edit);
+      expectCausesOnPath(run, { effects: [edit] });
+      if (edit.difference === 'none') expectSameVerdictsAndWork(run, before);
+    },
+  );
+});
+
+// Without these, a rewording would leave `expectTrueHealings` nothing to check.
+it.each([
+  ['partition S1,S2/S3,S4,S5', ALL_HEALED],
+  ['isolate S1', HEALED],
+  ['cut S1-S2', HEALED],
+  ['cut S1->S2', HEALED],
+  ['isolate S1\n@600ms cut S1-S2', HEALED],
+])('the end of %j is told in words that the law of healings knows', (fault, words) => {
+  const { moments } = explainRun(runText(`raft seed=42 duration=2s\n@500ms..1s ${fault}`));
+  expect(moments.find(({ at }) => at === 1_000_000).text).toMatch(words);
 });
 
 const withWork = protocols.filter((one) => isBoundBy('work', one));

@@ -7,10 +7,10 @@ import { clockAdvice } from '../../src/story/clocks/clock-advice.ts';
 import { type ClockFault, withClockChange } from '../../src/story/clocks/clock-change.ts';
 import { clockUse } from '../../src/story/clocks/clock-use.ts';
 import { ACTS_AND_INPUTS, haveSame } from '../../src/story/effects/reach-of-change.ts';
-import { protocols } from '../support/tested-protocols.ts';
+import { labProtocols } from '../support/tested-protocols.ts';
 import { scenarioOf, whole } from './run.ts';
 
-it.each(protocols)('a process of $id ignores just the clock faults that its control says', (protocol) => {
+it.each(labProtocols)('a process of $id ignores just the clock faults that its control says', (protocol) => {
   for (const { text, path } of [protocol.gallery[0], protocol.gallery.at(-1)]) {
     const { scenario, protocol: own } = scenarioOf(text);
     const run = whole(scenario, own);
@@ -28,7 +28,7 @@ it.each(protocols)('a process of $id ignores just the clock faults that its cont
   }
 });
 
-it.each(protocols)('a clock of $id leads somewhere, if it is used', (protocol) => {
+it.each(labProtocols)('a clock of $id leads somewhere, if it is used', (protocol) => {
   const { scenario } = scenarioOf(protocol.gallery[0].text);
   const run = whole(scenario, protocol);
   const { use, best } = atOnce(clockAdvice(run, { process: scenario.processes[0], at: 0 }));
@@ -41,7 +41,7 @@ it.each(protocols)('a clock of $id leads somewhere, if it is used', (protocol) =
   );
 });
 
-it.each(protocols.filter(({ id }) => id === 'lww'))('every clock of $id leads to the lost write', (protocol) => {
+it.each(labProtocols.filter(({ id }) => id === 'lww'))('every clock of $id leads to the lost write', (protocol) => {
   const run = whole(scenarioOf(protocol.gallery[0].text).scenario, protocol);
   for (const process of run.trace.lanes) {
     const { best } = atOnce(clockAdvice(run, { process, at: 2_600_000 }));

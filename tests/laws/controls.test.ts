@@ -11,9 +11,9 @@ import { catalog } from '../../src/protocols/catalog.ts';
 import { createSession } from '../../src/store/session.ts';
 import { controlArbitrary } from '../support/control-arbitrary.ts';
 import { expectSameRun } from '../support/expect-same.ts';
-import { protocols } from '../support/tested-protocols.ts';
+import { labProtocols } from '../support/tested-protocols.ts';
 
-describe.each(protocols)('a run of $id, whatever was done to it by hand,', (protocol) => {
+describe.each(labProtocols)('a run of $id, whatever was done to it by hand,', (protocol) => {
   const parsed = parseText(`${protocol.id} duration=200ms`, catalog);
   if (!parsed.ok) throw new Error(JSON.stringify(parsed.error));
   const first = parsed.value;

@@ -7,7 +7,7 @@ import { clickedRun } from '../support/clicked-runs.ts';
 import { galleryRun } from '../support/gallery-run.ts';
 import { picker } from '../support/random-clicks.ts';
 import { casesPerProtocol } from '../support/run-count.ts';
-import { protocols } from '../support/tested-protocols.ts';
+import { labProtocols } from '../support/tested-protocols.ts';
 
 const SEED = Number(process.env.LIGHTCONE_SEED ?? 1);
 
@@ -38,7 +38,7 @@ function gapBetween(box, points) {
 
 const shapesOf = (drawing) => drawing.layers.flatMap(({ shapes }) => shapes);
 
-describe.each(protocols)('$id', (protocol) => {
+describe.each(labProtocols)('$id', (protocol) => {
   let drawn: ReturnType<typeof sample>[] | undefined;
   const samples = () => {
     drawn ??= Array.from({ length: casesPerProtocol(3) }, (_, number) => sample(protocol, number));

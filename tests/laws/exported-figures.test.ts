@@ -5,9 +5,9 @@ import { DECK } from '../../src/media/slide-layout.ts';
 import { pictureIds } from '../../src/story/figure-titles.ts';
 import { galleryRun } from '../support/gallery-run.ts';
 import { printed } from '../support/svg.ts';
-import { protocols } from '../support/tested-protocols.ts';
+import { labProtocols } from '../support/tested-protocols.ts';
 
-describe.each(protocols)('$id', (protocol) => {
+describe.each(labProtocols)('$id', (protocol) => {
   it('has a slide of its own for each figure', () => {
     const run = galleryRun(`${protocol.id}/${protocol.gallery[0].path}`);
     const figures = pictureIds(protocol);

@@ -1,4 +1,5 @@
 /** A goal can name what a card shows. */
+
 import { describe, expect, it } from 'vitest';
 import { atOnce } from '../../src/core/base/at-once.ts';
 import { goalWarning } from '../../src/core/scenario/hints/goal-warning.ts';
@@ -8,7 +9,7 @@ import { valueText } from '../../src/core/sim/goal/print-value.ts';
 import { readGoal } from '../../src/core/sim/goal/read-goal.ts';
 import { valueOfJson } from '../../src/core/sim/goal/values.ts';
 import { picker } from '../support/random-clicks.ts';
-import { casesPerProtocol } from '../support/run-count.ts';
+import { casesPerProtocol, sampled } from '../support/run-count.ts';
 import { isPublished, protocols } from '../support/tested-protocols.ts';
 import { scenarioOf } from './run.ts';
 
@@ -48,7 +49,7 @@ describe.each(protocols.map((one) => [one.id, one]))('%s', (id, protocol) => {
 
   it('accepts and reaches a goal on each field of a random state', () => {
     const pick = picker(Number(process.env.LIGHTCONE_SEED ?? 1), id);
-    for (let count = 0; count < casesPerProtocol(3); count += 1) {
+    for (let count = 0; count < sampled(casesPerProtocol(3)); count += 1) {
       const { scenario } = scenarioOf(pick(protocol.gallery).text);
       const run = advance(begin(scenario, protocol), scenario.duration, WORK);
       const names = goalNames(scenario, protocol);

@@ -10,7 +10,7 @@ import { StillDiagram } from '../../src/views/diagram/still-diagram.tsx';
 import { AnySceneView, EveryFormView } from '../../src/views/scene/any-scene-view.tsx';
 import { AssumedSize } from '../../src/views/ui/use-size.ts';
 import { galleryRun } from '../support/gallery-run.ts';
-import { protocols } from '../support/tested-protocols.ts';
+import { labProtocols } from '../support/tested-protocols.ts';
 
 // A drawing that runs out of time goes on in a later task, which a static render does not wait for.
 beforeAll(async () => {
@@ -46,7 +46,7 @@ function buttonsIn(markup: string): Map<string | undefined, string | undefined> 
   return new Map(tags.map((tag) => [/data-process="(.*?)"/.exec(tag)?.[1], /aria-label="(.*?)"/.exec(tag)?.[1]]));
 }
 
-describe.each(protocols)('$id', (protocol) => {
+describe.each(labProtocols)('$id', (protocol) => {
   const titles = figureTitles(protocol);
 
   it('opens on a figure in which each process is a button with its name', async () => {

@@ -8,7 +8,7 @@ import { successOf } from '../../src/story/goal.ts';
 import { chapterAt, moments, sentencesIn } from '../../src/story/moments/moments.ts';
 import { lastClick } from '../support/clicked-runs.ts';
 import { casesPerProtocol } from '../support/run-count.ts';
-import { protocols } from '../support/tested-protocols.ts';
+import { labProtocols } from '../support/tested-protocols.ts';
 import { scenarioOf } from './run.ts';
 
 const timesBefore = (run, end) => moments(run).flatMap(({ at, event }) => (at < end && event !== undefined ? at : []));
@@ -17,7 +17,7 @@ const offeredBefore = (run, end) =>
     .map(({ at, title }) => [at, title])
     .join();
 
-it.each(protocols)('a click on a run of $id keeps the moments before it', { timeout: 0 }, ({ id }) => {
+it.each(labProtocols)('a click on a run of $id keeps the moments before it', { timeout: 0 }, ({ id }) => {
   for (let number = 0; number < casesPerProtocol(2); number += 1) {
     const { before, run } = lastClick(id, number);
     const text = printText(run.scenario, run.protocol);

@@ -6,12 +6,12 @@ import { figureDrawer } from '../../src/media/illustrator.ts';
 import { occasionAt } from '../../src/story/moments/decision-telling.ts';
 import { broken, runModule } from '../sandbox/run-code.ts';
 import { printed } from '../support/svg.ts';
-import { protocols } from '../support/tested-protocols.ts';
+import { labProtocols } from '../support/tested-protocols.ts';
 import { scenarioOf } from './run.ts';
 
 const MOMENTS = 6;
 
-it.each(protocols)('$id takes no step of the transport for its own', async (protocol) => {
+it.each(labProtocols)('$id takes no step of the transport for its own', async (protocol) => {
   const given = scenarioOf(protocol.gallery[0]?.text ?? '').scenario;
   const network = { ...given.network, transport: 'reliable', loss: 0.1, duplicate: 0.1 } as const;
   const scenario = { ...given, network, duration: Math.min(given.duration, 1_500_000) };

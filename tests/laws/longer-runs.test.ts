@@ -8,7 +8,7 @@ import { resultOf } from '../../src/story/outcome/outcome.ts';
 import { firstBroken } from '../../src/story/standing.ts';
 import { clickedRun } from '../support/clicked-runs.ts';
 import { casesPerProtocol } from '../support/run-count.ts';
-import { protocols } from '../support/tested-protocols.ts';
+import { labProtocols } from '../support/tested-protocols.ts';
 
 const PRESSES = 3;
 
@@ -28,7 +28,7 @@ function showsTroubleItself(run) {
   return firstBroken(run) !== undefined || status === 'short' || told?.result === 'allowed';
 }
 
-const cases = protocols.flatMap(({ id }) =>
+const cases = labProtocols.flatMap(({ id }) =>
   Array.from({ length: casesPerProtocol(2) }, (_, number) => ({ id, number })),
 );
 

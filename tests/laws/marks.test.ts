@@ -11,12 +11,12 @@ import { moments } from '../../src/story/moments/moments.ts';
 import { galleryRun, runText } from '../support/gallery-run.ts';
 import { picker } from '../support/random-clicks.ts';
 import { casesPerProtocol } from '../support/run-count.ts';
-import { protocols } from '../support/tested-protocols.ts';
+import { labProtocols } from '../support/tested-protocols.ts';
 
 const SEED = Number(process.env.LIGHTCONE_SEED ?? 1);
 const size = { width: 1200, height: 680 };
 
-it.each(protocols)('$id finds the marked events again', ({ id, gallery }) => {
+it.each(labProtocols)('$id finds the marked events again', ({ id, gallery }) => {
   const pick = picker(SEED, id);
   const run = galleryRun(`${id}/${pick(gallery).path}`);
   const events = [...Array(Math.min(run.trace.length, 2000)).keys()];
@@ -29,7 +29,7 @@ it.each(protocols)('$id finds the marked events again', ({ id, gallery }) => {
   }
 });
 
-it.each(protocols)('$id draws an own sentence and a note, with a process hidden', ({ id, gallery }) => {
+it.each(labProtocols)('$id draws an own sentence and a note, with a process hidden', ({ id, gallery }) => {
   const pick = picker(SEED, id);
   const { path } = pick(gallery);
   const plain = galleryRun(`${id}/${path}`);
@@ -51,7 +51,7 @@ it.each(protocols)('$id draws an own sentence and a note, with a process hidden'
 });
 
 it.each(
-  protocols.flatMap(({ id, gallery }) =>
+  labProtocols.flatMap(({ id, gallery }) =>
     gallery.filter(({ marks }) => marks).map(({ path, marks }) => [`${id}/${path}`, marks]),
   ),
 )('%s has the events of all its marks, and drops them after an edit', (name, marks) => {

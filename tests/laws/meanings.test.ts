@@ -1,4 +1,5 @@
 /** A run that says what its faults mean is the same run as with plain lines, and keeps its story when the luck changes. */
+
 import { describe, expect, it } from 'vitest';
 import { sameGalleryRun } from '../../src/app/document/catalog/same-gallery-run.ts';
 import { applyChange, isApplied, reversed } from '../../src/app/tools/guide/change.ts';
@@ -12,7 +13,7 @@ import { originOf } from '../../src/story/origin.ts';
 import { ourFailures } from '../../src/teach/lesson/our-failures.ts';
 import { targetsOf, variantsOf } from '../support/fault-targets.ts';
 import { galleryRun, runText } from '../support/gallery-run.ts';
-import { casesPerProtocol } from '../support/run-count.ts';
+import { casesPerProtocol, sampled } from '../support/run-count.ts';
 import { brokenClaims } from '../support/run-queries.ts';
 import { protocols } from '../support/tested-protocols.ts';
 
@@ -44,7 +45,7 @@ describe.each(protocols)('$id', (protocol) => {
   it.each([...gallery, ...failures])('$path hits the same, with the same result, on other seeds and delays', (one) => {
     const name = `${protocol.id}/${one.path}`;
     const run = runText(asMeant(one));
-    for (const scenario of variantsOf(run.scenario, FIRST_SEED, casesPerProtocol(6))) {
+    for (const scenario of variantsOf(run.scenario, FIRST_SEED, sampled(casesPerProtocol(6)))) {
       const other = runToEnd(scenario, protocol);
       const label = `seed ${scenario.seed}, delay ${scenario.network.delay}`;
       expect(targetsOf(other), label).not.toContain('moot');

@@ -18,7 +18,7 @@ import { refusalText } from '../../src/store/refusal.ts';
 import { ourLessons } from '../../src/teach/lesson/our-lessons.ts';
 import { runTextAt } from '../../src/teach/lesson/step-run.ts';
 import { findText } from '../support/gallery-run.ts';
-import { protocols } from '../support/tested-protocols.ts';
+import { labProtocols } from '../support/tested-protocols.ts';
 import { scenarioOf } from './run.ts';
 
 type Run = Pick<EditPoint, 'scenario' | 'protocol'>;
@@ -70,7 +70,7 @@ function complaintsAbout(offers: readonly Offer[], { scenario, protocol }: Run):
   });
 }
 
-describe.each(protocols)('the controls of $id', (protocol) => {
+describe.each(labProtocols)('the controls of $id', (protocol) => {
   const first = scenarioOf(protocol.gallery[0].text);
 
   it('work or say why not, in every system model', () => {

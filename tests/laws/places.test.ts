@@ -10,7 +10,7 @@ import { boxesOf, pageScene, withRandomEdit } from '../support/page-scene.ts';
 import { picker } from '../support/random-clicks.ts';
 import { casesPerProtocol } from '../support/run-count.ts';
 import { momentTimes, SIZES } from '../support/scenes.ts';
-import { protocols } from '../support/tested-protocols.ts';
+import { labProtocols } from '../support/tested-protocols.ts';
 
 const SEED = Number(process.env.LIGHTCONE_SEED ?? 1);
 
@@ -54,7 +54,7 @@ function changeBetween(before, after) {
   return Object.keys(EXCEPTIONS).find((name) => EXCEPTIONS[name](before, after, moved));
 }
 
-const scenes = protocols
+const scenes = labProtocols
   .filter(({ gallery }) => gallery.length > 0)
   .flatMap((protocol) =>
     figureTitles(protocol)

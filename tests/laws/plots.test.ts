@@ -17,7 +17,7 @@ import { withSeed } from '../../src/story/plot/variants.ts';
 import { galleryRun } from '../support/gallery-run.ts';
 import { picker } from '../support/random-clicks.ts';
 import { casesPerProtocol } from '../support/run-count.ts';
-import { protocols } from '../support/tested-protocols.ts';
+import { labProtocols } from '../support/tested-protocols.ts';
 import { scenarioOf } from './run.ts';
 
 const SEED = Number(process.env.LIGHTCONE_SEED ?? 1);
@@ -35,7 +35,7 @@ function misplacedTexts({ layers: [{ shapes }], width, height }) {
   return texts.filter((a) => !isInside(a) || texts.some((b) => overlap(a, b))).map(({ text }) => text);
 }
 
-describe.each(protocols)('a plot of $id', (protocol) => {
+describe.each(labProtocols)('a plot of $id', (protocol) => {
   it.each([...Array(casesPerProtocol(2)).keys()])(
     'has the values of the whole runs, and legible words, in case %i',
     (number) => {

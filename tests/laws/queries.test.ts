@@ -15,9 +15,9 @@ import { namedQueries, readingsOf, readMetric } from '../../src/story/plot/metri
 import { galleryRun } from '../support/gallery-run.ts';
 import { picker } from '../support/random-clicks.ts';
 import { casesPerProtocol } from '../support/run-count.ts';
-import { protocols } from '../support/tested-protocols.ts';
+import { labProtocols } from '../support/tested-protocols.ts';
 
-describe.each(protocols)('a query of $id', (protocol) => {
+describe.each(labProtocols)('a query of $id', (protocol) => {
   it.each([...Array(casesPerProtocol(2)).keys()])('is read as it is meant, in case %i', (number) => {
     const pick = picker(Number(process.env.LIGHTCONE_SEED ?? 1), `queries/${protocol.id}/${number}`);
     const path = `${protocol.id}/${pick(protocol.gallery).path}`;

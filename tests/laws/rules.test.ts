@@ -1,4 +1,5 @@
 /** A rule's text is what runs, and any change of it gives a run that can be told and drawn. */
+
 import { describe, expect, it } from 'vitest';
 import { atOnce } from '../../src/core/base/at-once.ts';
 import { rulesOf } from '../../src/core/rules/listing.ts';
@@ -22,13 +23,14 @@ import { clickedRun } from '../support/clicked-runs.ts';
 import { galleryRun, runText } from '../support/gallery-run.ts';
 import { picker } from '../support/random-clicks.ts';
 import { randomText } from '../support/random-rule.ts';
-import { casesPerProtocol } from '../support/run-count.ts';
+import { casesPerProtocol, sampled } from '../support/run-count.ts';
 import { printed } from '../support/svg.ts';
 import { protocols } from '../support/tested-protocols.ts';
 import { scenarioOf } from './run.ts';
 
 const SEED = Number(process.env.LIGHTCONE_SEED ?? 1);
 const GARBLED = /undefined|NaN|Infinity|\[object|Lightcone bug/;
+const DEPARTURE = /but the original/;
 
 /** Far more than any gallery run takes. */
 const MAX_WORK = 1_000_000;
@@ -48,8 +50,7 @@ function sentencesOf(run) {
 function expectToldAndDrawn(run, pick) {
   const { moments, effects } = explainRun(run);
   for (const { text } of [...moments, ...effects]) expect(text).not.toMatch(GARBLED);
-  for (const { at, text } of moments)
-    if (/but the original/.test(text)) expect(hasDifference(run, at, at), text).toBe(true);
+  for (const { at, text } of moments) if (DEPARTURE.test(text)) expect(hasDifference(run, at, at), text).toBe(true);
   const draw = atOnce(illustrator(run, { figure: pick(pictureIds(run.protocol)), theme: 'light' }, DECK.picture));
   for (const at of [pick(moments).at, run.reached]) expect(printed(draw({ at }))).not.toMatch(GARBLED);
 }
@@ -86,7 +87,7 @@ describe.each(protocols.filter(({ listing }) => listing))('the rules of $id', (p
     expect(traceHash(runToEnd(typed, protocol).trace)).toBe(traceHash(trace));
   });
 
-  it.each([...Array(casesPerProtocol(10)).keys()])('survive random changes in case %i', (number) => {
+  it.each([...Array(sampled(casesPerProtocol(10))).keys()])('survive random changes in case %i', (number) => {
     const pick = picker(SEED, `rules/${id}/${number}`);
     const opened = number % 2 === 0 ? clickedRun(id, number / 2) : galleryRun(`${id}/${pick(gallery).path}`);
     const base = { ...opened.scenario, flaws: [] };
@@ -123,3 +124,12 @@ it.each([
   expect(hasDeparted(run)).toBe(false);
   expect(sentencesOf(run)).toEqual(sentencesOf(runText(`${id} ${lines}`)));
 });
+
+// Without these, a rewording would leave `expectToldAndDrawn` no departure to check.
+it.each(['enough-votes "true"', 'enough-votes "false"', 'follower-commit "7"'])(
+  'the departure of the rule %s is told in words that the law knows',
+  (rule) => {
+    const { moments } = explainRun(runText(`raft seed=42 duration=1s\nrule ${rule}`));
+    expect(moments.map(({ text }) => text)).toContainEqual(expect.stringMatching(DEPARTURE));
+  },
+);

@@ -15,7 +15,7 @@ import { saidBy } from '../../src/core/sim/selection/said.ts';
 import { eventText } from '../../src/core/sim/selection/selection.ts';
 import { picker } from '../support/random-clicks.ts';
 import { casesPerProtocol } from '../support/run-count.ts';
-import { protocols } from '../support/tested-protocols.ts';
+import { labProtocols } from '../support/tested-protocols.ts';
 import { scenarioOf } from './run.ts';
 
 const WORK = 1_000;
@@ -29,7 +29,7 @@ function testsOf(data): string[] {
     .filter((test) => /^[a-z]\w*=(?:[a-z][\w-]{0,20}|\d{1,9}(?:\.[A-Z]\w+)?|\[[\d,]{1,40}\]|"none")$/i.test(test));
 }
 
-describe.each(protocols.map((one) => [one.id, one]))('%s', (id, protocol) => {
+describe.each(labProtocols.map((one) => [one.id, one]))('%s', (id, protocol) => {
   it('reads its own events and states', () => {
     const pick = picker(Number(process.env.LIGHTCONE_SEED ?? 1), id);
     for (let count = 0; count < casesPerProtocol(4); count += 1) {

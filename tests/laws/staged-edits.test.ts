@@ -23,7 +23,7 @@ import { findOutcome } from '../../src/story/outcome/outcome.ts';
 import { picker } from '../support/random-clicks.ts';
 import { casesPerProtocol } from '../support/run-count.ts';
 import { withStagedLines } from '../support/staged-lines.ts';
-import { protocols } from '../support/tested-protocols.ts';
+import { labProtocols } from '../support/tested-protocols.ts';
 import { scenarioOf } from './run.ts';
 
 const WORK = 600;
@@ -37,7 +37,7 @@ function meaningsOf({ faults, workload }) {
     .map(({ line, condition }) => (condition ? { line, condition } : withTimes(line, [0, undefined])));
 }
 
-describe.each(protocols.map((one) => [one.id, one]))('%s', (id, protocol) => {
+describe.each(labProtocols.map((one) => [one.id, one]))('%s', (id, protocol) => {
   function* samples() {
     const pick = picker(Number(process.env.LIGHTCONE_SEED ?? 1), id);
     for (let count = 0; count < casesPerProtocol(2); count += 1) {

@@ -15,12 +15,12 @@ import { stageNewLines } from '../../src/store/stage-edit.ts';
 import { conditionFor, queryFor } from '../../src/story/staging/name-event.ts';
 import { picker } from '../support/random-clicks.ts';
 import { casesPerProtocol } from '../support/run-count.ts';
-import { protocols } from '../support/tested-protocols.ts';
+import { labProtocols } from '../support/tested-protocols.ts';
 import { scenarioOf } from './run.ts';
 
 const WORK = 1_500;
 
-describe.each(protocols.map((one) => [one.id, one]))('%s', (id, protocol) => {
+describe.each(labProtocols.map((one) => [one.id, one]))('%s', (id, protocol) => {
   function* presses(kinds?: string[]) {
     const pick = picker(Number(process.env.LIGHTCONE_SEED ?? 1), id);
     for (let count = 0; count < casesPerProtocol(4); count += 1) {

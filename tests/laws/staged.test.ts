@@ -9,7 +9,7 @@ import { traceHash } from '../../src/core/sim/trace-json.ts';
 import { picker } from '../support/random-clicks.ts';
 import { casesPerProtocol } from '../support/run-count.ts';
 import { withStagedLines } from '../support/staged-lines.ts';
-import { protocols } from '../support/tested-protocols.ts';
+import { labProtocols } from '../support/tested-protocols.ts';
 import { scenarioOf } from './run.ts';
 
 const WORK = 1_000;
@@ -21,7 +21,7 @@ function eventsOf({ trace }) {
   return events.map((event, id) => JSON.stringify({ ...event, id, cause: places.get(event.cause) }));
 }
 
-describe.each(protocols.map((one) => [one.id, one]))('%s', (id, protocol) => {
+describe.each(labProtocols.map((one) => [one.id, one]))('%s', (id, protocol) => {
   function* samples() {
     const pick = picker(Number(process.env.LIGHTCONE_SEED ?? 1), id);
     for (let count = 0; count < casesPerProtocol(3); count += 1) {

@@ -8,7 +8,7 @@ import { protocolIds } from '../../src/protocols/registry.ts';
 import { moments } from '../../src/story/moments/moments.ts';
 import { withNames } from '../../src/story/names.ts';
 import { ourFailures } from '../../src/teach/lesson/our-failures.ts';
-import { isTested, protocols } from '../support/tested-protocols.ts';
+import { labProtocols } from '../support/tested-protocols.ts';
 import { scenarioOf, whole } from './run.ts';
 
 const site = { template: readFileSync('index.html', 'utf8'), base: 'https://example.org/lab/' };
@@ -28,10 +28,11 @@ function linksIn(html: string, route: string): string[] {
     .filter((address) => address.startsWith('https://example.org/'));
 }
 
-const isWhole = protocols.length === protocolIds.length;
+const ids = labProtocols.map(({ id }) => id);
+const isWhole = ids.length === protocolIds.length;
 const tested = routes
-  .filter((route) => isTested(topicOf(route) ?? protocols[0].id))
-  .filter((_, index) => isWhole || index % 8 === 0);
+  .filter((route) => ids.includes(topicOf(route) ?? ids[0]))
+  .filter((route, index) => isWhole || index % 8 === 0 || ids.some((id) => route === `#/topic/${id}`));
 
 describe('a static page', () => {
   const links = new Map<string, readonly string[]>();

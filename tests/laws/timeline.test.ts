@@ -1,6 +1,6 @@
 /** At any moment of a randomly clicked run, the timeline is readable and agrees with the trace. */
 
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { contains, overlaps, padded } from '../../src/core/base/geometry.ts';
 import { printText } from '../../src/core/scenario/text/print.ts';
 import { passingWorld } from '../../src/core/sim/engine/simulation.ts';
@@ -12,7 +12,7 @@ import { clickedRun } from '../support/clicked-runs.ts';
 import { galleryRun, runText } from '../support/gallery-run.ts';
 import { picker } from '../support/random-clicks.ts';
 import { casesPerProtocol } from '../support/run-count.ts';
-import { protocols } from '../support/tested-protocols.ts';
+import { labProtocols } from '../support/tested-protocols.ts';
 import { timelineOf } from '../support/timeline.ts';
 import { misleading } from './timeline-truths.ts';
 
@@ -64,7 +64,7 @@ function untrue(run, at, { laneArea }) {
   ].filter(Boolean);
 }
 
-it.each(protocols.map((protocol) => [protocol.id, protocol]))('%s', (id, protocol) => {
+it.each(labProtocols.map((protocol) => [protocol.id, protocol]))('%s', (id, protocol) => {
   const pick = picker(SEED, `timeline/${id}`);
   for (let round = 0; round < casesPerProtocol(2); round += 1) {
     const run = clickedRun(id, round);
@@ -79,7 +79,7 @@ it.each(protocols.map((protocol) => [protocol.id, protocol]))('%s', (id, protoco
   }
 });
 
-it.each(protocols.map((protocol) => [protocol.id, protocol]))('%s: key pictures of the gallery', (id, protocol) => {
+it.each(labProtocols.map((protocol) => [protocol.id, protocol]))('%s: key pictures of the gallery', (id, protocol) => {
   const pick = picker(SEED, `timeline/gallery/${id}`);
   for (const name of new Set(
     Array.from({ length: casesPerProtocol(1) }, () => `${id}/${pick(protocol.gallery).path}`),
@@ -94,4 +94,29 @@ it('keeps stacked periods of the last lane inside the picture', () => {
     'ping-heartbeat processes=4 seed=6 duration=4s\n@1s..2.5s partition S1,S2/S3,S4\n@1.177s pause S3\n@1.44s trigger S3 timer=period',
   );
   expect(unreadable(timelineOf(run, { at: 1_424_929, standsAlone: true }))).toEqual([]);
+});
+
+// These checks read words. After a rewording they would find nothing, and pass.
+describe('a timeline that was made wrong', () => {
+  it('is found to hide a crash', () => {
+    const drawn = timelineOf(runText('raft seed=42 duration=2s\n@1s crash S4'), { at: 1_000_000 });
+    expect([drawn, { ...drawn, texts: [] }].map(misleading)).toEqual([[], ['the crash of S4 is hidden']]);
+  });
+
+  it('is found to give a wrong length', () => {
+    const drawn = timelineOf(galleryRun('ping-heartbeat/bounded-delays'), { standsAlone: true });
+    const { spotlight } = drawn.laneArea;
+    const late = { ...spotlight, moment: { ...spotlight.moment, at: spotlight.moment.at + 10_000 } };
+    expect(misleading({ ...drawn, laneArea: { ...drawn.laneArea, spotlight: late } })).toEqual([
+      expect.stringContaining(' spans '),
+    ]);
+  });
+
+  it('is found to let a vector jump', () => {
+    const drawn = timelineOf(galleryRun('vector/by-hand'), { standsAlone: true });
+    const outline = { ...drawn.laneArea.outline, flights: [] };
+    expect(misleading({ ...drawn, laneArea: { ...drawn.laneArea, outline } })).toContainEqual(
+      expect.stringContaining(' jumps to '),
+    );
+  });
 });

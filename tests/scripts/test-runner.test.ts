@@ -5,6 +5,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, join, resolve } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
+import { readShard } from '../../scripts/test-runner.mjs';
 import { runProgram } from '../support/run-program.ts';
 
 /** Runs a stand-in for Playwright, which prints a word, writes `stats` as its report and ends with `end`. */
@@ -52,4 +53,18 @@ it('names a failing unit test while the others still run', { timeout: 60_000 }, 
   });
   await once(runner, 'close');
   expect(output.trim().split('\n').at(-1)).toBe('1 passed, 1 failed');
+});
+
+it('gives each undivided part to one shard, and refuses a shard that does not exist', () => {
+  expect([undefined, '1/3', '2/3', '3/3'].map((text) => readShard(text))).toEqual([
+    { args: [], isFirst: true, isLast: true },
+    { args: ['--shard=1/3'], isFirst: true, isLast: false },
+    { args: ['--shard=2/3'], isFirst: false, isLast: false },
+    { args: ['--shard=3/3'], isFirst: false, isLast: true },
+  ]);
+  for (const text of ['4/3', '2'])
+    expect(runProgram('node', ['scripts/test.mjs', '--ci', `--shard=${text}`])).toMatchObject({
+      status: 2,
+      stderr: expect.stringContaining(`such as 2/4, and not "${text}"`),
+    });
 });

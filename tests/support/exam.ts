@@ -16,8 +16,9 @@ import { askChange } from '../../src/teach/practice/exam/safe.ts';
 import { questionText } from '../../src/teach/practice/question-text.ts';
 import { loadPractice } from '../../src/teach/practice/topics.ts';
 import { usualMistakes } from '../../src/teach/practice/usual-mistakes.ts';
+import { IS_SAMPLE } from './run-count.ts';
 
-const DRAWS = Number(process.env.LIGHTCONE_EXAM_DRAWS ?? (process.env.LIGHTCONE_THOROUGH ? 30 : 16));
+const DRAWS = Number(process.env.LIGHTCONE_EXAM_DRAWS ?? (process.env.LIGHTCONE_THOROUGH ? 30 : IS_SAMPLE ? 6 : 16));
 const FIRST_SEED = 1_000 * Number(process.env.LIGHTCONE_SEED ?? 0);
 
 /** What a student sees. `blanks` are the labels of the cells to fill in. */
@@ -92,7 +93,8 @@ export async function describeExam(topic: string, solvers) {
     });
 
     if (kind.form === 'occur' || kind.form === 'possible') {
-      it('cannot be passed by always saying the same', () => {
+      // The few questions of the sample do not show a share.
+      it.skipIf(IS_SAMPLE)('cannot be passed by always saying the same', () => {
         const cells = fixed().flatMap(({ answer }) => splitCells(answer));
         expect(Math.abs(cells.filter((one) => one === 'yes').length / cells.length - 0.5)).toBeLessThan(0.27);
       });

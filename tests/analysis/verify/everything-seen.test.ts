@@ -2,6 +2,7 @@
  * The law of `verify`, for code: whatever a simulated run within the budget breaks, the search finds. It holds for
  * every claim if all that a claim sees in such runs, it also sees in the search. `LIGHTCONE_PROGRAMS=FROM-TO` tries others.
  */
+
 import { expect, it } from 'vitest';
 import type { Budget } from '../../../src/analysis/verify/actions.ts';
 import type { Reductions } from '../../../src/analysis/verify/expander.ts';
@@ -13,6 +14,7 @@ import type { Monitor } from '../../../src/core/sim/protocol/claims.ts';
 import type { ProtocolDefinition } from '../../../src/core/sim/protocol.ts';
 import { drawWithin } from '../../../src/core/sim/randomness.ts';
 import { open } from '../../sandbox/run-code.ts';
+import { sampled } from '../../support/run-count.ts';
 import { batches, programOf, usedBy } from './random-program.ts';
 
 const RUNS = 25;
@@ -109,7 +111,7 @@ async function tryProgram(number: number): Promise<number> {
   return wanted.size;
 }
 
-it.each(batches(60))(
+it.each(batches(sampled(60)))(
   'the search sees all that runs and a plain search see, from program %i on',
   async (...numbers) => {
     let sights = 0;

@@ -12,12 +12,12 @@ import { partsOf, readAnswer } from '../../../src/teach/practice/answers.ts';
 import { drawQuestion } from '../../../src/teach/practice/draw.ts';
 import { loadPractice } from '../../../src/teach/practice/topics.ts';
 import { wordsOf } from '../../../src/teach/practice/usual-mistakes.ts';
-import { isTested, protocols } from '../../support/tested-protocols.ts';
+import { isTested, labProtocols } from '../../support/tested-protocols.ts';
 import { textbookAnswer } from './textbook.ts';
 
 const DRAWS = 24;
 
-const topics = await Promise.all(protocols.filter(({ listing }) => listing).map(({ id }) => loadPractice(id)));
+const topics = await Promise.all(labProtocols.filter(({ listing }) => listing).map(({ id }) => loadPractice(id)));
 const kinds = topics
   .filter(Boolean)
   .flatMap(({ protocol, kinds }) =>
