@@ -7,15 +7,19 @@ permissions:
   contents: read
 jobs:
   test:
+    strategy:
+      fail-fast: false
+      matrix:
+        shard: [1, 2, 3, 4]
     # This image includes Chrome and Firefox.
     runs-on: ubuntu-24.04
-    timeout-minutes: 90
+    timeout-minutes: 150
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-node@v4
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
         with:
           node-version: 20
           cache: npm
       - run: sudo apt-get update && sudo apt-get install --yes webkit2gtk-driver xvfb
       - run: sudo apt-get install --yes --no-install-recommends texlive-latex-recommended texlive-fonts-recommended texlive-pictures texlive-luatex lmodern poppler-utils libreoffice-impress
-      - run: .ci/run --long
+      - run: .ci/run --long --shard=${{ matrix.shard }}/${{ strategy.job-total }}
