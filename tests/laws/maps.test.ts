@@ -9,7 +9,7 @@ import { MAP_FAULTS } from '../../src/story/map/map-figure.ts';
 import { spansOf } from '../../src/story/map/spans.ts';
 import { galleryRun } from '../support/gallery-run.ts';
 import { kindWith, randomPlaces } from '../support/map-places.ts';
-import { IS_LONG } from '../support/run-count.ts';
+import { IS_LONG, sampled } from '../support/run-count.ts';
 import { isPublished, protocols } from '../support/tested-protocols.ts';
 
 const SEED = Number(process.env.LIGHTCONE_SEED ?? 1);
@@ -44,7 +44,7 @@ const KNOWN_MISSES = {
   'pause skeleton/start-up': ['absorbed for slower'],
 };
 
-describe.each(cases)('the %s map of %s', { timeout: 180_000 }, (fault, name) => {
+describe.each(cases.slice(0, sampled(cases.length)))('the %s map of %s', { timeout: 180_000 }, (fault, name) => {
   const open = () => ({ run: galleryRun(name), map: atOnce(faultMap(galleryRun(name), fault)) });
 
   it('has at each tried place, and at each random one but the known misses, the effect of the run made there', () => {
