@@ -1,6 +1,6 @@
 /**
- * Makes the first load a small entry and one large file, `lab`, which are fetched together. The player and the workbench
- * are one file each (docs/dev/adr/responsiveness.md).
+ * Makes the first load a small entry and one large file, `lab`, which are fetched together. The player is
+ * part of it, and the lower part of its column is one more file (docs/dev/adr/responsiveness.md).
  */
 
 import { basename, resolve } from 'node:path';
@@ -17,13 +17,12 @@ const FILES = {
   lab: 'src/app/shell/main.tsx',
   'read-link': 'src/core/scenario/link/read-link.ts',
   forms: 'src/draw/scene/forms.ts',
-  player: 'src/app/player/frame/player.tsx',
-  workbench: 'src/app/pages/workbench/workbench.tsx',
+  column: 'src/app/tools/column/column-body.tsx',
   // Protocols that are built on Raft need neither its claims nor its story.
   'raft-server': 'src/protocols/raft/algorithm/machine.ts',
 };
-/** The front page loads these later. The helpers that they share with other pages go into `lab`. */
-const FRONT = { raft: 'src/protocols/raft/index.ts', timeline: 'src/app/pages/front/front-timeline.tsx' };
+/** The front page loads it later. The helpers that it shares with other protocols go into `lab`. */
+const RAFT = 'src/protocols/raft/index.ts';
 
 export function firstLoad(): Plugin {
   // As an input, the lab keeps its styles in the order in which it imports them.
@@ -41,11 +40,7 @@ export function firstLoad(): Plugin {
           // Of a library, the bundler adds the parts that are used.
           (id) => this.getModuleInfo(id)?.importedIds.filter((one) => !one.includes('/node_modules/')) ?? [],
         );
-      const ofPlayer = [FILES.forms, FILES.player, FILES.workbench].flatMap(importedBy);
-      const shared = [
-        ...importedBy(FRONT.raft).filter((id) => !id.includes('/protocols/raft/')),
-        ...importedBy(FRONT.timeline).filter((id) => ofPlayer.includes(id)),
-      ];
+      const shared = importedBy(RAFT).filter((id) => !id.includes('/protocols/raft/'));
       for (const [name, path] of Object.entries(FILES))
         for (const id of [...importedBy(path), ...(name === 'lab' ? shared : [])])
           if (!fileOf.has(id)) fileOf.set(id, name);

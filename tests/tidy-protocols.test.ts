@@ -7,7 +7,7 @@ import { isPublished, protocols } from './support/tested-protocols.ts';
 
 const ROOT = resolve(import.meta.dirname, '../src/protocols');
 
-const AT_THE_TOP = /^(index|definition|shared|strings|practice-strings|[a-z-]+-practice)\.ts$/;
+const AT_THE_TOP = /^(index|controls|definition|shared|strings|practice-strings|[a-z-]+-practice)\.ts$/;
 const PARTS = /^(algorithm|claims|story|figures|exam)\//;
 
 /** The one file that may export each name. */

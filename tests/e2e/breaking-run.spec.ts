@@ -1,16 +1,16 @@
 /** A changed rule starts a search, and the run that it finds opens as one edit. */
-import { CLUSTER, expect, expectClean, open, test, time } from './lab.ts';
+import { CLUSTER, expect, expectClean, inspect, open, test, time } from './lab.ts';
 
 test('a changed rule gets a run that breaks, and a harmless one a search that can be stopped', async ({ page }) => {
   const box = page.getByRole('region', { name: 'What the change breaks' });
   const status = box.getByRole('status');
   const claims = page.getByTestId('claims-summary');
   await open(page, [...CLUSTER, 'rule keeps-vote "false"']);
-  await page.getByRole('tab', { name: 'Rules' }).click();
+  await inspect(page, 'Rules');
   await expect(status).toContainText('this change breaks a claim:', { timeout: 60_000 });
   await expectClean(page);
   await page.setViewportSize({ width: 390, height: 844 });
-  await page.getByRole('tab', { name: 'Rules' }).click();
+  await inspect(page, 'Rules');
   await box.getByRole('button', { name: 'Show this run' }).click();
   await expect(page.getByTestId('moment')).toBeInViewport();
   await page.setViewportSize({ width: 1440, height: 900 });
@@ -24,10 +24,10 @@ test('a changed rule gets a run that breaks, and a harmless one a search that ca
   await expect(status).not.toContainText('The open run');
 
   await open(page, [...CLUSTER, 'rule one-vote "votedFor = none"']);
-  await page.getByRole('tab', { name: 'Rules' }).click();
+  await inspect(page, 'Rules');
   await box.getByRole('button', { name: 'Stop' }).click();
-  await page.getByRole('tab', { name: 'Claims' }).click();
-  await page.getByRole('tab', { name: 'Rules' }).click();
+  await inspect(page, 'Claims');
+  await inspect(page, 'Rules');
   await expect(status).toContainText('Stopped after');
   await box.getByRole('button', { name: 'Search longer' }).click();
   await expect(status).toContainText('Searching');
@@ -38,7 +38,7 @@ test('a changed rule gets a run that breaks, and a harmless one a search that ca
 test('the run that was found is saved beside the run of the user', async ({ page }) => {
   await open(page, [...CLUSTER, 'rule keeps-vote "false"']);
   await page.getByLabel('Title of the scenario').fill('My own run');
-  await page.getByRole('tab', { name: 'Rules' }).click();
+  await inspect(page, 'Rules');
   await page.getByRole('button', { name: 'Show this run' }).click({ timeout: 60_000 });
   await expect(page).toHaveURL(/crash/);
   await page.goto('./#/yours');

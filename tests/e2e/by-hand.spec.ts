@@ -1,4 +1,4 @@
-import { expect, expectClean, known, open, test } from './lab.ts';
+import { expect, expectClean, known, open, test, tool } from './lab.ts';
 
 test('a run is taken over, played by pointer and keys, branched, shared and handed back', async ({ page }) => {
   await open(page, ['raft processes=3 clients=0', 'break forget-vote'], 0);
@@ -50,7 +50,7 @@ test('on a phone, a card of an algorithm of one’s own names the handler that r
   await open(page, ['custom processes=3', '---', ...code], 0);
   await page.setViewportSize({ width: 390, height: 844 });
   const scene = page.locator('[data-main-stage]');
-  await page.getByRole('button', { name: 'Play by hand', exact: true }).click();
+  await tool(page, 'Play by hand');
   await scene.getByRole('button', { name: 'Let go of S1 run out' }).click();
   await expect(scene).toContainText('timers.go');
   await scene.getByRole('button', { name: /Ping.*from S1 to S2/ }).click({ force: true });

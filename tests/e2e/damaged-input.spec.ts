@@ -1,6 +1,6 @@
 /** Links that were damaged on their way, and text as it is typed. */
 import { objections } from './axe.ts';
-import { expect, open, test } from './lab.ts';
+import { expect, inspect, open, test } from './lab.ts';
 
 const LINES = ['raft processes=3 duration=2s', '@500ms C1 write x=1', '@1.2s crash S2'];
 
@@ -29,7 +29,7 @@ test('a shared link opens with a notice after a full stop, and says so where it 
 
 test('typed text becomes the canonical text, with a warning where it looks like a slip', async ({ page }) => {
   await open(page, LINES, 0);
-  await page.getByRole('tab', { name: 'Scenario' }).click();
+  await inspect(page, 'Scenario');
   const field = page.getByRole('textbox', { name: 'Scenario as text' });
   await field.fill('Raft duration = 2 s\n@0.5s C1 write x=1,y=2');
   await page.getByRole('button', { name: 'Apply' }).click();

@@ -1,5 +1,5 @@
 /** Each page, tool and setting is offered in one place. */
-import { expect, expectClean, known, onStage, open, siteMenu, test } from './lab.ts';
+import { expect, expectClean, inspect, known, onStage, open, siteMenu, test } from './lab.ts';
 
 test('the menus of a run repeat no button, and lead to the other pages', async ({ page }) => {
   await page.goto('./#/raft/start-up~t=10000');
@@ -37,11 +37,11 @@ test('a flaw of own code is switched in Rules, and the seed stands beside the de
     ['custom duration=1s', '---', "export default { flaws: { once: 'Say hello once.' }, start() {} }"],
     0,
   );
-  await page.getByRole('tab', { name: 'Rules' }).click();
+  await inspect(page, 'Rules');
   await page.getByRole('switch', { name: 'once' }).click();
   await expect(page.getByTestId('flaw')).toContainText('Say hello once');
   await expectClean(page, '[role="tabpanel"]');
-  await page.getByRole('tab', { name: 'Scenario' }).click();
+  await inspect(page, 'Scenario');
   await page.getByRole('button', { name: 'Another seed' }).click();
   await expect(page.getByLabel('Scenario as text')).toHaveValue(/seed=/);
   await expect(page.getByLabel('Delay', { exact: true })).toBeInViewport();

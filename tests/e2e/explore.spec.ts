@@ -1,6 +1,6 @@
 /** Find a failure or a goal from the page: searched on all cores, made small, opened with its story; or stopped. */
 import type { Locator } from '@playwright/test';
-import { expect, expectClean, known, linkOf, open, test } from './lab.ts';
+import { expect, expectClean, inspect, known, linkOf, open, test } from './lab.ts';
 
 const BROKEN = ['raft seed=42 duration=4s', '@1s..3.5s every=200ms C1 write x', 'break commit-without-majority'];
 
@@ -12,7 +12,7 @@ async function chooseExactBudget(panel: Locator) {
 test('a lost write is found, made small, and opened at the event that shows it', async ({ page }) => {
   test.setTimeout(120_000);
   await open(page, BROKEN, 1000);
-  await page.getByRole('tab', { name: 'Claims' }).click();
+  await inspect(page, 'Claims');
   await page.getByRole('tabpanel').getByText('Find a failure').click();
   const panel = page.getByRole('region', { name: 'Find a failure' });
   await panel.getByRole('combobox', { name: 'Look for' }).selectOption({ value: 'acknowledged-survives' });
@@ -160,8 +160,8 @@ test('a goal gets a never only from a complete search, and else is not found', a
   // Half a goal survives another tab.
   const goal = panel.getByRole('textbox', { name: 'Goal', exact: true });
   await goal.fill('some(p, q: p.role = ');
-  await page.getByRole('tab', { name: 'Events' }).click();
-  await page.getByRole('tab', { name: 'Claims' }).click();
+  await inspect(page, 'Events');
+  await inspect(page, 'Claims');
   await expect(goal).toHaveValue('some(p, q: p.role = ');
   await goal.fill('some(p, q: p.role = leader and q.role = leader and p.term = q.term)');
   await panel.getByRole('button', { name: 'Search' }).click();

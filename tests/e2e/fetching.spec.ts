@@ -1,6 +1,6 @@
 // Not the `test` of the lab: what does not arrive stands in the console.
 import { expect, type Page } from '@playwright/test';
-import { CLUSTER, known, linkOf, openSettings, showFigure } from './lab.ts';
+import { CLUSTER, inspect, known, linkOf, openSettings, showFigure } from './lab.ts';
 import { test } from './warm-tab.ts';
 
 // The service worker would hide what the network does.
@@ -49,7 +49,7 @@ test('a dialog, a panel or a menu that cannot be fetched is told of, what is ope
 
 test('a view that cannot be fetched says so in its place, and comes with a reload', async ({ page }) => {
   const back = await openWithout(page, /scenario-panel|statechart-view/);
-  await page.getByRole('tab', { name: 'Scenario' }).click();
+  await inspect(page, 'Scenario');
   await showFigure(page, 'Statechart');
   const alerts = page.getByRole('alert');
   await expect(alerts).toHaveCount(2);

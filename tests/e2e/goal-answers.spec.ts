@@ -1,6 +1,6 @@
 /** An answer says first what it rests on, and a doubtful goal or rule gets its message where it is typed. */
 import type { Page } from '@playwright/test';
-import { expect, expectClean, open, test } from './lab.ts';
+import { expect, expectClean, inspect, open, test } from './lab.ts';
 
 async function ask(page: Page, lines: readonly string[]) {
   await open(page, lines, 0);
@@ -45,7 +45,7 @@ test('the own run answers, although the search takes only two of its operations'
 
 test('a majority that needs rounding gets a hint at its rule', async ({ page }) => {
   await open(page, ['raft processes=3 duration=1s', 'rule enough-votes "votes >= servers/2+1"'], 0);
-  await page.getByRole('tab', { name: 'Rules' }).click();
+  await inspect(page, 'Rules');
   await expect(page.locator('[data-rule="enough-votes"]')).toContainText('floor(n / 2) + 1');
   await expectClean(page, 'body');
 });

@@ -1,5 +1,5 @@
 /** The guide beside the figure. */
-import { expect, expectClean, pressLastMoment, test } from './lab.ts';
+import { closeInspector, expect, expectClean, pressLastMoment, test } from './lab.ts';
 
 test('a try edits the run and plays it, and one undo takes it back', async ({ page }) => {
   await page.goto('./#/consensus/two-proposers');
@@ -52,7 +52,7 @@ test('on a phone, search results and the guide come into view, also in a frame',
   await expect(cure).toBeInViewport();
   await cure.click();
   await expect(cure).not.toBeInViewport();
-  await page.getByRole('tab', { name: 'Guide' }).click();
+  await closeInspector(page);
   await expect(cure).toBeInViewport();
   await page.setViewportSize({ width: 356, height: 538 });
   await page.goto('./?embed=figure#/quorum/overlap');

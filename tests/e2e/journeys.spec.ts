@@ -4,6 +4,7 @@ import {
   expect,
   hash,
   hurried,
+  inspect,
   known,
   leader,
   leaders,
@@ -112,7 +113,7 @@ test('a text that does not parse changes nothing; a clock is skewed with the sli
 }) => {
   await openAndPlaySlowly(page, CLUSTER);
   const before = await eventCount(page);
-  await page.getByRole('tab', { name: 'Scenario' }).click();
+  await inspect(page, 'Scenario');
   await page.getByLabel('Scenario as text').fill('raft\n@1s explode S1');
   await page.getByRole('button', { name: 'Apply' }).click();
   await expect(page.locator('#scenario-problems')).toContainText('line 2');
@@ -200,7 +201,7 @@ test('breaking a rule turns a claim red and points to the event', { tag: '@main'
     .getByRole('button', { name: /^Show / })
     .first()
     .click();
-  await page.getByRole('tab', { name: 'Rules' }).click();
+  await inspect(page, 'Rules');
   await page.getByText('Break a rule', { exact: true }).click();
   await page.getByRole('switch', { name: 'Forget the vote' }).click();
   await known(page);

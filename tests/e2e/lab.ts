@@ -156,7 +156,7 @@ export async function siteMenu(page: Page, name: string): Promise<void> {
 /** One of the tools, chosen in their menu. */
 export async function tool(page: Page, name: string): Promise<void> {
   await page.getByRole('button', { name: 'Tools' }).click();
-  await page.getByRole('menuitem', { name }).click();
+  await page.getByRole('menuitem', { name: new RegExp(`^${name}`) }).click();
 }
 
 /** Opens the second level of the open menu. */
@@ -169,4 +169,18 @@ export async function hurried(page: Page, wait: () => Promise<void>): Promise<vo
   for (const key of '++') await page.keyboard.press(key);
   await wait();
   for (const key of '--') await page.keyboard.press(key);
+}
+
+/** Opens a tab of the inspector, and first the inspector if the column shows the topic's controls. */
+export async function inspect(page: Page, name: string): Promise<void> {
+  const entrance = page.getByRole('button', { name: 'Inspect', exact: true });
+  const tab = page.getByRole('tab', { name, exact: true });
+  await entrance.or(tab).waitFor();
+  if (await entrance.isVisible()) await entrance.click();
+  await tab.click();
+}
+
+/** Returns from the inspector to the topic's controls, the answer and the things to try. */
+export async function closeInspector(page: Page): Promise<void> {
+  await page.getByRole('button', { name: 'Close the inspector' }).click();
 }

@@ -1,7 +1,7 @@
 /** The two levels of a menu, its place, renaming, and the clock's advice. */
 import type { Page } from '@playwright/test';
 import { overlaps } from '../../src/app/player/popover/place-menu.ts';
-import { CLUSTER, expect, expectClean, known, more, onStage, open, test, time } from './lab.ts';
+import { CLUSTER, expect, expectClean, inspect, known, more, onStage, open, test, time } from './lab.ts';
 
 const button = (page: Page, name: string | RegExp) => page.getByRole('dialog').getByRole('button', { name });
 
@@ -61,7 +61,7 @@ test('three presses lose a write to a skewed clock', async ({ page }) => {
   await expectClean(page, '[role="dialog"]');
   await button(page, /^Use the time of day/).click();
   await expect(page).toHaveURL(/skew.*wall-clock-stamps/);
-  await page.getByRole('tab', { name: 'Scenario' }).click();
+  await inspect(page, 'Scenario');
   await expect(page.locator('option:checked[value="lamport"]')).toContainText('time of day');
 });
 

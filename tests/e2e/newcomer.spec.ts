@@ -1,5 +1,5 @@
 /** What a newcomer presses first, while the first run plays. */
-import { expect, hurried, known, leader, onStage, test, tool } from './lab.ts';
+import { expect, hurried, inspect, known, leader, onStage, test, tool } from './lab.ts';
 
 test('a crash has happened when its button is let go, and one undo brings the leader back', async ({ page }) => {
   await page.goto('./#/workbench');
@@ -36,7 +36,7 @@ test('a search for a failure finds one without a rule, and opens it under its ow
   await panel.getByRole('button', { name: 'Change a rule' }).click();
   await page.getByText('Break a rule', { exact: true }).click();
   await page.getByRole('switch', { name: 'Commit alone' }).click();
-  await page.getByRole('tab', { name: 'Claims' }).click();
+  await inspect(page, 'Claims');
   await panel.getByRole('button', { name: 'Search' }).click();
   await panel.getByRole('button', { name: 'Open it' }).click();
   await expect(page.getByRole('button', { name: 'Crash the leader' })).toHaveCount(0);

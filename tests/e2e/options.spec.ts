@@ -1,4 +1,4 @@
-import { expect, expectClean, open, test } from './lab.ts';
+import { closeInspector, expect, expectClean, inspect, open, test } from './lab.ts';
 
 test('the controls offer only values that take effect', async ({ page }) => {
   await open(page, ['quorum duration=3s', 'set R=5', '@10ms C1 write x=1']);
@@ -6,7 +6,7 @@ test('the controls offer only values that take effect', async ({ page }) => {
   const slider = page.getByRole('slider', { name: /Read quorum/ }).first();
   await expect(slider).toHaveAttribute('max', '3');
   await expect(slider).toHaveValue('3');
-  await page.getByRole('tab', { name: 'Scenario' }).click();
+  await inspect(page, 'Scenario');
   const unused = page.getByText('only with sloppy=true');
   await unused.scrollIntoViewIfNeeded();
   await expectClean(page);
@@ -15,7 +15,7 @@ test('the controls offer only values that take effect', async ({ page }) => {
   const processes = page.getByRole('textbox', { name: 'Processes', exact: true });
   await processes.fill('1');
   await processes.press('Enter');
-  await page.getByRole('tab', { name: 'Guide' }).click();
+  await closeInspector(page);
   await expect(slider).toHaveAttribute('max', '1');
   await expect(page).toHaveURL(/R=1/);
 });

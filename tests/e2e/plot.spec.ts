@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { expect, expectClean, test } from './lab.ts';
+import { expect, expectClean, test, tool } from './lab.ts';
 
 const LINK = '#v1/raft_duration=3s;@1s_crash_leader;plot_seeds=8;vary_processes_2_5~view=plot';
 const sentence = (page) => page.getByTestId('plot-sentence').first();
@@ -9,7 +9,7 @@ const finished = (page) => expect(page.locator('[data-plot="whole"]').first()).t
 
 test('a plot is changed, read by keyboard, saved as CSV, and kept over a reload', async ({ page }) => {
   await page.goto('./#/raft/leader-crashes');
-  await page.getByRole('radio', { name: 'Many runs' }).click();
+  await tool(page, 'Many runs');
   await page.getByRole('radio', { name: 'Plot' }).click();
   await page.getByLabel('Values').fill('150-155');
   await page.keyboard.press('Enter');

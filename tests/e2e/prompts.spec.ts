@@ -1,5 +1,5 @@
 /** Free-form runs made by hand, and two of their events compared. */
-import { eventCount, expect, known, open, test } from './lab.ts';
+import { eventCount, expect, inspect, known, open, test } from './lab.ts';
 
 const BY_HAND = ['vector processes=3 seed=1 duration=1s', 'network delay=60ms', 'set chatter=false'];
 
@@ -62,7 +62,7 @@ test('two events are compared, with the messages between them', async ({ page })
   await expect(page.getByText('The information travelled in one message:')).toBeVisible();
   await expect(page.getByRole('button', { name: 'S1-S2.1' })).toBeVisible();
   await press(0);
-  await page.getByRole('tab', { name: 'Events' }).click();
+  await inspect(page, 'Events');
   await page.getByRole('button', { name: 'Compare with…' }).click();
   await press(1);
   await expect(page.getByRole('heading', { name: /are concurrent/ })).toBeVisible();

@@ -52,7 +52,7 @@ test('a guard leads to its rule, and the map and Compare follow a change', async
   await rule.getByRole('button', { name: /Wait for all servers/ }).click();
   await expect(rule).toContainText(': no');
   await expectClean(page);
-  await page.getByRole('radio', { name: 'Many runs' }).click();
+  await tool(page, 'Many runs');
   await expect(page.locator('[data-map="whole"]')).toContainText('votes = servers', { timeout: 60_000 });
   await tool(page, 'Compare');
   await button(page, 'Show details').click();

@@ -1,4 +1,4 @@
-import { expect, expectClean, open, test } from './lab.ts';
+import { expect, expectClean, inspect, open, test } from './lab.ts';
 
 for (const [editor, requests] of [
   ['short', 1],
@@ -10,7 +10,7 @@ for (const [editor, requests] of [
       ['raft duration=3s', ...Array.from({ length: requests }, (_, at) => `@${at + 500}ms C1 read x`)],
       0,
     );
-    await page.getByRole('tab', { name: 'Scenario' }).click();
+    await inspect(page, 'Scenario');
     const field = page.getByRole('textbox', { name: 'Scenario as text' });
     const word = (name: string) => page.getByRole('toolbar').getByRole('button', { name, exact: true });
     await field.press('Control+End');
@@ -27,7 +27,7 @@ for (const [editor, requests] of [
 
 test('the editor says its line back, and why a mark is left out', async ({ page }) => {
   await open(page, ['raft duration=1s', 'mark stop at="first step comit"', 'mark stop at="2nd send from leader"'], 0);
-  await page.getByRole('tab', { name: 'Scenario' }).click();
+  await inspect(page, 'Scenario');
   await page.getByRole('textbox', { name: 'Scenario as text' }).press('Control+End');
   await expect(page.getByText('Read as: the 2nd time that any leader sends a message.')).toBeVisible();
   await expect(page.getByText(/is left out: .*did you mean "commit"/)).toBeVisible();

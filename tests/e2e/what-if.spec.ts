@@ -1,5 +1,18 @@
 import type { Page } from '@playwright/test';
-import { CLUSTER, expect, expectClean, hash, known, leader, onStage, open, showPane, test, tool } from './lab.ts';
+import {
+  CLUSTER,
+  expect,
+  expectClean,
+  hash,
+  inspect,
+  known,
+  leader,
+  onStage,
+  open,
+  showPane,
+  test,
+  tool,
+} from './lab.ts';
 
 /** Selects a process on the stage. */
 async function choose(page: Page, process: string): Promise<void> {
@@ -101,7 +114,7 @@ test('while a lesson asks, Compare does not tell how the runs differ', async ({ 
   await page.goto('./#/lesson/two-phase-commit/all-or-nothing/6');
   await page.getByRole('button', { name: 'Open in the workbench' }).click();
   await tool(page, 'Compare');
-  await page.getByRole('tab', { name: 'Scenario' }).click();
+  await inspect(page, 'Scenario');
   await page.getByRole('button', { name: 'Another seed' }).click();
   await expect(page.getByTestId('parting')).toHaveText(/^Answer the question first/);
   await known(page);

@@ -1,6 +1,6 @@
 /** Every run that was edited is kept. These journeys edit a page that plays and never pause it. */
 import type { Page } from '@playwright/test';
-import { CLUSTER, expect, expectClean, known, linkOf, onStage, showPane, test } from './lab.ts';
+import { CLUSTER, expect, expectClean, inspect, known, linkOf, onStage, showPane, test } from './lab.ts';
 
 /** A fault at the playhead, by the keyboard as everybody can. */
 async function crash(page: Page, process: string): Promise<void> {
@@ -50,7 +50,7 @@ function paste(page: Page, text: string): Promise<void> {
 }
 
 async function writeText(page: Page, text: string): Promise<void> {
-  await page.getByRole('tab', { name: 'Scenario', exact: true }).click();
+  await inspect(page, 'Scenario');
   await paste(page, text);
   await page.getByRole('button', { name: 'Apply' }).click();
 }
@@ -61,7 +61,7 @@ test('a scenario that no link can hold is there after a reload, and can be edite
   await writeText(page, ['raft seed=5 duration=100ms', ...lines].join('\n'));
   await expect.poll(() => page.evaluate(() => location.hash)).toMatch(/^#\/yours\/\w+$/);
   await page.reload();
-  await page.getByRole('tab', { name: 'Scenario', exact: true }).click();
+  await inspect(page, 'Scenario');
   const field = page.getByLabel('Scenario as text');
   await field.press('Control+End');
   await expect(field).toContainText(/key599=value599$/);
@@ -85,7 +85,7 @@ test('a text is discarded; hundreds of faults all come onto the track, and their
   await page.goto(linkOf(['raft duration=300ms'], 0));
   await showPane(page, 'Timeline');
   const lines = Array.from({ length: 210 }, (_, index) => `@${index}ms..${index + 1}ms pause S1`);
-  await page.getByRole('tab', { name: 'Scenario', exact: true }).click();
+  await inspect(page, 'Scenario');
   await paste(page, 'raft seed=9 duration=300ms');
   await page.getByRole('button', { name: 'Discard' }).click({ delay: 50 });
   await expect(page.getByLabel('Scenario as text')).toHaveValue('raft duration=300ms');
@@ -97,7 +97,7 @@ test('a text is discarded; hundreds of faults all come onto the track, and their
 
 test('what is pressed while a long text is read is done to the run of that text', async ({ page }) => {
   await page.goto('./#/workbench');
-  await page.getByRole('tab', { name: 'Scenario', exact: true }).click();
+  await inspect(page, 'Scenario');
   const rows = Array.from({ length: 1500 }, (_, row) => `@${row}ms C1 write long`);
   await page.getByLabel('Scenario as text').evaluate(
     async (field: HTMLTextAreaElement, text) => {

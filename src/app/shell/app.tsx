@@ -17,7 +17,6 @@ import { shownPlayer } from '../document/session/shown-player.ts';
 import { closePopover, focusOpener, followSystemTheme, openDialog, useUi } from '../document/session/ui.ts';
 import { Header } from '../pages/layout/header.tsx';
 import { CurrentInputNote } from '../pages/layout/input-note.tsx';
-import { NotKept } from '../pages/layout/not-kept.tsx';
 import { followEdits } from '../player/effects/follow-edits.ts';
 import { LoadingPalette } from '../tools/site-search/loading-palette.tsx';
 import styles from './app.module.css';
@@ -35,7 +34,9 @@ const RunPopover = lazy(async () => (await import('../pages/layout/run-popover.t
 const ImportDialog = lazy(async () => (await import('../pages/log/import-dialog.tsx')).ImportDialog);
 
 /** These pages render the header themselves, with their title and actions in it. */
-const FILL_THE_HEADER = ['workbench', 'compare', 'log'];
+const FILL_THE_HEADER = ['compare', 'log'];
+/** These render the notes below it too. */
+const RUN_PAGES = ['workbench', 'front', 'topic', 'failure'];
 
 /** Long enough for the panels and the moments to come first. */
 const PRELOAD_DELAY_MS = 2000;
@@ -48,8 +49,7 @@ export function App() {
   // On the diagram, typing opens a menu, which must be there to take the keys.
   const hasDiagram = useUi((state) => state.figure === DIAGRAM_FIGURE);
   useEffect(() => void (hasDiagram && RunPopover.preload()), [hasDiagram]);
-  const notKept = useUi((state) => state.notKept);
-  const hasPageEdits = useOpen(({ pageRun, savedId }) => pageRun !== undefined && savedId !== undefined);
+  const isRunPage = RUN_PAGES.includes(page.kind);
   // While a page plays runs of its own, the workbench's run waits.
   const hasPageRun = useOpen(({ pageRun }) => pageRun !== undefined);
   const waits = ['front', 'compare', 'topic', 'failure', 'tape', 'practice'].includes(page.kind) && !hasPageRun;
@@ -66,9 +66,8 @@ export function App() {
   return (
     <FailureBoundary what={strings.page}>
       <div className={`${controls.column} ${styles.page}`} onClickCapture={onLinkClick}>
-        {!FILL_THE_HEADER.includes(page.kind) && <Header />}
-        {(page.kind !== 'workbench' || EMBEDDED) && <CurrentInputNote />}
-        {hasPageEdits && notKept !== undefined && <NotKept reason={notKept} />}
+        {!isRunPage && !FILL_THE_HEADER.includes(page.kind) && <Header />}
+        {(!isRunPage || EMBEDDED) && <CurrentInputNote />}
         <Pages page={page} />
         {(page.kind === 'workbench' || hasPageRun) && <Popover />}
         <Notices key={page.kind} />

@@ -25,10 +25,10 @@ export function Notices() {
     return () => clearTimeout(timer);
   }, [notice]);
   const isPresented = useOpen((state) => state.isPresenting);
-  const hasPageRun = useOpen(({ pageRun }) => pageRun !== undefined);
+  const isRecorded = useOpen(({ pageRun }) => pageRun?.recorded !== undefined);
   const isStory = useOpen(({ lesson: open }) => open !== undefined && open.place !== 'lab');
   // These places have a button that undoes edits, and nothing may cover their picture.
-  const isQuiet = isPresented || hasPageRun || isStory || EMBEDDED;
+  const isQuiet = isPresented || isRecorded || isStory || EMBEDDED;
   const shown = notice !== undefined && notice !== hidden && !(isQuiet && notice.undoable);
   return (
     <>

@@ -18,9 +18,15 @@ const CoursesPage = lazy(async () => (await import('../pages/courses/courses-pag
 const CoursePage = lazy(async () => (await import('../pages/courses/course-page.tsx')).CoursePage);
 const YoursPage = lazy(async () => (await import('../pages/your-runs/yours-page.tsx')).YoursPage);
 const TopicsPage = lazy(async () => (await import('../pages/topics/topics-page.tsx')).TopicsPage);
-const TopicPage = lazy(async () => (await import('../pages/topics/topic-page.tsx')).TopicPage);
+const TopicPage = lazy(
+  async () => (await import('../pages/topics/topic-page.tsx')).TopicPage,
+  () => <Header />,
+);
 const FailuresPage = lazy(async () => (await import('../pages/failures/failures-page.tsx')).FailuresPage);
-const FailurePage = lazy(async () => (await import('../pages/failures/failure-page.tsx')).FailurePage);
+const FailurePage = lazy(
+  async () => (await import('../pages/failures/failure-page.tsx')).FailurePage,
+  () => <Header />,
+);
 const TapePage = lazy(async () => (await import('../pages/programs/tape-page.tsx')).TapePage);
 const GlomersPage = lazy(async () => (await import('../pages/programs/glomers-page.tsx')).GlomersPage);
 const PuzzlesPage = lazy(async () => (await import('../pages/puzzles/puzzles-page.tsx')).PuzzlesPage);

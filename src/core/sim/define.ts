@@ -57,6 +57,7 @@ export {
 } from './define/work.ts';
 export type { Claim, Finding, LiveWorld, Monitor, Situation } from './protocol/claims.ts';
 export { HELD } from './protocol/claims.ts';
+export type { ControlAction, Controls, Press, Setting } from './protocol/controls.ts';
 export type { EndedRun, Fact, LanePeriod, Role, RunSoFar, Tone } from './protocol/presentation.ts';
 export type { HonestMessage, Prompt } from './protocol/runtime.ts';
 export type { Flaw } from './protocol/syntax.ts';

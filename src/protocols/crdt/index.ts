@@ -20,6 +20,7 @@ import {
   sameUpdatesSameState,
 } from './claims/claims.ts';
 import { keptUpdates } from './claims/kept-updates.ts';
+import { controls } from './controls.ts';
 import { scene, sceneCaption } from './figures/scene.ts';
 import { outcome } from './story/outcome.ts';
 import { tell } from './story/tell.ts';
@@ -84,6 +85,7 @@ export const crdt = defineProtocol({
   waitsFor,
   tolerance: independentReplicas,
   options,
+  controls,
   operations: ['read', 'write'],
   ownOperations,
   roles: { replica: 'following' },

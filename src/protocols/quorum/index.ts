@@ -12,6 +12,7 @@ import { isStandIn, options } from './algorithm/options.ts';
 import { keepsValues, replica, replicaStorage } from './algorithm/replica.ts';
 import { standIn } from './algorithm/stand-in.ts';
 import { anomalies, linearizable, replicasConverge, seesLastWrite } from './claims/claims.ts';
+import { controls } from './controls.ts';
 import { scene, sceneCaption } from './figures/scene.ts';
 import { outcome } from './story/outcome.ts';
 import { tell } from './story/tell.ts';
@@ -88,6 +89,7 @@ export const quorum = defineProtocol({
   earlierWrites,
   checkScenario: checkVersions,
   options,
+  controls,
   operations: ['read', 'write'],
   fieldAliases: { value: 'x' },
   roles: { replica: 'following', 'stand-in': { title: 'stand-in', says: 'is a stand-in', tone: 'neutral' } },

@@ -19,6 +19,7 @@ import { FEWEST_VOTERS, persistent } from './algorithm/state.ts';
 import { serverClaims } from './claims/claims.ts';
 import { converges, linearizable, readsInOrder } from './claims/reads.ts';
 import { raftSituations } from './claims/situations.ts';
+import { controls } from './controls.ts';
 import { describeServer, roleOf } from './figures/describe.ts';
 import { logsScene } from './figures/logs-scene.ts';
 import { heldCaption, scene, sceneCaption } from './figures/scene.ts';
@@ -90,6 +91,7 @@ export const raft = defineProtocol({
   options,
   operations: ['read', 'write', 'cas', 'append'],
   ownOperations,
+  controls,
   adminOffers,
   extensionsIn,
   roles: {

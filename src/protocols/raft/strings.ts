@@ -364,3 +364,11 @@ export const learnersAreStuck = (learners: readonly string[], count: number) =>
 export const takesTooLong = (rounds: number) => `The change was still not possible after ${rounds} election timeouts.`;
 export const raisesMajority = (before: number, after: number) =>
   `One more voter would raise the majority from ${before} to ${after}.`;
+
+export const crashTheLeader = 'Crash the leader';
+export const servers = 'Servers';
+export const readsThroughTheLog = 'Through the log';
+export const readsAfterAMajority = 'Leader asks a majority';
+export const readsUnderALease = 'Leader with a lease';
+export const readsFromTheLeader = 'Leader, unchecked';
+export const readsFromAnyServer = 'Any server';

@@ -49,6 +49,10 @@ export const TITLES: Readonly<Record<string, string>> = {
   mark: 'Edit the sentence and pin notes',
   'take-over': 'Play by hand, or let it run',
   'side-by-side': 'Compare',
+  'show-diagram': 'Diagram',
+  'many-runs': 'Many runs',
+  cast: 'Add or remove processes',
+  inspect: 'Inspect the state, claims, events and rules',
   'fault-map': 'Show the fault map',
   plot: 'Plot many runs',
   explore: 'Find a failure',
@@ -76,6 +80,10 @@ export const TITLES: Readonly<Record<string, string>> = {
 
 /** The commands of the Tools menu, in its order. */
 export const TOOL_HINTS: Readonly<Record<string, string>> = {
+  'take-over': 'Stop time, and choose which message arrives next.',
+  cast: 'Give the run more or fewer clients and servers.',
+  'show-diagram': 'Draw the run as a textbook would.',
+  'many-runs': 'Map when a fault does harm, or plot a setting.',
   'side-by-side': 'See this run beside the run before your edit, or beside a related one.',
   explore: 'Search for a run that breaks a claim or reaches your goal.',
   present: 'One view fills the screen, with large text.',

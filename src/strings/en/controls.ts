@@ -20,9 +20,6 @@ export const howToPartition = 'Drag a line between processes to split the networ
 export const howToCompare = 'Click an event, then Shift-click another to compare them.';
 export const howToCompareStamps = 'Press two events to compare them.';
 export const howToCompareByTouch = 'Touch and hold an event to compare it with another.';
-export const addOrRemove = 'Add or remove:';
-export const clientOrServer = 'Client or server';
-export const process = 'Process';
 
 export const howToPress = 'Press any process, link or message.';
 export const howToPressWithoutLinks = 'Press any process or message.';

@@ -2,10 +2,6 @@
 
 export const pageTitle = 'a lab for distributed systems';
 export const headline = 'Watch a distributed system run, break it, and see why it fails.';
-export const crashTheLeader = 'Crash the leader';
-export const noLeader = 'No leader can be elected: too few servers can reach each other.';
-export const startOver = 'Start over';
-export const openInTheWorkbench = 'Open in the workbench';
 export const takeTheFirstLesson = 'Take the first lesson';
 export const continueWork = (title: string) => `Continue your work: ${title}`;
 export const continueLesson = (title: string) => `Continue the lesson: ${title}`;
@@ -13,6 +9,7 @@ export const nextLesson = (title: string) => `Next lesson: ${title}`;
 export const askWriteSkew = 'What is write skew?';
 export const askKafka = 'How does Kafka lose data?';
 export const askTwoPhaseCommit = 'Why does two-phase commit block?';
+export const whereToBegin = 'Where to begin';
 export const waysOn = 'Explore the lab';
 export const lessons = 'Lessons';
 export const lessonsHint = 'Learn step by step';

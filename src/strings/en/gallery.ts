@@ -41,7 +41,7 @@ export const famousFailure = 'Famous failure';
 export const exercise = 'Exercise';
 export const codeToChange = 'Code to change';
 export const allRuns = 'All runs';
-export const aRunOfThisTopic = 'A run of this topic';
+export const moreBelow = 'More';
 export const runNotLoaded = 'The run could not be loaded. Reload the page when the network is back.';
 export const noSuchTopic = 'No such topic';
 export const thereIsNoTopicCalled = (id: string) => `There is no topic called "${id}".`;

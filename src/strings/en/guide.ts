@@ -1,6 +1,5 @@
 /** The guide beside the figure. */
 
-export const beforeYourEdit = 'Before your edit:';
 export const compareWithItsCounterpart = 'Compare with a similar run';
 export const thingsToTry = 'Things to try';
 export const takeBack = (action: string) => `Taken back: ${action}`;
@@ -8,4 +7,3 @@ export const restoreTheRule = 'Restore the rule';
 export const crash = (process: string) => `Crash ${process}`;
 export const cutTheNetworkInTwo = 'Cut the network in two';
 export const loseMessages = 'Lose one message in five';
-export const tryAChange = 'Can it end differently? Try a change';

@@ -4,6 +4,7 @@ export const dials = 'Dials';
 export const step = 'Step';
 export const byHand = 'By hand';
 export const guide = 'Guide';
+export const closeTheInspector = 'Close the inspector';
 export const state = 'State';
 export const claims = 'Claims';
 export const events = 'Events';

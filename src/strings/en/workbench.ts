@@ -7,8 +7,6 @@ export const loading = 'Loading…';
 export const toldAt = (time: string) => ` (at ${time})`;
 export const showTheEvent = 'Show the event';
 export const model = 'Model';
-export const takeOver = 'Play by hand';
-export const takeOverHint = 'Stop time, and choose which message arrives next';
 export const letItRun = 'Let it run';
 export const toTheStart = 'To the start';
 export const event = 'event';
@@ -35,7 +33,9 @@ export const eventOf = (event: number, all: number, status: string) =>
   `event ${event} of ${all}${status === 'running' ? '…' : status === 'exhausted' ? ' (limit)' : ''}`;
 export const figures = 'Figures';
 export const whatFillsTheScreen = 'What fills the screen';
-export const widthOfTheStage = 'Width of the stage';
+export const widthOfTheColumn = 'Width of the column';
+export const inspect = 'Inspect';
+export const inspectHint = 'The state, claims, events, rules and text of this run';
 export const heightOfTheStage = 'Height of the stage';
 export const back = 'Back';
 export const next = 'Next';
@@ -48,3 +48,5 @@ export const historyCaption =
   'The clients see only their operations, not the servers. Each box lasts from a request to its answer.';
 export const writeYourOwn = 'Write your own sentence and notes (M)';
 export const manyRuns = 'Many runs';
+export const takeOver = 'Play by hand';
+export const manyRunsNotNow = 'Many runs cannot be shown during a question, a task, or play by hand.';

@@ -3,7 +3,9 @@ import { useRef } from 'react';
 import styles from '../../../views/ui/controls.module.css';
 
 interface SliderProps {
+  readonly id?: string;
   readonly name: string;
+  readonly disabled?: boolean;
   readonly value: number;
   readonly min: number;
   readonly max: number;
@@ -14,7 +16,7 @@ interface SliderProps {
   readonly onSettle?: (value: number) => void;
 }
 
-export function Slider({ name, value, min, max, step, valueText, onChange, onSettle }: SliderProps) {
+export function Slider({ name, valueText, onChange, onSettle, ...input }: SliderProps) {
   const pending = useRef<number | undefined>(undefined);
   const settle = () => {
     if (pending.current !== undefined) onSettle?.(pending.current);
@@ -26,10 +28,7 @@ export function Slider({ name, value, min, max, step, valueText, onChange, onSet
       className={styles.slider}
       aria-label={name}
       aria-valuetext={valueText}
-      min={min}
-      max={max}
-      step={step}
-      value={value}
+      {...input}
       onChange={({ target }) => {
         pending.current = target.valueAsNumber;
         onChange(target.valueAsNumber);

@@ -3,15 +3,15 @@
 import { EMBEDDED } from '../../base/browser/embed.ts';
 import { session } from '../session/session.ts';
 import { openPopover } from '../session/ui.ts';
-import { getOpen, useOpen } from './open.ts';
+import { getOpen, showsRun, useOpen } from './open.ts';
 
-/** Marks are for authors, so only the workbench's own run offers them. */
+/** Marks are for authors, so a lesson and a frame do not offer them. */
 export function useCanMark(): boolean {
   return useOpen(canMark);
 }
 
-export function canMark({ page, lesson }: ReturnType<typeof getOpen>): boolean {
-  return !EMBEDDED && page.kind === 'workbench' && lesson === undefined;
+export function canMark(open: ReturnType<typeof getOpen>): boolean {
+  return !EMBEDDED && showsRun(open) && open.lesson === undefined;
 }
 
 export function editSentence(): void {

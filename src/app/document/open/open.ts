@@ -2,13 +2,14 @@
 import { createStore } from 'zustand/vanilla';
 import type { Micros, TrueTime } from '../../../core/model/scenario.ts';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
+import type { GalleryRun } from '../../../core/sim/protocol/presentation.ts';
 import type { Recording } from '../../../store/recording.ts';
 import type { Session } from '../../../store/session.ts';
 import type { Subject } from '../../../store/side-by-side.ts';
 import { leaveUnrelatedPath } from '../../base/browser/leave-path.ts';
 import { currentHash } from '../../base/browser/page-address.ts';
 import { session, useSelected } from '../session/session.ts';
-import { NO_LESSON, type Ui, useUi } from '../session/ui.ts';
+import { NO_LESSON, type Pane, type Ui, useUi } from '../session/ui.ts';
 import type { OpenLesson } from './open-lesson.ts';
 import { type Crumb, type Page, WORKBENCH, type WorkbenchPage } from './page.ts';
 import { rememberedDraft } from './writing.ts';
@@ -45,6 +46,9 @@ interface SetAside {
 
 export interface PageRun extends Subject {
   readonly figure: string | undefined;
+  readonly pane?: Pane;
+  /** The gallery run that it is, for its things to try. */
+  readonly gallery?: GalleryRun;
   readonly at: TrueTime;
   /** The width of the timeline. */
   readonly shows: Micros | undefined;
@@ -73,6 +77,11 @@ export const currentPage = (): Page => getOpen().page;
 export const usePage = (): Page => useOpen(({ page }) => page);
 export const hasNewHash = (): boolean => currentHash() !== getOpen().hash;
 export const workbenchState = (): Session => getOpen().setAside?.state ?? session.getState();
+
+/** Whether the page has the session's run in its player, where it can be edited. */
+export function showsRun({ page, pageRun }: Open): boolean {
+  return page.kind === 'workbench' || (pageRun !== undefined && pageRun.recorded === undefined);
+}
 
 /** Like `session.subscribe`, but silent about the runs of other pages. */
 export function subscribeToWorkbench(listener: (now: Session, before: Session) => void): () => void {
@@ -122,8 +131,9 @@ export function leaveLesson(): void {
 
 /** Sets the workbench's run aside, until the next navigation. */
 export function openPageRun(run: PageRun): void {
+  const isFirst = getOpen().pageRun === undefined;
   store.setState({ pageRun: run, setAside: workbenchToKeep(), savedId: undefined });
-  useUi.setState({ figure: run.figure, pane: undefined, popover: undefined });
+  useUi.setState({ figure: run.figure, pane: run.pane, popover: undefined, ...(isFirst && { tab: 'guide' }) });
   if (run.recorded === undefined) return session.open(run.scenario, run.protocol, run.at, run.shows);
   session.show(run.recorded.simulation, run.at);
   session.setState({ recording: run.recorded.recording });

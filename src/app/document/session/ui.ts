@@ -29,6 +29,8 @@ export interface Ui {
   readonly searchText: string;
   readonly popover: { readonly target: PopoverTarget; readonly anchor: Anchor } | undefined;
   readonly tab: string;
+  /** The Scenario tab is about to open at its settings, below the text. */
+  readonly showsSettings?: boolean;
   /** The question that is unfolded in the Claims tab. */
   readonly question?: { readonly kind: QuestionKind; readonly takesFocus?: boolean } | undefined;
   /** The rule that the user has opened or closed. It gives way when the playhead or the selection moves. */

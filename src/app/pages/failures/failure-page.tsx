@@ -17,7 +17,7 @@ export function FailurePage({ id }: { readonly id: string }) {
   const { failure, isFixed } = failureAt(id);
   if (failure === undefined)
     return (
-      <PageFrame title={strings.noSuchFailure} crumbs={[FAILURES]}>
+      <PageFrame hasHeader title={strings.noSuchFailure} crumbs={[FAILURES]}>
         <h1>{strings.noSuchFailure}</h1>
         <p className={styles.lead}>
           <a href={FAILURES.address}>{strings.seeAll}</a>
@@ -28,31 +28,28 @@ export function FailurePage({ id }: { readonly id: string }) {
 }
 
 function Found({ failure, first }: { readonly failure: OurFailure; readonly first: SideName }) {
-  const { title, story, sources, topic } = failure;
+  const { story, sources, topic } = failure;
   const loaded = useFailure(failure);
   const opened = loaded === 'failed' ? undefined : loaded;
   const named = (text: string) => (opened === undefined ? text : withNames(opened.runs.left, text));
   return (
-    <PageFrame title={title} crumbs={[FAILURES]} isOrigin>
-      <article className={styles.story}>
-        <FailureStory failure={failure} first={first} opened={opened} hasFailed={loaded === 'failed'} />
-        <div className={styles.columns}>
-          <section>
-            <h2>{strings.whereTheModelDiffers}</h2>
-            <div lang="en">
-              <RichText text={story.differs} named={named} />
-            </div>
-          </section>
-          <section>
-            <h2>{strings.sources}</h2>
-            <div lang="en">
-              <RichText text={sources.map((source) => `- ${source}`).join('\n')} />
-            </div>
-            <h2>{strings.topic}</h2>
-            <a href={topicAddress(topic)}>{contents.topics.find((one) => one.id === topic)?.title}</a>
-          </section>
-        </div>
-      </article>
-    </PageFrame>
+    <FailureStory failure={failure} first={first} opened={opened} hasFailed={loaded === 'failed'}>
+      <div className={styles.columns}>
+        <section>
+          <h2>{strings.whereTheModelDiffers}</h2>
+          <div lang="en">
+            <RichText text={story.differs} named={named} />
+          </div>
+        </section>
+        <section>
+          <h2>{strings.sources}</h2>
+          <div lang="en">
+            <RichText text={sources.map((source) => `- ${source}`).join('\n')} />
+          </div>
+          <h2>{strings.topic}</h2>
+          <a href={topicAddress(topic)}>{contents.topics.find((one) => one.id === topic)?.title}</a>
+        </section>
+      </div>
+    </FailureStory>
   );
 }

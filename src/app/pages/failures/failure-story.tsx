@@ -1,7 +1,7 @@
 /** A failure's story beside its run, which waits before the harm. One button shows where the fix decides. */
 
 import { Wrench } from 'lucide-react';
-import { type ReactNode, useRef, useState } from 'react';
+import { type ReactNode, useState } from 'react';
 import * as strings from '#strings/failures.ts';
 import type { TrueTime } from '../../../core/model/scenario.ts';
 import { encodeLink } from '../../../core/scenario/link/link.ts';
@@ -12,15 +12,21 @@ import controls from '../../../views/ui/controls.module.css';
 import { EnglishOnly } from '../../../views/ui/english-only.tsx';
 import { compareAddress } from '../../base/addresses/compare-address.ts';
 import { RichText } from '../../base/controls/rich-text.tsx';
-import { type PageRun, useOpen, usePage } from '../../document/open/open.ts';
+import { type PageRun, usePage } from '../../document/open/open.ts';
 import type { Page } from '../../document/open/page.ts';
 import { allowsMotion, goToKeyMoment, playOn } from '../../document/session/playing.ts';
 import { useUi } from '../../document/session/ui.ts';
+import { revealPicture } from '../../player/picture/reveal-aside.ts';
 import { Guess } from '../../tools/guess/guess.tsx';
 import { hideResult, showResult } from '../../tools/guess/hide-result.ts';
 import { SlidesAndEmbedButtons } from '../../tools/share/slides-and-embed-buttons.tsx';
-import { PagePlayer, useEditedLink } from '../layout/page-player.tsx';
-import { KINDS } from './failure-facts.ts';
+import { Breadcrumbs } from '../layout/breadcrumbs.tsx';
+import { MoreBelow } from '../layout/more-below.tsx';
+import { RunHeader } from '../layout/run-header.tsx';
+import { RunScreen } from '../layout/run-screen.tsx';
+import { useIsPageRunEdited, usePageRun } from '../layout/use-page-run.ts';
+import { usePageScroller } from '../layout/use-page-scroller.ts';
+import { FAILURES, KINDS } from './failure-facts.ts';
 import styles from './failure-page.module.css';
 import type { OpenFailure } from './open-failure.ts';
 import { Outcome } from './outcome.tsx';
@@ -30,6 +36,8 @@ interface StoryProps {
   readonly first: SideName;
   readonly opened: OpenFailure | undefined;
   readonly hasFailed: boolean;
+  /** What follows the accounts of the two runs. */
+  readonly children: ReactNode;
 }
 
 interface Chosen {
@@ -44,13 +52,10 @@ interface Chosen {
 const TITLES = { left: strings.withoutTheFix, right: strings.withTheFix } as const;
 const STARTS = { left: 'hidden', right: 'key' } as const;
 
-export function FailureStory({ failure, first, opened, hasFailed }: StoryProps) {
+export function FailureStory({ failure, first, opened, hasFailed, children }: StoryProps) {
   const [chosen, setChosen] = useState<Chosen>();
   const page = usePage();
-  const player = useRef<HTMLDivElement>(null);
-  const edited = useEditedLink();
-  const isOpen = useOpen(({ pageRun }) => pageRun !== undefined);
-  const scrollToPlayer = () => player.current?.scrollIntoView({ block: 'nearest' });
+  const isEdited = useIsPageRunEdited();
   const { side, run, start } =
     chosen?.page === page ? chosen : { side: first, run: opened?.runs[first], start: STARTS[first] };
   const show = (next: SideName, at?: TrueTime) => {
@@ -61,107 +66,115 @@ export function FailureStory({ failure, first, opened, hasFailed }: StoryProps) 
       run: { ...opened.runs[next], at: at ?? failure.at },
       start: at === undefined ? 'key' : 'given',
     });
-    scrollToPlayer();
+    revealPicture();
   };
   const isFixed = side === 'right';
   const keyAt = isFixed ? failure.fixedKeyAt : failure.keyAt;
   const goToKey = () => goToKeyMoment(run?.shows, keyAt);
   const onOpened = () => (start === 'hidden' ? hideResult() : start === 'key' && goToKey());
+  const isOpen = usePageRun(run, onOpened);
   return (
-    <>
-      <div className={styles.top}>
+    <RunScreen
+      isOpen={isOpen}
+      main={usePageScroller({ title: failure.title, isOrigin: true })}
+      header={
+        <RunHeader>
+          <Breadcrumbs crumbs={[FAILURES]}>
+            <span role={hasFailed ? 'alert' : 'status'}>
+              {hasFailed ? strings.notLoaded : TITLES[side]}
+              {isFixed && run && <span lang="en">: {withNames(run, failure.fix.title)}</span>}
+            </span>
+          </Breadcrumbs>
+        </RunHeader>
+      }
+      leads
+      about={
         <Introduction failure={failure}>
-          <FailureGuess id={failure.id} goToKey={goToKey} onStart={scrollToPlayer} />
+          <button
+            type="button"
+            className={`${controls.button} ${styles.fix}`}
+            disabled={opened === undefined}
+            onClick={() => show(isFixed ? 'left' : 'right')}
+          >
+            <Wrench size={15} aria-hidden="true" />
+            {isFixed ? strings.removeTheFix : strings.applyTheFix}
+          </button>
         </Introduction>
-        <div ref={player} className={styles.player}>
-          <PagePlayer name={strings.theRun} run={run} onOpened={onOpened}>
-            <p role={hasFailed ? 'alert' : 'status'}>
-              {hasFailed ? strings.notLoaded : TITLES[side]}{' '}
-              {isFixed && run && <small lang="en">{withNames(run, failure.fix.title)}</small>}
-            </p>
-            <button
-              type="button"
-              className={`${controls.button} ${isFixed ? '' : controls.primary}`}
-              disabled={opened === undefined}
-              onClick={() => show(isFixed ? 'left' : 'right')}
-            >
-              <Wrench size={15} aria-hidden="true" />
-              {isFixed ? strings.removeTheFix : strings.applyTheFix}
-            </button>
-          </PagePlayer>
+      }
+      tries={<FailureGuess id={failure.id} goToKey={goToKey} />}
+    >
+      <article className={styles.story}>
+        {opened !== undefined && isOpen && (
+          <div className={styles.columns}>
+            {(['left', 'right'] as const).map((one) => (
+              <Account
+                key={one}
+                opened={opened}
+                side={one}
+                isEdited={one === side && isEdited}
+                onSeek={(at) => show(one, at)}
+              />
+            ))}
+          </div>
+        )}
+        {children}
+        <div className={styles.actions}>
+          <SlidesAndEmbedButtons />
         </div>
-      </div>
-      {opened !== undefined && isOpen && (
-        <div className={styles.columns}>
-          {(['left', 'right'] as const).map((one) => (
-            <Account
-              key={one}
-              opened={opened}
-              side={one}
-              edited={one === side ? edited : undefined}
-              onSeek={(at) => show(one, at)}
-            />
-          ))}
-        </div>
-      )}
-    </>
+      </article>
+    </RunScreen>
   );
 }
 
 interface FailureGuessProps {
   readonly id: string;
   readonly goToKey: () => void;
-  readonly onStart: () => void;
 }
 
-function FailureGuess({ id, goToKey, onStart }: FailureGuessProps) {
+function FailureGuess({ id, goToKey }: FailureGuessProps) {
   const isHidden = useUi((state) => state.isResultHidden);
   const skip = () => {
     showResult();
     goToKey();
-    onStart();
+    revealPicture();
   };
   const play = () => {
     if (!allowsMotion()) return skip();
     playOn();
-    onStart();
+    revealPicture();
   };
-  return (
-    <div className={styles.guess}>
-      <Guess about={id} isAsking={isHidden} onGuess={play} onSkip={skip} />
-    </div>
-  );
+  return <Guess about={id} isAsking={isHidden} onGuess={play} onSkip={skip} />;
 }
 
 function Introduction({ failure, children }: { readonly failure: OurFailure; readonly children: ReactNode }) {
   const { id, title, kind, after, story } = failure;
   return (
-    <div>
+    <>
       <h1 lang="en">{title}</h1>
       <p className={styles.after}>
         <strong>{KINDS[kind].one}</strong> · {strings.after(after)} <EnglishOnly of={`failure:${id}`} />
       </p>
-      <section className={styles.lead} aria-label={strings.whatHappened} lang="en">
+      <section aria-label={strings.whatHappened} lang="en">
         <RichText text={story.happened} />
       </section>
-      <div className={styles.actions}>
-        <SlidesAndEmbedButtons />
-      </div>
-      {children}
-    </div>
+      <nav aria-label={title}>
+        {children}
+        <MoreBelow>{strings.wholeStory}</MoreBelow>
+      </nav>
+    </>
   );
 }
 
 interface AccountProps {
   readonly opened: OpenFailure;
   readonly side: SideName;
-  /** The link of this run with the reader's changes. */
-  readonly edited: string | undefined;
+  /** The reader has changed this run. */
+  readonly isEdited: boolean;
   readonly onSeek: (at: TrueTime) => void;
 }
 
 /** What happens in one of the two runs, and its outcome. */
-function Account({ opened, side, edited, onSeek }: AccountProps) {
+function Account({ opened, side, isEdited, onSeek }: AccountProps) {
   const { failure, runs } = opened;
   const isHidden = useUi((state) => state.isResultHidden);
   const linkOf = (one: SideName) => encodeLink(runs[one].scenario, runs[one].protocol);
@@ -170,12 +183,11 @@ function Account({ opened, side, edited, onSeek }: AccountProps) {
     <section className={`${controls.card} ${styles.run}`} aria-label={TITLES[side]}>
       <header>
         <h2>
-          {TITLES[side]} {edited !== undefined && <small>{strings.beforeYourChanges}</small>}
+          {TITLES[side]} {isEdited && <small>{strings.beforeYourChanges}</small>}
         </h2>
         {side === 'right' && (
           <a href={compareAddress(linkOf('left').slice(1), namedFixLink(opened).slice(1))}>{strings.compareInDetail}</a>
         )}
-        <a href={edited ?? linkOf(side)}>{strings.openInTheWorkbench}</a>
       </header>
       {isHidden ? (
         <p className={styles.words}>{strings.playFirst}</p>

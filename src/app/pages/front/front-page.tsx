@@ -14,65 +14,84 @@ import {
 import * as strings from '#strings/front.ts';
 import * as shell from '#strings/shell.ts';
 import { manualAddress } from '../../../prose/manual-address.ts';
-import { FailureBoundary } from '../../base/controls/failure-boundary.tsx';
 import { LicensesLink } from '../../base/controls/licenses-link.tsx';
 import { newAlgorithm } from '../../document/navigation/new-algorithm.ts';
 import { TOPICS_ADDRESS, useTrail } from '../../document/open/trail.ts';
+import { startRun } from '../../document/session/playing.ts';
 import { SearchField } from '../../tools/site-search/search-field.tsx';
-import { PageFrame } from '../layout/page-frame.tsx';
+import { MoreBelow } from '../layout/more-below.tsx';
+import { RunHeader } from '../layout/run-header.tsx';
+import { RunScreen } from '../layout/run-screen.tsx';
+import { useLoadedRun } from '../layout/use-loaded-run.ts';
+import { usePageRun } from '../layout/use-page-run.ts';
+import { usePageScroller } from '../layout/use-page-scroller.ts';
 import styles from './front-page.module.css';
-import { FrontPlayer } from './front-player.tsx';
+import { loadFrontRun } from './front-run.ts';
 import { NextStep } from './next-step.tsx';
 
 const EXAMPLES = [strings.askWriteSkew, strings.askKafka, strings.askTwoPhaseCommit];
 
 export function FrontPage() {
+  const run = useLoadedRun(loadFrontRun);
+  const isOpen = usePageRun(run === 'failed' ? undefined : run, () => startRun());
+  return (
+    <RunScreen
+      isOpen={isOpen}
+      main={usePageScroller({ title: strings.pageTitle })}
+      header={<RunHeader />}
+      leads
+      about={
+        <>
+          <h1>{strings.headline}</h1>
+          <nav aria-label={strings.whereToBegin}>
+            <NextStep />
+            <MoreBelow>{strings.waysOn}</MoreBelow>
+          </nav>
+          {run === 'failed' && <p role="alert">{shell.pageNotLoaded}</p>}
+        </>
+      }
+    >
+      <Ways />
+    </RunScreen>
+  );
+}
+
+function Ways() {
   const showLessons = (showsLessons: boolean) => () => useTrail.setState({ showsLessons });
   return (
-    <PageFrame title={strings.pageTitle}>
-      <div className={styles.front}>
-        <div className={styles.intro}>
-          <h1>{strings.headline}</h1>
-          <NextStep />
-        </div>
-        <div className={styles.player}>
-          <FailureBoundary what={strings.runTitle}>
-            <FrontPlayer />
-          </FailureBoundary>
-        </div>
-        <SearchField examples={EXAMPLES} limit={5} />
-        <nav className={styles.ways} aria-label={strings.waysOn}>
-          <Way
-            Icon={BookOpen}
-            title={strings.lessons}
-            hint={strings.lessonsHint}
-            href={TOPICS_ADDRESS}
-            onClick={showLessons(true)}
-          />
-          <Way
-            Icon={LayoutGrid}
-            title={shell.topics}
-            hint={strings.topicsHint}
-            href={TOPICS_ADDRESS}
-            onClick={showLessons(false)}
-          />
-          <Way Icon={GraduationCap} title={shell.courses} hint={strings.coursesHint} href="#/courses" />
-          <Way Icon={ListChecks} title={shell.practice} hint={strings.practiceHint} href="#/practice" />
-          <Way Icon={Puzzle} title={shell.puzzles} hint={strings.puzzlesHint} href="#/puzzles" />
-          <Way Icon={Flame} title={shell.famousFailures} hint={strings.failuresHint} href="#/failures" />
-          <Way Icon={Code} title={strings.yourOwnCode} hint={strings.codeHint} onClick={newAlgorithm} />
-          <Way Icon={CircleHelp} title={strings.manual} hint={strings.manualHint} href={manualAddress()} />
-          <a className={`${styles.next} ${styles.sharing}`} href={manualAddress('sharing')}>
-            {strings.anyRunBecomes}
-          </a>
-          <p className={styles.more}>
-            <a href="#/gossip-glomers">{strings.gossipGlomers}</a>
-            <a href="#/yours">{shell.yourRuns}</a>
-            <LicensesLink />
-          </p>
-        </nav>
-      </div>
-    </PageFrame>
+    <div className={styles.front}>
+      <SearchField examples={EXAMPLES} limit={5} />
+      <nav className={styles.ways} aria-label={strings.waysOn}>
+        <Way
+          Icon={BookOpen}
+          title={strings.lessons}
+          hint={strings.lessonsHint}
+          href={TOPICS_ADDRESS}
+          onClick={showLessons(true)}
+        />
+        <Way
+          Icon={LayoutGrid}
+          title={shell.topics}
+          hint={strings.topicsHint}
+          href={TOPICS_ADDRESS}
+          onClick={showLessons(false)}
+        />
+        <Way Icon={GraduationCap} title={shell.courses} hint={strings.coursesHint} href="#/courses" />
+        <Way Icon={ListChecks} title={shell.practice} hint={strings.practiceHint} href="#/practice" />
+        <Way Icon={Puzzle} title={shell.puzzles} hint={strings.puzzlesHint} href="#/puzzles" />
+        <Way Icon={Flame} title={shell.famousFailures} hint={strings.failuresHint} href="#/failures" />
+        <Way Icon={Code} title={strings.yourOwnCode} hint={strings.codeHint} onClick={newAlgorithm} />
+        <Way Icon={CircleHelp} title={strings.manual} hint={strings.manualHint} href={manualAddress()} />
+        <a className={`${styles.next} ${styles.sharing}`} href={manualAddress('sharing')}>
+          {strings.anyRunBecomes}
+        </a>
+        <p className={styles.more}>
+          <a href="#/gossip-glomers">{strings.gossipGlomers}</a>
+          <a href="#/yours">{shell.yourRuns}</a>
+          <LicensesLink />
+        </p>
+      </nav>
+    </div>
   );
 }
 

@@ -1,17 +1,14 @@
 /** Offers unfinished work, and to a newcomer the first lesson. */
-import { ArrowRight } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import controls from '../../../views/ui/controls.module.css';
-import styles from './front-page.module.css';
 import { FOR_NEWCOMERS, type Offer, unfinishedWork } from './unfinished-work.ts';
 
 export function NextStep() {
   const [work, setWork] = useState<readonly Offer[]>([]);
   useEffect(() => void unfinishedWork().then(setWork), []);
   return (work.length > 0 ? work : [FOR_NEWCOMERS]).map(({ text, address }) => (
-    <a key={address} className={styles.next} href={address} title={text}>
+    <a key={address} href={address} title={text}>
       <span className={controls.line}>{text}</span>
-      <ArrowRight size={16} aria-hidden="true" />
     </a>
   ));
 }

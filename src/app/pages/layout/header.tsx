@@ -19,17 +19,20 @@ const ICON_BUTTON = `${controls.button} ${controls.plain} ${controls.icon}`;
 
 interface HeaderProps {
   readonly title?: ReactNode;
+  /** It stands above a player, and has the actions on its run. */
+  readonly isOfRun?: boolean;
   /** The page's actions. */
   readonly children?: ReactNode;
 }
 
-export function Header({ title, children }: HeaderProps) {
+export function Header({ title, isOfRun = false, children }: HeaderProps) {
   const { kind } = usePage();
   // An embedded lesson or homework has no site navigation.
   if (EMBEDDED && kind === 'practice') return null;
   const hasSite = !EMBEDDED || kind !== 'workbench';
-  // The front page lists the main pages itself, and a run leaves them to the menu.
-  const hasPlaces = kind !== 'workbench' && kind !== 'front';
+  const isPlain = !isOfRun && kind !== 'workbench';
+  // Breadcrumbs above a run leave the main pages to the menu.
+  const hasPlaces = isPlain || kind === 'front';
   return (
     <header className={styles.header}>
       {hasSite && <Brand />}
@@ -37,13 +40,13 @@ export function Header({ title, children }: HeaderProps) {
       {title && <div className={styles.subject}>{title}</div>}
       <div className={styles.actions}>
         {children}
-        {hasPlaces && (
+        {isPlain && (
           <button type="button" className={`${controls.button} ${styles.wide}`} onClick={backToWork}>
             {strings.backToTheWorkbench}
           </button>
         )}
       </div>
-      {hasSite && <SiteButtons hasSearch={kind !== 'front'} />}
+      {hasSite && <SiteButtons />}
     </header>
   );
 }
@@ -73,21 +76,19 @@ function Places() {
   );
 }
 
-function SiteButtons({ hasSearch }: { readonly hasSearch: boolean }) {
+function SiteButtons() {
   return (
     <div className={styles.site}>
-      {hasSearch && (
-        <button
-          type="button"
-          className={styles.search}
-          onClick={() => openDialog('palette')}
-          aria-label={strings.searchScenariosAndActions}
-          title={showKey('Mod+k')}
-        >
-          <Search size={15} aria-hidden="true" />
-          <span>{strings.search}</span>
-        </button>
-      )}
+      <button
+        type="button"
+        className={styles.search}
+        onClick={() => openDialog('palette')}
+        aria-label={strings.searchScenariosAndActions}
+        title={showKey('Mod+k')}
+      >
+        <Search size={15} aria-hidden="true" />
+        <span>{strings.search}</span>
+      </button>
       <MenuButton name={strings.menu} className={ICON_BUTTON} Menu={SiteMenu}>
         <Menu size={19} aria-hidden="true" />
       </MenuButton>

@@ -2,7 +2,6 @@
 import { DropdownMenu } from 'radix-ui';
 import { languages } from '#language';
 import * as strings from '#strings/shell.ts';
-import { useMediaQuery } from '../../base/browser/use-media-query.ts';
 import styles from '../../base/controls/menu.module.css';
 import { Menu } from '../../base/controls/menu.tsx';
 import type { MenuProps } from '../../base/controls/menu-button.tsx';
@@ -15,11 +14,10 @@ import { PLACES } from './places.ts';
 
 export function SiteMenu(props: MenuProps) {
   const { kind } = usePage();
-  const isNarrow = useMediaQuery('(max-width: 800px)');
   const theme = useUi((state) => state.theme);
   return (
     <Menu name={strings.menu} side="bottom" {...props}>
-      {(kind !== 'front' || isNarrow) && <Places />}
+      <Places />
       {kind !== 'front' && kind !== 'workbench' && <CommandItem id="work" />}
       <CommandItem id="import" />
       <CommandItem id="history" />
@@ -39,7 +37,6 @@ export function SiteMenu(props: MenuProps) {
   );
 }
 
-/** The front page shows these itself, but on a phone only far down. */
 function Places() {
   return (
     <>

@@ -27,7 +27,7 @@ export function IdeaPage({ id, crumbs }: { readonly id: string; readonly crumbs:
     `idea ${id}`,
   );
   return (
-    <PageFrame title={idea.title} crumbs={crumbs}>
+    <PageFrame hasHeader title={idea.title} crumbs={crumbs}>
       <div className={styles.head}>
         <h1 lang="en">{idea.title}</h1>
         <div className={controls.row}>

@@ -2,24 +2,31 @@
 
 import { Fragment, type ReactNode, useMemo } from 'react';
 import * as strings from '#strings/gallery.ts';
-import { sectionOf } from '../../../protocols/sections.ts';
+import { present } from '../../../core/base/assert.ts';
+import { load } from '../../../protocols/loading.ts';
 import { contents, type LessonContents, type TopicContents } from '../../../teach/contents.ts';
-import controls from '../../../views/ui/controls.module.css';
 import { EnglishOnly, langOf } from '../../../views/ui/english-only.tsx';
 import { lazy } from '../../../views/ui/lazy.tsx';
-import { useOpen } from '../../document/open/open.ts';
+import { openGalleryRun } from '../../document/catalog/gallery-runs.ts';
+import { type PageRun, useOpen } from '../../document/open/open.ts';
+import type { Crumb } from '../../document/open/page.ts';
 import { TOPICS_ADDRESS, topicAddress } from '../../document/open/trail.ts';
+import { startRun } from '../../document/session/playing.ts';
 import { SheetLink } from '../../tools/guide/sheet-link.tsx';
 import { addressOf } from '../../tools/lessons/lessons.ts';
 import { readProgress } from '../../tools/lessons/stored-progress.ts';
+import { Breadcrumbs } from '../layout/breadcrumbs.tsx';
+import { Header } from '../layout/header.tsx';
 import { type AllProgress, lessonFacts, minutesOf } from '../layout/lesson-facts.ts';
-import { PageFrame } from '../layout/page-frame.tsx';
-import { useEditedLink } from '../layout/page-player.tsx';
+import { MoreBelow } from '../layout/more-below.tsx';
+import { RunHeader, RunTitle } from '../layout/run-header.tsx';
+import { RunScreen } from '../layout/run-screen.tsx';
+import { useLoadedRun } from '../layout/use-loaded-run.ts';
+import { usePageRun } from '../layout/use-page-run.ts';
+import { usePageScroller } from '../layout/use-page-scroller.ts';
 import { PracticeLink } from '../practice/practice-link.tsx';
 import { Differences } from './differences.tsx';
-import { LiveRun } from './live-run.tsx';
 import { OwnExample } from './own-example.tsx';
-import { PresentButton } from './present-button.tsx';
 import { TopicMaps } from './topic-maps.tsx';
 import styles from './topic-page.module.css';
 import { AllRuns, GoFurther, IdeaCards, Lessons, Pitfalls, partId } from './topic-parts.tsx';
@@ -27,46 +34,70 @@ import { TopicPlots } from './topic-plots.tsx';
 import { TopicQuestions } from './topic-questions.tsx';
 import { TopicRules } from './topic-rules.tsx';
 
-const IdeaPage = lazy(async () => (await import('./idea-page.tsx')).IdeaPage);
-const UnknownTopic = lazy(async () => (await import('./unknown-topic.tsx')).UnknownTopic);
+const IdeaPage = lazy(
+  async () => (await import('./idea-page.tsx')).IdeaPage,
+  () => <Header />,
+);
+const UnknownTopic = lazy(
+  async () => (await import('./unknown-topic.tsx')).UnknownTopic,
+  () => <Header />,
+);
 
 const OVERVIEW = { title: strings.topics, address: TOPICS_ADDRESS };
 
 export function TopicPage({ id, part }: { readonly id: string; readonly part: string | undefined }) {
   const origin = useOpen((state) => state.origin);
-  const progress = useMemo(() => new Map(Object.entries(readProgress())), []);
-  const crumbsIn = (section: string) => (origin === undefined ? [OVERVIEW, { title: section }] : [origin]);
   if (contents.ideas.some((one) => one.id === id))
-    return <IdeaPage key={id} id={id} crumbs={crumbsIn(strings.bigIdeas)} />;
+    return <IdeaPage key={id} id={id} crumbs={origin ? [origin] : [OVERVIEW, { title: strings.bigIdeas }]} />;
   const topic = contents.topics.find((one) => one.id === id);
   if (topic === undefined) return <UnknownTopic name={id} part={part} crumbs={[OVERVIEW]} />;
+  return <Topic key={id} topic={topic} part={part} above={origin ?? OVERVIEW} />;
+}
+
+interface TopicProps {
+  readonly topic: TopicContents;
+  readonly part: string | undefined;
+  readonly above: Crumb;
+}
+
+function Topic({ topic, part, above }: TopicProps) {
+  const { id, title } = topic;
+  const progress = useMemo(() => new Map(Object.entries(readProgress())), []);
   const lessons = contents.lessons.filter(({ protocol }) => protocol === id);
   const runs = contents.protocols.find((one) => one.id === id)?.runs ?? [];
+  const run = useLoadedRun(() => loadRun(topic));
+  const isOpen = usePageRun(run === 'failed' ? undefined : run, ({ shows }) => startRun(shows));
   return (
-    <PageFrame key={id} title={topic.title} crumbs={crumbsIn(sectionOf(id, ''))} opensAt={part && partId(part)}>
-      <div className={styles.top}>
-        <div className={styles.words}>
-          <h1>{topic.title}</h1>
+    <RunScreen
+      isOpen={isOpen}
+      main={usePageScroller({ title, opensAt: part && partId(part) })}
+      header={
+        <RunHeader>
+          <Breadcrumbs crumbs={[above, { title }]}>{isOpen && <RunTitle />}</Breadcrumbs>
+        </RunHeader>
+      }
+      about={
+        <>
+          <h1>{title}</h1>
           <p className={styles.idea} lang={langOf(`topic:${id}`)}>
             {topic.idea} <EnglishOnly of={`topic:${id}`} />
           </p>
-          <div className={styles.actions}>
+          <nav aria-label={title}>
             <LessonButton lessons={lessons} progress={progress} />
-            <PracticeLink topic={id} className={controls.button} />
-          </div>
-          <div className={styles.links}>
-            <RunLinks original={`#/${id}/${topic.scene}`} />
-            <SheetLink protocol={id} runs={runs} borrowed={topic.sheet} />
-          </div>
-        </div>
-        <LiveRun protocol={id} path={topic.scene} />
-        <Facts topic={topic}>
-          <Fact
-            name={strings.lesson}
-            items={lessons.length === 1 ? lessons.map((one) => lessonLine(one, progress)) : []}
-          />
-        </Facts>
-      </div>
+            <PracticeLink topic={id} className={undefined} />
+            <MoreBelow>{strings.moreBelow}</MoreBelow>
+          </nav>
+          {run === 'failed' && <p role="alert">{strings.runNotLoaded}</p>}
+        </>
+      }
+    >
+      <Facts topic={topic}>
+        <Fact
+          name={strings.lesson}
+          items={lessons.length === 1 ? lessons.map((one) => lessonLine(one, progress)) : []}
+        />
+      </Facts>
+      <SheetLink protocol={id} runs={runs} borrowed={topic.sheet} className={styles.sheet} />
       {lessons.length > 1 && <Lessons lessons={lessons} progress={progress} />}
       <Pitfalls topic={topic} runs={runs} />
       <TopicRules topic={topic} part={part} />
@@ -78,8 +109,14 @@ export function TopicPage({ id, part }: { readonly id: string; readonly part: st
       <IdeaCards ideas={contents.ideas.filter(({ topics }) => topics.includes(id))} />
       <GoFurther topic={topic} />
       <AllRuns id={id} runs={runs} />
-    </PageFrame>
+    </RunScreen>
   );
+}
+
+async function loadRun({ id, scene }: TopicContents): Promise<PageRun> {
+  await load(id);
+  const { run, scenario, protocol } = present(openGalleryRun(id, scene), `the run of ${id}`);
+  return { scenario, protocol, gallery: run, figure: run.view, at: 0, shows: run.shows };
 }
 
 interface LessonButtonProps {
@@ -91,21 +128,10 @@ function LessonButton({ lessons, progress }: LessonButtonProps) {
   const lesson = lessons.find(({ name }) => progress.get(name)?.finished !== true) ?? lessons[0];
   return (
     lesson && (
-      <a className={`${controls.button} ${controls.primary}`} href={addressOf(lesson.name)}>
+      <a className={styles.lesson} href={addressOf(lesson.name)}>
         {lessonAction(lesson, progress)}
       </a>
     )
-  );
-}
-
-/** `original`: the address of the page's run without the reader's edits. */
-function RunLinks({ original }: { readonly original: string }) {
-  const run = useEditedLink() ?? original;
-  return (
-    <>
-      <a href={run}>{strings.openInTheWorkbench}</a>
-      <PresentButton address={run} />
-    </>
   );
 }
 

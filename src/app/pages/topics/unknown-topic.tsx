@@ -26,7 +26,7 @@ export function UnknownTopic({ name, part, crumbs }: UnknownTopicProps) {
   }, [address, part]);
   if (address !== undefined) return null;
   return (
-    <PageFrame title={strings.noSuchTopic} crumbs={crumbs}>
+    <PageFrame hasHeader title={strings.noSuchTopic} crumbs={crumbs}>
       <h1>{strings.noSuchTopic}</h1>
       <p className={styles.idea}>
         {strings.thereIsNoTopicCalled(typed)} <a href={TOPICS_ADDRESS}>{strings.seeAllTopics}</a>

@@ -17,10 +17,11 @@ import { useUi } from '../../document/session/ui.ts';
 import { Player } from '../../player/frame/player.tsx';
 import { UndoChanges } from '../../player/frame/undo-changes.tsx';
 import { revealAside } from '../../player/picture/reveal-aside.ts';
+import { AboutRun } from '../../tools/column/about-run.tsx';
+import { Column } from '../../tools/column/column.tsx';
 import styles from './embedded.module.css';
 import { leaveFocusToHost, leaveScrollingToHost, playOnlyInView } from './host-page.ts';
 
-const InspectorCard = lazy(async () => (await import('../../tools/inspector/inspector-card.tsx')).InspectorCard);
 const Lesson = lazy(async () => (await import('./embedded-lesson.tsx')).EmbeddedLesson);
 
 /** `children`: the page of a lesson. They are not rendered for a run. */
@@ -49,13 +50,7 @@ function Run() {
       <h1 className={controls.unseen}>{title}</h1>
       <Player
         view={EMBEDDED_VIEW && { pane: EMBEDDED_VIEW === 'figure' ? 'stage' : EMBEDDED_VIEW }}
-        aside={
-          hasDetails && (
-            <div className={styles.details}>
-              <InspectorCard />
-            </div>
-          )
-        }
+        aside={hasDetails && <Column about={<AboutRun />} />}
         tools={<UndoChanges />}
         actions={
           <>

@@ -1,13 +1,26 @@
-import { useOpen } from '../../document/open/open.ts';
-import { useHasHold, useSession } from '../../document/session/session.ts';
-import { forbidsLookingAhead, useVeil } from '../../document/session/veil.ts';
+import type { Session } from '../../../store/session.ts';
+import { getOpen, useOpen } from '../../document/open/open.ts';
+import { session, useSession } from '../../document/session/session.ts';
+import { currentVeil, forbidsLookingAhead, useVeil } from '../../document/session/veil.ts';
 
 /** Whether the user may ask what an edit would do. That would answer a question, a lesson's task or a puzzle. */
 export function useMayLookAhead(): boolean {
-  const isTask = useOpen(({ lesson: open }) => open?.lesson.steps[open.step]?.task !== undefined);
-  const isRecorded = useSession(({ recording }) => recording !== undefined);
-  const hasHold = useHasHold();
-  return !forbidsLookingAhead(useVeil()) && !isRecorded && !hasHold && !isTask;
+  const isTask = useOpen(isInTask);
+  const isComputed = useSession(isFreelyComputed);
+  return !forbidsLookingAhead(useVeil()) && isComputed && !isTask;
+}
+
+export function mayLookAhead(): boolean {
+  return !forbidsLookingAhead(currentVeil()) && isFreelyComputed(session.getState()) && !isInTask(getOpen());
+}
+
+function isInTask({ lesson: open }: ReturnType<typeof getOpen>): boolean {
+  return open?.lesson.steps[open.step]?.task !== undefined;
+}
+
+/** It is neither recorded nor played by hand. */
+function isFreelyComputed({ recording, simulation }: Session): boolean {
+  return recording === undefined && !simulation.scenario.faults.some(({ kind }) => kind === 'hold');
 }
 
 /** Whether the page shows that without being asked. */

@@ -1,9 +1,7 @@
-/** The room below the picture: the answer to an edit or else a hint, and the buttons for network and processes. */
-import { Plus } from 'lucide-react';
+/** The row below the picture: the choice of the view, the answer to an edit or else a hint, and *Split*. */
 import type { ReactNode } from 'react';
 import * as strings from '#strings/controls.ts';
 import { pageNotLoaded } from '#strings/shell.ts';
-import { takesClients } from '../../../core/scenario/validate/cast.ts';
 import { boundedFrom } from '../../../core/scenario/validate/check-model.ts';
 import { cutsLinks, isInForce } from '../../../draw/scene/input/partitions.ts';
 import { classes } from '../../../views/ui/classes.ts';
@@ -16,48 +14,40 @@ import { EditAnswer } from '../effects/edit-answer.tsx';
 import styles from './player.module.css';
 
 interface PictureFooterProps {
+  /** No column has the answer. */
+  readonly hasAnswer: boolean;
+  /** The picture shows the run's processes. */
+  readonly isPressable: boolean;
   /** A timeline is in view. */
-  readonly canCompare?: boolean;
-  readonly hasButtons?: boolean;
+  readonly canCompare: boolean;
+  readonly hasButtons: boolean;
   /** Shown instead of the usual hint. */
-  readonly hint?: ReactNode;
+  readonly hint: ReactNode;
+  readonly children: ReactNode;
 }
 
-export function PictureFooter({ canCompare = false, hasButtons = true, hint }: PictureFooterProps) {
-  const protocol = useSession((state) => state.simulation.protocol);
+export function PictureFooter({ hasAnswer, isPressable, canCompare, hasButtons, hint, children }: PictureFooterProps) {
   const isRecorded = useSession(({ recording }) => recording !== undefined);
-  const mayPartition = useSession(({ simulation, cursor }) => cursor < boundedFrom(simulation.scenario.model));
-  const [min, max] = protocol.limits.processes;
-  // A run that is played by hand has its own instructions, and its moves need its processes.
-  if (useHasHold() || isRecorded) return null;
+  // A run that is played by hand has its own instructions.
+  const isFree = !useHasHold() && !isRecorded;
   return (
     <div className={styles.footer}>
-      <EditAnswer />
-      <p className={controls.hint}>
-        {hint ||
-          (canCompare ? (
-            <CompareHint />
-          ) : (
-            <>
-              <span className={styles.withLinks}>{strings.howToPress}</span>
-              <span className={styles.withoutLinks}>{strings.howToPressWithoutLinks}</span>{' '}
-              {mayPartition && <span className={styles.sliceHint}>{strings.howToPartition}</span>}
-            </>
-          ))}
-      </p>
-      {hasButtons && <NetworkButton />}
-      {hasButtons && (min < max || takesClients(protocol)) && (
-        <button
-          type="button"
-          className={classes(controls.button, controls.plain, styles.cast)}
-          aria-haspopup="dialog"
-          onClick={({ currentTarget }) => openPopover({ kind: 'cast' }, anchorOf(currentTarget))}
-        >
-          <Plus size={14} role="img" aria-label={strings.addOrRemove} />
-          {takesClients(protocol) ? strings.clientOrServer : strings.process}
-        </button>
-      )}
+      <div className={styles.tools}>{children}</div>
+      {hasAnswer && isFree && <EditAnswer />}
+      {isFree && isPressable && <p>{hint || (canCompare ? <CompareHint /> : <PressHint />)}</p>}
+      {isFree && isPressable && hasButtons && <NetworkButton />}
     </div>
+  );
+}
+
+function PressHint() {
+  const mayPartition = useSession(({ simulation, cursor }) => cursor < boundedFrom(simulation.scenario.model));
+  return (
+    <>
+      <span className={styles.withLinks}>{strings.howToPress}</span>
+      <span className={styles.withoutLinks}>{strings.howToPressWithoutLinks}</span>{' '}
+      {mayPartition && <span className={styles.sliceHint}>{strings.howToPartition}</span>}
+    </>
   );
 }
 
@@ -71,7 +61,7 @@ function NetworkButton() {
   return (
     <button
       type="button"
-      className={classes(controls.button, controls.plain, styles.network)}
+      className={classes(controls.button, styles.network)}
       aria-haspopup={isCut ? undefined : 'dialog'}
       onClick={({ currentTarget }) => {
         if (isCut)

@@ -1,11 +1,11 @@
 /** The player, which shows every run: a sentence, a figure and the strip of moments. It fills its container. */
 
-import { type ReactNode, useEffect, useRef, useState } from 'react';
+import { type ComponentProps, type ElementType, type ReactNode, useEffect, useRef, useState } from 'react';
 import * as strings from '#strings/workbench.ts';
+import type { Size } from '../../../core/base/geometry.ts';
 import { DIAGRAM_FIGURE } from '../../../story/figure-titles.ts';
 import { PLOT_FIGURE } from '../../../story/map/map-figure.ts';
 import { classes } from '../../../views/ui/classes.ts';
-import controls from '../../../views/ui/controls.module.css';
 import { langOf } from '../../../views/ui/english-only.tsx';
 import { Enlarged } from '../../../views/ui/enlarged.tsx';
 import { extra, lazy } from '../../../views/ui/lazy.tsx';
@@ -37,10 +37,16 @@ export interface PlayerProps extends Omit<StripProps, 'faults'> {
   /** False: no fault track. */
   readonly hasFaults?: boolean | undefined;
   readonly className?: string | undefined;
-  /** A column beside the picture, `--aside` wide. In a narrow, upright window it is below the strip. */
+  /** Makes the player the page's main element. */
+  readonly main?: ComponentProps<'main'> | undefined;
+  /** False: the session does not have the run yet, and the picture is empty. */
+  readonly isOpen?: boolean | undefined;
+  /** The column left of the picture, `--aside` wide. In a narrow, upright window it is below the strip. */
   readonly aside?: ReactNode;
-  /** Between the picture and that column. */
+  /** Between that column and the picture. */
   readonly divider?: ReactNode;
+  /** What the player scrolls to, below its first screen. */
+  readonly after?: ReactNode;
   /** If omitted, the user chooses the view. */
   readonly view?: FixedView | undefined;
   /** Shown instead of figure and timeline. */
@@ -51,7 +57,7 @@ export interface PlayerProps extends Omit<StripProps, 'faults'> {
   readonly below?: ReactNode;
   /** Shown instead of the moment's sentence; false: none. */
   readonly sentence?: ReactNode;
-  /** Buttons beside the sentence. */
+  /** Buttons in the row below the picture. */
   readonly tools?: ReactNode;
 }
 
@@ -69,23 +75,49 @@ const FAULTS = { Track: StripFaults, Add: AddFault } as const;
 /** A player of this size has room for a full figure above the timeline, px. */
 const ROOM_FOR_BOTH = { width: 900, height: 980 } as const;
 
-export function Player(props: PlayerProps) {
+export function Player({ className, main, isOpen = true, aside, divider, after, ...props }: PlayerProps) {
+  const box = useRef<HTMLDivElement>(null);
+  const size = useSize(box);
+  // A presentation has its own controls, and leaves all other room to the picture.
+  const isSlide = useOpen((state) => state.isPresenting);
+  const Root = rootOf(main);
   return (
-    <WithClipEffects>
-      <Parts {...props} />
-    </WithClipEffects>
+    <Root {...main} className={classes(styles.player, className)} data-slide={isSlide} data-player>
+      <div ref={box} className={styles.parts} data-has-aside={Boolean(aside)}>
+        {aside && (
+          <div className={styles.aside} data-aside>
+            {aside}
+          </div>
+        )}
+        {divider}
+        {isOpen ? (
+          <WithClipEffects>
+            <Parts {...props} {...size} isSlide={isSlide} hasAside={Boolean(aside)} />
+          </WithClipEffects>
+        ) : (
+          <div className={styles.card} />
+        )}
+      </div>
+      {after}
+    </Root>
   );
 }
 
-function Parts(props: PlayerProps) {
-  const { className, aside, divider, pictureScale, sentence, tools, span, actions, onStep, hasFaults = true } = props;
+function rootOf(main: PlayerProps['main']): ElementType {
+  return main ? 'main' : 'div';
+}
+
+interface PartsProps extends PlayerProps, Partial<Size> {
+  readonly isSlide: boolean;
+  readonly hasAside: boolean;
+}
+
+function Parts(props: PartsProps) {
+  const { pictureScale, sentence, tools, span, actions, onStep, isSlide, hasAside } = props;
+  const { width = 0, height = 0, hasFaults = true } = props;
   const path = useUi((state) => state.path);
   const picture = path ? <PathView answer={path} /> : props.picture;
   useShownPlayer();
-  const box = useRef<HTMLDivElement>(null);
-  const { width = 0, height = 0 } = useSize(box) ?? {};
-  // A presentation has its own controls, and leaves all other room to the picture.
-  const isSlide = useOpen((state) => state.isPresenting);
   const hasSwitch = props.view === undefined && !isSlide;
   const view = useView(props.view, !isSlide && width > ROOM_FOR_BOTH.width && height >= ROOM_FOR_BOTH.height);
   useEffect(() => reportPane(view.pane), [view.pane]);
@@ -97,47 +129,47 @@ function Parts(props: PlayerProps) {
   // Except on a slide, the timeline has the fault track above its lanes.
   const track = { faults: hasFaults ? FAULTS : undefined, expectsFaults: props.expectsFaults };
   return (
-    <div ref={box} className={classes(styles.player, className)} data-slide={isSlide}>
-      <div
-        className={styles.parts}
-        data-has-aside={Boolean(aside)}
+    <>
+      <section
+        className={styles.card}
+        aria-label={strings.figure}
         data-pane={path ? 'both' : view.hasPlot ? 'plot' : view.map ? 'map' : view.pane}
       >
-        <section className={classes(controls.card, styles.card)} aria-label={strings.figure}>
-          <Head words={words} tools={tools} view={hasSwitch ? view : undefined} isHidden={path !== undefined} />
-          <WayBack />
-          <div className={styles.picture} data-figure>
-            {pictureScale === undefined || isMany ? (
-              drawn
-            ) : (
-              <Enlarged scale={pictureScale} className={styles.picture}>
-                {drawn}
-              </Enlarged>
-            )}
-            <Marks {...view} />
-            {isSlide && <EditAnswer />}
-          </div>
-          {!props.picture && !isMany && <FlawBand />}
-          <DragAnswer />
-          {!isSlide &&
-            (picture || isMany ? (
-              <EditAnswer />
-            ) : (
-              <PictureFooter
-                hasButtons={hasSwitch}
-                canCompare={hasTimeline}
-                hint={view.hasDiagram && <DiagramHint />}
-              />
-            ))}
-          {props.below}
-        </section>
-        <div className={styles.strip} data-strip>
-          <Strip {...{ span, actions, onStep }} {...((isSlide || !hasTimeline) && track)} />
+        {words && path === undefined && <Head>{words}</Head>}
+        <WayBack />
+        <div className={styles.picture} data-figure>
+          {pictureScale === undefined || isMany ? (
+            drawn
+          ) : (
+            <Enlarged scale={pictureScale} className={styles.picture}>
+              {drawn}
+            </Enlarged>
+          )}
+          <Marks {...view} />
+          {isSlide && <EditAnswer />}
         </div>
-        {divider}
-        {aside && <div className={styles.aside}>{aside}</div>}
+        {!props.picture && !isMany && <FlawBand />}
+        <DragAnswer />
+        {isSlide ? (
+          tools
+        ) : (
+          <PictureFooter
+            hasAnswer={!hasAside}
+            isPressable={!picture && !isMany}
+            hasButtons={hasSwitch}
+            canCompare={hasTimeline}
+            hint={view.hasDiagram && <DiagramHint />}
+          >
+            {hasSwitch && !path && <ViewSwitch {...view} />}
+            {tools}
+          </PictureFooter>
+        )}
+        {props.below}
+      </section>
+      <div className={styles.strip} data-strip>
+        <Strip {...{ span, actions, onStep }} {...((isSlide || !hasTimeline) && track)} />
       </div>
-    </div>
+    </>
   );
 }
 
@@ -147,31 +179,13 @@ function useSentence(given: ReactNode, { pane, figure }: View): ReactNode {
   return useEventSentence(given ?? (!isAsked && <Sentence figure={pane === 'timeline' ? undefined : figure?.id} />));
 }
 
-interface HeadProps {
-  readonly words: ReactNode;
-  readonly tools: ReactNode;
-  /** undefined: the user cannot choose it. */
-  readonly view: View | undefined;
-  readonly isHidden: boolean;
-}
-
-function Head({ words, tools, view, isHidden }: HeadProps) {
+function Head({ children }: { readonly children: ReactNode }) {
   const opening = useSession((state) => state.opening);
   return (
-    <div className={styles.head} hidden={isHidden}>
-      {(words || view) && (
-        <div className={styles.words}>
-          <FailureBoundary key={opening} what={strings.figurePart}>
-            {words}
-          </FailureBoundary>
-        </div>
-      )}
-      {(view || tools) && (
-        <div className={styles.tools}>
-          {view && <ViewSwitch {...view} />}
-          {tools}
-        </div>
-      )}
+    <div className={styles.words}>
+      <FailureBoundary key={opening} what={strings.figurePart}>
+        {children}
+      </FailureBoundary>
     </div>
   );
 }

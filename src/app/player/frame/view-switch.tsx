@@ -1,41 +1,33 @@
-/** Figure, Timeline, Both, Diagram or Many runs, and the choice within that view. */
+/** Figure, Timeline or Both, and the choice within that view. A tool's view is a fourth choice while it is shown. */
 
 import { diagram } from '#strings/figure-titles.ts';
 import * as strings from '#strings/workbench.ts';
 import { DIAGRAM_FIGURE } from '../../../story/figure-titles.ts';
-import { isOverview, mapFigureId, PLOT_FIGURE } from '../../../story/map/map-figure.ts';
+import { isOverview } from '../../../story/map/map-figure.ts';
 import { originOf } from '../../../story/origin.ts';
 import { extra } from '../../../views/ui/lazy.tsx';
 import { type Choice, RadioButtons } from '../../../views/ui/tabs.tsx';
 import { session } from '../../document/session/session.ts';
 import { choosePane, type Pane, useUi } from '../../document/session/ui.ts';
-import { useBackToPlot } from '../picture/opened-dot.ts';
+import { showOverview } from '../picture/tool-views.ts';
 import type { View } from '../picture/use-view.ts';
 import { stopWatching } from '../picture/watching.ts';
 import styles from './player.module.css';
 
-const PANES: readonly Choice<Pane | typeof DIAGRAM_FIGURE>[] = [
+const PANES: readonly Choice<Pane | 'tool'>[] = [
   { id: 'stage', title: strings.figure },
   { id: 'timeline', title: strings.timeline },
   { id: 'both', title: strings.both },
-  { id: DIAGRAM_FIGURE, title: diagram },
 ];
 
 const OverviewChoice = extra(async () => (await import('./overview-choice.tsx')).OverviewChoice);
 
-export function ViewSwitch({ pane, usual, figure, figures, map, chosenMap, offersMap, hasPlot, hasDiagram }: View) {
-  const backToPlot = useBackToPlot();
+export function ViewSwitch({ pane, usual, figure, figures, map, hasPlot, hasDiagram }: View) {
   const isMany = map !== undefined || hasPlot;
-  const showMany = (id: string) =>
-    id === PLOT_FIGURE && backToPlot ? backToPlot() : useUi.setState({ figure: id, pane: 'stage' });
-  const choose = (id: Pane | typeof DIAGRAM_FIGURE | 'many') => {
+  const tool = isMany ? strings.manyRuns : hasDiagram ? diagram : undefined;
+  const choose = (id: Pane | 'tool') => {
+    if (id === 'tool') return;
     stopWatching();
-    if (id === DIAGRAM_FIGURE) {
-      session.play(false);
-      return useUi.setState({ figure: id, pane: 'stage' });
-    }
-    const prefersPlot = hasPlot || backToPlot || session.getState().simulation.scenario.plot;
-    if (id === 'many') return showMany(prefersPlot && !chosenMap ? PLOT_FIGURE : mapFigureId(chosenMap ?? 'crash'));
     const opening = originOf(session.getState().simulation).gallery?.view;
     if (isOverview(useUi.getState().figure) || figure?.id === DIAGRAM_FIGURE)
       useUi.setState({ figure: opening === DIAGRAM_FIGURE ? undefined : opening });
@@ -45,13 +37,13 @@ export function ViewSwitch({ pane, usual, figure, figures, map, chosenMap, offer
     <>
       <RadioButtons
         name={strings.whatFillsTheScreen}
-        choices={offersMap ? [...PANES, { id: 'many', title: strings.manyRuns }] : PANES}
-        value={isMany ? 'many' : hasDiagram ? DIAGRAM_FIGURE : pane}
+        choices={tool ? [...PANES, { id: 'tool', title: tool }] : PANES}
+        value={tool ? 'tool' : pane}
         onChoose={choose}
         className={styles.panes}
       />
-      {isMany && <OverviewChoice fault={map} onChoose={showMany} />}
-      {!isMany && !hasDiagram && figures.length > 1 && pane !== 'timeline' && (
+      {isMany && <OverviewChoice fault={map} onChoose={showOverview} />}
+      {!tool && figures.length > 1 && pane !== 'timeline' && (
         <select
           className={styles.figures}
           aria-label={strings.figures}

@@ -1,12 +1,12 @@
 /** The operations that a client can be asked to start. */
 import * as strings from '#strings/popover.ts';
 import type { ProcessId, Scenario } from '../../../core/model/scenario.ts';
-import { printOperation, printText } from '../../../core/scenario/text/print.ts';
-import { parseScenario } from '../../../core/scenario/text-or-json.ts';
+import { printOperation } from '../../../core/scenario/text/print.ts';
 import { countOperations } from '../../../core/scenario/validate/check-workload.ts';
 import { addRequest } from '../../../store/setting-edits.ts';
 import { withNames } from '../../../story/names.ts';
 import type { EditPoint, Offer } from './offer.ts';
+import { parseLine } from './parse-line.ts';
 
 export function requestOffers(point: EditPoint, client: ProcessId): readonly Offer[] {
   return exampleOperations(point, client).map(({ text }) => requestOffer(point, client, text));
@@ -64,13 +64,11 @@ export function adminOffers(point: EditPoint, process: ProcessId): readonly Offe
 
 /** `operation` is scenario text, such as `write x=1`. */
 export function requestOffer(point: EditPoint, client: ProcessId, operation: string): Offer {
-  const { protocol, scenario, world, at } = point;
-  const { code: _, ...settings } = scenario;
-  const bare = printText({ ...settings, workload: [], faults: [], flaws: [], title: '', notes: '' }, protocol);
-  const parsed = parseScenario(`${bare}\n@${at / 1000}ms ${client} ${operation}`, () => protocol);
+  const { world, at } = point;
+  const parsed = parseLine(point, `@${at / 1000}ms ${client} ${operation}`);
   const name = withNames(point, client);
   const offer: Offer = { title: operation, label: `${name} ${operation}`, edit: (same) => same };
-  if (!parsed.ok) return { ...offer, obstacle: parsed.error[0]?.message };
+  if (!parsed.ok) return { ...offer, obstacle: parsed.error };
   const [request] = parsed.value.workload;
   if (request === undefined) return { ...offer, obstacle: strings.writeAnOperationLikeWrite };
   const isDown = world.processes.some(({ id, status }) => id === client && status === 'crashed');

@@ -3,12 +3,16 @@
  * `scrollIntoView` would also scroll the page around a frame.
  */
 export function revealAside(): void {
-  const column = document.querySelector('[data-has-aside="true"]');
-  const strip = column?.querySelector('[data-strip]');
-  if (column && strip) column.scrollTop += strip.getBoundingClientRect().top - column.getBoundingClientRect().top;
+  const player = document.querySelector('[data-player]');
+  const strip = player?.querySelector('[data-strip]');
+  if (!player || !strip || strip.clientWidth < player.clientWidth) return;
+  player.scrollTop += strip.getBoundingClientRect().top - player.getBoundingClientRect().top;
 }
 
-/** Scrolls that column back up. */
+/** Scrolls the player back up to its picture. */
 export function revealPicture(): void {
-  document.querySelector('[data-has-aside="true"]')?.scrollTo(0, 0);
+  const player = document.querySelector('[data-player]');
+  const card = player?.querySelector('[data-pane]');
+  if (player && card)
+    player.scrollTop += Math.min(card.getBoundingClientRect().top - player.getBoundingClientRect().top, 0);
 }

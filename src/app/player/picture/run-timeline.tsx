@@ -15,7 +15,7 @@ import type { FoldedAxis } from '../../../story/view/view.ts';
 import { Timeline } from '../../../views/timeline/timeline.tsx';
 import type { Folding } from '../../../views/timeline/use-outline.ts';
 import { usePrefersReducedMotion } from '../../base/browser/use-reduced-motion.ts';
-import { useOpen, usePage } from '../../document/open/open.ts';
+import { showsRun, useOpen } from '../../document/open/open.ts';
 import {
   playhead,
   session,
@@ -153,7 +153,7 @@ function useSheet(simulation: Simulation, isEditable: boolean) {
   const isForked = useSession((state) => state.reference !== undefined);
   const isUntidy = useSession((state) => state.isAxisKept);
   const isPresented = useOpen((state) => state.isPresenting);
-  const isWorkbench = usePage().kind === 'workbench' && !isPresented;
+  const isWorkbench = useOpen(showsRun) && !isPresented;
   return {
     strokes,
     sheetTools: SHEET_TOOLS,

@@ -3,11 +3,9 @@ import { importModule } from '../../../protocols/modules.ts';
 import { EMBEDDED } from '../../base/browser/embed.ts';
 import { currentHash } from '../../base/browser/page-address.ts';
 
-let workbench: Promise<typeof import('../../pages/workbench/workbench.tsx')> | undefined;
 let frame: Promise<typeof import('../../pages/workbench/embedded.tsx')> | undefined;
 
-// Each is imported once, because only the first import waits for the styles, and fails without them.
-export const importWorkbench = () => (workbench ??= import('../../pages/workbench/workbench.tsx'));
+// It is imported once, because only the first import waits for the styles, and fails without them.
 export const importFrame = () => (frame ??= import('../../pages/workbench/embedded.tsx'));
 
 /** Errors are left to the route, which asks for the same files. */
@@ -20,8 +18,7 @@ export function fetchAhead(): void {
   void Promise.allSettled([
     protocol,
     import('../../../draw/scene/forms.ts'),
-    import('../../player/frame/player.tsx'),
-    !topic && (EMBEDDED ? importFrame() : importWorkbench()),
+    !topic && EMBEDDED && importFrame(),
     version && import('../../../core/scenario/link/read-link.ts'),
   ]);
 }

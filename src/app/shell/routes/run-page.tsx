@@ -8,24 +8,21 @@ import type { Page } from '../../document/open/page.ts';
 import { stopPresenting } from '../../document/open/presenting.ts';
 import { useUi } from '../../document/session/ui.ts';
 import { Banner } from '../../pages/layout/banner.tsx';
-import { Header } from '../../pages/layout/header.tsx';
 import { CurrentInputNote } from '../../pages/layout/input-note.tsx';
 import { NotKept } from '../../pages/layout/not-kept.tsx';
-import { importFrame, importWorkbench } from './fetch-ahead.ts';
+import { Presenter } from '../../pages/layout/run-screen.tsx';
+import { Workbench } from '../../pages/workbench/workbench.tsx';
+import { importFrame } from './fetch-ahead.ts';
 
-const Workbench = lazy(async () => (await importWorkbench()).Workbench);
-const WorkbenchHeader = lazy(async () => (await importWorkbench()).WorkbenchHeader, Header);
 const Embedded = lazy(async () => (await importFrame()).Embedded);
 const Story = lazy(async () => (await import('../../pages/workbench/story.tsx')).Story);
 const LabStrip = lazy(async () => (await import('../../tools/lesson-reader/lab-strip.tsx')).LabStrip);
 const LessonEditor = lazy(async () => (await import('../../tools/lesson-editor/lesson-editor.tsx')).LessonEditor);
-const Presenter = lazy(async () => (await import('../../tools/present/presenter.tsx')).Presenter);
 
 /** If a run is open, the first render then has its figure. The entry has asked for these files already. */
 export async function preloadRunPage(): Promise<void> {
   if (currentPage().kind !== 'workbench' || getOpen().lesson !== undefined) return;
-  const parts = EMBEDDED ? [Embedded] : [Workbench, WorkbenchHeader];
-  await Promise.all([...parts, EveryFormView].map((part) => part.preload()));
+  await Promise.all([EveryFormView.preload(), EMBEDDED && Embedded.preload()]);
 }
 
 export function RunPage({ page }: { readonly page: Extract<Page, { kind: 'workbench' }> }) {
@@ -39,24 +36,17 @@ export function RunPage({ page }: { readonly page: Extract<Page, { kind: 'workbe
       </FailureBoundary>
     );
   const run = isStory ? (
-    <FailureBoundary what={strings.lesson} onFail={leaveLesson}>
-      <Story />
-    </FailureBoundary>
+    <>
+      {!EMBEDDED && <CurrentInputNote />}
+      {!EMBEDDED && notKept !== undefined && <NotKept reason={notKept} />}
+      <FailureBoundary what={strings.lesson} onFail={leaveLesson}>
+        <Story />
+      </FailureBoundary>
+    </>
   ) : (
-    <>
-      <Lesson />
-      <Workbench note={!EMBEDDED && page.hasEarlierRuns && <Banner />} />
-    </>
+    <Workbench bar={<Lesson />} note={!EMBEDDED && page.hasEarlierRuns && <Banner />} />
   );
-  if (EMBEDDED) return <Embedded>{run}</Embedded>;
-  return (
-    <>
-      {!isStory && <WorkbenchHeader />}
-      <CurrentInputNote />
-      {notKept !== undefined && <NotKept reason={notKept} />}
-      {run}
-    </>
-  );
+  return EMBEDDED ? <Embedded>{run}</Embedded> : run;
 }
 
 function Lesson() {

@@ -5,7 +5,7 @@ import { withLine } from '../../../core/hand/branches.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import { isSameScenario } from '../../../core/sim/staging/written.ts';
 import type { Session } from '../../../store/session.ts';
-import { subscribeToWorkbench, workbenchState } from '../../document/open/open.ts';
+import { session } from '../../document/session/session.ts';
 
 export const useLines = create<{ readonly lines: readonly Scenario[] }>(() => ({ lines: [] }));
 
@@ -16,5 +16,5 @@ function remember({ simulation: { scenario }, opening, dragBase }: Session, befo
   useLines.setState({ lines: scenario.faults.some(({ kind }) => kind === 'hold') ? withLine(known, scenario) : known });
 }
 
-remember(workbenchState());
-subscribeToWorkbench(remember);
+remember(session.getState());
+session.subscribe(remember);

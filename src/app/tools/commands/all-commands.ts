@@ -9,12 +9,17 @@ import { backToWork } from '../../document/navigation/open-run.ts';
 import { linkToShare } from '../../document/open/current-run.ts';
 import { sharedAddress } from '../../document/open/shared-address.ts';
 import { session } from '../../document/session/session.ts';
-import { openDialog, openShare, setLetterKeys, showView, useUi } from '../../document/session/ui.ts';
+import { openDialog, openPopover, openShare, setLetterKeys, showView, useUi } from '../../document/session/ui.ts';
+import { showDiagram, showManyRuns } from '../../player/picture/tool-views.ts';
 import type { Command } from './commands.ts';
 import { ask, commands, compare } from './commands.ts';
 
 const IN_MENUS: readonly Omit<Command, 'keys'>[] = [
   { id: 'goal', group: 'tools', run: () => ask('goal') },
+  { id: 'show-diagram', group: 'tools', run: showDiagram },
+  { id: 'many-runs', group: 'tools', run: showManyRuns },
+  { id: 'cast', group: 'tools', run: () => openPopover({ kind: 'cast' }, { x: 0, y: 0, width: 0, height: 0 }) },
+  { id: 'inspect', group: 'tools', run: () => showView('state') },
   { id: 'new-algorithm', group: 'tools', run: newAlgorithm },
   { id: 'write-lesson', group: 'tools', run: () => location.assign('#/write') },
   { id: 'share', group: 'tools', run: () => openShare() },

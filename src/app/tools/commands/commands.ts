@@ -4,7 +4,7 @@ import { pageNotLoaded, selectALink, selectAProcess } from '#strings/shell.ts';
 import { stepBy, stepCausal, stepEvent } from '../../../store/event-steps.ts';
 import { pan, fit as whole } from '../../../story/view/time-span.ts';
 import { canMark, editSentence } from '../../document/open/marking.ts';
-import { currentPage, getOpen } from '../../document/open/open.ts';
+import { currentPage, getOpen, showsRun } from '../../document/open/open.ts';
 import { openQuestion } from '../../document/open/open-question.ts';
 import { present } from '../../document/open/presenting.ts';
 import { goToMoment } from '../../document/session/playing.ts';
@@ -75,21 +75,22 @@ export const commands: readonly Command[] = [
   { id: 'keys', group: 'view', keys: ['?'], run: () => openDialog('keys') },
 ];
 
-/** Commands that do not need the current run, and the pages that show it. */
+/** Commands that do not need the current run, and the other pages that act on it. */
 const NAVIGATION_COMMANDS = ['import', 'history', 'new-algorithm', 'write-lesson', 'yours'];
-const PAGES_WITH_SESSION = ['workbench', 'compare', 'yours'];
+const PAGES_WITH_SESSION = ['compare', 'yours'];
 
 /** Where the run is out of sight, commands that change it are disabled, and keys scroll the page. */
 export function isAvailable({ id, group }: Command): boolean {
   if (id === 'mark') return canMark(getOpen());
-  if (id === 'side-by-side') return currentPage().kind === 'workbench';
+  if (showsRun(getOpen())) return true;
+  if (id === 'side-by-side') return false;
   return group === 'view' || NAVIGATION_COMMANDS.includes(id) || PAGES_WITH_SESSION.includes(currentPage().kind);
 }
 
 /** Presents the lesson that is being written, or else what is shown. */
 function presentWork(): void {
-  const { isWriting, lesson } = getOpen();
-  if (!isWriting || lesson !== undefined) return present();
+  const { isWriting, lesson, pageRun } = getOpen();
+  if (!isWriting || lesson !== undefined || pageRun !== undefined) return present();
   import('../lesson-editor/try-draft.ts')
     .then(({ presentDraft }) => presentDraft())
     .catch(() => session.tell(pageNotLoaded));
@@ -101,7 +102,7 @@ export function takeOverOrLetRun(): void {
 }
 
 export function ask(kind?: QuestionKind): void {
-  if (currentPage().kind === 'workbench') openQuestion(kind);
+  if (showsRun(getOpen())) openQuestion(kind);
   else
     import('../../document/navigation/open-run.ts')
       .then(({ backToWork }) => backToWork())

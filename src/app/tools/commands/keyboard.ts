@@ -19,10 +19,16 @@ export function listenForKeys(): void {
     const shift = event.shiftKey && (mod || event.key.length > 1) ? 'Shift+' : '';
     const command = commands.find(({ keys }) => keys.includes(`${mod ? 'Mod+' : ''}${shift}${name}`));
     if (command === undefined || !isAvailable(command)) return;
+    if (command.group === 'playback' && !plain && isScrolledPastThePlayer()) return;
     event.preventDefault();
     command.run();
   };
   addEventListener('keydown', onKey);
+}
+
+/** Space, Home and the page keys then scroll the page. */
+function isScrolledPastThePlayer(): boolean {
+  return (document.querySelector('[data-after]')?.getBoundingClientRect().top ?? innerHeight) < innerHeight / 2;
 }
 
 const KEY_NAMES: Readonly<Record<string, string>> = { ' ': spaceKey, ArrowLeft: '←', ArrowRight: '→' };

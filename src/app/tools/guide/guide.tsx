@@ -1,72 +1,77 @@
-/** The inspector's first tab: the run's premise or else the idea, things to try, and sliders. */
+/** The answer's part of the column. Before the user's own first edit, the things to try stand here. */
 
-import { LANGUAGE } from '#language';
+import type { ReactNode } from 'react';
 import * as strings from '#strings/guide.ts';
-import type { GalleryRun } from '../../../core/sim/protocol/presentation.ts';
+import { isWrittenAlike } from '../../../core/sim/as-written.ts';
 import { isWarning } from '../../../story/warnings.ts';
-import { EnglishOnly, langOf } from '../../../views/ui/english-only.tsx';
 import { compareAddress } from '../../base/addresses/compare-address.ts';
 import { BLANK_SHEET } from '../../document/catalog/gallery-runs.ts';
-import { useSession } from '../../document/session/session.ts';
+import { useScenario, useSession } from '../../document/session/session.ts';
 import { useNames } from '../../document/session/use-names.ts';
 import { useVeil } from '../../document/session/veil.ts';
-import { Dials } from '../scenario/dials.tsx';
+import { useHasAnswer } from '../../player/background/use-answer.ts';
+import { Outcome } from '../inspector/outcome.tsx';
+import { isApplied } from './change.ts';
 import styles from './guide.module.css';
-import { ideaOf } from './idea.ts';
 import { SheetLink } from './sheet-link.tsx';
-import { hasTour, Tour } from './tour.tsx';
 import { TryList } from './try-list.tsx';
-import { useGalleryRun, useIsEdited } from './use-guide.ts';
+import { useGalleryRun } from './use-gallery-run.ts';
+import { useTries } from './use-guide.ts';
 
-export function Guide() {
-  const run = useGalleryRun();
-  const idea = useSession((state) => ideaOf(state.simulation));
+/** `tries`: shown in place of the run's own. */
+export function Guide({ tries }: { readonly tries?: ReactNode }) {
   const notes = useSession((state) => state.simulation.scenario.notes);
-  // A premise or a warning tells how the run goes on. After a try, the premise is about the run before it.
-  const veil = useVeil();
-  const isVeiled = veil !== undefined && veil !== 'result';
+  // A warning tells how the run goes on.
+  const isVeiled = useVeil() !== undefined;
   const warning = useSession((state) => state.simulation.verdicts.find(isWarning)?.message);
-  const protocol = useSession((state) => state.simulation.protocol.id);
-  const gallery = useSession((state) => state.simulation.protocol.gallery);
-  const subject = `protocol:${protocol}` as const;
-  const hasPremise = run !== undefined && run.look !== '' && !hasTour(run);
+  const hasAnswer = useHasAnswer();
+  const isOwnEdit = useIsOwnEdit();
+  const outcome = <Outcome isBrief={!hasAnswer && !isOwnEdit} />;
   return (
     <div className={styles.guide}>
-      <p className={styles.idea} lang={langOf(subject)}>
-        {hasPremise && !isVeiled ? <Premise run={run} /> : idea} <EnglishOnly of={subject} />
-      </p>
-      {warning !== undefined && veil === undefined && <p className={styles.warning}>{warning}</p>}
+      {warning !== undefined && !isVeiled && <p className={styles.warning}>{warning}</p>}
       {notes !== '' && <p className={styles.notes}>{notes}</p>}
-      {run !== undefined && hasTour(run) && !isVeiled && (
-        <p className={styles.tour}>
-          <Tour look={run.look} />
-        </p>
+      {isOwnEdit && outcome}
+      {tries ?? (
+        <details className={styles.more} open={!isOwnEdit}>
+          <summary>{strings.thingsToTry}</summary>
+          <TryList />
+          <Links />
+        </details>
       )}
-      <section>
-        <h3 className={styles.heading}>{strings.thingsToTry}</h3>
-        <TryList />
-      </section>
-      {!run?.path.startsWith(BLANK_SHEET) && (
-        <SheetLink protocol={protocol} runs={gallery} className={styles.compare} />
-      )}
-      <Dials />
-      {hasPremise && run.beside !== undefined && (
-        <a className={styles.compare} href={compareAddress(`${protocol}/${run.path}`, run.beside)}>
-          {strings.compareWithItsCounterpart}
-        </a>
-      )}
+      {!isOwnEdit && outcome}
     </div>
   );
 }
 
-/** The description of a gallery run. */
-function Premise({ run }: { readonly run: GalleryRun }) {
-  const isEdited = useIsEdited(run) && !run.path.startsWith(BLANK_SHEET);
+/** A try stays under the pointer, so that a second press takes it back. Any other edit puts its answer first. */
+function useIsOwnEdit(): boolean {
+  const tries = useTries();
+  const scenario = useScenario();
   const named = useNames();
+  const last = useSession(({ past, lineage }) => (past.at(-1)?.lineage === lineage ? past.at(-1)?.label : undefined));
+  const hasAnswer = useHasAnswer();
+  const isEdited = useSession(
+    ({ past, simulation }) => past[0] !== undefined && !isWrittenAlike(past[0].scenario, simulation.scenario),
+  );
+  if (last === undefined) return hasAnswer && !tries.some((one) => isApplied(scenario, one));
+  return (
+    (hasAnswer || isEdited) &&
+    !tries.some(({ action }) => [named(action), strings.takeBack(named(action))].includes(last))
+  );
+}
+
+function Links() {
+  const run = useGalleryRun();
+  const { id, gallery } = useSession((state) => state.simulation.protocol);
   return (
     <>
-      {isEdited && <strong lang={LANGUAGE}>{strings.beforeYourEdit} </strong>}
-      {named(run.look)}
+      {!run?.path.startsWith(BLANK_SHEET) && <SheetLink protocol={id} runs={gallery} className={styles.link} />}
+      {run?.beside !== undefined && (
+        <a className={styles.link} href={compareAddress(`${id}/${run.path}`, run.beside)}>
+          {strings.compareWithItsCounterpart}
+        </a>
+      )}
     </>
   );
 }

@@ -10,6 +10,7 @@ import { getOpen } from '../../document/open/open.ts';
 import { allowsMotion } from '../../document/session/playing.ts';
 import { session } from '../../document/session/session.ts';
 import { useUi } from '../../document/session/ui.ts';
+import { revealPicture } from '../../player/picture/reveal-aside.ts';
 import { hideResult, showResult } from '../guess/hide-result.ts';
 import { applyChange, isApplied, reversed } from './change.ts';
 import { findFirstDifference } from './first-difference.ts';
@@ -32,7 +33,7 @@ export function pressTry(pressed: Try, tries: readonly Try[], label: string): vo
   if (useUi.getState().isStepwise) session.seek(0);
   if (!getOpen().isPresenting) hideResult();
   // On a phone the tries are below the picture.
-  document.querySelector('[data-figure]')?.parentElement?.scrollIntoView({ block: 'nearest' });
+  revealPicture();
   // Comparing a long run takes a while. Cancel if the user edits, seeks or plays in the meantime.
   const { cursor } = session.getState();
   const search = new AbortController();

@@ -1,5 +1,6 @@
-/** The inspector's tabs: the guide, rules, state, claims, events and the scenario. */
+/** The inspector's tabs: rules, state, claims, events and the scenario. */
 
+import { X } from 'lucide-react';
 import { Tabs } from 'radix-ui';
 import * as strings from '#strings/inspector.ts';
 import { useTask } from '../../../scheduling/use-task.ts';
@@ -16,7 +17,7 @@ import { useClaims, useFindings } from '../../document/session/use-findings.ts';
 import { revealAside } from '../../player/picture/reveal-aside.ts';
 import { Guide } from '../guide/guide.tsx';
 import { keyClaims } from '../guide/key-claims.ts';
-import { useGalleryRun } from '../guide/use-guide.ts';
+import { useGalleryRun } from '../guide/use-gallery-run.ts';
 import styles from './inspector-card.module.css';
 import { Outcome } from './outcome.tsx';
 import { useTabs } from './use-tabs.ts';
@@ -33,8 +34,10 @@ const HandPanel = lazy(async () => (await import('../by-hand/hand-panel.tsx')).H
 const StepPanel = lazy(async () => (await import('../lesson-editor/step-panel.tsx')).StepPanel, Waiting);
 const CodeCard = lazy(async () => (await import('../code/code-card.tsx')).CodeCard, Waiting);
 
-export function InspectorCard() {
+/** `hasGuide`: no column has the things to try, so they are a tab. */
+export function InspectorCard({ hasGuide = false }: { readonly hasGuide?: boolean }) {
   const { tabs, tab } = useTabs();
+  const canClose = !hasGuide && tabs.some(({ id }) => id === 'guide');
   return (
     <Tabs.Root
       className={`${controls.column} ${styles.card}`}
@@ -42,18 +45,35 @@ export function InspectorCard() {
       onValueChange={(id) => useUi.setState({ tab: id })}
     >
       <h2 className={controls.unseen}>{strings.inspector}</h2>
-      <TabList
-        name={strings.inspector}
-        choices={tabs}
-        className={styles.tabs}
-        onPress={(id) => (id === 'guide' || id === 'rules') && revealAside()}
-      />
+      <div className={styles.head}>
+        <TabList
+          name={strings.inspector}
+          choices={tabs.filter(({ id }) => hasGuide || id !== 'guide')}
+          className={styles.tabs}
+          onPress={(id) => id === 'rules' && revealAside()}
+        />
+        {canClose && (
+          <button
+            type="button"
+            className={`${controls.button} ${controls.plain} ${controls.icon}`}
+            aria-label={strings.closeTheInspector}
+            title={strings.closeTheInspector}
+            onClick={() => useUi.setState({ tab: 'guide' })}
+          >
+            <X size={17} aria-hidden="true" />
+          </button>
+        )}
+      </div>
       <Tabs.Content key={tab} value={tab} className={styles.content} data-tab={tab}>
         <FailureBoundary what={tab}>
           <TabContent tab={tab} />
         </FailureBoundary>
       </Tabs.Content>
-      <Outcome isBrief={tab !== 'guide'} />
+      {tab !== 'guide' && (
+        <div className={styles.outcome}>
+          <Outcome isBrief />
+        </div>
+      )}
     </Tabs.Root>
   );
 }

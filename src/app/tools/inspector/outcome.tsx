@@ -1,4 +1,4 @@
-/** The inspector's footer: the run's outcome and a summary of its claims. Pressing the summary opens the Claims tab. */
+/** The run's outcome, the answer to the last edit, and a summary of its claims. Pressing the summary opens the Claims tab. */
 
 import { ChevronRight } from 'lucide-react';
 import * as strings from '#strings/inspector.ts';

@@ -51,7 +51,7 @@ export function Slide() {
         )}
         {details ? (
           <Enlarged scale={contentScale} className={shared.column}>
-            <InspectorCard />
+            <InspectorCard hasGuide />
           </Enlarged>
         ) : (
           open !== undefined && <Words key={open.step} open={open} />

@@ -12,7 +12,7 @@ import { departureFrom } from '../../../story/departures.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { NumberField } from '../../base/controls/number-field.tsx';
 import { session, useSession } from '../../document/session/session.ts';
-import { DialSlider } from './dials.tsx';
+import { Dials } from './dials.tsx';
 import styles from './scenario-panel.module.css';
 
 const MS = 1000;
@@ -24,12 +24,8 @@ export function OptionsEditor() {
   return (
     <section>
       <h3 className={styles.heading}>{strings.options}</h3>
-      <OptionFields
-        scenario={scenario}
-        protocol={protocol}
-        onEdit={(edit, title) => session.edit(edit, title)}
-        hasDials
-      />
+      <Dials />
+      <OptionFields scenario={scenario} protocol={protocol} onEdit={(edit, title) => session.edit(edit, title)} />
     </section>
   );
 }
@@ -38,11 +34,9 @@ interface OptionFieldsProps {
   readonly scenario: Scenario;
   readonly protocol: ProtocolDefinition;
   readonly onEdit: (edit: Edit, title: string) => void;
-  /** Dials turn the options of the open run. */
-  readonly hasDials?: boolean;
 }
 
-export function OptionFields({ scenario, protocol, onEdit, hasDials = false }: OptionFieldsProps) {
+export function OptionFields({ scenario, protocol, onEdit }: OptionFieldsProps) {
   const { options } = protocol;
   const { options: values, processOptions, processes, clients } = scenario;
   const [chosen, setChosen] = useState('');
@@ -96,7 +90,6 @@ export function OptionFields({ scenario, protocol, onEdit, hasDials = false }: O
                   {override ? strings.overridden(option.title, override.by) : strings.needs(option.title, need)}
                 </span>
               )}
-              {hasDials && option.kind === 'number' && process === undefined && <DialSlider option={option} />}
               <p className={controls.hint}>{option.hint}</p>
             </div>
           );

@@ -1,6 +1,6 @@
 /** The Scenario tab: edits the scenario's text, seed, network, processes and options. */
 
-import { type MouseEvent, type ReactNode, useEffect, useMemo } from 'react';
+import { type MouseEvent, type ReactNode, useEffect, useMemo, useRef } from 'react';
 import * as strings from '#strings/scenario.ts';
 import type { Problem } from '../../../core/base/result.ts';
 import { MAX_DURATION } from '../../../core/scenario/limits.ts';
@@ -14,6 +14,7 @@ import { extra } from '../../../views/ui/lazy.tsx';
 import { ManualLink } from '../../base/controls/manual-link.tsx';
 import { NumberField } from '../../base/controls/number-field.tsx';
 import { session, useSession } from '../../document/session/session.ts';
+import { useUi } from '../../document/session/ui.ts';
 import { StartButton } from '../goals/start-button.tsx';
 import { LoadEditor } from './load-editor.tsx';
 import { NetworkEditor } from './network-editor.tsx';
@@ -39,17 +40,24 @@ const MS = 1000;
 const NO_PROBLEMS: readonly Problem[] = [];
 
 export function ScenarioPanel() {
+  const settings = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    if (useUi.getState().showsSettings) settings.current?.scrollIntoView({ block: 'nearest' });
+    useUi.setState({ showsSettings: false });
+  }, []);
   return (
     <div className={styles.panel}>
       <ScenarioText />
-      <NetworkEditor>
-        <Seed />
-      </NetworkEditor>
-      <Processes>
-        <StartButton />
-      </Processes>
-      <LoadEditor />
-      <OptionsEditor />
+      <div ref={settings} className={styles.settings}>
+        <Processes>
+          <StartButton />
+        </Processes>
+        <OptionsEditor />
+        <NetworkEditor>
+          <Seed />
+        </NetworkEditor>
+        <LoadEditor />
+      </div>
     </div>
   );
 }

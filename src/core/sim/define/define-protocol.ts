@@ -45,6 +45,7 @@ type PassThrough = Pick<
   | 'keyWarning'
   | 'initialKinds'
   | 'ownOperations'
+  | 'controls'
   | 'adminOffers'
   | 'extensionsIn'
   | 'tell'

@@ -27,7 +27,7 @@ export type OptionDefinition = {
   readonly unit?: Unit;
   /** The option's name in older links. */
   readonly formerly?: string;
-  /** Shows a slider for a numeric option beside the panel. Bounds and step are in the option's unit. */
+  /** Gives a numeric option a slider. Bounds and step are in the option's unit. */
   readonly dial?: { readonly from: number; readonly to: number; readonly step: number };
 } & (
   | { readonly kind: 'duration'; readonly fallback: number; readonly min: number; readonly max: number }

@@ -11,6 +11,7 @@ import type { FirstDepartures } from '../changes/first-departures.ts';
 import type { Snapshot } from '../statechart/machine.ts';
 import type { World } from '../world.ts';
 import type { Match, Verdict } from './claims.ts';
+import type { Controls } from './controls.ts';
 import type { Occasion, OutcomeTelling, Telling } from './telling.ts';
 import type { Tolerance } from './tolerance.ts';
 import type { RunResult, Wait, Work } from './work.ts';
@@ -77,6 +78,8 @@ export interface ProtocolPresentation {
   readonly chartOfRoles?: boolean;
   /** The extensions of its chart that a scenario uses. The statechart leaves out the others. */
   extensionsIn?(scenario: Scenario): readonly string[];
+  /** The actions and settings beside the figure. */
+  controls?(scenario: Scenario): Controls;
   /** The `ownOperations` that make sense for this server now, as buttons among its controls. */
   adminOffers?(process: ProcessId, world: World): readonly { readonly op: string; readonly title: string }[];
   /** A short label for a message with its payload, e.g. `Append 5`. */

@@ -1,6 +1,6 @@
 /** What the page writes can be typed, and what would be changed gets a warning. */
 import { describe, expect, it } from 'vitest';
-import { optionText } from '../../../../src/app/tools/scenario/option-text.ts';
+import { optionText } from '../../../../src/app/player/controls/option-text.ts';
 import { printText } from '../../../../src/core/scenario/text/print.ts';
 import { parseScenario } from '../../../../src/core/scenario/text-or-json.ts';
 import { displayName } from '../../../../src/core/sim/display-name.ts';

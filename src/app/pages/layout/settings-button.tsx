@@ -8,7 +8,7 @@ import { lazy } from '../../../views/ui/lazy.tsx';
 import { MenuButton } from '../../base/controls/menu-button.tsx';
 import { speedText } from '../../base/controls/speed-slider.tsx';
 import { useSession } from '../../document/session/session.ts';
-import styles from './workbench.module.css';
+import styles from './run-screen.module.css';
 
 const RunSettings = lazy(async () => (await import('../../tools/scenario/run-settings.tsx')).RunSettings);
 
@@ -18,7 +18,7 @@ export function SettingsButton() {
     <MenuButton
       name={`${strings.settings}: ${text}`}
       opens="dialog"
-      className={classes(controls.button, styles.quiet)}
+      className={classes(controls.button, styles.speed)}
       Menu={RunSettings}
     >
       <Settings2 size={14} aria-hidden="true" />

@@ -8,7 +8,7 @@ import { EMBEDDED } from '../../base/browser/embed.ts';
 import { useOpen } from '../../document/open/open.ts';
 import { openQuestion } from '../../document/open/open-question.ts';
 import { useSession } from '../../document/session/session.ts';
-import styles from './workbench.module.css';
+import styles from './run-screen.module.css';
 
 export function GoalBand() {
   const goal = useSession(({ simulation }) => simulation.scenario.goal);

@@ -1,0 +1,84 @@
+/** Finds the time at which an action's fault has a target: the playhead, or else the nearest time that has one. */
+import * as strings from '#strings/topic-controls.ts';
+import { fail, ok, type Result } from '../../../core/base/result.ts';
+import type { Fault, TrueTime } from '../../../core/model/scenario.ts';
+import { sendsHitBy } from '../../../core/model/trace/fault-hits.ts';
+import { advance, rewind, type Simulation, worldAt } from '../../../core/sim/engine/simulation.ts';
+import { messagesIn, startingAt } from '../../../core/sim/staging/lines.ts';
+import { withRolesResolved } from '../../../core/sim/staging/roles.ts';
+import { isSameLine, isUnresolved, staged, writtenOf } from '../../../core/sim/staging/written.ts';
+import { momentAfter } from '../../../store/edit-moment.ts';
+import { addFault } from '../../../store/edits.ts';
+import { afterGoOn } from '../../../story/longer-run.ts';
+import { titleOf } from '../offers/fault-title.ts';
+import { type EditPoint, faultOffer } from '../offers/offer.ts';
+import { parseLine } from '../offers/parse-line.ts';
+import type { TimedOffer } from './action-offer.ts';
+
+/** The runs that look for a target are computed within the press. */
+const MAX_WORK = 200_000;
+/** Each change of role that is looked at needs a replay. */
+const MAX_ROLE_CHANGES = 100;
+
+/** `text`: a line without its time, or one with `when`. */
+export function placeFault(run: Simulation, point: EditPoint, text: string): Result<TimedOffer, string> {
+  const parsed = parseLine(point, text.startsWith('when ') ? text : `@0s ${text}`);
+  const [fault] = parsed.ok ? parsed.value.faults : [];
+  if (fault === undefined) return fail(parsed.ok ? text : parsed.error);
+  const { line, condition } = writtenOf(fault);
+  if (condition !== undefined) return firstThatHits(run, [fault], strings.neverHappens);
+  if (messagesIn(line) === undefined) return atRole(run, point, line);
+  // After the last such message, the action goes back to the first.
+  const tries = [point.at, 0].map((at) => staged({ line: startingAt(line, at) }, run.scenario));
+  return firstThatHits(run, tries, strings.noSuchMessage);
+}
+
+/** If nobody has the role now, the fault waits for the next process that gets it. */
+function atRole(run: Simulation, point: EditPoint, line: Fault): Result<TimedOffer, string> {
+  const { protocol, scenario } = run;
+  const offerAt = ({ world, at }: Pick<EditPoint, 'world' | 'at'>): Result<TimedOffer, string> => {
+    const holders = world.processes
+      .filter(({ client }) => !client)
+      .map(({ id, snapshot, status }) => ({ ...protocol.describe(snapshot), id, isDown: status === 'crashed' }));
+    const plain = withRolesResolved(startingAt(line, at), { holders, clients: scenario.clients, it: undefined });
+    if (!plain.ok)
+      return fail(strings.nobodyIs(protocol.roles.find(({ id }) => id === plain.error)?.title ?? plain.error));
+    return ok({ ...faultOffer({ protocol, scenario, world, at }, '', plain.value), at });
+  };
+  const now = offerAt(point);
+  if (now.ok) return now;
+  const longer = advance(rewind(run, afterGoOn(scenario))[0], Number.POSITIVE_INFINITY, MAX_WORK);
+  for (const change of longer.trace.steps('role', longer.trace.countAt(point.world.at)).slice(0, MAX_ROLE_CHANGES)) {
+    const time = longer.trace.at(change);
+    const later = offerAt({ world: worldAt(longer, time), at: momentAfter(longer, time) });
+    if (later.ok) return ok(withRoom(later.value, run, longer));
+  }
+  return now;
+}
+
+function firstThatHits(run: Simulation, faults: readonly Fault[], reason: string): Result<TimedOffer, string> {
+  const index = run.scenario.faults.length;
+  for (const fault of faults) {
+    if (run.scenario.faults.some((one) => isSameLine(one, fault))) return fail(strings.isDoneAlready);
+    const edit = addFault(fault);
+    const tried = advance(rewind(run, edit(afterGoOn(run.scenario)))[0], Number.POSITIVE_INFINITY, MAX_WORK);
+    const at = timeOfHit(tried, index);
+    const label = titleOf(tried, tried.scenario.faults[index] ?? fault);
+    if (at !== undefined) return ok(withRoom({ title: label, label, edit, at }, run, tried));
+  }
+  return fail(reason);
+}
+
+function timeOfHit({ scenario, trace }: Simulation, index: number): TrueTime | undefined {
+  const fault = scenario.faults[index];
+  if (fault === undefined || isUnresolved(fault)) return undefined;
+  if (fault.staged?.messages === undefined) return fault.at;
+  const [send] = sendsHitBy(trace, index);
+  return send === undefined ? undefined : trace.at(send);
+}
+
+/** A target after the end of the run makes the run longer. */
+function withRoom(offer: TimedOffer, run: Simulation, longer: Simulation): TimedOffer {
+  if (offer.at < run.scenario.duration || longer.scenario.duration === run.scenario.duration) return offer;
+  return { ...offer, edit: (before) => offer.edit(afterGoOn(before)) };
+}

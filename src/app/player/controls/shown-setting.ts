@@ -1,0 +1,171 @@
+/** A topic's setting as the page shows it: the value in force, the other values, and the edit for each. */
+import * as strings from '#strings/topic-controls.ts';
+import { present } from '../../../core/base/assert.ts';
+import { isSame } from '../../../core/base/is-same.ts';
+import type { OptionValue, Scenario } from '../../../core/model/scenario.ts';
+import { ceilingOf, overrideOf, unmetNeed } from '../../../core/scenario/validate/option-fit.ts';
+import type { OptionSetting, Setting, SettingChoice, SliderRange } from '../../../core/sim/protocol/controls.ts';
+import type { OptionDefinition } from '../../../core/sim/protocol/options.ts';
+import type { ProtocolDefinition } from '../../../core/sim/protocol.ts';
+import type { Edit } from '../../../store/edits.ts';
+import { setOption, setProcessOption } from '../../../store/option-edits.ts';
+import type { Subject } from '../../../store/side-by-side.ts';
+import { withNames } from '../../../story/names.ts';
+import { galleryScenario } from '../../../story/origin.ts';
+import { optionText } from './option-text.ts';
+import { clockSlider, countSlider, networkSlider } from './sliders.ts';
+
+export type ShownSetting = Choices | ShownSlider;
+
+interface Shown {
+  readonly title: string;
+  readonly hint?: string;
+  /** Why it has no effect in this run. */
+  readonly obstacle?: string | undefined;
+  /** A choice's index, or a slider's value. */
+  readonly value: number;
+  readonly set: (value: number) => Edit;
+}
+
+interface Choices extends Shown {
+  /** A switch has two choices, off and on. Each choice of `runs` is another run. */
+  readonly kind: 'switch' | 'menu' | 'runs';
+  /** `value` is −1 if none of them is in force. */
+  readonly choices: readonly string[];
+}
+
+export interface ShownSlider extends Shown {
+  readonly kind: 'slider';
+  readonly range: SliderRange;
+  readonly textOf: (value: number) => string;
+  /** Processes have values of their own, until the slider is moved. */
+  readonly varies?: boolean;
+  /** The option that it sets for all processes. */
+  readonly option?: OptionDefinition;
+}
+
+/** undefined: the run does not have the process that the setting is about. */
+export function shownSetting(run: Subject, setting: Setting): ShownSetting | undefined {
+  const { processes, clients } = run.scenario;
+  const process = 'process' in setting ? setting.process : undefined;
+  if (process !== undefined && ![...processes, ...clients].includes(process)) return undefined;
+  const shown = byKind(run, setting);
+  return { ...shown, title: withNames(run, shown.title) };
+}
+
+function byKind(run: Subject, setting: Setting): ShownSetting {
+  if ('option' in setting) return ofOption(run, setting);
+  if ('count' in setting) return countSlider(run, setting);
+  if ('network' in setting) return networkSlider(run, setting);
+  if ('clock' in setting) return clockSlider(run, setting);
+  const { title } = setting;
+  if ('choices' in setting) return { kind: 'menu', title, ...ofChoices(run, setting.choices) };
+  if ('flaw' in setting) {
+    const hint = run.protocol.flaws.find(({ id }) => id === setting.flaw)?.rule ?? '';
+    return {
+      kind: 'switch',
+      title,
+      hint,
+      ...ofChoices(run, [{ title: strings.off, flaws: [setting.flaw] }, { title: strings.on }]),
+    };
+  }
+  const paths = Object.keys(setting.runs);
+  const scenarioOf = (path: string | undefined) => {
+    const gallery = run.protocol.gallery.find((one) => one.path === path);
+    return present(gallery && galleryScenario(gallery, run.protocol), `the run ${path}`);
+  };
+  const set = (index: number) => () => scenarioOf(paths[index]);
+  return { kind: 'runs', title, choices: Object.values(setting.runs), value: paths.indexOf(setting.current), set };
+}
+
+function ofOption({ protocol, scenario }: Subject, setting: OptionSetting): ShownSetting {
+  const option = optionNamed(protocol, setting.option);
+  const { process, title = option.title, labels, range = option.dial } = setting;
+  const common = scenario.options[option.id] ?? option.fallback;
+  const own = process === undefined ? undefined : scenario.processOptions[process]?.[option.id];
+  const value = overrideOf(option, scenario, protocol, process)?.value ?? own ?? common;
+  const varies = process === undefined && Object.values(scenario.processOptions).some((one) => option.id in one);
+  const need = unmetNeed(option, scenario, protocol, process);
+  const shown = { title, hint: option.hint, obstacle: need && strings.needs(need) };
+  const setTo = (next: OptionValue) =>
+    process === undefined ? setForAll(option, next) : setProcessOption(process, option.id, next, common);
+  if (option.kind === 'boolean' && !varies)
+    return {
+      ...shown,
+      kind: 'switch',
+      choices: [strings.off, strings.on],
+      value: Number(value),
+      set: (index) => setTo(index === 1),
+    };
+  if (option.kind === 'boolean' || option.kind === 'choice') {
+    const values =
+      option.kind === 'boolean'
+        ? [false, true]
+        : [...new Set([...(labels ? Object.keys(labels) : option.choices), value])];
+    const choices = values.map((one) => labels?.[String(one)] ?? optionText(option, one));
+    const set = (index: number) => setTo(values[index] ?? value);
+    return { ...shown, kind: 'menu', choices, value: varies ? -1 : values.indexOf(value), set };
+  }
+  const { from, to, step } = present(range, `a range for ${option.id}`);
+  const ceiling = ceilingOf(option, scenario.processes);
+  const unit = option.unit === undefined ? '' : ` ${option.unit}`;
+  return {
+    ...shown,
+    kind: 'slider',
+    value: Math.min(Number(value), ceiling),
+    range: { from, to: Math.min(to, ceiling), step },
+    textOf: (one) => optionText(option, one) + unit,
+    set: setTo,
+    varies,
+    ...(process === undefined && !varies && { option }),
+  };
+}
+
+function ofChoices(
+  { protocol, scenario }: Subject,
+  choices: readonly SettingChoice[],
+): Pick<Choices, 'choices' | 'value' | 'set'> {
+  const allFlaws = choices.flatMap(({ flaws = [] }) => flaws);
+  const choose =
+    ({ options = {}, flaws = [], network, model }: Partial<SettingChoice> = {}): Edit =>
+    (before) => {
+      const kept = before.flaws.filter((id) => flaws.includes(id) || !allFlaws.includes(id));
+      return Object.entries(options).reduce<Scenario>(
+        (edited, [id, value]) => setForAll(optionNamed(protocol, id), value)(edited),
+        {
+          ...before,
+          flaws: [...new Set([...kept, ...flaws])],
+          network: { ...before.network, ...network },
+          model: { ...before.model, ...model },
+        },
+      );
+    };
+  const settingsOf = ({ options, processOptions, flaws, network, model }: Scenario) => ({
+    options,
+    processOptions,
+    flaws,
+    network,
+    model,
+  });
+  return {
+    choices: choices.map(({ title }) => title),
+    value: choices.findIndex((choice) => isSame(settingsOf(choose(choice)(scenario)), settingsOf(scenario))),
+    set: (index) => choose(choices[index]),
+  };
+}
+
+/** The values of single processes give way, so that the shown value is the one in force. */
+function setForAll({ id, fallback }: OptionDefinition, value: OptionValue): Edit {
+  return (scenario) =>
+    Object.keys(scenario.processOptions).reduce(
+      (edited, process) => setProcessOption(process, id, value, value)(edited),
+      setOption(id, value, fallback)(scenario),
+    );
+}
+
+function optionNamed({ options }: ProtocolDefinition, id: string): OptionDefinition {
+  return present(
+    options.find((one) => one.id === id),
+    `the option ${id}`,
+  );
+}

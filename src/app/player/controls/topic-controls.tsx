@@ -1,0 +1,85 @@
+/** The actions and the settings of the run's topic. The page knows no protocol: each declares its own. */
+import { type ReactNode, useEffect } from 'react';
+import { pageNotLoaded } from '#strings/shell.ts';
+import * as strings from '#strings/topic-controls.ts';
+import type { ControlAction } from '../../../core/sim/protocol/controls.ts';
+import type { Subject } from '../../../store/side-by-side.ts';
+import { classes } from '../../../views/ui/classes.ts';
+import controls from '../../../views/ui/controls.module.css';
+import { langOf } from '../../../views/ui/english-only.tsx';
+import { session, useScenario, useSession } from '../../document/session/session.ts';
+import { useNames } from '../../document/session/use-names.ts';
+import styles from './controls.module.css';
+import { controlsOf, isAimed, titleOfAction } from './controls-of.ts';
+import { SettingRow } from './setting-row.tsx';
+import { shownSetting } from './shown-setting.ts';
+
+const importPress = () => import('./press-action.ts');
+
+export function TopicActions({ className }: { readonly className?: string | undefined }) {
+  const run = useSubject();
+  const { actions } = controlsOf(run);
+  // A failure is left to the press.
+  useEffect(() => void importPress().catch(() => {}), []);
+  const press = (action: ControlAction) =>
+    importPress().then(
+      ({ pressAction }) => pressAction(action),
+      () => session.tell(pageNotLoaded),
+    );
+  return (
+    <fieldset className={classes(styles.actions, className)} aria-label={strings.actions}>
+      {actions.map((action, place) => (
+        <button
+          // biome-ignore lint/suspicious/noArrayIndexKey: an action is its place
+          key={place}
+          type="button"
+          className={controls.button}
+          lang={action.title === undefined ? undefined : langOf(`protocol:${run.protocol.id}`)}
+          onClick={() => press(action)}
+        >
+          {titleOfAction(run, action)}
+        </button>
+      ))}
+      {actions.some((action) => isAimed(run, action)) && <Selected />}
+    </fieldset>
+  );
+}
+
+function Selected() {
+  const named = useNames();
+  const process = useSession(({ selection }) => (selection?.kind === 'process' ? selection.process : undefined));
+  return (
+    <p className={styles.selected} data-selected={process !== undefined}>
+      {process === undefined ? strings.pressAProcess : strings.actsAt(named(process))}{' '}
+      {process !== undefined && (
+        <button type="button" onClick={() => session.select(undefined)}>
+          {strings.deselect}
+        </button>
+      )}
+    </p>
+  );
+}
+
+interface TopicSettingsProps {
+  readonly className?: string | undefined;
+  /** What follows the last row. */
+  readonly children?: ReactNode;
+}
+
+export function TopicSettings({ className, children }: TopicSettingsProps) {
+  const run = useSubject();
+  const settings = controlsOf(run).settings.flatMap((setting) => shownSetting(run, setting) ?? []);
+  return (
+    <fieldset className={classes(styles.settings, className)} aria-label={strings.settings}>
+      {settings.map((setting, place) => (
+        // biome-ignore lint/suspicious/noArrayIndexKey: a setting is its place
+        <SettingRow key={place} setting={setting} />
+      ))}
+      {children}
+    </fieldset>
+  );
+}
+
+function useSubject(): Subject {
+  return { scenario: useScenario(), protocol: useSession(({ simulation }) => simulation.protocol) };
+}

@@ -1,0 +1,101 @@
+/** The column below its top: the controls, the answer and *Inspect*, or else the inspector. */
+
+import { ChevronRight } from 'lucide-react';
+import { type ReactNode, useEffect, useRef } from 'react';
+import { howToPress } from '#strings/controls.ts';
+import { allSettings } from '#strings/topic-controls.ts';
+import * as strings from '#strings/workbench.ts';
+import { useOpen } from '../../document/open/open.ts';
+import { session, useSession } from '../../document/session/session.ts';
+import { useUi } from '../../document/session/ui.ts';
+import { TopicActions, TopicSettings } from '../../player/controls/topic-controls.tsx';
+import { EditAnswer } from '../../player/effects/edit-answer.tsx';
+import { UndoChanges } from '../../player/frame/undo-changes.tsx';
+import { Guide } from '../guide/guide.tsx';
+import { InspectorCard } from '../inspector/inspector-card.tsx';
+import { useTabs } from '../inspector/use-tabs.ts';
+import styles from './column.module.css';
+import { TriesButton } from './tries-button.tsx';
+
+export function ColumnBody({ tries }: { readonly tries: ReactNode }) {
+  const { tab } = useTabs();
+  const isInspecting = tab !== 'guide';
+  const inspector = useRef<HTMLElement>(null);
+  const entrance = useRef<HTMLButtonElement>(null);
+  const lastTab = useRef(isInspecting ? tab : 'state');
+  const wasInspecting = useRef(isInspecting);
+  // On a phone the inspector is below the picture. Moves by hand and a verdict on two events leave the picture in view.
+  useEffect(() => {
+    if (tab === 'guide') return;
+    lastTab.current = tab;
+    const { selection } = session.getState();
+    const hasVerdict = tab === 'events' && selection?.kind === 'event' && selection.other !== undefined;
+    if (tab !== 'hand' && !hasVerdict) inspector.current?.scrollIntoView({ block: 'nearest' });
+  }, [tab]);
+  // The button that opens or closes the inspector goes away with its press.
+  useEffect(() => {
+    if (wasInspecting.current !== isInspecting && document.activeElement === document.body)
+      (inspector.current?.querySelector<HTMLElement>('[aria-selected="true"]') ?? entrance.current)?.focus({
+        preventScroll: true,
+      });
+    wasInspecting.current = isInspecting;
+  }, [isInspecting]);
+  if (isInspecting)
+    return (
+      <section ref={inspector} className={styles.inspector} aria-label={strings.inspector}>
+        <InspectorCard />
+      </section>
+    );
+  return (
+    <>
+      <TopicActions className={styles.actions} />
+      <div className={styles.firstWords}>
+        <EditAnswer />
+        <p>{howToPress}</p>
+        <TriesButton />
+      </div>
+      <TopicSettings className={styles.settings}>
+        <button
+          type="button"
+          className={styles.link}
+          onClick={() => useUi.setState({ tab: 'scenario', showsSettings: true })}
+        >
+          {allSettings}
+        </button>
+      </TopicSettings>
+      <div className={styles.answer} data-answer-room>
+        <Guide tries={tries} />
+      </div>
+      <div className={styles.foot}>
+        <button
+          ref={entrance}
+          type="button"
+          title={strings.inspectHint}
+          onClick={() => useUi.setState({ tab: lastTab.current })}
+        >
+          {strings.inspect}
+          <ChevronRight size={15} aria-hidden="true" />
+        </button>
+        <CodeButton />
+        <StartOver />
+      </div>
+    </>
+  );
+}
+
+function CodeButton() {
+  return (
+    useSession(({ simulation }) => simulation.scenario.code !== undefined) && (
+      <button type="button" onClick={() => useUi.setState({ tab: 'code' })}>
+        {strings.code}
+        <ChevronRight size={15} aria-hidden="true" />
+      </button>
+    )
+  );
+}
+
+/** For a run that the page has prepared. */
+function StartOver() {
+  const run = useOpen(({ page, pageRun }) => pageRun ?? (page.kind === 'workbench' ? page.gallery : undefined));
+  return run && <UndoChanges to={run} />;
+}

@@ -1,0 +1,45 @@
+/** The column beside the picture: what this is, the topic's controls, the answer, and the entrance to the inspector. */
+
+import type { ReactNode } from 'react';
+import * as strings from '#strings/workbench.ts';
+import { lazy } from '../../../views/ui/lazy.tsx';
+import { FailureBoundary } from '../../base/controls/failure-boundary.tsx';
+import { AfterPicture } from '../../player/frame/after-picture.tsx';
+import { useTabs } from '../inspector/use-tabs.ts';
+import styles from './column.module.css';
+
+const ColumnBody = lazy(async () => (await import('./column-body.tsx')).ColumnBody);
+
+export interface ColumnProps {
+  /** A heading, a few sentences, and perhaps a `nav` of links. */
+  readonly about: ReactNode;
+  /** On a phone, `about` comes before the picture. */
+  readonly leads?: boolean;
+  /** In place of the run's things to try. */
+  readonly tries?: ReactNode;
+  /** False: the session does not have the page's run yet. */
+  readonly isOpen?: boolean;
+}
+
+export function Column({ about, leads = false, tries, isOpen = true }: ColumnProps) {
+  return (
+    <div className={styles.column} data-kind={useColumnKind(isOpen)}>
+      <div className={styles.about} data-leads={leads}>
+        {about}
+      </div>
+      {isOpen && (
+        <AfterPicture>
+          <FailureBoundary what={strings.inspector}>
+            <ColumnBody tries={tries} />
+          </FailureBoundary>
+        </AfterPicture>
+      )}
+    </div>
+  );
+}
+
+/** What the column shows. The inspector and its editor take all of it. */
+export function useColumnKind(isOpen: boolean): 'controls' | 'inspector' | 'code' {
+  const { tab } = useTabs();
+  return tab === 'guide' || !isOpen ? 'controls' : tab === 'code' ? tab : 'inspector';
+}
