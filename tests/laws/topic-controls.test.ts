@@ -1,0 +1,131 @@
+/** Every topic has actions and settings of its own, and each of them changes the run (docs/dev/controls.md). */
+import { describe, expect, it } from 'vitest';
+import { actionOffer } from '../../src/app/player/controls/action-offer.ts';
+import { MAX_CONTROLS, titleOfAction } from '../../src/app/player/controls/controls-of.ts';
+import { shownSetting } from '../../src/app/player/controls/shown-setting.ts';
+import { findFirstDifference } from '../../src/app/tools/guide/first-difference.ts';
+import { atOnce } from '../../src/core/base/at-once.ts';
+import { normalEdit } from '../../src/core/scenario/normal.ts';
+import { begin, runToEnd, worldAt } from '../../src/core/sim/engine/simulation.ts';
+import { topicFiles } from '../../src/protocols/topics.ts';
+import { editMoment } from '../../src/store/edit-moment.ts';
+import { runAfterEdit } from '../../src/store/follow-edit.ts';
+import { galleryScenario } from '../../src/story/origin.ts';
+import * as reasons from '../../src/strings/en/topic-controls.ts';
+import { isPublished, labProtocols, protocols } from '../support/tested-protocols.ts';
+
+/** In characters, so that each fits its place in the column. */
+const LONGEST = { action: 26, setting: 22, choice: 24 };
+/** Why a press may do nothing in some run. Anything else is a mistake in the action's text. */
+const REASONS = new RegExp(
+  [reasons.nobodyIs('.*'), reasons.noSuchMessage, reasons.neverHappens, reasons.isDoneAlready, reasons.hasNoClient]
+    .concat(' is (not )?(down|paused)', ' model')
+    .join('|'),
+);
+
+const hasTopic = (protocol) => isPublished(protocol) && protocol.id !== 'skeleton';
+
+function opened(protocol, path) {
+  const gallery = protocol.gallery.find((one) => one.path === path) ?? protocol.gallery[0];
+  return runToEnd(galleryScenario(gallery, protocol), protocol);
+}
+
+function edited({ scenario, protocol }, edit, name) {
+  const next = normalEdit(scenario, edit(scenario), protocol);
+  expect(next.error, name).toBeUndefined();
+  return next.value;
+}
+
+/** `share`: the playhead, as a share of the run. */
+function offerOf(run, action, share, selected = undefined) {
+  const { protocol, scenario } = run;
+  const cursor = Math.round(scenario.duration * share);
+  const point = { protocol, scenario, world: worldAt(run, cursor), at: editMoment(run, cursor) };
+  return actionOffer(run, point, action, selected);
+}
+
+/** The run as the page leaves it, with the time that the action needs. */
+function pressed(run, action, share) {
+  const name = `${titleOfAction(run, action)} at ${share} of the run`;
+  const offer = offerOf(run, action, share);
+  expect(offer.error, name).toBeUndefined();
+  return atOnce(runAfterEdit(runToEnd(edited(run, offer.value.edit, name), run.protocol), run.scenario));
+}
+
+/** Whether some process behaves differently. More time alone is no difference. */
+function differ({ protocol }, before, after) {
+  const runs = [{ ...before, duration: after.duration }, after].map((one) => begin(one, protocol));
+  return atOnce(findFirstDifference(...runs)) !== undefined;
+}
+
+function valuesOf(shown) {
+  return shown.kind === 'slider' ? [shown.range.from, shown.range.to] : [...shown.choices.keys()];
+}
+
+describe.each(protocols.filter(hasTopic))('the controls of $id', (protocol) => {
+  const topicRun = () => opened(protocol, topicFiles.get(protocol.id)?.scene);
+
+  it('are few, its own, and have short names', () => {
+    for (const gallery of protocol.gallery) {
+      const run = { protocol, scenario: galleryScenario(gallery, protocol) };
+      const { actions, settings } = protocol.controls(run.scenario);
+      const shown = settings.flatMap((setting) => shownSetting(run, setting) ?? []);
+      for (const list of [actions, shown]) {
+        expect(list.length, gallery.path).toBeGreaterThan(0);
+        expect(list.length, gallery.path).toBeLessThanOrEqual(MAX_CONTROLS);
+      }
+      const tooLong = [
+        ...actions.map((one) => titleOfAction(run, one)).filter(({ length }) => length > LONGEST.action),
+        ...shown.map(({ title }) => title).filter(({ length }) => length > LONGEST.setting),
+        ...shown.flatMap(({ choices = [] }) => choices).filter(({ length }) => length > LONGEST.choice),
+      ];
+      expect(tooLong, gallery.path).toEqual([]);
+    }
+  });
+
+  it('each action changes the topic’s run, early and at its end', () => {
+    const run = topicRun();
+    for (const action of protocol.controls(run.scenario).actions)
+      for (const share of [0.1, 1])
+        expect(
+          differ(run, run.scenario, pressed(run, action, share).scenario),
+          `${titleOfAction(run, action)} at ${share} of the run`,
+        ).toBe(true);
+  });
+
+  it('each setting shows what was set, and changes the topic’s run, at least after one of the actions', () => {
+    const run = topicRun();
+    const { actions, settings } = protocol.controls(run.scenario);
+    for (const [place, setting] of settings.entries()) {
+      const shown = shownSetting(run, setting);
+      expect(shown.obstacle, shown.title).toBeUndefined();
+      expect(shown.kind === 'slider' || shown.value >= 0, `${shown.title} has the run’s value`).toBe(true);
+      for (const value of valuesOf(shown)) {
+        const next = { protocol, scenario: edited(run, shown.set(value), `${shown.title}: ${value}`) };
+        expect(shownSetting(next, protocol.controls(next.scenario).settings[place]).value, shown.title).toBe(value);
+      }
+      const changes = (base) =>
+        valuesOf(shown).some((value) => differ(base, base.scenario, edited(base, shown.set(value), shown.title)));
+      expect(changes(run) || actions.some((action) => changes(pressed(run, action, 0.1))), shown.title).toBe(true);
+    }
+  });
+});
+
+describe.each(labProtocols.filter(hasTopic))('in every gallery run of $id', (protocol) => {
+  it.each(protocol.gallery)('$path: each control makes a valid edit, or says why it cannot', ({ path }) => {
+    const run = opened(protocol, path);
+    const { actions, settings } = protocol.controls(run.scenario);
+    const { processes, clients } = run.scenario;
+    for (const action of actions)
+      for (const selected of new Set([undefined, processes.at(-1), clients.at(-1)])) {
+        const offer = offerOf(run, action, 0.5, selected);
+        if (offer.ok) edited(run, offer.value.edit, titleOfAction(run, action));
+        else expect(offer.error, titleOfAction(run, action)).toMatch(REASONS);
+      }
+    for (const shown of settings.flatMap((setting) => shownSetting(run, setting) ?? []))
+      expect(
+        valuesOf(shown).some((value) => normalEdit(run.scenario, shown.set(value)(run.scenario), protocol).ok),
+        shown.title,
+      ).toBe(true);
+  });
+});
