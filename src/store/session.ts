@@ -202,7 +202,10 @@ function editing({ getState, setState, computeEagerly, opened }: Context) {
       lastEdit: isExact ? undefined : { before: base.scenario, after: amended.scenario, pressedAt },
       ...afterEdit(getState(), amended, label, lineage),
       ...clampView(amended, getState()),
-      notice: nextNotice(getState().notice, limit === undefined ? text : `${text}. ${limit}`, true),
+      notice: {
+        ...nextNotice(getState().notice, limit === undefined ? text : `${text}. ${limit}`, true),
+        isSpokenOnly: limit === undefined,
+      },
     });
   }
 

@@ -29,7 +29,7 @@ export function Notices() {
   const isStory = useOpen(({ lesson: open }) => open !== undefined && open.place !== 'lab');
   // These places have a button that undoes edits, and nothing may cover their picture.
   const isQuiet = isPresented || isRecorded || isStory || EMBEDDED;
-  const shown = notice !== undefined && notice !== hidden && !(isQuiet && notice.undoable);
+  const shown = notice !== undefined && notice !== hidden && !notice.isSpokenOnly && !(isQuiet && notice.undoable);
   return (
     <>
       <p className={controls.unseen} aria-live="polite">

@@ -101,7 +101,7 @@ export function FailureStory({ failure, first, opened, hasFailed, children }: St
           </button>
         </Introduction>
       }
-      tries={<FailureGuess id={failure.id} goToKey={goToKey} />}
+      question={<FailureGuess id={failure.id} goToKey={goToKey} />}
     >
       <article className={styles.story}>
         {opened !== undefined && isOpen && (

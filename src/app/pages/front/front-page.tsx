@@ -42,7 +42,7 @@ export function FrontPage() {
       leads
       about={
         <>
-          <h1>{strings.headline}</h1>
+          <h1 className={styles.headline}>{strings.headline}</h1>
           <nav aria-label={strings.whereToBegin}>
             <NextStep />
             <MoreBelow>{strings.waysOn}</MoreBelow>

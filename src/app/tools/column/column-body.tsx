@@ -17,7 +17,7 @@ import { useTabs } from '../inspector/use-tabs.ts';
 import styles from './column.module.css';
 import { TriesButton } from './tries-button.tsx';
 
-export function ColumnBody({ tries }: { readonly tries: ReactNode }) {
+export function ColumnBody({ question }: { readonly question: ReactNode }) {
   const { tab } = useTabs();
   const isInspecting = tab !== 'guide';
   const inspector = useRef<HTMLElement>(null);
@@ -52,7 +52,7 @@ export function ColumnBody({ tries }: { readonly tries: ReactNode }) {
       <div className={styles.firstWords}>
         <EditAnswer />
         <p>{howToPress}</p>
-        <TriesButton />
+        {!question && <TriesButton />}
       </div>
       <TopicSettings className={styles.settings}>
         <button
@@ -63,8 +63,9 @@ export function ColumnBody({ tries }: { readonly tries: ReactNode }) {
           {allSettings}
         </button>
       </TopicSettings>
+      {question && <div className={styles.question}>{question}</div>}
       <div className={styles.answer} data-answer-room>
-        <Guide tries={tries} />
+        <Guide hasTries={!question} />
       </div>
       <div className={styles.foot}>
         <button

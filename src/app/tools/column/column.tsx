@@ -15,13 +15,13 @@ export interface ColumnProps {
   readonly about: ReactNode;
   /** On a phone, `about` comes before the picture. */
   readonly leads?: boolean;
-  /** In place of the run's things to try. */
-  readonly tries?: ReactNode;
+  /** A question about the run, in place of its things to try. */
+  readonly question?: ReactNode;
   /** False: the session does not have the page's run yet. */
   readonly isOpen?: boolean;
 }
 
-export function Column({ about, leads = false, tries, isOpen = true }: ColumnProps) {
+export function Column({ about, leads = false, question, isOpen = true }: ColumnProps) {
   return (
     <div className={styles.column} data-kind={useColumnKind(isOpen)}>
       <div className={styles.about} data-leads={leads}>
@@ -30,7 +30,7 @@ export function Column({ about, leads = false, tries, isOpen = true }: ColumnPro
       {isOpen && (
         <AfterPicture>
           <FailureBoundary what={strings.inspector}>
-            <ColumnBody tries={tries} />
+            <ColumnBody question={question} />
           </FailureBoundary>
         </AfterPicture>
       )}

@@ -1,6 +1,5 @@
 /** The answer's part of the column. Before the user's own first edit, the things to try stand here. */
 
-import type { ReactNode } from 'react';
 import * as strings from '#strings/guide.ts';
 import { isWrittenAlike } from '../../../core/sim/as-written.ts';
 import { isWarning } from '../../../story/warnings.ts';
@@ -18,8 +17,7 @@ import { TryList } from './try-list.tsx';
 import { useGalleryRun } from './use-gallery-run.ts';
 import { useTries } from './use-guide.ts';
 
-/** `tries`: shown in place of the run's own. */
-export function Guide({ tries }: { readonly tries?: ReactNode }) {
+export function Guide({ hasTries = true }: { readonly hasTries?: boolean }) {
   const notes = useSession((state) => state.simulation.scenario.notes);
   // A warning tells how the run goes on.
   const isVeiled = useVeil() !== undefined;
@@ -32,7 +30,7 @@ export function Guide({ tries }: { readonly tries?: ReactNode }) {
       {warning !== undefined && !isVeiled && <p className={styles.warning}>{warning}</p>}
       {notes !== '' && <p className={styles.notes}>{notes}</p>}
       {isOwnEdit && outcome}
-      {tries ?? (
+      {hasTries && (
         <details className={styles.more} open={!isOwnEdit}>
           <summary>{strings.thingsToTry}</summary>
           <TryList />
