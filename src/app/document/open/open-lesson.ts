@@ -16,7 +16,7 @@ export interface OpenLesson extends FoundLesson {
   readonly progress: Progress;
   /** The scenario that this step shows, to tell whether the learner has changed it. */
   readonly scenario: Scenario;
-  /** `lab`: the workbench is shown. `end`: the recap, after the last step. */
+  /** `lab`: the inspector has the column. `end`: the recap, after the last step. */
   readonly place: 'story' | 'lab' | 'end';
   readonly answering: Answering;
   readonly stretch: Stretch;

@@ -1,6 +1,6 @@
 /**
- * The one page for a run: the header, and the player with its column. The front page, a topic, a famous failure and the
- * workbench differ only in the top of the column, and in what follows the first screen.
+ * The one page for a run: the header, and the player with its column. The front page, a topic, a famous failure, a
+ * lesson and the workbench differ only in the top of the column, and in what follows the first screen.
  */
 
 import { type ComponentProps, type CSSProperties, type ReactNode, useEffect, useState } from 'react';
@@ -15,7 +15,7 @@ import { stopPresenting } from '../../document/open/presenting.ts';
 import { session, useSession } from '../../document/session/session.ts';
 import { useUi } from '../../document/session/ui.ts';
 import { Divider } from '../../player/frame/divider.tsx';
-import { Player } from '../../player/frame/player.tsx';
+import { Player, type PlayerProps } from '../../player/frame/player.tsx';
 import { Column, type ColumnProps, useColumnKind } from '../../tools/column/column.tsx';
 import { GoalBand } from './goal-band.tsx';
 import { CurrentInputNote } from './input-note.tsx';
@@ -38,11 +38,13 @@ interface RunScreenProps extends ColumnProps {
   readonly header: ReactNode;
   /** For the page's main element, which scrolls. */
   readonly main?: ComponentProps<'main'>;
+  /** In place of the player's usual parts, as a lesson's step chooses them. */
+  readonly player?: PlayerProps;
   /** What follows the first screen. */
   readonly children?: ReactNode;
 }
 
-export function RunScreen({ header, main, children, ...column }: RunScreenProps) {
+export function RunScreen({ header, main, player, children, ...column }: RunScreenProps) {
   const { isOpen = true } = column;
   const kind = useColumnKind(isOpen);
   const [shares, setShares] = useState(SHARES);
@@ -89,6 +91,7 @@ export function RunScreen({ header, main, children, ...column }: RunScreenProps)
             </div>
           )
         }
+        {...player}
       />
     </>
   );

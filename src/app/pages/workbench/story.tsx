@@ -1,23 +1,61 @@
-/** The story layout of a lesson: one figure, the step's text and the navigation. */
+/** A lesson on the page for a run: its column has the step's text, or else the inspector. */
 
+import { useState } from 'react';
+import * as strings from '#strings/lessons.ts';
+import controls from '../../../views/ui/controls.module.css';
+import { EMBEDDED } from '../../base/browser/embed.ts';
+import { useMediaQuery } from '../../base/browser/use-media-query.ts';
 import { useOpen } from '../../document/open/open.ts';
-import { LessonPlayer } from '../../tools/lesson-reader/lesson-player.tsx';
-import { StepDots } from '../../tools/lesson-reader/step-dots.tsx';
-import styles from '../../tools/lesson-reader/story.module.css';
+import type { OpenLesson } from '../../document/open/open-lesson.ts';
+import { AboveInspector, BackButton, InspectButton } from '../../tools/lesson-reader/inspecting.tsx';
+import { SMALL_SCREEN, useStepPlayer } from '../../tools/lesson-reader/lesson-player.tsx';
 import { StoryText } from '../../tools/lesson-reader/story-text.tsx';
+import { goToPlace } from '../../tools/lessons/lessons.ts';
+import { EVERYTHING } from '../../tools/lessons/reveal.ts';
+import { useRevealDialog } from '../../tools/lessons/reveal-warning.tsx';
+import { RunScreen } from '../layout/run-screen.tsx';
 import { StoryHeader } from './story-header.tsx';
 
 export function Story() {
   const open = useOpen((state) => state.lesson);
-  if (open === undefined) return null;
+  return open && <LessonScreen open={open} />;
+}
+
+function LessonScreen({ open }: { readonly open: OpenLesson }) {
+  const player = useStepPlayer(open);
+  const [{ place, before }, setPlaces] = useState({ place: open.place, before: open.place });
+  if (place !== open.place) setPlaces({ place: open.place, before: place });
+  const isSmall = useMediaQuery(SMALL_SCREEN);
+  const isInspecting = open.place === 'lab';
+  const back = <BackButton onClick={() => goToPlace(before === 'end' ? before : 'story')} />;
+  // A small screen has no room for another row in the column, and scrolls the inspector's top out of view.
+  const header = <StoryHeader open={open}>{isSmall && (isInspecting ? back : <InspectButton />)}</StoryHeader>;
+  if (isInspecting)
+    return <RunScreen header={header} top={<AboveInspector open={open} back={!isSmall && back} />} player={player} />;
+  const foot = !isSmall && (
+    <>
+      <InspectButton />
+      {!EMBEDDED && <EditButton name={open.name} />}
+    </>
+  );
+  const aside = <StoryText key={open.name} open={open} foot={foot} isBack={before === 'lab'} />;
+  return <RunScreen header={header} player={{ ...player, aside, isReading: true, onStep: false }} />;
+}
+
+function EditButton({ name }: Pick<OpenLesson, 'name'>) {
+  const { confirm, dialog } = useRevealDialog();
+  const isOwn = name.startsWith('yours/');
+  const edit = () => location.assign(`#/write/${name}`);
   return (
     <>
-      <StoryHeader open={open} />
-      <main className={styles.story}>
-        <StepDots count={open.lesson.steps.length} current={open.step} />
-        <LessonPlayer open={open} onStep={false} />
-        <StoryText key={open.name} open={open} />
-      </main>
+      <button
+        type="button"
+        className={`${controls.button} ${controls.plain}`}
+        onClick={isOwn ? edit : () => confirm(EVERYTHING, edit)}
+      >
+        {isOwn ? strings.edit : strings.editACopy}
+      </button>
+      {dialog}
     </>
   );
 }

@@ -5,7 +5,6 @@ import * as strings from '#strings/shell.ts';
 import { CUSTOM } from '../../../core/scenario/text/code.ts';
 import { shownTitle } from '../../../story/title.ts';
 import controls from '../../../views/ui/controls.module.css';
-import { EMBEDDED } from '../../base/browser/embed.ts';
 import { useOpen } from '../../document/open/open.ts';
 import { topicAddress } from '../../document/open/trail.ts';
 import { useSession } from '../../document/session/session.ts';
@@ -27,7 +26,7 @@ export function Workbench({ bar, note }: WorkbenchProps) {
     <RunScreen
       header={
         <>
-          {!EMBEDDED && <WorkbenchHeader />}
+          <WorkbenchHeader />
           {bar}
         </>
       }
@@ -45,15 +44,13 @@ function WorkbenchHeader() {
   const protocol = useSession((state) => state.simulation.protocol);
   const origin = useOpen((state) => state.origin);
   const title = useSession(({ simulation }) => shownTitle(simulation.scenario, simulation.protocol));
-  // During a lesson the run's title is hidden, because it may give the answer away.
-  const lesson = useOpen((state) => state.lesson?.lesson.title);
   const topic =
     protocol.id === CUSTOM ? { title: protocol.title } : { title: protocol.title, address: topicAddress(protocol.id) };
   return (
     <RunHeader>
-      <h1 className={`${controls.unseen} ${styles.heading}`}>{strings.titleOf(lesson ?? (title || protocol.title))}</h1>
+      <h1 className={`${controls.unseen} ${styles.heading}`}>{strings.titleOf(title || protocol.title)}</h1>
       <Breadcrumbs crumbs={origin === undefined ? [topic] : [origin, topic]}>
-        {lesson === undefined && <RunTitle />}
+        <RunTitle />
       </Breadcrumbs>
     </RunHeader>
   );

@@ -2,7 +2,7 @@
 import { type ReactNode, useEffect } from 'react';
 import { pageNotLoaded } from '#strings/shell.ts';
 import * as strings from '#strings/topic-controls.ts';
-import type { ControlAction } from '../../../core/sim/protocol/controls.ts';
+import type { ControlAction, Setting } from '../../../core/sim/protocol/controls.ts';
 import type { Subject } from '../../../store/side-by-side.ts';
 import { classes } from '../../../views/ui/classes.ts';
 import controls from '../../../views/ui/controls.module.css';
@@ -16,9 +16,15 @@ import { shownSetting } from './shown-setting.ts';
 
 const importPress = () => import('./press-action.ts');
 
-export function TopicActions({ className }: { readonly className?: string | undefined }) {
+interface TopicActionsProps {
+  readonly className?: string | undefined;
+  /** By default, all are shown. */
+  readonly only?: (action: ControlAction) => boolean;
+}
+
+export function TopicActions({ className, only = () => true }: TopicActionsProps) {
   const run = useSubject();
-  const { actions } = controlsOf(run);
+  const actions = controlsOf(run).actions.filter(only);
   // A failure is left to the press.
   useEffect(() => void importPress().catch(() => {}), []);
   const press = (action: ControlAction) =>
@@ -62,13 +68,17 @@ function Selected() {
 
 interface TopicSettingsProps {
   readonly className?: string | undefined;
+  /** By default, all are shown. */
+  readonly only?: (setting: Setting) => boolean;
   /** What follows the last row. */
   readonly children?: ReactNode;
 }
 
-export function TopicSettings({ className, children }: TopicSettingsProps) {
+export function TopicSettings({ className, only = () => true, children }: TopicSettingsProps) {
   const run = useSubject();
-  const settings = controlsOf(run).settings.flatMap((setting) => shownSetting(run, setting) ?? []);
+  const settings = controlsOf(run)
+    .settings.filter(only)
+    .flatMap((setting) => shownSetting(run, setting) ?? []);
   return (
     <fieldset className={classes(styles.settings, className)} aria-label={strings.settings}>
       {settings.map((setting, place) => (

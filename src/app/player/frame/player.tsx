@@ -43,6 +43,8 @@ export interface PlayerProps extends Omit<StripProps, 'faults'> {
   readonly isOpen?: boolean | undefined;
   /** The column left of the picture, `--aside` wide. In a narrow, upright window it is below the strip. */
   readonly aside?: ReactNode;
+  /** That column is a lesson's text: a phone shows it whole below the strip, and the answer is below the picture. */
+  readonly isReading?: boolean | undefined;
   /** Between that column and the picture. */
   readonly divider?: ReactNode;
   /** What the player scrolls to, below its first screen. */
@@ -53,6 +55,8 @@ export interface PlayerProps extends Omit<StripProps, 'faults'> {
   readonly picture?: ReactNode;
   /** Enlarges figure and timeline, but not the controls around them. */
   readonly pictureScale?: number | undefined;
+  /** A band above the sentence. */
+  readonly above?: ReactNode;
   /** A panel under the picture. */
   readonly below?: ReactNode;
   /** Shown instead of the moment's sentence; false: none. */
@@ -83,7 +87,7 @@ export function Player({ className, main, isOpen = true, aside, divider, after, 
   const Root = rootOf(main);
   return (
     <Root {...main} className={classes(styles.player, className)} data-slide={isSlide} data-player>
-      <div ref={box} className={styles.parts} data-has-aside={Boolean(aside)}>
+      <div ref={box} className={styles.parts} data-has-aside={Boolean(aside)} data-reading={props.isReading}>
         {aside && (
           <div className={styles.aside} data-aside>
             {aside}
@@ -135,6 +139,7 @@ function Parts(props: PartsProps) {
         aria-label={strings.figure}
         data-pane={path ? 'both' : view.hasPlot ? 'plot' : view.map ? 'map' : view.pane}
       >
+        {props.above}
         {words && path === undefined && <Head>{words}</Head>}
         <WayBack />
         <div className={styles.picture} data-figure>
@@ -154,7 +159,7 @@ function Parts(props: PartsProps) {
           tools
         ) : (
           <PictureFooter
-            hasAnswer={!hasAside}
+            hasAnswer={!hasAside || props.isReading === true}
             isPressable={!picture && !isMany}
             hasButtons={hasSwitch}
             canCompare={hasTimeline}

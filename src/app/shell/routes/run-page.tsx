@@ -6,17 +6,13 @@ import { FailureBoundary } from '../../base/controls/failure-boundary.tsx';
 import { currentPage, getOpen, leaveLesson, useOpen } from '../../document/open/open.ts';
 import type { Page } from '../../document/open/page.ts';
 import { stopPresenting } from '../../document/open/presenting.ts';
-import { useUi } from '../../document/session/ui.ts';
 import { Banner } from '../../pages/layout/banner.tsx';
-import { CurrentInputNote } from '../../pages/layout/input-note.tsx';
-import { NotKept } from '../../pages/layout/not-kept.tsx';
 import { Presenter } from '../../pages/layout/run-screen.tsx';
 import { Workbench } from '../../pages/workbench/workbench.tsx';
 import { importFrame } from './fetch-ahead.ts';
 
 const Embedded = lazy(async () => (await importFrame()).Embedded);
 const Story = lazy(async () => (await import('../../pages/workbench/story.tsx')).Story);
-const LabStrip = lazy(async () => (await import('../../tools/lesson-reader/lab-strip.tsx')).LabStrip);
 const LessonEditor = lazy(async () => (await import('../../tools/lesson-editor/lesson-editor.tsx')).LessonEditor);
 
 /** If a run is open, the first render then has its figure. The entry has asked for these files already. */
@@ -26,36 +22,30 @@ export async function preloadRunPage(): Promise<void> {
 }
 
 export function RunPage({ page }: { readonly page: Extract<Page, { kind: 'workbench' }> }) {
-  const notKept = useUi((state) => state.notKept);
   const presenting = useOpen((state) => state.isPresenting);
-  const isStory = useOpen(({ lesson: open }) => open !== undefined && open.place !== 'lab');
+  const isLesson = useOpen(({ lesson }) => lesson !== undefined);
   if (presenting && !EMBEDDED)
     return (
       <FailureBoundary what={strings.presentation} onFail={stopPresenting}>
         <Presenter />
       </FailureBoundary>
     );
-  const run = isStory ? (
-    <>
-      {!EMBEDDED && <CurrentInputNote />}
-      {!EMBEDDED && notKept !== undefined && <NotKept reason={notKept} />}
-      <FailureBoundary what={strings.lesson} onFail={leaveLesson}>
-        <Story />
-      </FailureBoundary>
-    </>
+  const run = isLesson ? (
+    <FailureBoundary what={strings.lesson} onFail={leaveLesson}>
+      <Story />
+    </FailureBoundary>
   ) : (
-    <Workbench bar={<Lesson />} note={!EMBEDDED && page.hasEarlierRuns && <Banner />} />
+    <Workbench bar={<Editor />} note={!EMBEDDED && page.hasEarlierRuns && <Banner />} />
   );
   return EMBEDDED ? <Embedded>{run}</Embedded> : run;
 }
 
-function Lesson() {
-  const open = useOpen((state) => state.lesson !== undefined);
-  const writing = useOpen((state) => state.isWriting);
-  if (!open && !writing) return null;
+function Editor() {
   return (
-    <FailureBoundary key={String(open)} what={strings.lesson} onFail={leaveLesson}>
-      {open ? <LabStrip /> : <LessonEditor />}
-    </FailureBoundary>
+    useOpen((state) => state.isWriting) && (
+      <FailureBoundary what={strings.lesson} onFail={leaveLesson}>
+        <LessonEditor />
+      </FailureBoundary>
+    )
   );
 }

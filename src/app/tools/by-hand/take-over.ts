@@ -10,6 +10,7 @@ import { dueOf, isSameScenario } from '../../../core/sim/staging/written.ts';
 import { taskOf } from '../../../protocols/loading.ts';
 import { momentAfter } from '../../../store/edit-moment.ts';
 import type { Edit } from '../../../store/edits.ts';
+import { openTab } from '../../document/open/open-tab.ts';
 import { session } from '../../document/session/session.ts';
 import { showView } from '../../document/session/ui.ts';
 
@@ -32,7 +33,7 @@ function takeOver(): void {
     // The change is in view, and a notice would cover the cards.
     session.setState({ notice: undefined });
   }
-  showView('hand');
+  openTab('hand');
   showView('scene');
   goTo(at);
 }

@@ -4,6 +4,7 @@ import type { ReactNode } from 'react';
 import * as strings from '#strings/workbench.ts';
 import { lazy } from '../../../views/ui/lazy.tsx';
 import { FailureBoundary } from '../../base/controls/failure-boundary.tsx';
+import { useOpen } from '../../document/open/open.ts';
 import { AfterPicture } from '../../player/frame/after-picture.tsx';
 import { useTabs } from '../inspector/use-tabs.ts';
 import styles from './column.module.css';
@@ -12,7 +13,9 @@ const ColumnBody = lazy(async () => (await import('./column-body.tsx')).ColumnBo
 
 export interface ColumnProps {
   /** A heading, a few sentences, and perhaps a `nav` of links. */
-  readonly about: ReactNode;
+  readonly about?: ReactNode;
+  /** It stays above the inspector too. */
+  readonly top?: ReactNode;
   /** On a phone, `about` comes before the picture. */
   readonly leads?: boolean;
   /** A question about the run, in place of its things to try. */
@@ -21,9 +24,10 @@ export interface ColumnProps {
   readonly isOpen?: boolean;
 }
 
-export function Column({ about, leads = false, question, isOpen = true }: ColumnProps) {
+export function Column({ about, top, leads = false, question, isOpen = true }: ColumnProps) {
   return (
     <div className={styles.column} data-kind={useColumnKind(isOpen)}>
+      {top}
       <div className={styles.about} data-leads={leads}>
         {about}
       </div>
@@ -41,5 +45,6 @@ export function Column({ about, leads = false, question, isOpen = true }: Column
 /** What the column shows. The inspector and its editor take all of it. */
 export function useColumnKind(isOpen: boolean): 'controls' | 'inspector' | 'code' {
   const { tab } = useTabs();
-  return tab === 'guide' || !isOpen ? 'controls' : tab === 'code' ? tab : 'inspector';
+  const isReading = useOpen(({ lesson }) => lesson !== undefined && lesson.place !== 'lab');
+  return tab === 'guide' || isReading || !isOpen ? 'controls' : tab === 'code' ? tab : 'inspector';
 }

@@ -7,6 +7,7 @@ import { applyTheme, nextTheme } from '../../base/browser/theme.ts';
 import { newAlgorithm } from '../../document/navigation/new-algorithm.ts';
 import { backToWork } from '../../document/navigation/open-run.ts';
 import { linkToShare } from '../../document/open/current-run.ts';
+import { openTab } from '../../document/open/open-tab.ts';
 import { sharedAddress } from '../../document/open/shared-address.ts';
 import { session } from '../../document/session/session.ts';
 import { openDialog, openPopover, openShare, setLetterKeys, showView, useUi } from '../../document/session/ui.ts';
@@ -19,7 +20,7 @@ const IN_MENUS: readonly Omit<Command, 'keys'>[] = [
   { id: 'show-diagram', group: 'tools', run: showDiagram },
   { id: 'many-runs', group: 'tools', run: showManyRuns },
   { id: 'cast', group: 'tools', run: () => openPopover({ kind: 'cast' }, { x: 0, y: 0, width: 0, height: 0 }) },
-  { id: 'inspect', group: 'tools', run: () => showView('state') },
+  { id: 'inspect', group: 'tools', run: () => openTab('state') },
   { id: 'new-algorithm', group: 'tools', run: newAlgorithm },
   { id: 'write-lesson', group: 'tools', run: () => location.assign('#/write') },
   { id: 'share', group: 'tools', run: () => openShare() },

@@ -8,8 +8,9 @@ import type { Findings } from '../../../story/findings.ts';
 import { hasGoal } from '../../../story/goal.ts';
 import { findOutcome } from '../../../story/outcome/outcome.ts';
 import { countOf, type ShownClaim } from '../../../story/standing.ts';
+import { openTab } from '../../document/open/open-tab.ts';
 import { useSession, useSimulation } from '../../document/session/session.ts';
-import { showView, useUi } from '../../document/session/ui.ts';
+import { useUi } from '../../document/session/ui.ts';
 import { useClaims, useFindings } from '../../document/session/use-findings.ts';
 import { Changes, Ending } from '../../player/effects/answer.tsx';
 import { useIsOutcomeTold } from '../../player/effects/told-outcome.ts';
@@ -47,7 +48,7 @@ export function Outcome({ isBrief }: { readonly isBrief: boolean }) {
       {!needsRoom && <Changes />}
       <button
         type="button"
-        onClick={() => showView('claims')}
+        onClick={() => openTab('claims')}
         className={styles.summary}
         data-result={isAllowed ? 'open' : isStalled && !isGoalReached ? 'broken' : result}
         data-testid="claims-summary"

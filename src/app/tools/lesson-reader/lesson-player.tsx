@@ -23,11 +23,21 @@ import { reachesQuestion, stepSpan } from './step-span.ts';
 import styles from './story.module.css';
 
 /** These screens fit only one view, and the step's text replaces the player's caption. */
-const SMALL_SCREEN = '(max-width: 800px), (max-height: 560px)';
+export const SMALL_SCREEN = '(max-width: 800px), (max-height: 560px)';
 /** Unlike a scene, the history does not grow with its box, and would be too small for a class. */
 const HISTORY_SCALE = 1.7;
 
-export function LessonPlayer({ open, onStep }: Pick<PlayerProps, 'onStep'> & { readonly open: OpenLesson }) {
+/** For a slide, which has the step's text beside it. */
+export function LessonPlayer({ open, ...props }: PlayerProps & { readonly open: OpenLesson }) {
+  return (
+    <div className={`${controls.card} ${styles.slide}`}>
+      <Player {...useStepPlayer(open)} {...props} />
+    </div>
+  );
+}
+
+/** Shows the step's views, and returns the parts of the player that the step chooses. */
+export function useStepPlayer(open: OpenLesson): PlayerProps {
   const { lesson, step } = open;
   const protocol = useSession((state) => state.simulation.protocol);
   // Nothing may appear in the strip while a fault is dragged on it.
@@ -45,8 +55,11 @@ export function LessonPlayer({ open, onStep }: Pick<PlayerProps, 'onStep'> & { r
     { protocol, scenario },
     isSmall || isPresenting,
   );
+  const isInspecting = open.place === 'lab' && !isPresenting;
   // biome-ignore lint/correctness/useExhaustiveDependencies: the learner's own choice of a view lasts for one step
-  useLayoutEffect(() => useUi.setState({ pane, figure }), [pane, figure, step, open.scenario, open.answering]);
+  useLayoutEffect(() => {
+    if (!isInspecting) useUi.setState({ pane, figure });
+  }, [pane, figure, step, open.scenario, open.answering, isInspecting]);
 
   const task = lesson.steps[step]?.task;
   const whatIf = whatIfChoice(open);
@@ -60,40 +73,28 @@ export function LessonPlayer({ open, onStep }: Pick<PlayerProps, 'onStep'> & { r
   const hasFaults = isFree && (task === undefined ? !isSmall : allows(task, 'faults'));
   const showsPanel = panel !== undefined && isSmall && isPanelFirst !== (swappedAt === step);
   const swap = () => setSwappedAt(swappedAt === step ? undefined : step);
-  return (
-    <div
-      className={`${controls.card} ${styles.figure}`}
-      data-supposed={whatIf !== undefined}
-      data-has-task={task !== undefined}
-    >
-      {whatIf !== undefined && (
-        <p className={styles.supposed}>
-          <strong>{strings.ifThatWereSo}</strong> {named(whatIf.text)}
-        </p>
-      )}
-      <Player
-        sentence={
-          isSmall || isPartial || (!isFree && whatIf === undefined && reachesQuestion(open)) ? false : undefined
-        }
-        span={isFree || asking === 'event' ? undefined : stepSpan(open)}
-        hasFaults={hasFaults}
-        expectsFaults={!isSmall}
-        pictureScale={isPresenting && !isSmall && showsHistory ? HISTORY_SCALE : undefined}
-        onStep={onStep}
-        actions={isChanged && <UndoButton onClick={restoreStep} />}
-        picture={showsPanel && <StepPanel panel={panel} />}
-        below={panel !== undefined && !isSmall && <StepPanel panel={panel} />}
-        tools={
-          panel !== undefined &&
-          isSmall && (
-            <button type="button" className={controls.button} aria-pressed={showsPanel} onClick={swap}>
-              {TITLES[panel]}
-            </button>
-          )
-        }
-      />
-    </div>
+  const above = whatIf !== undefined && (
+    <p className={styles.supposed}>
+      <strong>{strings.ifThatWereSo}</strong> {named(whatIf.text)}
+    </p>
   );
+  if (isInspecting) return { above };
+  return {
+    above,
+    sentence: isSmall || isPartial || (!isFree && whatIf === undefined && reachesQuestion(open)) ? false : undefined,
+    span: isFree || asking === 'event' ? undefined : stepSpan(open),
+    hasFaults,
+    expectsFaults: !isSmall,
+    pictureScale: isPresenting && !isSmall && showsHistory ? HISTORY_SCALE : undefined,
+    actions: isChanged && <UndoButton onClick={restoreStep} />,
+    picture: showsPanel && <StepPanel panel={panel} />,
+    below: panel !== undefined && !isSmall && <StepPanel panel={panel} />,
+    tools: panel !== undefined && isSmall && (
+      <button type="button" className={controls.button} aria-pressed={showsPanel} onClick={swap}>
+        {TITLES[panel]}
+      </button>
+    ),
+  };
 }
 
 const TITLES = {

@@ -1,16 +1,13 @@
-/** The task of a step: whether the run solves it, and the controls for what may be changed. */
+/** The task of a step: whether the run solves it. */
 
-import { type ReactNode, useEffect, useMemo, useRef } from 'react';
+import { useEffect, useMemo, useRef } from 'react';
 import * as strings from '#strings/lessons.ts';
 import { isWrittenAlike } from '../../../core/sim/as-written.ts';
-import { allows } from '../../../teach/lesson/figures-of-step.ts';
 import { keyOfStep } from '../../../teach/lesson/ids.ts';
-import type { Part, Task } from '../../../teach/lesson/lesson.ts';
+import type { Task } from '../../../teach/lesson/lesson.ts';
 import { solvedAt } from '../../../teach/lesson/solved-at.ts';
 import { isSolved } from '../../../teach/lesson/truth.ts';
 import controls from '../../../views/ui/controls.module.css';
-import { lazy } from '../../../views/ui/lazy.tsx';
-import { useOpen } from '../../document/open/open.ts';
 import type { OpenLesson } from '../../document/open/open-lesson.ts';
 import { session, useScenario, useSession } from '../../document/session/session.ts';
 import { useNames } from '../../document/session/use-names.ts';
@@ -18,15 +15,7 @@ import { currentVeil } from '../../document/session/veil.ts';
 import { showSolution, solutionOf, taskDone } from '../lessons/lessons.ts';
 import { solutionChanges } from '../lessons/solution-changes.ts';
 import { whatIfChoice } from '../lessons/spotlight.ts';
-import { ModelMenu } from '../scenario/model-menu.tsx';
-import { Seed } from '../scenario/seed.tsx';
 import styles from './story-task.module.css';
-
-const OptionsEditor = lazy(async () => (await import('../scenario/options-editor.tsx')).OptionsEditor);
-const NetworkEditor = lazy(async () => (await import('../scenario/network-editor.tsx')).NetworkEditor);
-const FlawSwitches = lazy(async () => (await import('../rules/flaw-switches.tsx')).FlawSwitches);
-const Processes = lazy(async () => (await import('../scenario/scenario-panel.tsx')).Processes);
-const ScenarioText = lazy(async () => (await import('../scenario/scenario-panel.tsx')).ScenarioText);
 
 /** Whether the current run solves the step's task. Saves the first success, and goes to the moment that decides it. */
 export function useIsSolved(open: OpenLesson): boolean {
@@ -98,43 +87,5 @@ function SolutionChanges({ open }: { readonly open: OpenLesson }) {
         <li key={change}>{change}</li>
       ))}
     </ul>
-  );
-}
-
-/** Faults and code are changed in the picture. Where a task allows everything, the other parts are folded. */
-export function TaskControls({ task }: { readonly task: Task }) {
-  const { options, flaws } = useSession((state) => state.simulation.protocol);
-  const showsListing = useOpen(({ lesson: open }) => open?.lesson.steps[open.step]?.look.views?.includes('rules'));
-  const fold = (part: Part, title: string, content: ReactNode) =>
-    allows(task, part) && (
-      <details className={styles.part} open={task.may !== undefined}>
-        <summary>{title}</summary>
-        {content}
-      </details>
-    );
-  return (
-    <div className={styles.controls}>
-      {allows(task, 'faults') && <p className={styles.how}>{strings.howToAddFaults}</p>}
-      {options.length > 0 && fold('options', strings.options, <OptionsEditor />)}
-      {flaws.length > 0 && !showsListing && fold('rules', strings.rules, <FlawSwitches />)}
-      {fold(
-        'network',
-        strings.network,
-        <>
-          <NetworkEditor />
-          <ModelMenu />
-        </>,
-      )}
-      {fold('processes', strings.processes, <Processes />)}
-      {fold('seed', strings.seed, <Seed />)}
-      {fold(
-        'workload',
-        strings.requests,
-        <>
-          <p className={styles.how}>{strings.howToAddRequests}</p>
-          <ScenarioText />
-        </>,
-      )}
-    </div>
   );
 }

@@ -1,7 +1,7 @@
 /** A step's text, question and task, and the navigation buttons. */
 
 import { ArrowLeft, ArrowRight } from 'lucide-react';
-import { useEffect, useEffectEvent, useRef, useState } from 'react';
+import { type ReactNode, useEffect, useEffectEvent, useRef, useState } from 'react';
 import { LANGUAGE } from '#language';
 import * as strings from '#strings/lessons.ts';
 import { nameOf } from '../../../story/names.ts';
@@ -20,16 +20,26 @@ import { answerFrom } from '../lessons/picked-answer.ts';
 import { isQuestionOpen } from '../lessons/reveal.ts';
 import { CourseNote } from '../lms/course-note.tsx';
 import { ContinueLink, Ending } from './ending.tsx';
+import { StepDots } from './step-dots.tsx';
 import { StoryQuestion } from './story-question.tsx';
-import { Goal, TaskControls, useIsSolved } from './story-task.tsx';
+import { Goal, useIsSolved } from './story-task.tsx';
 import styles from './story-text.module.css';
+import { AnswerToChanges, FreeControls, TaskControls } from './task-controls.tsx';
 
-export function StoryText({ open }: { readonly open: OpenLesson }) {
+interface StoryTextProps {
+  readonly open: OpenLesson;
+  /** The buttons of the column's last row. */
+  readonly foot: ReactNode;
+  /** It replaces the inspector, whose button had the focus. */
+  readonly isBack: boolean;
+}
+
+export function StoryText({ open, foot, isBack }: StoryTextProps) {
   const { lesson, step, place } = open;
   const shown = lesson.steps[step];
   const aside = useRef<HTMLElement>(null);
   const key = `${step} ${place}`;
-  const shownKey = useRef(key);
+  const shownKey = useRef(isBack ? undefined : key);
   // A new step takes the focus, so that a screen reader reads it and Tab goes on to its question.
   useEffect(() => {
     if (shownKey.current !== key)
@@ -38,9 +48,16 @@ export function StoryText({ open }: { readonly open: OpenLesson }) {
   }, [key]);
   if (shown === undefined) return null;
   return (
-    <aside ref={aside} className={styles.text} aria-label={strings.lesson(lesson.title)}>
+    <aside
+      ref={aside}
+      className={styles.text}
+      aria-label={strings.lesson(lesson.title)}
+      data-controls={place === 'end' ? place : shown.task && 'task'}
+    >
+      <StepDots count={lesson.steps.length} current={step} />
       {place === 'end' ? <End open={open} /> : <Step key={step} open={open} shown={shown} />}
       {EMBEDDED && <CourseNote />}
+      {foot && <div className={styles.foot}>{foot}</div>}
     </aside>
   );
 }
@@ -50,6 +67,7 @@ function End({ open }: { readonly open: OpenLesson }) {
     <>
       <div className={styles.words} tabIndex={-1} data-step-text>
         <Ending open={open} />
+        <FreeControls open={open} />
       </div>
       <div className={styles.ways}>
         <Back onClick={() => goToPlace('story')} />
@@ -112,6 +130,7 @@ function Step({ open, shown }: { readonly open: OpenLesson; readonly shown: Less
         {question !== undefined && <PointsNote open={open} />}
         {task !== undefined && <Goal task={task} open={open} isSolved={isSolved} />}
         {task !== undefined && <TaskControls task={task} />}
+        {task !== undefined && <AnswerToChanges open={open} />}
       </div>
       <NavButtons back={back} main={main} small={small} />
     </>
