@@ -1,9 +1,10 @@
 /** Turns one of a topic's actions into an edit of the run. */
 import * as strings from '#strings/topic-controls.ts';
 import { fail, ok, type Result } from '../../../core/base/result.ts';
-import type { ProcessId, TrueTime } from '../../../core/model/scenario.ts';
-import { type Simulation, worldAt } from '../../../core/sim/engine/simulation.ts';
+import type { ProcessId, Scenario, TrueTime } from '../../../core/model/scenario.ts';
+import { advance, rewind, type Simulation, worldAt } from '../../../core/sim/engine/simulation.ts';
 import type { ActionText, ControlAction } from '../../../core/sim/protocol/controls.ts';
+import type { Edit } from '../../../store/edits.ts';
 import type { EditPoint, Offer } from '../offers/offer.ts';
 import { exampleOperations, requestOffer } from '../offers/request-offers.ts';
 import { senderOf } from '../offers/sender.ts';
@@ -21,14 +22,34 @@ export function actionOffer(
   action: ControlAction,
   selected?: ProcessId,
 ): Result<TimedOffer, string> {
+  if ('fault' in action && action.lies && run.scenario.model.process !== 'arbitrary') {
+    const scenario = allowLies(run.scenario);
+    const lie = actionOffer(replayed(run, scenario, point), { ...point, scenario }, action, selected);
+    return lie.ok ? ok({ ...lie.value, edit: (before) => lie.value.edit(allowLies(before)) }) : lie;
+  }
   const textOf = (text: ActionText) =>
     typeof text === 'string' ? text : text({ scenario: run.scenario, world: worldAt(run, point.world.at), selected });
   const found =
     'fault' in action
       ? placeFault(run, point, textOf(action.fault))
       : requestAt(run, point, textOf(action.request), selected);
-  return found.ok && found.value.obstacle !== undefined ? fail(found.value.obstacle) : found;
+  if (!found.ok) return found;
+  if (found.value.obstacle !== undefined) return fail(found.value.obstacle);
+  return 'request' in action && action.meets ? withFault(run, point, found.value, textOf(action.meets)) : found;
 }
+
+/** The fault looks for its target in the run that has the request. */
+function withFault(run: Simulation, point: EditPoint, request: TimedOffer, text: string): Result<TimedOffer, string> {
+  const scenario = request.edit(run.scenario);
+  const fault = placeFault(replayed(run, scenario, point), { ...point, scenario }, text);
+  return fault.ok ? ok({ ...request, edit: (before) => fault.value.edit(request.edit(before)) }) : fault;
+}
+
+function replayed(run: Simulation, scenario: Scenario, { at }: EditPoint): Simulation {
+  return advance(rewind(run, scenario)[0], at);
+}
+
+const allowLies: Edit = (scenario) => ({ ...scenario, model: { ...scenario.model, process: 'arbitrary' } });
 
 function requestAt(run: Simulation, point: EditPoint, text: string, selected?: ProcessId): Result<TimedOffer, string> {
   const { protocol, scenario } = point;

@@ -9,6 +9,7 @@ import { withRolesResolved } from '../../../core/sim/staging/roles.ts';
 import { isSameLine, isUnresolved, staged, writtenOf } from '../../../core/sim/staging/written.ts';
 import { momentAfter } from '../../../store/edit-moment.ts';
 import { addFault } from '../../../store/edits.ts';
+import { whyExcluded } from '../../../story/excluded-fault.ts';
 import { afterGoOn } from '../../../story/longer-run.ts';
 import { titleOf } from '../offers/fault-title.ts';
 import { type EditPoint, faultOffer } from '../offers/offer.ts';
@@ -20,12 +21,17 @@ const MAX_WORK = 200_000;
 /** Each change of role that is looked at needs a replay. */
 const MAX_ROLE_CHANGES = 100;
 
-/** `text`: a line without its time, or one with `when`. */
+/** It allows every fault. The run's own model judges the fault once that has its time. */
+const ANY_FAULT = { timing: 'asynchronous', process: 'arbitrary' } as const;
+
+/** `text`: a line without its time, or one with `when` or `@`. */
 export function placeFault(run: Simulation, point: EditPoint, text: string): Result<TimedOffer, string> {
-  const parsed = parseLine(point, text.startsWith('when ') ? text : `@0s ${text}`);
+  const lenient = { ...point, scenario: { ...point.scenario, model: ANY_FAULT } };
+  const parsed = parseLine(lenient, /^(when |@)/.test(text) ? text : `@0s ${text}`);
   const [fault] = parsed.ok ? parsed.value.faults : [];
   if (fault === undefined) return fail(parsed.ok ? text : parsed.error);
   const { line, condition } = writtenOf(fault);
+  if (text.startsWith('@')) return firstThatHits(run, [fault], strings.neverHappens);
   if (condition !== undefined) return firstThatHits(run, [fault], strings.neverHappens);
   if (messagesIn(line) === undefined) return atRole(run, point, line);
   // After the last such message, the action goes back to the first.
@@ -43,7 +49,9 @@ function atRole(run: Simulation, point: EditPoint, line: Fault): Result<TimedOff
     const plain = withRolesResolved(startingAt(line, at), { holders, clients: scenario.clients, it: undefined });
     if (!plain.ok)
       return fail(strings.nobodyIs(protocol.roles.find(({ id }) => id === plain.error)?.title ?? plain.error));
-    return ok({ ...faultOffer({ protocol, scenario, world, at }, '', plain.value), at });
+    const offer = faultOffer({ protocol, scenario, world, at }, '', plain.value);
+    // A fault that the model has shortened would not be what the action's title says.
+    return ok({ ...offer, obstacle: offer.obstacle ?? offer.note, at });
   };
   const now = offerAt(point);
   if (now.ok) return now;
@@ -60,6 +68,8 @@ function firstThatHits(run: Simulation, faults: readonly Fault[], reason: string
   const index = run.scenario.faults.length;
   for (const fault of faults) {
     if (run.scenario.faults.some((one) => isSameLine(one, fault))) return fail(strings.isDoneAlready);
+    const excluded = whyExcluded(fault, run.scenario);
+    if (excluded !== undefined) return fail(excluded);
     const edit = addFault(fault);
     const tried = advance(rewind(run, edit(afterGoOn(run.scenario)))[0], Number.POSITIVE_INFINITY, MAX_WORK);
     const at = timeOfHit(tried, index);

@@ -22,9 +22,19 @@ export type ActionText = string | ((press: Press) => string);
 
 export type ControlAction =
   /** Such as `add element=milk`. `write` and `read` alone get a key, a new value and a title. It may name its client first. */
-  | { readonly request: ActionText; readonly title?: string }
+  | {
+      readonly request: ActionText;
+      readonly title?: string;
+      /** A fault that comes with the request, such as `drop first Reply to C1`. */
+      readonly meets?: ActionText;
+    }
   /** Such as `crash leader`, `drop first Vote` or `when "send Decision" crash T1`. */
-  | { readonly fault: ActionText; readonly title: string };
+  | {
+      readonly fault: ActionText;
+      readonly title: string;
+      /** The press also sets the process model `arbitrary`, which `corrupt` needs. */
+      readonly lies?: true;
+    };
 
 /** In the unit of the value: µs, thousandths for an option of the kind `number`, percent for a probability. */
 export interface SliderRange {
