@@ -9,6 +9,7 @@ import { messages, steps } from './algorithm/messages.ts';
 import { options } from './algorithm/options.ts';
 import { timeProcess } from './algorithm/process.ts';
 import { outvoted, rejected, rightCorrections, validAnswers, validTime } from './claims/claims.ts';
+import { controls } from './controls.ts';
 import { scene, sceneCaption } from './figures/scene.ts';
 import { outcome } from './story/outcome.ts';
 import { tell } from './story/tell.ts';
@@ -66,5 +67,6 @@ export const accidentalCorruption = defineProtocol({
   sometimes: [rejected, outvoted],
   listing,
   flaws,
+  controls,
   runs: readRuns(import.meta.glob('./runs/*.scenario', { query: '?raw', import: 'default', eager: true })),
 });

@@ -119,7 +119,7 @@ const NAMES = {
 
 type Words = Pick<
   ProtocolSpec,
-  'id' | 'title' | 'source' | 'summary' | 'figures' | 'listing' | 'flaws' | 'runs' | 'tell' | 'outcome'
+  'id' | 'title' | 'source' | 'summary' | 'figures' | 'listing' | 'flaws' | 'controls' | 'runs' | 'tell' | 'outcome'
 >;
 type Promises = Pick<ProtocolSpec, 'always' | 'sometimes' | 'checkScenario' | 'initialKinds'>;
 

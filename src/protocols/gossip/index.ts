@@ -6,6 +6,7 @@ import { messages, steps } from './algorithm/messages.ts';
 import { knows, node } from './algorithm/node.ts';
 import { options } from './algorithm/options.ts';
 import { allLearn, lastOne } from './claims/claims.ts';
+import { controls } from './controls.ts';
 import { curveChart, modesChart } from './figures/charts.ts';
 import { scene } from './figures/scene.ts';
 import { outcome } from './story/outcome.ts';
@@ -55,5 +56,6 @@ export const gossip: ProtocolDefinition = defineProtocol({
   roles: { unaware: 'neutral', informed: 'leading', stopped: { says: 'has stopped', tone: 'following' } },
   atEnd: [allLearn],
   sometimes: [lastOne],
+  controls,
   runs: readRuns(import.meta.glob('./runs/*.scenario', { query: '?raw', import: 'default', eager: true })),
 });

@@ -30,3 +30,5 @@ export const smallerButLater = (process: string, value: number, other: string, l
   `Event ${value} of ${process} has a smaller number than event ${larger} of ${other}, but did not cause it.`;
 export const causesAreSmaller =
   'The numbers grow along every line and arrow, so every cause has a smaller number than its effect.';
+
+export const takeTheLarger = 'Take the larger count';

@@ -98,3 +98,11 @@ export const staysBlocked = (process: string) =>
   `To keep the order, ${process} holds all later items back: the stream is stuck.`;
 export const wasResent = (number: number) =>
   `The reliable link had no acknowledgement for item ${number}, and sent it again.`;
+
+export const loseAnItem = 'Lose an item';
+export const duplicateAnItem = 'Duplicate an item';
+export const forgeItems = 'Forge items for 0.2 s';
+export const kindOfLink = 'Link';
+export const fairLossLink = 'Fair-loss';
+export const reliableLink = 'Reliable';
+export const authenticatedLink = 'Authenticated';

@@ -97,3 +97,8 @@ export const onlyNotices = (observer: string, subject: string) =>
   `${subject} is down, but ${observer} still trusts it: it relies on notices alone, and ignores its timeout.`;
 export const byNotice = (time: string) => `A notice made a crash known within ${time}.`;
 export const byTimeout = (time: string) => `By timeout it took up to ${time}.`;
+
+export const crashANode = 'Crash a node';
+export const pauseANode = 'Pause a node 0.5 s';
+export const heartbeatStyle = 'Heartbeats';
+export const pingStyle = 'Pings';

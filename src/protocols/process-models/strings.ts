@@ -96,3 +96,12 @@ export const countTitle = 'Counting a request';
 export const asksCount = (server: string) => `Does ${server} add 1 for this request?`;
 export const whyCount =
   'A client without a reply sends its request again. The server must count each request only once.';
+
+export const crashTheServer = 'Crash the server';
+export const crashTheServerBriefly = 'Crash the server 0.5 s';
+export const letTheServerLie = 'Let it lie 0.5 s';
+export const processModel = 'Model';
+export const crashStopModel = 'Crash-stop';
+export const crashRecoveryModel = 'Crash-recovery';
+export const arbitraryModel = 'Arbitrary faults';
+export const writeBeforeReplying = 'Write, then reply';

@@ -10,6 +10,7 @@ import { options, SOURCE } from './algorithm/options.ts';
 import { refutationStands, secondPath, situations } from './claims/claims.ts';
 import { crashedRemoved } from './claims/crashed-removed.ts';
 import { livingRefute } from './claims/living-refute.ts';
+import { controls } from './controls.ts';
 import { scene, sceneCaption } from './figures/scene.ts';
 import { outcome } from './story/outcome.ts';
 import { tell } from './story/tell.ts';
@@ -74,6 +75,7 @@ export const swim = defineProtocol({
   sometimes: situations,
   listing,
   flaws,
+  controls,
   runs: readRuns(import.meta.glob('./runs/*.scenario', { query: '?raw', import: 'default', eager: true })),
 });
 

@@ -96,3 +96,11 @@ export const replyTitle = 'Matching a reply';
 export const asksReply = (client: string) => `${client} waits for a reply. May it return the result in this one?`;
 export const whyReply =
   'A request that has timed out can still be answered. That reply says nothing about a later request.';
+
+export const sendAWrite = 'Write';
+export const loseTheRequest = 'Write, lose the request';
+export const loseTheReply = 'Write, lose the reply';
+export const withoutAReply = 'Without a reply';
+export const reportUnknown = 'Report “unknown”';
+export const reportFailure = 'Report “failed”';
+export const keepWaiting = 'Wait for ever';

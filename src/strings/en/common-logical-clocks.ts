@@ -31,3 +31,6 @@ export const setBack = (process: string, stamp: string, earlier: string) =>
   `${process} lost its clock in a crash. So its new event gets ${stamp}, although an earlier event already had ${earlier}.`;
 export const countsAgain = 'Clock went back';
 export const beforeCrash = 'Before the crash';
+
+export const sendToNext = 'Send to next';
+export const sendToPrevious = 'Send to previous';

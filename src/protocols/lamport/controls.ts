@@ -1,0 +1,13 @@
+/** The actions and settings beside the figure of the Lamport clock. */
+import { type Controls, MS } from '../../core/sim/define.ts';
+import { stampedActions } from '../common/stamped-actions.ts';
+import * as strings from './strings.ts';
+
+export const controls = (): Controls => ({
+  actions: stampedActions(),
+  settings: [
+    { flaw: 'no-merge-on-receipt', title: strings.takeTheLarger },
+    { network: 'delay', range: { from: 10 * MS, to: 400 * MS, step: 10 * MS } },
+    { option: 'chatter' },
+  ],
+});

@@ -1,0 +1,27 @@
+/** The actions and settings beside the figure of links. */
+import type { Controls, Scenario } from '../../core/sim/define.ts';
+import * as strings from './strings.ts';
+
+const PERCENT = { from: 0, to: 60, step: 5 };
+
+export const controls = ({ processes: [sender, , outsider] }: Scenario): Controls => ({
+  actions: [
+    { fault: `drop first Item from ${sender}`, title: strings.loseAnItem },
+    { fault: `duplicate first Item from ${sender}`, title: strings.duplicateAnItem },
+    ...(outsider === undefined
+      ? []
+      : [{ fault: `corrupt ${outsider} behaviour=forge for=200ms`, lies: true, title: strings.forgeItems } as const]),
+  ],
+  settings: [
+    {
+      title: strings.kindOfLink,
+      choices: [
+        { title: strings.fairLossLink, network: { transport: 'datagram' } },
+        { title: strings.reliableLink, network: { transport: 'reliable' } },
+        { title: strings.authenticatedLink, network: { transport: 'authenticated' } },
+      ],
+    },
+    { network: 'loss', range: PERCENT },
+    { network: 'duplicate', range: PERCENT },
+  ],
+});

@@ -1,0 +1,30 @@
+/** The actions and settings beside the figure of the φ accrual detector. */
+import { type Controls, MS, type Press, type ProcessId } from '../../core/sim/define.ts';
+import { pressedProcess } from '../common/pressed-process.ts';
+
+export const controls = (): Controls => ({
+  actions: [
+    { fault: (press) => `drop first Heartbeat from ${watchedOf(press)}`, title: 'Lose a heartbeat' },
+    { fault: pause, title: 'Pause a node 0.5 s' },
+  ],
+  settings: [
+    { option: 'threshold' },
+    {
+      option: 'model',
+      labels: { normal: 'Normal', logistic: 'Logistic (Akka)', exponential: 'Exponential (Cassandra)' },
+    },
+    { network: 'delay', range: { from: 10 * MS, to: 200 * MS, step: 10 * MS } },
+  ],
+});
+
+/** The first node watches the others. */
+function watchedOf(press: Press): ProcessId {
+  return pressedProcess(press, press.scenario.processes.slice(1).toReversed());
+}
+
+/** A node that has crashed is paused earlier, which shows that the detector remembers the pause. */
+function pause(press: Press): string {
+  const node = watchedOf(press);
+  const isDown = press.world.processes.some(({ id, status }) => id === node && status === 'crashed');
+  return `${isDown ? `when "15th send Heartbeat on ${node}" ` : ''}pause ${node} for=500ms`;
+}

@@ -1,0 +1,12 @@
+/** The actions and settings beside the figure of vector clocks. */
+import { type Controls, MS } from '../../core/sim/define.ts';
+import { stampedActions } from '../common/stamped-actions.ts';
+
+export const controls = (): Controls => ({
+  actions: stampedActions(),
+  settings: [
+    { count: 'S', title: 'Processes', range: { from: 2, to: 9, step: 1 } },
+    { network: 'delay', range: { from: 10 * MS, to: 400 * MS, step: 10 * MS } },
+    { flaw: 'no-increment-on-receipt', title: 'Count receive events' },
+  ],
+});
