@@ -49,7 +49,7 @@ export function controls({ workload }: Scenario): Controls {
   return {
     actions: TYPES[current]?.actions ?? [],
     settings: [
-      { title: 'Type', current, runs: { counter: 'Counter', register: 'Register', cart: 'Set', text: 'Text' } },
+      { title: 'Example', current, runs: { counter: 'Counter', register: 'Last-write-wins register', cart: 'Set', text: 'Text' } },
       { option: 'replication', labels: { state: 'Whole states', operations: 'Operations' } },
     ],
   };

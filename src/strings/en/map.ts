@@ -92,6 +92,6 @@ export const takeBack = 'Undo';
 export const onlyTheMap = 'Show only the map';
 export const secondFault = 'Map of one more fault';
 
-export const atAllValues = (result: string) => `All values tried: ${result}`;
-export const atValues = (result: string, values: string) => `If set to ${values}: ${result}`;
+export const atAllValues = (result: string) => `In this run, all values tried: ${result}`;
+export const atValues = (result: string, values: string) => `At ${values}: ${result}`;
 export const asynchronousModel = 'Use the asynchronous model';
