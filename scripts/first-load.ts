@@ -1,6 +1,6 @@
 /**
- * Makes the first load a small entry and one large file, `lab`, which are fetched together. The player is
- * part of it, and the lower part of its column is one more file (docs/dev/adr/responsiveness.md).
+ * Makes the first load a small entry and one large file, `lab`, which are fetched together. It has the
+ * player's picture. The parts around it, and the lower part of the column, are two more files (docs/dev/adr/responsiveness.md).
  */
 
 import { basename, resolve } from 'node:path';
@@ -16,6 +16,7 @@ const FILES = {
   index: 'src/app/shell/entry.ts',
   lab: 'src/app/shell/main.tsx',
   'read-link': 'src/core/scenario/link/read-link.ts',
+  'around-picture': 'src/app/player/frame/around-picture.ts',
   forms: 'src/draw/scene/forms.ts',
   column: 'src/app/tools/column/column-body.tsx',
   // Protocols that are built on Raft need neither its claims nor its story.
@@ -41,8 +42,10 @@ export function firstLoad(): Plugin {
           (id) => this.getModuleInfo(id)?.importedIds.filter((one) => !one.includes('/node_modules/')) ?? [],
         );
       const shared = importedBy(RAFT).filter((id) => !id.includes('/protocols/raft/'));
+      // A file with styles of its own is asked for only when they have arrived, one round trip later.
+      const styles = [FILES['around-picture'], FILES.column].flatMap(importedBy).filter((id) => id.endsWith('.css'));
       for (const [name, path] of Object.entries(FILES))
-        for (const id of [...importedBy(path), ...(name === 'lab' ? shared : [])])
+        for (const id of [...importedBy(path), ...(name === 'lab' ? [...shared, ...styles] : [])])
           if (!fileOf.has(id)) fileOf.set(id, name);
     },
     generateBundle: {

@@ -18,6 +18,7 @@ import { closePopover, focusOpener, followSystemTheme, openDialog, useUi } from 
 import { Header } from '../pages/layout/header.tsx';
 import { CurrentInputNote } from '../pages/layout/input-note.tsx';
 import { followEdits } from '../player/effects/follow-edits.ts';
+import { preloadLaterParts } from '../player/frame/later-parts.ts';
 import { LoadingPalette } from '../tools/site-search/loading-palette.tsx';
 import styles from './app.module.css';
 import { listenForFileDrops } from './files/file-drop.ts';
@@ -55,6 +56,8 @@ export function App() {
   const waits = ['front', 'compare', 'topic', 'failure', 'tape', 'practice'].includes(page.kind) && !hasPageRun;
   useEffect(() => (waits ? undefined : runPlayback(shownPlayer())), [waits]);
   useEffect(() => (page.kind === 'workbench' && !EMBEDDED ? preloadControls() : undefined), [page.kind]);
+  // The next page may have a run.
+  useEffect(() => void (isRunPage || preloadLaterParts()), [isRunPage]);
   useEffect(restorePlace, []);
   useEffect(followEdits, []);
   useEffect(() => {

@@ -5,6 +5,7 @@ import type { Page } from '../document/open/page.ts';
 import { FrontPage } from '../pages/front/front-page.tsx';
 import { Header } from '../pages/layout/header.tsx';
 import { HeldScene } from '../player/picture/held-scene.ts';
+import { importFailurePage, importTopicPage } from './routes/fetch-ahead.ts';
 import { RunPage } from './routes/run-page.tsx';
 
 const HandScene = lazy(async () => (await import('../tools/by-hand/hand-scene.tsx')).HandScene);
@@ -19,12 +20,12 @@ const CoursePage = lazy(async () => (await import('../pages/courses/course-page.
 const YoursPage = lazy(async () => (await import('../pages/your-runs/yours-page.tsx')).YoursPage);
 const TopicsPage = lazy(async () => (await import('../pages/topics/topics-page.tsx')).TopicsPage);
 const TopicPage = lazy(
-  async () => (await import('../pages/topics/topic-page.tsx')).TopicPage,
+  async () => (await importTopicPage()).TopicPage,
   () => <Header />,
 );
 const FailuresPage = lazy(async () => (await import('../pages/failures/failures-page.tsx')).FailuresPage);
 const FailurePage = lazy(
-  async () => (await import('../pages/failures/failure-page.tsx')).FailurePage,
+  async () => (await importFailurePage()).FailurePage,
   () => <Header />,
 );
 const TapePage = lazy(async () => (await import('../pages/programs/tape-page.tsx')).TapePage);

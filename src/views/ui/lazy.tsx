@@ -9,6 +9,8 @@ export class NotFetched extends Error {
   }
 }
 
+type Lazy<Props> = ComponentType<Props> & { readonly preload: () => Promise<unknown> };
+
 /**
  * Renders `Fallback`, or nothing, until the component is loaded; throws `NotFetched` if it cannot be.
  * React's own `lazy` renders the result only when no other update is pending, and during playback one always is.
@@ -16,7 +18,7 @@ export class NotFetched extends Error {
 export function lazy<Props extends object>(
   load: () => Promise<ComponentType<Props>>,
   Fallback?: ComponentType<Props>,
-): ComponentType<Props> & { readonly preload: () => Promise<unknown> } {
+): Lazy<Props> {
   let loading: Promise<unknown> | undefined;
   let result: ComponentType<Props> | NotFetched | undefined;
   const preload = () => {
@@ -40,6 +42,6 @@ export function lazy<Props extends object>(
 }
 
 /** For a part that nobody has asked for, such as a hint. If it cannot be loaded, the page goes on without it. */
-export function extra<Props extends object>(load: () => Promise<ComponentType<Props>>): ComponentType<Props> {
+export function extra<Props extends object>(load: () => Promise<ComponentType<Props>>): Lazy<Props> {
   return lazy(() => load().catch(() => () => null));
 }

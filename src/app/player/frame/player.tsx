@@ -20,18 +20,16 @@ import { WithClipEffects } from '../effects/clip-effects.tsx';
 import { EditAnswer, PathView } from '../effects/edit-answer.tsx';
 import { OutcomeAhead, useDragged } from '../map/drag-outcome.tsx';
 import { Drawing } from '../picture/drawing.tsx';
-import { FlawBand } from '../picture/flaw-band.tsx';
 import { useBackToPlot } from '../picture/opened-dot.ts';
 import { Sentence } from '../picture/sentence.tsx';
 import { TimelineCard } from '../picture/timeline-card.tsx';
 import { useEventSentence } from '../picture/use-event-sentence.tsx';
 import { type FixedView, useView, type View } from '../picture/use-view.ts';
 import { Strip, type StripProps } from '../strip/strip.tsx';
-import { AddFault, StripFaults } from '../strip/strip-faults.tsx';
 import { Divider } from './divider.tsx';
+import { FAULTS, FlawBand, ViewSwitch } from './later-parts.ts';
 import { PictureFooter } from './picture-footer.tsx';
 import styles from './player.module.css';
-import { ViewSwitch } from './view-switch.tsx';
 
 export interface PlayerProps extends Omit<StripProps, 'faults'> {
   /** False: no fault track. */
@@ -73,8 +71,6 @@ const PlayerPlot = lazy(async () => (await plotParts()).PlayerPlot);
 const PlotHeading = extra(async () => (await plotParts()).PlotHeading);
 const BackToPlot = extra(async () => (await plotParts()).BackToPlot);
 const OverPicture = extra(async () => (await import('../marks/over-picture.tsx')).OverPicture);
-
-const FAULTS = { Track: StripFaults, Add: AddFault } as const;
 
 /** A player of this size has room for a full figure above the timeline, px. */
 const ROOM_FOR_BOTH = { width: 900, height: 980 } as const;
@@ -153,7 +149,7 @@ function Parts(props: PartsProps) {
           <Marks {...view} />
           {isSlide && <EditAnswer />}
         </div>
-        {!props.picture && !isMany && <FlawBand />}
+        <FailureBoundary what={strings.playback}>{!props.picture && !isMany && <FlawBand />}</FailureBoundary>
         <DragAnswer />
         {isSlide ? (
           tools

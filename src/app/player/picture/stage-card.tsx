@@ -1,19 +1,20 @@
 /** The statechart or the scene at the playhead. */
 
 import { use } from 'react';
+import { pageNotLoaded } from '#strings/shell.ts';
+import type { TrueTime } from '../../../core/model/scenario.ts';
 import { pictureWithFlaw } from '../../../draw/flaw-place-label.ts';
 import { AnySceneView } from '../../../views/scene/any-scene-view.tsx';
 import { StatechartFigure } from '../../../views/statechart/statechart-figure.tsx';
 import controls from '../../../views/ui/controls.module.css';
 import { useOpen } from '../../document/open/open.ts';
-import { useHasHold } from '../../document/session/session.ts';
+import { session, useHasHold } from '../../document/session/session.ts';
 import { chooseRule, useUi } from '../../document/session/ui.ts';
 import { hidesEvents, useVeil } from '../../document/session/veil.ts';
-import { moveFaultTo } from '../offers/fault-actions.ts';
-import { useFlawPlace } from './flaw-band.tsx';
 import { HeldScene } from './held-scene.ts';
 import { revealAside } from './reveal-aside.ts';
 import { useAtPlayhead } from './use-at-playhead.ts';
+import { useFlawPlace } from './use-flaw-place.ts';
 import { usePlayingMoment } from './use-moment.ts';
 
 export function StatechartCard() {
@@ -49,7 +50,7 @@ export function SceneCard({ figure }: { readonly figure?: string }) {
         {...atPlayhead}
         figure={figure}
         isMain
-        onMoveFault={moveFaultTo}
+        onMoveFault={moveFault}
         hasKey={!isStory}
         moment={moment}
         annotate={(picture) => pictureWithFlaw(picture, place, atPlayhead.world.at)}
@@ -59,5 +60,13 @@ export function SceneCard({ figure }: { readonly figure?: string }) {
         openRule={openRule}
       />
     </div>
+  );
+}
+
+/** Its code comes with the fault track. */
+function moveFault(index: number, at: TrueTime): void {
+  import('../offers/fault-actions.ts').then(
+    ({ moveFaultTo }) => moveFaultTo(index, at),
+    () => session.tell(pageNotLoaded),
   );
 }

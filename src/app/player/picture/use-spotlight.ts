@@ -10,7 +10,7 @@ import { shownMoment } from '../../../story/moments/moments.ts';
 import { session, useSession } from '../../document/session/session.ts';
 import { useUi } from '../../document/session/ui.ts';
 import { useVeil } from '../../document/session/veil.ts';
-import { useFlawPlace } from './flaw-band.tsx';
+import { useFlawPlace } from './use-flaw-place.ts';
 import { usePlayingMoment } from './use-moment.ts';
 
 /** A dragged fault has the user's eye, and each move changes the moment, so there is no spotlight meanwhile. */

@@ -3,22 +3,30 @@ import { importModule } from '../../../protocols/modules.ts';
 import { EMBEDDED } from '../../base/browser/embed.ts';
 import { currentHash } from '../../base/browser/page-address.ts';
 
-let frame: Promise<typeof import('../../pages/workbench/embedded.tsx')> | undefined;
-
-// It is imported once, because only the first import waits for the styles, and fails without them.
-export const importFrame = () => (frame ??= import('../../pages/workbench/embedded.tsx'));
+export const importFrame = once(() => import('../../pages/workbench/embedded.tsx'));
+export const importTopicPage = once(() => import('../../pages/topics/topic-page.tsx'));
+export const importFailurePage = once(() => import('../../pages/failures/failure-page.tsx'));
 
 /** Errors are left to the route, which asks for the same files. */
 export function fetchAhead(): void {
   const hash = currentHash();
   if (hash.length <= '#/'.length) return void Promise.allSettled([importModule('raft')]);
-  const [, version, topic, id = ''] = /^#(v\d+)?\/(topic\/)?([a-z0-9-]+)/.exec(hash) ?? [];
-  const protocol = importModule(id);
-  if (protocol === undefined && version === undefined) return;
+  const [, version, kind, id = ''] = /^#(v\d+)?\/(?:(topic|failure|lesson)\/)?([a-z0-9-]+)/.exec(hash) ?? [];
+  const protocol = kind === 'failure' ? undefined : importModule(id);
+  if (protocol === undefined && version === undefined && kind === undefined) return;
   void Promise.allSettled([
     protocol,
     import('../../../draw/scene/forms.ts'),
-    !topic && EMBEDDED && importFrame(),
+    import('../../player/frame/around-picture.ts'),
+    kind === 'topic' && importTopicPage(),
+    kind === 'failure' && importFailurePage(),
+    kind === undefined && EMBEDDED && importFrame(),
     version && import('../../../core/scenario/link/read-link.ts'),
   ]);
+}
+
+/** Only the first import of a file waits for its styles, and fails without them. */
+function once<Module>(load: () => Promise<Module>): () => Promise<Module> {
+  let loading: Promise<Module> | undefined;
+  return () => (loading ??= load());
 }

@@ -3,22 +3,24 @@ import { EveryFormView } from '../../../views/scene/any-scene-view.tsx';
 import { lazy } from '../../../views/ui/lazy.tsx';
 import { EMBEDDED } from '../../base/browser/embed.ts';
 import { FailureBoundary } from '../../base/controls/failure-boundary.tsx';
-import { currentPage, getOpen, leaveLesson, useOpen } from '../../document/open/open.ts';
+import { currentPage, leaveLesson, useOpen } from '../../document/open/open.ts';
 import type { Page } from '../../document/open/page.ts';
 import { stopPresenting } from '../../document/open/presenting.ts';
 import { Banner } from '../../pages/layout/banner.tsx';
 import { Presenter } from '../../pages/layout/run-screen.tsx';
 import { Workbench } from '../../pages/workbench/workbench.tsx';
+import { preloadLaterParts } from '../../player/frame/later-parts.ts';
 import { importFrame } from './fetch-ahead.ts';
 
 const Embedded = lazy(async () => (await importFrame()).Embedded);
 const Story = lazy(async () => (await import('../../pages/workbench/story.tsx')).Story);
 const LessonEditor = lazy(async () => (await import('../../tools/lesson-editor/lesson-editor.tsx')).LessonEditor);
 
-/** If a run is open, the first render then has its figure. The entry has asked for these files already. */
+/** So that the first render of a run has its figure, in its final place. The entry has asked for these files already. */
 export async function preloadRunPage(): Promise<void> {
-  if (currentPage().kind !== 'workbench' || getOpen().lesson !== undefined) return;
-  await Promise.all([EveryFormView.preload(), EMBEDDED && Embedded.preload()]);
+  const { kind } = currentPage();
+  if (kind !== 'workbench' && kind !== 'topic' && kind !== 'failure') return;
+  await Promise.all([EveryFormView.preload(), preloadLaterParts(), EMBEDDED && Embedded.preload()]);
 }
 
 export function RunPage({ page }: { readonly page: Extract<Page, { kind: 'workbench' }> }) {

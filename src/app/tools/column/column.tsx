@@ -1,6 +1,6 @@
 /** The column beside the picture: what this is, the topic's controls, the answer, and the entrance to the inspector. */
 
-import type { ReactNode } from 'react';
+import { type ReactNode, useLayoutEffect } from 'react';
 import * as strings from '#strings/workbench.ts';
 import { lazy } from '../../../views/ui/lazy.tsx';
 import { FailureBoundary } from '../../base/controls/failure-boundary.tsx';
@@ -25,6 +25,8 @@ export interface ColumnProps {
 }
 
 export function Column({ about, top, leads = false, question, isOpen = true }: ColumnProps) {
+  // Its file is on the way while the picture is painted.
+  useLayoutEffect(() => void (isOpen && ColumnBody.preload()), [isOpen]);
   return (
     <div className={styles.column} data-kind={useColumnKind(isOpen)}>
       {top}
