@@ -21,6 +21,7 @@ export async function load({ browser, address, outDir, isCurrent }) {
   if (isCurrent) ofSource('page', RUN, outDir);
   const visits = [
     ['front page', address],
+    ['topic', `${address}#/topic/quorum`],
     ['page', page],
     ['link', link],
     ['link with cards', `${address}#/fencing/figure-8-5`],

@@ -48,7 +48,7 @@ async function untilAnswered(browser, address, servers) {
   let ms;
   for (const server of servers) {
     await page.locator(`[data-key="${server}"]`).click();
-    const { x, y } = await page.getByRole('button', { name: 'Crash', exact: true }).boundingBox();
+    const { x, y } = await page.getByRole('dialog').getByRole('button', { name: 'Crash', exact: true }).boundingBox();
     await page.waitForTimeout(2000);
     await page.getByTestId('effect').evaluateAll((all) => all.map((one) => one.toggleAttribute('data-old', true)));
     if (server === servers.at(-1)) await slowDown(page);
@@ -89,7 +89,7 @@ export async function map({ browser, address, isCurrent }) {
     await page.goto(`${address}#/${path}~t=0`);
     await page.locator('section[data-events]').waitFor();
     await page.waitForTimeout(READING_MS);
-    const choice = page.getByRole('radio', { name: 'Many runs' });
+    const choice = await manyRuns(page);
     await page.evaluate(() => addEventListener('pointerdown', ({ timeStamp }) => (window.pressedAt = timeStamp)));
     coarse.push(
       await untilPainted(page, 'pointerdown', '[data-map="coarse"], [data-map="whole"]', () => choice.click()),
@@ -109,14 +109,22 @@ export async function map({ browser, address, isCurrent }) {
 /** At full speed. "Many runs" opens the fault map, which is still being computed when "Plot" is pressed. */
 export async function firstDots({ browser, address }, path) {
   const page = await newPage(browser);
-  const press = (name) => page.getByRole('radio', { name, exact: true }).click();
+  const press = () => page.getByRole('radio', { name: 'Plot', exact: true }).click();
   await page.goto(`${address}#/${path}~t=0`);
   await page.locator('section[data-events]').waitFor();
   await page.waitForTimeout(READING_MS);
-  await press('Many runs');
-  const ms = await untilPainted(page, 'pointerdown', '[data-plot="begun"], [data-plot="whole"]', () => press('Plot'));
+  await (await manyRuns(page)).click();
+  const ms = await untilPainted(page, 'pointerdown', '[data-plot="begun"], [data-plot="whole"]', press);
   await page.close();
   return ms;
+}
+
+/** Opens Tools, and returns its entry. */
+async function manyRuns(page) {
+  await page.getByRole('button', { name: 'Tools' }).click();
+  const entry = page.getByRole('menuitem', { name: /^Many runs/ });
+  await entry.waitFor();
+  return entry;
 }
 
 function firstRuns() {
@@ -187,6 +195,7 @@ export async function mistake({ browser, address, isCurrent }) {
   for (const path of firstRuns().filter((one) => !one.startsWith('links/'))) {
     const page = await newPage(browser);
     await page.goto(`${address}#/${path}~t=0`);
+    await page.getByRole('button', { name: 'Inspect', exact: true }).click();
     await page.getByRole('tab', { name: 'Rules', exact: true }).click();
     const button = await firstMistake(page);
     await page.waitForTimeout(1000);

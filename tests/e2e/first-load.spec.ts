@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
-import type { Page } from '@playwright/test';
+import type { Page, Route } from '@playwright/test';
 import { parse } from 'acorn';
 import { chunks } from './chunks.ts';
 import { expect, known, test } from './lab.ts';
@@ -20,7 +20,7 @@ const awaits = (node) =>
 
 /** Each kind of first visit, with the last script that the page fetches unasked. */
 const VISITS = {
-  '#/': 'front-timeline',
+  '#/': 'column',
   '#/raft/leader-crashes': 'share-dialog',
   '#v1/fencing_seed=3;@1s..2s_crash_S1': 'share-dialog',
 };
@@ -55,7 +55,7 @@ for (const locale of ['en-GB', 'es-MX', 'zh-CN'])
         expect(
           bodies.filter((body) => awaits(parse(String(body), { ecmaVersion: 'latest', sourceType: 'module' }))),
         ).toHaveLength(0);
-        expect(scripts.filter((url) => chunks('player').test(url))).toHaveLength(address === '#/' ? 0 : 1);
+        expect(scripts.filter((url) => chunks('forms').test(url))).toHaveLength(address === '#/' ? 0 : 1);
         const languages = scripts.flatMap((url) => /language\.(\w+)\.texts/.exec(url)?.[1] ?? []);
         expect(languages).toEqual(isEnglish ? [] : [locale.slice(0, 2)]);
         const bytes = bodies.reduce((sum, body) => sum + gzipSync(body).length, 0);
@@ -63,20 +63,45 @@ for (const locale of ['en-GB', 'es-MX', 'zh-CN'])
       });
   });
 
-test('a link asks for its protocol, forms, player and workbench while the first load is still on its way', async ({
-  page,
-}) => {
-  const asked: string[] = [];
-  page.on('request', (request) => asked.push(/([a-z-]+)-[\w-]{8}\.js$/.exec(request.url())?.[1] ?? ''));
-  await page.route(chunks('lab'), async (route) => {
-    await expect
-      .poll(() => asked)
-      .toEqual(expect.arrayContaining(['lease', 'forms', 'player', 'workbench', 'read-link']));
-    await route.continue();
+for (const [address, ...files] of [
+  ['#v1/fencing', 'lease', 'forms', 'around-picture', 'read-link'],
+  ['#/topic/quorum', 'quorum', 'forms', 'around-picture', 'topic-page'],
+  ['#/failure/etcd-stale-reads', 'forms', 'around-picture', 'failure-page'],
+])
+  test(`${address} asks for its files while the first load is still on its way`, async ({ page }) => {
+    const asked: string[] = [];
+    page.on('request', (request) => asked.push(/([a-z-]+)-[\w-]{8}\.js$/.exec(request.url())?.[1] ?? ''));
+    await page.route(chunks('lab'), async (route) => {
+      await expect.poll(() => asked).toEqual(expect.arrayContaining(files));
+      await route.continue();
+    });
+    await page.goto(`./${address}`);
+    await expect(page.locator('[data-main-stage] [data-key]').first()).toBeVisible();
   });
-  await page.goto('./#v1/fencing');
-  await expect(page.locator('[data-main-stage] [data-key]').first()).toBeVisible();
-});
+
+for (const [address, late, width, height] of [
+  ['#/', ['around-picture', 'column'], 1366, 768],
+  ['#/', ['around-picture', 'column'], 390, 844],
+  ['#/raft/leader-crashes', ['column'], 390, 844],
+] as const)
+  test(`${address} has its figure before its controls, and nothing jumps, ${width} px wide`, async ({ page }) => {
+    const held: Route[] = [];
+    await page.setViewportSize({ width, height });
+    await page.route(chunks(...late), (route) => void held.push(route));
+    await page.goto(`./${address}`);
+    await known(page);
+    await expect(page.locator('[data-key="S1"]')).toBeVisible();
+    await expect.poll(() => held.length).toBe(late.length);
+    const shown = await page
+      .locator(':is([data-figure], [data-strip], [data-play], main h1, main h2):visible')
+      .elementHandles();
+    const boxes = () => Promise.all(shown.map((one) => one.boundingBox()));
+    const before = await boxes();
+    await Promise.all(held.map((route) => route.continue()));
+    for (const name of ['Write', 'Add a fault'])
+      await expect(page.getByRole('button', { name, exact: true })).toBeVisible();
+    expect(await boxes()).toEqual(before);
+  });
 
 test('a gallery run waits for no other protocol or tab, nor for the repairs of links', async ({ page }) => {
   await page.route(chunks('raft', 'claims-panel', 'read-link'), () => {});
@@ -85,14 +110,14 @@ test('a gallery run waits for no other protocol or tab, nor for the repairs of l
 });
 
 for (const address of ['#/raft/leader-crashes', '#/fencing/figure-8-5', '#v1/raft_duration=4s;@2s..3s_crash_S1'])
-  test(`the figure of ${address} comes before the panels, and then stays where it is`, async ({ page }) => {
+  test(`the figure of ${address} comes before the column's controls, and then stays where it is`, async ({ page }) => {
     await page.addInitScript(() => {
       const frames = new Set();
       const watch = () => {
         const places = [...document.querySelectorAll('[data-main-stage] [data-process]')]
           .map((one) => one.getBoundingClientRect())
           .map(({ x, y }) => [x, y].map(Math.round));
-        if (places.length > 0) frames.add(`${document.querySelector('[role="tablist"]') !== null} ${places}`);
+        if (places.length > 0) frames.add(`${document.querySelector('[data-answer-room]') !== null} ${places}`);
         requestAnimationFrame(watch);
       };
       watch();
@@ -100,7 +125,7 @@ for (const address of ['#/raft/leader-crashes', '#/fencing/figure-8-5', '#v1/raf
     });
     await page.goto(`./${address}~t=0`);
     await expect(page.locator('section[data-events]')).toBeVisible();
-    await expect(page.getByRole('tablist')).toBeVisible();
+    await expect(page.locator('[data-answer-room]')).toBeVisible();
     const [first] = await page.evaluate(() => [...window.seen]);
     await expect.poll(() => page.evaluate(() => [...window.seen])).toEqual([first, first.replace('false', 'true')]);
   });

@@ -66,9 +66,10 @@ test('the manifest makes it installable', async ({ page, request }) => {
 
 test('on paper there is the workbench without its handles', async ({ page }) => {
   await page.goto(linkOf(CLUSTER, 2000));
-  await known(page);
+  await expect(page.getByRole('button', { name: 'Inspect', exact: true })).toBeVisible();
   await page.emulateMedia({ media: 'print' });
   await expect(page.getByRole('button', { name: 'Share' })).toBeHidden();
   await expect(page.getByTestId('time')).toBeHidden();
+  await expect(page.locator('[data-aside] button:visible, [data-figure] ~ * button:visible')).toHaveCount(0);
   await expect(page.locator('[data-key="S1"]')).toBeVisible();
 });
