@@ -28,7 +28,7 @@ export function Column({ about, top, leads = false, question, isOpen = true }: C
   // Its file is on the way while the picture is painted.
   useLayoutEffect(() => void (isOpen && ColumnBody.preload()), [isOpen]);
   return (
-    <div className={styles.column} data-kind={useColumnKind(isOpen)}>
+    <div className={styles.column} data-kind={useColumnKind(isOpen)} data-asks={Boolean(question)}>
       {top}
       <div className={styles.about} data-leads={leads}>
         {about}
