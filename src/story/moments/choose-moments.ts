@@ -11,6 +11,7 @@ import { isSlide } from './fit.ts';
 import type { KeptMoments } from './kept-moments.ts';
 import type { Moment } from './moment.ts';
 import { ownCalls } from './own-calls.ts';
+import { roomForPrepared } from './prepared-moments.ts';
 
 /** How many moments: as a rule; besides the required ones, however many those are; at least. */
 const ROOM = { usual: 8, free: 4, least: 3 };
@@ -27,6 +28,7 @@ export function chooseMoments(
   all: readonly Moment[],
   kept: KeptMoments,
   edit?: EditMoments,
+  prepared: ReadonlySet<Moment> = new Set(),
 ): readonly Moment[] {
   const { keyAt } = originOf(run);
   const isOpen = ({ at }: Moment) => at >= kept.until;
@@ -37,6 +39,7 @@ export function chooseMoments(
     );
   const stops = all.filter((one) => isStop(one) || one.at === keyAt || kept.times.includes(one.at));
   const chosen = new Set([...stops, ...evidenceAmong(run, all)]);
+  const inOrder = () => all.filter((one) => chosen.has(one));
   // In a gallery run, that the same happens again can be the point.
   const isSaid = ({ title, text }: Moment) =>
     !isSlide(run) && [...chosen].some((one) => one.text === text && one.title === title);
@@ -57,12 +60,40 @@ export function chooseMoments(
   fill(ROOM_FOR_GOAL.all, causes);
   // Code does not say which events its situation rests on.
   const isAside = ({ at }: Moment) => run.scenario.goal !== undefined && at < (success?.at ?? 0);
-  fill(
-    Math.max(ROOM.usual, chosen.size + ROOM.free),
-    turns.filter((one) => isOpen(one) && !isAside(one)),
-  );
+  const room = Math.max(ROOM.usual, chosen.size + ROOM.free);
+  const free = turns.filter((one) => isOpen(one) && !isAside(one));
+  const required = new Set(chosen);
+  fill(room, free);
+  const missing = [...turns, ...fillers].filter((one) => prepared.has(one) && isOpen(one) && !chosen.has(one));
+  if (missing.length > 0) {
+    const spare = free.filter((one) => chosen.has(one) && !required.has(one) && !prepared.has(one));
+    const most = roomForPrepared(run, inOrder());
+    addPrepared(chosen, missing, { spare, most: Math.max(most, room), edit });
+  }
   fill(ROOM.least, fillers.filter(isOpen));
-  return all.filter((one) => chosen.has(one));
+  return inOrder();
+}
+
+interface Places {
+  /** The moments that were chosen only because there was room, the best first. */
+  readonly spare: readonly Moment[];
+  readonly most: number;
+  readonly edit: EditMoments | undefined;
+}
+
+/**
+ * Changes `chosen`. Prepared moments first replace those that have nothing to do with the edit, then get further places,
+ * and at the limit replace the edit's lesser turns. Its path and its new key moments never give way.
+ */
+function addPrepared(chosen: Set<Moment>, missing: readonly Moment[], { spare, most, edit }: Places): void {
+  const offPath = spare.filter(({ at }) => !edit?.path.has(at));
+  const unrelated = offPath.filter((one) => !edit?.news.has(one));
+  const minor = offPath.filter((one) => edit?.news.has(one) && one.weight === 'turn');
+  for (const moment of missing) {
+    const replaced = unrelated.pop() ?? (chosen.size < most ? undefined : minor.pop());
+    if (replaced !== undefined) chosen.delete(replaced);
+    if (chosen.size < most) chosen.add(moment);
+  }
 }
 
 /** The moment that a still shows. After an edit, a broken claim comes before the event that the header names. */

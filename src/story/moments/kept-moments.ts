@@ -4,11 +4,11 @@
  */
 import type { Pieces } from '../../core/base/pieces.ts';
 import type { Request, Scenario, TrueTime } from '../../core/model/scenario.ts';
-import { isWrittenAlike } from '../../core/sim/as-written.ts';
 import { sameGlobalFields } from '../../core/sim/engine/difference.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
-import { extraRun, withoutFaults } from '../extra-run.ts';
+import { withoutFaults } from '../extra-run.ts';
 import { originOf } from '../origin.ts';
+import { type Choose, earlierChoice } from './earlier-choice.ts';
 import { groupOf } from './fault-occurrences.ts';
 import type { Moment } from './moment.ts';
 
@@ -18,35 +18,16 @@ export interface KeptMoments {
   readonly times: readonly TrueTime[];
 }
 
-/** All sentences of a run, and the moments among them. */
-export interface Choice {
-  readonly all: readonly Moment[];
-  readonly chosen: readonly Moment[];
-}
-
 export const NONE_KEPT: KeptMoments = { until: 0, times: [] };
 
 /** Each edit costs one more run. The edits from this one on count as one. */
 const MAX_EDITS = 4;
-/** Every position of a dragged fault has the same earlier runs, so their choices are cached. */
-const MAX_CACHED = 2 * MAX_EDITS;
-const cache = new WeakMap<Simulation['protocol'], readonly (readonly [Scenario, Choice])[]>();
 
-export function* keptMoments(
-  run: Simulation,
-  all: readonly Moment[],
-  choiceOf: (earlier: Simulation) => Pieces<Choice>,
-): Pieces<KeptMoments> {
+export function* keptMoments(run: Simulation, all: readonly Moment[], choose: Choose): Pieces<KeptMoments> {
   const [scenario, editAt = 0] = beforeLastEdit(run, all) ?? [];
   if (scenario === undefined || all.every(({ at }) => at >= editAt)) return NONE_KEPT;
-  let entry = cache.get(run.protocol)?.find(([one]) => isWrittenAlike(one, scenario));
-  if (entry === undefined) {
-    const earlier = yield* extraRun(run, scenario);
-    if (earlier === undefined) return NONE_KEPT;
-    entry = [scenario, yield* choiceOf(earlier)];
-  }
-  cache.set(run.protocol, [...new Set([entry, ...(cache.get(run.protocol) ?? [])])].slice(0, MAX_CACHED));
-  const [, before] = entry;
+  const before = yield* earlierChoice(run, scenario, choose);
+  if (before === undefined) return NONE_KEPT;
   const until = Math.min(editAt, firstChange(all, before.all), firstChange(before.all, all));
   return { until, times: before.chosen.flatMap(({ at }) => (at < until ? at : [])) };
 }

@@ -10,9 +10,11 @@ import { toldOutcome } from '../outcome/account.ts';
 import { findOutcome } from '../outcome/outcome.ts';
 import type { TimeSpan } from '../view/time-span.ts';
 import { chooseMoments, keyOf } from './choose-moments.ts';
+import { type Choice, noteChoice } from './earlier-choice.ts';
 import { type EditMoments, editMoments } from './edit-moments.ts';
-import { type Choice, keptMoments, NONE_KEPT } from './kept-moments.ts';
+import { keptMoments, NONE_KEPT } from './kept-moments.ts';
 import { latestMoment, type Moment, momentOfInstant } from './moment.ts';
+import { preparedMoments } from './prepared-moments.ts';
 
 /** A stretch of a run with its moments. Most runs are one chapter. Both ends of the span belong to it. */
 export interface Chapter extends TimeSpan {
@@ -129,7 +131,10 @@ function* chooseIn(
   // A run that reaches a goal is told by the causes of that goal.
   const mayKeep = span.from === 0 && hasOutcome(run, span) && successOf(run) === undefined;
   const kept = mayKeep ? yield* keptMoments(run, all, chooseIn) : NONE_KEPT;
-  return { all, chosen: chooseMoments(run, all, kept, edit), edit };
+  const prepared = mayKeep ? yield* preparedMoments(run, all, chooseIn) : undefined;
+  const choice = { all, chosen: chooseMoments(run, all, kept, edit, prepared) };
+  if (mayKeep) noteChoice(run, choice);
+  return { ...choice, edit };
 }
 
 function hasOutcome({ status, reached }: Simulation, span: TimeSpan): boolean {

@@ -14,3 +14,14 @@ it.each([
   const seen = storyOf(text).slice(0, count);
   expect(storyOf(`${text}\n@${seen.at(-1).at + 1}us ${line}`).slice(0, count)).toEqual(seen);
 });
+
+it('a prepared moment that still happens stays a moment beside those of the edit', () => {
+  const edits = [
+    'when "send Accept on P1 to A2" drop first Accept',
+    'when "receive Prepare on A3 from P1 and step propose on P1" crash P1 after=1us',
+  ];
+  const gallery = textOf('consensus/two-proposers');
+  const titlesOf = (text: string) => storyOf(text).map(({ title }) => title);
+  expect(titlesOf(gallery)).toContain('P2 prepares');
+  expect(titlesOf([gallery, ...edits].join('\n'))).toEqual(expect.arrayContaining(['P2 prepares', 'P1 crashes']));
+});
