@@ -1,4 +1,5 @@
 /** A span of a run as a Mermaid sequence diagram, with the words of its author's marks. */
+
 import type { Result } from '../core/base/result.ts';
 import { isRemark, listedIn } from '../core/model/mark.ts';
 import type { Simulation } from '../core/sim/engine/handle.ts';
@@ -14,13 +15,14 @@ import {
   type Words,
 } from '../story/marks/diagram-labels.ts';
 import { type PlacedMark, placedMarks, remarkTimes } from '../story/marks/placed-marks.ts';
+import { writtenTitle } from '../story/title.ts';
 import type { TimeSpan } from '../story/view/time-span.ts';
 
 export function mermaidFile(run: Simulation, { from, to }: TimeSpan): Result<string, string> {
   const { trace, protocol, scenario } = run;
   const lookOf = ({ name, style = [] }: ReturnType<typeof authored>): Look => ({ words: name && textOf(name), style });
   return toMermaid(trace, protocol, Math.floor(from), Math.ceil(to), {
-    title: diagramWords(run).includes('title') ? scenario.title : undefined,
+    title: diagramWords(run).includes('title') ? writtenTitle(run) : undefined,
     remarks: placedMarks(run).flatMap((mark) => remarkOf(run, mark) ?? []),
     nameOf: (id) => lookOf(authored(run, (mark) => isLaneLabel(mark, id))).words ?? scenario.names?.[id],
     lookOf: (event) =>

@@ -4,6 +4,11 @@ import type { Scenario } from '../core/model/scenario.ts';
 import type { ProtocolDefinition } from '../core/sim/protocol.ts';
 import { originOf } from './origin.ts';
 
+interface Run {
+  readonly scenario: Scenario;
+  readonly protocol: ProtocolDefinition;
+}
+
 /** An edit may have made a gallery run's title false, so the title then says where the run came from. */
 export function shownTitle(scenario: Scenario, protocol: ProtocolDefinition): string {
   const { gallery, isEdited } = originOf({ scenario, protocol });
@@ -17,6 +22,16 @@ export function runTitle(scenario: Scenario, protocol: ProtocolDefinition): stri
 }
 
 /** For a picture in someone's own slides, where it does not matter which run it was edited from. */
-export function plainTitle(run: { readonly scenario: Scenario; readonly protocol: ProtocolDefinition }): string {
+export function plainTitle(run: Run): string {
   return originOf(run).isEdited ? run.protocol.title : runTitle(run.scenario, run.protocol);
+}
+
+/** The title as it is written in the scenario, unless an edit may have made it false. */
+export function writtenTitle(run: Run): string {
+  return originOf(run).isEdited ? run.protocol.title : run.scenario.title;
+}
+
+/** The words for a file's name. They are in English, as a gallery run's scenario is. */
+export function fileTitle(run: Run): string {
+  return originOf(run).isEdited ? `edited from ${run.scenario.title}` : run.scenario.title;
 }

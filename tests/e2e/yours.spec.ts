@@ -205,10 +205,10 @@ test('Back leaves a run that was opened from the gallery, and what is only looke
   await page.getByRole('button', { name: 'Play', exact: true }).click();
   await page.goto('./#/gallery');
   await page.getByRole('link', { name: /^Leases/ }).click();
-  await page.getByRole('link', { name: 'Open in the workbench' }).click();
+  await expect(page.getByRole('heading', { name: 'Leases', level: 1 })).toBeVisible();
   await known(page);
   await page.goBack();
-  await expect(page.getByRole('heading', { name: 'Leases', level: 1 })).toBeVisible();
+  await expect(page.getByRole('link', { name: /^Leases/ })).toBeVisible();
   await page.goto('./#/yours');
   await expect(page.getByText('No runs yet')).toBeVisible();
 });
@@ -349,4 +349,28 @@ test('a database that cannot be read is not called empty', async ({ page }) => {
   await page.evaluate(() => void indexedDB.deleteDatabase('lightcone'));
   await page.getByRole('button', { name: 'Try again' }).click();
   await expect(page.getByText('No runs yet')).toBeVisible();
+});
+
+test('an edited gallery run is not saved or exported under its old title', async ({ page }) => {
+  const title = 'Edited from: R + W is too small';
+  await page.goto('./#/quorum/too-small');
+  await page.getByRole('group', { name: 'Settings' }).getByRole('slider').last().press('ArrowRight');
+  await expect.poll(() => keptTexts(page)).toEqual([expect.stringContaining('title "R + W is too small"')]);
+  await page.getByRole('button', { name: 'Share' }).click();
+  await page.getByRole('tab', { name: 'More' }).click();
+  const download = page.waitForEvent('download');
+  await page.getByRole('button', { name: 'Scenario as text: save' }).click();
+  expect((await download).suggestedFilename()).toBe('edited-from-r-w-is-too-small-scenario.txt');
+  await page.goto('./');
+  await expect(page.getByRole('link', { name: `Continue your work: ${title}` })).toBeVisible();
+  await page.goto('./#/yours');
+  const card = page.getByRole('listitem').filter({ has: page.getByRole('link', { name: `Open ${title}` }) });
+  await expect(card).toContainText('W=3');
+  await expectClean(page, 'html');
+  // Leaving the name as it is must not write it into the scenario.
+  await card.getByRole('button', { name: /^Rename/ }).click();
+  await page.keyboard.press('Enter');
+  await card.getByRole('link').click();
+  await expect(page.getByLabel('Title of the scenario')).toHaveValue(title);
+  expect(await keptTexts(page)).toEqual([expect.stringContaining('title "R + W is too small"')]);
 });

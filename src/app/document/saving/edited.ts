@@ -8,6 +8,7 @@ import { isSameScenario } from '../../../core/sim/staging/written.ts';
 import type { Lineage } from '../../../store/lineage.ts';
 import type { Session } from '../../../store/session.ts';
 import type { OpenRun } from '../../../store/undo.ts';
+import { shownTitle } from '../../../story/title.ts';
 import { newId } from '../../base/browser/new-id.ts';
 import { keep, UNSAVED_PREFIX } from '../../base/browser/storage.ts';
 import { setCurrentRunId } from '../open/current-run.ts';
@@ -79,7 +80,7 @@ export function workOf(lineage: Lineage): Work {
 export function contentOf({ id }: Work, { scenario, protocol, at }: UnsavedRun) {
   return {
     id,
-    title: scenario.title,
+    title: shownTitle(scenario, protocol),
     text: printText(scenario, protocol),
     version: VERSION,
     at: Math.round(at),

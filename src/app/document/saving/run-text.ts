@@ -8,6 +8,7 @@ import { parseScenario } from '../../../core/scenario/text-or-json.ts';
 import { upgradeText } from '../../../core/scenario/upgrades.ts';
 import { loadFor } from '../../../protocols/load-for.ts';
 import { loaded, protocolOf } from '../../../protocols/loading.ts';
+import { shownTitle } from '../../../story/title.ts';
 import type { Content, SavedRun } from './runs-database.ts';
 
 /** Loads the protocols that the text needs, and parses it. */
@@ -30,7 +31,7 @@ export async function contentOfLink(link: string): Promise<Pick<Content, 'title'
   const protocol = opened.ok ? protocolOf(opened.value.scenario) : undefined;
   if (opened.ok && protocol !== undefined) {
     const { scenario, view } = opened.value;
-    return { title: scenario.title, text: printText(scenario, protocol), at: view.at ?? 0 };
+    return { title: shownTitle(scenario, protocol), text: printText(scenario, protocol), at: view.at ?? 0 };
   }
   const text = textOfLink(link) || link;
   return { title: titleIn(text), text, at: 0 };

@@ -1,10 +1,14 @@
 /** Downloads the current scenario as a file. */
 import { printText } from '../../../core/scenario/text/print.ts';
+import { fileTitle } from '../../../story/title.ts';
 import { save } from '../../base/browser/download.ts';
 import { session } from '../session/session.ts';
 
 export function saveScenario(): void {
   const { scenario, protocol } = session.getState().simulation;
-  const name = scenario.title.toLowerCase().replace(/[^\p{L}\p{N}]+/gu, '-') || 'algorithm';
+  const name =
+    fileTitle({ scenario, protocol })
+      .toLowerCase()
+      .replace(/[^\p{L}\p{N}]+/gu, '-') || 'algorithm';
   save(`${name}.scenario`, `${printText(scenario, protocol)}\n`, 'text/plain');
 }

@@ -1,15 +1,17 @@
-/** The card for a saved run: thumbnail, title, date, Rename and Delete. */
+/** The card for a saved run: thumbnail, title, date, edits, Rename and Delete. */
 
-import { useCallback, useEffect, useRef, useState } from 'react';
+import { useCallback, useEffect, useMemo, useRef, useState } from 'react';
 import { LOCALE } from '#language';
 import * as strings from '#strings/your-runs.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import type { ProtocolDefinition } from '../../../core/sim/protocol.ts';
 import { protocolOf } from '../../../protocols/loading.ts';
+import { shownTitle } from '../../../story/title.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { readRun } from '../../document/saving/run-text.ts';
 import type { SavedRun } from '../../document/saving/runs-database.ts';
 import { RunThumbnail } from '../../player/picture/run-thumbnail.tsx';
+import { editsOf } from './edits-of.ts';
 import gallery from './gallery-page.module.css';
 import styles from './yours-page.module.css';
 
@@ -25,11 +27,15 @@ export function RunCard({ run, onRename, onDelete }: RunCardProps) {
   const [renaming, setRenaming] = useState(false);
   const renameButton = useRef<HTMLButtonElement>(null);
   const { frame, read } = useRead(run);
-  const find = useCallback(() => (read === 'broken' ? undefined : read), [read]);
-  const title = run.title || strings.untitled;
+  const found = read === 'broken' ? undefined : read;
+  // The record's title may be in another language, or from a version that kept an edited gallery run's.
+  const name = found ? shownTitle(found.scenario, found.protocol) : run.title;
+  const title = name || strings.untitled;
+  const edits = useMemo(() => found && editsOf(found.scenario, found.protocol), [found]);
+  const find = useCallback(() => found, [found]);
   const settle = (text: string) => {
     setRenaming(false);
-    if (text !== run.title) onRename(text);
+    if (text !== name) onRename(text);
   };
   return (
     <li ref={frame} className={`${controls.card} ${gallery.card}`}>
@@ -37,11 +43,14 @@ export function RunCard({ run, onRename, onDelete }: RunCardProps) {
         <RunThumbnail find={find} />
         {!renaming && <strong>{title}</strong>}
       </a>
-      {renaming && <NameField title={run.title} onSettle={settle} onLeave={() => renameButton.current?.focus()} />}
+      {renaming && <NameField title={name} onSettle={settle} onLeave={() => renameButton.current?.focus()} />}
       <span>
         {read === 'broken' ? strings.textWithAnError : read !== undefined && `${read.protocol.title} · `}
         <time dateTime={new Date(run.edited).toISOString()}>{DATE.format(run.edited)}</time>
       </span>
+      <code className={styles.edits} title={edits}>
+        {edits}
+      </code>
       <div className={controls.row}>
         <button
           ref={renameButton}

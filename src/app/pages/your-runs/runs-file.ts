@@ -10,6 +10,7 @@ import { refusalOf } from '../../../interop/foreign-formats.ts';
 import { protocolOf } from '../../../protocols/loading.ts';
 import { problemText } from '../../../store/in-english.ts';
 import { readScenarioFile } from '../../../store/read-scenario-file.ts';
+import { shownTitle } from '../../../story/title.ts';
 import { printCourse } from '../../../teach/course/course.ts';
 import { parseCourse } from '../../../teach/course/parse-course.ts';
 import { parseLesson } from '../../../teach/lesson/parse-lesson.ts';
@@ -83,7 +84,7 @@ export async function readRunsFile(file: File, now: number): Promise<Result<Save
         : strings.isNoScenarioBecause(file.name, problemText(problem)),
     );
   }
-  const { title } = read.value;
+  const title = shownTitle(read.value, protocol);
   const run = { id: newId(), title, text: printText(read.value, protocol), version: VERSION, at: 0 };
   return ok({ runs: [{ ...run, edited: now, revision: 1 }], maps: [] });
 }

@@ -9,6 +9,7 @@ import { diagramChoices } from '../../../draw/diagram/space-time/choices.ts';
 import { toPerfetto } from '../../../interop/exports/to-perfetto.ts';
 import { mermaidFile } from '../../../media/mermaid-file.ts';
 import { DIAGRAM_FIGURE } from '../../../story/figure-titles.ts';
+import { runTitle } from '../../../story/title.ts';
 import { copyText } from '../../base/browser/clipboard.ts';
 import { save } from '../../base/browser/download.ts';
 import { session } from '../../document/session/session.ts';
@@ -40,7 +41,7 @@ export const DATA_FILES: readonly DataFile[] = [
     title: strings.runForPerfettoOrChrome,
     name: 'perfetto.json',
     write: ({ trace, protocol, scenario }) =>
-      toPerfetto(trace, protocol, scenario.title || protocol.title, scenario.duration),
+      toPerfetto(trace, protocol, runTitle(scenario, protocol), scenario.duration),
   },
 ];
 

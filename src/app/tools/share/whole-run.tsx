@@ -6,6 +6,7 @@ import type { Pieces } from '../../../core/base/pieces.ts';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
 import { schedule } from '../../../scheduling/scheduler.ts';
 import { toEnd } from '../../../store/advance.ts';
+import { fileTitle } from '../../../story/title.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { copyText } from '../../base/browser/clipboard.ts';
 import { session } from '../../document/session/session.ts';
@@ -24,7 +25,7 @@ const PROGRESS_INTERVAL_MS = 3000;
 /** The base name of the run's files: `old-leader-comes-back`. */
 export function nameOfRun(): string {
   const { scenario, protocol } = session.getState().simulation;
-  const plain = (scenario.title === '' ? protocol.id : scenario.title).toLowerCase().replace(/[^a-z0-9]+/g, '-');
+  const plain = (fileTitle({ scenario, protocol }) || protocol.id).toLowerCase().replace(/[^a-z0-9]+/g, '-');
   return plain.replace(/^-+|-+$/g, '').slice(0, 60) || 'run';
 }
 

@@ -13,6 +13,7 @@ import { strokesOf } from '../../../core/sim/strokes/strokes.ts';
 import { asWritten, authored, isBarFrom, isOnArrow, isOnDot, laneWords } from '../../../story/marks/diagram-labels.ts';
 import { placedMarks, remarkTimes } from '../../../story/marks/placed-marks.ts';
 import { withNames } from '../../../story/names.ts';
+import { writtenTitle } from '../../../story/title.ts';
 import { wordsOfMessage } from '../../scene/input/messages.ts';
 import { joinLabels } from '../../timeline/labels/step-labels.ts';
 import type { DiagramChoices } from './choices.ts';
@@ -71,7 +72,7 @@ export function readRun(run: Simulation, choices: DiagramChoices): Content | und
   return {
     dots,
     arrows,
-    title: choices.hasTitle ? run.scenario.title : undefined,
+    title: choices.hasTitle ? writtenTitle(run) : undefined,
     lanes: choices.lanes.map((id) => laneWords(run, id)),
     outages: outagesOf(trace, choices),
     remarks: remarksOf(run, choices),
