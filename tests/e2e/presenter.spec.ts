@@ -1,6 +1,6 @@
 /** A run on the wall: large words, a clicker, a dark screen, a QR code, notes in a second window, and hands that still hit. */
-import type { Locator } from '@playwright/test';
-import { expect, expectClean, known, open, test, time } from './lab.ts';
+import type { Locator, Page } from '@playwright/test';
+import { expect, expectClean, known, onStage, open, test, time, tool } from './lab.ts';
 
 test.use({ viewport: { width: 1024, height: 768 } });
 
@@ -14,16 +14,18 @@ function smallerThan(least: number, part: Locator): Promise<string[]> {
     const texts = document.createTreeWalker(root, NodeFilter.SHOW_TEXT);
     while (texts.nextNode()) {
       const { parentElement, textContent } = texts.currentNode;
-      if (parentElement === null || textContent?.trim() === '' || !parentElement.checkVisibility()) continue;
-      const { width } = parentElement.getBoundingClientRect();
+      if (parentElement === null || textContent?.trim() === '') continue;
+      // A list shows its chosen option.
+      if (!(parentElement.closest('select') ?? parentElement).checkVisibility()) continue;
+      const { width } = (parentElement.closest('select') ?? parentElement).getBoundingClientRect();
       const drawn = parentElement instanceof SVGGraphicsElement ? parentElement.getScreenCTM() : null;
       let outer = 1;
       for (const one of document.querySelectorAll('[data-enlarged]'))
         if (one.contains(parentElement)) outer *= Number(getComputedStyle(one).scale);
       const scale = drawn === null ? outer : Math.hypot(drawn.a, drawn.b);
       const size = Number.parseFloat(getComputedStyle(parentElement).fontSize) * scale;
-      // Words for screen readers alone take no room.
-      if (width > 2 && size < floor) found.push(`${textContent?.slice(0, 30)}: ${size.toFixed(1)} px`);
+      // Words for screen readers alone take no room, or have no size.
+      if (width > 2 && size > 0 && size < floor) found.push(`${textContent?.slice(0, 30)}: ${size.toFixed(1)} px`);
     }
     return found;
   }, least);
@@ -83,8 +85,7 @@ test('no word of sentence or picture is smaller than 20 px, and a hand still hit
     await expect(async () => {
       expect(await smallerThan(WALL_TEXT, page.getByTestId('moment')), view).toEqual([]);
       // The inspector takes half of the picture's room.
-      if (view !== '3') expect(await smallerThan(WALL_TEXT, page.locator('[data-figure]')), view).toEqual([]);
-      expect(await smallerThan(CONTROL_TEXT, page.getByRole('main')), view).toEqual([]);
+      expect(await smallerThan(view === '3' ? CONTROL_TEXT : WALL_TEXT, page.getByRole('main')), view).toEqual([]);
     }).toPass({ timeout: 15_000 });
   }
   await expectClean(page, 'html');
@@ -170,9 +171,12 @@ test('Raft is improvised on the wall: it waits at each edit, and the lanes get t
   await button('Split').click();
   await button('Split off the leader and one follower').click();
   for (const name of ['S4', 'S1']) {
+    await page.keyboard.press('1');
+    await onStage(page, name).click();
+    await page.keyboard.press('Escape');
     await button('Write').click();
-    await page.getByRole('group', { name, exact: true }).getByRole('button', { name: 'Write here' }).click();
   }
+  await page.keyboard.press('2');
   await known(page);
   const wall = page.getByRole('main', { name: 'Presentation' });
   expect(await time(page)).toBe(1);
@@ -194,3 +198,111 @@ test('Raft is improvised on the wall: it waits at each edit, and the lanes get t
   await expect(views).toHaveCSS('opacity', '1');
   expect(await room.boundingBox()).toEqual(first);
 });
+
+const wallOf = (page: Page) => page.getByRole('main', { name: 'Presentation' });
+const press = (page: Page, name: string) => wallOf(page).getByRole('button', { name, exact: true }).click();
+
+const SIX_FAULTS = [
+  'raft seed=7 duration=6s',
+  '@1s..2s crash S4',
+  '@1500ms..3s pause S2',
+  '@2s..4s partition S1,S2/S3,S4,S5',
+  '@2500ms..3500ms cut S3-S4',
+  '@4500ms crash S1',
+  '@5s..5500ms crash S5',
+];
+
+for (const [width, height] of [
+  [1024, 768],
+  [1366, 768],
+  [1920, 1080],
+] as const)
+  test(`all text of an edited run has 20 px at ${width} × ${height}, and nothing covers or moves its picture`, async ({
+    page,
+  }) => {
+    await page.setViewportSize({ width, height });
+    await page.emulateMedia({ reducedMotion: 'reduce' });
+    const wall = wallOf(page);
+    const picture = wall.locator('[data-figure]');
+    const answer = wall.getByTestId('effect');
+    const runs = [
+      [() => open(page, SIX_FAULTS, 800), 'Crash the leader'],
+      [() => page.goto('./#/topic/quorum'), 'Write'],
+    ] as const;
+    for (const [openRun, action] of runs) {
+      await openRun();
+      await known(page);
+      await page.keyboard.press('l');
+      await expect(picture).toBeVisible();
+      const box = await picture.boundingBox();
+      await wall.getByRole('group', { name: 'Settings' }).getByRole('slider').first().press('ArrowRight');
+      await press(page, action);
+      await page.keyboard.press('u');
+      await expect(answer).toBeInViewport({ ratio: 0.99 });
+      for (const view of ['2', '1']) {
+        await page.keyboard.press(view);
+        await expect(wall.getByRole('application')).toHaveCount(view === '2' ? 1 : 0);
+        await expect.poll(() => smallerThan(WALL_TEXT, wall)).toEqual([]);
+      }
+      expect(await picture.boundingBox()).toEqual(box);
+      const column = await wall.locator('[data-live-controls]').boundingBox();
+      expect(column.x + column.width).toBeLessThanOrEqual(box.x + 1);
+      await expectClean(page);
+      await page.keyboard.press('Escape');
+      await expect(wall).toHaveCount(0);
+    }
+  });
+
+test('an action waits for the clicker, which still turns the slides after a slider was moved', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.goto('./#/topic/raft');
+  await known(page);
+  await tool(page, 'Present');
+  const sentence = page.getByTestId('moment');
+  const slider = wallOf(page).getByRole('slider', { name: 'Servers' });
+  const stepTo = async (words: RegExp) => {
+    await known(page);
+    while (!words.test(await sentence.innerText())) {
+      const before = await time(page);
+      await page.keyboard.press('PageDown');
+      await expect.poll(() => time(page)).toBeGreaterThan(before);
+    }
+  };
+  await slider.press('ArrowLeft');
+  await expect.poll(() => time(page)).toBe(0);
+  await stepTo(/is the leader/);
+  await expect(slider).toHaveValue('4');
+  await press(page, 'Write');
+  await expect(sentence).toContainText('sends the request');
+  await expect(wallOf(page).getByRole('button', { name: 'Play', exact: true })).toBeVisible();
+  await stepTo(/succeeded/);
+  await press(page, 'Crash the leader');
+  await expect(sentence).toContainText('crashes');
+  await stepTo(/is the leader/);
+  await expect(wallOf(page).locator('[data-figure]')).toContainText('term 2');
+});
+
+for (const address of ['./', './#/topic/quorum', './#/failure/etcd-read-index'])
+  test(`${address} is presented with keys, notes and a QR code, and keeps the edits`, async ({ page, context }) => {
+    await page.emulateMedia({ reducedMotion: 'reduce' });
+    await page.goto(address);
+    await known(page);
+    const heading = await page.getByRole('heading', { level: 1 }).innerText();
+    await tool(page, 'Present');
+    await wallOf(page).getByRole('group', { name: 'Settings' }).getByRole('slider').first().press('ArrowRight');
+    const value = await page.getByRole('group', { name: 'Settings' }).getByRole('slider').first().inputValue();
+    await known(page);
+    await page.keyboard.press('PageDown');
+    await expect.poll(() => time(page)).toBeGreaterThan(0);
+    const first = await time(page);
+    const [notes] = await Promise.all([context.waitForEvent('page'), page.keyboard.press('n')]);
+    await expect(notes.getByRole('heading', { level: 1 })).toHaveText(await wallOf(page).locator('h1').innerText());
+    await notes.getByRole('button', { name: 'Step on' }).click();
+    await expect.poll(() => time(page)).toBeGreaterThan(first);
+    await page.keyboard.press('q');
+    await expect(page.getByRole('dialog', { name: 'QR code of the link' })).toContainText('#v');
+    await page.keyboard.press('Escape');
+    await page.keyboard.press('Escape');
+    await expect(page.getByRole('heading', { level: 1 })).toHaveText(heading);
+    await expect(page.getByRole('group', { name: 'Settings' }).getByRole('slider').first()).toHaveValue(value);
+  });

@@ -17,7 +17,7 @@ import { useShownPlayer } from '../../document/session/shown-player.ts';
 import { useUi } from '../../document/session/ui.ts';
 import { DiagramBar, DiagramHint, PlayerDiagram } from '../diagram/lazy-parts.ts';
 import { WithClipEffects } from '../effects/clip-effects.tsx';
-import { EditAnswer, PathView } from '../effects/edit-answer.tsx';
+import { PathView } from '../effects/edit-answer.tsx';
 import { OutcomeAhead, useDragged } from '../map/drag-outcome.tsx';
 import { Drawing } from '../picture/drawing.tsx';
 import { useBackToPlot } from '../picture/opened-dot.ts';
@@ -30,6 +30,7 @@ import { Divider } from './divider.tsx';
 import { FAULTS, FlawBand, ViewSwitch } from './later-parts.ts';
 import { PictureFooter } from './picture-footer.tsx';
 import styles from './player.module.css';
+import { Beside, SlideFooter } from './slide-parts.tsx';
 
 export interface PlayerProps extends Omit<StripProps, 'faults'> {
   /** False: no fault track. */
@@ -55,6 +56,8 @@ export interface PlayerProps extends Omit<StripProps, 'faults'> {
   readonly pictureScale?: number | undefined;
   /** A band above the sentence. */
   readonly above?: ReactNode;
+  /** On a slide: a column left of the picture, below the sentence. It has the answer to an edit. */
+  readonly beside?: ReactNode;
   /** A panel under the picture. */
   readonly below?: ReactNode;
   /** Shown instead of the moment's sentence; false: none. */
@@ -138,21 +141,22 @@ function Parts(props: PartsProps) {
         {props.above}
         {words && path === undefined && <Head>{words}</Head>}
         <WayBack />
-        <div className={styles.picture} data-figure>
-          {pictureScale === undefined || isMany ? (
-            drawn
-          ) : (
-            <Enlarged scale={pictureScale} className={styles.picture}>
-              {drawn}
-            </Enlarged>
-          )}
-          <Marks {...view} />
-          {isSlide && <EditAnswer />}
-        </div>
+        <Beside column={props.beside}>
+          <div className={styles.picture} data-figure>
+            {pictureScale === undefined || isMany ? (
+              drawn
+            ) : (
+              <Enlarged scale={pictureScale} className={styles.picture}>
+                {drawn}
+              </Enlarged>
+            )}
+            <Marks {...view} />
+          </div>
+        </Beside>
         <FailureBoundary what={strings.playback}>{!props.picture && !isMany && <FlawBand />}</FailureBoundary>
         <DragAnswer />
         {isSlide ? (
-          tools
+          <SlideFooter hasAnswer={!props.beside}>{tools}</SlideFooter>
         ) : (
           <PictureFooter
             hasAnswer={!hasAside || props.isReading === true}

@@ -19,7 +19,6 @@ import { FaultControls } from './fault-controls.tsx';
 import { LinkControls } from './link-controls.tsx';
 import { MessageControls } from './message-controls.tsx';
 import { ProcessControls } from './process-controls.tsx';
-import { RequestControls } from './request-controls.tsx';
 import { SplitControls } from './split-controls.tsx';
 import styles from './target-popover.module.css';
 import { usePlace } from './use-place.ts';
@@ -93,8 +92,6 @@ function Controls({ target, forServer }: Omit<MenuProps, 'anchor'>) {
       return <WholeAnswer />;
     case 'split':
       return <SplitControls />;
-    case 'request':
-      return <RequestControls />;
     case 'event':
       return <EventControls target={target} />;
   }
@@ -126,8 +123,6 @@ function nameOf(target: PopoverTarget): string {
       return wholeAnswer;
     case 'split':
       return strings.splitTheNetwork;
-    case 'request':
-      return strings.sendARequest;
     case 'event':
       return strings.anEvent;
   }

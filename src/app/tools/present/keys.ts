@@ -30,13 +30,15 @@ function onArrow(event: KeyboardEvent): void {
   turnSlide(key === 'ArrowRight' ? 1 : -1);
 }
 
+const TEXT_FIELDS = 'input:not([type="range"]), textarea';
+
 /** Clickers send Page Down and Page Up, and `b` or `.` for a dark screen. */
 function onKey(event: KeyboardEvent): void {
   if (event.ctrlKey || event.metaKey || event.altKey) return;
   if (useUi.getState().dialog !== undefined) return; // it has its own keys
   const act = own(KEYS, event.key);
-  // A list keeps the focus after a choice, and must not take the clicker's keys.
-  const fields = event.key.startsWith('Page') ? 'input, textarea' : 'input, textarea, select';
+  // A list or a slider keeps the focus after a choice, and must not take the clicker's keys.
+  const fields = event.key.startsWith('Page') ? TEXT_FIELDS : `${TEXT_FIELDS}, select`;
   if (act === undefined || (event.target instanceof HTMLElement && event.target.matches(fields))) return;
   event.preventDefault();
   event.stopPropagation();

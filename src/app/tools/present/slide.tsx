@@ -1,4 +1,4 @@
-/** The enlarged player, with a lesson's text or the inspector beside it. */
+/** The enlarged player, with the topic's controls, a lesson's text or the inspector beside it. */
 
 import { useRef } from 'react';
 import shared from '../../../views/ui/controls.module.css';
@@ -6,11 +6,13 @@ import { Enlarged } from '../../../views/ui/enlarged.tsx';
 import { useSize } from '../../../views/ui/use-size.ts';
 import { useOpen } from '../../document/open/open.ts';
 import { usePresenting } from '../../document/open/presenting.ts';
+import { useSession } from '../../document/session/session.ts';
 import { Player } from '../../player/frame/player.tsx';
 import { useView } from '../../player/picture/use-view.ts';
 import { InspectorCard } from '../inspector/inspector-card.tsx';
 import { LessonPlayer } from '../lesson-reader/lesson-player.tsx';
-import { LiveEdits } from './live-edits.tsx';
+import { LiveControls } from './live-controls.tsx';
+import { NetworkButtons } from './network-buttons.tsx';
 import styles from './presenter.module.css';
 import { turnSlide } from './slides.ts';
 import { Words } from './words.tsx';
@@ -22,8 +24,8 @@ const BOX = {
   content: { width: 760, height: 520 },
 } as const;
 
-/** A picture that is shown alone is enlarged until its smallest text has 20 px. */
-const MIN_PICTURE_SCALE = { stage: 20 / 11, timeline: 20 / 13 } as const;
+/** A run that is shown alone is enlarged until the smallest text of each part has 20 px. */
+const MIN_SCALE = { player: 20 / 13, stage: 20 / 11, timeline: 20 / 13 } as const;
 /** A window narrower than this, in px, is not a projector and gets no such enlargement. */
 const MIN_PROJECTOR_WIDTH = 1024;
 
@@ -31,21 +33,24 @@ export function Slide() {
   const { details } = usePresenting();
   const open = useOpen((state) => state.lesson);
   const { pane } = useView(undefined, false);
+  const hasControls = useSession(({ recording }) => recording === undefined) && !details;
   const container = useRef<HTMLDivElement>(null);
   const size = useSize(container);
   // A slide that is drawn before its scale is known would jump.
   if (size === undefined) return <div ref={container} className={styles.view} />;
   const scaleOf = ({ width, height }: typeof size) => Math.max(Math.min(size.width / width, size.height / height), 1);
   const column = details ? 'details' : open && 'lesson';
-  const scale = scaleOf(column === 'lesson' ? BOX.lesson : BOX.player);
+  const isAlone = column === undefined && size.width >= MIN_PROJECTOR_WIDTH;
+  const fitted = scaleOf(column === 'lesson' ? BOX.lesson : BOX.player);
+  const scale = Math.max(fitted, isAlone ? MIN_SCALE.player : 1);
   const contentScale = scaleOf(BOX.content) / scale;
-  const isAlone = !details && size.width >= MIN_PROJECTOR_WIDTH;
-  const pictureScale = pane === 'both' ? 1 : Math.max(isAlone ? MIN_PICTURE_SCALE[pane] / scale : 1, contentScale);
+  // Figure and timeline together have no room for large text.
+  const pictureScale = pane === 'both' ? fitted / scale : Math.max(isAlone ? MIN_SCALE[pane] / scale : 1, contentScale);
   return (
     <div ref={container} className={styles.view}>
       <Enlarged className={styles.enlarged} scale={scale} data-column={column}>
         {open === undefined ? (
-          <Player pictureScale={pictureScale} actions={<LiveEdits />} />
+          <Player pictureScale={pictureScale} actions={<NetworkButtons />} beside={hasControls && <LiveControls />} />
         ) : (
           <LessonPlayer open={open} onStep={turnSlide} />
         )}

@@ -1,4 +1,4 @@
-/** The buttons for the edits that a teacher makes most often: split the network, heal it, and send a request. */
+/** The buttons that split the network and heal it. A split may replace another, so both are always there. */
 import type { MouseEvent } from 'react';
 import * as strings from '#strings/controls.ts';
 import { cutsLinks, isInForce } from '../../../draw/scene/input/partitions.ts';
@@ -8,33 +8,23 @@ import { useHasHold, useScenario, useSession } from '../../document/session/sess
 import { openPopover } from '../../document/session/ui.ts';
 import { healAll } from '../../player/offers/heal-all.ts';
 
-export function LiveEdits() {
-  const scenario = useScenario();
-  const { processes, clients, faults } = scenario;
-  const protocol = useSession(({ simulation }) => simulation.protocol);
+export function NetworkButtons() {
+  const { processes, clients, faults } = useScenario();
   const isRecorded = useSession(({ recording }) => recording !== undefined);
   const isCut = useSession(({ cursor }) => faults.some((fault) => cutsLinks(fault) && isInForce(fault, cursor)));
   if (useHasHold() || isRecorded || processes.length + clients.length < 2) return null;
-  const hasWrites = protocol.operations.includes('write');
-  // A write to a chosen server adds its client.
-  const choosesServer = hasWrites && (protocol.entryPoints?.('write', scenario).length ?? 0) > 1;
   return (
     <>
-      <button type="button" className={controls.button} aria-haspopup="dialog" onClick={opens('split')}>
+      <button type="button" className={controls.button} aria-haspopup="dialog" onClick={openSplit}>
         {strings.split}
       </button>
       <button type="button" className={controls.button} aria-disabled={!isCut} onClick={isCut ? healAll : undefined}>
         {strings.healAll}
       </button>
-      {(choosesServer || clients.length > 0) && (
-        <button type="button" className={controls.button} aria-haspopup="dialog" onClick={opens('request')}>
-          {hasWrites ? strings.write : strings.request}
-        </button>
-      )}
     </>
   );
 }
 
-function opens(kind: 'split' | 'request') {
-  return ({ currentTarget }: MouseEvent) => openPopover({ kind }, anchorOf(currentTarget));
+function openSplit({ currentTarget }: MouseEvent): void {
+  openPopover({ kind: 'split' }, anchorOf(currentTarget));
 }
