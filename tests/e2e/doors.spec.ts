@@ -8,6 +8,10 @@ test('the menus of a run repeat no button, and lead to the other pages', async (
   await expect(buttons).toHaveText(['Tools', 'Share', 'Search', '']);
   await buttons.first().press('Enter');
   await expect(page.getByRole('menuitem')).toHaveText([
+    /^Play by hand/,
+    /^Add or remove processes/,
+    /^Diagram/,
+    /^Many runs/,
     /^Compare/,
     /^Find a failure/,
     /^Present/,
@@ -24,10 +28,10 @@ test('the menus of a run repeat no button, and lead to the other pages', async (
   await expect(page.getByRole('heading', { name: 'Practice' })).toBeVisible();
 });
 
-test('the front page has each main page once, and one search', async ({ page }) => {
+test('the front page lists each main page once below its run, and has one search', async ({ page }) => {
   await page.goto('./');
   for (const name of [/^Topics/, /^Courses/, /^Practice/, /^Puzzles/, /^Famous failures/, /^Manual/])
-    await expect(page.getByRole('link', { name })).toHaveCount(1);
+    await expect(page.getByRole('main').getByRole('link', { name })).toHaveCount(1);
   await expect(page.getByLabel(/^Search/)).toHaveCount(1);
 });
 
@@ -51,7 +55,7 @@ test('a flaw of own code is switched in Rules, and the seed stands beside the de
 test('the hint names links only where they are drawn', async ({ page }) => {
   const hint = page.getByText(/^Press any process/).filter({ visible: true });
   await page.goto('./#/raft/start-up~t=10000');
-  await page.getByRole('button', { name: '4 S4 is leader' }).click();
+  await page.locator('[data-moment="4"]').click();
   await expect(hint).toContainText('link');
   await expect(onStage(page, 'S1-S2').locator('[stroke]')).toBeVisible();
   await page.goto('./#/two-phase-commit/all-vote-yes~t=10000');

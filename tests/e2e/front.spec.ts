@@ -1,8 +1,6 @@
-import { eventCount, expect, expectClean, known, onStage, test } from './lab.ts';
+import { closeInspector, expect, expectClean, inspect, onStage, test } from './lab.ts';
 
-test('the front page tells what follows a crash, and leads into the workbench with that run', { tag: '@main' }, async ({
-  page,
-}) => {
+test('the front page tells what follows a crash, and has the whole workbench', { tag: '@main' }, async ({ page }) => {
   await page.goto('./');
   const crash = page.getByRole('button', { name: 'Crash the leader' });
   await crash.click();
@@ -18,13 +16,11 @@ test('the front page tells what follows a crash, and leads into the workbench wi
     for (const part of [crash, page.locator('[data-figure]')]) await expect(part).toBeInViewport({ ratio: 0.99 });
     await expectClean(page);
   }
-  const events = await eventCount(page);
-  await page.getByRole('button', { name: 'Open in the workbench' }).click();
   await expect(page.locator('[data-fault]')).toHaveCount(2);
-  await known(page);
-  expect(await eventCount(page)).toBe(events);
+  await inspect(page, 'Scenario');
+  await expect(page.getByLabel('Scenario as text')).toHaveValue(/crash[^]*crash/);
+  await closeInspector(page);
 
-  await page.goBack();
   await page.getByRole('link', { name: 'Take the first lesson' }).click();
   await page.getByRole('button', { name: /^Step 2 of/ }).click();
   await page.getByRole('link', { name: 'Lightcone' }).click();

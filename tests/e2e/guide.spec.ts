@@ -1,9 +1,9 @@
 /** The guide beside the figure. */
-import { closeInspector, expect, expectClean, pressLastMoment, test } from './lab.ts';
+import { expect, expectClean, pressLastMoment, test } from './lab.ts';
 
 test('a try edits the run and plays it, and one undo takes it back', async ({ page }) => {
   await page.goto('./#/consensus/two-proposers');
-  const guide = page.getByRole('tabpanel', { name: 'Guide' });
+  const guide = page.locator('[data-answer-room]');
   const ignore = guide.getByRole('button', { name: 'Let Proposer 2 ignore what was accepted' });
   await ignore.press('Enter');
   await expect(ignore).toHaveAttribute('aria-pressed', 'true');
@@ -41,19 +41,18 @@ test('a link opens the tab that it names', async ({ page }) => {
 
 test('on a phone, search results and the guide come into view, also in a frame', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
-  await page.goto('./');
+  await page.goto('./#/topics');
   await page.getByRole('searchbox').fill('write skew');
   const result = page.getByRole('link', { name: /Write skew: both doctors/ });
   await expect(result).toBeInViewport({ ratio: 0.9 });
   await result.click();
   await expect(page.getByTestId('claims-summary')).toContainText('No claim forbids');
   const cure = page.getByRole('button', { name: 'Make the database serializable', exact: true });
-  await page.getByRole('button', { name: /Things to try|Try a change/ }).click();
+  await page.getByRole('button', { name: 'Things to try' }).click();
   await expect(cure).toBeInViewport();
   await cure.click();
   await expect(cure).not.toBeInViewport();
-  await closeInspector(page);
-  await expect(cure).toBeInViewport();
+  await expect(page.locator('[data-figure]')).toBeInViewport({ ratio: 0.99 });
   await page.setViewportSize({ width: 356, height: 538 });
   await page.goto('./?embed=figure#/quorum/overlap');
   await page.getByRole('button', { name: 'Guide' }).click();

@@ -10,7 +10,7 @@ async function crash(page, process) {
 }
 
 for (const [address, undo, edit] of [
-  ['#/', 'Start over', (page) => button(page, 'Crash the leader').click()],
+  ['#/', 'Undo my changes', (page) => button(page, 'Crash the leader').click()],
   ['#/topic/fencing', 'Undo my changes', (page) => crash(page, 'S2')],
   ['#/failure/etcd-stale-reads', 'Undo my changes', (page) => crash(page, 'S2')],
 ])
@@ -50,13 +50,6 @@ for (const [address, undo, edit] of [
       await expect(other.locator('[data-fault][aria-label*="is down"]').first()).toBeVisible();
       await other.close();
 
-      await page.getByText('Open in the workbench').first().click();
-      await expect(button(page, undo)).toBeHidden();
-      await page.goBack();
-      await expectEdit();
-      await page.goForward();
-      await expect(button(page, undo)).toBeHidden();
-      await page.goBack();
       await button(page, undo).click();
       await expect(page).toHaveURL(`/${address}`);
       await page.reload();

@@ -1,6 +1,6 @@
 /** From the first screen to a topic and its runs, and back to where one was. */
 import type { Page } from '@playwright/test';
-import { expect, expectClean, known, onStage, test, time } from './lab.ts';
+import { expect, expectClean, known, onStage, test, time, tool } from './lab.ts';
 
 const scrollTop = (page: Page) => page.getByRole('main').evaluate((main) => main.scrollTop);
 const crumb = (page: Page, name: string) =>
@@ -9,7 +9,7 @@ const crumb = (page: Page, name: string) =>
 test('the first screen leads to a topic, whose run plays, and every way back keeps the place', async ({ page }) => {
   await page.goto('./');
   await expect(page.getByText('Watch a distributed system')).toBeVisible();
-  await page.getByRole('link', { name: /^Topics/ }).click();
+  await page.getByRole('link', { name: 'Topics', exact: true }).click();
   await expect(page.getByRole('link', { name: /Start here/ })).toHaveAttribute('href', /electing-a-leader/);
   expect(await page.getByRole('main').evaluate((main) => main.scrollHeight)).toBeLessThan(2 * 900);
   await expectClean(page);
@@ -28,12 +28,11 @@ test('the first screen leads to a topic, whose run plays, and every way back kee
   await page.getByRole('button', { name: 'Pause', exact: true }).click();
   await onStage(page, 'S2').click();
   await page.getByRole('dialog').getByRole('button', { name: 'Crash', exact: true }).click();
-  const toWorkbench = page.getByRole('link', { name: 'Open in the workbench' });
-  await expect(toWorkbench).toHaveAttribute('href', /_crash_/);
+  await expect(page).toHaveURL(/_crash_/);
   // The link may name a role, so the clip says whom it stands for.
   await expect(page.locator('[data-fault="1"]').first()).toHaveAccessibleName(/^Client 2( \(.*?\))? is down/);
   await page.getByRole('button', { name: 'Undo my changes' }).click();
-  await expect(toWorkbench).toHaveAttribute('href', /^#\/fencing\//);
+  await expect(page).toHaveURL(/#\/topic\/fencing$/);
   await expectClean(page);
 
   const run = page.getByRole('link', { name: 'A delayed write is refused' });
@@ -71,11 +70,10 @@ test('on a phone with reduced motion a topic waits, fits, and can be presented',
   await expect(page.getByRole('menuitem', { name: 'Courses' })).toBeInViewport();
   await page.keyboard.press('Escape');
   expect(await page.getByRole('main').evaluate((main) => main.scrollWidth - main.clientWidth)).toBe(0);
-  await page.getByRole('button', { name: 'Present' }).click();
+  await tool(page, 'Present');
   await expect(page.getByRole('main', { name: 'Presentation' })).toBeVisible();
-  await expect(page).toHaveURL(/two-phase-commit\/one-transaction/);
+  await expect(page).toHaveURL(/topic\/two-phase-commit/);
   await known(page);
-  expect(await time(page)).toBe(0);
   await page.locator('[data-moment="1"]').click();
   await page.keyboard.press('PageDown');
   await expect(page.locator('[data-moment="2"]')).toHaveAttribute('aria-current', 'step');

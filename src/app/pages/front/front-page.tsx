@@ -1,4 +1,4 @@
-/** The page of the empty address: what the lab is, a run to break, the search, and the ways on. */
+/** The page of the empty address: what the lab is, a run to break, and the ways on. */
 
 import {
   BookOpen,
@@ -18,7 +18,6 @@ import { LicensesLink } from '../../base/controls/licenses-link.tsx';
 import { newAlgorithm } from '../../document/navigation/new-algorithm.ts';
 import { TOPICS_ADDRESS, useTrail } from '../../document/open/trail.ts';
 import { startRun } from '../../document/session/playing.ts';
-import { SearchField } from '../../tools/site-search/search-field.tsx';
 import { MoreBelow } from '../layout/more-below.tsx';
 import { RunHeader } from '../layout/run-header.tsx';
 import { RunScreen } from '../layout/run-screen.tsx';
@@ -28,8 +27,6 @@ import { usePageScroller } from '../layout/use-page-scroller.ts';
 import styles from './front-page.module.css';
 import { loadFrontRun } from './front-run.ts';
 import { NextStep } from './next-step.tsx';
-
-const EXAMPLES = [strings.askWriteSkew, strings.askKafka, strings.askTwoPhaseCommit];
 
 export function FrontPage() {
   const run = useLoadedRun(loadFrontRun);
@@ -59,39 +56,36 @@ export function FrontPage() {
 function Ways() {
   const showLessons = (showsLessons: boolean) => () => useTrail.setState({ showsLessons });
   return (
-    <div className={styles.front}>
-      <SearchField examples={EXAMPLES} limit={5} />
-      <nav className={styles.ways} aria-label={strings.waysOn}>
-        <Way
-          Icon={BookOpen}
-          title={strings.lessons}
-          hint={strings.lessonsHint}
-          href={TOPICS_ADDRESS}
-          onClick={showLessons(true)}
-        />
-        <Way
-          Icon={LayoutGrid}
-          title={shell.topics}
-          hint={strings.topicsHint}
-          href={TOPICS_ADDRESS}
-          onClick={showLessons(false)}
-        />
-        <Way Icon={GraduationCap} title={shell.courses} hint={strings.coursesHint} href="#/courses" />
-        <Way Icon={ListChecks} title={shell.practice} hint={strings.practiceHint} href="#/practice" />
-        <Way Icon={Puzzle} title={shell.puzzles} hint={strings.puzzlesHint} href="#/puzzles" />
-        <Way Icon={Flame} title={shell.famousFailures} hint={strings.failuresHint} href="#/failures" />
-        <Way Icon={Code} title={strings.yourOwnCode} hint={strings.codeHint} onClick={newAlgorithm} />
-        <Way Icon={CircleHelp} title={strings.manual} hint={strings.manualHint} href={manualAddress()} />
-        <a className={`${styles.next} ${styles.sharing}`} href={manualAddress('sharing')}>
-          {strings.anyRunBecomes}
-        </a>
-        <p className={styles.more}>
-          <a href="#/gossip-glomers">{strings.gossipGlomers}</a>
-          <a href="#/yours">{shell.yourRuns}</a>
-          <LicensesLink />
-        </p>
-      </nav>
-    </div>
+    <nav className={styles.ways} aria-label={strings.waysOn}>
+      <Way
+        Icon={BookOpen}
+        title={strings.lessons}
+        hint={strings.lessonsHint}
+        href={TOPICS_ADDRESS}
+        onClick={showLessons(true)}
+      />
+      <Way
+        Icon={LayoutGrid}
+        title={shell.topics}
+        hint={strings.topicsHint}
+        href={TOPICS_ADDRESS}
+        onClick={showLessons(false)}
+      />
+      <Way Icon={GraduationCap} title={shell.courses} hint={strings.coursesHint} href="#/courses" />
+      <Way Icon={ListChecks} title={shell.practice} hint={strings.practiceHint} href="#/practice" />
+      <Way Icon={Puzzle} title={shell.puzzles} hint={strings.puzzlesHint} href="#/puzzles" />
+      <Way Icon={Flame} title={shell.famousFailures} hint={strings.failuresHint} href="#/failures" />
+      <Way Icon={Code} title={strings.yourOwnCode} hint={strings.codeHint} onClick={newAlgorithm} />
+      <Way Icon={CircleHelp} title={strings.manual} hint={strings.manualHint} href={manualAddress()} />
+      <a className={`${styles.next} ${styles.sharing}`} href={manualAddress('sharing')}>
+        {strings.anyRunBecomes}
+      </a>
+      <p className={styles.more}>
+        <a href="#/gossip-glomers">{strings.gossipGlomers}</a>
+        <a href="#/yours">{shell.yourRuns}</a>
+        <LicensesLink />
+      </p>
+    </nav>
   );
 }
 

@@ -12,31 +12,18 @@ import { useTrail } from '../../document/open/trail.ts';
 import styles from './search-field.module.css';
 import type { SearchResultsProps } from './search-results.tsx';
 
-interface SearchFieldProps {
-  /** Questions to press, shown while the field is empty. */
-  readonly examples?: readonly string[];
-  /** The number of results to show at most. */
-  readonly limit?: number;
-}
-
 /** Here the field moves to the top, so that the results fit between it and a keyboard. Also in the style sheet. */
 const NARROW = '(max-width: 959px)';
 
 const SearchResults = lazy<SearchResultsProps>(async () => (await load()).SearchResults, Loading);
 
 /** The query is kept in the trail, so that Back returns to the results. */
-export function SearchField({ examples = [], limit }: SearchFieldProps) {
+export function SearchField() {
   const typed = useTrail((state) => state.search);
   const form = useRef<HTMLFormElement>(null);
   const type = (search: string) => {
     flushSync(() => useTrail.setState({ search }));
     if (search.trim() !== '' && matchMedia(NARROW).matches) form.current?.scrollIntoView({ block: 'start' });
-  };
-  const ask = (search: string) => {
-    type(search);
-    // The pressed example disappears. Focusing the input instead would open a phone's keyboard over the results.
-    form.current?.focus({ preventScroll: true });
-    if (!matchMedia(NARROW).matches) form.current?.scrollIntoView({ block: 'nearest' });
   };
   return (
     <form
@@ -48,7 +35,7 @@ export function SearchField({ examples = [], limit }: SearchFieldProps) {
       onSubmit={(event) => {
         event.preventDefault();
         // On a touch screen the keyboard hides the results, so its Search key only closes it.
-        if (matchMedia('(pointer: coarse)').matches) ask(typed);
+        if (matchMedia('(pointer: coarse)').matches) form.current?.focus({ preventScroll: true });
         else whenLoaded(({ openBest }) => openBest(typed));
       }}
     >
@@ -66,17 +53,9 @@ export function SearchField({ examples = [], limit }: SearchFieldProps) {
           onChange={({ target }) => type(target.value)}
         />
       </div>
-      {typed.trim() === '' ? (
-        <div className={styles.examples}>
-          {examples.map((example) => (
-            <button key={example} type="button" onClick={() => ask(example)}>
-              {example}
-            </button>
-          ))}
-        </div>
-      ) : (
+      {typed.trim() !== '' && (
         <FailureBoundary what={shellStrings.search}>
-          <SearchResults typed={typed} limit={limit} />
+          <SearchResults typed={typed} />
         </FailureBoundary>
       )}
     </form>

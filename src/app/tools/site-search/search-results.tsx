@@ -10,16 +10,15 @@ export { openBest, prepareSearch } from './lab-search.ts';
 
 export interface SearchResultsProps {
   readonly typed: string;
-  readonly limit: number | undefined;
 }
 
-export function SearchResults({ typed, limit = MAX_RESULTS }: SearchResultsProps) {
+export function SearchResults({ typed }: SearchResultsProps) {
   const { entries: found = [], note } = useAnswer(typed) ?? {};
   return (
     <section className={styles.results} aria-label={strings.searchResults}>
-      <p role="status">{note ?? summaryOf(Math.min(found.length, limit))}</p>
+      <p role="status">{note ?? summaryOf(Math.min(found.length, MAX_RESULTS))}</p>
       <ol>
-        {found.slice(0, limit).map((entry) => (
+        {found.slice(0, MAX_RESULTS).map((entry) => (
           <li key={entry.id}>
             <Result entry={entry} />
           </li>

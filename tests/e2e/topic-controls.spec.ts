@@ -1,0 +1,54 @@
+/** The actions and settings beside a topic's figure. */
+import { expect, expectClean, known, onStage, pressLastMoment, test } from './lab.ts';
+
+const button = (page, name) => page.getByRole('button', { name, exact: true });
+
+test('R decides whether a read is stale, and no control moves while the answer changes', { tag: '@main' }, async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 1366, height: 768 });
+  await page.goto('./#/topic/quorum');
+  await known(page);
+  const size = page.getByRole('slider', { name: 'Read quorum R' });
+  const parts = [button(page, 'Write'), size, button(page, 'Inspect'), page.locator('[data-figure]')];
+  const places = () => Promise.all(parts.map((part) => part.boundingBox()));
+  const before = await places();
+  await size.press('ArrowLeft');
+  await pressLastMoment(page);
+  await expect(page.getByTestId('moment')).toHaveAttribute('data-result', 'allowed');
+  await expect(page.locator('[data-answer-room]').getByTestId('effect')).toContainText('Read quorum R: 1');
+  await size.press('ArrowRight');
+  await pressLastMoment(page);
+  await expect(page.getByTestId('moment')).toHaveAttribute('data-result', 'fine');
+  expect(await places()).toEqual(before);
+  await expectClean(page);
+});
+
+test('a request goes to the selected server, and the run plays on', async ({ page }) => {
+  await page.goto('./#/raft/one-write~t=600');
+  await known(page);
+  await onStage(page, 'S2').click();
+  await button(page.getByRole('group', { name: 'Actions', exact: true }), 'Read').click();
+  await expect(button(page, 'Pause')).toBeVisible();
+  await expect(page).toHaveURL(/C1_read_x_via=S2/);
+});
+
+test('the actions follow the example, and the inspector gives the focus back', async ({ page }) => {
+  await page.goto('./#/topic/crdt');
+  await expect(button(page, 'Increment')).toBeVisible();
+  await page.getByRole('combobox', { name: 'Example' }).selectOption({ label: 'Set' });
+  await button(page, 'Add').click();
+  await expect(page).toHaveURL(/element=tea/);
+  await button(page, 'Inspect').press('Enter');
+  await expect(page.getByRole('tab', { name: 'State' })).toBeFocused();
+  await button(page, 'Close the inspector').press('Enter');
+  await expect(button(page, 'Inspect')).toBeFocused();
+});
+
+test('on a phone, the actions and the answer’s first words are in view with the figure', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await page.goto('./#/topic/raft');
+  await button(page, 'Crash the leader').click();
+  for (const part of [page.locator('[data-figure]'), button(page, 'Write'), page.locator('[data-answer] button')])
+    await expect(part).toBeInViewport({ ratio: 0.99 });
+});
