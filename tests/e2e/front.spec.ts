@@ -18,7 +18,7 @@ test('the front page tells what follows a crash, and has the whole workbench', {
   }
   await expect(page.locator('[data-fault]')).toHaveCount(2);
   await inspect(page, 'Scenario');
-  await expect(page.getByLabel('Scenario as text')).toHaveValue(/crash[^]*crash/);
+  await expect(page.getByLabel('Scenario as text')).toHaveValue(/crash.*crash/s);
   await closeInspector(page);
 
   await page.getByRole('link', { name: 'Take the first lesson' }).click();
