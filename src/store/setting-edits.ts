@@ -6,6 +6,14 @@ export function addRequest(request: Request): Edit {
   return (scenario) => ({ ...scenario, workload: [...scenario.workload, request] });
 }
 
+export function changeRequest(entry: number, request: Request): Edit {
+  return (scenario) => ({ ...scenario, workload: scenario.workload.with(entry, request) });
+}
+
+export function removeRequest(entry: number): Edit {
+  return (scenario) => ({ ...scenario, workload: scenario.workload.toSpliced(entry, 1) });
+}
+
 export function setTransport(transport: Network['transport']): Edit {
   return (scenario) => ({ ...scenario, network: { ...scenario.network, transport } });
 }

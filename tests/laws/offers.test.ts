@@ -37,7 +37,8 @@ const MODELS: readonly SystemModel[] = TIMINGS.flatMap((timing) =>
 const CODE = /\w\[\d+\]|(timing|process|gst)=|excludes|undefined/;
 
 function pointOf({ scenario, protocol }: Run, at: number): EditPoint {
-  return { scenario, protocol, at: at + 1, world: worldAt(advance(begin(scenario, protocol), at), at) };
+  const run = advance(begin(scenario, protocol), at);
+  return { scenario, protocol, trace: run.trace, at: at + 1, world: worldAt(run, at) };
 }
 
 function offersAt(point: EditPoint): readonly Offer[] {

@@ -40,7 +40,7 @@ function edited({ scenario, protocol }, edit, name) {
 function offerOf(run, action, share, selected = undefined) {
   const { protocol, scenario } = run;
   const cursor = Math.round(scenario.duration * share);
-  const point = { protocol, scenario, world: worldAt(run, cursor), at: editMoment(run, cursor) };
+  const point = { protocol, scenario, trace: run.trace, world: worldAt(run, cursor), at: editMoment(run, cursor) };
   return actionOffer(run, point, action, selected);
 }
 

@@ -9,7 +9,9 @@ export type Target =
   | { readonly kind: 'message'; readonly message: Address; readonly copy: number }
   /** `other`: a second event to compare with. */
   | { readonly kind: 'event'; readonly event: EventId; readonly other?: EventId }
-  | { readonly kind: 'fault'; readonly fault: number };
+  | { readonly kind: 'fault'; readonly fault: number }
+  /** A single request, by its index in the workload. */
+  | { readonly kind: 'workload'; readonly entry: number };
 
 export type Selection = Target | undefined;
 

@@ -25,3 +25,6 @@ export const isDropped = (message: string) => `${message} is dropped`;
 export const wasBefore = (value: string) => `Before: ${value}.`;
 export const isNow = (value: string) => `Now: ${value}.`;
 export const isLate = (message: string, length: string) => `${message} is delayed by ${length}`;
+export const sendNow = 'Send it now';
+export const sendAt = (time: string) => `Send it at ${time}`;
+export const moreUnsent = (count: number) => `${count} more ${count === 1 ? 'was' : 'were'} not sent.`;

@@ -43,3 +43,4 @@ export const driftIsBounded = (ppm: number) => `a clock drifts by at most ${ppm}
 export const timersAreOnTime = 'timers run out on time';
 export const delaysAreBounded = (bound: string) => `no fault may keep a message from arriving within ${bound}`;
 export const isSlow = (process: string, by: string) => `${process} is slow: +${by}`;
+export const isNotSent = (request: string) => `“${request}” was not sent.`;

@@ -24,3 +24,4 @@ export const summary = (processes: number, clients: number, span: string, events
   }, ${span}: ${events === 1 ? 'one event' : `${events} events`}${
     faults === undefined ? '' : `, ${faults === 1 ? 'one fault' : `${faults} faults`}`
   }`;
+export const fault = 'Fault';

@@ -108,3 +108,8 @@ export const slowsDown = (process: string, by: string) => `${process} now takes 
 export const speedsUp = (process: string, by: string) => `${process} takes ${by} less per message again.`;
 export const isLostAtFullQueue = (message: string, process: string) =>
   `The message ${message} is lost: the queue of ${process} is full.`;
+export const eventNeverComes = 'It waits for an event that does not happen in this run.';
+export const crashesFirst = (client: string) => `${client} crashes before it can send it.`;
+export const isDownAt = (client: string, time: string) => `${client} is down at ${time}.`;
+export const isPausedToTheEnd = (client: string) => `${client} is paused until the run ends.`;
+export const isBusyToTheEnd = (client: string) => `${client} still waits for an earlier answer when the run ends.`;

@@ -19,6 +19,7 @@ import type { FoldedAxis } from '../../story/view/view.ts';
 import type { Narrator } from '../inspector/event-sentence.ts';
 import type { Anchor } from '../intents.ts';
 import type { Playhead as Motion } from '../ui/motion.ts';
+import type { TrackRequests } from './fault-track/line-clips.ts';
 import type { UsedIntents } from './use-intents.ts';
 import type { FoldedRun, Folding, OutlinedStory } from './use-outline.ts';
 
@@ -39,6 +40,8 @@ export interface TimelineProps extends UsedIntents {
     Pick<ProtocolDefinition, 'situations' | 'prompts' | 'stepLabels' | 'accidents' | 'cut' | 'periods' | 'band'>;
   readonly scenario: Pick<Scenario, 'duration' | 'faults' | 'processes' | 'clients'> &
     Partial<Pick<Scenario, 'model' | 'names'>>;
+  /** Those that the track shows below the faults. */
+  readonly requests?: TrackRequests | undefined;
   /** The faults that the lanes are arranged for. They must stay the same under edits. Defaults to none. */
   readonly preparedFaults?: readonly Fault[] | undefined;
   /** Initial roles, for processes that never report a role in the trace. */

@@ -111,6 +111,7 @@ function Header({ diagram, scenario, protocol, cursor, playhead, frozen = false,
           )}
           <FaultTrack
             faults={faults}
+            requests={props.requests}
             moot={diagram.spans.moot}
             duration={duration}
             scale={scale}

@@ -3,7 +3,7 @@ import type { Fault } from '../../../src/core/model/scenario.ts';
 import { timeScale, xOf } from '../../../src/draw/timeline/axes/scale.ts';
 import { clipsOf, extent, rowCount, visibleClips } from '../../../src/draw/timeline/faults/fault-clips.ts';
 import { announceFault, describeFault, faultLabels } from '../../../src/draw/timeline/faults/fault-label.ts';
-import { moveFault, SNAP, stretchFault } from '../../../src/views/timeline/fault-track/fault-moves.ts';
+import { moveLine, SNAP, stretchFault } from '../../../src/views/timeline/fault-track/fault-moves.ts';
 import { scenarioOf } from '../../laws/run.ts';
 
 const RUN = 10_000_000;
@@ -52,12 +52,12 @@ describe('of hundreds of clips', () => {
 
 describe('a fault under the hand', () => {
   it('moves with both ends, on whole milliseconds unless asked otherwise', () => {
-    expect(moveFault(pause, 250_400, RUN, SNAP)).toMatchObject({ at: 1_250_000, until: 2_250_000 });
-    expect(moveFault(pause, 250_400, RUN, 1)).toMatchObject({ at: 1_250_400, until: 2_250_400 });
+    expect(moveLine(pause, 250_400, RUN, SNAP)).toMatchObject({ at: 1_250_000, until: 2_250_000 });
+    expect(moveLine(pause, 250_400, RUN, 1)).toMatchObject({ at: 1_250_400, until: 2_250_400 });
   });
   it('stays inside the run, its length kept', () => {
-    expect(moveFault(pause, -5_000_000, RUN, SNAP)).toMatchObject({ at: 0, until: 1_000_000 });
-    expect(moveFault(pause, 50_000_000, RUN, SNAP)).toMatchObject({ at: 9_000_000, until: RUN });
+    expect(moveLine(pause, -5_000_000, RUN, SNAP)).toMatchObject({ at: 0, until: 1_000_000 });
+    expect(moveLine(pause, 50_000_000, RUN, SNAP)).toMatchObject({ at: 9_000_000, until: RUN });
   });
   it('is never shorter than a millisecond', () => {
     expect(stretchFault(pause, 'to', 0, RUN, SNAP)).toMatchObject({ at: 1_000_000, until: 1_001_000 });

@@ -3,7 +3,7 @@ import { timeScale, xOf } from '../../../src/draw/timeline/axes/scale.ts';
 import { changeFault } from '../../../src/store/edits.ts';
 import { createSession } from '../../../src/store/session.ts';
 import { endOfNewFault, showing, shownWindow } from '../../../src/story/view/view.ts';
-import { draggedFault } from '../../../src/views/timeline/fault-track/fault-moves.ts';
+import { draggedLine } from '../../../src/views/timeline/fault-track/fault-moves.ts';
 import { scenarioOf } from '../../laws/run.ts';
 import { timelineOf } from '../../support/timeline.ts';
 
@@ -50,7 +50,7 @@ describe('the view of a run', () => {
     const [original] = session.getState().simulation.scenario.faults;
     const [from, to] = [xOf(scaleNow(), original.at), xOf(scaleNow(), original.until)];
     for (const by of [40, 170, 333, -60]) {
-      const next = draggedFault({ part: 'body', original, from, to, by, fine: false }, scaleNow(), 10_000_000);
+      const next = draggedLine({ part: 'body', original, from, to, by, fine: false }, scaleNow(), 10_000_000);
       session.edit(changeFault(0, next), 'move', false);
       const [{ at, until }] = session.getState().simulation.scenario.faults;
       expect(Math.abs(xOf(scaleNow(), at) - from - by)).toBeLessThan(8);

@@ -1,13 +1,11 @@
 /** Turns one of a topic's actions into an edit of the run. */
-import * as strings from '#strings/topic-controls.ts';
 import { fail, ok, type Result } from '../../../core/base/result.ts';
 import type { ProcessId, Scenario, TrueTime } from '../../../core/model/scenario.ts';
 import { advance, rewind, type Simulation, worldAt } from '../../../core/sim/engine/simulation.ts';
 import type { ActionText, ControlAction } from '../../../core/sim/protocol/controls.ts';
 import type { Edit } from '../../../store/edits.ts';
 import type { EditPoint, Offer } from '../offers/offer.ts';
-import { exampleOperations, requestOffer } from '../offers/request-offers.ts';
-import { senderOf } from '../offers/sender.ts';
+import { sendOffer } from '../offers/sender.ts';
 import { placeFault } from './place-fault.ts';
 
 export interface TimedOffer extends Offer {
@@ -32,7 +30,7 @@ export function actionOffer(
   const found =
     'fault' in action
       ? placeFault(run, point, textOf(action.fault))
-      : requestAt(run, point, textOf(action.request), selected);
+      : requestAt(point, textOf(action.request), selected);
   if (!found.ok) return found;
   if (found.value.obstacle !== undefined) return fail(found.value.obstacle);
   return 'request' in action && action.meets ? withFault(run, point, found.value, textOf(action.meets)) : found;
@@ -51,7 +49,7 @@ function replayed(run: Simulation, scenario: Scenario, { at }: EditPoint): Simul
 
 const allowLies: Edit = (scenario) => ({ ...scenario, model: { ...scenario.model, process: 'arbitrary' } });
 
-function requestAt(run: Simulation, point: EditPoint, text: string, selected?: ProcessId): Result<TimedOffer, string> {
+function requestAt(point: EditPoint, text: string, selected?: ProcessId): Result<TimedOffer, string> {
   const { protocol, scenario } = point;
   const [first = '', ...rest] = text.trim().split(' ');
   const named = scenario.clients.includes(first) ? first : undefined;
@@ -60,10 +58,5 @@ function requestAt(run: Simulation, point: EditPoint, text: string, selected?: P
   const servers = named ? [] : (protocol.entryPoints?.(op, scenario) ?? []);
   const server = servers.length > 1 ? servers.find((id) => id === selected) : undefined;
   const client = named ?? scenario.clients.find((id) => id === selected);
-  const sender = senderOf(point, { op, server, client, trace: run.trace });
-  if (sender === undefined) return fail(strings.hasNoClient);
-  const prepared = { ...point, scenario: sender.prepare(scenario) };
-  const example = operation === op && exampleOperations(prepared, sender.client).find((one) => one.op === op)?.text;
-  const offer = requestOffer(prepared, sender.client, `${example || operation}${server ? ` via=${server}` : ''}`);
-  return ok({ ...offer, at: point.at, edit: (before) => offer.edit(sender.prepare(before)) });
+  return ok({ ...sendOffer(point, { operation, server, client }), at: point.at });
 }

@@ -49,7 +49,7 @@ function atRole(run: Simulation, point: EditPoint, line: Fault): Result<TimedOff
     const plain = withRolesResolved(startingAt(line, at), { holders, clients: scenario.clients, it: undefined });
     if (!plain.ok)
       return fail(strings.nobodyIs(protocol.roles.find(({ id }) => id === plain.error)?.title ?? plain.error));
-    const offer = faultOffer({ protocol, scenario, world, at }, '', plain.value);
+    const offer = faultOffer({ ...point, world, at }, '', plain.value);
     // A fault that the model has shortened would not be what the action's title says.
     return ok({ ...offer, obstacle: offer.obstacle ?? offer.note, at });
   };

@@ -12,6 +12,7 @@ import { type NamedEffect, openPopover, useUi } from '../../document/session/ui.
 import { useNames } from '../../document/session/use-names.ts';
 import { type ShownAnswer, useAnswer } from '../background/use-answer.ts';
 import ending from '../map/outcome.module.css';
+import { Unbroken } from '../picture/unbroken.tsx';
 import { EffectOfFaults, EffectText, Verdict } from './effect-text.tsx';
 import styles from './effects.module.css';
 
@@ -29,7 +30,7 @@ export function Ending({ result, text }: Answer['outcome']) {
   const named = useNames();
   return (
     <span className={ending.ending} data-result={result} data-testid="outcome">
-      <strong>{inTheEnd}</strong> {named(text)}
+      <strong>{inTheEnd}</strong> <Unbroken text={named(text)} />
     </span>
   );
 }
@@ -63,8 +64,7 @@ function FaultLines({ run, lines }: ShownAnswer) {
           >
             <ChevronRight size={14} aria-hidden="true" />
             <span>
-              {datedName(run, line.faults)}
-              {line.text && `: ${named(line.text)}`}
+              <Unbroken text={datedName(run, line.faults) + (line.text && `: ${named(line.text)}`)} />
             </span>
           </button>
           {line === open && <EffectOfFaults faults={line.faults} />}
@@ -90,7 +90,7 @@ export function FirstWords() {
           onClick={({ currentTarget }) => openPopover({ kind: 'answer' }, anchorOf(currentTarget))}
         >
           <span className={styles.clamped}>
-            <Verdict {...effect} /> {named(effect.text || answer.outcome.text)}
+            <Verdict {...effect} /> <Unbroken text={named(effect.text || answer.outcome.text)} />
           </span>
           <ChevronRight className={styles.show} size={16} role="img" aria-label={strings.more} />
         </button>

@@ -8,8 +8,10 @@ import { useOpen } from '../../document/open/open.ts';
 import { useSession } from '../../document/session/session.ts';
 import { closePath, type NamedEffect } from '../../document/session/ui.ts';
 import { useHasAnswer } from '../background/use-answer.ts';
+import { useUnsent } from './use-unsent.ts';
 
 const FirstWords = lazy(async () => (await import('./answer.tsx')).FirstWords);
+const UnsentNotice = lazy(async () => (await import('./unsent-notice.tsx')).UnsentNotice);
 const LoadedPath = lazy(async () => (await import('./path-view.tsx')).PathView);
 
 export function EditAnswer() {
@@ -18,7 +20,10 @@ export function EditAnswer() {
   const isEdited = useSession(
     ({ past, simulation, dragBase }) => past.length > 0 || (!isLesson && originOf(dragBase ?? simulation).isEdited),
   );
-  return useHasAnswer() && isEdited ? <FirstWords /> : null;
+  const hasAnswer = useHasAnswer();
+  const unsent = useUnsent();
+  if (unsent.length > 0) return <UnsentNotice unsent={unsent} isBrief />;
+  return hasAnswer && isEdited ? <FirstWords /> : null;
 }
 
 export function PathView({ answer }: { readonly answer: NamedEffect }) {

@@ -8,6 +8,7 @@ import { session, useSimulation } from '../../document/session/session.ts';
 import { closePath, type NamedEffect, useUi } from '../../document/session/ui.ts';
 import { useNames } from '../../document/session/use-names.ts';
 import { useEffectOf } from '../background/use-answer.ts';
+import { Unbroken } from '../picture/unbroken.tsx';
 import styles from './effects.module.css';
 
 export function EffectText({
@@ -23,7 +24,7 @@ export function EffectText({
   const press = { type: 'button', onClick: () => showPath(effect) } as const;
   return (
     <Tag className={styles.effect} data-testid="effect" {...(hasPath && press)}>
-      <Verdict {...effect} label={title} /> {named(effect.text)}{' '}
+      <Verdict {...effect} label={title} /> <Unbroken text={named(effect.text)} />{' '}
       {hasPath && (
         <span className={styles.show}>
           {strings.showPath}
@@ -34,7 +35,10 @@ export function EffectText({
         <span key={name + now} className={styles.row}>
           {name && <span>{named(name)} </span>}
           <span>
-            {wasBefore(named(before))} <span className={styles.now}>{isNow(named(now))}</span>
+            <Unbroken text={wasBefore(named(before))} />{' '}
+            <span className={styles.now}>
+              <Unbroken text={isNow(named(now))} />
+            </span>
           </span>
         </span>
       ))}
@@ -52,7 +56,7 @@ export function EffectOfFaults({ faults }: { readonly faults: readonly number[] 
 export function Verdict({ label, difference, verdict }: NamedEffect) {
   return (
     <strong>
-      {label}:{' '}
+      <Unbroken text={label} />:{' '}
       <span className={styles.verdict} data-effect={difference}>
         {verdict}.
       </span>

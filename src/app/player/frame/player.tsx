@@ -27,6 +27,7 @@ import { useEventSentence } from '../picture/use-event-sentence.tsx';
 import { type FixedView, useView, type View } from '../picture/use-view.ts';
 import { Strip, type StripProps } from '../strip/strip.tsx';
 import { Divider } from './divider.tsx';
+import { EventSteps } from './event-steps.tsx';
 import { FAULTS, FlawBand, ViewSwitch } from './later-parts.ts';
 import { PictureFooter } from './picture-footer.tsx';
 import styles from './player.module.css';
@@ -166,6 +167,7 @@ function Parts(props: PartsProps) {
             hint={view.hasDiagram && <DiagramHint />}
           >
             {hasSwitch && !path && <ViewSwitch {...view} />}
+            {hasTimeline && onStep !== false && <EventSteps span={span} />}
             {tools}
           </PictureFooter>
         )}

@@ -1,6 +1,7 @@
 /** Colours a dragged fault's track by what the fault would do with its dragged end at each place. */
 
 import { useMemo, useState } from 'react';
+import { timesOf } from '../../../core/sim/staging/lines.ts';
 import { SEVERITY_STYLES } from '../../../draw/map/severity-styles.ts';
 import { FONTS, textWidth } from '../../../draw/text.ts';
 import { xOf } from '../../../draw/timeline/axes/scale.ts';
@@ -9,7 +10,7 @@ import type { Moves } from '../../../store/foresight.ts';
 import { SEVERITY_WORDS, spansOf } from '../../../story/map/spans.ts';
 import { looksAlike } from '../../../story/map/trial.ts';
 import type { TrackAheadProps } from '../../../views/timeline/fault-track/clip-effect.ts';
-import { draggedFault } from '../../../views/timeline/fault-track/fault-moves.ts';
+import { draggedLine } from '../../../views/timeline/fault-track/fault-moves.ts';
 import { session } from '../../document/session/session.ts';
 import { answersTo } from '../background/answers-to.ts';
 import { isShortRun } from '../background/short-run.ts';
@@ -47,11 +48,14 @@ export function TrackAhead({ index, drag, scale }: TrackAheadProps) {
 /** Places are pixels of the track. Those that the dragged end cannot reach are left out. */
 function movesOf({ index, drag, scale }: TrackAheadProps, duration: number): Moves {
   const start = drag.part === 'to' ? drag.to : drag.from;
-  const faultAt = (x: number) => draggedFault({ ...drag, by: x - start, fine: false }, scale, duration);
-  const first = xOf(scale, drag.part === 'to' ? drag.original.at : 0);
-  const last = xOf(scale, drag.part === 'to' ? duration : faultAt(scale.width).at);
+  const faultAt = (x: number) => draggedLine({ ...drag, by: x - start, fine: false }, scale, duration);
+  const first = xOf(scale, drag.part === 'to' ? timesOf(drag.original)[0] : 0);
+  const last = xOf(scale, drag.part === 'to' ? duration : timesOf(faultAt(scale.width))[0]);
   const places = Array.from({ length: Math.floor(scale.width / PLACE_PX) }, (_, place) => place * PLACE_PX)
     .filter((from) => from + PLACE_PX > first && from <= last)
-    .map((from) => ({ from, to: from + PLACE_PX, fault: faultAt(from + PLACE_PX / 2) }));
+    .flatMap((from) => {
+      const fault = faultAt(from + PLACE_PX / 2);
+      return 'kind' in fault ? { from, to: from + PLACE_PX, fault } : [];
+    });
   return { index, places };
 }

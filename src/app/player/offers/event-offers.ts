@@ -52,5 +52,5 @@ export function likeOffers(
 
 function pointAt(run: Simulation, event: EventId): EditPoint {
   const at = run.trace.at(event);
-  return { protocol: run.protocol, scenario: run.scenario, world: passingWorld(run, at), at };
+  return { protocol: run.protocol, scenario: run.scenario, trace: run.trace, world: passingWorld(run, at), at };
 }

@@ -3,6 +3,7 @@ import * as strings from '#strings/popover.ts';
 import { isSame } from '../../../core/base/is-same.ts';
 import { lengthText } from '../../../core/base/words.ts';
 import type { Fault, Scenario, TrueTime } from '../../../core/model/scenario.ts';
+import type { Trace } from '../../../core/model/trace/trace.ts';
 import type { EventId } from '../../../core/model/trace/trace-event.ts';
 import { MAX_FAULTS } from '../../../core/scenario/limits.ts';
 import { endOf } from '../../../core/sim/engine/script.ts';
@@ -21,6 +22,7 @@ export const SLOW_BY = 20_000;
 export interface EditPoint {
   readonly protocol: ProtocolDefinition;
   readonly scenario: Scenario;
+  readonly trace: Trace;
   readonly world: World;
   readonly at: TrueTime;
 }

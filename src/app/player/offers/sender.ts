@@ -1,57 +1,134 @@
-/** Chooses the client that sends a request. */
-import type { ProcessId } from '../../../core/model/scenario.ts';
-import type { Trace } from '../../../core/model/trace/trace.ts';
-import { inReach } from '../../../core/sim/define/obstacles.ts';
+/** Makes the offer of a request, and chooses the client that sends it. */
+import * as strings from '#strings/topic-controls.ts';
+import type { Fault, ProcessId, Request, Scenario } from '../../../core/model/scenario.ts';
+import { printOperation } from '../../../core/scenario/text/print.ts';
+import { inReach, withStatus } from '../../../core/sim/define/obstacles.ts';
+import { REST, staged, writtenOf } from '../../../core/sim/staging/written.ts';
+import { isInForce } from '../../../draw/scene/input/partitions.ts';
 import { resizingsOf, setCast } from '../../../store/cast-edits.ts';
 import type { Edit } from '../../../store/edits.ts';
-import type { EditPoint } from './offer.ts';
+import { leadingRole } from '../../../story/leading-role.ts';
+import type { EditPoint, Offer } from './offer.ts';
+import { exampleOperations, requestOffer } from './request-offers.ts';
 
-export interface Sender {
+interface Sender {
   readonly client: ProcessId;
   /** Adds the client if it is new. */
   readonly prepare: Edit;
 }
 
 interface Wanted {
-  readonly op: string;
+  /** Scenario text, such as `write x=1`. An operation's name alone stands for its example. */
+  readonly operation: string;
   /** The server that is to be asked. */
-  readonly server: ProcessId | undefined;
+  readonly server?: ProcessId | undefined;
   /** The client, if it is chosen already. */
-  readonly client: ProcessId | undefined;
-  readonly trace: Trace;
+  readonly client?: ProcessId | undefined;
 }
 
-/** A client that waits for an answer would send the request only later, so a new one is added. undefined: there is none. */
-export function senderOf(point: EditPoint, wanted: Wanted): Sender | undefined {
+export function sendOffer(point: EditPoint, { operation, server, client }: Wanted): Offer {
+  const [op = ''] = operation.split(' ');
+  const sender = client ? { client, prepare: unchanged } : senderOf(point, op, server);
+  if (sender === undefined)
+    return { title: operation, label: operation, edit: unchanged, obstacle: strings.hasNoClient };
+  const prepared = { ...point, scenario: sender.prepare(point.scenario) };
+  const example = operation === op && exampleOperations(prepared, sender.client).find((one) => one.op === op)?.text;
+  const via = server ?? (client || operation.includes('via=') ? undefined : detour(point, op, sender.client));
+  const offer = requestOffer(prepared, sender.client, `${example || operation}${via ? ` via=${via}` : ''}`);
+  return { ...offer, edit: (before) => offer.edit(sender.prepare(before)) };
+}
+
+/** The same request at another time. Another client sends it if its own cannot. */
+export function resendOffer(point: EditPoint, request: Request): Offer {
+  const isFree = clientsUp(point).includes(request.client) && !isBusy(point, request.client);
+  return sendOffer(point, {
+    operation: printOperation(request),
+    server: request.via,
+    client: isFree ? request.client : undefined,
+  });
+}
+
+/**
+ * A client that waits for an answer would send the request only later, so a new one is added. If that is impossible and
+ * no client reaches the server, the request is sent all the same, and is lost.
+ */
+function senderOf(point: EditPoint, op: string, server: ProcessId | undefined): Sender | undefined {
   const existing = (client: ProcessId | undefined) => (client ? { client, prepare: unchanged } : undefined);
-  if (wanted.client) return existing(wanted.client);
-  const clients = clientsFor(point, wanted);
-  const idle = clients.find((client) => !isBusy(wanted.trace, point, client));
-  return existing(idle) ?? newClient(point, wanted.server) ?? existing(clients[0]);
+  const isIdle = (client: ProcessId) => !isBusy(point, client);
+  const clients = clientsFor(point, op, server);
+  const all = clientsUp(point);
+  return (
+    existing(clients.find(isIdle)) ?? newClient(point, server) ?? existing(clients[0] ?? all.find(isIdle) ?? all[0])
+  );
 }
 
 /** One on the server's own side comes first, since one that reaches both sides would retry on the other. Then one that has the habit. */
-function clientsFor({ scenario, world }: EditPoint, { op, server }: Wanted): readonly ProcessId[] {
+function clientsFor(point: EditPoint, op: string, server: ProcessId | undefined): readonly ProcessId[] {
+  const { scenario, world } = point;
   const reach = (client: ProcessId) => inReach(world, client, scenario.processes).length;
   const order = (client: ProcessId) => (server ? reach(client) : -reach(client));
   const isUsual = (client: ProcessId) =>
     Number(scenario.workload.some((one) => one.client === client && one.op === op));
-  return (server ? inReach(world, server, scenario.clients) : scenario.clients)
-    .filter((client) => world.processes.some(({ id, status }) => id === client && status === 'up'))
-    .sort((a, b) => order(a) - order(b) || isUsual(b) - isUsual(a));
+  const clients = server ? inReach(world, server, scenario.clients) : clientsUp(point);
+  return clients.toSorted((a, b) => order(a) - order(b) || isUsual(b) - isUsual(a));
 }
 
-function isBusy(trace: Trace, { world }: EditPoint, client: ProcessId): boolean {
+function clientsUp({ scenario, world }: EditPoint): readonly ProcessId[] {
+  return withStatus(world, 'up', scenario.clients);
+}
+
+function isBusy({ trace, world }: EditPoint, client: ProcessId): boolean {
+  // A client that has given up has no return in the trace.
+  if (world.processes.some(({ id, snapshot }) => id === client && snapshot.value === 'idle')) return false;
   const lane = trace.lanes.indexOf(client);
   const last = trace.calls(0, trace.countAt(world.at)).findLast((id) => trace.lane(id) === lane);
   return last !== undefined && trace.kind(last) === 'invoke';
+}
+
+/** The server to ask while a leader is out of the client's reach. The client would try that leader first, and time out. */
+function detour({ protocol, scenario, world }: EditPoint, op: string, client: ProcessId): ProcessId | undefined {
+  const role = leadingRole(protocol)?.id;
+  const servers = protocol.entryPoints?.(op, scenario) ?? [];
+  if (role === undefined || servers.length < 2) return undefined;
+  const leaders = world.processes
+    .filter(
+      ({ id, status, snapshot }) =>
+        servers.includes(id) && status !== 'crashed' && protocol.describe(snapshot).role === role,
+    )
+    .map(({ id }) => id);
+  const size = (server: ProcessId) => inReach(world, server, servers).length;
+  const reached = inReach(world, client, servers).toSorted((a, b) => size(b) - size(a));
+  if (reached.length === servers.length) return undefined;
+  return reached.find((id) => leaders.includes(id) && size(id) === size(reached[0] ?? id)) ?? reached[0];
 }
 
 /** The moves of a run that is played by hand need its processes, so it gets none. */
 function newClient({ scenario, protocol, world }: EditPoint, server: ProcessId | undefined): Sender | undefined {
   const cast = world.isHeld ? undefined : resizingsOf(scenario, protocol)[0]?.larger;
   const client = cast?.clients[scenario.clients.length];
-  return cast && client ? { client, prepare: setCast(cast, protocol, server) } : undefined;
+  if (!cast || !client) return undefined;
+  const isolations = scenario.faults.map(
+    (one) => one.kind === 'isolate' && one.process === server && isInForce(one, world.at),
+  );
+  const prepare: Edit = (before) => {
+    const larger = setCast(cast, protocol, server)(before);
+    const faults = larger.faults.map((fault, index) =>
+      isolations[index] ? isolatedWith(client, fault, larger) : fault,
+    );
+    return { ...larger, faults };
+  };
+  return { client, prepare };
+}
+
+/** The partition that cuts the same links as the isolation, but for those to the new client. */
+function isolatedWith(client: ProcessId, isolation: Fault, scenario: Scenario): Fault {
+  const { line, condition } = writtenOf(isolation);
+  if (line.kind !== 'isolate') return isolation;
+  const { process, ...times } = line;
+  const side = [process, client];
+  const others = [...scenario.processes, ...scenario.clients].filter((id) => !side.includes(id));
+  const groups = [side, scenario.processes.includes(process) ? others : [REST]];
+  return staged<Fault>({ line: { ...times, kind: 'partition', groups }, condition }, scenario);
 }
 
 const unchanged: Edit = (same) => same;

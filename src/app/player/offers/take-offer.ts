@@ -11,8 +11,8 @@ import { cutOffer, isolateOffer, pauseOffer } from './target-offers.ts';
 /** By default, at the playhead. */
 export function editPoint(at?: TrueTime): EditPoint {
   const { simulation, cursor } = session.getState();
-  const { protocol, scenario } = simulation;
-  return { protocol, scenario, world: worldAt(simulation, at ?? cursor), at: at ?? now() };
+  const { protocol, scenario, trace } = simulation;
+  return { protocol, scenario, trace, world: worldAt(simulation, at ?? cursor), at: at ?? now() };
 }
 
 export function takeOffer({ obstacle, fault, edit, label, event }: Offer): void {

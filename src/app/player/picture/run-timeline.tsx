@@ -31,6 +31,7 @@ import { useFindings } from '../../document/session/use-findings.ts';
 import { forbidsLookingAhead, hidesEvents, isQuestioned, useVeil } from '../../document/session/veil.ts';
 import { dropFault, moveFault, moveGst } from '../offers/fault-actions.ts';
 import { draw, tidy } from '../offers/sheet-actions.ts';
+import { useTrackRequests } from '../strip/use-track-requests.ts';
 import type { PairedProps } from './run-pair.tsx';
 import { SetAsHomework } from './set-as-homework.tsx';
 import { WithOrders } from './sheet-orders.tsx';
@@ -67,12 +68,14 @@ export function RunTimeline({ isBare = false, path, ...paired }: RunTimelineProp
   // While the run is held, the user chooses what happens next, and moves are listed elsewhere.
   const isHeld = useIsHeld() && !isBare;
   const sheet = useSheet(simulation, !isBare && !isHeld && !path);
+  const requests = useTrackRequests(simulation);
   const timeline = (
     <Timeline
       key={opening}
       {...paired}
       {...{ trace, protocol, scenario, reached, verdicts, matches }}
       preparedFaults={originOf({ protocol, scenario: settled }).preparedFaults}
+      requests={requests}
       firstRoles={firstRolesOf(simulation)}
       window={window}
       folding={folding}

@@ -14,6 +14,7 @@ import { goToEvent } from '../../document/session/go-to-event.ts';
 import { useCursor, useSession, useSimulation } from '../../document/session/session.ts';
 import { useVeil } from '../../document/session/veil.ts';
 import styles from './sentence.module.css';
+import { Unbroken } from './unbroken.tsx';
 import { useMoment } from './use-moment.ts';
 
 /** As in the style sheet, em. */
@@ -32,11 +33,12 @@ export function Sentence({ figure }: { readonly figure: string | undefined }) {
     textWidth(parts.map(({ text }) => text).join(''), FONTS.caption) + DATE_SIZE * textWidth(date, FONTS.caption);
   const words = parts.map(({ text, color }, index) =>
     color === undefined ? (
-      text
+      // biome-ignore lint/suspicious/noArrayIndexKey: a part has no identity but its place
+      <Unbroken key={index} text={text} />
     ) : (
       // biome-ignore lint/suspicious/noArrayIndexKey: a part has no identity but its place
       <strong key={index} data-color={color}>
-        {text}
+        <Unbroken text={text} />
       </strong>
     ),
   );

@@ -22,6 +22,7 @@ import { ProcessControls } from './process-controls.tsx';
 import { SplitControls } from './split-controls.tsx';
 import styles from './target-popover.module.css';
 import { usePlace } from './use-place.ts';
+import { WorkloadControls } from './workload-controls.tsx';
 
 /** `forServer`: more controls for a pressed server. */
 export function TargetPopover({ forServer }: { readonly forServer: ReactNode }) {
@@ -80,6 +81,8 @@ function Controls({ target, forServer }: Omit<MenuProps, 'anchor'>) {
       return <MessageControls target={target} />;
     case 'fault':
       return <FaultControls index={target.fault} />;
+    case 'workload':
+      return <WorkloadControls entry={target.entry} />;
     case 'add-fault':
       return <AddFault at={target.at} />;
     case 'moment':
@@ -111,6 +114,8 @@ function nameOf(target: PopoverTarget): string {
       return strings.controlsOfMessage(target.message);
     case 'fault':
       return strings.controlsOfAFault;
+    case 'workload':
+      return strings.controlsOfARequest;
     case 'add-fault':
       return strings.addAFault;
     case 'moment':

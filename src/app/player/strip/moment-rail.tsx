@@ -1,8 +1,9 @@
-/** The numbered moments on a rail. A press on one goes there, and a drag anywhere moves the playhead. */
+/** The moments as dots on a rail. A press on one goes there, and a drag anywhere moves the playhead. */
 
-import type { CSSProperties, PointerEvent } from 'react';
+import type { PointerEvent } from 'react';
 import * as strings from '#strings/workbench.ts';
 import type { TrueTime } from '../../../core/model/scenario.ts';
+import { FONTS, textWidth } from '../../../draw/text.ts';
 import { type TimeScale, timeAt, xOf } from '../../../draw/timeline/axes/scale.ts';
 import type { Moment } from '../../../story/moments/moment.ts';
 import type { TimeSpan } from '../../../story/view/time-span.ts';
@@ -21,8 +22,10 @@ interface MomentRailProps {
   readonly span: TimeSpan;
 }
 
-/** With less room for each moment, all but the current one are dots, px. */
-const NUMBER_WIDTH = 32;
+/** As in the style sheet. */
+const TITLE_FONT = { ...FONTS.strong, size: 13 } as const;
+/** The least space between two titles, px. */
+const TITLE_GAP = 12;
 
 export function MomentRail({ moments, scale, span }: MomentRailProps) {
   const named = useNames();
@@ -34,7 +37,9 @@ export function MomentRail({ moments, scale, span }: MomentRailProps) {
     (state) => state.hidesNotes || (forbidsLookingAhead(veil) && state.shownOnly !== undefined),
   );
   const isGoalReached = useUi((state) => state.isGoalReached);
-  const isDense = scale.width > 0 && scale.width < moments.length * NUMBER_WIDTH;
+  const titles = moments.map(({ title }, index) => (hidesTitles || (veil && index > current) ? '' : named(title)));
+  const broken = moments.findIndex(({ result }) => result === 'broken');
+  const shifts = titleShifts([current, broken], titles, moments, scale);
   const handlers = useScrubbing(scale, span);
   const progress = useMotion<HTMLDivElement>(playhead, (element, at) => {
     element.style.transform = `scaleX(${at >= span.to ? 1 : Math.max(xOf(scale, at) / (scale.width || 1), 0)})`;
@@ -43,28 +48,31 @@ export function MomentRail({ moments, scale, span }: MomentRailProps) {
     <div className={styles.rail} data-outdated={isDragging} {...handlers}>
       <div ref={progress} className={styles.progress} />
       <ol className={styles.moments} aria-label={strings.moments}>
-        {moments.map(({ at, title, text, ownText, result }, index) => {
-          const showsTitle = !hidesTitles && !(veil && index > current);
-          const isDot = isDense && index !== current;
-          const along = { '--along': (index + 0.5) / moments.length } as CSSProperties; // a custom property
+        {moments.map(({ at, result }, index) => {
+          const title = titles[index];
+          const shift = shifts.get(index);
           return (
             // biome-ignore lint/suspicious/noArrayIndexKey: a moment is its number, and keeps the focus through an edit
-            <li key={index} style={along}>
+            <li key={index}>
               <button
                 type="button"
                 className={styles.moment}
                 data-moment={index + 1}
-                data-dot={isDot}
-                tabIndex={isDot ? -1 : undefined}
+                data-dot={index !== current}
+                tabIndex={index === Math.max(current, 0) ? undefined : -1}
                 data-passed={index < current}
-                data-result={showsTitle ? (isGoalReached && result === 'broken' ? 'fine' : result) : undefined}
+                data-result={title ? (isGoalReached && result === 'broken' ? 'fine' : result) : undefined}
                 aria-current={index === current ? 'step' : undefined}
-                aria-label={`${index + 1} ${showsTitle ? named(title) : ''}`}
-                title={showsTitle ? (ownText ?? named(text)) : undefined}
+                aria-label={`${index + 1} ${title}`}
+                title={title || undefined}
                 onClick={() => stopAt(at)}
               >
-                <span className={styles.number}>{!isDot && index + 1}</span>{' '}
-                {showsTitle && <span className={styles.title}>{named(title)}</span>}
+                <span className={styles.dot}>{index === current && index + 1}</span>{' '}
+                {title && (
+                  <span className={styles.title} hidden={shift === undefined} style={{ marginLeft: shift }}>
+                    {title}
+                  </span>
+                )}
               </button>
             </li>
           );
@@ -72,6 +80,26 @@ export function MomentRail({ moments, scale, span }: MomentRailProps) {
       </ol>
     </div>
   );
+}
+
+/** How far each `wanted` title moves from its dot to stay on the rail, px. One that would touch an earlier one is left out. */
+function titleShifts(
+  wanted: readonly number[],
+  titles: readonly (string | undefined)[],
+  moments: readonly Moment[],
+  scale: TimeScale,
+): ReadonlyMap<number, number> {
+  const placed: { index: number; shift: number; middle: number; half: number }[] = [];
+  for (const index of wanted) {
+    const title = titles[index];
+    if (!title) continue;
+    const x = xOf(scale, moments[index]?.at ?? 0);
+    const half = Math.min(textWidth(title, TITLE_FONT), scale.width) / 2;
+    const middle = Math.min(Math.max(x, half), scale.width - half);
+    if (placed.every((one) => Math.abs(one.middle - middle) >= one.half + half + TITLE_GAP))
+      placed.push({ index, shift: middle - x, middle, half });
+  }
+  return new Map(placed.map(({ index, shift }) => [index, shift]));
 }
 
 /** A drag keeps the scale that it began with: in a long run, other moments appear as the playhead moves. */

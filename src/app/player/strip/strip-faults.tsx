@@ -9,8 +9,8 @@ import { placedFaults } from '../../../draw/timeline/faults/fault-clips.ts';
 import { faultLabels } from '../../../draw/timeline/faults/fault-label.ts';
 import { originOf } from '../../../story/origin.ts';
 import { promptTitles } from '../../../story/prompt-titles.ts';
-import type { ClipIntents } from '../../../views/timeline/fault-track/fault-clip.tsx';
 import { FaultTrack, thinTrackHeight } from '../../../views/timeline/fault-track/fault-track.tsx';
+import type { ClipIntents } from '../../../views/timeline/fault-track/use-line-intents.ts';
 import { useMotion } from '../../../views/ui/motion.ts';
 import { anchorOf } from '../../../views/ui/on-screen.ts';
 import { useSize } from '../../../views/ui/use-size.ts';
@@ -27,6 +27,7 @@ import { hidesEvents, useVeil } from '../../document/session/veil.ts';
 import { dropFault, moveFault } from '../offers/fault-actions.ts';
 import { hiddenParts } from './hidden-faults.ts';
 import styles from './strip.module.css';
+import { quietRequests, useTrackRequests } from './use-track-requests.ts';
 
 const INTENTS: ClipIntents = {
   onSelect: session.select,
@@ -34,9 +35,6 @@ const INTENTS: ClipIntents = {
   onChangeFault: moveFault,
   onRemoveFault: dropFault,
 };
-
-/** A ready run whose own faults need more than this gets that room from the start, px. */
-const TALL_TRACK = 48;
 
 export function StripFaults({ scale }: { readonly scale: TimeScale }) {
   const simulation = useLiveSimulation();
@@ -54,10 +52,10 @@ export function StripFaults({ scale }: { readonly scale: TimeScale }) {
   const label = useMemo(() => faultLabels(protocol, scenario), [protocol, scenario]);
   const { preparedFaults, original } = originOf({ protocol, scenario: useScenario() });
   const prepared = useMemo(
-    () => thinTrackHeight(preparedFaults ?? [], original?.duration ?? 0),
+    () => thinTrackHeight(preparedFaults ?? [], quietRequests({ preparedFaults, original }), original?.duration ?? 0),
     [preparedFaults, original],
   );
-  const isTall = prepared > TALL_TRACK;
+  const requests = useTrackRequests(simulation);
   const needle = useMotion<HTMLDivElement>(playhead, (element, at) => {
     element.style.transform = `translateX(${Math.min(Math.max(xOf(scale, at), 0), scale.width)}px)`;
   });
@@ -65,11 +63,10 @@ export function StripFaults({ scale }: { readonly scale: TimeScale }) {
     <div
       ref={box}
       className={styles.faults}
-      data-tall={isTall}
       style={{ '--prepared': `${prepared}px` } as CSSProperties} // a custom property
     >
       <FaultTrack
-        {...{ faults, moot, scale, selection, promptTitle, label }}
+        {...{ faults, requests, moot, scale, selection, promptTitle, label }}
         duration={scenario.duration}
         intents={INTENTS}
         onAddFaultAt={offerFaultAt}
@@ -86,17 +83,16 @@ export function StripFaults({ scale }: { readonly scale: TimeScale }) {
 export function AddFault() {
   if (useSession(({ recording }) => recording?.readOnly)) return null;
   return (
-    <span className={styles.addFault}>
-      <span>{strings.faults}</span>
-      <button
-        type="button"
-        aria-label={strings.addAFault}
-        title={strings.addAFault}
-        onClick={({ currentTarget }) => offerFaultAt(playhead.now(), anchorOf(currentTarget))}
-      >
-        <Plus size={15} aria-hidden="true" />
-      </button>
-    </span>
+    <button
+      type="button"
+      className={styles.addFault}
+      aria-label={strings.addAFault}
+      title={strings.addAFault}
+      onClick={({ currentTarget }) => offerFaultAt(playhead.now(), anchorOf(currentTarget))}
+    >
+      <Plus size={15} aria-hidden="true" />
+      <span>{strings.fault}</span>
+    </button>
   );
 }
 

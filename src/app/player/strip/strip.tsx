@@ -1,4 +1,4 @@
-/** Below the picture: Play, Back and Next, the numbered moments, and the fault track on their axis. */
+/** Below the picture: Play, Back and Next, the moments, and the fault track on their axis. */
 
 import { ChevronLeft, ChevronRight, ChevronsRight } from 'lucide-react';
 import { type ComponentType, type ReactNode, useMemo, useRef } from 'react';
@@ -18,7 +18,6 @@ import { goToMoment, playWithin } from '../../document/session/playing.ts';
 import { playhead, session, useIsHeld, useSession, useSimulation } from '../../document/session/session.ts';
 import { useVeil } from '../../document/session/veil.ts';
 import { goOn } from '../effects/follow-edits.ts';
-import { EventSteps } from './event-steps.tsx';
 import { MomentRail } from './moment-rail.tsx';
 import styles from './strip.module.css';
 import { stripScale } from './strip-scale.ts';
@@ -65,7 +64,6 @@ export function Strip({ span, faults, expectsFaults = false, actions, onStep: ow
           <PlayButton playing={playing} onPlay={(plays) => playWithin(plays, span)} />
           {onStep && <Back onStep={onStep} />}
           {(onStep || canGoOn) && <Forward onNext={onStep && !canGoOn ? () => onStep(1) : undefined} />}
-          {onStep && <EventSteps span={span} />}
         </div>
         <div className={styles.status}>
           <TimeText playhead={playhead} className={classes(controls.time, styles.time)} />
@@ -107,7 +105,7 @@ function Forward({ onNext }: { readonly onNext: (() => void) | undefined }) {
   return (
     <button
       type="button"
-      className={classes(controls.button, styles.step, onNext && styles.next)}
+      className={classes(controls.button, styles.step)}
       aria-label={name}
       title={onNext ? undefined : strings.makeTheRunLonger}
       onClick={onNext ?? goOn}

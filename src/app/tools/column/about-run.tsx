@@ -7,6 +7,7 @@ import { BLANK_SHEET } from '../../document/catalog/gallery-runs.ts';
 import { useSession } from '../../document/session/session.ts';
 import { useNames } from '../../document/session/use-names.ts';
 import { useVeil } from '../../document/session/veil.ts';
+import { Unbroken } from '../../player/picture/unbroken.tsx';
 import { ideaOf } from '../guide/idea.ts';
 import { useGalleryRun } from '../guide/use-gallery-run.ts';
 import styles from './column.module.css';
@@ -25,10 +26,10 @@ export function AboutRun() {
       <h2 lang={protocol.id === CUSTOM ? undefined : langOf(subject)}>{protocol.title}</h2>
       <div className={styles.either} lang={langOf(subject)}>
         <p data-shown={showsPremise}>
-          {run && named(run.look)} <EnglishOnly of={subject} />
+          {run && <Unbroken text={named(run.look)} />} <EnglishOnly of={subject} />
         </p>
         <p data-shown={!showsPremise}>
-          {idea} <EnglishOnly of={subject} />
+          <Unbroken text={idea} /> <EnglishOnly of={subject} />
         </p>
       </div>
     </>

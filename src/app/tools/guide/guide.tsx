@@ -9,6 +9,7 @@ import { useScenario, useSession } from '../../document/session/session.ts';
 import { useNames } from '../../document/session/use-names.ts';
 import { useVeil } from '../../document/session/veil.ts';
 import { useHasAnswer } from '../../player/background/use-answer.ts';
+import { useUnsent } from '../../player/effects/use-unsent.ts';
 import { Outcome } from '../inspector/outcome.tsx';
 import { isApplied } from './change.ts';
 import styles from './guide.module.css';
@@ -23,13 +24,14 @@ export function Guide({ hasTries = true }: { readonly hasTries?: boolean }) {
   const isVeiled = useVeil() !== undefined;
   const warning = useSession((state) => state.simulation.verdicts.find(isWarning)?.message);
   const hasAnswer = useHasAnswer();
+  const hasUnsent = useUnsent().length > 0;
   const isOwnEdit = useIsOwnEdit();
   const outcome = <Outcome isBrief={!hasAnswer && !isOwnEdit} />;
   return (
     <div className={styles.guide}>
       {warning !== undefined && !isVeiled && <p className={styles.warning}>{warning}</p>}
       {notes !== '' && <p className={styles.notes}>{notes}</p>}
-      {isOwnEdit && outcome}
+      {(isOwnEdit || hasUnsent) && outcome}
       {hasTries && (
         <details className={styles.more} open={!isOwnEdit}>
           <summary>{strings.thingsToTry}</summary>
@@ -37,7 +39,7 @@ export function Guide({ hasTries = true }: { readonly hasTries?: boolean }) {
           <Links />
         </details>
       )}
-      {!isOwnEdit && outcome}
+      {!isOwnEdit && !hasUnsent && outcome}
     </div>
   );
 }

@@ -5,6 +5,7 @@
 import * as strings from '#strings/guide.ts';
 import { isSame } from '../../../core/base/is-same.ts';
 import { fail, type Result } from '../../../core/base/result.ts';
+import { lengthText } from '../../../core/base/words.ts';
 import type { Fault, Scenario, TrueTime } from '../../../core/model/scenario.ts';
 import { editText } from '../../../core/scenario/text/edit-text.ts';
 import { parseExactText } from '../../../core/scenario/text/exact-text.ts';
@@ -98,7 +99,11 @@ export function commonTries(scenario: Scenario, start: TrueTime, opened: Scenari
   const lossy = (loss: number) => ({ network: { ...network, loss } });
   return [
     flaws.length > 0 && change(strings.restoreTheRule, { flaws }, { flaws: [] }),
-    crash !== undefined && add(strings.crash(crash.process), crash),
+    crash !== undefined &&
+      add(
+        until < duration ? strings.crashFor(crash.process, lengthText(until - at)) : strings.crash(crash.process),
+        crash,
+      ),
     mayLose && half > 0 && add(strings.cutTheNetworkInTwo, { kind: 'partition', groups, ...span }),
     mayLose && usualLoss < LOSS && change(strings.loseMessages, lossy(usualLoss), lossy(LOSS)),
   ].filter((one) => one !== false);

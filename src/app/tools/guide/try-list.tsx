@@ -11,6 +11,7 @@ import { langOf } from '../../../views/ui/english-only.tsx';
 import { session, useScenario, useSession } from '../../document/session/session.ts';
 import { useNames } from '../../document/session/use-names.ts';
 import { useVeil } from '../../document/session/veil.ts';
+import { Unbroken } from '../../player/picture/unbroken.tsx';
 import { Guess } from '../guess/guess.tsx';
 import { isApplied } from './change.ts';
 import styles from './guide.module.css';
@@ -52,7 +53,7 @@ export function TryList() {
               onClick={press}
             >
               <Icon size={13} aria-hidden="true" />
-              {label}
+              <Unbroken text={label} />
             </button>
             {mayGuess && (
               <button
@@ -74,7 +75,7 @@ export function TryList() {
             />
             {note !== undefined && (
               <p id={`${id}-${index}`} className={styles.outcome}>
-                {note}
+                <Unbroken text={note} />
               </p>
             )}
           </li>

@@ -14,6 +14,8 @@ import { useUi } from '../../document/session/ui.ts';
 import { useClaims, useFindings } from '../../document/session/use-findings.ts';
 import { Changes, Ending } from '../../player/effects/answer.tsx';
 import { useIsOutcomeTold } from '../../player/effects/told-outcome.ts';
+import { UnsentNotice } from '../../player/effects/unsent-notice.tsx';
+import { useUnsent } from '../../player/effects/use-unsent.ts';
 import { OutcomeAhead, useDragged } from '../../player/map/drag-outcome.tsx';
 import styles from '../../player/map/outcome.module.css';
 
@@ -39,18 +41,22 @@ export function Outcome({ isBrief }: { readonly isBrief: boolean }) {
   const isTold = useIsOutcomeTold();
   // A path ends with its own result.
   const hasPath = useUi(({ path }) => path !== undefined);
+  const unsent = useUnsent();
+  // Nothing is green while a request is missing from the run.
+  const colorOf = <Other,>(one: Other) => (one === 'fine' && unsent.length > 0 ? 'open' : one);
   const isShown =
     !isAhead && !hasPath && !isTold && outcome !== undefined && (note !== undefined || (addsNews && !isBrief));
   return (
     <div className={styles.outcome}>
       {isAhead && <OutcomeAhead />}
-      {isShown && <Ending result={outcome.result} text={outcome.brief} />}
+      <UnsentNotice unsent={unsent} />
+      {isShown && <Ending result={colorOf(outcome.result)} text={outcome.brief} />}
       {!needsRoom && <Changes />}
       <button
         type="button"
         onClick={() => openTab('claims')}
         className={styles.summary}
-        data-result={isAllowed ? 'open' : isStalled && !isGoalReached ? 'broken' : result}
+        data-result={isAllowed ? 'open' : isStalled && !isGoalReached ? 'broken' : colorOf(result)}
         data-testid="claims-summary"
       >
         {isGoalReached ? text : (note ?? text)}

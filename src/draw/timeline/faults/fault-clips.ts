@@ -2,20 +2,23 @@
 import type { Fault, Micros, TrueTime } from '../../../core/model/scenario.ts';
 import { findSend } from '../../../core/model/trace/find-send.ts';
 import type { Trace } from '../../../core/model/trace/trace.ts';
-import { startingAt } from '../../../core/sim/staging/lines.ts';
+import { type Line, startingAt } from '../../../core/sim/staging/lines.ts';
 import { dueOf, hasBegun } from '../../../core/sim/staging/written.ts';
 import { type TimeScale, xOf } from '../axes/scale.ts';
 import { isLasting } from './fault-kinds.ts';
 
-export interface Clip {
+export interface ClipPlace {
   readonly index: number;
-  readonly fault: Fault;
   readonly from: TrueTime;
   /** The end of the run for a permanent fault, and `from` for an instantaneous one. */
   readonly to: TrueTime;
   readonly instant: boolean;
   readonly open: boolean;
   readonly row: number;
+}
+
+export interface Clip extends ClipPlace {
+  readonly fault: Fault;
 }
 
 /**
@@ -62,7 +65,8 @@ export function placedFaults(faults: readonly Fault[], trace: Trace): readonly F
 }
 
 /** A fault that its message places, or that waits for its condition in vain, cannot be dragged. */
-export function isPinned(fault: Fault): boolean {
+export function isPinned(fault: Line): boolean {
+  if (!('kind' in fault)) return false;
   if (fault.staged === undefined) return fault.kind === 'drop';
   return hasBegun(fault) ? fault.staged.messages?.nth !== undefined : fault.staged.condition !== undefined;
 }
@@ -76,7 +80,7 @@ export function trackClips(faults: readonly Fault[], duration: Micros, fixedRows
   );
 }
 
-export function rowCount(clips: readonly Clip[]): number {
+export function rowCount(clips: readonly ClipPlace[]): number {
   return clips.reduce((most, clip) => Math.max(most, clip.row + 1), 1);
 }
 
@@ -87,7 +91,7 @@ const INSTANT = 10;
 export const FEW = 60;
 
 /** The clips in view. If there are many, skips those covered by the previous clip in their row. */
-export function visibleClips(clips: readonly Clip[], scale: TimeScale): readonly Clip[] {
+export function visibleClips<One extends ClipPlace>(clips: readonly One[], scale: TimeScale): readonly One[] {
   const inView = clips.filter((clip) => isInView(clip, scale));
   if (inView.length <= FEW) return inView;
   const covered: number[] = [];
@@ -102,14 +106,14 @@ export function visibleClips(clips: readonly Clip[], scale: TimeScale): readonly
 }
 
 /** Includes the label that may extend to the right of the clip. */
-function isInView(clip: Clip, scale: TimeScale): boolean {
+function isInView(clip: ClipPlace, scale: TimeScale): boolean {
   const { x, width } = extent(clip, scale);
   return x <= scale.width + 4 && x + Math.max(width, 200) >= -4;
 }
 
 /** A clip's position, clamped to just outside the view so that its label stays visible. */
 export function extent(
-  clip: Clip,
+  clip: ClipPlace,
   scale: TimeScale,
 ): { readonly x: number; readonly width: number; readonly cut: boolean } {
   const x = xOf(scale, clip.from);
@@ -121,7 +125,7 @@ export function extent(
 }
 
 /** By fault index: the width available for an instant's label before the next clip in its row. */
-export function roomsOf(clips: readonly Clip[], scale: TimeScale): ReadonlyMap<number, number> {
+export function roomsOf(clips: readonly ClipPlace[], scale: TimeScale): ReadonlyMap<number, number> {
   const rooms = new Map<number, number>();
   const nextInRow = new Map<number, number>();
   for (const clip of [...clips].sort((a, b) => b.from - a.from || b.index - a.index)) {

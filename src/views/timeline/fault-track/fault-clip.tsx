@@ -1,36 +1,39 @@
-/** A fault as a clip on the fault track. It can be dragged, resized, moved by keyboard and clicked to open. */
+/** A fault or a request as a clip on the track. It can be dragged, moved by keyboard and clicked to open. */
 
 import { type KeyboardEvent, memo, type RefObject, useRef } from 'react';
-import { laterFault } from '#strings/timeline.ts';
+import { atTime, isNotSent } from '#strings/faults.ts';
 import * as strings from '#strings/timeline-labels.ts';
 import { timeText } from '../../../core/base/words.ts';
 import type { Fault, Micros } from '../../../core/model/scenario.ts';
-import { timesOf, withTimes } from '../../../core/sim/staging/lines.ts';
+import { type Line, timesOf, withTimes } from '../../../core/sim/staging/lines.ts';
 import { type TimeScale, timeAt } from '../../../draw/timeline/axes/scale.ts';
-import { type Clip, clipOf, extent, isPinned } from '../../../draw/timeline/faults/fault-clips.ts';
+import { extent, isPinned } from '../../../draw/timeline/faults/fault-clips.ts';
 import { isLasting } from '../../../draw/timeline/faults/fault-kinds.ts';
-import { announceFault, type FaultLabel, isAction } from '../../../draw/timeline/faults/fault-label.ts';
-import type { PromptTitle } from '../../../story/prompt-titles.ts';
-import type { Intents } from '../../intents.ts';
+import { announceFault } from '../../../draw/timeline/faults/fault-label.ts';
 import { classes } from '../../ui/classes.ts';
 import { anchorOf } from '../../ui/on-screen.ts';
 import type { ClipEffect } from './clip-effect.ts';
 import { ClipWords } from './clip-words.tsx';
 import type { ClipDrag } from './fault-moves.ts';
-import { moveFault, stretchFault } from './fault-moves.ts';
+import { moveLine, stretchFault } from './fault-moves.ts';
 import styles from './fault-track.module.css';
+import { type LineClip, lineClip } from './line-clips.ts';
+import { LEAST_HEIGHT, type Tag } from './place-tags.ts';
 import { useClipDrag } from './use-clip-drag.ts';
-
-export type ClipIntents = Pick<Intents, 'onSelect' | 'onOpen' | 'onChangeFault' | 'onRemoveFault'>;
+import type { LineIntents } from './use-line-intents.ts';
 
 /** `target`: whom the fault will hit, if the run decides that. */
 export type HiddenPart = 'all' | 'end' | 'target';
 
 interface FaultClipProps {
   readonly hidden: HiddenPart | undefined;
-  readonly clip: Clip;
-  readonly promptTitle: PromptTitle;
-  readonly label: FaultLabel;
+  readonly clip: LineClip;
+  readonly label: string;
+  readonly isAction: boolean;
+  /** The label's place, if the clip cannot hold it. */
+  readonly tag: Tag | undefined;
+  /** A request's index in the workload. */
+  readonly entry: number | undefined;
   readonly x: number;
   readonly width: number;
   readonly top: number;
@@ -46,7 +49,7 @@ interface FaultClipProps {
   readonly crowded: boolean;
   readonly scale: TimeScale;
   readonly duration: Micros;
-  readonly intents: ClipIntents;
+  readonly intents: LineIntents;
   /** Reports the start and end of a drag, during which all clips keep their rows. */
   readonly onDragging: (drag: ClipDrag | undefined) => void;
   /** Pans by this fraction of the view while the clip is dragged to an edge. */
@@ -63,20 +66,21 @@ const LARGE_NUDGE = 100_000;
 const NARROW = 12;
 
 export const FaultClip = memo(function FaultClip(inRun: FaultClipProps) {
-  const { intents, promptTitle, moot, selected, hidden } = inRun;
+  const { intents, label, isAction, tag, entry, moot, selected, hidden } = inRun;
   const { index, instant } = inRun.clip;
   const element = useRef<HTMLButtonElement>(null);
   const open = () => {
-    intents.onSelect({ kind: 'fault', fault: index });
-    if (element.current !== null) intents.onOpen({ kind: 'fault', fault: index }, anchorOf(element.current));
+    intents.onSelect(index);
+    if (element.current !== null) intents.onOpen(index, anchorOf(element.current));
   };
   const { part, held, handlers } = useClipDrag(element, { ...inRun, open });
   const props = held ? underPointer(inRun, held) : inRun;
   const { clip } = props;
-  const { fault } = clip;
+  const { line } = clip;
+  const fault = 'kind' in line ? line : undefined;
   const keys = useClipKeys(element, props, open);
-  const label = hidden === 'target' ? () => laterFault : props.label;
-  const says = hidden ? label(fault) : announceFault(fault, label);
+  const dated = fault ? announceFault(fault, () => label) : `${label}, ${atTime(timeText(clip.from))}`;
+  const says = hidden ? label : moot && !fault ? isNotSent(label) : dated;
   // On a crowded track, the handles of narrow clips would cover their neighbours.
   const hasEdges = !instant && (!props.crowded || selected || part !== undefined || props.width > NARROW);
   return (
@@ -90,27 +94,26 @@ export const FaultClip = memo(function FaultClip(inRun: FaultClipProps) {
         width: props.width,
         height: props.height,
       }}
-      aria-label={`${says}${moot ? strings.hasNoTarget : ''}`}
+      aria-label={`${says}${moot && fault ? strings.hasNoTarget : ''}`}
       aria-pressed={selected}
       title={props.effect ? `${says}\n${props.effect.text}` : says}
       data-grip="clip"
-      data-fault={index}
+      data-fault={fault && index}
+      data-request={entry}
       {...handlers}
       {...keys}
       onDoubleClick={(event) => event.stopPropagation()}
     >
       <ClipWords
-        fault={fault}
-        instant={instant}
-        promptTitle={promptTitle}
-        label={label}
+        {...{ label, isAction, instant, tag }}
+        kind={fault?.kind}
         effect={props.effect?.word}
         room={instant ? props.room : Math.min(props.x + props.width, props.scale.width) - Math.max(props.x, 0)}
         height={props.height}
       />
       {hasEdges && <span className={styles.edgeFrom} />}
       {hasEdges && <span className={styles.edgeTo} />}
-      {part !== undefined && part !== 'to' && <span className={styles.clipTimeFrom}>{timeText(fault.at)}</span>}
+      {part !== undefined && part !== 'to' && <span className={styles.clipTimeFrom}>{timeText(clip.from)}</span>}
       {part !== undefined && part !== 'from' && !instant && (
         <span className={styles.clipTimeTo}>{clip.open ? strings.forGood : timeText(clip.to)}</span>
       )}
@@ -119,48 +122,47 @@ export const FaultClip = memo(function FaultClip(inRun: FaultClipProps) {
 });
 
 /** The pointer gives a held clip its times. All else, such as whom it hits, comes from the run, which may be behind. */
-function underPointer(props: FaultClipProps, held: Fault): FaultClipProps {
+function underPointer(props: FaultClipProps, held: Line): FaultClipProps {
   const { scale, duration, hidden, x, width } = props;
-  const { fault, index, row } = props.clip;
-  const clip = clipOf(withTimes(fault, timesOf(held)), index, row, duration);
+  const { line, index, row } = props.clip;
+  const clip = lineClip(withTimes(line, timesOf(held)), index, row, duration);
   const drawn = hidden === 'end' ? { ...clip, to: timeAt(scale, x + width) } : clip;
   return { ...props, ...extent(drawn, scale), clip };
 }
 
 function classesOf(
-  { clip, promptTitle, moot, selected, cut, height, hidden }: FaultClipProps,
+  { clip, isAction, moot, selected, cut, height, hidden }: FaultClipProps,
   isDragged: boolean,
 ): string {
   return classes(
     styles.clip,
-    (isAction(clip.fault, promptTitle) || HAND_MOVES.includes(clip.fault.kind)) && styles.action,
-    isPinned(clip.fault) && styles.pinned,
+    'kind' in clip.line ? (isAction || HAND_MOVES.includes(clip.line.kind)) && styles.action : styles.request,
+    isPinned(clip.line) && styles.pinned,
     clip.instant && styles.instant,
     (clip.open || hidden === 'end') && styles.open,
     moot && styles.moot,
     selected && styles.chosen,
     isDragged && styles.held,
     cut && styles.cut,
-    height >= 20 && styles.tall,
-    height < 14 && styles.compact,
+    height < LEAST_HEIGHT && styles.compact,
   );
 }
 
 /** Arrows move the clip, Delete removes it, Enter opens it. */
 function useClipKeys(element: RefObject<HTMLElement | null>, props: FaultClipProps, open: () => void) {
   const { clip, intents, duration } = props;
-  const { fault, index } = clip;
-  const nudged = useRef<Fault>(undefined);
+  const { line, index } = clip;
+  const nudged = useRef<Line>(undefined);
   // After a nudge, a fault with a condition has no time until the run has caught up.
-  const latest = () => (isPinned(fault) ? (nudged.current ?? fault) : fault);
+  const latest = () => (isPinned(line) ? (nudged.current ?? line) : line);
   const onKeyDown = (event: KeyboardEvent) => {
     const next = nudge(event, latest(), duration);
     if (next !== undefined) {
       nudged.current = next;
-      intents.onChangeFault(index, next, false);
+      intents.onChange(index, next, false);
     } else if (event.key === 'Delete' || event.key === 'Backspace') {
       keepFocus(element.current);
-      intents.onRemoveFault(index);
+      intents.onRemove(index);
     } else if (event.key === 'Enter' || event.key === ' ') open();
     else return;
     event.preventDefault();
@@ -171,7 +173,7 @@ function useClipKeys(element: RefObject<HTMLElement | null>, props: FaultClipPro
     if (nudged.current === undefined) return;
     const last = latest();
     nudged.current = undefined;
-    intents.onChangeFault(index, last, true);
+    intents.onChange(index, last, true);
   };
   return { onKeyDown, onKeyUp: settleNudge, onBlur: settleNudge };
 }
@@ -183,11 +185,12 @@ function keepFocus(clip: HTMLElement | null): void {
 }
 
 /** Arrows move by 10 ms, with Shift by 100 ms; with Alt they move the end alone. */
-function nudge(event: KeyboardEvent, fault: Fault, duration: Micros): Fault | undefined {
+function nudge(event: KeyboardEvent, line: Line, duration: Micros): Line | undefined {
   if (event.ctrlKey || event.metaKey) return undefined;
   const sign = event.key === 'ArrowRight' ? 1 : event.key === 'ArrowLeft' ? -1 : 0;
-  if (sign === 0 || isPinned(fault)) return undefined;
+  if (sign === 0 || isPinned(line)) return undefined;
   const by = sign * (event.shiftKey ? LARGE_NUDGE : NUDGE);
-  if (!event.altKey) return moveFault(fault, by, duration, 1);
-  return isLasting(fault) ? stretchFault(fault, 'to', (fault.until ?? duration) + by, duration, 1) : undefined;
+  if (!event.altKey) return moveLine(line, by, duration, 1);
+  if (!('kind' in line) || !isLasting(line)) return undefined;
+  return stretchFault(line, 'to', (line.until ?? duration) + by, duration, 1);
 }

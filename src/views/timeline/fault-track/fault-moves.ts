@@ -1,5 +1,6 @@
-/** Computes a fault's new times when its clip is moved or resized. */
+/** Computes the new times of a fault or request when its clip is moved or resized. */
 import type { Fault, Micros, TrueTime } from '../../../core/model/scenario.ts';
+import { type Line, startingAt, timesOf } from '../../../core/sim/staging/lines.ts';
 import { type TimeScale, timeAt, xOf } from '../../../draw/timeline/axes/scale.ts';
 import { isLasting, type LastingFault } from '../../../draw/timeline/faults/fault-kinds.ts';
 
@@ -15,7 +16,7 @@ const SHORTEST = 1_000;
 /** The state of a clip drag. */
 export interface ClipDrag {
   readonly part: 'body' | 'from' | 'to';
-  readonly original: Fault;
+  readonly original: Line;
   /** The clip's ends when the drag started, and the pointer's movement since, px. */
   readonly from: number;
   readonly to: number;
@@ -26,12 +27,12 @@ export interface ClipDrag {
   readonly fine: boolean;
 }
 
-/** The fault at the drag's current position. */
-export function draggedFault(
+/** The line at the drag's current position. */
+export function draggedLine(
   { part, original, from, to, by, fine, snapTo = [] }: ClipDrag,
   scale: TimeScale,
   duration: Micros,
-): Fault {
+): Line {
   const distance = (at: TrueTime) => Math.abs(xOf(scale, at) - from - by);
   const [nearest] =
     fine || part === 'to'
@@ -40,9 +41,10 @@ export function draggedFault(
   const start = nearest ?? timeAt(scale, from + by);
   const end = timeAt(scale, to + by);
   const snap = fine || nearest !== undefined ? 1 : snapAt(scale, part === 'to' ? end : start);
-  if (part !== 'body') return stretchFault(original, part, part === 'to' ? end : start, duration, snap);
+  if (part !== 'body' && 'kind' in original)
+    return stretchFault(original, part, part === 'to' ? end : start, duration, snap);
   // The start follows the pointer and the length is kept, so on an axis that is not to scale the clip changes width.
-  return moveFault(original, start - original.at, duration, snap);
+  return moveLine(original, start - timesOf(original)[0], duration, snap);
 }
 
 /** Pixels that a snap may move a clip by. */
@@ -54,12 +56,11 @@ function snapAt(scale: TimeScale, at: TrueTime): Micros {
   return [SNAP, 100, 10].find((snap) => xOf(scale, at + snap) - xOf(scale, at - snap) <= 2 * MAX_SNAPPED) ?? 1;
 }
 
-/** The fault shifted by `by` µs, its length kept, inside the run. */
-export function moveFault(fault: Fault, by: Micros, duration: Micros, snap: Micros): Fault {
-  const until = isLasting(fault) ? fault.until : undefined;
-  const length = until === undefined ? SHORTEST : until - fault.at;
-  const at = within(snapped(fault.at + by, snap), 0, Math.max(duration - length, fault.at));
-  return until === undefined ? { ...fault, at } : ({ ...fault, at, until: at + length } as Fault); // `until` is only here where the kind has it
+/** The line shifted by `by` µs, its length kept, inside the run. */
+export function moveLine<One extends Line>(line: One, by: Micros, duration: Micros, snap: Micros): One {
+  const [at, until] = timesOf(line);
+  const length = until === undefined ? SHORTEST : until - at;
+  return startingAt(line, within(snapped(at + by, snap), 0, Math.max(duration - length, at)));
 }
 
 /** Moves the fault's start or end to `at`. An end at or beyond the end of the run makes the fault permanent. */

@@ -1,23 +1,25 @@
-/** Dragging a fault clip: its body moves it, and its ends resize it. The view auto-pans at its edges. */
+/** Dragging a clip: its body moves it, and its ends resize it. The view auto-pans at its edges. */
 import { type PointerEvent, type RefObject, useContext, useEffect, useEffectEvent, useState } from 'react';
-import type { Fault, Micros } from '../../../core/model/scenario.ts';
+import { isSame } from '../../../core/base/is-same.ts';
+import type { Micros } from '../../../core/model/scenario.ts';
+import { type Line, timesOf } from '../../../core/sim/staging/lines.ts';
 import { type TimeScale, xOf } from '../../../draw/timeline/axes/scale.ts';
-import { type Clip, isPinned } from '../../../draw/timeline/faults/fault-clips.ts';
-import { isLasting } from '../../../draw/timeline/faults/fault-kinds.ts';
+import { isPinned } from '../../../draw/timeline/faults/fault-clips.ts';
 import { createFollower } from '../../../scheduling/follower.ts';
 import { throttleToFrames } from '../../../scheduling/frame-loop.ts';
-import type { Intents } from '../../intents.ts';
 import { pointIn } from '../../ui/on-screen.ts';
 import { useDrag } from '../../ui/use-drag.ts';
 import { useRenderNow } from '../../ui/use-render-now.ts';
 import { SnapTimes } from './clip-effect.ts';
-import { type ClipDrag, draggedFault } from './fault-moves.ts';
+import { type ClipDrag, draggedLine } from './fault-moves.ts';
+import type { LineClip } from './line-clips.ts';
+import type { LineIntents } from './use-line-intents.ts';
 
 interface ClipDragOptions {
-  readonly clip: Clip;
+  readonly clip: LineClip;
   readonly scale: TimeScale;
   readonly duration: Micros;
-  readonly intents: Pick<Intents, 'onSelect' | 'onChangeFault'>;
+  readonly intents: LineIntents;
   /** Reports the start and end of a drag, during which all clips keep their rows. */
   readonly onDragging: (drag: ClipDrag | undefined) => void;
   /** Pans by this fraction of the view. */
@@ -26,8 +28,8 @@ interface ClipDragOptions {
 }
 
 interface Grip extends ClipDrag {
-  /** The fault as the run has it. */
-  latest: Fault;
+  /** The line as the run has it. */
+  latest: Line;
   /** Where the pointer is now on the screen. */
   clientX: number;
   /** When the view last panned, while the pointer stays at its edge. Real ms. */
@@ -42,26 +44,26 @@ const PAN_MS = { first: 30, most: 150 } as const;
 /** The width of the resize handles for a mouse and for touch, px. Each takes at most a third of the clip. */
 const END = { fine: 7, coarse: 16 } as const;
 
-/** Returns the `part` being dragged, the fault as it is `held` under the pointer, and the `handlers` for `element`. */
+/** Returns the `part` being dragged, the line as it is `held` under the pointer, and the `handlers` for `element`. */
 export function useClipDrag(element: RefObject<HTMLElement | null>, options: ClipDragOptions) {
   const { clip, scale, duration, intents, onDragging, onPan, open } = options;
-  const { fault, index } = clip;
+  const { line, index } = clip;
   const snapTimes = useContext(SnapTimes);
   const renderNow = useRenderNow();
   // A frame may have many moves, and each would lay out what the one before has rendered.
   const [renderInFrame] = useState(() => throttleToFrames(renderNow, () => 0));
   // Ask the original: after a move, a fault with a condition looks pinned until the run has caught up.
-  const settle = (grip: Grip, next: Fault) => {
+  const settle = (grip: Grip, next: Line) => {
     follower.cancel();
     onDragging(undefined);
-    if (!isPinned(grip.original)) intents.onChangeFault(index, next, true);
+    if (!isPinned(grip.original)) intents.onChange(index, next, true);
   };
   const editRun = (grip: Grip) => {
     if (isPinned(grip.original)) return;
-    const next = draggedFault(grip, scale, duration);
-    if (sameSpan(next, grip.latest)) return;
+    const next = draggedLine(grip, scale, duration);
+    if (isSame(timesOf(next), timesOf(grip.latest))) return;
     grip.latest = next;
-    intents.onChangeFault(index, next, false);
+    intents.onChange(index, next, false);
   };
   const drag = useDrag<Grip>({
     slack: 'x',
@@ -69,12 +71,12 @@ export function useClipDrag(element: RefObject<HTMLElement | null>, options: Cli
       const ends = { from: xOf(scale, clip.from), to: xOf(scale, clip.to) };
       const pointer = { by: 0, clientX: event.clientX, fine: event.altKey };
       const part = partAt(event, clip.instant);
-      return { ...ends, ...pointer, part, original: fault, latest: fault, snapTo: snapTimes() };
+      return { ...ends, ...pointer, part, original: line, latest: line, snapTo: snapTimes() };
     },
     onLongPress: () => open,
     onStart: (grip) => {
       onDragging(grip);
-      intents.onSelect({ kind: 'fault', fault: index });
+      intents.onSelect(index);
     },
     onMove: (grip, by, { clientX, altKey }) => {
       Object.assign(grip, { by: by.x, clientX, fine: altKey });
@@ -99,7 +101,7 @@ export function useClipDrag(element: RefObject<HTMLElement | null>, options: Cli
   useEffect(() => follower.cancel, [follower]);
   // biome-ignore lint/correctness/useExhaustiveDependencies: a view that has moved puts another time under the pointer
   useEffect(() => grip && follower.request(), [scale.window.from, scale.window.to, scale.width]);
-  const held = grip && !isPinned(grip.original) ? draggedFault(grip, scale, duration) : undefined;
+  const held = grip && !isPinned(grip.original) ? draggedLine(grip, scale, duration) : undefined;
   return { part: grip?.part, held, handlers: drag.handlers };
 }
 
@@ -119,14 +121,10 @@ function edgeShare(clientX: number, { left, right }: { readonly left: number; re
 }
 
 function partAt(event: PointerEvent, instant: boolean): Grip['part'] {
-  if (instant) return 'body';
+  if (instant || (event.target instanceof Element && event.target.matches('[data-tag]'))) return 'body';
   const { x } = pointIn(event.currentTarget, event);
   const width = event.currentTarget.clientWidth;
   const end = Math.min(event.pointerType === 'mouse' ? END.fine : END.coarse, width / 3);
   if (x < end) return 'from';
   return x > width - end ? 'to' : 'body';
-}
-
-function sameSpan(a: Fault, b: Fault): boolean {
-  return a.at === b.at && (isLasting(a) ? a.until : a.at) === (isLasting(b) ? b.until : b.at);
 }

@@ -21,7 +21,7 @@ function runOf(text: string) {
 
 function press(run, action, cursor: number, selected = undefined) {
   const { protocol, scenario } = run;
-  const point = { protocol, scenario, world: worldAt(run, cursor), at: editMoment(run, cursor) };
+  const point = { protocol, scenario, trace: run.trace, world: worldAt(run, cursor), at: editMoment(run, cursor) };
   const offer = actionOffer(run, point, action, selected);
   if (!offer.ok) return { reason: offer.error };
   const edited = runToEnd(offer.value.edit(scenario), protocol);

@@ -10,7 +10,7 @@ import { runText } from '../../../support/gallery-run.ts';
 
 function pointIn(text: string, at = 100_000) {
   const run = runText(text);
-  return { protocol: run.protocol, scenario: run.scenario, at, world: worldAt(run, at) };
+  return { protocol: run.protocol, scenario: run.scenario, trace: run.trace, at, world: worldAt(run, at) };
 }
 
 function pressOnS1(lines: string, title: string) {
@@ -66,7 +66,7 @@ it.each([
   ['@50ms partition S1,C1/S2', 'Write here', '@50ms partition S1,C1/S2'],
   ['@50ms partition S1/S2,C1', 'Write here', '@50ms partition S1,C2/S2,C1'],
   ['@50ms partition S1,C1/S2\n@60ms C1 read x', 'Read here', '@50ms partition S1,C1,C2/S2'],
-  ['@50ms isolate S1', 'Write here', 'No idle client can reach S1.'],
+  ['@50ms isolate S1', 'Write here', '@50ms partition S1,C2/S2,S3,S4,S5,C1'],
 ])('after "%s", a process offers "%s"', (lines, title, result) => {
   expect(pressOnS1(lines, title)).toBe(result);
 });

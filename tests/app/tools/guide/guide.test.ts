@@ -143,7 +143,7 @@ describe('a claim whose premise fails', () => {
 it('the crash to try is of a process that the run does not crash yet, also in a link made with it', () => {
   const { scenario } = runText('raft duration=2s\n@1.2s crash S1\n@1.2s crash S2');
   const tries = commonTries(scenario, 1_000_000, scenario);
-  expect(tries[0].action).toBe('Crash S3');
+  expect(tries[0].action).toBe('Crash S3, and restart it after 500 ms');
   const tried = scenarioAfter(scenario, tries[0], tries);
-  expect(commonTries(tried, 1_000_000, tried)[0].action).toBe('Crash S3');
+  expect(commonTries(tried, 1_000_000, tried)[0].action).toBe('Crash S3, and restart it after 500 ms');
 });

@@ -1,0 +1,42 @@
+/** Moves and deletes single requests in the page's session. */
+import * as strings from '#strings/faults.ts';
+import type { Request, TrueTime } from '../../../core/model/scenario.ts';
+import { operationText } from '../../../core/model/trace/operation-text.ts';
+import type { Simulation } from '../../../core/sim/engine/simulation.ts';
+import { startingAt, timesOf, without } from '../../../core/sim/staging/lines.ts';
+import { dueOf, hasBegun } from '../../../core/sim/staging/written.ts';
+import { changeRequest, removeRequest } from '../../../store/setting-edits.ts';
+import { withNames } from '../../../story/names.ts';
+import { session } from '../../document/session/session.ts';
+
+/** Such as `Bob: read x`. */
+export function requestLabel(run: Simulation, request: Request): string {
+  const isBareWrite = request.args === undefined && request.op === 'write' && request.value === undefined;
+  const operation = isBareWrite ? `write ${request.key}` : operationText(request);
+  return withNames(run, `${request.client}: ${operation}`);
+}
+
+/** The request as a plain line inside the run. One that waits for its condition is at the start. */
+export function drawnRequest({ scenario }: Simulation, request: Request): Request {
+  const hasServer = hasBegun(request) || request.via === request.staged?.line.via;
+  const plain = without(hasServer ? request : without(request, 'via'), 'staged');
+  return startingAt(plain, Math.min(dueOf(request) ?? 0, scenario.duration));
+}
+
+/** It gets a time in place of its condition. Put back where it was, it stays as it was written. */
+export function moveRequest(entry: number, at: TrueTime, settled: boolean): void {
+  const { simulation, dragBase = simulation } = session.getState();
+  const request = dragBase.scenario.workload[entry];
+  if (request === undefined) return;
+  const drawn = drawnRequest(dragBase, request);
+  const next = timesOf(drawn)[0] === at ? request : startingAt(drawn, at);
+  session.edit(changeRequest(entry, next), strings.move(requestLabel(dragBase, request)), settled);
+}
+
+export function dropRequest(entry: number): void {
+  const { simulation } = session.getState();
+  const request = simulation.scenario.workload[entry];
+  if (request === undefined) return;
+  session.select(undefined);
+  session.edit(removeRequest(entry), strings.remove(requestLabel(simulation, request)));
+}

@@ -1,0 +1,51 @@
+/** Chooses the requests that the fault track shows. */
+import { useMemo } from 'react';
+import type { Request } from '../../../core/model/scenario.ts';
+import type { Simulation } from '../../../core/sim/engine/simulation.ts';
+import { dueOf, isSameLine } from '../../../core/sim/staging/written.ts';
+import { type Origin, originOf } from '../../../story/origin.ts';
+import { unsentRequests } from '../../../story/outcome/unsent.ts';
+import { lineClips, type TrackRequests } from '../../../views/timeline/fault-track/line-clips.ts';
+import { useCursor, useSession } from '../../document/session/session.ts';
+import { hidesEvents, useVeil } from '../../document/session/veil.ts';
+import { drawnRequest, dropRequest, moveRequest, requestLabel } from '../offers/request-actions.ts';
+
+/** A gallery run's own requests are shown if they are so few, and fit into so many rows with its faults. */
+const QUIET = { requests: 6, rows: 3 } as const;
+
+export function quietRequests({
+  original,
+  preparedFaults = [],
+}: {
+  readonly original?: Origin['original'] | undefined;
+  readonly preparedFaults?: Origin['preparedFaults'];
+}): readonly Request[] {
+  const singles = original?.workload.filter(({ when }) => 'at' in when) ?? [];
+  if (original === undefined || singles.length > QUIET.requests) return [];
+  return lineClips(preparedFaults, singles, original.duration).every(({ row }) => row < QUIET.rows) ? singles : [];
+}
+
+export function useTrackRequests(run: Simulation): TrackRequests | undefined {
+  const isRecorded = useSession(({ recording }) => recording !== undefined);
+  const dragBase = useSession((state) => state.dragBase);
+  const isVeiled = hidesEvents(useVeil());
+  const cursor = useCursor(isVeiled);
+  const until = isVeiled ? cursor : undefined;
+  return useMemo(() => {
+    if (isRecorded) return undefined;
+    // The same requests stay on the track throughout a drag.
+    const base = dragBase ?? run;
+    const origin = originOf(base);
+    const showsAll = origin.original === undefined || quietRequests(origin).length > 0;
+    const unsent = until === undefined ? unsentRequests(run) : [];
+    const shown = run.scenario.workload.flatMap((request, entry) => {
+      if (!('at' in request.when)) return [];
+      const isOwn = origin.ownRequests.some((one) => isSameLine(one, base.scenario.workload[entry]));
+      const isUnsent = unsent.some((one) => one.entry === entry);
+      const isHidden = until !== undefined && (dueOf(request) ?? Number.POSITIVE_INFINITY) > until;
+      if (!isOwn && !isUnsent && (!showsAll || isHidden)) return [];
+      return { entry, isUnsent, request: drawnRequest(run, request), label: requestLabel(run, request) };
+    });
+    return shown.length === 0 ? undefined : { shown, onMove: moveRequest, onRemove: dropRequest };
+  }, [run, dragBase, isRecorded, until]);
+}

@@ -1,0 +1,66 @@
+/** The requests that a finished run has not sent, each with its reason. */
+import * as strings from '#strings/world.ts';
+import { timeText } from '../../core/base/words.ts';
+import type { Request } from '../../core/model/scenario.ts';
+import { operationJobs } from '../../core/sim/define/work.ts';
+import { passingWorld, type Simulation } from '../../core/sim/engine/simulation.ts';
+import { timesOf } from '../../core/sim/staging/lines.ts';
+import { dueOf } from '../../core/sim/staging/written.ts';
+import { endsHeld } from '../goal.ts';
+import { originOf } from '../origin.ts';
+import { whyNotStaged } from '../staging/tell-staged.ts';
+
+export interface Unsent {
+  /** Its index in the workload. */
+  readonly entry: number;
+  readonly request: Request;
+  readonly reason: string;
+}
+
+const cache = new WeakMap<Simulation, readonly Unsent[]>();
+
+/** Single requests only. A gallery run's own count only if an edit has taken their condition or their role away. */
+export function unsentRequests(run: Simulation): readonly Unsent[] {
+  const unsent = cache.get(run) ?? findUnsent(run);
+  cache.set(run, unsent);
+  return unsent;
+}
+
+function findUnsent(run: Simulation): readonly Unsent[] {
+  const { gallery, isEdited, ownRequests } = originOf(run);
+  // In a run that is played by hand, a request may still come.
+  if (run.status !== 'finished' || (gallery && !isEdited) || endsHeld(run)) return [];
+  let jobs: ReturnType<typeof operationJobs> | undefined;
+  return run.scenario.workload.flatMap((request, entry) => {
+    if (!('at' in request.when)) return [];
+    const { client, op, key, when } = request;
+    const found = (reason: string | undefined) => (reason ? { entry, request, reason } : []);
+    const isOwn = gallery === undefined || ownRequests.includes(request);
+    const due = dueOf(request);
+    if (due === undefined) return found(strings.eventNeverComes);
+    if (due > run.reached) return found(isOwn ? strings.comesTooLate : undefined);
+    const unresolved = whyNotStaged(run, request);
+    if (unresolved !== undefined || !isOwn) return found(unresolved);
+    jobs ??= operationJobs(run);
+    const own = jobs.filter(({ process }) => process === client);
+    const job = own.find(
+      ({ isUnsent, from, input }) => isUnsent && from === when.at && input.op === op && input.key === key,
+    );
+    if (job === undefined) return [];
+    const isBusy = own.some(({ isUnsent, status }) => !isUnsent && status === 'waiting');
+    return found(job.until === undefined ? whyWaiting(run, request, isBusy) : whyForgotten(request, job.until));
+  });
+}
+
+function whyForgotten(request: Request, at: number): string {
+  return at > timesOf(request)[0]
+    ? strings.crashesFirst(request.client)
+    : strings.isDownAt(request.client, timeText(at));
+}
+
+/** undefined: nothing holds the client up, so it has taken the request without recording an operation. */
+function whyWaiting(run: Simulation, { client }: Request, isBusy: boolean): string | undefined {
+  const status = passingWorld(run, run.reached).processes.find(({ id }) => id === client)?.status;
+  if (status === 'paused') return strings.isPausedToTheEnd(client);
+  return isBusy ? strings.isBusyToTheEnd(client) : undefined;
+}
