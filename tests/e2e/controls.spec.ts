@@ -1,11 +1,12 @@
-import { expect, expectClean, onStage, open, showPane, test } from './lab.ts';
+import { expect, expectClean, more, onStage, open, showPane, test, tool } from './lab.ts';
 
 test('the front page gets a client and a write by pointer', async ({ page }) => {
   await page.goto('./');
-  await page.getByRole('button', { name: 'Client or server' }).click();
+  await tool(page, 'Add or remove processes');
   await page.getByRole('button', { name: 'Add client C1' }).click();
   await page.getByRole('button', { name: 'write x=101' }).click();
   await onStage(page, 'C1').press('Enter');
+  await more(page);
   await expect(page.getByRole('button', { name: 'write x=102' })).toBeEnabled();
 });
 

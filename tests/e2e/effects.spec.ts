@@ -13,6 +13,7 @@ test('a crash at the end makes the run go on, is answered, and is one step of Un
   await pressLastMoment(page);
   expect(await time(page)).toBeGreaterThan(10);
   await page.locator('[data-fault="0"]').click();
+  await more(page);
   await expect(page.getByRole('dialog').getByTestId('effect')).toContainText('Now:');
   await expectClean(page);
   await page.keyboard.press('Escape');
@@ -68,6 +69,7 @@ test('an effect shows its path, and the outcome stands once', async ({ page }) =
   await expect(page.getByTestId('time')).toHaveText('0.100 s');
   await expect(page.getByTestId('outcome')).toBeVisible();
   await page.locator('[data-fault="0"]').click();
+  await more(page);
   await page.getByRole('dialog').getByTestId('effect').click();
   await expect(path).toBeFocused();
   await page.keyboard.press('Home');

@@ -159,7 +159,7 @@ export async function tool(page: Page, name: string): Promise<void> {
   await page.getByRole('menuitem', { name: new RegExp(`^${name}`) }).click();
 }
 
-/** Opens the second level of the open menu. */
+/** Opens the panel of the open row of actions. */
 export async function more(page: Page): Promise<void> {
   await page.getByRole('dialog').getByRole('button', { name: 'More…' }).click();
 }

@@ -1,7 +1,7 @@
-/** The two levels of a menu, its place, renaming, and the clock's advice. */
-import type { Page } from '@playwright/test';
+/** The row of actions and its panels, their places, renaming, and the clock's advice. */
+import type { Locator, Page } from '@playwright/test';
 import { overlaps } from '../../src/app/player/popover/place-menu.ts';
-import { CLUSTER, expect, expectClean, inspect, known, more, onStage, open, test, time } from './lab.ts';
+import { CLUSTER, expect, expectClean, inspect, known, more, onStage, open, test, time, tool } from './lab.ts';
 
 const button = (page: Page, name: string | RegExp) => page.getByRole('dialog').getByRole('button', { name });
 
@@ -9,7 +9,7 @@ for (const viewport of [
   { width: 1366, height: 768 },
   { width: 390, height: 844 },
 ])
-  test(`a menu leaves its target and the sentence's process free at ${viewport.width} px`, async ({ page }) => {
+  test(`a row leaves its target and the sentence's process free at ${viewport.width} px`, async ({ page }) => {
     await page.setViewportSize(viewport);
     await page.goto('./#/raft/start-up~moment=6');
     await expect(page.getByTestId('moment')).toContainText('S4 appends');
@@ -25,9 +25,93 @@ for (const viewport of [
       await page.keyboard.press('Escape');
     }
     await page.locator('[data-key^="S4-S1."]').first().press('Enter');
+    await expect(menu.getByRole('button')).toHaveText(['Drop', 'Delay', 'Duplicate', 'Cut', 'More…']);
+    await more(page);
     await expect(menu.getByRole('row', { name: 'term 1', exact: true })).toBeVisible();
-    await expect(menu.getByRole('button')).toHaveText(['Drop', 'Delay', 'Duplicate', /^Cut the link/, 'More…']);
   });
+
+for (const [locale, width, height] of [
+  ['en', 1366, 768],
+  ['es', 390, 844],
+] as const)
+  test.describe(`at ${width} px in ${locale}`, () => {
+    test.use({ locale, viewport: { width, height }, reducedMotion: 'reduce' });
+
+    for (const topic of ['raft', 'quorum', 'fencing', 'two-phase-commit'])
+      test(`in ${topic} a row is one line with fixed places, and no panel covers the picture`, async ({ page }) => {
+        await page.goto(`./#/topic/${topic}`);
+        await known(page);
+        const dialog = page.getByRole('dialog');
+        const actions = dialog.getByRole('button');
+        const rowAt = async (target: Locator) => {
+          await target.press('Enter');
+          await expect(dialog).toBeInViewport({ ratio: 0.99 });
+          const row = await dialog.boundingBox();
+          expect(row.height).toBeLessThan(44);
+          const boxes = await Promise.all((await actions.all()).map((one) => one.boundingBox()));
+          return { row, places: boxes.map(({ x }) => Math.round(x - row.x)) };
+        };
+        const expectPanelOf = async (action: Locator) => {
+          await action.click();
+          await expect(dialog.getByRole('heading').first()).toBeInViewport();
+          const picture = page.locator('[data-figure]');
+          expect(overlaps(await dialog.boundingBox(), await picture.boundingBox())).toBe(false);
+          await actions.last().click();
+          await expect(dialog).toHaveCount(0);
+        };
+        const processes = page.locator('[data-figure] [data-process]');
+        const { places } = await rowAt(processes.last());
+        expect(places).toHaveLength(5);
+        await expectPanelOf(actions.nth(3));
+        await rowAt(processes.first());
+        await actions.first().click();
+        await known(page);
+        const crashed = await rowAt(processes.first());
+        expect(crashed.places).toEqual(places);
+        expect(overlaps(crashed.row, await processes.first().boundingBox())).toBe(false);
+        await expectPanelOf(actions.last());
+        await rowAt(page.locator('[data-fault]').last());
+        await expectPanelOf(actions.last());
+      });
+  });
+
+test('arrow keys move in a row, a disabled action says why, and Escape returns the focus', async ({ page }) => {
+  await open(page, ['raft duration=3s', '@100ms crash S1']);
+  await onStage(page, 'S1').press('Enter');
+  await expect(button(page, 'Restart')).toBeFocused();
+  await page.keyboard.press('ArrowRight');
+  await expect(button(page, 'Pause')).toBeFocused();
+  await expect(button(page, 'Pause')).toBeDisabled();
+  await expect(page.getByRole('dialog').getByText('S1 is down.')).toBeVisible();
+  await expectClean(page);
+  for (const key of ['Enter', 'ArrowLeft', 'ArrowLeft', 'Enter']) await page.keyboard.press(key);
+  await expect(button(page, 'Rename S1')).toBeFocused();
+  await page.keyboard.press('Escape');
+  await expect(onStage(page, 'S1')).toBeFocused();
+  await expect(page.locator('[data-fault]')).toHaveCount(1);
+  expect(await time(page)).toBe(2);
+});
+
+test('Write goes to the pressed process, but not after an action on it', async ({ page }) => {
+  await open(page, CLUSTER);
+  const write = page.getByRole('button', { name: 'Write', exact: true });
+  await onStage(page, 'S2').click();
+  await write.click();
+  await expect(page).toHaveURL(/write_x=\d+_via=S2/);
+  await expect(page.getByRole('dialog')).toHaveCount(0);
+  await onStage(page, 'S3').click();
+  await button(page, 'Crash').click();
+  await write.click();
+  await expect(page).toHaveURL(/(write_x=\d\d\d.*){2}/);
+  await expect(page).not.toHaveURL(/via=S3/);
+});
+
+test('a panel that is opened from Tools has the focus', async ({ page }) => {
+  await open(page, CLUSTER);
+  await tool(page, 'Add or remove processes');
+  await expect(page.getByRole('menu')).toHaveCount(0);
+  await expect(button(page, /^Add/).first()).toBeFocused();
+});
 
 test('a name is typed over, cancelled, reloaded, emptied and undone', async ({ page }) => {
   await open(page, CLUSTER);
@@ -38,6 +122,7 @@ test('a name is typed over, cancelled, reloaded, emptied and undone', async ({ p
     await page.keyboard.press(key);
   };
   await onStage(page, 'S1').click();
+  await more(page);
   await type(name, 'Enter');
   await type('Bob', 'Escape');
   await expect(button(page, `Rename ${name}`)).toBeFocused();
@@ -46,6 +131,7 @@ test('a name is typed over, cancelled, reloaded, emptied and undone', async ({ p
   await page.reload();
   await expect(onStage(page, 'S1')).toHaveAccessibleName(new RegExp(name));
   await onStage(page, 'S1').click();
+  await more(page);
   await type('', 'Enter');
   await expect(onStage(page, 'S1')).toHaveAccessibleName(/^S1/);
   await page.getByRole('button', { name: 'Undo' }).first().click();
@@ -71,6 +157,7 @@ test('time waits for an open menu, and goes on when it closes', async ({ page })
   await expect.poll(() => time(page)).toBeGreaterThan(2);
   await onStage(page, 'S1').click();
   await more(page);
+  await expect(page.getByRole('dialog')).toContainText('The run plays on when you close this panel.');
   const at = await time(page);
   // Longer than any rest at a moment.
   await page.waitForTimeout(3600);
@@ -82,9 +169,10 @@ test('time waits for an open menu, and goes on when it closes', async ({ page })
 test('the words of a skew open a menu that changes its size and its time', async ({ page }) => {
   await open(page, ['raft duration=3s', '@100ms skew S1 by=200ms']);
   await page.locator('[data-fault="0"] span').first().click();
+  await button(page, '1 ms earlier').click();
+  await more(page);
   await page.getByRole('dialog').getByRole('slider').press('ArrowRight');
   await expect(page).toHaveURL(/skew_S1_.*210ms/);
-  await button(page, '1 ms earlier').click();
   await expect(page.locator('[data-fault]')).toHaveAccessibleName(/0\.099/);
 });
 
@@ -105,6 +193,7 @@ test('the slider of a skew ends where the timing model does', async ({ page }) =
     '@100ms skew S1 by=2ms',
   ]);
   await page.locator('[data-fault="0"]').press('Enter');
+  await more(page);
   await page.getByRole('dialog').getByRole('slider').press('End');
   await expect(page).toHaveURL(/skew_S1_by=20ms/);
 });

@@ -25,11 +25,11 @@ test('the leader crashes, and its entry reaches only one follower', async ({ pag
   };
 
   await pressArrowTo('S1');
+  await expectPlayBelow(page.getByRole('dialog'));
   await more(page);
   await button('More faults on this link…').click();
   await expect(button('Cut')).toBeVisible();
-  await expectPlayBelow(page.getByRole('dialog'));
-  await page.keyboard.press('Escape');
+  await button('Close').click();
 
   for (const follower of ['S2', 'S3']) {
     await pressArrowTo(follower);

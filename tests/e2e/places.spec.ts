@@ -1,6 +1,6 @@
 /** Processes stay where they are, unless they are dragged. */
 
-import { expect, known, onStage, open, test } from './lab.ts';
+import { expect, known, more, onStage, open, test } from './lab.ts';
 
 const RAFT = ['raft seed=42 duration=3s', '@1s partition S3,S4/S1,S2,S5,C1'];
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
@@ -18,6 +18,7 @@ test('a write from a new client moves nobody, and a reload gives the same places
   await open(page, RAFT);
   const before = await placesOf(page);
   await onStage(page, 'S4').click();
+  await more(page);
   await page.getByRole('button', { name: 'Write here' }).click();
   await expect(onStage(page, 'C2')).toBeVisible();
   await known(page);
@@ -48,7 +49,7 @@ test('a process is moved by pointer and by keys, and its place is undone and kep
   await page.keyboard.press('Control+z');
   await expect.poll(() => middleOf(page, 'S1')).toEqual(dropped);
   await onStage(page, 'S1').click();
-  await page.getByRole('dialog').getByText('More…').click();
+  await more(page);
   await page.getByRole('button', { name: 'Reset its place' }).click();
   await expect.poll(() => middleOf(page, 'S1')).toEqual(start);
 });

@@ -1,7 +1,7 @@
 /** A scene on the page: everything in it can be pressed, by pointer and by keyboard. */
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
-import { expect, expectClean, figureList, known, linkOf, onStage, open, showPane, test } from './lab.ts';
+import { expect, expectClean, figureList, known, linkOf, more, onStage, open, showPane, test } from './lab.ts';
 
 const COMMIT = ['two-phase-commit duration=1s', 'network delay=20ms', 'name S3 "Ledger"', '@50ms C1 write x=1'];
 
@@ -27,6 +27,7 @@ test('a card, a message and a link open their controls, and processes have their
   await onStage(page, 'S3').focus();
   await page.keyboard.press('ArrowDown');
   await page.keyboard.press('Enter');
+  await more(page);
   await expect(page.getByRole('dialog', { name: /link/ })).toContainText('Ledger');
   await page.keyboard.press('Escape');
   await expect(page.getByRole('button', { name: /^link between.*Ledger/ })).toBeFocused();

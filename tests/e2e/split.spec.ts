@@ -1,4 +1,4 @@
-import { expect, expectClean, leaders, onStage, open, showPane, test } from './lab.ts';
+import { expect, expectClean, leaders, more, onStage, open, showPane, test } from './lab.ts';
 
 test('split Raft, write on both sides and heal: the old leader loses its entry', async ({ page }) => {
   const press = (name: string) => page.getByRole('button', { name, exact: true }).press('Enter');
@@ -10,6 +10,7 @@ test('split Raft, write on both sides and heal: the old leader loses its entry',
   await press('Split off the leader and one follower');
   for (const server of ['S4', 'S1']) {
     await onStage(page, server).press('Enter');
+    await more(page);
     await press('Write here');
   }
   await page.getByRole('button', { name: /Answer: x=201/ }).click();

@@ -9,6 +9,7 @@ const press = (page: Page, name: string | RegExp) =>
 async function expectLine(page: Page, line: string | RegExp): Promise<void> {
   await known(page);
   await clip(page).press('Enter');
+  await more(page);
   await expect(page.getByRole('dialog').getByRole('textbox')).toHaveValue(line);
 }
 
@@ -23,7 +24,6 @@ test('the coordinator tells one database, and crashes', async ({ page }) => {
   await expect(clip(page)).toHaveAccessibleName(/^Coordinator is down, after it sends “commit”/);
   await expectLine(page, 'when "send Decision on T1 to S1" crash T1');
   await expectClean(page);
-  await more(page);
   await press(page, /^Always at/);
   await expectLine(page, /^@130.001ms crash T1 afterEvent=\d+$/);
 });
@@ -42,7 +42,6 @@ test('a crash keeps the role, and a drag ties it to a moment', async ({ page }) 
   await page.mouse.move(moment.x + moment.width / 2 + 42, from.y + 8, { steps: 4 });
   await page.mouse.up();
   await expectLine(page, /^when "step role role=leader" crash leader/);
-  await more(page);
   await press(page, `Always ${first}`);
   await expectLine(page, /^when "step role role=leader" crash S4/);
 });

@@ -27,8 +27,8 @@ async function watchTop(page: Page, selector: string): Promise<() => Promise<num
 test('the buttons above a process do not move', async ({ page }) => {
   await page.goto('./#/raft/start-up~t=10000');
   await known(page);
-  const tops = await watchTop(page, '[role="dialog"] button');
   await onStage(page, 'S4').press('Enter');
+  const tops = await watchTop(page, '[role="dialog"] h2 button');
   await more(page);
   await expect(page.getByRole('dialog').getByRole('button', { name: /initial state/ })).toBeVisible();
   expect(await tops()).toHaveLength(1);
@@ -92,7 +92,7 @@ test('on a laptop no sentence, label of a fault or popover is cut off', async ({
   await page.goto('./#/two-phase-commit/all-vote-yes~t=10000');
   await known(page);
   await page.locator('[data-moment="2"]').click();
-  const tops = await watchTop(page, '[role="dialog"] button');
+  const tops = await watchTop(page, '[role="dialog"] h2 button');
   await onStage(page, 'T1').click();
   await more(page);
   await expect(page.getByRole('dialog')).toContainText('Coordinator waits');
@@ -100,6 +100,8 @@ test('on a laptop no sentence, label of a fault or popover is cut off', async ({
   expect(await cutOff()).toEqual([]);
   expect(await tops()).toHaveLength(1);
 
+  await page.keyboard.press('Escape');
+  await onStage(page, 'T1').click();
   await page.getByRole('button', { name: 'Crash', exact: true }).click();
   await expect(page.getByTestId('effect').last()).toBeVisible();
   await pressLastMoment(page);

@@ -1,7 +1,7 @@
 /** The lab in a hand: a phone's width, fingers, no mouse. */
 import type { CDPSession, Locator, Page } from '@playwright/test';
 import { objections } from './axe.ts';
-import { CLUSTER, expect, linkOf, onStage, searchGallery, test, tool } from './lab.ts';
+import { CLUSTER, expect, inspect, linkOf, onStage, searchGallery, test, tool } from './lab.ts';
 
 test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 
@@ -115,7 +115,7 @@ test('two fingers zoom the timeline, one drags a clip along', async ({ page }) =
 const PLACES: readonly (readonly [name: string, go: (page: Page) => Promise<void>])[] = [
   ['the stage', (page) => expect(page.getByTestId('time')).toBeVisible()],
   ['the timeline', (page) => page.getByRole('radio', { name: 'Timeline' }).tap()],
-  ['the inspector', (page) => page.getByRole('tab', { name: 'Claims' }).tap()],
+  ['the inspector', (page) => inspect(page, 'Claims')],
   ['what is found by itself', explore],
   ['what can be taken away', (page) => choose(page, 'Export', 'Share this run')],
   ['the import of a log', (page) => choose(page, 'Import a log')],

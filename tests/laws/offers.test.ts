@@ -5,11 +5,17 @@ import { NEW_FAULTS, newFaultOffers } from '../../src/app/player/offers/add-faul
 import { castOffers } from '../../src/app/player/offers/cast-offers.ts';
 import { jumpOffers } from '../../src/app/player/offers/clock-offers.ts';
 import { type EditPoint, faultOffer, type Offer } from '../../src/app/player/offers/offer.ts';
-import { processMenu } from '../../src/app/player/offers/process-menu.ts';
+import { processFaults, processRequests } from '../../src/app/player/offers/process-menu.ts';
 import { adminOffers, requestOffers } from '../../src/app/player/offers/request-offers.ts';
 import { serverRequestOffers } from '../../src/app/player/offers/server-request-offers.ts';
 import { sideOffers } from '../../src/app/player/offers/side-offers.ts';
-import { linkOffers, processOffers, promptOffers, timerOffers } from '../../src/app/player/offers/target-offers.ts';
+import {
+  linkOffers,
+  promptOffers,
+  rareFaultOffers,
+  timerOffers,
+  usualFaultOffers,
+} from '../../src/app/player/offers/target-offers.ts';
 import type { SystemModel } from '../../src/core/model/scenario.ts';
 import { normalEdit } from '../../src/core/scenario/normal.ts';
 import { takesClients } from '../../src/core/scenario/validate/cast.ts';
@@ -48,7 +54,7 @@ function offersAt(point: EditPoint): readonly Offer[] {
   const message = `${from}-${to}.1`;
   return [
     ...states.flatMap((state) => [
-      ...[processOffers, promptOffers, timerOffers].flatMap((offers) => offers(point, state)),
+      ...[usualFaultOffers, rareFaultOffers, promptOffers, timerOffers].flatMap((offers) => offers(point, state)),
       ...(state.client ? requestOffers : adminOffers)(point, state.id),
       ...[serverRequestOffers, sideOffers, jumpOffers].flatMap((offers) => offers(point, state.id)),
     ]),
@@ -83,12 +89,13 @@ describe.each(labProtocols)('the controls of $id', (protocol) => {
     }
   });
 
-  it('show at most five actions of a process beside its clock, and keep the others', () => {
+  it('have the same three faults in the row of every process, and keep the others in its panel', () => {
     const point = pointOf(first, AT);
     for (const state of point.world.processes) {
-      const menu = processMenu(point, state);
-      const all = [processOffers, promptOffers, timerOffers].flatMap((offers) => offers(point, state));
-      expect(menu.filter(({ isExtra }) => !isExtra).length).toBeLessThanOrEqual(5);
+      const menu = [...processRequests(point, state), ...processFaults(point, state)];
+      const all = [rareFaultOffers, promptOffers, timerOffers].flatMap((offers) => offers(point, state));
+      const verbs = usualFaultOffers(point, state).map(({ title, verb = title }) => verb);
+      expect(verbs.join()).toMatch(/^(Crash|Restart),(Pause|Resume),(Isolate|Reconnect)$/);
       expect(menu.map(({ title }) => title)).toEqual(expect.arrayContaining(all.map(({ title }) => title)));
     }
   });

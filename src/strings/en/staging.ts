@@ -7,7 +7,6 @@ export const pauseAfter = 'Pause it';
 export const isolateAfter = 'Isolate it';
 export const dropAll = 'Drop all like this';
 export const delayAll = 'Delay all like this';
-export const onlyOneEnd = 'Only from this sender, or to this receiver';
 export const onlyFrom = (action: string, process: string) => `${action} from ${process}`;
 export const onlyTo = (action: string, process: string) => `${action} to ${process}`;
 export const fixTheTime = (time: string) => `Always at ${time}`;

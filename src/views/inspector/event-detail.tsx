@@ -31,8 +31,6 @@ export interface EventDetailProps {
   readonly comparing?: boolean;
   /** Turns comparing on or off. Without it the button is hidden. */
   readonly onCompare?: (comparing: boolean) => void;
-  /** Leaves out the payload and the hint about Shift. */
-  readonly isBrief?: boolean;
 }
 
 export function EventDetail(props: EventDetailProps) {
@@ -58,7 +56,7 @@ export function EventDetail(props: EventDetailProps) {
         {strings.eventPlace(placeText(trace, trace.at(event)), event, kindWord(trace, event))}
         {countedAs(trace, event, own) !== undefined && ` · ${eventName(trace, event, own)}`}
       </p>
-      {other === undefined ? !props.isBrief && <Compare {...props} /> : <Compared {...props} other={other} />}
+      {other === undefined ? <Compare {...props} /> : <Compared {...props} other={other} />}
       {cause >= 0 && (
         <p className={styles.cause}>
           {strings.because}{' '}
@@ -67,9 +65,8 @@ export function EventDetail(props: EventDetailProps) {
           </button>
         </p>
       )}
-      {!props.isBrief && <EventPayload trace={trace} event={event} />}
+      <EventPayload trace={trace} event={event} />
       {trace.lane(event) >= 0 && <Clocks trace={trace} event={event} own={protocol.logicalClock} />}
-      {other === undefined && props.isBrief && <Compare {...props} />}
     </section>
   );
 }
@@ -86,7 +83,7 @@ function payloadOf(trace: Trace, event: EventId): Json | undefined {
   return trace.extra(event) as Json | undefined;
 }
 
-export function EventPayload({ trace, event }: Pick<EventDetailProps, 'trace' | 'event'>) {
+function EventPayload({ trace, event }: Pick<EventDetailProps, 'trace' | 'event'>) {
   const payload = payloadOf(trace, event);
   const { rows, leftOut } = useMemo(() => payloadRows(payload ?? null), [payload]);
   if (payload === undefined) return null;
@@ -137,7 +134,7 @@ function Clocks({ trace, event, own }: ClocksProps) {
 }
 
 /** A button that starts a comparison without Shift-click, as on a touch screen. */
-function Compare({ comparing = false, onCompare, isBrief }: EventDetailProps) {
+function Compare({ comparing = false, onCompare }: EventDetailProps) {
   if (onCompare === undefined) return <p className={styles.hint}>{strings.shiftClickToCompare}</p>;
   return (
     <p className={styles.hint}>
@@ -149,7 +146,7 @@ function Compare({ comparing = false, onCompare, isBrief }: EventDetailProps) {
       >
         {comparing ? strings.doNotCompare : strings.compareWith}
       </button>{' '}
-      {comparing ? strings.chooseOther : !isBrief && strings.orShiftClick}
+      {comparing ? strings.chooseOther : strings.orShiftClick}
     </p>
   );
 }

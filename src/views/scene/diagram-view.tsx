@@ -38,12 +38,14 @@ export function DiagramView({ diagram, ...props }: FigureProps & { readonly diag
         <p className={controls.nothing}>{strings.loading}</p>
       ) : (
         <div className={styles.diagram}>
+          {/* biome-ignore lint/a11y/useKeyWithClickEvents: the column has a button that deselects */}
           <svg
             width={picture.width * scale}
             height={picture.height * scale}
             viewBox={`0 0 ${picture.width} ${picture.height}`}
             role="img"
             aria-label={picture.words}
+            onClick={() => onSelect(undefined)}
           >
             {picture.layers.map(drawnLayer)}
           </svg>

@@ -18,6 +18,5 @@ export function editSentence(): void {
   const sentence = document.querySelector('[data-sentence="moment"]');
   if (sentence === null || !canMark(getOpen())) return;
   session.play(false);
-  // At the right edge it covers the inspector, and leaves the picture in view.
-  openPopover({ kind: 'moment' }, { x: innerWidth, y: sentence.getBoundingClientRect().bottom, width: 0, height: 0 });
+  openPopover({ kind: 'moment' }, sentence.getBoundingClientRect());
 }

@@ -27,7 +27,7 @@ export interface Ui {
   readonly shareTab: ShareTab;
   /** The text in the palette's field. */
   readonly searchText: string;
-  readonly popover: { readonly target: PopoverTarget; readonly anchor: Anchor } | undefined;
+  readonly popover: OpenPopover | undefined;
   readonly tab: string;
   /** The Scenario tab is about to open at its settings, below the text. */
   readonly showsSettings?: boolean;
@@ -78,6 +78,13 @@ export interface Ui {
   readonly isStepwise: boolean;
   /** A try or a famous failure has not yet played to its result. */
   readonly isResultHidden: boolean;
+}
+
+export interface OpenPopover {
+  readonly target: PopoverTarget;
+  readonly anchor: Anchor;
+  /** The panel that has replaced the target's row of actions. */
+  readonly panel?: 'more' | 'clock';
 }
 
 /** Something that was pressed in a view, the time of a new fault, or the choice of processes. */
@@ -190,9 +197,13 @@ export function offerFaultAt(at: number, anchor: Anchor): void {
   openPopover({ kind: 'add-fault', at: Math.round(at / 1000) * 1000 }, anchor);
 }
 
-/** Shows other controls in the place of the open popover. */
+export function expandPopover(panel: 'more' | 'clock'): void {
+  useUi.setState(({ popover }) => ({ popover: popover && { ...popover, panel } }));
+}
+
+/** Shows the panel of another target in place of the open popover. */
 export function retargetPopover(target: PopoverTarget): void {
-  useUi.setState(({ popover }) => ({ popover: popover && { ...popover, target } }));
+  useUi.setState(({ popover }) => ({ popover: popover && { ...popover, target, panel: 'more' } }));
 }
 
 export function closePath(): void {

@@ -29,6 +29,8 @@ export interface EditPoint {
 
 export interface Offer {
   readonly title: string;
+  /** The title's verb alone, for a row of actions. */
+  readonly verb?: string;
   /** The edit's name in the undo history. */
   readonly label: string;
   readonly edit: Edit;
@@ -40,14 +42,8 @@ export interface Offer {
   readonly obstacle?: string | undefined;
   /** Why it does less than usual. */
   readonly note?: string | undefined;
-  /** It is on a menu's second level. */
-  readonly isExtra?: boolean;
   /** The menu stays open after a press. */
   readonly keepsMenu?: boolean;
-}
-
-export function asExtra(offer: Offer): Offer {
-  return { ...offer, isExtra: true };
 }
 
 /** A fault that the timing model would exclude is made shorter if that helps, and the title says so. */
@@ -63,7 +59,7 @@ export function faultOffer(point: EditPoint, title: string, wanted: Fault): Offe
     end === scenario.model.gst
       ? strings.untilTime(title, lengthText(end))
       : strings.forTime(title, lengthText(end - fault.at));
-  return { ...offer, title: shorter, obstacle, note: excluded };
+  return { ...offer, title: shorter, verb: title, obstacle, note: excluded };
 }
 
 function obstacleTo(fault: Fault, point: EditPoint): string | undefined {

@@ -20,6 +20,11 @@ export function takeOffer({ obstacle, fault, edit, label, event }: Offer): void 
   else session.tell(obstacle);
 }
 
+/** Follows an action on a process, so that a later request does not go to a crashed server by surprise. */
+export function deselectProcess(): void {
+  if (session.getState().selection?.kind === 'process') session.select(undefined);
+}
+
 export function actOn(process: ProcessId, kind: 'pause' | 'crash' | 'restart' | 'isolate'): void {
   const point = editPoint();
   if (kind === 'pause') takeOffer(pauseOffer(point, process));

@@ -13,35 +13,39 @@ import { cutsLinks, isInForce } from '../../../draw/scene/input/partitions.ts';
 import type { Edit } from '../../../store/edits.ts';
 import { withNames } from '../../../story/names.ts';
 import { titleOf } from './fault-title.ts';
-import { asExtra, type EditPoint, faultOffer, type Offer, SLOW_BY } from './offer.ts';
+import { type EditPoint, faultOffer, type Offer, SLOW_BY } from './offer.ts';
 
 const SHORT_PAUSE = 1_000_000;
 
-/** `state` is from when the menu opened, so that Crash does not turn into Restart under the pointer. */
-export function processOffers(point: EditPoint, { id: process, status, client }: ProcessState): readonly Offer[] {
+/** Always these three, in this order. `state` is from when the row opened, so that Crash does not turn into Restart. */
+export function usualFaultOffers(point: EditPoint, { id: process, status }: ProcessState): readonly Offer[] {
+  return [
+    status === 'crashed'
+      ? restartOffer(point, process)
+      : faultOffer(point, strings.crash, { kind: 'crash', process, at: point.at }),
+    pauseOffer(point, process),
+    isolateOffer(point, process),
+  ];
+}
+
+export function rareFaultOffers(point: EditPoint, { id: process, status, client }: ProcessState): readonly Offer[] {
   const { at, protocol, scenario } = point;
-  const pause = pauseOffer(point, process);
   const brief = strings.forTime(strings.pause, lengthText(SHORT_PAUSE));
   const briefPause = faultOffer(point, brief, { kind: 'pause', process, at, until: at + SHORT_PAUSE });
   const hasOtherCuts = activeFaults(point).some(
     (one) => one.kind === 'cut' || (one.kind === 'isolate' && one.process !== process),
   );
-  const hasOwnCut = activeFaults(point).some((one) => one.kind === 'cut' && [one.from, one.to].includes(process));
   const lies = scenario.model.process === 'arbitrary' && !client ? protocol.behaviours : [];
   return [
-    ...(status === 'crashed'
-      ? [restartOffer(point, process)]
-      : [faultOffer(point, strings.crash, { kind: 'crash', process, at }), pause]),
-    ...(status === 'up' && briefPause.note === undefined ? [asExtra(briefPause)] : []),
-    isolateOffer(point, process),
-    ...(client ? [] : [asExtra(faultOffer(point, strings.wipe, { kind: 'wipe', process, at }))]),
+    ...(status === 'up' && briefPause.note === undefined ? [briefPause] : []),
+    ...(client ? [] : [faultOffer(point, strings.wipe, { kind: 'wipe', process, at })]),
     ...(client ? [] : [slowOffer(point, process)]),
     ...endOffers(point, strings.healThePartition, ({ kind }) => kind === 'partition'),
-    ...(hasOtherCuts ? healAllOffers(point).map((offer) => (hasOwnCut ? offer : asExtra(offer))) : []),
+    ...(hasOtherCuts ? healAllOffers(point) : []),
     ...lies.map((behaviour) => {
       const accident = protocol.accidents?.[behaviour];
       const title = accident ? strings.damage(accident) : strings.misbehave(behaviour);
-      return asExtra(faultOffer(point, title, { kind: 'corrupt', process, behaviour, at }));
+      return faultOffer(point, title, { kind: 'corrupt', process, behaviour, at });
     }),
   ];
 }
@@ -70,7 +74,7 @@ export function isolateOffer(point: EditPoint, process: ProcessId): Offer {
 
 function slowOffer(point: EditPoint, process: ProcessId): Offer {
   const [speedUp] = endOffers(point, strings.restoreSpeed, isOn('slow', process));
-  return speedUp ?? asExtra(faultOffer(point, strings.slowDown, { kind: 'slow', process, by: SLOW_BY, at: point.at }));
+  return speedUp ?? faultOffer(point, strings.slowDown, { kind: 'slow', process, by: SLOW_BY, at: point.at });
 }
 
 export function promptOffers(point: EditPoint, { id: process, client }: ProcessState): readonly Offer[] {
@@ -114,8 +118,8 @@ export function linkOffers(point: EditPoint, one: ProcessId, other: ProcessId): 
   return [
     ...endOffers(point, strings.healThePartition, separates),
     cutOffer(point, one, other),
-    asExtra(oneWay(one, other)),
-    asExtra(oneWay(other, one)),
+    oneWay(one, other),
+    oneWay(other, one),
   ];
 }
 

@@ -1,4 +1,4 @@
-/** The popover for a new fault: choose its kind and length, then press its target. */
+/** The panel for a new fault: choose its kind and length, then press its target. */
 
 import { useState } from 'react';
 import * as strings from '#strings/popover.ts';
@@ -6,7 +6,6 @@ import { lengthText } from '../../../core/base/words.ts';
 import type { Fault, TrueTime } from '../../../core/model/scenario.ts';
 import { printFaultLine } from '../../../core/scenario/text/print.ts';
 import { endOfNewFault } from '../../../story/view/view.ts';
-import controls from '../../../views/ui/controls.module.css';
 import { RadioButtons } from '../../../views/ui/tabs.tsx';
 import { session, useSession } from '../../document/session/session.ts';
 import { closePopover } from '../../document/session/ui.ts';
@@ -15,7 +14,6 @@ import { addTyped } from '../offers/fault-actions.ts';
 import { SLOW_BY } from '../offers/offer.ts';
 import { bringIntoView, FaultLine } from './fault-controls.tsx';
 import { MemberChoice } from './member-choice.tsx';
-import { More } from './more.tsx';
 import { Offers, useOffers } from './offer-buttons.tsx';
 import styles from './target-popover.module.css';
 
@@ -46,7 +44,7 @@ export function AddFault({ at }: { readonly at: TrueTime }) {
   const example = offers[0]?.fault;
   return (
     <>
-      <h2 className={controls.label}>{strings.addAFaultAtS((at / 1_000_000).toFixed(3))}</h2>
+      <h2>{strings.addAFaultAtS((at / 1_000_000).toFixed(3))}</h2>
       <RadioButtons
         name={strings.kindOfFault}
         className={styles.choices}
@@ -83,17 +81,14 @@ export function AddFault({ at }: { readonly at: TrueTime }) {
       )}
       <p>{QUESTIONS[choice.kind]}</p>
       <Offers offers={offers} name={QUESTIONS[choice.kind]} />
-      <More>
-        {' '}
-        <FaultLine
-          line={example === undefined ? '' : printFaultLine(example)}
-          action={strings.add}
-          onFault={(fault) => {
-            addTyped(fault);
-            show(fault);
-          }}
-        />
-      </More>
+      <FaultLine
+        line={example === undefined ? '' : printFaultLine(example)}
+        action={strings.add}
+        onFault={(fault) => {
+          addTyped(fault);
+          show(fault);
+        }}
+      />
     </>
   );
 }

@@ -14,7 +14,7 @@ export function CastControls() {
   const rows = useMemo(() => castOffers({ protocol, scenario }), [protocol, scenario]);
   return (
     <>
-      <h2 className={controls.label}>{strings.addOrRemoveProcesses}</h2>
+      <h2>{strings.addOrRemoveProcesses}</h2>
       {rows.map((row) => (
         <OfferButtons key={row[0]?.title} offers={row.map((offer) => ({ ...offer, press: () => resize(offer) }))} />
       ))}

@@ -7,6 +7,7 @@ import { staged, writtenOf } from '../../../core/sim/staging/written.ts';
 import { changeFault } from '../../../store/edits.ts';
 import { session, useSession } from '../../document/session/session.ts';
 import { titleOf } from '../offers/fault-title.ts';
+import { deselectProcess } from '../offers/take-offer.ts';
 import { DriftRow, SkewRow } from './clock-rows.tsx';
 
 export function ClockAmount({ index, fault }: { readonly index: number; readonly fault: Fault }) {
@@ -18,6 +19,7 @@ export function ClockAmount({ index, fault }: { readonly index: number; readonly
     const { line, condition } = writtenOf(fault);
     const next = staged({ line: { ...line, ...amount }, condition }, before.scenario);
     session.edit(changeFault(index, next), strings.changeFault(titleOf(before, next)), settled);
+    deselectProcess();
   };
   if (fault.kind === 'drift')
     return (

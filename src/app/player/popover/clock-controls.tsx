@@ -12,6 +12,7 @@ import { session, useSession } from '../../document/session/session.ts';
 import { useMayLookAhead } from '../background/use-sees-ahead.ts';
 import { jumpOffers } from '../offers/clock-offers.ts';
 import { add } from '../offers/fault-actions.ts';
+import { deselectProcess } from '../offers/take-offer.ts';
 import { ClockAmount } from './clock-amount.tsx';
 import { ClockHint } from './clock-hint.tsx';
 import { DriftRow, SkewRow } from './clock-rows.tsx';
@@ -75,6 +76,7 @@ function Skew({
     setEditedSkew(settled ? ms : settledSkew);
     const by = Math.round((ms - settledSkew) * 1000);
     add({ kind: 'skew', process, by, at: now() }, settled);
+    deselectProcess();
   };
   return <SkewRow {...{ process, skew, settledSkew, bounds }} onChange={skewBy} />;
 }
@@ -85,6 +87,7 @@ function Drift({ process, drift, isBounded }: Omit<ClockControlsProps, 'offset'>
   const driftAt = (value: number, settled: boolean) => {
     setEditedDrift(value);
     add({ kind: 'drift', process, ppm: value, at: now() }, settled);
+    deselectProcess();
   };
   return <DriftRow {...{ process, ppm, isBounded }} onChange={driftAt} />;
 }

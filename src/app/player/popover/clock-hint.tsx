@@ -7,13 +7,13 @@ import { sourceOf } from '../../../core/sim/staging/written.ts';
 import { useDerived } from '../../../scheduling/derived.ts';
 import { type ClockChange, withClockChange } from '../../../story/clocks/clock-change.ts';
 import { nameOf } from '../../../story/names.ts';
-import { classes } from '../../../views/ui/classes.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { editAt, now } from '../../document/session/edit-at.ts';
 import { useSession, useSimulation } from '../../document/session/session.ts';
 import { closePopover } from '../../document/session/ui.ts';
 import { answersTo } from '../background/answers-to.ts';
 import { changeTitle } from '../offers/clock-offers.ts';
+import { deselectProcess } from '../offers/take-offer.ts';
 import styles from './target-popover.module.css';
 
 const USES = { wall: strings.readsWallClock, timers: strings.readsTimersOnly, none: strings.readsNoClock };
@@ -28,6 +28,7 @@ export function ClockHint({ process }: { readonly process: ProcessId }) {
   const { use, best } = advice ?? {};
   const apply = (change: ClockChange) => {
     editAt(change.fault.at, (before) => withClockChange(before, change), changeTitle(run, change));
+    deselectProcess();
     closePopover();
   };
   return (
@@ -35,7 +36,7 @@ export function ClockHint({ process }: { readonly process: ProcessId }) {
       {use && <p>{USES[use](nameOf(run, process))}</p>}
       {(advice === undefined || advice.isSearching) && <p className={controls.hint}>{strings.tryingTheClock}</p>}
       {best && (
-        <button type="button" className={classes(controls.button, controls.primary)} onClick={() => apply(best)}>
+        <button type="button" className={controls.button} onClick={() => apply(best)}>
           {changeTitle(run, best)}
         </button>
       )}

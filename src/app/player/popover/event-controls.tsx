@@ -1,49 +1,46 @@
-/** The popover for an event: its details and causal relations. */
+/** The row of an event, and the panel with its details and causal relations. */
 
-import { useStore } from 'zustand';
-import { chooseOther } from '#strings/event-details.ts';
+import { chooseOther, compareWith } from '#strings/event-details.ts';
+import { anEvent } from '#strings/popover.ts';
+import type { EventId } from '../../../core/model/trace/trace-event.ts';
 import type { Target } from '../../../story/view/selection.ts';
-import { EventDetail, EventPayload } from '../../../views/inspector/event-detail.tsx';
+import { EventDetail } from '../../../views/inspector/event-detail.tsx';
 import { goToEvent } from '../../document/session/go-to-event.ts';
 import { session, useSimulation } from '../../document/session/session.ts';
 import { closePopover } from '../../document/session/ui.ts';
 import { useShownTrace } from '../../document/session/veil.ts';
 import { MarkButtons } from '../marks/mark-buttons.tsx';
+import { ActionRow } from './action-row.tsx';
 import { DeleteStroke } from './delete-stroke.tsx';
-import { AfterButtons } from './event-faults.tsx';
-import { More } from './more.tsx';
+import { useAfterActions } from './event-faults.tsx';
 
-export function EventControls({ target }: { readonly target: Extract<Target, { readonly kind: 'event' }> }) {
+export function EventRow({ event }: { readonly event: EventId }) {
+  const compare = () => {
+    session.compareWithNext(event);
+    closePopover();
+    session.tell(chooseOther);
+  };
+  return <ActionRow actions={[...useAfterActions(event), { title: compareWith, press: compare }]} />;
+}
+
+export function EventPanel({ target }: { readonly target: Extract<Target, { readonly kind: 'event' }> }) {
   const { event, other } = target;
   const { protocol, scenario } = useSimulation();
   const trace = useShownTrace();
-  const comparing = useStore(session, (state) => state.comparing === event);
   if (event >= trace.length) return null;
-  const compare = (isOn: boolean) => {
-    session.compareWithNext(isOn ? event : undefined);
-    // The popover would cover the other event.
-    closePopover();
-    if (isOn) session.tell(chooseOther);
-  };
   return (
     <>
+      <h2>{anEvent}</h2>
       <EventDetail
         trace={trace}
         protocol={protocol}
         scenario={scenario}
         event={event}
         onSelectEvent={goToEvent}
-        comparing={comparing}
-        onCompare={compare}
-        isBrief
         {...(other === undefined || other >= trace.length ? {} : { other })}
       />
       <DeleteStroke target={target} />
-      <More>
-        <EventPayload trace={trace} event={event} />
-        {other === undefined && <AfterButtons event={event} />}
-        <MarkButtons target={target} />
-      </More>
+      <MarkButtons target={target} />
     </>
   );
 }

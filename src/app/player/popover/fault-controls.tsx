@@ -1,10 +1,11 @@
-/** The popover that edits, copies or deletes a fault. */
+/** The row and the panel that move, edit, copy or delete a fault. */
 
 import { useEffect, useId, useState } from 'react';
 import * as strings from '#strings/popover.ts';
-import type { Fault, Micros } from '../../../core/model/scenario.ts';
+import type { Fault } from '../../../core/model/scenario.ts';
 import { printFaultLine } from '../../../core/scenario/text/print.ts';
 import { endOf } from '../../../core/sim/engine/script.ts';
+import type { Simulation } from '../../../core/sim/engine/simulation.ts';
 import { startingAt, without } from '../../../core/sim/staging/lines.ts';
 import { isUnresolved, staged, writtenOf } from '../../../core/sim/staging/written.ts';
 import { isPinned } from '../../../draw/timeline/faults/fault-clips.ts';
@@ -21,25 +22,44 @@ import { dropFault, moveFaultTo } from '../offers/fault-actions.ts';
 import { parseFault } from '../offers/fault-line.ts';
 import { titleOf } from '../offers/fault-title.ts';
 import { fixedWordings } from '../offers/fault-wordings.ts';
+import { ActionRow } from './action-row.tsx';
 import { ClockAmount } from './clock-amount.tsx';
-import { More } from './more.tsx';
 
-export function FaultControls({ index }: { readonly index: number }) {
+const NUDGE = 1000;
+
+/** A fault comes after the events of its instant. One press puts it before them. */
+export function FaultRow({ index }: { readonly index: number }) {
   const simulation = useLiveSimulation();
   const fault = simulation.scenario.faults[index];
-  if (fault === undefined) return <p className={styles.hint}>{strings.thisFaultWasDeleted}</p>;
-  const moot = simulation.trace
-    .landmarks()
-    .some((id) => simulation.trace.kind(id) === 'moot' && simulation.trace.subject(id) === index);
+  if (fault === undefined) return <ActionRow actions={[]} />;
+  const fixed = isMoot(simulation, index)
+    ? whyMoot(simulation, fault)
+    : isPinned(fault) || isUnresolved(fault)
+      ? strings.hasNoTimeToMove
+      : undefined;
+  const nudge = (title: string, at: number) => ({
+    title,
+    obstacle: fixed ?? (at < 0 || at >= simulation.scenario.duration ? strings.isOutsideTheRun : undefined),
+    press: () => moveFaultTo(index, at),
+  });
+  const remove = () => {
+    closePopover();
+    dropFault(index);
+  };
+  const nudges = [nudge(strings.justEarlier, fault.at - NUDGE), nudge(strings.justLater, fault.at + NUDGE)];
+  return <ActionRow actions={[...nudges, { title: strings.deleteLabel, press: remove }]} />;
+}
+
+export function FaultPanel({ index }: { readonly index: number }) {
+  const simulation = useLiveSimulation();
+  const fault = simulation.scenario.faults[index];
+  if (fault === undefined) return <h2>{strings.thisFaultWasDeleted}</h2>;
+  const moot = isMoot(simulation, index);
   const noCopy = whyExcluded(later(fault), simulation.scenario);
   return (
     <>
-      <h2 className={styles.label}>{titleOf(simulation, fault)}</h2>
-      {moot && (
-        <p className={styles.hint}>
-          {fault.staged ? withNames(simulation, tellMoot(simulation, fault)) : strings.mootItsTargetNeverExists}
-        </p>
-      )}
+      <h2>{titleOf(simulation, fault)}</h2>
+      {moot && <p className={styles.hint}>{whyMoot(simulation, fault)}</p>}
       <ClockAmount index={index} fault={fault} />
       <FaultLine
         key={index}
@@ -48,79 +68,43 @@ export function FaultControls({ index }: { readonly index: number }) {
         onFault={(next) => session.edit(changeFault(index, next), strings.changeFault(titleOf(simulation, next)))}
       />
       <div className={styles.row}>
-        {!moot && <Nudges index={index} fault={fault} duration={simulation.scenario.duration} />}
-        <button
-          type="button"
-          className={`${styles.button} ${styles.danger}`}
-          onClick={() => {
-            closePopover();
-            dropFault(index);
-          }}
-        >
-          {strings.deleteLabel}
-        </button>
-      </div>
-      <EffectOfFaults faults={[index]} />
-      <More>
-        <div className={styles.row}>
-          {(moot ? [] : fixedWordings(simulation, fault)).map(({ title, fault: fixed }) => (
-            <button
-              key={title}
-              type="button"
-              className={styles.button}
-              onClick={() => {
-                session.editExactly(changeFault(index, fixed), title);
-                closePopover();
-              }}
-            >
-              {title}
-            </button>
-          ))}
+        {(moot ? [] : fixedWordings(simulation, fault)).map(({ title, fault: fixed }) => (
           <button
+            key={title}
             type="button"
             className={styles.button}
-            disabled={noCopy !== undefined}
             onClick={() => {
-              session.edit(addFault(later(fault)), strings.copyFault(titleOf(simulation, fault)));
-              bringIntoView(startingAt(fault, fault.at + COPY_AFTER));
+              session.editExactly(changeFault(index, fixed), title);
+              closePopover();
             }}
           >
-            {strings.copy500MsLater}
+            {title}
           </button>
-        </div>
-        {noCopy !== undefined && <p className={styles.hint}>{noCopy}</p>}
-      </More>
+        ))}
+        <button
+          type="button"
+          className={styles.button}
+          disabled={noCopy !== undefined}
+          onClick={() => {
+            session.edit(addFault(later(fault)), strings.copyFault(titleOf(simulation, fault)));
+            bringIntoView(startingAt(fault, fault.at + COPY_AFTER));
+          }}
+        >
+          {strings.copy500MsLater}
+        </button>
+      </div>
+      {noCopy !== undefined && <p className={styles.hint}>{noCopy}</p>}
+      <EffectOfFaults faults={[index]} />
     </>
   );
 }
 
-const NUDGE = 1000;
+function isMoot({ trace }: Simulation, index: number): boolean {
+  return trace.landmarks().some((id) => trace.kind(id) === 'moot' && trace.subject(id) === index);
+}
 
-/** A fault comes after the events of its instant. One press puts it before them. */
-function Nudges({
-  index,
-  fault,
-  duration,
-}: {
-  readonly index: number;
-  readonly fault: Fault;
-  readonly duration: Micros;
-}) {
-  if (isPinned(fault) || isUnresolved(fault)) return null;
-  return [fault.at - NUDGE, fault.at + NUDGE].map((at) => {
-    const title = at < fault.at ? strings.justEarlier : strings.justLater;
-    return (
-      <button
-        key={title}
-        type="button"
-        className={styles.button}
-        disabled={at < 0 || at >= duration}
-        onClick={() => moveFaultTo(index, at)}
-      >
-        {title}
-      </button>
-    );
-  });
+function whyMoot(run: Simulation, fault: Fault): string {
+  return fault.staged ? withNames(run, tellMoot(run, fault)) : strings.mootItsTargetNeverExists;
 }
 
 export function bringIntoView(fault: Fault): void {

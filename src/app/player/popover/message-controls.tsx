@@ -1,4 +1,4 @@
-/** The popover for a message: its fields, and the faults that can hit it. */
+/** The row and the panel of a message: its fields, and the faults that can hit it. */
 
 import { useState } from 'react';
 import * as strings from '#strings/popover.ts';
@@ -7,8 +7,10 @@ import { abridged } from '../../../core/base/words.ts';
 import type { ProcessId } from '../../../core/model/scenario.ts';
 import { findSend } from '../../../core/model/trace/find-send.ts';
 import { payloadOf } from '../../../core/model/trace/payload.ts';
+import type { Trace } from '../../../core/model/trace/trace.ts';
 import type { EventId } from '../../../core/model/trace/trace-event.ts';
 import { endsOf } from '../../../story/find-messages.ts';
+import { withNames } from '../../../story/names.ts';
 import type { Target } from '../../../story/view/selection.ts';
 import styles from '../../../views/ui/controls.module.css';
 import { NumberField } from '../../base/controls/number-field.tsx';
@@ -16,29 +18,34 @@ import { session, useSimulation } from '../../document/session/session.ts';
 import { retargetPopover } from '../../document/session/ui.ts';
 import { useNames } from '../../document/session/use-names.ts';
 import { MarkButtons } from '../marks/mark-buttons.tsx';
-import { faultOffer } from '../offers/offer.ts';
+import { type EditPoint, faultOffer, type Offer } from '../offers/offer.ts';
 import { cutOffer } from '../offers/target-offers.ts';
+import { ActionRow } from './action-row.tsx';
 import { DeleteStroke } from './delete-stroke.tsx';
 import { CrashButtons, LikeButtons } from './event-faults.tsx';
 import { MessageFields } from './message-fields.tsx';
-import { More } from './more.tsx';
 import { OfferButtons, Offers, Reasons, useOffers } from './offer-buttons.tsx';
 import menu from './target-popover.module.css';
 
 const USUAL_DELAY_MS = 100;
 
-export function MessageControls({ target }: { readonly target: Extract<Target, { readonly kind: 'message' }> }) {
+export function MessageRow({ message }: { readonly message: string }) {
+  const sent = sentOf(useSimulation().trace, message);
+  const offers = useOffers((point) => (sent ? usualOffers(point, sent) : []));
+  const actions = sent?.from === sent?.to ? offers.map((one) => ({ ...one, obstacle: strings.usesNoLink })) : offers;
+  return <ActionRow actions={actions} words={[[], [], [], [strings.cut, strings.heal]]} />;
+}
+
+/** It repeats the row's actions, because the fields are what one decides by. */
+export function MessagePanel({ target }: { readonly target: Extract<Target, { readonly kind: 'message' }> }) {
   const { message } = target;
   const named = useNames();
   const { trace, protocol } = useSimulation();
-  const send = findSend(trace, message);
-  if (send === undefined) return <p className={styles.hint}>{strings.isNotSentInThis(message)}</p>;
-  // Not after the send, or the playhead would move on to the fault.
-  const at = Math.floor(trace.at(send) / 1000) * 1000;
+  const sent = sentOf(trace, message);
+  if (sent === undefined) return <h2>{strings.isNotSentInThis(message)}</h2>;
+  const { send, from, to } = sent;
   const payload = payloadOf(trace, send);
-  const { from, to } = endsOf(trace, send);
   const isEditable = session.getState().recording?.readOnly === undefined;
-  const sent = { message, send, at, from, to };
   return (
     <>
       <h2>
@@ -47,15 +54,13 @@ export function MessageControls({ target }: { readonly target: Extract<Target, {
       </h2>
       <MessageFields type={trace.word(send)} payload={payload ?? null} />
       {isEditable && (from === to ? <p className={styles.hint}>{strings.usesNoLink}</p> : <UsualFaults {...sent} />)}
-      <More>
-        <DeleteStroke target={target} />
-        {isEditable && from !== to && <OtherFaults {...sent} />}
-        <MarkButtons target={target} />
-        {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be focusable */}
-        <section className={styles.payload} tabIndex={0} aria-label={strings.messageContent}>
-          {message} {stringifyExact(payload ?? null, 1)}
-        </section>
-      </More>
+      <DeleteStroke target={target} />
+      {isEditable && from !== to && <OtherFaults {...sent} />}
+      <MarkButtons target={target} />
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be focusable */}
+      <section className={styles.payload} tabIndex={0} aria-label={strings.messageContent}>
+        {message} {stringifyExact(payload ?? null, 1)}
+      </section>
     </>
   );
 }
@@ -68,16 +73,30 @@ interface Sent {
   readonly to: ProcessId;
 }
 
-/** An arrow hides its link, so the link's faults are offered too. */
-function UsualFaults({ message, at, from, to }: Sent) {
-  const named = useNames();
-  const offers = useOffers((point) => [
+function sentOf(trace: Trace, message: string): Sent | undefined {
+  const send = findSend(trace, message);
+  if (send === undefined) return undefined;
+  const { from, to } = endsOf(trace, send);
+  // Not after the send, or the playhead would move on to the fault.
+  return { message, send, at: Math.floor(trace.at(send) / 1000) * 1000, from, to };
+}
+
+/** An arrow hides its link, so the link can be cut too. */
+function usualOffers(point: EditPoint, { message, at, from, to }: Sent): readonly Offer[] {
+  const cut = cutOffer(point, from, to, withNames(point, strings.cutTheLink(from, to)));
+  return [
     faultOffer(point, strings.drop, { kind: 'drop', message, at }),
     faultOffer(point, strings.delay, { kind: 'delay', message, by: USUAL_DELAY_MS * 1000, at }),
     faultOffer(point, strings.duplicate, { kind: 'duplicate', message, at }),
-    cutOffer(point, from, to, strings.cutTheLink(named(from), named(to))),
-  ]);
-  return <Offers offers={offers} />;
+    cut.fault ? { ...cut, verb: strings.cut } : cut,
+  ];
+}
+
+/** The delay has its own line, with a field. */
+function UsualFaults(sent: Sent) {
+  return (
+    <Offers offers={useOffers((point) => usualOffers(point, sent).filter(({ fault }) => fault?.kind !== 'delay'))} />
+  );
 }
 
 function OtherFaults({ message, send, at, from, to }: Sent) {

@@ -6,7 +6,7 @@ import { abridged } from '../../../core/base/words.ts';
 import type { Json } from '../../../core/model/scenario.ts';
 import styles from './target-popover.module.css';
 
-/** The whole message is on the menu's second level. */
+/** The whole message follows at the end of the panel. */
 const MAX_ROWS = 10;
 const LONGEST_VALUE = 100;
 

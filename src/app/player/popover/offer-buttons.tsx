@@ -9,7 +9,7 @@ import { useOpen } from '../../document/open/open.ts';
 import { session, useCursor, useSession, useSimulation } from '../../document/session/session.ts';
 import { closePopover } from '../../document/session/ui.ts';
 import type { EditPoint, Offer } from '../offers/offer.ts';
-import { editPoint, takeOffer } from '../offers/take-offer.ts';
+import { deselectProcess, editPoint, takeOffer } from '../offers/take-offer.ts';
 
 export interface OfferButton extends Offer {
   readonly press: () => void;
@@ -35,7 +35,9 @@ export function useOffers(
     press: () => {
       const offer = offersAt(editPoint(at)).find(({ label, title }) => title === shown.title && label === shown.label);
       takeOffer(offer ?? shown);
-      if (!shown.keepsMenu) afterPress(offer ?? shown);
+      if (shown.keepsMenu) return;
+      deselectProcess();
+      afterPress(offer ?? shown);
     },
   }));
 }
@@ -83,17 +85,21 @@ export function OfferButtons({ offers, name, children }: OfferButtonsProps) {
   );
 }
 
-/** Each reason once. An edit that a lesson's task does not count can still be tried. */
+/** Each reason once. */
 export function Reasons({ offers }: { readonly offers: readonly Offer[] }) {
-  const task = useOpen(({ lesson: open }) => open?.lesson.steps[open.step]?.task);
-  const scenario = useSession((state) => state.simulation.scenario);
-  const possible = offers.filter(({ obstacle }) => obstacle === undefined);
-  const uncounted = possible.filter(({ edit }) => task !== undefined && !isAllowedBy(task, edit(scenario), scenario));
-  const reasons = new Set(offers.flatMap(({ obstacle, note }) => obstacle ?? note ?? []));
-  if (uncounted.length > 0) reasons.add(strings.solveTheTaskWithout(uncounted.map(({ title }) => title).join(', ')));
-  return [...reasons].map((reason) => (
+  const reasons = [...offers.map(({ obstacle, note }) => obstacle ?? note), useTaskWarning(offers)];
+  return [...new Set(reasons.flatMap((reason) => reason ?? []))].map((reason) => (
     <p key={reason} className={controls.hint}>
       {reason}
     </p>
   ));
+}
+
+/** Names the edits that a lesson's task does not count. They can still be tried. */
+export function useTaskWarning(offers: readonly Offer[]): string | undefined {
+  const task = useOpen(({ lesson: open }) => open?.lesson.steps[open.step]?.task);
+  const scenario = useSession((state) => state.simulation.scenario);
+  const possible = offers.filter(({ obstacle }) => obstacle === undefined);
+  const uncounted = possible.filter(({ edit }) => task !== undefined && !isAllowedBy(task, edit(scenario), scenario));
+  return uncounted.length > 0 ? strings.solveTheTaskWithout(uncounted.map(({ title }) => title).join(', ')) : undefined;
 }

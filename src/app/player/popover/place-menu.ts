@@ -1,4 +1,4 @@
-/** Finds a place for a menu: near its target, and clear of what the user is looking at. */
+/** Finds a place for a row of actions or a diagram's editor: near its target, and clear of what the user is looking at. */
 import type { Anchor as Box } from '../../../views/intents.ts';
 
 export interface Surroundings {
@@ -7,19 +7,17 @@ export interface Surroundings {
   readonly target: Box;
   /** They stay uncovered where there is room. */
   readonly important: readonly Box[];
-  /** The height that the menu may reach with its second level, px. */
-  readonly grownHeight: number;
 }
 
 type Size = Pick<Box, 'width' | 'height'>;
 
-const GAP = 8;
+const GAP = 4;
 /** A menu that is cut lower than this is of no use, px. */
 const LEAST_HEIGHT = 120;
 /** A menu that has grown scrolls in its place, if it has this much room there, px. */
 const ROOMY_HEIGHT = 260;
-/** In px of distance: covering an important box, each px to scroll now, and each px to scroll once it has grown. */
-const COST = { covering: 600, scrolling: 30, scrollingLater: 2 };
+/** In px of distance: covering an important box, and each px to scroll. */
+const COST = { covering: 240, scrolling: 30 };
 
 /** The result is lower than `size` if the menu must scroll. A menu grows downwards from its `last` place, if it can. */
 export function placeMenu(size: Size, around: Surroundings, last?: Box): Box {
@@ -37,7 +35,7 @@ function heightAt(place: Box, { room, target }: Surroundings): number {
 }
 
 function bestPlace(size: Size, around: Surroundings, last: Box | undefined): Box {
-  const { room, target, important, grownHeight } = around;
+  const { room, target, important } = around;
   const sides = sidesOf(target, room).filter(
     ({ width, height }) => width >= size.width && height >= Math.min(size.height, LEAST_HEIGHT),
   );
@@ -47,15 +45,9 @@ function bestPlace(size: Size, around: Surroundings, last: Box | undefined): Box
   };
   const boxes = [target, ...important];
   const xs = [wanted.x, ...boxes.flatMap(({ x, width }) => [x + width + GAP, x - GAP - size.width])];
-  const ys = [
-    wanted.y,
-    room.y + room.height - grownHeight,
-    target.y - GAP - grownHeight,
-    ...boxes.flatMap(({ y, height }) => [y + height + GAP, y - GAP - size.height]),
-  ];
+  const ys = [wanted.y, ...boxes.flatMap(({ y, height }) => [y + height + GAP, y - GAP - size.height])];
   const costOf = (place: Box) =>
     Math.hypot(place.x - wanted.x, place.y - wanted.y) +
-    COST.scrollingLater * Math.max(grownHeight - heightAt(place, around), 0) +
     COST.scrolling * (size.height - place.height) +
     COST.covering * important.filter((box) => overlaps(box, place)).length;
   return (sides.length > 0 ? sides : [room])
@@ -67,13 +59,13 @@ export function overlaps(a: Box, b: Box): boolean {
   return a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
 }
 
-/** The room below, above, right and left of the target. */
+/** The room above, below, right and left of the target. */
 function sidesOf(target: Box, room: Box): readonly Box[] {
   const below = Math.max(room.y, target.y + target.height + GAP);
   const right = Math.max(room.x, target.x + target.width + GAP);
   return [
-    { ...room, y: below, height: room.y + room.height - below },
     { ...room, height: Math.min(room.height, target.y - GAP - room.y) },
+    { ...room, y: below, height: room.y + room.height - below },
     { ...room, x: right, width: room.x + room.width - right },
     { ...room, width: Math.min(room.width, target.x - GAP - room.x) },
   ];

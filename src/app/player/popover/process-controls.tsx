@@ -1,78 +1,138 @@
-/** The popover for a process: faults, clock, timers and requests at the playhead. */
+/** The row and the panels of a process: faults, clock, timers and requests at the playhead. */
 
 import { type ReactNode, useState } from 'react';
 import * as strings from '#strings/popover.ts';
 import type { ProcessId } from '../../../core/model/scenario.ts';
 import { displayName } from '../../../core/sim/display-name.ts';
 import { worldAt } from '../../../core/sim/engine/simulation.ts';
-import type { ProcessState } from '../../../core/sim/world.ts';
+import type { ProcessState, World } from '../../../core/sim/world.ts';
 import { editMarks } from '../../../store/mark-edits.ts';
 import { figureTitles } from '../../../story/figure-titles.ts';
-import { classes } from '../../../views/ui/classes.ts';
 import styles from '../../../views/ui/controls.module.css';
 import { session, useSimulation } from '../../document/session/session.ts';
-import { closePopover, retargetPopover, useUi } from '../../document/session/ui.ts';
+import { closePopover, expandPopover, retargetPopover, useUi } from '../../document/session/ui.ts';
+import { useNames } from '../../document/session/use-names.ts';
 import { ProcessWait } from '../effects/process-wait.tsx';
 import { MarkButtons } from '../marks/mark-buttons.tsx';
-import { processMenu } from '../offers/process-menu.ts';
-import { processOffers } from '../offers/target-offers.ts';
+import { processFaults, processRequests } from '../offers/process-menu.ts';
+import { rareFaultOffers, usualFaultOffers } from '../offers/target-offers.ts';
+import { ActionRow } from './action-row.tsx';
 import { ClientRequest } from './client-request.tsx';
 import { ClockControls } from './clock-controls.tsx';
-import { More } from './more.tsx';
 import { Offers, useOffers } from './offer-buttons.tsx';
 import { ProcessName } from './process-name.tsx';
 import menu from './target-popover.module.css';
 
-export function ProcessControls({
-  process,
-  forServer,
-}: {
+const WORDS = [
+  [strings.crash, strings.restart],
+  [strings.pause, strings.resume],
+  [strings.isolate, strings.reconnect],
+];
+
+export function ProcessRow({ process }: { readonly process: ProcessId }) {
+  const { state } = useOpenedState(process);
+  const offers = useOffers((point) => (state ? usualFaultOffers(point, state) : []));
+  const clock = { title: strings.clock, obstacle: isLive() ? undefined : strings.notForPrograms, press: showClock };
+  return <ActionRow actions={[...offers, clock]} words={WORDS} name={strings.actionsOf(process)} />;
+}
+
+export function ClockPanel({ process }: { readonly process: ProcessId }) {
+  const { world, state } = useOpenedState(process);
+  const name = useNames()(process);
+  return (
+    <>
+      <h2>{strings.clockOf(name)}</h2>
+      {state && <ClockControls process={process} offset={state.clock.reading - world.at} drift={state.clock.drift} />}
+    </>
+  );
+}
+
+interface ProcessPanelProps {
   readonly process: ProcessId;
+  /** False: the panel has opened without a row, so it has the row's actions too. */
+  readonly hadRow: boolean;
   readonly forServer: ReactNode;
-}) {
-  const simulation = useSimulation();
-  // Freeze the time at which the popover opened, so that its buttons do not change when an edit moves the playhead.
-  const [at] = useState(() => session.getState().cursor);
-  const world = worldAt(simulation, at);
-  const state = world.processes.find(({ id }) => id === process);
+}
+
+export function ProcessPanel({ process, hadRow, forServer }: ProcessPanelProps) {
+  const { protocol, scenario } = useSimulation();
+  const { world, state } = useOpenedState(process);
   if (state === undefined) return null;
-  const { role, badge } = simulation.protocol.describe(state.snapshot);
-  const hasStatechart = figureTitles(simulation.protocol).some(({ id }) => id === 'statechart');
-  const isLive = session.getState().recording === undefined;
-  const name = displayName(simulation.protocol, simulation.scenario, process);
+  const { role, badge } = protocol.describe(state.snapshot);
+  const hasStatechart = figureTitles(protocol).some(({ id }) => id === 'statechart');
+  const name = displayName(protocol, scenario, process);
   const facts = [name !== process && process, role, badge, state.status !== 'up' && state.status].filter(Boolean);
-  const clock = <ClockControls process={process} offset={state.clock.reading - world.at} drift={state.clock.drift} />;
+  const canRecast = isLive() && !world.isHeld;
   return (
     <>
       <h2>
-        {isLive ? <ProcessName process={process} /> : name}
+        {isLive() ? <ProcessName process={process} /> : name}
         <span className={menu.state}> · {facts.join(' · ')}</span>
       </h2>
-      <Actions state={state} isLive={isLive} clock={clock}>
-        {isLive && state.client && <ClientRequest client={process} />}
-        <div className={styles.prompts}>
-          {!state.client && hasStatechart && (
-            <button
-              type="button"
-              className={styles.button}
-              onClick={() => {
-                useUi.setState({ figure: 'statechart', pane: 'stage', statechartOf: process, popover: undefined });
-              }}
-            >
-              {strings.statechart}
-            </button>
-          )}
-          {isLive && !world.isHeld && (
-            <button type="button" className={styles.button} onClick={() => retargetPopover({ kind: 'cast' })}>
-              {strings.addOrRemoveProcesses}
-            </button>
-          )}
-          {isLive && !world.isHeld && !state.client && forServer}
-          <ResetPlace process={process} />
-        </div>
-        <MarkButtons target={{ kind: 'process', process }} />
-        <ProcessWait process={process} />
-      </Actions>
+      {isLive() && <Requests state={state} />}
+      <Faults state={state} hadRow={hadRow} />
+      <div className={styles.prompts}>
+        {!state.client && hasStatechart && (
+          <button
+            type="button"
+            className={styles.button}
+            onClick={() => {
+              useUi.setState({ figure: 'statechart', pane: 'stage', statechartOf: process, popover: undefined });
+            }}
+          >
+            {strings.statechart}
+          </button>
+        )}
+        {canRecast && (
+          <button type="button" className={styles.button} onClick={() => retargetPopover({ kind: 'cast' })}>
+            {strings.addOrRemoveProcesses}
+          </button>
+        )}
+        {canRecast && !state.client && forServer}
+        <ResetPlace process={process} />
+      </div>
+      <MarkButtons target={{ kind: 'process', process }} />
+      <ProcessWait process={process} />
+    </>
+  );
+}
+
+/** At the time when the popover opened, so that its buttons do not change when an edit moves the playhead. */
+function useOpenedState(process: ProcessId): { readonly world: World; readonly state: ProcessState | undefined } {
+  const [at] = useState(() => session.getState().cursor);
+  const world = worldAt(useSimulation(), at);
+  return { world, state: world.processes.find(({ id }) => id === process) };
+}
+
+/** A recording takes only faults. */
+function isLive(): boolean {
+  return session.getState().recording === undefined;
+}
+
+function showClock(): void {
+  expandPopover('clock');
+}
+
+function Requests({ state }: { readonly state: ProcessState }) {
+  return (
+    <>
+      <Offers offers={useOffers((point) => processRequests(point, state))} />
+      {state.client && <ClientRequest client={state.id} />}
+    </>
+  );
+}
+
+function Faults({ state, hadRow }: { readonly state: ProcessState; readonly hadRow: boolean }) {
+  const usual = useOffers((point) => (hadRow ? [] : usualFaultOffers(point, state)));
+  const rare = useOffers((point) => (isLive() ? processFaults : rareFaultOffers)(point, state));
+  return (
+    <>
+      <Offers offers={usual} name={strings.actionsOf(state.id)}>
+        <button type="button" className={styles.button} onClick={showClock}>
+          {strings.clock}
+        </button>
+      </Offers>
+      <Offers offers={rare} />
     </>
   );
 }
@@ -87,40 +147,5 @@ function ResetPlace({ process }: { readonly process: ProcessId }) {
     <button type="button" className={styles.button} onClick={reset}>
       {strings.resetPlace}
     </button>
-  );
-}
-
-interface ActionsProps {
-  readonly state: ProcessState;
-  /** A recording takes only faults. */
-  readonly isLive: boolean;
-  readonly clock: ReactNode;
-  /** The rest of the second level. */
-  readonly children: ReactNode;
-}
-
-function Actions({ state, isLive, clock, children }: ActionsProps) {
-  const [showsClock, setShowsClock] = useState(false);
-  const offers = useOffers((point) => (isLive ? processMenu : processOffers)(point, state));
-  return (
-    <>
-      <Offers offers={offers.filter(({ isExtra }) => !isExtra)} name={strings.actionsOf(state.id)}>
-        {isLive && (
-          <button
-            type="button"
-            className={classes(styles.button, menu.clock)}
-            aria-expanded={showsClock}
-            onClick={() => setShowsClock(!showsClock)}
-          >
-            {strings.clock}
-          </button>
-        )}
-      </Offers>
-      {showsClock && clock}
-      <More>
-        <Offers offers={offers.filter(({ isExtra }) => isExtra)} />
-        {children}
-      </More>
-    </>
   );
 }

@@ -2,7 +2,6 @@
 import { useState } from 'react';
 import * as strings from '#strings/popover.ts';
 import type { ProcessId } from '../../../core/model/scenario.ts';
-import controls from '../../../views/ui/controls.module.css';
 import { useSimulation } from '../../document/session/session.ts';
 import { nextLeader } from '../offers/next-leader.ts';
 import { leaderSplitOffers, splitOffer } from '../offers/side-offers.ts';
@@ -22,7 +21,7 @@ export function SplitControls() {
   const chosen = useOffers((point) => [splitOffer(point, side)]);
   return (
     <>
-      <h2 className={controls.label}>{strings.splitTheNetwork}</h2>
+      <h2>{strings.splitTheNetwork}</h2>
       <OfferButtons offers={ofLeader} />
       <MemberChoice
         legend={strings.oneSide}

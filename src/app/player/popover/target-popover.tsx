@@ -1,102 +1,183 @@
-/** The popover beside the process, link, message, fault or event that was pressed. */
+/** What a press opens: a row of actions beside the pressed thing, or a panel that keeps clear of the picture. */
 
+import { X } from 'lucide-react';
 import { Popover } from 'radix-ui';
 import { type ReactNode, useMemo, useState } from 'react';
 import { wholeAnswer } from '#strings/answer.ts';
 import { diagram } from '#strings/figure-titles.ts';
 import * as strings from '#strings/popover.ts';
-import type { Anchor } from '../../../views/intents.ts';
+import { close } from '#strings/shell.ts';
+import { classes } from '../../../views/ui/classes.ts';
 import controls from '../../../views/ui/controls.module.css';
-import { useSession } from '../../document/session/session.ts';
-import { closePopover, type PopoverTarget, useUi } from '../../document/session/ui.ts';
+import { session, useSession } from '../../document/session/session.ts';
+import { closePopover, type OpenPopover, type PopoverTarget, useUi } from '../../document/session/ui.ts';
 import { DiagramMenu } from '../diagram/lazy-parts.ts';
 import { WholeAnswer } from '../effects/answer.tsx';
 import { MomentEditor } from '../marks/moment-editor.tsx';
 import { AddFault } from './add-fault.tsx';
 import { CastControls } from './cast-controls.tsx';
-import { EventControls } from './event-controls.tsx';
-import { FaultControls } from './fault-controls.tsx';
-import { LinkControls } from './link-controls.tsx';
-import { MessageControls } from './message-controls.tsx';
-import { ProcessControls } from './process-controls.tsx';
+import { EventPanel, EventRow } from './event-controls.tsx';
+import { FaultPanel, FaultRow } from './fault-controls.tsx';
+import { LinkPanel, LinkRow } from './link-controls.tsx';
+import { MessagePanel, MessageRow } from './message-controls.tsx';
+import { ClockPanel, ProcessPanel, ProcessRow } from './process-controls.tsx';
 import { SplitControls } from './split-controls.tsx';
 import styles from './target-popover.module.css';
-import { usePlace } from './use-place.ts';
-import { WorkloadControls } from './workload-controls.tsx';
+import { type Shape, usePlace } from './use-place.ts';
+import { WorkloadRow } from './workload-controls.tsx';
 
 /** `forServer`: more controls for a pressed server. */
 export function TargetPopover({ forServer }: { readonly forServer: ReactNode }) {
   const popover = useUi((state) => state.popover);
-  return popover && <Menu key={keyOf(popover.target)} {...popover} forServer={forServer} />;
+  // Radix would give the focus back to its trigger, and there is none. A panel has the anchor of its row.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: each press has a new anchor
+  const opener = useMemo(() => document.querySelector<HTMLElement | SVGElement>(':focus-visible'), [popover?.anchor]);
+  if (popover === undefined) return null;
+  const { target, panel } = popover;
+  const row = panel === undefined && rowOf(target);
+  const shape = row ? 'row' : target.kind === 'diagram' ? 'editor' : 'panel';
+  return (
+    <Placed key={`${keyOf(target)} ${panel}`} {...popover} shape={shape} opener={opener}>
+      {row || <Controls {...popover} forServer={forServer} />}
+    </Placed>
+  );
 }
 
-interface MenuProps {
-  readonly target: PopoverTarget;
-  readonly anchor: Anchor;
-  readonly forServer: ReactNode;
+interface PlacedProps extends OpenPopover {
+  readonly shape: Shape;
+  readonly opener: HTMLElement | SVGElement | null;
+  readonly children: ReactNode;
 }
 
-function Menu({ target, anchor, forServer }: MenuProps) {
+/** A row's reasons go below it if it is closer than this to the window's top, px. */
+const ROOM_FOR_REASONS = 90;
+
+function Placed({ target, anchor, shape, opener, children }: PlacedProps) {
   const [content, setContent] = useState<HTMLElement | null>(null);
-  const place = usePlace(content, target, anchor);
-  const { x, y } = place ?? anchor;
+  const place = usePlace(content, shape, target, anchor);
+  const { x, y, width, height } = place ?? anchor;
   const corner = useMemo(() => ({ current: { getBoundingClientRect: () => new DOMRect(x, y) } }), [x, y]);
-  // Radix would give the focus back to its trigger, and there is none.
-  const [opener] = useState(() => document.querySelector<HTMLElement | SVGElement>(':focus-visible'));
+  const body = (
+    <div ref={setContent} className={shape === 'row' ? undefined : styles.content}>
+      {children}
+    </div>
+  );
   return (
     <Popover.Root open onOpenChange={(open) => !open && closePopover()}>
       <Popover.Anchor virtualRef={corner} />
       <Popover.Portal>
         <Popover.Content
-          className={styles.popover}
-          style={{ maxHeight: place?.height }}
+          className={classes(styles.popover, shape === 'editor' && styles.editor, shape === 'panel' && styles.panel)}
+          style={place && { row: {}, editor: { maxHeight: height }, panel: { width, height } }[shape]}
           align="start"
           avoidCollisions={false}
           aria-label={nameOf(target)}
+          data-is-above={y > ROOM_FOR_REASONS && (y < anchor.y || y > innerHeight - 2 * ROOM_FOR_REASONS)}
+          onOpenAutoFocus={(event) => shape === 'panel' && target.kind === 'fault' && spareTheKeyboard(event)}
           onCloseAutoFocus={() => document.activeElement === document.body && opener?.focus()}
           onFocusOutside={(event) => event.preventDefault()}
           onEscapeKeyDown={(event) =>
             document.activeElement?.matches('[data-handles-escape]') && event.preventDefault()
           }
         >
-          <div ref={setContent} className={styles.content}>
-            <Controls forServer={forServer} target={target} />
-          </div>
+          {shape === 'panel' ? <PanelFrame>{body}</PanelFrame> : body}
         </Popover.Content>
       </Popover.Portal>
     </Popover.Root>
   );
 }
 
-function Controls({ target, forServer }: Omit<MenuProps, 'anchor'>) {
-  const readOnly = useSession(({ recording }) => recording?.readOnly);
-  if (readOnly !== undefined && target.kind !== 'message' && target.kind !== 'event')
-    return <p className={controls.hint}>{readOnly}</p>;
+/** The focus in a field would open a phone's keyboard over the panel. */
+function spareTheKeyboard(event: Event): void {
+  if (!matchMedia('(pointer: coarse)').matches || !(event.target instanceof HTMLElement)) return;
+  event.preventDefault();
+  event.target.focus();
+}
+
+/** The close button comes last, so that the focus starts in the content. */
+function PanelFrame({ children }: { readonly children: ReactNode }) {
+  const isPlaying = useSession((state) => state.playing);
+  return (
+    <>
+      <div className={styles.scroller}>{children}</div>
+      {isPlaying && <p className={styles.waits}>{strings.playsOnWhenClosed}</p>}
+      <Popover.Close
+        className={classes(controls.button, controls.plain, controls.icon, styles.close)}
+        aria-label={close}
+      >
+        <X size={16} aria-hidden="true" />
+      </Popover.Close>
+    </>
+  );
+}
+
+/** undefined: the target's panel opens at once. */
+function rowOf(target: PopoverTarget): ReactNode {
+  if (session.getState().recording?.readOnly !== undefined && target.kind !== 'event') return undefined;
   switch (target.kind) {
     case 'process':
-      return <ProcessControls forServer={forServer} process={target.process} />;
+      return isDrivenByPrompts() ? undefined : <ProcessRow process={target.process} />;
     case 'link':
-      return <LinkControls from={target.from} to={target.to} />;
+      return <LinkRow from={target.from} to={target.to} />;
     case 'message':
-      return <MessageControls target={target} />;
+      return <MessageRow message={target.message} />;
     case 'fault':
-      return <FaultControls index={target.fault} />;
+      return <FaultRow index={target.fault} />;
     case 'workload':
-      return <WorkloadControls entry={target.entry} />;
+      return <WorkloadRow entry={target.entry} />;
+    case 'event':
+      return <EventRow event={target.event} />;
+    default:
+      return undefined;
+  }
+}
+
+/** A run about logical clocks is made of prompts such as "Send to S2", and a row has no room for them. */
+function isDrivenByPrompts(): boolean {
+  const { logicalClock, prompts } = session.getState().simulation.protocol;
+  return logicalClock !== undefined && prompts !== undefined;
+}
+
+function Controls({ target, panel, forServer }: OpenPopover & { readonly forServer: ReactNode }) {
+  const readOnly = useSession(({ recording }) => recording?.readOnly);
+  const heading = target.kind !== 'diagram' && <h2>{nameOf(target)}</h2>;
+  if (readOnly !== undefined && target.kind !== 'message' && target.kind !== 'event')
+    return (
+      <>
+        {heading}
+        <p className={controls.hint}>{readOnly}</p>
+      </>
+    );
+  switch (target.kind) {
+    case 'process':
+      if (panel === 'clock') return <ClockPanel process={target.process} />;
+      return <ProcessPanel forServer={forServer} process={target.process} hadRow={!isDrivenByPrompts()} />;
+    case 'link':
+      return <LinkPanel from={target.from} to={target.to} />;
+    case 'message':
+      return <MessagePanel target={target} />;
+    case 'fault':
+      return <FaultPanel index={target.fault} />;
+    case 'workload':
+      return null;
     case 'add-fault':
       return <AddFault at={target.at} />;
     case 'moment':
-      return <MomentEditor about={target.about} />;
+    case 'answer':
+      return (
+        <>
+          {heading}
+          {target.kind === 'moment' ? <MomentEditor about={target.about} /> : <WholeAnswer />}
+        </>
+      );
     case 'diagram':
       return <DiagramMenu part={target.part} />;
     case 'cast':
       return <CastControls />;
-    case 'answer':
-      return <WholeAnswer />;
     case 'split':
       return <SplitControls />;
     case 'event':
-      return <EventControls target={target} />;
+      return <EventPanel target={target} />;
   }
 }
 

@@ -1,40 +1,38 @@
-/** Measures a menu and the page around it, and places the menu again when its size changes. */
+/** Measures a popover and the page around it, and places the popover again when its size changes. */
 import { useLayoutEffect, useState } from 'react';
-import { readAddress } from '../../../core/scenario/json/json-values.ts';
-import { withNames } from '../../../story/names.ts';
 import type { Anchor } from '../../../views/intents.ts';
-import { session } from '../../document/session/session.ts';
 import type { PopoverTarget } from '../../document/session/ui.ts';
-import { overlaps, placeMenu, type Surroundings } from './place-menu.ts';
+import { overlaps, placeMenu } from './place-menu.ts';
+import { isSheet, LEAST_SHEET, panelRoom, placePanel } from './place-panel.ts';
+
+/** A row of actions and a diagram's editor stand beside what was pressed. A panel keeps clear of the picture. */
+export type Shape = 'row' | 'editor' | 'panel';
 
 /** To the window's edges, px. */
 const MARGIN = 8;
 /** What was pressed at a point may reach this far from it, px. */
 const REACH = 16;
-/** Both borders of the menu, px. */
+/** Both borders of the popover, px. */
 const BORDERS = 2;
 /** With less room above and beside Play, as in a small frame, a menu needs the whole window, px. */
 const LEAST_ROOM = { above: 400, beside: 800 };
-/** The menus with a long second level open where they have this much room, px. */
-const GROWN_HEIGHTS: Partial<Record<PopoverTarget['kind'], number>> = {
-  process: 420,
-  message: 400,
-  link: 300,
-  event: 300,
-};
 
-/** `content` has the menu's full height, also while the menu scrolls. */
-export function usePlace(content: HTMLElement | null, target: PopoverTarget, anchor: Anchor): Anchor | undefined {
+type Placer = (last: Anchor | undefined) => Anchor;
+
+/** `content` has the popover's full height, also while the popover scrolls. */
+export function usePlace(
+  content: HTMLElement | null,
+  shape: Shape,
+  target: PopoverTarget,
+  anchor: Anchor,
+): Anchor | undefined {
   const [place, setPlace] = useState<Anchor>();
   useLayoutEffect(() => {
     if (content === null) return;
-    // Measured once, so that the menu holds still when an edit changes the picture.
-    const around = boxesAround(target, anchor);
+    const placer = (shape === 'panel' ? panelPlacer : menuPlacer)(content, pressedBox(target, anchor));
     let last: Anchor | undefined;
     const update = () => {
-      const width = content.parentElement?.offsetWidth ?? 0;
-      const height = Math.ceil(content.getBoundingClientRect().height) + BORDERS;
-      last = placeMenu({ width, height }, { ...around, room: roomFor(anchor) }, last);
+      last = placer(last);
       setPlace(last);
     };
     update();
@@ -42,31 +40,56 @@ export function usePlace(content: HTMLElement | null, target: PopoverTarget, anc
     observer.observe(content);
     observer.observe(document.documentElement);
     return () => observer.disconnect();
-  }, [content, target, anchor]);
+  }, [content, shape, target, anchor]);
   return place;
 }
 
-/** The sentence is important, with the processes that it names and the ends of a pressed link or message. */
-function boxesAround(target: PopoverTarget, anchor: Anchor): Omit<Surroundings, 'room'> {
-  const run = session.getState().simulation;
-  const sentence = document.querySelector('[data-sentence]');
-  const link = target.kind === 'message' ? readAddress(target.message) : target.kind === 'link' ? target : undefined;
-  const isNamed = (id: string) =>
-    (sentence?.textContent ?? '').split(withNames(run, id)).some((rest, index) => index > 0 && !/^\w/.test(rest));
-  const processes = run.trace.lanes.filter((id) => id === link?.from || id === link?.to || isNamed(id));
-  const around = { x: anchor.x - REACH, y: anchor.y - REACH, width: 2 * REACH, height: anchor.height + 2 * REACH };
-  const own = target.kind === 'process' ? boxesOf(target.process) : [];
-  return {
-    target: own.find((box) => overlaps(box, anchor)) ?? (anchor.width > 0 ? anchor : around),
-    grownHeight: GROWN_HEIGHTS[target.kind] ?? 0,
-    important: [...processes.flatMap(boxesOf), ...(sentence ? [sentence.getBoundingClientRect()] : [])],
+function menuPlacer(content: HTMLElement, target: Anchor): Placer {
+  // Measured once, so that the menu holds still when an edit changes the picture.
+  const important = boxesOf('[data-process], [data-sentence], [data-aside]');
+  return (last) => {
+    const size = { width: content.parentElement?.offsetWidth ?? 0, height: heightOf(content) };
+    return placeMenu(size, { target, important, room: roomFor(target) }, last);
   };
 }
 
-function boxesOf(process: string): readonly Anchor[] {
-  return [...document.querySelectorAll(`[data-process="${CSS.escape(process)}"]`)].map((one) =>
-    one.getBoundingClientRect(),
-  );
+function panelPlacer(content: HTMLElement, target: Anchor): Placer {
+  return (last) => {
+    const window = { width: document.documentElement.clientWidth, height: innerHeight };
+    const [column] = boxesOf('[data-aside]');
+    if (last === undefined && column === undefined && isSheet(window)) scrollAboveSheet();
+    const [picture = target] = boxesOf('[data-figure]');
+    const room = panelRoom({ window, picture, target, column, answerTop: boxesOf('[data-answer-room]')[0]?.y });
+    // The content's height depends on its width.
+    content.style.width = last === undefined ? `${room.width - BORDERS}px` : '';
+    return placePanel(heightOf(content), room, last);
+  };
+}
+
+/** Scrolls what is above the picture out of view, as far as the sheet needs that room. */
+function scrollAboveSheet(): void {
+  const player = document.querySelector('[data-player]');
+  const [picture] = boxesOf('[data-figure]');
+  if (player === null || picture === undefined) return;
+  const covered = picture.bottom - (innerHeight - LEAST_SHEET);
+  player.scrollTop += Math.max(0, Math.min(Math.ceil(covered), picture.top - player.getBoundingClientRect().top));
+}
+
+function heightOf(content: HTMLElement): number {
+  return Math.ceil(content.getBoundingClientRect().height) + BORDERS;
+}
+
+function pressedBox(target: PopoverTarget, anchor: Anchor): Anchor {
+  const around = { x: anchor.x - REACH, y: anchor.y - REACH, width: 2 * REACH, height: anchor.height + 2 * REACH };
+  const own = target.kind === 'process' ? boxesOf(`[data-process="${CSS.escape(target.process)}"]`) : [];
+  return own.find((box) => overlaps(box, anchor)) ?? (anchor.width > 0 ? anchor : around);
+}
+
+/** Only those that are laid out. On a phone the column has no box. */
+function boxesOf(selector: string): readonly DOMRect[] {
+  return [...document.querySelectorAll(selector)]
+    .map((one) => one.getBoundingClientRect())
+    .filter(({ width }) => width > 0);
 }
 
 /** Play stays free, so that a paused run can be played: a menu stays right of it, or else above it. */

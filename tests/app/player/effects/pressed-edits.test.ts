@@ -2,7 +2,7 @@ import { afterAll, beforeAll, expect, it, vi } from 'vitest';
 import { type EditPoint, faultOffer } from '../../../../src/app/player/offers/offer.ts';
 import { serverRequestOffers } from '../../../../src/app/player/offers/server-request-offers.ts';
 import { sideOffers } from '../../../../src/app/player/offers/side-offers.ts';
-import { healAllOffers, processOffers } from '../../../../src/app/player/offers/target-offers.ts';
+import { healAllOffers, rareFaultOffers, usualFaultOffers } from '../../../../src/app/player/offers/target-offers.ts';
 import { eventsOfKind } from '../../../../src/core/sim/define/work.ts';
 import { type Simulation, worldAt } from '../../../../src/core/sim/engine/simulation.ts';
 import { sceneInputOf } from '../../../../src/draw/scene/input/scene-input.ts';
@@ -35,7 +35,7 @@ function randomOffer(run: Simulation, point: EditPoint, pick: Pick) {
   const process = pick(point.world.processes);
   const send = pick(eventsOfKind(run.trace.prefix(point.world.events), 'send').slice(-4));
   const groups = [
-    processOffers(point, process),
+    [...usualFaultOffers(point, process), ...rareFaultOffers(point, process)],
     serverRequestOffers(point, process.id),
     [...sideOffers(point, process.id), ...healAllOffers(point)],
     [...page.crashOffers(run, send), ...page.likeOffers(run, send, { kind: 'drop' })],

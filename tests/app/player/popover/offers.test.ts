@@ -3,7 +3,7 @@ import { castOffers } from '../../../../src/app/player/offers/cast-offers.ts';
 import { requestOffers } from '../../../../src/app/player/offers/request-offers.ts';
 import { serverRequestOffers } from '../../../../src/app/player/offers/server-request-offers.ts';
 import { sideOffers } from '../../../../src/app/player/offers/side-offers.ts';
-import { processOffers } from '../../../../src/app/player/offers/target-offers.ts';
+import { rareFaultOffers, usualFaultOffers } from '../../../../src/app/player/offers/target-offers.ts';
 import { printFaultLine } from '../../../../src/core/scenario/text/print.ts';
 import { worldAt } from '../../../../src/core/sim/engine/simulation.ts';
 import { runText } from '../../../support/gallery-run.ts';
@@ -16,7 +16,8 @@ function pointIn(text: string, at = 100_000) {
 function pressOnS1(lines: string, title: string) {
   const point = pointIn(`raft duration=200ms\n${lines}`);
   const offer = [
-    ...processOffers(point, point.world.processes[0]),
+    ...usualFaultOffers(point, point.world.processes[0]),
+    ...rareFaultOffers(point, point.world.processes[0]),
     ...sideOffers(point, 'S1'),
     ...serverRequestOffers(point, 'S1'),
   ].find((one) => one.title === title);
