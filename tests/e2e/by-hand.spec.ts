@@ -4,7 +4,7 @@ test('a run is taken over, played by pointer and keys, branched, shared and hand
   await open(page, ['raft processes=3 clients=0', 'break forget-vote'], 0);
   const press = (name: string | RegExp) => page.getByRole('button', { name }).first().click();
   const moves = page.getByRole('region', { name: 'Your moves' });
-  await press('Play by hand');
+  await tool(page, 'Play by hand');
   await expect(page.getByTestId('moment')).toContainText('You are the network');
   expect(await page.getByRole('complementary', { name: 'Last change' }).count()).toBe(0);
   await press('Let election timeout of S1 run out');
@@ -36,7 +36,7 @@ test('a run is taken over, played by pointer and keys, branched, shared and hand
   await known(page);
   await expect(broken).toHaveCount(2);
   await press('Let it run');
-  await expect(page.getByRole('button', { name: 'Play by hand', exact: true })).toBeVisible();
+  await expect(page.getByRole('button', { name: 'Let it run' })).toHaveCount(0);
   await expect(page.getByRole('button', { name: 'Pause', exact: true })).toBeVisible();
 });
 
@@ -59,7 +59,8 @@ test('on a phone, a card of an algorithm of one’s own names the handler that r
 
 test('a move sets off a fault with a condition, which stays as it is written', async ({ page }) => {
   await open(page, ['raft processes=3 clients=0', 'when "receive RequestVote" crash it'], 0);
-  for (const name of ['Play by hand', 'Let election timeout of S1 run out', /^Deliver: S1 → S2/, 'Restart S2'])
+  await tool(page, 'Play by hand');
+  for (const name of ['Let election timeout of S1 run out', /^Deliver: S1 → S2/, 'Restart S2'])
     await page.getByRole('button', { name }).first().click();
   await expect(page).toHaveURL(/when.*crash_it.*restart_S2/);
 });

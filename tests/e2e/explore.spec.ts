@@ -262,12 +262,8 @@ test('the question opens from a slide, another page, a lesson, and the place tha
   await page.reload();
   await expect(panel.getByRole('radio', { name: 'Can this happen?' })).toBeChecked();
   await page.goto('./#/lesson/raft/electing-a-leader');
-  let release = () => {};
-  const asked = new Promise<void>((done) => (release = done));
-  await page.route('**/lab-strip-*.js', (route) => asked.then(() => route.continue()));
   await ask(page.getByRole('complementary', { name: /^Lesson/ }));
-  // The lesson's bar arrives late, and leaves the focus where it is.
-  release();
+  // The way back to the lesson leaves the focus to the search.
   await expect(page.getByRole('button', { name: 'Back to the lesson' })).toBeVisible();
   await expect(panel.getByRole('button', { name: 'Search' })).toBeFocused();
 });

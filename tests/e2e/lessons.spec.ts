@@ -1,4 +1,4 @@
-/** A lesson as a story: questions with their reasons and runs, the lab and back, a task, the end. */
+/** A lesson as a story: questions with their reasons and runs, the inspector and back, a task, the end. */
 import { deflateRawSync } from 'node:zlib';
 import type { Page } from '@playwright/test';
 import { expect, expectClean, test, time } from './lab.ts';
@@ -53,14 +53,15 @@ test('a lesson builds its picture up, hides the answer, plays a wrong one, and r
   await expect(text(page)).toContainText('Right. Two-phase commit needs every vote');
   await expect.poll(() => time(page)).toBe(0.16);
 
-  // Free play in the lab, and back.
-  await button(page, 'Open in the workbench').click();
+  // Free play with the inspector, and back.
+  await button(page, 'Inspect').click();
   await expect(page.getByTestId('moment')).toBeVisible();
   await expect(button(page, 'Back to the lesson')).toBeFocused();
   await page.locator('[data-key="S1"]').click();
   await page.getByRole('dialog').getByRole('button', { name: 'Crash', exact: true }).click();
   await expectClean(page);
   await button(page, 'Back to the lesson').click();
+  await expect(page.locator('[data-step-text]')).toBeFocused();
   await button(page, 'Undo my changes').click();
   await expect(button(page, 'Undo my changes')).toHaveCount(0);
 
@@ -196,4 +197,36 @@ test('a solved task goes to the moment that decides it', async ({ page }) => {
   await page.goto('./#/lesson/raft/electing-a-leader/12');
   await page.getByRole('button', { name: 'Show a solution' }).click();
   await expect(page.getByRole('button', { name: /^S\d, leader,/ })).toHaveCount(2);
+});
+
+const ONLY_FAULTS = `lesson: Only faults
+---
+run: raft/start-up
+at: 1s
+task: Crash a server.
+may change: faults
+solved when: crash
+`;
+
+test('a lesson has the column of every run, with the controls that a task allows and all at its end', async ({
+  page,
+}) => {
+  const column = page.locator('[data-aside]');
+  await page.goto('./#/raft/start-up');
+  await expect(button(page, 'Write')).toBeVisible();
+  const usual = await column.boundingBox();
+  await page.goto(`./#/lesson/v1/${deflateRawSync(ONLY_FAULTS).toString('base64url')}`);
+  await expect(text(page).getByRole('group', { name: 'Actions' }).getByRole('button')).toHaveText(['Crash the leader']);
+  expect(await column.boundingBox()).toEqual(usual);
+  await expect(page.getByRole('switch', { name: 'PreVote' })).toHaveCount(0);
+  await button(page, 'Crash the leader').click();
+  await expect(text(page).getByRole('status').first()).toHaveText('✓ This run solves it.');
+
+  await button(page, 'Finish').click();
+  await expect(button(page, 'Write')).toBeVisible();
+  await expect(page.getByRole('switch', { name: 'PreVote' })).toBeVisible();
+  await page.getByTestId('claims-summary').click();
+  await expect(page.getByRole('tab', { name: 'Claims' })).toHaveAttribute('aria-selected', 'true');
+  await button(page, 'Back to the lesson').click();
+  await expect(text(page)).toContainText('You have finished this lesson.');
 });

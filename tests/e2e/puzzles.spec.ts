@@ -1,4 +1,4 @@
-import { expect, expectClean, test } from './lab.ts';
+import { expect, expectClean, test, tool } from './lab.ts';
 
 test('a puzzle is chosen, played into a dead end, solved with hints, and shown with its rule', async ({ page }) => {
   const press = (name: string | RegExp) => page.getByRole('button', { name }).first().click();
@@ -24,7 +24,7 @@ test('a puzzle is chosen, played into a dead end, solved with hints, and shown w
     await press(/^Redo/);
     await expect(puzzle).toContainText('Move 3');
     await press('Let it run');
-    await press('Play by hand');
+    await tool(page, 'Play by hand');
   }
   await expect(puzzle).toContainText('Solved in 8 moves. No solution is shorter.');
   await expect(page.getByTestId('claims-summary')).toHaveText('✓ Goal reached');

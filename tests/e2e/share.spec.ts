@@ -37,3 +37,15 @@ test('a link opens its moment, and a frame plays in view and leaves wheel and ke
   await page.goto(link.replace(/~.*/, '~moment=2'));
   await expect(page.locator('[data-moment][aria-current]')).toHaveAttribute('data-moment', '2');
 });
+
+test('a wide frame has the topic’s actions, and a narrow one keeps its way back from the column', async ({ page }) => {
+  await page.setViewportSize({ width: 900, height: 540 });
+  await page.goto('./?embed=figure#/raft/start-up~t=1000');
+  await page.getByRole('button', { name: 'Crash the leader' }).click();
+  await expect(page.locator('[data-fault]')).toHaveCount(1);
+  await expectClean(page);
+  await page.setViewportSize({ width: 390, height: 540 });
+  await page.getByRole('button', { name: 'Guide' }).click();
+  for (const name of ['Write', 'Guide'])
+    await expect(page.getByRole('button', { name, exact: true })).toBeInViewport({ ratio: 1 });
+});

@@ -112,7 +112,7 @@ test('on a small projector the processes stay in sight above both runs', async (
 
 test('while a lesson asks, Compare does not tell how the runs differ', async ({ page }) => {
   await page.goto('./#/lesson/two-phase-commit/all-or-nothing/6');
-  await page.getByRole('button', { name: 'Open in the workbench' }).click();
+  await page.getByRole('button', { name: 'Inspect' }).click();
   await tool(page, 'Compare');
   await inspect(page, 'Scenario');
   await page.getByRole('button', { name: 'Another seed' }).click();

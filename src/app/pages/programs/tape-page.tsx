@@ -102,7 +102,7 @@ function Played({ test, name }: { readonly test: ShownTest; readonly name: strin
       <Player
         hasFaults={command !== undefined || fitsOnTrack(tape.faults)}
         aside={
-          <Tabs.Root defaultValue="result" className={`${controls.card} ${styles.aside}`}>
+          <Tabs.Root defaultValue="result" className={styles.aside}>
             <TabList name={strings.aboutTheTest} choices={command ? PROGRAM_TABS : TABS} />
             <Tabs.Content value="result" className={styles.panel}>
               <ResultPanel test={test} />

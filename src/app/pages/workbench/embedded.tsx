@@ -8,9 +8,10 @@ import * as strings from '#strings/pages.ts';
 import { encodeLink } from '../../../core/scenario/link/link.ts';
 import { runTitle } from '../../../story/title.ts';
 import controls from '../../../views/ui/controls.module.css';
-import { lazy } from '../../../views/ui/lazy.tsx';
+import { extra, lazy } from '../../../views/ui/lazy.tsx';
 import { EMBEDDED_VIEW, REPORTS_SCORE } from '../../base/browser/embed.ts';
 import { currentHash, pageAddress } from '../../base/browser/page-address.ts';
+import { useMediaQuery } from '../../base/browser/use-media-query.ts';
 import { useOpen } from '../../document/open/open.ts';
 import { useSession } from '../../document/session/session.ts';
 import { useUi } from '../../document/session/ui.ts';
@@ -23,6 +24,10 @@ import styles from './embedded.module.css';
 import { leaveFocusToHost, leaveScrollingToHost, playOnlyInView } from './host-page.ts';
 
 const Lesson = lazy(async () => (await import('./embedded-lesson.tsx')).EmbeddedLesson);
+const Actions = extra(async () => (await import('../../player/controls/topic-controls.tsx')).TopicActions);
+
+/** The row below the picture has room for the topic's actions beside the answer, and the choice of a view if it has one. */
+const ROOM_FOR_ACTIONS = `(min-width: ${EMBEDDED_VIEW ? 900 : 1100}px)`;
 
 /** `children`: the page of a lesson. They are not rendered for a run. */
 export function Embedded({ children }: { readonly children: ReactNode }) {
@@ -40,6 +45,7 @@ function Run() {
   const scenario = useSession((state) => state.simulation.scenario);
   const protocol = useSession((state) => state.simulation.protocol);
   const [hasDetails, setDetails] = useState(() => useUi.getState().tab === 'code');
+  const hasActions = useMediaQuery(ROOM_FOR_ACTIONS) && !hasDetails && protocol.controls !== undefined;
   const toggleDetails = () => {
     flushSync(() => setDetails(!hasDetails));
     revealAside();
@@ -51,7 +57,12 @@ function Run() {
       <Player
         view={EMBEDDED_VIEW && { pane: EMBEDDED_VIEW === 'figure' ? 'stage' : EMBEDDED_VIEW }}
         aside={hasDetails && <Column about={<AboutRun />} />}
-        tools={<UndoChanges />}
+        tools={
+          <>
+            {hasActions && <Actions className={styles.actions} />}
+            <UndoChanges />
+          </>
+        }
         actions={
           <>
             <button
