@@ -2,7 +2,7 @@
 import * as strings from '#strings/topic-controls.ts';
 import { fail, ok, type Result } from '../../../core/base/result.ts';
 import type { Fault, TrueTime } from '../../../core/model/scenario.ts';
-import { sendsHitBy } from '../../../core/model/trace/fault-hits.ts';
+import { faultsOnSend, sendsHitBy } from '../../../core/model/trace/fault-hits.ts';
 import { advance, rewind, type Simulation, worldAt } from '../../../core/sim/engine/simulation.ts';
 import { messagesIn, startingAt } from '../../../core/sim/staging/lines.ts';
 import { withRolesResolved } from '../../../core/sim/staging/roles.ts';
@@ -73,10 +73,21 @@ function firstThatHits(run: Simulation, faults: readonly Fault[], reason: string
     const edit = addFault(fault);
     const tried = advance(rewind(run, edit(afterGoOn(run.scenario)))[0], Number.POSITIVE_INFINITY, MAX_WORK);
     const at = timeOfHit(tried, index);
+    if (at !== undefined && hitsLostMessage(tried, index)) {
+      const later = staged({ line: startingAt(writtenOf(fault).line, at + 1) }, run.scenario);
+      return firstThatHits(run, [later, ...faults.slice(faults.indexOf(fault) + 1)], reason);
+    }
     const label = titleOf(tried, tried.scenario.faults[index] ?? fault);
     if (at !== undefined) return ok(withRoom({ title: label, label, edit, at }, run, tried));
   }
   return fail(reason);
+}
+
+/** Whether its only message is one that the run drops by its address, so that the press would change nothing. */
+function hitsLostMessage({ scenario, trace }: Simulation, index: number): boolean {
+  const [send, second] = sendsHitBy(trace, index);
+  if (send === undefined || second !== undefined || scenario.faults[index]?.staged?.condition) return false;
+  return faultsOnSend(trace, scenario, send).some((one) => one.kind === 'drop' && one.staged === undefined);
 }
 
 function timeOfHit({ scenario, trace }: Simulation, index: number): TrueTime | undefined {

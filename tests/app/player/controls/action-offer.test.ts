@@ -64,6 +64,14 @@ describe('a fault on a kind of message', () => {
     expect(press(first.run, LOSE, first.run.reached)).toEqual({ reason: 'This run has that fault already.' });
   });
 
+  it('skips a message that the run loses already', () => {
+    const lossy = runOf(
+      'rpc duration=1s\nnetwork delay=10ms\nset work=20ms\n@100ms C1 append rent=7\n@0s drop S1-C1.1',
+    );
+    // The first reply is sent at 130 ms, and the reply to the retry at 260 ms.
+    expect(press(lossy, { fault: 'drop first Reply', title: '' }, 0).at).toBeGreaterThan(250_000);
+  });
+
   it('says so if there is none', () =>
     expect(press(runOf('two-phase-commit duration=1s'), LOSE, 0)).toEqual({
       reason: 'This run sends no such message.',
