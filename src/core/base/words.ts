@@ -100,3 +100,10 @@ export function firstSentences(text: string, most: number): string {
 export function withoutStop(sentence: string): string {
   return sentence.replace(/[.。]$/, '');
 }
+
+/** `first`, `2nd`, `3rd`, `11th`. */
+export function ordinal(place: number): string {
+  if (place === 1) return 'first';
+  const ending = place % 100 > 10 && place % 100 < 14 ? 'th' : (['th', 'st', 'nd', 'rd'][place % 10] ?? 'th');
+  return `${place}${ending}`;
+}

@@ -10,6 +10,7 @@ import { flaws, listing } from './algorithm/listing.ts';
 import { messages, shown, steps } from './algorithm/messages.ts';
 import { options, PAPER } from './algorithm/options.ts';
 import { cacheConverges, noStaleFill, setRefused, staleHit } from './claims/claims.ts';
+import { controls } from './controls.ts';
 import { orderChart } from './figures/order-chart.ts';
 import { scene } from './figures/scene.ts';
 import { outcome } from './story/outcome.ts';
@@ -84,5 +85,6 @@ export const cache = defineProtocol({
   sometimes: [staleHit, setRefused],
   listing,
   flaws,
+  controls,
   runs: readRuns(import.meta.glob('./runs/*.scenario', { query: '?raw', import: 'default', eager: true })),
 });

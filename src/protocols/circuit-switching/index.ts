@@ -9,6 +9,7 @@ import { messages, steps } from './algorithm/messages.ts';
 import { options } from './algorithm/options.ts';
 import { lineSwitch } from './algorithm/switch.ts';
 import { overflow, reservedShare } from './claims/claims.ts';
+import { controls } from './controls.ts';
 import { lineChart } from './figures/chart.ts';
 import { scene } from './figures/scene.ts';
 import { outcome } from './story/outcome.ts';
@@ -57,5 +58,6 @@ export const circuitSwitching = defineProtocol({
   measures,
   scene,
   figures: [{ id: 'line', title: 'Line and delay', scene: lineChart }, 'scene'],
+  controls,
   runs: readRuns(import.meta.glob('./runs/*.scenario', { query: '?raw', import: 'default', eager: true })),
 });

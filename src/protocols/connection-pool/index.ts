@@ -7,6 +7,7 @@ import { CLIENT, messages, SERVER, steps } from './algorithm/messages.ts';
 import { options } from './algorithm/options.ts';
 import { server } from './algorithm/server.ts';
 import { exhausted, ownResponse } from './claims/claims.ts';
+import { controls } from './controls.ts';
 import { socketsChart } from './figures/chart.ts';
 import { scene } from './figures/scene.ts';
 import { outcome } from './story/outcome.ts';
@@ -58,5 +59,6 @@ export const connectionPool = defineProtocol({
   waitsFor,
   scene,
   figures: [{ id: 'sockets', title: 'Sockets', scene: socketsChart }, 'scene'],
+  controls,
   runs: readRuns(import.meta.glob('./runs/*.scenario', { query: '?raw', import: 'default', eager: true })),
 });

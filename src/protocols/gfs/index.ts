@@ -10,6 +10,7 @@ import { available, master } from './algorithm/master.ts';
 import { messages, steps } from './algorithm/messages.ts';
 import { isMaster, options, ownOperations, PAPER } from './algorithm/options.ts';
 import { acknowledgedEverywhere, noStaleLocation, onePrimary, situations } from './claims/claims.ts';
+import { controls } from './controls.ts';
 import { scene } from './figures/scene.ts';
 import { outcome } from './story/outcome.ts';
 import { tell } from './story/tell.ts';
@@ -112,5 +113,6 @@ export const gfs = defineProtocol({
   sometimes: situations,
   listing,
   flaws,
+  controls,
   runs: readRuns(import.meta.glob('./runs/*.scenario', { query: '?raw', import: 'default', eager: true })),
 });

@@ -9,6 +9,7 @@ import { options } from './algorithm/options.ts';
 import { heldIn } from './algorithm/receive-buffer.ts';
 import { server } from './algorithm/server.ts';
 import { blocked, independentStreams, inOrder, pageLoads, whole } from './claims/claims.ts';
+import { controls } from './controls.ts';
 import { waterfallChart } from './figures/chart.ts';
 import { scene } from './figures/scene.ts';
 import { outcome } from './story/outcome.ts';
@@ -77,5 +78,6 @@ export const headOfLineBlocking = defineProtocol({
   sometimes: [blocked],
   listing,
   flaws,
+  controls,
   runs: readRuns(import.meta.glob('./runs/*.scenario', { query: '?raw', import: 'default', eager: true })),
 });

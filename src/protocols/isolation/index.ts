@@ -10,6 +10,7 @@ import { ADYA, BERENSON, LEVEL_TITLES, options, ownOperations } from './algorith
 import { dataOf, nameOfTransaction } from './algorithm/state.ts';
 import { database, initialData } from './algorithm/store.ts';
 import { deadlocksEnd, noDirtyReads, noLostUpdateOrReadSkew, serializable, situations } from './claims/claims.ts';
+import { controls } from './controls.ts';
 import { scene, sceneCaption } from './figures/scene.ts';
 import { outcome } from './story/outcome.ts';
 import { tell } from './story/tell.ts';
@@ -90,5 +91,6 @@ export const isolation = defineProtocol({
   sometimes: situations,
   listing,
   flaws,
+  controls,
   runs: readRuns(import.meta.glob('./runs/*.scenario', { query: '?raw', import: 'default', eager: true })),
 });

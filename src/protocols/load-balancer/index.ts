@@ -9,6 +9,7 @@ import { options } from './algorithm/options.ts';
 import { sender } from './algorithm/sender.ts';
 import { server } from './algorithm/server.ts';
 import { allEjected, anotherChance, failingIsEjected, onlyProbes } from './claims/claims.ts';
+import { controls } from './controls.ts';
 import { loadChart } from './figures/load-chart.ts';
 import { requestsChart } from './figures/requests-chart.ts';
 import { scene } from './figures/scene.ts';
@@ -81,5 +82,6 @@ export const loadBalancer = defineProtocol({
   sometimes: [allEjected],
   listing,
   flaws,
+  controls,
   runs: readRuns(import.meta.glob('./runs/*.scenario', { query: '?raw', import: 'default', eager: true })),
 });

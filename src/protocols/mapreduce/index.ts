@@ -10,6 +10,7 @@ import { cast, options, PAPER } from './algorithm/options.ts';
 import { MOST, pairsText } from './algorithm/word-count.ts';
 import { worker } from './algorithm/worker.ts';
 import { jobEnds, oneExecution, sameAsSequential, situations } from './claims/claims.ts';
+import { controls } from './controls.ts';
 import { scene } from './figures/scene.ts';
 import { taskBars } from './figures/task-bars.ts';
 import { outcome } from './story/outcome.ts';
@@ -105,5 +106,6 @@ export const mapreduce = defineProtocol({
   sometimes: situations,
   listing,
   flaws,
+  controls,
   runs: readRuns(import.meta.glob('./runs/*.scenario', { query: '?raw', import: 'default', eager: true })),
 });

@@ -6,6 +6,7 @@ import { messages, steps } from './algorithm/messages.ts';
 import { options } from './algorithm/options.ts';
 import { router } from './algorithm/router.ts';
 import { converges, noCounting, situations } from './claims/claims.ts';
+import { controls } from './controls.ts';
 import { scene } from './figures/scene.ts';
 import { outcome } from './story/outcome.ts';
 import { tell } from './story/tell.ts';
@@ -47,5 +48,6 @@ export const routing = defineProtocol({
   work,
   measures,
   scene,
+  controls,
   runs: readRuns(import.meta.glob('./runs/*.scenario', { query: '?raw', import: 'default', eager: true })),
 });

@@ -142,3 +142,9 @@ export const whyCopy = 'Only the key tells a copy from a new payment. A client m
 export const ackTitle = 'Removing a message';
 export const asksAck = (broker: string) => `${broker} gets an ack. Does it remove a message from its queue?`;
 export const whyAck = 'A message that is delivered twice gets two acks. The second must not remove the next message.';
+
+export const pay = 'Pay';
+export const loseARequest = 'Lose a request';
+export const loseAReply = 'Lose a reply';
+export const idempotencyKey = 'Idempotency key';
+export const retry = 'Send again';

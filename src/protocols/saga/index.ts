@@ -15,6 +15,7 @@ import {
   neverNegative,
   repeatedMessage,
 } from './claims/claims.ts';
+import { controls } from './controls.ts';
 import { phasesScene } from './figures/phases-scene.ts';
 import { scene } from './figures/scene.ts';
 import { outcome } from './story/outcome.ts';
@@ -95,5 +96,6 @@ export const saga = defineProtocol({
   sometimes: [compensation, halfDoneSeen, repeatedMessage],
   listing,
   flaws,
+  controls,
   runs: readRuns(import.meta.glob('./runs/*.scenario', { query: '?raw', import: 'default', eager: true })),
 });

@@ -13,6 +13,7 @@ import type { Server } from './algorithm/replica.ts';
 import { server } from './algorithm/server.ts';
 import { atomicity, externalConsistency, situations, snapshotComplete } from './claims/claims.ts';
 import { nothingBlocked } from './claims/nothing-blocked.ts';
+import { controls } from './controls.ts';
 import { scene } from './figures/scene.ts';
 import { versionsChart } from './figures/versions-chart.ts';
 import { outcome } from './story/outcome.ts';
@@ -72,6 +73,7 @@ export const spanner = defineProtocol({
   sometimes: situations,
   listing,
   flaws,
+  controls,
   runs: readRuns(import.meta.glob('./runs/*.scenario', { query: '?raw', import: 'default', eager: true })),
 });
 

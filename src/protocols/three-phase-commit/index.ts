@@ -19,6 +19,7 @@ import { messages, steps } from './algorithm/messages.ts';
 import { BOOK, options } from './algorithm/options.ts';
 import { participant } from './algorithm/participant.ts';
 import { atomicity, nonBlocking, splitDecision, takesOver, wrongSuspicion } from './claims/claims.ts';
+import { controls } from './controls.ts';
 import { phasesScene } from './figures/phases-scene.ts';
 import { scene } from './figures/scene.ts';
 import { outcome } from './story/outcome.ts';
@@ -104,5 +105,6 @@ export const threePhaseCommit = defineProtocol({
   sometimes: [takesOver, wrongSuspicion, splitDecision],
   listing,
   flaws,
+  controls,
   runs: readRuns(import.meta.glob('./runs/*.scenario', { query: '?raw', import: 'default', eager: true })),
 });

@@ -12,6 +12,7 @@ import { options } from './algorithm/options.ts';
 import { keepsVote, participant, participantStorage } from './algorithm/participant.ts';
 import { hasEnoughVotes } from './algorithm/voting.ts';
 import { atomicity, blocked, commitNeedsAll, nobodyLeftInDoubt } from './claims/claims.ts';
+import { controls } from './controls.ts';
 import { phasesScene } from './figures/phases-scene.ts';
 import { scene } from './figures/scene.ts';
 import { outcome } from './story/outcome.ts';
@@ -105,5 +106,6 @@ export const twoPhaseCommit = defineProtocol({
   sometimes: [blocked],
   listing,
   flaws,
+  controls,
   runs: readRuns(import.meta.glob('./runs/*.scenario', { query: '?raw', import: 'default', eager: true })),
 });

@@ -1,5 +1,6 @@
 /** Writes the queries by which a mark finds its moment and its target again after an edit. */
 
+import { ordinal } from '../../core/base/words.ts';
 import { stampOf } from '../../core/model/trace/logical-clock.ts';
 import type { EventId } from '../../core/model/trace/trace-event.ts';
 import { fieldOf, partOf } from '../../core/scenario/query/event-fields.ts';
@@ -11,7 +12,6 @@ import type { Simulation } from '../../core/sim/engine/handle.ts';
 import { eventText, type Place } from '../../core/sim/selection/selection.ts';
 import type { Moment } from '../moments/moment-type.ts';
 import { namesakesOf, seen, sortOf, wordText } from '../staging/event-traits.ts';
-import { ordinal } from '../staging/name-event.ts';
 import { type MarkTarget, markedPart } from './placed-marks.ts';
 
 /** Larger numbers are mostly times, which every edit changes. */

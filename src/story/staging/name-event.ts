@@ -1,5 +1,6 @@
 /** Says which event the user has pressed by what it is, so that the words find it again in another run. */
 
+import { ordinal } from '../../core/base/words.ts';
 import type { Trace } from '../../core/model/trace/trace.ts';
 import type { EventId, EventKind } from '../../core/model/trace/trace-event.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
@@ -135,11 +136,4 @@ export function isRoutineMessage(run: Simulation, event: EventId): boolean {
 
 function counted({ text, events: { length } }: Naming): string | undefined {
   return length > MAX_ORDINAL ? undefined : length === 1 ? text : `${ordinal(length)} ${text}`;
-}
-
-/** `first`, `2nd`, `3rd`, `11th`. */
-export function ordinal(place: number): string {
-  if (place === 1) return 'first';
-  const ending = place % 100 > 10 && place % 100 < 14 ? 'th' : (['th', 'st', 'nd', 'rd'][place % 10] ?? 'th');
-  return `${place}${ending}`;
 }

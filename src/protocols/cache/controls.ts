@@ -1,0 +1,11 @@
+/** The actions and settings beside the figure of caches. */
+import type { Controls } from '../../core/sim/define.ts';
+
+export const controls = (): Controls => ({
+  actions: [{ request: 'read' }, { request: 'write' }, { title: 'Delay a set', fault: 'delay first Set by=400ms' }],
+  settings: [
+    { flaw: 'no-lease', title: 'Leases' },
+    { option: 'ttl', range: { from: 0, to: 300_000, step: 50_000 } },
+    { option: 'databaseDeletes', title: 'Database deletes too' },
+  ],
+});

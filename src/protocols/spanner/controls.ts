@@ -1,0 +1,11 @@
+/** The actions and settings beside the figure of Spanner. */
+import type { Controls } from '../../core/sim/define.ts';
+
+export const controls = (): Controls => ({
+  actions: [
+    { title: 'Transfer $30', request: 'transfer from=Alice amount=30' },
+    { title: 'Audit', request: 'audit' },
+    { title: 'Crash the coordinator', fault: 'when "step decide" crash it after=1ms' },
+  ],
+  settings: [{ option: 'epsilon' }, { flaw: 'read-newest', title: 'Read at a timestamp' }],
+});
