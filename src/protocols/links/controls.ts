@@ -4,10 +4,10 @@ import * as strings from './strings.ts';
 
 const PERCENT = { from: 0, to: 60, step: 5 };
 
-export const controls = ({ processes: [sender, , outsider] }: Scenario): Controls => ({
+export const controls = ({ processes: [sender, receiver, outsider] }: Scenario): Controls => ({
   actions: [
-    { fault: `drop first Item from ${sender}`, title: strings.loseAnItem },
-    { fault: `duplicate first Item from ${sender}`, title: strings.duplicateAnItem },
+    { fault: `cut ${sender}-${receiver} for=200ms`, title: strings.cutTheLink },
+    { fault: `delay Item from ${sender} by=100ms for=100ms`, title: strings.delayItems },
     ...(outsider === undefined
       ? []
       : [{ fault: `corrupt ${outsider} behaviour=forge for=200ms`, lies: true, title: strings.forgeItems } as const]),

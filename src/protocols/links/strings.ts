@@ -99,9 +99,9 @@ export const staysBlocked = (process: string) =>
 export const wasResent = (number: number) =>
   `The reliable link had no acknowledgement for item ${number}, and sent it again.`;
 
-export const loseAnItem = 'Lose an item';
-export const duplicateAnItem = 'Duplicate an item';
-export const forgeItems = 'Forge items for 0.2 s';
+export const cutTheLink = 'Cut the link 0.2 s';
+export const delayItems = 'Delay items 0.1 s';
+export const forgeItems = 'Forge items 0.2 s';
 export const kindOfLink = 'Link';
 export const fairLossLink = 'Fair-loss';
 export const reliableLink = 'Reliable';
