@@ -1,8 +1,12 @@
 /** Static pages as `lightcone serve` makes them, and the lab's takeover. */
 import { expect, type Locator, type Page, test } from '@playwright/test';
 import { objections } from './axe.ts';
+import { chunks } from './chunks.ts';
 
 const RUN = './raft/leader-crashes/';
+const TOPIC = './raft';
+const FAILURE = './failure/etcd-stale-reads/';
+const LESSON = './lesson/raft/electing-a-leader/';
 const staticPage = (page: Page) => page.locator('#static-page');
 
 /** Opens a page while the lab is held back. The returned function lets it come. */
@@ -20,25 +24,43 @@ async function openStatic(page: Page, address: string): Promise<() => Promise<vo
   };
 }
 
-async function expectSamePlace(before: Locator, takeOver: () => Promise<void>, after: Locator): Promise<void> {
-  const { x = -1, y = -1 } = (await before.boundingBox()) ?? {};
+async function expectSamePlaces(before: Locator[], takeOver: () => Promise<void>, after: Locator[]): Promise<void> {
+  const boxesOf = (parts: Locator[]) => Promise.all(parts.map((part) => part.boundingBox()));
+  const boxes = await boxesOf(before);
   await takeOver();
-  expect(await after.boundingBox()).toMatchObject({ x: expect.closeTo(x, -1), y: expect.closeTo(y, -1) });
+  expect(await boxesOf(after)).toMatchObject(
+    boxes.map((box) => ({ x: expect.closeTo(box?.x ?? -1, -1), y: expect.closeTo(box?.y ?? -1, -1) })),
+  );
 }
 
-for (const [address, width, height] of [
-  [RUN, 1366, 768],
-  [RUN, 1920, 1080],
+/** The last entry is a text of the column, which must keep its place too. */
+for (const [address, width, height, words] of [
+  [RUN, 1366, 768, /^At 3 s the leader dies/],
+  [RUN, 1920, 1080, /^Raft$/],
   [RUN, 390, 844],
-  ['./raft', 1366, 768],
-  ['./lesson/raft/electing-a-leader/', 1366, 768],
+  // Its faults make the strip taller.
+  ['./raft/figure-8/', 1366, 768],
+  [TOPIC, 1366, 768, /^Raft$/],
+  [TOPIC, 390, 844],
+  [FAILURE, 1366, 768, /^An early version/],
+  [FAILURE, 390, 844, /^An early version/],
+  [LESSON, 1366, 768, /./],
+  [LESSON, 1920, 1080],
+  [LESSON, 390, 844, /./],
 ] as const)
   test(`the lab takes over ${address} in place, ${width} px wide`, async ({ page }) => {
     await page.setViewportSize({ width, height });
     const takeOver = await openStatic(page, address);
     expect(await objections(page, {})).toEqual([]);
-    const nameIn = (figure: string) => page.locator(`${figure} text:visible`).filter({ hasText: /^S\d$/ }).last();
-    await expectSamePlace(nameIn('[data-first-picture]'), takeOver, nameIn('[data-main-stage]'));
+    const partsIn = (figure: string, column: string) => [
+      page.locator(`${figure} text:visible`).filter({ hasText: /^S\d$/ }).last(),
+      ...(words ? [page.locator(`${column} :is(h1, h2, p):visible`).filter({ hasText: words }).first()] : []),
+    ];
+    await expectSamePlaces(
+      partsIn('[data-first-picture]', '.lead'),
+      takeOver,
+      partsIn('[data-main-stage]', '[data-aside]'),
+    );
   });
 
 test('an early press opens its menu, and the title leaves with the page', async ({ page }) => {
@@ -56,7 +78,7 @@ test('a reader of the manual keeps their place', async ({ page }) => {
   expect(await objections(page, {})).toEqual([]);
   const heading = page.getByRole('heading', { name: 'Timers' });
   await heading.evaluate((element) => element.scrollIntoView());
-  await expectSamePlace(heading, takeOver, heading);
+  await expectSamePlaces([heading], takeOver, [heading]);
 });
 
 test('a page is hidden if the lab will show something else', async ({ page }) => {
@@ -68,7 +90,7 @@ test('a page is hidden if the lab will show something else', async ({ page }) =>
 });
 
 test('a page stays if the lab cannot be loaded', async ({ page }) => {
-  await page.route(/assets\/player-.*\.js/, (route) => route.abort());
+  await page.route(chunks('raft'), (route) => route.abort());
   await page.goto(RUN);
   await expect(staticPage(page).getByRole('status')).toContainText(/reload/i);
   await expect(page.getByRole('img', { name: 'The leader crashes' })).toBeVisible();

@@ -4,63 +4,118 @@ import type { Box, Size } from '../../core/base/geometry.ts';
 import type { ProcessId } from '../../core/model/scenario.ts';
 import { passingWorld } from '../../core/sim/engine/simulation.ts';
 import type { Drawing } from '../../draw/drawing.ts';
-import { flawNote, withNoteBelow } from '../../draw/flaw-note.ts';
 import { arrangeScene, pageNeeds, withNeedsOf } from '../../draw/scene/forms.ts';
 import { sceneInputOf } from '../../draw/scene/input/scene-input.ts';
 import { placesIn } from '../../draw/scene/layout/places.ts';
 import { withoutKey } from '../../draw/scene/needs/space-needs.ts';
 import { sceneDrawing } from '../../draw/scene/scene-drawing.ts';
-import { type SentencePart, sentenceAt } from '../../draw/sentence-at.ts';
+import { sentenceAt } from '../../draw/sentence-at.ts';
+import { FONTS, textWidth } from '../../draw/text.ts';
+import { rowCount, trackClips } from '../../draw/timeline/faults/fault-clips.ts';
 import { bareDrawer } from '../../media/illustrator.ts';
+import { groupedDepartures } from '../../story/departures.ts';
 import { drawingIdOf, figureNamed, figureTitles, isScene } from '../../story/figure-titles.ts';
 import { shownMoment } from '../../story/moments/moments.ts';
+import { originOf } from '../../story/origin.ts';
 import { type StepViews, viewsOfStep } from '../../teach/lesson/figures-of-step.ts';
-import type { PicturedRun, PlayerKind } from './site-page.ts';
+import type { Lesson } from '../../teach/lesson/lesson.ts';
+import { firstQuestionAt, startOf } from '../../teach/lesson/step-times.ts';
+import type { PicturedRun } from './site-page.ts';
 
 /** Windows of 1366 x 768, 1920 x 1080 and 390 x 844 px. */
 export const SCREENS = ['wide', 'large', 'narrow'] as const;
 type Screen = (typeof SCREENS)[number];
 
-/** The size of the player's picture in those windows. A journey compares the result with the lab. */
-const PICTURE_SIZES: Readonly<Record<PlayerKind, Record<Screen, readonly [number, number]>>> = {
-  run: { wide: [1032, 510], large: [1458, 847], narrow: [372, 396] },
-  topic: { wide: [860, 420], large: [860, 536], narrow: [360, 348] },
-  failure: { wide: [860, 420], large: [860, 536], narrow: [360, 348] },
-  lesson: { wide: [929, 501], large: [1311, 815], narrow: [376, 450] },
+/** The player's room in those windows for the picture and what `takenHeight` counts, px. */
+const ROOM: Readonly<Record<Screen, Size & { readonly sentence: number }>> = {
+  wide: { width: 1011, height: 678, sentence: 68 },
+  large: { width: 1480, height: 990, sentence: 86 },
+  narrow: { width: 390, height: 508, sentence: 82 },
 };
+/** A lesson's sentence is smaller. On a phone it has none, and its text takes about this much more from the picture. */
+const LESSON = { sentence: 55, phoneText: 25 };
+/** The strip without and with a fault track, and that track's rows. On a phone, a timeline gets the track's room. */
+const STRIP = { bare: 84, aroundTrack: 46, row: 16, leastTrack: 48, mostTrack: 108, phoneTrack: 32 };
+/** The flaws' text: the room beside it, and its heights. */
+const FLAWS = { font: { ...FONTS.label, size: 13 }, beside: 130, line: 16.25, least: 24, margin: 2, mostLines: 4 };
 
 export interface OpeningPicture extends Drawing {
   readonly processes?: ReadonlyMap<ProcessId, Box>;
 }
 
-export function openingPicture(run: PicturedRun, kind: PlayerKind, screen: Screen): OpeningPicture {
-  const [width, whole] = PICTURE_SIZES[kind][screen];
-  const { pane, figure } = viewsOf(run, kind, screen);
-  const note = isAsked(run) ? undefined : flawNote(run.simulation, { width, height: whole });
-  const height = whole - (note?.height ?? 0);
+export function openingPicture(run: PicturedRun, screen: Screen): OpeningPicture {
+  const { width, height: room } = ROOM[screen];
+  const { pane, figure } = viewsOf(run, screen);
+  const height = room - takenHeight(run, screen);
   // A timeline below the figure is left to the lab, which draws it later.
   const size = { width, height: pane === 'both' ? height / 2 : height };
   const picture = drawFigure(run, pane === 'timeline' ? pane : figure, size);
-  return { ...picture, ...withNoteBelow({ ...picture, width, height: Math.max(picture.height, height) }, note) };
+  return { ...picture, width, height: Math.max(picture.height, height) };
 }
 
-/** A lesson has its own text, and the run's sentence could answer its question. */
-export function openingSentence(run: PicturedRun, kind: PlayerKind): readonly SentencePart[] {
+/** undefined: the lab has no room for one. A lesson's is empty, because it could answer the lesson's question. */
+export function openingSentence(run: PicturedRun): string | undefined {
   const { simulation, at, lesson } = run;
-  if (lesson !== undefined) return [];
-  const { pane, figure } = viewsOf(run, kind, 'wide');
+  if (lesson !== undefined) return opensWithSentence(lesson) ? '' : undefined;
+  const { pane, figure } = viewsOf(run, 'wide');
   const moment = atOnce(shownMoment(simulation, at));
-  return sentenceAt(simulation, passingWorld(simulation, at), moment, pane === 'timeline' ? undefined : figure).parts;
+  const { parts } = sentenceAt(
+    simulation,
+    passingWorld(simulation, at),
+    moment,
+    pane === 'timeline' ? undefined : figure,
+  );
+  return parts.map(({ text }) => text).join('');
 }
 
-function viewsOf(
-  { simulation, figure, lesson }: PicturedRun,
-  kind: PlayerKind,
-  screen: Screen,
-): Pick<StepViews, 'pane' | 'figure'> {
+/** The rules that the run changes or leaves out, unless they could answer a question. */
+export function flawsOf(run: PicturedRun): ReturnType<typeof groupedDepartures> {
+  return isAsked(run) ? [] : groupedDepartures(run.simulation);
+}
+
+/** The lab's strip in a window that has it within its height. */
+export function stripHeight(run: PicturedRun, screen: Exclude<Screen, 'narrow'>): number {
+  if (hasTimeline(run, screen)) return STRIP.bare;
+  const { preparedFaults = [], original } = originOf(run.simulation);
+  // A lesson opens without its faults.
+  const rows = run.lesson ? 0 : rowCount(trackClips(preparedFaults, original?.duration ?? 0));
+  return STRIP.aroundTrack + Math.max(STRIP.leastTrack, Math.min(rows * STRIP.row, STRIP.mostTrack));
+}
+
+export function hasTimeline(run: PicturedRun, screen: Screen): boolean {
+  return viewsOf(run, screen).pane !== 'stage';
+}
+
+/** By the sentence, the flaws and the strip. */
+function takenHeight(run: PicturedRun, screen: Screen): number {
+  const texts = textHeight(run, screen) + flawsHeight(run, ROOM[screen].width);
+  if (screen !== 'narrow') return texts + stripHeight(run, screen);
+  return hasTimeline(run, screen) && !run.lesson ? texts - STRIP.phoneTrack : texts;
+}
+
+function textHeight({ lesson }: PicturedRun, screen: Screen): number {
+  if (lesson === undefined) return ROOM[screen].sentence;
+  if (screen === 'narrow') return LESSON.phoneText;
+  return opensWithSentence(lesson) ? LESSON.sentence : 0;
+}
+
+function flawsHeight(run: PicturedRun, width: number): number {
+  const words = flawsOf(run).flatMap(({ label, text }) => [label, text]);
+  if (words.length === 0) return 0;
+  const lines = Math.ceil(textWidth(words.join(' '), FLAWS.font) / (width - FLAWS.beside));
+  return FLAWS.margin + Math.max(FLAWS.least, Math.min(lines, FLAWS.mostLines) * FLAWS.line);
+}
+
+/** The first step has none if it asks a question, shows a part of the scene, or plays up to the next question. */
+function opensWithSentence(lesson: Lesson): boolean {
+  const { show, until = startOf(lesson, 0) } = lesson.steps[0]?.look ?? {};
+  return show === undefined && (firstQuestionAt(lesson) ?? Infinity) > until;
+}
+
+function viewsOf({ simulation, figure, lesson }: PicturedRun, screen: Screen): Pick<StepViews, 'pane' | 'figure'> {
   const titles = figureTitles(simulation.protocol);
   const named = figureNamed(titles, figure) ?? titles[0];
-  const usual = kind === 'run' && screen === 'large' ? 'both' : named?.below === undefined ? 'stage' : 'timeline';
+  const usual = screen === 'large' ? 'both' : named?.below === undefined ? 'stage' : 'timeline';
   const step = lesson && viewsOfStep(lesson, 0, simulation, screen === 'narrow');
   return { pane: step?.pane ?? usual, figure: named && drawingIdOf(named) };
 }

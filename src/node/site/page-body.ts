@@ -13,32 +13,38 @@ import { drawBlocks } from '../../prose/markup.tsx';
 import { withNames } from '../../story/names.ts';
 import { asPageLink } from '../../teach/page-links.ts';
 import { type Html, html } from './html.ts';
-import { type OpeningPicture, openingPicture, openingSentence, SCREENS } from './opening-picture.ts';
-import type { PageLink, Part, PicturedRun, PlayerKind, SitePage } from './site-page.ts';
+import {
+  flawsOf,
+  hasTimeline,
+  type OpeningPicture,
+  openingPicture,
+  openingSentence,
+  SCREENS,
+  stripHeight,
+} from './opening-picture.ts';
+import type { PageLink, Part, PicturedRun, SitePage } from './site-page.ts';
 
-const PLAYER_KINDS: readonly PlayerKind[] = ['run', 'topic', 'lesson', 'failure'];
 const TOPICS: PageLink = { route: '#/topics', title: strings.topics };
 const MANUAL: PageLink = { route: '#/manual', title: manual };
 
 /** `root` leads from the page to the front page, e.g. `../../`. */
 export function pageBody(page: SitePage, root: string): Html {
   const { kind, title, parent, run } = page;
-  const player = PLAYER_KINDS.find((one) => one === kind);
   const heading = html`<h1>${page.manual ? manual : title}</h1>`;
-  const fillsWindow = kind === 'run' || kind === 'lesson';
+  const isInHeader = kind === 'run' || kind === 'lesson';
   const partsOf = (parts: readonly Part[]): readonly Html[] => parts.map((part) => partHtml(part, page, root));
   return html`
 <div id="static-page" data-kind="${kind}">
 <header>
 <a href="${root}" aria-label="${strings.lightcone}"><svg width="22" height="22" viewBox="0 0 32 32" aria-hidden="true"><path d="M16 4 28.5 27h-25z" fill="none" stroke="var(--accent)" stroke-width="2.6" stroke-linejoin="round"/><circle cx="16" cy="19.5" r="3" fill="var(--accent)"/></svg>${strings.lightcone}</a>
 <nav>${(parent ? [parent] : [TOPICS, MANUAL]).map((link) => linkHtml(link, root))}</nav>
-${fillsWindow && heading}
+${isInHeader && heading}
 <p role="status">Opening Lightcone…</p>
 </header>
-<main tabindex="0"><div class="sheet">
-${!fillsWindow && heading}
-${run && player && playerHtml(run, player, title)}
-<div class="lead">${partsOf(page.lead)}</div>
+<main tabindex="0">
+${run && html`<div class="screen"><div class="lead">${!isInHeader && heading}${partsOf(page.lead)}</div>${playerHtml(run, title)}</div>`}
+<div class="sheet">
+${!run && html`${heading}<div class="lead">${partsOf(page.lead)}</div>`}
 <div class="parts">${partsOf(page.parts)}</div>
 ${page.manual && manualHtml(page.manual, root)}
 <p class="needs-script">To play and change runs, turn on JavaScript.</p>
@@ -46,17 +52,18 @@ ${page.manual && manualHtml(page.manual, root)}
 </div>`;
 }
 
-function playerHtml(run: PicturedRun, kind: PlayerKind, title: string): Html {
-  const sentence = openingSentence(run, kind)
-    .map(({ text }) => text)
-    .join('');
-  const ems = rounded(textWidth(sentence, FONTS.caption) / FONTS.caption.size);
+function playerHtml(run: PicturedRun, title: string): Html {
+  const sentence = openingSentence(run);
+  const ems = rounded(textWidth(sentence ?? '', FONTS.caption) / FONTS.caption.size);
   const pictures = SCREENS.map(
-    (screen) => html`<div class="${screen}">${svgOf(openingPicture(run, kind, screen), title)}</div>`,
+    (screen) => html`<div class="${screen}">${svgOf(openingPicture(run, screen), title)}</div>`,
   );
-  return html`<figure class="player">
-<figcaption><p style="--ems: ${ems}">${sentence}</p></figcaption>
+  const flaws = flawsOf(run).map(({ label, text }) => html`<strong>${label}</strong> ${text} `);
+  const strips = `--wide-strip: ${stripHeight(run, 'wide')}px; --large-strip: ${stripHeight(run, 'large')}px`;
+  return html`<figure class="player" style="${strips}" data-timeline="${String(hasTimeline(run, 'narrow'))}">
+${sentence !== undefined && html`<figcaption><p style="--ems: ${ems}">${sentence}</p></figcaption>`}
 <div data-first-picture>${pictures}</div>
+${flaws.length > 0 && html`<p class="flaw">${flaws}</p>`}
 </figure>`;
 }
 

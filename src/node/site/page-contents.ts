@@ -24,6 +24,7 @@ import { withNames } from '../../story/names.ts';
 import { galleryScenario } from '../../story/origin.ts';
 import { loadRun } from '../../teach/idea/load-run.ts';
 import { type OurIdea, ourIdeas } from '../../teach/idea/our-ideas.ts';
+import { KINDS } from '../../teach/lesson/failure-kinds.ts';
 import { viewsOfStep } from '../../teach/lesson/figures-of-step.ts';
 import { plainText } from '../../teach/lesson/markup.ts';
 import { type OurFailure, ourFailures } from '../../teach/lesson/our-failures.ts';
@@ -93,7 +94,7 @@ export async function runPage(protocol: ProtocolDefinition, ready: GalleryRun): 
     description,
     parent: topicLink(protocol),
     run,
-    lead: [{ text: description }, { text: simulation.scenario.notes ?? '' }],
+    lead: [{ heading: protocol.title, text: description }, { text: simulation.scenario.notes ?? '' }],
     parts: [
       { heading: failures.whatHappened, items: moments(simulation).map((moment) => momentText(simulation, moment)) },
     ],
@@ -131,6 +132,7 @@ export async function lessonPage({ name, protocol, lesson }: OurLesson): Promise
 export async function failurePage({
   id,
   title,
+  kind,
   after,
   story,
   sources,
@@ -145,7 +147,10 @@ export async function failurePage({
     description: firstSentences(plainText(story.happened), 2),
     parent: await loadTopicLink(topic),
     run: { simulation: computed(opened), figure: opened.view?.view, at, shows: until - at, hidesFuture: true },
-    lead: [{ text: failures.after(after) }, { markup: story.happened, keepsIds: true }],
+    lead: [
+      { markup: `**${KINDS[kind].one}** · ${failures.after(after)}`, keepsIds: true },
+      { markup: story.happened, keepsIds: true },
+    ],
     parts: [{ heading: failures.whereTheModelDiffers, markup: story.differs }, sourceList(failures.sources, sources)],
   };
 }

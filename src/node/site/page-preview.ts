@@ -1,13 +1,11 @@
 /** Chooses the picture that a chat shows for a page. */
 import { present } from '../../core/base/assert.ts';
 import { atOnce } from '../../core/base/at-once.ts';
-import type { TrueTime } from '../../core/model/scenario.ts';
 import { type PictureFile, svgOf } from '../../media/picture-file.ts';
 import { picturePreview, smallPicture, textPreview, titledPreview } from '../../media/preview.ts';
 import { known, manualPage } from '../../prose/manual-pages.ts';
 import { figureNamed, figureTitles } from '../../story/figure-titles.ts';
-import type { Lesson } from '../../teach/lesson/lesson.ts';
-import { questionTimeOf } from '../../teach/lesson/step-times.ts';
+import { firstQuestionAt } from '../../teach/lesson/step-times.ts';
 import { openText } from '../api/open-scenario.ts';
 import { runScenario } from '../api/simulate.ts';
 import { type Raster, rasterise } from '../raster/rasterise.ts';
@@ -30,18 +28,10 @@ function runPreview({ simulation, figure: view, shows, lesson }: PicturedRun, ti
   const titles = figureTitles(simulation.protocol);
   const figure = view === 'timeline' ? view : (figureNamed(titles, view) ?? titles[0])?.id;
   if (title === undefined) return picturePreview(atOnce(smallPicture(simulation, { figure, shows })));
+  // The key moment could show a lesson's answer.
   const at = lesson && firstQuestionAt(lesson);
   const veil = at !== undefined && { hidesFuture: true, hidesNotes: true, standsAlone: false };
   return titledPreview(title, atOnce(smallPicture(simulation, { figure, shows, hasCaption: false, ...veil }, at)));
-}
-
-/** Where a lesson first asks about its first run. The key moment could show the answer. */
-function firstQuestionAt(lesson: Lesson): TrueTime | undefined {
-  for (const [index, { run, question }] of lesson.steps.entries()) {
-    if (index > 0 && run !== undefined) break;
-    if (question !== undefined) return questionTimeOf(lesson, index);
-  }
-  return undefined;
 }
 
 async function firstExample(): Promise<PictureFile> {

@@ -8,7 +8,7 @@ import type { Lesson } from '../../teach/lesson/lesson.ts';
 
 export interface SitePage {
   readonly route: string;
-  readonly kind: PlayerKind | 'front' | 'topics' | 'idea' | 'manual';
+  readonly kind: 'run' | 'topic' | 'lesson' | 'failure' | 'front' | 'topics' | 'idea' | 'manual';
   readonly title: string;
   /** Plain text, for search engines and chats. */
   readonly description: string;
@@ -20,9 +20,6 @@ export interface SitePage {
   readonly lead: readonly Part[];
   readonly parts: readonly Part[];
 }
-
-/** The pages that have a player in the lab. */
-export type PlayerKind = 'run' | 'topic' | 'lesson' | 'failure';
 
 export interface PicturedRun {
   /** Computed to its end. */

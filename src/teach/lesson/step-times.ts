@@ -13,3 +13,12 @@ export function startOf(lesson: Pick<Lesson, 'steps'>, step: number): TrueTime {
 export function questionTimeOf(lesson: Pick<Lesson, 'steps'>, step: number): TrueTime {
   return lesson.steps[step]?.look.askAt ?? startOf(lesson, step);
 }
+
+/** Where a lesson first asks about its first run. */
+export function firstQuestionAt(lesson: Pick<Lesson, 'steps'>): TrueTime | undefined {
+  for (const [index, { run, question }] of lesson.steps.entries()) {
+    if (index > 0 && run !== undefined) break;
+    if (question !== undefined) return questionTimeOf(lesson, index);
+  }
+  return undefined;
+}

@@ -2,9 +2,10 @@
 import * as strings from '#strings/failures.ts';
 import { contents } from '../../../teach/contents.ts';
 import { FAILURE_KINDS } from '../../../teach/lesson/failure.ts';
+import { KINDS } from '../../../teach/lesson/failure-kinds.ts';
 import { Card, Cards } from '../layout/cards.tsx';
 import { PageFrame } from '../layout/page-frame.tsx';
-import { failureAddress, KINDS } from './failure-facts.ts';
+import { failureAddress } from './failure-facts.ts';
 import styles from './failure-page.module.css';
 
 export function FailuresPage() {
