@@ -268,8 +268,9 @@ test('an action waits for the clicker, which still turns the slides after a slid
       await expect.poll(() => time(page)).toBeGreaterThan(before);
     }
   };
-  await slider.press('ArrowLeft');
+  await page.keyboard.press('Home');
   await expect.poll(() => time(page)).toBe(0);
+  await slider.press('ArrowLeft');
   await stepTo(/is the leader/);
   await expect(slider).toHaveValue('4');
   await press(page, 'Write');
@@ -289,6 +290,9 @@ for (const address of ['./', './#/topic/quorum', './#/failure/etcd-read-index'])
     await known(page);
     const heading = await page.getByRole('heading', { level: 1 }).innerText();
     await tool(page, 'Present');
+    await expect(wallOf(page)).toBeVisible();
+    await page.keyboard.press('Home');
+    await expect.poll(() => time(page)).toBe(0);
     await wallOf(page).getByRole('group', { name: 'Settings' }).getByRole('slider').first().press('ArrowRight');
     const value = await page.getByRole('group', { name: 'Settings' }).getByRole('slider').first().inputValue();
     await known(page);
