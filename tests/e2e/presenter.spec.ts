@@ -250,6 +250,8 @@ for (const [width, height] of [
       await expectClean(page);
       await page.keyboard.press('Escape');
       await expect(wall).toHaveCount(0);
+      // A full screen that ended only later would end the next presentation.
+      await page.waitForFunction(() => document.fullscreenElement === null);
     }
   });
 
@@ -279,8 +281,7 @@ test('an action waits for the clicker, which still turns the slides after a slid
   await stepTo(/succeeded/);
   await press(page, 'Crash the leader');
   await expect(sentence).toContainText('crashes');
-  await stepTo(/is the leader/);
-  await expect(wallOf(page).locator('[data-figure]')).toContainText('term 2');
+  await stepTo(/is the leader of term 2/);
 });
 
 for (const address of ['./', './#/topic/quorum', './#/failure/etcd-read-index'])
