@@ -250,8 +250,7 @@ for (const [width, height] of [
       await expectClean(page);
       await page.keyboard.press('Escape');
       await expect(wall).toHaveCount(0);
-      // A full screen that ended only later would end the next presentation.
-      await page.waitForFunction(() => document.fullscreenElement === null);
+      await page.goto('about:blank');
     }
   });
 
