@@ -13,7 +13,7 @@ test('the front page gets a client and a write by pointer', async ({ page }) => 
 test('a crash is dragged in the figure, and a fault is added by pointer', async ({ page }) => {
   await open(page, ['two-phase-commit duration=1s', '@100ms C1 write x', '@200ms crash T1'], 250);
   await showPane(page, 'Figure');
-  const clips = page.getByRole('group', { name: 'Fault track' }).getByRole('button');
+  const clips = page.getByRole('group', { name: 'Fault track' }).locator('[data-fault]');
   const { x, y } = await page.locator('[data-main-stage] text', { hasText: 'crashed' }).last().boundingBox();
   await page.mouse.move(x + 10, y + 5);
   await page.mouse.down();

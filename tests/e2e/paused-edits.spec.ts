@@ -17,9 +17,9 @@ test('the leader crashes, and its entry reaches only one follower', async ({ pag
     expect((await button('Play').boundingBox()).y).toBeGreaterThan(y + height);
   };
   const edit = async (name: string) => {
+    await expectPlayBelow(page.getByRole('dialog'));
     await button(name).click();
-    // The notice goes by itself, on a busy machine before the run is computed.
-    await expectPlayBelow(page.getByRole('complementary', { name: 'Last change' }));
+    await expect(page.getByRole('dialog')).toHaveCount(0);
     await known(page);
     expect(await time(page)).toBe(at);
   };

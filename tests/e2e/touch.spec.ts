@@ -61,8 +61,12 @@ test('a long press on a process or a link opens its panel while the finger rests
   const hand = await start(page);
   await rest(hand, await middleOf(onStage(page, 'S3')), page.getByRole('dialog', { name: 'Controls of S3' }));
   await page.keyboard.press('Escape');
-  const [a, b] = [await middleOf(onStage(page, 'S1')), await middleOf(onStage(page, 'S2'))];
-  const between = { x: (a.x + b.x) / 2, y: (a.y + b.y) / 2 };
+  // A short link bends, so its middle is not between its ends.
+  const between = await onStage(page, 'S1-S2').evaluate((link) => {
+    const path = link.querySelector('path') ?? (link as SVGPathElement);
+    const { x, y } = path.getPointAtLength(path.getTotalLength() / 2).matrixTransform(path.getScreenCTM());
+    return { x, y };
+  });
   await rest(hand, between, page.getByRole('dialog', { name: 'Controls of the link S1–S2' }));
 });
 

@@ -8,7 +8,7 @@ export interface PageParts {
   readonly picture: Box;
   readonly target: Box;
   readonly column?: Box | undefined;
-  /** The top of the column's room for the answer. */
+  /** The top of the column's room for the answer. Without one, as in a lesson, the column's top stays free. */
   readonly answerTop?: number | undefined;
 }
 
@@ -27,7 +27,8 @@ const ROOMY_HEIGHT = 340;
 
 export function panelRoom({ window, picture, target, column, answerTop }: PageParts): PanelRoom {
   const from = (x: number, width: number, y: number, start = y) => ({ x, width, y, height: window.height - y, start });
-  if (column !== undefined) return from(column.x, column.width, Math.max(column.y, 0), answerTop);
+  if (column !== undefined)
+    return from(column.x, column.width, Math.max(column.y, 0), answerTop ?? window.height - ROOMY_HEIGHT);
   const below = Math.max(picture.y + picture.height, window.height / 3);
   if (isSheet(window)) return from(0, window.width, Math.max(Math.min(below, window.height - LEAST_SHEET), 0));
   const right = from(window.width - CORNER_WIDTH, CORNER_WIDTH, window.height / 6, below);

@@ -7,6 +7,7 @@ import { wholeAnswer } from '#strings/answer.ts';
 import { diagram } from '#strings/figure-titles.ts';
 import * as strings from '#strings/popover.ts';
 import { close } from '#strings/shell.ts';
+import type { Anchor } from '../../../views/intents.ts';
 import { classes } from '../../../views/ui/classes.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { session, useSession } from '../../document/session/session.ts';
@@ -81,10 +82,23 @@ function Placed({ target, anchor, shape, opener, children }: PlacedProps) {
           }
         >
           {shape === 'panel' ? <PanelFrame>{body}</PanelFrame> : body}
+          {shape === 'row' && place && <Stem row={place} to={anchor} />}
         </Popover.Content>
       </Popover.Portal>
     </Popover.Root>
   );
+}
+
+/** A row that is no further than this from what was pressed needs no stem, px. */
+const NEAR = 20;
+
+/** Ties a row to what was pressed, when it has moved away to leave other processes free. */
+function Stem({ row, to }: { readonly row: Anchor; readonly to: Anchor }) {
+  const left = to.x + to.width / 2 - row.x;
+  const isAbove = row.y < to.y;
+  const height = isAbove ? to.y - row.y - row.height : row.y - to.y - to.height;
+  if (height <= NEAR || left < 0 || left > row.width) return null;
+  return <span className={styles.stem} style={{ left, height, [isAbove ? 'top' : 'bottom']: '100%' }} />;
 }
 
 /** The focus in a field would open a phone's keyboard over the panel. */
