@@ -11,6 +11,7 @@ import { messages, type Named, steps } from './algorithm/messages.ts';
 import { options } from './algorithm/options.ts';
 import { causalOrder, deliveredOnce, fifoOrder, heldBack, replyFirst, totalOrder } from './claims/claims.ts';
 import { agreement, validity } from './claims/reliability.ts';
+import { controls } from './controls.ts';
 import { scene } from './figures/scene.ts';
 import { outcome } from './story/outcome.ts';
 import { tell } from './story/tell.ts';
@@ -59,6 +60,7 @@ export const broadcast = defineProtocol({
   always: [causalOrder, fifoOrder, totalOrder, deliveredOnce],
   atEnd: [judgedBeforeFaults(agreement), judgedBeforeFaults(validity)],
   sometimes: [replyFirst, heldBack],
+  controls,
   listing,
   flaws,
   runs: readRuns(import.meta.glob('./runs/*.scenario', { query: '?raw', import: 'default', eager: true })),

@@ -7,6 +7,7 @@ import { messages, steps } from './algorithm/messages.ts';
 import { node } from './algorithm/node.ts';
 import { COORDINATOR, cast, options, SOURCE } from './algorithm/options.ts';
 import { noStepSkipped, workLost } from './claims/claims.ts';
+import { controls } from './controls.ts';
 import { scene } from './figures/scene.ts';
 import { outcome } from './story/outcome.ts';
 import { tell } from './story/tell.ts';
@@ -49,6 +50,7 @@ export const checkpointRestart = defineProtocol({
   roles: { idle: 'neutral', busy: 'following', coordinating: 'neutral' },
   always: [noStepSkipped],
   sometimes: [workLost],
+  controls,
   listing,
   flaws,
   runs: readRuns(import.meta.glob('./runs/*.scenario', { query: '?raw', import: 'default', eager: true })),

@@ -10,6 +10,7 @@ import { node } from './algorithm/node.ts';
 import { checkBits, options, ownOperations, STOICA, ZAVE } from './algorithm/options.ts';
 import type { Stored } from './algorithm/state.ts';
 import { oneRing, rightOwner, ringHeals, situations } from './claims/claims.ts';
+import { controls } from './controls.ts';
 import { scene } from './figures/scene.ts';
 import { outcome } from './story/outcome.ts';
 import { tell } from './story/tell.ts';
@@ -69,6 +70,7 @@ export const chord = defineProtocol({
   always: [rightOwner, oneRing],
   atEnd: [judgedBeforeFaults(ringHeals)],
   sometimes: situations,
+  controls,
   listing,
   flaws,
   runs: readRuns(import.meta.glob('./runs/*.scenario', { query: '?raw', import: 'default', eager: true })),

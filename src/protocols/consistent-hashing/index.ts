@@ -10,6 +10,7 @@ import { isController, options } from './algorithm/options.ts';
 import { percentOf, positionsOf } from './algorithm/placement.ts';
 import { entriesOf, server } from './algorithm/server.ts';
 import { nothingLost, oneOwner, situations } from './claims/claims.ts';
+import { controls } from './controls.ts';
 import { scene } from './figures/scene.ts';
 import { outcome } from './story/outcome.ts';
 import { tell } from './story/tell.ts';
@@ -100,6 +101,7 @@ export const consistentHashing = defineProtocol({
   },
   always: [oneOwner, nothingLost],
   sometimes: situations,
+  controls,
   listing,
   flaws,
   runs: readRuns(import.meta.glob('./runs/*.scenario', { query: '?raw', import: 'default', eager: true })),

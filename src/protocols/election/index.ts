@@ -9,6 +9,7 @@ import { messages, steps } from './algorithm/messages.ts';
 import { node } from './algorithm/node.ts';
 import { options, SOURCE } from './algorithm/options.ts';
 import { highestLeads, oneLeader, twoLeaders } from './claims/claims.ts';
+import { controls } from './controls.ts';
 import { phasesScene } from './figures/phases-scene.ts';
 import { scene } from './figures/scene.ts';
 import { outcome } from './story/outcome.ts';
@@ -69,6 +70,7 @@ export const election = defineProtocol({
   always: [oneLeader],
   atEnd: [judgedBeforeFaults(highestLeads)],
   sometimes: [twoLeaders],
+  controls,
   listing,
   flaws,
   runs: readRuns(import.meta.glob('./runs/*.scenario', { query: '?raw', import: 'default', eager: true })),

@@ -17,6 +17,7 @@ import {
   logsAgree,
   uncleanElection,
 } from './claims/claims.ts';
+import { controls } from './controls.ts';
 import { scene } from './figures/scene.ts';
 import { outcome } from './story/outcome.ts';
 import { sceneCaption, tell } from './story/tell.ts';
@@ -120,6 +121,7 @@ export const kafka = defineProtocol({
   },
   always: [acknowledgedSurvives, logsAgree, consumedSurvives],
   sometimes: [acknowledgedLost, uncleanElection, duplicateRecord],
+  controls,
   listing,
   flaws,
   runs: readRuns(import.meta.glob('./runs/*.scenario', { query: '?raw', import: 'default', eager: true })),

@@ -10,6 +10,7 @@ import { options } from './algorithm/options.ts';
 import { server } from './algorithm/server.ts';
 import { DURABLE } from './algorithm/state.ts';
 import { holesFilled, linearizable, oneValueASlot, situations } from './claims/claims.ts';
+import { controls } from './controls.ts';
 import { scene, sceneCaption } from './figures/scene.ts';
 import { outcome } from './story/outcome.ts';
 import { tell } from './story/tell.ts';
@@ -80,6 +81,7 @@ export const multiPaxos = defineProtocol({
   roles: { follower: 'following', candidate: 'seeking', leader: 'leading' },
   always: [oneValueASlot, linearizable, holesFilled],
   sometimes: situations,
+  controls,
   listing,
   flaws,
   runs: readRuns(import.meta.glob('./runs/*.scenario', { query: '?raw', import: 'default', eager: true })),

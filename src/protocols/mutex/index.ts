@@ -9,6 +9,7 @@ import { node } from './algorithm/node.ts';
 import { options, SOURCE } from './algorithm/options.ts';
 import { keepsQueue, storage } from './algorithm/state.ts';
 import { allGetIn, oneInside, tie } from './claims/claims.ts';
+import { controls } from './controls.ts';
 import { scene } from './figures/scene.ts';
 import { turnsChart } from './figures/turns-chart.ts';
 import { outcome } from './story/outcome.ts';
@@ -71,6 +72,7 @@ export const mutex = defineProtocol({
   always: [oneInside],
   atEnd: [judgedBeforeFaults(allGetIn)],
   sometimes: [tie],
+  controls,
   listing,
   flaws,
   runs: readRuns(import.meta.glob('./runs/*.scenario', { query: '?raw', import: 'default', eager: true })),

@@ -10,6 +10,7 @@ import { type Node, pendingPayments } from './algorithm/node.ts';
 import { options } from './algorithm/options.ts';
 import { shop } from './algorithm/shop.ts';
 import { catchesUp, longestKnown, situations, validChain } from './claims/claims.ts';
+import { controls } from './controls.ts';
 import { scene } from './figures/scene.ts';
 import { outcome } from './story/outcome.ts';
 import { tell } from './story/tell.ts';
@@ -95,6 +96,7 @@ export const nakamoto = defineProtocol({
   always: [validChain, longestKnown],
   atEnd: [catchesUp],
   sometimes: situations,
+  controls,
   listing,
   flaws,
   runs: readRuns(import.meta.glob('./runs/*.scenario', { query: '?raw', import: 'default', eager: true })),

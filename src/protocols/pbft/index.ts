@@ -10,6 +10,7 @@ import { options } from './algorithm/options.ts';
 import { replica } from './algorithm/replica.ts';
 import { openSlots } from './algorithm/state.ts';
 import { agreement, linearizable, situations } from './claims/claims.ts';
+import { controls } from './controls.ts';
 import { phasesScene } from './figures/phases-scene.ts';
 import { scene } from './figures/scene.ts';
 import { outcome } from './story/outcome.ts';
@@ -77,6 +78,7 @@ export const pbft = defineProtocol({
   lie,
   always: [agreement, linearizable],
   sometimes: situations,
+  controls,
   listing,
   flaws,
   runs: readRuns(import.meta.glob('./runs/*.scenario', { query: '?raw', import: 'default', eager: true })),

@@ -11,6 +11,7 @@ import { isMonitor, options } from './algorithm/options.ts';
 import { server } from './algorithm/server.ts';
 import { DURABLE } from './algorithm/state.ts';
 import { acknowledgedSurvives, linearizable, onePrimaryAnEpoch, readsInOrder, situations } from './claims/claims.ts';
+import { controls } from './controls.ts';
 import { scene } from './figures/scene.ts';
 import { outcome } from './story/outcome.ts';
 import { sceneCaption, tell } from './story/tell.ts';
@@ -108,6 +109,7 @@ export const primaryBackup = defineProtocol({
   },
   always: [acknowledgedSurvives, onePrimaryAnEpoch, readsInOrder, linearizable],
   sometimes: situations,
+  controls,
   listing,
   flaws,
   runs: readRuns(import.meta.glob('./runs/*.scenario', { query: '?raw', import: 'default', eager: true })),

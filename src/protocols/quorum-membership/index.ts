@@ -18,6 +18,7 @@ import { options, SOURCE } from './algorithm/options.ts';
 import { supporters, supportNeeded } from './algorithm/state.ts';
 import { actsWithConsent, declaredAlive, declaredByMajority, heardActs, obeys } from './claims/claims.ts';
 import { crashDeclared } from './claims/crash-declared.ts';
+import { controls } from './controls.ts';
 import { scene, sceneCaption } from './figures/scene.ts';
 import { outcome } from './story/outcome.ts';
 import { tell } from './story/tell.ts';
@@ -86,6 +87,7 @@ export const quorumMembership = defineProtocol({
   always: [actsWithConsent, declaredByMajority],
   atEnd: [judgedBeforeFaults(heardActs), crashDeclared],
   sometimes: [declaredAlive, obeys],
+  controls,
   listing,
   flaws,
   runs: readRuns(import.meta.glob('./runs/*.scenario', { query: '?raw', import: 'default', eager: true })),

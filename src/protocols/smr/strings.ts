@@ -106,3 +106,10 @@ export const skips = (process: string, command: string, index: number) =>
 export const titleSkips = (process: string) => `${process} skips a command`;
 export const staysDifferent = (process: string, sequencer: string) =>
   `${process} has no entry left to fetch, and has another state than ${sequencer}.`;
+
+export const append = 'Append';
+export const loseAReply = 'Lose a reply';
+export const crashAReplica = 'Crash a replica 0.5 s';
+export const deterministic = 'Deterministic commands';
+export const applyInOrder = 'Apply in order';
+export const skipDuplicates = 'Skip duplicates';

@@ -9,6 +9,7 @@ import { flaws, listing } from './algorithm/listing.ts';
 import { dollars, type InTransit, messages, type Recorded, steps, type Unaffordable } from './algorithm/messages.ts';
 import { MAX_DOLLARS, options, SOURCE } from './algorithm/options.ts';
 import { allTheMoney, consistentCut, moneyInTransit, snapshotEnds, wrongTotal } from './claims/claims.ts';
+import { controls } from './controls.ts';
 import { scene } from './figures/scene.ts';
 import { outcome } from './story/outcome.ts';
 import { tell } from './story/tell.ts';
@@ -83,6 +84,7 @@ export const snapshot = defineProtocol({
   always: [allTheMoney, consistentCut],
   atEnd: [snapshotEnds],
   sometimes: [moneyInTransit, wrongTotal],
+  controls,
   listing,
   flaws,
   runs: readRuns(import.meta.glob('./runs/*.scenario', { query: '?raw', import: 'default', eager: true })),

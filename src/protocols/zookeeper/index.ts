@@ -10,6 +10,7 @@ import { messages, steps } from './algorithm/messages.ts';
 import { options, ownOperations, PAPER } from './algorithm/options.ts';
 import { server } from './algorithm/server.ts';
 import { lockGranted, oneHolder, readsInOrder, twoBelievers } from './claims/claims.ts';
+import { controls } from './controls.ts';
 import { scene } from './figures/scene.ts';
 import { outcome } from './story/outcome.ts';
 import { tell } from './story/tell.ts';
@@ -81,6 +82,7 @@ export const zookeeper = defineProtocol({
   always: [oneHolder, readsInOrder],
   atEnd: [judgedBeforeFaults(lockGranted)],
   sometimes: [twoBelievers],
+  controls,
   listing,
   flaws,
   runs: readRuns(import.meta.glob('./runs/*.scenario', { query: '?raw', import: 'default', eager: true })),

@@ -2,7 +2,8 @@
 import { fail, ok, type Result } from '../../../core/base/result.ts';
 import type { ProcessId, Scenario, TrueTime } from '../../../core/model/scenario.ts';
 import { advance, rewind, type Simulation, worldAt } from '../../../core/sim/engine/simulation.ts';
-import type { ActionText, ControlAction } from '../../../core/sim/protocol/controls.ts';
+import type { ActionText, ControlAction, Press } from '../../../core/sim/protocol/controls.ts';
+import { holdersOf } from '../../../core/sim/staging/roles.ts';
 import type { Edit } from '../../../store/edits.ts';
 import type { EditPoint, Offer } from '../offers/offer.ts';
 import { sendOffer } from '../offers/sender.ts';
@@ -25,8 +26,7 @@ export function actionOffer(
     const lie = actionOffer(replayed(run, scenario, point), { ...point, scenario }, action, selected);
     return lie.ok ? ok({ ...lie.value, edit: (before) => lie.value.edit(allowLies(before)) }) : lie;
   }
-  const textOf = (text: ActionText) =>
-    typeof text === 'string' ? text : text({ scenario: run.scenario, world: worldAt(run, point.world.at), selected });
+  const textOf = (text: ActionText) => (typeof text === 'string' ? text : text(pressAt(run, point.world.at, selected)));
   const found =
     'fault' in action
       ? placeFault(run, point, textOf(action.fault))
@@ -48,6 +48,16 @@ function replayed(run: Simulation, scenario: Scenario, { at }: EditPoint): Simul
 }
 
 const allowLies: Edit = (scenario) => ({ ...scenario, model: { ...scenario.model, process: 'arbitrary' } });
+
+function pressAt(run: Simulation, at: TrueTime, selected: ProcessId | undefined): Press {
+  const world = worldAt(run, at);
+  const holders = world.processes.map(({ id, snapshot, status }) => ({
+    ...run.protocol.describe(snapshot),
+    id,
+    isDown: status === 'crashed',
+  }));
+  return { scenario: run.scenario, world, selected, withRole: (role) => holdersOf(role, holders) };
+}
 
 function requestAt(point: EditPoint, text: string, selected?: ProcessId): Result<TimedOffer, string> {
   const { protocol, scenario } = point;

@@ -15,6 +15,8 @@ export interface Press {
   readonly world: World;
   /** The process or client that the user has selected. */
   readonly selected: ProcessId | undefined;
+  /** The processes and clients that have the role and are not down, the highest epoch first. */
+  readonly withRole: (role: string) => readonly ProcessId[];
 }
 
 /** A line of scenario text without its time. A function can depend on the selected process. */

@@ -1,0 +1,28 @@
+/** The actions and settings beside the figure of mutual exclusion. */
+import type { Controls, Press } from '../../core/sim/define.ts';
+import { onHolder } from '../common/lock-holder.ts';
+import { pressedProcess } from '../common/pressed-process.ts';
+
+export const controls = (): Controls => ({
+  actions: [
+    { fault: ask, title: 'Ask to enter' },
+    { fault: (press) => onHolder(press, 'inside', (id) => `crash ${id}`), title: 'Crash the node inside' },
+  ],
+  settings: [
+    {
+      option: 'algorithm',
+      labels: {
+        central: 'Central coordinator',
+        'token-ring': 'Token ring',
+        lamport: 'Lamport',
+        'ricart-agrawala': 'Ricart-Agrawala',
+      },
+    },
+    { count: 'S', title: 'Nodes', range: { from: 2, to: 6, step: 1 } },
+    { flaw: 'no-tie-break', title: 'Break ties' },
+  ],
+});
+
+function ask(press: Press): string {
+  return `trigger ${pressedProcess(press, [...press.withRole('idle'), ...press.scenario.processes])} timer=ask`;
+}

@@ -1,0 +1,15 @@
+/** The actions and settings beside the figure of primary and backups. */
+import { type Controls, MS } from '../../core/sim/define.ts';
+
+export const controls = (): Controls => ({
+  actions: [
+    { request: 'write' },
+    { fault: 'crash primary', title: 'Crash the primary' },
+    { fault: 'partition primary/rest for=1s', title: 'Cut off the primary 1 s' },
+  ],
+  settings: [
+    { option: 'ack', labels: { primary: 'The primary alone', majority: 'A majority', all: 'All servers' } },
+    { option: 'failoverTimeout', range: { from: 100 * MS, to: 1500 * MS, step: 50 * MS } },
+    { count: 'S', title: 'Servers', range: { from: 2, to: 5, step: 1 } },
+  ],
+});
