@@ -14,6 +14,7 @@ import { playhead, session, useSession } from '../../document/session/session.ts
 import { useUi } from '../../document/session/ui.ts';
 import { useNames } from '../../document/session/use-names.ts';
 import { forbidsLookingAhead, useVeil } from '../../document/session/veil.ts';
+import { useUnsent } from '../effects/use-unsent.ts';
 import styles from './strip.module.css';
 
 interface MomentRailProps {
@@ -37,6 +38,9 @@ export function MomentRail({ moments, scale, span }: MomentRailProps) {
     (state) => state.hidesNotes || (forbidsLookingAhead(veil) && state.shownOnly !== undefined),
   );
   const isGoalReached = useUi((state) => state.isGoalReached);
+  const hasUnsent = useUnsent().length > 0;
+  const colorOf = (result: Moment['result']) =>
+    isGoalReached && result === 'broken' ? 'fine' : hasUnsent && result === 'fine' ? 'open' : result;
   const titles = moments.map(({ title }, index) => (hidesTitles || (veil && index > current) ? '' : named(title)));
   const broken = moments.findIndex(({ result }) => result === 'broken');
   const shifts = titleShifts([current, broken], titles, moments, scale);
@@ -61,7 +65,7 @@ export function MomentRail({ moments, scale, span }: MomentRailProps) {
                 data-dot={index !== current}
                 tabIndex={index === Math.max(current, 0) ? undefined : -1}
                 data-passed={index < current}
-                data-result={title ? (isGoalReached && result === 'broken' ? 'fine' : result) : undefined}
+                data-result={title ? colorOf(result) : undefined}
                 aria-current={index === current ? 'step' : undefined}
                 aria-label={`${index + 1} ${title}`}
                 title={title || undefined}

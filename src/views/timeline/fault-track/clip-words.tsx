@@ -23,9 +23,12 @@ interface ClipWordsProps {
 export function ClipWords({ label, kind, isAction, instant, tag, effect, room, height }: ClipWordsProps) {
   if (tag !== undefined)
     return (
-      <span className={styles.tag} style={{ left: tag.left, top: tag.top }} data-tag>
-        {tag.text}
-      </span>
+      <>
+        {tag.leader > 1 && <span className={styles.leader} style={{ width: tag.leader }} />}
+        <span className={styles.tag} style={{ left: tag.left, top: tag.top }} data-tag>
+          {tag.text}
+        </span>
+      </>
     );
   if (height < LEAST_HEIGHT) return null;
   const fits = (text: string) => fitsIn(room, text);

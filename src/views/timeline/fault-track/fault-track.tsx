@@ -162,7 +162,7 @@ function laidOut(props: FaultTrackProps, clips: readonly LineClip[], drawn: read
       entry: request?.entry,
       isAction: 'kind' in line && isAction(line, props.promptTitle),
       top: inset + row * pitch,
-      height: Math.max(pitch - (count > 1 ? 2 : 0), 4),
+      height: Math.max(pitch - (count > 1 && pitch > 8 ? 2 : 0), 4),
       room: rooms.get(index) ?? 0,
       moot: request?.isUnsent ?? props.moot.has(index),
     };

@@ -9,6 +9,7 @@ export const LEAST_HEIGHT = 14;
 const TAG = { height: 15, padding: 8, gap: 1 } as const;
 /** So much of a thin clip's start is never covered, px. */
 const START = 10;
+const ROLE = / ?[(（][^)）]*[)）]/g;
 const LATER_CLAUSES = /([,:] |[，：]).*/;
 
 interface Box extends Size {
@@ -30,23 +31,26 @@ export interface Tag {
   readonly text: string;
   readonly left: number;
   readonly top: number;
+  /** The length of the line that leads from the tag to its clip's start. */
+  readonly leader: number;
 }
 
-/** The label, and its first clause. */
+/** The label, its first clause, and that without roles. */
 export function wordingsOf(label: string): readonly string[] {
-  return [label, label.replace(LATER_CLAUSES, '')];
+  const clause = label.replace(LATER_CLAUSES, '');
+  return [label, clause, clause.replace(ROLE, '')];
 }
 
 export function fitsIn(room: number, text: string): boolean {
   return textWidth(text, WORDS.font) + WORDS.padding <= room;
 }
 
-/** By the clip's index. A tag touches its clip, and covers no other label and no clip's start. */
+/** By the clip's index. A tag covers no other label and no clip's start. */
 export function placeTags(clips: readonly TaggedClip[], track: Size): ReadonlyMap<number, Tag> {
   const ownWords = ({ label, room, height }: TaggedClip) =>
     height < LEAST_HEIGHT ? undefined : wordingsOf(label).find((text) => fitsIn(room, text));
   const obstacles = clips.map((clip): Box => {
-    if (clip.height < LEAST_HEIGHT) return { ...clip, width: Math.min(clip.width, START) };
+    if (clip.height < LEAST_HEIGHT) return { ...clip, ...bandOf(clip, track), width: Math.min(clip.width, START) };
     const words = clip.instant ? ownWords(clip) : undefined;
     return words ? { ...clip, width: textWidth(words, WORDS.font) + WORDS.padding } : clip;
   });
@@ -59,7 +63,7 @@ export function placeTags(clips: readonly TaggedClip[], track: Size): ReadonlyMa
         const box = freeBox(clip, textWidth(text, WORDS.font) + TAG.padding, taken, track);
         if (box === undefined) continue;
         taken.push(box);
-        tags.set(clip.index, { text, left: box.x - clip.x, top: box.y - clip.y });
+        tags.set(clip.index, { text, left: box.x - clip.x, top: box.y - clip.y, leader: Math.max(clip.x - box.x - box.width, 0) });
         break;
       }
     return tags;
@@ -70,15 +74,25 @@ export function placeTags(clips: readonly TaggedClip[], track: Size): ReadonlyMa
   return short.size > whole.size ? short : whole;
 }
 
-/** The first free place after the clip's start, or else the one before it. */
+/** Tags stand in as many bands as the track has room for. A thin clip's tag is in the band of its middle. */
+function bandOf({ y, height }: Box, track: Size): Pick<Box, 'y' | 'height'> {
+  if (height >= LEAST_HEIGHT) return { y: y + (height - LEAST_HEIGHT) / 2, height: LEAST_HEIGHT };
+  const pitch = track.height / Math.max(Math.floor(track.height / TAG.height), 1);
+  return { y: Math.floor((y + height / 2) / pitch) * pitch, height: TAG.height };
+}
+
+/** The first free place along the clip, or else the nearest one before it. Only a thin clip's tag may be far from it. */
 function freeBox(clip: Box, width: number, taken: readonly Box[], track: Size): Box | undefined {
-  const height = Math.min(TAG.height, clip.height < LEAST_HEIGHT ? TAG.height : clip.height);
-  const y = Math.max(Math.min(clip.y + (clip.height - height) / 2, track.height - height), 0);
+  const { y, height } = bandOf(clip, track);
   const inRow = taken.filter((one) => one.y < y + height && one.y + one.height > y);
+  const reach = clip.height < LEAST_HEIGHT ? track.width : START;
   const after = [0, ...inRow.map((one) => one.x + one.width + TAG.gap)]
     .filter((x) => x >= clip.x && x <= clip.x + clip.width + TAG.gap)
     .sort((a, b) => a - b);
-  const before = inRow.map((one) => one.x - width - TAG.gap).filter((x) => Math.abs(x + width - clip.x) <= START);
+  const before = inRow
+    .map((one) => one.x - width - TAG.gap)
+    .filter((x) => x + width <= clip.x && clip.x - x - width <= reach)
+    .sort((a, b) => b - a);
   const x = [...after, ...before].find(
     (left) =>
       left >= 0 &&
