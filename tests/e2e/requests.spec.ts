@@ -68,11 +68,18 @@ test('a write goes past a leader that is cut off, and a read there is stale', as
   await page.keyboard.press('End');
   await onStage(page, 'S4').click();
   await actions.getByRole('button', { name: 'Read' }).click();
-  await expect(page.getByTestId('claims-summary')).toHaveAttribute('data-result', 'broken');
+  await expect(page.getByRole('main')).toContainText('read an outdated value of x');
 });
 
 test('six faults keep their words, on the page and in a presentation', async ({ page }) => {
-  const faults = ['@1s crash S1', '@1s crash S2', '@1.2s pause S3', '@1.5s isolate S4', '@1.6s cut S3-S5', '@2s pause S5'];
+  const faults = [
+    '@1s crash S1',
+    '@1s crash S2',
+    '@1.2s pause S3',
+    '@1.5s isolate S4',
+    '@1.6s cut S3-S5',
+    '@2s pause S5',
+  ];
   await open(page, [...RAFT, ...faults], 2500);
   const clashes = () =>
     page.locator('[data-fault] > span', { hasText: /\w/ }).evaluateAll((labels) => {

@@ -95,12 +95,14 @@ test('a topic and a ready run open with their own picture', async ({ page }) => 
   }
 });
 
-test('moments that do not fit as numbers are dots that can be pressed', async ({ page }) => {
+test('moments are dots that can be pressed, with one tab stop and one title', async ({ page }) => {
   await page.setViewportSize({ width: 290, height: 844 });
   await page.goto('./#/raft/leader-crashes~moment=1');
   const third = page.locator('[data-moment="3"]');
   await expect(third).toHaveAttribute('data-dot', 'true');
   await third.click();
   await expect(third).toHaveAttribute('data-dot', 'false');
+  await expect(page.locator('[data-moment]:not([tabindex="-1"])')).toHaveCount(1);
+  await expect(page.locator('[data-moment] > :nth-child(2)').filter({ visible: true })).toHaveCount(1);
   await expectClean(page, '[data-strip]');
 });

@@ -7,4 +7,5 @@ export const restoreTheRule = 'Restore the rule';
 export const crash = (process: string) => `Crash ${process}`;
 export const cutTheNetworkInTwo = 'Cut the network in two';
 export const loseMessages = 'Lose one message in five';
-export const crashFor = (process: string, time: string) => `Crash ${process}, and restart it after ${time}`;
+export const restartFollows = 'A restart follows.';
+export const restartFollowsAfter = (time: string) => `A restart follows after ${time}.`;

@@ -14,7 +14,8 @@ import { asMeant } from '../../../core/sim/define/runs.ts';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
 import type { GalleryRun, GalleryTry } from '../../../core/sim/protocol/presentation.ts';
 import type { Catalog } from '../../../core/sim/protocol.ts';
-import { dueOf } from '../../../core/sim/staging/written.ts';
+import { endingOf, timesOf } from '../../../core/sim/staging/lines.ts';
+import { dueOf, writtenOf } from '../../../core/sim/staging/written.ts';
 import { problemText } from '../../../store/in-english.ts';
 import { applyChange, type Change } from './change.ts';
 
@@ -99,11 +100,7 @@ export function commonTries(scenario: Scenario, start: TrueTime, opened: Scenari
   const lossy = (loss: number) => ({ network: { ...network, loss } });
   return [
     flaws.length > 0 && change(strings.restoreTheRule, { flaws }, { flaws: [] }),
-    crash !== undefined &&
-      add(
-        until < duration ? strings.crashFor(crash.process, lengthText(until - at)) : strings.crash(crash.process),
-        crash,
-      ),
+    crash !== undefined && add(strings.crash(crash.process), crash),
     mayLose && half > 0 && add(strings.cutTheNetworkInTwo, { kind: 'partition', groups, ...span }),
     mayLose && usualLoss < LOSS && change(strings.loseMessages, lossy(usualLoss), lossy(LOSS)),
   ].filter((one) => one !== false);
@@ -116,4 +113,18 @@ export function startOfWork({ scenario, trace }: Simulation): TrueTime {
   for (let id = 0; id < Math.min(trace.length, FIRST_EVENTS); id += 1)
     if (trace.kind(id) === 'send') return (Math.floor(trace.at(id) / MS) + 1) * MS;
   return 0;
+}
+
+/** Says that a crash which the try adds has an end. undefined: it adds no such crash. */
+export function restartNote({ before, after }: Try): string | undefined {
+  const endingCrashes = ({ faults }: Scenario) =>
+    faults
+      .map((fault) => writtenOf(fault).line)
+      .filter((line) => line.kind === 'crash' && (endingOf(line) ?? line.until));
+  const had = endingCrashes(before);
+  const has = endingCrashes(after);
+  const added = has.length > had.length ? has.find((line) => !had.some((one) => isSame(one, line))) : undefined;
+  if (added === undefined) return undefined;
+  const [at, until] = timesOf(added);
+  return until === undefined ? strings.restartFollows : strings.restartFollowsAfter(lengthText(until - at));
 }

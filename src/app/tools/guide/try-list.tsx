@@ -16,7 +16,7 @@ import { Guess } from '../guess/guess.tsx';
 import { isApplied } from './change.ts';
 import styles from './guide.module.css';
 import { pressTry, skipToResult } from './press-try.ts';
-import { isAsWritten, scenarioAfter, type Try } from './tries.ts';
+import { isAsWritten, restartNote, scenarioAfter, type Try } from './tries.ts';
 import { useTries } from './use-guide.ts';
 
 export function TryList() {
@@ -33,7 +33,7 @@ export function TryList() {
         const isDone = isApplied(scenario, one);
         const Icon = isDone ? Check : Play;
         const obstacle = isDone ? undefined : obstacleTo(one, tries, scenario);
-        const note = obstacle ?? (hasOutcomes && isDone ? named(one.outcome) : undefined);
+        const note = obstacle ?? (hasOutcomes && isDone ? named(one.outcome) : restartNote(one));
         const mayGuess = !isDone && obstacle === undefined;
         const isAsking = mayGuess && asked === one.action;
         const label = named(one.action);

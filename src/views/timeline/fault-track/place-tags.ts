@@ -63,7 +63,12 @@ export function placeTags(clips: readonly TaggedClip[], track: Size): ReadonlyMa
         const box = freeBox(clip, textWidth(text, WORDS.font) + TAG.padding, taken, track);
         if (box === undefined) continue;
         taken.push(box);
-        tags.set(clip.index, { text, left: box.x - clip.x, top: box.y - clip.y, leader: Math.max(clip.x - box.x - box.width, 0) });
+        tags.set(clip.index, {
+          text,
+          left: box.x - clip.x,
+          top: box.y - clip.y,
+          leader: Math.max(clip.x - box.x - box.width, 0),
+        });
         break;
       }
     return tags;

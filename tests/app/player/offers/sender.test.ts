@@ -2,6 +2,7 @@ import { expect, it } from 'vitest';
 import { resendOffer, sendOffer } from '../../../../src/app/player/offers/sender.ts';
 import { normalEdit } from '../../../../src/core/scenario/normal.ts';
 import { runToEnd, type Simulation, worldAt } from '../../../../src/core/sim/engine/simulation.ts';
+import { outcomeOf } from '../../../../src/story/outcome/outcome.ts';
 import { runText } from '../../../support/gallery-run.ts';
 
 const RAFT = 'raft seed=42 duration=4s\nset reads=leader-local\n@500ms C1 write x=1';
@@ -21,10 +22,11 @@ it.each(['@1s isolate S4', '@1s isolate leader', 'when "respond on C1" isolate l
   'a leader that is cut off gives a stale read: %s',
   (fault) => {
     const written = send(runText(`${RAFT}\n${fault}`), 2_000_000, { operation: 'write' });
-    const { trace, verdicts } = send(written, 2_500_000, { operation: 'read', server: 'S4' });
+    const run = send(written, 2_500_000, { operation: 'read', server: 'S4' });
+    const { trace } = run;
     expect(trace.operations.map(({ client, status }) => `${client} ${status}`)).toEqual(['C1 ok', 'C1 ok', 'C2 ok']);
     expect(trace.operations[2].result).toBe('1');
-    expect(verdicts.some(({ holds }) => holds === false)).toBe(true);
+    expect(outcomeOf(run).text).toContain('C2 read an outdated value of x.');
   },
 );
 

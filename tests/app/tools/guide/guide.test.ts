@@ -8,6 +8,7 @@ import {
   commonTries,
   galleryTries,
   isAsWritten,
+  restartNote,
   scenarioAfter,
   startOfWork,
 } from '../../../../src/app/tools/guide/tries.ts';
@@ -143,7 +144,8 @@ describe('a claim whose premise fails', () => {
 it('the crash to try is of a process that the run does not crash yet, also in a link made with it', () => {
   const { scenario } = runText('raft duration=2s\n@1.2s crash S1\n@1.2s crash S2');
   const tries = commonTries(scenario, 1_000_000, scenario);
-  expect(tries[0].action).toBe('Crash S3, and restart it after 500 ms');
+  expect(tries[0].action).toBe('Crash S3');
+  expect(tries.map(restartNote)).toEqual(['A restart follows after 500 ms.', undefined, undefined]);
   const tried = scenarioAfter(scenario, tries[0], tries);
-  expect(commonTries(tried, 1_000_000, tried)[0].action).toBe('Crash S3, and restart it after 500 ms');
+  expect(commonTries(tried, 1_000_000, tried)[0].action).toBe('Crash S3');
 });
