@@ -8,13 +8,15 @@ import { useMediaQuery } from '../../base/browser/use-media-query.ts';
 import { useOpen } from '../../document/open/open.ts';
 import type { OpenLesson } from '../../document/open/open-lesson.ts';
 import { AboveInspector, BackButton, InspectButton } from '../../tools/lesson-reader/inspecting.tsx';
-import { SMALL_SCREEN, useStepPlayer } from '../../tools/lesson-reader/lesson-player.tsx';
+import { useStepPlayer } from '../../tools/lesson-reader/lesson-player.tsx';
 import { StoryText } from '../../tools/lesson-reader/story-text.tsx';
 import { goToPlace } from '../../tools/lessons/lessons.ts';
 import { EVERYTHING } from '../../tools/lessons/reveal.ts';
 import { useRevealDialog } from '../../tools/lessons/reveal-warning.tsx';
 import { RunScreen } from '../layout/run-screen.tsx';
 import { StoryHeader } from './story-header.tsx';
+
+const PHONE = '(max-width: 800px), (max-height: 440px)';
 
 export function Story() {
   const open = useOpen((state) => state.lesson);
@@ -25,7 +27,7 @@ function LessonScreen({ open }: { readonly open: OpenLesson }) {
   const player = useStepPlayer(open);
   const [{ place, before }, setPlaces] = useState({ place: open.place, before: open.place });
   if (place !== open.place) setPlaces({ place: open.place, before: place });
-  const isSmall = useMediaQuery(SMALL_SCREEN);
+  const isSmall = useMediaQuery(PHONE);
   const isInspecting = open.place === 'lab';
   const back = <BackButton onClick={() => goToPlace(before === 'end' ? before : 'story')} />;
   // A small screen has no room for another row in the column, and scrolls the inspector's top out of view.

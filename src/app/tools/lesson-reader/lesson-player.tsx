@@ -23,7 +23,7 @@ import { reachesQuestion, stepSpan } from './step-span.ts';
 import styles from './story.module.css';
 
 /** These screens fit only one view, and the step's text replaces the player's caption. */
-export const SMALL_SCREEN = '(max-width: 800px), (max-height: 560px)';
+const SMALL_SCREEN = '(max-width: 800px), (max-height: 560px)';
 /** Unlike a scene, the history does not grow with its box, and would be too small for a class. */
 const HISTORY_SCALE = 1.7;
 
