@@ -9,47 +9,52 @@ const DAYS = ['Mon', 'Tue', 'Wed', 'Thu', 'Fri', 'Sat', 'Sun'];
 const LETTERS = 'abcdefghijklmnopqrstuvwxyz';
 
 /** By the path of the run that introduces the type. */
-const TYPES: Readonly<Record<string, { readonly ops: readonly string[]; readonly actions: readonly ControlAction[] }>> =
-  {
-    counter: {
-      ops: ['increment', 'decrement'],
-      actions: [
-        { title: 'Increment', request: (press) => `${userOf(press).client} increment` },
-        { title: 'Decrement', request: (press) => `${userOf(press).client} decrement` },
-      ],
-    },
-    register: {
-      ops: ['write'],
-      actions: [
-        { title: 'Write', request: write },
-        { title: 'Read', request: (press) => `${userOf(press).client} read ${keyOf(press.scenario)}` },
-      ],
-    },
-    cart: {
-      ops: ['add', 'remove'],
-      actions: [
-        { title: 'Add', request: add },
-        { title: 'Remove', request: remove },
-        { title: 'Add again', request: addAgain },
-      ],
-    },
-    text: {
-      ops: ['insert', 'delete'],
-      actions: [
-        { title: 'Type a letter', request: type },
-        { title: 'Delete a letter', request: deleteLast },
-      ],
-    },
-  };
+const TYPES = {
+  counter: {
+    ops: ['increment', 'decrement'],
+    actions: [
+      { title: 'Increment', request: (press) => `${userOf(press).client} increment` },
+      { title: 'Decrement', request: (press) => `${userOf(press).client} decrement` },
+    ],
+  },
+  register: {
+    ops: ['write'],
+    actions: [
+      { title: 'Write', request: write },
+      { title: 'Read', request: (press) => `${userOf(press).client} read ${keyOf(press.scenario)}` },
+    ],
+  },
+  cart: {
+    ops: ['add', 'remove'],
+    actions: [
+      { title: 'Add', request: add },
+      { title: 'Remove', request: remove },
+      { title: 'Add again', request: addAgain },
+    ],
+  },
+  text: {
+    ops: ['insert', 'delete'],
+    actions: [
+      { title: 'Type a letter', request: type },
+      { title: 'Delete a letter', request: deleteLast },
+    ],
+  },
+} satisfies Record<string, { readonly ops: readonly string[]; readonly actions: readonly ControlAction[] }>;
 
 export function controls({ workload }: Scenario): Controls {
-  const [current = 'counter'] = workload.flatMap(({ op }) =>
-    Object.keys(TYPES).filter((path) => TYPES[path]?.ops.includes(op)),
-  );
+  const types = Object.entries(TYPES);
+  const [current, { actions }] = workload.flatMap(({ op }) => types.filter(([, { ops }]) => ops.includes(op)))[0] ?? [
+    'counter',
+    TYPES.counter,
+  ];
   return {
-    actions: TYPES[current]?.actions ?? [],
+    actions,
     settings: [
-      { title: 'Example', current, runs: { counter: 'Counter', register: 'Last-write-wins register', cart: 'Set', text: 'Text' } },
+      {
+        title: 'Example',
+        current,
+        runs: { counter: 'Counter', register: 'Last-write-wins register', cart: 'Set', text: 'Text' },
+      },
       { option: 'replication', labels: { state: 'Whole states', operations: 'Operations' } },
     ],
   };

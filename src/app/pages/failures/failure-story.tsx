@@ -78,16 +78,7 @@ export function FailureStory({ failure, first, opened, hasFailed, children }: St
     <RunScreen
       isOpen={isOpen}
       main={usePageScroller({ title: failure.title, isOrigin: true })}
-      header={
-        <RunHeader>
-          <Breadcrumbs crumbs={[FAILURES]}>
-            <span role={hasFailed ? 'alert' : 'status'}>
-              {hasFailed ? strings.notLoaded : TITLES[side]}
-              {isFixed && run && <span lang="en">: {withNames(run, failure.fix.title)}</span>}
-            </span>
-          </Breadcrumbs>
-        </RunHeader>
-      }
+      header={<FailureHeader side={side} fix={run && withNames(run, failure.fix.title)} hasFailed={hasFailed} />}
       leads
       about={
         <Introduction failure={failure}>
@@ -124,6 +115,26 @@ export function FailureStory({ failure, first, opened, hasFailed, children }: St
         </div>
       </article>
     </RunScreen>
+  );
+}
+
+interface FailureHeaderProps {
+  readonly side: SideName;
+  readonly fix: string | undefined;
+  readonly hasFailed: boolean;
+}
+
+/** It names the side, because the run's own title could give the result away. */
+function FailureHeader({ side, fix, hasFailed }: FailureHeaderProps) {
+  return (
+    <RunHeader>
+      <Breadcrumbs crumbs={[FAILURES]}>
+        <span role={hasFailed ? 'alert' : 'status'}>
+          {hasFailed ? strings.notLoaded : TITLES[side]}
+          {side === 'right' && fix && <span lang="en">: {fix}</span>}
+        </span>
+      </Breadcrumbs>
+    </RunHeader>
   );
 }
 

@@ -1,18 +1,13 @@
 /** Turns one of a topic's actions into an edit of the run. */
 import { fail, ok, type Result } from '../../../core/base/result.ts';
-import type { ProcessId, Scenario, TrueTime } from '../../../core/model/scenario.ts';
+import type { ProcessId, Scenario } from '../../../core/model/scenario.ts';
 import { advance, rewind, type Simulation, worldAt } from '../../../core/sim/engine/simulation.ts';
 import type { ActionText, ControlAction, Press } from '../../../core/sim/protocol/controls.ts';
 import { holdersOf } from '../../../core/sim/staging/roles.ts';
 import type { Edit } from '../../../store/edits.ts';
-import type { EditPoint, Offer } from '../offers/offer.ts';
+import type { EditPoint } from '../offers/offer.ts';
 import { sendOffer } from '../offers/sender.ts';
-import { placeFault } from './place-fault.ts';
-
-export interface TimedOffer extends Offer {
-  /** When it takes effect. That is the playhead, unless a fault finds no target there. */
-  readonly at: TrueTime;
-}
+import { placeFault, type TimedOffer } from './place-fault.ts';
 
 /** `point`: the playhead of `run`. Fails with the reason why nothing can be done. */
 export function actionOffer(

@@ -12,9 +12,13 @@ import { addFault } from '../../../store/edits.ts';
 import { whyExcluded } from '../../../story/excluded-fault.ts';
 import { afterGoOn } from '../../../story/longer-run.ts';
 import { titleOf } from '../offers/fault-title.ts';
-import { type EditPoint, faultOffer } from '../offers/offer.ts';
+import { type EditPoint, faultOffer, type Offer } from '../offers/offer.ts';
 import { parseLine } from '../offers/parse-line.ts';
-import type { TimedOffer } from './action-offer.ts';
+
+export interface TimedOffer extends Offer {
+  /** When it takes effect. That is the playhead, unless a fault finds no target there. */
+  readonly at: TrueTime;
+}
 
 /** The runs that look for a target are computed within the press. */
 const MAX_WORK = 200_000;

@@ -10,7 +10,7 @@ import { playOn } from '../../document/session/playing.ts';
 import { session, useSession } from '../../document/session/session.ts';
 import { useSeesAhead } from '../background/use-sees-ahead.ts';
 import styles from './controls.module.css';
-import type { ShownSetting, ShownSlider } from './shown-setting.ts';
+import type { ShownSetting, ShownSlider } from './setting-view.ts';
 
 const DialAhead = extra(async () => (await import('../map/dial-ahead.tsx')).DialAhead);
 

@@ -4,7 +4,7 @@ import { present } from '../../../core/base/assert.ts';
 import { isSame } from '../../../core/base/is-same.ts';
 import type { OptionValue, Scenario } from '../../../core/model/scenario.ts';
 import { ceilingOf, overrideOf, unmetNeed } from '../../../core/scenario/validate/option-fit.ts';
-import type { OptionSetting, Setting, SettingChoice, SliderRange } from '../../../core/sim/protocol/controls.ts';
+import type { OptionSetting, Setting, SettingChoice } from '../../../core/sim/protocol/controls.ts';
 import type { OptionDefinition } from '../../../core/sim/protocol/options.ts';
 import type { ProtocolDefinition } from '../../../core/sim/protocol.ts';
 import type { Edit } from '../../../store/edits.ts';
@@ -13,36 +13,8 @@ import type { Subject } from '../../../store/side-by-side.ts';
 import { withNames } from '../../../story/names.ts';
 import { galleryScenario } from '../../../story/origin.ts';
 import { optionText } from './option-text.ts';
+import type { Choices, ShownSetting } from './setting-view.ts';
 import { clockSlider, countSlider, networkSlider } from './sliders.ts';
-
-export type ShownSetting = Choices | ShownSlider;
-
-interface Shown {
-  readonly title: string;
-  readonly hint?: string;
-  /** Why it has no effect in this run. */
-  readonly obstacle?: string | undefined;
-  /** A choice's index, or a slider's value. */
-  readonly value: number;
-  readonly set: (value: number) => Edit;
-}
-
-interface Choices extends Shown {
-  /** A switch has two choices, off and on. Each choice of `runs` is another run. */
-  readonly kind: 'switch' | 'menu' | 'runs';
-  /** `value` is −1 if none of them is in force. */
-  readonly choices: readonly string[];
-}
-
-export interface ShownSlider extends Shown {
-  readonly kind: 'slider';
-  readonly range: SliderRange;
-  readonly textOf: (value: number) => string;
-  /** Processes have values of their own, until the slider is moved. */
-  readonly varies?: boolean;
-  /** The option that it sets for all processes. */
-  readonly option?: OptionDefinition;
-}
 
 /** undefined: the run does not have the process that the setting is about. */
 export function shownSetting(run: Subject, setting: Setting): ShownSetting | undefined {

@@ -9,7 +9,7 @@ import { resizingsOf, setCast } from '../../../store/cast-edits.ts';
 import { addFault, changeFault, type Edit, removeFault } from '../../../store/edits.ts';
 import { setNetwork } from '../../../store/setting-edits.ts';
 import type { Subject } from '../../../store/side-by-side.ts';
-import type { ShownSlider } from './shown-setting.ts';
+import type { ShownSlider } from './setting-view.ts';
 
 type SettingWith<Key extends string> = Extract<Setting, Record<Key, unknown>>;
 
@@ -80,7 +80,13 @@ export function clockSlider(
       return (index < 0 ? addFault(fault) : changeFault(index, fault))(before);
     };
   const sizeText = (size: number) =>
-    clock === 'skew' ? lengthText(size) : size < PPM_IN_A_PERCENT ? `${size} ppm` : `${size / PPM_IN_A_PERCENT} %`;
+    size === 0
+      ? '0'
+      : clock === 'skew'
+        ? lengthText(size)
+        : size < PPM_IN_A_PERCENT
+          ? `${size} ppm`
+          : `${size / PPM_IN_A_PERCENT} %`;
   const textOf = (amount: number) => `${amount < 0 ? '−' : amount > 0 ? '+' : ''}${sizeText(Math.abs(amount))}`;
   return { kind: 'slider', title, range, value: amountOf(scenario.faults.find(isOwn)), textOf, set };
 }

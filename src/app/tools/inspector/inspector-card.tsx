@@ -17,9 +17,9 @@ import { useClaims, useFindings } from '../../document/session/use-findings.ts';
 import { revealAside } from '../../player/picture/reveal-aside.ts';
 import { Guide } from '../guide/guide.tsx';
 import { keyClaims } from '../guide/key-claims.ts';
+import { Outcome } from '../guide/outcome.tsx';
 import { useGalleryRun } from '../guide/use-gallery-run.ts';
 import styles from './inspector-card.module.css';
-import { Outcome } from './outcome.tsx';
 import { useTabs } from './use-tabs.ts';
 
 export const ClaimsPanel = lazy(

@@ -12,7 +12,7 @@ import type { OpenLesson } from '../../document/open/open-lesson.ts';
 import { useSession } from '../../document/session/session.ts';
 import { useUi } from '../../document/session/ui.ts';
 import { TopicActions, TopicSettings } from '../../player/controls/topic-controls.tsx';
-import { Outcome } from '../inspector/outcome.tsx';
+import { Outcome } from '../guide/outcome.tsx';
 import { ModelMenu } from '../scenario/model-menu.tsx';
 import { Seed } from '../scenario/seed.tsx';
 import styles from './story-task.module.css';
