@@ -43,10 +43,10 @@ test('on a phone the front page answers a press, and a server says what it waits
   await pressLastMoment(page);
   await onStage(page, 'S4').click();
   await page.getByRole('button', { name: 'Crash', exact: true }).click();
-  await expect(page.getByTestId('effect')).toContainText(/S4 crashes: no harm. A majority.* in place of S4/);
+  await expect(page.getByTestId('effect').first()).toContainText(/S4 crashes: no harm. A majority.* in place of S4/);
   await expect(page.getByRole('button', { name: /S[1235] is leader/ })).toBeVisible();
   await expectClean(page);
-  await page.getByTestId('effect').click();
+  await page.getByTestId('effect').first().click();
   const whole = page.getByRole('dialog', { name: 'What happened' });
   await expect(whole).toContainText(/In the end.*Before: S4.*Now: S[1235]/);
   await expectClean(page);

@@ -1,6 +1,6 @@
 /** What the user orders happens, or the page says so. */
 import type { Page } from '@playwright/test';
-import { expect, expectClean, known, leaders, onStage, open, showPane, test } from './lab.ts';
+import { expect, expectClean, known, onStage, open, pressLastMoment, showPane, test } from './lab.ts';
 
 const RAFT = ['raft clients=2 seed=42 duration=3s', '@500ms C1 write x=1'];
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true });
@@ -61,11 +61,12 @@ test('a write goes past a leader that is cut off, and a read there is stale', as
   await onStage(page, 'S4').click();
   await button(page, 'Isolate').click();
   await expect(page.getByTestId('effect').filter({ visible: true })).toBeVisible();
-  await page.keyboard.press('End');
-  await expect(leaders(page)).toHaveCount(2);
+  await pressLastMoment(page);
+  await expect(onStage(page, 'S3')).toHaveAccessibleName(/, leader/);
   await actions.getByRole('button', { name: 'Write' }).click();
-  await expect(page.getByTestId('effect').filter({ visible: true })).toContainText('write');
-  await page.keyboard.press('End');
+  await expect(page.locator('[data-request]')).toHaveCount(2);
+  await expect(page.getByTestId('effect').filter({ visible: true })).toBeVisible();
+  await pressLastMoment(page);
   await onStage(page, 'S4').click();
   await actions.getByRole('button', { name: 'Read' }).click();
   await expect(page.getByRole('main')).toContainText('read an outdated value of x');

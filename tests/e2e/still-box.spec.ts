@@ -79,7 +79,7 @@ test('undoing all changes is not answered as an edit', async ({ page }) => {
   await page.goto('./#/topic/gossip');
   await known(page);
   await crash(page, 0);
-  await expect(page.getByTestId('effect')).toBeVisible();
+  await expect(page.getByTestId('effect').filter({ visible: true })).toBeVisible();
   await button(page, 'Undo my changes').click();
   await known(page);
   await expectClean(page);

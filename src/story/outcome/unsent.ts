@@ -41,6 +41,7 @@ function findUnsent(run: Simulation): readonly Unsent[] {
     if (due > run.reached) return found(isOwn ? strings.comesTooLate : undefined);
     const unresolved = whyNotStaged(run, request);
     if (unresolved !== undefined || !isOwn) return found(unresolved);
+    if (isSentAtOnce(run, request)) return [];
     jobs ??= operationJobs(run);
     const own = jobs.filter(({ process }) => process === client);
     const job = own.find(
@@ -50,6 +51,16 @@ function findUnsent(run: Simulation): readonly Unsent[] {
     const isBusy = own.some(({ isUnsent, status }) => !isUnsent && status === 'waiting');
     return found(job.until === undefined ? whyWaiting(run, request, isBusy) : whyForgotten(request, job.until));
   });
+}
+
+/** The usual case. It spares a long run the account of all its operations. */
+function isSentAtOnce({ scenario, trace }: Simulation, request: Request): boolean {
+  const [at] = timesOf(request);
+  const lane = trace.lanes.indexOf(request.client);
+  const calls = trace.calls(trace.countAt(at - 1), trace.countAt(at));
+  const begun = calls.filter((id) => trace.lane(id) === lane && trace.kind(id) === 'invoke');
+  const due = scenario.workload.filter((one) => one.client === request.client && timesOf(one)[0] === at);
+  return begun.length >= due.length;
 }
 
 function whyForgotten(request: Request, at: number): string {

@@ -37,7 +37,7 @@ export function useTrackRequests(run: Simulation): TrackRequests | undefined {
     const base = dragBase ?? run;
     const origin = originOf(base);
     const showsAll = origin.original === undefined || quietRequests(origin).length > 0;
-    const unsent = until === undefined ? unsentRequests(run) : [];
+    const unsent = until === undefined ? unsentRequests(base) : [];
     const shown = run.scenario.workload.flatMap((request, entry) => {
       if (!('at' in request.when)) return [];
       const isOwn = origin.ownRequests.some((one) => isSameLine(one, base.scenario.workload[entry]));
