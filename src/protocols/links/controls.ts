@@ -7,7 +7,6 @@ const PERCENT = { from: 0, to: 60, step: 5 };
 export const controls = ({ processes: [sender, receiver, outsider] }: Scenario): Controls => ({
   actions: [
     { fault: `cut ${sender}-${receiver} for=200ms`, title: strings.cutTheLink },
-    { fault: `delay Item from ${sender} by=100ms for=100ms`, title: strings.delayItems },
     ...(outsider === undefined
       ? []
       : [{ fault: `corrupt ${outsider} behaviour=forge for=200ms`, lies: true, title: strings.forgeItems } as const]),
