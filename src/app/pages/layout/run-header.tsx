@@ -1,6 +1,6 @@
 /** The header above a run: where it is, and the actions on the whole run. */
 
-import { Redo2, Undo2 } from 'lucide-react';
+import { Redo2, Share2, Undo2 } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
 import { rename } from '#strings/notices.ts';
 import * as strings from '#strings/shell.ts';
@@ -31,8 +31,9 @@ export function RunHeader({ children }: { readonly children?: ReactNode }) {
             </>
           )}
           <ToolsMenu />
-          <button type="button" className={controls.button} onClick={() => openShare()}>
-            {strings.share}
+          <button type="button" className={controls.button} aria-label={strings.share} onClick={() => openShare()}>
+            <Share2 size={16} className={styles.short} aria-hidden="true" />
+            <span className={styles.long}>{strings.share}</span>
           </button>
         </>
       )}

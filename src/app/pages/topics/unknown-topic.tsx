@@ -31,7 +31,7 @@ export function UnknownTopic({ name, part, crumbs }: UnknownTopicProps) {
       <p className={styles.idea}>
         {strings.thereIsNoTopicCalled(typed)} <a href={TOPICS_ADDRESS}>{strings.seeAllTopics}</a>
       </p>
-      <SearchResults typed={typed} limit={MAX_RESULTS} />
+      <SearchResults typed={typed} />
     </PageFrame>
   );
 }
