@@ -9,8 +9,6 @@ import { topicNamed } from '../../tools/site-search/topic-named.ts';
 import { PageFrame } from '../layout/page-frame.tsx';
 import styles from './topic-page.module.css';
 
-const MAX_RESULTS = 6;
-
 interface UnknownTopicProps {
   readonly name: string;
   readonly part: string | undefined;
