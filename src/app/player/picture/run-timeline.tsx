@@ -31,11 +31,11 @@ import { useFindings } from '../../document/session/use-findings.ts';
 import { forbidsLookingAhead, hidesEvents, isQuestioned, useVeil } from '../../document/session/veil.ts';
 import { dropFault, moveFault, moveGst } from '../offers/fault-actions.ts';
 import { draw, tidy } from '../offers/sheet-actions.ts';
-import { useTrackRequests } from '../strip/use-track-requests.ts';
 import type { PairedProps } from './run-pair.tsx';
 import { SetAsHomework } from './set-as-homework.tsx';
 import { WithOrders } from './sheet-orders.tsx';
 import { useSpotlight } from './use-spotlight.ts';
+import { useTrackRequests } from './use-track-requests.ts';
 
 interface RunTimelineProps extends PairedProps {
   /** Without the track of faults and the switches. */

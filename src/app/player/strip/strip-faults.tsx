@@ -25,9 +25,9 @@ import {
 import { offerFaultAt, openPopover } from '../../document/session/ui.ts';
 import { hidesEvents, useVeil } from '../../document/session/veil.ts';
 import { dropFault, moveFault } from '../offers/fault-actions.ts';
+import { quietRequests, useTrackRequests } from '../picture/use-track-requests.ts';
 import { hiddenParts } from './hidden-faults.ts';
 import styles from './strip.module.css';
-import { quietRequests, useTrackRequests } from './use-track-requests.ts';
 
 const INTENTS: ClipIntents = {
   onSelect: session.select,
