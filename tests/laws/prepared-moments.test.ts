@@ -37,14 +37,6 @@ it.each(labProtocols)('an edit of a run of $id keeps its prepared moments', { ti
     if (run.status !== 'finished' || successOf(run) || atOnce(chapterAt(run, 0)).to < run.reached) continue;
     const steps = stepsOf(run);
     const lost = stillHappening(before, run).filter(({ at }) => steps.every((one) => one.at !== at));
-    console.log(
-      id,
-      number,
-      stepsOf(before).length,
-      steps.length,
-      roomForPrepared(run, steps),
-      lost.map((one) => one.title).join(),
-    );
     const why = `${lost.map(({ title }) => title).join(', ')} in\n${printText(run.scenario, run.protocol)}`;
     expect(lost.length === 0 || steps.length >= roomForPrepared(run, steps), why).toBe(true);
   }

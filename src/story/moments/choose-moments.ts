@@ -83,10 +83,10 @@ interface Places {
 
 /**
  * Changes `chosen`. Prepared moments first replace those that have nothing to do with the edit, then get further places,
- * and at the limit replace the edit's lesser turns. Its path and its new key moments never give way.
+ * and at the limit replace the edit's lesser turns. Its path and all key moments never give way.
  */
 function addPrepared(chosen: Set<Moment>, missing: readonly Moment[], { spare, most, edit }: Places): void {
-  const offPath = spare.filter(({ at }) => !edit?.path.has(at));
+  const offPath = spare.filter(({ at, weight }) => !edit?.path.has(at) && (weight === 'turn' || weight === 'detail'));
   const unrelated = offPath.filter((one) => !edit?.news.has(one));
   const minor = offPath.filter((one) => edit?.news.has(one) && one.weight === 'turn');
   for (const moment of missing) {
