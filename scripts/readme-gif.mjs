@@ -24,10 +24,7 @@ async function record(page) {
   await clip.waitFor();
   await page.keyboard.press('End');
   await page.locator('[data-testid="moment"][data-result="broken"]').waitFor();
-  await page
-    .getByText(/^If set to .*: breaks a claim/)
-    .nth(1)
-    .waitFor();
+  await page.getByTestId('dial-ahead').first().waitFor();
   await page.evaluate(showPointer);
   const box = await clip.boundingBox();
   const x = box.x + box.width - 3;

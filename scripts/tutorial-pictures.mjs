@@ -16,13 +16,12 @@ async function follow(page) {
   const goToOutcome = (result) => page.locator(`li:last-child > [data-moment][data-result="${result}"]`).click();
 
   await button('Open in the workbench').click();
-  await button(/^1 Call for votes/).click();
+  await page.locator('[data-moment="1"]').click();
   await button('Next').click();
   await told('votes yes');
   await shoot(page, 'step');
 
-  await page.locator('[data-key="T1"]').click();
-  await button('Crash').click();
+  await button('Crash the coordinator').click();
   await goToOutcome('allowed');
   await told('still locked');
   await shoot(page, 'outcome');
@@ -39,6 +38,7 @@ async function follow(page) {
   await button('Undo').click();
   await button('Undo').click();
   await page.locator('[data-fault]').waitFor({ state: 'detached' });
+  await button('Inspect').click();
   await page.getByRole('tab', { name: 'Rules' }).click();
   await page.getByText('When the coordinator gets a vote').click();
   await button(/Otherwise it commits once every database has voted/).click();
@@ -55,8 +55,6 @@ async function follow(page) {
 
 /** Asks Chromium itself, because Playwright writes no WebP. */
 async function shoot(page, name) {
-  // The notice of an edit covers part of the picture for a while. It has the second Undo button.
-  await page.getByRole('button', { name: 'Undo' }).nth(1).waitFor({ state: 'hidden' });
   // Longer than the longest interval between two of React's snapshots.
   await page.waitForTimeout(1000);
   const session = await page.context().newCDPSession(page);

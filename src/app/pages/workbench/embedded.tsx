@@ -7,7 +7,7 @@ import { guide } from '#strings/inspector.ts';
 import * as strings from '#strings/pages.ts';
 import { encodeLink } from '../../../core/scenario/link/link.ts';
 import { runTitle } from '../../../story/title.ts';
-import controls from '../../../views/ui/controls.module.css';
+import shared from '../../../views/ui/controls.module.css';
 import { extra, lazy } from '../../../views/ui/lazy.tsx';
 import { EMBEDDED_VIEW, REPORTS_SCORE } from '../../base/browser/embed.ts';
 import { currentHash, pageAddress } from '../../base/browser/page-address.ts';
@@ -50,10 +50,10 @@ function Run() {
     flushSync(() => setDetails(!hasDetails));
     revealAside();
   };
-  const icon = `${controls.button} ${controls.plain} ${styles.icon}`;
+  const icon = `${shared.button} ${shared.plain} ${styles.icon}`;
   return (
     <main className={styles.frame} aria-label={strings.lightcone(title)}>
-      <h1 className={controls.unseen}>{title}</h1>
+      <h1 className={shared.unseen}>{title}</h1>
       <Player
         view={EMBEDDED_VIEW && { pane: EMBEDDED_VIEW === 'figure' ? 'stage' : EMBEDDED_VIEW }}
         aside={hasDetails && <Column about={<AboutRun />} />}
@@ -67,7 +67,7 @@ function Run() {
           <>
             <button
               type="button"
-              className={`${controls.button} ${styles.guide}`}
+              className={`${shared.button} ${styles.guide}`}
               title={strings.details}
               aria-pressed={hasDetails}
               onClick={toggleDetails}
