@@ -67,7 +67,7 @@ test('an early press opens its menu, and the title leaves with the page', async 
   const takeOver = await openStatic(page, RUN);
   await page.locator('[data-process="S2"]:visible').click();
   await takeOver();
-  await expect(page.getByRole('dialog')).toContainText('S2');
+  await expect(page.getByRole('dialog', { name: 'Controls of S2' })).toBeVisible();
   await expect(page).toHaveTitle(/The leader crashes/);
   await page.evaluate(() => location.assign('#/raft/start-up'));
   await expect(page).toHaveTitle('Lightcone');
