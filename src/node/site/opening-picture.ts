@@ -35,7 +35,7 @@ const ROOM: Readonly<Record<Screen, Size & { readonly sentence: number }>> = {
 /** A lesson's sentence is smaller. On a phone it has none, and its text takes about this much more from the picture. */
 const LESSON = { sentence: 55, phoneText: 25 };
 /** The strip without and with a fault track, and that track's rows. On a phone, a timeline gets the track's room. */
-const STRIP = { bare: 84, aroundTrack: 46, row: 16, leastTrack: 48, mostTrack: 108, phoneTrack: 32 };
+const STRIP = { bare: 81, aroundTrack: 42, row: 16, leastTrack: 48, mostTrack: 108, phoneTrack: 32 };
 /** The flaws' text: the room beside it, and its heights. */
 const FLAWS = { font: { ...FONTS.label, size: 13 }, beside: 130, line: 16.25, least: 24, margin: 2, mostLines: 4 };
 
