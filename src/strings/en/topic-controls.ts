@@ -23,3 +23,4 @@ export const noSuchMessage = 'This run sends no such message.';
 export const neverHappens = 'This run has no moment for that.';
 export const isDoneAlready = 'This run has that fault already.';
 export const hasNoClient = 'This run has no client that can do that.';
+export const wentBack = (time: string) => `The run went back to ${time}, where that can happen.`;

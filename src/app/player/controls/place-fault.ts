@@ -25,6 +25,9 @@ const MAX_WORK = 200_000;
 /** Each change of role that is looked at needs a replay. */
 const MAX_ROLE_CHANGES = 100;
 
+/** So many messages of one type are a stream. */
+const STREAM = 12;
+
 /** It allows every fault. The run's own model judges the fault once that has its time. */
 const ANY_FAULT = { timing: 'asynchronous', process: 'arbitrary' } as const;
 
@@ -35,12 +38,24 @@ export function placeFault(run: Simulation, point: EditPoint, text: string): Res
   const [fault] = parsed.ok ? parsed.value.faults : [];
   if (fault === undefined) return fail(parsed.ok ? text : parsed.error);
   const { line, condition } = writtenOf(fault);
-  if (text.startsWith('@')) return firstThatHits(run, [fault], strings.neverHappens);
-  if (condition !== undefined) return firstThatHits(run, [fault], strings.neverHappens);
-  if (messagesIn(line) === undefined) return atRole(run, point, line);
-  // After the last such message, the action goes back to the first.
-  const tries = [point.at, 0].map((at) => staged({ line: startingAt(line, at) }, run.scenario));
+  if (text.startsWith('@') || condition !== undefined) return firstThatHits(run, [fault], strings.neverHappens);
+  const messages = messagesIn(line);
+  if (messages === undefined) return atRole(run, point, line);
+  // After the last such message, the action goes back.
+  const tries = [point.at, ...middleOfStream(run, messages), 0].map((at) =>
+    staged({ line: startingAt(line, at) }, run.scenario),
+  );
   return firstThatHits(run, tries, strings.noSuchMessage);
+}
+
+/** The time of the middle one, if many messages have this type. The first of a stream is seldom typical. */
+function middleOfStream({ trace }: Simulation, messages: string): readonly TrueTime[] {
+  const words = messages.split(' ');
+  const times: TrueTime[] = [];
+  for (let id = trace.next('send', 0); id < trace.length; id = trace.next('send', id + 1))
+    if (words.includes(trace.word(id))) times.push(trace.at(id));
+  const middle = Math.floor(times.length / 2);
+  return times.length < STREAM ? [] : times.slice(middle, middle + 1);
 }
 
 /** If nobody has the role now, the fault waits for the next process that gets it. */

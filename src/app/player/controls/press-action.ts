@@ -1,4 +1,6 @@
 /** Carries out one of a topic's actions in the page's session. */
+import * as strings from '#strings/topic-controls.ts';
+import { timeText } from '../../../core/base/words.ts';
 import type { ControlAction } from '../../../core/sim/protocol/controls.ts';
 import { editAt } from '../../document/session/edit-at.ts';
 import { playOn } from '../../document/session/playing.ts';
@@ -16,5 +18,6 @@ export function pressAction(action: ControlAction): void {
   if (offer.at === point.at && offer.fault) takeOffer(offer);
   else editAt(offer.at, offer.edit, offer.label);
   if (offer.at !== point.at) session.seek(offer.at);
+  if (offer.at < point.world.at) session.tell(strings.wentBack(timeText(offer.at)));
   if (!point.world.isHeld) playOn();
 }

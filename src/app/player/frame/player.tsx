@@ -99,7 +99,9 @@ export function Player({ className, main, isOpen = true, aside, divider, after, 
             <Parts {...props} {...size} isSlide={isSlide} hasAside={Boolean(aside)} />
           </WithClipEffects>
         ) : (
-          <div className={styles.card} />
+          <div className={styles.card}>
+            <p className="coming">{strings.loading}</p>
+          </div>
         )}
       </div>
       {after}

@@ -72,6 +72,11 @@ describe('a fault on a kind of message', () => {
     expect(press(lossy, { fault: 'drop first Reply', title: '' }, 0).at).toBeGreaterThan(250_000);
   });
 
+  it('goes back to the middle of a stream', () => {
+    const busy = runOf('two-phase-commit duration=2s\nnetwork delay=20ms\n@50ms..850ms every=200ms C1 write x');
+    expect(press(busy, LOSE, busy.reached - 1).at).toBe(490_000);
+  });
+
   it('says so if there is none', () =>
     expect(press(runOf('two-phase-commit duration=1s'), LOSE, 0)).toEqual({
       reason: 'This run sends no such message.',
