@@ -3,6 +3,7 @@ import {
   expect,
   expectClean,
   figureList,
+  inspect,
   known,
   linkOf,
   openSettings,
@@ -95,18 +96,20 @@ test('in a row of which one is chosen arrows go round, Home and End to the ends,
   await known(page);
   const tab = (name: string) => page.getByRole('tab', { name, exact: true });
   const panel = page.getByRole('tabpanel').last();
-  await tab('State').click();
+  await inspect(page, 'State');
   await page.keyboard.press('ArrowRight');
   await expect(tab('Claims')).toBeFocused();
   await expect(panel).toHaveAccessibleName('Claims');
   await page.keyboard.press('End');
   await expect(tab('Scenario')).toBeFocused();
   await page.keyboard.press('ArrowRight');
-  await expect(tab('Guide')).toBeFocused();
-  await expect(tab('Guide')).toHaveAttribute('aria-selected', 'true');
+  await expect(tab('Rules')).toBeFocused();
+  await expect(tab('Rules')).toHaveAttribute('aria-selected', 'true');
   await page.keyboard.press('ArrowLeft');
   await page.keyboard.press('Home');
-  await expect(panel).toHaveAccessibleName('Guide');
+  await expect(panel).toHaveAccessibleName('Rules');
+  await page.keyboard.press('Tab');
+  await expect(page.getByRole('button', { name: 'Close the inspector' })).toBeFocused();
   await page.keyboard.press('Tab');
   await expect(panel).toBeFocused();
 

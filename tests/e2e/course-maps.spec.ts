@@ -21,7 +21,7 @@ async function add(page: Page, number: number, typed: string, option: RegExp): P
 
 test('from the first screen by a chapter of the book to the lesson on fencing, and back', async ({ page }) => {
   await page.goto('./');
-  await page.getByRole('link', { name: /^Courses/ }).click();
+  await page.getByRole('link', { name: 'Courses', exact: true }).click();
   await page.getByRole('link', { name: /Data-Intensive.*first edition/ }).click();
   await page.getByRole('button', { name: /The Trouble with Distributed Systems/ }).click();
   await expect(page.getByRole('heading', { name: /^Chapter 8/ })).toBeInViewport();

@@ -1,5 +1,5 @@
 /** The plain diagram: choosing what it shows, and drawing on it. */
-import { expect, expectClean, test } from './lab.ts';
+import { expect, expectClean, test, tool } from './lab.ts';
 
 const parts = (page, of) => page.locator(`[data-part="${of}"]`);
 const names = (page, of) => parts(page, of).evaluateAll((all) => all.map((one) => one.getAttribute('aria-label')));
@@ -31,7 +31,7 @@ async function label(page, target, text) {
 
 test('a figure is drawn and labelled by pointer, and its link keeps it', async ({ page }) => {
   await page.goto('./#/vector/blank-sheet');
-  await press(page, 'Diagram', 'radio');
+  await tool(page, 'Diagram');
   const [dots, arrows] = ['dot', 'arrow'].map((of) => parts(page, of).locator('path'));
   const start = await onLane(page, 0, 90);
   await drag(page, start, await onLane(page, 1, 200));
@@ -144,7 +144,7 @@ test('a figure is drawn by keyboard', async ({ page }) => {
 
 test('a long run asks for a shorter span, and says how much it shows', async ({ page }) => {
   await page.goto('./#/raft/leader-crashes~t=0');
-  await press(page, 'Diagram', 'radio');
+  await tool(page, 'Diagram');
   await press(page, 'Options');
   await page.getByRole('checkbox', { name: 'Routine ones too' }).check();
   await page.keyboard.press('Escape');

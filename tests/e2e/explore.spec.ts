@@ -92,9 +92,7 @@ test('the answer of every order says what was checked, and claims about the end 
     "atEnd: { 'All are done': (nodes) => nodes.S1.done } }",
   ];
   await open(page, ['custom processes=2 duration=1s', '@5ms trigger S1 timer=go', '---', ...code], 0);
-  await expect(page.getByRole('tabpanel', { name: 'Guide' })).toContainText(
-    'line 6: what a handler returns is ignored',
-  );
+  await expect(page.locator('[data-answer-room]')).toContainText('line 6: what a handler returns is ignored');
   await page.keyboard.press('Control+Shift+F');
   const panel = page.getByRole('region', { name: 'Find a failure' });
   await chooseExactBudget(panel);

@@ -22,9 +22,7 @@ import {
 } from './lab.ts';
 import { pageElsewhere } from './screen.ts';
 
-test('a first visit to the workbench shows a run that plays, and leads from one thing to the next', async ({
-  page,
-}) => {
+test('a first visit to the workbench shows a run that plays, and answers its first action', async ({ page }) => {
   await page.goto('./#/workbench');
   await expect(page.getByRole('button', { name: 'Pause', exact: true })).toBeVisible();
   const before = await time(page);
@@ -33,7 +31,7 @@ test('a first visit to the workbench shows a run that plays, and leads from one 
   await page.getByRole('button', { name: 'Crash the leader' }).click();
   await expect(page.locator('[data-fault="0"]')).toBeVisible();
   await expect(page.getByTestId('moment')).toContainText('crashes');
-  await expect(page.getByRole('button', { name: 'Cut the network in two' })).toBeVisible();
+  await expect(page.locator('[data-answer-room]').getByTestId('effect')).toContainText('S4');
 });
 
 test('a link opens its run at the start or at its moment, where it plays, pauses and steps', { tag: '@main' }, async ({
@@ -49,6 +47,7 @@ test('a link opens its run at the start or at its moment, where it plays, pauses
   await expect.poll(() => time(page)).toBeGreaterThan(2.05);
   await page.getByRole('button', { name: 'Pause', exact: true }).click();
   const stopped = await time(page);
+  await showPane(page, 'Timeline');
   await page.getByRole('button', { name: 'Next event' }).click();
   await expect.poll(() => time(page)).toBeGreaterThanOrEqual(stopped);
   await page.getByRole('button', { name: 'Previous event' }).click();
@@ -152,7 +151,7 @@ test('a dial of the protocol turns an option under the hand, and one undo takes 
   await expect(dial).toHaveAttribute('aria-valuetext', '130 ms');
   await dial.focus();
   for (let press = 0; press < 5; press += 1) await page.keyboard.press('ArrowRight');
-  await expect(dial).toHaveAttribute('aria-valuetext', '180 ms');
+  await expect(dial).toHaveAttribute('aria-valuetext', '155 ms');
   expect(await hash(page)).not.toBe(before);
   for (let press = 0; press < 5; press += 1) await page.getByRole('button', { name: 'Undo' }).first().click();
   await expect(dial).toHaveAttribute('aria-valuetext', '130 ms');

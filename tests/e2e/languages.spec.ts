@@ -13,12 +13,13 @@ test.describe('for a browser that prefers Spanish', () => {
 
   test('a finding is translated, and a protocol without a translation is marked as English', async ({ page }) => {
     await page.goto('./#/raft/forget-vote');
-    await expect(page.getByText('S1 y S2 fueron elegidos en el mismo mandato')).toBeVisible();
+    await page.getByTestId('claims-summary').click();
+    await expect(page.getByText('S1 y S2 fueron elegidos en el mismo mandato').first()).toBeVisible();
     await expect(page.getByText('en inglés')).toHaveCount(0);
     await page.goto('./#/topic/tcp-flow');
     await expect(page.locator('main p[lang="en"]').getByText('en inglés')).toBeVisible();
-    await page.getByRole('link', { name: 'Abrir en la mesa de trabajo' }).click();
-    await expect(page.getByRole('tabpanel', { name: 'Guía' }).getByText('en inglés').first()).toBeVisible();
+    await page.goto('./#v1/tcp-flow');
+    await expect(page.locator('[data-aside]').getByText('en inglés').filter({ visible: true })).toBeVisible();
     await expect(page.getByTestId('moment')).toHaveAttribute('lang', 'en');
   });
 
@@ -27,7 +28,8 @@ test.describe('for a browser that prefers Spanish', () => {
     await known(page);
     await onStage(page, 'S2').click();
     await page.getByRole('dialog').getByRole('button', { name: 'Hacer caer', exact: true }).click();
-    await page.locator('aside', { hasText: 'Ejecución recalculada desde' }).getByRole('button').click();
+    await expect(page.locator('[aria-live]', { hasText: 'Ejecución recalculada desde' })).toBeAttached();
+    await page.getByRole('button', { name: 'Deshacer', exact: true }).click();
     await expect(page.locator('aside', { hasText: 'Deshecho: ' })).toBeVisible();
     await page.goto('./#v1/raft;@1s_explode_S1');
     await expect(page.getByRole('listitem').filter({ hasText: 'explode' })).toContainText('(en inglés)');

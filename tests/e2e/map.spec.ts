@@ -1,4 +1,4 @@
-import { expect, expectClean, known, open, test } from './lab.ts';
+import { expect, expectClean, known, open, test, tool } from './lab.ts';
 
 const ONE = ['two-phase-commit seed=1 duration=600ms', 'network delay=10..40ms', '@50ms C1 write x'];
 const choice = (page) => page.getByRole('radio', { name: 'Many runs' });
@@ -7,7 +7,7 @@ const finished = (page, count = 1) =>
 
 test('a map is read and pressed by keyboard, and then shows a second fault', async ({ page }) => {
   await open(page, ONE, 0);
-  await choice(page).click();
+  await tool(page, 'Many runs');
   await finished(page);
   await expect(page.getByTestId('map-sentence')).toContainText('between “Call for votes” and “Decision: commit”');
   await page.getByRole('slider', { name: 'Database 1' }).focus();
@@ -38,11 +38,11 @@ test('without workers, a phone still gets its map and plays a place', async ({ p
   await page.setViewportSize({ width: 375, height: 760 });
   await page.addInitScript(() => Reflect.deleteProperty(window, 'Worker'));
   await open(page, ONE, 0);
-  await choice(page).click();
+  await tool(page, 'Many runs');
   await finished(page);
   await page.getByRole('slider', { name: 'Coordinator' }).click();
   await expect(page.locator('[data-main-stage]')).toBeVisible();
-  await expect(choice(page)).not.toBeChecked();
+  await expect(choice(page)).toHaveCount(0);
   await page.getByRole('button', { name: 'Map of one more fault' }).click();
   await expect(page.getByTestId('map-sentence')).toContainText('in addition');
 });
@@ -98,10 +98,13 @@ test('Compare shows two maps, and Back returns to them after a press', async ({ 
 test('a question and a run by hand offer no map', async ({ page }) => {
   await page.goto('./#/lesson/two-phase-commit/where-does-it-break/2');
   await known(page);
+  await tool(page, 'Many runs');
+  await expect(page.getByRole('complementary', { name: 'Last change' })).toContainText('during a question');
   await expect(choice(page)).toHaveCount(0);
   await page.getByRole('radio', { name: /while it waits for the votes/ }).click();
   await page.getByRole('button', { name: 'Answer', exact: true }).click();
-  await expect(choice(page)).toBeVisible();
+  await tool(page, 'Many runs');
+  await expect(choice(page)).toBeChecked();
   await page.goto('./#v1/raft_duration=1s;@100ms_hold~view=map');
   await expect(page.locator('[data-key="S5"]')).toBeVisible();
   await expect(choice(page)).toHaveCount(0);

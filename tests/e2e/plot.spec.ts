@@ -55,6 +55,7 @@ test('a plot can be stopped and continued', async ({ page }) => {
 
 test('a slider and Compare lead to a plot', async ({ page }) => {
   await page.goto('./#/quorum/overlap');
+  await button(page, 'All settings').click();
   await page
     .getByRole('button', { name: /^Plot many runs by/ })
     .last()

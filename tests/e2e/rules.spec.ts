@@ -1,4 +1,4 @@
-import { expect, expectClean, open, showFigure, test, tool } from './lab.ts';
+import { expect, expectClean, inspect, open, showFigure, test, tool } from './lab.ts';
 
 const VOTE = [
   'raft processes=3 duration=100ms',
@@ -9,11 +9,10 @@ const VOTE = [
   'initial S3 log=1,2',
 ];
 const button = (within, name) => within.getByRole('button', { name, exact: true }).first();
-const tab = (page, name) => page.getByRole('tab', { name, exact: true }).click();
 
 test('a rule shows its values, and is changed by typing, shared and undone', { tag: '@main' }, async ({ page }) => {
   await open(page, VOTE, 11);
-  await tab(page, 'Rules');
+  await inspect(page, 'Rules');
   const rule = page.locator('[data-rule="up-to-date"]');
   await expect(rule).toContainText(/lastTerm.1 > myLastTerm.2[\s\S]*: no/);
   await rule.getByRole('button', { expanded: true }).click();
@@ -23,7 +22,7 @@ test('a rule shows its values, and is changed by typing, shared and undone', { t
   await expect(rule.getByRole('alert')).toContainText('did you mean "myLastIndex"');
   await expectClean(page);
   await page.reload();
-  await tab(page, 'Rules');
+  await inspect(page, 'Rules');
   await expect(rule.getByRole('textbox')).toHaveValue('lastIndex >= myLastIndx');
   await rule.getByRole('textbox').fill('lastIndex ≥ myLastIndex');
   await page.keyboard.press('Enter');
@@ -36,7 +35,7 @@ test('a rule shows its values, and is changed by typing, shared and undone', { t
   await expect(page).not.toHaveURL(/rule_up-to-date/);
   await page.goto('about:blank');
   await page.goto(link);
-  await tab(page, 'Rules');
+  await inspect(page, 'Rules');
   await expect(rule).toContainText('changed');
 });
 
@@ -74,7 +73,7 @@ test('an optional part’s rules show while it is on, or while one of them is ch
   const openRules = async (...lines) => {
     await page.goto('about:blank');
     await open(page, [...VOTE, ...lines], 11);
-    await tab(page, 'Rules');
+    await inspect(page, 'Rules');
   };
   await openRules();
   await expect(page.getByText(/more rules: Reads, PreVote/)).toBeVisible();

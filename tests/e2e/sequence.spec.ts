@@ -20,7 +20,7 @@ const part = (page, name) => page.getByRole('button', { name }).and(page.locator
 
 async function paste(page, text) {
   await page.goto('./#/vector/blank-sheet');
-  await page.getByRole('radio', { name: 'Diagram' }).waitFor();
+  await page.getByRole('radio', { name: 'Timeline' }).waitFor();
   await page.evaluate((pasted) => {
     const clipboardData = new DataTransfer();
     clipboardData.setData('text', pasted);

@@ -1,6 +1,6 @@
 /** Every run that was edited is kept. These journeys edit a page that plays and never pause it. */
 import type { Page } from '@playwright/test';
-import { CLUSTER, expect, expectClean, inspect, known, linkOf, onStage, showPane, test } from './lab.ts';
+import { CLUSTER, expect, expectClean, inspect, known, linkOf, more, onStage, showPane, test } from './lab.ts';
 
 /** A fault at the playhead, by the keyboard as everybody can. */
 async function crash(page: Page, process: string): Promise<void> {
@@ -14,6 +14,7 @@ async function crash(page: Page, process: string): Promise<void> {
   // The run plays, so there may be a leader by now, and then the crash is stored by role.
   if (!/\(|after/.test(await faults.last().getAttribute('aria-label'))) return;
   await faults.last().press('Enter');
+  await more(page);
   const line = page.getByRole('dialog').getByRole('textbox');
   await line.fill((await line.inputValue()).replace(/(.* crash )\w+/, `$1${process}`));
   await line.press('Enter');
