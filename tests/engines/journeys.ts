@@ -130,6 +130,24 @@ describe.each(chosen)('%s', (_, start) => {
     await plays();
   });
 
+  it('acts with a topic’s controls, and moves the request on the strip', async () => {
+    await open('#/topic/raft');
+    await hand.press('[role="switch"]', /^PreVote/);
+    await hand.press('[data-aside] button', /^Read$/);
+    const timeOfRead = `/@([\\d.]+m?s)_C\\d_read/.exec(location.hash.includes('preVote') ? location.hash : '')?.[1]`;
+    const before = await hand.until('the read', timeOfRead);
+    await hand.until('the moments', `document.querySelector('section[data-events]') !== null`);
+    const clip = await hand.find('[data-request]', /read/);
+    await hand.drag(clip, { x: clip.x + 90, y: clip.y });
+    await hand.until('its new time', `![undefined, '${before}'].includes(${timeOfRead})`);
+    await hand.press('[data-key="S2"]');
+    await hand.press('[role="dialog"] button', /^Clock$/);
+    await hand.find('[role="dialog"] input');
+    const edge = (selector: string, side: string) =>
+      `document.querySelector('${selector}').getBoundingClientRect().${side}`;
+    expect(await engine.evaluate(`${edge('[role="dialog"]', 'right')} <= ${edge('[data-figure]', 'left')}`)).toBe(true);
+  });
+
   it('computes a fault map, and plays a place of it', async () => {
     await open('#/two-phase-commit/all-vote-yes~view=map');
     await hand.find('[data-map="whole"]');
@@ -190,6 +208,7 @@ describe.each(chosen)('%s', (_, start) => {
     const rows = Array.from({ length: 250 }, (_, row) => `@${row + 1}ms C1 write x`);
     await open(linkOf(['raft seed=7', ...rows], 0).slice(2));
     await play();
+    await hand.press('button', /^Inspect$/);
     await hand.press('[role="tab"]', /^Scenario$/);
     await hand.press('.cm-line', /^@2ms/);
     await hand.write('yz');
@@ -323,6 +342,7 @@ describe.each(chosen)('%s', (_, start) => {
     await hand.key('Escape');
     await hand.gone('[role="dialog"]');
     await hand.key('v');
+    await hand.press('button', /^Inspect$/);
     await hand.press('[role="tab"]', /^Scenario$/);
     await hand.press(anotherSeed);
     expect(await hand.text('[data-testid="first-difference"]')).toMatch(/^Old run: /);
@@ -331,7 +351,8 @@ describe.each(chosen)('%s', (_, start) => {
   it('takes a run over while it plays, makes a move, and hands it back', async () => {
     await open(SPLIT);
     await play();
-    await hand.press('button', /^Play by hand/);
+    await hand.press('button', /^Tools/);
+    await hand.press('[role="menuitem"]', /^Play by hand/);
     await hand.press('button', /^Time out: /);
     await hand.until('the move', `/hold.*trigger/.test(location.hash)`);
     await hand.press('button', /^Let it run/);
