@@ -16,6 +16,7 @@ test.describe('for a browser that prefers Spanish', () => {
     await page.getByTestId('claims-summary').click();
     await expect(page.getByText('S1 y S2 fueron elegidos en el mismo mandato').first()).toBeVisible();
     await expect(page.getByText('en inglés')).toHaveCount(0);
+    await page.getByRole('button', { name: 'Cerrar el inspector' }).click();
     await page.goto('./#/topic/tcp-flow');
     await expect(page.locator('main p[lang="en"]').getByText('en inglés')).toBeVisible();
     await page.goto('./#v1/tcp-flow');

@@ -106,6 +106,7 @@ test('on a laptop no sentence, label of a fault or popover is cut off', async ({
   await expect(page.getByTestId('effect').last()).toBeVisible();
   await pressLastMoment(page);
   expect(await cutOff()).toEqual([]);
+  await page.getByRole('button', { name: 'Inspect' }).click();
   await page.getByRole('separator', { name: 'Width of the column' }).focus();
   for (let press = 0; press < 10; press += 1) {
     await page.keyboard.press('ArrowRight');
