@@ -1,10 +1,10 @@
 /** The actions and settings beside the figure of DNS. */
-import type { Controls, Press } from '../../core/sim/define.ts';
+import type { Controls, Press, Scenario } from '../../core/sim/define.ts';
 import { AUTHORITY } from './algorithm/cast.ts';
 
-export const controls = (): Controls => ({
+export const controls = (scenario: Scenario): Controls => ({
   actions: [
-    { title: 'Look up', request: 'read' },
+    { title: `Look up ${nameIn(scenario)}`, request: `read ${nameIn(scenario)}` },
     { title: 'Change the address', request: changeAddress },
     { title: 'Crash the authority', fault: `crash ${AUTHORITY}` },
   ],
@@ -14,10 +14,14 @@ export const controls = (): Controls => ({
   ],
 });
 
-/** A new address for the name that the run looks up first. */
-function changeAddress({ scenario: { workload } }: Press): string {
-  const name = workload[0]?.key ?? 'www';
-  const used = workload.map(({ value }) => value);
+/** The name that the run looks up first. */
+function nameIn({ workload }: Scenario): string {
+  return workload[0]?.key ?? 'www';
+}
+
+function changeAddress({ scenario }: Press): string {
+  const name = nameIn(scenario);
+  const used = scenario.workload.map(({ value }) => value);
   let host = 2;
   while (used.includes(`10.0.0.${host}`)) host += 1;
   return `write ${name}=10.0.0.${host}`;

@@ -11,7 +11,7 @@ import {
 } from '../../../draw/scene/parts.ts';
 import { cachedAnswer } from '../algorithm/cache.ts';
 import { AUTHORITY, isResolver, ROOT, TOP_LEVEL } from '../algorithm/cast.ts';
-import { stepsIn } from '../algorithm/messages.ts';
+import { lastStep, stepsIn } from '../algorithm/messages.ts';
 import { nameServer, recordOf } from '../algorithm/name-server.ts';
 import { resolver } from '../algorithm/resolver.ts';
 import { hasLostCache } from '../story/tell.ts';
@@ -68,12 +68,14 @@ function dnsClientCard(client: ProcessState, world: World, { trace }: RunSoFar):
   });
 }
 
-/** Shows the answer that it stored last. */
+/** Shows the entry that it is asked for, or else the one that it gave last. */
 function resolverCard({ id, snapshot, status, clock }: ProcessState, world: World, { trace }: RunSoFar): Card {
   const state = status === 'crashed' ? undefined : stateOf(resolver, snapshot);
-  const [stored] = stepsIn('store', trace, { process: id, latest: 1 });
-  const { name = '', ttl = 0 } = stored?.detail ?? {};
+  const [given] = stepsIn('answer', trace, { process: id, latest: 1 });
+  const renewed = Object.keys(state?.searches ?? {}).find((one) => state?.cache.answers.get(one));
+  const name = renewed ?? given?.detail.name ?? '';
   const entry = state?.cache.answers.get(name);
+  const stored = entry && lastStep('store', trace, ({ process, detail }) => process === id && detail.name === name);
   const [search] = Object.values(state?.searches ?? {});
   const card: Card = { role: 'cache', tone: 'following', note: search && `waits for ${search.server}` };
   if (!state || !entry || !stored) return { ...card, rows: [{ label: 'cached', value: null }] };
@@ -82,6 +84,7 @@ function resolverCard({ id, snapshot, status, clock }: ProcessState, world: Worl
     const struck: Row = { label: name, cells: [{ text: entry.value ?? 'no such name', style: 'struck' }] };
     return { ...card, rows: [struck, { label: 'TTL', value: 'expired' }] };
   }
+  const { ttl } = entry;
   const age = world.at - stored.at;
   const rows = [
     addressRow(name, entry.value, world),
