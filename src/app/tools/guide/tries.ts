@@ -13,6 +13,7 @@ import { isWrittenAlike } from '../../../core/sim/as-written.ts';
 import { asMeant } from '../../../core/sim/define/runs.ts';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
 import type { GalleryRun, GalleryTry } from '../../../core/sim/protocol/presentation.ts';
+import type { Flaw } from '../../../core/sim/protocol/syntax.ts';
 import type { Catalog } from '../../../core/sim/protocol.ts';
 import { endingOf, timesOf } from '../../../core/sim/staging/lines.ts';
 import { dueOf, writtenOf } from '../../../core/sim/staging/written.ts';
@@ -68,9 +69,14 @@ const FIRST_EVENTS = 1000;
 
 /**
  * Tries for any other run, such as a link or one's own code. The faults begin at `start`, and last a quarter of the run.
- * `opened` is the scenario before any edit.
+ * `opened` is the scenario before any edit. `known`: the protocol's flaws, for their titles.
  */
-export function commonTries(scenario: Scenario, start: TrueTime, opened: Scenario): readonly Try[] {
+export function commonTries(
+  scenario: Scenario,
+  start: TrueTime,
+  opened: Scenario,
+  known: readonly Flaw[] = [],
+): readonly Try[] {
   const { processes, duration, network, model } = scenario;
   const {
     flaws,
@@ -98,8 +104,10 @@ export function commonTries(scenario: Scenario, start: TrueTime, opened: Scenari
   const mayLose = model.timing !== 'synchronous';
   const groups = [processes.slice(0, half), processes.slice(half)];
   const lossy = (loss: number) => ({ network: { ...network, loss } });
+  const only = known.find(({ id }) => flaws.length === 1 && id === flaws[0]);
+  const restore = only ? strings.restoreTheRuleOf(only.title) : strings.restoreTheRule;
   return [
-    flaws.length > 0 && change(strings.restoreTheRule, { flaws }, { flaws: [] }),
+    flaws.length > 0 && change(restore, { flaws }, { flaws: [] }),
     crash !== undefined && add(strings.crash(crash.process), crash),
     mayLose && half > 0 && add(strings.cutTheNetworkInTwo, { kind: 'partition', groups, ...span }),
     mayLose && usualLoss < LOSS && change(strings.loseMessages, lossy(usualLoss), lossy(LOSS)),

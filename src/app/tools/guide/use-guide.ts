@@ -11,5 +11,6 @@ export function useTries(): readonly Try[] {
   const scenario = useScenario();
   const start = useSession(({ dragBase, simulation }) => startOfWork(dragBase ?? simulation));
   const opened = useSession(({ past, dragBase, simulation }) => (past[0] ?? dragBase ?? simulation).scenario);
-  return own?.length ? own : commonTries(scenario, start, opened);
+  const flaws = useSession(({ simulation }) => simulation.protocol.flaws);
+  return own?.length ? own : commonTries(scenario, start, opened, flaws);
 }

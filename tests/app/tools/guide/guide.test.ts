@@ -76,6 +76,13 @@ it.each(protocols.map(({ id }) => id))('the tries for any run can be done and ta
   }
 });
 
+it('names the flaw that a try takes away, if there is only one', () => {
+  const { scenario, protocol } = galleryRun('raft/forget-vote');
+  const first = (one: typeof scenario) => commonTries(one, 0, one, protocol.flaws)[0].action;
+  expect(first(scenario)).toBe('Restore the rule (undo “Forget the vote”)');
+  expect(first({ ...scenario, flaws: ['forget-vote', 'fixed-timeout'] })).toBe('Restore the rule');
+});
+
 it('the idea of an algorithm of one’s own is the comment at the top of its code', () => {
   const idea = (text: string, protocol = 'custom') =>
     ideaOf({ scenario: { protocol, code: { text } }, protocol: { summary: 'Summary.' } });
