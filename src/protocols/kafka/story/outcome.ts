@@ -69,7 +69,10 @@ function ofRecords(leader: Replica, world: World, run: EndedRun): OutcomeTelling
   if (waiting.length > 0) return { result: 'open', text: `The run ends with ${namesOf(waiting)} not committed.`, safe };
   if (records.length === 0) return { result: 'open', text: 'No record was produced.' };
   const copies = survivingLogs(world).filter(({ log }) => isSameRecord(log.get(records.length - 1), records.at(-1)));
-  const settled = `Every record is committed, on ${count(copies.length, 'broker')}.`;
+  const holders = copies.map(({ settings }) => settings.id);
+  const down = withStatus(world, 'crashed', holders).length;
+  const ofThem = down > 0 ? `, of which ${down} ${down === 1 ? 'is' : 'are'} down` : '';
+  const settled = `Every record is committed, on ${count(copies.length, 'broker')}${ofThem}.`;
   const text = `${settled} None is lost or doubled.`;
   return { result: 'fine', title: 'Nothing is lost', safe, text, phrases: { settled } };
 }
