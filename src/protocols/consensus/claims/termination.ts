@@ -1,6 +1,6 @@
 /** Everybody who waits learns a value: not always (Fischer, Lynch, Paterson), but once delays are bounded. */
 
-import { timeText } from '../../../core/base/words.ts';
+import { listOf, timeText } from '../../../core/base/words.ts';
 import { type Attempt, unlessUnlucky } from '../../../core/check/luck.ts';
 import { whileTimely } from '../../../core/check/timely.ts';
 import { boundedFrom } from '../../../core/scenario/validate/check-model.ts';
@@ -101,7 +101,7 @@ function judge(world: LiveWorld, waiting: readonly ProcessId[], since: Waiting['
   if (!isOverdue(world, since.at)) return undecided(`Awaited since ${timeText(since.at)}: ${names}.`);
   return broken(
     [since.event],
-    `${names} could decide since ${timeText(since.at)}, delays are bounded, and ${ATTEMPTS} attempts were not enough.`,
+    `${listOf(waiting)} ${waiting.length === 1 ? 'has' : 'have'} still not decided. Since ${timeText(since.at)} a majority has been in reach and delays have been bounded: time enough for ${ATTEMPTS} attempts.`,
   );
 }
 
