@@ -15,7 +15,11 @@ export const chainControls = (): Controls => ({
 });
 
 export const craqControls = (): Controls => ({
-  actions: [{ request: 'write' }, { request: read, title: 'Read' }, { fault: delay, title: 'Delay writes 0.5 s' }],
+  actions: [
+    { request: 'write' },
+    { request: read, title: 'Read' },
+    { request: 'write', meets: cutLastLink, title: 'Cut the last link, write' },
+  ],
   settings: [SERVERS, { flaw: 'serve-dirty', title: 'Ask the tail if dirty' }],
 });
 
@@ -29,9 +33,13 @@ function read(press: Press): string {
   return `read ${press.scenario.workload[0]?.key ?? 'x'} via=${serverOf(press, ['head'])}`;
 }
 
-/** The repeated updates are delayed too, so the key stays dirty long enough to be read. */
-function delay({ withRole, scenario }: Press): string {
-  return `delay Update to ${withRole('tail')[0] ?? scenario.processes.at(-1)} by=500ms for=500ms`;
+/** The write stays dirty until the link is healed. The head can still ask the tail. */
+function cutLastLink({ withRole, scenario }: Press): string {
+  const servers = scenario.processes.filter((id) => !isController(id));
+  const tail = withRole('tail')[0] ?? servers.at(-1);
+  const others = servers.filter((id) => id !== tail);
+  const chain = ['head', 'middle'].flatMap(withRole);
+  return `cut ${others.findLast((id) => chain.includes(id)) ?? others.at(-1)}-${tail}`;
 }
 
 function serverOf(press: Press, roles: readonly string[]): ProcessId {

@@ -4,17 +4,31 @@ import { pressedProcess } from '../common/pressed-process.ts';
 import { isController, serversOf } from './algorithm/options.ts';
 
 export const controls = (): Controls => ({
-  actions: [{ fault: addOrRemove, title: 'Add or remove a server' }],
+  actions: [
+    { fault: add, title: 'Add a server' },
+    { fault: remove, title: 'Remove a server' },
+  ],
   settings: [{ option: 'placement', labels: { ring: 'On the ring', mod: 'Hash mod n' } }, { option: 'virtualNodes' }],
 });
 
-/** The selected server, or else a spare that the run does not add by itself, or else the last member. */
-function addOrRemove(press: Press): string {
-  const { scenario, world, withRole } = press;
-  const spares = withRole('spare');
-  const isDue = (id: ProcessId) =>
-    scenario.faults.some((fault) => fault.kind === 'trigger' && fault.timer === `add${id}` && fault.at >= world.at);
-  const members = serversOf(scenario.processes).filter((id) => !spares.includes(id));
-  const server = pressedProcess(press, [...spares.filter((id) => !isDue(id)), ...members.toReversed(), ...spares]);
-  return `trigger ${scenario.processes.find(isController)} timer=${spares.includes(server) ? 'add' : 'remove'}${server}`;
+/** The selected spare, or else the first. If no spare is left, the controller ignores the order. */
+function add(press: Press): string {
+  const spares = press.withRole('spare');
+  return change(press, 'add', spares.length > 0 ? spares : serversOf(press.scenario.processes));
+}
+
+/** The selected member, or else the last. */
+function remove(press: Press): string {
+  const spares = press.withRole('spare');
+  const members = serversOf(press.scenario.processes).filter((id) => !spares.includes(id));
+  return change(press, 'remove', members.toReversed());
+}
+
+/** It prefers a server for which the run does not do the same later. */
+function change(press: Press, verb: 'add' | 'remove', among: readonly ProcessId[]): string {
+  const { scenario, world } = press;
+  const due = among.filter((id) =>
+    scenario.faults.some((fault) => fault.kind === 'trigger' && fault.timer === verb + id && fault.at >= world.at),
+  );
+  return `trigger ${scenario.processes.find(isController)} timer=${verb}${pressedProcess(press, among, due)}`;
 }

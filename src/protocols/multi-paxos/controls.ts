@@ -5,7 +5,7 @@ export const controls = (): Controls => ({
   actions: [
     { request: 'write' },
     { fault: 'crash leader', title: 'Crash the leader' },
-    { fault: 'partition leader/rest for=1s', title: 'Cut off the leader 1 s' },
+    { fault: 'partition leader/rest', title: 'Cut off the leader' },
   ],
   settings: [
     { count: 'S', title: 'Servers', range: { from: 3, to: 7, step: 1 } },

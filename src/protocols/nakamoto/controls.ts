@@ -5,7 +5,7 @@ import { isMiner, SHOP } from './algorithm/cast.ts';
 
 const SHARES = [10, 30, 45, 60];
 const FIND = { fault: (press: Press) => `trigger ${minerOf(press)} timer=mine`, title: 'Find a block' };
-const CUT_OFF = { fault: (press: Press) => `isolate ${minerOf(press)} for=3s`, title: 'Cut off a miner 3 s' };
+const CUT_OFF = { fault: (press: Press) => `isolate ${minerOf(press)}`, title: 'Cut off a miner' };
 const INTERVAL = { option: 'blockInterval', range: { from: 200 * MS, to: 2000 * MS, step: 100 * MS } };
 
 /** A coin can be spent twice only in a run with a shop. */

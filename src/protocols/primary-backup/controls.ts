@@ -5,7 +5,7 @@ export const controls = (): Controls => ({
   actions: [
     { request: 'write' },
     { fault: 'crash primary', title: 'Crash the primary' },
-    { fault: 'partition primary/rest for=1s', title: 'Cut off the primary 1 s' },
+    { fault: 'partition primary/rest', title: 'Cut off the primary' },
   ],
   settings: [
     { option: 'ack', labels: { primary: 'The primary alone', majority: 'A majority', all: 'All servers' } },

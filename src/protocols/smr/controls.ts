@@ -26,5 +26,5 @@ function append({ scenario: { workload } }: Press): string {
 
 /** The sequencer is the first replica, and is spared unless it is selected. */
 function crash(press: Press): string {
-  return `crash ${pressedNode(press)} for=500ms`;
+  return `crash ${pressedNode(press)}`;
 }

@@ -109,7 +109,7 @@ export const staysDifferent = (process: string, sequencer: string) =>
 
 export const append = 'Append';
 export const loseAReply = 'Lose a reply';
-export const crashAReplica = 'Crash a replica 0.5 s';
+export const crashAReplica = 'Crash a replica';
 export const deterministic = 'Deterministic commands';
 export const applyInOrder = 'Apply in order';
 export const skipDuplicates = 'Skip duplicates';
