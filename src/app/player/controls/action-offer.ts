@@ -1,6 +1,6 @@
 /** Turns one of a topic's actions into an edit of the run. */
 import { fail, ok, type Result } from '../../../core/base/result.ts';
-import type { ProcessId, Scenario } from '../../../core/model/scenario.ts';
+import type { ProcessId, Scenario, TrueTime } from '../../../core/model/scenario.ts';
 import { advance, rewind, type Simulation, worldAt } from '../../../core/sim/engine/simulation.ts';
 import type { ActionText, ControlAction, Press } from '../../../core/sim/protocol/controls.ts';
 import { holdersOf } from '../../../core/sim/staging/roles.ts';
