@@ -26,7 +26,7 @@ test('a topic with a block tree says how it differs, and its miners can be press
   await expectClean(page);
   await page
     .locator('[data-main-stage]')
-    .getByRole('button', { name: /^Carol/ })
+    .getByRole('button', { name: /^Alice/ })
     .first()
     .click();
   await expect(page.getByRole('dialog', { name: /^Controls of/ })).toBeVisible();
