@@ -19,7 +19,7 @@ const LONGEST = { action: 26, setting: 22, choice: 24 };
 /** Why a press may do nothing in some run. Anything else is a mistake in the action's text. */
 const REASONS = new RegExp(
   [reasons.nobodyIs('.*'), reasons.noSuchMessage, reasons.neverHappens, reasons.isDoneAlready, reasons.hasNoClient]
-    .concat(' is (not )?(down|paused)', ' model', ' synchronous')
+    .concat(' is (not )?(down|paused)', ' model', '^No spare server', ' synchronous')
     .join('|'),
 );
 

@@ -5,16 +5,19 @@ import { isController, serversOf } from './algorithm/options.ts';
 
 export const controls = (): Controls => ({
   actions: [
-    { fault: add, title: 'Add a server' },
+    { fault: add, title: 'Add a server', obstacle: noSpare },
     { fault: remove, title: 'Remove a server' },
   ],
   settings: [{ option: 'placement', labels: { ring: 'On the ring', mod: 'Hash mod n' } }, { option: 'virtualNodes' }],
 });
 
-/** The selected spare, or else the first. If no spare is left, the controller ignores the order. */
+/** The selected spare, or else the first. */
 function add(press: Press): string {
-  const spares = press.withRole('spare');
-  return change(press, 'add', spares.length > 0 ? spares : serversOf(press.scenario.processes));
+  return change(press, 'add', press.withRole('spare'));
+}
+
+function noSpare({ withRole }: Press): string | undefined {
+  return withRole('spare').length === 0 ? 'No spare server is left. Remove one first.' : undefined;
 }
 
 /** The selected member, or else the last. */

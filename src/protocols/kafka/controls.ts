@@ -3,7 +3,7 @@ import type { Controls } from '../../core/sim/define.ts';
 
 export const controls = (): Controls => ({
   actions: [
-    { request: 'write', title: 'Produce' },
+    { request: 'C1 write', title: 'Produce' },
     { fault: 'crash leader', title: 'Crash the leader' },
     // The producer still reaches it, so with acks=1 the next record is acknowledged and lost.
     { fault: 'partition leader/rest', title: 'Cut off the leader' },

@@ -21,6 +21,8 @@ export function actionOffer(
     const lie = actionOffer(replayed(run, scenario, point), { ...point, scenario }, action, selected);
     return lie.ok ? ok({ ...lie.value, edit: (before) => lie.value.edit(allowLies(before)) }) : lie;
   }
+  const obstacle = 'fault' in action ? action.obstacle?.(pressAt(run, point.world.at, selected)) : undefined;
+  if (obstacle !== undefined) return fail(obstacle);
   const textOf = (text: ActionText) => (typeof text === 'string' ? text : text(pressAt(run, point.world.at, selected)));
   const found =
     'fault' in action

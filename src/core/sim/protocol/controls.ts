@@ -36,6 +36,8 @@ export type ControlAction =
       readonly title: string;
       /** The press also sets the process model `arbitrary`, which `corrupt` needs. */
       readonly lies?: true;
+      /** Why the press would do nothing, where only the protocol can tell. */
+      readonly obstacle?: (press: Press) => string | undefined;
     };
 
 /** In the unit of the value: µs, thousandths for an option of the kind `number`, percent for a probability. */
