@@ -3,6 +3,9 @@ import { closeInspector, expect, expectClean, inspect, onStage, test } from './l
 test('the front page tells what follows a crash, and has the whole workbench', { tag: '@main' }, async ({ page }) => {
   await page.goto('./');
   const crash = page.getByRole('button', { name: 'Crash the leader' });
+  // Words that a newcomer types are no commands.
+  await crash.waitFor();
+  await page.keyboard.type('help');
   await crash.click();
   await expect(onStage(page, 'S4')).toHaveAccessibleName(/crashed/);
   await expect(page.getByTestId('moment')).toContainText('the leader of term 2', { timeout: 30_000 });

@@ -3,6 +3,7 @@
 import { spaceKey } from '#strings/shell.ts';
 import { own } from '../../../core/base/own.ts';
 import { isField, usesKey } from '../../base/controls/focused-control.ts';
+import { getOpen } from '../../document/open/open.ts';
 import { useUi } from '../../document/session/ui.ts';
 import { commands, isAvailable } from './commands.ts';
 
@@ -13,7 +14,7 @@ export function listenForKeys(): void {
     const mod = event.ctrlKey || event.metaKey;
     if (dialog !== undefined || (isField(event.target) && !(mod && event.key.toLowerCase() === 'k'))) return;
     const plain = event.key.length === 1 && event.key !== ' ' && !mod;
-    if (plain && !letterKeys) return;
+    if (plain && (!letterKeys || isNewcomerTyping(event))) return;
     if (!mod && usesKey(event.target, event.key)) return;
     const name = event.key.length === 1 ? event.key.toLowerCase() : event.key;
     const shift = event.shiftKey && (mod || event.key.length > 1) ? 'Shift+' : '';
@@ -24,6 +25,14 @@ export function listenForKeys(): void {
     command.run();
   };
   addEventListener('keydown', onKey);
+}
+
+/** On the front page, letters that are typed before anything was pressed are more likely a search than commands. */
+function isNewcomerTyping({ key, target }: KeyboardEvent): boolean {
+  const { page, isPresenting } = getOpen();
+  return (
+    page.kind === 'front' && !isPresenting && key !== '?' && target instanceof Element && target.matches('body, main')
+  );
 }
 
 /** Space, Home and the page keys then scroll the page. */
