@@ -44,6 +44,6 @@ export const congestionControls = (): Controls => ({
   settings: [
     { option: 'bandwidth', title: 'Bandwidth' },
     { option: 'queue', range: { from: 21_000, to: 81_000, step: 10_000 } },
-    { option: 'initialWindow', range: { from: 1, to: 10, step: 1 } },
+    { network: 'loss', range: { from: 0, to: 10, step: 1 } },
   ],
 });

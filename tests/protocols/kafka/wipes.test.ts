@@ -65,3 +65,8 @@ it.each([
 ])('a broker that returns from a crash %s', (_, records, election) => {
   expect(electionsIn(runOf(`${TWO}; set B2 flush.messages=${records}; ${ALONE}; @1s wipe B1`))).toEqual([election]);
 });
+
+it('an old leader’s copy of a retried record does not count as committed', () => {
+  const run = runOf('kafka duration=4s; @100ms C1 write x=a; @500ms partition leader/rest; @520ms C1 write x=b');
+  expect(outcomeOf(run).text).toContain('committed, on 2 brokers');
+});

@@ -9,3 +9,10 @@ it.each([
   const { moments } = explainRun(runText(`${textOf('tcp-congestion/saw-tooth')}\n${fault}`));
   expect(moments.find((one) => one.at > 1_730_000 && /Timeout|halved/.test(one.title))?.title).toBe(title);
 });
+
+it('a transfer that is not over is not titled as if it were', () => {
+  const lastTitle = (text: string) => explainRun(runText(text)).moments.at(-1).title;
+  const whole = textOf('tcp-congestion/saw-tooth');
+  expect(lastTitle(whole)).toBe('All bytes arrive');
+  expect(lastTitle(whole.replace('fifo=true', 'fifo=true loss=5%'))).not.toBe('All bytes arrive');
+});

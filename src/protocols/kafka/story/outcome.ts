@@ -68,7 +68,11 @@ function ofRecords(leader: Replica, world: World, run: EndedRun): OutcomeTelling
   const waiting = [...records.slice(leader.highWatermark), ...absent];
   if (waiting.length > 0) return { result: 'open', text: `The run ends with ${namesOf(waiting)} not committed.`, safe };
   if (records.length === 0) return { result: 'open', text: 'No record was produced.' };
-  const copies = survivingLogs(world).filter(({ log }) => isSameRecord(log.get(records.length - 1), records.at(-1)));
+  // An old leader's copy of a retried record has an old epoch, and will be truncated.
+  const copies = survivingLogs(world).filter(({ log }) => {
+    const [copy, last] = [log.get(records.length - 1), records.at(-1)];
+    return isSameRecord(copy, last) && copy?.epoch === last?.epoch;
+  });
   const holders = copies.map(({ settings }) => settings.id);
   const down = withStatus(world, 'crashed', holders).length;
   const ofThem = down > 0 ? `, of which ${down} ${down === 1 ? 'is' : 'are'} down` : '';

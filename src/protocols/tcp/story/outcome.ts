@@ -111,7 +111,8 @@ export function congestionOutcome(world: World, { scenario, trace }: RunSoFar): 
   const courses = coursesOf(world, trace);
   const [first, second] = courses;
   if (first === undefined) return undefined;
-  const end = { result: 'fine', title: 'All bytes arrive', safe: tellProgress(world, trace), isKey: true } as const;
+  const title = unfinished(world, trace) ? undefined : 'All bytes arrive';
+  const end = { result: 'fine', title, safe: tellProgress(world, trace), isKey: true } as const;
   if (second !== undefined) {
     const rates = [first, second].map(({ id, peer, total, roundTrip }) => {
       const reads = stepsIn('deliver', trace, { process: peer });
@@ -169,8 +170,12 @@ export function congestionOutcome(world: World, { scenario, trace }: RunSoFar): 
 
 /** How far the streams have got, for an outcome with undone work. */
 function tellProgress(world: World, trace: Trace): string {
-  const short = directionsOf(world, trace).find(({ ends, planned }) => ends.length < planned);
+  const short = unfinished(world, trace);
   return short ? `So far ${short.reader} has read ${bytes(short.read)}.` : 'All bytes were read.';
+}
+
+function unfinished(world: World, trace: Trace) {
+  return directionsOf(world, trace).find(({ ends, planned }) => ends.length < planned);
 }
 
 function lastReadAt(trace: Trace): TrueTime {
