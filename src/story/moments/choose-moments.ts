@@ -82,15 +82,14 @@ interface Places {
 }
 
 /**
- * Changes `chosen`. Prepared moments first replace those that have nothing to do with the edit, then get further places,
- * and at the limit replace the edit's lesser turns. Its path and all key moments never give way.
+ * Changes `chosen`. Prepared moments first replace the lesser ones that have nothing to do with the edit, and then get
+ * further places. The edit's own story never gives way.
  */
 function addPrepared(chosen: Set<Moment>, missing: readonly Moment[], { spare, most, edit }: Places): void {
-  const offPath = spare.filter(({ at, weight }) => !edit?.path.has(at) && (weight === 'turn' || weight === 'detail'));
-  const unrelated = offPath.filter((one) => !edit?.news.has(one));
-  const minor = offPath.filter((one) => edit?.news.has(one) && one.weight === 'turn');
+  const isLesser = ({ weight }: Moment) => weight === 'turn' || weight === 'detail';
+  const unrelated = spare.filter((one) => isLesser(one) && !edit?.path.has(one.at) && !edit?.news.has(one));
   for (const moment of missing) {
-    const replaced = unrelated.pop() ?? (chosen.size < most ? undefined : minor.pop());
+    const replaced = unrelated.pop();
     if (replaced !== undefined) chosen.delete(replaced);
     if (chosen.size < most) chosen.add(moment);
   }
