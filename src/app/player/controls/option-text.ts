@@ -12,6 +12,6 @@ export function optionText(option: OptionDefinition, value: OptionValue = option
   if (typeof value === 'string') return value;
   if (typeof value === 'boolean') return value ? strings.optionOn : strings.optionOff;
   if (typeof value !== 'number') return value.map((end) => optionText(option, end)).join('–');
-  if (kind === 'duration' || kind === 'durations') return value === 0 ? '0' : lengthText(value);
+  if (kind === 'duration' || kind === 'durations') return value === 0 ? '0 ms' : lengthText(value);
   return String(kind === 'integer' ? value : value / THOUSANDTHS);
 }
