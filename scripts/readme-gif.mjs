@@ -19,7 +19,7 @@ await withPage(RUN, { viewport: SIZE }, async (page) => writeFileSync(FILE, enco
 async function record(page) {
   const frames = [];
   const shoot = async (delay) => frames.push({ pixels: await pixelsOf(page), delay });
-  const outcome = (condition) => page.locator(`[data-testid="outcome-ahead"]${condition}`).last().waitFor();
+  const outcome = (condition) => page.locator(`[data-testid="outcome-ahead"]${condition}`).first().waitFor();
   const clip = page.locator('[data-fault="0"]');
   await clip.waitFor();
   await page.keyboard.press('End');
