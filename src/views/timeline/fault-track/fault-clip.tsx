@@ -105,7 +105,8 @@ export const FaultClip = memo(function FaultClip(inRun: FaultClipProps) {
       onDoubleClick={(event) => event.stopPropagation()}
     >
       <ClipWords
-        {...{ label, isAction, instant, tag }}
+        {...{ label, isAction, instant }}
+        tag={part === undefined ? tag : undefined} // a dragged clip has its times there
         kind={fault?.kind}
         effect={props.effect?.word}
         room={instant ? props.room : Math.min(props.x + props.width, props.scale.width) - Math.max(props.x, 0)}
