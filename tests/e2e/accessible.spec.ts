@@ -26,7 +26,7 @@ test('axe finds nothing on the workbench, in its tabs and on a pop-over', async 
   await expectClean(page);
   for (const tab of ['State', 'Claims', 'Events', 'Scenario']) {
     const opener = page.getByRole('tab', { name: tab, exact: true });
-    await opener.click();
+    await inspect(page, tab);
     await expect(page.getByText('Loading…')).toBeHidden();
     await expectClean(page, `#${await opener.getAttribute('aria-controls')}`);
   }

@@ -61,7 +61,7 @@ test('the overview leads to a question that shows the facts of its rule', async 
   await swim.click();
   await expect(page.getByText('the incarnation in the update').first()).toBeVisible();
   await page.getByRole('button', { name: 'yes', exact: true }).click();
-  await expect(page.getByText(/A removal or a higher incarnation replaces the entry/)).toBeVisible();
+  await expect(page.getByText(/A removal or a higher incarnation replaces the entry/).last()).toBeVisible();
   await expectClean(page);
 });
 
