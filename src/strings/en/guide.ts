@@ -1,4 +1,4 @@
-/** The guide beside the figure. */
+/** The things to try, in the column beside the figure. */
 
 export const compareWithItsCounterpart = 'Compare with a similar run';
 export const thingsToTry = 'Things to try';

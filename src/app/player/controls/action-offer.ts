@@ -7,6 +7,7 @@ import { holdersOf } from '../../../core/sim/staging/roles.ts';
 import type { Edit } from '../../../store/edits.ts';
 import type { EditPoint } from '../offers/offer.ts';
 import { sendOffer } from '../offers/sender.ts';
+import { holdersAmong } from './holders-among.ts';
 import { placeFault, type TimedOffer } from './place-fault.ts';
 
 /** `point`: the playhead of `run`. Fails with the reason why nothing can be done. */
@@ -48,11 +49,7 @@ const allowLies: Edit = (scenario) => ({ ...scenario, model: { ...scenario.model
 
 function pressAt(run: Simulation, at: TrueTime, selected: ProcessId | undefined): Press {
   const world = worldAt(run, at);
-  const holders = world.processes.map(({ id, snapshot, status }) => ({
-    ...run.protocol.describe(snapshot),
-    id,
-    isDown: status === 'crashed',
-  }));
+  const holders = holdersAmong(run.protocol, world.processes);
   return { scenario: run.scenario, world, selected, withRole: (role) => holdersOf(role, holders) };
 }
 

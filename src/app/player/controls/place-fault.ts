@@ -14,6 +14,7 @@ import { afterGoOn } from '../../../story/longer-run.ts';
 import { titleOf } from '../offers/fault-title.ts';
 import { type EditPoint, faultOffer, type Offer } from '../offers/offer.ts';
 import { parseLine } from '../offers/parse-line.ts';
+import { holdersAmong } from './holders-among.ts';
 
 export interface TimedOffer extends Offer {
   /** When it takes effect. That is the playhead, unless a fault finds no target there. */
@@ -62,9 +63,8 @@ function middleOfStream({ trace }: Simulation, messages: string): readonly TrueT
 function atRole(run: Simulation, point: EditPoint, line: Fault): Result<TimedOffer, string> {
   const { protocol, scenario } = run;
   const offerAt = ({ world, at }: Pick<EditPoint, 'world' | 'at'>): Result<TimedOffer, string> => {
-    const holders = world.processes
-      .filter(({ client }) => !client)
-      .map(({ id, snapshot, status }) => ({ ...protocol.describe(snapshot), id, isDown: status === 'crashed' }));
+    const servers = world.processes.filter(({ client }) => !client);
+    const holders = holdersAmong(protocol, servers);
     const plain = withRolesResolved(startingAt(line, at), { holders, clients: scenario.clients, it: undefined });
     if (!plain.ok)
       return fail(strings.nobodyIs(protocol.roles.find(({ id }) => id === plain.error)?.title ?? plain.error));
