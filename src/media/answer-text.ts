@@ -4,8 +4,8 @@ import { isNow, wasBefore } from '#strings/answer.ts';
 import { inTheEnd } from '#strings/inspector.ts';
 import { joined } from '../core/base/words.ts';
 import type { Simulation } from '../core/sim/engine/handle.ts';
-import { datedName, nameOfFaults } from '../draw/timeline/faults/fault-name.ts';
 import type { Answer } from '../story/answer/answer.ts';
+import { datedName, nameOfFaults } from '../story/faults/fault-name.ts';
 import { withNames } from '../story/names.ts';
 
 export function answerLines(run: Simulation, { outcome, effect, lines }: Answer): readonly string[] {

@@ -5,12 +5,12 @@ import type { Fault } from '../../core/model/scenario.ts';
 import { aimedAt, endOf } from '../../core/sim/engine/script.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
 import { briefDepartures } from '../../story/departures.ts';
+import { faultLabels } from '../../story/faults/fault-label.ts';
 import type { MapPlan } from '../../story/map/plan.ts';
 import { withNames } from '../../story/names.ts';
 import { isAction } from '../../story/origin.ts';
 import { text } from '../shapes.ts';
 import { type Font, fitted, wrapped } from '../text.ts';
-import { faultLabels } from '../timeline/faults/fault-label.ts';
 
 const MAX_FAULTS_NAMED = 2;
 const MAX_LINES = 2;

@@ -3,7 +3,7 @@
 import { memo, useMemo } from 'react';
 import * as strings from '#strings/timeline.ts';
 import type { TrueTime } from '../../core/model/scenario.ts';
-import { isAction } from '../../draw/timeline/faults/fault-label.ts';
+import { isAction } from '../../story/faults/fault-label.ts';
 import { classes } from '../ui/classes.ts';
 import { fixedPlayhead } from '../ui/motion.ts';
 import { Axis } from './axis.tsx';

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { Fault } from '../../../src/core/model/scenario.ts';
 import { timeScale, xOf } from '../../../src/draw/timeline/axes/scale.ts';
 import { clipsOf, extent, rowCount, visibleClips } from '../../../src/draw/timeline/faults/fault-clips.ts';
-import { announceFault, describeFault, faultLabels } from '../../../src/draw/timeline/faults/fault-label.ts';
+import { announceFault, describeFault, faultLabels } from '../../../src/story/faults/fault-label.ts';
 import { moveLine, SNAP, stretchFault } from '../../../src/views/timeline/fault-track/fault-moves.ts';
 import { scenarioOf } from '../../laws/run.ts';
 

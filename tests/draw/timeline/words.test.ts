@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { ticksOf } from '../../../src/draw/timeline/axes/axis-ticks.ts';
 import { placedFaults } from '../../../src/draw/timeline/faults/fault-clips.ts';
-import { isAction } from '../../../src/draw/timeline/faults/fault-label.ts';
 import { figureSvg } from '../../../src/media/picture-file.ts';
+import { isAction } from '../../../src/story/faults/fault-label.ts';
 import { promptTitles } from '../../../src/story/prompt-titles.ts';
 import { eventSentence } from '../../../src/views/inspector/event-sentence.ts';
 import { galleryRun, runText } from '../../support/gallery-run.ts';

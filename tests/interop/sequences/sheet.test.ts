@@ -7,11 +7,11 @@ import { concurrentDots } from '../../../src/draw/diagram/space-time/concurrent-
 import { runDiagram } from '../../../src/draw/diagram/space-time/run-diagram.ts';
 import { drawCross } from '../../../src/draw/scene/elements/arrow.ts';
 import { wordsOfMessage } from '../../../src/draw/scene/input/messages.ts';
-import { faultLabels } from '../../../src/draw/timeline/faults/fault-label.ts';
 import { passesThrough } from '../../../src/draw/track.ts';
 import { readSheet } from '../../../src/interop/sequences/sheet/read-sheet.ts';
 import { redraw } from '../../../src/store/redraw.ts';
 import { effectOfFaults } from '../../../src/story/answer/effect.ts';
+import { faultLabels } from '../../../src/story/faults/fault-label.ts';
 import { markWarnings } from '../../../src/story/marks/mark-warnings.ts';
 import { picker } from '../../support/random-clicks.ts';
 import { mermaid, sequenceSheet } from '../../support/sequence-sheet.ts';

@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import { faultLabels } from '../../../src/draw/timeline/faults/fault-label.ts';
 import {
   blamedIn,
   checkBitsOf,
@@ -9,6 +8,7 @@ import {
   type Word,
   wordAt,
 } from '../../../src/protocols/accidental-corruption/algorithm/hamming.ts';
+import { faultLabels } from '../../../src/story/faults/fault-label.ts';
 import { moments } from '../../../src/story/moments/moments.ts';
 import { galleryOf } from '../../support/gallery-run.ts';
 import { brokenClaims, steps } from '../../support/run-queries.ts';

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { atOnce } from '../../../src/core/base/at-once.ts';
-import { nameOfFaults } from '../../../src/draw/timeline/faults/fault-name.ts';
 import { answerOf, answerToEdit } from '../../../src/story/answer/answer.ts';
 import { isChangedFrom } from '../../../src/story/answer/edits.ts';
 import { effectOfFaults } from '../../../src/story/answer/effect.ts';
+import { nameOfFaults } from '../../../src/story/faults/fault-name.ts';
 import { lightcone } from '../../node/cli/lightcone.ts';
 import { runText, textOf } from '../../support/gallery-run.ts';
 

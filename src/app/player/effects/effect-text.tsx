@@ -3,7 +3,7 @@
 import { ChevronRight } from 'lucide-react';
 import { isNow, wasBefore } from '#strings/answer.ts';
 import * as strings from '#strings/effect-labels.ts';
-import { nameOfFaults } from '../../../draw/timeline/faults/fault-name.ts';
+import { nameOfFaults } from '../../../story/faults/fault-name.ts';
 import { session, useSimulation } from '../../document/session/session.ts';
 import { closePath, type NamedEffect, useUi } from '../../document/session/ui.ts';
 import { useNames } from '../../document/session/use-names.ts';

@@ -1,6 +1,6 @@
 import type { Fault } from '../../../core/model/scenario.ts';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
-import { faultLabels } from '../../../draw/timeline/faults/fault-label.ts';
+import { faultLabels } from '../../../story/faults/fault-label.ts';
 
 /** The words on the fault's clip. */
 export function titleOf({ protocol, scenario }: Pick<Simulation, 'protocol' | 'scenario'>, fault: Fault): string {

@@ -6,7 +6,7 @@ import * as strings from '#strings/timeline.ts';
 import type { Trace } from '../../../core/model/trace/trace.ts';
 import { type TimeScale, xOf } from '../../../draw/timeline/axes/scale.ts';
 import { placedFaults } from '../../../draw/timeline/faults/fault-clips.ts';
-import { faultLabels } from '../../../draw/timeline/faults/fault-label.ts';
+import { faultLabels } from '../../../story/faults/fault-label.ts';
 import { originOf } from '../../../story/origin.ts';
 import { promptTitles } from '../../../story/prompt-titles.ts';
 import { FaultTrack, thinTrackHeight } from '../../../views/timeline/fault-track/fault-track.tsx';

@@ -6,7 +6,7 @@ import { printSettings } from '../../../core/scenario/text/print.ts';
 import { resolveOptions } from '../../../core/sim/engine/resolve-options.ts';
 import type { ProtocolDefinition } from '../../../core/sim/protocol.ts';
 import { unresolved } from '../../../core/sim/staging/written.ts';
-import { announceFault, faultLabels } from '../../../draw/timeline/faults/fault-label.ts';
+import { announceFault, faultLabels } from '../../../story/faults/fault-label.ts';
 import { optionText } from '../../player/controls/option-text.ts';
 
 export function solutionChanges(before: Scenario, after: Scenario, protocol: ProtocolDefinition): readonly string[] {

@@ -6,7 +6,7 @@ import type { Fault, ProcessId, TrueTime } from '../../../core/model/scenario.ts
 import type { Trace } from '../../../core/model/trace/trace.ts';
 import type { Pair, XyChart, XyElement } from '../../../core/scene/xy-chart.ts';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
-import { describeFault } from '../../timeline/faults/fault-label.ts';
+import { describeFault } from '../../../story/faults/fault-label.ts';
 import { outagesOf } from './parts.ts';
 
 /** A fault of one process shades only its lane, to this distance in lanes. */

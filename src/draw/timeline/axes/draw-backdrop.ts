@@ -1,8 +1,8 @@
 /** What lies behind the lanes: the grid, and the selected lane or fault. */
 
 import type { Fault, Micros } from '../../../core/model/scenario.ts';
+import { groupOf, isLasting } from '../../../story/faults/fault-kinds.ts';
 import { path, rect, type Shape } from '../../shapes.ts';
-import { groupOf, isLasting } from '../faults/fault-kinds.ts';
 import { linePath } from '../messages/arrow.ts';
 import type { Tick } from './axis-ticks.ts';
 import type { Plane } from './plane.ts';

@@ -8,6 +8,8 @@ import type { Fault, TrueTime } from '../../../core/model/scenario.ts';
 import type { Trace } from '../../../core/model/trace/trace.ts';
 import type { EventId } from '../../../core/model/trace/trace-event.ts';
 import type { ProtocolDefinition } from '../../../core/sim/protocol.ts';
+import type { LastingFault } from '../../../story/faults/fault-kinds.ts';
+import type { FaultLabel } from '../../../story/faults/fault-label.ts';
 import { isClear, isFree, type Occupied } from '../../scene/elements/labels.ts';
 import { withoutOverlaps } from '../../scene/input/partition-overlaps.ts';
 import { separates } from '../../scene/input/partitions.ts';
@@ -16,8 +18,6 @@ import { textWidth } from '../../text.ts';
 import { extentOf, type Plane } from '../axes/plane.ts';
 import { smallFont } from '../axes/rows.ts';
 import { firstFrom, timedEvent } from '../messages/endings.ts';
-import type { LastingFault } from './fault-kinds.ts';
-import type { FaultLabel } from './fault-label.ts';
 import { isDividing, MAX_BARRIERS, wallOf } from './walls.ts';
 
 export interface Barrier {

@@ -3,6 +3,7 @@
 import * as strings from '#strings/timeline-labels.ts';
 import { boxAt } from '../../../core/base/geometry.ts';
 import type { Fault } from '../../../core/model/scenario.ts';
+import { clockChange, describeFault } from '../../../story/faults/fault-label.ts';
 import { type NamedRun, withNames } from '../../../story/names.ts';
 import type { Occupied } from '../../scene/elements/labels.ts';
 import { circle, path, type Shape } from '../../shapes.ts';
@@ -12,7 +13,6 @@ import { smallFont } from '../axes/rows.ts';
 import { xOf } from '../axes/scale.ts';
 import { drawNote, type LaneNote } from '../labels/notes.ts';
 import { stampPath } from '../messages/arrow.ts';
-import { clockChange, describeFault } from './fault-label.ts';
 
 interface ClockFaultInput extends Plane {
   readonly faults: readonly Fault[];

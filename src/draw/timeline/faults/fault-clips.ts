@@ -4,8 +4,8 @@ import { findSend } from '../../../core/model/trace/find-send.ts';
 import type { Trace } from '../../../core/model/trace/trace.ts';
 import { type Line, startingAt } from '../../../core/sim/staging/lines.ts';
 import { dueOf, hasBegun } from '../../../core/sim/staging/written.ts';
+import { isLasting } from '../../../story/faults/fault-kinds.ts';
 import { type TimeScale, xOf } from '../axes/scale.ts';
-import { isLasting } from './fault-kinds.ts';
 
 export interface ClipPlace {
   readonly index: number;

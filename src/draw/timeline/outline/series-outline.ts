@@ -1,7 +1,7 @@
 /** One outline for all slides of a chapter, so that events keep their places while it builds up. */
 
+import { isLasting } from '../../../story/faults/fault-kinds.ts';
 import { placedFaults } from '../faults/fault-clips.ts';
-import { isLasting } from '../faults/fault-kinds.ts';
 import type { Spotlight } from '../moment/spotlight.ts';
 import { contextOf } from './context.ts';
 import { markedEvents } from './marked-parts.ts';

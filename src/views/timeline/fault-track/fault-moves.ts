@@ -2,7 +2,7 @@
 import type { Fault, Micros, TrueTime } from '../../../core/model/scenario.ts';
 import { type Line, startingAt, timesOf } from '../../../core/sim/staging/lines.ts';
 import { type TimeScale, timeAt, xOf } from '../../../draw/timeline/axes/scale.ts';
-import { isLasting, type LastingFault } from '../../../draw/timeline/faults/fault-kinds.ts';
+import { isLasting, type LastingFault } from '../../../story/faults/fault-kinds.ts';
 
 /** By default, times snap to whole milliseconds. */
 export const SNAP = 1_000;

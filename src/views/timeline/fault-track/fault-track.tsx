@@ -14,7 +14,7 @@ import {
   trackClips,
   visibleClips,
 } from '../../../draw/timeline/faults/fault-clips.ts';
-import { type FaultLabel, isAction } from '../../../draw/timeline/faults/fault-label.ts';
+import { type FaultLabel, isAction } from '../../../story/faults/fault-label.ts';
 import type { PromptTitle } from '../../../story/prompt-titles.ts';
 import type { Selection } from '../../../story/view/selection.ts';
 import type { Anchor } from '../../intents.ts';

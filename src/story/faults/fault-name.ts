@@ -2,18 +2,18 @@
 
 import * as strings from '#strings/answer.ts';
 import * as titles from '#strings/moments.ts';
-import { present } from '../../../core/base/assert.ts';
-import { lengthText } from '../../../core/base/words.ts';
-import type { Fault } from '../../../core/model/scenario.ts';
-import { findSend } from '../../../core/model/trace/find-send.ts';
-import { eventsOfKind } from '../../../core/sim/define/work.ts';
-import type { Simulation } from '../../../core/sim/engine/handle.ts';
-import { endOf } from '../../../core/sim/engine/script.ts';
-import { without } from '../../../core/sim/staging/lines.ts';
-import { hasBegun, hitsMany } from '../../../core/sim/staging/written.ts';
-import { withNames } from '../../../story/names.ts';
-import { isAction } from '../../../story/origin.ts';
-import { messageOf, timerWords } from '../../../story/path/message-words.ts';
+import { present } from '../../core/base/assert.ts';
+import { lengthText } from '../../core/base/words.ts';
+import type { Fault } from '../../core/model/scenario.ts';
+import { findSend } from '../../core/model/trace/find-send.ts';
+import { eventsOfKind } from '../../core/sim/define/work.ts';
+import type { Simulation } from '../../core/sim/engine/handle.ts';
+import { endOf } from '../../core/sim/engine/script.ts';
+import { without } from '../../core/sim/staging/lines.ts';
+import { hasBegun, hitsMany } from '../../core/sim/staging/written.ts';
+import { withNames } from '../names.ts';
+import { isAction } from '../origin.ts';
+import { messageOf, timerWords } from '../path/message-words.ts';
 import { faultLabels } from './fault-label.ts';
 
 /** What was compared: `S3 crashes`, or `3 faults together`. */

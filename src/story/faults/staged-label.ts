@@ -1,16 +1,16 @@
 /** The label of a fault with a role, a condition or a kind of message: `S4 (leader) is down, after it sends “entry 3”`. */
 
 import * as strings from '#strings/staging.ts';
-import { own } from '../../../core/base/own.ts';
-import { abridged, lengthText } from '../../../core/base/words.ts';
-import type { ConditionMet, Fault, Staging } from '../../../core/model/scenario.ts';
-import { inWords } from '../../../core/sim/define/messages.ts';
-import { follow } from '../../../core/sim/goal/values.ts';
-import type { ProtocolDefinition } from '../../../core/sim/protocol.ts';
-import { ordinalIn } from '../../../core/sim/selection/selection.ts';
-import { messagesIn, processesIn, withProcesses } from '../../../core/sim/staging/lines.ts';
-import { readRole } from '../../../core/sim/staging/roles.ts';
-import { hasBegun, hitsMany, withoutIt } from '../../../core/sim/staging/written.ts';
+import { own } from '../../core/base/own.ts';
+import { abridged, lengthText } from '../../core/base/words.ts';
+import type { ConditionMet, Fault, Staging } from '../../core/model/scenario.ts';
+import { inWords } from '../../core/sim/define/messages.ts';
+import { follow } from '../../core/sim/goal/values.ts';
+import type { ProtocolDefinition } from '../../core/sim/protocol.ts';
+import { ordinalIn } from '../../core/sim/selection/selection.ts';
+import { messagesIn, processesIn, withProcesses } from '../../core/sim/staging/lines.ts';
+import { readRole } from '../../core/sim/staging/roles.ts';
+import { hasBegun, hitsMany, withoutIt } from '../../core/sim/staging/written.ts';
 
 export type Labelling = Partial<Pick<ProtocolDefinition, 'roles' | 'caption' | 'stepLabels'>>;
 

@@ -1,15 +1,15 @@
 /** Labels and accessible names for faults. */
 
 import * as strings from '#strings/faults.ts';
-import { unreachable } from '../../../core/base/assert.ts';
-import { own } from '../../../core/base/own.ts';
-import { lengthText, timeText } from '../../../core/base/words.ts';
-import type { Fault, ProcessOrAll } from '../../../core/model/scenario.ts';
-import type { ProtocolDefinition } from '../../../core/sim/protocol.ts';
-import { startingAt } from '../../../core/sim/staging/lines.ts';
-import { dueOf, hasBegun } from '../../../core/sim/staging/written.ts';
-import { type NamedRun, withNames } from '../../../story/names.ts';
-import { type PromptTitle, promptTitles } from '../../../story/prompt-titles.ts';
+import { unreachable } from '../../core/base/assert.ts';
+import { own } from '../../core/base/own.ts';
+import { lengthText, timeText } from '../../core/base/words.ts';
+import type { Fault, ProcessOrAll } from '../../core/model/scenario.ts';
+import type { ProtocolDefinition } from '../../core/sim/protocol.ts';
+import { startingAt } from '../../core/sim/staging/lines.ts';
+import { dueOf, hasBegun } from '../../core/sim/staging/written.ts';
+import { type NamedRun, withNames } from '../names.ts';
+import { type PromptTitle, promptTitles } from '../prompt-titles.ts';
 import { isLasting } from './fault-kinds.ts';
 import { type Labelling, stagedLabel } from './staged-label.ts';
 

@@ -1,6 +1,6 @@
 /** Classifies faults by their target and by whether they have a duration. */
-import type { Fault, FaultKind } from '../../../core/model/scenario.ts';
-import { hitsMany } from '../../../core/sim/staging/written.ts';
+import type { Fault, FaultKind } from '../../core/model/scenario.ts';
+import { hitsMany } from '../../core/sim/staging/written.ts';
 
 /** The kind of target, which determines the fault's colour. */
 export type FaultGroup = 'network' | 'process' | 'clock' | 'lie';
