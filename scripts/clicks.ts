@@ -17,10 +17,11 @@ import { storyText } from '../src/node/cli/story-text.ts';
 import { catalog } from '../src/protocols/catalog.ts';
 import { answerToEdit } from '../src/story/answer/answer.ts';
 import { withoutFaults } from '../src/story/extra-run.ts';
+import { isYes, questionOfTry } from '../src/story/guess.ts';
 import { moments } from '../src/story/moments/moments.ts';
 import { nameOf } from '../src/story/names.ts';
 import { originOf } from '../src/story/origin.ts';
-import { printEvents } from '../tests/support/print-run.ts';
+import { traceText } from '../tests/support/print-run.ts';
 import { type Pick, picker, withClicks } from '../tests/support/random-clicks.ts';
 import { withChangedRule } from '../tests/support/random-rule.ts';
 import { withSetting } from '../tests/support/random-settings.ts';
@@ -61,7 +62,11 @@ async function printTries(path: string): Promise<void> {
     const after = runToEnd(scenario.value, before.protocol);
     const story = moments(after).map(({ at, text }) => `${at / 1000}ms ${text}`);
     const unkept = unkeptParts(one, before, after).map((part) => `UNKEPT ${path} ${index + 1}: ${part}`);
-    console.log([`=== ${path} ${index + 1}: ${one.words}`, ...story, ...unkept].join('\n'));
+    const question = questionOfTry(one);
+    const asked = question
+      ? [`${question.ask} ${isYes(after, question) ? 'Yes' : 'No'}, at ${question.decidedAt / 1000}ms.`]
+      : [];
+    console.log([`=== ${path} ${index + 1}: ${one.words}`, ...asked, ...story, ...unkept].join('\n'));
     if (values.traces === undefined) continue;
     mkdirSync(`${values.traces}/${path}`, { recursive: true });
     writeFileSync(`${values.traces}/${path}/${index + 1}.txt`, traceText(after));
@@ -102,12 +107,6 @@ async function printCase(number: number, draw = 0): Promise<void> {
 
 function withFaults(run: Simulation, pick: Pick): Simulation {
   return withClicks(run, pick, values.faults === undefined ? undefined : Number(values.faults));
-}
-
-function traceText(run: Simulation): string {
-  const operations = run.trace.operations.map((one, index) => `operation ${index}: ${JSON.stringify(one)}`);
-  const verdicts = run.verdicts.map(({ claim, holds, message }) => `claim ${claim}: ${holds} ${message}`);
-  return [...printEvents(run), ...operations, ...verdicts, ''].join('\n');
 }
 
 function linesOnlyIn(run: Simulation, other: Simulation): string {

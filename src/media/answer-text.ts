@@ -2,20 +2,22 @@
 
 import { isNow, wasBefore } from '#strings/answer.ts';
 import { inTheEnd } from '#strings/inspector.ts';
-import { joined } from '../core/base/words.ts';
+import { joined, timeText } from '../core/base/words.ts';
 import type { Simulation } from '../core/sim/engine/handle.ts';
 import type { Answer } from '../story/answer/answer.ts';
-import { datedName, nameOfFaults } from '../story/faults/fault-name.ts';
 import { withNames } from '../story/names.ts';
 
-export function answerLines(run: Simulation, { outcome, effect, lines }: Answer): readonly string[] {
+export function answerLines(run: Simulation, { outcome, effect }: Answer): readonly string[] {
   if (effect === undefined) return [];
-  const { faults, verdict, text, rows } = effect;
+  const { cause, name, isStory, verdict, text, moments, rows } = effect;
   const named = (words: string) => withNames(run, words);
   return [
+    ...(cause === '' ? [] : [named(cause)]),
+    joined([isStory ? `${name}.` : `${name}: ${verdict}.`, named(text)]),
+    ...moments.map(({ at, text: words }) => `   ${timeText(at)}: ${named(words)}`),
     joined([inTheEnd, named(outcome.text)]),
-    joined([`${faults.length > 0 ? nameOfFaults(run, faults) : 'The change'}: ${verdict}.`, named(text)]),
-    ...rows.map(({ name, before, now }) => named(`   ${joined([name && `${name}.`, wasBefore(before), isNow(now)])}`)),
-    ...lines.map((line) => `- ${datedName(run, line.faults)}${line.text && `: ${named(line.text)}`}`),
+    ...rows.map((row) =>
+      named(`   ${joined([row.name && `${row.name}.`, wasBefore(row.before), row.now && isNow(row.now)])}`),
+    ),
   ];
 }

@@ -53,7 +53,10 @@ function words({ scenario, protocol, trace }: Simulation, event: TraceEvent): st
       return [who, `${event.kind} operation ${event.operation}`];
     case 'fault':
     case 'moot':
-      return [who, `${event.kind} ${event.phase}: ${describeFault(present(scenario.faults[event.fault], 'fault'))}`];
+      return [
+        who,
+        `${event.kind} ${event.phase}: ${describeFault(present(scenario.faults[trace.subject(event.id)], 'fault'))}`,
+      ];
     default:
       return unreachable(event);
   }
@@ -76,4 +79,10 @@ function copyOf({ copy }: { readonly copy?: number }): string {
 
 function seconds(at: number): string {
   return (at / 1_000_000).toFixed(6);
+}
+
+export function traceText(run: Simulation): string {
+  const operations = run.trace.operations.map((one, index) => `operation ${index}: ${JSON.stringify(one)}`);
+  const verdicts = run.verdicts.map(({ claim, holds, message }) => `claim ${claim}: ${holds} ${message}`);
+  return [...printEvents(run), ...operations, ...verdicts, ''].join('\n');
 }

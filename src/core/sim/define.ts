@@ -67,6 +67,7 @@ export type {
   MessageQuery,
   Occasion,
   OutcomeTelling,
+  Risk,
   Telling,
 } from './protocol/telling.ts';
 export type { Tolerance } from './protocol/tolerance.ts';

@@ -20,6 +20,7 @@ export const SEVERITY_STYLES: Readonly<Record<Difference, SeverityStyle>> = {
   better: { fill: 'effect-better', ink: 'ink', strong: 'role-leading', sign: '+' },
   fine: GREEN,
   same: { fill: 'role-following-soft', ink: 'muted', strong: 'muted', sign: '=' },
+  lucky: { fill: 'role-seeking-soft', ink: 'ink', strong: 'muted', sign: '~' },
   undecided: { fill: 'line', ink: 'ink', strong: 'muted', sign: '?' },
   slower: GREEN,
   refused: AMBER,

@@ -40,7 +40,7 @@ export function* explaining(run: Simulation, fault?: MapFault, onRow?: OnRow): P
 export type Story = Omit<Explanation, 'effects'>;
 
 export function* storyOf(run: Simulation, fault?: MapFault, onRow?: OnRow): Pieces<Story> {
-  const { result, text } = present(outcomeOf(run), 'outcome');
+  const { result, text, doubt } = present(outcomeOf(run), 'outcome');
   return {
     title: runTitle(run.scenario, run.protocol),
     moments: (yield* allMoments(run)).map(({ at, title, text, ownText, event, faults = [] }) => ({
@@ -50,7 +50,7 @@ export function* storyOf(run: Simulation, fault?: MapFault, onRow?: OnRow): Piec
       faults,
       decisions: event === undefined ? [] : describeDecisions(run, event),
     })),
-    outcome: { result, text: withNames(run, text) },
+    outcome: { result: doubt ? 'fine' : result, text: withNames(run, text), ...(doubt && { doubt }) },
     ...(fault && { map: yield* explainMap(run, fault, onRow) }),
   };
 }

@@ -261,7 +261,12 @@ export interface Explanation {
     /** Those of the step that it tells, in order. */
     readonly decisions: readonly Decision[];
   }[];
-  readonly outcome: { readonly result: 'fine' | 'allowed' | 'broken' | 'open'; readonly text: string };
+  readonly outcome: {
+    readonly result: 'fine' | 'allowed' | 'broken' | 'open';
+    readonly text: string;
+    /** Only with `fine`. `lucky`: nothing promises this good end. `undone`: a request or an action never happened. */
+    readonly doubt?: 'lucky' | 'undone';
+  };
   readonly effects: readonly FaultEffect[];
   /** Only if it was asked for. */
   readonly map?: FaultMap;

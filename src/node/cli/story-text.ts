@@ -24,7 +24,7 @@ export function storyText(run: Simulation, options: StoryOptions = {}): string {
   const { title, moments, outcome, map } = story;
   const focuses = withFocus ? atOnce(allMoments(run)).map((moment) => focusText(run, moment)) : [];
   const told = moments.flatMap(({ at, title, text }, index) => [
-    `${index + 1}. ${msText(at)}: ${title}${index === moments.length - 1 ? ` (${outcome.result})` : ''}`,
+    `${index + 1}. ${msText(at)}: ${title}${index === moments.length - 1 ? ` (${outcome.doubt ?? outcome.result})` : ''}`,
     ...[text, focuses[index]].flatMap((line) => (line ? [`   ${line}`] : [])),
   ]);
   const lines = [title, '', ...told, ...(answer.effect ? ['', ...answerLines(run, answer)] : [])];

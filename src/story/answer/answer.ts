@@ -1,61 +1,60 @@
-/** The answer to a press: the outcome, what the last edit changed, and a line for each other fault (docs/effects.md). */
+/** The answer to an edit: what it changed, and how the run now ends (docs/effects.md). */
 
+import * as strings from '#strings/answer.ts';
 import { present } from '../../core/base/assert.ts';
-import { isSame } from '../../core/base/is-same.ts';
 import type { Pieces } from '../../core/base/pieces.ts';
+import { withoutStop } from '../../core/base/words.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
-import { eventsOfKind } from '../../core/sim/define/work.ts';
 import type { Simulation } from '../../core/sim/engine/handle.ts';
-import { groupOf } from '../moments/fault-occurrences.ts';
-import { disturbances } from '../origin.ts';
+import { disturbances, originOf } from '../origin.ts';
 import { findOutcome, type Outcome } from '../outcome/outcome.ts';
-import { addedFaults, drivenLike, ownDisturbances } from './edits.ts';
+import { findingOf, firstBroken } from '../standing.ts';
+import { decidingFaults } from './blame.ts';
+import { addedFaults, differsFromGallery, drivenLike, ownDisturbances } from './edits.ts';
 import { type Effect, effectBeside, effectOfFaults } from './effect.ts';
-import { tellFirstHit } from './first-hit.ts';
 
 /** Its texts name processes by id. */
 export interface Answer {
-  readonly outcome: Pick<Outcome, 'result' | 'text'>;
   /** undefined: there is no edit and no fault. */
   readonly effect: Effect | undefined;
-  /** In the order of time. */
-  readonly lines: readonly FaultLine[];
+  /** Without the sentences that the effect has. */
+  readonly outcome: Pick<Outcome, 'result' | 'text' | 'doubt'>;
 }
 
-export interface FaultLine {
-  /** One fault, or a group of many that are alike. */
-  readonly faults: readonly number[];
-  /** The first thing that it hits. */
-  readonly text: string;
-}
-
-/** The run must have ended. Without `before`, the user's faults are compared with none; or else the gallery's are. */
+/** The run must have ended. `before` is the scenario without the edit. */
 export function* answerOf(run: Simulation, before?: Scenario): Pieces<Answer> {
-  const { scenario } = run;
-  const { result, brief } = present(yield* findOutcome(run), 'outcome');
-  const own = ownDisturbances(run);
-  const faults = before ? addedFaults(scenario, before) : own.length > 0 ? own : disturbances(run);
-  const effect =
-    faults.length > 0
-      ? yield* effectOfFaults(run, faults)
-      : before && (yield* effectBeside(run, { ...before, duration: scenario.duration }));
-  const others = disturbances(run).filter((index) => !isSame(faults, [index]));
-  return { outcome: { result, text: brief }, effect, lines: yield* linesOf(run, others) };
+  const outcome = present(yield* findOutcome(run), 'outcome');
+  const effect = yield* before ? effectOfEdit(run, before) : effectOfLink(run);
+  return { effect, outcome: { result: outcome.result, doubt: outcome.doubt, text: restOf(run, outcome, effect) } };
 }
 
-/** An edit on the page may also have made the run longer, and requests may have followed it. */
+/** An edit on the page may also have made the run longer. */
 export function answerToEdit(run: Simulation, before: Scenario | undefined): Pieces<Answer> {
   return answerOf(run, before && drivenLike(run, before));
 }
 
-function* linesOf(run: Simulation, indices: readonly number[]): Pieces<readonly FaultLine[]> {
-  const begun = eventsOfKind(run.trace, 'fault').map((id) => run.trace.subject(id));
-  const left = new Set([...begun.filter((index) => indices.includes(index)), ...indices]);
-  const lines: FaultLine[] = [];
-  for (const index of left) {
-    lines.push({ faults: groupOf(run, index).filter((one) => left.has(one)), text: tellFirstHit(run, index) });
-    for (const one of groupOf(run, index)) left.delete(one);
-    yield;
-  }
-  return lines;
+function effectOfEdit(run: Simulation, before: Scenario): Pieces<Effect> {
+  const faults = addedFaults(run, before);
+  return faults.length > 0
+    ? effectOfFaults(run, faults)
+    : effectBeside(run, { ...before, duration: run.scenario.duration });
+}
+
+/** A link has no last edit. Its user's faults count, or else what differs from the gallery run, or else all faults. */
+function* effectOfLink(run: Simulation): Pieces<Effect | undefined> {
+  const { original } = originOf(run);
+  const own = ownDisturbances(run);
+  const before = own.length === 0 && original && differsFromGallery(run) ? drivenLike(run, original) : undefined;
+  if (before !== undefined) return yield* effectOfEdit(run, before);
+  const faults = own.length > 0 ? own : disturbances(run);
+  return faults.length > 0 ? yield* effectOfFaults(run, yield* decidingFaults(run, faults)) : undefined;
+}
+
+function restOf(run: Simulation, { brief }: Outcome, effect: Effect | undefined): string {
+  const broken = firstBroken(run);
+  const finding = broken && findingOf(run, broken);
+  const claim = run.protocol.monitors.find(({ id }) => id === broken?.claim)?.claim;
+  const isTold = (text: string) => effect?.moments.some((moment) => moment.text.includes(text));
+  if (finding && claim && brief.includes(finding) && isTold(finding)) return strings.claimIsBroken(withoutStop(claim));
+  return (effect?.cause && brief.replace(effect.cause, '').replace(/ {2}/, ' ').trim()) || brief;
 }

@@ -1,30 +1,50 @@
 /** The few things that differ most between two runs, each as before and now. */
 
 import * as strings from '#strings/answer.ts';
-import { abridged, firstSentences, timeText, withoutStop } from '../../core/base/words.ts';
+import { abridged, asSentence, firstSentences, joined, timeText, withoutStop } from '../../core/base/words.ts';
 import type { TrueTime } from '../../core/model/scenario.ts';
+import type { Simulation } from '../../core/sim/engine/handle.ts';
 import { type Comparison, goesWrong, onlyBrokenIn } from '../effects/compare-runs.ts';
 import { type Change, changedWaits, isNeutral, lessDoneIn, peerOf } from '../effects/compare-work.ts';
 import type { Row } from '../effects/difference.ts';
 import { gainedIn } from '../effects/work-gained-or-failed.ts';
+import { disturbances } from '../origin.ts';
 import type { Account, Entry } from '../outcome/account.ts';
 import { tellEntries } from '../outcome/tell-account.ts';
 import { shownClaims } from '../standing.ts';
+import { addedOrders } from './edits.ts';
 
-const MAX_ROWS = 3;
+const MAX_ROWS = 2;
 
-/** `nextFault`: when another fault begins. A wait before it is surely not that fault's, and is preferred. */
-export function rowsOf(comparison: Comparison, nextFault: TrueTime): readonly Row[] {
+/** A sentence that the `outcome` has is left out of its row. */
+export function rowsOf(comparison: Comparison, faults: readonly number[], outcome: string): readonly Row[] {
   const major = [...claimRows(comparison), ...goalRows(comparison), ...workRows(comparison)];
-  const early = changedWaits(comparison.now, comparison.other, nextFault);
+  // A wait before the next fault is surely not that fault's.
+  const early = changedWaits(comparison.now, comparison.other, nextFault(comparison.now.run, faults));
   const minor = shownChanges(comparison, major.length > 0).map(
     (change) => (early.find(({ name, kind }) => name === change.name && kind === change.kind) ?? change).row,
   );
-  return [...major, ...minor].filter(({ before, now }) => before !== now).slice(0, MAX_ROWS);
+  const rows = [...major, ...minor].filter(({ before, now }) => before !== now && now !== strings.notJudged);
+  const told = rows.filter(({ name, now }) => name === '' && outcome.includes(now));
+  const before = withoutStop(joined(told.map((row) => asSentence(row.before))));
+  const rest = rows.filter((row) => !told.includes(row));
+  return [...(told.length > 0 ? [{ name: '', before, now: '' }] : []), ...rest].slice(0, MAX_ROWS);
+}
+
+function nextFault(run: Simulation, faults: readonly number[]): TrueTime {
+  const timeOf = (index: number) => run.scenario.faults[index]?.at ?? 0;
+  const last = faults.length === 0 ? Infinity : Math.max(...faults.map(timeOf));
+  return Math.min(
+    ...disturbances(run)
+      .map(timeOf)
+      .filter((at) => at > last),
+  );
 }
 
 function claimRows({ now, other, finding }: Comparison): readonly Row[] {
-  const broken = finding?.kind === 'broken' ? finding.summary?.topic : undefined;
+  // The outcome tells a claim that only this run breaks.
+  const isEarlier = finding?.kind === 'broken' && onlyBrokenIn(now, other) === undefined;
+  const broken = isEarlier ? finding.summary?.topic : undefined;
   const monitors = [...now.run.protocol.monitors, ...other.run.protocol.monitors];
   return [broken, onlyBrokenIn(other, now)?.claim].flatMap((claim) => {
     const monitor = monitors.find(({ id }) => id === claim);
@@ -48,11 +68,12 @@ function goalRows({ gainsGoal }: Comparison): readonly Row[] {
 /** Work counts only if one run does less of it for good. Its sentence also differs by where a run happens to end. */
 function workRows({ now, other }: Comparison): readonly Row[] {
   const differing = [...lessDoneIn(now, other), ...gainedIn(now, other)].map(({ work }) => work.id);
-  const tell = (entry: Entry) => withoutStop(firstSentences(tellEntries([entry]), 1));
+  const tell = (entry: Entry, sentences: number) => withoutStop(firstSentences(tellEntries([entry]), sentences));
   return now.entries.flatMap((entry) => {
     const peer = peerOf(entry, other);
     if (!peer || !differing.includes(entry.work.id)) return [];
-    return tell(peer) === tell(entry) ? [] : [{ name: '', before: tell(peer), now: tell(entry) }];
+    const sentences = tell(peer, 1) === tell(entry, 1) ? 2 : 1;
+    return [{ name: '', before: tell(peer, sentences), now: tell(entry, sentences) }];
   });
 }
 
@@ -68,5 +89,8 @@ function shownChanges({ now, other, finding, changes }: Comparison, hasMajor: bo
   if (finding !== undefined) return changes.filter(({ kind }) => kind === finding.kind).slice(0, 1);
   const moreHarm = changes.find(({ summary }) => summary?.topic && summary.size > 0);
   if (moreHarm !== undefined && goesWrong(now)) return [moreHarm];
-  return goesWrong(now) || goesWrong(other) ? [] : changes.filter(isNeutral).slice(0, 1);
+  // One more read shifts the client's later operations, and so changes answers that it has nothing to do with.
+  const isShifted = addedOrders(now.run, other.run.scenario).requests.some(({ op }) => op === 'read');
+  const neutral = changes.filter((one) => isNeutral(one) && !(isShifted && one.evidence));
+  return goesWrong(now) || goesWrong(other) ? [] : neutral.slice(0, 1);
 }

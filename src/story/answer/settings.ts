@@ -1,11 +1,11 @@
-/** What a changed flaw or option means, and why one of them or a changed rule leaves a run exactly as it was. */
+/** Why a changed flaw, option or rule leaves a run exactly as it was. */
 
 import * as strings from '#strings/effects.ts';
 import { partitionPoint } from '../../core/base/count-while.ts';
 import { isSame } from '../../core/base/is-same.ts';
 import type { Pieces } from '../../core/base/pieces.ts';
-import { asSentence, joined, lengthText, roundedLength, timeText } from '../../core/base/words.ts';
-import type { OptionValue, TrueTime } from '../../core/model/scenario.ts';
+import { asSentence, joined, roundedLength, timeText } from '../../core/base/words.ts';
+import type { TrueTime } from '../../core/model/scenario.ts';
 import type { EventId } from '../../core/model/trace/trace-event.ts';
 import { rulesOf } from '../../core/rules/listing.ts';
 import { printValue, reasonOf } from '../../core/rules/print-rule.ts';
@@ -16,29 +16,12 @@ import { changesIn } from '../../core/sim/changes/rule-changes.ts';
 import { advance, begin, passingWorld, type Simulation } from '../../core/sim/engine/simulation.ts';
 import type { OptionDefinition } from '../../core/sim/protocol/options.ts';
 import type { Flaw } from '../../core/sim/protocol/syntax.ts';
-import { flawsInForce } from '../departures.ts';
 import { timerWords } from '../path/message-words.ts';
 
 /** A longer run is not replayed for this. */
 const MAX_EVENTS = 10_000;
 /** The timers are compared at so many instants. */
 const SAMPLES = 40;
-
-export function tellSetting(run: Simulation, before: Simulation): string | undefined {
-  const { flaw, option } = changedSetting(run, before);
-  const [replaced] = flawsInForce(before).filter(({ id }) => flawsInForce(run).every((one) => one.id !== id));
-  if (flaw === undefined && replaced !== undefined) return strings.replacesFlaw(replaced.title);
-  if (flaw === undefined)
-    return (
-      option &&
-      strings.optionMeans(
-        option.title,
-        valueText(option, run.scenario.options[option.id] ?? option.fallback),
-        option.hint,
-      )
-    );
-  return (run.scenario.flaws.includes(flaw.id) ? strings.ruleIsOff : strings.ruleIsOn)(asSentence(flaw.rule));
-}
 
 function changedSetting(
   { scenario, protocol }: Simulation,
@@ -131,16 +114,4 @@ function* ofTimers(run: Simulation, before: Simulation): Pieces<string | undefin
     yield;
   }
   return undefined;
-}
-
-function valueText({ kind }: OptionDefinition, value: OptionValue): string {
-  if (kind === 'duration' || kind === 'durations')
-    return [value]
-      .flat()
-      .map((one) => lengthText(Number(one)))
-      .join(' – ');
-  return [value]
-    .flat()
-    .map((one) => (kind === 'number' || kind === 'numbers' ? Number(one) / 1000 : one))
-    .join(' – ');
 }

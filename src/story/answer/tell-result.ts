@@ -36,3 +36,9 @@ function tellDamage({ told, entries }: Account): string {
     tellEntries(entries.filter(({ status }) => status === 'short')),
   ]);
 }
+
+/** Whether both runs have the same damage, in the same words. */
+export function endsAlike({ now, other }: Comparison): boolean {
+  const claimsOf = ({ run }: Account) => run.verdicts.flatMap(({ claim, holds }) => (holds === false ? claim : []));
+  return claimsOf(now).join() === claimsOf(other).join() && tellDamage(now) === tellDamage(other);
+}

@@ -52,6 +52,8 @@ export interface Finding {
   readonly entries?: readonly Entry[];
   /** The first job that only this run fails to do. */
   readonly undone?: Job | undefined;
+  /** The job whose wait has grown most. */
+  readonly slowed?: Job | undefined;
 }
 
 /** Both runs must be finished. */
@@ -209,7 +211,9 @@ export function ofChange(
   const [largest] = all.toSorted((a, b) => sizeOf(b) - sizeOf(a));
   // A protocol lists its most telling harm first.
   const told = kind === 'slower' ? largest : all[0];
-  return told && { kind, result: told.text, summary: largest?.summary, evidence: told.evidence ?? { run, events: [] } };
+  if (told === undefined) return undefined;
+  const { text, evidence = { run, events: [] }, job } = told;
+  return { kind, result: text, summary: largest?.summary, evidence, slowed: job };
 }
 
 function ofGain(now: Account, other: Account, avoided: Finding | undefined): Finding | undefined {

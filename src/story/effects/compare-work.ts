@@ -20,6 +20,8 @@ export interface Change {
   readonly kind: 'absorbed' | 'slower' | 'faster' | 'harm' | 'better';
   readonly name: string;
   readonly evidence?: Evidence;
+  /** For a wait: the job in this run. */
+  readonly job?: Job;
   readonly text: string;
   readonly summary?: EffectSummary;
   readonly row: Row;
@@ -103,7 +105,7 @@ export function changedWaits(now: Account, other: Account, until = Infinity): re
       size,
       briefest: longer && strings.slowerBy(roundedLength(size)),
     };
-    return [{ kind: longer ? 'slower' : 'faster', name: wait, text, summary, evidence, row }];
+    return [{ kind: longer ? 'slower' : 'faster', name: wait, text, summary, evidence, row, job: pair[0] }];
   });
 }
 

@@ -5,6 +5,7 @@ import * as strings from '#strings/effect-labels.ts';
 /**
  * From the least to the worst. `unknown`: the runs were not compared. `none`: every process does the same. A run that
  * is no better and no worse is `fine` if it ends well, `same` if both go wrong, and otherwise `undecided`.
+ * The page shows `lucky` in place of `fine` where nothing promises the good end.
  */
 export const DIFFERENCES = [
   'unknown',
@@ -12,6 +13,7 @@ export const DIFFERENCES = [
   'better',
   'fine',
   'same',
+  'lucky',
   'undecided',
   'slower',
   'refused',
@@ -27,6 +29,7 @@ export const DIFFERENCE_WORDS: Readonly<Record<Difference, string>> = {
   better: strings.hides,
   fine: strings.fine,
   same: strings.failsAnyway,
+  lucky: strings.lucky,
   undecided: strings.undecided,
   slower: strings.slower,
   refused: strings.refused,
@@ -39,7 +42,7 @@ export function isWorse(difference: Difference): boolean {
   return DIFFERENCES.indexOf(difference) >= DIFFERENCES.indexOf('slower');
 }
 
-/** One thing that differs. Without a name, `before` and `now` are sentences. */
+/** One thing that differs. Without a name, `before` and `now` are sentences, and `now` may be empty. */
 export interface Row {
   readonly name: string;
   readonly before: string;

@@ -6,9 +6,7 @@ import { present } from '../../core/base/assert.ts';
 import { lengthText } from '../../core/base/words.ts';
 import type { Fault } from '../../core/model/scenario.ts';
 import { findSend } from '../../core/model/trace/find-send.ts';
-import { eventsOfKind } from '../../core/sim/define/work.ts';
 import type { Simulation } from '../../core/sim/engine/handle.ts';
-import { endOf } from '../../core/sim/engine/script.ts';
 import { without } from '../../core/sim/staging/lines.ts';
 import { hasBegun, hitsMany } from '../../core/sim/staging/written.ts';
 import { withNames } from '../names.ts';
@@ -16,25 +14,18 @@ import { isAction } from '../origin.ts';
 import { messageOf, timerWords } from '../path/message-words.ts';
 import { faultLabels } from './fault-label.ts';
 
-/** What was compared: `S3 crashes`, or `3 faults together`. */
+/** More faults or processes are not listed. */
+const MAX_NAMED = 3;
+
+/** What was compared: `S3 crashes`, or `5 faults together`. */
 export function nameOfFaults(run: Simulation, faults: readonly number[]): string {
-  return faults.length > 1 ? strings.together(faults.length) : shortName(run, firstOf(run, faults));
+  if (faults.length > MAX_NAMED) return strings.together(faults.length);
+  return faults
+    .map((index) => nameOfFault(run, present(run.scenario.faults[index], 'fault')))
+    .join(strings.betweenChanges);
 }
 
-/** The start of a fault's line: `S3 crashes (2–3.5 s)`. */
-export function datedName(run: Simulation, faults: readonly number[]): string {
-  const fault = firstOf(run, faults);
-  const name = faults.length > 1 ? strings.andMore(shortName(run, fault), faults.length - 1) : shortName(run, fault);
-  // A fault on a message acts when that is sent, whatever time its line has.
-  const begin = eventsOfKind(run.trace, 'fault').find((id) => run.trace.subject(id) === faults[0]);
-  if (begin === undefined) return name;
-  const times = [run.trace.at(begin), endOf(fault)].flatMap((at) =>
-    at === undefined ? [] : Math.round(at / 1000) / 1000,
-  );
-  return strings.dated(name, times.join('–'));
-}
-
-function shortName(run: Simulation, fault: Fault): string {
+export function nameOfFault(run: Simulation, fault: Fault): string {
   const label = faultLabels(run.protocol, run.scenario);
   if (!hasBegun(fault) || isAction(run, fault)) return label(fault);
   const name = ownName(run, fault);
@@ -44,7 +35,10 @@ function shortName(run: Simulation, fault: Fault): string {
 
 /** undefined: the words on the fault's clip will do. */
 function ownName(run: Simulation, fault: Fault): string | undefined {
-  if (fault.kind === 'partition') return titles.partition;
+  if (fault.kind === 'partition') {
+    const [smaller = [], , third] = fault.groups.toSorted((a, b) => a.length - b.length);
+    return third || smaller.length > MAX_NAMED ? titles.partition : strings.areSplitOff(smaller, smaller.length);
+  }
   if (fault.kind === 'crash') return titles.crashes(fault.process);
   if (fault.kind === 'trigger') return strings.firesEarly(timerWords(run, fault.timer), fault.process);
   const send = 'message' in fault && !hitsMany(fault) ? findSend(run.trace, fault.message) : undefined;
@@ -52,8 +46,4 @@ function ownName(run: Simulation, fault: Fault): string | undefined {
   const message = messageOf(run, send);
   if (fault.kind === 'delay') return strings.isLate(message, lengthText(fault.by));
   return fault.kind === 'duplicate' ? strings.isDuplicated(message) : strings.isDropped(message);
-}
-
-function firstOf({ scenario }: Simulation, [index = -1]: readonly number[]): Fault {
-  return present(scenario.faults[index], 'fault');
 }

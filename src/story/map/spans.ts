@@ -18,6 +18,7 @@ export const SEVERITY_WORDS: Readonly<Record<Difference, string>> = {
   ...DIFFERENCE_WORDS,
   unknown: strings.untried,
   none: strings.impossible,
+  lucky: strings.onlyLucky,
 };
 
 /** The spans cover `line`. What lies between two like samples is taken to be like them. */

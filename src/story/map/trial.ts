@@ -11,6 +11,8 @@ import { type Difference, type EffectSummary, isWorse } from '../effects/differe
 import { RUN_WORK } from '../extra-run.ts';
 import { accountOf } from '../outcome/account.ts';
 import { causeOf } from '../outcome/cause.ts';
+import { riskOf } from '../outcome/doubt.ts';
+import { firstBroken } from '../standing.ts';
 
 export interface Trial extends EffectSummary {
   readonly difference: Difference;
@@ -19,6 +21,8 @@ export interface Trial extends EffectSummary {
   readonly text: string;
   /** The damage that the run had without the fault is there too. */
   readonly isOnTop?: boolean;
+  /** Nothing promises that the run ends well. */
+  readonly isLucky?: boolean;
   /** About the number of events that were computed; 0 if nothing was run. It does not depend on what was cached. */
   readonly cost: number;
 }
@@ -29,7 +33,12 @@ const CODE_COST = 8;
 const READS_PER_EVENT = 4;
 
 /** Pictures have one amber, and a fault that only costs time has the colour of the run's outcome. */
-export function shownSeverity({ severity, isOnTop }: Pick<Trial, 'severity' | 'isOnTop'>): Difference {
+export function shownSeverity({
+  severity,
+  isOnTop,
+  isLucky,
+}: Pick<Trial, 'severity' | 'isOnTop' | 'isLucky'>): Difference {
+  if (isLucky && (severity === 'fine' || severity === 'slower' || severity === 'better')) return 'lucky';
   if (severity === 'slower') return isOnTop ? 'same' : 'fine';
   return severity === 'refused' || severity === 'stuck' ? 'harm' : severity;
 }
@@ -60,7 +69,15 @@ export function* trialOf(run: Simulation, without: Simulation, at: TrueTime): Pi
   const comparison = yield* compareRuns(run, without);
   const { difference, finding } = comparison;
   const text = joined([tellResult(comparison), causeOf(run, finding?.undone)]);
-  const trial = { difference, text, brief: '', topic: '', size: 0, cost: yield* costOf(run, at) };
+  const trial = {
+    difference,
+    text,
+    brief: '',
+    topic: '',
+    size: 0,
+    cost: yield* costOf(run, at),
+    ...(yield* luckOf(run)),
+  };
   if (finding === undefined) return { ...trial, severity: yield* differenceOfEquals(run, without) };
   const end = yield* differenceFromFine(run);
   const before = yield* differenceFromFine(without);
@@ -81,7 +98,14 @@ function isHarm(severity: Difference): boolean {
 /** A finished run by itself, with nothing to compare it to. */
 export function* trialOfOutcome(run: Simulation): Pieces<Trial> {
   const severity = yield* differenceFromFine(run);
-  return { difference: 'unknown', severity, text: '', brief: '', topic: '', size: 0, cost: yield* costOf(run, 0) };
+  const cost = yield* costOf(run, 0);
+  return { difference: 'unknown', severity, text: '', brief: '', topic: '', size: 0, cost, ...(yield* luckOf(run)) };
+}
+
+function* luckOf(run: Simulation): Pieces<Pick<Trial, 'isLucky'>> {
+  const { told, status } = yield* accountOf(run);
+  const endsWell = status !== 'short' && told?.result !== 'allowed' && firstBroken(run) === undefined;
+  return endsWell && riskOf(run, told) ? { isLucky: true } : {};
 }
 
 function* costOf(run: Simulation, from: TrueTime): Pieces<number> {

@@ -54,7 +54,12 @@ export function* firstCauseOf(run: Simulation, entries: readonly Entry[]): Piece
     if (!(yield* failsWithoutFaultsFrom(at))) break;
     before = at;
   }
-  return causeOf(run, job, before);
+  if (before === undefined) return causeOf(run, job);
+  // What holds the work up at the end says more, unless it is one of the faults that came too late to matter.
+  const latest = causeOf(run, job);
+  const words = new Set(latest.match(/\w+/g));
+  const isNamed = (fault: Fault) => (fault.kind !== 'crash' && fault.kind !== 'pause') || words.has(fault.process);
+  return outages.some((fault) => fault.at >= before && isNamed(fault)) ? causeOf(run, job, before) : latest;
 }
 
 function isOutageAt(fault: Fault, at: TrueTime): boolean {

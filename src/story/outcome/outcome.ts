@@ -1,6 +1,6 @@
 /** The last moment of a run: how it ended, in the user's terms. Its colour is decided here alone (docs/effects.md). */
 
-import { noProof, notCompared } from '#strings/decisions.ts';
+import { notCompared } from '#strings/decisions.ts';
 import * as strings from '#strings/moments.ts';
 import * as work from '#strings/work.ts';
 import * as world from '#strings/world.ts';
@@ -11,7 +11,7 @@ import { isNarrated } from '../../core/sim/changes/changed-protocol.ts';
 import { aimedAt } from '../../core/sim/engine/script.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
 import { misfitOf } from '../../core/sim/goal/goal-situation.ts';
-import type { Result, Sentence } from '../../core/sim/protocol/telling.ts';
+import type { Result, Risk, Sentence } from '../../core/sim/protocol/telling.ts';
 import { dueOf } from '../../core/sim/staging/written.ts';
 import { endsHeld, hasGoal, statedMatches, successOf, tellMatch } from '../goal.ts';
 import { faultsOf, tellOccurrences } from '../moments/fault-moment.ts';
@@ -24,13 +24,18 @@ import { countOf, datedFinding, firstBroken, shownClaims } from '../standing.ts'
 import { type Account, accountOf, toldOutcome } from './account.ts';
 import { firstCauseOf, firstUndone } from './cause.ts';
 import { lossBeside, originalRun, tellUntested } from './changed-rules.ts';
+import { type Doubt, doubtAbout } from './doubt.ts';
 import { tellEntries, tellHindrance, tellLater, tellUnsent, waitAt } from './tell-account.ts';
 import { findAssumptionNotes } from './unmet-assumptions.ts';
 
 export interface Outcome extends Moment {
   readonly result: Result;
-  /** For the answer to a press: two sentences, and one more for each further kind of work that fails. */
+  /** For the answer to a press: what went wrong and why, without what still holds. */
   readonly brief: string;
+  /** Why a run without damage is not green. Its `result` is then `open`, though the library calls it `fine`. */
+  readonly doubt?: Doubt['kind'] | undefined;
+  /** What the run was lucky with, or what allows its damage. */
+  readonly risk?: Risk | undefined;
 }
 type Ending = Sentence & Pick<Outcome, 'result'> & { readonly brief?: string };
 
@@ -69,7 +74,9 @@ function* conclude(run: Simulation): Pieces<Outcome> {
     const dated = datedFinding(run, broken);
     // A finding of two sentences leaves no room to say that a claim is broken.
     const start = said === told || firstSentences(dated, 1) === dated ? said.text : dated;
-    const brief = firstSentences(joined(note ? [firstSentences(dated, 1), note] : [start, finding && dated]), 2);
+    const brief = note
+      ? joined([strings.isBroken(firstSentences(dated, 1)), note])
+      : firstSentences(joined([start, finding && dated]), 2);
     ending = { ...said, brief, text: firstThatFits(run, [text, note, ...more], [text, note]), result: 'broken' };
   } else if (run.overflow) {
     ending = { text: run.overflow.translation ?? run.overflow.message, result: 'open' };
@@ -82,6 +89,8 @@ function* conclude(run: Simulation): Pieces<Outcome> {
     ending = yield* withLoss(account, cause);
   }
   ending = withGoal(run, ending);
+  const doubt = ending.result === 'fine' ? doubtAbout(run, told) : undefined;
+  if (doubt !== undefined) ending = withDoubt(run, ending, doubt);
   const { title = strings.outcome, phrases, focus, result } = ending;
   const end = { at: Math.max(run.reached, 0), event: undefined, process: undefined };
   return {
@@ -93,18 +102,24 @@ function* conclude(run: Simulation): Pieces<Outcome> {
     focus,
     result,
     weight: told?.isKey ? 'key' : 'turn',
+    doubt: doubt?.kind,
+    risk: doubt?.risk ?? (told?.result === 'allowed' ? told.risk : undefined),
   };
+}
+
+function withDoubt(run: Simulation, ending: Ending, doubt: Doubt): Ending {
+  const [first, more] = [1, 2].map((count) => firstSentences(ending.text, count));
+  // `withLastFaults` tells a request that has missed its condition.
+  const last = doubt.kind === 'undone' && tellUnmade(run) ? '' : doubt.text;
+  const text = firstThatFits(run, [ending.text, last], [more, last], [first, last], [doubt.text]);
+  const phrases = Object.fromEntries(Object.entries(ending.phrases ?? {}).filter(([, one]) => text.includes(one)));
+  return { ...ending, text, phrases, brief: joined([more, doubt.text]), result: 'open' };
 }
 
 /** A goal, a changed rule or a limit adds what must not be left out. */
 function briefOf(run: Simulation, { text, brief = firstSentences(text, 2) }: Ending): string {
   const isPlain = !hasGoal(run) && statedMatches(run).length === 0 && run.scenario.rules === undefined && !run.overflow;
   return isPlain ? brief : joined([text, tellUntested(run)]);
-}
-
-/** Joins what a process waits for with who is down. A sentence that begins with a process keeps its spelling. */
-function asOneSentence({ trace }: Simulation, text: string): string {
-  return text.replace(/\. (\w+)/, (all, word: string) => (trace.lanes.includes(word) ? `; ${word}` : all));
 }
 
 /** Under a changed rule, work that only the original does is a failure, and any other loss is not fine. */
@@ -115,11 +130,7 @@ function* withLoss(account: Account, cause: string): Pieces<Ending> {
   const loss = yield* lossBeside(run, original);
   if (loss === undefined) {
     if (ending.result !== 'fine' || original === run) return ending;
-    return {
-      ...ending,
-      text: joined([ending.text, original ? noProof : notCompared]),
-      result: original ? 'fine' : 'open',
-    };
+    return original ? ending : { ...ending, text: joined([ending.text, notCompared]), result: 'open' };
   }
   const { kind, fact, comparison } = loss;
   if (kind === 'cost') return { ...ending, text: joined([fact || ending.text, comparison]), result: 'allowed' };
@@ -162,11 +173,8 @@ function ofAccount(account: Account, why: string): Ending {
   const amount = tellEntries(entries);
   if (told?.result === 'allowed') {
     const rest = status === 'short' && !told.text.includes(amount) ? [amount, why] : [];
-    return {
-      ...told,
-      text: firstThatFits(run, [told.text, ...rest], [told.text, rest[0]], [told.text]),
-      result: 'allowed',
-    };
+    const text = firstThatFits(run, [told.text, ...rest], [told.text, rest[0]], [told.text]);
+    return { ...told, text, brief: text, result: 'allowed' };
   }
   if (status !== 'done') {
     const then = tellLater(account, entries);
@@ -183,8 +191,7 @@ function ofAccount(account: Account, why: string): Ending {
     if (status === 'pending') return { text, result: 'open' };
     // A picture of missing messages shows why the work is undone.
     const focus = told?.focus?.missing && told.focus;
-    const parts = [...entries.map((one) => tellEntries([one])), asOneSentence(run, why) || then];
-    const brief = joined(parts.map((part) => firstSentences(part, 1)));
+    const brief = joined([amount, why || then]);
     return { text, brief, focus, phrases: { fault: amount.slice(0, -1) }, result: 'allowed' };
   }
   if (told === undefined) {
@@ -194,7 +201,7 @@ function ofAccount(account: Account, why: string): Ending {
     if (trouble !== '')
       return {
         text: joined([trouble, strings.progressUnchecked]),
-        brief: joined([asOneSentence(run, trouble), strings.progressUnchecked]),
+        brief: joined([trouble, strings.progressUnchecked]),
         result: 'open',
       };
     return { text: joined([amount, text]), result };

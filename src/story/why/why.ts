@@ -1,11 +1,14 @@
 /** One sentence on why a run tolerates its new faults, or does not. It reads two finished runs, and computes no other. */
 import * as strings from '#strings/why.ts';
-import type { FaultKind } from '../../core/model/scenario.ts';
+import type { Fault, FaultKind } from '../../core/model/scenario.ts';
 import { sendsHitBy } from '../../core/model/trace/fault-hits.ts';
+import type { EventId } from '../../core/model/trace/trace-event.ts';
 import { harmful, timersOnly, tolerated } from '../../core/sim/define/tolerance.ts';
 import { eventsOfKind } from '../../core/sim/define/work.ts';
 import { passingWorld, type Simulation } from '../../core/sim/engine/simulation.ts';
 import type { Why } from '../../core/sim/protocol/tolerance.ts';
+import { isLostTo } from '../moments/fault-occurrences.ts';
+import { isRoutine } from '../notable.ts';
 import { tellCopy, tellMadeUp, tellNoRepeat } from './messages.ts';
 import { hitsLeader, tellEnough, tellShortage } from './needs.ts';
 import { periodsOf, tellCatchUp, tellIdle, tellRecovery } from './outages.ts';
@@ -24,15 +27,16 @@ export function whyOf(
   faults: readonly number[],
   isTolerated?: boolean,
 ): Why | undefined {
-  const applied = new Set(eventsOfKind(run.trace, 'fault').map((id) => run.trace.subject(id)));
-  const acting = faults.filter((index) => applied.has(index));
-  for (const why of reasonsFor(run, before, acting))
+  for (const why of reasonsFor(run, before, faults))
     if (why && why.isTolerated === (isTolerated ?? why.isTolerated)) return why;
   return undefined;
 }
 
-function* reasonsFor(run: Simulation, before: Simulation, indices: readonly number[]): Generator<Why | undefined> {
+/** The best first. */
+export function* reasonsFor(run: Simulation, before: Simulation, added: readonly number[]): Generator<Why | undefined> {
   const { scenario, trace, protocol, verdicts } = run;
+  const applied = new Set(eventsOfKind(trace, 'fault').map((id) => trace.subject(id)));
+  const indices = added.filter((index) => applied.has(index));
   const faults = indices.flatMap((index) => scenario.faults[index] ?? []);
   const [fault] = faults;
   if (fault === undefined || run.status !== 'finished') return;
@@ -42,28 +46,42 @@ function* reasonsFor(run: Simulation, before: Simulation, indices: readonly numb
   const outages = faults.filter(({ kind }) => OUTAGES.includes(kind));
   const periods = periodsOf(run, before, outages);
 
+  const sends = indices.flatMap((index) => sendsHitBy(trace, index));
+  const enough = () => ifHarmless(tellEnough(periods, needs));
+  if (faults.length === 1) yield tolerance?.ofFault?.(fault, { ...ended, hit: messagesHit(run, fault, sends) });
   // A shortage explains a wait, but no wrong result.
   const isSafe = verdicts.every(({ type, holds }) => type !== 'safety' || holds !== false);
   if (isSafe) yield harmful(tellShortage(run, periods, needs));
   if (faults.length > 1) {
-    if (outages.length === faults.length) yield tolerated(tellEnough(periods, needs));
+    if (outages.length === faults.length) yield enough();
   } else if (outages.length > 0) {
     const recoveries = (one: Simulation) =>
       tolerance?.recoveries?.({ scenario: one.scenario, trace: one.trace, world: passingWorld(one, one.reached) }) ??
       [];
     yield tolerated(tellRecovery(periods, recoveries(run), recoveries(before)));
     yield tolerated(tellIdle(run, before, fault));
-    if (!hitsLeader(run, periods, needs)) yield tolerated(tellEnough(periods, needs));
-    yield tolerated(tellCatchUp(run, fault));
+    if (!hitsLeader(run, periods, needs)) yield enough();
+    const losesWork = fault.kind === 'pause' || messagesHit(run, fault, []).some((id) => !isRoutine(run, id));
+    yield (losesWork ? tolerated : ifHarmless)(tellCatchUp(run, fault));
   } else if (fault.kind === 'skew' || fault.kind === 'drift') {
     yield tolerance?.ofClock?.(fault, ended);
     if (protocol.logicalClock) yield tolerated(strings.countsEvents);
     if (!protocol.readsClock) yield timersOnly(fault);
   } else {
-    const [send, ...more] = indices.flatMap((index) => sendsHitBy(trace, index));
+    const [send, ...more] = sends;
     if (send === undefined || more.length > 0) return;
     if (fault.kind === 'duplicate') yield tolerated(tellCopy(run, send));
     if (fault.kind === 'drop' || fault.kind === 'delay') yield tolerated(tellMadeUp(run, send, fault.kind, needs));
     if (fault.kind === 'drop' && isSafe) yield harmful(tellNoRepeat(run, send));
   }
+}
+
+function ifHarmless(text: string | undefined): Why | undefined {
+  return text ? { text, isTolerated: true, isOnlyIfHarmless: true } : undefined;
+}
+
+/** Those that the fault is aimed at, or that a crash or a cut destroys. */
+function messagesHit({ trace }: Simulation, fault: Fault, aimedAt: readonly EventId[]): readonly EventId[] {
+  const lost = OUTAGES.includes(fault.kind) ? eventsOfKind(trace, 'lost').filter(isLostTo(trace, fault)) : [];
+  return [...aimedAt, ...lost.map((id) => trace.cause(id))];
 }

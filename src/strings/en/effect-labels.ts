@@ -13,7 +13,6 @@ export const hides = 'hides a problem';
 export const faster = 'faster';
 export const unknown = 'effect unknown';
 export const effect = 'Effect';
-export const yourEdit = (label: string) => `Your edit (${label})`;
 export const moreTime = 'More time';
 
 export const showPath = 'Show how';
@@ -23,3 +22,6 @@ export const goal = 'decides the goal';
 export const fine = 'no harm';
 export const outage = 'out of service';
 export const notJudged = 'harm not judged';
+export const lucky = 'no harm this time';
+export const exposes = 'lets the damage show';
+export const sameOutcome = 'same outcome';

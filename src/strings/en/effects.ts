@@ -51,14 +51,9 @@ export const optionNeeds = (need: string) => `The option counts only with ${need
 export const optionNotNeeded = (hint: string) => `Both values lead to the same steps here. The option says: “${hint}”`;
 
 export const onlyExcuses = 'The claim that breaks without it is undecided here, and so not judged broken.';
-export const stoppedAnyway = 'The messages that it stops are stopped without it too.';
-export const ruleIsOff = (rule: string) => `The edit leaves out this rule: “${rule}”`;
-export const replacesFlaw = (title: string) =>
-  `The edit takes the place of the flaw “${title}”. The original rule is the one without that flaw.`;
-export const ruleIsOn = (rule: string) => `The edit brings back this rule: “${rule}”`;
+export const stoppedAnyway = 'Another fault already stops the same messages.';
 
 export const lostAnyway = 'The link delivers the message at the same time without the fault.';
-export const optionMeans = (title: string, value: string, hint: string) => `“${title}” is now ${value}. (${hint})`;
 export const ruleAgrees = (old: string, result: string) =>
   `The rule was “${old}”. At each use both versions give the same result, such as ${result}.`;
 export const ruleAlwaysSays = (old: string, isYes: boolean, reason: string) =>
@@ -79,7 +74,11 @@ export const optionIsCapped = (limit: number) =>
   `Both values count as ${limit}, the most that this run’s processes allow.`;
 export const goalNeedsIt = 'Without it, the run does not reach the goal.';
 export const goalWithoutIt = 'Without it, the run reaches the goal.';
-export const oneRunOnly = 'This run cannot show that the changed rule is safe.';
 export const ruleNeeds = (need: string) => `The rule counts only with ${need}.`;
 export const hitsOtherMessage = (words: string, usual: string) =>
   `Another fault now hits “${words}” instead of “${usual}”.`;
+export const breaksEarlier = 'The claim is already broken when this fault acts.';
+export const workIsDoneEarlier = (time: string) => `All work is done at ${time}, before this fault acts.`;
+export const noLonger = (moment: string) => `This no longer happens: “${moment}”`;
+export const beforeTheEdit = (text: string) => `Before the edit: ${text}`;
+export const wentWrongBefore = 'The run went wrong before the edit too.';

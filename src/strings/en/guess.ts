@@ -1,12 +1,11 @@
-/** A guess of how a run ends. */
+/** A question that is asked before a run plays. */
 
 export const guessFirst = 'Guess first';
-export const howDoesItEnd = 'How will the run end?';
-export const fine = 'All goes well';
-export const allowed = 'Harm, but no claim breaks';
-export const broken = 'A claim breaks';
-export const open = 'Too early to tell';
-export const yourGuess = (guess: string) => `Your guess: ${guess}.`;
+export const yes = 'Yes';
+export const no = 'No';
+export const youSaidYes = 'You said yes.';
+export const youSaidNo = 'You said no.';
 export const right = 'Right.';
-export const instead = (result: string) => `The result: ${result}.`;
+export const theAnswerIsYes = 'The answer is yes.';
+export const theAnswerIsNo = 'The answer is no.';
 export const showTheResult = 'Show the result';

@@ -95,3 +95,4 @@ export const secondFault = 'Map of one more fault';
 export const atAllValues = (result: string) => `In this run, all values tried: ${result}`;
 export const atValues = (result: string, values: string) => `At ${values}: ${result}`;
 export const asynchronousModel = 'Use the asynchronous model';
+export const onlyLucky = 'only lucky';

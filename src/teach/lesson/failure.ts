@@ -7,6 +7,7 @@ import { unknownWord } from '../../core/base/sentences.ts';
 import type { TrueTime } from '../../core/model/scenario.ts';
 import { readCondition, readValue } from '../../core/scenario/query/read-query.ts';
 import { readDuration } from '../../core/scenario/units.ts';
+import type { GuessQuestion } from '../../core/sim/protocol/presentation.ts';
 
 export const FAILURE_KINDS = ['outage', 'bug', 'known limit'] as const;
 export type FailureKind = (typeof FAILURE_KINDS)[number];
@@ -28,6 +29,8 @@ export interface Failure {
   /** The times of the stills without the fix and with it; undefined: the run's own key moment. */
   readonly keyAt: TrueTime | undefined;
   readonly fixedKeyAt: TrueTime | undefined;
+  /** About the run without the fix. */
+  readonly guess: GuessQuestion | undefined;
   readonly fix: { readonly title: string; readonly lines: readonly string[] };
   /** Queries that are true of the run without the fix, and with it. */
   readonly brokenWhen: string;
@@ -59,6 +62,9 @@ const RULES = {
     'until',
     'key',
     'fixed key',
+    'ask',
+    'yes',
+    'decided',
     'fix',
     'broken when',
     'fixed when',
@@ -83,6 +89,7 @@ export function parseFailure(text: string): Result<Failure> {
   };
   const run = file.required('run');
   const fix = file.required('fix');
+  const ask = file.optional('ask');
   const failure: Failure = {
     title: file.required('failure').value,
     kind: file.read(file.required('kind'), readKind) ?? 'bug',
@@ -95,6 +102,11 @@ export function parseFailure(text: string): Result<Failure> {
     until: file.read(file.required('until'), readDuration) ?? 0,
     keyAt: file.read(file.optional('key'), readDuration),
     fixedKeyAt: file.read(file.optional('fixed key'), readDuration),
+    guess: ask && {
+      ask: ask.value,
+      yes: condition(file.required('yes')),
+      decidedAt: file.read(file.required('decided'), readDuration) ?? 0,
+    },
     fix: { title: fix.value, lines: fix.block },
     brokenWhen: condition(file.required('broken when')),
     fixedWhen: condition(file.required('fixed when')),

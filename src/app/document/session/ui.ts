@@ -19,9 +19,6 @@ export type ShareTab = 'link' | 'picture' | 'embed' | 'slides' | 'handout' | 'fi
 /** What the player shows. `stage`: a figure. `both`: the figure above the timeline. */
 export type Pane = 'stage' | 'timeline' | 'both';
 
-/** An effect, and the fault or edit that has it. */
-export type NamedEffect = Effect & { readonly label: string };
-
 export interface Ui {
   readonly dialog: Dialog | undefined;
   readonly shareTab: ShareTab;
@@ -49,7 +46,7 @@ export interface Ui {
   /** The chosen figure. If the protocol has none of that name, its first is shown. */
   readonly figure: string | undefined;
   /** The effect whose path is shown in place of the picture. */
-  readonly path?: NamedEffect | undefined;
+  readonly path?: Effect | undefined;
   readonly statechartOf: ProcessId | undefined;
   readonly theme: ThemeChoice;
   /** Single-letter keys can be switched off (WCAG 2.1.4). */

@@ -5,6 +5,7 @@ import { type ReactNode, useState } from 'react';
 import * as strings from '#strings/failures.ts';
 import type { TrueTime } from '../../../core/model/scenario.ts';
 import { encodeLink } from '../../../core/scenario/link/link.ts';
+import type { GuessQuestion } from '../../../core/sim/protocol/presentation.ts';
 import type { SideName } from '../../../store/side-by-side.ts';
 import { withNames } from '../../../story/names.ts';
 import { KINDS } from '../../../teach/lesson/failure-kinds.ts';
@@ -15,11 +16,11 @@ import { compareAddress } from '../../base/addresses/compare-address.ts';
 import { RichText } from '../../base/controls/rich-text.tsx';
 import { type PageRun, usePage } from '../../document/open/open.ts';
 import type { Page } from '../../document/open/page.ts';
-import { allowsMotion, goToKeyMoment, playOn } from '../../document/session/playing.ts';
+import { goToKeyMoment } from '../../document/session/playing.ts';
 import { useUi } from '../../document/session/ui.ts';
 import { revealPicture } from '../../player/picture/reveal-aside.ts';
 import { Guess } from '../../tools/guess/guess.tsx';
-import { hideResult, showResult } from '../../tools/guess/hide-result.ts';
+import { hideResult, playToDecision, showDecision, showResult } from '../../tools/guess/hide-result.ts';
 import { SlidesAndEmbedButtons } from '../../tools/share/slides-and-embed-buttons.tsx';
 import { Breadcrumbs } from '../layout/breadcrumbs.tsx';
 import { MoreBelow } from '../layout/more-below.tsx';
@@ -93,7 +94,7 @@ export function FailureStory({ failure, first, opened, hasFailed, children }: St
           </button>
         </Introduction>
       }
-      question={<FailureGuess id={failure.id} goToKey={goToKey} />}
+      question={<FailureGuess question={failure.guess} goToKey={goToKey} />}
     >
       <article className={styles.story}>
         {opened !== undefined && isOpen && (
@@ -139,23 +140,29 @@ function FailureHeader({ side, fix, hasFailed }: FailureHeaderProps) {
 }
 
 interface FailureGuessProps {
-  readonly id: string;
+  readonly question: GuessQuestion | undefined;
   readonly goToKey: () => void;
 }
 
-function FailureGuess({ id, goToKey }: FailureGuessProps) {
+function FailureGuess({ question, goToKey }: FailureGuessProps) {
   const isHidden = useUi((state) => state.isResultHidden);
-  const skip = () => {
+  const skip = (decidedAt: TrueTime | undefined) => {
+    revealPicture();
+    if (decidedAt !== undefined) return showDecision(decidedAt);
     showResult();
     goToKey();
-    revealPicture();
   };
   const play = () => {
-    if (!allowsMotion()) return skip();
-    playOn();
+    if (question === undefined) return;
+    hideResult(question.decidedAt);
+    playToDecision(question.decidedAt);
     revealPicture();
   };
-  return <Guess about={id} isAsking={isHidden} onGuess={play} onSkip={skip} />;
+  return (
+    <div lang="en">
+      <Guess question={question} isAsking={isHidden} onGuess={play} onSkip={skip} />
+    </div>
+  );
 }
 
 function Introduction({ failure, children }: { readonly failure: OurFailure; readonly children: ReactNode }) {

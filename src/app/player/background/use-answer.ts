@@ -12,7 +12,7 @@ import { currentChapter } from '../../../store/chapter.ts';
 import { isStopped } from '../../../store/session.ts';
 import type { UndoEntry } from '../../../store/undo.ts';
 import type { Answer } from '../../../story/answer/answer.ts';
-import { isChangedFrom, ownDisturbances } from '../../../story/answer/edits.ts';
+import { differsFromGallery, isAnsweredEdit } from '../../../story/answer/edits.ts';
 import type { Effect } from '../../../story/answer/effect.ts';
 import { session, useSession } from '../../document/session/session.ts';
 import { useVeil } from '../../document/session/veil.ts';
@@ -20,8 +20,6 @@ import { isShortRun } from './short-run.ts';
 
 export interface ShownAnswer extends Answer {
   readonly run: Simulation;
-  /** The last edit, as Undo names it. */
-  readonly edit: string;
 }
 
 /** A smaller run has its answer sooner than a worker would start. */
@@ -75,7 +73,7 @@ export function useAnswer(): ShownAnswer | undefined {
   // A worker computes the edited run itself, so it is asked while the page still does.
   const isAskedEarly = useSession((state) => !state.dragBase && !isStopped(state)) && suitsWorker(last?.simulation);
   const answer = useDerived(useHasAnswer() && (run || isAskedEarly) ? answers(source, last?.scenario) : undefined);
-  return useMemo(() => run && answer && { ...answer, run, edit: last?.label ?? '' }, [run, answer, last]);
+  return useMemo(() => run && answer && { ...answer, run }, [run, answer]);
 }
 
 /** The run is compared with the run without these faults. */
@@ -87,12 +85,12 @@ export function useEffectOf(faults: readonly number[]): Effect | undefined {
 /** A gallery run that nobody has edited is told by its moments alone. */
 export function useHasAnswer(): boolean {
   const { scenario, protocol } = useSettled();
-  const hasOwnFault = useMemo(() => ownDisturbances({ scenario, protocol }).length > 0, [scenario, protocol]);
+  const isOwnRun = useMemo(() => differsFromGallery({ scenario, protocol }), [scenario, protocol]);
   const last = useLastEdit();
-  return !useHidesEffects() && (hasOwnFault || last !== undefined);
+  return !useHidesEffects() && (isOwnRun || last !== undefined);
 }
 
-/** The step of Undo that last changed a fault or a setting. */
+/** The step of Undo that last changed a fault, a setting or a request. */
 function useLastEdit(): UndoEntry | undefined {
   const { scenario, protocol } = useSettled();
   const past = useSession((state) => state.past);
@@ -101,7 +99,7 @@ function useLastEdit(): UndoEntry | undefined {
     // A run that takes another's place, such as one that a search has found, is no edit of it.
     const isEdit = (one: UndoEntry) =>
       one.lineage === lineage && one.protocol === protocol && !REPLACEMENTS.includes(one.label);
-    const last = past.findLast((one) => !isEdit(one) || isChangedFrom({ scenario, protocol }, one.scenario));
+    const last = past.findLast((one) => !isEdit(one) || isAnsweredEdit({ scenario, protocol }, one.scenario));
     return last && isEdit(last) ? last : undefined;
   }, [past, lineage, scenario, protocol]);
 }

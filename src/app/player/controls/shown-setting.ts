@@ -11,8 +11,8 @@ import type { Edit } from '../../../store/edits.ts';
 import { setOption, setProcessOption } from '../../../store/option-edits.ts';
 import type { Subject } from '../../../store/side-by-side.ts';
 import { withNames } from '../../../story/names.ts';
+import { optionText } from '../../../story/option-text.ts';
 import { galleryScenario } from '../../../story/origin.ts';
-import { optionText } from './option-text.ts';
 import type { Choices, ShownSetting } from './setting-view.ts';
 import { clockSlider, countSlider, networkSlider } from './sliders.ts';
 

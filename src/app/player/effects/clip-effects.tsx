@@ -2,6 +2,7 @@
 
 import { type ReactNode, useMemo } from 'react';
 import { isSame } from '../../../core/base/is-same.ts';
+import { joined } from '../../../core/base/words.ts';
 import type { TrueTime } from '../../../core/model/scenario.ts';
 import { chapterOf } from '../../../store/chapter.ts';
 import { withNames } from '../../../story/names.ts';
@@ -26,12 +27,13 @@ export function WithClipEffects({ children }: { readonly children: ReactNode }) 
 }
 
 /** Only the fault that was compared has a verdict. */
-function ofClips({ run, effect, lines }: ShownAnswer) {
-  return run.scenario.faults.map((_, index) => {
-    if (effect && isSame(effect.faults, [index])) return { word: effect.verdict, text: withNames(run, effect.text) };
-    const line = lines.find(({ faults }) => faults[0] === index);
-    return line && { word: undefined, text: withNames(run, line.text) };
-  });
+function ofClips({ run, effect }: ShownAnswer) {
+  const text = effect && withNames(run, joined([effect.text, effect.moments.at(-1)?.text]));
+  return run.scenario.faults.map((_, index) =>
+    effect && isSame(effect.faults, [index])
+      ? { word: effect.isStory ? undefined : effect.verdict, text: text ?? '' }
+      : undefined,
+  );
 }
 
 function afterMoments(): readonly TrueTime[] {

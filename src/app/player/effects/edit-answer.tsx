@@ -1,20 +1,23 @@
 /** The line under the picture that answers an edit. Its code is loaded with the first edit. */
 
 import * as strings from '#strings/workbench.ts';
+import type { Effect } from '../../../story/answer/effect.ts';
 import { originOf } from '../../../story/origin.ts';
 import { lazy } from '../../../views/ui/lazy.tsx';
 import { FailureBoundary } from '../../base/controls/failure-boundary.tsx';
 import { useOpen } from '../../document/open/open.ts';
 import { useSession } from '../../document/session/session.ts';
-import { closePath, type NamedEffect } from '../../document/session/ui.ts';
+import { closePath } from '../../document/session/ui.ts';
 import { useHasAnswer } from '../background/use-answer.ts';
 import { useUnsent } from './use-unsent.ts';
 
 const FirstWords = lazy(async () => (await import('./answer.tsx')).FirstWords);
+const WholeAnswer = lazy(async () => (await import('./answer.tsx')).WholeAnswer);
 const UnsentNotice = lazy(async () => (await import('./unsent-notice.tsx')).UnsentNotice);
 const LoadedPath = lazy(async () => (await import('./path-view.tsx')).PathView);
 
-export function EditAnswer() {
+/** `isWhole`: it has a column to itself. */
+export function EditAnswer({ isWhole = false }: { readonly isWhole?: boolean }) {
   // A reload forgets the steps of Undo. The faults of a lesson or a story are its author's, and need no answer.
   const isLesson = useOpen(({ lesson }) => lesson !== undefined);
   const isEdited = useSession(
@@ -23,10 +26,11 @@ export function EditAnswer() {
   const hasAnswer = useHasAnswer();
   const unsent = useUnsent();
   if (unsent.length > 0) return <UnsentNotice unsent={unsent} isBrief />;
-  return hasAnswer && isEdited ? <FirstWords /> : null;
+  if (!hasAnswer || !isEdited) return null;
+  return isWhole ? <WholeAnswer /> : <FirstWords />;
 }
 
-export function PathView({ answer }: { readonly answer: NamedEffect }) {
+export function PathView({ answer }: { readonly answer: Effect }) {
   return (
     <FailureBoundary what={strings.timelinePart} onFail={closePath}>
       <LoadedPath answer={answer} />

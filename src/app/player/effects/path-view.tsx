@@ -3,16 +3,17 @@ import { X } from 'lucide-react';
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import * as strings from '#strings/effect-labels.ts';
 import { spotlightOfPath } from '../../../draw/timeline/causality/effect-path.ts';
+import type { Effect } from '../../../story/answer/effect.ts';
 import type { TimeSpan } from '../../../story/view/time-span.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { session, useSession } from '../../document/session/session.ts';
-import { closePath, type NamedEffect, useUi } from '../../document/session/ui.ts';
+import { closePath, useUi } from '../../document/session/ui.ts';
 import { useNames } from '../../document/session/use-names.ts';
 import { RunTimeline } from '../picture/run-timeline.tsx';
-import { Verdict } from './effect-text.tsx';
+import { Heading } from './effect-text.tsx';
 import styles from './path-view.module.css';
 
-export function PathView({ answer }: { readonly answer: NamedEffect }) {
+export function PathView({ answer }: { readonly answer: Effect }) {
   const named = useNames();
   const run = useSession(({ simulation }) => simulation);
   const path = useMemo(() => spotlightOfPath(run, answer), [run, answer]);
@@ -30,7 +31,10 @@ export function PathView({ answer }: { readonly answer: NamedEffect }) {
       closePath();
       if (document.activeElement !== document.body) return;
       // An effect in a popover, or under the picture, has lost the focus meanwhile.
-      const targets = [opener, ...document.querySelectorAll('button[data-testid="effect"], [data-play]')];
+      const targets = [
+        opener,
+        ...document.querySelectorAll('[data-show-path], button[data-testid="effect"], [data-play]'),
+      ];
       for (const target of targets)
         if (target instanceof HTMLElement && document.activeElement === document.body)
           target.focus({ preventScroll: true });
@@ -41,7 +45,7 @@ export function PathView({ answer }: { readonly answer: NamedEffect }) {
   return (
     <section ref={box} className={styles.path} aria-label={strings.pathOfEffect} tabIndex={-1}>
       <div className={styles.head}>
-        <Verdict {...answer} />
+        <Heading {...answer} isStory={false} />
         <button type="button" className={controls.button} onClick={closePath}>
           <X size={15} aria-hidden="true" />
           {strings.closePath}

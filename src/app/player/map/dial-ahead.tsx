@@ -68,12 +68,15 @@ function othersOf(scenario: Scenario, { id, fallback }: OptionDefinition): strin
   return JSON.stringify(setOption(id, fallback, fallback)(asWritten(scenario)));
 }
 
-/** Names the values with the worst result, or else those without harm. */
+/** Names the values with the worst result, or else those that were lucky, or else those without harm. */
 function tellSpans(spans: readonly Span[], step: number, textOf: DialAheadProps['textOf']): string {
   const severities = DIFFERENCES.filter(
     (severity) => severity !== 'unknown' && spans.some((span) => span.shown === severity),
   );
-  const severity = severities.findLast(isWorse) ?? (severities.includes('fine') ? 'fine' : severities.at(-1));
+  const severity =
+    severities.findLast(isWorse) ??
+    severities.findLast((one) => one === 'fine' || one === 'lucky') ??
+    severities.at(-1);
   if (severity === undefined) return '';
   if (severities.length === 1) return strings.atAllValues(SEVERITY_WORDS[severity]);
   const ranges = spans

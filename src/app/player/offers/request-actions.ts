@@ -1,7 +1,7 @@
 /** Moves and deletes single requests in the page's session. */
 import * as strings from '#strings/faults.ts';
 import type { Request, TrueTime } from '../../../core/model/scenario.ts';
-import { operationText } from '../../../core/model/trace/operation-text.ts';
+import { requestText } from '../../../core/model/trace/operation-text.ts';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
 import { startingAt, timesOf, without } from '../../../core/sim/staging/lines.ts';
 import { dueOf, hasBegun } from '../../../core/sim/staging/written.ts';
@@ -11,9 +11,7 @@ import { session } from '../../document/session/session.ts';
 
 /** Such as `Bob: read x`. */
 export function requestLabel(run: Simulation, request: Request): string {
-  const isBareWrite = request.args === undefined && request.op === 'write' && request.value === undefined;
-  const operation = isBareWrite ? `write ${request.key}` : operationText(request);
-  return withNames(run, `${request.client}: ${operation}`);
+  return withNames(run, `${request.client}: ${requestText(request)}`);
 }
 
 /** The request as a plain line inside the run. One that waits for its condition is at the start. */

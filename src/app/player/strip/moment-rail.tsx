@@ -14,7 +14,7 @@ import { playhead, session, useSession } from '../../document/session/session.ts
 import { useUi } from '../../document/session/ui.ts';
 import { useNames } from '../../document/session/use-names.ts';
 import { forbidsLookingAhead, useVeil } from '../../document/session/veil.ts';
-import { useUnsent } from '../effects/use-unsent.ts';
+import { useAnswer } from '../background/use-answer.ts';
 import styles from './strip.module.css';
 
 interface MomentRailProps {
@@ -38,9 +38,7 @@ export function MomentRail({ moments, scale, span }: MomentRailProps) {
     (state) => state.hidesNotes || (forbidsLookingAhead(veil) && state.shownOnly !== undefined),
   );
   const isGoalReached = useUi((state) => state.isGoalReached);
-  const hasUnsent = useUnsent().length > 0;
-  const colorOf = (result: Moment['result']) =>
-    isGoalReached && result === 'broken' ? 'fine' : hasUnsent && result === 'fine' ? 'open' : result;
+  const colorOf = (result: Moment['result']) => (isGoalReached && result === 'broken' ? 'fine' : result);
   const titles = moments.map(({ title }, index) => (hidesTitles || (veil && index > current) ? '' : named(title)));
   const broken = moments.findIndex(({ result }) => result === 'broken');
   const shifts = titleShifts([current, broken], titles, moments, scale);
@@ -51,6 +49,7 @@ export function MomentRail({ moments, scale, span }: MomentRailProps) {
   return (
     <div className={styles.rail} data-outdated={isDragging} {...handlers}>
       <div ref={progress} className={styles.progress} />
+      <AnswerMarks scale={scale} span={span} />
       <ol className={styles.moments} aria-label={strings.moments}>
         {moments.map(({ at, result }, index) => {
           const title = titles[index];
@@ -84,6 +83,16 @@ export function MomentRail({ moments, scale, span }: MomentRailProps) {
       </ol>
     </div>
   );
+}
+
+/** Rings at the moments of the answer to the last edit. */
+function AnswerMarks({ scale, span }: Omit<MomentRailProps, 'moments'>) {
+  const told = useAnswer()?.effect?.moments ?? [];
+  return told
+    .filter(({ at }) => at >= span.from && at <= span.to)
+    .map(({ at }) => (
+      <span key={at} className={styles.told} data-testid="answer-mark" style={{ left: xOf(scale, at) }} />
+    ));
 }
 
 /** How far each `wanted` title moves from its dot to stay on the rail, px. One that would touch an earlier one is left out. */

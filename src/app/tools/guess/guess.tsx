@@ -1,81 +1,90 @@
-/** An optional guess of how a run ends, which the run's own outcome grades. */
+/** An optional question about a run that is still to play. The run itself grades the guess. */
 
-import { useEffect, useRef } from 'react';
+import { useEffect, useMemo, useRef } from 'react';
 import { create } from 'zustand';
 import { LANGUAGE } from '#language';
 import * as strings from '#strings/guess.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
-import type { Result } from '../../../core/sim/protocol/telling.ts';
+import type { GuessQuestion } from '../../../core/sim/protocol/presentation.ts';
 import { isSameScenario } from '../../../core/sim/staging/written.ts';
-import { useTask } from '../../../scheduling/use-task.ts';
-import { findOutcome } from '../../../story/outcome/outcome.ts';
+import { isYes } from '../../../story/guess.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { session, useSession } from '../../document/session/session.ts';
 import { useUi } from '../../document/session/ui.ts';
+import { useNames } from '../../document/session/use-names.ts';
 import { useWholeRun } from '../../document/session/use-whole-run.ts';
 import { useVeil } from '../../document/session/veil.ts';
 import styles from './guess.module.css';
-import { RESULT_WORDS, resultWords } from './result-words.ts';
 
 interface GuessProps {
-  /** Names the try or the failure. */
-  readonly about: string;
+  /** undefined: there is only the way to the hidden result. */
+  readonly question: GuessQuestion | undefined;
   readonly isAsking: boolean;
   /** Starts the run that the guess is about. */
   readonly onGuess: () => void;
-  /** Goes to the hidden result; undefined: the session has another run. */
-  readonly onSkip: (() => void) | undefined;
+  /** Goes to the hidden result, or to the moment that decides a guess; undefined: the session has another run. */
+  readonly onSkip: ((decidedAt: number | undefined) => void) | undefined;
 }
 
 interface Given {
-  readonly about: string;
-  readonly guess: Result;
+  readonly ask: string;
+  readonly guess: boolean;
   readonly scenario: Scenario;
   readonly opening: number;
 }
 
-const CHOICES = ['fine', 'allowed', 'broken', 'open'] as const;
-
 /** Outside the component, so that a look at another tab keeps the guess. */
 const useGiven = create<Partial<Given>>(() => ({}));
 
-export function Guess({ about, isAsking, onGuess, onSkip }: GuessProps) {
+export function Guess({ question, isAsking, onGuess, onSkip }: GuessProps) {
+  const named = useNames();
   const given = useGiven();
   const isCurrent = useSession(
     ({ opening, simulation }) => opening === given.opening && isSameScenario(given.scenario, simulation.scenario),
   );
-  const guess = isCurrent && given.about === about ? given.guess : undefined;
+  const guess = isCurrent && given.ask === question?.ask ? given.guess : undefined;
   const isHidden = useUi((state) => state.isResultHidden);
   const status = useRef<HTMLParagraphElement>(null);
   // The pressed button goes away.
   const keepFocus = () => status.current?.focus({ preventScroll: true });
-  const choose = (chosen: Result) => {
+  const choose = (ask: string, chosen: boolean) => {
     keepFocus();
     onGuess();
     const { simulation, opening } = session.getState();
-    useGiven.setState({ about, guess: chosen, scenario: simulation.scenario, opening });
+    useGiven.setState({ ask, guess: chosen, scenario: simulation.scenario, opening });
   };
   const skip = () => {
     keepFocus();
-    onSkip?.();
+    onSkip?.(guess === undefined ? undefined : question?.decidedAt);
   };
   return (
-    <div className={styles.guess} lang={LANGUAGE}>
-      {isAsking && guess === undefined && (
+    <div className={styles.guess}>
+      {question && isAsking && guess === undefined && (
         <fieldset>
-          <legend>{strings.howDoesItEnd}</legend>
-          {CHOICES.map((one) => (
-            <button key={one} type="button" className={controls.button} data-guess={one} onClick={() => choose(one)}>
-              {RESULT_WORDS[one]}
+          <legend>{named(question.ask)}</legend>
+          {[true, false].map((one) => (
+            <button
+              key={String(one)}
+              type="button"
+              lang={LANGUAGE}
+              className={controls.button}
+              data-guess={one ? 'yes' : 'no'}
+              onClick={() => choose(question.ask, one)}
+            >
+              {one ? strings.yes : strings.no}
             </button>
           ))}
         </fieldset>
       )}
       <p ref={status} tabIndex={-1} aria-live="polite">
-        {guess !== undefined && <Graded guess={guess} />}
+        {question && guess !== undefined && (
+          <>
+            {named(question.ask)} <Graded question={question} guess={guess} />
+          </>
+        )}
       </p>
       {isHidden && onSkip && (
-        <button type="button" className={styles.skip} onClick={skip}>
+        <button type="button" lang={LANGUAGE} className={styles.skip} onClick={skip}>
           {strings.showTheResult}
         </button>
       )}
@@ -83,14 +92,13 @@ export function Guess({ about, isAsking, onGuess, onSkip }: GuessProps) {
   );
 }
 
-function Graded({ guess }: { readonly guess: Result }) {
+function Graded({ question, guess }: { readonly question: GuessQuestion; readonly guess: boolean }) {
   const run = useWholeRun();
-  const found = useTask(useVeil() === undefined ? run : undefined, function* (ended) {
-    return ended && (yield* findOutcome(ended));
-  });
-  const result = found?.input === run ? found?.value?.result : undefined;
-  const yours = strings.yourGuess(RESULT_WORDS[guess]);
-  const grade = run && result && (result === guess ? `✓ ${strings.right}` : strings.instead(resultWords(run, result)));
+  const isDue = useVeil() === undefined;
+  const key = useMemo(() => (run && isDue ? isYes(run, question) : undefined), [run, isDue, question]);
+  const yours = guess ? strings.youSaidYes : strings.youSaidNo;
+  const wrong = key ? strings.theAnswerIsYes : strings.theAnswerIsNo;
+  const grade = key === undefined ? undefined : key === guess ? `✓ ${strings.right}` : wrong;
   const shown = useRef<HTMLElement>(null);
   // On a phone the picture has scrolled the guess out of view.
   useEffect(() => {
@@ -103,8 +111,8 @@ function Graded({ guess }: { readonly guess: Result }) {
     return () => observer.disconnect();
   }, [yours, grade]);
   return (
-    <>
+    <span lang={LANGUAGE}>
       {yours} <strong ref={shown}>{grade}</strong>
-    </>
+    </span>
   );
 }

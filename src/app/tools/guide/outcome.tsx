@@ -1,18 +1,23 @@
 /** The run's outcome, the answer to the last edit, and a summary of its claims. Pressing the summary opens the Claims tab. */
 
-import { ChevronRight } from 'lucide-react';
+import { ChevronRight, Search } from 'lucide-react';
+import { findUnlucky } from '#strings/answer.ts';
+import { couldNotLoad } from '#strings/controls.ts';
 import * as strings from '#strings/inspector.ts';
 import { timeText } from '../../../core/base/words.ts';
+import type { Risk } from '../../../core/sim/protocol/telling.ts';
 import { useTask } from '../../../scheduling/use-task.ts';
 import type { Findings } from '../../../story/findings.ts';
 import { hasGoal } from '../../../story/goal.ts';
 import { findOutcome } from '../../../story/outcome/outcome.ts';
 import { countOf, type ShownClaim } from '../../../story/standing.ts';
+import controls from '../../../views/ui/controls.module.css';
 import { openTab } from '../../document/open/open-tab.ts';
-import { useSession, useSimulation } from '../../document/session/session.ts';
+import { session, useSession, useSimulation } from '../../document/session/session.ts';
 import { useUi } from '../../document/session/ui.ts';
 import { useClaims, useFindings } from '../../document/session/use-findings.ts';
-import { Changes, Ending } from '../../player/effects/answer.tsx';
+import { useHasAnswer } from '../../player/background/use-answer.ts';
+import { Ending, WholeAnswer } from '../../player/effects/answer.tsx';
 import { useIsOutcomeTold } from '../../player/effects/told-outcome.ts';
 import { UnsentNotice } from '../../player/effects/unsent-notice.tsx';
 import { useUnsent } from '../../player/effects/use-unsent.ts';
@@ -42,27 +47,47 @@ export function Outcome({ isBrief }: { readonly isBrief: boolean }) {
   // A path ends with its own result.
   const hasPath = useUi(({ path }) => path !== undefined);
   const unsent = useUnsent();
-  // Nothing is green while a request is missing from the run.
-  const colorOf = <Other,>(one: Other) => (one === 'fine' && unsent.length > 0 ? 'open' : one);
+  const hasAnswer = useHasAnswer() && !needsRoom;
+  const hasEnding = !isAhead && !hasPath && !isTold;
   const isShown =
-    !isAhead && !hasPath && !isTold && outcome !== undefined && (note !== undefined || (addsNews && !isBrief));
+    outcome !== undefined && (note !== undefined || outcome.doubt !== undefined || (addsNews && !isBrief));
+  const isDoubted = isAllowed || (result === 'fine' && !isGoalReached && outcome?.doubt !== undefined);
+  const risk = outcome?.doubt === 'lucky' && !isGoalReached ? outcome.risk : undefined;
   return (
     <div className={styles.outcome}>
       {isAhead && <OutcomeAhead />}
       <UnsentNotice unsent={unsent} />
-      {isShown && <Ending result={colorOf(outcome.result)} text={outcome.brief} />}
-      {!needsRoom && <Changes />}
+      {hasAnswer ? (
+        <WholeAnswer hasEnding={hasEnding} />
+      ) : (
+        hasEnding && isShown && <Ending {...outcome} text={outcome.brief} />
+      )}
+      {risk && !isAhead && <FindUnlucky risk={risk} />}
       <button
         type="button"
         onClick={() => openTab('claims')}
         className={styles.summary}
-        data-result={isAllowed ? 'open' : isStalled && !isGoalReached ? 'broken' : colorOf(result)}
+        data-result={isDoubted ? 'open' : isStalled && !isGoalReached ? 'broken' : result}
         data-testid="claims-summary"
       >
         {isGoalReached ? text : (note ?? text)}
         <ChevronRight size={15} aria-hidden="true" />
       </button>
     </div>
+  );
+}
+
+function FindUnlucky({ risk }: { readonly risk: Risk }) {
+  const search = () =>
+    import('../find-failure/find-unlucky.ts').then(
+      (module) => module.findUnlucky(risk),
+      () => session.tell(couldNotLoad),
+    );
+  return (
+    <button type="button" className={`${controls.button} ${styles.unlucky}`} onClick={search}>
+      <Search size={15} aria-hidden="true" />
+      {findUnlucky}
+    </button>
   );
 }
 

@@ -11,7 +11,7 @@ import { allowsMotion } from '../../document/session/playing.ts';
 import { session } from '../../document/session/session.ts';
 import { useUi } from '../../document/session/ui.ts';
 import { revealPicture } from '../../player/picture/reveal-aside.ts';
-import { hideResult, showResult } from '../guess/hide-result.ts';
+import { hideResult, playToDecision, showDecision, showResult } from '../guess/hide-result.ts';
 import { applyChange, isApplied, reversed } from './change.ts';
 import { findFirstDifference } from './first-difference.ts';
 import { scenarioAfter, type Try } from './tries.ts';
@@ -19,8 +19,8 @@ import { scenarioAfter, type Try } from './tries.ts';
 /** Playing starts this share of the timeline's width before the difference. */
 const LEAD = 1 / 20;
 
-/** Makes one undoable edit, which reverts the try if it is already applied. `label` names the edit. */
-export function pressTry(pressed: Try, tries: readonly Try[], label: string): void {
+/** Makes one undoable edit, which reverts the try if it is already applied. `label` names the edit. After a guess, the run stops at `decidedAt`. */
+export function pressTry(pressed: Try, tries: readonly Try[], label: string, decidedAt?: TrueTime): void {
   const before = session.getState().simulation;
   if (isApplied(before.scenario, pressed)) {
     session.editExactly((scenario) => applyChange(scenario, reversed(pressed)), strings.takeBack(label));
@@ -31,7 +31,7 @@ export function pressTry(pressed: Try, tries: readonly Try[], label: string): vo
   if (isSameScenario(now.scenario, before.scenario)) return; // refused, with a notice
   session.play(false);
   if (useUi.getState().isStepwise) session.seek(0);
-  if (!getOpen().isPresenting) hideResult();
+  if (!getOpen().isPresenting) hideResult(decidedAt);
   // On a phone the tries are below the picture.
   revealPicture();
   // Comparing a long run takes a while. Cancel if the user edits, seeks or plays in the meantime.
@@ -42,23 +42,25 @@ export function pressTry(pressed: Try, tries: readonly Try[], label: string): vo
       search.abort();
   });
   schedule(findFirstDifference(before, now), { priority: 'high', signal: search.signal })
-    .then(playFrom, ignoreAbort)
+    .then((difference) => playFrom(difference, decidedAt), ignoreAbort)
     .finally(stop);
 }
 
-function playFrom(difference: TrueTime | undefined): void {
+function playFrom(difference: TrueTime | undefined, decidedAt: TrueTime | undefined): void {
   if (difference === undefined) return showResult();
   if (useUi.getState().isStepwise) return session.seek(difference - 1);
   if (!allowsMotion()) {
     session.seek(difference);
-    return skipToResult();
+    return skipToResult(decidedAt);
   }
   const { from, to } = session.getState().window;
   session.seek(difference - (to - from) * LEAD);
-  session.play(true);
+  if (decidedAt === undefined) session.play(true);
+  else playToDecision(decidedAt);
 }
 
-export function skipToResult(): void {
+export function skipToResult(decidedAt?: TrueTime): void {
+  if (decidedAt !== undefined) return showDecision(decidedAt);
   session.play(false);
   showResult();
   void schedule(seekResult(), { priority: 'high' });

@@ -12,12 +12,13 @@ import { parseExactText } from '../../../core/scenario/text/exact-text.ts';
 import { isWrittenAlike } from '../../../core/sim/as-written.ts';
 import { asMeant } from '../../../core/sim/define/runs.ts';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
-import type { GalleryRun, GalleryTry } from '../../../core/sim/protocol/presentation.ts';
+import type { GalleryRun, GalleryTry, GuessQuestion } from '../../../core/sim/protocol/presentation.ts';
 import type { Flaw } from '../../../core/sim/protocol/syntax.ts';
 import type { Catalog } from '../../../core/sim/protocol.ts';
 import { endingOf, timesOf } from '../../../core/sim/staging/lines.ts';
 import { dueOf, writtenOf } from '../../../core/sim/staging/written.ts';
 import { problemText } from '../../../store/in-english.ts';
+import { questionOfTry } from '../../../story/guess.ts';
 import { applyChange, type Change } from './change.ts';
 
 export interface Try extends Change {
@@ -25,6 +26,7 @@ export interface Try extends Change {
   readonly action: string;
   /** A description of the result, or empty if it is unknown. */
   readonly outcome: string;
+  readonly question?: GuessQuestion | undefined;
 }
 
 /** Action and outcome are split at the first colon, which is full-width in Chinese. */
@@ -37,7 +39,7 @@ export function galleryTries(run: GalleryRun, catalog: Catalog): readonly Try[] 
     const after = triedScenario(run, one, catalog);
     if (!before.ok || !after.ok || isSame(before.value, after.value)) return [];
     const [, action = one.words, outcome = ''] = WORDS.exec(one.words) ?? [];
-    return [{ action, outcome, before: before.value, after: after.value }];
+    return [{ action, outcome, question: questionOfTry(one), before: before.value, after: after.value }];
   });
 }
 

@@ -4,7 +4,7 @@ import { Check, Play } from 'lucide-react';
 import { useId, useState } from 'react';
 import { LANGUAGE } from '#language';
 import { guessFirst } from '#strings/guess.ts';
-import type { Scenario } from '../../../core/model/scenario.ts';
+import type { Scenario, TrueTime } from '../../../core/model/scenario.ts';
 import { normalEdit } from '../../../core/scenario/normal.ts';
 import { refusalText } from '../../../store/refusal.ts';
 import { langOf } from '../../../views/ui/english-only.tsx';
@@ -34,12 +34,13 @@ export function TryList() {
         const Icon = isDone ? Check : Play;
         const obstacle = isDone ? undefined : obstacleTo(one, tries, scenario);
         const note = obstacle ?? (hasOutcomes && isDone ? named(one.outcome) : restartNote(one));
-        const mayGuess = !isDone && obstacle === undefined;
+        // After edits of one's own, another moment may decide the question.
+        const mayGuess = one.question !== undefined && !isDone && isAsWritten(scenario, tries);
         const isAsking = mayGuess && asked === one.action;
         const label = named(one.action);
-        const press = () => {
+        const press = (decidedAt?: TrueTime) => {
           setAsked(undefined);
-          pressTry(one, tries, label);
+          pressTry(one, tries, label, decidedAt);
         };
         return (
           <li key={one.action}>
@@ -50,7 +51,7 @@ export function TryList() {
               aria-pressed={isDone}
               disabled={obstacle !== undefined}
               aria-describedby={note !== undefined ? `${id}-${index}` : undefined}
-              onClick={press}
+              onClick={() => press()}
             >
               <Icon size={13} aria-hidden="true" />
               <Unbroken text={label} />
@@ -68,9 +69,9 @@ export function TryList() {
               </button>
             )}
             <Guess
-              about={one.action}
+              question={one.question}
               isAsking={isAsking}
-              onGuess={press}
+              onGuess={() => press(one.question?.decidedAt)}
               onSkip={lastEdit === label ? skipToResult : undefined}
             />
             {note !== undefined && (

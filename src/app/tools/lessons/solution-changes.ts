@@ -7,7 +7,7 @@ import { resolveOptions } from '../../../core/sim/engine/resolve-options.ts';
 import type { ProtocolDefinition } from '../../../core/sim/protocol.ts';
 import { unresolved } from '../../../core/sim/staging/written.ts';
 import { announceFault, faultLabels } from '../../../story/faults/fault-label.ts';
-import { optionText } from '../../player/controls/option-text.ts';
+import { optionText } from '../../../story/option-text.ts';
 
 export function solutionChanges(before: Scenario, after: Scenario, protocol: ProtocolDefinition): readonly string[] {
   const oldValues = resolveOptions(protocol, before);

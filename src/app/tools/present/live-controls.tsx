@@ -8,7 +8,9 @@ export function LiveControls() {
     <div className={styles.controls} data-live-controls>
       <TopicActions className={styles.actions} />
       <TopicSettings className={styles.settings} />
-      <EditAnswer />
+      <div className={styles.answer} role="status">
+        <EditAnswer isWhole />
+      </div>
     </div>
   );
 }

@@ -10,7 +10,7 @@ import type { GalleryRun, GalleryTry } from '../protocol/presentation.ts';
 
 const HEAD = /^# (section|look|try|mark|claims|at|key|view|shows|beside|formerly|repeats): (.*)$/;
 /** A line of the `try` above it: a part of its edit, or a field. */
-const OF_TRY = /^#(?: +([+-] .*)| {2,}(check|told|key): (.*))$/;
+const OF_TRY = /^#(?: +([+-] .*)| {2,}(check|told|key|ask|yes|decided): (.*))$/;
 /** A plain line, also one that a try adds, with the staged line that it stands for. */
 const MEANS = /(@.*?) +# means: (.*)/g;
 const UNITS = new Map([
@@ -66,7 +66,8 @@ export function readRun(file: string, text: string): GalleryRun {
 function withLine(one: GalleryTry, line: string, file: string): GalleryTry {
   const [, edit, key = '', value = ''] = OF_TRY.exec(line) ?? [];
   if (edit !== undefined) return { ...one, edit: [...one.edit, edit] };
-  return key === 'key' ? { ...one, keyAt: timeOf(value, file) } : { ...one, [key]: value };
+  if (key === 'key' || key === 'decided') return { ...one, [`${key}At`]: timeOf(value, file) };
+  return { ...one, [key]: value };
 }
 
 function timeOf(text: string, file: string): Micros {

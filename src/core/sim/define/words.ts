@@ -75,6 +75,10 @@ function mapRun(run: GalleryRun, say: Say): GalleryRun {
         line.replace(/(?<= text=)".*"$/, (text) => JSON.stringify(say(`${key}.mark${place + 1}`, JSON.parse(text)))),
       ),
     }),
-    tries: run.tries.map((one, place) => ({ ...one, words: say(`${key}.try${place + 1}`, one.words) })),
+    tries: run.tries.map((one, place) => ({
+      ...one,
+      words: say(`${key}.try${place + 1}`, one.words),
+      ...(one.ask && { ask: say(`${key}.ask${place + 1}`, one.ask) }),
+    })),
   };
 }

@@ -251,8 +251,17 @@ export interface GalleryRun {
   readonly beside?: string;
 }
 
-/** An edit of a gallery run that the guide offers as a button. */
-export interface GalleryTry {
+/** A question to answer with yes or no before a run plays. */
+export interface GuessQuestion {
+  readonly ask: string;
+  /** A lesson's condition. The answer is yes if the run meets it. */
+  readonly yes: string;
+  /** The exact time of the moment that decides it. */
+  readonly decidedAt: TrueTime;
+}
+
+/** An edit of a gallery run that the guide offers as a button. Those of a topic's first run have a question. */
+export interface GalleryTry extends Partial<GuessQuestion> {
   /** What the button does, a colon, and what follows: `Crash A3: two of three acceptors are enough.` */
   readonly words: string;
   /** Lines of the run's text to remove (`- …`) and to add (`+ …`), as in a lesson's `edit`. */

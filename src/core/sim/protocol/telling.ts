@@ -90,6 +90,16 @@ export interface OutcomeTelling extends Sentence {
   readonly safe?: string | undefined;
   /** The picture at the end is the one to show first, as with a chart. */
   readonly isKey?: boolean | undefined;
+  /** With `fine`, the run was only lucky, and is not green. With `allowed`, this is what allows the damage. */
+  readonly risk?: Risk | undefined;
+}
+
+/** The run's settings or faults give up the promise that its topic is about (docs/dev/protocol-parts.md). */
+export interface Risk {
+  /** One sentence with the setting and what can happen: "R + W = 3 is not more than N = 3, so a read can miss a write." */
+  readonly text: string;
+  /** The id of the claim or situation that a search for an unlucky run looks for. By default, any safety claim. */
+  readonly damage?: string | undefined;
 }
 
 /** Corrects the default focus, which is the chain of messages that led to the event, and the messages that it sends. */

@@ -1,6 +1,7 @@
 /** What a protocol declares, so that the lab can say why it tolerates a fault (docs/dev/protocol-parts.md). */
 import type { Fault, ProcessId, Scenario, TrueTime } from '../../model/scenario.ts';
 import type { Trace } from '../../model/trace/trace.ts';
+import type { EventId } from '../../model/trace/trace-event.ts';
 import type { World } from '../world.ts';
 
 export type ClockFault = Extract<Fault, { kind: 'skew' | 'drift' }>;
@@ -17,12 +18,16 @@ export interface Tolerance {
   needs?(run: FinishedRun): readonly Need[];
   recoveries?(run: FinishedRun): readonly Recovery[];
   ofClock?(fault: ClockFault, run: FinishedRun): Why | undefined;
+  /** Asked before the general reasons. `hit` has the send events of the messages that the fault drops, delays or copies. */
+  ofFault?(fault: Fault, run: FinishedRun & { readonly hit: readonly EventId[] }): Why | undefined;
 }
 
 export interface Why {
   /** One sentence of about 20 words at most. */
   readonly text: string;
   readonly isTolerated: boolean;
+  /** It explains only why nothing gets worse, as "a majority remains" does. It is not told beside a longer wait or a new leader. */
+  readonly isOnlyIfHarmless?: boolean;
 }
 
 /** Throughout the run, the work needs `count` of the processes `among`. */

@@ -156,5 +156,7 @@ function tellRest({ now, other, avoided }: Comparison): string {
 }
 
 export function kindOf(difference: Difference): EffectKind {
-  return difference === 'fine' || difference === 'same' || difference === 'undecided' ? 'absorbed' : difference;
+  const isAbsorbed =
+    difference === 'fine' || difference === 'lucky' || difference === 'same' || difference === 'undecided';
+  return isAbsorbed ? 'absorbed' : difference;
 }

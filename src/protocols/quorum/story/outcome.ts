@@ -1,7 +1,14 @@
 /** How a run ended for its readers and writers. */
 
 import { joined, listOf } from '../../../core/base/words.ts';
-import { type EndedRun, type OutcomeTelling, type RunSoFar, statesIn, type World } from '../../../core/sim/define.ts';
+import {
+  type EndedRun,
+  type OutcomeTelling,
+  type Risk,
+  type RunSoFar,
+  statesIn,
+  type World,
+} from '../../../core/sim/define.ts';
 import { hasWipe } from '../../common/has-wipe.ts';
 import { client } from '../algorithm/client.ts';
 import { type Entry, entryText, hasSameTag, isNewer } from '../algorithm/entry.ts';
@@ -20,10 +27,12 @@ const HARMS: Readonly<Record<string, string>> = {
 export function outcome(world: World, run: EndedRun): OutcomeTelling {
   const [harm, fault] =
     Object.entries(HARMS).find(([id]) => run.matches.some(({ situation }) => situation === id)) ?? [];
-  if (harm !== undefined && fault !== undefined)
+  const risk = riskIn(world, run, harm);
+  if (fault !== undefined)
     return {
       result: 'allowed',
-      text: `${fault}.${excuseFor(harm, world, run)}`,
+      text: joined([`${fault}.`, risk?.text]),
+      risk,
       assumes: [...QUORUM_RULES, ...VERSION_RULES, ...ORDER_RULES],
       plain: `${fault}.`,
       phrases: { fault },
@@ -50,6 +59,7 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling {
       text: joined(['Every write reached its quorum.', rest]),
       assumes: QUORUM_RULES,
       plain: joined(['Every write finished.', rest]),
+      risk,
     };
   const settled = 'No read missed a finished write';
   return {
@@ -59,6 +69,7 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling {
     plain: joined([`Every operation finished. ${settled}.`, rest]),
     phrases: { settled },
     safe: `${settled}.`,
+    risk,
   };
 }
 
@@ -103,12 +114,17 @@ function twinEntries(world: World): readonly Entry[] {
   return [];
 }
 
-/** The setting that allows the harm, if there is one. */
-function excuseFor(harm: string, world: World, { scenario: { processes } }: EndedRun): string {
+/** The setting that lets a read go wrong. Overlapping quorums keep their promise without write-back. */
+function riskIn(world: World, { scenario: { processes } }: EndedRun, harm: string | undefined): Risk | undefined {
   const setup = statesIn(client, world)[0]?.setup;
-  if (setup === undefined) return '';
-  const [sum, replicas] = [setup.readQuorum + setup.writeQuorum, replicasOf(processes).length];
-  if (sum <= replicas) return ` R + W = ${sum} is not more than N = ${replicas}, which allows that.`;
-  if (setup.options.sloppy && processes.some(isStandIn)) return ' Sloppy quorums need not overlap, which allows that.';
-  return harm === 'new-then-old' && !setup.options.writeBack ? ' Reads that do not write back allow that.' : '';
+  if (setup === undefined) return undefined;
+  const sum = setup.readQuorum + setup.writeQuorum;
+  const { length } = replicasOf(processes);
+  const damage = 'stale-read';
+  if (sum <= length)
+    return { text: `R + W = ${sum} is not more than N = ${length}, so a read can miss a write.`, damage };
+  if (setup.options.sloppy && processes.some(isStandIn))
+    return { text: 'Sloppy quorums need not overlap, so a read can miss a write.', damage };
+  if (harm !== 'new-then-old' || setup.options.writeBack) return undefined;
+  return { text: 'Reads do not write back, so a later read can return an older value.', damage: harm };
 }

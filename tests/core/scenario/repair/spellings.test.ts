@@ -1,10 +1,10 @@
 /** What the page writes can be typed, and what would be changed gets a warning. */
 import { describe, expect, it } from 'vitest';
-import { optionText } from '../../../../src/app/player/controls/option-text.ts';
 import { printText } from '../../../../src/core/scenario/text/print.ts';
 import { parseScenario } from '../../../../src/core/scenario/text-or-json.ts';
 import { displayName } from '../../../../src/core/sim/display-name.ts';
 import { catalog } from '../../../../src/protocols/catalog.ts';
+import { optionText } from '../../../../src/story/option-text.ts';
 import { runText } from '../../../support/gallery-run.ts';
 import { protocols } from '../../../support/tested-protocols.ts';
 

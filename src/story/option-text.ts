@@ -1,7 +1,7 @@
 import * as strings from '#strings/inspector.ts';
-import { lengthText } from '../../../core/base/words.ts';
-import type { OptionValue } from '../../../core/model/scenario.ts';
-import type { OptionDefinition } from '../../../core/sim/protocol/options.ts';
+import { lengthText } from '../core/base/words.ts';
+import type { OptionValue } from '../core/model/scenario.ts';
+import type { OptionDefinition } from '../core/sim/protocol/options.ts';
 
 /** Options of the kind `number` are kept in thousandths. */
 const THOUSANDTHS = 1000;

@@ -1,0 +1,17 @@
+/** Searches for a run that shows the damage which the open run was lucky to avoid. */
+
+import type { Risk } from '../../../core/sim/protocol/telling.ts';
+import { openQuestion } from '../../document/open/open-question.ts';
+import { session } from '../../document/session/session.ts';
+import { draftForOpenRun, problemOf, questionOf, setDraft, startSearch } from './question.ts';
+
+export function findUnlucky({ damage }: Risk): void {
+  const { scenario, protocol } = session.getState().simulation;
+  const usual = questionOf('failure', scenario, protocol);
+  const question = { ...usual, settings: { ...usual.settings, claim: damage ?? usual.settings.claim } };
+  session.play(false);
+  draftForOpenRun(scenario);
+  setDraft(question);
+  openQuestion('failure');
+  if (problemOf(question) === undefined) startSearch(question);
+}

@@ -1,0 +1,78 @@
+/** The one reason that follows a verdict. */
+
+import * as strings from '#strings/effects.ts';
+import type { Pieces } from '../../core/base/pieces.ts';
+import { firstSentences, timeText } from '../../core/base/words.ts';
+import type { Simulation } from '../../core/sim/engine/handle.ts';
+import type { Why } from '../../core/sim/protocol/tolerance.ts';
+import type { Comparison } from '../effects/compare-runs.ts';
+import { isWorse } from '../effects/difference.ts';
+import { tellMoot } from '../moments/tell-fault.ts';
+import { lastDoneAt } from '../outcome/account.ts';
+import { firstBroken } from '../standing.ts';
+import { reasonsFor } from '../why/why.ts';
+import { reasonFor, tellNoArrival } from './no-effect.ts';
+import { beginOf } from './other-lines.ts';
+import { whyUnused } from './settings.ts';
+
+/** For an edit after which every process does the same. */
+export function* whyNothing(
+  run: Simulation,
+  before: Simulation,
+  faults: readonly number[],
+): Pieces<string | undefined> {
+  const [index, second] = faults;
+  const fault = run.scenario.faults[index ?? -1];
+  if (index === undefined || fault === undefined) return yield* whyUnused(run, before);
+  if (second !== undefined) return undefined;
+  if (beginOf(run, index) === undefined) return firstSentences(tellMoot(run, fault), 2);
+  const own = firstReason(run, before, faults, ({ isTolerated }) => isTolerated);
+  // A protocol knows best what its clocks are for.
+  if (own && (fault.kind === 'skew' || (fault.kind === 'drift' && run.protocol.logicalClock))) return own;
+  return tellNoArrival(run, before, index) ?? reasonFor(run, index, true) ?? own;
+}
+
+/** `isWorseAtAll`: something has got worse, if too little for a verdict. That enough processes remain then explains nothing. */
+export function whyThisVerdict(
+  comparison: Comparison,
+  faults: readonly number[],
+  isWorseAtAll: boolean,
+): string | undefined {
+  const { difference, now, other } = comparison;
+  const first = (accepts: (why: Why) => boolean) => firstReason(now.run, other.run, faults, accepts);
+  const tolerated = () =>
+    first(({ isTolerated, isOnlyIfHarmless }) => isTolerated && !(isOnlyIfHarmless && isWorseAtAll));
+  if (difference === 'better') return undefined;
+  if (isWorse(difference))
+    return first(({ isTolerated }) => !isTolerated) ?? (difference === 'slower' ? tolerated() : undefined);
+  return tolerated() ?? tellEarlierWork(comparison, faults);
+}
+
+function firstReason(
+  run: Simulation,
+  before: Simulation,
+  faults: readonly number[],
+  accepts: (why: Why) => boolean,
+): string | undefined {
+  for (const why of reasonsFor(run, before, faults)) if (why && accepts(why)) return why.text;
+  return undefined;
+}
+
+/** Whether the faults do nothing worse, and act only after a claim has broken. */
+export function breaksBefore({ now: { run }, difference }: Comparison, faults: readonly number[]): boolean {
+  const { at = null, type } = firstBroken(run) ?? {};
+  return difference === 'same' && type === 'safety' && at !== null && at < startOf(run, faults);
+}
+
+function tellEarlierWork({ now }: Comparison, faults: readonly number[]): string | undefined {
+  const { entries, status, run } = now;
+  const at = lastDoneAt(now);
+  const isOver = status === 'done' && entries.length > 0 && entries.every(({ work }) => !work.isOngoing);
+  return isOver && at > 0 && at < startOf(run, faults) ? strings.workIsDoneEarlier(timeText(at)) : undefined;
+}
+
+/** When the first of the faults acts; 0 for any other edit. */
+function startOf(run: Simulation, faults: readonly number[]): number {
+  const begins = faults.flatMap((index) => beginOf(run, index) ?? []);
+  return begins.length > 0 ? run.trace.at(Math.min(...begins)) : 0;
+}

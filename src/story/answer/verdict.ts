@@ -1,0 +1,41 @@
+/** How an edit changes a run, in a word or two. */
+
+import * as labels from '#strings/effect-labels.ts';
+import type { Pieces } from '../../core/base/pieces.ts';
+import { isWordedSheet } from '../../core/sim/strokes/stroke-lines.ts';
+import { type Comparison, isBroken, keepsFlaws } from '../effects/compare-runs.ts';
+import { DIFFERENCE_WORDS, type Difference } from '../effects/difference.ts';
+import { findOutcome } from '../outcome/outcome.ts';
+import { PROBE } from '../outcome/probe.ts';
+import { endsAlike } from './tell-result.ts';
+
+export interface Verdict {
+  readonly difference: Difference;
+  readonly verdict: string;
+}
+
+/** `isBlameless`: the damage needs a broken assumption, which the edit has not brought. */
+export function* verdictOf(comparison: Comparison, faults: readonly number[], isBlameless: boolean): Pieces<Verdict> {
+  const { difference, now, other, finding, avoided, changes, gainsGoal } = comparison;
+  const { run } = now;
+  const outcome = yield* findOutcome(run);
+  if (finding === undefined && gainsGoal !== undefined) return { difference: 'undecided', verdict: labels.goal };
+  if (finding?.summary?.topic === PROBE) return { difference, verdict: labels.outage };
+  if (isBlameless && (difference === 'broken' || difference === 'harm')) return { difference, verdict: labels.exposes };
+  if (difference === 'same' && endsAlike(comparison)) return { difference, verdict: labels.sameOutcome };
+  const isRepair = faults.every((index) => run.scenario.faults[index]?.kind === 'restart');
+  if (outcome?.doubt === 'lucky' && (difference === 'fine' || (difference === 'better' && isRepair)))
+    return { difference: 'lucky', verdict: DIFFERENCE_WORDS.lucky };
+  // A setting or a restart may improve a run. A fault only hides what is wrong with it.
+  if (isRepair) {
+    if (difference === 'better' && !(avoided?.kind === 'broken' && keepsFlaws(run, other.run)))
+      return { difference, verdict: labels.better };
+    if (finding === undefined && !isBroken(now) && changes.some(({ kind }) => kind === 'faster'))
+      return { difference: 'better', verdict: labels.faster };
+  }
+  if (difference === 'fine' && isWordedSheet(run.scenario))
+    return { difference: 'undecided', verdict: labels.notJudged };
+  // Green would mislead beside an outcome that is not green.
+  const shown = difference === 'fine' && outcome?.result !== 'fine' ? 'undecided' : difference;
+  return { difference: shown, verdict: DIFFERENCE_WORDS[shown] };
+}

@@ -1,0 +1,52 @@
+/** Green means promised: finds why a run without damage is not green (docs/effects.md). */
+
+import * as strings from '#strings/answer.ts';
+import { noProof } from '#strings/decisions.ts';
+import { asSentence, joined } from '../../core/base/words.ts';
+import { requestText } from '../../core/model/trace/operation-text.ts';
+import { hasDeparted } from '../../core/sim/changes/first-departures.ts';
+import { eventsOfKind } from '../../core/sim/define/work.ts';
+import type { Simulation } from '../../core/sim/engine/handle.ts';
+import type { OutcomeTelling, Risk } from '../../core/sim/protocol/telling.ts';
+import { flawsInForce } from '../departures.ts';
+import { nameOfFault } from '../faults/fault-name.ts';
+import { endsHeld, hasGoal } from '../goal.ts';
+import { isAction, originOf } from '../origin.ts';
+import { unsentRequests } from './unsent.ts';
+
+export interface Doubt {
+  /** `undone`: a request or an action of the user's never happens. */
+  readonly kind: 'lucky' | 'undone';
+  readonly text: string;
+  readonly risk?: Risk;
+}
+
+/** A run with a goal is judged by that. One that is played by hand is not over. */
+export function doubtAbout(run: Simulation, told: OutcomeTelling | undefined): Doubt | undefined {
+  if (hasGoal(run) || endsHeld(run)) return undefined;
+  const undone = tellUndone(run);
+  if (undone !== undefined) return { kind: 'undone', text: undone };
+  const risk = riskOf(run, told);
+  return risk && { kind: 'lucky', risk, text: joined([risk.text !== noProof && strings.wasLucky, risk.text]) };
+}
+
+/** For a run without damage: why nothing promises that. */
+export function riskOf(run: Simulation, told: OutcomeTelling | undefined): Risk | undefined {
+  if (told?.risk !== undefined) return told.risk;
+  const flaw = flawsInForce(run).find(({ breaks }) => breaks.length > 0);
+  if (flaw !== undefined) return { text: strings.lacksRule(asSentence(flaw.rule)) };
+  // A changed rule may well be safe, but no single run shows that.
+  return run.scenario.rules && hasDeparted(run) ? { text: noProof } : undefined;
+}
+
+function tellUndone(run: Simulation): string | undefined {
+  const { request } = unsentRequests(run).at(-1) ?? {};
+  if (request !== undefined) return strings.wasNotSent(request.client, requestText(request));
+  const { scenario, trace } = run;
+  const done = new Set(eventsOfKind(trace, 'fault').map((id) => trace.subject(id)));
+  const action = scenario.faults.find(
+    (fault, index) =>
+      fault.kind === 'trigger' && !done.has(index) && originOf(run).ownFaults.includes(index) && isAction(run, fault),
+  );
+  return action && strings.wasNotDone(nameOfFault(run, action));
+}

@@ -1,0 +1,50 @@
+/** A run that is called lucky could have gone wrong: a search from it finds the damage. */
+import { describe, expect, it } from 'vitest';
+import { firstHitOf, triesOf } from '../../src/analysis/explore/search.ts';
+import { aimedSpace } from '../../src/analysis/explore/space.ts';
+import { safetyClaimsOf, targetNamed } from '../../src/analysis/explore/target.ts';
+import { shownSetting } from '../../src/app/player/controls/shown-setting.ts';
+import { normalEdit } from '../../src/core/scenario/normal.ts';
+import { printText } from '../../src/core/scenario/text/print.ts';
+import { runToEnd } from '../../src/core/sim/engine/simulation.ts';
+import { topicFiles } from '../../src/protocols/topics.ts';
+import { galleryScenario } from '../../src/story/origin.ts';
+import { toldOutcome } from '../../src/story/outcome/account.ts';
+import { outcomeOf } from '../../src/story/outcome/outcome.ts';
+import { protocols } from '../support/tested-protocols.ts';
+
+const TRIES = 400;
+
+/** The topic's first run with each value of its settings, and the other gallery runs as they are. */
+function scenariosOf(protocol) {
+  const all = protocol.gallery.map((one) => galleryScenario(one, protocol));
+  const first = all[protocol.gallery.findIndex(({ path }) => path === topicFiles.get(protocol.id)?.scene)] ?? all[0];
+  const settings = (protocol.controls?.(first).settings ?? []).flatMap((setting) => {
+    const shown = shownSetting({ scenario: first, protocol }, setting);
+    if (shown === undefined || shown.kind === 'runs') return [];
+    const values = shown.kind === 'slider' ? [shown.range.from, shown.range.to] : [...shown.choices.keys()];
+    return values.flatMap((value) => normalEdit(first, shown.set(value)(first), protocol).value ?? []);
+  });
+  return [first, ...settings, ...all.filter((one) => one !== first)];
+}
+
+describe.each(protocols)('the risks of $id', (protocol) => {
+  it('make a run without damage lucky, and are real', () => {
+    const seen = new Set();
+    for (const base of scenariosOf(protocol)) {
+      const run = runToEnd(base, protocol);
+      const { risk, result } = toldOutcome(run) ?? {};
+      const kind = risk?.text.replace(/[\d.]+/g, '');
+      if (risk === undefined || seen.has(kind)) continue;
+      const text = printText(base, protocol);
+      expect(risk.text, text).toMatch(/^[A-Za-z].{15,150}\.$/);
+      const targets = risk.damage ? [targetNamed(protocol, risk.damage)] : safetyClaimsOf(protocol);
+      expect(outcomeOf(run).result, text).not.toBe('fine');
+      if (result !== 'fine' || outcomeOf(run).doubt !== 'lucky') continue;
+      seen.add(kind);
+      expect(outcomeOf(run).brief, text).toContain(risk.text);
+      const search = { base, protocol, targets, space: aimedSpace(base, protocol), shard: { index: 0, count: 1 } };
+      expect(firstHitOf(triesOf(search), 0, TRIES), `${risk.text}\n${text}`).toBeDefined();
+    }
+  });
+});
