@@ -20,7 +20,7 @@ import type { Simulation } from '../../core/sim/engine/handle.ts';
 import type { MeasureUnit } from '../../core/sim/protocol/work.ts';
 import { tellQuery } from '../paraphrase/tell-query.ts';
 import { explainRefusal } from './explain-refusal.ts';
-import { type Reading, SOURCES } from './readings.ts';
+import { DAMAGED, type Reading, SOURCES } from './readings.ts';
 import type { Subject } from './settings.ts';
 
 /** Plain data, so that it can be sent to a worker. */
@@ -50,6 +50,7 @@ export function readingsOf(run: Simulation): readonly KnownReading[] {
 export function namedQueries({ protocol }: Subject): ReadonlyMap<string, string> {
   return new Map([
     [BROKEN, strings.anyBroken],
+    [DAMAGED, strings.anyDamage],
     ...protocol.monitors.map(
       ({ id, claim }) => [`claim ${printWord(id)} broken`, strings.claimBroken(claim.replace(/\.$/, ''))] as const,
     ),

@@ -9,7 +9,7 @@ import { eventsOfKind } from '../../core/sim/define/work.ts';
 import type { Simulation } from '../../core/sim/engine/handle.ts';
 import type { Measure, Work } from '../../core/sim/protocol/work.ts';
 import { measuresOf } from '../effects/measures.ts';
-import { longestSinceDue, worksOf } from '../outcome/account.ts';
+import { longestSinceDue, toldOutcome, worksOf } from '../outcome/account.ts';
 
 export interface Reading extends Pick<Measure, 'id' | 'name' | 'unit' | 'isUnfinished' | 'needsClaims'> {
   /** undefined: this run has none. */
@@ -34,7 +34,27 @@ export const SOURCES: readonly ReadingSource[] = [
       { id: 'messages', name: strings.messages, unit: 'count', value: eventsOfKind(trace, 'send').length },
     ],
   },
+  {
+    read: (run) => [
+      {
+        id: 'damage',
+        name: strings.anyDamage,
+        unit: 'count',
+        value: Number(hasDamage(run)),
+        needsClaims: true,
+        isMinor: true,
+      },
+    ],
+  },
 ];
+
+/** The query for the share of runs with damage. */
+export const DAMAGED = 'damage > 0';
+
+/** A setting that gives up a promise also switches its claim off, so `broken` would miss that damage. */
+function hasDamage(run: Simulation): boolean {
+  return run.verdicts.some(({ holds }) => holds === false) || toldOutcome(run)?.result === 'allowed';
+}
 
 const DEPOSING: readonly FaultKind[] = ['crash', 'pause', 'isolate', 'partition', 'cut', 'wipe'];
 

@@ -10,8 +10,10 @@ import type { Simulation } from '../../core/sim/engine/handle.ts';
 import type { Catalog } from '../../core/sim/protocol.ts';
 import { measuresOf } from '../effects/measures.ts';
 import { originOf } from '../origin.ts';
+import { toldOutcome } from '../outcome/account.ts';
 import { measureRun } from './measure-run.ts';
 import { type Metric, readingsOf, readMetric } from './metric.ts';
+import { DAMAGED } from './readings.ts';
 import { inJsonUnits, type Setting, type Subject, settingNamed, settingsOf } from './settings.ts';
 import { PROTOCOL, SCENARIO, THIS, type Variant, type Varied, variantsOf } from './variants.ts';
 
@@ -24,11 +26,12 @@ const FACTORS = [0.25, 0.5, 1, 2, 4];
 /** Of the width of a range of timeouts. */
 const WIDTHS = [1 / 30, 1 / 6, 0.5, 1, 2];
 
-/** The run's harm if it has any, and else its first wait. */
+/** The run's harm if it has any or was only lucky, and else its first wait. */
 export function usualMeasure(run: Simulation): string {
   const readings = readingsOf(run).filter(({ value, isMinor }) => value && !isMinor);
   const harm = measuresOf(run).find(({ cost, value }) => cost?.kind === 'harm' && value > 0);
   if (run.verdicts.some(({ holds }) => holds === false)) return BROKEN;
+  if (toldOutcome(run)?.risk) return DAMAGED;
   const hasStory = run.scenario.faults.length + run.scenario.workload.length > 0;
   const telling = readings.find(({ id, isUnfinished }) => !isUnfinished && !(id === 'first-leader' && hasStory));
   return (telling?.id === 'new-leader' ? telling : (harm ?? telling ?? readings[0]))?.id ?? 'messages';

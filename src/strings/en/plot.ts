@@ -38,6 +38,7 @@ export const p99OfRun = (wait: string) => `${wait} (a run’s 99th percentile)`;
 export const shareDone = (work: string) => `The share that is done (${work})`;
 export const throughput = (work: string) => `Throughput (${work})`;
 export const anyBroken = 'Some claim is broken';
+export const anyDamage = 'The run does damage';
 export const claimBroken = (claim: string) => `“${claim}” is broken`;
 export const noRunHasValue = (name: string) => `${name}: no run has a value.`;
 export const neverEnds = (name: string) => `${name}: in no run does this wait end.`;

@@ -5,7 +5,6 @@ import { type ReactNode, useState } from 'react';
 import * as strings from '#strings/failures.ts';
 import type { TrueTime } from '../../../core/model/scenario.ts';
 import { encodeLink } from '../../../core/scenario/link/link.ts';
-import type { GuessQuestion } from '../../../core/sim/protocol/presentation.ts';
 import type { SideName } from '../../../store/side-by-side.ts';
 import { withNames } from '../../../story/names.ts';
 import { KINDS } from '../../../teach/lesson/failure-kinds.ts';
@@ -94,7 +93,7 @@ export function FailureStory({ failure, first, opened, hasFailed, children }: St
           </button>
         </Introduction>
       }
-      question={<FailureGuess question={failure.guess} goToKey={goToKey} />}
+      question={<FailureGuess failure={failure} goToKey={goToKey} />}
     >
       <article className={styles.story}>
         {opened !== undefined && isOpen && (
@@ -140,11 +139,11 @@ function FailureHeader({ side, fix, hasFailed }: FailureHeaderProps) {
 }
 
 interface FailureGuessProps {
-  readonly question: GuessQuestion | undefined;
+  readonly failure: OurFailure;
   readonly goToKey: () => void;
 }
 
-function FailureGuess({ question, goToKey }: FailureGuessProps) {
+function FailureGuess({ failure: { id, guess: question }, goToKey }: FailureGuessProps) {
   const isHidden = useUi((state) => state.isResultHidden);
   const skip = (decidedAt: TrueTime | undefined) => {
     revealPicture();
@@ -160,7 +159,7 @@ function FailureGuess({ question, goToKey }: FailureGuessProps) {
   };
   return (
     <div lang="en">
-      <Guess question={question} isAsking={isHidden} onGuess={play} onSkip={skip} />
+      <Guess about={id} question={question} isAsking={isHidden} onGuess={play} onSkip={skip} />
     </div>
   );
 }

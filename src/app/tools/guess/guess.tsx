@@ -4,7 +4,7 @@ import { useEffect, useMemo, useRef } from 'react';
 import { create } from 'zustand';
 import { LANGUAGE } from '#language';
 import * as strings from '#strings/guess.ts';
-import type { Scenario } from '../../../core/model/scenario.ts';
+import type { Scenario, TrueTime } from '../../../core/model/scenario.ts';
 import type { GuessQuestion } from '../../../core/sim/protocol/presentation.ts';
 import { isSameScenario } from '../../../core/sim/staging/written.ts';
 import { isYes } from '../../../story/guess.ts';
@@ -17,17 +17,19 @@ import { useVeil } from '../../document/session/veil.ts';
 import styles from './guess.module.css';
 
 interface GuessProps {
+  /** Names the try or the failure. */
+  readonly about: string;
   /** undefined: there is only the way to the hidden result. */
   readonly question: GuessQuestion | undefined;
   readonly isAsking: boolean;
   /** Starts the run that the guess is about. */
   readonly onGuess: () => void;
   /** Goes to the hidden result, or to the moment that decides a guess; undefined: the session has another run. */
-  readonly onSkip: ((decidedAt: number | undefined) => void) | undefined;
+  readonly onSkip: ((decidedAt: TrueTime | undefined) => void) | undefined;
 }
 
 interface Given {
-  readonly ask: string;
+  readonly about: string;
   readonly guess: boolean;
   readonly scenario: Scenario;
   readonly opening: number;
@@ -36,22 +38,22 @@ interface Given {
 /** Outside the component, so that a look at another tab keeps the guess. */
 const useGiven = create<Partial<Given>>(() => ({}));
 
-export function Guess({ question, isAsking, onGuess, onSkip }: GuessProps) {
+export function Guess({ about, question, isAsking, onGuess, onSkip }: GuessProps) {
   const named = useNames();
   const given = useGiven();
   const isCurrent = useSession(
     ({ opening, simulation }) => opening === given.opening && isSameScenario(given.scenario, simulation.scenario),
   );
-  const guess = isCurrent && given.ask === question?.ask ? given.guess : undefined;
+  const guess = isCurrent && given.about === about ? given.guess : undefined;
   const isHidden = useUi((state) => state.isResultHidden);
   const status = useRef<HTMLParagraphElement>(null);
   // The pressed button goes away.
   const keepFocus = () => status.current?.focus({ preventScroll: true });
-  const choose = (ask: string, chosen: boolean) => {
+  const choose = (chosen: boolean) => {
     keepFocus();
     onGuess();
     const { simulation, opening } = session.getState();
-    useGiven.setState({ ask, guess: chosen, scenario: simulation.scenario, opening });
+    useGiven.setState({ about, guess: chosen, scenario: simulation.scenario, opening });
   };
   const skip = () => {
     keepFocus();
@@ -69,7 +71,7 @@ export function Guess({ question, isAsking, onGuess, onSkip }: GuessProps) {
               lang={LANGUAGE}
               className={controls.button}
               data-guess={one ? 'yes' : 'no'}
-              onClick={() => choose(question.ask, one)}
+              onClick={() => choose(one)}
             >
               {one ? strings.yes : strings.no}
             </button>

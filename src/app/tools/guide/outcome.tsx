@@ -42,12 +42,13 @@ export function Outcome({ isBrief }: { readonly isBrief: boolean }) {
   // Unless the protocol describes its own outcome, a good outcome would only repeat the summary.
   const addsNews = outcome?.result === 'broken' || simulation.protocol.outcome !== undefined || hasGoal(simulation);
   const needsRoom = useUi(({ tab }) => tab === 'rules') && simulation.scenario.rules !== undefined;
+  const isSearching = useUi(({ tab, question }) => tab === 'claims' && question !== undefined);
   const isAhead = useDragged() !== undefined;
   const isTold = useIsOutcomeTold();
   // A path ends with its own result.
   const hasPath = useUi(({ path }) => path !== undefined);
   const unsent = useUnsent();
-  const hasAnswer = useHasAnswer() && !needsRoom;
+  const hasAnswer = useHasAnswer() && !needsRoom && !isSearching;
   const hasEnding = !isAhead && !hasPath && !isTold;
   const isShown =
     outcome !== undefined && (note !== undefined || outcome.doubt !== undefined || (addsNews && !isBrief));
@@ -62,7 +63,7 @@ export function Outcome({ isBrief }: { readonly isBrief: boolean }) {
       ) : (
         hasEnding && isShown && <Ending {...outcome} text={outcome.brief} />
       )}
-      {risk && !isAhead && <FindUnlucky risk={risk} />}
+      {risk && !isAhead && !isSearching && <FindUnlucky risk={risk} />}
       <button
         type="button"
         onClick={() => openTab('claims')}

@@ -69,6 +69,7 @@ export function TryList() {
               </button>
             )}
             <Guess
+              about={one.action}
               question={one.question}
               isAsking={isAsking}
               onGuess={() => press(one.question?.decidedAt)}
