@@ -7,13 +7,13 @@ import { printText } from '../../src/core/scenario/text/print.ts';
 import { eventsOfKind } from '../../src/core/sim/define/work.ts';
 import { passingWorld, runToEnd } from '../../src/core/sim/engine/simulation.ts';
 import { explainRun } from '../../src/node/api/explain.ts';
-import { answerOf } from '../../src/story/answer/answer.ts';
+import { answerOf, answerToEdit } from '../../src/story/answer/answer.ts';
 import { effectBeside } from '../../src/story/answer/effect.ts';
 import { withoutFaults } from '../../src/story/extra-run.ts';
-import { datedName } from '../../src/story/faults/fault-name.ts';
 import { groupOf } from '../../src/story/moments/fault-occurrences.ts';
+import { momentAt } from '../../src/story/moments/moment.ts';
 import { withNames } from '../../src/story/names.ts';
-import { disturbances, isAction, originOf } from '../../src/story/origin.ts';
+import { isAction, originOf } from '../../src/story/origin.ts';
 import { accountOf } from '../../src/story/outcome/account.ts';
 import { outcomeOf } from '../../src/story/outcome/outcome.ts';
 import { tellWait } from '../../src/story/outcome/tell-account.ts';
@@ -21,6 +21,7 @@ import { datedFinding } from '../../src/story/standing.ts';
 import { clickedRun } from '../support/clicked-runs.ts';
 import { galleryRun, runText } from '../support/gallery-run.ts';
 import { picker } from '../support/random-clicks.ts';
+import { withEdit } from '../support/random-edit.ts';
 import { withSetting } from '../support/random-settings.ts';
 import { casesPerProtocol, sampled } from '../support/run-count.ts';
 import { isBoundBy, protocols } from '../support/tested-protocols.ts';
@@ -76,10 +77,8 @@ function expectEffectOfLastClick(run, { effects }) {
 function expectAnswerToLastClick(run) {
   const last = run.scenario.faults.length - 1;
   const before = runToEnd(withoutFaults(run.scenario, [last]), run.protocol);
-  const { effect, lines, outcome } = atOnce(answerOf(run, before.scenario));
+  const { effect, outcome } = atOnce(answerOf(run, before.scenario));
   expect(effect.faults).toEqual([last]);
-  expect(new Set([...lines.flatMap(({ faults }) => faults), last])).toEqual(new Set([...disturbances(run), last]));
-  for (const { faults, text } of lines) expect(joined([datedName(run, faults), text])).not.toMatch(GARBLED);
   expect(outcome.text).not.toMatch(GARBLED);
   expectSoundEffect(run, effect);
   if (brokenClaims(run).some((claim) => !brokenClaims(before).includes(claim)))
@@ -87,12 +86,15 @@ function expectAnswerToLastClick(run) {
   if (effect.difference === 'none') expectSameVerdictsAndWork(run, before);
 }
 
-function expectSoundEffect(run, { difference, verdict, text, rows }) {
-  const said = joined([verdict, text, ...rows.flatMap(Object.values)]);
+function expectSoundEffect(run, { cause, name, difference, verdict, text, moments, isStory, rows }) {
+  const said = joined([cause, name, verdict, text, ...rows.flatMap(Object.values)]);
+  // A press on a moment shows the very same sentence above the picture.
+  for (const moment of moments) expect(momentAt(run, moment.at)).toMatchObject(moment);
+  expect(moments.length).toBeLessThanOrEqual(isStory ? 3 : 1);
   // A setting may be called “Infinity”.
   const titles = run.protocol.options.map(({ title }) => `“${title}”`);
   expect(titles.reduce((rest, title) => rest.replaceAll(title, 'setting'), said)).not.toMatch(GARBLED);
-  expect(rows.length).toBeLessThanOrEqual(3);
+  expect(rows.length).toBeLessThanOrEqual(2);
   for (const { before, now } of rows) expect(now).not.toBe(before);
   if (difference === 'fine') expect(outcomeOf(run).result).toBe('fine');
 }
@@ -151,6 +153,13 @@ describe.each(protocols)('random clicks on $id', ({ id, gallery }) => {
       error.message += `\n${printText(run.scenario, run.protocol)}`;
       throw error;
     }
+  });
+
+  it.each(['action', 'deletion'])('are answered for the edit "%s"', (kind) => {
+    const pick = picker(SEED, `${id}/${kind}`);
+    const before = galleryRun(`${id}/${pick(gallery).path}`);
+    const run = withEdit(before, pick, kind) ?? withEdit(before, pick, 'fault');
+    expectSoundEffect(run, atOnce(answerToEdit(run, before.scenario)).effect);
   });
 
   it.each([...Array(sampled(casesPerProtocol(2))).keys()])(

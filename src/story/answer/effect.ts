@@ -3,10 +3,11 @@
 import * as strings from '#strings/effects.ts';
 import { isSame } from '../../core/base/is-same.ts';
 import type { Pieces } from '../../core/base/pieces.ts';
+import { joined } from '../../core/base/words.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import { hasDeparted } from '../../core/sim/changes/first-departures.ts';
 import type { Simulation } from '../../core/sim/engine/handle.ts';
-import { type Comparison, compareRuns } from '../effects/compare-runs.ts';
+import { type Comparison, compareRuns, isBroken } from '../effects/compare-runs.ts';
 import { isNeutral } from '../effects/compare-work.ts';
 import { DIFFERENCE_WORDS, type Difference, isWorse, type Row } from '../effects/difference.ts';
 import { extraRun, RUN_WORK, withoutFaults } from '../extra-run.ts';
@@ -20,7 +21,7 @@ import { tellOtherLine, tellOtherMessage } from './other-lines.ts';
 import { whyNothing } from './reason.ts';
 import { rowsOf } from './rows.ts';
 import { type Telling, tellEdit } from './tell-edit.ts';
-import { tellResult } from './tell-result.ts';
+import { tellCaveat, tellResult } from './tell-result.ts';
 import { type Verdict, verdictOf } from './verdict.ts';
 
 /** Its texts name processes by id. */
@@ -55,8 +56,10 @@ export function* effectBeside(run: Simulation, scenario: Scenario, faults: reado
   if (before === undefined) return plain('unknown', strings.notComputed);
   const comparison = yield* compareRuns(run, before);
   const { difference } = comparison;
-  if (difference === 'none' && comparison.gainsGoal === undefined)
-    return plain(difference, (yield* whyNothing(run, before, faults)) || tellResult(comparison));
+  if (difference === 'none' && comparison.gainsGoal === undefined) {
+    const reason = (yield* whyNothing(run, before, faults)) || tellResult(comparison);
+    return plain(difference, joined([reason, isBroken(comparison.now) && tellCaveat(comparison)]));
+  }
   const isWipe = faults.some((index) => run.scenario.faults[index]?.kind === 'wipe');
   const isBlameless = cause !== '' && faults.length > 0 && !isWipe && !bringsRisk(comparison);
   // One run can speak against a changed rule, but not for it.

@@ -86,7 +86,7 @@ function* missingMoment({ other }: Alignment, { now }: Comparison): Pieces<strin
     .filter(({ weight, result }) => weight !== 'detail' && result === undefined)
     .sort((a, b) => WEIGHTS.indexOf(b.weight) - WEIGHTS.indexOf(a.weight));
   const told = moment ?? fresh.find(({ result }) => result === 'broken');
-  return told && firstSentences(told.text, 2);
+  return told?.text;
 }
 
 /** A setting may only change the numbers of a run. It shows in the weightiest sentence that reads differently. */

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { atOnce } from '../../../src/core/base/at-once.ts';
 import { answerOf, answerToEdit } from '../../../src/story/answer/answer.ts';
-import { isChangedFrom } from '../../../src/story/answer/edits.ts';
+import { changesSetup, isAnsweredEdit } from '../../../src/story/answer/edits.ts';
 import { effectOfFaults } from '../../../src/story/answer/effect.ts';
 import { nameOfFaults } from '../../../src/story/faults/fault-name.ts';
 import { lightcone } from '../../node/cli/lightcone.ts';
@@ -23,24 +23,18 @@ describe('the answer to a press', () => {
     expect(afterLast(textOf('two-phase-commit/one-transaction'), setting, fault).effect.difference).toBe(difference);
   });
 
-  it('judges the last fault, and says of the others only what they hit', () => {
-    const { effect, lines } = afterLast(RAFT, ...crashes('S1', 'S2', 'S3'));
-    expect(effect).toMatchObject({ faults: [2], difference: 'stuck', text: expect.stringContaining('2 of') });
-    expect(effect.rows[0]).toEqual({
-      name: '',
-      before: 'All 5 writes were answered',
-      now: '4 of 5 writes got no answer',
-    });
-    expect(lines).toEqual(
-      [0, 1].map((index) => ({ faults: [index], text: expect.stringContaining(`to S${index + 1} is lost`) })),
-    );
+  it('judges the last fault, and does not repeat the outcome in a row', () => {
+    const { effect, outcome } = afterLast(RAFT, ...crashes('S1', 'S2', 'S3'));
+    expect(effect).toMatchObject({ faults: [2], name: 'S3 crashes', difference: 'stuck' });
+    expect(outcome.text).toContain('4 of 5 writes got no answer');
+    expect(effect.rows[0]).toMatchObject({ before: expect.stringContaining('All 5 writes were answered'), now: '' });
   });
 
   it('says that the result stays where faults cover for each other', () => {
     const run = runOf(RAFT, ...crashes('S1', 'S2', 'S3', 'S5'));
-    expect(atOnce(answerOf(run)).effect).toMatchObject({ faults: [0, 1, 2, 3], difference: 'stuck' });
+    expect(atOnce(answerOf(run)).effect).toMatchObject({ faults: [0, 1, 2], difference: 'stuck' });
     expect(atOnce(effectOfFaults(run, [0]))).toMatchObject({
-      verdict: 'fails either way',
+      difference: 'same',
       rows: [],
     });
   });
@@ -77,10 +71,14 @@ break forget-the-way-back`);
     expect(effect).toMatchObject({ faults: [], verdict: 'ends better' });
   });
 
-  it('stays with the last fault after more time and another request', () => {
-    const run = runOf(RAFT.replace('3s', '4s'), ...crashes('S1'), '@3s C1 read x');
-    expect(isChangedFrom(run, runOf(RAFT, ...crashes('S1')).scenario)).toBe(false);
+  it('stays with the last fault after more time, and answers a request by itself', () => {
+    const before = runOf(RAFT, ...crashes('S1')).scenario;
+    const longer = RAFT.replace('3s', '4s').replace('2.6s', '3.4s');
+    expect(isAnsweredEdit(runOf(longer, ...crashes('S1')), before)).toBe(false);
+    const run = runOf(longer, ...crashes('S1'), '@3.6s C1 read x');
+    expect([isAnsweredEdit(run, before), changesSetup(run, before)]).toEqual([true, false]);
     expect(atOnce(answerToEdit(run, runOf(RAFT).scenario)).effect.faults).toEqual([0]);
+    expect(atOnce(answerToEdit(run, before)).effect).toMatchObject({ name: 'C1 requests “read x”', isStory: true });
   });
 
   it('says when a copy makes a drop hit another message', () => {
@@ -98,11 +96,6 @@ set reads=pinned-follower
       '@3.11s crash C2',
     );
     expect(effect).toMatchObject({ difference: 'stuck', text: expect.not.stringContaining('without it') });
-  });
-
-  it('names a lost copy rather than the heartbeat before it', () => {
-    const { lines } = afterLast(textOf('primary-backup/read-without-waiting'), '@1.1s crash M1');
-    expect(lines[0].text).toContain('copy x=2');
   });
 
   it('keeps the reason in the outcome when two kinds of work fail', () => {
@@ -159,10 +152,8 @@ describe('explain --before', () => {
     lightcone(['explain', '-', ...flags], 'raft seed=42 duration=2s\n@1s crash S1\n@1s crash S2');
 
   it('names the run to compare with', () => {
-    expect(explain().stdout).toContain('2 faults together: no harm.');
-    expect(explain('--before', '#v1/raft_seed=42_duration=2s;@1s_crash_S1').stdout).toMatch(
-      /S2 crashes: no harm.*\n- S1 crashes \(1 s\)/s,
-    );
+    expect(explain().stdout).toContain('S1 crashes; S2 crashes');
+    expect(explain('--before', '#v1/raft_seed=42_duration=2s;@1s_crash_S1').stdout).toMatch(/^S2 crashes[.:]/m);
   });
 
   it('refuses another protocol, and JSON', () => {

@@ -151,7 +151,7 @@ network delay=30ms
     ['smr/replay', 'catchUp=500ms', '500 ms'],
     ['phi-accrual/slow-link', 'threshold=32', '32'],
   ])('names the new value of an option of %s with its unit', (path, setting, value) => {
-    expect(edit(textOf(path), `set ${setting}`).steps[0].text).toContain(`is now ${value}.`);
+    expect(edit(textOf(path), `set ${setting}`).name).toMatch(new RegExp(`is now ${value}$`));
   });
 
   it('calls a mode slower whose longest wait grows, although another shrinks', () => {

@@ -9,6 +9,7 @@ import { useOpen } from '../../document/open/open.ts';
 import { useSession } from '../../document/session/session.ts';
 import { closePath } from '../../document/session/ui.ts';
 import { useHasAnswer } from '../background/use-answer.ts';
+import { useIsOutcomeTold } from './told-outcome.ts';
 import { useUnsent } from './use-unsent.ts';
 
 const FirstWords = lazy(async () => (await import('./answer.tsx')).FirstWords);
@@ -24,10 +25,11 @@ export function EditAnswer({ isWhole = false }: { readonly isWhole?: boolean }) 
     ({ past, simulation, dragBase }) => past.length > 0 || (!isLesson && originOf(dragBase ?? simulation).isEdited),
   );
   const hasAnswer = useHasAnswer();
+  const isOutcomeTold = useIsOutcomeTold();
   const unsent = useUnsent();
   if (unsent.length > 0) return <UnsentNotice unsent={unsent} isBrief />;
   if (!hasAnswer || !isEdited) return null;
-  return isWhole ? <WholeAnswer /> : <FirstWords />;
+  return isWhole ? <WholeAnswer hasEnding={!isOutcomeTold} /> : <FirstWords />;
 }
 
 export function PathView({ answer }: { readonly answer: Effect }) {

@@ -25,7 +25,7 @@ interface EffectTextProps {
 
 export function EffectText({ effect, title = effect.name, children }: EffectTextProps) {
   const named = useNames();
-  const { cause, text, moments, rows, path } = effect;
+  const { cause, text, moments, rows, path, steps } = effect;
   return (
     <>
       <div className={styles.effect} data-testid="effect">
@@ -36,7 +36,7 @@ export function EffectText({ effect, title = effect.name, children }: EffectText
         )}
         <p>
           <Heading {...effect} name={title} /> <Unbroken text={named(text)} />{' '}
-          {path.length > 0 && (
+          {path.length > 0 && steps.length > 0 && (
             <button type="button" className={styles.show} data-show-path onClick={() => showPath(effect)}>
               {strings.showPath}
               <ChevronRight size={14} aria-hidden="true" />

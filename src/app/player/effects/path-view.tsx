@@ -45,7 +45,7 @@ export function PathView({ answer }: { readonly answer: Effect }) {
   return (
     <section ref={box} className={styles.path} aria-label={strings.pathOfEffect} tabIndex={-1}>
       <div className={styles.head}>
-        <Heading {...answer} isStory={false} />
+        <Heading {...answer} />
         <button type="button" className={controls.button} onClick={closePath}>
           <X size={15} aria-hidden="true" />
           {strings.closePath}
