@@ -7,14 +7,14 @@ test('a crash at the end makes the run go on, is answered, and is one step of Un
   await onStage(page, 'S4').click();
   await button('Crash').click();
   await expect(page.getByLabel('Title of the scenario')).toHaveValue(/^Edited from: /);
-  await expect(page.getByTestId('effect').filter({ visible: true })).toContainText(/S4 crashes: slower.*ms\. Now: /);
+  await expect(page.locator('[data-whole-answer]')).toContainText(/S4 crashes\..*leader of term 2.*ms\. Now: /);
   await expect(page.locator('[data-fault="0"]')).toContainText('slower');
   await expect(leaders(page).and(page.locator(':not([data-key="S4"])'))).toHaveCount(1, { timeout: 40_000 });
   await pressLastMoment(page);
   expect(await time(page)).toBeGreaterThan(10);
   await page.locator('[data-fault="0"]').click();
   await more(page);
-  await expect(page.getByRole('dialog').getByTestId('effect')).toContainText('Now:');
+  await expect(page.getByRole('dialog').getByTestId('effect-row').first()).toContainText('Now:');
   await expectClean(page);
   await page.keyboard.press('Escape');
   await page.keyboard.press('Control+z');
@@ -43,14 +43,14 @@ test('on a phone the front page answers a press, and a server says what it waits
   await pressLastMoment(page);
   await onStage(page, 'S4').click();
   await page.getByRole('button', { name: 'Crash', exact: true }).click();
-  await expect(page.getByTestId('effect').first()).toContainText(/S4 crashes: no harm. A majority.* in place of S4/);
+  await expect(page.getByTestId('effect').first()).toContainText(/S4 crashes\. S[1235] timed out/);
   await expect(page.getByRole('button', { name: /S[1235] is leader/ })).toBeVisible();
   await expectClean(page);
   await page.getByTestId('effect').first().click();
   const whole = page.getByRole('dialog', { name: 'What happened' });
   await expect(whole).toContainText(/In the end.*Before: S4.*Now: S[1235]/);
   await expectClean(page);
-  await whole.getByTestId('effect').click();
+  await whole.getByRole('button', { name: 'Show how' }).click();
   await expect(page.getByRole('application')).toBeInViewport();
   await page.getByRole('button', { name: 'Close', exact: true }).click();
   await expect(onStage(page, 'S4')).toBeVisible();
@@ -58,7 +58,7 @@ test('on a phone the front page answers a press, and a server says what it waits
 
 test('an effect shows its path, and the outcome stands once', async ({ page }) => {
   await open(page, ['chain clients=2 duration=3s', '@300ms..2.7s every=300ms C1 write x', '@341ms cut S2-S3'], 100);
-  const effect = page.getByTestId('effect').filter({ visible: true });
+  const effect = page.getByRole('button', { name: 'Show how' });
   const path = page.getByRole('region', { name: 'Path of the effect' });
   await effect.press('Enter');
   await expect(path).toBeFocused();
@@ -70,7 +70,7 @@ test('an effect shows its path, and the outcome stands once', async ({ page }) =
   await expect(page.getByTestId('outcome')).toBeVisible();
   await page.locator('[data-fault="0"]').click();
   await more(page);
-  await page.getByRole('dialog').getByTestId('effect').click();
+  await page.getByRole('dialog').getByRole('button', { name: 'Show how' }).click();
   await expect(path).toBeFocused();
   await page.keyboard.press('Home');
   await expect(path).toHaveCount(0);
@@ -82,21 +82,44 @@ test('an effect shows its path, and the outcome stands once', async ({ page }) =
 test('only the last of three faults is judged, also after Undo, and a link judges them together', async ({ page }) => {
   await open(page, ['raft seed=42 duration=4s', '@1s..3.5s every=400ms C1 write x']);
   const effect = page.getByTestId('effect').filter({ visible: true });
-  const lines = page.getByRole('list', { name: /^Faults/ }).getByRole('listitem');
   for (const server of ['S1', 'S2', 'S3']) {
     await onStage(page, server).click();
     await page.getByRole('button', { name: 'Crash', exact: true }).click();
   }
-  await expect(effect).toContainText('S3 crashes: work not done.');
-  await expect(lines).toHaveText([/^S1 crashes.*is lost/, /^S2 crashes.*is lost/]);
-  await lines.first().getByRole('button').press('Enter');
-  await expect(lines.first()).toContainText(/work not done.*Show how/);
+  await expect(effect).toContainText(/^S3 crashes/);
+  await expect(page.locator('[data-fault="2"]')).toContainText('work not done');
+  await expect(effect).not.toContainText('S1 crashes');
   await expectClean(page);
 
   await page.keyboard.press('Control+z');
   await expect(effect).toContainText('S2 crashes: no harm.');
   await expect(page).toHaveURL(/write_x(;@2s_crash_follower){2}~/);
   await page.reload();
-  await expect(effect).toContainText('2 faults together: no harm.');
-  await expect(lines).toHaveCount(2);
+  await expect(effect).toContainText('S1 crashes; S2 crashes: no harm.');
+});
+
+test('a moment of the answer is marked on the strip, and a press goes there', async ({ page }) => {
+  await open(page, ['raft clients=1 seed=42 duration=6s', '@500ms..5.5s every=250ms C1 write x', '@2s..4s isolate S2']);
+  const moments = page.locator('[data-whole-answer]').getByRole('listitem');
+  await expect(moments).toHaveCount(3);
+  await expect(page.getByTestId('answer-mark')).toHaveCount(3);
+  await moments.nth(1).getByRole('button').press('Enter');
+  await expect(page.getByTestId('time')).toHaveText('4.020 s');
+  await expect(page.getByTestId('moment')).toContainText('steps down');
+  await expectClean(page);
+});
+
+test('a lucky run is not green, and one press finds an unlucky one', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.goto('./#/topic/quorum');
+  await known(page);
+  await page.getByRole('slider', { name: 'Write quorum W' }).press('ArrowLeft');
+  await expect(page.getByTestId('outcome')).toContainText('This run was lucky.');
+  await expect(page.locator('[data-result="fine"]')).toHaveCount(0);
+  await expect(page.getByTestId('dial-ahead').last()).toContainText('only lucky');
+  await expectClean(page);
+  await page.getByRole('button', { name: 'Find an unlucky run' }).click();
+  await page.getByRole('button', { name: 'Open it' }).click({ timeout: 40_000 });
+  await pressLastMoment(page);
+  await expect(page.getByTestId('moment')).toContainText('A read missed a finished write');
 });

@@ -18,18 +18,20 @@ test('a try edits the run and plays it, and one undo takes it back', async ({ pa
   await expect(page.getByRole('tab', { name: 'Claims' })).toHaveAttribute('aria-selected', 'true');
 });
 
-test('a try tells its result and marks a guess only when the run gets there', async ({ page }) => {
-  await page.goto('./#/consensus/half-way');
-  const card = page.getByRole('listitem').filter({ hasText: 'Crash Acceptor 1 too' });
+test('a guess plays the try up to the moment that decides it, and only then shows its result', async ({ page }) => {
+  await page.goto('./#/topic/quorum');
+  const card = page.getByRole('listitem').filter({ hasText: 'Read from one replica only' });
   await card.getByRole('button', { name: 'Guess first' }).click();
+  await expect(card).not.toContainText('gets the old value');
   await expectClean(page);
-  await card.getByRole('button', { name: 'A claim breaks' }).press('Enter');
-  await expect(card.getByText('Your guess')).toBeFocused();
-  await expect(card).not.toContainText(/blue is chosen|The result:/);
-  await pressLastMoment(page);
-  await expect(card).toContainText('The result:');
+  await card.getByRole('group').getByRole('button', { name: 'Yes' }).press('Enter');
+  await expect(card.locator('[aria-live]')).toBeFocused();
+  await expect(card).not.toContainText(/gets the old value|The answer is/);
+  await expect(card).toContainText('You said yes. The answer is no.', { timeout: 60_000 });
+  await expect(page.getByTestId('time')).toHaveText('0.440 s');
+  await expect(page.getByTestId('moment')).toContainText('Bob reads x=old');
   await page.locator('[data-moment]').first().click();
-  await expect(card).toContainText('blue is chosen');
+  await expect(card).toContainText('gets the old value');
 });
 
 test('a link opens the tab that it names', async ({ page }) => {
@@ -46,7 +48,7 @@ test('on a phone, search results and the guide come into view, also in a frame',
   const result = page.getByRole('link', { name: /Write skew: both doctors/ });
   await expect(result).toBeInViewport({ ratio: 0.9 });
   await result.click();
-  await expect(page.getByTestId('claims-summary')).toContainText('No claim forbids');
+  await expect(page.getByTestId('claims-summary')).toContainText('never promised to prevent');
   const cure = page.getByRole('button', { name: 'Make the database serializable', exact: true });
   await page.getByRole('button', { name: 'Things to try' }).click();
   await expect(cure).toBeInViewport();

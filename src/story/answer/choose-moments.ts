@@ -13,13 +13,13 @@ import { setOffBy, startOf, waitedFor } from './causal-chains.ts';
 import { handoverIn } from './handover.ts';
 import { type EventMoment, type News, withoutNumbers } from './new-moments.ts';
 
-export const MAX_MOMENTS = 3;
+const MAX_MOMENTS = 3;
 
 type Moments = readonly EventMoment[];
 
 /** Collects moments of different kinds, the most wanted first. */
 export class Selection {
-  private readonly chosen: EventMoment[] = [];
+  readonly chosen: EventMoment[] = [];
 
   /** Takes at most `count` of the candidates, and only while fewer than `room` are chosen. */
   take(candidates: readonly (EventMoment | undefined)[], count = MAX_MOMENTS, room = MAX_MOMENTS): void {
@@ -28,17 +28,13 @@ export class Selection {
       if (one && this.chosen.length < most && !this.chosen.some((other) => isOfOneKind(one, other)))
         this.chosen.push(one);
   }
-
-  inOrder(): Moments {
-    return this.chosen.toSorted((a, b) => a.at - b.at);
-  }
 }
 
 function isOfOneKind(a: EventMoment, b: EventMoment): boolean {
   return a.at === b.at || withoutNumbers(a.title) === withoutNumbers(b.title);
 }
 
-/** For an edit of faults or settings. */
+/** For an edit of faults or settings. The most important moment comes first. */
 export function* chooseMoments(alignment: Alignment, news: News, comparison: Comparison): Pieces<Moments> {
   const { now } = alignment;
   // The edit's own moment repeats its name, so it only fills a gap.
@@ -81,7 +77,7 @@ export function* chooseMoments(alignment: Alignment, news: News, comparison: Com
   ]);
   selection.take([...ofWeight('turn', early), news.begin, ...(finding ? [] : ofWeight('key', fresh))], 2, 2);
   selection.take([...ofWeight('harm', fresh), ...ofWeight('key', fresh), ...ofWeight('turn', fresh)], 1, 1);
-  return selection.inOrder();
+  return selection.chosen;
 }
 
 function ofWeight(weight: Weight, moments: Moments): Moments {

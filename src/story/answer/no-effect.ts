@@ -7,7 +7,7 @@ import { sendsHitBy } from '../../core/model/trace/fault-hits.ts';
 import { findSend } from '../../core/model/trace/find-send.ts';
 import { eventsOfKind } from '../../core/sim/define/work.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
-import { hasArrived } from '../find-messages.ts';
+import { endsOf, fateOf, hasArrived } from '../find-messages.ts';
 import { isLostTo } from '../moments/fault-occurrences.ts';
 import { beginOf } from './other-lines.ts';
 
@@ -55,5 +55,11 @@ export function tellNoArrival(run: Simulation, without: Simulation, index: numbe
       ? undefined
       : strings.noneArrives(sends.length);
   const send = 'message' in fault ? findSend(without.trace, fault.message) : undefined;
-  return send === undefined || hasArrived(without.trace, send) ? undefined : strings.doesNotArrive;
+  if (send === undefined || hasArrived(without.trace, send)) return undefined;
+  const loss = fateOf(without.trace, send);
+  const { to } = endsOf(without.trace, send);
+  if (loss === undefined) return strings.doesNotArrive;
+  const reason = without.trace.word(loss);
+  if (reason === 'crashed') return strings.lostAtCrashedAnyway(to);
+  return reason === 'cut' ? strings.lostOnCutAnyway : reason === 'dropped' ? strings.droppedAnyway : strings.doesNotArrive;
 }

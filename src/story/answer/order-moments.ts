@@ -27,7 +27,7 @@ export function momentsOfOrders(side: Aligned, { all, fresh }: News, orders: Ord
   selection.take([...turns.filter((one) => fresh.includes(one)), ...fresh.filter(({ weight }) => weight === 'key')], 1);
   selection.take(turns);
   selection.take([...own.slice(0, 1), ...own.toReversed()], 2, 2);
-  return selection.inOrder();
+  return selection.chosen;
 }
 
 /** Of the first order: all that it sets off or waits for, and its answer. */

@@ -11,6 +11,7 @@ import { tellMoot } from '../moments/tell-fault.ts';
 import { lastDoneAt } from '../outcome/account.ts';
 import { firstBroken } from '../standing.ts';
 import { reasonsFor } from '../why/why.ts';
+import { addedFaults } from './edits.ts';
 import { reasonFor, tellNoArrival } from './no-effect.ts';
 import { beginOf } from './other-lines.ts';
 import { whyUnused } from './settings.ts';
@@ -23,7 +24,12 @@ export function* whyNothing(
 ): Pieces<string | undefined> {
   const [index, second] = faults;
   const fault = run.scenario.faults[index ?? -1];
-  if (index === undefined || fault === undefined) return yield* whyUnused(run, before);
+  if (index === undefined || fault === undefined) {
+    const deleted = addedFaults(before, run.scenario);
+    if (deleted.length === 0) return yield* whyUnused(run, before);
+    const reason = yield* whyNothing(before, run, deleted);
+    return reason && strings.didNothing(reason);
+  }
   if (second !== undefined) return undefined;
   if (beginOf(run, index) === undefined) return firstSentences(tellMoot(run, fault), 2);
   const own = firstReason(run, before, faults, ({ isTolerated }) => isTolerated);
@@ -45,7 +51,9 @@ export function whyThisVerdict(
   if (difference === 'better') return undefined;
   if (isWorse(difference))
     return first(({ isTolerated }) => !isTolerated) ?? (difference === 'slower' ? tolerated() : undefined);
-  return tolerated() ?? tellEarlierWork(comparison, faults);
+  const deleted = faults.length === 0 && !isWorseAtAll ? addedFaults(other.run, now.run.scenario) : [];
+  const former = firstReason(other.run, now.run, deleted, ({ isTolerated }) => isTolerated);
+  return (former && strings.didNoHarm(former)) || (tolerated() ?? tellEarlierWork(comparison, faults));
 }
 
 function firstReason(

@@ -4,9 +4,9 @@ import * as strings from '#strings/answer.ts';
 import { abridged, asSentence, firstSentences, joined, timeText, withoutStop } from '../../core/base/words.ts';
 import type { TrueTime } from '../../core/model/scenario.ts';
 import type { Simulation } from '../../core/sim/engine/handle.ts';
-import { type Comparison, goesWrong, onlyBrokenIn } from '../effects/compare-runs.ts';
+import { type Comparison, goesWrong, isBroken, onlyBrokenIn } from '../effects/compare-runs.ts';
 import { type Change, changedWaits, isNeutral, lessDoneIn, peerOf } from '../effects/compare-work.ts';
-import type { Row } from '../effects/difference.ts';
+import { isWorse, type Row } from '../effects/difference.ts';
 import { gainedIn } from '../effects/work-gained-or-failed.ts';
 import { disturbances } from '../origin.ts';
 import type { Account, Entry } from '../outcome/account.ts';
@@ -41,15 +41,17 @@ function nextFault(run: Simulation, faults: readonly number[]): TrueTime {
   );
 }
 
-function claimRows({ now, other, finding }: Comparison): readonly Row[] {
+function claimRows({ now, other, finding, difference }: Comparison): readonly Row[] {
   // The outcome tells a claim that only this run breaks.
   const isEarlier = finding?.kind === 'broken' && onlyBrokenIn(now, other) === undefined;
   const broken = isEarlier ? finding.summary?.topic : undefined;
   const monitors = [...now.run.protocol.monitors, ...other.run.protocol.monitors];
-  return [broken, onlyBrokenIn(other, now)?.claim].flatMap((claim) => {
+  // Where no claim is left broken, the answer quotes the harm that the run is spared.
+  const saved = isBroken(now) || isWorse(difference) ? onlyBrokenIn(other, now)?.claim : undefined;
+  return [broken, saved].flatMap((claim) => {
     const monitor = monitors.find(({ id }) => id === claim);
     if (monitor === undefined) return [];
-    const name = strings.claim(withoutStop(abridged(monitor.claim, 200)));
+    const name = strings.claim(withoutStop(abridged(firstSentences(monitor.claim, 1), 200)));
     return [{ name, before: standingIn(other, monitor.id), now: standingIn(now, monitor.id) }];
   });
 }

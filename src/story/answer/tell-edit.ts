@@ -26,6 +26,8 @@ export interface Telling {
   readonly text: string;
 }
 
+type Sentences = readonly (string | false | undefined)[];
+
 const MAX_COMPARED = 100;
 
 export function* tellEdit(comparison: Comparison, faults: readonly number[], rows: readonly Row[]): Pieces<Telling> {
@@ -33,41 +35,43 @@ export function* tellEdit(comparison: Comparison, faults: readonly number[], row
   const { run } = now;
   const alignment = yield* align(run, other.run);
   const news = yield* newsIn(alignment.now, other.ahead ?? other.later ?? other.run, faults);
-  const told = (
-    isStory: boolean,
-    moments: readonly EventMoment[],
-    ...texts: readonly (string | false | undefined)[]
-  ) => ({
-    isStory,
-    moments: moments.map(({ at, text }) => ({ at, text })),
-    text: shortened(joined(texts)),
-  });
   const orders = addedOrders(run, other.run.scenario);
-  const ordered = hasOrders(orders) && !changesSetup(run, other.run.scenario);
-  const own = ordered ? momentsOfOrders(alignment.now, news, orders) : [];
-  if (own.length > 0) return told(true, own);
+  const isOrdered = hasOrders(orders) && !changesSetup(run, other.run.scenario);
+  const own = isOrdered ? momentsOfOrders(alignment.now, news, orders) : [];
+  if (own.length > 0) return told(true, own, []);
 
-  const caveat = caveatOf(comparison, faults);
   const actsAlike = yield* haveSame(ACTS, run.trace, other.run.trace);
   const moments = yield* chooseMoments(alignment, news, comparison);
+  const isStory = moments.length > 1 && !actsAlike;
   const otherLine =
     finding && faults.length > 0 && (tellOtherLine(run, other.run, faults) ?? tellOtherMessage(run, other.run, faults));
-  if (moments.length > 1 && !actsAlike) return told(true, moments, otherLine, caveat);
+  // The verdict says that the outcome is the same.
+  const caveat = (isStory || difference !== 'same' || !endsAlike(comparison)) && caveatOf(comparison, faults);
+  const lacking = (missing: EventMoment) => [strings.noLonger(missing.text), otherLine, avoided?.kind !== 'harm' && caveat];
+  // A better run is explained by the harm that it is spared.
+  const spared = difference === 'better' || avoided ? yield* missingMoments(alignment, comparison) : [];
+  const harm = spared.find(({ weight }) => weight === 'harm');
+  if (harm && !isWorse(difference)) return told(isStory, moments.slice(0, isStory ? 2 : 1), lacking(harm));
+  if (isStory) return told(true, moments, [otherLine, caveat]);
 
   const one = moments.slice(0, 1);
-  if (breaksBefore(comparison, faults)) return told(false, one, strings.breaksEarlier);
+  if (breaksBefore(comparison, faults)) return told(false, one, [strings.breaksEarlier]);
   const reason = whyThisVerdict(comparison, faults, difference === 'slower' || rows.length + one.length > 0);
-  // The verdict says that the outcome is the same.
-  const note = !(difference === 'same' && endsAlike(comparison)) && caveat;
-  if (reason) return told(false, one, reason, otherLine, note);
-  const hit = news.hit ? [news.hit] : [];
-  if (one.length === 0 && actsAlike && !isWorse(difference)) return told(false, hit, strings.nobodyReacts, note);
-  // A fault that does no harm is not explained by what it prevents.
-  const mayLack = difference === 'better' || difference === 'broken' || (one.length === 0 && faults.length === 0);
-  const missing = mayLack ? yield* missingMoment(alignment, comparison) : undefined;
-  if (missing) return told(false, one, strings.noLonger(missing), otherLine, avoided?.kind !== 'harm' && note);
-  const shown = one[0] ?? news.hit ?? (faults.length === 0 ? rewordedMoment(alignment, news) : undefined);
-  return told(false, shown ? [shown] : [], otherLine, note);
+  if (reason) return told(false, one, [reason, otherLine, caveat]);
+  const hit = one.length === 0 && news.hit ? [news.hit] : one;
+  if (one.length === 0 && actsAlike && !isWorse(difference)) return told(false, hit, [strings.nobodyReacts, caveat]);
+  const missing = yield* missingReason(alignment, comparison, one[0], faults.length > 0);
+  if (missing) return told(false, one, lacking(missing));
+  const reworded = hit.length === 0 && faults.length === 0 ? rewordedMoment(alignment, news) : undefined;
+  return told(false, reworded ? [reworded] : hit, [otherLine, caveat]);
+}
+
+function told(isStory: boolean, moments: readonly EventMoment[], sentences: Sentences): Telling {
+  return {
+    isStory,
+    moments: moments.map(({ at, text }) => ({ at, text })).sort((a, b) => a.at - b.at),
+    text: shortened(joined(sentences)),
+  };
 }
 
 /** "Without it" fits only an added fault. */
@@ -79,14 +83,29 @@ function caveatOf(comparison: Comparison, faults: readonly number[]): string {
   return caveat === strings.harmAnyway ? strings.wentWrongBefore : caveat;
 }
 
-/** The weightiest moment that only the other run has. */
-function* missingMoment({ other }: Alignment, { now }: Comparison): Pieces<string | undefined> {
+/** A moment that no longer happens, and so explains the verdict. `shown` is the answer's one new moment. */
+function* missingReason(
+  alignment: Alignment,
+  comparison: Comparison,
+  shown: EventMoment | undefined,
+  isFault: boolean,
+): Pieces<EventMoment | undefined> {
+  const { difference } = comparison;
+  if (shown?.result === 'broken') {
+    const missing = yield* missingMoments(alignment, comparison);
+    return missing.findLast(({ weight, at }) => weight === 'key' && at <= shown.at);
+  }
+  // A fault that does no harm is not explained by what it prevents.
+  if (difference !== 'better' && (shown !== undefined || isFault)) return undefined;
+  const missing = yield* missingMoments(alignment, comparison);
+  return missing.find(({ weight }) => weight !== 'harm' || !isWorse(difference));
+}
+
+/** The moments that only the other run has, the weightiest first. A protocol's own words come before a claim's. */
+function* missingMoments({ other }: Alignment, { now }: Comparison): Pieces<readonly EventMoment[]> {
   const { fresh } = yield* newsIn(other, now.ahead ?? now.later ?? now.run, []);
-  const [moment] = fresh
-    .filter(({ weight, result }) => weight !== 'detail' && result === undefined)
-    .sort((a, b) => WEIGHTS.indexOf(b.weight) - WEIGHTS.indexOf(a.weight));
-  const told = moment ?? fresh.find(({ result }) => result === 'broken');
-  return told?.text;
+  const rankOf = ({ weight, result }: EventMoment) => 2 * WEIGHTS.indexOf(weight) - Number(result !== undefined);
+  return fresh.filter(({ weight }) => weight !== 'detail').sort((a, b) => rankOf(b) - rankOf(a));
 }
 
 /** A setting may only change the numbers of a run. It shows in the weightiest sentence that reads differently. */

@@ -48,7 +48,7 @@ export const breaksAlike = (finding: string) => `The same claim breaks without i
 export const hidesFlaw = 'The algorithm is still flawed.';
 export const ruleDoesNotShow = 'The rule gives another result, but no message or step depends on it here.';
 export const optionNeeds = (need: string) => `The option counts only with ${need}.`;
-export const optionNotNeeded = (hint: string) => `Both values lead to the same steps here. The option says: “${hint}”`;
+export const optionNotNeeded = (hint: string) => `Nothing in this run depends on this setting. (${hint})`;
 
 export const onlyExcuses = 'The claim that breaks without it is undecided here, and so not judged broken.';
 export const stoppedAnyway = 'Another fault already stops the same messages.';
@@ -82,3 +82,8 @@ export const workIsDoneEarlier = (time: string) => `All work is done at ${time},
 export const noLonger = (moment: string) => `This no longer happens: “${moment}”`;
 export const beforeTheEdit = (text: string) => `Before the edit: ${text}`;
 export const wentWrongBefore = 'The run went wrong before the edit too.';
+export const lostAtCrashedAnyway = (process: string) => `The message is lost either way, because ${process} is down.`;
+export const lostOnCutAnyway = 'The message is lost either way, because its link is cut.';
+export const droppedAnyway = 'Another fault already drops this message.';
+export const didNothing = (reason: string) => `The fault did nothing. ${reason}`;
+export const didNoHarm = (reason: string) => `The fault did no harm. With it: ${reason}`;

@@ -5,6 +5,7 @@ import { isSame } from '../../../core/base/is-same.ts';
 import { joined } from '../../../core/base/words.ts';
 import type { TrueTime } from '../../../core/model/scenario.ts';
 import { chapterOf } from '../../../store/chapter.ts';
+import { isWorse } from '../../../story/effects/difference.ts';
 import { withNames } from '../../../story/names.ts';
 import { ClipEffects, SnapTimes, WhileDragged } from '../../../views/timeline/fault-track/clip-effect.ts';
 import { extra } from '../../../views/ui/lazy.tsx';
@@ -26,14 +27,16 @@ export function WithClipEffects({ children }: { readonly children: ReactNode }) 
   );
 }
 
-/** Only the fault that was compared has a verdict. */
+/** Only the fault that was compared has a verdict. Where moments tell what it did, "no harm" would say too little. */
 function ofClips({ run, effect }: ShownAnswer) {
-  const text = effect && withNames(run, joined([effect.text, effect.moments.at(-1)?.text]));
-  return run.scenario.faults.map((_, index) =>
-    effect && isSame(effect.faults, [index])
-      ? { word: effect.isStory ? undefined : effect.verdict, text: text ?? '' }
-      : undefined,
-  );
+  return run.scenario.faults.map((_, index) => {
+    if (effect === undefined || !isSame(effect.faults, [index])) return undefined;
+    const { isStory, difference, verdict, text, moments } = effect;
+    return {
+      word: isStory && !isWorse(difference) ? undefined : verdict,
+      text: withNames(run, joined([text, moments.at(-1)?.text])),
+    };
+  });
 }
 
 function afterMoments(): readonly TrueTime[] {
