@@ -89,17 +89,17 @@ function* newAmong(group: readonly EventMoment[], side: Aligned, other: Simulati
     if (moment && isAlike(moment) && theirs.push(moment) > RARE) return [];
     yield;
   }
-  if (theirs.length === 0) return group.filter((moment) => !hasTwin(side, other, moment));
-  if (sample.weight === 'detail' || sample.weight === 'turn') return [];
   // One more election is news, also in a run that has another.
-  return theirs.reduce((left, { at }) => {
+  if (theirs.length > 0 && (sample.weight === 'detail' || sample.weight === 'turn')) return [];
+  const surplus = theirs.reduce((left, { at }) => {
     const nearest = left.toSorted((a, b) => Math.abs(a.at - at) - Math.abs(b.at - at))[0];
     return left.filter((moment) => moment !== nearest);
   }, group);
+  return surplus.filter((moment) => !hasTwin(side, other, moment));
 }
 
 /** The other run's events of the same kind since the runs parted, the nearest in time first. */
-export function eventsLike({ run, first }: Aligned, other: Simulation, { at, event }: EventMoment): readonly EventId[] {
+function eventsLike({ run, first }: Aligned, other: Simulation, { at, event }: EventMoment): readonly EventId[] {
   const { trace } = other;
   const word = run.trace.word(event);
   return eventsOfKind(trace, run.trace.kind(event))

@@ -61,5 +61,9 @@ export function tellNoArrival(run: Simulation, without: Simulation, index: numbe
   if (loss === undefined) return strings.doesNotArrive;
   const reason = without.trace.word(loss);
   if (reason === 'crashed') return strings.lostAtCrashedAnyway(to);
-  return reason === 'cut' ? strings.lostOnCutAnyway : reason === 'dropped' ? strings.droppedAnyway : strings.doesNotArrive;
+  return reason === 'cut'
+    ? strings.lostOnCutAnyway
+    : reason === 'dropped'
+      ? strings.droppedAnyway
+      : strings.doesNotArrive;
 }

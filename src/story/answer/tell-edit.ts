@@ -47,7 +47,11 @@ export function* tellEdit(comparison: Comparison, faults: readonly number[], row
     finding && faults.length > 0 && (tellOtherLine(run, other.run, faults) ?? tellOtherMessage(run, other.run, faults));
   // The verdict says that the outcome is the same.
   const caveat = (isStory || difference !== 'same' || !endsAlike(comparison)) && caveatOf(comparison, faults);
-  const lacking = (missing: EventMoment) => [strings.noLonger(missing.text), otherLine, avoided?.kind !== 'harm' && caveat];
+  const lacking = (missing: EventMoment) => [
+    strings.noLonger(missing.text),
+    otherLine,
+    avoided?.kind !== 'harm' && caveat,
+  ];
   // A better run is explained by the harm that it is spared.
   const spared = difference === 'better' || avoided ? yield* missingMoments(alignment, comparison) : [];
   const harm = spared.find(({ weight }) => weight === 'harm');

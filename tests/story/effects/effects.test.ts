@@ -188,7 +188,7 @@ describe('the story', () => {
     const text = `${RAFT}\n@1.39s crash S4`;
     const told = await explain(text);
     expect(JSON.parse(lightcone(['explain', '-', '--json'], text).stdout)).toEqual(told);
-    expect(lightcone(['explain', '-'], text).stdout).toContain(`S4 crashes: ${told.effects[0].kind}.`);
+    expect(lightcone(['explain', '-'], text).stdout).toContain(told.outcome.text);
   });
 
   it('names the values that differ in code of one’s own', async () => {
