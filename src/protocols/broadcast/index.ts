@@ -9,12 +9,13 @@ import { flaws, listing } from './algorithm/listing.ts';
 import { member } from './algorithm/member.ts';
 import { messages, type Named, steps } from './algorithm/messages.ts';
 import { options } from './algorithm/options.ts';
-import { causalOrder, deliveredOnce, fifoOrder, heldBack, replyFirst, totalOrder } from './claims/claims.ts';
+import { causalOrder, deliveredOnce, fifoOrder, heldBack, lostCopy, replyFirst, totalOrder } from './claims/claims.ts';
 import { agreement, validity } from './claims/reliability.ts';
 import { controls } from './controls.ts';
 import { scene } from './figures/scene.ts';
 import { outcome } from './story/outcome.ts';
 import { tell } from './story/tell.ts';
+import { tolerance } from './story/tolerance.ts';
 import { measures, waitsFor, work } from './story/work.ts';
 
 export const broadcast = defineProtocol({
@@ -51,6 +52,7 @@ export const broadcast = defineProtocol({
   steps,
   tell,
   outcome,
+  tolerance,
   work,
   measures,
   waitsFor,
@@ -59,7 +61,7 @@ export const broadcast = defineProtocol({
   roles: { member: 'following' },
   always: [causalOrder, fifoOrder, totalOrder, deliveredOnce],
   atEnd: [judgedBeforeFaults(agreement), judgedBeforeFaults(validity)],
-  sometimes: [replyFirst, heldBack],
+  sometimes: [replyFirst, heldBack, lostCopy],
   controls,
   listing,
   flaws,

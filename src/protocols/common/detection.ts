@@ -4,9 +4,11 @@ import * as strings from '#strings/common-detectors.ts';
 import { scanned } from '../../core/model/trace/scan.ts';
 import {
   type EventId,
+  type Fault,
   harmMeasure,
   type Job,
   type Measure,
+  type Micros,
   type OutcomeTelling,
   type ProcessId,
   type ProtocolSpec,
@@ -29,6 +31,7 @@ interface Opinion extends Span<Belief> {
 
 /** Any fault shifts later messages, which changes the amount of mistakes by about this share. */
 const CHANCE = 0.15;
+const SILENCING: readonly Fault['kind'][] = ['drop', 'delay', 'cut', 'partition', 'isolate'];
 
 /** The first `observerCount` processes watch the others. */
 export function detectionHooks(observerCount = Infinity): Required<Pick<ProtocolSpec, 'work' | 'measures'>> {
@@ -64,6 +67,55 @@ export function falseSuspicions(trace: Trace): readonly EventId[] {
 export function unnoticedOutcome(opinions: readonly Opinion[]): OutcomeTelling | undefined {
   const open = opinions.find(({ state, after }) => state === 'late' && after === undefined);
   return open && { result: 'open', text: strings.trustsCrashed(open.observer, open.subject) };
+}
+
+/** The longest time from a crash to a suspicion; undefined unless it covers every crash of the run. */
+export function longestDetection(opinions: readonly Opinion[]): Micros | undefined {
+  const late = opinions.filter(({ state }) => state === 'late');
+  const delay = late.reduce((most, one) => (one.after === 'down' ? Math.max(most, one.until - one.from) : most), 0);
+  // Other spans begin after the crash: at the observer's restart, or at a delayed heartbeat.
+  const isLongest = late.every(({ before = 'up', from, until }) => before === 'up' && until - from <= delay);
+  return delay > 0 && isLongest ? delay : undefined;
+}
+
+/**
+ * What comes of the silence that a fault causes, up to `slack` after its end.
+ * `short`: all concerned stay up and trusted. `mistaken`: a false suspicion among them begins.
+ */
+export function silenceOf(
+  fault: Fault,
+  run: RunSoFar & { readonly hit: readonly EventId[] },
+  slack: Micros,
+): 'short' | 'mistaken' | undefined {
+  const { trace, hit, scenario } = run;
+  const isPause = fault.kind === 'pause';
+  if (!isPause && (hit.length === 0 || !SILENCING.includes(fault.kind))) return undefined;
+  const sends = hit.toSorted((a, b) => a - b);
+  const start = isPause ? fault.at : trace.at(sends[0] ?? 0);
+  const last = isPause ? (fault.until ?? Infinity) : trace.at(sends.at(-1) ?? 0);
+  const end = last + (fault.kind === 'delay' ? fault.by : 0) + slack;
+  const links = new Set(hit.map((id) => `${trace.lanes[trace.from(id)]} ${trace.lanes[trace.to(id)]}`));
+  const isConcerned = (a: ProcessId, b: ProcessId) => (isPause ? a === fault.process : links.has(`${a} ${b}`));
+  const spans = opinionsOf(run).filter(
+    ({ observer, subject, from, until }) =>
+      until > start && from < end && (isConcerned(observer, subject) || isConcerned(subject, observer)),
+  );
+  if (spans.some(({ state, before, from }) => state === 'false' && before === 'up' && from >= start)) return 'mistaken';
+  return end <= scenario.duration && spans.every(({ state }) => state === 'up') ? 'short' : undefined;
+}
+
+/** The crashed process is up again before any observer suspects it. */
+export function isUnnoticedCrash(fault: Fault, run: RunSoFar, slack: Micros): boolean {
+  if (fault.kind !== 'crash' || fault.until === undefined) return false;
+  const end = fault.until + slack;
+  const spans = opinionsOf(run).filter(
+    ({ subject, from, until }) => subject === fault.process && until > fault.at && from < end,
+  );
+  return (
+    end <= run.scenario.duration &&
+    spans.some(({ state, after }) => state === 'late' && after === 'up') &&
+    spans.every(({ state }) => state === 'up' || state === 'late')
+  );
 }
 
 export function waitForSuspects(observer: ProcessId, suspects: readonly ProcessId[]): Wait | undefined {

@@ -121,7 +121,7 @@ type Words = Pick<
   ProtocolSpec,
   'id' | 'title' | 'source' | 'summary' | 'figures' | 'listing' | 'flaws' | 'controls' | 'runs' | 'tell' | 'outcome'
 >;
-type Promises = Pick<ProtocolSpec, 'always' | 'sometimes' | 'checkScenario' | 'initialKinds'>;
+type Promises = Pick<ProtocolSpec, 'always' | 'sometimes' | 'checkScenario' | 'initialKinds' | 'tolerance'>;
 
 export function talkingProtocol<Value extends ClockValue>(
   clock: ClockRules<Value>,
@@ -174,6 +174,7 @@ export function talkingProtocol<Value extends ClockValue>(
     logicalClock: clock.kind,
     work,
     tolerance: {
+      ...spec.tolerance,
       needs: ({ scenario }) => [{ among: scenario.processes, count: 1, noun: why.processes, rule: why.countsAlone }],
     },
     measures,

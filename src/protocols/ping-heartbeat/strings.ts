@@ -102,3 +102,13 @@ export const crashANode = 'Crash a node';
 export const pauseANode = 'Pause a node 0.5 s';
 export const heartbeatStyle = 'Heartbeats';
 export const pingStyle = 'Pings';
+
+export const heartbeatsTooRare = (timeout: string, gap: string) =>
+  `Heartbeats can be ${gap} apart, more than the timeout of ${timeout}, so a healthy node can be suspected.`;
+export const pongsTooSlow = (timeout: string, trip: string) =>
+  `A round trip can take ${trip}, more than the timeout of ${timeout}, so a healthy node can be suspected.`;
+export const shortSilence = 'The silence ends before a timeout runs out, so it causes no suspicion.';
+export const quickRestart = (process: string) =>
+  `${process} restarts before a timeout runs out, so no node notices the crash.`;
+export const nothingOnDisk = (process: string) =>
+  `${process} keeps nothing on its disk, so it has nothing to lose there.`;

@@ -13,6 +13,7 @@ import { controls } from './controls.ts';
 import { scene } from './figures/scene.ts';
 import { outcome } from './story/outcome.ts';
 import { tell } from './story/tell.ts';
+import { tolerance } from './story/tolerance.ts';
 import { measures, waitsFor, work } from './story/work.ts';
 
 function prompts(process: ProcessId, processes: readonly ProcessId[]): readonly Prompt[] {
@@ -75,6 +76,7 @@ export const snapshot = defineProtocol({
   steps,
   tell,
   outcome,
+  tolerance,
   work,
   measures,
   waitsFor,

@@ -104,3 +104,8 @@ export const withoutAReply = 'Without a reply';
 export const reportUnknown = 'Report “unknown”';
 export const reportFailure = 'Report “failed”';
 export const keepWaiting = 'Wait for ever';
+
+export const timeoutTooShort = (timeout: string, longest: string) =>
+  `A reply can take ${longest}, more than the timeout of ${timeout}, so a client can give up on a healthy server.`;
+export const stillInTime = (timeout: string) =>
+  `The reply still arrives within the timeout of ${timeout}, so the client only waits longer.`;

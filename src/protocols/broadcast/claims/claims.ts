@@ -1,9 +1,17 @@
 /** The safety claims. They read only the steps `broadcast` and `deliver`, never the numbers that messages carry. */
 import { PersistentMap } from '../../../core/base/persistent-map.ts';
 import { PersistentVector } from '../../../core/base/persistent-vector.ts';
-import { broken, type Claim, type EventId, type Step, situationAt, stateOf } from '../../../core/sim/define.ts';
+import {
+  broken,
+  type Claim,
+  type EventId,
+  type Situation,
+  type Step,
+  situationAt,
+  stateOf,
+} from '../../../core/sim/define.ts';
 import { member } from '../algorithm/member.ts';
-import { idOf, lacksQuestion, type Named, steps } from '../algorithm/messages.ts';
+import { idOf, lacksQuestion, messageOf, type Named, steps } from '../algorithm/messages.ts';
 import { KLEPPMANN } from '../algorithm/options.ts';
 import { promisedBy } from './promises.ts';
 
@@ -137,3 +145,19 @@ export const replyFirst = situationAt(steps, 'deliver', {
     return lacksQuestion(chat, place);
   },
 });
+
+/** Memory: the direct copies, by address. */
+export const lostCopy: Situation<PersistentMap<EventId>> = {
+  id: 'lost-copy',
+  title: 'The only copy of a message for a member is lost',
+  on: ['send', 'lost'],
+  start: PersistentMap.empty(),
+  observe(copies, world, event) {
+    const hasRelays = world.option('order') !== 'best-effort' && world.option('relay') !== false;
+    if (hasRelays || world.transport !== 'datagram') return [copies, undefined];
+    if (event.kind === 'send' && messageOf(event)?.type === 'Post')
+      return [copies.set(event.message, event.id), undefined];
+    const send = event.kind === 'lost' && event.reason !== 'crashed' ? copies.get(event.message) : undefined;
+    return [copies, send === undefined ? undefined : [send, event.id]];
+  },
+};

@@ -1,9 +1,17 @@
 /** How a chat ends. */
 import { count } from '../../../core/base/words.ts';
-import { type EndedRun, type OutcomeTelling, stateIn, statesIn, type World } from '../../../core/sim/define.ts';
+import {
+  type EndedRun,
+  type OutcomeTelling,
+  type Risk,
+  stateIn,
+  statesIn,
+  type World,
+} from '../../../core/sim/define.ts';
 import { type Member, member, TURNS } from '../algorithm/member.ts';
 import { idOf, lacksQuestion, lastSent, type Post, stepsIn } from '../algorithm/messages.ts';
 import { ORDER_TITLES, type Order } from '../algorithm/options.ts';
+import { lostCopy, replyFirst } from '../claims/claims.ts';
 import { deliveriesIn, orderNotes } from './deliveries.ts';
 
 export function outcome(world: World, run: EndedRun): OutcomeTelling {
@@ -16,7 +24,22 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling {
     missing(world, run),
   ];
   const survivors = members.filter((_, lane) => world.processes[lane]?.status !== 'crashed');
-  return found.find(Boolean) ?? { result: 'fine', text: tellAgreement(survivors, members.length) };
+  return (
+    found.find(Boolean) ?? { result: 'fine', text: tellAgreement(survivors, members.length), risk: riskIn(members) }
+  );
+}
+
+/** Concurrent messages in different orders are the known limit of causal order, and no luck. */
+function riskIn(members: readonly Member[]): Risk | undefined {
+  const [first] = members;
+  if (first === undefined || members.length < 3) return undefined;
+  const { order, relay } = first.setup.options;
+  const posts = members.flatMap(({ chat }) => chat.slice(0));
+  if (order !== 'causal' && order !== 'total' && posts.some(({ replyTo }) => replyTo !== undefined))
+    return { text: `In ${ORDER_TITLES[order]}, a member can read a reply before its question.`, damage: replyFirst.id };
+  return posts.length > 0 && (order === 'best-effort' || !relay)
+    ? { text: 'Without relays, a member misses a message if its one copy is lost.', damage: lostCopy.id }
+    : undefined;
 }
 
 function tellAgreement([first, ...others]: readonly Member[], all: number): string {

@@ -13,6 +13,7 @@ import { stepsIn } from '../algorithm/messages.ts';
 import { driftProcess, errorOf, uncertainty } from '../algorithm/process.ts';
 import { misses } from '../claims/claims.ts';
 import { offText, RIGHT } from './tell.ts';
+import { riskIn } from './tolerance.ts';
 
 export function outcome(world: World, { scenario, trace }: RunSoFar): OutcomeTelling | undefined {
   const { processes, at } = world;
@@ -35,7 +36,12 @@ export function outcome(world: World, { scenario, trace }: RunSoFar): OutcomeTel
   const fast = sorted.at(-1);
   if (slow === undefined || fast === undefined) return undefined;
   const gap = fast.clock.reading - slow.clock.reading;
-  const end = { result: 'fine', isKey: true, safe: 'No reading was further off than its server allowed for.' } as const;
+  const end = {
+    result: 'fine',
+    risk: riskIn(world, scenario),
+    isKey: true,
+    safe: 'No reading was further off than its server allowed for.',
+  } as const;
   const down = processes.find(({ status }) => status === 'crashed')?.id;
   if (gap < RIGHT)
     return {

@@ -107,7 +107,7 @@ function ofJob({ who: process, event, detail: job, scenario, past }: AtStep<Meas
   const wrong = `seems to take ${durationText(job.wall)}`;
   return {
     title: job.wall < 0 ? 'A negative duration' : 'A wrong duration',
-    text: `The time of day of ${process} was ${set} during a job, so the job ${wrong}. The monotonic clock never jumps: it measures ${right}.`,
+    text: `The time of day of ${process} was ${set} during a job, so the job ${wrong}${job.tooLong && job.duration === job.wall ? ' and times out' : ''}. The monotonic clock never jumps: it measures ${right}.`,
     phrases: { now: set, fault: wrong, settled: `measures ${right}` },
     weight: job.wall < 0 ? 'harm' : Math.abs(job.wall - job.monotonic) < VISIBLE ? 'detail' : 'key',
   };

@@ -1,16 +1,17 @@
-import { count, listOf } from '../../../core/base/words.ts';
+import { count, inMs, listOf } from '../../../core/base/words.ts';
 import type { EndedRun, OutcomeTelling, World } from '../../../core/sim/define.ts';
-import { falseSuspicions, opinionsOf, unnoticedOutcome } from '../../common/detection.ts';
+import { falseSuspicions, longestDetection, opinionsOf, unnoticedOutcome } from '../../common/detection.ts';
 import { ignoresSilence, suspects, windowSize } from '../algorithm/detector.ts';
 
 export function outcome(world: World, run: EndedRun): OutcomeTelling | undefined {
   if (run.verdicts.some(({ holds }) => holds === false)) return undefined;
   const wrong = falseSuspicions(run.trace).length;
   const down = world.processes.filter(({ status }) => status === 'crashed').map(({ id }) => id);
-  const unnoticed = unnoticedOutcome(opinionsOf(run));
+  const opinions = opinionsOf(run);
+  const unnoticed = unnoticedOutcome(opinions);
   const isNoticed = down.length > 0 && down.length < world.processes.length && unnoticed === undefined;
   const crashes = down.length === 1 ? `The crash of ${down[0]} is` : `The crashes of ${listOf(down)} are`;
-  const noticed = isNoticed ? `${crashes} noticed. ` : '';
+  const noticed = (unnoticed ? undefined : tellDetection(opinions)) ?? (isNoticed ? `${crashes} noticed. ` : '');
   const safe = 'There was no false suspicion.';
   if (wrong === 0) return unnoticed ?? { result: 'fine', title: 'No false suspicion', text: noticed + safe, safe };
   const plain = `${noticed}There ${wrong === 1 ? 'was' : 'were'} ${count(wrong, 'false suspicion')}.`;
@@ -21,4 +22,13 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling | undefined
     assumes: [suspects, windowSize, ignoresSilence],
     plain,
   };
+}
+
+function tellDetection(opinions: ReturnType<typeof opinionsOf>): string | undefined {
+  const delay = longestDetection(opinions);
+  const [first, second] = opinions.filter(({ state }) => state === 'late');
+  if (delay === undefined || first === undefined) return undefined;
+  return second === undefined
+    ? `${first.observer} noticed the crash of ${first.subject} after ${inMs(delay, 0)}. `
+    : `Noticing a crash took up to ${inMs(delay, 0)}. `;
 }

@@ -1,10 +1,18 @@
 /** The two costs of a timeout in the whole run: false suspicions, and the time until a crash is noticed. */
 import { inMs, joined } from '../../../core/base/words.ts';
-import { type EndedRun, type FoundStep, type OutcomeTelling, stateIn, type World } from '../../../core/sim/define.ts';
-import { falseSuspicions, opinionsOf, unnoticedOutcome } from '../../common/detection.ts';
+import {
+  type EndedRun,
+  type FoundStep,
+  type OutcomeTelling,
+  type Scenario,
+  stateIn,
+  type World,
+} from '../../../core/sim/define.ts';
+import { falseSuspicions, longestDetection, opinionsOf, unnoticedOutcome } from '../../common/detection.ts';
 import { detector, keepsTimeout, pongSettles, restartsTimeout } from '../algorithm/detector.ts';
 import { type Suspicion, stepsIn } from '../algorithm/messages.ts';
 import * as strings from '../strings.ts';
+import { riskIn } from './tolerance.ts';
 
 export function outcome(world: World, run: EndedRun): OutcomeTelling | undefined {
   const broken = run.verdicts.filter(({ holds }) => holds === false).map(({ claim }) => claim);
@@ -24,25 +32,32 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling | undefined
     return { result: 'allowed', text: strings.neverHeard(observer, subject), isKey: true, focus: { missing } };
   }
   if (broken.length > 0) return undefined;
-  const delay = late.reduce((most, one) => (one.after === 'down' ? Math.max(most, one.until - one.from) : most), 0);
-  // Other spans begin after the crash: at the observer's restart, or at a delayed heartbeat.
-  const isLongest = late.every(({ before = 'up', from, until }) => before === 'up' && until - from <= delay);
+  const delay = longestDetection(spans);
   const announced = stepsIn('suspect', run.trace).filter(({ detail }) => detail.announced);
-  const noticed =
-    byNoticeAndTimeout(late, announced) ?? (delay > 0 && isLongest && strings.noticedWithin(inMs(delay, 0)));
+  const noticed = byNoticeAndTimeout(late, announced) ?? (delay !== undefined && strings.noticedWithin(inMs(delay, 0)));
   const wrong = falseSuspicions(run.trace);
   const mistakes = wrong.length;
   if (announced.some(({ id }) => wrong.includes(id)))
     return { result: 'allowed', text: joined([strings.mistakeCount(mistakes), strings.noticeAfterRestart]) };
+  const risk = riskIn(world, run.scenario);
+  const cause = hasOnlyCrashes(run.scenario) ? risk : undefined;
   if (mistakes > 0)
     return {
       result: 'allowed',
-      text: joined([noticed, strings.mistakes(mistakes)]),
+      text: joined([noticed, cause ? strings.mistakeCount(mistakes) : strings.mistakes(mistakes), cause?.text]),
+      risk: cause,
       assumes: [pongSettles, restartsTimeout],
       plain: joined([noticed, strings.mistakeCount(mistakes)]),
     };
   const safe = strings.noMistake;
-  return unnoticedOutcome(spans) ?? { result: 'fine', text: joined([noticed, safe]), safe };
+  return unnoticedOutcome(spans) ?? { result: 'fine', text: joined([noticed, safe]), safe, risk };
+}
+
+/** Nothing but the usual delays can cause a false suspicion. */
+function hasOnlyCrashes({ faults, network, model, flaws }: Scenario): boolean {
+  const isUsual =
+    network.loss === 0 && !network.tail && model.timing !== 'asynchronous' && !model.gst && !model.service;
+  return isUsual && flaws.length === 0 && faults.every(({ kind }) => kind === 'crash' || kind === 'skew');
 }
 
 /** How long a crashed node was still trusted, by what ended that; undefined if no notice did. */

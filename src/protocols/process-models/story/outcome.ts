@@ -2,6 +2,7 @@ import { type OutcomeTelling, type RunSoFar, tellObstacles, type World } from '.
 import { wipedAt } from '../../common/past-events.ts';
 import { stepsIn } from '../algorithm/messages.ts';
 import { isNew } from '../algorithm/process.ts';
+import { toldALie } from '../claims/claims.ts';
 import * as strings from '../strings.ts';
 import { keptIn, liesIn, lostAdditions, uncountedIn } from './counts.ts';
 
@@ -18,9 +19,12 @@ export function outcome(world: World, run: RunSoFar): OutcomeTelling {
   if (liesIn(run) > 0) return { ...end, result: 'allowed', text: strings.endLied(server, client) };
   if (world.processes[0]?.status === 'crashed')
     return { ...end, result: 'open', text: tellObstacles(world, undefined, [server]) };
-  if (isWiped) return { ...end, result: 'fine', text: strings.nothingLost };
+  const mayLie = scenario.model.process === 'arbitrary';
+  const risk = mayLie ? { text: strings.mayLie(server, client), damage: toldALie.id } : undefined;
+  if (isWiped) return { ...end, result: 'fine', risk, text: strings.nothingLost };
   const restart = stepsIn('load', trace).slice(1).at(-1);
-  if (restart === undefined) return { ...end, result: 'fine', text: strings.endCalm(server, keptIn(world).count) };
+  if (restart === undefined)
+    return { ...end, result: 'fine', risk, text: strings.endCalm(server, keptIn(world).count) };
   const phrases = { fault: strings.erasedMemory, settled: strings.diskKept(restart.detail.count) };
-  return { ...end, result: 'fine', text: strings.endRecovered(phrases.fault, phrases.settled, server), phrases };
+  return { ...end, result: 'fine', risk, text: strings.endRecovered(phrases.fault, phrases.settled, server), phrases };
 }

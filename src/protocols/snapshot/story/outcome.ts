@@ -1,15 +1,24 @@
 /** Whether the snapshots of a run add up. */
 
 import { joined } from '../../../core/base/words.ts';
-import { type EndedRun, type OutcomeTelling, stateIn, statesIn, type World } from '../../../core/sim/define.ts';
+import {
+  type EndedRun,
+  eventsOfKind,
+  type OutcomeTelling,
+  type Risk,
+  stateIn,
+  statesIn,
+  type World,
+} from '../../../core/sim/define.ts';
 import { account, finishes, isInTransit, markerDelay, partOf } from '../algorithm/account.ts';
 import { dollars, stepsIn } from '../algorithm/messages.ts';
-import { allTheMoney } from '../claims/claims.ts';
+import { allTheMoney, wrongTotal } from '../claims/claims.ts';
 import { crossing, tellWrongChannel } from './cut.ts';
 import { damageIn } from './damage.ts';
 import { allTotals, sumText } from './totals.ts';
 
-export function outcome(world: World, { trace, verdicts }: EndedRun): OutcomeTelling {
+export function outcome(world: World, run: EndedRun): OutcomeTelling {
+  const { trace, verdicts } = run;
   const all = allTotals(world);
   const latest = all.at(-1);
   const { lost, doubled } = damageIn(trace);
@@ -51,6 +60,7 @@ export function outcome(world: World, { trace, verdicts }: EndedRun): OutcomeTel
       result: 'fine',
       text: `The snapshot has all ${dollars(latest.money)} of the bank, and no payment had to wait for it.`,
       focus: crossing(trace, latest),
+      risk: riskIn(run),
     };
   const waiting = statesIn(account, world).find(({ recording }) => recording.length > 0);
   return {
@@ -61,4 +71,18 @@ export function outcome(world: World, { trace, verdicts }: EndedRun): OutcomeTel
       missing: { type: 'Marker', from: waiting.recording[0]?.awaited, to: waiting.setup.id, words: 'no marker' },
     },
   };
+}
+
+/** The algorithm needs channels that deliver each message once and in order. */
+function riskIn({ scenario: { network }, trace }: EndedRun): Risk | undefined {
+  if (!eventsOfKind(trace, 'send').some((id) => trace.word(id) === 'Payment')) return undefined;
+  const damage = wrongTotal.id;
+  if (trace.streams) return undefined;
+  if (!network.fifo)
+    return { text: 'Without FIFO channels, a payment can overtake a marker and be counted twice.', damage };
+  if (network.loss > 0)
+    return { text: 'These channels can lose a payment, and the snapshot then lacks that money.', damage };
+  return network.duplicate > 0
+    ? { text: 'These channels can duplicate a payment, and the snapshot then counts it twice.', damage }
+    : undefined;
 }

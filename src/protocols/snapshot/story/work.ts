@@ -3,10 +3,12 @@
 import { listOf } from '../../../core/base/words.ts';
 import {
   type EndedRun,
+  eventsOfKind,
   harmMeasure,
   type Job,
   type ProcessId,
   type RunResult,
+  type RunSoFar,
   stateIn,
   type Wait,
   type Work,
@@ -84,7 +86,7 @@ export function measures(world: World, { trace }: EndedRun): readonly RunResult[
   ];
 }
 
-export function waitsFor(process: ProcessId, world: World): Wait | undefined {
+export function waitsFor(process: ProcessId, world: World, { trace }: RunSoFar): Wait | undefined {
   const state = stateIn(account, world, process);
   if (state === undefined) return undefined;
   const { snapshot, awaited } = state.recording[0] ?? {
@@ -94,5 +96,16 @@ export function waitsFor(process: ProcessId, world: World): Wait | undefined {
   if (awaited.length === 0 || (state.recording.length === 0 && state.latest >= snapshot)) return undefined;
   const markers = `marker${awaited.length === 1 ? '' : 's'} of ${listOf(awaited)}`;
   const plain = `${process} still waits for the ${markers}.`;
-  return { text: `${plain} No account repeats a marker.`, plain, assumes: [markerDelay], needs: awaited };
+  const isLost = eventsOfKind(trace, 'lost').some(
+    (id) =>
+      trace.word(trace.cause(id)) === 'Marker' &&
+      awaited.includes(trace.lanes[trace.from(id)] ?? '') &&
+      trace.lanes[trace.to(id)] === process,
+  );
+  return {
+    text: isLost && !trace.streams ? `${plain} No account repeats a marker.` : plain,
+    plain,
+    assumes: [markerDelay],
+    needs: awaited,
+  };
 }

@@ -1,6 +1,7 @@
 import { type EndedRun, type OutcomeTelling, type World, withStatus } from '../../../core/sim/define.ts';
 import { lastSent } from '../algorithm/messages.ts';
 import * as strings from '../strings.ts';
+import { riskIn } from './tolerance.ts';
 import { tellAllAnswered, timeoutsIn, waitsFor } from './work.ts';
 
 /** With more requests than this, the totals say more than any one timeout. */
@@ -26,6 +27,7 @@ export function outcome(world: World, { scenario, trace, verdicts }: EndedRun): 
   return {
     result: 'fine',
     text: tellAllAnswered(trace),
+    risk: timeouts.length === 0 ? riskIn(world, scenario) : undefined,
     safe: timeouts.length > 0 ? strings.timeoutTellsNothing : undefined,
     isKey: operations.length > MANY || (timeouts.length === 0 && operations.some(({ status }) => status === 'unknown')),
   };

@@ -19,13 +19,18 @@ import {
 import { client } from '../algorithm/client.ts';
 import { payloadAt, stepsIn } from '../algorithm/messages.ts';
 import * as strings from '../strings.ts';
+import { riskIn } from './tolerance.ts';
 
-export function work(_world: World, run: RunSoFar): readonly Work[] {
+export function work(world: World, run: RunSoFar): readonly Work[] {
+  const isUndisturbed = run.scenario.faults.every(({ kind }) => kind === 'crash' || kind === 'skew');
+  const tooShort = isUndisturbed ? riskIn(world, run.scenario)?.text : undefined;
   const timeouts = timeoutsIn(run.trace);
   const byOperation = new Map(timeouts.map((one) => [one.operation, one]));
   const jobs = operationJobs(run).map((job): Job => {
     const timeout = byOperation.get(job.operation);
-    return timeout ? { ...job, status: 'abandoned', until: timeout.at, reason: timeout.reason } : job;
+    return timeout
+      ? { ...job, status: 'abandoned', until: timeout.at, reason: timeout.reason && (tooShort ?? timeout.reason) }
+      : job;
   });
   const executed = timeouts.filter(({ isExecuted }) => isExecuted).length;
   const tell = ({ planned, done }: Tally) => {

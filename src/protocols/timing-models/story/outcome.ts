@@ -8,6 +8,7 @@ import { hasCollector } from '../algorithm/options.ts';
 import { replyCounts, timeoutLength } from '../algorithm/process.ts';
 import { limitsIn } from '../figures/round-trips.ts';
 import { realTimeOutcome } from './real-time.ts';
+import { riskIn } from './tolerance.ts';
 
 export function outcome(world: World, run: RunSoFar): OutcomeTelling {
   const { scenario, trace } = run;
@@ -29,7 +30,8 @@ export function outcome(world: World, run: RunSoFar): OutcomeTelling {
       isKey: true,
     };
   }
-  const end = { safe: 'There was no false suspicion.', isKey: true };
+  const risk = lastStep('ask', trace) && riskIn(scenario);
+  const end = { safe: 'There was no false suspicion.', isKey: true, risk };
   const unnoticed = unnoticedOutcome(opinionsOf(run, [client]));
   if (unnoticed) return { ...unnoticed, ...end };
   if (lastStep('suspect', trace) === undefined) {

@@ -1,18 +1,36 @@
 /** What the vectors at the end of a run say about their events. */
 
+import { joined } from '../../../core/base/words.ts';
 import { clockText } from '../../../core/model/trace/logical-clock.ts';
 import { type EndedRun, eventsOfKind, type OutcomeTelling, type Trace, type World } from '../../../core/sim/define.ts';
 import { lastStampOf, leadsTo, messageTo, recentStamps, stampAt, stampOfSend } from '../../common/stamped-events.ts';
 import { clockIn, wrongOrder } from '../../common/stamped-story.ts';
+import { forgottenClock } from '../../common/stamped-tolerance.ts';
 import { sentStamp } from '../algorithm/clock.ts';
+import { tellPairs } from './pairs.ts';
 import { areConcurrent, type Stamp } from './tell.ts';
 
-/** With vectors of more characters, a sentence has room for only one comparison. */
-const LONGEST_VECTOR = 10;
+/** The player has room for this many characters. */
+const LONGEST_TEXT = 160;
 
 /** A broken claim overrules this. */
 export function outcome(world: World, run: EndedRun): OutcomeTelling | undefined {
-  return wrongOrder(run) ?? ofMissedNews(world, run.trace) ?? ofComparison(run);
+  const told = wrongOrder(run) ?? ofMissedNews(world, run.trace) ?? ofOrder(run);
+  return told?.result === 'fine' ? { ...told, risk: forgottenClock(run, tellLostDisk) } : told;
+}
+
+function tellLostDisk(process: string): string {
+  return `${process} has lost its vector with its disk, so a new event can look older than an earlier one.`;
+}
+
+/** With faults, the point of a run is what they do. Without, it ends with an example. */
+function ofOrder(run: EndedRun): OutcomeTelling | undefined {
+  const pairs = tellPairs(run.trace);
+  if (pairs === undefined) return undefined;
+  const isPlain = run.scenario.faults.every(({ kind }) => kind === 'trigger');
+  const examples = isPlain ? [ofComparison(run, true), ofComparison(run, false)] : [];
+  const example = examples.find((one) => one && joined([pairs, one.text]).length <= LONGEST_TEXT);
+  return { result: 'fine', title: 'Before or concurrent', ...example, text: joined([pairs, example?.text]) };
 }
 
 /** The last message that is lost or waits at a paused process, if its news has not come by another path. */
@@ -56,11 +74,11 @@ function ofMissedNews(world: World, trace: Trace): OutcomeTelling | undefined {
 function differences({ value: a }: Stamp, { value: b }: Stamp): string {
   const ahead = a.findIndex((count, index) => count > (b[index] ?? 0));
   const behind = a.findIndex((count, index) => count < (b[index] ?? 0));
-  return `${a[ahead]} > ${b[ahead]} in one counter, ${a[behind]} < ${b[behind]} in another`;
+  return `${a[ahead]} > ${b[ahead]}, but ${a[behind]} < ${b[behind]}`;
 }
 
 /** Compares the last receive event with one of its causes, and with a concurrent event. */
-function ofComparison({ trace, scenario }: EndedRun): OutcomeTelling | undefined {
+function ofComparison({ trace }: EndedRun, showsBoth: boolean): OutcomeTelling | undefined {
   const stamps = recentStamps<readonly number[]>(trace);
   const last = stamps.find(({ of }) => of === 'receive') ?? stamps[0];
   if (last === undefined) return undefined;
@@ -70,7 +88,7 @@ function ofComparison({ trace, scenario }: EndedRun): OutcomeTelling | undefined
   );
   const path = [relayed ?? [], last.of === 'receive' ? last : []].flat();
   const cause =
-    other && clockText(last.value).length > LONGEST_VECTOR
+    other && !showsBoth
       ? undefined
       : stamps.find(({ process, value }) => process === path[0]?.from && String(value) === String(path[0].received));
   const compared = clockText(last.value);
@@ -78,15 +96,13 @@ function ofComparison({ trace, scenario }: EndedRun): OutcomeTelling | undefined
   const fault = other && `${clockText(other.value)} is concurrent`;
   const sentences = [
     settled && `${settled} ${compared}: no counter is larger.`,
-    other && `${fault} with ${compared}: ${differences(other, last)}.`,
+    other && `${fault} with ${cause ? 'it' : compared}: ${differences(other, last)}.`,
   ];
   if (!cause && !other) return undefined;
   return {
     result: 'fine',
     text: sentences.filter(Boolean).join(' '),
-    title: 'Before or concurrent',
-    // With faults, the point of a run is what they do.
-    isKey: scenario.faults.every(({ kind }) => kind === 'trigger'),
+    isKey: true,
     phrases: { now: compared, settled: settled ?? '', fault: fault ?? '' },
     focus: {
       also: cause && path.map(messageTo),

@@ -1,0 +1,80 @@
+/** Why a member has a message although a copy was lost or late, or why it has not. */
+import {
+  type EventId,
+  eventsOfKind,
+  type Fault,
+  harmful,
+  type RunSoFar,
+  statesIn,
+  type Tolerance,
+  type Trace,
+  tolerated,
+} from '../../../core/sim/define.ts';
+import { member } from '../algorithm/member.ts';
+import { idOf, type Post, payloadAt } from '../algorithm/messages.ts';
+
+interface Copy {
+  readonly send: EventId;
+  readonly post: Post;
+  readonly to: string;
+  /** The send event of the first copy of this post that reached the receiver. */
+  readonly first: EventId | undefined;
+  /** The receiver wrote or numbered the post, or got it from another copy first. */
+  readonly isSpare: boolean;
+}
+
+export const tolerance: Tolerance = {
+  ofFault(fault, run) {
+    const { trace, world, hit } = run;
+    if (fault.kind === 'duplicate' || fault.kind === 'degrade') return undefined;
+    const copies = hit.flatMap((send) => copyOf(send, run) ?? []);
+    if (hit.length === 0) return tolerated(tellSentBefore(fault, trace));
+    if (copies.length < hit.length) return undefined;
+    const relayed = copies.find(
+      ({ send, first }) =>
+        trace.word(send) === 'Post' && first !== undefined && first !== send && trace.word(first) === 'Relay',
+    );
+    if (copies.every(({ isSpare }) => isSpare))
+      return tolerated(
+        relayed
+          ? `Every member relays what it receives, so ${relayed.to} still gets "${relayed.post.text}".`
+          : `Only spare copies are ${fault.kind === 'delay' ? 'late' : 'lost'}: the receiver gets each message another way.`,
+      );
+    const options = statesIn(member, world)[0]?.setup.options;
+    const missed = copies.find(({ first }) => first === undefined);
+    if (missed === undefined || fault.kind === 'delay' || trace.streams) return undefined;
+    return harmful(
+      options?.order === 'best-effort' || !options?.relay
+        ? `${missed.to} is sent only one copy of "${missed.post.text}", because nobody relays it.`
+        : undefined,
+    );
+  },
+};
+
+function postAt(trace: Trace, send: EventId): Post | undefined {
+  return payloadAt('Post', trace, send) ?? payloadAt('Relay', trace, send);
+}
+
+function copyOf(send: EventId, { scenario, trace }: RunSoFar): Copy | undefined {
+  const post = postAt(trace, send);
+  if (post === undefined) return undefined;
+  const to = trace.lanes[trace.to(send)] ?? '';
+  const first = eventsOfKind(trace, 'receive')
+    .map((id) => trace.cause(id))
+    .find((one) => {
+      const other = trace.to(one) === trace.to(send) ? postAt(trace, one) : undefined;
+      return other !== undefined && idOf(other) === idOf(post);
+    });
+  const origin = post.position === undefined ? post.sender : scenario.processes[0];
+  return { send, post, to, first, isSpare: to === origin || (first !== undefined && first !== send) };
+}
+
+function tellSentBefore(fault: Fault, trace: Trace): string | false {
+  if (fault.kind !== 'crash') return false;
+  const { process, at, until = Infinity } = fault;
+  const arrives = eventsOfKind(trace, 'receive').some(
+    (id) =>
+      trace.word(id) === 'Post' && trace.lanes[trace.from(id)] === process && at < trace.at(id) && trace.at(id) < until,
+  );
+  return arrives && `The copies that ${process} has already sent arrive although it is down.`;
+}

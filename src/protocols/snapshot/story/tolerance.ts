@@ -1,0 +1,31 @@
+/** Why a snapshot is right in spite of a fault. */
+import { eventsOfKind, type Fault, type RunSoFar, type Tolerance, tolerated } from '../../../core/sim/define.ts';
+import { stepsIn } from '../algorithm/messages.ts';
+import { allTotals } from './totals.ts';
+
+export const tolerance: Tolerance = {
+  ofFault(fault, run) {
+    const all = allTotals(run.world);
+    const isRight = all.every((one) => one.isFinished && one.inAccounts + one.inChannels === one.money);
+    return all.length > 0 && isRight ? tolerated(reasonFor(fault, run, run.hit.length)) : undefined;
+  },
+};
+
+function reasonFor(fault: Fault, { scenario, trace }: RunSoFar, hits: number): string | false {
+  if (fault.at > (stepsIn('finish', trace).at(-1)?.at ?? 0)) return false;
+  const isFifo = scenario.network.fifo || trace.streams;
+  if (fault.kind === 'delay')
+    return isFifo && hits > 0 && 'A FIFO channel keeps payments and markers in order, however late they arrive.';
+  if (fault.kind === 'pause') {
+    const hasWaited = eventsOfKind(trace, 'receive').some(
+      (id) => trace.lanes[trace.lane(id)] === fault.process && trace.at(id) === fault.until,
+    );
+    return isFifo && hasWaited && `The messages wait for ${fault.process} in order, and the algorithm has no deadline.`;
+  }
+  return (
+    fault.kind === 'crash' &&
+    fault.until !== undefined &&
+    hits === 0 &&
+    `${fault.process} misses no message while it is down, and its disk keeps its balance and all that it has recorded.`
+  );
+}

@@ -1,0 +1,19 @@
+/** How many pairs of a run's events are ordered, and how many are concurrent. */
+import { countWhile } from '../../../core/base/count-while.ts';
+import { count } from '../../../core/base/words.ts';
+import type { Trace } from '../../../core/sim/define.ts';
+import { leadsTo } from '../../common/stamped-events.ts';
+
+export function tellPairs(trace: Trace): string | undefined {
+  const events = [...trace.steps('stamp')];
+  if (events.length < 2) return undefined;
+  const lanes = trace.lanes.map((_, lane) => events.filter((id) => trace.lane(id) === lane));
+  let ordered = 0;
+  for (const event of events)
+    for (const lane of lanes) ordered += countWhile(lane, (id) => id < event && leadsTo(trace, id, event));
+  const concurrent = (events.length * (events.length - 1)) / 2 - ordered;
+  if (concurrent === 0) return 'The vectors put all events in one order. No two are concurrent.';
+  if (ordered === 0) return 'The vectors order no pair of events. All are concurrent.';
+  const verb = (pairs: number) => (pairs === 1 ? 'is' : 'are');
+  return `${count(ordered, 'pair')} of events ${verb(ordered)} ordered. ${concurrent} more ${verb(concurrent)} concurrent.`;
+}

@@ -1,0 +1,10 @@
+import { expect, it } from 'vitest';
+import { answerAfter } from '../common/answer-after.ts';
+
+it.each([
+  ['count-forward', '@500ms drop S1-S2.1', 'A lost message causes no event'],
+  ['count-forward', '@500ms delay S1-S2.1 by=20ms', 'however late the message arrives'],
+  ['count-forward', '@1s wipe S1', 'This run was lucky. Process A has lost its counter'],
+])('%s answers “%s” with its reason', (run, line, words) => {
+  expect(answerAfter(`lamport/${run}`, line)).toContain(words);
+});

@@ -1,0 +1,9 @@
+import { expect, it } from 'vitest';
+import { answerAfter } from '../common/answer-after.ts';
+
+it.each([
+  ['crash-recovery', '@50ms drop S2-S1.1', 'repeats a request until it gets a reply'],
+  ['crash-recovery', 'model process=arbitrary', 'This run was lucky. With arbitrary faults'],
+])('%s answers “%s” with its reason', (run, line, words) => {
+  expect(answerAfter(`process-models/${run}`, line)).toContain(words);
+});
