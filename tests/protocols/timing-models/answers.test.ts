@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { answerAfter } from '../common/answer-after.ts';
 
 it.each([
-  ['nobody-says-when', '@200ms drop first Request', 'a lost message looks the same as a crash'],
+  ['hard-real-time', '@200ms drop first Request', 'a lost message looks the same as a crash'],
   ['nobody-says-when', '@500ms crash S2', 'This run was lucky. Until the global stabilization time'],
 ])('%s answers “%s” with its reason', (run, line, words) => {
   expect(answerAfter(`timing-models/${run}`, line)).toContain(words);

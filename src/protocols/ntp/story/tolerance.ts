@@ -65,7 +65,7 @@ function tellLostReply(
 /** The message is part of the only exchange that a correction rests on. */
 function isUsedForCorrection(send: EventId, trace: Trace): boolean {
   const isRequest = trace.word(send) === 'Request';
-  const process = trace.lanes[isRequest ? trace.from(send) : trace.to(send)];
+  const process = trace.lanes[isRequest ? trace.from(send) : trace.to(send)] ?? '';
   const round = (payloadAt('Request', trace, send) ?? payloadAt('Reply', trace, send))?.round;
   return stepsIn('adjust', trace, { process, since: trace.at(send) }).some(
     ({ id, detail }) =>
