@@ -13,7 +13,7 @@ import { outcomeOf } from '../../src/story/outcome/outcome.ts';
 import { galleryRun, runText, textOf } from '../support/gallery-run.ts';
 
 it.each([
-  ['isolation/write-skew', '', 'allowed', /^Nobody is on call\..*write skew\. Snapshot isolation allows that\.$/],
+  ['isolation/write-skew', '', 'allowed', /^Nobody is on call\..*write skew\. Snapshot isolation allows write skew\.$/],
   ['isolation/write-skew', 'set level=serializable', 'fine', /^1 doctor is still on call/],
   ['isolation/write-skew', '@200ms C1 write alice=on-call\n@230ms C1 commit', 'allowed', /^C1 and C2 .*write skew/],
   ['isolation/serializable', '@200ms C1 write bob=off\n@230ms C1 commit', 'allowed', /^Nobody .* no anomaly/],

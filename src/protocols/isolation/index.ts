@@ -14,6 +14,7 @@ import { controls } from './controls.ts';
 import { scene, sceneCaption } from './figures/scene.ts';
 import { outcome } from './story/outcome.ts';
 import { tell } from './story/tell.ts';
+import { tolerance } from './story/tolerance.ts';
 import { measures, waitsFor, work } from './story/work.ts';
 
 export const isolation = defineProtocol({
@@ -82,6 +83,7 @@ export const isolation = defineProtocol({
   work,
   measures,
   waitsFor,
+  tolerance,
   options,
   operations: ['read', 'write'],
   ownOperations,

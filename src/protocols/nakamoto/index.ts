@@ -14,6 +14,7 @@ import { controls } from './controls.ts';
 import { scene } from './figures/scene.ts';
 import { outcome } from './story/outcome.ts';
 import { tell } from './story/tell.ts';
+import { tolerance } from './story/tolerance.ts';
 import { measures, waitsFor, work } from './story/work.ts';
 
 const NODE_FIELDS: CardFields<Node> = [
@@ -87,6 +88,7 @@ export const nakamoto = defineProtocol({
   work,
   measures,
   waitsFor,
+  tolerance,
   options,
   roles: {
     honest: { title: 'mines in public', tone: 'following' },

@@ -20,6 +20,7 @@ import { phasesScene } from './figures/phases-scene.ts';
 import { scene } from './figures/scene.ts';
 import { outcome } from './story/outcome.ts';
 import { tell } from './story/tell.ts';
+import { tolerance } from './story/tolerance.ts';
 import { measures, waitsFor, work } from './story/work.ts';
 
 function factsOf(state: Service): readonly Fact[] {
@@ -84,6 +85,7 @@ export const saga = defineProtocol({
   work,
   measures,
   waitsFor,
+  tolerance,
   options,
   ownOperations,
   roles: {

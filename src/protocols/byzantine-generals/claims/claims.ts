@@ -13,7 +13,7 @@ import {
   stateOf,
 } from '../../../core/sim/define.ts';
 import { general } from '../algorithm/machine.ts';
-import { keyOf, messageOf, steps } from '../algorithm/messages.ts';
+import { keyOf, messageOf, stepOf, steps } from '../algorithm/messages.ts';
 import { type Decision, FOLLOWED, follow, type Loyalty, loyalDecisions, NOTHING_KNOWN } from './loyalty.ts';
 
 const SOURCE = 'Lamport, Shostak, Pease 1982, §1';
@@ -107,3 +107,26 @@ export const refused = situationAt(steps, 'refuse', {
   id: 'forgery-refused',
   title: 'A changed order is rejected: its signatures do not match',
 });
+
+interface Camps {
+  readonly traitors: readonly ProcessId[];
+  readonly decisions: readonly Decision[];
+}
+
+/** Unlike the claims, it has no premise about the number of traitors. */
+export const disagreement: Situation<Camps> = {
+  id: 'disagreement',
+  title: 'Two loyal generals decide differently',
+  on: ['fault', 'decide'],
+  start: { traitors: [], decisions: [] },
+  observe(memory, world, event) {
+    const traitors = world.processes.filter((id) => world.isCorrupt(id) || memory.traitors.includes(id));
+    const step = stepOf(event);
+    if (step?.name !== 'decide' || traitors.includes(step.process)) return [{ ...memory, traitors }, undefined];
+    const decision = { process: step.process, value: step.detail.value, event: step.id };
+    const other = memory.decisions.find(
+      ({ process, value }) => value !== decision.value && !traitors.includes(process),
+    );
+    return [{ traitors, decisions: [...memory.decisions, decision] }, other && [other.event, step.id]];
+  },
+};

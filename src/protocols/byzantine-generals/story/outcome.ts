@@ -11,7 +11,9 @@ import {
 import { traitorsIn } from '../algorithm/lies.ts';
 import { stepsIn, type Value } from '../algorithm/messages.ts';
 import { attackWins, isInTime, relaysAgain } from '../algorithm/state.ts';
+import { disagreement } from '../claims/claims.ts';
 import { hasOnlyLies } from './reports.ts';
+import { excessRisk, shortageRisk } from './risk.ts';
 
 /** The loyal generals that have decided on a value, or on none. A decision outlasts a crash. */
 export function loyalWith(
@@ -53,10 +55,12 @@ export function outcome(world: World, run: RunSoFar): OutcomeTelling {
       isTooFew &&
       hasOnlyLies(trace) &&
       `It takes ${3 * traitors + 1} generals to outvote ${count(traitors, 'traitor')}.`;
+    const risk = reason ? { text: reason, damage: disagreement.id } : (excessRisk(world, run) ?? shortageRisk(world));
     const plain = `${fault}: ${tellDeed(attack, 'attack')}, but ${tellDeed(retreat, 'retreat')}.`;
     return {
       result: 'allowed',
-      text: joined([plain, reason]),
+      text: joined([plain, risk?.text]),
+      risk,
       plain,
       assumes: [isInTime, relaysAgain, attackWins],
       phrases: { fault },
@@ -73,5 +77,6 @@ export function outcome(world: World, run: RunSoFar): OutcomeTelling {
     `${settled}${out.length > 0 ? '' : despite}.`,
     out.length > 0 && `${listOf(out)} crashed before deciding.`,
   ]);
-  return { result: 'fine', text, safe: `${settled}.`, phrases: { settled } };
+  const risk = decided.length > 1 ? (excessRisk(world, run) ?? shortageRisk(world)) : undefined;
+  return { result: 'fine', text, safe: `${settled}.`, phrases: { settled }, risk };
 }

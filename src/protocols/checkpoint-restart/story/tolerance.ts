@@ -1,8 +1,22 @@
-/** Independent tasks can move to another node. */
-import type { Tolerance } from '../../../core/sim/define.ts';
-import { stepsIn } from '../algorithm/messages.ts';
+/** Independent tasks can move to another node. Nodes in step all wait for the slowest. */
+import {
+  type EventId,
+  type Fault,
+  harmful,
+  type RunSoFar,
+  type Tolerance,
+  tolerated,
+  type World,
+} from '../../../core/sim/define.ts';
+import type { Why } from '../../../core/sim/protocol/tolerance.ts';
+import { coordinatorIn, isInStep } from '../algorithm/coordinator.ts';
+import { payloadAt, stepsIn } from '../algorithm/messages.ts';
+import { COORDINATOR } from '../algorithm/options.ts';
+
+type Run = RunSoFar & { readonly world: World; readonly hit: readonly EventId[] };
 
 export const tolerance: Tolerance = {
+  ofFault: (fault, run) => ofMessage(fault, run) ?? ofProcess(fault, run),
   recoveries: ({ trace }) =>
     stepsIn('exclude', trace).map(({ at, process, detail: { node } }) => ({
       at,
@@ -11,3 +25,45 @@ export const tolerance: Tolerance = {
       text: `${process} takes the task back from ${node}, and any other node can do it.`,
     })),
 };
+
+function ofMessage({ kind }: Fault, { trace, world, hit: [send, second] }: Run): Why | undefined {
+  if (send === undefined || second !== undefined) return undefined;
+  if (kind === 'duplicate') return tolerated('Orders and their answers are numbered, so no task runs or counts twice.');
+  if (kind !== 'drop' && kind !== 'delay') return undefined;
+  const order = payloadAt('Order', trace, send);
+  const { number } = order ?? payloadAt('Done', trace, send) ?? {};
+  const node = trace.lanes[order ? trace.to(send) : trace.from(send)];
+  const timesOut = (name: 'rollback' | 'wait' | 'exclude') =>
+    stepsIn(name, trace).some(({ detail }) => detail.node === node && detail.number === number);
+  if (timesOut('wait')) return tolerated(`${COORDINATOR} repeats the order to load until ${node} answers.`);
+  if (timesOut('exclude')) return tolerated(`${COORDINATOR} takes the task back from ${node}, and any node can do it.`);
+  if (timesOut('rollback'))
+    return harmful(`${COORDINATOR} cannot tell a missing message from a failed node, so it restarts the whole job.`);
+  if (kind === 'drop')
+    return tolerated(order?.activity === 'ping' && `${COORDINATOR} pings ${node} again until it answers.`);
+  if (!isInStep(coordinatorIn(world)))
+    return tolerated(`The tasks are independent, so no other node waits for ${node}.`);
+  return tolerated(`All nodes wait for the slowest, but ${COORDINATOR} does not time out on ${node}.`);
+}
+
+function ofProcess(fault: Fault, { trace, world }: Run): Why | undefined {
+  if (!('process' in fault) || stepsIn('end', trace).some(({ at }) => at < fault.at)) return undefined;
+  const { process, kind } = fault;
+  const inStep = isInStep(coordinatorIn(world));
+  if (process === COORDINATOR) {
+    const isDone = kind === 'crash' && trace.steps('end').length > 0;
+    const kept = inStep ? 'the last checkpoint' : 'the finished results';
+    return tolerated(isDone && `${COORDINATOR} keeps ${kept} on disk, so it goes on from there after its restart.`);
+  }
+  if (kind !== 'crash' && kind !== 'wipe') return undefined;
+  if (!inStep)
+    return tolerated(
+      kind === 'wipe' && `${COORDINATOR} stores every result, so ${process} has nothing on its disk to lose.`,
+    );
+  const stops = stepsIn('rollback', trace).some(({ at, detail }) => at >= fault.at && detail.node === process);
+  return stops
+    ? harmful(
+        `Each step needs the state in the memory of ${process}, so all nodes go back and repeat the unsaved steps.`,
+      )
+    : undefined;
+}

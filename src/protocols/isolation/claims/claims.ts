@@ -134,6 +134,11 @@ export const situations = [
   anomalySituation('read-skew', 'Read skew: a transaction sees only a part of another one', 'read skew'),
   anomalySituation('phantom', 'Phantom: another transaction changes which rows match a query', 'phantom'),
   anomalySituation('cycle', 'No serial order: the dependencies of transactions form a cycle'),
+  situationAt(steps, 'read', {
+    id: 'dirty-read',
+    title: 'Dirty read: a transaction reads a write that is not committed',
+    when: ({ dirty }) => dirty,
+  }),
   situationAt(steps, 'wait', {
     id: 'deadlock',
     title: 'Deadlock: transactions wait for each other’s locks',

@@ -1,15 +1,16 @@
 /** How the transactions ended, and whether the level allowed an anomaly. */
 
-import { count } from '../../../core/base/words.ts';
+import { count, joined } from '../../../core/base/words.ts';
 import type { Anomaly } from '../../../core/check/transactions/transaction.ts';
 import { type EndedRun, type OutcomeTelling, type RunSoFar, statesIn, type World } from '../../../core/sim/define.ts';
 import { wipedAt } from '../../common/past-events.ts';
 import { itemText, stepsIn } from '../algorithm/messages.ts';
-import { LEVEL_TITLES } from '../algorithm/options.ts';
 import type { Store } from '../algorithm/state.ts';
 import { database } from '../algorithm/store.ts';
 import { anomalyAt, latestAnomaly } from '../claims/anomalies.ts';
-import { capitalized, explanationOf, isCurrent, messagesOf, onCall } from './explain.ts';
+import { anomalyText } from '../claims/claims.ts';
+import { explanationOf, isCurrent, messagesOf, onCall } from './explain.ts';
+import { allowance, riskOf } from './risk.ts';
 
 const NOBODY = 'Nobody is on call';
 
@@ -19,20 +20,26 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling {
   if (lost !== undefined) return lost;
   if (store === undefined || store.begun === 0) return { text: 'No transaction has begun.', result: 'open' };
   const isBroken = run.verdicts.some(({ holds }) => holds === false);
-  const allows = isBroken ? '' : ` ${capitalized(LEVEL_TITLES[store.level])} allows that.`;
+  const allowed = (text: string, name: string, damage: string) => {
+    const risk = isBroken ? undefined : { text: `${allowance(store.level, name)}.`, damage };
+    return { result: 'allowed', text: joined([text, risk?.text]), risk } as const;
+  };
   const dirty = stepsIn('read', run.trace).find(({ detail }) => detail.dirty)?.detail;
   if (dirty !== undefined) {
-    const text = `${dirty.client} read ${itemText(dirty)}, which was not committed: a dirty read.${allows}`;
-    return { text, title: 'A dirty read', result: 'allowed', phrases: { fault: 'a dirty read' } };
+    const text = `${dirty.client} read ${itemText(dirty)}, which was not committed: a dirty read.`;
+    return { ...allowed(text, 'dirty reads', 'dirty-read'), title: 'A dirty read', phrases: { fault: 'a dirty read' } };
   }
   const anomaly = latestAnomaly(store) ?? firstAnomaly(store, run);
-  if (anomaly === undefined) return { ...withoutAnomaly(store), safe: 'No anomaly was found.' };
+  if (anomaly === undefined) {
+    const ending = withoutAnomaly(store);
+    const risk = ending.result === 'fine' ? riskOf(store.level, run.trace) : undefined;
+    return { ...ending, risk, safe: 'No anomaly was found.' };
+  }
   const isNobodyLeft = onCall(store)?.length === 0;
   const isShown = isCurrent(anomaly, store);
   return {
-    text: `${isNobodyLeft ? `${NOBODY}. ` : ''}${explanationOf(anomaly)}${allows}`,
+    ...allowed(joined([isNobodyLeft && `${NOBODY}.`, explanationOf(anomaly)]), anomalyText(anomaly.name), 'cycle'),
     title: isNobodyLeft ? NOBODY : undefined,
-    result: 'allowed',
     isKey: isShown,
     phrases: { fault: isNobodyLeft ? NOBODY : anomaly.name },
     focus: { also: isShown ? messagesOf(anomaly) : [] },

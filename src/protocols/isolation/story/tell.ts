@@ -149,6 +149,14 @@ const WHY: Readonly<Record<Reason, string>> = {
   disconnected: 'One of its statements may be missing, so it must not commit.',
 };
 
+/** The aborts by which the levels differ. */
+const TITLES: Partial<Record<Reason, string>> = {
+  'write-conflict': 'write conflict',
+  'stale-read': 'outdated read',
+  'serialization-failure': 'not serializable',
+  deadlock: 'deadlock',
+};
+
 const CHECKS: Partial<Record<Reason, Telling['rule']>> = {
   'write-conflict': isWriteConflict,
   'stale-read': hasStaleReads,
@@ -168,10 +176,14 @@ function ofAbort(at: At<'decide'>, reason: Reason, store: Store): Telling {
   const risk = reason === 'stale-read' ? 'The check at commit finds that' : 'Committing both could cause an anomaly';
   const answer = { type: 'Result', to: detail.client };
   const also = [...(stale?.messages ?? []), answer];
+  const unmet = reason === 'not-met' ? lastStep('read', past, (one) => one.detail.txn === detail.txn) : undefined;
+  const cause = unmet
+    ? `${detail.client} reads ${itemText(unmet.detail)}. That is not the required value`
+    : stale && `${stale.text} ${risk}`;
   return {
-    text: stale ? `${stale.text} ${risk}, so ${ending}` : `${ending} ${WHY[reason]}`,
+    text: cause ? `${cause}, so ${ending}` : `${ending} ${WHY[reason]}`,
     plain: ending,
-    title: `${detail.client} ${fault}`,
+    title: TITLES[reason] ? `${detail.client} aborted: ${TITLES[reason]}` : `${detail.client} ${fault}`,
     weight: 'key',
     rule: CHECKS[reason],
     phrases: { fault },

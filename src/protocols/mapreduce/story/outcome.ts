@@ -5,6 +5,7 @@ import {
   eventsOfKind,
   type OutcomeTelling,
   type ProcessId,
+  type Risk,
   type RunSoFar,
   stateIn,
   type Telling,
@@ -20,11 +21,17 @@ import { byCount, type Miscount, type Pairs, pairsText, reduce } from '../algori
 import { lackedMaps, worker } from '../algorithm/worker.ts';
 
 const MAX_COUNTS_TOLD = 6;
+const DAMAGE = 'wrong-counts';
+const RAN_AGAIN = 'A random map ran again and divided its words differently.';
 
 export function outcome(world: World, { scenario, trace }: RunSoFar): OutcomeTelling {
   const { pairs, missing, wrong } = outputIn(world);
   const [end] = stepsIn('end', trace);
-  if (wrong.length > 0) return { ...ofMiscount(world, trace), result: 'allowed' };
+  if (wrong.length > 0) {
+    const told = ofMiscount(world, trace);
+    const risk = told.text.startsWith(RAN_AGAIN) ? { text: RAN_AGAIN, damage: DAMAGE } : undefined;
+    return { ...told, result: 'allowed', risk };
+  }
   if (end === undefined) return ofKeptMap(world, trace) ?? { result: 'open', text: 'The job is not done yet.' };
   if (missing > 0) {
     const text = `The job ended, but the file system has lost ${count(missing, 'output file')}. MapReduce relies on it to keep them.`;
@@ -36,7 +43,17 @@ export function outcome(world: World, { scenario, trace }: RunSoFar): OutcomeTel
     return { result: 'open', text };
   }
   const why = scenario.options.randomMap === true && tellSameVersion(world, trace);
-  return { result: 'fine', text: joined([`The job took ${roundedLength(end.at)}, and ${tellCounts(pairs)}.`, why]) };
+  const text = joined([`The job took ${roundedLength(end.at)}, and ${tellCounts(pairs)}.`, why]);
+  const isRisky = scenario.options.randomMap === true && scenario.options.reduces !== 1;
+  return { result: 'fine', text, risk: isRisky ? randomMapRisk(Boolean(why)) : undefined };
+}
+
+/** `isExplained`: the outcome already says which version the reduce tasks read. */
+function randomMapRisk(isExplained: boolean): Risk {
+  const text = isExplained
+    ? 'Two versions of a random map can miscount words.'
+    : 'A random map can miscount words if it runs again after only some reduce tasks have fetched its output.';
+  return { text, damage: DAMAGE };
 }
 
 export function isAborted({ processes }: World): boolean {
@@ -119,7 +136,7 @@ export function ofMiscount(world: World, trace: Trace): Telling {
     to: one.reader,
     where: (region: Region) => isSame(region, one),
   }));
-  const text = `A random map ran again and divided its words differently. The reduce tasks read different versions, so ${fault}.`;
+  const text = `${RAN_AGAIN} The reduce tasks read different versions, so ${fault}.`;
   return { text, phrases: { fault }, focus: { chain: 0, effects: false, context: [{ type: 'Write' }], also } };
 }
 

@@ -1,9 +1,40 @@
 /** Any worker can do any task. */
+import { isSame } from '../../../core/base/is-same.ts';
 import { timeText } from '../../../core/base/words.ts';
-import type { Tolerance } from '../../../core/sim/define.ts';
+import {
+  type EventId,
+  eventsOfKind,
+  type Fault,
+  type RunSoFar,
+  type Tolerance,
+  tolerated,
+  type World,
+} from '../../../core/sim/define.ts';
+import type { Why } from '../../../core/sim/protocol/tolerance.ts';
 import { stepsIn } from '../algorithm/messages.ts';
+import { isWorker, MASTER, MISSED_PINGS } from '../algorithm/options.ts';
+import { isAborted } from './outcome.ts';
+
+type Run = RunSoFar & { readonly world: World; readonly hit: readonly EventId[] };
+
+const ASSIGNS_AGAIN = `A later ping shows ${MASTER} that the worker is not running its task, so ${MASTER} asks again.`;
+const FETCHES_AGAIN = 'The map’s output stays on its worker’s disk, so the reduce task can fetch it again.';
+const WRITES_AGAIN = 'The worker writes its result again, and the atomic rename keeps just one copy.';
+
+/** How the job makes up for a lost message, by its type. */
+const REPEATS: Readonly<Record<string, string>> = {
+  Assign: ASSIGNS_AGAIN,
+  Done: ASSIGNS_AGAIN,
+  Fetch: FETCHES_AGAIN,
+  Region: FETCHES_AGAIN,
+  Write: WRITES_AGAIN,
+  Written: WRITES_AGAIN,
+  Rename: WRITES_AGAIN,
+  Renamed: WRITES_AGAIN,
+};
 
 export const tolerance: Tolerance = {
+  ofFault: (fault, run) => ofAbortedJob(fault, run) ?? ofWorker(fault, run) ?? ofMessages(fault, run),
   recoveries: ({ trace }) =>
     stepsIn('fail', trace).map(({ at, process, detail: { worker } }) => ({
       at,
@@ -12,3 +43,45 @@ export const tolerance: Tolerance = {
       text: `${process} marks ${worker} as failed at ${timeText(at)}, and any other worker can do its tasks.`,
     })),
 };
+
+function ofAbortedJob(fault: Fault, { scenario, trace, world }: Run): Why | undefined {
+  const isOther = scenario.faults.some((one) => one !== fault && one.kind === 'crash' && one.process === MASTER);
+  if (!isOther || !isAborted(world) || trace.steps('end').length > 0) return undefined;
+  const text = `Another fault crashes ${MASTER}, so the job is aborted either way.`;
+  return { text, isTolerated: true, isOnlyIfHarmless: true };
+}
+
+function ofWorker(fault: Fault, { scenario, trace }: Run): Why | undefined {
+  if (!('process' in fault) || !isWorker(fault.process)) return undefined;
+  const { process, at } = fault;
+  if (fault.kind === 'trigger')
+    return tolerated(
+      scenario.options.randomMap !== true && 'A task’s result depends only on its input, not on when it finishes.',
+    );
+  if (fault.kind !== 'wipe') return undefined;
+  if (stepsIn('map', trace, { process }).every((step) => step.at > at))
+    return tolerated(`A worker’s disk holds only the output of its maps, and ${process} has finished none yet.`);
+  const isRepeated = stepsIn('reset', trace).some((step) => step.at >= at && step.detail.worker === process);
+  return tolerated(isRepeated && 'A map’s output can always be computed again from the input.');
+}
+
+function ofMessages({ kind }: Fault, { trace, hit }: Run): Why | undefined {
+  const [first] = hit;
+  if (first === undefined || kind === 'duplicate') return undefined;
+  if (stepsIn('fail', trace).some(({ id }) => id > first)) return undefined;
+  const send = hit.find((id) => trace.word(id) in REPEATS);
+  if (send === undefined) {
+    const arePings = hit.every((id) => ['Ping', 'Pong'].includes(trace.word(id)));
+    const isBrief = kind === 'drop' || kind === 'delay';
+    return tolerated(
+      arePings && isBrief && `${MASTER} gives a worker up only after ${MISSED_PINGS} missed pings in a row.`,
+    );
+  }
+  const isRepeat = (id: EventId) =>
+    id > send &&
+    trace.word(id) === trace.word(send) &&
+    trace.from(id) === trace.from(send) &&
+    trace.to(id) === trace.to(send) &&
+    isSame(trace.extra(id), trace.extra(send));
+  return tolerated(kind !== 'delay' && eventsOfKind(trace, 'send').some(isRepeat) && REPEATS[trace.word(send)]);
+}

@@ -4,6 +4,7 @@ import {
   type EndedRun,
   type OutcomeTelling,
   type ProcessId,
+  type Risk,
   type RunSoFar,
   statesIn,
   type World,
@@ -26,8 +27,8 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling {
   const lost = sales.find((sale) => !hasPaid(best, sale.payer) && !pending.includes(sale));
   if (lost !== undefined) {
     const unpaid = lost.payer;
-    const lesson =
-      lost.block === null ? `${SHOP} waited for no confirmation.` : 'A confirmed payment is never quite final.';
+    const risk = riskIn(world, run, [unpaid]);
+    const lesson = risk?.text ?? 'A confirmed payment is never quite final.';
     const loss = spendOf(best, unpaid) ? `gives the coin back to ${unpaid}` : 'lacks the payment';
     const isSound = run.verdicts.every(({ holds }) => holds !== false);
     const plain = `${SHOP} gave ${unpaid} a bike, but the chain that ends in ${best.tip.id} ${loss}.`;
@@ -35,6 +36,7 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling {
       result: 'allowed',
       text: isSound ? `${plain} ${lesson}` : plain,
       plain,
+      risk,
       assumes: [isUnspent, switches, delivers],
     };
   }
@@ -77,7 +79,25 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling {
     stale.length > 0 &&
       `${stale.length > 3 ? `${stale.length} other blocks` : listOf(stale)} ${stale.length > 1 ? 'are' : 'is'} left behind.`,
   ]);
-  return { result: 'fine', text };
+  return { result: 'fine', text, risk: riskIn(world, run, buyers) };
+}
+
+/** With a confirmation and an honest majority, the chance that a payment is undone is the algorithm's known limit. */
+function riskIn(world: World, { trace }: RunSoFar, buyers: readonly ProcessId[]): Risk | undefined {
+  const damage = 'payment-undone';
+  if (stepsIn('deliver', trace).some(({ detail }) => detail.block === null && buyers.includes(detail.payer)))
+    return {
+      text: `${SHOP} waited for no confirmation, so any block that spends the coin otherwise can undo the payment.`,
+      damage,
+    };
+  const attackers = stepsIn('pay', trace).flatMap(({ process, detail }) => (detail.isAttack ? [process] : []));
+  const strong = statesIn(miner, world).find(
+    ({ id, share, options }) =>
+      share >= 50 && options.mining === 'random' && attackers.includes(id) && buyers.includes(id),
+  );
+  if (strong === undefined) return undefined;
+  const text = `The attacker ${strong.id} has ${Math.round(strong.share)} % of the mining power, so no number of confirmations is safe.`;
+  return { text, damage };
 }
 
 function staleBlocks({ chains, best }: Node, { trace }: RunSoFar): readonly string[] {

@@ -26,7 +26,7 @@ export function outcome(world: World, run: RunSoFar): OutcomeTelling {
     const ended = [...orders.values()].filter((history) => history.includes(end));
     return ended.length > 0 ? `${count(ended.length, 'order')} ${end}` : [];
   });
-  const text = `The run ends with ${listOf(ends)}, and nothing half done. ${balance}`;
+  const text = `${listOf(ends)}, and nothing half done. ${balance}`;
   return { result: 'fine', text, safe: balance };
 }
 

@@ -1,6 +1,6 @@
 /** Spanner's promises, observed from the clients' results and the leaders' outcomes. */
 import { PersistentMap } from '../../../core/base/persistent-map.ts';
-import { broken, type Claim, type EventId, type Step, situationAt } from '../../../core/sim/define.ts';
+import { broken, type Claim, type EventId, type Situation, type Step, situationAt } from '../../../core/sim/define.ts';
 import { ACCOUNTS, type Account, accountOf, dollars } from '../algorithm/accounts.ts';
 import { type AuditResult, idOf, steps } from '../algorithm/messages.ts';
 import { PAPER } from '../algorithm/options.ts';
@@ -92,7 +92,29 @@ export const atomicity: Claim<Outcomes, Step<typeof steps, 'finish' | 'take-over
   },
 };
 
+/** Unlike the claim, it has no premise about clocks. Memory: as in `Order`. */
+export const staleAudit: Situation<
+  Omit<Order, 'isClockWrong'>,
+  Step<typeof steps, 'transferred' | 'begin-audit' | 'audit'>
+> = {
+  id: 'stale-audit',
+  title: 'An audit misses a transfer that was done before it began',
+  on: ['transferred', 'begin-audit', 'audit'],
+  start: { done: undefined, doneBefore: PersistentMap.empty() },
+  observe(order, _, { id, process, name, detail }) {
+    const { done, doneBefore } = order;
+    if (name === 'begin-audit') return [{ done, doneBefore: doneBefore.set(process, done) }, undefined];
+    if (name === 'transferred') {
+      const { timestamp } = detail;
+      return [timestamp > (done?.timestamp ?? 0) ? { doneBefore, done: { event: id, timestamp } } : order, undefined];
+    }
+    const due = doneBefore.get(process);
+    return [order, due && ACCOUNTS.some((one) => detail[one].timestamp < due.timestamp) ? [due.event, id] : undefined];
+  },
+};
+
 export const situations = [
+  staleAudit,
   situationAt(steps, 'read-wait', {
     id: 'read-waits',
     title: 'A read waits for an unfinished transfer',

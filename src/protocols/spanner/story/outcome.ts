@@ -6,13 +6,15 @@ import { lastStep, stepsIn } from '../algorithm/messages.ts';
 import { openingBalance, openingTotal } from '../algorithm/options.ts';
 import { phaseIn } from '../algorithm/server.ts';
 import { isRetry, lastTakeOver, leaderOf, missedBy, stepsOfGroup } from './history.ts';
+import { clockRisk, diskRisk } from './risk.ts';
 
 export function outcome(world: World, run: RunSoFar): OutcomeTelling {
   const { trace, scenario } = run;
   const stale = staleAudits(trace);
   if (stale > 0) {
     const text = `${stale === 1 ? 'An audit' : `${stale} audits`} returned outdated balances.`;
-    return { result: 'allowed', title: 'Old balances', text };
+    const risk = clockRisk(run);
+    return { result: 'allowed', title: 'Old balances', text: joined([text, risk?.text]), risk };
   }
   if (trace.operations.length === 0) return { result: 'open', text: 'No client has begun a transfer or an audit.' };
   const audits = stepsIn('audit', trace);
@@ -31,6 +33,7 @@ export function outcome(world: World, run: RunSoFar): OutcomeTelling {
     result: 'fine',
     title: 'Final balances',
     text,
+    risk: clockRisk(run) ?? diskRisk(run),
     ...(isFree && { safe: `No account is locked. ${balances}` }),
   };
 }

@@ -1,7 +1,85 @@
-/** Each account’s group needs its own majority. */
-import { majorityNeed, type Tolerance } from '../../../core/sim/define.ts';
-import { GROUPS } from '../algorithm/accounts.ts';
+/** Each account’s group needs its own majority, and the commit wait covers a clock error up to ε. */
+import { roundedLength } from '../../../core/base/words.ts';
+import {
+  type EventId,
+  eventsOfKind,
+  type Fault,
+  harmful,
+  majorityNeed,
+  type ProcessId,
+  type RunSoFar,
+  type Tolerance,
+  tolerated,
+} from '../../../core/sim/define.ts';
+import type { Why } from '../../../core/sim/protocol/tolerance.ts';
+import { accountOf, GROUPS } from '../algorithm/accounts.ts';
+import { stepsIn } from '../algorithm/messages.ts';
+import { epsilonOf } from '../algorithm/options.ts';
+import { readingsIn } from './risk.ts';
+
+type Run = RunSoFar & { readonly hit: readonly EventId[] };
+
+/** Why a message that is late or lost holds a transfer up, by its type. */
+const WAITS: Readonly<Record<string, string>> = {
+  Lock: 'A transfer must lock and read both accounts before it can commit.',
+  Locked: 'A transfer must lock and read both accounts before it can commit.',
+  Commit: 'A transfer commits only when both groups have their new balance.',
+  Vote: 'The coordinator may commit only when it hears that the other group is prepared.',
+  Read: 'An audit needs the balances of both accounts, so it waits for the slower one.',
+  Balance: 'An audit needs the balances of both accounts, so it waits for the slower one.',
+};
 
 export const tolerance: Tolerance = {
   needs: () => Object.entries(GROUPS).map(([account, group]) => majorityNeed(group, `servers of ${account}’s group`)),
+  ofClock: ({ process, at }, run) => ofClock(process, at, run),
+  ofFault: (fault, run) => (fault.kind === 'wipe' ? ofWipe(fault.process, fault.at, run) : ofMessage(fault, run)),
 };
+
+function isFollower(process: ProcessId, { scenario, trace }: RunSoFar): boolean {
+  return (
+    scenario.processes.includes(process) &&
+    GROUPS[accountOf(process)][0] !== process &&
+    stepsIn('take-over', trace, { process }).length === 0
+  );
+}
+
+function ofClock(process: ProcessId, at: number, run: RunSoFar): Why | undefined {
+  if (isFollower(process, run)) return tolerated(`${process} is only a follower, and followers give no timestamps.`);
+  const readings = readingsIn(run).filter((one) => one.process === process && one.at >= at);
+  if (readings.length === 0) return undefined;
+  const epsilon = epsilonOf(run.scenario);
+  if (readings.every(({ error }) => Math.abs(error) <= epsilon))
+    return tolerated(
+      `The clock of ${process} is off by at most ε = ${roundedLength(epsilon)}, and timestamps allow for that.`,
+    );
+  return undefined;
+}
+
+function ofWipe(process: ProcessId, at: number, run: Run): Why | undefined {
+  if (!isFollower(process, run)) return undefined;
+  const { trace } = run;
+  const isRefilled = eventsOfKind(trace, 'receive').some(
+    (id) => trace.at(id) > at && trace.word(id) === 'AppendEntries' && trace.lanes[trace.to(id)] === process,
+  );
+  const text = `${process} is only a follower, and its group’s leader still has the whole log.`;
+  return isRefilled ? { text, isTolerated: true, isOnlyIfHarmless: true } : undefined;
+}
+
+function ofMessage({ kind }: Fault, { trace, hit: [send, second] }: Run): Why | undefined {
+  if ((kind !== 'drop' && kind !== 'delay') || send === undefined || second !== undefined) return undefined;
+  const type = trace.word(send);
+  if (!type.startsWith('AppendEntries')) {
+    const isDone = trace.operations.every(({ status }) => status === 'ok');
+    return (isDone && kind === 'delay' ? tolerated : harmful)(WAITS[type]);
+  }
+  const isReply = type === 'AppendEntriesReply';
+  const leader = isReply ? trace.to(send) : trace.from(send);
+  const follower = isReply ? trace.from(send) : trace.to(send);
+  const other = eventsOfKind(trace, 'receive').find(
+    (id) =>
+      id > send && trace.word(id) === 'AppendEntriesReply' && trace.to(id) === leader && trace.from(id) !== follower,
+  );
+  if (other === undefined) return undefined;
+  const text = `${trace.lanes[leader]} needs only one of its two followers for a majority, and ${trace.lanes[trace.from(other)]} answers.`;
+  return { text, isTolerated: true, isOnlyIfHarmless: true };
+}

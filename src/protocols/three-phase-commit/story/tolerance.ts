@@ -1,9 +1,11 @@
 /** A database can take the place of the coordinator. */
-import type { Tolerance } from '../../../core/sim/define.ts';
-import { isCoordinator } from '../../two-phase-commit/shared.ts';
+import { type Fault, type Tolerance, tolerated } from '../../../core/sim/define.ts';
+import type { Why } from '../../../core/sim/protocol/tolerance.ts';
+import { isCoordinator, type Run, whyFault } from '../../two-phase-commit/shared.ts';
 import { stepsIn } from '../algorithm/messages.ts';
 
 export const tolerance: Tolerance = {
+  ofFault: (fault, run) => ofLatePrecommit(fault, run) ?? whyFault(fault, run),
   recoveries: ({ scenario, trace }) =>
     stepsIn('take-over', trace).map(({ at, process, detail }) => ({
       at,
@@ -12,3 +14,11 @@ export const tolerance: Tolerance = {
       text: `The databases need not wait for the coordinator: ${process} takes over transaction ${detail.txn}.`,
     })),
 };
+
+function ofLatePrecommit({ kind }: Fault, { trace, hit }: Run): Why | undefined {
+  const isLate = kind === 'delay' && hit.length > 0 && hit.every((id) => ['PreCommit', 'Ack'].includes(trace.word(id)));
+  if (!isLate || trace.steps('suspect').length > 0) return undefined;
+  return tolerated(
+    'The coordinator waits until every database has acknowledged the precommit, so all wait for the slowest.',
+  );
+}

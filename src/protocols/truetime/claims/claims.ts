@@ -117,3 +117,16 @@ export const beyondEpsilon: Situation<null> = {
   start: null,
   observe: (_, world, event) => [null, isOff(event, world) ? [event.id] : undefined],
 };
+
+/** Unlike the claim, it has no premise about clocks. Memory: the commit with the highest timestamp. */
+export const wrongOrder: Situation<Omit<Commit, 'name'> | undefined, Step<typeof steps, 'prepare' | 'commit'>> = {
+  id: 'wrong-order',
+  title: 'A write that is stamped after another’s commit gets no higher timestamp',
+  on: ['prepare', 'commit'],
+  start: undefined,
+  observe(highest, _, { id, name, detail: { timestamp } }) {
+    if (highest !== undefined && timestamp <= highest.timestamp)
+      return [highest, name === 'prepare' ? [highest.event, id] : undefined];
+    return [name === 'commit' ? { timestamp, event: id } : highest, undefined];
+  },
+};

@@ -1,19 +1,37 @@
 /** Whether the timestamps of the last two writes have their real order, and why. */
 import { listOf } from '../../../core/base/words.ts';
-import type { OutcomeTelling, RunSoFar, World } from '../../../core/sim/define.ts';
+import type { OutcomeTelling, Risk, RunSoFar, World } from '../../../core/sim/define.ts';
 import { wipedAt } from '../../common/past-events.ts';
 import { hasPassed, newTimestamp } from '../algorithm/state.ts';
 import { stoppedIn } from './stops.ts';
-import { ofThroughput, wrongOrder } from './tell.ts';
+import { ofThroughput, tellWrongClock, wrongOrder } from './tell.ts';
 import { committedWrites, misordered, missesTrueTime, type Write, wholeMs } from './writes.ts';
+
+const DAMAGE = 'wrong-order';
 
 export function outcome(world: World, run: RunSoFar): OutcomeTelling {
   const writes = committedWrites(run.trace);
   const [early, late] = misordered(writes)[0] ?? [];
-  if (early && late) return { ...wrongOrder(early, late), result: 'allowed', isKey: true };
+  if (early && late) {
+    const text = tellWrongClock(early, late);
+    const risk = text === undefined ? undefined : { text, damage: DAMAGE };
+    return { ...wrongOrder(early, late), result: 'allowed', isKey: true, risk };
+  }
   const lost = lostWrite(writes, run);
   if (lost)
     return { result: 'allowed', text: `${lost.server} lost its disk, and with it the committed write ${lost.label}.` };
+  return { ...withoutDamage(writes, world, run), risk: clockRisk(writes) };
+}
+
+/** One server's timestamps always rise, so the order can only go wrong between two servers. */
+function clockRisk(writes: readonly Write[]): Risk | undefined {
+  const off = writes.find(missesTrueTime);
+  if (off === undefined || writes.every(({ server }) => server === off.server)) return undefined;
+  const text = `The clock of ${off.server} is off by more than ε, so a later write can get a lower timestamp.`;
+  return { text, damage: DAMAGE };
+}
+
+function withoutDamage(writes: readonly Write[], world: World, run: RunSoFar): OutcomeTelling {
   const stopped = stoppedIn(world);
   if (stopped.length > 0) {
     const safe = 'No write has a timestamp in the wrong order.';
@@ -37,7 +55,7 @@ function rightOrder(first: Write, second: Write): OutcomeTelling {
   const waited = wholeMs((first.known ?? 0) - first.at);
   const plain = `${second.label} was stamped after ${first.label} and has the ${now}.`;
   // The wait explains the order only if it took its planned time, and both clocks kept their bound.
-  if (waited !== wholeMs(first.timestamp - first.earliest) || [first, second].some(missesTrueTime))
+  if (waited === 0 || waited !== wholeMs(first.timestamp - first.earliest) || [first, second].some(missesTrueTime))
     return { ...end, text: plain, phrases: { now } };
   const settled = `waits ${waited} ms`;
   const text = `${first.server} ${settled}, until the timestamp of ${first.label} is surely past. So the later write ${second.label} gets a ${now}.`;

@@ -73,11 +73,15 @@ function ofCrash({ who, world }: Occasion): Telling | undefined {
   return { text: `${who} crashes. ${consequence}`, consequence, title: `${who} crashes` };
 }
 
-export function wrongOrder(early: Write, late: Write): Telling {
+/** The clock error that lets `late` get the lower timestamp. */
+export function tellWrongClock(early: Write, late: Write): string | undefined {
   const off = [early.at < early.earliest && early, late.at > late.latest && late].find((write) => write !== false);
-  const cause = off
-    ? `The clock of ${off.server} is off by more than ε, the assumed limit.`
-    : early.known === early.at && `${early.server} replied without a commit wait.`;
+  return off && `The clock of ${off.server} is off by more than ε, the assumed limit.`;
+}
+
+export function wrongOrder(early: Write, late: Write): Telling {
+  const off = tellWrongClock(early, late);
+  const cause = off ?? (early.known === early.at && `${early.server} replied without a commit wait.`);
   const fault = `its timestamp is ${late.timestamp < early.timestamp ? 'lower' : 'not higher'}`;
   const order = `${late.label} was stamped after ${early.label} had committed, but ${fault}: ${wholeMs(late.timestamp)} against ${wholeMs(early.timestamp)}.`;
   return {

@@ -1,9 +1,20 @@
 /** The commit wait covers a clock error up to ε, and no more. */
 import { roundedLength, timeText } from '../../../core/base/words.ts';
-import { harmful, type Tolerance, tolerated } from '../../../core/sim/define.ts';
-import { stepsIn } from '../algorithm/messages.ts';
+import {
+  type EventId,
+  type Fault,
+  harmful,
+  type RunSoFar,
+  type Tolerance,
+  tolerated,
+} from '../../../core/sim/define.ts';
+import type { Why } from '../../../core/sim/protocol/tolerance.ts';
+import { ownerOf, stepsIn } from '../algorithm/messages.ts';
+
+type Run = RunSoFar & { readonly hit: readonly EventId[] };
 
 export const tolerance: Tolerance = {
+  ofFault,
   ofClock: ({ process, at }, { trace }) => {
     const stamps = [...stepsIn('prepare', trace, { process }), ...stepsIn('commit', trace, { process })].filter(
       (step) => step.at >= at,
@@ -21,3 +32,20 @@ export const tolerance: Tolerance = {
     return harmful(text);
   },
 };
+
+function ofFault(fault: Fault, { scenario: { processes, options }, trace, hit }: Run): Why | undefined {
+  const types = hit.map((id) => trace.word(id));
+  if (fault.kind === 'duplicate' && types.includes('Request'))
+    return tolerated('A server knows each request by its number, so the copy gets no second timestamp.');
+  if (options.offsetCheck) return undefined;
+  if ('process' in fault && processes.includes(fault.process)) {
+    const isUnused = trace.operations.every(({ key }) => ownerOf(key, processes) !== fault.process);
+    return tolerated(
+      isUnused && `${fault.process} stores none of the keys that are used, and no other server waits for it.`,
+    );
+  }
+  const isAmongServers = types.length > 0 && types.every((type) => type === 'Safe');
+  return tolerated(
+    isAmongServers && 'Servers order writes by their clocks alone, so no write waits for a message between servers.',
+  );
+}

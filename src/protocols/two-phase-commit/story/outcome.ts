@@ -1,10 +1,20 @@
 /** How the transactions ended. Three-phase commit shares it. */
 import { count, listOf } from '../../../core/base/words.ts';
-import { type OutcomeTelling, type RunSoFar, statesIn, type Trace, type World } from '../../../core/sim/define.ts';
+import {
+  type OutcomeTelling,
+  type Risk,
+  type RunSoFar,
+  statesIn,
+  type Trace,
+  type World,
+} from '../../../core/sim/define.ts';
+import { wipedAt } from '../../common/past-events.ts';
 import { coordinator } from '../algorithm/coordinator.ts';
 import type { NamedDatabase } from '../algorithm/database.ts';
 import { type Resolution, stepsIn } from '../algorithm/messages.ts';
+import { isCoordinator } from '../algorithm/options.ts';
 import { participant } from '../algorithm/participant.ts';
+import { atomicity } from '../claims/claims.ts';
 import { forgottenTransactions, votesAndDecisions } from './history.ts';
 import { databasesText, tellDecidedBefore } from './tell-shared.ts';
 
@@ -24,9 +34,19 @@ export function outcome(world: World, run: RunSoFar): OutcomeTelling {
   const kept = statesIn(coordinator, world).flatMap(({ unconfirmed }) =>
     unconfirmed.filter(({ by }) => by.length === 0),
   );
-  if (kept.length === 0) return usual;
+  if (kept.length === 0) return { ...usual, risk: diskRisk(run) };
   const text = `The coordinator’s log only grows: it keeps ${count(kept.length, 'commit')} that every database has confirmed.`;
   return { result: 'allowed', text };
+}
+
+/** Without its record of a commit, the coordinator presumes an abort. */
+function diskRisk(run: RunSoFar): Risk | undefined {
+  const commit = stepsIn('decide', run.trace).find(
+    ({ process, at, detail }) => isCoordinator(process) && detail.outcome === 'commit' && at < wipedAt(run, process),
+  );
+  if (commit === undefined) return undefined;
+  const text = `${commit.process} lost its disk, so it answers “abort” if a database has not heard of its commit by then.`;
+  return { text, damage: atomicity.id };
 }
 
 export function outcomeWith(databases: readonly NamedDatabase[], run: RunSoFar): OutcomeTelling {

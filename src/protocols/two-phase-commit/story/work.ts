@@ -19,12 +19,12 @@ import {
   type World,
   withStatus,
 } from '../../../core/sim/define.ts';
-import { triggerOf } from '../../common/past-events.ts';
+import { triggerOf, wipedAt } from '../../common/past-events.ts';
 import { isDownAtEnd } from '../../common/recent-history.ts';
 import { tellAnswers, waitingClient } from '../../common/request-words.ts';
 import { coordinator } from '../algorithm/coordinator.ts';
 import { type NamedDatabase, votesYes } from '../algorithm/database.ts';
-import { payloadAt, stepsIn } from '../algorithm/messages.ts';
+import { lastStep, payloadAt, stepsIn } from '../algorithm/messages.ts';
 import { isCoordinator } from '../algorithm/options.ts';
 import { type Participant, participant, whenInDoubt } from '../algorithm/participant.ts';
 import { type Voting, voteCounts } from '../algorithm/voting.ts';
@@ -117,7 +117,7 @@ function whyAborted({ process: client, from, until = from }: Job, { scenario, tr
     const vote = payloadAt('Vote', trace, trigger.id);
     if (vote === undefined) return `${process} crashed during transaction ${txn}.`;
     if (vote.yes) return `${process} aborted when ${trigger.from} voted yes on transaction ${vote.txn}.`;
-    return `${trigger.from} voted no on transaction ${vote.txn}.`;
+    return `${trigger.from} voted no on transaction ${vote.txn}${tellLock(trigger.from, vote.txn, { scenario, trace })}.`;
   }
   const past = trace.prefix(id);
   const missing = missingVotes(process, txn, { scenario, trace: past });
@@ -125,6 +125,19 @@ function whyAborted({ process: client, from, until = from }: Job, { scenario, tr
   const areDown = missing.every((one) => isDownAtEnd(past, one));
   const down = areDown ? `, which ${missing.length === 1 ? 'was' : 'were'} down` : '';
   return `Transaction ${txn} timed out without a vote from ${databasesText(missing)}${down}.`;
+}
+
+/** Names the earlier transaction that the database was still in doubt about when it voted no. */
+function tellLock(process: ProcessId, txn: number, run: RunSoFar): string {
+  const { scenario, trace } = run;
+  // Otherwise it may have forgotten its yes.
+  const mayBeLocked = scenario.flaws.length === 0 && !scenario.rules && wipedAt(run, process) < 0;
+  const no = lastStep('vote', trace, (one) => one.process === process && one.detail.txn === txn);
+  const past = trace.prefix(no?.id ?? 0);
+  const yes = lastStep('vote', past, (one) => one.process === process && one.detail.yes)?.detail.txn;
+  if (yes === undefined || yes === txn) return '';
+  const end = lastStep('decide', past, (one) => one.process === process && one.detail.txn === yes);
+  return end || !mayBeLocked ? '' : `, because transaction ${yes} still locked its data`;
 }
 
 /** The coordinator replies in the step in which it decides. */

@@ -1,0 +1,45 @@
+/** Whatever goes wrong at one general is no worse than its treason. */
+import { count } from '../../../core/base/words.ts';
+import {
+  type EventId,
+  eventsOfKind,
+  type Fault,
+  type RunSoFar,
+  statesIn,
+  type Tolerance,
+  tolerated,
+  type World,
+} from '../../../core/sim/define.ts';
+import type { Why } from '../../../core/sim/protocol/tolerance.ts';
+import { general } from '../algorithm/machine.ts';
+import { stepsIn } from '../algorithm/messages.ts';
+import { excessRisk, faultyIn, shortageRisk } from './risk.ts';
+
+type Run = RunSoFar & { readonly world: World; readonly hit: readonly EventId[] };
+
+export const tolerance: Tolerance = { ofFault: (fault, run) => ofDelay(fault, run) ?? ofFaultyGeneral(fault, run) };
+
+function ofDelay({ kind }: Fault, { trace, hit }: Run): Why | undefined {
+  if (kind !== 'delay' || hit.length === 0) return undefined;
+  const arrivals = eventsOfKind(trace, 'receive').filter((id) => hit.includes(trace.cause(id)));
+  const isInTime =
+    arrivals.length >= hit.length && !stepsIn('late', trace).some(({ id }) => arrivals.includes(trace.cause(id)));
+  return tolerated(isInTime && 'The message still arrives within its round, and generals act only when a round ends.');
+}
+
+function ofFaultyGeneral(fault: Fault, run: Run): Why | undefined {
+  const { trace, world, hit } = run;
+  const [commander] = statesIn(general, world);
+  const faulty = faultyIn(run);
+  const suspects = 'process' in fault ? [fault.process] : hit.map((id) => trace.lanes[trace.from(id)]);
+  const who = faulty.find((id) => suspects.includes(id));
+  const isBeforeEnd = stepsIn('decide', trace).some(({ at }) => at >= fault.at);
+  if (!commander || !who || !isBeforeEnd || fault.kind === 'duplicate') return undefined;
+  if (excessRisk(world, run) ?? shortageRisk(world)) return undefined;
+  const { signed, traitors, processes } = commander;
+  if (signed && !faulty.includes(commander.id))
+    return tolerated('Every loyal lieutenant has the commander’s signed order, and nobody can forge another.');
+  const bound = `${processes.length} generals ${signed ? 'with signatures tolerate' : 'can outvote'} ${count(traitors, 'traitor')}`;
+  if (fault.kind === 'corrupt') return tolerated(`The lieutenants compare what they have heard, and ${bound}.`);
+  return tolerated(`At worst this makes ${who} look like a traitor, and ${bound}.`);
+}

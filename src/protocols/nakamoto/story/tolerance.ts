@@ -1,0 +1,65 @@
+/** Mining needs no quorum, and a block reaches a node on many paths. */
+import {
+  type EventId,
+  eventsOfKind,
+  type Fault,
+  harmful,
+  type RunSoFar,
+  type Tolerance,
+  tolerated,
+  type World,
+} from '../../../core/sim/define.ts';
+import type { Why } from '../../../core/sim/protocol/tolerance.ts';
+import { isMiner } from '../algorithm/cast.ts';
+import { payloadAt, stepsIn } from '../algorithm/messages.ts';
+import { runningNodes } from './outcome.ts';
+
+type Run = RunSoFar & { readonly world: World; readonly hit: readonly EventId[] };
+
+export const tolerance: Tolerance = { ofFault: (fault, run) => ofNode(fault, run) ?? ofBlocks(fault, run) };
+
+function ofNode(fault: Fault, { trace }: Run): Why | undefined {
+  if (fault.kind !== 'crash' && fault.kind !== 'pause' && fault.kind !== 'wipe') return undefined;
+  const { process, at } = fault;
+  const fetch = stepsIn('fetch', trace, { process }).find((step) => step.at >= at);
+  if (fetch && stepsIn('store', trace, { process }).some(({ id }) => id > fetch.id))
+    return tolerated(`Every node stores the chain, so ${process} fetches the blocks that it lacks from another node.`);
+  const goesOn = stepsIn('mine', trace).some(
+    (step) => step.at > at && step.process !== process && step.detail.how === 'honest',
+  );
+  return tolerated(
+    fault.kind !== 'wipe' &&
+      isMiner(process) &&
+      goesOn &&
+      `Mining needs no quorum: the chain grows without ${process}.`,
+  );
+}
+
+function blockIn(id: EventId, { trace }: Run): string | undefined {
+  const payload = payloadAt('Publish', trace, id) ?? payloadAt('Relay', trace, id) ?? payloadAt('Chain', trace, id);
+  return payload?.blocks.at(-1)?.id;
+}
+
+function ofBlocks(fault: Fault, run: Run): Why | undefined {
+  const { trace, world, hit } = run;
+  const send = hit.find((id) => trace.word(id) === 'Publish') ?? hit.find((id) => blockIn(id, run));
+  if (send === undefined) return undefined;
+  const block = blockIn(send, run);
+  const to = trace.lanes[trace.to(send)] ?? '';
+  if (fault.kind === 'duplicate') return tolerated(`${to} knows each block by its id, and stores ${block} only once.`);
+  const tips = new Set(runningNodes(world).map(({ best }) => best.tip.id));
+  if ((fault.kind === 'isolate' || fault.kind === 'partition') && tips.size > 1)
+    return harmful('No block crosses the cut, so each side keeps to the longest chain that it knows.');
+  const first = eventsOfKind(trace, 'receive').find(
+    (id) => trace.to(id) === trace.to(send) && blockIn(id, run) === block,
+  );
+  if (first !== undefined && trace.word(first) !== 'Chain' && trace.from(first) !== trace.from(send))
+    return tolerated(`Every node passes new blocks on, so ${to} gets ${block} from ${trace.lanes[trace.from(first)]}.`);
+  const isFetched = eventsOfKind(trace, 'receive').some(
+    (id) =>
+      id > send &&
+      trace.to(id) === trace.to(send) &&
+      payloadAt('Chain', trace, id)?.blocks.some((one) => one.id === block),
+  );
+  return tolerated(isFetched && `A later block shows ${to} that it lacks ${block}, so it fetches the missing part.`);
+}
