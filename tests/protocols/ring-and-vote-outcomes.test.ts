@@ -9,7 +9,7 @@ it.each([
   ['chord/lookup', {}, 'fine', 'N56, the owner of key 54, in 2 hops'],
   ['chord/lookup', { duration: 150_000 }, 'open', 'The lookup got no answer'],
   ['chord/two-rings', {}, 'allowed', 'broken in two'],
-  ['consistent-hashing/hash-mod-n', {}, 'fine', '9 keys'],
+  ['consistent-hashing/hash-mod-n', {}, 'allowed', '9 keys'],
   ['consistent-hashing/add-a-server', crash('S1', 1000), 'allowed', 'of all hashes are out of service'],
   ['consistent-hashing/serve-while-moving', {}, 'broken', 'fox=new is lost'],
   ['mutex/lamport', {}, 'fine', '12 messages for 2 turns'],

@@ -9,12 +9,13 @@ import { database, initialRows } from './algorithm/database.ts';
 import { flaws, listing } from './algorithm/listing.ts';
 import { messages, shown, steps } from './algorithm/messages.ts';
 import { options, PAPER } from './algorithm/options.ts';
-import { cacheConverges, noStaleFill, setRefused, staleHit } from './claims/claims.ts';
+import { cacheConverges, noStaleFill, setRefused, staleAfterWrite, staleHit } from './claims/claims.ts';
 import { controls } from './controls.ts';
 import { orderChart } from './figures/order-chart.ts';
 import { scene } from './figures/scene.ts';
 import { outcome } from './story/outcome.ts';
 import { tell } from './story/tell.ts';
+import { tolerance } from './story/tolerance.ts';
 import { measures, waitsFor } from './story/work.ts';
 
 export const cache = defineProtocol({
@@ -77,12 +78,13 @@ export const cache = defineProtocol({
   outcome,
   measures,
   waitsFor,
+  tolerance,
   options,
   operations: ['read', 'write'],
   roles: { cache: { says: 'is a cache', tone: 'following' }, database: 'neutral' },
   always: [noStaleFill],
   atEnd: [cacheConverges],
-  sometimes: [staleHit, setRefused],
+  sometimes: [staleHit, setRefused, staleAfterWrite],
   listing,
   flaws,
   controls,

@@ -14,6 +14,7 @@ import { controls } from './controls.ts';
 import { scene } from './figures/scene.ts';
 import { outcome } from './story/outcome.ts';
 import { tell } from './story/tell.ts';
+import { tolerance } from './story/tolerance.ts';
 import { measures, waitsFor, work } from './story/work.ts';
 
 export const chord = defineProtocol({
@@ -63,6 +64,7 @@ export const chord = defineProtocol({
   work,
   measures,
   waitsFor,
+  tolerance,
   prompts: () => [{ name: 'join', title: 'Join the ring', event: { type: 'join' } }],
   options,
   ownOperations,

@@ -14,6 +14,7 @@ import { controls } from './controls.ts';
 import { scene } from './figures/scene.ts';
 import { outcome } from './story/outcome.ts';
 import { tell } from './story/tell.ts';
+import { tolerance } from './story/tolerance.ts';
 import { measures, waitsFor, work } from './story/work.ts';
 
 export const consistentHashing = defineProtocol({
@@ -89,6 +90,7 @@ export const consistentHashing = defineProtocol({
   work,
   measures,
   waitsFor,
+  tolerance,
   prompts,
   options,
   operations: ['read', 'write'],

@@ -1,7 +1,7 @@
 /** Conflict-free replicated data types: a counter, registers, a set and a text, replicated by state or by operations. */
 
 import { judgedBeforeFaults } from '../../core/check/before-faults.ts';
-import { defineProtocol, independentReplicas, kind, readRuns, retryingClient } from '../../core/sim/define.ts';
+import { defineProtocol, kind, readRuns, retryingClient } from '../../core/sim/define.ts';
 import { flaws, listing } from './algorithm/listing.ts';
 import { messages, send, steps } from './algorithm/messages.ts';
 import { options, ownOperations, SHAPIRO } from './algorithm/options.ts';
@@ -24,6 +24,7 @@ import { controls } from './controls.ts';
 import { scene, sceneCaption } from './figures/scene.ts';
 import { outcome } from './story/outcome.ts';
 import { tell } from './story/tell.ts';
+import { tolerance } from './story/tolerance.ts';
 import { measures, waitsFor, work } from './story/work.ts';
 
 const REPLICA_NAMES = LETTERS.map((letter, index) => [`S${index + 1}`, `Replica ${letter.toUpperCase()}`]);
@@ -83,7 +84,7 @@ export const crdt = defineProtocol({
   work,
   measures,
   waitsFor,
-  tolerance: independentReplicas,
+  tolerance,
   options,
   controls,
   operations: ['read', 'write'],

@@ -5,12 +5,13 @@ import { listing } from './algorithm/listing.ts';
 import { messages, steps } from './algorithm/messages.ts';
 import { knows, node } from './algorithm/node.ts';
 import { options } from './algorithm/options.ts';
-import { allLearn, lastOne } from './claims/claims.ts';
+import { allLearn, diesOut, lastOne } from './claims/claims.ts';
 import { controls } from './controls.ts';
 import { curveChart, modesChart } from './figures/charts.ts';
 import { scene } from './figures/scene.ts';
 import { outcome } from './story/outcome.ts';
 import { tell } from './story/tell.ts';
+import { tolerance } from './story/tolerance.ts';
 import { measures, waitsFor, work } from './story/work.ts';
 
 export const gossip: ProtocolDefinition = defineProtocol({
@@ -25,6 +26,7 @@ export const gossip: ProtocolDefinition = defineProtocol({
   work,
   measures,
   waitsFor,
+  tolerance,
   figures: [
     'scene',
     { id: 'curve', title: 'Who knows', scene: curveChart },
@@ -55,7 +57,7 @@ export const gossip: ProtocolDefinition = defineProtocol({
   listing,
   roles: { unaware: 'neutral', informed: 'leading', stopped: { says: 'has stopped', tone: 'following' } },
   atEnd: [allLearn],
-  sometimes: [lastOne],
+  sometimes: [lastOne, diesOut],
   controls,
   runs: readRuns(import.meta.glob('./runs/*.scenario', { query: '?raw', import: 'default', eager: true })),
 });

@@ -5,6 +5,7 @@ import {
   type Claim,
   type EventId,
   type LiveWorld,
+  type ProcessId,
   type Situation,
   type Step,
   situationAt,
@@ -101,6 +102,24 @@ export const staleHit: Situation<null, Step<typeof steps, 'hit'>> = {
     null,
     detail.value === rowOf(databaseIn(world), detail.key) ? undefined : [id],
   ],
+};
+
+/** Memory: by key, the client of the latest commit. */
+export const staleAfterWrite: Situation<PersistentMap<ProcessId>, Step<typeof steps, 'commit' | 'hit'>> = {
+  id: 'stale-after-write',
+  title: 'The cache still serves an old value after the write has ended',
+  on: ['commit', 'hit'],
+  start: PersistentMap.empty(),
+  observe(writers, world, step) {
+    const { key, value } = step.detail;
+    if (step.name === 'commit') return [writers.set(key, step.detail.by), undefined];
+    const writer = writers.get(key);
+    if (writer === undefined || value === rowOf(databaseIn(world), key)) return [writers, undefined];
+    const phase = world.statusOf(writer) === 'crashed' ? 'idle' : String(world.snapshotOf(writer).value);
+    const stale = staleItems(stateOf(cacheServer, world.snapshotOf(CACHE)), databaseIn(world));
+    const stays = !['updating', 'invalidating'].includes(phase) && stale.some((one) => one.key === key);
+    return [writers, stays ? [step.id] : undefined];
+  },
 };
 
 export const setRefused = situationAt(steps, 'refuse', {

@@ -1,6 +1,13 @@
 /** Whether an old value is left in the cache, or was read from it. */
 import { count, joined } from '../../../core/base/words.ts';
-import { eventsOfKind, type OutcomeTelling, type RunSoFar, stateIn, type World } from '../../../core/sim/define.ts';
+import {
+  eventsOfKind,
+  type OutcomeTelling,
+  type Risk,
+  type RunSoFar,
+  stateIn,
+  type World,
+} from '../../../core/sim/define.ts';
 import { shareOf } from '../../common/request-words.ts';
 import { cacheIn, givesLease } from '../algorithm/cache-server.ts';
 import { CACHE, DATABASE } from '../algorithm/cast.ts';
@@ -47,9 +54,23 @@ export function outcome(world: World, run: RunSoFar): OutcomeTelling {
     result: 'fine',
     text: joined([safe, tellLostSet(world, run) ?? (reads > 0 && load)]),
     safe,
+    risk: riskIn(world, run),
     assumes: [givesLease],
     plain: joined([safe, reads > 0 && load]),
   };
+}
+
+/** Only a writer's single delete has kept a later reader from the old value. A flaw is the greater risk. */
+function riskIn(world: World, { scenario, trace }: RunSoFar): Risk | undefined {
+  const options = stateIn(database, world, DATABASE)?.options;
+  if (options === undefined || options.databaseDeletes || options.ttl > 0 || scenario.flaws.length > 0)
+    return undefined;
+  const misses = new Map(stepsIn('miss', trace).map(({ id, detail }) => [detail.key, id]));
+  const isNeeded = stepsIn('delete', trace).some(
+    ({ id, detail }) => detail.old.kind === 'value' && id < (misses.get(detail.key) ?? -1),
+  );
+  const text = `${DATABASE} sends no deletes and values never expire, so an old value stays if a writer’s delete is lost.`;
+  return isNeeded ? { text, damage: 'stale-after-write' } : undefined;
 }
 
 /** An old value can stay out only by luck, if its set needs no lease and is lost. */

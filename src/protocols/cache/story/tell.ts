@@ -1,12 +1,14 @@
 /** The sentence of the moment, for clients and the database. */
 import { joined, listOf } from '../../../core/base/words.ts';
-import { type AtEvent, type AtStep, narration, type Telling } from '../../../core/sim/define.ts';
+import { type AtEvent, type AtStep, narration, type Occasion, type Telling } from '../../../core/sim/define.ts';
 import { cacheIn, entryOf, mustWait } from '../algorithm/cache-server.ts';
 import { CACHE, DATABASE } from '../algorithm/cast.ts';
 import { commitsFirst, writerDeletes } from '../algorithm/client.ts';
-import { type Detail, type messages, shown, type steps, type Value } from '../algorithm/messages.ts';
+import { type Detail, type messages, shown, stepAt, type steps, type Value } from '../algorithm/messages.ts';
 import { itemText, newerValue, recentSteps, sendBehind } from './history.ts';
 import { ofDefer, ofDelete, ofExpire, ofRefuse, ofStore } from './tell-cache.ts';
+
+type AtResult<Name extends 'hit' | 'fetch'> = Occasion & { readonly detail: Detail<Name> };
 
 export const tell = narration<typeof messages, typeof steps>({
   steps: {
@@ -28,6 +30,7 @@ export const tell = narration<typeof messages, typeof steps>({
   },
   events: {
     crash: ofWriterCrash,
+    respond: ofResponse,
     restart({ who }) {
       const why = 'it keeps values and leases in memory only.';
       return who === CACHE
@@ -40,6 +43,17 @@ export const tell = narration<typeof messages, typeof steps>({
     },
   },
 });
+
+/** The lab's own sentence for the answer to a user's read would hide whether it was a hit. */
+function ofResponse(at: Occasion): Telling | undefined {
+  const { event, past } = at;
+  const steps = [1, 2].map((back) =>
+    past.cause(event.id - back) === past.cause(event.id) ? stepAt(past, event.id - back) : undefined,
+  );
+  const step = steps.find((one) => one !== undefined);
+  if (step?.name === 'hit') return ofHit({ ...at, detail: step.detail });
+  return step?.name === 'fetch' ? ofFetch({ ...at, detail: step.detail }) : undefined;
+}
 
 /** Tells a crash between the two halves of a write. */
 function ofWriterCrash({ who, world, departed }: AtEvent<'crash'>): Telling | undefined {
@@ -63,7 +77,7 @@ function ofMiss({ who, detail: { key, token } }: AtStep<Detail<'miss'>>): Tellin
   };
 }
 
-function ofHit(at: AtStep<Detail<'hit'>>): Telling {
+function ofHit(at: AtResult<'hit'>): Telling {
   const { event, scenario, past } = at;
   const { key, value } = at.detail;
   const newer = newerValue(key, value, at);
@@ -98,7 +112,7 @@ function ofHit(at: AtStep<Detail<'hit'>>): Telling {
   };
 }
 
-function ofStaleHit({ who, event, detail, scenario, past, departed }: AtStep<Detail<'hit'>>, newer: Value): Telling {
+function ofStaleHit({ who, event, detail, scenario, past, departed }: AtResult<'hit'>, newer: Value): Telling {
   const { key, value } = detail;
   const commit = recentSteps('commit', key, past).at(-1);
   const isBeforeDelete =
@@ -154,7 +168,7 @@ function ofQuery({ detail: { key, by }, past, departed }: AtStep<Detail<'query'>
   };
 }
 
-function ofFetch({ who, detail: { key, value, fills }, scenario, past }: AtStep<Detail<'fetch'>>): Telling {
+function ofFetch({ who, detail: { key, value, fills }, scenario, past }: AtResult<'fetch'>): Telling {
   const bypass = fills ? undefined : recentSteps('bypass', key, past).findLast(({ process }) => process === who);
   const cause = bypass?.detail.after === 'get' ? `, because no answer came from ${CACHE} in time` : '';
   const got = `${who} gets ${itemText(key, value, scenario)} from ${DATABASE}`;

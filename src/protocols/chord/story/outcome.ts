@@ -14,7 +14,15 @@ import { runningMembers } from './work.ts';
 const BROKEN = 'The ring is broken';
 const MAX_NAMED = 6;
 
-export function outcome(world: World, { trace, matches, scenario }: EndedRun): OutcomeTelling {
+export function outcome(world: World, run: EndedRun): OutcomeTelling {
+  const told = tellEnd(world, run);
+  const { options, processes } = run.scenario;
+  if (told.result !== 'fine' || Number(options.successors) !== 1 || processes.length < 3) return told;
+  const text = 'Each node knows only one successor, so a single crash can break the ring.';
+  return { ...told, risk: { text, damage: 'ring-broken' } };
+}
+
+function tellEnd(world: World, { trace, matches, scenario }: EndedRun): OutcomeTelling {
   const members = membersAmong(world.processes);
   const defect = tellDefect(members);
   const across = lastStep('suspect', trace, ({ at, process, detail: { node } }) =>

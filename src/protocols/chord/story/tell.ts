@@ -120,7 +120,7 @@ function ofForward(at: AtStep<Lookup & { readonly to: ProcessId }>): Telling {
   return {
     text: timeout ? `${timeout} It ${now} instead.` : usual,
     plain: joined([timeout, `${who} ${now}.`]),
-    title: `Hop ${path.length}: ${to}`,
+    title: timeout ? `Detour to ${to}` : `Hop ${path.length}: ${to}`,
     weight: purpose === 'client' ? 'turn' : 'detail',
     rule: precedesKey,
     phrases: { now },

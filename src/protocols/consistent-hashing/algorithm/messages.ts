@@ -68,4 +68,4 @@ export const steps = {
 
 export type HashingEvent = EventsOf<typeof messages>;
 export type Of<Type extends HashingEvent['type']> = Extract<HashingEvent, { type: Type }>;
-export const { send, step, stepOf, lastStep, stepsIn } = vocabularyOf(messages, steps);
+export const { payloadAt, send, step, stepOf, lastStep, stepsIn } = vocabularyOf(messages, steps);

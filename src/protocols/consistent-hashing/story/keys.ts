@@ -1,7 +1,7 @@
 /** Which keys move, and which writes are lost. */
 import { type ProcessId, statesIn, type Trace, type World } from '../../../core/sim/define.ts';
 import type { Controller } from '../algorithm/controller.ts';
-import { stepsIn } from '../algorithm/messages.ts';
+import { changeText, payloadAt, stepsIn } from '../algorithm/messages.ts';
 import { hashOf, ownerAmong, percentOf } from '../algorithm/placement.ts';
 import { entriesOf, ownerIn, server, serves } from '../algorithm/server.ts';
 
@@ -36,6 +36,36 @@ export function lostWrites(
 
 export function movedKeys(trace: Trace): number {
   return stepsIn('take', trace).reduce((sum, { detail }) => sum + detail.count, 0);
+}
+
+export interface Moved {
+  /** Such as "add S4". */
+  readonly change: string;
+  readonly keys: number;
+  /** Keys that went from one server to another although both stay members. */
+  readonly needless: number;
+}
+
+/** What each change of servers has moved so far. */
+export function movedByChange(trace: Trace): readonly Moved[] {
+  const takes = stepsIn('take', trace);
+  const keysIn = (some: typeof takes) => some.reduce((sum, { detail }) => sum + detail.count, 0);
+  const byEpoch = new Map<number | undefined, typeof takes>();
+  for (const take of takes) {
+    const epoch = payloadAt('Keys', trace, trace.cause(take.id))?.change.epoch;
+    byEpoch.set(epoch, [...(byEpoch.get(epoch) ?? []), take]);
+  }
+  return stepsIn('change', trace).map(({ detail: change }) => {
+    const own = byEpoch.get(change.epoch) ?? [];
+    const needless = own.filter(
+      ({ process, detail }) => change.before.includes(process) && change.after.includes(detail.from),
+    );
+    return { change: changeText(change), keys: keysIn(own), needless: keysIn(needless) };
+  });
+}
+
+export function needlessMoves(trace: Trace): number {
+  return movedByChange(trace).reduce((sum, { needless }) => sum + needless, 0);
 }
 
 export function busiestShare(world: World): string {

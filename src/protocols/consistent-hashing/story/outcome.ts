@@ -6,7 +6,7 @@ import type { Entry } from '../algorithm/messages.ts';
 import { keysText } from '../algorithm/messages.ts';
 import { FIRST_KEYS, percentOf } from '../algorithm/placement.ts';
 import { server, serves } from '../algorithm/server.ts';
-import { busiestShare, lostWrites, movedKeys } from './keys.ts';
+import { busiestShare, lostWrites, type Moved, movedByChange, needlessMoves } from './keys.ts';
 
 export function outcome(world: World, { trace }: RunSoFar): OutcomeTelling {
   const [lost] = lostWrites(world, trace);
@@ -27,10 +27,38 @@ export function outcome(world: World, { trace }: RunSoFar): OutcomeTelling {
     statesIn(server, world).some((one) => serves(one, key) && one.entries.get(key) === undefined),
   );
   if (missing.length > 0) return { result: 'allowed', text: `A read of ${keysText(missing)} would find nothing.` };
+  const moved = tellMoved(movedByChange(trace));
+  const needless = needlessMoves(trace);
+  if (needless > 0) {
+    const fault = `moved ${needless} of them needlessly`;
+    return {
+      result: 'allowed',
+      text: `${moved}. Hash mod n ${fault}, between servers that neither joined nor left.`,
+      phrases: { fault },
+    };
+  }
   const settled = 'nothing is lost';
   return {
     result: 'fine',
-    text: `The servers handed over ${count(movedKeys(trace), 'key')}, and ${settled}. The busiest serves ${busiestShare(world)} of all hashes.`,
+    text: `${moved}, and ${settled}. The busiest server has ${busiestShare(world)} of all hashes.`,
     phrases: { settled },
   };
+}
+
+/** More changes are told as a total. */
+const MAX_NAMED = 3;
+
+function tellMoved(changes: readonly Moved[]): string {
+  const [first, ...later] = changes.map(({ change, keys }) => ({
+    name: change.replace(/^add/, 'adding').replace(/^remove/, 'removing'),
+    keys,
+  }));
+  if (first === undefined) return 'No key has moved';
+  if (changes.length > MAX_NAMED)
+    return `${changes.length} changes of servers moved ${count(
+      changes.reduce((sum, { keys }) => sum + keys, 0),
+      'key',
+    )}`;
+  const start = `${first.name.replace(/^./, (letter) => letter.toUpperCase())} moved ${count(first.keys, 'key')}`;
+  return [start, ...later.map(({ name, keys }) => `${name} moved ${keys}`)].join(', ');
 }

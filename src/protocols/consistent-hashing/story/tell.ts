@@ -125,7 +125,7 @@ function ofChanged({ who, detail, scenario, world }: AtStep<Epoch>): Telling | u
       placement.rule === 'ring'
         ? `${virtual}${onRing}: ${now}. ${rest}`
         : `${added ? `${added} joined` : `${removed} left`}, so a key’s owner is now its hash mod ${change.after.length}, not mod ${change.before.length}: ${now} (the filled ones).`,
-    title: now,
+    title: placement.rule === 'ring' ? now : `Mod n: ${now}`,
     assumes: [mayBegin, keysAreNew],
     weight: scenario.clients.length === 0 ? 'key' : 'turn',
     phrases: { now },

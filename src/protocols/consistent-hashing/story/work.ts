@@ -25,7 +25,7 @@ import { changeText, stepsIn } from '../algorithm/messages.ts';
 import { isController } from '../algorithm/options.ts';
 import { percentOf, SIZE } from '../algorithm/placement.ts';
 import { type Server, server, serves } from '../algorithm/server.ts';
-import { lostWrites, movedKeys } from './keys.ts';
+import { lostWrites, movedKeys, needlessMoves } from './keys.ts';
 
 export const { tellClient, clientWait } = storeClients({
   isServer: (id) => !isController(id),
@@ -63,7 +63,8 @@ export function measures(world: World, { trace }: RunSoFar): readonly Measure[] 
       text: percentOf(unserved),
       cost: { kind: 'harm' },
     },
-    countMeasure('moved-keys', 'The number of keys handed over', movedKeys(trace)),
+    countMeasure('moved-keys', 'The number of keys moved by all changes together', movedKeys(trace)),
+    harmMeasure('needless-moves', 'The number of needlessly moved keys', needlessMoves(trace)),
   ];
 }
 

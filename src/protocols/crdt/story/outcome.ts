@@ -1,7 +1,7 @@
 /** Whether the replicas agree at the end, and whether the result is the one that their clients asked for. */
 
 import { count } from '../../../core/base/words.ts';
-import type { EndedRun, OutcomeTelling, World } from '../../../core/sim/define.ts';
+import type { EndedRun, OutcomeTelling, Risk, World } from '../../../core/sim/define.ts';
 import { survivorsDo, wipeHarm } from '../../common/replication.ts';
 import { stepsIn } from '../algorithm/messages.ts';
 import { mergedCounts } from '../algorithm/types/counter.ts';
@@ -43,6 +43,7 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling {
       text: `${ending} after ${made}. No client had to wait for another replica.`,
       result: 'fine',
       phrases: { settled: ending },
+      risk: riskIn(run),
     };
   const fault = `${changeText(lost)} is lost`;
   return {
@@ -50,4 +51,17 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling {
     result: 'allowed',
     phrases: { settled: ending, fault },
   };
+}
+
+/** A replica numbers its own updates, and a lost disk resets that count. */
+function riskIn(run: EndedRun): Risk | undefined {
+  for (const fault of run.scenario.faults) {
+    if (fault.kind !== 'wipe') continue;
+    const own = replicationOf(run).updates.filter(({ process }) => process === fault.process);
+    if (own.some(({ at }) => at < fault.at) && own.some(({ at }) => at > fault.at))
+      return {
+        text: `${fault.process} lost its disk, so it can use an id twice if it accepts an update before it has its data back.`,
+      };
+  }
+  return undefined;
 }

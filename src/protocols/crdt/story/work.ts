@@ -26,8 +26,7 @@ export const { tellClient, clientWait } = storeClients({ name: (operation) => `â
 export function work(world: World, run: RunSoFar): readonly Work[] {
   // "There is nothing to remove" is a proper answer.
   const jobs = operationJobs(run).map((job) => (job.status === 'refused' ? { ...job, status: 'done' as const } : job));
-  const agree = survivingStates(world).every((state, _, [first]) => haveSameState(state, first));
-  return [...operationWork(run, jobs), ...replicationWork(world, replicationOf(run), agree)];
+  return [...operationWork(run, jobs), ...replicationWork(world, replicationOf(run), survivorsAgree(world))];
 }
 
 export function measures(world: World, { trace }: RunSoFar): readonly RunResult[] {
@@ -39,6 +38,10 @@ export function measures(world: World, { trace }: RunSoFar): readonly RunResult[
 
 export function survivingStates(world: World): readonly Replica[] {
   return survivors(world).flatMap((id) => stateIn(replica, world, id) ?? []);
+}
+
+export function survivorsAgree(world: World): boolean {
+  return survivingStates(world).every((state, _, [first]) => haveSameState(state, first));
 }
 
 /** The writes that a replica has discarded for a concurrent one, and that no later write of the key had seen. */

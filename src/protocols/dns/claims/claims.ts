@@ -109,3 +109,19 @@ export const stale: Situation<PersistentMap<EventId>, Step<typeof steps, 'change
     return [changes, change === undefined ? undefined : [change, step.id]];
   },
 };
+
+/** Memory: by name, the authority's version; by `R1 www`, when the time to live is over. */
+export const staleBeyondTtl: Situation<PersistentMap<number>, Step<typeof steps, 'change' | 'store' | 'answer'>> = {
+  id: 'stale-beyond-ttl',
+  title: 'A client gets an old answer after the time to live is over',
+  on: ['change', 'store', 'answer'],
+  start: PersistentMap.empty(),
+  observe(memory, _world, step) {
+    const { name, version } = step.detail;
+    const entry = `${step.process} ${name}`;
+    if (step.name === 'change') return [memory.set(name, version), undefined];
+    if (step.name === 'store') return [memory.set(entry, step.at + step.detail.ttl), undefined];
+    const isLate = step.at > (memory.get(entry) ?? step.at) + 1;
+    return [memory, isLate && version < (memory.get(name) ?? version) ? [step.id] : undefined];
+  },
+};

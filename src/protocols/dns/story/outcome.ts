@@ -1,10 +1,10 @@
 /** How a run ended for the clients that looked names up. */
 
 import { count, joined } from '../../../core/base/words.ts';
-import type { EndedRun, OutcomeTelling, RunSoFar, World } from '../../../core/sim/define.ts';
+import type { EndedRun, OutcomeTelling, Risk, RunSoFar, World } from '../../../core/sim/define.ts';
 import { wipedAt } from '../../common/past-events.ts';
 import { addressExpires, answerIsValid } from '../algorithm/cache.ts';
-import { AUTHORITY } from '../algorithm/cast.ts';
+import { AUTHORITY, isResolver } from '../algorithm/cast.ts';
 import { stepsIn } from '../algorithm/messages.ts';
 import { replyCounts } from '../algorithm/resolver.ts';
 
@@ -23,13 +23,15 @@ export function outcome(_: World, run: EndedRun): OutcomeTelling {
   const old = oldAnswers(run);
   if (old.length > 0) {
     const fault = `${old.length} of ${count(answers.length, 'answer')} ${old.length === 1 ? 'was' : 'were'} out of date`;
+    const risk = run.matches.some(({ situation }) => situation === 'stale-beyond-ttl') ? riskIn(run) : undefined;
     const why =
       verdicts.every(({ holds }) => holds !== false) && old.some(({ detail }) => detail.cached)
         ? ' A cache may keep an answer until its own clock says that the time to live is over.'
         : '';
     return {
       result: 'allowed',
-      text: `${fault}.${why}`,
+      text: risk ? `${fault}. ${risk.text}` : `${fault}.${why}`,
+      risk,
       assumes: [replyCounts, answerIsValid, addressExpires],
       plain: `${fault}.`,
       phrases: { fault },
@@ -43,7 +45,24 @@ export function outcome(_: World, run: EndedRun): OutcomeTelling {
     safe: answers.length > 0 ? 'No answer was out of date.' : '',
     text: `${settled}. ${cached} of ${count(answers.length, 'answer')} came from the cache.`,
     phrases: { settled },
+    risk: riskIn(run),
   };
+}
+
+/** A slow clock stretches the time to live. That matters only if a name changes, and the resolver answers it later. */
+function riskIn({ scenario, trace }: RunSoFar): Risk | undefined {
+  if (scenario.flaws.length > 0) return undefined;
+  for (const fault of scenario.faults) {
+    if (fault.kind !== 'drift' || fault.ppm >= 0 || !isResolver(fault.process)) continue;
+    const { process } = fault;
+    const changes = new Map(stepsIn('change', trace).map(({ at, detail }) => [detail.name, at]));
+    const hasLateHit = stepsIn('answer', trace, { process }).some(
+      ({ at, detail }) => detail.cached && at > Math.max(fault.at, changes.get(detail.name) ?? Infinity),
+    );
+    const text = `The clock of ${process} runs slow, so it can give an old answer after the time to live is over.`;
+    if (hasLateHit) return { text, damage: 'stale-beyond-ttl' };
+  }
+  return undefined;
 }
 
 /** The answers that differed from the authority's record when they were sent. */

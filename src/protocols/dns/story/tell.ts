@@ -179,7 +179,12 @@ function ofCacheHit({ who, world, detail: { client, value } }: AtAnswer): Tellin
     focus: { chain: 1, key: 'Result', settled: { type: 'Result' } },
   };
   if (withStatus(world(), 'crashed', [AUTHORITY]).length === 0)
-    return { ...hit, text: `${who} ${settled} and asks nobody.`, title: 'From the cache', phrases: { settled } };
+    return {
+      ...hit,
+      text: `${who} ${settled} and asks nobody: the entry has not expired yet.`,
+      title: 'From the cache',
+      phrases: { settled },
+    };
   const fault = `${AUTHORITY} is down`;
   const text = `${fault}, but ${who} ${settled}. The cache hides the outage until its entry expires.`;
   return {

@@ -2,6 +2,7 @@
 
 import { timeText } from '../../../core/base/words.ts';
 import {
+  eventsOfKind,
   harmMeasure,
   inReach,
   type Job,
@@ -10,6 +11,7 @@ import {
   type RunResult,
   type RunSoFar,
   stateIn,
+  type Tally,
   type Trace,
   type Wait,
   type Work,
@@ -33,9 +35,23 @@ export function work(_: World, run: RunSoFar): readonly Work[] {
   return ['lookup', 'change'].map((id) => ({
     id,
     jobs: jobs.filter(({ input }) => (input.op === 'read') === (id === 'lookup')),
-    tell: (tally) => tellAnswers(tally, id),
+    tell: (tally) => tellMixed(tally, id, run.trace) ?? tellAnswers(tally, id),
     wait: `The wait for one ${id}`,
   }));
+}
+
+/** Failed and unanswered lookups have different causes. The lab adds that of the unanswered ones. */
+function tellMixed({ planned, done, refused }: Tally, noun: string, trace: Trace): string | undefined {
+  const unanswered = planned - done - refused;
+  if (refused === 0 || unanswered === 0) return undefined;
+  const failures = stepsIn('fail', trace);
+  const [server = 'a name server', other] = new Set(failures.map(({ detail }) => detail.server));
+  const wasDown = failures.every(({ id }) => isDownAtEnd(trace.prefix(id), server));
+  const why =
+    other === undefined && wasDown
+      ? `because ${server} was down`
+      : `for lack of an answer from ${other ? 'a name server' : server}`;
+  return `${refused} of ${planned} ${noun}s failed ${why}, and ${unanswered} more got no answer.`;
 }
 
 function whyFailed({ process = '', until = 0 }: Job, trace: Trace): string | undefined {
@@ -54,11 +70,10 @@ function whyFailed({ process = '', until = 0 }: Job, trace: Trace): string | und
   const isIgnored = (['Referral', 'Answer'] as const).some((type) =>
     lastReceived(type, past, ({ to, payload }) => to === failure.process && payload.id === query?.payload.id),
   );
-  const why = isIgnored
-    ? 'whose reply it had ignored'
-    : isDownAtEnd(past, server)
-      ? 'which was down'
-      : 'from which no answer came in time';
+  const isCutOff = eventsOfKind(past, 'lost').some((id) => past.cause(id) === query?.send && past.word(id) === 'cut');
+  let why = isCutOff ? 'from which it was cut off' : 'from which no answer came in time';
+  if (isDownAtEnd(past, server)) why = 'which was down';
+  if (isIgnored) why = 'whose reply it had ignored';
   return `At ${timeText(failure.at)} ${failure.process} gave up on ${server}, ${why}.`;
 }
 

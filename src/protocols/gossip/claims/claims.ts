@@ -3,6 +3,7 @@ import { count, listOf } from '../../../core/base/words.ts';
 import {
   broken,
   type Claim,
+  type EventId,
   type LiveWorld,
   type ProcessId,
   type Situation,
@@ -50,6 +51,25 @@ export const lastOne: Situation<null> = {
   on: ['learn'],
   start: null,
   observe: (_, world, { id }) => [null, unaware(world).length === 1 ? [id] : undefined],
+};
+
+/** Memory: the pushes that are on their way, or null once the rumor has died out. */
+export const diesOut: Situation<readonly EventId[] | null> = {
+  id: 'dies-out',
+  title: 'The rumor dies out before every node knows it',
+  on: ['send', 'receive', 'lost', 'timer'],
+  start: [],
+  observe(pushes, world, { id, kind, cause }) {
+    if (pushes === null || world.option('stopAfter') === 0 || world.option('mode') !== 'push')
+      return [pushes, undefined];
+    const left = kind === 'send' ? [...pushes, id] : pushes.filter((send) => send !== cause);
+    if (left.length > 0) return [left, undefined];
+    const missed = unaware(world);
+    const isOver =
+      missed.some((one) => world.statusOf(one) !== 'crashed') &&
+      world.processes.every((one) => missed.includes(one) || stateOf(node, world.snapshotOf(one))?.hasStopped);
+    return isOver ? [null, [id]] : [left, undefined];
+  },
 };
 
 function unaware(world: LiveWorld): readonly ProcessId[] {

@@ -1,8 +1,15 @@
 /** How far the rumor has come at the end of a run. */
 import { count, listOf } from '../../../core/base/words.ts';
-import { type OutcomeTelling, type RunSoFar, type World, withStatus } from '../../../core/sim/define.ts';
+import {
+  type OutcomeTelling,
+  type Risk,
+  type RunSoFar,
+  type Scenario,
+  type World,
+  withStatus,
+} from '../../../core/sim/define.ts';
 import { stepsIn } from '../algorithm/messages.ts';
-import { roundAt } from '../algorithm/options.ts';
+import { roundAt, startOfRound } from '../algorithm/options.ts';
 import { hasDiedOut } from '../figures/scene.ts';
 import { informedIn } from './work.ts';
 
@@ -15,7 +22,7 @@ export function outcome(world: World, { scenario, trace }: RunSoFar): OutcomeTel
     const rounds = count(roundAt(scenario, Math.max(...firstTimes)), 'round');
     const settled = `all ${informed.length} nodes`;
     const text = `The rumor reached ${settled} in ${rounds}, without a coordinator.`;
-    return { result: 'fine', text, phrases: { settled } };
+    return { result: 'fine', text, phrases: { settled }, risk: riskIn(scenario) };
   }
   const down = withStatus(world, 'crashed', left);
   if (down.length < left.length)
@@ -23,5 +30,15 @@ export function outcome(world: World, { scenario, trace }: RunSoFar): OutcomeTel
   return {
     result: 'fine',
     text: `Every surviving node knows the rumor. ${listOf(down)} ${down.length === 1 ? 'is down and does' : 'are down and do'} not know it.`,
+    risk: riskIn(scenario),
   };
+}
+
+/** With pull, a node that lacks the rumor goes on asking. */
+function riskIn(scenario: Scenario): Risk | undefined {
+  const { mode = 'push', stopAfter = 0 } = scenario.options;
+  const rounds = Number(stopAfter);
+  if (mode !== 'push' || rounds === 0 || startOfRound(scenario, rounds + 1) >= scenario.duration) return undefined;
+  const text = `Nodes stop pushing after ${count(rounds, 'round')}, so the rumor can die out before it reaches every node.`;
+  return { text, damage: 'dies-out' };
 }

@@ -2,7 +2,14 @@
 
 import { roundedLength } from '../../../core/base/words.ts';
 import type { Rule } from '../../../core/rules/rule.ts';
-import { type AtStep, type MessageQuery, narration, stateIn, type Telling } from '../../../core/sim/define.ts';
+import {
+  type AtArrival,
+  type AtStep,
+  type MessageQuery,
+  narration,
+  stateIn,
+  type Telling,
+} from '../../../core/sim/define.ts';
 import { laterPairWins, receiveTime } from '../algorithm/hlc.ts';
 import {
   compareTimes,
@@ -30,11 +37,18 @@ import { tellClient } from './work.ts';
 
 export const tell = narration<typeof messages, typeof steps>({
   steps: { accept: ofAccept, discard: ofDiscard },
+  arrivals: { Request: ofRead },
   events: {
     step: tellClient,
     timer: tellClient,
   },
 });
+
+function ofRead({ who, event, past, payload: { op, key } }: AtArrival<Of<'Request'>['payload']>): Telling | undefined {
+  if (op !== 'read' || past.copy(event.id) > 1) return undefined;
+  const text = `${who} answers a read of ${key} from its own copy, and asks no other replica.`;
+  return { text, title: `${who} answers a read`, despite: CLOCK_RULES, focus: { chain: 1 } };
+}
 
 function ofAccept(at: AtStep<Version>): Telling | undefined {
   const { who, detail, event, world, decided, scenario, past } = at;

@@ -62,4 +62,4 @@ export const steps = {
 export type QuorumEvent = EventsOf<typeof messages>;
 export type Of<Type extends QuorumEvent['type']> = Extract<QuorumEvent, { type: Type }>;
 export type Detail<Name extends keyof typeof steps> = Parameters<(typeof steps)[Name]>[1];
-export const { send, step, lastStep, messageOf, payloadAt, stepOf, stepsIn } = vocabularyOf(messages, steps);
+export const { send, step, lastStep, messageOf, payloadAt, stepAt, stepOf, stepsIn } = vocabularyOf(messages, steps);

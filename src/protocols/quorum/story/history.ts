@@ -1,5 +1,12 @@
 /** Finds what an operation should have seen, and values that a replica has stored and no longer has. */
-import { eventsOfKind, type ProcessId, stateIn, type Trace, type World } from '../../../core/sim/define.ts';
+import {
+  type EventId,
+  eventsOfKind,
+  type ProcessId,
+  stateIn,
+  type Trace,
+  type World,
+} from '../../../core/sim/define.ts';
 import { type Entry, hasSameTag, isNewer, newestOf } from '../algorithm/entry.ts';
 import { lastStep, payloadAt, stepsIn } from '../algorithm/messages.ts';
 import { replica } from '../algorithm/replica.ts';
@@ -13,6 +20,18 @@ export function newestBefore<Name extends 'read' | 'write'>(name: Name, who: Pro
   const finished = stepsIn(name, trace, { events, latest: RECENT }).filter(({ detail }) => detail.entry?.key === key);
   const newest = newestOf(finished.map(({ detail }) => detail.entry));
   return finished.find(({ detail }) => detail.entry === newest);
+}
+
+/** Another client's write of the key that was under way during the client's last operation. */
+export function overlappingWrite(who: ProcessId, key: string, trace: Trace): Entry | undefined {
+  const began = lastStep('begin', trace, ({ process }) => process === who)?.id ?? 0;
+  const isOpen = (sent: EventId) =>
+    ['write', 'give-up', 'begin'].every((name) =>
+      trace.steps(name, sent, began).every((id) => trace.lane(id) !== trace.lane(sent)),
+    ) && !eventsOfKind(trace, 'crash').some((id) => id > sent && id < began && trace.lane(id) === trace.lane(sent));
+  return stepsIn('version', trace, { latest: RECENT }).findLast(
+    ({ id, process, detail }) => process !== who && detail.entry.key === key && (id > began || isOpen(id)),
+  )?.detail.entry;
 }
 
 /** The replicas to which its writer's latest write was lost, if they are still behind and no retry is on its way. */

@@ -1,21 +1,14 @@
 /** How a run ended for its readers and writers. */
 
 import { joined, listOf } from '../../../core/base/words.ts';
-import {
-  type EndedRun,
-  type OutcomeTelling,
-  type Risk,
-  type RunSoFar,
-  statesIn,
-  type World,
-} from '../../../core/sim/define.ts';
+import { type EndedRun, type OutcomeTelling, type RunSoFar, statesIn, type World } from '../../../core/sim/define.ts';
 import { hasWipe } from '../../common/has-wipe.ts';
-import { client } from '../algorithm/client.ts';
 import { type Entry, entryText, hasSameTag, isNewer } from '../algorithm/entry.ts';
 import { stepsIn } from '../algorithm/messages.ts';
 import { isStandIn, replicasOf } from '../algorithm/options.ts';
 import { replica } from '../algorithm/replica.ts';
 import { ORDER_RULES, QUORUM_RULES, VERSION_RULES } from './assumed.ts';
+import { riskIn } from './risk.ts';
 import { behindAmong } from './work.ts';
 
 const HARMS: Readonly<Record<string, string>> = {
@@ -112,19 +105,4 @@ function twinEntries(world: World): readonly Entry[] {
     if (twin !== undefined) return [entry, twin];
   }
   return [];
-}
-
-/** The setting that lets a read go wrong. Overlapping quorums keep their promise without write-back. */
-function riskIn(world: World, { scenario: { processes } }: EndedRun, harm: string | undefined): Risk | undefined {
-  const setup = statesIn(client, world)[0]?.setup;
-  if (setup === undefined) return undefined;
-  const sum = setup.readQuorum + setup.writeQuorum;
-  const { length } = replicasOf(processes);
-  const damage = 'stale-read';
-  if (sum <= length)
-    return { text: `R + W = ${sum} is not more than N = ${length}, so a read can miss a write.`, damage };
-  if (setup.options.sloppy && processes.some(isStandIn))
-    return { text: 'Sloppy quorums need not overlap, so a read can miss a write.', damage };
-  if (harm !== 'new-then-old' || setup.options.writeBack) return undefined;
-  return { text: 'Reads do not write back, so a later read can return an older value.', damage: harm };
 }

@@ -11,7 +11,6 @@ import {
   type ProcessId,
   stateIn,
   type Telling,
-  type Trace,
 } from '../../../core/sim/define.ts';
 import { tellHeldUp, timedWait } from '../../common/held-up.ts';
 import { client, nextVersion, prefersAnswer, replyCounts, writesBack } from '../algorithm/client.ts';
@@ -23,6 +22,7 @@ import {
   lastStep,
   type messages,
   type Route,
+  stepAt,
   type steps,
   stepsIn,
 } from '../algorithm/messages.ts';
@@ -31,7 +31,10 @@ import { replaces } from '../algorithm/replica.ts';
 import { hasEnoughAcks, hasEnoughAnswers } from '../algorithm/sizes.ts';
 import { ORDER_RULES, QUORUM_RULES, VERSION_RULES } from './assumed.ts';
 import { lossText, lostEntry, missedBy, newestBefore } from './history.ts';
+import { tellAbandoned, tellOverlap } from './tell-unfinished.ts';
 import { neededText, waitsFor } from './work.ts';
+
+type AtResult<Name extends 'read' | 'write'> = Occasion & { readonly detail: Detail<Name> };
 
 export const tell = narration<typeof messages, typeof steps>({
   steps: {
@@ -39,11 +42,7 @@ export const tell = narration<typeof messages, typeof steps>({
     version: (at) => afterPrevious(at, ofVersion(at)),
     store: ofStore,
     write: ofWrite,
-    read: (at) => ({
-      assumes: [replyCounts, ...VERSION_RULES, ...ORDER_RULES],
-      despite: [hasEnoughAnswers],
-      ...ofRead(at),
-    }),
+    read: ofResult,
     'write-back': ({ who, detail: { entry } }) => ({
       text: `${who} has found ${entryText(entry)} on too few replicas: a later read could miss it. So ${who} writes it back before returning it.`,
       title: `${who} writes back`,
@@ -68,6 +67,7 @@ export const tell = narration<typeof messages, typeof steps>({
   arrivals: { Write: ofLateWrite },
   events: {
     timer: ofTimeout,
+    respond: ofResponse,
     step({ who, event }) {
       if (event.name !== 'give-up') return undefined;
       const text = `${who} gives up: too few answers have arrived.`;
@@ -92,6 +92,17 @@ function afterPrevious({ who, past, event }: Occasion, next: Telling | undefined
     ? `${who}’s write of ${entryText(write.entry)} is done.`
     : read && `${who} has read ${entryText(read.entry)}.`;
   return next && { ...next, text: joined([ended, next.text]) };
+}
+
+function ofResult(at: AtResult<'read'>): Telling {
+  return { assumes: [replyCounts, ...VERSION_RULES, ...ORDER_RULES], despite: [hasEnoughAnswers], ...ofRead(at) };
+}
+
+/** The lab's own sentence for the answer to a user's request would hide that of the step just before it. */
+function ofResponse(at: Occasion): Telling | undefined {
+  const step = stepAt(at.past, at.event.id - 1);
+  if (step?.name === 'read') return ofResult({ ...at, detail: step.detail });
+  return step?.name === 'write' ? ofWrite({ ...at, detail: step.detail }) : undefined;
 }
 
 function ofBegin({ who, detail: { op, key }, world }: AtStep<Detail<'begin'>>): Telling | undefined {
@@ -194,7 +205,7 @@ function ofTimeout(at: AtEvent<'timer'>): Telling | undefined {
   };
 }
 
-function ofWrite({ who, detail, past, world }: AtStep<Detail<'write'>>): Telling {
+function ofWrite({ who, detail, past, world }: AtResult<'write'>): Telling {
   const missed = missedBy(detail.entry, past, world).filter((id) => !detail.quorum.includes(id));
   const done: Telling = {
     text: joined([
@@ -239,7 +250,7 @@ function ofWrite({ who, detail, past, world }: AtStep<Detail<'write'>>): Telling
   };
 }
 
-function ofRead(at: AtStep<Detail<'read'>>): Telling {
+function ofRead(at: AtResult<'read'>): Telling {
   const { who, scenario, past, world } = at;
   const { key, entry: result, answers } = at.detail;
   const quorum = answers.map(({ from }) => from);
@@ -283,6 +294,9 @@ function ofRead(at: AtStep<Detail<'read'>>): Telling {
   const title = `${who} gets ${result === null ? 'nothing' : `v${result.version}`}`;
   const abandoned = result && tellAbandoned(result, past);
   if (abandoned) return { text: `${got}. ${abandoned}`, title, weight: 'key', phrases: { now }, focus };
+  const overlap = tellOverlap(who, at.detail, past);
+  if (overlap)
+    return { text: `${got}. ${overlap}`, title: 'A read during a write', weight: 'key', phrases: { now }, focus };
   if (isUnanimous) return { text: `${got}.`, title, phrases: { now }, focus };
   const { readQuorum = 0, writeQuorum = 0 } = stateIn(client, world(), who)?.setup ?? {};
   const replicas = replicasOf(scenario.processes).length;
@@ -307,23 +321,10 @@ function ofRead(at: AtStep<Detail<'read'>>): Telling {
   };
 }
 
-/** undefined unless the writer gave up before it began its next operation. */
-function tellAbandoned(entry: Entry, past: Trace): string | undefined {
-  const sent = lastStep(
-    'version',
-    past,
-    (one) => one.process === entry.writer && entryText(one.detail.entry) === entryText(entry),
-  );
-  const gaveUp = sent && past.steps('give-up', sent.id).find((id) => past.lane(id) === past.lane(sent.id));
-  if (sent === undefined || gaveUp === undefined) return undefined;
-  const begun = lastStep('begin', past, ({ id, process }) => id < gaveUp && process === entry.writer);
-  return begun && begun.id < sent.id ? `${entry.writer} gave up on that write, but no replica undoes it.` : undefined;
-}
-
 /** The reason, and the rule whose comparison shows it. */
 function whyStale(
   written: readonly ProcessId[],
-  { detail: { key, answers }, scenario, past }: AtStep<Detail<'read'>>,
+  { detail: { key, answers }, scenario, past }: AtResult<'read'>,
 ): readonly [text?: string, rule?: Telling['rule']] {
   const shared = answers.find(({ from }) => written.includes(from));
   if (shared !== undefined) {

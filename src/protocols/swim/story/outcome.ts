@@ -89,7 +89,9 @@ function ofWronged(wronged: readonly ProcessId[], world: World): OutcomeTelling 
   const isPlain = sides.length === 0 || (sides.length === 1 && isAgreed);
   const fault = isPlain
     ? `${listOf(wronged)} ${wronged.length === 1 ? 'is' : 'are'} alive, but removed`
-    : 'None of them is down';
+    : wronged.length === 1
+      ? `${wronged[0]} is not down`
+      : 'None of them is down';
   const plain = joined([...(isPlain ? [] : sides), `${fault}.`]);
   const text = `${plain} SWIM allows that when no refutation arrives in time.`;
   const assumes = [helperCount, suspicionExpires, updateWins, newIncarnation];

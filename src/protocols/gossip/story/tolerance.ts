@@ -1,0 +1,42 @@
+/** Random partners make every single node and message dispensable. */
+import {
+  type EventId,
+  type Fault,
+  type RunSoFar,
+  type Tolerance,
+  tolerated,
+  type World,
+} from '../../../core/sim/define.ts';
+import { stepsIn } from '../algorithm/messages.ts';
+import { informedIn } from './work.ts';
+
+export const tolerance: Tolerance = {
+  ofFault: (fault, run) => tolerated(whyTolerated(fault, run)),
+};
+
+function whyTolerated(
+  fault: Fault,
+  { scenario, trace, world, hit }: RunSoFar & { readonly world: World; readonly hit: readonly EventId[] },
+): string | undefined {
+  const informed = informedIn(world);
+  if (world.processes.some(({ id, status }) => status !== 'crashed' && !informed.includes(id))) return undefined;
+  const [send] = hit;
+  const isAimed = fault.kind === 'drop' || fault.kind === 'delay' || fault.kind === 'duplicate';
+  const from = isAimed && send !== undefined ? trace.at(send) : fault.at;
+  const later = stepsIn('learn', trace).filter(({ at }) => at >= from);
+  if (fault.kind === 'wipe') {
+    const teacher = later.find(({ process }) => process === fault.process)?.detail.from;
+    return teacher && `The other nodes go on gossiping, so ${fault.process} hears the rumor from ${teacher}.`;
+  }
+  if (fault.kind === 'skew') return undefined;
+  if (later.length === 0)
+    return informed.length === scenario.processes.length
+      ? 'Every node already knows the rumor by then, so later messages bring nothing new.'
+      : undefined;
+  if (fault.kind === 'drift' || fault.kind === 'trigger')
+    return 'Gossip needs no common rounds: each node calls its partners by its own timer.';
+  if (fault.kind === 'duplicate') return 'A node needs the rumor only once, and ignores further copies.';
+  const isOutage = fault.kind === 'crash' || fault.kind === 'pause' || fault.kind === 'isolate';
+  if (!isOutage && send === undefined) return undefined;
+  return `Nodes pick new random partners in every round, so the rumor does not depend on any one ${isOutage ? 'node' : isAimed ? 'message' : 'link'}.`;
+}

@@ -1,0 +1,63 @@
+/** The settings and faults that let a read or a write go wrong. */
+import { type EndedRun, type Risk, statesIn, type World } from '../../../core/sim/define.ts';
+import { client } from '../algorithm/client.ts';
+import { stepsIn } from '../algorithm/messages.ts';
+import { quorumsOf } from '../algorithm/sizes.ts';
+
+/** `harm`: the anomaly that the run has. Overlapping quorums keep their promise without write-back. */
+export function riskIn(world: World, run: EndedRun, harm: string | undefined): Risk | undefined {
+  const setup = statesIn(client, world)[0]?.setup;
+  if (setup === undefined) return undefined;
+  const { options, replicas, standIns } = setup;
+  if (harm === 'new-then-old' && !options.writeBack)
+    return { text: 'Reads do not write back, so a later read can return an older value.', damage: harm };
+  const rivals = rivalWriters(run);
+  if (options.singleWriter && rivals !== undefined && (harm === undefined || harm === 'lost-write'))
+    return { text: `${rivals}, but each counts versions alone, so a write can be lost.`, damage: 'lost-write' };
+  const damage = harm ?? (readsWrittenKey(run) ? 'stale-read' : rivals && 'lost-write');
+  if (damage === undefined) return undefined;
+  const effect = damage === 'lost-write' ? 'a write can miss an earlier one' : 'a read can miss a write';
+  const { readQuorum, writeQuorum } = quorumsOf(setup);
+  const sum = readQuorum + writeQuorum;
+  // The lab tells the risk of a changed rule.
+  if (readQuorum !== setup.readQuorum || writeQuorum !== setup.writeQuorum) return undefined;
+  if (sum <= replicas.length)
+    return { text: `R + W = ${sum} is not more than N = ${replicas.length}, so ${effect}.`, damage };
+  if (standIns.length > 0) return { text: `Sloppy quorums need not overlap, so ${effect}.`, damage };
+  const wiped = wipedBeforeRead(run);
+  if (damage !== 'stale-read' || sum - wiped.length > replicas.length) return undefined;
+  const who = wiped.length === 1 ? `${wiped[0]} lost its disk` : `${wiped.length} replicas lost their disks`;
+  return { text: `${who}, so a read can miss a write although the quorums overlap.`, damage };
+}
+
+/** Such as "C1 and C2 both write x". */
+function rivalWriters({ trace }: EndedRun): string | undefined {
+  const writers = new Map<string, string>();
+  for (const { process, detail } of stepsIn('begin', trace)) {
+    if (detail.op !== 'write') continue;
+    const first = writers.get(detail.key) ?? process;
+    if (first !== process) return `${first} and ${process} both write ${detail.key}`;
+    writers.set(detail.key, process);
+  }
+  return undefined;
+}
+
+function readsWrittenKey({ scenario, trace }: EndedRun): boolean {
+  const hasInitial = Object.keys(scenario.initial).length > 0;
+  const written = new Set<string>();
+  return stepsIn('begin', trace).some(({ detail: { op, key } }) => {
+    if (op === 'write') written.add(key);
+    return op === 'read' && (hasInitial || written.has(key));
+  });
+}
+
+/** The replicas that lost a value with their disk, before a read of its key ended. */
+function wipedBeforeRead({ scenario, trace }: EndedRun): readonly string[] {
+  const wiped = scenario.faults.flatMap((fault) => {
+    if (fault.kind !== 'wipe') return [];
+    const stores = stepsIn('store', trace, { process: fault.process }).filter(({ at }) => at < fault.at);
+    const keys = new Set(stores.map(({ detail }) => detail.entry.key));
+    return stepsIn('read', trace).some(({ at, detail }) => at > fault.at && keys.has(detail.key)) ? fault.process : [];
+  });
+  return [...new Set(wiped)];
+}

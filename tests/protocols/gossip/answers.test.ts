@@ -1,0 +1,9 @@
+import { expect, it } from 'vitest';
+import { answerText } from '../quorum/answer-text.ts';
+
+it.each([
+  ['push', 'set stopAfter=7', 'the rumor can die out'],
+  ['push', '@800ms crash S2', 'Every node already knows the rumor'],
+])('%s with "%s" says: %s', (path, line, words) => {
+  expect(answerText(`gossip/${path}`, line)).toContain(words);
+});
