@@ -3,7 +3,7 @@ import { roundedLength } from '../../../core/base/words.ts';
 import type { EndedRun, OutcomeTelling, World } from '../../../core/sim/define.ts';
 import { hasWipe } from '../../common/has-wipe.ts';
 import { survivorsDo } from '../../common/replication.ts';
-import { lastStep } from '../algorithm/messages.ts';
+import { lastStep, stepsIn } from '../algorithm/messages.ts';
 import { largestLead, lastingLead, NOTABLE_LEAD } from './lead.ts';
 import { CLOCK_RULES, heldWrites, lostWrites, ORDER_RULES, writeText } from './stamps.ts';
 import { contentOf, named, survivingStates, survivorsAgree } from './work.ts';
@@ -39,11 +39,14 @@ export function outcome(world: World, { scenario, trace, verdicts }: EndedRun): 
   const [was, is] = lost.length === 1 ? ['was', 'is'] : ['were', 'are'];
   const fate = lost.some(({ write }) => held.has(write)) ? 'discarded by a replica' : `${is} lost`;
   const fault = `${named(lost, 'write')} ${was} accepted and ${fate}`;
+  const discarded = new Set(stepsIn('discard', trace).map(({ detail }) => detail.loser));
+  const mayBeWiped =
+    hasWipe(scenario.faults) && (isBroken('later-survives') || lost.some(({ write }) => !discarded.has(write)));
   const why = isBroken('later-survives')
     ? ' The clocks gave a later write the lower timestamp.'
     : ' Last write wins allows that for concurrent writes.';
   return {
-    text: `${ending}. ${fault}.${hasWipe(scenario.faults) ? '' : why}`,
+    text: `${ending}. ${fault}.${mayBeWiped ? '' : why}`,
     assumes: isBroken('later-survives') ? [...ORDER_RULES, ...CLOCK_RULES] : ORDER_RULES,
     plain: `${ending}. ${fault}.`,
     result: 'allowed',

@@ -32,6 +32,11 @@ function whyTolerated(fault: Fault, hit: readonly EventId[], trace: Trace): stri
     if (suspects.includes(fault.process) || (isMissed && hit.length > 0)) return undefined;
     return `${fault.process} is back before a probe of it fails, so nobody suspects it.`;
   }
+  if (fault.kind === 'crash')
+    return suspects.includes(fault.process) &&
+      stepsIn('remove', trace).some(({ at, detail }) => at > fault.at && detail.member === fault.process)
+      ? `One failed probe of ${fault.process} is enough: the suspicion spreads on pings and acks, and nobody refutes it.`
+      : undefined;
   if (fault.kind === 'trigger')
     return fault.timer === 'pingTimeout'
       ? 'An early ping timeout only calls in the helpers: a node is suspected only when the period ends.'
