@@ -9,7 +9,7 @@ import { galleryRun } from '../support/gallery-run.ts';
 it.each([
   ['rpc/retried-with-key', 'The key is known', 'fine', 'exactly once'],
   ['rpc/retried-without-key', 'Booked twice', 'broken', 'paid twice'],
-  ['rpc/broker-forgets', 'B1 crashes', 'broken', '5 of 5'],
+  ['rpc/broker-forgets', 'B1 crashes', 'broken', '5 confirmed payments are not in the ledger'],
   ['links/fair-loss', 'A duplicate', 'allowed', 'lost 19, duplicated 3'],
   ['links/forger-believed', 'A fake is accepted', 'allowed', 'accepted forged items'],
   ['links/forger-refused', 'A fake is refused', 'fine', 'none forged'],

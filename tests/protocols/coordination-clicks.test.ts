@@ -30,7 +30,7 @@ it.each([
     'allowed',
     /^No node works after.*S1 and S2 are down/,
   ],
-  ['rpc/synchronous', '@1.9s wipe S1', 'allowed', /ledger lacks payments that were confirmed: 3 of 3/],
+  ['rpc/synchronous', '@1.9s wipe S1', 'allowed', /3 confirmed payments are not in the ledger/],
   ['dns/walk', '@1ms crash root', 'allowed', /gave up on root, which was down/],
   ['truetime/commit-wait', '@1.5s wipe S1', 'allowed', /S1 lost its disk, and with it the committed write x=1/],
   ['mutex/central-survives', '@0s drop S3-S1.1', 'allowed', /answer of S3 was lost/],

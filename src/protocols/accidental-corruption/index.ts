@@ -8,11 +8,12 @@ import { flaws, listing } from './algorithm/listing.ts';
 import { messages, steps } from './algorithm/messages.ts';
 import { options } from './algorithm/options.ts';
 import { timeProcess } from './algorithm/process.ts';
-import { outvoted, rejected, rightCorrections, validAnswers, validTime } from './claims/claims.ts';
+import { outvoted, rejected, rightCorrections, validAnswers, validTime, wrongTime } from './claims/claims.ts';
 import { controls } from './controls.ts';
 import { scene, sceneCaption } from './figures/scene.ts';
 import { outcome } from './story/outcome.ts';
 import { tell } from './story/tell.ts';
+import { tolerance } from './story/tolerance.ts';
 import { measures, waitsFor, work } from './story/work.ts';
 
 export const accidentalCorruption = defineProtocol({
@@ -54,6 +55,7 @@ export const accidentalCorruption = defineProtocol({
   steps,
   tell,
   outcome,
+  tolerance,
   work,
   measures,
   waitsFor,
@@ -64,7 +66,7 @@ export const accidentalCorruption = defineProtocol({
   accidents,
   lie,
   always: [validTime, validAnswers, rightCorrections],
-  sometimes: [rejected, outvoted],
+  sometimes: [rejected, outvoted, wrongTime],
   listing,
   flaws,
   controls,

@@ -14,6 +14,7 @@ import { lineChart } from './figures/chart.ts';
 import { scene } from './figures/scene.ts';
 import { outcome } from './story/outcome.ts';
 import { tell } from './story/tell.ts';
+import { tolerance } from './story/tolerance.ts';
 import { measures, work } from './story/work.ts';
 
 export const circuitSwitching = defineProtocol({
@@ -54,6 +55,7 @@ export const circuitSwitching = defineProtocol({
   sometimes: [overflow],
   tell,
   outcome,
+  tolerance,
   work,
   measures,
   scene,

@@ -12,6 +12,7 @@ import { socketsChart } from './figures/chart.ts';
 import { scene } from './figures/scene.ts';
 import { outcome } from './story/outcome.ts';
 import { tell } from './story/tell.ts';
+import { tolerance } from './story/tolerance.ts';
 import { measures, waitsFor, work } from './story/work.ts';
 
 export const connectionPool = defineProtocol({
@@ -54,6 +55,7 @@ export const connectionPool = defineProtocol({
   sometimes: [exhausted],
   tell,
   outcome,
+  tolerance,
   work,
   measures,
   waitsFor,

@@ -14,6 +14,7 @@ import { waterfallChart } from './figures/chart.ts';
 import { scene } from './figures/scene.ts';
 import { outcome } from './story/outcome.ts';
 import { tell } from './story/tell.ts';
+import { tolerance } from './story/tolerance.ts';
 import { measures, waitsFor, work } from './story/work.ts';
 
 export const headOfLineBlocking = defineProtocol({
@@ -66,6 +67,7 @@ export const headOfLineBlocking = defineProtocol({
   steps,
   tell,
   outcome,
+  tolerance,
   measures,
   waitsFor,
   work,

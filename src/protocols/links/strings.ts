@@ -105,3 +105,9 @@ export const kindOfLink = 'Link';
 export const fairLossLink = 'Fair-loss';
 export const reliableLink = 'Reliable';
 export const authenticatedLink = 'Authenticated';
+
+export const isNoPart = (outsider: string, receiver: string) =>
+  `${outsider} has no part in the stream: ${receiver} ignores its items anyway.`;
+export const mayLose = 'A fair-loss link sends nothing again, so one lost message leaves a gap.';
+export const mayBeForged = (receiver: string, outsider: string) =>
+  `These links are not authenticated, so ${receiver} accepts any item that ${outsider} forges.`;

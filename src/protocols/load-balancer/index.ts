@@ -8,7 +8,7 @@ import { messages, steps } from './algorithm/messages.ts';
 import { options } from './algorithm/options.ts';
 import { sender } from './algorithm/sender.ts';
 import { server } from './algorithm/server.ts';
-import { allEjected, anotherChance, failingIsEjected, onlyProbes } from './claims/claims.ts';
+import { allEjected, anotherChance, failingIsEjected, heldByGc, onlyProbes } from './claims/claims.ts';
 import { controls } from './controls.ts';
 import { loadChart } from './figures/load-chart.ts';
 import { requestsChart } from './figures/requests-chart.ts';
@@ -79,7 +79,7 @@ export const loadBalancer = defineProtocol({
   },
   always: [failingIsEjected, onlyProbes],
   atEnd: [anotherChance],
-  sometimes: [allEjected],
+  sometimes: [allEjected, heldByGc],
   listing,
   flaws,
   controls,

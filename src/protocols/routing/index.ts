@@ -10,6 +10,7 @@ import { controls } from './controls.ts';
 import { scene } from './figures/scene.ts';
 import { outcome } from './story/outcome.ts';
 import { tell } from './story/tell.ts';
+import { tolerance } from './story/tolerance.ts';
 import { measures, work } from './story/work.ts';
 
 export const routing = defineProtocol({
@@ -45,6 +46,7 @@ export const routing = defineProtocol({
   sometimes: situations,
   tell,
   outcome,
+  tolerance,
   work,
   measures,
   scene,

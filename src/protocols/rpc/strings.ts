@@ -102,20 +102,20 @@ export const replyLost = 'The reply is lost';
 export const requestLost = 'The request is lost';
 export const keyKnown = 'The key is known';
 export const twiceTitle = 'Booked twice';
-export const paidTwice = (count: number) =>
-  `A client has paid twice for the same thing. Extra entries in the ledger: ${count}.`;
-export const confirmedNotBooked = (count: number, all: number) =>
-  `The ledger lacks payments that were confirmed: ${count} of ${all}.`;
-export const unanswered = (count: number, all: number) =>
-  `Payments without a reply: ${count} of ${all}. Without a reply, a client cannot know whether it has paid.`;
+export const paidTwice = 'A client has paid twice for the same thing.';
+export const paidTooOften = (count: number) =>
+  `Payments were booked more than once: the ledger has ${count} entries too many.`;
+export const confirmedNotBooked = (count: number) =>
+  `${count} confirmed ${count === 1 ? 'payment is' : 'payments are'} not in the ledger.`;
+export const cannotKnow = 'Without a reply, a client cannot know whether it has paid.';
 export const onceDespiteRetry = 'Every payment is booked exactly once. The server recognised each copy by its key.';
 export const eachOnce = 'Every payment is answered, and booked exactly once.';
 
 export const receiptFor = (receipt: number) => `receipt ${receipt}`;
 
-export const withoutReply = (count: number, all: number) => `Payments without a reply: ${count} of ${all}.`;
+export const withoutReply = (count: number) => `${count} ${count === 1 ? 'payment has' : 'payments have'} no reply.`;
 export const allBooked = 'Every confirmed payment is booked.';
-export const noneTwice = (count: number) => `Payments booked: ${count}, and none of them twice.`;
+export const noneTwice = 'No payment is booked twice.';
 export const waitForReply = 'The wait for one reply';
 export const waitForBooking = 'The time from one confirmation to its booking';
 export const extraEntries = 'The number of surplus entries in the ledger at the end';
@@ -148,3 +148,9 @@ export const loseARequest = 'Lose a request';
 export const loseAReply = 'Lose a reply';
 export const idempotencyKey = 'Idempotency key';
 export const retry = 'Send again';
+export const retriesSafely = 'A payment without a reply is sent again, and its key keeps it from being booked twice.';
+export const keepsForServer = (broker: string, server: string) =>
+  `${broker} keeps each payment on disk, and delivers it again until ${server} acknowledges it.`;
+export const storesOnce = (broker: string) => `The copy has the same key, so ${broker} stores the payment only once.`;
+export const mayLoseQueue = (broker: string) =>
+  `When ${broker} loses its disk, every confirmed payment that it has not delivered yet is lost.`;

@@ -17,6 +17,7 @@ import { bytes, messageOf, messages, steps } from './algorithm/messages.ts';
 import { options } from './algorithm/options.ts';
 import { inFlight } from './algorithm/sending.ts';
 import { numberOf, STATES } from './algorithm/state.ts';
+import { tolerance } from './story/tolerance.ts';
 import { measures, streamWork, waitsFor } from './story/work.ts';
 
 const end = kind({
@@ -81,7 +82,7 @@ const TIMERS = [
 export function defineTcp(spec: Omit<ProtocolSpec, 'kinds' | 'messages'>): ProtocolDefinition {
   const processes = { usual: 2, min: 2, max: 8 };
   const shared = { processes, kinds: { end }, readsClock: true, roles, messages, steps, options };
-  const effects = { work: streamWork, measures, waitsFor };
+  const effects = { work: streamWork, measures, waitsFor, tolerance };
   const noise = { behaviours: ['garble'], accidents: { garble: 'bytes change' }, lie };
   return { ...defineProtocol({ ...shared, ...effects, ...noise, ...spec }), timers: TIMERS };
 }

@@ -114,3 +114,9 @@ export const rejected = situationAt(steps, 'reject', {
 });
 
 export const outvoted = situationAt(steps, 'outvote', { id: 'outvoted', title: 'A plausible answer is outvoted' });
+
+export const wrongTime = situationAt(steps, 'accept', {
+  id: 'wrong-time',
+  title: 'A wrong time is accepted',
+  when: (_, step) => isOutOfBound(step),
+});

@@ -1,8 +1,9 @@
 /** Whether the client learned the right time, and how many answers its checks caught. */
 import { count, inMs } from '../../../core/base/words.ts';
-import type { EndedRun, OutcomeTelling, World } from '../../../core/sim/define.ts';
+import type { EndedRun, Fault, OutcomeTelling, Risk, Scenario, World } from '../../../core/sim/define.ts';
+import { damageOf } from '../algorithm/lies.ts';
 import { stepsIn } from '../algorithm/messages.ts';
-import { isOutOfBound } from '../claims/claims.ts';
+import { isOutOfBound, wrongTime } from '../claims/claims.ts';
 
 export function outcome(_: World, { scenario, trace }: EndedRun): OutcomeTelling {
   const [client] = scenario.processes;
@@ -11,17 +12,35 @@ export function outcome(_: World, { scenario, trace }: EndedRun): OutcomeTelling
   const rounds = count(accepted.length + undecided.length, 'round');
   const worst = accepted.reduce((most, { at, detail }) => Math.max(most, Math.abs(detail.time - at)), 0);
   const wrong = accepted.filter(isOutOfBound).length;
+  const risk = riskIn(scenario);
   if (wrong > 0) {
     const fault = `${client} accepted a wrong time`;
-    const text = `${fault} in ${wrong} of ${rounds}, off by up to ${inMs(worst, 0)}. None of its checks caught that.`;
-    return { text, result: 'allowed', phrases: { fault } };
+    const text = `${fault} in ${wrong} of ${rounds}, off by up to ${inMs(worst, 0)}. ${risk?.text ?? 'None of its checks caught that.'}`;
+    return { text, result: 'allowed', phrases: { fault }, risk };
   }
   if (accepted.length === 0) return { text: `The run ends before ${client} has accepted a time.`, result: 'open' };
   const caught = stepsIn('reject', trace).length + stepsIn('outvote', trace).length;
   const checks = caught === 0 ? '' : ` Its checks filtered out ${count(caught, 'answer')}.`;
-  const corrected = trace.steps('correct').length;
+  const corrected = stepsIn('correct', trace).filter(({ detail }) => detail.corrected === damageOf(detail).sent).length;
   const code = corrected === 0 ? '' : ` It corrected ${count(corrected, 'answer')}.`;
   const safe = `Every time that ${client} accepted was within ${Math.ceil(worst / 1000)} ms of true time.`;
   const gaps = undecided.length === 0 ? '' : ` It got no time in ${undecided.length} of ${rounds}.`;
-  return { safe, text: `${safe}${code}${checks}${gaps}`, result: 'fine' };
+  return { safe, text: `${safe}${code}${checks}${gaps}`, result: 'fine', risk };
+}
+
+/** A wrong time that passes the checksum and the range check is caught only by a majority that is right. */
+function riskIn({ processes, faults }: Scenario): Risk | undefined {
+  const servers = processes.slice(1);
+  const { length } = servers.filter((id) => faults.some((fault) => makesClockWrong(fault, id)));
+  if (2 * length <= servers.length) return undefined;
+  const text =
+    servers.length === 1
+      ? 'The only server tells a wrong time, and no other can outvote it.'
+      : `${length} of ${servers.length} servers tell a wrong time, so a majority can agree on one.`;
+  return { text, damage: wrongTime.id };
+}
+
+function makesClockWrong(fault: Fault, server: string): boolean {
+  if (fault.kind === 'corrupt') return fault.process === server && fault.behaviour === 'ahead';
+  return (fault.kind === 'skew' || fault.kind === 'drift') && fault.process === server;
 }

@@ -57,7 +57,7 @@ function flipsText(flips: number): string {
   return ['A bit flips', 'Two bits flip', 'Three bits flip'][flips - 1] ?? 'No bit flips';
 }
 
-function ofCorrection({ who, detail }: AtStep<Correction>): Telling {
+function ofCorrection({ who, detail, decided }: AtStep<Correction>): Telling {
   const { server, position, corrected } = detail;
   const { flips, sent } = damageOf(detail);
   const fault = flipsText(flips);
@@ -68,7 +68,10 @@ function ofCorrection({ who, detail }: AtStep<Correction>): Telling {
     focus: { chain: 1, fault: { type: 'Time', from: server } },
   };
   if (corrected !== sent) {
-    const text = `${lead}, which is not one of them. ${who} flips it too, so the block is still wrong.`;
+    const text =
+      flips === 2 && decided(isCorrectable)?.departs
+        ? `${fault} on the way from ${server}. Without bit 8, two errors look like one. ${who} flips bit ${position}, so the block is still wrong.`
+        : `${lead}, which is not one of them. ${who} flips it too, so the block is still wrong.`;
     return { ...common, text, title: 'A wrong correction', weight: 'harm', phrases: { fault } };
   }
   const settled = `${who} flips it back`;

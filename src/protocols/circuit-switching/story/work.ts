@@ -1,10 +1,11 @@
 /** What the line is for: the packets of the call and of the files reach the receiver. */
 
 import { meanOf } from '../../../core/base/mean.ts';
-import { count } from '../../../core/base/words.ts';
+import { count, joined, listOf } from '../../../core/base/words.ts';
 import {
   type EndedRun,
   type Measure,
+  type Tally,
   type Trace,
   timeMeasure,
   type Work,
@@ -22,17 +23,24 @@ export function work(world: World, { scenario, trace }: EndedRun): readonly Work
   const isServing = withStatus(world, 'up', [SWITCH]).length > 0;
   const isMoving = ({ status, isStored, from, movedAt = from }: Journey) =>
     status === 'waiting' && (isStored ? isServing : world.at - movedAt <= scenario.network.delay[1]);
-  const all = [
-    ...journeysIn(trace).filter((one) => !isMoving(one)),
-    ...stoppedJobs(world, trace, sendersIn(scenario.processes)).map((job) => ({ ...job, sender: job.process })),
-  ];
-  return ['voice', 'data'].map((id) => ({
-    id,
-    isOngoing: true,
-    jobs: all.filter(({ sender }) => (sender === PHONE) === (id === 'voice')),
-    wait: `The longest delay of a ${id} packet`,
-    tell: ({ done, planned }) => `${RECEIVER} got ${done} of ${count(planned, `${id} packet`)}.`,
+  const stopped = stoppedJobs(world, trace, sendersIn(scenario.processes)).map((job) => ({
+    ...job,
+    sender: job.process,
   }));
+  const all = [...journeysIn(trace).filter((one) => !isMoving(one)), ...stopped];
+  return ['voice', 'data'].map((id): Work => {
+    const isOwn = ({ sender }: { readonly sender: string | undefined }) => (sender === PHONE) === (id === 'voice');
+    const silent = stopped.filter(isOwn).flatMap(({ process }) => process ?? []);
+    const tell = ({ done, planned }: Tally) => {
+      // A stopped sender's job is no packet.
+      const sent = planned - silent.length;
+      return joined([
+        (silent.length === 0 || done < sent) && `${RECEIVER} got ${done} of ${count(sent, `${id} packet`)}.`,
+        silent.length > 0 && `${listOf(silent)} ${silent.length === 1 ? 'sends' : 'send'} no more packets.`,
+      ]);
+    };
+    return { id, isOngoing: true, jobs: all.filter(isOwn), wait: `The longest delay of a ${id} packet`, tell };
+  });
 }
 
 /** The share of the slots that carried a packet. Slots also pass while the switch is paused or down. */

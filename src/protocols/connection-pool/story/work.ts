@@ -1,6 +1,6 @@
 /** What the client is for: each of its requests gets an answer. */
 
-import { count } from '../../../core/base/words.ts';
+import { count, joined } from '../../../core/base/words.ts';
 import {
   countMeasure,
   type EndedRun,
@@ -19,10 +19,18 @@ import { client, portsIn } from '../algorithm/client.ts';
 import { CLIENT, SERVER, stepAt, stepsIn } from '../algorithm/messages.ts';
 
 export function work(world: World, { trace }: EndedRun): readonly Work[] {
-  const jobs = [...requestJobs(trace), ...stoppedJobs(world, trace, [CLIENT])];
-  const tellRequests = ({ done, planned }: Tally) =>
-    `${CLIENT} got an answer to ${done} of ${count(planned, 'request')}.`;
+  const stopped = stoppedJobs(world, trace, [CLIENT]);
+  const jobs = [...requestJobs(trace), ...stopped];
+  const tellRequests = ({ done, refused, abandoned }: Tally) =>
+    joined([
+      stopped.length > 0 && `${CLIENT} sends no more requests.`,
+      refused + abandoned > 0 && tellFailed(refused + abandoned),
+    ]) || `${CLIENT} got ${count(done, 'response')}, and no request failed.`;
   return [{ id: 'request', isOngoing: true, jobs, tell: tellRequests, wait: 'The longest wait for a response' }];
+}
+
+export function tellFailed(requests: number): string {
+  return `${count(requests, 'request')} failed.`;
 }
 
 export function requestJobs(trace: Trace): readonly Job[] {
@@ -73,6 +81,6 @@ export function waitsFor(process: ProcessId, world: World): Wait | undefined {
   const state = stateIn(client, world, process);
   const { length } = state ? portsIn(state, 'opening', 'busy') : [];
   return length > 0
-    ? { text: `${process} waits for ${SERVER} on ${count(length, 'socket')}.`, needs: [SERVER] }
+    ? { text: `${process} waits for an answer of ${SERVER}, and sends nothing again.`, needs: [SERVER] }
     : undefined;
 }

@@ -9,11 +9,12 @@ import {
   type LiveWorld,
   type ProcessId,
   type Situation,
+  situationAt,
   type TraceEvent,
   undecided,
   upheld,
 } from '../../../core/sim/define.ts';
-import { stepOf } from '../algorithm/messages.ts';
+import { isForged, stepOf, steps } from '../algorithm/messages.ts';
 import * as strings from '../strings.ts';
 
 const SOURCE = 'Cachin, Guerraoui, Rodrigues: Reliable and Secure Distributed Programming, §2.4';
@@ -89,8 +90,8 @@ export const deceived: Situation<Receipt> = {
   start: undefined,
   observe(receipt, _world, event) {
     if (event.kind === 'receive') return [{ from: event.from, event: event.id }, undefined];
-    const isForged = forger(receipt, event) !== undefined && receipt !== undefined;
-    return [receipt, isForged ? [receipt.event, event.id] : undefined];
+    const isFake = forger(receipt, event) !== undefined && receipt !== undefined;
+    return [receipt, isFake ? [receipt.event, event.id] : undefined];
   },
 };
 
@@ -155,3 +156,9 @@ function isItem({ processes: [sender, receiver] }: LiveWorld, message: string): 
 function numberOf(message: string): number {
   return Number(message.slice(message.indexOf('.') + 1));
 }
+
+export const skipped = situationAt(steps, 'accept', {
+  id: 'gap',
+  title: 'An item is accepted while an earlier one is missing',
+  when: (item) => item.previous > 0 && item.number > item.previous + 1 && !isForged(item),
+});

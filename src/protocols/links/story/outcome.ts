@@ -1,6 +1,7 @@
 /** What the link has done to all items of the run. */
 import { joined } from '../../../core/base/words.ts';
-import { type EndedRun, eventsOfKind, type OutcomeTelling, type World } from '../../../core/sim/define.ts';
+import { type EndedRun, eventsOfKind, type OutcomeTelling, type Risk, type World } from '../../../core/sim/define.ts';
+import { deceived, skipped } from '../claims/claims.ts';
 import { itemsInView } from '../figures/scene.ts';
 import * as strings from '../strings.ts';
 import { countOf, fakesIn, itemsOf } from './work.ts';
@@ -29,7 +30,15 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling | undefined
   if (received === 0) return { result: 'open', text: strings.gotNothing(receiver) };
   const text = strings.inOrderEnd(receiver, received, items.length);
   const isBehind = items.some(({ fate, send }) => fate === 'missing' && world.at - trace.at(send) > OVERDUE);
-  return { result: isBehind ? 'open' : 'fine', text, safe: text };
+  return { result: isBehind ? 'open' : 'fine', text, safe: text, risk: riskIn(run) };
+}
+
+function riskIn({ scenario: { network, model, processes } }: EndedRun): Risk | undefined {
+  if (network.transport === 'datagram') return { text: strings.mayLose, damage: skipped.id };
+  const [, receiver = '', outsider] = processes;
+  if (network.transport === 'authenticated' || model.process !== 'arbitrary' || outsider === undefined)
+    return undefined;
+  return { text: strings.mayBeForged(receiver, outsider), damage: deceived.id };
 }
 
 function blockedStream({ trace, scenario }: EndedRun): OutcomeTelling | undefined {

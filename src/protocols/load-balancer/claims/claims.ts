@@ -127,3 +127,9 @@ export const allEjected = situationAt(steps, 'breaker', {
   title: 'The last closed breaker opens',
   when: ({ was, phases }) => was === 'closed' && !phases.includes('closed'),
 });
+
+export const heldByGc = situationAt(steps, 'collected', {
+  id: 'held-by-gc',
+  title: 'A request waits for a GC pause',
+  when: ({ waiting }) => waiting > 0,
+});

@@ -2,7 +2,14 @@
 
 import { count, joined, listOf } from '../../../core/base/words.ts';
 import { hasDeparted } from '../../../core/sim/changes/first-departures.ts';
-import { type EndedRun, inReach, type OutcomeTelling, stateIn, type World } from '../../../core/sim/define.ts';
+import {
+  type EndedRun,
+  inReach,
+  type OutcomeTelling,
+  type Risk,
+  stateIn,
+  type World,
+} from '../../../core/sim/define.ts';
 import { isUp } from '../../common/store-work.ts';
 import { balancerIn, isFailure } from '../algorithm/balancer.ts';
 import { hasEnoughResults, mayProbe, opens, permits } from '../algorithm/breaker.ts';
@@ -11,12 +18,18 @@ import { hasLeaders } from '../algorithm/leaders.ts';
 import { stepsIn } from '../algorithm/messages.ts';
 import { isPanic, panics, phasesOf, prefersIdle } from '../algorithm/policy.ts';
 import { server as serverChart } from '../algorithm/server.ts';
+import { heldByGc } from '../claims/claims.ts';
 import { callsSince, hasFailed } from './history.ts';
 import { loadAt } from './load.ts';
 import { tellResponseTimes } from './response-times.ts';
 import { heldByPauses, tellPauses } from './tell-gc.ts';
 import { tellBottleneck, tellLeaders } from './tell-leaders.ts';
 import { ejectedServers, jobsOf, underWayIn } from './work.ts';
+
+const UNANNOUNCED: Risk = {
+  text: `${BALANCER} gets no warning of a GC pause, so it can send a request to a server that has stopped.`,
+  damage: heldByGc.id,
+};
 
 export function outcome(world: World, run: EndedRun): OutcomeTelling | undefined {
   const isBroken = (id: string) => run.verdicts.some(({ claim, holds }) => claim === id && holds === false);
@@ -54,6 +67,7 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling | undefined
       text: `No request failed. ${tellPauses(run.trace)} ${tellResponseTimes(run.trace)}`,
       safe,
       isKey,
+      risk: state.options.gc === 'unannounced' && run.trace.steps('collect').length > 0 ? UNANNOUNCED : undefined,
     };
   return { result: 'fine', text: `${plain} ${safe}`, assumes: [panics], plain, safe, isKey };
 }

@@ -1,9 +1,14 @@
 /** A circuit breaker keeps requests from a failing server. */
 import { timeText } from '../../../core/base/words.ts';
-import type { Tolerance } from '../../../core/sim/define.ts';
-import { stepsIn } from '../algorithm/messages.ts';
+import { type Fault, harmful, type Tolerance, tolerated } from '../../../core/sim/define.ts';
+import type { Why } from '../../../core/sim/protocol/tolerance.ts';
+import { BALANCER, CLIENT, serversOf } from '../algorithm/cast.ts';
+import { payloadAt, stepsIn } from '../algorithm/messages.ts';
+
+type Run = Parameters<NonNullable<Tolerance['ofFault']>>[1];
 
 export const tolerance: Tolerance = {
+  ofFault,
   recoveries: ({ trace }) =>
     stepsIn('breaker', trace)
       .filter(({ detail }) => detail.phase === 'open')
@@ -14,3 +19,23 @@ export const tolerance: Tolerance = {
         text: `The breaker for ${server} opens at ${timeText(at)}, so ${process} avoids that server.`,
       })),
 };
+
+function ofFault(fault: Fault, { scenario, trace, hit }: Run): Why | undefined {
+  const results = stepsIn('finish', trace);
+  if (fault.kind === 'slow' && serversOf(scenario).includes(fault.process)) {
+    const own = results.filter(({ at, detail }) => at > fault.at && detail.server === fault.process);
+    const isInTime = own.length > 0 && own.every(({ detail }) => detail.result === 'ok');
+    return tolerated(
+      isInTime && `${fault.process} still answers within the timeout, so its breaker counts no failure.`,
+    );
+  }
+  const [send, second] = hit;
+  if (send === undefined || second !== undefined || (fault.kind !== 'drop' && fault.kind !== 'delay')) return undefined;
+  const request = (payloadAt('Request', trace, send) ?? payloadAt('Reply', trace, send))?.request;
+  const isInner = [trace.from(send), trace.to(send)].every((lane) => trace.lanes[lane] !== CLIENT);
+  const result = results.find(({ id, detail }) => id > send && detail.request === request)?.detail.result;
+  if (!isInner) return undefined;
+  if (result === 'timeout')
+    return harmful(`${BALANCER} does not retry, so request ${request} fails when it times out.`);
+  return tolerated(result === 'ok' && `${BALANCER} still gets the reply to request ${request} before its timeout.`);
+}

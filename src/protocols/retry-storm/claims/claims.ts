@@ -140,3 +140,18 @@ export const tailDrop: Situation<boolean> = {
   start: false,
   observe: (isSeen, _world, event) => [true, isSeen ? undefined : [event.id]],
 };
+
+/** A queue that drains gives far fewer late replies in a row. */
+const LATE_IN_A_ROW = 200;
+
+/** Memory: the late replies since the last one in time. */
+export const storm: Situation<number> = {
+  id: 'storm',
+  title: `${LATE_IN_A_ROW} replies in a row come too late`,
+  on: ['late', 'done'],
+  start: 0,
+  observe(before, _world, event) {
+    const late = event.kind === 'step' && event.name === 'late' ? before + 1 : 0;
+    return [late, late === LATE_IN_A_ROW ? [event.id] : undefined];
+  },
+};

@@ -3,6 +3,7 @@ import { count, lengthText } from '../../../core/base/words.ts';
 import {
   type EndedRun,
   type OutcomeTelling,
+  type Risk,
   statesIn,
   type Telling,
   type World,
@@ -12,7 +13,9 @@ import { outagesOf } from '../../../draw/scene/xy-chart/parts.ts';
 import { lastStep, stepsIn } from '../algorithm/messages.ts';
 import { hasRoom, port } from '../algorithm/port.ts';
 import { nextBackOff, sender } from '../algorithm/sender.ts';
+import { storm } from '../claims/claims.ts';
 import { capacityOf, flowBefore, isQueueLong, surgePhase } from './load.ts';
+import { NONE_IN_TIME } from './work.ts';
 
 const HARM = { result: 'allowed', isKey: true } as const;
 
@@ -26,7 +29,7 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling | undefined
   if (isOverloaded && done === 0 && retries > 0 && begun + retries > capacityOf(world)) {
     const trigger = surgePhase(world, 0) === 'over' ? 'surge' : outagesOf(trace, 'port', world.at).at(-1)?.kind;
     const fault = 'retries keep the server overloaded';
-    const text = `${trigger ? `The ${trigger} is over, but` : 'Now'} ${fault}. Requests wait longer than the timeout, so no reply is in time.`;
+    const text = `${trigger ? `The ${trigger} is over, but` : 'Now'} ${fault}. Requests wait longer than the timeout. ${NONE_IN_TIME}`;
     return { ...HARM, title: 'Still overloaded', text, phrases: { fault } };
   }
   if (isBroken) return undefined;
@@ -37,10 +40,14 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling | undefined
   }
   const givenUp = stepsIn('give-up', trace).length;
   if (givenUp > 0)
-    return { ...HARM, title: 'Requests were given up', text: `The senders gave up ${count(givenUp, 'request')}.` };
+    return {
+      ...HARM,
+      title: 'Requests were given up',
+      text: `The senders gave up ${count(givenUp, 'request')}, because even the last try got no reply in time.`,
+    };
   if (done === 0) return { result: 'open', text: 'No reply has arrived in the last second of the run.' };
   const settled = 'every reply comes in time';
-  const fine = { result: 'fine', phrases: { settled }, isKey: true } as const;
+  const fine = { result: 'fine', phrases: { settled }, isKey: true, risk: riskIn(world) } as const;
   return lastStep('retry', trace)
     ? {
         ...fine,
@@ -85,4 +92,17 @@ function reliefOf(world: World, { scenario, trace }: EndedRun): string {
   if (senders.every(({ timeout }) => (capacity * 1e6) / capacityOf(world) < timeout))
     return `The queue has only ${capacity} places, so even a full queue is served within the timeout.`;
   return 'The retries did not keep the server overloaded.';
+}
+
+/** A storm sustains itself if the senders can fill the queue beyond their timeout, and their retries exceed the capacity. */
+function riskIn(world: World): Risk | undefined {
+  const senders = statesIn(sender, world).map(({ options }) => options);
+  const { capacity = 0, service = 0 } = statesIn(port, world)[0] ?? {};
+  const open = senders.reduce((sum, { limit }) => sum + limit, 0);
+  const load = senders.reduce((sum, { maxTries, interval }) => sum + (maxTries * service) / interval, 0);
+  const wait = Math.min(capacity, open) * service;
+  if (load <= 1 || !senders.every(({ retry, timeout }) => retry === 'at-once' && timeout < wait)) return undefined;
+  const text =
+    'Senders retry at once, and a full queue outlasts their timeout. So one short overload can become a lasting one.';
+  return { text, damage: storm.id };
 }

@@ -22,12 +22,14 @@ import { sender } from '../algorithm/sender.ts';
 /** Any fault shifts later requests, which changes the totals by about this share. */
 const CHANCE = 0.1;
 
+export const NONE_IN_TIME = 'No sender gets a reply in time.';
+
 export function work(world: World, { scenario, trace }: EndedRun): readonly Work[] {
   const senders = scenario.processes.filter((id) => !isPort(id));
   const live = senders.length - withStatus(world, 'crashed', senders).length;
   const tell = ({ waiting }: Tally) => {
     if (waiting === 0) return 'Each running sender gets replies in time.';
-    if (waiting >= live) return 'None of the senders is being served in time.';
+    if (waiting >= live) return NONE_IN_TIME;
     return `${count(waiting, 'sender')} ${waiting === 1 ? 'is' : 'are'} not being served in time.`;
   };
   const jobs = servedJobs(world, senders, stepsIn('done', trace));
@@ -50,10 +52,8 @@ export function measures(world: World, { trace }: EndedRun): readonly Measure[] 
 }
 
 export function waitsFor(process: ProcessId, world: World): Wait | undefined {
-  const { open = [], held = 0 } = stateIn(sender, world, process) ?? {};
+  const { open = [] } = stateIn(sender, world, process) ?? {};
   if (open.length === 0) return undefined;
-  const resting = open.filter((one) => one.resting).length;
-  const backOff = resting > 0 ? ` (${resting} in back-off)` : '';
-  const rest = held > 0 ? ` and holds ${held} more back` : '';
-  return { text: `${process} has ${count(open.length, 'open request')}${backOff}${rest}.`, needs: ['port'] };
+  const doing = open.every(({ resting }) => resting) ? 'waits before it retries' : 'waits for replies to';
+  return { text: `${process} ${doing} ${count(open.length, 'request')}.`, needs: ['port'] };
 }

@@ -84,6 +84,7 @@ function longestInterval(world: LiveWorld): Micros {
 
 export const situations = [
   situationAt(steps, 'loop', { id: 'packet-loops', title: 'A packet goes round in a loop' }),
+  situationAt(steps, 'discard', { id: 'packet-dropped', title: 'A router drops a packet' }),
   situationAt(steps, 'route', {
     id: 'counts-up',
     title: 'A router counts more hops than any path has',

@@ -1,6 +1,7 @@
 /** How long the tables took, and what became of the packets. */
 import { count, joined, listOf, roundedLength, timeText } from '../../../core/base/words.ts';
-import type { EndedRun, OutcomeTelling, World } from '../../../core/sim/define.ts';
+import { type EndedRun, type OutcomeTelling, type Risk, statesIn, type World } from '../../../core/sim/define.ts';
+import { router } from '../algorithm/router.ts';
 import { networkOf } from './network.ts';
 import { convergenceOf, packetsOf } from './work.ts';
 
@@ -20,5 +21,12 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling {
       : `${arrived} of ${count(created, 'packet')} arrived, and ${looped || 'none'} looped.`,
   ]);
   if (lost + looped + stranded.length > 0) return { result: 'allowed', text };
-  return { result: arrived > 0 ? 'fine' : 'open', text };
+  return { result: arrived > 0 ? 'fine' : 'open', text, risk: riskIn(world) };
+}
+
+function riskIn(world: World): Risk | undefined {
+  const options = statesIn(router, world)[0]?.options;
+  if (options === undefined || options.timeout >= options.interval[1]) return undefined;
+  const text = `Updates can be further apart than the timeout of ${roundedLength(options.timeout)}, so a router can forget a working route.`;
+  return { text, damage: 'packet-dropped' };
 }

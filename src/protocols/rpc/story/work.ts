@@ -31,15 +31,13 @@ export function work(world: World, run: RunSoFar): readonly Work[] {
     {
       id: 'replies',
       jobs: operationJobs(run),
-      tell: ({ planned, done }) =>
-        done === planned ? strings.allAnswered() : strings.withoutReply(planned - done, planned),
+      tell: ({ planned, done }) => (done === planned ? strings.allAnswered() : strings.withoutReply(planned - done)),
       wait: strings.waitForReply,
     },
     {
       id: 'bookings',
       jobs: bookings,
-      tell: ({ planned, done }) =>
-        done === planned ? strings.allBooked : strings.confirmedNotBooked(planned - done, planned),
+      tell: ({ planned, done }) => (done === planned ? strings.allBooked : strings.confirmedNotBooked(planned - done)),
       wait: strings.waitForBooking,
     },
   ];

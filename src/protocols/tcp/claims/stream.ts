@@ -8,6 +8,7 @@ import {
   type Finding,
   type LiveWorld,
   type ProcessId,
+  type Situation,
   stateOf,
   type TrueTime,
   undecided,
@@ -69,6 +70,21 @@ export const noOldSegment: Claim<Origins> = {
     return [memory, broken([arrival.event, arrival.received, event.id], message)];
   },
   inapplicable: ({ outlived }) => (outlived ? 'a segment was in flight for longer than its lifetime.' : undefined),
+};
+
+/** Unlike the claim, it also holds where a segment has outlived its lifetime. */
+export const oldData: Situation<Origins> = {
+  id: 'old-data',
+  title: 'A new connection accepts data of an old one',
+  on: [...FOLLOWED, 'accept'],
+  start: NO_ORIGINS,
+  observe(memory, world, event) {
+    const step = stepOf(event);
+    if (step?.name !== 'accept') return [follow(memory, world, event), undefined];
+    const arrival = memory.last[step.process];
+    const isOld = arrival !== undefined && arrival.connection !== memory.met[step.process];
+    return [memory, isOld ? [arrival.event, arrival.received, event.id] : undefined];
+  },
 };
 
 interface Progress {

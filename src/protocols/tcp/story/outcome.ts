@@ -6,6 +6,7 @@ import {
   eventsOfKind,
   type OutcomeTelling,
   type ProcessId,
+  type Risk,
   type RunSoFar,
   statesIn,
   type Trace,
@@ -17,6 +18,7 @@ import { tcpProcess } from '../algorithm/machine.ts';
 import { bytes, stepsIn } from '../algorithm/messages.ts';
 import { isEarly } from '../algorithm/receiving.ts';
 import { usableWindow } from '../algorithm/sending.ts';
+import { oldData } from '../claims/stream.ts';
 import { coursesOf } from '../figures/congestion-chart.ts';
 import { lostSegment, lostWindowUpdate, oldestSegment } from './segment-focus.ts';
 import { bytesRead, directionsOf, garbledIn, retransmissions } from './work.ts';
@@ -53,7 +55,8 @@ export function streamOutcome(world: World, { trace, scenario, verdicts }: Ended
     const times = directions.map((one) => `by ${one.reader} after ${inMs(endOf(one), 0)}`);
     return { ...end, isKey: true, text: `All bytes were read: ${listOf(times)}.` };
   }
-  const all = `${first.reader} has read all ${bytes(first.total)} in order after ${inMs(endOf(first), 0)}.`;
+  const often = first.ends.length > 1 ? `, once on each of ${first.ends.length} connections,` : '';
+  const all = `${first.reader} has read all ${bytes(first.total)} in order${often} after ${inMs(endOf(first), 0)}.`;
   if (scenario.protocol === 'tcp-flow') {
     const segments = count(stepsIn('accept', trace).length, 'segment');
     return { ...end, text: `${all} They came in ${segments}, and its buffer never overflowed.` };
@@ -79,16 +82,23 @@ function whyStuck(reader: ProcessId, world: World, trace: Trace): Omit<OutcomeTe
     : tell(lostWindowUpdate(trace, id), 'The ack that reported new room was lost', `${id} never asks again`);
 }
 
-export function connectionOutcome(world: World, { trace, verdicts }: EndedRun): OutcomeTelling | undefined {
+export function connectionOutcome(world: World, run: EndedRun): OutcomeTelling | undefined {
+  const { trace, verdicts, matches } = run;
   if (verdicts.some(({ holds }) => holds === false)) return undefined;
-  const read = bytesRead(world, trace);
-  const delivered = `The applications have read ${bytes(read)}`;
+  if (matches.some(({ situation }) => situation === oldData.id)) {
+    const risk = riskOfOldData(world, trace);
+    return { result: 'allowed', text: joined(['A new connection accepted data of an old one.', risk?.text]), risk };
+  }
+  const hasData = bytesRead(world, trace) > 0;
   const [abort] = stepsIn('abort', trace, { latest: 1 });
-  if (abort)
-    return {
-      result: 'allowed',
-      text: `${abort.process} had to abort a connection (${abort.detail.reason}). ${delivered} in all.`,
-    };
+  if (abort) {
+    const cause = abort.detail.reason === 'no answer' ? 'no answer' : 'a reset';
+    const text = joined([
+      `${abort.process} had to abort a connection, because it got ${cause}.`,
+      hasData && !unfinished(world, trace) && 'All data arrived nevertheless.',
+    ]);
+    return { result: 'allowed', text };
+  }
   const opened = trace.lanes.map(
     (process) => stepsIn('state', trace, { process }).filter(({ detail }) => detail.state === 'ESTABLISHED').length,
   );
@@ -98,11 +108,23 @@ export function connectionOutcome(world: World, { trace, verdicts }: EndedRun): 
   );
   const safe = tellProgress(world, trace);
   if (connections === 0) return { result: 'open', text: 'No connection has been opened.', safe };
-  return {
-    result: 'fine',
-    text: `${delivered} over ${count(connections, 'connection')} in ${inMs(lastReadAt(trace), 0)}, and no end is still open.`,
-    safe,
-  };
+  const text = joined([
+    hasData && `All data arrived after ${inMs(lastReadAt(trace), 0)}.`,
+    connections > 1 && `Each of the ${connections} connections needed its own handshake.`,
+    'No end is still open.',
+  ]);
+  return { result: 'fine', text, safe };
+}
+
+/** TIME-WAIT protects the next connection only from segments that keep to their lifetime. */
+function riskOfOldData(world: World, trace: Trace): Risk | undefined {
+  const opener = statesIn(tcpProcess, world).find(({ opens, settings }) => opens && settings.connections > 1);
+  if (opener === undefined) return undefined;
+  const { msl } = opener.settings;
+  const hasOutlived = eventsOfKind(trace, 'receive').some((id) => trace.at(id) - trace.at(trace.cause(id)) > msl);
+  if (!hasOutlived) return undefined;
+  const text = `A segment took longer than the assumed lifetime of ${inMs(msl, 0)}, so old data can outlast TIME-WAIT.`;
+  return { text, damage: oldData.id };
 }
 
 const GROWTH = [isSlowStart, slowStartWindow, avoidanceWindow];

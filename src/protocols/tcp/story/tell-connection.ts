@@ -81,12 +81,30 @@ function ofLateSegment({ who, event, past, scenario }: AtEvent<'send'>): Telling
     const text = `${phrases.now} arrives after the close. ${peer} is still in TIME-WAIT, so no new connection can take it for its own. ${who} ${phrases.fault}.`;
     return { text, title: 'A late segment', phrases, focus: LAST };
   }
+  if (exchange === 'FIN RST' && hasLeftTimeWait(past, who)) {
+    const fault = 'refuses it with RST';
+    const text = `A FIN arrives after TIME-WAIT has ended. ${who} has forgotten the connection, and ${fault}, a reset.`;
+    return {
+      text,
+      title: 'TIME-WAIT is over',
+      phrases: { fault },
+      assumes: [timeWait],
+      plain: `${who} gets a FIN, and ${fault}.`,
+      focus: LAST,
+    };
+  }
   if (exchange !== 'FIN ACK' || !isWaiting(who)) return undefined;
   const lost = lostSegment(past, { type: 'ACK', from: who, until: past.at(trigger) });
   if (lost === undefined) return undefined;
   const phrases = { fault: 'The last ACK was lost', now: 'acknowledge it again' };
   const text = `${phrases.fault}, so ${peer} has repeated its FIN. ${who} is still in TIME-WAIT, and can ${phrases.now}.`;
   return { text, title: 'TIME-WAIT answers', phrases, focus: { ...LAST, sends: [lost], key: 'ACK' } };
+}
+
+function hasLeftTimeWait(past: Trace, process: ProcessId): boolean {
+  const states = stepsIn('state', past, { process, latest: 3 });
+  const last = states.findLast(({ detail }) => detail.state !== 'CLOSED' && detail.state !== 'LISTEN');
+  return last?.detail.state === 'TIME-WAIT' && last !== states.at(-1) && !hasCrashedSince(past, process, last.id);
 }
 
 function ofHalfOpen({ who, event, past, scenario, detail }: WithReason): Telling | undefined {
@@ -196,7 +214,7 @@ function ofTimeWait({ who, decided }: Occasion): Telling {
       despite: [timeWait],
     };
   return {
-    text: `${who} waits two segment lifetimes for old segments to die out. Only then may a new connection open.`,
+    text: `${who} waits two segment lifetimes (${inMs(result, 0)}) for old segments to die out. Only then may a new connection open.`,
     plain: `${who} waits ${inMs(result, 0)} in TIME-WAIT.`,
     title: 'TIME-WAIT',
     rule: timeWait,

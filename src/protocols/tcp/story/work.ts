@@ -74,6 +74,9 @@ export function streamWork(world: World, { trace }: RunSoFar): readonly Work[] {
 /** Adds a job for each end of each connection, which lasts until that end closes or crashes. */
 export function connectionWork(world: World, run: RunSoFar): readonly Work[] {
   const { trace } = run;
+  const streams = streamWork(world, run);
+  // An end is not due to close before the data has arrived.
+  if (streams.some(({ jobs }) => jobs.some(({ status }) => status === 'waiting'))) return streams;
   const closes = stepsIn('state', trace).filter(({ detail }) =>
     ['CLOSED', 'LISTEN', 'TIME-WAIT'].includes(detail.state),
   );
@@ -85,10 +88,7 @@ export function connectionWork(world: World, run: RunSoFar): readonly Work[] {
   });
   const open = jobs.flatMap(({ status, process = '' }) => (status === 'waiting' ? [process] : []));
   const text = open.length === 0 ? 'No end is still open.' : `The connection is not closed at ${listOf(open)}.`;
-  return [
-    ...streamWork(world, run),
-    { id: 'closing', jobs, tell: () => text, wait: 'The time from opening to closing at one end' },
-  ];
+  return [...streams, { id: 'closing', jobs, tell: () => text, wait: 'The time from opening to closing at one end' }];
 }
 
 export function bytesRead(world: World, trace: Trace): number {
@@ -142,10 +142,13 @@ export function waitsFor(process: ProcessId, world: World, { trace }: RunSoFar):
   const peer = stateIn(tcpProcess, world, end?.peer);
   if (end === undefined || peer === undefined) return undefined;
   const state = String(world.processes.find(({ id }) => id === process)?.snapshot.value);
-  if (state === 'timeWait' || (state === 'closed' && end.quiet && !hasGivenUp(end, trace)))
-    return { text: `${process} waits for old segments to die out.` };
+  const forgot = hasForgotten(process, trace) && `${process} forgot its connection in a crash.`;
+  if (state === 'timeWait') return { text: `${process} waits for old segments to die out.` };
+  if (state === 'closed' && end.quiet && !hasGivenUp(end, trace))
+    return { text: joined([forgot, `${process} waits for old segments to die out.`]), needs: [peer.id] };
   const quitter = [end, peer].find((one) => hasGivenUp(one, trace));
   const text = joined([
+    state === 'listen' && forgot,
     state !== 'closed' &&
       `${process} waits for ${state === 'listen' ? `a SYN from ${peer.id}` : awaitedBy(end, peer)}.`,
     quitter && `${quitter.id} has aborted its connection, and opens no new one.`,
@@ -167,4 +170,12 @@ function awaitedBy(end: TcpContext, peer: TcpContext): string {
 function hasGivenUp(end: TcpContext, trace: Trace): boolean {
   const latest = (name: 'abort' | 'open') => stepsIn(name, trace, { process: end.id, latest: 1 })[0]?.id ?? -1;
   return end.opens && !opensAgain(end) && latest('abort') > latest('open');
+}
+
+/** Whether the end has crashed in its last connection. */
+function hasForgotten(process: ProcessId, trace: Trace): boolean {
+  const crash = eventsOfKind(trace, 'crash').findLast((id) => trace.lanes[trace.lane(id)] === process);
+  if (crash === undefined || stepsIn('open', trace, { process }).some(({ id }) => id > crash)) return false;
+  const [last] = stepsIn('state', trace.prefix(crash), { process, latest: 1 });
+  return last !== undefined && !['CLOSED', 'LISTEN', 'TIME-WAIT'].includes(last.detail.state);
 }

@@ -11,6 +11,7 @@ import {
   type Finding,
   type LiveWorld,
   type ProcessId,
+  type Situation,
   situationAt,
   stateOf,
   type TrueTime,
@@ -120,3 +121,19 @@ export const tooLate = situationAt(steps, 'late', {
   id: 'too-late',
   title: 'A snapshot arrives after a newer one and is dropped',
 });
+
+/** A snapshot that comes on the screen this many ticks late shows that the game has stalled. */
+const STALLED = 8;
+
+/** Memory: the number of the server's last snapshot. */
+export const heldUp: Situation<number> = {
+  id: 'old-picture',
+  title: `A player shows a snapshot that is ${STALLED} ticks old or more`,
+  on: ['tick', 'show'],
+  start: 0,
+  observe(newest, _world, event) {
+    const shown = detailOf('show', event)?.number;
+    if (shown === undefined) return [detailOf('tick', event)?.number ?? newest, undefined];
+    return [newest, newest - shown >= STALLED ? [event.id] : undefined];
+  },
+};

@@ -1,9 +1,22 @@
 /** Whether the game went on, or stalled for a player. */
 import { count, inMs, joined } from '../../../core/base/words.ts';
-import { type EndedRun, eventsOfKind, type OutcomeTelling, type Trace, type World } from '../../../core/sim/define.ts';
+import {
+  type EndedRun,
+  eventsOfKind,
+  type OutcomeTelling,
+  type Risk,
+  type Trace,
+  type World,
+} from '../../../core/sim/define.ts';
 import { stepsIn } from '../algorithm/messages.ts';
 import { isNewer } from '../algorithm/player.ts';
+import { heldUp } from '../claims/claims.ts';
 import { oldestPictures, stallTime } from './pictures.ts';
+
+const OVER_A_STREAM: Risk = {
+  text: 'Over a reliable stream, a lost snapshot holds up all later ones, so a few losses can stall the game.',
+  damage: heldUp.id,
+};
 
 export function outcome(world: World, run: EndedRun): OutcomeTelling | undefined {
   if (run.verdicts.some(({ holds, type }) => holds === false && type === 'safety')) return undefined;
@@ -25,6 +38,7 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling | undefined
     assumes: [isNewer],
     plain: fresh,
     text: joined([fresh, isInOrder && 'No snapshot overtook another.']),
+    risk: run.trace.streams ? OVER_A_STREAM : undefined,
   };
 }
 

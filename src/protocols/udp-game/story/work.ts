@@ -43,6 +43,6 @@ export function measures(world: World, run: EndedRun): readonly Measure[] {
 export function waitsFor(process: ProcessId, world: World): Wait | undefined {
   const state = stateIn(player, world, process);
   if (state === undefined) return undefined;
-  const next = state.shown === 0 ? 'a first snapshot' : `the snapshot that replaces number ${state.shown}`;
+  const next = state.shown === 0 ? 'a first snapshot' : 'a newer snapshot';
   return { text: `${process} waits for ${next}.`, needs: [state.server] };
 }

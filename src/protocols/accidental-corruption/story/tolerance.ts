@@ -1,0 +1,31 @@
+/** Why the client gets the right time despite a fault. */
+import { type Fault, type Tolerance, tolerated } from '../../../core/sim/define.ts';
+import type { Why } from '../../../core/sim/protocol/tolerance.ts';
+import { stepsIn } from '../algorithm/messages.ts';
+import { isOutOfBound } from '../claims/claims.ts';
+
+type Run = Parameters<NonNullable<Tolerance['ofFault']>>[1];
+
+export const tolerance: Tolerance = { ofFault };
+
+function ofFault(fault: Fault, { scenario, trace, hit }: Run): Why | undefined {
+  const [client, ...servers] = scenario.processes;
+  const accepted = stepsIn('accept', trace).filter(({ at }) => at >= fault.at);
+  if (accepted.length === 0 || accepted.some(isOutOfBound)) return undefined;
+  const process = 'process' in fault ? fault.process : undefined;
+  if (process === client && fault.kind === 'pause')
+    return tolerated(`${client} measures how long each round takes, so the pause does not make its time wrong.`);
+  if (stepsIn('undecided', trace).some(({ at }) => at >= fault.at)) return undefined;
+  if (process === client)
+    return tolerated(
+      fault.kind === 'skew' &&
+        `${client} uses its own time of day only for the range check, and enough answers still pass it.`,
+    );
+  const harmsAnswers = hit.length > 0 || ['pause', 'slow', 'corrupt', 'skew', 'drift'].includes(fault.kind);
+  if (!harmsAnswers || fault.kind === 'duplicate' || servers.length < 3) return undefined;
+  const fewest = Math.min(...accepted.map(({ detail }) => detail.servers.length));
+  return tolerated(
+    fewest < servers.length &&
+      `${client} needs only a majority, and in every round at least ${fewest} of ${servers.length} servers agree.`,
+  );
+}

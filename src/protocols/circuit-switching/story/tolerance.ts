@@ -1,0 +1,31 @@
+/** What one sender or one packet means to the others on the line. */
+import { type Fault, harmful, type Tolerance, tolerated } from '../../../core/sim/define.ts';
+import type { Why } from '../../../core/sim/protocol/tolerance.ts';
+import { PHONE, sendersIn } from '../algorithm/cast.ts';
+import { hasCircuits, switchIn } from '../algorithm/switch.ts';
+
+type Run = Parameters<NonNullable<Tolerance['ofFault']>>[1];
+
+export const tolerance: Tolerance = { ofFault };
+
+function ofFault(fault: Fault, { scenario, trace, world, hit }: Run): Why | undefined {
+  if (fault.kind === 'duplicate')
+    return tolerated('A copy takes at most one more slot, and tells the receiver nothing new.');
+  if (hit.length > 0 && fault.kind !== 'delay')
+    return harmful(trace.streams ? undefined : 'Neither the switch nor a sender sends a lost packet again.');
+  if (!('process' in fault) || !sendersIn(scenario.processes).includes(fault.process)) return undefined;
+  const { kind, process } = fault;
+  const isReserved = hasCircuits(switchIn(world));
+  if (kind === 'trigger' && process !== PHONE)
+    return tolerated(
+      isReserved
+        ? `${process} may use only its own slots, so its file does not delay the call.`
+        : `The file of ${process} goes into the shared queue, where the call must wait its turn behind it.`,
+    );
+  if (kind !== 'crash' && kind !== 'pause') return undefined;
+  return tolerated(
+    isReserved
+      ? `${process} sends nothing meanwhile. Its slots stay reserved, so no other sender gains from that.`
+      : `${process} sends nothing meanwhile. No slot is reserved for it, so the others can use them all.`,
+  );
+}

@@ -1,0 +1,18 @@
+/** The stream does not depend on the outsider. */
+import { type Fault, type Tolerance, tolerated } from '../../../core/sim/define.ts';
+import type { Why } from '../../../core/sim/protocol/tolerance.ts';
+import * as strings from '../strings.ts';
+
+type Run = Parameters<NonNullable<Tolerance['ofFault']>>[1];
+
+export const tolerance: Tolerance = { ofFault };
+
+function ofFault(fault: Fault, { scenario, trace, hit }: Run): Why | undefined {
+  const [, receiver = '', outsider] = scenario.processes;
+  if (outsider === undefined || scenario.faults.some(({ kind }) => kind === 'corrupt')) return undefined;
+  const isAtOutsider =
+    'process' in fault
+      ? fault.process === outsider
+      : hit.length > 0 && hit.every((id) => trace.lanes[trace.from(id)] === outsider);
+  return tolerated(isAtOutsider && strings.isNoPart(outsider, receiver));
+}

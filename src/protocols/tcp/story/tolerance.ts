@@ -1,0 +1,63 @@
+/** Why a connection survives a fault, or does not. */
+import {
+  type EventId,
+  eventsOfKind,
+  type Fault,
+  harmful,
+  type ProcessId,
+  type Tolerance,
+  type Trace,
+  timersOnly,
+  tolerated,
+} from '../../../core/sim/define.ts';
+import type { Why } from '../../../core/sim/protocol/tolerance.ts';
+import { messageAt, stepsIn } from '../algorithm/messages.ts';
+
+type Run = Parameters<NonNullable<Tolerance['ofFault']>>[1];
+
+export const tolerance: Tolerance = { ofClock: timersOnly, ofFault };
+
+function ofFault(fault: Fault, { trace, hit }: Run): Why | undefined {
+  if (fault.kind === 'crash' || fault.kind === 'wipe')
+    return harmful(
+      isConnected(trace.prefix(trace.countAt(fault.at - 1)), fault.process)
+        ? `TCP keeps a connection only in memory, so ${fault.process} forgets it.`
+        : undefined,
+    );
+  const [send, second] = hit;
+  if (send === undefined || second !== undefined) return undefined;
+  const { type, payload } = messageAt(trace, send) ?? {};
+  const to = trace.lanes[trace.to(send)] ?? '';
+  if (fault.kind === 'duplicate' && type === 'Data') {
+    const isDiscarded = stepsIn('discard', trace, { process: to }).some(
+      ({ id, detail }) => id > send && detail.reason === 'duplicate' && detail.seq === payload?.seq,
+    );
+    return tolerated(
+      isDiscarded && `The sequence number tells ${to} that it already has these bytes, so it discards the copy.`,
+    );
+  }
+  if (fault.kind === 'duplicate' && type === 'ACK')
+    return tolerated(`The copy confirms nothing new. ${to} suspects a loss only after three duplicate acks.`);
+  if (type !== 'ACK' || (fault.kind !== 'drop' && fault.kind !== 'delay')) return undefined;
+  const text = `Acks are cumulative: a later one tells ${to} all that this one would have told it.`;
+  return tolerated(isCoveredInTime(trace, send) && text);
+}
+
+function isConnected(past: Trace, process: ProcessId): boolean {
+  const [last] = stepsIn('state', past, { process, latest: 1 });
+  if (last === undefined || ['CLOSED', 'LISTEN', 'TIME-WAIT'].includes(last.detail.state)) return false;
+  return !eventsOfKind(past, 'crash').some((id) => id > last.id && past.lanes[past.lane(id)] === process);
+}
+
+/** Whether a later ack of the same end arrives first, and before the other end times out. */
+function isCoveredInTime(trace: Trace, send: EventId): boolean {
+  const next = eventsOfKind(trace, 'receive').find(
+    (id) => trace.cause(id) >= send && trace.from(id) === trace.from(send),
+  );
+  if (next === undefined || trace.cause(next) === send || !['ACK', 'Data', 'FIN'].includes(trace.word(next)))
+    return false;
+  return !eventsOfKind(trace, 'timer').some(
+    (id) =>
+      id > send && id < next && trace.lane(id) === trace.to(send) && ['retransmit', 'persist'].includes(trace.word(id)),
+  );
+}

@@ -1,0 +1,37 @@
+/** Why the game needs no single message, and no single player. */
+import { type Fault, harmful, type Tolerance, tolerated } from '../../../core/sim/define.ts';
+import type { Why } from '../../../core/sim/protocol/tolerance.ts';
+import { isPlayer, payloadAt, stepsIn } from '../algorithm/messages.ts';
+
+type Run = Parameters<NonNullable<Tolerance['ofFault']>>[1];
+
+export const tolerance: Tolerance = { ofFault };
+
+function ofFault(fault: Fault, { trace, hit }: Run): Why | undefined {
+  if (fault.kind === 'wipe' && !trace.streams && isPlayer(fault.process))
+    return tolerated(
+      stepsIn('show', trace, { process: fault.process }).some(({ at }) => at > fault.at) &&
+        `Each snapshot holds the whole game, so ${fault.process} has its picture back with the next one.`,
+    );
+  const send = hit.findLast((id) => trace.word(id) === 'Snapshot');
+  if (send === undefined) return undefined;
+  if (trace.streams) {
+    const isHeldUp = ['drop', 'delay', 'cut', 'isolate', 'partition'].includes(fault.kind);
+    return harmful(
+      isHeldUp ? 'A stream keeps the order, so new snapshots must wait until the missing ones arrive.' : undefined,
+    );
+  }
+  const number = payloadAt('Snapshot', trace, send)?.number ?? 0;
+  const process = trace.lanes[trace.to(send)] ?? '';
+  const later = (name: 'show' | 'late') => stepsIn(name, trace, { process }).filter(({ id }) => id > send);
+  if (fault.kind === 'duplicate')
+    return tolerated(
+      later('late').some(({ detail }) => detail.number === number) &&
+        `The copy is not newer than the picture of ${process}, so ${process} drops it.`,
+    );
+  const next = later('show').find(({ detail }) => detail.number >= number)?.detail.number;
+  if (next === undefined || next === number) return undefined;
+  return tolerated(
+    `Each snapshot holds the whole game, so snapshot ${next} makes up for all that ${process} has missed.`,
+  );
+}
