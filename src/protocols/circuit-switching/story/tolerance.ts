@@ -25,7 +25,7 @@ function ofFault(fault: Fault, { scenario, trace, world, hit }: Run): Why | unde
   if (kind !== 'crash' && kind !== 'pause') return undefined;
   return tolerated(
     isReserved
-      ? `${process} sends nothing meanwhile. Its slots stay reserved, so no other sender gains from that.`
-      : `${process} sends nothing meanwhile. No slot is reserved for it, so the others can use them all.`,
+      ? `${process} sends nothing meanwhile, but its slots stay reserved, so no other sender gains.`
+      : `${process} sends nothing meanwhile and has no reserved slots, so the others can use the whole line.`,
   );
 }

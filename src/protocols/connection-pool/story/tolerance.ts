@@ -21,12 +21,12 @@ function ofFault(fault: Fault, { trace, hit }: Run): Why | undefined {
   if (message.type === 'Fin' || message.type === 'FinAck')
     return tolerated(
       reaches('time-wait') &&
-        `${CLIENT} waits for the FIN-ACK only until its timeout. Socket ${port} goes into TIME-WAIT either way.`,
+        `${CLIENT} waits for the FIN-ACK only until its timeout, so socket ${port} goes into TIME-WAIT either way.`,
     );
   if (reaches('answer')) return tolerated(`${CLIENT} still gets response ${request} before its timeout.`);
   if (!reaches('time-out')) return undefined;
   if (fault.kind === 'drop') return harmful(`In this model nothing is sent again, so request ${request} times out.`);
   return harmful(
-    `Request ${request} times out. ${CLIENT} gives up its connection, so no other request can get the late answer.`,
+    `${CLIENT} gives up request ${request} and its connection at the timeout, so the late answer is of no use.`,
   );
 }

@@ -11,7 +11,7 @@ function ofFault({ kind }: Fault, { trace, hit }: Run): Why | undefined {
   if (send === undefined || second !== undefined || (kind !== 'drop' && kind !== 'delay')) return undefined;
   const from = trace.lanes[trace.from(send)];
   if (trace.word(send) === 'Ack')
-    return tolerated(`${from} already has the packet. Without the ack, the server at worst sends a needless copy.`);
+    return tolerated(`${from} already has the packet, so without the ack the server at worst sends a needless copy.`);
   return tolerated(
     trace.word(send) === 'GetAck' && `${from} already has the request, so its response does not depend on this ack.`,
   );

@@ -53,6 +53,6 @@ function ofMessage({ kind }: Fault, { trace, hit }: Run): Why | undefined {
     );
   return tolerated(
     ofRequest('retry') &&
-      `${process} retries request ${request} after its timeout. One more try hardly changes the load.`,
+      `${process} retries request ${request} after its timeout, and one more try hardly changes the load.`,
   );
 }

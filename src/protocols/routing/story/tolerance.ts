@@ -21,7 +21,7 @@ function ofFault(fault: Fault, run: Run): Why | undefined {
     return tolerated(fault.kind === 'cut' && 'No route needs this link, so no table changes.');
   const isOver = 'until' in fault && fault.until !== undefined && fault.kind !== 'duplicate';
   return tolerated(
-    isOver && 'Only updates are lost, and no router times out meanwhile. So every table stays as it is.',
+    isOver && 'Only updates are lost, and no router times out meanwhile, so every table stays as it is.',
   );
 }
 

@@ -24,6 +24,7 @@ function ofFault(fault: Fault, run: Run): Why | undefined {
     return tolerated(broker && trace.word(first) === 'Publish' && strings.storesOnce(broker));
   if (broker && hit.every((id) => ['Deliver', 'Ack'].includes(trace.word(id))))
     return tolerated(strings.keepsForServer(broker, serverOf(scenario.processes)));
+  if (fault.kind === 'drop') return undefined;
   return tolerated(stepsIn('retry', trace).some(({ id }) => id > first) && strings.retriesSafely);
 }
 

@@ -37,7 +37,7 @@ function ofFault(fault: Fault, { trace, hit }: Run): Why | undefined {
     );
   }
   if (fault.kind === 'duplicate' && type === 'ACK')
-    return tolerated(`The copy confirms nothing new. ${to} suspects a loss only after three duplicate acks.`);
+    return tolerated(`The copy confirms nothing new, and ${to} suspects a loss only after three duplicate acks.`);
   if (type !== 'ACK' || (fault.kind !== 'drop' && fault.kind !== 'delay')) return undefined;
   const text = `Acks are cumulative: a later one tells ${to} all that this one would have told it.`;
   return tolerated(isCoveredInTime(trace, send) && text);
