@@ -1,7 +1,7 @@
 /** Record append on one chunk of the Google File System. */
 
 import { processSet } from '../../core/sim/define/card-fields.ts';
-import { defineProtocol, durationsOnly, kind, operationText, readRuns } from '../../core/sim/define.ts';
+import { defineProtocol, kind, operationText, readRuns } from '../../core/sim/define.ts';
 import { NO_REPLICA } from './algorithm/chunk.ts';
 import { chunkserver } from './algorithm/chunkserver.ts';
 import { client } from './algorithm/client.ts';
@@ -14,6 +14,7 @@ import { controls } from './controls.ts';
 import { scene } from './figures/scene.ts';
 import { outcome } from './story/outcome.ts';
 import { tell } from './story/tell.ts';
+import { tolerance } from './story/tolerance.ts';
 import { measures, waitsFor, work } from './story/work.ts';
 
 export const gfs = defineProtocol({
@@ -98,7 +99,7 @@ export const gfs = defineProtocol({
   work,
   measures,
   waitsFor,
-  tolerance: { ofClock: durationsOnly },
+  tolerance,
   options,
   ownOperations,
   roles: {

@@ -15,6 +15,7 @@ import {
   consumedSurvives,
   duplicateRecord,
   logsAgree,
+  recordDropped,
   uncleanElection,
 } from './claims/claims.ts';
 import { controls } from './controls.ts';
@@ -120,7 +121,7 @@ export const kafka = defineProtocol({
     controller: 'neutral',
   },
   always: [acknowledgedSurvives, logsAgree, consumedSurvives],
-  sometimes: [acknowledgedLost, uncleanElection, duplicateRecord],
+  sometimes: [acknowledgedLost, uncleanElection, duplicateRecord, recordDropped],
   controls,
   listing,
   flaws,

@@ -8,12 +8,13 @@ import { messages, steps } from './algorithm/messages.ts';
 import { node } from './algorithm/node.ts';
 import { options, SOURCE } from './algorithm/options.ts';
 import { keepsQueue, storage } from './algorithm/state.ts';
-import { allGetIn, oneInside, tie } from './claims/claims.ts';
+import { allGetIn, messageLost, oneInside, tie } from './claims/claims.ts';
 import { controls } from './controls.ts';
 import { scene } from './figures/scene.ts';
 import { turnsChart } from './figures/turns-chart.ts';
 import { outcome } from './story/outcome.ts';
 import { tell } from './story/tell.ts';
+import { tolerance } from './story/tolerance.ts';
 import { measures, waitsFor, work } from './story/work.ts';
 
 export const mutex = defineProtocol({
@@ -66,12 +67,13 @@ export const mutex = defineProtocol({
   work,
   measures,
   waitsFor,
+  tolerance,
   options,
   prompts: () => [{ name: 'ask', title: 'Ask to enter', event: { type: 'ask' } }],
   roles: { idle: 'neutral', waiting: 'seeking', inside: { says: 'is in the critical section', tone: 'leading' } },
   always: [oneInside],
   atEnd: [judgedBeforeFaults(allGetIn)],
-  sometimes: [tie],
+  sometimes: [tie, messageLost],
   controls,
   listing,
   flaws,

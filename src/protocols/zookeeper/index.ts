@@ -2,7 +2,7 @@
 
 import { judgedBeforeFaults } from '../../core/check/before-faults.ts';
 import { processSet } from '../../core/sim/define/card-fields.ts';
-import { defineProtocol, durationsOnly, kind, majorityNeed, readRuns } from '../../core/sim/define.ts';
+import { defineProtocol, kind, readRuns } from '../../core/sim/define.ts';
 import { peerRoles, raftOf, storageOf } from '../raft/algorithm/embedded.ts';
 import { client } from './algorithm/client.ts';
 import { flaws, listing } from './algorithm/listing.ts';
@@ -14,6 +14,7 @@ import { controls } from './controls.ts';
 import { scene } from './figures/scene.ts';
 import { outcome } from './story/outcome.ts';
 import { tell } from './story/tell.ts';
+import { tolerance } from './story/tolerance.ts';
 import { measures, waitsFor, work } from './story/work.ts';
 
 export const zookeeper = defineProtocol({
@@ -67,7 +68,7 @@ export const zookeeper = defineProtocol({
   work,
   measures,
   waitsFor,
-  tolerance: { needs: ({ scenario }) => [majorityNeed(scenario.processes)], ofClock: durationsOnly },
+  tolerance,
   options,
   operations: ['read', 'write'],
   ownOperations,

@@ -83,13 +83,13 @@ describe('the logs form', () => {
 
 it.each([
   ['kafka/leader-crashes', 'fine', 'None is lost or doubled'],
-  ['kafka/acks-1', 'allowed', 'Record b was acknowledged and is lost. acks=1 allows that'],
+  ['kafka/acks-1', 'allowed', 'Record b was acknowledged and is lost. With acks=1, a record is lost if'],
   ['kafka/acks-0', 'allowed', 'The log lacks b'],
   ['kafka/duplicate-record', 'allowed', 'more than one copy of a'],
-  ['kafka/unclean-election', 'allowed', 'An unclean election'],
+  ['kafka/unclean-election', 'allowed', 'With unclean elections'],
   ['kafka/power-failure', 'allowed', 'before they flush'],
   ['primary-backup/lost-write', 'allowed', 'x=2 got an ok and is lost'],
-  ['primary-backup/lagging-backup', 'allowed', 'reads=backup'],
+  ['primary-backup/lagging-backup', 'allowed', 'A backup answers reads at once'],
   ['multi-paxos/stable-leader', 'fine', 'once for 3 slots'],
   ['smr/replay', 'fine', 'the same state'],
 ])('%s ends as %s', (path, result, words) => {

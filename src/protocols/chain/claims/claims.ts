@@ -13,12 +13,14 @@ import {
   type Monitor,
   type ProcessId,
   type Step,
+  situationAt,
   type TraceEvent,
 } from '../../../core/sim/define.ts';
 import { chainOf, headOf, isController, predecessorOf } from '../algorithm/configuration.ts';
 import { isTimedOut } from '../algorithm/control.ts';
 import { earlierWrites } from '../algorithm/initial.ts';
-import { describeCommand, detailOf, type steps, type Update } from '../algorithm/messages.ts';
+import { describeCommand, detailOf, steps, type Update } from '../algorithm/messages.ts';
+import { countVersions } from '../algorithm/objects.ts';
 import { serverOf } from '../algorithm/server.ts';
 import { lastSeq, leaseOf, type ServerState } from '../algorithm/state.ts';
 
@@ -223,6 +225,9 @@ function holds(head: ServerState, request: string): boolean {
   return false;
 }
 
+export const SLOW_CLOCK =
+  'The clock of a server is so slow that its lease can last too long: from here on nothing is promised.';
+
 const linearizable = whileClocksAgree(
   linearizabilityMonitor(`${SOURCE}, §2; Gray and Cheriton 1989 (leases)`, {
     claim:
@@ -230,7 +235,7 @@ const linearizable = whileClocksAgree(
     earlier: earlierWrites,
   }),
   leaseOutlives,
-  'The clock of a server is so slow that its lease can last too long: from here on nothing is promised.',
+  SLOW_CLOCK,
 );
 
 export const chainMonitors = [oneChain, updatePropagation, inProcessRequests, acknowledgedSurvives, linearizable];
@@ -248,3 +253,13 @@ function leaseOutlives(world: LiveWorld): boolean {
     versionOf(definition, text).evaluate({ silence, timeout, lease }),
   );
 }
+
+export const outdatedRead = situationAt(steps, 'read', {
+  id: 'outdated-read',
+  title: 'A server that is out of the chain answers a read with an old value',
+  when: ({ key, version }, { process }, world) => {
+    const head = latestHead(world);
+    if (head === undefined || chainOf(head.configuration).includes(process)) return false;
+    return countVersions(head.objects, key, head.acked).clean > version;
+  },
+});

@@ -123,7 +123,7 @@ export function controllersIn({ processes }: World): readonly ProcessId[] {
 }
 
 /** A running controller that leads and reaches a majority of its group. */
-function leaderIn(world: World): ProcessId | undefined {
+export function leaderIn(world: World): ProcessId | undefined {
   const all = controllersIn(world);
   return withStatus(world, 'up', all).find((id) => {
     const state = stateIn(controlPlane, world, id);

@@ -1,22 +1,30 @@
 /** How a run ended for the clients of a chain. */
 
-import { count, roundedLength } from '../../../core/base/words.ts';
+import { count, joined, roundedLength } from '../../../core/base/words.ts';
 import {
   type EndedRun,
   longestWait,
   type OutcomeTelling,
   operationJobs,
+  type Risk,
   statesIn,
   type World,
 } from '../../../core/sim/define.ts';
+import { wipedAt } from '../../common/past-events.ts';
 import { countStaleReads } from '../../common/store-work.ts';
-import { headOf } from '../algorithm/configuration.ts';
+import { headOf, isController } from '../algorithm/configuration.ts';
 import { isTimedOut } from '../algorithm/control.ts';
 import { controlPlane } from '../algorithm/control-plane.ts';
 import { stepsIn } from '../algorithm/messages.ts';
 import { serverIn } from '../algorithm/server.ts';
 import type { ServerState } from '../algorithm/state.ts';
+import { SLOW_CLOCK } from '../claims/claims.ts';
 import { decidedChain, lostWrites } from './onlooker.ts';
+
+const LONG_LEASE: Risk = {
+  text: 'With this much clock drift a lease outlasts the failure timeout, so a removed server can answer reads with old values.',
+  damage: 'outdated-read',
+};
 
 export function outcome(world: World, run: EndedRun): OutcomeTelling | undefined {
   const { trace, scenario, verdicts } = run;
@@ -30,15 +38,38 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling | undefined
     const fault = `${count(lost, 'acknowledged write')} ${lost === 1 ? 'is' : 'are'} missing`;
     return { result: 'allowed', text: `${fault} at ${head}, the head of the chain.`, phrases: { fault } };
   }
-  const damage = tellRepeat(serverIn(world, head)) || tellHaste(world, run) || tellStaleReads(run);
-  if (damage !== '' && verdicts.every(({ holds }) => holds !== false)) return { result: 'allowed', text: damage };
   const reads = jobs.filter(({ input }) => input.op === 'read').length;
+  const mayMiss = reads > 0 && reads < jobs.length && removesLiveServer(run);
+  const risk = mayMiss && verdicts.some(({ message }) => message === SLOW_CLOCK) ? LONG_LEASE : undefined;
+  if (verdicts.every(({ holds }) => holds !== false)) {
+    const damage = tellRepeat(serverIn(world, head)) || tellHaste(world, run);
+    if (damage !== '') return { result: 'allowed', text: damage };
+    const stale = tellStaleReads(run);
+    if (stale !== '') return { result: 'allowed', text: joined([stale, risk?.text]), risk };
+  }
   const settled = 'Every request was answered';
   const cost =
     scenario.protocol === 'craq' && reads > 0
       ? `${count(reads, 'read')} needed ${count(trace.steps('query').length, 'question')} to the tail`
       : `The slowest took ${roundedLength(longestWait(jobs))}`;
-  return { result: 'fine', text: `${settled}. ${cost}.`, phrases: { settled } };
+  return {
+    result: 'fine',
+    text: `${settled}. ${cost}.`,
+    phrases: { settled },
+    risk: risk ?? (reads < jobs.length ? riskOfWipe(run) : undefined),
+  };
+}
+
+function riskOfWipe(run: EndedRun): Risk | undefined {
+  const { processes } = run.scenario;
+  const wiped = processes.find((id) => wipedAt(run, id) >= 0);
+  // A replicated control plane still has the chain in its other logs.
+  if (wiped === undefined || (isController(wiped) && processes.filter(isController).length > 1)) return undefined;
+  return {
+    text: isController(wiped)
+      ? `${wiped} lost its disk. A control plane that forgets its last chain can announce two chains for one epoch.`
+      : `${wiped} lost its disk. If it becomes the head before it has its data back, acknowledged writes are lost.`,
+  };
 }
 
 /** With a slow clock no claim judges the reads. */
@@ -64,4 +95,10 @@ function tellHaste(world: World, { trace, scenario }: EndedRun): string {
   return removal && scenario.faults.every(({ at }) => at > removal.at)
     ? 'The control plane took a server out of the chain although none had failed.'
     : '';
+}
+
+function removesLiveServer({ scenario, trace }: EndedRun): boolean {
+  const neverCrashes = (id: string) => !scenario.faults.some((fault) => fault.kind === 'crash' && fault.process === id);
+  const live = scenario.processes.filter((id) => !isController(id) && neverCrashes(id));
+  return stepsIn('configure', trace).some(({ detail }) => live.some((id) => !detail.chain.includes(id)));
 }

@@ -3,6 +3,8 @@ import { isSame } from '../../../core/base/is-same.ts';
 import { joined } from '../../../core/base/words.ts';
 import {
   harmMeasure,
+  inReach,
+  operationJobs,
   operationWork,
   type ProcessId,
   type RunResult,
@@ -11,6 +13,7 @@ import {
   type Wait,
   type Work,
   type World,
+  withStatus,
 } from '../../../core/sim/define.ts';
 import { clientIn } from '../../common/retries.ts';
 import { type Call, storeClients, tellUnreachable } from '../../common/store-clients.ts';
@@ -20,6 +23,7 @@ import { takesReads } from '../algorithm/reads.ts';
 import { serverIn } from '../algorithm/server.ts';
 import {
   controllersIn,
+  leaderIn,
   tellBlockedWrites,
   tellControlWait,
   tellGap,
@@ -32,7 +36,40 @@ import {
 import { decidedChain, lostWrites } from './onlooker.ts';
 
 export function work(world: World, run: RunSoFar): readonly Work[] {
-  return [...operationWork(run), serviceWork(world, outageOf(world, run))];
+  const control = tellNoControl(world, run);
+  const jobs = operationJobs(run).map((job) => {
+    const reason = job.status === 'waiting' && job.process && (tellStranded(job.process, world) || control);
+    return reason ? { ...job, reason } : job;
+  });
+  return [...operationWork(run, jobs), serviceWork(world, outageOf(world, run))];
+}
+
+/** The chain works again, but this client can reach neither it nor a controller. */
+function tellStranded(client: ProcessId, world: World): string {
+  const decided = decidedChain(world);
+  const known = clientIn<{ configuration: Configuration }>(world, client)?.memory.configuration ?? decided;
+  if (known.epoch === 0 || known.epoch >= decided.epoch || !isUp(world, client)) return '';
+  const informed = [...controllersIn(world), ...chainOf(decided)];
+  if (inReach(world, client, informed).length > 0 || tellBlockedWrites(world) !== '') return '';
+  const repair = `The chain is repaired and is now ${chainOf(decided).join(' → ')}, but ${client} still uses the old one.`;
+  return joined([repair, tellObstacles(world, client, informed)]);
+}
+
+/** Without a control plane, writes and reads stop for different reasons. */
+function tellNoControl(world: World, { trace }: RunSoFar): string {
+  const chain = chainOf(decidedChain(world));
+  const gap = tellGap(world, chain);
+  const readers = withStatus(world, 'up', chain)
+    .flatMap((id) => serverIn(world, id) ?? [])
+    .filter(takesReads);
+  const lacksLeases = readers.length > 0 && readers.every((state) => tellNoLease(state, world) !== '');
+  const waits = (isRead: boolean) =>
+    trace.operations.some((one) => (one.op === 'read') === isRead && one.status !== 'ok');
+  const controllers = controllersIn(world);
+  if (gap === '' || !lacksLeases || !waits(true) || !waits(false) || leaderIn(world) !== undefined) return '';
+  if (world.processes.some(({ client, status }) => client && status !== 'up')) return '';
+  const cause = controllers.length > 1 ? 'No controller leads a majority' : `${controllers[0]} is not running`;
+  return `${gap} ${cause}, so nobody repairs the chain for writes, or renews the lease that reads need.`;
 }
 
 function outageOf(world: World, { trace }: RunSoFar): Outage | undefined {

@@ -155,6 +155,20 @@ export const uncleanElection = situationAt(steps, 'elect', {
   when: ({ from }) => from === 'unclean',
 });
 
+/** Memory: by address, the events that sent the records. A reliable link would send a lost one again. */
+export const recordDropped: Situation<PersistentMap<EventId>> = {
+  id: 'record-dropped',
+  title: 'With acks=0, a record is lost on its way to the leader',
+  on: ['send', 'lost'],
+  start: PersistentMap.empty(),
+  observe(sent, world, event) {
+    if (event.kind === 'send' && event.type === 'Produce' && world.option('acks') === '0')
+      return [sent.set(event.message, event.id), undefined];
+    const send = event.kind === 'lost' && world.transport === 'datagram' ? sent.get(event.message) : undefined;
+    return [sent, send === undefined ? undefined : [send, event.id]];
+  },
+};
+
 /** Memory: by producer, the highest sequence number appended. Only a record up to it needs a search of the log. */
 export const duplicateRecord: Situation<Readonly<Record<ProcessId, number>>, Step<typeof steps, 'append'>> = {
   id: 'duplicate-record',

@@ -1,13 +1,13 @@
 /** How a run ends for producers and consumers: records lost, doubled, waiting or safe. */
 
 import { count, joined, listOf } from '../../../core/base/words.ts';
-import { type EndedRun, type OutcomeTelling, type World, withStatus } from '../../../core/sim/define.ts';
+import { type EndedRun, type OutcomeTelling, type Risk, type World, withStatus } from '../../../core/sim/define.ts';
 import { comingMessages } from '../../common/coming-messages.ts';
 import { wipedAt } from '../../common/past-events.ts';
 import { checksAgain, cutOffset, firstCut, sendsEpoch } from '../algorithm/follower.ts';
 import { hasEnoughInSync, mayRejoin, newWatermark } from '../algorithm/leader.ts';
 import { isSameRecord } from '../algorithm/log.ts';
-import { stepsIn } from '../algorithm/messages.ts';
+import { lastStep, stepsIn } from '../algorithm/messages.ts';
 import type { Replica } from '../algorithm/replica.ts';
 import {
   type ExposedRecord,
@@ -20,6 +20,7 @@ import {
   producedIn,
   survivingLogs,
 } from './records.ts';
+import { RISKS, riskOf, riskOfWipe } from './risks.ts';
 import { tellShortRead, tellShutOut, tellUncut } from './stalls.ts';
 
 /** A change of any of these can lose or double a record that the settings alone would not. */
@@ -44,7 +45,8 @@ function ofRecords(leader: Replica, world: World, run: EndedRun): OutcomeTelling
       new Set(gone.map(({ value }) => value)).size === 1
         ? `Record ${namesOf(gone)} was acknowledged and is lost.`
         : `Records ${namesOf(gone)} were acknowledged and are lost.`;
-    return harm('Acked, but lost', loss, whyLost(leader, gone, run));
+    const [reason, risk] = whyLost(leader, gone, run);
+    return harm('Acked, but lost', loss, reason, risk);
   }
   const vanished = namesOf(isLeading ? missingFrom(leader, exposedRecords('serve', trace)) : []);
   if (vanished)
@@ -52,18 +54,13 @@ function ofRecords(leader: Replica, world: World, run: EndedRun): OutcomeTelling
   const records = leader.log.slice(0);
   const offsets = new Map(records.map((record, offset) => [idOf(record), offset]));
   const doubled = namesOf(records.filter((record, offset) => offsets.get(idOf(record)) !== offset));
-  if (doubled)
-    return harm(
-      'A duplicate',
-      `The log has more than one copy of ${doubled}.`,
-      'With idempotence off, Kafka allows that.',
-    );
+  if (doubled) return ofDuplicates(doubled, leader);
   const absent = producedIn(trace).filter((record) => !offsets.has(idOf(record)));
   const underWay = [...comingMessages(world), ...world.undelivered].map(({ send }) => send);
   const dropped = namesOf(absent.filter(({ send }) => !underWay.includes(send)));
   const isPaused = withStatus(world, 'paused', [leader.settings.id]).length > 0;
   if (leader.settings.options.acks === '0' && dropped && isLeading && !isPaused)
-    return harm('Lost unnoticed', `The log lacks ${dropped}.`, 'The producer never finds out: acks=0 allows that.');
+    return harm('Lost unnoticed', `The log lacks ${dropped}.`, RISKS.acks0.text, RISKS.acks0);
   const safe = 'No acknowledged record is lost.';
   const waiting = [...records.slice(leader.highWatermark), ...absent];
   if (waiting.length > 0) return { result: 'open', text: `The run ends with ${namesOf(waiting)} not committed.`, safe };
@@ -77,13 +74,36 @@ function ofRecords(leader: Replica, world: World, run: EndedRun): OutcomeTelling
   const down = withStatus(world, 'crashed', holders).length;
   const ofThem = down > 0 ? `, of which ${down} ${down === 1 ? 'is' : 'are'} down` : '';
   const settled = `Every record is committed, on ${count(copies.length, 'broker')}${ofThem}.`;
-  const text = `${settled} None is lost or doubled.`;
-  return { result: 'fine', title: 'Nothing is lost', safe, text, phrases: { settled } };
+  const text = `${settled} ${tellTimelyCopy(leader, run) ?? 'None is lost or doubled.'}`;
+  return {
+    result: 'fine',
+    title: 'Nothing is lost',
+    safe,
+    text,
+    phrases: { settled },
+    risk: riskOf(leader.settings) ?? riskOfWipe(run),
+  };
 }
 
-function harm(title: string | undefined, fault: string, reason: string): OutcomeTelling {
+function ofDuplicates(names: string, { settings }: Replica): OutcomeTelling {
+  // With acks=0 nobody retries, so the network has made the copy.
+  const risk = settings.isIdempotent || settings.options.acks === '0' ? undefined : RISKS.retry;
+  const reason = risk?.text ?? 'With idempotence off, Kafka allows that.';
+  return harm('A duplicate', `The log has more than one copy of ${names}.`, reason, risk);
+}
+
+/** Why a change of leader has lost nothing although acks=1 waits for no follower. */
+function tellTimelyCopy({ settings: { id, options } }: Replica, { trace, matches }: EndedRun): string | undefined {
+  const former = lastStep('acknowledge', trace, ({ process }) => process !== id)?.process;
+  if (options.acks !== '1' || !former || matches.some(({ situation }) => situation === 'acknowledged-lost'))
+    return undefined;
+  return `${id} had copied all that ${former} acknowledged before it took over.`;
+}
+
+function harm(title: string | undefined, fault: string, reason: string, risk?: Risk): OutcomeTelling {
   return {
     result: 'allowed',
+    risk,
     title,
     text: joined([fault, reason]),
     assumes: LOG_RULES,
@@ -92,23 +112,27 @@ function harm(title: string | undefined, fault: string, reason: string): Outcome
   };
 }
 
-function whyLost(leader: Replica, lost: readonly ExposedRecord[], run: EndedRun): string {
+function whyLost(leader: Replica, lost: readonly ExposedRecord[], run: EndedRun): readonly [string, Risk | undefined] {
   const isUnclean = stepsIn('elect', run.trace).some(
     ({ detail }) => detail.from === 'unclean' && lost.some(({ epoch }) => epoch < detail.epoch),
   );
-  const allowed = whyAllowed(leader, isUnclean);
+  const risk = riskOfLoss(leader, isUnclean);
+  const allowed = risk?.text ?? tellUnflushed(leader);
   const wiped = leader.settings.brokers.filter((id) => lost.some(({ at }) => at <= wipedAt(run, id)));
-  if (wiped.length === 0) return allowed;
+  if (wiped.length === 0) return [allowed, risk];
   const [have, disks] = wiped.length === 1 ? ['has', 'its disk'] : ['have', 'their disks'];
-  if (allowed) return `${allowed} ${listOf(wiped)} ${have} also lost ${disks}.`;
+  if (allowed) return [`${allowed} ${listOf(wiped)} ${have} also lost ${disks}.`, undefined];
   const election = isUnclean && 'No broker was known to have every record, so the election was unclean.';
-  return joined([`${listOf(wiped)} ${have} lost ${disks}.`, election]);
+  return [joined([`${listOf(wiped)} ${have} lost ${disks}.`, election]), undefined];
 }
 
-function whyAllowed({ settings }: Replica, isUnclean: boolean): string {
+function riskOfLoss({ settings }: Replica, isUnclean: boolean): Risk | undefined {
   const { acks, 'unclean.leader.election.enable': allowsUnclean } = settings.options;
-  if (acks === '1') return 'acks=1 allows that: the leader waits for no follower.';
-  if (allowsUnclean && isUnclean) return 'An unclean election allows that, even with acks=all.';
+  if (acks === '1') return RISKS.acks1;
+  return allowsUnclean && isUnclean ? RISKS.unclean : undefined;
+}
+
+function tellUnflushed({ settings }: Replica): string {
   return settings.options['flush.messages'] > 1
     ? 'Even acks=all allows that if brokers lose power before they flush.'
     : '';

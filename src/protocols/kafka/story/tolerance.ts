@@ -1,8 +1,16 @@
 /** The controller replaces a leader, and shrinks the in-sync replicas. */
-import type { Tolerance } from '../../../core/sim/define.ts';
+import { lengthText } from '../../../core/base/words.ts';
+import { type Fault, harmful, statesIn, type Tolerance, tolerated } from '../../../core/sim/define.ts';
+import type { Why } from '../../../core/sim/protocol/tolerance.ts';
+import { endsOf } from '../../../story/find-messages.ts';
+import { broker } from '../algorithm/broker.ts';
 import { lastStep, stepsIn } from '../algorithm/messages.ts';
+import { isController } from '../algorithm/options.ts';
+
+type FaultedRun = Parameters<NonNullable<Tolerance['ofFault']>>[1];
 
 export const tolerance: Tolerance = {
+  ofFault,
   recoveries: ({ trace }) =>
     stepsIn('fence', trace).flatMap(({ at, process, detail: { broker } }) => {
       const past = trace.prefix(trace.countAt(at));
@@ -23,3 +31,38 @@ export const tolerance: Tolerance = {
       };
     }),
 };
+
+function ofFault(fault: Fault, run: FaultedRun): Why | undefined {
+  const { trace, world, hit } = run;
+  const options = statesIn(broker, world)[0]?.settings.options;
+  const hasSince = (name: 'fence' | 'elect' | 'isr') => stepsIn(name, trace).some(({ at }) => at >= fault.at);
+  if (options === undefined || hasSince('elect')) return undefined;
+  const hitsOnly = (...types: string[]) => hit.length > 0 && hit.every((id) => types.includes(trace.word(id)));
+  const ifHarmless = (text: string): Why => ({ text, isTolerated: true, isOnlyIfHarmless: true });
+  if (['crash', 'pause', 'isolate'].includes(fault.kind) && 'process' in fault && isController(fault.process))
+    return ifHarmless('Records do not pass through the controller. It only changes the leader and the in-sync set.');
+  if (fault.kind === 'wipe') {
+    const copies = stepsIn('replicate', trace, { process: fault.process });
+    const isRefilled = copies.some(({ at, detail }) => at > fault.at && detail.offset === 0);
+    return tolerated(
+      isRefilled && `The leader still has every record, so ${fault.process} fetches the log again from offset 0.`,
+    );
+  }
+  if (fault.kind === 'duplicate') return undefined;
+  if (hitsOnly('BrokerHeartbeat') && !hasSince('fence'))
+    return tolerated(
+      `The controller gives a broker up only after ${lengthText(options['broker.session.timeout.ms'])} without a heartbeat, and that does not happen.`,
+    );
+  if (!hitsOnly('Fetch', 'FetchResponse') || hasSince('isr')) return undefined;
+  const [first = 0] = hit;
+  const follower = endsOf(trace, first)[trace.word(first) === 'Fetch' ? 'from' : 'to'];
+  const catchesUp = stepsIn('replicate', trace, { process: follower }).some(({ id }) => id > first);
+  if (!catchesUp) return undefined;
+  if (fault.kind !== 'delay')
+    return tolerated(
+      `A follower always fetches from the end of its own log, so ${follower} catches up with a later fetch.`,
+    );
+  return options.acks === 'all'
+    ? harmful('With acks=all, an ack waits for the slowest replica in sync.')
+    : ifHarmless(`With acks=${options.acks}, the producer waits for no follower.`);
+}

@@ -64,7 +64,8 @@ export const oneBeliever: Claim<Belief> = {
   },
 };
 
-const NOTHING_PROMISED = undecided('The clock of a holder drifts more than assumed: from here on nothing is promised.');
+export const TOO_MUCH_DRIFT = 'The clock of a holder drifts more than assumed: from here on nothing is promised.';
+const NOTHING_PROMISED = undecided(TOO_MUCH_DRIFT);
 const ENDED_EARLY = undecided('The store’s timer was made to run out early: from here on nothing is promised.');
 
 function tooFarApart(drifts: Readonly<Record<ProcessId, number>>, world: LiveWorld): boolean {
@@ -178,4 +179,16 @@ const takeover: Situation<{ readonly client: string; readonly event: EventId } |
   },
 };
 
-export const leaseSituations: readonly Situation[] = [twoBelieve, refused, takeover];
+/** What `oneBeliever` forbids, also where it promises nothing. */
+const lostLeaseTrusted: Situation<Granted | null> = {
+  id: 'lost-lease-trusted',
+  title: 'A process finds its lease valid, but another has it by now',
+  on: ['grant', 'check'],
+  start: null,
+  observe(granted, _, event) {
+    const isTrusted = detailOf('check', event)?.valid && granted !== null && granted.client !== event.process;
+    return [grantOf(event) ?? granted, isTrusted ? [granted.event, event.id] : undefined];
+  },
+};
+
+export const leaseSituations: readonly Situation[] = [twoBelieve, refused, takeover, lostLeaseTrusted];

@@ -2,24 +2,51 @@
 
 import { count, listOf } from '../../../core/base/words.ts';
 import {
+  type EndedRun,
   type EventId,
   eventsOfKind,
   type OutcomeTelling,
   type ProcessId,
+  type Risk,
   type RunSoFar,
   statesIn,
   type Trace,
   type World,
 } from '../../../core/sim/define.ts';
 import { wipedAt } from '../../common/past-events.ts';
-import { resourceOf } from '../algorithm/cast.ts';
+import { resourceOf, storesOf } from '../algorithm/cast.ts';
 import { leaseEnd, stillValid } from '../algorithm/holder.ts';
 import { lastStep, losesUpdate, payloadAt, stepsIn, type WriteStep } from '../algorithm/messages.ts';
 import { isCurrentToken, isCurrentVersion, resourceMachine } from '../algorithm/resource.ts';
 import { keepsToken, nextToken } from '../algorithm/store.ts';
+import { TOO_MUCH_DRIFT } from '../claims/claims.ts';
 import { isForged } from './owner.ts';
 
-export function outcome(world: World, run: RunSoFar): OutcomeTelling {
+const DRIFT: Risk = {
+  text: 'The clocks drift more than the lease allows for, so a holder can trust a lease that has expired.',
+  damage: 'lost-lease-trusted',
+};
+
+/** Only `lease` has the claim that drift suspends: fencing tokens need no clocks. */
+export function outcome(world: World, run: EndedRun): OutcomeTelling {
+  const told = ofData(world, run);
+  if (told.result !== 'fine') return told;
+  if (!run.verdicts.some(({ message }) => message === TOO_MUCH_DRIFT)) return { ...told, risk: riskOfWipe(run) };
+  const [grant, check] = run.matches.find(({ situation }) => situation === DRIFT.damage)?.events ?? [];
+  if (grant === undefined || check === undefined) return { ...told, risk: DRIFT };
+  const fault = `${run.trace.lanes[run.trace.lane(check)]} trusted its lease when another client had it`;
+  const plain = `${fault}, but no update is lost.`;
+  return { ...told, result: 'allowed', text: `${plain} ${DRIFT.text}`, plain, phrases: { fault }, risk: DRIFT };
+}
+
+function riskOfWipe(run: RunSoFar): Risk | undefined {
+  const [store, other] = storesOf(run.scenario.processes);
+  const grant = stepsIn('grant', run.trace)[0];
+  if (!store || other || !grant || wipedAt(run, store) < grant.at) return undefined;
+  return { text: `${store} lost its disk and forgot its grants, so it can grant a lease or a token twice.` };
+}
+
+function ofData(world: World, run: RunSoFar): OutcomeTelling {
   const { scenario, trace } = run;
   const writes = stepsIn('write', trace).map(({ detail }) => detail);
   const accepted = writes.filter((one) => one.accepted);

@@ -1,10 +1,17 @@
 /** The lease of a silent holder expires. Writes need the store and the resource. */
-import { timeText } from '../../../core/base/words.ts';
-import { majorityNeed, type Tolerance, tolerated } from '../../../core/sim/define.ts';
+import { lengthText, timeText } from '../../../core/base/words.ts';
+import { type Fault, majorityNeed, statesIn, type Tolerance, tolerated } from '../../../core/sim/define.ts';
+import type { Why } from '../../../core/sim/protocol/tolerance.ts';
+import { endsOf } from '../../../story/find-messages.ts';
 import { playing, storesOf } from '../algorithm/cast.ts';
+import { holderMachine } from '../algorithm/holder.ts';
 import { lastStep, stepsIn } from '../algorithm/messages.ts';
+import { currentGrant } from './owner.ts';
+
+type FaultedRun = Parameters<NonNullable<Tolerance['ofFault']>>[1];
 
 export const tolerance: Tolerance = {
+  ofFault,
   needs: ({ scenario: { processes } }) => {
     const stores = storesOf(processes);
     const rule = (count: number) =>
@@ -35,3 +42,47 @@ export const tolerance: Tolerance = {
     }),
   ofClock: ({ kind }) => tolerated(kind === 'skew' && 'Leases are timed on monotonic clocks, which do not jump.'),
 };
+
+const UPDATING = ['Fetch', 'Value', 'Write', 'Written'];
+
+function ifHarmless(text: string): Why {
+  return { text, isTolerated: true, isOnlyIfHarmless: true };
+}
+
+function ofFault(fault: Fault, { scenario, trace, world, hit }: FaultedRun): Why | undefined {
+  const hitsOnly = (...types: string[]) => hit.length > 0 && hit.every((id) => types.includes(trace.word(id)));
+  if (fault.kind === 'duplicate')
+    return tolerated(
+      hitsOnly('Write') && 'Each update has a token and a number, so the resource applies it only once.',
+    );
+  const [first] = hit;
+  const grant = currentGrant(trace);
+  const holder = grant?.detail.client;
+  const options = statesIn(holderMachine, world)[0]?.options;
+  // The rest is about a lease that began before the fault, and is still in use at the end.
+  if (!grant || !holder || !options || grant.at > (first === undefined ? fault.at : trace.at(first))) return undefined;
+  const renewal = lastStep('renew', trace, ({ detail }) => detail.client === holder);
+  if (renewal === undefined || renewal.at < world.at - options.ttl || renewal.at <= fault.at) return undefined;
+  const lasts = `The lease lasts ${lengthText(options.ttl)}`;
+  const stopped = ['crash', 'pause', 'isolate'].includes(fault.kind) && 'process' in fault ? fault.process : undefined;
+  if (stopped === holder)
+    return tolerated(fault.kind !== 'crash' && `${lasts}, and ${holder} is back in time to renew it.`);
+  const rivals = playing('holder', scenario.processes).filter((id) => id !== holder);
+  const rival = rivals.find((id) =>
+    stopped ? id === stopped : hit.length > 0 && hit.every((send) => Object.values(endsOf(trace, send)).includes(id)),
+  );
+  if (rival && hit.every((id) => !UPDATING.includes(trace.word(id))))
+    return ifHarmless(`${rival} only waits for the lease. ${holder} has it, and writes without ${rival}.`);
+  if (
+    fault.kind === 'drop' &&
+    hitsOnly(...UPDATING) &&
+    first !== undefined &&
+    Object.values(endsOf(trace, first)).includes(holder)
+  )
+    return tolerated(
+      `The lease does not depend on the resource, so ${holder} keeps it and goes on with its next update.`,
+    );
+  const hitsRenewal = hit.some((id) => ['Renew', 'Renewed'].includes(trace.word(id)));
+  const hitsStore = hitsRenewal && hitsOnly('Renew', 'Renewed', 'Acquire', 'Deny');
+  return tolerated(hitsStore && `${lasts}, so ${holder} has time to try again, and renews it before it expires.`);
+}

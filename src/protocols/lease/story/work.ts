@@ -1,6 +1,6 @@
 /** A lease is there so that somebody can write. Says how well that went, and who waits for what. */
 
-import { timeText } from '../../../core/base/words.ts';
+import { lengthText, timeText } from '../../../core/base/words.ts';
 import {
   countMeasure,
   harmMeasure,
@@ -17,7 +17,7 @@ import {
   withStatus,
 } from '../../../core/sim/define.ts';
 import { playing, resourceOf, storesOf } from '../algorithm/cast.ts';
-import { leaseEnd, stillValid } from '../algorithm/holder.ts';
+import { holderMachine, leaseEnd, stillValid } from '../algorithm/holder.ts';
 import { lastStep, stepsIn } from '../algorithm/messages.ts';
 import { clientsJudge } from '../algorithm/options.ts';
 import { storeMachine } from '../algorithm/store-machine.ts';
@@ -130,6 +130,8 @@ export function waitsFor(who: ProcessId, world: World, { scenario, trace }: RunS
       ? { text: `${text}.`, needs: stores }
       : { text: `${text}, and the store needs ${majority}.`, needs: stores, via: reached[0] };
   }
+  const tooShort = tellShortLease(who, world, trace);
+  if (tooShort) return { text: tooShort, assumes: [leaseEnd, stillValid], plain: `${who} has not written.` };
   const refusal = tellRefusal(who, trace);
   if (refusal && (hasToken || owner === who)) return { text: refusal };
   if (hasToken) return undefined;
@@ -139,6 +141,14 @@ export function waitsFor(who: ProcessId, world: World, { scenario, trace }: RunS
   return owner && owner !== who
     ? { ...idle, text: `${who} waits for the lease, which the store keeps for ${owner}.`, needs: [owner], via }
     : { ...idle, text: `${who} waits for a grant of the lease.`, needs: [resource] };
+}
+
+/** Leases were granted, but each ended before its first update or renewal was due. */
+function tellShortLease(who: ProcessId, world: World, trace: Trace): string | undefined {
+  const options = stateIn(holderMachine, world, who)?.options;
+  if (!options || options.ttl > Math.min(options.interval, options.renewEvery)) return undefined;
+  if (trace.steps('grant').length < 2 || trace.steps('read').length > 0) return undefined;
+  return `A lease of ${lengthText(options.ttl)} expires before the holder’s first update, which is due after ${lengthText(options.interval)}.`;
 }
 
 /** The resource's latest word to the client, if it has refused the newest token. */

@@ -5,6 +5,7 @@ import {
   type Claim,
   type EventId,
   type ProcessId,
+  type Situation,
   situationAt,
   type TraceEvent,
   undecided,
@@ -80,3 +81,11 @@ function faultIn(event: TraceEvent): string | undefined {
 }
 
 export const tie = situationAt(steps, 'tie', { id: 'tie', title: 'Two requests have the same timestamp' });
+
+export const messageLost: Situation<null> = {
+  id: 'message-lost',
+  title: 'A message is lost, and nobody sends it again',
+  on: ['lost'],
+  start: null,
+  observe: (_, { transport }, { id }) => [null, transport === 'datagram' ? [id] : undefined],
+};

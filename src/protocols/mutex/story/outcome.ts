@@ -1,12 +1,17 @@
 /** Who got into the critical section, and how many messages that took. */
 
 import { count, listOf } from '../../../core/base/words.ts';
-import type { FocusSpec, OutcomeTelling, ProcessId, RunSoFar, Trace, World } from '../../../core/sim/define.ts';
+import type { FocusSpec, OutcomeTelling, ProcessId, Risk, RunSoFar, Trace, World } from '../../../core/sim/define.ts';
 import { findMessages, hasArrived } from '../../../story/find-messages.ts';
 import { comingMessages } from '../../common/coming-messages.ts';
 import { messages, stepsIn } from '../algorithm/messages.ts';
 
-export function outcome(world: World, { trace }: RunSoFar): OutcomeTelling {
+const LOSSY: Risk = {
+  text: 'This network loses messages, and the algorithm sends none again, so one loss can block a node forever.',
+  damage: 'message-lost',
+};
+
+export function outcome(world: World, { trace, scenario: { network } }: RunSoFar): OutcomeTelling {
   const [clash] = clashesIn(trace);
   if (clash !== undefined) {
     const fault = 'at the same time';
@@ -31,6 +36,7 @@ export function outcome(world: World, { trace }: RunSoFar): OutcomeTelling {
     safe: `${settled}.`,
     isKey,
     focus,
+    risk: network.loss > 0 && network.transport === 'datagram' ? LOSSY : undefined,
     text: `${settled}${isWaiting ? '' : ', and nobody is left waiting'}. The nodes sent ${count(sent, 'message')} for ${count(entries, 'turn')}.`,
     phrases: { settled },
   };

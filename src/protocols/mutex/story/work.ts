@@ -94,7 +94,7 @@ function outageOf(world: World): string {
   if (first === undefined) return '';
   const { algorithm } = first.options;
   if (algorithm === 'token-ring' && messages.length === 0 && !states.some(({ hasToken }) => hasToken))
-    return 'The token is lost.';
+    return 'The token is lost, and no node makes a new one.';
   const obstacle = tellStopped(first, world) ?? states.map((state) => tellCutOff(state, world)).find(Boolean);
   if (obstacle !== undefined) return obstacle;
   if (messages.length > 0 || algorithm === 'ricart-agrawala') return '';
@@ -155,7 +155,12 @@ export function waitsFor(who: ProcessId, world: World, { trace }: RunSoFar): Wai
     plain: `${who} has replies from ${state.replies.length} of ${count(othersOf(state).length, 'other node')}, and still waits.`,
     text: joined([
       `${who} needs a reply from ${needs.length > 3 ? count(needs.length, 'more node') : listOf(needs)}.`,
-      tellLoss(state, needs, trace),
+      // That a node is down says more than the loss that follows from it.
+      tellLoss(
+        state,
+        needs.filter((id) => withStatus(world, 'crashed', [id]).length === 0),
+        trace,
+      ),
       deferring && `${deferring} has deferred its reply.`,
     ]),
   };

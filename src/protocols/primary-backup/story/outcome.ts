@@ -1,27 +1,34 @@
 /** What the clients are left with: lost writes, stale reads, or neither. */
 
+import { joined } from '../../../core/base/words.ts';
 import type { EndedRun, OutcomeTelling, World } from '../../../core/sim/define.ts';
+import { wipedAt } from '../../common/past-events.ts';
 import { acceptsLog } from '../algorithm/backup.ts';
 import { hasEnoughLogs, isNewerLog } from '../algorithm/failover.ts';
 import { mayCommit } from '../algorithm/members.ts';
 import { takesWrites } from '../algorithm/primary.ts';
 import { mayAnswer } from '../algorithm/reads.ts';
 import { lostWrites, newestLog, writesText } from './answers.ts';
+import { ASYNCHRONOUS, riskIn, riskOfReads } from './risks.ts';
 
 /** A change of any of these can lose a write that the options alone would not. */
 const WRITE_RULES = [takesWrites, mayCommit, acceptsLog, isNewerLog, hasEnoughLogs];
 
-export function outcome(world: World, { trace, matches, verdicts }: EndedRun): OutcomeTelling | undefined {
+const REPLACED = 'After a failover, the old primary serves reads until it hears that it was replaced.';
+
+export function outcome(world: World, run: EndedRun): OutcomeTelling | undefined {
+  const { trace, matches, verdicts } = run;
   const newest = newestLog(world);
   if (newest === undefined || verdicts.some(({ holds }) => holds === false)) return undefined;
   const lost = lostWrites(newest, trace);
   if (lost.length > 0) {
     const fault = `${writesText(lost)} got an ok and ${lost.length === 1 ? 'is' : 'are'} lost.`;
-    const reason = newest.options.ack === 'primary' ? ' ack=primary allows that: the primary waits for no backup.' : '';
+    const risk = newest.options.ack === 'primary' ? ASYNCHRONOUS : undefined;
     return {
       result: 'allowed',
       title: 'Ok, but lost',
-      text: fault + reason,
+      text: joined([fault, risk?.text ?? tellWipe(run)]),
+      risk,
       assumes: WRITE_RULES,
       plain: fault,
       phrases: { fault },
@@ -29,11 +36,14 @@ export function outcome(world: World, { trace, matches, verdicts }: EndedRun): O
   }
   if (matches.some(({ situation }) => situation === 'stale-read')) {
     const fault = 'A read missed a write that already had its ok.';
-    const text = `${fault} reads=${newest.options.reads} allows that.`;
+    const risk = riskOfReads(newest.options);
+    const isReplaced = trace.steps('promote').length > 0;
+    const text = joined([fault, risk?.text ?? (isReplaced && REPLACED)]);
     return {
       result: 'allowed',
       title: 'A read was stale',
       text,
+      risk,
       assumes: [...WRITE_RULES, mayAnswer],
       plain: fault,
       phrases: { fault },
@@ -47,5 +57,11 @@ export function outcome(world: World, { trace, matches, verdicts }: EndedRun): O
     text: settled,
     phrases: { settled },
     safe: 'No write with an ok is lost.',
+    risk: riskIn(world, run),
   };
+}
+
+function tellWipe(run: EndedRun): string | undefined {
+  const wiped = run.scenario.processes.find((id) => wipedAt(run, id) >= 0);
+  return wiped && `The algorithm assumes that disks last, but ${wiped} lost its disk.`;
 }

@@ -1,5 +1,5 @@
 /** The sentence of the moment: what becomes of a write, and each step of a failover. */
-import { count, joined, listOf } from '../../../core/base/words.ts';
+import { count, joined, lengthText, listOf } from '../../../core/base/words.ts';
 import {
   type AtArrival,
   type AtEvent,
@@ -183,7 +183,7 @@ function ofSurplus({ who, detail }: AtStep<Tail>, fault: string, title: string):
   return { text, title, weight: 'key', phrases: { fault }, focus: ARRIVAL };
 }
 
-function ofSuspicion({ who, event, detail, past, departed }: AtStep<Succession>): Telling {
+function ofSuspicion({ who, event, detail, past, departed, world }: AtStep<Succession>): Telling {
   const begins = `It begins epoch ${detail.epoch} and asks the servers how far their logs go.`;
   const head = { title: 'Failover begins', weight: 'key' } as const;
   // A monitor that has forgotten its epoch may hear heartbeats and not count them.
@@ -191,7 +191,9 @@ function ofSuspicion({ who, event, detail, past, departed }: AtStep<Succession>)
     return { ...head, text: `${who} suspects ${detail.process}. ${begins}` };
   const fault = `no heartbeat from ${detail.process}`;
   const missing = { type: 'Heartbeat', from: detail.process, since: event.at, words: 'no heartbeat' };
-  return { ...head, text: `${who} hears ${fault} in time. ${begins}`, phrases: { fault }, focus: { missing } };
+  const timeout = stateIn(monitor, world(), who)?.options.failoverTimeout;
+  const within = timeout === undefined ? 'in time' : `within its timeout of ${lengthText(timeout)}`;
+  return { ...head, text: `${who} hears ${fault} ${within}. ${begins}`, phrases: { fault }, focus: { missing } };
 }
 
 function ofPosition({ who, from, payload, world }: AtArrival<Position>): Telling | undefined {

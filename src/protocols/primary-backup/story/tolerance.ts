@@ -1,9 +1,16 @@
 /** The monitor replaces a silent primary. */
-import { timeText } from '../../../core/base/words.ts';
-import type { Tolerance } from '../../../core/sim/define.ts';
+import { lengthText, listOf, timeText } from '../../../core/base/words.ts';
+import { type Fault, harmful, statesIn, type Tolerance, tolerated } from '../../../core/sim/define.ts';
+import type { Why } from '../../../core/sim/protocol/tolerance.ts';
+import { endsOf } from '../../../story/find-messages.ts';
+import { type Monitor, monitor } from '../algorithm/failover.ts';
 import { lastStep, stepsIn } from '../algorithm/messages.ts';
+import { copiesNeeded, isMonitor } from '../algorithm/options.ts';
+
+type FaultedRun = Parameters<NonNullable<Tolerance['ofFault']>>[1];
 
 export const tolerance: Tolerance = {
+  ofFault,
   recoveries: ({ trace }) =>
     stepsIn('promote', trace).flatMap(({ id, at, process, detail }) => {
       const former = lastStep('suspect', trace.prefix(id))?.detail.process;
@@ -17,3 +24,47 @@ export const tolerance: Tolerance = {
         : [];
     }),
 };
+
+function ifHarmless(text: string): Why {
+  return { text, isTolerated: true, isOnlyIfHarmless: true };
+}
+
+function ofFault(fault: Fault, run: FaultedRun): Why | undefined {
+  const { trace, world, hit } = run;
+  const [control] = statesIn(monitor, world);
+  if (!control?.primary || stepsIn('suspect', trace).some(({ at }) => at >= fault.at)) return undefined;
+  const { primary, options } = control;
+  const hitsOnly = (...types: string[]) => hit.length > 0 && hit.every((id) => types.includes(trace.word(id)));
+  const stopped = ['crash', 'pause', 'isolate'].includes(fault.kind) && 'process' in fault ? fault.process : undefined;
+  if (stopped && isMonitor(stopped))
+    return ifHarmless('Requests do not pass through the monitor. It is needed only to replace a failed primary.');
+  if (fault.kind === 'duplicate')
+    return tolerated(hitsOnly('Write') && 'Each request has a number, so the primary stores the write only once.');
+  if (hitsOnly('Heartbeat'))
+    return tolerated(
+      `The monitor replaces the primary only after ${lengthText(options.failoverTimeout)} without a heartbeat, and that does not happen.`,
+    );
+  const ends = hitsOnly('Append', 'Ack') ? hit.flatMap((id) => Object.values(endsOf(trace, id))) : [];
+  const backups = control.servers.filter((id) => id !== primary && (stopped ? id === stopped : ends.includes(id)));
+  return backups.length > 0 ? ofBackups(backups, control, fault, run) : undefined;
+}
+
+/** Whether the primary's oks depend on these backups. */
+function ofBackups(
+  backups: readonly string[],
+  { servers, options }: Monitor,
+  fault: Fault,
+  run: FaultedRun,
+): Why | undefined {
+  const writes = stepsIn('commit', run.trace).some(({ at }) => at >= fault.at);
+  if (options.dropDead || options.minBackups > 0 || options.reads !== 'primary') return undefined;
+  if (options.ack === 'all') return harmful(`An ok needs a copy on every server, so it waits for ${listOf(backups)}.`);
+  if (!writes) return undefined;
+  if (options.ack === 'primary') return ifHarmless('With asynchronous replication, the primary waits for no backup.');
+  const needed = copiesNeeded(options.ack, servers.length);
+  return servers.length - backups.length >= needed && run.scenario.faults.length === 1
+    ? ifHarmless(
+        `An ok needs only ${needed} of the ${servers.length} servers, so the primary need not wait for ${listOf(backups)}.`,
+      )
+    : undefined;
+}

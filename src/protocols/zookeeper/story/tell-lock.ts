@@ -1,5 +1,5 @@
 /** Sentences about the queue: who joins it, who wakes, and who has the lock. */
-import { joined, listOf } from '../../../core/base/words.ts';
+import { joined, lengthText, listOf } from '../../../core/base/words.ts';
 import type { AtStep, FocusSpec, ProcessId, Telling, World } from '../../../core/sim/define.ts';
 import { isForced } from '../../common/past-events.ts';
 import { hasLock, looksAgain } from '../algorithm/lock.ts';
@@ -45,8 +45,10 @@ export function ofExpiry({ who, detail: { client, session, nodes }, world, past 
   const isCurrent = clientIn(world(), client)?.session === session;
   const silence = isCurrent ? `No heartbeat from ${client}` : `No heartbeat for an old session of ${client}`;
   const fault = isEarly ? `${client}’s session timeout was cut short` : silence;
+  const limit = clientIn(world(), client)?.options.sessionTimeout;
+  const within = limit === undefined ? 'in time' : `within the session timeout of ${lengthText(limit)}`;
   return {
-    text: `${fault}${isEarly ? '' : ' reached the leader in time'}. ${who} ends the session${nodes.length > 0 ? `, which deletes ${listOf(nodes)}` : ''}.`,
+    text: `${fault}${isEarly ? '' : ` reached the leader ${within}`}. ${who} ends the session${nodes.length > 0 ? `, which deletes ${listOf(nodes)}` : ''}.`,
     title: `${client}’s session expires`,
     weight: nodes.length > 0 ? 'key' : isCurrent ? 'turn' : 'detail',
     phrases: { fault },

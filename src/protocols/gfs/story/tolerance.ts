@@ -1,0 +1,32 @@
+/** Why a fault does or does not hold up an append. */
+import { durationsOnly, type Fault, harmful, type Tolerance, tolerated } from '../../../core/sim/define.ts';
+import type { Why } from '../../../core/sim/protocol/tolerance.ts';
+import { stepsIn } from '../algorithm/messages.ts';
+import { isMaster } from '../algorithm/options.ts';
+
+type FaultedRun = Parameters<NonNullable<Tolerance['ofFault']>>[1];
+
+export const tolerance: Tolerance = { ofClock: durationsOnly, ofFault };
+
+function ofFault(fault: Fault, { scenario, trace, hit }: FaultedRun): Why | undefined {
+  const hitsOnly = (...types: string[]) => hit.length > 0 && hit.every((id) => types.includes(trace.word(id)));
+  const since = <Name extends 'suspect' | 'grant' | 'locate' | 'appended' | 'read'>(name: Name) =>
+    stepsIn(name, trace).filter(({ at }) => at >= fault.at);
+  if (fault.kind === 'duplicate')
+    return tolerated(hitsOnly('Write') && 'A write names its offset, so a copy of it adds no second record.');
+  const stopped = ['crash', 'pause', 'isolate'].includes(fault.kind) && 'process' in fault ? fault.process : undefined;
+  if (stopped && isMaster(stopped)) {
+    const isCached = since('locate').length === 0 && since('appended').length + since('read').length > 0;
+    const text = 'Clients cache the list of replicas, and records never pass through the master.';
+    return isCached ? { text, isTolerated: true, isOnlyIfHarmless: true } : undefined;
+  }
+  if (hitsOnly('Heartbeat') && !stopped && since('suspect').length === 0)
+    return tolerated(
+      'The master stops listing a replica only after three missed heartbeats, and that does not happen.',
+    );
+  const holdsUp = hit.some((id) => ['Push', 'Pushed', 'Write', 'Written'].includes(trace.word(id)));
+  const hitsReplica = !stopped || scenario.processes.includes(stopped);
+  return holdsUp && hitsReplica
+    ? harmful('An append succeeds only when every current replica has received and written the record.')
+    : undefined;
+}

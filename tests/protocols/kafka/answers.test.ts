@@ -1,0 +1,16 @@
+import { expect, it } from 'vitest';
+import { answerToLastLine } from '../chain/answer-to-last-line.ts';
+
+it.each([
+  ['kafka/ack-after-copy', ['@380ms wipe B2'], 'fetches the log again from offset 0'],
+  [
+    'kafka/produce-and-consume',
+    ['set acks=1', '@650ms crash B1'],
+    'before it took over. This run was lucky. With acks=1, a record is lost if the leader fails after its ack',
+  ],
+  ['kafka/produce-and-consume', ['set acks=0'], 'This run was lucky. With acks=0'],
+  ['kafka/produce-and-consume', ['set enable.idempotence=false'], 'This run was lucky. Without idempotence'],
+  ['kafka/produce-and-consume', ['@600ms crash K1'], 'Records do not pass through the controller'],
+])('the answer in %s to the last of %j says: %s', (path, lines, words) => {
+  expect(answerToLastLine(path, lines)).toContain(words);
+});

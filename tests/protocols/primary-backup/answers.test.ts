@@ -1,0 +1,11 @@
+import { expect, it } from 'vitest';
+import { answerToLastLine } from '../chain/answer-to-last-line.ts';
+
+it.each([
+  ['primary-backup/single-write', ['set ack=primary'], 'This run was lucky. With asynchronous replication'],
+  ['primary-backup/single-write', ['@20ms crash S3'], 'An ok needs only 2 of the 3 servers'],
+  ['primary-backup/single-write', ['@20ms crash M1'], 'Requests do not pass through the monitor'],
+  ['primary-backup/one-write', ['@500ms wipe M1'], 'This run was lucky. Monitor lost its disk'],
+])('the answer in %s to the last of %j says: %s', (path, lines, words) => {
+  expect(answerToLastLine(path, lines)).toContain(words);
+});
