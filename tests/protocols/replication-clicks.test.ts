@@ -55,7 +55,12 @@ it.each([
   ],
   ['crdt/merge-by-union', '', 'broken', /Replica B takes the union of both sets, so the removed item eggs stays/],
   ['kafka/produce-and-consume', '@1.6s crash B1', 'fine', /committed, on 3 brokers, of which 1 is down/],
-  ['kafka/acks-1', '@250ms wipe B2', 'allowed', /Record b was acknowledged and is lost.*no follower\.$/],
+  [
+    'kafka/acks-1',
+    '@250ms wipe B2',
+    'allowed',
+    /Record b was acknowledged and is lost.*before a follower has copied it\.$/,
+  ],
   ['kafka/acks-1', '@250ms wipe B2\n@250ms wipe B3\n@250ms wipe B1', 'allowed', /lost.* have also lost their disks/],
   ['quorum/read-repair', '@240ms wipe S2', 'broken', /Replica 2 was behind when it answered/],
   [

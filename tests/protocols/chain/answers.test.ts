@@ -14,7 +14,7 @@ it.each([
   ],
   ['chain/tail-cut-off', ['@100ms drift S3 ppm=-500000'], 'This run was lucky. With this much clock drift'],
   ['chain/write-then-read', ['@500ms wipe S2'], 'This run was lucky. Server 2 lost its disk'],
-  ['chain/write-then-read', ['@300ms drop first Update'], 'keeps each update until its ack comes'],
+  ['chain/write-then-read', ['@300ms drop first Update'], 'has no ack for x=1, so it sends it to Server 2 again'],
   ['chain/write-then-read', ['@800ms..900ms crash S2'], 'back before the failure timeout of 300 ms'],
 ])('the answer in %s to the last of %j says: %s', (path, lines, words) => {
   expect(answerToLastLine(path, lines)).toContain(words);

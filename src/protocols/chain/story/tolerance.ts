@@ -61,7 +61,7 @@ function ofFault(fault: Fault, { scenario, trace, world, hit }: FaultedRun): Why
     if (isController(process))
       return scenario.processes.filter(isController).length === 1
         ? ifHarmless(
-            `Reads and writes do not pass through ${process}. It only forms the chain and renews the read leases.`,
+            `Reads and writes do not pass through ${process}, which only forms the chain and renews the read leases.`,
           )
         : undefined;
     if (chains.every(({ detail }) => !detail.chain.includes(process)))

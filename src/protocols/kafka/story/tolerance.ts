@@ -40,7 +40,7 @@ function ofFault(fault: Fault, run: FaultedRun): Why | undefined {
   const hitsOnly = (...types: string[]) => hit.length > 0 && hit.every((id) => types.includes(trace.word(id)));
   const ifHarmless = (text: string): Why => ({ text, isTolerated: true, isOnlyIfHarmless: true });
   if (['crash', 'pause', 'isolate'].includes(fault.kind) && 'process' in fault && isController(fault.process))
-    return ifHarmless('Records do not pass through the controller. It only changes the leader and the in-sync set.');
+    return ifHarmless('Records do not pass through the controller, which only changes the leader and the in-sync set.');
   if (fault.kind === 'wipe') {
     const copies = stepsIn('replicate', trace, { process: fault.process });
     const isRefilled = copies.some(({ at, detail }) => at > fault.at && detail.offset === 0);

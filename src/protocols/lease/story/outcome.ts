@@ -23,7 +23,7 @@ import { TOO_MUCH_DRIFT } from '../claims/claims.ts';
 import { isForged } from './owner.ts';
 
 const DRIFT: Risk = {
-  text: 'The clocks drift more than the lease allows for, so a holder can trust a lease that has expired.',
+  text: 'The clocks drift more than assumed, so a holder can trust an expired lease.',
   damage: 'lost-lease-trusted',
 };
 

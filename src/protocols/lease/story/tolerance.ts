@@ -72,7 +72,7 @@ function ofFault(fault: Fault, { scenario, trace, world, hit }: FaultedRun): Why
     stopped ? id === stopped : hit.length > 0 && hit.every((send) => Object.values(endsOf(trace, send)).includes(id)),
   );
   if (rival && hit.every((id) => !UPDATING.includes(trace.word(id))))
-    return ifHarmless(`${rival} only waits for the lease. ${holder} has it, and writes without ${rival}.`);
+    return ifHarmless(`${rival} only waits for the lease, and ${holder}, which has it, needs nothing from ${rival}.`);
   if (
     fault.kind === 'drop' &&
     hitsOnly(...UPDATING) &&

@@ -37,7 +37,7 @@ function ofFault(fault: Fault, run: FaultedRun): Why | undefined {
   const hitsOnly = (...types: string[]) => hit.length > 0 && hit.every((id) => types.includes(trace.word(id)));
   const stopped = ['crash', 'pause', 'isolate'].includes(fault.kind) && 'process' in fault ? fault.process : undefined;
   if (stopped && isMonitor(stopped))
-    return ifHarmless('Requests do not pass through the monitor. It is needed only to replace a failed primary.');
+    return ifHarmless('Requests do not pass through the monitor, which is needed only to replace a failed primary.');
   if (fault.kind === 'duplicate')
     return tolerated(hitsOnly('Write') && 'Each request has a number, so the primary stores the write only once.');
   if (hitsOnly('Heartbeat'))

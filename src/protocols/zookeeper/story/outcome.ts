@@ -59,12 +59,16 @@ function holdersText(all: readonly ProcessId[]): string {
 }
 
 /** A client knows its node from the reply to the create, or by its unique id. */
-function tellExpiredOrphan(trace: Trace): string | undefined {
+export function knownNodes(trace: Trace): ReadonlySet<string> {
   const answers = eventsOfKind(trace, 'receive').map((id) => payloadAt('Reply', trace, id)?.answer);
-  const known = new Set([
+  return new Set([
     ...answers.flatMap((answer) => (answer?.type === 'created' ? answer.node : [])),
     ...stepsIn('recover', trace).map(({ detail }) => detail.node),
   ]);
+}
+
+function tellExpiredOrphan(trace: Trace): string | undefined {
+  const known = knownNodes(trace);
   for (const { detail } of stepsIn('expire', trace)) {
     const orphan = detail.nodes.find((node) => !known.has(node));
     if (orphan)

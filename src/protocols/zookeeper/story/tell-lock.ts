@@ -5,6 +5,7 @@ import { isForced } from '../../common/past-events.ts';
 import { hasLock, looksAgain } from '../algorithm/lock.ts';
 import { type Expiry, type Grant, lastStep, type Node, type Reply, type Watch } from '../algorithm/messages.ts';
 import { hasExpired } from '../algorithm/tree.ts';
+import { knownNodes } from './outcome.ts';
 import { believesItHolds, clientIn, clientsIn, newestTree } from './overview.ts';
 
 export const LAST_MESSAGE: FocusSpec = { chain: 1, effects: false };
@@ -45,10 +46,14 @@ export function ofExpiry({ who, detail: { client, session, nodes }, world, past 
   const isCurrent = clientIn(world(), client)?.session === session;
   const silence = isCurrent ? `No heartbeat from ${client}` : `No heartbeat for an old session of ${client}`;
   const fault = isEarly ? `${client}’s session timeout was cut short` : silence;
+  const [only, other] = nodes;
+  const isUnknown = only !== undefined && other === undefined && !isEarly && !knownNodes(past).has(only);
   const limit = clientIn(world(), client)?.options.sessionTimeout;
   const within = limit === undefined ? 'in time' : `within the session timeout of ${lengthText(limit)}`;
   return {
-    text: `${fault}${isEarly ? '' : ` reached the leader ${within}`}. ${who} ends the session${nodes.length > 0 ? `, which deletes ${listOf(nodes)}` : ''}.`,
+    text: isUnknown
+      ? `${fault} reached the leader in time. The session’s end deletes ${only}, which ${client} did not know of, so it no longer blocks the queue.`
+      : `${fault}${isEarly ? '' : ` reached the leader ${within}`}. ${who} ends the session${nodes.length > 0 ? `, which deletes ${listOf(nodes)}` : ''}.`,
     title: `${client}’s session expires`,
     weight: nodes.length > 0 ? 'key' : isCurrent ? 'turn' : 'detail',
     phrases: { fault },
