@@ -12,6 +12,8 @@ export const tolerance: Tolerance = {
       return tolerated(
         fault.process === server && `${server} keeps nothing on its disk, so it has nothing to lose there.`,
       );
+    if (fault.kind === 'crash' && fault.process === client)
+      return tolerated(`While ${client} is down it sends no request, so it cannot suspect ${server} wrongly.`);
     const { timeout } = limitsIn(run.world);
     const silence = silenceOf(fault, run, timeout + 1);
     if (fault.kind !== 'delay' && fault.kind !== 'pause')
