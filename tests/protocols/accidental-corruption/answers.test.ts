@@ -2,6 +2,12 @@ import { expect, it } from 'vitest';
 import { answerTo, expectRealRisk } from '../network-answers.ts';
 
 it.each([
+  [
+    'accidental-corruption/flipped-bit',
+    'set code=hamming\n@2s corrupt S3 behaviour=flip-bit',
+    'corrects one flipped bit',
+  ],
+  ['accidental-corruption/three-flipped-bits', '@100ms skew S1 by=1ms', 'takes three flipped bits for one'],
   ['accidental-corruption/nonsense', '@1.301s pause S3', 'needs only a majority'],
   [
     'accidental-corruption/error-correcting-code',

@@ -2,6 +2,7 @@ import { expect, it } from 'vitest';
 import { answerTo, expectRealRisk } from '../network-answers.ts';
 
 it.each([
+  ['load-balancer/breaker', '@3.3s..5.3s slow S1 by=500ms', 'answers too late'],
   ['load-balancer/breaker', '@1.782776s drop B1-S3.6', 'does not retry'],
   ['load-balancer/breaker', '@5.5s..6.5s slow S1 by=50ms', 'counts no failure'],
 ])('%s with %j says %j', (path, line, words) => {

@@ -14,8 +14,13 @@ export function outcome(_: World, { scenario, trace }: EndedRun): OutcomeTelling
   const wrong = accepted.filter(isOutOfBound).length;
   const risk = riskIn(scenario);
   if (wrong > 0) {
+    const isMisled = stepsIn('correct', trace).some(({ detail }) => damageOf(detail).flips > 2);
+    const cause =
+      isMisled && scenario.processes.length === 2
+        ? 'The Hamming code takes three flipped bits for one.'
+        : 'None of its checks caught that.';
     const fault = `${client} accepted a wrong time`;
-    const text = `${fault} in ${wrong} of ${rounds}, off by up to ${inMs(worst, 0)}. ${risk?.text ?? 'None of its checks caught that.'}`;
+    const text = `${fault} in ${wrong} of ${rounds}, off by up to ${inMs(worst, 0)}. ${risk?.text ?? cause}`;
     return { text, result: 'allowed', phrases: { fault }, risk };
   }
   if (accepted.length === 0) return { text: `The run ends before ${client} has accepted a time.`, result: 'open' };

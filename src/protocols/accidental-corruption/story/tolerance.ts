@@ -21,6 +21,11 @@ function ofFault(fault: Fault, { scenario, trace, hit }: Run): Why | undefined {
       fault.kind === 'skew' &&
         `${client} uses its own time of day only for the range check, and enough answers still pass it.`,
     );
+  const isCorrected = stepsIn('correct', trace).some(({ at, detail }) => at >= fault.at && detail.server === process);
+  if (fault.kind === 'corrupt' && fault.behaviour === 'flip-bit' && isCorrected)
+    return tolerated(
+      `The Hamming code corrects one flipped bit, so ${client} can still use the answers of ${process}.`,
+    );
   const harmsAnswers = hit.length > 0 || ['pause', 'slow', 'corrupt', 'skew', 'drift'].includes(fault.kind);
   if (!harmsAnswers || fault.kind === 'duplicate' || servers.length < 3) return undefined;
   const fewest = Math.min(...accepted.map(({ detail }) => detail.servers.length));

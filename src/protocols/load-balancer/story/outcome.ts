@@ -59,8 +59,11 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling | undefined
   const plain = `${count(done, 'request')} succeeded, and none failed.`;
   if (bottleneck !== undefined && done + underWay === jobs.length)
     return { result: 'allowed', text: `${bottleneck} No other server can take them.`, isKey };
-  if (collects && heldByPauses(run.trace) > 0)
-    return { result: 'allowed', text: `${tellPauses(run.trace)} ${tellResponseTimes(run.trace)}`, isKey };
+  if (collects && heldByPauses(run.trace) > 0) {
+    // Failed requests are told after this, and matter more than response times.
+    const times = done + underWay === jobs.length && tellResponseTimes(run.trace);
+    return { result: 'allowed', text: joined([tellPauses(run.trace), times]), isKey };
+  }
   if (collects)
     return {
       result: 'fine',

@@ -24,11 +24,15 @@ function ofFault(fault: Fault, { scenario, trace, hit }: Run): Why | undefined {
   const results = stepsIn('finish', trace);
   if (fault.kind === 'slow' && serversOf(scenario).includes(fault.process)) {
     const own = results.filter(({ at, detail }) => at > fault.at && detail.server === fault.process);
+    if (own.some(({ at, detail }) => detail.result === 'timeout' && at <= (fault.until ?? Infinity)))
+      return harmful(`${fault.process} answers too late, and ${BALANCER} counts each timeout as a failed request.`);
     const isInTime = own.length > 0 && own.every(({ detail }) => detail.result === 'ok');
     return tolerated(
       isInTime && `${fault.process} still answers within the timeout, so its breaker counts no failure.`,
     );
   }
+  if (fault.kind === 'crash' && serversOf(scenario).includes(fault.process) && hit.length > 0)
+    return harmful(`${BALANCER} notices a crash only by timeouts, and it does not retry those requests.`);
   const [send, second] = hit;
   if (send === undefined || second !== undefined || (fault.kind !== 'drop' && fault.kind !== 'delay')) return undefined;
   const request = (payloadAt('Request', trace, send) ?? payloadAt('Reply', trace, send))?.request;
