@@ -60,11 +60,10 @@ export function outcome(world: World, run: RunSoFar): OutcomeTelling {
   };
 }
 
-/** Only a writer's single delete has kept a later reader from the old value. A flaw is the greater risk. */
-function riskIn(world: World, { scenario, trace }: RunSoFar): Risk | undefined {
+/** Only a writer's single delete has kept a later reader from the old value. */
+function riskIn(world: World, { trace }: RunSoFar): Risk | undefined {
   const options = stateIn(database, world, DATABASE)?.options;
-  if (options === undefined || options.databaseDeletes || options.ttl > 0 || scenario.flaws.length > 0)
-    return undefined;
+  if (options === undefined || options.databaseDeletes || options.ttl > 0) return undefined;
   const misses = new Map(stepsIn('miss', trace).map(({ id, detail }) => [detail.key, id]));
   const isNeeded = stepsIn('delete', trace).some(
     ({ id, detail }) => detail.old.kind === 'value' && id < (misses.get(detail.key) ?? -1),

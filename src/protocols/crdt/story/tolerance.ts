@@ -1,4 +1,5 @@
 /** Replicas work alone, and each sync brings what one of them lacks. */
+import { own } from '../../../core/base/own.ts';
 import {
   type Fault,
   independentReplicas,
@@ -42,8 +43,8 @@ function whyTolerated(fault: Fault, types: readonly string[], world: World): str
       : undefined;
   if (fault.kind === 'pause' && fault.until !== undefined && survivors(world).includes(fault.process))
     return `No other replica waits for ${fault.process}, and it handles its messages after the pause.`;
-  if (types.length === 0 || !types.every((type) => type in ANY_ORDER)) return undefined;
-  if (fault.kind === 'delay' || fault.kind === 'duplicate') return ANY_ORDER[types[0] ?? ''];
+  if (types.length === 0 || !types.every((type) => Object.hasOwn(ANY_ORDER, type))) return undefined;
+  if (fault.kind === 'delay' || fault.kind === 'duplicate') return own(ANY_ORDER, types[0] ?? '');
   return fault.kind === 'crash'
     ? undefined
     : 'Replicas regularly tell each other which updates they have, and are then sent the missing ones.';

@@ -51,7 +51,6 @@ export function outcome(_: World, run: EndedRun): OutcomeTelling {
 
 /** A slow clock stretches the time to live. That matters only if a name changes, and the resolver answers it later. */
 function riskIn({ scenario, trace }: RunSoFar): Risk | undefined {
-  if (scenario.flaws.length > 0) return undefined;
   for (const fault of scenario.faults) {
     if (fault.kind !== 'drift' || fault.ppm >= 0 || !isResolver(fault.process)) continue;
     const { process } = fault;

@@ -2,6 +2,7 @@
 
 import { timeText } from '../../../core/base/words.ts';
 import {
+  countMeasure,
   eventsOfKind,
   harmMeasure,
   inReach,
@@ -78,9 +79,11 @@ function whyFailed({ process = '', until = 0 }: Job, trace: Trace): string | und
 }
 
 export function measures(_: World, run: RunSoFar): readonly RunResult[] {
+  const queries = eventsOfKind(run.trace, 'send').filter((id) => run.trace.word(id) === 'Query');
   return [
     diskMeasure(hasLostZone(run)),
     harmMeasure('stale-answers', 'The number of outdated answers', oldAnswers(run).length),
+    countMeasure('queries', 'The number of queries to name servers', queries.length),
   ];
 }
 

@@ -22,7 +22,7 @@ export function outcome(world: World, { scenario, trace, verdicts }: EndedRun): 
   const ahead = largestLead({ scenario, trace });
   if (lost.length === 0 && ahead && ahead.lead >= NOTABLE_LEAD) {
     const fault = `${roundedLength(ahead.lead)} ahead of every clock`;
-    const plain = `${ending}. The timestamp of ${writeText(ahead.write)} was ${fault}.`;
+    const plain = `${ending}, but the timestamp of ${writeText(ahead.write)} was ${fault}.`;
     const text = `${plain} The naive hybrid clock puts no bound on that lead.`;
     return { text, plain, assumes: CLOCK_RULES, result: 'allowed', phrases: { ...phrases, fault } };
   }

@@ -1,4 +1,5 @@
 /** A client needs its quorums. Stand-ins make the count uncertain. */
+import { own } from '../../../core/base/own.ts';
 import { statesIn, type Tolerance, tolerated } from '../../../core/sim/define.ts';
 import { client } from '../algorithm/client.ts';
 
@@ -19,7 +20,7 @@ export const tolerance: Tolerance = {
       return tolerated('An early comparison does no harm: a replica takes only values that are newer than its own.');
     if (send === undefined) return undefined;
     const type = trace.word(send);
-    if (fault.kind === 'drop') return tolerated(SPARE[type]);
+    if (fault.kind === 'drop') return tolerated(own(SPARE, type));
     if (fault.kind !== 'duplicate') return undefined;
     if (type === 'Write')
       return tolerated('A replica stores a version only once, and the client counts each replica once.');
