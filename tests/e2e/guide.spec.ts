@@ -1,5 +1,5 @@
 /** The guide beside the figure. */
-import { expect, expectClean, pressLastMoment, test } from './lab.ts';
+import { expect, expectClean, test } from './lab.ts';
 
 test('a try edits the run and plays it, and one undo takes it back', async ({ page }) => {
   await page.goto('./#/consensus/two-proposers');
