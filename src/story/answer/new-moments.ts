@@ -1,10 +1,12 @@
 /** Decides which moments of a run the other run lacks. An event that only comes at another time, or in other words, is not new. */
 
+import { present } from '../../core/base/assert.ts';
 import type { Pieces } from '../../core/base/pieces.ts';
-import type { TrueTime } from '../../core/model/scenario.ts';
+import type { ProcessId, TrueTime } from '../../core/model/scenario.ts';
 import type { EventId } from '../../core/model/trace/trace-event.ts';
 import { eventsOfKind } from '../../core/sim/define/work.ts';
 import type { Simulation } from '../../core/sim/engine/handle.ts';
+import { processesIn } from '../../core/sim/staging/lines.ts';
 import { faultOccurrencesAt } from '../moments/fault-occurrences.ts';
 import { type Moment, momentOfEvent, WEIGHTS } from '../moments/moment.ts';
 import { sentencesIn } from '../moments/moments.ts';
@@ -35,13 +37,14 @@ export function* newsIn(side: Aligned, other: Simulation, faults: readonly numbe
   const timeOf = (id: EventId) => trace.at(Math.min(id, trace.length - 1));
   const told = yield* sentencesIn(run, timeOf(first), Math.min(timeOf(first + MAX_READ.all), run.reached - 1));
   const all = told.flatMap((moment) => ownPart(run, moment));
+  const hit = faults.flatMap((index) => processesIn(present(run.scenario.faults[index], 'fault')).slice(0, 1));
   const groups = new Map<string, EventMoment[]>();
   for (const moment of all) {
-    const meaning = meaningOf(run, moment);
+    const meaning = meaningOf(run, moment, hit);
     if (groups.get(meaning)?.push(moment) === undefined) groups.set(meaning, [moment]);
   }
   const fresh = new Set<EventMoment>();
-  for (const group of groups.values()) for (const moment of yield* newAmong(group, side, other)) fresh.add(moment);
+  for (const group of groups.values()) for (const moment of yield* newAmong(group, side, other, hit)) fresh.add(moment);
   const isOwn = ({ at }: Moment) => faultOccurrencesAt(run, at).some(({ index }) => faults.includes(index));
   const isFault = ({ at, event }: EventMoment) => faultOccurrencesAt(run, at).some((one) => one.events.includes(event));
   const isLoss = ({ at }: Moment) => faultOccurrencesAt(run, at).every(({ phase }) => phase === 'loss');
@@ -74,13 +77,18 @@ function ownPart(run: Simulation, moment: Moment): readonly EventMoment[] {
 }
 
 /** The moments of `group` mean the same. */
-function* newAmong(group: readonly EventMoment[], side: Aligned, other: Simulation): Pieces<readonly EventMoment[]> {
+function* newAmong(
+  group: readonly EventMoment[],
+  side: Aligned,
+  other: Simulation,
+  hit: readonly ProcessId[],
+): Pieces<readonly EventMoment[]> {
   const [sample] = group;
   if (sample === undefined) return [];
   const { run } = side;
-  const meaning = meaningOf(run, sample);
+  const meaning = meaningOf(run, sample, hit);
   const isAlike = (moment: Moment) => {
-    const words = meaningOf(other, moment);
+    const words = meaningOf(other, moment, hit);
     return moment.text === sample.text || words.startsWith(meaning) || meaning.startsWith(words);
   };
   const theirs: Moment[] = [];
@@ -89,13 +97,14 @@ function* newAmong(group: readonly EventMoment[], side: Aligned, other: Simulati
     if (moment && isAlike(moment) && theirs.push(moment) > RARE) return [];
     yield;
   }
+  if (theirs.length === 0) return group.filter((moment) => !hasTwin(side, other, moment));
+  if (sample.weight === 'detail' || sample.weight === 'turn') return [];
   // One more election is news, also in a run that has another.
-  if (theirs.length > 0 && (sample.weight === 'detail' || sample.weight === 'turn')) return [];
   const surplus = theirs.reduce((left, { at }) => {
     const nearest = left.toSorted((a, b) => Math.abs(a.at - at) - Math.abs(b.at - at))[0];
     return left.filter((moment) => moment !== nearest);
   }, group);
-  return surplus.filter((moment) => !hasTwin(side, other, moment));
+  return surplus.filter(({ event }) => side.likeness(event) !== 'same');
 }
 
 /** The other run's events of the same kind since the runs parted, the nearest in time first. */
@@ -121,9 +130,13 @@ function breaksAnyway(run: Simulation, other: Simulation, at: TrueTime): boolean
     .every(({ claim }) => other.verdicts.some((one) => one.claim === claim && one.holds === false));
 }
 
-/** The role of its process, who joins or leaves a group, and its title without numbers. */
-function meaningOf(run: Simulation, { process = '', title, event = 0 }: Moment): string {
-  return `${withoutNumbers(process)}|${changeOfMembers(run, event)}|${withoutNumbers(title)} `;
+/**
+ * The role of its process, who joins or leaves a group, and its title without numbers. It matters whether the title
+ * speaks of a process that the edit has `hit`: "S1 suspects S2" is news after a crash of S2, whoever else is suspected.
+ */
+function meaningOf(run: Simulation, { process = '', title, event = 0 }: Moment, hit: readonly ProcessId[]): string {
+  const named = title.split(/\W/).filter((word) => word !== process && hit.includes(word));
+  return `${withoutNumbers(process)}|${changeOfMembers(run, event)}|${named}|${withoutNumbers(title)} `;
 }
 
 export function withoutNumbers(text: string): string {

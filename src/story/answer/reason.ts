@@ -15,6 +15,7 @@ import { addedFaults } from './edits.ts';
 import { reasonFor, tellNoArrival } from './no-effect.ts';
 import { beginOf } from './other-lines.ts';
 import { whyUnused } from './settings.ts';
+import { endsAlike } from './tell-result.ts';
 
 /** For an edit after which every process does the same. */
 export function* whyNothing(
@@ -51,6 +52,8 @@ export function whyThisVerdict(
   if (difference === 'better') return undefined;
   if (isWorse(difference))
     return first(({ isTolerated }) => !isTolerated) ?? (difference === 'slower' ? tolerated() : undefined);
+  // The damage differs, so that the fault is tolerated would be no reason.
+  if (difference === 'same' && !endsAlike(comparison)) return first(({ isTolerated }) => !isTolerated);
   const deleted = faults.length === 0 && !isWorseAtAll ? addedFaults(other.run, now.run.scenario) : [];
   const former = firstReason(other.run, now.run, deleted, ({ isTolerated }) => isTolerated);
   return (former && strings.didNoHarm(former)) || (tolerated() ?? tellEarlierWork(comparison, faults));

@@ -4,14 +4,14 @@ import * as strings from '#strings/effects.ts';
 import type { Pieces } from '../../core/base/pieces.ts';
 import { firstSentences, joined } from '../../core/base/words.ts';
 import type { TrueTime } from '../../core/model/scenario.ts';
-import type { Comparison } from '../effects/compare-runs.ts';
+import { type Comparison, isBroken } from '../effects/compare-runs.ts';
 import { isWorse, type Row } from '../effects/difference.ts';
 import { ACTS, haveSame } from '../effects/reach-of-change.ts';
 import { momentOfEvent, shortened, WEIGHTS } from '../moments/moment.ts';
 import { type Alignment, align } from '../path/alignment.ts';
 import { chooseMoments } from './choose-moments.ts';
 import { addedOrders, changesSetup, hasOrders } from './edits.ts';
-import { type EventMoment, type News, newsIn } from './new-moments.ts';
+import { type EventMoment, type News, newsIn, withoutNumbers } from './new-moments.ts';
 import { momentsOfOrders } from './order-moments.ts';
 import { tellOtherLine, tellOtherMessage } from './other-lines.ts';
 import { breaksBefore, whyThisVerdict } from './reason.ts';
@@ -42,29 +42,32 @@ export function* tellEdit(comparison: Comparison, faults: readonly number[], row
 
   const actsAlike = yield* haveSame(ACTS, run.trace, other.run.trace);
   const moments = yield* chooseMoments(alignment, news, comparison);
-  const isStory = moments.length > 1 && !actsAlike;
+  const isNew = (moment: EventMoment) => news.fresh.includes(moment);
+  const isStory = moments.length > 1 && moments.some(isNew) && !actsAlike;
   const otherLine =
     finding && faults.length > 0 && (tellOtherLine(run, other.run, faults) ?? tellOtherMessage(run, other.run, faults));
-  // The verdict says that the outcome is the same.
-  const caveat = (isStory || difference !== 'same' || !endsAlike(comparison)) && caveatOf(comparison, faults);
+  // The verdict "same outcome" says that the run goes wrong either way.
+  const caveat =
+    (isStory || isBroken(now) || difference !== 'same' || !endsAlike(comparison)) && caveatOf(comparison, faults);
   const lacking = (missing: EventMoment) => [
     strings.noLonger(missing.text),
     otherLine,
     avoided?.kind !== 'harm' && caveat,
   ];
   // A better run is explained by the harm that it is spared.
-  const spared = difference === 'better' || avoided ? yield* missingMoments(alignment, comparison) : [];
+  const spared = difference === 'better' || avoided ? yield* missingMoments(alignment, comparison, news) : [];
   const harm = spared.find(({ weight }) => weight === 'harm');
   if (harm && !isWorse(difference)) return told(isStory, moments.slice(0, isStory ? 2 : 1), lacking(harm));
   if (isStory) return told(true, moments, [otherLine, caveat]);
 
   const one = moments.slice(0, 1);
-  if (breaksBefore(comparison, faults)) return told(false, one, [strings.breaksEarlier]);
+  const weighty = one.filter(({ weight }) => weight === 'key' || weight === 'harm');
+  if (breaksBefore(comparison, faults)) return told(false, weighty, [strings.breaksEarlier]);
   const reason = whyThisVerdict(comparison, faults, difference === 'slower' || rows.length + one.length > 0);
-  if (reason) return told(false, one, [reason, otherLine, caveat]);
+  if (reason) return told(false, one.filter(isNew), [reason, otherLine, caveat]);
   const hit = one.length === 0 && news.hit ? [news.hit] : one;
   if (one.length === 0 && actsAlike && !isWorse(difference)) return told(false, hit, [strings.nobodyReacts, caveat]);
-  const missing = yield* missingReason(alignment, comparison, one[0], faults.length > 0);
+  const missing = yield* missingReason(alignment, comparison, news, one[0], faults.length > 0);
   if (missing) return told(false, one, lacking(missing));
   const reworded = hit.length === 0 && faults.length === 0 ? rewordedMoment(alignment, news) : undefined;
   return told(false, reworded ? [reworded] : hit, [otherLine, caveat]);
@@ -91,25 +94,30 @@ function caveatOf(comparison: Comparison, faults: readonly number[]): string {
 function* missingReason(
   alignment: Alignment,
   comparison: Comparison,
+  news: News,
   shown: EventMoment | undefined,
   isFault: boolean,
 ): Pieces<EventMoment | undefined> {
   const { difference } = comparison;
   if (shown?.result === 'broken') {
-    const missing = yield* missingMoments(alignment, comparison);
+    const missing = yield* missingMoments(alignment, comparison, news);
     return missing.findLast(({ weight, at }) => weight === 'key' && at <= shown.at);
   }
   // A fault that does no harm is not explained by what it prevents.
   if (difference !== 'better' && (shown !== undefined || isFault)) return undefined;
-  const missing = yield* missingMoments(alignment, comparison);
+  const missing = yield* missingMoments(alignment, comparison, news);
   return missing.find(({ weight }) => weight !== 'harm' || !isWorse(difference));
 }
 
 /** The moments that only the other run has, the weightiest first. A protocol's own words come before a claim's. */
-function* missingMoments({ other }: Alignment, { now }: Comparison): Pieces<readonly EventMoment[]> {
+function* missingMoments({ other }: Alignment, { now }: Comparison, { all }: News): Pieces<readonly EventMoment[]> {
   const { fresh } = yield* newsIn(other, now.ahead ?? now.later ?? now.run, []);
   const rankOf = ({ weight, result }: EventMoment) => 2 * WEIGHTS.indexOf(weight) - Number(result !== undefined);
-  return fresh.filter(({ weight }) => weight !== 'detail').sort((a, b) => rankOf(b) - rankOf(a));
+  // One of several alike would be quoted as if none were left.
+  const left = new Set(all.map(({ title }) => withoutNumbers(title)));
+  return fresh
+    .filter(({ weight, title }) => weight !== 'detail' && !left.has(withoutNumbers(title)))
+    .sort((a, b) => rankOf(b) - rankOf(a));
 }
 
 /** A setting may only change the numbers of a run. It shows in the weightiest sentence that reads differently. */

@@ -34,7 +34,7 @@ export function doubtAbout(run: Simulation, told: OutcomeTelling | undefined): D
 export function riskOf(run: Simulation, told: OutcomeTelling | undefined): Risk | undefined {
   if (told?.risk !== undefined) return told.risk;
   const flaw = flawsInForce(run).find(({ breaks }) => breaks.length > 0);
-  if (flaw !== undefined) return { text: strings.lacksRule(asSentence(flaw.rule)) };
+  if (flaw !== undefined && !told?.toleratesFlaws) return { text: strings.lacksRule(asSentence(flaw.rule)) };
   // A changed rule may well be safe, but no single run shows that.
   return run.scenario.rules && hasDeparted(run) ? { text: noProof } : undefined;
 }

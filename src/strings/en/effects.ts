@@ -86,4 +86,4 @@ export const lostAtCrashedAnyway = (process: string) => `The message is lost eit
 export const lostOnCutAnyway = 'The message is lost either way, because its link is cut.';
 export const droppedAnyway = 'Another fault already drops this message.';
 export const didNothing = (reason: string) => `The fault did nothing. ${reason}`;
-export const didNoHarm = (reason: string) => `The fault did no harm. With it: ${reason}`;
+export const didNoHarm = (reason: string) => `With the fault: ${reason}`;

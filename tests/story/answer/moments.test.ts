@@ -102,7 +102,7 @@ network delay=15..25ms
 @300ms..3.6s every=300ms C1 write x
 @450ms..3.6s every=300ms C2 read x
 @1s crash M1`;
-    expect(withLine(before, '@2s crash S2').outcome.text).toContain('cannot repair the chain');
+    expect(withLine(before, '@2s crash S2').outcome.text).toContain('M1 is not running, so nobody repairs the chain');
   });
 
   it('gives a logical clock its own reason', () => {

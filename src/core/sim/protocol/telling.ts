@@ -92,6 +92,8 @@ export interface OutcomeTelling extends Sentence {
   readonly isKey?: boolean | undefined;
   /** With `fine`, the run was only lucky, and is not green. With `allowed`, this is what allows the damage. */
   readonly risk?: Risk | undefined;
+  /** The settings make the run's flaws harmless, so a good end is no luck. */
+  readonly toleratesFlaws?: boolean | undefined;
 }
 
 /** The run's settings or faults give up the promise that its topic is about (docs/dev/protocol-parts.md). */

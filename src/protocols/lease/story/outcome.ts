@@ -87,6 +87,8 @@ function ofData(world: World, run: RunSoFar): OutcomeTelling {
     text: summary(isLate ? 'late write' : 'write'),
     assumes: [isCurrentToken, isCurrentVersion, nextToken, keepsToken, leaseEnd, stillValid],
     plain: summary('write'),
+    // A late write sets the value that is there already.
+    toleratesFlaws: scenario.options.update === 'idempotent' && scenario.flaws.join() === 'no-check-at-store',
     phrases: { settled },
   };
 }
