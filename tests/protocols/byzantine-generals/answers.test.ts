@@ -3,6 +3,8 @@ import { edited } from '../../support/gallery-run.ts';
 import { answerTo, luckOf } from '../two-phase-commit/answer-of.ts';
 
 it.each([
+  ['four-with-a-false-lieutenant', '@94ms crash S4', 'is a traitor anyway'],
+  ['three-with-signatures', '@0s corrupt S2 behaviour=lie-to-all', 'the only loyal general'],
   ['late-is-false', '@0s delay S1-S2.1 by=1ms', 'within its round'],
   ['three-with-signatures', '@60ms crash S3', 'nobody can forge another'],
 ])('%s with "%s" says why', (path, lines, reason) => {
@@ -13,7 +15,7 @@ it.each([
   [
     'four-with-a-false-lieutenant',
     [['corrupt S4 behaviour=lie-to-all', 'corrupt S4 behaviour=lie-to-all\n@51ms crash S3']],
-    'promised only for m = 1',
+    'S4 is a traitor and S3 fails',
   ],
 ])('%s with %j is only lucky', (path, changes, risk) => {
   expect(luckOf(edited(`byzantine-generals/${path}`, ...changes))).toContain(risk);

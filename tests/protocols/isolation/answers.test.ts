@@ -3,6 +3,7 @@ import { edited } from '../../support/gallery-run.ts';
 import { answerTo, luckOf } from '../two-phase-commit/answer-of.ts';
 
 it.each([
+  ['deadlock', '@50ms skew S1 by=1s', 'aborted (deadlock)'],
   ['serializable', '@0s duplicate C1-S1.2', 'does not run the copy'],
   ['serializable', '@0s drop S1-C2.3', 'only when Bob times out and asks again'],
 ])('%s with "%s" says why', (path, lines, reason) => {

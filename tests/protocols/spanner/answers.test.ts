@@ -3,6 +3,8 @@ import { edited } from '../../support/gallery-run.ts';
 import { answerTo, luckOf } from '../two-phase-commit/answer-of.ts';
 
 it.each([
+  ['leader-crashes', '@256ms skew B1 by=1s', 'gives no transfer a timestamp'],
+  ['audit', '@124ms trigger A1 timer=heartbeat', 'An early heartbeat'],
   ['audit', '@118ms delay B1-A1.1 by=80ms', 'only when it hears that the other group is prepared'],
   ['audit', '@50ms wipe A2', 'is only a follower'],
   ['audit', '@10ms skew A2 by=1s', 'followers give no timestamps'],

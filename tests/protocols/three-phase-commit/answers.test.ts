@@ -2,12 +2,12 @@ import { expect, it } from 'vitest';
 import { edited } from '../../support/gallery-run.ts';
 import { answerTo, luckOf } from '../two-phase-commit/answer-of.ts';
 
-it.each([['one-transaction', '@0s delay S2-T1.2 by=40ms', 'all wait for the slowest']])(
-  '%s with "%s" says why',
-  (path, lines, reason) => {
-    expect(answerTo(`three-phase-commit/${path}`, lines)).toContain(reason);
-  },
-);
+it.each([
+  ['one-transaction', '@115ms crash T1', 'aborted without the coordinator'],
+  ['one-transaction', '@0s delay S2-T1.2 by=40ms', 'all wait for the slowest'],
+])('%s with "%s" says why', (path, lines, reason) => {
+  expect(answerTo(`three-phase-commit/${path}`, lines)).toContain(reason);
+});
 
 it.each([
   ['one-transaction', [['write x=1', 'write x=1\n@0s drop S2-T1.2']], 'but T1 timed out on S2'],

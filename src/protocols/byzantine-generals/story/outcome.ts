@@ -67,9 +67,12 @@ export function outcome(world: World, run: RunSoFar): OutcomeTelling {
     };
   }
   const decided = [...attack, ...retreat];
+  if (traitors === all) return { result: 'open', text: 'Every general is a traitor, so nobody has to agree.' };
   if (decided.length === 0) return { result: 'open', text: 'No loyal general has decided.' };
   const value = attack.length > 0 ? 'attack' : 'retreat';
   const out = loyalWith(undefined, world, run);
+  if (decided.length === 1 && out.length === 0)
+    return { result: 'fine', text: `${decided[0]}, the only loyal general, ${value}s. It has nobody to agree with.` };
   const settled = out.length > 0 ? tellDeed(decided, value) : `All loyal generals ${value}`;
   const despite =
     traitors > 0 && haveAllActed(world, run) ? `, despite ${count(traitors, 'traitor')} among ${all} generals` : '';

@@ -24,10 +24,23 @@ export function excessRisk(world: World, run: RunSoFar): Risk | undefined {
   if (commander === undefined || faulty.length <= commander.traitors) return undefined;
   // Nobody can forge the order of a loyal commander, however many try.
   if (commander.signed && !faulty.includes(commander.id)) return undefined;
-  const who = faulty.length > 3 ? `${faulty.length} generals` : listOf(faulty);
-  const deeds = faulty.length === 1 ? 'lies, fails or is late' : 'lie, fail or are late';
-  const text = `${who} ${deeds}, but agreement is promised only for m = ${count(commander.traitors, 'faulty general')}.`;
+  const text = `${tellFaulty(faulty, world, run)}, but agreement is promised only with up to m = ${count(commander.traitors, 'faulty general')}.`;
   return { text, damage: disagreement.id };
+}
+
+function tellFaulty(faulty: readonly ProcessId[], { at }: World, { scenario, trace }: RunSoFar): string {
+  if (faulty.length > 3) return `${faulty.length} generals lie, fail or are late`;
+  const traitors = faulty.filter((id) => traitorsIn(scenario, at).has(id));
+  const others = faulty.filter((id) => !traitors.includes(id));
+  const failed = others.filter((process) => stepsIn('decide', trace, { process }).length === 0);
+  const late = others.filter((id) => !failed.includes(id));
+  const part = (ids: readonly ProcessId[], one: string, many: string) =>
+    ids.length === 0 ? [] : [`${listOf(ids)} ${ids.length === 1 ? one : many}`];
+  return listOf([
+    ...part(traitors, 'is a traitor', 'are traitors'),
+    ...part(failed, 'fails', 'fail'),
+    ...part(late, 'is not heard in time', 'are not heard in time'),
+  ]);
 }
 
 export function shortageRisk(world: World): Risk | undefined {

@@ -11,6 +11,7 @@ import {
   type World,
 } from '../../../core/sim/define.ts';
 import type { Why } from '../../../core/sim/protocol/tolerance.ts';
+import { traitorsIn } from '../algorithm/lies.ts';
 import { general } from '../algorithm/machine.ts';
 import { stepsIn } from '../algorithm/messages.ts';
 import { excessRisk, faultyIn, shortageRisk } from './risk.ts';
@@ -41,5 +42,6 @@ function ofFaultyGeneral(fault: Fault, run: Run): Why | undefined {
     return tolerated('Every loyal lieutenant has the commander’s signed order, and nobody can forge another.');
   const bound = `${processes.length} generals ${signed ? 'with signatures tolerate' : 'can outvote'} ${count(traitors, 'traitor')}`;
   if (fault.kind === 'corrupt') return tolerated(`The lieutenants compare what they have heard, and ${bound}.`);
+  if (traitorsIn(run.scenario, fault.at).has(who)) return tolerated(`${who} is a traitor anyway, and ${bound}.`);
   return tolerated(`At worst this makes ${who} look like a traitor, and ${bound}.`);
 }

@@ -1,10 +1,10 @@
 /** How the transactions ended, and whether the level allowed an anomaly. */
 
-import { count, joined } from '../../../core/base/words.ts';
+import { count, joined, listOf } from '../../../core/base/words.ts';
 import type { Anomaly } from '../../../core/check/transactions/transaction.ts';
 import { type EndedRun, type OutcomeTelling, type RunSoFar, statesIn, type World } from '../../../core/sim/define.ts';
 import { wipedAt } from '../../common/past-events.ts';
-import { itemText, stepsIn } from '../algorithm/messages.ts';
+import { itemText, REASONS, stepsIn } from '../algorithm/messages.ts';
 import type { Store } from '../algorithm/state.ts';
 import { database } from '../algorithm/store.ts';
 import { anomalyAt, latestAnomaly } from '../claims/anomalies.ts';
@@ -31,7 +31,7 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling {
   }
   const anomaly = latestAnomaly(store) ?? firstAnomaly(store, run);
   if (anomaly === undefined) {
-    const ending = withoutAnomaly(store);
+    const ending = withoutAnomaly(store, run);
     const risk = ending.result === 'fine' ? riskOf(store.level, run.trace) : undefined;
     return { ...ending, risk, safe: 'No anomaly was found.' };
   }
@@ -62,7 +62,7 @@ function firstAnomaly(store: Store, { matches, trace }: EndedRun): Anomaly | und
   return anomalyAt(store, commits.length);
 }
 
-function withoutAnomaly(store: Store): OutcomeTelling {
+function withoutAnomaly(store: Store, { trace }: RunSoFar): OutcomeTelling {
   const { committed, open, begun } = store;
   const doctors = onCall(store);
   if (doctors?.length === 0) {
@@ -71,11 +71,14 @@ function withoutAnomaly(store: Store): OutcomeTelling {
   }
   if (open.length > 0)
     return {
-      text: `The run ends with ${count(open.length, 'open transaction')}. No anomaly was found so far.`,
+      text: `${open.length > 2 ? `${open.length} clients` : listOf(open.map(({ client }) => client))} still ${open.length === 1 ? 'has' : 'have'} an open transaction. No anomaly was found so far.`,
       result: 'open',
     };
   const aborted = begun - committed.length;
-  const endings = `${count(committed.length, 'transaction')} committed${aborted > 0 ? ` and ${aborted} aborted` : ''}`;
+  const reasons = new Set(stepsIn('decide', trace).flatMap(({ detail }) => detail.reason ?? []));
+  const [reason] = reasons;
+  const why = reason !== undefined && reasons.size === 1 ? ` (${REASONS[reason]})` : '';
+  const endings = `${count(committed.length, 'transaction')} committed${aborted > 0 ? ` and ${aborted} aborted${why}` : ''}`;
   const settled = doctors && `${count(doctors.length, 'doctor')} ${doctors.length === 1 ? 'is' : 'are'} still on call`;
   return {
     text: `${settled === undefined ? '' : `${settled}. `}${endings}. No anomaly was found.`,

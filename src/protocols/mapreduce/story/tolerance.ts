@@ -58,6 +58,12 @@ function ofWorker(fault: Fault, { scenario, trace }: Run): Why | undefined {
     return tolerated(
       scenario.options.randomMap !== true && 'A task’s result depends only on its input, not on when it finishes.',
     );
+  if (fault.kind === 'crash' || fault.kind === 'pause') {
+    const isLeftOut =
+      stepsIn('end', trace).some((end) => end.at > at) &&
+      stepsIn('finish', trace, { process }).every((step) => step.at <= at);
+    return tolerated(isLeftOut && `Any worker can do any task, so the others finish the job without ${process}.`);
+  }
   if (fault.kind !== 'wipe') return undefined;
   if (stepsIn('map', trace, { process }).every((step) => step.at > at))
     return tolerated(`A worker’s disk holds only the output of its maps, and ${process} has finished none yet.`);

@@ -15,7 +15,7 @@ import {
   type World,
 } from '../../../core/sim/define.ts';
 import { dueTasks, master, runnersOf } from '../algorithm/master.ts';
-import { stepsIn } from '../algorithm/messages.ts';
+import { isMap, stepsIn } from '../algorithm/messages.ts';
 import { FILE_SYSTEM, MASTER } from '../algorithm/options.ts';
 import { lackedMaps, worker } from '../algorithm/worker.ts';
 import { isAborted, outputIn } from './outcome.ts';
@@ -60,6 +60,9 @@ export function waitsFor(who: ProcessId, world: World): Wait | undefined {
     const wait = waitOfWorker(via, world);
     if (wait !== undefined) return { ...wait, via };
   }
+  const via = inReach(world, who, runners).find((id) => inReach(world, id, [FILE_SYSTEM]).length === 0);
+  if (via !== undefined && !due.some(isMap))
+    return { text: `${via} needs the file system for the result of its reduce task.`, needs: [FILE_SYSTEM], via };
   const running = due.filter((task) => runnersOf(state, task).length > 0);
   return { text: `${who} waits for ${listOf(running)}.`, needs: runners };
 }

@@ -11,6 +11,7 @@ import {
 } from '../../../core/sim/define.ts';
 import type { Why } from '../../../core/sim/protocol/tolerance.ts';
 import { isMiner } from '../algorithm/cast.ts';
+import { blocksAfter } from '../algorithm/chain.ts';
 import { payloadAt, stepsIn } from '../algorithm/messages.ts';
 import { runningNodes } from './outcome.ts';
 
@@ -19,6 +20,8 @@ type Run = RunSoFar & { readonly world: World; readonly hit: readonly EventId[] 
 export const tolerance: Tolerance = { ofFault: (fault, run) => ofNode(fault, run) ?? ofBlocks(fault, run) };
 
 function ofNode(fault: Fault, { trace }: Run): Why | undefined {
+  if (fault.kind === 'trigger' && fault.timer === 'proofOfWork')
+    return tolerated(`This timer stands for luck in mining, so ${fault.process} just finds its next block sooner.`);
   if (fault.kind !== 'crash' && fault.kind !== 'pause' && fault.kind !== 'wipe') return undefined;
   const { process, at } = fault;
   const fetch = stepsIn('fetch', trace, { process }).find((step) => step.at >= at);
@@ -61,5 +64,11 @@ function ofBlocks(fault: Fault, run: Run): Why | undefined {
       trace.to(id) === trace.to(send) &&
       payloadAt('Chain', trace, id)?.blocks.some((one) => one.id === block),
   );
-  return tolerated(isFetched && `A later block shows ${to} that it lacks ${block}, so it fetches the missing part.`);
+  if (isFetched) return tolerated(`A later block shows ${to} that it lacks ${block}, so it fetches the missing part.`);
+  const [node] = runningNodes(world);
+  if (node === undefined || tips.size > 1) return undefined;
+  const kept = blocksAfter(node.chains, node.best.tip.id, () => false).map(({ id }) => id);
+  const isStale = !kept.includes(block ?? '');
+  const text = `${to} does not need ${block}, because the chain that wins leaves that block out.`;
+  return isStale ? { text, isTolerated: true, isOnlyIfHarmless: true } : undefined;
 }

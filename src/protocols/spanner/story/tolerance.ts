@@ -32,7 +32,11 @@ const WAITS: Readonly<Record<string, string>> = {
 export const tolerance: Tolerance = {
   needs: () => Object.entries(GROUPS).map(([account, group]) => majorityNeed(group, `servers of ${account}’s group`)),
   ofClock: ({ process, at }, run) => ofClock(process, at, run),
-  ofFault: (fault, run) => (fault.kind === 'wipe' ? ofWipe(fault.process, fault.at, run) : ofMessage(fault, run)),
+  ofFault(fault, run) {
+    if (fault.kind === 'trigger' && fault.timer === 'heartbeat')
+      return tolerated('An early heartbeat only repeats what the followers would soon hear from their leader anyway.');
+    return fault.kind === 'wipe' ? ofWipe(fault.process, fault.at, run) : ofMessage(fault, run);
+  },
 };
 
 function isFollower(process: ProcessId, { scenario, trace }: RunSoFar): boolean {
@@ -46,7 +50,15 @@ function isFollower(process: ProcessId, { scenario, trace }: RunSoFar): boolean 
 function ofClock(process: ProcessId, at: number, run: RunSoFar): Why | undefined {
   if (isFollower(process, run)) return tolerated(`${process} is only a follower, and followers give no timestamps.`);
   const readings = readingsIn(run).filter((one) => one.process === process && one.at >= at);
-  if (readings.length === 0) return undefined;
+  if (readings.length === 0) {
+    const stamps = (name: 'prepare' | 'decide') => stepsIn(name, run.trace, { process }).some((step) => step.at >= at);
+    if (stamps('decide') || !run.scenario.processes.includes(process)) return undefined;
+    return tolerated(
+      stamps('prepare')
+        ? `The clock of ${process} only sets a lower bound for the commit timestamp, and the coordinator waits until that is past.`
+        : `${process} gives no transfer a timestamp after this fault.`,
+    );
+  }
   const epsilon = epsilonOf(run.scenario);
   if (readings.every(({ error }) => Math.abs(error) <= epsilon))
     return tolerated(

@@ -8,8 +8,16 @@ import {
   type Work,
   type World,
 } from '../../../core/sim/define.ts';
-import { databasesText, isCoordinator, waitForVotes, waitOfClient, workWith } from '../../two-phase-commit/shared.ts';
+import {
+  databasesText,
+  endings,
+  isCoordinator,
+  waitForVotes,
+  waitOfClient,
+  workWith,
+} from '../../two-phase-commit/shared.ts';
 import { coordinator } from '../algorithm/coordinator.ts';
+import { lastStep } from '../algorithm/messages.ts';
 import { participant } from '../algorithm/participant.ts';
 import { elects } from '../algorithm/termination.ts';
 
@@ -19,7 +27,7 @@ export function work(world: World, run: RunSoFar): readonly Work[] {
 
 export function waitsFor(who: ProcessId, world: World, run: RunSoFar): Wait | undefined {
   const state = stateIn(coordinator, world, who) ?? stateIn(participant, world, who);
-  if (state === undefined) return waitOfClient(who, world, run);
+  if (state === undefined) return waitAfterTakeOver(who, world, run);
   const { txn, awaited, others } = state;
   const role = world.processes.find(({ id }) => id === who)?.snapshot.value;
   if ('prepared' in state && state.prepared && !elects(state))
@@ -40,4 +48,18 @@ export function waitsFor(who: ProcessId, world: World, run: RunSoFar): Wait | un
   if ('current' in state) return waitForVotes(who, state);
   if (state.prepared === null) return undefined;
   return { text: `${who} voted yes on transaction ${txn}, and waits for ${state.leader}.`, needs: [state.leader] };
+}
+
+/** A new coordinator ends the transaction, but does not know the client. */
+function waitAfterTakeOver(who: ProcessId, world: World, run: RunSoFar): Wait | undefined {
+  const wait = waitOfClient(who, world, run);
+  const txn = lastStep('take-over', run.trace)?.detail.txn;
+  if (wait === undefined || txn === undefined) return wait;
+  const { decisions, splits } = endings(run);
+  const ends = decisions.filter(({ detail }) => detail.txn === txn);
+  const [end] = ends;
+  if (end === undefined || splits.includes(txn) || ends.some(({ process }) => isCoordinator(process))) return wait;
+  const deciders = databasesText([...new Set(ends.map(({ process }) => process))].sort());
+  const ended = end.detail.outcome === 'commit' ? 'committed' : 'aborted';
+  return { ...wait, text: `${deciders} ${ended} without the coordinator, but only it can answer ${who}.` };
 }
