@@ -3,6 +3,7 @@ import { edited } from '../../support/gallery-run.ts';
 import { answerTo, luckOf } from '../two-phase-commit/answer-of.ts';
 
 it.each([
+  ['three-do-not-decide', '@48ms crash S3', 'counts as “retreat”'],
   ['four-with-a-false-lieutenant', '@94ms crash S4', 'is a traitor anyway'],
   ['three-with-signatures', '@0s corrupt S2 behaviour=lie-to-all', 'the only loyal general'],
   ['late-is-false', '@0s delay S1-S2.1 by=1ms', 'within its round'],

@@ -3,7 +3,7 @@ import { edited } from '../../support/gallery-run.ts';
 import { answerTo, luckOf } from '../two-phase-commit/answer-of.ts';
 
 it.each([
-  ['word-count', '@20ms pause W4', 'finish the job without'],
+  ['word-count', 'set reduces=1; @20ms pause W4', 'finish the job without'],
   ['random-map', '@421ms partition M1,W1,W4/W2,W3,F1', 'needs the file system'],
   ['word-count', '@0s drop W3-M1.2', '3 missed pings'],
   ['word-count', '@0s drop W3-W1.1', 'can fetch it again'],

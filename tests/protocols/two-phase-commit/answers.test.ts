@@ -3,6 +3,7 @@ import { edited } from '../../support/gallery-run.ts';
 import { answerTo, luckOf } from './answer-of.ts';
 
 it.each([
+  ['one-transaction', '@0s drop T1-C1.1', 'repeats its answer'],
   ['one-transaction', '@0s duplicate C1-T1.1', 'starts no second transaction'],
   ['one-transaction', '@0s delay S2-T1.1 by=80ms', 'wait for the slowest database'],
   ['one-transaction', '@0s delay T1-S2.2 by=80ms', 'keeps its data locked until it knows the decision'],

@@ -4,6 +4,7 @@ import {
   type EventId,
   eventsOfKind,
   type Fault,
+  type ProcessId,
   type RunSoFar,
   statesIn,
   type Tolerance,
@@ -14,6 +15,7 @@ import type { Why } from '../../../core/sim/protocol/tolerance.ts';
 import { traitorsIn } from '../algorithm/lies.ts';
 import { general } from '../algorithm/machine.ts';
 import { stepsIn } from '../algorithm/messages.ts';
+import { reportsOf } from './reports.ts';
 import { excessRisk, faultyIn, shortageRisk } from './risk.ts';
 
 type Run = RunSoFar & { readonly world: World; readonly hit: readonly EventId[] };
@@ -36,7 +38,8 @@ function ofFaultyGeneral(fault: Fault, run: Run): Why | undefined {
   const who = faulty.find((id) => suspects.includes(id));
   const isBeforeEnd = stepsIn('decide', trace).some(({ at }) => at >= fault.at);
   if (!commander || !who || !isBeforeEnd || fault.kind === 'duplicate') return undefined;
-  if (excessRisk(world, run) ?? shortageRisk(world)) return undefined;
+  if (excessRisk(world, run) ?? shortageRisk(world))
+    return commander.signed || fault.kind === 'corrupt' ? undefined : ofSilence(who, fault, run);
   const { signed, traitors, processes } = commander;
   if (signed && !faulty.includes(commander.id))
     return tolerated('Every loyal lieutenant has the commander’s signed order, and nobody can forge another.');
@@ -44,4 +47,14 @@ function ofFaultyGeneral(fault: Fault, run: Run): Why | undefined {
   if (fault.kind === 'corrupt') return tolerated(`The lieutenants compare what they have heard, and ${bound}.`);
   if (traitorsIn(run.scenario, fault.at).has(who)) return tolerated(`${who} is a traitor anyway, and ${bound}.`);
   return tolerated(`At worst this makes ${who} look like a traitor, and ${bound}.`);
+}
+
+/** Beyond the promise, what a lieutenant does without a message explains the decision. */
+function ofSilence(who: ProcessId, { at }: Fault, { scenario, trace }: Run): Why | undefined {
+  const isTraitor = traitorsIn(scenario, at).has(who);
+  const reports = [...reportsOf(trace, trace.length).values()].filter(({ from }) => from === who);
+  if (reports.length > 0 && reports.every(({ outcome }) => outcome === 'heard')) return undefined;
+  const rule = 'that does not arrive within its round counts as “retreat”.';
+  const text = isTraitor ? `${who} is a traitor anyway, and a message ${rule}` : `A message ${rule}`;
+  return { text, isTolerated: isTraitor };
 }

@@ -74,9 +74,8 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling {
   const all = nodes.length === run.scenario.processes.length ? 'All nodes' : 'All running nodes';
   const text = joined([
     `${all} follow one chain of ${count(best.tip.height, 'block')}.`,
-    loser && `${loser} has given up the attack.`,
     buyers.length > 0 &&
-      `${SHOP} is paid${stepsIn('undo', run.trace).length > 0 ? ', after a payment was undone for a while' : ''}.`,
+      `${loser ? `${loser} has given up the attack, and ` : ''}${SHOP} is paid${stepsIn('undo', run.trace).length > 0 ? ', after a payment was undone for a while' : ''}.`,
     stale.length > 0 &&
       `${stale.length > 3 ? `${stale.length} other blocks` : listOf(stale)} ${stale.length > 1 ? 'are' : 'is'} left behind.`,
   ]);

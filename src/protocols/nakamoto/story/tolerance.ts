@@ -64,7 +64,8 @@ function ofBlocks(fault: Fault, run: Run): Why | undefined {
       trace.to(id) === trace.to(send) &&
       payloadAt('Chain', trace, id)?.blocks.some((one) => one.id === block),
   );
-  if (isFetched) return tolerated(`A later block shows ${to} that it lacks ${block}, so it fetches the missing part.`);
+  if (isFetched)
+    return tolerated(`Another message shows ${to} the gap in its chain, so it fetches the missing blocks.`);
   const [node] = runningNodes(world);
   if (node === undefined || tips.size > 1) return undefined;
   const kept = blocksAfter(node.chains, node.best.tip.id, () => false).map(({ id }) => id);

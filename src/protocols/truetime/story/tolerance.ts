@@ -13,6 +13,8 @@ import { ownerOf, stepsIn } from '../algorithm/messages.ts';
 
 type Run = RunSoFar & { readonly hit: readonly EventId[] };
 
+const CLOCKS_ALONE = 'Servers order writes by their clocks alone, so no write waits for a message between servers.';
+
 export const tolerance: Tolerance = {
   ofFault,
   ofClock: ({ process, at }, { trace }) => {
@@ -37,6 +39,7 @@ function ofFault(fault: Fault, { scenario: { processes, options }, trace, hit }:
   const types = hit.map((id) => trace.word(id));
   if (fault.kind === 'duplicate' && types.includes('Request'))
     return tolerated('A server knows each request by its number, so the copy gets no second timestamp.');
+  if (fault.kind === 'trigger' && fault.timer === 'safeInterval') return tolerated(CLOCKS_ALONE);
   if (options.offsetCheck) return undefined;
   if ('process' in fault && processes.includes(fault.process)) {
     const isUnused = trace.operations.every(({ key }) => ownerOf(key, processes) !== fault.process);
@@ -45,7 +48,5 @@ function ofFault(fault: Fault, { scenario: { processes, options }, trace, hit }:
     );
   }
   const isAmongServers = types.length > 0 && types.every((type) => type === 'Safe');
-  return tolerated(
-    isAmongServers && 'Servers order writes by their clocks alone, so no write waits for a message between servers.',
-  );
+  return tolerated(isAmongServers && CLOCKS_ALONE);
 }

@@ -1,5 +1,12 @@
 /** Why a fault costs time, or nothing. Three-phase commit shares it. */
-import { type EventId, type Fault, type ProcessId, type RunSoFar, tolerated } from '../../../core/sim/define.ts';
+import {
+  type EventId,
+  eventsOfKind,
+  type Fault,
+  type ProcessId,
+  type RunSoFar,
+  tolerated,
+} from '../../../core/sim/define.ts';
 import type { Why } from '../../../core/sim/protocol/tolerance.ts';
 import { payloadAt, stepsIn } from '../algorithm/messages.ts';
 import { isCoordinator } from '../algorithm/options.ts';
@@ -37,6 +44,15 @@ function ofMessage(kind: 'drop' | 'delay', run: Run): Why | undefined {
   if (send === undefined || second !== undefined) return undefined;
   const from = trace.lanes[trace.from(send)] ?? '';
   const to = trace.lanes[trace.to(send)] ?? '';
+  const request = payloadAt('Reply', trace, send)?.request;
+  if (request !== undefined) {
+    const isRepeat = (id: EventId) =>
+      id > send && trace.to(id) === trace.to(send) && payloadAt('Reply', trace, id)?.request === request;
+    const isRepeated = kind === 'drop' && eventsOfKind(trace, 'send').some(isRepeat);
+    return tolerated(
+      isRepeated && `The decision is already made, and ${from} repeats its answer when ${to} asks again.`,
+    );
+  }
   const decision = payloadAt('Decision', trace, send);
   if (decision !== undefined) {
     const isOwn = ({ detail }: { readonly detail: { readonly txn: number } }) => detail.txn === decision.txn;
