@@ -3,6 +3,7 @@ import { edited } from '../../support/gallery-run.ts';
 import { answerTo, luckOf } from '../two-phase-commit/answer-of.ts';
 
 it.each([
+  ['six-confirmations', '@534ms..949ms crash M1', 'mines on after its restart'],
   ['fork', '@2.4s..2.6s cut M2-M3', 'leaves that block out'],
   ['six-confirmations', '@1s skew M1 by=1s', 'has given up the attack'],
   ['fork', '@0s drop M2-M1.1', 'passes new blocks on'],

@@ -27,6 +27,8 @@ function ofNode(fault: Fault, { trace }: Run): Why | undefined {
   const fetch = stepsIn('fetch', trace, { process }).find((step) => step.at >= at);
   if (fetch && stepsIn('store', trace, { process }).some(({ id }) => id > fetch.id))
     return tolerated(`Every node stores the chain, so ${process} fetches the blocks that it lacks from another node.`);
+  if (fault.kind === 'crash' && stepsIn('mine', trace, { process }).some((step) => step.at > at))
+    return tolerated(`${process} keeps its chain on disk, and mines on after its restart.`);
   const goesOn = stepsIn('mine', trace).some(
     (step) => step.at > at && step.process !== process && step.detail.how === 'honest',
   );

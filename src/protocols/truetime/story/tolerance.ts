@@ -42,6 +42,12 @@ function ofFault(fault: Fault, { scenario: { processes, options }, trace, hit }:
   if (fault.kind === 'trigger' && fault.timer === 'safeInterval') return tolerated(CLOCKS_ALONE);
   if (options.offsetCheck) return undefined;
   if ('process' in fault && processes.includes(fault.process)) {
+    const writes = (name: 'prepare' | 'commit') =>
+      stepsIn(name, trace, { process: fault.process }).filter(({ at }) => at <= fault.at).length;
+    if (fault.kind === 'crash' && writes('commit') > 0 && writes('commit') === writes('prepare')) {
+      const text = `${fault.process} has no write in its commit wait, and keeps its committed writes on disk.`;
+      return { text, isTolerated: true, isOnlyIfHarmless: true };
+    }
     const isUnused = trace.operations.every(({ key }) => ownerOf(key, processes) !== fault.process);
     return tolerated(
       isUnused && `${fault.process} stores none of the keys that are used, and no other server waits for it.`,
