@@ -65,14 +65,16 @@ export function* effectBeside(run: Simulation, scenario: Scenario, faults: reado
   // One run can speak against a changed rule, but not for it.
   const isUnproven = !isWorse(difference) && hasDeparted(run) && !isSame(run.scenario.rules, scenario.rules);
   const rows = rowsOf(comparison, faults, (yield* findOutcome(run))?.brief ?? '');
+  const telling = yield* tellEdit(comparison, faults, rows);
+  const isCauseTold = !isBlameless && telling.moments.some(({ text }) => text.includes(cause));
   return {
     faults,
     name,
-    cause,
+    cause: isCauseTold ? '' : cause,
     ...(isUnproven
       ? { difference: 'undecided', verdict: DIFFERENCE_WORDS.undecided }
       : yield* verdictOf(comparison, faults, isBlameless)),
-    ...(yield* tellEdit(comparison, faults, rows)),
+    ...telling,
     rows,
     ...(yield* pathOf(comparison, faults)),
     result: shortened(tellResult(comparison)),

@@ -49,5 +49,6 @@ function eventsOf(side: Aligned, { requests, actions }: Orders): { events: Reado
   // A request may be answered before the other processes have heard of it.
   const events = setOffBy(side, root, job?.until === undefined || job.until === trace.at(root) ? reached : job.until);
   if (end === undefined) return { events };
-  return { events: new Set([...events, ...waitedFor(trace, end, trace.at(root)).keys()]), end };
+  const awaited = [...waitedFor(trace, end, trace.at(root)).keys()].filter((id) => id > root);
+  return { events: new Set([...events, ...awaited]), end };
 }

@@ -9,6 +9,7 @@ import type { Comparison } from '../effects/compare-runs.ts';
 import { isWorse } from '../effects/difference.ts';
 import { tellMoot } from '../moments/tell-fault.ts';
 import { lastDoneAt } from '../outcome/account.ts';
+import { causeOf, firstUndone } from '../outcome/cause.ts';
 import { firstBroken } from '../standing.ts';
 import { reasonsFor } from '../why/why.ts';
 import { addedFaults } from './edits.ts';
@@ -51,7 +52,9 @@ export function whyThisVerdict(
     first(({ isTolerated, isOnlyIfHarmless }) => isTolerated && !(isOnlyIfHarmless && isWorseAtAll));
   if (difference === 'better') return undefined;
   if (isWorse(difference))
-    return first(({ isTolerated }) => !isTolerated) ?? (difference === 'slower' ? tolerated() : undefined);
+    return (
+      first(({ isTolerated }) => !isTolerated) ?? (difference === 'slower' ? tolerated() : tellNewFailure(comparison))
+    );
   // The damage differs, so that the fault is tolerated would be no reason.
   if (difference === 'same' && !endsAlike(comparison)) return first(({ isTolerated }) => !isTolerated);
   const deleted = faults.length === 0 && !isWorseAtAll ? addedFaults(other.run, now.run.scenario) : [];
@@ -73,6 +76,14 @@ function firstReason(
 export function breaksBefore({ now: { run }, difference }: Comparison, faults: readonly number[]): boolean {
   const { at = null, type } = firstBroken(run) ?? {};
   return difference === 'same' && type === 'safety' && at !== null && at < startOf(run, faults);
+}
+
+/** The outcome gives the cause of the first job that fails. If the edit makes another one fail, that needs its own. */
+function tellNewFailure({ now, finding }: Comparison): string | undefined {
+  const { run, entries, status } = now;
+  const first = firstUndone(entries.filter((one) => one.status === status));
+  const cause = finding?.undone && causeOf(run, finding.undone);
+  return cause && cause !== causeOf(run, first) ? cause : undefined;
 }
 
 function tellEarlierWork({ now }: Comparison, faults: readonly number[]): string | undefined {

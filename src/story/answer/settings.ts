@@ -4,7 +4,7 @@ import * as strings from '#strings/effects.ts';
 import { partitionPoint } from '../../core/base/count-while.ts';
 import { isSame } from '../../core/base/is-same.ts';
 import type { Pieces } from '../../core/base/pieces.ts';
-import { asSentence, joined, roundedLength, timeText } from '../../core/base/words.ts';
+import { asSentence, firstSentences, joined, roundedLength, timeText } from '../../core/base/words.ts';
 import type { TrueTime } from '../../core/model/scenario.ts';
 import type { EventId } from '../../core/model/trace/trace-event.ts';
 import { rulesOf } from '../../core/rules/listing.ts';
@@ -53,7 +53,9 @@ export function* whyUnused(run: Simulation, before: Simulation): Pieces<string |
   const need = option && unmetNeed(option, scenario, protocol);
   return (
     option &&
-    (need ? strings.optionNeeds(need) : ((yield* ofTimers(run, before)) ?? strings.optionNotNeeded(option.hint)))
+    (need
+      ? strings.optionNeeds(need)
+      : ((yield* ofTimers(run, before)) ?? strings.optionNotNeeded(firstSentences(option.hint, 1))))
   );
 }
 

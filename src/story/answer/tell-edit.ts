@@ -86,7 +86,7 @@ function caveatOf(comparison: Comparison, faults: readonly number[]): string {
   const caveat = tellCaveat(comparison);
   if (faults.length > 0) return caveat;
   const { avoided } = comparison;
-  if (avoided?.kind === 'harm') return strings.beforeTheEdit(firstSentences(avoided.result, 1));
+  if (avoided?.kind === 'harm') return strings.beforeTheEdit(firstSentences(avoided.result, 2));
   return caveat === strings.harmAnyway ? strings.wentWrongBefore : caveat;
 }
 

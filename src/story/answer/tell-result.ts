@@ -19,7 +19,7 @@ export function tellResult(comparison: Comparison): string {
 export function tellCaveat({ difference, now, other, finding, avoided }: Comparison): string {
   if (avoided?.kind === 'broken' && !isBroken(now))
     return keepsFlaws(now.run, other.run) && !isUnjudged(now, other) ? strings.hidesFlaw : '';
-  if (avoided?.kind === 'harm') return withoutIt(firstSentences(avoided.result, 1));
+  if (avoided?.kind === 'harm') return withoutIt(firstSentences(avoided.result, 2));
   if (isBroken(now) && isBroken(other)) {
     const { claim } = firstBroken(now.run) ?? {};
     const isShared = other.run.verdicts.some((one) => one.claim === claim && one.holds === false);

@@ -112,7 +112,10 @@ export function causeOf(run: Simulation, job: Job | undefined, before?: TrueTime
     end,
   );
   if (process && !isWaiting && stopped(until) !== stopped(end))
-    return joined([obstacles, strings.forgetsIt(process, timeText(until))]);
+    return joined([
+      obstacles && strings.beforeTime(timeText(until), obstacles),
+      strings.forgetsIt(process, timeText(until)),
+    ]);
   if (stopped(end) !== '') return joined([obstacles, dated]);
   return joined([dated, isWaiting && !namesTrouble(run, wait, end) && obstacles]);
 }
