@@ -2,26 +2,26 @@
 
 import { judgedBeforeFaults } from '../../core/check/before-faults.ts';
 import { processSet } from '../../core/sim/define/card-fields.ts';
-import {
-  defineProtocol,
-  durationsOnly,
-  kind,
-  majorityNeed,
-  readFields,
-  readRuns,
-  wholeNumber,
-} from '../../core/sim/define.ts';
+import { defineProtocol, kind, readFields, readRuns, wholeNumber } from '../../core/sim/define.ts';
 import { flaws, listing } from './algorithm/listing.ts';
 import { member } from './algorithm/machine.ts';
 import { type Member, messages, steps } from './algorithm/messages.ts';
 import { options, SOURCE } from './algorithm/options.ts';
 import { supporters, supportNeeded } from './algorithm/state.ts';
-import { actsWithConsent, declaredAlive, declaredByMajority, heardActs, obeys } from './claims/claims.ts';
+import {
+  actsWhileDead,
+  actsWithConsent,
+  declaredAlive,
+  declaredByMajority,
+  heardActs,
+  obeys,
+} from './claims/claims.ts';
 import { crashDeclared } from './claims/crash-declared.ts';
 import { controls } from './controls.ts';
 import { scene, sceneCaption } from './figures/scene.ts';
 import { outcome } from './story/outcome.ts';
 import { tell } from './story/tell.ts';
+import { tolerance } from './story/tolerance.ts';
 import { measures, waitsFor, work } from './story/work.ts';
 
 export const quorumMembership = defineProtocol({
@@ -71,12 +71,7 @@ export const quorumMembership = defineProtocol({
   work,
   measures,
   waitsFor,
-  tolerance: {
-    needs: ({ scenario }) => [
-      majorityNeed(scenario.processes, 'nodes', (count) => `a member needs the support of ${count}`),
-    ],
-    ofClock: durationsOnly,
-  },
+  tolerance,
   options,
   readsClock: true,
   roles: {
@@ -86,7 +81,7 @@ export const quorumMembership = defineProtocol({
   },
   always: [actsWithConsent, declaredByMajority],
   atEnd: [judgedBeforeFaults(heardActs), crashDeclared],
-  sometimes: [declaredAlive, obeys],
+  sometimes: [declaredAlive, obeys, actsWhileDead],
   controls,
   listing,
   flaws,

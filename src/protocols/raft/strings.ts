@@ -188,10 +188,6 @@ export const getsMissed = (process: string, first: number, last: number) =>
 export const reads = (process: string, value: string) => `${process} reads ${value}.`;
 export const readsStale = (process: string, value: string, newer: string) =>
   `${process} reads the old value ${value}, although ${newer} was confirmed before it asked.`;
-export const endsStale = (process: string, key: string, mode: string) =>
-  `${process} read an outdated value of ${key}. reads=${mode} allows that.`;
-export const endsStaleByLease = (process: string, key: string) =>
-  `${process} read an outdated value of ${key}. The clocks drifted more than the lease allows for.`;
 export const endsUnstable = (count: number) =>
   `A newer term deposed the leader ${count} times. Raft allows that, but commits nothing without a leader.`;
 export const allAnswered = 'Every operation was answered.';

@@ -113,3 +113,22 @@ export const crashAReplica = 'Crash a replica';
 export const deterministic = 'Deterministic commands';
 export const applyInOrder = 'Apply in order';
 export const skipDuplicates = 'Skip duplicates';
+
+export const endsInSameState = (count: number) =>
+  `The log has ${count} ${count === 1 ? 'entry' : 'entries'}, and all replicas are up and in the same state.`;
+export const sequencerNeedsDisk = (process: string) =>
+  `${process}, the sequencer, lost its disk, so it can give one index to two different commands.`;
+export const fetchesMissed = (process: string, index: number) =>
+  `${process} has asked the sequencer for the entries that it missed. It applies them in order, up to index ${index}.`;
+export const titleCatchesUp = (process: string) => `${process} catches up`;
+export const cannotForward = (process: string, command: string, sequencer: string) =>
+  `${process} forwards ${command}, but cannot reach ${sequencer}. Only the sequencer can give a command its index.`;
+export const titleCannotForward = 'The sequencer is out of reach';
+export const waitsForNoReplica = (process: string) =>
+  `The sequencer orders commands alone, so the other replicas do not wait for ${process}.`;
+export const fetchesLater = (process: string) =>
+  `${process} regularly asks the sequencer for entries that it lacks, and so catches up.`;
+export const repeatIsHarmless =
+  'A replica remembers each client’s last request, so a repeated command takes effect only once.';
+export const knowsIndex = 'Each entry has its index, so a replica ignores an entry that it already has.';
+export const fetchOnlyAsks = 'A catch-up request only asks for missing entries, so its timing cannot change the order.';

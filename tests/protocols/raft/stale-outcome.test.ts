@@ -5,8 +5,8 @@ import { outcomeOf } from '../../../src/story/outcome/outcome.ts';
 import { runText } from '../../support/gallery-run.ts';
 
 it.each([
-  ['lease', 'The clocks drifted'],
-  ['leader-local', 'reads=leader-local allows that'],
+  ['lease', 'The clocks drift more than the lease allows for'],
+  ['leader-local', 'With reads=leader-local, a server answers without asking a majority'],
 ])('a stale read by %s does not end green', (reads, why) => {
   const text = raft.gallery
     .find(({ path }) => path === 'leader-lease')

@@ -1,9 +1,10 @@
 /** How a run ends: which values are chosen. */
 import { listOf } from '../../../core/base/words.ts';
-import { type EndedRun, type OutcomeTelling, statesIn, type World } from '../../../core/sim/define.ts';
+import { type EndedRun, type OutcomeTelling, type Risk, statesIn, type World } from '../../../core/sim/define.ts';
 import { hasWipe } from '../../common/has-wipe.ts';
 import { acceptor } from '../algorithm/acceptor.ts';
-import { majorityOf } from '../algorithm/cast.ts';
+import { majorityOf, partOf } from '../algorithm/cast.ts';
+import { valuesAtStart } from '../algorithm/initial.ts';
 import { stepsIn } from '../algorithm/messages.ts';
 import { chosenValues, quorumsIn, wasRequested } from './chosen.ts';
 
@@ -24,7 +25,26 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling {
     text: `${settled}, and every client that asked is told so.`,
     safe: `${settled}.`,
     phrases: { settled },
+    risk: run.verdicts.every(({ holds }) => holds !== false) ? diskRisk(run) : undefined,
   };
+}
+
+/** A disk that is still empty is no loss, and a second value can win only if one is requested. */
+function diskRisk({ scenario, trace }: EndedRun): Risk | undefined {
+  if (new Set([...trace.operations.map(({ value }) => value), ...valuesAtStart(scenario)]).size < 2) return undefined;
+  const answers = [...stepsIn('promise', trace), ...stepsIn('accept', trace)];
+  for (const fault of scenario.faults) {
+    if (fault.kind !== 'wipe' || fault.at > scenario.duration) continue;
+    const { process, at } = fault;
+    const isEarlier = (step: { process: string; at: number }) => step.process === process && step.at < at;
+    if (answers.some(isEarlier) || (process in scenario.initial && partOf(process) === 'acceptor'))
+      return {
+        text: `${process} lost its disk and forgot what it promised and accepted, so a second value can be chosen.`,
+      };
+    if (stepsIn('propose', trace).some(isEarlier))
+      return { text: `${process} lost its disk, so it can use one ballot twice, with two different values.` };
+  }
+  return undefined;
 }
 
 /** A decision that a later ballot can overturn. No claim breaks until one does. */

@@ -1,7 +1,15 @@
 /** The sentence of the moment: what a proposer may propose and why, and what it decides. */
 
 import { count, joined } from '../../../core/base/words.ts';
-import { type AtStep, inReach, narration, type Occasion, stateIn, type Telling } from '../../../core/sim/define.ts';
+import {
+  type AtEvent,
+  type AtStep,
+  inReach,
+  narration,
+  type Occasion,
+  stateIn,
+  type Telling,
+} from '../../../core/sim/define.ts';
 import { restartAfter } from '../../common/restarts.ts';
 import { tellRetry } from '../../common/retries.ts';
 import { storedBallot } from '../algorithm/acceptor.ts';
@@ -19,8 +27,18 @@ type Proposed = Proposal & { readonly adopted: Ballot | null };
 export const tell = narration<typeof messages, typeof steps>({
   steps: { promise: ofPromise, refuse: ofRefusal, propose: ofProposal, accept: ofAccept, decide: ofWrongDecision },
   roles: { preparing: ofPrepare, choosing: ofEarlyChoice },
-  events: { send: tellRetry, step: tellRetry },
+  events: { send: tellRetry, step: tellRetry, respond: ofAnswer },
 });
+
+/** A client is told another value than its own. */
+function ofAnswer({ who, event, past, isOriginal }: AtEvent<'respond'>): Telling | undefined {
+  const { value } = past.asked(event.operation);
+  const { status, result } = past.answered(event.operation) ?? {};
+  if (status !== 'ok' || result === value) return undefined;
+  const plain = `${who} asked for ${value}, but is told that ${result} is chosen.`;
+  const text = joined([plain, isOriginal && 'Paxos chooses only one value, and every later request gets that one.']);
+  return { text, plain, title: `${who} gets another value`, weight: 'detail' };
+}
 
 function ofPrepare(at: Occasion): Telling | undefined {
   const { who, event, scenario, past } = at;

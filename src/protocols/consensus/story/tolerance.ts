@@ -1,6 +1,15 @@
 /** One proposer and a majority of acceptors are enough. */
-import { majorityNeed, type Tolerance } from '../../../core/sim/define.ts';
-import { those } from '../algorithm/cast.ts';
+import {
+  type EventId,
+  type Fault,
+  majorityNeed,
+  type RunSoFar,
+  type Tolerance,
+  type Trace,
+} from '../../../core/sim/define.ts';
+import { isSame } from '../algorithm/ballot.ts';
+import { partOf, those } from '../algorithm/cast.ts';
+import { payloadAt, stepsIn } from '../algorithm/messages.ts';
 
 export const tolerance: Tolerance = {
   needs: ({ scenario: { processes, clients } }) => [
@@ -16,4 +25,51 @@ export const tolerance: Tolerance = {
       rule: 'a request needs one proposer',
     },
   ],
+  ofFault(fault, run) {
+    const text = whyHarmless(fault, run, run.hit);
+    return text ? { text, isTolerated: true, isOnlyIfHarmless: true } : undefined;
+  },
 };
+
+const COPIES: Readonly<Record<string, string>> = {
+  Prepare: 'A promise names its ballot, so a repeated prepare promises nothing new.',
+  Promise: 'A proposer counts each acceptor’s promise only once.',
+  Accept: 'To accept the same value in the same ballot again changes nothing.',
+  Accepted: 'Each acceptor counts only once in a ballot, however often its answer arrives.',
+  Decided: 'A process decides only once, so the same news changes nothing.',
+};
+
+function whyHarmless(fault: Fault, { trace }: RunSoFar, [send, second]: readonly EventId[]): string | undefined {
+  if (fault.kind === 'trigger')
+    return fault.timer === 'timeout'
+      ? 'A timeout only starts a higher ballot, and Paxos is safe whenever one starts.'
+      : undefined;
+  if (
+    (fault.kind === 'crash' || fault.kind === 'pause' || fault.kind === 'isolate') &&
+    partOf(fault.process) === 'learner'
+  )
+    return 'A learner only listens, so no ballot needs its answer.';
+  if (fault.kind === 'wipe' && partOf(fault.process) === 'learner')
+    return 'A learner has no vote, so Paxos does not depend on its disk.';
+  if (send === undefined || second !== undefined) return undefined;
+  if (fault.kind === 'duplicate') return COPIES[trace.word(send)];
+  return fault.kind === 'drop' ? ofLoss(trace, send) : undefined;
+}
+
+function ofLoss(trace: Trace, send: EventId): string | undefined {
+  const to = trace.lanes[trace.to(send)] ?? '';
+  const type = trace.word(send);
+  if (type === 'Decided' || (type === 'Accepted' && partOf(to) === 'learner'))
+    return stepsIn('decide', trace, { process: to }).length > 0
+      ? `${to} learns the chosen value from other messages.`
+      : undefined;
+  const proposer = type === 'Prepare' || type === 'Accept' ? (trace.lanes[trace.from(send)] ?? '') : to;
+  const next = stepsIn('propose', trace, { process: proposer }).find(({ id }) => id > send);
+  const { ballot } = payloadAt('Prepare', trace, send) ?? payloadAt('Promise', trace, send) ?? {};
+  if (ballot && next && isSame(ballot, next.detail.ballot))
+    return `${proposer} needs promises only from a majority, and the other acceptors make one.`;
+  const proposal = payloadAt('Accept', trace, send) ?? payloadAt('Accepted', trace, send);
+  const decision = stepsIn('decide', trace, { process: proposer })[0]?.detail;
+  if (proposal === undefined || decision === undefined || !isSame(proposal.ballot, decision.ballot)) return undefined;
+  return `A majority of acceptors is enough, so ${proposer} decides ${decision.value} without this message.`;
+}

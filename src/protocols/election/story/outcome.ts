@@ -1,6 +1,14 @@
 /** Who leads at the end, and what the election has cost. */
 import { count, joined, listOf } from '../../../core/base/words.ts';
-import type { EndedRun, OutcomeTelling, World } from '../../../core/sim/define.ts';
+import {
+  type EndedRun,
+  eventsOfKind,
+  type OutcomeTelling,
+  type ProcessId,
+  type Risk,
+  type Trace,
+  type World,
+} from '../../../core/sim/define.ts';
 import { asks, yields } from '../algorithm/bully.ts';
 import { objects, passesOn, wins } from '../algorithm/ring.ts';
 import { answerWait, waitOf } from '../algorithm/state.ts';
@@ -8,7 +16,8 @@ import { twoLeaders } from '../claims/claims.ts';
 import { livingNodes } from '../figures/scene.ts';
 import { electionMessages, firstUnled, leadersAmong, runningNodes, UNLED } from './work.ts';
 
-export function outcome(world: World, { matches, trace, verdicts, scenario }: EndedRun): OutcomeTelling {
+export function outcome(world: World, run: EndedRun): OutcomeTelling {
+  const { matches, trace, verdicts, scenario } = run;
   const living = livingNodes(world);
   const leaders = leadersAmong(living);
   if (leaders.length > 1) {
@@ -37,5 +46,40 @@ export function outcome(world: World, { matches, trace, verdicts, scenario }: En
     sent === 0 ? 'No election was held.' : `That took ${count(sent, 'election message')}.`,
   ]);
   const text = joined([plain, isKey && 'In Bully, each node passes the question on to all higher nodes.']);
-  return { result: 'fine', text, assumes: [asks], plain, phrases: { settled }, isKey };
+  return {
+    result: 'fine',
+    text,
+    assumes: [asks],
+    plain,
+    phrases: { settled },
+    isKey,
+    risk: isBroken ? undefined : riskIn(run, leader),
+  };
+}
+
+/** One leader is promised only if every living node answers in time, and none restarts. */
+function riskIn({ scenario: { model, network, faults }, trace }: EndedRun, leader: ProcessId): Risk | undefined {
+  const damage = twoLeaders.id;
+  const because = (cause: string) => ({
+    text: `${cause} can make a living node look crashed, so two nodes can lead at once.`,
+    damage,
+  });
+  if (model.timing === 'asynchronous' || (model.gst ?? 0) > 0) return because('A delay without a bound');
+  if (network.loss > 0 || losesToLiving(trace)) return because('A lost message');
+  if (faults.some((fault) => fault.kind === 'pause' && fault.process === leader)) return because('A pause');
+  const hasRestarted = eventsOfKind(trace, 'restart').some((id) => trace.lanes[trace.lane(id)] === leader);
+  return hasRestarted
+    ? {
+        text: 'A restarted node with a higher number takes over, so it can lead at the same time as the node that replaced it.',
+        damage,
+      }
+    : undefined;
+}
+
+function losesToLiving(trace: Trace): boolean {
+  const last = (kind: 'crash' | 'restart', loss: number) =>
+    eventsOfKind(trace, kind).findLast((id) => id < loss && trace.lane(id) === trace.to(loss)) ?? -1;
+  return eventsOfKind(trace, 'lost').some(
+    (id) => trace.word(id) !== 'crashed' && last('crash', id) <= last('restart', id),
+  );
 }

@@ -1,7 +1,16 @@
 /** Silence starts an election. */
+import { byRank } from '../../../core/base/rank.ts';
 import { timeText } from '../../../core/base/words.ts';
-import type { Tolerance } from '../../../core/sim/define.ts';
+import { type Tolerance, tolerated, withStatus } from '../../../core/sim/define.ts';
 import { stepsIn } from '../algorithm/messages.ts';
+import { leadersAmong, runningNodes } from './work.ts';
+
+const COPIES: Readonly<Record<string, string>> = {
+  Answer: 'One OK is enough to make a node yield, so a second one changes nothing.',
+  Coordinator: 'The copy names the same leader again, so it changes nothing.',
+  Ping: 'A ping only asks whether the leader is alive, so a copy changes nothing.',
+  Pong: 'The answer only shows that the leader is alive, so a copy changes nothing.',
+};
 
 export const tolerance: Tolerance = {
   recoveries: ({ trace }) =>
@@ -11,4 +20,23 @@ export const tolerance: Tolerance = {
       without: [leader],
       text: `${process} gets no answer from its leader ${leader}, and starts an election at ${timeText(at)}.`,
     })),
+  ofFault(fault, { scenario, trace, world, hit: [send] }) {
+    if (fault.kind === 'duplicate' && send !== undefined) {
+      const text = COPIES[trace.word(send)];
+      return text ? { text, isTolerated: true, isOnlyIfHarmless: true } : undefined;
+    }
+    const [leader, rival] = leadersAmong(runningNodes(world));
+    if (leader === undefined || rival !== undefined) return undefined;
+    const isHighest = byRank(withStatus(world, 'up', scenario.processes)).at(-1) === leader;
+    if (fault.kind === 'restart')
+      return tolerated(isHighest && `The highest living node always takes over, and that is ${leader}.`);
+    if (fault.kind !== 'crash' || !isHighest || byRank([fault.process, leader])[0] === leader) return undefined;
+    const isSkipped = stepsIn('skip', trace).some(
+      ({ at, detail }) => at >= fault.at && detail.successor === fault.process,
+    );
+    if (isSkipped)
+      return tolerated(`The ring skips ${fault.process}, which does not acknowledge, and goes on with the next node.`);
+    const text = `These elections count no votes, so ${leader} leads without the lower node ${fault.process}.`;
+    return { text, isTolerated: true, isOnlyIfHarmless: true };
+  },
 };

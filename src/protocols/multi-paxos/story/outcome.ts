@@ -1,14 +1,23 @@
 /** How a run ends: whether there is a leader, and one log. */
 import { noLeader } from '#strings/common-cluster.ts';
 import { count } from '../../../core/base/words.ts';
-import { type EndedRun, type OutcomeTelling, statesIn, type Trace, type World } from '../../../core/sim/define.ts';
+import {
+  type EndedRun,
+  type OutcomeTelling,
+  type Risk,
+  statesIn,
+  type Trace,
+  type World,
+} from '../../../core/sim/define.ts';
 import { workingLeader } from '../../common/leader.ts';
 import { commandText, lastStep, stepsIn } from '../algorithm/messages.ts';
 import { server } from '../algorithm/server.ts';
-import { clusterOf } from './work.ts';
+import { clusterOf } from './cluster.ts';
 
-export function outcome(world: World, { trace, verdicts }: EndedRun): OutcomeTelling {
-  const harm = verdicts.every(({ holds }) => holds !== false) && tellDoubleEffect(trace);
+export function outcome(world: World, run: EndedRun): OutcomeTelling {
+  const { trace, verdicts } = run;
+  const isSound = verdicts.every(({ holds }) => holds !== false);
+  const harm = isSound && tellDoubleEffect(trace);
   if (harm) return { result: 'allowed', text: harm };
   const safe = 'No slot has two chosen values.';
   const leader = workingLeader(clusterOf(world));
@@ -25,7 +34,27 @@ export function outcome(world: World, { trace, verdicts }: EndedRun): OutcomeTel
   const leaders = stepsIn('lead', trace).length;
   const settled = 'Every command is answered, and no slot has two chosen values.';
   const text = `${settled} Phase 1 was completed ${leaders === 1 ? 'once' : `${leaders} times`} for ${count(slots, 'slot')}.`;
-  return { result: 'fine', title: 'One log', text, safe, phrases: { settled } };
+  return {
+    result: 'fine',
+    title: 'One log',
+    text,
+    safe,
+    phrases: { settled },
+    risk: isSound ? diskRisk(run) : undefined,
+  };
+}
+
+/** A disk that is still empty is no loss. */
+function diskRisk({ scenario, trace }: EndedRun): Risk | undefined {
+  const saved = [...stepsIn('accept', trace), ...stepsIn('lead', trace)];
+  for (const fault of scenario.faults) {
+    if (fault.kind !== 'wipe' || fault.at > scenario.duration || !scenario.processes.includes(fault.process)) continue;
+    if (saved.some(({ at }) => at < fault.at))
+      return {
+        text: `${fault.process} lost its disk and forgot what it promised and accepted, so a slot can get two chosen values.`,
+      };
+  }
+  return undefined;
 }
 
 /** A write that takes effect twice breaks no claim until a client reads it. */

@@ -28,15 +28,12 @@ import {
 } from '../algorithm/messages.ts';
 import { server } from '../algorithm/server.ts';
 import { majorityOf, openSlots } from '../algorithm/state.ts';
+import { minorityWait } from './cluster.ts';
 
 export const tell = narration<typeof messages, typeof steps>({
   steps: { lead: ofLead, propose: ofProposal, accept: ofSecondChoice, learn: ofChoice, skip: ofSkip },
   roles: {
-    candidate: ({ who }) => ({
-      text: `${who} times out and starts phase 1: one prepare covers all open slots.`,
-      title: `${who} prepares`,
-      phrases: { now: 'starts phase 1' },
-    }),
+    candidate: ofCandidate,
     follower: ofStepDown,
   },
   arrivals: {
@@ -48,6 +45,20 @@ export const tell = narration<typeof messages, typeof steps>({
   },
   events: { respond: ofDoubledRead, send: (at) => ofRefusal(at) ?? tellRetry(at), step: tellRetry },
 });
+
+function minorityOf({ who, scenario, world, isOriginal }: Occasion): string | undefined {
+  return isOriginal && scenario.faults.length > 0 ? minorityWait(world(), who)?.text : undefined;
+}
+
+function ofCandidate(at: Occasion): Telling {
+  const { who } = at;
+  const phrases = { now: 'starts phase 1' };
+  const minority = minorityOf(at);
+  if (minority)
+    return { text: `${who} times out and starts phase 1. ${minority}`, title: 'Too few can promise', phrases };
+  const text = `${who} times out and starts phase 1: one prepare covers all open slots.`;
+  return { text, title: `${who} prepares`, phrases };
+}
 
 function promisesFor(ballot: Ballot): MessageQuery {
   return { type: 'Promise', where: (promise: Pick<Proposal, 'ballot'>) => isSame(promise.ballot, ballot) };
@@ -67,7 +78,7 @@ function ofRefusal({ who, event }: AtEvent<'send'>): Telling | undefined {
 function ofStepDown({ who, event, world, past }: Occasion): Telling | undefined {
   if (event.cause === undefined || past.kind(event.cause) !== 'receive') return undefined;
   if (world().processes.find(({ id }) => id === who)?.snapshotBefore?.value !== 'leader') return undefined;
-  const text = `${who} hears of a higher ballot and stops leading.`;
+  const text = `${who} hears of a higher ballot from ${past.lanes[past.from(event.cause)]}, and stops leading.`;
   return { text, title: `${who} steps down`, focus: { chain: 1, effects: false } };
 }
 
@@ -106,8 +117,10 @@ function ofProposal(at: AtStep<Proposal & { readonly reason: Reason }>): Telling
   const { slot, command, ballot, reason } = at.detail;
   if (reason === 'request') {
     const now = `${who} proposes ${commandText(command)} for slot ${slot}`;
-    const text = `${now}, without a new phase 1.`;
-    return { text, title: `Slot ${slot} is proposed`, phrases: { now }, focus: { chain: 1, key: 'Accept' } };
+    const proposal = { phrases: { now }, focus: { chain: 1, key: 'Accept' } };
+    const minority = minorityOf(at);
+    if (minority) return { ...proposal, text: `${now}. ${minority}`, title: 'Too few can accept', weight: 'key' };
+    return { ...proposal, text: `${now}, without a new phase 1.`, title: `Slot ${slot} is proposed` };
   }
   const also = [{ ...inSlot('Accept', slot), from: who }];
   const focus = { chain: 0, effects: false, counted: promisesFor(ballot), also, key: 'Accept' };

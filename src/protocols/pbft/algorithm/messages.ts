@@ -63,7 +63,7 @@ export const steps = {
 
 export type ReplicaEvent = EventsOf<Omit<typeof messages, 'Reply'>> | { readonly type: 'viewTimeout' };
 export type Of<Type extends ReplicaEvent['type']> = Extract<ReplicaEvent, { type: Type }>;
-export const { send, step, stepOf, stepsIn, lastStep, lastReceived, messageOf, payloadAt } = vocabularyOf(
+export const { send, step, stepOf, stepsIn, lastStep, lastReceived, lastSent, messageOf, payloadAt } = vocabularyOf(
   messages,
   steps,
 );

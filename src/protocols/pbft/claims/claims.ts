@@ -13,6 +13,7 @@ import {
   situationAt,
   undecided,
 } from '../../../core/sim/define.ts';
+import { FAKE } from '../algorithm/lies.ts';
 import { commandText, type Entry, isSameCommand, stepOf, steps } from '../algorithm/messages.ts';
 import { SOURCE } from '../algorithm/options.ts';
 import { toleratedLiars } from '../algorithm/quorums.ts';
@@ -82,6 +83,17 @@ const equivocation: Situation<Firsts, Step<typeof steps, 'accept'>> = {
   },
 };
 
+export const fooled: Situation<null> = {
+  id: 'client-fooled',
+  title: 'A client accepts a result that a liar made up',
+  on: ['respond'],
+  start: null,
+  observe: (memory, world, event) => [
+    memory,
+    event.kind === 'respond' && world.answered(event.operation)?.result === FAKE ? [event.id] : undefined,
+  ],
+};
+
 export const situations = [
   equivocation,
   situationAt(steps, 'new-view', { id: 'new-view', title: 'A new primary starts its view' }),
@@ -91,4 +103,5 @@ export const situations = [
     when: ({ kept }) => kept > 0,
   }),
   situationAt(steps, 'reject', { id: 'new-view-rejected', title: 'A backup rejects a false NewView' }),
+  fooled,
 ];

@@ -1,8 +1,9 @@
 /** Each phase needs a quorum of replicas. */
-import { timeText } from '../../../core/base/words.ts';
-import { statesIn, type Tolerance } from '../../../core/sim/define.ts';
-import { stepsIn } from '../algorithm/messages.ts';
-import { quorumOf } from '../algorithm/quorums.ts';
+import { count, timeText } from '../../../core/base/words.ts';
+import { type EventId, type Fault, type RunSoFar, statesIn, type Tolerance } from '../../../core/sim/define.ts';
+import { liarsAt } from '../algorithm/lies.ts';
+import { payloadAt, stepsIn } from '../algorithm/messages.ts';
+import { quorumOf, toleratedLiars } from '../algorithm/quorums.ts';
 import { replica } from '../algorithm/replica.ts';
 
 export const tolerance: Tolerance = {
@@ -18,4 +19,47 @@ export const tolerance: Tolerance = {
       without: processes.filter((_, place) => place === (view - 1) % processes.length),
       text: `A quorum replaces the silent primary: ${process} starts view ${view} at ${timeText(at)}.`,
     })),
+  ofFault(fault, run) {
+    const text = whyHarmless(fault, run, run.hit);
+    return text ? { text, isTolerated: true, isOnlyIfHarmless: fault.kind !== 'corrupt' } : undefined;
+  },
 };
+
+const VOTES = ['Prepare', 'Commit', 'ViewChange', 'Checkpoint'];
+
+function whyHarmless(
+  fault: Fault,
+  { scenario, trace }: RunSoFar,
+  [send, second]: readonly EventId[],
+): string | undefined {
+  const { processes, faults, duration } = scenario;
+  const most = toleratedLiars(processes.length);
+  const isAnswered = trace.operations.length > 0 && trace.operations.every(({ status }) => status === 'ok');
+  if (fault.kind === 'corrupt' || fault.kind === 'wipe') {
+    const wiped = faults.flatMap((one) => (one.kind === 'wipe' ? one.process : []));
+    if (
+      !isAnswered ||
+      !processes.includes(fault.process) ||
+      new Set([...liarsAt(scenario, duration), ...wiped]).size > most
+    )
+      return undefined;
+    return `Among ${processes.length} replicas PBFT tolerates ${count(most, 'faulty one')}: the others are a quorum without ${fault.process}.`;
+  }
+  if (send === undefined || second !== undefined) return undefined;
+  const type = trace.word(send);
+  if (fault.kind === 'duplicate') {
+    if (type === 'Request') return 'A replica executes each request only once, however often it arrives.';
+    if (type === 'PrePrepare') return 'A backup accepts only one request for each number in a view.';
+    return VOTES.includes(type) || type === 'Reply'
+      ? 'Each replica counts only once, however often its message arrives.'
+      : undefined;
+  }
+  if (fault.kind !== 'drop' || !isAnswered) return undefined;
+  if (type === 'Reply') return `The client needs only ${most + 1} equal replies, not one from every replica.`;
+  const to = trace.lanes[trace.to(send)] ?? '';
+  const vote = payloadAt('Prepare', trace, send) ?? payloadAt('Commit', trace, send);
+  if (vote === undefined && type !== 'PrePrepare') return undefined;
+  return vote && stepsIn('execute', trace, { process: to }).some(({ detail }) => detail.seq === vote.seq)
+    ? `${to} needs votes only from a quorum, not from every replica.`
+    : `A quorum of the other replicas can execute a request without ${to}.`;
+}

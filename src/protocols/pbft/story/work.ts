@@ -17,15 +17,15 @@ import {
   type World,
 } from '../../../core/sim/define.ts';
 import { outageJobs } from '../../common/outages.ts';
-import { currentOperation } from '../../common/retries.ts';
+import { clientIn, currentOperation } from '../../common/retries.ts';
 import { FAKE, liarsAt } from '../algorithm/lies.ts';
-import { commandText, stepsIn } from '../algorithm/messages.ts';
+import { commandText, lastSent, stepsIn } from '../algorithm/messages.ts';
 import { isCommitted, isPrepared, votesFor } from '../algorithm/phases.ts';
 import { primaryOf, quorumOf } from '../algorithm/quorums.ts';
 import { replica } from '../algorithm/replica.ts';
 import { isPrimary, type Replica, slotOf } from '../algorithm/state.ts';
 import { hasEnoughCalls } from '../algorithm/view-change.ts';
-import { disputedNumbers, upToDate } from './outcome.ts';
+import { disputedNumbers, tellExcess, upToDate } from './outcome.ts';
 
 /** Without a quorum the service is out, even if no client asks. */
 export function work(world: World, run: RunSoFar): readonly Work[] {
@@ -62,7 +62,13 @@ export function measures(world: World, run: RunSoFar): readonly RunResult[] {
   ];
 }
 
-export function waitsFor(process: ProcessId, world: World, { scenario }: RunSoFar): Wait | undefined {
+export function waitsFor(process: ProcessId, world: World, run: RunSoFar): Wait | undefined {
+  const wait = waitOf(process, world, run);
+  const excess = tellExcess(world, run.scenario);
+  return wait && excess ? { ...wait, text: `${excess}. ${wait.text}` } : wait;
+}
+
+function waitOf(process: ProcessId, world: World, { scenario, trace }: RunSoFar): Wait | undefined {
   const state = stateIn(replica, world, process);
   if (state !== undefined) return replicaWait(state);
   if (currentOperation(world, process) === undefined) return undefined;
@@ -73,6 +79,13 @@ export function waitsFor(process: ProcessId, world: World, { scenario }: RunSoFa
       reached.includes(self.id) && !liars.includes(self.id) && pending.some(({ client }) => client === process),
   );
   const wait = holder && replicaWait(holder);
+  const client = clientIn(world, process);
+  const asked = client?.tries === 1 ? lastSent('Request', trace, ({ from }) => from === process)?.to : undefined;
+  if (holder === undefined && asked !== undefined && !reached.includes(asked))
+    return {
+      text: `${process} has asked only ${asked} so far. It asks all replicas only after a timeout.`,
+      needs: [asked],
+    };
   return wait ?? { text: `${process} waits for enough equal replies.`, needs: scenario.processes };
 }
 

@@ -149,3 +149,24 @@ export const obeys: Situation<null> = {
     event.kind === 'step' && event.detail.role === 'rejoining' ? [event.id] : undefined,
   ],
 };
+
+/** Memory: by process, its latest declaration. Unlike `actsWithConsent`, it excuses no clock. */
+export const actsWhileDead: Situation<Obedience['dead']> = {
+  id: 'acts-while-dead',
+  title: 'A process acts after it was declared dead',
+  on: ['declare', 'act'],
+  start: {},
+  observe(deaths, _, event) {
+    const declared = detailOf('declare', event);
+    if (declared !== undefined) {
+      const { dead, epoch } = declared;
+      const isNew = (own(deaths, dead)?.epoch ?? -1) < epoch;
+      return [isNew ? { ...deaths, [dead]: { epoch, event: event.id } } : deaths, undefined];
+    }
+    const death = own(deaths, event.process ?? '');
+    return [
+      deaths,
+      death && death.epoch >= (detailOf('act', event)?.epoch ?? Infinity) ? [death.event, event.id] : undefined,
+    ];
+  },
+};

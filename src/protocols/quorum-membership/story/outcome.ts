@@ -1,10 +1,13 @@
 /** Who was declared dead, whether they obeyed, and who works at the end. */
 import { count, listOf } from '../../../core/base/words.ts';
-import type { FoundStep, OutcomeTelling, RunSoFar, Trace, World } from '../../../core/sim/define.ts';
+import type { EndedRun, FoundStep, OutcomeTelling, Risk, Trace, World } from '../../../core/sim/define.ts';
 import { stepsIn } from '../algorithm/messages.ts';
+import { actsWhileDead, actsWithConsent } from '../claims/claims.ts';
 import { statusesOf } from './opinions.ts';
 
-export function outcome(world: World, { trace }: RunSoFar): OutcomeTelling {
+export function outcome(world: World, run: EndedRun): OutcomeTelling {
+  const { trace } = run;
+  const risk = riskIn(run);
   const statuses = statusesOf(world);
   const declarations = stepsIn('declare', trace);
   const hasty = declarations.find(({ detail }) => 2 * detail.voters.length <= statuses.length)?.detail;
@@ -15,7 +18,7 @@ export function outcome(world: World, { trace }: RunSoFar): OutcomeTelling {
   const [ignored] = actsOfTheDead(trace);
   if (ignored !== undefined) {
     const fault = `${ignored.process} went on working`;
-    return { result: 'allowed', text: `${fault} after the majority had declared it dead.`, phrases: { fault } };
+    return { result: 'allowed', text: `${fault} after the majority had declared it dead.`, phrases: { fault }, risk };
   }
   const working = statuses.filter(({ belief }) => belief === 'acts').length;
   const dead = [...new Set(declarations.map(({ detail }) => detail.dead))].sort();
@@ -25,7 +28,29 @@ export function outcome(world: World, { trace }: RunSoFar): OutcomeTelling {
       : `${dead.length > 3 ? count(dead.length, 'node') : listOf(dead)} ${dead.length === 1 ? 'was' : 'were'} declared dead, and did no more work in that epoch`;
   if (working === 0) return { result: 'open', text: `${story}. At the end, no node works.`, safe: `${story}.` };
   const settled = `${working} of ${statuses.length} nodes ${working === 1 ? 'works' : 'work'}`;
-  return { result: 'fine', text: `${story}. At the end, ${settled}.`, safe: `${story}.`, phrases: { settled } };
+  return { result: 'fine', text: `${story}. At the end, ${settled}.`, safe: `${story}.`, phrases: { settled }, risk };
+}
+
+function riskIn({ scenario, trace, verdicts }: EndedRun): Risk | undefined {
+  if (verdicts.some(({ holds }) => holds === false)) return undefined;
+  const damage = actsWhileDead.id;
+  const isExcused = verdicts.some(({ claim, holds }) => claim === actsWithConsent.id && holds === null);
+  if (isExcused && scenario.faults.some(({ kind }) => kind === 'drift'))
+    return {
+      text: 'The clocks drift more than assumed, so a node with a slow clock can go on working after it was declared dead.',
+      damage,
+    };
+  const forgetful = stepsIn('vote', trace).find(({ process, at }) =>
+    scenario.faults.some(
+      (fault) => fault.kind === 'wipe' && fault.process === process && fault.at > at && fault.at <= scenario.duration,
+    ),
+  )?.process;
+  return forgetful
+    ? {
+        text: `${forgetful} lost its disk and forgot its votes, so it can support a node that was declared dead.`,
+        damage,
+      }
+    : undefined;
 }
 
 /** The work that nodes did in an epoch in which they had been declared dead. */

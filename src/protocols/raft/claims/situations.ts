@@ -5,6 +5,7 @@ import { termAt } from '../algorithm/log.ts';
 import { detailOf, type steps } from '../algorithm/messages.ts';
 import { contextOf, electionIn, leads } from './finding.ts';
 import type { Seen } from './reads.ts';
+import { staleRead } from './stale-read.ts';
 
 interface Election {
   readonly candidates: readonly EventId[];
@@ -149,4 +150,5 @@ export const raftSituations: readonly Situation[] = [
   leaderUnseated,
   committedIndirectly,
   timeBackwards,
+  staleRead,
 ];

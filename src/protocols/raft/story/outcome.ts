@@ -1,10 +1,12 @@
 /** How a run of Raft ended for its clients. */
 import { noLeader } from '#strings/common-cluster.ts';
+import { joined } from '../../../core/base/words.ts';
 import type {
   EndedRun,
   Operation,
   OutcomeTelling,
   ProcessId,
+  Risk,
   Scenario,
   Trace,
   World,
@@ -16,9 +18,11 @@ import { compactedIndex, hasEntry, termAt } from '../algorithm/log.ts';
 import { lastReceived, stepsIn } from '../algorithm/messages.ts';
 import { followersOf } from '../algorithm/quorum.ts';
 import { followerCommit, stepBack } from '../algorithm/replication.ts';
+import { staleRead } from '../claims/stale-read.ts';
+import * as reasons from '../reason-strings.ts';
 import * as strings from '../strings.ts';
 import { COPY_RULES, ELECTION_RULES, READ_RULES } from './assumed.ts';
-import { clusterOf, serverIn } from './cluster.ts';
+import { clusterOf, RECENT, rolesTaken, serverIn } from './cluster.ts';
 
 /** From this many deposed leaders on, a run is told as unstable. */
 export const MANY_DEPOSED = 5;
@@ -28,22 +32,61 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling {
   if (harm) return { ...harm, result: 'allowed' };
   const leader = workingLeader(clusterOf(world));
   if (leader === undefined) return { result: 'open', text: noLeader };
-  const office = strings.endsWithLeader(leader, serverIn(world, leader).term);
-  return { result: 'fine', text: run.trace.operations.length === 0 ? office : `${office} ${strings.allAnswered}` };
+  const { term, log } = serverIn(world, leader);
+  const { trace, verdicts } = run;
+  const applied = stepsIn('apply', trace, RECENT);
+  const tookOver = rolesTaken('leader', trace).at(-1)?.id ?? 0;
+  const hasInherited =
+    applied.some(({ id }) => id < tookOver) && applied.every(({ detail }) => hasEntry(log, detail.index, detail.term));
+  const isSound = verdicts.every(({ holds }) => holds !== false);
+  return {
+    result: 'fine',
+    text: joined([
+      strings.endsWithLeader(leader, term),
+      isSound && hasInherited && reasons.hasAllCommitted,
+      trace.operations.length > 0 && strings.allAnswered,
+    ]),
+    risk: isSound ? (diskRisk(run) ?? readRisk(run)) : undefined,
+  };
 }
 
-function tellHarm(world: World, { scenario, trace, verdicts }: EndedRun): Sentence | undefined {
-  const lost = hasWipe(scenario.faults) ? lostEntries(world, trace) : 0;
-  if (lost > 0) return { text: strings.endsWithLoss(lost) };
-  // A broken claim says more than the harm that Raft allows.
-  if (verdicts.some(({ holds }) => holds === false)) return undefined;
-  const { operations } = trace;
-  const isUnpromised = verdicts.some(({ claim, holds }) => claim === 'linearizable' && holds === null);
-  const stale = isUnpromised && !readsAskMajority(scenario) && operations.find((one) => missedWrite(one, operations));
+/** A disk that is still empty is no loss. */
+function diskRisk({ scenario, trace }: EndedRun): Risk | undefined {
+  for (const fault of scenario.faults) {
+    if (fault.kind !== 'wipe' || fault.at > scenario.duration) continue;
+    const { process, at } = fault;
+    const saved = [...stepsIn('vote', trace, { process }), ...stepsIn('append', trace, { process })];
+    if (process in scenario.initial || saved.some((step) => step.at < at))
+      return { text: reasons.diskIsNeeded(process) };
+  }
+  return undefined;
+}
+
+function readRisk({ scenario, trace: { operations }, verdicts }: EndedRun): Risk | undefined {
+  if (readsAskMajority(scenario) || !verdicts.some(({ claim, holds }) => claim === 'linearizable' && holds === null))
+    return undefined;
+  const written = new Set(operations.flatMap(({ op, key }) => (op === 'write' ? key : [])));
+  if (!operations.some(({ op, key }) => op === 'read' && written.has(key))) return undefined;
   const reads = String(scenario.options.reads);
+  if (reads !== 'lease') return { text: reasons.readsMayBeOld(reads), damage: staleRead.id };
+  const drifts = scenario.faults.some(({ kind }) => kind === 'drift');
+  return drifts ? { text: reasons.leaseMayOutlast, damage: staleRead.id } : undefined;
+}
+
+function tellHarm(world: World, run: EndedRun): (Sentence & Pick<OutcomeTelling, 'risk'>) | undefined {
+  const { scenario, trace, verdicts } = run;
+  const lost = hasWipe(scenario.faults) ? lostEntries(world, trace) : 0;
+  const isBroken = verdicts.some(({ holds }) => holds === false);
+  if (lost > 0) return { text: strings.endsWithLoss(lost), risk: isBroken ? undefined : diskRisk(run) };
+  // A broken claim says more than the harm that Raft allows.
+  if (isBroken) return undefined;
+  const { operations } = trace;
+  const risk = readRisk(run);
+  const stale = risk && operations.find((one) => missedWrite(one, operations));
   if (stale)
     return {
-      text: (reads === 'lease' ? strings.endsStaleByLease : strings.endsStale)(stale.client, stale.key, reads),
+      text: joined([strings.readOutdated(stale.client, stale.key), risk.text]),
+      risk,
       assumes: [...ELECTION_RULES, ...COPY_RULES, ...READ_RULES, followerCommit, stepBack],
       plain: strings.readOutdated(stale.client, stale.key),
     };

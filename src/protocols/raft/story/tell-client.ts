@@ -1,10 +1,18 @@
 /** The sentences about what clients get. */
 import { joined } from '../../../core/base/words.ts';
-import { type AtEvent, type EventId, inReach, type Occasion, type Telling } from '../../../core/sim/define.ts';
+import {
+  type AtEvent,
+  type EventId,
+  inReach,
+  type Occasion,
+  type Telling,
+  withStatus,
+} from '../../../core/sim/define.ts';
 import { lackOfMajority } from '../../common/leader.ts';
 import { tellRetry } from '../../common/retries.ts';
-import { lastReceived, payloadAt, stepAt } from '../algorithm/messages.ts';
+import { lastReceived, lastSent, payloadAt, stepAt } from '../algorithm/messages.ts';
 import { holdsLease, isReadConfirmed, keepsPromise } from '../algorithm/reads.ts';
+import * as reasons from '../reason-strings.ts';
 import * as strings from '../strings.ts';
 import { clusterOf, serverIn } from './cluster.ts';
 import { missedWrite, readsAskMajority } from './outcome.ts';
@@ -12,13 +20,28 @@ import { missedWrite, readsAskMajority } from './outcome.ts';
 /** A retry says more if the client is on the smaller side of a partition. */
 export function ofRetry(at: Occasion): Telling | undefined {
   const { who, scenario, world } = at;
-  const retry = tellRetry(at);
+  const plain = tellRetry(at);
+  const retry = plain && at.event.kind === 'send' ? { ...plain, text: joined([plain.text, whyUnanswered(at)]) } : plain;
   if (retry === undefined || !at.isOriginal || !readsAskMajority(scenario)) return retry;
   const reached = inReach(world(), who, scenario.processes);
   const isFew = reached.length > 0 && 2 * reached.length <= scenario.processes.length;
   return isFew && reached.every((id) => lackOfMajority(clusterOf(world()), id))
     ? { text: strings.isUnavailable(who, reached), title: strings.titleNoMajority, weight: 'key', focus: { chain: 0 } }
     : retry;
+}
+
+/** What is wrong with the server that the client had asked before this retry. */
+function whyUnanswered({ who, event, past, world }: Occasion): string | undefined {
+  const before = past.prefix(event.id);
+  const request = lastSent('Request', before, ({ from }) => from === who);
+  if (request === undefined) return undefined;
+  const { to, send } = request;
+  const reply = lastReceived('Reply', before, (one) => one.to === who && one.from === to);
+  if (reply && reply.send > send)
+    return reply.payload.done || reply.payload.leader ? undefined : reasons.askedLeaderless(to);
+  if (withStatus(world(), 'crashed', [to]).length > 0) return reasons.askedCrashed(to);
+  if (withStatus(world(), 'paused', [to]).length > 0) return reasons.askedPaused(to);
+  return inReach(world(), who, [to]).length === 0 ? reasons.askedCutOff(to) : undefined;
 }
 
 export function ofAnswer(at: AtEvent<'respond'>): Telling | undefined {

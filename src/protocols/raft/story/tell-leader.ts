@@ -3,9 +3,11 @@ import { joined } from '../../../core/base/words.ts';
 import {
   type AtEvent,
   type AtStep,
+  type EventId,
   type Occasion,
   statesIn,
   type Telling,
+  type Trace,
   withStatus,
 } from '../../../core/sim/define.ts';
 import { isInForce, partitionedLinks } from '../../../draw/scene/input/partitions.ts';
@@ -19,6 +21,7 @@ import { configurationOf, isVoter, voterCount } from '../algorithm/quorum.ts';
 import { followerCommit } from '../algorithm/replication.ts';
 import { isLaterTerm } from '../algorithm/state.ts';
 import { votesOf } from '../figures/describe.ts';
+import * as reasons from '../reason-strings.ts';
 import * as strings from '../strings.ts';
 import { ELECTION_RULES } from './assumed.ts';
 import { lostEntry, rolesTaken, serverIn } from './cluster.ts';
@@ -119,7 +122,16 @@ function ofNewerTerm(at: Occasion, old: number, term: number): Telling {
     const news = leader ? { counted: { type: ['AppendEntries', 'InstallSnapshot'], from: leader } } : { sends: [send] };
     const missed = missedElection(at, term);
     const text = missed && strings.missedElection(who, missed.isPaused, missed.winner, term);
-    return { text: text ?? strings.isDeposed(who, old, term), focus: { ...NO_CHAIN, ...news } };
+    if (text === undefined && hasStoodInVain(past, send, old, term)) {
+      const isPreventable = !serverIn(world(), from).self.options.preVote;
+      return {
+        text: joined([reasons.bringsRaisedTerm(from, term, who), isPreventable && reasons.preVotePrevents]),
+        assumes: ELECTION_RULES,
+        plain: reasons.isDeposedBy(who, old, term, from),
+        focus: { ...NO_CHAIN, sends: [send] },
+      };
+    }
+    return { text: text ?? reasons.isDeposedBy(who, old, term, from), focus: { ...NO_CHAIN, ...news } };
   }
   const isFast = world().processes.some(({ id, clock }) => id === from && clock.drift > 0);
   const where = (one: AppendEntries) => one.term === old;
@@ -131,6 +143,16 @@ function ofNewerTerm(at: Occasion, old: number, term: number): Telling {
     phrases: { now: strings.phraseAsks },
     focus: { ...NO_CHAIN, sends: [send], key: 'RequestVote', missing },
   };
+}
+
+/** The sender of this reply stood in `term` and in the term before, and nobody has won a term after `old`. */
+function hasStoodInVain(past: Trace, send: EventId, old: number, term: number): boolean {
+  if (past.word(send) !== 'AppendEntriesReply') return false;
+  const stood = rolesTaken('candidate', past).filter(({ process }) => process === past.lanes[past.lane(send)]);
+  return (
+    [term - 1, term].every((one) => one > old && stood.some(({ detail }) => detail.term === one)) &&
+    rolesTaken('leader', past).every(({ detail }) => detail.term <= old)
+  );
 }
 
 /** The message that deposes a leader also replaces entries of its log. */

@@ -15,7 +15,7 @@ import {
 import { isInForce } from '../../../draw/scene/input/partitions.ts';
 import { hasWipe } from '../../common/has-wipe.ts';
 import { wipedAt } from '../../common/past-events.ts';
-import { compactedIndex, entriesBetween, hasEntry, lastIndex, termAt } from '../algorithm/log.ts';
+import { compactedIndex, entriesBetween, entryAt, hasEntry, lastIndex, termAt } from '../algorithm/log.ts';
 import {
   type AppendEntries,
   type AppendEntriesReply,
@@ -38,6 +38,7 @@ import { noOp } from '../figures/log-strings.ts';
 import * as strings from '../strings.ts';
 import { COPY_RULES, needsMajority } from './assumed.ts';
 import { committedIndex, rolesTaken, serverIn } from './cluster.ts';
+import { tellSlowMajority } from './slow-server.ts';
 import { minorityOf, NO_CHAIN } from './tell-election.ts';
 import { ofConfiguration, ofRefusedChange } from './tell-membership.ts';
 
@@ -192,11 +193,13 @@ export function ofCommit(at: AtStep<{ readonly index: number }>): Telling | unde
     const text = strings.isCommittedJointly(index, holders, who);
     return { text, title: strings.titleBothMajorities, weight: 'key', phrases, focus };
   }
+  const others = inForce.voters.filter((one) => !holders.includes(one));
+  const slow = tellSlowMajority(at, index, holders, others);
+  if (slow !== undefined) return { ...slow, plain, focus };
   // Where a fault does not cost the leader its office, the point of the run is that commits go on.
   const survivesFault =
     scenario.faults.some((fault) => fault.kind !== 'trigger' && !('message' in fault) && isInForce(fault, event.at)) &&
     rolesTaken('leader', past).length === 1;
-  const others = inForce.voters.filter((one) => !holders.includes(one));
   const without = survivesFault && others.length > 0 && strings.doesWithout(others);
   const hasOlder = termAt(state.log, index - 1) < state.term && committedIndex(past.prefix(event.id)) < index - 1;
   const more = tellNoOp(at, state, index) ?? (hasOlder ? strings.commitsOlder(index - 1) : without);
@@ -206,10 +209,17 @@ export function ofCommit(at: AtStep<{ readonly index: number }>): Telling | unde
     despite: [keepsLog],
     title: strings.titleCommitted,
     rule: hasEnoughCopies,
-    weight: survivesFault ? 'key' : 'turn',
+    weight: isBesideChange(state, index) ? 'detail' : survivesFault ? 'key' : 'turn',
     phrases,
     focus: { ...focus, chain: hasOlder ? 0 : 2 },
   };
+}
+
+/** A refusal is told when it is appended, and a no-op says nothing about the learner that is catching up. */
+function isBesideChange({ change, log }: RaftContext, index: number): boolean {
+  const entry = entryAt(log, index);
+  const value = entry && describeEntry(entry);
+  return value === null ? Boolean(change) : Boolean(value?.startsWith(REFUSAL));
 }
 
 /** A no-op brings along the last write that the leader did not know to be committed. */

@@ -2,11 +2,13 @@
 
 import { joined } from '../../../core/base/words.ts';
 import type { AtEvent, AtStep, EventId, OperationJob, ProcessId, Telling, Trace } from '../../../core/sim/define.ts';
+import { eventsOfKind } from '../../../core/sim/define.ts';
 import { MAX_ROUNDS } from '../algorithm/extensions/membership.ts';
 import { entryAt } from '../algorithm/log.ts';
 import { describeCommand, type Entered, lastStep, payloadAt, REFUSAL } from '../algorithm/messages.ts';
 import { configurationAt } from '../algorithm/quorum.ts';
 import { FEWEST_VOTERS } from '../algorithm/state.ts';
+import * as reasons from '../reason-strings.ts';
 import * as strings from '../strings.ts';
 import { needsMajority } from './assumed.ts';
 import { serverIn } from './cluster.ts';
@@ -86,5 +88,15 @@ function whyRefused(past: Trace, append: EventId): string | undefined {
   for (let id = past.next('timer', start.id, append); id < append; id = past.next('timer', id + 1, append))
     if (past.lane(id) === past.lane(append) && past.word(id) === 'catchUp') rounds += 1;
   const { learners } = start.detail;
-  return rounds < MAX_ROUNDS ? strings.learnersAreStuck(learners, learners.length) : strings.takesTooLong(rounds);
+  if (rounds >= MAX_ROUNDS) return strings.takesTooLong(rounds);
+  const [learner = '', second] = learners;
+  return second === undefined && isDownAt(past, learner, append)
+    ? reasons.learnerIsDown(learner)
+    : strings.learnersAreStuck(learners, learners.length);
+}
+
+function isDownAt(past: Trace, process: ProcessId, event: EventId): boolean {
+  const last = (kind: 'crash' | 'restart') =>
+    eventsOfKind(past, kind).findLast((id) => id < event && past.lanes[past.lane(id)] === process) ?? -1;
+  return last('crash') > last('restart');
 }

@@ -1,14 +1,22 @@
 /** The sentence of the moment: who does what now and why, with its numbers. */
 
 import { joined } from '../../../core/base/words.ts';
-import { type AtStep, inReach, narration, type Occasion, type Telling } from '../../../core/sim/define.ts';
+import {
+  type AtStep,
+  inReach,
+  narration,
+  type Occasion,
+  type Telling,
+  tellObstacles,
+} from '../../../core/sim/define.ts';
 import { isCaughtUp } from '../algorithm/extensions/membership.ts';
 import { type AppendEntriesReply, type messages, payloadAt, type steps } from '../algorithm/messages.ts';
 import { isAboutReads } from '../figures/scene.ts';
+import * as reasons from '../reason-strings.ts';
 import * as strings from '../strings.ts';
 import { serverIn } from './cluster.ts';
 import { ofAnswer, ofRetry } from './tell-client.ts';
-import { ofCandidate, ofLastVote, ofRefusal, ofSecondVote, ofVote } from './tell-election.ts';
+import { ofCandidate, ofLastVote, ofPreCandidate, ofRefusal, ofSecondVote, ofVote } from './tell-election.ts';
 import { ofDeposedLog, ofFollower, ofHeartbeat, ofLeader } from './tell-leader.ts';
 import { ofAppend, ofCommit, ofLostLog, ofOldEntry, ofTruncation } from './tell-log.ts';
 import { ofRefusedTransfer } from './tell-membership.ts';
@@ -16,11 +24,7 @@ import { ofRefusedTransfer } from './tell-membership.ts';
 export const tell = narration<typeof messages, typeof steps>({
   roles: {
     follower: ofFollower,
-    'pre-candidate': ({ who, world }) => ({
-      text: strings.asksForPreVotes(who, serverIn(world(), who).term),
-      title: strings.titleAsksFirst(who),
-      weight: 'key',
-    }),
+    'pre-candidate': ofPreCandidate,
     candidate: ofCandidate,
     leader: ofLeader,
   },
@@ -35,8 +39,14 @@ export const tell = narration<typeof messages, typeof steps>({
       weight: 'key',
       focus: { chain: 1, effects: false },
     }),
-    'catch-up': ({ who, detail }) => {
+    'catch-up': ({ who, detail, world }) => {
       const told = plainly(strings.catchesUp(who, detail.learners), strings.titleLearner);
+      const obstacles = tellObstacles(world(), who, detail.learners);
+      if (obstacles !== '') {
+        const plain = joined([told.text, obstacles]);
+        const text = joined([plain, strings.learnerHasNoVote]);
+        return { ...told, text, plain, assumes: [isCaughtUp], title: reasons.titleLearnerAway, weight: 'key' };
+      }
       return { ...told, text: joined([told.text, strings.learnerHasNoVote]), assumes: [isCaughtUp], plain: told.text };
     },
     'step-down': ofStepDown,

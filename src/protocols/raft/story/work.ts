@@ -5,6 +5,7 @@ import { joined } from '../../../core/base/words.ts';
 import {
   eventsOfKind,
   harmMeasure,
+  inReach,
   type OperationJob,
   operationJobs,
   operationText,
@@ -18,7 +19,7 @@ import {
   type Work,
   type World,
 } from '../../../core/sim/define.ts';
-import { clusterWait, leaderWork, roleIn, workingLeader } from '../../common/leader.ts';
+import { clusterWait, lackOfMajority, leaderWork, roleIn, workingLeader } from '../../common/leader.ts';
 import type { Instant } from '../../common/outages.ts';
 import { currentOperation } from '../../common/retries.ts';
 import { isCaughtUp } from '../algorithm/extensions/membership.ts';
@@ -36,9 +37,12 @@ import {
 import { hasEnoughCopies, isOfOwnTerm } from '../algorithm/replication.ts';
 import type { RaftContext } from '../algorithm/state.ts';
 import { votesOf } from '../figures/describe.ts';
+import * as reasons from '../reason-strings.ts';
 import * as strings from '../strings.ts';
+import { needsMajority } from './assumed.ts';
 import { clusterOf, groupsIn, serverIn } from './cluster.ts';
-import { deposedLeaders, lostEntries, MANY_DEPOSED, missedWrite } from './outcome.ts';
+import { minorityWait } from './minority.ts';
+import { deposedLeaders, lostEntries, MANY_DEPOSED, missedWrite, readsAskMajority } from './outcome.ts';
 import { refusalReason } from './tell-membership.ts';
 
 export function work(world: World, run: RunSoFar): readonly Work[] {
@@ -95,7 +99,29 @@ function ignoresCommit({ self, commitIndex }: RaftContext, trace: Trace): boolea
   );
 }
 
-export function waitsFor(process: ProcessId, world: World, { scenario, trace }: RunSoFar): Wait | undefined {
+export function waitsFor(process: ProcessId, world: World, run: RunSoFar): Wait | undefined {
+  const wait = waitAtOldLeader(process, world, run) ?? waitInCluster(process, world, run);
+  const server = wait?.via ?? process;
+  const isMinority =
+    wait && run.scenario.processes.includes(server) && wait.text === lackOfMajority(clusterOf(world), server)?.text;
+  return isMinority ? { ...wait, ...minorityWait(world, server) } : wait;
+}
+
+/** A client cannot reach the working leader, and the leader that it can reach has no majority. */
+function waitAtOldLeader(client: ProcessId, world: World, { scenario }: RunSoFar): Wait | undefined {
+  const operation = currentOperation(world, client);
+  if (operation === undefined || (operation.op === 'read' && !readsAskMajority(scenario))) return undefined;
+  const leader = workingLeader(clusterOf(world));
+  const reached = inReach(world, client, scenario.processes);
+  if (leader === undefined || reached.includes(leader)) return undefined;
+  const via = reached.find((id) => roleIn(world, id) === 'leader');
+  const minority = via && needsMajority(serverIn(world, via), 'copies') ? minorityWait(world, via) : undefined;
+  return via && minority
+    ? { ...minority, text: joined([reasons.oldLeaderIsStuck(via), minority.text]), via }
+    : undefined;
+}
+
+function waitInCluster(process: ProcessId, world: World, { scenario, trace }: RunSoFar): Wait | undefined {
   const operation = currentOperation(world, process);
   // These reads need no majority.
   if (operation?.op === 'read' && String(scenario.options.reads).endsWith('-follower'))

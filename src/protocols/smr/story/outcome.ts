@@ -5,7 +5,26 @@ import { digestOf } from '../algorithm/state-machine.ts';
 import * as strings from '../strings.ts';
 import { behindIn, running } from './work.ts';
 
-export function outcome(world: World, { scenario, trace, verdicts }: EndedRun): OutcomeTelling {
+export function outcome(world: World, run: EndedRun): OutcomeTelling {
+  const { scenario, trace, verdicts } = run;
+  const [sequencer = ''] = scenario.processes;
+  const [first] = trace.steps('append');
+  const losesLog = scenario.faults.some(
+    (fault) =>
+      fault.kind === 'wipe' &&
+      fault.process === sequencer &&
+      first !== undefined &&
+      trace.at(first) < fault.at &&
+      fault.at <= world.at,
+  );
+  const told = tellReplicas(world, run);
+  const isSound = verdicts.every(({ holds }) => holds !== false);
+  return losesLog && isSound && told.text !== strings.entriesLost
+    ? { ...told, risk: { text: strings.sequencerNeedsDisk(sequencer) } }
+    : told;
+}
+
+function tellReplicas(world: World, { scenario, trace, verdicts }: EndedRun): OutcomeTelling {
   const longest = Math.max(...statesIn(replica, world).map(({ log }) => log.length));
   if (trace.steps('append').length > longest) return { result: 'allowed', text: strings.entriesLost };
   const behind = behindIn(world);
@@ -15,5 +34,8 @@ export function outcome(world: World, { scenario, trace, verdicts }: EndedRun): 
     return { result: 'allowed', text: strings.endsDifferently };
   const names = replicas.map(({ id }) => id);
   const areAllUp = names.length === scenario.processes.length;
-  return { result: 'fine', text: areAllUp ? strings.allInSameState() : strings.haveWholeLog(names, names.length) };
+  return {
+    result: 'fine',
+    text: areAllUp ? strings.endsInSameState(longest) : strings.haveWholeLog(names, names.length),
+  };
 }

@@ -62,8 +62,12 @@ function ofGap({ who, decided }: AtArrival<Entries>): Telling | undefined {
 }
 
 function ofLoss({ event, world, past }: AtEvent<'lost'>): Telling | undefined {
-  if (event.cause === undefined || !payloadAt('Order', past, event.cause)) return undefined;
-  const [sequencer] = world().processes;
+  const command = event.cause === undefined ? undefined : payloadAt('Order', past, event.cause);
+  const [sequencer] = command ? world().processes : [];
+  if (command && sequencer && event.reason === 'cut') {
+    const text = strings.cannotForward(past.lanes[past.from(event.id)] ?? '', commandText(command), sequencer.id);
+    return { text, title: strings.titleCannotForward, weight: 'key' };
+  }
   if (sequencer?.status !== 'crashed') return undefined;
   return { text: strings.sequencerIsDown(sequencer.id), title: strings.noSequencer, weight: 'harm' };
 }
@@ -109,7 +113,7 @@ function ofApplied(at: AtStep<Applied>): Telling | undefined {
     const text = strings.replays(who, detail.index);
     return { text, despite: [isNew], title: strings.replay, weight: 'key', focus: ARRIVAL, covers: restartOf(who) };
   }
-  if (detail.effective) return ofLag(at) ?? ofLevel(at);
+  if (detail.effective) return ofLag(at) ?? ofCatchUp(at) ?? ofLevel(at);
   if (departed(isNew, who)?.result === false)
     return {
       text: strings.skips(who, detail.what, detail.index),
@@ -142,6 +146,24 @@ function isRepeat({ who, detail: { command, index }, past }: AtStep<Applied>): b
   return stepsIn('apply', past, { process: who, ...RECENT }).some(
     ({ detail }) => detail.effective && detail.command === command && detail.index < index,
   );
+}
+
+/** The last entry of an answer to a catch-up request. The answer must not merely overtake entries on their way. */
+function ofCatchUp({ who, event, detail: { index }, past, scenario }: AtStep<Applied>): Telling | undefined {
+  const arrival = past.cause(event.id);
+  const message = payloadAt('Entries', past, arrival);
+  if (message === undefined || index !== message.after + message.entries.length) return undefined;
+  if (past.word(past.cause(past.cause(arrival))) !== 'Fetch') return undefined;
+  const appended = lastStep('append', past, ({ detail }) => detail.index === message.after + 1);
+  if (appended === undefined || event.at - appended.at <= scenario.network.delay[1]) return undefined;
+  const text = strings.fetchesMissed(who, index);
+  return {
+    text,
+    title: strings.titleCatchesUp(who),
+    assumes: [leavesNoGap],
+    despite: [isNew, timeOfChange],
+    focus: { chain: 2, effects: false },
+  };
 }
 
 function ofLag({ who, detail, world, past }: AtStep<Applied>): Telling | undefined {

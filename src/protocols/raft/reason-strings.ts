@@ -1,0 +1,52 @@
+/** Why a run of Raft waits, survives a fault, or was only lucky (docs/dev/translating.md). */
+import { listOf } from '../../core/base/words.ts';
+
+export const reachesNobody = (process: string) => `${process} can reach no other server, so it has no majority.`;
+export const reachesOnly = (process: string, others: readonly string[], count: number, all: number) =>
+  `${process} can reach only ${listOf(others)}, and ${count} of ${all} servers are not a majority.`;
+export const exchangesWithFew = (process: string) =>
+  `${process} cannot exchange messages with a majority: some links work in one direction only.`;
+export const reachesFewVoters = (process: string, voters: readonly string[]) =>
+  `${process} cannot reach a majority of the voters ${listOf(voters)}.`;
+export const oldLeaderIsStuck = (process: string) => `${process} still acts as leader, but cannot commit.`;
+export const asksInVain = (process: string) => `${process} times out and asks whether it would be elected.`;
+
+export const askedCrashed = (server: string) => `It had asked ${server}, which is down.`;
+export const askedPaused = (server: string) => `It had asked ${server}, which is paused.`;
+export const askedCutOff = (server: string) => `It had asked ${server}, but their link is cut.`;
+export const askedLeaderless = (server: string) => `It had asked ${server}, which knew of no leader.`;
+
+export const needsSlowServer = (process: string, index: number, slow: string) =>
+  `${process} commits entry ${index} late: every majority now needs the slow ${slow}.`;
+export const titleSlowCommit = 'A slow majority';
+export const isDeposedBy = (process: string, old: number, term: number, sender: string) =>
+  `${process} was the leader of term ${old}. It hears of the newer term ${term} from ${sender}, and steps down.`;
+export const bringsRaisedTerm = (sender: string, term: number, process: string) =>
+  `${sender} has raised its term to ${term} by asking for votes in vain. Its reply brings that term to the leader ${process}, which must step down.`;
+export const preVotePrevents = 'PreVote prevents this.';
+export const titleLearnerAway = 'A learner is out of reach';
+export const hasAllCommitted = 'Its log has every committed entry.';
+
+export const readsMayBeOld = (mode: string) =>
+  `With reads=${mode}, a server answers without asking a majority, so a read can return an old value.`;
+export const leaseMayOutlast =
+  'The clocks drift more than the lease allows for, so a replaced leader can answer a read with an old value.';
+export const diskIsNeeded = (process: string) =>
+  `${process} lost its disk, so it can vote twice in one term, or forget an entry that it has confirmed.`;
+
+export const majorityGoesOn = (leader: string) =>
+  `${leader} stays leader and keeps committing: it needs answers only from a majority.`;
+export const skipsSlowServer = (process: string) =>
+  `The leader commits as soon as a majority has answered, so it need not wait for ${process}.`;
+export const heartbeatIsSpare = (process: string, time: string) =>
+  `The leader still reaches ${process} at ${time}, before its election timeout, so ${process} starts no election.`;
+export const winsWithoutVote = (process: string, voter: string) =>
+  `${process} wins without the vote of ${voter}: a majority is enough.`;
+export const oneVotePerTerm = 'A server votes for only one candidate in a term, however often it is asked.';
+export const countsVoterOnce = 'A candidate counts each voter only once.';
+export const keepsKnownEntries = 'Each entry has a fixed index in the log, so a follower never appends it twice.';
+export const countsFollowerOnce = 'The leader notes how far each follower’s log matches, so no reply counts twice.';
+export const appliesRequestOnce =
+  'The servers remember each client’s last request, so a repeated write takes effect only once.';
+export const earlyHeartbeat = 'An early heartbeat only restarts the followers’ election timers sooner.';
+export const learnerIsDown = (process: string) => `${process} is down, so it made no progress as a learner.`;

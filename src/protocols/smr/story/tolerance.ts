@@ -1,0 +1,40 @@
+/** Only the sequencer is needed, replicas fetch what they miss, and no command takes effect twice. */
+import type { EventId, Fault, ProcessId, RunSoFar, Tolerance } from '../../../core/sim/define.ts';
+import { payloadAt, stepsIn } from '../algorithm/messages.ts';
+import * as strings from '../strings.ts';
+
+export const tolerance: Tolerance = {
+  ofFault(fault, run) {
+    const fetcher = catchesUp(fault, run, run.hit);
+    if (fetcher) return { text: strings.fetchesLater(fetcher), isTolerated: true };
+    const text = whyHarmless(fault, run, run.hit);
+    return text ? { text, isTolerated: true, isOnlyIfHarmless: true } : undefined;
+  },
+};
+
+/** The replica that loses entries to the fault, and applies them later. */
+function catchesUp(fault: Fault, { scenario, trace }: RunSoFar, hit: readonly EventId[]): ProcessId | undefined {
+  const appliesAfter = (process: ProcessId, index: number, since: number) =>
+    stepsIn('apply', trace, { process }).some(({ at, detail }) => at > since && detail.index === index);
+  if (fault.kind === 'wipe')
+    return scenario.processes.indexOf(fault.process) > 0 && appliesAfter(fault.process, 1, fault.at)
+      ? fault.process
+      : undefined;
+  const send = hit.find((id) => trace.word(id) === 'Entries');
+  if (send === undefined || fault.kind === 'delay' || fault.kind === 'duplicate') return undefined;
+  const to = trace.lanes[trace.to(send)] ?? '';
+  const index = (payloadAt('Entries', trace, send)?.after ?? 0) + 1;
+  return appliesAfter(to, index, trace.at(send)) ? to : undefined;
+}
+
+function whyHarmless(fault: Fault, { scenario, trace }: RunSoFar, [send]: readonly EventId[]): string | undefined {
+  if (fault.kind === 'trigger') return fault.timer === 'catchUp' ? strings.fetchOnlyAsks : undefined;
+  if (fault.kind === 'crash' || fault.kind === 'isolate') {
+    const { process, at, until = Infinity } = fault;
+    const goesOn = stepsIn('append', trace).some((one) => one.at > at && one.at < until);
+    return goesOn && scenario.processes.indexOf(process) > 0 ? strings.waitsForNoReplica(process) : undefined;
+  }
+  if (fault.kind !== 'duplicate' || send === undefined) return undefined;
+  if (trace.word(send) === 'Entries') return strings.knowsIndex;
+  return ['Request', 'Order'].includes(trace.word(send)) ? strings.repeatIsHarmless : undefined;
+}

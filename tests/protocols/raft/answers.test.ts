@@ -1,0 +1,43 @@
+import { describe, expect, it } from 'vitest';
+import { outcomeOf } from '../../../src/story/outcome/outcome.ts';
+import { runText, textOf } from '../../support/gallery-run.ts';
+import { answerTo } from './answer-to.ts';
+
+const WRITES = 'raft clients=1 seed=42 duration=6s\n@500ms..5.5s every=250ms C1 write x';
+const ONE_WRITE = textOf('raft/one-write');
+const READ = `${ONE_WRITE}\n@600ms C1 read x`;
+
+describe('the answer to an edit of Raft', () => {
+  it.each([
+    [
+      WRITES,
+      '@2s partition S4,S5,C1/S1,S2,S3',
+      /In the end.*S4 still acts as leader, but cannot commit\. S4 can reach only S5/,
+    ],
+    [WRITES, '@2s..4s isolate S2', /S2 can reach no other server.*S2 has raised its term to 9.*leader S4/s],
+    [
+      'raft processes=3 clients=2 seed=4 duration=4s\n@500ms..3.8s every=200ms C1 write x\n@510ms..3.8s every=60ms C2 read x\n@0s degrade S2-* delay=60..80ms',
+      '@226ms..2.226s pause S1',
+      /every majority now needs the slow S2/,
+    ],
+    [ONE_WRITE, '@219ms isolate S1', /It had asked S1, but their link is cut/],
+    [ONE_WRITE, '@600ms crash S4', /Its log has every committed entry/],
+    [ONE_WRITE, '@0s duplicate S4-S1.1', /votes for only one candidate/],
+    [ONE_WRITE, '@0s drop S4-S2.1', /S4 wins without the vote of S2/],
+    [ONE_WRITE, '@300ms wipe S2', /lucky\. S2 lost its disk/],
+    [READ, 'set reads=any-follower', /lucky\. With reads=any-follower/],
+  ])('%#: says why', (base, edit, reason) => {
+    expect(answerTo(base, edit)).toMatch(reason);
+  });
+
+  it('tells a refused change without the commit beside it', () => {
+    const base = 'raft processes=4 duration=2s\nnetwork delay=10ms\nset spares=1\nset S1 electionTimeout=100ms';
+    const answer = answerTo(`${base}\n@0s crash S4\n@300ms crash S3`, '@500ms C1 add server=S4');
+    expect(answer).toContain('S4 is down');
+    expect(answer).not.toContain('commits it');
+  });
+
+  it.each(['@0s wipe S2', 'set reads=any-follower'])('stays green with %s, where nothing can go wrong', (line) => {
+    expect(outcomeOf(runText(`${ONE_WRITE}\n${line}`)).result).toBe('fine');
+  });
+});
