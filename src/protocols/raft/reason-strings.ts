@@ -49,4 +49,5 @@ export const countsFollowerOnce = 'The leader notes how far each follower’s lo
 export const appliesRequestOnce =
   'The servers remember each client’s last request, so a repeated write takes effect only once.';
 export const earlyHeartbeat = 'An early heartbeat only restarts the followers’ election timers sooner.';
-export const learnerIsDown = (process: string) => `${process} is down, so it made no progress as a learner.`;
+export const onlyLeaderWrites = (leader: string, client: string) =>
+  `Only the leader ${leader} takes writes, and the other servers send ${client} back to it.`;

@@ -21,6 +21,7 @@ describe('the answer to an edit of Raft', () => {
       /every majority now needs the slow S2/,
     ],
     [ONE_WRITE, '@219ms isolate S1', /It had asked S1, but their link is cut/],
+    [WRITES, '@2s..3s cut C1-S4', /send C1 back to it/],
     [ONE_WRITE, '@600ms crash S4', /Its log has every committed entry/],
     [ONE_WRITE, '@0s duplicate S4-S1.1', /votes for only one candidate/],
     [ONE_WRITE, '@0s drop S4-S2.1', /S4 wins without the vote of S2/],

@@ -41,7 +41,9 @@ function diskRisk({ scenario, trace }: EndedRun): Risk | undefined {
       return {
         text: `${process} lost its disk and forgot what it promised and accepted, so a second value can be chosen.`,
       };
-    if (stepsIn('propose', trace).some(isEarlier))
+    // Once a value is chosen, every later proposal has that value.
+    const isOpen = chosenValues({ scenario, trace: trace.prefix(trace.countAt(at - 1)) }).length === 0;
+    if (isOpen && stepsIn('propose', trace).some(isEarlier))
       return { text: `${process} lost its disk, so it can use one ballot twice, with two different values.` };
   }
   return undefined;

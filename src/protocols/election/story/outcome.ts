@@ -32,7 +32,7 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling {
   const isBroken = verdicts.some(({ holds }) => holds === false);
   if (!isBroken && matches.some(({ situation }) => situation === twoLeaders.id)) {
     const fault = 'two nodes led at the same time';
-    const text = leader ? `In the end ${every} follows ${leader}, but for a while ${fault}.` : `For a while ${fault}.`;
+    const text = leader ? `For a while ${fault}. Now ${every} follows ${leader}.` : `For a while ${fault}.`;
     return { result: 'allowed', text, phrases: { fault } };
   }
   if (leader === undefined) return { result: 'open', text: UNLED, safe: 'No two nodes led at the same time.' };

@@ -10,8 +10,8 @@ import {
   statesIn,
   type Telling,
 } from '../../../core/sim/define.ts';
-import { tellRetry } from '../../common/retries.ts';
 import { type Ballot, isBelow, isSame } from '../../consensus/algorithm/ballot.ts';
+import { ofRetry } from '../../consensus/story/retry.ts';
 import { mayFollow } from '../algorithm/acceptor.ts';
 import { fillsHoles, hasEnoughAccepts, hasEnoughPromises, keepsReport, votesFor } from '../algorithm/leader.ts';
 import { isNew } from '../algorithm/learner.ts';
@@ -43,7 +43,7 @@ export const tell = narration<typeof messages, typeof steps>({
       weight: 'detail',
     }),
   },
-  events: { respond: ofDoubledRead, send: (at) => ofRefusal(at) ?? tellRetry(at), step: tellRetry },
+  events: { respond: ofDoubledRead, send: (at) => ofRefusal(at) ?? ofRetry(at), step: ofRetry },
 });
 
 function minorityOf({ who, scenario, world, isOriginal }: Occasion): string | undefined {

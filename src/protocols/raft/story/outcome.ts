@@ -70,7 +70,10 @@ function readRisk({ scenario, trace: { operations }, verdicts }: EndedRun): Risk
   const reads = String(scenario.options.reads);
   if (reads !== 'lease') return { text: reasons.readsMayBeOld(reads), damage: staleRead.id };
   const drifts = scenario.faults.some(({ kind }) => kind === 'drift');
-  return drifts ? { text: reasons.leaseMayOutlast, damage: staleRead.id } : undefined;
+  // A single client goes on with the server that took its write.
+  const isExposed =
+    new Set(operations.map(({ client }) => client)).size > 1 || operations.some((one) => missedWrite(one, operations));
+  return drifts && isExposed ? { text: reasons.leaseMayOutlast, damage: staleRead.id } : undefined;
 }
 
 function tellHarm(world: World, run: EndedRun): (Sentence & Pick<OutcomeTelling, 'risk'>) | undefined {

@@ -1,5 +1,6 @@
 /** The sentences about requests to change the cluster: carried out, needless or refused. */
 
+import { areDown } from '#strings/work.ts';
 import { joined } from '../../../core/base/words.ts';
 import type { AtEvent, AtStep, EventId, OperationJob, ProcessId, Telling, Trace } from '../../../core/sim/define.ts';
 import { eventsOfKind } from '../../../core/sim/define.ts';
@@ -8,7 +9,6 @@ import { entryAt } from '../algorithm/log.ts';
 import { describeCommand, type Entered, lastStep, payloadAt, REFUSAL } from '../algorithm/messages.ts';
 import { configurationAt } from '../algorithm/quorum.ts';
 import { FEWEST_VOTERS } from '../algorithm/state.ts';
-import * as reasons from '../reason-strings.ts';
 import * as strings from '../strings.ts';
 import { needsMajority } from './assumed.ts';
 import { serverIn } from './cluster.ts';
@@ -89,10 +89,8 @@ function whyRefused(past: Trace, append: EventId): string | undefined {
     if (past.lane(id) === past.lane(append) && past.word(id) === 'catchUp') rounds += 1;
   const { learners } = start.detail;
   if (rounds >= MAX_ROUNDS) return strings.takesTooLong(rounds);
-  const [learner = '', second] = learners;
-  return second === undefined && isDownAt(past, learner, append)
-    ? reasons.learnerIsDown(learner)
-    : strings.learnersAreStuck(learners, learners.length);
+  const down = learners.filter((id) => isDownAt(past, id, append));
+  return joined([down.length > 0 && areDown(down, down.length), strings.learnersAreStuck(learners, learners.length)]);
 }
 
 function isDownAt(past: Trace, process: ProcessId, event: EventId): boolean {

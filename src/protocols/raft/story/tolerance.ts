@@ -12,7 +12,7 @@ import {
   timersOnly,
 } from '../../../core/sim/define.ts';
 import { extensionsIn } from '../algorithm/admin.ts';
-import { payloadAt, stepsIn } from '../algorithm/messages.ts';
+import { lastReceived, payloadAt, stepsIn } from '../algorithm/messages.ts';
 import * as reasons from '../reason-strings.ts';
 import { slowsDown } from './slow-server.ts';
 
@@ -21,6 +21,8 @@ export const tolerance: Tolerance = {
   recoveries: ({ trace }) => successions(electionsIn(trace)),
   ofClock: (fault, { scenario }) => (scenario.options.reads === 'lease' ? durationsOnly(fault) : timersOnly(fault)),
   ofFault(fault, run) {
+    const detour = tellCutFromLeader(fault, run, run.hit);
+    if (detour) return { text: detour, isTolerated: false };
     const text = whyHarmless(fault, run, run.hit);
     return text ? { text, isTolerated: true, isOnlyIfHarmless: true } : undefined;
   },
@@ -28,6 +30,22 @@ export const tolerance: Tolerance = {
 
 function electionsIn(trace: Trace) {
   return stepsIn('role', trace).filter(({ detail }) => detail.role === 'leader');
+}
+
+/** A cut keeps a client's write from the leader, which stays in office. */
+function tellCutFromLeader(fault: Fault, { trace }: RunSoFar, hit: readonly EventId[]): string | undefined {
+  if (fault.kind !== 'cut') return undefined;
+  const send = hit.find((id) => payloadAt('Request', trace, id)?.op === 'write');
+  if (send === undefined) return undefined;
+  const client = trace.lanes[trace.from(send)] ?? '';
+  const leader = trace.lanes[trace.to(send)] ?? '';
+  const redirect = lastReceived('Reply', trace, ({ to, at, payload }) => {
+    return (
+      to === client && !payload.done && payload.leader === leader && at > fault.at && at < (fault.until ?? Infinity)
+    );
+  });
+  const last = stepsIn('role', trace, { process: leader }).findLast(({ at }) => at < (fault.until ?? Infinity));
+  return redirect && last?.detail.role === 'leader' ? reasons.onlyLeaderWrites(leader, client) : undefined;
 }
 
 function whyHarmless(fault: Fault, run: RunSoFar, [send, second]: readonly EventId[]): string | undefined {

@@ -9,7 +9,7 @@ import {
   stateIn,
   type Telling,
 } from '../../../core/sim/define.ts';
-import { tellRetry } from '../../common/retries.ts';
+import { ofRetry } from '../../consensus/story/retry.ts';
 import {
   type Applied,
   type Command,
@@ -37,7 +37,7 @@ const ARRIVAL = { chain: 1, effects: false };
 export const tell = narration<typeof messages, typeof steps>({
   steps: { append: ofAppend, apply: (at) => ofHarm(at) ?? ofApplied(at) },
   arrivals: { Entries: ofGap },
-  events: { lost: ofLoss, send: tellRetry, step: tellRetry },
+  events: { lost: ofLoss, send: ofRetry, step: ofRetry },
 });
 
 function ofAppend({ who, event, detail: { index }, world, past }: AtStep<{ index: number }>): Telling | undefined {
