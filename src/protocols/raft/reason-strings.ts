@@ -16,8 +16,8 @@ export const askedPaused = (server: string) => `It had asked ${server}, which is
 export const askedCutOff = (server: string) => `It had asked ${server}, but their link is cut.`;
 export const askedLeaderless = (server: string) => `It had asked ${server}, which knew of no leader.`;
 
-export const needsSlowServer = (process: string, index: number, slow: string) =>
-  `${process} commits entry ${index} late: every majority now needs the slow ${slow}.`;
+export const needsSlowServer = (slow: string) =>
+  `So every majority now needs the slow ${slow}, and each commit waits for it.`;
 export const titleSlowCommit = 'A slow majority';
 export const isDeposedBy = (process: string, old: number, term: number, sender: string) =>
   `${process} was the leader of term ${old}. It hears of the newer term ${term} from ${sender}, and steps down.`;

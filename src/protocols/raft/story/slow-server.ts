@@ -10,6 +10,7 @@ import {
 } from '../../../core/sim/define.ts';
 import { isInForce } from '../../../draw/scene/input/partitions.ts';
 import * as reasons from '../reason-strings.ts';
+import * as strings from '../strings.ts';
 
 export function slowsDown(fault: Fault, process: ProcessId): boolean {
   if (fault.kind === 'slow') return fault.process === process;
@@ -31,7 +32,11 @@ export function tellSlowMajority(
   if (!isSlowed || event.at - askedAt <= 2 * scenario.network.delay[1]) return undefined;
   if (holders.length > others.length + 2 || inReach(world(), who, others).length > 0) return undefined;
   return {
-    text: joined([tellObstacles(world(), who, others), reasons.needsSlowServer(who, index, slow)]),
+    text: joined([
+      tellObstacles(world(), who, others),
+      reasons.needsSlowServer(slow),
+      strings.isCommitted(index, holders, holders.length + others.length, who),
+    ]),
     title: reasons.titleSlowCommit,
     weight: 'key',
   };

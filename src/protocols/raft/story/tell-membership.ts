@@ -75,7 +75,11 @@ export function refusalReason({ input, operation }: OperationJob, trace: Trace):
   const past = trace.prefix(trace.countAt(operation?.return ?? 0));
   const isByLeader = (id: EventId) => past.word(past.cause(id)) !== 'AppendEntries';
   const append = lastStep('append', past, ({ id, detail }) => detail.value === value && isByLeader(id));
-  return append && whyRefused(past, append.id);
+  if (append === undefined) return undefined;
+  const hasWaited = past.kind(past.cause(append.id)) === 'timer';
+  const start = hasWaited ? lastStep('catch-up', past, ({ id }) => id < append.id) : undefined;
+  const down = start?.detail.learners.filter((id) => isDownAt(past, id, append.id)) ?? [];
+  return joined([whyRefused(past, append.id), down.length > 0 && areDown(down, down.length)]);
 }
 
 /** A change is refused on arrival if it leaves too few voters, and else at the end of a round of catching up. */
@@ -88,9 +92,7 @@ function whyRefused(past: Trace, append: EventId): string | undefined {
   for (let id = past.next('timer', start.id, append); id < append; id = past.next('timer', id + 1, append))
     if (past.lane(id) === past.lane(append) && past.word(id) === 'catchUp') rounds += 1;
   const { learners } = start.detail;
-  if (rounds >= MAX_ROUNDS) return strings.takesTooLong(rounds);
-  const down = learners.filter((id) => isDownAt(past, id, append));
-  return joined([down.length > 0 && areDown(down, down.length), strings.learnersAreStuck(learners, learners.length)]);
+  return rounds < MAX_ROUNDS ? strings.learnersAreStuck(learners, learners.length) : strings.takesTooLong(rounds);
 }
 
 function isDownAt(past: Trace, process: ProcessId, event: EventId): boolean {
