@@ -37,7 +37,7 @@ function diskRisk({ scenario, trace }: EndedRun): Risk | undefined {
     if (fault.kind !== 'wipe' || fault.at > scenario.duration) continue;
     const { process, at } = fault;
     const isEarlier = (step: { process: string; at: number }) => step.process === process && step.at < at;
-    if (answers.some(isEarlier) || (process in scenario.initial && partOf(process) === 'acceptor'))
+    if (answers.some(isEarlier) || (Object.hasOwn(scenario.initial, process) && partOf(process) === 'acceptor'))
       return {
         text: `${process} lost its disk and forgot what it promised and accepted, so a second value can be chosen.`,
       };

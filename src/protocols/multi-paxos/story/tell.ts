@@ -11,7 +11,6 @@ import {
   type Telling,
 } from '../../../core/sim/define.ts';
 import { type Ballot, isBelow, isSame } from '../../consensus/algorithm/ballot.ts';
-import { ofRetry } from '../../consensus/story/retry.ts';
 import { mayFollow } from '../algorithm/acceptor.ts';
 import { fillsHoles, hasEnoughAccepts, hasEnoughPromises, keepsReport, votesFor } from '../algorithm/leader.ts';
 import { isNew } from '../algorithm/learner.ts';
@@ -29,6 +28,7 @@ import {
 import { server } from '../algorithm/server.ts';
 import { majorityOf, openSlots } from '../algorithm/state.ts';
 import { minorityWait } from './cluster.ts';
+import { ofRetry } from './retry.ts';
 
 export const tell = narration<typeof messages, typeof steps>({
   steps: { lead: ofLead, propose: ofProposal, accept: ofSecondChoice, learn: ofChoice, skip: ofSkip },

@@ -1,8 +1,8 @@
 /** Says whom a server without a majority can still reach. */
 import { inReach, isCut, type ProcessId, type Wait, type World, withStatus } from '../../../core/sim/define.ts';
 import { lackOfMajority } from '../../common/leader.ts';
-import * as reasons from '../reason-strings.ts';
 import { clusterOf } from './cluster.ts';
+import * as reasons from './reason-strings.ts';
 
 /** undefined if the server can reach a majority, or is not running. */
 export function minorityWait(world: World, server: ProcessId): Wait | undefined {

@@ -19,10 +19,10 @@ import { lastReceived, stepsIn } from '../algorithm/messages.ts';
 import { followersOf } from '../algorithm/quorum.ts';
 import { followerCommit, stepBack } from '../algorithm/replication.ts';
 import { staleRead } from '../claims/stale-read.ts';
-import * as reasons from '../reason-strings.ts';
 import * as strings from '../strings.ts';
 import { COPY_RULES, ELECTION_RULES, READ_RULES } from './assumed.ts';
 import { clusterOf, RECENT, rolesTaken, serverIn } from './cluster.ts';
+import * as reasons from './reason-strings.ts';
 
 /** From this many deposed leaders on, a run is told as unstable. */
 export const MANY_DEPOSED = 5;
@@ -56,7 +56,7 @@ function diskRisk({ scenario, trace }: EndedRun): Risk | undefined {
     if (fault.kind !== 'wipe' || fault.at > scenario.duration) continue;
     const { process, at } = fault;
     const saved = [...stepsIn('vote', trace, { process }), ...stepsIn('append', trace, { process })];
-    if (process in scenario.initial || saved.some((step) => step.at < at))
+    if (Object.hasOwn(scenario.initial, process) || saved.some((step) => step.at < at))
       return { text: reasons.diskIsNeeded(process) };
   }
   return undefined;

@@ -9,8 +9,8 @@ import {
   tellObstacles,
 } from '../../../core/sim/define.ts';
 import { isInForce } from '../../../draw/scene/input/partitions.ts';
-import * as reasons from '../reason-strings.ts';
 import * as strings from '../strings.ts';
+import * as reasons from './reason-strings.ts';
 
 export function slowsDown(fault: Fault, process: ProcessId): boolean {
   if (fault.kind === 'slow') return fault.process === process;

@@ -12,10 +12,10 @@ import { lackOfMajority } from '../../common/leader.ts';
 import { tellRetry } from '../../common/retries.ts';
 import { lastReceived, lastSent, payloadAt, stepAt } from '../algorithm/messages.ts';
 import { holdsLease, isReadConfirmed, keepsPromise } from '../algorithm/reads.ts';
-import * as reasons from '../reason-strings.ts';
 import * as strings from '../strings.ts';
 import { clusterOf, serverIn } from './cluster.ts';
 import { missedWrite, readsAskMajority } from './outcome.ts';
+import * as reasons from './reason-strings.ts';
 
 /** A retry says more if the client is on the smaller side of a partition. */
 export function ofRetry(at: Occasion): Telling | undefined {

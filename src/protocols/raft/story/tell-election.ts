@@ -21,11 +21,11 @@ import { payloadAt, type RequestVoteReply, stepsIn, type Vote } from '../algorit
 import { configurationOf, isVoter, voterCount } from '../algorithm/quorum.ts';
 import { isLaterTerm } from '../algorithm/state.ts';
 import { votesOf } from '../figures/describe.ts';
-import * as reasons from '../reason-strings.ts';
 import * as strings from '../strings.ts';
 import { needsMajority } from './assumed.ts';
 import { RECENT, rolesTaken, serverIn } from './cluster.ts';
 import { minorityWait } from './minority.ts';
+import * as reasons from './reason-strings.ts';
 
 export const NO_CHAIN = { chain: 0, effects: false };
 

@@ -21,10 +21,10 @@ import { configurationOf, isVoter, voterCount } from '../algorithm/quorum.ts';
 import { followerCommit } from '../algorithm/replication.ts';
 import { isLaterTerm } from '../algorithm/state.ts';
 import { votesOf } from '../figures/describe.ts';
-import * as reasons from '../reason-strings.ts';
 import * as strings from '../strings.ts';
 import { ELECTION_RULES } from './assumed.ts';
 import { lostEntry, rolesTaken, serverIn } from './cluster.ts';
+import * as reasons from './reason-strings.ts';
 import { NO_CHAIN } from './tell-election.ts';
 import { firstCommit, LAST_MESSAGE, tellHarmless } from './tell-log.ts';
 

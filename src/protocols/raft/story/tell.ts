@@ -12,9 +12,9 @@ import {
 import { isCaughtUp } from '../algorithm/extensions/membership.ts';
 import { type AppendEntriesReply, type messages, payloadAt, type steps } from '../algorithm/messages.ts';
 import { isAboutReads } from '../figures/scene.ts';
-import * as reasons from '../reason-strings.ts';
 import * as strings from '../strings.ts';
 import { serverIn } from './cluster.ts';
+import * as reasons from './reason-strings.ts';
 import { ofAnswer, ofRetry } from './tell-client.ts';
 import { ofCandidate, ofLastVote, ofPreCandidate, ofRefusal, ofSecondVote, ofVote } from './tell-election.ts';
 import { ofDeposedLog, ofFollower, ofHeartbeat, ofLeader } from './tell-leader.ts';

@@ -13,7 +13,7 @@ import {
 } from '../../../core/sim/define.ts';
 import { extensionsIn } from '../algorithm/admin.ts';
 import { lastReceived, payloadAt, stepsIn } from '../algorithm/messages.ts';
-import * as reasons from '../reason-strings.ts';
+import * as reasons from './reason-strings.ts';
 import { slowsDown } from './slow-server.ts';
 
 export const tolerance: Tolerance = {

@@ -37,12 +37,12 @@ import {
 import { hasEnoughCopies, isOfOwnTerm } from '../algorithm/replication.ts';
 import type { RaftContext } from '../algorithm/state.ts';
 import { votesOf } from '../figures/describe.ts';
-import * as reasons from '../reason-strings.ts';
 import * as strings from '../strings.ts';
 import { needsMajority } from './assumed.ts';
 import { clusterOf, groupsIn, serverIn } from './cluster.ts';
 import { minorityWait } from './minority.ts';
 import { deposedLeaders, lostEntries, MANY_DEPOSED, missedWrite, readsAskMajority } from './outcome.ts';
+import * as reasons from './reason-strings.ts';
 import { refusalReason } from './tell-membership.ts';
 
 export function work(world: World, run: RunSoFar): readonly Work[] {

@@ -9,7 +9,6 @@ import {
   stateIn,
   type Telling,
 } from '../../../core/sim/define.ts';
-import { ofRetry } from '../../consensus/story/retry.ts';
 import {
   type Applied,
   type Command,
@@ -26,6 +25,7 @@ import { isNew, leavesNoGap, type Replica, replica, timeOfChange } from '../algo
 import { digestOf } from '../algorithm/state-machine.ts';
 import { BEHIND, shownState } from '../figures/scene.ts';
 import * as strings from '../strings.ts';
+import { ofRetry } from './retry.ts';
 import { running } from './work.ts';
 
 /** So many entries are enough to show an order. Later ones repeat the idea. */

@@ -1,5 +1,5 @@
 /** Why a run of Raft waits, survives a fault, or was only lucky (docs/dev/translating.md). */
-import { listOf } from '../../core/base/words.ts';
+import { listOf } from '../../../core/base/words.ts';
 
 export const reachesNobody = (process: string) => `${process} can reach no other server, so it has no majority.`;
 export const reachesOnly = (process: string, others: readonly string[], count: number, all: number) =>
