@@ -1,4 +1,5 @@
 /** One proposer and a majority of acceptors are enough. */
+import { own } from '../../../core/base/own.ts';
 import {
   type EventId,
   type Fault,
@@ -52,7 +53,7 @@ function whyHarmless(fault: Fault, { trace }: RunSoFar, [send, second]: readonly
   if (fault.kind === 'wipe' && partOf(fault.process) === 'learner')
     return 'A learner has no vote, so Paxos does not depend on its disk.';
   if (send === undefined || second !== undefined) return undefined;
-  if (fault.kind === 'duplicate') return COPIES[trace.word(send)];
+  if (fault.kind === 'duplicate') return own(COPIES, trace.word(send));
   return fault.kind === 'drop' ? ofLoss(trace, send) : undefined;
 }
 

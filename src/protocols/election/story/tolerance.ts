@@ -1,4 +1,5 @@
 /** Silence starts an election. */
+import { own } from '../../../core/base/own.ts';
 import { byRank } from '../../../core/base/rank.ts';
 import { timeText } from '../../../core/base/words.ts';
 import { type Tolerance, tolerated, withStatus } from '../../../core/sim/define.ts';
@@ -22,7 +23,7 @@ export const tolerance: Tolerance = {
     })),
   ofFault(fault, { scenario, trace, world, hit: [send] }) {
     if (fault.kind === 'duplicate' && send !== undefined) {
-      const text = COPIES[trace.word(send)];
+      const text = own(COPIES, trace.word(send));
       return text ? { text, isTolerated: true, isOnlyIfHarmless: true } : undefined;
     }
     const [leader, rival] = leadersAmong(runningNodes(world));

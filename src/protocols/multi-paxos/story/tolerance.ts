@@ -1,4 +1,5 @@
 /** A majority is enough to lead and to choose. */
+import { own } from '../../../core/base/own.ts';
 import {
   type EventId,
   type Fault,
@@ -31,7 +32,7 @@ const COPIES: Readonly<Record<string, string>> = {
 
 function whyHarmless(fault: Fault, { trace }: RunSoFar, [send, second]: readonly EventId[]): string | undefined {
   if (send === undefined || second !== undefined) return undefined;
-  if (fault.kind === 'duplicate') return COPIES[trace.word(send)];
+  if (fault.kind === 'duplicate') return own(COPIES, trace.word(send));
   return fault.kind === 'drop' || fault.kind === 'delay'
     ? ofMissing(trace, send, fault.kind === 'drop' ? Infinity : fault.by)
     : undefined;
