@@ -63,7 +63,7 @@ export function* tellEdit(comparison: Comparison, faults: readonly number[], row
   const one = moments.slice(0, 1);
   const weighty = one.filter(({ weight }) => weight === 'key' || weight === 'harm');
   if (breaksBefore(comparison, faults)) return told(false, weighty, [strings.breaksEarlier]);
-  const reason = whyThisVerdict(comparison, faults, difference === 'slower' || rows.length + one.length > 0);
+  const reason = whyThisVerdict(comparison, faults, isWorseAtAll(comparison, rows, one[0]));
   if (reason) return told(false, one.filter(isNew), [reason, otherLine, caveat]);
   const hit = one.length === 0 && news.hit ? [news.hit] : one;
   if (one.length === 0 && actsAlike && !isWorse(difference)) return told(false, hit, [strings.nobodyReacts, caveat]);
@@ -79,6 +79,18 @@ function told(isStory: boolean, moments: readonly EventMoment[], sentences: Sent
     moments: moments.map(({ at, text }) => ({ at, text })).sort((a, b) => a.at - b.at),
     text: shortened(joined(sentences)),
   };
+}
+
+/** Also by too little for a verdict. A new moment with another result, such as another leader, counts too. */
+function isWorseAtAll(
+  { difference, changes }: Comparison,
+  rows: readonly Row[],
+  moment: EventMoment | undefined,
+): boolean {
+  const grows = changes.some(
+    ({ row, summary }) => (summary?.size ?? 0) > 0 && rows.some(({ name }) => name === row.name),
+  );
+  return difference === 'slower' || grows || moment?.weight === 'harm' || (moment !== undefined && rows.length > 0);
 }
 
 /** "Without it" fits only an added fault. */
