@@ -47,7 +47,7 @@ it.each([
   ['retry-storm/collapse', '@2.268s..2.768s partition S1,S2/port,S3', 'requests surge', 'began at 2.000 s'],
   ['udp-game/reordered', '@538ms crash P2', 'With 50', 'With 0 snapshots lost'],
   ['udp-game/udp', '@1s wipe S1', 'already shows', 'for an old one'],
-  ['monotonic/set-back', '@660ms crash S1\n@2s duplicate S2-S1.2', 'only the first reply', 'does not arrive'],
+  ['monotonic/set-back', '@660ms crash S1\n@2s duplicate S2-S1.2', 'only the first reply', 'is lost either way'],
   ['tcp-flow/silly-window', '', 'its buffer is full', 'reports room 0'],
   ['head-of-line-blocking/no-loss', '@0s drop C1-S1.38', 'later packets only', 'no acknowledgement for a packet'],
 ])('%s with “%s” does not say “%s”', (path, lines, wrong, right) => {

@@ -31,7 +31,7 @@ describe('the reason for a fault’s result', () => {
     ['@0s drop C1-S1.1', QUORUM, 'C1 still hears from 2 of 3 replicas'],
     ['@0s duplicate first Prepare to S1', COMMIT, 'S1 answers the copy'],
   ])('says why %j is tolerated', (lines, start, text) => {
-    expect(why(start, lines)).toEqual({ text: expect.stringContaining(text), isTolerated: true });
+    expect(why(start, lines)).toMatchObject({ text: expect.stringContaining(text), isTolerated: true });
   });
 
   it.each([

@@ -1,5 +1,6 @@
 /** Work, waits and reasons for servers whose leader needs a majority. A working leader is up and in touch with one. */
 import * as strings from '#strings/common-cluster.ts';
+import { joined } from '../../core/base/words.ts';
 import {
   inReach,
   isCut,
@@ -59,9 +60,24 @@ function bestPlaced(cluster: Cluster): ProcessId | undefined {
 export function lackOfMajority({ world, servers, groupsOf }: Cluster, server: ProcessId): Wait | undefined {
   const reached = inReach(world, server, servers);
   const needs = shortGroup(groupsOf(server), reached);
-  return needs?.includes(server) && reached.includes(server)
-    ? { text: strings.lacksMajority(server, inReach(world, server, needs).length, needs.length), needs }
-    : undefined;
+  if (!needs?.includes(server) || !reached.includes(server)) return undefined;
+  const others = reached.filter((id) => id !== server);
+  if (withStatus(world, 'up', needs).some((id) => isCut(world, id, server) && !isCut(world, server, id)))
+    return { text: strings.exchangesWithFew(server), needs };
+  if (others.length === 0) return { text: strings.reachesNobody(server), needs };
+  if (others.some((id) => !needs.includes(id))) return { text: strings.reachesFewVoters(server, needs), needs };
+  return { text: strings.reachesOnly(server, others, others.length + 1, needs.length), needs };
+}
+
+/** For a client that cannot reach the working leader: the old leader that it can reach, which has no majority. */
+export function oldLeaderOf(cluster: Cluster, client: ProcessId): (Wait & { readonly via: ProcessId }) | undefined {
+  const { world, servers } = cluster;
+  const leader = workingLeader(cluster);
+  const reached = inReach(world, client, servers);
+  if (!currentOperation(world, client) || leader === undefined || reached.includes(leader)) return undefined;
+  const via = reached.find((id) => roleIn(world, id) === 'leader');
+  const lack = via && lackOfMajority(cluster, via);
+  return via && lack ? { ...lack, text: joined([strings.oldLeaderIsStuck(via), lack.text]), via } : undefined;
 }
 
 /** `groupsAt` and the `steps` that it reads are needed where the voters change. */

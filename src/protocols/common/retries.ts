@@ -1,6 +1,6 @@
 /** Sentences for clients made by `retryingClient`. */
 import * as strings from '#strings/common-cluster.ts';
-import { asSentence } from '../../core/base/words.ts';
+import { asSentence, joined } from '../../core/base/words.ts';
 import { tellGiveUp } from '../../core/sim/define/tell.ts';
 import {
   type ClientState,
@@ -9,6 +9,7 @@ import {
   operationText,
   type ProcessId,
   type Telling,
+  tellObstacles,
   type World,
 } from '../../core/sim/define.ts';
 
@@ -36,4 +37,15 @@ export function tellRetry({ event, who: process, world, past }: Occasion): Telli
         weight: 'detail',
       }
     : undefined;
+}
+
+/** Adds what is wrong with the process that the client had asked. */
+export function tellRetryWithCause(at: Occasion): Telling | undefined {
+  const { who, event, past, world } = at;
+  const retry = tellRetry(at);
+  if (retry === undefined || event.kind !== 'send') return retry;
+  let send = event.id - 1;
+  while (send >= 0 && (past.kind(send) !== 'send' || past.lane(send) !== past.lane(event.id))) send -= 1;
+  const asked = send < 0 ? [] : [past.lanes[past.to(send)] ?? ''];
+  return { ...retry, text: joined([retry.text, tellObstacles(world(), who, asked)]) };
 }

@@ -4,14 +4,13 @@ import * as strings from '#strings/effects.ts';
 import type { Pieces } from '../../core/base/pieces.ts';
 import { firstSentences, timeText } from '../../core/base/words.ts';
 import type { Simulation } from '../../core/sim/engine/handle.ts';
-import type { Why } from '../../core/sim/protocol/tolerance.ts';
 import type { Comparison } from '../effects/compare-runs.ts';
 import { isWorse } from '../effects/difference.ts';
 import { tellMoot } from '../moments/tell-fault.ts';
 import { lastDoneAt } from '../outcome/account.ts';
 import { causeOf, firstUndone } from '../outcome/cause.ts';
 import { firstBroken } from '../standing.ts';
-import { reasonsFor } from '../why/why.ts';
+import { whyOf } from '../why/why.ts';
 import { addedFaults } from './edits.ts';
 import { reasonFor, tellNoArrival } from './no-effect.ts';
 import { beginOf } from './other-lines.ts';
@@ -34,7 +33,7 @@ export function* whyNothing(
   }
   if (second !== undefined) return undefined;
   if (beginOf(run, index) === undefined) return firstSentences(tellMoot(run, fault), 2);
-  const own = firstReason(run, before, faults, ({ isTolerated }) => isTolerated);
+  const own = whyOf(run, before, faults, true)?.text;
   // A protocol knows best what its clocks are for.
   if (own && (fault.kind === 'skew' || (fault.kind === 'drift' && run.protocol.logicalClock))) return own;
   return tellNoArrival(run, before, index) ?? reasonFor(run, index, true) ?? own;
@@ -47,29 +46,14 @@ export function whyThisVerdict(
   isWorseAtAll: boolean,
 ): string | undefined {
   const { difference, now, other } = comparison;
-  const first = (accepts: (why: Why) => boolean) => firstReason(now.run, other.run, faults, accepts);
-  const tolerated = () =>
-    first(({ isTolerated, isOnlyIfHarmless }) => isTolerated && !(isOnlyIfHarmless && isWorseAtAll));
+  const why = (isTolerated: boolean) => whyOf(now.run, other.run, faults, isTolerated, isWorseAtAll)?.text;
   if (difference === 'better') return undefined;
-  if (isWorse(difference))
-    return (
-      first(({ isTolerated }) => !isTolerated) ?? (difference === 'slower' ? tolerated() : tellNewFailure(comparison))
-    );
+  if (isWorse(difference)) return why(false) ?? (difference === 'slower' ? why(true) : tellNewFailure(comparison));
   // The damage differs, so that the fault is tolerated would be no reason.
-  if (difference === 'same' && !endsAlike(comparison)) return first(({ isTolerated }) => !isTolerated);
-  const deleted = faults.length === 0 && !isWorseAtAll ? addedFaults(other.run, now.run.scenario) : [];
-  const former = firstReason(other.run, now.run, deleted, ({ isTolerated }) => isTolerated);
-  return (former && strings.didNoHarm(former)) || (tolerated() ?? tellEarlierWork(comparison, faults));
-}
-
-function firstReason(
-  run: Simulation,
-  before: Simulation,
-  faults: readonly number[],
-  accepts: (why: Why) => boolean,
-): string | undefined {
-  for (const why of reasonsFor(run, before, faults)) if (why && accepts(why)) return why.text;
-  return undefined;
+  if (difference === 'same' && !endsAlike(comparison)) return why(false);
+  if (faults.length > 0) return why(true) ?? tellEarlierWork(comparison, faults);
+  const former = whyOf(other.run, now.run, addedFaults(other.run, now.run.scenario), true, isWorseAtAll)?.text;
+  return former && strings.didNoHarm(former);
 }
 
 /** Whether the faults do nothing worse, and act only after a claim has broken. */

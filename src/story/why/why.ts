@@ -19,21 +19,22 @@ const UNCOUNTABLE: readonly FaultKind[] = ['wipe', 'corrupt', 'hold'];
 
 /**
  * `faults` are the indices of the faults that `before` lacks. A passing outage can have a reason of each kind, for the
- * wait and for its end: `isTolerated` asks for one kind.
+ * wait and for its end: `isTolerated` asks for one kind. `isWorse`: something has got worse, if only a little.
  */
 export function whyOf(
   run: Simulation,
   before: Simulation,
   faults: readonly number[],
   isTolerated?: boolean,
+  isWorse = false,
 ): Why | undefined {
   for (const why of reasonsFor(run, before, faults))
-    if (why && why.isTolerated === (isTolerated ?? why.isTolerated)) return why;
+    if (why && why.isTolerated === (isTolerated ?? why.isTolerated) && !(isWorse && why.isOnlyIfHarmless)) return why;
   return undefined;
 }
 
 /** The best first. */
-export function* reasonsFor(run: Simulation, before: Simulation, added: readonly number[]): Generator<Why | undefined> {
+function* reasonsFor(run: Simulation, before: Simulation, added: readonly number[]): Generator<Why | undefined> {
   const { scenario, trace, protocol, verdicts } = run;
   const applied = new Set(eventsOfKind(trace, 'fault').map((id) => trace.subject(id)));
   const indices = added.filter((index) => applied.has(index));

@@ -1,11 +1,18 @@
 /** Sentences shared by the protocols that have a leader, a majority, or clients that retry. */
+import { list } from '../language.ts';
+
 export const noLeader = 'The cluster has no working leader.';
 export const hadLeader = 'A leader was elected.';
 export const leaderWait = 'The longest time without a working leader';
 export const lastLeader = 'The leader at the end';
 export const nobody = 'nobody';
-export const lacksMajority = (process: string, count: number, all: number) =>
-  `${process} is in touch with only ${count} of ${all} servers both ways, itself included: no majority.`;
+export const reachesNobody = (process: string) => `${process} can reach no other server, so it has no majority.`;
+export const reachesOnly = (process: string, others: readonly string[], count: number, all: number) =>
+  `${process} can reach only ${list(others)}, and ${count} of ${all} servers are not a majority.`;
+export const exchangesWithFew = (process: string) =>
+  `${process} cannot exchange messages with a majority: some links work in one direction only.`;
+export const reachesFewVoters = (process: string, voters: readonly string[]) =>
+  `${process} cannot reach a majority of the voters ${list(voters)}.`;
 export const waitsForLeader = (process: string) => `${process} waits for a leader, or for its own election timeout.`;
 export const leaderIs = (process: string, leader: string) => `${process} waits to hear from the leader, ${leader}.`;
 
@@ -17,3 +24,4 @@ export const titleRetries = (process: string) => `${process} retries`;
 export const titleGivesUp = (process: string) => `${process} gives up`;
 export const neverApplied = (count: number) =>
   `${count} ${count === 1 ? 'write was' : 'writes were'} acknowledged, but never took effect.`;
+export const oldLeaderIsStuck = (process: string) => `${process} still acts as leader, but cannot commit.`;

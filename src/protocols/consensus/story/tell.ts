@@ -11,6 +11,7 @@ import {
   type Telling,
 } from '../../../core/sim/define.ts';
 import { restartAfter } from '../../common/restarts.ts';
+import { tellRetryWithCause } from '../../common/retries.ts';
 import { storedBallot } from '../algorithm/acceptor.ts';
 import { type Ballot, ballotText, isSame } from '../algorithm/ballot.ts';
 import { majorityOf, those } from '../algorithm/cast.ts';
@@ -19,7 +20,6 @@ import { ballotStartedBy, lastStep, type messages, type Proposal, type steps, st
 import { adoptsValue, keepsReport, ownIsRequested, proposer, replyCounts } from '../algorithm/proposer.ts';
 import { hasEnoughAccepts, hasEnoughPromises } from '../algorithm/quorum.ts';
 import { quorumsIn, wasRequested } from './chosen.ts';
-import { ofRetry } from './retry.ts';
 import { inBallot, ofAccept, ofPromise, ofRefusal, RECENT } from './tell-acceptor.ts';
 
 type Proposed = Proposal & { readonly adopted: Ballot | null };
@@ -27,7 +27,7 @@ type Proposed = Proposal & { readonly adopted: Ballot | null };
 export const tell = narration<typeof messages, typeof steps>({
   steps: { promise: ofPromise, refuse: ofRefusal, propose: ofProposal, accept: ofAccept, decide: ofWrongDecision },
   roles: { preparing: ofPrepare, choosing: ofEarlyChoice },
-  events: { send: ofRetry, step: ofRetry, respond: ofAnswer },
+  events: { send: tellRetryWithCause, step: tellRetryWithCause, respond: ofAnswer },
 });
 
 /** A client is told another value than its own. */

@@ -1,5 +1,7 @@
 /** Any worker can do any task. */
+
 import { isSame } from '../../../core/base/is-same.ts';
+import { own } from '../../../core/base/own.ts';
 import { timeText } from '../../../core/base/words.ts';
 import {
   type EventId,
@@ -75,7 +77,7 @@ function ofMessages({ kind }: Fault, { trace, hit }: Run): Why | undefined {
   const [first] = hit;
   if (first === undefined || kind === 'duplicate') return undefined;
   if (stepsIn('fail', trace).some(({ id }) => id > first)) return undefined;
-  const send = hit.find((id) => trace.word(id) in REPEATS);
+  const send = hit.find((id) => Object.hasOwn(REPEATS, trace.word(id)));
   if (send === undefined) {
     const arePings = hit.every((id) => ['Ping', 'Pong'].includes(trace.word(id)));
     const isBrief = kind === 'drop' || kind === 'delay';
@@ -89,5 +91,5 @@ function ofMessages({ kind }: Fault, { trace, hit }: Run): Why | undefined {
     trace.from(id) === trace.from(send) &&
     trace.to(id) === trace.to(send) &&
     isSame(trace.extra(id), trace.extra(send));
-  return tolerated(kind !== 'delay' && eventsOfKind(trace, 'send').some(isRepeat) && REPEATS[trace.word(send)]);
+  return tolerated(kind !== 'delay' && eventsOfKind(trace, 'send').some(isRepeat) && own(REPEATS, trace.word(send)));
 }

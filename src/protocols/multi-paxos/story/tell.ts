@@ -10,6 +10,8 @@ import {
   statesIn,
   type Telling,
 } from '../../../core/sim/define.ts';
+import { lackOfMajority } from '../../common/leader.ts';
+import { tellRetryWithCause } from '../../common/retries.ts';
 import { type Ballot, isBelow, isSame } from '../../consensus/algorithm/ballot.ts';
 import { mayFollow } from '../algorithm/acceptor.ts';
 import { fillsHoles, hasEnoughAccepts, hasEnoughPromises, keepsReport, votesFor } from '../algorithm/leader.ts';
@@ -27,8 +29,7 @@ import {
 } from '../algorithm/messages.ts';
 import { server } from '../algorithm/server.ts';
 import { majorityOf, openSlots } from '../algorithm/state.ts';
-import { minorityWait } from './cluster.ts';
-import { ofRetry } from './retry.ts';
+import { clusterOf } from './cluster.ts';
 
 export const tell = narration<typeof messages, typeof steps>({
   steps: { lead: ofLead, propose: ofProposal, accept: ofSecondChoice, learn: ofChoice, skip: ofSkip },
@@ -43,11 +44,11 @@ export const tell = narration<typeof messages, typeof steps>({
       weight: 'detail',
     }),
   },
-  events: { respond: ofDoubledRead, send: (at) => ofRefusal(at) ?? ofRetry(at), step: ofRetry },
+  events: { respond: ofDoubledRead, send: (at) => ofRefusal(at) ?? tellRetryWithCause(at), step: tellRetryWithCause },
 });
 
 function minorityOf({ who, scenario, world, isOriginal }: Occasion): string | undefined {
-  return isOriginal && scenario.faults.length > 0 ? minorityWait(world(), who)?.text : undefined;
+  return isOriginal && scenario.faults.length > 0 ? lackOfMajority(clusterOf(world()), who)?.text : undefined;
 }
 
 function ofCandidate(at: Occasion): Telling {

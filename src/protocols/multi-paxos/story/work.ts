@@ -4,7 +4,6 @@ import { lastLeader, nobody } from '#strings/common-cluster.ts';
 import {
   fewest,
   harmMeasure,
-  inReach,
   type ProcessId,
   type RunResult,
   type RunSoFar,
@@ -13,15 +12,14 @@ import {
   type Work,
   type World,
 } from '../../../core/sim/define.ts';
-import { clusterWait, lackOfMajority, leaderWork, roleIn, workingLeader } from '../../common/leader.ts';
-import { currentOperation } from '../../common/retries.ts';
+import { clusterWait, leaderWork, oldLeaderOf, roleIn, workingLeader } from '../../common/leader.ts';
 import { appliedWork } from '../../common/unapplied.ts';
 import { ballotText, compareBallots } from '../../consensus/algorithm/ballot.ts';
 import { hasEnoughAccepts, hasEnoughPromises, votesFor } from '../algorithm/leader.ts';
 import { stepsIn } from '../algorithm/messages.ts';
 import { server } from '../algorithm/server.ts';
 import { majorityOf, openSlots } from '../algorithm/state.ts';
-import { clusterOf, minorityWait } from './cluster.ts';
+import { clusterOf } from './cluster.ts';
 
 export function work(world: World, run: RunSoFar): readonly Work[] {
   const applied = stepsIn('apply', run.trace).flatMap(({ detail: { command } }) =>
@@ -54,21 +52,7 @@ function reopenedSlots({ scenario, trace }: RunSoFar): number {
 }
 
 export function waitsFor(process: ProcessId, world: World, run: RunSoFar): Wait | undefined {
-  const wait = waitAtOldLeader(process, world, run) ?? waitInCluster(process, world, run);
-  const id = wait?.via ?? process;
-  const isMinority = wait && wait.text === lackOfMajority(clusterOf(world), id)?.text;
-  return isMinority ? { ...wait, ...minorityWait(world, id) } : wait;
-}
-
-/** A client cannot reach the working leader, and the leader that it can reach has no majority. */
-function waitAtOldLeader(client: ProcessId, world: World, { scenario }: RunSoFar): Wait | undefined {
-  const leader = workingLeader(clusterOf(world));
-  const reached = inReach(world, client, scenario.processes);
-  if (!currentOperation(world, client) || leader === undefined || reached.includes(leader)) return undefined;
-  const via = reached.find((id) => roleIn(world, id) === 'leader');
-  const minority = via === undefined ? undefined : minorityWait(world, via);
-  if (via === undefined || minority === undefined) return undefined;
-  return { ...minority, text: `${via} still acts as leader. ${minority.text}`, via };
+  return oldLeaderOf(clusterOf(world), process) ?? waitInCluster(process, world, run);
 }
 
 function waitInCluster(process: ProcessId, world: World, { trace }: RunSoFar): Wait | undefined {

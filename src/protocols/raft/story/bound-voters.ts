@@ -21,7 +21,6 @@ import { type RequestVote, type RequestVoteReply, stepsIn } from '../algorithm/m
 import { isPromised, keepsPromise } from '../algorithm/reads.ts';
 import * as strings from '../strings.ts';
 import { clusterOf, serverIn } from './cluster.ts';
-import { minorityWait } from './minority.ts';
 
 export function ofIgnoredRequest({ who, from, scenario, world, decided }: AtArrival<RequestVote>): Telling | undefined {
   const { reads, checkQuorum } = scenario.options;
@@ -90,7 +89,7 @@ function blockedElection(world: World): Wait | undefined {
   return {
     text: tell(leader, bound),
     assumes: [keepsPromise, grantsPreVote, ignoresCandidate, hasEnoughVotes],
-    plain: minorityWait(world, leader)?.text,
+    plain: lackOfMajority(clusterOf(world), leader)?.text,
     needs: servers,
     via: leader,
   };

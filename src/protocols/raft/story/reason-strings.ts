@@ -1,14 +1,5 @@
 /** Why a run of Raft waits, survives a fault, or was only lucky (docs/dev/translating.md). */
-import { listOf } from '../../../core/base/words.ts';
 
-export const reachesNobody = (process: string) => `${process} can reach no other server, so it has no majority.`;
-export const reachesOnly = (process: string, others: readonly string[], count: number, all: number) =>
-  `${process} can reach only ${listOf(others)}, and ${count} of ${all} servers are not a majority.`;
-export const exchangesWithFew = (process: string) =>
-  `${process} cannot exchange messages with a majority: some links work in one direction only.`;
-export const reachesFewVoters = (process: string, voters: readonly string[]) =>
-  `${process} cannot reach a majority of the voters ${listOf(voters)}.`;
-export const oldLeaderIsStuck = (process: string) => `${process} still acts as leader, but cannot commit.`;
 export const asksInVain = (process: string) => `${process} times out and asks whether it would be elected.`;
 
 export const askedCrashed = (server: string) => `It had asked ${server}, which is down.`;

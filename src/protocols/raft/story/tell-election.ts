@@ -12,7 +12,7 @@ import {
   tellObstacles,
   withStatus,
 } from '../../../core/sim/define.ts';
-import { roleIn } from '../../common/leader.ts';
+import { lackOfMajority, roleIn } from '../../common/leader.ts';
 import { isForced } from '../../common/past-events.ts';
 import { hasEnoughVotes, isCurrentCandidate, isFreeToVote, isUpToDate, voteCounts } from '../algorithm/election.ts';
 import { grantsPreVote, preVoteCounts } from '../algorithm/extensions/pre-vote.ts';
@@ -23,15 +23,14 @@ import { isLaterTerm } from '../algorithm/state.ts';
 import { votesOf } from '../figures/describe.ts';
 import * as strings from '../strings.ts';
 import { needsMajority } from './assumed.ts';
-import { RECENT, rolesTaken, serverIn } from './cluster.ts';
-import { minorityWait } from './minority.ts';
+import { clusterOf, RECENT, rolesTaken, serverIn } from './cluster.ts';
 import * as reasons from './reason-strings.ts';
 
 export const NO_CHAIN = { chain: 0, effects: false };
 
 /** Says that the server is not in touch with a majority, and who is down; undefined if it is. */
 export function minorityOf({ who, scenario, world }: Occasion): string | undefined {
-  const wait = scenario.faults.length > 0 ? minorityWait(world(), who) : undefined;
+  const wait = scenario.faults.length > 0 ? lackOfMajority(clusterOf(world()), who) : undefined;
   if (wait === undefined) return undefined;
   const { text, needs = [] } = wait;
   // To name only those that are down would blame them, although a cut may be the reason.
@@ -44,7 +43,7 @@ export function ofPreCandidate(at: Occasion): Telling {
   const state = serverIn(world(), who);
   const minority = needsMajority(state, 'votes') ? minorityOf(at) : undefined;
   // While others can elect a leader, the point is that asking deposes nobody.
-  if (minority && withStatus(world(), 'up', scenario.processes).every((id) => minorityWait(world(), id)))
+  if (minority && withStatus(world(), 'up', scenario.processes).every((id) => lackOfMajority(clusterOf(world()), id)))
     return { text: joined([reasons.asksInVain(who), minority]), title: strings.titleCannotWin, weight: 'key' };
   return { text: strings.asksForPreVotes(who, state.term), title: strings.titleAsksFirst(who), weight: 'key' };
 }

@@ -5,7 +5,6 @@ import { joined } from '../../../core/base/words.ts';
 import {
   eventsOfKind,
   harmMeasure,
-  inReach,
   type OperationJob,
   operationJobs,
   operationText,
@@ -19,7 +18,7 @@ import {
   type Work,
   type World,
 } from '../../../core/sim/define.ts';
-import { clusterWait, lackOfMajority, leaderWork, roleIn, workingLeader } from '../../common/leader.ts';
+import { clusterWait, leaderWork, oldLeaderOf, roleIn, workingLeader } from '../../common/leader.ts';
 import type { Instant } from '../../common/outages.ts';
 import { currentOperation } from '../../common/retries.ts';
 import { isCaughtUp } from '../algorithm/extensions/membership.ts';
@@ -40,9 +39,7 @@ import { votesOf } from '../figures/describe.ts';
 import * as strings from '../strings.ts';
 import { needsMajority } from './assumed.ts';
 import { clusterOf, groupsIn, serverIn } from './cluster.ts';
-import { minorityWait } from './minority.ts';
 import { deposedLeaders, lostEntries, MANY_DEPOSED, missedWrite, readsAskMajority } from './outcome.ts';
-import * as reasons from './reason-strings.ts';
 import { refusalReason } from './tell-membership.ts';
 
 export function work(world: World, run: RunSoFar): readonly Work[] {
@@ -100,25 +97,11 @@ function ignoresCommit({ self, commitIndex }: RaftContext, trace: Trace): boolea
 }
 
 export function waitsFor(process: ProcessId, world: World, run: RunSoFar): Wait | undefined {
-  const wait = waitAtOldLeader(process, world, run) ?? waitInCluster(process, world, run);
-  const server = wait?.via ?? process;
-  const isMinority =
-    wait && run.scenario.processes.includes(server) && wait.text === lackOfMajority(clusterOf(world), server)?.text;
-  return isMinority ? { ...wait, ...minorityWait(world, server) } : wait;
-}
-
-/** A client cannot reach the working leader, and the leader that it can reach has no majority. */
-function waitAtOldLeader(client: ProcessId, world: World, { scenario }: RunSoFar): Wait | undefined {
-  const operation = currentOperation(world, client);
-  if (operation === undefined || (operation.op === 'read' && !readsAskMajority(scenario))) return undefined;
-  const leader = workingLeader(clusterOf(world));
-  const reached = inReach(world, client, scenario.processes);
-  if (leader === undefined || reached.includes(leader)) return undefined;
-  const via = reached.find((id) => roleIn(world, id) === 'leader');
-  const minority = via && needsMajority(serverIn(world, via), 'copies') ? minorityWait(world, via) : undefined;
-  return via && minority
-    ? { ...minority, text: joined([reasons.oldLeaderIsStuck(via), minority.text]), via }
-    : undefined;
+  const old = oldLeaderOf(clusterOf(world), process);
+  const asksNobody = currentOperation(world, process)?.op === 'read' && !readsAskMajority(run.scenario);
+  return old && !asksNobody && needsMajority(serverIn(world, old.via), 'copies')
+    ? old
+    : waitInCluster(process, world, run);
 }
 
 function waitInCluster(process: ProcessId, world: World, { scenario, trace }: RunSoFar): Wait | undefined {

@@ -9,6 +9,7 @@ import {
   stateIn,
   type Telling,
 } from '../../../core/sim/define.ts';
+import { tellRetryWithCause } from '../../common/retries.ts';
 import {
   type Applied,
   type Command,
@@ -25,7 +26,6 @@ import { isNew, leavesNoGap, type Replica, replica, timeOfChange } from '../algo
 import { digestOf } from '../algorithm/state-machine.ts';
 import { BEHIND, shownState } from '../figures/scene.ts';
 import * as strings from '../strings.ts';
-import { ofRetry } from './retry.ts';
 import { running } from './work.ts';
 
 /** So many entries are enough to show an order. Later ones repeat the idea. */
@@ -37,7 +37,7 @@ const ARRIVAL = { chain: 1, effects: false };
 export const tell = narration<typeof messages, typeof steps>({
   steps: { append: ofAppend, apply: (at) => ofHarm(at) ?? ofApplied(at) },
   arrivals: { Entries: ofGap },
-  events: { lost: ofLoss, send: ofRetry, step: ofRetry },
+  events: { lost: ofLoss, send: tellRetryWithCause, step: tellRetryWithCause },
 });
 
 function ofAppend({ who, event, detail: { index }, world, past }: AtStep<{ index: number }>): Telling | undefined {

@@ -1,4 +1,5 @@
 /** Each account’s group needs its own majority, and the commit wait covers a clock error up to ε. */
+import { own } from '../../../core/base/own.ts';
 import { roundedLength } from '../../../core/base/words.ts';
 import {
   type EventId,
@@ -82,7 +83,7 @@ function ofMessage({ kind }: Fault, { trace, hit: [send, second] }: Run): Why | 
   const type = trace.word(send);
   if (!type.startsWith('AppendEntries')) {
     const isDone = trace.operations.every(({ status }) => status === 'ok');
-    return (isDone && kind === 'delay' ? tolerated : harmful)(WAITS[type]);
+    return (isDone && kind === 'delay' ? tolerated : harmful)(own(WAITS, type));
   }
   const isReply = type === 'AppendEntriesReply';
   const leader = isReply ? trace.to(send) : trace.from(send);
