@@ -59,7 +59,10 @@ export function tellNoArrival(run: Simulation, without: Simulation, index: numbe
   const loss = fateOf(without.trace, send);
   const { to } = endsOf(without.trace, send);
   if (loss === undefined) return strings.doesNotArrive;
-  const reason = without.trace.word(loss);
+  const own = fateOf(run.trace, hitsOf(run, fault)[0] ?? run.trace.length);
+  // A delay can move the message from one obstacle to another.
+  const isLostAlike = fault.kind === 'drop' || (own !== undefined && run.trace.word(own) === without.trace.word(loss));
+  const reason = isLostAlike && without.trace.word(loss);
   if (reason === 'crashed') return strings.lostAtCrashedAnyway(to);
   return reason === 'cut'
     ? strings.lostOnCutAnyway

@@ -2,13 +2,15 @@
 
 import * as strings from '#strings/effects.ts';
 import type { Pieces } from '../../core/base/pieces.ts';
-import { firstSentences, timeText } from '../../core/base/words.ts';
+import { firstSentences, joined, timeText } from '../../core/base/words.ts';
+import { operationJobs } from '../../core/sim/define/work.ts';
 import type { Simulation } from '../../core/sim/engine/handle.ts';
 import type { Comparison } from '../effects/compare-runs.ts';
 import { isWorse } from '../effects/difference.ts';
 import { tellMoot } from '../moments/tell-fault.ts';
 import { lastDoneAt } from '../outcome/account.ts';
-import { causeOf, firstUndone } from '../outcome/cause.ts';
+import { causeOf } from '../outcome/cause.ts';
+import { PROBE } from '../outcome/probe.ts';
 import { firstBroken } from '../standing.ts';
 import { whyOf } from '../why/why.ts';
 import { addedFaults } from './edits.ts';
@@ -39,19 +41,24 @@ export function* whyNothing(
   return tellNoArrival(run, before, index) ?? reasonFor(run, index, true) ?? own;
 }
 
-/** `isWorseAtAll`: something has got worse, if too little for a verdict. That enough processes remain then explains nothing. */
+/**
+ * `isWorseAtAll`: something has got worse, if too little for a verdict. That enough processes remain then explains
+ * nothing. `outcome` is told anyway.
+ */
 export function whyThisVerdict(
   comparison: Comparison,
   faults: readonly number[],
   isWorseAtAll: boolean,
+  outcome: string,
 ): string | undefined {
   const { difference, now, other } = comparison;
   const why = (isTolerated: boolean) => whyOf(now.run, other.run, faults, isTolerated, isWorseAtAll)?.text;
   if (difference === 'better') return undefined;
-  if (isWorse(difference)) return why(false) ?? (difference === 'slower' ? why(true) : tellNewFailure(comparison));
+  if (difference === 'slower') return why(false) ?? why(true);
+  if (isWorse(difference)) return why(false) ?? tellNewFailure(comparison, outcome);
   // The damage differs, so that the fault is tolerated would be no reason.
   if (difference === 'same' && !endsAlike(comparison)) return why(false);
-  if (faults.length > 0) return why(true) ?? tellEarlierWork(comparison, faults);
+  if (faults.length > 0) return joined([tellEarlierWork(comparison, faults), why(true)]) || undefined;
   const former = whyOf(other.run, now.run, addedFaults(other.run, now.run.scenario), true, isWorseAtAll)?.text;
   return former && strings.didNoHarm(former);
 }
@@ -62,19 +69,25 @@ export function breaksBefore({ now: { run }, difference }: Comparison, faults: r
   return difference === 'same' && type === 'safety' && at !== null && at < startOf(run, faults);
 }
 
-/** The outcome gives the cause of the first job that fails. If the edit makes another one fail, that needs its own. */
-function tellNewFailure({ now, finding }: Comparison): string | undefined {
-  const { run, entries, status } = now;
-  const first = firstUndone(entries.filter((one) => one.status === status));
-  const cause = finding?.undone && causeOf(run, finding.undone);
-  return cause && cause !== causeOf(run, first) ? cause : undefined;
+/** The outcome may be about other damage, or about a job that fails without the edit too. */
+function tellNewFailure({ now, finding }: Comparison, outcome: string): string | undefined {
+  const cause = finding?.undone && causeOf(now.run, finding.undone);
+  return cause && !outcome.includes(cause.replace(/^[^:]*\d[^:]*: /, '')) ? cause : undefined;
 }
 
+/** The planned work, without what is ongoing, such as having a leader. */
 function tellEarlierWork({ now }: Comparison, faults: readonly number[]): string | undefined {
-  const { entries, status, run } = now;
-  const at = lastDoneAt(now);
-  const isOver = status === 'done' && entries.length > 0 && entries.every(({ work }) => !work.isOngoing);
-  return isOver && at > 0 && at < startOf(run, faults) ? strings.workIsDoneEarlier(timeText(at)) : undefined;
+  const entries = now.entries.filter(({ work }) => !work.isOngoing && work.id !== PROBE);
+  const start = startOf(now.run, faults);
+  const at = lastDoneAt({ ...now, entries });
+  if (entries.length > 0 && entries.every(({ status }) => status === 'done') && at > 0 && at < start)
+    return strings.workIsDoneEarlier(timeText(at));
+  const jobs = operationJobs(now.run);
+  const last = jobs.reduce(
+    (most, { status, until = Infinity }) => Math.max(most, status === 'done' ? until : Infinity),
+    0,
+  );
+  return jobs.length > 0 && last < start ? strings.requestsAreDoneEarlier(timeText(last)) : undefined;
 }
 
 /** When the first of the faults acts; 0 for any other edit. */

@@ -15,6 +15,7 @@ import { shownClaims } from '../standing.ts';
 import { addedOrders } from './edits.ts';
 
 const MAX_ROWS = 2;
+const FEW_OPERATIONS = 8;
 
 /** A sentence that the `outcome` has is left out of its row. */
 export function rowsOf(comparison: Comparison, faults: readonly number[], outcome: string): readonly Row[] {
@@ -91,8 +92,10 @@ function shownChanges({ now, other, finding, changes }: Comparison, hasMajor: bo
   if (finding !== undefined) return changes.filter(({ kind }) => kind === finding.kind).slice(0, 1);
   const moreHarm = changes.find(({ summary }) => summary?.topic && summary.size > 0);
   if (moreHarm !== undefined && goesWrong(now)) return [moreHarm];
-  // One more read shifts the client's later operations, and so changes answers that it has nothing to do with.
-  const isShifted = addedOrders(now.run, other.run.scenario).requests.some(({ op }) => op === 'read');
-  const neutral = changes.filter((one) => isNeutral(one) && !(isShifted && one.evidence));
+  // Among many operations, an answer or a wait differs as soon as anything shifts them.
+  const isShifted =
+    now.run.trace.operations.length > FEW_OPERATIONS ||
+    addedOrders(now.run, other.run.scenario).requests.some(({ op }) => op === 'read');
+  const neutral = changes.filter((one) => isNeutral(one) && !(isShifted && one.kind === 'absorbed' && one.evidence));
   return goesWrong(now) || goesWrong(other) ? [] : neutral.slice(0, 1);
 }

@@ -16,6 +16,7 @@ import { changesIn } from '../../core/sim/changes/rule-changes.ts';
 import { advance, begin, passingWorld, type Simulation } from '../../core/sim/engine/simulation.ts';
 import type { OptionDefinition } from '../../core/sim/protocol/options.ts';
 import type { Flaw } from '../../core/sim/protocol/syntax.ts';
+import { flawsInForce } from '../departures.ts';
 import { timerWords } from '../path/message-words.ts';
 
 /** A longer run is not replayed for this. */
@@ -42,6 +43,9 @@ export function* whyUnused(run: Simulation, before: Simulation): Pieces<string |
   const { flaw, option } = changedSetting(run, before);
   const title = /^title "(.*)"/m.exec(protocol.gallery.find(({ path }) => path === flaw?.exposedBy)?.text ?? '')?.[1];
   const elsewhere = title !== undefined && title !== scenario.title && strings.mattersIn(title);
+  // The outcome quotes the rule that an added flaw leaves out.
+  if (flaw && scenario.flaws.includes(flaw.id) && flawsInForce(run).length === 1 && flaw.breaks.length > 0)
+    return joined([strings.ruleIsNotNeeded, elsewhere]);
   if (rule !== undefined) return joined([yield* ofRule(run, rule, oldTexts[rule.id]), elsewhere]);
   if (flaw !== undefined) return joined([strings.ruleNotNeeded(asSentence(flaw.rule)), elsewhere]);
 

@@ -8,6 +8,7 @@ import { type Comparison, isBroken } from '../effects/compare-runs.ts';
 import { isWorse, type Row } from '../effects/difference.ts';
 import { ACTS, haveSame } from '../effects/reach-of-change.ts';
 import { momentOfEvent, shortened, WEIGHTS } from '../moments/moment.ts';
+import { findOutcome } from '../outcome/outcome.ts';
 import { type Alignment, align } from '../path/alignment.ts';
 import { chooseMoments } from './choose-moments.ts';
 import { addedOrders, changesSetup, hasOrders } from './edits.ts';
@@ -46,9 +47,7 @@ export function* tellEdit(comparison: Comparison, faults: readonly number[], row
   const isStory = moments.length > 1 && moments.some(isNew) && !actsAlike;
   const otherLine =
     finding && faults.length > 0 && (tellOtherLine(run, other.run, faults) ?? tellOtherMessage(run, other.run, faults));
-  // The verdict "same outcome" says that the run goes wrong either way.
-  const caveat =
-    (isStory || isBroken(now) || difference !== 'same' || !endsAlike(comparison)) && caveatOf(comparison, faults);
+  const caveat = caveatOf(comparison, faults, isStory);
   const lacking = (missing: EventMoment) => [
     strings.noLonger(missing.text),
     otherLine,
@@ -63,14 +62,24 @@ export function* tellEdit(comparison: Comparison, faults: readonly number[], row
   const one = moments.slice(0, 1);
   const weighty = one.filter(({ weight }) => weight === 'key' || weight === 'harm');
   if (breaksBefore(comparison, faults)) return told(false, weighty, [strings.breaksEarlier]);
-  const reason = whyThisVerdict(comparison, faults, isWorseAtAll(comparison, rows, one[0]));
-  if (reason) return told(false, one.filter(isNew), [reason, otherLine, caveat]);
+  const outcome = (yield* findOutcome(run))?.brief ?? '';
+  const reason = whyThisVerdict(
+    comparison,
+    faults,
+    isWorseAtAll(comparison, rows, one[0]) || (faults.length === 0 && one.length > 0),
+    outcome,
+  );
+  const explained = reason ? told(false, one.filter(isNew), [reason, otherLine, caveat]) : undefined;
+  // For a deleted fault, what no longer happens comes first.
+  if (explained && faults.length > 0) return explained;
   const hit = one.length === 0 && news.hit ? [news.hit] : one;
-  if (one.length === 0 && actsAlike && !isWorse(difference)) return told(false, hit, [strings.nobodyReacts, caveat]);
+  if (one.length === 0 && actsAlike && !isWorse(difference))
+    return explained ?? told(false, hit, [strings.nobodyReacts, caveat]);
   const missing = yield* missingReason(alignment, comparison, news, one[0], faults.length > 0);
   if (missing) return told(false, one, lacking(missing));
-  const reworded = hit.length === 0 && faults.length === 0 ? rewordedMoment(alignment, news) : undefined;
-  return told(false, reworded ? [reworded] : hit, [otherLine, caveat]);
+  const reworded =
+    hit.length === 0 && faults.length === 0 && difference !== 'same' ? rewordedMoment(alignment, news) : undefined;
+  return explained ?? told(false, reworded ? [reworded] : hit, [otherLine, caveat]);
 }
 
 function told(isStory: boolean, moments: readonly EventMoment[], sentences: Sentences): Telling {
@@ -93,11 +102,17 @@ function isWorseAtAll(
   return difference === 'slower' || grows || moment?.weight === 'harm' || (moment !== undefined && rows.length > 0);
 }
 
-/** "Without it" fits only an added fault. */
-function caveatOf(comparison: Comparison, faults: readonly number[]): string {
+/** Keeps the edit from getting the blame for old damage, or the credit for a hidden flaw. */
+function caveatOf(comparison: Comparison, faults: readonly number[], isStory: boolean): string {
+  const { difference, now, avoided } = comparison;
+  // Without a story, the verdict says that the outcome is the same.
+  if (difference === 'same' && !isBroken(now) && endsAlike(comparison))
+    return isStory ? strings.sameOutcomeWithout : '';
+  // A run whose work is stuck may lack the harm only because it gets no further.
+  if (avoided?.kind === 'harm' && isWorse(difference)) return '';
   const caveat = tellCaveat(comparison);
+  // "Without it" fits only an added fault.
   if (faults.length > 0) return caveat;
-  const { avoided } = comparison;
   if (avoided?.kind === 'harm') return strings.beforeTheEdit(firstSentences(avoided.result, 2));
   return caveat === strings.harmAnyway ? strings.wentWrongBefore : caveat;
 }
@@ -135,6 +150,7 @@ function* missingMoments({ other }: Alignment, { now }: Comparison, { all }: New
 /** A setting may only change the numbers of a run. It shows in the weightiest sentence that reads differently. */
 function rewordedMoment({ now, other }: Alignment, { all }: News): EventMoment | undefined {
   return all
+    .filter(({ at }) => at > 0)
     .toSorted((a, b) => WEIGHTS.indexOf(b.weight) - WEIGHTS.indexOf(a.weight))
     .slice(0, MAX_COMPARED)
     .find(({ event, text }) => {

@@ -5,6 +5,7 @@ import type { Pieces } from '../../core/base/pieces.ts';
 import { isWordedSheet } from '../../core/sim/strokes/stroke-lines.ts';
 import { type Comparison, isBroken, keepsFlaws } from '../effects/compare-runs.ts';
 import { DIFFERENCE_WORDS, type Difference } from '../effects/difference.ts';
+import { riskOf } from '../outcome/doubt.ts';
 import { findOutcome } from '../outcome/outcome.ts';
 import { PROBE } from '../outcome/probe.ts';
 import { endsAlike } from './tell-result.ts';
@@ -24,8 +25,11 @@ export function* verdictOf(comparison: Comparison, faults: readonly number[], is
   if (isBlameless && (difference === 'broken' || difference === 'harm')) return { difference, verdict: labels.exposes };
   if (difference === 'same' && endsAlike(comparison)) return { difference, verdict: labels.sameOutcome };
   const isRepair = faults.every((index) => run.scenario.faults[index]?.kind === 'restart');
-  if (outcome?.doubt === 'lucky' && (difference === 'fine' || (difference === 'better' && isRepair)))
-    return { difference: 'lucky', verdict: DIFFERENCE_WORDS.lucky };
+  if (outcome?.doubt === 'lucky' && (difference === 'fine' || (difference === 'better' && isRepair))) {
+    // Luck that the run needed before has nothing to do with the edit.
+    const isOldRisk = difference === 'fine' && riskOf(other.run, other.told)?.text === outcome.risk?.text;
+    return { difference: 'lucky', verdict: isOldRisk ? labels.fine : labels.lucky };
+  }
   // A setting or a restart may improve a run. A fault only hides what is wrong with it.
   if (isRepair) {
     if (difference === 'better' && !(avoided?.kind === 'broken' && keepsFlaws(run, other.run)))

@@ -136,7 +136,8 @@ function withOthers(run: Simulation, best: Moment, turns: readonly Moment[]): Mo
       !/[!?…]$/.test(title) &&
       unnamed.includes(title.split(' ')[0] ?? ''),
   );
-  const titles = [...new Set(others.map(({ title }) => title))];
+  // Each process is named once, with its last step.
+  const titles = [...new Set(new Map(others.map(({ title }) => [title.split(' ')[0], title])).values())];
   if (titles.length === 0) return best;
   return { ...best, text: firstThatFits(run, [best.text, strings.atSameTime(titles)], [best.text]) };
 }

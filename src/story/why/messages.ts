@@ -7,7 +7,7 @@ import type { EventId } from '../../core/model/trace/trace-event.ts';
 import { eventsOfKind } from '../../core/sim/define/work.ts';
 import { passingWorld, type Simulation } from '../../core/sim/engine/simulation.ts';
 import type { Need } from '../../core/sim/protocol/tolerance.ts';
-import { endsOf, sendsOf, triggerOf } from '../find-messages.ts';
+import { endsOf, handlerOf, sendsOf, triggerOf } from '../find-messages.ts';
 import { isRoutine } from '../notable.ts';
 import { captionOf } from '../path/message-words.ts';
 
@@ -51,6 +51,8 @@ export function tellRepeat(run: Simulation, send: EventId): string | undefined {
   if (trace.streams && own !== undefined)
     return strings.linkSendsAgain(captionOf(run, send), endsOf(trace, send).to, timeText(trace.at(own)));
   const isRegular = isRoutine(run, send);
+  // A later answer to something else need not make up for this one.
+  const isPeriodic = isRegular && trace.kind(Math.max(handlerOf(trace, send), 0)) !== 'receive';
   const arrival = eventsOfKind(trace.prefix(own ?? trace.length), 'receive').find(
     (id) =>
       trace.at(trace.cause(id)) > trace.at(send) &&
@@ -58,7 +60,7 @@ export function tellRepeat(run: Simulation, send: EventId): string | undefined {
       trace.from(id) === trace.from(send) &&
       (trace.to(id) === trace.to(send) ||
         (trace.from(send) >= trace.serverCount && sendsOf(trace, send).length === 1)) &&
-      (isRegular || isSame(trace.extra(id), trace.extra(send))),
+      (isPeriodic || isSame(trace.extra(id), trace.extra(send))),
   );
   if (arrival === undefined) return undefined;
   const { from, to } = endsOf(trace, arrival);

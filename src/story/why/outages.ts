@@ -79,8 +79,12 @@ export function tellIdle(run: Simulation, before: Simulation, fault: Fault): str
   if (run.trace.streams || eventsOfKind(run.trace, 'lost').some(isLostTo(run.trace, fault))) return undefined;
   if (isUsed(run) || isUsed(before)) return undefined;
   if (stopped === undefined) return strings.linksAreIdle;
+  // A short crash also cancels the timers that would fire after it.
+  const stateAt = (at: TrueTime) =>
+    passingWorld(before, Math.min(at, before.reached)).processes.find(({ id }) => id === stopped);
+  if (fault.kind === 'crash' && fault.until !== undefined && stateAt(fault.at)?.timers.length !== 0) return undefined;
   // The other run may end before a timer shows what the process would do.
-  const state = passingWorld(before, before.reached).processes.find(({ id }) => id === stopped);
+  const state = stateAt(before.reached);
   const isSeen =
     before.reached >= Math.min(endOf(fault) ?? Infinity, run.reached) || (state?.timers.length === 0 && !state.client);
   return isSeen && state?.status === 'up' ? strings.isNotNeeded(stopped) : undefined;

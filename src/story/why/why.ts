@@ -41,7 +41,8 @@ function* reasonsFor(run: Simulation, before: Simulation, added: readonly number
   const faults = indices.flatMap((index) => scenario.faults[index] ?? []);
   const [fault] = faults;
   if (fault === undefined || run.status !== 'finished') return;
-  const tolerance = scenario.flaws.length > 0 || scenario.rules ? undefined : protocol.tolerance;
+  const holds = !scenario.rules && scenario.flaws.every((id) => protocol.tolerance?.despite?.includes(id));
+  const tolerance = holds ? protocol.tolerance : undefined;
   const ended = { scenario, trace, world: passingWorld(run, run.reached) };
   const needs = (!scenario.faults.some(({ kind }) => UNCOUNTABLE.includes(kind)) && tolerance?.needs?.(ended)) || [];
   const outages = faults.filter(({ kind }) => OUTAGES.includes(kind));
@@ -51,7 +52,7 @@ function* reasonsFor(run: Simulation, before: Simulation, added: readonly number
   const enough = () => ifHarmless(tellEnough(periods, needs));
   if (faults.length === 1) yield tolerance?.ofFault?.(fault, { ...ended, hit: messagesHit(run, fault, sends) });
   // A shortage explains a wait, but no wrong result.
-  const isSafe = verdicts.every(({ type, holds }) => type !== 'safety' || holds !== false);
+  const isSafe = verdicts.every((one) => one.type !== 'safety' || one.holds !== false);
   if (isSafe) yield harmful(tellShortage(run, periods, needs));
   if (faults.length > 1) {
     if (outages.length === faults.length) yield enough();

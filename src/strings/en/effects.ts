@@ -78,7 +78,7 @@ export const ruleNeeds = (need: string) => `The rule counts only with ${need}.`;
 export const hitsOtherMessage = (words: string, usual: string) =>
   `Another fault now hits “${words}” instead of “${usual}”.`;
 export const breaksEarlier = 'The claim is already broken when this fault acts.';
-export const workIsDoneEarlier = (time: string) => `All work is done at ${time}, before this fault acts.`;
+export const workIsDoneEarlier = (time: string) => `The planned work is done at ${time}, before this fault acts.`;
 export const noLonger = (moment: string) => `This no longer happens: “${moment}”`;
 export const beforeTheEdit = (text: string) => `Before the edit: ${text}`;
 export const wentWrongBefore = 'The run went wrong before the edit too.';
@@ -87,3 +87,7 @@ export const lostOnCutAnyway = 'The message is lost either way, because its link
 export const droppedAnyway = 'Another fault already drops this message.';
 export const didNothing = (reason: string) => `The fault did nothing. ${reason}`;
 export const didNoHarm = (reason: string) => `With the fault: ${reason}`;
+export const requestsAreDoneEarlier = (time: string) =>
+  `The last request is answered at ${time}, before this fault acts.`;
+export const sameOutcomeWithout = 'The outcome is the same without this edit.';
+export const ruleIsNotNeeded = 'Nothing in this run depends on that rule.';

@@ -139,3 +139,23 @@ describe('an edit that adds no fault', () => {
     expect(atOnce(answerOf(runText(`${QUORUM}\nset R=1`))).effect.name).toBe('“Read quorum R” is now 1');
   });
 });
+
+describe('a reason', () => {
+  it.each([
+    ['rpc/synchronous', '@679.447ms delay C1-S1.3 by=400ms', '@1.386s..1.486s crash S1', 'nothing to do'],
+    ['crdt/add-wins', '@131ms..631ms crash S2', '@130ms delay S1-S2.2 by=240ms', 'is down'],
+    ['head-of-line-blocking/no-retransmission', '', '@570ms drop C1-S1.29', 'keeps sending'],
+    ['isolation/phantom', '', '@151ms isolate S1', 'Without it'],
+  ])('for %s with %j and then %j does not say %j', (path, earlier, line, words) => {
+    expect(withLine(`${textOf(path)}\n${earlier}`, line).effect.text).not.toContain(words);
+  });
+
+  it('says that a story does not change the outcome', () => {
+    const { effect } = withLine(textOf('kafka/acks-0'), '@211ms..511ms crash B3');
+    expect(effect).toMatchObject({ isStory: true, text: 'The outcome is the same without this edit.' });
+  });
+
+  it('names the lost answer where the outcome is about other damage', () => {
+    expect(withLine(textOf('lww/naive-runs-ahead'), '@606ms..646ms cut S1->C1').effect.text).toContain('is lost');
+  });
+});

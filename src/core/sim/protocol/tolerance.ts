@@ -13,8 +13,10 @@ interface FinishedRun {
   readonly world: World;
 }
 
-/** It is asked only about runs with the original rules. */
+/** It is asked only about runs with the original rules, or with the flaws of `despite`. */
 export interface Tolerance {
+  /** The ids of the flaws under which all its sentences stay true. */
+  readonly despite?: readonly string[];
   needs?(run: FinishedRun): readonly Need[];
   recoveries?(run: FinishedRun): readonly Recovery[];
   ofClock?(fault: ClockFault, run: FinishedRun): Why | undefined;
