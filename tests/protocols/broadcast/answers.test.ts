@@ -13,3 +13,13 @@ it.each([
 ])('%s answers “%s” with its reason', (run, line, words) => {
   expect(answerAfter(`broadcast/${run}`, line)).toContain(words);
 });
+
+it('does not call a run lucky if no third member reads the reply', () => {
+  const answer = answerAfter('broadcast/fifo', '@61ms crash S3\n@100ms crash S1');
+  expect(answer).toContain('Only Bob is left');
+  expect(answer).not.toContain('lucky');
+});
+
+it('names the relay when the sender crashes between its copies', () => {
+  expect(answerAfter('broadcast/causal', 'when "send Post" crash it')).toContain('Every member relays');
+});

@@ -8,3 +8,9 @@ it.each([
 ])('%s with "%s" says why', (path, lines, reason) => {
   expect(answerTo(`checkpoint-restart/${path}`, lines)).toContain(reason);
 });
+
+it('does not name a checkpoint before the first one is saved', () => {
+  expect(answerTo('checkpoint-restart/restart-everything', '@50ms..60ms crash M1')).not.toContain(
+    'keeps the last checkpoint',
+  );
+});

@@ -39,3 +39,7 @@ it.each([['lost-update', [['level=read-committed', 'level=snapshot']]]])(
     expect(luckOf(edited(`isolation/${path}`, ...changes))).toBeUndefined();
   },
 );
+
+it('does not call a run lucky for a flaw that its level never uses', () => {
+  expect(answerTo('isolation/optimistic', 'break no-deadlock-detection')).not.toContain('lucky');
+});

@@ -9,3 +9,7 @@ it.each([
 ])('%s with "%s" says why', (path, lines, reason) => {
   expect(answerTo(`saga/${path}`, lines)).toContain(reason);
 });
+
+it('does not say that a late message is waited for if its repetition arrives first', () => {
+  expect(answerTo('saga/all-steps-succeed', '@0s delay P1-S1.1 by=600ms')).not.toContain('no deadline');
+});

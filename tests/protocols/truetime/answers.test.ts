@@ -5,6 +5,7 @@ import { answerTo, luckOf } from '../two-phase-commit/answer-of.ts';
 it.each([
   ['commit-wait', '@584ms..1584ms crash S1', 'keeps its committed writes on disk'],
   ['commit-wait', '@400ms crash S3', 'stores none of the keys'],
+  ['offset-check', '@0s drop S3-S2.1', 'No write waits for a clock check'],
   ['commit-wait', '@400ms cut S1-S2', 'by their clocks alone'],
 ])('%s with "%s" says why', (path, lines, reason) => {
   expect(answerTo(`truetime/${path}`, lines)).toContain(reason);

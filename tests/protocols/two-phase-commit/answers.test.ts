@@ -27,3 +27,7 @@ it.each([['one-transaction', [['write x=1', 'write x=1\n@20ms wipe T1']]]])(
     expect(luckOf(edited(`two-phase-commit/${path}`, ...changes))).toBeUndefined();
   },
 );
+
+it('says why a crash after the vote does not stop the decision', () => {
+  expect(answerTo('two-phase-commit/one-transaction', 'when "send Vote" crash it')).toContain('can decide without it');
+});

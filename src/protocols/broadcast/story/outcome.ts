@@ -24,20 +24,36 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling {
     missing(world, run),
   ];
   const survivors = members.filter((_, lane) => world.processes[lane]?.status !== 'crashed');
+  const risk = riskIn(members, survivors);
+  const toleratesFlaws = members.every(({ setup }) =>
+    run.scenario.flaws.every((flaw) => isUnused(flaw, setup.options.order)),
+  );
   return (
-    found.find(Boolean) ?? { result: 'fine', text: tellAgreement(survivors, members.length), risk: riskIn(members) }
+    found.find(Boolean) ?? { result: 'fine', text: tellAgreement(survivors, members.length), risk, toleratesFlaws }
   );
 }
 
+/** The order does not use the rule that the flaw leaves out. */
+function isUnused(flaw: string, order: Order): boolean {
+  if (flaw === 'own-message-first') return order !== 'total';
+  return flaw === 'deliver-at-once' && (order === 'best-effort' || order === 'reliable');
+}
+
+/** Only a third member can get a reply before its question. */
+function readsOthersReply({ setup: { id }, chat }: Member): boolean {
+  const posts = chat.slice(0).filter(({ sender }) => sender !== id);
+  return posts.some(({ replyTo }) => posts.some((question) => idOf(question) === replyTo));
+}
+
 /** Concurrent messages in different orders are the known limit of causal order, and no luck. */
-function riskIn(members: readonly Member[]): Risk | undefined {
+function riskIn(members: readonly Member[], survivors: readonly Member[]): Risk | undefined {
   const [first] = members;
   if (first === undefined || members.length < 3) return undefined;
   const { order, relay } = first.setup.options;
-  const posts = members.flatMap(({ chat }) => chat.slice(0));
-  if (order !== 'causal' && order !== 'total' && posts.some(({ replyTo }) => replyTo !== undefined))
+  if (order !== 'causal' && order !== 'total' && members.some(readsOthersReply))
     return { text: `In ${ORDER_TITLES[order]}, a member can read a reply before its question.`, damage: replyFirst.id };
-  return posts.length > 0 && (order === 'best-effort' || !relay)
+  const canDisagree = survivors.length > 1 && survivors.some(({ chat }) => chat.length > 0);
+  return canDisagree && (order === 'best-effort' || !relay)
     ? { text: 'Without relays, a member misses a message if its one copy is lost.', damage: lostCopy.id }
     : undefined;
 }

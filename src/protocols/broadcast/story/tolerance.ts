@@ -24,8 +24,13 @@ interface Copy {
 }
 
 export const tolerance: Tolerance = {
+  despite: ['no-relay', 'deliver-at-once', 'own-message-first', 'deliver-every-copy'],
   ofFault(fault, run) {
-    const { trace, world, hit } = run;
+    const { trace, world } = run;
+    // A member that stays down is promised nothing.
+    const gone =
+      fault.kind === 'crash' && world.processes.find(({ id, status }) => id === fault.process && status === 'crashed');
+    const hit = run.hit.filter((send) => !gone || trace.lanes[trace.to(send)] !== gone.id);
     if (fault.kind === 'duplicate' || fault.kind === 'degrade') return undefined;
     const copies = hit.flatMap((send) => copyOf(send, run) ?? []);
     if (hit.length === 0) return tolerated(tellSentBefore(fault, trace));
@@ -44,7 +49,7 @@ export const tolerance: Tolerance = {
     const missed = copies.find(({ first }) => first === undefined);
     if (missed === undefined || fault.kind === 'delay' || trace.streams) return undefined;
     return harmful(
-      options?.order === 'best-effort' || !options?.relay
+      options?.order === 'best-effort' || !options?.relay || run.scenario.flaws.includes('no-relay')
         ? `${missed.to} is sent only one copy of "${missed.post.text}", because nobody relays it.`
         : undefined,
     );

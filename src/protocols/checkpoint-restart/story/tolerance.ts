@@ -1,6 +1,7 @@
 /** Independent tasks can move to another node. Nodes in step all wait for the slowest. */
 import {
   type EventId,
+  eventsOfKind,
   type Fault,
   harmful,
   type RunSoFar,
@@ -9,6 +10,7 @@ import {
   type World,
 } from '../../../core/sim/define.ts';
 import type { Why } from '../../../core/sim/protocol/tolerance.ts';
+import { wipedAt } from '../../common/past-events.ts';
 import { coordinatorIn, isInStep } from '../algorithm/coordinator.ts';
 import { payloadAt, stepsIn } from '../algorithm/messages.ts';
 import { COORDINATOR } from '../algorithm/options.ts';
@@ -16,6 +18,7 @@ import { COORDINATOR } from '../algorithm/options.ts';
 type Run = RunSoFar & { readonly world: World; readonly hit: readonly EventId[] };
 
 export const tolerance: Tolerance = {
+  despite: ['skip-lost-steps'],
   ofFault: (fault, run) => ofMessage(fault, run) ?? ofProcess(fault, run),
   recoveries: ({ trace }) =>
     stepsIn('exclude', trace).map(({ at, process, detail: { node } }) => ({
@@ -28,7 +31,9 @@ export const tolerance: Tolerance = {
 
 function ofMessage({ kind }: Fault, { trace, world, hit: [send, second] }: Run): Why | undefined {
   if (send === undefined || second !== undefined) return undefined;
-  if (kind === 'duplicate') return tolerated('Orders and their answers are numbered, so no task runs or counts twice.');
+  const arrivals = eventsOfKind(trace, 'receive').filter((id) => trace.cause(id) === send).length;
+  if (kind === 'duplicate')
+    return tolerated(arrivals > 1 && 'Orders and their answers are numbered, so no task runs or counts twice.');
   if (kind !== 'drop' && kind !== 'delay') return undefined;
   const order = payloadAt('Order', trace, send);
   const { number } = order ?? payloadAt('Done', trace, send) ?? {};
@@ -41,19 +46,29 @@ function ofMessage({ kind }: Fault, { trace, world, hit: [send, second] }: Run):
     return harmful(`${COORDINATOR} cannot tell a missing message from a failed node, so it restarts the whole job.`);
   if (kind === 'drop')
     return tolerated(order?.activity === 'ping' && `${COORDINATOR} pings ${node} again until it answers.`);
+  const isGivenUp = stepsIn('rollback', trace).some(({ detail }) => detail.number === number);
+  if (arrivals === 0 || isGivenUp) return undefined;
   if (!isInStep(coordinatorIn(world)))
     return tolerated(`The tasks are independent, so no other node waits for ${node}.`);
   return tolerated(`All nodes wait for the slowest, but ${COORDINATOR} does not time out on ${node}.`);
 }
 
-function ofProcess(fault: Fault, { trace, world }: Run): Why | undefined {
+function ofProcess(fault: Fault, run: Run): Why | undefined {
+  const { scenario, trace, world } = run;
   if (!('process' in fault) || stepsIn('end', trace).some(({ at }) => at < fault.at)) return undefined;
   const { process, kind } = fault;
   const inStep = isInStep(coordinatorIn(world));
+  const goesBack = !inStep || !scenario.flaws.includes('skip-lost-steps');
   if (process === COORDINATOR) {
-    const isDone = kind === 'crash' && trace.steps('end').length > 0;
+    const isDone = kind === 'crash' && trace.steps('end').length > 0 && wipedAt(run, process) < 0;
+    if (isDone && inStep && stepsIn('checkpoint', trace).every(({ at }) => at > fault.at))
+      return tolerated(
+        goesBack && `${COORDINATOR} has no checkpoint yet, so after its restart the job starts from the beginning.`,
+      );
     const kept = inStep ? 'the last checkpoint' : 'the finished results';
-    return tolerated(isDone && `${COORDINATOR} keeps ${kept} on disk, so it goes on from there after its restart.`);
+    return tolerated(
+      isDone && goesBack && `${COORDINATOR} keeps ${kept} on disk, so it goes on from there after its restart.`,
+    );
   }
   if (kind !== 'crash' && kind !== 'wipe') return undefined;
   if (!inStep)
@@ -61,7 +76,7 @@ function ofProcess(fault: Fault, { trace, world }: Run): Why | undefined {
       kind === 'wipe' && `${COORDINATOR} stores every result, so ${process} has nothing on its disk to lose.`,
     );
   const stops = stepsIn('rollback', trace).some(({ at, detail }) => at >= fault.at && detail.node === process);
-  return stops
+  return stops && goesBack
     ? harmful(
         `Each step needs the state in the memory of ${process}, so all nodes go back and repeat the unsaved steps.`,
       )

@@ -38,7 +38,7 @@ export function outcome(world: World, { scenario, trace }: RunSoFar): OutcomeTel
   const gap = fast.clock.reading - slow.clock.reading;
   const end = {
     result: 'fine',
-    risk: riskIn(world, scenario),
+    risk: riskIn(world, { scenario, trace }),
     isKey: true,
     safe: 'No reading was further off than its server allowed for.',
   } as const;

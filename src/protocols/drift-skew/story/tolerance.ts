@@ -4,16 +4,18 @@ import {
   type Fault,
   harmful,
   type Risk,
-  type Scenario,
+  type RunSoFar,
   statesIn,
   type Tolerance,
   tolerated,
   type World,
 } from '../../../core/sim/define.ts';
+import { stepsIn } from '../algorithm/messages.ts';
 import { driftProcess } from '../algorithm/process.ts';
-import { surelyWrong } from '../claims/claims.ts';
+import { misses, surelyWrong } from '../claims/claims.ts';
 
 export const tolerance: Tolerance = {
+  despite: ['ignore-drift'],
   ofFault(fault, { hit }) {
     if (fault.kind === 'crash' || fault.kind === 'pause')
       return tolerated(
@@ -21,9 +23,13 @@ export const tolerance: Tolerance = {
       );
     return tolerated(hit.length > 0 && 'A server never sets its clock by a message, so no reading depends on one.');
   },
-  ofClock(fault, { world }) {
+  ofClock(fault, { scenario, trace, world }) {
+    if (fault.kind === 'drift' && scenario.flaws.includes('ignore-drift')) return undefined;
     const excess = tellExcess(fault, world);
     if (excess !== undefined) return harmful(`${excess}.`);
+    // Several faults can add up to more than the bound.
+    if (stepsIn('read', trace, { process: fault.process }).some(({ at, detail }) => misses(detail, at)))
+      return undefined;
     return tolerated(
       fault.kind === 'drift'
         ? `This drift is within the bound of ${optionsIn(world).bound} ppm, so the error that ${fault.process} allows for covers it.`
@@ -32,8 +38,13 @@ export const tolerance: Tolerance = {
   },
 };
 
-export function riskIn(world: World, { faults }: Scenario): Risk | undefined {
-  const [excess] = faults.flatMap((fault) => (fault.at < world.at && tellExcess(fault, world)) || []);
+export function riskIn(world: World, { scenario: { faults, flaws }, trace }: RunSoFar): Risk | undefined {
+  if (flaws.includes('ignore-drift')) return undefined;
+  const canRead = (fault: Fault) =>
+    'process' in fault &&
+    (world.processes.some(({ id, status }) => id === fault.process && status === 'up') ||
+      stepsIn('read', trace, { process: fault.process }).some(({ at }) => at >= fault.at));
+  const [excess] = faults.flatMap((fault) => (fault.at < world.at && canRead(fault) && tellExcess(fault, world)) || []);
   return excess === undefined
     ? undefined
     : { text: `${excess}, so a reading can be further off than it allows for.`, damage: surelyWrong.id };

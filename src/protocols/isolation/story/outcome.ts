@@ -10,7 +10,7 @@ import { database } from '../algorithm/store.ts';
 import { anomalyAt, latestAnomaly } from '../claims/anomalies.ts';
 import { anomalyText } from '../claims/claims.ts';
 import { explanationOf, isCurrent, messagesOf, onCall } from './explain.ts';
-import { allowance, riskOf } from './risk.ts';
+import { allowance, areUnused, riskOf } from './risk.ts';
 
 const NOBODY = 'Nobody is on call';
 
@@ -33,7 +33,12 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling {
   if (anomaly === undefined) {
     const ending = withoutAnomaly(store, run);
     const risk = ending.result === 'fine' ? riskOf(store.level, run.trace) : undefined;
-    return { ...ending, risk, safe: 'No anomaly was found.' };
+    return {
+      ...ending,
+      risk,
+      safe: 'No anomaly was found.',
+      toleratesFlaws: areUnused(run.scenario.flaws, store.level),
+    };
   }
   const isNobodyLeft = onCall(store)?.length === 0;
   const isShown = isCurrent(anomaly, store);

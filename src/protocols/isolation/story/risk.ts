@@ -1,4 +1,5 @@
 /** The anomaly that a weak level allows between the transactions of a run, had they overlapped otherwise. */
+import { own } from '../../../core/base/own.ts';
 import type { AnomalyName } from '../../../core/check/transactions/transaction.ts';
 import type { ProcessId, Risk, Trace } from '../../../core/sim/define.ts';
 import { statementOf } from '../algorithm/client.ts';
@@ -21,6 +22,18 @@ interface Plan {
 
 /** Transactions are compared in pairs, so only the first ones count. */
 const MAX_PLANS = 40;
+
+/** Whether a level uses the rule that a flaw leaves out, by the flaw. Other flaws matter at every level. */
+const MATTERS: Readonly<Record<string, (level: Level) => boolean>> = {
+  'release-read-locks': (level) => level === 'two-phase-locking',
+  'no-predicate-locks': (level) => level === 'two-phase-locking',
+  'no-validation': (level) => level === 'optimistic' || level === 'serializable',
+  'no-deadlock-detection': (level) => level !== 'optimistic',
+};
+
+export function areUnused(flaws: readonly string[], level: Level): boolean {
+  return flaws.every((flaw) => own(MATTERS, flaw)?.(level) === false);
+}
 
 export function allowance(level: Level, damage: string): string {
   return `${capitalized(LEVEL_TITLES[level])} allows ${damage}`;

@@ -14,7 +14,17 @@ import { payloadAt, stepsIn } from '../algorithm/messages.ts';
 
 type Run = RunSoFar & { readonly hit: readonly EventId[] };
 
-export const tolerance: Tolerance = { ofFault: (fault, run) => ofCrash(fault, run) ?? ofMessage(fault, run) };
+export const tolerance: Tolerance = {
+  despite: [
+    'read-uncommitted',
+    'last-writer-wins',
+    'release-read-locks',
+    'no-validation',
+    'no-deadlock-detection',
+    'no-predicate-locks',
+  ],
+  ofFault: (fault, run) => ofCrash(fault, run) ?? ofMessage(fault, run),
+};
 
 function ofCrash(fault: Fault, { scenario, trace }: Run): Why | undefined {
   if (fault.kind !== 'crash' || !scenario.processes.includes(fault.process)) return undefined;
@@ -29,6 +39,8 @@ function ofMessage({ kind }: Fault, { trace, hit: [send] }: Run): Why | undefine
   if (send === undefined) return undefined;
   const reply = payloadAt('Result', trace, send);
   const client = trace.lanes[reply ? trace.to(send) : trace.from(send)];
+  const arrivals = eventsOfKind(trace, 'receive').filter((id) => trace.cause(id) === send);
+  if (kind === 'duplicate' && arrivals.length < 2) return undefined;
   if (kind === 'duplicate')
     return tolerated(
       reply

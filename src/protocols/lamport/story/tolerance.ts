@@ -2,9 +2,20 @@ import type { Tolerance } from '../../../core/sim/define.ts';
 import { clockTolerance } from '../../common/stamped-tolerance.ts';
 import * as strings from '../strings.ts';
 
-export const tolerance: Tolerance = clockTolerance({
+const usual = clockTolerance({
   lost: strings.whyLost,
   late: strings.whyLate,
   copied: strings.whyCopied,
   stopped: strings.whyStopped,
 });
+
+export const tolerance: Tolerance = {
+  despite: ['no-merge-on-receipt', 'forget-counter'],
+  ofFault(fault, run) {
+    const { flaws } = run.scenario;
+    if (flaws.includes('forget-counter') && fault.kind === 'crash' && fault.until !== undefined) return undefined;
+    const why = usual.ofFault?.(fault, run);
+    const needsMerge = why?.text === strings.whyLate || why?.text === strings.whyCopied;
+    return needsMerge && flaws.includes('no-merge-on-receipt') ? undefined : why;
+  },
+};

@@ -36,14 +36,18 @@ const REPEATS: Readonly<Record<string, string>> = {
 };
 
 export const tolerance: Tolerance = {
-  ofFault: (fault, run) => ofAbortedJob(fault, run) ?? ofWorker(fault, run) ?? ofMessages(fault, run),
-  recoveries: ({ trace }) =>
-    stepsIn('fail', trace).map(({ at, process, detail: { worker } }) => ({
-      at,
-      process,
-      without: [worker],
-      text: `${process} marks ${worker} as failed at ${timeText(at)}, and any other worker can do its tasks.`,
-    })),
+  despite: ['keep-lost-maps', 'write-in-place'],
+  ofFault: (fault, run) =>
+    ofAbortedJob(fault, run) ?? ofEarlyPing(fault, run) ?? ofWorker(fault, run) ?? ofMessages(fault, run),
+  recoveries: ({ scenario, trace }) =>
+    stepsIn('fail', trace)
+      .filter(({ detail }) => detail.maps.length === 0 || !scenario.flaws.includes('keep-lost-maps'))
+      .map(({ at, process, detail: { worker } }) => ({
+        at,
+        process,
+        without: [worker],
+        text: `${process} marks ${worker} as failed at ${timeText(at)}, and any other worker can do its tasks.`,
+      })),
 };
 
 function ofAbortedJob(fault: Fault, { scenario, trace, world }: Run): Why | undefined {
@@ -51,6 +55,15 @@ function ofAbortedJob(fault: Fault, { scenario, trace, world }: Run): Why | unde
   if (!isOther || !isAborted(world) || trace.steps('end').length > 0) return undefined;
   const text = `Another fault crashes ${MASTER}, so the job is aborted either way.`;
   return { text, isTolerated: true, isOnlyIfHarmless: true };
+}
+
+function ofEarlyPing(fault: Fault, { trace }: Run): Why | undefined {
+  const isPing = fault.kind === 'trigger' && fault.timer === 'ping';
+  return tolerated(
+    isPing &&
+      stepsIn('fail', trace, { since: fault.at }).length === 0 &&
+      `${MASTER} only checks on its workers sooner, and marks none of them as failed.`,
+  );
 }
 
 function ofWorker(fault: Fault, { scenario, trace }: Run): Why | undefined {
@@ -61,7 +74,11 @@ function ofWorker(fault: Fault, { scenario, trace }: Run): Why | undefined {
       scenario.options.randomMap !== true && 'A task’s result depends only on its input, not on when it finishes.',
     );
   if (fault.kind === 'crash' || fault.kind === 'pause') {
+    const servesOutput = eventsOfKind(trace, 'send').some(
+      (id) => trace.at(id) > at && trace.word(id) === 'Region' && trace.lanes[trace.from(id)] === process,
+    );
     const isLeftOut =
+      !servesOutput &&
       stepsIn('end', trace).some((end) => end.at > at) &&
       stepsIn('finish', trace, { process }).every((step) => step.at <= at);
     return tolerated(isLeftOut && `Any worker can do any task, so the others finish the job without ${process}.`);
@@ -70,10 +87,12 @@ function ofWorker(fault: Fault, { scenario, trace }: Run): Why | undefined {
   if (stepsIn('map', trace, { process }).every((step) => step.at > at))
     return tolerated(`A worker’s disk holds only the output of its maps, and ${process} has finished none yet.`);
   const isRepeated = stepsIn('reset', trace).some((step) => step.at >= at && step.detail.worker === process);
-  return tolerated(isRepeated && 'A map’s output can always be computed again from the input.');
+  return tolerated(
+    isRepeated && scenario.options.randomMap !== true && 'A map’s output can always be computed again from the input.',
+  );
 }
 
-function ofMessages({ kind }: Fault, { trace, hit }: Run): Why | undefined {
+function ofMessages({ kind }: Fault, { scenario, trace, hit }: Run): Why | undefined {
   const [first] = hit;
   if (first === undefined || kind === 'duplicate') return undefined;
   if (stepsIn('fail', trace).some(({ id }) => id > first)) return undefined;
@@ -86,10 +105,12 @@ function ofMessages({ kind }: Fault, { trace, hit }: Run): Why | undefined {
     );
   }
   const isRepeat = (id: EventId) =>
-    id > send &&
+    trace.cause(id) > send &&
     trace.word(id) === trace.word(send) &&
     trace.from(id) === trace.from(send) &&
     trace.to(id) === trace.to(send) &&
     isSame(trace.extra(id), trace.extra(send));
-  return tolerated(kind !== 'delay' && eventsOfKind(trace, 'send').some(isRepeat) && own(REPEATS, trace.word(send)));
+  const text = own(REPEATS, trace.word(send));
+  if (text === WRITES_AGAIN && scenario.flaws.includes('write-in-place')) return undefined;
+  return tolerated(kind !== 'delay' && eventsOfKind(trace, 'receive').some(isRepeat) && text);
 }

@@ -13,8 +13,13 @@ import {
 import { payloadAt, stepsIn } from '../algorithm/messages.ts';
 import { serversIn } from './corrections.ts';
 
+type Run = RunSoFar & { readonly world: World; readonly hit: readonly EventId[] };
+type RoundEnd = { readonly id: EventId; readonly process: string };
+
 export const tolerance: Tolerance = {
+  despite: ['step-always', 'trust-one-way', 'trust-first-server'],
   needs: ({ scenario, world }) => {
+    if (scenario.flaws.includes('trust-first-server')) return [];
     const servers = serversIn(world);
     const rule = (count: number) =>
       `a correction needs ${servers.length > 1 ? `${count} that agree` : 'the server’s reply'}`;
@@ -25,11 +30,17 @@ export const tolerance: Tolerance = {
   ofFault(fault, run) {
     if (fault.kind === 'wipe')
       return tolerated(`${fault.process} keeps nothing on its disk, and its clock runs on through the restart.`);
-    if (fault.kind === 'delay' && run.hit.some((send) => isUsedForCorrection(send, run.trace)))
+    if (fault.kind === 'trigger' && fault.timer === 'slewEnd')
+      return tolerated(
+        stepsIn('adjust', run.trace, { process: fault.process }).some(({ at }) => at > fault.at) &&
+          `${fault.process} stops one correction early, but measures its remaining error in the next round.`,
+      );
+    const takesMean = !run.scenario.flaws.includes('trust-one-way');
+    if (fault.kind === 'delay' && takesMean && run.hit.some((send) => isUsedForCorrection(send, run.trace)))
       return harmful(
         'NTP assumes that both directions take equally long, so a late message shifts the estimate by half its delay.',
       );
-    return tolerated(tellLostReply(fault, run, run.hit.length));
+    return tolerated(tellLostReply(fault, run));
   },
   ofClock: ({ process, at }, { trace }) => {
     if (stepsIn('adjust', trace, { since: at }).some(({ detail }) => detail.left.includes(process)))
@@ -39,36 +50,56 @@ export const tolerance: Tolerance = {
   },
 };
 
-/** What a client does in a round in which a reply is missing. */
-function tellLostReply(
-  fault: Fault,
-  { trace, world }: RunSoFar & { readonly world: World },
-  hits: number,
-): string | false {
-  const servers = serversIn(world);
-  const stopsServer = (fault.kind === 'crash' || fault.kind === 'pause') && servers.includes(fault.process);
-  if (!stopsServer && (hits === 0 || fault.kind === 'duplicate' || fault.kind === 'crash')) return false;
+/** What a client does in a round in which the fault has cost it a reply. */
+function tellLostReply(fault: Fault, run: Run): string | false {
+  const { scenario, trace } = run;
   const corrections = stepsIn('adjust', trace, { since: fault.at });
-  const [failed] = stepsIn('undecided', trace, { since: fault.at });
+  const failed = stepsIn('undecided', trace, { since: fault.at }).find((end) => lacksReply(end, fault, run));
   if (failed !== undefined)
     return (
       corrections.some(({ id, process }) => process === failed.process && id > failed.id) &&
       `${failed.process} asks again in every round, so a round without enough replies only postpones its correction.`
     );
-  const partial = corrections.find(({ detail }) => detail.agreeing.length + detail.left.length < servers.length);
+  const partial = corrections.find((end) => lacksReply(end, fault, run));
   return (
     partial !== undefined &&
+    !scenario.flaws.includes('trust-first-server') &&
     `${partial.process} waits for the missing reply until its timeout, and then follows the majority that has replied.`
   );
 }
 
+/** The round that ends with this step lacks a reply which the fault has hit, or whose server it has stopped. */
+function lacksReply(end: RoundEnd, fault: Fault, { trace, world, hit }: Run): boolean {
+  const { process } = end;
+  const poll = stepsIn('poll', trace, { process }).findLast(({ id }) => id < end.id);
+  if (poll === undefined) return false;
+  const replies = stepsIn('exchange', trace, { process }).filter(({ id }) => poll.id < id && id < end.id);
+  const silent = serversIn(world).filter((server) => replies.every(({ detail }) => detail.server !== server));
+  if (fault.kind === 'crash' || fault.kind === 'pause')
+    return silent.includes(fault.process) && poll.at < (fault.until ?? Infinity);
+  return (
+    fault.kind !== 'duplicate' &&
+    hit.some((send) => {
+      const { client, server, round } = exchangeOf(send, trace);
+      return client === process && round === poll.detail.round && silent.includes(server);
+    })
+  );
+}
+
+function exchangeOf(send: EventId, trace: Trace) {
+  const from = trace.lanes[trace.from(send)] ?? '';
+  const to = trace.lanes[trace.to(send)] ?? '';
+  const request = payloadAt('Request', trace, send);
+  return request
+    ? { client: from, server: to, round: request.round }
+    : { client: to, server: from, round: payloadAt('Reply', trace, send)?.round };
+}
+
 /** The message is part of the only exchange that a correction rests on. */
 function isUsedForCorrection(send: EventId, trace: Trace): boolean {
-  const isRequest = trace.word(send) === 'Request';
-  const process = trace.lanes[isRequest ? trace.from(send) : trace.to(send)] ?? '';
-  const round = (payloadAt('Request', trace, send) ?? payloadAt('Reply', trace, send))?.round;
-  return stepsIn('adjust', trace, { process, since: trace.at(send) }).some(
-    ({ id, detail }) =>
-      detail.agreeing.length + detail.left.length === 1 && payloadAt('Reply', trace, trace.cause(id))?.round === round,
+  const { client, server, round } = exchangeOf(send, trace);
+  return stepsIn('adjust', trace, { process: client, since: trace.at(send) }).some(
+    ({ id, detail: { agreeing, left } }) =>
+      [...agreeing, ...left].join() === server && payloadAt('Reply', trace, trace.cause(id))?.round === round,
   );
 }

@@ -1,10 +1,12 @@
 /** Outboxes repeat each message, and services recognize a repetition. */
+import { isSame } from '../../../core/base/is-same.ts';
 import {
   type EventId,
   eventsOfKind,
   type Fault,
   type RunSoFar,
   type Tolerance,
+  type Trace,
   tolerated,
 } from '../../../core/sim/define.ts';
 import type { Why } from '../../../core/sim/protocol/tolerance.ts';
@@ -15,6 +17,7 @@ import { lostStep } from './outcome.ts';
 type Run = RunSoFar & { readonly hit: readonly EventId[] };
 
 export const tolerance: Tolerance = {
+  despite: ['no-outbox', 'compensation-not-idempotent', 'no-compensation'],
   ofFault: (fault, run) => (lostStep(run) ? undefined : (ofMessages(fault, run) ?? ofService(fault, run))),
 };
 
@@ -23,34 +26,72 @@ function ofMessages({ kind }: Fault, { trace, hit }: Run): Why | undefined {
   const event = between.find((id) => trace.word(id) !== 'Ack');
   const send = event ?? between[0];
   if (send === undefined) {
-    const isOrder = kind === 'duplicate' && hit.some((id) => trace.word(id) === 'PlaceOrder');
-    return tolerated(isOrder && `${ORDERS} knows each request by its number, so the copy creates no second order.`);
+    const isOrder = (id: EventId) => trace.word(id) === 'PlaceOrder' && arrivalsOf(trace, id).length > 1;
+    return tolerated(
+      kind === 'duplicate' &&
+        hit.some(isOrder) &&
+        `${ORDERS} knows each request by its number, so the copy creates no second order.`,
+    );
   }
   const from = trace.lanes[trace.from(send)] ?? '';
   const to = trace.lanes[trace.to(send)] ?? '';
+  const ignored = trace.steps('ignore').map((id) => trace.cause(id));
   if (event === undefined) {
-    const isRepeated = kind !== 'duplicate' && stepsIn('ignore', trace, { process: from }).some(({ id }) => id > send);
+    const original = trace.cause(trace.cause(send));
+    const isRepeated = kind !== 'duplicate' && repeatsOf(trace, original).some((id) => ignored.includes(id));
     return tolerated(
       isRepeated && `Without an ack, ${to} sends its message again, but ${from} recognizes it and takes no step twice.`,
     );
   }
-  if (kind === 'duplicate') return tolerated(`${to} records what it did for each order, so it takes no step twice.`);
-  if (kind === 'delay') return tolerated(`A saga has no deadline: ${to} takes its step whenever the message arrives.`);
-  return tolerated(`${from} keeps its message in its outbox, and sends it again until ${to} acknowledges it.`);
+  const [arrival, copy] = arrivalsOf(trace, send);
+  if (kind === 'duplicate')
+    return tolerated(
+      copy !== undefined &&
+        ignored.includes(copy) &&
+        `${to} records what it did for each order, so it takes no step twice.`,
+    );
+  const [repeat = Infinity] = repeatsOf(trace, send);
+  if (repeat < (arrival ?? Infinity))
+    return tolerated(`${from} keeps its message in its outbox, and sends it again until ${to} acknowledges it.`);
+  const isTaken = kind === 'delay' && arrival !== undefined && !ignored.includes(arrival);
+  return tolerated(isTaken && `A saga has no deadline: ${to} takes its step whenever the message arrives.`);
 }
 
-function ofService(fault: Fault, { trace }: Run): Why | undefined {
+function arrivalsOf(trace: Trace, send: EventId): readonly EventId[] {
+  return eventsOfKind(trace, 'receive').filter((id) => trace.cause(id) === send);
+}
+
+/** The arrivals of the same message, sent again later. */
+function repeatsOf(trace: Trace, send: EventId): readonly EventId[] {
+  return eventsOfKind(trace, 'receive').filter(
+    (id) => trace.cause(id) > send && trace.word(id) === trace.word(send) && isSame(trace.extra(id), trace.extra(send)),
+  );
+}
+
+function ofService(fault: Fault, { scenario: { flaws }, trace }: Run): Why | undefined {
   if (!('process' in fault) || !SERVICES.includes(fault.process)) return undefined;
   const { process, at } = fault;
-  if (fault.kind === 'wipe') return tolerated(`${process} has committed no step yet, so it has no order to forget.`);
+  if (fault.kind === 'wipe')
+    return tolerated(
+      stepsIn('decide', trace, { process }).every((step) => step.at > at) &&
+        `${process} has committed no step yet, so it has no order to forget.`,
+    );
   if (fault.kind === 'trigger')
-    return tolerated('A message may be sent early or twice: its receiver takes each step only once.');
+    return tolerated(
+      !flaws.includes('compensation-not-idempotent') &&
+        'A message may be sent early or twice: its receiver takes each step only once.',
+    );
   const isBack = eventsOfKind(trace, 'restart').some(
     (id) => trace.at(id) > at && trace.lanes[trace.lane(id)] === process,
   );
   const isNeeded = stepsIn('decide', trace).some((step) => step.at > at);
+  const carriesOn = eventsOfKind(trace, 'send').some(
+    (id) => trace.at(id) > at && trace.lanes[trace.from(id)] === process,
+  );
   return tolerated(
     fault.kind === 'crash' &&
+      !flaws.includes('no-outbox') &&
+      carriesOn &&
       isBack &&
       isNeeded &&
       `${process} keeps its steps and its outbox on disk, so it carries on after its restart.`,

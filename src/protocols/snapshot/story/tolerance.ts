@@ -1,9 +1,11 @@
 /** Why a snapshot is right in spite of a fault. */
 import { eventsOfKind, type Fault, type RunSoFar, type Tolerance, tolerated } from '../../../core/sim/define.ts';
+import { wipedAt } from '../../common/past-events.ts';
 import { stepsIn } from '../algorithm/messages.ts';
 import { allTotals } from './totals.ts';
 
 export const tolerance: Tolerance = {
+  despite: ['channels-not-recorded', 'late-markers'],
   ofFault(fault, run) {
     const all = allTotals(run.world);
     const isRight = all.every((one) => one.isFinished && one.inAccounts + one.inChannels === one.money);
@@ -11,7 +13,8 @@ export const tolerance: Tolerance = {
   },
 };
 
-function reasonFor(fault: Fault, { scenario, trace }: RunSoFar, hits: number): string | false {
+function reasonFor(fault: Fault, run: RunSoFar, hits: number): string | false {
+  const { scenario, trace } = run;
   if (fault.at > (stepsIn('finish', trace).at(-1)?.at ?? 0)) return false;
   const isFifo = scenario.network.fifo || trace.streams;
   if (fault.kind === 'delay')
@@ -22,10 +25,12 @@ function reasonFor(fault: Fault, { scenario, trace }: RunSoFar, hits: number): s
     );
     return isFifo && hasWaited && `The messages wait for ${fault.process} in order, and the algorithm has no deadline.`;
   }
+  if (fault.kind !== 'crash' || fault.until === undefined) return false;
+  const missesAny = eventsOfKind(trace, 'lost').some((id) => trace.lanes[trace.to(id)] === fault.process);
   return (
-    fault.kind === 'crash' &&
-    fault.until !== undefined &&
     hits === 0 &&
+    !missesAny &&
+    wipedAt(run, fault.process) < 0 &&
     `${fault.process} misses no message while it is down, and its disk keeps its balance and all that it has recorded.`
   );
 }

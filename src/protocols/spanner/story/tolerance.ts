@@ -13,6 +13,7 @@ import {
   tolerated,
 } from '../../../core/sim/define.ts';
 import type { Why } from '../../../core/sim/protocol/tolerance.ts';
+import { wipedAt } from '../../common/past-events.ts';
 import { accountOf, GROUPS } from '../algorithm/accounts.ts';
 import { stepsIn } from '../algorithm/messages.ts';
 import { epsilonOf } from '../algorithm/options.ts';
@@ -31,6 +32,7 @@ const WAITS: Readonly<Record<string, string>> = {
 };
 
 export const tolerance: Tolerance = {
+  despite: ['read-newest', 'no-commit-wait', 'unreplicated-decision'],
   needs: () => Object.entries(GROUPS).map(([account, group]) => majorityNeed(group, `servers of ${account}’s group`)),
   ofClock: ({ process, at }, run) => ofClock(process, at, run),
   ofFault(fault, run) {
@@ -50,7 +52,11 @@ function isFollower(process: ProcessId, { scenario, trace }: RunSoFar): boolean 
 
 function ofClock(process: ProcessId, at: number, run: RunSoFar): Why | undefined {
   if (isFollower(process, run)) return tolerated(`${process} is only a follower, and followers give no timestamps.`);
-  const readings = readingsIn(run).filter((one) => one.process === process && one.at >= at);
+  if (run.scenario.flaws.includes('no-commit-wait')) return undefined;
+  const all = readingsIn(run).filter((one) => one.process === process);
+  const readings = all.filter((one) => one.at >= at);
+  if (readings.length === 0 && all.some(({ isAudit }) => isAudit))
+    return tolerated(`An audit gets its timestamp when it begins, and ${process} begins none after this fault.`);
   if (readings.length === 0) {
     const stamps = (name: 'prepare' | 'decide') => stepsIn(name, run.trace, { process }).some((step) => step.at >= at);
     if (stamps('decide') || !run.scenario.processes.includes(process)) return undefined;
@@ -63,13 +69,14 @@ function ofClock(process: ProcessId, at: number, run: RunSoFar): Why | undefined
   const epsilon = epsilonOf(run.scenario);
   if (readings.every(({ error }) => Math.abs(error) <= epsilon))
     return tolerated(
-      `The clock of ${process} is off by at most ε = ${roundedLength(epsilon)}, and timestamps allow for that.`,
+      `At each later timestamp, the clock of ${process} is off by at most ε = ${roundedLength(epsilon)}, and timestamps allow for that.`,
     );
   return undefined;
 }
 
 function ofWipe(process: ProcessId, at: number, run: Run): Why | undefined {
   if (!isFollower(process, run)) return undefined;
+  if (GROUPS[accountOf(process)].some((id) => id !== process && wipedAt(run, id) >= 0)) return undefined;
   const { trace } = run;
   const isRefilled = eventsOfKind(trace, 'receive').some(
     (id) => trace.at(id) > at && trace.word(id) === 'AppendEntries' && trace.lanes[trace.to(id)] === process,

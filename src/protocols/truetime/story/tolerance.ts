@@ -2,13 +2,16 @@
 import { roundedLength, timeText } from '../../../core/base/words.ts';
 import {
   type EventId,
+  eventsOfKind,
   type Fault,
   harmful,
   type RunSoFar,
   type Tolerance,
+  type Trace,
   tolerated,
 } from '../../../core/sim/define.ts';
 import type { Why } from '../../../core/sim/protocol/tolerance.ts';
+import { wipedAt } from '../../common/past-events.ts';
 import { ownerOf, stepsIn } from '../algorithm/messages.ts';
 
 type Run = RunSoFar & { readonly hit: readonly EventId[] };
@@ -16,18 +19,22 @@ type Run = RunSoFar & { readonly hit: readonly EventId[] };
 const CLOCKS_ALONE = 'Servers order writes by their clocks alone, so no write waits for a message between servers.';
 
 export const tolerance: Tolerance = {
+  despite: ['no-commit-wait'],
   ofFault,
-  ofClock: ({ process, at }, { trace }) => {
+  ofClock: ({ process, at }, { scenario, trace }) => {
     const stamps = [...stepsIn('prepare', trace, { process }), ...stepsIn('commit', trace, { process })].filter(
       (step) => step.at >= at,
     );
     const wrong = stamps.find((step) => step.at < step.detail.earliest || step.at > step.detail.latest);
     if (wrong === undefined && stepsIn('stop', trace, { process }).some((step) => step.at > at))
       return harmful(`${process} finds its clock too far from the others, and stops itself.`);
-    if (wrong === undefined)
+    if (stamps.length === 0)
       return tolerated(
-        stamps.length > 0 && `At each later write, the clock of ${process} is within ε, which the commit wait covers.`,
+        scenario.processes.includes(process) && `${process} gives no write a timestamp after this fault.`,
       );
+    if (scenario.flaws.includes('no-commit-wait')) return undefined;
+    if (wrong === undefined)
+      return tolerated(`At each later write, the clock of ${process} is within ε, which the commit wait covers.`);
     const { earliest, latest } = wrong.detail;
     const error = roundedLength(Math.abs((earliest + latest) / 2 - wrong.at));
     const text = `At ${timeText(wrong.at)}, the clock of ${process} is ${error} off, and the commit wait covers only ε = ${roundedLength((latest - earliest) / 2)}.`;
@@ -35,16 +42,26 @@ export const tolerance: Tolerance = {
   },
 };
 
-function ofFault(fault: Fault, { scenario: { processes, options }, trace, hit }: Run): Why | undefined {
+function ofFault(fault: Fault, run: Run): Why | undefined {
+  const { trace, hit } = run;
+  const { processes, options, flaws } = run.scenario;
   const types = hit.map((id) => trace.word(id));
-  if (fault.kind === 'duplicate' && types.includes('Request'))
+  const arrivesTwice = (send: EventId) =>
+    eventsOfKind(trace, 'receive').filter((id) => trace.cause(id) === send).length > 1;
+  if (fault.kind === 'duplicate' && types.includes('Request') && hit.every(arrivesTwice))
     return tolerated('A server knows each request by its number, so the copy gets no second timestamp.');
   if (fault.kind === 'trigger' && fault.timer === 'safeInterval') return tolerated(CLOCKS_ALONE);
-  if (options.offsetCheck) return undefined;
+  if (fault.kind === 'trigger' && fault.timer === 'commitWait')
+    return tolerated(
+      !flaws.includes('no-commit-wait') &&
+        `${fault.process} checks its clock when the timer fires, and replies only when the timestamp is surely past.`,
+    );
+  if (options.offsetCheck) return fault.kind === 'duplicate' ? undefined : ofClockCheck(trace, hit);
   if ('process' in fault && processes.includes(fault.process)) {
     const writes = (name: 'prepare' | 'commit') =>
       stepsIn(name, trace, { process: fault.process }).filter(({ at }) => at <= fault.at).length;
-    if (fault.kind === 'crash' && writes('commit') > 0 && writes('commit') === writes('prepare')) {
+    const hasDisk = wipedAt(run, fault.process) < 0;
+    if (fault.kind === 'crash' && hasDisk && writes('commit') > 0 && writes('commit') === writes('prepare')) {
       const text = `${fault.process} has no write in its commit wait, and keeps its committed writes on disk.`;
       return { text, isTolerated: true, isOnlyIfHarmless: true };
     }
@@ -55,4 +72,18 @@ function ofFault(fault: Fault, { scenario: { processes, options }, trace, hit }:
   }
   const isAmongServers = types.length > 0 && types.every((type) => type === 'Safe');
   return tolerated(isAmongServers && CLOCKS_ALONE);
+}
+
+function ofClockCheck(trace: Trace, hit: readonly EventId[]): Why | undefined {
+  const last = hit.at(-1);
+  if (last === undefined || hit.some((id) => !['ClockProbe', 'ClockReply'].includes(trace.word(id)))) return undefined;
+  const isRepeated = eventsOfKind(trace, 'receive').some(
+    (id) =>
+      trace.cause(id) > last &&
+      trace.word(id) === trace.word(last) &&
+      trace.from(id) === trace.from(last) &&
+      trace.to(id) === trace.to(last),
+  );
+  const text = 'No write waits for a clock check, and the servers compare their clocks again in the next one.';
+  return isRepeated ? { text, isTolerated: true, isOnlyIfHarmless: true } : undefined;
 }

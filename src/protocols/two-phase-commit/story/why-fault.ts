@@ -8,6 +8,7 @@ import {
   tolerated,
 } from '../../../core/sim/define.ts';
 import type { Why } from '../../../core/sim/protocol/tolerance.ts';
+import { wipedAt } from '../../common/past-events.ts';
 import { payloadAt, stepsIn } from '../algorithm/messages.ts';
 import { isCoordinator } from '../algorithm/options.ts';
 import { endings } from './outcome.ts';
@@ -21,8 +22,10 @@ export function whyFault(fault: Fault, run: Run): Why | undefined {
   return fault.kind === 'crash' ? ofCrash(fault.process, fault.at, run) : undefined;
 }
 
-function ofWipe(process: ProcessId, at: number, { scenario, trace }: Run): Why | undefined {
+function ofWipe(process: ProcessId, at: number, run: Run): Why | undefined {
+  const { scenario, trace } = run;
   const isEmpty =
+    endings(run).splits.length === 0 &&
     scenario.processes.includes(process) &&
     !isCoordinator(process) &&
     scenario.initial[process] === undefined &&
@@ -32,7 +35,8 @@ function ofWipe(process: ProcessId, at: number, { scenario, trace }: Run): Why |
 
 function ofCopy({ trace, hit: [send] }: Run): Why | undefined {
   if (send === undefined || trace.word(send) !== 'Request') return undefined;
-  const isOnce = trace.steps('begin').length <= trace.operations.length;
+  const arrivals = eventsOfKind(trace, 'receive').filter((id) => trace.cause(id) === send);
+  const isOnce = arrivals.length > 1 && trace.steps('begin').length <= trace.operations.length;
   return tolerated(
     isOnce && 'The coordinator knows each request by its number, so the copy starts no second transaction.',
   );
@@ -47,8 +51,8 @@ function ofMessage(kind: 'drop' | 'delay', run: Run): Why | undefined {
   const request = payloadAt('Reply', trace, send)?.request;
   if (request !== undefined) {
     const isRepeat = (id: EventId) =>
-      id > send && trace.to(id) === trace.to(send) && payloadAt('Reply', trace, id)?.request === request;
-    const isRepeated = kind === 'drop' && eventsOfKind(trace, 'send').some(isRepeat);
+      trace.cause(id) > send && trace.to(id) === trace.to(send) && payloadAt('Reply', trace, id)?.request === request;
+    const isRepeated = kind === 'drop' && eventsOfKind(trace, 'receive').some(isRepeat);
     return tolerated(
       isRepeated && `The decision is already made, and ${from} repeats its answer when ${to} asks again.`,
     );
@@ -58,7 +62,8 @@ function ofMessage(kind: 'drop' | 'delay', run: Run): Why | undefined {
     const isOwn = ({ detail }: { readonly detail: { readonly txn: number } }) => detail.txn === decision.txn;
     const end = stepsIn('decide', trace, { process: to }).find(isOwn);
     const hasVoted = stepsIn('vote', trace, { process: to }).some((vote) => isOwn(vote) && vote.detail.yes);
-    if (!hasVoted || (end !== undefined && end.id < send)) return undefined;
+    if (!hasVoted || !keepsPromise(to, run) || decidesAlone(run) || (end !== undefined && end.id < send))
+      return undefined;
     const text = `${to} has voted yes, so it keeps its data locked until it knows the decision.`;
     return { text, isTolerated: end !== undefined };
   }
@@ -67,11 +72,22 @@ function ofMessage(kind: 'drop' | 'delay', run: Run): Why | undefined {
   const no = stepsIn('vote', trace).find(
     ({ process, detail }) => detail.txn === txn && !detail.yes && process !== from && process !== to,
   );
-  if (no) return ofNo(no.process);
+  if (no && !run.scenario.flaws.includes('ignore-a-no')) return ofNo(no.process);
   const isLate = kind === 'delay' && endings(run).commits.includes(txn);
   return tolerated(
     isLate && 'A commit needs every vote, so all wait for the slowest database, which still beats the timeout.',
   );
+}
+
+/** The database still has its yes vote after any restart in this run. */
+function keepsPromise(process: ProcessId, run: Run): boolean {
+  const { scenario, trace } = run;
+  const restarts = eventsOfKind(trace, 'restart').some((id) => trace.lanes[trace.lane(id)] === process);
+  return wipedAt(run, process) < 0 && !(restarts && scenario.flaws.includes('forget-vote'));
+}
+
+function decidesAlone({ scenario: { flaws } }: Run): boolean {
+  return flaws.includes('guess-when-in-doubt') || flaws.includes('decide-alone');
 }
 
 function ofNo(voter: ProcessId): Why {
@@ -80,7 +96,7 @@ function ofNo(voter: ProcessId): Why {
 }
 
 function ofCrash(process: ProcessId, at: number, run: Run): Why | undefined {
-  if (isCoordinator(process)) return undefined;
+  if (isCoordinator(process) || !keepsPromise(process, run) || decidesAlone(run)) return undefined;
   const vote = stepsIn('vote', run.trace, { process }).findLast((one) => one.at <= at);
   if (!vote?.detail.yes) return undefined;
   const { txn } = vote.detail;
