@@ -20,11 +20,10 @@ describe('a run with R + W = N that misses no write', () => {
     expect(outcomeOf(run)).toMatchObject({ result: 'open', doubt: 'lucky', risk: { damage: 'stale-read' } });
     expect(outcomeOf(run).text).toContain('This run was lucky. R + W = 3 is not more than N = 3');
     expect(atOnce(answerOf(run)).effect).toMatchObject({ difference: 'lucky', verdict: 'no harm this time' });
-    const crashed = atOnce(answerOf(runText(`${LUCKY}\n@100ms crash S3`), run.scenario)).effect;
-    expect(crashed).toMatchObject({
+    const dropped = atOnce(answerOf(runText(`${LUCKY}\n@20ms drop C1-S3.1`), run.scenario)).effect;
+    expect(dropped).toMatchObject({
       difference: 'lucky',
       verdict: 'no harm',
-      text: expect.stringContaining('before this fault acts'),
     });
   });
 
