@@ -151,6 +151,8 @@ export const retry = 'Send again';
 export const retriesSafely = 'A payment without a reply is sent again, and its key keeps it from being booked twice.';
 export const keepsForServer = (broker: string, server: string) =>
   `${broker} keeps each payment on disk, and delivers it again until ${server} acknowledges it.`;
+export const waitsForBroker = (broker: string) =>
+  `While ${broker} is down it confirms no payment, so a client must retry until ${broker} is back.`;
 export const storesOnce = (broker: string) => `The copy has the same key, so ${broker} stores the payment only once.`;
 export const mayLoseQueue = (broker: string) =>
   `When ${broker} loses its disk, every confirmed payment that it has not delivered yet is lost.`;

@@ -12,3 +12,7 @@ it.each([
 ])('%s with %j says %j', (path, line, words) => {
   expect(answerTo(path, line)).toContain(words);
 });
+
+it('says why a lost FIN-ACK costs a request', () => {
+  expect(answerTo('connection-pool/time-wait', '@875ms drop S2-S1.24')).toContain('stays in use longer');
+});

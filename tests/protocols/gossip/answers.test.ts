@@ -7,3 +7,7 @@ it.each([
 ])('%s with "%s" says: %s', (path, line, words) => {
   expect(answerText(`gossip/${path}`, line)).toContain(words);
 });
+
+it('does not call the source dispensable', () => {
+  expect(answerText('gossip/push', '@0s..300ms isolate S1')).not.toContain('does not depend on any one node');
+});

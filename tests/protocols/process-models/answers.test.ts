@@ -7,3 +7,7 @@ it.each([
 ])('%s answers “%s” with its reason', (run, line, words) => {
   expect(answerAfter(`process-models/${run}`, line)).toContain(words);
 });
+
+it('tells of no repeat after a short delay', () => {
+  expect(answerAfter('process-models/crash-recovery', '@0s delay S1-S2.1 by=1ms')).not.toContain('repeats a request');
+});

@@ -12,3 +12,7 @@ it.each([
 it('calls a run lucky: retry at once', () => {
   expectRealRisk('retry-storm duration=8s\nset retry=at-once surge=20..21s', 'retry at once');
 });
+
+it('says why an outage makes senders give up', () => {
+  expect(answerTo('retry-storm/short-queue', '@1.5s..3s partition port/S1,S2,S3')).toContain('use up all their tries');
+});

@@ -12,3 +12,7 @@ it.each([
 it('calls a run lucky: loses its disk', () => {
   expectRealRisk('rpc processes=2 duration=5s\n@200ms C1 append rent\n@500ms wipe B1', 'loses its disk');
 });
+
+it('blames the wait on the crashed broker', () => {
+  expect(answerTo('rpc/consumer-down', '@806ms..2.806s crash B1')).toContain('confirms no payment');
+});

@@ -12,3 +12,9 @@ it.each([
 ])('%s with %j says %j', (path, line, words) => {
   expect(answerTo(path, line)).toContain(words);
 });
+
+it('names the crash behind a reset', () => {
+  expect(answerTo('tcp-reliability/corrupting-line', '@241ms..3.241s crash S2')).toContain(
+    'forgot the connection in a crash',
+  );
+});

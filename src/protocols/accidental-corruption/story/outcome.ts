@@ -34,9 +34,10 @@ export function outcome(_: World, { scenario, trace }: EndedRun): OutcomeTelling
 }
 
 /** A wrong time that passes the checksum and the range check is caught only by a majority that is right. */
-function riskIn({ processes, faults }: Scenario): Risk | undefined {
+function riskIn({ processes, faults, duration }: Scenario): Risk | undefined {
   const servers = processes.slice(1);
-  const { length } = servers.filter((id) => faults.some((fault) => makesClockWrong(fault, id)));
+  const wrongAt = (time: number) => servers.filter((id) => faults.some((fault) => makesClockWrong(fault, id, time)));
+  const length = Math.max(0, ...faults.filter(({ at }) => at < duration).map(({ at }) => wrongAt(at).length));
   if (2 * length <= servers.length) return undefined;
   const text =
     servers.length === 1
@@ -45,7 +46,9 @@ function riskIn({ processes, faults }: Scenario): Risk | undefined {
   return { text, damage: wrongTime.id };
 }
 
-function makesClockWrong(fault: Fault, server: string): boolean {
-  if (fault.kind === 'corrupt') return fault.process === server && fault.behaviour === 'ahead';
+function makesClockWrong(fault: Fault, server: string, time: number): boolean {
+  if (fault.at > time) return false;
+  if (fault.kind === 'corrupt')
+    return fault.process === server && fault.behaviour === 'ahead' && time < (fault.until ?? Infinity);
   return (fault.kind === 'skew' || fault.kind === 'drift') && fault.process === server;
 }

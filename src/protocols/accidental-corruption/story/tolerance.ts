@@ -6,7 +6,7 @@ import { isOutOfBound } from '../claims/claims.ts';
 
 type Run = Parameters<NonNullable<Tolerance['ofFault']>>[1];
 
-export const tolerance: Tolerance = { ofFault };
+export const tolerance: Tolerance = { despite: ['trust-the-first-server'], ofFault };
 
 function ofFault(fault: Fault, { scenario, trace, hit }: Run): Why | undefined {
   const [client, ...servers] = scenario.processes;
@@ -28,9 +28,10 @@ function ofFault(fault: Fault, { scenario, trace, hit }: Run): Why | undefined {
     );
   const harmsAnswers = hit.length > 0 || ['pause', 'slow', 'corrupt', 'skew', 'drift'].includes(fault.kind);
   if (!harmsAnswers || fault.kind === 'duplicate' || servers.length < 3) return undefined;
-  const fewest = Math.min(...accepted.map(({ detail }) => detail.servers.length));
+  if (scenario.flaws.includes('trust-the-first-server') || stepsIn('undecided', trace).length > 0) return undefined;
+  const fewest = Math.min(...stepsIn('accept', trace).map(({ detail }) => detail.servers.length));
   return tolerated(
-    fewest < servers.length &&
+    accepted.some(({ detail }) => detail.servers.length < servers.length) &&
       `${client} needs only a majority, and in every round at least ${fewest} of ${servers.length} servers agree.`,
   );
 }

@@ -1,12 +1,13 @@
 /** What one sender or one packet means to the others on the line. */
 import { type Fault, harmful, type Tolerance, tolerated } from '../../../core/sim/define.ts';
 import type { Why } from '../../../core/sim/protocol/tolerance.ts';
-import { PHONE, sendersIn } from '../algorithm/cast.ts';
+import { sendersIn } from '../algorithm/cast.ts';
+import { stepsIn } from '../algorithm/messages.ts';
 import { hasCircuits, switchIn } from '../algorithm/switch.ts';
 
 type Run = Parameters<NonNullable<Tolerance['ofFault']>>[1];
 
-export const tolerance: Tolerance = { ofFault };
+export const tolerance: Tolerance = { despite: ['no-reservation'], ofFault };
 
 function ofFault(fault: Fault, { scenario, trace, world, hit }: Run): Why | undefined {
   if (fault.kind === 'duplicate')
@@ -16,7 +17,8 @@ function ofFault(fault: Fault, { scenario, trace, world, hit }: Run): Why | unde
   if (!('process' in fault) || !sendersIn(scenario.processes).includes(fault.process)) return undefined;
   const { kind, process } = fault;
   const isReserved = hasCircuits(switchIn(world));
-  if (kind === 'trigger' && process !== PHONE)
+  if (isReserved && scenario.flaws.includes('no-reservation')) return undefined;
+  if (kind === 'trigger' && stepsIn('file', trace, { process }).some(({ at }) => at === fault.at))
     return tolerated(
       isReserved
         ? `${process} may use only its own slots, so its file does not delay the call.`

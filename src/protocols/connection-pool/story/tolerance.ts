@@ -1,13 +1,23 @@
 /** What becomes of the request whose segment a fault hits. */
-import { type Fault, harmful, type Tolerance, tolerated } from '../../../core/sim/define.ts';
+import {
+  eventsOfKind,
+  type Fault,
+  harmful,
+  statesIn,
+  type Tolerance,
+  type Trace,
+  tolerated,
+  type World,
+} from '../../../core/sim/define.ts';
 import type { Why } from '../../../core/sim/protocol/tolerance.ts';
+import { client } from '../algorithm/client.ts';
 import { CLIENT, messageAt, SERVER, stepsIn } from '../algorithm/messages.ts';
 
 type Run = Parameters<NonNullable<Tolerance['ofFault']>>[1];
 
-export const tolerance: Tolerance = { ofFault };
+export const tolerance: Tolerance = { despite: ['reuse-after-timeout'], ofFault };
 
-function ofFault(fault: Fault, { trace, hit }: Run): Why | undefined {
+function ofFault(fault: Fault, { scenario, trace, world, hit }: Run): Why | undefined {
   if (fault.kind === 'wipe' && fault.process === SERVER)
     return tolerated(`In this model ${SERVER} stores nothing: it just answers each segment.`);
   const [send, second] = hit;
@@ -16,17 +26,34 @@ function ofFault(fault: Fault, { trace, hit }: Run): Why | undefined {
   const { port, request } = message.payload;
   if (fault.kind === 'duplicate')
     return tolerated(`${CLIENT} takes at most one answer to each segment, and discards any other.`);
-  const reaches = (name: 'answer' | 'time-out' | 'time-wait') =>
+  const reaches = (name: 'time-out' | 'time-wait') =>
     stepsIn(name, trace).some(({ detail }) => detail.request === request);
-  if (message.type === 'Fin' || message.type === 'FinAck')
+  if (message.type === 'Fin' || message.type === 'FinAck') {
+    if (isMissed(trace, request, world))
+      return harmful(`${CLIENT} waits for the FIN-ACK until its timeout, so socket ${port} stays in use longer.`);
     return tolerated(
       reaches('time-wait') &&
         `${CLIENT} waits for the FIN-ACK only until its timeout, so socket ${port} goes into TIME-WAIT either way.`,
     );
-  if (reaches('answer')) return tolerated(`${CLIENT} still gets response ${request} before its timeout.`);
-  if (!reaches('time-out')) return undefined;
+  }
+  if (stepsIn('answer', trace).some(({ detail }) => detail.request === request && detail.response === request))
+    return tolerated(`${CLIENT} still gets response ${request} before its timeout.`);
+  if (!reaches('time-out') || trace.streams) return undefined;
   if (fault.kind === 'drop') return harmful(`In this model nothing is sent again, so request ${request} times out.`);
+  if (scenario.flaws.includes('reuse-after-timeout')) return undefined;
   return harmful(
     `${CLIENT} gives up request ${request} and its connection at the timeout, so the late answer is of no use.`,
+  );
+}
+
+/** The close of this request's socket times out, and another request finds no socket just before that one is free. */
+function isMissed(trace: Trace, request: number, world: World): boolean {
+  const { timeout = 0, msl = 0 } = statesIn(client, world)[0]?.options ?? {};
+  const closed = stepsIn('time-wait', trace).find(({ detail }) => detail.request === request)?.at;
+  if (closed === undefined) return false;
+  const freed = closed + 2 * msl;
+  return (
+    eventsOfKind(trace, 'timer').some((id) => trace.at(id) === closed && trace.word(id) === 'timeout') &&
+    stepsIn('no-socket', trace).some(({ at }) => freed - timeout < at && at <= freed)
   );
 }

@@ -2,6 +2,7 @@
 import {
   type EventId,
   type Fault,
+  harmful,
   type RunSoFar,
   type Tolerance,
   tolerated,
@@ -11,8 +12,17 @@ import { stepsIn } from '../algorithm/messages.ts';
 import { informedIn } from './work.ts';
 
 export const tolerance: Tolerance = {
-  ofFault: (fault, run) => tolerated(whyTolerated(fault, run)),
+  ofFault: (fault, run) => harmful(whyDelayed(fault, run)) ?? tolerated(whyTolerated(fault, run)),
 };
+
+/** The outage of the source, before any other node has the rumor. */
+function whyDelayed(fault: Fault, { scenario, trace }: RunSoFar): string | undefined {
+  if (fault.kind !== 'crash' && fault.kind !== 'pause' && fault.kind !== 'isolate') return undefined;
+  const [first] = stepsIn('learn', trace);
+  return fault.process === scenario.processes[0] && (first?.at ?? Infinity) >= (fault.until ?? Infinity)
+    ? `Only ${fault.process} knows the rumor, so no node can learn it while ${fault.process} is out of reach.`
+    : undefined;
+}
 
 function whyTolerated(
   fault: Fault,
@@ -37,6 +47,11 @@ function whyTolerated(
     return 'Gossip needs no common rounds: each node calls its partners by its own timer.';
   if (fault.kind === 'duplicate') return 'A node needs the rumor only once, and ignores further copies.';
   const isOutage = fault.kind === 'crash' || fault.kind === 'pause' || fault.kind === 'isolate';
-  if (!isOutage && send === undefined) return undefined;
+  const late =
+    isOutage && later.find(({ process, at }) => process === fault.process && at >= (fault.until ?? Infinity));
+  if (late)
+    return `${late.process} hears no gossip in that time, and learns the rumor from ${late.detail.from} afterwards.`;
+  if (!isOutage && (send === undefined || fault.kind === 'partition')) return undefined;
+  if (scenario.processes.length < 3 || Number(scenario.options.stopAfter ?? 0) > 0) return undefined;
   return `Nodes pick new random partners in every round, so the rumor does not depend on any one ${isOutage ? 'node' : isAimed ? 'message' : 'link'}.`;
 }

@@ -1,17 +1,36 @@
-/** Why the page does not wait for an acknowledgement. */
+/** Why the page does not wait for an acknowledgement, and why a copy does no harm. */
 import { type Fault, type Tolerance, tolerated } from '../../../core/sim/define.ts';
 import type { Why } from '../../../core/sim/protocol/tolerance.ts';
+import { stepsIn } from '../algorithm/messages.ts';
 
 type Run = Parameters<NonNullable<Tolerance['ofFault']>>[1];
 
-export const tolerance: Tolerance = { ofFault };
+export const tolerance: Tolerance = {
+  despite: ['deliver-out-of-order', 'no-de-duplication', 'no-retransmission'],
+  ofFault,
+};
 
-function ofFault({ kind }: Fault, { trace, hit }: Run): Why | undefined {
+function ofFault(fault: Fault, { scenario: { flaws }, trace, hit }: Run): Why | undefined {
+  const { kind } = fault;
+  const dropsCopies = !flaws.includes('no-de-duplication');
+  if (kind === 'trigger' && fault.timer === 'retransmit')
+    return tolerated(
+      dropsCopies &&
+        stepsIn('declare-lost', trace, { process: fault.process }).some(({ at }) => at === fault.at) &&
+        `The timer only makes ${fault.process} send one packet again, and a browser drops a packet that it already has.`,
+    );
   const [send, second] = hit;
   if (send === undefined || second !== undefined || (kind !== 'drop' && kind !== 'delay')) return undefined;
   const from = trace.lanes[trace.from(send)];
-  if (trace.word(send) === 'Ack')
-    return tolerated(`${from} already has the packet, so without the ack the server at worst sends a needless copy.`);
+  if (trace.word(send) === 'Ack') {
+    if (flaws.includes('no-retransmission'))
+      return tolerated(
+        `${from} already has the packet, and this server never sends one again, so the ack changes nothing.`,
+      );
+    const text = `${from} already has the packet, so without the ack the server at worst sends a needless copy.`;
+    // An ack also reveals earlier losses, so the page may wait longer without it.
+    return dropsCopies ? { text, isTolerated: true, isOnlyIfHarmless: true } : undefined;
+  }
   return tolerated(
     trace.word(send) === 'GetAck' && `${from} already has the request, so its response does not depend on this ack.`,
   );

@@ -5,11 +5,16 @@ import * as strings from '../strings.ts';
 
 type Run = Parameters<NonNullable<Tolerance['ofFault']>>[1];
 
-export const tolerance: Tolerance = { ofFault };
+export const tolerance: Tolerance = { despite: ['no-de-duplication', 'no-retransmission', 'accept-unsigned'], ofFault };
 
 function ofFault(fault: Fault, { scenario, trace, hit }: Run): Why | undefined {
   const [, receiver = '', outsider] = scenario.processes;
-  if (outsider === undefined || scenario.faults.some(({ kind }) => kind === 'corrupt')) return undefined;
+  const refusesForgeries =
+    scenario.network.transport === 'authenticated' && !scenario.flaws.includes('accept-unsigned');
+  const mayDeceive = scenario.faults.some(
+    (one) => one.kind === 'corrupt' && !(refusesForgeries && one.behaviour === 'forge'),
+  );
+  if (outsider === undefined || mayDeceive || fault.kind === 'corrupt') return undefined;
   const isAtOutsider =
     'process' in fault
       ? fault.process === outsider

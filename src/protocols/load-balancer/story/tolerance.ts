@@ -1,6 +1,6 @@
 /** A circuit breaker keeps requests from a failing server. */
 import { timeText } from '../../../core/base/words.ts';
-import { type Fault, harmful, type Tolerance, tolerated } from '../../../core/sim/define.ts';
+import { eventsOfKind, type Fault, harmful, type Tolerance, tolerated } from '../../../core/sim/define.ts';
 import type { Why } from '../../../core/sim/protocol/tolerance.ts';
 import { BALANCER, CLIENT, serversOf } from '../algorithm/cast.ts';
 import { payloadAt, stepsIn } from '../algorithm/messages.ts';
@@ -8,10 +8,12 @@ import { payloadAt, stepsIn } from '../algorithm/messages.ts';
 type Run = Parameters<NonNullable<Tolerance['ofFault']>>[1];
 
 export const tolerance: Tolerance = {
+  despite: ['ignore-errors', 'unlimited-probes', 'never-half-open'],
   ofFault,
-  recoveries: ({ trace }) =>
+  recoveries: ({ trace, scenario }) =>
     stepsIn('breaker', trace)
-      .filter(({ detail }) => detail.phase === 'open')
+      // No other server can take the requests of a leader.
+      .filter(({ detail }) => detail.phase === 'open' && scenario.options.policy !== 'leader')
       .map(({ at, process, detail: { server } }) => ({
         at,
         process,
@@ -24,15 +26,21 @@ function ofFault(fault: Fault, { scenario, trace, hit }: Run): Why | undefined {
   const results = stepsIn('finish', trace);
   if (fault.kind === 'slow' && serversOf(scenario).includes(fault.process)) {
     const own = results.filter(({ at, detail }) => at > fault.at && detail.server === fault.process);
-    if (own.some(({ at, detail }) => detail.result === 'timeout' && at <= (fault.until ?? Infinity)))
+    const timeouts = own.filter(({ at, detail }) => detail.result === 'timeout' && at <= (fault.until ?? Infinity));
+    const replies = eventsOfKind(trace, 'receive').filter((id) => trace.lanes[trace.from(id)] === fault.process);
+    const answered = new Set(replies.map((id) => payloadAt('Reply', trace, id)?.request));
+    if (timeouts.some(({ detail }) => answered.has(detail.request)))
       return harmful(`${fault.process} answers too late, and ${BALANCER} counts each timeout as a failed request.`);
     const isInTime = own.length > 0 && own.every(({ detail }) => detail.result === 'ok');
     return tolerated(
       isInTime && `${fault.process} still answers within the timeout, so its breaker counts no failure.`,
     );
   }
-  if (fault.kind === 'crash' && serversOf(scenario).includes(fault.process) && hit.length > 0)
+  if (fault.kind === 'crash' && serversOf(scenario).includes(fault.process)) {
+    const lost = new Set(hit.map((id) => payloadAt('Request', trace, id)?.request));
+    if (!results.some(({ detail }) => detail.result === 'timeout' && lost.has(detail.request))) return undefined;
     return harmful(`${BALANCER} notices a crash only by timeouts, and it does not retry those requests.`);
+  }
   const [send, second] = hit;
   if (send === undefined || second !== undefined || (fault.kind !== 'drop' && fault.kind !== 'delay')) return undefined;
   const request = (payloadAt('Request', trace, send) ?? payloadAt('Reply', trace, send))?.request;

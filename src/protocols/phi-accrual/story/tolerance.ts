@@ -4,6 +4,7 @@ import { isUnnoticedCrash, silenceOf } from '../../common/detection.ts';
 import { detector } from '../algorithm/detector.ts';
 
 export const tolerance: Tolerance = {
+  despite: ['forget-intervals', 'learn-silence'],
   ofClock: durationsOnly,
   ofFault(fault, run) {
     if (fault.kind === 'wipe')

@@ -7,6 +7,7 @@ import { detector } from '../algorithm/detector.ts';
 import * as strings from '../strings.ts';
 
 export const tolerance: Tolerance = {
+  despite: ['never-trust-again', 'old-deadline'],
   ofFault(fault, run) {
     if (fault.kind === 'wipe') return tolerated(strings.nothingOnDisk(fault.process));
     const slack = Math.max(...statesIn(detector, run.world).map(({ timeout }) => timeout));

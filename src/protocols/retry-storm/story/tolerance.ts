@@ -1,33 +1,62 @@
 /** Why one message or one sender makes little difference. */
-import { durationsOnly, type Fault, type Tolerance, tolerated } from '../../../core/sim/define.ts';
+import {
+  durationsOnly,
+  type Fault,
+  type FoundStep,
+  harmful,
+  type Tolerance,
+  tolerated,
+} from '../../../core/sim/define.ts';
 import type { Why } from '../../../core/sim/protocol/tolerance.ts';
 import { messageAt, stepsIn } from '../algorithm/messages.ts';
 import { isPort } from '../algorithm/options.ts';
 
 type Run = Parameters<NonNullable<Tolerance['ofFault']>>[1];
 
-export const tolerance: Tolerance = { ofClock: durationsOnly, ofFault };
+export const tolerance: Tolerance = {
+  despite: ['no-back-off', 'no-limit', 'overwrite'],
+  ofClock: durationsOnly,
+  ofFault,
+};
 
 function ofFault(fault: Fault, run: Run): Why | undefined {
   if ('message' in fault) return ofMessage(fault, run);
-  if (fault.kind === 'cut' || fault.kind === 'isolate' || fault.kind === 'partition') {
-    const { until = Infinity } = fault;
-    const isRetried = stepsIn('done', run.trace).some(({ at, detail }) => at > until && detail.attempt > 1);
-    return tolerated(
-      run.hit.length > 0 &&
-        isRetried &&
-        'A request without a reply is retried, and gets through once the link works again.',
-    );
-  }
-  if (fault.kind !== 'crash' && fault.kind !== 'wipe') return undefined;
-  if (!isPort(fault.process))
+  const isCut = fault.kind === 'cut' || fault.kind === 'isolate' || fault.kind === 'partition';
+  if (!isCut && fault.kind !== 'crash' && fault.kind !== 'wipe') return undefined;
+  if (!isCut && !isPort(fault.process))
     return tolerated(
       `${fault.process} forgets its open requests and does not retry them, so the server gets no extra load.`,
     );
+  const { trace } = run;
+  const lost = lostTries(run);
+  const keyOf = ({ process, detail }: FoundStep<{ readonly request: number }>) => `${process} ${detail.request}`;
+  const tries = new Map(stepsIn('retry', trace).map((one) => [keyOf(one), one.detail.attempt]));
+  if (stepsIn('give-up', trace).some((one) => (lost.get(keyOf(one)) ?? 0) >= (tries.get(keyOf(one)) ?? 1)))
+    return harmful('Some requests use up all their tries during this outage, so their senders give up.');
+  const retried = stepsIn('done', trace).filter(({ at, detail }) => at > fault.at && detail.attempt > 1);
+  if (isCut)
+    return tolerated(
+      retried.some((one) => lost.has(keyOf(one))) &&
+        'A request without a reply is retried, and gets through once the link works again.',
+    );
+  const queued = stepsIn('enqueue', trace).filter(({ at }) => at < fault.at);
+  const earlier = new Set(queued.map(({ detail }) => `${detail.from} ${detail.request}`));
   return tolerated(
-    stepsIn('done', run.trace).some(({ at, detail }) => at > fault.at && detail.attempt > 1) &&
+    retried.some((one) => lost.has(keyOf(one)) || earlier.has(keyOf(one))) &&
       'The server forgets its queue, but the senders retry each request that gets no reply.',
   );
+}
+
+/** By `sender request`: how many of its tries or replies the fault destroys. */
+function lostTries({ trace, hit }: Run): ReadonlyMap<string, number> {
+  const counts = new Map<string, number>();
+  for (const send of hit) {
+    const message = messageAt(trace, send);
+    const sender = trace.lanes[message?.type === 'Request' ? trace.from(send) : trace.to(send)];
+    const key = `${sender} ${message?.payload.request}`;
+    counts.set(key, (counts.get(key) ?? 0) + 1);
+  }
+  return counts;
 }
 
 function ofMessage({ kind }: Fault, { trace, hit }: Run): Why | undefined {
@@ -47,12 +76,11 @@ function ofMessage({ kind }: Fault, { trace, hit }: Run): Why | undefined {
   const answered = ofRequest('done')?.attempt;
   if (answered === attempt)
     return tolerated(`${process} still gets the reply to request ${request} before its timeout.`);
+  if (ofRequest('retry') === undefined) return undefined;
   if (answered !== undefined)
     return tolerated(
       `${process} retries request ${request} after its timeout, and try ${answered} is answered in time.`,
     );
-  return tolerated(
-    ofRequest('retry') &&
-      `${process} retries request ${request} after its timeout, and one more try hardly changes the load.`,
-  );
+  const text = `${process} retries request ${request} after its timeout, and one more try hardly changes the load.`;
+  return { text, isTolerated: true, isOnlyIfHarmless: true };
 }

@@ -17,8 +17,14 @@ function ofFault(fault: Fault, run: Run): Why | undefined {
         `${fault.process} forgets its table, and learns a route again from its neighbors’ updates.`,
     );
   if (hit.length === 0 || changes.length > 0 || hit.some((id) => trace.word(id) === 'Packet')) return undefined;
+  const isUsed = (process: string, next: string) => stepsIn('route', trace, { process }).at(-1)?.detail.next === next;
   if (stepsIn('forget', trace).some(({ at }) => at >= fault.at))
-    return tolerated(fault.kind === 'cut' && 'No route needs this link, so no table changes.');
+    return tolerated(
+      fault.kind === 'cut' &&
+        !isUsed(fault.from, fault.to) &&
+        !isUsed(fault.to, fault.from) &&
+        'No route needs this link, so no table changes.',
+    );
   const isOver = 'until' in fault && fault.until !== undefined && fault.kind !== 'duplicate';
   return tolerated(
     isOver && 'Only updates are lost, and no router times out meanwhile, so every table stays as it is.',
@@ -37,7 +43,11 @@ function ofMessage({ kind }: Fault, { trace, hit }: Run): Why | undefined {
       trace.from(id) === trace.from(send) &&
       trace.to(id) === trace.to(send),
   );
-  const isReplaced = next !== undefined && trace.cause(next) !== send;
+  const [from, to = ''] = [trace.from(send), trace.to(send)].map((lane) => trace.lanes[lane]);
+  const isForgotten = stepsIn('forget', trace, { process: to }).some(
+    ({ id, detail }) => id > send && id < (next ?? Infinity) && detail.neighbor === from,
+  );
+  const isReplaced = next !== undefined && trace.cause(next) !== send && !isForgotten;
   return tolerated(
     isReplaced &&
       `${trace.lanes[trace.from(send)]} repeats its route in every update, so the next one makes up for this one.`,

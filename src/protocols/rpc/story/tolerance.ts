@@ -1,14 +1,25 @@
 /** Why a payment is booked once despite a fault. */
-import { type Fault, type Tolerance, type Trace, type TrueTime, tolerated } from '../../../core/sim/define.ts';
+import {
+  type EventId,
+  type Fault,
+  harmful,
+  type Tolerance,
+  type Trace,
+  type TrueTime,
+  tolerated,
+} from '../../../core/sim/define.ts';
 import type { Why } from '../../../core/sim/protocol/tolerance.ts';
 import { brokerOf, serverOf } from '../algorithm/cast.ts';
-import { stepsIn } from '../algorithm/messages.ts';
+import { messageAt, stepsIn } from '../algorithm/messages.ts';
 import * as strings from '../strings.ts';
 import { bookingJobs, extraEntries } from './work.ts';
 
 type Run = Parameters<NonNullable<Tolerance['ofFault']>>[1];
 
-export const tolerance: Tolerance = { ofFault };
+export const tolerance: Tolerance = {
+  despite: ['no-key', 'key-in-memory', 'answer-first', 'broker-in-memory', 'no-retry'],
+  ofFault,
+};
 
 function ofFault(fault: Fault, run: Run): Why | undefined {
   const { scenario, trace, hit } = run;
@@ -17,15 +28,30 @@ function ofFault(fault: Fault, run: Run): Why | undefined {
   const booked = bookingJobs(run).filter(({ status }) => status === 'done');
   if (booked.length < trace.operations.length || extraEntries(run) > 0) return undefined;
   const broker = brokerOf(scenario.processes);
-  if (broker && fault.kind === 'crash' && scenario.processes.includes(fault.process) && wasHeldAt(trace, fault.at))
-    return tolerated(strings.keepsForServer(broker, serverOf(scenario.processes)));
+  const { flaws, processes } = scenario;
+  const keeps = broker && !flaws.includes('broker-in-memory') && strings.keepsForServer(broker, serverOf(processes));
+  if (fault.kind === 'crash' && fault.process === broker && hit.some((id) => isRetried(trace, id)))
+    return harmful(strings.waitsForBroker(broker));
+  if (broker && fault.kind === 'crash' && processes.includes(fault.process) && wasHeldAt(trace, fault.at))
+    return tolerated(keeps);
   if (first === undefined) return undefined;
   if (fault.kind === 'duplicate')
-    return tolerated(broker && trace.word(first) === 'Publish' && strings.storesOnce(broker));
-  if (broker && hit.every((id) => ['Deliver', 'Ack'].includes(trace.word(id))))
-    return tolerated(strings.keepsForServer(broker, serverOf(scenario.processes)));
-  if (fault.kind === 'drop') return undefined;
-  return tolerated(stepsIn('retry', trace).some(({ id }) => id > first) && strings.retriesSafely);
+    return tolerated(
+      broker && !flaws.includes('no-key') && trace.word(first) === 'Publish' && strings.storesOnce(broker),
+    );
+  if (broker && hit.every((id) => ['Deliver', 'Ack'].includes(trace.word(id)))) return tolerated(keeps);
+  if (fault.kind === 'drop' || flaws.includes('no-key') || flaws.includes('key-in-memory')) return undefined;
+  return tolerated(hit.some((id) => isRetried(trace, id)) && strings.retriesSafely);
+}
+
+/** Whether a client later repeats the payment that this message from or to it is about. */
+function isRetried(trace: Trace, send: EventId): boolean {
+  const payload = messageAt(trace, send)?.payload;
+  const ends = [trace.lanes[trace.from(send)], trace.lanes[trace.to(send)]];
+  if (payload === undefined || !('request' in payload)) return false;
+  return stepsIn('retry', trace).some(
+    ({ id, process, detail }) => id > send && ends.includes(process) && detail.request === payload.request,
+  );
 }
 
 function wasHeldAt(trace: Trace, time: TrueTime): boolean {

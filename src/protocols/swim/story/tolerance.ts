@@ -1,16 +1,12 @@
 /** Indirect pings get around a broken link. */
-import {
-  type EventId,
-  eventsOfKind,
-  type Fault,
-  type Tolerance,
-  type Trace,
-  tolerated,
-} from '../../../core/sim/define.ts';
+import { eventsOfKind, type Fault, type Tolerance, tolerated } from '../../../core/sim/define.ts';
 import { payloadAt, stepsIn } from '../algorithm/messages.ts';
 
+type Run = Parameters<NonNullable<Tolerance['ofFault']>>[1];
+
 export const tolerance: Tolerance = {
-  ofFault: (fault, { trace, hit }) => tolerated(whyTolerated(fault, hit, trace)),
+  despite: ['no-indirect-ping', 'ignore-incarnations'],
+  ofFault: (fault, run) => tolerated(whyTolerated(fault, run)),
   recoveries: ({ trace }) =>
     stepsIn('indirect-ack', trace).map(({ at, process, detail: { member } }) => ({
       at,
@@ -20,8 +16,11 @@ export const tolerance: Tolerance = {
     })),
 };
 
-function whyTolerated(fault: Fault, hit: readonly EventId[], trace: Trace): string | undefined {
-  if (fault.kind === 'duplicate') return 'A probe needs only one ack, and a node ignores news that it already has.';
+function whyTolerated(fault: Fault, { scenario: { flaws }, trace, world, hit }: Run): string | undefined {
+  if (fault.kind === 'duplicate')
+    return flaws.includes('ignore-incarnations')
+      ? undefined
+      : 'A probe needs only one ack, and a node ignores news that it already has.';
   const suspects = stepsIn('suspect', trace)
     .filter(({ at }) => at >= fault.at)
     .map(({ detail }) => detail.member);
@@ -29,26 +28,36 @@ function whyTolerated(fault: Fault, hit: readonly EventId[], trace: Trace): stri
     const isMissed = stepsIn('no-ack', trace).some(
       ({ at, detail }) => at >= fault.at && detail.member === fault.process,
     );
-    if (suspects.includes(fault.process) || (isMissed && hit.length > 0)) return undefined;
+    const isBack = world.processes.some(({ id, status }) => id === fault.process && status === 'up');
+    const isEverSuspected = stepsIn('suspect', trace).some(({ detail }) => detail.member === fault.process);
+    if (!isBack || isEverSuspected || (isMissed && hit.length > 0)) return undefined;
     return `${fault.process} is back before a probe of it fails, so nobody suspects it.`;
   }
   if (fault.kind === 'crash')
     return suspects.includes(fault.process) &&
+      stepsIn('refute', trace, { process: fault.process }).every(({ at }) => at < fault.at) &&
       stepsIn('remove', trace).some(({ at, detail }) => at > fault.at && detail.member === fault.process)
       ? `One failed probe of ${fault.process} is enough: the suspicion spreads on pings and acks, and nobody refutes it.`
       : undefined;
   if (fault.kind === 'trigger')
-    return fault.timer === 'pingTimeout'
+    return fault.timer === 'pingTimeout' &&
+      stepsIn('no-ack', trace, { process: fault.process }).some(
+        ({ at, detail }) => at === fault.at && detail.helpers.length > 0,
+      )
       ? 'An early ping timeout only calls in the helpers: a node is suspected only when the period ends.'
       : undefined;
   const [send, other] = hit;
   if (send === undefined || other !== undefined || (fault.kind !== 'drop' && fault.kind !== 'delay')) return undefined;
   const probe = payloadAt('Ping', trace, send) ?? payloadAt('Ack', trace, send) ?? payloadAt('PingReq', trace, send);
-  if (probe === undefined || suspects.includes(probe.target)) return undefined;
+  if (probe === undefined || suspects.includes(probe.target) || flaws.includes('no-indirect-ping')) return undefined;
+  const periodEnd = stepsIn('probe', trace, { process: probe.prober }).find(({ id }) => id > send)?.id ?? Infinity;
   const isAcked = eventsOfKind(trace, 'receive').some((id) => {
     const ack = payloadAt('Ack', trace, id);
     return (
-      ack?.prober === probe.prober && ack.sequence === probe.sequence && trace.lanes[trace.lane(id)] === ack.prober
+      id < periodEnd &&
+      ack?.prober === probe.prober &&
+      ack.sequence === probe.sequence &&
+      trace.lanes[trace.lane(id)] === ack.prober
     );
   });
   return isAcked

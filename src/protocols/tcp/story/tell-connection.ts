@@ -4,8 +4,6 @@ import { inMs, joined } from '../../../core/base/words.ts';
 import {
   type AtEvent,
   type AtStep,
-  type EventId,
-  eventsOfKind,
   narration,
   type Occasion,
   type ProcessId,
@@ -16,11 +14,11 @@ import { triggerOf } from '../../../story/find-messages.ts';
 import { tellHeldUp, timedWait } from '../../common/held-up.ts';
 import { isCausedByTimer } from '../../common/recent-history.ts';
 import { acknowledgesSyn } from '../algorithm/handle-segment.ts';
-import { quietTime, timeWait } from '../algorithm/lifecycle.ts';
+import { timeWait } from '../algorithm/lifecycle.ts';
 import { type Accepted, type messages, type Sent, type steps, stepsIn } from '../algorithm/messages.ts';
 import { peerOf } from '../claims/segment-origins.ts';
 import { isOfOldConnection, lostSegment } from './segment-focus.ts';
-import { LAST, ofAbort, ofQuiet, ofReset, type WithReason } from './tell-trouble.ts';
+import { hasCrashedSince, LAST, ofAbort, ofQuiet, ofReset } from './tell-trouble.ts';
 
 const ARRIVAL = { ...LAST, effects: false };
 
@@ -29,7 +27,7 @@ export const tellConnection = narration<typeof messages, typeof steps>({
     segment: ofRepetition,
     accept: ofData,
     discard: ofQuiet,
-    abort: (at) => ofHalfOpen(at) ?? ofAbort(at),
+    abort: ofAbort,
     state(at) {
       const telling = ofState(at);
       return telling && { focus: LAST, ...telling };
@@ -105,27 +103,6 @@ function hasLeftTimeWait(past: Trace, process: ProcessId): boolean {
   const states = stepsIn('state', past, { process, latest: 3 });
   const last = states.findLast(({ detail }) => detail.state !== 'CLOSED' && detail.state !== 'LISTEN');
   return last?.detail.state === 'TIME-WAIT' && last !== states.at(-1) && !hasCrashedSince(past, process, last.id);
-}
-
-function ofHalfOpen({ who, event, past, scenario, detail }: WithReason): Telling | undefined {
-  const peer = peerOf(scenario, who) ?? who;
-  const [met] = stepsIn('meet', past, { process: who, latest: 1 });
-  const untilReset = past.prefix(triggerOf(past, event.id) ?? 0);
-  if (detail.reason !== 'reset' || !met || !hasCrashedSince(untilReset, peer, met.id)) return undefined;
-  const fault = 'RST, a reset';
-  const text = `${peer} forgot the connection in a crash, while ${who} still had it. ${peer} has answered with ${fault}, so ${who} aborts it too.`;
-  return {
-    text,
-    title: `${who} aborts`,
-    weight: 'harm',
-    phrases: { fault },
-    despite: [quietTime],
-    focus: { chain: 3 },
-  };
-}
-
-function hasCrashedSince(trace: Trace, process: ProcessId, event: EventId): boolean {
-  return eventsOfKind(trace, 'crash').some((id) => id > event && trace.lanes[trace.lane(id)] === process);
 }
 
 function ofOpen({ who, event, past, scenario }: Occasion): Telling {

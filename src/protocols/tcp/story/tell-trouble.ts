@@ -1,10 +1,20 @@
 /** Losses and broken connections, which the four protocols tell alike. */
 
 import { count } from '../../../core/base/words.ts';
-import type { AtEvent, AtStep, Telling } from '../../../core/sim/define.ts';
+import {
+  type AtEvent,
+  type AtStep,
+  type EventId,
+  eventsOfKind,
+  type ProcessId,
+  type Telling,
+  type Trace,
+} from '../../../core/sim/define.ts';
+import { triggerOf } from '../../../story/find-messages.ts';
 import { acknowledgesSyn, resetCounts } from '../algorithm/handle-segment.ts';
 import { quietTime } from '../algorithm/lifecycle.ts';
-import { bytes, messageAt } from '../algorithm/messages.ts';
+import { bytes, messageAt, stepsIn } from '../algorithm/messages.ts';
+import { peerOf } from '../claims/segment-origins.ts';
 import { relativeCaption } from '../figures/scene-caption.ts';
 
 /** Each segment answers an earlier one, so the whole chain would reach back to the handshake. */
@@ -24,7 +34,32 @@ export function ofReset({ who, event }: AtEvent<'send'>): Telling | undefined {
   };
 }
 
-export function ofAbort({ who, detail }: WithReason): Telling {
+export function ofAbort(at: WithReason): Telling {
+  return ofHalfOpen(at) ?? ofPlainAbort(at);
+}
+
+function ofHalfOpen({ who, event, past, scenario, detail }: WithReason): Telling | undefined {
+  const peer = peerOf(scenario, who) ?? who;
+  const [met] = stepsIn('meet', past, { process: who, latest: 1 });
+  const untilReset = past.prefix(triggerOf(past, event.id) ?? 0);
+  if (detail.reason !== 'reset' || !met || !hasCrashedSince(untilReset, peer, met.id)) return undefined;
+  const fault = 'RST, a reset';
+  const text = `${peer} forgot the connection in a crash, while ${who} still had it. ${peer} has answered with ${fault}, so ${who} aborts it too.`;
+  return {
+    text,
+    title: `${who} aborts`,
+    weight: 'harm',
+    phrases: { fault },
+    despite: [quietTime],
+    focus: { chain: 3 },
+  };
+}
+
+export function hasCrashedSince(trace: Trace, process: ProcessId, event: EventId): boolean {
+  return eventsOfKind(trace, 'crash').some((id) => id > event && trace.lanes[trace.lane(id)] === process);
+}
+
+function ofPlainAbort({ who, detail }: WithReason): Telling {
   const cause = detail.reason === 'no answer' ? 'has no answer to its last try' : 'gets a reset';
   return {
     text: `${who} ${cause}, so it aborts the connection.`,

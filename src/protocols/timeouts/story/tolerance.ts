@@ -2,6 +2,7 @@
 import { msText } from '../../../core/base/words.ts';
 import {
   eventsOfKind,
+  type Fault,
   type Risk,
   type Scenario,
   statesIn,
@@ -15,7 +16,10 @@ import { server } from '../algorithm/server.ts';
 import { lateAnswer } from '../claims/claims.ts';
 import * as strings from '../strings.ts';
 
+const TIMER_FAULTS: readonly Fault['kind'][] = ['crash', 'wipe', 'pause', 'snooze', 'drift'];
+
 export const tolerance: Tolerance = {
+  despite: ['timeout-means-failure'],
   ofFault(fault, { scenario, trace, world, hit }) {
     if (fault.kind !== 'delay' && fault.kind !== 'pause') return undefined;
     const timeout = timeoutIn(world);
@@ -24,11 +28,11 @@ export const tolerance: Tolerance = {
         ? hit.includes(trace.cause(id))
         : trace.lanes[trace.lane(id)] === fault.process && trace.at(id) === fault.until,
     );
-    if (
-      late.length === 0 ||
-      scenario.faults.some((one) => one.kind === 'crash' && scenario.clients.includes(one.process))
-    )
-      return undefined;
+    // A fault at a client can stop or shift its timer, so that a missing report proves nothing.
+    const isTimerOff = scenario.faults.some(
+      (one) => 'process' in one && TIMER_FAULTS.includes(one.kind) && scenario.clients.includes(one.process),
+    );
+    if (late.length === 0 || isTimerOff) return undefined;
     const since = trace.at(Math.min(...late.map((id) => trace.cause(id))));
     const end = trace.at(Math.max(...late)) + timeout;
     const isInTime = end <= world.at && stepsIn('report', trace, { since }).every(({ at }) => at > end);
@@ -36,7 +40,8 @@ export const tolerance: Tolerance = {
   },
 };
 
-export function riskIn(world: World, { network }: Scenario): Risk | undefined {
+export function riskIn(world: World, { network, flaws }: Scenario): Risk | undefined {
+  if (flaws.includes('wait-for-ever')) return undefined;
   const timeout = timeoutIn(world);
   const longest = 2 * network.delay[1] + Math.max(...statesIn(server, world).map(({ work }) => work[1]));
   return longest > timeout

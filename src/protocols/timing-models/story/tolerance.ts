@@ -1,11 +1,12 @@
 /** When a model promises that a timeout is right, and why a delay may stay within it. */
 import { inMs } from '../../../core/base/words.ts';
 import { harmful, type Risk, type Scenario, type Tolerance, tolerated } from '../../../core/sim/define.ts';
-import { silenceOf } from '../../common/detection.ts';
+import { opinionsOf, silenceOf } from '../../common/detection.ts';
 import { falseSuspicion } from '../claims/claims.ts';
 import { limitsIn } from '../figures/round-trips.ts';
 
 export const tolerance: Tolerance = {
+  despite: ['forget-the-way-back', 'unbounded-pause'],
   ofFault(fault, run) {
     const [client, server] = run.scenario.processes;
     if (fault.kind === 'wipe')
@@ -14,6 +15,14 @@ export const tolerance: Tolerance = {
       );
     if (fault.kind === 'crash' && fault.process === client)
       return tolerated(`While ${client} is down it sends no request, so it cannot suspect ${server} wrongly.`);
+    if (fault.kind === 'crash' && fault.process === server) {
+      const isNoticed = opinionsOf(run).some(
+        ({ subject, state, from, after }) =>
+          subject === server && state === 'late' && from === fault.at && after === 'down',
+      );
+      if (isNoticed)
+        return tolerated(`${server} really is down when the timeout runs out, so ${client} is right to suspect it.`);
+    }
     const { timeout } = limitsIn(run.world);
     const silence = silenceOf(fault, run, timeout + 1);
     if (fault.kind !== 'delay' && fault.kind !== 'pause')

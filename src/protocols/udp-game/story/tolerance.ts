@@ -5,9 +5,9 @@ import { isPlayer, payloadAt, stepsIn } from '../algorithm/messages.ts';
 
 type Run = Parameters<NonNullable<Tolerance['ofFault']>>[1];
 
-export const tolerance: Tolerance = { ofFault };
+export const tolerance: Tolerance = { despite: ['show-what-arrives', 'wait-for-each'], ofFault };
 
-function ofFault(fault: Fault, { trace, hit }: Run): Why | undefined {
+function ofFault(fault: Fault, { scenario, trace, hit }: Run): Why | undefined {
   if (fault.kind === 'wipe' && !trace.streams && isPlayer(fault.process))
     return tolerated(
       stepsIn('show', trace, { process: fault.process }).some(({ at }) => at > fault.at) &&
@@ -26,9 +26,22 @@ function ofFault(fault: Fault, { trace, hit }: Run): Why | undefined {
   const later = (name: 'show' | 'late') => stepsIn(name, trace, { process }).filter(({ id }) => id > send);
   if (fault.kind === 'duplicate')
     return tolerated(
-      later('late').some(({ detail }) => detail.number === number) &&
+      scenario.flaws.length === 0 &&
+        later('late').some(({ detail }) => detail.number === number) &&
         `The copy is not newer than the picture of ${process}, so ${process} drops it.`,
     );
+  if (scenario.flaws.includes('wait-for-each')) {
+    const shown = stepsIn('show', trace, { process }).at(-1)?.detail.number;
+    const isAwaited = hit.some(
+      (id) => trace.to(id) === trace.to(send) && payloadAt('Snapshot', trace, id)?.number === (shown ?? -1) + 1,
+    );
+    return harmful(
+      isAwaited && later('late').length > 0
+        ? `${process} keeps waiting for a missing snapshot, and drops all newer ones.`
+        : undefined,
+    );
+  }
+  if (fault.kind === 'delay' && scenario.flaws.includes('show-what-arrives')) return undefined;
   const next = later('show').find(({ detail }) => detail.number >= number)?.detail.number;
   if (next === undefined || next === number) return undefined;
   return tolerated(
