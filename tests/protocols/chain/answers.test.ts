@@ -19,3 +19,15 @@ it.each([
 ])('the answer in %s to the last of %j says: %s', (path, lines, words) => {
   expect(answerToLastLine(path, lines)).toContain(words);
 });
+
+it('tells how the tail gets its data back, and does not warn that it could become the head', () => {
+  const answer = answerToLastLine('craq/dirty-read-asks-tail', ['@369ms crash S2', '@714.44ms wipe S4']);
+  expect(answer).toContain('until Server 3, its predecessor, has sent it all updates');
+  expect(answer).not.toContain('lucky');
+});
+
+it('tells why a client does not need the controller', () => {
+  expect(answerToLastLine('craq/reads-everywhere', ['@300ms drop first Request', '@400ms cut C1->M1'])).toContain(
+    'meanwhile uses the one it knows',
+  );
+});

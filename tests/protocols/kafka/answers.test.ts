@@ -14,3 +14,9 @@ it.each([
 ])('the answer in %s to the last of %j says: %s', (path, lines, words) => {
   expect(answerToLastLine(path, lines)).toContain(words);
 });
+
+it('tells where a record without an ack was lost', () => {
+  expect(answerToLastLine('kafka/acks-0', ['@211ms..511ms crash B3'])).toContain(
+    'Record b was lost on the cut link from Producer to Broker 1',
+  );
+});

@@ -9,3 +9,8 @@ it.each([
 ])('the answer in %s to the last of %j says: %s', (path, lines, words) => {
   expect(answerToLastLine(path, lines)).toContain(words);
 });
+
+it('does not say that heartbeats come in time when the monitor is down', () => {
+  const lines = ['@200ms crash M1', '@100ms cut S1->M1'];
+  expect(answerToLastLine('primary-backup/one-write', lines)).not.toContain('that does not happen');
+});

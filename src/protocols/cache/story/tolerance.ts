@@ -1,4 +1,5 @@
 /** The cache holds only copies, and the database backs up each writer's delete. */
+
 import {
   type EventId,
   type Fault,
@@ -10,8 +11,10 @@ import {
 import { endOf } from '../../../core/sim/engine/script.ts';
 import { CACHE, DATABASE } from '../algorithm/cast.ts';
 import { messageAt, stepsIn } from '../algorithm/messages.ts';
+import { sendBehind } from './history.ts';
 
 export const tolerance: Tolerance = {
+  despite: ['no-lease', 'set-on-write', 'delete-before-commit'],
   ofFault(fault, run) {
     const [send] = run.hit;
     if (fault.kind === 'trigger')
@@ -19,7 +22,8 @@ export const tolerance: Tolerance = {
         fault.timer === 'sendDeletes' && `A delete only removes a copy, so ${DATABASE} may send it at any time.`,
       );
     if (fault.kind === 'duplicate') return tolerated(send !== undefined && ofCopy(send, run.trace));
-    return tolerated(ofOutage(fault, run) ?? (send !== undefined && fault.kind !== 'delay' && ofLoss(send, run.trace)));
+    const losses = fault.kind === 'delay' ? [] : run.hit.map((id) => ofLoss(id, run.trace));
+    return tolerated(ofOutage(fault, run) ?? (losses.every(Boolean) && losses[0]));
   },
 };
 
@@ -27,15 +31,16 @@ function ofOutage(fault: Fault, { trace }: RunSoFar): string | undefined {
   if (fault.kind !== 'crash' && fault.kind !== 'wipe' && fault.kind !== 'isolate') return undefined;
   const until = endOf(fault) ?? Infinity;
   if (fault.process === CACHE)
-    return fault.kind === 'isolate'
+    return fault.kind === 'isolate' || trace.steps('give-up').length > 0
       ? undefined
-      : `${CACHE} holds only copies, and a reader can always get the value from ${DATABASE}.`;
+      : `${CACHE} holds only copies, and a reader can get the value from ${DATABASE}.`;
   if (fault.process !== DATABASE || fault.kind === 'wipe') return undefined;
   const isMeanwhile = ({ at }: { readonly at: number }) => at > fault.at && at < until;
   const isSpared =
     stepsIn('hit', trace).some(isMeanwhile) &&
     !stepsIn('miss', trace).some(isMeanwhile) &&
-    trace.steps('retry').length === 0;
+    !stepsIn('bypass', trace).some(isMeanwhile) &&
+    trace.steps('retry').length + trace.steps('give-up').length === 0;
   return isSpared ? `The reads in that time are hits, so they do not need ${DATABASE}.` : undefined;
 }
 
@@ -45,23 +50,27 @@ function ofLoss(send: EventId, trace: Trace): string | undefined {
   const [from, to] = [trace.from(send), trace.to(send)].map((lane) => trace.lanes[lane]);
   const deletes = stepsIn('delete', trace).filter(({ detail }) => detail.key === message.payload.key);
   const isBackedUp = deletes.some(({ id, detail }) => id > send && detail.by === DATABASE);
+  const client = from === CACHE ? to : from;
+  const goesOn = stepsIn('bypass', trace).some(({ id, process }) => id > send && process === client);
   switch (message.type) {
     case 'Set':
-      return `A set only fills ${CACHE}: without it the lease expires, and a later reader asks ${DATABASE} again.`;
+      return `A set only fills ${CACHE}: without it, a later reader just asks ${DATABASE} again.`;
     case 'Delete':
-      if (from === DATABASE) return `${DATABASE} repeats a delete until ${CACHE} confirms it.`;
+      if (from === DATABASE) return isBackedUp ? `${DATABASE} repeats a delete until ${CACHE} confirms it.` : undefined;
       return isBackedUp
         ? `${DATABASE} sends its own delete after each write, and that one reaches ${CACHE}.`
         : undefined;
     case 'Ack':
-      return to === DATABASE
-        ? `${DATABASE} repeats a delete until ${CACHE} confirms it, and a second delete can only remove a copy.`
-        : `${CACHE} has already handled the delete, so ${to} can go on without the confirmation.`;
+      if (to === DATABASE)
+        return `${DATABASE} repeats a delete until ${CACHE} confirms it, and a second delete can only remove a copy.`;
+      return goesOn && deletes.some(({ id }) => trace.cause(id) === trace.cause(send))
+        ? `${CACHE} has already handled the delete, so ${to} can go on without the confirmation.`
+        : undefined;
     case 'Get':
     case 'Hit':
     case 'Miss':
     case 'Wait':
-      return `A reader that gets no answer from ${CACHE} times out, and asks ${DATABASE} instead.`;
+      return goesOn ? `A reader that gets no answer from ${CACHE} times out, and asks ${DATABASE} instead.` : undefined;
     default:
       return undefined;
   }
@@ -69,7 +78,12 @@ function ofLoss(send: EventId, trace: Trace): string | undefined {
 
 function ofCopy(send: EventId, trace: Trace): string | undefined {
   const type = trace.word(send);
-  if (type === 'Set') return `A lease allows only one set, so ${CACHE} refuses the second.`;
+  if (type === 'Set') {
+    const count = (name: 'store' | 'refuse') => trace.steps(name).filter((id) => sendBehind(id, trace) === send).length;
+    return count('store') === 1 && count('refuse') > 0
+      ? `A lease allows only one set, so ${CACHE} refuses the second.`
+      : undefined;
+  }
   if (type === 'Delete')
     return `A second delete can only remove a copy, which a reader can get from ${DATABASE} again.`;
   return type === 'Update'

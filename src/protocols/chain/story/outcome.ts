@@ -62,7 +62,7 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling | undefined
 
 function riskOfWipe(run: EndedRun): Risk | undefined {
   const { processes } = run.scenario;
-  const wiped = processes.find((id) => wipedAt(run, id) >= 0);
+  const wiped = processes.find((id) => wipedAt(run, id) >= 0 && (isController(id) || isNearHead(id, run)));
   // A replicated control plane still has the chain in its other logs.
   if (wiped === undefined || (isController(wiped) && processes.filter(isController).length > 1)) return undefined;
   return {
@@ -101,4 +101,11 @@ function removesLiveServer({ scenario, trace }: EndedRun): boolean {
   const neverCrashes = (id: string) => !scenario.faults.some((fault) => fault.kind === 'crash' && fault.process === id);
   const live = scenario.processes.filter((id) => !isController(id) && neverCrashes(id));
   return stepsIn('configure', trace).some(({ detail }) => live.some((id) => !detail.chain.includes(id)));
+}
+
+/** When it lost its disk it had data, and at most one server stood before it. */
+function isNearHead(process: string, run: EndedRun): boolean {
+  const isBefore = ({ at }: { readonly at: number }) => at <= wipedAt(run, process);
+  const chain = stepsIn('configure', run.trace, { process }).findLast(isBefore)?.detail.chain ?? [];
+  return chain.slice(0, 2).includes(process) && stepsIn('update', run.trace, { process }).some(isBefore);
 }

@@ -1,42 +1,64 @@
 /** Fingers only shorten routes, and stabilization repeats. */
-import { type EventId, type Fault, type Tolerance, type Trace, tolerated } from '../../../core/sim/define.ts';
+
+import {
+  type EventId,
+  eventsOfKind,
+  type Fault,
+  statesIn,
+  type Tolerance,
+  type Trace,
+  tolerated,
+  type World,
+} from '../../../core/sim/define.ts';
+import { onlySuccessor } from '../algorithm/lookup.ts';
 import { payloadAt, stepsIn } from '../algorithm/messages.ts';
+import { node } from '../algorithm/node.ts';
 
 const UPKEEP = ['GetNeighbours', 'Neighbours', 'Notify', 'Ping', 'Pong'];
 
 export const tolerance: Tolerance = {
-  ofFault(fault, { trace, hit }) {
+  despite: ['no-successor-list', 'trust-fingers'],
+  ofFault(fault, { trace, world, hit }) {
     if (fault.kind === 'trigger')
       return tolerated(
         fault.timer === 'stabilize' &&
           'Stabilization only checks a node’s successor and one finger, so it can run at any time.',
       );
-    const text = ofBystander(fault, trace) ?? ofMessages(fault, hit, trace);
+    const text = ofBystander(fault, hit, trace) ?? ofMessages(fault, hit, trace, world);
     return text ? { text, isTolerated: true, isOnlyIfHarmless: true } : undefined;
   },
 };
 
-function ofBystander(fault: Fault, trace: Trace): string | undefined {
+function ofBystander(fault: Fault, hit: readonly EventId[], trace: Trace): string | undefined {
   if (fault.kind !== 'crash' && fault.kind !== 'pause' && fault.kind !== 'isolate' && fault.kind !== 'wipe')
     return undefined;
   const { process } = fault;
   const answers = stepsIn('found', trace).filter(({ at, detail }) => at >= fault.at && detail.purpose === 'client');
   const isUsed =
+    hit.some((id) => payloadAt('Lookup', trace, id)?.purpose === 'client') ||
     answers.some(
       ({ detail }) => detail.owner === process || detail.origin === process || detail.path.includes(process),
-    ) || stepsIn('forward', trace).some(({ detail }) => detail.to === process);
+    ) ||
+    stepsIn('forward', trace).some(({ detail }) => detail.to === process);
   return answers.length > 0 && !isUsed
-    ? `A lookup visits only a few nodes, and ${process} is not among them.`
+    ? `A lookup needs only the nodes on its route, and ${process} is not among them.`
     : undefined;
 }
 
-function ofMessages(fault: Fault, hit: readonly EventId[], trace: Trace): string | undefined {
+function ofMessages(fault: Fault, hit: readonly EventId[], trace: Trace, world: World): string | undefined {
   if (hit.length === 0 || fault.kind === 'crash') return undefined;
   const isForFinger = (id: EventId) =>
     (payloadAt('Lookup', trace, id) ?? payloadAt('Found', trace, id))?.purpose === 'finger';
-  if (hit.every(isForFinger)) return 'That lookup only refreshes a finger, and fingers only make routes shorter.';
+  if (hit.every(isForFinger))
+    return statesIn(node, world).every((state) => onlySuccessor(state))
+      ? `${hit.length === 1 ? 'That lookup only refreshes a finger' : 'Those lookups only refresh fingers'}, and fingers only make routes shorter.`
+      : undefined;
   if (fault.kind === 'duplicate' || fault.kind === 'delay') return undefined;
-  return hit.every((id) => UPKEEP.includes(trace.word(id)) || isForFinger(id))
+  const last = Math.max(...hit);
+  const isMadeUp = eventsOfKind(trace, 'receive').some(
+    (id) => trace.cause(id) > last && trace.from(id) === trace.from(last) && trace.to(id) === trace.to(last),
+  );
+  return isMadeUp && hit.every((id) => UPKEEP.includes(trace.word(id)) || isForFinger(id))
     ? 'Each node checks its successor again in every round of stabilization, so a later round makes up for this one.'
     : undefined;
 }

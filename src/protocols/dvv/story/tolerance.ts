@@ -1,56 +1,98 @@
 /** Replicas work alone, and gossip repeats all that they hold. */
+
+import type { Scenario } from '../../../core/model/scenario.ts';
 import {
+  type EventId,
   type Fault,
   independentReplicas,
   type ProcessId,
-  stateIn,
+  statesIn,
   type Tolerance,
   tolerated,
   type World,
 } from '../../../core/sim/define.ts';
-import { survivors } from '../../common/replication.ts';
+import { endOf } from '../../../core/sim/engine/script.ts';
+import type { Why } from '../../../core/sim/protocol/tolerance.ts';
+import { endsOf } from '../../../story/find-messages.ts';
+import { survivors, wipeHarm } from '../../common/replication.ts';
 import { replica } from '../algorithm/replica.ts';
-import { survivorsAgree } from './work.ts';
+import { countsByReplica, keepsDot, vectorPerValue } from '../algorithm/schemes.ts';
+import { replicationOf, survivorsAgree } from './work.ts';
+
+type FaultedRun = Parameters<NonNullable<Tolerance['ofFault']>>[1];
 
 export const tolerance: Tolerance = {
+  despite: ['no-dot', 'replica-vectors', 'client-vectors', 'ignore-context'],
   ...independentReplicas,
-  ofFault: (fault, { trace, world, hit }) =>
-    tolerated(
-      whyTolerated(
-        fault,
-        hit.map((id) => trace.word(id)),
-        world,
-      ),
-    ),
+  ofFault: (fault, run) => ofCrash(fault, run) ?? tolerated(whyTolerated(fault, run)),
 };
 
-/** `types`: those of the messages that the fault hits. */
-function whyTolerated(fault: Fault, types: readonly string[], world: World): string | undefined {
+function ofCrash(fault: Fault, { scenario, trace, world, hit }: FaultedRun): Why | undefined {
+  if (fault.kind !== 'crash' || !scenario.processes.includes(fault.process) || !survivorsAgree(world)) return undefined;
+  const { process } = fault;
+  const isOfClient = (id: EventId) => Object.values(endsOf(trace, id)).some((end) => scenario.clients.includes(end));
+  if (hit.some(isOfClient) || isHitAgain(fault, process, scenario)) return undefined;
+  if (survivors(world).includes(process))
+    return tolerated(
+      `No request reaches ${process} while it is down; it keeps its values on disk, and gossip brings anything it missed.`,
+    );
+  const text = `No request reaches ${process} after the crash, and no other replica waits for it.`;
+  return { text, isTolerated: true, isOnlyIfHarmless: true };
+}
+
+/** Another fault stops the process or takes its disk while this one lasts. */
+function isHitAgain(fault: Fault, process: ProcessId, { faults }: Scenario): boolean {
+  return faults.some(
+    (one) =>
+      one !== fault &&
+      (one.kind === 'crash' || one.kind === 'pause' || one.kind === 'wipe') &&
+      one.process === process &&
+      one.at <= (endOf(fault) ?? Infinity) &&
+      fault.at <= (one.kind === 'wipe' ? one.at : (one.until ?? Infinity)),
+  );
+}
+
+function whyTolerated(fault: Fault, run: FaultedRun): string | undefined {
+  const { scenario, trace, world, hit } = run;
+  const types = hit.map((id) => trace.word(id));
   if (fault.kind === 'trigger')
-    return fault.timer === 'gossip'
+    return fault.timer === 'gossip' && hasDots(world)
       ? 'Gossip may come at any time: a merge drops only values that a later write has replaced.'
       : undefined;
   if (!survivorsAgree(world)) return undefined;
   if (fault.kind === 'wipe')
-    return hasData(world, fault.process)
+    return isRefilled(fault, run)
       ? `Another replica still has the values, and gossip brings them back to ${fault.process}.`
       : undefined;
-  if (fault.kind === 'pause' && fault.until !== undefined && survivors(world).includes(fault.process))
+  if (
+    fault.kind === 'pause' &&
+    (fault.until ?? Infinity) < world.at &&
+    survivors(world).includes(fault.process) &&
+    !isHitAgain(fault, fault.process, scenario)
+  )
     return `No other replica waits for ${fault.process}, and it handles its messages after the pause.`;
   if (types.length === 0 || !types.every((type) => type === 'Sync')) return undefined;
   if (fault.kind === 'delay' || fault.kind === 'duplicate')
-    return 'Dots and vectors show which values are already replaced, however late or often a message arrives.';
+    return hasDots(world)
+      ? 'Dots and vectors show which values are already replaced, however late or often a message arrives.'
+      : undefined;
   return fault.kind === 'crash'
     ? undefined
-    : 'Each round of gossip sends all of a replica’s values again, so no single message is needed.';
+    : 'A replica that misses a write gets it with a later round of gossip, which sends all values again.';
 }
 
-function hasData(world: World, process: ProcessId): boolean {
-  const state = stateIn(replica, world, process);
-  return (
-    state !== undefined &&
-    survivors(world).includes(process) &&
-    survivors(world).length > 1 &&
-    Object.keys(state.keys).length > 0
+/** The disk held something, and nothing is lost with it. */
+function isRefilled({ process, at }: Extract<Fault, { kind: 'wipe' }>, run: FaultedRun): boolean {
+  const replication = replicationOf(run);
+  const left = survivors(run.world);
+  const hadData = [...replication.updates, ...replication.arrivals].some(
+    (one) => one.process === process && one.at < at,
+  );
+  return hadData && left.includes(process) && left.length > 1 && wipeHarm(run.world, replication) === undefined;
+}
+
+function hasDots(world: World): boolean {
+  return statesIn(replica, world).every(
+    ({ rules }) => keepsDot(rules) && vectorPerValue(rules) && countsByReplica(rules),
   );
 }

@@ -1,14 +1,31 @@
 /** Why a fault does or does not hold up an append. */
-import { durationsOnly, type Fault, harmful, type Tolerance, tolerated } from '../../../core/sim/define.ts';
+
+import {
+  durationsOnly,
+  eventsOfKind,
+  type Fault,
+  harmful,
+  statesIn,
+  type Tolerance,
+  tolerated,
+} from '../../../core/sim/define.ts';
 import type { Why } from '../../../core/sim/protocol/tolerance.ts';
+import { allWritten, chunkserver } from '../algorithm/chunkserver.ts';
 import { stepsIn } from '../algorithm/messages.ts';
 import { isMaster } from '../algorithm/options.ts';
 
 type FaultedRun = Parameters<NonNullable<Tolerance['ofFault']>>[1];
 
-export const tolerance: Tolerance = { ofClock: durationsOnly, ofFault };
+export const tolerance: Tolerance = {
+  despite: ['reply-before-secondaries', 'grant-before-expiry', 'no-version'],
+  ofClock: durationsOnly,
+  ofFault,
+};
 
-function ofFault(fault: Fault, { scenario, trace, hit }: FaultedRun): Why | undefined {
+function ofFault(fault: Fault, run: FaultedRun): Why | undefined {
+  const { scenario, trace, world, hit } = run;
+  const [server] = statesIn(chunkserver, world);
+  if (server === undefined) return undefined;
   const hitsOnly = (...types: string[]) => hit.length > 0 && hit.every((id) => types.includes(trace.word(id)));
   const since = <Name extends 'suspect' | 'grant' | 'locate' | 'appended' | 'read'>(name: Name) =>
     stepsIn(name, trace).filter(({ at }) => at >= fault.at);
@@ -16,17 +33,34 @@ function ofFault(fault: Fault, { scenario, trace, hit }: FaultedRun): Why | unde
     return tolerated(hitsOnly('Write') && 'A write names its offset, so a copy of it adds no second record.');
   const stopped = ['crash', 'pause', 'isolate'].includes(fault.kind) && 'process' in fault ? fault.process : undefined;
   if (stopped && isMaster(stopped)) {
-    const isCached = since('locate').length === 0 && since('appended').length + since('read').length > 0;
+    const isAsked = eventsOfKind(trace, 'send').some((id) => trace.at(id) >= fault.at && trace.word(id) === 'Locate');
+    const isCached = !isAsked && since('locate').length === 0 && since('appended').length + since('read').length > 0;
     const text = 'Clients cache the list of replicas, and records never pass through the master.';
     return isCached ? { text, isTolerated: true, isOnlyIfHarmless: true } : undefined;
   }
-  if (hitsOnly('Heartbeat') && !stopped && since('suspect').length === 0)
+  if (
+    hitsOnly('Heartbeat') &&
+    !stopped &&
+    since('suspect').length === 0 &&
+    isHeardSoon(run, 3 * server.options.heartbeat)
+  )
     return tolerated(
       'The master stops listing a replica only after three missed heartbeats, and that does not happen.',
     );
   const holdsUp = hit.some((id) => ['Push', 'Pushed', 'Write', 'Written'].includes(trace.word(id)));
   const hitsReplica = !stopped || scenario.processes.includes(stopped);
-  return holdsUp && hitsReplica
+  return holdsUp && hitsReplica && !allWritten(server, { confirmed: 0, secondaries: 1 })
     ? harmful('An append succeeds only when every current replica has received and written the record.')
     : undefined;
+}
+
+/** After each heartbeat that the fault hits, one arrives on the same link within `slack`. */
+function isHeardSoon({ trace, hit }: FaultedRun, slack: number): boolean {
+  const arrivals = eventsOfKind(trace, 'receive').filter((id) => trace.word(trace.cause(id)) === 'Heartbeat');
+  return hit.every((send) => {
+    const next = arrivals.find(
+      (id) => id > send && trace.from(id) === trace.from(send) && trace.to(id) === trace.to(send),
+    );
+    return next !== undefined && trace.at(next) - trace.at(send) <= slack;
+  });
 }

@@ -1,7 +1,17 @@
 /** How a run ends for producers and consumers: records lost, doubled, waiting or safe. */
 
 import { count, joined, listOf } from '../../../core/base/words.ts';
-import { type EndedRun, type OutcomeTelling, type Risk, type World, withStatus } from '../../../core/sim/define.ts';
+import {
+  type EndedRun,
+  type EventId,
+  eventsOfKind,
+  type OutcomeTelling,
+  type Risk,
+  type Trace,
+  type World,
+  withStatus,
+} from '../../../core/sim/define.ts';
+import { endsOf } from '../../../story/find-messages.ts';
 import { comingMessages } from '../../common/coming-messages.ts';
 import { wipedAt } from '../../common/past-events.ts';
 import { checksAgain, cutOffset, firstCut, sendsEpoch } from '../algorithm/follower.ts';
@@ -57,10 +67,16 @@ function ofRecords(leader: Replica, world: World, run: EndedRun): OutcomeTelling
   if (doubled) return ofDuplicates(doubled, leader);
   const absent = producedIn(trace).filter((record) => !offsets.has(idOf(record)));
   const underWay = [...comingMessages(world), ...world.undelivered].map(({ send }) => send);
-  const dropped = namesOf(absent.filter(({ send }) => !underWay.includes(send)));
+  const missed = absent.filter(({ send }) => !underWay.includes(send));
+  const dropped = namesOf(missed);
   const isPaused = withStatus(world, 'paused', [leader.settings.id]).length > 0;
   if (leader.settings.options.acks === '0' && dropped && isLeading && !isPaused)
-    return harm('Lost unnoticed', `The log lacks ${dropped}.`, RISKS.acks0.text, RISKS.acks0);
+    return harm(
+      'Lost unnoticed',
+      `The log lacks ${dropped}.`,
+      joined([tellWhereLost(missed[0], trace), RISKS.acks0.text]),
+      RISKS.acks0,
+    );
   const safe = 'No acknowledged record is lost.';
   const waiting = [...records.slice(leader.highWatermark), ...absent];
   if (waiting.length > 0) return { result: 'open', text: `The run ends with ${namesOf(waiting)} not committed.`, safe };
@@ -83,6 +99,25 @@ function ofRecords(leader: Replica, world: World, run: EndedRun): OutcomeTelling
     phrases: { settled },
     risk: riskOf(leader.settings) ?? riskOfWipe(run),
   };
+}
+
+function tellWhereLost(record: { readonly send: EventId; readonly value: string } | undefined, trace: Trace): string {
+  if (record === undefined) return '';
+  const { send, value } = record;
+  const { from, to } = endsOf(trace, send);
+  const fate = (kind: 'lost' | 'receive') => eventsOfKind(trace, kind).find((id) => trace.cause(id) === send);
+  const loss = fate('lost');
+  if (fate('receive') !== undefined) {
+    const isAppended = stepsIn('append', trace, { process: to }).some(
+      ({ id, detail }) => id > send && detail.values.includes(value),
+    );
+    return isAppended
+      ? `${to} had appended ${value}, but that copy did not last.`
+      : `${to} got ${value}, but did not append it.`;
+  }
+  if (loss === undefined) return '';
+  if (trace.word(loss) === 'crashed') return `Record ${value} was lost in a crash, on the way from ${from} to ${to}.`;
+  return `Record ${value} was lost on the ${trace.word(loss) === 'cut' ? 'cut link' : 'way'} from ${from} to ${to}.`;
 }
 
 function ofDuplicates(names: string, { settings }: Replica): OutcomeTelling {

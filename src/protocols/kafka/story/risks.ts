@@ -33,7 +33,7 @@ export function riskOf({ options, brokers, isIdempotent }: Settings): Risk | und
 /** A broker that loses its disk copies its log back. */
 export function riskOfWipe(run: RunSoFar): Risk | undefined {
   const isWiped = run.scenario.processes.some((id) => isController(id) && wipedAt(run, id) >= 0);
-  return isWiped
+  return isWiped && run.scenario.processes.filter((id) => !isController(id)).length > 1
     ? {
         text: 'The controller lost its disk and forgot who is in sync, so a broker that lacks records can become the leader.',
       }

@@ -1,24 +1,27 @@
 /** The controller replaces a leader, and shrinks the in-sync replicas. */
+
 import { lengthText } from '../../../core/base/words.ts';
-import { type Fault, harmful, statesIn, type Tolerance, tolerated } from '../../../core/sim/define.ts';
+import { eventsOfKind, type Fault, harmful, statesIn, type Tolerance, tolerated } from '../../../core/sim/define.ts';
 import type { Why } from '../../../core/sim/protocol/tolerance.ts';
 import { endsOf } from '../../../story/find-messages.ts';
 import { broker } from '../algorithm/broker.ts';
+import { controller, tracksEligible } from '../algorithm/controller.ts';
 import { lastStep, stepsIn } from '../algorithm/messages.ts';
 import { isController } from '../algorithm/options.ts';
 
 type FaultedRun = Parameters<NonNullable<Tolerance['ofFault']>>[1];
 
 export const tolerance: Tolerance = {
+  despite: ['cut-at-high-watermark', 'one-round-of-epochs', 'last-replica-standing', 'read-past-watermark'],
   ofFault,
-  recoveries: ({ trace }) =>
+  recoveries: ({ trace, world }) =>
     stepsIn('fence', trace).flatMap(({ at, process, detail: { broker } }) => {
       const past = trace.prefix(trace.countAt(at));
       const election = lastStep('elect', past);
       const change = lastStep('isr', past);
       const step = { at, process, without: [broker] };
       if (election?.at === at)
-        return election.detail.from === 'isr'
+        return election.detail.from === 'isr' && statesIn(controller, world).every((state) => tracksEligible(state))
           ? {
               ...step,
               text: `${election.detail.leader} is in sync, so ${process} makes it the leader in place of ${broker}.`,
@@ -45,11 +48,18 @@ function ofFault(fault: Fault, run: FaultedRun): Why | undefined {
     const copies = stepsIn('replicate', trace, { process: fault.process });
     const isRefilled = copies.some(({ at, detail }) => at > fault.at && detail.offset === 0);
     return tolerated(
-      isRefilled && `The leader still has every record, so ${fault.process} fetches the log again from offset 0.`,
+      isRefilled &&
+        copies.some(({ at }) => at < fault.at) &&
+        `${fault.process} is only a follower, so it fetches the log again from offset 0.`,
     );
   }
+  if (fault.kind === 'trigger')
+    return tolerated(
+      fault.timer === 'heartbeat' && 'A heartbeat carries no records, so the broker may send it at any time.',
+    );
   if (fault.kind === 'duplicate') return undefined;
-  if (hitsOnly('BrokerHeartbeat') && !hasSince('fence'))
+  const slack = options['broker.session.timeout.ms'] - options['broker.heartbeat.interval.ms'];
+  if (hitsOnly('BrokerHeartbeat') && !hasSince('fence') && isHeardSoon(run, slack))
     return tolerated(
       `The controller gives a broker up only after ${lengthText(options['broker.session.timeout.ms'])} without a heartbeat, and that does not happen.`,
     );
@@ -62,7 +72,20 @@ function ofFault(fault: Fault, run: FaultedRun): Why | undefined {
     return tolerated(
       `A follower always fetches from the end of its own log, so ${follower} catches up with a later fetch.`,
     );
+  if (lastStep('isr', trace)?.detail.isr.includes(follower) === false)
+    return ifHarmless(`${follower} does not count as in sync, so no commit waits for it.`);
   return options.acks === 'all'
     ? harmful('With acks=all, an ack waits for the slowest replica in sync.')
     : ifHarmless(`With acks=${options.acks}, the producer waits for no follower.`);
+}
+
+/** After each heartbeat that the fault hits, one arrives on the same link within `slack`. */
+function isHeardSoon({ trace, hit }: FaultedRun, slack: number): boolean {
+  const arrivals = eventsOfKind(trace, 'receive').filter((id) => trace.word(trace.cause(id)) === 'BrokerHeartbeat');
+  return hit.every((send) => {
+    const next = arrivals.find(
+      (id) => id > send && trace.from(id) === trace.from(send) && trace.to(id) === trace.to(send),
+    );
+    return next !== undefined && trace.at(next) - trace.at(send) <= slack;
+  });
 }

@@ -1,60 +1,96 @@
 /** Replicas work alone, and their timestamps never go back. */
+
+import type { Scenario } from '../../../core/model/scenario.ts';
 import {
+  type EventId,
   type Fault,
   independentReplicas,
   type ProcessId,
-  stateIn,
+  statesIn,
   type Tolerance,
   tolerated,
-  type World,
 } from '../../../core/sim/define.ts';
-import { survivors } from '../../common/replication.ts';
+import { endOf } from '../../../core/sim/engine/script.ts';
+import type { Why } from '../../../core/sim/protocol/tolerance.ts';
+import { endsOf } from '../../../story/find-messages.ts';
+import { survivors, wipeHarm } from '../../common/replication.ts';
 import { options } from '../algorithm/options.ts';
-import { replica } from '../algorithm/replica.ts';
-import { survivorsAgree } from './work.ts';
+import { nextTime, replica } from '../algorithm/replica.ts';
+import { replicationOf, survivorsAgree } from './work.ts';
+
+type FaultedRun = Parameters<NonNullable<Tolerance['ofFault']>>[1];
 
 export const tolerance: Tolerance = {
+  despite: ['wall-clock-stamps'],
   ...independentReplicas,
-  ofFault: (fault, { trace, world, hit }) =>
+  ofFault: (fault, run) => ofCrash(fault, run) ?? tolerated(whyTolerated(fault, run)),
+  ofClock: (_, { scenario, world }) =>
     tolerated(
-      whyTolerated(
-        fault,
-        hit.map((id) => trace.word(id)),
-        world,
-      ),
-    ),
-  ofClock: (_, { scenario }) =>
-    tolerated(
-      (scenario.options.stamps ?? options.stamps.fallback) === 'lamport'
-        ? 'Lamport timestamps are counters, and do not depend on the time.'
-        : 'A new timestamp is above all that its replica has seen, whatever the clock says.',
+      statesIn(replica, world).every((state) => nextTime(state, 0) > state.seen) &&
+        ((scenario.options.stamps ?? options.stamps.fallback) === 'lamport'
+          ? 'Lamport timestamps are counters, and do not depend on the time.'
+          : 'A new timestamp is above all that its replica has seen, whatever the clock says.'),
     ),
 };
 
-/** `types`: those of the messages that the fault hits. */
-function whyTolerated(fault: Fault, types: readonly string[], world: World): string | undefined {
+function ofCrash(fault: Fault, { scenario, trace, world, hit }: FaultedRun): Why | undefined {
+  if (fault.kind !== 'crash' || !scenario.processes.includes(fault.process) || !survivorsAgree(world)) return undefined;
+  const { process } = fault;
+  const isOfClient = (id: EventId) => Object.values(endsOf(trace, id)).some((end) => scenario.clients.includes(end));
+  if (hit.some(isOfClient) || isHitAgain(fault, process, scenario)) return undefined;
+  if (survivors(world).includes(process))
+    return tolerated(
+      `No request reaches ${process} while it is down; it keeps its data on disk, and gossip brings anything it missed.`,
+    );
+  const text = `No request reaches ${process} after the crash, and no other replica waits for it.`;
+  return { text, isTolerated: true, isOnlyIfHarmless: true };
+}
+
+/** Another fault stops the process or takes its disk while this one lasts. */
+function isHitAgain(fault: Fault, process: ProcessId, { faults }: Scenario): boolean {
+  return faults.some(
+    (one) =>
+      one !== fault &&
+      (one.kind === 'crash' || one.kind === 'pause' || one.kind === 'wipe') &&
+      one.process === process &&
+      one.at <= (endOf(fault) ?? Infinity) &&
+      fault.at <= (one.kind === 'wipe' ? one.at : (one.until ?? Infinity)),
+  );
+}
+
+function whyTolerated(fault: Fault, run: FaultedRun): string | undefined {
+  const { scenario, trace, world, hit } = run;
+  const types = hit.map((id) => trace.word(id));
   if (fault.kind === 'trigger')
     return fault.timer === 'gossip'
       ? 'Gossip may come at any time: a replica takes only writes with a higher timestamp than its own.'
       : undefined;
   if (!survivorsAgree(world)) return undefined;
   if (fault.kind === 'wipe')
-    return hasData(world, fault.process)
+    return isRefilled(fault, run)
       ? `Another replica still has the data, and gossip brings it back to ${fault.process}.`
       : undefined;
-  if (fault.kind === 'pause' && fault.until !== undefined && survivors(world).includes(fault.process))
+  if (
+    fault.kind === 'pause' &&
+    (fault.until ?? Infinity) < world.at &&
+    survivors(world).includes(fault.process) &&
+    !isHitAgain(fault, fault.process, scenario)
+  )
     return `No other replica waits for ${fault.process}, and it handles its messages after the pause.`;
   if (types.length === 0 || !types.every((type) => type === 'Spread')) return undefined;
   if (fault.kind === 'delay' || fault.kind === 'duplicate')
     return 'A replica keeps the write with the highest timestamp, however late or often each write arrives.';
   return fault.kind === 'crash'
     ? undefined
-    : 'Each round of gossip sends all of a replica’s data again, so no single message is needed.';
+    : 'A replica that misses a write gets it with a later round of gossip, which sends all data again.';
 }
 
-function hasData(world: World, process: ProcessId): boolean {
-  const state = stateIn(replica, world, process);
-  return (
-    state !== undefined && survivors(world).includes(process) && survivors(world).length > 1 && state.store.size > 0
+/** The disk held something, and nothing is lost with it. */
+function isRefilled({ process, at }: Extract<Fault, { kind: 'wipe' }>, run: FaultedRun): boolean {
+  const replication = replicationOf(run);
+  const left = survivors(run.world);
+  const hadData = [...replication.updates, ...replication.arrivals].some(
+    (one) => one.process === process && one.at < at,
   );
+  return hadData && left.includes(process) && left.length > 1 && wipeHarm(run.world, replication) === undefined;
 }

@@ -57,7 +57,7 @@ export function waitsFor(process: ProcessId, world: World, run: RunSoFar): Wait 
 }
 
 /** A version makes all those of its key with a lower timestamp needless. */
-function replicationOf({ trace, scenario }: RunSoFar): Replication {
+export function replicationOf({ trace, scenario }: RunSoFar): Replication {
   const writes = stepsIn('accept', trace);
   const ordered = writes.map(({ detail }) => detail).sort((a, b) => (isLater(a.stamp, b.stamp) ? 1 : -1));
   const ranks = new Map(ordered.map(({ write }, index) => [write, index + 1]));

@@ -1,6 +1,8 @@
 /** The settings that give up a promise. The same sentence warns of the damage and explains it. */
+
 import { type Risk, type RunSoFar, statesIn, type World } from '../../../core/sim/define.ts';
 import { wipedAt } from '../../common/past-events.ts';
+import { stepsIn } from '../algorithm/messages.ts';
 import { isMonitor, type Options } from '../algorithm/options.ts';
 import { server } from '../algorithm/server.ts';
 
@@ -38,7 +40,8 @@ export function riskIn(world: World, run: RunSoFar): Risk | undefined {
 }
 
 function riskOfWipe(run: RunSoFar, ack: Options['ack']): Risk | undefined {
-  const wiped = run.scenario.processes.find((id) => wipedAt(run, id) >= 0);
+  const firstWrite = stepsIn('append', run.trace)[0]?.at ?? Infinity;
+  const wiped = run.scenario.processes.find((id) => wipedAt(run, id) >= (isMonitor(id) ? 0 : firstWrite));
   if (wiped === undefined || ack === 'primary') return undefined;
   return {
     text: isMonitor(wiped)

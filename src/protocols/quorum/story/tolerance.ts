@@ -1,7 +1,10 @@
 /** A client needs its quorums. Stand-ins make the count uncertain. */
+
 import { own } from '../../../core/base/own.ts';
-import { statesIn, type Tolerance, tolerated } from '../../../core/sim/define.ts';
-import { client } from '../algorithm/client.ts';
+import { statesIn, type Tolerance, type Trace, tolerated, type World } from '../../../core/sim/define.ts';
+import { type Client, client, writesBack } from '../algorithm/client.ts';
+import { tagOf } from '../algorithm/entry.ts';
+import { replaces, replica } from '../algorithm/replica.ts';
 
 const HANDOFF = 'A stand-in keeps a write, and sends it again until the replica acknowledges it.';
 const ANTI_ENTROPY = 'Replicas compare their Merkle trees again and again, so no single exchange is needed.';
@@ -15,21 +18,28 @@ const SPARE: Readonly<Record<string, string>> = {
 };
 
 export const tolerance: Tolerance = {
-  ofFault(fault, { trace, hit: [send] }) {
+  despite: ['no-write-back', 'overwrite-newer', 'forget-values'],
+  ofFault(fault, { trace, world, hit: [send] }) {
     if (fault.kind === 'trigger' && fault.timer === 'compare')
-      return tolerated('An early comparison does no harm: a replica takes only values that are newer than its own.');
+      return tolerated(
+        keepsNewer(world) &&
+          'An early comparison does no harm: a replica takes only values that are newer than its own.',
+      );
     if (send === undefined) return undefined;
     const type = trace.word(send);
     if (fault.kind === 'drop') return tolerated(own(SPARE, type));
     if (fault.kind !== 'duplicate') return undefined;
     if (type === 'Write')
-      return tolerated('A replica stores a version only once, and the client counts each replica once.');
+      return tolerated(
+        keepsNewer(world) && 'A replica stores a version only once, and the client counts each replica once.',
+      );
     return tolerated(
       ['Read', 'Value', 'Ack'].includes(type) && 'The client counts each replica only once toward its quorum.',
     );
   },
-  needs: ({ scenario, world }) => {
-    const [setup, ...others] = statesIn(client, world).map((state) => state.setup);
+  needs: ({ trace, world }) => {
+    const clients = statesIn(client, world);
+    const [setup, ...others] = clients.map((state) => state.setup);
     if (setup === undefined || setup.standIns.length > 0) return [];
     const { replicas, readQuorum, writeQuorum } = setup;
     if (others.some((one) => one.readQuorum !== readQuorum || one.writeQuorum !== writeQuorum)) return [];
@@ -37,8 +47,23 @@ export const tolerance: Tolerance = {
       readQuorum === writeQuorum
         ? `a quorum needs ${readQuorum}`
         : `the quorums are R = ${readQuorum} and W = ${writeQuorum}`;
-    return [
-      { among: replicas, count: Math.max(readQuorum, writeQuorum), by: scenario.clients, noun: 'replicas', rule },
-    ];
+    return [...new Set([readQuorum, writeQuorum])].flatMap((count) => {
+      const by = clients.filter((one) => largestQuorum(one, trace) === count).map((one) => one.setup.id);
+      return by.length > 0 ? { among: replicas, count, by, noun: 'replicas', rule } : [];
+    });
   },
 };
+
+/** Of those that the client's operations use; 0 if it has none. */
+function largestQuorum(state: Client, trace: Trace): number {
+  const { id, options, readQuorum, writeQuorum } = state.setup;
+  const does = (kind: string) => trace.operations.some(({ client, op }) => client === id && op === kind);
+  const reads = does('read') || (does('write') && !options.singleWriter);
+  const writes = does('write') || (does('read') && options.writeBack && writesBack(state, { copies: 0 }));
+  return Math.max(reads ? readQuorum : 0, writes ? writeQuorum : 0);
+}
+
+function keepsNewer(world: World): boolean {
+  const tag = tagOf(undefined);
+  return statesIn(replica, world).every((state) => !replaces(state, { tag, myTag: tag, version: 0, myVersion: 0 }));
+}
