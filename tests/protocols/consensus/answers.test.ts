@@ -6,6 +6,7 @@ it.each([
   ['two-proposers', '@200ms wipe A1', 'lucky. Acceptor 1 lost its disk'],
   ['two-proposers', '@600ms C1 write x=green', 'asked for green, but is told that red is chosen'],
   ['one-proposer', '@0s drop P1-A1.1', 'needs promises only from a majority'],
+  ['ignore-accepted', '@0s cut A1->L1', 'no ballot needs this link'],
 ])('in %s, the answer to "%s" says why', (run, edit, reason) => {
   expect(answerTo(textOf(`consensus/${run}`), edit)).toContain(reason);
 });

@@ -22,6 +22,12 @@ describe('the answer to an edit of Raft', () => {
     ],
     [ONE_WRITE, '@219ms isolate S1', /It had asked S1, but their link is cut/],
     [WRITES, '@2s..3s cut C1-S4', /send C1 back to it/],
+    [textOf('raft/start-up'), '@165ms..3.165s cut S1-S4', /S1 cannot hear the leader S4 over the cut link/],
+    [
+      'raft processes=9 clients=2 seed=42 duration=4s\n@500ms..3s every=300ms C1 write x\n@1.5s C2 remove server=S4',
+      '@1ms pause S2',
+      /asks S2, gets no answer/,
+    ],
     [ONE_WRITE, '@600ms crash S4', /Its log has every committed entry/],
     [ONE_WRITE, '@0s duplicate S4-S1.1', /votes for only one candidate/],
     [ONE_WRITE, '@0s drop S4-S2.1', /S4 wins without the vote of S2/],

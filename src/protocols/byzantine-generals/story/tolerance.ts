@@ -20,7 +20,10 @@ import { excessRisk, faultyIn, shortageRisk } from './risk.ts';
 
 type Run = RunSoFar & { readonly world: World; readonly hit: readonly EventId[] };
 
-export const tolerance: Tolerance = { ofFault: (fault, run) => ofDelay(fault, run) ?? ofFaultyGeneral(fault, run) };
+export const tolerance: Tolerance = {
+  despite: ['three-of-three', 'trust-the-commander', 'accept-unsigned'],
+  ofFault: (fault, run) => ofDelay(fault, run) ?? ofFaultyGeneral(fault, run),
+};
 
 function ofDelay({ kind }: Fault, { trace, hit }: Run): Why | undefined {
   if (kind !== 'delay' || hit.length === 0) return undefined;
@@ -40,6 +43,7 @@ function ofFaultyGeneral(fault: Fault, run: Run): Why | undefined {
   if (!commander || !who || !isBeforeEnd || fault.kind === 'duplicate') return undefined;
   if (excessRisk(world, run) ?? shortageRisk(world))
     return commander.signed || fault.kind === 'corrupt' ? undefined : ofSilence(who, fault, run);
+  if (run.scenario.flaws.some((id) => id !== 'three-of-three')) return undefined;
   const { signed, traitors, processes } = commander;
   if (signed && !faulty.includes(commander.id))
     return tolerated('Every loyal lieutenant has the commander’s signed order, and nobody can forge another.');

@@ -10,9 +10,10 @@ import {
 } from '../../../core/sim/define.ts';
 import { isSame } from '../algorithm/ballot.ts';
 import { partOf, those } from '../algorithm/cast.ts';
-import { payloadAt, stepsIn } from '../algorithm/messages.ts';
+import { lastReceived, payloadAt, stepsIn } from '../algorithm/messages.ts';
 
 export const tolerance: Tolerance = {
+  despite: ['forget-promise', 'ignore-accepted', 'invent-value', 'no-back-off', 'accept-is-no-promise'],
   needs: ({ scenario: { processes, clients } }) => [
     {
       ...majorityNeed(those('acceptor', processes), 'acceptors', (count) => `a ballot needs ${count}, a majority`),
@@ -40,17 +41,24 @@ const COPIES: Readonly<Record<string, string>> = {
   Decided: 'A process decides only once, so the same news changes nothing.',
 };
 
-function whyHarmless(fault: Fault, { trace }: RunSoFar, [send, second]: readonly EventId[]): string | undefined {
-  if (fault.kind === 'trigger')
-    return fault.timer === 'timeout'
+function whyHarmless(
+  fault: Fault,
+  { scenario, trace }: RunSoFar,
+  [send, second]: readonly EventId[],
+): string | undefined {
+  const { processes, flaws, faults } = scenario;
+  if (fault.kind === 'trigger') {
+    const isSafe = flaws.every((id) => id === 'no-back-off') && !faults.some(({ kind }) => kind === 'wipe');
+    return isSafe && fault.timer === 'timeout' && those('proposer', processes).includes(fault.process)
       ? 'A timeout only starts a higher ballot, and Paxos is safe whenever one starts.'
       : undefined;
-  if (
-    (fault.kind === 'crash' || fault.kind === 'pause' || fault.kind === 'isolate') &&
-    partOf(fault.process) === 'learner'
-  )
-    return 'A learner only listens, so no ballot needs its answer.';
-  if (fault.kind === 'wipe' && partOf(fault.process) === 'learner')
+  }
+  const isLearner = (id: string) => those('learner', processes).includes(id);
+  if ((fault.kind === 'crash' || fault.kind === 'pause' || fault.kind === 'isolate') && isLearner(fault.process))
+    return 'A learner has no vote, so no ballot waits for it.';
+  if (fault.kind === 'cut' && [fault.from, fault.to].some(isLearner))
+    return 'A learner has no vote, so no ballot needs this link.';
+  if (fault.kind === 'wipe' && isLearner(fault.process))
     return 'A learner has no vote, so Paxos does not depend on its disk.';
   if (send === undefined || second !== undefined) return undefined;
   if (fault.kind === 'duplicate') return own(COPIES, trace.word(send));
@@ -65,10 +73,18 @@ function ofLoss(trace: Trace, send: EventId): string | undefined {
       ? `${to} learns the chosen value from other messages.`
       : undefined;
   const proposer = type === 'Prepare' || type === 'Accept' ? (trace.lanes[trace.from(send)] ?? '') : to;
-  const next = stepsIn('propose', trace, { process: proposer }).find(({ id }) => id > send);
   const { ballot } = payloadAt('Prepare', trace, send) ?? payloadAt('Promise', trace, send) ?? {};
-  if (ballot && next && isSame(ballot, next.detail.ballot))
-    return `${proposer} needs promises only from a majority, and the other acceptors make one.`;
+  const proposed =
+    ballot && stepsIn('propose', trace, { process: proposer }).find(({ detail }) => isSame(ballot, detail.ballot));
+  if (ballot && proposed) {
+    const acceptor = type === 'Prepare' ? to : trace.lanes[trace.from(send)];
+    const isCounted = lastReceived(
+      'Promise',
+      trace.prefix(proposed.id),
+      ({ from, payload }) => from === acceptor && isSame(payload.ballot, ballot),
+    );
+    return isCounted ? undefined : `${proposer} needs promises only from a majority, and the other acceptors make one.`;
+  }
   const proposal = payloadAt('Accept', trace, send) ?? payloadAt('Accepted', trace, send);
   const decision = stepsIn('decide', trace, { process: proposer })[0]?.detail;
   if (proposal === undefined || decision === undefined || !isSame(proposal.ballot, decision.ballot)) return undefined;

@@ -2,7 +2,14 @@
 import { own } from '../../../core/base/own.ts';
 import { byRank } from '../../../core/base/rank.ts';
 import { timeText } from '../../../core/base/words.ts';
-import { type Tolerance, tolerated, withStatus } from '../../../core/sim/define.ts';
+import {
+  type EventId,
+  eventsOfKind,
+  type Tolerance,
+  type Trace,
+  tolerated,
+  withStatus,
+} from '../../../core/sim/define.ts';
 import { stepsIn } from '../algorithm/messages.ts';
 import { leadersAmong, runningNodes } from './work.ts';
 
@@ -14,6 +21,7 @@ const COPIES: Readonly<Record<string, string>> = {
 };
 
 export const tolerance: Tolerance = {
+  despite: ['wait-too-short'],
   recoveries: ({ trace }) =>
     stepsIn('suspect', trace).map(({ at, process, detail: { leader } }) => ({
       at,
@@ -24,20 +32,30 @@ export const tolerance: Tolerance = {
   ofFault(fault, { scenario, trace, world, hit: [send] }) {
     if (fault.kind === 'duplicate' && send !== undefined) {
       const text = own(COPIES, trace.word(send));
-      return text ? { text, isTolerated: true, isOnlyIfHarmless: true } : undefined;
+      return text && !movesOnBeforeCopy(trace, send) ? { text, isTolerated: true, isOnlyIfHarmless: true } : undefined;
     }
     const [leader, rival] = leadersAmong(runningNodes(world));
     if (leader === undefined || rival !== undefined) return undefined;
     const isHighest = byRank(withStatus(world, 'up', scenario.processes)).at(-1) === leader;
     if (fault.kind === 'restart')
-      return tolerated(isHighest && `The highest living node always takes over, and that is ${leader}.`);
+      return tolerated(isHighest && `An election picks the highest running node, and that is ${leader}.`);
     if (fault.kind !== 'crash' || !isHighest || byRank([fault.process, leader])[0] === leader) return undefined;
     const isSkipped = stepsIn('skip', trace).some(
       ({ at, detail }) => at >= fault.at && detail.successor === fault.process,
     );
-    if (isSkipped)
+    if (isSkipped && send !== undefined)
       return tolerated(`The ring skips ${fault.process}, which does not acknowledge, and goes on with the next node.`);
+    if (stepsIn('suspect', trace).some(({ at, detail }) => at >= fault.at && detail.leader === fault.process))
+      return undefined;
     const text = `These elections count no votes, so ${leader} leads without the lower node ${fault.process}.`;
     return { text, isTolerated: true, isOnlyIfHarmless: true };
   },
 };
+
+/** Between a message and its copy, the receiver handles something else, so the copy may be news to it. */
+function movesOnBeforeCopy(trace: Trace, send: EventId): boolean {
+  const [first = 0, copy = 0] = eventsOfKind(trace, 'receive').filter((id) => trace.cause(id) === send);
+  return eventsOfKind(trace, 'step').some(
+    (id) => trace.lane(id) === trace.to(send) && trace.at(id) > trace.at(first) && id < copy,
+  );
+}

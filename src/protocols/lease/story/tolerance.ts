@@ -11,6 +11,7 @@ import { currentGrant } from './owner.ts';
 type FaultedRun = Parameters<NonNullable<Tolerance['ofFault']>>[1];
 
 export const tolerance: Tolerance = {
+  despite: ['trust-local-clock', 'no-check-at-store', 'forget-grants', 'never-expire', 'forge-token'],
   ofFault,
   needs: ({ scenario: { processes } }) => {
     const stores = storesOf(processes);
@@ -40,7 +41,12 @@ export const tolerance: Tolerance = {
         text: `The lease of ${former} expires by itself, and ${detail.client} gets it at ${timeText(at)}.`,
       };
     }),
-  ofClock: ({ kind }) => tolerated(kind === 'skew' && 'Leases are timed on monotonic clocks, which do not jump.'),
+  ofClock: ({ kind }, { scenario }) =>
+    tolerated(
+      kind === 'skew' &&
+        !scenario.flaws.includes('trust-local-clock') &&
+        'Leases are timed on monotonic clocks, which do not jump.',
+    ),
 };
 
 const UPDATING = ['Fetch', 'Value', 'Write', 'Written'];
@@ -51,10 +57,12 @@ function ifHarmless(text: string): Why {
 
 function ofFault(fault: Fault, { scenario, trace, world, hit }: FaultedRun): Why | undefined {
   const hitsOnly = (...types: string[]) => hit.length > 0 && hit.every((id) => types.includes(trace.word(id)));
-  if (fault.kind === 'duplicate')
-    return tolerated(
-      hitsOnly('Write') && 'Each update has a token and a number, so the resource applies it only once.',
-    );
+  const writes = stepsIn('write', trace).filter(({ detail }) => detail.accepted);
+  if (fault.kind === 'duplicate') {
+    const applied = writes.filter(({ id }) => hit.includes(trace.cause(trace.cause(id))));
+    const isOnce = hitsOnly('Write') && applied.length === hit.length;
+    return tolerated(isOnce && 'Each update has a token and a number, so the resource applies it only once.');
+  }
   const [first] = hit;
   const grant = currentGrant(trace);
   const holder = grant?.detail.client;
@@ -63,20 +71,27 @@ function ofFault(fault: Fault, { scenario, trace, world, hit }: FaultedRun): Why
   if (!grant || !holder || !options || grant.at > (first === undefined ? fault.at : trace.at(first))) return undefined;
   const renewal = lastStep('renew', trace, ({ detail }) => detail.client === holder);
   if (renewal === undefined || renewal.at < world.at - options.ttl || renewal.at <= fault.at) return undefined;
+  const last = hit.at(-1) ?? 0;
+  const expires = !scenario.flaws.includes('never-expire');
+  const isBack = 'until' in fault && renewal.at >= (fault.until ?? Infinity);
   const lasts = `The lease lasts ${lengthText(options.ttl)}`;
   const stopped = ['crash', 'pause', 'isolate'].includes(fault.kind) && 'process' in fault ? fault.process : undefined;
   if (stopped === holder)
-    return tolerated(fault.kind !== 'crash' && `${lasts}, and ${holder} is back in time to renew it.`);
+    return tolerated(
+      fault.kind !== 'crash' && expires && isBack && `${lasts}, and ${holder} is back in time to renew it.`,
+    );
   const rivals = playing('holder', scenario.processes).filter((id) => id !== holder);
   const rival = rivals.find((id) =>
     stopped ? id === stopped : hit.length > 0 && hit.every((send) => Object.values(endsOf(trace, send)).includes(id)),
   );
-  if (rival && hit.every((id) => !UPDATING.includes(trace.word(id))))
+  const role = rival && lastStep('role', trace, ({ process, at }) => process === rival && at <= fault.at)?.detail.role;
+  if (rival && role !== 'holder' && hit.every((id) => !UPDATING.includes(trace.word(id))))
     return ifHarmless(`${rival} only waits for the lease, and ${holder}, which has it, needs nothing from ${rival}.`);
   if (
     fault.kind === 'drop' &&
     hitsOnly(...UPDATING) &&
     first !== undefined &&
+    writes.some(({ id, detail }) => trace.cause(trace.cause(id)) > last && detail.client === holder) &&
     Object.values(endsOf(trace, first)).includes(holder)
   )
     return tolerated(
@@ -84,5 +99,10 @@ function ofFault(fault: Fault, { scenario, trace, world, hit }: FaultedRun): Why
     );
   const hitsRenewal = hit.some((id) => ['Renew', 'Renewed'].includes(trace.word(id)));
   const hitsStore = hitsRenewal && hitsOnly('Renew', 'Renewed', 'Acquire', 'Deny');
-  return tolerated(hitsStore && `${lasts}, so ${holder} has time to try again, and renews it before it expires.`);
+  return tolerated(
+    hitsStore &&
+      expires &&
+      renewal.id > last &&
+      `${lasts}, so ${holder} has time to try again, and renews it before it expires.`,
+  );
 }

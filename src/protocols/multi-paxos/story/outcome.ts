@@ -3,6 +3,7 @@ import { noLeader } from '#strings/common-cluster.ts';
 import { count } from '../../../core/base/words.ts';
 import {
   type EndedRun,
+  eventsOfKind,
   type OutcomeTelling,
   type Risk,
   statesIn,
@@ -46,10 +47,13 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling {
 
 /** A disk that is still empty is no loss. */
 function diskRisk({ scenario, trace }: EndedRun): Risk | undefined {
-  const saved = [...stepsIn('accept', trace), ...stepsIn('lead', trace)];
+  const promises = eventsOfKind(trace, 'send')
+    .filter((id) => trace.word(id) === 'Promise')
+    .map((id) => ({ at: trace.at(id), process: trace.lanes[trace.from(id)] }));
+  const saved = [...stepsIn('accept', trace), ...stepsIn('lead', trace), ...promises];
   for (const fault of scenario.faults) {
     if (fault.kind !== 'wipe' || fault.at > scenario.duration || !scenario.processes.includes(fault.process)) continue;
-    if (saved.some(({ at }) => at < fault.at))
+    if (saved.some(({ at, process }) => process === fault.process && at < fault.at))
       return {
         text: `${fault.process} lost its disk and forgot what it promised and accepted, so a slot can get two chosen values.`,
       };

@@ -10,9 +10,10 @@ import {
   type Trace,
 } from '../../../core/sim/define.ts';
 import { isSame } from '../../consensus/algorithm/ballot.ts';
-import { payloadAt, stepsIn } from '../algorithm/messages.ts';
+import { lastReceived, payloadAt, stepsIn } from '../algorithm/messages.ts';
 
 export const tolerance: Tolerance = {
+  despite: ['first-value', 'leave-holes', 'no-sessions'],
   needs: ({ scenario }) => [majorityNeed(scenario.processes)],
   recoveries: ({ trace }) => successions(stepsIn('lead', trace)),
   ofFault(fault, run) {
@@ -30,8 +31,13 @@ const COPIES: Readonly<Record<string, string>> = {
   Request: 'The servers remember each client’s last request, so a repeated command takes effect only once.',
 };
 
-function whyHarmless(fault: Fault, { trace }: RunSoFar, [send, second]: readonly EventId[]): string | undefined {
+function whyHarmless(
+  fault: Fault,
+  { scenario, trace }: RunSoFar,
+  [send, second]: readonly EventId[],
+): string | undefined {
   if (send === undefined || second !== undefined) return undefined;
+  if (trace.word(send) === 'Request' && scenario.flaws.includes('no-sessions')) return undefined;
   if (fault.kind === 'duplicate') return own(COPIES, trace.word(send));
   return fault.kind === 'drop' || fault.kind === 'delay'
     ? ofMissing(trace, send, fault.kind === 'drop' ? Infinity : fault.by)
@@ -51,10 +57,19 @@ function ofMissing(trace: Trace, send: EventId, length: number): string | undefi
   const learned = stepsIn('learn', trace).filter((one) => one.detail.slot === slot && isMeanwhile(one));
   if (second === undefined)
     return learned.some(({ process }) => process === to)
-      ? `${to} learns from a later message what slot ${slot} holds.`
+      ? `${to} learns from another message what slot ${slot} holds.`
       : undefined;
-  if (learned.some(({ process }) => process === second.ballot.process))
-    return `Any majority is enough, so slot ${slot} is chosen without this message.`;
-  const isRedone = leads.length > 0 && learned.length > 0;
-  return isRedone ? `The next leader gets a command chosen for slot ${slot} without this message.` : undefined;
+  const chosen = stepsIn('learn', trace).find(({ detail }) => detail.slot === slot);
+  if (chosen === undefined || chosen.at >= trace.at(send) + length) return undefined;
+  if (leads.some(({ id, process }) => id < chosen.id && process === chosen.process))
+    return `The next leader gets a command chosen for slot ${slot} without this message.`;
+  const peer = trace.word(send) === 'Accept' ? to : trace.lanes[trace.from(send)];
+  const isCounted = lastReceived(
+    'Accepted',
+    trace.prefix(chosen.id),
+    ({ from, payload }) => from === peer && payload.slot === slot,
+  );
+  return chosen.process === second.ballot.process && !isCounted
+    ? `Any majority is enough, so slot ${slot} is chosen without this message.`
+    : undefined;
 }

@@ -17,20 +17,28 @@ import { runningNodes } from './outcome.ts';
 
 type Run = RunSoFar & { readonly world: World; readonly hit: readonly EventId[] };
 
-export const tolerance: Tolerance = { ofFault: (fault, run) => ofNode(fault, run) ?? ofBlocks(fault, run) };
+export const tolerance: Tolerance = {
+  despite: ['no-validation', 'never-switch'],
+  ofFault: (fault, run) => ofNode(fault, run) ?? ofBlocks(fault, run),
+};
 
-function ofNode(fault: Fault, { trace }: Run): Why | undefined {
+function ofNode(fault: Fault, { trace, hit }: Run): Why | undefined {
   if (fault.kind === 'trigger' && fault.timer === 'proofOfWork')
     return tolerated(`This timer stands for luck in mining, so ${fault.process} just finds its next block sooner.`);
   if (fault.kind !== 'crash' && fault.kind !== 'pause' && fault.kind !== 'wipe') return undefined;
   const { process, at } = fault;
+  const until = (fault.kind !== 'wipe' && fault.until) || Infinity;
   const fetch = stepsIn('fetch', trace, { process }).find((step) => step.at >= at);
-  if (fetch && stepsIn('store', trace, { process }).some(({ id }) => id > fetch.id))
+  if (
+    fetch &&
+    (fault.kind === 'wipe' || hit.length > 0) &&
+    stepsIn('store', trace, { process }).some(({ id }) => id > fetch.id)
+  )
     return tolerated(`Every node stores the chain, so ${process} fetches the blocks that it lacks from another node.`);
   if (fault.kind === 'crash' && stepsIn('mine', trace, { process }).some((step) => step.at > at))
     return tolerated(`${process} keeps its chain on disk, and mines on after its restart.`);
   const goesOn = stepsIn('mine', trace).some(
-    (step) => step.at > at && step.process !== process && step.detail.how === 'honest',
+    (step) => step.at > at && step.at < until && step.process !== process && step.detail.how === 'honest',
   );
   return tolerated(
     fault.kind !== 'wipe' &&
@@ -46,14 +54,15 @@ function blockIn(id: EventId, { trace }: Run): string | undefined {
 }
 
 function ofBlocks(fault: Fault, run: Run): Why | undefined {
-  const { trace, world, hit } = run;
+  const { scenario, trace, world, hit } = run;
   const send = hit.find((id) => trace.word(id) === 'Publish') ?? hit.find((id) => blockIn(id, run));
   if (send === undefined) return undefined;
   const block = blockIn(send, run);
   const to = trace.lanes[trace.to(send)] ?? '';
   if (fault.kind === 'duplicate') return tolerated(`${to} knows each block by its id, and stores ${block} only once.`);
   const tips = new Set(runningNodes(world).map(({ best }) => best.tip.id));
-  if ((fault.kind === 'isolate' || fault.kind === 'partition') && tips.size > 1)
+  const isSplit = (fault.kind === 'isolate' || fault.kind === 'partition') && (fault.until ?? Infinity) >= world.at;
+  if (isSplit && tips.size > 1 && !scenario.flaws.includes('never-switch'))
     return harmful('No block crosses the cut, so each side keeps to the longest chain that it knows.');
   const first = eventsOfKind(trace, 'receive').find(
     (id) => trace.to(id) === trace.to(send) && blockIn(id, run) === block,

@@ -2,6 +2,13 @@
 
 export const asksInVain = (process: string) => `${process} times out and asks whether it would be elected.`;
 
+export const missesCutLeader = (process: string, leader: string, term: number) =>
+  `${process} cannot hear the leader ${leader} over the cut link. It times out and asks for votes in term ${term}.`;
+export const missesPausedLeader = (process: string, leader: string, term: number) =>
+  `${process} hears nothing from the paused leader ${leader}. It times out and asks for votes in term ${term}.`;
+export const asksAnother = (client: string, server: string) =>
+  `${client} asks ${server}, gets no answer, and must wait for its timeout before it asks another server.`;
+
 export const askedCrashed = (server: string) => `It had asked ${server}, which is down.`;
 export const askedPaused = (server: string) => `It had asked ${server}, which is paused.`;
 export const askedCutOff = (server: string) => `It had asked ${server}, but their link is cut.`;
@@ -39,6 +46,6 @@ export const keepsKnownEntries = 'Each entry has a fixed index in the log, so a 
 export const countsFollowerOnce = 'The leader notes how far each follower’s log matches, so no reply counts twice.';
 export const appliesRequestOnce =
   'The servers remember each client’s last request, so a repeated write takes effect only once.';
-export const earlyHeartbeat = 'An early heartbeat only restarts the followers’ election timers sooner.';
+export const earlyHeartbeat = 'A leader may send heartbeats at any time. They restart the followers’ election timers.';
 export const onlyLeaderWrites = (leader: string, client: string) =>
   `Only the leader ${leader} takes writes, and the other servers send ${client} back to it.`;

@@ -5,6 +5,7 @@ import {
   type AtArrival,
   type AtEvent,
   type AtStep,
+  isCut,
   type Occasion,
   type ProcessId,
   type Telling,
@@ -75,12 +76,24 @@ export function ofCandidate(at: Occasion): Telling {
   const split = ofSplit(at, term, needed);
   if (split !== undefined)
     return { ...asks, ...split, assumes: [isLaterTerm, isFreeToVote, voteCounts, hasEnoughVotes] };
+  const isEarly = isForced(past, event.id);
+  const silence = isEarly ? undefined : tellSilentLeader(at, term);
   return {
     ...asks,
-    text: strings.asksForVotes(who, !world().isHeld && isForced(past, event.id), term, needed),
+    text: silence ?? strings.asksForVotes(who, !world().isHeld && isEarly, term, needed),
     title: strings.titleTimesOut(who),
     covers: (fault) => fault.kind === 'trigger' && fault.process === who && fault.at === event.at,
   };
+}
+
+/** Why the leader of the term before no longer reaches the candidate. */
+function tellSilentLeader({ who, past, world }: Occasion, term: number): string | undefined {
+  const elected = rolesTaken('leader', past).at(-1);
+  if (elected?.detail.term !== term - 1 || roleIn(world(), elected.process) !== 'leader') return undefined;
+  const leader = elected.process;
+  if (withStatus(world(), 'paused', [leader]).length > 0) return reasons.missesPausedLeader(who, leader, term);
+  const isUp = withStatus(world(), 'up', [leader]).length > 0;
+  return isUp && isCut(world(), leader, who) ? reasons.missesCutLeader(who, leader, term) : undefined;
 }
 
 /** In the term before, a candidate has reached a majority that has voted, but not all for it. */

@@ -3,6 +3,7 @@ import { timeText } from '../../../core/base/words.ts';
 import {
   durationsOnly,
   type EventId,
+  eventsOfKind,
   type Fault,
   majorityNeed,
   type RunSoFar,
@@ -10,6 +11,7 @@ import {
   type Tolerance,
   type Trace,
   timersOnly,
+  tolerated,
 } from '../../../core/sim/define.ts';
 import { extensionsIn } from '../algorithm/admin.ts';
 import { lastReceived, payloadAt, stepsIn } from '../algorithm/messages.ts';
@@ -17,12 +19,29 @@ import * as reasons from './reason-strings.ts';
 import { slowsDown } from './slow-server.ts';
 
 export const tolerance: Tolerance = {
+  despite: [
+    'fixed-timeout',
+    'forget-vote',
+    'no-up-to-date-check',
+    'no-consistency-check',
+    'leader-drops-entries',
+    'commit-old-terms',
+    'leader-reads-locally',
+    'forget-session',
+    'switch-at-once',
+    'change-before-commit',
+  ],
   needs: ({ scenario }) => (extensionsIn(scenario).includes('membership') ? [] : [majorityNeed(scenario.processes)]),
   recoveries: ({ trace }) => successions(electionsIn(trace)),
-  ofClock: (fault, { scenario }) => (scenario.options.reads === 'lease' ? durationsOnly(fault) : timersOnly(fault)),
+  ofClock(fault, { scenario: { options, processOptions } }) {
+    const hasLease = [options, ...Object.values(processOptions)].some(({ reads }) => reads === 'lease');
+    return hasLease ? durationsOnly(fault) : timersOnly(fault);
+  },
   ofFault(fault, run) {
     const detour = tellCutFromLeader(fault, run, run.hit);
     if (detour) return { text: detour, isTolerated: false };
+    const retry = tellUnanswered(fault, run, run.hit);
+    if (retry) return tolerated(retry);
     const text = whyHarmless(fault, run, run.hit);
     return text ? { text, isTolerated: true, isOnlyIfHarmless: true } : undefined;
   },
@@ -48,11 +67,31 @@ function tellCutFromLeader(fault: Fault, { trace }: RunSoFar, hit: readonly Even
   return redirect && last?.detail.role === 'leader' ? reasons.onlyLeaderWrites(leader, client) : undefined;
 }
 
+/** The fault silences a server that never leads, and a client that has asked it goes on to another. */
+function tellUnanswered(fault: Fault, { scenario, trace }: RunSoFar, hit: readonly EventId[]): string | undefined {
+  if (fault.kind !== 'pause' && fault.kind !== 'crash' && fault.kind !== 'isolate') return undefined;
+  const { process, at, until = Infinity } = fault;
+  if (
+    !scenario.processes.includes(process) ||
+    electionsIn(trace).some((one) => one.process === process && one.at < until)
+  )
+    return undefined;
+  const lane = trace.lanes.indexOf(process);
+  const requests = eventsOfKind(trace, 'send').filter((id) => trace.word(id) === 'Request');
+  const isHit = (id: EventId) =>
+    fault.kind === 'pause' ? at <= trace.at(id) && trace.at(id) < until : hit.includes(id);
+  const asked = requests.find((id) => trace.to(id) === lane && isHit(id));
+  if (asked === undefined) return undefined;
+  const next = requests.find((id) => id > asked && trace.from(id) === trace.from(asked));
+  if (next === undefined || trace.to(next) === lane || trace.kind(trace.cause(next)) !== 'timer') return undefined;
+  return reasons.asksAnother(trace.lanes[trace.from(asked)] ?? '', process);
+}
+
 function whyHarmless(fault: Fault, run: RunSoFar, [send, second]: readonly EventId[]): string | undefined {
   const single = second === undefined ? send : undefined;
   switch (fault.kind) {
     case 'duplicate':
-      return single === undefined ? undefined : ofCopy(run.trace, single);
+      return single === undefined ? undefined : ofCopy(run, single);
     case 'drop':
     case 'delay':
       return single === undefined
@@ -64,7 +103,9 @@ function whyHarmless(fault: Fault, run: RunSoFar, [send, second]: readonly Event
     case 'degrade': {
       const leader = steadyLeader(fault, run.trace);
       const slow = run.scenario.processes.find((id) => slowsDown(fault, id));
-      return leader && slow && !slowsDown(fault, leader) ? reasons.skipsSlowServer(slow) : undefined;
+      // With two servers, or beside another fault, every majority may need the slow one.
+      const isSpare = run.scenario.processes.length > 2 && run.scenario.faults.length === 1;
+      return isSpare && leader && slow && !slowsDown(fault, leader) ? reasons.skipsSlowServer(slow) : undefined;
     }
     case 'crash':
     case 'pause':
@@ -91,14 +132,22 @@ function steadyLeader(
   if (elected === undefined || (elected.at > at && electionsIn(trace)[0]?.id !== elected.id)) return undefined;
   const { process, id } = elected;
   const isDeposed = stepsIn('role', trace, { process }).some((one) => one.id > id && one.at < until);
-  const commits = stepsIn('commit', trace, { process }).some((one) => one.id > id && one.at > at && one.at < until);
-  return commits && !isDeposed ? process : undefined;
+  const stops = eventsOfKind(trace, 'crash').some(
+    (one) => one > id && trace.at(one) < until && trace.lanes[trace.lane(one)] === process,
+  );
+  const appends = stepsIn('append', trace, { process }).filter((one) => one.id > id && one.at > at && one.at < until);
+  const commits = stepsIn('commit', trace, { process });
+  const keepsUp =
+    commits.some((one) => one.id > (appends[0]?.id ?? Infinity) && one.at < until) &&
+    commits.some((one) => one.id > (appends.at(-1)?.id ?? Infinity));
+  return keepsUp && !isDeposed && !stops ? process : undefined;
 }
 
-function ofCopy(trace: Trace, send: EventId): string | undefined {
-  if (payloadAt('RequestVote', trace, send)) return reasons.oneVotePerTerm;
+function ofCopy({ scenario: { flaws }, trace }: RunSoFar, send: EventId): string | undefined {
+  if (payloadAt('RequestVote', trace, send)) return flaws.includes('forget-vote') ? undefined : reasons.oneVotePerTerm;
   if (payloadAt('RequestVoteReply', trace, send)?.granted) return reasons.countsVoterOnce;
-  if (payloadAt('AppendEntries', trace, send)?.entries.length) return reasons.keepsKnownEntries;
+  if (payloadAt('AppendEntries', trace, send)?.entries.length)
+    return flaws.includes('no-consistency-check') ? undefined : reasons.keepsKnownEntries;
   if (payloadAt('AppendEntriesReply', trace, send)?.success) return reasons.countsFollowerOnce;
   const op = payloadAt('Request', trace, send)?.op;
   return op === 'write' || op === 'append' ? reasons.appliesRequestOnce : undefined;
@@ -110,9 +159,16 @@ function ofMissing(trace: Trace, send: EventId, length: number): string | undefi
   const to = trace.lanes[trace.to(send)] ?? '';
   const sentAt = trace.at(send);
   if (payloadAt('AppendEntries', trace, send)?.entries.length === 0) {
-    const role = stepsIn('role', trace, { process: to }).find(({ id }) => id > send)?.id ?? trace.length;
+    const roles = stepsIn('role', trace, { process: to });
+    if ((roles.findLast(({ id }) => id < send)?.detail.role ?? 'follower') !== 'follower') return undefined;
+    const role = roles.find(({ id }) => id > send)?.id ?? trace.length;
     for (let id = trace.next('receive', send, role); id < role; id = trace.next('receive', id + 1, role))
-      if (trace.word(id) === 'AppendEntries' && trace.to(id) === trace.to(send) && trace.cause(id) >= send)
+      if (
+        trace.word(id) === 'AppendEntries' &&
+        trace.from(id) === trace.from(send) &&
+        trace.to(id) === trace.to(send) &&
+        trace.cause(id) >= send
+      )
         return reasons.heartbeatIsSpare(to, timeText(trace.at(id)));
     return undefined;
   }
@@ -120,8 +176,15 @@ function ofMissing(trace: Trace, send: EventId, length: number): string | undefi
   const reply = payloadAt('RequestVoteReply', trace, send);
   const term = request?.term ?? (reply?.granted ? reply.term : undefined);
   const candidate = request ? from : to;
-  const wins = electionsIn(trace).some(
+  const voter = request ? to : from;
+  const win = electionsIn(trace).find(
     ({ process, detail, at }) => process === candidate && detail.term === term && at < sentAt + length,
   );
-  return wins ? reasons.winsWithoutVote(candidate, request ? to : from) : undefined;
+  if (win === undefined) return undefined;
+  const vote = lastReceived(
+    'RequestVoteReply',
+    trace.prefix(win.id),
+    (one) => one.from === voter && one.to === candidate,
+  );
+  return vote?.payload.granted && vote.payload.term === term ? undefined : reasons.winsWithoutVote(candidate, voter);
 }

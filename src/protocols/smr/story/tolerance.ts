@@ -4,6 +4,7 @@ import { payloadAt, stepsIn } from '../algorithm/messages.ts';
 import * as strings from '../strings.ts';
 
 export const tolerance: Tolerance = {
+  despite: ['operation-reads-local-clock', 'skip-duplicate-check'],
   ofFault(fault, run) {
     const fetcher = catchesUp(fault, run, run.hit);
     if (fetcher) return { text: strings.fetchesLater(fetcher), isTolerated: true };
@@ -15,9 +16,14 @@ export const tolerance: Tolerance = {
 /** The replica that loses entries to the fault, and applies them later. */
 function catchesUp(fault: Fault, { scenario, trace }: RunSoFar, hit: readonly EventId[]): ProcessId | undefined {
   const appliesAfter = (process: ProcessId, index: number, since: number) =>
-    stepsIn('apply', trace, { process }).some(({ at, detail }) => at > since && detail.index === index);
+    stepsIn('apply', trace, { process }).some(
+      ({ at, detail }) => at > since && detail.index === index && !detail.replayed,
+    );
+  // An outage of the sequencer matters because no command gets an index.
+  if ('process' in fault && fault.process === scenario.processes[0]) return undefined;
   if (fault.kind === 'wipe')
-    return scenario.processes.indexOf(fault.process) > 0 && appliesAfter(fault.process, 1, fault.at)
+    return stepsIn('apply', trace, { process: fault.process }).some(({ at }) => at < fault.at) &&
+      appliesAfter(fault.process, 1, fault.at)
       ? fault.process
       : undefined;
   const send = hit.find((id) => trace.word(id) === 'Entries');
@@ -29,12 +35,13 @@ function catchesUp(fault: Fault, { scenario, trace }: RunSoFar, hit: readonly Ev
 
 function whyHarmless(fault: Fault, { scenario, trace }: RunSoFar, [send]: readonly EventId[]): string | undefined {
   if (fault.kind === 'trigger') return fault.timer === 'catchUp' ? strings.fetchOnlyAsks : undefined;
-  if (fault.kind === 'crash' || fault.kind === 'isolate') {
+  if (fault.kind === 'crash' || fault.kind === 'pause' || fault.kind === 'isolate') {
     const { process, at, until = Infinity } = fault;
     const goesOn = stepsIn('append', trace).some((one) => one.at > at && one.at < until);
     return goesOn && scenario.processes.indexOf(process) > 0 ? strings.waitsForNoReplica(process) : undefined;
   }
   if (fault.kind !== 'duplicate' || send === undefined) return undefined;
   if (trace.word(send) === 'Entries') return strings.knowsIndex;
+  if (scenario.flaws.includes('skip-duplicate-check')) return undefined;
   return ['Request', 'Order'].includes(trace.word(send)) ? strings.repeatIsHarmless : undefined;
 }

@@ -1,6 +1,6 @@
 /** A majority of servers is enough, and a session outlives a short silence. */
 import { lengthText } from '../../../core/base/words.ts';
-import { durationsOnly, type Fault, majorityNeed, type Tolerance, tolerated } from '../../../core/sim/define.ts';
+import { durationsOnly, eventsOfKind, type Fault, majorityNeed, type Tolerance } from '../../../core/sim/define.ts';
 import type { Why } from '../../../core/sim/protocol/tolerance.ts';
 import { endsOf } from '../../../story/find-messages.ts';
 import { stepsIn } from '../algorithm/messages.ts';
@@ -9,6 +9,7 @@ import { clientIn } from './overview.ts';
 type FaultedRun = Parameters<NonNullable<Tolerance['ofFault']>>[1];
 
 export const tolerance: Tolerance = {
+  despite: ['no-second-look', 'no-guid', 'no-zxid-check'],
   needs: ({ scenario }) => [majorityNeed(scenario.processes)],
   ofClock: durationsOnly,
   ofFault,
@@ -23,6 +24,13 @@ function ofFault(fault: Fault, { scenario, trace, world, hit }: FaultedRun): Why
   const client = id === undefined ? undefined : clientIn(world, id);
   if (client?.status !== 'up' || client.session === null) return undefined;
   if (stepsIn('time-out', trace).some(({ detail }) => detail.client === id)) return undefined;
-  const timeout = lengthText(client.options.sessionTimeout);
-  return tolerated(`A session ends only after ${timeout} without a heartbeat, so ${id} keeps its session.`);
+  const { sessionTimeout } = client.options;
+  const start = stopped ? fault.at : trace.at(hit[0] ?? 0);
+  const end = stopped ? ('until' in fault && fault.until) || Infinity : trace.at(hit.at(-1) ?? 0);
+  // The client is in touch with a server before and after a silence that is shorter than the timeout.
+  const heard = eventsOfKind(trace, 'receive').filter((one) => trace.lanes[trace.to(one)] === id);
+  const isBack = heard.some((one) => trace.word(one) === 'Pong' && trace.at(trace.cause(one)) > end);
+  if (!isBack || end - start >= sessionTimeout || !heard.some((one) => trace.at(one) <= start)) return undefined;
+  const text = `A session ends only after ${lengthText(sessionTimeout)} without a heartbeat, so ${id} keeps its session.`;
+  return { text, isTolerated: true, isOnlyIfHarmless: true };
 }
