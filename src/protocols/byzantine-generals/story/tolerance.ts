@@ -15,6 +15,7 @@ import type { Why } from '../../../core/sim/protocol/tolerance.ts';
 import { traitorsIn } from '../algorithm/lies.ts';
 import { general } from '../algorithm/machine.ts';
 import { stepsIn } from '../algorithm/messages.ts';
+import { loyalWith } from './outcome.ts';
 import { reportsOf } from './reports.ts';
 import { excessRisk, faultyIn, shortageRisk } from './risk.ts';
 
@@ -54,11 +55,13 @@ function ofFaultyGeneral(fault: Fault, run: Run): Why | undefined {
 }
 
 /** Beyond the promise, what a lieutenant does without a message explains the decision. */
-function ofSilence(who: ProcessId, { at }: Fault, { scenario, trace }: Run): Why | undefined {
+function ofSilence(who: ProcessId, { at }: Fault, run: Run): Why | undefined {
+  const { scenario, trace, world } = run;
   const isTraitor = traitorsIn(scenario, at).has(who);
   const reports = [...reportsOf(trace, trace.length).values()].filter(({ from }) => from === who);
   if (reports.length > 0 && reports.every(({ outcome }) => outcome === 'heard')) return undefined;
   const rule = 'that does not arrive within its round counts as “retreat”.';
   const text = isTraitor ? `${who} is a traitor anyway, and a message ${rule}` : `A message ${rule}`;
-  return { text, isTolerated: isTraitor };
+  const disagree = loyalWith('attack', world, run).length > 0 && loyalWith('retreat', world, run).length > 0;
+  return { text, isTolerated: isTraitor && !disagree };
 }

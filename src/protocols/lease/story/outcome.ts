@@ -40,11 +40,12 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling {
   return { ...told, result: 'allowed', text: `${plain} ${DRIFT.text}`, plain, phrases: { fault }, risk: DRIFT };
 }
 
-/** No other client takes over, so a missing check at the resource is not the danger. */
+/** Among several flaws, this one is the danger: a missing check at the resource matters only after a takeover. */
 function riskOfNoExpiry(world: World, { scenario }: RunSoFar): Risk | undefined {
-  return scenario.flaws.includes('never-expire') && !leasesExpire(world)
+  return scenario.flaws.length > 1 && scenario.flaws.includes('never-expire') && !leasesExpire(world)
     ? {
         text: 'Leases never expire, so no client takes over from a silent holder. If the holder stays down, all writes stop.',
+        damage: 'granted',
       }
     : undefined;
 }

@@ -3,14 +3,17 @@
 import {
   type AtEvent,
   type AtStep,
+  isCut,
   type MessageQuery,
   narration,
   type Occasion,
   stateIn,
   statesIn,
   type Telling,
+  withStatus,
 } from '../../../core/sim/define.ts';
-import { lackOfMajority } from '../../common/leader.ts';
+import { lackOfMajority, roleIn } from '../../common/leader.ts';
+import { isForced } from '../../common/past-events.ts';
 import { tellRetryWithCause } from '../../common/retries.ts';
 import { type Ballot, isBelow, isSame } from '../../consensus/algorithm/ballot.ts';
 import { mayFollow } from '../algorithm/acceptor.ts';
@@ -57,8 +60,17 @@ function ofCandidate(at: Occasion): Telling {
   const minority = minorityOf(at);
   if (minority)
     return { text: `${who} times out and starts phase 1. ${minority}`, title: 'Too few can promise', phrases };
-  const text = `${who} times out and starts phase 1: one prepare covers all open slots.`;
+  const leader = leaderBehindCut(at);
+  const text = leader
+    ? `${who} cannot hear the leader ${leader} over the cut link. It times out and starts phase 1.`
+    : `${who} times out and starts phase 1: one prepare covers all open slots.`;
   return { text, title: `${who} prepares`, phrases };
+}
+
+function leaderBehindCut({ who, past, event, world }: Occasion): string | undefined {
+  const leader = stepsIn('lead', past, { latest: 1 })[0]?.process;
+  if (leader === undefined || isForced(past, event.id) || roleIn(world(), leader) !== 'leader') return undefined;
+  return withStatus(world(), 'up', [leader]).find((id) => isCut(world(), id, who));
 }
 
 function promisesFor(ballot: Ballot): MessageQuery {

@@ -84,7 +84,9 @@ function tellUnanswered(fault: Fault, { scenario, trace }: RunSoFar, hit: readon
   if (asked === undefined) return undefined;
   const next = requests.find((id) => id > asked && trace.from(id) === trace.from(asked));
   if (next === undefined || trace.to(next) === lane || trace.kind(trace.cause(next)) !== 'timer') return undefined;
-  return reasons.asksAnother(trace.lanes[trace.from(asked)] ?? '', process);
+  // Without a working leader, no other server would have answered either.
+  const goesOn = stepsIn('commit', trace).some((one) => one.id > next && one.at < until);
+  return goesOn ? reasons.asksAnother(trace.lanes[trace.from(asked)] ?? '', process) : undefined;
 }
 
 function whyHarmless(fault: Fault, run: RunSoFar, [send, second]: readonly EventId[]): string | undefined {
