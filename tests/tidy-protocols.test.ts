@@ -49,7 +49,10 @@ describe.each([...new Set(protocols.filter(isPublished).map(({ id }) => folderOf
   });
 
   it('tells by a table, from decisions and typed queries', () => {
-    expect(matches('story/', /export function tell\(|\bflaws\b[.,) ]+(includes|some|length)|\.extra\(/g)).toEqual([]);
+    expect(matches('story/', /export function tell\(|\.extra\(/g)).toEqual([]);
+    // A changed rule can stand in for a flaw, or undo one. A tolerance is never asked under a changed rule.
+    const readsFlaws = matches('story/', /\bflaws\b[.,) ]+(includes|some|length)/g);
+    expect(readsFlaws.filter((one) => !one.startsWith('story/tolerance'))).toEqual([]);
     expect(matches('', /\bObject\(|\bTold\b[<\s]*[={]|\bMOST_/g)).toEqual([]);
   });
 });

@@ -21,7 +21,7 @@ it.each([
 @1.5s crash S3
 @2s crash S2`,
     'allowed',
-    /only 2 of 5 servers.*S2, S3 and S4 are down/,
+    /2 of 5 servers are not a majority.*S2, S3 and S4 are down/,
     /split the votes/,
   ],
   [

@@ -56,8 +56,8 @@ export function whyThisVerdict(
   if (difference === 'better') return undefined;
   if (difference === 'slower') return why(false) ?? why(true);
   if (isWorse(difference)) return why(false) ?? tellNewFailure(comparison, outcome);
-  // The damage differs, so that the fault is tolerated would be no reason.
-  if (difference === 'same' && !endsAlike(comparison)) return why(false);
+  // Beside more damage, that the fault is tolerated would be no reason.
+  if (difference === 'same' && !endsAlike(comparison)) return why(false) ?? (isWorseAtAll ? undefined : why(true));
   if (faults.length > 0) return joined([tellEarlierWork(comparison, faults), why(true)]) || undefined;
   const former = whyOf(other.run, now.run, addedFaults(other.run, now.run.scenario), true, isWorseAtAll)?.text;
   return former && strings.didNoHarm(former);

@@ -52,7 +52,7 @@ function claimRows({ now, other, finding, difference }: Comparison): readonly Ro
   return [broken, saved].flatMap((claim) => {
     const monitor = monitors.find(({ id }) => id === claim);
     if (monitor === undefined) return [];
-    const name = strings.claim(withoutStop(abridged(firstSentences(monitor.claim, 1), 200)));
+    const name = strings.quoted(withoutStop(abridged(firstSentences(monitor.claim, 1), 200)));
     return [{ name, before: standingIn(other, monitor.id), now: standingIn(now, monitor.id) }];
   });
 }

@@ -59,10 +59,10 @@ export function* tellEdit(comparison: Comparison, faults: readonly number[], row
   if (harm && !isWorse(difference)) return told(isStory, moments.slice(0, isStory ? 2 : 1), lacking(harm));
   if (isStory) return told(true, moments, [otherLine, caveat]);
 
-  const one = moments.slice(0, 1);
+  const outcome = (yield* findOutcome(run))?.brief ?? '';
+  const one = moments.filter(({ text, result }) => result === 'broken' || !outcome.includes(text)).slice(0, 1);
   const weighty = one.filter(({ weight }) => weight === 'key' || weight === 'harm');
   if (breaksBefore(comparison, faults)) return told(false, weighty, [strings.breaksEarlier]);
-  const outcome = (yield* findOutcome(run))?.brief ?? '';
   const reason = whyThisVerdict(
     comparison,
     faults,

@@ -240,7 +240,7 @@ export function isUnjudged(now: Account, other: Account): boolean {
   const isUpheld = run.verdicts.some(({ claim, holds }) => claim === broken?.claim && holds === true);
   if (broken === undefined) return false;
   return (
-    (told?.result === 'allowed' && (!isUpheld || told.text === other.told?.text)) ||
+    (told?.result === 'allowed' && (!isUpheld || told.risk !== undefined || told.text === other.told?.text)) ||
     (broken.type !== 'safety' && status === 'short')
   );
 }

@@ -33,8 +33,9 @@ export function doubtAbout(run: Simulation, told: OutcomeTelling | undefined): D
 /** For a run without damage: why nothing promises that. */
 export function riskOf(run: Simulation, told: OutcomeTelling | undefined): Risk | undefined {
   if (told?.risk !== undefined) return told.risk;
-  const flaw = flawsInForce(run).find(({ breaks }) => breaks.length > 0);
-  if (flaw !== undefined && !told?.toleratesFlaws) return { text: strings.lacksRule(asSentence(flaw.rule)) };
+  const flaws = told?.toleratesFlaws ? [] : flawsInForce(run).filter(({ breaks }) => breaks.length > 0);
+  if (flaws.length > 1) return { text: strings.hasFlaws(flaws.map(({ title }) => strings.quoted(title))) };
+  if (flaws[0] !== undefined) return { text: strings.lacksRule(asSentence(flaws[0].rule)) };
   // A changed rule may well be safe, but no single run shows that.
   return run.scenario.rules && hasDeparted(run) ? { text: noProof } : undefined;
 }

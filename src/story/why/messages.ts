@@ -45,7 +45,7 @@ function tellOthers(trace: Trace, send: EventId, { among, count, by = among, nou
 }
 
 /** The same message arrives in its place, or the next of a routine. A client may ask another server. */
-export function tellRepeat(run: Simulation, send: EventId): string | undefined {
+export function tellRepeat(run: Simulation, send: EventId, since = 0): string | undefined {
   const { trace } = run;
   const [own] = arrivalsOf(trace, send);
   if (trace.streams && own !== undefined)
@@ -55,6 +55,7 @@ export function tellRepeat(run: Simulation, send: EventId): string | undefined {
   const isPeriodic = isRegular && trace.kind(Math.max(handlerOf(trace, send), 0)) !== 'receive';
   const arrival = eventsOfKind(trace.prefix(own ?? trace.length), 'receive').find(
     (id) =>
+      trace.at(id) >= since &&
       trace.at(trace.cause(id)) > trace.at(send) &&
       trace.word(id) === trace.word(send) &&
       trace.from(id) === trace.from(send) &&

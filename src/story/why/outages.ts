@@ -98,7 +98,7 @@ export function tellCatchUp(run: Simulation, fault: Fault): string | undefined {
       .filter(isLostTo(trace, fault))
       .map((id) => trace.cause(id));
     const send = lost.find((id) => !isRoutine(run, id)) ?? lost[0];
-    return send === undefined ? undefined : tellRepeat(run, send);
+    return send === undefined ? undefined : tellRepeat(run, send, fault.at);
   }
   const { process, until = Infinity } = fault;
   if (until > reached) return undefined;

@@ -1,7 +1,7 @@
 /** The answer to a press: its rows, and the names of edits. */
 import { list } from '../language.ts';
 
-export const claim = (words: string) => `“${words}”`;
+export const quoted = (words: string) => `“${words}”`;
 export const holds = 'holds';
 export const brokenAt = (time: string) => `broken at ${time}`;
 export const notJudged = 'not judged';
@@ -56,3 +56,4 @@ export const findUnlucky = 'Find an unlucky run';
 export const lacksRule = (rule: string) => `It leaves out a rule: “${rule}”`;
 export const areSplitOff = (names: readonly string[], count: number) =>
   `${list(names)} ${count === 1 ? 'is' : 'are'} split off`;
+export const hasFlaws = (flaws: readonly string[]) => `It has the flaws ${list(flaws)}.`;

@@ -166,7 +166,7 @@ describe('the outcome', () => {
     ['three-phase-commit/all-vote-yes', 'fine', '9 transactions committed'],
     ['three-phase-commit/partition', 'allowed', 'not atomic'],
     ['saga/no-compensation', 'broken', 'has paid'],
-    ['tcp-connection/cold-start', 'fine', '120 bytes over 4 connections'],
+    ['tcp-connection/cold-start', 'fine', 'Each of the 4 connections'],
   ])('of %s is %s', (name, result, words) => {
     expect(outcomeOf(galleryRun(name))).toMatchObject({ result, text: expect.stringContaining(words) });
   });

@@ -12,7 +12,7 @@ it.each([
   ],
   ['lease/acquire-and-renew', ['@1s drop first Renew'], 'has time to try again'],
   ['lease/acquire-and-renew', ['@1s crash S2'], 'Client 2 only waits for the lease'],
-  ['lease/acquire-and-renew', ['break no-check-at-store never-expire'], 'lucky. Leases never expire'],
+  ['lease/acquire-and-renew', ['break no-check-at-store never-expire'], 'and “Leases never expire”'],
 ])('the answer in %s to the last of %j says: %s', (path, lines, words) => {
   expect(answerToLastLine(path, lines)).toContain(words);
 });

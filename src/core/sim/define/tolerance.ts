@@ -1,7 +1,7 @@
 /** The usual parts of a protocol's `tolerance`. */
 import * as strings from '#strings/why.ts';
 import { timeText } from '../../base/words.ts';
-import type { ProcessId } from '../../model/scenario.ts';
+import type { ProcessId, Scenario } from '../../model/scenario.ts';
 import type { ClockFault, Need, Recovery, Tolerance, Why } from '../protocol/tolerance.ts';
 import type { FoundStep } from './reader.ts';
 
@@ -11,6 +11,11 @@ export function tolerated(text: string | false | undefined): Why | undefined {
 
 export function harmful(text: string | undefined): Why | undefined {
   return text ? { text, isTolerated: false } : undefined;
+}
+
+/** Whether the scenario leaves out no rule and changes none. */
+export function isOriginal({ flaws, rules }: Scenario): boolean {
+  return flaws.length === 0 && rules === undefined;
 }
 
 export function majorityNeed(

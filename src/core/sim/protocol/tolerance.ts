@@ -13,6 +13,11 @@ interface FinishedRun {
   readonly world: World;
 }
 
+export interface FaultedRun extends FinishedRun {
+  /** The send events of the messages that the fault drops, delays or copies. */
+  readonly hit: readonly EventId[];
+}
+
 /** It is asked only about runs with the original rules, or with the flaws of `despite`. */
 export interface Tolerance {
   /** The ids of the flaws under which all its sentences stay true. */
@@ -20,8 +25,8 @@ export interface Tolerance {
   needs?(run: FinishedRun): readonly Need[];
   recoveries?(run: FinishedRun): readonly Recovery[];
   ofClock?(fault: ClockFault, run: FinishedRun): Why | undefined;
-  /** Asked before the general reasons. `hit` has the send events of the messages that the fault drops, delays or copies. */
-  ofFault?(fault: Fault, run: FinishedRun & { readonly hit: readonly EventId[] }): Why | undefined;
+  /** Asked before the general reasons. */
+  ofFault?(fault: Fault, run: FaultedRun): Why | undefined;
 }
 
 export interface Why {

@@ -1,14 +1,12 @@
 /** Why the client gets the right time despite a fault. */
-import { type Fault, type Tolerance, tolerated } from '../../../core/sim/define.ts';
+import { type Fault, type FaultedRun, type Tolerance, tolerated } from '../../../core/sim/define.ts';
 import type { Why } from '../../../core/sim/protocol/tolerance.ts';
 import { stepsIn } from '../algorithm/messages.ts';
 import { isOutOfBound } from '../claims/claims.ts';
 
-type Run = Parameters<NonNullable<Tolerance['ofFault']>>[1];
-
 export const tolerance: Tolerance = { despite: ['trust-the-first-server'], ofFault };
 
-function ofFault(fault: Fault, { scenario, trace, hit }: Run): Why | undefined {
+function ofFault(fault: Fault, { scenario, trace, hit }: FaultedRun): Why | undefined {
   const [client, ...servers] = scenario.processes;
   const accepted = stepsIn('accept', trace).filter(({ at }) => at >= fault.at);
   if (accepted.length === 0 || accepted.some(isOutOfBound)) return undefined;

@@ -1,15 +1,13 @@
 /** Whatever goes wrong at one general is no worse than its treason. */
 import { count } from '../../../core/base/words.ts';
 import {
-  type EventId,
   eventsOfKind,
   type Fault,
+  type FaultedRun,
   type ProcessId,
-  type RunSoFar,
   statesIn,
   type Tolerance,
   tolerated,
-  type World,
 } from '../../../core/sim/define.ts';
 import type { Why } from '../../../core/sim/protocol/tolerance.ts';
 import { traitorsIn } from '../algorithm/lies.ts';
@@ -19,14 +17,12 @@ import { loyalWith } from './outcome.ts';
 import { reportsOf } from './reports.ts';
 import { excessRisk, faultyIn, shortageRisk } from './risk.ts';
 
-type Run = RunSoFar & { readonly world: World; readonly hit: readonly EventId[] };
-
 export const tolerance: Tolerance = {
   despite: ['three-of-three', 'trust-the-commander', 'accept-unsigned'],
   ofFault: (fault, run) => ofDelay(fault, run) ?? ofFaultyGeneral(fault, run),
 };
 
-function ofDelay({ kind }: Fault, { trace, hit }: Run): Why | undefined {
+function ofDelay({ kind }: Fault, { trace, hit }: FaultedRun): Why | undefined {
   if (kind !== 'delay' || hit.length === 0) return undefined;
   const arrivals = eventsOfKind(trace, 'receive').filter((id) => hit.includes(trace.cause(id)));
   const isInTime =
@@ -34,7 +30,7 @@ function ofDelay({ kind }: Fault, { trace, hit }: Run): Why | undefined {
   return tolerated(isInTime && 'The message still arrives within its round, and generals act only when a round ends.');
 }
 
-function ofFaultyGeneral(fault: Fault, run: Run): Why | undefined {
+function ofFaultyGeneral(fault: Fault, run: FaultedRun): Why | undefined {
   const { trace, world, hit } = run;
   const [commander] = statesIn(general, world);
   const faulty = faultyIn(run);
@@ -55,7 +51,7 @@ function ofFaultyGeneral(fault: Fault, run: Run): Why | undefined {
 }
 
 /** Beyond the promise, what a lieutenant does without a message explains the decision. */
-function ofSilence(who: ProcessId, { at }: Fault, run: Run): Why | undefined {
+function ofSilence(who: ProcessId, { at }: Fault, run: FaultedRun): Why | undefined {
   const { scenario, trace, world } = run;
   const isTraitor = traitorsIn(scenario, at).has(who);
   const reports = [...reportsOf(trace, trace.length).values()].filter(({ from }) => from === who);

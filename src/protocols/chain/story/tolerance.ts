@@ -6,6 +6,7 @@ import {
   type EventId,
   eventsOfKind,
   type Fault,
+  type FaultedRun,
   majorityNeed,
   statesIn,
   type Tolerance,
@@ -16,14 +17,13 @@ import {
 import { endOf } from '../../../core/sim/engine/script.ts';
 import type { Why } from '../../../core/sim/protocol/tolerance.ts';
 import { endsOf } from '../../../story/find-messages.ts';
+import { isHeardSoon } from '../../common/tolerance.ts';
 import { isController } from '../algorithm/configuration.ts';
 import { controlPlane } from '../algorithm/control-plane.ts';
 import { type Announced, payloadAt, stepsIn } from '../algorithm/messages.ts';
 import { hasLease } from '../algorithm/reads.ts';
 import { serverIn } from '../algorithm/server.ts';
 import { leaseOf } from '../algorithm/state.ts';
-
-type FaultedRun = Parameters<NonNullable<Tolerance['ofFault']>>[1];
 
 export const tolerance: Tolerance = {
   despite: ['reply-from-head', 'accept-stale-epoch', 'no-lease', 'serve-dirty'],
@@ -167,17 +167,6 @@ function isAnsweredAnyway({ trace, hit }: FaultedRun): boolean {
         return reply?.done && reply.request === number;
       })
     );
-  });
-}
-
-/** After each heartbeat that the fault hits, one arrives on the same link within `slack`. */
-function isHeardSoon({ trace, hit }: FaultedRun, slack: number): boolean {
-  const arrivals = eventsOfKind(trace, 'receive').filter((id) => trace.word(trace.cause(id)) === 'Heartbeat');
-  return hit.every((send) => {
-    const next = arrivals.find(
-      (id) => id > send && trace.from(id) === trace.from(send) && trace.to(id) === trace.to(send),
-    );
-    return next !== undefined && trace.at(next) - trace.at(send) <= slack;
   });
 }
 

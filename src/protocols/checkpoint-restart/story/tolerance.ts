@@ -1,21 +1,17 @@
 /** Independent tasks can move to another node. Nodes in step all wait for the slowest. */
 import {
-  type EventId,
   eventsOfKind,
   type Fault,
+  type FaultedRun,
   harmful,
-  type RunSoFar,
   type Tolerance,
   tolerated,
-  type World,
 } from '../../../core/sim/define.ts';
 import type { Why } from '../../../core/sim/protocol/tolerance.ts';
 import { wipedAt } from '../../common/past-events.ts';
 import { coordinatorIn, isInStep } from '../algorithm/coordinator.ts';
 import { payloadAt, stepsIn } from '../algorithm/messages.ts';
 import { COORDINATOR } from '../algorithm/options.ts';
-
-type Run = RunSoFar & { readonly world: World; readonly hit: readonly EventId[] };
 
 export const tolerance: Tolerance = {
   despite: ['skip-lost-steps'],
@@ -29,7 +25,7 @@ export const tolerance: Tolerance = {
     })),
 };
 
-function ofMessage({ kind }: Fault, { trace, world, hit: [send, second] }: Run): Why | undefined {
+function ofMessage({ kind }: Fault, { trace, world, hit: [send, second] }: FaultedRun): Why | undefined {
   if (send === undefined || second !== undefined) return undefined;
   const arrivals = eventsOfKind(trace, 'receive').filter((id) => trace.cause(id) === send).length;
   if (kind === 'duplicate')
@@ -53,7 +49,7 @@ function ofMessage({ kind }: Fault, { trace, world, hit: [send, second] }: Run):
   return tolerated(`All nodes wait for the slowest, but ${COORDINATOR} does not time out on ${node}.`);
 }
 
-function ofProcess(fault: Fault, run: Run): Why | undefined {
+function ofProcess(fault: Fault, run: FaultedRun): Why | undefined {
   const { scenario, trace, world } = run;
   if (!('process' in fault) || stepsIn('end', trace).some(({ at }) => at < fault.at)) return undefined;
   const { process, kind } = fault;

@@ -1,15 +1,13 @@
 /** What one sender or one packet means to the others on the line. */
-import { type Fault, harmful, type Tolerance, tolerated } from '../../../core/sim/define.ts';
+import { type Fault, type FaultedRun, harmful, type Tolerance, tolerated } from '../../../core/sim/define.ts';
 import type { Why } from '../../../core/sim/protocol/tolerance.ts';
 import { sendersIn } from '../algorithm/cast.ts';
 import { stepsIn } from '../algorithm/messages.ts';
 import { hasCircuits, switchIn } from '../algorithm/switch.ts';
 
-type Run = Parameters<NonNullable<Tolerance['ofFault']>>[1];
-
 export const tolerance: Tolerance = { despite: ['no-reservation'], ofFault };
 
-function ofFault(fault: Fault, { scenario, trace, world, hit }: Run): Why | undefined {
+function ofFault(fault: Fault, { scenario, trace, world, hit }: FaultedRun): Why | undefined {
   if (fault.kind === 'duplicate')
     return tolerated('A copy takes at most one more slot, and tells the receiver nothing new.');
   if (hit.length > 0 && fault.kind !== 'delay')

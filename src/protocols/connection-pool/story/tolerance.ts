@@ -2,6 +2,7 @@
 import {
   eventsOfKind,
   type Fault,
+  type FaultedRun,
   harmful,
   statesIn,
   type Tolerance,
@@ -13,11 +14,9 @@ import type { Why } from '../../../core/sim/protocol/tolerance.ts';
 import { client } from '../algorithm/client.ts';
 import { CLIENT, messageAt, SERVER, stepsIn } from '../algorithm/messages.ts';
 
-type Run = Parameters<NonNullable<Tolerance['ofFault']>>[1];
-
 export const tolerance: Tolerance = { despite: ['reuse-after-timeout'], ofFault };
 
-function ofFault(fault: Fault, { scenario, trace, world, hit }: Run): Why | undefined {
+function ofFault(fault: Fault, { scenario, trace, world, hit }: FaultedRun): Why | undefined {
   if (fault.kind === 'wipe' && fault.process === SERVER)
     return tolerated(`In this model ${SERVER} stores nothing: it just answers each segment.`);
   const [send, second] = hit;

@@ -1,27 +1,22 @@
 /** Replicas work alone, and each sync brings what one of them lacks. */
 
 import { own } from '../../../core/base/own.ts';
-import type { Scenario } from '../../../core/model/scenario.ts';
 import {
-  type EventId,
   type Fault,
+  type FaultedRun,
   independentReplicas,
-  type ProcessId,
   statesIn,
   type Tolerance,
   tolerated,
   type World,
 } from '../../../core/sim/define.ts';
-import { endOf } from '../../../core/sim/engine/script.ts';
 import type { Why } from '../../../core/sim/protocol/tolerance.ts';
-import { endsOf } from '../../../story/find-messages.ts';
 import { survivors, wipeHarm } from '../../common/replication.ts';
+import { isHitAgain, ofIdleReplica } from '../../common/tolerance.ts';
 import { replica } from '../algorithm/replica.ts';
 import { mergedCounts } from '../algorithm/types/counter.ts';
 import { comparesTags } from '../algorithm/types/or-set.ts';
 import { replicationOf, survivorsAgree } from './work.ts';
-
-type FaultedRun = Parameters<NonNullable<Tolerance['ofFault']>>[1];
 
 export const tolerance: Tolerance = {
   despite: ['merge-by-union', 'merge-by-sum'],
@@ -36,29 +31,9 @@ const ANY_ORDER: Readonly<Record<string, string>> = {
   Sync: 'A sync only asks for missing updates, so it can come late or twice.',
 };
 
-function ofCrash(fault: Fault, { scenario, trace, world, hit }: FaultedRun): Why | undefined {
-  if (fault.kind !== 'crash' || !scenario.processes.includes(fault.process) || !survivorsAgree(world)) return undefined;
-  const { process } = fault;
-  const isOfClient = (id: EventId) => Object.values(endsOf(trace, id)).some((end) => scenario.clients.includes(end));
-  if (hit.some(isOfClient) || isHitAgain(fault, process, scenario)) return undefined;
-  if (survivors(world).includes(process))
-    return tolerated(
-      `No request reaches ${process} while it is down; it keeps its updates on disk, and a sync brings anything it missed.`,
-    );
-  const text = `No request reaches ${process} after the crash, and no other replica waits for it.`;
-  return { text, isTolerated: true, isOnlyIfHarmless: true };
-}
-
-/** Another fault stops the process or takes its disk while this one lasts. */
-function isHitAgain(fault: Fault, process: ProcessId, { faults }: Scenario): boolean {
-  return faults.some(
-    (one) =>
-      one !== fault &&
-      (one.kind === 'crash' || one.kind === 'pause' || one.kind === 'wipe') &&
-      one.process === process &&
-      one.at <= (endOf(fault) ?? Infinity) &&
-      fault.at <= (one.kind === 'wipe' ? one.at : (one.until ?? Infinity)),
-  );
+function ofCrash(fault: Fault, run: FaultedRun): Why | undefined {
+  const recovery = 'it keeps its updates on disk, and a sync brings anything it missed';
+  return survivorsAgree(run.world) ? ofIdleReplica(fault, run, recovery) : undefined;
 }
 
 function whyTolerated(fault: Fault, run: FaultedRun): string | undefined {

@@ -3,6 +3,7 @@ import { lengthText } from '../../../core/base/words.ts';
 import {
   type Fault,
   harmful,
+  isOriginal,
   type Risk,
   type RunSoFar,
   statesIn,
@@ -38,8 +39,9 @@ export const tolerance: Tolerance = {
   },
 };
 
-export function riskIn(world: World, { scenario: { faults, flaws }, trace }: RunSoFar): Risk | undefined {
-  if (flaws.includes('ignore-drift')) return undefined;
+export function riskIn(world: World, { scenario, trace }: RunSoFar): Risk | undefined {
+  if (!isOriginal(scenario)) return undefined;
+  const { faults } = scenario;
   const canRead = (fault: Fault) =>
     'process' in fault &&
     (world.processes.some(({ id, status }) => id === fault.process && status === 'up') ||

@@ -4,17 +4,17 @@ import {
   durationsOnly,
   eventsOfKind,
   type Fault,
+  type FaultedRun,
   harmful,
   statesIn,
   type Tolerance,
   tolerated,
 } from '../../../core/sim/define.ts';
 import type { Why } from '../../../core/sim/protocol/tolerance.ts';
+import { isHeardSoon } from '../../common/tolerance.ts';
 import { allWritten, chunkserver } from '../algorithm/chunkserver.ts';
 import { stepsIn } from '../algorithm/messages.ts';
 import { isMaster } from '../algorithm/options.ts';
-
-type FaultedRun = Parameters<NonNullable<Tolerance['ofFault']>>[1];
 
 export const tolerance: Tolerance = {
   despite: ['reply-before-secondaries', 'grant-before-expiry', 'no-version'],
@@ -52,15 +52,4 @@ function ofFault(fault: Fault, run: FaultedRun): Why | undefined {
   return holdsUp && hitsReplica && !allWritten(server, { confirmed: 0, secondaries: 1 })
     ? harmful('An append succeeds only when every current replica has received and written the record.')
     : undefined;
-}
-
-/** After each heartbeat that the fault hits, one arrives on the same link within `slack`. */
-function isHeardSoon({ trace, hit }: FaultedRun, slack: number): boolean {
-  const arrivals = eventsOfKind(trace, 'receive').filter((id) => trace.word(trace.cause(id)) === 'Heartbeat');
-  return hit.every((send) => {
-    const next = arrivals.find(
-      (id) => id > send && trace.from(id) === trace.from(send) && trace.to(id) === trace.to(send),
-    );
-    return next !== undefined && trace.at(next) - trace.at(send) <= slack;
-  });
 }

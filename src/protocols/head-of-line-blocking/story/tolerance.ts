@@ -1,16 +1,14 @@
 /** Why the page does not wait for an acknowledgement, and why a copy does no harm. */
-import { type Fault, type Tolerance, tolerated } from '../../../core/sim/define.ts';
+import { type Fault, type FaultedRun, type Tolerance, tolerated } from '../../../core/sim/define.ts';
 import type { Why } from '../../../core/sim/protocol/tolerance.ts';
 import { stepsIn } from '../algorithm/messages.ts';
-
-type Run = Parameters<NonNullable<Tolerance['ofFault']>>[1];
 
 export const tolerance: Tolerance = {
   despite: ['deliver-out-of-order', 'no-de-duplication', 'no-retransmission'],
   ofFault,
 };
 
-function ofFault(fault: Fault, { scenario: { flaws }, trace, hit }: Run): Why | undefined {
+function ofFault(fault: Fault, { scenario: { flaws }, trace, hit }: FaultedRun): Why | undefined {
   const { kind } = fault;
   const dropsCopies = !flaws.includes('no-de-duplication');
   if (kind === 'trigger' && fault.timer === 'retransmit')

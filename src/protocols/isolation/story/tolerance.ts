@@ -1,18 +1,15 @@
 /** Statements are numbered, and only a commit survives a crash. */
 import { isSame } from '../../../core/base/is-same.ts';
 import {
-  type EventId,
   eventsOfKind,
   type Fault,
+  type FaultedRun,
   harmful,
-  type RunSoFar,
   type Tolerance,
   tolerated,
 } from '../../../core/sim/define.ts';
 import type { Why } from '../../../core/sim/protocol/tolerance.ts';
 import { payloadAt, stepsIn } from '../algorithm/messages.ts';
-
-type Run = RunSoFar & { readonly hit: readonly EventId[] };
 
 export const tolerance: Tolerance = {
   despite: [
@@ -26,7 +23,7 @@ export const tolerance: Tolerance = {
   ofFault: (fault, run) => ofCrash(fault, run) ?? ofMessage(fault, run),
 };
 
-function ofCrash(fault: Fault, { scenario, trace }: Run): Why | undefined {
+function ofCrash(fault: Fault, { scenario, trace }: FaultedRun): Why | undefined {
   if (fault.kind !== 'crash' || !scenario.processes.includes(fault.process)) return undefined;
   const restart = eventsOfKind(trace, 'restart').find(
     (id) => trace.at(id) >= fault.at && trace.lanes[trace.lane(id)] === fault.process,
@@ -35,7 +32,7 @@ function ofCrash(fault: Fault, { scenario, trace }: Run): Why | undefined {
   return harmful('Only committed transactions survive a crash, so the database rolls back those that were open.');
 }
 
-function ofMessage({ kind }: Fault, { trace, hit: [send] }: Run): Why | undefined {
+function ofMessage({ kind }: Fault, { trace, hit: [send] }: FaultedRun): Why | undefined {
   if (send === undefined) return undefined;
   const reply = payloadAt('Result', trace, send);
   const client = trace.lanes[reply ? trace.to(send) : trace.from(send)];

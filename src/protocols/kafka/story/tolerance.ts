@@ -1,15 +1,14 @@
 /** The controller replaces a leader, and shrinks the in-sync replicas. */
 
 import { lengthText } from '../../../core/base/words.ts';
-import { eventsOfKind, type Fault, harmful, statesIn, type Tolerance, tolerated } from '../../../core/sim/define.ts';
+import { type Fault, type FaultedRun, harmful, statesIn, type Tolerance, tolerated } from '../../../core/sim/define.ts';
 import type { Why } from '../../../core/sim/protocol/tolerance.ts';
 import { endsOf } from '../../../story/find-messages.ts';
+import { isHeardSoon } from '../../common/tolerance.ts';
 import { broker } from '../algorithm/broker.ts';
 import { controller, tracksEligible } from '../algorithm/controller.ts';
 import { lastStep, stepsIn } from '../algorithm/messages.ts';
 import { isController } from '../algorithm/options.ts';
-
-type FaultedRun = Parameters<NonNullable<Tolerance['ofFault']>>[1];
 
 export const tolerance: Tolerance = {
   despite: ['cut-at-high-watermark', 'one-round-of-epochs', 'last-replica-standing', 'read-past-watermark'],
@@ -59,7 +58,7 @@ function ofFault(fault: Fault, run: FaultedRun): Why | undefined {
     );
   if (fault.kind === 'duplicate') return undefined;
   const slack = options['broker.session.timeout.ms'] - options['broker.heartbeat.interval.ms'];
-  if (hitsOnly('BrokerHeartbeat') && !hasSince('fence') && isHeardSoon(run, slack))
+  if (hitsOnly('BrokerHeartbeat') && !hasSince('fence') && isHeardSoon(run, slack, 'BrokerHeartbeat'))
     return tolerated(
       `The controller gives a broker up only after ${lengthText(options['broker.session.timeout.ms'])} without a heartbeat, and that does not happen.`,
     );
@@ -77,15 +76,4 @@ function ofFault(fault: Fault, run: FaultedRun): Why | undefined {
   return options.acks === 'all'
     ? harmful('With acks=all, an ack waits for the slowest replica in sync.')
     : ifHarmless(`With acks=${options.acks}, the producer waits for no follower.`);
-}
-
-/** After each heartbeat that the fault hits, one arrives on the same link within `slack`. */
-function isHeardSoon({ trace, hit }: FaultedRun, slack: number): boolean {
-  const arrivals = eventsOfKind(trace, 'receive').filter((id) => trace.word(trace.cause(id)) === 'BrokerHeartbeat');
-  return hit.every((send) => {
-    const next = arrivals.find(
-      (id) => id > send && trace.from(id) === trace.from(send) && trace.to(id) === trace.to(send),
-    );
-    return next !== undefined && trace.at(next) - trace.at(send) <= slack;
-  });
 }

@@ -20,7 +20,7 @@ import { lastStep, losesUpdate, payloadAt, stepsIn, type WriteStep } from '../al
 import { isCurrentToken, isCurrentVersion, resourceMachine } from '../algorithm/resource.ts';
 import { keepsToken, nextToken } from '../algorithm/store.ts';
 import { TOO_MUCH_DRIFT } from '../claims/claims.ts';
-import { isForged, leasesExpire } from './owner.ts';
+import { isForged } from './owner.ts';
 
 const DRIFT: Risk = {
   text: 'The clocks drift more than assumed, so a holder can trust an expired lease.',
@@ -31,23 +31,12 @@ const DRIFT: Risk = {
 export function outcome(world: World, run: EndedRun): OutcomeTelling {
   const told = ofData(world, run);
   if (told.result !== 'fine') return told;
-  if (!run.verdicts.some(({ message }) => message === TOO_MUCH_DRIFT))
-    return { ...told, risk: riskOfWipe(run) ?? riskOfNoExpiry(world, run) };
+  if (!run.verdicts.some(({ message }) => message === TOO_MUCH_DRIFT)) return { ...told, risk: riskOfWipe(run) };
   const [grant, check] = run.matches.find(({ situation }) => situation === DRIFT.damage)?.events ?? [];
   if (grant === undefined || check === undefined) return { ...told, risk: DRIFT };
   const fault = `${run.trace.lanes[run.trace.lane(check)]} trusted its lease when another client had it`;
   const plain = `${fault}, but no update is lost.`;
   return { ...told, result: 'allowed', text: `${plain} ${DRIFT.text}`, plain, phrases: { fault }, risk: DRIFT };
-}
-
-/** Among several flaws, this one is the danger: a missing check at the resource matters only after a takeover. */
-function riskOfNoExpiry(world: World, { scenario }: RunSoFar): Risk | undefined {
-  return scenario.flaws.length > 1 && scenario.flaws.includes('never-expire') && !leasesExpire(world)
-    ? {
-        text: 'Leases never expire, so no client takes over from a silent holder. If the holder stays down, all writes stop.',
-        damage: 'granted',
-      }
-    : undefined;
 }
 
 function riskOfWipe(run: RunSoFar): Risk | undefined {

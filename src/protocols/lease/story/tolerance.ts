@@ -1,14 +1,19 @@
 /** The lease of a silent holder expires. Writes need the store and the resource. */
 import { lengthText, timeText } from '../../../core/base/words.ts';
-import { type Fault, majorityNeed, statesIn, type Tolerance, tolerated } from '../../../core/sim/define.ts';
+import {
+  type Fault,
+  type FaultedRun,
+  majorityNeed,
+  statesIn,
+  type Tolerance,
+  tolerated,
+} from '../../../core/sim/define.ts';
 import type { Why } from '../../../core/sim/protocol/tolerance.ts';
 import { endsOf } from '../../../story/find-messages.ts';
 import { playing, storesOf } from '../algorithm/cast.ts';
 import { holderMachine } from '../algorithm/holder.ts';
 import { lastStep, stepsIn } from '../algorithm/messages.ts';
 import { currentGrant } from './owner.ts';
-
-type FaultedRun = Parameters<NonNullable<Tolerance['ofFault']>>[1];
 
 export const tolerance: Tolerance = {
   despite: ['trust-local-clock', 'no-check-at-store', 'forget-grants', 'never-expire', 'forge-token'],

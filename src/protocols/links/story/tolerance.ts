@@ -1,13 +1,11 @@
 /** The stream does not depend on the outsider. */
-import { type Fault, type Tolerance, tolerated } from '../../../core/sim/define.ts';
+import { type Fault, type FaultedRun, type Tolerance, tolerated } from '../../../core/sim/define.ts';
 import type { Why } from '../../../core/sim/protocol/tolerance.ts';
 import * as strings from '../strings.ts';
 
-type Run = Parameters<NonNullable<Tolerance['ofFault']>>[1];
-
 export const tolerance: Tolerance = { despite: ['no-de-duplication', 'no-retransmission', 'accept-unsigned'], ofFault };
 
-function ofFault(fault: Fault, { scenario, trace, hit }: Run): Why | undefined {
+function ofFault(fault: Fault, { scenario, trace, hit }: FaultedRun): Why | undefined {
   const [, receiver = '', outsider] = scenario.processes;
   const refusesForgeries =
     scenario.network.transport === 'authenticated' && !scenario.flaws.includes('accept-unsigned');

@@ -1,11 +1,16 @@
 /** A circuit breaker keeps requests from a failing server. */
 import { timeText } from '../../../core/base/words.ts';
-import { eventsOfKind, type Fault, harmful, type Tolerance, tolerated } from '../../../core/sim/define.ts';
+import {
+  eventsOfKind,
+  type Fault,
+  type FaultedRun,
+  harmful,
+  type Tolerance,
+  tolerated,
+} from '../../../core/sim/define.ts';
 import type { Why } from '../../../core/sim/protocol/tolerance.ts';
 import { BALANCER, CLIENT, serversOf } from '../algorithm/cast.ts';
 import { payloadAt, stepsIn } from '../algorithm/messages.ts';
-
-type Run = Parameters<NonNullable<Tolerance['ofFault']>>[1];
 
 export const tolerance: Tolerance = {
   despite: ['ignore-errors', 'unlimited-probes', 'never-half-open'],
@@ -22,7 +27,7 @@ export const tolerance: Tolerance = {
       })),
 };
 
-function ofFault(fault: Fault, { scenario, trace, hit }: Run): Why | undefined {
+function ofFault(fault: Fault, { scenario, trace, hit }: FaultedRun): Why | undefined {
   const results = stepsIn('finish', trace);
   if (fault.kind === 'slow' && serversOf(scenario).includes(fault.process)) {
     const own = results.filter(({ at, detail }) => at > fault.at && detail.server === fault.process);

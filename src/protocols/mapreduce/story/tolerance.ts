@@ -1,23 +1,20 @@
 /** Any worker can do any task. */
 
-import { isSame } from '../../../core/base/is-same.ts';
 import { own } from '../../../core/base/own.ts';
 import { timeText } from '../../../core/base/words.ts';
 import {
   type EventId,
   eventsOfKind,
   type Fault,
-  type RunSoFar,
+  type FaultedRun,
   type Tolerance,
   tolerated,
-  type World,
 } from '../../../core/sim/define.ts';
 import type { Why } from '../../../core/sim/protocol/tolerance.ts';
+import { isSameMessage } from '../../common/tolerance.ts';
 import { stepsIn } from '../algorithm/messages.ts';
 import { isWorker, MASTER, MISSED_PINGS } from '../algorithm/options.ts';
 import { isAborted } from './outcome.ts';
-
-type Run = RunSoFar & { readonly world: World; readonly hit: readonly EventId[] };
 
 const ASSIGNS_AGAIN = `A later ping shows ${MASTER} that the worker is not running its task, so ${MASTER} asks again.`;
 const FETCHES_AGAIN = 'The map’s output stays on its worker’s disk, so the reduce task can fetch it again.';
@@ -50,14 +47,14 @@ export const tolerance: Tolerance = {
       })),
 };
 
-function ofAbortedJob(fault: Fault, { scenario, trace, world }: Run): Why | undefined {
+function ofAbortedJob(fault: Fault, { scenario, trace, world }: FaultedRun): Why | undefined {
   const isOther = scenario.faults.some((one) => one !== fault && one.kind === 'crash' && one.process === MASTER);
   if (!isOther || !isAborted(world) || trace.steps('end').length > 0) return undefined;
   const text = `Another fault crashes ${MASTER}, so the job is aborted either way.`;
   return { text, isTolerated: true, isOnlyIfHarmless: true };
 }
 
-function ofEarlyPing(fault: Fault, { trace }: Run): Why | undefined {
+function ofEarlyPing(fault: Fault, { trace }: FaultedRun): Why | undefined {
   const isPing = fault.kind === 'trigger' && fault.timer === 'ping';
   return tolerated(
     isPing &&
@@ -66,7 +63,7 @@ function ofEarlyPing(fault: Fault, { trace }: Run): Why | undefined {
   );
 }
 
-function ofWorker(fault: Fault, { scenario, trace }: Run): Why | undefined {
+function ofWorker(fault: Fault, { scenario, trace }: FaultedRun): Why | undefined {
   if (!('process' in fault) || !isWorker(fault.process)) return undefined;
   const { process, at } = fault;
   if (fault.kind === 'trigger')
@@ -92,7 +89,7 @@ function ofWorker(fault: Fault, { scenario, trace }: Run): Why | undefined {
   );
 }
 
-function ofMessages({ kind }: Fault, { scenario, trace, hit }: Run): Why | undefined {
+function ofMessages({ kind }: Fault, { scenario, trace, hit }: FaultedRun): Why | undefined {
   const [first] = hit;
   if (first === undefined || kind === 'duplicate') return undefined;
   if (stepsIn('fail', trace).some(({ id }) => id > first)) return undefined;
@@ -109,7 +106,7 @@ function ofMessages({ kind }: Fault, { scenario, trace, hit }: Run): Why | undef
     trace.word(id) === trace.word(send) &&
     trace.from(id) === trace.from(send) &&
     trace.to(id) === trace.to(send) &&
-    isSame(trace.extra(id), trace.extra(send));
+    isSameMessage(trace, id, send);
   const text = own(REPEATS, trace.word(send));
   if (text === WRITES_AGAIN && scenario.flaws.includes('write-in-place')) return undefined;
   return tolerated(kind !== 'delay' && eventsOfKind(trace, 'receive').some(isRepeat) && text);

@@ -2,6 +2,7 @@
 import {
   eventsOfKind,
   type Fault,
+  type FaultedRun,
   harmful,
   statesIn,
   type Tolerance,
@@ -12,8 +13,6 @@ import type { Why } from '../../../core/sim/protocol/tolerance.ts';
 import { coordinatorOf } from '../algorithm/central.ts';
 import { stepsIn } from '../algorithm/messages.ts';
 import { node } from '../algorithm/node.ts';
-
-type FaultedRun = Parameters<NonNullable<Tolerance['ofFault']>>[1];
 
 export const tolerance: Tolerance = { despite: ['no-tie-break', 'no-fifo', 'forget-queue', 'second-token'], ofFault };
 

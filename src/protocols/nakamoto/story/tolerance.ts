@@ -3,11 +3,10 @@ import {
   type EventId,
   eventsOfKind,
   type Fault,
+  type FaultedRun,
   harmful,
-  type RunSoFar,
   type Tolerance,
   tolerated,
-  type World,
 } from '../../../core/sim/define.ts';
 import type { Why } from '../../../core/sim/protocol/tolerance.ts';
 import { isMiner } from '../algorithm/cast.ts';
@@ -15,14 +14,12 @@ import { blocksAfter } from '../algorithm/chain.ts';
 import { payloadAt, stepsIn } from '../algorithm/messages.ts';
 import { runningNodes } from './outcome.ts';
 
-type Run = RunSoFar & { readonly world: World; readonly hit: readonly EventId[] };
-
 export const tolerance: Tolerance = {
   despite: ['no-validation', 'never-switch'],
   ofFault: (fault, run) => ofNode(fault, run) ?? ofBlocks(fault, run),
 };
 
-function ofNode(fault: Fault, { trace, hit }: Run): Why | undefined {
+function ofNode(fault: Fault, { trace, hit }: FaultedRun): Why | undefined {
   if (fault.kind === 'trigger' && fault.timer === 'proofOfWork')
     return tolerated(`This timer stands for luck in mining, so ${fault.process} just finds its next block sooner.`);
   if (fault.kind !== 'crash' && fault.kind !== 'pause' && fault.kind !== 'wipe') return undefined;
@@ -48,12 +45,12 @@ function ofNode(fault: Fault, { trace, hit }: Run): Why | undefined {
   );
 }
 
-function blockIn(id: EventId, { trace }: Run): string | undefined {
+function blockIn(id: EventId, { trace }: FaultedRun): string | undefined {
   const payload = payloadAt('Publish', trace, id) ?? payloadAt('Relay', trace, id) ?? payloadAt('Chain', trace, id);
   return payload?.blocks.at(-1)?.id;
 }
 
-function ofBlocks(fault: Fault, run: Run): Why | undefined {
+function ofBlocks(fault: Fault, run: FaultedRun): Why | undefined {
   const { scenario, trace, world, hit } = run;
   const send = hit.find((id) => trace.word(id) === 'Publish') ?? hit.find((id) => blockIn(id, run));
   if (send === undefined) return undefined;

@@ -2,18 +2,16 @@
 import {
   type EventId,
   type Fault,
+  type FaultedRun,
   harmful,
   majorityNeed,
-  type RunSoFar,
   type Tolerance,
   type Trace,
   tolerated,
-  type World,
 } from '../../../core/sim/define.ts';
 import { payloadAt, stepsIn } from '../algorithm/messages.ts';
 import { serversIn } from './corrections.ts';
 
-type Run = RunSoFar & { readonly world: World; readonly hit: readonly EventId[] };
 type RoundEnd = { readonly id: EventId; readonly process: string };
 
 export const tolerance: Tolerance = {
@@ -51,7 +49,7 @@ export const tolerance: Tolerance = {
 };
 
 /** What a client does in a round in which the fault has cost it a reply. */
-function tellLostReply(fault: Fault, run: Run): string | false {
+function tellLostReply(fault: Fault, run: FaultedRun): string | false {
   const { scenario, trace } = run;
   const corrections = stepsIn('adjust', trace, { since: fault.at });
   const failed = stepsIn('undecided', trace, { since: fault.at }).find((end) => lacksReply(end, fault, run));
@@ -69,7 +67,7 @@ function tellLostReply(fault: Fault, run: Run): string | false {
 }
 
 /** The round that ends with this step lacks a reply which the fault has hit, or whose server it has stopped. */
-function lacksReply(end: RoundEnd, fault: Fault, { trace, world, hit }: Run): boolean {
+function lacksReply(end: RoundEnd, fault: Fault, { trace, world, hit }: FaultedRun): boolean {
   const { process } = end;
   const poll = stepsIn('poll', trace, { process }).findLast(({ id }) => id < end.id);
   if (poll === undefined) return false;

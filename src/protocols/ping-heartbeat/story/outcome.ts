@@ -3,6 +3,7 @@ import { inMs, joined } from '../../../core/base/words.ts';
 import {
   type EndedRun,
   type FoundStep,
+  isOriginal,
   type OutcomeTelling,
   type Scenario,
   stateIn,
@@ -54,10 +55,11 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling | undefined
 }
 
 /** Nothing but the usual delays can cause a false suspicion. */
-function hasOnlyCrashes({ faults, network, model, flaws }: Scenario): boolean {
+function hasOnlyCrashes(scenario: Scenario): boolean {
+  const { faults, network, model } = scenario;
   const isUsual =
     network.loss === 0 && !network.tail && model.timing !== 'asynchronous' && !model.gst && !model.service;
-  return isUsual && flaws.length === 0 && faults.every(({ kind }) => kind === 'crash' || kind === 'skew');
+  return isUsual && isOriginal(scenario) && faults.every(({ kind }) => kind === 'crash' || kind === 'skew');
 }
 
 /** How long a crashed node was still trusted, by what ended that; undefined if no notice did. */

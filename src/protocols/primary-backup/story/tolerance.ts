@@ -1,15 +1,14 @@
 /** The monitor replaces a silent primary. */
 
 import { lengthText, listOf, timeText } from '../../../core/base/words.ts';
-import { eventsOfKind, type Fault, harmful, statesIn, type Tolerance, tolerated } from '../../../core/sim/define.ts';
+import { type Fault, type FaultedRun, harmful, statesIn, type Tolerance, tolerated } from '../../../core/sim/define.ts';
 import { endOf } from '../../../core/sim/engine/script.ts';
 import type { Why } from '../../../core/sim/protocol/tolerance.ts';
 import { endsOf } from '../../../story/find-messages.ts';
+import { isHeardSoon } from '../../common/tolerance.ts';
 import { type Monitor, monitor } from '../algorithm/failover.ts';
 import { lastStep, stepsIn } from '../algorithm/messages.ts';
 import { copiesNeeded, isMonitor } from '../algorithm/options.ts';
-
-type FaultedRun = Parameters<NonNullable<Tolerance['ofFault']>>[1];
 
 export const tolerance: Tolerance = {
   despite: ['no-fencing', 'promote-behind', 'read-without-waiting'],
@@ -88,15 +87,4 @@ function ofBackups(
 function hasOpenWrite(fault: Fault, { trace }: FaultedRun): boolean {
   const committed = stepsIn('commit', trace).findLast(({ at }) => at < fault.at)?.detail.index ?? 0;
   return stepsIn('append', trace).some(({ at, detail }) => at < (endOf(fault) ?? Infinity) && detail.index > committed);
-}
-
-/** After each heartbeat that the fault hits, one arrives on the same link within `slack`. */
-function isHeardSoon({ trace, hit }: FaultedRun, slack: number): boolean {
-  const arrivals = eventsOfKind(trace, 'receive').filter((id) => trace.word(trace.cause(id)) === 'Heartbeat');
-  return hit.every((send) => {
-    const next = arrivals.find(
-      (id) => id > send && trace.from(id) === trace.from(send) && trace.to(id) === trace.to(send),
-    );
-    return next !== undefined && trace.at(next) - trace.at(send) <= slack;
-  });
 }

@@ -1,20 +1,16 @@
 /** A majority keeps working, and only a whole timeout of silence costs a vote. */
 import {
   durationsOnly,
-  type EventId,
   eventsOfKind,
   type Fault,
+  type FaultedRun,
   majorityNeed,
-  type RunSoFar,
   statesIn,
   type Tolerance,
   type Trace,
-  type World,
 } from '../../../core/sim/define.ts';
 import { member } from '../algorithm/machine.ts';
 import { stepsIn } from '../algorithm/messages.ts';
-
-type Run = RunSoFar & { readonly world: World; readonly hit: readonly EventId[] };
 
 export const tolerance: Tolerance = {
   despite: ['trust-yourself', 'declare-alone'],
@@ -29,7 +25,7 @@ export const tolerance: Tolerance = {
   },
 };
 
-function whyHarmless(fault: Fault, run: Run): string | undefined {
+function whyHarmless(fault: Fault, run: FaultedRun): string | undefined {
   const { scenario, trace, hit } = run;
   if (fault.kind === 'trigger') {
     const votes = stepsIn('vote', trace, { process: fault.process }).some(({ at }) => at === fault.at);
@@ -47,7 +43,7 @@ function whyHarmless(fault: Fault, run: Run): string | undefined {
 }
 
 /** On every link that the fault hits, heartbeats arrive less than a timeout apart, and neither end votes the other dead. */
-function isShortGap(fault: Fault, { trace, world, hit }: Run): boolean {
+function isShortGap(fault: Fault, { trace, world, hit }: FaultedRun): boolean {
   const timeout = statesIn(member, world)[0]?.options.timeout ?? 0;
   const heartbeats = hit.filter((id) => trace.word(id) === 'Heartbeat');
   const [first] = heartbeats;
@@ -71,7 +67,7 @@ function isShortGap(fault: Fault, { trace, world, hit }: Run): boolean {
 }
 
 /** The ends of the link vote against each other, and no such vote is part of a majority. */
-function ofCutLink(ends: readonly string[], since: number, { scenario, trace }: Run): string | undefined {
+function ofCutLink(ends: readonly string[], since: number, { scenario, trace }: FaultedRun): string | undefined {
   const hasVote = stepsIn('vote', trace).some(
     ({ at, process, detail }) => at > since && ends.includes(process) && ends.includes(detail.dead),
   );
@@ -91,7 +87,8 @@ function ofIdleNode(fault: Fault, trace: Trace): string | undefined {
   const roles = trace
     .steps('role')
     .filter((id) => trace.lanes[trace.lane(id)] === fault.process && trace.at(id) < fault.at)
-    .map((id) => (trace.extra(id) as { readonly role: string }).role);
+    .map((id) => trace.seen(id))
+    .map((step) => step.kind === 'step' && step.detail.role);
   return roles.includes('member') && roles.at(-1) !== 'member'
     ? `${fault.process} has already lost the support of a majority, and has stopped working.`
     : undefined;

@@ -2,6 +2,7 @@
 import {
   durationsOnly,
   type Fault,
+  type FaultedRun,
   type FoundStep,
   harmful,
   type Tolerance,
@@ -11,15 +12,13 @@ import type { Why } from '../../../core/sim/protocol/tolerance.ts';
 import { messageAt, stepsIn } from '../algorithm/messages.ts';
 import { isPort } from '../algorithm/options.ts';
 
-type Run = Parameters<NonNullable<Tolerance['ofFault']>>[1];
-
 export const tolerance: Tolerance = {
   despite: ['no-back-off', 'no-limit', 'overwrite'],
   ofClock: durationsOnly,
   ofFault,
 };
 
-function ofFault(fault: Fault, run: Run): Why | undefined {
+function ofFault(fault: Fault, run: FaultedRun): Why | undefined {
   if ('message' in fault) return ofMessage(fault, run);
   const isCut = fault.kind === 'cut' || fault.kind === 'isolate' || fault.kind === 'partition';
   if (!isCut && fault.kind !== 'crash' && fault.kind !== 'wipe') return undefined;
@@ -48,7 +47,7 @@ function ofFault(fault: Fault, run: Run): Why | undefined {
 }
 
 /** By `sender request`: how many of its tries or replies the fault destroys. */
-function lostTries({ trace, hit }: Run): ReadonlyMap<string, number> {
+function lostTries({ trace, hit }: FaultedRun): ReadonlyMap<string, number> {
   const counts = new Map<string, number>();
   for (const send of hit) {
     const message = messageAt(trace, send);
@@ -59,7 +58,7 @@ function lostTries({ trace, hit }: Run): ReadonlyMap<string, number> {
   return counts;
 }
 
-function ofMessage({ kind }: Fault, { trace, hit }: Run): Why | undefined {
+function ofMessage({ kind }: Fault, { trace, hit }: FaultedRun): Why | undefined {
   const [send, second] = hit;
   const message = send !== undefined && second === undefined && messageAt(trace, send);
   if (send === undefined || !message) return undefined;

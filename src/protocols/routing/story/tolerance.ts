@@ -1,13 +1,18 @@
 /** Why the tables get over a fault. */
-import { eventsOfKind, type Fault, harmful, type Tolerance, tolerated } from '../../../core/sim/define.ts';
+import {
+  eventsOfKind,
+  type Fault,
+  type FaultedRun,
+  harmful,
+  type Tolerance,
+  tolerated,
+} from '../../../core/sim/define.ts';
 import type { Why } from '../../../core/sim/protocol/tolerance.ts';
 import { stepsIn } from '../algorithm/messages.ts';
 
-type Run = Parameters<NonNullable<Tolerance['ofFault']>>[1];
-
 export const tolerance: Tolerance = { ofFault };
 
-function ofFault(fault: Fault, run: Run): Why | undefined {
+function ofFault(fault: Fault, run: FaultedRun): Why | undefined {
   if (fault.kind === 'drop' || fault.kind === 'delay') return ofMessage(fault, run);
   const { trace, hit } = run;
   const changes = stepsIn('route', trace).filter(({ at }) => at >= fault.at);
@@ -31,7 +36,7 @@ function ofFault(fault: Fault, run: Run): Why | undefined {
   );
 }
 
-function ofMessage({ kind }: Fault, { trace, hit }: Run): Why | undefined {
+function ofMessage({ kind }: Fault, { trace, hit }: FaultedRun): Why | undefined {
   const [send, second] = hit;
   if (send === undefined || second !== undefined || trace.streams) return undefined;
   if (trace.word(send) === 'Packet')

@@ -2,6 +2,7 @@
 import {
   type EventId,
   type Fault,
+  type FaultedRun,
   harmful,
   type Tolerance,
   type Trace,
@@ -14,14 +15,12 @@ import { messageAt, stepsIn } from '../algorithm/messages.ts';
 import * as strings from '../strings.ts';
 import { bookingJobs, extraEntries } from './work.ts';
 
-type Run = Parameters<NonNullable<Tolerance['ofFault']>>[1];
-
 export const tolerance: Tolerance = {
   despite: ['no-key', 'key-in-memory', 'answer-first', 'broker-in-memory', 'no-retry'],
   ofFault,
 };
 
-function ofFault(fault: Fault, run: Run): Why | undefined {
+function ofFault(fault: Fault, run: FaultedRun): Why | undefined {
   const { scenario, trace, hit } = run;
   const [first] = hit;
   if (fault.kind === 'delay' || scenario.faults.some(({ kind }) => kind === 'wipe')) return undefined;

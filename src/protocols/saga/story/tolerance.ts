@@ -1,27 +1,24 @@
-/** Outboxes repeat each message, and services recognize a repetition. */
-import { isSame } from '../../../core/base/is-same.ts';
 import {
   type EventId,
   eventsOfKind,
   type Fault,
-  type RunSoFar,
+  type FaultedRun,
   type Tolerance,
   type Trace,
   tolerated,
 } from '../../../core/sim/define.ts';
 import type { Why } from '../../../core/sim/protocol/tolerance.ts';
+import { isSameMessage } from '../../common/tolerance.ts';
 import { stepsIn } from '../algorithm/messages.ts';
 import { ORDERS, SERVICES } from '../algorithm/options.ts';
 import { lostStep } from './outcome.ts';
-
-type Run = RunSoFar & { readonly hit: readonly EventId[] };
 
 export const tolerance: Tolerance = {
   despite: ['no-outbox', 'compensation-not-idempotent', 'no-compensation'],
   ofFault: (fault, run) => (lostStep(run) ? undefined : (ofMessages(fault, run) ?? ofService(fault, run))),
 };
 
-function ofMessages({ kind }: Fault, { trace, hit }: Run): Why | undefined {
+function ofMessages({ kind }: Fault, { trace, hit }: FaultedRun): Why | undefined {
   const between = hit.filter((id) => trace.from(id) < trace.serverCount && trace.to(id) < trace.serverCount);
   const event = between.find((id) => trace.word(id) !== 'Ack');
   const send = event ?? between[0];
@@ -63,12 +60,10 @@ function arrivalsOf(trace: Trace, send: EventId): readonly EventId[] {
 
 /** The arrivals of the same message, sent again later. */
 function repeatsOf(trace: Trace, send: EventId): readonly EventId[] {
-  return eventsOfKind(trace, 'receive').filter(
-    (id) => trace.cause(id) > send && trace.word(id) === trace.word(send) && isSame(trace.extra(id), trace.extra(send)),
-  );
+  return eventsOfKind(trace, 'receive').filter((id) => trace.cause(id) > send && isSameMessage(trace, id, send));
 }
 
-function ofService(fault: Fault, { scenario: { flaws }, trace }: Run): Why | undefined {
+function ofService(fault: Fault, { scenario: { flaws }, trace }: FaultedRun): Why | undefined {
   if (!('process' in fault) || !SERVICES.includes(fault.process)) return undefined;
   const { process, at } = fault;
   if (fault.kind === 'wipe')

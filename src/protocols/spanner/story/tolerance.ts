@@ -2,9 +2,9 @@
 import { own } from '../../../core/base/own.ts';
 import { roundedLength } from '../../../core/base/words.ts';
 import {
-  type EventId,
   eventsOfKind,
   type Fault,
+  type FaultedRun,
   harmful,
   majorityNeed,
   type ProcessId,
@@ -18,8 +18,6 @@ import { accountOf, GROUPS } from '../algorithm/accounts.ts';
 import { stepsIn } from '../algorithm/messages.ts';
 import { epsilonOf } from '../algorithm/options.ts';
 import { readingsIn } from './risk.ts';
-
-type Run = RunSoFar & { readonly hit: readonly EventId[] };
 
 /** Why a message that is late or lost holds a transfer up, by its type. */
 const WAITS: Readonly<Record<string, string>> = {
@@ -74,7 +72,7 @@ function ofClock(process: ProcessId, at: number, run: RunSoFar): Why | undefined
   return undefined;
 }
 
-function ofWipe(process: ProcessId, at: number, run: Run): Why | undefined {
+function ofWipe(process: ProcessId, at: number, run: FaultedRun): Why | undefined {
   if (!isFollower(process, run)) return undefined;
   if (GROUPS[accountOf(process)].some((id) => id !== process && wipedAt(run, id) >= 0)) return undefined;
   const { trace } = run;
@@ -85,7 +83,7 @@ function ofWipe(process: ProcessId, at: number, run: Run): Why | undefined {
   return isRefilled ? { text, isTolerated: true, isOnlyIfHarmless: true } : undefined;
 }
 
-function ofMessage({ kind }: Fault, { trace, hit: [send, second] }: Run): Why | undefined {
+function ofMessage({ kind }: Fault, { trace, hit: [send, second] }: FaultedRun): Why | undefined {
   if ((kind !== 'drop' && kind !== 'delay') || send === undefined || second !== undefined) return undefined;
   const type = trace.word(send);
   if (!type.startsWith('AppendEntries')) {

@@ -1,8 +1,6 @@
 /** Indirect pings get around a broken link. */
-import { eventsOfKind, type Fault, type Tolerance, tolerated } from '../../../core/sim/define.ts';
+import { eventsOfKind, type Fault, type FaultedRun, type Tolerance, tolerated } from '../../../core/sim/define.ts';
 import { payloadAt, stepsIn } from '../algorithm/messages.ts';
-
-type Run = Parameters<NonNullable<Tolerance['ofFault']>>[1];
 
 export const tolerance: Tolerance = {
   despite: ['no-indirect-ping', 'ignore-incarnations'],
@@ -16,7 +14,7 @@ export const tolerance: Tolerance = {
     })),
 };
 
-function whyTolerated(fault: Fault, { scenario: { flaws }, trace, world, hit }: Run): string | undefined {
+function whyTolerated(fault: Fault, { scenario: { flaws }, trace, world, hit }: FaultedRun): string | undefined {
   if (fault.kind === 'duplicate')
     return flaws.includes('ignore-incarnations')
       ? undefined

@@ -4,6 +4,7 @@ import {
   type EventId,
   eventsOfKind,
   type Fault,
+  type FaultedRun,
   harmful,
   type ProcessId,
   type Tolerance,
@@ -14,15 +15,13 @@ import {
 import type { Why } from '../../../core/sim/protocol/tolerance.ts';
 import { messageAt, stepsIn } from '../algorithm/messages.ts';
 
-type Run = Parameters<NonNullable<Tolerance['ofFault']>>[1];
-
 export const tolerance: Tolerance = {
   despite: ['no-checksum', 'no-retransmission', 'no-time-wait', 'ignore-the-window', 'no-probes'],
   ofClock: timersOnly,
   ofFault,
 };
 
-function ofFault(fault: Fault, { trace, hit }: Run): Why | undefined {
+function ofFault(fault: Fault, { trace, hit }: FaultedRun): Why | undefined {
   if (fault.kind === 'crash' || fault.kind === 'wipe')
     return harmful(
       isConnected(trace.prefix(trace.countAt(fault.at - 1)), fault.process)

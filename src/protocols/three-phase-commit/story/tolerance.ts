@@ -1,8 +1,8 @@
 /** A database can take the place of the coordinator. */
-import { type Fault, type Tolerance, tolerated } from '../../../core/sim/define.ts';
+import { type Fault, type FaultedRun, type Tolerance, tolerated } from '../../../core/sim/define.ts';
 import type { Why } from '../../../core/sim/protocol/tolerance.ts';
 import { triggerOf } from '../../common/past-events.ts';
-import { isCoordinator, type Run, whyFault } from '../../two-phase-commit/shared.ts';
+import { isCoordinator, whyFault } from '../../two-phase-commit/shared.ts';
 import { stepsIn } from '../algorithm/messages.ts';
 
 export const tolerance: Tolerance = {
@@ -17,7 +17,7 @@ export const tolerance: Tolerance = {
     })),
 };
 
-function ofLatePrecommit({ kind }: Fault, { trace, hit }: Run): Why | undefined {
+function ofLatePrecommit({ kind }: Fault, { trace, hit }: FaultedRun): Why | undefined {
   const isLate = kind === 'delay' && hit.length > 0 && hit.every((id) => ['PreCommit', 'Ack'].includes(trace.word(id)));
   if (!isLate || trace.steps('suspect').length > 0) return undefined;
   const commit = stepsIn('decide', trace).find(({ id, process }) => isCoordinator(process) && id > Math.max(...hit));

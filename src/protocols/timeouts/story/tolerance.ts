@@ -3,6 +3,7 @@ import { msText } from '../../../core/base/words.ts';
 import {
   eventsOfKind,
   type Fault,
+  isOriginal,
   type Risk,
   type Scenario,
   statesIn,
@@ -40,8 +41,9 @@ export const tolerance: Tolerance = {
   },
 };
 
-export function riskIn(world: World, { network, flaws }: Scenario): Risk | undefined {
-  if (flaws.includes('wait-for-ever')) return undefined;
+export function riskIn(world: World, scenario: Scenario): Risk | undefined {
+  if (!isOriginal(scenario)) return undefined;
+  const { network } = scenario;
   const timeout = timeoutIn(world);
   const longest = 2 * network.delay[1] + Math.max(...statesIn(server, world).map(({ work }) => work[1]));
   return longest > timeout

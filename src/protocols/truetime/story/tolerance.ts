@@ -4,8 +4,8 @@ import {
   type EventId,
   eventsOfKind,
   type Fault,
+  type FaultedRun,
   harmful,
-  type RunSoFar,
   type Tolerance,
   type Trace,
   tolerated,
@@ -13,8 +13,6 @@ import {
 import type { Why } from '../../../core/sim/protocol/tolerance.ts';
 import { wipedAt } from '../../common/past-events.ts';
 import { ownerOf, stepsIn } from '../algorithm/messages.ts';
-
-type Run = RunSoFar & { readonly hit: readonly EventId[] };
 
 const CLOCKS_ALONE = 'Servers order writes by their clocks alone, so no write waits for a message between servers.';
 
@@ -42,7 +40,7 @@ export const tolerance: Tolerance = {
   },
 };
 
-function ofFault(fault: Fault, run: Run): Why | undefined {
+function ofFault(fault: Fault, run: FaultedRun): Why | undefined {
   const { trace, hit } = run;
   const { processes, options, flaws } = run.scenario;
   const types = hit.map((id) => trace.word(id));

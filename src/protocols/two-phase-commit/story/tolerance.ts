@@ -1,10 +1,17 @@
 /** A transaction needs everybody. Only its decision can be learned from a peer. */
-import { type EventId, eventsOfKind, type Fault, type Tolerance, tolerated } from '../../../core/sim/define.ts';
+import {
+  type EventId,
+  eventsOfKind,
+  type Fault,
+  type FaultedRun,
+  type Tolerance,
+  tolerated,
+} from '../../../core/sim/define.ts';
 import type { Why } from '../../../core/sim/protocol/tolerance.ts';
 import { triggerOf } from '../../common/past-events.ts';
 import { payloadAt, stepsIn } from '../algorithm/messages.ts';
 import { isCoordinator } from '../algorithm/options.ts';
-import { type Run, whyFault } from './why-fault.ts';
+import { whyFault } from './tolerance-reasons.ts';
 
 export const tolerance: Tolerance = {
   despite: ['forget-vote', 'forget-decision', 'guess-when-in-doubt', 'ignore-a-no'],
@@ -28,7 +35,7 @@ export const tolerance: Tolerance = {
 };
 
 /** Confirmations and inquiries follow the decision, and cannot change it. */
-function ofFollowUp(fault: Fault, { scenario: { flaws }, trace, hit }: Run): Why | undefined {
+function ofFollowUp(fault: Fault, { scenario: { flaws }, trace, hit }: FaultedRun): Why | undefined {
   const waits = !flaws.includes('guess-when-in-doubt');
   if (fault.kind === 'trigger' && fault.timer === 'inquiry')
     return tolerated(waits && 'At this timeout a database only asks for the decision, and never decides alone.');
@@ -49,7 +56,7 @@ function ofFollowUp(fault: Fault, { scenario: { flaws }, trace, hit }: Run): Why
 }
 
 /** The database crashes for good, between its vote and the last decision. */
-function ofVoterCrash(fault: Fault, { trace }: Run): Why | undefined {
+function ofVoterCrash(fault: Fault, { trace }: FaultedRun): Why | undefined {
   if (fault.kind !== 'crash' || fault.until !== undefined) return undefined;
   const last = stepsIn('decide', trace).findLast(({ process }) => isCoordinator(process));
   if (last === undefined || last.at < fault.at) return undefined;

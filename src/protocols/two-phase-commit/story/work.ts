@@ -5,6 +5,7 @@ import {
   countMeasure,
   type EventId,
   harmMeasure,
+  isOriginal,
   type Job,
   type Measure,
   operationJobs,
@@ -131,7 +132,7 @@ function whyAborted({ process: client, from, until = from }: Job, { scenario, tr
 function tellLock(process: ProcessId, txn: number, run: RunSoFar): string {
   const { scenario, trace } = run;
   // Otherwise it may have forgotten its yes.
-  const mayBeLocked = scenario.flaws.length === 0 && !scenario.rules && wipedAt(run, process) < 0;
+  const mayBeLocked = isOriginal(scenario) && wipedAt(run, process) < 0;
   const no = lastStep('vote', trace, (one) => one.process === process && one.detail.txn === txn);
   const past = trace.prefix(no?.id ?? 0);
   const yes = lastStep('vote', past, (one) => one.process === process && one.detail.yes)?.detail.txn;

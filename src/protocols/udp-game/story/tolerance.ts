@@ -1,13 +1,11 @@
 /** Why the game needs no single message, and no single player. */
-import { type Fault, harmful, type Tolerance, tolerated } from '../../../core/sim/define.ts';
+import { type Fault, type FaultedRun, harmful, type Tolerance, tolerated } from '../../../core/sim/define.ts';
 import type { Why } from '../../../core/sim/protocol/tolerance.ts';
 import { isPlayer, payloadAt, stepsIn } from '../algorithm/messages.ts';
 
-type Run = Parameters<NonNullable<Tolerance['ofFault']>>[1];
-
 export const tolerance: Tolerance = { despite: ['show-what-arrives', 'wait-for-each'], ofFault };
 
-function ofFault(fault: Fault, { scenario, trace, hit }: Run): Why | undefined {
+function ofFault(fault: Fault, { scenario, trace, hit }: FaultedRun): Why | undefined {
   if (fault.kind === 'wipe' && !trace.streams && isPlayer(fault.process))
     return tolerated(
       stepsIn('show', trace, { process: fault.process }).some(({ at }) => at > fault.at) &&

@@ -1,12 +1,17 @@
 /** A majority of servers is enough, and a session outlives a short silence. */
 import { lengthText } from '../../../core/base/words.ts';
-import { durationsOnly, eventsOfKind, type Fault, majorityNeed, type Tolerance } from '../../../core/sim/define.ts';
+import {
+  durationsOnly,
+  eventsOfKind,
+  type Fault,
+  type FaultedRun,
+  majorityNeed,
+  type Tolerance,
+} from '../../../core/sim/define.ts';
 import type { Why } from '../../../core/sim/protocol/tolerance.ts';
 import { endsOf } from '../../../story/find-messages.ts';
 import { stepsIn } from '../algorithm/messages.ts';
 import { clientIn } from './overview.ts';
-
-type FaultedRun = Parameters<NonNullable<Tolerance['ofFault']>>[1];
 
 export const tolerance: Tolerance = {
   despite: ['no-second-look', 'no-guid', 'no-zxid-check'],

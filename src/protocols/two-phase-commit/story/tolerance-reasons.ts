@@ -3,8 +3,8 @@ import {
   type EventId,
   eventsOfKind,
   type Fault,
+  type FaultedRun,
   type ProcessId,
-  type RunSoFar,
   tolerated,
 } from '../../../core/sim/define.ts';
 import type { Why } from '../../../core/sim/protocol/tolerance.ts';
@@ -13,16 +13,14 @@ import { payloadAt, stepsIn } from '../algorithm/messages.ts';
 import { isCoordinator } from '../algorithm/options.ts';
 import { endings } from './outcome.ts';
 
-export type Run = RunSoFar & { readonly hit: readonly EventId[] };
-
-export function whyFault(fault: Fault, run: Run): Why | undefined {
+export function whyFault(fault: Fault, run: FaultedRun): Why | undefined {
   if (fault.kind === 'wipe') return ofWipe(fault.process, fault.at, run);
   if (fault.kind === 'duplicate') return ofCopy(run);
   if (fault.kind === 'drop' || fault.kind === 'delay') return ofMessage(fault.kind, run);
   return fault.kind === 'crash' ? ofCrash(fault.process, fault.at, run) : undefined;
 }
 
-function ofWipe(process: ProcessId, at: number, run: Run): Why | undefined {
+function ofWipe(process: ProcessId, at: number, run: FaultedRun): Why | undefined {
   const { scenario, trace } = run;
   const isEmpty =
     endings(run).splits.length === 0 &&
@@ -33,7 +31,7 @@ function ofWipe(process: ProcessId, at: number, run: Run): Why | undefined {
   return tolerated(isEmpty && `${process} has not voted yes yet, so its disk holds no promise that it could forget.`);
 }
 
-function ofCopy({ trace, hit: [send] }: Run): Why | undefined {
+function ofCopy({ trace, hit: [send] }: FaultedRun): Why | undefined {
   if (send === undefined || trace.word(send) !== 'Request') return undefined;
   const arrivals = eventsOfKind(trace, 'receive').filter((id) => trace.cause(id) === send);
   const isOnce = arrivals.length > 1 && trace.steps('begin').length <= trace.operations.length;
@@ -42,7 +40,7 @@ function ofCopy({ trace, hit: [send] }: Run): Why | undefined {
   );
 }
 
-function ofMessage(kind: 'drop' | 'delay', run: Run): Why | undefined {
+function ofMessage(kind: 'drop' | 'delay', run: FaultedRun): Why | undefined {
   const { trace } = run;
   const [send, second] = run.hit;
   if (send === undefined || second !== undefined) return undefined;
@@ -80,13 +78,13 @@ function ofMessage(kind: 'drop' | 'delay', run: Run): Why | undefined {
 }
 
 /** The database still has its yes vote after any restart in this run. */
-function keepsPromise(process: ProcessId, run: Run): boolean {
+function keepsPromise(process: ProcessId, run: FaultedRun): boolean {
   const { scenario, trace } = run;
   const restarts = eventsOfKind(trace, 'restart').some((id) => trace.lanes[trace.lane(id)] === process);
   return wipedAt(run, process) < 0 && !(restarts && scenario.flaws.includes('forget-vote'));
 }
 
-function decidesAlone({ scenario: { flaws } }: Run): boolean {
+function decidesAlone({ scenario: { flaws } }: FaultedRun): boolean {
   return flaws.includes('guess-when-in-doubt') || flaws.includes('decide-alone');
 }
 
@@ -95,7 +93,7 @@ function ofNo(voter: ProcessId): Why {
   return { text, isTolerated: true, isOnlyIfHarmless: true };
 }
 
-function ofCrash(process: ProcessId, at: number, run: Run): Why | undefined {
+function ofCrash(process: ProcessId, at: number, run: FaultedRun): Why | undefined {
   if (isCoordinator(process) || !keepsPromise(process, run) || decidesAlone(run)) return undefined;
   const vote = stepsIn('vote', run.trace, { process }).findLast((one) => one.at <= at);
   if (!vote?.detail.yes) return undefined;
