@@ -3,7 +3,7 @@
 import * as strings from '#strings/answer.ts';
 import { present } from '../../core/base/assert.ts';
 import type { Pieces } from '../../core/base/pieces.ts';
-import { withoutStop } from '../../core/base/words.ts';
+import { firstSentences, withoutStop } from '../../core/base/words.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import type { Simulation } from '../../core/sim/engine/handle.ts';
 import { disturbances, originOf } from '../origin.ts';
@@ -56,5 +56,7 @@ function restOf(run: Simulation, { brief }: Outcome, effect: Effect | undefined)
   const claim = run.protocol.monitors.find(({ id }) => id === broken?.claim)?.claim;
   const isTold = (text: string) => effect?.moments.some((moment) => moment.text.includes(text));
   if (finding && claim && brief.includes(finding) && isTold(finding)) return strings.claimIsBroken(withoutStop(claim));
-  return (effect?.cause && brief.replace(effect.cause, '').replace(/ {2}/, ' ').trim()) || brief;
+  const assumption = firstSentences(effect?.cause ?? '', 1);
+  const rest = (assumption && brief.replace(assumption, '').replace(/ {2}/, ' ').trim()) || brief;
+  return effect?.wasLucky ? rest.replace(strings.wasLucky, strings.isStillLucky) : rest;
 }

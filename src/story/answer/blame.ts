@@ -2,7 +2,7 @@
 
 import * as strings from '#strings/answer.ts';
 import type { Pieces } from '../../core/base/pieces.ts';
-import { asSentence } from '../../core/base/words.ts';
+import { asSentence, joined } from '../../core/base/words.ts';
 import { hasDeparted } from '../../core/sim/changes/first-departures.ts';
 import type { Simulation } from '../../core/sim/engine/handle.ts';
 import { departuresOf, flawsInForce } from '../departures.ts';
@@ -21,12 +21,11 @@ const MAX_TRIED = 6;
 export function* brokenAssumption(run: Simulation): Pieces<string> {
   const broken = firstBroken(run);
   const note = broken && (yield* findAssumptionNotes(run)).get(broken.claim);
-  if (note) return note;
   // The outcome also tells a claim that would break if the run went on.
   const { ahead } = broken || run.status !== 'finished' ? { ahead: undefined } : yield* accountOf(run);
   const { claim = '' } = broken ?? (ahead && firstBroken(ahead)) ?? {};
   const flaw = flawsInForce(run).find(({ breaks }) => breaks.includes(claim));
-  if (flaw) return strings.leavesOutRule(asSentence(flaw.rule));
+  if (note || flaw) return joined([note, flaw && strings.leavesOutRule(asSentence(flaw.rule))]);
   const { result, risk } = (yield* findOutcome(run)) ?? {};
   if (result === 'broken' && run.scenario.rules && hasDeparted(run)) return departuresOf(run)[0]?.text ?? '';
   return (result === 'allowed' || result === 'broken') && risk ? risk.text : '';

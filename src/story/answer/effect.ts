@@ -22,7 +22,7 @@ import { whyNothing } from './reason.ts';
 import { rowsOf } from './rows.ts';
 import { type Telling, tellEdit } from './tell-edit.ts';
 import { tellCaveat, tellResult } from './tell-result.ts';
-import { type Verdict, verdictOf } from './verdict.ts';
+import { type Verdict, verdictOf, wasLucky } from './verdict.ts';
 
 /** Its texts name processes by id. */
 export interface Effect extends Verdict, Telling, Path {
@@ -33,6 +33,8 @@ export interface Effect extends Verdict, Telling, Path {
   /** The broken assumption behind the run's damage. It is told first, whatever the edit was. */
   readonly cause: string;
   readonly rows: readonly Row[];
+  /** The run needed the same luck before the edit. */
+  readonly wasLucky?: boolean;
   /** The end of the path. */
   readonly result: string;
 }
@@ -58,7 +60,8 @@ export function* effectBeside(run: Simulation, scenario: Scenario, faults: reado
   const { difference } = comparison;
   if (difference === 'none' && comparison.gainsGoal === undefined) {
     const reason = (yield* whyNothing(run, before, faults)) || tellResult(comparison);
-    return plain(difference, joined([reason, isBroken(comparison.now) && tellCaveat(comparison)]));
+    const text = joined([reason, isBroken(comparison.now) && tellCaveat(comparison)]);
+    return { ...plain(difference, text), wasLucky: wasLucky(comparison) };
   }
   const isWipe = faults.some((index) => run.scenario.faults[index]?.kind === 'wipe');
   const isBlameless = cause !== '' && faults.length > 0 && !isWipe && !bringsRisk(comparison);
@@ -76,6 +79,7 @@ export function* effectBeside(run: Simulation, scenario: Scenario, faults: reado
       : yield* verdictOf(comparison, faults, isBlameless)),
     ...telling,
     rows,
+    wasLucky: wasLucky(comparison),
     ...(yield* pathOf(comparison, faults)),
     result: shortened(tellResult(comparison)),
   };

@@ -36,7 +36,8 @@ export function* newsIn(side: Aligned, other: Simulation, faults: readonly numbe
   const { trace } = run;
   const timeOf = (id: EventId) => trace.at(Math.min(id, trace.length - 1));
   const told = yield* sentencesIn(run, timeOf(first), Math.min(timeOf(first + MAX_READ.all), run.reached - 1));
-  const all = told.flatMap((moment) => ownPart(run, moment));
+  // The first sentence of a run only describes its setup.
+  const all = told.filter(({ at, weight }) => at > 0 || weight === 'harm').flatMap((moment) => ownPart(run, moment));
   const hit = faults.flatMap((index) => processesIn(present(run.scenario.faults[index], 'fault')).slice(0, 1));
   const groups = new Map<string, EventMoment[]>();
   for (const moment of all) {

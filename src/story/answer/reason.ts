@@ -3,20 +3,23 @@
 import * as strings from '#strings/effects.ts';
 import type { Pieces } from '../../core/base/pieces.ts';
 import { firstSentences, joined, timeText } from '../../core/base/words.ts';
-import { operationJobs } from '../../core/sim/define/work.ts';
+import type { TrueTime } from '../../core/model/scenario.ts';
+import { eventsOfKind, operationJobs } from '../../core/sim/define/work.ts';
 import type { Simulation } from '../../core/sim/engine/handle.ts';
 import type { Comparison } from '../effects/compare-runs.ts';
 import { isWorse } from '../effects/difference.ts';
+import { gainedIn } from '../effects/work-gained-or-failed.ts';
 import { tellMoot } from '../moments/tell-fault.ts';
+import { isRoutine } from '../notable.ts';
 import { lastDoneAt } from '../outcome/account.ts';
-import { causeOf } from '../outcome/cause.ts';
+import { causeOf, firstUndone } from '../outcome/cause.ts';
 import { PROBE } from '../outcome/probe.ts';
 import { firstBroken } from '../standing.ts';
 import { whyOf } from '../why/why.ts';
 import { addedFaults } from './edits.ts';
 import { reasonFor, tellNoArrival } from './no-effect.ts';
 import { beginOf } from './other-lines.ts';
-import { whyUnused } from './settings.ts';
+import { whyOfSetting, whyUnused } from './settings.ts';
 import { endsAlike } from './tell-result.ts';
 
 /** For an edit after which every process does the same. */
@@ -29,7 +32,7 @@ export function* whyNothing(
   const fault = run.scenario.faults[index ?? -1];
   if (index === undefined || fault === undefined) {
     const deleted = addedFaults(before, run.scenario);
-    if (deleted.length === 0) return yield* whyUnused(run, before);
+    if (deleted.length === 0) return whyOfSetting(run, before) ?? (yield* whyUnused(run, before));
     const reason = yield* whyNothing(before, run, deleted);
     return reason && strings.didNothing(reason);
   }
@@ -38,7 +41,8 @@ export function* whyNothing(
   const own = whyOf(run, before, faults, true)?.text;
   // A protocol knows best what its clocks are for.
   if (own && (fault.kind === 'skew' || (fault.kind === 'drift' && run.protocol.logicalClock))) return own;
-  return tellNoArrival(run, before, index) ?? reasonFor(run, index, true) ?? own;
+  const reason = tellNoArrival(run, before, index) ?? reasonFor(run, index, true);
+  return reason ?? (joined([tellEarlierMessages(before, startOf(run, faults)), own]) || undefined);
 }
 
 /**
@@ -55,7 +59,7 @@ export function whyThisVerdict(
   const why = (isTolerated: boolean) => whyOf(now.run, other.run, faults, isTolerated, isWorseAtAll)?.text;
   if (difference === 'better') return undefined;
   if (difference === 'slower') return why(false) ?? why(true);
-  if (isWorse(difference)) return why(false) ?? tellNewFailure(comparison, outcome);
+  if (isWorse(difference)) return why(false) ?? tellNewFailure(comparison, faults, outcome);
   // Beside more damage, that the fault is tolerated would be no reason.
   if (difference === 'same' && !endsAlike(comparison)) return why(false) ?? (isWorseAtAll ? undefined : why(true));
   if (faults.length > 0) return joined([tellEarlierWork(comparison, faults), why(true)]) || undefined;
@@ -70,13 +74,17 @@ export function breaksBefore({ now: { run }, difference }: Comparison, faults: r
 }
 
 /** The outcome may be about other damage, or about a job that fails without the edit too. */
-function tellNewFailure({ now, finding }: Comparison, outcome: string): string | undefined {
+function tellNewFailure({ now, finding }: Comparison, faults: readonly number[], outcome: string): string | undefined {
+  const fault = now.run.scenario.faults[faults[0] ?? -1];
+  const client = finding?.undone?.process ?? '';
+  if (fault?.kind === 'crash' && fault.process === client && now.run.scenario.clients.includes(client))
+    return strings.clientIsDown(client);
   const cause = finding?.undone && causeOf(now.run, finding.undone);
   return cause && !outcome.includes(cause.replace(/^[^:]*\d[^:]*: /, '')) ? cause : undefined;
 }
 
 /** The planned work, without what is ongoing, such as having a leader. */
-function tellEarlierWork({ now }: Comparison, faults: readonly number[]): string | undefined {
+function tellEarlierWork({ now, other }: Comparison, faults: readonly number[]): string | undefined {
   const entries = now.entries.filter(({ work }) => !work.isOngoing && work.id !== PROBE);
   const start = startOf(now.run, faults);
   const at = lastDoneAt({ ...now, entries });
@@ -87,11 +95,26 @@ function tellEarlierWork({ now }: Comparison, faults: readonly number[]): string
     (most, { status, until = Infinity }) => Math.max(most, status === 'done' ? until : Infinity),
     0,
   );
-  return jobs.length > 0 && last < start ? strings.requestsAreDoneEarlier(timeText(last)) : undefined;
+  return jobs.length > 0 && last < start
+    ? strings.requestsAreDoneEarlier(timeText(last))
+    : tellEarlierMessages(other.run, start);
+}
+
+/** In the run without the fault, all that is sent from `start` on is routine. */
+function tellEarlierMessages(before: Simulation, start: TrueTime): string | undefined {
+  const last = eventsOfKind(before.trace, 'send').findLast((id) => !isRoutine(before, id));
+  const at = last === undefined ? start : before.trace.at(last);
+  return at < start ? strings.messagesAreSentEarlier(timeText(at)) : undefined;
+}
+
+/** For an edit after which work gets done that did not before: what held that work up. */
+export function tellFormerFailure({ difference, now, other, avoided }: Comparison): string | undefined {
+  const cause = difference === 'better' && !avoided && causeOf(other.run, firstUndone(gainedIn(now, other)));
+  return cause ? strings.beforeTheEdit(cause) : undefined;
 }
 
 /** When the first of the faults acts; 0 for any other edit. */
-function startOf(run: Simulation, faults: readonly number[]): number {
+function startOf(run: Simulation, faults: readonly number[]): TrueTime {
   const begins = faults.flatMap((index) => beginOf(run, index) ?? []);
   return begins.length > 0 ? run.trace.at(Math.min(...begins)) : 0;
 }

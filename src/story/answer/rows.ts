@@ -91,7 +91,8 @@ function shownChanges({ now, other, finding, changes }: Comparison, hasMajor: bo
   if (hasMajor) return [];
   if (finding !== undefined) return changes.filter(({ kind }) => kind === finding.kind).slice(0, 1);
   const moreHarm = changes.find(({ summary }) => summary?.topic && summary.size > 0);
-  if (moreHarm !== undefined && goesWrong(now)) return [moreHarm];
+  if (moreHarm !== undefined && goesWrong(now))
+    return [...changes.filter(({ kind }) => kind === 'faster').slice(0, 1), moreHarm];
   // Among many operations, an answer or a wait differs as soon as anything shifts them.
   const isShifted =
     now.run.trace.operations.length > FEW_OPERATIONS ||

@@ -1,22 +1,24 @@
-/** Puts an edit into the run's own moments. Where it starts no story, a verdict gets one reason. */
+/** Puts an edit into the run's own moments. Where it starts no story, a verdict gets one reason (docs/dev/moments.md). */
 
 import * as strings from '#strings/effects.ts';
 import type { Pieces } from '../../core/base/pieces.ts';
-import { firstSentences, joined } from '../../core/base/words.ts';
+import { joined } from '../../core/base/words.ts';
 import type { TrueTime } from '../../core/model/scenario.ts';
-import { type Comparison, isBroken } from '../effects/compare-runs.ts';
+import type { Comparison } from '../effects/compare-runs.ts';
 import { isWorse, type Row } from '../effects/difference.ts';
 import { ACTS, haveSame } from '../effects/reach-of-change.ts';
-import { momentOfEvent, shortened, WEIGHTS } from '../moments/moment.ts';
+import { shortened } from '../moments/moment.ts';
 import { findOutcome } from '../outcome/outcome.ts';
 import { type Alignment, align } from '../path/alignment.ts';
+import { caveatOf, caveatOfOrders } from './caveats.ts';
 import { chooseMoments } from './choose-moments.ts';
 import { addedOrders, changesSetup, hasOrders } from './edits.ts';
-import { type EventMoment, type News, newsIn, withoutNumbers } from './new-moments.ts';
+import { type EventMoment, type News, newsIn } from './new-moments.ts';
 import { momentsOfOrders } from './order-moments.ts';
 import { tellOtherLine, tellOtherMessage } from './other-lines.ts';
-import { breaksBefore, whyThisVerdict } from './reason.ts';
-import { endsAlike, tellCaveat } from './tell-result.ts';
+import { missingMoments, rewordedMoment } from './other-moments.ts';
+import { breaksBefore, tellFormerFailure, whyThisVerdict } from './reason.ts';
+import { whyOfSetting } from './settings.ts';
 
 export interface Telling {
   /** In the order of time, each with the words that the player has there. */
@@ -27,66 +29,89 @@ export interface Telling {
   readonly text: string;
 }
 
-type Sentences = readonly (string | false | undefined)[];
-
-const MAX_COMPARED = 100;
+/** What is known about an edit. */
+interface Findings {
+  readonly comparison: Comparison;
+  readonly faults: readonly number[];
+  readonly rows: readonly Row[];
+  readonly alignment: Alignment;
+  readonly news: News;
+  /** The most important first. */
+  readonly moments: readonly EventMoment[];
+  /** No process sends or decides anything differently. */
+  readonly actsAlike: boolean;
+}
 
 export function* tellEdit(comparison: Comparison, faults: readonly number[], rows: readonly Row[]): Pieces<Telling> {
-  const { difference, now, other, finding, avoided } = comparison;
+  const { difference, now, other, avoided } = comparison;
   const { run } = now;
   const alignment = yield* align(run, other.run);
   const news = yield* newsIn(alignment.now, other.ahead ?? other.later ?? other.run, faults);
   const orders = addedOrders(run, other.run.scenario);
   const isOrdered = hasOrders(orders) && !changesSetup(run, other.run.scenario);
   const own = isOrdered ? momentsOfOrders(alignment.now, news, orders) : [];
-  if (own.length > 0) return told(true, own, []);
+  if (own.length > 0) return told(true, own, caveatOfOrders(comparison));
 
   const actsAlike = yield* haveSame(ACTS, run.trace, other.run.trace);
   const moments = yield* chooseMoments(alignment, news, comparison);
-  const isNew = (moment: EventMoment) => news.fresh.includes(moment);
-  const isStory = moments.length > 1 && moments.some(isNew) && !actsAlike;
-  const otherLine =
-    finding && faults.length > 0 && (tellOtherLine(run, other.run, faults) ?? tellOtherMessage(run, other.run, faults));
-  const caveat = caveatOf(comparison, faults, isStory);
-  const lacking = (missing: EventMoment) => [
-    strings.noLonger(missing.text),
-    otherLine,
-    avoided?.kind !== 'harm' && caveat,
-  ];
-  // A better run is explained by the harm that it is spared.
-  const spared = difference === 'better' || avoided ? yield* missingMoments(alignment, comparison, news) : [];
-  const harm = spared.find(({ weight }) => weight === 'harm');
-  if (harm && !isWorse(difference)) return told(isStory, moments.slice(0, isStory ? 2 : 1), lacking(harm));
-  if (isStory) return told(true, moments, [otherLine, caveat]);
+  const findings = { comparison, faults, rows, alignment, news, moments, actsAlike };
+  const isStory = moments.length > 1 && moments.some((one) => news.fresh.includes(one)) && !actsAlike;
+  // A sentence beside the moments leaves room for two of them.
+  const beside = (reason: string) => withNotes(findings, isStory, moments.slice(0, isStory ? 2 : 1), reason);
 
-  const outcome = (yield* findOutcome(run))?.brief ?? '';
-  const one = moments.filter(({ text, result }) => result === 'broken' || !outcome.includes(text)).slice(0, 1);
-  const weighty = one.filter(({ weight }) => weight === 'key' || weight === 'harm');
-  if (breaksBefore(comparison, faults)) return told(false, weighty, [strings.breaksEarlier]);
-  const reason = whyThisVerdict(
-    comparison,
-    faults,
-    isWorseAtAll(comparison, rows, one[0]) || (faults.length === 0 && one.length > 0),
-    outcome,
-  );
-  const explained = reason ? told(false, one.filter(isNew), [reason, otherLine, caveat]) : undefined;
-  // For a deleted fault, what no longer happens comes first.
-  if (explained && faults.length > 0) return explained;
-  const hit = one.length === 0 && news.hit ? [news.hit] : one;
-  if (one.length === 0 && actsAlike && !isWorse(difference))
-    return explained ?? told(false, hit, [strings.nobodyReacts, caveat]);
-  const missing = yield* missingReason(alignment, comparison, news, one[0], faults.length > 0);
-  if (missing) return told(false, one, lacking(missing));
-  const reworded =
-    hit.length === 0 && faults.length === 0 && difference !== 'same' ? rewordedMoment(alignment, news) : undefined;
-  return explained ?? told(false, reworded ? [reworded] : hit, [otherLine, caveat]);
+  const ofSetting = whyOfSetting(run, other.run);
+  if (ofSetting !== undefined) return beside(ofSetting);
+  const mayBeSpared = !isWorse(difference) && (difference === 'better' || avoided !== undefined);
+  const spared = mayBeSpared ? yield* missingMoments(alignment, comparison, news) : [];
+  const harm = spared.find(({ weight }) => weight === 'harm');
+  if (harm !== undefined) return beside(strings.noLonger(harm.text));
+  // Where work gets done that was stuck, all its ordinary moments are new.
+  const former = tellFormerFailure(comparison);
+  if (former !== undefined) return withNotes(findings, false, moments.slice(0, 1), former);
+  return isStory ? withNotes(findings, true, moments, undefined) : yield* tellVerdict(findings);
 }
 
-function told(isStory: boolean, moments: readonly EventMoment[], sentences: Sentences): Telling {
+function* tellVerdict(findings: Findings): Pieces<Telling> {
+  const { comparison, faults, rows, alignment, news, moments, actsAlike } = findings;
+  const { difference, now } = comparison;
+  const outcome = (yield* findOutcome(now.run))?.brief ?? '';
+  const moment = moments.find(({ text, result }) => result === 'broken' || !outcome.includes(text));
+  const tell = (reason: string | undefined, shown: EventMoment | undefined) =>
+    withNotes(findings, false, shown ? [shown] : [], reason);
+  if (breaksBefore(comparison, faults))
+    return told(false, moment?.weight === 'key' || moment?.weight === 'harm' ? [moment] : [], strings.breaksEarlier);
+
+  const isFault = faults.length > 0;
+  const reason = whyThisVerdict(comparison, faults, isWorseAtAll(comparison, rows, moment, isFault), outcome);
+  // For a deleted fault, what no longer happens comes before its reason.
+  const missing = (reason && isFault) || actsAlike ? undefined : yield* missingReason(findings, moment);
+  if (missing) return tell(strings.noLonger(missing.text), moment);
+  if (reason) return tell(reason, moment && news.fresh.includes(moment) ? moment : undefined);
+  if (moment) return tell(undefined, moment);
+  if (actsAlike && !isWorse(difference)) return tell(strings.nobodyReacts, news.hit);
+  return tell(undefined, isFault || difference === 'same' ? news.hit : rewordedMoment(alignment, news));
+}
+
+function withNotes(
+  { comparison, faults }: Findings,
+  isStory: boolean,
+  moments: readonly EventMoment[],
+  reason: string | undefined,
+): Telling {
+  const { now, other, finding } = comparison;
+  const otherLine =
+    finding &&
+    faults.length > 0 &&
+    (tellOtherLine(now.run, other.run, faults) ?? tellOtherMessage(now.run, other.run, faults));
+  const caveat = caveatOf(comparison, { isFault: faults.length > 0, isStory, hasReason: reason !== undefined });
+  return told(isStory, moments, joined([reason, otherLine, caveat]));
+}
+
+function told(isStory: boolean, moments: readonly EventMoment[], text: string): Telling {
   return {
     isStory,
-    moments: moments.map(({ at, text }) => ({ at, text })).sort((a, b) => a.at - b.at),
-    text: shortened(joined(sentences)),
+    moments: moments.map(({ at, text: words }) => ({ at, text: words })).sort((a, b) => a.at - b.at),
+    text: shortened(text),
   };
 }
 
@@ -95,66 +120,24 @@ function isWorseAtAll(
   { difference, changes }: Comparison,
   rows: readonly Row[],
   moment: EventMoment | undefined,
+  isFault: boolean,
 ): boolean {
-  const grows = changes.some(
-    ({ row, summary }) => (summary?.size ?? 0) > 0 && rows.some(({ name }) => name === row.name),
-  );
-  return difference === 'slower' || grows || moment?.weight === 'harm' || (moment !== undefined && rows.length > 0);
-}
-
-/** Keeps the edit from getting the blame for old damage, or the credit for a hidden flaw. */
-function caveatOf(comparison: Comparison, faults: readonly number[], isStory: boolean): string {
-  const { difference, now, avoided } = comparison;
-  // Without a story, the verdict says that the outcome is the same.
-  if (difference === 'same' && !isBroken(now) && endsAlike(comparison))
-    return isStory ? strings.sameOutcomeWithout : '';
-  // A run whose work is stuck may lack the harm only because it gets no further.
-  if (avoided?.kind === 'harm' && isWorse(difference)) return '';
-  const caveat = tellCaveat(comparison);
-  // "Without it" fits only an added fault.
-  if (faults.length > 0) return caveat;
-  if (avoided?.kind === 'harm') return strings.beforeTheEdit(firstSentences(avoided.result, 2));
-  return caveat === strings.harmAnyway ? strings.wentWrongBefore : caveat;
+  const isShown = (name: string) => rows.some((row) => row.name === name);
+  if (difference === 'slower' || changes.some(({ row, summary }) => (summary?.size ?? 0) > 0 && isShown(row.name)))
+    return true;
+  return moment !== undefined && (moment.weight === 'harm' || rows.length > 0 || !isFault);
 }
 
 /** A moment that no longer happens, and so explains the verdict. `shown` is the answer's one new moment. */
 function* missingReason(
-  alignment: Alignment,
-  comparison: Comparison,
-  news: News,
+  { alignment, comparison, news, faults }: Findings,
   shown: EventMoment | undefined,
-  isFault: boolean,
 ): Pieces<EventMoment | undefined> {
   const { difference } = comparison;
-  if (shown?.result === 'broken') {
-    const missing = yield* missingMoments(alignment, comparison, news);
-    return missing.findLast(({ weight, at }) => weight === 'key' && at <= shown.at);
-  }
+  const breaks = shown?.result === 'broken';
   // A fault that does no harm is not explained by what it prevents.
-  if (difference !== 'better' && (shown !== undefined || isFault)) return undefined;
+  if (!breaks && difference !== 'better' && (shown !== undefined || faults.length > 0)) return undefined;
   const missing = yield* missingMoments(alignment, comparison, news);
+  if (breaks) return missing.findLast(({ weight, at }) => weight === 'key' && at <= shown.at);
   return missing.find(({ weight }) => weight !== 'harm' || !isWorse(difference));
-}
-
-/** The moments that only the other run has, the weightiest first. A protocol's own words come before a claim's. */
-function* missingMoments({ other }: Alignment, { now }: Comparison, { all }: News): Pieces<readonly EventMoment[]> {
-  const { fresh } = yield* newsIn(other, now.ahead ?? now.later ?? now.run, []);
-  const rankOf = ({ weight, result }: EventMoment) => 2 * WEIGHTS.indexOf(weight) - Number(result !== undefined);
-  // One of several alike would be quoted as if none were left.
-  const left = new Set(all.map(({ title }) => withoutNumbers(title)));
-  return fresh
-    .filter(({ weight, title }) => weight !== 'detail' && !left.has(withoutNumbers(title)))
-    .sort((a, b) => rankOf(b) - rankOf(a));
-}
-
-/** A setting may only change the numbers of a run. It shows in the weightiest sentence that reads differently. */
-function rewordedMoment({ now, other }: Alignment, { all }: News): EventMoment | undefined {
-  return all
-    .filter(({ at }) => at > 0)
-    .toSorted((a, b) => WEIGHTS.indexOf(b.weight) - WEIGHTS.indexOf(a.weight))
-    .slice(0, MAX_COMPARED)
-    .find(({ event, text }) => {
-      const peer = now.peer(event);
-      return peer === undefined || !text.includes(momentOfEvent(other.run, peer)?.text ?? '');
-    });
 }

@@ -3,7 +3,7 @@
 import * as labels from '#strings/effect-labels.ts';
 import type { Pieces } from '../../core/base/pieces.ts';
 import { isWordedSheet } from '../../core/sim/strokes/stroke-lines.ts';
-import { type Comparison, isBroken, keepsFlaws } from '../effects/compare-runs.ts';
+import { type Comparison, goesWrong, isBroken, keepsFlaws } from '../effects/compare-runs.ts';
 import { DIFFERENCE_WORDS, type Difference } from '../effects/difference.ts';
 import { riskOf } from '../outcome/doubt.ts';
 import { findOutcome } from '../outcome/outcome.ts';
@@ -25,11 +25,8 @@ export function* verdictOf(comparison: Comparison, faults: readonly number[], is
   if (isBlameless && (difference === 'broken' || difference === 'harm')) return { difference, verdict: labels.exposes };
   if (difference === 'same' && endsAlike(comparison)) return { difference, verdict: labels.sameOutcome };
   const isRepair = faults.every((index) => run.scenario.faults[index]?.kind === 'restart');
-  if (outcome?.doubt === 'lucky' && (difference === 'fine' || (difference === 'better' && isRepair))) {
-    // Luck that the run needed before has nothing to do with the edit.
-    const isOldRisk = difference === 'fine' && riskOf(other.run, other.told)?.text === outcome.risk?.text;
-    return { difference: 'lucky', verdict: isOldRisk ? labels.fine : labels.lucky };
-  }
+  if (outcome?.doubt === 'lucky' && (difference === 'fine' || (difference === 'better' && isRepair)))
+    return { difference: 'lucky', verdict: difference === 'fine' && wasLucky(comparison) ? labels.fine : labels.lucky };
   // A setting or a restart may improve a run. A fault only hides what is wrong with it.
   if (isRepair) {
     if (difference === 'better' && !(avoided?.kind === 'broken' && keepsFlaws(run, other.run)))
@@ -42,4 +39,10 @@ export function* verdictOf(comparison: Comparison, faults: readonly number[], is
   // Green would mislead beside an outcome that is not green.
   const shown = difference === 'fine' && outcome?.result !== 'fine' ? 'undecided' : difference;
   return { difference: shown, verdict: DIFFERENCE_WORDS[shown] };
+}
+
+/** Whether the run needed the same luck before, so that its luck has nothing to do with the edit. */
+export function wasLucky({ now, other }: Comparison): boolean {
+  const [risk, former] = [now, other].map(({ run, told }) => riskOf(run, told)?.text);
+  return risk !== undefined && risk === former && !goesWrong(other);
 }

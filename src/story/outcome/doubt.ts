@@ -4,9 +4,12 @@ import * as strings from '#strings/answer.ts';
 import { noProof } from '#strings/decisions.ts';
 import { asSentence, joined } from '../../core/base/words.ts';
 import { requestText } from '../../core/model/trace/operation-text.ts';
+import { rulesOf } from '../../core/rules/listing.ts';
+import { ruleLacks } from '../../core/scenario/sections-off.ts';
 import { hasDeparted } from '../../core/sim/changes/first-departures.ts';
 import { eventsOfKind } from '../../core/sim/define/work.ts';
 import type { Simulation } from '../../core/sim/engine/handle.ts';
+import type { Flaw } from '../../core/sim/protocol/syntax.ts';
 import type { OutcomeTelling, Risk } from '../../core/sim/protocol/telling.ts';
 import { flawsInForce } from '../departures.ts';
 import { nameOfFault } from '../faults/fault-name.ts';
@@ -33,11 +36,20 @@ export function doubtAbout(run: Simulation, told: OutcomeTelling | undefined): D
 /** For a run without damage: why nothing promises that. */
 export function riskOf(run: Simulation, told: OutcomeTelling | undefined): Risk | undefined {
   if (told?.risk !== undefined) return told.risk;
-  const flaws = told?.toleratesFlaws ? [] : flawsInForce(run).filter(({ breaks }) => breaks.length > 0);
+  const flaws = harmfulFlaws(run, told);
   if (flaws.length > 1) return { text: strings.hasFlaws(flaws.map(({ title }) => strings.quoted(title))) };
   if (flaws[0] !== undefined) return { text: strings.lacksRule(asSentence(flaws[0].rule)) };
   // A changed rule may well be safe, but no single run shows that.
   return run.scenario.rules && hasDeparted(run) ? { text: noProof } : undefined;
+}
+
+/** Those that can break a claim, without those whose rules all belong to parts that the settings switch off. */
+export function harmfulFlaws(run: Simulation, told: OutcomeTelling | undefined): readonly Flaw[] {
+  const { scenario, protocol } = run;
+  const isOff = ({ changes }: Flaw) =>
+    changes !== undefined &&
+    rulesOf(protocol).every((rule) => !Object.hasOwn(changes, rule.id) || ruleLacks(rule, scenario, protocol));
+  return told?.toleratesFlaws ? [] : flawsInForce(run).filter((flaw) => flaw.breaks.length > 0 && !isOff(flaw));
 }
 
 function tellUndone(run: Simulation): string | undefined {

@@ -65,6 +65,9 @@ export function tellRepeat(run: Simulation, send: EventId, since = 0): string | 
   );
   if (arrival === undefined) return undefined;
   const { from, to } = endsOf(trace, arrival);
+  const request = triggerOf(trace, trace.cause(arrival));
+  if (request !== undefined && trace.from(request) === trace.to(arrival) && !isRoutine(run, request))
+    return strings.asksAgain(to, captionOf(run, request), captionOf(run, send), timeText(trace.at(arrival)));
   const tell = isRegular ? strings.nextArrives : strings.sendsAgain;
   return tell(from, captionOf(run, isRegular ? trace.cause(arrival) : send), to, timeText(trace.at(arrival)));
 }

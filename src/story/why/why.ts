@@ -6,7 +6,7 @@ import type { EventId } from '../../core/model/trace/trace-event.ts';
 import { harmful, timersOnly, tolerated } from '../../core/sim/define/tolerance.ts';
 import { eventsOfKind } from '../../core/sim/define/work.ts';
 import { passingWorld, type Simulation } from '../../core/sim/engine/simulation.ts';
-import type { Why } from '../../core/sim/protocol/tolerance.ts';
+import type { FinishedRun, Tolerance, Why } from '../../core/sim/protocol/tolerance.ts';
 import { isLostTo } from '../moments/fault-occurrences.ts';
 import { isRoutine } from '../notable.ts';
 import { tellCopy, tellMadeUp, tellNoRepeat } from './messages.ts';
@@ -41,9 +41,8 @@ function* reasonsFor(run: Simulation, before: Simulation, added: readonly number
   const faults = indices.flatMap((index) => scenario.faults[index] ?? []);
   const [fault] = faults;
   if (fault === undefined || run.status !== 'finished') return;
-  const holds = !scenario.rules && scenario.flaws.every((id) => protocol.tolerance?.despite?.includes(id));
-  const tolerance = holds ? protocol.tolerance : undefined;
-  const ended = { scenario, trace, world: passingWorld(run, run.reached) };
+  const tolerance = toleranceOf(run);
+  const ended = finished(run);
   const needs = (!scenario.faults.some(({ kind }) => UNCOUNTABLE.includes(kind)) && tolerance?.needs?.(ended)) || [];
   const outages = faults.filter(({ kind }) => OUTAGES.includes(kind));
   const periods = periodsOf(run, before, outages);
@@ -57,9 +56,7 @@ function* reasonsFor(run: Simulation, before: Simulation, added: readonly number
   if (faults.length > 1) {
     if (outages.length === faults.length) yield enough();
   } else if (outages.length > 0) {
-    const recoveries = (one: Simulation) =>
-      tolerance?.recoveries?.({ scenario: one.scenario, trace: one.trace, world: passingWorld(one, one.reached) }) ??
-      [];
+    const recoveries = (one: Simulation) => tolerance?.recoveries?.(finished(one)) ?? [];
     yield tolerated(tellRecovery(periods, recoveries(run), recoveries(before)));
     yield tolerated(tellIdle(run, before, fault));
     if (!hitsLeader(run, periods, needs)) yield enough();
@@ -76,6 +73,15 @@ function* reasonsFor(run: Simulation, before: Simulation, added: readonly number
     if (fault.kind === 'drop' || fault.kind === 'delay') yield tolerated(tellMadeUp(run, send, fault.kind, needs));
     if (fault.kind === 'drop' && isSafe) yield harmful(tellNoRepeat(run, send));
   }
+}
+
+/** undefined: the protocol has none, or it does not hold under the run's rules. */
+export function toleranceOf({ scenario, protocol: { tolerance } }: Simulation): Tolerance | undefined {
+  return !scenario.rules && scenario.flaws.every((id) => tolerance?.despite?.includes(id)) ? tolerance : undefined;
+}
+
+export function finished(run: Simulation): FinishedRun {
+  return { scenario: run.scenario, trace: run.trace, world: passingWorld(run, run.reached) };
 }
 
 function ifHarmless(text: string | undefined): Why | undefined {

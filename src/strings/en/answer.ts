@@ -57,3 +57,5 @@ export const lacksRule = (rule: string) => `It leaves out a rule: “${rule}”`
 export const areSplitOff = (names: readonly string[], count: number) =>
   `${list(names)} ${count === 1 ? 'is' : 'are'} split off`;
 export const hasFlaws = (flaws: readonly string[]) => `It has the flaws ${list(flaws)}.`;
+export const hidesThisFlaw = (flaw: string) => `This only hides the flaw “${flaw}”.`;
+export const isStillLucky = 'As before the edit, the run is only lucky.';

@@ -91,3 +91,6 @@ export const requestsAreDoneEarlier = (time: string) =>
   `The last request is answered at ${time}, before this fault acts.`;
 export const sameOutcomeWithout = 'The outcome is the same without this edit.';
 export const ruleIsNotNeeded = 'Nothing in this run depends on that rule.';
+export const messagesAreSentEarlier = (time: string) =>
+  `The last message that matters is sent at ${time}, before this fault acts.`;
+export const clientIsDown = (client: string) => `While ${client} is down, it sends no request and gets no answer.`;

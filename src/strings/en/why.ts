@@ -34,6 +34,8 @@ export const peersAnswer = (process: string, count: number, all: number, noun: s
   `${process} still hears from ${count} of ${all} ${noun}, itself included, and ${rule}.`;
 export const sendsAgain = (from: string, caption: string, to: string, time: string) =>
   `${from} sends “${caption}” again, and it reaches ${to} at ${time}.`;
+export const asksAgain = (process: string, request: string, answer: string, time: string) =>
+  `${process} sends another “${request}”, and gets “${answer}” at ${time}.`;
 export const nextArrives = (from: string, caption: string, to: string, time: string) =>
   `${from} keeps sending, and a later “${caption}” reaches ${to} at ${time}.`;
 export const linkSendsAgain = (caption: string, to: string, time: string) =>

@@ -6,7 +6,7 @@ it.each([
   [
     'kafka/produce-and-consume',
     ['set acks=1', '@650ms crash B1'],
-    'before it took over. This run was lucky. With acks=1, a record is lost if the leader fails after its ack',
+    'before it took over. As before the edit, the run is only lucky. With acks=1, a record is lost if the leader fails after its ack',
   ],
   ['kafka/produce-and-consume', ['set acks=0'], 'This run was lucky. With acks=0'],
   ['kafka/produce-and-consume', ['set enable.idempotence=false'], 'This run was lucky. Without idempotence'],

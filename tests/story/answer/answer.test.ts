@@ -56,7 +56,7 @@ model timing=synchronous
 @56ms..66ms pause S2
 @56ms..256ms crash S2
 break forget-the-way-back`);
-    expect(atOnce(effectOfFaults(run, [1])).text).toContain('This only hides the flaw.');
+    expect(atOnce(effectOfFaults(run, [1])).text).toContain('This only hides the flaw “');
   });
 
   it('says that the same claim broke before', () => {
