@@ -7,3 +7,9 @@ it.each([
 ])('the answer in %s to the last of %j says: %s', (path, lines, words) => {
   expect(answerToLastLine(path, lines)).toContain(words);
 });
+
+it('tells why a drift changes nothing', () => {
+  expect(answerToLastLine('gfs/reply-before-secondaries', ['@31ms drift S1 ppm=1000000'])).toContain(
+    'uses its clock only for heartbeats',
+  );
+});

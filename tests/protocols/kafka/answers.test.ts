@@ -20,3 +20,9 @@ it('tells where a record without an ack was lost', () => {
     'Record b was lost on the cut link from Producer to Broker 1',
   );
 });
+
+it('tells why a setting has its effect', () => {
+  expect(answerToLastLine('kafka/produce-and-consume', ['set min.insync.replicas=3'])).toContain(
+    'this limit refuses nothing',
+  );
+});

@@ -14,3 +14,7 @@ it('does not say that heartbeats come in time when the monitor is down', () => {
   const lines = ['@200ms crash M1', '@100ms cut S1->M1'];
   expect(answerToLastLine('primary-backup/one-write', lines)).not.toContain('that does not happen');
 });
+
+it('tells why a setting has its effect', () => {
+  expect(answerToLastLine('primary-backup/single-write', ['set ack=all'])).toContain('it waits for every backup');
+});

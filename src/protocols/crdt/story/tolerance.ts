@@ -16,10 +16,12 @@ import { isHitAgain, ofIdleReplica } from '../../common/tolerance.ts';
 import { replica } from '../algorithm/replica.ts';
 import { mergedCounts } from '../algorithm/types/counter.ts';
 import { comparesTags } from '../algorithm/types/or-set.ts';
+import { ofSetting } from './tolerance-settings.ts';
 import { replicationOf, survivorsAgree } from './work.ts';
 
 export const tolerance: Tolerance = {
   despite: ['merge-by-union', 'merge-by-sum'],
+  ofSetting,
   ...independentReplicas,
   ofFault: (fault, run) => ofCrash(fault, run) ?? tolerated(whyTolerated(fault, run)),
 };

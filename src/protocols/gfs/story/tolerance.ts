@@ -5,7 +5,9 @@ import {
   eventsOfKind,
   type Fault,
   type FaultedRun,
+  type FinishedRun,
   harmful,
+  type ProcessId,
   statesIn,
   type Tolerance,
   tolerated,
@@ -15,10 +17,12 @@ import { isHeardSoon } from '../../common/tolerance.ts';
 import { allWritten, chunkserver } from '../algorithm/chunkserver.ts';
 import { stepsIn } from '../algorithm/messages.ts';
 import { isMaster } from '../algorithm/options.ts';
+import { ofSetting } from './tolerance-settings.ts';
 
 export const tolerance: Tolerance = {
   despite: ['reply-before-secondaries', 'grant-before-expiry', 'no-version'],
-  ofClock: durationsOnly,
+  ofSetting,
+  ofClock: (fault, run) => durationsOnly(fault) ?? ofDrift(fault.process, run),
   ofFault,
 };
 
@@ -52,4 +56,12 @@ function ofFault(fault: Fault, run: FaultedRun): Why | undefined {
   return holdsUp && hitsReplica && !allWritten(server, { confirmed: 0, secondaries: 1 })
     ? harmful('An append succeeds only when every current replica has received and written the record.')
     : undefined;
+}
+
+function ofDrift(process: ProcessId, { scenario, trace }: FinishedRun): Why | undefined {
+  const troubles = ['fail', 'refuse', 'retry', 'suspect', 'wait'].flatMap((name) => trace.steps(name));
+  if (troubles.length > 0 || trace.steps('grant').length > 1 || !scenario.processes.includes(process)) return undefined;
+  const use = isMaster(process) ? 'to time leases and heartbeats' : 'for heartbeats, leases and write timeouts';
+  const text = `${process} uses its clock only ${use}, and no request fails because of them.`;
+  return { text, isTolerated: true, isOnlyIfHarmless: true };
 }

@@ -11,10 +11,12 @@ import { survivors, wipeHarm } from '../../common/replication.ts';
 import { isHitAgain, ofIdleReplica } from '../../common/tolerance.ts';
 import { options } from '../algorithm/options.ts';
 import { nextTime, replica } from '../algorithm/replica.ts';
+import { ofSetting } from './tolerance-settings.ts';
 import { replicationOf, survivorsAgree } from './work.ts';
 
 export const tolerance: Tolerance = {
   despite: ['wall-clock-stamps'],
+  ofSetting,
   ...independentReplicas,
   ofFault: (fault, run) => ofCrash(fault, run) ?? tolerated(whyTolerated(fault, run)),
   ofClock: (_, { scenario, world }) =>
