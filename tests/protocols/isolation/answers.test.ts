@@ -43,3 +43,7 @@ it.each([['lost-update', [['level=read-committed', 'level=snapshot']]]])(
 it('does not call a run lucky for a flaw that its level never uses', () => {
   expect(answerTo('isolation/optimistic', 'break no-deadlock-detection')).not.toContain('lucky');
 });
+
+it('says why a setting has its effect', () => {
+  expect(answerTo('isolation/write-skew', 'set level=repeatable-read')).toContain('another name');
+});

@@ -6,7 +6,7 @@ import { atOnce } from '../../../src/core/base/at-once.ts';
 import { answerLines } from '../../../src/media/answer-text.ts';
 import { answerOf } from '../../../src/story/answer/answer.ts';
 import { outcomeOf } from '../../../src/story/outcome/outcome.ts';
-import { runText, textOf } from '../../support/gallery-run.ts';
+import { edited, runText, textOf } from '../../support/gallery-run.ts';
 
 const TRIES = 1000;
 
@@ -15,6 +15,12 @@ export function answerTo(name, lines) {
   const all = [textOf(name), ...lines.split('; ')];
   const run = runText(all.join('\n'));
   return answerLines(run, atOnce(answerOf(run, runText(all.slice(0, -1).join('\n')).scenario))).join('\n');
+}
+
+/** The answer to a changed value in a gallery run. */
+export function answerToChange(name, before, after) {
+  const run = edited(name, [before, after]);
+  return answerLines(run, atOnce(answerOf(run, runText(textOf(name)).scenario))).join('\n');
 }
 
 /** The risk of a lucky run, if a search finds its damage. undefined: the run is not called lucky. */

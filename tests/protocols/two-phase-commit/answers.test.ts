@@ -31,3 +31,7 @@ it.each([['one-transaction', [['write x=1', 'write x=1\n@20ms wipe T1']]]])(
 it('says why a crash after the vote does not stop the decision', () => {
   expect(answerTo('two-phase-commit/one-transaction', 'when "send Vote" crash it')).toContain('can decide without it');
 });
+
+it('says why a setting has its effect', () => {
+  expect(answerTo('two-phase-commit/all-vote-yes', 'set termination=coordinator')).toContain('No database asks');
+});
