@@ -11,6 +11,7 @@ import {
   withStatus,
 } from '../../../core/sim/define.ts';
 import { stepsIn } from '../algorithm/messages.ts';
+import { ofSetting } from './tolerance-settings.ts';
 import { leadersAmong, runningNodes } from './work.ts';
 
 const COPIES: Readonly<Record<string, string>> = {
@@ -22,6 +23,7 @@ const COPIES: Readonly<Record<string, string>> = {
 
 export const tolerance: Tolerance = {
   despite: ['wait-too-short'],
+  ofSetting,
   recoveries: ({ trace }) =>
     stepsIn('suspect', trace).map(({ at, process, detail: { leader } }) => ({
       at,
@@ -47,6 +49,7 @@ export const tolerance: Tolerance = {
       return tolerated(`The ring skips ${fault.process}, which does not acknowledge, and goes on with the next node.`);
     if (stepsIn('suspect', trace).some(({ at, detail }) => at >= fault.at && detail.leader === fault.process))
       return undefined;
+    if (!stepsIn('follow', trace).some(({ at }) => at >= fault.at)) return undefined;
     const text = `These elections count no votes, so ${leader} leads without the lower node ${fault.process}.`;
     return { text, isTolerated: true, isOnlyIfHarmless: true };
   },

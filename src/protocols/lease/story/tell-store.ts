@@ -4,6 +4,7 @@ import { joined, roundedLength, secondsText } from '../../../core/base/words.ts'
 import {
   type AtStep,
   type EventId,
+  isCut,
   type MessageQuery,
   type Telling,
   type Trace,
@@ -164,6 +165,12 @@ export function ofDenial(at: AtStep<LeaseStep>): Telling | undefined {
     return role?.detail.role === 'waiting' && role.id > grant.id ? { ...denial, text } : undefined;
   }
   if (status === 'crashed' && event.at - lastExtension(past) > ttl && !leasesExpire(world())) {
+    // Behind a cut, the holder could not release the lease without its crash either.
+    if (isCut(world(), holder, who))
+      return {
+        ...denial,
+        text: `${now}. This lease never expires, so the store still keeps it for ${holder}, whose link to the store is cut.`,
+      };
     const fault = `${holder} has crashed with the lease`;
     return {
       text: `${fault}, and cannot release it. This lease never expires, so ${now} and nobody may write.`,

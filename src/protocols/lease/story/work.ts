@@ -22,7 +22,7 @@ import { lastStep, stepsIn } from '../algorithm/messages.ts';
 import { clientsJudge } from '../algorithm/options.ts';
 import { storeMachine } from '../algorithm/store-machine.ts';
 import { acceptedWrites, lostUpdates, skippedWrites } from './outcome.ts';
-import { currentGrant, leasesExpire, tokenOf } from './owner.ts';
+import { currentGrant, isForged, leasesExpire, tokenOf } from './owner.ts';
 
 export function work(world: World, { scenario, trace }: RunSoFar): readonly Work[] {
   const times = acceptedWrites(trace).map(({ at }) => at);
@@ -157,6 +157,9 @@ function tellRefusal(who: ProcessId, trace: Trace): string | undefined {
     .flatMap((name) => lastStep(name, trace, ({ detail }) => detail.client === who) ?? [])
     .sort((a, b) => b.id - a.id);
   if (last === undefined || last.detail.accepted) return undefined;
+  const forged = lastStep('write', trace.prefix(last.id), ({ detail }) => detail.accepted)?.detail;
+  if (forged && forged.token > last.detail.token && isForged(forged, trace))
+    return `${last.process} has accepted the forged token ${forged.token}, so it refuses the lower token ${last.detail.token} of ${who}.`;
   const grant = currentGrant(trace.prefix(last.id))?.detail;
   const isHolder = grant?.client === who && grant.token === last.detail.token;
   return isHolder ? `${last.process} refused the last request of ${who}, although ${who} had the lease.` : undefined;

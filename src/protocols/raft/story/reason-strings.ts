@@ -4,6 +4,8 @@ export const asksInVain = (process: string) => `${process} times out and asks wh
 
 export const missesCutLeader = (process: string, leader: string, term: number) =>
   `${process} cannot hear the leader ${leader} over the cut link. It times out and asks for votes in term ${term}.`;
+export const deposesInTurn = (process: string, leader: string) =>
+  `${leader} has deposed ${process}, but ${process} cannot hear it over the cut link. So ${process} times out, and tries to depose ${leader} in turn.`;
 export const missesPausedLeader = (process: string, leader: string, term: number) =>
   `${process} hears nothing from the paused leader ${leader}. It times out and asks for votes in term ${term}.`;
 export const asksAnother = (client: string, server: string) =>
@@ -49,3 +51,30 @@ export const appliesRequestOnce =
 export const earlyHeartbeat = 'A leader may send heartbeats at any time. They restart the followers’ election timers.';
 export const onlyLeaderWrites = (leader: string, client: string) =>
   `Only the leader ${leader} takes writes, and the other servers send ${client} back to it.`;
+
+export const serversRunning = (servers: number, needed: number, running: number) =>
+  `With ${servers} servers a majority is ${needed}, and the run ends with ${running} of them running.`;
+export const newServerWins = (process: string, needed: number, servers: number) =>
+  `The new server ${process} happens to time out first, and wins with a majority: ${needed} of ${servers} votes.`;
+export const commitNeeds = (servers: number, needed: number) =>
+  `With ${servers} servers a commit needs ${needed} copies. The leader sends to all at once, so it still takes one round trip.`;
+export const electionNeeds = (servers: number, needed: number) =>
+  `With ${servers} servers, an election or a commit needs a majority of ${needed}.`;
+export const nobodyReads = 'No client reads in this run, and this setting changes only how reads are answered.';
+export const noopForReads =
+  'No client reads in this run, but each new leader now appends a no-op, to be ready for reads.';
+export const readsInLog = 'Each read is now a log entry, so it is answered only after a majority has stored it.';
+export const readsConfirmed =
+  'A read needs no log entry, but the leader answers only after a majority confirms that it still leads.';
+export const readsUnchecked = 'A leader now answers reads from its own state, without checking that it still leads.';
+export const readsAnywhere = 'Any server now answers a read from what it has applied, without asking the leader.';
+export const readsUnderLease =
+  'A leader answers reads at once, but only while its lease lasts. Each heartbeat that a majority answers extends the lease.';
+export const preVoteKeepsTerm = (term: number, before: number) =>
+  `A server now raises its term only if a majority would vote for it, so the highest term is ${term} instead of ${before}.`;
+export const timeoutsRaiseTerm = (term: number, before: number) =>
+  `A server now raises its term at every timeout, even if it cannot win, so the highest term is ${term} instead of ${before}.`;
+export const preVoteCostsRound =
+  'A server now first asks whether it would win, which adds one round trip to an election.';
+export const savesPreVoteRound =
+  'A server no longer asks first whether it would win, which saves one round trip in an election.';

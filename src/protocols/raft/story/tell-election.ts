@@ -86,14 +86,17 @@ export function ofCandidate(at: Occasion): Telling {
   };
 }
 
-/** Why the leader of the term before no longer reaches the candidate. */
+/** Why the leader of this term or the one before no longer reaches the candidate. */
 function tellSilentLeader({ who, past, world }: Occasion, term: number): string | undefined {
-  const elected = rolesTaken('leader', past).at(-1);
-  if (elected?.detail.term !== term - 1 || roleIn(world(), elected.process) !== 'leader') return undefined;
+  const [elected, former] = rolesTaken('leader', past).toReversed();
+  const isCurrent = elected?.detail.term === term - 1 || elected?.detail.term === term;
+  if (!elected || !isCurrent || roleIn(world(), elected.process) !== 'leader') return undefined;
   const leader = elected.process;
   if (withStatus(world(), 'paused', [leader]).length > 0) return reasons.missesPausedLeader(who, leader, term);
   const isUp = withStatus(world(), 'up', [leader]).length > 0;
-  return isUp && isCut(world(), leader, who) ? reasons.missesCutLeader(who, leader, term) : undefined;
+  if (!isUp || !isCut(world(), leader, who)) return undefined;
+  const isRevenge = former?.process === who && former.detail.term === term - 2 && elected.detail.term < term;
+  return isRevenge ? reasons.deposesInTurn(who, leader) : reasons.missesCutLeader(who, leader, term);
 }
 
 /** In the term before, a candidate has reached a majority that has voted, but not all for it. */
