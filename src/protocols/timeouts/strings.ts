@@ -109,3 +109,11 @@ export const timeoutTooShort = (timeout: string, longest: string) =>
   `A reply can take ${longest}, more than the timeout of ${timeout}, so a client can give up on a healthy server.`;
 export const stillInTime = (timeout: string) =>
   `The reply still arrives within the timeout of ${timeout}, so the client only waits longer.`;
+
+// Why a setting has its effect.
+export const replyTooLate = (slowest: string, timeout: string) =>
+  `A reply takes up to ${slowest}, but the client waits only ${timeout}, so it gives up on a server that does answer.`;
+export const repliesInTime = (slowest: string, timeout: string) =>
+  `The slowest reply takes ${slowest}, so the timeout of ${timeout} never runs out.`;
+export const noReplyAtAll =
+  'Where no reply comes at all, the timeout decides only when the client gives up, not what it knows.';

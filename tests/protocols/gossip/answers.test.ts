@@ -11,3 +11,7 @@ it.each([
 it('does not call the source dispensable', () => {
   expect(answerText('gossip/push', '@0s..300ms isolate S1')).not.toContain('does not depend on any one node');
 });
+
+it('says why a setting has its effect', () => {
+  expect(answerText('gossip/push', 'set fanout=2')).toContain('a factor of up to 3');
+});
