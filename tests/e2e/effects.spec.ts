@@ -86,8 +86,7 @@ test('only the last of three faults is judged, also after Undo, and a link judge
     await onStage(page, server).click();
     await page.getByRole('button', { name: 'Crash', exact: true }).click();
   }
-  await expect(effect).toContainText(/^S3 crashes/);
-  await expect(page.locator('[data-fault="2"]')).toContainText('work not done');
+  await expect(effect).toContainText('S3 crashes: work not done.');
   await expect(effect).not.toContainText('S1 crashes');
   await expectClean(page);
 
@@ -105,7 +104,7 @@ test('a moment of the answer is marked on the strip, and a press goes there', as
   await expect(page.getByTestId('answer-mark')).toHaveCount(3);
   await moments.nth(1).getByRole('button').press('Enter');
   await expect(page.getByTestId('time')).toHaveText('4.020 s');
-  await expect(page.getByTestId('moment')).toContainText('steps down');
+  await expect(page.getByTestId('moment')).toContainText('must step down');
   await expectClean(page);
 });
 

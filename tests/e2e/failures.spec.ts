@@ -36,12 +36,13 @@ test('an address can open a story with its fix', async ({ page }) => {
 test('with reduced motion a failure waits for a guess, and its two runs are told apart', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto('./#/failure/github-43-seconds');
-  const guess = page.getByRole('button', { name: 'Harm, but no claim breaks' });
+  const guess = page.getByRole('group', { name: /^Will East copy/ }).getByRole('button', { name: 'No' });
   await guess.waitFor();
   expect(await time(page)).toBe(0);
   await expectClean(page);
   await guess.press('Enter');
-  await expect(page.getByText('Your guess')).toContainText('Right.');
+  await expect(page.getByText('You said no.')).toContainText('Right.');
+  expect(await time(page)).toBe(49.1);
   await expect(page.locator('[data-figure]')).toContainText('earlier:');
   await page.getByRole('button', { name: 'Apply the fix' }).click();
   await expect(page.getByTestId('moment')).toContainText('may not promote West');
