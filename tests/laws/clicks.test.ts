@@ -9,6 +9,7 @@ import { passingWorld, runToEnd } from '../../src/core/sim/engine/simulation.ts'
 import { explainRun } from '../../src/node/api/explain.ts';
 import { answerOf, answerToEdit } from '../../src/story/answer/answer.ts';
 import { effectBeside } from '../../src/story/answer/effect.ts';
+import { withPath } from '../../src/story/answer/effect-path.ts';
 import { withoutFaults } from '../../src/story/extra-run.ts';
 import { groupOf } from '../../src/story/moments/fault-occurrences.ts';
 import { momentAt } from '../../src/story/moments/moment.ts';
@@ -171,7 +172,7 @@ describe.each(protocols)('random clicks on $id', ({ id, gallery }) => {
       const edit = atOnce(effectBeside(run, { ...before.scenario, duration: run.scenario.duration }));
       if (run.status !== 'finished') return expect(edit.difference).toBe('unknown');
       expectSoundEffect(run, edit);
-      expectCausesOnPath(run, { effects: [edit] });
+      expectCausesOnPath(run, { effects: [atOnce(withPath(run, edit))] });
       if (edit.difference === 'none') expectSameVerdictsAndWork(run, before);
     },
   );

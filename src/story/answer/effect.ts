@@ -8,16 +8,14 @@ import type { Scenario } from '../../core/model/scenario.ts';
 import { hasDeparted } from '../../core/sim/changes/first-departures.ts';
 import type { Simulation } from '../../core/sim/engine/handle.ts';
 import { type Comparison, compareRuns, isBroken } from '../effects/compare-runs.ts';
-import { isNeutral } from '../effects/compare-work.ts';
 import { DIFFERENCE_WORDS, type Difference, isWorse, type Row } from '../effects/difference.ts';
 import { extraRun, RUN_WORK, withoutFaults } from '../extra-run.ts';
 import { nameOfFaults } from '../faults/fault-name.ts';
-import { shortened } from '../moments/moment.ts';
 import { findOutcome } from '../outcome/outcome.ts';
-import { type Path, pathBetween } from '../path/path.ts';
+import { hasSameChances } from '../path/alignment.ts';
 import { brokenAssumption } from './blame.ts';
 import { nameOfEdit } from './edit-name.ts';
-import { tellOtherLine, tellOtherMessage } from './other-lines.ts';
+import { changesSetup } from './edits.ts';
 import { whyNothing } from './reason.ts';
 import { rowsOf } from './rows.ts';
 import { type Telling, tellEdit } from './tell-edit.ts';
@@ -25,7 +23,7 @@ import { tellCaveat, tellResult } from './tell-result.ts';
 import { type Verdict, verdictOf, wasLucky } from './verdict.ts';
 
 /** Its texts name processes by id. */
-export interface Effect extends Verdict, Telling, Path {
+export interface Effect extends Verdict, Telling {
   /** The faults that the other run lacks. Empty if the runs differ in more than that. */
   readonly faults: readonly number[];
   /** The edit in a few words, with the names of the picture. */
@@ -35,21 +33,20 @@ export interface Effect extends Verdict, Telling, Path {
   readonly rows: readonly Row[];
   /** The run needed the same luck before the edit. */
   readonly wasLucky?: boolean;
-  /** The end of the path. */
-  readonly result: string;
+  /** The other run's scenario, if one difference leads from it to the result. `withPath` finds that path. */
+  readonly pathFrom?: Scenario | undefined;
 }
 
 /** For the other run. */
 const MOST_WORK = 4 * RUN_WORK;
-const UNTOLD = { moments: [], isStory: false, rows: [], path: [], steps: [], result: '' } as const;
+const UNTOLD = { moments: [], isStory: false, rows: [] } as const;
 
 export function effectOfFaults(run: Simulation, faults: readonly number[]): Pieces<Effect> {
   return effectBeside(run, withoutFaults(run.scenario, faults), faults);
 }
 
 export function* effectBeside(run: Simulation, scenario: Scenario, faults: readonly number[] = []): Pieces<Effect> {
-  const before =
-    run.status === 'finished' && !run.overflow ? yield* extraRun(run, scenario, { left: MOST_WORK }) : undefined;
+  const before = yield* otherRun(run, scenario);
   const name = faults.length > 0 ? nameOfFaults(run, faults) : nameOfEdit(run, before ?? { scenario });
   const cause = yield* brokenAssumption(run);
   const plain = (difference: Difference, text: string): Effect => {
@@ -80,8 +77,7 @@ export function* effectBeside(run: Simulation, scenario: Scenario, faults: reado
     ...telling,
     rows,
     wasLucky: wasLucky(comparison),
-    ...(yield* pathOf(comparison, faults)),
-    result: shortened(tellResult(comparison)),
+    pathFrom: changesSetup(run, scenario) && hasSameChances(run.scenario, scenario) ? scenario : undefined,
   };
 }
 
@@ -90,10 +86,7 @@ function bringsRisk({ now, other }: Comparison): boolean {
   return now.told?.risk !== undefined && other.told?.risk === undefined;
 }
 
-function* pathOf({ now, other, finding, changes }: Comparison, faults: readonly number[]): Pieces<Path> {
-  const evidence = (finding ?? changes.find(isNeutral))?.evidence;
-  const { path, steps } = yield* pathBetween(now.run, other.run, faults, evidence);
-  const text =
-    faults.length > 0 && (tellOtherLine(now.run, other.run, faults) ?? tellOtherMessage(now.run, other.run, faults));
-  return { path, steps: text ? [...steps, { text }] : steps };
+/** undefined: it costs too much, or the run has met a limit. */
+export function* otherRun(run: Simulation, scenario: Scenario): Pieces<Simulation | undefined> {
+  return run.status === 'finished' && !run.overflow ? yield* extraRun(run, scenario, { left: MOST_WORK }) : undefined;
 }

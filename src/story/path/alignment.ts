@@ -1,5 +1,7 @@
 /** Pairs the events of two runs, so that an event that merely comes at another time is not taken for a new one. */
+import { isSame } from '../../core/base/is-same.ts';
 import { type Pieces, walk } from '../../core/base/pieces.ts';
+import type { Scenario } from '../../core/model/scenario.ts';
 import type { Trace } from '../../core/model/trace/trace.ts';
 import type { EventId } from '../../core/model/trace/trace-event.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
@@ -72,6 +74,11 @@ function* pairEvents(run: Simulation, other: Simulation): Pieces<Alignment> {
     return { run: one, first, peer, likeness };
   };
   return { now: aligned(run, 0), other: aligned(other, 1) };
+}
+
+/** Another seed or range of delays changes every message, so no single difference leads to a result. */
+export function hasSameChances(one: Scenario, other: Scenario): boolean {
+  return one.seed === other.seed && isSame(one.network.delay, other.network.delay);
 }
 
 /** Who does what kind of thing, and to whom. */

@@ -1,6 +1,5 @@
 /** The path from an edit to its result: what it hits, and who reacts (docs/effects.md). */
 
-import { isSame } from '../../core/base/is-same.ts';
 import type { Pieces } from '../../core/base/pieces.ts';
 import type { TrueTime } from '../../core/model/scenario.ts';
 import type { Trace } from '../../core/model/trace/trace.ts';
@@ -8,7 +7,7 @@ import type { EventId } from '../../core/model/trace/trace-event.ts';
 import { eventsOfKind } from '../../core/sim/define/work.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
 import { handlerOf } from '../find-messages.ts';
-import { type Alignment, align } from './alignment.ts';
+import { type Alignment, align, hasSameChances } from './alignment.ts';
 import { tellStart } from './first-difference.ts';
 import { type Hit, hitOf } from './hit.ts';
 import { newsOf, type Reaction, reactionAt, repairOf, weightiest } from './reactions.ts';
@@ -61,9 +60,7 @@ export function* pathBetween(
   evidence: Evidence | undefined,
 ): Pieces<Path> {
   const { trace, scenario } = run;
-  // Another seed or range of delays changes every message, so no single difference leads to the result.
-  if (scenario.seed !== other.scenario.seed || !isSame(scenario.network.delay, other.scenario.network.delay))
-    return { path: [], steps: [] };
+  if (!hasSameChances(scenario, other.scenario)) return { path: [], steps: [] };
   const alignment = yield* align(run, other);
   const applied = eventsOfKind(trace, 'fault').filter(
     (id) => faults.includes(trace.subject(id)) && trace.word(id) === 'begin',

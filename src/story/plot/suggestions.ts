@@ -31,7 +31,9 @@ export function usualMeasure(run: Simulation): string {
   const readings = readingsOf(run).filter(({ value, isMinor }) => value && !isMinor);
   const harm = measuresOf(run).find(({ cost, value }) => cost?.kind === 'harm' && value > 0);
   if (run.verdicts.some(({ holds }) => holds === false)) return BROKEN;
-  if (toldOutcome(run)?.risk) return DAMAGED;
+  const { risk, result } = toldOutcome(run) ?? {};
+  // Two given runs that both end well differ in something else.
+  if (risk && (result === 'allowed' || run.scenario.plot?.vary?.[SCENARIO] === undefined)) return DAMAGED;
   const hasStory = run.scenario.faults.length + run.scenario.workload.length > 0;
   const telling = readings.find(({ id, isUnfinished }) => !isUnfinished && !(id === 'first-leader' && hasStory));
   return (telling?.id === 'new-leader' ? telling : (harm ?? telling ?? readings[0]))?.id ?? 'messages';

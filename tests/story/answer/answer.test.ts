@@ -3,6 +3,7 @@ import { atOnce } from '../../../src/core/base/at-once.ts';
 import { answerOf, answerToEdit } from '../../../src/story/answer/answer.ts';
 import { changesSetup, isAnsweredEdit } from '../../../src/story/answer/edits.ts';
 import { effectOfFaults } from '../../../src/story/answer/effect.ts';
+import { withPath } from '../../../src/story/answer/effect-path.ts';
 import { nameOfFaults } from '../../../src/story/faults/fault-name.ts';
 import { lightcone } from '../../node/cli/lightcone.ts';
 import { runText, textOf } from '../../support/gallery-run.ts';
@@ -83,7 +84,8 @@ break forget-the-way-back`);
 
   it('says when a copy makes a drop hit another message', () => {
     const lines = ['two-phase-commit', '@100ms C1 write x=1', '@0s drop S1-T1.2', '@0s duplicate T1-S1.1'];
-    expect(afterLast(...lines).effect.steps.at(-1).text).toContain('instead of “done”');
+    const { steps } = atOnce(withPath(runOf(...lines), afterLast(...lines).effect));
+    expect(steps.at(-1).text).toContain('instead of “done”');
   });
 
   it('does not excuse new damage with old harm', () => {

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { atOnce } from '../../../src/core/base/at-once.ts';
 import { explainRun } from '../../../src/node/api/explain.ts';
 import { effectBeside } from '../../../src/story/answer/effect.ts';
+import { withPath } from '../../../src/story/answer/effect-path.ts';
 import { runText, textOf } from '../../support/gallery-run.ts';
 
 const story = (text) => explainRun(runText(text));
@@ -74,7 +75,7 @@ network delay=10ms
 
   it('of another seed has no path', () => {
     const [run, before] = [1, 2].map((seed) => runText(`raft seed=${seed} duration=1s`));
-    expect(atOnce(effectBeside(run, before.scenario))).toMatchObject({ path: [], steps: [] });
+    expect(atOnce(withPath(run, atOnce(effectBeside(run, before.scenario))))).toMatchObject({ path: [], steps: [] });
   });
 });
 

@@ -3,10 +3,14 @@ import { atOnce } from '../../../src/core/base/at-once.ts';
 import { explainRun } from '../../../src/node/api/explain.ts';
 import { countStaleReads } from '../../../src/protocols/common/store-work.ts';
 import { effectBeside } from '../../../src/story/answer/effect.ts';
+import { withPath } from '../../../src/story/answer/effect-path.ts';
 import { runText, textOf } from '../../support/gallery-run.ts';
 
 const story = (text) => explainRun(runText(text));
-const edit = (text, line) => atOnce(effectBeside(runText(`${text}\n${line}`), runText(text).scenario));
+function edit(text, line) {
+  const run = runText(`${text}\n${line}`);
+  return atOnce(withPath(run, atOnce(effectBeside(run, runText(text).scenario))));
+}
 const RAFT = 'raft seed=42 duration=3s\n@1s..2.6s every=400ms C1 write x';
 
 describe('a path', () => {

@@ -3,7 +3,7 @@
 import { create } from 'zustand';
 import type { ProcessId, TrueTime } from '../../../core/model/scenario.ts';
 import type { ClockKind } from '../../../core/model/trace/logical-clock.ts';
-import type { Effect } from '../../../story/answer/effect.ts';
+import type { EffectPath } from '../../../story/answer/effect-path.ts';
 import { DIAGRAM_FIGURE, figureNamed, figureTitles, INSPECTOR_TABS } from '../../../story/figure-titles.ts';
 import type { MarkTarget } from '../../../story/marks/placed-marks.ts';
 import type { Selection, Target } from '../../../story/view/selection.ts';
@@ -46,7 +46,7 @@ export interface Ui {
   /** The chosen figure. If the protocol has none of that name, its first is shown. */
   readonly figure: string | undefined;
   /** The effect whose path is shown in place of the picture. */
-  readonly path?: Effect | undefined;
+  readonly path?: EffectPath | undefined;
   readonly statechartOf: ProcessId | undefined;
   readonly theme: ThemeChoice;
   /** Single-letter keys can be switched off (WCAG 2.1.4). */

@@ -97,11 +97,16 @@ function useLastEdit(): UndoEntry | undefined {
   const lineage = useSession((state) => state.lineage);
   return useMemo(() => {
     // A run that takes another's place, such as one that a search has found, is no edit of it.
-    const isEdit = (one: UndoEntry) =>
-      one.lineage === lineage && one.protocol === protocol && !REPLACEMENTS.includes(one.label);
+    const isEdit = ({ scenario: before, ...one }: UndoEntry) =>
+      one.lineage === lineage && !REPLACEMENTS.includes(one.label) && isSameSystem(before, scenario);
     const last = past.findLast((one) => !isEdit(one) || isAnsweredEdit({ scenario, protocol }, one.scenario));
     return last && isEdit(last) ? last : undefined;
   }, [past, lineage, scenario, protocol]);
+}
+
+/** A changed rule is an edit, although it gives the run another protocol object. Other code or another goal is none. */
+function isSameSystem(one: Scenario, other: Scenario): boolean {
+  return one.protocol === other.protocol && one.code?.text === other.code?.text && one.goal === other.goal;
 }
 
 function useSettled(): Pick<Simulation, 'scenario' | 'protocol'> {

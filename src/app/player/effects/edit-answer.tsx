@@ -1,7 +1,7 @@
 /** The line under the picture that answers an edit. Its code is loaded with the first edit. */
 
 import * as strings from '#strings/workbench.ts';
-import type { Effect } from '../../../story/answer/effect.ts';
+import type { EffectPath } from '../../../story/answer/effect-path.ts';
 import { originOf } from '../../../story/origin.ts';
 import { lazy } from '../../../views/ui/lazy.tsx';
 import { FailureBoundary } from '../../base/controls/failure-boundary.tsx';
@@ -32,7 +32,7 @@ export function EditAnswer({ isWhole = false }: { readonly isWhole?: boolean }) 
   return isWhole ? <WholeAnswer hasEnding={!isOutcomeTold} /> : <FirstWords />;
 }
 
-export function PathView({ answer }: { readonly answer: Effect }) {
+export function PathView({ answer }: { readonly answer: EffectPath }) {
   return (
     <FailureBoundary what={strings.timelinePart} onFail={closePath}>
       <LoadedPath answer={answer} />

@@ -3,6 +3,7 @@
 import { ChevronRight } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { isNow, wasBefore } from '#strings/answer.ts';
+import { couldNotLoad } from '#strings/controls.ts';
 import * as strings from '#strings/effect-labels.ts';
 import { timeText } from '../../../core/base/words.ts';
 import type { TrueTime } from '../../../core/model/scenario.ts';
@@ -25,7 +26,7 @@ interface EffectTextProps {
 
 export function EffectText({ effect, title = effect.name, children }: EffectTextProps) {
   const named = useNames();
-  const { cause, text, moments, rows, path, steps } = effect;
+  const { cause, text, moments, rows, pathFrom } = effect;
   return (
     <>
       <div className={styles.effect} data-testid="effect">
@@ -36,7 +37,7 @@ export function EffectText({ effect, title = effect.name, children }: EffectText
         )}
         <p>
           <Heading {...effect} name={title} /> <Unbroken text={named(text)} />{' '}
-          {path.length > 0 && steps.length > 0 && (
+          {pathFrom && (
             <button type="button" className={styles.show} data-show-path onClick={() => showPath(effect)}>
               {strings.showPath}
               <ChevronRight size={14} aria-hidden="true" />
@@ -114,14 +115,11 @@ export function Heading({ name, isStory, difference, verdict }: Effect) {
   );
 }
 
-/** Its events belong to this run, so any other run closes it, as does playing. */
-function showPath(path: Effect): void {
+function showPath(effect: Effect): void {
+  const { simulation } = session.getState();
   session.play(false);
-  session.setState({ selection: undefined, notice: undefined });
-  useUi.setState({ path, popover: undefined });
-  const stop = session.subscribe(({ simulation, playing }, before) => {
-    if (simulation === before.simulation && !playing) return;
-    stop();
-    closePath();
-  });
+  import('./open-path.ts').then(
+    ({ openPath }) => openPath(simulation, effect),
+    () => session.tell(couldNotLoad),
+  );
 }

@@ -3,7 +3,7 @@ import { X } from 'lucide-react';
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import * as strings from '#strings/effect-labels.ts';
 import { spotlightOfPath } from '../../../draw/timeline/causality/effect-path.ts';
-import type { Effect } from '../../../story/answer/effect.ts';
+import type { EffectPath } from '../../../story/answer/effect-path.ts';
 import type { TimeSpan } from '../../../story/view/time-span.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { session, useSession } from '../../document/session/session.ts';
@@ -13,7 +13,7 @@ import { RunTimeline } from '../picture/run-timeline.tsx';
 import { Heading } from './effect-text.tsx';
 import styles from './path-view.module.css';
 
-export function PathView({ answer }: { readonly answer: Effect }) {
+export function PathView({ answer }: { readonly answer: EffectPath }) {
   const named = useNames();
   const run = useSession(({ simulation }) => simulation);
   const path = useMemo(() => spotlightOfPath(run, answer), [run, answer]);

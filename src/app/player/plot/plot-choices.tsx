@@ -10,6 +10,7 @@ import { without } from '../../../core/sim/staging/lines.ts';
 import { manualAddress } from '../../../prose/manual-address.ts';
 import { loaded } from '../../../protocols/loading.ts';
 import type { Plot } from '../../../story/plot/plot.ts';
+import { DAMAGED } from '../../../story/plot/readings.ts';
 import { plotCsv } from '../../../story/plot/rows.ts';
 import { usualMeasure, usualValues } from '../../../story/plot/suggestions.ts';
 import { classes } from '../../../views/ui/classes.ts';
@@ -89,7 +90,7 @@ const MeasureChoice = memo(function MeasureChoice({
   const groups = useMemo(() => measureMenu(run), [run]);
   const [wantsOwn, setWantsOwn] = useState(false);
   const text = spec[field] ?? '';
-  const [, name = text, limit = ''] = /^(.+) > ([\d.]+ ?[a-z%]*)$/.exec(text) ?? [];
+  const [, name = text, limit = ''] = (text !== DAMAGED && /^(.+) > ([\d.]+ ?[a-z%]*)$/.exec(text)) || [];
   const group = groups.find(({ items }) => items.some(({ id }) => id === name));
   const isOwn = wantsOwn || (text !== '' && group === undefined);
   const choose = (next: string) => editPlot(next === '' ? without(spec, field) : { ...spec, [field]: next });

@@ -1,5 +1,6 @@
 /** Changes a rule's expression: by a usual mistake, by typing, or by pressing its words. */
 import { type KeyboardEvent, useEffect, useId, useRef, useState } from 'react';
+import { flushSync } from 'react-dom';
 import * as strings from '#strings/rules.ts';
 import { present } from '../../../core/base/assert.ts';
 import { readRule } from '../../../core/rules/read-rule.ts';
@@ -42,9 +43,11 @@ export function RuleEditor({ rule, text, onType, onFinish }: RuleEditorProps) {
   };
   const insert = (word: string) => {
     const area = present(field.current, 'field');
-    const gap = /[^\s(]$/.test(text.slice(0, area.selectionStart)) ? ' ' : '';
-    area.setRangeText(`${gap}${word} `, area.selectionStart, area.selectionEnd, 'end');
-    onType(area.value);
+    const head = text.slice(0, area.selectionStart);
+    const start = `${head}${/[^\s(]$/.test(head) ? ' ' : ''}${word} `;
+    flushSync(() => onType(start + text.slice(area.selectionEnd)));
+    // A field without the focus may lose its caret when its value is set.
+    area.setSelectionRange(start.length, start.length);
   };
   return (
     <>

@@ -1,0 +1,27 @@
+/** The path of an effect, which is computed only when somebody asks to see it. */
+
+import type { Pieces } from '../../core/base/pieces.ts';
+import type { Simulation } from '../../core/sim/engine/handle.ts';
+import { compareRuns } from '../effects/compare-runs.ts';
+import { isNeutral } from '../effects/compare-work.ts';
+import { shortened } from '../moments/moment.ts';
+import { type Path, pathBetween } from '../path/path.ts';
+import { type Effect, otherRun } from './effect.ts';
+import { tellOtherLine, tellOtherMessage } from './other-lines.ts';
+import { tellResult } from './tell-result.ts';
+
+export interface EffectPath extends Effect, Path {
+  /** The end of the path. */
+  readonly result: string;
+}
+
+export function* withPath(run: Simulation, effect: Effect): Pieces<EffectPath> {
+  const { pathFrom, faults } = effect;
+  const other = pathFrom && (yield* otherRun(run, pathFrom));
+  if (other === undefined) return { ...effect, path: [], steps: [], result: '' };
+  const comparison = yield* compareRuns(run, other);
+  const evidence = (comparison.finding ?? comparison.changes.find(isNeutral))?.evidence;
+  const { path, steps } = yield* pathBetween(run, other, faults, evidence);
+  const text = faults.length > 0 && (tellOtherLine(run, other, faults) ?? tellOtherMessage(run, other, faults));
+  return { ...effect, path, steps: text ? [...steps, { text }] : steps, result: shortened(tellResult(comparison)) };
+}
