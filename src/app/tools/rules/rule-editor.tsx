@@ -1,6 +1,5 @@
 /** Changes a rule's expression: by a usual mistake, by typing, or by pressing its words. */
 import { type KeyboardEvent, useEffect, useId, useRef, useState } from 'react';
-import { flushSync } from 'react-dom';
 import * as strings from '#strings/rules.ts';
 import { present } from '../../../core/base/assert.ts';
 import { readRule } from '../../../core/rules/read-rule.ts';
@@ -26,6 +25,8 @@ const OPERATORS = ['=', '!=', '<', '<=', '>', '>=', 'and', 'or', 'not', 'true', 
 export function RuleEditor({ rule, text, onType, onFinish }: RuleEditorProps) {
   const mistakes = mistakesOf(rule, useSimulation().protocol);
   const field = useRef<HTMLTextAreaElement>(null);
+  // Chromium forgets the caret of a field that has lost the focus.
+  const selection = useRef<readonly [number, number]>([0, text.length]);
   const id = useId();
   const [wasTried, setTried] = useState(false);
   const read = readRule(text, rule);
@@ -41,13 +42,18 @@ export function RuleEditor({ rule, text, onType, onFinish }: RuleEditorProps) {
     event.preventDefault();
     apply();
   };
+  const remember = ({ selectionStart, selectionEnd }: HTMLTextAreaElement) => {
+    selection.current = [selectionStart, selectionEnd];
+  };
   const insert = (word: string) => {
     const area = present(field.current, 'field');
-    const head = text.slice(0, area.selectionStart);
-    const start = `${head}${/[^\s(]$/.test(head) ? ' ' : ''}${word} `;
-    flushSync(() => onType(start + text.slice(area.selectionEnd)));
-    // A field without the focus may lose its caret when its value is set.
-    area.setSelectionRange(start.length, start.length);
+    if (document.activeElement === area) remember(area);
+    const [start, end] = selection.current;
+    const gap = /[^\s(]$/.test(text.slice(0, start)) ? ' ' : '';
+    area.setRangeText(`${gap}${word} `, start, end, 'end');
+    const caret = start + gap.length + word.length + 1;
+    selection.current = [caret, caret];
+    onType(area.value);
   };
   return (
     <>
@@ -64,6 +70,7 @@ export function RuleEditor({ rule, text, onType, onFinish }: RuleEditorProps) {
         value={text}
         onChange={({ target }) => onType(target.value)}
         onKeyDown={onKeyDown}
+        onBlur={({ target }) => remember(target)}
       />
       <p id={id} role="alert" lang="en" className={controls.error}>
         {problem}
