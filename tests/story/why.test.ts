@@ -28,7 +28,7 @@ describe('the reason for a fault’s result', () => {
     ['@2s cut S1-S2', RAFT, 'No message needs'],
     ['@2s skew S4 by=1s', RAFT, 'S4 never reads the time of day'],
     ['@1s crash S2', CHAIN, 'takes S2 out of the chain, which goes on with S1 and S3'],
-    ['@0s drop C1-S1.1', QUORUM, 'C1 still hears from 2 of 3 replicas'],
+    ['@0s drop C1-S1.1', QUORUM, 'C1 still hears from at least 2 of 3 replicas'],
     ['@0s duplicate first Prepare to S1', COMMIT, 'S1 answers the copy'],
   ])('says why %j is tolerated', (lines, start, text) => {
     expect(why(start, lines)).toMatchObject({ text: expect.stringContaining(text), isTolerated: true });

@@ -20,7 +20,7 @@ const MAX_TRIED = 6;
 /** A sentence on the assumption or the rule without which the damage could not happen. Empty if all of them hold. */
 export function* brokenAssumption(run: Simulation): Pieces<string> {
   const broken = firstBroken(run);
-  const note = broken && (yield* findAssumptionNotes(run)).get(broken.claim);
+  const [note] = (yield* findAssumptionNotes(run)).values();
   // The outcome also tells a claim that would break if the run went on.
   const { ahead } = broken || run.status !== 'finished' ? { ahead: undefined } : yield* accountOf(run);
   const { claim = '' } = broken ?? (ahead && firstBroken(ahead)) ?? {};

@@ -16,7 +16,7 @@ interface Form {
 }
 
 export function caveatOf(comparison: Comparison, { isFault, isStory, hasReason }: Form): string {
-  const { difference, now, avoided } = comparison;
+  const { difference, now, other, avoided } = comparison;
   // Without a story, the verdict says that the outcome is the same.
   if (difference === 'same' && !isBroken(now) && endsAlike(comparison))
     return isStory ? strings.sameOutcomeWithout : '';
@@ -26,6 +26,8 @@ export function caveatOf(comparison: Comparison, { isFault, isStory, hasReason }
     return (isFault ? strings.withoutIt : strings.beforeTheEdit)(firstSentences(avoided.result, 2));
   }
   const caveat = tellCaveat(comparison);
+  if (caveat === answer.sameClaimBreaks && onlyBrokenIn(now, other)) return strings.anotherBreaks;
+  if (caveat === strings.harmAnyway && endsAlike(comparison)) return strings.sameOutcomeWithout;
   if (caveat === strings.harmAnyway && !isFault) return strings.wentWrongBefore;
   if (caveat !== answer.hidesFlaw) return caveat;
   // A setting may switch off the part of the algorithm that has the flaw.

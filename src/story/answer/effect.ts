@@ -11,6 +11,7 @@ import { type Comparison, compareRuns, isBroken } from '../effects/compare-runs.
 import { DIFFERENCE_WORDS, type Difference, isWorse, type Row } from '../effects/difference.ts';
 import { extraRun, RUN_WORK, withoutFaults } from '../extra-run.ts';
 import { nameOfFaults } from '../faults/fault-name.ts';
+import { withNames } from '../names.ts';
 import { findOutcome } from '../outcome/outcome.ts';
 import { hasSameChances } from '../path/alignment.ts';
 import { brokenAssumption } from './blame.ts';
@@ -66,6 +67,8 @@ export function* effectBeside(run: Simulation, scenario: Scenario, faults: reado
   const isUnproven = !isWorse(difference) && hasDeparted(run) && !isSame(run.scenario.rules, scenario.rules);
   const rows = rowsOf(comparison, faults, (yield* findOutcome(run))?.brief ?? '');
   const telling = yield* tellEdit(comparison, faults, rows);
+  // The page can name only the processes that the run still has.
+  const named = (text: string) => (before.trace.lanes.length > run.trace.lanes.length ? withNames(before, text) : text);
   const isCauseTold = !isBlameless && telling.moments.some(({ text }) => text.includes(cause));
   return {
     faults,
@@ -75,7 +78,8 @@ export function* effectBeside(run: Simulation, scenario: Scenario, faults: reado
       ? { difference: 'undecided', verdict: DIFFERENCE_WORDS.undecided }
       : yield* verdictOf(comparison, faults, isBlameless)),
     ...telling,
-    rows,
+    text: named(telling.text),
+    rows: rows.map((row) => ({ ...row, before: named(row.before) })),
     wasLucky: wasLucky(comparison),
     pathFrom: changesSetup(run, scenario) && hasSameChances(run.scenario, scenario) ? scenario : undefined,
   };

@@ -1,15 +1,15 @@
 /** Decides which moments of a run the other run lacks. An event that only comes at another time, or in other words, is not new. */
 
 import { present } from '../../core/base/assert.ts';
-import type { Pieces } from '../../core/base/pieces.ts';
+import { type Pieces, walk } from '../../core/base/pieces.ts';
 import type { ProcessId, TrueTime } from '../../core/model/scenario.ts';
 import type { EventId } from '../../core/model/trace/trace-event.ts';
 import { eventsOfKind } from '../../core/sim/define/work.ts';
 import type { Simulation } from '../../core/sim/engine/handle.ts';
+import type { Job } from '../../core/sim/protocol/work.ts';
 import { processesIn } from '../../core/sim/staging/lines.ts';
 import { faultOccurrencesAt } from '../moments/fault-occurrences.ts';
-import { type Moment, momentOfEvent, WEIGHTS } from '../moments/moment.ts';
-import { sentencesIn } from '../moments/moments.ts';
+import { type Moment, momentOfEvent, momentOfInstant, WEIGHTS } from '../moments/moment.ts';
 import type { Aligned } from '../path/alignment.ts';
 
 /** A moment that is told by an event. */
@@ -25,17 +25,15 @@ export interface News {
   readonly hit: EventMoment | undefined;
 }
 
-/** So many events are read for their sentences: in the run, and of one kind in the other run. */
-const MAX_READ = { all: 30_000, alike: 200 };
+/** So many events are read for their sentences: in all, of one shape that both runs share, and of one kind in the other run. */
+const MAX_READ = { all: 30_000, shared: 3, alike: 200 };
 /** A key moment that the other run has more often than this is its routine. */
 const RARE = 3;
 
-/** `other` may last longer than the run, since an event may only come later there. `faults`: those that it lacks. */
-export function* newsIn(side: Aligned, other: Simulation, faults: readonly number[]): Pieces<News> {
-  const { run, first } = side;
-  const { trace } = run;
-  const timeOf = (id: EventId) => trace.at(Math.min(id, trace.length - 1));
-  const told = yield* sentencesIn(run, timeOf(first), Math.min(timeOf(first + MAX_READ.all), run.reached - 1));
+/** `other` may last longer than the run, since an event may only come later there. `faults`: those that it lacks. `job` has suffered. */
+export function* newsIn(side: Aligned, other: Simulation, faults: readonly number[], job?: Job): Pieces<News> {
+  const { run } = side;
+  const told = yield* sentencesSince(side, job);
   // The first sentence of a run only describes its setup.
   const all = told.filter(({ at, weight }) => at > 0 || weight === 'harm').flatMap((moment) => ownPart(run, moment));
   const hit = faults.flatMap((index) => processesIn(present(run.scenario.faults[index], 'fault')).slice(0, 1));
@@ -59,6 +57,29 @@ export function* newsIn(side: Aligned, other: Simulation, faults: readonly numbe
     begin: all.find((one) => fresh.has(one) && one.weight === 'turn' && isFault(one) && isOwn(one) && !isLoss(one)),
     hit: loss,
   };
+}
+
+/** A sentence may need a replay. So of the events that both runs share, only the first few of each kind are read, and those during the job. */
+function* sentencesSince({ run, first, likeness }: Aligned, job: Job | undefined): Pieces<readonly Moment[]> {
+  const { trace, verdicts } = run;
+  const end = Math.min(trace.countAt(run.reached - 1), first + MAX_READ.all);
+  const counts = new Map<string, number>();
+  const times = new Set<TrueTime>();
+  yield* walk(first, end, (id) => {
+    const at = trace.at(id);
+    const isShared = likeness(id) === 'same' || likeness(id) === 'moved';
+    const isOfJob = job !== undefined && at >= job.from && at <= (job.until ?? at);
+    const shape = `${trace.kind(id)} ${trace.word(id)} ${trace.lane(id)}`;
+    if (isShared) counts.set(shape, (counts.get(shape) ?? 0) + 1);
+    if (!isShared || isOfJob || (counts.get(shape) ?? 0) <= MAX_READ.shared || verdicts.some((one) => one.at === at))
+      times.add(at);
+  });
+  const found: Moment[] = [];
+  for (const at of times) {
+    const moment = yield* momentOfInstant(run, at);
+    if (moment !== undefined) found.push(moment);
+  }
+  return found;
 }
 
 function hasEvent(moment: Moment): moment is EventMoment {

@@ -9,6 +9,7 @@ import type { Simulation } from '../../core/sim/engine/handle.ts';
 import type { Comparison } from '../effects/compare-runs.ts';
 import { isWorse } from '../effects/difference.ts';
 import { gainedIn } from '../effects/work-gained-or-failed.ts';
+import { sentencesIn } from '../moments/moments.ts';
 import { tellMoot } from '../moments/tell-fault.ts';
 import { isRoutine } from '../notable.ts';
 import { lastDoneAt } from '../outcome/account.ts';
@@ -21,6 +22,9 @@ import { reasonFor, tellNoArrival } from './no-effect.ts';
 import { beginOf } from './other-lines.ts';
 import { whyOfSetting, whyUnused } from './settings.ts';
 import { endsAlike } from './tell-result.ts';
+
+/** An earlier harm is looked for in so many events. */
+const MAX_READ = 5_000;
 
 /** For an edit after which every process does the same. */
 export function* whyNothing(
@@ -63,6 +67,7 @@ export function whyThisVerdict(
   // Beside more damage, that the fault is tolerated would be no reason.
   if (difference === 'same' && !endsAlike(comparison)) return why(false) ?? (isWorseAtAll ? undefined : why(true));
   if (faults.length > 0) return joined([tellEarlierWork(comparison, faults), why(true)]) || undefined;
+  if (comparison.changes.some(({ kind }) => kind === 'faster')) return undefined;
   const former = whyOf(other.run, now.run, addedFaults(other.run, now.run.scenario), true, isWorseAtAll)?.text;
   return former && strings.didNoHarm(former);
 }
@@ -71,6 +76,20 @@ export function whyThisVerdict(
 export function breaksBefore({ now: { run }, difference }: Comparison, faults: readonly number[]): boolean {
   const { at = null, type } = firstBroken(run) ?? {};
   return difference === 'same' && type === 'safety' && at !== null && at < startOf(run, faults);
+}
+
+/** For faults that leave the damage as it is: whether it began before they act. */
+export function* tellEarlierDamage(comparison: Comparison, faults: readonly number[]): Pieces<string | undefined> {
+  const { run, entries, told } = comparison.now;
+  const start = startOf(run, faults);
+  if (comparison.difference !== 'same' || !endsAlike(comparison) || start === 0) return undefined;
+  const at =
+    told?.result === 'allowed'
+      ? (yield* sentencesIn(run, 0, Math.min(start, run.trace.at(Math.min(run.trace.length - 1, MAX_READ))))).find(
+          ({ weight }) => weight === 'harm',
+        )?.at
+      : firstUndone(entries.filter(({ status }) => status === 'short'))?.from;
+  return at !== undefined && at < start ? strings.goesWrongEarlier : undefined;
 }
 
 /** The outcome may be about other damage, or about a job that fails without the edit too. */

@@ -2,7 +2,7 @@
 
 import * as strings from '#strings/effects.ts';
 import type { Pieces } from '../../core/base/pieces.ts';
-import { joined } from '../../core/base/words.ts';
+import { firstSentences, joined } from '../../core/base/words.ts';
 import type { TrueTime } from '../../core/model/scenario.ts';
 import type { Comparison } from '../effects/compare-runs.ts';
 import { isWorse, type Row } from '../effects/difference.ts';
@@ -12,12 +12,12 @@ import { findOutcome } from '../outcome/outcome.ts';
 import { type Alignment, align } from '../path/alignment.ts';
 import { caveatOf, caveatOfOrders } from './caveats.ts';
 import { chooseMoments } from './choose-moments.ts';
-import { addedOrders, changesSetup, hasOrders } from './edits.ts';
+import { addedFaults, addedOrders, changesSetup, hasOrders } from './edits.ts';
 import { type EventMoment, type News, newsIn } from './new-moments.ts';
 import { momentsOfOrders } from './order-moments.ts';
 import { tellOtherLine, tellOtherMessage } from './other-lines.ts';
 import { missingMoments, rewordedMoment } from './other-moments.ts';
-import { breaksBefore, tellFormerFailure, whyThisVerdict } from './reason.ts';
+import { breaksBefore, tellEarlierDamage, tellFormerFailure, whyThisVerdict } from './reason.ts';
 import { whyOfSetting } from './settings.ts';
 
 export interface Telling {
@@ -43,10 +43,15 @@ interface Findings {
 }
 
 export function* tellEdit(comparison: Comparison, faults: readonly number[], rows: readonly Row[]): Pieces<Telling> {
-  const { difference, now, other, avoided } = comparison;
+  const { difference, now, other, finding, avoided } = comparison;
   const { run } = now;
   const alignment = yield* align(run, other.run);
-  const news = yield* newsIn(alignment.now, other.ahead ?? other.later ?? other.run, faults);
+  const news = yield* newsIn(
+    alignment.now,
+    other.ahead ?? other.later ?? other.run,
+    faults,
+    finding?.undone ?? finding?.slowed,
+  );
   const orders = addedOrders(run, other.run.scenario);
   const isOrdered = hasOrders(orders) && !changesSetup(run, other.run.scenario);
   const own = isOrdered ? momentsOfOrders(alignment.now, news, orders) : [];
@@ -75,18 +80,21 @@ function* tellVerdict(findings: Findings): Pieces<Telling> {
   const { comparison, faults, rows, alignment, news, moments, actsAlike } = findings;
   const { difference, now } = comparison;
   const outcome = (yield* findOutcome(now.run))?.brief ?? '';
-  const moment = moments.find(({ text, result }) => result === 'broken' || !outcome.includes(text));
+  const moment = moments.find(({ text, result }) => result === 'broken' || !outcome.includes(firstSentences(text, 1)));
   const tell = (reason: string | undefined, shown: EventMoment | undefined) =>
     withNotes(findings, false, shown ? [shown] : [], reason);
-  if (breaksBefore(comparison, faults))
-    return told(false, moment?.weight === 'key' || moment?.weight === 'harm' ? [moment] : [], strings.breaksEarlier);
+  const weighty = moment?.weight === 'key' || moment?.weight === 'harm' ? moment : undefined;
+  if (breaksBefore(comparison, faults)) return told(false, weighty ? [weighty] : [], strings.breaksEarlier);
 
   const isFault = faults.length > 0;
   const reason = whyThisVerdict(comparison, faults, isWorseAtAll(comparison, rows, moment, isFault), outcome);
+  const earlier = yield* tellEarlierDamage(comparison, faults);
+  if (earlier) return tell(joined([earlier, reason]), weighty);
   // For a deleted fault, what no longer happens comes before its reason.
   const missing = (reason && isFault) || actsAlike ? undefined : yield* missingReason(findings, moment);
   if (missing) return tell(strings.noLonger(missing.text), moment);
-  if (reason) return tell(reason, moment && news.fresh.includes(moment) ? moment : undefined);
+  const beside = difference === 'same' ? weighty : moment;
+  if (reason) return tell(reason, beside && news.fresh.includes(beside) ? beside : undefined);
   if (moment) return tell(undefined, moment);
   if (actsAlike && !isWorse(difference)) return tell(strings.nobodyReacts, news.hit);
   return tell(undefined, isFault || difference === 'same' ? news.hit : rewordedMoment(alignment, news));
@@ -139,5 +147,11 @@ function* missingReason(
   if (!breaks && difference !== 'better' && (shown !== undefined || faults.length > 0)) return undefined;
   const missing = yield* missingMoments(alignment, comparison, news);
   if (breaks) return missing.findLast(({ weight, at }) => weight === 'key' && at <= shown.at);
-  return missing.find(({ weight }) => weight !== 'harm' || !isWorse(difference));
+  const isTelling = ({ weight }: EventMoment) =>
+    weight === 'harm'
+      ? !isWorse(difference)
+      : weight === 'key' ||
+        difference !== 'fine' ||
+        addedFaults(comparison.other.run, comparison.now.run.scenario).length > 0;
+  return missing.find(isTelling);
 }

@@ -62,6 +62,10 @@ function* reasonsFor(run: Simulation, before: Simulation, added: readonly number
     if (!hitsLeader(run, periods, needs)) yield enough();
     const losesWork = fault.kind === 'pause' || messagesHit(run, fault, []).some((id) => !isRoutine(run, id));
     yield (losesWork ? tolerated : ifHarmless)(tellCatchUp(run, fault));
+  } else if (fault.kind === 'wipe') {
+    const { stable } = passingWorld(before, before.reached).processes.find(({ id }) => id === fault.process) ?? {};
+    if (!scenario.code && Object.keys(stable ?? {}).length === 0)
+      yield ifHarmless(strings.storesNothing(fault.process));
   } else if (fault.kind === 'skew' || fault.kind === 'drift') {
     yield tolerance?.ofClock?.(fault, ended);
     if (protocol.logicalClock) yield tolerated(strings.countsEvents);

@@ -29,9 +29,9 @@ export const areStopped = (processes: readonly string[], count: number) =>
 export const isCutOff = (process: string, others: readonly string[]) => `${process} is cut off from ${list(others)}`;
 
 export const othersAnswer = (process: string, count: number, all: number, noun: string, rule: string) =>
-  `${process} still hears from ${count} of ${all} ${noun}, and ${rule}.`;
+  `${process} still hears from at least ${count} of ${all} ${noun}, and ${rule}.`;
 export const peersAnswer = (process: string, count: number, all: number, noun: string, rule: string) =>
-  `${process} still hears from ${count} of ${all} ${noun}, itself included, and ${rule}.`;
+  `${process} still hears from at least ${count} of ${all} ${noun}, itself included, and ${rule}.`;
 export const sendsAgain = (from: string, caption: string, to: string, time: string) =>
   `${from} sends “${caption}” again, and it reaches ${to} at ${time}.`;
 export const asksAgain = (process: string, request: string, answer: string, time: string) =>
@@ -65,3 +65,4 @@ export const worksAlone = 'each replica accepts updates by itself';
 export const countsAlone = 'each process advances its clock without waiting for another';
 export const isReplaced = (leader: string, former: string, time: string) =>
   `A majority is enough: at ${time} it elects ${leader} in place of ${former}.`;
+export const storesNothing = (process: string) => `${process} keeps nothing on its disk, so this is only a restart.`;

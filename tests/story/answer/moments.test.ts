@@ -145,6 +145,7 @@ describe('a reason', () => {
     ['rpc/synchronous', '@679.447ms delay C1-S1.3 by=400ms', '@1.386s..1.486s crash S1', 'nothing to do'],
     ['crdt/add-wins', '@131ms..631ms crash S2', '@130ms delay S1-S2.2 by=240ms', 'is down'],
     ['head-of-line-blocking/no-retransmission', '', '@570ms drop C1-S1.29', 'keeps sending'],
+    ['tcp-connection/cold-start', '', '@620ms duplicate S1-S2.6', 'three duplicate acks'],
     ['isolation/phantom', '', '@151ms isolate S1', 'Without it'],
   ])('for %s with %j and then %j does not say %j', (path, earlier, line, words) => {
     expect(withLine(`${textOf(path)}\n${earlier}`, line).effect.text).not.toContain(words);
@@ -157,5 +158,26 @@ describe('a reason', () => {
 
   it('names the lost answer where the outcome is about other damage', () => {
     expect(withLine(textOf('lww/naive-runs-ahead'), '@606ms..646ms cut S1->C1').effect.text).toContain('is lost');
+  });
+});
+
+describe('beside old damage', () => {
+  it('a newly broken claim is not called the same', () => {
+    const { effect } = withLine(textOf('lease/store-forgets'), '@3.12s wipe R1');
+    expect(effect).toMatchObject({
+      text: 'Another claim breaks either way.',
+      cause: expect.stringContaining('R1 lost its disk'),
+    });
+  });
+
+  it('a late fault is said to be late', () => {
+    expect(withLine(`${RAFT}\n@1s partition S1,S2/S3,S4/S5`, '@3s..3.2s crash S3').effect.text).toContain(
+      'already gone wrong',
+    );
+  });
+
+  it('an empty disk is not blamed for lost additions', () => {
+    const { outcome } = withLine(textOf('process-models/reply-before-writing'), '@1ms wipe S1');
+    expect(outcome.text).toContain('replied before it wrote to disk');
   });
 });

@@ -12,8 +12,10 @@ export function outcome(world: World, run: RunSoFar): OutcomeTelling {
   // The claim `counted-once` tells the harm of a changed `isNew`.
   const end = { safe: strings.nothingLost, isKey: true, assumes: [isNew] };
   const isWiped = wipedAt(run, server) >= 0;
+  // A disk that is lost before the first answer has no acknowledged addition on it.
+  const wipesAnswers = wipedAt(run, server) >= (stepsIn('acknowledged', trace)[0]?.at ?? Infinity);
   if (lostAdditions(world, trace) > 0)
-    return { ...end, result: 'allowed', text: (isWiped ? strings.endWiped : strings.endLost)(server) };
+    return { ...end, result: 'allowed', text: (wipesAnswers ? strings.endWiped : strings.endLost)(server) };
   const uncounted = uncountedIn(trace);
   if (uncounted > 0) return { ...end, result: 'allowed', text: strings.endReused(client, server, uncounted) };
   if (liesIn(run) > 0) return { ...end, result: 'allowed', text: strings.endLied(server, client) };

@@ -57,7 +57,8 @@ function ofFault(fault: Fault, { trace, hit }: FaultedRun): Why | undefined {
 
 function isCopyIgnored(trace: Trace, send: EventId): boolean {
   const [, copy] = eventsOfKind(trace, 'receive').filter((id) => trace.cause(id) === send);
-  return copy !== undefined && !resendsAt(trace, copy);
+  // A copy that finds its connection closed is answered with a reset.
+  return copy !== undefined && !eventsOfKind(trace, 'send').some((id) => trace.cause(id) === copy);
 }
 
 function resendsAt(trace: Trace, event: EventId): boolean {
