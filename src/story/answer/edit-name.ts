@@ -9,20 +9,30 @@ import { lengthText, timeText } from '../../core/base/words.ts';
 import type { Fault, Json, OptionValue, ProcessId, Request, Scenario } from '../../core/model/scenario.ts';
 import { requestText } from '../../core/model/trace/operation-text.ts';
 import { rulesOf } from '../../core/rules/listing.ts';
+import { eventsOfKind } from '../../core/sim/define/work.ts';
 import { lettersOf } from '../../core/sim/display-name.ts';
 import type { Simulation } from '../../core/sim/engine/handle.ts';
 import { resolveOptions } from '../../core/sim/engine/resolve-options.ts';
 import { endOf } from '../../core/sim/engine/script.ts';
 import type { OptionDefinition } from '../../core/sim/protocol/options.ts';
 import { withTimes } from '../../core/sim/staging/lines.ts';
-import { isSameLine } from '../../core/sim/staging/written.ts';
-import { nameOfFault } from '../faults/fault-name.ts';
+import { hasBegun, isSameLine } from '../../core/sim/staging/written.ts';
+import { nameOfFault, nameOfFaults } from '../faults/fault-name.ts';
 import { withNames } from '../names.ts';
 import { optionText } from '../option-text.ts';
 import { addedOrders, hasFault } from './edits.ts';
 
 /** An edit with more parts is not spelled out. */
 const MAX_PARTS = 3;
+
+/** What follows a short crash is often caused by its restart. */
+export function nameOfAdded(run: Simulation, faults: readonly number[]): string {
+  const [fault, second] = faults.map((index) => run.scenario.faults[index]);
+  const name = nameOfFaults(run, faults);
+  const end = fault?.kind === 'crash' && second === undefined && hasBegun(fault) ? endOf(fault) : undefined;
+  const restarts = eventsOfKind(run.trace, 'restart').some((id) => run.trace.at(id) === end);
+  return end !== undefined && restarts ? strings.andRestarts(name, timeText(end)) : name;
+}
 
 export function nameOfEdit(run: Simulation, before: Pick<Simulation, 'scenario'> & Partial<Simulation>): string {
   const other = { ...run, ...before };

@@ -10,12 +10,11 @@ import type { Simulation } from '../../core/sim/engine/handle.ts';
 import { type Comparison, compareRuns, isBroken } from '../effects/compare-runs.ts';
 import { DIFFERENCE_WORDS, type Difference, isWorse, type Row } from '../effects/difference.ts';
 import { extraRun, RUN_WORK, withoutFaults } from '../extra-run.ts';
-import { nameOfFaults } from '../faults/fault-name.ts';
 import { withNames } from '../names.ts';
 import { findOutcome } from '../outcome/outcome.ts';
 import { hasSameChances } from '../path/alignment.ts';
 import { brokenAssumption } from './blame.ts';
-import { nameOfEdit } from './edit-name.ts';
+import { nameOfAdded, nameOfEdit } from './edit-name.ts';
 import { changesSetup } from './edits.ts';
 import { whyNothing } from './reason.ts';
 import { rowsOf } from './rows.ts';
@@ -48,7 +47,7 @@ export function effectOfFaults(run: Simulation, faults: readonly number[]): Piec
 
 export function* effectBeside(run: Simulation, scenario: Scenario, faults: readonly number[] = []): Pieces<Effect> {
   const before = yield* otherRun(run, scenario);
-  const name = faults.length > 0 ? nameOfFaults(run, faults) : nameOfEdit(run, before ?? { scenario });
+  const name = faults.length > 0 ? nameOfAdded(run, faults) : nameOfEdit(run, before ?? { scenario });
   const cause = yield* brokenAssumption(run);
   const plain = (difference: Difference, text: string): Effect => {
     return { ...UNTOLD, faults, name, cause, difference, verdict: DIFFERENCE_WORDS[difference], text };

@@ -2,15 +2,16 @@
 
 import * as strings from '#strings/effects.ts';
 import type { Pieces } from '../../core/base/pieces.ts';
-import { firstSentences, joined, timeText } from '../../core/base/words.ts';
+import { firstSentences, joined, timeText, withoutStop } from '../../core/base/words.ts';
 import type { TrueTime } from '../../core/model/scenario.ts';
 import { eventsOfKind, operationJobs } from '../../core/sim/define/work.ts';
 import type { Simulation } from '../../core/sim/engine/handle.ts';
 import type { Comparison } from '../effects/compare-runs.ts';
 import { isWorse } from '../effects/difference.ts';
 import { gainedIn } from '../effects/work-gained-or-failed.ts';
-import { sentencesIn } from '../moments/moments.ts';
+import { nameOfFaults } from '../faults/fault-name.ts';
 import { tellMoot } from '../moments/tell-fault.ts';
+import { withNames } from '../names.ts';
 import { isRoutine } from '../notable.ts';
 import { lastDoneAt } from '../outcome/account.ts';
 import { causeOf, firstUndone } from '../outcome/cause.ts';
@@ -22,9 +23,6 @@ import { reasonFor, tellNoArrival } from './no-effect.ts';
 import { beginOf } from './other-lines.ts';
 import { whyOfSetting, whyUnused } from './settings.ts';
 import { endsAlike } from './tell-result.ts';
-
-/** An earlier harm is looked for in so many events. */
-const MAX_READ = 5_000;
 
 /** For an edit after which every process does the same. */
 export function* whyNothing(
@@ -78,20 +76,6 @@ export function breaksBefore({ now: { run }, difference }: Comparison, faults: r
   return difference === 'same' && type === 'safety' && at !== null && at < startOf(run, faults);
 }
 
-/** For faults that leave the damage as it is: whether it began before they act. */
-export function* tellEarlierDamage(comparison: Comparison, faults: readonly number[]): Pieces<string | undefined> {
-  const { run, entries, told } = comparison.now;
-  const start = startOf(run, faults);
-  if (comparison.difference !== 'same' || !endsAlike(comparison) || start === 0) return undefined;
-  const at =
-    told?.result === 'allowed'
-      ? (yield* sentencesIn(run, 0, Math.min(start, run.trace.at(Math.min(run.trace.length - 1, MAX_READ))))).find(
-          ({ weight }) => weight === 'harm',
-        )?.at
-      : firstUndone(entries.filter(({ status }) => status === 'short'))?.from;
-  return at !== undefined && at < start ? strings.goesWrongEarlier : undefined;
-}
-
 /** The outcome may be about other damage, or about a job that fails without the edit too. */
 function tellNewFailure({ now, finding }: Comparison, faults: readonly number[], outcome: string): string | undefined {
   const fault = now.run.scenario.faults[faults[0] ?? -1];
@@ -99,7 +83,8 @@ function tellNewFailure({ now, finding }: Comparison, faults: readonly number[],
   if (fault?.kind === 'crash' && fault.process === client && now.run.scenario.clients.includes(client))
     return strings.clientIsDown(client);
   const cause = finding?.undone && causeOf(now.run, finding.undone);
-  return cause && !outcome.includes(cause.replace(/^[^:]*\d[^:]*: /, '')) ? cause : undefined;
+  const isOnlyName = withoutStop(withNames(now.run, cause ?? '')) === nameOfFaults(now.run, faults);
+  return cause && !isOnlyName && !outcome.includes(cause.replace(/^[^:]*\d[^:]*: /, '')) ? cause : undefined;
 }
 
 /** The planned work, without what is ongoing, such as having a leader. */

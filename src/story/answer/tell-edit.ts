@@ -17,7 +17,7 @@ import { type EventMoment, type News, newsIn } from './new-moments.ts';
 import { momentsOfOrders } from './order-moments.ts';
 import { tellOtherLine, tellOtherMessage } from './other-lines.ts';
 import { missingMoments, rewordedMoment } from './other-moments.ts';
-import { breaksBefore, tellEarlierDamage, tellFormerFailure, whyThisVerdict } from './reason.ts';
+import { breaksBefore, tellFormerFailure, whyThisVerdict } from './reason.ts';
 import { whyOfSetting } from './settings.ts';
 
 export interface Telling {
@@ -88,8 +88,6 @@ function* tellVerdict(findings: Findings): Pieces<Telling> {
 
   const isFault = faults.length > 0;
   const reason = whyThisVerdict(comparison, faults, isWorseAtAll(comparison, rows, moment, isFault), outcome);
-  const earlier = yield* tellEarlierDamage(comparison, faults);
-  if (earlier) return tell(joined([earlier, reason]), weighty);
   // For a deleted fault, what no longer happens comes before its reason.
   const missing = (reason && isFault) || actsAlike ? undefined : yield* missingReason(findings, moment);
   if (missing) return tell(strings.noLonger(missing.text), moment);

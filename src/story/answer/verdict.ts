@@ -22,7 +22,8 @@ export function* verdictOf(comparison: Comparison, faults: readonly number[], is
   const outcome = yield* findOutcome(run);
   if (finding === undefined && gainsGoal !== undefined) return { difference: 'undecided', verdict: labels.goal };
   if (finding?.summary?.topic === PROBE) return { difference, verdict: labels.outage };
-  if (isBlameless && (difference === 'broken' || difference === 'harm')) return { difference, verdict: labels.exposes };
+  if (isBlameless && !goesWrong(other) && (difference === 'broken' || difference === 'harm'))
+    return { difference, verdict: labels.exposes };
   if (difference === 'same' && endsAlike(comparison)) return { difference, verdict: labels.sameOutcome };
   const isRepair = faults.every((index) => run.scenario.faults[index]?.kind === 'restart');
   if (outcome?.doubt === 'lucky' && (difference === 'fine' || (difference === 'better' && isRepair)))
@@ -31,11 +32,12 @@ export function* verdictOf(comparison: Comparison, faults: readonly number[], is
   if (isRepair) {
     if (difference === 'better' && !(avoided?.kind === 'broken' && keepsFlaws(run, other.run)))
       return { difference, verdict: labels.better };
-    if (finding === undefined && !isBroken(now) && changes.some(({ kind }) => kind === 'faster'))
+    if (finding === undefined && !isBroken(now) && changes.some(({ kind, job }) => kind === 'faster' && job))
       return { difference: 'better', verdict: labels.faster };
   }
   if (difference === 'fine' && isWordedSheet(run.scenario))
     return { difference: 'undecided', verdict: labels.notJudged };
+  if (difference === 'fine' && outcome?.doubt === 'undone') return { difference: 'undecided', verdict: labels.fine };
   // Green would mislead beside an outcome that is not green.
   const shown = difference === 'fine' && outcome?.result !== 'fine' ? 'undecided' : difference;
   return { difference: shown, verdict: DIFFERENCE_WORDS[shown] };

@@ -50,7 +50,7 @@ export const requests = (client: string, operation: string) => `${client} reques
 export const repeats = (client: string, operation: string, interval: string) =>
   `${client} requests “${operation}” every ${interval}`;
 export const wasLucky = 'This run was lucky.';
-export const wasNotDone = (name: string) => `“${name}” is never done.`;
+export const wasNotDone = (name: string) => `The action “${name}” never happens.`;
 export const wasNotSent = (client: string, operation: string) => `${client} never sends “${operation}”.`;
 export const findUnlucky = 'Find an unlucky run';
 export const lacksRule = (rule: string) => `It leaves out a rule: “${rule}”`;
@@ -59,3 +59,4 @@ export const areSplitOff = (names: readonly string[], count: number) =>
 export const hasFlaws = (flaws: readonly string[]) => `It has the flaws ${list(flaws)}.`;
 export const hidesThisFlaw = (flaw: string) => `This only hides the flaw “${flaw}”.`;
 export const isStillLucky = 'As before the edit, the run is only lucky.';
+export const andRestarts = (name: string, time: string) => `${name}, and restarts at ${time}`;

@@ -94,4 +94,3 @@ export const ruleIsNotNeeded = 'Nothing in this run depends on that rule.';
 export const messagesAreSentEarlier = (time: string) =>
   `The last message that matters is sent at ${time}, before this fault acts.`;
 export const clientIsDown = (client: string) => `While ${client} is down, it sends no request and gets no answer.`;
-export const goesWrongEarlier = 'The run has already gone wrong when this fault acts.';

@@ -56,7 +56,7 @@ it.each([
     'raft clients=2 seed=42 duration=3s\n@500ms C1 write x=1\nwhen "step role role=leader on S3" C2 read x',
     'C2 never sends',
   ],
-  ['lamport duration=1s\n@100ms..300ms crash S1\n@200ms trigger S1 timer=toS2', 'is never done'],
+  ['lamport duration=1s\n@100ms..300ms crash S1\n@200ms trigger S1 timer=toS2', 'never happens'],
 ])('a run is not green if an order is never carried out (%#)', (text, words) => {
   const run = runText(text);
   expect(outcomeOf(run)).toMatchObject({ result: 'open', doubt: 'undone', brief: expect.stringContaining(words) });

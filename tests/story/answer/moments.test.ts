@@ -170,10 +170,12 @@ describe('beside old damage', () => {
     });
   });
 
-  it('a late fault is said to be late', () => {
-    expect(withLine(`${RAFT}\n@1s partition S1,S2/S3,S4/S5`, '@3s..3.2s crash S3').effect.text).toContain(
-      'already gone wrong',
-    );
+  it('a crash is named with its restart, and an idle sender forgets nothing', () => {
+    const { effect } = withLine(textOf('retry-storm/overwrite'), '@500ms..1s crash S1');
+    expect(effect).toMatchObject({
+      name: 'Sender 1 crashes, and restarts at 1.000 s',
+      text: 'The same claim breaks either way.',
+    });
   });
 
   it('an empty disk is not blamed for lost additions', () => {

@@ -191,7 +191,7 @@ network delay=30ms
 
   it.each([
     ['rule up-to-date "true"', /both versions say yes/],
-    ['break forget-vote', /No process gets to use this rule/],
+    ['break forget-vote', /Nothing in this run depends on that rule/],
     ['set requestTimeout=2s', /sets its timer “request timeout” to 2 s/],
   ])('says why %s has no effect', (line, text) => {
     expect(edit(RAFT, line)).toMatchObject({ difference: 'none', text: expect.stringMatching(text) });

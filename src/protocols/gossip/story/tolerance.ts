@@ -52,7 +52,9 @@ function whyTolerated(
   const late =
     isOutage && later.find(({ process, at }) => process === fault.process && at >= (fault.until ?? Infinity));
   if (late)
-    return `${late.process} hears no gossip in that time, and learns the rumor from ${late.detail.from} afterwards.`;
+    return late === later.at(-1)
+      ? `${late.process} hears no gossip in that time, and learns the rumor from ${late.detail.from} afterwards.`
+      : undefined;
   if (!isOutage && (send === undefined || fault.kind === 'partition')) return undefined;
   if (scenario.processes.length < 3 || Number(scenario.options.stopAfter ?? 0) > 0) return undefined;
   return `Nodes pick new random partners in every round, so the rumor does not depend on any one ${isOutage ? 'node' : isAimed ? 'message' : 'link'}.`;

@@ -9,6 +9,7 @@ import {
 import type { Why } from '../../../core/sim/protocol/tolerance.ts';
 import { survivors, wipeHarm } from '../../common/replication.ts';
 import { isHitAgain, ofIdleReplica } from '../../common/tolerance.ts';
+import { stepsIn } from '../algorithm/messages.ts';
 import { options } from '../algorithm/options.ts';
 import { nextTime, replica } from '../algorithm/replica.ts';
 import { ofSetting } from './tolerance-settings.ts';
@@ -19,9 +20,10 @@ export const tolerance: Tolerance = {
   ofSetting,
   ...independentReplicas,
   ofFault: (fault, run) => ofCrash(fault, run) ?? tolerated(whyTolerated(fault, run)),
-  ofClock: (_, { scenario, world }) =>
+  ofClock: ({ at }, { scenario, trace, world }) =>
     tolerated(
-      statesIn(replica, world).every((state) => nextTime(state, 0) > state.seen) &&
+      stepsIn('accept', trace).some((write) => write.at >= at) &&
+        statesIn(replica, world).every((state) => nextTime(state, 0) > state.seen) &&
         ((scenario.options.stamps ?? options.stamps.fallback) === 'lamport'
           ? 'Lamport timestamps are counters, and do not depend on the time.'
           : 'A new timestamp is above all that its replica has seen, whatever the clock says.'),

@@ -35,7 +35,11 @@ function ofNode(fault: Fault, { trace, hit }: FaultedRun): Why | undefined {
   )
     return tolerated(`Every node stores the chain, so ${process} fetches the blocks that it lacks from another node.`);
   if (fault.kind === 'crash' && stepsIn('mine', trace, { process }).some((step) => step.at > at))
-    return tolerated(`${process} keeps its chain on disk, and mines on after its restart.`);
+    return {
+      text: `${process} keeps its chain on disk, and mines on after its restart.`,
+      isTolerated: true,
+      isOnlyIfHarmless: true,
+    };
   const goesOn = stepsIn('mine', trace).some(
     (step) => step.at > at && step.at < until && step.process !== process && step.detail.how === 'honest',
   );

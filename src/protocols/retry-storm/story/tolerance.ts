@@ -26,7 +26,8 @@ function ofFault(fault: Fault, run: FaultedRun): Why | undefined {
   if (!isCut && fault.kind !== 'crash' && fault.kind !== 'wipe') return undefined;
   if (!isCut && !isPort(fault.process))
     return tolerated(
-      `${fault.process} forgets its open requests and does not retry them, so the server gets no extra load.`,
+      hasOpenRequest(fault.process, fault.at, run) &&
+        `${fault.process} forgets its open requests and does not retry them, so the server gets no extra load.`,
     );
   const { trace } = run;
   const lost = lostTries(run);
@@ -46,6 +47,12 @@ function ofFault(fault: Fault, run: FaultedRun): Why | undefined {
     retried.some((one) => lost.has(keyOf(one)) || earlier.has(keyOf(one))) &&
       'The server forgets its queue, but the senders retry each request that gets no reply.',
   );
+}
+
+function hasOpenRequest(process: string, at: number, { trace }: FaultedRun): boolean {
+  const count = (name: 'begin' | 'done' | 'give-up') =>
+    stepsIn(name, trace, { process }).filter((step) => step.at < at).length;
+  return count('begin') > count('done') + count('give-up');
 }
 
 /** By `sender request`: how many of its tries or replies the fault destroys. */

@@ -14,14 +14,15 @@ function ofFault(fault: Fault, { scenario, trace, hit }: FaultedRun): Why | unde
     );
   const send = hit.findLast((id) => trace.word(id) === 'Snapshot');
   if (send === undefined) return undefined;
+  const process = trace.lanes[trace.to(send)] ?? '';
   if (trace.streams) {
-    const isHeldUp = ['drop', 'delay', 'cut', 'isolate', 'partition'].includes(fault.kind);
+    const isShownLater = stepsIn('show', trace, { process }).some(({ id }) => id > send);
+    const isHeldUp = isShownLater && ['drop', 'delay', 'cut', 'isolate', 'partition'].includes(fault.kind);
     return harmful(
       isHeldUp ? 'A stream keeps the order, so new snapshots must wait until the missing ones arrive.' : undefined,
     );
   }
   const number = payloadAt('Snapshot', trace, send)?.number ?? 0;
-  const process = trace.lanes[trace.to(send)] ?? '';
   const later = (name: 'show' | 'late') => stepsIn(name, trace, { process }).filter(({ id }) => id > send);
   if (fault.kind === 'duplicate')
     return tolerated(
