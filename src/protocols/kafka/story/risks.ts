@@ -5,7 +5,7 @@ import { isController, type Settings } from '../algorithm/options.ts';
 
 export const RISKS = {
   acks0: {
-    text: 'With acks=0 the producer waits for no ack, so a record that misses the leader is lost unnoticed.',
+    text: 'With acks=0 the producer does not notice if a record misses the leader.',
     damage: 'record-dropped',
   },
   acks1: {
