@@ -23,7 +23,6 @@ const ARITHMETIC = ['+', '-', '1', 'min(', 'max(', ',', ')'];
 const OPERATORS = ['=', '!=', '<', '<=', '>', '>=', 'and', 'or', 'not', 'true', 'false'];
 
 export function RuleEditor({ rule, text, onType, onFinish }: RuleEditorProps) {
-  const mistakes = mistakesOf(rule, useSimulation().protocol);
   const field = useRef<HTMLTextAreaElement>(null);
   // Chromium forgets the caret of a field that has lost the focus.
   const selection = useRef<readonly [number, number]>([0, text.length]);
@@ -84,13 +83,22 @@ export function RuleEditor({ rule, text, onType, onFinish }: RuleEditorProps) {
         </button>
         <ManualLink page="changing-rules" />
       </div>
+      <Mistakes rule={rule} onPick={onFinish} />
+      <Words rule={rule} onPress={insert} />
+    </>
+  );
+}
+
+function Mistakes({ rule, onPick }: { readonly rule: RuleDefinition; readonly onPick: (text: string) => void }) {
+  const mistakes = mistakesOf(rule, useSimulation().protocol);
+  return (
+    <>
       {mistakes.length > 0 && <p className={controls.hint}>{strings.usualMistakes}</p>}
       {mistakes.map((one) => (
-        <button key={one.text} type="button" className={suggestions.offer} onClick={() => onFinish(one.text)}>
+        <button key={one.text} type="button" className={suggestions.offer} onClick={() => onPick(one.text)}>
           {one.title} <code>{one.text}</code>
         </button>
       ))}
-      <Words rule={rule} onPress={insert} />
     </>
   );
 }
