@@ -15,7 +15,7 @@ const UNCHANGED = 255;
 
 await withPage(RUN, { viewport: SIZE }, async (page) => writeFileSync(FILE, encode(await record(page))));
 
-/** Fails unless the verdict turns from broken to fine and back. */
+/** Fails unless the verdict turns from broken to lucky, which counts as open, and back. */
 async function record(page) {
   const frames = [];
   const shoot = async (delay) => frames.push({ pixels: await pixelsOf(page), delay });
@@ -37,14 +37,14 @@ async function record(page) {
     const steps = 20;
     for (let step = 1; step <= steps; step += 1) {
       await page.mouse.move(from + ((to - from) * step) / steps, y);
-      await outcome(':not([data-result="open"])');
+      await outcome('[aria-busy="false"]');
       await shoot(FRAME_MS);
     }
     await outcome(`[data-result="${result}"]`);
-    await shoot(result === 'fine' ? 2000 : 600);
+    await shoot(result === 'open' ? 2000 : 600);
   };
   await page.mouse.down();
-  await drag(x, x - DRAG_PX, 'fine');
+  await drag(x, x - DRAG_PX, 'open');
   await drag(x - DRAG_PX, x, 'broken');
   return frames;
 }

@@ -24,7 +24,12 @@ export function OutcomeAhead() {
   const outcome = useGrown<typeof current>((last) => current ?? last) ?? first;
   if (outcome === undefined) return null;
   return (
-    <span className={styles.ending} data-result={current?.result ?? 'open'} data-testid="outcome-ahead">
+    <span
+      className={styles.ending}
+      data-result={current?.result ?? 'open'}
+      aria-busy={current === undefined}
+      data-testid="outcome-ahead"
+    >
       <strong>{strings.inTheEnd}</strong> {withNames(base, outcome.text)}
     </span>
   );
