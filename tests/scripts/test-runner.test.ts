@@ -39,9 +39,9 @@ it('names a failing unit test while the others still run', { timeout: 60_000 }, 
   writeFileSync(
     join(root, 'two.test.mjs'),
     `import { existsSync } from 'node:fs';
-    // Vitest can hold back a result that comes within 100 ms of its last report.
-    it('breaks', async () => { await new Promise((done) => setTimeout(done, 500)); throw new Error('a reason'); });
-    it('waits', () => vi.waitUntil(() => existsSync(${JSON.stringify(named)}), 40_000));`,
+    it('breaks', () => { throw new Error('a reason'); });
+    // Vitest can hold a result back until it has something else to report, such as a retry.
+    it('waits', { retry: 80 }, () => vi.waitUntil(() => existsSync(${JSON.stringify(named)}), 500));`,
   );
   const script = `import { finish, phase, vitest } from './scripts/test-runner.mjs';
     finish(await phase(vitest('stand-in', ${JSON.stringify(config)})), []);`;
