@@ -180,7 +180,7 @@ describe.each(chosen)('%s', (_, start) => {
     await hand.press('[data-key="S4"]');
     await hand.press('[role="dialog"] button', /^Crash$/);
     await hand.find('[data-fault="0"]', /S4 \(leader\) is down/);
-    await hand.until('the effect', `document.querySelector('[data-effect="slower"]') !== null`);
+    await hand.find('[data-testid="effect"]', /S4 crashes.*S3 has a majority.*leader of term 2/s);
     await expect.poll(() => hand.time(), { timeout: TIMEOUT_MS }).toBeGreaterThan(10);
   });
 
