@@ -3,6 +3,8 @@ import type {
   Job,
   OutcomeTelling,
   ProcessId,
+  Risk,
+  RunSoFar,
   Scenario,
   Tally,
   TextResult,
@@ -94,6 +96,23 @@ export function wipeHarm(world: World, replication: Replication): OutcomeTelling
       text: `${reused.process} lost its disk and accepted ${reused.name} without knowing all its earlier updates, so ids can collide.`,
     }
   );
+}
+
+/** A replica numbers its own updates, and a lost disk resets that count. `update` is the protocol's word: "a write". */
+export function reuseRisk(
+  run: RunSoFar,
+  replicationOf: (run: RunSoFar) => Replication,
+  update: string,
+): Risk | undefined {
+  for (const fault of run.scenario.faults) {
+    if (fault.kind !== 'wipe') continue;
+    const own = replicationOf(run).updates.filter(({ process }) => process === fault.process);
+    if (own.some(({ at }) => at < fault.at) && own.some(({ at }) => at > fault.at))
+      return {
+        text: `${fault.process} lost its disk, so it can use an id twice if it accepts ${update} before it has its data back.`,
+      };
+  }
+  return undefined;
 }
 
 /** The oldest update that a replica lacks, and those who could send it. */

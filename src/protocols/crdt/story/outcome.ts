@@ -1,8 +1,8 @@
 /** Whether the replicas agree at the end, and whether the result is the one that their clients asked for. */
 
 import { count } from '../../../core/base/words.ts';
-import type { EndedRun, OutcomeTelling, Risk, World } from '../../../core/sim/define.ts';
-import { survivorsDo, wipeHarm } from '../../common/replication.ts';
+import type { EndedRun, OutcomeTelling, World } from '../../../core/sim/define.ts';
+import { reuseRisk, survivorsDo, wipeHarm } from '../../common/replication.ts';
 import { stepsIn } from '../algorithm/messages.ts';
 import { mergedCounts } from '../algorithm/types/counter.ts';
 import { changeText, contentOf } from '../algorithm/words.ts';
@@ -43,7 +43,7 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling {
       text: `${ending} after ${made}. No client had to wait for another replica.`,
       result: 'fine',
       phrases: { settled: ending },
-      risk: riskIn(run),
+      risk: reuseRisk(run, replicationOf, 'an update'),
     };
   const fault = `${changeText(lost)} is lost`;
   return {
@@ -51,17 +51,4 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling {
     result: 'allowed',
     phrases: { settled: ending, fault },
   };
-}
-
-/** A replica numbers its own updates, and a lost disk resets that count. */
-function riskIn(run: EndedRun): Risk | undefined {
-  for (const fault of run.scenario.faults) {
-    if (fault.kind !== 'wipe') continue;
-    const own = replicationOf(run).updates.filter(({ process }) => process === fault.process);
-    if (own.some(({ at }) => at < fault.at) && own.some(({ at }) => at > fault.at))
-      return {
-        text: `${fault.process} lost its disk, so it can use an id twice if it accepts an update before it has its data back.`,
-      };
-  }
-  return undefined;
 }

@@ -1,7 +1,7 @@
 /** The values that are left at the end, and whether any was lost or kept by mistake. */
 
 import type { EndedRun, OutcomeTelling, Risk, World } from '../../../core/sim/define.ts';
-import { survivorsDo, wipeHarm } from '../../common/replication.ts';
+import { reuseRisk, survivorsDo, wipeHarm } from '../../common/replication.ts';
 import { valuesText } from '../algorithm/messages.ts';
 import { heldAt } from '../algorithm/replica.ts';
 import { nextDot, replaces } from '../algorithm/schemes.ts';
@@ -48,16 +48,7 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling {
   };
 }
 
-/** A replica numbers its own writes, and a lost disk resets that count. */
 function riskIn(run: EndedRun): Risk | undefined {
-  for (const fault of run.scenario.faults) {
-    if (fault.kind !== 'wipe') continue;
-    const own = replicationOf(run).updates.filter(({ process }) => process === fault.process);
-    if (own.some(({ at }) => at < fault.at) && own.some(({ at }) => at > fault.at))
-      return {
-        text: `${fault.process} lost its disk, so it can use an id twice if it accepts a write before it has its data back.`,
-        damage: 'no-lost-update',
-      };
-  }
-  return undefined;
+  const risk = reuseRisk(run, replicationOf, 'a write');
+  return risk && { ...risk, damage: 'no-lost-update' };
 }
