@@ -13,7 +13,7 @@ export type Emphasis = 'strong' | 'plain' | 'quiet';
 const MAX_STRONG = 3;
 
 /** Such as `x=3` or `$10`. A bare number could mean anything. */
-const VALUE = /\w+=\w+|\$\d+/g;
+const VALUE = /[=$]/;
 
 /** A bystander's opacities: of lines and solid fills, and of tints. */
 export const QUIET = { solid: 0.35, tint: 0.55 };
@@ -30,27 +30,24 @@ export function emphasisOf(card: CardContent, input: SceneInput, presence: Prese
   return isActing || isEvidence(card, input) ? 'plain' : 'quiet';
 }
 
-/** The sentence rests on it without naming it: by a message, a group, its role or a value, or the scene points to it. */
+/** The sentence rests on it without naming it: by a message, a group or a value, or the scene points to it. */
 function isEvidence(
-  { id, role, hue, fault, rows }: CardContent,
-  { moment, focus, content, only }: SceneInput,
+  { id, hue, fault, rows }: CardContent,
+  { moment, about, focus, content, only }: SceneInput,
 ): boolean {
   const ends = focus.flatMap(({ from, to, weight, message }) =>
     weight === 'sibling' ? [] : message?.blockedAt === undefined ? [from, to] : [from],
   );
   if ([...ends, ...(only ?? []), ...visibilityIn(moment).shown].includes(id)) return true;
   if (fault !== undefined) return false;
-  const hasRoleAlone = role !== '' && content.cards.every((other) => other.id === id || other.role !== role);
   const values = rows.flatMap((row) =>
     row.kind === 'cells' ? row.cells.map(({ text }) => text) : row.kind === 'value' ? [row.text] : [],
   );
-  const told: readonly string[] = moment?.text.match(VALUE) ?? [];
   return (
-    values.some((value) => told.includes(value)) ||
+    values.some((value) => VALUE.test(value) && about.values.includes(value)) ||
     hue === 'fault' ||
     hue === 'accent' ||
-    content.groups.some(({ of }) => of.includes(id)) ||
-    (hasRoleAlone && moment?.text.includes(role) === true)
+    content.groups.some(({ of }) => of.includes(id))
   );
 }
 

@@ -3,6 +3,7 @@
 import { own } from '../../../core/base/own.ts';
 import type { ProcessId } from '../../../core/model/scenario.ts';
 import { visibilityIn } from '../../../story/marks/visibility.ts';
+import { processesIn } from '../../../story/moments/sentence-data.ts';
 import type { CardContent } from '../input/content.ts';
 import { isAtRest, type SceneInput } from '../input/scene-input.ts';
 import type { SpaceNeeds } from '../needs/space-needs.ts';
@@ -33,19 +34,10 @@ export function isSlide(input: SceneInput): boolean {
   return isAtRest(input) && !input.world.isHeld;
 }
 
-/** The processes of the sentence. A protocol writes their ids, and an author may write their names. */
-export function namedIn({ moment, content }: SceneInput): readonly ProcessId[] {
-  const sentence = `${moment?.text} ${content.scene.caption}`;
-  // A ballot such as `2.P1` names nobody.
-  const words = sentence.split(/\d\.[A-Z]\w*|\W/);
-  const hasName = (name: string) =>
-    sentence
-      .split(name)
-      .slice(1)
-      .some((rest) => !/^\w/.test(rest));
-  return content.cards
-    .filter(({ id, name }) => words.includes(id) || (name.length > id.length && hasName(name)))
-    .map(({ id }) => id);
+/** The processes of the sentence, and of the scene's own caption. */
+export function namedIn({ run, about, content }: SceneInput): readonly ProcessId[] {
+  const { caption = '' } = content.scene;
+  return [...new Set([...about.processes, ...processesIn(run, caption)])];
 }
 
 export function isInvolved({ id, fault, note, queued, clock }: CardContent, input: SceneInput): boolean {

@@ -5,6 +5,7 @@ import type { ProcessId, TrueTime } from '../../../core/model/scenario.ts';
 import { passingWorld, type Simulation } from '../../../core/sim/engine/simulation.ts';
 import type { Flight, World } from '../../../core/sim/world.ts';
 import { visibilityIn, visibleProcesses } from '../../../story/marks/visibility.ts';
+import { type About, aboutOf } from '../../../story/moments/about.ts';
 import type { Moment } from '../../../story/moments/moment.ts';
 import { shownMoment } from '../../../story/moments/moments.ts';
 import { isReplaced } from '../../../story/moments/outdated.ts';
@@ -25,6 +26,7 @@ export interface SceneInput {
   readonly before: Content | undefined;
   /** The moment whose sentence is shown. */
   readonly moment: Moment | undefined;
+  readonly about: About;
   /** Its messages. Once they are replaced, only those that are still on their way. */
   readonly focus: readonly FocusArrow[];
   /** Messages that are sent before the picture is drawn again. */
@@ -73,6 +75,7 @@ export function sceneInputOf(simulation: Simulation, world: World, figure?: stri
     content,
     before: at === undefined ? undefined : before?.content,
     moment,
+    about: aboutOf(simulation, moment),
     figure,
     only: visibleProcesses(simulation.trace, visibilityIn(moment)),
     focus: isPast ? focus.filter(({ message }) => message?.fate === 'under way') : focus,

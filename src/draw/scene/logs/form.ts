@@ -139,11 +139,10 @@ function firstInView(input: SceneInput, { logs, columns }: LogsLayout): number {
   const { content, focus } = input;
   const first = firstOf(content);
   const rows = content.cards.filter(({ id }) => logs.includes(id)).map((card) => ({ ...logOf(card), id: card.id }));
-  const named = input.moment?.text.split(/\W/) ?? [];
   const longest = Math.max(0, ...rows.map(({ cells }) => cells.length));
   const isHarm = isSlide(input) && input.moment?.weight === 'harm';
   const pinned = rows
-    .filter(({ id }) => named.includes(id))
+    .filter(({ id }) => input.about.processes.includes(id))
     .map(({ cells, span }) => span?.from ?? (isHarm ? cells.findIndex(({ hue }) => hue === 'fault') : -1))
     .filter((index) => index >= 0);
   const key = positionOf(input, focus.find(({ weight }) => weight === 'key')?.message) ?? Infinity;

@@ -4,6 +4,7 @@ import type { Pieces } from '../../../core/base/pieces.ts';
 import type { ProcessId, TrueTime } from '../../../core/model/scenario.ts';
 import type { EventId } from '../../../core/model/trace/trace-event.ts';
 import { advance, furthestOf, passingWorld, type Simulation } from '../../../core/sim/engine/simulation.ts';
+import { aboutOf } from '../../../story/moments/about.ts';
 import { momentOfInstant } from '../../../story/moments/moment.ts';
 import { unjudgedMoments } from '../../../story/moments/moments.ts';
 import { isNotable, isRoutine } from '../../../story/notable.ts';
@@ -117,10 +118,7 @@ function* scan(
     const world = passingWorld(simulation, moment.at);
     const content = contentOf(simulation, world, figure);
     needs = mergeNeeds(mergeNeeds(needs, needsFor(formOf, content)), needsOf(content, before));
-    needs = withActive(
-      needs,
-      moment.text.split(/\W/).filter((word) => trace.lanes.includes(word)),
-    );
+    needs = withActive(needs, aboutOf(simulation, moment).processes);
     focuses.push(focusArrows(simulation, content.named, moment, world));
     yield;
   }

@@ -91,17 +91,16 @@ function withSidesTogether(scene: SpaceNeeds['scene'], { run, world }: SceneInpu
   return { ...scene, logs: { ...logs, of: [...new Set(sides.flat())] } };
 }
 
-/** Bystanders go if they are clients or stand beside logs, unless the sentence speaks of their kind: "the clients". */
+/** Bystanders go if they are clients or stand beside logs. An outcome speaks of the whole run, and keeps them. */
 function isNeeded(card: CardContent, input: SceneInput, whole: SpaceNeeds): boolean {
   const { run, content, moment } = input;
   const { cards = {}, logs } = content.scene;
   if (presenceOf(card, input, whole) !== 'full') return false;
   if (isInvolved(card, input) || emphasisOf(card, input) !== 'quiet') return true;
-  const [kind = ''] = card.name.toLowerCase().split(' ');
   const isAside = logs
     ? !logs.of.includes(card.id)
     : run.scenario.clients.includes(card.id) && own(cards, card.id)?.idle !== false;
-  return !isAside || moment?.text.toLowerCase().includes(kind) === true;
+  return !isAside || moment?.event === undefined;
 }
 
 function hasFaultLabel({ run, world }: SceneInput, { a, b }: PairNeeds): boolean {

@@ -52,9 +52,9 @@ export function readKeptBands(
 }
 
 /** The process has a fault, or the sentence or its focus involves it. */
-export function isMentioned({ moment, focus, content }: SceneInput, id: ProcessId): boolean {
+export function isMentioned({ about, focus, content }: SceneInput, id: ProcessId): boolean {
   return (
-    moment?.text.split(/\W/).includes(id) === true ||
+    about.processes.includes(id) ||
     focus.some(({ from, to, weight }) => weight !== 'sibling' && (from === id || to === id)) ||
     content.cards.some((card) => card.id === id && card.fault !== undefined)
   );

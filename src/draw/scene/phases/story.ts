@@ -95,7 +95,7 @@ export function storyOf(input: SceneInput, phases: Phases): Story {
   );
   const say = (text: string) => abridged(withNames(content.named, oneLine(abridged(text))), LONGEST_WORDS);
   const hasParts = whole.some((band) => band.arrows[0]?.part !== undefined);
-  const subject = moment?.text.split(/\W/).find((word) => word === moment.process);
+  const subject = input.about.processes.find((id) => id === moment?.process);
   const hasMessages = (id: ProcessId) =>
     read.some((band) => band.arrows.some(({ from, to }) => from === id || to === id));
   const isIdle = (id: ProcessId) =>

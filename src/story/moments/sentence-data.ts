@@ -1,0 +1,52 @@
+/**
+ * Reads back the data that a sentence or label was built from: ids, numbers, the scenario's own keys and values, and
+ * quoted captions. These stay when the words around them change.
+ */
+
+import type { ProcessId, Scenario } from '../../core/model/scenario.ts';
+import type { Simulation } from '../../core/sim/engine/simulation.ts';
+
+type Run = Pick<Simulation, 'scenario' | 'trace'>;
+
+const QUOTATION = /“([^”]*)”|«([^»]*)»/g;
+/** A vector, a length of time, or a word with what is joined to it: `x=3`, `x+=a`, `19.P2`, `$10`, `S1`, `red`. */
+const TOKEN =
+  /\[[\d, ]+\]|\d[\d.,]*\s[mµ]?s\b|\$?[\p{sc=Latin}\d]+(?:(?:\+?=|[.,](?=\d)|(?<=\d)\.)[\p{sc=Latin}\d]+)*/gu;
+
+/** A protocol writes their ids, and an author may write the names that the scenario gives. */
+export function processesIn({ scenario, trace }: Run, text: string): readonly ProcessId[] {
+  const ids = (text.match(TOKEN) ?? []).filter((token) => trace.lanes.includes(token));
+  const named = Object.entries(scenario.names ?? {}).flatMap(([id, name]) => (hasName(text, name) ? id : []));
+  return [...new Set([...ids, ...named])];
+}
+
+function hasName(text: string, name: string): boolean {
+  const [before, ...rest] = text.split(name);
+  return name !== '' && rest.some((after, index) => !/^\w/.test(after) && !/\w$/.test(rest[index - 1] ?? before ?? ''));
+}
+
+/** An assignment also gives a word that it assigns, since a cell may hold only that: `x=red` and `red`. */
+export function valuesIn({ scenario, trace }: Run, text: string): readonly string[] {
+  const words = ownWords(scenario);
+  const tokens = (text.match(TOKEN) ?? []).filter(
+    (token) => !trace.lanes.includes(token) && (/[\d=]/.test(token) || words.has(token)),
+  );
+  const assigned = tokens.flatMap((token) => /=(\D+)$/.exec(token)?.[1] ?? []);
+  const quoted = [...text.matchAll(QUOTATION)].map(([, curly, angled]) => curly ?? angled ?? '');
+  return [...new Set([...tokens, ...assigned, ...quoted])];
+}
+
+const cache = new WeakMap<Scenario, ReadonlySet<string>>();
+
+/** The keys and values of its requests. */
+function ownWords(scenario: Scenario): ReadonlySet<string> {
+  const known =
+    cache.get(scenario) ??
+    new Set(
+      scenario.workload
+        .flatMap(({ key, value, expected, args = {} }) => [key, value, expected, ...Object.values(args)])
+        .filter((one) => typeof one === 'string'),
+    );
+  cache.set(scenario, known);
+  return known;
+}
