@@ -5,7 +5,8 @@ import type { ColorKey, SceneTone } from '../core/scene/scene.ts';
 /** A colour that also has a `-soft` variant. */
 export type Hue =
   | `role-${'following' | 'seeking' | 'leading'}`
-  | `epoch-${0 | 1 | 2 | 3 | 4 | 5 | 6 | 7}`
+  | `epoch-${0 | 1 | 2 | 3 | 4 | 5 | 6}`
+  | 'blue'
   | 'accent'
   | 'fault'
   | 'red';
@@ -36,36 +37,66 @@ const NAMED: Readonly<Partial<Record<string, Hue>>> = {
   ...TONE_HUES,
   red: 'red',
   orange: 'fault',
-  yellow: 'epoch-2',
-  green: 'epoch-3',
-  blue: 'epoch-4',
-  pink: 'epoch-5',
-  purple: 'epoch-7',
+  yellow: 'role-seeking',
+  green: 'role-leading',
+  blue: 'blue',
+  teal: 'epoch-3',
+  pink: 'epoch-4',
+  purple: 'epoch-1',
   grey: 'epoch-0',
   gray: 'epoch-0',
 };
 
-const EPOCHS = ['epoch-0', 'epoch-1', 'epoch-2', 'epoch-3', 'epoch-4', 'epoch-5', 'epoch-6', 'epoch-7'] as const;
-/** Colours for non-numeric keys: no greys, and ordered so that neighbours differ most. */
-const TEXT_KEY_HUES = ['epoch-4', 'epoch-2', 'epoch-3', 'epoch-7', 'epoch-6', 'epoch-5'] as const;
+/** A value that is called "green" is not settled, nor is one that is called "yellow" an election. */
+const VALUES: Readonly<Partial<Record<string, Hue>>> = { green: 'epoch-5', yellow: 'epoch-2' };
 
-/** Keys that differ in their last number only, as `S1` and `S2` do, get different colours. */
+/** The colours of terms, sides and values. None of them is the colour of a state. */
+const DATA_HUES = ['epoch-1', 'epoch-2', 'epoch-3', 'epoch-4', 'epoch-5', 'epoch-6'] as const;
+/** The order in which a picture's unused colours are given away. Words have one of the `CLEAREST`. */
+const CLEAREST = 4;
+const SPARE_HUES = ['epoch-3', 'epoch-4', 'epoch-1', 'epoch-2', 'epoch-5', 'epoch-6'] as const;
+
+/** A key's usual colour. Keys that differ in their last number only, as `S1` and `S2` do, get different colours. */
 export function hueOf(key: ColorKey): Hue {
   const text = String(key);
   const named = own(NAMED, text.toLowerCase());
   if (named !== undefined) return named;
   const digits = /\d{0,9}$/.exec(text)?.[0] ?? '';
-  if (digits === text) return EPOCHS[Number(digits) % EPOCHS.length] ?? 'epoch-0';
+  if (digits === text) return DATA_HUES[(Number(digits) - 1) % DATA_HUES.length] ?? 'epoch-0';
   let hash = 0;
   for (const character of text.slice(0, text.length - digits.length))
     hash = (hash * 31 + character.charCodeAt(0)) % 9973;
-  return TEXT_KEY_HUES[(hash + Number(digits)) % TEXT_KEY_HUES.length] ?? 'epoch-0';
+  return SPARE_HUES[(hash + Number(digits)) % CLEAREST] ?? 'epoch-0';
+}
+
+/**
+ * The colours of the keys of one picture, by the keys' texts. If two have the same usual colour, the later gets an unused
+ * one, as long as there is any. `isValue`: a client writes this word.
+ */
+export function huesOf(keys: readonly ColorKey[], isValue: (word: string) => boolean = () => false): Hues {
+  const texts = [...new Set(keys.map(String))].sort((a, b) => a.length - b.length || (a < b ? -1 : 1));
+  const usual = (text: string) => (isValue(text) && own(VALUES, text)) || hueOf(text);
+  const isNamed = (text: string) => own(NAMED, text.toLowerCase()) !== undefined;
+  const hues = new Map(texts.map((text) => [text, usual(text)]));
+  const spare = SPARE_HUES.filter((hue) => ![...hues.values()].includes(hue));
+  const taken = new Set(texts.filter(isNamed).map(usual));
+  for (const text of texts.filter((one) => !isNamed(one))) {
+    if (taken.has(usual(text))) hues.set(text, spare.shift() ?? usual(text));
+    taken.add(usual(text));
+  }
+  return { of: (key) => hues.get(String(key)) ?? usual(String(key)), spare };
+}
+
+export interface Hues {
+  of(key: ColorKey): Hue;
+  /** The colours that no key has. */
+  readonly spare: readonly Hue[];
 }
 
 /** Words about the value "red" are drawn red. undefined: they name no such value, or several. */
 export function hueNamedIn(words: string): Hue | undefined {
   const [name, other] = new Set(words.match(/\b(?:red|green|blue|yellow|purple|pink)\b/g));
-  return name === undefined || other !== undefined ? undefined : hueOf(name);
+  return name === undefined || other !== undefined ? undefined : (own(VALUES, name) ?? hueOf(name));
 }
 
 export function soft(hue: Hue): Color {

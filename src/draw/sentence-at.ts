@@ -1,9 +1,11 @@
 /** Builds the sentence above a figure, with process names and coloured phrases. */
+
 import * as strings from '#strings/workbench.ts';
 import { timeText } from '../core/base/words.ts';
 import type { World } from '../core/sim/world.ts';
 import type { Moment } from '../story/moments/moment.ts';
 import { isOutdated } from '../story/moments/outdated.ts';
+import { hasBlueValue } from '../story/moments/sentence-data.ts';
 import { withNames } from '../story/names.ts';
 import type { Color } from './colors.ts';
 import { contentOf, type Run, sceneNamed } from './scene/input/content.ts';
@@ -49,7 +51,7 @@ export function sentenceAt(run: Run, world: World, moment: Moment | undefined, f
       parts.indexOf(home),
       1,
       { ...home, text: before },
-      { text: phrase, color },
+      { text: phrase, color: color === 'accent' && hasBlueValue(run.scenario) ? 'ink' : color },
       { ...home, text: after },
     );
   }
@@ -78,7 +80,7 @@ function dated(run: Run, world: World, moment: Moment | undefined, parts: readon
 }
 
 /** Moments are written for the main figure, so only its caption gives way to an outcome or a broken claim. */
-function figureSentence(
+export function figureSentence(
   { protocol: { figures = [], scene }, scenario }: Run,
   moment: Moment | undefined,
   figure: string | undefined,

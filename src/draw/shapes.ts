@@ -80,6 +80,12 @@ export function labelled(label: string, shapes: readonly Shape[]): readonly Shap
   return shapes.map((shape) => ({ ...shape, label }));
 }
 
+/** Whether these shapes say the words, which may be broken into lines. */
+export function hasWords(shapes: readonly Shape[], words: string): boolean {
+  const drawn = shapes.map((shape) => (shape.kind === 'text' ? shape.text : '')).join('');
+  return drawn.replaceAll(' ', '').includes(words.replaceAll(' ', ''));
+}
+
 export interface Element {
   readonly tag: 'rect' | 'path' | 'text';
   /** Attribute names are in React's camel case. */

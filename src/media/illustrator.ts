@@ -15,6 +15,7 @@ import { drawPenStrokes, plainMarkable } from '../draw/marks/pen-strokes.ts';
 import type { Shade } from '../draw/palette.ts';
 import { arrangeScene, fittedNeeds, measureScene, pageNeeds, withNeedsOf } from '../draw/scene/forms.ts';
 import { type FocusArrow, focusArrows } from '../draw/scene/input/focus-arrows.ts';
+import { recalledInput } from '../draw/scene/input/recalled-input.ts';
 import { type SceneInput, sceneInputOf } from '../draw/scene/input/scene-input.ts';
 import { placesIn } from '../draw/scene/layout/places.ts';
 import type { SpaceNeeds } from '../draw/scene/needs/space-needs.ts';
@@ -32,6 +33,7 @@ import { marksIn } from '../story/marks/visibility.ts';
 import type { Moment } from '../story/moments/moment.ts';
 import { type Chapter, chapterAt, shownMoment } from '../story/moments/moments.ts';
 import { nameOf } from '../story/names.ts';
+import { recalledMoment } from '../story/outcome/recalled-moment.ts';
 import type { TimelineView } from '../story/view/timeline-view.ts';
 import { overviewOf } from './overview.ts';
 
@@ -54,6 +56,8 @@ export interface Shot {
   readonly standsAlone?: boolean;
   /** Hides what comes after `at`. A scene never shows the future. */
   readonly hidesFuture?: boolean;
+  /** It stands under the sentence of its time, so at a bad outcome it shows the moment that is told of. */
+  readonly recalls?: boolean;
   /** Each moment gets such a shot, so a timeline builds up. */
   readonly isSlide?: boolean;
 }
@@ -183,7 +187,8 @@ function* sceneDrawer(run: Simulation, figure: Style['figure'], size: Size, opti
 function inputFor(run: Simulation, figure: Style['figure'], shot: Shot): SceneInput {
   const { at, towards, isFast, only, hidesNotes, standsAlone } = shot;
   const world = passingWorld(run, at);
-  const told = sceneInputOf(run, world, figure);
+  const now = sceneInputOf(run, world, figure);
+  const told = shot.recalls ? recalledInput(now) : now;
   const input = { ...told, only: only ?? told.only, hidesNotes, standsAlone };
   if (towards === undefined) return input;
   const ended = focusArrows(run, input.content.named, towards, world).filter(({ fate }) => !NOT_ENDED.includes(fate));
@@ -194,7 +199,7 @@ function inputFor(run: Simulation, figure: Style['figure'], shot: Shot): SceneIn
 function timelineDrawer(run: Simulation, size: Size, options: FigureOptions): Drawer {
   const stories = new Map<Chapter, Story>();
   const allSeries = new Map<Chapter, readonly Spotlight[]>();
-  return ({ at, towards, hidesNotes, isSlide = false, hidesFuture = isSlide, standsAlone }) => {
+  return ({ at, towards, hidesNotes, isSlide = false, hidesFuture = isSlide, standsAlone, recalls }) => {
     const chapter = atOnce(chapterAt(run, at));
     const story = stories.get(chapter) ?? readStory(run, chapter);
     stories.set(chapter, story);
@@ -204,7 +209,8 @@ function timelineDrawer(run: Simulation, size: Size, options: FigureOptions): Dr
         chapter.moments.map((one) => withValues(run, spotlightOf(run, one))),
       );
     const series = isSlide ? allSeries.get(chapter) : undefined;
-    const moment = towards ?? atOnce(shownMoment(run, at));
+    const told = towards ?? atOnce(shownMoment(run, at));
+    const moment = (recalls && atOnce(recalledMoment(run, told))) || told;
     const lit = moment && { ...spotlightOf(run, moment), isPresented: isSlide };
     const spotlight = lit && (hidesNotes ? withoutNotes(lit) : withValues(run, lit));
     // Half a microsecond, in which nothing can happen, shows what has just begun.

@@ -70,6 +70,7 @@ export function* pictureAt(run: Simulation, at: TrueTime, options: PictureOption
   const drawing = (yield* figureDrawer(run, figure, size, { ...options, chapterAt: at }))({
     at,
     standsAlone,
+    recalls: standsAlone,
     hidesFuture: options.hidesFuture === true,
     hidesNotes: options.hidesNotes === true,
   });

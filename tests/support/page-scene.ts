@@ -5,6 +5,7 @@ import { atOnce } from '../../src/core/base/at-once.ts';
 import { normalScenario } from '../../src/core/scenario/normal.ts';
 import { passingWorld, runToEnd } from '../../src/core/sim/engine/simulation.ts';
 import { arrangeScene, pageNeeds, withNeedsOf } from '../../src/draw/scene/forms.ts';
+import { recalledInput } from '../../src/draw/scene/input/recalled-input.ts';
 import { sceneInputOf } from '../../src/draw/scene/input/scene-input.ts';
 import { placesIn } from '../../src/draw/scene/layout/places.ts';
 import { resizingsOf, setCast } from '../../src/store/cast-edits.ts';
@@ -12,9 +13,20 @@ import { withClicks } from './random-clicks.ts';
 import { momentTimes } from './scenes.ts';
 
 export function pageScene(run, at, size, figure?, moment?) {
-  const input = { ...sceneInputOf(run, passingWorld(run, at), figure, moment), isInteractive: true };
-  const needs = withNeedsOf(atOnce(pageNeeds(run, figure)), input);
-  return { ...arrangeScene(needs, size, placesIn(run, figure))(input), input };
+  return pageDrawer(run, size, figure)(at, moment);
+}
+
+/** For many pictures of one run. As on the page, the layout changes only when a picture needs more room. */
+export function pageDrawer(run, size, figure?) {
+  const whole = atOnce(pageNeeds(run, figure));
+  const arranged = (needs) => arrangeScene(needs, size, placesIn(run, figure));
+  let usual: ReturnType<typeof arranged> | undefined;
+  return (at, moment?) => {
+    const input = { ...recalledInput(sceneInputOf(run, passingWorld(run, at), figure, moment)), isInteractive: true };
+    const needs = withNeedsOf(whole, input);
+    if (needs === whole) usual ??= arranged(whole);
+    return { ...(needs === whole ? usual : arranged(needs))(input), input };
+  };
 }
 
 /** Each process's box, in pixels. */

@@ -25,7 +25,7 @@ interface Shown {
 }
 
 /** The value of `x=3`, a vector, an amount of money, a duration, or a number that a noun such as "term" introduces. */
-const VALUE =
+export const VALUE =
   /(?<==)\w+(?:\.\d+)?|\[[\d, ]+\]|\$\d+|\d[\d.,]*(?=\s(?:ms|s|µs)\b)|(?<=\b(?:term|epoch|token|version|view|timestamp)\s)\d+/g;
 
 /**
@@ -95,7 +95,7 @@ function missingAt(
 }
 
 /** Punctuation and spacing may differ, as between `[1, 2]` and two cells. */
-function hasWord(text: string, word: string): boolean {
+export function hasWord(text: string, word: string): boolean {
   const tokens = (one: string) =>
     ` ${one
       .toLowerCase()

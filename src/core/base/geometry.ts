@@ -102,6 +102,15 @@ export function contains(outer: Box, { x, y, width, height }: Box): boolean {
   return x >= outer.x && y >= outer.y && x + width <= outer.x + outer.width && y + height <= outer.y + outer.height;
 }
 
+/** The part of a box that lies inside the frame. */
+export function cutTo(frame: Box, box: Box): Box {
+  const x = Math.max(frame.x, box.x);
+  const y = Math.max(frame.y, box.y);
+  const width = Math.min(frame.x + frame.width, box.x + box.width) - x;
+  const height = Math.min(frame.y + frame.height, box.y + box.height) - y;
+  return { x, y, width: Math.max(0, width), height: Math.max(0, height) };
+}
+
 export function clamp(value: number, least: number, most: number): number {
   return Math.max(least, Math.min(most, value));
 }

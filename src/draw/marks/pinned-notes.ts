@@ -11,8 +11,8 @@ import { passesThrough } from '../track.ts';
 import type { Markable } from './markable.ts';
 
 const PAINTS = {
-  note: { fill: 'changed', stroke: 'epoch-2', ink: 'ink' },
-  name: { fill: 'epoch-2', stroke: 'epoch-2', ink: 'surface' },
+  note: { fill: 'changed', stroke: 'role-seeking', ink: 'ink' },
+  name: { fill: 'role-seeking', stroke: 'role-seeking', ink: 'surface' },
 } as const;
 
 /** In ems. A place's cost is in ems of distance too. */

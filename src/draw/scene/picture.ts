@@ -61,10 +61,12 @@ export interface Picture {
   readonly rows?: readonly string[];
   /** The sides of a partition that no straight wall parts. */
   readonly sides?: Tiers | undefined;
+  /** The processes that a partition leaves out, and that reach all its sides. */
+  readonly between?: readonly string[] | undefined;
   /** Its processes show their rows and notes where there is room. */
   readonly showsState?: true;
-  /** A press on a tag is a press on its process. */
-  readonly tags?: readonly { readonly process: string; readonly box: Box }[];
+  /** A press on a tag is a press on its process. One that stands apart from it has its name. */
+  readonly tags?: readonly { readonly process: string; readonly box: Box; readonly isApart: boolean }[];
   readonly handles?: readonly FaultHandle[];
   /** The legend, placed in the figure's pixels. */
   readonly key?: Layer | undefined;

@@ -42,7 +42,9 @@ export function bearingFaults(
     if (end === moment.at) return [{ index, fault, phase: 'ends' }];
     const isOver = end !== undefined || INSTANT.includes(fault.kind);
     if (isOver && !WITH_TRACES.includes(fault.kind)) return [];
-    return affected(fault).some(isInvolved) ? [{ index, fault, phase: isOver ? 'over' : 'lasts' }] : [];
+    // Most algorithms rely on their disks, so a lost one bears on any harm.
+    const isCause = fault.kind === 'wipe' && (moment.weight === 'harm' || moment.result === 'broken');
+    return isCause || affected(fault).some(isInvolved) ? [{ index, fault, phase: isOver ? 'over' : 'lasts' }] : [];
   });
 }
 

@@ -2,13 +2,14 @@
 
 import { present } from '../../core/base/assert.ts';
 import type { ProcessId } from '../../core/model/scenario.ts';
-import { payloadOf } from '../../core/model/trace/payload.ts';
 import type { Trace } from '../../core/model/trace/trace.ts';
 import type { EventId } from '../../core/model/trace/trace-event.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
 import type { FocusSpec } from '../../core/sim/protocol/telling.ts';
 import { endsOf, findMessages, hasArrived, sendsOf, triggerOf } from '../find-messages.ts';
 import { isHidden, type Visibility, visibilityIn } from '../marks/visibility.ts';
+import { isRoutine } from '../notable.ts';
+import { lossBefore, marksOfHits, toldHits } from './fault-messages.ts';
 import type { Moment } from './moment.ts';
 
 export interface Focus {
@@ -27,6 +28,8 @@ export interface FocusMessage {
   /** The sentence is about its not having arrived. */
   readonly isMissing: boolean;
   readonly tone?: 'settled' | 'fault' | undefined;
+  /** What a fault has done to it: "+600 ms" or "twice". */
+  readonly mark?: string | undefined;
 }
 
 /** A message that was expected and never sent. */
@@ -43,7 +46,7 @@ const MAX_STEPS = 5;
 /** A handler that sends a burst shows its first types of message. */
 const MAX_EFFECT_STEPS = 2;
 
-type Run = Pick<Simulation, 'trace' | 'protocol'>;
+type Run = Pick<Simulation, 'trace' | 'protocol' | 'scenario'>;
 /** The sends of parallel messages. */
 type Step = readonly EventId[];
 
@@ -63,13 +66,17 @@ interface Absences {
 }
 
 /** `view` also applies the author's marks that hold in that view alone. */
-export function focusOf({ trace: whole, protocol }: Run, moment: Moment | undefined, view?: string): Focus {
+export function focusOf({ trace: whole, protocol, scenario }: Run, moment: Moment | undefined, view?: string): Focus {
   if (moment === undefined) return NO_FOCUS;
   const spec = moment.focus ?? {};
   const trace = whole.prefix(whole.countAt(moment.at));
+  const past = { trace, protocol, scenario };
   const visibility = visibilityIn(moment, view);
-  const candidates = candidatesOf({ trace, protocol }, moment);
-  const chosen = chooseSteps(trace, spec, candidates);
+  const candidates = candidatesOf(past, moment);
+  const usual = chooseSteps(trace, spec, candidates);
+  const isEmpty = usual.length + candidates.silences.length === 0;
+  const hits = [...toldHits(past, moment), ...(isEmpty ? lossBefore(past, moment) : [])];
+  const chosen = hits.reduce((all, send) => withStep(all, [send]), usual);
   const steps = visibleSteps(trace, chosen, visibility);
   const numbered = steps.flat();
   const key = numbered.findLast((send) => trace.word(send) === spec.key) ?? defaultKey(candidates, numbered);
@@ -78,7 +85,25 @@ export function focusOf({ trace: whole, protocol }: Run, moment: Moment | undefi
     (send) => !numbered.includes(send) && !isHidden(trace, visibility, send),
   );
   const messages = weighted(steps, key, faint).map(describer(trace, spec, candidates));
-  return { messages, silences: visibleSilences(candidates, visibility) };
+  return {
+    messages: withHits(messages, hits, marksOfHits(past, moment)),
+    silences: visibleSilences(candidates, visibility),
+  };
+}
+
+/** A message whose fault the sentence tells is the key. A delayed or duplicated one says so, in the colour of faults. */
+function withHits(
+  messages: readonly FocusMessage[],
+  hits: readonly EventId[],
+  marks: ReadonlyMap<EventId, string>,
+): readonly FocusMessage[] {
+  return messages.map((message) => {
+    if (message.weight === 'sibling') return message;
+    const isHit = hits.includes(message.send);
+    const mark = marks.get(message.send);
+    const weight = hits.length === 0 ? message.weight : isHit ? 'key' : 'chain';
+    return isHit || mark ? { ...message, weight, tone: 'fault', mark } : { ...message, weight };
+  });
 }
 
 function candidatesOf(run: Run, { event, process, focus: spec = {} }: Moment): Candidates {
@@ -208,8 +233,4 @@ function absencesOf(trace: Trace, process: ProcessId | undefined, query: FocusSp
     .flatMap((from) => receivers.map((to) => ({ from, to, words: query.words })))
     .filter(({ from, to }) => from !== to && !links.some((link) => link.from === from && link.to === to));
   return { missing, silences };
-}
-
-function isRoutine({ protocol, trace }: Run, send: EventId): boolean {
-  return protocol.isRoutine?.(trace.word(send), payloadOf(trace, send)) === true;
 }

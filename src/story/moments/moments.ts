@@ -99,7 +99,7 @@ export function isChapterComplete(simulation: Simulation, at: TrueTime): boolean
   return simulation.status !== 'running' || spanAt(simulation, at).to < simulation.reached;
 }
 
-function spanAt({ trace, reached, protocol }: Simulation, at: TrueTime): TimeSpan {
+export function spanAt({ trace, reached, protocol }: Simulation, at: TrueTime): TimeSpan {
   if (protocol.momentTimes) return { from: 0, to: Math.max(reached, 0) };
   const first = Math.floor(Math.max(trace.countAt(at) - 1, 0) / CHAPTER_EVENTS) * CHAPTER_EVENTS;
   const next = first + CHAPTER_EVENTS;

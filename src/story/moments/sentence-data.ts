@@ -39,7 +39,7 @@ export function valuesIn({ scenario, trace }: Run, text: string): readonly strin
 const cache = new WeakMap<Scenario, ReadonlySet<string>>();
 
 /** The keys and values of its requests. */
-function ownWords(scenario: Scenario): ReadonlySet<string> {
+export function ownWords(scenario: Scenario): ReadonlySet<string> {
   const known =
     cache.get(scenario) ??
     new Set(
@@ -49,4 +49,9 @@ function ownWords(scenario: Scenario): ReadonlySet<string> {
     );
   cache.set(scenario, known);
   return known;
+}
+
+/** Blue then stands for that value, and cannot mark the present step. */
+export function hasBlueValue(scenario: Scenario): boolean {
+  return ownWords(scenario).has('blue');
 }

@@ -18,9 +18,10 @@ import { faultsOf, tellOccurrences } from '../moments/fault-moment.ts';
 import { faultOccurrencesAt } from '../moments/fault-occurrences.ts';
 import { firstThatFits } from '../moments/fit.ts';
 import { type Moment, reachingSentence, shortened } from '../moments/moment.ts';
+import { processesIn, valuesIn } from '../moments/sentence-data.ts';
 import { originOf } from '../origin.ts';
 import { tellUnmade } from '../staging/tell-staged.ts';
-import { countOf, datedFinding, firstBroken, shownClaims } from '../standing.ts';
+import { countOf, datedFinding, findingOf, firstBroken, shownClaims } from '../standing.ts';
 import { type Account, accountOf, toldOutcome } from './account.ts';
 import { firstCauseOf, firstUndone } from './cause.ts';
 import { lossBeside, originalRun, tellUntested } from './changed-rules.ts';
@@ -67,7 +68,7 @@ function* conclude(run: Simulation): Pieces<Outcome> {
     const said = told?.result === 'allowed' ? told : { text: ofBroken(run) };
     // After an edit, the protocol's harm need not be the one that breaks the claim.
     const finding = said === told && originOf(run).isEdited ? ofBroken(run) : '';
-    const text = firstThatFits(run, [said.text, finding], [said.text]);
+    const text = firstThatFits(run, [said.text, addsData(run, finding, said.text) ? finding : ''], [said.text]);
     const loss = yield* lossBeside(run, yield* originalRun(run));
     const more = loss?.kind === 'work' && !text.includes(loss.fact) ? [loss.fact, loss.comparison] : [];
     const note = (yield* findAssumptionNotes(run)).get(broken.claim);
@@ -105,6 +106,15 @@ function* conclude(run: Simulation): Pieces<Outcome> {
     doubt: doubt?.kind,
     risk: doubt?.risk ?? (told?.result === 'allowed' ? told.risk : undefined),
   };
+}
+
+/** A finding that names no other process or value than the protocol's sentence only says it again. */
+function addsData(run: Simulation, finding: string, said: string): boolean {
+  const dataIn = (text: string) => [...processesIn(run, text), ...valuesIn(run, text)];
+  const broken = firstBroken(run);
+  return (
+    finding !== '' && broken !== undefined && dataIn(findingOf(run, broken)).some((one) => !dataIn(said).includes(one))
+  );
 }
 
 function withDoubt(run: Simulation, ending: Ending, doubt: Doubt): Ending {

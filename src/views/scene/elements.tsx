@@ -104,7 +104,9 @@ export function Link({ element, layer, wouldBeCut }: ElementProps<DrawnLink> & {
       {wouldBeCut && element.isSeen && (
         <path d={path} fill="none" stroke={PAGE_THEME.color('fault')} strokeDasharray="5 4" />
       )}
-      {drawn(element.shapes)}
+      <g className={styles.link} data-hidden={element.hidden && state === undefined ? '' : undefined}>
+        {drawn(element.hidden ?? element.shapes)}
+      </g>
     </Item>
   );
 }

@@ -7,6 +7,7 @@ import type { Size } from '../../core/base/geometry.ts';
 import type { ProcessId } from '../../core/model/scenario.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
 import { type Flight as FlightState, isDrawn, type World } from '../../core/sim/world.ts';
+import { recalledInput } from '../../draw/scene/input/recalled-input.ts';
 import { type SceneInput, sceneInputOf } from '../../draw/scene/input/scene-input.ts';
 import { markableScene } from '../../draw/scene/overlays/markable-scene.ts';
 import { annotated } from '../../draw/scene/overlays/with-marks.ts';
@@ -65,6 +66,8 @@ export interface SceneViewProps extends StageActions {
   readonly name?: string;
   /** Marks the page's main figure with `data-main-stage`. */
   readonly isMain?: true;
+  /** It stands under the sentence, so at a bad outcome it shows the moment that the sentence tells of. */
+  readonly recalls?: boolean;
   /** False hides the legend at any size, as for a thumbnail. */
   readonly hasKey?: boolean;
   /** Without it, no process can be dragged. */
@@ -98,10 +101,11 @@ export function SceneView({ formOf, ...props }: SceneViewProps & { readonly form
   const size = useSize(box);
   const editing = useEditing(props.isEditing === true);
   const input = useMemo(() => {
-    const told = sceneInputOf(simulation, world, figure, props.moment);
+    const now = sceneInputOf(simulation, world, figure, props.moment);
+    const told = props.recalls ? recalledInput(now) : now;
     const plain = editing?.withMessagesUnderWay(editing.withDroppedMessage(told, props.pressedFault)) ?? told;
     return amend?.(plain) ?? plain;
-  }, [simulation, world, figure, amend, editing, props.moment, props.pressedFault]);
+  }, [simulation, world, figure, amend, editing, props.moment, props.pressedFault, props.recalls]);
   const needs = useSpaceNeeds(formOf, simulation, input, props);
   const { places, placing } = usePlaces(simulation, figure, props.onPlace);
   const draw = useMemo(
@@ -135,6 +139,7 @@ export function SceneView({ formOf, ...props }: SceneViewProps & { readonly form
       {picture && size && (
         <Drawing
           {...props}
+          {...(input.isRecalled && atShownTime(props, input.world))}
           placing={placing}
           input={input}
           picture={props.annotate?.(picture) ?? picture}
@@ -144,6 +149,22 @@ export function SceneView({ formOf, ...props }: SceneViewProps & { readonly form
       {picture && props.overlay?.(picture)}
     </section>
   );
+}
+
+/** A press on an earlier picture first moves the playhead there, so that it acts on what the user sees. */
+function atShownTime({ onSeek, onOpen, onCutAcross }: SceneViewProps, world: World): Partial<SceneViewProps> {
+  return {
+    world,
+    playhead: undefined,
+    onOpen(target, anchor) {
+      onSeek?.(world.at);
+      onOpen(target, anchor);
+    },
+    onCutAcross(groups) {
+      onSeek?.(world.at);
+      onCutAcross(groups);
+    },
+  };
 }
 
 interface DrawingProps extends SceneViewProps {

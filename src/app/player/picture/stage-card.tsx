@@ -7,7 +7,6 @@ import { pictureWithFlaw } from '../../../draw/flaw-place-label.ts';
 import { AnySceneView } from '../../../views/scene/any-scene-view.tsx';
 import { StatechartFigure } from '../../../views/statechart/statechart-figure.tsx';
 import controls from '../../../views/ui/controls.module.css';
-import { useOpen } from '../../document/open/open.ts';
 import { session, useHasHold } from '../../document/session/session.ts';
 import { chooseRule, useUi } from '../../document/session/ui.ts';
 import { hidesEvents, useVeil } from '../../document/session/veil.ts';
@@ -15,7 +14,7 @@ import { HeldScene } from './held-scene.ts';
 import { revealAside } from './reveal-aside.ts';
 import { useAtPlayhead } from './use-at-playhead.ts';
 import { useFlawPlace } from './use-flaw-place.ts';
-import { usePlayingMoment } from './use-moment.ts';
+import { useIsStory, usePlayingMoment } from './use-moment.ts';
 
 export function StatechartCard() {
   const { simulation, world, selection } = useAtPlayhead();
@@ -42,7 +41,7 @@ export function SceneCard({ figure }: { readonly figure?: string }) {
   const place = useFlawPlace();
   const atPlayhead = useAtPlayhead();
   // A lesson's own questions are answered by a press on the scene.
-  const isStory = useOpen(({ lesson: open }) => open !== undefined && open.place !== 'lab');
+  const isStory = useIsStory();
   const Scene = useHasHold() && !isStory ? use(HeldScene) : AnySceneView;
   return (
     <div className={controls.column}>
@@ -52,6 +51,7 @@ export function SceneCard({ figure }: { readonly figure?: string }) {
         isMain
         onMoveFault={moveFault}
         hasKey={!isStory}
+        recalls={!isStory}
         moment={moment}
         annotate={(picture) => pictureWithFlaw(picture, place, atPlayhead.world.at)}
         only={only}

@@ -1,4 +1,5 @@
 /** Hooks for the moment whose sentence the player shows. */
+
 import { useMemo } from 'react';
 import { isSameScenario } from '../../../core/sim/staging/written.ts';
 import { useTask } from '../../../scheduling/use-task.ts';
@@ -7,6 +8,7 @@ import { isCatchingUp } from '../../../store/session.ts';
 import type { Moment } from '../../../story/moments/moment.ts';
 import { shownMoment } from '../../../story/moments/moments.ts';
 import { useGrown } from '../../../views/ui/use-grown.ts';
+import { useOpen } from '../../document/open/open.ts';
 import { useCursor, useSession, useSimulation } from '../../document/session/session.ts';
 
 /** While the run plays: the last numbered moment. The sentences between two of them pass too fast to be read. */
@@ -47,4 +49,9 @@ export function useMoment(): ShownMoment {
     isComing: !hasTold,
     isStale: !isSameScenario(found?.input.simulation.scenario, simulation.scenario),
   };
+}
+
+/** A lesson tells the run in its own words, and asks about the picture at the playhead. */
+export function useIsStory(): boolean {
+  return useOpen(({ lesson }) => lesson !== undefined && lesson.place !== 'lab');
 }

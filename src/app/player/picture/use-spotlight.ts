@@ -7,19 +7,25 @@ import { spotlightWithFlaw } from '../../../draw/flaw-place-label.ts';
 import { type Spotlight, spotlightOf, withoutNotes, withValues } from '../../../draw/timeline/moment/spotlight.ts';
 import { useTask } from '../../../scheduling/use-task.ts';
 import { shownMoment } from '../../../story/moments/moments.ts';
+import { recalledMoment } from '../../../story/outcome/recalled-moment.ts';
 import { session, useSession } from '../../document/session/session.ts';
 import { useUi } from '../../document/session/ui.ts';
 import { useVeil } from '../../document/session/veil.ts';
 import { useFlawPlace } from './use-flaw-place.ts';
-import { usePlayingMoment } from './use-moment.ts';
+import { useIsStory, usePlayingMoment } from './use-moment.ts';
 
 /** A dragged fault has the user's eye, and each move changes the moment, so there is no spotlight meanwhile. */
 export function useSpotlight(simulation: Simulation, cursor: TrueTime): Spotlight | undefined {
   const isDragged = useSession(({ dragBase, selection }) => dragBase !== undefined && selection?.kind === 'fault');
   const at = usePlayingMoment()?.at ?? cursor;
-  const input = useMemo(() => (isDragged ? undefined : { simulation, at }), [isDragged, simulation, at]);
+  const recalls = !useIsStory();
+  const input = useMemo(
+    () => (isDragged ? undefined : { simulation, at, recalls }),
+    [isDragged, simulation, at, recalls],
+  );
   const found = useTask(input, function* (shown) {
-    return shown && (yield* shownMoment(shown.simulation, shown.at));
+    const told = shown && (yield* shownMoment(shown.simulation, shown.at));
+    return (shown?.recalls && (yield* recalledMoment(shown.simulation, told))) || told;
   });
   const moment = found?.input?.simulation === simulation && (found.value?.at ?? 0) <= cursor ? found.value : undefined;
   const hidesNotes = useUi((state) => state.hidesNotes);
@@ -31,7 +37,7 @@ export function useSpotlight(simulation: Simulation, cursor: TrueTime): Spotligh
     return lit && (hidesNotes ? withoutNotes(lit) : spotlightWithFlaw(withValues(simulation, lit, openRule), place));
   }, [simulation, moment, hidesNotes, isPresented, openRule, place]);
   // Scroll only when the playhead is exactly on the moment: the axis must not move during a drag.
-  const span = moment?.at === cursor ? spotlight?.span : undefined;
+  const span = moment?.at === cursor || cursor >= simulation.reached ? spotlight?.span : undefined;
 
   useEffect(() => {
     if (span !== undefined && session.getState().steppedTo === undefined) session.reveal(span);

@@ -15,7 +15,7 @@ import { initialOccupied } from '../elements/labels.ts';
 import type { Ends } from '../elements/lanes.ts';
 import { type DrawnLink, drawLinks, underArrows } from '../elements/links.ts';
 import { drawPointers } from '../elements/pointers.ts';
-import { isSlide, omitsHealthyLinks, presenceOf } from '../elements/presence.ts';
+import { isSlide, presenceOf } from '../elements/presence.ts';
 import { drawFlights } from '../elements/travelling.ts';
 import { drawWalls, type WallBoard } from '../elements/walls.ts';
 import type { CardContent } from '../input/content.ts';
@@ -98,7 +98,10 @@ function drawCrowd(
   layout: CrowdLayout,
   board: Board,
   forWalls: WallBoard,
-): Pick<Picture, 'ground' | 'sides' | 'links' | 'showsLinks' | 'pointers' | 'cards' | 'labels' | 'focus' | 'flights'> {
+): Pick<
+  Picture,
+  'ground' | 'sides' | 'between' | 'links' | 'showsLinks' | 'pointers' | 'cards' | 'labels' | 'focus' | 'flights'
+> {
   const { run, world, content } = input;
   const idle = content.cards.filter((card) => presenceOf(card, input, board.needs) !== 'full').map(({ id }) => id);
   const isOmitted = (id: string) => input.standsAlone && idle.includes(id);
@@ -127,7 +130,7 @@ function drawCrowd(
   // Labels keep off the edges where they can.
   if (hasEdges) occupied.arrows.push(...[...board.routes.values()].map(({ waypoints }) => waypoints));
   const focus = drawFocus(alongChords(layout, input.focus.filter(isDrawn), hasEdges), occupied);
-  const pointers = drawPointers(content.pointers.filter(isDrawn), board, occupied);
+  const pointers = drawPointers(content.pointers.filter(isDrawn), world, board, occupied);
   const isBare = hidesLinks(board.needs);
   const links = drawLinks(input, { board, focus, occupied: isSlide(input) ? occupied : { ...occupied, arrows: [] } })
     .filter(isDrawn)
@@ -140,8 +143,9 @@ function drawCrowd(
       ...walls.ground,
     ],
     sides: walls.sides,
+    between: walls.between,
     showsLinks: !isBare,
-    links: underArrows(links, focus).map((link) => shownLink(link, input, board.needs)),
+    links: underArrows(links, focus).map((link) => shownLink(link, board.needs)),
     pointers: pointers.arrows,
     cards,
     labels: [
@@ -162,7 +166,7 @@ function drawCrowd(
 }
 
 /** The edges of a graph are part of the subject, so they stay under arrows and in exports. */
-function shownLink(link: DrawnLink, input: SceneInput, needs: SpaceNeeds): DrawnLink {
+function shownLink(link: DrawnLink, needs: SpaceNeeds): DrawnLink {
   const edges = needs.scene.crowd?.links;
   const isEdge = edges?.some(({ from, to }) => pairKey(from, to) === pairKey(link.from, link.to));
   const isHealthy = link.fault === '';
@@ -177,7 +181,7 @@ function shownLink(link: DrawnLink, input: SceneInput, needs: SpaceNeeds): Drawn
   }
   if (!isHealthy) return link;
   if (edges) return { ...link, isSeen: false, shapes: [] };
-  return omitsHealthyLinks(input) || needs.isOfOneMoment ? { ...link, shapes: [] } : link;
+  return needs.isOfOneMoment ? { ...link, shapes: [] } : link;
 }
 
 function drawMembers(

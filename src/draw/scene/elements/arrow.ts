@@ -42,20 +42,30 @@ export function drawArrow(
   color: Color,
   paint: Paint & { readonly strokeWidth: number },
 ): readonly Shape[] {
-  const track = trackThrough(points);
-  const head = headRoom(paint.strokeWidth) - CLEARANCE;
-  if (track.length < head + CLEARANCE) return [];
-  const shaft = upTo(track, 1 - (head + CLEARANCE) / track.length);
-  const base = shaft.at(-1);
-  const tip = upTo(track, 1 - CLEARANCE / track.length).at(-1);
-  if (base === undefined || tip === undefined) return [];
-  const dx = (tip.y - base.y) * 0.48;
-  const dy = (base.x - tip.x) * 0.48;
-  const corners = [tip, { x: base.x + dx, y: base.y + dy }, { x: base.x - dx, y: base.y - dy }];
+  const head = headOf(points, paint.strokeWidth);
+  if (head === undefined) return [];
+  const { shaft, tip, corners } = head;
   return [
     line(shaft, { ...paint, stroke: color, tip }),
     path(`${pathThrough(corners)}z`, { fill: color, opacity: paint.opacity ?? 1, isHead: true }),
   ];
+}
+
+/** undefined: the line is too short for a head. */
+export function headOf(
+  points: readonly Point[],
+  strokeWidth: number,
+): { readonly shaft: readonly Point[]; readonly tip: Point; readonly corners: readonly Point[] } | undefined {
+  const track = trackThrough(points);
+  const head = headRoom(strokeWidth) - CLEARANCE;
+  if (track.length < head + CLEARANCE) return undefined;
+  const shaft = upTo(track, 1 - (head + CLEARANCE) / track.length);
+  const base = shaft.at(-1);
+  const tip = upTo(track, 1 - CLEARANCE / track.length).at(-1);
+  if (base === undefined || tip === undefined) return undefined;
+  const dx = (tip.y - base.y) * 0.48;
+  const dy = (base.x - tip.x) * 0.48;
+  return { shaft, tip, corners: [tip, { x: base.x + dx, y: base.y + dy }, { x: base.x - dx, y: base.y - dy }] };
 }
 
 /** Extends a track from the cards' reserved boxes to their current edges. */

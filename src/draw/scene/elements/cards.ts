@@ -24,7 +24,7 @@ import { initialOccupied } from './labels.ts';
 import { alongRoutes, boardFor, type Ends } from './lanes.ts';
 import { drawLinks, underArrows } from './links.ts';
 import { drawPointers } from './pointers.ts';
-import { omitsHealthyLinks, presenceOf, showsTimer } from './presence.ts';
+import { presenceOf, showsTimer } from './presence.ts';
 import { drawFlights } from './travelling.ts';
 import { drawWalls } from './walls.ts';
 
@@ -66,7 +66,7 @@ export function drawScene(input: SceneInput, arrangement: Arrangement): Picture 
   const focus = drawFocus(alongRoutes(input.focus.filter(isDrawn), board), occupied);
   const isDoubled = ({ from, to }: Ends) => focus.some((arrow) => arrow.from === from && arrow.to === to);
   const lasting = content.pointers.filter((one) => isDrawn(one) && (one.label !== '' || !isDoubled(one)));
-  const pointers = drawPointers(lasting, board, occupied);
+  const pointers = drawPointers(lasting, world, board, occupied);
   const links = drawLinks(input, { board, occupied, focus }).filter(isDrawn);
   const rule = drawRule(content, board, occupied);
   const wayOf = ({ from, to }: Ends) => {
@@ -76,7 +76,6 @@ export function drawScene(input: SceneInput, arrangement: Arrangement): Picture 
   const isPausedBetween = input.upcoming === undefined && input.moment?.at !== world.at;
   const tags = walls.drawLabels();
   const flights = drawFlights(otherMessages(input), wayOf, occupied, isPausedBetween);
-  const hidesLinks = omitsHealthyLinks(input);
   return {
     frame,
     scale,
@@ -84,8 +83,9 @@ export function drawScene(input: SceneInput, arrangement: Arrangement): Picture 
     showsLinks: true,
     showsState: true,
     sides: walls.sides,
+    between: walls.between,
     movable: [...arrangement.cards.keys()],
-    links: underArrows(links, arrows).map((link) => (hidesLinks && link.fault === '' ? { ...link, shapes: [] } : link)),
+    links: underArrows(links, arrows),
     pointers: pointers.arrows,
     cards: shown,
     dots: arrangement.circle?.dots ?? new Map(),

@@ -1,14 +1,14 @@
 /** Draws the focus arrows along given paths, with a number and label for each step. All scene forms use this. */
 
 import * as strings from '#strings/scene.ts';
-import { type Box, boxAt, type Point } from '../../../core/base/geometry.ts';
+import { type Box, boxAt, distanceToBox, type Point } from '../../../core/base/geometry.ts';
 import type { EventId } from '../../../core/model/trace/trace-event.ts';
 import { type Color, hueNamedIn } from '../../colors.ts';
 import { line, type Shape } from '../../shapes.ts';
 import { FONTS } from '../../text.ts';
 import { pointOn, type Track, trackThrough, upTo, upToWall } from '../../track.ts';
 import type { FocusArrow } from '../input/focus-arrows.ts';
-import { drawArrow, drawCross } from './arrow.ts';
+import { drawArrow, drawCross, headOf } from './arrow.ts';
 import { drawLabel, type Label, placeLabels } from './focus-labels.ts';
 import type { Occupied } from './labels.ts';
 
@@ -54,7 +54,7 @@ export function drawFocus(
   const isNumbered = arrows.some(({ step = 1 }) => step > 1);
   const hasValueColors = arrows.some(({ words }) => hueNamedIn(words) !== undefined);
   const routed = arrows.map((whole) => {
-    const arrow = stoppedAtWall(hasValueColors ? withoutAccent(whole) : whole, occupied);
+    const arrow = withWholeHead(stoppedAtWall(hasValueColors ? withoutAccent(whole) : whole, occupied), occupied, unit);
     const track = trackThrough(arrow.points);
     const end = endOf(arrow, track);
     const cross = hasCross(arrow)
@@ -104,11 +104,14 @@ export function drawFocus(
   });
 }
 
-export function wordsOfArrow({ fate, words }: FocusArrow): string {
-  return fate === 'lost' ? strings.lostMessage(words) : fate === 'missing' ? strings.lateMessage(words) : words;
+export function wordsOfArrow({ fate, words, mark }: FocusArrow): string {
+  if (fate === 'lost') return strings.lostMessage(words);
+  if (mark !== undefined) return strings.markedMessage(mark, words);
+  return fate === 'missing' ? strings.lateMessage(words) : words;
 }
 
-function colorOf({ color, fate, weight, tone, words }: RoutedArrow): Color {
+function colorOf({ color, fate, weight, tone, words, mark }: RoutedArrow): Color {
+  if (mark !== undefined) return 'fault';
   if (fate === 'lost' || fate === 'missing' || fate === 'silent') return color ?? 'fault';
   const named = weight === 'sibling' ? undefined : hueNamedIn(words);
   if (named !== undefined) return named;
@@ -132,6 +135,19 @@ function hasCross(arrow: FocusArrow): boolean {
 function stoppedAtWall(arrow: RoutedArrow, { walls }: Occupied): RoutedArrow {
   const points = isStopped(arrow) && upToWall(arrow.points, walls);
   return points ? { ...arrow, points, endsAtFate: true } : arrow;
+}
+
+/** An arrow that meets its card at a flat angle ends earlier, or the card would cover half of its head. */
+function withWholeHead(arrow: RoutedArrow, { cards }: Occupied, unit: number): RoutedArrow {
+  if (arrow.endsAtFate || hasCross(arrow)) return arrow;
+  const track = trackThrough(arrow.points);
+  const shortened = (by: number) => (by === 0 ? arrow.points : upTo(track, 1 - by / track.length));
+  const isWhole = (by: number) =>
+    headOf(shortened(by), WIDTHS[arrow.weight] * unit)?.corners.every((corner) =>
+      cards.every((box) => distanceToBox(corner, box) > 0),
+    );
+  const by = [0, 6, 12, 20].find((one) => one < track.length / 4 && isWhole(one));
+  return by ? { ...arrow, points: shortened(by) } : arrow;
 }
 
 /** The fraction of its path that the message travels. */

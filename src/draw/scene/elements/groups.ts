@@ -1,6 +1,16 @@
 /** Draws labelled frames around groups of processes. A group is split if non-members lie between its members. */
+
 import { present } from '../../../core/base/assert.ts';
-import { type Box, boundsOf, centreOf, contains, overlaps, padded, type Size } from '../../../core/base/geometry.ts';
+import {
+  type Box,
+  boundsOf,
+  centreOf,
+  contains,
+  cutTo,
+  overlaps,
+  padded,
+  type Size,
+} from '../../../core/base/geometry.ts';
 import type { ProcessId } from '../../../core/model/scenario.ts';
 import { soft } from '../../colors.ts';
 import { rect, type Shape, text } from '../../shapes.ts';
@@ -21,7 +31,7 @@ export function drawGroups(groups: Content['groups'], board: Board, occupied: Oc
       );
     const depth = Math.min(1 + Math.max(0, ...inside), board.needs.groupDepth);
     depths.push(depth);
-    return framesAround(of, board).map((box) => padded(box, groupPadding(depth)));
+    return framesAround(of, board).map((box) => cutTo(padded(board.frame, -1), padded(box, groupPadding(depth))));
   });
   const straight = [...board.routes.values()].flatMap(({ waypoints }) => (waypoints.length === 2 ? [waypoints] : []));
   const drawn = groups.map(({ label, hue }, index) => {

@@ -3,7 +3,7 @@
 import { boundsOf, boxAt, centreOf, distance } from '../../../core/base/geometry.ts';
 import type { Circle } from '../../../core/scene/scene.ts';
 import { withNames } from '../../../story/names.ts';
-import { type Hue, hueOf } from '../../colors.ts';
+import type { Hue, Hues } from '../../colors.ts';
 import { circle as disc, line, path, rect, rounded, type Shape, text } from '../../shapes.ts';
 import { FONTS, fitted, textWidth, wrapped } from '../../text.ts';
 import { isCircle } from '../form-name.ts';
@@ -28,11 +28,11 @@ const ARC_WIDTH = 9;
 /** The radius of an unlabelled dot. */
 const SMALL_DOT = 6.5;
 
-export function drawHashRing({ layout, cards, pointers }: Content, board: Board, occupied: Occupied) {
+export function drawHashRing({ layout, cards, pointers, hues }: Content, board: Board, occupied: Occupied) {
   const { circle: ring, needs } = board;
   if (ring === undefined || !isCircle(layout) || !isCircle(needs.layout)) return { ground: [], labels: [] };
   const ever = needs.layout;
-  const stretches = stretchesOf(layout);
+  const stretches = stretchesOf(layout, hues);
   const dots = cards.map((card) => {
     const now = turnsOf(layout, card.id);
     const turns = now.length > 0 ? now : turnsOf(ever, card.id);
@@ -44,7 +44,7 @@ export function drawHashRing({ layout, cards, pointers }: Content, board: Board,
     if (start && end && distance(start, end) < 6 * DOT_RADIUS)
       occupied.labels.push(boundsOf([start, end].map((at) => ({ ...at, width: 0, height: 0 }))));
   }
-  const points = drawPoints(layout, ring, occupied);
+  const points = drawPoints(layout, ring, hues, occupied);
   const outline = disc(ring, ring.radius, { stroke: 'muted', strokeWidth: 1.5, opacity: 0.5 });
   return {
     ground: [
@@ -87,15 +87,15 @@ function clockwise(from: number, to: number): number {
   return to - from - Math.floor(to - from) || 1;
 }
 
-function stretchesOf(layout: Circle): readonly Stretch[] {
+function stretchesOf(layout: Circle, hues: Hues): readonly Stretch[] {
   const { arcs, size } = layout;
   const stretch = (start: number, end: number, hue: Hue) => ({ start, length: clockwise(start, end), hue });
-  if (arcs !== undefined) return arcs.map(({ from, to, color }) => stretch(from / size, to / size, hueOf(color)));
+  if (arcs !== undefined) return arcs.map(({ from, to, color }) => stretch(from / size, to / size, hues.of(color)));
   const ends = Object.keys(layout.circle)
     .flatMap((id) => turnsOf(layout, id).map((turns) => ({ id, turns })))
     .sort((a, b) => a.turns - b.turns)
     .filter(({ turns }, index, all) => turns !== all[index - 1]?.turns);
-  return ends.map(({ id, turns }, index) => stretch(ends.at(index - 1)?.turns ?? 0, turns, hueOf(id)));
+  return ends.map(({ id, turns }, index) => stretch(ends.at(index - 1)?.turns ?? 0, turns, hues.of(id)));
 }
 
 /** One filled path for each colour: there can be hundreds of arcs, each narrower than a line's round end. */
@@ -161,11 +161,11 @@ function drawDots(
 }
 
 /** Point labels go outside the circle if they fit, because messages cross the inside. */
-function drawPoints({ points = [], size }: Circle, ring: Ring, occupied: Occupied) {
+function drawPoints({ points = [], size }: Circle, ring: Ring, hues: Hues, occupied: Occupied) {
   const ticks: Shape[] = [];
   const labels: Shape[] = [];
   for (const { at, text: words = '', color, marked } of points) {
-    const hue = color === undefined ? 'ink' : hueOf(color);
+    const hue = color === undefined ? 'ink' : hues.of(color);
     const outside = (by: number) => pointOnCircle({ ...ring, radius: ring.radius + by }, at / size);
     ticks.push(disc(outside(0), 4, { fill: 'ink', stroke: 'surface', strokeWidth: 1 }));
     const shown = fitted(String(words), FONTS.value, WIDEST_POINT);

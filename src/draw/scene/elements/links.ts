@@ -37,6 +37,8 @@ export interface DrawnLink {
   /** An edge of the scene's graph. It is drawn wide, and its messages run beside it. */
   readonly isEdge?: boolean;
   readonly shapes: readonly Shape[];
+  /** What the page draws only under the pointer. */
+  readonly hidden?: readonly Shape[];
   readonly label: readonly Shape[];
 }
 
@@ -65,12 +67,12 @@ interface FaultOptions extends LinkOptions {
   readonly hasLabel: boolean;
 }
 
-export function drawLinks({ run, world }: SceneInput, options: LinkOptions): readonly Link[] {
+export function drawLinks({ run, world, focus }: SceneInput, options: LinkOptions): readonly Link[] {
   const { scenario } = run;
   const { board } = options;
   const parted = partitionedLinks(scenario, world.at);
   const isolations = scenario.faults.filter((one) => one.kind === 'isolate').filter((one) => isInForce(one, world.at));
-  const walls = [walledAt(scenario.faults, world.at), ...isolations];
+  const wall = walledAt(scenario.faults, world.at);
   const hasFaults = scenario.faults.some(({ kind }) => kind === 'cut' || kind === 'degrade');
   const changed = changedByPair(hasFaults ? world.links : []);
   let hasSharedLabel = false;
@@ -78,7 +80,10 @@ export function drawLinks({ run, world }: SceneInput, options: LinkOptions): rea
     const link = linkAlong(route, run, board);
     const { from, to, track } = link;
     if (parted.has(`${from}-${to}`)) {
-      const isWalled = walls.some((wall) => separates(wall, from, to));
+      // The ring around a process that is cut off is enough beside arrows, and for a link that is never drawn.
+      const isRinged = isolations.some((one) => separates(one, from, to));
+      const isSpare = focus.length > 0 || plainLink(route, track, board).length === 0;
+      const isWalled = separates(wall, from, to) || (isRinged && isSpare);
       return { ...link, fault: strings.cut, shapes: isWalled ? [] : [line(track.points, FAULTY_LINK)] };
     }
     const states = changed.get(pairKey(from, to));

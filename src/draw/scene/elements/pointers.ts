@@ -1,6 +1,8 @@
 /** Draws pointers: arrows for state that names another process, such as a successor. */
 
 import { type Box, between, centreOf, distance } from '../../../core/base/geometry.ts';
+import { isCut } from '../../../core/sim/define/obstacles.ts';
+import type { World } from '../../../core/sim/world.ts';
 import { TONE_HUES } from '../../colors.ts';
 import { rect, type Shape, text } from '../../shapes.ts';
 import { FONTS, textWidth } from '../../text.ts';
@@ -14,6 +16,8 @@ import { isFree, type Occupied, placesBeside, placesOn } from './labels.ts';
 type Pointer = Content['pointers'][number];
 
 const STROKE = { plain: 1.8, toned: 2.6 };
+/** The process still points there, but no message can follow. */
+const ACROSS_A_CUT = { dash: '2 7', opacity: 0.55 };
 const LABEL = { height: 17, padding: 4, radius: 4, gap: 3, clearance: 10 };
 /** Two pointers between the same processes each move this far off their route. */
 const MUTUAL_OFFSET = 0.45;
@@ -22,6 +26,7 @@ const MAX_COVERED = 0.35;
 
 export function drawPointers(
   pointers: readonly Pointer[],
+  world: World,
   board: Board,
   occupied: Occupied,
 ): { readonly arrows: readonly Shape[]; readonly labels: readonly Shape[] } {
@@ -43,8 +48,11 @@ export function drawPointers(
     ];
   });
   occupied.arrows.push(...lines);
-  const arrows = drawn.flatMap(({ points, tone }) =>
-    drawArrow(points, tone ? TONE_HUES[tone] : 'muted', { strokeWidth: tone ? STROKE.toned : STROKE.plain }),
+  const arrows = drawn.flatMap(({ from, to, points, tone }) =>
+    drawArrow(points, tone ? TONE_HUES[tone] : 'muted', {
+      strokeWidth: tone ? STROKE.toned : STROKE.plain,
+      ...(isCut(world, from, to) && ACROSS_A_CUT),
+    }),
   );
   return { arrows, labels };
 }

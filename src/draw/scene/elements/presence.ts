@@ -24,11 +24,6 @@ export function showsTimer(id: ProcessId, input: SceneInput): boolean {
   return !isSlide(input) || input.focus.some(({ to, fate }) => to === id && fate === 'missing');
 }
 
-/** Beside the arrows of a sentence, healthy links are clutter, unless they can be pressed. */
-export function omitsHealthyLinks(input: SceneInput): boolean {
-  return !input.isInteractive && isSlide(input) && input.focus.length > 0;
-}
-
 /** The run rests on a moment, and nobody is choosing its next move. */
 export function isSlide(input: SceneInput): boolean {
   return isAtRest(input) && !input.world.isHeld;

@@ -9,6 +9,7 @@ import {
   boundsOf,
   boxAt,
   centreOf,
+  cutTo,
   distance,
   distanceToBox,
   lengthOf,
@@ -20,11 +21,12 @@ import type { Tiers } from '../../../core/scene/scene.ts';
 import { isCut } from '../../../core/sim/define/obstacles.ts';
 import { path, pathThrough, rect, type Shape } from '../../shapes.ts';
 import type { Segment } from '../../track.ts';
-import { cutsLinks, isInForce, walledAt } from '../input/partitions.ts';
+import { isInForce, walledAt } from '../input/partitions.ts';
 import type { SceneInput } from '../input/scene-input.ts';
 import type { Arrangement } from '../layout/arrangement.ts';
+import type { Picture } from '../picture.ts';
 import { type Board, drawPill, pillSize } from './arrow.ts';
-import { isClear, isFree, type Occupied, placesAround } from './labels.ts';
+import { isClear, isFree, type Occupied } from './labels.ts';
 
 export interface WallBoard extends Pick<Board, 'boxes' | 'routes' | 'circle'> {
   /** `parts`: a disc, and then its text block. */
@@ -49,58 +51,50 @@ const OVERHANG = 26;
 /** A straight wall needs this much space between the sides, and is tried in so many directions. */
 const STRAIGHT = { gap: 8, directions: 48 };
 export const WALL = { stroke: 'fault', strokeWidth: 3.2 } as const;
+const RING = { stroke: 'fault', strokeWidth: 2.6 } as const;
 
 const wallCache = new WeakMap<WallBoard['cards'], Map<string, Wall | undefined>>();
 
-export function drawWalls({ run, world, moment }: SceneInput, board: WallBoard, occupied: Occupied) {
-  const cuts = run.scenario.faults.filter((one) => cutsLinks(one) && isInForce(one, world.at));
-  const ground = cuts.flatMap((fault): readonly Shape[] => {
-    const box = fault.kind === 'isolate' ? board.boxes.get(fault.process) : undefined;
-    return box ? [rect(padded(box, 5), 13, { stroke: 'fault', strokeWidth: 2 })] : [];
-  });
-  const { groups } = walledAt(cuts, world.at);
+interface DrawnWalls extends Pick<Picture, 'ground' | 'sides' | 'between'> {
+  /** The wall's name. Call it after the focus has its labels. */
+  drawLabels(): readonly Shape[];
+}
+
+export function drawWalls(input: SceneInput, board: WallBoard, occupied: Occupied): DrawnWalls {
+  const { run, world } = input;
+  const ground = drawRings(input, board.boxes, board.frame);
+  const { groups } = walledAt(run.scenario.faults, world.at);
   if (groups.length === 0) return { ground, drawLabels: () => [] };
   const wall = wallOf(groups, board);
   if (wall === undefined) return { ground, sides: groups, drawLabels: () => [] };
   // It has a gap at a text block, and at an ungrouped process, which can reach both sides.
   const isOpen = (point: Point) => occupied.cards.every((box) => distanceToBox(point, box) > 2);
-  ground.push(
-    ...drawWall(
-      wall.pieces
-        .filter((ends) => ends.every(isOpen))
-        .map(pathThrough)
-        .join(''),
-    ),
-  );
+  const pieces = wall.pieces.filter((ends) => ends.every(isOpen));
   occupied.walls.push(wall.whole);
-  const pill = (words: string, places: readonly Box[], isHollow: boolean) => {
-    const place = places.find((one) => isFree(one, occupied)) ?? places.find((one) => isClear(one, occupied));
-    if (place === undefined) return [];
-    occupied.labels.push(place);
-    return drawPill(words, centreOf(place), 'fault', isHollow);
-  };
-  const tag = (id: ProcessId, words: string) => {
-    const reserved = board.cards.get(id)?.reserved;
-    // A process may be left out of the picture, and a disc is followed by the lines of its text block.
-    const parts = occupied.cards.filter((box) => reserved && distanceToBox(centreOf(box), reserved) === 0);
-    const places = parts.flatMap((box) => placesAround(box, pillSize(words)));
-    const offWall = places.filter((box) => wall.points.every((point) => distanceToBox(point, box) > 3));
-    return pill(words, [...offWall, ...places], true);
-  };
-  const isTold = moment?.faults?.some((index) => run.scenario.faults[index]?.kind === 'partition');
   const reachesAll = (id: ProcessId) => groups.every((side) => side.some((other) => !isCut(world, id, other)));
   return {
-    ground,
-    /** The wall's name, and tags that correct what a card's place suggests. Call it after the focus has its labels. */
-    drawLabels: () => [
-      ...pill(
-        strings.partition,
-        wall.points.map((point) => boxAt(point, pillSize(strings.partition))),
-        !isTold,
-      ),
-      ...wall.ungrouped.filter(reachesAll).flatMap((id) => tag(id, strings.reachesAllSides)),
-    ],
+    ground: [...ground, ...drawWall(pieces.map(pathThrough).join(''))],
+    between: wall.ungrouped.filter(reachesAll),
+    drawLabels: () => drawWallName(input, wall.points, occupied),
   };
+}
+
+/** A ring around each process that is cut off from everybody. */
+export function drawRings({ run, world }: SceneInput, boxes: WallBoard['boxes'], frame: Box): readonly Shape[] {
+  return run.scenario.faults.flatMap((fault) => {
+    const box = fault.kind === 'isolate' && isInForce(fault, world.at) ? boxes.get(fault.process) : undefined;
+    return box ? rect(cutTo(padded(frame, -RING.strokeWidth), padded(box, 5)), 13, RING) : [];
+  });
+}
+
+/** At the first of the points that has room. It is filled while the sentence tells the partition. */
+export function drawWallName({ about }: SceneInput, points: readonly Point[], occupied: Occupied): readonly Shape[] {
+  const places = points.map((point) => boxAt(point, pillSize(strings.partition)));
+  const place = places.find((one) => isFree(one, occupied)) ?? places.find((one) => isClear(one, occupied));
+  if (place === undefined) return [];
+  occupied.labels.push(place);
+  const isTold = about.faults.some(({ fault, phase }) => fault.kind === 'partition' && phase === 'begins');
+  return drawPill(strings.partition, centreOf(place), 'fault', !isTold);
 }
 
 export function drawWall(data: string): readonly Shape[] {

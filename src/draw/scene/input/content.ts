@@ -1,4 +1,5 @@
 /** Normalizes a scene for measuring and drawing: fills in defaults and replaces process ids with names. */
+
 import * as strings from '#strings/scene.ts';
 import { own } from '../../../core/base/own.ts';
 import { abridged, lengthText, oneLine } from '../../../core/base/words.ts';
@@ -6,10 +7,12 @@ import type { ProcessId, Scenario } from '../../../core/model/scenario.ts';
 import type { Card, Cell, CellStyle, Layout, Pointer, Row, Scene, Span, Text } from '../../../core/scene/scene.ts';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
 import type { ProcessState, World } from '../../../core/sim/world.ts';
+import { ownWords } from '../../../story/moments/sentence-data.ts';
 import { type NamedRun, nameOf, withNames } from '../../../story/names.ts';
-import { type Hue, hueOf, TONE_HUES } from '../../colors.ts';
+import { type Hue, type Hues, huesOf, TONE_HUES } from '../../colors.ts';
 import { defaultScene } from '../default-scene.ts';
 import { LONGEST_TEXT } from '../limits.ts';
+import { colorKeysOf } from './color-keys.ts';
 import { isInForce } from './partitions.ts';
 
 export type Run = Pick<Simulation, 'protocol' | 'scenario' | 'trace'>;
@@ -23,6 +26,8 @@ export interface Content {
   readonly groups: readonly { readonly of: readonly ProcessId[]; readonly label: string; readonly hue: Hue }[];
   readonly pointers: readonly (Pointer & { readonly label: string })[];
   readonly caption: string | undefined;
+  /** The colours of its terms and values. */
+  readonly hues: Hues;
   /** Resolves ids to names, including names set by cards. */
   readonly named: NamedRun;
 }
@@ -99,8 +104,10 @@ export function contentOf(
     typeof text === 'number' || text === ''
       ? String(text)
       : withNames(named, oneLine(abridged(String(text), LONGEST_TEXT)));
+  const hues = huesOf(colorKeysOf(scene), (word) => ownWords(scenario).has(word));
   return {
     scene,
+    hues,
     layout,
     cards: world.processes.map((process) => {
       const card = withRole(own(cards, process.id) ?? {}, process, protocol);
@@ -113,9 +120,9 @@ export function contentOf(
         role: say(card.role),
         hue: TONE_HUES[card.tone ?? 'neutral'],
         fault: faultOf(process, world, scenario),
-        rows: rows.map((row) => rowContent(row, say)),
+        rows: rows.map((row) => rowContent(row, say, hues)),
         note: waiting > 0 ? strings.messagesWait(waiting) : say(card.note),
-        ...(card.color !== undefined && { color: hueOf(card.color) }),
+        ...(card.color !== undefined && { color: hues.of(card.color) }),
         ...(clock !== undefined && { clock }),
         ...(process.queued > 0 && { queued: process.queued }),
       };
@@ -158,22 +165,22 @@ function faultOf({ id, status }: ProcessState, { at }: World, { faults }: Scenar
     : undefined;
 }
 
-function rowContent(row: Row, say: Say): RowContent {
+function rowContent(row: Row, say: Say, hues: Hues): RowContent {
   const head = { label: say(row.label), stable: row.stable === true };
   if ('cells' in row) {
     const positions = Object.entries(row.marks ?? {}).map(([name, after]): NamedPosition => [say(name), after]);
     if (row.cells.length === 0 && positions.length === 0) return { ...head, kind: 'value', text: NOTHING };
     const span = row.span && { ...row.span, label: say(row.span.label) };
-    return { ...head, kind: 'cells', cells: row.cells.map((cell) => cellContent(cell, say)), positions, span };
+    return { ...head, kind: 'cells', cells: row.cells.map((cell) => cellContent(cell, say, hues)), positions, span };
   }
   if ('count' in row) return { ...head, kind: 'count', count: row.count, of: row.of };
   if ('level' in row) return { ...head, kind: 'level', share: row.of > 0 ? row.level / row.of : 0 };
   return { ...head, kind: 'value', text: say(String(row.value ?? '')) || NOTHING };
 }
 
-function cellContent(cell: Text | Cell, say: Say): CellContent {
+function cellContent(cell: Text | Cell, say: Say, hues: Hues): CellContent {
   const { text, subscript, color, style }: Cell = typeof cell === 'object' ? cell : { text: cell };
-  const content = { text: say(text), hue: hueOf(color ?? (style === 'struck' ? 'fault' : 'neutral')), style };
+  const content = { text: say(text), hue: hues.of(color ?? (style === 'struck' ? 'fault' : 'neutral')), style };
   return subscript === undefined ? content : { ...content, subscript: say(subscript) };
 }
 

@@ -10,7 +10,7 @@ import type { Run } from './content.ts';
 import { type Message, messageUnderWay, sentMessage } from './messages.ts';
 import { areSeparated } from './partitions.ts';
 
-export interface FocusArrow extends Pick<FocusMessage, 'from' | 'to' | 'weight' | 'step' | 'tone'> {
+export interface FocusArrow extends Pick<FocusMessage, 'from' | 'to' | 'weight' | 'step' | 'tone' | 'mark'> {
   readonly words: string;
   /** `crashed`: it reached a process that was down, or that refused it. `missing`: it is overdue. `silent`: it was never sent. */
   readonly fate: Message['fate'] | 'crashed' | 'missing' | 'silent';

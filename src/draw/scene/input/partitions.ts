@@ -84,3 +84,7 @@ export function separates(
 export function isInForce(fault: Fault, at: TrueTime): boolean {
   return fault.at <= at && !('until' in fault && fault.until !== undefined && fault.until <= at);
 }
+
+export function sideLetter(side: number): string {
+  return String.fromCharCode('A'.charCodeAt(0) + side);
+}

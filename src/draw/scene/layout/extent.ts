@@ -31,16 +31,19 @@ export function extentOf({ cards, routes, circle }: Placement, needs: SpaceNeeds
   return needs.isOfOneMoment ? padded(bounds, MARGIN) : bounds;
 }
 
-/** The margin around the drawing, px. */
+/** The margin around the drawing, px. A large picture has large cards, whose rings and tints need more. */
 const MARGIN = 8;
+const WIDE = { from: 900, margin: 14 };
 
 export function scaleToFit(extent: Size, size: Size): number {
-  return Math.max(0.05, Math.min((size.width - 2 * MARGIN) / extent.width, (size.height - 2 * MARGIN) / extent.height));
+  const { width, height } = innerSize(size, 1);
+  return Math.max(0.05, Math.min(width / extent.width, height / extent.height));
 }
 
 /** The size available inside the margins, in drawing units. */
 export function innerSize(size: Size, scale: number): Size {
-  return { width: (size.width - 2 * MARGIN) / scale, height: (size.height - 2 * MARGIN) / scale };
+  const side = size.width >= WIDE.from ? WIDE.margin : MARGIN;
+  return { width: (size.width - 2 * side) / scale, height: (size.height - 2 * MARGIN) / scale };
 }
 
 export function wholeSize({ width, height, noteHeight }: CardSize): Size {

@@ -13,6 +13,7 @@ import { drawFocus } from '../elements/focus.ts';
 import { initialOccupied } from '../elements/labels.ts';
 import { isSlide, presenceOf } from '../elements/presence.ts';
 import { drawFlights } from '../elements/travelling.ts';
+import { drawRings } from '../elements/walls.ts';
 import type { CardContent, CellContent, Content } from '../input/content.ts';
 import type { Message } from '../input/messages.ts';
 import { hasLinkFaults, otherMessages, type SceneInput } from '../input/scene-input.ts';
@@ -94,7 +95,7 @@ function drawLogs(input: SceneInput, layout: LogsLayout, needs: SpaceNeeds): Pic
   return {
     ...emptyPicture(frame),
     scale,
-    ground: groups.ground,
+    ground: [...groups.ground, ...drawRings(input, boxes, frame)],
     cards,
     links,
     showsLinks: true,

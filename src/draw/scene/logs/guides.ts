@@ -3,7 +3,7 @@
 import * as strings from '#strings/scene.ts';
 import { boundsOf, boxAt, centreOf, clamp, overlaps, type Point, padded } from '../../../core/base/geometry.ts';
 import { withNames } from '../../../story/names.ts';
-import { hueOf, soft } from '../../colors.ts';
+import { soft } from '../../colors.ts';
 import { line, rect, type Shape, text } from '../../shapes.ts';
 import { FONTS, textWidth } from '../../text.ts';
 import type { Occupied } from '../elements/labels.ts';
@@ -130,7 +130,9 @@ export function drawLegend(content: Content, { frame, fitsSubscriptName, isPortr
   const cells = content.cards.flatMap((card) => logOf(card).cells);
   const entries: { readonly words: string; readonly icon?: (at: Point) => readonly Shape[] }[] = [
     ...key.flatMap(({ text: words = '', color, style }) => {
-      const like = cells.findLast((cell) => cell.style === style && (color === undefined || cell.hue === hueOf(color)));
+      const like = cells.findLast(
+        (cell) => cell.style === style && (color === undefined || cell.hue === content.hues.of(color)),
+      );
       const icon = (at: Point) => drawCell(like && { ...like, text: ' ' }, boxAt(at, { width: 20, height: 15 }));
       return like === undefined ? [] : [{ words: String(words), icon }];
     }),

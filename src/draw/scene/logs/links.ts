@@ -1,9 +1,11 @@
 /** Draws the links between logs and cards, and their faults. */
 
+import { range } from 'd3';
 import * as strings from '#strings/scene.ts';
-import { boundsOf, centreOf, type Point, padded } from '../../../core/base/geometry.ts';
+import { boundsOf, centreOf, cutTo, type Point, padded } from '../../../core/base/geometry.ts';
 import type { ProcessId } from '../../../core/model/scenario.ts';
 import type { Tiers } from '../../../core/scene/scene.ts';
+import { besideTrack } from '../../label-place.ts';
 import { line, pathThrough, type Shape } from '../../shapes.ts';
 import { pointOn, type Segment, trackThrough } from '../../track.ts';
 import { pillSize } from '../elements/arrow.ts';
@@ -21,10 +23,11 @@ import {
   underArrows,
 } from '../elements/links.ts';
 import { isSlide, presenceOf } from '../elements/presence.ts';
-import { drawWall } from '../elements/walls.ts';
-import { areSeparated, partitionedLinks, walledAt } from '../input/partitions.ts';
+import { drawWall, drawWallName } from '../elements/walls.ts';
+import { areSeparated, partitionedLinks, separates, walledAt } from '../input/partitions.ts';
 import type { SceneInput } from '../input/scene-input.ts';
 import { layoutNeeds, pairKey, type SpaceNeeds } from '../needs/space-needs.ts';
+import { healedPairs, isAmong } from '../overlays/with-links.ts';
 import type { LogsLayout } from './layout.ts';
 import { areNeighbours, routeOf } from './routes.ts';
 
@@ -34,10 +37,11 @@ const OVERHANG = 14;
 const LABEL_GAP = 12;
 
 /** The lines between separated neighbours. They span the picture, so that they also stop arrows beside the rows. */
-export function wallsOf({ run, world }: SceneInput, { logs, boxes, frame }: LogsLayout): readonly Segment[] {
+export function wallsOf(input: SceneInput, layout: LogsLayout): readonly Segment[] {
+  const { logs, boxes, frame } = layout;
   return logs.slice(1).flatMap((id, index): Segment[] => {
     const above = logs[index] ?? id;
-    if (!areSeparated(run.scenario.faults, above, id, world.at)) return [];
+    if (!areSeparated(input.run.scenario.faults, above, id, input.world.at)) return [];
     const { y } = centreOf(boundsOf([above, id].flatMap((one) => boxes.get(one) ?? [])));
     return [
       [
@@ -48,11 +52,13 @@ export function wallsOf({ run, world }: SceneInput, { logs, boxes, frame }: Logs
   });
 }
 
-/** The sides of a partition, if the rows of one are not all neighbours. Walls alone would then suggest more sides. */
+/** The sides of a partition that walls between the rows cannot show: the rows of one are not neighbours, or no rows are parted. */
 export function scatteredSides({ run, world }: SceneInput, { logs }: LogsLayout): Tiers | undefined {
   const { groups } = walledAt(run.scenario.faults, world.at);
   const sides = logs.map((id) => groups.findIndex((ids) => ids.includes(id))).filter((side) => side >= 0);
-  return sides.some((side, row) => side !== sides[row - 1] && sides.indexOf(side) < row) ? groups : undefined;
+  const hasWall = logs.some((id, row) => separates({ kind: 'partition', at: 0, groups }, id, logs[row - 1] ?? id));
+  const isScattered = sides.some((side, row) => side !== sides[row - 1] && sides.indexOf(side) < row);
+  return groups.length > 0 && (isScattered || !hasWall) ? groups : undefined;
 }
 
 interface LinkOptions {
@@ -66,8 +72,7 @@ interface LinkOptions {
 interface PartitionOptions extends LinkOptions {
   /** The processes that the picture leaves out. */
   readonly omitted: readonly ProcessId[];
-  /** A card's links across a partition fan out, and share one label. This collects the cards that have theirs. */
-  readonly labelled: Set<ProcessId>;
+  readonly input: SceneInput;
 }
 
 /** A link between neighbours runs below their names, and a partition between them is a wall. */
@@ -80,19 +85,21 @@ export function drawLinks(input: SceneInput, options: LinkOptions): readonly Dra
     [...needs.focuses, ...layoutNeeds(needs).focuses].flat().map(({ from, to }) => pairKey(from, to)),
   );
   const omitted = content.cards.filter((card) => !isInteractive && presenceOf(card, input, needs) !== 'full');
-  const partition = { ...options, omitted: omitted.map(({ id }) => id), labelled: new Set<ProcessId>() };
+  const partition = { ...options, input, omitted: omitted.map(({ id }) => id) };
+  const healed = healedPairs(input);
+  const isHealed = (link: Link) => isAmong(healed, link);
   const links = routedLinks(run.trace.lanes, options).map((link) => {
     const states = changed.get(pairKey(link.from, link.to)) ?? [];
     const isParted = parted.has(`${link.from}-${link.to}`);
     const fault = isParted ? strings.cut : faultOf(states, run.scenario.network);
-    if (fault === '') return isInteractive || !isSlide(input) ? drawHealthy(link, layout, used) : link;
-    const words = onlyCut(states) ? strings.cutOneWay : fault;
-    if (isParted) return drawParted({ ...link, fault }, words, partition);
-    return { ...dotted(link), fault, label: drawLabel(link, words, options) };
+    if (fault === '')
+      return isInteractive || !isSlide(input) || isHealed(link) ? drawHealthy(link, layout, used) : link;
+    if (isParted) return drawParted({ ...link, fault }, partition);
+    return { ...dotted(link), fault, label: drawLabel(link, onlyCut(states) ? strings.cutOneWay : fault, options) };
   });
   // Omit `fate` to keep cuts visible: in this form, a lost message is not drawn on top of its link.
   return underArrows(
-    links,
+    withWallName(links, partition),
     input.focus.map(({ from, to }) => ({ from, to })),
   );
 }
@@ -117,21 +124,35 @@ function drawHealthy(link: Link, layout: LogsLayout, used: ReadonlySet<string>):
   return isSeen ? { ...link, shapes: [line(track.points, HEALTHY_LINK)] } : link;
 }
 
-function drawParted(link: Link, words: string, options: PartitionOptions): Link {
-  const { layout, omitted, labelled } = options;
+/** A partition has one notation: walls, or else the letters of its sides. A process that is cut off has a ring. */
+function drawParted(link: Link, options: PartitionOptions): Link {
+  const { layout, omitted, input } = options;
   const { from, to, track } = link;
-  const isWall = areNeighbours(layout, link);
-  if (!isWall && (omitted.includes(from) || omitted.includes(to))) return link;
-  const isDetour = track.points.length > 2;
-  if (isDetour) return layout.logs.includes(to) ? link : dotted(link);
-  if (isWall) {
-    const shapes = drawWall(pathThrough(wallAcross(link, options)));
-    return { ...link, shapes, label: drawLabel(link, strings.partition, options) };
-  }
-  const card = [from, to].find((id) => !layout.logs.includes(id));
-  const label = card && labelled.has(card) ? [] : drawLabel(link, words, options);
-  if (card && label.length > 0) labelled.add(card);
-  return { ...dotted(link), label };
+  const isWalled = separates(walledAt(input.run.scenario.faults, input.world.at), from, to);
+  if (isWalled && scatteredSides(input, layout) !== undefined) return link;
+  if (areNeighbours(layout, link))
+    return isWalled ? { ...link, shapes: drawWall(pathThrough(wallAcross(link, options))) } : dotted(link);
+  if (omitted.includes(from) || omitted.includes(to) || (track.points.length > 2 && layout.logs.includes(to)))
+    return link;
+  if (!isWalled) return dotted(link);
+  // The link of a card runs into a short piece of wall.
+  const { at, normal } = besideTrack(track, 0.5, { width: 0, height: 0 }, 0);
+  const piece = [-OVERHANG, OVERHANG].map((by) => ({ x: at.x + by * normal.x, y: at.y + by * normal.y }));
+  return { ...link, shapes: [...dotted(link).shapes, ...drawWall(pathThrough(piece))] };
+}
+
+/** The first wall between two rows has the name. */
+function withWallName(links: readonly Link[], options: PartitionOptions): readonly Link[] {
+  const { input, layout, occupied } = options;
+  const wall = walledAt(input.run.scenario.faults, input.world.at);
+  const first = links.find(
+    (link) => link.shapes.length > 0 && areNeighbours(layout, link) && separates(wall, link.from, link.to),
+  );
+  if (first === undefined) return links;
+  const across = trackThrough(wallAcross(first, options));
+  const points = [pointOn(first.track, 0.5), ...range(0.1, 1, 0.1).map((share) => pointOn(across, share))];
+  const label = drawWallName(input, points, occupied);
+  return links.map((link) => (link === first ? { ...link, label } : link));
 }
 
 function dotted(link: Link): Link {
@@ -156,6 +177,6 @@ function wallAcross({ track }: Link, { layout, focus }: LinkOptions): readonly P
   const stops = focus.flatMap(({ cross }) =>
     cross && Math.abs(centreOf(cross).y - y) < 1 ? padded(cross, OVERHANG) : [],
   );
-  const { x, width } = boundsOf([layout.block, ...stops]);
+  const { x, width } = cutTo(layout.frame, boundsOf([layout.block, ...stops]));
   return [x, x + width].map((end) => ({ x: end, y }));
 }

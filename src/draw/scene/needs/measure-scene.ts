@@ -9,6 +9,7 @@ import { momentOfInstant } from '../../../story/moments/moment.ts';
 import { unjudgedMoments } from '../../../story/moments/moments.ts';
 import { isNotable, isRoutine } from '../../../story/notable.ts';
 import { FONTS, textWidth } from '../../text.ts';
+import { wordsOfArrow } from '../elements/focus.ts';
 import { contentOf } from '../input/content.ts';
 import { type FocusArrow, focusArrows } from '../input/focus-arrows.ts';
 import { wordsOfMessage } from '../input/messages.ts';
@@ -122,7 +123,8 @@ function* scan(
     focuses.push(focusArrows(simulation, content.named, moment, world));
     yield;
   }
-  for (const { from, to, words } of focuses.flat()) addPair(pairs, from, to, textWidth(words, FONTS.strong));
+  for (const arrow of focuses.flat())
+    addPair(pairs, arrow.from, arrow.to, textWidth(arrow.mark ? wordsOfArrow(arrow) : arrow.words, FONTS.strong));
   needs = withActive(
     needs,
     focuses.flat().flatMap(({ from, to, weight }) => (weight === 'sibling' ? [] : [from, to])),

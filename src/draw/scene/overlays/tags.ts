@@ -3,51 +3,72 @@
 import * as queues from '#strings/queues.ts';
 import * as strings from '#strings/scene.ts';
 import { own } from '../../../core/base/own.ts';
+import type { Fault } from '../../../core/model/scenario.ts';
 import type { Tiers } from '../../../core/scene/scene.ts';
 import { DEFAULT_QUEUE } from '../../../core/sim/engine/service.ts';
 import type { Hue } from '../../colors.ts';
+import { hasWords } from '../../shapes.ts';
+import type { Track } from '../../track.ts';
 import type { DrawnCard } from '../elements/card.ts';
+import { type Emphasis, emphasisOf } from '../elements/emphasis.ts';
 import { isSlide, namedIn } from '../elements/presence.ts';
+import type { Content } from '../input/content.ts';
 import { type CardContent, FAULT_WORDS, hasChanged, NOTHING, type RowContent } from '../input/content.ts';
+import { sideLetter } from '../input/partitions.ts';
 import type { SceneInput } from '../input/scene-input.ts';
+import { isAtRest } from '../input/scene-input.ts';
 import { singleText } from '../layout/row-size.ts';
 import type { Picture } from '../picture.ts';
+import { faultTags, labelOf } from './fault-tags.ts';
 
 export interface Tag {
-  readonly of: CardContent;
+  /** undefined: it is about the network or the whole picture, and stands wherever there is room. */
+  readonly of: CardContent | undefined;
+  /** Lines on which it stands, if it is about links. */
+  readonly along?: readonly Track[];
   readonly hue: Hue;
   /** The first that fits at the process is drawn. */
   readonly wordings: readonly { readonly words: string; readonly bars?: number }[];
+  /** `strong`: the sentence tells it. `quiet`: it is from long ago, and at a bystander. */
+  readonly emphasis?: Emphasis;
   /** Without room at its process it is left out. Others then name the process, and stand anywhere. */
   readonly isOptional?: boolean;
 }
 
 /** A queue has a bar for each message, up to this many. */
 const MAX_BARS = 8;
-const SIDE_HUES = ['fault', 'epoch-6', 'epoch-7', 'epoch-3', 'epoch-5'] as const;
 
-export function sideHue(side: number): Hue {
-  return SIDE_HUES[side % SIDE_HUES.length] ?? 'fault';
+/** A side has a colour that nothing else in the picture has. */
+export function sideHue({ hues: { spare } }: Content, side: number): Hue {
+  return spare[side] ?? (side % 2 === 0 ? 'epoch-0' : 'role-seeking');
 }
 
 /** The most important come first. */
 export function tagsOf(picture: Picture, input: SceneInput): readonly Tag[] {
-  const { cards, sides = [], showsState } = picture;
+  const { cards, sides = [], between = [], showsState } = picture;
   const named = showsState && !input.hidesNotes && isSlide(input) ? namedIn(input) : [];
+  const shown = cards.filter(({ presence = 'full' }) => presence === 'full').map(({ content }) => content);
   return [
-    ...cards.flatMap(({ content }) => sideTag(content, sides) ?? []),
+    ...faultTags(picture, input),
+    ...cards.flatMap(({ content }) => sideTag(content, sides, input) ?? []),
     ...input.content.cards.flatMap((card) => queueTag(card, input) ?? []),
     ...cards.flatMap((card) => (showsState && nameTag(card, input)) || []),
-    ...cards.flatMap((card) => clockTag(card) ?? []),
+    ...cards.flatMap((card) => clockTag(card, picture, input) ?? []),
     ...(showsState ? cards : []).flatMap((card) => leftOutTags(card, named.includes(card.content.id), input)),
+    ...shown.filter(({ id }) => between.includes(id)).map(betweenTag),
   ];
 }
 
-function sideTag(of: CardContent, sides: Tiers): Tag | undefined {
+function sideTag(of: CardContent, sides: Tiers, { content }: SceneInput): Tag | undefined {
   const side = sides.findIndex((ids) => ids.includes(of.id));
   if (side < 0) return undefined;
-  const letter = String.fromCharCode('A'.charCodeAt(0) + side);
-  return { of, hue: sideHue(side), wordings: [{ words: strings.side(letter) }, { words: letter }] };
+  const letter = sideLetter(side);
+  return { of, hue: sideHue(content, side), wordings: [{ words: strings.side(letter) }, { words: letter }] };
+}
+
+/** Its place would suggest that it is on one side. */
+function betweenTag(of: CardContent): Tag {
+  return { of, hue: 'epoch-0', wordings: [{ words: strings.reachesAllSides }], isOptional: true };
 }
 
 function queueTag(of: CardContent, { run }: SceneInput): Tag | undefined {
@@ -70,18 +91,23 @@ function nameTag(card: DrawnCard, { run }: SceneInput): Tag | undefined {
   return { of, hue: 'epoch-0', wordings: [{ words: of.name }], isOptional: true };
 }
 
-/** The words may be broken into lines. */
 function shows({ shapes, textBlock = [] }: DrawnCard, words: string): boolean {
-  const drawn = [...shapes, ...textBlock].map((shape) => (shape.kind === 'text' ? shape.text : '')).join('');
-  return drawn.replaceAll(' ', '').includes(words.replaceAll(' ', ''));
+  return hasWords([...shapes, ...textBlock], words);
 }
 
-/** A scene may have a row or a role of its own for the clock. */
-function clockTag(card: DrawnCard): Tag | undefined {
+/** A scene may have a row or a role of its own for the clock, and a chart marks the change on its axis. */
+function clockTag(card: DrawnCard, picture: Picture, input: SceneInput): Tag | undefined {
   const { content: of, rows } = card;
   if (of.clock === undefined || rows.some(({ row }) => of.rows[row]?.label === strings.clock)) return undefined;
   const words = `${strings.clock} ${of.clock}`;
-  return shows(card, words) ? undefined : { of, hue: 'fault', wordings: [{ words }, { words: of.clock }] };
+  if (shows(card, words) || (of.role.includes(strings.clock) && shows(card, of.role))) return undefined;
+  const isClock = (fault: Fault): boolean =>
+    (fault.kind === 'skew' || fault.kind === 'drift') && fault.process === of.id;
+  if (input.run.scenario.faults.some((one) => isClock(one) && hasWords(picture.labels, labelOf(one, input))))
+    return undefined;
+  const isTold = isAtRest(input) && input.about.faults.some(({ fault, phase }) => phase === 'begins' && isClock(fault));
+  const emphasis = isTold && input.world.at > 0 ? 'strong' : emphasisOf(of, input) === 'quiet' ? 'quiet' : 'plain';
+  return { of, hue: 'fault', wordings: [{ words }, { words: of.clock }], emphasis };
 }
 
 /** A fault is always told. A role, a note and changed rows are told of a process that the sentence names. */

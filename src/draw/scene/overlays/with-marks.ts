@@ -10,8 +10,10 @@ import { textFloor } from '../../text.ts';
 import type { SceneInput } from '../input/scene-input.ts';
 import type { Form, Picture } from '../picture.ts';
 import { markableScene } from './markable-scene.ts';
+import { withLinks } from './with-links.ts';
 import { occupiedIn, withReason } from './with-reason.ts';
 import { withTags } from './with-tags.ts';
+import { withoutAccent } from './without-accent.ts';
 
 /** The size of a note's words, relative to the smallest text. */
 const NOTE_SIZE = 1.35;
@@ -35,13 +37,16 @@ function pictureWithMarks(picture: Picture, input: SceneInput, size: Size): Pict
   return { ...quiet, marks: [...kept(notes), ...drawPenStrokes(marks, markable)] };
 }
 
-/** Adds to a form what all forms have: tags, the deciding comparison, and the author's marks. */
+/** Adds to a form what all forms have: the look of healthy links, tags, the deciding comparison, and the author's marks. */
 export function annotated(form: Form): Form {
   return {
     ...form,
     arrange(needs, size, places) {
       const draw = form.arrange(needs, size, places);
-      return (input) => pictureWithMarks(withReason(withTags(draw(input), input, size), input, size), input, size);
+      return (input) => {
+        const tagged = withTags(withLinks(draw(input), input), input, size);
+        return pictureWithMarks(withoutAccent(withReason(tagged, input, size), input), input, size);
+      };
     },
   };
 }

@@ -1,87 +1,135 @@
 /** Adds tags, and the tints of a partition's sides, to a finished picture of any form, so that they move nothing. */
 
 import { cross, range } from 'd3';
-import { type Box, centreOf, overlaps, padded, type Size } from '../../../core/base/geometry.ts';
+import * as strings from '#strings/scene.ts';
+import {
+  type Box,
+  centreOf,
+  cutTo,
+  distanceToBox,
+  overlaps,
+  type Point,
+  padded,
+  type Size,
+} from '../../../core/base/geometry.ts';
+import { timeText } from '../../../core/base/words.ts';
 import { soft } from '../../colors.ts';
 import { labelled, rect, type Shape, text } from '../../shapes.ts';
 import { balanced, FONTS, type Font, textFloor, textWidth } from '../../text.ts';
 import { passesThrough } from '../../track.ts';
-import { isClear, isFree, type Occupied } from '../elements/labels.ts';
+import { withEmphasis } from '../elements/emphasis.ts';
+import { isClear, isFree, type Occupied, placesOn } from '../elements/labels.ts';
 import type { SceneInput } from '../input/scene-input.ts';
 import type { Picture } from '../picture.ts';
 import { sideHue, type Tag, tagsOf } from './tags.ts';
 import { occupiedIn } from './with-reason.ts';
 
 /** How far the tint of a side reaches beyond a process. */
-const TINT = 9;
+const TINT = 7;
 /** The widths at which a tag breaks its lines, in ems. */
 const WIDTHS = [16, 9];
 const LINE = 1.3;
+/** From the side of the frame. */
+const EDGE = 8;
+
+interface DrawnTag {
+  readonly box: Box;
+  readonly shapes: readonly Shape[];
+  readonly isApart: boolean;
+}
 
 export function withTags(picture: Picture, input: SceneInput, size: Size): Picture {
-  const tags = tagsOf(picture, input);
+  const tags = [...dateTag(input), ...tagsOf(picture, input)];
   if (tags.length === 0) return picture;
-  const { cards, sides = [], ground, labels, scale } = picture;
+  const { cards, sides = [], ground, labels, scale, frame } = picture;
   const least = textFloor(size) / scale;
-  const fonts = [Math.max(least, 0.9 * FONTS.strong.size), least].map((em) => ({ ...FONTS.strong, size: em }));
   const occupied = occupiedIn(picture, ground, input.world.at);
   const tints = sides.flatMap((ids, side) =>
     cards
-      .filter(({ content }) => ids.includes(content.id))
-      .map(({ box, radius }) => rect(padded(box, TINT), radius + TINT, { fill: sideHue(side), opacity: 0.22 })),
+      .filter(
+        ({ content, presence = 'full' }) => ids.includes(content.id) && (presence === 'full' || !input.standsAlone),
+      )
+      .map(({ box, radius }) =>
+        rect(cutTo(frame, padded(box, TINT)), radius + TINT, { fill: sideHue(input.content, side), opacity: 0.22 }),
+      ),
   );
   const drawn = tags.flatMap((tag) => {
-    const card = cards.find(({ content, shapes }) => content.id === tag.of.id && shapes.length > 0);
-    return drawTag(tag, card?.box, fonts, occupied) ?? [];
+    const card = cards.find(({ content, shapes }) => content.id === tag.of?.id && shapes.length > 0);
+    const usual = (tag.emphasis === 'strong' ? [1.1, 0.9] : [0.9]).map((share) =>
+      Math.max(least, share * FONTS.strong.size),
+    );
+    const fonts = [...new Set([...usual, least])].map((em) => ({ ...FONTS.strong, size: em }));
+    const one = drawTag(tag, card?.box, fonts, occupied);
+    return one ? { ...one, process: tag.of?.id } : [];
   });
   return {
     ...picture,
     ground: [...tints, ...ground],
     labels: [...labels, ...drawn.flatMap(({ shapes }) => shapes)],
-    tags: drawn,
+    tags: drawn.flatMap(({ process, ...tag }) => (process === undefined ? [] : { process, ...tag })),
   };
 }
 
+function dateTag({ isRecalled, world }: SceneInput): readonly Tag[] {
+  const wordings = [{ words: strings.shownAt(timeText(world.at)) }];
+  return isRecalled ? [{ of: undefined, hue: 'epoch-0', wordings, emphasis: 'strong' }] : [];
+}
+
 /** `card` is undefined if the picture does not draw the process. */
-function drawTag(
-  { of, hue, wordings, isOptional }: Tag,
-  card: Box | undefined,
-  fonts: readonly Font[],
-  occupied: Occupied,
-): { readonly process: string; readonly box: Box; readonly shapes: readonly Shape[] } | undefined {
-  const others = { ...occupied, cards: occupied.cards.filter((box) => box !== card) };
-  const atCard = (size: Size) => {
-    const clear = (card ? placesAt(card, size) : []).filter(
-      (one) => isClear(one, others) && !others.swept.some((box) => !overlaps(box, card ?? one) && overlaps(box, one)),
-    );
-    return clear.find((one) => !occupied.arrows.some((points) => passesThrough(points, padded(one, -2)))) ?? clear[0];
-  };
-  const anywhere = (size: Size) => {
-    const clear = placesAcross(occupied.frame, size).filter((one) => isClear(one, occupied));
-    return clear.find((one) => isFree(one, occupied)) ?? clear[0];
-  };
+function drawTag(tag: Tag, card: Box | undefined, fonts: readonly Font[], occupied: Occupied): DrawnTag | undefined {
+  const { of, along = [], wordings, isOptional } = tag;
+  const anywhere = (size: Size) =>
+    placesAcross(occupied.frame, size).find((one) => isFree(padded(one, 1.5), occupied, 5));
+  const overLines = (size: Size) => placesAcross(occupied.frame, size).find((one) => isClear(one, occupied));
+  const onLinks = (size: Size) =>
+    along.flatMap((track) => placesOn(track, size)).find((one) => isFree(one, { ...occupied, arrows: [] }));
+  const own = card ? (size: Size) => placeAtCard(card, size, occupied) : onLinks;
+  const apart = of ? [{ words: `${of.name}, ${wordings[0]?.words}`, bars: 0 }] : wordings;
   const attempts = [
-    ...wordings.map((one) => ({ ...one, place: atCard })),
-    ...(isOptional ? [] : [{ words: `${of.name}, ${wordings[0]?.words}`, bars: 0, place: anywhere }]),
+    ...wordings.map((one) => ({ ...one, place: own })),
+    ...(isOptional ? [] : [anywhere, overLines]).flatMap((place) => apart.map((one) => ({ ...one, place }))),
   ];
   for (const [{ words, bars = 0, place }, [font, width]] of cross(attempts, cross(fonts, WIDTHS))) {
-    const pitch = font.size / 3;
-    const lines = balanced(words, font, width * font.size);
+    const lines = balanced(words, font, (place === own ? width : 2 * width) * font.size);
     const longest = Math.max(...lines.map((line) => textWidth(line, font)));
-    const box = place({ width: longest + (bars + 2.8) * pitch, height: LINE * font.size * lines.length });
+    const box = place({ width: longest + ((bars + 2.8) * font.size) / 3, height: LINE * font.size * lines.length });
     if (box === undefined) continue;
     occupied.labels.push(box);
-    const bar = { y: centreOf(box).y - 1.2 * pitch, width: 0.6 * pitch, height: 2.4 * pitch };
-    const shapes = labelled(words, [
-      rect(box, 4, { fill: soft(hue), stroke: hue, strokeWidth: 1 }),
-      ...range(bars).map((index) => rect({ ...bar, x: box.x + (index + 1) * pitch }, 0, { fill: hue })),
-      ...lines.map((line, index) =>
-        text(line, { x: box.x + (bars + 1.4) * pitch, y: box.y + (index + 0.5) * LINE * font.size }, font, 'ink'),
-      ),
-    ]);
-    return { process: of.id, box, shapes };
+    return { box, shapes: labelled(words, shapesOfTag(tag, box, { lines, bars, font })), isApart: place !== own };
   }
   return undefined;
+}
+
+function shapesOfTag(
+  { hue, emphasis = 'plain' }: Tag,
+  box: Box,
+  { lines, bars, font }: { readonly lines: readonly string[]; readonly bars: number; readonly font: Font },
+): readonly Shape[] {
+  const pitch = font.size / 3;
+  const bar = { y: centreOf(box).y - 1.2 * pitch, width: 0.6 * pitch, height: 2.4 * pitch };
+  const isStrong = emphasis === 'strong';
+  const shapes = [
+    rect(box, 4, { fill: isStrong ? hue : soft(hue), stroke: hue, strokeWidth: 1 }),
+    ...range(bars).map((index) => rect({ ...bar, x: box.x + (index + 1) * pitch }, 0, { fill: hue })),
+    ...lines.map((line, index) => {
+      const at = { x: box.x + (bars + 1.4) * pitch, y: box.y + (index + 0.5) * LINE * font.size };
+      return text(line, at, font, isStrong ? 'surface' : 'ink');
+    }),
+  ];
+  return withEmphasis(shapes, emphasis);
+}
+
+/** Nearer to its card than to any other, and if possible on no arrow. */
+function placeAtCard(card: Box, size: Size, occupied: Occupied): Box | undefined {
+  const others = { ...occupied, cards: occupied.cards.filter((box) => box !== card) };
+  const isOwn = (at: Point) => others.cards.every((box) => distanceToBox(at, box) >= distanceToBox(at, card));
+  const clear = placesAt(card, size).filter(
+    (one) =>
+      isClear(one, others) &&
+      isOwn(centreOf(one)) &&
+      !others.swept.some((box) => !overlaps(box, card) && overlaps(box, one)),
+  );
+  return clear.find((one) => !occupied.arrows.some((points) => passesThrough(points, padded(one, -2)))) ?? clear[0];
 }
 
 /** Each touches the card, so that it cannot be taken for a neighbour's. The best comes first. */
@@ -97,9 +145,10 @@ function placesAt({ x, y, width, height }: Box, size: Size): readonly Box[] {
   ];
 }
 
-/** Row by row, from the top right. */
+/** Row by row, from the top left, where the sentence begins. */
 function placesAcross({ x, y, width, height }: Box, size: Size): readonly Box[] {
-  return range(y + 2, y + height, size.height + 3).flatMap((top) =>
-    range(x + width - size.width - 2, x, -size.width / 2).map((left) => ({ ...size, x: left, y: top })),
+  const last = x + width - size.width - EDGE;
+  return range(y + 2, y + height, size.height / 2).flatMap((top) =>
+    [...range(x + EDGE, last, size.width / 2), last].map((left) => ({ ...size, x: left, y: top })),
   );
 }

@@ -116,7 +116,7 @@ function routed(start: Point, end: Point, boxes: readonly Box[], { pitch, em }: 
   return [...bends, ...detours].find(isOpen) ?? [start, end];
 }
 
-function styleOf({ input, bands, hasBlue }: Story, arrow: Arrow, end: number | undefined): Omit<RoutedArrow, 'points'> {
+function styleOf({ input, bands }: Story, arrow: Arrow, end: number | undefined): Omit<RoutedArrow, 'points'> {
   const { run, world, content, focus } = input;
   const { from, to, send, isBad } = arrow;
   const { band } = arrow.start;
@@ -129,10 +129,10 @@ function styleOf({ input, bands, hasBlue }: Story, arrow: Arrow, end: number | u
   const isInBand = arrow.ends.some(({ stop }) => stop?.band === band);
   const isSparse = arrows.length <= 4 && fate === 'arrived' && isInBand;
   const weight = focused?.weight ?? (isSparse ? 'chain' : 'sibling');
-  // Beside a value named "blue", the blue of the focus would stand for that value.
-  const strong = hasBlue && !focused?.tone ? 'ink' : undefined;
   const color =
     (focused?.tone ? undefined : hueNamedIn(arrow.says)) ??
-    (isBad || fate === 'lost' ? 'fault' : focused ? strong : 'muted');
-  return { from, to, message, fate, weight, color, tone: focused?.tone, step: undefined, words: '' };
+    (isBad || fate === 'lost' ? 'fault' : focused ? undefined : 'muted');
+  const { tone, mark } = focused ?? {};
+  const words = mark === undefined ? '' : (focused?.words ?? '');
+  return { from, to, message, fate, weight, color, tone, mark, step: undefined, words };
 }

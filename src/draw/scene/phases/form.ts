@@ -2,7 +2,6 @@
  * Draws the phases form. It shows only past events, so that it does not reveal a lesson's answer.
  */
 
-import * as strings from '#strings/scene.ts';
 import type { Size } from '../../../core/base/geometry.ts';
 import { isSame } from '../../../core/base/is-same.ts';
 import { visibilityIn } from '../../../story/marks/visibility.ts';
@@ -19,11 +18,12 @@ import { drawProgress, routeArrows } from './arrows.ts';
 import { isMentioned } from './essentials.ts';
 import { withLostMessages } from './fault-handles.ts';
 import { drawBands, drawHeadings } from './headings.ts';
-import { cutLines, drawBarrier, drawFooter, drawLane, drawNames, drawPartitions, namesWidth } from './lanes.ts';
+import { drawCuts, drawFooter, drawLane, drawNames, drawPartitions, namesWidth } from './lanes.ts';
 import { gridOf, headingsHeight, LANE } from './layout.ts';
 import { actingBox, drawKey, drawLosses, drawNotes, laneEnds } from './notes.ts';
 import { drawResults } from './results.ts';
 import { type Story, storyOf, WINDOW } from './story.ts';
+import { straysOf } from './strays.ts';
 
 /** The width of the column of process names, in px at scale 1. */
 type PhasesMeasures = { readonly namesWidth: number };
@@ -74,20 +74,30 @@ function drawPhases(story: Story, size: Size, names: number, places: Places): Pi
     grid,
     results.map(({ box }) => box),
   ).filter(({ message }) => !message || !hidden.includes(message.send));
-  const focus = drawFocus(arrows, occupied, Math.min(grid.em, 14)).map((drawn) => withStartDot(drawn, grid.em));
+  const footerWidth = Math.max(0, ...footer.cards.map(({ box }) => box.x + box.width));
+  const footerBox = { ...frame, y: frame.height, height: Math.min(below, FOOTER), width: footerWidth };
+  const strays = straysOf(story, grid, arrows, { ...footerBox, x: footerWidth, width: frame.width - footerWidth });
+  const focus = drawFocus([...arrows, ...strays.map(({ arrow }) => arrow)], occupied, Math.min(grid.em, 14)).map(
+    (drawn) => withStartDot(drawn, grid.em),
+  );
   const notes = drawNotes(story, grid, occupied);
   const lines = [
     ...story.lanes.map((id) => drawLane(story, grid, id, occupied)),
     ...drawPartitions(story, grid, occupied),
-    ...cutLines(story, grid).map((ends) => drawBarrier(ends, strings.cut, grid, occupied)),
+    ...drawCuts(story, grid, occupied),
   ];
-  const footerWidth = Math.max(0, ...footer.cards.map(({ box }) => box.x + box.width));
-  const footerBox = { ...frame, y: frame.height, height: Math.min(below, FOOTER), width: footerWidth };
-  const withFooter = { ...occupied, frame: picture.frame, cards: [...occupied.cards, footerBox] };
+  const withFooter = {
+    ...occupied,
+    frame: picture.frame,
+    cards: [...occupied.cards, footerBox, ...strays.flatMap(({ card }) => card?.box ?? [])],
+  };
   return {
     ...picture,
     ground: [...drawBands(story, grid), ...lines.flatMap(({ ground }) => ground)],
-    cards: [...cards, ...footer.cards],
+    cards: [
+      ...cards,
+      ...footer.cards.map((one) => strays.find(({ card }) => card?.content === one.content)?.card ?? one),
+    ],
     movable: lanes,
     rows: lanes,
     focus,

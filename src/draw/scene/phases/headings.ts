@@ -1,4 +1,5 @@
 /** The bands and their headings. */
+import { range } from 'd3';
 import * as strings from '#strings/scene.ts';
 import { type Box, boundsOf, centreOf } from '../../../core/base/geometry.ts';
 import { own } from '../../../core/base/own.ts';
@@ -34,7 +35,7 @@ export function drawHeadings(story: Story, grid: Grid): readonly Shape[] {
       { strokeWidth: 1 },
     ),
     ...drawParts(story, grid),
-    ...columns.filter(({ index }, place) => index > (columns[place - 1]?.index ?? -1) + 1).map(drawGap),
+    ...columns.filter((column, place) => hasGap(column, columns[place - 1], grid)).map(drawGap),
     ...columns.flatMap((column) => [
       ...drawTitle(story, column, grid),
       ...drawQuotes(story, column, em),
@@ -46,6 +47,12 @@ export function drawHeadings(story: Story, grid: Grid): readonly Shape[] {
 function shownBand(story: Story, { index }: Column): Band | undefined {
   const band = story.whole[index];
   return band && mayShowBand(story, band) ? band : undefined;
+}
+
+/** Bands that are folded into a later one leave no gap. */
+function hasGap({ index }: Column, before: Column | undefined, { columns }: Grid): boolean {
+  const between = range((before?.index ?? -1) + 1, index);
+  return between.some((one) => !columns.some(({ folded }) => folded.includes(one)));
 }
 
 /** A torn edge, where bands are left out. */
@@ -83,14 +90,15 @@ function drawParts(story: Story, { columns, em }: Grid): readonly Shape[] {
   });
 }
 
-function drawTitle(story: Story, { index, box }: Column, { em, columns }: Grid): readonly Shape[] {
+function drawTitle(story: Story, { index, box, folded }: Column, { em, columns }: Grid): readonly Shape[] {
   const band = story.whole[index];
   const isAhead = index >= story.bands.length;
   if (band === undefined || !mayShowBand(story, band)) return [];
   const disc =
     !story.hasParts && band.arrows.length > 0 && story.first === 0 && columns[index]?.index === index ? 1.9 * em : 0;
   const font = bold(1.1 * em);
-  const title = fitted(story.say(band.title), font, box.width - disc);
+  const name = story.say(band.title);
+  const title = fitted(folded.length > 0 ? strings.repeated(name, folded.length + 1) : name, font, box.width - disc);
   const x = centreOf(box).x - (textWidth(title, font) + disc) / 2;
   const at = { x: x + 0.75 * em, y: box.y + 1.3 * em };
   const color: Color = index === story.current ? 'accent' : 'muted';

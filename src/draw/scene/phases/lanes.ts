@@ -5,6 +5,7 @@ import { type Box, between, boxAt, centreOf, type Point } from '../../../core/ba
 import { own } from '../../../core/base/own.ts';
 import { abridged } from '../../../core/base/words.ts';
 import type { ProcessId } from '../../../core/model/scenario.ts';
+import type { Trace } from '../../../core/model/trace/trace.ts';
 import type { EventId } from '../../../core/model/trace/trace-event.ts';
 import { withNames } from '../../../story/names.ts';
 import { circle, line, type Shape, text } from '../../shapes.ts';
@@ -15,6 +16,7 @@ import { emphasisOf, withEmphasis } from '../elements/emphasis.ts';
 import type { Occupied } from '../elements/labels.ts';
 import { type CardContent, type Content, FAULT_WORDS } from '../input/content.ts';
 import { type Partition, separates } from '../input/partitions.ts';
+import { HEALED, healedPairs } from '../overlays/with-links.ts';
 import type { Picture } from '../picture.ts';
 import { handlesOf } from './fault-handles.ts';
 import { bold, edgeAfter, ems, type Grid, plain } from './layout.ts';
@@ -114,11 +116,10 @@ export function drawLane(story: Story, grid: Grid, process: ProcessId, occupied:
       isDown ? down : up,
     );
   });
-  const words = { crash: strings.crashed, pause: strings.paused, restart: strings.restarted };
   const symbols = changes
     .filter(({ x }) => x >= grid.left)
     .map(({ stop, kind, x }) => {
-      const word = story.notes.some((note) => note.stop === stop) ? undefined : own(words, kind);
+      const word = story.notes.some((note) => note.stop === stop) ? undefined : statusWord(trace, stop.event);
       const label = word === undefined ? [] : drawWords(word, around({ x, y }, word, grid), grid, occupied);
       const sign =
         kind === 'crash'
@@ -138,6 +139,11 @@ export function drawLane(story: Story, grid: Grid, process: ProcessId, occupied:
     labels: symbols.flatMap(({ shapes }) => shapes),
     handles: symbols.flatMap(({ handles }) => handles),
   };
+}
+
+function statusWord(trace: Trace, event: EventId): string | undefined {
+  if (trace.kind(event) === 'restart') return trace.word(event) === 'wiped' ? strings.lostDisk : strings.restarted;
+  return own({ crash: strings.crashed, pause: strings.paused }, trace.kind(event));
 }
 
 /** A partition is a line between neighbouring lanes of different groups. */
@@ -172,24 +178,29 @@ export function lanesBelowWalls(partition: Partition, lanes: readonly ProcessId[
     .filter((id, index, all) => separates(partition, id, all[index - 1] ?? id));
 }
 
-/** A link that is cut at this moment is a line between its two lanes. Afterwards its lost messages show it. */
-export function cutLines(story: Story, grid: Grid): readonly (readonly [Point, Point])[] {
-  const { run, moment } = story.input;
-  return run.scenario.faults.flatMap((fault) => {
-    if (fault.kind !== 'cut' || fault.at !== moment?.at) return [];
+/** A link that is cut at this moment, or works again, is a line between its two lanes. Afterwards its messages show it. */
+export function drawCuts(story: Story, grid: Grid, occupied: Occupied): readonly Drawn[] {
+  const { run, moment, about } = story.input;
+  return about.faults.flatMap(({ fault, phase }) => {
+    const isHealed = healedPairs(story.input, fault).length > 0;
+    if (fault.kind !== 'cut' || moment === undefined || (phase !== 'begins' && !isHealed)) return [];
     const { from, to } = fault;
     if (!story.lanes.includes(from) || !story.lanes.includes(to)) return [];
-    const x = xBefore(story, grid, run.trace.countAt(fault.at - 1)) + (fault.at === 0 ? 2.5 * grid.em : 0);
-    return [
-      [
-        { x, y: grid.yOf(from) },
-        { x, y: grid.yOf(to) },
-      ] as const,
-    ];
+    const x = xBefore(story, grid, run.trace.countAt(moment.at - 1)) + (moment.at === 0 ? 2.5 * grid.em : 0);
+    const ends = [
+      { x, y: grid.yOf(from) },
+      { x, y: grid.yOf(to) },
+    ] as const;
+    if (!isHealed) return drawBarrier(ends, strings.cut, grid, occupied);
+    const places = around(between(...ends, 0.5), strings.worksAgain, grid);
+    return {
+      ground: [line(ends, HEALED)],
+      labels: drawWords(strings.worksAgain, places, grid, occupied, HEALED.stroke),
+    };
   });
 }
 
-export function drawBarrier(ends: readonly [Point, Point], words: string, grid: Grid, occupied: Occupied): Drawn {
+function drawBarrier(ends: readonly [Point, Point], words: string, grid: Grid, occupied: Occupied): Drawn {
   const places = [0.1, 0.3, 0.5, 0.7, 0.9, 0.2, 0.4, 0.6, 0.8].map((share) => between(...ends, share));
   return {
     ground: [line(ends, { stroke: 'fault', strokeWidth: 2, dash: '9 7' })],
@@ -198,7 +209,7 @@ export function drawBarrier(ends: readonly [Point, Point], words: string, grid: 
 }
 
 /** Right of all that happened before the event, and of the badges of `process`. */
-function xBefore({ whole }: Story, grid: Grid, event: EventId, process?: ProcessId): number {
+export function xBefore({ whole }: Story, grid: Grid, event: EventId, process?: ProcessId): number {
   const { index = -1 } = whole.findLast(({ first }) => first < event) ?? {};
   const column = grid.columns.find((one) => one.index === index);
   if (column === undefined) return Math.max(grid.left, edgeAfter(grid, index));

@@ -1,4 +1,5 @@
 /** Places lanes and bands. If not all bands fit, those around the current moment are shown. */
+
 import { type Box, clamp, type Size } from '../../../core/base/geometry.ts';
 import type { ProcessId } from '../../../core/model/scenario.ts';
 import type { Badge } from '../../../core/scene/phases.ts';
@@ -6,7 +7,8 @@ import { type Font, textFloor, textWidth, wordsOf } from '../../text.ts';
 import type { Band, Stop } from './bands.ts';
 import { BRIEF_BANDS } from './essentials.ts';
 import { type Place, spaceStops } from './spacing.ts';
-import { countingStop, type LaneTally, mayShowBand, type Story, tallyIn } from './story.ts';
+import { countingStop, type LaneTally, type Story, tallyIn } from './story.ts';
+import { foldedInto, mostBands, windowOf } from './window.ts';
 
 export interface Grid {
   readonly size: Size;
@@ -31,6 +33,8 @@ export interface Column {
   readonly way: number;
   readonly places: ReadonlyMap<Stop, Place>;
   readonly tally: LaneTally | undefined;
+  /** The earlier bands that it repeats and stands for. */
+  readonly folded: readonly number[];
 }
 
 /** Widths in ems. */
@@ -48,8 +52,6 @@ const GAP = 4;
 const NARROW = 500;
 /** The first bands of a long run are widened by no more than this, in ems. */
 const MAX_SPARE = 14;
-/** A run with more bands is never shown whole. */
-const MAX_BANDS = 10;
 /** In a brief story, the room after an arrival with a note, in ems. */
 const NOTE_ROOM = 5;
 /** The least height of a lane with a name and a role, and of the headings, in ems. */
@@ -90,14 +92,21 @@ export function gridOf(story: Story, size: Size, names: number): Grid {
   const measure = (band: Band, hasTally = true) =>
     measureBand(story, band, hasTally ? tallyIn(timeless, whole, band.index) : undefined, size.width < NARROW);
   const told = whole.slice(firstBand(story));
-  const all = told.length <= MAX_BANDS ? told.map((band) => measure(band)) : [];
+  const most = mostBands(story);
+  const all = told.length <= most ? told.map((band) => measure(band)) : [];
   const fitting = (size.width - left) / widthOf(all);
-  const showsAll = told.length <= MAX_BANDS && fitting >= least;
-  const em = clamp(showsAll ? fitting : size.width / (lanes.length > 2 && !story.isBrief ? 68 : 54), least, largest);
+  const showsAll = told.length <= most && fitting >= least;
+  const isSparse = lanes.length <= 2 || story.isBrief || most === BRIEF_BANDS;
+  const em = clamp(showsAll ? fitting : size.width / (isSparse ? 54 : 68), least, largest);
   const room = (size.width - left) / em;
   const hasTally = (index: number) => [...story.wanted, ...story.context].includes(index);
-  const needs = showsAll ? all : windowOf(story, room, (band) => measure(band, hasTally(band.index)));
-  const spare = Math.min((room - widthOf(needs)) / needs.length, showsAll ? room : MAX_SPARE);
+  const measured = (band: Band) => measure(band, hasTally(band.index));
+  const needs = showsAll ? all : windowOf(story, room, measured);
+  const spare = Math.min(
+    (room - widthOf(needs)) / needs.length,
+    showsAll || needs.length >= BRIEF_BANDS - 1 ? room : MAX_SPARE,
+  );
+  const shown = needs.map(({ index }) => index);
   let x = left;
   const y = story.hasParts ? PARTS * em : 0;
   const columns = needs.map((need): Column => {
@@ -108,6 +117,7 @@ export function gridOf(story: Story, size: Size, names: number): Grid {
       index,
       box,
       ...stretched(need, box, em),
+      folded: showsAll ? [] : foldedInto(story, index, shown),
       tally: showsAll || hasTally(index) ? shownTally(story, index) : undefined,
     };
   });
@@ -177,27 +187,6 @@ function measureBand(story: Story, band: Band, tally: LaneTally | undefined, isN
 
 export function badgeWidth({ text, note = '' }: Badge, say: Story['say']): number {
   return Math.max(ems(say(text)), ems(say(note), plain)) + 0.9;
-}
-
-/** Chooses the bands that fit: first those of the focus, then earlier ones, then later ones. */
-function windowOf(story: Story, room: number, measure: (band: Band) => BandSize): readonly BandSize[] {
-  const { whole, wanted } = story;
-  const shown: BandSize[] = [];
-  const add = (index: number): boolean => {
-    if (shown.some((need) => need.index === index)) return true;
-    const band = whole[index];
-    const need = band && (index === 0 || mayShowBand(story, band)) ? measure(band) : undefined;
-    if (need === undefined || (shown.length > 0 && widthOf([...shown, need]) > room)) return false;
-    shown.push(need);
-    return true;
-  };
-  for (const index of [...wanted, ...story.context]) add(index);
-  const last = Math.max(0, ...shown.map(({ index }) => index));
-  for (const direction of [-1, 1]) {
-    let index = last;
-    while (add(index)) index += direction;
-  }
-  return shown.sort((a, b) => a.index - b.index);
 }
 
 function twoLinesWidth(text: string): number {

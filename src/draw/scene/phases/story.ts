@@ -30,7 +30,7 @@ export interface Story {
   readonly notes: readonly (EventNote & { readonly stop: Stop })[];
   /** The stop of the moment's event. */
   readonly acting: Stop | undefined;
-  /** The band that the sentence is about; −1 before the first. */
+  /** The band that the sentence is about; −1 if there is none. */
   readonly current: number;
   /** The bands of the focus, the most important first. */
   readonly wanted: readonly number[];
@@ -38,8 +38,6 @@ export interface Story {
   readonly context: readonly number[];
   /** Bands are grouped under headings, which take the place of their numbers. */
   readonly hasParts: boolean;
-  /** A client writes the value "blue". */
-  readonly hasBlue: boolean;
   /** The process that acts, if the sentence names it. */
   readonly subject: ProcessId | undefined;
   /** Replaces ids with names and truncates the text. */
@@ -94,6 +92,7 @@ export function storyOf(input: SceneInput, phases: Phases): Story {
     (index) => index >= 0,
   );
   const say = (text: string) => abridged(withNames(content.named, oneLine(abridged(text))), LONGEST_WORDS);
+  const hasSilence = focus.some(({ fate }) => fate === 'silent');
   const hasParts = whole.some((band) => band.arrows[0]?.part !== undefined);
   const subject = input.about.processes.find((id) => id === moment?.process);
   const hasMessages = (id: ProcessId) =>
@@ -109,7 +108,6 @@ export function storyOf(input: SceneInput, phases: Phases): Story {
     lanes: isBrief ? lanes.filter((id) => !isIdle(id)) : lanes,
     subject,
     hasParts,
-    hasBlue: trace.operations.some(({ value }) => value === 'blue'),
     reader,
     first,
     whole,
@@ -117,7 +115,8 @@ export function storyOf(input: SceneInput, phases: Phases): Story {
     stops,
     notes,
     acting: acting[0],
-    current,
+    // The sentence of a fault is about no band, unless a message of it is in focus.
+    current: moment?.faults && moment.at === world.at && bandsOf('key').length === 0 && !hasSilence ? -1 : current,
     wanted,
     context: bandsOf('sibling'),
     say,

@@ -67,7 +67,7 @@ function drawRouting(input: SceneInput, board: RoutingBoard): Picture {
   const walls = drawWalls(input, { ...board, cards: reserved }, occupied);
   const focus = drawFocus(alongRoutes(input.focus.filter(isDrawn), board), occupied);
   const isExtra = (ends: Ends) => isDrawn(ends) && !focus.some(({ from, to }) => from === ends.from && to === ends.to);
-  const pointers = drawPointers(content.pointers.filter(isExtra), board, occupied);
+  const pointers = drawPointers(content.pointers.filter(isExtra), world, board, occupied);
   const wayOf = ({ from, to }: Ends) =>
     trackOf(chord(dots, ports, { a: from, b: to, words: 0, hasPointer: false }), from, 0).points;
   const entries = tables
@@ -93,6 +93,7 @@ function drawRouting(input: SceneInput, board: RoutingBoard): Picture {
     frame: board.frame,
     scale: board.scale,
     sides: walls.sides,
+    between: walls.between,
     ground: [...ring.ground, ...walls.ground, ...entries, ...tables.flatMap((one) => drawTable(one, one.box, content))],
     links: underArrows(links, [...focus, ...content.pointers]),
     pointers: pointers.arrows,

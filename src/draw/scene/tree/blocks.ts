@@ -5,7 +5,7 @@ import { own } from '../../../core/base/own.ts';
 import { oneLine } from '../../../core/base/words.ts';
 import type { Tree, TreeBlock } from '../../../core/scene/scene.ts';
 import { withNames } from '../../../story/names.ts';
-import { type Color, hueOf, soft } from '../../colors.ts';
+import { type Color, type Hues, soft } from '../../colors.ts';
 import { line, path, pathThrough, rect, type Shape, type TextShape, text } from '../../shapes.ts';
 import { balanced, FONTS, type Font, fitted, textWidth } from '../../text.ts';
 import type { SceneInput } from '../input/scene-input.ts';
@@ -43,10 +43,10 @@ export function drawTree(
     const names = content.cards
       .filter(({ id }) => own(tree.tips ?? {}, id) === block.id && only?.includes(id) !== false)
       .map(({ name }) => name);
-    const note = hidesNotes || parents.has(block.id) ? [] : drawNote(block, say(block.note), box);
+    const note = hidesNotes || parents.has(block.id) ? [] : drawNote(block, say(block.note), box, content.hues);
     const isCovered = note.some((one) => [...boxes.values()].some((other) => overlaps(one.box, other)));
     return [
-      ...drawBlock(block, say(block.text || block.detail), box),
+      ...drawBlock(block, say(block.text || block.detail), box, content.hues),
       ...drawTag(names, box, row === rows[0] ? -1 : 1),
       ...(isCovered ? [] : note),
     ];
@@ -55,7 +55,11 @@ export function drawTree(
   const hidden = ranked.filter(
     (node) => !boxes.has(node) && (heights.includes(node.block.height) || tips.includes(node.block.id)),
   );
-  return [...[...boxes].flatMap(([node, box]) => drawEdge(node, box, boxes)), ...blocks, ...drawHidden(hidden, grid)];
+  return [
+    ...[...boxes].flatMap(([node, box]) => drawEdge(node, box, boxes, content.hues)),
+    ...blocks,
+    ...drawHidden(hidden, grid),
+  ];
 }
 
 function boxOf({ area, pitch, block }: Grid, column: number, row: number): Box {
@@ -63,9 +67,9 @@ function boxOf({ area, pitch, block }: Grid, column: number, row: number): Box {
   return { x: area.x + COLUMN_GAP * 0.75 + column * pitch, y: area.y + y, ...block };
 }
 
-function drawBlock(block: TreeBlock, words: string, box: Box): readonly Shape[] {
+function drawBlock(block: TreeBlock, words: string, box: Box, hues: Hues): readonly Shape[] {
   const { id, color = 'neutral', style } = block;
-  const hue = hueOf(color);
+  const hue = hues.of(color);
   const { x, y } = centreOf(box);
   const lines = linesOf(words, FONTS.label, box.width - 2, block.text ? 2 : 1);
   const title = text(
@@ -92,10 +96,10 @@ function drawBlock(block: TreeBlock, words: string, box: Box): readonly Shape[] 
 }
 
 /** The arrow to the nearest ancestor in view. It is dotted, and counts the blocks between, if that is not the parent. */
-function drawEdge(node: TreeNode, box: Box, boxes: ReadonlyMap<TreeNode, Box>): readonly Shape[] {
+function drawEdge(node: TreeNode, box: Box, boxes: ReadonlyMap<TreeNode, Box>, hues: Hues): readonly Shape[] {
   const { parent, height, color = 'neutral' } = node.block;
   if (parent === undefined) return [];
-  const paint = { stroke: hueOf(color), strokeWidth: 2.4 };
+  const paint = { stroke: hues.of(color), strokeWidth: 2.4 };
   const dotted = { ...paint, dash: '1 5' };
   const end = { x: box.x, y: centreOf(box).y };
   const ancestor = chainOf(node.parent).find((one) => boxes.has(one));
@@ -157,13 +161,13 @@ function tagLines(names: readonly string[], width: number): readonly string[] {
   }
 }
 
-function drawNote({ color }: TreeBlock, words: string, box: Box): readonly TextShape[] {
+function drawNote({ color }: TreeBlock, words: string, box: Box, hues: Hues): readonly TextShape[] {
   const centre = { x: box.x + box.width + 6 + NOTE_WIDTH / 2, y: centreOf(box).y };
   return drawLines(
     linesOf(words, FONTS.strong, NOTE_WIDTH, 3),
     centre,
     FONTS.strong,
-    color === undefined ? 'muted' : hueOf(color),
+    color === undefined ? 'muted' : hues.of(color),
   );
 }
 

@@ -14,7 +14,6 @@ import { drawFocus } from '../elements/focus.ts';
 import { initialOccupied } from '../elements/labels.ts';
 import { alongRoutes, type Ends } from '../elements/lanes.ts';
 import { drawLinks, HEALTHY_LINK, underArrows } from '../elements/links.ts';
-import { omitsHealthyLinks } from '../elements/presence.ts';
 import { drawFlights } from '../elements/travelling.ts';
 import { drawWalls } from '../elements/walls.ts';
 import type { CardContent } from '../input/content.ts';
@@ -78,13 +77,9 @@ function drawPicture(input: SceneInput, board: TreeBoard): Picture {
   const aboveLinks = { ...below, height: centreOf(boundsOf([...board.boxes.values()])).y - top };
   const walls = drawWalls(input, { ...board, cards: reserved }, { ...occupied, frame: aboveLinks });
   const focus = drawFocus(alongRoutes(input.focus.filter(isDrawn), board), occupied);
-  const hidesLinks = omitsHealthyLinks(input);
   const links = drawLinks(input, { board, occupied, focus })
     .filter(isDrawn)
-    .map((link) => {
-      const faint = line(link.track.points, HEALTHY_LINK);
-      return link.fault === '' ? { ...link, shapes: hidesLinks ? [] : [faint] } : link;
-    });
+    .map((link) => (link.fault === '' ? { ...link, shapes: [line(link.track.points, HEALTHY_LINK)] } : link));
   const wayOf = ({ from, to }: Ends) => {
     const route = board.routes.get(pairKey(from, to));
     return route && trackOf(route, from, 1).points;
@@ -97,6 +92,7 @@ function drawPicture(input: SceneInput, board: TreeBoard): Picture {
     showsLinks: true,
     showsState: true,
     sides: walls.sides,
+    between: walls.between,
     movable: [...board.boxes.keys()],
     links: underArrows(links, focus),
     cards,

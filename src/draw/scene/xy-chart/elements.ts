@@ -221,7 +221,7 @@ function rule(element: Rule, hue: Hue, canvas: Canvas): DrawnElement {
   };
 }
 
-function shade({ span }: Shade, hue: Hue, canvas: Canvas): DrawnElement {
+function shade({ span, strong }: Shade, hue: Hue, canvas: Canvas): DrawnElement {
   if (isOutside(span, canvas)) return NOTHING;
   const { area, place } = canvas;
   const { x } = place([span[0], 0]);
@@ -229,8 +229,9 @@ function shade({ span }: Shade, hue: Hue, canvas: Canvas): DrawnElement {
   return {
     shapes: [
       rect({ ...area, x, width }, 0, { fill: hue, opacity: width < 6 ? 0.22 : 0.1 }),
-      rect({ ...area, x, width: 1 }, 0, { fill: hue, opacity: 0.35 }),
+      rect({ ...area, x, width: strong ? 2.5 : 1 }, 0, { fill: hue, opacity: strong ? 1 : 0.35 }),
     ],
+    lines: [[area.y, area.y + area.height].map((y) => ({ x, y }))],
     anchors: [0, 0.1, 0.3, 0.6, 0.85].map((share) => ({ x: x + width / 2, y: area.y + share * area.height })),
     side: 'below',
     gap: 3,

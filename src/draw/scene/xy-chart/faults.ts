@@ -1,12 +1,17 @@
-/** The lasting faults of a run, which the renderer adds to every chart. */
+/** The faults of a run, which the renderer adds to every chart. */
+
 import * as figures from '#strings/figures.ts';
 import * as titles from '#strings/moments.ts';
 import * as strings from '#strings/scene.ts';
 import type { Fault, ProcessId, TrueTime } from '../../../core/model/scenario.ts';
+import { sendsHitBy } from '../../../core/model/trace/fault-hits.ts';
 import type { Trace } from '../../../core/model/trace/trace.ts';
 import type { Pair, XyChart, XyElement } from '../../../core/scene/xy-chart.ts';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
 import { describeFault } from '../../../story/faults/fault-label.ts';
+import { originOf } from '../../../story/origin.ts';
+import { wordsOfArrow } from '../elements/focus.ts';
+import type { SceneInput } from '../input/scene-input.ts';
 import { outagesOf } from './parts.ts';
 
 /** A fault of one process shades only its lane, to this distance in lanes. */
@@ -17,6 +22,8 @@ export interface FaultSpan {
   readonly label: string;
   /** A chart shows the fault if it is about these processes. */
   readonly of: readonly ProcessId[];
+  /** The sentence tells it. */
+  readonly isTold?: boolean;
 }
 
 export function faultSpans(
@@ -39,6 +46,54 @@ export function faultSpans(
     return described ? [{ ...described, span: [fault.at, Math.min(until, now)] }] : [];
   });
   return [...outages, ...others];
+}
+
+/**
+ * Adds the faults that take no time: a lost disk, and the user's on a clock of the sentence. A message's fault is marked at
+ * its own moment, unless the chart has an arrow for it.
+ */
+export function withInstants(lasting: readonly FaultSpan[], input: SceneInput): readonly FaultSpan[] {
+  const { run, world, about, moment, content } = input;
+  const { ownFaults } = originOf(run);
+  const charted = (content.scene.plots ?? []).flatMap(({ marks }) => marks.map(({ send }) => send));
+  const instants = run.scenario.faults.flatMap((fault, index): FaultSpan[] => {
+    const isTold = about.faults.some((one) => one.index === index && one.phase === 'begins');
+    const isOfClock =
+      (fault.kind === 'skew' || fault.kind === 'drift') &&
+      ownFaults.includes(index) &&
+      about.faults.some((one) => one.index === index);
+    const isOfMessage =
+      isTold &&
+      sendsHitBy(run.trace, index)
+        .slice(0, 1)
+        .some((send) => !charted.includes(send));
+    if (fault.at > world.at || !(fault.kind === 'wipe' || isOfClock || isOfMessage)) return [];
+    const at = isTold ? (moment?.at ?? fault.at) : fault.at;
+    return [{ span: [at, at], label: describeFault(fault, run.protocol), of: [] }];
+  });
+  // The crash within a wipe is over at once.
+  const isInWipe = ({ span: [from, to] }: FaultSpan) =>
+    from === to && run.scenario.faults.some((one) => one.kind === 'wipe' && one.at === from);
+  const toldAt = about.faults.some(({ phase }) => phase === 'begins') && world.at > 0 ? moment?.at : undefined;
+  return [...lasting.filter((one) => !isInWipe(one)), ...instants].map((one) => ({
+    ...one,
+    isTold: one.span[0] === toldAt,
+  }));
+}
+
+/** A message that a fault has hit has the colour of faults, and says what was done to it. */
+export function withHitMessages(chart: XyChart, { focus, moment }: SceneInput): XyChart {
+  const hit = focus.filter(
+    ({ mark, fate, tone }) => mark !== undefined || (fate === 'lost' && tone === 'fault' && moment?.faults?.length),
+  );
+  if (hit.length === 0) return chart;
+  const marks = chart.marks.map((element) => {
+    if (element.label === strings.lost && hit.some(({ fate }) => fate === 'lost'))
+      return { ...element, label: undefined };
+    const arrow = hit.find(({ message }) => message !== undefined && message.send === element.send);
+    return arrow ? { ...element, color: 'fault', label: wordsOfArrow(arrow), strong: arrow.weight === 'key' } : element;
+  });
+  return { ...chart, marks };
 }
 
 function describe(
@@ -70,9 +125,9 @@ export function withFaults(chart: XyChart, [start, end]: Pair, faults: readonly 
   if (chart.x.unit !== 'time') return chart;
   const shades = faults
     .filter((fault) => concerns(fault, chart) && fault.span[1] >= start)
-    .map(({ span, label, of }, index, all): XyElement => {
+    .map(({ span, label, of, isTold }, index, all): XyElement => {
       const isNamed = !chart.below && index === all.findLastIndex((one) => one.label === label);
-      const style = { color: 'fault', label: isNamed ? label : undefined };
+      const style = { color: 'fault', label: isNamed ? label : undefined, strong: isTold };
       const lane = chart.lanes?.indexOf(of.join()) ?? -1;
       const [from, to] = span;
       if (from > end) return { ...style, span: [end, end], label: style.label && figures.later(style.label) };

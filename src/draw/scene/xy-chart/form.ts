@@ -11,7 +11,7 @@ import type { SceneInput } from '../input/scene-input.ts';
 import { type Largest, largestIn, layoutNeeds } from '../needs/space-needs.ts';
 import { emptyPicture, type Form, type Picture } from '../picture.ts';
 import { arrangePanels } from './arrange-panels.ts';
-import { concerns, faultSpans, withFaults } from './faults.ts';
+import { concerns, faultSpans, withFaults, withHitMessages, withInstants } from './faults.ts';
 import { type ChartFonts, drawLaneHeads, laneHeadWidth } from './lane-heads.ts';
 import { messageTargets } from './message-targets.ts';
 import { drawPanel } from './panel.ts';
@@ -77,7 +77,7 @@ function draw(input: SceneInput, { size, largest, tiled }: Layout): Picture {
   const { run, world, content, hidesNotes, isInteractive } = input;
   const fonts = fontsFor(size);
   const say = (words: string) => withNames(content.named, oneLine(words));
-  const faults = faultSpans(run, run.trace.prefix(world.events), world.at);
+  const faults = withInstants(faultSpans(run, run.trace.prefix(world.events), world.at), input);
   const inForce = say(faults.flatMap(({ span, label }) => (span[1] === world.at ? [label] : [])).join(' · '));
 
   const tileRow = isInteractive ? drawTileRow(cardsWithoutLane(input, tiled), largest, size) : [];
@@ -89,8 +89,11 @@ function draw(input: SceneInput, { size, largest, tiled }: Layout): Picture {
 
   const headWidth = (lane: string) => laneHeadWidth(lane, { fonts, say, largest, isTile: tiled.includes(lane) });
   const panels = arrangePanels(content.scene.plots ?? [], { box, largest, fonts, headWidth }).map((panel) => {
-    const chart = { ...withFaults(panel.chart, panel.xRange, faults), ...(hidesNotes && { note: undefined }) };
-    return { ...panel, ...drawPanel({ ...panel, chart }, fonts, say) };
+    const chart = {
+      ...withFaults(withHitMessages(panel.chart, input), panel.xRange, faults),
+      ...(hidesNotes && { note: undefined }),
+    };
+    return { ...panel, ...drawPanel({ ...panel, chart }, fonts, say, content.hues) };
   });
   const heads = drawLaneHeads(panels, content.cards, { fonts, say });
   const messages = panels.flatMap((panel) => panel.messages);

@@ -1,7 +1,7 @@
 /** One chart in its box: heading, axes, elements, labels and note. */
 import { type Box, overlaps } from '../../../core/base/geometry.ts';
 import type { Pair, XyChart } from '../../../core/scene/xy-chart.ts';
-import { hueOf } from '../../colors.ts';
+import { type Hues, huesOf } from '../../colors.ts';
 import { line, type Shape, type TextShape, text } from '../../shapes.ts';
 import { balanced, type Font, fitted, textWidth } from '../../text.ts';
 import { type Canvas, drawElement } from './elements.ts';
@@ -36,7 +36,12 @@ export interface DrawnPanel extends Canvas {
 }
 
 /** `say` replaces ids with names. */
-export function drawPanel(panel: Panel, fonts: Fonts, say: (words: string) => string): DrawnPanel {
+export function drawPanel(
+  panel: Panel,
+  fonts: Fonts,
+  say: (words: string) => string,
+  hues: Hues = huesOf([]),
+): DrawnPanel {
   const { chart, box, xRange, yRange, left, right, hasXAxis, noteLength } = panel;
   const { label: font, axis } = fonts;
   const noteWidths = (noteLength * axis.size) / Math.max(1, box.width);
@@ -59,7 +64,7 @@ export function drawPanel(panel: Panel, fonts: Fonts, say: (words: string) => st
     place: (values) => ({ x: x(values[0]), y: y(values[1]) }),
   };
   const axes = drawAxes(panel, canvas, axis);
-  const elements = drawElements(chart, canvas, { ...area, x: area.x + 3, width: area.width + right - 3 }, say);
+  const elements = drawElements(chart, canvas, { ...area, x: area.x + 3, width: area.width + right - 3 }, say, hues);
   const heading = fitted(say(chart.y?.title ?? ''), font, box.width);
   const note = balanced(say(chart.note ?? ''), axis, box.width).slice(0, noteRows);
   return {
@@ -76,11 +81,11 @@ export function drawPanel(panel: Panel, fonts: Fonts, say: (words: string) => st
   };
 }
 
-function drawElements({ marks }: XyChart, canvas: Canvas, bounds: Box, say: (words: string) => string) {
+function drawElements({ marks }: XyChart, canvas: Canvas, bounds: Box, say: (words: string) => string, hues: Hues) {
   const inside: TextShape[] = [];
   const drawn = marks.map((element) => {
     const words = element.label ? say(element.label).trim() : '';
-    const hue = hueOf(element.color ?? 'neutral');
+    const hue = hues.of(element.color ?? 'neutral');
     const one = drawElement({ ...element, label: words }, hue, canvas);
     const { anchors, side = 'above', gap = 8, inside: own } = one;
     if (own && !inside.some(({ box }) => overlaps(box, own.box))) inside.push(own);

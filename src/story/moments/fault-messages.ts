@@ -1,0 +1,61 @@
+/** Relates a moment to the messages that faults have hit. */
+
+import * as strings from '#strings/scene.ts';
+import { lengthText } from '../../core/base/words.ts';
+import type { Fault } from '../../core/model/scenario.ts';
+import { sendsHitBy } from '../../core/model/trace/fault-hits.ts';
+import type { EventId } from '../../core/model/trace/trace-event.ts';
+import type { Simulation } from '../../core/sim/engine/simulation.ts';
+import { fateOf, handlerOf, sendsOf } from '../find-messages.ts';
+import { isRoutine } from '../notable.ts';
+import { originOf } from '../origin.ts';
+import type { Moment } from './moment-type.ts';
+
+/** Its trace ends with the moment. */
+type Past = Pick<Simulation, 'trace' | 'protocol' | 'scenario'>;
+
+/** A process's last message is looked for among this many events. */
+const LOOK_BACK = 2_000;
+
+/** The messages that the sentence tells as dropped, delayed or duplicated. */
+export function toldHits({ trace }: Past, { faults = [] }: Moment): readonly EventId[] {
+  return faults.flatMap((index) => sendsHitBy(trace, index).slice(0, 1));
+}
+
+/**
+ * What was done to a message, by its send: "+600 ms" or "twice". A prepared fault only stages its run, so it is marked
+ * at its own moment alone.
+ */
+export function marksOfHits(past: Past, { faults: told = [] }: Moment): ReadonlyMap<EventId, string> {
+  const marks = new Map<EventId, string>();
+  for (const [index, fault] of past.scenario.faults.entries()) {
+    const mark = markOf(fault);
+    if (mark === undefined || !(told.includes(index) || originOf(past).ownFaults.includes(index))) continue;
+    for (const send of sendsHitBy(past.trace, index))
+      marks.set(send, [...new Set([marks.get(send) ?? mark, mark])].join(', '));
+  }
+  return marks;
+}
+
+export function markOf(fault: Fault): string | undefined {
+  return fault.kind === 'delay' ? `+${lengthText(fault.by)}` : fault.kind === 'duplicate' ? strings.twice : undefined;
+}
+
+/** Why a process has timed out: its last request, if that was lost, or else the lost reply to it. */
+export function lossBefore(past: Past, { event }: Moment): readonly EventId[] {
+  const { trace } = past;
+  const timer = event === undefined ? -1 : handlerOf(trace, event);
+  if (timer < 0 || trace.kind(timer) !== 'timer') return [];
+  const lane = trace.lane(timer);
+  for (let id = timer - 1; id >= Math.max(0, timer - LOOK_BACK); id -= 1) {
+    if (trace.lane(id) !== lane) continue;
+    if (trace.kind(id) === 'receive' || trace.kind(id) === 'restart') return [];
+    if (trace.kind(id) !== 'send' || isRoutine(past, id)) continue;
+    const end = fateOf(trace, id);
+    const way = end !== undefined && trace.kind(end) === 'receive' ? sendsOf(trace, end) : [id];
+    return way
+      .filter((send) => send === id || trace.to(send) === lane)
+      .filter((send) => trace.kind(fateOf(trace, send) ?? send) === 'lost');
+  }
+  return [];
+}
