@@ -52,9 +52,10 @@ const VALUES: Readonly<Partial<Record<string, Hue>>> = { green: 'epoch-5', yello
 
 /** The colours of terms, sides and values. None of them is the colour of a state. */
 const DATA_HUES = ['epoch-1', 'epoch-2', 'epoch-3', 'epoch-4', 'epoch-5', 'epoch-6'] as const;
-/** The order in which a picture's unused colours are given away. Words have one of the `CLEAREST`. */
-const CLEAREST = 4;
+/** The order in which they go to keys that are no numbers. */
 const SPARE_HUES = ['epoch-3', 'epoch-4', 'epoch-1', 'epoch-2', 'epoch-5', 'epoch-6'] as const;
+/** A word without a number has one of the first, which differ most. */
+const CLEAREST = 4;
 
 /** A key's usual colour. Keys that differ in their last number only, as `S1` and `S2` do, get different colours. */
 export function hueOf(key: ColorKey): Hue {
@@ -63,10 +64,10 @@ export function hueOf(key: ColorKey): Hue {
   if (named !== undefined) return named;
   const digits = /\d{0,9}$/.exec(text)?.[0] ?? '';
   if (digits === text) return DATA_HUES[(Number(digits) - 1) % DATA_HUES.length] ?? 'epoch-0';
+  if (digits !== '') return SPARE_HUES.at((Number(digits) - 1) % SPARE_HUES.length) ?? 'epoch-0';
   let hash = 0;
-  for (const character of text.slice(0, text.length - digits.length))
-    hash = (hash * 31 + character.charCodeAt(0)) % 9973;
-  return SPARE_HUES[(hash + Number(digits)) % CLEAREST] ?? 'epoch-0';
+  for (const character of text) hash = (hash * 31 + character.charCodeAt(0)) % 9973;
+  return SPARE_HUES[hash % CLEAREST] ?? 'epoch-0';
 }
 
 /**

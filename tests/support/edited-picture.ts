@@ -5,6 +5,7 @@ import { sendsHitBy } from '../../src/core/model/trace/fault-hits.ts';
 import { PALETTE } from '../../src/draw/palette.ts';
 import { linesOf } from '../../src/draw/scene/overlays/with-reason.ts';
 import { distanceToTrack, passesThrough, trackThrough } from '../../src/draw/track.ts';
+import { nameOf } from '../../src/story/names.ts';
 import { hasWord, VALUE } from './sentence-in-picture.ts';
 
 export const PICTURE_LAWS = {
@@ -14,6 +15,10 @@ export const PICTURE_LAWS = {
   labels: misplacedLabels,
   colors: sharedColors,
 };
+
+export function editedPictureDefects(picture, moment) {
+  return Object.values(PICTURE_LAWS).flatMap((law) => law(picture, moment));
+}
 
 function shapesOf({ ground, links, pointers, cards, focus, labels }) {
   return [
@@ -34,7 +39,9 @@ function wordsIn(picture) {
 function missingFromSentence(picture, moment) {
   const { run } = picture.input;
   const named = run.trace.lanes.filter((id) => moment.text.split(/[^\w.]|\.(?!\w)/).includes(id));
-  const isDrawn = (id) => picture.cards.some(({ content, shapes }) => content.id === id && shapes.length > 0);
+  const isDrawn = (id) =>
+    picture.cards.some(({ content, shapes }) => content.id === id && shapes.length > 0) ||
+    hasWord(wordsIn(picture), nameOf(picture.input.content.named, id));
   // A scene has no place for a time or a length that it was not built to show.
   const marked = Object.values(moment.phrases ?? {})
     .join(' | ')
@@ -95,16 +102,18 @@ function outsideFrame(picture) {
   });
 }
 
-/** No other arrow or link passes through the label of a numbered arrow, or is nearer to it. A tag touches its process. */
+/** No other arrow or link passes through the label of a numbered arrow, or is nearer to it unless it is tied to its own. A tag touches its process. */
 function misplacedLabels({ focus, links, cards, tags = [] }) {
   const ofArrows = focus
     .filter(({ shapes, weight }) => shapes.length > 0 && weight !== 'sibling')
-    .flatMap(({ box, words, step, points }) => {
+    .flatMap(({ box, words, step, points, shapes }) => {
       const alike = focus.filter((one) => one.words === words && one.step === step);
       const isOwnLink = ({ from, to }) =>
         alike.some((one) => [from, to].includes(one.from) && [from, to].includes(one.to));
       const foreign = [
-        ...focus.filter((one) => !alike.includes(one) && one.weight !== 'sibling').map((one) => one.points),
+        ...focus
+          .filter((one) => !alike.includes(one) && one.weight !== 'sibling')
+          .flatMap(({ arrow }) => arrow.filter((one) => !one.isHead && one.opacity !== 0.45).flatMap(linesOf)),
         ...links
           .filter((one) => one.shapes.length > 0 && !one.isEdge && !isOwnLink(one))
           .map(({ track }) => track.points),
@@ -112,7 +121,8 @@ function misplacedLabels({ focus, links, cards, tags = [] }) {
       const gapTo = (line) => distanceToTrack(centreOf(box), trackThrough(line));
       const own = Math.min(gapTo(points), ...alike.map((one) => gapTo(one.points)));
       if (foreign.some((line) => passesThrough(line, padded(box, -2)))) return `a line passes through "${words}"`;
-      return foreign.some((line) => gapTo(line) < own - 2) ? `"${words}" is nearer to another line` : [];
+      const isTied = shapes.some(({ kind }) => kind === 'path');
+      return !isTied && foreign.some((line) => gapTo(line) < own - 2) ? `"${words}" is nearer to another line` : [];
     });
   const ofTags = tags.flatMap(({ process, box, isApart }) => {
     const gapTo = (card) => distanceToBox(centreOf(box), card.box);

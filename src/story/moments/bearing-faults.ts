@@ -3,6 +3,7 @@
 import type { Fault, ProcessId, TrueTime } from '../../core/model/scenario.ts';
 import type { Trace } from '../../core/model/trace/trace.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
+import { isShown } from './fault-messages.ts';
 import type { Moment } from './moment-type.ts';
 
 export interface BearingFault {
@@ -29,15 +30,16 @@ const INSTANT: readonly Fault['kind'][] = [
 
 /** Those that begin or end at the moment, and the earlier ones that affect its process or one of the `involved`. */
 export function bearingFaults(
-  { scenario, trace }: Pick<Simulation, 'scenario' | 'trace'>,
+  run: Pick<Simulation, 'protocol' | 'scenario' | 'trace'>,
   moment: Moment,
   involved: readonly ProcessId[],
 ): readonly BearingFault[] {
+  const { scenario, trace } = run;
   if (scenario.faults.length === 0) return [];
   const isInvolved = (id: ProcessId) => id === '*' || id === moment.process || involved.includes(id);
   return [...timesOfFaults(trace, moment.at)].flatMap(([index, { begin, end }]): readonly BearingFault[] => {
     const fault = scenario.faults[index];
-    if (fault === undefined) return [];
+    if (fault === undefined || ('message' in fault && !isShown(run, moment, index))) return [];
     if (begin === moment.at || moment.faults?.includes(index)) return [{ index, fault, phase: 'begins' }];
     if (end === moment.at) return [{ index, fault, phase: 'ends' }];
     const isOver = end !== undefined || INSTANT.includes(fault.kind);

@@ -18,19 +18,25 @@ type Past = Pick<Simulation, 'trace' | 'protocol' | 'scenario'>;
 const LOOK_BACK = 2_000;
 
 /** The messages that the sentence tells as dropped, delayed or duplicated. */
-export function toldHits({ trace }: Past, { faults = [] }: Moment): readonly EventId[] {
-  return faults.flatMap((index) => sendsHitBy(trace, index).slice(0, 1));
+export function toldHits(past: Past, moment: Moment): readonly EventId[] {
+  return (moment.faults ?? []).flatMap((index) =>
+    isShown(past, moment, index) ? sendsHitBy(past.trace, index).slice(0, 1) : [],
+  );
 }
 
-/**
- * What was done to a message, by its send: "+600 ms" or "twice". A prepared fault only stages its run, so it is marked
- * at its own moment alone.
- */
-export function marksOfHits(past: Past, { faults: told = [] }: Moment): ReadonlyMap<EventId, string> {
+/** A prepared fault on a message only stages its run, so it is shown only where the sentence is its own. */
+export function isShown(past: Past, { event, faults = [] }: Moment, index: number): boolean {
+  const isOwnSentence =
+    faults.includes(index) && event !== undefined && ['fault', 'lost'].includes(past.trace.kind(event));
+  return isOwnSentence || originOf(past).ownFaults.includes(index);
+}
+
+/** What was done to a message, by its send: "+600 ms" or "twice". */
+export function marksOfHits(past: Past, moment: Moment): ReadonlyMap<EventId, string> {
   const marks = new Map<EventId, string>();
   for (const [index, fault] of past.scenario.faults.entries()) {
     const mark = markOf(fault);
-    if (mark === undefined || !(told.includes(index) || originOf(past).ownFaults.includes(index))) continue;
+    if (mark === undefined || !isShown(past, moment, index)) continue;
     for (const send of sendsHitBy(past.trace, index))
       marks.set(send, [...new Set([marks.get(send) ?? mark, mark])].join(', '));
   }

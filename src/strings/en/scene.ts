@@ -75,7 +75,6 @@ export const worksAgain = 'link works again';
 export const firesEarly = 'timer fires early';
 export const timersWait = 'timers wait';
 export const slowBy = (time: string) => `slow: +${time}`;
-export const lies = 'lies';
 export const backToNormal = 'back to normal';
 export const shownAt = (time: string) => `at ${time}`;
 export const repeated = (title: string, count: number) => `${title} ×${count}`;

@@ -1,4 +1,5 @@
 /** What the renderer adds from the run, and what the scenes of the gallery say at their telling moments. */
+
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { atOnce } from '../../../src/core/base/at-once.ts';
@@ -10,6 +11,7 @@ import { arrowAt, positionOf } from '../../../src/draw/scene/elements/travelling
 import { measureScene } from '../../../src/draw/scene/forms.ts';
 import { sceneInputOf } from '../../../src/draw/scene/input/scene-input.ts';
 import { arrange } from '../../../src/draw/scene/layout/arrange.ts';
+import { withLinks } from '../../../src/draw/scene/overlays/with-links.ts';
 import type { Shape } from '../../../src/draw/shapes.ts';
 import { FONTS, wrapped } from '../../../src/draw/text.ts';
 import { figureSvg } from '../../../src/media/picture-file.ts';
@@ -22,7 +24,7 @@ const words = (shapes: readonly Shape[] = []) =>
 function input(run: string | Simulation, ms: number) {
   const simulation = typeof run === 'string' ? galleryRun(run) : run;
   const moment = sceneInputOf(simulation, passingWorld(simulation, ms * 1000));
-  const picture = drawScene(moment, arrange(atOnce(measureScene(simulation)), SIZES.laptop));
+  const picture = withLinks(drawScene(moment, arrange(atOnce(measureScene(simulation)), SIZES.laptop)), moment);
   const card = (id: string) => picture.cards.find(({ content }) => content.id === id);
   return { ...picture, card, says: (id: string) => words(card(id)?.shapes) };
 }
@@ -185,7 +187,7 @@ describe('the scenes of the gallery', () => {
 
 describe('colours', () => {
   it('are what their names say, and differ from process to process', () => {
-    expect([hueOf('red'), hueOf('Blue'), hueOf(3), hueOf('3')]).toEqual(['red', 'epoch-4', 'epoch-3', 'epoch-3']);
+    expect([hueOf('red'), hueOf('Blue'), hueOf(3), hueOf('3')]).toEqual(['red', 'blue', 'epoch-3', 'epoch-3']);
     expect(new Set(['S1', 'S2', 'S3', 'S4', 'S5', 'S6'].map(hueOf)).size).toBe(6);
     expect(hueOf('constructor')).toMatch(/^epoch-/);
   });

@@ -78,7 +78,8 @@ describe.each([SIZES.laptop, SIZES.phone])('Raft at $width px', (size) => {
 
   it('gives letters to sides that no line parts', () => {
     const words = wordsIn(pageScene(runText(`${RAFT}\n@1s partition S1,S3/S2,S4,S5`), 1_000_000, size));
-    expect(words.flatMap((one) => /\b[AB]$/.exec(one) ?? [])).toEqual(['A', 'B', 'A', 'B', 'B']);
+    expect(words).toContain('partition: side A | side B');
+    expect(words.flatMap((one) => /(?<=^|^side )[AB]$/.exec(one) ?? [])).toEqual(['A', 'B', 'A', 'B', 'B']);
   });
 
   it('shows each term in its colour, and fills the leaders', () => {

@@ -1,17 +1,25 @@
 /**
- * Every scene of the gallery can be read: at its moments nothing overlaps, nothing is cut and no card moves. A test file
- * runs on one core, and this is the slowest law, so four files each take a share of the protocols.
+ * Every scene of the gallery can be read: at its moments nothing overlaps, nothing is cut and no card moves. After an
+ * edit, the page's picture still shows what its sentence says. A test file runs on one core, and this is the slowest law,
+ * so four files each take a share of the protocols.
  */
 
+import { range } from 'd3';
 import { describe, expect, it } from 'vitest';
 import { atOnce } from '../../../src/core/base/at-once.ts';
+import { printText } from '../../../src/core/scenario/text/print.ts';
 import { passingWorld } from '../../../src/core/sim/engine/simulation.ts';
 import { checkScene } from '../../../src/draw/scene/check-scene.ts';
 import { contentOf } from '../../../src/draw/scene/input/content.ts';
 import { protocols } from '../../../src/protocols/catalog.ts';
 import { figureTitles, isScene } from '../../../src/story/figure-titles.ts';
-import { keyMoment } from '../../../src/story/moments/moments.ts';
+import { keyMoment, moments } from '../../../src/story/moments/moments.ts';
+import { originOf } from '../../../src/story/origin.ts';
+import { clickedRun } from '../../support/clicked-runs.ts';
+import { editedPictureDefects } from '../../support/edited-picture.ts';
 import { galleryRun } from '../../support/gallery-run.ts';
+import { pageDrawer } from '../../support/page-scene.ts';
+import { casesPerProtocol, sampled } from '../../support/run-count.ts';
 import { defectsAlone, defectsOf, momentTimes, SIZES } from '../../support/scenes.ts';
 import { missingFromPictures } from '../../support/sentence-in-picture.ts';
 import { isBoundBy, isTested } from '../../support/tested-protocols.ts';
@@ -55,6 +63,42 @@ export function describeScenes(share: number): void {
       const world = passingWorld(simulation, opensAt);
       const given = contentOf(simulation, world, figure).scene;
       expect(checkScene(given, trace.lanes)).toMatchObject({ ok: true });
+    });
+  });
+
+  describeEditedPictures(mine.filter((one) => isTested(one.id) && isBoundBy('scene', one)));
+}
+
+/** Where arrows crowd, the best place for a label can lie on another line. At most this share of the pictures has one. */
+const MAX_CROSSED = 0.04;
+const CROSSED = 'a line passes through';
+
+function describeEditedPictures(tested: typeof protocols): void {
+  const cases = tested.flatMap(({ id }) => range(sampled(casesPerProtocol(4))).map((number) => ({ id, number })));
+  const counts = { pictures: 0, crossed: 0 };
+
+  describe.skipIf(cases.length === 0)('after an edit, on the page', () => {
+    it.each(cases)('$id $number shows what its sentences say', ({ id, number }) => {
+      const run = clickedRun(id, number);
+      const ids = figureTitles(run.protocol).map((one) => one.id);
+      const figure = [originOf(run).gallery?.view, ...ids].find((one) => one && isScene(run.protocol, one));
+      const defects = [SIZES.laptop, SIZES.phone].flatMap((size) => {
+        const draw = pageDrawer(run, size, figure);
+        return moments(run).flatMap((moment) => {
+          const found = editedPictureDefects(draw(moment.at), moment);
+          counts.pictures += 1;
+          counts.crossed += Number(found.some((one) => one.startsWith(CROSSED)));
+          return found
+            .filter((one) => !one.startsWith(CROSSED))
+            .map((one) => `${size.width} px, ${moment.at / 1000} ms: ${one}`);
+        });
+      });
+      expect(defects, printText(run.scenario, run.protocol)).toEqual([]);
+    });
+
+    // A few protocols are too small a sample for a share.
+    it.skipIf(tested.length < 10)('few labels lie on another line', () => {
+      expect(counts.crossed / counts.pictures).toBeLessThanOrEqual(MAX_CROSSED);
     });
   });
 }

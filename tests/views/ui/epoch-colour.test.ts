@@ -1,8 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { EPOCH_COLOURS, epochIndex } from '../../../src/views/ui/epoch-colour.ts';
+import { epochClass } from '../../../src/views/ui/epoch-colour.ts';
 
 describe('the colour of an epoch', () => {
   it('depends on its value alone and comes round again', () => {
-    expect([0, 1, 7, 8, 17, -1].map(epochIndex)).toEqual([0, 1, 7, 0, 1, EPOCH_COLOURS - 1]);
+    const numbers = [0, 1, 6, 7, 17, -1].map((epoch) => /epoch(\d)/.exec(epochClass(epoch))?.[1]);
+    expect(numbers).toEqual(['0', '1', '6', '1', '5', '1']);
   });
 });

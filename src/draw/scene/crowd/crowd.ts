@@ -13,7 +13,7 @@ import { drawFocus } from '../elements/focus.ts';
 import { drawGroups } from '../elements/groups.ts';
 import { initialOccupied } from '../elements/labels.ts';
 import type { Ends } from '../elements/lanes.ts';
-import { type DrawnLink, drawLinks, underArrows } from '../elements/links.ts';
+import { type DrawnLink, drawLinks, underArrows, withFaultyLinks } from '../elements/links.ts';
 import { drawPointers } from '../elements/pointers.ts';
 import { isSlide, presenceOf } from '../elements/presence.ts';
 import { drawFlights } from '../elements/travelling.ts';
@@ -93,15 +93,9 @@ function isCloseUp({ only }: SceneInput): boolean {
   return only !== undefined && only.length <= 2;
 }
 
-function drawCrowd(
-  input: SceneInput,
-  layout: CrowdLayout,
-  board: Board,
-  forWalls: WallBoard,
-): Pick<
-  Picture,
-  'ground' | 'sides' | 'between' | 'links' | 'showsLinks' | 'pointers' | 'cards' | 'labels' | 'focus' | 'flights'
-> {
+type Drawn = Omit<Picture, 'frame' | 'scale' | 'dots'>;
+
+function drawCrowd(input: SceneInput, layout: CrowdLayout, board: Board, forWalls: WallBoard): Drawn {
   const { run, world, content } = input;
   const idle = content.cards.filter((card) => presenceOf(card, input, board.needs) !== 'full').map(({ id }) => id);
   const isOmitted = (id: string) => input.standsAlone && idle.includes(id);
@@ -129,7 +123,10 @@ function drawCrowd(
   const hasEdges = board.needs.scene.crowd?.links !== undefined;
   // Labels keep off the edges where they can.
   if (hasEdges) occupied.arrows.push(...[...board.routes.values()].map(({ waypoints }) => waypoints));
-  const focus = drawFocus(alongChords(layout, input.focus.filter(isDrawn), hasEdges), occupied);
+  const focus = drawFocus(
+    alongChords(layout, input.focus.filter(isDrawn), hasEdges),
+    withFaultyLinks(occupied, input, board),
+  );
   const pointers = drawPointers(content.pointers.filter(isDrawn), world, board, occupied);
   const isBare = hidesLinks(board.needs);
   const links = drawLinks(input, { board, focus, occupied: isSlide(input) ? occupied : { ...occupied, arrows: [] } })

@@ -22,7 +22,7 @@ import { drawHashRing, drawRule } from './hash-ring.ts';
 import { drawKey } from './key.ts';
 import { initialOccupied } from './labels.ts';
 import { alongRoutes, boardFor, type Ends } from './lanes.ts';
-import { drawLinks, underArrows } from './links.ts';
+import { drawLinks, underArrows, withFaultyLinks } from './links.ts';
 import { drawPointers } from './pointers.ts';
 import { presenceOf, showsTimer } from './presence.ts';
 import { drawFlights } from './travelling.ts';
@@ -63,7 +63,7 @@ export function drawScene(input: SceneInput, arrangement: Arrangement): Picture 
     occupied,
   );
   const walls = drawWalls(input, board, occupied);
-  const focus = drawFocus(alongRoutes(input.focus.filter(isDrawn), board), occupied);
+  const focus = drawFocus(alongRoutes(input.focus.filter(isDrawn), board), withFaultyLinks(occupied, input, board));
   const isDoubled = ({ from, to }: Ends) => focus.some((arrow) => arrow.from === from && arrow.to === to);
   const lasting = content.pointers.filter((one) => isDrawn(one) && (one.label !== '' || !isDoubled(one)));
   const pointers = drawPointers(lasting, world, board, occupied);

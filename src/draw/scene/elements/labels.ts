@@ -23,6 +23,8 @@ export interface Occupied {
   readonly arrows: (readonly Point[])[];
   /** The lines of partitions, at which lost messages end. */
   readonly walls: Segment[];
+  /** The links that will be drawn with a fault. The labels of arrows keep off them. */
+  readonly faulty?: readonly (readonly Point[])[];
   /** What the picture adds to the cost of a place for an arrow's label. */
   readonly costOf?: (box: Box, track: Track) => number;
 }

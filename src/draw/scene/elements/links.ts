@@ -17,7 +17,7 @@ import type { LinkState } from '../../../core/sim/world.ts';
 import { line, type Shape } from '../../shapes.ts';
 import { distanceToTrack, pointOn, type Track, trackOf, trackThrough } from '../../track.ts';
 import type { Run } from '../input/content.ts';
-import { isInForce, partitionedLinks, separates, walledAt } from '../input/partitions.ts';
+import { areSeparated, isInForce, partitionedLinks, separates, walledAt } from '../input/partitions.ts';
 import type { SceneInput } from '../input/scene-input.ts';
 import type { Route } from '../layout/arrangement.ts';
 import { pairKey } from '../needs/space-needs.ts';
@@ -94,6 +94,18 @@ export function drawLinks({ run, world, focus }: SceneInput, options: LinkOption
     hasSharedLabel ||= oneWay !== undefined && drawn.label.length > 0 && changed.size > MAX_LABELS;
     return drawn;
   });
+}
+
+/** Adds the links that are cut or degraded, and that no arrow of the focus runs along. A wall leaves no links. */
+export function withFaultyLinks(occupied: Occupied, { run, world, focus }: SceneInput, board: Board): Occupied {
+  if (focus.length === 0 || !run.scenario.faults.some(({ kind }) => kind === 'cut' || kind === 'degrade'))
+    return occupied;
+  const changed = changedByPair(world.links);
+  const faulty = [...board.routes]
+    .filter(([key, { a, b }]) => changed.has(key) && !areSeparated(run.scenario.faults, a, b, world.at))
+    .filter(([key]) => !focus.some(({ from, to }) => pairKey(from, to) === key))
+    .map(([, route]) => linkAlong(route, run, board).track.points);
+  return { ...occupied, faulty };
 }
 
 /** The directions that are cut or degraded, by `pairKey`. */

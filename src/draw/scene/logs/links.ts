@@ -130,6 +130,8 @@ function drawParted(link: Link, options: PartitionOptions): Link {
   const { from, to, track } = link;
   const isWalled = separates(walledAt(input.run.scenario.faults, input.world.at), from, to);
   if (isWalled && scatteredSides(input, layout) !== undefined) return link;
+  const isRinged = input.content.cards.some(({ id, fault }) => fault === 'cutOff' && (id === from || id === to));
+  if (isRinged && !isWalled && input.focus.length > 0) return link;
   if (areNeighbours(layout, link))
     return isWalled ? { ...link, shapes: drawWall(pathThrough(wallAcross(link, options))) } : dotted(link);
   if (omitted.includes(from) || omitted.includes(to) || (track.points.length > 2 && layout.logs.includes(to)))

@@ -15,7 +15,7 @@ import { type CardContent, FAULT_WORDS } from '../input/content.ts';
 import { sideLetter } from '../input/partitions.ts';
 import type { SceneInput } from '../input/scene-input.ts';
 import type { Picture } from '../picture.ts';
-import type { Tag } from './tags.ts';
+import type { Tag } from './tag.ts';
 import { healedPairs, isAmong } from './with-links.ts';
 
 type OfProcess = Extract<Fault, { readonly process: string }>;

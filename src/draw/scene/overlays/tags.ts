@@ -8,9 +8,8 @@ import type { Tiers } from '../../../core/scene/scene.ts';
 import { DEFAULT_QUEUE } from '../../../core/sim/engine/service.ts';
 import type { Hue } from '../../colors.ts';
 import { hasWords } from '../../shapes.ts';
-import type { Track } from '../../track.ts';
 import type { DrawnCard } from '../elements/card.ts';
-import { type Emphasis, emphasisOf } from '../elements/emphasis.ts';
+import { emphasisOf } from '../elements/emphasis.ts';
 import { isSlide, namedIn } from '../elements/presence.ts';
 import type { Content } from '../input/content.ts';
 import { type CardContent, FAULT_WORDS, hasChanged, NOTHING, type RowContent } from '../input/content.ts';
@@ -20,20 +19,7 @@ import { isAtRest } from '../input/scene-input.ts';
 import { singleText } from '../layout/row-size.ts';
 import type { Picture } from '../picture.ts';
 import { faultTags, labelOf } from './fault-tags.ts';
-
-export interface Tag {
-  /** undefined: it is about the network or the whole picture, and stands wherever there is room. */
-  readonly of: CardContent | undefined;
-  /** Lines on which it stands, if it is about links. */
-  readonly along?: readonly Track[];
-  readonly hue: Hue;
-  /** The first that fits at the process is drawn. */
-  readonly wordings: readonly { readonly words: string; readonly bars?: number }[];
-  /** `strong`: the sentence tells it. `quiet`: it is from long ago, and at a bystander. */
-  readonly emphasis?: Emphasis;
-  /** Without room at its process it is left out. Others then name the process, and stand anywhere. */
-  readonly isOptional?: boolean;
-}
+import type { Tag } from './tag.ts';
 
 /** A queue has a bar for each message, up to this many. */
 const MAX_BARS = 8;
@@ -55,6 +41,7 @@ export function tagsOf(picture: Picture, input: SceneInput): readonly Tag[] {
     ...cards.flatMap((card) => (showsState && nameTag(card, input)) || []),
     ...cards.flatMap((card) => clockTag(card, picture, input) ?? []),
     ...(showsState ? cards : []).flatMap((card) => leftOutTags(card, named.includes(card.content.id), input)),
+    ...undrawnTag(named, picture, input),
     ...shown.filter(({ id }) => between.includes(id)).map(betweenTag),
   ];
 }
@@ -64,6 +51,14 @@ function sideTag(of: CardContent, sides: Tiers, { content }: SceneInput): Tag | 
   if (side < 0) return undefined;
   const letter = sideLetter(side);
   return { of, hue: sideHue(content, side), wordings: [{ words: strings.side(letter) }, { words: letter }] };
+}
+
+/** A small picture has no room for every client. */
+function undrawnTag(named: readonly string[], { cards }: Picture, { content, only }: SceneInput): readonly Tag[] {
+  const isDrawn = (id: string) => cards.some((card) => card.content.id === id);
+  const names = content.cards.filter(({ id }) => named.includes(id) && !isDrawn(id)).map(({ name }) => name);
+  const wordings = [{ words: `${strings.notDrawn} ${names.join(', ')}` }];
+  return names.length > 0 && only === undefined ? [{ of: undefined, hue: 'epoch-0', wordings, emphasis: 'quiet' }] : [];
 }
 
 /** Its place would suggest that it is on one side. */

@@ -21,7 +21,8 @@ import { withEmphasis } from '../elements/emphasis.ts';
 import { isClear, isFree, type Occupied, placesOn } from '../elements/labels.ts';
 import type { SceneInput } from '../input/scene-input.ts';
 import type { Picture } from '../picture.ts';
-import { sideHue, type Tag, tagsOf } from './tags.ts';
+import type { Tag } from './tag.ts';
+import { sideHue, tagsOf } from './tags.ts';
 import { occupiedIn } from './with-reason.ts';
 
 /** How far the tint of a side reaches beyond a process. */

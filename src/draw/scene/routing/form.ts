@@ -14,7 +14,7 @@ import { drawFocus } from '../elements/focus.ts';
 import { drawHashRing, drawRule } from '../elements/hash-ring.ts';
 import { initialOccupied, isClear, type Occupied } from '../elements/labels.ts';
 import { alongRoutes, type Ends } from '../elements/lanes.ts';
-import { drawLinks, underArrows } from '../elements/links.ts';
+import { drawLinks, underArrows, withFaultyLinks } from '../elements/links.ts';
 import { drawPointers } from '../elements/pointers.ts';
 import { drawFlights } from '../elements/travelling.ts';
 import { drawWalls } from '../elements/walls.ts';
@@ -65,7 +65,7 @@ function drawRouting(input: SceneInput, board: RoutingBoard): Picture {
   const ring = drawHashRing({ ...content, cards: [] }, board, occupied);
   const reserved = new Map(cards.map((card) => [card.content.id, { reserved: card.box }]));
   const walls = drawWalls(input, { ...board, cards: reserved }, occupied);
-  const focus = drawFocus(alongRoutes(input.focus.filter(isDrawn), board), occupied);
+  const focus = drawFocus(alongRoutes(input.focus.filter(isDrawn), board), withFaultyLinks(occupied, input, board));
   const isExtra = (ends: Ends) => isDrawn(ends) && !focus.some(({ from, to }) => from === ends.from && to === ends.to);
   const pointers = drawPointers(content.pointers.filter(isExtra), world, board, occupied);
   const wayOf = ({ from, to }: Ends) =>

@@ -13,7 +13,7 @@ import { emphasisOf, outlineOf, withEmphasis } from '../elements/emphasis.ts';
 import { drawFocus } from '../elements/focus.ts';
 import { initialOccupied } from '../elements/labels.ts';
 import { alongRoutes, type Ends } from '../elements/lanes.ts';
-import { drawLinks, HEALTHY_LINK, underArrows } from '../elements/links.ts';
+import { drawLinks, HEALTHY_LINK, underArrows, withFaultyLinks } from '../elements/links.ts';
 import { drawFlights } from '../elements/travelling.ts';
 import { drawWalls } from '../elements/walls.ts';
 import type { CardContent } from '../input/content.ts';
@@ -76,7 +76,7 @@ function drawPicture(input: SceneInput, board: TreeBoard): Picture {
   );
   const aboveLinks = { ...below, height: centreOf(boundsOf([...board.boxes.values()])).y - top };
   const walls = drawWalls(input, { ...board, cards: reserved }, { ...occupied, frame: aboveLinks });
-  const focus = drawFocus(alongRoutes(input.focus.filter(isDrawn), board), occupied);
+  const focus = drawFocus(alongRoutes(input.focus.filter(isDrawn), board), withFaultyLinks(occupied, input, board));
   const links = drawLinks(input, { board, occupied, focus })
     .filter(isDrawn)
     .map((link) => (link.fault === '' ? { ...link, shapes: [line(link.track.points, HEALTHY_LINK)] } : link));
