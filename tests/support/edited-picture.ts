@@ -74,11 +74,14 @@ const FAULT_WORDS = {
 
 /** A fault that the sentence tells is named in the picture. A message's fault has an arrow in the colour of faults. */
 function undrawnFaults(picture) {
-  const { run, moment, about } = picture.input;
+  const { run, world, moment, about } = picture.input;
   const drawn = wordsIn(picture);
   return about.faults.flatMap(({ fault, index, phase }) => {
     if (phase === 'ends' && ['partition', 'cut', 'isolate'].includes(fault.kind))
-      return /heal|works again|connected/.test(drawn) || /cut|partition/i.test(drawn) ? [] : 'the healing is not drawn';
+      return /healed|works again|connected again/.test(drawn) ||
+        world.links.some(({ cut, degraded }) => cut || degraded)
+        ? []
+        : 'the healing is not drawn';
     if (phase !== 'begins' && fault.kind !== 'wipe') return [];
     if (FAULT_WORDS[fault.kind]?.test(drawn) === false) return `the ${fault.kind} is not named`;
     // A chart has only the messages that its protocol draws.
@@ -103,7 +106,7 @@ function outsideFrame(picture) {
 }
 
 /** No other arrow or link passes through the label of a numbered arrow, or is nearer to it unless it is tied to its own. A tag touches its process. */
-function misplacedLabels({ focus, links, cards, tags = [] }) {
+function misplacedLabels({ focus, links, pointers, cards, tags = [] }) {
   const ofArrows = focus
     .filter(({ shapes, weight }) => shapes.length > 0 && weight !== 'sibling')
     .flatMap(({ box, words, step, points, shapes }) => {
@@ -121,7 +124,7 @@ function misplacedLabels({ focus, links, cards, tags = [] }) {
       const gapTo = (line) => distanceToTrack(centreOf(box), trackThrough(line));
       const own = Math.min(gapTo(points), ...alike.map((one) => gapTo(one.points)));
       if (foreign.some((line) => passesThrough(line, padded(box, -2)))) return `a line passes through "${words}"`;
-      const isTied = shapes.some(({ kind }) => kind === 'path');
+      const isTied = pointers.some(({ label }) => label === shapes[0].label);
       return !isTied && foreign.some((line) => gapTo(line) < own - 2) ? `"${words}" is nearer to another line` : [];
     });
   const ofTags = tags.flatMap(({ process, box, isApart }) => {

@@ -78,10 +78,11 @@ function describeEditedPictures(tested: typeof protocols): void {
   const counts = { pictures: 0, crossed: 0 };
 
   describe.skipIf(cases.length === 0)('after an edit, on the page', () => {
-    it.each(cases)('$id $number shows what its sentences say', ({ id, number }) => {
+    it.for(cases)('$id $number shows what its sentences say', ({ id, number }, { skip }) => {
       const run = clickedRun(id, number);
-      const ids = figureTitles(run.protocol).map((one) => one.id);
-      const figure = [originOf(run).gallery?.view, ...ids].find((one) => one && isScene(run.protocol, one));
+      const figure = originOf(run).gallery?.view ?? figureTitles(run.protocol)[0].id;
+      // The timeline has a law of its own.
+      if (!isScene(run.protocol, figure)) skip();
       const defects = [SIZES.laptop, SIZES.phone].flatMap((size) => {
         const draw = pageDrawer(run, size, figure);
         return moments(run).flatMap((moment) => {

@@ -1,21 +1,9 @@
-/** Places the label of each focus step (its number and text) beside one of its arrows, avoiding overlaps. */
-
-import { least as nearest } from 'd3';
-import {
-  type Box,
-  boxAt,
-  centreOf,
-  distanceToBox,
-  overlaps,
-  type Point,
-  padded,
-  type Size,
-} from '../../../core/base/geometry.ts';
+import { type Box, boxAt, centreOf, distanceToBox, overlaps, padded, type Size } from '../../../core/base/geometry.ts';
 import type { Color } from '../../colors.ts';
 import { besideTrack, cheapestPlace } from '../../label-place.ts';
-import { circle, labelled, line, rect, type Shape, text } from '../../shapes.ts';
+import { circle, labelled, rect, type Shape, text } from '../../shapes.ts';
 import { balanced, FONTS, type Font, textWidth } from '../../text.ts';
-import { distanceToTrack, passesThrough, pointOn, type Track } from '../../track.ts';
+import { distanceToTrack, passesThrough, type Track } from '../../track.ts';
 import { isClear, type Occupied } from './labels.ts';
 
 export interface Label {
@@ -46,7 +34,6 @@ const COST = {
   onLine: 3,
   farther: 0.9,
   ambiguous: 4,
-  misleading: 3,
   coversArrow: 9,
   coversHead: 14,
   wordless: 60,
@@ -115,8 +102,7 @@ function overlapCost({ box, track }: LabelPlace, { tracks }: Label, occupied: Oc
   let cost = occupied.costOf?.(box, track) ?? 0;
   for (const points of new Set([...occupied.arrows, ...(occupied.faulty ?? [])])) {
     const isOwn = tracks.some((own) => own.points === points);
-    const gap = isOwn ? Infinity : distanceToTrack(middle, { points, length: 0 });
-    if (gap < far + 4) cost += COST.ambiguous + (gap < far ? COST.misleading : 0);
+    if (!isOwn && distanceToTrack(middle, { points, length: 0 }) < far + 4) cost += COST.ambiguous;
     if (!passesThrough(points, around)) continue;
     cost += isOwn ? COST.onLine : COST.coversArrow;
     if (distanceToBox(points.at(-1) ?? middle, box) < HEAD) cost += COST.coversHead;
@@ -172,20 +158,6 @@ function sizeOf(label: Label, lines: readonly string[]): Size {
     width: words + (padding + (step === undefined ? 0 : EM.number)) * fontSize,
     height: (lines.length * EM.line + padding) * fontSize,
   };
-}
-
-/** A label that stands nearer to another line than to its own arrows is tied to its arrow. */
-export function drawTie({ tracks, color }: Label, { box, track }: LabelPlace, occupied: Occupied): readonly Shape[] {
-  const middle = centreOf(box);
-  const own = Math.min(...tracks.map((one) => distanceToTrack(middle, one)));
-  const isNearer = (points: readonly Point[]) => distanceToTrack(middle, { points, length: 0 }) < own - 1;
-  if (![...occupied.arrows, ...(occupied.faulty ?? [])].some(isNearer)) return [];
-  const foot =
-    nearest(
-      SHARES.map((share) => pointOn(track, share)),
-      (point) => distanceToBox(point, box),
-    ) ?? middle;
-  return [line([middle, foot], { stroke: color, strokeWidth: 1.2 }), circle(foot, 3, { fill: color })];
 }
 
 export function drawLabel(label: Label, { box, lines }: LabelPlace): readonly Shape[] {

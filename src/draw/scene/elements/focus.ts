@@ -4,12 +4,12 @@ import * as strings from '#strings/scene.ts';
 import { type Box, boxAt, distanceToBox, type Point } from '../../../core/base/geometry.ts';
 import type { EventId } from '../../../core/model/trace/trace-event.ts';
 import { type Color, hueNamedIn } from '../../colors.ts';
-import { labelled, line, type Shape } from '../../shapes.ts';
+import { line, type Shape } from '../../shapes.ts';
 import { FONTS } from '../../text.ts';
 import { pointOn, type Track, trackThrough, upTo, upToWall } from '../../track.ts';
 import type { FocusArrow } from '../input/focus-arrows.ts';
 import { drawArrow, drawCross, headOf } from './arrow.ts';
-import { drawLabel, drawTie, type Label, placeLabels } from './focus-labels.ts';
+import { drawLabel, type Label, placeLabels } from './focus-labels.ts';
 import type { Occupied } from './labels.ts';
 
 export interface RoutedArrow extends FocusArrow {
@@ -97,7 +97,7 @@ export function drawFocus(
       color: colorOf(arrow),
       box: own?.box ?? boxAt(pointOn(track, 0.5), { width: 14, height: 14 }),
       arrow: drawLine(arrow, track, end, unit),
-      shapes: label && own ? [...labelled(label.words, drawTie(label, own, occupied)), ...drawLabel(label, own)] : [],
+      shapes: label && own ? drawLabel(label, own) : [],
       lacksWords: label?.isOptional === false && !place?.lines.length,
       cost: own?.cost ?? 0,
     };

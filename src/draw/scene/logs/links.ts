@@ -7,7 +7,7 @@ import type { ProcessId } from '../../../core/model/scenario.ts';
 import type { Tiers } from '../../../core/scene/scene.ts';
 import { besideTrack } from '../../label-place.ts';
 import { line, pathThrough, type Shape } from '../../shapes.ts';
-import { pointOn, type Segment, trackThrough } from '../../track.ts';
+import { linesCross, pointOn, type Segment, trackThrough } from '../../track.ts';
 import { pillSize } from '../elements/arrow.ts';
 import type { DrawnFocus } from '../elements/focus.ts';
 import { type Occupied, placesBeside, placesOn } from '../elements/labels.ts';
@@ -26,6 +26,7 @@ import { isSlide, presenceOf } from '../elements/presence.ts';
 import { drawWall, drawWallName } from '../elements/walls.ts';
 import { areSeparated, partitionedLinks, separates, walledAt } from '../input/partitions.ts';
 import type { SceneInput } from '../input/scene-input.ts';
+import { otherMessages } from '../input/scene-input.ts';
 import { layoutNeeds, pairKey, type SpaceNeeds } from '../needs/space-needs.ts';
 import { healedPairs, isAmong } from '../overlays/with-links.ts';
 import type { LogsLayout } from './layout.ts';
@@ -140,6 +141,11 @@ function drawParted(link: Link, options: PartitionOptions): Link {
   // The link of a card runs into a short piece of wall.
   const { at, normal } = besideTrack(track, 0.5, { width: 0, height: 0 }, 0);
   const piece = [-OVERHANG, OVERHANG].map((by) => ({ x: at.x + by * normal.x, y: at.y + by * normal.y }));
+  // A lost message has its own cross, and must not seem to pass the wall.
+  const isPassed =
+    options.focus.some(({ points }) => linesCross(points, piece)) ||
+    isAmong([...input.focus, ...otherMessages(input)], link);
+  if (isPassed) return dotted(link);
   return { ...link, shapes: [...dotted(link).shapes, ...drawWall(pathThrough(piece))] };
 }
 

@@ -87,8 +87,9 @@ function wordsOfFault(fault: OfProcess, phase: BearingFault['phase'], card: Card
   switch (fault.kind) {
     case 'crash':
     case 'pause':
-    case 'isolate':
       return phase === 'over' ? (card.fault ? undefined : strings.hasRestarted) : card.fault && FAULT_WORDS[card.fault];
+    case 'isolate':
+      return phase === 'begins' || card.fault === 'cutOff' ? strings.cutOff : undefined;
     case 'restart':
       return card.fault ? undefined : phase === 'over' ? strings.hasRestarted : strings.restarted;
     case 'wipe':

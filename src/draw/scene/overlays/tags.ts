@@ -102,7 +102,7 @@ function clockTag(card: DrawnCard, picture: Picture, input: SceneInput): Tag | u
     return undefined;
   const isTold = isAtRest(input) && input.about.faults.some(({ fault, phase }) => phase === 'begins' && isClock(fault));
   const emphasis = isTold && input.world.at > 0 ? 'strong' : emphasisOf(of, input) === 'quiet' ? 'quiet' : 'plain';
-  return { of, hue: 'fault', wordings: [{ words }, { words: of.clock }], emphasis };
+  return { of, hue: 'fault', wordings: isTold ? [{ words }] : [{ words }, { words: of.clock }], emphasis };
 }
 
 /** A fault is always told. A role, a note and changed rows are told of a process that the sentence names. */

@@ -13,6 +13,7 @@ import { markableScene } from './markable-scene.ts';
 import { withLinks } from './with-links.ts';
 import { occupiedIn, withReason } from './with-reason.ts';
 import { withTags } from './with-tags.ts';
+import { withTies } from './with-ties.ts';
 import { withoutAccent } from './without-accent.ts';
 
 /** The size of a note's words, relative to the smallest text. */
@@ -28,6 +29,7 @@ function pictureWithMarks(picture: Picture, input: SceneInput, size: Size): Pict
   const quiet = {
     ...picture,
     labels: kept(picture.labels),
+    pointers: kept(picture.pointers),
     links: picture.links.map((link) => ({ ...link, label: kept(link.label) })),
     cards: picture.cards.map((card) => ({ ...card, shapes: kept(card.shapes) })),
     focus: picture.focus.map((arrow) => ({ ...arrow, shapes: kept(arrow.shapes) })),
@@ -44,7 +46,7 @@ export function annotated(form: Form): Form {
     arrange(needs, size, places) {
       const draw = form.arrange(needs, size, places);
       return (input) => {
-        const tagged = withTags(withLinks(draw(input), input), input, size);
+        const tagged = withTags(withTies(withLinks(draw(input), input)), input, size);
         return pictureWithMarks(withoutAccent(withReason(tagged, input, size), input), input, size);
       };
     },

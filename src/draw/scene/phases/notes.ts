@@ -68,7 +68,9 @@ function stopBox(stop: Stop, grid: Grid): Box | undefined {
 
 /** One word for the crosses of each band. */
 export function drawLosses(arrows: readonly DrawnFocus[], grid: Grid, occupied: Occupied): readonly Shape[] {
-  const crosses = arrows.flatMap(({ fate, cross }) => (fate === 'lost' && cross ? centreOf(cross) : []));
+  const crosses = arrows.flatMap(({ fate, cross, words }) =>
+    fate === 'lost' && words === '' && cross ? centreOf(cross) : [],
+  );
   const far = (ems(strings.lost) / 2 + 1) * grid.em;
   return grid.columns.flatMap(({ box }) => {
     const own = crosses.filter(({ x }) => x > box.x && x < box.x + box.width);

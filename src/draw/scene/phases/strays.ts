@@ -33,7 +33,11 @@ export function straysOf(story: Story, grid: Grid, drawn: readonly RoutedArrow[]
     const em = Math.min(grid.em, footer.height / 1.5);
     const width = (ems(outside?.name ?? '') + 1) * em;
     const start = xBefore(story, grid, message.send, from);
-    const x = clamp(start + SLANT * grid.em, footer.x + width / 2, footer.x + footer.width - width / 2);
+    const x = clamp(
+      start + SLANT * grid.em,
+      footer.x + width / 2,
+      footer.x + footer.width - Math.max(width / 2, grid.em),
+    );
     const centre = { x, y: footer.y + footer.height / 2 };
     const yOf = (id: string) => (id === outside?.id ? footer.y : grid.yOf(id));
     const points = [
