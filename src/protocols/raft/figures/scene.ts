@@ -2,7 +2,7 @@
 
 import * as words from '#strings/scene.ts';
 import { type EventId, type RunSoFar, type Scenario, stateOf, statesIn, type World } from '../../../core/sim/define.ts';
-import { type Card, type Cell, cardsOf, clientCard, type Scene } from '../../../draw/scene/parts.ts';
+import { type Card, type Cell, cardsOf, clientCard, type Row, type Scene } from '../../../draw/scene/parts.ts';
 import { compactedIndex, entryAt, lastIndex, termAt } from '../algorithm/log.ts';
 import { raftProcess } from '../algorithm/machine.ts';
 import { payloadAt } from '../algorithm/messages.ts';
@@ -59,9 +59,16 @@ export function heldCaption(caption: string, payload: unknown): string {
   return typeof term === 'number' ? strings.inTerm(caption, term) : caption;
 }
 
-/** Where reads skip the log, the scene shows the values that each server would answer, and not its log. */
+/**
+ * Where a stream of reads skips the log, the scene shows the values that each server would answer, and not its log.
+ * A single read does not count: a press adds one, and must not replace the figure.
+ */
 export function isAboutReads({ options, workload }: Scenario): boolean {
-  return (options.reads ?? 'log') !== 'log' && workload.some(({ op }) => op === 'read');
+  return skipsLog(options) && workload.some(({ op, when }) => op === 'read' && !('at' in when));
+}
+
+function skipsLog({ reads = 'log' }: { readonly reads?: unknown }): boolean {
+  return reads !== 'log';
 }
 
 function asClient(card: Card): Card {
@@ -110,14 +117,22 @@ function serverCard(state: RaftContext, first: number, role: unknown, showsVotes
   const votes = words.countOf(votesOf(state).granted.length, voterCount(state));
   // Once a term has entries, its election plays no part any more.
   const isSettled = !showsVotes && termAt(log, lastIndex(log)) === term && role !== 'pre-candidate';
+  const election =
+    role === 'candidate' || role === 'pre-candidate' || (role === 'leader' && log.configured === null)
+      ? { label: words.votes, value: isSettled ? null : votes }
+      : { label: strings.votedFor, value: isSettled ? null : votedFor, stable: keepsVote(state) };
   return {
     color: term,
     rows: [
       { label: strings.term, value: term, stable: keepsTerm(state) },
-      role === 'candidate' || role === 'pre-candidate' || (role === 'leader' && log.configured === null)
-        ? { label: words.votes, value: isSettled ? null : votes }
-        : { label: strings.votedFor, value: isSettled ? null : votedFor, stable: keepsVote(state) },
+      isSettled && skipsLog(state.self.options) ? storedRow(state) : election,
       { label: strings.log, cells: logCells(state, first), stable: keepsLog(state) },
     ],
   };
+}
+
+/** The values that the server would answer. They have no colour, since the colours beside the logs are terms. */
+function storedRow({ state }: RaftContext): Row {
+  const values = state.values.entries().map(([key, value]) => `${key}=${value}`);
+  return { label: strings.stores, value: values.slice(0, SHOWN.values).join(' ') || null };
 }

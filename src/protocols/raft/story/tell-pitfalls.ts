@@ -16,7 +16,6 @@ import {
 import { hasOwnCommit, preparesReads } from '../algorithm/reads.ts';
 import { followerCommit, hasPrevious } from '../algorithm/replication.ts';
 import { longestTimeout } from '../algorithm/state.ts';
-import { isAboutReads } from '../figures/scene.ts';
 import * as strings from '../strings.ts';
 import { ofIgnoredRequest, ofPreVoteReply } from './bound-voters.ts';
 import { committedIndex, RECENT, serverIn } from './cluster.ts';
@@ -56,7 +55,8 @@ function ofUncheckedCommit({ who, detail, scenario, past, event, world, decided 
 
 /** A new leader's no-op brings its state up to what earlier leaders have committed. */
 function ofFirstCommit({ who, detail, scenario, past, event, world }: AtIndex): Telling | undefined {
-  if (!isAboutReads(scenario) || !['read-index', 'lease'].includes(String(scenario.options.reads))) return undefined;
+  const hasReads = scenario.workload.some(({ op }) => op === 'read');
+  if (!hasReads || !['read-index', 'lease'].includes(String(scenario.options.reads))) return undefined;
   if (past.word(past.cause(event.id)) !== 'AppendEntriesReply') return undefined;
   const known = stepsIn('commit', past, { process: who, latest: 2 }).at(-2)?.detail.index ?? 0;
   const committed = committedIndex(past.prefix(event.id));
