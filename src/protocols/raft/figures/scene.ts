@@ -1,7 +1,15 @@
 /** Each server's term, vote and latest entries. */
 
 import * as words from '#strings/scene.ts';
-import { type EventId, type RunSoFar, type Scenario, stateOf, statesIn, type World } from '../../../core/sim/define.ts';
+import {
+  type EventId,
+  type RunSoFar,
+  type Scenario,
+  stateOf,
+  statesIn,
+  type Trace,
+  type World,
+} from '../../../core/sim/define.ts';
 import { type Card, type Cell, cardsOf, clientCard, type Row, type Scene } from '../../../draw/scene/parts.ts';
 import { compactedIndex, entryAt, lastIndex, termAt } from '../algorithm/log.ts';
 import { raftProcess } from '../algorithm/machine.ts';
@@ -46,17 +54,33 @@ export function scene(world: World, { trace, scenario }: RunSoFar): Scene {
   };
 }
 
-/** Where reads depend on it, the answer to a heartbeat says what it means for them. */
+/** A refusal names a higher term. Where reads depend on it, the answer to a heartbeat says what it means for them. */
 export function sceneCaption(send: EventId, { scenario, trace }: RunSoFar): string | undefined {
+  const refusal = refusalByTerm(send, trace);
+  if (refusal !== undefined) return refusal;
   const reply = payloadAt('AppendEntriesReply', trace, send);
   if (!reply?.success || reply.match > reply.prevIndex) return undefined;
   const { reads } = scenario.options;
   return reads === 'lease' ? strings.grantsLease : reads === 'read-index' ? strings.stillLeads : undefined;
 }
 
+/** The words of a reply that refuses a request of an earlier term (§5.1). */
+function refusalByTerm(send: EventId, trace: Trace): string | undefined {
+  const append = payloadAt('AppendEntriesReply', trace, send);
+  const vote = payloadAt('RequestVoteReply', trace, send) ?? payloadAt('PreVoteReply', trace, send);
+  const reply = append?.success === false ? append : vote?.granted === false ? vote : undefined;
+  if (reply === undefined || reply.term <= (termIn(trace.extra(trace.cause(send))) ?? Infinity)) return undefined;
+  return strings.inTerm(append ? strings.refused : strings.no, reply.term);
+}
+
 export function heldCaption(caption: string, payload: unknown): string {
-  const term = payload instanceof Object && 'term' in payload ? payload.term : undefined;
-  return typeof term === 'number' ? strings.inTerm(caption, term) : caption;
+  const term = termIn(payload);
+  const isNamed = term === undefined || caption.endsWith(strings.inTerm('', term));
+  return isNamed ? caption : strings.inTerm(caption, term);
+}
+
+function termIn(payload: unknown): number | undefined {
+  return payload instanceof Object && 'term' in payload && typeof payload.term === 'number' ? payload.term : undefined;
 }
 
 /**
