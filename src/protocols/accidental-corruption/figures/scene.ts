@@ -28,7 +28,8 @@ export function scene(world: World, { scenario, trace }: RunSoFar): Scene {
     );
   const flipping = serverWith(...FLIPS.keys());
   const isCoded = scenario.options.code === 'hamming';
-  const watched = flipping ?? serverWith('nonsense');
+  const nonsensical = serverWith('nonsense');
+  const watched = flipping ?? nonsensical;
   // The checksum and the range need no other server.
   const idle =
     round.accepted === undefined &&
@@ -43,8 +44,8 @@ export function scene(world: World, { scenario, trace }: RunSoFar): Scene {
         ? askerCard(
             round,
             watched,
-            isCoded,
-            flipping === undefined ? { label: 'own clock', value: timeText(clock.reading) } : undefined,
+            flipping === undefined ? undefined : isCoded ? 'code' : 'bits',
+            nonsensical === undefined ? [] : [{ label: 'own clock', value: timeText(clock.reading) }],
           )
         : { ...serverCard(round.answers.get(id), id === flipping, isCoded), idle: idle && id !== watched },
     ),
@@ -74,23 +75,24 @@ function serverCard(answer: Answer | undefined, showsBits: boolean, isCoded: boo
   };
 }
 
-/** `watched`: the server whose answers are damaged or nonsense. `ownClock` takes the place of the bits. */
+/** `watched`: the server whose answers are damaged or nonsense. `detail`: how flipped bits are shown. */
 function askerCard(
   { answers, accepted }: Round,
   watched: ProcessId | undefined,
-  isCoded: boolean,
-  ownClock: Row | undefined,
+  detail: 'bits' | 'code' | undefined,
+  ownClock: readonly Row[],
 ): Card {
   const sent = answers.get(watched ?? '');
   const answer = sent?.verdict === 'under way' ? undefined : sent;
   const note = noteOf(answers, accepted);
   const accepts: Row = { label: 'accepts', value: accepted && timeText(accepted.time) };
   const received: readonly Row[] =
-    isCoded && !ownClock
-      ? receivedRows(answer)
+    detail === 'code'
+      ? [...receivedRows(answer), ...ownClock]
       : [
           { label: 'reads', value: answer && toldText(answer.message.time) },
-          ownClock ?? { label: 'in binary (part)', cells: bitCells(answer, 'received') },
+          ...(detail === 'bits' ? [{ label: 'in binary (part)', cells: bitCells(answer, 'received') }] : []),
+          ...ownClock,
           { label: 'checksum', value: answer && checksumsOf(answer.message) },
         ];
   return {

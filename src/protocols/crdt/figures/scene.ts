@@ -38,7 +38,8 @@ export function scene(world: World, { scenario, trace }: RunSoFar): Scene {
       const state = stateOf(replica, process.snapshot);
       if (state !== undefined) {
         const merge = lastMerge(process);
-        const merged = merge === undefined ? [] : isCounter ? [mergeRow(state, merge)] : formerSetRows(merge);
+        const merged =
+          merge === undefined ? [] : [...(isCounter ? [mergeRow(state, merge)] : []), ...formerSetRows(merge)];
         return replicaCard(state, workload, recent, merged);
       }
       return clientCard(process, trace, (operation) => [

@@ -26,6 +26,8 @@ interface View extends RunSoFar {
   readonly tree: Tree;
   readonly clients: readonly SeenClient[];
   readonly showsLock: boolean;
+  /** The run is about data: its first request is not for the lock. */
+  readonly showsUpdates: boolean;
   readonly keys: readonly string[];
 }
 
@@ -37,8 +39,9 @@ const LONGEST_TEXT = 16;
 export function scene(world: World, { scenario, trace }: RunSoFar): Scene {
   const keys = [...new Set(scenario.workload.map(({ key }) => key))].filter(Boolean).slice(0, MAX_KEYS);
   const showsLock = keys.length === 0 || scenario.workload.some(isLock);
+  const showsUpdates = scenario.workload.slice(0, 1).some((request) => !isLock(request));
   const clients = clientsIn(world);
-  const view: View = { world, scenario, trace, tree: newestTree(world), clients, showsLock, keys };
+  const view: View = { world, scenario, trace, tree: newestTree(world), clients, showsLock, showsUpdates, keys };
   return {
     layout: {
       rows: [serverOrder(view), scenario.clients].filter((row) => row.length > 0),
@@ -71,7 +74,7 @@ function serverCard({ id, member, tree }: Server, view: View): Card {
     rows: [
       ...(showsLock ? queueRows(cells, clients.length) : []),
       ...keys.map((key) => valueRow(key, dataOf(tree, key).value)),
-      ...(showsLock ? [] : [{ label: 'updates', value: tree.zxid }]),
+      ...(view.showsUpdates ? [{ label: 'updates', value: tree.zxid }] : []),
     ],
   };
 }
@@ -149,12 +152,12 @@ function timeLeft(world: World, client: ProcessId): number | undefined {
   return timer && Math.max(0, timer.dueAt - world.at);
 }
 
-function dataRows({ id, zxid }: SeenClient, { trace, showsLock }: View): readonly Row[] {
+function dataRows({ id, zxid }: SeenClient, { trace, showsUpdates }: View): readonly Row[] {
   const last = (name: 'read' | 'written') => stepsIn(name, trace, { process: id, latest: 1 })[0]?.detail.value;
   return [
     valueRow('wrote', last('written')),
     valueRow('read', last('read')),
-    ...(showsLock ? [] : [{ label: 'updates seen', value: zxid }]),
+    ...(showsUpdates ? [{ label: 'updates seen', value: zxid }] : []),
   ];
 }
 
