@@ -103,6 +103,12 @@ describe('a crowd', () => {
     expect(input.content.scene.crowd.curve.values).toEqual([1, 2, 4, 5, 7]);
   });
 
+  it('shows the last entry of a log that is far behind, after a break in the ruler', () => {
+    const lines = ['@1s..4s every=100ms C1 write x', '@2s partition S4,S5,C2/S1,S2,S3,C1', '@3.9s C2 write y=7 via=S4'];
+    const { words } = draw(['raft clients=2 seed=42 duration=4s', ...lines].join('\n'), 3990);
+    expect(words).toEqual(expect.arrayContaining(['y=7', '···']));
+  });
+
   it('is checked in code of one’s own', () => {
     expect(JSON.stringify(checkScene({ crowd: { curve: { title: 'a' } } }, ['S1']))).toContain(
       'scene.crowd.curve needs the key axis',

@@ -5,7 +5,8 @@ import * as strings from '#strings/scene.ts';
 import { type Box, centreOf, clamp } from '../../../core/base/geometry.ts';
 import type { ProcessId } from '../../../core/model/scenario.ts';
 import type { Scene } from '../../../core/scene/scene.ts';
-import { type Shape, text } from '../../shapes.ts';
+import type { Color } from '../../colors.ts';
+import { line, type Shape, text } from '../../shapes.ts';
 import { FONTS, fitted, textWidth } from '../../text.ts';
 import type { DrawnCard } from '../elements/card.ts';
 import type { CardContent, CellContent, Content } from '../input/content.ts';
@@ -22,6 +23,9 @@ export const LOG_HEIGHT = { least: 21, most: 44 };
 const GAP = 4;
 const CELL_WIDTH = { least: 54, most: 84 };
 const WIDEST_NAME = 84;
+/** So many columns always show the end of the longest log. */
+const LATEST_COLUMNS = 2;
+const BREAK = { stroke: 'muted', strokeWidth: 1, dash: '2 3' } as const;
 
 /** The index of the row that the table shows, or −1. */
 export function logRowOf({ crowd }: Scene, { isClient, rows }: CardNeeds): number {
@@ -44,60 +48,72 @@ export function drawLogTable(
   const left = area.x + nameWidth + 2 * GAP;
   const width = area.x + area.width - left;
   const isTall = height - GAP >= TALL_CELL;
-  // A low cell has its subscript after its text, with the name's first letter: `x=1 t2`.
-  const inLine = (cell: CellContent) =>
-    isTall || cell.subscript === undefined
-      ? cell
-      : { ...cell, text: `${cell.text} ${subscript.charAt(0)}${cell.subscript}` };
   const needed = clamp(cellWidth, CELL_WIDTH.least, CELL_WIDTH.most) + (isTall ? GAP : 6 * GAP);
-  const columns = range(Math.max(1, Math.floor(width / needed)));
-  const pitch = width / columns.length;
-  const hidden = Math.max(0, ...servers.map((card) => cellsOf(card).length - columns.length));
-  const rulerY = top - LOG_HEIGHT.least / 2;
-  const ruler = (first === undefined ? [] : columns).map((column) =>
-    text(
-      String((first ?? 1) + hidden + column),
-      { x: left + (column + 0.5) * pitch - GAP / 2, y: rulerY },
-      FONTS.label,
-      'muted',
-      'middle',
-    ),
-  );
+  const count = Math.max(1, Math.floor(width / needed));
+  const pitch = width / count;
+  const columns = placesInView(servers.map(cellsOf), count);
+  const body = { x: left, y: top, width, height: height * servers.length - GAP };
   const boxOf = (index: number) => ({ x: left, y: top + index * height, width: width - GAP, height: height - GAP });
   const logs = servers.flatMap((card, index) => {
     const box = boxOf(index);
     const { y } = centreOf(box);
     const cells = cellsOf(card);
-    const name = text(
-      fitted(card.name, FONTS.strong, nameWidth),
-      { x: area.x, y },
-      FONTS.strong,
-      card.fault ? 'fault' : 'ink',
+    const name = text(fitted(card.name, FONTS.strong, nameWidth), { x: area.x, y }, FONTS.strong, inkOf(card));
+    if (cells.length <= (columns[0] ?? 0) && (cells.length > 0 || (first ?? 1) > 1)) {
+      const end = cells.length > 0 && first !== undefined ? first + cells.length - 1 : undefined;
+      return [name, text(end ? strings.endsAt(end) : strings.endsEarlier, { x: left, y }, FONTS.label, 'muted')];
+    }
+    const drawn = columns.flatMap((place, column) =>
+      drawEntry(cells[place], { ...box, x: left + column * pitch, width: pitch - GAP }, subscript),
     );
-    if (cells.length <= hidden && (cells.length > 0 || (first ?? 1) > 1))
-      return [
-        name,
-        text(
-          cells.length > 0 && first !== undefined ? strings.endsAt(first + cells.length - 1) : strings.endsEarlier,
-          { x: left, y },
-          FONTS.label,
-          'muted',
-        ),
-      ];
-    const drawn = columns.flatMap((column) => {
-      const cell = cells[hidden + column];
-      return drawCell(
-        cell && inLine(cell),
-        { ...box, x: left + column * pitch, width: pitch - GAP },
-        { prefix: `${subscript} ` },
-      );
-    });
     return [name, ...drawn];
   });
   return {
-    shapes: [text(title, { x: area.x, y: rulerY }, FONTS.label, 'muted'), ...ruler, ...logs],
+    shapes: [
+      text(title, { x: area.x, y: top - LOG_HEIGHT.least / 2 }, FONTS.label, 'muted'),
+      ...drawRuler(columns, first, body, pitch),
+      ...logs,
+    ],
     rows: new Map(servers.map(({ id, rows }, index) => [id, [{ row: rows.length - 1, box: boxOf(index) }]])),
   };
+}
+
+/**
+ * The places of the cells that `count` columns show: the latest ones, and the ends of shorter logs. An end that is not
+ * committed comes first, since a leader that is cut off may have just written it.
+ */
+function placesInView(logs: readonly (readonly CellContent[])[], count: number): readonly number[] {
+  const longest = Math.max(count, ...logs.map(({ length }) => length));
+  const latest = range(longest - 1, longest - 1 - count, -1);
+  const isOpen = (cells: readonly CellContent[]) => Number(cells.at(-1)?.style === 'dashed');
+  const ends = logs
+    .filter(({ length }) => length > 0)
+    .sort((a, b) => isOpen(b) - isOpen(a) || b.length - a.length)
+    .map(({ length }) => length - 1);
+  return [...new Set([...latest.slice(0, LATEST_COLUMNS), ...ends, ...latest])].slice(0, count).sort((a, b) => a - b);
+}
+
+/** The columns' positions, and a break where some are left out. `body`: the box of all cells. */
+function drawRuler(columns: readonly number[], first: number | undefined, body: Box, pitch: number): readonly Shape[] {
+  const y = body.y - LOG_HEIGHT.least / 2;
+  return columns.flatMap((place, column) => {
+    const x = body.x + column * pitch - GAP / 2;
+    const number = first === undefined ? '' : String(first + place);
+    const label = text(number, { x: x + pitch / 2, y }, FONTS.label, 'muted', 'middle');
+    if (place <= (columns[column - 1] ?? place) + 1) return [label];
+    const ends = [body.y, body.y + body.height].map((end) => ({ x, y: end }));
+    return [label, text('···', { x, y }, FONTS.label, 'muted', 'middle'), line(ends, BREAK)];
+  });
+}
+
+/** A low cell has its subscript after its text, with the name's first letter: `x=1 t2`. */
+function drawEntry(cell: CellContent | undefined, box: Box, name: string): readonly Shape[] {
+  if (cell?.subscript === undefined || box.height >= TALL_CELL) return drawCell(cell, box, { prefix: `${name} ` });
+  return drawCell({ ...cell, text: `${cell.text} ${name.charAt(0)}${cell.subscript}` }, box);
+}
+
+function inkOf({ fault }: CardContent): Color {
+  return fault ? 'fault' : 'ink';
 }
 
 export function cellsOf({ rows }: CardContent): readonly CellContent[] {

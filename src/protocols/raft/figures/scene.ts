@@ -20,15 +20,17 @@ import * as strings from '../strings.ts';
 import { votesOf } from './describe.ts';
 import { COMPACTED, isInitial, labelOf } from './entry-words.ts';
 
-/** The most values of a server, and the latest indices of the logs. */
-const SHOWN = { values: 4, entries: 12 };
+/** The most values of a server, and the latest indices of the logs: usually, and to reach the end of a short log. */
+const SHOWN = { values: 4, entries: 12, behind: 40 };
 
 export function scene(world: World, { trace, scenario }: RunSoFar): Scene {
   const showsVotes = world.isHeld || scenario.rules !== undefined;
   const showsValues = isAboutReads(scenario) && !showsVotes;
   const firstSide = scenario.faults.find((one) => one.kind === 'partition')?.groups.find((ids) => ids.includes('S1'));
-  const longest = Math.max(0, ...statesIn(raftProcess, world).map(({ log }) => lastIndex(log)));
-  const first = Math.max(0, longest - SHOWN.entries) + 1;
+  const lengths = statesIn(raftProcess, world).map(({ log }) => lastIndex(log));
+  const longest = Math.max(0, ...lengths);
+  const ends = lengths.filter((length) => length > Math.max(0, longest - SHOWN.behind));
+  const first = Math.min(Math.max(0, longest - SHOWN.entries) + 1, ...ends);
   return {
     crowd: {
       first,
