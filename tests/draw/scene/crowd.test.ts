@@ -15,10 +15,10 @@ import { defectsOf, momentTimes, SIZES } from '../../support/scenes.ts';
 
 const RAFT = 'raft seed=42 duration=1s';
 
-function draw(text: string, ms: number, more = {}) {
+function draw(text: string, ms: number, more = {}, size = SIZES.laptop) {
   const run = runText(text);
   const input = { ...sceneInputOf(run, worldAt(run, ms * 1000)), ...more };
-  const picture = arrangeScene(withNeedsOf(atOnce(measureScene(run)), input), SIZES.laptop)(input);
+  const picture = arrangeScene(withNeedsOf(atOnce(measureScene(run)), input), size)(input);
   const names = picture.cards.map((card) => cardName(card, input.content));
   const words = picture.labels.flatMap((shape) => (shape.kind === 'text' ? [shape.text] : []));
   const press = ({ x, y }, trail = []) =>
@@ -107,6 +107,15 @@ describe('a crowd', () => {
     const lines = ['@1s..4s every=100ms C1 write x', '@2s partition S4,S5,C2/S1,S2,S3,C1', '@3.9s C2 write y=7 via=S4'];
     const { words } = draw(['raft clients=2 seed=42 duration=4s', ...lines].join('\n'), 3990);
     expect(words).toEqual(expect.arrayContaining(['y=7', '···']));
+  });
+
+  it.each([
+    [5, SIZES.phone],
+    [9, SIZES.phone],
+    [5, { width: 375, height: 280 }],
+  ])('shows the entry that each of %i servers has just got in %o', (count, size) => {
+    const { words } = draw(`raft processes=${count} seed=42 duration=1s\n@600ms C1 write x=101`, 900, {}, size);
+    expect(words.filter((one) => one.startsWith('x=101')).length).toBeGreaterThanOrEqual(count);
   });
 
   it('is checked in code of one’s own', () => {

@@ -113,7 +113,7 @@ function drawCrowd(input: SceneInput, layout: CrowdLayout, board: Board, forWall
     board.frame,
     members.flatMap(({ disc, textBlock }) => [disc.box, ...textBlock.boxes]),
   );
-  occupied.labels.push(layout.legend, ...[layout.curve ?? [], (logs && layout.logs) ?? []].flat());
+  occupied.labels.push(...[layout.legend ?? [], layout.curve ?? [], (logs && layout.logs) ?? []].flat());
   const groups = drawGroups(
     content.groups.filter(({ of }) => of.every((id) => input.only?.includes(id) !== false)),
     board,
@@ -236,14 +236,12 @@ function drawAside(
     dashed: styles.includes('dashed') || (upcoming !== undefined && styles.length > 0),
   };
   const isInView = ({ mark: icon = 'disc' }: LegendEntry) => inView[icon];
+  const entries = legend.filter(isInView).map((entry) => ({ ...entry, label: say(entry.label) }));
   return [
     ...(curve && layout.curve
       ? drawCurve({ ...curve, title: say(curve.title) }, largestIn<CrowdMeasures>(needs)('curveSteps'), layout.curve)
       : []),
-    ...drawLegend(
-      legend.filter(isInView).map((entry) => ({ ...entry, label: say(entry.label) })),
-      layout.legend,
-    ),
+    ...(layout.legend ? drawLegend(entries, layout.legend) : []),
   ];
 }
 

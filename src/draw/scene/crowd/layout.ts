@@ -8,7 +8,7 @@ import { leastScale } from '../layout/arrangement.ts';
 import { type CardNeeds, enlargement, largestIn, type SpaceNeeds } from '../needs/space-needs.ts';
 import { DISC_MARGIN } from './disc.ts';
 import { legendHeight } from './legend.ts';
-import { LOG_HEIGHT, logRowOf } from './log-table.ts';
+import { logRowOf, tableHeights } from './log-table.ts';
 import { type Member, type Ring, seatRing } from './seats.ts';
 import { type Detail, textBlockSize } from './text-block.ts';
 
@@ -17,7 +17,7 @@ export interface CrowdLayout extends Ring {
   readonly detail: Detail;
   readonly curve: Box | undefined;
   readonly logs: Box | undefined;
-  readonly legend: Box;
+  readonly legend: Box | undefined;
   /** The ring's part of the box. */
   readonly area: Box;
 }
@@ -46,8 +46,11 @@ const MARGIN = 8;
 const GROUP_MARGIN = 24;
 /** The curve takes a share of a wide box's width, beside the ring, or else a share of the height, below it. */
 const CURVE = { besideFromRatio: 1.15, widthShare: 0.39, heightShare: 0.34, gap: 16 };
-/** The logs take a share of a wide box's width, or else at most a share of the height. Text shrinks to keep `ringGap`. */
-const LOGS = { ringGap: 60, besideFromWidth: 560, widthShare: 0.33, heightShare: 0.36 };
+/**
+ * The logs take a share of a wide box's width, or else at most a share of the height. Text shrinks to keep `ringGap`.
+ * In a box lower than `legendFromHeight` they take the legend's place, so that the discs keep their badges.
+ */
+const LOGS = { ringGap: 60, besideFromWidth: 560, widthShare: 0.33, heightShare: 0.36, legendFromHeight: 360 };
 const SMALL_DISC_RADIUS = 16;
 /** In px². A box with four times this area is drawn at scale 2 at most, so that text stays in proportion. */
 const AREA_AT_SCALE_1 = 320_000;
@@ -124,17 +127,20 @@ export function rowsElsewhere({ scene }: SpaceNeeds, card: CardNeeds, logs: Box 
   return [scene.crowd?.badge && !card.isClient ? 0 : -1, logs ? logRowOf(scene, card) : -1];
 }
 
-/** The logs have their room from the start, unless the box is too low for a row each. */
+/** The logs have their room from the start, if only for their last entries. */
 function divide(box: Box, needs: SpaceNeeds): Pick<CrowdLayout, 'curve' | 'logs' | 'legend'> & { readonly ring: Box } {
   const parts = withCurve(box, needs);
   const { ring } = parts;
   const count = [...needs.cards.values()].filter((card) => logRowOf(needs.scene, card) >= 0).length;
-  const height = (count + 1) * LOG_HEIGHT.least;
-  const isBeside = box.width > Math.max(LOGS.besideFromWidth, CURVE.besideFromRatio * box.height);
-  if (count === 0 || height > ring.height * (isBeside ? 1 : LOGS.heightShare)) return { ...parts, logs: undefined };
-  if (!isBeside) {
-    const [above, logs] = splitOff(ring, height);
-    return { ...parts, ring: { ...above, height: above.height - MARGIN }, logs };
+  if (count === 0) return { ...parts, logs: undefined };
+  const [full = 0, ...lower] = tableHeights(count, ring.width);
+  const isWide = box.width > Math.max(LOGS.besideFromWidth, CURVE.besideFromRatio * box.height);
+  if (!isWide || full > ring.height) {
+    const height = [full, ...lower].find((one) => one <= ring.height * LOGS.heightShare);
+    if (height === undefined) return { ...parts, logs: undefined };
+    const isLow = box.height < LOGS.legendFromHeight && parts.curve === undefined;
+    const [above, logs] = splitOff(isLow ? box : ring, height);
+    return { ...parts, ring: { ...above, height: above.height - MARGIN }, logs, ...(isLow && { legend: undefined }) };
   }
   const width = LOGS.widthShare * ring.width;
   return {

@@ -9,6 +9,7 @@ import type { Color } from '../../colors.ts';
 import { line, type Shape, text } from '../../shapes.ts';
 import { FONTS, fitted, textWidth } from '../../text.ts';
 import type { DrawnCard } from '../elements/card.ts';
+import { inTwoLines } from '../elements/focus-labels.ts';
 import type { CardContent, CellContent, Content } from '../input/content.ts';
 import { drawCell, TALL_CELL } from '../logs/cell.ts';
 import type { CardNeeds } from '../needs/space-needs.ts';
@@ -19,9 +20,12 @@ export interface LogTable {
 }
 
 /** The height of a log, and of the ruler. */
-export const LOG_HEIGHT = { least: 21, most: 44 };
+const LOG_HEIGHT = { least: 21, most: 44 };
 const GAP = 4;
 const CELL_WIDTH = { least: 54, most: 84 };
+const WIDE_CELL = 112;
+/** The width for each server in the row of last entries, with its share of the title. */
+const NARROWEST_LAST = 48;
 const WIDEST_NAME = 84;
 /** So many columns always show the end of the longest log. */
 const LATEST_COLUMNS = 2;
@@ -32,6 +36,12 @@ export function logRowOf({ crowd }: Scene, { isClient, rows }: CardNeeds): numbe
   return crowd?.subscript === undefined || isClient ? -1 : rows.length - 1;
 }
 
+/** The height for a row each and the ruler, or else for the last entries alone, if `width` has room for them. */
+export function tableHeights(servers: number, width: number): readonly number[] {
+  const lastEntries = width >= servers * NARROWEST_LAST ? [2 * LOG_HEIGHT.least] : [];
+  return [(servers + 1) * LOG_HEIGHT.least, ...lastEntries];
+}
+
 /** Logs that do not fit show their ends. `cellWidth`: what the run's widest cell needs. */
 export function drawLogTable(
   { scene }: Content,
@@ -40,6 +50,7 @@ export function drawLogTable(
   area: Box,
 ): LogTable {
   const { first, subscript = '' } = scene.crowd ?? {};
+  if (area.height < (servers.length + 1) * LOG_HEIGHT.least) return drawLastEntries(servers, subscript, area);
   const title = servers[0]?.rows.at(-1)?.label ?? '';
   const height = Math.min(LOG_HEIGHT.most, (area.height - LOG_HEIGHT.least) / servers.length);
   const top = centreOf(area).y - (height * servers.length - LOG_HEIGHT.least) / 2;
@@ -78,6 +89,34 @@ export function drawLogTable(
   };
 }
 
+/** One row, with each log's last entry below the server's name. */
+function drawLastEntries(servers: readonly CardContent[], subscript: string, area: Box): LogTable {
+  const lineAt = (index: number) => area.y + (index + 0.5) * LOG_HEIGHT.least;
+  const words = inTwoLines(strings.lastEntry, FONTS.label);
+  const titleWidth = Math.max(...words.map((one) => textWidth(one, FONTS.label))) + GAP;
+  const pitch = Math.min((area.width - titleWidth) / servers.length, WIDE_CELL);
+  const gap = pitch < CELL_WIDTH.least ? GAP / 2 : GAP;
+  const boxOf = (index: number) => ({
+    x: area.x + titleWidth + index * pitch + gap,
+    y: area.y + LOG_HEIGHT.least,
+    width: pitch - gap,
+    height: LOG_HEIGHT.least,
+  });
+  const entries = servers.flatMap((card, index) => {
+    const box = boxOf(index);
+    const at = { x: centreOf(box).x, y: lineAt(0) };
+    const name = text(fitted(card.name, FONTS.strong, box.width), at, FONTS.strong, inkOf(card), 'middle');
+    return [name, ...drawEntry(cellsOf(card).at(-1), box, subscript)];
+  });
+  return {
+    shapes: [
+      ...words.map((one, index) => text(one, { x: area.x, y: lineAt(index) }, FONTS.label, 'muted')),
+      ...entries,
+    ],
+    rows: new Map(servers.map(({ id, rows }, index) => [id, [{ row: rows.length - 1, box: boxOf(index) }]])),
+  };
+}
+
 /**
  * The places of the cells that `count` columns show: the latest ones, and the ends of shorter logs. An end that is not
  * committed comes first, since a leader that is cut off may have just written it.
@@ -106,10 +145,11 @@ function drawRuler(columns: readonly number[], first: number | undefined, body: 
   });
 }
 
-/** A low cell has its subscript after its text, with the name's first letter: `x=1 t2`. */
+/** A low cell has its subscript after its text, with the name's first letter: `x=1 t2`. A narrow one goes without. */
 function drawEntry(cell: CellContent | undefined, box: Box, name: string): readonly Shape[] {
   if (cell?.subscript === undefined || box.height >= TALL_CELL) return drawCell(cell, box, { prefix: `${name} ` });
-  return drawCell({ ...cell, text: `${cell.text} ${name.charAt(0)}${cell.subscript}` }, box);
+  const words = `${cell.text} ${name.charAt(0)}${cell.subscript}`;
+  return drawCell(textWidth(words, FONTS.strong) + GAP <= box.width ? { ...cell, text: words } : cell, box);
 }
 
 function inkOf({ fault }: CardContent): Color {

@@ -32,7 +32,7 @@ export function refitCrowd(unedited: CrowdLayout, needs: SpaceNeeds, places: Pla
   const laidOut = new Map(unedited.seats.map((seat) => [seat.id, discBox(seat)]));
   const discs = assignBoxes(laidOut, needs, places, {
     frame,
-    fixed: [unedited.curve ?? [], logs ?? [], unedited.legend].flat(),
+    fixed: [unedited.curve ?? [], logs ?? [], unedited.legend ?? []].flat(),
     avoided: [boxAt(centreOf(outline), { width: INNER_SHARE * outline.width, height: INNER_SHARE * outline.height })],
     sizesOf: () => [{ width: 2 * NEW_CLIENT_RADIUS, height: 2 * NEW_CLIENT_RADIUS }],
   });
