@@ -63,6 +63,7 @@ export const causalStep = (value: string) => `step ${value}`;
 export const moveProcess = (name: string) => `Move ${name}`;
 export const side = (letter: string) => `side ${letter}`;
 export const moveKeys = 'Shift and an arrow key: move the process.';
+export const emptyLog = 'empty';
 export const lastEntry = 'last entry';
 export const endsAt = (position: number) => `← ends at ${position}`;
 export const twice = 'twice';

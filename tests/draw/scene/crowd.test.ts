@@ -118,6 +118,12 @@ describe('a crowd', () => {
     expect(words.filter((one) => one.startsWith('x=101')).length).toBeGreaterThanOrEqual(count);
   });
 
+  it('has no column in which no log has an entry', () => {
+    const text = `${RAFT}\n@400ms C1 write x=1`;
+    expect(draw(text, 300).words.filter((one) => one === 'empty')).toHaveLength(5);
+    expect(draw(text, 500).words.filter((one) => /^\d+$/.test(one))).toEqual(['1']);
+  });
+
   it('is checked in code of one’s own', () => {
     expect(JSON.stringify(checkScene({ crowd: { curve: { title: 'a' } } }, ['S1']))).toContain(
       'scene.crowd.curve needs the key axis',

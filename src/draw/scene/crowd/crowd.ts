@@ -51,6 +51,7 @@ export const CROWD: Form = {
       clientRadius: largest(true),
       ...Object.fromEntries(radii.map(({ card, radius }) => [`radius ${card.id}`, radius])),
       cellWidth: Math.max(0, ...cards.flatMap(cellsOf).map(narrowestCell)),
+      logLength: Math.max(0, ...cards.map((card) => cellsOf(card).length)),
       curveSteps: Math.max(4, (crowd?.curve?.values.length ?? 0) - 1),
     };
   },
@@ -102,8 +103,8 @@ function drawCrowd(input: SceneInput, layout: CrowdLayout, board: Board, forWall
   const isDrawn = (ends: Ends) => areEndsShown(input, ends) && ![ends.from, ends.to].some(isOmitted);
   const members = drawMembers(input, layout, board.needs).filter(({ disc }) => !isOmitted(disc.content.id));
   const servers = members.map(({ disc }) => disc.content).filter(({ id }) => run.scenario.processes.includes(id));
-  const cellWidth = largestIn<CrowdMeasures>(board.needs)('cellWidth');
-  const logs = layout.logs && !isCloseUp(input) ? drawLogTable(content, servers, cellWidth, layout.logs) : undefined;
+  const largest = largestIn<CrowdMeasures>(board.needs);
+  const logs = layout.logs && !isCloseUp(input) ? drawLogTable(content, servers, largest, layout.logs) : undefined;
   const cards = members.map(({ disc, textBlock }) => ({
     ...disc,
     textBlock: textBlock.shapes,

@@ -8,7 +8,7 @@ import { leastScale } from '../layout/arrangement.ts';
 import { type CardNeeds, enlargement, largestIn, type SpaceNeeds } from '../needs/space-needs.ts';
 import { DISC_MARGIN } from './disc.ts';
 import { legendHeight } from './legend.ts';
-import { logRowOf, tableHeights } from './log-table.ts';
+import { type LogMeasures, logRowOf, tableHeights } from './log-table.ts';
 import { type Member, type Ring, seatRing } from './seats.ts';
 import { type Detail, textBlockSize } from './text-block.ts';
 
@@ -23,11 +23,9 @@ export interface CrowdLayout extends Ring {
 }
 
 /** Radii are in px at scale 1. */
-export type CrowdMeasures = {
+export type CrowdMeasures = LogMeasures & {
   readonly processRadius: number;
   readonly clientRadius: number;
-  /** Of the widest entry of a log. */
-  readonly cellWidth: number;
   readonly [radius: `radius ${string}`]: number;
   /** The number of steps on the curve's x axis. */
   readonly curveSteps: number;

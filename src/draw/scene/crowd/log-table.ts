@@ -12,7 +12,14 @@ import type { DrawnCard } from '../elements/card.ts';
 import { inTwoLines } from '../elements/focus-labels.ts';
 import type { CardContent, CellContent, Content } from '../input/content.ts';
 import { drawCell, TALL_CELL } from '../logs/cell.ts';
-import type { CardNeeds } from '../needs/space-needs.ts';
+import type { CardNeeds, Largest } from '../needs/space-needs.ts';
+
+export type LogMeasures = {
+  /** Of the widest entry of a log. */
+  readonly cellWidth: number;
+  /** The number of cells in the longest log. */
+  readonly logLength: number;
+};
 
 export interface LogTable {
   readonly shapes: readonly Shape[];
@@ -42,15 +49,16 @@ export function tableHeights(servers: number, width: number): readonly number[] 
   return [(servers + 1) * LOG_HEIGHT.least, ...lastEntries];
 }
 
-/** Logs that do not fit show their ends. `cellWidth`: what the run's widest cell needs. */
+/** Logs that do not fit show their ends. */
 export function drawLogTable(
   { scene }: Content,
   servers: readonly CardContent[],
-  cellWidth: number,
+  largest: Largest<LogMeasures>,
   area: Box,
 ): LogTable {
   const { first, subscript = '' } = scene.crowd ?? {};
-  if (area.height < (servers.length + 1) * LOG_HEIGHT.least) return drawLastEntries(servers, subscript, area);
+  if (area.height < (servers.length + 1) * LOG_HEIGHT.least)
+    return drawLastEntries(servers, subscript, largest('cellWidth'), area);
   const title = servers[0]?.rows.at(-1)?.label ?? '';
   const height = Math.min(LOG_HEIGHT.most, (area.height - LOG_HEIGHT.least) / servers.length);
   const top = centreOf(area).y - (height * servers.length - LOG_HEIGHT.least) / 2;
@@ -59,8 +67,12 @@ export function drawLogTable(
   const left = area.x + nameWidth + 2 * GAP;
   const width = area.x + area.width - left;
   const isTall = height - GAP >= TALL_CELL;
-  const needed = clamp(cellWidth, CELL_WIDTH.least, CELL_WIDTH.most) + (isTall ? GAP : 6 * GAP);
-  const count = Math.max(1, Math.floor(width / needed));
+  const needed = clamp(largest('cellWidth'), CELL_WIDTH.least, CELL_WIDTH.most) + (isTall ? GAP : 6 * GAP);
+  // Columns that the run never fills leave their width to the others.
+  const count = Math.max(
+    1,
+    Math.min(Math.floor(width / needed), Math.max(largest('logLength'), Math.floor(width / WIDE_CELL))),
+  );
   const pitch = width / count;
   const columns = placesInView(servers.map(cellsOf), count);
   const body = { x: left, y: top, width, height: height * servers.length - GAP };
@@ -74,8 +86,14 @@ export function drawLogTable(
       const end = cells.length > 0 && first !== undefined ? first + cells.length - 1 : undefined;
       return [name, text(end ? strings.endsAt(end) : strings.endsEarlier, { x: left, y }, FONTS.label, 'muted')];
     }
+    if (columns.length === 0) return [name, text(strings.emptyLog, { x: left, y }, FONTS.label, 'muted')];
     const drawn = columns.flatMap((place, column) =>
-      drawEntry(cells[place], { ...box, x: left + column * pitch, width: pitch - GAP }, subscript),
+      drawEntry(
+        cells[place],
+        { ...box, x: left + column * pitch, width: pitch - GAP },
+        subscript,
+        largest('cellWidth'),
+      ),
     );
     return [name, ...drawn];
   });
@@ -90,7 +108,7 @@ export function drawLogTable(
 }
 
 /** One row, with each log's last entry below the server's name. */
-function drawLastEntries(servers: readonly CardContent[], subscript: string, area: Box): LogTable {
+function drawLastEntries(servers: readonly CardContent[], subscript: string, widest: number, area: Box): LogTable {
   const lineAt = (index: number) => area.y + (index + 0.5) * LOG_HEIGHT.least;
   const words = inTwoLines(strings.lastEntry, FONTS.label);
   const titleWidth = Math.max(...words.map((one) => textWidth(one, FONTS.label))) + GAP;
@@ -106,7 +124,7 @@ function drawLastEntries(servers: readonly CardContent[], subscript: string, are
     const box = boxOf(index);
     const at = { x: centreOf(box).x, y: lineAt(0) };
     const name = text(fitted(card.name, FONTS.strong, box.width), at, FONTS.strong, inkOf(card), 'middle');
-    return [name, ...drawEntry(cellsOf(card).at(-1), box, subscript)];
+    return [name, ...drawEntry(cellsOf(card).at(-1), box, subscript, widest)];
   });
   return {
     shapes: [
@@ -118,12 +136,12 @@ function drawLastEntries(servers: readonly CardContent[], subscript: string, are
 }
 
 /**
- * The places of the cells that `count` columns show: the latest ones, and the ends of shorter logs. An end that is not
+ * The places of the cells that up to `count` columns show: the latest ones, and the ends of shorter logs. An end that is not
  * committed comes first, since a leader that is cut off may have just written it.
  */
 function placesInView(logs: readonly (readonly CellContent[])[], count: number): readonly number[] {
-  const longest = Math.max(count, ...logs.map(({ length }) => length));
-  const latest = range(longest - 1, longest - 1 - count, -1);
+  const longest = Math.max(0, ...logs.map(({ length }) => length));
+  const latest = range(Math.max(0, longest - count), longest).reverse();
   const isOpen = (cells: readonly CellContent[]) => Number(cells.at(-1)?.style === 'dashed');
   const ends = logs
     .filter(({ length }) => length > 0)
@@ -145,11 +163,16 @@ function drawRuler(columns: readonly number[], first: number | undefined, body: 
   });
 }
 
-/** A low cell has its subscript after its text, with the name's first letter: `x=1 t2`. A narrow one goes without. */
-function drawEntry(cell: CellContent | undefined, box: Box, name: string): readonly Shape[] {
+/** A low cell has as much of its subscript after its text as fits: `x=1, term 2`, `x=1 t2` or `x=1`. */
+function drawEntry(cell: CellContent | undefined, box: Box, name: string, widest: number): readonly Shape[] {
   if (cell?.subscript === undefined || box.height >= TALL_CELL) return drawCell(cell, box, { prefix: `${name} ` });
-  const words = `${cell.text} ${name.charAt(0)}${cell.subscript}`;
-  return drawCell(textWidth(words, FONTS.strong) + GAP <= box.width ? { ...cell, text: words } : cell, box);
+  const { text: words, subscript } = cell;
+  // All cells have one notation, so the widest text and the widest digit decide.
+  const fits = (ending: string) => widest + textWidth(ending, FONTS.strong) <= box.width + GAP;
+  const initial = name.charAt(0);
+  const short = fits(` ${initial}${'0'.repeat(subscript.length)}`) ? ` ${initial}${subscript}` : '';
+  const ending = fits(`, ${name} 00`) ? `, ${name} ${subscript}` : short;
+  return drawCell({ ...cell, text: words + ending }, box);
 }
 
 function inkOf({ fault }: CardContent): Color {
