@@ -56,6 +56,8 @@ const DENSE_GAP = 6;
 const WORTH_DENSE = 1.25;
 /** How far parts grow to fill spare space. */
 const STRETCH = { rowHeight: 66, gap: 90, pitch: 90, cellHeight: 56, cellFont: 24 };
+/** Columns grow up to this width, so that no empty ones are needed to fill a row. */
+const WIDEST_PITCH = 140;
 /** Above and below a cell in its row, together. */
 const CELL_MARGINS = 10;
 /** The part of a cell's height that its main text cannot use. */
@@ -160,7 +162,7 @@ export function rowParts(largest: Plan['largest'], { width, height: row }: Size)
     fitting,
     // A subscript's name is worth more than further columns.
     named >= COLUMNS.preferred ? Math.max(named, Math.ceil(largest('spanLength')) + 1) : fitting,
-    Math.max(largest('cellCount'), COLUMNS.fewest, Math.round(forCells / STRETCH.pitch)),
+    usefulColumns(largest, forCells),
   );
   const cell = forCells / columns - CELL_GAP;
   const cellHeight = clamp(row - CELL_MARGINS, TALL_CELL, STRETCH.cellHeight);
@@ -177,6 +179,15 @@ export function rowParts(largest: Plan['largest'], { width, height: row }: Size)
     cellFont: Math.floor(clamp((FONTS.strong.size * cell) / (largest('cellWidth') + 2), FONTS.strong.size, maxFont)),
     fitsSubscriptName: largest('subscriptNameWidth') + largest('subscriptWidth') + 4 <= cell,
   };
+}
+
+/** Columns that the run never fills leave their width to the entries, unless a span's label needs it. */
+function usefulColumns(largest: Plan['largest'], width: number): number {
+  const filling =
+    largest('spanLabelWidth') > 0
+      ? Math.max(COLUMNS.fewest, Math.round(width / STRETCH.pitch))
+      : Math.ceil(width / WIDEST_PITCH);
+  return Math.max(largest('cellCount'), filling);
 }
 
 /** Short logs leave their spare width to the arrows beside them, instead of filling it with empty columns. */
