@@ -52,12 +52,17 @@ export function refitCrowd(unedited: CrowdLayout, needs: SpaceNeeds, places: Pla
     const sizeAt = (less: Partial<Detail>) =>
       textBlockSize(card, rowsElsewhere(needs, card, logs), { ...detail, ...less }, frame.width < frame.height);
     const sizes = [sizeAt({}), sizeAt({ hasNotes: false })];
+    const kept = old && textBlocks.has(id) ? old : undefined;
+    const onSides = (size: Size) => sides.map((side) => seated(size, side));
+    const whole = onSides(sizeAt({ hasNotes: false }));
     const seat =
       [
-        ...(old && textBlocks.has(id) ? sizes.map((size) => seated(size, old.side)) : []),
-        ...[sizeAt({ hasNotes: false }), sizeAt({ hasNotes: false, lines: 1 })].flatMap((size) =>
-          sides.map((side) => seated(size, side)),
-        ),
+        ...(kept ? sizes.map((size) => seated(size, kept.side)) : []),
+        ...whole.slice(0, -1),
+        // Arrows would cross a client's request inside the ring, so it rather stays outside and loses its label.
+        ...(kept?.isClient && kept.textBlock.height > 0 ? [seated(kept.textBlock, kept.side)] : []),
+        ...whole.slice(-1),
+        ...onSides(sizeAt({ hasNotes: false, lines: 1 })),
       ].find(fits) ?? seated(NO_TEXT_BLOCK, 'below');
     textBlocks.set(id, seat.textBlock);
     return seat;

@@ -67,7 +67,7 @@ export function textBlockSize(
 export function drawTextBlock(
   card: CardContent,
   before: CardContent | undefined,
-  { textBlock, side }: Seat,
+  { textBlock, side, isClient }: Seat,
   elsewhere: readonly number[],
 ): TextBlock {
   const { fault, color: hue = card.hue } = card;
@@ -75,7 +75,9 @@ export function drawTextBlock(
     if (elsewhere.includes(index) || (row.kind === 'value' && row.text === NOTHING)) return undefined;
     const old = before?.rows[index];
     const isNew = old !== undefined && hasChanged(old, row);
-    const line = rowLine(row, hue, isNew);
+    const whole = rowLine(row, hue, isNew);
+    const isBare = isClient && whole.width > textBlock.width && contentWidth(row) <= textBlock.width;
+    const line = isBare ? rowLine({ ...row, label: '' }, hue, isNew) : whole;
     // Cells and long values can be shortened.
     const isShortened = row.kind === 'cells' || textBlock.width >= WIDEST.row;
     return {
