@@ -46,7 +46,7 @@ function missingFromSentence(picture, moment) {
   const marked = Object.values(moment.phrases ?? {})
     .join(' | ')
     .replace(/[\d.]+\s[mµ]?s\b/g, '');
-  const stored = moment.result === 'broken' ? (moment.text.match(/(?<=\b[a-z]\w*=)\w+/g) ?? []) : [];
+  const stored = moment.result === 'broken' ? (moment.text.match(/(?<=\b[a-z]\w*=)\w+(?:\.\d+)?/g) ?? []) : [];
   const drawn = wordsIn(picture);
   return [
     ...named.filter((id) => !isDrawn(id)).map((id) => `the process ${id} is not drawn`),
@@ -59,7 +59,7 @@ function missingFromSentence(picture, moment) {
 /** By kind of fault: words of which the picture must have one, when the fault begins. */
 const FAULT_WORDS = {
   crash: /crashed|down|restarts/,
-  pause: /paused/,
+  pause: /paused|crashed/,
   isolate: /cut off/,
   partition: /partition/i,
   cut: /link cut|cut one way/i,

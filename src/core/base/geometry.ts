@@ -102,6 +102,10 @@ export function contains(outer: Box, { x, y, width, height }: Box): boolean {
   return x >= outer.x && y >= outer.y && x + width <= outer.x + outer.width && y + height <= outer.y + outer.height;
 }
 
+export function nearestIn(box: Box, { x, y }: Point): Point {
+  return { x: clamp(x, box.x, box.x + box.width), y: clamp(y, box.y, box.y + box.height) };
+}
+
 /** The part of a box that lies inside the frame. */
 export function cutTo(frame: Box, box: Box): Box {
   const x = Math.max(frame.x, box.x);

@@ -3,10 +3,10 @@ import {
   type Box,
   boxAt,
   centreOf,
-  clamp,
   crosses,
   distance,
   distanceToBox,
+  nearestIn,
   overlaps,
   type Point,
   padded,
@@ -153,8 +153,4 @@ function placesFor({ words, isStrong, anchors, side, gap }: Label, bounds: Box, 
 function within(bounds: Box, centre: Point, size: Size): Box {
   const corners = { ...bounds, width: bounds.width - size.width, height: bounds.height - size.height };
   return { ...size, ...nearestIn(corners, boxAt(centre, size)) };
-}
-
-function nearestIn(box: Box, { x, y }: Point): Point {
-  return { x: clamp(x, box.x, box.x + box.width), y: clamp(y, box.y, box.y + box.height) };
 }

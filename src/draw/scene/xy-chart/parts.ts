@@ -25,9 +25,9 @@ export function tiles(
   return Object.fromEntries(ids.map((id) => [id, { role: roleOf(id), tone: 'neutral' }]));
 }
 
-/** The colour of the series at `index`. Orange is reserved for faults. */
+/** The colour of the series at `index`. It is none of a state. */
 export function seriesColor(index: number): string {
-  return ['blue', 'pink', 'green', 'yellow', 'purple', '6', '1'][index % 7] ?? 'blue';
+  return `series ${index + 1}`;
 }
 
 /** Reads only the events in view, so that a chart costs the same in a run of any length. */

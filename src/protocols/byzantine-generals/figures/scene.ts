@@ -8,7 +8,7 @@ import { keyOf, type Value } from '../algorithm/messages.ts';
 import { commands, type General, obeysOrder, votesOn } from '../algorithm/state.ts';
 import { type Passed, reportsOf } from '../story/reports.ts';
 
-const COLORS = { attack: 'blue', retreat: 'purple' } as const;
+const COLORS = { attack: 'teal', retreat: 'purple' } as const;
 
 export function scene(world: World, { scenario, trace }: RunSoFar): Scene {
   const { processes } = scenario;

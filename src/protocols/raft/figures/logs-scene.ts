@@ -35,7 +35,8 @@ export function logsScene(world: World, { scenario, trace, about }: RunSoFar): S
       ruler: strings.index,
       first,
       subscript: hasOnlyTerms ? undefined : strings.term,
-      line: committed > 0 ? { label: strings.committedUpTo, before: committed + 1 } : undefined,
+      // Before the first commit it is out of view, and keeps the room for its label.
+      line: { label: strings.committedUpTo, before: committed > 0 ? committed + 1 : 0 },
       after: { AppendEntries: 'prevIndex' },
       key: [
         {

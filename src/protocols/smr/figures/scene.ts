@@ -52,7 +52,7 @@ function hiddenEntries(sequencer: Replica): number {
 
 /** Blue, green and rust have other meanings. */
 function colorOf(client: string, { lanes }: Trace): string | undefined {
-  return ['purple', 'yellow', 'pink'][lanes.indexOf(client) % 3];
+  return ['purple', 'teal', 'pink'][lanes.indexOf(client) % 3];
 }
 
 function senderCard(process: ProcessState, trace: Trace): Card {
