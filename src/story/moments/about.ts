@@ -42,3 +42,10 @@ export function aboutOf(run: Pick<Simulation, 'protocol' | 'scenario' | 'trace'>
   cache.set(moment, about);
   return about;
 }
+
+/** A wrong value beside a right one of its kind is stale, as `x=1` is beside `x=2`. It is told by the write that it misses. */
+export function withoutStaleValues({ values, wrongValues }: About): readonly string[] {
+  const kindOf = (value: string) => /^\$|^.*=/.exec(value)?.[0];
+  const rightKinds = values.filter((value) => !wrongValues.includes(value)).flatMap((value) => kindOf(value) ?? []);
+  return values.filter((value) => !wrongValues.includes(value) || !rightKinds.includes(kindOf(value) ?? ''));
+}

@@ -8,10 +8,10 @@ import type { Simulation } from '../../core/sim/engine/simulation.ts';
 
 type Run = Pick<Simulation, 'scenario' | 'trace'>;
 
-const QUOTATION = /“([^”]*)”|«([^»]*)»/g;
-/** A vector, a length of time, or a word with what is joined to it: `x=3`, `x+=a`, `19.P2`, `$10`, `S1`, `red`. */
+const QUOTATION = /“([^”]*)”|«([^»]*)»|"([^"]*)"/g;
+/** A vector, a length of time, or a word with what is joined to it: `x=3`, `x+=a`, `19.P2`, `lock-1`, `$10`, `S1`, `red`. */
 const TOKEN =
-  /\[[\d, ]+\]|\d[\d.,]*\s[mµ]?s\b|\$?[\p{sc=Latin}\d]+(?:(?:\+?=|[.,](?=\d)|(?<=\d)\.)[\p{sc=Latin}\d]+)*/gu;
+  /\[[\d, ]+\]|\d[\d.,]*\s[mµ]?s\b|\$?[\p{sc=Latin}\d]+(?:(?:\+?=|[.,-](?=\d)|(?<=\d)\.)[\p{sc=Latin}\d]+)*/gu;
 
 /** A protocol writes their ids, and an author may write the names that the scenario gives. */
 export function processesIn({ scenario, trace }: Run, text: string): readonly ProcessId[] {
@@ -32,8 +32,30 @@ export function valuesIn({ scenario, trace }: Run, text: string): readonly strin
     (token) => !trace.lanes.includes(token) && (/[\d=]/.test(token) || words.has(token)),
   );
   const assigned = tokens.flatMap((token) => /=(\D+)$/.exec(token)?.[1] ?? []);
-  const quoted = [...text.matchAll(QUOTATION)].map(([, curly, angled]) => curly ?? angled ?? '');
+  const quoted = [...text.matchAll(QUOTATION)].map(([, curly, angled, straight]) => curly ?? angled ?? straight ?? '');
   return [...new Set([...tokens, ...assigned, ...quoted])];
+}
+
+/** Whether a label, such as a cell or a caption, has one of these ids or values. */
+export function hasAnyOf(label: string, data: readonly string[]): boolean {
+  const known = data.map(comparable);
+  return [label, ...(label.match(TOKEN) ?? [])].some((token) => known.includes(comparable(token)));
+}
+
+/** Whether a label has one of them, and no other number or assignment. */
+export function hasOnly(label: string, data: readonly string[]): boolean {
+  const tokens = (label.match(TOKEN) ?? []).filter((token) => /[\d=]/.test(token));
+  return data.includes(label) || (hasAnyOf(label, data) && tokens.every((token) => hasAnyOf(token, data)));
+}
+
+/** Like `hasOnly`, but a bare digit is not enough. It is too easily that of a term or a count. */
+export function carries(label: string, data: readonly string[]): boolean {
+  const distinct = data.filter((one) => !/^\d$/.test(one));
+  return hasAnyOf(label, distinct) && hasOnly(label, data);
+}
+
+function comparable(token: string): string {
+  return token.replace(/[$\s]/g, '');
 }
 
 const cache = new WeakMap<Scenario, ReadonlySet<string>>();
