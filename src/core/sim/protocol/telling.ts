@@ -110,6 +110,8 @@ export interface FocusSpec {
   readonly chain?: number | undefined;
   /** false leaves out the messages that the event sends. */
   readonly effects?: boolean | undefined;
+  /** With `effects: false`: the timeline has room for them, and the sentence speaks of them. */
+  readonly effectsOnTimeline?: boolean | undefined;
   /** A quorum: messages that have arrived. `to` defaults to the event's process. */
   readonly counted?: MessageQuery | undefined;
   /**
@@ -126,6 +128,8 @@ export interface FocusSpec {
   /** Messages of the focus that are green or rust, like the phrases of the same name. The others are blue. */
   readonly settled?: MessageQuery | undefined;
   readonly fault?: MessageQuery | undefined;
+  /** Labels of rows that the timeline shows on every lane. It finds those that change or hold a value of `text` by itself. */
+  readonly rows?: readonly string[] | undefined;
   /** Words at single events of the timeline. */
   readonly notes?: readonly EventNote[] | undefined;
   /** The type of the key message. Defaults to the missing one, else the one that has just arrived, else the last. */

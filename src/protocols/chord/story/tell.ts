@@ -208,7 +208,7 @@ function ofSuccessors(at: AtStep<List & { readonly before: ProcessId | null }>):
     title: splits ? 'The ring splits' : `${who} skips ${before}`,
     weight: splits ? 'harm' : 'key',
     phrases: { fault, now },
-    focus: unanswered(who, before),
+    focus: { ...unanswered(who, before), rows: ['successors'] },
   };
 }
 

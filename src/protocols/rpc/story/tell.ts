@@ -137,7 +137,8 @@ function ofBooking(at: AtStep<Booked>): Telling {
 function ofRepeat(at: AtStep<Paid>): Telling {
   const phrases = { now: strings.sameKey, settled: strings.booksOnce };
   const text = strings.tellRepeat(phrases.now, at.who, phrases.settled);
-  return { text, title: strings.keyKnown, weight: 'key', phrases, focus: triesOf(at).focus, rule: isCopy };
+  const focus = { ...triesOf(at).focus, effectsOnTimeline: true };
+  return { text, title: strings.keyKnown, weight: 'key', phrases, focus, rule: isCopy };
 }
 
 /** Whether the payment was booked before, and the messages of both tries. */

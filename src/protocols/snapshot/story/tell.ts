@@ -27,13 +27,16 @@ import { crossing, cutOf, markerSender } from './cut.ts';
 import { damageIn } from './damage.ts';
 import { sumText, type Totals, totalsIn } from './totals.ts';
 
+/** The timeline shows each account's part of the snapshot. */
+const rows = ['recorded'];
+
 export const tell = narration<typeof messages, typeof steps>({
   steps: {
     record: ofRecord,
     'in-transit'({ who, detail: { from, amount } }) {
       const now = `${dollars(amount)} from ${from}`;
       const text = `${now} arrives before that channel’s marker. ${who} records it as in transit.`;
-      return { text, title: `${dollars(amount)} in transit`, weight: 'key', phrases: { now } };
+      return { text, title: `${dollars(amount)} in transit`, weight: 'key', phrases: { now }, focus: { rows } };
     },
     finish: ofFinish,
     'no-channel': ({ who, detail }) => ({ text: `${steps['no-channel'](who, detail)}.`, title: 'No channel' }),
@@ -102,20 +105,27 @@ function ofRecord({ who, detail: { snapshot, balance }, event, past, world, deci
   const other = lastStep('record', past, ({ process, at }) => process !== who && at === event.at);
   const also = other ? ` ${other.process} records ${dollars(other.detail.balance)} at the same time.` : '';
   const text = `${who} ${from ? `gets a first marker, from ${from}` : `starts ${name}`}. ${now} ${markers}.${also}`;
-  return { text, title: now, despite: [markerDelay, finishes], weight: 'key', phrases: { now }, focus: { chain: 1 } };
+  return {
+    text,
+    title: now,
+    despite: [markerDelay, finishes],
+    weight: 'key',
+    phrases: { now },
+    focus: { chain: 1, rows },
+  };
 }
 
 function ofFinish({ who, detail: { snapshot }, past, world }: AtStep<OfSnapshot>): Telling {
   const totals = totalsIn(world(), snapshot);
   if (!totals.isFinished) {
     const text = `${who} has a marker from every channel, and stops recording.`;
-    return { text, title: `${who} is done`, focus: { chain: 1, counted: { type: 'Marker' } }, rule: finishes };
+    return { text, title: `${who} is done`, focus: { chain: 1, counted: { type: 'Marker' }, rows }, rule: finishes };
   }
   const total = totals.inAccounts + totals.inChannels;
   const sum = {
     plain: `The snapshot has ${sumText(totals)}.`,
     title: `${snapshot === 1 ? 'The sum' : `Sum ${snapshot}`} is ${dollars(total)}`,
-    focus: crossing(past, totals),
+    focus: { ...crossing(past, totals), rows },
   };
   if (total !== totals.money) {
     const fault = `${dollars(total)}, not ${dollars(totals.money)}`;
@@ -176,6 +186,6 @@ function ofPossibleState(trace: Trace, totals: Totals): Telling | undefined {
   return {
     text: `The snapshot says ${now}. While they recorded, the bank was never in this state: ${fault} before ${settled}. Yet the sum is right.`,
     phrases: { now, fault, settled },
-    focus: { ...focus, notes, also: [payment, ...(focus.also ?? [])], fault: payment },
+    focus: { ...focus, rows, notes, also: [payment, ...(focus.also ?? [])], fault: payment },
   };
 }

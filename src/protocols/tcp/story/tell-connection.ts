@@ -128,7 +128,8 @@ function ofSyn({ who, past }: Occasion): Telling {
   if (before?.detail.state !== 'SYN-SENT')
     return { text: `${who} got SYN. It acknowledges it and sends a SYN of its own.`, title: 'SYN-ACK' };
   const text = `${who} gets a SYN while it waits for the answer to its own. It replies with SYN-ACK: the two attempts become one connection.`;
-  return { text, title: 'The SYNs cross', weight: 'key', focus: { ...ARRIVAL, also: [{ type: 'SYN' }], key: 'SYN' } };
+  const focus = { ...ARRIVAL, effectsOnTimeline: true, also: [{ type: 'SYN' }], key: 'SYN' };
+  return { text, title: 'The SYNs cross', weight: 'key', focus };
 }
 
 /** What it means to enter a state, by its name in RFC 9293. */

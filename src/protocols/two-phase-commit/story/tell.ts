@@ -207,6 +207,6 @@ function ofInquiry({ event, who, world }: AtEvent<'send'>): Telling | undefined 
     title: 'Blocked',
     weight: status === 'up' ? 'key' : 'harm',
     phrases: { fault: `${who} is blocked` },
-    focus: { notes: [faultNote(event.id, 'blocked')] },
+    focus: { notes: [faultNote(event.id, 'blocked')], rows: ['decision'] },
   };
 }
