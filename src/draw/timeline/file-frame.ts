@@ -131,7 +131,7 @@ export function frameOf(input: TimelineInput) {
   const laneArea: AnnotationInput = {
     ...(isLone ? withToldRoles(withToldPeriods(roles, outline), spotlight) : roles),
     ...{ reached, rows, outline, selected, until },
-    faults: isLone ? faults.filter((one) => !isIdleWall(trace, one, spotlight)) : faults,
+    faults: isLone ? faults.filter((one, index) => !isIdleWall(trace, one, index, spotlight)) : faults,
     clock: shownClock(protocol, input.clocks),
     scale: timeScale(window, width - left - MARGIN, false, whole?.spacing),
     calls: callsOf(trace),

@@ -1,11 +1,11 @@
 /** A picture that stands alone under its sentence is a slide: it has plain lanes, large words and one line for time. */
 
 import { range } from 'd3';
-import { partition } from '#strings/scene.ts';
 import type { Fault } from '../../core/model/scenario.ts';
 import type { Trace } from '../../core/model/trace/trace.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
 import { marksIn } from '../../story/marks/visibility.ts';
+import { carries, hasOnly } from '../../story/moments/sentence-data.ts';
 import { nameOf } from '../../story/names.ts';
 import type { TimeSpan } from '../../story/view/time-span.ts';
 import { path, type Shape } from '../shapes.ts';
@@ -20,7 +20,6 @@ import { hasBand, stretchesIn } from './lanes/epochs.ts';
 import { epochOf, type RoleSpan, spansIn, spansOutside } from './lanes/lane-spans.ts';
 import { linePath, stampPath } from './messages/arrow.ts';
 import { firstFrom } from './messages/endings.ts';
-import { mentions, quotes } from './moment/mentions.ts';
 import type { Spotlight } from './moment/spotlight.ts';
 import type { Outline } from './outline/outline.ts';
 
@@ -59,18 +58,32 @@ export function withToldPeriods<Input extends Roles>(input: Input, outline: Outl
   return { ...input, periods: { ...periods, all } };
 }
 
-/** Roles that neither lead, nor have an epoch, nor belong to the sentence become one blank stretch of their ribbon. */
-export function withToldRoles<Input extends Roles>(input: Input, { moment }: Spotlight): Input {
-  const { spans, tones } = input;
-  const lanes = spans.lanes.map((lane) => {
-    const said = [...new Set(lane.roles.map(({ role }) => role))].filter(
-      (role) => tones.role(role) === 'leading' || quotes(moment.text, tones.title(role)),
-    );
+/** Whether a time of seeking votes or a lock matters: a candidate's or named process's present one, or any before a bad outcome. */
+function isSeeking(
+  { tones, protocol }: Roles,
+  id: string,
+  { role, from, to }: RoleSpan,
+  { moment, about }: Spotlight,
+): boolean {
+  if (tones.role(role) !== 'seeking') return false;
+  if (moment.event === undefined) return moment.result !== 'fine';
+  return (hasBand(protocol) || about.processes.includes(id)) && from <= moment.at && moment.at < to;
+}
+
+/** Roles that neither lead, nor have an epoch, nor belong to the moment become one blank stretch of their ribbon. */
+export function withToldRoles<Input extends Roles>(input: Input, spotlight: Spotlight): Input {
+  const { trace, spans, tones } = input;
+  const { moment } = spotlight;
+  const lanes = spans.lanes.map((lane, index) => {
+    const leads = ({ role }: RoleSpan) => tones.role(role) === 'leading';
+    // Beside a lane's time in the lead, its waiting would distract.
+    const hasLed = lane.roles.some((span) => leads(span) && span.from < moment.at);
+    const isTold = (span: RoleSpan) =>
+      leads(span) || (!hasLed && isSeeking(input, trace.lanes[index] ?? '', span, spotlight));
     const roles: RoleSpan[] = [];
     for (const span of lane.roles) {
       const last = roles.at(-1);
-      if (said.includes(span.role) || [span.from, span.to].includes(moment.at) || epochOf(span.detail))
-        roles.push(span);
+      if (isTold(span) || [span.from, span.to].includes(moment.at) || epochOf(span.detail)) roles.push(span);
       else if (last?.to === span.from && last.role === undefined) roles[roles.length - 1] = { ...last, to: span.to };
       else roles.push({ ...span, role: undefined });
     }
@@ -80,11 +93,9 @@ export function withToldRoles<Input extends Roles>(input: Input, { moment }: Spo
 }
 
 /** The lanes that need no ribbon for this sentence. Each has its role, if that is steady and tells it apart. */
-export function steadyLanes(
-  input: Roles,
-  view: TimeSpan,
-  { moment: { text: sentence, at, process }, values, messages }: Spotlight,
-): ReadonlyMap<number, string> {
+export function steadyLanes(input: Roles, view: TimeSpan, spotlight: Spotlight): ReadonlyMap<number, string> {
+  const { moment, about, values, messages } = spotlight;
+  const { at, process } = moment;
   const { trace, spans, tones, periods } = input;
   const servers = spans.lanes
     .slice(0, trace.serverCount)
@@ -93,22 +104,25 @@ export function steadyLanes(
   return new Map(
     servers.flatMap((roles, lane) => {
       const id = trace.lanes[lane] ?? '';
+      const isNamed = about.processes.includes(id);
+      const takesPart = isNamed || messages.some(({ to, weight }) => to === id && weight !== 'sibling');
+      const isSaid = hasBand(input.protocol) && isNamed ? hasOnly : carries;
+      const hasEpoch = takesPart && roles.some(({ detail }) => isSaid(epochOf(detail)?.text ?? '', about.values));
       const states = roles.map(({ role, detail }) => {
         const epoch = epochOf(detail);
         const onlySends = id !== process && messages.some(({ from, weight }) => from === id && weight === 'key');
-        return epoch && !onlySends && mentions(sentence, epoch.name) && mentions(sentence, id)
-          ? `${role} ${epoch.text}`
-          : role;
+        return epoch && !onlySends && hasEpoch ? `${role} ${epoch.text}` : role;
       });
       const hasBars = periods?.all.some(
         ({ process, from, until }) => process === id && from < view.to && until > view.from,
       );
       const changes = new Set(states).size > 1;
-      const isTold = ({ role, from }: RoleSpan) =>
-        quotes(sentence, tones.title(role)) ||
-        (from === at &&
-          ((id === process && !values.some((one) => one.lane === lane)) || tones.role(role) === 'leading')) ||
-        (hasBand(input.protocol) && mentions(sentence, id));
+      const isTold = (span: RoleSpan) =>
+        (id === process && !values.some((one) => one.lane === lane)) ||
+        isSeeking(input, id, span, spotlight) ||
+        (span.from === at && tones.role(span.role) === 'leading') ||
+        (hasBand(input.protocol) && isNamed) ||
+        hasEpoch;
       if (
         hasBars ||
         (changes && roles.length <= MAX_ROLES && roles.some(isTold)) ||
@@ -121,8 +135,8 @@ export function steadyLanes(
           lane,
           changes ||
           areAlike ||
-          (!hasBand(input.protocol) && tones.role(roles[0]?.role) !== 'leading' && !quotes(sentence, title)) ||
-          mentions(nameOf(input.named, id), title)
+          (!hasBand(input.protocol) && tones.role(roles[0]?.role) !== 'leading') ||
+          nameOf(input.named, id).toLowerCase().includes(title.toLowerCase())
             ? ''
             : title,
         ] as const,
@@ -135,7 +149,7 @@ export function steadyLanes(
 export function bystanders(
   { trace, scenario, protocol }: Simulation,
   { events, flights }: Outline,
-  { moment, values, silences }: Spotlight,
+  { moment, about, values, silences }: Spotlight,
   steady: readonly number[],
 ): readonly number[] {
   const busy = new Set([
@@ -144,21 +158,19 @@ export function bystanders(
     ...values.filter(({ note, items }) => note !== '' || items[0]?.column).map(({ lane }) => lane),
   ]);
   const touched = [
+    ...about.processes,
     ...silences.map(({ from }) => from),
     ...scenario.faults.flatMap((one) => ('process' in one ? one.process : [])),
     ...marksIn(moment, 'timeline').map(({ on }) => on),
   ];
-  const quiet = steady.filter(
-    (lane) =>
-      !busy.has(lane) && !touched.includes(trace.lanes[lane]) && !mentions(moment.text, trace.lanes[lane] ?? ''),
-  );
+  const quiet = steady.filter((lane) => !busy.has(lane) && !touched.includes(trace.lanes[lane]));
   return protocol.cut || busy.size < 2 ? [] : quiet;
 }
 
-/** A partition that has stopped no message so far, and that the sentence does not speak of. */
-export function isIdleWall(trace: Trace, fault: Fault, { moment, span }: Spotlight): boolean {
-  const isTold = fault.at === moment.at || mentions(moment.text, `${partition} cut side reach network`);
-  return isDividing(fault) && !isTold && fault.until !== moment.at && lossesAt(trace, fault, span.to).length === 0;
+/** A partition that has stopped no message so far, and does not bear on the moment. `index` is that of the fault. */
+export function isIdleWall(trace: Trace, fault: Fault, index: number, { about, span }: Spotlight): boolean {
+  const isTold = about.faults.some((one) => one.index === index);
+  return isDividing(fault) && !isTold && lossesAt(trace, fault, span.to).length === 0;
 }
 
 export function withLines(rows: Rows, lanes: ReadonlyMap<number, string>): Rows {

@@ -18,7 +18,6 @@ import { shown } from '../axes/scale.ts';
 import { FUTURE_PAINT } from '../causality/draw-stamps.ts';
 import { spanAt } from '../lanes/lane-spans.ts';
 import { firstFrom, spotOf } from '../messages/endings.ts';
-import { mentions } from '../moment/mentions.ts';
 import type { Spotlight } from '../moment/spotlight.ts';
 import type { AnnotationInput } from './annotation-input.ts';
 import type { LaneNote } from './notes.ts';
@@ -158,7 +157,11 @@ export function currentNotes(input: AnnotationInput, boxes: ReadonlyMap<number, 
   const cards = values
     .filter(
       ({ note, lane }) =>
-        note !== '' && !notes.some(({ event, words }) => trace.lane(event) === lane && mentions(note, words)),
+        note !== '' &&
+        !notes.some(
+          ({ event, words }) =>
+            trace.lane(event) === lane && words !== '' && (note.includes(words) || words.includes(note)),
+        ),
     )
     .filter(
       (one, _, all) =>
@@ -181,15 +184,16 @@ export function currentNotes(input: AnnotationInput, boxes: ReadonlyMap<number, 
     }));
 }
 
-/** The titles of the moments so far. Those that the sentence speaks of are bold. */
+/** The titles of the moments so far. Those of the processes that the moment is about are bold. */
 export function earlierNotes(input: AnnotationInput): readonly LaneNote[] {
   const { trace, rows, outline } = input;
-  const current = toldIn(input)?.moment;
-  if (current === undefined) return [];
+  const spotlight = toldIn(input);
+  if (spotlight === undefined) return [];
+  const { moment: current, about } = spotlight;
   return (outline?.moments ?? [])
     .filter((one, _, all) => one.at < current.at && one === all.find(({ title }) => title === one.title))
     .flatMap((moment) => {
-      const isSaid = mentions(current.text, moment.title.replace(moment.process ?? '', ''));
+      const isSaid = about.processes.includes(moment.process ?? '');
       return titleOf(input, moment)
         .filter(({ lane }) => lane < trace.serverCount || current.event === undefined)
         .map(
@@ -211,11 +215,7 @@ function titleOf(
   const { trace, spans, tones } = input;
   if (event === undefined || at === 0 || faults.length > 0) return [];
   const span = spanAt(spans.lanes[trace.lane(event)]?.roles ?? [], at);
-  const isOnRibbon =
-    at !== input.spotlight?.moment.at &&
-    span?.from === at &&
-    span.role === tones.leader &&
-    mentions(title, tones.title(span.role));
+  const isOnRibbon = at !== input.spotlight?.moment.at && span?.from === at && span.role === tones.leader;
   if (isOnRibbon || trace.kind(event) === 'restart' || stepLabelsAt(input, [event]).length > 0) return [];
   return [{ ...placeOfEvent(trace, event), wordings: [withNames(input.named, title)] }];
 }

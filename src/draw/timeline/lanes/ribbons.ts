@@ -15,7 +15,6 @@ import { FONTS, textWidth } from '../../text.ts';
 import { extentOf, type Plane } from '../axes/plane.ts';
 import { smallFont } from '../axes/rows.ts';
 import { shown } from '../axes/scale.ts';
-import { quotes } from '../moment/mentions.ts';
 import type { Spotlight } from '../moment/spotlight.ts';
 import type { Tones } from '../tones.ts';
 import { epochOf, type LaneSpans, type Outage, type RoleSpan, spansIn, spansOutside } from './lane-spans.ts';
@@ -46,7 +45,7 @@ export function ribbonLook({ role, detail }: RoleSpan, tones: Tones): Look {
   return { fill: soft(hue), stroke: undefined, ink: 'muted' };
 }
 
-/** The words come last, and take a place on their span that is still free. A role that the sentence names is bold. */
+/** The words come last, and take a place on their span that is still free. A role that begins at the moment is bold. */
 export function drawRibbonWords(input: RibbonInput, taken: Occupied, spotlight?: Spotlight): readonly Shape[] {
   const { rows, spans, scale, tones } = input;
   const { from, to } = shown(scale);
@@ -77,11 +76,7 @@ export function drawRibbonWords(input: RibbonInput, taken: Occupied, spotlight?:
     const name = nameOf(input.named, input.trace.lanes[lane] ?? '').toLowerCase();
     const lookOf = (span: RoleSpan): Look => {
       const look = ribbonLook(span, tones);
-      const { text: sentence = '', at = -1 } = spotlight?.moment ?? {};
-      const isSaid =
-        span.from === at ||
-        (span.from < at && at <= span.to && quotes(sentence, `${input.trace.lanes[lane]} ${tones.title(span.role)}`));
-      return look.ink === 'muted' && isSaid ? { ...look, ink: 'ink' } : look;
+      return look.ink === 'muted' && span.from === spotlight?.moment.at ? { ...look, ink: 'ink' } : look;
     };
     const stops = spansIn(outages, from, to, MIN_WIDTH * scale.grain);
     return [

@@ -6,6 +6,7 @@ import { type Box, centreOf, type Point, padded } from '../../../core/base/geome
 import type { EventId } from '../../../core/model/trace/trace-event.ts';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
 import type { ProtocolDefinition } from '../../../core/sim/protocol.ts';
+import { carries } from '../../../story/moments/sentence-data.ts';
 import { inTwoLines } from '../../scene/elements/focus-labels.ts';
 import { isFree, type Occupied, placesBeside, placesOn } from '../../scene/elements/labels.ts';
 import { wordsOfMessage } from '../../scene/input/messages.ts';
@@ -15,7 +16,6 @@ import { passesThrough, trackThrough } from '../../track.ts';
 import type { Plane } from '../axes/plane.ts';
 import { emsOf } from '../axes/plane.ts';
 import { smallFont } from '../axes/rows.ts';
-import { quotes } from '../moment/mentions.ts';
 import type { Spotlight } from '../moment/spotlight.ts';
 import { crossPath } from './arrow.ts';
 import { arrowEnds } from './arrow-ends.ts';
@@ -71,7 +71,7 @@ export function drawCaptions(input: CaptionInput, lines: readonly MessageLine[],
     const alike = worded.filter(({ wordings }) => wordings[0] === own[0]?.wordings[0]);
     const others = { ...taken, arrows: taken.arrows.filter((points) => !alike.some((one) => one.points === points)) };
     const { wordings = [] } = own[0] ?? {};
-    const isSaid = quotes(input.spotlight?.moment.text ?? '', wordings[0] ?? '');
+    const isSaid = carries(wordings[0] ?? '', input.spotlight?.about.values ?? []);
     const isLost = own.every((one) => one.isLost);
     const font = smallFont(input.rows, isSaid ? FONTS.strong : FONTS.label);
     const wrappings = [...(isLost ? wordings.slice(0, 1).map((one) => lostMessage(one)) : []), ...wordings].flatMap(

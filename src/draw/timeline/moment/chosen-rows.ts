@@ -1,62 +1,84 @@
-/** Chooses the rows of each card that a moment's sentence speaks of. */
+/** Chooses the rows of each card that a moment is about. */
 
 import * as strings from '#strings/timeline-labels.ts';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
 import type { RoleDetail } from '../../../core/sim/protocol/runtime.ts';
 import { sendsOf } from '../../../story/find-messages.ts';
+import type { About } from '../../../story/moments/about.ts';
 import type { Moment } from '../../../story/moments/moment-type.ts';
+import { carries, hasOnly } from '../../../story/moments/sentence-data.ts';
+import { nameOf } from '../../../story/names.ts';
 import { type CardContent, type Content, hasChanged, type RowContent } from '../../scene/input/content.ts';
 import { hasBand } from '../lanes/epochs.ts';
 import { firstFrom } from '../messages/endings.ts';
 import { tonesOf } from '../tones.ts';
-import { mentions, quotes, stemsOf } from './mentions.ts';
 import { type Item, itemsOf, rowsThatFit } from './value-items.ts';
 
 /** The ribbon already says these. */
 const EPOCH_LABELS = [strings.term, 'epoch', 'view', 'ballot'];
-/** A row scores if the sentence has its label, and for each value that the sentence quotes. */
-const LABEL_SCORE = 1;
+/** A row scores if the moment changes it, has its key or counts with it, and for each value of the moment that it holds. */
+const ROW_SCORE = 1;
 const VALUE_SCORE = 1.5;
 const MAX_SCORED_VALUES = 2;
+/** A row that the focus asks for comes before all others, and is shown on every lane. */
+const ASKED_SCORE = 6;
 /** The moment's own process shows this many rows, and the others one. */
 const MAX_MAIN_ROWS = 2;
+const MAX_FINAL_SERVERS = 5;
 
-interface MomentCards {
+export interface ToldCards {
   readonly run: Simulation;
   readonly moment: Moment;
+  readonly about: About;
   /** The scene at the moment, and just before it. */
   readonly content: Content;
   readonly earlier: Content;
   /** The lanes that take part in the moment. */
   readonly lanes: readonly number[];
-}
-
-export interface ToldCards extends MomentCards {
-  /** Whether the sentence mentions these words. */
-  isSaid(words: string): boolean;
+  /** Of its messages. */
+  readonly captions: readonly string[];
+  /** Whether a label has a value or process of the moment. */
+  isSaid(label: string): boolean;
 }
 
 /** For each lane, the most important row first. */
-export function chosenRows(cards: MomentCards): readonly (readonly RowContent[])[] {
-  const { run, moment, content } = cards;
-  // Of `x=first`, a cell may have only the word.
-  const said = [moment.text, ...(moment.text.match(/=\p{L}+/gu) ?? [])].join(' ');
-  const told = { ...cards, isSaid: (words: string) => mentions(said, words) };
+export function chosenRows(told: ToldCards): readonly (readonly RowContent[])[] {
+  const { run, moment, content } = told;
   const compared = comparedLabels(told);
   const sends = moment.event === undefined || moment.weight === 'harm' ? [] : sendsOf(run.trace, moment.event);
   const receivers = sends.map((send) => run.trace.to(send));
-  return content.cards.map((card, lane) =>
-    rowsThatFit(rowsOfCard(told, card, { lane, compared: receivers.includes(lane) ? [] : compared }), told.isSaid),
+  const chosen = content.cards.map((card, lane) =>
+    rowsOfCard(told, card, { lane, compared: receivers.includes(lane) ? [] : compared }),
   );
+  if (moment.event === undefined && chosen.flat().length === 0) return finalRows(told);
+  const main = chosen[run.trace.lanes.indexOf(moment.process ?? '')] ?? [];
+  return content.cards.map((card, lane) => {
+    const own = chosen[lane] ?? [];
+    return rowsThatFit(own.length > 0 ? own : counterparts(told, card, lane, main), told.isSaid);
+  });
+}
+
+/** An outcome that has no value of its own shows what the servers hold in the end, if they are few. */
+function finalRows(told: ToldCards): readonly (readonly RowContent[])[] {
+  const { serverCount } = told.run.trace;
+  return told.content.cards.map((card, lane) => {
+    const rows = lane < serverCount && serverCount <= MAX_FINAL_SERVERS ? eligibleRows(told, card, lane) : [];
+    return rowsThatFit(rows.filter(({ kind }) => kind === 'cells').slice(0, 1), told.isSaid);
+  });
+}
+
+/** A named process with nothing else to show has a row that the moment's process shows too. */
+function counterparts(told: ToldCards, card: CardContent, lane: number, main: readonly RowContent[]) {
+  const rows = namesProcess(told, card) ? eligibleRows(told, card, lane) : [];
+  return rows.filter((row) => main.some(({ label }) => label === row.label)).slice(0, 1);
 }
 
 /** The labels of rows to show on all lanes. A log or a stored value means most beside those of the other processes. */
 function comparedLabels(told: ToldCards): readonly string[] {
-  const { content, moment, lanes, isSaid } = told;
+  const { content, moment, lanes, about } = told;
   return content.cards
-    .filter(({ id }, lane) => isSaid(id) || (moment.weight === 'harm' && lanes.includes(lane)))
-    .flatMap(({ rows }) => rows)
-    .filter((row) => row.kind === 'cells' && scoreOf(told, row) > 0)
+    .filter(({ id }, lane) => about.processes.includes(id) || (moment.weight === 'harm' && lanes.includes(lane)))
+    .flatMap((card) => card.rows.filter((row) => row.kind === 'cells' && scoreOf(told, card, row) > 0))
     .map(({ label }) => label);
 }
 
@@ -65,17 +87,12 @@ function rowsOfCard(
   card: CardContent,
   { lane, compared }: { readonly lane: number; readonly compared: readonly string[] },
 ): readonly RowContent[] {
-  const { run, moment, earlier } = told;
-  const rows = eligibleRows(told, card, lane);
   const least = leastScore(told, card, lane);
-  const wanted = rows
-    .filter((row) => (row.kind === 'cells' && compared.includes(row.label)) || (least && scoreOf(told, row) >= least))
-    .sort((a, b) => scoreOf(told, b) - scoreOf(told, a));
-  if (card.id !== moment.process) return wanted.slice(0, 1);
-  if (wanted.length > 0) return wanted.slice(0, MAX_MAIN_ROWS);
-  // A server with nothing else to show has the first row that the moment has changed.
-  if (lane >= run.trace.serverCount || newRole(run, lane, moment) !== '') return [];
-  return rows.filter((row) => hasChanged(earlier.cards[lane]?.rows[card.rows.indexOf(row)] ?? row, row)).slice(0, 1);
+  const score = (row: RowContent) => scoreOf(told, card, row);
+  return eligibleRows(told, card, lane)
+    .filter((row) => (row.kind === 'cells' && compared.includes(row.label)) || score(row) >= least)
+    .sort((a, b) => score(b) - score(a))
+    .slice(0, card.id === told.moment.process ? MAX_MAIN_ROWS : 1);
 }
 
 /** Leaves out what the lane shows in another way: its log, its epoch, and a client's operations. */
@@ -88,36 +105,43 @@ function eligibleRows(told: ToldCards, card: CardContent, lane: number): readonl
     .filter((row) => itemsOf(row, told.isSaid).length > 0 && !EPOCH_LABELS.includes(row.label));
 }
 
-/** undefined: the process takes no part, so no score is enough. */
-function leastScore(told: ToldCards, card: CardContent, lane: number): number | undefined {
-  if (namesProcess(told, card)) return LABEL_SCORE;
-  return told.lanes.includes(lane) || told.moment.event === undefined ? VALUE_SCORE : undefined;
+function leastScore(told: ToldCards, card: CardContent, lane: number): number {
+  if (namesProcess(told, card)) return ROW_SCORE;
+  return told.lanes.includes(lane) || told.moment.event === undefined ? VALUE_SCORE : ASKED_SCORE;
 }
 
-export function namesProcess({ moment, isSaid }: ToldCards, { id }: CardContent): boolean {
-  return id === moment.process || isSaid(id);
+export function namesProcess({ moment, about }: ToldCards, { id }: CardContent): boolean {
+  return id === moment.process || about.processes.includes(id);
 }
 
-function scoreOf(told: ToldCards, row: RowContent): number {
-  const hasLabel = told.isSaid(row.label) || (row.label !== '' && told.moment.text.includes(` ${row.label}=`));
+function scoreOf(told: ToldCards, card: CardContent, row: RowContent): number {
+  const old = told.earlier.cards.find(({ id }) => id === card.id)?.rows.find(({ label }) => label === row.label);
+  const isNew = told.moment.event !== undefined && (old === undefined || hasChanged(old, row));
+  const isKey = told.about.values.some((value) => value.split(/\+?=/)[0] === row.label);
   const quoted = itemsOf(row, told.isSaid).filter((item) => isQuoted(told, item));
-  return (hasLabel ? LABEL_SCORE : 0) + VALUE_SCORE * Math.min(quoted.length, MAX_SCORED_VALUES);
+  const { counted, missing, rows = [] } = told.moment.focus ?? {};
+  if (rows.includes(row.label)) return ASKED_SCORE;
+  const isTally = row.kind === 'count' && (counted ?? missing) !== undefined;
+  return (
+    (isNew || isKey ? ROW_SCORE : 0) +
+    (isTally ? ROW_SCORE : 0) +
+    VALUE_SCORE * Math.min(quoted.length, MAX_SCORED_VALUES)
+  );
 }
 
-function isQuoted({ isSaid }: ToldCards, { isLabel, cell, text }: Item): boolean {
+/** It is a value or process of the moment, or a word that one of its messages carries. */
+function isQuoted({ about, content, captions }: ToldCards, { isLabel, cell, text }: Item): boolean {
   if (isLabel) return false;
-  // A bare digit in a cell is too easily that of a term or a count.
-  if (cell && /^\d$/.test(text)) return isSaid('entry');
-  return isSaid(text) && stemsOf(text).every(isSaid);
+  const names = about.processes.map((id) => nameOf(content.named, id));
+  const isSent = /\p{L}/u.test(text) && captions.some((caption) => ` ${caption} `.includes(` ${text} `));
+  return isSent || (cell ? carries : hasOnly)(text, [...about.values, ...about.processes, ...names]);
 }
 
-/** The title of a role that a lane takes at the moment, if it leads or the sentence names it. Else empty. */
-export function newRole({ trace, protocol }: Simulation, lane: number, { at, text: sentence }: Moment): string {
+/** The title of a role that a lane takes at the moment, if it leads or the protocol has a band of epochs. Else empty. */
+export function newRole({ trace, protocol }: Simulation, lane: number, { at }: Moment): string {
   const step = trace.steps('role', firstFrom(trace, at), trace.countAt(at)).findLast((id) => trace.lane(id) === lane);
   if (step === undefined) return '';
   const role = String((trace.extra(step) as RoleDetail).role); // of a `role` step
   const tones = tonesOf(protocol);
-  return hasBand(protocol) || tones.role(role) === 'leading' || quotes(sentence, tones.title(role))
-    ? tones.title(role)
-    : '';
+  return hasBand(protocol) || tones.role(role) === 'leading' ? tones.title(role) : '';
 }

@@ -32,7 +32,6 @@ import { jumpText, type PlacedStamps } from '../causality/stamps.ts';
 import { linePath } from '../messages/arrow.ts';
 import { arrowEnds, isAtCrashed } from '../messages/arrow-ends.ts';
 import { endingOf } from '../messages/endings.ts';
-import { mentions } from './mentions.ts';
 import type { LitMessage, Spotlight } from './spotlight.ts';
 
 interface SpotlightInput extends Plane {
@@ -45,7 +44,7 @@ interface SpotlightInput extends Plane {
 
 export function litArrows(input: SpotlightInput, spotlight: Spotlight, now: TrueTime): readonly RoutedArrow[] {
   // Beside the value "blue", a blue arrow would seem to carry it.
-  const hasBlue = mentions(spotlight.moment.text, 'blue');
+  const hasBlue = spotlight.about.values.includes('blue');
   const arrows = spotlight.messages
     .flatMap((message) => route(input, isBlank(input) ? { ...message, words: '' } : message, spotlight, now))
     .map((one): RoutedArrow => (hasBlue && one.fate === 'arrived' && !one.tone ? { ...one, color: 'muted' } : one));

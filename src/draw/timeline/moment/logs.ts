@@ -1,9 +1,11 @@
 import { range, sum } from 'd3';
 import * as strings from '#strings/timeline-labels.ts';
+import { isSame } from '../../../core/base/is-same.ts';
+import type { About } from '../../../story/moments/about.ts';
 import type { Moment } from '../../../story/moments/moment-type.ts';
+import { carries } from '../../../story/moments/sentence-data.ts';
 import type { CellContent, Content, RowContent } from '../../scene/input/content.ts';
 import { emsOf } from '../axes/plane.ts';
-import { quotes } from './mentions.ts';
 import { type Item, itemWidth } from './value-items.ts';
 
 export interface LaneLog {
@@ -11,6 +13,8 @@ export interface LaneLog {
   readonly items: readonly Item[];
   /** The entries that the moment has replaced or removed. */
   readonly before: readonly Item[];
+  /** The moment's process has changed it, if only by committing an entry. */
+  readonly isChanged: boolean;
 }
 
 /** The width of all cells of a lane, and of one, in ems. */
@@ -23,7 +27,12 @@ const MORE: Item = { text: '…', isLabel: true };
 type Cells = readonly CellContent[];
 
 /** By lane. `earlier` is the same figure just before the moment. */
-export function logsOf(content: Content, earlier: Content, moment: Moment): ReadonlyMap<number, LaneLog> {
+export function logsOf(
+  content: Content,
+  earlier: Content,
+  moment: Moment,
+  { values }: About,
+): ReadonlyMap<number, LaneLog> {
   const { first = 1, ruler = '', subscript = '' } = content.scene.logs ?? {};
   const logs = readLogs(content, earlier, moment);
   const initial = /^[a-z]/.exec(subscript)?.[0] ?? '';
@@ -39,21 +48,13 @@ export function logsOf(content: Content, earlier: Content, moment: Moment): Read
       : { text: '' };
   const columns = range(Math.max(0, ...logs.map(({ cells }) => cells.length))).map((index) => {
     const cells = logs.map((log) => log.cells[index]);
-    const entries = cells.filter(isEntry);
     const heading = String(first + index);
-    const isSaid =
-      new RegExp(`(?:entry|index|offset|slot|item) ${heading}\\b`, 'i').test(moment.text) ||
-      entries.some((cell) => /\D./.test(cell.text) && quotes(moment.text, cell.text));
-    const hasFrame = isSaid || logs.some(({ framed }) => framed.includes(index));
-    const weight = hasFrame
-      ? 3 + Number(isSaid || quotes(moment.text, heading))
-      : entries.some((cell) => !isSameEntry(cell, entries[0]))
-        ? 2
-        : Number(entries.length > 0 && entries.length < cells.length);
+    const isFramed = logs.some(({ framed }) => framed.includes(index));
     return {
       index,
       heading,
-      weight,
+      // A number of the sentence may be that of a term, so it only decides among equals.
+      weight: weightOf(cells, isFramed, values) + (values.includes(heading) ? 0.5 : 0),
       width: Math.max(emsOf(heading) + 0.5, NARROWEST, ...cells.map((cell) => itemWidth(itemOf(cell)))),
     };
   });
@@ -65,7 +66,7 @@ export function logsOf(content: Content, earlier: Content, moment: Moment): Read
     ),
   };
   return new Map(
-    logs.map(({ lane, row, cells, framed, gone, label }) => {
+    logs.map(({ lane, row, cells, framed, gone, label, isChanged }) => {
       const end = Math.min(to, Math.max(cells.length, ...framed.map((index) => index + 1)));
       const shown = columns
         .slice(from, end)
@@ -87,9 +88,18 @@ export function logsOf(content: Content, earlier: Content, moment: Moment): Read
               ...gone.slice(0, LEAD).map(itemOf),
               ...(gone.length > LEAD ? [MORE] : []),
             ];
-      return [lane, { row, items, before }];
+      return [lane, { row, items, before, isChanged }];
     }),
   );
+}
+
+/** How much a column matters: for a value of the moment, a frame, different entries, or an entry that some logs lack. */
+function weightOf(cells: readonly (CellContent | undefined)[], isFramed: boolean, values: readonly string[]): number {
+  const entries = cells.filter(isEntry);
+  if (entries.some((cell) => carries(cell.text, values))) return 4;
+  if (isFramed) return 3;
+  if (entries.some((cell) => !isSameEntry(cell, entries[0]))) return 2;
+  return Number(entries.length > 0 && entries.length < cells.length);
 }
 
 /** Each log, with the cells that the figure frames or the moment has changed, and those that are gone. */
@@ -112,7 +122,10 @@ function readLogs(content: Content, earlier: Content, moment: Moment) {
         : id === moment.process && moment.at > 0
           ? changed
           : [];
-    return [{ lane, row, cells, framed, gone: id === moment.process ? gone : [], label: row.label || strings.log }];
+    const isChanged = id === moment.process && !isSame(cells, old);
+    return [
+      { lane, row, cells, framed, isChanged, gone: id === moment.process ? gone : [], label: row.label || strings.log },
+    ];
   });
 }
 

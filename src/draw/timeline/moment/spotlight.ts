@@ -2,7 +2,6 @@
 
 import { range } from 'd3';
 import * as strings from '#strings/scene.ts';
-import { crashed } from '#strings/timeline-labels.ts';
 import { roundedLength } from '../../../core/base/words.ts';
 import type { Micros, ProcessId, TrueTime } from '../../../core/model/scenario.ts';
 import { isStamp } from '../../../core/model/trace/logical-clock.ts';
@@ -12,10 +11,12 @@ import type { EventId } from '../../../core/model/trace/trace-event.ts';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
 import type { RoleDetail } from '../../../core/sim/protocol/runtime.ts';
 import type { EventNote } from '../../../core/sim/protocol/telling.ts';
-import { fateOf, handlerOf, triggerOf } from '../../../story/find-messages.ts';
+import { fateOf, handlerOf, sendsOf, triggerOf } from '../../../story/find-messages.ts';
 import { marksIn } from '../../../story/marks/visibility.ts';
+import { type About, aboutOf, withoutStaleValues } from '../../../story/moments/about.ts';
 import { type FocusMessage, focusOf, type Silence } from '../../../story/moments/focus.ts';
 import type { Moment } from '../../../story/moments/moment.ts';
+import { hasOnly } from '../../../story/moments/sentence-data.ts';
 import { withNames } from '../../../story/names.ts';
 import type { TimeSpan } from '../../../story/view/time-span.ts';
 import { hiddenLabels } from '../../marks/markable.ts';
@@ -23,7 +24,7 @@ import { type Reason, reasonAt } from '../../reason.ts';
 import { wordsOfMessage } from '../../scene/input/messages.ts';
 import { type Epoch, epochOf } from '../lanes/lane-spans.ts';
 import { firstFrom } from '../messages/endings.ts';
-import { mentions, quotes, withoutStaleValue } from './mentions.ts';
+import { tonesOf } from '../tones.ts';
 import { labelOfItems } from './value-items.ts';
 import { contentAt, type LaneValues, valuesAt } from './values.ts';
 
@@ -35,6 +36,7 @@ export interface LitMessage extends FocusMessage {
 
 export interface Spotlight {
   readonly moment: Moment;
+  readonly about: About;
   readonly messages: readonly LitMessage[];
   readonly silences: readonly {
     readonly from: ProcessId;
@@ -49,7 +51,7 @@ export interface Spotlight {
   readonly wait: (TimeSpan & { readonly lane: number; readonly start: EventId }) | undefined;
   /** Other events that the sentence rests on: those of a broken claim, and of the operations that it names. */
   readonly evidence: readonly EventId[];
-  /** The crashes that the sentence speaks of. */
+  /** The crashes that bear on the moment. */
   readonly crashes: readonly EventId[];
   /** Empty until `withValues` has replayed the run. */
   readonly values: readonly LaneValues[];
@@ -65,14 +67,13 @@ export interface Spotlight {
   readonly span: TimeSpan;
 }
 
-const REPLY = /\b(?:its reply|replies|answers|duplicates)\b/;
-const LENGTH = /\d ms\b/;
+const LENGTH = /([\d.]+) ms\b/;
 
 export function spotlightOf(run: Simulation, moment: Moment): Spotlight {
   const { trace } = run;
-  // A scene may have no room for the reply that the sentence speaks of, but a time axis has.
-  const { effects: _, ...withEffects } = moment.focus ?? {};
-  const focus = focusOf(run, REPLY.test(moment.text) ? { ...moment, focus: withEffects } : moment, 'timeline');
+  const about = aboutOf(run, moment);
+  const told = moment.focus?.effectsOnTimeline ? { ...moment, focus: { ...moment.focus, effects: true } } : moment;
+  const focus = focusOf(run, told, 'timeline');
   const near = trace.prefix(trace.countAt(moment.at + 2 * trace.longestFlight));
   const messages = focus.messages.map((message) => {
     const end = fateOf(near, message.send);
@@ -82,11 +83,11 @@ export function spotlightOf(run: Simulation, moment: Moment): Spotlight {
     // The axis is not to scale, so a sentence about lengths gets those of its messages.
     const length =
       trace.kind(end) === 'receive' &&
-      hasLengthLike(moment.text, trace.at(end) - trace.at(message.send)) &&
+      hasLengthLike(about, trace.at(end) - trace.at(message.send)) &&
       !LENGTH.test(words) &&
       roundedLength(trace.at(end) - trace.at(message.send));
     const isAlone = !focus.messages.some((other) => other !== message && other.step === message.step);
-    const more = epoch && moment.text.includes(epoch) && !words.includes(epoch) ? epoch : isAlone && length;
+    const more = epoch && hasOnly(epoch, about.values) && !words.includes(epoch) ? epoch : isAlone && length;
     return { ...message, end, words: more ? `${words} (${more})` : words };
   });
   const notes = notesOf(trace, moment).map((note) => ({ ...note, words: withNames(run, note.words) }));
@@ -97,12 +98,13 @@ export function spotlightOf(run: Simulation, moment: Moment): Spotlight {
   const times = [moment.at, ...events.map((event) => trace.at(event))];
   return {
     moment,
+    about,
     messages,
     silences: focus.silences.map((one) => silenceOf(run, one, moment)),
     notes,
-    wait: waitOf(run, moment),
-    evidence: evidenceOf(run, moment),
-    crashes: crashesOf(trace, moment),
+    wait: waitOf(run, moment, about),
+    evidence: evidenceOf(run, moment, about),
+    crashes: crashesOf(trace, moment, about),
     values: [],
     span: { from: Math.min(...times), to: Math.max(...times) },
   };
@@ -115,13 +117,12 @@ export function notesOf(trace: Trace, { focus, ownText }: Moment): readonly Even
 
 export function withValues(run: Simulation, spotlight: Spotlight, openRule?: string): Spotlight {
   const { trace } = run;
-  const lanes = spotlight.messages.flatMap(({ send, weight }) =>
-    weight === 'sibling' ? [] : [trace.from(send), trace.to(send)],
-  );
+  const lit = spotlight.messages.filter(({ weight }) => weight !== 'sibling');
+  const lanes = lit.flatMap(({ send }) => [trace.from(send), trace.to(send)]);
   const hidden = hiddenLabels(marksIn(spotlight.moment, 'timeline'));
   return {
     ...spotlight,
-    values: valuesAt(run, spotlight, lanes).map((one) => ({
+    values: valuesAt(run, spotlight, { lanes, captions: lit.map(({ words }) => words) }).map((one) => ({
       ...one,
       items: hidden.includes(labelOfItems(one.items)) ? [] : one.items,
       noteAt: startOfNote(run, spotlight, one),
@@ -147,8 +148,8 @@ function startOfNote(
 }
 
 /** Whether the sentence has a length beside which this one matters. */
-function hasLengthLike(sentence: string, length: Micros): boolean {
-  return [...sentence.matchAll(/([\d.]+) ms\b/g)].some(([, ms]) => 1000 * Number(ms) < 10 * length);
+function hasLengthLike({ values }: About, length: Micros): boolean {
+  return values.some((value) => 1000 * Number(LENGTH.exec(value)?.[1]) < 10 * length);
 }
 
 /** The epoch of its sender, if a receiver takes it on as the message arrives. */
@@ -184,49 +185,53 @@ function silenceOf(run: Simulation, silence: Silence, { at, focus }: Moment): Sp
   return { from, to, since, last, words: withNames(run, words.replace(ANY_LENGTH, roundedLength(at - since))) };
 }
 
-/** The last crash of each process that a sentence about crashes names, or else of each that has had one. */
-function crashesOf(trace: Trace, { at, text, event }: Moment): readonly EventId[] {
-  const isCrash = event !== undefined && trace.kind(event) === 'crash';
-  if (!isCrash && !/crash|restart|(?:is|are|was|were) down/i.test(text) && !quotes(text, crashed)) return [];
+/** The last crash of each process that the moment is about, or else of each that has had one. */
+function crashesOf(trace: Trace, { at, process }: Moment, { processes }: About): readonly EventId[] {
   const end = trace.countAt(at);
   const last = new Map<number, EventId>();
   for (let id = trace.next('crash', 0, end); id < end; id = trace.next('crash', id + 1, end))
     last.set(trace.lane(id), id);
-  const named = [...last.values()].filter((id) => mentions(text, trace.lanes[trace.lane(id)] ?? ''));
+  const named = [...last.values()].filter((id) => [process, ...processes].includes(trace.lanes[trace.lane(id)]));
   return named.length > 0 ? named : [...last.values()];
 }
 
-function waitOf({ trace, protocol }: Simulation, { event, at, text }: Moment): Spotlight['wait'] {
+/** The moment's timer, if it ran for a length of the sentence. Without such a length, only a timeout. */
+function waitOf(run: Simulation, { event, at }: Moment, { values }: About): Spotlight['wait'] {
+  const { trace, protocol } = run;
   const timer = event === undefined || protocol.logicalClock ? -1 : handlerOf(trace, event);
   const start = timer >= 0 && trace.kind(timer) === 'timer' ? trace.cause(timer) : -1;
-  if (start >= 0 && LENGTH.test(text) && !text.includes(roundedLength(at - trace.at(start)))) return undefined;
-  // Most timers only make a process look at its state again.
-  return start < 0 || !mentions(text, `${trace.word(timer).replace(/[A-Z]/g, ' $&')} time ms`) || trace.at(start) === at
-    ? undefined
-    : { lane: trace.lane(timer), start, from: trace.at(start), to: at };
+  if (start < 0 || trace.at(start) === at) return undefined;
+  const lengths = values.filter((value) => LENGTH.test(value));
+  const isTold = lengths.length > 0 ? lengths.includes(roundedLength(at - trace.at(start))) : isTimeout(run, timer);
+  return isTold ? { lane: trace.lane(timer), start, from: trace.at(start), to: at } : undefined;
+}
+
+/** A timer that ends with a reply stands for work. One that sets itself again is a routine check, unless it makes a candidate. */
+function isTimeout({ trace, protocol }: Simulation, timer: EventId): boolean {
+  const tones = tonesOf(protocol);
+  const isReply = (send: EventId) => tones.message(trace.word(send)).direction === 'reply';
+  if (sendsOf(trace, timer).some(isReply)) return false;
+  const before = handlerOf(trace, trace.cause(timer));
+  const isPeriodic = before >= 0 && trace.kind(before) === 'timer' && trace.word(before) === trace.word(timer);
+  const seeks = (step: EventId) => tones.role(String((trace.extra(step) as RoleDetail).role)) === 'seeking'; // of a `role` step
+  const roles = trace.steps('role', timer, trace.countAt(trace.at(timer)));
+  return !isPeriodic || roles.some((step) => handlerOf(trace, step) === timer && seeks(step));
 }
 
 /** A sentence rests on no more events than these, from the latest calls. */
 const MAX_EVIDENCE = 4;
 const MAX_CALLS = 200;
 
-function evidenceOf({ trace, verdicts }: Simulation, moment: Moment): readonly EventId[] {
-  const { at, text, result } = moment;
+function evidenceOf({ trace, verdicts }: Simulation, { at, result }: Moment, about: About): readonly EventId[] {
   const end = trace.countAt(at);
   const broken = verdicts.find((one) => result === 'broken' && one.holds === false && (one.at ?? 0) <= at);
   const calls = trace.calls(0, end).slice(-MAX_CALLS);
-  const named: readonly string[] = withoutStaleValue(moment).match(/\w+\+?=\w+/g) ?? [];
+  const named = withoutStaleValues(about);
   const writes = calls.filter((id) => {
     const operation = trace.operations[trace.subject(id)];
     return trace.kind(id) === 'respond' && operation !== undefined && named.includes(operationText(operation));
   });
-  const waiting = mentions(text, 'client')
-    ? calls.filter((id) => {
-        const operation = trace.operations[trace.subject(id)];
-        return operation !== undefined && (operation.return ?? Infinity) > at && mentions(text, operation.op);
-      })
-    : [];
-  return [...waiting, ...(writes.length > 0 ? [] : (broken?.events ?? [])).slice(-2), ...writes]
+  return [...(writes.length > 0 ? [] : (broken?.events ?? [])).slice(-2), ...writes]
     .filter((id) => id < end && trace.lane(id) >= 0)
     .slice(-MAX_EVIDENCE);
 }

@@ -4,14 +4,15 @@ import * as strings from '#strings/timeline-labels.ts';
 import type { TrueTime } from '../../../core/model/scenario.ts';
 import { passingWorld, type Simulation } from '../../../core/sim/engine/simulation.ts';
 import type { World } from '../../../core/sim/world.ts';
+import type { About } from '../../../story/moments/about.ts';
 import type { Moment } from '../../../story/moments/moment-type.ts';
+import { carries, hasAnyOf } from '../../../story/moments/sentence-data.ts';
 import { originOf } from '../../../story/origin.ts';
 import type { TimeSpan } from '../../../story/view/time-span.ts';
 import { type CardContent, type Content, contentOf, type RowContent } from '../../scene/input/content.ts';
 import { emsOf } from '../axes/plane.ts';
 import { chosenRows, namesProcess, newRole, type ToldCards } from './chosen-rows.ts';
 import { type LaneLog, logsOf } from './logs.ts';
-import { mentions, quotes } from './mentions.ts';
 import { type Item, isReplacedBy, itemsOf } from './value-items.ts';
 
 export interface LaneValues {
@@ -54,16 +55,16 @@ interface Lane {
   write(row: RowContent): readonly Item[];
 }
 
-/** `lanes` take part in the moment. */
+/** `lanes` take part in the moment, and `captions` are those of its messages. */
 export function valuesAt(
   run: Simulation,
-  { moment, span }: { readonly moment: Moment; readonly span: TimeSpan },
-  lanes: readonly number[],
+  { moment, about, span }: { readonly moment: Moment; readonly about: About; readonly span: TimeSpan },
+  { lanes, captions }: Pick<ToldCards, 'lanes' | 'captions'>,
 ): readonly LaneValues[] {
   if (run.protocol.logicalClock) return [];
   const { at } = moment;
-  const isSaid = (words: string) => mentions(moment.text, words);
-  const figures = { ...figuresAt(run, moment), run, moment, lanes, isSaid };
+  const isSaid = (label: string) => hasAnyOf(label, [...about.values, ...about.processes]);
+  const figures = { ...figuresAt(run, moment, about), run, moment, about, lanes, captions, isSaid };
   const chosen = chosenRows(figures).map((rows, lane) => besideLog(figures, rows, lane));
   const write = writerOf(chosen.flat(), isSaid);
   const indent = sharedIndent(figures, chosen);
@@ -110,10 +111,8 @@ function valuesOfLane(figures: Figures, own: Lane) {
   };
 }
 
-function showsNote({ moment, lanes, isSaid }: Figures, { card, lane }: Lane): boolean {
-  if (card.id === moment.process) return true;
-  if (isSaid(card.id)) return card.hue === 'fault' || isSaid(card.note);
-  return lanes.includes(lane) && isSaid(card.note);
+function showsNote(figures: Figures, { card, lane }: Lane): boolean {
+  return namesProcess(figures, card) || figures.lanes.includes(lane);
 }
 
 /** The old value of the first row, if the moment's process has just replaced it. */
@@ -128,25 +127,25 @@ function replacedValue({ moment, earlier, isSaid }: Figures, { card, lane, rows,
 }
 
 /** The run's figure at the moment and just before it, the figure that has `all` logs, and the `logs` to draw. */
-function figuresAt(run: Simulation, moment: Moment) {
+function figuresAt(run: Simulation, moment: Moment, about: About) {
   const before = passingWorld(run, Math.max(moment.at - 1, 0));
   const world = passingWorld(run, moment.at);
   const figureOf = (id: string | undefined) => {
     const usual = contentOf(run, world, id);
-    const about = endsBeforeFigure(usual, moment.process) ? moment.process : undefined;
-    return [about ? contentOf(run, world, id, about) : usual, contentOf(run, before, id, about)] as const;
+    const subject = endsBeforeFigure(usual, moment.process) ? moment.process : undefined;
+    return [subject ? contentOf(run, world, id, subject) : usual, contentOf(run, before, id, subject)] as const;
   };
   const figure = figureWithValues(run, world);
   const [content, earlier] = figureOf(figure);
   const hasLogsFigure = run.protocol.figures?.some((one) => typeof one !== 'string' && one.id === 'logs');
   const [table, oldTable] = hasLogsFigure && !content.scene.logs ? figureOf('logs') : [content, earlier];
-  const all = logsOf(table, oldTable, moment);
+  const all = logsOf(table, oldTable, moment, about);
   return {
     content,
     earlier,
     table,
     all,
-    logs: areLogsWanted([...all.values()], moment.text, table === content) ? all : undefined,
+    logs: areLogsWanted([...all.values()], about, table === content) ? all : undefined,
   };
 }
 
@@ -170,12 +169,11 @@ function writerOf(
     );
 }
 
-/** The sentence speaks of them, or entries are replaced. In a run that is about its logs, a difference is enough. */
-function areLogsWanted(logs: readonly LaneLog[], sentence: string, isMainFigure: boolean): boolean {
+/** The moment changes them. In a run that is about its logs, a difference or an entry of the moment is enough. */
+function areLogsWanted(logs: readonly LaneLog[], { values }: About, isMainFigure: boolean): boolean {
+  if (logs.some(({ isChanged }) => isChanged)) return true;
   const lines = logs.map(({ items }) => items.map((item) => item.text).join(' '));
-  if (mentions(sentence, `${strings.log} logs ${strings.entries}`) || logs.some(({ before }) => before.length > 0))
-    return true;
-  const isNotable = ({ text: words, isFramed }: Item) => isFramed || quotes(sentence, words);
+  const isNotable = ({ text: words, isFramed }: Item) => isFramed || carries(words, values);
   return isMainFigure && (new Set(lines).size > 1 || logs.some(({ items }) => items.some(isNotable)));
 }
 

@@ -1,4 +1,4 @@
-import { range } from 'd3';
+import { intersection, range } from 'd3';
 import { countWhile } from '../../../core/base/count-while.ts';
 import { isSame } from '../../../core/base/is-same.ts';
 import type { Fault, TrueTime } from '../../../core/model/scenario.ts';
@@ -9,7 +9,8 @@ import type { Trace } from '../../../core/model/trace/trace.ts';
 import type { EventId } from '../../../core/model/trace/trace-event.ts';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
 import { fateOf, sendsOf, triggerOf } from '../../../story/find-messages.ts';
-import type { Moment } from '../../../story/moments/moment-type.ts';
+import { type About, aboutOf, withoutStaleValues } from '../../../story/moments/about.ts';
+import { carries, hasAnyOf } from '../../../story/moments/sentence-data.ts';
 import { isRoutine } from '../../../story/notable.ts';
 import { hasChanged } from '../../scene/input/content.ts';
 import { wordsOfMessage } from '../../scene/input/messages.ts';
@@ -18,7 +19,6 @@ import { lossesAt } from '../faults/barriers.ts';
 import { hasBand } from '../lanes/epochs.ts';
 import { endingOf, firstFrom, sendOf } from '../messages/endings.ts';
 import { flightsIn } from '../messages/flights.ts';
-import { mentions, quotes, stemsOf, withoutStaleValue } from '../moment/mentions.ts';
 import type { Spotlight } from '../moment/spotlight.ts';
 import { contentAt, type LaneValues } from '../moment/values.ts';
 import { tonesOf } from '../tones.ts';
@@ -30,7 +30,7 @@ const LOOK_BACK = { events: 3000, messages: 2, routine: 4 } as const;
 /** The picture ends at `last`. */
 export function contextOf(run: Simulation, spotlight: Spotlight, last: TrueTime, standsAlone = false): readonly Part[] {
   const { trace, protocol } = run;
-  const { moment, messages, wait, evidence } = spotlight;
+  const { moment, about, messages, wait, evidence } = spotlight;
   const end = trace.countAt(moment.at);
   const recent = range(end - 1, Math.max(end - LOOK_BACK.events, 0) - 1, -1);
   const triggers = (events: readonly (EventId | undefined)[]) =>
@@ -38,7 +38,7 @@ export function contextOf(run: Simulation, spotlight: Spotlight, last: TrueTime,
   const isReply = (send: EventId) => tonesOf(protocol).message(trace.word(send)).direction === 'reply';
   const underWay =
     flightsIn(run, { from: moment.at, to: moment.at }, MAX_FLIGHTS, (send) => !isRoutine(run, send)) ?? [];
-  const isSaid = (send: EventId) => messages.length === 0 || mentions(moment.text, wordsOfMessage(run, run, send));
+  const isSaid = (send: EventId) => about.messages.length === 0 || hasValue(run, send, about.values);
   const groups = [
     [...triggers([moment.event]).filter(isSaid), ...triggers([wait?.start])],
     triggers(messages.filter(({ step, send }) => step !== undefined && isReply(send)).map(({ send }) => send)),
@@ -46,7 +46,7 @@ export function contextOf(run: Simulation, spotlight: Spotlight, last: TrueTime,
     spotlight.silences.flatMap(({ last: send }) => send ?? []),
     ...evidence.toReversed().map((id) => [...requestsOf(trace, id), ...triggers([id])]),
     moment.faults?.length ? underWay.map(({ send }) => send) : [],
-    ...hitByFaults(run, moment, last)
+    ...hitByFaults(run, spotlight, last)
       .filter((send) => !standsAlone || isAmongTold(run, spotlight, send))
       .map((send) => [send]),
     protocol.logicalClock ? [] : namedSends(run, spotlight, recent),
@@ -58,30 +58,29 @@ export function contextOf(run: Simulation, spotlight: Spotlight, last: TrueTime,
   ];
 }
 
-/** The sentence's messages as they were sent the time before, if they were lost then, or if it speaks of a repetition. */
-function earlierTries(
-  run: Simulation,
-  { moment, messages }: Spotlight,
-  recent: readonly EventId[],
-): readonly EventId[] {
+function hasValue(run: Simulation, send: EventId, values: readonly string[]): boolean {
+  return carries(wordsOfMessage(run, run, send), values);
+}
+
+/** The moment's messages as they were sent the time before, if they were lost then, or if it is the key message. */
+function earlierTries(run: Simulation, { messages }: Spotlight, recent: readonly EventId[]): readonly EventId[] {
   const { trace } = run;
-  const isRepeated = /\b(?:again|twice|retr(?:y|ie|ans)|resen|repeat)/i.test(moment.text);
   return messages
     .filter(({ send, weight }) => weight !== 'sibling' && !isRoutine(run, send))
-    .flatMap(
-      ({ send }) =>
-        recent.find(
-          (id) =>
-            id < send &&
-            trace.kind(id) === 'send' &&
-            trace.from(id) === trace.from(send) &&
-            trace.to(id) === trace.to(send) &&
-            trace.word(id) === trace.word(send) &&
-            isSame(payloadOf(trace, id), payloadOf(trace, send)) &&
-            (fateOf(trace, id) ?? send) < send,
-        ) ?? [],
-    )
-    .filter((send) => isRepeated || endingOf(trace, fateOf(trace, send) ?? -1) === 'lost');
+    .flatMap(({ send, weight }) => {
+      const earlier = recent.find(
+        (id) =>
+          id < send &&
+          trace.kind(id) === 'send' &&
+          trace.from(id) === trace.from(send) &&
+          trace.to(id) === trace.to(send) &&
+          trace.word(id) === trace.word(send) &&
+          isSame(payloadOf(trace, id), payloadOf(trace, send)) &&
+          (fateOf(trace, id) ?? send) < send,
+      );
+      if (earlier === undefined) return [];
+      return weight === 'key' || endingOf(trace, fateOf(trace, earlier) ?? -1) === 'lost' ? earlier : [];
+    });
 }
 
 /** The first and the last request of the operation that ends with this event, to the process that has answered it. */
@@ -100,13 +99,13 @@ function requestsOf(trace: Trace, event: EventId): readonly EventId[] {
 }
 
 /** Whether a message runs between processes that the sentence or its arrows touch, or has a value of the sentence. */
-function isAmongTold(run: Simulation, { moment, messages }: Spotlight, send: EventId): boolean {
+function isAmongTold(run: Simulation, { about, messages }: Spotlight, send: EventId): boolean {
   const { trace } = run;
-  const isTold = (id = '') => mentions(moment.text, id) || messages.some(({ from, to }) => from === id || to === id);
+  const isTold = (id = '') => about.processes.includes(id) || messages.some(({ from, to }) => from === id || to === id);
   return (
     messages.length === 0 ||
     [trace.from(send), trace.to(send)].every((lane) => isTold(trace.lanes[lane])) ||
-    quotes(moment.text, wordsOfMessage(run, run, send))
+    hasValue(run, send, about.values)
   );
 }
 
@@ -114,10 +113,10 @@ function isAmongTold(run: Simulation, { moment, messages }: Spotlight, send: Eve
 const MAX_FAULTS = 4;
 
 /**
- * The messages that faults name, and one that each cut link has lost, if possible one that the sentence speaks of.
+ * The messages that faults name, and one that each cut link has lost, if possible one with a value of the moment.
  * Of a partition's losses, only the last of the moment's client matters.
  */
-function hitByFaults(run: Simulation, moment: Moment, last: TrueTime): readonly EventId[] {
+function hitByFaults(run: Simulation, { moment, about }: Spotlight, last: TrueTime): readonly EventId[] {
   const { trace, scenario } = run;
   const hit = (fault: Fault): EventId | undefined => {
     if (fault.kind === 'drop' || fault.kind === 'delay' || fault.kind === 'duplicate')
@@ -129,7 +128,7 @@ function hitByFaults(run: Simulation, moment: Moment, last: TrueTime): readonly 
     if (fault.kind !== 'cut') return undefined;
     const sends = lossesAt(trace, fault, last).map((id) => sendOf(trace, id));
     const past = sends.filter((send) => trace.at(send) <= moment.at);
-    const isSaid = (send: EventId) => mentions(moment.text, wordsOfMessage(run, run, send));
+    const isSaid = (send: EventId) => hasValue(run, send, about.values);
     const isOwn = (send: EventId) => trace.lanes[trace.from(send)] === moment.process;
     return (
       past.findLast(isSaid) ??
@@ -154,18 +153,26 @@ function siblingsThatMatter({ trace }: Simulation, { messages, span }: Spotlight
   return messages.flatMap(({ send }) => sendsOf(trace, send)).filter((send) => changes.includes(send));
 }
 
-/** For each caption with a number that the sentence quotes, its first message, unless the focus has one. */
-function namedSends(run: Simulation, { moment, messages }: Spotlight, recent: readonly EventId[]): readonly EventId[] {
-  const said = ` ${stemsOf(withoutStaleValue(moment)).join(' ')} `;
+/** For each value of the moment, the first message that carried it, unless the focus has one. */
+function namedSends(
+  run: Simulation,
+  { moment, about, messages }: Spotlight,
+  recent: readonly EventId[],
+): readonly EventId[] {
+  const { trace, protocol } = run;
   const takesPart = (lane: number) =>
-    said.includes(` ${run.trace.lanes[lane]?.toLowerCase()} `) ||
-    (lane < run.trace.serverCount && (hasBand(run.protocol) || messages.length === 0));
-  const seen = new Set(messages.map(({ words }) => words));
-  return recent.toReversed().filter((id) => {
-    if (run.trace.kind(id) !== 'send' || !takesPart(run.trace.to(id))) return false;
-    const words = run.protocol.caption(run.trace.word(id), payloadOf(run.trace, id));
-    return seen.size < seen.add(words).size && /\D\d/.test(words) && said.includes(` ${stemsOf(words).join(' ')} `);
-  });
+    about.processes.includes(trace.lanes[lane] ?? '') ||
+    (lane < trace.serverCount && (hasBand(protocol) || messages.length === 0));
+  const sends = recent.filter((id) => trace.kind(id) === 'send' && takesPart(trace.to(id)));
+  // The bare numbers of an outcome are counts.
+  const values = withoutStaleValues(about).filter(
+    (value) => /\d/.test(value) && (moment.event !== undefined || /\D/.test(value)),
+  );
+  return values
+    .filter((value) => !messages.some(({ words }) => hasAnyOf(words, [value])))
+    .flatMap(
+      (value) => sends.findLast((id) => carries(protocol.caption(trace.word(id), payloadOf(trace, id)), [value])) ?? [],
+    );
 }
 
 /** Where the moment's timestamps come from: the events before them on their lanes, back to a receipt, and its message. */
@@ -194,19 +201,17 @@ function stampHistory(
 export function causesOf(story: Story, spotlight: Spotlight): readonly Part[] {
   const { run, moments } = story;
   const { trace, protocol } = run;
-  const { moment: current, messages, values } = spotlight;
+  const { moment: current, about, messages, values } = spotlight;
   if (protocol.logicalClock) return [];
   const earlier = moments.filter(({ moment }) => moment && moment.at < current.at).reverse();
   if (current.event === undefined) {
+    const explains = (part: Part) => current.result !== 'fine' && part.moment?.phrases?.fault !== undefined;
     const likeness = (part: Part) =>
-      Number(isKey(part)) +
-      new Set(stemsOf(`${part.moment?.title} ${part.moment?.text}`).filter((stem) => mentions(current.text, stem)))
-        .size;
+      Number(isKey(part)) + Number(explains(part)) + sharedData(about, aboutOf(run, part.moment));
     return earlier.toSorted((a, b) => likeness(b) - likeness(a)).slice(0, MAX_RECALLED);
   }
   const chain: EventId[] = [];
-  const isSaid = (send: EventId) =>
-    stemsOf(wordsOfMessage(run, run, send)).every((stem) => mentions(withoutStaleValue(current), stem));
+  const isSaid = (send: EventId) => hasValue(run, send, withoutStaleValues(about));
   // A sentence that sets the length of its chain has no use for the rest of it.
   const isWanted = (send: EventId) => !isRoutine(run, send) && (current.focus?.chain === undefined || isSaid(send));
   const first = Math.min(current.event, ...messages.filter(({ step }) => step === 1).map(({ send }) => send));
@@ -219,8 +224,9 @@ export function causesOf(story: Story, spotlight: Spotlight): readonly Part[] {
   const origins = values
     .filter(({ isNamed }) => isNamed)
     .slice(0, MAX_ORIGINS)
-    .flatMap((one) => originOfValue(run, one) ?? []);
-  // What the processes of the sentence have done since the first fault.
+    .flatMap((one) => originOfValue(run, one) ?? [])
+    .filter((send) => current.weight === 'harm' || isSaid(send));
+  // What the other processes of the sentence have done since the first fault.
   const since = run.scenario.faults.find(({ kind }) => kind !== 'trigger')?.at ?? (hasBand(protocol) ? Infinity : 0);
   const deeds = earlier
     .filter(isKey)
@@ -229,14 +235,19 @@ export function causesOf(story: Story, spotlight: Spotlight): readonly Part[] {
         moment &&
         moment.at >= since &&
         !run.scenario.clients.includes(moment.process ?? '') &&
-        mentions(current.text, moment.process ?? '') &&
-        moment.title !== current.title &&
-        mentions(current.text, moment.title.replace(moment.process ?? '', '')),
+        about.processes.includes(moment.process ?? '') &&
+        moment.process !== current.process &&
+        moment.title !== current.title,
     );
-  return [...[...chain, ...origins.filter(isSaid)].map((send) => partWith(run, [send], [])), ...deeds.slice(0, 1)];
+  return [...[...chain, ...origins].map((send) => partWith(run, [send], [])), ...deeds.slice(0, 1)];
 }
 
-/** An outcome recalls the moments that share the most words with it. */
+/** How many processes and values two moments have in common. */
+function sharedData(a: About, b: About): number {
+  return intersection([...a.processes, ...a.values], [...b.processes, ...b.values]).size;
+}
+
+/** An outcome recalls the moments that have most in common with it, and a bad one those that tell a failure. */
 const MAX_RECALLED = 3;
 /** Each costs some replays. */
 const MAX_ORIGINS = 3;

@@ -2,14 +2,11 @@ import { group, range } from 'd3';
 import { lettersOf } from '../../../core/sim/display-name.ts';
 import { visibilityIn } from '../../../story/marks/visibility.ts';
 import { hasBand } from '../lanes/epochs.ts';
-import { mentions } from '../moment/mentions.ts';
 import type { Spotlight } from '../moment/spotlight.ts';
 import type { Part, Story } from './parts.ts';
 
 /** More lanes would make the words of a picture that stands alone too small. */
 const MAX_COUNTED = 9;
-const COUNTING =
-  /\b(?:m\w+ority|quorum|all|every\w*|most|others?|nobody|no one|half|\d+ of|(?:\d+|two|three|four|five) \w+s)\b/i;
 
 /** No message of `parts` touches them, no fault, and not the sentence. Servers under a band show their epochs. */
 export function idleLanes(
@@ -34,7 +31,7 @@ export function idleLanes(
   ]);
   // A sentence that counts servers needs all of their kind in view.
   const peers = [...group(range(trace.serverCount), (lane) => lettersOf(trace.lanes[lane] ?? '')).values()];
-  const isCounting = !standsAlone || COUNTING.test(spotlight?.moment.text ?? '');
+  const isCounting = !standsAlone || (spotlight !== undefined && counts(spotlight));
   const counted = peers
     .filter(
       (kind) =>
@@ -46,7 +43,12 @@ export function idleLanes(
     )
     .flat();
   const idle = trace.lanes.flatMap((id, lane) =>
-    busy.has(lane) || counted.includes(lane) || mentions(spotlight?.moment.text ?? '', id) ? [] : [lane],
+    busy.has(lane) || counted.includes(lane) || spotlight?.about.processes.includes(id) ? [] : [lane],
   );
   return idle.length > trace.lanes.length - 2 ? [] : idle;
+}
+
+/** A moment about a quorum or an absence, or one of the whole system. */
+function counts({ moment: { focus, process } }: Spotlight): boolean {
+  return process === undefined || focus?.counted !== undefined || focus?.missing !== undefined;
 }
