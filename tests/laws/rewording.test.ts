@@ -1,0 +1,148 @@
+/** A picture depends on what its moment is about, and not on the words of its sentence or title. */
+
+import { expect, it } from 'vitest';
+import { atOnce } from '../../src/core/base/at-once.ts';
+import { printText } from '../../src/core/scenario/text/print.ts';
+import { passingWorld, runToEnd } from '../../src/core/sim/engine/simulation.ts';
+import { hiddenLabels } from '../../src/draw/marks/markable.ts';
+import { arrangeScene, fittedNeeds, measureScene, withNeedsOf } from '../../src/draw/scene/forms.ts';
+import { sceneInputOf } from '../../src/draw/scene/input/scene-input.ts';
+import { sceneDrawing } from '../../src/draw/scene/scene-drawing.ts';
+import { spotlightOf, withValues } from '../../src/draw/timeline/moment/spotlight.ts';
+import { readStory } from '../../src/draw/timeline/outline/parts.ts';
+import { timelineDrawing } from '../../src/draw/timeline/timeline-drawing.ts';
+import { isScene } from '../../src/story/figure-titles.ts';
+import { chapterAt, moments } from '../../src/story/moments/moments.ts';
+import { originOf } from '../../src/story/origin.ts';
+import { clickedRun } from '../support/clicked-runs.ts';
+import { galleryRun } from '../support/gallery-run.ts';
+import { pageScene } from '../support/page-scene.ts';
+import { casesPerProtocol, sampled } from '../support/run-count.ts';
+import { SIZES } from '../support/scenes.ts';
+import { labProtocols } from '../support/tested-protocols.ts';
+
+const SIZE = SIZES.laptop;
+/** A quotation, or a word with all that is joined to it, such as `x+=a` or `lock-1`. */
+const PIECE = /“[^”]*”|«[^»]*»|"[^"]*"|[\p{L}\d]+(?:(?:\+?=|[.-](?=\d)|(?<=\d)\.)[\p{L}\d]+)*/gu;
+const UNITS = ['s', 'ms', 'µs'];
+
+/** A word keeps its width, so a title that is drawn needs the same room. Sorting twice changes nothing more. */
+function withSortedLetters(text: string): string {
+  return text.replace(/\p{L}+/gu, (word) => [...word].sort().reverse().join(''));
+}
+
+/** Rewords all texts of a sentence or moment, except for the data in them. */
+function reworderOf(run) {
+  const { scenario, trace } = run;
+  // An author hides a drawn title by quoting it.
+  const quoted = moments(run).flatMap(({ marks = [] }) => hiddenLabels(marks));
+  const data = new Set([
+    ...UNITS,
+    ...trace.lanes,
+    ...Object.values(scenario.names ?? {}).flatMap((name) => name.split(' ')),
+    ...scenario.workload.flatMap(({ key, value, expected, args = {} }) => [
+      key,
+      value,
+      expected,
+      ...Object.values(args),
+    ]),
+  ]);
+  const reword = (text) =>
+    text?.replace(PIECE, (piece) =>
+      /\P{L}/u.test(piece) || data.has(piece) || data.has(withSortedLetters(piece)) ? piece : withSortedLetters(piece),
+    );
+  const withFields = (texts, fields) => ({
+    ...texts,
+    ...Object.fromEntries(
+      fields
+        .filter((field) => texts[field] && !quoted.includes(texts[field]))
+        .map((field) => [field, reword(texts[field])]),
+    ),
+  });
+  return (sentence) =>
+    sentence && {
+      ...withFields(sentence, ['text', 'title', 'plain', 'consequence', 'safe']),
+      ...(sentence.phrases && { phrases: withFields(sentence.phrases, ['now', 'settled', 'fault']) }),
+    };
+}
+
+/** It has its own scenario and gallery, because sentences are cached by scenario, also those of the unedited run. */
+function toldOtherwise({ scenario, protocol }, reword) {
+  const wrapped = ['tell', 'outcome']
+    .filter((part) => protocol[part])
+    .map((part) => [part, (...given) => reword(protocol[part](...given))]);
+  const gallery = protocol.gallery.map((one) => ({ ...one }));
+  return runToEnd({ ...scenario }, { ...protocol, gallery, ...Object.fromEntries(wrapped) });
+}
+
+/** One line for each shape. Drawn titles are reworded too, so the order of letters does not count. */
+function linesOf({ layers }): readonly string[] {
+  const comparable = (key, value) => {
+    if (typeof value === 'number') return Math.round(value * 100) / 100;
+    return value && ['text', 'label', 'lines'].includes(key) ? withSortedLetters(String(value)) : value;
+  };
+  return layers.flatMap(({ shapes }) => shapes.map((shape) => JSON.stringify(shape, comparable)));
+}
+
+/** The first chapter's moments, and a function that draws the four pictures of one of them. */
+function picturesOf(run, reword = (moment) => moment) {
+  const chapter = atOnce(chapterAt(run, 0));
+  const told = chapter.moments.map(reword);
+  const story = readStory(run, { ...chapter, moments: told });
+  const view = originOf(run).gallery?.view;
+  const figure = view && isScene(run.protocol, view) ? view : undefined;
+  const needs = atOnce(measureScene(run, figure));
+  const draw = (moment) => {
+    const { at } = moment;
+    const spotlight = withValues(run, spotlightOf(run, moment));
+    const timeline = (standsAlone) => atOnce(timelineDrawing({ ...SIZE, run, story, at, spotlight, standsAlone }));
+    const input = { ...sceneInputOf(run, passingWorld(run, at), figure, moment), standsAlone: true };
+    const alone = arrangeScene(fittedNeeds(withNeedsOf(needs, input), input), SIZE)(input);
+    return {
+      'scene on the page': sceneDrawing(pageScene(run, at, SIZE, figure, moment), at, SIZE),
+      'scene alone': sceneDrawing(alone, at, SIZE),
+      'timeline on the page': timeline(false),
+      'timeline alone': timeline(true),
+    };
+  };
+  return { moments: told, draw };
+}
+
+function expectSamePictures(run): void {
+  const scenario = printText(run.scenario, run.protocol);
+  const reword = reworderOf(run);
+  const usual = picturesOf(run);
+  // The lab's own sentences, such as those of faults, are reworded last.
+  const other = picturesOf(toldOtherwise(run, reword), reword);
+  const timesOf = (pictures) => pictures.moments.map(({ at }) => at);
+  expect(timesOf(other), scenario).toEqual(timesOf(usual));
+  for (const [index, moment] of usual.moments.entries()) {
+    // The lab adds a finding to an outcome unless the protocol has said it in the same words, so it may now say more.
+    const saysMore = moment.event === undefined && other.moments[index].text.length > moment.text.length;
+    const reworded = saysMore ? reword(moment) : other.moments[index];
+    expect(reworded.text).not.toBe(moment.text);
+    const pictures = other.draw(reworded);
+    for (const [name, drawing] of Object.entries(usual.draw(moment)))
+      expect(linesOf(pictures[name]), `${name}: ${moment.text}\n${reworded.text}\n${scenario}`).toEqual(
+        linesOf(drawing),
+      );
+  }
+}
+
+it.each(labProtocols.map(({ id, gallery }) => [id, gallery[0].path]))('%s: the run %s', (id, path) => {
+  expectSamePictures(galleryRun(`${id}/${path}`));
+});
+
+it.each(labProtocols.map(({ id }) => id))('%s: edited runs', (id) => {
+  for (let round = 0; round < sampled(casesPerProtocol(2)); round += 1) expectSamePictures(clickedRun(id, round));
+});
+
+it('rewords a sentence at its source, and keeps its data', () => {
+  const run = galleryRun('fencing/figure-8-5');
+  const reword = reworderOf(run);
+  expect(reword({ text: 'S1 crashed after 20 ms, with x=old and “vote”.' }).text).toBe(
+    'S1 srhedca trfea 20 ms, wtih x=old nda “vote”.',
+  );
+  const keyText = (one) => atOnce(chapterAt(one, 0)).key.text;
+  expect(keyText(toldOtherwise(run, reword))).toBe(reword({ text: keyText(run) }).text);
+});
