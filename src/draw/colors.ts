@@ -88,6 +88,10 @@ export function huesOf(keys: readonly ColorKey[], isValue: (word: string) => boo
   return { of: (key) => hues.get(String(key)) ?? usual(String(key)), spare };
 }
 
+export function isClearHue(hue: Hue): boolean {
+  return SPARE_HUES.slice(0, CLEAREST).some((one) => one === hue);
+}
+
 export interface Hues {
   of(key: ColorKey): Hue;
   /** The colours that no key has. */

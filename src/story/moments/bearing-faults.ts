@@ -40,7 +40,9 @@ export function bearingFaults(
   return [...timesOfFaults(trace, moment.at)].flatMap(([index, { begin, end }]): readonly BearingFault[] => {
     const fault = scenario.faults[index];
     if (fault === undefined || ('message' in fault && !isShown(run, moment, index))) return [];
-    if (begin === moment.at || moment.faults?.includes(index)) return [{ index, fault, phase: 'begins' }];
+    // A dropped message is told when it is lost, and not when it is sent.
+    if ((begin === moment.at && !('message' in fault)) || moment.faults?.includes(index))
+      return [{ index, fault, phase: 'begins' }];
     if (end === moment.at) return [{ index, fault, phase: 'ends' }];
     const isOver = end !== undefined || INSTANT.includes(fault.kind);
     if (isOver && !WITH_TRACES.includes(fault.kind)) return [];

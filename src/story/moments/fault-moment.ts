@@ -53,7 +53,17 @@ export function faultMoment(
   const { isEdited, ownFaults } = originOf(run);
   const isClick = isEdited && main.weight === 'turn' && changes.some(({ index }) => ownFaults.includes(index));
   const { title } = (isClick && first) || main;
-  return { ...main, title, text, phrases, faults, weight: main.weight === 'detail' && first ? 'turn' : main.weight };
+  const lost = last !== undefined && last !== main && text.includes(last.text) ? (last.focus?.sends ?? []) : [];
+  const focus = lost.length > 0 ? { ...main.focus, sends: [...(main.focus?.sends ?? []), ...lost] } : main.focus;
+  return {
+    ...main,
+    title,
+    text,
+    phrases,
+    focus,
+    faults,
+    weight: main.weight === 'detail' && first ? 'turn' : main.weight,
+  };
 }
 
 /** A single fault is told in the protocol's words, if it has any. Several are listed. */

@@ -1,4 +1,7 @@
-/** A partition as a straight wall. Where no straight line parts its sides, they get tints and letters (`with-tags.ts`). */
+/**
+ * A partition as a wall: a straight one, or else one around its smaller side. Where neither fits, the sides get tints and
+ * letters instead (`with-tags.ts`).
+ */
 
 import { pairs, range } from 'd3';
 import * as strings from '#strings/scene.ts';
@@ -13,6 +16,7 @@ import {
   distance,
   distanceToBox,
   lengthOf,
+  overlaps,
   type Point,
   padded,
 } from '../../../core/base/geometry.ts';
@@ -23,20 +27,24 @@ import { path, pathThrough, rect, type Shape } from '../../shapes.ts';
 import type { Segment } from '../../track.ts';
 import { isInForce, walledAt } from '../input/partitions.ts';
 import type { SceneInput } from '../input/scene-input.ts';
-import type { Arrangement } from '../layout/arrangement.ts';
 import type { Picture } from '../picture.ts';
 import { type Board, drawPill, pillSize } from './arrow.ts';
 import { isClear, isFree, type Occupied } from './labels.ts';
 
-export interface WallBoard extends Pick<Board, 'boxes' | 'routes' | 'circle'> {
+export interface WallBoard extends Pick<Board, 'boxes' | 'circle'> {
+  /** The pairs of processes that exchange messages. */
+  readonly routes: Pairs;
   /** `parts`: a disc, and then its text block. */
   readonly cards: ReadonlyMap<ProcessId, { readonly reserved: Box; readonly parts?: readonly Box[] }>;
   /** The wall stays in this box. */
   readonly frame: Box;
 }
 
+type Pairs = ReadonlyMap<string, { readonly a: ProcessId; readonly b: ProcessId }>;
+
 interface Wall {
-  readonly whole: Segment;
+  /** The lines at which messages end. */
+  readonly lines: readonly Segment[];
   /** The part that is drawn. */
   readonly pieces: readonly Segment[];
   /** Sorted with the farthest from the centre first, because a label there is least in the way. */
@@ -48,6 +56,8 @@ interface Wall {
 const STEP = 7;
 /** How far beyond the cards a wall goes. */
 const OVERHANG = 26;
+/** From a side to the wall around it. */
+const AROUND = 14;
 /** A straight wall needs this much space between the sides, and is tried in so many directions. */
 const STRAIGHT = { gap: 8, directions: 48 };
 export const WALL = { stroke: 'fault', strokeWidth: 3.2 } as const;
@@ -70,7 +80,7 @@ export function drawWalls(input: SceneInput, board: WallBoard, occupied: Occupie
   // It has a gap at a text block, and at an ungrouped process, which can reach both sides.
   const isOpen = (point: Point) => occupied.cards.every((box) => distanceToBox(point, box) > 2);
   const pieces = wall.pieces.filter((ends) => ends.every(isOpen));
-  occupied.walls.push(wall.whole);
+  occupied.walls.push(...wall.lines);
   const reachesAll = (id: ProcessId) => groups.every((side) => side.some((other) => !isCut(world, id, other)));
   return {
     ground: [...ground, ...drawWall(pieces.map(pathThrough).join(''))],
@@ -80,7 +90,7 @@ export function drawWalls(input: SceneInput, board: WallBoard, occupied: Occupie
 }
 
 /** A ring around each process that is cut off from everybody. */
-export function drawRings({ run, world }: SceneInput, boxes: WallBoard['boxes'], frame: Box): readonly Shape[] {
+function drawRings({ run, world }: SceneInput, boxes: WallBoard['boxes'], frame: Box): readonly Shape[] {
   return run.scenario.faults.flatMap((fault) => {
     const box = fault.kind === 'isolate' && isInForce(fault, world.at) ? boxes.get(fault.process) : undefined;
     return box ? rect(cutTo(padded(frame, -RING.strokeWidth), padded(box, 5)), 13, RING) : [];
@@ -88,7 +98,7 @@ export function drawRings({ run, world }: SceneInput, boxes: WallBoard['boxes'],
 }
 
 /** At the first of the points that has room. It is filled while the sentence tells the partition. */
-export function drawWallName({ about }: SceneInput, points: readonly Point[], occupied: Occupied): readonly Shape[] {
+function drawWallName({ about }: SceneInput, points: readonly Point[], occupied: Occupied): readonly Shape[] {
   const places = points.map((point) => boxAt(point, pillSize(strings.partition)));
   const place = places.find((one) => isFree(one, occupied)) ?? places.find((one) => isClear(one, occupied));
   if (place === undefined) return [];
@@ -97,7 +107,7 @@ export function drawWallName({ about }: SceneInput, points: readonly Point[], oc
   return drawPill(strings.partition, centreOf(place), 'fault', !isTold);
 }
 
-export function drawWall(data: string): readonly Shape[] {
+function drawWall(data: string): readonly Shape[] {
   return [path(data, { stroke: 'fault-soft', strokeWidth: 9 }), path(data, WALL)];
 }
 
@@ -107,12 +117,15 @@ function wallOf(groups: Tiers, board: WallBoard): Wall | undefined {
   wallCache.set(cards, known);
   const key = groups.join('/');
   if (!known.has(key))
-    known.set(key, straightWall(withUngrouped(groups, routes), board) ?? straightWall(groups, board));
+    known.set(
+      key,
+      straightWall(withUngrouped(groups, routes), board) ?? straightWall(groups, board) ?? enclosure(groups, board),
+    );
   return known.get(key);
 }
 
 /** Adds an ungrouped process to a group if all its links lead to that group. */
-function withUngrouped(groups: Tiers, routes: Arrangement['routes']): Tiers {
+function withUngrouped(groups: Tiers, routes: Pairs): Tiers {
   const links = [...routes.values()].flatMap(({ a, b }) => [[a, b] as const, [b, a] as const]);
   const unnamed = [...new Set(links.map(([id]) => id))].filter((id) => !groups.flat().includes(id));
   const talksOnlyTo = (id: ProcessId, group: readonly ProcessId[]) =>
@@ -138,11 +151,43 @@ function straightWall(groups: Tiers, { cards, circle, frame }: WallBoard): Wall 
   const pieces = pairs(steps.filter(isInView));
   const middle = centreOf(area);
   return {
-    whole,
+    lines: [whole],
     pieces,
     points: pieces.map(([start]) => start).sort((a, b) => distance(b, middle) - distance(a, middle)),
     ungrouped: [...cards.keys()].filter((id) => !groups.flat().includes(id)),
   };
+}
+
+/** A box around one of two sides, if no other process is in its way. On a hash ring, the links do not run between cards. */
+function enclosure(groups: Tiers, { cards, circle, frame }: WallBoard): Wall | undefined {
+  const sides = groups.map((ids) => ids.filter((id) => cards.has(id))).filter((ids) => ids.length > 0);
+  if (sides.length !== 2 || circle !== undefined) return undefined;
+  const boxesOf = (id: ProcessId) => cards.get(id)?.parts ?? cards.get(id)?.reserved ?? [];
+  const box = sides
+    .toSorted((a, b) => a.length - b.length)
+    .map((ids) => ({
+      ids,
+      around: cutTo(padded(frame, -WALL.strokeWidth), padded(boundsOf(ids.flatMap(boxesOf)), AROUND)),
+    }))
+    .find(({ ids, around }) =>
+      [...cards.keys()]
+        .filter((id) => !ids.includes(id))
+        .flatMap(boxesOf)
+        .every((other) => !overlaps(other, padded(around, 3))),
+    )?.around;
+  if (box === undefined) return undefined;
+  return {
+    lines: sidesOfBox(box),
+    pieces: sidesOfBox(box),
+    // The name is higher than the gap between wall and cards.
+    points: sidesOfBox(padded(box, 3)).flatMap((ends) => [0.2, 0.5, 0.8].map((share) => between(...ends, share))),
+    ungrouped: [...cards.keys()].filter((id) => !groups.flat().includes(id)),
+  };
+}
+
+function sidesOfBox({ x, y, width, height }: Box): readonly Segment[] {
+  const start = { x, y: y + height };
+  return pairs([start, { x: x + width, y: y + height }, { x: x + width, y }, { x, y }, start]);
 }
 
 /** The straight line across the area that separates two sides most widely, if there is one. */

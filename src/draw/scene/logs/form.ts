@@ -13,7 +13,7 @@ import { drawFocus } from '../elements/focus.ts';
 import { initialOccupied } from '../elements/labels.ts';
 import { isSlide, presenceOf } from '../elements/presence.ts';
 import { drawFlights } from '../elements/travelling.ts';
-import { drawRings } from '../elements/walls.ts';
+import { drawWalls, type WallBoard } from '../elements/walls.ts';
 import type { CardContent, CellContent, Content } from '../input/content.ts';
 import type { Message } from '../input/messages.ts';
 import { hasLinkFaults, otherMessages, type SceneInput } from '../input/scene-input.ts';
@@ -24,7 +24,7 @@ import { drawCell, drawPosition, logOf } from './cell.ts';
 import { drawGroups, drawLegend, drawRuler, drawThreshold, drawThresholdLine, positionNames } from './guides.ts';
 import { columnX, type LogsLayout, layOutLogs } from './layout.ts';
 import { bodyLines, headLines, stacked } from './lines.ts';
-import { drawLinks, scatteredSides, wallsOf } from './links.ts';
+import { drawLinks } from './links.ts';
 import { CELL_GAP, measureLogs } from './measure.ts';
 import { refitLogs } from './refit.ts';
 import { routeAll, routeOf } from './routes.ts';
@@ -71,7 +71,7 @@ function drawLogs(input: SceneInput, layout: LogsLayout, needs: SpaceNeeds): Pic
   ];
   const occupied = initialOccupied(frame, [...boxes.values()]);
   occupied.labels.push(...labels.flatMap((shape) => (shape.kind === 'path' ? [] : [shape.box])));
-  occupied.walls.push(...wallsOf(input, layout));
+  const walls = drawWalls(input, wallBoardOf(layout, needs), occupied);
   const focus = drawFocus(routeAll(layout, arrows), occupied);
   const spans = content.cards.map((card) => drawSpan(card, input, layout, start - firstOf(content), occupied));
   const links = drawLinks(input, { layout, needs, occupied, focus });
@@ -79,7 +79,7 @@ function drawLogs(input: SceneInput, layout: LogsLayout, needs: SpaceNeeds): Pic
     ...drawThresholdLine(content, layout, start, occupied),
     ...spans.flatMap((span) => span?.beside ?? []),
   );
-  labels.push(...drawDashKey(input, focus, occupied, keySize(scale)));
+  labels.push(...walls.drawLabels(), ...drawDashKey(input, focus, occupied, keySize(scale)));
   const wayOf = (message: Message) =>
     routeOf(layout, { ...message, column: columnOf(message) }, message.isReply ? 0.5 : -0.5);
   const isPausedBetween = input.upcoming === undefined && input.moment?.at !== input.world.at;
@@ -95,18 +95,32 @@ function drawLogs(input: SceneInput, layout: LogsLayout, needs: SpaceNeeds): Pic
   return {
     ...emptyPicture(frame),
     scale,
-    ground: [...groups.ground, ...drawRings(input, boxes, frame)],
+    ground: [...groups.ground, ...walls.ground],
     cards,
     links,
     showsLinks: true,
     showsState: true,
-    sides: scatteredSides(input, layout),
+    sides: walls.sides,
+    between: walls.between,
     movable: [...boxes.keys()],
     rows: layout.logs,
     labels,
     focus,
     flights,
   };
+}
+
+/** Walls are cached for each map of cards, so a map must outlive a frame. */
+const wallBoards = new WeakMap<LogsLayout, WallBoard>();
+/** Rows may stand closer together than a wall between cards would need. */
+const WALL_INSET = 2;
+
+function wallBoardOf(layout: LogsLayout, { pairs }: SpaceNeeds): WallBoard {
+  const { boxes, frame } = layout;
+  const cards = () => new Map([...boxes].map(([id, box]) => [id, { reserved: padded(box, -WALL_INSET) }]));
+  const board = wallBoards.get(layout) ?? { boxes, frame, routes: pairs, cards: cards() };
+  wallBoards.set(layout, board);
+  return board;
 }
 
 /** A single kind of message can pass beside the rows. */

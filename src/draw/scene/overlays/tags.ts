@@ -7,6 +7,7 @@ import type { Fault } from '../../../core/model/scenario.ts';
 import type { Tiers } from '../../../core/scene/scene.ts';
 import { DEFAULT_QUEUE } from '../../../core/sim/engine/service.ts';
 import type { Hue } from '../../colors.ts';
+import { isClearHue } from '../../colors.ts';
 import { hasWords } from '../../shapes.ts';
 import type { DrawnCard } from '../elements/card.ts';
 import { emphasisOf } from '../elements/emphasis.ts';
@@ -24,9 +25,10 @@ import type { Tag } from './tag.ts';
 /** A queue has a bar for each message, up to this many. */
 const MAX_BARS = 8;
 
-/** A side has a colour that nothing else in the picture has. */
+/** A side has a colour that nothing else in the picture has. Grey differs more from the clearest than the others do. */
 export function sideHue({ hues: { spare } }: Content, side: number): Hue {
-  return spare[side] ?? (side % 2 === 0 ? 'epoch-0' : 'role-seeking');
+  const clear = spare.filter(isClearHue);
+  return [...clear, 'epoch-0' as const, ...spare.slice(clear.length)][side] ?? 'role-seeking';
 }
 
 /** The most important come first. */
@@ -46,11 +48,17 @@ export function tagsOf(picture: Picture, input: SceneInput): readonly Tag[] {
   ];
 }
 
-function sideTag(of: CardContent, sides: Tiers, { content }: SceneInput): Tag | undefined {
+function sideTag(of: CardContent, sides: Tiers, { content, about }: SceneInput): Tag | undefined {
   const side = sides.findIndex((ids) => ids.includes(of.id));
   if (side < 0) return undefined;
   const letter = sideLetter(side);
-  return { of, hue: sideHue(content, side), wordings: [{ words: strings.side(letter) }, { words: letter }] };
+  const isTold = about.faults.some(({ fault, phase }) => fault.kind === 'partition' && phase === 'begins');
+  return {
+    of,
+    hue: sideHue(content, side),
+    wordings: [{ words: strings.side(letter) }, { words: letter }],
+    emphasis: isTold ? 'strong' : 'plain',
+  };
 }
 
 /** A small picture has no room for every client. */

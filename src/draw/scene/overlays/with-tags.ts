@@ -51,12 +51,12 @@ export function withTags(picture: Picture, input: SceneInput, size: Size): Pictu
         ({ content, presence = 'full' }) => ids.includes(content.id) && (presence === 'full' || !input.standsAlone),
       )
       .map(({ box, radius }) =>
-        rect(cutTo(frame, padded(box, TINT)), radius + TINT, { fill: sideHue(input.content, side), opacity: 0.22 }),
+        rect(cutTo(frame, padded(box, TINT)), radius + TINT, { fill: sideHue(input.content, side), opacity: 0.3 }),
       ),
   );
   const drawn = tags.flatMap((tag) => {
     const card = cards.find(({ content, shapes }) => content.id === tag.of?.id && shapes.length > 0);
-    const usual = (tag.emphasis === 'strong' ? [1.1, 0.9] : [0.9]).map((share) =>
+    const usual = (tag.emphasis === 'strong' && tag.hue !== 'epoch-0' ? [1.1, 0.9] : [0.9]).map((share) =>
       Math.max(least, share * FONTS.strong.size),
     );
     const fonts = [...new Set([...usual, least])].map((em) => ({ ...FONTS.strong, size: em }));

@@ -55,7 +55,7 @@ function isRetry({ bands }: Story, later: number, earlier: number): boolean {
   return one.arrows.length > 0 && !hasResult && sent(one) === sent(other);
 }
 
-/** Those of the faults that bear on the sentence, and of the user's latest fault. A lost disk counts whoever added it. */
+/** Those of the faults that bear on the sentence, and of the user's latest fault. */
 function faultBands({ input: { run, about, world }, bands, stops }: Story): readonly number[] {
   const { ownFaults } = originOf(run);
   const timeOf = (index: number) => run.scenario.faults[index]?.at ?? 0;
@@ -63,8 +63,7 @@ function faultBands({ input: { run, about, world }, bands, stops }: Story): read
     ownFaults.filter((index) => timeOf(index) <= world.at),
     timeOf,
   );
-  const bearing = about.faults.filter(({ fault, index }) => fault.kind === 'wipe' || ownFaults.includes(index));
-  const found = [...bearing.map(({ index }) => index).reverse(), latest ?? -1].flatMap((index) => {
+  const found = [...about.faults.map(({ index }) => index).reverse(), latest ?? -1].flatMap((index) => {
     const fault = run.scenario.faults[index];
     if (fault !== undefined && 'process' in fault) {
       const isOwn = ({ kind, process, at }: Story['stops'][number]) =>

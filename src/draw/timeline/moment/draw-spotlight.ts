@@ -59,7 +59,9 @@ export function litArrows(input: SpotlightInput, spotlight: Spotlight, now: True
 
 export function litNotes(input: SpotlightInput, spotlight: Spotlight | undefined, now: TrueTime): readonly EventNote[] {
   if (isBlank(input)) return [];
-  const newest = spotlight?.moment.focus?.notes?.length ? [] : newestStamp(input, spotlight, now);
+  // The sentence of a fault is about no timestamp.
+  const isOfFault = spotlight?.moment.at === now && input.trace.kind(spotlight.moment.event ?? 0) === 'fault';
+  const newest = isOfFault || spotlight?.moment.focus?.notes?.length ? [] : newestStamp(input, spotlight, now);
   return [...newest, ...(spotlight?.notes ?? [])].map((note) => withStamp(input, note));
 }
 

@@ -17,6 +17,7 @@ export function scene(world: World, { scenario, trace }: RunSoFar): Scene {
   const items = itemsInView(trace);
   const others = outsider === undefined ? [] : deliveries(trace, outsider, receiver, SHOWN);
   const forged = [...items, ...others].filter(isForged);
+  const hasForger = scenario.faults.some(({ kind }) => kind === 'corrupt');
   const isAttacked = scenario.faults.some((fault) => fault.kind === 'corrupt' && fault.process === outsider);
   const accepted = stepsIn('accept', trace, { latest: 2 * SHOWN }).map(({ detail }) => detail.number);
   const awaited = Math.max(0, ...accepted.filter((number) => number < FORGED_FROM)) + 1;
@@ -38,19 +39,24 @@ export function scene(world: World, { scenario, trace }: RunSoFar): Scene {
     rows: [
       {
         label: strings.sent,
-        cells: items.map(sentCell),
+        cells: items.map((item) =>
+          hasForger ? textOf(item) : item.isResent ? { text: strings.resent, color: 'now' } : strings.sent,
+        ),
       },
     ],
   };
   return {
-    logs: {
-      of: [sender, receiver],
-      right: scenario.processes.slice(2),
-      ruler: strings.itemRuler,
-      // An item that the sender forges stands in the place of the real one.
-      first: (items[0]?.number ?? 1) % FORGED_FROM,
-      at: { Item: 'number' },
-    },
+    layout: 'stack',
+    // Forged items have no place among the sender's numbers.
+    logs: hasForger
+      ? undefined
+      : {
+          of: [sender, receiver],
+          right: scenario.processes.slice(2),
+          ruler: strings.itemRuler,
+          first: items[0]?.number ?? 1,
+          at: { Item: 'number' },
+        },
     cards: cardsOf(world, ({ id }) => (id === sender ? senderCard : id === receiver ? receiverCard : outsiderCard)),
   };
 }
@@ -78,11 +84,6 @@ function isWrong(item: Delivery): boolean {
 
 function textOf(item: Delivery): string {
   return isForged(item) ? strings.fake : String(item.number);
-}
-
-function sentCell(item: Delivery): Cell {
-  if (isForged(item)) return { text: strings.fake, color: 'red' };
-  return item.isResent ? { text: strings.resent, color: 'now' } : { text: strings.sent };
 }
 
 function receivedCell(item: Delivery): Cell {
