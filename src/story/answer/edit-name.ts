@@ -2,7 +2,7 @@
 
 import * as strings from '#strings/answer.ts';
 import * as titles from '#strings/moments.ts';
-import * as plot from '#strings/plot.ts';
+import * as settingTitles from '#strings/setting-titles.ts';
 import { isSame } from '../../core/base/is-same.ts';
 import { own } from '../../core/base/own.ts';
 import { lengthText, timeText } from '../../core/base/words.ts';
@@ -54,7 +54,7 @@ function ofCount({ scenario, protocol }: Simulation, { scenario: before }: Simul
     if ('count' in one && countIn(scenario, one.count) !== countIn(before, one.count))
       return strings.isSetTo(one.title, String(countIn(scenario, one.count)));
   const { length } = scenario.processes;
-  return length === before.processes.length ? undefined : strings.isSetTo(plot.processes, String(length));
+  return length === before.processes.length ? undefined : strings.isSetTo(settingTitles.processes, String(length));
 }
 
 function ofOptions(run: Simulation, other: Simulation): readonly string[] {
@@ -84,7 +84,7 @@ function ofRules({ scenario, protocol }: Simulation, { scenario: before }: Simul
 }
 
 function ofSystem({ scenario }: Simulation, { scenario: before }: Simulation): readonly string[] {
-  const fields = Object.entries(plot.SYSTEM_TITLES).flatMap(([key, title]) => {
+  const fields = Object.entries(settingTitles.SYSTEM_TITLES).flatMap(([key, title]) => {
     const [now, old] = [scenario, before].map(({ network, model }) => own<Json>({ ...network, ...model }, key));
     if (isSame(now, old)) return [];
     return now === undefined ? strings.isReset(title) : strings.isSetTo(title, systemText(key, now));
@@ -93,7 +93,7 @@ function ofSystem({ scenario }: Simulation, { scenario: before }: Simulation): r
     ...fields,
     ...(scenario.clients.length === before.clients.length
       ? []
-      : [strings.isSetTo(plot.clients, `${scenario.clients.length}`)]),
+      : [strings.isSetTo(settingTitles.clients, `${scenario.clients.length}`)]),
     ...(scenario.seed === before.seed ? [] : [strings.otherSeed]),
     ...(isSame(scenario.initial, before.initial) ? [] : [strings.otherStart]),
   ];

@@ -1,6 +1,7 @@
 /** What else decides a plot's numbers: all that its runs have in common, and a lack of chance. */
 
 import * as strings from '#strings/plot.ts';
+import * as settingTitles from '#strings/setting-titles.ts';
 import { isSame } from '../../core/base/is-same.ts';
 import { abridged, joined } from '../../core/base/words.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
@@ -24,7 +25,7 @@ export function tellPremise({ variants, dots }: Plot): string {
   const hasRandomCrash = variants.some(({ scenario }) =>
     scenario.faults.some(({ kind }, index) => kind === 'crash' && isDrawn(scenario, index)),
   );
-  const variesCount = variants[0]?.titles.includes(strings.processes);
+  const variesCount = variants[0]?.titles.includes(settingTitles.processes);
   return joined([
     named.length > 0 && strings.premise(named.join(' · '), common.length - named.length),
     ...(variesCount ? new Set(variants.map(tellCast)) : []),

@@ -1,6 +1,7 @@
 /** The settings of a scenario that a plot can vary. Each edits the JSON form, so the parser checks every value. */
 
 import * as strings from '#strings/plot.ts';
+import * as settingTitles from '#strings/setting-titles.ts';
 import { clamp } from '../../core/base/geometry.ts';
 import { own } from '../../core/base/own.ts';
 import type { Json } from '../../core/model/scenario.ts';
@@ -81,7 +82,7 @@ function ofSystem({ scenario }: Subject): readonly Setting[] {
   return (['network', 'model'] as const).flatMap((part) =>
     Object.entries(part === 'network' ? NETWORK_FIELDS : MODEL_FIELDS).map(([key, kind]) => ({
       name: `${part}.${key}`,
-      title: own<string>(strings.SYSTEM_TITLES, key) ?? key,
+      title: own<string>(settingTitles.SYSTEM_TITLES, key) ?? key,
       group: 'system',
       kind,
       current: inJsonUnits(kind, own<Json>({ ...LOAD_DEFAULTS, ...scenario[part] }, key)),
@@ -100,8 +101,8 @@ function ofLoad({ scenario }: Subject, { workload = [] }: ScenarioJson): readonl
     group: 'system',
   });
   return [
-    setting('processes', strings.processes, 'integer', scenario.processes.length),
-    ...(length > 0 ? [setting('clients', strings.clients, 'integer', length, withClients(length))] : []),
+    setting('processes', settingTitles.processes, 'integer', scenario.processes.length),
+    ...(length > 0 ? [setting('clients', settingTitles.clients, 'integer', length, withClients(length))] : []),
     ...(every === undefined ? [] : [setting('every', strings.every, 'duration', every, withInterval)]),
     setting('duration', strings.duration, 'duration', scenario.duration / 1000),
   ];

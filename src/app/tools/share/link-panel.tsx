@@ -4,7 +4,6 @@ import { LANGUAGE } from '#language';
 import * as strings from '#strings/share.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { lazy } from '../../../views/ui/lazy.tsx';
-import { MAX_QR_CHARACTERS, QrCode } from '../../base/controls/qr-code.tsx';
 import { sharedAddress } from '../../document/open/shared-address.ts';
 import { useShownFigure } from '../../player/picture/watching.ts';
 import { CopyField, KeepLanguage, NoAddress, Select } from './fields.tsx';
@@ -13,6 +12,10 @@ import styles from './share.module.css';
 import { useStart } from './use-start.ts';
 
 const RunPreview = lazy(async () => (await import('./previews.tsx')).RunPreview);
+const LinkCode = lazy(
+  async () => (await import('./link-code.tsx')).LinkCode,
+  () => <div className={styles.codeRoom} />,
+);
 const StepPreview = lazy(async () => (await import('./previews.tsx')).StepPreview);
 
 export function LinkPanel({ lesson, wasPlaying }: TabProps) {
@@ -34,7 +37,7 @@ export function LinkPanel({ lesson, wasPlaying }: TabProps) {
         <div className={styles.preview}>
           {lesson === undefined ? <RunPreview at={place} /> : <StepPreview lesson={lesson.lesson} step={place ?? 0} />}
         </div>
-        {link.length <= MAX_QR_CHARACTERS && <QrCode text={link} />}
+        <LinkCode link={link} />
       </div>
       <p className={controls.hint}>{location.protocol === 'file:' ? strings.openedFromDisk : promise}</p>
     </div>
