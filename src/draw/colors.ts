@@ -40,34 +40,30 @@ const NAMED: Readonly<Partial<Record<string, Hue>>> = {
   yellow: 'role-seeking',
   green: 'role-leading',
   blue: 'blue',
-  teal: 'epoch-3',
-  pink: 'epoch-4',
+  teal: 'epoch-2',
+  pink: 'epoch-3',
   purple: 'epoch-1',
   grey: 'epoch-0',
   gray: 'epoch-0',
 };
 
 /** A value that is called "green" is not settled, nor is one that is called "yellow" an election. */
-const VALUES: Readonly<Partial<Record<string, Hue>>> = { green: 'epoch-5', yellow: 'epoch-2' };
+const VALUES: Readonly<Partial<Record<string, Hue>>> = { green: 'epoch-5', yellow: 'epoch-4' };
 
-/** The colours of terms, sides and values. None of them is the colour of a state. */
+/** The colours of terms, sides and values. None of them is the colour of a state, and the first differ most. */
 const DATA_HUES = ['epoch-1', 'epoch-2', 'epoch-3', 'epoch-4', 'epoch-5', 'epoch-6'] as const;
-/** The order in which they go to keys that are no numbers. */
-const SPARE_HUES = ['epoch-3', 'epoch-4', 'epoch-1', 'epoch-2', 'epoch-5', 'epoch-6'] as const;
-/** A word without a number has one of the first, which differ most. */
-const CLEAREST = 4;
+export const CLEAREST_HUES: readonly Hue[] = DATA_HUES.slice(0, 3);
 
-/** A key's usual colour. Keys that differ in their last number only, as `S1` and `S2` do, get different colours. */
+/** A key's usual colour. That of `S2` is that of term 2, and term 0 is grey. */
 export function hueOf(key: ColorKey): Hue {
   const text = String(key);
   const named = own(NAMED, text.toLowerCase());
   if (named !== undefined) return named;
   const digits = /\d{0,9}$/.exec(text)?.[0] ?? '';
-  if (digits === text) return DATA_HUES[(Number(digits) - 1) % DATA_HUES.length] ?? 'epoch-0';
-  if (digits !== '') return SPARE_HUES.at((Number(digits) - 1) % SPARE_HUES.length) ?? 'epoch-0';
+  if (digits !== '') return DATA_HUES[(Number(digits) - 1) % DATA_HUES.length] ?? 'epoch-0';
   let hash = 0;
   for (const character of text) hash = (hash * 31 + character.charCodeAt(0)) % 9973;
-  return SPARE_HUES[hash % CLEAREST] ?? 'epoch-0';
+  return CLEAREST_HUES[hash % CLEAREST_HUES.length] ?? 'epoch-0';
 }
 
 /**
@@ -79,17 +75,13 @@ export function huesOf(keys: readonly ColorKey[], isValue: (word: string) => boo
   const usual = (text: string) => (isValue(text) && own(VALUES, text)) || hueOf(text);
   const isNamed = (text: string) => own(NAMED, text.toLowerCase()) !== undefined;
   const hues = new Map(texts.map((text) => [text, usual(text)]));
-  const spare = SPARE_HUES.filter((hue) => ![...hues.values()].includes(hue));
+  const spare = DATA_HUES.filter((hue) => ![...hues.values()].includes(hue));
   const taken = new Set(texts.filter(isNamed).map(usual));
   for (const text of texts.filter((one) => !isNamed(one))) {
     if (taken.has(usual(text))) hues.set(text, spare.shift() ?? usual(text));
     taken.add(usual(text));
   }
   return { of: (key) => hues.get(String(key)) ?? usual(String(key)), spare };
-}
-
-export function isClearHue(hue: Hue): boolean {
-  return SPARE_HUES.slice(0, CLEAREST).some((one) => one === hue);
 }
 
 export interface Hues {

@@ -7,6 +7,7 @@ import type { Moment } from '../story/moments/moment.ts';
 import { isOutdated } from '../story/moments/outdated.ts';
 import { hasBlueValue } from '../story/moments/sentence-data.ts';
 import { withNames } from '../story/names.ts';
+import { originOf } from '../story/origin.ts';
 import type { Color } from './colors.ts';
 import { contentOf, type Run, sceneNamed } from './scene/input/content.ts';
 
@@ -79,13 +80,17 @@ function dated(run: Run, world: World, moment: Moment | undefined, parts: readon
   return { parts, date: strings.toldAt(time), age };
 }
 
-/** Moments are written for the main figure, so only its caption gives way to an outcome or a broken claim. */
+/** Moments are written for the main figure, so only its caption gives way to an outcome. Each gives way to a user's fault. */
 export function figureSentence(
-  { protocol: { figures = [], scene }, scenario }: Run,
+  run: Run,
   moment: Moment | undefined,
   figure: string | undefined,
   sceneCaption: string | undefined,
 ): string | undefined {
+  const { scenario } = run;
+  const { figures = [], scene } = run.protocol;
+  const { gallery, ownFaults } = originOf(run);
+  if (gallery !== undefined && moment?.faults?.some((index) => ownFaults.includes(index))) return undefined;
   const isResult = moment?.result !== undefined;
   if (figure === 'history')
     return !isResult && scenario.processes.includes(moment?.process ?? '') ? strings.historyCaption : undefined;

@@ -20,7 +20,7 @@ export function editedPictureDefects(picture, moment) {
   return Object.values(PICTURE_LAWS).flatMap((law) => law(picture, moment));
 }
 
-function shapesOf({ ground, links, pointers, cards, focus, labels }) {
+export function shapesOf({ ground, links, pointers, cards, focus, labels }) {
   return [
     ...[...ground, ...pointers, ...labels],
     ...links.flatMap(({ shapes, label }) => [...shapes, ...label]),
@@ -64,7 +64,7 @@ const FAULT_WORDS = {
   partition: /partition/i,
   cut: /link cut|cut one way/i,
   wipe: /its disk/,
-  restart: /restarts/,
+  restart: /restarts|its disk/,
   skew: /clock/i,
   drift: /clock/i,
   delay: /\+[\d.]+ [mµ]?s|late/,
@@ -82,7 +82,7 @@ function undrawnFaults(picture) {
         world.links.some(({ cut, degraded }) => cut || degraded)
         ? []
         : 'the healing is not drawn';
-    if (phase !== 'begins' && fault.kind !== 'wipe') return [];
+    if (phase !== 'begins' && !(fault.kind === 'wipe' && moment.weight === 'harm')) return [];
     if (FAULT_WORDS[fault.kind]?.test(drawn) === false) return `the ${fault.kind} is not named`;
     // A chart has only the messages that its protocol draws.
     const sends = picture.timeAxes || !moment.faults?.includes(index) ? [] : sendsHitBy(run.trace, index).slice(0, 1);

@@ -21,7 +21,7 @@ const MARGIN = 16;
 /** Below this width the labels stand above their rows, and the panels below each other, px. */
 const NARROW = 560;
 const BAND = { least: 18, narrow: 26, most: 96 };
-const COLORS: readonly Color[] = ['blue', 'fault', 'role-leading', 'epoch-1', 'epoch-4', 'epoch-0'];
+const COLORS: readonly Color[] = ['blue', 'fault', 'role-leading', 'epoch-1', 'epoch-3', 'epoch-0'];
 
 export function drawPlot(plot: Plot, size: Size): PlotPicture {
   const { width } = size;

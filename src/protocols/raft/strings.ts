@@ -117,7 +117,7 @@ export const twoLeaders = (other: string, term: number, process: string) =>
 export const waitForLeader = (servers: number) =>
   `${servers} servers wait for a leader. The first whose timer runs out asks for votes.`;
 export const isCommitted = (index: number, holders: readonly string[], all: number, process: string) =>
-  `Entry ${index} is on ${listOf(holders)}, a majority of the ${all} servers: ${process} commits it.`;
+  `${process} knows that entry ${index} is on ${listOf(holders)}, a majority of ${all}, so ${process} commits it.`;
 export const isCommittedAlone = (index: number, holders: readonly string[], all: number, process: string) =>
   `Entry ${index} is only on ${listOf(holders)}, no majority of ${all}. ${process} commits it anyway, so the next leader may lack it.`;
 

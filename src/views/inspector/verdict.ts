@@ -47,7 +47,7 @@ export function verdictOn(
     .split(/(<\d>)/)
     .map((text): SentencePart => {
       if (text === FIRST) return { text: nameOfEvent(a), color: 'accent' };
-      return text === SECOND ? { text: nameOfEvent(b), color: 'epoch-4' } : { text, color: undefined };
+      return text === SECOND ? { text: nameOfEvent(b), color: 'epoch-3' } : { text, color: undefined };
     });
 }
 

@@ -71,7 +71,7 @@ export const ANOMALY_TITLES: Readonly<Record<AnomalyName, string>> = {
 
 const KINDS: Readonly<Record<DependencyKind, readonly [string, Hue]>> = {
   'write-write': [strings.writeWrite, 'epoch-1'],
-  'write-read': [strings.writeRead, 'epoch-3'],
+  'write-read': [strings.writeRead, 'epoch-2'],
   'read-write': [strings.readWrite, 'fault'],
   process: [strings.processOrder, 'epoch-0'],
   'real-time': [strings.realTime, 'epoch-0'],

@@ -40,13 +40,21 @@ export function faultTags(picture: Picture, input: SceneInput): readonly Tag[] {
 /** A search can put dozens of faults into one instant. */
 const MAX_TAGS = 5;
 
-/** A prepared fault that lasts is the setting of its run. An earlier crash matters to a harm. */
-function isWorthATag({ index, fault, phase }: BearingFault, { run, moment }: SceneInput): boolean {
+/** A prepared fault that lasts is the setting of its run. One that is over matters only to a harm. */
+function isWorthATag({ index, fault, phase }: BearingFault, { run, moment, about }: SceneInput): boolean {
   if (isAction(fault, promptTitles(run.protocol, run.scenario))) return false;
   const isOwn = originOf(run).ownFaults.includes(index);
-  if (fault.kind === 'wipe' || phase === 'ends') return true;
+  const isHarm = moment?.weight === 'harm' || moment?.result === 'broken';
+  if (fault.kind === 'wipe') return phase === 'begins' || isHarm;
+  // A lost disk says more than the restart that comes with it.
+  const isRestart = fault.kind === 'restart' || (fault.kind === 'crash' && (phase === 'ends' || phase === 'over'));
+  const isWiped = (id: string) =>
+    about.faults.some(
+      (one) => one.fault.kind === 'wipe' && one.fault.process === id && (one.phase === 'begins' || isHarm),
+    );
+  if (isRestart && isWiped(fault.process)) return false;
   if (phase === 'begins') return isOwn || (fault.kind !== 'trigger' && moment?.at !== 0);
-  return isOwn && (phase === 'lasts' || moment?.weight === 'harm');
+  return phase === 'ends' || (isOwn && (phase === 'lasts' || isHarm));
 }
 
 function writtenIn({ labels, links, focus }: Picture): readonly Shape[] {
@@ -72,10 +80,9 @@ function processTag(
   const own = [...(card?.shapes ?? []), ...(card?.textBlock ?? []), ...written];
   if (hasWords(own, words) || hasWords(written, labelOf(fault, input))) return undefined;
   const emphasis = phase === 'begins' || phase === 'ends' ? 'strong' : 'plain';
-  const isGood = phase === 'ends' && words !== strings.lostDisk;
   return {
     of,
-    hue: isGood ? 'epoch-0' : 'fault',
+    hue: phase === 'ends' ? 'epoch-0' : 'fault',
     wordings: [{ words }],
     emphasis,
     isOptional: phase === 'over' && fault.kind !== 'wipe',

@@ -7,7 +7,7 @@ import type { Fault } from '../../../core/model/scenario.ts';
 import type { Tiers } from '../../../core/scene/scene.ts';
 import { DEFAULT_QUEUE } from '../../../core/sim/engine/service.ts';
 import type { Hue } from '../../colors.ts';
-import { isClearHue } from '../../colors.ts';
+import { CLEAREST_HUES } from '../../colors.ts';
 import { hasWords } from '../../shapes.ts';
 import type { DrawnCard } from '../elements/card.ts';
 import { emphasisOf } from '../elements/emphasis.ts';
@@ -27,7 +27,7 @@ const MAX_BARS = 8;
 
 /** A side has a colour that nothing else in the picture has. Grey differs more from the clearest than the others do. */
 export function sideHue({ hues: { spare } }: Content, side: number): Hue {
-  const clear = spare.filter(isClearHue);
+  const clear = spare.filter((hue) => CLEAREST_HUES.includes(hue));
   return [...clear, 'epoch-0' as const, ...spare.slice(clear.length)][side] ?? 'role-seeking';
 }
 

@@ -158,13 +158,13 @@ export function drawPartitions(story: Story, grid: Grid, occupied: Occupied): re
     const words = free ? strings.exceptFor(strings.partition, withNames(content.named, free)) : strings.partition;
     return (from < to ? lanesBelowWalls(fault, story.lanes) : [])
       .map((id) => grid.yOf(id) - grid.pitch / 2)
-      .map((y) =>
+      .map((y, index) =>
         drawBarrier(
           [
             { x: from, y },
             { x: to, y },
           ],
-          words,
+          index === 0 ? words : '',
           grid,
           occupied,
         ),
@@ -204,7 +204,7 @@ function drawBarrier(ends: readonly [Point, Point], words: string, grid: Grid, o
   const places = [0.1, 0.3, 0.5, 0.7, 0.9, 0.2, 0.4, 0.6, 0.8].map((share) => between(...ends, share));
   return {
     ground: [line(ends, { stroke: 'fault', strokeWidth: 2, dash: '9 7' })],
-    labels: drawWords(words, places, grid, occupied),
+    labels: words === '' ? [] : drawWords(words, places, grid, occupied),
   };
 }
 

@@ -32,7 +32,7 @@ export function windowOf<Sized extends { readonly index: number; readonly width:
     shown.push(need);
     return true;
   };
-  for (const index of [...story.wanted, ...faultBands(story), ...story.context]) add(index);
+  for (const index of [...story.wanted, ...resultBands(story), ...faultBands(story), ...story.context]) add(index);
   const last = Math.max(0, ...shown.map(({ index }) => index));
   const isRepeated = (index: number) => shown.some((one) => one.index > index && isRetry(story, one.index, index));
   for (let index = last; isRepeated(index) || add(index); index -= 1);
@@ -53,6 +53,13 @@ function isRetry({ bands }: Story, later: number, earlier: number): boolean {
   const sent = ({ arrows }: Band) => arrows.map(({ from, to, says }) => `${from} ${to} ${says}`).join();
   const hasResult = other.stops.some(({ kind, badges }) => kind === 'status' || badges.length > 0);
   return one.arrows.length > 0 && !hasResult && sent(one) === sent(other);
+}
+
+/** An outcome is about what each process has come to, so it has the band of each one's last coloured result. */
+function resultBands({ input, stops, lanes }: Story): readonly number[] {
+  if (input.moment === undefined || input.moment.event !== undefined) return [];
+  const results = stops.filter(({ badges }) => badges.some(({ tone }) => tone !== undefined));
+  return lanes.flatMap((id) => results.findLast(({ process }) => process === id)?.band ?? []).sort((a, b) => b - a);
 }
 
 /** Those of the faults that bear on the sentence, and of the user's latest fault. */

@@ -146,7 +146,7 @@ function hasPlainArrow({ trace, outline, spotlight }: AnnotationInput, event: Ev
 function huesOf({ trace, selected }: AnnotationInput, lit: readonly EventNote[]): ReadonlyMap<EventId, Hue> {
   return new Map<EventId, Hue>(
     selected.length > 0
-      ? selected.map((event, index) => [stampOf(trace, event) ?? event, index === 0 ? 'accent' : 'epoch-4'])
+      ? selected.map((event, index) => [stampOf(trace, event) ?? event, index === 0 ? 'accent' : 'epoch-3'])
       : lit.map(({ event, tone }) => [event, HUES[tone]]),
   );
 }

@@ -20,7 +20,7 @@ import { accessOf, isCurrent, onCall } from '../story/explain.ts';
 
 /** The card of the database has room for so many keys, and for so many committed versions of each. */
 const [MAX_KEYS, MAX_VERSIONS] = [6, 3];
-const COLORS = ['1', '4', '3', '2', '5', '6'];
+const COLORS = ['1', '3', '2', '4', '5', '6'];
 
 type Search = { readonly txn: number; readonly where: string };
 type ColorOf = (client: ProcessId | undefined) => string;

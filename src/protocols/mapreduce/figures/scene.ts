@@ -12,7 +12,7 @@ import { type Miscount, type Pairs, pairText } from '../algorithm/word-count.ts'
 import { lackedMaps, type Worker, worker } from '../algorithm/worker.ts';
 import { outputIn } from '../story/outcome.ts';
 
-const REDUCE_COLORS = [3, 1, 4, 2];
+const REDUCE_COLORS = [2, 1, 3, 4];
 /** In characters. A cell's padding takes about two more. */
 const LINE_WIDTH = 22;
 const LONGEST_WORD = 14;
