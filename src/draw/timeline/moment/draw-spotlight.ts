@@ -60,7 +60,8 @@ export function litArrows(input: SpotlightInput, spotlight: Spotlight, now: True
 export function litNotes(input: SpotlightInput, spotlight: Spotlight | undefined, now: TrueTime): readonly EventNote[] {
   if (isBlank(input)) return [];
   // The sentence of a fault is about no timestamp.
-  const isOfFault = spotlight?.moment.at === now && input.trace.kind(spotlight.moment.event ?? 0) === 'fault';
+  const event = spotlight?.moment.at === now ? spotlight.moment.event : undefined;
+  const isOfFault = event !== undefined && input.trace.kind(event) === 'fault';
   const newest = isOfFault || spotlight?.moment.focus?.notes?.length ? [] : newestStamp(input, spotlight, now);
   return [...newest, ...(spotlight?.notes ?? [])].map((note) => withStamp(input, note));
 }
