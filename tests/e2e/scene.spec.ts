@@ -82,3 +82,37 @@ test('a flawed run names its missing rule, and shows where it would have acted',
   await expect(page.getByTestId('flaw')).toHaveCount(0);
   await expect(sign).toHaveCount(0);
 });
+
+test('a bad outcome shows its moment, and a press on that picture acts at its time', async ({ page }) => {
+  const lines = [
+    ...['mutex duration=340ms', 'network delay=20ms', 'set algorithm=lamport entries=0 hold=80ms', 'break no-fifo'],
+    ...['@10ms trigger S1 timer=ask', '@15ms trigger S2 timer=ask', '@10ms delay S1-S2.1 by=60ms'],
+  ];
+  await open(page, lines, 340);
+  const stage = page.locator('[data-main-stage]');
+  await expect(stage.getByText('earlier, at 0.110 s')).toBeVisible();
+  await expect(stage.getByText('inside', { exact: true })).toHaveCount(2);
+  await expectClean(page);
+
+  await onStage(page, 'S2').click();
+  await expect(page.getByTestId('time')).toHaveText('0.110 s');
+  await expect(stage.getByText('earlier, at')).toHaveCount(0);
+  await page
+    .getByRole('dialog')
+    .getByRole('button', { name: /^Crash/ })
+    .first()
+    .click();
+  await expect(page).toHaveURL(/when_%22step_enter_on_S1%22_crash_S2.*~t=110\b/);
+});
+
+test('a link that is hidden beside arrows comes back under the pointer, and can be pressed', async ({ page }) => {
+  await open(page, ['raft clients=0 duration=2s', '@100ms trigger S1 timer=electionTimeout'], 100);
+  const link = page.getByRole('button', { name: /^link between S2 and S3/ });
+  await expect(link.locator('[data-hidden]')).toHaveCount(1);
+  const box = await link.boundingBox();
+  await page.mouse.move(box.x + box.width / 2, box.y + box.height / 2);
+  await expect(link.locator('[data-hidden]')).toHaveCount(0);
+  await page.mouse.down();
+  await page.mouse.up();
+  await expect(page.getByRole('dialog', { name: /link.*S2.*S3/ })).toBeVisible();
+});
