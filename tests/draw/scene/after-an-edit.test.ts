@@ -96,6 +96,13 @@ describe('phases', () => {
     expect(wordsOf(pictureAt(run, 1284.313, 'phases'))).toEqual(expect.arrayContaining(['refuse', 'promises 19.P2']));
   });
 
+  it('keep each process’s result in the moment that an outcome recalls', () => {
+    const run = withLines('three-phase-commit/partition', '@489ms cut S2-S3');
+    const picture = pictureAt(run, 1500, 'phases');
+    expect(picture.input.isRecalled).toBe(true);
+    expect(wordsOf(picture)).toEqual(expect.arrayContaining(['commits', 'aborts']));
+  });
+
   it('fold retries into one band', () => {
     const run = runText('two-phase-commit duration=4s\n@10ms C1 write x=1\nwhen "send Prepare" crash T1 after=1us');
     expect(wordsOf(pictureAt(run, 3999, 'phases')).filter((one) => /×\d+$/.test(one))).not.toEqual([]);
@@ -183,4 +190,12 @@ describe('colours', () => {
     );
     expect(near).toEqual([]);
   });
+});
+
+it('a chart writes the jump of a clock at its own moment, and later has only a tag for it', () => {
+  const run = withLines('connection-pool/pool', '@101ms skew S1 by=100ms');
+  expect(wordsOf(pictureAt(run, 101, 'sockets'))).toContain('Clock of Client jumps +100 ms');
+  expect(wordsOf(pictureAt(run, 220, 'sockets')).filter((words) => /clock/i.test(words))).toEqual([
+    'Client, clock +100 ms',
+  ]);
 });

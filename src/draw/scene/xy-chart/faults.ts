@@ -49,8 +49,8 @@ export function faultSpans(
 }
 
 /**
- * Adds the faults that take no time: a lost disk, and the user's on a clock of the sentence. A message's fault is marked at
- * its own moment, unless the chart has an arrow for it.
+ * Adds the faults that take no time: a lost disk, and at its own moment the user's fault on a clock. So is a message's
+ * fault marked, unless the chart has an arrow for it.
  */
 export function withInstants(lasting: readonly FaultSpan[], input: SceneInput): readonly FaultSpan[] {
   const { run, world, about, moment, content } = input;
@@ -58,10 +58,7 @@ export function withInstants(lasting: readonly FaultSpan[], input: SceneInput): 
   const charted = (content.scene.plots ?? []).flatMap(({ marks }) => marks.map(({ send }) => send));
   const instants = run.scenario.faults.flatMap((fault, index): FaultSpan[] => {
     const isTold = about.faults.some((one) => one.index === index && one.phase === 'begins');
-    const isOfClock =
-      (fault.kind === 'skew' || fault.kind === 'drift') &&
-      ownFaults.includes(index) &&
-      about.faults.some((one) => one.index === index);
+    const isOfClock = isTold && (fault.kind === 'skew' || fault.kind === 'drift') && ownFaults.includes(index);
     const isOfMessage =
       isTold &&
       sendsHitBy(run.trace, index)
