@@ -1,6 +1,4 @@
-/**
- * Evaluates `src/teach/contents.ts` at build time, so that the page gets the data without loading every protocol.
- */
+/** Evaluates `build-time-data.ts`, so that the page gets that data without loading every protocol. */
 import { rmSync } from 'node:fs';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { build, type Plugin } from 'vite';
@@ -13,8 +11,11 @@ export function contents(code: string): Plugin {
     name: 'lightcone-contents',
     apply: 'build',
     load: {
-      filter: { id: /\/src\/teach\/contents\.ts$/ },
-      handler: async () => `
+      filter: { id: /\/src\/(teach\/contents|app\/shell\/routes\/first-forms)\.ts$/ },
+      handler: async (id) =>
+        id.endsWith('first-forms.ts')
+          ? `export const FIRST_FORMS = new Map(${JSON.stringify((await dataIn(code)).firstForms())});`
+          : `
         import { catalog } from '../strings/catalog.ts';
         import { applyPatch } from '../strings/patch.ts';
         const data = JSON.parse(${JSON.stringify(JSON.stringify(await contentsIn(code)))});
@@ -28,11 +29,17 @@ export async function contentsPatch(code: string): Promise<unknown> {
   return patchOf(await contentsIn('en'), await contentsIn(code));
 }
 
-const computed = new Map<string, Promise<unknown>>();
+type Data = typeof import('./build-time-data.ts');
 
-function contentsIn(code: string): Promise<unknown> {
-  const file = fileURLToPath(new URL('../src/teach/contents.ts', import.meta.url));
-  const data = computed.get(code) ?? importIn<{ contents: unknown }>(file, code).then((module) => module.contents);
+const computed = new Map<string, Promise<Data>>();
+
+async function contentsIn(code: string): Promise<unknown> {
+  return (await dataIn(code)).contents;
+}
+
+function dataIn(code: string): Promise<Data> {
+  const data =
+    computed.get(code) ?? importIn<Data>(fileURLToPath(new URL('build-time-data.ts', import.meta.url)), code);
   computed.set(code, data);
   return data;
 }

@@ -17,13 +17,23 @@ const FILES = {
   lab: 'src/app/shell/main.tsx',
   'read-link': 'src/core/scenario/link/read-link.ts',
   'around-picture': 'src/app/player/frame/around-picture.ts',
-  forms: 'src/draw/scene/forms.ts',
+  // Each form of scene. Phases, routing tables and trees are built on cards.
+  'cards-form': 'src/draw/scene/elements/cards.ts',
+  'chart-form': 'src/draw/scene/xy-chart/form.ts',
+  'logs-form': 'src/draw/scene/logs/form.ts',
+  'phases-form': 'src/draw/scene/phases/form.ts',
+  'routing-form': 'src/draw/scene/routing/form.ts',
+  'tree-form': 'src/draw/scene/tree/form.ts',
   column: 'src/app/tools/column/column-body.tsx',
   // Protocols that are built on Raft need neither its claims nor its story.
   'raft-server': 'src/protocols/raft/algorithm/machine.ts',
 };
 /** The front page loads it later. The helpers that it shares with other protocols go into `lab`. */
 const RAFT = 'src/protocols/raft/index.ts';
+/** These go into `lab` too, so that no form needs the file of another for them. */
+const SHARED_BY_FORMS = ['layout/free-route.ts', 'elements/dash-key.ts', 'logs/lines.ts'].map(
+  (file) => `src/draw/scene/${file}`,
+);
 
 export function firstLoad(): Plugin {
   // As an input, the lab keeps its styles in the order in which it imports them.
@@ -41,7 +51,7 @@ export function firstLoad(): Plugin {
           // Of a library, the bundler adds the parts that are used.
           (id) => this.getModuleInfo(id)?.importedIds.filter((one) => !one.includes('/node_modules/')) ?? [],
         );
-      const shared = importedBy(RAFT).filter((id) => !id.includes('/protocols/raft/'));
+      const shared = [RAFT, ...SHARED_BY_FORMS].flatMap(importedBy).filter((id) => !id.includes('/protocols/raft/'));
       // A file with styles of its own is asked for only when they have arrived, one round trip later.
       const styles = [FILES['around-picture'], FILES.column].flatMap(importedBy).filter((id) => id.endsWith('.css'));
       for (const [name, path] of Object.entries(FILES))
@@ -53,8 +63,7 @@ export function firstLoad(): Plugin {
       handler(_, bundle) {
         for (const file of Object.values(bundle)) {
           if (file.type !== 'chunk') continue;
-          // A page uses only one form, so compiling them all would be wasted.
-          if (file.name in FILES && file.name !== 'forms') file.code = COMPILE_HINT + file.code;
+          if (file.name in FILES) file.code = COMPILE_HINT + file.code;
           if (file.isDynamicEntry) file.code += indirectImports(file, bundle);
         }
       },

@@ -13,6 +13,7 @@ const LAYERS: Readonly<Record<string, readonly string[]>> = {
   core: ['xstate', 'valibot', 'fflate'],
   story: ['core', 'd3-scale'],
   draw: ['core', 'story', 'd3'],
+  tell: ['core', 'story', 'draw', 'd3'],
   sandbox: ['core', 'draw', 'acorn', 'quickjs-emscripten-core', '@jitl', 'virtual:guest-source'],
   protocols: ['core', 'story', 'draw', 'sandbox', 'xstate', 'd3'],
   analysis: ['core', 'story', 'valibot', 'fflate'],
@@ -22,6 +23,7 @@ const LAYERS: Readonly<Record<string, readonly string[]>> = {
     'core',
     'story',
     'draw',
+    'tell',
     'protocols',
     'teach',
     'interop',
@@ -35,7 +37,7 @@ const LAYERS: Readonly<Record<string, readonly string[]>> = {
   ],
   prose: ['teach', 'react', 'marked', 'github-slugger'],
   scheduling: ['react', 'comlink'],
-  store: ['core', 'story', 'interop', 'scheduling', 'zustand'],
+  store: ['core', 'story', 'tell', 'interop', 'scheduling', 'zustand'],
   views: ['core', 'story', 'draw', 'scheduling', 'react', 'comlink', 'd3', 'lucide-react', 'radix-ui'],
   node: [
     'core',
@@ -46,6 +48,7 @@ const LAYERS: Readonly<Record<string, readonly string[]>> = {
     'interop',
     'media',
     'draw',
+    'tell',
     'prose',
     'strings',
     'react-dom',
@@ -59,7 +62,7 @@ const LAYERS: Readonly<Record<string, readonly string[]>> = {
 const APP_LAYERS = ['base', 'document', 'player', 'tools', 'pages', 'shell'];
 
 /** These give the same bytes in every engine. */
-const PURE = ['core', 'story', 'draw', 'sandbox', 'protocols', 'analysis', 'teach', 'interop'];
+const PURE = ['core', 'story', 'draw', 'tell', 'sandbox', 'protocols', 'analysis', 'teach', 'interop'];
 
 /** The only files that import something from outside `src`, and how its path begins. */
 const READS_OUTSIDE: Readonly<Record<string, string>> = {
@@ -147,6 +150,22 @@ describe('the layers', () => {
     expect(cyclesIn(importsBetween(layerOf))).toEqual([]);
     const partOf = (path: string) => /^(core|analysis|teach|node)\/[^/]+/.exec(path)?.[0] ?? layerOf(path);
     expect(cyclesIn(importsBetween(partOf))).toEqual([]);
+  });
+
+  it('let `draw` and `views` reach nothing that starts a run or chooses moments', () => {
+    const isDrawing = (path: string) => ['draw', 'views'].includes(layerOf(path));
+    const reached = new Map(sources.flatMap(({ path }) => (isDrawing(path) ? [[path, path]] : [])));
+    for (const [path, chain] of reached)
+      for (const { of } of imports.filter((one) => one.path === path && !one.typeOnly)) {
+        const target = targetOf(path, of);
+        if (target !== undefined && !reached.has(target)) reached.set(target, `${chain} → ${target}`);
+      }
+    const startsRun =
+      /import \{[^}]*\b(?:begin|advance|amend|rewind|runToEnd)\b[^}]*\} from '[^']*engine\/simulation\.ts'/;
+    const starters = sources.filter(({ path, text }) => layerOf(path) !== 'core' && startsRun.test(text));
+    const forbidden = ['story/moments/choose-moments.ts', ...starters.map(({ path }) => path)];
+    expect(forbidden).toContain('story/extra-run.ts');
+    expect(forbidden.flatMap((path) => reached.get(path) ?? [])).toEqual([]);
   });
 
   it('keep the core free of XState, apart from its types and one adapter', () => {

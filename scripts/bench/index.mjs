@@ -1,4 +1,5 @@
 // npm run bench -- [NAME…] [--beside COMMIT-OR-FOLDER] [--turns N]: see docs/dev/benchmarks.md.
+
 import { execFileSync } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync } from 'node:fs';
 import { homedir } from 'node:os';
@@ -10,11 +11,12 @@ import { median } from './browser.mjs';
 import { breaking, checkers, deliveries, diagram, finding, logs, maps, programs, staged, verify } from './commands.mjs';
 import { drag } from './drag.mjs';
 import { links, load, start } from './load.mjs';
+import { opening } from './opening.mjs';
 import { effect, map, mistake, playing, practice } from './page.mjs';
 import { sweep } from './sweep.mjs';
 
 const CACHE = resolve('node_modules/.cache/lightcone');
-const PAGE_BENCHMARKS = { load, links, playing, drag, effect, practice, map, mistake, sweep };
+const PAGE_BENCHMARKS = { load, opening, links, playing, drag, effect, practice, map, mistake, sweep };
 const BENCHMARKS = {
   start,
   deliveries,

@@ -13,10 +13,9 @@ import { flawNote, withNoteBelow } from '../draw/flaw-note.ts';
 import { historyDrawer } from '../draw/history/history-drawing.ts';
 import { drawPenStrokes, plainMarkable } from '../draw/marks/pen-strokes.ts';
 import type { Shade } from '../draw/palette.ts';
-import { arrangeScene, fittedNeeds, measureScene, pageNeeds, withNeedsOf } from '../draw/scene/forms.ts';
+import { arrangeScene, fittedNeeds, withNeedsOf } from '../draw/scene/forms.ts';
 import { type FocusArrow, focusArrows } from '../draw/scene/input/focus-arrows.ts';
-import { recalledInput } from '../draw/scene/input/recalled-input.ts';
-import { type SceneInput, sceneInputOf } from '../draw/scene/input/scene-input.ts';
+import type { SceneInput } from '../draw/scene/input/scene-input.ts';
 import { placesIn } from '../draw/scene/layout/places.ts';
 import type { SpaceNeeds } from '../draw/scene/needs/space-needs.ts';
 import type { Picture } from '../draw/scene/picture.ts';
@@ -31,10 +30,12 @@ import { DIAGRAM_FIGURE } from '../story/figure-titles.ts';
 import { PLOT_FIGURE } from '../story/map/map-figure.ts';
 import { marksIn } from '../story/marks/visibility.ts';
 import type { Moment } from '../story/moments/moment.ts';
-import { type Chapter, chapterAt, shownMoment } from '../story/moments/moments.ts';
+import type { Chapter } from '../story/moments/moments.ts';
 import { nameOf } from '../story/names.ts';
-import { recalledMoment } from '../story/outcome/recalled-moment.ts';
 import type { TimelineView } from '../story/view/timeline-view.ts';
+import { endingAt, shownMoment } from '../tell/moment-at.ts';
+import { measureScene, pageNeeds, recalledScene, sceneAt } from '../tell/still-scene.ts';
+import { tellRun } from '../tell/tell-run.ts';
 import { overviewOf } from './overview.ts';
 
 export interface Style extends Pick<TimelineView, 'clocks'> {
@@ -187,8 +188,8 @@ function* sceneDrawer(run: Simulation, figure: Style['figure'], size: Size, opti
 function inputFor(run: Simulation, figure: Style['figure'], shot: Shot): SceneInput {
   const { at, towards, isFast, only, hidesNotes, standsAlone } = shot;
   const world = passingWorld(run, at);
-  const now = sceneInputOf(run, world, figure);
-  const told = shot.recalls ? recalledInput(now) : now;
+  const now = sceneAt(run, world, figure);
+  const told = shot.recalls ? recalledScene(now) : now;
   const input = { ...told, only: only ?? told.only, hidesNotes, standsAlone };
   if (towards === undefined) return input;
   const ended = focusArrows(run, input.content.named, towards, world).filter(({ fate }) => !NOT_ENDED.includes(fate));
@@ -200,7 +201,7 @@ function timelineDrawer(run: Simulation, size: Size, options: FigureOptions): Dr
   const stories = new Map<Chapter, Story>();
   const allSeries = new Map<Chapter, readonly Spotlight[]>();
   return ({ at, towards, hidesNotes, isSlide = false, hidesFuture = isSlide, standsAlone, recalls }) => {
-    const chapter = atOnce(chapterAt(run, at));
+    const chapter = present(atOnce(tellRun(run, { chapterAt: at })).chapter, 'chapter');
     const story = stories.get(chapter) ?? readStory(run, chapter);
     stories.set(chapter, story);
     if (isSlide && !allSeries.has(chapter))
@@ -210,7 +211,7 @@ function timelineDrawer(run: Simulation, size: Size, options: FigureOptions): Dr
       );
     const series = isSlide ? allSeries.get(chapter) : undefined;
     const told = towards ?? atOnce(shownMoment(run, at));
-    const moment = (recalls && atOnce(recalledMoment(run, told))) || told;
+    const moment = (recalls && told && atOnce(endingAt(run, told.at))?.recalled) || told;
     const lit = moment && { ...spotlightOf(run, moment), isPresented: isSlide };
     const spotlight = lit && (hidesNotes ? withoutNotes(lit) : withValues(run, lit));
     // Half a microsecond, in which nothing can happen, shows what has just begun.

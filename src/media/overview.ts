@@ -12,7 +12,8 @@ import { loaded } from '../protocols/loading.ts';
 import { publishedFor } from '../protocols/ready-plots.ts';
 import { faultMap } from '../story/map/fault-map.ts';
 import { mapFaultOf, PLOT_FIGURE } from '../story/map/map-figure.ts';
-import { computePlot, type Plot, planPlot } from '../story/plot/plot.ts';
+import { computePlot, planPlot } from '../story/plot/plot.ts';
+import type { Plot } from '../story/plot/plot-data.ts';
 import { tellPlot } from '../story/plot/tell-plot.ts';
 
 export interface Overview {

@@ -14,9 +14,9 @@ import { drawSentence, plainText, sentenceParts } from '../draw/sentence.ts';
 import type { SentencePart } from '../draw/sentence-at.ts';
 import { FONTS, textFloor } from '../draw/text.ts';
 import { DIAGRAM_FIGURE } from '../story/figure-titles.ts';
-import { shownMoment } from '../story/moments/moments.ts';
-import type { Plot } from '../story/plot/plot.ts';
+import type { Plot } from '../story/plot/plot-data.ts';
 import { plainTitle, runTitle } from '../story/title.ts';
+import { shownMoment } from '../tell/moment-at.ts';
 import {
   type FigureOptions,
   figureDrawer,

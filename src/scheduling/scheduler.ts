@@ -4,9 +4,10 @@ import { isAnimating, onFrame } from './frame-loop.ts';
 /**
  * `urgent`: the page has nothing to show without the result. Like `high`, but its slices do not wait for frames.
  * `high`: the user is waiting for the result. It starts inside `schedule`, so small work is done when that returns.
- * `low`: starts after the next frame, and runs while no other task is waiting.
+ * `low`: starts after the next frame, and runs while no task above is waiting.
+ * `idle`: the same, after all others. It adds detail that nobody waits for.
  */
-export type Priority = 'urgent' | 'high' | 'low';
+export type Priority = 'urgent' | 'high' | 'low' | 'idle';
 
 export interface ScheduleOptions {
   /** Default: `low`. */
@@ -28,7 +29,7 @@ const URGENT_SLICE_MS = 40;
 /** How long a slice waits for a frame. A hidden tab gets none, and a page on which nothing moves needs none. */
 const MAX_WAIT_MS = { moving: 100, still: 4 } as const;
 
-const queues: Readonly<Record<Priority, Task[]>> = { urgent: [], high: [], low: [] };
+const queues: Readonly<Record<Priority, Task[]>> = { urgent: [], high: [], low: [], idle: [] };
 let isSliceRequested = false;
 let deadline = 0;
 
@@ -57,7 +58,7 @@ export function schedule<Value>(
         return true;
       }
     };
-    if (priority !== 'low' && runUntil(performance.now() + HEAD_START_MS, task)) return;
+    if ((priority === 'urgent' || priority === 'high') && runUntil(performance.now() + HEAD_START_MS, task)) return;
     queues[priority].push(task);
     requestSlice();
   });
@@ -121,7 +122,7 @@ function runSlice(end: number): void {
 }
 
 function nextQueue(): Task[] | undefined {
-  return [queues.urgent, queues.high, queues.low].find(({ length }) => length > 0);
+  return [queues.urgent, queues.high, queues.low, queues.idle].find(({ length }) => length > 0);
 }
 
 /** A task may schedule a high-priority one, so deadlines nest. */

@@ -1,9 +1,7 @@
-/** The moments around the playhead, as the session keeps them. */
-import type { Pieces } from '../core/base/pieces.ts';
 import type { TrueTime } from '../core/model/scenario.ts';
 import type { Simulation } from '../core/sim/engine/simulation.ts';
 import { isSameScenario } from '../core/sim/staging/written.ts';
-import { type Chapter, chapterAt } from '../story/moments/moments.ts';
+import type { Chapter } from '../story/moments/moments.ts';
 
 /** With the run that it was read from. */
 export type KnownChapter = Chapter & Pick<Simulation, 'scenario' | 'reached'>;
@@ -19,10 +17,6 @@ export function currentChapter({ chapter, simulation, cursor }: Position): Chapt
   if (!chapter || !isSameScenario(chapter.scenario, simulation.scenario) || cursor < chapter.from) return undefined;
   const isLast = chapter.to >= chapter.reached;
   return (isLast ? chapter.reached === simulation.reached : cursor < chapter.to + 1) ? chapter : undefined;
-}
-
-export function* findChapter({ simulation, cursor }: Position): Pieces<KnownChapter> {
-  return { ...(yield* chapterAt(simulation, cursor)), scenario: simulation.scenario, reached: simulation.reached };
 }
 
 /** The chapter, if it was read from this run. A drawn run can be behind the session's. */

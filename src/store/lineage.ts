@@ -1,7 +1,4 @@
-import { isSame } from '../core/base/is-same.ts';
-import type { Scenario } from '../core/model/scenario.ts';
 import { printText } from '../core/scenario/text/print.ts';
-import { isWrittenAlike } from '../core/sim/as-written.ts';
 import type { Simulation } from '../core/sim/engine/simulation.ts';
 
 /** A run's identity over its edits. Each lineage is saved in its own record, so one run never overwrites another. */
@@ -9,11 +6,6 @@ export type Lineage = { readonly kind: 'lineage' };
 
 export function newLineage(): Lineage {
   return { kind: 'lineage' };
-}
-
-/** Like `isWrittenAlike`, but marks and the plot count. */
-export function hasSameText(one: Scenario, other: Scenario): boolean {
-  return isWrittenAlike(one, other) && isSame(one.marks, other.marks) && isSame(one.plot, other.plot);
 }
 
 type Run = Pick<Simulation, 'scenario' | 'protocol'>;

@@ -1,9 +1,11 @@
 /** Renames a process. That changes no event, so the playhead and the view stay. */
+
 import { isSame } from '../core/base/is-same.ts';
 import type { ProcessId } from '../core/model/scenario.ts';
 import { normalScenario } from '../core/scenario/normal.ts';
 import { displayName } from '../core/sim/display-name.ts';
 import { rewind } from '../core/sim/engine/simulation.ts';
+import { renamed } from '../story/origin.ts';
 import { refusalText } from './refusal.ts';
 import type { SessionStore } from './session.ts';
 
@@ -16,4 +18,9 @@ export function renameProcess(session: SessionStore, process: ProcessId, name: s
   const edited = normalScenario({ ...scenario, names: isDefault ? others : { ...others, [process]: name } }, protocol);
   if (!edited.ok) return session.tell(refusalText(edited.error, scenario, label));
   if (!isSame(edited.value.names, scenario.names)) session.revise(rewind(simulation, edited.value)[0], label);
+}
+
+export function editTitle(session: SessionStore, title: string, label: string): void {
+  const { protocol } = session.getState().simulation;
+  session.edit((scenario) => renamed({ scenario, protocol }, title), label);
 }

@@ -21,9 +21,17 @@ export interface PlayState {
   readonly speed: number;
   /** The speed adapts to what happens (`tempo.ts`), scaled by `speed` relative to the usual speed. */
   readonly follows: boolean;
+  /** A static page has shown the opening sentence for so long before the run began to play, real ms. */
+  readonly readMs: number;
   /** The last moments found. They stay during a drag, and after an edit until the new ones are known. */
   readonly chapter: KnownChapter | undefined;
 }
 
 export const PAUSED = { playing: false, goal: undefined, isResting: false } as const;
-export const FIRST_PLAY_STATE: PlayState = { ...PAUSED, speed: SPEEDS.usual, follows: true, chapter: undefined };
+export const FIRST_PLAY_STATE: PlayState = {
+  ...PAUSED,
+  speed: SPEEDS.usual,
+  follows: true,
+  readMs: 0,
+  chapter: undefined,
+};

@@ -34,7 +34,8 @@ import { type Notice, nextNotice } from './notice.ts';
 import { FIRST_PLAY_STATE, type Goal, PAUSED, type PlayState, SPEEDS } from './play-state.ts';
 import type { Recording } from './recording.ts';
 import { refusalText } from './refusal.ts';
-import { afterEdit, runOf, type UndoEntry, undoEntryOf, withinMemory } from './undo.ts';
+import type { Told } from './told.ts';
+import { afterEdit, runOf, type StepOptions, type UndoEntry, undoEntryOf, withinMemory } from './undo.ts';
 import { type Reference, referenceOf, restoreReference } from './what-if.ts';
 
 export interface Session extends ViewState, PlayState {
@@ -61,6 +62,7 @@ export interface Session extends ViewState, PlayState {
   /** The page follows it with more time, and plays it. */
   readonly lastEdit?: LastEdit | undefined;
   readonly recording?: Recording | undefined;
+  readonly told?: Told | undefined;
 }
 
 /** Real ms of synchronous computing after an edit, so that the next frame already shows the new run. */
@@ -79,19 +81,12 @@ interface SessionActions {
   open(scenario: Scenario, protocol: ProtocolDefinition, at?: TrueTime, shows?: Micros): void;
   /** Opens a run that is computed already. */
   show(simulation: Simulation, at: TrueTime): void;
-  /**
-   * Rounds the result to what scenario text can express, or refuses it with a notice. `settled` false: the edit is part
-   * of a drag, which becomes one undo step.
-   */
-  edit(edit: Edit, label: string, settled?: boolean, options?: Pick<EditOptions, 'isPressed'>): void;
-  /** The same for an edit whose run is partly computed already. */
-  editTo(run: Simulation, label: string, options?: Pick<EditOptions, 'isPressed'>): void;
-  /** For typed or prepared text: the run is not made longer afterwards, and does not play on. */
-  editExactly(edit: Edit, label: string, lineage?: Lineage): void;
+  /** Rounds the result to what scenario text can express, or refuses it with a notice. */
+  edit(edit: Edit, label: string, options?: EditOptions): void;
   /** Shows another run, of any protocol, as one step of undo. By default it starts a new lineage. */
-  replace(scenario: Scenario, protocol: ProtocolDefinition, label: string, lineage?: Lineage): void;
-  /** Takes a computed run as an edit, while the user types code. The view stays, and there is no notice. */
-  revise(simulation: Simulation, label: string, lineage?: Lineage): void;
+  replace(scenario: Scenario, protocol: ProtocolDefinition, label: string, options?: StepOptions): void;
+  /** Takes a computed run as an edit, as for marks or typed code. The view stays, and there is no notice. */
+  revise(simulation: Simulation, label: string, options?: StepOptions): void;
   undo(): void;
   redo(): void;
   /** Starts a comparison with the run before the last edit, or else with the current run. */
@@ -159,17 +154,20 @@ interface Context extends Pick<StoreApi<Session>, 'getState' | 'setState'> {
   readonly stopwatch: Stopwatch;
 }
 
-interface EditOptions {
+interface EditOptions extends StepOptions {
+  /** False: the edit is part of a drag, which becomes one step of undo. */
+  readonly settled?: boolean;
   /** The playhead does not go back for it. */
   readonly isPressed?: boolean;
+  /** For typed or prepared text: the run is not made longer afterwards, and does not play on. */
   readonly isExact?: boolean;
-  readonly lineage?: Lineage | undefined;
+  /** The edited run, if it is partly computed already. */
   readonly known?: Simulation;
 }
 
 function editing({ getState, setState, computeEagerly, opened }: Context) {
-  function edit(change: Edit, label: string, settled = true, options: EditOptions = {}): void {
-    const { isExact, isPressed, lineage, known } = options;
+  function edit(change: Edit, label: string, options: EditOptions = {}): void {
+    const { settled = true, isExact, isPressed, known } = options;
     const { simulation, dragBase, cursor, notice, reference, recording } = getState();
     if (recording !== undefined) return recording.edit(change, settled);
     const base = dragBase ?? simulation;
@@ -200,7 +198,7 @@ function editing({ getState, setState, computeEagerly, opened }: Context) {
       simulation: amended,
       dragBase: undefined,
       lastEdit: isExact ? undefined : { before: base.scenario, after: amended.scenario, pressedAt },
-      ...afterEdit(getState(), amended, label, lineage),
+      ...afterEdit(getState(), amended, label, options),
       ...clampView(amended, getState()),
       notice: {
         ...nextNotice(getState().notice, limit === undefined ? text : `${text}. ${limit}`, true),
@@ -209,27 +207,25 @@ function editing({ getState, setState, computeEagerly, opened }: Context) {
     });
   }
 
-  function replace(next: Scenario, definition: ProtocolDefinition, label: string, lineage = newLineage()): void {
+  function replace(next: Scenario, definition: ProtocolDefinition, label: string, options?: StepOptions): void {
     const state = opened(next, definition, getState().cursor);
     setState(({ playing, speed, notice }) => ({
       ...state,
       playing,
       speed,
-      ...afterEdit(getState(), state.simulation, label, lineage),
+      ...afterEdit(getState(), state.simulation, label, { ...options, lineage: options?.lineage ?? newLineage() }),
       notice: nextNotice(notice, label, true),
     }));
   }
 
   return {
     edit,
-    editExactly: (change, label, lineage) => edit(change, label, true, { isExact: true, lineage }),
-    editTo: (known, label, options) => edit(() => known.scenario, label, true, { ...options, known }),
     replace,
-    revise: (next, label, lineage) =>
+    revise: (next, label, options) =>
       setState(({ selection }) => ({
         simulation: next,
         dragBase: undefined,
-        ...afterEdit(getState(), next, label, lineage),
+        ...afterEdit(getState(), next, label, options),
         ...clampView(next, getState()),
         selection: selection?.kind === 'process' ? selection : undefined,
         comparing: undefined,
@@ -255,7 +251,7 @@ function undoing({ getState, setState, computeEagerly }: Context) {
       ...withinMemory(simulation, {
         ...stacks,
         [from]: state[from].slice(0, -1),
-        [to]: [...state[to], undoEntryOf(state, entry.label)],
+        [to]: [...state[to], undoEntryOf(state, entry.label, entry)],
       }),
       ...view,
       playing: state.playing && entry.heldAt === undefined,

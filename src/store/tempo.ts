@@ -32,12 +32,36 @@ const EASING_TIME = 600_000;
 /** Next plays this many times faster. */
 const STEP_FACTOR = 3;
 
+/** The time to read a sentence grows with its length, real ms. */
+const READING = { least: 900, perLetter: 22, most: 3400 } as const;
+
+export function readingMs({ length }: string, speed: number): number {
+  return Math.min(READING.least + length * READING.perLetter, READING.most) / Math.max(speed / SPEEDS.usual, 0.5);
+}
+
+/** After time 0, as far as the run is computed. */
+export function firstEventAt({ trace, reached }: Simulation): TrueTime {
+  const id = trace.countAt(0);
+  return id < trace.length ? trace.at(id) : Math.max(reached, 0) + 1;
+}
+
 /** Virtual µs per real µs. */
 export function rateOf(state: Session): number {
   const { simulation, cursor, speed, follows, window, goal } = state;
   if (!follows && !goal?.isStep) return speed;
   const tempo = Math.max(tempoAt(simulation, cursor, window), distanceToMoment(state) / EASING_TIME);
-  return tempo * (goal?.isStep ? STEP_FACTOR : speed / SPEEDS.usual);
+  return goal?.isStep ? tempo * STEP_FACTOR : Math.min((tempo * speed) / SPEEDS.usual, openingRate(state));
+}
+
+/** The way from the start to the next moment lasts until the opening sentence is read. */
+function openingRate(state: Session): number {
+  const { simulation, cursor, speed, readMs } = state;
+  const chapter = currentChapter(state);
+  const moments = chapter?.moments;
+  const next = moments ? moments.find(({ at }) => at > 0)?.at : firstEventAt(simulation);
+  if (next === undefined || cursor >= next || chapter?.from) return Number.POSITIVE_INFINITY;
+  const text = moments?.find(({ at }) => at === 0)?.text ?? simulation.protocol.summary;
+  return next / (1000 * Math.max(readingMs(text, speed) - readMs, readingMs('', speed)));
 }
 
 function distanceToMoment(state: Session): number {

@@ -2,11 +2,24 @@
 
 import { holdAt } from '../core/hand/play.ts';
 import type { Scenario, TrueTime } from '../core/model/scenario.ts';
+import { hasSameText } from '../core/scenario/same-text.ts';
 import { begin, rewind, type Simulation } from '../core/sim/engine/simulation.ts';
 import type { ProtocolDefinition } from '../core/sim/protocol.ts';
-import { hasSameText, type Lineage } from './lineage.ts';
+import type { Lineage } from './lineage.ts';
 
-export interface UndoEntry {
+/** What a step of undo has done. Its label is only for the reader. */
+interface StepKind {
+  /** Another run has taken this one's place, so the step is no edit that could be answered. */
+  readonly isReplaced?: boolean | undefined;
+  /** The index of the thing to try that the step has applied or taken back. */
+  readonly tried?: number | undefined;
+}
+
+export interface StepOptions extends StepKind {
+  readonly lineage?: Lineage | undefined;
+}
+
+export interface UndoEntry extends StepKind {
   readonly scenario: Scenario;
   readonly protocol: ProtocolDefinition;
   readonly lineage: Lineage;
@@ -29,10 +42,14 @@ export interface OpenRun {
   readonly cursor: TrueTime;
 }
 
-export function undoEntryOf({ simulation, lineage, cursor }: OpenRun, label: string): UndoEntry {
+export function undoEntryOf(
+  { simulation, lineage, cursor }: OpenRun,
+  label: string,
+  { isReplaced, tried }: StepKind = {},
+): UndoEntry {
   const { scenario, protocol } = simulation;
   const heldAt = holdAt(scenario, cursor) === undefined ? undefined : cursor;
-  return { scenario, protocol, lineage, simulation, label, heldAt };
+  return { scenario, protocol, lineage, simulation, label, heldAt, isReplaced, tried };
 }
 
 /** An entry's run. If it was evicted, the part that it shares with `now` is reused. */
@@ -50,9 +67,9 @@ export function afterEdit(
   before: BeforeEdit,
   now: Simulation,
   label: string,
-  lineage: Lineage = before.lineage,
+  { lineage = before.lineage, ...kind }: StepOptions = {},
 ): UndoStacks & Pick<OpenRun, 'lineage'> {
-  const entry = undoEntryOf({ ...before, simulation: before.dragBase ?? before.simulation }, label);
+  const entry = undoEntryOf({ ...before, simulation: before.dragBase ?? before.simulation }, label, kind);
   return {
     ...withinMemory(now, { past: [...before.past, entry], future: [] }),
     lineage: hasSameText(entry.scenario, now.scenario) ? before.lineage : lineage,

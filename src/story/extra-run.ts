@@ -1,9 +1,20 @@
-/** Background runs: the same run for longer, or without a fault. Their cost is bounded in work, not in time. */
+/**
+ * Hidden runs: the same run for longer, or without a fault. Their cost is bounded in work, not in time. A run and its edits
+ * share them, so each is computed once, whoever asks first.
+ */
 
 import type { Pieces } from '../core/base/pieces.ts';
 import type { Scenario } from '../core/model/scenario.ts';
-import { isWrittenAlike } from '../core/sim/as-written.ts';
-import { advance, rewind, type Simulation } from '../core/sim/engine/simulation.ts';
+import { hasSameText } from '../core/scenario/same-text.ts';
+import {
+  advance,
+  type Family,
+  familyOf,
+  furthestOf,
+  rewind,
+  type Simulation,
+  workDone,
+} from '../core/sim/engine/simulation.ts';
 
 /** The work that is left for one question, in the kernel's unit: events, steps and the effort of code. Runs spend it. */
 export interface Allowance {
@@ -13,13 +24,15 @@ export interface Allowance {
 /** For one extra run: several times the largest gallery run. */
 export const RUN_WORK = 250_000;
 const PIECE_WORK = 256;
-/** Moments and effects ask for the same runs, so the latest few of each run are kept, with what they cost. */
-const MAX_KEPT = 3;
-const kept = new WeakMap<Simulation, readonly { readonly run: Simulation; readonly cost: number }[]>();
+/** So many runs of a family are kept: enough for a run with six edits. Beyond the work limit, the oldest go sooner. */
+const MAX_KEPT = { runs: 32, work: 4 * RUN_WORK };
+
+/** The latest first. An entry may still be growing. */
+const kept = new WeakMap<Family, readonly Simulation[]>();
 
 /**
  * Shares the past with `run`. undefined: it costs too much or meets a limit, `run` is a recording, which cannot be
- * varied, or `isNeedless` has become true of a part of it.
+ * varied, or `isNeedless` has become true of a part of it. The cost does not depend on what was kept.
  */
 export function* extraRun(
   run: Simulation,
@@ -28,25 +41,34 @@ export function* extraRun(
   isNeedless: (soFar: Simulation) => boolean = () => false,
 ): Pieces<Simulation | undefined> {
   if (run.protocol.momentTimes !== undefined || allowance.left <= 0) return undefined;
-  const { left } = allowance;
-  const known = kept.get(run)?.find((one) => one.cost <= left && isWrittenAlike(one.run.scenario, scenario));
-  if (known !== undefined) {
-    allowance.left -= known.cost;
-    return known.run;
-  }
   yield;
-  let [other] = rewind(run, scenario);
-  while (other.status === 'running' && allowance.left > 0 && !isNeedless(other)) {
+  const [start] = rewind(run, scenario);
+  const limit = workDone(start) + allowance.left;
+  let other = keepRun(start);
+  while (other.status === 'running' && workDone(other) < limit && !isNeedless(other)) {
     yield;
-    const effort = run.protocol.effort?.() ?? 0;
-    other = advance(other, scenario.duration, PIECE_WORK);
-    // One slow handler can cost far more than a piece.
-    allowance.left -= Math.max(PIECE_WORK, (run.protocol.effort?.() ?? 0) - effort);
+    other = advance(latestOf(other), scenario.duration, PIECE_WORK);
   }
+  allowance.left = Math.max(limit - workDone(other), 0);
   const isUnjudged = other.overflow !== undefined && other.verdicts.every(({ holds }) => holds !== false);
-  if (other.status !== 'finished' || isUnjudged) return undefined;
-  kept.set(run, [{ run: other, cost: left - allowance.left }, ...(kept.get(run) ?? [])].slice(0, MAX_KEPT));
-  return other;
+  return other.status !== 'finished' || isUnjudged || workDone(other) > limit ? undefined : other;
+}
+
+/** Keeps a run for the others of its family, and returns it. If one with the same text is kept, returns that one instead. */
+export function keepRun(run: Simulation): Simulation {
+  const all = (kept.get(familyOf(run)) ?? []).map(latestOf);
+  const same = all.find((one) => one.protocol === run.protocol && hasSameText(one.scenario, run.scenario)) ?? run;
+  let work = 0;
+  const others = all.filter((one) => {
+    work += one === same ? 0 : workDone(one);
+    return one !== same && work <= MAX_KEPT.work;
+  });
+  kept.set(familyOf(run), [same, ...others].slice(0, MAX_KEPT.runs));
+  return same;
+}
+
+function latestOf(run: Simulation): Simulation {
+  return run.status === 'running' ? furthestOf(run) : run;
 }
 
 export function withoutFaults(scenario: Scenario, faults: readonly number[]): Scenario {

@@ -47,6 +47,14 @@ export function isScene({ figures = [] }: WithFigures, id: string | undefined): 
   return id === 'scene' || figures.some((one) => typeof one !== 'string' && one.id === id && one.scene !== undefined);
 }
 
+/** The id of the scene that is drawn for `view`, or by default. undefined: that figure is no scene. */
+export function sceneNamed(protocol: WithFigures, view: string | undefined): string | undefined {
+  const titles = figureTitles(protocol);
+  const title = figureNamed(titles, view) ?? titles[0];
+  const id = title && drawingIdOf(title);
+  return isScene(protocol, id) ? id : undefined;
+}
+
 /** Every picture that a file can have: the figures, the drawings that are shown with a timeline, and the timeline. */
 export function pictureIds(protocol: WithFigures): readonly string[] {
   return [...new Set([...figureTitles(protocol).map(drawingIdOf), 'timeline'])];

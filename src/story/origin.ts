@@ -11,10 +11,10 @@ import type { Simulation } from '../core/sim/engine/simulation.ts';
 import type { GalleryRun, GalleryTry } from '../core/sim/protocol/presentation.ts';
 import { promptNamed, promptsOf } from '../core/sim/protocol/runtime.ts';
 import type { Line } from '../core/sim/staging/lines.ts';
+import { without } from '../core/sim/staging/lines.ts';
 import { hasStaged, isSameLine, writtenOf } from '../core/sim/staging/written.ts';
 
 export interface Origin {
-  /** The gallery run with the same title. */
   readonly gallery: GalleryRun | undefined;
   /** That run's scenario, not resolved. It is plain if this one is. */
   readonly original?: Scenario;
@@ -43,8 +43,7 @@ export function originOf(run: Run): Origin {
 }
 
 function findOrigin({ scenario, protocol }: Run): Origin {
-  const line = `title ${JSON.stringify(scenario.title)}`;
-  const gallery = protocol.gallery.find(({ text }) => text.includes(line));
+  const gallery = galleryRunOf({ scenario, protocol });
   const forms = gallery ? formsOf(gallery, gallery, protocol) : [];
   const original = forms.at(hasStaged(scenario) ? -1 : 0);
   if (gallery === undefined || original === undefined)
@@ -65,6 +64,24 @@ function findOrigin({ scenario, protocol }: Run): Origin {
     preparedFaults: forms[0]?.faults,
     keyAt: prepared?.keyAt,
   };
+}
+
+/**
+ * The one that its `origin` names. The gallery's texts and the links to their edits have no such line, and cannot get one
+ * now, so there the English title stands for the path.
+ */
+export function galleryRunOf({ scenario: { origin, title }, protocol }: Run): GalleryRun | undefined {
+  if (title === '') return undefined;
+  const line = `title ${JSON.stringify(title)}`;
+  return protocol.gallery.find(({ path, text }) => (origin === undefined ? text.includes(line) : path === origin));
+}
+
+/** The scenario under another title. It stays an edit of its gallery run, so it is told and drawn as before. */
+export function renamed(run: Run, title: string): Scenario {
+  const plain = { ...without(run.scenario, 'origin'), title };
+  const gallery = galleryRunOf(run);
+  const isKnown = title === '' || galleryRunOf({ ...run, scenario: plain }) === gallery;
+  return gallery === undefined || isKnown ? plain : { ...plain, origin: gallery.path };
 }
 
 /** A gallery run's scenario, as the page opens it. */

@@ -4,12 +4,12 @@ import { printText } from '../../src/core/scenario/text/print.ts';
 import { passingWorld } from '../../src/core/sim/engine/simulation.ts';
 import { drawReason, reasonAt } from '../../src/draw/reason.ts';
 import { initialOccupied } from '../../src/draw/scene/elements/labels.ts';
-import { sceneInputOf } from '../../src/draw/scene/input/scene-input.ts';
 import { passesThrough } from '../../src/draw/track.ts';
 import { illustrator } from '../../src/media/illustrator.ts';
 import { keyDecision } from '../../src/story/moments/decision-telling.ts';
 import { moments } from '../../src/story/moments/moments.ts';
 import { isOutdated } from '../../src/story/moments/outdated.ts';
+import { sceneAt } from '../../src/tell/still-scene.ts';
 import { galleryRun, runText } from '../support/gallery-run.ts';
 import { defectsOf, SIZES, sceneOf } from '../support/scenes.ts';
 
@@ -62,9 +62,7 @@ it.each(SCENES)('in %s as %s it covers no card, text or arrow', (path, figure) =
   const times = reasonsIn(run).map(({ moment }) => moment.at);
   expect(defectsOf(run, [SIZES.laptop, SIZES.phone], times, { figure })).toEqual([]);
   for (const at of times) {
-    const { labels, focus } = sceneOf(run, figure).drawer(SIZES.laptop)(
-      sceneInputOf(run, passingWorld(run, at), figure),
-    );
+    const { labels, focus } = sceneOf(run, figure).drawer(SIZES.laptop)(sceneAt(run, passingWorld(run, at), figure));
     const { box } = labels.findLast(({ kind }) => kind === 'rect');
     expect(focus.filter(({ points }) => passesThrough(points, box))).toEqual([]);
   }
@@ -118,7 +116,7 @@ it('fades once its sentence is outdated', () => {
       .map((ms) => moment.at + 1000 * ms)
       .filter((at) => isOutdated(run, moment, at))
       .map((at) => {
-        const last = draw(sceneInputOf(run, passingWorld(run, at), 'scene', moment)).labels.at(-1);
+        const last = draw(sceneAt(run, passingWorld(run, at), 'scene', moment)).labels.at(-1);
         return last?.text && words.endsWith(last.text) ? last.fill : 'gone';
       }),
   );

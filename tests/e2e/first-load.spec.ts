@@ -18,12 +18,14 @@ const awaits = (node) =>
   !/Function/.test(node.type) &&
   (node.type === 'AwaitExpression' || Object.values(node).some(awaits));
 
-/** Each kind of first visit, with the last script that the page fetches unasked. */
+/** Each kind of first visit, with the last script that the page fetches unasked, and the forms that it needs. */
 const VISITS = {
-  '#/': 'column',
-  '#/raft/leader-crashes': 'share-dialog',
-  '#v1/fencing_seed=3;@1s..2s_crash_S1': 'share-dialog',
+  '#/': ['column', []],
+  '#/raft/leader-crashes': ['run-popover', []],
+  '#v1/fencing_seed=3;@1s..2s_crash_S1': ['run-popover', ['cards']],
 };
+/** The files of the forms of scene, but for the crowd, which is in the first load. */
+const FORMS = ['cards', 'chart', 'logs', 'phases', 'routing', 'tree'];
 
 /** The addresses of all scripts that the page has fetched. A worker fetches its own. */
 function scriptsOf(page: Page): Promise<string[]> {
@@ -38,7 +40,7 @@ for (const locale of ['en-GB', 'es-MX', 'zh-CN'])
     const isEnglish = locale === 'en-GB';
 
     // A language is the same file on each kind of visit.
-    for (const [address, last] of Object.entries(VISITS).slice(0, isEnglish ? undefined : 1))
+    for (const [address, [last, forms]] of Object.entries(VISITS).slice(0, isEnglish ? undefined : 1))
       test(`a first visit to ${address} brings no more JavaScript than it may`, async ({ page }) => {
         await page.addInitScript(() => performance.setResourceTimingBufferSize(10_000));
         await page.goto(`./${address}`);
@@ -55,7 +57,7 @@ for (const locale of ['en-GB', 'es-MX', 'zh-CN'])
         expect(
           bodies.filter((body) => awaits(parse(String(body), { ecmaVersion: 'latest', sourceType: 'module' }))),
         ).toHaveLength(0);
-        expect(scripts.filter((url) => chunks('forms').test(url))).toHaveLength(address === '#/' ? 0 : 1);
+        expect(FORMS.filter((form) => scripts.some((url) => chunks(`${form}-form`).test(url)))).toEqual(forms);
         const languages = scripts.flatMap((url) => /language\.(\w+)\.texts/.exec(url)?.[1] ?? []);
         expect(languages).toEqual(isEnglish ? [] : [locale.slice(0, 2)]);
         const bytes = bodies.reduce((sum, body) => sum + gzipSync(body).length, 0);
@@ -64,9 +66,9 @@ for (const locale of ['en-GB', 'es-MX', 'zh-CN'])
   });
 
 for (const [address, ...files] of [
-  ['#v1/fencing', 'lease', 'forms', 'around-picture', 'read-link'],
-  ['#/topic/quorum', 'quorum', 'forms', 'around-picture', 'topic-page'],
-  ['#/failure/etcd-stale-reads', 'forms', 'around-picture', 'failure-page'],
+  ['#v1/fencing', 'lease', 'cards-form', 'around-picture', 'read-link'],
+  ['#/topic/quorum', 'quorum', 'cards-form', 'around-picture', 'topic-page'],
+  ['#/failure/etcd-stale-reads', 'cards-form', 'logs-form', 'around-picture', 'failure-page'],
 ])
   test(`${address} asks for its files while the first load is still on its way`, async ({ page }) => {
     const asked: string[] = [];

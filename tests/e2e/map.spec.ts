@@ -65,6 +65,9 @@ test('a dragged fault and a slider show what they would do', async ({ page }) =>
   await page.mouse.up();
   await expect(page.getByTestId('outcome')).toContainText('1 transaction committed');
   await page.goto('./#/quorum/overlap');
+  await known(page);
+  await expect(page.getByTestId('dial-ahead')).toHaveCount(0);
+  for (const name of ['Write quorum W', 'Read quorum R']) await page.getByRole('slider', { name }).focus();
   await expect(
     page
       .getByTestId('dial-ahead')

@@ -2,10 +2,10 @@
 import { expect, it } from 'vitest';
 import { atOnce } from '../../src/core/base/at-once.ts';
 import { passingWorld } from '../../src/core/sim/engine/simulation.ts';
-import { arrangeScene, measureScene, withNeedsOf } from '../../src/draw/scene/forms.ts';
-import { sceneInputOf } from '../../src/draw/scene/input/scene-input.ts';
+import { arrangeScene, withNeedsOf } from '../../src/draw/scene/forms.ts';
 import { pointOn, trackThrough } from '../../src/draw/track.ts';
 import { moments } from '../../src/story/moments/moments.ts';
+import { measureScene, sceneAt } from '../../src/tell/still-scene.ts';
 import { messageTarget, surfaceOf } from '../../src/views/scene/surface.ts';
 import { galleryRun } from '../support/gallery-run.ts';
 import { SIZES } from '../support/scenes.ts';
@@ -19,7 +19,7 @@ it.each(labProtocols.filter(({ gallery }) => gallery.length > 0))(
     const run = galleryRun(`${id}/${gallery[0].path}`);
     const inputs = moments(run)
       .flatMap(({ at }) => [at, Math.min(at + 1000, run.reached)])
-      .map((at) => sceneInputOf(run, passingWorld(run, at)));
+      .map((at) => sceneAt(run, passingWorld(run, at)));
     const draw = arrangeScene(inputs.reduce(withNeedsOf, atOnce(measureScene(run))), SIZES.laptop);
     for (const input of inputs) {
       const picture = draw({ ...input, isInteractive: true });

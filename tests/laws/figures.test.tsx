@@ -1,20 +1,24 @@
 /** Every figure shows who takes part, and lets them be pressed. */
+
 import { renderToStaticMarkup } from 'react-dom/server';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { loadFigure } from '../../src/app/player/picture/load-figure.tsx';
 import { StillTimeline } from '../../src/app/player/picture/still-timeline.tsx';
+import { atOnce } from '../../src/core/base/at-once.ts';
 import { type Simulation, worldAt } from '../../src/core/sim/engine/simulation.ts';
+import { formOf } from '../../src/draw/scene/forms.ts';
 import { figureTitles, isScene } from '../../src/story/figure-titles.ts';
 import { nameOf } from '../../src/story/names.ts';
+import { shownMoment } from '../../src/tell/moment-at.ts';
+import { tellRun } from '../../src/tell/tell-run.ts';
 import { StillDiagram } from '../../src/views/diagram/still-diagram.tsx';
-import { AnySceneView, EveryFormView } from '../../src/views/scene/any-scene-view.tsx';
+import { SceneView } from '../../src/views/scene/scene-view.tsx';
 import { AssumedSize } from '../../src/views/ui/use-size.ts';
 import { galleryRun } from '../support/gallery-run.ts';
 import { labProtocols } from '../support/tested-protocols.ts';
 
 // A drawing that runs out of time goes on in a later task, which a static render does not wait for.
-beforeAll(async () => {
-  await EveryFormView.preload();
+beforeAll(() => {
   vi.spyOn(performance, 'now').mockReturnValue(0);
 });
 
@@ -30,7 +34,11 @@ async function markupOf(simulation: Simulation, figure: string, at: number): Pro
   const actions = { onSelect: ignore, onOpen: ignore, onSeek: ignore, onCutAcross: ignore };
   const world = worldAt(simulation, at);
   const props = { simulation, trace, scenario, protocol, world, selection: undefined, reducedMotion: true, ...actions };
-  if (isScene(protocol, figure)) return render(<AnySceneView {...props} figure={figure} />);
+  if (isScene(protocol, figure)) {
+    const measured = atOnce(tellRun(simulation, { figure: { id: figure, formOf } })).figure;
+    const moment = atOnce(shownMoment(simulation, at));
+    return render(<SceneView {...props} {...{ figure, formOf, measured, moment }} />);
+  }
   if (figure === 'timeline') {
     const view = { cursor: at, window: { from: 0, to: scenario.duration }, theme: 'light', hover: undefined };
     return render(<StillTimeline {...props} {...view} onHover={ignore} onWindow={ignore} />);

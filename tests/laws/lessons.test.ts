@@ -4,7 +4,6 @@ import { join } from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { type Simulation, worldAt } from '../../src/core/sim/engine/simulation.ts';
 import { namesRow } from '../../src/draw/scene/input/names-row.ts';
-import { sceneInputOf } from '../../src/draw/scene/input/scene-input.ts';
 import { figureTitles } from '../../src/story/figure-titles.ts';
 import { choiceWithId, keyOfStep } from '../../src/teach/lesson/ids.ts';
 import type { Lesson, Question, RunSource } from '../../src/teach/lesson/lesson.ts';
@@ -14,6 +13,7 @@ import { parseLesson } from '../../src/teach/lesson/parse-lesson.ts';
 import { printLesson } from '../../src/teach/lesson/print-lesson.ts';
 import { runTextAt, sourceText } from '../../src/teach/lesson/step-run.ts';
 import { isSolved, selectedBy, truthOf } from '../../src/teach/lesson/truth.ts';
+import { sceneAt } from '../../src/tell/still-scene.ts';
 import { answersTo } from '../support/answers.ts';
 import { findText as gallery, runText } from '../support/gallery-run.ts';
 import { protocols } from '../support/tested-protocols.ts';
@@ -39,7 +39,7 @@ function walked(lesson: Lesson) {
 function canLight(lit: string, run: Simulation, at: number): boolean {
   if (!lit.includes('.'))
     return run.trace.lanes.includes(lit) || run.protocol.messages.some(({ type }) => type === lit);
-  const { cards } = sceneInputOf(run, worldAt(run, at)).content;
+  const { cards } = sceneAt(run, worldAt(run, at)).content;
   return cards.some(({ id, rows }) => rows.some(({ label }, index) => namesRow([lit], id, label, index)));
 }
 

@@ -5,8 +5,7 @@ import { atOnce } from '../../src/core/base/at-once.ts';
 import { printText } from '../../src/core/scenario/text/print.ts';
 import { passingWorld, runToEnd } from '../../src/core/sim/engine/simulation.ts';
 import { hiddenLabels } from '../../src/draw/marks/markable.ts';
-import { arrangeScene, fittedNeeds, measureScene, withNeedsOf } from '../../src/draw/scene/forms.ts';
-import { sceneInputOf } from '../../src/draw/scene/input/scene-input.ts';
+import { arrangeScene, fittedNeeds, withNeedsOf } from '../../src/draw/scene/forms.ts';
 import { sceneDrawing } from '../../src/draw/scene/scene-drawing.ts';
 import { spotlightOf, withValues } from '../../src/draw/timeline/moment/spotlight.ts';
 import { readStory } from '../../src/draw/timeline/outline/parts.ts';
@@ -14,6 +13,7 @@ import { timelineDrawing } from '../../src/draw/timeline/timeline-drawing.ts';
 import { isScene } from '../../src/story/figure-titles.ts';
 import { chapterAt, moments } from '../../src/story/moments/moments.ts';
 import { originOf } from '../../src/story/origin.ts';
+import { measureScene, sceneAt } from '../../src/tell/still-scene.ts';
 import { clickedRun } from '../support/clicked-runs.ts';
 import { galleryRun } from '../support/gallery-run.ts';
 import { pageScene } from '../support/page-scene.ts';
@@ -96,7 +96,7 @@ function picturesOf(run, reword = (moment) => moment) {
     const { at } = moment;
     const spotlight = withValues(run, spotlightOf(run, moment));
     const timeline = (standsAlone) => atOnce(timelineDrawing({ ...SIZE, run, story, at, spotlight, standsAlone }));
-    const input = { ...sceneInputOf(run, passingWorld(run, at), figure, moment), standsAlone: true };
+    const input = { ...sceneAt(run, passingWorld(run, at), figure, moment), standsAlone: true };
     const alone = arrangeScene(fittedNeeds(withNeedsOf(needs, input), input), SIZE)(input);
     return {
       'scene on the page': sceneDrawing(pageScene(run, at, SIZE, figure, moment), at, SIZE),

@@ -3,17 +3,16 @@ import { describe, expect, it } from 'vitest';
 import { atOnce } from '../../src/core/base/at-once.ts';
 import { passingWorld } from '../../src/core/sim/engine/simulation.ts';
 import { drawScene } from '../../src/draw/scene/elements/cards.ts';
-import { measureScene } from '../../src/draw/scene/forms.ts';
-import { sceneInputOf } from '../../src/draw/scene/input/scene-input.ts';
 import { arrange } from '../../src/draw/scene/layout/arrange.ts';
 import type { Shape } from '../../src/draw/shapes.ts';
 import { keyMoment } from '../../src/story/moments/moments.ts';
+import { measureScene, sceneAt } from '../../src/tell/still-scene.ts';
 import { galleryRun } from '../support/gallery-run.ts';
 import { SIZES } from '../support/scenes.ts';
 
 function momentAt(path: string, ms: number) {
   const simulation = galleryRun(path);
-  return sceneInputOf(simulation, passingWorld(simulation, Math.round(ms * 1000)));
+  return sceneAt(simulation, passingWorld(simulation, Math.round(ms * 1000)));
 }
 
 function pictureAt(path: string, ms: number, size = SIZES.laptop) {

@@ -32,7 +32,7 @@ describe('playback', () => {
 
   it('computes no further than the view during a drag', () => {
     const { session, compute } = open();
-    session.edit(addFault({ kind: 'crash', process: 'S1', at: 1000 }), 'drag', false);
+    session.edit(addFault({ kind: 'crash', process: 'S1', at: 1000 }), 'drag', { settled: false });
     expect(compute().reached).toBeGreaterThanOrEqual(session.getState().window.to);
     expect(compute().reached).toBeLessThan(2 * session.getState().window.to);
   });

@@ -1,10 +1,12 @@
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { atOnce } from '../../src/core/base/at-once.ts';
 import { currentChapter } from '../../src/store/chapter.ts';
 import { addFault } from '../../src/store/edits.ts';
+import { SPEEDS } from '../../src/store/play-state.ts';
 import { sessionPlayer } from '../../src/store/playback.ts';
 import { createSession } from '../../src/store/session.ts';
 import { seekKeyMoment, stepMoment } from '../../src/store/stepping.ts';
+import { readingMs } from '../../src/store/tempo.ts';
 import { keyMoment, moments } from '../../src/story/moments/moments.ts';
 import { runText } from '../support/gallery-run.ts';
 
@@ -59,7 +61,7 @@ it('keeps the moments during a drag, and finds the new ones after it', () => {
   const { session, compute } = open();
   const { chapter } = session.getState();
   const crash = addFault({ kind: 'crash', process: 'S2', at: 5_000_000 });
-  session.edit(crash, 'crash', false);
+  session.edit(crash, 'crash', { settled: false });
   compute();
   expect(session.getState().chapter).toBe(chapter);
   session.edit(crash, 'crash');
@@ -71,4 +73,34 @@ it('finds the key moment of a run that is not computed yet', () => {
   const session = createSession(run.scenario, run.protocol);
   atOnce(seekKeyMoment(session));
   expect(session.getState().cursor).toBe(atOnce(keyMoment(run))?.at);
+});
+
+describe('at the opening', () => {
+  const opened = (state = {}) => {
+    const session = createSession(run.scenario, run.protocol);
+    session.setState({ playing: true, isResting: true, ...state });
+    return { session, player: sessionPlayer(session) };
+  };
+  const msToFirstMoment = (state?) => {
+    const { session, player } = opened(state);
+    while (player.needsComputing()) player.compute(5);
+    let ms = 0;
+    for (; session.getState().cursor < times[0]; ms += FRAME_MS) player.move(FRAME_MS);
+    return ms;
+  };
+
+  it('time moves before the moments are known, but stops short of the first event', () => {
+    const { session, player } = opened();
+    session.compute(1_000_000, Infinity);
+    player.move(FRAME_MS);
+    expect(session.getState().cursor).toBeGreaterThan(0);
+    for (let ms = 0; ms < 2900; ms += FRAME_MS) player.move(FRAME_MS);
+    expect(run.trace.countAt(session.getState().cursor)).toBe(run.trace.countAt(0));
+  });
+
+  it('the first moment comes when the opening sentence is read, and sooner after a static page', () => {
+    const reading = readingMs(moments(run)[0].text, SPEEDS.usual);
+    expect(msToFirstMoment()).toBeGreaterThanOrEqual(reading);
+    expect(msToFirstMoment({ readMs: 2000 })).toBeLessThan(msToFirstMoment());
+  });
 });

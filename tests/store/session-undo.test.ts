@@ -24,7 +24,7 @@ describe('an edit', () => {
 
   it('under a dragging hand is one step of undo, whatever the way', () => {
     const session = sessionOf(raft);
-    for (const at of [1_100_000, 1_200_000, 1_300_000]) session.edit(pause(at), 'move pause', false);
+    for (const at of [1_100_000, 1_200_000, 1_300_000]) session.edit(pause(at), 'move pause', { settled: false });
     expect(session.getState().past).toHaveLength(0);
     session.edit(pause(1_400_000), 'move pause');
     expect(scenarioIn(session).faults).toMatchObject([{ at: 1_400_000 }]);

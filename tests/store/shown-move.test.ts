@@ -11,7 +11,7 @@ it('shows a slow move at its start, now and then, and at its end', () => {
   const session = createSession(scenario, protocol, () => (work += 100));
   const shown = shownMoveOf(session, () => now);
   const isCurrent = () => shown.getState() === session.getState().simulation;
-  const move = (at, settled) => session.edit(addFault({ kind: 'crash', process: 'S1', at }), 'drag', settled);
+  const move = (at, settled) => session.edit(addFault({ kind: 'crash', process: 'S1', at }), 'drag', { settled });
   session.setWindow({ from: 0, to: 2_000_000 });
   for (const at of [1000, 2000]) {
     move(at, false);

@@ -6,7 +6,8 @@ import { figureSvg } from '../../src/media/picture-file.ts';
 import { eventQuery } from '../../src/story/marks/mark-query.ts';
 import { findTarget, lostMarks } from '../../src/story/marks/placed-marks.ts';
 import { focusOf } from '../../src/story/moments/focus.ts';
-import { moments, shownMoment } from '../../src/story/moments/moments.ts';
+import { moments } from '../../src/story/moments/moments.ts';
+import { shownMoment } from '../../src/tell/moment-at.ts';
 import { scenarioOf } from '../laws/run.ts';
 import { runText } from '../support/gallery-run.ts';
 

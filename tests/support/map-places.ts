@@ -7,12 +7,13 @@ import { draw } from '../../src/core/sim/randomness.ts';
 import { kindOf } from '../../src/node/api/effects/verdict.ts';
 import { compareRuns } from '../../src/story/effects/compare-runs.ts';
 import { whyExcluded } from '../../src/story/excluded-fault.ts';
-import { type FaultMap, withFault } from '../../src/story/map/fault-map.ts';
+import { withFault } from '../../src/story/map/fault-map.ts';
+import { timeAtShare } from '../../src/story/map/map-plan.ts';
+import type { FaultMap } from '../../src/story/map/map-rows.ts';
 import { faultAt, placesOf } from '../../src/story/map/places.ts';
-import { timeAtShare } from '../../src/story/map/plan.ts';
 import type { Place } from '../../src/story/map/sample-places.ts';
 import { spansOf } from '../../src/story/map/spans.ts';
-import { isSameEffect } from '../../src/story/map/trial.ts';
+import { isSameEffect } from '../../src/story/map/trial-result.ts';
 
 export function kindWith(run: Simulation, fault: Fault | undefined) {
   if (fault === undefined) return 'none';

@@ -4,11 +4,10 @@ import { exampleOperations, requestOffer } from '../../src/app/player/offers/req
 import { atOnce } from '../../src/core/base/at-once.ts';
 import { normalScenario } from '../../src/core/scenario/normal.ts';
 import { passingWorld, runToEnd } from '../../src/core/sim/engine/simulation.ts';
-import { arrangeScene, pageNeeds, withNeedsOf } from '../../src/draw/scene/forms.ts';
-import { recalledInput } from '../../src/draw/scene/input/recalled-input.ts';
-import { sceneInputOf } from '../../src/draw/scene/input/scene-input.ts';
+import { arrangeScene, withNeedsOf } from '../../src/draw/scene/forms.ts';
 import { placesIn } from '../../src/draw/scene/layout/places.ts';
 import { resizingsOf, setCast } from '../../src/store/cast-edits.ts';
+import { pageNeeds, recalledScene, sceneAt } from '../../src/tell/still-scene.ts';
 import { withClicks } from './random-clicks.ts';
 import { momentTimes } from './scenes.ts';
 
@@ -22,7 +21,7 @@ export function pageDrawer(run, size, figure?) {
   const arranged = (needs) => arrangeScene(needs, size, placesIn(run, figure));
   let usual: ReturnType<typeof arranged> | undefined;
   return (at, moment?) => {
-    const input = { ...recalledInput(sceneInputOf(run, passingWorld(run, at), figure, moment)), isInteractive: true };
+    const input = { ...recalledScene(sceneAt(run, passingWorld(run, at), figure, moment)), isInteractive: true };
     const needs = withNeedsOf(whole, input);
     if (needs === whole) usual ??= arranged(whole);
     return { ...(needs === whole ? usual : arranged(needs))(input), input };

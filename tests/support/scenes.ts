@@ -6,10 +6,10 @@ import { type Box, contains, overlaps, padded, type Size } from '../../src/core/
 import { passingWorld, type Simulation } from '../../src/core/sim/engine/simulation.ts';
 import { positionOf } from '../../src/draw/scene/elements/travelling.ts';
 import { WALL } from '../../src/draw/scene/elements/walls.ts';
-import { arrangeScene, fittedNeeds, measureScene, withNeedsOf } from '../../src/draw/scene/forms.ts';
+import { arrangeScene, fittedNeeds, withNeedsOf } from '../../src/draw/scene/forms.ts';
 import type { Message } from '../../src/draw/scene/input/messages.ts';
 import { partitionsAt, separates } from '../../src/draw/scene/input/partitions.ts';
-import { type SceneInput, sceneInputOf } from '../../src/draw/scene/input/scene-input.ts';
+import type { SceneInput } from '../../src/draw/scene/input/scene-input.ts';
 import type { SpaceNeeds } from '../../src/draw/scene/needs/space-needs.ts';
 import { linesOf } from '../../src/draw/scene/overlays/with-reason.ts';
 import type { Picture } from '../../src/draw/scene/picture.ts';
@@ -17,6 +17,7 @@ import type { Shape } from '../../src/draw/shapes.ts';
 import { textFloor } from '../../src/draw/text.ts';
 import { linesCross, passesThrough, trackThrough, upTo } from '../../src/draw/track.ts';
 import { moments } from '../../src/story/moments/moments.ts';
+import { measureScene, sceneAt } from '../../src/tell/still-scene.ts';
 
 /** The picture below its sentence: at 1366×768, in a projected lesson, in a frame of 720×405, and on a phone. */
 export const SIZES = {
@@ -45,7 +46,7 @@ export function sceneOf(simulation: Simulation, figure?: string): Measured {
   if (last.simulation !== simulation) last = { simulation, scenes: new Map() };
   if (!last.scenes.has(figure)) {
     const needs = atOnce(measureScene(simulation, figure));
-    const inputAt = remembered((at: number) => sceneInputOf(simulation, passingWorld(simulation, at), figure));
+    const inputAt = remembered((at: number) => sceneAt(simulation, passingWorld(simulation, at), figure));
     const drawer = remembered((size: Size) => remembered(arrangeScene(needs, size)));
     last.scenes.set(figure, { needs, inputAt, drawer });
   }

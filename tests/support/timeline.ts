@@ -4,7 +4,8 @@ import { frameOf } from '../../src/draw/timeline/file-frame.ts';
 import { drawAnnotations } from '../../src/draw/timeline/labels/annotations.ts';
 import { spotlightOf, withValues } from '../../src/draw/timeline/moment/spotlight.ts';
 import { readStory } from '../../src/draw/timeline/outline/parts.ts';
-import { chapterAt, keyMoment, shownMoment } from '../../src/story/moments/moments.ts';
+import { chapterAt, keyMoment } from '../../src/story/moments/moments.ts';
+import { shownMoment } from '../../src/tell/moment-at.ts';
 
 export function timelineOf(run, { at = atOnce(keyMoment(run)).at, ...options } = {}) {
   const moment = atOnce(shownMoment(run, at));

@@ -2,7 +2,6 @@
 
 import { useEffect } from 'react';
 import * as strings from '#strings/shell.ts';
-import { schedule } from '../../scheduling/scheduler.ts';
 import { DIAGRAM_FIGURE } from '../../story/figure-titles.ts';
 import controls from '../../views/ui/controls.module.css';
 import { lazy } from '../../views/ui/lazy.tsx';
@@ -13,6 +12,7 @@ import { keepAddress } from '../document/navigation/keep-address.ts';
 import { useOpen, usePage } from '../document/open/open.ts';
 import { restorePlace } from '../document/open/place.ts';
 import { onLinkClick } from '../document/open/trail.ts';
+import { useSession } from '../document/session/session.ts';
 import { shownPlayer } from '../document/session/shown-player.ts';
 import { closePopover, focusOpener, followSystemTheme, openDialog, useUi } from '../document/session/ui.ts';
 import { Header } from '../pages/layout/header.tsx';
@@ -39,23 +39,16 @@ const FILL_THE_HEADER = ['compare', 'log'];
 /** These render the notes below it too. */
 const RUN_PAGES = ['workbench', 'front', 'topic', 'failure'];
 
-/** Long enough for the panels and the moments to come first. */
-const PRELOAD_DELAY_MS = 2000;
-
 export function App() {
   const page = usePage();
   useEffect(followAddress, []);
   // An embedded lab touches neither the host page's address nor the runs saved in this browser.
   useEffect(() => (EMBEDDED ? undefined : keepAddress()), []);
-  // On the diagram, typing opens a menu, which must be there to take the keys.
-  const hasDiagram = useUi((state) => state.figure === DIAGRAM_FIGURE);
-  useEffect(() => void (hasDiagram && RunPopover.preload()), [hasDiagram]);
   const isRunPage = RUN_PAGES.includes(page.kind);
   // While a page plays runs of its own, the workbench's run waits.
   const hasPageRun = useOpen(({ pageRun }) => pageRun !== undefined);
   const waits = ['front', 'compare', 'topic', 'failure', 'tape', 'practice'].includes(page.kind) && !hasPageRun;
   useEffect(() => (waits ? undefined : runPlayback(shownPlayer())), [waits]);
-  useEffect(() => (page.kind === 'workbench' && !EMBEDDED ? preloadControls() : undefined), [page.kind]);
   // The next page may have a run.
   useEffect(() => void (isRunPage || preloadLaterParts()), [isRunPage]);
   useEffect(restorePlace, []);
@@ -73,6 +66,7 @@ export function App() {
         {(!isRunPage || EMBEDDED) && <CurrentInputNote />}
         <Pages page={page} />
         {(page.kind === 'workbench' || hasPageRun) && <Popover />}
+        <MenuAhead isWorkbench={page.kind === 'workbench'} />
         <Notices key={page.kind} />
         <Dialogs />
       </div>
@@ -80,15 +74,13 @@ export function App() {
   );
 }
 
-/** Loads what is most often opened on the workbench, so that the first press need not wait. Returns a cancellation. */
-function preloadControls(): () => void {
-  function* preload(control: Pick<typeof RunPopover, 'preload'>) {
-    yield control.preload();
-  }
-  // A task of low priority waits for the figure.
-  void schedule(preload(RunPopover));
-  const timer = setTimeout(() => void schedule(preload(ShareDialog)), PRELOAD_DELAY_MS);
-  return () => clearTimeout(timer);
+/** Loads the menu's code. */
+function MenuAhead({ isWorkbench }: { readonly isWorkbench: boolean }) {
+  // Once a run is told, the next press is most likely on a process. On the diagram, typing opens the same menu.
+  const isTold = useSession(({ chapter }) => chapter !== undefined) && isWorkbench && !EMBEDDED;
+  const expectsMenu = useUi((state) => state.figure === DIAGRAM_FIGURE) || isTold;
+  useEffect(() => void (expectsMenu && RunPopover.preload()), [expectsMenu]);
+  return null;
 }
 
 /** The popover beside whatever was pressed. */

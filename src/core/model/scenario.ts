@@ -212,6 +212,8 @@ export interface Scenario {
   readonly duration: Micros;
   readonly title: string;
   readonly notes: string;
+  /** The path of the gallery run that it was made from, if it has a title of its own. No trace depends on it. */
+  readonly origin?: string;
   /** What the page calls processes. No run depends on it. */
   readonly names?: Readonly<Record<ProcessId, string>>;
   readonly network: Network;

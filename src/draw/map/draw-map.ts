@@ -5,8 +5,8 @@ import { type Box, clamp, padded, type Size } from '../../core/base/geometry.ts'
 import { joined, timeText } from '../../core/base/words.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
 import { DIFFERENCES, isWorse } from '../../story/effects/difference.ts';
-import { type FaultMap, isFinished } from '../../story/map/fault-map.ts';
-import { shareAt } from '../../story/map/plan.ts';
+import { shareAt } from '../../story/map/map-plan.ts';
+import { type FaultMap, isFinished } from '../../story/map/map-rows.ts';
 import { SEVERITY_WORDS, tellSpan, wordingsOf } from '../../story/map/spans.ts';
 import { type RowSpan, spansOfRow, targetName, tellExtent, tellMap, worstSpan } from '../../story/map/tell-map.ts';
 import { withNames } from '../../story/names.ts';

@@ -1,7 +1,7 @@
 /** Above a map's rows: the run's moments, with as much of their titles and times as fits. */
 import { type Box, clamp } from '../../core/base/geometry.ts';
 import { timeText } from '../../core/base/words.ts';
-import { type MapPlan, shareAt } from '../../story/map/plan.ts';
+import { type MapPlan, shareAt } from '../../story/map/map-plan.ts';
 import { type NamedRun, withNames } from '../../story/names.ts';
 import { line, rect, type Shape, text } from '../shapes.ts';
 import { type Font, fitted, textWidth, wrapped } from '../text.ts';

@@ -6,7 +6,7 @@ import { aimedAt, endOf } from '../../core/sim/engine/script.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
 import { briefDepartures } from '../../story/departures.ts';
 import { faultLabels } from '../../story/faults/fault-label.ts';
-import type { MapPlan } from '../../story/map/plan.ts';
+import type { MapPlan } from '../../story/map/map-plan.ts';
 import { withNames } from '../../story/names.ts';
 import { isAction } from '../../story/origin.ts';
 import { text } from '../shapes.ts';

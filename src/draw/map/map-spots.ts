@@ -1,8 +1,8 @@
 /** The tried run that a pointer or a key means. A press plays a tried run, so it shows what the map has said. */
 import { present } from '../../core/base/assert.ts';
 import { clamp } from '../../core/base/geometry.ts';
-import type { MapSample } from '../../story/map/fault-map.ts';
-import { type MapPlan, shareAt, type Target } from '../../story/map/plan.ts';
+import { type MapPlan, shareAt, type Target } from '../../story/map/map-plan.ts';
+import type { MapSample } from '../../story/map/map-rows.ts';
 import { worstSample } from '../../story/map/spans.ts';
 import type { MapPicture } from './draw-map.ts';
 

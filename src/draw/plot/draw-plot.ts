@@ -4,7 +4,7 @@ import * as strings from '#strings/plot.ts';
 import { type Box, clamp, type Size } from '../../core/base/geometry.ts';
 import { joined } from '../../core/base/words.ts';
 import type { Dot } from '../../story/plot/measure-run.ts';
-import type { Plot } from '../../story/plot/plot.ts';
+import type { Plot } from '../../story/plot/plot-data.ts';
 import { tellPremise } from '../../story/plot/premise.ts';
 import type { Color } from '../colors.ts';
 import { type Drawing, layer } from '../drawing.ts';

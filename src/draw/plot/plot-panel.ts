@@ -4,7 +4,7 @@ import * as strings from '#strings/plot.ts';
 import { present } from '../../core/base/assert.ts';
 import type { Box, Point } from '../../core/base/geometry.ts';
 import type { Metric } from '../../story/plot/metric.ts';
-import type { Plot } from '../../story/plot/plot.ts';
+import type { Plot } from '../../story/plot/plot-data.ts';
 import { type Estimate, type Summary, statisticOf, summaryOf } from '../../story/plot/statistics.ts';
 import {
   doubtAbout,

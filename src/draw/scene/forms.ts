@@ -1,20 +1,16 @@
 /** All forms in which a scene can be drawn, and the steps of drawing a scene of any form. */
 
 import type { Size } from '../../core/base/geometry.ts';
-import type { Pieces } from '../../core/base/pieces.ts';
 import type { Scene } from '../../core/scene/scene.ts';
-import type { Simulation } from '../../core/sim/engine/simulation.ts';
 import { CROWD } from './crowd/crowd.ts';
 import { CARDS } from './elements/cards.ts';
 import { type FormName, formNameOf } from './form-name.ts';
 import type { SceneInput } from './input/scene-input.ts';
 import { NO_PLACES, type Places } from './layout/places.ts';
 import { LOGS } from './logs/form.ts';
-import { measureWith } from './needs/measure-scene.ts';
 import { momentNeeds } from './needs/moment-needs.ts';
 import { grownNeeds } from './needs/needs-for.ts';
 import type { SpaceNeeds } from './needs/space-needs.ts';
-import { measureUnedited, withUneditedLayout } from './needs/unedited-run.ts';
 import { annotated } from './overlays/with-marks.ts';
 import { PHASES } from './phases/form.ts';
 import type { Form, Picture } from './picture.ts';
@@ -34,18 +30,6 @@ const FORMS: Readonly<Record<FormName, Form>> = {
 
 export function formOf(scene: Scene): Form {
   return FORMS[formNameOf(scene)];
-}
-
-export function measureScene(simulation: Simulation, figure?: string): Pieces<SpaceNeeds> {
-  return measureWith(formOf, simulation, figure);
-}
-
-/** The needs with which the page draws the run. */
-export function* pageNeeds(simulation: Simulation, figure?: string): Pieces<SpaceNeeds> {
-  return withUneditedLayout(
-    yield* measureScene(simulation, figure),
-    yield* measureUnedited(formOf, simulation, figure),
-  );
 }
 
 export function withNeedsOf(needs: SpaceNeeds, input: SceneInput): SpaceNeeds {

@@ -6,15 +6,15 @@ import { printFaultLine } from '../../core/scenario/text/print.ts';
 import { decisionsAt } from '../../core/sim/engine/decisions.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
 import { fittedToModel } from '../../story/excluded-fault.ts';
-import { faultMap, type OnRow, runsOf } from '../../story/map/fault-map.ts';
+import { faultMap, type OnRow } from '../../story/map/fault-map.ts';
 import { MAP_FAULTS, type MapFault } from '../../story/map/map-figure.ts';
+import { runsOf } from '../../story/map/map-rows.ts';
 import { SEVERITY_WORDS, spansOf, tellSpan, worstSample } from '../../story/map/spans.ts';
 import { tellExtent, tellMap } from '../../story/map/tell-map.ts';
-import { isSameEffect } from '../../story/map/trial.ts';
-import { allMoments } from '../../story/moments/moments.ts';
+import { isSameEffect } from '../../story/map/trial-result.ts';
 import { withNames } from '../../story/names.ts';
-import { outcomeOf } from '../../story/outcome/outcome.ts';
 import { runTitle } from '../../story/title.ts';
+import { tellRun } from '../../tell/tell-run.ts';
 import { faultEffects } from './effects/fault-effects.ts';
 import { kindOf } from './effects/verdict.ts';
 import { readChoice } from './options.ts';
@@ -40,10 +40,11 @@ export function* explaining(run: Simulation, fault?: MapFault, onRow?: OnRow): P
 export type Story = Omit<Explanation, 'effects'>;
 
 export function* storyOf(run: Simulation, fault?: MapFault, onRow?: OnRow): Pieces<Story> {
-  const { result, text, doubt } = present(outcomeOf(run), 'outcome');
+  const { ending, moments = [] } = yield* tellRun(run, { ending: true, moments: true });
+  const { result, text, doubt } = present(ending, 'outcome').outcome;
   return {
     title: runTitle(run.scenario, run.protocol),
-    moments: (yield* allMoments(run)).map(({ at, title, text, ownText, event, faults = [] }) => ({
+    moments: moments.map(({ at, title, text, ownText, event, faults = [] }) => ({
       at,
       title: withNames(run, title),
       text: ownText ?? withNames(run, text),

@@ -4,30 +4,31 @@ import { atOnce } from '../../core/base/at-once.ts';
 import { msText } from '../../core/base/words.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
 import { answerLines } from '../../media/answer-text.ts';
-import { type Answer, answerOf } from '../../story/answer/answer.ts';
+import type { Answer } from '../../story/answer/answer.ts';
 import { focusOf } from '../../story/moments/focus.ts';
 import type { Moment } from '../../story/moments/moment.ts';
 import { allMoments, keyMoment } from '../../story/moments/moments.ts';
 import { withNames } from '../../story/names.ts';
 import { ordersText } from '../../story/orders/tell-orders.ts';
+import { tellRun } from '../../tell/tell-run.ts';
 import { type Story, storyOf } from '../api/explain.ts';
 import type { FaultMap } from '../api/types.ts';
 
 interface StoryOptions {
   readonly story?: Story;
-  readonly answer?: Answer;
+  readonly answer?: Answer | undefined;
   readonly withFocus?: boolean;
 }
 
 export function storyText(run: Simulation, options: StoryOptions = {}): string {
-  const { story = atOnce(storyOf(run)), answer = atOnce(answerOf(run)), withFocus } = options;
+  const { story = atOnce(storyOf(run)), answer = atOnce(tellRun(run, { answer: {} })).answer, withFocus } = options;
   const { title, moments, outcome, map } = story;
   const focuses = withFocus ? atOnce(allMoments(run)).map((moment) => focusText(run, moment)) : [];
   const told = moments.flatMap(({ at, title, text }, index) => [
     `${index + 1}. ${msText(at)}: ${title}${index === moments.length - 1 ? ` (${outcome.doubt ?? outcome.result})` : ''}`,
     ...[text, focuses[index]].flatMap((line) => (line ? [`   ${line}`] : [])),
   ]);
-  const lines = [title, '', ...told, ...(answer.effect ? ['', ...answerLines(run, answer)] : [])];
+  const lines = [title, '', ...told, ...(answer?.effect ? ['', ...answerLines(run, answer)] : [])];
   const orders = ordersText(run);
   if (orders !== undefined) lines.push('', orders);
   if (map !== undefined) lines.push('', ...mapLines(run, map));

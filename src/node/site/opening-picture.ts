@@ -4,8 +4,7 @@ import type { Box, Size } from '../../core/base/geometry.ts';
 import type { ProcessId } from '../../core/model/scenario.ts';
 import { passingWorld } from '../../core/sim/engine/simulation.ts';
 import type { Drawing } from '../../draw/drawing.ts';
-import { arrangeScene, pageNeeds, withNeedsOf } from '../../draw/scene/forms.ts';
-import { sceneInputOf } from '../../draw/scene/input/scene-input.ts';
+import { arrangeScene, withNeedsOf } from '../../draw/scene/forms.ts';
 import { placesIn } from '../../draw/scene/layout/places.ts';
 import { withoutKey } from '../../draw/scene/needs/space-needs.ts';
 import { sceneDrawing } from '../../draw/scene/scene-drawing.ts';
@@ -15,11 +14,12 @@ import { rowCount, trackClips } from '../../draw/timeline/faults/fault-clips.ts'
 import { bareDrawer } from '../../media/illustrator.ts';
 import { groupedDepartures } from '../../story/departures.ts';
 import { drawingIdOf, figureNamed, figureTitles, isScene } from '../../story/figure-titles.ts';
-import { shownMoment } from '../../story/moments/moments.ts';
 import { originOf } from '../../story/origin.ts';
 import { type StepViews, viewsOfStep } from '../../teach/lesson/figures-of-step.ts';
 import type { Lesson } from '../../teach/lesson/lesson.ts';
 import { firstQuestionAt, startOf } from '../../teach/lesson/step-times.ts';
+import { shownMoment } from '../../tell/moment-at.ts';
+import { pageNeeds, sceneAt } from '../../tell/still-scene.ts';
 import type { PicturedRun } from './site-page.ts';
 
 /** Windows of 1366 x 768, 1920 x 1080 and 390 x 844 px. */
@@ -129,7 +129,7 @@ function drawFigure(run: PicturedRun, figure: string | undefined, size: Size): O
   const veil = { hidesFuture, hidesNotes: isAsked(run) };
   if (!isScene(simulation.protocol, figure))
     return atOnce(bareDrawer(simulation, figure, size, { shows }))({ at, ...veil });
-  const input = sceneInputOf(simulation, passingWorld(simulation, at), figure);
+  const input = sceneAt(simulation, passingWorld(simulation, at), figure);
   const needs = withNeedsOf(atOnce(pageNeeds(simulation, figure)), input);
   const draw = arrangeScene(lesson ? withoutKey(needs) : needs, size, placesIn(simulation, figure));
   const picture = draw({ ...input, ...veil, only: lesson?.steps[0]?.look.show ?? input.only, isInteractive: true });

@@ -19,7 +19,6 @@ import { rest, sections } from '../../protocols/registry.ts';
 import { sectionOf } from '../../protocols/sections.ts';
 import { topicFiles, topicOf } from '../../protocols/topics.ts';
 import type { Moment } from '../../story/moments/moment.ts';
-import { moments } from '../../story/moments/moments.ts';
 import { withNames } from '../../story/names.ts';
 import { galleryScenario } from '../../story/origin.ts';
 import { loadRun } from '../../teach/idea/load-run.ts';
@@ -30,6 +29,7 @@ import { plainText } from '../../teach/lesson/markup.ts';
 import { type OurFailure, ourFailures } from '../../teach/lesson/our-failures.ts';
 import { type OurLesson, ourLessons } from '../../teach/lesson/our-lessons.ts';
 import { startOf } from '../../teach/lesson/step-times.ts';
+import { tellRun } from '../../tell/tell-run.ts';
 import { type Opened, openLink, openText } from '../api/open-scenario.ts';
 import type { PageLink, Part, PicturedRun, SitePage } from './site-page.ts';
 
@@ -88,6 +88,7 @@ export async function runPage(protocol: ProtocolDefinition, ready: GalleryRun): 
   const run = await pictured(ready);
   const { simulation } = run;
   const description = withNames(simulation, ready.look || protocol.summary);
+  const { moments = [] } = atOnce(tellRun(simulation, { moments: true }));
   return {
     kind: 'run',
     title: simulation.scenario.title,
@@ -95,9 +96,7 @@ export async function runPage(protocol: ProtocolDefinition, ready: GalleryRun): 
     parent: topicLink(protocol),
     run,
     lead: [{ heading: protocol.title, text: description }, { text: simulation.scenario.notes ?? '' }],
-    parts: [
-      { heading: failures.whatHappened, items: moments(simulation).map((moment) => momentText(simulation, moment)) },
-    ],
+    parts: [{ heading: failures.whatHappened, items: moments.map((moment) => momentText(simulation, moment)) }],
   };
 }
 

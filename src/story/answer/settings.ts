@@ -17,6 +17,7 @@ import { resolveOptions } from '../../core/sim/engine/resolve-options.ts';
 import { advance, begin, passingWorld, type Simulation } from '../../core/sim/engine/simulation.ts';
 import type { OptionDefinition } from '../../core/sim/protocol/options.ts';
 import type { Flaw } from '../../core/sim/protocol/syntax.ts';
+import { originOf } from '../origin.ts';
 import { harmfulFlaws } from '../outcome/doubt.ts';
 import { timerWords } from '../path/message-words.ts';
 import { finished, toleranceOf } from '../why/why.ts';
@@ -69,7 +70,7 @@ export function* whyUnused(run: Simulation, before: Simulation): Pieces<string |
   const rule = rulesOf(protocol).find(({ id }) => texts[id] !== oldTexts[id]);
   const { flaw, option } = changedSetting(run, before);
   const title = /^title "(.*)"/m.exec(protocol.gallery.find(({ path }) => path === flaw?.exposedBy)?.text ?? '')?.[1];
-  const elsewhere = title !== undefined && title !== scenario.title && strings.mattersIn(title);
+  const elsewhere = title !== undefined && originOf(run).gallery?.path !== flaw?.exposedBy && strings.mattersIn(title);
   // The outcome quotes the rule that an added flaw leaves out.
   if (flaw && scenario.flaws.includes(flaw.id) && isSame(harmfulFlaws(run, undefined), [flaw]))
     return joined([strings.ruleIsNotNeeded, elsewhere]);

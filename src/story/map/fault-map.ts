@@ -1,4 +1,5 @@
 /** The fault map: the effect of one more fault, at each time and on each process or link (docs/fault-map.md). */
+
 import { crashesAreFinal } from '#strings/faults.ts';
 import * as strings from '#strings/map.ts';
 import type { Pieces } from '../../core/base/pieces.ts';
@@ -10,22 +11,13 @@ import { passingWorld, type Simulation } from '../../core/sim/engine/simulation.
 import { excludedFault, fittedToModel } from '../excluded-fault.ts';
 import { extraRun } from '../extra-run.ts';
 import type { MapFault } from './map-figure.ts';
-import { type MapPlace, placesOf } from './places.ts';
-import { type MapPlan, planMap, type Target } from './plan.ts';
-import { COARSE_SAMPLES, type Sample, samplePlaces } from './sample-places.ts';
-import { impossible, type Trial, tooCostly, trialOf } from './trial.ts';
-
-export type MapSample = Sample<MapPlace>;
-
-export interface MapRow {
-  readonly target: Target;
-  readonly samples: readonly MapSample[];
-  readonly isDone: boolean;
-}
-
-export interface FaultMap extends MapPlan {
-  readonly rows: readonly MapRow[];
-}
+import type { MapPlan, Target } from './map-plan.ts';
+import type { FaultMap, MapRow } from './map-rows.ts';
+import { placesOf } from './places.ts';
+import { planMap } from './plan.ts';
+import { samplePlaces } from './sample-places.ts';
+import { impossible, tooCostly, trialOf } from './trial.ts';
+import type { Trial } from './trial-result.ts';
 
 export type OnRow = (row: number, rows: number) => void;
 
@@ -102,17 +94,4 @@ function whyIdle(run: Simulation, fault: Fault, isMoot: boolean): string | undef
   const target = 'process' in fault && passingWorld(run, fault.at).processes.find(({ id }) => id === fault.process);
   if (target && target.status === 'crashed') return strings.downAlready;
   return isMoot ? strings.noTarget : undefined;
-}
-
-export function isFinished({ rows }: FaultMap): boolean {
-  return rows.every(({ isDone }) => isDone);
-}
-
-export function isCoarselyKnown({ rows }: FaultMap): boolean {
-  return rows.every(({ isDone, samples }) => isDone || samples.length >= COARSE_SAMPLES);
-}
-
-export function runsOf({ rows }: FaultMap): number {
-  return rows.flatMap(({ samples }) => samples).filter(({ cost, severity }) => cost > 0 && severity !== 'unknown')
-    .length;
 }

@@ -5,7 +5,7 @@ import type { EventId } from '../../core/model/trace/trace-event.ts';
 import { endOf } from '../../core/sim/engine/script.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
 import { isNotable } from '../notable.ts';
-import { type MapPlan, shareAt, type Target, timeAtShare } from './plan.ts';
+import { type MapPlan, shareAt, type Target, timeAtShare } from './map-plan.ts';
 import type { Place } from './sample-places.ts';
 
 export interface MapPlace extends Place {

@@ -1,6 +1,6 @@
 /** Samples a line of places: coarsely at first, then at the borders between results, then in the widest gaps. */
 import type { Pieces } from '../../core/base/pieces.ts';
-import { isAlike, isSameEffect, type Trial } from './trial.ts';
+import { isAlike, isSameEffect, type Trial } from './trial-result.ts';
 
 /** A stretch of the line for which one run stands. It ends where the next begins. */
 export interface Place {

@@ -5,7 +5,7 @@ import { firstSentences, timeText, withoutStop } from '../../core/base/words.ts'
 import { DIFFERENCE_WORDS, type Difference, isWorse } from '../effects/difference.ts';
 import type { MapPlace } from './places.ts';
 import type { Place, Sample } from './sample-places.ts';
-import { isAlike, shownSeverity } from './trial.ts';
+import { isAlike, shownSeverity } from './trial-result.ts';
 
 export interface Span<Where extends Place = Place> extends Pick<Place, 'from' | 'to'> {
   readonly severity: Difference;

@@ -10,12 +10,12 @@ import { DIFFERENCES, type Difference, isWorse } from '../effects/difference.ts'
 import { fittedToModel } from '../excluded-fault.ts';
 import { nameOf, withNames } from '../names.ts';
 import { isAction } from '../origin.ts';
-import { type FaultMap, isFinished, type MapRow, type MapSample, runsOf } from './fault-map.ts';
 import type { MapFault } from './map-figure.ts';
+import { type MapPlan, shareAt, type Target } from './map-plan.ts';
+import { type FaultMap, isFinished, type MapRow, type MapSample, runsOf } from './map-rows.ts';
 import type { MapPlace } from './places.ts';
-import { type MapPlan, shareAt, type Target } from './plan.ts';
 import { SEVERITY_WORDS, type Span, spansOf, tellSpan, worstSample } from './spans.ts';
-import { shownSeverity } from './trial.ts';
+import { shownSeverity } from './trial-result.ts';
 
 export interface RowSpan extends Span<MapPlace> {
   readonly row: MapRow;

@@ -1,4 +1,4 @@
-/** One run that is tried for a map: what a fault did in it, as plain data. */
+/** Judges one run that is tried for a map. */
 
 import * as strings from '#strings/map.ts';
 import type { Pieces } from '../../core/base/pieces.ts';
@@ -7,53 +7,18 @@ import type { TrueTime } from '../../core/model/scenario.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
 import { tellResult } from '../answer/tell-result.ts';
 import { compareRuns, differenceFromFine, differenceOfEquals } from '../effects/compare-runs.ts';
-import { type Difference, type EffectSummary, isWorse } from '../effects/difference.ts';
+import { type Difference, isWorse } from '../effects/difference.ts';
 import { RUN_WORK } from '../extra-run.ts';
 import { accountOf } from '../outcome/account.ts';
 import { causeOf } from '../outcome/cause.ts';
 import { riskOf } from '../outcome/doubt.ts';
 import { firstBroken } from '../standing.ts';
-
-export interface Trial extends EffectSummary {
-  readonly difference: Difference;
-  /** The difference as a map ranks it. A fault without effect counts by how the run ends, and as `none` only if it cannot happen. */
-  readonly severity: Difference;
-  readonly text: string;
-  /** The damage that the run had without the fault is there too. */
-  readonly isOnTop?: boolean;
-  /** Nothing promises that the run ends well. */
-  readonly isLucky?: boolean;
-  /** About the number of events that were computed; 0 if nothing was run. It does not depend on what was cached. */
-  readonly cost: number;
-}
+import type { Trial } from './trial-result.ts';
 
 /** An event of a scenario's own code takes about this many times as long. */
 const CODE_COST = 8;
 /** Reading this many events takes as long as computing one. */
 const READS_PER_EVENT = 4;
-
-/** Pictures have one amber, and a fault that only costs time has the colour of the run's outcome. */
-export function shownSeverity({
-  severity,
-  isOnTop,
-  isLucky,
-}: Pick<Trial, 'severity' | 'isOnTop' | 'isLucky'>): Difference {
-  if (isLucky && (severity === 'fine' || severity === 'slower' || severity === 'better')) return 'lucky';
-  if (severity === 'slower') return isOnTop ? 'same' : 'fine';
-  return severity === 'refused' || severity === 'stuck' ? 'harm' : severity;
-}
-
-export function looksAlike(a: Trial, b: Trial): boolean {
-  return shownSeverity(a) === shownSeverity(b);
-}
-
-export function isAlike(a: Trial, b: Trial): boolean {
-  return a.severity === b.severity && a.topic === b.topic;
-}
-
-export function isSameEffect(a: Trial, b: Trial): boolean {
-  return isAlike(a, b) && a.difference === b.difference;
-}
 
 /** `brief` and `text` say why. */
 export function impossible(difference: 'none' | 'unknown', brief: string, text = brief): Trial {

@@ -5,15 +5,15 @@ import type { Pieces } from '../../core/base/pieces.ts';
 import type { TrueTime } from '../../core/model/scenario.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
 import { successOf } from '../goal.ts';
-import { latestMarked, markedMoments } from '../marks/marked-moments.ts';
+import { markedMoments } from '../marks/marked-moments.ts';
 import { toldOutcome } from '../outcome/account.ts';
 import { findOutcome } from '../outcome/outcome.ts';
 import type { TimeSpan } from '../view/time-span.ts';
 import { chooseMoments, keyOf } from './choose-moments.ts';
-import { type Choice, noteChoice } from './earlier-choice.ts';
+import type { Choice } from './earlier-choice.ts';
 import { type EditMoments, editMoments } from './edit-moments.ts';
 import { keptMoments, NONE_KEPT } from './kept-moments.ts';
-import { latestMoment, type Moment, momentOfInstant } from './moment.ts';
+import { type Moment, momentOfInstant } from './moment.ts';
 import { preparedMoments } from './prepared-moments.ts';
 
 /** A stretch of a run with its moments. Most runs are one chapter. Both ends of the span belong to it. */
@@ -49,13 +49,6 @@ export function* allMoments(simulation: Simulation): Pieces<readonly Moment[]> {
 export function* keyMoment(simulation: Simulation): Pieces<Moment | undefined> {
   const broken = simulation.verdicts.find(({ holds }) => holds === false);
   return (yield* chapterAt(simulation, (successOf(simulation) ?? broken)?.at ?? 0)).key;
-}
-
-/** What the player says with the playhead at `at`: the outcome at the end, and else the latest sentence. */
-export function* shownMoment(simulation: Simulation, at: TrueTime): Pieces<Moment | undefined> {
-  const told =
-    (at >= simulation.reached ? yield* findOutcome(simulation) : undefined) ?? (yield* latestMoment(simulation, at));
-  return latestMarked(simulation, told, at);
 }
 
 /** Where Next (`1`) or Back (`-1`) leads from `at`, across chapters. */
@@ -120,21 +113,27 @@ export function* readChapter(simulation: Simulation, span: TimeSpan, isProvision
   return { ...span, moments: all, key: keyOf(simulation, all, edit) };
 }
 
-function* chooseIn(
-  run: Simulation,
-  span: TimeSpan = spanAt(run, 0),
-  isProvisional = false,
-): Pieces<Choice & { readonly edit?: EditMoments | undefined }> {
+interface ChapterChoice extends Choice {
+  readonly edit?: EditMoments | undefined;
+}
+
+/** Of runs with one chapter. A layout, the strip and each later edit ask for the same. */
+const wholeChoices = new WeakMap<Simulation, ChapterChoice>();
+
+function* chooseIn(run: Simulation, span: TimeSpan = spanAt(run, 0), isProvisional = false): Pieces<ChapterChoice> {
+  const isWhole = span.from === 0 && hasOutcome(run, span);
+  const known = isWhole ? wholeChoices.get(run) : undefined;
+  if (known !== undefined) return known;
   const all = yield* sentencesIn(run, span.from, hasOutcome(run, span) ? run.reached - 1 : span.to);
   if (run.protocol.momentTimes !== undefined) return { all, chosen: all };
   const edit = isProvisional ? undefined : yield* editMoments(run, all, span);
   // A run that reaches a goal is told by the causes of that goal.
-  const mayKeep = span.from === 0 && hasOutcome(run, span) && successOf(run) === undefined;
+  const mayKeep = isWhole && successOf(run) === undefined;
   const kept = mayKeep ? yield* keptMoments(run, all, chooseIn) : NONE_KEPT;
   const prepared = mayKeep ? yield* preparedMoments(run, all, chooseIn) : undefined;
-  const choice = { all, chosen: chooseMoments(run, all, kept, edit, prepared) };
-  if (mayKeep) noteChoice(run, choice);
-  return { ...choice, edit };
+  const choice = { all, chosen: chooseMoments(run, all, kept, edit, prepared), edit };
+  if (isWhole) wholeChoices.set(run, choice);
+  return choice;
 }
 
 function hasOutcome({ status, reached }: Simulation, span: TimeSpan): boolean {

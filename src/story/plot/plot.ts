@@ -5,7 +5,6 @@ import { isSame } from '../../core/base/is-same.ts';
 import type { Pieces } from '../../core/base/pieces.ts';
 import { ok, type Problem, type Result } from '../../core/base/result.ts';
 import { quote } from '../../core/base/sentences.ts';
-import type { PlotSpec } from '../../core/model/scenario.ts';
 import { MAX_PLOT_VARIANTS } from '../../core/scenario/limits.ts';
 import { printText } from '../../core/scenario/text/print.ts';
 import type { Simulation } from '../../core/sim/engine/handle.ts';
@@ -14,23 +13,10 @@ import type { Catalog } from '../../core/sim/protocol.ts';
 import { extraRun } from '../extra-run.ts';
 import { type Dot, measureRuns } from './measure-run.ts';
 import { type Metric, readMetric } from './metric.ts';
+import type { Plot, PlotPlan } from './plot-data.ts';
 import { withListsSplit } from './setting-values.ts';
 import { usualMeasure, usualVary } from './suggestions.ts';
 import { type Variant, variantsOf } from './variants.ts';
-
-export interface PlotPlan {
-  /** With what the scenario left open filled in. */
-  readonly spec: PlotSpec & { readonly seeds: number };
-  readonly metrics: readonly Metric[];
-  readonly variants: readonly Variant[];
-}
-
-export interface Plot extends PlotPlan {
-  /** For each variant, the runs so far in the order of their seeds. */
-  readonly dots: readonly (readonly Dot[])[];
-  /** For each variant, the value of the first metric that a source gives, if any. */
-  readonly published?: readonly (number | undefined)[] | undefined;
-}
 
 export const USUAL_SEEDS = 40;
 /** A protocol may give a measure only in some runs. So many variants are asked before its name is refused. */
@@ -84,10 +70,6 @@ export function* computePlot(plan: PlotPlan): Pieces<Plot> {
 
 export function seedsAfter({ length }: readonly Dot[], last: number): readonly number[] {
   return Array.from({ length: last - length }, (_, index) => length + index + 1);
-}
-
-export function isComplete({ dots, spec }: Plot): boolean {
-  return dots.every(({ length }) => length >= spec.seeds);
 }
 
 /** The latest rows of dots, so that another value or more seeds compute only what is new. */

@@ -9,7 +9,7 @@ import { printFaultLine, printSettings } from '../../core/scenario/text/print.ts
 import { printDuration, printDurations } from '../../core/scenario/units.ts';
 import { lettersOf } from '../../core/sim/display-name.ts';
 import { nameOf } from '../names.ts';
-import type { Plot } from './plot.ts';
+import type { Plot } from './plot-data.ts';
 import type { Variant } from './variants.ts';
 
 const MAX_PARTS = 8;

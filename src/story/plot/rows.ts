@@ -1,7 +1,7 @@
 /** A plot's runs as data. */
 
 import { csvOf } from '../../core/base/csv.ts';
-import type { Plot } from './plot.ts';
+import type { Plot } from './plot-data.ts';
 import type { SweepRow } from './sweep-row.ts';
 
 export function rowsOf({ variants, dots, metrics }: Plot): readonly SweepRow[] {

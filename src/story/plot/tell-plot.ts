@@ -6,7 +6,7 @@ import { eventsOfTerm, termsOf } from '../../core/scenario/query/query.ts';
 import { amountText } from '../../core/sim/protocol/amount-text.ts';
 import type { Dot, DotValue } from './measure-run.ts';
 import type { Metric } from './metric.ts';
-import type { Plot } from './plot.ts';
+import type { Plot } from './plot-data.ts';
 import { type Estimate, quantileFor, type Summary, statisticOf, summaryOf } from './statistics.ts';
 import { PROTOCOL, SCENARIO, type Variant } from './variants.ts';
 

@@ -22,6 +22,7 @@ export const doesNotApply = 'Does not apply:';
 export const diskIsLost = 'A disk is lost in this run. A claim that holds may not cover the data that was on it.';
 export const ruleIsMissing = 'rule left out';
 export const showWhere = 'Show where';
+export const noDifferenceFound = 'No difference from the original rules was found so far.';
 export const firstMatters = (who: string, at: string) => `With the rule, ${who} would act differently at ${at}.`;
 export const changedRule = 'Rule changed:';
 export const ruleIsNow = (rule: string, expression: string) => `“${rule}” is replaced by ${expression}.`;

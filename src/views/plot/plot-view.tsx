@@ -9,7 +9,7 @@ import type { DrawnDot } from '../../draw/plot/plot-dots.ts';
 import type { PlotRow } from '../../draw/plot/plot-panel.ts';
 import type { Dot } from '../../story/plot/measure-run.ts';
 import type { Metric } from '../../story/plot/metric.ts';
-import { isComplete, type Plot } from '../../story/plot/plot.ts';
+import { isComplete, type Plot } from '../../story/plot/plot-data.ts';
 import { tellPremise } from '../../story/plot/premise.ts';
 import { tellDot } from '../../story/plot/tell-plot.ts';
 import type { Variant } from '../../story/plot/variants.ts';

@@ -9,6 +9,7 @@ import type { Simulation } from '../../core/sim/engine/simulation.ts';
 import { type Flight as FlightState, isDrawn, type World } from '../../core/sim/world.ts';
 import { recalledInput } from '../../draw/scene/input/recalled-input.ts';
 import { type SceneInput, sceneInputOf } from '../../draw/scene/input/scene-input.ts';
+import type { MeasuredScene } from '../../draw/scene/needs/measured-scene.ts';
 import { markableScene } from '../../draw/scene/overlays/markable-scene.ts';
 import { annotated } from '../../draw/scene/overlays/with-marks.ts';
 import type { FormOf, Picture } from '../../draw/scene/picture.ts';
@@ -40,8 +41,13 @@ export interface SceneViewProps extends StageActions {
   readonly world: World;
   /** The id of one of the protocol's further scenes. */
   readonly figure?: string | undefined;
-  /** The moment in focus; left out: the latest. */
-  readonly moment?: Moment | undefined;
+  readonly formOf: FormOf;
+  /** undefined: nothing is drawn yet. */
+  readonly measured: MeasuredScene | undefined;
+  /** The moment whose sentence is shown. */
+  readonly moment: Moment | undefined;
+  /** It is drawn in place of an outcome. */
+  readonly recalled?: Moment | undefined;
   readonly selection: Selection;
   readonly reducedMotion: boolean;
   /** Drives the animation between renders. Without it, elements stay at `world.at`. */
@@ -56,8 +62,6 @@ export interface SceneViewProps extends StageActions {
   readonly hidesFuture?: boolean;
   /** The id of the rule that the reader has open. */
   readonly openRule?: string | undefined;
-  /** A fault or a slider is being dragged, so the run changes in every frame. */
-  readonly isDragged?: boolean;
   /** The run is paused, and the user has edited it. */
   readonly isEditing?: boolean;
   /** The index of the fault that a press has added at this playhead. */
@@ -66,8 +70,6 @@ export interface SceneViewProps extends StageActions {
   readonly name?: string;
   /** Marks the page's main figure with `data-main-stage`. */
   readonly isMain?: true;
-  /** It stands under the sentence, so at a bad outcome it shows the moment that the sentence tells of. */
-  readonly recalls?: boolean;
   /** False hides the legend at any size, as for a thumbnail. */
   readonly hasKey?: boolean;
   /** Without it, no process can be dragged. */
@@ -83,8 +85,9 @@ export interface SceneViewProps extends StageActions {
 /** Below this nothing can be read, px. */
 const MIN_SIZE = 60;
 
-export function SceneView({ formOf, ...props }: SceneViewProps & { readonly formOf: FormOf }) {
+export function SceneView(props: SceneViewProps) {
   const {
+    formOf,
     simulation,
     world,
     figure,
@@ -101,12 +104,11 @@ export function SceneView({ formOf, ...props }: SceneViewProps & { readonly form
   const size = useSize(box);
   const editing = useEditing(props.isEditing === true);
   const input = useMemo(() => {
-    const now = sceneInputOf(simulation, world, figure, props.moment);
-    const told = props.recalls ? recalledInput(now) : now;
+    const told = recalledInput(sceneInputOf(simulation, world, figure, props.moment), props.recalled);
     const plain = editing?.withMessagesUnderWay(editing.withDroppedMessage(told, props.pressedFault)) ?? told;
     return amend?.(plain) ?? plain;
-  }, [simulation, world, figure, amend, editing, props.moment, props.pressedFault, props.recalls]);
-  const needs = useSpaceNeeds(formOf, simulation, input, props);
+  }, [simulation, world, figure, amend, editing, props.moment, props.pressedFault, props.recalled]);
+  const needs = useSpaceNeeds(input, props);
   const { places, placing } = usePlaces(simulation, figure, props.onPlace);
   const draw = useMemo(
     () =>

@@ -12,10 +12,10 @@ import { lengthText } from '../../../src/core/base/words.ts';
 import { findSend } from '../../../src/core/model/trace/find-send.ts';
 import { repairPath } from '../../../src/core/scenario/repair/repair-link.ts';
 import { worldAt } from '../../../src/core/sim/engine/simulation.ts';
-import { arrangeScene, measureScene } from '../../../src/draw/scene/forms.ts';
-import { sceneInputOf } from '../../../src/draw/scene/input/scene-input.ts';
+import { arrangeScene } from '../../../src/draw/scene/forms.ts';
 import { orThrow } from '../../../src/node/api/input-error.ts';
 import { focusOf } from '../../../src/story/moments/focus.ts';
+import { measureScene, sceneAt } from '../../../src/tell/still-scene.ts';
 import { rewriting, tell } from './commands.ts';
 import { inProcess } from './in-process.ts';
 
@@ -90,7 +90,7 @@ it('the figure of a tape has only the clients of its story, and dotted links for
   const ring = ['n0/n1', 'n1/n2', 'n2/n3'].map((sides) => `@0s partition ${sides}`).join(';');
   const { simulation, path } = tell(await inProcess('broadcast-wrong'), `${LINE} --node-count 5 --faults '${ring}'`);
   const draw = arrangeScene(atOnce(measureScene(simulation)), { width: 900, height: 500 });
-  const { cards, ground, links } = draw(sceneInputOf(simulation, worldAt(simulation, 1000)));
+  const { cards, ground, links } = draw(sceneAt(simulation, worldAt(simulation, 1000)));
   const clients = cards.map(({ content }) => content.id).filter((id) => id.startsWith('c'));
   expect(new Set(clients)).toEqual(new Set([path?.add.client, path?.lackingRead?.client]));
   expect(ground).toEqual([]);

@@ -4,11 +4,11 @@ import { centreOf, distanceToBox } from '../../../src/core/base/geometry.ts';
 import { worldAt } from '../../../src/core/sim/engine/simulation.ts';
 import { checkScene } from '../../../src/draw/scene/check-scene.ts';
 import { positionOf } from '../../../src/draw/scene/elements/travelling.ts';
-import { arrangeScene, measureScene, withNeedsOf } from '../../../src/draw/scene/forms.ts';
-import { sceneInputOf } from '../../../src/draw/scene/input/scene-input.ts';
+import { arrangeScene, withNeedsOf } from '../../../src/draw/scene/forms.ts';
 import { linesOf } from '../../../src/draw/scene/overlays/with-reason.ts';
 import { cardName } from '../../../src/draw/scene/spoken.ts';
 import { distanceToTrack, pointOn, trackThrough } from '../../../src/draw/track.ts';
+import { measureScene, sceneAt } from '../../../src/tell/still-scene.ts';
 import { surfaceOf } from '../../../src/views/scene/surface.ts';
 import { runText } from '../../support/gallery-run.ts';
 import { defectsOf, momentTimes, SIZES } from '../../support/scenes.ts';
@@ -17,7 +17,7 @@ const RAFT = 'raft seed=42 duration=1s';
 
 function draw(text: string, ms: number, more = {}, size = SIZES.laptop) {
   const run = runText(text);
-  const input = { ...sceneInputOf(run, worldAt(run, ms * 1000)), ...more };
+  const input = { ...sceneAt(run, worldAt(run, ms * 1000)), ...more };
   const picture = arrangeScene(withNeedsOf(atOnce(measureScene(run)), input), size)(input);
   const names = picture.cards.map((card) => cardName(card, input.content));
   const words = picture.labels.flatMap((shape) => (shape.kind === 'text' ? [shape.text] : []));

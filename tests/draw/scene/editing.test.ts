@@ -1,14 +1,14 @@
 import { expect, it } from 'vitest';
 import { atOnce } from '../../../src/core/base/at-once.ts';
 import { worldAt } from '../../../src/core/sim/engine/simulation.ts';
-import { arrangeScene, measureScene } from '../../../src/draw/scene/forms.ts';
-import { sceneInputOf } from '../../../src/draw/scene/input/scene-input.ts';
+import { arrangeScene } from '../../../src/draw/scene/forms.ts';
 import { withDropsShown, withMessagesUnderWay } from '../../../src/draw/scene/overlays/editing.ts';
+import { measureScene, sceneAt } from '../../../src/tell/still-scene.ts';
 import { runText, textOf } from '../../support/gallery-run.ts';
 import { SIZES } from '../../support/scenes.ts';
 
 const run = runText(`${textOf('raft/start-up')}\n@1.02s drop S4-S2.20\n@1.020392s crash S4`);
-const input = withMessagesUnderWay(sceneInputOf(run, worldAt(run, 1_020_392)));
+const input = withMessagesUnderWay(sceneAt(run, worldAt(run, 1_020_392)));
 
 it('a crash leaves the arrows of the messages that are on their way', () => {
   expect(input.moment.title).toBe('S4 crashes');

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { atOnce } from '../../../src/core/base/at-once.ts';
 import { begin } from '../../../src/core/sim/engine/simulation.ts';
 import { formOf } from '../../../src/draw/scene/forms.ts';
-import { measureUnedited } from '../../../src/draw/scene/needs/unedited-run.ts';
+import { measureUnedited } from '../../../src/tell/unedited-run.ts';
 import { scenarioOf } from '../../laws/run.ts';
 import { textOf } from '../../support/gallery-run.ts';
 

@@ -2,18 +2,15 @@ import { expect, it } from 'vitest';
 import { atOnce } from '../../../src/core/base/at-once.ts';
 import { centreOf } from '../../../src/core/base/geometry.ts';
 import { passingWorld } from '../../../src/core/sim/engine/simulation.ts';
-import { arrangeScene, measureScene } from '../../../src/draw/scene/forms.ts';
-import { sceneInputOf } from '../../../src/draw/scene/input/scene-input.ts';
+import { arrangeScene } from '../../../src/draw/scene/forms.ts';
+import { measureScene, sceneAt } from '../../../src/tell/still-scene.ts';
 import { surfaceOf } from '../../../src/views/scene/surface.ts';
 import { galleryRun } from '../../support/gallery-run.ts';
 import { SIZES } from '../../support/scenes.ts';
 
 function pictureOf(name: string, at: number) {
   const simulation = galleryRun(name);
-  return arrangeScene(
-    atOnce(measureScene(simulation)),
-    SIZES.phone,
-  )(sceneInputOf(simulation, passingWorld(simulation, at)));
+  return arrangeScene(atOnce(measureScene(simulation)), SIZES.phone)(sceneAt(simulation, passingWorld(simulation, at)));
 }
 
 it('names every node on the ring, and a press on its name is one on the node', () => {

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { atOnce } from '../../../src/core/base/at-once.ts';
 import { runToEnd } from '../../../src/core/sim/engine/simulation.ts';
-import { measureScene } from '../../../src/draw/scene/forms.ts';
 import { arrange } from '../../../src/draw/scene/layout/arrange.ts';
 import { raft } from '../../../src/protocols/raft/index.ts';
+import { measureScene } from '../../../src/tell/still-scene.ts';
 import { scenarioOf } from '../../laws/run.ts';
 import { galleryRun, runText } from '../../support/gallery-run.ts';
 import { defectsOf, momentTimes, SIZES } from '../../support/scenes.ts';

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { atOnce } from '../../../src/core/base/at-once.ts';
-import { measureScene } from '../../../src/draw/scene/forms.ts';
 import { layOutLogs } from '../../../src/draw/scene/logs/layout.ts';
 import { routeOf } from '../../../src/draw/scene/logs/routes.ts';
+import { measureScene } from '../../../src/tell/still-scene.ts';
 import { galleryRun } from '../../support/gallery-run.ts';
 import { SIZES } from '../../support/scenes.ts';
 

@@ -4,18 +4,15 @@ import { atOnce } from '../../../src/core/base/at-once.ts';
 import { centreOf } from '../../../src/core/base/geometry.ts';
 import { passingWorld, runToEnd } from '../../../src/core/sim/engine/simulation.ts';
 import { checkScene } from '../../../src/draw/scene/check-scene.ts';
-import { arrangeScene, measureScene } from '../../../src/draw/scene/forms.ts';
-import { sceneInputOf } from '../../../src/draw/scene/input/scene-input.ts';
+import { arrangeScene } from '../../../src/draw/scene/forms.ts';
 import { keyMoment, moments } from '../../../src/story/moments/moments.ts';
 import { outcomeOf } from '../../../src/story/outcome/outcome.ts';
+import { measureScene, sceneAt } from '../../../src/tell/still-scene.ts';
 import { galleryRun } from '../../support/gallery-run.ts';
 import { SIZES } from '../../support/scenes.ts';
 
 function pictureOf(run, at = atOnce(keyMoment(run)).at, more = {}) {
-  return arrangeScene(
-    atOnce(measureScene(run)),
-    SIZES.laptop,
-  )({ ...sceneInputOf(run, passingWorld(run, at)), ...more });
+  return arrangeScene(atOnce(measureScene(run)), SIZES.laptop)({ ...sceneAt(run, passingWorld(run, at)), ...more });
 }
 
 const xOf = (shapes, words) => centreOf(shapes.find(({ text }) => text === words).box).x;

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { atOnce } from '../../../src/core/base/at-once.ts';
 import { advance, begin, furthestOf, rewind } from '../../../src/core/sim/engine/simulation.ts';
-import { measureScene } from '../../../src/draw/scene/forms.ts';
 import { createSession } from '../../../src/store/session.ts';
+import { measureScene } from '../../../src/tell/still-scene.ts';
 import { scenarioOf } from '../../laws/run.ts';
 import { runText } from '../../support/gallery-run.ts';
 

@@ -3,8 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { atOnce } from '../../../src/core/base/at-once.ts';
 import { passingWorld, type Simulation } from '../../../src/core/sim/engine/simulation.ts';
 import { checkScene } from '../../../src/draw/scene/check-scene.ts';
-import { arrangeScene, measureScene } from '../../../src/draw/scene/forms.ts';
-import { sceneInputOf } from '../../../src/draw/scene/input/scene-input.ts';
+import { arrangeScene } from '../../../src/draw/scene/forms.ts';
 import { routeArrows } from '../../../src/draw/scene/phases/arrows.ts';
 import { namesWidth } from '../../../src/draw/scene/phases/lanes.ts';
 import { gridOf } from '../../../src/draw/scene/phases/layout.ts';
@@ -12,11 +11,12 @@ import { drawResults } from '../../../src/draw/scene/phases/results.ts';
 import { storyOf, tallyIn } from '../../../src/draw/scene/phases/story.ts';
 import { passesThrough } from '../../../src/draw/track.ts';
 import { outcomeOf } from '../../../src/story/outcome/outcome.ts';
+import { measureScene, sceneAt } from '../../../src/tell/still-scene.ts';
 import { edited, galleryRun, runText } from '../../support/gallery-run.ts';
 import { defectsOf, momentTimes, SIZES } from '../../support/scenes.ts';
 
 function look(run: Simulation, ms: number, standsAlone = false) {
-  const input = { ...sceneInputOf(run, passingWorld(run, Math.round(ms * 1000)), 'phases'), standsAlone };
+  const input = { ...sceneAt(run, passingWorld(run, Math.round(ms * 1000)), 'phases'), standsAlone };
   const story = storyOf(input, input.content.scene.phases ?? {});
   const picture = arrangeScene(atOnce(measureScene(run, 'phases')), SIZES.laptop)(input);
   return {

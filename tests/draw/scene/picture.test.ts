@@ -8,13 +8,12 @@ import { hueOf } from '../../../src/draw/colors.ts';
 import { PALETTE } from '../../../src/draw/palette.ts';
 import { drawScene } from '../../../src/draw/scene/elements/cards.ts';
 import { arrowAt, positionOf } from '../../../src/draw/scene/elements/travelling.ts';
-import { measureScene } from '../../../src/draw/scene/forms.ts';
-import { sceneInputOf } from '../../../src/draw/scene/input/scene-input.ts';
 import { arrange } from '../../../src/draw/scene/layout/arrange.ts';
 import { withLinks } from '../../../src/draw/scene/overlays/with-links.ts';
 import type { Shape } from '../../../src/draw/shapes.ts';
 import { FONTS, wrapped } from '../../../src/draw/text.ts';
 import { figureSvg } from '../../../src/media/picture-file.ts';
+import { measureScene, sceneAt } from '../../../src/tell/still-scene.ts';
 import { galleryRun, mended, runText } from '../../support/gallery-run.ts';
 import { SIZES } from '../../support/scenes.ts';
 
@@ -23,7 +22,7 @@ const words = (shapes: readonly Shape[] = []) =>
 
 function input(run: string | Simulation, ms: number) {
   const simulation = typeof run === 'string' ? galleryRun(run) : run;
-  const moment = sceneInputOf(simulation, passingWorld(simulation, ms * 1000));
+  const moment = sceneAt(simulation, passingWorld(simulation, ms * 1000));
   const picture = withLinks(drawScene(moment, arrange(atOnce(measureScene(simulation)), SIZES.laptop)), moment);
   const card = (id: string) => picture.cards.find(({ content }) => content.id === id);
   return { ...picture, card, says: (id: string) => words(card(id)?.shapes) };
@@ -179,7 +178,7 @@ describe('the scenes of the gallery', () => {
   it('chain: the pointers close the gap, and a tail that was taken out is said not to know it', () => {
     const run = galleryRun('chain/middle-fails');
     const pointers = (ms: number) =>
-      sceneInputOf(run, passingWorld(run, ms * 1000)).content.pointers.map(({ from, to }) => `${from}-${to}`);
+      sceneAt(run, passingWorld(run, ms * 1000)).content.pointers.map(({ from, to }) => `${from}-${to}`);
     expect([900, 1500].map(pointers)).toEqual([['S1-S2', 'S2-S3'], ['S1-S3']]);
     expect(input('chain/no-lease', 1500).says('S3')).toContain('taken out, and does not know it');
   });

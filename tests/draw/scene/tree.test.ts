@@ -3,16 +3,16 @@ import { atOnce } from '../../../src/core/base/at-once.ts';
 import { centreOf } from '../../../src/core/base/geometry.ts';
 import { passingWorld, runToEnd } from '../../../src/core/sim/engine/simulation.ts';
 import { checkScene } from '../../../src/draw/scene/check-scene.ts';
-import { arrangeScene, measureScene } from '../../../src/draw/scene/forms.ts';
-import { sceneInputOf } from '../../../src/draw/scene/input/scene-input.ts';
+import { arrangeScene } from '../../../src/draw/scene/forms.ts';
 import { cardName } from '../../../src/draw/scene/spoken.ts';
 import { pointOn } from '../../../src/draw/track.ts';
+import { measureScene, sceneAt } from '../../../src/tell/still-scene.ts';
 import { surfaceOf } from '../../../src/views/scene/surface.ts';
 import { galleryRun, runText } from '../../support/gallery-run.ts';
 import { defectsOf, SIZES } from '../../support/scenes.ts';
 
 function pictureOf(run, at, size = SIZES.laptop) {
-  const input = sceneInputOf(run, passingWorld(run, at));
+  const input = sceneAt(run, passingWorld(run, at));
   const picture = arrangeScene(atOnce(measureScene(run)), size)(input);
   return { ...picture, input, words: picture.labels.flatMap(({ text }) => text ?? []) };
 }

@@ -3,9 +3,8 @@ import { atOnce } from '../../../src/core/base/at-once.ts';
 import { centreOf } from '../../../src/core/base/geometry.ts';
 import { passingWorld } from '../../../src/core/sim/engine/simulation.ts';
 import { checkScene } from '../../../src/draw/scene/check-scene.ts';
-import { arrangeScene, measureScene } from '../../../src/draw/scene/forms.ts';
+import { arrangeScene } from '../../../src/draw/scene/forms.ts';
 import { contentOf } from '../../../src/draw/scene/input/content.ts';
-import { sceneInputOf } from '../../../src/draw/scene/input/scene-input.ts';
 import { largestIn } from '../../../src/draw/scene/needs/space-needs.ts';
 import { between, heightAt } from '../../../src/draw/scene/xy-chart/curves.ts';
 import { drawElement } from '../../../src/draw/scene/xy-chart/elements.ts';
@@ -13,6 +12,7 @@ import { extentsOf, linear, rangeOf, ticksOf } from '../../../src/draw/scene/xy-
 import { figureSvg } from '../../../src/media/picture-file.ts';
 import { keyMoment } from '../../../src/story/moments/moments.ts';
 import { outcomeOf } from '../../../src/story/outcome/outcome.ts';
+import { measureScene, sceneAt } from '../../../src/tell/still-scene.ts';
 import { surfaceOf } from '../../../src/views/scene/surface.ts';
 import { galleryRun, runText } from '../../support/gallery-run.ts';
 import { SIZES } from '../../support/scenes.ts';
@@ -58,7 +58,7 @@ it('a press on a plot means a time, and one on a tile its process', () => {
   const picture = arrangeScene(
     atOnce(measureScene(run, 'clocks')),
     SIZES.laptop,
-  )({ ...sceneInputOf(run, passingWorld(run, 0), 'clocks'), isInteractive: true });
+  )({ ...sceneAt(run, passingWorld(run, 0), 'clocks'), isInteractive: true });
   const surface = surfaceOf(picture, SIZES.laptop, () => 0, true);
   const tile = centreOf(picture.cards[0].box);
   expect(surface.timeAt(centreOf(picture.timeAxes[0].box))).toBe(5e6);
@@ -179,7 +179,7 @@ it.each([
   ['ntp processes=4 duration=1s\nset servers=3\n@200ms pause S4', 'exchange', 'Host 4 paused'],
 ])('an exported plot has no row of tiles, but names its faults: %s', (text, figure, label) => {
   const run = runText(text);
-  const input = sceneInputOf(run, passingWorld(run, 900_000), figure);
+  const input = sceneAt(run, passingWorld(run, 900_000), figure);
   const { cards, labels } = arrangeScene(atOnce(measureScene(run, figure)), SIZES.laptop)(input);
   expect(cards.map(({ content }) => content.id)).toEqual(input.content.scene.plots[0].lanes ?? []);
   expect(labels.map((one) => one.text).join(' ')).toContain(label);
@@ -189,7 +189,7 @@ it('lets each message of a plot be pressed, on its line and on its label', () =>
   const run = galleryRun('ntp/four-timestamps');
   const { at } = atOnce(keyMoment(run));
   const size = { width: 1000, height: 500 };
-  const input = { ...sceneInputOf(run, passingWorld(run, at), 'exchange'), isInteractive: true };
+  const input = { ...sceneAt(run, passingWorld(run, at), 'exchange'), isInteractive: true };
   const picture = arrangeScene(atOnce(measureScene(run, 'exchange')), size)(input);
   const surface = surfaceOf(picture, size, () => at, true);
   expect(picture.focus.map(({ from, to }) => `${from}-${to}`)).toEqual(['S2-S1', 'S1-S2']);

@@ -4,7 +4,7 @@ import { atOnce } from '../../../src/core/base/at-once.ts';
 import { explainRun } from '../../../src/node/api/explain.ts';
 import { trySettings } from '../../../src/store/foresight.ts';
 import { answerOf } from '../../../src/story/answer/answer.ts';
-import { shownSeverity } from '../../../src/story/map/trial.ts';
+import { shownSeverity } from '../../../src/story/map/trial-result.ts';
 import { outcomeOf } from '../../../src/story/outcome/outcome.ts';
 import { measureRun } from '../../../src/story/plot/measure-run.ts';
 import { readMetric } from '../../../src/story/plot/metric.ts';

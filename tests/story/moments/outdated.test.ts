@@ -1,15 +1,15 @@
 import { expect, it } from 'vitest';
 import { worldAt } from '../../../src/core/sim/engine/simulation.ts';
-import { sceneInputOf } from '../../../src/draw/scene/input/scene-input.ts';
 import { plainText, sentenceParts } from '../../../src/draw/sentence.ts';
 import { sentenceAt } from '../../../src/draw/sentence-at.ts';
 import { figureSvg } from '../../../src/media/picture-file.ts';
 import { moments } from '../../../src/story/moments/moments.ts';
+import { sceneAt } from '../../../src/tell/still-scene.ts';
 import { galleryRun } from '../../support/gallery-run.ts';
 
 const run = galleryRun('raft/old-leader-comes-back');
 const append = moments(run).find(({ text }) => text.startsWith('C1 has sent x=11 again. S3 appends x=11'));
-const arrowsAt = (at: number) => sceneInputOf(run, worldAt(run, at), undefined, append).focus;
+const arrowsAt = (at: number) => sceneAt(run, worldAt(run, at), undefined, append).focus;
 
 it('a moment has no date at its own time, and keeps its arrows while they travel', () => {
   expect(plainText(sentenceParts(run, worldAt(run, append.at), append))).toBe(append.text);

@@ -51,7 +51,7 @@ describe('the view of a run', () => {
     const [from, to] = [xOf(scaleNow(), original.at), xOf(scaleNow(), original.until)];
     for (const by of [40, 170, 333, -60]) {
       const next = draggedLine({ part: 'body', original, from, to, by, fine: false }, scaleNow(), 10_000_000);
-      session.edit(changeFault(0, next), 'move', false);
+      session.edit(changeFault(0, next), 'move', { settled: false });
       const [{ at, until }] = session.getState().simulation.scenario.faults;
       expect(Math.abs(xOf(scaleNow(), at) - from - by)).toBeLessThan(8);
       expect(until - at).toBe(300_000);
@@ -64,7 +64,7 @@ describe('the view of a run', () => {
     );
     const [fault] = session.getState().simulation.scenario.faults;
     const reachedWith = (at) => {
-      session.edit(changeFault(0, { ...fault, at, until: at + 300_000 }), 'move', false);
+      session.edit(changeFault(0, { ...fault, at, until: at + 300_000 }), 'move', { settled: false });
       return session.getState().simulation.reached;
     };
     expect(reachedWith(5_001_000)).toBe(Math.ceil(axis.folds.at(-1).from));

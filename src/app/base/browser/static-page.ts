@@ -5,6 +5,12 @@ export function shownStaticPage(): HTMLElement | null {
   return document.documentElement.hasAttribute('data-skips-page') ? null : document.getElementById('static-page');
 }
 
+/** For how long the static page has been on the screen, real ms; 0 if there is none. */
+export function staticPageAge(): number {
+  const [paint] = performance.getEntriesByName('first-contentful-paint');
+  return paint === undefined || shownStaticPage() === null ? 0 : performance.now() - paint.startTime;
+}
+
 /** The last press on the static figure. It may come before the lab has loaded. */
 export let earlyPress: { readonly process: string | null } | undefined;
 

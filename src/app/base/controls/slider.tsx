@@ -14,9 +14,11 @@ interface SliderProps {
   readonly onChange: (value: number) => void;
   /** Called when the pointer or key is released. */
   readonly onSettle?: (value: number) => void;
+  /** Called when the pointer or the focus arrives. */
+  readonly onTouch?: () => void;
 }
 
-export function Slider({ name, valueText, onChange, onSettle, ...input }: SliderProps) {
+export function Slider({ name, valueText, onChange, onSettle, onTouch, ...input }: SliderProps) {
   const pending = useRef<number | undefined>(undefined);
   const settle = () => {
     if (pending.current !== undefined) onSettle?.(pending.current);
@@ -33,6 +35,8 @@ export function Slider({ name, valueText, onChange, onSettle, ...input }: Slider
         pending.current = target.valueAsNumber;
         onChange(target.valueAsNumber);
       }}
+      onPointerEnter={onTouch}
+      onFocus={onTouch}
       onPointerUp={settle}
       onKeyUp={settle}
       onBlur={settle}

@@ -5,17 +5,17 @@ import { printText } from '../../../core/scenario/text/print.ts';
 import { asMeant } from '../../../core/sim/define/runs.ts';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
 import type { GalleryRun } from '../../../core/sim/protocol/presentation.ts';
+import { galleryRunOf } from '../../../story/origin.ts';
 
 /** Its lines may be plain, or as they are meant. undefined: the run is edited, or not from the gallery. */
 export function sameGalleryRun({
   scenario,
   protocol,
 }: Pick<Simulation, 'scenario' | 'protocol'>): GalleryRun | undefined {
-  const title = `title ${JSON.stringify(scenario.title)}`;
+  const run = galleryRunOf({ scenario, protocol });
   const isSame = (text: string) => {
     const read = parseExactText(text, () => protocol);
     return read.ok && printText(read.value, protocol) === printText(scenario, protocol);
   };
-  // Filter by title first: parsing every run would block the page.
-  return protocol.gallery.find((run) => run.text.includes(title) && [asMeant(run), run.text].some(isSame));
+  return run && [asMeant(run), run.text].some(isSame) ? run : undefined;
 }

@@ -3,7 +3,7 @@
 import type { Scenario, TrueTime } from '../../../core/model/scenario.ts';
 import { encodeLink, encodeSealedLink, fitsInLink } from '../../../core/scenario/link/link.ts';
 import type { LinkView } from '../../../core/scenario/link/link-view.ts';
-import { hasSameText } from '../../../store/lineage.ts';
+import { hasSameText } from '../../../core/scenario/same-text.ts';
 import { DIAGRAM_FIGURE } from '../../../story/figure-titles.ts';
 import { PLOT_FIGURE } from '../../../story/map/map-figure.ts';
 import { currentHash } from '../../base/browser/page-address.ts';

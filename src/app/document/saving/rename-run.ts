@@ -4,7 +4,8 @@ import { rename } from '#strings/notices.ts';
 import { MAX_TITLE_LENGTH } from '../../../core/scenario/limits.ts';
 import { printText } from '../../../core/scenario/text/print.ts';
 import { protocolOf } from '../../../protocols/loading.ts';
-import { setTitle } from '../../../store/edits.ts';
+import { editTitle } from '../../../store/name-edits.ts';
+import { renamed } from '../../../story/origin.ts';
 import { getOpen } from '../open/open.ts';
 import { session } from '../session/session.ts';
 import { keepRuns } from './autosave.ts';
@@ -14,7 +15,7 @@ import { findRun, keepRun } from './runs-database.ts';
 export async function renameRun(id: string, wanted: string): Promise<void> {
   const title = wanted.slice(0, MAX_TITLE_LENGTH);
   if (id === getOpen().savedId) {
-    session.edit(setTitle(title), rename);
+    editTitle(session, title, rename);
     return keepRuns();
   }
   const run = await findRun(id);
@@ -22,6 +23,9 @@ export async function renameRun(id: string, wanted: string): Promise<void> {
   const read = await readRun(run);
   const protocol = read.ok ? protocolOf(read.value) : undefined;
   // Leave the text unchanged if it does not parse.
-  const text = read.ok && protocol !== undefined ? printText({ ...read.value, title }, protocol) : run.text;
+  const text =
+    read.ok && protocol !== undefined
+      ? printText(renamed({ scenario: read.value, protocol }, title), protocol)
+      : run.text;
   await keepRun({ ...run, title, text }, run.revision);
 }

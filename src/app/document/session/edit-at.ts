@@ -11,8 +11,6 @@ import type { Edit } from '../../../store/edits.ts';
 import { mainEventAt, stageNewLines } from '../../../store/stage-edit.ts';
 import { session } from './session.ts';
 
-const PRESSED = { isPressed: true } as const;
-
 /**
  * The time at which an edit at the playhead takes effect, in µs. During a drag it uses the run from before the drag.
  */
@@ -29,7 +27,10 @@ export function now(): TrueTime {
 export function editAt(at: TrueTime, edit: Edit, label: string, settled = true): void {
   const last = at - STEP;
   const isMove = at === now() && holdAt(session.getState().simulation.scenario, last) !== undefined;
-  session.edit(isMove ? (scenario) => edit(withRoomForMove(scenario, last, at)) : edit, label, settled, PRESSED);
+  session.edit(isMove ? (scenario) => edit(withRoomForMove(scenario, last, at)) : edit, label, {
+    settled,
+    isPressed: true,
+  });
   const ahead = at - session.getState().cursor;
   if (ahead > 0 && ahead <= 1000) session.seek(at);
 }
@@ -49,6 +50,6 @@ export function stageAt(at: TrueTime, edit: Edit, label: string, event?: EventId
   const next =
     isFree && stageNewLines(run, edit(run.scenario), { event: event ?? mainEventAt(run, instant), isNew, endsAt: at });
   if (!next) return editAt(at, edit, label);
-  session.editTo(next, label, PRESSED);
+  session.edit(() => next.scenario, label, { known: next, isPressed: true });
   if (next.reached > cursor && next.reached - cursor <= 1000) session.seek(next.reached);
 }

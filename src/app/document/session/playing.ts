@@ -5,6 +5,7 @@ import type { Micros, TrueTime } from '../../../core/model/scenario.ts';
 import { schedule } from '../../../scheduling/scheduler.ts';
 import { seekKeyMoment, seekMoment, stepMoment } from '../../../store/stepping.ts';
 import type { TimeSpan } from '../../../story/view/time-span.ts';
+import { staticPageAge } from '../../base/browser/static-page.ts';
 import { noteInput } from './input-notes.ts';
 import { session } from './session.ts';
 import { useUi } from './ui.ts';
@@ -15,6 +16,7 @@ export function allowsMotion(): boolean {
 
 /** Plays the run that was just opened. With reduced motion it shows the key moment, in a timeline `shows` wide. */
 export function startRun(shows?: Micros): void {
+  session.setState({ readMs: staticPageAge() });
   if (allowsMotion()) playOn();
   else goToKeyMoment(shows);
 }
@@ -24,7 +26,7 @@ export function goToKeyMoment(shows?: Micros, keyAt?: TrueTime): void {
   void schedule(seekKeyMoment(session, shows, keyAt), { priority: 'high' });
 }
 
-/** Waits briefly so that the sentence can be read, and then plays. A presentation waits for Next, as does reduced motion. */
+/** Leaves time to read the sentence, and then plays. A presentation waits for Next, as does reduced motion. */
 export function playOn(): void {
   if (allowsMotion() && !useUi.getState().isStepwise)
     session.setState({ playing: true, goal: undefined, isResting: true });

@@ -3,22 +3,24 @@
 import { useEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import * as strings from '#strings/compare.ts';
-import { worldAt } from '../../../core/sim/engine/simulation.ts';
+import type { Pieces } from '../../../core/base/pieces.ts';
+import { type Simulation, worldAt } from '../../../core/sim/engine/simulation.ts';
 import { sourceOf } from '../../../core/sim/staging/written.ts';
 import { plainText, sentenceParts } from '../../../draw/sentence.ts';
 import { useTask } from '../../../scheduling/use-task.ts';
 import { playheadOf } from '../../../store/playhead.ts';
 import { type SideBySideStore, type SideName, seek } from '../../../store/side-by-side.ts';
 import { figureTitles, isScene } from '../../../story/figure-titles.ts';
-import { shownMoment } from '../../../story/moments/moments.ts';
+import { isAtEnd, momentShownAt } from '../../../story/moments/shown-moment.ts';
 import type { Selection } from '../../../story/view/selection.ts';
 import type { TimeSpan } from '../../../story/view/time-span.ts';
 import { type FoldedAxis, isWholeAxis } from '../../../story/view/view.ts';
-import { AnySceneView } from '../../../views/scene/any-scene-view.tsx';
+import { type Ending, tellRun } from '../../../tell/tell-run.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { usePrefersReducedMotion } from '../../base/browser/use-reduced-motion.ts';
 import { FailureBoundary } from '../../base/controls/failure-boundary.tsx';
 import { RunPair } from '../../player/picture/run-pair.tsx';
+import { RunScene } from '../../player/picture/run-scene.tsx';
 import { StillTimeline, useFolded } from '../../player/picture/still-timeline.tsx';
 import { RUN_NAMES, useSnapshot } from '../../tools/compare/compare.ts';
 import styles from './compare-page.module.css';
@@ -75,7 +77,10 @@ function useSide(store: SideBySideStore, side: SideName) {
 
 function Scene({ side, simulation, cursor, ...props }: ReturnType<typeof useSide>) {
   const world = useMemo(() => worldAt(simulation, cursor), [simulation, cursor]);
-  const moment = useTask(world, () => shownMoment(simulation, cursor))?.value;
+  const told = useTask(isAtEnd(simulation, cursor) ? simulation : undefined, tellEnding, { priority: 'low' });
+  const ending = told?.input === simulation ? told.value : undefined;
+  const input = useMemo(() => ({ world, ending }), [world, ending]);
+  const moment = useTask(input, () => momentShownAt(simulation, cursor, ending?.outcome))?.value;
   const reducedMotion = usePrefersReducedMotion();
   const figure = figureTitles(simulation.protocol).find(({ id }) => isScene(simulation.protocol, id))?.id;
   const name = strings.stageOfTheRun(RUN_NAMES[side]);
@@ -83,15 +88,19 @@ function Scene({ side, simulation, cursor, ...props }: ReturnType<typeof useSide
     <>
       <p className={styles.sentence}>{plainText(sentenceParts(simulation, world, moment, figure))}</p>
       <div className={styles.stage}>
-        <AnySceneView
+        <RunScene
           {...props}
-          {...{ name, simulation, world, figure, reducedMotion }}
+          {...{ name, simulation, world, figure, ending, reducedMotion }}
           onOpen={noop}
           onCutAcross={noop}
         />
       </div>
     </>
   );
+}
+
+function* tellEnding(run: Simulation | undefined): Pieces<Ending | undefined> {
+  return run && (yield* tellRun(run, { ending: true })).ending;
 }
 
 function noop(): void {}

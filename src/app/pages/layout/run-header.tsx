@@ -4,7 +4,7 @@ import { Redo2, Share2, Undo2 } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
 import { rename } from '#strings/notices.ts';
 import * as strings from '#strings/shell.ts';
-import { setTitle } from '../../../store/edits.ts';
+import { editTitle } from '../../../store/name-edits.ts';
 import { shownTitle } from '../../../story/title.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { showsRun, useOpen } from '../../document/open/open.ts';
@@ -72,7 +72,7 @@ function Step({ name, title, Icon, onClick }: StepProps) {
 
 function Title({ title }: { readonly title: string }) {
   const [text, setText] = useState(title);
-  const settle = () => text !== title && session.edit(setTitle(text), rename);
+  const settle = () => text !== title && editTitle(session, text, rename);
   useSaveOnLeave(settle);
   return (
     <input

@@ -1,14 +1,9 @@
 import { useEffect } from 'react';
-import { prepareAnswer } from '../../player/background/use-answer.ts';
 import { TargetPopover } from '../../player/popover/target-popover.tsx';
 import { StartButton } from '../../tools/goals/start-button.tsx';
 
 export function RunPopover() {
-  useEffect(() => {
-    const controller = new AbortController();
-    // Time stands still while the menu is open. A failure is left to the edit, which needs the same files.
-    void Promise.allSettled([prepareAnswer(controller.signal), import('../../player/effects/after-edit.ts')]);
-    return () => controller.abort();
-  }, []);
+  // Most presses here are edits. A failure is left to the edit, which needs the same file.
+  useEffect(() => void import('../../player/effects/after-edit.ts').catch(() => {}), []);
   return <TargetPopover forServer={<StartButton />} />;
 }

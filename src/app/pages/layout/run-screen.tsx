@@ -3,7 +3,7 @@
  * lesson and the workbench differ only in the top of the column, and in what follows the first screen.
  */
 
-import { type ComponentProps, type CSSProperties, type ReactNode, useEffect, useState } from 'react';
+import { type ComponentProps, type CSSProperties, type ReactNode, useState } from 'react';
 import { presentation } from '#strings/shell.ts';
 import * as strings from '#strings/workbench.ts';
 import { oldRunOf } from '../../../store/what-if.ts';
@@ -12,7 +12,7 @@ import { EMBEDDED } from '../../base/browser/embed.ts';
 import { FailureBoundary } from '../../base/controls/failure-boundary.tsx';
 import { useOpen } from '../../document/open/open.ts';
 import { stopPresenting } from '../../document/open/presenting.ts';
-import { session, useSession } from '../../document/session/session.ts';
+import { useSession } from '../../document/session/session.ts';
 import { useUi } from '../../document/session/ui.ts';
 import { Divider } from '../../player/frame/divider.tsx';
 import { Player, type PlayerProps } from '../../player/frame/player.tsx';
@@ -29,9 +29,6 @@ export const Presenter = lazy(async () => (await import('../../tools/present/pre
 
 /** The column's share of the width: with the editor, and with any other tab of the inspector. */
 const SHARES = { code: 0.56, inspector: 0.36 };
-
-/** How long the session must stand still. On two cores, a worker that starts takes frames from a run or a drag. */
-const REST_MS = 2000;
 
 interface RunScreenProps extends ColumnProps {
   /** With the notes and bars between it and the player. */
@@ -51,7 +48,6 @@ export function RunScreen({ header, main, player, children, ...column }: RunScre
   const offersRuns = useSession((state) => state.reference !== undefined && !oldRunOf(state));
   const notKept = useUi((state) => state.notKept);
   const isPresenting = useOpen((state) => state.isPresenting);
-  useEffect(warmUpAtRest, []);
   if (isPresenting && isOpen && !EMBEDDED)
     return (
       <FailureBoundary what={presentation} onFail={stopPresenting}>
@@ -95,22 +91,4 @@ export function RunScreen({ header, main, player, children, ...column }: RunScre
       />
     </>
   );
-}
-
-/** Returns a cancellation. A failure is left to the map, which needs the same files. */
-function warmUpAtRest(): () => void {
-  const controller = new AbortController();
-  let before = session.getState();
-  const timer = setInterval(() => {
-    const now = session.getState();
-    if (now === before && !now.playing) {
-      clearInterval(timer);
-      import('../../player/map/warm-up.ts').then(({ warmUp }) => warmUp(controller.signal)).catch(() => {});
-    }
-    before = now;
-  }, REST_MS);
-  return () => {
-    clearInterval(timer);
-    controller.abort();
-  };
 }

@@ -1,6 +1,6 @@
 /** Plays the run of the front page, a topic or a famous failure. */
 import { useEffectEvent, useLayoutEffect } from 'react';
-import { hasSameText } from '../../../store/lineage.ts';
+import { hasSameText } from '../../../core/scenario/same-text.ts';
 import { playOnPage } from '../../document/navigation/play-on-page.ts';
 import { currentPage, type PageRun, useOpen, usePage } from '../../document/open/open.ts';
 import { useSession } from '../../document/session/session.ts';

@@ -2,7 +2,6 @@
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
 import { schedule } from '../../../scheduling/scheduler.ts';
 import { type CallWorker, connectWorker } from '../../../scheduling/worker.ts';
-import { toEnd } from '../../../store/advance.ts';
 import { catalog } from '../../../strings/catalog.ts';
 import { startWorker } from '../../base/workers/start-worker.ts';
 import type { PartialAnswer } from './answer-questions.ts';
@@ -48,8 +47,7 @@ export async function ask<Name extends Question>(
   }
   signal.throwIfAborted();
   const { QUESTIONS } = await import('./questions.ts');
-  const whole = name === 'answer' ? await schedule(toEnd(run), { signal }) : run;
-  return schedule(QUESTIONS[name](whole, input, onPartial), { signal });
+  return schedule(QUESTIONS[name](run, input, onPartial), { signal });
 }
 
 /** The worker answers with `QUESTIONS[name]`, which gives the casts their type. */

@@ -3,13 +3,11 @@
 import type { Pieces } from '../../../core/base/pieces.ts';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
 import { outcomeAfter, tryMoves, trySettings } from '../../../store/foresight.ts';
-import { answerToEdit } from '../../../story/answer/answer.ts';
 import { clockAdvice } from '../../../story/clocks/clock-advice.ts';
 import { mapRow } from '../../../story/map/fault-map.ts';
 import { measureRuns } from '../../../story/plot/measure-run.ts';
 
 const ANSWERS = {
-  answer: answerToEdit,
   mapRow,
   moves: tryMoves,
   settings: trySettings,

@@ -1,13 +1,14 @@
 /** One setting in a row: its name, and a switch, a menu or a slider. The run is recomputed during a drag. */
+
 import { Switch } from 'radix-ui';
-import { useId, useState } from 'react';
+import { useId, useReducer } from 'react';
 import * as strings from '#strings/topic-controls.ts';
 import { classes } from '../../../views/ui/classes.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { extra } from '../../../views/ui/lazy.tsx';
 import { Slider } from '../../base/controls/slider.tsx';
 import { playOn } from '../../document/session/playing.ts';
-import { session, useSession } from '../../document/session/session.ts';
+import { session } from '../../document/session/session.ts';
 import { useSeesAhead } from '../background/use-sees-ahead.ts';
 import styles from './controls.module.css';
 import type { ShownSetting, ShownSlider } from './setting-view.ts';
@@ -56,7 +57,7 @@ export function SettingRow({ setting }: { readonly setting: ShownSetting }) {
 function change(setting: ShownSetting, value: number, isSettled = true): void {
   const text = setting.kind === 'slider' ? setting.textOf(value) : (setting.choices[value] ?? '');
   const label = strings.setTo(setting.title, text);
-  if (setting.kind !== 'runs') return session.edit(setting.set(value), label, isSettled);
+  if (setting.kind !== 'runs') return session.edit(setting.set(value), label, { settled: isSettled });
   const { scenario, protocol } = session.getState().simulation;
   session.seek(0);
   session.replace(setting.set(value)(scenario), protocol, label);
@@ -68,8 +69,8 @@ function SettingSlider({ id, setting }: { readonly id: string; readonly setting:
   // It includes a value that was typed outside the usual range.
   const scale = { min: Math.min(range.from, value), max: Math.max(range.to, value), step: range.step };
   const text = varies ? strings.varies : textOf(value);
-  const hasRested = useHasRested();
-  const seesAhead = useSeesAhead() && hasRested && obstacle === undefined;
+  const [touches, touch] = useReducer((count: number) => count + 1, 0);
+  const seesAhead = useSeesAhead() && touches > 0 && obstacle === undefined;
   return (
     <>
       <Slider
@@ -80,21 +81,14 @@ function SettingSlider({ id, setting }: { readonly id: string; readonly setting:
         valueText={text}
         disabled={obstacle !== undefined}
         onChange={(next) => change(setting, next, false)}
+        onTouch={touch}
         onSettle={(next) => change(setting, next)}
       />
       <span className={styles.value} aria-hidden="true">
         {text}
       </span>
       {option && <span className={styles.room} />}
-      {option && seesAhead && <DialAhead option={option} {...scale} textOf={textOf} />}
+      {option && seesAhead && <DialAhead option={option} {...scale} textOf={textOf} touches={touches} />}
     </>
   );
-}
-
-/** Whether the drawn run has stood still once. On two cores, starting a worker earlier would make it stutter. */
-function useHasRested(): boolean {
-  const [hasRested, setHasRested] = useState(false);
-  const rests = useSession(({ chapter, playing, isResting }) => chapter !== undefined && (!playing || isResting));
-  if (rests && !hasRested) setHasRested(true);
-  return hasRested;
 }

@@ -54,7 +54,7 @@ export function afterEdit({ before, after, pressedAt }: LastEdit): void {
 /** Makes a run longer at its end, and plays on. */
 export function goOn(): void {
   const { duration } = session.getState().simulation.scenario;
-  session.editExactly((scenario) => afterGoOn(scenario, !isInTask()), strings.moreTime);
+  session.edit((scenario) => afterGoOn(scenario, !isInTask()), strings.moreTime, { isExact: true });
   const end = session.getState().simulation.scenario.duration;
   if (allowsMotion() && end > duration) session.play(true);
   else session.seek(end);

@@ -4,20 +4,22 @@ import { type ReactNode, useMemo } from 'react';
 import { isSame } from '../../../core/base/is-same.ts';
 import { joined } from '../../../core/base/words.ts';
 import type { TrueTime } from '../../../core/model/scenario.ts';
+import type { Simulation } from '../../../core/sim/engine/simulation.ts';
 import { chapterOf } from '../../../store/chapter.ts';
+import type { Answer } from '../../../story/answer/answer.ts';
 import { isWorse } from '../../../story/effects/difference.ts';
 import { withNames } from '../../../story/names.ts';
 import { ClipEffects, SnapTimes, WhileDragged } from '../../../views/timeline/fault-track/clip-effect.ts';
 import { extra } from '../../../views/ui/lazy.tsx';
 import { session } from '../../document/session/session.ts';
-import { type ShownAnswer, useAnswer } from '../background/use-answer.ts';
+import { useAnswer } from '../../document/session/told.ts';
 import { useSeesAhead } from '../background/use-sees-ahead.ts';
 
 const TrackAhead = extra(async () => (await import('../map/track-ahead.tsx')).TrackAhead);
 
 export function WithClipEffects({ children }: { readonly children: ReactNode }) {
   const answer = useAnswer();
-  const value = useMemo(() => answer && ofClips(answer), [answer]);
+  const value = useMemo(() => answer && ofClips(session.getState().simulation, answer), [answer]);
   return (
     <ClipEffects value={value}>
       <WhileDragged value={useSeesAhead() ? TrackAhead : undefined}>
@@ -28,7 +30,7 @@ export function WithClipEffects({ children }: { readonly children: ReactNode }) 
 }
 
 /** Only the fault that was compared has a verdict. Where moments tell what it did, "no harm" would say too little. */
-function ofClips({ run, effect }: ShownAnswer) {
+function ofClips(run: Simulation, { effect }: Answer) {
   return run.scenario.faults.map((_, index) => {
     if (effect === undefined || !isSame(effect.faults, [index])) return undefined;
     const { isStory, difference, verdict, text, moments } = effect;

@@ -7,8 +7,8 @@ import { lazy } from '../../../views/ui/lazy.tsx';
 import { FailureBoundary } from '../../base/controls/failure-boundary.tsx';
 import { useOpen } from '../../document/open/open.ts';
 import { useSession } from '../../document/session/session.ts';
+import { useHasAnswer } from '../../document/session/told.ts';
 import { closePath } from '../../document/session/ui.ts';
-import { useHasAnswer } from '../background/use-answer.ts';
 import { useIsOutcomeTold } from './told-outcome.ts';
 import { useUnsent } from './use-unsent.ts';
 

@@ -11,10 +11,10 @@ import type { Effect } from '../../../story/answer/effect.ts';
 import { session, useSession } from '../../document/session/session.ts';
 import { closePath, useUi } from '../../document/session/ui.ts';
 import { useNames } from '../../document/session/use-names.ts';
-import { useEffectOf } from '../background/use-answer.ts';
 import { revealPicture } from '../picture/reveal-aside.ts';
 import { Unbroken } from '../picture/unbroken.tsx';
 import styles from './effects.module.css';
+import { useEffectOf } from './use-effect-of.ts';
 
 interface EffectTextProps {
   readonly effect: Effect;

@@ -35,7 +35,10 @@ function SinceMount({ to }: UndoChangesProps) {
     session.select(undefined);
     const { marks } = session.getState().simulation.scenario;
     const [restored] = rewind(original, { ...without(original.scenario, 'marks'), ...(marks && { marks }) });
-    session.revise(marks === original.scenario.marks ? original : restored, strings.undoMyChanges, lineage);
+    session.revise(marks === original.scenario.marks ? original : restored, strings.undoMyChanges, {
+      lineage,
+      isReplaced: true,
+    });
   };
   return isChanged ? <UndoButton onClick={restore} /> : null;
 }

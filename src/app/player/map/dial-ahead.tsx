@@ -11,7 +11,7 @@ import type { Settings } from '../../../store/foresight.ts';
 import { setOption } from '../../../store/option-edits.ts';
 import { DIFFERENCES, isWorse } from '../../../story/effects/difference.ts';
 import { SEVERITY_WORDS, type Span, spansOf } from '../../../story/map/spans.ts';
-import { looksAlike } from '../../../story/map/trial.ts';
+import { looksAlike } from '../../../story/map/trial-result.ts';
 import { useScenario, useSession } from '../../document/session/session.ts';
 import { answersTo } from '../background/answers-to.ts';
 import { isShortRun } from '../background/short-run.ts';
@@ -23,16 +23,18 @@ export interface DialAheadProps {
   readonly max: number;
   readonly step: number;
   readonly textOf: (value: number) => string;
+  /** How often the slider has been touched. After another edit, its colours wait for the next touch. */
+  readonly touches: number;
 }
 
-/** The run and its effects come first. */
-const DELAY_MS = 400;
+/** A pointer that only passes starts nothing. */
+const DELAY_MS = 150;
 /** A typed value can stretch a slider to any number of steps. It then has no colours. */
 const MAX_STEPS = 5000;
 
 const samplesOf = answersTo('settings', DELAY_MS);
 
-export function DialAhead({ option, min, max, step, textOf }: DialAheadProps) {
+export function DialAhead({ option, min, max, step, textOf, touches }: DialAheadProps) {
   const { id, fallback } = option;
   const scenario = useScenario();
   const others = useMemo(() => othersOf(scenario, option), [option, scenario]);
@@ -42,8 +44,10 @@ export function DialAhead({ option, min, max, step, textOf }: DialAheadProps) {
     const place = (_: unknown, index: number) => ({ from: min + index * step, to: min + (index + 1) * step });
     return length > 1 && length <= MAX_STEPS ? { id, fallback, places: Array.from({ length }, place) } : undefined;
   }, [others, id, fallback, min, max, step]);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: as they were at the last touch
+  const touchedWith = useMemo(() => others, [touches]);
   const isShort = useSession((state) => isShortRun(state.dragBase ?? state.simulation));
-  const samples = useDerived(isShort ? settings && samplesOf(settings) : undefined);
+  const samples = useDerived(isShort && touchedWith === others ? settings && samplesOf(settings) : undefined);
   const isOutdated = useSession(
     ({ dragBase, simulation }) => dragBase !== undefined && othersOf(simulation.scenario, option) !== others,
   );

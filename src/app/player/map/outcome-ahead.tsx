@@ -3,11 +3,10 @@
 import * as strings from '#strings/inspector.ts';
 import { sourceOf } from '../../../core/sim/staging/written.ts';
 import { useDerived } from '../../../scheduling/derived.ts';
-import { useTask } from '../../../scheduling/use-task.ts';
 import { withNames } from '../../../story/names.ts';
-import { findOutcome } from '../../../story/outcome/outcome.ts';
 import { useGrown } from '../../../views/ui/use-grown.ts';
 import { useSession } from '../../document/session/session.ts';
+import { useEnding } from '../../document/session/told.ts';
 import { answersTo } from '../background/answers-to.ts';
 import styles from './outcome.module.css';
 
@@ -19,7 +18,8 @@ const outcomeOf = answersTo('outcome', REST_MS);
 /** Until the answer for the present place is there, the last one stays, without its colour. */
 export function OutcomeAhead() {
   const base = useSession(({ dragBase, simulation }) => dragBase ?? simulation);
-  const first = useTask(base, findOutcome)?.value;
+  const told = useEnding(base)?.outcome;
+  const first = useGrown<typeof told>((last) => told ?? last);
   const current = useDerived(outcomeOf(useSession(({ simulation }) => sourceOf(simulation.scenario))));
   const outcome = useGrown<typeof current>((last) => current ?? last) ?? first;
   if (outcome === undefined) return null;

@@ -77,7 +77,7 @@ function useSessionMap(fault: MapFault, isShown: boolean): RunMap | undefined {
 /** The run keeps its duration, so it is the very run that the map has tried. */
 function play(fault: Fault): void {
   const { simulation, opening } = session.getState();
-  session.editExactly((scenario) => withFault(scenario, fault), titleOf(simulation, fault));
+  session.edit((scenario) => withFault(scenario, fault), titleOf(simulation, fault), { isExact: true });
   useWatched.setState({ pressed: { opening, index: simulation.scenario.faults.length } });
   session.seek(fault.at);
   playOn();

@@ -8,7 +8,7 @@ import { xOf } from '../../../draw/timeline/axes/scale.ts';
 import { useDerived } from '../../../scheduling/derived.ts';
 import type { Moves } from '../../../store/foresight.ts';
 import { SEVERITY_WORDS, spansOf } from '../../../story/map/spans.ts';
-import { looksAlike } from '../../../story/map/trial.ts';
+import { looksAlike } from '../../../story/map/trial-result.ts';
 import type { TrackAheadProps } from '../../../views/timeline/fault-track/clip-effect.ts';
 import { draggedLine } from '../../../views/timeline/fault-track/fault-moves.ts';
 import { session } from '../../document/session/session.ts';

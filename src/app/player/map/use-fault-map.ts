@@ -5,8 +5,9 @@ import type { Simulation } from '../../../core/sim/engine/simulation.ts';
 import { derived, type Job, useDerived } from '../../../scheduling/derived.ts';
 import { throttleToFrames } from '../../../scheduling/frame-loop.ts';
 import { schedule } from '../../../scheduling/scheduler.ts';
-import { type FaultMap, keepMap, knownMap, type MapRow } from '../../../story/map/fault-map.ts';
+import { keepMap, knownMap } from '../../../story/map/fault-map.ts';
 import type { MapFault } from '../../../story/map/map-figure.ts';
+import type { FaultMap, MapRow } from '../../../story/map/map-rows.ts';
 import { planMap } from '../../../story/map/plan.ts';
 import { ask } from '../background/ask.ts';
 

@@ -15,7 +15,7 @@ import {
   placedMarks,
 } from '../../../story/marks/placed-marks.ts';
 import type { Moment } from '../../../story/moments/moment-type.ts';
-import { shownMoment } from '../../../story/moments/moments.ts';
+import { shownMoment } from '../../../tell/moment-at.ts';
 import { session } from '../../document/session/session.ts';
 
 /** undefined: the start of the run, before its first sentence. */

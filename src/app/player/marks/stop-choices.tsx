@@ -8,8 +8,9 @@ import type { TrueTime } from '../../../core/model/scenario.ts';
 import type { Simulation } from '../../../core/sim/engine/handle.ts';
 import { placedMarks } from '../../../story/marks/placed-marks.ts';
 import { routineMoment } from '../../../story/moments/moment.ts';
-import { chapterAt, readChapter, sentencesIn, shownMoment } from '../../../story/moments/moments.ts';
+import { chapterAt, readChapter, sentencesIn } from '../../../story/moments/moments.ts';
 import { withNames } from '../../../story/names.ts';
+import { shownMoment } from '../../../tell/moment-at.ts';
 import { type Check, CheckList } from './check-list.tsx';
 import { setOnlyMarked, setStop } from './mark-actions.ts';
 

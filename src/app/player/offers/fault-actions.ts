@@ -39,12 +39,12 @@ export function moveFault(index: number, fault: Fault, settled: boolean): void {
   const label = strings.move(titleOf(simulation, fault));
   const isMoved = settled && recording === undefined && dragBase.scenario.faults[index]?.at !== fault.at;
   const next = isMoved && aimedAt(fault) === undefined && stageMovedFault(simulation, index, fault);
-  if (next) session.editTo(next, label);
-  else session.edit(edit, label, settled);
+  if (next) session.edit(() => next.scenario, label, { known: next });
+  else session.edit(edit, label, { settled });
 }
 
 export function moveGst(at: number, settled: boolean): void {
-  session.edit(setModel({ gst: at }), strings.gstAt((at / 1_000_000).toFixed(3)), settled);
+  session.edit(setModel({ gst: at }), strings.gstAt((at / 1_000_000).toFixed(3)), { settled });
 }
 
 export function dropFault(index: number): void {

@@ -28,7 +28,7 @@ export function moveRequest(entry: number, at: TrueTime, settled: boolean): void
   if (request === undefined) return;
   const drawn = drawnRequest(dragBase, request);
   const next = timesOf(drawn)[0] === at ? request : startingAt(drawn, at);
-  session.edit(changeRequest(entry, next), strings.move(requestLabel(dragBase, request)), settled);
+  session.edit(changeRequest(entry, next), strings.move(requestLabel(dragBase, request)), { settled });
 }
 
 export function dropRequest(entry: number): void {

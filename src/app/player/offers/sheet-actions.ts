@@ -29,7 +29,7 @@ export function draw(change: Redrawing): void {
   session.setState({ isAxisKept: true, selection: undefined, comparing: undefined, hover: undefined });
   const window = shownWindow(state);
   session.setWindow(window);
-  session.editExactly(() => scenario, labelOf(run, change));
+  session.edit(() => scenario, labelOf(run, change), { isExact: true });
   if (stroke === undefined || isSameScenario(session.getState().simulation.scenario, run.scenario)) return;
   // The sentence tells what was drawn. A notice would cover the last lane.
   session.setState({ notice: undefined });

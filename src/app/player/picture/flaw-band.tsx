@@ -2,18 +2,13 @@
 
 import { Fragment } from 'react';
 import * as strings from '#strings/claims.ts';
-import type { Simulation } from '../../../core/sim/engine/simulation.ts';
-import { derived, type Job, useDerived } from '../../../scheduling/derived.ts';
-import { schedule } from '../../../scheduling/scheduler.ts';
 import { groupedDepartures } from '../../../story/departures.ts';
-import { type FlawPlace, findFlawPlace, tellFlawPlace } from '../../../story/flaw-place.ts';
+import { tellFlawPlace } from '../../../story/flaw-place.ts';
 import { langOf } from '../../../views/ui/english-only.tsx';
 import { useScenario, useSession } from '../../document/session/session.ts';
 import { useUi } from '../../document/session/ui.ts';
 import styles from './flaw-band.module.css';
-import { showFlawPlace, useFlawPlace, useRunToSearch, useUnveiled } from './use-flaw-place.ts';
-
-const flawPlaceOf = derived((job: Job<FlawPlace | undefined>, run: Simulation) => schedule(findFlawPlace(run), job));
+import { showFlawPlace, useFlawPlace, useRunToSearch } from './use-flaw-place.ts';
 
 export function FlawBand() {
   const scenario = useScenario();
@@ -21,8 +16,7 @@ export function FlawBand() {
   // The rule could be the answer to a question.
   const isAsked = useUi(({ hidesNotes }) => hidesNotes);
   const run = useRunToSearch();
-  const place = useUnveiled(useDerived(run && flawPlaceOf(run)));
-  const isShown = useFlawPlace() !== undefined;
+  const place = useFlawPlace();
   const rules = groupedDepartures({ protocol, scenario });
   if (rules.length === 0 || isAsked) return null;
   return (
@@ -34,12 +28,12 @@ export function FlawBand() {
           </Fragment>
         ))}
       </p>
-      <span className={styles.sign} data-shown={isShown} aria-hidden="true" />
+      <span className={styles.sign} data-shown={place !== undefined} aria-hidden="true" />
       <button
         type="button"
-        disabled={!place}
+        disabled={!run}
         title={place && tellFlawPlace({ protocol, scenario }, place)}
-        onClick={() => place && showFlawPlace(place)}
+        onClick={() => run && showFlawPlace(run)}
       >
         {strings.showWhere}
       </button>

@@ -1,26 +1,35 @@
 /** A read-only figure of a run, for use outside the workbench. */
-import type { ComponentProps, ComponentType } from 'react';
+
+import type { ComponentType } from 'react';
 import type { TrueTime } from '../../../core/model/scenario.ts';
 import { type Simulation, worldAt } from '../../../core/sim/engine/simulation.ts';
 import type { ProtocolDefinition } from '../../../core/sim/protocol.ts';
 import { DIAGRAM_FIGURE, figureNamed, figureTitles, isScene } from '../../../story/figure-titles.ts';
+import type { Ending } from '../../../tell/tell-run.ts';
 import type { FigureProps } from '../../../views/figure.ts';
-import { AnySceneView } from '../../../views/scene/any-scene-view.tsx';
 import { StatechartFigure } from '../../../views/statechart/statechart-figure.tsx';
 import { loadFigure } from './load-figure.tsx';
+import { RunScene, type RunSceneProps } from './run-scene.tsx';
 import { StillTimeline, useFolded } from './still-timeline.tsx';
 
 /** With a `playhead`, messages move. */
-export interface RunFigureProps
-  extends FigureProps,
-    Pick<ComponentProps<typeof AnySceneView>, 'playhead' | 'upcoming'> {
+export interface RunFigureProps extends FigureProps, Pick<RunSceneProps, 'playhead' | 'upcoming' | 'ending'> {
   readonly simulation: Simulation;
 }
 
-export function figurePropsAt(simulation: Simulation, at: TrueTime): RunFigureProps {
+export function figurePropsAt(simulation: Simulation, at: TrueTime, ending: Ending | undefined): RunFigureProps {
   const { trace, protocol, scenario } = simulation;
   const intents = { onSelect: ignore, onOpen: ignore, onSeek: ignore };
-  return { world: worldAt(simulation, at), simulation, trace, protocol, scenario, selection: undefined, ...intents };
+  return {
+    world: worldAt(simulation, at),
+    simulation,
+    trace,
+    protocol,
+    scenario,
+    ending,
+    selection: undefined,
+    ...intents,
+  };
 }
 
 /** The figure that `view` names; by default the first. */
@@ -39,7 +48,7 @@ export async function figureOf(
 }
 
 function Scene(props: RunFigureProps & { readonly figure: string }) {
-  return <AnySceneView {...props} reducedMotion={props.playhead === undefined} hasKey={false} onCutAcross={ignore} />;
+  return <RunScene {...props} reducedMotion={props.playhead === undefined} hasKey={false} onCutAcross={ignore} />;
 }
 
 function Sequence({ simulation, world }: RunFigureProps) {

@@ -4,14 +4,15 @@ import { use } from 'react';
 import { pageNotLoaded } from '#strings/shell.ts';
 import type { TrueTime } from '../../../core/model/scenario.ts';
 import { pictureWithFlaw } from '../../../draw/flaw-place-label.ts';
-import { AnySceneView } from '../../../views/scene/any-scene-view.tsx';
 import { StatechartFigure } from '../../../views/statechart/statechart-figure.tsx';
 import controls from '../../../views/ui/controls.module.css';
 import { session, useHasHold } from '../../document/session/session.ts';
+import { useEnding } from '../../document/session/told.ts';
 import { chooseRule, useUi } from '../../document/session/ui.ts';
 import { hidesEvents, useVeil } from '../../document/session/veil.ts';
 import { HeldScene } from './held-scene.ts';
 import { revealAside } from './reveal-aside.ts';
+import { RunScene } from './run-scene.tsx';
 import { useAtPlayhead } from './use-at-playhead.ts';
 import { useFlawPlace } from './use-flaw-place.ts';
 import { useIsStory, usePlayingMoment } from './use-moment.ts';
@@ -40,9 +41,10 @@ export function SceneCard({ figure }: { readonly figure?: string }) {
   const moment = usePlayingMoment();
   const place = useFlawPlace();
   const atPlayhead = useAtPlayhead();
+  const ending = useEnding(atPlayhead.simulation);
   // A lesson's own questions are answered by a press on the scene.
   const isStory = useIsStory();
-  const Scene = useHasHold() && !isStory ? use(HeldScene) : AnySceneView;
+  const Scene = useHasHold() && !isStory ? use(HeldScene) : RunScene;
   return (
     <div className={controls.column}>
       <Scene
@@ -53,6 +55,7 @@ export function SceneCard({ figure }: { readonly figure?: string }) {
         hasKey={!isStory}
         recalls={!isStory}
         moment={moment}
+        ending={ending}
         annotate={(picture) => pictureWithFlaw(picture, place, atPlayhead.world.at)}
         only={only}
         hidesNotes={hidesNotes}

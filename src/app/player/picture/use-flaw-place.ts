@@ -1,20 +1,27 @@
 /** Where a changed rule first matters, once the user has asked the flaw's band for it. */
 
 import { create } from 'zustand';
+import { noDifferenceFound } from '#strings/claims.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import { isUnchanged } from '../../../core/sim/changes/rule-changes.ts';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
-import { isSameScenario } from '../../../core/sim/staging/written.ts';
+import { schedule } from '../../../scheduling/scheduler.ts';
 import type { Session } from '../../../store/session.ts';
 import type { FlawPlace } from '../../../story/flaw-place.ts';
+import { findFlawPlace } from '../../../story/flaw-place.ts';
 import { session, useSession } from '../../document/session/session.ts';
-import { forbidsLookingAhead, useVeil } from '../../document/session/veil.ts';
+import { currentVeil, forbidsLookingAhead, useVeil } from '../../document/session/veil.ts';
 
 /** An edited run has another place, which is not shown. */
 const useShown = create<{ readonly scenario?: Scenario; readonly place?: FlawPlace }>(() => ({}));
 
-export function showFlawPlace(place: FlawPlace): void {
-  useShown.setState({ scenario: session.getState().simulation.scenario, place });
+/** Compares the run with one that keeps every rule. A presentation does not look beyond its playhead. */
+export async function showFlawPlace(run: Simulation): Promise<void> {
+  const place = await schedule(findFlawPlace(run), { priority: 'high' });
+  const { simulation, cursor } = session.getState();
+  if (simulation !== run) return;
+  if (place === undefined || (currentVeil() && place.at > cursor)) return session.tell(noDifferenceFound);
+  useShown.setState({ scenario: run.scenario, place });
   session.play(false);
   session.seek(place.at);
 }
@@ -33,12 +40,11 @@ export function useRunToSearch(): Simulation | undefined {
 }
 
 /** A presentation has the place once the playhead gets there. */
-export function useUnveiled(place: FlawPlace | undefined): FlawPlace | undefined {
+function useUnveiled(place: FlawPlace | undefined): FlawPlace | undefined {
   const veil = useVeil();
   return useSession(({ cursor }) => (veil && place && place.at > cursor ? undefined : place));
 }
 
-/** The search computes a second run, so it waits for the moments, which the player needs first. */
-function isDue({ simulation: { status, scenario }, dragBase, chapter }: Session): boolean {
-  return !isUnchanged(scenario) && status !== 'running' && !dragBase && isSameScenario(chapter?.scenario, scenario);
+function isDue({ simulation: { status, scenario }, dragBase }: Session): boolean {
+  return !isUnchanged(scenario) && status !== 'running' && !dragBase;
 }

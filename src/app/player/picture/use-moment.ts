@@ -1,15 +1,18 @@
 /** Hooks for the moment whose sentence the player shows. */
 
 import { useMemo } from 'react';
+import type { TrueTime } from '../../../core/model/scenario.ts';
+import type { Simulation } from '../../../core/sim/engine/simulation.ts';
 import { isSameScenario } from '../../../core/sim/staging/written.ts';
 import { useTask } from '../../../scheduling/use-task.ts';
 import { currentChapter } from '../../../store/chapter.ts';
 import { isCatchingUp } from '../../../store/session.ts';
 import type { Moment } from '../../../story/moments/moment.ts';
-import { shownMoment } from '../../../story/moments/moments.ts';
+import { isAtEnd, momentShownAt } from '../../../story/moments/shown-moment.ts';
 import { useGrown } from '../../../views/ui/use-grown.ts';
 import { useOpen } from '../../document/open/open.ts';
 import { useCursor, useSession, useSimulation } from '../../document/session/session.ts';
+import { useEnding } from '../../document/session/told.ts';
 
 /** While the run plays: the last numbered moment. The sentences between two of them pass too fast to be read. */
 export function usePlayingMoment(): Moment | undefined {
@@ -39,16 +42,28 @@ export function useMoment(): ShownMoment {
   const isDragged = useSession((state) => state.dragBase !== undefined);
   const isWaiting = isCatchingUp({ simulation, cursor }) && !isDragged;
   const at = isNumbered || isWaiting ? (numbered?.at ?? -1) : cursor;
-  const input = useMemo(() => ({ simulation, at }), [simulation, at]);
-  const found = useTask(input, (shown) => shownMoment(shown.simulation, shown.at));
+  const { found, isCurrent } = useShownMoment(simulation, at);
   const hasTold = useGrown(
-    (before?: boolean) => before === true || (found?.input === input && !isWaiting) || found?.value !== undefined,
+    (before?: boolean) => before === true || (isCurrent && !isWaiting) || found?.value !== undefined,
   );
   return {
     moment: found?.value,
     isComing: !hasTold,
     isStale: !isSameScenario(found?.input.simulation.scenario, simulation.scenario),
   };
+}
+
+/** The moment at `at`, or else the last one that was found. At the end of the run it waits for the outcome. */
+export function useShownMoment(simulation: Simulation, at: TrueTime) {
+  const ending = useEnding(simulation);
+  const outcome = isAtEnd(simulation, at) ? (ending?.outcome ?? 'awaited') : undefined;
+  const wanted = useMemo(() => outcome !== 'awaited' && { simulation, at, outcome }, [simulation, at, outcome]);
+  const input = useGrown<typeof wanted>((last = false) => wanted || last);
+  const task = useTask(input, function* (one) {
+    return one && { input: one, value: yield* momentShownAt(one.simulation, one.at, one.outcome) };
+  });
+  const found = task?.value || undefined;
+  return { found, isCurrent: found?.input === wanted };
 }
 
 /** A lesson tells the run in its own words, and asks about the picture at the playhead. */

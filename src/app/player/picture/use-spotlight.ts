@@ -5,29 +5,24 @@ import type { TrueTime } from '../../../core/model/scenario.ts';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
 import { spotlightWithFlaw } from '../../../draw/flaw-place-label.ts';
 import { type Spotlight, spotlightOf, withoutNotes, withValues } from '../../../draw/timeline/moment/spotlight.ts';
-import { useTask } from '../../../scheduling/use-task.ts';
-import { shownMoment } from '../../../story/moments/moments.ts';
-import { recalledMoment } from '../../../story/outcome/recalled-moment.ts';
 import { session, useSession } from '../../document/session/session.ts';
+import { useEnding } from '../../document/session/told.ts';
 import { useUi } from '../../document/session/ui.ts';
 import { useVeil } from '../../document/session/veil.ts';
 import { useFlawPlace } from './use-flaw-place.ts';
-import { useIsStory, usePlayingMoment } from './use-moment.ts';
+import { useIsStory, usePlayingMoment, useShownMoment } from './use-moment.ts';
 
 /** A dragged fault has the user's eye, and each move changes the moment, so there is no spotlight meanwhile. */
 export function useSpotlight(simulation: Simulation, cursor: TrueTime): Spotlight | undefined {
   const isDragged = useSession(({ dragBase, selection }) => dragBase !== undefined && selection?.kind === 'fault');
   const at = usePlayingMoment()?.at ?? cursor;
   const recalls = !useIsStory();
-  const input = useMemo(
-    () => (isDragged ? undefined : { simulation, at, recalls }),
-    [isDragged, simulation, at, recalls],
-  );
-  const found = useTask(input, function* (shown) {
-    const told = shown && (yield* shownMoment(shown.simulation, shown.at));
-    return (shown?.recalls && (yield* recalledMoment(shown.simulation, told))) || told;
-  });
-  const moment = found?.input?.simulation === simulation && (found.value?.at ?? 0) <= cursor ? found.value : undefined;
+  // Nothing is told before time 0.
+  const { found } = useShownMoment(simulation, isDragged ? -1 : at);
+  const ending = useEnding(simulation);
+  const told = !isDragged && found?.input.simulation === simulation ? found.value : undefined;
+  const shown = (recalls && found?.input.outcome && told && ending?.recalled) || told;
+  const moment = shown && shown.at <= cursor ? shown : undefined;
   const hidesNotes = useUi((state) => state.hidesNotes);
   const openRule = useUi((state) => state.openRule);
   const isPresented = useVeil() === 'presenter';

@@ -8,7 +8,7 @@ import { isWrittenAlike } from '../../../core/sim/as-written.ts';
 import type { Simulation } from '../../../core/sim/engine/handle.ts';
 import { inEnglish } from '../../../store/in-english.ts';
 import { isAction } from '../../../story/origin.ts';
-import type { Plot } from '../../../story/plot/plot.ts';
+import type { Plot } from '../../../story/plot/plot-data.ts';
 import { PlotView } from '../../../views/plot/plot-view.tsx';
 import controls from '../../../views/ui/controls.module.css';
 import { session, useSession } from '../../document/session/session.ts';
@@ -67,7 +67,7 @@ function Remedies({ run, plot: { spec, dots, metrics } }: { readonly run: Simula
   const button = (title: string, change: Partial<Scenario>) => (
     <button
       type="button"
-      onClick={() => session.editExactly((scenario) => ({ ...scenario, ...change, plot: spec }), title)}
+      onClick={() => session.edit((scenario) => ({ ...scenario, ...change, plot: spec }), title, { isExact: true })}
     >
       {title}
     </button>

@@ -9,7 +9,7 @@ import type { Simulation } from '../../../core/sim/engine/handle.ts';
 import { without } from '../../../core/sim/staging/lines.ts';
 import { manualAddress } from '../../../prose/manual-address.ts';
 import { loaded } from '../../../protocols/loading.ts';
-import type { Plot } from '../../../story/plot/plot.ts';
+import type { Plot } from '../../../story/plot/plot-data.ts';
 import { DAMAGED } from '../../../story/plot/readings.ts';
 import { plotCsv } from '../../../story/plot/rows.ts';
 import { usualMeasure, usualValues } from '../../../story/plot/suggestions.ts';

@@ -47,7 +47,7 @@ export function openDot(variant: Variant, dot: Dot, metrics: readonly Metric[]):
   session.replace(scenario, variant.protocol, label);
   const goBack = () => {
     if (session.getState().past.at(-1)?.lineage === lineage) session.undo();
-    else session.replace(plotted.scenario, plotted.protocol, strings.plot, lineage);
+    else session.replace(plotted.scenario, plotted.protocol, strings.plot, { lineage });
     session.setState({ notice: undefined });
     showPlot();
   };

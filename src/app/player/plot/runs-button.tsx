@@ -4,7 +4,7 @@ import * as strings from '#strings/plot.ts';
 import type { PlotSpec } from '../../../core/model/scenario.ts';
 import { MAX_PLOT_SEEDS } from '../../../core/scenario/limits.ts';
 import type { Simulation } from '../../../core/sim/engine/handle.ts';
-import { isComplete } from '../../../story/plot/plot.ts';
+import { isComplete } from '../../../story/plot/plot-data.ts';
 import { classes } from '../../../views/ui/classes.ts';
 import controls from '../../../views/ui/controls.module.css';
 import styles from './plot.module.css';

@@ -18,7 +18,7 @@ export function ClockAmount({ index, fault }: { readonly index: number; readonly
   const change = (amount: { readonly by: number } | { readonly ppm: number }, settled: boolean) => {
     const { line, condition } = writtenOf(fault);
     const next = staged({ line: { ...line, ...amount }, condition }, before.scenario);
-    session.edit(changeFault(index, next), strings.changeFault(titleOf(before, next)), settled);
+    session.edit(changeFault(index, next), strings.changeFault(titleOf(before, next)), { settled });
     deselectProcess();
   };
   if (fault.kind === 'drift')

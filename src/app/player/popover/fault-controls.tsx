@@ -74,7 +74,7 @@ export function FaultPanel({ index }: { readonly index: number }) {
             type="button"
             className={styles.button}
             onClick={() => {
-              session.editExactly(changeFault(index, fixed), title);
+              session.edit(changeFault(index, fixed), title, { isExact: true });
               closePopover();
             }}
           >

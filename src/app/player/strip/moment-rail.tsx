@@ -11,10 +11,10 @@ import { useMotion } from '../../../views/ui/motion.ts';
 import { pointIn } from '../../../views/ui/on-screen.ts';
 import { useDrag } from '../../../views/ui/use-drag.ts';
 import { playhead, session, useSession } from '../../document/session/session.ts';
+import { useAnswer } from '../../document/session/told.ts';
 import { useUi } from '../../document/session/ui.ts';
 import { useNames } from '../../document/session/use-names.ts';
 import { forbidsLookingAhead, useVeil } from '../../document/session/veil.ts';
-import { useAnswer } from '../background/use-answer.ts';
 import styles from './strip.module.css';
 
 interface MomentRailProps {

@@ -20,7 +20,7 @@ import { useVeil } from '../../document/session/veil.ts';
 import { goOn } from '../effects/follow-edits.ts';
 import { MomentRail } from './moment-rail.tsx';
 import styles from './strip.module.css';
-import { stripScale } from './strip-scale.ts';
+import { expectedMoments, stripScale } from './strip-scale.ts';
 
 export interface StripProps {
   /** The playable part of the run. Defaults to all of it. */
@@ -121,21 +121,18 @@ function Axis({ span, faults }: StripProps) {
   const width = useSize(box)?.width ?? 0;
   const chapter = useSession((state) => state.chapter);
   const duration = useSession((state) => state.simulation.scenario.duration);
-  // The moments stretch the axis, so a clip that came before them would jump.
-  const isComing = useSession((state) => state.chapter === undefined && !state.lastEdit && !isStopped(state));
+  // Until the moments are known, the axis has those that every run has: its ends, and its faults.
+  const faultLines = useSession(({ chapter, simulation, dragBase = simulation }) =>
+    chapter ? undefined : dragBase.scenario.faults,
+  );
   const { from, to } = span ?? { from: 0, to: duration };
   const moments = useMemo(() => chapter?.moments.filter(({ at }) => at >= from && at <= to) ?? [], [chapter, from, to]);
-  const scale = useMemo(
-    () =>
-      stripScale(
-        moments.map(({ at }) => at),
-        { from, to },
-        width,
-      ),
-    [moments, from, to, width],
-  );
+  const scale = useMemo(() => {
+    const times = faultLines ? expectedMoments(faultLines, { from, to }) : moments.map(({ at }) => at);
+    return stripScale(times, { from, to }, width);
+  }, [faultLines, moments, from, to, width]);
   return (
-    <div ref={box} className={styles.axis} data-coming={isComing}>
+    <div ref={box} className={styles.axis}>
       <MomentRail moments={moments} scale={scale} span={{ from, to }} />
       {faults && <faults.Track scale={scale} />}
     </div>

@@ -1,7 +1,10 @@
 /** A link to a run fetches its files together with the first load, not one after the other. This is part of the entry. */
+
+import { FORM_FILES } from '../../../draw/scene/form-files.ts';
 import { importModule } from '../../../protocols/modules.ts';
 import { EMBEDDED } from '../../base/browser/embed.ts';
 import { currentHash } from '../../base/browser/page-address.ts';
+import { FIRST_FORMS } from './first-forms.ts';
 
 export const importFrame = once(() => import('../../pages/workbench/embedded.tsx'));
 export const importTopicPage = once(() => import('../../pages/topics/topic-page.tsx'));
@@ -16,13 +19,19 @@ export function fetchAhead(): void {
   if (protocol === undefined && version === undefined && kind === undefined) return;
   void Promise.allSettled([
     protocol,
-    import('../../../draw/scene/forms.ts'),
+    ...formsFor(protocol && id).map((load) => load()),
     import('../../player/frame/around-picture.ts'),
     kind === 'topic' && importTopicPage(),
     kind === 'failure' && importFailurePage(),
     kind === undefined && EMBEDDED && importFrame(),
     version && import('../../../core/scenario/link/read-link.ts'),
   ]);
+}
+
+/** The address of a lesson or a failure does not name its protocol. */
+function formsFor(protocol: string | undefined): readonly (() => Promise<unknown>)[] {
+  if (protocol === undefined) return Object.values(FORM_FILES);
+  return FIRST_FORMS.get(protocol)?.flatMap((name) => (name === 'crowd' ? [] : FORM_FILES[name])) ?? [];
 }
 
 /** Only the first import of a file waits for its styles, and fails without them. */

@@ -1,15 +1,17 @@
 import * as strings from '#strings/shell.ts';
-import { EveryFormView } from '../../../views/scene/any-scene-view.tsx';
 import { lazy } from '../../../views/ui/lazy.tsx';
 import { EMBEDDED } from '../../base/browser/embed.ts';
 import { FailureBoundary } from '../../base/controls/failure-boundary.tsx';
 import { currentPage, leaveLesson, useOpen } from '../../document/open/open.ts';
 import type { Page } from '../../document/open/page.ts';
 import { stopPresenting } from '../../document/open/presenting.ts';
+import { session } from '../../document/session/session.ts';
+import { useUi } from '../../document/session/ui.ts';
 import { Banner } from '../../pages/layout/banner.tsx';
 import { Presenter } from '../../pages/layout/run-screen.tsx';
 import { Workbench } from '../../pages/workbench/workbench.tsx';
 import { preloadLaterParts } from '../../player/frame/later-parts.ts';
+import { preloadScene } from '../../player/picture/run-scene.tsx';
 import { importFrame } from './fetch-ahead.ts';
 
 const Embedded = lazy(async () => (await importFrame()).Embedded);
@@ -20,7 +22,8 @@ const LessonEditor = lazy(async () => (await import('../../tools/lesson-editor/l
 export async function preloadRunPage(): Promise<void> {
   const { kind } = currentPage();
   if (kind !== 'workbench' && kind !== 'topic' && kind !== 'failure') return;
-  await Promise.all([EveryFormView.preload(), preloadLaterParts(), EMBEDDED && Embedded.preload()]);
+  const scene = kind === 'workbench' && preloadScene(session.getState().simulation, useUi.getState().figure);
+  await Promise.all([scene, preloadLaterParts(), EMBEDDED && Embedded.preload()]);
 }
 
 export function RunPage({ page }: { readonly page: Extract<Page, { kind: 'workbench' }> }) {

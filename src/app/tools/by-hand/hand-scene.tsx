@@ -2,6 +2,7 @@
  * The scene for playing by hand. While the run is held, pressing a message delivers it, and each card has buttons for
  * its process's moves.
  */
+
 import { useCallback, useMemo } from 'react';
 import * as strings from '#strings/hand.ts';
 import type { Offer } from '../../../core/hand/offers.ts';
@@ -13,9 +14,8 @@ import type { SceneInput } from '../../../draw/scene/input/scene-input.ts';
 import { nameOf } from '../../../story/names.ts';
 import type { Target } from '../../../story/view/selection.ts';
 import type { Anchor } from '../../../views/intents.ts';
-import { AnySceneView } from '../../../views/scene/any-scene-view.tsx';
 import { type CardButton, CardButtons, type Controls, withControls } from '../../../views/scene/card-buttons.tsx';
-import type { SceneViewProps } from '../../../views/scene/scene-view.tsx';
+import { RunScene, type RunSceneProps } from '../../player/picture/run-scene.tsx';
 import { handlerAt, offerWords, timerTitle } from './move-words.ts';
 import { offersAt } from './offers-at.ts';
 import { makeMove } from './take-over.ts';
@@ -23,7 +23,7 @@ import { makeMove } from './take-over.ts';
 /** Further moves are in the list and in the card's popover. */
 const BUTTONS_PER_CARD = 2;
 
-export function HandScene(props: SceneViewProps) {
+export function HandScene(props: RunSceneProps) {
   const { simulation: run, world } = props;
   const controls = useMemo(() => controlsOf(run, world), [run, world]);
   const amend = useCallback((input: SceneInput) => withControls(input, controls), [controls]);
@@ -36,7 +36,7 @@ export function HandScene(props: SceneViewProps) {
     if (link !== undefined) props.onOpen({ kind: 'link', from: link.from, to: link.to }, anchor);
   };
   return (
-    <AnySceneView
+    <RunScene
       {...props}
       onOpen={onOpen}
       amend={amend}

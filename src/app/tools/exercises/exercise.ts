@@ -154,7 +154,8 @@ export function showGrade({ failures: [failure], orders }: Grade, own: Scenario)
   const protocol = protocolOf(own);
   if (protocol === undefined) return;
   if (failure === undefined) {
-    if (!isSameScenario(own, simulation.scenario)) session.replace(own, protocol, backToYourRun, lineage);
+    if (!isSameScenario(own, simulation.scenario))
+      session.replace(own, protocol, backToYourRun, { lineage, isReplaced: true });
     shown = undefined;
     return;
   }
@@ -163,7 +164,10 @@ export function showGrade({ failures: [failure], orders }: Grade, own: Scenario)
   shown = { as: scenario, own, opening, isOrder: orders?.kind === 'broken' };
   // The code goes on in the failing run. A record for every check would crowd out the other saved runs.
   const losesWork = isSameScenario(own, simulation.scenario) && hasOwnSettings(own);
-  session.replace(scenario, protocol, showTheRunThatFails, losesWork ? newLineage() : lineage);
+  session.replace(scenario, protocol, showTheRunThatFails, {
+    lineage: losesWork ? newLineage() : lineage,
+    isReplaced: true,
+  });
   session.play(false);
   session.seek(failure.at ?? scenario.duration);
   // The moves of an order add a tab, which must not replace the task and its verdict.

@@ -6,9 +6,8 @@ import { isWarning } from '../../../story/warnings.ts';
 import { compareAddress } from '../../base/addresses/compare-address.ts';
 import { BLANK_SHEET } from '../../document/catalog/gallery-runs.ts';
 import { useScenario, useSession } from '../../document/session/session.ts';
-import { useNames } from '../../document/session/use-names.ts';
+import { useHasAnswer } from '../../document/session/told.ts';
 import { useVeil } from '../../document/session/veil.ts';
-import { useHasAnswer } from '../../player/background/use-answer.ts';
 import { useUnsent } from '../../player/effects/use-unsent.ts';
 import { isApplied } from './change.ts';
 import styles from './guide.module.css';
@@ -48,17 +47,13 @@ export function Guide({ hasTries = true }: { readonly hasTries?: boolean }) {
 function useIsOwnEdit(): boolean {
   const tries = useTries();
   const scenario = useScenario();
-  const named = useNames();
-  const last = useSession(({ past, lineage }) => (past.at(-1)?.lineage === lineage ? past.at(-1)?.label : undefined));
+  const last = useSession(({ past, lineage }) => (past.at(-1)?.lineage === lineage ? past.at(-1) : undefined));
   const hasAnswer = useHasAnswer();
   const isEdited = useSession(
     ({ past, simulation }) => past[0] !== undefined && !isWrittenAlike(past[0].scenario, simulation.scenario),
   );
   if (last === undefined) return hasAnswer && !tries.some((one) => isApplied(scenario, one));
-  return (
-    (hasAnswer || isEdited) &&
-    !tries.some(({ action }) => [named(action), strings.takeBack(named(action))].includes(last))
-  );
+  return (hasAnswer || isEdited) && last.tried === undefined;
 }
 
 function Links() {

@@ -6,17 +6,15 @@ import { couldNotLoad } from '#strings/controls.ts';
 import * as strings from '#strings/inspector.ts';
 import { timeText } from '../../../core/base/words.ts';
 import type { Risk } from '../../../core/sim/protocol/telling.ts';
-import { useTask } from '../../../scheduling/use-task.ts';
 import type { Findings } from '../../../story/findings.ts';
 import { hasGoal } from '../../../story/goal.ts';
-import { findOutcome } from '../../../story/outcome/outcome.ts';
 import { countOf, type ShownClaim } from '../../../story/standing.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { openTab } from '../../document/open/open-tab.ts';
-import { session, useSession, useSimulation } from '../../document/session/session.ts';
+import { session, useSimulation } from '../../document/session/session.ts';
+import { useEnding, useHasAnswer } from '../../document/session/told.ts';
 import { useUi } from '../../document/session/ui.ts';
 import { useClaims, useFindings } from '../../document/session/use-findings.ts';
-import { useHasAnswer } from '../../player/background/use-answer.ts';
 import { Ending, WholeAnswer } from '../../player/effects/answer.tsx';
 import { useIsOutcomeTold } from '../../player/effects/told-outcome.ts';
 import { UnsentNotice } from '../../player/effects/unsent-notice.tsx';
@@ -31,10 +29,9 @@ export function Outcome({ isBrief }: { readonly isBrief: boolean }) {
   const summary = summaryOf(useClaims(), findings);
   const isGoalReached = useUi((state) => state.isGoalReached);
   const { text, result } = isGoalReached ? { text: strings.goalReached, result: 'fine' } : summary;
-  const isDragged = useSession(({ dragBase }) => dragBase !== undefined);
-  const found = useTask(simulation, findOutcome, { priority: isDragged ? 'low' : 'high' });
+  const ending = useEnding(simulation);
   // Show no outcome while the future is hidden, which is when the findings end at the playhead.
-  const outcome = findings === simulation && found?.input === simulation ? found.value : undefined;
+  const outcome = findings === simulation ? ending?.outcome : undefined;
   const isAllowed = outcome?.result === 'allowed';
   // Work that a changed rule never does is a failure that no claim reports.
   const isStalled = outcome?.result === 'broken' && summary.result !== 'broken';

@@ -22,11 +22,12 @@ const LEAD = 1 / 20;
 /** Makes one undoable edit, which reverts the try if it is already applied. `label` names the edit. After a guess, the run stops at `decidedAt`. */
 export function pressTry(pressed: Try, tries: readonly Try[], label: string, decidedAt?: TrueTime): void {
   const before = session.getState().simulation;
+  const step = { isExact: true, tried: tries.indexOf(pressed) };
   if (isApplied(before.scenario, pressed)) {
-    session.editExactly((scenario) => applyChange(scenario, reversed(pressed)), strings.takeBack(label));
+    session.edit((scenario) => applyChange(scenario, reversed(pressed)), strings.takeBack(label), step);
     return;
   }
-  session.editExactly((scenario) => scenarioAfter(scenario, pressed, tries), label);
+  session.edit((scenario) => scenarioAfter(scenario, pressed, tries), label, step);
   const now = session.getState().simulation;
   if (isSameScenario(now.scenario, before.scenario)) return; // refused, with a notice
   session.play(false);

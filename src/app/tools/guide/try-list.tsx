@@ -25,7 +25,7 @@ export function TryList() {
   const named = useNames();
   const id = useId();
   const [asked, setAsked] = useState<string>();
-  const lastEdit = useSession(({ past }) => past.at(-1)?.label);
+  const lastTried = useSession(({ past }) => past.at(-1)?.tried);
   const hasOutcomes = useVeil() === undefined && isAsWritten(scenario, tries);
   return (
     <ul className={styles.tries} lang={langOf(`protocol:${scenario.protocol}`)}>
@@ -73,7 +73,7 @@ export function TryList() {
               question={one.question}
               isAsking={isAsking}
               onGuess={() => press(one.question?.decidedAt)}
-              onSkip={lastEdit === label ? skipToResult : undefined}
+              onSkip={isDone && lastTried === index ? skipToResult : undefined}
             />
             {note !== undefined && (
               <p id={`${id}-${index}`} className={styles.outcome}>

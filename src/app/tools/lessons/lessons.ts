@@ -183,7 +183,7 @@ export function showSolution(): void {
   const solved = open && solutionOf(open);
   if (open === undefined || solved === undefined) return;
   reveal((step, kind) => kind === 'task' && step === open.step);
-  session.editExactly(() => solved, strings.editToSolution, newLineage());
+  session.edit(() => solved, strings.editToSolution, { isExact: true, lineage: newLineage() });
 }
 
 export function solutionOf(open: OpenLesson): Scenario | undefined {

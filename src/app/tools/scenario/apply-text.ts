@@ -46,6 +46,6 @@ function apply(text: string, { onProblems, onWarnings, onSame }: Listeners): voi
   if (wanted === before) return onSame();
   const isAnother = isAnotherRun({ scenario, protocol }, { scenario: normal.value, protocol: other });
   const lineage = isAnother ? newLineage() : session.getState().lineage;
-  if (other === protocol) session.editExactly(() => normal.value, strings.editTheText, lineage);
-  else session.replace(normal.value, other, strings.editTheText, lineage);
+  if (other === protocol) session.edit(() => normal.value, strings.editTheText, { isExact: true, lineage });
+  else session.replace(normal.value, other, strings.editTheText, { lineage });
 }

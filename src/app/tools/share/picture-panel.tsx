@@ -8,7 +8,7 @@ import { preview } from '#strings/share.ts';
 import { MAX_TITLE_LENGTH } from '../../../core/scenario/limits.ts';
 import { colorsOf } from '../../../draw/palette.ts';
 import { isExercise } from '../../../media/is-exercise.ts';
-import { setTitle } from '../../../store/edits.ts';
+import { editTitle } from '../../../store/name-edits.ts';
 import { groupedDepartures } from '../../../story/departures.ts';
 import { DIAGRAM_FIGURE } from '../../../story/figure-titles.ts';
 import { PLOT_FIGURE } from '../../../story/map/map-figure.ts';
@@ -56,7 +56,7 @@ export function PicturePanel() {
           label={title}
           value={plainTitle(run)}
           maxLength={MAX_TITLE_LENGTH}
-          onSave={(text) => session.edit(setTitle(text), rename)}
+          onSave={(text) => editTitle(session, text, rename)}
         />
       )}
       {warning && (

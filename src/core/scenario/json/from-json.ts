@@ -71,6 +71,7 @@ function readScenario(json: CheckedJson, protocol: ProtocolDefinition, problems:
     duration: json.duration ?? DEFAULTS.duration,
     title: json.title ?? '',
     notes: json.notes ?? '',
+    ...(json.origin !== undefined && json.title ? { origin: json.origin } : {}),
     ...(Object.keys(names).length === 0 ? {} : { names }),
     network,
     model,

@@ -183,6 +183,7 @@ const scenarioEntries = {
   duration: v.exactOptional(milliseconds(1, MAX_DURATION)),
   title: v.exactOptional(text(0, MAX_TITLE_LENGTH)),
   notes: v.exactOptional(text(0, MAX_NOTES_LENGTH)),
+  origin: v.exactOptional(text(1, MAX_TITLE_LENGTH)),
   names: v.exactOptional(byName),
   network: v.exactOptional(network),
   model: v.exactOptional(model),

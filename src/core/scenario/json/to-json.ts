@@ -27,6 +27,7 @@ export function toJson(scenario: Scenario, protocol: ProtocolDefinition): Scenar
     duration: toMs(scenario.duration),
     title: clipped(scenario.title, MAX_TITLE_LENGTH),
     notes: clipped(scenario.notes, MAX_NOTES_LENGTH),
+    origin: scenario.title === '' ? undefined : scenario.origin,
     names: namesJson(scenario),
     network: differing(networkJson(scenario), networkJson(DEFAULTS)),
     model: differing(modelJson(scenario), modelJson(DEFAULTS)),

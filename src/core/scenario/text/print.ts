@@ -42,7 +42,7 @@ function settingsOf(scenario: Scenario, protocol: ProtocolDefinition): string {
   const json = toJson(scenario, protocol);
   return [
     [scenario.protocol, ...pairs(json, HEADER_FIELDS)].join(' '),
-    ...(['title', 'notes'] as const).flatMap((key) =>
+    ...(['title', 'notes', 'origin'] as const).flatMap((key) =>
       json[key] === undefined ? [] : [`${key} ${JSON.stringify(json[key])}`],
     ),
     ...Object.entries(json.names ?? {}).map(([process, name]) => `name ${process} ${JSON.stringify(name)}`),

@@ -29,6 +29,7 @@ export const HEADER_HINT = 'the first line names the protocol, as in "raft proce
 export const STATEMENTS = [
   'title',
   'notes',
+  'origin',
   'name',
   'network',
   'model',
@@ -98,6 +99,7 @@ function readStatement(
   switch (statement) {
     case 'title':
     case 'notes':
+    case 'origin':
     case 'goal':
       return readQuoted(statement, words, draft, line);
     case 'name':
@@ -129,7 +131,7 @@ function readStatement(
 }
 
 function readQuoted(
-  key: 'title' | 'notes' | 'goal',
+  key: 'title' | 'notes' | 'origin' | 'goal',
   words: readonly string[],
   draft: Draft,
   line: number,

@@ -11,6 +11,7 @@ import { attachResolver, type Memories } from '../staging/resolver.ts';
 import type { World } from '../world.ts';
 import { freeze, type Keyframe, thaw } from './keyframe.ts';
 import type { Spacing } from './keyframe-spacing.ts';
+import { workOf } from './keyframe-spacing.ts';
 import { type Limit, limitOf } from './limits.ts';
 import type { SimulationState } from './simulation-state.ts';
 import { step } from './step.ts';
@@ -45,6 +46,9 @@ export interface Checkpoint {
 
 type KnownWorld = readonly [Simulation, World];
 
+/** The identity that a run shares with all that are rewound from it. */
+export type Family = { readonly kind: 'family' };
+
 /** The private state of a simulation handle. */
 export interface Engine extends Spacing {
   readonly protocol: ProtocolDefinition;
@@ -63,6 +67,9 @@ export interface Engine extends Spacing {
   readonly replay: { state?: SimulationState; near?: readonly Keyframe[]; shown?: KnownWorld; passed?: KnownWorld };
   /** Shared by all handles of a run: the one that has been computed furthest. */
   readonly furthest: { simulation?: Simulation };
+  readonly family: Family;
+  /** Up to the end of this handle. */
+  readonly work?: number;
 }
 
 /** A hidden property, because a WeakMap with short-lived keys and large values causes long GC pauses. */
@@ -90,7 +97,7 @@ export function createHandle(
   const limit = status === 'exhausted' ? limitOf(state) : undefined;
   const handle = withEngine(
     { scenario, protocol, trace, verdicts, matches, reached, status, limit, overflow, departures },
-    state.resolver ? { ...engine, memories: state.resolver.memories() } : engine,
+    { ...engine, work: workOf(state), memories: state.resolver?.memories() ?? engine.memories },
   );
   const { simulation: ahead } = engine.furthest;
   if (ahead === undefined || (ahead.status === 'running' && reached >= ahead.reached))

@@ -15,6 +15,7 @@ import {
   createHandle,
   type Engine,
   engineOf,
+  type Family,
   isLive,
   lastCheckpoint,
   restoreClocks,
@@ -41,7 +42,7 @@ import {
 } from './watch.ts';
 import { describeWorld } from './world-view.ts';
 
-export type { Simulation };
+export type { Family, Simulation };
 
 /** `spacing` is the work between keyframes. It affects speed and memory only. `observers` replace the protocol's. */
 export function begin(
@@ -49,6 +50,7 @@ export function begin(
   given: ProtocolDefinition,
   spacing = KEYFRAME_WORK,
   observers?: Observers,
+  family: Family = { kind: 'family' },
 ): Simulation {
   const protocol = protocolFor(scenario, given);
   const writer = Trace.empty(scenario.processes, scenario.clients).extend();
@@ -71,6 +73,7 @@ export function begin(
     live: { state, steps: state.steps },
     replay: {},
     furthest: {},
+    family,
   });
 }
 
@@ -168,6 +171,15 @@ export function furthestOf(simulation: Simulation): Simulation {
   return engineOf(simulation).furthest.simulation ?? simulation;
 }
 
+export function familyOf(simulation: Simulation): Family {
+  return engineOf(simulation).family;
+}
+
+/** The steps, events and effort that the run has taken so far, with those that it shares with another. */
+export function workDone(simulation: Simulation): number {
+  return engineOf(simulation).work ?? 0;
+}
+
 export function runToEnd(scenario: Scenario, protocol: ProtocolDefinition): Simulation {
   return advance(begin(scenario, protocol), scenario.duration);
 }
@@ -200,7 +212,7 @@ export function rewind(
     ];
   }
   const kept = lastCheckpoint(engine, ({ now }) => now < difference);
-  if (kept < 0) return [begin(scenario, simulation.protocol, engine.spacing), -1];
+  if (kept < 0) return [begin(scenario, simulation.protocol, engine.spacing, undefined, engine.family), -1];
   const { keyframe, findings, memories, scenario: past } = engine.checkpoints[kept] as Checkpoint;
   const before = simulation.trace.prefix(keyframe.progress.events);
   const writer = before.extend();

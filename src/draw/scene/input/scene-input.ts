@@ -1,13 +1,11 @@
 /** A `SceneInput` holds all the data from a run that is needed to draw its scene at one time. */
 
-import { atOnce } from '../../../core/base/at-once.ts';
 import type { ProcessId, TrueTime } from '../../../core/model/scenario.ts';
 import { passingWorld, type Simulation } from '../../../core/sim/engine/simulation.ts';
 import type { Flight, World } from '../../../core/sim/world.ts';
 import { visibilityIn, visibleProcesses } from '../../../story/marks/visibility.ts';
 import { type About, aboutOf } from '../../../story/moments/about.ts';
 import type { Moment } from '../../../story/moments/moment.ts';
-import { shownMoment } from '../../../story/moments/moments.ts';
 import { isReplaced } from '../../../story/moments/outdated.ts';
 import { type Content, contentOf } from './content.ts';
 import { foldedFlights } from './flights.ts';
@@ -57,9 +55,13 @@ interface Before {
 /** Cached, because going back in time needs a replay, and consecutive inputs often share their `before`. */
 const lastBefore = new WeakMap<Simulation['scenario'], Before>();
 
-/** `figure` selects one of the protocol's additional scenes. `told` is a moment to draw instead of the latest. */
-export function sceneInputOf(simulation: Simulation, world: World, figure?: string, told?: Moment): SceneInput {
-  const moment = told ?? atOnce(shownMoment(simulation, world.at));
+/** `figure` selects one of the protocol's additional scenes. `moment` is the one whose sentence is shown. */
+export function sceneInputOf(
+  simulation: Simulation,
+  world: World,
+  figure: string | undefined,
+  moment: Moment | undefined,
+): SceneInput {
   const isOutcome = moment !== undefined && moment.event === undefined;
   const at = isOutcome ? undefined : beforeLastChange(simulation, world);
   let before = lastBefore.get(simulation.scenario);

@@ -1,8 +1,8 @@
 import type { Pieces } from '../../../core/base/pieces.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import type { Simulation } from '../../../core/sim/engine/handle.ts';
-import { answerOf } from '../../../story/answer/answer.ts';
 import { MAP_FAULTS } from '../../../story/map/map-figure.ts';
+import { tellRun } from '../../../tell/tell-run.ts';
 import { explaining, readMapFault, type Story, storyOf } from '../../api/explain.ts';
 import { InputError } from '../../api/input-error.ts';
 import { warnOfMarks } from '../../api/run-warnings.ts';
@@ -36,7 +36,7 @@ export const command: Command = {
     const story = withProgress(work, () => doing);
     if (values.json === true) print(`${JSON.stringify(story)}\n`);
     else {
-      const answer = withProgress(answerOf(run, before), () => 'Comparing the runs');
+      const { answer } = withProgress(tellRun(run, { answer: { before, isExact: true } }), () => 'Comparing the runs');
       print(storyText(run, { story, answer, withFocus: values.focus === true }));
     }
     return EXIT.ok;

@@ -2,7 +2,7 @@
 import { abridged, oneLine } from '../../../core/base/words.ts';
 import type { Simulation } from '../../../core/sim/engine/handle.ts';
 import { type Metric, namedQueries, readingsOf } from '../../../story/plot/metric.ts';
-import type { Plot } from '../../../story/plot/plot.ts';
+import type { Plot } from '../../../story/plot/plot-data.ts';
 import { settingsOf } from '../../../story/plot/settings.ts';
 import { type Estimate, statisticOf, summaryOf } from '../../../story/plot/statistics.ts';
 import { estimateText, exceptionsText, intervalText, numberText, tellPlot } from '../../../story/plot/tell-plot.ts';

@@ -5,8 +5,8 @@ import { sideOffers } from '../../../../src/app/player/offers/side-offers.ts';
 import { healAllOffers, rareFaultOffers, usualFaultOffers } from '../../../../src/app/player/offers/target-offers.ts';
 import { eventsOfKind } from '../../../../src/core/sim/define/work.ts';
 import { type Simulation, worldAt } from '../../../../src/core/sim/engine/simulation.ts';
-import { sceneInputOf } from '../../../../src/draw/scene/input/scene-input.ts';
 import { withDroppedMessage } from '../../../../src/draw/scene/overlays/editing.ts';
+import { sceneAt } from '../../../../src/tell/still-scene.ts';
 import { runText } from '../../../support/gallery-run.ts';
 import { openPage } from '../../../support/open-page.ts';
 import { type Pick, picker } from '../../../support/random-clicks.ts';
@@ -65,6 +65,6 @@ it.each(['playing', 'paused', 'presented'])('no pressed edit moves the playhead 
 
 it('a message that was dropped late in its flight is drawn as lost', () => {
   const run = runText('raft duration=1s\n@0s drop S1-S2.1\n@10ms trigger S1 timer=electionTimeout');
-  const input = { ...sceneInputOf(run, worldAt(run, 100_000)), focus: [] };
+  const input = { ...sceneAt(run, worldAt(run, 100_000)), focus: [] };
   expect(withDroppedMessage(input, 0).focus).toMatchObject([{ from: 'S1', to: 'S2', fate: 'lost' }]);
 });

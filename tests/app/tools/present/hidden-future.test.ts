@@ -72,7 +72,7 @@ set relay=false chatter=0
 it('the playhead follows a dragged fault, but not beyond what was shown', () => {
   const session = presentAt(900_000);
   const cursors = [300_000, 600_000, 2_000_000].map((at) => {
-    session.edit(addFault(crash(at)), 'drag', false);
+    session.edit(addFault(crash(at)), 'drag', { settled: false });
     return session.getState().cursor;
   });
   expect(cursors).toEqual([300_000, 600_000, 900_000]);

@@ -4,22 +4,24 @@
  */
 
 import { least } from 'd3';
-import { isSame } from '../../../core/base/is-same.ts';
-import type { Pieces } from '../../../core/base/pieces.ts';
-import type { ProcessId, Scenario } from '../../../core/model/scenario.ts';
-import { normalScenario } from '../../../core/scenario/normal.ts';
-import { PROGRAM_PROTOCOL } from '../../../core/scenario/text/code.ts';
-import { asWritten, isWrittenAlike } from '../../../core/sim/as-written.ts';
-import type { Simulation } from '../../../core/sim/engine/handle.ts';
-import { advance, begin, passingWorld } from '../../../core/sim/engine/simulation.ts';
-import { without } from '../../../core/sim/staging/lines.ts';
-import { galleryScenario, originOf } from '../../../story/origin.ts';
-import { formNameOf } from '../form-name.ts';
-import { type Content, contentOf } from '../input/content.ts';
-import type { FormOf } from '../picture.ts';
+import { isSame } from '../core/base/is-same.ts';
+import type { Pieces } from '../core/base/pieces.ts';
+import type { ProcessId, Scenario } from '../core/model/scenario.ts';
+import { normalScenario } from '../core/scenario/normal.ts';
+import { hasSameText } from '../core/scenario/same-text.ts';
+import { PROGRAM_PROTOCOL } from '../core/scenario/text/code.ts';
+import { asWritten } from '../core/sim/as-written.ts';
+import type { Simulation } from '../core/sim/engine/handle.ts';
+import { advance, begin, passingWorld, rewind } from '../core/sim/engine/simulation.ts';
+import { without } from '../core/sim/staging/lines.ts';
+import { formNameOf } from '../draw/scene/form-name.ts';
+import { type Content, contentOf } from '../draw/scene/input/content.ts';
+import { type SpaceNeeds, withEqualCards } from '../draw/scene/needs/space-needs.ts';
+import { startNeeds } from '../draw/scene/needs/start-needs.ts';
+import type { FormOf } from '../draw/scene/picture.ts';
+import { keepRun } from '../story/extra-run.ts';
+import { galleryScenario, originOf } from '../story/origin.ts';
 import { cachedNeeds, measureWith, runToMeasure } from './measure-scene.ts';
-import { mergeNeeds, type SpaceNeeds, withEqualCards } from './space-needs.ts';
-import { startNeeds } from './start-needs.ts';
 
 type Subject = Pick<Simulation, 'scenario' | 'protocol'>;
 
@@ -129,23 +131,11 @@ export function* measureUnedited(
   if (unedited === undefined) return undefined;
   const start = startOf(unedited, run.protocol, figure);
   if (start.scene.crowd?.steady) return startNeeds(formOf, start);
-  const isItself = isWrittenAlike(unedited, run.scenario) && isSame(unedited.marks, run.scenario.marks);
-  const uneditedRun = yield* runToMeasure(isItself ? run : begin(unedited, run.protocol), maxEvents);
+  const begun = hasSameText(unedited, run.scenario) ? run : keepRun(rewind(run, unedited)[0]);
+  const uneditedRun = yield* runToMeasure(begun, maxEvents);
   if (uneditedRun.trace.length >= maxEvents && cachedNeeds(formOf, uneditedRun, figure) === undefined)
     return { ...startNeeds(formOf, start), isProvisional: true };
   const needs = yield* measureWith(formOf, uneditedRun, figure);
   const { gallery } = originOf(run);
   return gallery && unedited === galleryScenario(gallery, run.protocol) ? needs : withEqualCards(needs);
-}
-
-/** `own` on the places of `unedited`. Links that an edit has silenced stay. */
-export function withUneditedLayout(own: SpaceNeeds, unedited: SpaceNeeds | undefined): SpaceNeeds {
-  if (unedited === undefined || formNameOf(unedited.scene) !== formNameOf(own.scene)) return own;
-  const { cards, pairs } = mergeNeeds(unedited, own);
-  return {
-    ...own,
-    unedited,
-    cards: new Map([...cards].filter(([id]) => own.cards.has(id))),
-    pairs: new Map([...pairs].filter(([, { a, b }]) => own.cards.has(a) && own.cards.has(b))),
-  };
 }

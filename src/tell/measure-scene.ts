@@ -1,20 +1,15 @@
 /** Scans a run for its scene's `SpaceNeeds`: card contents, links in use, and timers worth showing. */
 
-import type { Pieces } from '../../../core/base/pieces.ts';
-import type { ProcessId, TrueTime } from '../../../core/model/scenario.ts';
-import type { EventId } from '../../../core/model/trace/trace-event.ts';
-import { advance, furthestOf, passingWorld, type Simulation } from '../../../core/sim/engine/simulation.ts';
-import { aboutOf } from '../../../story/moments/about.ts';
-import { momentOfInstant } from '../../../story/moments/moment.ts';
-import { unjudgedMoments } from '../../../story/moments/moments.ts';
-import { isNotable, isRoutine } from '../../../story/notable.ts';
-import { FONTS, textWidth } from '../../text.ts';
-import { wordsOfArrow } from '../elements/focus.ts';
-import { contentOf } from '../input/content.ts';
-import { type FocusArrow, focusArrows } from '../input/focus-arrows.ts';
-import { wordsOfMessage } from '../input/messages.ts';
-import type { FormOf } from '../picture.ts';
-import { needsFor } from './needs-for.ts';
+import type { Pieces } from '../core/base/pieces.ts';
+import type { ProcessId, TrueTime } from '../core/model/scenario.ts';
+import type { EventId } from '../core/model/trace/trace-event.ts';
+import { advance, furthestOf, passingWorld, type Simulation } from '../core/sim/engine/simulation.ts';
+import { sourceOf } from '../core/sim/staging/written.ts';
+import { wordsOfArrow } from '../draw/scene/elements/focus.ts';
+import { contentOf } from '../draw/scene/input/content.ts';
+import { type FocusArrow, focusArrows } from '../draw/scene/input/focus-arrows.ts';
+import { wordsOfMessage } from '../draw/scene/input/messages.ts';
+import { needsFor } from '../draw/scene/needs/needs-for.ts';
 import {
   addPair,
   mergeNeeds,
@@ -24,7 +19,13 @@ import {
   type SpaceNeeds,
   withActive,
   withTimers,
-} from './space-needs.ts';
+} from '../draw/scene/needs/space-needs.ts';
+import type { FormOf } from '../draw/scene/picture.ts';
+import { FONTS, textWidth } from '../draw/text.ts';
+import { aboutOf } from '../story/moments/about.ts';
+import { momentOfInstant } from '../story/moments/moment.ts';
+import { unjudgedMoments } from '../story/moments/moments.ts';
+import { isNotable, isRoutine } from '../story/notable.ts';
 
 /** Only this many events are scanned. If later content needs more space, the needs grow when it is shown. */
 const MAX_EVENTS = 20_000;
@@ -48,12 +49,12 @@ export function cachedNeeds(
   figure?: string,
 ): SpaceNeeds | undefined {
   return measurements
-    .get(scenario)
+    .get(sourceOf(scenario))
     ?.find((one) => one.figure === figure && one.formOf === formOf && one.protocol === protocol)?.needs;
 }
 
 export function* measureWith(formOf: FormOf, run: Simulation, figure?: string): Pieces<SpaceNeeds> {
-  const { scenario, protocol } = run;
+  const [scenario, protocol] = [sourceOf(run.scenario), run.protocol];
   const known = cachedNeeds(formOf, run, figure);
   if (known !== undefined) return known;
   const needs = yield* scan(formOf, yield* runToMeasure(run), figure, true);

@@ -1,0 +1,25 @@
+/** Hooks for what is told of the session's run. They compute nothing (`src/store/telling.ts` does). */
+
+import type { Simulation } from '../../../core/sim/engine/simulation.ts';
+import { answerIn, answerWanted, toldOf } from '../../../store/telling.ts';
+import type { Answer } from '../../../story/answer/answer.ts';
+import type { Ending } from '../../../tell/tell-run.ts';
+import { useSession } from './session.ts';
+import { useVeil } from './veil.ts';
+
+/** undefined until it is known. */
+export function useEnding(run: Simulation): Ending | undefined {
+  return useSession((state) => toldOf(state, run)?.ending);
+}
+
+/** The answer to the last edit. undefined until it is known, during a drag, and while the run's future is hidden. */
+export function useAnswer(): Answer | undefined {
+  const isVeiled = useVeil() !== undefined;
+  return useSession((state) => (isVeiled || state.dragBase ? undefined : answerIn(state, state.simulation)));
+}
+
+/** Whether the run has an answer, or will have one. */
+export function useHasAnswer(): boolean {
+  const isVeiled = useVeil() !== undefined;
+  return useSession((state) => !isVeiled && answerWanted(state) !== undefined);
+}

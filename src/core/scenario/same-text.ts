@@ -1,0 +1,10 @@
+/** Compares two scenarios as their texts would be compared. */
+
+import { isSame } from '../base/is-same.ts';
+import type { Scenario } from '../model/scenario.ts';
+import { isWrittenAlike } from '../sim/as-written.ts';
+
+/** Like `isWrittenAlike`, but marks and the plot count. */
+export function hasSameText(one: Scenario, other: Scenario): boolean {
+  return isWrittenAlike(one, other) && isSame(one.marks, other.marks) && isSame(one.plot, other.plot);
+}

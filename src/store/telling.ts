@@ -1,0 +1,95 @@
+/** Keeps the session's run told: asks `tellRun` for what is missing, and puts each part into the session. */
+
+import type { Pieces } from '../core/base/pieces.ts';
+import type { Scenario } from '../core/model/scenario.ts';
+import type { Simulation } from '../core/sim/engine/simulation.ts';
+import { isSameScenario } from '../core/sim/staging/written.ts';
+import type { Answer } from '../story/answer/answer.ts';
+import { differsFromGallery, isAnsweredEdit } from '../story/answer/edits.ts';
+import { isChapterComplete, spanAt } from '../story/moments/moments.ts';
+import { isAtEnd } from '../story/moments/shown-moment.ts';
+import { tellRun, type Wanted } from '../tell/tell-run.ts';
+import { currentChapter } from './chapter.ts';
+import type { Session, SessionStore } from './session.ts';
+import type { Told } from './told.ts';
+import type { UndoEntry } from './undo.ts';
+
+/** Nothing, if the session has told another run. */
+export function toldOf({ told }: Session, run: Simulation): Told | undefined {
+  return told?.run === run ? told : undefined;
+}
+
+/** undefined: the session has all that can be told so far. During a drag, only an outcome at the playhead is wanted. */
+export function wantedOf(state: Session): Wanted | undefined {
+  const { simulation: run, cursor, dragBase } = state;
+  const told = toldOf(state, run);
+  if (told?.hasFailed) return undefined;
+  const hasEnded = run.status !== 'running';
+  const ending = hasEnded && told?.ending === undefined;
+  if (dragBase !== undefined) return ending && isAtEnd(run, cursor) ? { ending } : undefined;
+  const lacksChapter = currentChapter(state) === undefined && isChapterComplete(run, cursor);
+  // The moments at the playhead do not wait for the outcome of a later chapter.
+  if (lacksChapter && spanAt(run, cursor).to < run.reached) return { chapterAt: cursor };
+  const answer = hasEnded && answerIn(state, run) === undefined ? answerWanted(state) : undefined;
+  // The user waits for the answer to a press.
+  if (answer?.before !== undefined) return { ending, answer };
+  return ending || lacksChapter || answer
+    ? { ending, chapterAt: lacksChapter ? cursor : undefined, answer }
+    : undefined;
+}
+
+/** The answer to the last edit, if it is told. */
+export function answerIn(state: Session, run: Simulation): Answer | undefined {
+  const told = toldOf(state, run);
+  const wanted = answerWanted(state);
+  return wanted && told?.before === wanted.before ? told?.answer : undefined;
+}
+
+/** It stops at an edit. */
+export function* tellSession(session: SessionStore, wanted: Wanted): Pieces {
+  const { simulation: run } = session.getState();
+  const { scenario, reached } = run;
+  const telling = tellRun(run, wanted, ({ ending, chapter, answer }) => {
+    const state = session.getState();
+    // Each part costs a render, so an outcome that is not at the playhead comes with the next part.
+    const hasNext = wanted.chapterAt !== undefined || wanted.answer !== undefined;
+    if (hasNext && !chapter && !answer && !isAtEnd(run, state.cursor)) return;
+    const told = { ...toldOf(state, run), run, ...(ending && { ending }), ...(answer && { answer, ...wanted.answer }) };
+    session.setState({ told, ...(chapter && !answer && { chapter: { ...chapter, scenario, reached } }) });
+  });
+  try {
+    while (isSameScenario(session.getState().simulation.scenario, scenario) && !telling.next().done) yield;
+  } catch (error) {
+    session.setState((state) => ({ told: { ...toldOf(state, run), run, hasFailed: true } }));
+    throw error;
+  }
+}
+
+/** Each frame asks for it. */
+const answersWanted = new WeakMap<Scenario, Pick<Session, 'past' | 'lineage'> & Pick<Wanted, 'answer'>>();
+
+/** undefined: a gallery run that nobody has edited is told by its moments alone, and a recording cannot be compared. */
+export function answerWanted(state: Session): Wanted['answer'] {
+  if (state.recording !== undefined) return undefined;
+  const { past, lineage, simulation, dragBase: run = simulation } = state;
+  const known = answersWanted.get(run.scenario);
+  if (known?.past === past && known.lineage === lineage) return known.answer;
+  const before = editedFrom(state, run);
+  const answer = before !== undefined || differsFromGallery(run) ? { before } : undefined;
+  answersWanted.set(run.scenario, { past, lineage, answer });
+  return answer;
+}
+
+/** The scenario before the step of Undo that last changed a fault, a setting or a request. */
+function editedFrom(state: Session, run: Simulation): Scenario | undefined {
+  // A run that takes another's place, such as one that a search has found, is no edit of it.
+  const isEdit = ({ scenario, lineage, isReplaced }: UndoEntry) =>
+    lineage === state.lineage && !isReplaced && isSameSystem(scenario, run.scenario);
+  const last = state.past.findLast((one) => !isEdit(one) || isAnsweredEdit(run, one.scenario));
+  return last && isEdit(last) ? last.scenario : undefined;
+}
+
+/** A changed rule is an edit, although it gives the run another protocol object. Other code or another goal is none. */
+function isSameSystem(one: Scenario, other: Scenario): boolean {
+  return one.protocol === other.protocol && one.code?.text === other.code?.text && one.goal === other.goal;
+}

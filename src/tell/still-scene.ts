@@ -1,0 +1,37 @@
+/** A scene for a file or a static page: all forms are loaded, and nothing is drawn before all is known. */
+
+import { atOnce } from '../core/base/at-once.ts';
+import type { Pieces } from '../core/base/pieces.ts';
+import type { Simulation } from '../core/sim/engine/simulation.ts';
+import type { World } from '../core/sim/world.ts';
+import { formOf } from '../draw/scene/forms.ts';
+import { recalledInput } from '../draw/scene/input/recalled-input.ts';
+import { type SceneInput, sceneInputOf } from '../draw/scene/input/scene-input.ts';
+import { withUneditedLayout } from '../draw/scene/needs/measured-scene.ts';
+import type { SpaceNeeds } from '../draw/scene/needs/space-needs.ts';
+import type { Moment } from '../story/moments/moment.ts';
+import { measureWith } from './measure-scene.ts';
+import { endingAt, shownMoment } from './moment-at.ts';
+import { tellRun } from './tell-run.ts';
+
+/** The needs of the run by itself, for a picture whose places need not be the page's. */
+export function measureScene(run: Simulation, figure?: string): Pieces<SpaceNeeds> {
+  return measureWith(formOf, run, figure);
+}
+
+/** The needs with which the page draws the run. */
+export function* pageNeeds(run: Simulation, id?: string): Pieces<SpaceNeeds> {
+  const own = yield* measureScene(run, id);
+  const { figure } = yield* tellRun(run, { figure: { id, formOf } });
+  return withUneditedLayout(own, figure?.unedited);
+}
+
+/** `moment` is drawn instead of the one that the player would show. */
+export function sceneAt(run: Simulation, world: World, figure?: string, moment?: Moment): SceneInput {
+  return sceneInputOf(run, world, figure, moment ?? atOnce(shownMoment(run, world.at)));
+}
+
+/** For a picture that stands under its sentence. */
+export function recalledScene(input: SceneInput): SceneInput {
+  return recalledInput(input, atOnce(endingAt(input.run, input.world.at))?.recalled);
+}

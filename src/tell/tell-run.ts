@@ -1,0 +1,86 @@
+/** Tells a run: all that the page, the commands and a site say and draw about it, beyond its trace. */
+
+import type { Pieces } from '../core/base/pieces.ts';
+import type { Scenario, TrueTime } from '../core/model/scenario.ts';
+import type { Simulation } from '../core/sim/engine/simulation.ts';
+import { type Answer, answerOf, answerToEdit } from '../story/answer/answer.ts';
+import { keepRun } from '../story/extra-run.ts';
+import type { Moment } from '../story/moments/moment.ts';
+import { allMoments, type Chapter, chapterAt } from '../story/moments/moments.ts';
+import { momentShownAt } from '../story/moments/shown-moment.ts';
+import { findOutcome, type Outcome } from '../story/outcome/outcome.ts';
+import { recalledMoment } from '../story/outcome/recalled-moment.ts';
+import { type FigureWanted, type ToldFigure, tellFigure } from './tell-figure.ts';
+
+/** Plain data. It has the parts that were wanted. Its texts name processes by id. */
+export interface ToldRun {
+  /** A run that is still being computed has none, and no answer. */
+  readonly ending?: Ending | undefined;
+  readonly chapter?: Chapter | undefined;
+  /** Of all chapters. The outcome is the last. */
+  readonly moments?: readonly Moment[] | undefined;
+  readonly answer?: Answer | undefined;
+  readonly figure?: ToldFigure | undefined;
+}
+
+export interface Ending {
+  readonly outcome: Outcome;
+  /** The earlier moment that a bad outcome tells of. */
+  readonly recalled: Moment | undefined;
+}
+
+export interface Wanted {
+  readonly ending?: boolean | undefined;
+  /** The moments around this time. Most runs have one chapter. */
+  readonly chapterAt?: TrueTime | undefined;
+  readonly moments?: boolean | undefined;
+  readonly answer?: Comparison | undefined;
+  readonly figure?: FigureWanted | undefined;
+}
+
+interface Comparison {
+  /** The scenario without the last edit. A link has none. */
+  readonly before?: Scenario | undefined;
+  /** It is compared as it is. Otherwise it gets the time and the work that the page has added to the edited run. */
+  readonly isExact?: boolean;
+}
+
+/**
+ * `deliver` gets all that is known after each stage. A part that was told before costs nothing, and all parts share their
+ * hidden runs (`story/extra-run.ts`).
+ */
+export function* tellRun(
+  run: Simulation,
+  wanted: Wanted,
+  deliver: (told: ToldRun) => void = () => {},
+): Pieces<ToldRun> {
+  let told: ToldRun = {};
+  const add = (part: ToldRun) => {
+    told = { ...told, ...part };
+    deliver(told);
+  };
+  // Its edits are compared with it.
+  keepRun(run);
+  if (wanted.figure) yield* tellFigure(run, wanted.figure, (figure) => add({ figure }));
+  if (wanted.ending) add({ ending: yield* endingOf(run) });
+  if (wanted.chapterAt !== undefined) add({ chapter: yield* chapterAt(run, wanted.chapterAt) });
+  if (wanted.moments) add({ moments: yield* allMoments(run) });
+  if (wanted.answer && run.status !== 'running') add({ answer: yield* answerTo(run, wanted.answer) });
+  return told;
+}
+
+function* endingOf(run: Simulation): Pieces<Ending | undefined> {
+  const outcome = yield* findOutcome(run);
+  return outcome && { outcome, recalled: yield* recalledMoment(run, yield* momentShownAt(run, run.reached, outcome)) };
+}
+
+/** The latest of each run, so that Undo finds it. */
+const answers = new WeakMap<Simulation, { readonly before: Scenario | undefined; readonly answer: Answer }>();
+
+function* answerTo(run: Simulation, { before, isExact }: Comparison): Pieces<Answer> {
+  if (isExact) return yield* answerOf(run, before);
+  const known = answers.get(run);
+  const answer = known && known.before === before ? known.answer : yield* answerToEdit(run, before);
+  answers.set(run, { before, answer });
+  return answer;
+}
